@@ -12,6 +12,7 @@
 //! | `clock 7002 3600s` | its wall clock jumps ahead |
 //! | `app every 100ms keys 100 timeout 1000ms tag b` | an application begins; its keys carry this hash tag |
 //! | `app every 100ms keys 100 timeout 1000ms knows 26379,26380` | one without a slot map begins: it asks these sentinels for the master, or writes to this one server |
+//! | `app … tag b writes pairs`, `… beside 7001`, `… shares 0`, `… trusts map` | one that writes two keys at once; that stands on this server's side of a wall; that also reads the keys of application 0; that tries no other server than its slot map names |
 //! | `command 7000 SET foo bar` | typed at a server; `@7002` stands for the name of that one |
 //! | `command all CONFIG SET …` | typed at every server |
 //! | `move 5461-5960 7000` | slots with their keys, as `redis-cli --cluster reshard` does |
@@ -24,7 +25,7 @@
 
 use slotscope_core::{
     config,
-    sim::{Action, AppPlan, ClientPlan, HostIdx, Plan},
+    sim::{Action, AppPlan, ClientPlan, Habits, HostIdx, Plan},
     slot::Slot,
 };
 
@@ -113,20 +114,7 @@ fn read(words: &[&str], plan: &Plan) -> Option<Act> {
                 keys: keys.parse().ok()?,
                 timeout_ms: micros(timeout)? / 1000,
             };
-            let (tag, knows) = match rest {
-                [] => (None, None),
-                ["tag", tag] => (Some((*tag).to_owned()), None),
-                ["knows", ports] => (None, Some(*ports)),
-                ["tag", tag, "knows", ports] => (Some((*tag).to_owned()), Some(*ports)),
-                _ => return None,
-            };
-            let app = AppPlan { tag, ..AppPlan::of(client) };
-            one(match knows {
-                Some(ports) => {
-                    Action::PlainApp(app, ports.split(',').map(node).collect::<Option<_>>()?)
-                }
-                None => Action::App(app),
-            })
+            one(application(AppPlan::of(client), rest, plan)?)
         }
         ["command", to, words @ ..] if !words.is_empty() => {
             // The world knows a node's name by the place of its machine.
@@ -151,6 +139,31 @@ fn read(words: &[&str], plan: &Plan) -> Option<Act> {
         [BEGIN_AGAIN] => return Some(Act::BeginAgain),
         _ => return None,
     }))
+}
+
+/// The application that the words behind its timeout describe.
+fn application(mut app: AppPlan, mut words: &[&str], plan: &Plan) -> Option<Action> {
+    let node = |port: &str| host(plan, port.parse().ok()?);
+    let mut habits = Habits::default();
+    loop {
+        match words {
+            [] if habits == Habits::default() => return Some(Action::App(app)),
+            [] => return Some(Action::AppWith(app, habits)),
+            ["knows", ports] if habits == Habits::default() => {
+                return Some(Action::PlainApp(
+                    app,
+                    ports.split(',').map(node).collect::<Option<_>>()?,
+                ));
+            }
+            ["tag", tag, ..] => app.tag = Some((*tag).to_owned()),
+            ["writes", "pairs", ..] => habits.pairs = true,
+            ["trusts", "map", ..] => habits.trusts = true,
+            ["beside", port, ..] => habits.beside = Some(node(port)?),
+            ["shares", other, ..] => habits.shares = Some(other.parse().ok()?),
+            _ => return None,
+        }
+        words = &words[2..];
+    }
 }
 
 fn hosts(plan: &Plan) -> impl Iterator<Item = HostIdx> + use<> {

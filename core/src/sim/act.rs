@@ -46,6 +46,7 @@ impl Action {
             | Self::Latency(from, to, _)
             | Self::Loss(from, to, _) => alloc::vec![*from, *to],
             Self::PlainApp(_, knows) => knows.clone(),
+            Self::AppWith(_, habits) => habits.beside.into_iter().collect(),
             Self::Partition(groups) => groups.iter().flatten().copied().collect(),
             Self::Heal
             | Self::Fix
@@ -83,6 +84,7 @@ impl Action {
             | Self::Add(_)
             | Self::App(_)
             | Self::PlainApp(..)
+            | Self::AppWith(..)
             | Self::AppEnds(_)
             | Self::Manage(_)
             | Self::Type(_)
@@ -121,6 +123,7 @@ impl Action {
             | Self::Loss(..)
             | Self::App(_)
             | Self::AppEnds(_)
+            | Self::AppWith(..)
             | Self::PlainApp(..) => true,
         }
     }
@@ -179,6 +182,13 @@ impl fmt::Display for Action {
                 application(f, app)?;
                 f.write_str(" knows=")?;
                 group(f, knows)
+            }
+            Self::AppWith(app, habits) => {
+                application(f, app)?;
+                f.write_str(if habits.pairs { " pairs=yes" } else { "" })?;
+                f.write_str(if habits.trusts { " trusts=yes" } else { "" })?;
+                habits.beside.iter().try_for_each(|host| write!(f, " beside={host}"))?;
+                habits.shares.iter().try_for_each(|other| write!(f, " shares={other}"))
             }
         }
     }
@@ -286,6 +296,7 @@ impl Turn<'_> {
             Action::Loss(a, b, permille) => self.s.net.set_loss(a, b, permille),
             Action::App(plan) => self.start_app(plan, Vec::new()),
             Action::PlainApp(plan, knows) => self.start_app(plan, knows),
+            Action::AppWith(plan, habits) => self.start_app_with(plan, habits),
             Action::AppEnds(app) => {
                 if let Some(app) = self.s.apps.get_mut(usize::from(app)) {
                     app.resting = true;

@@ -1,8 +1,8 @@
 //! What does a machine start? Its program, with what its disk holds.
 //!
 //! A cluster node reads its nodes.conf, a sentinel the configuration file that it keeps itself. A server
-//! outside of a cluster has such a file, too, which it writes when it is told to (`CONFIG REWRITE`):
-//! sentinels do so, and the server comes back in its last role.
+//! has such a file, too, which it writes when it is told to (`CONFIG REWRITE`): sentinels do so, and
+//! the server comes back in its last role.
 
 use alloc::string::ToString as _;
 
@@ -65,8 +65,9 @@ impl Turn<'_> {
         let (port, image) = (host.port, host.disk.image.clone());
         match host.runs {
             Runs::Stranger | Runs::Member | Runs::Known(_) => {
-                let mut config = Config { port, ..self.config.clone() };
-                if let Runs::Known(known) = &host.runs {
+                let written = host.disk.directives.as_deref();
+                let mut config = Config { port, ..written.unwrap_or(self.config).clone() };
+                if let (Runs::Known(known), None) = (&host.runs, written) {
                     config.cluster_replica_no_failover |=
                         known.flags.contains(NodeFlags::NOFAILOVER);
                 }

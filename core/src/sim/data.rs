@@ -8,7 +8,7 @@
 use alloc::{collections::VecDeque, sync::Arc, vec::Vec};
 
 use super::{
-    HostIdx, Runs,
+    HostIdx,
     digest::Digest,
     disk::{Disk, SYNC_US},
     host::{Held, Host},
@@ -182,7 +182,11 @@ impl Turn<'_> {
                 data.settle_fresh();
                 data.is_open = false;
             }
-            DiskOrder::RewriteConfig { client } if self.host(idx).runs == Runs::Single => {
+            DiskOrder::RewriteConfig { client } if self.host(idx).disk.full => {
+                let bytes = alloc::format!("-ERR Rewriting config file: {FULL}\r\n").into_bytes();
+                self.host(idx).queue.push(Effect::Reply { client, bytes });
+            }
+            DiskOrder::RewriteConfig { client } if !self.host(idx).runs.is_sentinel() => {
                 let host = self.host(idx);
                 host.disk.directives = host.node.as_ref().map(|node| node.config().clone().into());
                 host.queue.push(Effect::Reply { client, bytes: b"+OK\r\n".to_vec() });

@@ -24,7 +24,7 @@ pub(super) struct Disk {
     pub image: Option<Arc<str>>,
     /// Images on their way, oldest first.
     writing: VecDeque<(Arc<str>, Durability)>,
-    /// The configuration file of a server outside of a cluster, once it has written it.
+    /// The configuration file of a server, once it has written it.
     pub directives: Option<Box<Config>>,
     /// Snapshot and append only file.
     pub data: DataDisk,

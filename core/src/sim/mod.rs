@@ -4,6 +4,7 @@
 //! natively and in wasm. Checkpoints (clones) make any past moment reachable.
 
 mod act;
+mod ahead;
 mod boot;
 mod check;
 mod commands;
@@ -15,6 +16,7 @@ mod digest;
 mod disk;
 pub mod faults;
 mod finder;
+mod habits;
 mod history;
 mod host;
 mod image;
@@ -41,6 +43,7 @@ mod world;
 
 pub use act::Care;
 pub use check::{Losses, MARKS, name as reason_name};
+pub use habits::Habits;
 pub use history::Watch;
 pub use host::WALL_START_MS;
 pub use image::MASTER_NAME;

@@ -33,6 +33,8 @@ pub(super) struct Net {
     pub conns: Conns,
     pub cuts: Vec<(HostIdx, HostIdx)>,
     pub walls: Vec<Vec<HostIdx>>,
+    /// Applications that stand on the side of a machine, whatever wall comes.
+    pub beside: Vec<(u16, HostIdx)>,
     latencies: LiteMap<(HostIdx, HostIdx), u32>,
     /// Packets lost of a thousand.
     losses: LiteMap<(HostIdx, HostIdx), u16>,
@@ -52,6 +54,7 @@ impl Net {
             conns: Conns::default(),
             cuts: Vec::new(),
             walls: Vec::new(),
+            beside: Vec::new(),
             latencies: LiteMap::new(),
             losses: LiteMap::new(),
             plan,
@@ -86,8 +89,17 @@ impl Net {
                 .iter()
                 .position(|group| group.contains(&host))
                 .unwrap_or(self.walls.len()),
-            Place::App(_) | Place::Nowhere => 0,
+            Place::App(app) => {
+                let beside = self.beside.iter().find(|(one, _)| *one == app);
+                beside.map_or(0, |(_, host)| self.side(Place::Host(*host)))
+            }
+            Place::Nowhere => 0,
         }
+    }
+
+    /// One way between two machines, without jitter.
+    pub(super) fn latency_us(&self, a: HostIdx, b: HostIdx) -> u32 {
+        self.latencies.get(&(a.min(b), a.max(b))).copied().unwrap_or(self.plan.latency_us)
     }
 
     /// One way, with jitter; at least a microsecond, so that nothing arrives before it is sent.

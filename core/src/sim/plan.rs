@@ -263,6 +263,8 @@ pub enum Action {
     /// An application begins that has no slot map but knows these machines. If they are sentinels, it
     /// asks them for the master; else it stays with the first.
     PlainApp(AppPlan, Vec<HostIdx>),
+    /// An application begins that has habits of its own.
+    AppWith(AppPlan, super::Habits),
 }
 
 /// An action with the moment it happened at: a line of the journal.

@@ -108,5 +108,8 @@ impl World {
 /// Whether the cluster must recover from it.
 fn is_change(action: &Action) -> bool {
     action.is_deed()
-        && !matches!(action, Action::App(_) | Action::AppEnds(_) | Action::PlainApp(..))
+        && !matches!(
+            action,
+            Action::App(_) | Action::AppEnds(_) | Action::PlainApp(..) | Action::AppWith(..)
+        )
 }

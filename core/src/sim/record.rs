@@ -190,4 +190,9 @@ pub enum ClientEvent {
     },
     /// The slot map was fetched and is another one: the owner of each range.
     MapLoaded(Vec<(Slot, Slot, HostIdx)>),
+    /// A read did not show a write that another application had been promised.
+    Stale {
+        /// That application's number for it.
+        write: u64,
+    },
 }

@@ -408,9 +408,16 @@ fn action(words: &[&str]) -> Result<Action, String> {
             };
             let wait = option(options, "wait").map_or(Ok(0), number)?;
             let app = AppPlan { client, wait, tag: option(options, "tag").map(Into::into) };
+            let habits = super::Habits {
+                pairs: option(options, "pairs").is_some(),
+                trusts: option(options, "trusts").is_some(),
+                beside: option(options, "beside").map(host).transpose()?,
+                shares: option(options, "shares").map(number).transpose()?,
+            };
             match option(options, "knows") {
                 Some(knows) => Action::PlainApp(app, group(&knows)?),
-                None => Action::App(app),
+                None if habits == super::Habits::default() => Action::App(app),
+                None => Action::AppWith(app, habits),
             }
         }
         ["app-ends", app] => Action::AppEnds(number(app)?),

@@ -11,11 +11,11 @@ use alloc::{format, string::String, vec::Vec};
 use litemap::LiteMap;
 
 use super::{
-    AppPlan, ClientEvent, HostIdx, Ledger, What,
+    AppPlan, ClientEvent, Habits, HostIdx, Ledger, What,
     check::{Loss, Witness},
     conn::{Carries, ConnId, Load, Place},
     digest::Digest,
-    finder,
+    finder, habits,
     queue::Event,
     turn::Turn,
 };
@@ -93,6 +93,7 @@ pub(super) struct App {
     plan: AppPlan,
     /// Machines that it knows; none: any node of the cluster tells it the slot map.
     pub knows: Vec<HostIdx>,
+    pub habits: Habits,
     rng: Rng,
     map: SlotMap,
     /// The map may be old: fetch it before the next write.
@@ -121,6 +122,7 @@ impl App {
         Self {
             plan,
             knows,
+            habits: Habits::default(),
             rng,
             map: SlotMap::new(),
             stale: true,
@@ -228,7 +230,7 @@ impl Turn<'_> {
         let now = self.s.now;
         let this = self.app(app);
         this.wrote_at = now;
-        let key = this.rng.below(this.plan.client.keys.max(1));
+        let key = this.habits.own(app, this.rng.below(this.plan.client.keys.max(1)));
         this.next_write += 1;
         this.ledger.sent += 1;
         (this.next_write, key)
@@ -240,8 +242,18 @@ impl Turn<'_> {
         let (name, slot) = (this.plan.key(key), this.plan.slot(key));
         let owner = this.map.owner(slot);
         let seed = HostIdx(this.seed_host);
+        let trusted = owner.filter(|_| this.habits.trusts);
         let host = owner.and_then(|addr| self.host_at(addr)).unwrap_or(seed);
         self.tell(app, || ClientEvent::Sent { write: n, key: name, slot, to: host });
+        if let Some(dead) = trusted.filter(|addr| self.host_at(*addr).is_none()) {
+            self.app(app).stale = true;
+            return self.app_write_failed(
+                app,
+                n,
+                key,
+                format!("127.0.0.1:{}: Connection refused", dead.port),
+            );
+        }
         self.app_start(app, Job::Write { n, key }, host, 0, false);
     }
 
@@ -252,7 +264,10 @@ impl Turn<'_> {
         let (Ok(at) | Err(at)) = this.promises.find_index(&from);
         let next = this.promises.get_indexed(at).or_else(|| this.promises.first());
         let Some((&key, _)) = next else { return };
-        this.next_read = key + 1;
+        // One that shares its keys reads the other's in between.
+        let peeks = this.habits.shares.is_some() && this.ledger.acked.is_multiple_of(2);
+        this.next_read = key + u32::from(!peeks);
+        let key = key ^ u32::from(peeks);
         let owner = this.map.owner(this.plan.slot(key));
         if let Some(host) = owner.and_then(|addr| self.host_at(addr)) {
             self.app_start(app, Job::Read { key }, host, 0, false);
@@ -289,19 +304,19 @@ impl Turn<'_> {
     }
 
     fn app_send(&mut self, app: u16, conn: ConnId) {
-        let App { waiting: Some(waiting), plan, .. } = self.app(app) else { return };
+        let App { waiting: Some(waiting), plan, habits, .. } = self.app(app) else { return };
         waiting.sent = true;
         let mut bytes = if waiting.asking { encode_command(&["ASKING"]) } else { Vec::new() };
         bytes.extend(match waiting.job {
             Job::Map => encode_command(&["CLUSTER", "SLOTS"]),
             Job::Find { .. } => finder::question(),
-            Job::Write { n, key } => encode_command(&["SET", &plan.key(key), &format!("{n}")]),
+            Job::Write { n, key } => habits.write(&plan.key(key), n),
             Job::Confirm { .. } => {
                 // A little less than its own timeout, so that the answer is in time.
                 let ms = plan.client.timeout_ms * 3 / 4;
                 encode_command(&["WAIT", &format!("{}", plan.wait), &format!("{ms}")])
             }
-            Job::Read { key } => encode_command(&["GET", &plan.key(key)]),
+            Job::Read { key } => habits.read(&plan.key(key)),
         });
         self.s.trace.bytes(&bytes);
         self.transmit(conn, 0, Load::Bytes(bytes), None);
@@ -446,8 +461,9 @@ impl Turn<'_> {
             }
             Job::Read { key } => {
                 let by = waiting.by.unwrap_or_else(|| self.witness(waiting.host));
+                let found = habits::found(value);
+                self.app_compares(app, key, found);
                 let this = self.app(app);
-                let found = value.as_str().and_then(|text| text.parse::<u64>().ok()).unwrap_or(0);
                 if let Some(promise) = this.promises.get(&key).copied()
                     && found < promise.write
                 {
@@ -460,6 +476,19 @@ impl Turn<'_> {
                     self.explain_loss(&Loss { write, acked_at, slot, promised, found });
                 }
             }
+        }
+    }
+
+    /// Whether an answer is older than what the other application had been promised before it was asked for.
+    fn app_compares(&mut self, app: u16, key: u32, found: u64) {
+        let App { habits, wrote_at, .. } = *self.app(app);
+        let other = habits.shares.and_then(|other| self.s.apps.get(usize::from(other)));
+        if let Some(Promise { write, acked_at, .. }) =
+            other.and_then(|it| it.promises.get(&key)).copied()
+            && acked_at < wrote_at
+            && found < write
+        {
+            self.tell(app, || ClientEvent::Stale { write });
         }
     }
 

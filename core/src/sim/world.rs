@@ -215,6 +215,11 @@ impl World {
         }
     }
 
+    /// The directives that every server has, unless its own file says otherwise.
+    pub(super) fn usual(&self) -> &Config {
+        &self.config
+    }
+
     pub(super) fn node_timeout_ms(&self) -> u64 {
         self.config.cluster_node_timeout_ms
     }
@@ -283,7 +288,7 @@ impl World {
         self.do_now(Action::Command(host, words))
     }
 
-    fn do_now(&mut self, action: Action) -> Option<Value> {
+    pub(super) fn do_now(&mut self, action: Action) -> Option<Value> {
         // Events of this instant come first: a replay could not put it in between.
         self.finish(self.s.now);
         self.forget_ahead();

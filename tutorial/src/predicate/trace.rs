@@ -320,7 +320,7 @@ impl Ports<'_> {
                 ("LostWrite", vec![Value::count(*write), client])
             }
             ClientEvent::MapLoaded(_) => ("MapLoaded", vec![client]),
-            ClientEvent::Copied { .. } => ("", Vec::new()),
+            ClientEvent::Copied { .. } | ClientEvent::Stale { .. } => ("", Vec::new()),
         }
     }
 
@@ -362,6 +362,7 @@ impl Ports<'_> {
             | Action::Manage(_)
             | Action::Type(_)
             | Action::Interrupt
+            | Action::AppWith(..)
             | Action::PlainApp(..) => ("", Vec::new()),
         }
     }

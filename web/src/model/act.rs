@@ -128,6 +128,7 @@ pub fn command_for(action: &Action, picture: &Picture) -> Option<String> {
         | Action::Interrupt
         | Action::App(_)
         | Action::PlainApp(..)
+        | Action::AppWith(..)
         | Action::AppEnds(_)
         | Action::DiskFull(..)
         | Action::ClockStep(..) => return None,

@@ -205,6 +205,7 @@ impl Air {
                 | ClientEvent::Copied { .. }
                 | ClientEvent::Error { .. }
                 | ClientEvent::LostWrite { .. }
+                | ClientEvent::Stale { .. }
                 | ClientEvent::MapLoaded(_) => continue,
             };
             let (born, lasts) = (screen_ms, 260.0);

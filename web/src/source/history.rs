@@ -428,6 +428,7 @@ impl History {
             | ClientEvent::Sent { .. }
             | ClientEvent::Copied { .. }
             | ClientEvent::Moved { .. }
+            | ClientEvent::Stale { .. }
             | ClientEvent::MapLoaded(_) => None,
         }
     }

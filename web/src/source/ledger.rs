@@ -121,7 +121,7 @@ pub fn writes(history: &History, now: Instant, most: usize) -> Vec<Write> {
             ClientEvent::LostWrite { write, .. } => {
                 with(write, &mut |write| write.fate = Fate::Lost { seen: at });
             }
-            ClientEvent::MapLoaded(_) => {}
+            ClientEvent::MapLoaded(_) | ClientEvent::Stale { .. } => {}
         }
     }
     let mut writes: Vec<Write> = found.into_iter().map(|(_, write)| write).collect();

@@ -240,6 +240,9 @@ fn names_machines_below(timed: &TimedAction, nodes: usize) -> bool {
         | Action::Loss(a, b, _) => known(a) && known(b),
         Action::Partition(groups) => groups.iter().flatten().all(known),
         Action::App(app) => app.client.every_us >= 1000 && app.client.keys > 0,
+        Action::AppWith(app, habits) => {
+            app.client.every_us >= 1000 && app.client.keys > 0 && habits.beside.iter().all(known)
+        }
         Action::PlainApp(app, knows) => {
             app.client.every_us >= 1000 && app.client.keys > 0 && knows.iter().all(known)
         }

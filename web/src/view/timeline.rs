@@ -366,6 +366,7 @@ fn writes(s: Screen<'_>, from: u64, to: u64, place: &dyn Fn(Instant) -> u64) -> 
             | ClientEvent::Copied { .. }
             | ClientEvent::Moved { .. }
             | ClientEvent::LostWrite { .. }
+            | ClientEvent::Stale { .. }
             | ClientEvent::MapLoaded(_) => continue,
         };
         if let Some(here) = usize::try_from(place(record.at)).ok().and_then(|x| worst.get_mut(x)) {

@@ -112,7 +112,7 @@ pub fn act(w: &Words, picture: &Picture, action: &Action) -> String {
         Action::Loss(a, b, permille) => {
             t!(w, "did-loss", from = port(a), to = port(b), percent = u64::from(*permille) / 10)
         }
-        Action::App(_) | Action::PlainApp(..) => t!(w, "did-app"),
+        Action::App(_) | Action::PlainApp(..) | Action::AppWith(..) => t!(w, "did-app"),
         Action::AppEnds(n) => t!(w, "did-app-ends", n = u64::from(*n) + 1),
         Action::Manage(words) => job(w, model::job(words)),
         Action::Type(line) => t!(w, "did-type", line = line.as_str()),
@@ -147,6 +147,7 @@ fn client(w: &Words, picture: &Picture, event: &ClientEvent) -> String {
             t!(w, "client-copied", write = *write, port = port(to))
         }
         ClientEvent::MapLoaded(_) => t!(w, "client-map"),
+        ClientEvent::Stale { .. } => t!(w, "client-stale"),
     }
 }
 

@@ -413,6 +413,7 @@ client-lost = write { $write } got an OK at { $seconds } s, but is lost
 client-sent = write { $write } to { $port }
 client-acked = write { $write } acknowledged
 client-moved = write { $write } follows MOVED to { $port }
+client-stale = the application read an outdated value
 client-map = the application fetched the slot map
 
 ## Decisions: who decided, about whom

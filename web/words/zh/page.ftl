@@ -395,6 +395,7 @@ client-lost = 第 { $write } 次写入在第 { $seconds } 秒返回过 OK，后�
 client-sent = 第 { $write } 次写入发往 { $port }
 client-acked = 第 { $write } 次写入返回 OK
 client-moved = 第 { $write } 次写入按 MOVED 转到 { $port }
+client-stale = 应用读到了过时的值
 client-map = 应用重新取了槽位映射表
 
 ## Decisions: who decided, about whom

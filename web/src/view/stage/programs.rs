@@ -158,6 +158,7 @@ fn application(s: Screen<'_>, n: u16, x: f64, wide: f64) -> Html {
         ClientEvent::Sent { .. }
         | ClientEvent::Copied { .. }
         | ClientEvent::Moved { .. }
+        | ClientEvent::Stale { .. }
         | ClientEvent::MapLoaded(_) => None,
     });
     let mut paths =
