@@ -59,8 +59,8 @@ fn list(root: &Path, name: &str, files: &mut Vec<String>) -> io::Result<()> {
     for entry in fs::read_dir(&path)? {
         let entry = entry?.file_name();
         let entry = entry.to_string_lossy();
-        let is_other =
-            OTHERS.contains(&&*entry) || entry.ends_with(".md") && !name.contains("lessons");
+        let is_other = OTHERS.contains(&&*entry)
+            || entry.ends_with(".md") && !name.contains("lessons") && !name.contains("drills/");
         if !is_other && !entry.starts_with('.') {
             list(root, &format!("{name}/{entry}"), files)?;
         }

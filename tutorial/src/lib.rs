@@ -9,7 +9,9 @@
 //! Nothing here knows a screen, or how long anything takes to read.
 
 pub mod act;
+pub mod base64;
 mod clock;
+pub mod drill;
 pub mod glossary;
 pub mod hands;
 pub mod incident;
@@ -27,6 +29,7 @@ mod shell;
 mod situation;
 mod text;
 pub mod versions;
+mod world_rows;
 
 pub use clock::{Client, Clock, Layer, Point, Scene, Stretch, Until};
 pub use lang::{Lang, Script};

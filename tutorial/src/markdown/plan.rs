@@ -3,15 +3,13 @@
 //! First the main world, then other worlds (`scene`), then the screens in the order of the lesson.
 //! `tutorial/README.md` says what each row does.
 
-use slotscope_core::{
-    sim::{ClientPlan, NetPlan, NodePlan, Plan, Runs},
-    time::Instant,
-};
+use slotscope_core::{sim::Plan, time::Instant};
 
 use super::{Wrong, rows::stretch_row};
 use crate::{
-    act::{self, Act, Filled, micros, range},
+    act::{self, Act, Filled, micros},
     clock::{Client, Clock, Layer, Point, Scene, Until},
+    world_rows,
 };
 
 /// What a `plan.txt` says.
@@ -43,13 +41,7 @@ pub(super) fn parse(text: &str) -> Result<Script, Wrong> {
 }
 
 fn empty_scene() -> Scene {
-    let plan = Plan {
-        seed: 0,
-        nodes: Vec::new(),
-        config: Vec::new(),
-        net: NetPlan { latency_us: 1000, jitter_us: 500 },
-        clients: Vec::new(),
-    };
+    let plan = world_rows::empty();
     let open = Until::Passed(0);
     Scene { name: String::new(), is_test: false, plan, before: Vec::new(), open, you: None }
 }
@@ -129,7 +121,12 @@ impl Script {
                 scene.open = until(rest)?;
                 Ok(())
             }
-            _ => plan_row(scene, words).ok_or_else(|| OF_WORLD.to_owned()),
+            ["you", port, map @ ..] if matches!(map, [] | ["map"]) => {
+                let knows = port.parse().map_err(|_| OF_WORLD)?;
+                scene.you = Some(Client { knows, map: !map.is_empty() });
+                Ok(())
+            }
+            _ => world_rows::read(&mut scene.plan, words).ok_or_else(|| OF_WORLD.to_owned()),
         }
     }
 
@@ -197,61 +194,4 @@ pub(super) fn until(text: &str) -> Result<Until, String> {
 /// An action must be one of this plan.
 pub(super) fn check_act(line: &str, plan: &Plan) -> Result<Act, String> {
     act::parse(line, plan, &Filled::new())
-}
-
-fn plan_row(scene: &mut Scene, words: &[&str]) -> Option<()> {
-    let plan = &mut scene.plan;
-    match words {
-        ["seed", n] => plan.seed = n.parse().ok()?,
-        ["config", directive, value @ ..] if !value.is_empty() => {
-            plan.config.push(((*directive).into(), value.join(" ")));
-        }
-        ["latency", time] => plan.net.latency_us = micros(time)?,
-        ["jitter", time] => plan.net.jitter_us = micros(time)?,
-        ["cluster", masters, replicas] => {
-            let made = Plan::cluster(0, masters.parse().ok()?, replicas.parse().ok()?);
-            plan.nodes = made.nodes;
-        }
-        ["node", port, "slots", ranges] => {
-            let slots = ranges.split(',').map(range).collect::<Option<_>>()?;
-            let port = port.parse().ok()?;
-            plan.nodes.push(NodePlan { port, slots, master: None, runs: Runs::Member });
-        }
-        ["node", port, "replicates", of] => {
-            let master = Some(act::host(plan, of.parse().ok()?)?);
-            let port = port.parse().ok()?;
-            plan.nodes.push(NodePlan { port, slots: Vec::new(), master, runs: Runs::Member });
-        }
-        ["node", port, "alone"] => {
-            let port = port.parse().ok()?;
-            let (slots, master) = (Vec::new(), None);
-            plan.nodes.push(NodePlan { port, slots, master, runs: Runs::Stranger });
-        }
-        ["node", port, "single"] => {
-            let (port, slots) = (port.parse().ok()?, Vec::new());
-            plan.nodes.push(NodePlan { port, slots, master: None, runs: Runs::Single });
-        }
-        ["node", port, "copies", of] => {
-            let master = Some(act::host(plan, of.parse().ok()?)?);
-            let (port, slots) = (port.parse().ok()?, Vec::new());
-            plan.nodes.push(NodePlan { port, slots, master, runs: Runs::Single });
-        }
-        ["sentinel", port, "watches", of, "quorum", quorum] => {
-            let master = Some(act::host(plan, of.parse().ok()?)?);
-            let (port, slots) = (port.parse().ok()?, Vec::new());
-            let runs = Runs::Sentinel { quorum: quorum.parse().ok()? };
-            plan.nodes.push(NodePlan { port, slots, master, runs });
-        }
-        ["client", "every", every, "keys", keys, "timeout", timeout] => {
-            plan.clients.push(ClientPlan {
-                every_us: micros(every)?,
-                keys: keys.parse().ok()?,
-                timeout_ms: micros(timeout)? / 1000,
-            });
-        }
-        ["you", port] => scene.you = Some(Client { knows: port.parse().ok()?, map: false }),
-        ["you", port, "map"] => scene.you = Some(Client { knows: port.parse().ok()?, map: true }),
-        _ => return None,
-    }
-    Some(())
 }

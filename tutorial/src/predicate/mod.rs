@@ -31,6 +31,8 @@ mod tests;
 mod trace;
 mod value;
 
+use slotscope_core::time::Instant;
+
 pub(crate) use ast::{Mode, Pattern};
 pub use ast::{Predicate, Source};
 pub(crate) use eval::{Env, Outlook, Scope};
@@ -40,6 +42,14 @@ pub use schema::{EVENTS, fields_of};
 pub(crate) use seen::{Seen, is_there};
 pub use trace::{Event, Ports, refusal_id};
 pub use value::Value;
+
+impl Predicate {
+    /// Whether a predicate of the state or the ledger holds at one moment.
+    pub(crate) fn holds_in(&self, facts: &Facts) -> bool {
+        let scope = Scope { facts, events: &[], from: Instant::ZERO, until: Instant::NEVER };
+        scope.solve(&self.expr, &Env::default()).holds()
+    }
+}
 
 /// A predicate cannot be read.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

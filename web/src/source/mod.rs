@@ -1,6 +1,5 @@
 //! Where steps come from: a world in this tab, its history, and a run in a link.
 
-pub mod base64;
 pub mod branches;
 pub mod history;
 pub mod ledger;
@@ -12,3 +11,5 @@ pub mod picture;
 pub mod report;
 pub mod sim;
 pub mod zip;
+
+pub use slotscope_tutorial::base64;

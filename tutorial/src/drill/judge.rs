@@ -1,0 +1,381 @@
+//! What is a repair worth? The judge looks at the cluster and at what users felt, never at what was typed.
+//!
+//! It asks five things: is it served and calm; what did users feel; what is gone; is the cause gone, or only
+//! the symptom; would it stand the same blow. A world and real processes hand in the same [`Findings`].
+
+use slotscope_core::{
+    node::{MasterLink, Snapshot},
+    slot::{SLOTS, Slot, SlotSet},
+};
+
+use super::{Drill, Machine, Need, Rules, Words};
+
+/// A killed master takes along what it had not sent to its replica yet. That is nobody's fault.
+const IN_FLIGHT_MAX: u64 = 3;
+
+/// What users have felt.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Felt {
+    /// Writes that failed.
+    pub errors: u64,
+    /// Seconds in which one failed.
+    pub bad_seconds: u64,
+    /// Confirmed writes that are gone.
+    pub lost: u64,
+    /// Answers that lacked what another application had been promised.
+    pub stale: u64,
+}
+
+/// One server, after the quiet time.
+#[derive(Clone, Debug)]
+pub struct Server {
+    /// Its port.
+    pub port: u16,
+    /// What it believes; `None` if it does not run.
+    pub view: Option<Snapshot>,
+    /// Whether its machine cannot be reached.
+    pub is_away: bool,
+    /// Whether it was started since the alert.
+    pub was_started: bool,
+    /// The directives that [`Rules::directives`] names.
+    pub settings: Vec<Setting>,
+}
+
+/// One directive of one server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Setting {
+    /// Its name.
+    pub name: String,
+    /// The value that the server runs with; that of its file while it is down.
+    pub in_force: String,
+    /// The value in its file.
+    pub on_disk: String,
+}
+
+/// What the second blow did.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Again {
+    /// What users felt of it.
+    pub felt: Felt,
+    /// Whether writes worked again without anybody's help.
+    pub is_served: bool,
+}
+
+/// What was found after the person had left.
+#[derive(Clone, Debug, Default)]
+pub struct Findings {
+    /// Since the alert.
+    pub felt: Felt,
+    /// Writes that failed in a first quiet time; if there are some, a second one is watched.
+    pub late_errors: u64,
+    /// The last error in that second quiet time.
+    pub failing: Option<String>,
+    /// All servers.
+    pub servers: Vec<Server>,
+    /// The jobs that were stopped.
+    pub stopped_jobs: Vec<String>,
+    /// The names of the drill's own checks that do not hold.
+    pub unmet: Vec<String>,
+    /// `None` if the drill has no second blow, or the first one is not over.
+    pub again: Option<Again>,
+    /// Whether the person has typed anything.
+    pub has_looked: bool,
+}
+
+/// The result, from best to worst.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Verdict {
+    /// Nothing is left to wish.
+    Quiet,
+    /// It is served and will stay so, but it cost more than it had to.
+    Holds,
+    /// It is not repaired, or not for long.
+    Rings,
+}
+
+/// Something that is not as it should be.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Flaw {
+    /// Writes go on failing, with this error.
+    Failing(String),
+    /// So many slots have no master that runs.
+    Uncovered(u16),
+    /// This slot is still on its way.
+    Open(Slot),
+    /// These servers were not started anew.
+    NotRestarted(Vec<u16>),
+    /// This server has a value of its own for this directive.
+    Differs(u16, String),
+    /// These servers will forget this directive at their next start.
+    Unwritten(Vec<u16>, String),
+    /// A check of the drill, by its name.
+    Unmet(String),
+    /// After the second blow writes go on failing.
+    AgainDown,
+    /// The second blow costs so many confirmed writes.
+    AgainLost(u64),
+    /// So many confirmed writes are gone, more than had to.
+    Lost(u64),
+    /// This master has no replica that copies.
+    NoReplica(u16),
+    /// This server could run, and does not.
+    Stopped(u16),
+    /// This job is needed, and was stopped.
+    JobStopped(String),
+    /// So many writes failed after the person had left; then it was calm.
+    Late(u64),
+    /// So many writes failed, more than had to.
+    Slow(u64),
+    /// The alert was closed without a look.
+    Unseen,
+}
+
+/// A verdict with its reasons.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Judgement {
+    /// The worst first.
+    pub flaws: Vec<Flaw>,
+}
+
+impl Rules {
+    /// The directives that the judge asks each server for.
+    pub fn directives(&self) -> impl Iterator<Item = &str> {
+        self.needs.iter().filter_map(|need| match need {
+            Need::Same(name) | Need::Written(name) => Some(name.as_str()),
+            Need::Replicas | Need::Restarts | Need::Job(_) => None,
+        })
+    }
+}
+
+impl Machine {
+    /// The one on which most masters stand; of several, the first.
+    #[must_use]
+    pub fn fullest<'a>(machines: &'a [Self], servers: &[Server]) -> Option<&'a Self> {
+        let masters = |machine: &&Self| {
+            servers.iter().filter(|it| it.is_master() && machine.ports.contains(&it.port)).count()
+        };
+        machines.iter().rev().max_by_key(masters)
+    }
+}
+
+impl Server {
+    /// Whether it runs and owns slots, in its own eyes.
+    #[must_use]
+    pub fn is_master(&self) -> bool {
+        self.view.as_ref().is_some_and(|view| !view.myself().slots.is_empty())
+    }
+
+    fn setting(&self, name: &str) -> Option<&Setting> {
+        self.settings.iter().find(|setting| setting.name == name)
+    }
+}
+
+impl Verdict {
+    /// As files and style sheets call it.
+    #[must_use]
+    pub const fn id(self) -> &'static str {
+        match self {
+            Self::Quiet => "quiet",
+            Self::Holds => "holds",
+            Self::Rings => "rings",
+        }
+    }
+
+    /// Its two to four words.
+    #[must_use]
+    pub fn say(self, words: Words) -> String {
+        words.say(&format!("verdict-{}", self.id()))
+    }
+}
+
+impl Flaw {
+    /// The best verdict that a run with this flaw can get.
+    #[must_use]
+    pub const fn verdict(&self) -> Verdict {
+        match self {
+            Self::Failing(_)
+            | Self::Uncovered(_)
+            | Self::Open(_)
+            | Self::NotRestarted(_)
+            | Self::Differs(..)
+            | Self::Unwritten(..)
+            | Self::Unmet(_)
+            | Self::AgainDown
+            | Self::AgainLost(_) => Verdict::Rings,
+            Self::Lost(_)
+            | Self::NoReplica(_)
+            | Self::Stopped(_)
+            | Self::JobStopped(_)
+            | Self::Late(_)
+            | Self::Slow(_)
+            | Self::Unseen => Verdict::Holds,
+        }
+    }
+
+    /// Its kind, as run files and `words.txt` call it.
+    #[must_use]
+    pub const fn id(&self) -> &'static str {
+        match self {
+            Self::Failing(_) => "failing",
+            Self::Uncovered(_) => "uncovered",
+            Self::Open(_) => "open",
+            Self::NotRestarted(_) => "not-restarted",
+            Self::Differs(..) => "differs",
+            Self::Unwritten(..) => "unwritten",
+            Self::Unmet(_) => "unmet",
+            Self::AgainDown => "again-down",
+            Self::AgainLost(_) => "again-lost",
+            Self::Lost(_) => "lost",
+            Self::NoReplica(_) => "no-replica",
+            Self::Stopped(_) => "stopped",
+            Self::JobStopped(_) => "job-stopped",
+            Self::Late(_) => "late",
+            Self::Slow(_) => "slow",
+            Self::Unseen => "unseen",
+        }
+    }
+
+    /// One sentence.
+    #[must_use]
+    pub fn say(&self, words: Words) -> String {
+        let id = format!("flaw-{}", self.id());
+        match self {
+            Self::Failing(name) | Self::Unmet(name) | Self::JobStopped(name) => {
+                words.with(&id, &[("name", name)])
+            }
+            Self::Uncovered(n) | Self::NoReplica(n) | Self::Stopped(n) => words.count(&id, n),
+            Self::Open(slot) => words.count(&id, slot),
+            Self::NotRestarted(ports) => words.with(&id, &[("ports", &words.list(ports))]),
+            Self::Differs(port, name) => words.with(&id, &[("ports", port), ("name", name)]),
+            Self::Unwritten(ports, name) => {
+                words.with(&id, &[("ports", &words.list(ports)), ("name", name)])
+            }
+            Self::AgainLost(n) | Self::Lost(n) | Self::Late(n) | Self::Slow(n) => {
+                words.count(&id, n)
+            }
+            Self::AgainDown | Self::Unseen => words.say(&id),
+        }
+    }
+}
+
+impl Judgement {
+    /// Judges.
+    #[must_use]
+    pub fn of(drill: &Drill, found: &Findings) -> Self {
+        let rules = &drill.script.rules;
+        let mut flaws: Vec<Flaw> = found.failing.iter().cloned().map(Flaw::Failing).collect();
+        flaws.extend(of_slots(&found.servers));
+        flaws.extend(found.unmet.iter().cloned().map(Flaw::Unmet));
+        match found.again {
+            Some(again) if !again.is_served => flaws.push(Flaw::AgainDown),
+            Some(again) if again.felt.lost > IN_FLIGHT_MAX => {
+                flaws.push(Flaw::AgainLost(again.felt.lost))
+            }
+            Some(_) | None => {}
+        }
+        flaws.extend((found.felt.lost > rules.lost_max).then_some(Flaw::Lost(found.felt.lost)));
+        flaws.extend(rules.needs.iter().filter_map(|need| unmet(need, found)));
+        let idle = found.servers.iter().find(|server| server.view.is_none() && !server.is_away);
+        flaws.extend(idle.map(|server| Flaw::Stopped(server.port)));
+        if found.failing.is_none() {
+            flaws.extend((found.late_errors > 0).then_some(Flaw::Late(found.late_errors)));
+            flaws.extend(
+                (found.felt.errors > rules.errors_max).then_some(Flaw::Slow(found.felt.errors)),
+            );
+        }
+        if flaws.is_empty() && !found.has_looked {
+            flaws.push(Flaw::Unseen);
+        }
+        flaws.sort_by_key(|flaw| std::cmp::Reverse(flaw.verdict()));
+        Self { flaws }
+    }
+
+    /// The result.
+    #[must_use]
+    pub fn verdict(&self) -> Verdict {
+        self.flaws.first().map_or(Verdict::Quiet, Flaw::verdict)
+    }
+
+    /// The reason for it, then what else was found: a sentence each.
+    #[must_use]
+    pub fn sentences(&self, words: Words) -> Vec<String> {
+        if self.flaws.is_empty() {
+            return vec![words.say("flawless")];
+        }
+        self.flaws.iter().map(|flaw| flaw.say(words)).collect()
+    }
+}
+
+impl Felt {
+    /// The numbers, as `16 failed writes in 2 s, none lost`.
+    #[must_use]
+    pub fn say(self, words: Words) -> String {
+        let errors = match self.errors {
+            0 => words.say("no-errors"),
+            n => words.with(
+                "errors-in",
+                &[("errors", &words.count("n-errors", n)), ("seconds", &self.bad_seconds)],
+            ),
+        };
+        let lost =
+            if self.lost == 0 { words.say("none-lost") } else { words.count("n-lost", self.lost) };
+        let stale = (self.stale > 0).then(|| words.count("n-stale", self.stale));
+        words.list([errors, lost].into_iter().chain(stale))
+    }
+}
+
+impl Again {
+    /// What it cost.
+    #[must_use]
+    pub fn say(self, words: Words) -> String {
+        if self.is_served { self.felt.say(words) } else { words.say("stays-down") }
+    }
+}
+
+fn of_slots(servers: &[Server]) -> impl Iterator<Item = Flaw> {
+    let views = || servers.iter().filter_map(|server| server.view.as_ref());
+    let mut owned = SlotSet::new();
+    for (first, last) in views().flat_map(|view| &view.myself().slots) {
+        for slot in Slot::all().filter(|slot| (first..=last).contains(&slot)) {
+            owned.insert(slot);
+        }
+    }
+    let open = views().flat_map(|view| view.migrating.iter().chain(&view.importing)).next();
+    let uncovered = (owned.len() < SLOTS).then(|| Flaw::Uncovered(SLOTS - owned.len()));
+    uncovered.into_iter().chain(open.map(|(slot, _)| Flaw::Open(*slot)))
+}
+
+fn unmet(need: &Need, found: &Findings) -> Option<Flaw> {
+    let servers = || found.servers.iter().filter(|server| !server.is_away);
+    let ports = |is_meant: &dyn Fn(&Server) -> bool| {
+        let mut ports: Vec<u16> = servers().filter(|it| is_meant(it)).map(|it| it.port).collect();
+        ports.sort_unstable();
+        Some(ports).filter(|ports| !ports.is_empty())
+    };
+    match need {
+        Need::Replicas => {
+            let is_copied = |master: &Server| {
+                let id = master.view.as_ref().map(|view| view.id);
+                let mut views = servers().filter_map(|server| server.view.as_ref());
+                views.any(|view| view.myself().master == id && view.repl.link == MasterLink::Up)
+            };
+            ports(&|server| server.is_master() && !is_copied(server))
+                .map(|ports| Flaw::NoReplica(ports[0]))
+        }
+        Need::Restarts => ports(&|server| !server.was_started).map(Flaw::NotRestarted),
+        Need::Same(name) => {
+            let value = |server: &Server| server.setting(name).map(|it| it.in_force.clone());
+            let alike =
+                |one: &&Server| servers().filter(|other| value(other) == value(one)).count();
+            let odd = servers().min_by_key(alike).filter(|odd| alike(odd) < servers().count())?;
+            Some(Flaw::Differs(odd.port, name.clone()))
+        }
+        Need::Written(name) => {
+            ports(&|server| server.setting(name).is_some_and(|it| it.in_force != it.on_disk))
+                .map(|ports| Flaw::Unwritten(ports, name.clone()))
+        }
+        Need::Job(name) => {
+            found.stopped_jobs.contains(name).then(|| Flaw::JobStopped(name.clone()))
+        }
+    }
+}

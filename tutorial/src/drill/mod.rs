@@ -1,0 +1,121 @@
+//! Drills: an alert, a terminal, and a cluster that nobody can see. `drills/README.md` says how one is written.
+//!
+//! | file | what it answers |
+//! | --- | --- |
+//! | `folder`, `script`, `story`, `cast` | what a [`Drill`] is made from, and on which ports it plays |
+//! | `own` | how somebody's own outage becomes one |
+//! | `tape` | what a person did, as a file and as a link |
+//! | `shift` | one run, step by step; `night` is its world, `seen` its monitoring, `shell` its terminal |
+//! | `judge` | what a repair is worth, from [`Findings`]; `trial` gets those from a world, the program also from real processes |
+//! | `debrief`, `postmortem` | what each line was worth, and the same as a text to copy |
+//! | `words` | all sentences that are the same in every drill |
+
+mod cast;
+mod debrief;
+mod folder;
+mod judge;
+mod night;
+pub mod own;
+mod postmortem;
+mod script;
+mod seen;
+mod shell;
+mod shift;
+mod story;
+mod tape;
+mod trial;
+mod words;
+
+pub use cast::Cast;
+pub use debrief::{Debrief, Price, Turn};
+pub use folder::{Fault, Folder, of_month};
+pub use judge::{Again, Felt, Findings, Flaw, Judgement, Server, Setting, Verdict};
+pub use night::Scene;
+pub use script::{Aim, Blow, Job, Machine, Need, Rules, Script};
+pub use seen::{Second, Strip};
+pub use shell::Prompt;
+pub use shift::{Entry, HINT_MS, LINE_MS, STAGE_MS, Shift};
+pub use story::Story;
+pub use tape::{Opened, Source, Step, Tape};
+pub use trial::{AGAIN_MS, GRACE_MS, Outcome, SERVED_MS};
+pub use words::{Words, clock};
+
+use crate::Lang;
+
+/// One drill with one cause, on its ports, in one language.
+#[derive(Clone, Debug)]
+pub struct Drill {
+    /// Where it is from.
+    pub source: Source,
+    /// Which cause, and which ports.
+    pub cast: Cast,
+    /// Its world, its blows and what the judge asks for.
+    pub script: Script,
+    /// Its own words.
+    pub story: Story,
+    /// The words of all drills, in the same language.
+    pub words: Words,
+    /// What somebody types who knows the way.
+    pub good: Vec<Step>,
+}
+
+impl Drill {
+    /// Reads a folder.
+    ///
+    /// # Errors
+    /// The first fault, with its file and line.
+    pub fn read(folder: &Folder, cast: &Cast, lang: Lang) -> Result<Self, Fault> {
+        let twist = cast.twist.as_deref();
+        let file = |names: &[String]| {
+            let found = names.iter().find_map(|name| Some((name.clone(), folder.file(name)?)));
+            let last = names.last().map_or("", String::as_str);
+            found.ok_or_else(|| Fault::at(0, "this file is missing").within(folder, last))
+        };
+        let (name, plan) = file(&["plan.txt".into()])?;
+        let written = Script::read(plan, twist).map_err(|fault| fault.within(folder, &name))?;
+        let ports = cast.ports(&written);
+        let script =
+            Script::dealt(plan, twist, &ports).map_err(|fault| fault.within(folder, &name))?;
+        let (name, text) =
+            file(&[lang, Lang::FIRST].map(|lang| format!("drill.{}.md", lang.id())))?;
+        let story =
+            Story::read(&ports.apply(text), twist).map_err(|fault| fault.within(folder, &name))?;
+        let (name, text) = file(&[format!("good@{}.run", twist.unwrap_or("")), "good.run".into()])?;
+        let good =
+            Step::read_all(&ports.apply(text)).map_err(|fault| fault.within(folder, &name))?;
+        let source = Source::Folder(folder.id.clone());
+        Ok(Self { source, cast: cast.clone(), script, story, words: Words(lang), good })
+    }
+
+    /// The drill that a tape was made in.
+    ///
+    /// # Errors
+    /// A sentence for the reader: this version has no such drill, or the outage is none.
+    pub fn of_tape(tape: &Tape, lang: Lang) -> Result<Self, String> {
+        match &tape.source {
+            Source::Own(outage) => own::drill(outage, lang),
+            Source::Folder(id) => {
+                let unknown = || Words(lang).with("no-such-drill", &[("name", id)]);
+                let folder = Folder::named(id).ok_or_else(unknown)?;
+                Self::read(&folder, &tape.cast, lang).map_err(|_| unknown())
+            }
+        }
+    }
+
+    /// A text that was written for this drill's folder, such as a run, with the ports of this cast.
+    #[must_use]
+    pub fn recast(folder: &Folder, cast: &Cast, text: &str) -> String {
+        let script = folder.file("plan.txt").map(|plan| Script::read(plan, cast.twist.as_deref()));
+        script.and_then(Result::ok).map_or_else(|| text.into(), |it| cast.ports(&it).apply(text))
+    }
+
+    /// The next cause behind the same alert, on other ports; `None` if there is only one.
+    #[must_use]
+    pub fn other_cause(&self) -> Option<Cast> {
+        let twists = &self.script.twists;
+        let now = twists.iter().position(|one| Some(one) == self.cast.twist.as_ref());
+        let twist = twists.get(now.map_or(0, |at| at + 1)).cloned();
+        let seed = self.cast.seed.wrapping_add(1);
+        (!twists.is_empty()).then(|| Cast { twist, seed, ..self.cast.clone() })
+    }
+}

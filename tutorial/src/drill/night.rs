@@ -1,0 +1,128 @@
+//! The world of a drill, with all that was seen of it. A clone is a future of its own.
+
+use std::rc::Rc;
+
+use slotscope_core::{
+    client::Value,
+    sim::{Action, Care, HostIdx, Plan, TimedAction, Watch, World},
+    time::Instant,
+};
+
+use super::{Drill, seen::Seen};
+
+/// A world keeps only its latest records: they are read at least so often.
+const READ_MS: u64 = 2000;
+/// How often somebody who waits for a server looks whether it is done.
+const LOOK_MS: u64 = 10;
+
+/// What the stage needs to show a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Scene {
+    /// The world.
+    pub plan: Plan,
+    /// All that was done to it, by the drill and by the person.
+    pub journal: Vec<TimedAction>,
+    /// The moment to show.
+    pub at: Instant,
+    /// The ports to point at.
+    pub ringed: Vec<u16>,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Night {
+    pub drill: Rc<Drill>,
+    pub world: World,
+    pub seen: Seen,
+    /// The jobs that somebody has stopped.
+    pub stopped: Vec<String>,
+    /// How often the person has changed something.
+    pub deeds: u32,
+}
+
+impl Night {
+    /// The world at the moment of the alert.
+    pub(super) fn fall(drill: Rc<Drill>) -> Result<Self, String> {
+        let script = &drill.script;
+        let mut world = World::watched(script.plan.clone(), Watch::NoReasons)?;
+        let blows = script
+            .blows
+            .iter()
+            .map(|blow| TimedAction { at: blow.at, action: blow.action.clone() });
+        world.expect(&blows.collect::<Vec<_>>());
+        let open = script.open;
+        let mut night = Self { drill, world, seen: Seen::default(), stopped: Vec::new(), deeds: 0 };
+        night.go_to(open);
+        Ok(night)
+    }
+
+    pub(super) const fn now(&self) -> Instant {
+        self.world.now()
+    }
+
+    pub(super) fn go_to(&mut self, until: Instant) {
+        while self.now() < until {
+            self.world.seek(self.now().plus_ms(READ_MS).min(until));
+            self.seen.read(&self.world);
+        }
+    }
+
+    pub(super) fn wait(&mut self, ms: u64) {
+        self.go_to(self.now().plus_ms(ms));
+    }
+
+    /// Waits until something is so, at most `ms`; whether it is.
+    pub(super) fn wait_for(&mut self, ms: u64, is_so: impl Fn(&Self) -> bool) -> bool {
+        let limit = self.now().plus_ms(ms);
+        while !is_so(self) && self.now() < limit {
+            self.wait(LOOK_MS);
+        }
+        is_so(self)
+    }
+
+    /// Makes clones small: the records have been read.
+    pub(super) fn forget_records(&mut self) {
+        self.world = self.world.without_past();
+    }
+
+    pub(super) fn act(&mut self, action: Action) -> Option<Value> {
+        self.deeds += u32::from(action.is_deed());
+        let reply = self.world.interject(action);
+        self.seen.read(&self.world);
+        reply
+    }
+
+    pub(super) fn is_up(&self, host: HostIdx) -> bool {
+        self.world.directives(host).is_some()
+    }
+
+    /// Stops a job, or lets it run again. A pass that has begun is finished: nothing stays frozen.
+    pub(super) fn set_job(&mut self, name: &str, runs: bool) {
+        self.deeds += 1;
+        self.stopped.retain(|known| known != name);
+        self.stopped.extend((!runs).then(|| name.to_owned()));
+        self.world.seek(self.now());
+        let now = self.now();
+        let mut finished: Vec<&str> = Vec::new();
+        let mut ahead = Vec::new();
+        for blow in self.drill.script.blows.iter().filter(|blow| blow.at > now) {
+            if let Some(job) =
+                blow.job.as_deref().filter(|job| self.stopped.iter().any(|it| it == job))
+            {
+                let is_next = !finished.contains(&job);
+                finished.push(job);
+                if !is_next || blow.action.care() != Care::Mends {
+                    continue;
+                }
+            }
+            ahead.push(TimedAction { at: blow.at, action: blow.action.clone() });
+        }
+        self.world.expect(&ahead);
+    }
+
+    /// The run up to now, to be shown at `at`.
+    pub(super) fn scene(&self, at: Instant, ringed: Vec<u16>) -> Scene {
+        let journal = self.world.journal();
+        let journal = journal[..journal.len() - self.world.ahead().len()].to_vec();
+        Scene { plan: self.world.plan().clone(), journal, at, ringed }
+    }
+}

@@ -1,0 +1,187 @@
+//! Your own last outage: a pasted `CLUSTER NODES` and what died in it, as a drill.
+//!
+//! Nobody has written a good run for it, so one is found: start what can be started; else let a replica take
+//! over; else give the slots to somebody. The judge asks for no more than that run achieves.
+
+use std::rc::Rc;
+
+use slotscope_core::{
+    cluster::nodes_conf::copied,
+    sim::{self, Action, NodePlan, Plan, Runs},
+    time::Instant,
+};
+
+use super::{
+    Blow, Cast, Debrief, Drill, Flaw, Machine, Need, Script, Shift, Source, Step, Story, Words,
+    script::SERVERS_MAX, trial,
+};
+use crate::{Lang, own};
+
+/// The servers die when the application has written for a while.
+const DIES: Instant = Instant::from_millis(20_000);
+/// The alert comes when a failover with Redis' own node timeout of 15 seconds would be over.
+const OPENS: Instant = Instant::from_millis(50_000);
+/// A paste has to fit into a link, with the steps.
+const PASTE_MAX: usize = 20_000;
+/// What a minute of looking costs while every write fails.
+const LOOKING_ERRORS: u64 = 600;
+
+/// What happened to somebody's cluster.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Outage {
+    /// What `CLUSTER NODES` printed before, as it was pasted.
+    pub nodes: String,
+    /// What died, by the ports of [`servers`].
+    pub died: Vec<u16>,
+    /// Whether those cannot be started again.
+    pub is_for_good: bool,
+}
+
+/// A server of a paste, for the question what died.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Candidate {
+    /// Its port in the drill.
+    pub port: u16,
+    /// Its address, if that is not simply this port; else empty.
+    pub name: String,
+    /// The port of its master, if it is a replica.
+    pub master: Option<u16>,
+    /// Whether it was down already.
+    pub is_down: bool,
+}
+
+/// The servers of a paste, and what there is to say about it.
+///
+/// # Errors
+/// Why it is no cluster for a drill, as a sentence.
+pub fn servers(paste: &str, lang: Lang) -> Result<(Vec<Candidate>, Vec<String>), String> {
+    let (nodes, remarks) = read(paste, lang)?;
+    let candidate = |node: &NodePlan| Candidate {
+        port: node.port,
+        name: node.runs.own_name().unwrap_or_default().into(),
+        master: node.master.and_then(|at| nodes.get(usize::from(at.0))).map(|master| master.port),
+        is_down: is_down(node),
+    };
+    Ok((nodes.iter().map(candidate).collect(), remarks))
+}
+
+/// The drill.
+///
+/// # Errors
+/// As [`servers`]; or nothing that ran has died.
+pub fn drill(outage: &Outage, lang: Lang) -> Result<Drill, String> {
+    let words = Words(lang);
+    let script = script(outage, read(&outage.nodes, lang)?.0)
+        .ok_or_else(|| words.say("own-nothing-died"))?;
+    let source = Source::Own(outage.clone());
+    let (cast, story, good) = (Cast::default(), Story::default(), Vec::new());
+    let mut drill = Drill { source, cast, script, story, words, good };
+    let mut shift = Shift::begin(Rc::new(drill.clone()))?;
+    let seen = &shift.desk.night.seen;
+    let error = seen.errors(OPENS.minus_ms(3000)).last().map(|(_, error)| format!("`{error}`"));
+    let alert = match error {
+        Some(_) => words.say("own-alert"),
+        None => words.count("own-alert-over", seen.felt(DIES).errors),
+    };
+    drill.good = repair(&mut shift, outage);
+    let good = Debrief::of(shift).own;
+    let rules = &mut drill.script.rules;
+    (rules.errors_max, rules.lost_max) =
+        (good.findings.felt.errors + LOOKING_ERRORS, good.findings.felt.lost * 2);
+    if good.judgement.flaws.iter().any(|flaw| matches!(flaw, Flaw::NoReplica(_))) {
+        rules.needs.retain(|need| *need != Need::Replicas);
+    }
+    let typed = drill.good.iter().filter_map(|step| match step {
+        Step::Line(line) => Some(format!("`{line}`")),
+        Step::Wait(_) | Step::Hint | Step::Stage => None,
+    });
+    let way = words.with("own-way", &[("lines", &words.list(typed))]);
+    let died = words.list(&drill.script.culprits);
+    let fate = words.say(if outage.is_for_good { "own-for-good" } else { "own-passing" });
+    drill.story = Story {
+        title: words.say("own-title"),
+        from: words.say("own-from"),
+        alert,
+        context: error.into_iter().chain([fate, words.say("own-settings")]).collect(),
+        hints: vec![words.say("own-hint-look"), words.say("own-hint-idea"), way.clone()],
+        cause: vec![words.with("own-cause", &[("ports", &died)])],
+        repair: vec![way],
+        ..Story::default()
+    };
+    Ok(drill)
+}
+
+fn read(paste: &str, lang: Lang) -> Result<(Vec<NodePlan>, Vec<String>), String> {
+    let words = Words(lang);
+    if paste.len() > PASTE_MAX {
+        return Err(words.count("own-too-many", SERVERS_MAX));
+    }
+    let found = copied::find(paste).map_err(|trouble| own::trouble(lang, &trouble))?;
+    match found.nodes.len() {
+        0 => Err(words.say("own-no-nodes")),
+        1..=SERVERS_MAX => {
+            let remarks = own::remarks(lang, &found.nodes, &found.remarks);
+            Ok((sim::machines(found.nodes), remarks))
+        }
+        _ => Err(words.count("own-too-many", SERVERS_MAX)),
+    }
+}
+
+fn is_down(node: &NodePlan) -> bool {
+    matches!(&node.runs, Runs::Known(known) if known.is_down())
+}
+
+fn script(outage: &Outage, nodes: Vec<NodePlan>) -> Option<Script> {
+    let config = vec![("appendonly".into(), "yes".into())];
+    let mut script = Script::of(Plan { nodes: nodes.clone(), config, ..Plan::cluster(1, 1, 0) });
+    (script.open, script.lessons) = (OPENS, vec!["09".into()]);
+    for node in &nodes {
+        let dies = outage.died.contains(&node.port) && !is_down(node);
+        if dies {
+            script.blows.push(Blow {
+                at: DIES,
+                action: Action::Kill(script.host(node.port)?),
+                job: None,
+            });
+            script.culprits.push(node.port);
+        }
+        if is_down(node) || dies && outage.is_for_good {
+            script.away.push((node.port, Instant::NEVER));
+        }
+        if let Some(name) = node.runs.own_name() {
+            script.machines.push(Machine { name: name.into(), ports: vec![node.port] });
+        }
+    }
+    (!script.blows.is_empty()).then_some(script)
+}
+
+/// Repairs it, and tells how.
+fn repair(shift: &mut Shift, outage: &Outage) -> Vec<Step> {
+    let script = shift.drill().script.clone();
+    let type_in = |shift: &mut Shift, line: String| drop(shift.take(Step::Line(line)));
+    type_in(shift, "app".into());
+    for port in script.culprits.iter().filter(|_| !outage.is_for_good) {
+        type_in(shift, format!("start {port}"));
+    }
+    for port in script.ports() {
+        let servers = trial::servers(&shift.desk.night);
+        let views =
+            || servers.iter().filter_map(|server| Some((server.port, server.view.as_ref()?)));
+        let master =
+            views().find(|(one, _)| *one == port).and_then(|(_, view)| view.myself().master);
+        if master.is_some_and(|master| views().all(|(_, view)| view.id != master)) {
+            type_in(shift, format!("redis-cli -p {port} CLUSTER FAILOVER TAKEOVER"));
+        }
+    }
+    let found = trial::try_out(&mut shift.desk.night.clone(), true);
+    let needs_fix = |flaw: &Flaw| matches!(flaw, Flaw::Uncovered(_) | Flaw::Open(_));
+    let entry = found.findings.servers.iter().find(|server| server.view.is_some());
+    if let Some(entry) = entry.filter(|_| found.judgement.flaws.iter().any(needs_fix)) {
+        let options = "--cluster-fix-with-unreachable-masters --cluster-yes";
+        type_in(
+            shift,
+            format!("yes yes | redis-cli --cluster fix 127.0.0.1:{} {options}", entry.port),
+        );
+    }
+    shift.tape(false).steps
+}

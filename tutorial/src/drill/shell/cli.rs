@@ -1,0 +1,224 @@
+//! `redis-cli` in a drill: one command, its own prompt, or `--cluster`.
+//!
+//! The servers and the cluster manager are the core's; here is only what the program does around them.
+
+use slotscope_core::{
+    client::{Value, router::HOPS_MAX},
+    config,
+    sim::{Action, HostIdx, Terminal},
+};
+
+use super::{Line, Pipes, Printed, Prompt, Took};
+
+/// After so long without an answer a person presses Ctrl-C: a command; the cluster manager.
+const PATIENCE_MS: u64 = 5000;
+const MANAGER_PATIENCE_MS: u64 = 120_000;
+/// After these a connection is not as a new one would be, so it is closed when `redis-cli` ends.
+const STICKY: [&str; 12] = [
+    "auth",
+    "hello",
+    "multi",
+    "watch",
+    "asking",
+    "readonly",
+    "subscribe",
+    "psubscribe",
+    "ssubscribe",
+    "monitor",
+    "requirepass",
+    "reply",
+];
+
+/// What stands before the command.
+struct Options<'a> {
+    port: Option<&'a str>,
+    password: Option<&'a str>,
+    follows: bool,
+    is_raw: bool,
+}
+
+impl Line<'_> {
+    pub(super) fn cli(&mut self, mut words: &[&str], pipes: Pipes<'_>) -> Printed {
+        let mut options =
+            Options { port: None, password: None, follows: false, is_raw: !pipes.is_terminal };
+        while let [option, rest @ ..] = words
+            && option.starts_with('-')
+        {
+            words = match (*option, rest) {
+                ("--cluster", _) => return self.manage(rest, pipes.input),
+                ("-p", [port, rest @ ..]) => {
+                    options.port = Some(port);
+                    rest
+                }
+                ("-a", [password, rest @ ..]) => {
+                    options.password = Some(password);
+                    rest
+                }
+                // All servers answer at one address.
+                ("-h", [_, rest @ ..]) => rest,
+                ("-c" | "--raw" | "--no-raw" | "--no-auth-warning", _) => {
+                    options.follows |= *option == "-c";
+                    options.is_raw = *option == "--raw" || options.is_raw && *option != "--no-raw";
+                    rest
+                }
+                _ => return Err(self.words.with("cli-options", &[("name", option)])),
+            };
+        }
+        let first = self.night.drill.script.ports()[0];
+        let mut port =
+            self.port(options.port.ok_or_else(|| self.words.count("cli-port", first))?)?;
+        let host = self.reach(port)?;
+        if let Some(password) = options.password {
+            let refused = self.send(host, &["AUTH", password]).as_error().map(str::to_owned);
+            self.shown.extend(refused.map(|error| format!("AUTH failed: {error}\n")));
+        }
+        if words.is_empty() && pipes.input.is_none() {
+            self.shell.prompt = Prompt::Cli { port, follows: options.follows };
+            return Ok(self.words.say("cli-prompt"));
+        }
+        let typed = pipes.input.filter(|_| words.is_empty()).unwrap_or_default();
+        let lines: Vec<Vec<String>> =
+            typed.lines().take(100).filter_map(|line| config::words(line).ok()).collect();
+        let mut lines: Vec<Vec<&str>> =
+            lines.iter().map(|line| line.iter().map(String::as_str).collect()).collect();
+        lines.push(words.to_vec());
+        let mut text = String::new();
+        for words in lines.iter().filter(|words| !words.is_empty()) {
+            let reply = self.ask(&mut port, words, options.follows)?;
+            text +=
+                if options.is_raw { raw(&reply) } else { reply.to_text() }.trim_end_matches('\n');
+            text.push('\n');
+        }
+        let is_sticky = |word: &&str| STICKY.iter().any(|one| word.eq_ignore_ascii_case(one));
+        if options.password.is_some() || lines.iter().flatten().any(is_sticky) {
+            self.hang_up(port);
+        }
+        Ok(text)
+    }
+
+    /// A line at the prompt of `redis-cli`.
+    pub(super) fn at_cli(&mut self, line: &str, mut port: u16, follows: bool) -> Printed {
+        let words = config::words(line).map_err(|_| self.words.say("open-quote"))?;
+        let words: Vec<&str> = words.iter().map(String::as_str).collect();
+        let first = words.first().map(|word| word.to_ascii_lowercase());
+        match first.as_deref() {
+            None => Ok(String::new()),
+            Some("exit" | "quit" | "^c") => {
+                self.hang_up(port);
+                self.shell.prompt = Prompt::Shell;
+                Ok(String::new())
+            }
+            Some(
+                "help" | "redis-cli" | "valkey-cli" | "log" | "app" | "map" | "df" | "jobs"
+                | "start" | "stop" | "restart",
+            ) => Err(self.words.say("cli-prompt")),
+            Some(_) if words.contains(&"|") => Err(self.words.say("cli-prompt")),
+            Some(_) => {
+                let reply = self.ask(&mut port, &words, follows)?;
+                self.shell.prompt = Prompt::Cli { port, follows };
+                Ok(reply.to_text())
+            }
+        }
+    }
+
+    /// A line for the cluster manager, which has asked.
+    pub(super) fn answer(&mut self, line: &str) -> Printed {
+        self.took = Took::Time;
+        self.night.act(if line == "^C" { Action::Interrupt } else { Action::Type(line.into()) });
+        let printed = self.managed(None);
+        // The terminal has shown the answer already.
+        Ok(printed.strip_prefix(&format!("{line}\n")).unwrap_or(&printed).to_owned())
+    }
+
+    fn manage(&mut self, words: &[&str], input: Option<&str>) -> Printed {
+        self.took = Took::Time;
+        let words = words.iter().map(|word| word.replace("localhost:", "127.0.0.1:")).collect();
+        self.night.act(Action::Manage(words));
+        Ok(self.managed(input))
+    }
+
+    /// Lets the manager work until it ends or asks the person.
+    fn managed(&mut self, input: Option<&str>) -> String {
+        let mut answers = input.unwrap_or_default().lines();
+        self.shell.prompt = loop {
+            self.night
+                .wait_for(MANAGER_PATIENCE_MS, |night| night.world.terminal() != Terminal::Busy);
+            let action = match (self.night.world.terminal(), answers.next()) {
+                (Terminal::Free, _) => break Prompt::Shell,
+                (Terminal::Asks, Some(answer)) => Action::Type(answer.into()),
+                (Terminal::Asks, None) if input.is_none() => break Prompt::Answer,
+                (Terminal::Asks | Terminal::Busy, _) => Action::Interrupt,
+            };
+            self.night.act(action);
+        };
+        self.is_good = self.night.seen.ended_well;
+        std::mem::take(&mut self.night.seen.printed)
+    }
+
+    /// The machine of a server that accepts a connection.
+    fn reach(&mut self, port: u16) -> Result<HostIdx, String> {
+        self.took = Took::Time;
+        let script = &self.night.drill.script;
+        let why = match script.host(port) {
+            Some(host) if self.night.is_up(host) => return Ok(host),
+            Some(_) if script.is_away(port, self.night.now()) => "No route to host",
+            Some(_) | None => "Connection refused",
+        };
+        Err(format!("Could not connect to Redis at 127.0.0.1:{port}: {why}"))
+    }
+
+    /// Sends a command, and follows redirections if it is to; `port` is who answered.
+    fn ask(&mut self, port: &mut u16, words: &[&str], follows: bool) -> Result<Value, String> {
+        let mut hops = 0;
+        loop {
+            let host = self.reach(*port)?;
+            let reply = self.send(host, words);
+            let error: Vec<&str> = reply.as_error().unwrap_or_default().split([' ', ':']).collect();
+            let ([kind @ ("MOVED" | "ASK"), slot, .., to], true) =
+                (error.as_slice(), follows && hops < HOPS_MAX)
+            else {
+                return Ok(reply);
+            };
+            (*port, hops) = (to.parse().unwrap_or(*port), hops + 1);
+            self.shown += &format!("-> Redirected to slot [{slot}] located at 127.0.0.1:{port}\n");
+            if *kind == "ASK" {
+                let host = self.reach(*port)?;
+                self.send(host, &["ASKING"]);
+            }
+        }
+    }
+
+    pub(super) fn send(&mut self, host: HostIdx, words: &[&str]) -> Value {
+        self.night.seen.answer = None;
+        let words = words.iter().map(|word| (*word).to_owned()).collect();
+        if let Some(reply) = self.night.act(Action::Command(host, words)) {
+            return reply;
+        }
+        // It comes later, and then as text; or never, after `SHUTDOWN`.
+        let is_over = self
+            .night
+            .wait_for(PATIENCE_MS, |night| night.seen.answer.is_some() || !night.is_up(host));
+        Value::Status(
+            self.night.seen.answer.take().unwrap_or_else(|| if is_over { "" } else { "^C" }.into()),
+        )
+    }
+
+    fn hang_up(&mut self, port: u16) {
+        if let Some(host) =
+            self.night.drill.script.host(port).filter(|host| self.night.is_up(*host))
+        {
+            self.night.act(Action::Command(host, vec!["QUIT".into()]));
+        }
+    }
+}
+
+/// A reply as `redis-cli` prints it into a pipe: no quotes, no numbers before the items.
+fn raw(reply: &Value) -> String {
+    if let Some(items) = reply.as_array() {
+        return items.iter().map(raw).collect::<Vec<_>>().join("\n");
+    }
+    let text = reply.as_error().or(reply.as_str()).map(|text| text.replace('\r', ""));
+    let number = reply.as_int().map(|n| n.to_string());
+    text.or(number)
+        .unwrap_or_else(|| if *reply == Value::Null { String::new() } else { reply.to_text() })
+}

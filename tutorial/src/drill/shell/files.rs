@@ -1,0 +1,117 @@
+//! The folder of each server, named after its port: `ls`, `du`, `df`, `rm`, and the files that can be read.
+//!
+//! A disk of the world is full or has room. Where a drill fills one, what fills it lies in `old/`, and only that
+//! can be removed.
+
+use slotscope_core::sim::{Action, HostIdx};
+
+use super::{Line, Printed, Took};
+
+/// What lies in `old/` of a full disk.
+const OLD: [&str; 3] = ["dump-0001.rdb", "dump-0002.rdb", "dump-0003.rdb"];
+
+impl Line<'_> {
+    pub(super) fn files(&mut self, name: &str, words: &[&str]) -> Printed {
+        let paths: Vec<&str> =
+            words.iter().copied().filter(|word| !word.starts_with('-')).collect();
+        let ports = self.night.drill.script.ports();
+        let lines: Vec<String> = match (name, paths.as_slice()) {
+            ("df", _) => ports.into_iter().map(|port| self.df(port)).collect(),
+            ("ls", [] | ["." | "*"]) => {
+                vec![ports.iter().map(|port| format!("{port}/  ")).collect()]
+            }
+            ("du", [] | ["." | "*"]) => {
+                ports.into_iter().filter_map(|port| self.du(port).ok()).collect()
+            }
+            ("rm", []) => return Err(self.words.say("usage-rm")),
+            ("ls", _) => paths.iter().map(|path| self.ls(path)).collect::<Result<_, _>>()?,
+            ("du", _) => {
+                paths.iter().map(|path| self.du(self.place(path)?.0)).collect::<Result<_, _>>()?
+            }
+            _ => paths.iter().map(|path| self.rm(path)).collect::<Result<_, _>>()?,
+        };
+        self.took = Took::Time;
+        Ok(lines.join("\n"))
+    }
+
+    /// The text of a file.
+    pub(super) fn text_of(&mut self, path: &str) -> Printed {
+        let (port, name) = self.place(path)?;
+        let text = match name {
+            "redis.log" => {
+                let lines = self.night.seen.log.iter().filter(|line| line.port == port);
+                Some(lines.map(|line| format!("{line}\n")).collect())
+            }
+            "nodes.conf" => self.night.world.image(self.machine(port)?).map(Into::into),
+            "redis.conf" => {
+                let config = self.night.world.directives_on_disk(self.machine(port)?);
+                config
+                    .map(|config| config.rewrite("").lines().skip(1).collect::<Vec<_>>().join("\n"))
+            }
+            _ => None,
+        };
+        let text =
+            text.ok_or_else(|| self.words.with("no-text", &[("name", &path), ("port", &port)]))?;
+        self.took = Took::Time;
+        Ok(text)
+    }
+
+    /// The server whose folder a path is in, and the rest of the path.
+    fn place<'a>(&self, path: &'a str) -> Result<(u16, &'a str), String> {
+        let within = path.trim_start_matches("./").trim_start_matches("/data/");
+        let (folder, rest) = within.split_once('/').unwrap_or((within, ""));
+        let first = self.night.drill.script.ports()[0];
+        let unknown = |_| self.words.with("no-text", &[("name", &path), ("port", &first)]);
+        Ok((self.port(folder).map_err(unknown)?, rest))
+    }
+
+    fn is_full(&self, host: HostIdx) -> bool {
+        self.night.world.hosts().get(usize::from(host.0)).is_some_and(|host| host.disk_full)
+    }
+
+    fn has_old(&self, host: HostIdx) -> bool {
+        self.night.drill.script.blows.iter().any(|blow| blow.action == Action::DiskFull(host, true))
+    }
+
+    fn df(&self, port: u16) -> String {
+        match self.machine(port).map(|host| self.is_full(host)) {
+            Ok(true) => format!("{port}/  20G  used 20G  100%"),
+            Ok(false) => format!("{port}/  20G  used  6G   30%"),
+            Err(_) => self.words.count("away", port),
+        }
+    }
+
+    fn du(&self, port: u16) -> Printed {
+        let is_full = self.is_full(self.machine(port)?);
+        Ok(if is_full { format!("14G  {port}/old\n20G  {port}") } else { format!(" 6G  {port}") })
+    }
+
+    fn ls(&self, path: &str) -> Printed {
+        let (port, rest) = self.place(path)?;
+        let host = self.machine(port)?;
+        if rest.starts_with("old") && self.has_old(host) {
+            return Ok(if self.is_full(host) { OLD.join("  ") } else { String::new() });
+        }
+        let config = self.night.world.directives_on_disk(host);
+        let names = [
+            config.is_some_and(|config| config.appendonly).then_some("appendonlydir/"),
+            self.has_old(host).then_some("dump.rdb  old/"),
+            Some("nodes.conf  redis.conf  redis.log"),
+        ];
+        Ok(names.into_iter().flatten().collect::<Vec<_>>().join("  "))
+    }
+
+    fn rm(&mut self, path: &str) -> Printed {
+        let (port, rest) =
+            self.place(path).map_err(|_| self.words.with("rm-needed", &[("name", &path)]))?;
+        let host = self.machine(port)?;
+        if rest.split('/').next() != Some("old") || rest.contains("..") {
+            return Err(self.words.with("rm-needed", &[("name", &path)]));
+        }
+        if !self.is_full(host) {
+            return Err(self.words.with("rm-nothing", &[("name", &path)]));
+        }
+        self.night.act(Action::DiskFull(host, false));
+        Ok(self.words.count("removed", port))
+    }
+}

@@ -1,0 +1,218 @@
+//! What stands behind a pipe, or reads a file: `grep`, `head`, `tail` and their kin, with their usual options.
+
+use regex_lite::RegexBuilder;
+
+use super::{Line, Printed};
+
+pub(super) const NAMES: [&str; 13] = [
+    "cat", "less", "more", "grep", "egrep", "head", "tail", "wc", "sort", "uniq", "cut", "awk",
+    "tr",
+];
+
+/// A command's options, each letter with its value, and its other words.
+#[derive(Default)]
+struct Arguments<'a> {
+    options: Vec<(char, &'a str)>,
+    words: Vec<&'a str>,
+}
+
+impl<'a> Arguments<'a> {
+    /// `switches` stand alone, `valued` take a value; `-5` is `-n 5`. `None` for another option.
+    fn read(words: &[&'a str], switches: &str, valued: &str) -> Option<Self> {
+        let (mut read, mut words) = (Self::default(), words.iter().copied());
+        while let Some(word) = words.next() {
+            let Some(mut letters) = word.strip_prefix('-').filter(|letters| !letters.is_empty())
+            else {
+                read.words.push(word);
+                continue;
+            };
+            if valued.contains('n') && letters.parse::<usize>().is_ok() {
+                read.options.push(('n', letters));
+                continue;
+            }
+            while let Some(letter) = letters.chars().next() {
+                letters = &letters[letter.len_utf8()..];
+                if valued.contains(letter) {
+                    read.options
+                        .push((letter, if letters.is_empty() { words.next()? } else { letters }));
+                    break;
+                }
+                read.options.push(switches.contains(letter).then_some((letter, ""))?);
+            }
+        }
+        Some(read)
+    }
+
+    fn value(&self, letter: char) -> Option<&'a str> {
+        self.options.iter().find(|(known, _)| *known == letter).map(|(_, value)| *value)
+    }
+
+    fn has(&self, letter: char) -> bool {
+        self.value(letter).is_some()
+    }
+
+    fn number(&self, letter: char) -> Option<usize> {
+        self.value(letter)?.parse().ok()
+    }
+}
+
+impl Line<'_> {
+    pub(super) fn filter(&mut self, name: &str, words: &[&str], input: Option<&str>) -> Printed {
+        let (switches, valued, form) = match name {
+            "grep" | "egrep" => {
+                ("ivcEFwo", "eABC", "grep [-i -v -c -w -o -E -F] [-A n] [-B n] [-C n] pattern")
+            }
+            "head" | "tail" => ("f", "n", "head -n 5, tail -n 5"),
+            "wc" => ("l", "", "wc -l"),
+            "sort" => ("ru", "", "sort [-r -u]"),
+            "uniq" => ("c", "", "uniq [-c]"),
+            "cut" => ("", "df", "cut -d ' ' -f 1,3"),
+            "awk" => ("", "F", "awk [-F :] '{print $1, $3}'"),
+            "tr" => ("", "d", "tr -d '\\r'"),
+            _ => ("", "", "cat 7000/redis.conf"),
+        };
+        let usage = self.words.with("usage-filter", &[("form", &form)]);
+        let mut arguments =
+            Arguments::read(words, switches, valued).ok_or_else(|| usage.clone())?;
+        let takes_program = name == "awk" || name.ends_with("grep") && !arguments.has('e');
+        if takes_program && !arguments.words.is_empty() {
+            let program = arguments.words.remove(0);
+            arguments.options.push(('e', program));
+        }
+        let text = match (arguments.words.as_slice(), input) {
+            ([], Some(text)) => text.to_owned(),
+            ([], None) => return Err(self.words.with("needs-input", &[("name", &name)])),
+            (paths, _) => paths
+                .iter()
+                .map(|path| self.text_of(path))
+                .collect::<Result<Vec<_>, _>>()?
+                .join("\n"),
+        };
+        if name == "egrep" {
+            arguments.options.push(('E', ""));
+        }
+        let kept = filtered(name, &arguments, text.lines().collect()).ok_or(usage)?;
+        self.is_good = !kept.is_empty() || !name.ends_with("grep");
+        Ok(kept.into_iter().map(|line| line + "\n").collect())
+    }
+}
+
+fn filtered(name: &str, arguments: &Arguments<'_>, mut lines: Vec<&str>) -> Option<Vec<String>> {
+    let count = || if arguments.has('n') { arguments.number('n') } else { Some(10) };
+    match name {
+        "grep" | "egrep" => return grep(arguments, &lines),
+        "cut" | "awk" => return columns(name, arguments, &lines),
+        "wc" => return Some(vec![lines.len().to_string()]),
+        "tr" => {
+            let gone: Vec<char> =
+                arguments.value('d')?.replace("\\r", "\r").replace("\\n", "\n").chars().collect();
+            return Some(lines.iter().map(|line| line.replace(gone.as_slice(), "")).collect());
+        }
+        "uniq" if arguments.has('c') => {
+            let alike = lines.chunk_by(|a, b| a == b);
+            return Some(alike.map(|same| format!("{:>7} {}", same.len(), same[0])).collect());
+        }
+        "uniq" => lines.dedup(),
+        "head" => lines.truncate(count()?),
+        "tail" => lines = lines.split_off(lines.len().saturating_sub(count()?)),
+        "sort" => {
+            lines.sort_by(|a, b| if arguments.has('r') { b.cmp(a) } else { a.cmp(b) });
+            lines.dedup_by(|a, b| arguments.has('u') && a == b);
+        }
+        _ => {}
+    }
+    Some(lines.into_iter().map(Into::into).collect())
+}
+
+fn grep(arguments: &Arguments<'_>, lines: &[&str]) -> Option<Vec<String>> {
+    let spelt = |(_, pattern): &(char, &str)| match (arguments.has('F'), arguments.has('E')) {
+        (true, _) => regex_lite::escape(pattern),
+        (false, true) => (*pattern).to_owned(),
+        (false, false) => extended(pattern),
+    };
+    let patterns: Vec<String> =
+        arguments.options.iter().filter(|(letter, _)| *letter == 'e').map(spelt).collect();
+    let edge = if arguments.has('w') { "\\b" } else { "" };
+    let pattern =
+        format!("{edge}(?:{}){edge}", Some(patterns).filter(|all| !all.is_empty())?.join("|"));
+    // A pattern that counts to thousands would keep a page busy.
+    let pattern = RegexBuilder::new(&pattern)
+        .case_insensitive(arguments.has('i'))
+        .size_limit(1 << 16)
+        .build()
+        .ok()?;
+    let hits: Vec<bool> =
+        lines.iter().map(|line| pattern.is_match(line) != arguments.has('v')).collect();
+    if arguments.has('c') {
+        return Some(vec![hits.iter().filter(|hit| **hit).count().to_string()]);
+    }
+    if arguments.has('o') {
+        let found =
+            lines.iter().flat_map(|line| pattern.find_iter(line)).filter(|found| !found.is_empty());
+        return Some(found.map(|found| found.as_str().into()).collect());
+    }
+    let around = |letter| arguments.number(letter).or(arguments.number('C')).unwrap_or(0).min(1000);
+    let is_shown = |at: usize| {
+        hits[at.saturating_sub(around('A'))..lines.len().min(at + around('B') + 1)].contains(&true)
+    };
+    Some((0..lines.len()).filter(|at| is_shown(*at)).map(|at| lines[at].into()).collect())
+}
+
+/// A basic regular expression as an extended one: there `\|` means "or", and `|` itself.
+fn extended(basic: &str) -> String {
+    let (mut pattern, mut signs) = (String::new(), basic.chars());
+    while let Some(sign) = signs.next() {
+        let (is_escaped, sign) =
+            if sign == '\\' { (true, signs.next().unwrap_or(sign)) } else { (false, sign) };
+        if is_escaped != "|+?(){}".contains(sign) {
+            pattern.push('\\');
+        }
+        pattern.push(sign);
+    }
+    pattern
+}
+
+/// `cut -d ' ' -f 1,3-5` and `awk '/master/ {print $1, $3}'`
+fn columns(name: &str, arguments: &Arguments<'_>, lines: &[&str]) -> Option<Vec<String>> {
+    if name == "cut" {
+        let range = |part: &str| {
+            let (first, last) = part.split_once('-').unwrap_or((part, part));
+            Some(
+                first.parse().ok()?..=if last.is_empty() {
+                    usize::MAX
+                } else {
+                    last.parse().ok()?
+                },
+            )
+        };
+        let wanted: Vec<_> = arguments.value('f')?.split(',').map(range).collect::<Option<_>>()?;
+        let between = arguments.value('d').filter(|between| !between.is_empty()).unwrap_or("\t");
+        let cut = |line: &&str| {
+            let fields = (1..)
+                .zip(line.split(between))
+                .filter(|(n, _)| wanted.iter().any(|range| range.contains(n)));
+            fields.map(|(_, field)| field).collect::<Vec<_>>().join(between)
+        };
+        return Some(lines.iter().map(cut).collect());
+    }
+    let (only, print) = arguments.value('e')?.split_once('{')?;
+    let only = only.trim();
+    let only = if only.is_empty() { only } else { only.strip_prefix('/')?.strip_suffix('/')? };
+    let only = RegexBuilder::new(only).size_limit(1 << 16).build().ok()?;
+    let print = print.trim().strip_suffix('}')?.trim().strip_prefix("print")?;
+    let field = |word: &str| word.trim().strip_prefix('$')?.parse::<usize>().ok();
+    let wanted: Vec<usize> = print.split(',').map(field).collect::<Option<_>>()?;
+    let print = |line: &&str| {
+        let mut fields = vec![*line];
+        match arguments.value('F') {
+            Some(between) => fields.extend(line.split(between)),
+            None => fields.extend(line.split_whitespace()),
+        }
+        wanted
+            .iter()
+            .map(|n| fields.get(*n).copied().unwrap_or_default())
+            .collect::<Vec<_>>()
+            .join(" ")
+    };
+    Some(lines.iter().filter(|line| only.is_match(line)).map(print).collect())
+}

@@ -1,0 +1,227 @@
+//! What somebody on call does beside `redis-cli`: `log`, `app`, `map`, `ping`, `jobs`; `start`, `stop`, `restart`.
+
+use std::collections::BTreeMap;
+
+use slotscope_core::{
+    sim::{Action, HostIdx},
+    time::Instant,
+};
+
+use super::{Line, Printed, Took};
+use crate::drill::{clock, script, seen::Logged, shift::SHIFT_MS};
+
+/// `app` looks back so far.
+const APP_MS: u64 = 10_000;
+/// A line of a log that comes again within this time is a repetition.
+const REPEAT_MS: u64 = 6000;
+/// A server that has not ended so long after it was asked to is killed, as a service manager does it.
+const STOP_MS: u64 = 15_000;
+/// Between the end of a process and its next start; and until it can be seen whether that worked.
+const PAUSE_MS: u64 = 1000;
+const BOOT_MS: u64 = 300;
+
+impl Line<'_> {
+    pub(super) fn machines(&mut self, name: &str, words: &[&str]) -> Printed {
+        let printed = match (name, words) {
+            ("log" | "logs" | "journalctl", _) => {
+                let ports =
+                    words.iter().filter(|word| !word.starts_with('-')).map(|word| self.port(word));
+                self.log(&ports.collect::<Result<Vec<_>, _>>()?)
+            }
+            ("app", _) => self.app(),
+            ("map", _) => self.map(),
+            ("date", _) => clock(self.night.now()),
+            ("ping", [from, to]) => self.ping(self.port(from)?, self.port(to)?),
+            ("ping", [to]) => {
+                let to = self.port(to)?;
+                let others = self.night.drill.script.ports().into_iter().filter(|from| *from != to);
+                others.map(|from| self.ping(from, to)).collect::<Vec<_>>().join("\n")
+            }
+            ("jobs" | "crontab", [] | ["-l"]) => self.jobs(),
+            ("jobs", [how @ ("stop" | "start"), job]) => self.set_job(job, *how == "start")?,
+            ("systemctl", [how @ ("start" | "stop" | "restart"), rest @ ..]) => {
+                return self.machines(how, rest);
+            }
+            ("start" | "stop" | "restart", [_, ..]) => {
+                let ports: Vec<u16> =
+                    words.iter().map(|word| self.port(word)).collect::<Result<_, _>>()?;
+                self.took = Took::Time;
+                let said = ports
+                    .into_iter()
+                    .map(|port| self.service(name, port).unwrap_or_else(|why| why));
+                said.collect::<Vec<_>>().join("\n")
+            }
+            ("sleep" | "wait", [time]) => {
+                let ms = script::ms(time).or_else(|_| script::ms(&format!("{time}s")));
+                let ms = ms.map_err(|_| self.words.say("usage-sleep"))?;
+                let end = self.night.drill.script.open.plus_ms(SHIFT_MS);
+                self.night.go_to(self.night.now().plus_ms(ms).min(end));
+                return Ok(String::new());
+            }
+            ("ping" | "jobs", _) => return Err(self.usage(name)),
+            ("sleep" | "wait", _) => return Err(self.usage("sleep")),
+            ("start" | "stop" | "restart" | "systemctl", _) => return Err(self.usage("start")),
+            _ => return Err(self.unknown(name)),
+        };
+        self.took = Took::Time;
+        Ok(printed)
+    }
+
+    /// The port that a word names: `7002`, `redis-7002`, `127.0.0.1:7002`.
+    pub(super) fn port(&self, word: &str) -> Result<u16, String> {
+        let script = &self.night.drill.script;
+        let mut numbers =
+            word.split(|sign: char| !sign.is_ascii_digit()).filter_map(|part| part.parse().ok());
+        numbers.find(|port| script.host(*port).is_some()).ok_or_else(|| {
+            self.words
+                .with("no-server", &[("name", &word), ("ports", &self.words.list(script.ports()))])
+        })
+    }
+
+    /// The machine of a port, if it can be reached.
+    pub(super) fn machine(&self, port: u16) -> Result<HostIdx, String> {
+        let drill = &self.night.drill;
+        let host =
+            drill.script.host(port).filter(|_| !drill.script.is_away(port, self.night.now()));
+        host.ok_or_else(|| {
+            let more = drill.story.away.as_ref().map(|more| format!("\n{more}"));
+            self.words.count("away", port) + &more.unwrap_or_default()
+        })
+    }
+
+    /// The logs of these servers, or of all. A replica without a master says the same three things every second,
+    /// so such lines are folded, as a system log does it.
+    fn log(&self, ports: &[u16]) -> String {
+        let lines = self
+            .night
+            .seen
+            .log
+            .iter()
+            .filter(|line| ports.is_empty() || ports.contains(&line.port));
+        let mut folded: Vec<(&Logged, u32, Instant)> = Vec::new();
+        let mut places = BTreeMap::new();
+        for line in lines {
+            let same: Option<&mut (_, u32, Instant)> =
+                places.get(&(line.port, &line.text)).and_then(|at: &usize| folded.get_mut(*at));
+            if let Some((_, more, last)) =
+                same.filter(|(.., last)| line.at.ms_since(*last) <= REPEAT_MS)
+            {
+                (*more, *last) = (*more + 1, line.at);
+            } else {
+                places.insert((line.port, &line.text), folded.len());
+                folded.push((line, 0, line.at));
+            }
+        }
+        let shown = |(line, more, last): &(&Logged, u32, Instant)| match more {
+            0 => line.to_string(),
+            _ => format!(
+                "{line} {}",
+                self.words.with("repeated", &[("n", more), ("time", &clock(*last))])
+            ),
+        };
+        folded.iter().map(shown).collect::<Vec<_>>().join("\n")
+    }
+
+    fn usage(&self, name: &str) -> String {
+        let ports = self.night.drill.script.ports();
+        self.words.with(
+            &format!("usage-{name}"),
+            &[("port", &ports[0]), ("other", &ports[ports.len() - 1])],
+        )
+    }
+
+    fn app(&self) -> String {
+        let (seen, since) = (&self.night.seen, self.night.now().minus_ms(APP_MS));
+        let mut errors: Vec<(&str, u32)> = Vec::new();
+        for (_, error) in seen.errors(since) {
+            match errors.iter_mut().find(|(known, _)| *known == error) {
+                Some((_, count)) => *count += 1,
+                None => errors.push((error, 1)),
+            }
+        }
+        let (felt, all) = (seen.felt(since), seen.writes(since).len() as u64);
+        let mut lines =
+            vec![self.words.with("app", &[("ok", &(all - felt.errors)), ("failed", &felt.errors)])];
+        lines.extend(errors.into_iter().map(|(error, count)| format!("  {count} x {error}")));
+        lines.extend((felt.lost > 0).then(|| self.words.count("app-missed", felt.lost)));
+        lines.extend((felt.stale > 0).then(|| self.words.count("app-stale", felt.stale)));
+        lines.join("\n")
+    }
+
+    fn map(&self) -> String {
+        let script = &self.night.drill.script;
+        let join = |ports: &[u16]| ports.iter().map(u16::to_string).collect::<Vec<_>>().join(" ");
+        if script.machines.is_empty() {
+            return join(&script.ports());
+        }
+        let lines = script
+            .machines
+            .iter()
+            .map(|machine| format!("{}: {}", machine.name, join(&machine.ports)));
+        lines.collect::<Vec<_>>().join("\n")
+    }
+
+    /// Between the machines of two servers, whether those run or not.
+    fn ping(&self, from: u16, to: u16) -> String {
+        let there_and_back = || {
+            let (from, to) = (self.machine(from).ok()?, self.machine(to).ok()?);
+            let way = |from, to| self.night.world.way_us(from, to).map(u64::from);
+            Some(way(from, to)? + way(to, from)?)
+        };
+        match there_and_back() {
+            Some(us) => format!("{from} -> {to}: 0% packet loss, time={} ms", us / 1000),
+            None => format!("{from} -> {to}: 100% packet loss"),
+        }
+    }
+
+    fn jobs(&self) -> String {
+        let jobs = &self.night.drill.script.jobs;
+        let lines = jobs.iter().map(|job| {
+            let id = if self.night.stopped.contains(&job.name) { "job-stopped" } else { "job" };
+            self.words.with(id, &[("name", &job.name), ("what", &job.says)])
+        });
+        let last = self.words.say(if jobs.is_empty() { "no-jobs" } else { "usage-jobs" });
+        lines.chain([last]).collect::<Vec<_>>().join("\n")
+    }
+
+    fn set_job(&mut self, name: &str, runs: bool) -> Printed {
+        if self.night.drill.script.jobs.iter().all(|job| job.name != name) {
+            return Err(self.words.with("no-such-job", &[("name", &name)]));
+        }
+        self.night.set_job(name, runs);
+        Ok(self
+            .words
+            .with(if runs { "job-runs-now" } else { "job-stopped-now" }, &[("name", &name)]))
+    }
+
+    fn service(&mut self, how: &str, port: u16) -> Printed {
+        let host = self.machine(port)?;
+        let runs = self.night.is_up(host);
+        match (how, runs) {
+            ("start", true) => return Ok(self.words.count("runs-already", port)),
+            ("stop", false) => return Ok(self.words.count("stopped-already", port)),
+            (_, true) => self.stop(host),
+            (_, false) => {}
+        }
+        if how == "stop" {
+            return Ok(self.words.count("stopped", port));
+        }
+        self.night.act(Action::Restart(host));
+        self.night.wait(BOOT_MS);
+        Ok(self.words.count(if self.night.is_up(host) { "started" } else { "ended-at-once" }, port))
+    }
+
+    fn stop(&mut self, host: HostIdx) {
+        // A signal needs no password.
+        let password =
+            self.night.world.directives(host).and_then(|config| config.value("requirepass"));
+        if let Some(password) = password.filter(|password| !password.is_empty()) {
+            self.send(host, &["AUTH", &password]);
+        }
+        self.night.act(Action::Command(host, vec!["SHUTDOWN".into()]));
+        if !self.night.wait_for(STOP_MS, |night| !night.is_up(host)) {
+            self.night.act(Action::Kill(host));
+        }
+        self.night.wait(PAUSE_MS);
+    }
+}

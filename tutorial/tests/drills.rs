@@ -1,0 +1,115 @@
+//! Does every written run of every drill end as its file says?
+//!
+//! A `*.run` file has one row `expect <verdict> <flaws> errors <n> lost <n>`, and `>` rows with what the line
+//! before them must print. `UPDATE=1` writes the `expect` rows anew; `DRILL=08 TRACE=yes` tells one drill.
+
+#![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
+
+#[path = "drills/debrief.rs"]
+mod debrief;
+#[path = "drills/folders.rs"]
+mod folders;
+#[path = "drills/shell.rs"]
+mod shell;
+
+use std::{env, fs, path::Path, rc::Rc};
+
+use slotscope_tutorial::{
+    Lang,
+    drill::{Cast, Debrief, Drill, Folder, Shift, Step, Verdict, clock},
+};
+
+/// The folder as it is on the disk now, with all of its runs.
+fn on_disk(id: &str) -> Folder {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("drills").join(id);
+    let read = |entry: std::io::Result<fs::DirEntry>| {
+        let entry = entry.unwrap();
+        (entry.file_name().into_string().unwrap(), fs::read_to_string(entry.path()).unwrap())
+    };
+    let mut files: Vec<_> = fs::read_dir(path).unwrap().map(read).collect();
+    files.sort();
+    Folder { id: id.into(), files }
+}
+
+fn begin(folder: &Folder, cast: &Cast) -> Shift {
+    let drill = Drill::read(folder, cast, Lang::En).unwrap_or_else(|fault| panic!("{fault}"));
+    Shift::begin(Rc::new(drill)).unwrap()
+}
+
+/// A drill of the shelf after these lines.
+fn typed(name: &str, lines: &[&str]) -> Shift {
+    let steps: Vec<Step> = lines.iter().map(|line| Step::Line((*line).into())).collect();
+    begin(&Folder::named(name).unwrap(), &Cast::default()).with(&steps)
+}
+
+/// Plays a run file, and notes what it should have seen and did not.
+fn play(mut shift: Shift, text: &str, wrong: &mut Vec<String>) -> Debrief {
+    for row in text.lines() {
+        if let Some(wanted) = row.strip_prefix("> ") {
+            let said = &shift.entries().last().unwrap().said;
+            wrong
+                .extend((!said.contains(wanted)).then(|| format!("`{wanted}` is not in:\n{said}")));
+        } else if let Some(step) = Step::read_all(row).unwrap().pop() {
+            let entry = shift.take(step).unwrap();
+            if env::var_os("TRACE").is_some() {
+                println!("{} {row}\n{}", clock(entry.at), entry.said);
+            }
+        }
+    }
+    Debrief::of(shift)
+}
+
+fn expectation(debrief: &Debrief) -> String {
+    let (judgement, felt) = (&debrief.own.judgement, debrief.own.findings.felt);
+    let flaws: String = judgement.flaws.iter().map(|flaw| format!(" {}", flaw.id())).collect();
+    format!("expect {}{flaws} errors {} lost {}", judgement.verdict().id(), felt.errors, felt.lost)
+}
+
+fn runs_end_as_written(id: &str) {
+    let folder = on_disk(id);
+    let mut wrong = Vec::new();
+    for (name, text) in folder.files.iter().filter(|(name, _)| name.ends_with(".run")) {
+        let twist =
+            name.trim_end_matches(".run").split_once('@').map(|(_, twist)| twist.to_owned());
+        let cast = Cast { twist, ..Cast::default() };
+        println!("===== {id}/{name}");
+        let debrief = play(begin(&folder, &cast), text, &mut wrong);
+        let (found, verdict) = (expectation(&debrief), debrief.own.judgement.verdict());
+        println!("{found}   again: {:?}", debrief.own.findings.again);
+        if env::var_os("UPDATE").is_some() {
+            let kept = text.lines().filter(|row| !row.starts_with("expect "));
+            let text = kept.chain([found.as_str(), ""]).collect::<Vec<_>>().join("\n");
+            fs::write(
+                Path::new(env!("CARGO_MANIFEST_DIR")).join("drills").join(id).join(name),
+                text,
+            )
+            .unwrap();
+        } else if !text.lines().any(|row| row == found) {
+            wrong.push(format!("{name}: {found}"));
+        }
+        // No update can make a trap pass, or a repair fail.
+        if (verdict == Verdict::Quiet) != (name.starts_with("good") || name.starts_with("other")) {
+            wrong.push(format!("{name} does not end as its name says: {found}"));
+        }
+        if name.starts_with("good") {
+            let cast = Cast { seed: 202_612, ..cast };
+            let dealt =
+                play(begin(&folder, &cast), &Drill::recast(&folder, &cast, text), &mut wrong);
+            if dealt.own.judgement.verdict() != Verdict::Quiet {
+                wrong.push(format!("{name} on other ports: {}", expectation(&dealt)));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{id}:\n{}", wrong.join("\n"));
+}
+
+#[test]
+fn every_run_ends_as_written() {
+    let only = env::var("DRILL").unwrap_or_default();
+    let shelf = Folder::shelf();
+    let failed = shelf
+        .iter()
+        .filter(|folder| folder.id.starts_with(&only))
+        .filter(|folder| std::panic::catch_unwind(|| runs_end_as_written(&folder.id)).is_err());
+    assert_eq!(failed.map(|folder| folder.id.as_str()).collect::<Vec<_>>(), [""; 0]);
+}
