@@ -11,6 +11,7 @@ use crate::{
     class::{self, ClassArgs},
     create_cluster::{self, ClusterArgs},
     create_sentinels::{self, SentinelsArgs},
+    drill::{self, DrillArgs},
     explain::{self, ExplainArgs},
     redis_cli,
     sheets::{SheetArgs, VerifyArgs},
@@ -28,6 +29,7 @@ const EXAMPLES: &str = "\
 Examples:
   slotscope                                      open the lab in the browser
   slotscope class                                the same for a class, on their phones
+  slotscope drill                                practise being on call
   slotscope attach 127.0.0.1:7000                watch a real cluster in the same picture; nothing is changed
   slotscope server --port 7000 --cluster-enabled yes
   slotscope create-cluster start                 six nodes on ports 7000 to 7005
@@ -52,6 +54,9 @@ pub(crate) enum Command {
     /// Show the lab to a class: students join with a phone, follow, and answer.
     #[command(after_help = class::EXAMPLES)]
     Class(ClassArgs),
+    /// Practise being on call: an alert, a terminal, and a cluster that you cannot see.
+    #[command(after_help = drill::EXAMPLES)]
+    Drill(DrillArgs),
     /// Watch a real Redis or Valkey cluster in the browser: roles, suspicions, events.
     #[command(after_help = attach::EXAMPLES)]
     Attach(AttachArgs),

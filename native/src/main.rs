@@ -8,6 +8,7 @@ mod cli;
 mod conversation;
 mod create_cluster;
 mod create_sentinels;
+mod drill;
 mod explain;
 mod lab;
 mod manage;
@@ -57,6 +58,7 @@ fn main() -> ExitCode {
         Some(Command::CreateSentinels(args)) => create_sentinels::run(&args),
         Some(Command::Example(entry)) => applications::example(&entry),
         Some(Command::ConsistencyTest(entry)) => applications::consistency_test(&entry),
+        Some(Command::Drill(args)) => drill::run(&args),
         Some(Command::Explain(args)) => explain::run(&args),
         Some(Command::Sheet(args)) => sheets::run(&args),
         Some(Command::Check(args)) => match check::run(&args) {

@@ -15,7 +15,7 @@ pub(crate) use self::assets::Assets;
 use crate::{cli::LabArgs, terminal::say};
 
 /// The lab's port, unless it is taken.
-const PORT: u16 = 7379;
+pub(crate) const PORT: u16 = 7379;
 
 /// Serves the lab until Ctrl-C.
 pub(crate) fn run(args: &LabArgs) -> anyhow::Result<()> {

@@ -39,7 +39,6 @@ use tokio::{
     task, time,
 };
 
-pub(crate) use self::disk::rewrite as replace_file;
 use self::{
     clock::Clock,
     disk::{NodesFile, OpenError},
@@ -48,6 +47,7 @@ use self::{
     options::Options,
     persist::{Files, LoadError},
 };
+pub(crate) use self::{disk::rewrite as replace_file, options::text::decode as decode_text};
 
 use crate::terminal::{complain, say};
 

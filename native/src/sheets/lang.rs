@@ -35,6 +35,11 @@ impl Lang {
         Self(said.as_deref().and_then(Listed::of_tag).unwrap_or_default())
     }
 
+    /// As the course has it.
+    pub(crate) const fn listed(self) -> Listed {
+        self.0
+    }
+
     /// As the names and rows of files have it.
     pub(crate) const fn tag(self) -> &'static str {
         self.0.id()

@@ -28,7 +28,7 @@ pub(super) fn read(name: &str, source: impl Read) -> Result<String, String> {
 ///
 /// Bytes of other encodings become U+FFFD: in a comment they do no harm, and the reader of lines
 /// refuses them anywhere else.
-pub(in crate::server) fn decode(bytes: &[u8]) -> Option<String> {
+pub(crate) fn decode(bytes: &[u8]) -> Option<String> {
     let wide = |unit: fn([u8; 2]) -> u16| {
         let units = bytes.as_chunks().0.iter().copied().map(unit);
         String::from_utf16_lossy(&units.collect::<Vec<_>>())

@@ -1,0 +1,77 @@
+//! A drill in a world, at this terminal. Lines may also come from a pipe: their end closes the alert.
+
+use std::{
+    io::{self, IsTerminal as _},
+    rc::Rc,
+};
+
+use anyhow::{Result, anyhow};
+use rustyline::{DefaultEditor, error::ReadlineError};
+use slotscope_tutorial::drill::{Debrief, Drill, Prompt, Shift, Step, clock};
+
+use super::{tell_alert, tell_prices, tell_verdict, tell_ways_on};
+use crate::terminal::say;
+
+pub(super) fn play(drill: Drill, wants_post_mortem: bool) -> Result<()> {
+    let words = drill.words;
+    let mut shift = Shift::begin(Rc::new(drill)).map_err(|why| anyhow!(why))?;
+    tell_alert(shift.drill());
+    say(&words.say("how-simulated"));
+    let mut editor = io::stdin().is_terminal().then(DefaultEditor::new).transpose()?;
+    loop {
+        say("");
+        let prompt = format!("{} {} ", clock(shift.now()), shift.prompt());
+        let Some(line) = next_line(editor.as_mut(), &prompt) else { break };
+        let step = match (line.trim(), shift.prompt()) {
+            ("" | "^C" | "clear", Prompt::Shell) => continue,
+            ("repaired" | "done" | "exit" | "quit", Prompt::Shell) => break,
+            ("alert", Prompt::Shell) => {
+                tell_alert(shift.drill());
+                continue;
+            }
+            ("hint", _) => Step::Hint,
+            _ => Step::Line(line),
+        };
+        match shift.take(step) {
+            Ok(entry) if entry.step == Step::Hint => {
+                say(&words.with("colleague", &[("what", &entry.said)]))
+            }
+            Ok(entry) => entry.said.lines().for_each(say),
+            Err(why) => say(&why),
+        }
+    }
+    let mut debrief = Debrief::of(shift);
+    while !debrief.is_whole() {
+        debrief.go_on();
+    }
+    tell_verdict(
+        debrief.shift.drill(),
+        &debrief.own.judgement,
+        &debrief.remarks(),
+        &debrief.numbers(),
+    );
+    tell_prices(&debrief);
+    tell_ways_on(&debrief, wants_post_mortem);
+    Ok(())
+}
+
+/// `None` at the end of the input.
+fn next_line(editor: Option<&mut DefaultEditor>, prompt: &str) -> Option<String> {
+    let Some(editor) = editor else {
+        let mut line = Vec::new();
+        io::BufRead::read_until(&mut io::stdin().lock(), b'\n', &mut line)
+            .ok()
+            .filter(|read| *read > 0)?;
+        let line = String::from_utf8_lossy(&line).trim().to_owned();
+        say(&format!("{prompt}{line}"));
+        return Some(line);
+    };
+    match editor.readline(prompt) {
+        Ok(line) => {
+            drop(editor.add_history_entry(&line));
+            Some(line)
+        }
+        Err(ReadlineError::Interrupted) => Some("^C".into()),
+        Err(_) => None,
+    }
+}
