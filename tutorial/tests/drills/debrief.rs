@@ -1,1 +1,96 @@
-//! x
+//! Does the debrief say what each line was worth, and does the stage show the same run?
+
+use std::rc::Rc;
+
+use slotscope_core::sim::World;
+use slotscope_tutorial::{
+    Lang,
+    drill::{Debrief, Drill, Flaw, Opened, Shift, Step, Tape, Verdict, own},
+};
+
+use crate::typed;
+
+fn whole(shift: Shift) -> Debrief {
+    let mut debrief = Debrief::of(shift);
+    while !debrief.is_whole() {
+        debrief.go_on();
+    }
+    debrief
+}
+
+const FORCED: [&str; 3] = ["app", "redis-cli -p 7005 CLUSTER FAILOVER FORCE", "start 7002"];
+
+#[test]
+fn a_line_costs_what_the_run_without_it_keeps() {
+    let mut debrief = Debrief::of(typed("08", &FORCED));
+    assert_eq!((debrief.prices_left(), debrief.turn()), (2, None));
+    debrief.go_on();
+    debrief.go_on();
+    let [force, start] = debrief.prices.as_slice() else { panic!("{:?}", debrief.prices) };
+    let lost = debrief.own.findings.felt.lost;
+    assert!(lost > 10 && force.lost == lost.cast_signed() && force.errors < 0, "{force:?}");
+    assert!(!start.is_harm() && start.spared.is_some(), "{start:?}");
+    assert_eq!((debrief.turn().unwrap().entry, debrief.fork()), (Some(1), 1));
+    // They had their OK long before the alert.
+    assert!(debrief.own.strip.lost.iter().all(|at| *at < debrief.shift.drill().script.open));
+    let text = debrief.post_mortem(Some("http://x"));
+    assert!(
+        text.contains(&format!("FORCE`: {} fewer errors, {lost} writes lost", -force.errors)),
+        "{text}"
+    );
+}
+
+#[test]
+fn time_alone_is_told_from_harm() {
+    let debrief = whole(typed("08", &["sleep 2m", "start 7002"]));
+    assert!(matches!(debrief.own.judgement.flaws[..], [Flaw::Slow(_)]));
+    assert!(debrief.remarks()[0].starts_with("Nothing that you typed did harm"));
+    assert!(debrief.nothing.unwrap().findings.failing.is_some());
+}
+
+#[test]
+fn the_stage_and_a_link_show_the_same_run() {
+    let debrief = whole(typed("08", &FORCED));
+    let scene = debrief.scene();
+    let end =
+        slotscope_core::time::Instant::from_millis(1000 * debrief.own.strip.seconds.len() as u64);
+    let world = World::replay(scene.plan, &scene.journal, end).unwrap();
+    let failed: u64 = debrief.own.strip.seconds.iter().map(|second| u64::from(second.failed)).sum();
+    assert_eq!(world.ledger(0).unwrap().errors, failed);
+
+    let Opened::Whole(tape) = Tape::open(&debrief.shift.tape(true).packed()) else { panic!() };
+    let drill = Drill::of_tape(&tape, Lang::Zh).unwrap();
+    let again = Debrief::of(Shift::begin(Rc::new(drill)).unwrap().with(&tape.steps));
+    assert_eq!(again.own.strip, debrief.own.strip);
+}
+
+fn outage(died: &[u16], is_for_good: bool) -> Shift {
+    let shift = typed("05", &["redis-cli -p 7000 CLUSTER NODES"]);
+    let outage =
+        own::Outage { nodes: shift.entries()[0].said.clone(), died: died.into(), is_for_good };
+    let shift = Shift::begin(Rc::new(own::drill(&outage, Lang::En).unwrap())).unwrap();
+    let Opened::Whole(tape) = Tape::open(&shift.tape(false).packed()) else { panic!() };
+    assert_eq!(Drill::of_tape(&tape, Lang::En).unwrap().good, shift.drill().good);
+    shift
+}
+
+#[test]
+fn an_own_outage_has_a_way_out_and_is_not_over_by_itself() {
+    for (died, is_for_good, line) in [
+        (&[7002][..], false, "start 7002"),
+        (&[7000, 7001], true, "TAKEOVER"),
+        (&[7002, 7005], true, "--cluster fix"),
+    ] {
+        let debrief = Debrief::of(outage(died, is_for_good));
+        assert_eq!(debrief.good.judgement.flaws, [], "{died:?}");
+        assert_ne!(debrief.own.judgement.verdict(), Verdict::Quiet, "{died:?}");
+        let good = &debrief.shift.drill().good;
+        assert!(
+            good.iter().any(|step| matches!(step, Step::Line(it) if it.contains(line))),
+            "{good:?}"
+        );
+    }
+    assert!(
+        own::servers("Call me Ishmael.", Lang::En).unwrap_err().starts_with("No node was found")
+    );
+}

@@ -1,1 +1,101 @@
-//! x
+//! Is each folder whole in both languages, and is a fault in one told with file and line?
+
+use std::collections::BTreeSet;
+
+use slotscope_tutorial::{
+    Lang,
+    drill::{Cast, Debrief, Drill, Flaw, Folder, of_month},
+};
+
+use crate::begin;
+
+#[test]
+fn each_cause_is_told_alike_in_both_languages() {
+    let code = |texts: &[String]| -> BTreeSet<String> {
+        texts.iter().flat_map(|text| text.split('`').skip(1).step_by(2)).map(Into::into).collect()
+    };
+    for folder in Folder::shelf() {
+        let first = Drill::read(&folder, &Cast::default(), Lang::En).unwrap();
+        for twist in first.script.twists.iter().cloned().map(Some).chain([None]) {
+            let cast = Cast { twist, ..Cast::default() };
+            let [en, zh] = Lang::ALL.map(|lang| Drill::read(&folder, &cast, lang).unwrap().story);
+            let name = format!("{} {:?}", folder.id, cast.twist);
+            assert!(en.title != zh.title && en.hints.len() == 3, "{name}");
+            assert!(!en.cause.is_empty() && !en.repair.is_empty(), "{name}");
+            for (en, zh) in [
+                (en.context, zh.context),
+                (en.hints, zh.hints),
+                (en.repair, zh.repair),
+                (en.notes, zh.notes),
+            ] {
+                assert_eq!((en.len(), code(&en)), (zh.len(), code(&zh)), "{name}");
+            }
+        }
+        assert_eq!(
+            first.story.again.is_some(),
+            !first.script.rules.again.is_empty(),
+            "{}",
+            folder.id
+        );
+    }
+}
+
+fn changed(file: &str, change: impl Fn(&str) -> String) -> Folder {
+    let mut folder = Folder::named("08").unwrap();
+    let (_, text) = folder.files.iter_mut().find(|(name, _)| name == file).unwrap();
+    *text = change(text);
+    folder
+}
+
+#[test]
+fn a_fault_is_told_with_file_line_and_what_was_expected() {
+    for (file, row, expected) in [
+        ("plan.txt", "explode 7002", "expected a row"),
+        ("plan.txt", "open soon", "expected a time"),
+        ("plan.txt", "machine box 7002", "expected the port of a server"),
+        ("plan.txt", "needs same colour", "no directive `colour`"),
+        ("plan.txt", "judge x: S: nod(1)", "column"),
+        ("drill.en.md", "## Words {#word}", "page, hints"),
+        ("good.run", "start 7002", "expected: $ line"),
+    ] {
+        let folder = changed(file, |text| format!("\n{row}\n{text}"));
+        let fault = Drill::read(&folder, &Cast::default(), Lang::En).unwrap_err().to_string();
+        assert!(
+            fault.starts_with(&format!("08-too-old/{file}:2: ")) && fault.contains(expected),
+            "{fault}"
+        );
+    }
+}
+
+#[test]
+fn files_from_windows_are_the_same_drill() {
+    let clean = Folder::named("8").unwrap();
+    let mut saved = clean.clone();
+    for (_, text) in &mut saved.files {
+        *text = format!("\u{feff}{}", text.replace('\n', " \r\n"));
+    }
+    let [clean, saved] =
+        [clean, saved].map(|it| Drill::read(&it, &Cast::default(), Lang::Zh).unwrap());
+    assert_eq!(
+        (clean.story, clean.good, clean.script.blows),
+        (saved.story, saved.good, saved.script.blows)
+    );
+}
+
+#[test]
+fn a_drill_can_ask_for_something_of_its_own() {
+    let folder = changed("plan.txt", |text| {
+        format!("judge 7005 leads: S: node(7005).role == master\n{text}")
+    });
+    let debrief = Debrief::of(begin(&folder, &Cast::default()));
+    assert_eq!(debrief.good.judgement.flaws, [Flaw::Unmet("7005 leads".into())]);
+}
+
+#[test]
+fn every_drill_has_its_month_before_one_comes_again() {
+    let count = Folder::shelf().len();
+    let months =
+        (2027..).flat_map(|year| (1..=12).map(move |month| of_month(year, month).unwrap()));
+    let ids: BTreeSet<String> = months.take(count).map(|(folder, _)| folder.id).collect();
+    assert_eq!(ids.len(), count);
+}

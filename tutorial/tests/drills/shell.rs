@@ -1,1 +1,149 @@
-//! x
+//! Does the terminal take what people type, and say something useful to the rest?
+
+use slotscope_tutorial::drill::{Debrief, LINE_MS, Prompt, Shift, Step};
+
+use crate::typed;
+
+fn said(shift: &mut Shift, line: &str) -> String {
+    shift.take(Step::Line(line.into())).unwrap().said.clone()
+}
+
+#[test]
+fn lines_print_what_a_shell_would() {
+    let mut shift = typed("00", &[]);
+    for (line, printed) in [
+        ("redis-cli -p 7000 PING", "PONG"),
+        ("valkey-cli -h localhost -p 7000 ECHO 'a b'", "\"a b\""),
+        ("redis-cli -p 7000 CONFIG GET appendonly | tail -1", "yes"),
+        ("for p in 700{0..2}; do echo $p; done | wc -l", "3"),
+        (
+            "for p in $(seq 7000 7001); do echo \"${p}:\" `redis-cli -p $p PING`; done",
+            "7000: PONG\n7001: PONG",
+        ),
+        (
+            "ID=$(redis-cli -p 7000 CLUSTER MYID); redis-cli -p 7001 CLUSTER NODES | grep -c $ID",
+            "2",
+        ),
+        (
+            "redis-cli -p 7000 CLUSTER NODES | awk '/myself/ {print $2, $3}'",
+            "127.0.0.1:7000@17000 myself,master",
+        ),
+        (
+            "redis-cli -p 7000 CLUSTER NODES | cut -d' ' -f3 | sort | uniq -c | head -n 1",
+            "      2 master",
+        ),
+        ("redis-cli -p 7000 INFO | grep -iE '^(ROLE|nothing):' 2>&1", "role:master"),
+        (
+            "redis-cli -p 7000 INFO | grep '^role\\|^nothing' -A 1",
+            "role:master\nconnected_slaves:1",
+        ),
+        ("echo a | grep b && echo found || echo none", "none"),
+        ("echo DBSIZE | redis-cli -p 7003 | wc -l", "1"),
+        ("grep appendonly 7000/redis.conf", "appendonly yes"),
+        (
+            "redis-cli -c -p 7000 SET foo 1",
+            "-> Redirected to slot [12182] located at 127.0.0.1:7005\nOK",
+        ),
+        ("redis-cli -p 7000 SUBSCRIBE news | wc -l; redis-cli -p 7000 PING", "3\nPONG"),
+        // As phones, Chinese keyboards and copied text have it.
+        ("$ Redis-cli -p 7000 ECHO “a b” ｜ head -1", "a b"),
+        ("redis-cli —cluster info localhost:7000 | grep -c slots", "3"),
+    ] {
+        assert_eq!(said(&mut shift, line), printed, "{line}");
+    }
+}
+
+#[test]
+fn a_mistake_gets_its_reason_and_costs_nothing() {
+    let mut shift = typed("04", &[]);
+    let open = shift.now();
+    for (line, reason) in [
+        ("frobnicate", "command not found"),
+        ("CLUSTER NODES", "redis-cli -p 7000 cluster"),
+        ("redis-cli PING", "Say which server"),
+        ("redis-cli -p 7009 PING", "There is no server 7009"),
+        ("start", "start 7000"),
+        ("start 9", "The servers are 7000, 7001"),
+        ("rm 7002/nodes.conf", "was not removed"),
+        ("rm -rf 7002/old/../appendonlydir", "was not removed"),
+        ("rm -rf /", "was not removed"),
+        ("jobs stop nobody", "There is no job nobody"),
+        ("echo 'open", "A quote is not closed"),
+        ("echo $(open", "A bracket is not closed"),
+        ("log |", "each side"),
+        ("for p in 1 2", "Write a loop on one line"),
+        ("echo $($($($($($(echo))))))", "nested too deeply"),
+        ("redis-cli -p 7000 CLUSTER FORGET <id>", "placeholder"),
+        ("echo a | grep -E '('", "It knows: grep"),
+        ("vim 7000/redis.conf", "CONFIG REWRITE"),
+        ("for a in {1..99}; do for b in {1..99}; do echo; done; done", "at most 200 commands"),
+    ] {
+        let said = said(&mut shift, line);
+        assert!(said.contains(reason), "{line}: {said}");
+        assert_eq!(shift.now(), open, "{line}");
+    }
+    assert!(shift.take(Step::Line("x".repeat(3000))).unwrap_err().contains("Nothing was run"));
+    said(&mut shift, "df");
+    assert_eq!(shift.now(), open.plus_ms(LINE_MS));
+    assert!(shift.entries().iter().all(|entry| !entry.is_deed));
+}
+
+#[test]
+fn programs_that_ask_have_the_keyboard_until_they_end() {
+    let mut shift = typed("00", &["redis-cli -p 7000"]);
+    assert_eq!(shift.prompt().to_string(), "127.0.0.1:7000>");
+    assert_eq!(said(&mut shift, "ping"), "PONG");
+    said(&mut shift, "exit");
+    assert!(said(&mut shift, "redis-cli --cluster reshard 127.0.0.1:7000").ends_with('?'));
+    assert_eq!(shift.prompt(), Prompt::Answer);
+    assert!(said(&mut shift, "1").contains("receiving node"));
+    said(&mut shift, "^C");
+    assert_eq!(shift.prompt(), Prompt::Shell);
+}
+
+#[test]
+fn a_log_says_once_what_a_server_says_every_second() {
+    let mut shift = typed("08", &[]);
+    let [folded, whole] = ["log 7005", "cat 7005/redis.log"].map(|look| {
+        said(&mut shift, &format!("{look} | grep -c 'Connection refused'")).parse::<u32>().unwrap()
+    });
+    assert!(folded == 1 && whole > 10, "{folded} {whole}");
+}
+
+#[test]
+fn a_stopped_job_finishes_its_pass_and_can_run_again() {
+    // The backup has just paused 7002.
+    let mut shift = typed("10", &["sleep 47", "jobs stop backup", "sleep 5"]);
+    assert_eq!(said(&mut shift, "redis-cli -p 7002 PING"), "PONG");
+    said(&mut shift, "jobs start backup; sleep 40");
+    assert!(said(&mut shift, "redis-cli -p 7002 PING").contains("no answer"));
+}
+
+#[test]
+fn a_shift_ends_and_is_judged_all_the_same() {
+    let mut shift = typed("00", &["sleep 60m"]);
+    assert!(shift.take(Step::Wait(1)).unwrap_err().contains("This shift is over"));
+    assert_eq!(Debrief::of(shift).own.findings.felt.errors, 0);
+}
+
+/// Pieces of lines in an order that nobody would type: there is an answer, and the tape plays the same again.
+#[test]
+fn no_line_ends_a_drill() {
+    use slotscope_core::rng::{Rng, Seed};
+    let pieces: Vec<&str> = "redis-cli -p 7002 7002/ old --cluster call fix 127.0.0.1:7000 $( ) ` ' \" \\ | ; && \
+         for in do done $p ${ grep head cut awk tr uniq -n -d -f -A - 99999999999999999999 {1..3} 好 rm ls cat log \
+         stop ping jobs MULTI MONITOR BLPOP 0 DEBUG SHUTDOWN = * [ \n"
+        .split(' ')
+        .collect();
+    let mut rng = Rng::new(Seed::from_u64(28));
+    let first = typed("04", &[]);
+    for _ in 0..12 {
+        let mut shift = first.clone();
+        for _ in 0..150 {
+            let count = 1 + rng.below(6);
+            let mut piece = || pieces[rng.below(u32::try_from(pieces.len()).unwrap()) as usize];
+            said(&mut shift, &(0..count).map(|_| piece()).collect::<Vec<_>>().join(" "));
+        }
+        assert_eq!(first.with(&shift.tape(false).steps).entries(), shift.entries());
+    }
+}
