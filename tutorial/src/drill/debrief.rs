@@ -217,19 +217,25 @@ impl Price {
         // A cluster that stays down is never hit again, and nobody can ask it what is gone.
         let (spared, caused) = (only(without, with), only(with, without));
         let is_down = |flaw: &Option<Flaw>| matches!(flaw, Some(Flaw::Failing(_)));
+        // What a dead disk took along only shows once its slots are served again. That line is not to blame.
+        let has =
+            |outcome: &Outcome, is_it: fn(&Flaw) -> bool| outcome.judgement.flaws.iter().any(is_it);
+        let only_shows = has(without, |flaw| matches!(flaw, Flaw::Uncovered(_)))
+            && !has(with, |flaw| matches!(flaw, Flaw::Lost(_)));
         Self {
             entry,
             errors: more(|outcome| outcome.findings.felt.errors, CHANCE_ERRORS),
-            lost: more(|outcome| outcome.findings.felt.lost, 0),
+            lost: if only_shows { 0 } else { more(|outcome| outcome.findings.felt.lost, 0) },
             spared: spared.clone().filter(|_| !is_down(&caused)),
             caused: caused.filter(|_| !is_down(&spared)),
         }
     }
 
-    /// Whether the run would have been better without it in some way.
+    /// Whether the run would have been better without it in some way. Errors that bought something are no harm.
     #[must_use]
     pub const fn is_harm(&self) -> bool {
-        self.errors > 0 || self.lost > 0 || self.caused.is_some()
+        let has_bought = self.lost < 0 || self.spared.is_some();
+        self.errors > 0 && !has_bought || self.lost > 0 || self.caused.is_some()
     }
 
     /// What it did, in a few words each, with whether that is harm.

@@ -135,6 +135,7 @@ pub enum Flaw {
 pub struct Judgement {
     /// The worst first.
     pub flaws: Vec<Flaw>,
+    lost: u64,
 }
 
 impl Rules {
@@ -287,7 +288,7 @@ impl Judgement {
             flaws.push(Flaw::Unseen);
         }
         flaws.sort_by_key(|flaw| std::cmp::Reverse(flaw.verdict()));
-        Self { flaws }
+        Self { flaws, lost: found.felt.lost }
     }
 
     /// The result.
@@ -300,7 +301,9 @@ impl Judgement {
     #[must_use]
     pub fn sentences(&self, words: Words) -> Vec<String> {
         if self.flaws.is_empty() {
-            return vec![words.say("flawless")];
+            return vec![
+                words.count(if self.lost == 0 { "flawless" } else { "loss-kept-down" }, self.lost),
+            ];
         }
         self.flaws.iter().map(|flaw| flaw.say(words)).collect()
     }

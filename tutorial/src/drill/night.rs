@@ -10,6 +10,8 @@ use slotscope_core::{
 
 use super::{Drill, seen::Seen};
 
+/// So long after the alert nothing more can be done: every price is another run of this length.
+const SHIFT_MS: u64 = 1_800_000;
 /// A world keeps only its latest records: they are read at least so often.
 const READ_MS: u64 = 2000;
 /// How often somebody who waits for a server looks whether it is done.
@@ -57,6 +59,11 @@ impl Night {
 
     pub(super) const fn now(&self) -> Instant {
         self.world.now()
+    }
+
+    /// How much of the shift is left.
+    pub(super) fn left_ms(&self) -> u64 {
+        self.drill.script.open.plus_ms(SHIFT_MS).ms_since(self.now())
     }
 
     pub(super) fn go_to(&mut self, until: Instant) {

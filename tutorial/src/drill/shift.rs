@@ -16,9 +16,7 @@ pub const LINE_MS: u64 = 5000;
 pub const HINT_MS: u64 = 30_000;
 /// What it takes to look at the stage.
 pub const STAGE_MS: u64 = 60_000;
-/// After so long nothing more can be done: every price is another run of this length.
-pub(super) const SHIFT_MS: u64 = 1_800_000;
-/// Nor after so many steps or bytes: a run has to fit into a link.
+/// A shift also ends after so many steps or bytes: a run has to fit into a link.
 const STEPS_MAX: usize = 300;
 const TYPED_MAX: usize = 30_000;
 /// No line is longer, in characters.
@@ -65,7 +63,7 @@ impl Desk {
                 (said, Took::Time) => (said, LINE_MS),
                 (said, Took::Nothing) => (said, 0),
             },
-            Step::Wait(ms) => (String::new(), (*ms).min(self.left_ms())),
+            Step::Wait(ms) => (String::new(), (*ms).min(self.night.left_ms())),
             Step::Stage => (String::new(), STAGE_MS),
             Step::Hint => match self.night.drill.story.hints.get(self.hints) {
                 Some(hint) => {
@@ -78,10 +76,6 @@ impl Desk {
         self.night.wait(ms);
         self.night.forget_records();
         said
-    }
-
-    fn left_ms(&self) -> u64 {
-        self.night.drill.script.open.plus_ms(SHIFT_MS).ms_since(self.night.now())
     }
 }
 
@@ -123,7 +117,7 @@ impl Shift {
                 line.trim().replace("\\\n", " ").replace('\n', "; ").replace(char::is_control, " ");
         }
         let typed: usize = self.entries.iter().map(|entry| entry.step.to_string().len()).sum();
-        if self.desk.left_ms() == 0 || self.entries.len() >= STEPS_MAX || typed > TYPED_MAX {
+        if self.desk.night.left_ms() == 0 || self.entries.len() >= STEPS_MAX || typed > TYPED_MAX {
             return Err(words.say("shift-over"));
         }
         let before = self.desk.clone();

@@ -5,10 +5,10 @@ use std::rc::Rc;
 use slotscope_core::sim::World;
 use slotscope_tutorial::{
     Lang,
-    drill::{Debrief, Drill, Flaw, Opened, Shift, Step, Tape, Verdict, own},
+    drill::{Cast, Debrief, Drill, Flaw, Folder, Opened, Shift, Step, Tape, Verdict, own},
 };
 
-use crate::typed;
+use crate::{begin, typed};
 
 fn whole(shift: Shift) -> Debrief {
     let mut debrief = Debrief::of(shift);
@@ -38,6 +38,19 @@ fn a_line_costs_what_the_run_without_it_keeps() {
         text.contains(&format!("FORCE`: {} fewer errors, {lost} writes lost", -force.errors)),
         "{text}"
     );
+}
+
+#[test]
+fn a_line_is_not_blamed_for_what_a_dead_disk_took() {
+    let cast = Cast { twist: Some("dead-disk".into()), ..Cast::default() };
+    let shift = begin(&Folder::named("08").unwrap(), &cast);
+    let debrief = whole(shift.with(&shift.drill().good));
+    assert!(
+        debrief.own.findings.felt.lost > 10 && !debrief.prices[0].is_harm(),
+        "{:?}",
+        debrief.prices
+    );
+    assert_eq!(debrief.turn().unwrap().entry, None);
 }
 
 #[test]

@@ -8,7 +8,7 @@ use slotscope_core::{
 };
 
 use super::{Line, Printed, Took};
-use crate::drill::{clock, script, seen::Logged, shift::SHIFT_MS};
+use crate::drill::{clock, script, seen::Logged};
 
 /// `app` looks back so far.
 const APP_MS: u64 = 10_000;
@@ -54,8 +54,7 @@ impl Line<'_> {
             ("sleep" | "wait", [time]) => {
                 let ms = script::ms(time).or_else(|_| script::ms(&format!("{time}s")));
                 let ms = ms.map_err(|_| self.words.say("usage-sleep"))?;
-                let end = self.night.drill.script.open.plus_ms(SHIFT_MS);
-                self.night.go_to(self.night.now().plus_ms(ms).min(end));
+                self.night.wait(ms.min(self.night.left_ms()));
                 return Ok(String::new());
             }
             ("ping" | "jobs", _) => return Err(self.usage(name)),

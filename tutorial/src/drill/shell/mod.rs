@@ -210,6 +210,9 @@ impl Line<'_> {
         if self.commands > COMMANDS_MAX {
             return Err(self.words.count("too-many-commands", COMMANDS_MAX));
         }
+        if self.night.left_ms() == 0 {
+            return Err(self.words.say("shift-over"));
+        }
         let [name, rest @ ..] = words else { return Ok(String::new()) };
         if let (Some((name, value)), []) = (assignment(name), rest) {
             self.shell.variables.insert(name.into(), value.into());
