@@ -41,7 +41,7 @@ pub(crate) struct DrillArgs {
     /// Play in a simulated cluster: no processes, and the clock stands while you think.
     #[arg(long)]
     simulated: bool,
-    /// Another cause behind the same alert: 1, 2, or its name.
+    /// Another cause behind the same alert: 1 or 2; 0 is the first one.
     #[arg(long)]
     twist: Option<String>,
     /// Deal out the ports anew; the same number gives the same drill.
@@ -50,7 +50,7 @@ pub(crate) struct DrillArgs {
     /// Your own outage: a file with what CLUSTER NODES printed. It is simulated.
     #[arg(long, value_name = "FILE")]
     own: Option<PathBuf>,
-    /// The servers that died in it, by port or address.
+    /// The servers that died in it, by port or address; a host stands for all of its servers.
     #[arg(long, requires = "own", value_delimiter = ',', value_name = "SERVERS")]
     died: Vec<String>,
     /// They cannot be started again.
@@ -105,7 +105,7 @@ fn chosen(args: &DrillArgs, name: &str, words: Words) -> Result<(Folder, Cast)> 
         // A number does not give the cause away.
         let twists = Drill::read(&folder, &Cast::default(), words.0)?.script.twists;
         let counted = twist.parse().ok().and_then(|n: usize| twists.get(n.checked_sub(1)?));
-        cast.twist = Some(counted.unwrap_or(twist).clone());
+        cast.twist = (twist != "0").then(|| counted.unwrap_or(twist).clone());
     }
     cast.seed = args.seed.unwrap_or(cast.seed);
     Ok((folder, cast))
@@ -141,16 +141,17 @@ fn own_outage(args: &DrillArgs, file: &Path, words: Words) -> Result<Drill> {
     };
     let known =
         || format!("--died takes: {}", servers.iter().map(called).collect::<Vec<_>>().join(","));
-    let port = |name: &String| {
+    let ports = |name: &String| {
         let is_meant = |it: &&own::Candidate| match it.name.as_str() {
             "" => name.rsplit(':').next() == Some(&it.port.to_string()),
-            own => own == name || own.rsplit_once(':').is_some_and(|(host, _)| host == name),
+            address => address == name || own::machine_of(address) == name,
         };
-        let found = servers.iter().find(is_meant).map(|it| it.port);
-        found.with_context(|| format!("{name} is not in {}; {}", file.display(), known()))
+        let found: Vec<u16> = servers.iter().filter(is_meant).map(|it| it.port).collect();
+        ensure!(!found.is_empty(), "{name} is not in {}; {}", file.display(), known());
+        Ok(found)
     };
     ensure!(!args.died.is_empty(), "say what died; {}", known());
-    let died = args.died.iter().map(port).collect::<Result<_>>()?;
+    let died = args.died.iter().map(ports).collect::<Result<Vec<_>>>()?.concat();
     own::drill(&own::Outage { nodes, died, is_for_good: args.for_good }, words.0)
         .map_err(|why| anyhow!(why))
 }
@@ -179,7 +180,8 @@ fn tell_verdict(
     for (name, what) in numbers {
         say(&words.with("pair", &[("name", name), ("what", what)]));
     }
-    story.again.iter().for_each(|line| say(&format!("({line})")));
+    let was_hit = numbers.iter().any(|(name, _)| *name == words.say("same-blow"));
+    story.again.iter().filter(|_| was_hit).for_each(|line| say(&format!("({line})")));
     say(&format!("\n== {} ==", story.title));
     story.cause.iter().chain(&story.repair).for_each(|line| say(line));
     if let Some(lesson) = drill.script.lessons.first() {
@@ -200,7 +202,10 @@ fn tell_prices(debrief: &Debrief) {
         }
         price.say(words).iter().for_each(|(what, _)| say(&format!("          {what}")));
     }
-    if let Some(turn) = debrief.turn() {
+    if debrief.prices.len() > 1 {
+        say(&format!("({})", words.say("prices-how")));
+    }
+    if let Some(turn) = debrief.turn().filter(|turn| turn.entry.is_some()) {
         say(&words.with("lost-from", &[("time", &clock(turn.at))]));
     }
 }
@@ -222,8 +227,8 @@ fn tell_ways_on(debrief: &Debrief, wants_post_mortem: bool) {
     if let (Some(cast), Source::Folder(id)) = (drill.other_cause(), &drill.source) {
         let name = Folder::named(id).map_or_else(|| id.clone(), |folder| folder.number().into());
         let twist = drill.script.twists.iter().position(|one| Some(one) == cast.twist.as_ref());
-        let twist = twist.map(|at| format!(" --twist {}", at + 1)).unwrap_or_default();
-        let line = format!("slotscope drill {name}{twist} --seed {}", cast.seed);
+        let twist = twist.map_or(0, |at| at + 1);
+        let line = format!("slotscope drill {name} --twist {twist} --seed {}", cast.seed);
         say(&drill.words.with("other-cause", &[("line", &line)]));
     }
     link.iter().for_each(|link| say(&drill.words.with("link", &[("link", link)])));

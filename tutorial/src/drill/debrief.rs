@@ -183,7 +183,7 @@ impl Debrief {
     #[must_use]
     pub fn numbers(&self) -> Vec<(String, String)> {
         let words = self.shift.drill().words;
-        let row = |id: &str, outcome: &Outcome| (words.say(id), outcome.findings.felt.say(words));
+        let row = |id: &str, outcome: &Outcome| (words.say(id), outcome.findings.say(words));
         let rows = [
             Some(row("you", &self.own)),
             Some(row("good-run", &self.good)),

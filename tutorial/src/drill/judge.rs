@@ -12,6 +12,8 @@ use super::{Drill, Machine, Need, Rules, Words};
 
 /// A killed master takes along what it had not sent to its replica yet. That is nobody's fault.
 const IN_FLIGHT_MAX: u64 = 3;
+/// A failover that takes longer has a node timeout that is far above Redis' own 15 seconds.
+const FAILOVER_MAX_S: u64 = 60;
 
 /// What users have felt.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -110,14 +112,18 @@ pub enum Flaw {
     Unwritten(Vec<u16>, String),
     /// A check of the drill, by its name.
     Unmet(String),
-    /// After the second blow writes go on failing.
-    AgainDown,
+    /// After the second blow writes have failed for so many seconds, and go on.
+    AgainDown(u64),
     /// The second blow costs so many confirmed writes.
     AgainLost(u64),
     /// So many confirmed writes are gone, more than had to.
     Lost(u64),
     /// This master has no replica that copies.
     NoReplica(u16),
+    /// This replica does not copy, though its master has another one.
+    NoLink(u16),
+    /// After the second blow writes fail for so many seconds, until the cluster has helped itself.
+    AgainSlow(u64),
     /// This server could run, and does not.
     Stopped(u16),
     /// This job is needed, and was stopped.
@@ -201,10 +207,12 @@ impl Flaw {
             | Self::Differs(..)
             | Self::Unwritten(..)
             | Self::Unmet(_)
-            | Self::AgainDown
+            | Self::AgainDown(_)
             | Self::AgainLost(_) => Verdict::Rings,
             Self::Lost(_)
             | Self::NoReplica(_)
+            | Self::NoLink(_)
+            | Self::AgainSlow(_)
             | Self::Stopped(_)
             | Self::JobStopped(_)
             | Self::Late(_)
@@ -224,7 +232,9 @@ impl Flaw {
             Self::Differs(..) => "differs",
             Self::Unwritten(..) => "unwritten",
             Self::Unmet(_) => "unmet",
-            Self::AgainDown => "again-down",
+            Self::AgainDown(_) => "again-down",
+            Self::AgainSlow(_) => "again-slow",
+            Self::NoLink(_) => "no-link",
             Self::AgainLost(_) => "again-lost",
             Self::Lost(_) => "lost",
             Self::NoReplica(_) => "no-replica",
@@ -244,17 +254,22 @@ impl Flaw {
             Self::Failing(name) | Self::Unmet(name) | Self::JobStopped(name) => {
                 words.with(&id, &[("name", name)])
             }
-            Self::Uncovered(n) | Self::NoReplica(n) | Self::Stopped(n) => words.count(&id, n),
+            Self::Uncovered(n) | Self::NoReplica(n) | Self::NoLink(n) | Self::Stopped(n) => {
+                words.count(&id, n)
+            }
             Self::Open(slot) => words.count(&id, slot),
             Self::NotRestarted(ports) => words.with(&id, &[("ports", &words.list(ports))]),
             Self::Differs(port, name) => words.with(&id, &[("ports", port), ("name", name)]),
             Self::Unwritten(ports, name) => {
                 words.with(&id, &[("ports", &words.list(ports)), ("name", name)])
             }
-            Self::AgainLost(n) | Self::Lost(n) | Self::Late(n) | Self::Slow(n) => {
-                words.count(&id, n)
-            }
-            Self::AgainDown | Self::Unseen => words.say(&id),
+            Self::AgainDown(n)
+            | Self::AgainSlow(n)
+            | Self::AgainLost(n)
+            | Self::Lost(n)
+            | Self::Late(n)
+            | Self::Slow(n) => words.count(&id, n),
+            Self::Unseen => words.say(&id),
         }
     }
 }
@@ -268,9 +283,12 @@ impl Judgement {
         flaws.extend(of_slots(&found.servers));
         flaws.extend(found.unmet.iter().cloned().map(Flaw::Unmet));
         match found.again {
-            Some(again) if !again.is_served => flaws.push(Flaw::AgainDown),
+            Some(again) if !again.is_served => flaws.push(Flaw::AgainDown(again.felt.bad_seconds)),
             Some(again) if again.felt.lost > IN_FLIGHT_MAX => {
                 flaws.push(Flaw::AgainLost(again.felt.lost))
+            }
+            Some(again) if again.felt.bad_seconds > FAILOVER_MAX_S => {
+                flaws.push(Flaw::AgainSlow(again.felt.bad_seconds))
             }
             Some(_) | None => {}
         }
@@ -327,6 +345,17 @@ impl Felt {
     }
 }
 
+impl Findings {
+    /// The numbers. Of a cluster that is still down nobody can say that nothing is lost.
+    #[must_use]
+    pub fn say(&self, words: Words) -> String {
+        if self.failing.is_none() || self.felt.lost > 0 {
+            return self.felt.say(words);
+        }
+        words.with("errors-go-on", &[("errors", &words.count("n-errors", self.felt.errors))])
+    }
+}
+
 impl Again {
     /// What it cost.
     #[must_use]
@@ -362,8 +391,17 @@ fn unmet(need: &Need, found: &Findings) -> Option<Flaw> {
                 let mut views = servers().filter_map(|server| server.view.as_ref());
                 views.any(|view| view.myself().master == id && view.repl.link == MasterLink::Up)
             };
-            ports(&|server| server.is_master() && !is_copied(server))
+            let is_cut_off = |server: &Server| {
+                server.view.as_ref().is_some_and(|view| {
+                    view.myself().is_replica && view.repl.link != MasterLink::Up
+                })
+            };
+            let alone = ports(&|server| server.is_master() && !is_copied(server));
+            // While a master is missing, that is the news.
+            let cut_off = ports(&is_cut_off).filter(|_| found.failing.is_none());
+            alone
                 .map(|ports| Flaw::NoReplica(ports[0]))
+                .or(cut_off.map(|ports| Flaw::NoLink(ports[0])))
         }
         Need::Restarts => ports(&|server| !server.was_started).map(Flaw::NotRestarted),
         Need::Same(name) => {

@@ -92,7 +92,14 @@ impl Night {
     }
 
     pub(super) fn act(&mut self, action: Action) -> Option<Value> {
-        self.deeds += u32::from(action.is_deed());
+        let is_deed = match &action {
+            // That is one command for all servers, and may only look.
+            Action::Manage(words) if words.len() > 2 && words[0] == "call" => {
+                Action::Command(HostIdx(0), words[2..].to_vec()).is_deed()
+            }
+            other => other.is_deed(),
+        };
+        self.deeds += u32::from(is_deed);
         let reply = self.world.interject(action);
         self.seen.read(&self.world);
         reply

@@ -23,6 +23,8 @@ const DIES: Instant = Instant::from_millis(20_000);
 const OPENS: Instant = Instant::from_millis(50_000);
 /// A paste has to fit into a link, with the steps.
 const PASTE_MAX: usize = 20_000;
+/// A good run begins with a look.
+const LOOK: &str = "app";
 /// What a minute of looking costs while every write fails.
 const LOOKING_ERRORS: u64 = 600;
 
@@ -92,17 +94,22 @@ pub fn drill(outage: &Outage, lang: Lang) -> Result<Drill, String> {
         rules.needs.retain(|need| *need != Need::Replicas);
     }
     let typed = drill.good.iter().filter_map(|step| match step {
-        Step::Line(line) => Some(format!("`{line}`")),
+        Step::Line(line) => {
+            Some(format!("`{line}`")).filter(|_| line != LOOK || drill.good.len() == 1)
+        }
         Step::Wait(_) | Step::Hint | Step::Stage => None,
     });
     let way = words.with("own-way", &[("lines", &words.list(typed))]);
     let died = words.list(&drill.script.culprits);
     let fate = words.say(if outage.is_for_good { "own-for-good" } else { "own-passing" });
+    let named = |node: &NodePlan| Some(format!("{} = {}", node.port, node.runs.own_name()?));
+    let names = words.list(drill.script.plan.nodes.iter().filter_map(named));
+    let names = (!names.is_empty()).then(|| words.with("own-names", &[("names", &names)]));
     drill.story = Story {
         title: words.say("own-title"),
         from: words.say("own-from"),
         alert,
-        context: error.into_iter().chain([fate, words.say("own-settings")]).collect(),
+        context: error.into_iter().chain([fate, words.say("own-settings")]).chain(names).collect(),
         hints: vec![words.say("own-hint-look"), words.say("own-hint-idea"), way.clone()],
         cause: vec![words.with("own-cause", &[("ports", &died)])],
         repair: vec![way],
@@ -127,6 +134,12 @@ fn read(paste: &str, lang: Lang) -> Result<(Vec<NodePlan>, Vec<String>), String>
     }
 }
 
+/// `10.0.0.2` of `10.0.0.2:6379`.
+#[must_use]
+pub fn machine_of(address: &str) -> &str {
+    address.rsplit_once(':').map_or(address, |(host, _)| host)
+}
+
 fn is_down(node: &NodePlan) -> bool {
     matches!(&node.runs, Runs::Known(known) if known.is_down())
 }
@@ -148,8 +161,11 @@ fn script(outage: &Outage, nodes: Vec<NodePlan>) -> Option<Script> {
         if is_down(node) || dies && outage.is_for_good {
             script.away.push((node.port, Instant::NEVER));
         }
-        if let Some(name) = node.runs.own_name() {
-            script.machines.push(Machine { name: name.into(), ports: vec![node.port] });
+        if let Some(name) = node.runs.own_name().map(machine_of) {
+            match script.machines.iter_mut().find(|machine| machine.name == name) {
+                Some(machine) => machine.ports.push(node.port),
+                None => script.machines.push(Machine { name: name.into(), ports: vec![node.port] }),
+            }
         }
     }
     (!script.blows.is_empty()).then_some(script)
@@ -159,7 +175,7 @@ fn script(outage: &Outage, nodes: Vec<NodePlan>) -> Option<Script> {
 fn repair(shift: &mut Shift, outage: &Outage) -> Vec<Step> {
     let script = shift.drill().script.clone();
     let type_in = |shift: &mut Shift, line: String| drop(shift.take(Step::Line(line)));
-    type_in(shift, "app".into());
+    type_in(shift, LOOK.into());
     for port in script.culprits.iter().filter(|_| !outage.is_for_good) {
         type_in(shift, format!("start {port}"));
     }

@@ -12,6 +12,8 @@ use crate::predicate::Facts;
 pub const GRACE_MS: u64 = 10_000;
 /// For so long the second blow is watched, after its last part.
 pub const AGAIN_MS: u64 = 40_000;
+/// And for so much longer while writes fail: a long node timeout is slow, not broken.
+const LONGER_MS: u64 = 80_000;
 /// In so much of the end of that, no write may fail.
 pub const SERVED_MS: u64 = 10_000;
 
@@ -79,12 +81,18 @@ fn again(mut night: Night) -> Again {
             night.act(action);
         }
     }
+    let is_served =
+        |night: &Night| night.seen.errors(night.now().minus_ms(SERVED_MS)).next().is_none();
     night.wait(AGAIN_MS);
+    let limit = night.now().plus_ms(LONGER_MS);
+    while !is_served(&night) && night.now() < limit {
+        night.wait(SERVED_MS);
+    }
     let mut lost = night.seen.gone(&night.world, from);
     lost.retain(|at| !before.contains(at));
     Again {
         felt: super::Felt { lost: lost.len() as u64, ..night.seen.felt(from) },
-        is_served: night.seen.errors(night.now().minus_ms(SERVED_MS)).next().is_none(),
+        is_served: is_served(&night),
     }
 }
 

@@ -107,3 +107,27 @@ fn an_own_outage_has_a_way_out_and_is_not_over_by_itself() {
         own::servers("Call me Ishmael.", Lang::En).unwrap_err().starts_with("No node was found")
     );
 }
+
+#[test]
+fn own_addresses_can_be_typed_and_tell_the_machines() {
+    let mut nodes = typed("05", &["redis-cli -p 7000 CLUSTER NODES"]).entries()[0].said.clone();
+    for n in 0..6 {
+        let address = format!("10.0.0.{}:{}", n % 3, 6379 + n / 3);
+        nodes = nodes.replace(&format!("127.0.0.1:700{n}@1700{n}"), &format!("{address}@16379"));
+    }
+    let died = vec![own::servers(&nodes, Lang::En).unwrap().0[0].port];
+    let drill = own::drill(&own::Outage { nodes, died, is_for_good: false }, Lang::En).unwrap();
+    assert!(drill.script.machines.iter().all(|machine| machine.ports.len() == 2));
+    let lines = [
+        "redis-cli -h 10.0.0.0 PING",
+        "redis-cli -h 10.0.0.0 -p 6380 PING",
+        "redis-cli --cluster check 10.0.0.1:6379",
+    ];
+    let shift =
+        Shift::begin(Rc::new(drill)).unwrap().with(&lines.map(|line| Step::Line(line.into())));
+    for (entry, said) in
+        shift.entries().iter().zip(["Connection refused", "PONG", "All 16384 slots covered"])
+    {
+        assert!(entry.said.contains(said), "{entry:?}");
+    }
+}

@@ -45,6 +45,8 @@ fn lines_print_what_a_shell_would() {
             "-> Redirected to slot [12182] located at 127.0.0.1:7005\nOK",
         ),
         ("redis-cli -p 7000 SUBSCRIBE news | wc -l; redis-cli -p 7000 PING", "3\nPONG"),
+        ("seq 7000 7001 | xargs -I{} redis-cli -p {} PING | cut -c 1-2", "PO\nPO"),
+        ("redis-cli -p 7005 --scan --pattern 'fo*' | xargs -n 1 echo key", "key foo"),
         // As phones, Chinese keyboards and copied text have it.
         ("$ Redis-cli -p 7000 ECHO “a b” ｜ head -1", "a b"),
         ("redis-cli —cluster info localhost:7000 | grep -c slots", "3"),
@@ -85,6 +87,7 @@ fn a_mistake_gets_its_reason_and_costs_nothing() {
     assert!(shift.take(Step::Line("x".repeat(3000))).unwrap_err().contains("Nothing was run"));
     said(&mut shift, "df");
     assert_eq!(shift.now(), open.plus_ms(LINE_MS));
+    said(&mut shift, "redis-cli --cluster call 127.0.0.1:7000 DBSIZE");
     assert!(shift.entries().iter().all(|entry| !entry.is_deed));
 }
 

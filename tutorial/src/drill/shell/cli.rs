@@ -10,8 +10,9 @@ use slotscope_core::{
 
 use super::{Line, Pipes, Printed, Prompt, Took};
 
-/// After so long without an answer a person presses Ctrl-C: a command; the cluster manager.
-const PATIENCE_MS: u64 = 5000;
+/// After so long without an answer a person presses Ctrl-C: a command (`SHUTDOWN` waits ten seconds for
+/// replicas); the cluster manager.
+const PATIENCE_MS: u64 = 12_000;
 const MANAGER_PATIENCE_MS: u64 = 120_000;
 /// After these a connection is not as a new one would be, so it is closed when `redis-cli` ends.
 const STICKY: [&str; 12] = [
@@ -31,6 +32,7 @@ const STICKY: [&str; 12] = [
 
 /// What stands before the command.
 struct Options<'a> {
+    host: &'a str,
     port: Option<&'a str>,
     password: Option<&'a str>,
     follows: bool,
@@ -38,9 +40,16 @@ struct Options<'a> {
 }
 
 impl Line<'_> {
-    pub(super) fn cli(&mut self, mut words: &[&str], pipes: Pipes<'_>) -> Printed {
-        let mut options =
-            Options { port: None, password: None, follows: false, is_raw: !pipes.is_terminal };
+    pub(super) fn cli(&mut self, words: &[&str], pipes: Pipes<'_>) -> Printed {
+        let mut options = Options {
+            host: "",
+            port: None,
+            password: None,
+            follows: false,
+            is_raw: !pipes.is_terminal,
+        };
+        let mut keys = ["KEYS", ""];
+        let mut words = words;
         while let [option, rest @ ..] = words
             && option.starts_with('-')
         {
@@ -54,8 +63,15 @@ impl Line<'_> {
                     options.password = Some(password);
                     rest
                 }
-                // All servers answer at one address.
-                ("-h", [_, rest @ ..]) => rest,
+                ("-h", [host, rest @ ..]) => {
+                    options.host = host;
+                    rest
+                }
+                ("--scan", [] | ["--pattern", _]) => {
+                    (options.is_raw, keys[1]) = (true, rest.last().unwrap_or(&"*"));
+                    words = &keys;
+                    break;
+                }
                 ("-c" | "--raw" | "--no-raw" | "--no-auth-warning", _) => {
                     options.follows |= *option == "-c";
                     options.is_raw = *option == "--raw" || options.is_raw && *option != "--no-raw";
@@ -65,8 +81,13 @@ impl Line<'_> {
             };
         }
         let first = self.night.drill.script.ports()[0];
-        let mut port =
-            self.port(options.port.ok_or_else(|| self.words.count("cli-port", first))?)?;
+        let own = self.own_port(&format!("{}:{}", options.host, options.port.unwrap_or("6379")));
+        let mut port = match (own, options.port) {
+            (Some(port), _) => port,
+            // All other servers answer at one address.
+            (None, Some(port)) => self.port(port)?,
+            (None, None) => return Err(self.words.count("cli-port", first)),
+        };
         let host = self.reach(port)?;
         if let Some(password) = options.password {
             let refused = self.send(host, &["AUTH", password]).as_error().map(str::to_owned);
@@ -132,7 +153,11 @@ impl Line<'_> {
 
     fn manage(&mut self, words: &[&str], input: Option<&str>) -> Printed {
         self.took = Took::Time;
-        let words = words.iter().map(|word| word.replace("localhost:", "127.0.0.1:")).collect();
+        let address = |word: &&str| match self.own_port(word) {
+            Some(port) => format!("127.0.0.1:{port}"),
+            None => word.replace("localhost:", "127.0.0.1:"),
+        };
+        let words = words.iter().map(address).collect();
         self.night.act(Action::Manage(words));
         Ok(self.managed(input))
     }

@@ -111,6 +111,9 @@ impl Line<'_> {
         if !self.is_full(host) {
             return Err(self.words.with("rm-nothing", &[("name", &path)]));
         }
+        if rest.ends_with(".rdb") && !rest.contains(['*', '?']) {
+            return Err(self.words.count("rm-one", port));
+        }
         self.night.act(Action::DiskFull(host, false));
         Ok(self.words.count("removed", port))
     }

@@ -66,7 +66,7 @@ impl Line<'_> {
             "wc" => ("l", "", "wc -l"),
             "sort" => ("ru", "", "sort [-r -u]"),
             "uniq" => ("c", "", "uniq [-c]"),
-            "cut" => ("", "df", "cut -d ' ' -f 1,3"),
+            "cut" => ("", "cdf", "cut -d ' ' -f 1,3; cut -c 1-8"),
             "awk" => ("", "F", "awk [-F :] '{print $1, $3}'"),
             "tr" => ("", "d", "tr -d '\\r'"),
             _ => ("", "", "cat 7000/redis.conf"),
@@ -185,7 +185,19 @@ fn columns(name: &str, arguments: &Arguments<'_>, lines: &[&str]) -> Option<Vec<
                 },
             )
         };
-        let wanted: Vec<_> = arguments.value('f')?.split(',').map(range).collect::<Option<_>>()?;
+        let wanted: Vec<_> = arguments
+            .value('f')
+            .or(arguments.value('c'))?
+            .split(',')
+            .map(range)
+            .collect::<Option<_>>()?;
+        if arguments.has('c') {
+            let is_wanted = |(n, _): &(usize, char)| wanted.iter().any(|range| range.contains(n));
+            let cut = |line: &&str| {
+                (1..).zip(line.chars()).filter(is_wanted).map(|(_, sign)| sign).collect()
+            };
+            return Some(lines.iter().map(cut).collect());
+        }
         let between = arguments.value('d').filter(|between| !between.is_empty()).unwrap_or("\t");
         let cut = |line: &&str| {
             let fields = (1..)

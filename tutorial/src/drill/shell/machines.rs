@@ -69,12 +69,21 @@ impl Line<'_> {
     /// The port that a word names: `7002`, `redis-7002`, `127.0.0.1:7002`.
     pub(super) fn port(&self, word: &str) -> Result<u16, String> {
         let script = &self.night.drill.script;
+        if let Some(port) = self.own_port(word) {
+            return Ok(port);
+        }
         let mut numbers =
             word.split(|sign: char| !sign.is_ascii_digit()).filter_map(|part| part.parse().ok());
         numbers.find(|port| script.host(*port).is_some()).ok_or_else(|| {
             self.words
                 .with("no-server", &[("name", &word), ("ports", &self.words.list(script.ports()))])
         })
+    }
+
+    /// The port that stands for an address of somebody's own cluster.
+    pub(super) fn own_port(&self, address: &str) -> Option<u16> {
+        let mut nodes = self.night.drill.script.plan.nodes.iter();
+        nodes.find(|node| node.runs.own_name() == Some(address)).map(|node| node.port)
     }
 
     /// The machine of a port, if it can be reached.

@@ -223,7 +223,11 @@ impl Line<'_> {
         match name.as_str() {
             "help" | "man" | "?" => Ok(self.words.say("help")),
             "sudo" | "export" | "time" => self.command(rest, pipes),
-            "echo" => Ok(rest.join(" ") + "\n"),
+            "echo" => {
+                let text = rest.iter().copied().skip_while(|word| ["-n", "-e"].contains(word));
+                Ok(text.collect::<Vec<_>>().join(" ") + "\n")
+            }
+            "xargs" => self.xargs(rest, pipes),
             "yes" => Ok(format!("{}\n", rest.first().unwrap_or(&"y")).repeat(8)),
             "seq" => Ok(syntax::counted(&format!("{{{}}}", rest.join(".."))).join("\n")),
             "redis-cli" | "valkey-cli" | "keydb-cli" => self.cli(rest, pipes),
@@ -233,10 +237,34 @@ impl Line<'_> {
         }
     }
 
+    /// `xargs command`, `xargs -n 1 command`, `xargs -I {} command {}`
+    fn xargs(&mut self, words: &[&str], pipes: Pipes<'_>) -> Printed {
+        let items: Vec<&str> = pipes.input.unwrap_or_default().split_whitespace().collect();
+        let (mark, each, command) = match *words {
+            ["-I", mark, ref command @ ..] => (Some(mark), 1, command),
+            ["-I{}", ref command @ ..] => (Some("{}"), 1, command),
+            ["-n", "1", ref command @ ..] | ["-n1", ref command @ ..] => (None, 1, command),
+            _ => (None, items.len().max(1), words),
+        };
+        let mut all = String::new();
+        for some in items.chunks(each) {
+            let filled = |word: &&str| {
+                mark.map_or_else(|| (*word).into(), |mark| word.replace(mark, some[0]))
+            };
+            let line: Vec<String> = command.iter().map(filled).collect();
+            let line = line
+                .iter()
+                .map(String::as_str)
+                .chain(some.iter().copied().filter(|_| mark.is_none()));
+            all += &self.command(&line.collect::<Vec<_>>(), Pipes { input: None, ..pipes })?;
+        }
+        Ok(all)
+    }
+
     /// Why a word is no command, and what to type instead.
     fn unknown(&self, name: &str) -> String {
         let id = match name {
-            "ssh" | "cd" | "kubectl" | "docker" | "ps" | "top" => "one-terminal",
+            "ssh" | "cd" | "kubectl" | "docker" | "ps" | "top" | "uptime" => "one-terminal",
             "vi" | "vim" | "nano" | "sed" => "no-editor",
             "kill" | "pkill" | "redis-server" | "valkey-server" | "reboot" => "use-start",
             "cluster" | "info" | "config" | "get" | "dbsize" | "role" => "is-for-server",
