@@ -184,7 +184,7 @@ fn tell_verdict(
     story.again.iter().filter(|_| was_hit).for_each(|line| say(&format!("({line})")));
     say(&format!("\n== {} ==", story.title));
     story.cause.iter().chain(&story.repair).for_each(|line| say(line));
-    if let Some(lesson) = drill.script.lessons.first() {
+    if let Some(lesson) = &drill.script.explained_in {
         say(&words.count("lesson-explains", lesson.trim_start_matches('0')));
     }
 }

@@ -44,6 +44,8 @@ pub struct Price {
     pub errors: i64,
     /// So many more are gone because of it; fewer if negative.
     pub lost: i64,
+    /// Of so many writes that are gone either way, it has destroyed the last copy.
+    pub wiped: u64,
     /// The worst thing, beside those numbers, that is only so without it.
     pub spared: Option<Flaw>,
     /// The worst thing that is only so with it.
@@ -135,7 +137,7 @@ impl Debrief {
     #[must_use]
     pub fn turn(&self) -> Option<Turn> {
         let first = *self.own.strip.lost.first().filter(|_| self.prices_left() == 0)?;
-        Some(match self.prices.iter().find(|price| price.lost > 0) {
+        Some(match self.prices.iter().find(|price| price.lost > 0 || price.wiped > 0) {
             Some(price) => {
                 Turn { at: self.shift.entries()[price.entry].at, entry: Some(price.entry) }
             }
@@ -184,13 +186,20 @@ impl Debrief {
     pub fn numbers(&self) -> Vec<(String, String)> {
         let words = self.shift.drill().words;
         let row = |id: &str, outcome: &Outcome| (words.say(id), outcome.findings.say(words));
+        // Its numbers may be the best of all, until tonight.
+        let idle = |outcome: &Outcome| {
+            let (name, numbers) = row("no-deed", outcome);
+            let is_hidden =
+                outcome.findings.failing.is_none() && outcome.judgement.verdict() == Verdict::Rings;
+            (
+                name,
+                words.list([numbers].into_iter().chain(is_hidden.then(|| words.say("but-rings")))),
+            )
+        };
         let rows = [
-            Some(row("you", &self.own)),
+            Some(row("you-since", &self.own)),
             Some(row("good-run", &self.good)),
-            self.nothing
-                .as_ref()
-                .filter(|_| !self.shift.before.is_empty())
-                .map(|it| row("no-deed", it)),
+            self.nothing.as_ref().filter(|_| !self.shift.before.is_empty()).map(idle),
             self.own.findings.again.map(|again| (words.say("same-blow"), again.say(words))),
         ];
         rows.into_iter().flatten().collect()
@@ -222,10 +231,15 @@ impl Price {
             |outcome: &Outcome, is_it: fn(&Flaw) -> bool| outcome.judgement.flaws.iter().any(is_it);
         let only_shows = has(without, |flaw| matches!(flaw, Flaw::Uncovered(_)))
             && !has(with, |flaw| matches!(flaw, Flaw::Lost(_)));
+        let lost = if only_shows { 0 } else { more(|outcome| outcome.findings.felt.lost, 0) };
+        // A line that has brought them back leaves none to be saved, either.
+        let wiped = without.saveable.saturating_sub(with.saveable);
+        let wiped = if wiped > 2 * lost.unsigned_abs() + CHANCE_ERRORS { wiped } else { 0 };
         Self {
             entry,
+            wiped,
             errors: more(|outcome| outcome.findings.felt.errors, CHANCE_ERRORS),
-            lost: if only_shows { 0 } else { more(|outcome| outcome.findings.felt.lost, 0) },
+            lost: if wiped > 0 { 0 } else { lost },
             spared: spared.clone().filter(|_| !is_down(&caused)),
             caused: caused.filter(|_| !is_down(&spared)),
         }
@@ -235,7 +249,7 @@ impl Price {
     #[must_use]
     pub const fn is_harm(&self) -> bool {
         let has_bought = self.lost < 0 || self.spared.is_some();
-        self.errors > 0 && !has_bought || self.lost > 0 || self.caused.is_some()
+        self.errors > 0 && !has_bought || self.wiped > 0 || self.lost > 0 || self.caused.is_some()
     }
 
     /// What it did, in a few words each, with whether that is harm.
@@ -249,6 +263,7 @@ impl Price {
         let parts = [
             number(self.errors, "errors-more", "errors-fewer"),
             number(self.lost, "lost-more", "lost-fewer"),
+            (self.wiped > 0).then(|| (words.count("wiped", self.wiped), true)),
             self.caused.as_ref().map(|one| (flaw("caused", one), true)),
             self.spared.as_ref().map(|one| (flaw("spared", one), false)),
         ];

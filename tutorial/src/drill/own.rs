@@ -147,7 +147,7 @@ fn is_down(node: &NodePlan) -> bool {
 fn script(outage: &Outage, nodes: Vec<NodePlan>) -> Option<Script> {
     let config = vec![("appendonly".into(), "yes".into())];
     let mut script = Script::of(Plan { nodes: nodes.clone(), config, ..Plan::cluster(1, 1, 0) });
-    (script.open, script.lessons) = (OPENS, vec!["09".into()]);
+    (script.open, script.explained_in) = (OPENS, Some("09".into()));
     for node in &nodes {
         let dies = outage.died.contains(&node.port) && !is_down(node);
         if dies {

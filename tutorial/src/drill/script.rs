@@ -28,8 +28,10 @@ pub struct Script {
     pub level: u8,
     /// How long a person needs.
     pub minutes: u8,
-    /// The lessons that it builds on; the first explains it.
+    /// The lessons that one should know before.
     pub lessons: Vec<String>,
+    /// The lesson that explains it.
+    pub explained_in: Option<String>,
     /// The names of its other causes.
     pub twists: Vec<String>,
     /// Whether a seed deals out its ports.
@@ -127,7 +129,7 @@ pub enum Aim {
 }
 
 const EXPECTED: &str = "expected a row of a world (seed, config, latency, jitter, cluster, node, client) or one of: \
-     level n | minutes n | after lessons | ports stay | machine name ports | at time action | open time | \
+     level n | minutes n | after lessons | explained in lesson | ports stay | machine name ports | at time action | open time | \
      job name every time from time action | cron name words | away port until time | look at ports | settles time | \
      quiet time | allow n errors | allow n lost | needs … | judge name: predicate | again time action | again none | twist name";
 const NEEDS: &str = "expected: needs no replicas | needs restarts | needs same directive | needs written directive | needs job name";
@@ -139,6 +141,7 @@ impl Script {
             level: 1,
             minutes: 10,
             lessons: Vec::new(),
+            explained_in: None,
             twists: Vec::new(),
             is_dealt: true,
             plan,
@@ -228,6 +231,7 @@ impl Script {
             ["level", n] => self.level = number(n)?,
             ["minutes", n] => self.minutes = number(n)?,
             ["after", ref ids @ ..] => self.lessons = ids.iter().map(|id| (*id).into()).collect(),
+            ["explained", "in", id] => self.explained_in = Some(id.into()),
             ["ports", "stay"] => self.is_dealt = false,
             ["machine", name, ref ports @ ..] if !ports.is_empty() => {
                 let mut ports = self.servers(ports)?;

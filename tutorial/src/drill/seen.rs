@@ -11,6 +11,9 @@ use slotscope_core::{
 
 use super::{Felt, clock};
 
+/// A write that is missed for no longer than this was never lost.
+const MOMENT_MS: u64 = 200;
+
 /// The writes of one second.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Second {
@@ -31,10 +34,21 @@ pub struct Strip {
 
 /// A write that was confirmed.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Promise {
-    at: Instant,
+pub(super) struct Promise {
+    pub at: Instant,
     key: Rc<str>,
     write: u64,
+}
+
+impl Promise {
+    /// Whether some running server has it, be it one that nobody asks.
+    pub(super) fn is_anywhere(&self, world: &World) -> bool {
+        let (slot, value) = (key_slot(self.key.as_bytes()), Some(self.write.to_string()));
+        let hosts = (0..).map(HostIdx).take(world.plan().nodes.len());
+        hosts
+            .flat_map(|host| world.keys_in(host, slot))
+            .any(|(key, found)| *key == *self.key && found == value)
+    }
 }
 
 /// A line of a server's log.
@@ -100,6 +114,16 @@ impl Seen {
             }
         }
         self.next = world.next_seq();
+        // While keys are carried to their owner, a read can miss one that is there a moment later.
+        let recent = self.missed.partition_point(|(at, _)| world.now().ms_since(*at) > MOMENT_MS);
+        for (at, one) in self.missed.split_off(recent) {
+            let slot = key_slot(one.key.as_bytes());
+            let is_there = |owner| world.has_write(owner, &one.key, slot, one.write);
+            if self.kept.get(&one.key) != Some(&one) || !world.owner_of(slot).is_some_and(is_there)
+            {
+                self.missed.push((at, one));
+            }
+        }
     }
 
     fn note(&mut self, at: Instant, app: u16, event: &ClientEvent) {
@@ -148,9 +172,9 @@ impl Seen {
         }
     }
 
-    /// When each write had been confirmed that is gone: an application has missed it since that moment, or its
+    /// The confirmed writes that are gone, oldest first: an application has missed it since that moment, or its
     /// slot is served without it now. One that was missed and is there again is not gone.
-    pub(super) fn gone(&self, world: &World, since: Instant) -> Vec<Instant> {
+    pub(super) fn gone(&self, world: &World, since: Instant) -> Vec<Promise> {
         let hosts = (0..).map(HostIdx).take(world.plan().nodes.len());
         let views: Vec<_> = hosts.filter_map(|host| Some((host, world.snapshot(host)?))).collect();
         // All keys of an application may be in one slot: each slot is read once.
@@ -173,7 +197,7 @@ impl Seen {
         );
         gone.sort();
         gone.dedup();
-        gone.into_iter().map(|one| one.at).collect()
+        gone.into_iter().cloned().collect()
     }
 
     pub(super) fn strip(&self, now: Instant) -> Strip {

@@ -16,6 +16,8 @@ pub const AGAIN_MS: u64 = 40_000;
 const LONGER_MS: u64 = 80_000;
 /// In so much of the end of that, no write may fail.
 pub const SERVED_MS: u64 = 10_000;
+/// For so many lost writes all servers are searched.
+const ASKED_MAX: usize = 300;
 
 /// How a run ended.
 #[derive(Clone, Debug)]
@@ -28,6 +30,8 @@ pub struct Outcome {
     pub strip: Strip,
     /// When the person left.
     pub left_at: Instant,
+    /// So many of the writes that are gone could still be fetched from some server.
+    pub(super) saveable: u64,
 }
 
 /// Lets the quiet time pass, and judges.
@@ -58,8 +62,11 @@ pub(super) fn try_out(night: &mut Night, has_looked: bool) -> Outcome {
         unmet: unmet.map(|(name, _)| name.clone()).collect(),
         has_looked,
     };
-    let strip = Strip { lost, ..night.seen.strip(night.now()) };
-    Outcome { judgement: Judgement::of(&drill, &findings), findings, strip, left_at }
+    let saveable =
+        lost.iter().take(ASKED_MAX).filter(|one| one.is_anywhere(&night.world)).count() as u64;
+    let strip =
+        Strip { lost: lost.iter().map(|one| one.at).collect(), ..night.seen.strip(night.now()) };
+    Outcome { judgement: Judgement::of(&drill, &findings), findings, strip, left_at, saveable }
 }
 
 fn again(mut night: Night) -> Again {
@@ -89,7 +96,7 @@ fn again(mut night: Night) -> Again {
         night.wait(SERVED_MS);
     }
     let mut lost = night.seen.gone(&night.world, from);
-    lost.retain(|at| !before.contains(at));
+    lost.retain(|one| !before.contains(one));
     Again {
         felt: super::Felt { lost: lost.len() as u64, ..night.seen.felt(from) },
         is_served: is_served(&night),

@@ -54,6 +54,14 @@ fn a_line_is_not_blamed_for_what_a_dead_disk_took() {
 }
 
 #[test]
+fn wiping_the_last_copy_has_a_price_and_bringing_it_back_has_not() {
+    let price = |line| whole(typed("11", &[line])).prices.remove(0);
+    assert!(price("redis-cli -p 7006 CONFIG SET masterauth ''").wiped > 100);
+    let rescue = price("redis-cli -p 7006 CLUSTER FAILOVER FORCE");
+    assert!(rescue.lost < -100 && !rescue.is_harm(), "{rescue:?}");
+}
+
+#[test]
 fn time_alone_is_told_from_harm() {
     let debrief = whole(typed("08", &["sleep 2m", "start 7002"]));
     assert!(matches!(debrief.own.judgement.flaws[..], [Flaw::Slow(_)]));
