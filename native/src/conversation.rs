@@ -3,6 +3,7 @@
 use std::{
     io::{self, Read as _, Write as _},
     net::{IpAddr, Ipv4Addr, SocketAddr, TcpStream, ToSocketAddrs as _},
+    sync::OnceLock,
     time::Duration,
 };
 
@@ -17,6 +18,21 @@ const PATIENCE: Duration = Duration::from_secs(10);
 /// A port of this machine.
 pub(crate) const fn here(port: u16) -> Addr {
     Addr { ip: IpAddr::V4(Ipv4Addr::LOCALHOST), port }
+}
+
+/// Has a say in all conversations of a program: the `redis-cli` of a drill speaks to the drill's servers alone.
+pub(crate) trait Fence: Send + Sync {
+    /// Asked before a connection is made.
+    fn admits(&self, to: Addr) -> io::Result<()>;
+    /// Asked before a command is sent.
+    fn passes(&self, to: Addr, command: &[&[u8]]) -> io::Result<()>;
+}
+
+static FENCE: OnceLock<Box<dyn Fence>> = OnceLock::new();
+
+/// From now on, until the program ends.
+pub(crate) fn fence_in(fence: impl Fence + 'static) {
+    FENCE.get_or_init(|| Box::new(fence));
 }
 
 /// An open connection.
@@ -50,6 +66,9 @@ impl Conversation {
     }
 
     fn reach(to: SocketAddr, limit: Duration) -> io::Result<Self> {
+        if let Some(fence) = FENCE.get() {
+            fence.admits(Addr { ip: to.ip(), port: to.port() })?;
+        }
         let stream = TcpStream::connect_timeout(&to, limit)?;
         stream.set_write_timeout(Some(limit))?;
         stream.set_nodelay(true)?;
@@ -82,6 +101,9 @@ impl Conversation {
 
     /// Sends a command.
     pub(crate) fn say<W: AsRef<[u8]>>(&mut self, words: &[W]) -> io::Result<()> {
+        if let Some(fence) = FENCE.get() {
+            fence.passes(self.peer()?, &words.iter().map(AsRef::as_ref).collect::<Vec<_>>())?;
+        }
         self.stream.write_all(&encode_command(words))
     }
 

@@ -37,7 +37,11 @@ fn main() -> ExitCode {
             return ExitCode::FAILURE;
         }
     };
-    match called(words.first().map_or("", String::as_str)) {
+    let name = called(words.first().map_or("", String::as_str));
+    if let Some(code) = name.and_then(|name| drill::tool(name, &words[1..])) {
+        return code;
+    }
+    match name {
         Some("redis-server" | "keydb-server") => return server::run(words.get(1..).unwrap_or(&[])),
         Some("redis-sentinel" | "keydb-sentinel") => {
             return sentinel(words.get(1..).unwrap_or(&[]));

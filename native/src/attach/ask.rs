@@ -15,7 +15,7 @@ const PATIENCE: Duration = Duration::from_secs(1);
 
 /// Why there is no answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Silence {
+pub(crate) enum Silence {
     /// Nothing listens there.
     Nobody,
     /// Something does, and says nothing: it is frozen, or the way there is cut.
@@ -61,7 +61,7 @@ impl From<io::Error> for Silence {
 }
 
 /// Connects, and says who asks.
-pub(super) fn open(to: &Address) -> Result<Conversation, Silence> {
+pub(crate) fn open(to: &Address) -> Result<Conversation, Silence> {
     let mut node = Conversation::open_within(&to.host, to.port, PATIENCE)?;
     if let Some(words) = to.sign_in() {
         let answer = node.ask(&words)?;
@@ -74,7 +74,7 @@ pub(super) fn open(to: &Address) -> Result<Conversation, Silence> {
 }
 
 /// One turn: all questions at once, then their answers.
-pub(super) fn ask(node: &mut Conversation) -> Result<Told, Silence> {
+pub(crate) fn ask(node: &mut Conversation) -> Result<Told, Silence> {
     for words in QUESTIONS {
         node.say(words)?;
     }

@@ -4,7 +4,7 @@
 //! asked, each about itself and about the others (`watch.rs`). What has changed is told in a list (`news.rs`),
 //! and the page gets all of it from one address (`serve.rs`).
 
-mod ask;
+pub(crate) mod ask;
 mod news;
 mod serve;
 mod watch;

@@ -1,8 +1,9 @@
 //! `slotscope drill`: an alert, a terminal, and a judge.
 //!
 //! The drill, its judge and its words are `slotscope_tutorial::drill`, as in the page. Here is which drill is
-//! meant and what is printed around it; `simulated` plays it in a world.
+//! meant and what is printed around it; `simulated` plays it in a world, `real` on processes.
 
+mod real;
 mod simulated;
 
 use std::{
@@ -16,6 +17,7 @@ use slotscope_tutorial::drill::{
     Cast, Debrief, Drill, Folder, Judgement, Source, Step, Words, clock, of_month, own,
 };
 
+pub(crate) use self::real::tool;
 use crate::{
     sheets::Lang,
     terminal::{columns, print, say},
@@ -24,6 +26,8 @@ use crate::{
 pub(crate) const EXAMPLES: &str = "\
 Examples:
   slotscope drill                         the list
+  slotscope drill 01                      on six real processes, in your own shell
+  slotscope drill 01 --program redis-server --port 7100
   slotscope drill 08 --simulated          in a simulated cluster, whose clock stands while you think
   slotscope drill month                   the drill of this month, the same for everybody
   slotscope drill ./my-drill              a folder of your own
@@ -41,6 +45,8 @@ pub(crate) struct DrillArgs {
     /// Play in a simulated cluster: no processes, and the clock stands while you think.
     #[arg(long)]
     simulated: bool,
+    #[command(flatten)]
+    real: real::RealArgs,
     /// Another cause behind the same alert: 1 or 2; 0 is the first one.
     #[arg(long)]
     twist: Option<String>,
@@ -74,6 +80,12 @@ pub(crate) fn run(args: &DrillArgs) -> Result<()> {
         }
         (None, None) => return list(words),
     };
+    if !args.simulated && args.own.is_none() {
+        match real::lack(&drill.script) {
+            None => return real::play(drill, &args.real, args.post_mortem),
+            Some(lack) => say(&words.say(lack)),
+        }
+    }
     simulated::play(drill, args.post_mortem)
 }
 
@@ -81,13 +93,21 @@ fn list(words: Words) -> Result<()> {
     let mut rows = vec![words.say("list-head").split('|').map(Into::into).collect()];
     for folder in Folder::shelf() {
         let Drill { script, story, .. } = Drill::read(&folder, &Cast::default(), words.0)?;
+        let place = if real::lack(&script).is_none() { "list-real" } else { "list-simulated" };
         let mut lessons = script.lessons;
         lessons.sort();
         let (level, minutes) = (script.level.to_string(), script.minutes.to_string());
-        rows.push(vec![folder.number().into(), level, minutes, lessons.join(" "), story.alert]);
+        rows.push(vec![
+            folder.number().into(),
+            level,
+            minutes,
+            lessons.join(" "),
+            words.say(place),
+            story.alert,
+        ]);
     }
     print(&columns(&rows));
-    say(&format!("\n{}", words.say("list-foot")));
+    say(&format!("\n{}\n{}", words.say("list-foot"), words.say("list-programs")));
     Ok(())
 }
 
@@ -108,6 +128,7 @@ fn chosen(args: &DrillArgs, name: &str, words: Words) -> Result<(Folder, Cast)> 
         cast.twist = (twist != "0").then(|| counted.unwrap_or(twist).clone());
     }
     cast.seed = args.seed.unwrap_or(cast.seed);
+    cast.first_port = args.real.port;
     Ok((folder, cast))
 }
 
@@ -157,13 +178,17 @@ fn own_outage(args: &DrillArgs, file: &Path, words: Words) -> Result<Drill> {
 }
 
 /// The alert, what other teams say, and where the servers stand.
-fn tell_alert(drill: &Drill) {
+fn alert(drill: &Drill) -> String {
     let Drill { story, script, .. } = drill;
-    say(&format!("\n{}  {}\n{}\n", clock(script.open), story.from, story.alert));
-    story.context.iter().for_each(|line| say(line));
+    let head = format!("\n{}  {}\n{}\n", clock(script.open), story.from, story.alert);
+    let context: String = story.context.iter().map(|line| format!("{line}\n")).collect();
     let ports = |ports: &[u16]| ports.iter().map(u16::to_string).collect::<Vec<_>>().join(" ");
     let machines = script.machines.iter().map(|it| format!("{}: {}", it.name, ports(&it.ports)));
-    say(&format!("\n{}\n", machines.collect::<Vec<_>>().join("   ")));
+    format!("{head}\n{context}\n{}\n", machines.collect::<Vec<_>>().join("   "))
+}
+
+fn tell_alert(drill: &Drill) {
+    say(&alert(drill));
 }
 
 /// The verdict with its reasons, the numbers, and what was wrong.

@@ -169,7 +169,7 @@ fn names_port(port: u16, words: &[String]) -> bool {
 }
 
 /// A process that ended and was not waited for (a zombie) is not alive.
-pub(super) fn is_alive(pid: Pid) -> bool {
+pub(crate) fn is_alive(pid: Pid) -> bool {
     test_kill_process(pid).is_ok() && command_line(pid).is_some_and(|words| !words.is_empty())
 }
 

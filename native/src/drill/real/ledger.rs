@@ -1,0 +1,55 @@
+//! What were the applications told? The fate of each write, by the drill's clock.
+
+use std::collections::BTreeMap;
+
+use slotscope_core::time::Instant;
+use slotscope_tutorial::drill::Felt;
+
+/// A write that was confirmed.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Promise {
+    pub key: String,
+    pub write: u64,
+}
+
+/// All that monitoring has kept.
+#[derive(Debug, Default)]
+pub(super) struct Ledger {
+    /// When the next write of each application is due.
+    pub due: Vec<Instant>,
+    /// Each write: when it ended, and its error.
+    pub writes: Vec<(Instant, Option<String>)>,
+    /// The last confirmed write of each key.
+    pub kept: BTreeMap<String, u64>,
+    /// What an application has missed, and when.
+    pub missed: Vec<(Instant, Promise)>,
+}
+
+impl Ledger {
+    /// Whether an application still has a write to make that was due before this moment.
+    pub(super) fn is_behind(&self, moment: Instant) -> bool {
+        self.due.iter().any(|due| *due < moment)
+    }
+
+    /// How many writes were confirmed since a moment.
+    pub(super) fn confirmed(&self, since: Instant) -> usize {
+        self.writes.iter().filter(|(at, error)| *at >= since && error.is_none()).count()
+    }
+
+    /// The writes that failed since a moment.
+    pub(super) fn errors(&self, since: Instant) -> impl Iterator<Item = (Instant, &str)> {
+        let recent = self.writes.iter().filter(move |(at, _)| *at >= since);
+        recent.filter_map(|(at, error)| Some((*at, error.as_deref()?)))
+    }
+
+    /// What users have felt since a moment; as lost counts what an application has missed.
+    pub(super) fn felt(&self, since: Instant) -> Felt {
+        let mut seconds: Vec<u64> =
+            self.errors(since).map(|(at, _)| at.as_millis() / 1000).collect();
+        let errors = seconds.len() as u64;
+        seconds.sort_unstable();
+        seconds.dedup();
+        let lost = self.missed.iter().filter(|(at, _)| *at >= since).count() as u64;
+        Felt { errors, bad_seconds: seconds.len() as u64, lost, stale: 0 }
+    }
+}
