@@ -13,6 +13,7 @@ mod clients;
 mod commands;
 mod databases;
 mod determinism;
+mod drills;
 mod files;
 mod hands;
 mod hostile;

@@ -40,6 +40,8 @@ pub(super) struct Client {
     is_stale: bool,
     /// Which of the servers is asked for the map.
     seed: usize,
+    /// See [`Habits::trusts`].
+    trusts_map: bool,
 }
 
 struct App {
@@ -63,6 +65,7 @@ pub(super) fn start(night: &Arc<Night>, plan: AppPlan, habits: Habits) {
     };
     let every_ms = u64::from(plan.client.every_us / 1000).max(1);
     let client = Client::new(night, Duration::from_millis(plan.client.timeout_ms.max(1).into()));
+    let client = Client { trusts_map: habits.trusts, ..client };
     let rng = Rng::new(Seed::from_u64(night.drill.script.plan.seed.wrapping_add(n as u64)));
     let mut app =
         App { plan, habits, client, rng, writes: 0, promises: BTreeMap::new(), next_read: 0 };
@@ -142,6 +145,7 @@ impl Client {
             map: SlotMap::new(),
             is_stale: true,
             seed: 0,
+            trusts_map: false,
         }
     }
 
@@ -163,6 +167,10 @@ impl Client {
 
     fn follow(&mut self, words: &[&str]) -> Result<Value, String> {
         let owner = self.map.owner(key_slot(words[1].as_bytes()));
+        if let Some(dead) = owner.filter(|it| self.trusts_map && !self.servers.contains(it)) {
+            // Not tried: the port was free when the drill began, and whoever has it now is a stranger.
+            return Err(self.told(dead, &io::ErrorKind::ConnectionRefused.into()));
+        }
         let mut to =
             owner.filter(|it| self.servers.contains(it)).unwrap_or(self.servers[self.seed]);
         let (mut asking, mut hops) = (false, 0);

@@ -3,7 +3,7 @@
 //! | file | what it answers |
 //! | --- | --- |
 //! | `fit` | which drills processes can play, and on which ports |
-//! | `servers`, `signals` | the processes and their folder; that nothing of them stays |
+//! | `servers`, `signals`, `janitor` | the processes and their folder; that nothing of them stays |
 //! | `night`, `lines` | what is done to them, and when; a cut line |
 //! | `clock`, `pace`, `survey` | what time it is, and when time may pass quickly |
 //! | `app`, `ledger` | the applications, and what they were promised |
@@ -13,6 +13,7 @@
 mod app;
 mod clock;
 mod fit;
+mod janitor;
 mod ledger;
 mod lines;
 mod logs;

@@ -9,6 +9,7 @@ use std::{
 
 use slotscope_core::{
     config::Config,
+    epoch::Epoch,
     id::NodeId,
     node::{Health, MasterLink, PeerView, Snapshot},
     sim::Action,
@@ -31,7 +32,9 @@ const CATCHING_UP: Duration = Duration::from_millis(5);
 /// For so long nothing must have changed in a cluster that is whole; in one that serves without a server.
 const WHOLE_MS: u64 = 700;
 const SERVING_MS: u64 = 2000;
-/// In node timeouts: a replica that has lost an election tries again after four.
+/// So long after a node timeout since the FAIL a replica of Redis says in its log why it does not take over.
+const EXCUSE_MS: u64 = 6000;
+/// In node timeouts: a replica asks for votes at most once in four, whether it has won or lost.
 const RETRY_TIMEOUTS: u64 = 5;
 
 /// What the cluster last looked like, and since when.
@@ -39,6 +42,9 @@ const RETRY_TIMEOUTS: u64 = 5;
 pub(super) struct Pace {
     seen: Vec<Option<Belief>>,
     since: time::Instant,
+    /// The highest epoch, and when it was last seen to rise.
+    epoch: Option<Epoch>,
+    elected: Option<time::Instant>,
 }
 
 /// Of what a server says, the part that stands still in a cluster at rest.
@@ -55,7 +61,7 @@ type Role = (NodeId, Option<u16>, Option<NodeId>, Vec<(Slot, Slot)>);
 
 impl Pace {
     pub(super) fn new() -> Self {
-        Self { seen: Vec::new(), since: time::Instant::now() }
+        Self { seen: Vec::new(), since: time::Instant::now(), epoch: None, elected: None }
     }
 
     /// Something was done that may take a moment to show.
@@ -70,10 +76,18 @@ impl Pace {
             self.seen = seen;
             self.stir();
         }
+        let epoch = views(looks).map(|view| view.current_epoch).max();
+        if std::mem::replace(&mut self.epoch, epoch).is_some_and(|before| Some(before) < epoch) {
+            self.elected = Some(time::Instant::now());
+        }
+        let retry_ms = RETRY_TIMEOUTS * timeout_ms;
         let needed_ms = if is_whole(looks) {
             WHOLE_MS
         } else if is_under_way(looks) {
-            RETRY_TIMEOUTS * timeout_ms
+            retry_ms
+        } else if has_candidate(looks) {
+            let is_early = self.elected.is_some_and(|then| ms_since(then) < retry_ms);
+            if is_early { u64::MAX } else { timeout_ms + EXCUSE_MS }
         } else if is_sound(looks) {
             SERVING_MS
         } else {
@@ -117,12 +131,11 @@ impl Night {
 
     fn is_at_rest(&self) -> bool {
         let script = &self.drill.script;
-        // A replica counts for itself how long its link has been down.
-        if held(&self.lines).age_ms().is_some_and(|ms| ms < too_old_ms(script)) {
-            return false;
-        }
         let looks = self.look_around();
-        held(&self.pace).is_at_rest(&looks, setting(script, "cluster-node-timeout"))
+        let is_at_rest =
+            held(&self.pace).is_at_rest(&looks, setting(script, "cluster-node-timeout"));
+        // A replica counts for itself how long its link has been down.
+        is_at_rest && held(&self.lines).age_ms().is_none_or(|ms| ms >= too_old_ms(script))
     }
 }
 
@@ -140,7 +153,7 @@ fn is_sound(looks: &[Look]) -> bool {
     beliefs.iter().all(|it| it.is_ok && !it.lacks_link && it.roles == beliefs[0].roles)
 }
 
-/// Whether a timer runs: somebody is not yet seen as he is, or an election will be held again.
+/// Whether a timer runs: a server is not yet seen as it is, or two are still meeting.
 fn is_under_way(looks: &[Look]) -> bool {
     let peers = || views(looks).flat_map(|view| &view.peers);
     let is_misjudged = |look: &Look| {
@@ -151,11 +164,15 @@ fn is_under_way(looks: &[Look]) -> bool {
             Err(Silence::Late | Silence::Refuses(_) | Silence::Other(_)) => true,
         }
     };
-    let has_failed = |peer: &PeerView| peer.health == Health::Fail && !peer.slots.is_empty();
-    let is_unwon =
-        views(looks).map(|view| view.current_epoch).max() > peers().map(|it| it.config_epoch).max();
-    looks.iter().any(is_misjudged)
-        || peers().any(|peer| peer.handshake || is_unwon && has_failed(peer))
+    looks.iter().any(is_misjudged) || peers().any(|peer| peer.handshake)
+}
+
+/// Whether a replica runs whose master has failed.
+fn has_candidate(looks: &[Look]) -> bool {
+    views(looks).any(|view| {
+        let master = view.peers.iter().find(|peer| Some(peer.id) == view.myself().master);
+        master.is_some_and(|master| master.health == Health::Fail && !master.slots.is_empty())
+    })
 }
 
 fn views(looks: &[Look]) -> impl Iterator<Item = &Snapshot> {
@@ -183,7 +200,7 @@ pub(super) fn seconds_to_alert(script: &Script) -> u64 {
     for blow in script.blows.iter().filter(|blow| blow.at < script.open) {
         let busy_ms = match blow.action {
             Action::Cut(..) => too_old_ms(script),
-            Action::Kill(_) | Action::Freeze(_) => 2 * timeout_ms,
+            Action::Kill(_) | Action::Freeze(_) => 3 * timeout_ms,
             _ => SERVING_MS,
         };
         let end = blow.at.plus_ms(busy_ms).min(script.open).max(busy_until);

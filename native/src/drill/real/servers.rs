@@ -21,7 +21,7 @@ use rustix::process::{Pid, Signal, kill_process_group};
 use slotscope_core::sim::{HostIdx, World};
 use slotscope_tutorial::drill::{Drill, Words};
 
-use super::held;
+use super::{held, janitor};
 use crate::{
     processes::{
         door::Greeting,
@@ -34,6 +34,8 @@ use crate::{
 
 /// The name of each server's log, as in the terminal of a world.
 pub(super) const LOG: &str = "redis.log";
+/// The name of a drill's folder begins so.
+pub(super) const PREFIX: &str = "slotscope-drill-";
 const CONF: &str = "redis.conf";
 /// What does not answer within this time has failed.
 const START_PATIENCE: Duration = Duration::from_secs(60);
@@ -58,6 +60,7 @@ struct Own {
     has_folder: bool,
     children: BTreeMap<u16, Child>,
     shell: Option<Pid>,
+    janitor: Option<Child>,
 }
 
 /// When it is dropped, the servers are ended and their folder is removed.
@@ -68,7 +71,7 @@ impl Servers {
     /// Chooses a name for the folder; nothing is made yet.
     pub(super) fn new(below: &Path, program: Option<PathBuf>, drill: &Drill) -> Result<Self> {
         let chance = getrandom::u32().map_err(|error| anyhow!("no random number: {error}"))?;
-        let folder = path::absolute(below)?.join(format!("slotscope-drill-{chance:08x}"));
+        let folder = path::absolute(below)?.join(format!("{PREFIX}{chance:08x}"));
         let places = drill.script.plan.nodes.iter().map(|node| Place::new(&folder, node.port));
         let places = places.collect();
         Ok(Self { folder, places, program, words: drill.words, own: Mutex::default() })
@@ -86,6 +89,7 @@ impl Servers {
             let mut own = held(&self.own);
             DirBuilder::new().mode(0o700).create(&self.folder)?;
             own.has_folder = true;
+            own.janitor = Some(janitor::hire(&self.folder)?);
             for (host, place) in (0..).map(HostIdx).zip(&self.places) {
                 // As in a world, replicas get their copy at once, and no snapshot is taken unasked.
                 let usual = format!(
@@ -217,6 +221,9 @@ impl Servers {
                 let folder = self.folder.display();
                 complain(&self.words.with("real-stays", &[("folder", &folder), ("why", &error)]));
             }
+        }
+        if let Some(mut janitor) = own.janitor.take() {
+            drop(janitor.kill().and_then(|()| janitor.wait()));
         }
         then()
     }

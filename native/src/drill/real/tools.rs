@@ -104,7 +104,8 @@ impl Night {
             }
             ["log", ref named @ ..] => {
                 let all = || self.servers.places.iter().collect();
-                logs::of(&if named.is_empty() { all() } else { self.places(named)? }, &self.clock)
+                let places = if named.is_empty() { all() } else { self.places(named)? };
+                logs::of(&places, &self.clock, words)
             }
             ["app", ..] => self.app(),
             ["map", ..] => self.map(),

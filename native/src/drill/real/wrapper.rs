@@ -16,7 +16,7 @@ use slotscope_core::endpoint::Addr;
 use slotscope_tutorial::drill::Words;
 
 use super::{
-    held,
+    held, janitor,
     shell::{CLIS, DOOR, TOOLS},
     tools::{Printed, Request},
 };
@@ -40,6 +40,9 @@ struct Wrapper {
 
 /// Does what the tool of this name does; `None` if it is none, or this is not the shell of a drill.
 pub(crate) fn tool(name: &str, words: &[String]) -> Option<ExitCode> {
+    if name == janitor::NAME {
+        return Some(janitor::run());
+    }
     let door = PathBuf::from(env::var_os(DOOR)?);
     if CLIS.contains(&name) {
         return Some(cli(&door, words));

@@ -1,0 +1,307 @@
+//! Can drills be played on real processes, ours and Redis's, in a real shell? And does nothing stay behind?
+//!
+//! The lines are those of the runs in `tutorial/drills`. The drills of one test run side by side: each of them
+//! mostly waits for a node timeout.
+
+use std::{
+    fs::{self, File},
+    net::{Ipv4Addr, TcpListener},
+    path::PathBuf,
+    process::{Child, Command, ExitStatus},
+    time::Duration,
+};
+
+use slotscope_tests::{places, ports, process::wait_for, server::Make, terminal::Terminal};
+use slotscope_tutorial::{
+    Lang,
+    drill::{Cast, Drill, Folder, Step, Verdict, Words},
+};
+use tempfile::TempDir;
+
+const PATIENCE: Duration = Duration::from_secs(600);
+const WORDS: Words = Words(Lang::En);
+/// Six servers, and an address at which nobody listens.
+const PORTS: u16 = 7;
+
+/// Where one drill is played.
+struct Desk {
+    folder: TempDir,
+    port: u16,
+}
+
+/// A drill whose lines come from a file.
+struct Run {
+    desk: Desk,
+    child: Child,
+}
+
+impl Desk {
+    fn new() -> Self {
+        let desk = Self { folder: tempfile::tempdir().unwrap(), port: ports::free_run(PORTS) };
+        fs::create_dir(desk.below()).unwrap();
+        desk
+    }
+
+    fn below(&self) -> PathBuf {
+        self.folder.path().join("below")
+    }
+
+    /// A program that ends in `slotscope`, with all that makes it play here.
+    fn drill(&self, mut command: Command, name: &str) -> Command {
+        command.args(["drill", name, "--lang", "en", "--port", &self.port.to_string()]);
+        command.arg("--dir").arg(self.below());
+        command.env("SHELL", "bash").env("HOME", self.folder.path()).env_remove("REDISCLI_AUTH");
+        command
+    }
+
+    fn command(&self, name: &str) -> Command {
+        self.drill(Command::new(places::slotscope()), name)
+    }
+
+    /// A copy of a drill of the shelf that keeps to this desk's ports, and in which a replica is too old after
+    /// 11 s, not after 65.
+    fn copy(&self, name: &str) -> String {
+        let copy = self.folder.path().join("drill");
+        fs::create_dir(&copy).unwrap();
+        for (file, text) in Folder::named(name).unwrap().files {
+            let sooner =
+                "config cluster-replica-validity-factor 1\nconfig repl-ping-replica-period 1\n";
+            let head = if file == "plan.txt" && name == "08" { sooner } else { "" };
+            fs::write(copy.join(file), head.to_owned() + &text.replace("7999", "7006")).unwrap();
+        }
+        copy.display().to_string()
+    }
+
+    /// The lines of a run file. Each is followed by the time that it takes in a world.
+    fn lines(&self, name: &str, file: &str) -> String {
+        let folder = Folder::named(name).unwrap();
+        let path = places::root().join("tutorial/drills").join(&folder.id).join(file);
+        let cast = Cast { first_port: Some(self.port), ..Cast::default() };
+        let text = Drill::recast(&folder, &cast, &fs::read_to_string(path).unwrap());
+        let line = |step| match step {
+            Step::Line(line) => format!("{line}\nwait 5s\n"),
+            Step::Wait(ms) => format!("wait {ms}ms\n"),
+            Step::Hint | Step::Stage => String::new(),
+        };
+        Step::read_all(&text).unwrap().into_iter().map(line).collect()
+    }
+
+    fn play(self, name: &str, make: Make, lines: &str) -> Run {
+        let file = |name: &str| self.folder.path().join(name);
+        fs::write(file("typed"), lines).unwrap();
+        let said = File::create(file("said")).unwrap();
+        let mut command = self.command(name);
+        if make != Make::Slotscope {
+            command.arg("--program").arg(make.program());
+        }
+        command.stdin(File::open(file("typed")).unwrap());
+        let child = command.stdout(said.try_clone().unwrap()).stderr(said).spawn().unwrap();
+        Run { desk: self, child }
+    }
+
+    /// Whether no folder is left, and nobody listens.
+    fn is_clean(&self) -> bool {
+        let is_free = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok();
+        fs::read_dir(self.below()).unwrap().next().is_none()
+            && (self.port..self.port + 6).all(is_free)
+    }
+}
+
+impl Run {
+    fn said(&self) -> String {
+        String::from_utf8_lossy(&fs::read(self.desk.folder.path().join("said")).unwrap()).into()
+    }
+
+    fn await_end(&mut self) -> ExitStatus {
+        wait_for("the drill ends", PATIENCE, || self.child.try_wait().unwrap())
+    }
+
+    /// All that it said, after it has ended well and left nothing.
+    fn finish(&mut self) -> String {
+        assert!(self.await_end().success() && self.desk.is_clean(), "{}", self.said());
+        self.said()
+    }
+
+    fn signal(&self, name: &str) {
+        let sent =
+            Command::new("kill").args([&format!("-{name}"), &self.child.id().to_string()]).status();
+        assert!(sent.unwrap().success());
+    }
+}
+
+impl Drop for Run {
+    fn drop(&mut self) {
+        if self.child.try_wait().unwrap().is_none() {
+            self.signal("TERM");
+            self.child.wait().unwrap();
+        }
+    }
+}
+
+/// What the judge said of the processes, from the verdict up to the cause; the simulation comes after that.
+fn judged(said: &str) -> &str {
+    said.split("\n== ").nth(1).unwrap_or_else(|| panic!("no verdict in:\n{said}"))
+}
+
+/// What that says of the second blow.
+fn second_blow(said: &str) -> &str {
+    judged(said).split_once(&format!("{}: ", WORDS.say("same-blow"))).map_or("", |(_, cost)| cost)
+}
+
+#[test]
+fn five_drills_are_repaired_and_a_half_repair_is_caught_on_both_makes() {
+    // What shows the cause, typed before the good run.
+    let signs = [
+        ("00", "log", "Failover election won"),
+        ("01", "log", "Unable to AUTH to MASTER"),
+        ("06", "app", ": Connection refused"),
+        ("08", "log", "Disconnected from master for longer than allowed"),
+        ("09", "app", "CLUSTERDOWN"),
+    ];
+    let mut runs = Vec::new();
+    for make in [Make::Slotscope, Make::Redis] {
+        for (name, look, sign) in signs {
+            let desk = Desk::new();
+            let copy = desk.copy(name);
+            let look = format!(
+                "for _ in $(seq 60); do {look} | grep -m 1 '{sign}' && break; wait 1s; done"
+            );
+            let lines = format!("{look}\n{}", desk.lines(name, "good.run"));
+            runs.push((desk.play(&copy, make, &lines), sign));
+        }
+    }
+    let desk = Desk::new();
+    let lines = desk.lines("01", "half.run");
+    let mut half = desk.play("01", Make::Redis, &lines);
+
+    for (run, sign) in &mut runs {
+        let said = run.finish();
+        let (before, _) = said.split_once("The alert is closed").unwrap();
+        assert!(before.split("own shell").nth(1).unwrap().contains(*sign), "no {sign} in:\n{said}");
+        // A busy machine makes writes late; nothing else may be wrong.
+        let fine = ["flawless", "flaw-slow", "real-slow", "flaw-late", "flaw-late.one"];
+        let is_fine = |line: &str| {
+            let line = line.trim_start_matches(|it: char| it.is_ascii_digit());
+            fine.iter().any(|id| WORDS.count(id, "") == line)
+        };
+        assert!(
+            judged(&said).lines().skip(1).take_while(|line| !line.is_empty()).all(is_fine),
+            "{said}"
+        );
+        assert!(second_blow(&said).starts_with(|it: char| it.is_ascii_digit()), "{said}");
+    }
+    let said = half.finish();
+    assert!(judged(&said).starts_with(&Verdict::Rings.say(WORDS)), "{said}");
+    assert!(second_blow(&said).starts_with(&WORDS.say("stays-down")), "{said}");
+    let (_, prices) = said.split_once(&WORDS.say("head-prices")).unwrap();
+    assert!(
+        prices.contains("CONFIG SET masterauth ''") && prices.contains("#/drills/01?run="),
+        "{said}"
+    );
+}
+
+#[test]
+fn what_cannot_work_is_refused_before_anything_begins() {
+    let desk = Desk::new();
+    let refused = |command: &mut Command, words: &str| {
+        let output = command.output().unwrap();
+        let said = String::from_utf8_lossy(&output.stderr);
+        assert!(!output.status.success() && said.contains(words), "{said}");
+        assert!(fs::read_dir(desk.below()).unwrap().next().is_none());
+    };
+    let bus = desk.port + 3 + ports::BUS_OFFSET;
+    let taken = TcpListener::bind((Ipv4Addr::LOCALHOST, bus)).unwrap();
+    refused(&mut desk.command("01"), &format!("port {bus} is in use, so nothing was started"));
+    drop(taken);
+    refused(
+        desk.command("01").args(["--program", "no-such-server"]),
+        "no program “no-such-server”",
+    );
+    refused(desk.command("01").args(["--program", "false"]), "did not start");
+
+    let slow = desk.command("07").output().unwrap();
+    assert!(String::from_utf8_lossy(&slow.stdout).contains("so it is simulated"), "{slow:?}");
+
+    fs::remove_dir(desk.below()).unwrap();
+    fs::write(desk.below(), "a file").unwrap();
+    let output = desk.command("01").output().unwrap();
+    assert!(String::from_utf8_lossy(&output.stderr).contains("cannot write in"), "{output:?}");
+}
+
+#[test]
+fn the_tools_reach_no_server_but_the_drills() {
+    let other = ports::free();
+    let stranger = TcpListener::bind((Ipv4Addr::LOCALHOST, other)).unwrap();
+    let desk = Desk::new();
+    let own = desk.port;
+    let lines = [
+        format!("redis-cli -p {other} PING"),
+        format!("valkey-cli -u redis://127.0.0.1:{other} PING"),
+        format!("redis-cli --cluster check 127.0.0.1:{other}"),
+        format!("redis-cli -p {own} CLUSTER MEET 127.0.0.1 {other}"),
+        format!("stop {other}"),
+        format!("restart {own} {other}"),
+    ];
+    let typed: String = lines.iter().map(|line| format!("{line} || echo refused\n")).collect();
+    let said = desk.play("05", Make::Slotscope, &typed).finish();
+    assert_eq!(said.lines().filter(|line| *line == "refused").count(), lines.len(), "{said}");
+    assert!(
+        said.contains("not a server of this drill") && said.contains(&format!("no server {other}")),
+        "{said}"
+    );
+    assert!(judged(&said).contains(&format!("Not restarted yet: {own}, ")), "{said}");
+    stranger.set_nonblocking(true).unwrap();
+    assert!(stranger.accept().is_err(), "somebody has connected");
+}
+
+#[test]
+fn nothing_stays_after_a_signal() {
+    // Drill 08 is far from its alert; in 05 the shell is running.
+    let before = ("08", "The alert comes");
+    let during = ("05", "PONG");
+    let cases = [("INT", before), ("TERM", during), ("HUP", during), ("KILL", during)];
+    let begin = |(signal, (name, sign))| {
+        let desk = Desk::new();
+        let lines = format!("redis-cli -p {} PING\nwait 60m\n", desk.port);
+        (desk.play(name, Make::Redis, &lines), signal, sign)
+    };
+    for (mut run, signal, sign) in cases.map(begin) {
+        wait_for(sign, PATIENCE, || run.said().contains(sign).then_some(()));
+        assert!(!run.desk.is_clean());
+        run.signal(signal);
+        assert!(!run.await_end().success());
+        assert!(signal == "KILL" || run.desk.is_clean(), "{signal}: {}", run.said());
+        wait_for("all is gone", PATIENCE, || run.desk.is_clean().then_some(()));
+    }
+}
+
+#[test]
+fn at_a_terminal_ctrl_c_ends_a_command_and_not_the_drill() {
+    let desk = Desk::new();
+    fs::write(desk.folder.path().join(".bashrc"), "alias alert=false mine='echo my own'\n")
+        .unwrap();
+    // Keys become signals only at the terminal that controls a session.
+    let mut session = Command::new("setsid");
+    session.arg("--ctty").arg(places::slotscope());
+    let mut terminal = Terminal::open(&mut desk.drill(session, "05"), PATIENCE);
+    terminal.await_words("may be hit again");
+    terminal.await_words("00:0");
+    let mut answers = |line: &str, words: &str| {
+        terminal.await_words(" $ ");
+        terminal.say(line);
+        terminal.await_words(words);
+    };
+    answers("mine", "my own");
+    answers("alert", "Restart all six servers");
+    answers("jobs", "No scheduled jobs");
+    answers(&format!("redis-cli -p {} -r -1 -i 1 PING", desk.port), "PONG");
+    terminal.press("\x03");
+    terminal.await_words(" $ ");
+    terminal.say("app");
+    terminal.await_words("writes OK");
+    terminal.await_words(" $ ");
+    terminal.say("repaired");
+    terminal.await_words("Not restarted yet");
+    let (status, said) = terminal.await_end();
+    assert!(status.success() && desk.is_clean(), "{said}");
+}
