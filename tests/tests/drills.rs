@@ -122,6 +122,13 @@ impl Run {
         self.said()
     }
 
+    fn end(&mut self) {
+        if self.child.try_wait().unwrap().is_none() {
+            self.signal("TERM");
+            self.child.wait().unwrap();
+        }
+    }
+
     fn signal(&self, name: &str) {
         let sent =
             Command::new("kill").args([&format!("-{name}"), &self.child.id().to_string()]).status();
@@ -131,10 +138,7 @@ impl Run {
 
 impl Drop for Run {
     fn drop(&mut self) {
-        if self.child.try_wait().unwrap().is_none() {
-            self.signal("TERM");
-            self.child.wait().unwrap();
-        }
+        self.end();
     }
 }
 
@@ -174,8 +178,19 @@ fn five_drills_are_repaired_and_a_half_repair_is_caught_on_both_makes() {
     let lines = desk.lines("01", "half.run");
     let mut half = desk.play("01", Make::Redis, &lines);
 
-    for (run, sign) in &mut runs {
-        let said = run.finish();
+    // The simulation that follows the verdict takes as much of the processor as all before it: one is enough.
+    wait_for("all are judged", PATIENCE, || {
+        let is_judged = |run: &mut Run| {
+            if run.said().contains(&WORDS.say("real-replay")) {
+                run.end();
+            }
+            run.child.try_wait().unwrap().is_some()
+        };
+        runs.iter_mut().map(|(run, _)| run).map(is_judged).min().unwrap().then_some(())
+    });
+    for (run, sign) in &runs {
+        let said = run.said();
+        assert!(said.contains(&WORDS.say("real-replay")) && run.desk.is_clean(), "{said}");
         let (before, _) = said.split_once("The alert is closed").unwrap();
         assert!(before.split("own shell").nth(1).unwrap().contains(*sign), "no {sign} in:\n{said}");
         // A busy machine makes writes late; nothing else may be wrong.

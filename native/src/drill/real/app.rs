@@ -79,8 +79,9 @@ pub(super) fn start(night: &Arc<Night>, plan: AppPlan, habits: Habits) {
             }
             let begun = time::Instant::now();
             app.turn(&night, &|| due.plus_ms(ms_since(begun)));
-            // What was due while it waited for an answer is left out; what the clock skips is not.
-            due = due.plus_ms(every_ms.max(ms_since(begun)));
+            // It makes up for what the clock skips, but not while answers are slow: it would never catch up.
+            due =
+                if ms_since(begun) > every_ms { night.clock.now() } else { due.plus_ms(every_ms) };
             held(&night.ledger).due[n] = due;
         }
     });

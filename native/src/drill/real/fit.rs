@@ -10,7 +10,7 @@ use anyhow::{Context as _, Result, bail};
 use slotscope_core::sim::{Action, Habits, Runs};
 use slotscope_tutorial::drill::{Aim, Blow, Drill, Script, Words};
 
-use super::lines;
+use super::{lines, wrapper::third_party};
 use crate::processes::is_free;
 
 /// The cluster bus listens so much higher.
@@ -20,6 +20,10 @@ const LATENCY_MAX_US: u32 = 50_000;
 /// Other ports are advised in steps of this, up to what `--port` takes.
 const PORT_STEP: usize = 100;
 const PORT_MAX: u16 = 54_000;
+
+/// Where a server listens and writes is the drill's affair, not that of a plan.
+const KEPT: [&str; 7] =
+    ["bind", "port", "cluster-port", "dir", "logfile", "pidfile", "cluster-config-file"];
 
 const NETWORK: &str = "lacks-network";
 const WORLD: &str = "lacks-world";
@@ -36,8 +40,32 @@ pub(in crate::drill) fn lack(script: &Script) -> Option<&'static str> {
     });
     let is_slow = script.plan.net.latency_us > LATENCY_MAX_US;
     let is_plain = script.plan.nodes.iter().all(|node| node.runs == Runs::Member)
-        && script.rules.checks.is_empty();
+        && script.rules.checks.is_empty()
+        && !reaches_out(script);
     first.or(again).or(is_slow.then_some(NETWORK)).or((!is_plain).then_some(WORLD))
+}
+
+/// Whether a plan, which may be anybody's, would lead the servers to others or out of their folders.
+fn reaches_out(script: &Script) -> bool {
+    let is_kept = |name: &String| KEPT.iter().any(|kept| name.eq_ignore_ascii_case(kept));
+    let is_foreign = |(host, port)| host != "127.0.0.1" || script.host(port).is_none();
+    let sets_kept =
+        |words: &[String]| words[0].eq_ignore_ascii_case("config") && words.iter().any(is_kept);
+    script.plan.config.iter().any(|(name, _)| is_kept(name))
+        || commands(script)
+            .any(|words| third_party(words).is_some_and(is_foreign) || sets_kept(words))
+}
+
+/// All that the plan types, in both blows.
+fn commands(script: &Script) -> impl Iterator<Item = &[String]> {
+    let again = script.rules.again.iter().filter_map(|(_, aim)| match aim {
+        Aim::Does(action) => Some(action),
+        Aim::Owner(_) | Aim::Fullest => None,
+    });
+    script.blows.iter().map(|blow| &blow.action).chain(again).filter_map(|action| match action {
+        Action::Command(_, words) => Some(words.as_slice()),
+        _ => None,
+    })
 }
 
 fn lack_of(action: &Action) -> Option<&'static str> {
@@ -83,12 +111,9 @@ fn is_history(script: &Script, cut: &Blow) -> bool {
 
 /// Ports that the plan lets a server announce, and at which nobody may listen.
 pub(super) fn dead_ports(script: &Script) -> Vec<u16> {
-    let commands = script.blows.iter().filter_map(|blow| match &blow.action {
-        Action::Command(_, words) => Some(words),
-        _ => None,
-    });
-    let pairs =
-        commands.flat_map(|words| words.windows(2)).filter(|pair| pair[0].ends_with("-port"));
+    let pairs = commands(script)
+        .flat_map(|words| words.windows(2))
+        .filter(|pair| pair[0].ends_with("-port"));
     let ports = pairs.filter_map(|pair| pair[1].parse().ok());
     ports.filter(|port| *port > 0 && script.host(*port).is_none()).collect()
 }
@@ -123,4 +148,33 @@ pub(super) fn find(name: &str) -> Option<PathBuf> {
         env::split_paths(&env::var_os("PATH")?).map(|folder| folder.join(name)).find(can_run)
     };
     path::absolute(found?).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use slotscope_tutorial::{
+        Lang,
+        drill::{Cast, Folder},
+    };
+
+    use super::*;
+
+    #[test]
+    fn a_plan_that_processes_cannot_keep_to_is_for_a_world() {
+        let with = |rows: &str| {
+            let mut folder = Folder::named("05").unwrap();
+            folder
+                .files
+                .iter_mut()
+                .filter(|(name, _)| name == "plan.txt")
+                .for_each(|(_, text)| *text += rows);
+            lack(&Drill::read(&folder, &Cast::default(), Lang::En).unwrap().script)
+        };
+        assert_eq!(with("at 5s cut-line 7002 7005\nat 9s heal"), None);
+        assert_eq!(with("at 5s cut-line 7002 7005\nat 5m heal"), Some(NETWORK));
+        assert_eq!(with("at 5s cut-line 7002 7001\nat 9s heal"), Some(NETWORK));
+        assert_eq!(with("at 5s command 7000 CLUSTER MEET 127.0.0.1 7001"), None);
+        assert_eq!(with("again 0s command 7000 CLUSTER MEET 127.0.0.1 7100"), Some(WORLD));
+        assert_eq!(with("config dir elsewhere"), Some(WORLD));
+    }
 }

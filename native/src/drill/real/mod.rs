@@ -51,7 +51,7 @@ pub(super) struct RealArgs {
     #[arg(long, conflicts_with_all = ["simulated", "own"])]
     program: Option<String>,
     /// The port of the first server [default: 7000].
-    #[arg(long, value_parser = clap::value_parser!(u16).range(1024..=54_000))]
+    #[arg(long, conflicts_with = "own", value_parser = clap::value_parser!(u16).range(1024..=54_000))]
     pub port: Option<u16>,
     /// The drill makes its folder in this one, and removes it at the end [default: the temporary folder].
     #[arg(long, conflicts_with_all = ["simulated", "own"])]
@@ -65,7 +65,7 @@ pub(super) fn play(drill: Drill, args: &RealArgs, wants_post_mortem: bool) -> Re
     fit::need_free_ports(&drill)?;
     let below = args.dir.clone().unwrap_or_else(env::temp_dir);
     let servers = Arc::new(Servers::new(&below, program, &drill)?);
-    signals::watch(Arc::clone(&servers), words)?;
+    signals::watch(&servers, words)?;
     let owner = servers.make(&drill)?;
     let door = shell::furnish(&servers, words)?;
     let (program, folder) =
@@ -104,7 +104,7 @@ pub(super) fn play(drill: Drill, args: &RealArgs, wants_post_mortem: bool) -> Re
 fn tell_findings(night: &Night, findings: &Findings) {
     let words = night.drill.words;
     let judgement = Judgement::of(&night.drill, findings);
-    let is_slow = judgement.flaws.iter().any(|flaw| matches!(flaw, Flaw::Slow(_)));
+    let is_slow = matches!(judgement.flaws[..], [Flaw::Slow(_)]);
     let hints = held(&night.state).hints;
     let remarks = [
         is_slow.then(|| words.say("real-slow")),

@@ -115,7 +115,9 @@ impl Night {
     pub(super) fn pass(&self, until: Instant, is_wanted: &dyn Fn() -> bool) {
         while is_wanted() {
             let (blow, now) = (self.next_blow_at(), self.clock.now());
-            if now >= until && blow > until {
+            // Else what the person does next would meet writes that are counted for an earlier time.
+            let is_written = !held(&self.ledger).is_behind(until.minus_ms(LEAD_MS));
+            if now >= until && blow > until && is_written {
                 return;
             }
             let goal = until.min(blow).minus_ms(LEAD_MS).min(now.plus_ms(JUMP_MS));

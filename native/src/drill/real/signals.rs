@@ -20,7 +20,7 @@ use crate::terminal::complain;
 const SIGNALLED: i32 = 128;
 
 /// Takes over Ctrl-C, Ctrl-\, SIGTERM and SIGHUP, from the moment that it returns.
-pub(super) fn watch(servers: Arc<Servers>, words: Words) -> io::Result<()> {
+pub(super) fn watch(servers: &Arc<Servers>, words: Words) -> io::Result<()> {
     let runtime = runtime::Builder::new_current_thread().enable_all().build()?;
     let kinds = [
         SignalKind::interrupt(),
@@ -30,7 +30,7 @@ pub(super) fn watch(servers: Arc<Servers>, words: Words) -> io::Result<()> {
     ];
     for (kind, is_key) in kinds.into_iter().zip([true, true, false, false]) {
         let mut signals = runtime.block_on(async { signal(kind) })?;
-        let servers = Arc::clone(&servers);
+        let servers = Arc::clone(servers);
         runtime.spawn(async move {
             while signals.recv().await.is_some() {
                 // While a person sits at the shell, keys are for the command that runs there.

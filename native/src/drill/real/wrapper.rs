@@ -101,7 +101,7 @@ impl Wrapper {
 }
 
 /// Whom a command makes the server connect to.
-fn third_party(command: &[String]) -> Option<(&str, u16)> {
+pub(super) fn third_party(command: &[String]) -> Option<(&str, u16)> {
     let is =
         |word: &String, names: &[&str]| names.iter().any(|name| word.eq_ignore_ascii_case(name));
     let (host, port) = match command {
