@@ -194,10 +194,17 @@ fn five_drills_are_repaired_and_a_half_repair_is_caught_on_both_makes() {
         let (before, _) = said.split_once("The alert is closed").unwrap();
         assert!(before.split("own shell").nth(1).unwrap().contains(*sign), "no {sign} in:\n{said}");
         // A busy machine makes writes late; nothing else may be wrong.
-        let fine = ["flawless", "flaw-slow", "real-slow", "flaw-late", "flaw-late.one"];
+        let fine = [
+            "flawless",
+            "loss-kept-down",
+            "flaw-slow",
+            "real-slow",
+            "flaw-late",
+            "flaw-again-slow",
+        ];
+        let shape = |line: &str| line.replace(|it: char| it.is_ascii_digit(), "");
         let is_fine = |line: &str| {
-            let line = line.trim_start_matches(|it: char| it.is_ascii_digit());
-            fine.iter().any(|id| WORDS.count(id, "") == line)
+            fine.iter().any(|id| [1, 2].iter().any(|n| shape(&WORDS.count(id, n)) == shape(line)))
         };
         assert!(
             judged(&said).lines().skip(1).take_while(|line| !line.is_empty()).all(is_fine),

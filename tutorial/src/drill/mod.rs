@@ -37,7 +37,7 @@ pub use shell::Prompt;
 pub use shift::{Entry, HINT_MS, LINE_MS, STAGE_MS, Shift};
 pub use story::Story;
 pub use tape::{Opened, Source, Step, Tape};
-pub use trial::{AGAIN_MS, GRACE_MS, Outcome, SERVED_MS};
+pub use trial::{AGAIN_MS, GRACE_MS, LONGER_MS, Outcome, SERVED_MS};
 pub use words::{Words, clock};
 
 use crate::Lang;

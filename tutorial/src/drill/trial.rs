@@ -13,7 +13,7 @@ pub const GRACE_MS: u64 = 10_000;
 /// For so long the second blow is watched, after its last part.
 pub const AGAIN_MS: u64 = 40_000;
 /// And for so much longer while writes fail: a long node timeout is slow, not broken.
-const LONGER_MS: u64 = 80_000;
+pub const LONGER_MS: u64 = 80_000;
 /// In so much of the end of that, no write may fail.
 pub const SERVED_MS: u64 = 10_000;
 /// For so many lost writes all servers are searched.

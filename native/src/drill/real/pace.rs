@@ -21,6 +21,7 @@ use slotscope_tutorial::drill::Script;
 use super::{clock::ms_since, held, night::Night, survey::Look};
 use crate::attach::ask::Silence;
 
+const TIMEOUT: &str = "cluster-node-timeout";
 /// The longest jump; the servers are asked again before each.
 const JUMP_MS: u64 = 3000;
 /// The last moments before a blow are real: replicas get what was written in a hurry.
@@ -80,14 +81,14 @@ impl Pace {
         if std::mem::replace(&mut self.epoch, epoch).is_some_and(|before| Some(before) < epoch) {
             self.elected = Some(time::Instant::now());
         }
-        let retry_ms = RETRY_TIMEOUTS * timeout_ms;
+        let retry_ms = RETRY_TIMEOUTS.saturating_mul(timeout_ms);
         let needed_ms = if is_whole(looks) {
             WHOLE_MS
         } else if is_under_way(looks) {
             retry_ms
         } else if has_candidate(looks) {
             let is_early = self.elected.is_some_and(|then| ms_since(then) < retry_ms);
-            if is_early { u64::MAX } else { timeout_ms + EXCUSE_MS }
+            if is_early { u64::MAX } else { timeout_ms.saturating_add(EXCUSE_MS) }
         } else if is_sound(looks) {
             SERVING_MS
         } else {
@@ -134,10 +135,20 @@ impl Night {
     fn is_at_rest(&self) -> bool {
         let script = &self.drill.script;
         let looks = self.look_around();
-        let is_at_rest =
-            held(&self.pace).is_at_rest(&looks, setting(script, "cluster-node-timeout"));
+        // Nothing waits for a node timeout in a cluster that is whole.
+        let timeout_ms = if is_whole(&looks) { 0 } else { self.node_timeout_ms() };
+        let is_at_rest = held(&self.pace).is_at_rest(&looks, timeout_ms);
         // A replica counts for itself how long its link has been down.
         is_at_rest && held(&self.lines).age_ms().is_none_or(|ms| ms >= too_old_ms(script))
+    }
+
+    /// The longest that is in force: the person may have changed it.
+    fn node_timeout_ms(&self) -> u64 {
+        let told = self.servers.places.iter().filter_map(|place| {
+            let reply = held(&self.survey).ask(place, &["CONFIG", "GET", TIMEOUT]).ok()?;
+            reply.as_array()?.get(1)?.as_str()?.parse().ok()
+        });
+        told.max().unwrap_or_else(|| setting(&self.drill.script, TIMEOUT))
     }
 }
 
@@ -191,13 +202,13 @@ fn setting(script: &Script, name: &str) -> u64 {
 /// After so long without its link a replica may not take over.
 fn too_old_ms(script: &Script) -> u64 {
     let timeouts = setting(script, "cluster-replica-validity-factor") + 1;
-    timeouts.saturating_mul(setting(script, "cluster-node-timeout"))
+    timeouts.saturating_mul(setting(script, TIMEOUT))
         + setting(script, "repl-ping-replica-period") * 1000
 }
 
 /// About how many real seconds it takes until the alert, in fives.
 pub(super) fn seconds_to_alert(script: &Script) -> u64 {
-    let timeout_ms = setting(script, "cluster-node-timeout");
+    let timeout_ms = setting(script, TIMEOUT);
     let (mut ms, mut busy_until) = (0, Instant::ZERO);
     for blow in script.blows.iter().filter(|blow| blow.at < script.open) {
         let busy_ms = match blow.action {

@@ -12,7 +12,7 @@ use slotscope_core::{
     time::Instant,
 };
 use slotscope_tutorial::drill::{
-    AGAIN_MS, Again, Aim, Felt, Findings, GRACE_MS, Machine, SERVED_MS, Server, Setting,
+    AGAIN_MS, Again, Aim, Felt, Findings, GRACE_MS, LONGER_MS, Machine, SERVED_MS, Server, Setting,
 };
 
 use super::{
@@ -84,8 +84,7 @@ fn again(night: &Arc<Night>, before: &BTreeSet<Promise>) -> Again {
             .for_each(|why| complain(&format!("{why:#}")));
     }
     watch(night, AGAIN_MS - SERVED_MS);
-    // One late answer on a busy machine is no outage.
-    let is_served = watch(night, SERVED_MS).is_empty() || watch(night, SERVED_MS).is_empty();
+    let is_served = (0..=LONGER_MS / SERVED_MS).any(|_| watch(night, SERVED_MS).is_empty());
     let lost = gone(night, from).difference(before).count() as u64;
     Again { felt: Felt { lost, ..held(&night.ledger).felt(from) }, is_served }
 }
@@ -140,10 +139,7 @@ fn servers(night: &Night) -> Vec<Server> {
 }
 
 fn setting(night: &Night, place: &Place, name: &str) -> Option<Setting> {
-    // Valkey writes `primaryauth` for `masterauth`.
-    let names =
-        config::find(name)?.names().flat_map(|it| [it.to_owned(), it.replace("master", "primary")]);
-    let written = names.into_iter().find_map(|it| place.directive(&it));
+    let written = config::find(name)?.names().find_map(|it| place.directive(it));
     // A file may say `1gb` where a server says the number.
     let printed = |value: Option<&str>| {
         let mut config = Config::default();
