@@ -3,6 +3,8 @@
 //! The lines are those of the runs in `tutorial/drills`. The drills of one test run side by side: each of them
 //! mostly waits for a node timeout.
 
+#![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
+
 use std::{
     fs::{self, File},
     net::{Ipv4Addr, TcpListener},
