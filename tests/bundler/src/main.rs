@@ -1,7 +1,7 @@
 //! How does a compiled page become the folder that a web server hands out?
 //!
-//! `slotscope-bundler [--dev] <page.wasm> <annex.wasm> <folder>`, in the repository: bind, copy, parse the lessons,
-//! pack. It is a program of its own because only who changes the page needs it: its libraries take
+//! `slotscope-bundler [--dev] <page.wasm> <annex.wasm> <drills.wasm> <folder>`, in the repository: bind, copy,
+//! parse the lessons, pack. It is a program of its own because only who changes the page needs it: its libraries take
 //! longer to compile than the program that serves the page.
 
 mod bindgen;
@@ -55,14 +55,14 @@ fn run() -> Result<()> {
             other => return Err(other.unexpected().into()),
         }
     }
-    let [page, annex, folder] = paths.as_slice() else {
-        bail!("usage: slotscope-bundler [--dev] <page.wasm> <annex.wasm> <folder>");
+    let [page, annex, drills, folder] = paths.as_slice() else {
+        bail!("usage: slotscope-bundler [--dev] <page.wasm> <annex.wasm> <drills.wasm> <folder>");
     };
-    bundle(flavour, page, annex, folder)
+    bundle(flavour, page, annex, drills, folder)
 }
 
 /// Makes `folder`, which must not exist.
-fn bundle(flavour: Flavour, page: &Path, annex: &Path, folder: &Path) -> Result<()> {
+fn bundle(flavour: Flavour, page: &Path, annex: &Path, drills: &Path, folder: &Path) -> Result<()> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let (web, written) = (root.join("web"), root.join("tutorial/lessons"));
     let files = folder.join("files");
@@ -70,6 +70,10 @@ fn bundle(flavour: Flavour, page: &Path, annex: &Path, folder: &Path) -> Result<
     bindgen::bind(page, &files, flavour)?;
     bindgen::bind(annex, &files.join(pack::ANNEX), flavour)?;
     copy(&web.join("annex/worker.js"), &files.join(pack::ANNEX).join("worker.js"))?;
+    bindgen::bind(drills, &files.join(pack::DRILLS), flavour)?;
+    for name in ["worker.js", "style.css"] {
+        copy(&web.join("drills").join(name), &files.join(pack::DRILLS).join(name))?;
+    }
     for name in STATIC {
         copy(&web.join(name), &files.join(name))?;
     }

@@ -20,6 +20,10 @@ const FIRST_LOAD_MAX: u64 = 800_000;
 pub const ANNEX: &str = "annex";
 /// What that may weigh as brotli: a third of a second, while its reader has just pasted something.
 const ANNEX_MAX: u64 = 400_000;
+/// The folder of the drills: their module, with all their texts, and their styles.
+pub const DRILLS: &str = "drills";
+/// What that may weigh as brotli: it holds a whole world once more, and half a second is all that a shelf may take.
+const DRILLS_MAX: u64 = 650_000;
 /// Fetched when the picture stands: what keeps the page for the next visit, and its signs on a home screen.
 /// The classroom has pages of its own.
 const LATER: [&str; 3] = ["worker.js", "images", "class"];
@@ -31,7 +35,7 @@ pub fn pack(dist: &Path) -> Result<()> {
     files.sort();
     println!("{:>10} {:>10} {:>10}", "raw", "gzip", "brotli");
     let (mut total, mut first_load, mut lesson, mut language) = ([0_u64; 3], 0, 0, 0);
-    let mut annex = 0;
+    let (mut annex, mut drills) = (0, 0);
     for path in &files {
         let bytes = fs::read(path).with_context(|| format!("cannot read {}", path.display()))?;
         let gzip = write(path, "gz", &gzip(&bytes)?)?;
@@ -45,6 +49,8 @@ pub fn pack(dist: &Path) -> Result<()> {
         let is_in = |folder: &str| name.iter().any(|part| part == folder);
         if is_in(ANNEX) {
             annex += brotli;
+        } else if is_in(DRILLS) {
+            drills += brotli;
         } else if is_in("lessons") {
             lesson = lesson.max(brotli);
         } else if is_in("words") {
@@ -62,6 +68,10 @@ pub fn pack(dist: &Path) -> Result<()> {
     println!("{annex:>32}  annex, of {ANNEX_MAX}");
     if annex > ANNEX_MAX {
         bail!("the annex weighs {annex} bytes as brotli, its budget is {ANNEX_MAX}");
+    }
+    println!("{drills:>32}  drills, of {DRILLS_MAX}");
+    if drills > DRILLS_MAX {
+        bail!("the drills weigh {drills} bytes as brotli, their budget is {DRILLS_MAX}");
     }
     Ok(())
 }
@@ -144,7 +154,12 @@ mod tests {
             fs::write(dir.path().join(format!("lessons/{lesson}")), &noise[..450_000]).unwrap();
         }
         pack(dir.path()).unwrap();
-        // The annex counts for itself.
+        // The drills and the annex count for themselves.
+        fs::create_dir(dir.path().join(DRILLS)).unwrap();
+        fs::write(dir.path().join("drills/d.wasm"), &noise).unwrap();
+        let error = pack(dir.path()).unwrap_err().to_string();
+        assert!(error.starts_with("the drills weigh"), "{error}");
+        fs::remove_dir_all(dir.path().join(DRILLS)).unwrap();
         fs::create_dir(dir.path().join(ANNEX)).unwrap();
         fs::write(dir.path().join("annex/a.wasm"), &noise[..450_000]).unwrap();
         let error = pack(dir.path()).unwrap_err().to_string();

@@ -33,14 +33,15 @@ pub fn build(flavour: Flavour) -> Result<PathBuf> {
     }
     let toolchain = wasm_std::ensure()?;
     run::say("compiling the page to wasm");
-    let [page, annex] = compile(toolchain, ["slotscope-web", "slotscope-annex"], flavour)?;
+    let packages = ["slotscope-web", "slotscope-annex", "slotscope-drills"];
+    let modules = compile(toolchain, packages, flavour)?;
     embed::remove(&fresh)?;
     run::say("binding and packing");
     let mut bundler = run::built("slotscope-bundler")?;
     if flavour == Flavour::Dev {
         bundler.arg("--dev");
     }
-    run::run(bundler.args([&page, &annex, &fresh]))?;
+    run::run(bundler.args(modules).arg(&fresh))?;
     fs::write(fresh.join(NOTE), &made_from)?;
     embed::remove(&dist)?;
     fs::rename(&fresh, &dist).context("cannot put the new bundle into its place")?;
@@ -61,7 +62,7 @@ pub fn probe() -> Result<()> {
     Ok(())
 }
 
-/// Where cargo puts the modules. Built in one go, they share what both are made of.
+/// Where cargo puts the modules. Built in one go, they share what they are made of.
 fn compile<const N: usize>(
     toolchain: wasm_std::WasmToolchain,
     packages: [&str; N],

@@ -250,6 +250,8 @@ fn clippy_web() -> Result<()> {
     run::run(toolchain.cargo().args(["clippy", "--quiet", "--package", "slotscope-web"]).args([
         "--package",
         "slotscope-annex",
+        "--package",
+        "slotscope-drills",
         "--target",
         wasm_std::TARGET,
         "--",

@@ -5,8 +5,10 @@
 //! reader's files follow in pieces, and the room's reply goes back. The page uses this library for those
 //! types alone; the linker leaves the rest out.
 //!
-//! Another room is a variant of [`Request`], a type for its reply, and an arm in [`serve`].
+//! Another room is a variant of [`Request`], a type for its reply, and an arm in [`serve`]. Drills have a worker
+//! that stays, and so a module of their own; [`drills`] has only what it and the page say to each other.
 
+pub mod drills;
 pub mod explain;
 
 use serde::{Deserialize, Serialize};

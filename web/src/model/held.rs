@@ -2,17 +2,20 @@
 //!
 //! Each message has a type. How they travel, and from whom they are taken, is in `platform/held.rs`.
 
+use slotscope_annex::drills::OWN;
 use slotscope_tutorial::{Face, Press};
 
-use super::{Cmd, Page, Parcel, Route};
+use super::{Cmd, DrillMsg, Page, Parcel, Route};
 
 /// What the holder asks for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Wish {
     /// The run on the stage, to hand it in.
     Run,
     /// This answer to the question on the screen.
     Answer(usize),
+    /// This line, typed into the terminal of the drill on the screen.
+    Line(String),
 }
 
 /// What the holder is told.
@@ -30,6 +33,9 @@ impl Page {
     /// The fragment that leads another page to where this one is; none while its lesson is on its way.
     #[must_use]
     pub fn place(&self) -> Option<String> {
+        if self.is_own_drill() {
+            return Some(Route::Drills { id: None, run: None }.fragment());
+        }
         let Route::Lesson { id, .. } = &self.route else { return Some(self.route.fragment()) };
         self.lesson.player.as_ref().filter(|player| player.lesson().id == *id)?;
         let at = Some(self.lesson.progress().written());
@@ -38,6 +44,11 @@ impl Page {
 
     pub(super) fn wished(&mut self, wish: Wish) -> Vec<Cmd> {
         match wish {
+            Wish::Line(line) => self.in_drill(DrillMsg::Wished(format!("line {line}"))),
+            Wish::Run if self.is_own_drill() => vec![Cmd::Tell(Word::Private)],
+            Wish::Run if matches!(self.route, Route::Drills { .. }) => {
+                vec![Cmd::Tell(Word::Run(self.route.fragment()))]
+            }
             Wish::Run if self.tells_addresses(Parcel::Run) => vec![Cmd::Tell(Word::Private)],
             Wish::Run => {
                 let run = Some(self.run.packed(Parcel::Run));
@@ -47,6 +58,11 @@ impl Page {
             Wish::Answer(choice) if self.offers(choice) => self.press(&Press::Answer(choice)),
             Wish::Answer(_) => Vec::new(),
         }
+    }
+
+    /// Whether the address may hold what somebody has pasted of their own cluster.
+    fn is_own_drill(&self) -> bool {
+        matches!(&self.route, Route::Drills { id: Some(id), .. } if id == OWN)
     }
 
     /// Whether a question with such an answer is on the screen.

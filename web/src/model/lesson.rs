@@ -419,7 +419,8 @@ impl Page {
 
     /// Which parts of the world are drawn now.
     pub(super) fn dress_stage(&mut self) {
-        self.staging = self.staging_now();
+        let is_drill = matches!(self.route, Route::Drills { .. });
+        self.staging = if is_drill { self.drills.staging() } else { self.staging_now() };
     }
 
     fn staging_now(&self) -> Staging {

@@ -9,6 +9,7 @@ mod attach;
 mod clicker;
 mod console;
 mod doom;
+mod drills;
 mod errand;
 mod files;
 mod hand;
@@ -35,6 +36,7 @@ pub use attach::{Attached, Bridge};
 pub use clicker::Coming;
 pub use console::{Console, Needle, Trouble};
 pub use doom::Doom;
+pub use drills::{DRILLS_KEY, DrillMsg, Drills};
 pub use errand::Errand;
 pub use files::Keepsake;
 pub use held::{Wish, Word};
@@ -137,6 +139,8 @@ pub enum Notice {
     Quiet,
     /// Lines for a terminal are in the clipboard.
     LinesCopied,
+    /// Another text is.
+    TextCopied,
     /// The run's link is in the clipboard.
     Copied {
         /// So many other runs are in it, too.
@@ -204,6 +208,8 @@ pub struct Page {
     pub situations: Vec<Situation>,
     /// The log that is explained.
     pub pasted_log: Pasted,
+    /// The drill, or their shelf.
+    pub drills: Drills,
     /// A living cluster.
     pub attached: Attached,
     /// To be done outside of the page, after a frame.
@@ -232,6 +238,7 @@ impl Page {
             map: Vec::new(),
             situations: Vec::new(),
             pasted_log: Pasted::default(),
+            drills: Drills::default(),
             attached: Attached::default(),
             later: Vec::new(),
         };

@@ -4,8 +4,8 @@ use slotscope_core::{explain::Why, sim::HostIdx, time::Instant};
 use slotscope_tutorial::{Entry, Lesson, Press, Situation};
 
 use super::{
-    Asks, Deed, Group, Keepsake, LogMsg, Notice, Overlay, Parcel, Route, Speed, Status, Tab, Wish,
-    Word,
+    Asks, Deed, DrillMsg, Group, Keepsake, LogMsg, Notice, Overlay, Parcel, Route, Speed, Status,
+    Tab, Wish, Word,
 };
 use crate::{source::report::Report, words::Lang};
 
@@ -91,6 +91,8 @@ pub enum Msg {
     SituationsCame(Vec<Situation>),
     /// Something about a log that is explained.
     Log(LogMsg),
+    /// Something about a drill.
+    Drill(DrillMsg),
     /// The newest state of a living cluster; none: nobody is there who has it.
     Heard(Option<Box<Report>>),
     /// A copy of the living cluster is wanted in the lab.
@@ -231,6 +233,10 @@ pub enum Cmd {
     CloseNotice,
     /// Put this fragment into the address.
     Address(String),
+    /// Put it in the place of the one that is there: the page is there already.
+    Readdress(String),
+    /// Bring the newest part of a drill into sight, and give the focus to the element with this id.
+    ShowDrill(Option<String>),
     /// Save this text under this name.
     Save(String, String),
     /// Make this file and save it.

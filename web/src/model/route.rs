@@ -28,6 +28,13 @@ pub enum Route {
     Explain,
     /// A living cluster.
     Attach,
+    /// The shelf of drills, or one of them.
+    Drills {
+        /// Its number.
+        id: Option<String>,
+        /// What was done in it, packed.
+        run: Option<String>,
+    },
     /// A lesson.
     Lesson {
         /// Two digits.
@@ -130,9 +137,17 @@ const ATTACH: Place = Place {
     needs: |_, _| None,
     stage: Stage::Whole,
 };
+const DRILLS: Place = Place {
+    id: "drills",
+    path: "drills",
+    asks: "run",
+    open: |id, run| Some(Route::Drills { id: id.map(Into::into), run }),
+    needs: |_, _| None,
+    stage: Stage::Whole,
+};
 
 /// Every kind of screen.
-const PLACES: [&Place; 7] = [&START, &MAP, &LESSON, &SITUATIONS, &LAB, &EXPLAIN, &ATTACH];
+const PLACES: [&Place; 8] = [&START, &MAP, &LESSON, &SITUATIONS, &LAB, &EXPLAIN, &ATTACH, &DRILLS];
 
 impl Route {
     /// The screen of a fragment; unknown ones lead to the start.
@@ -192,6 +207,7 @@ impl Route {
             Self::Lab { run } => (&LAB, None, run.as_ref()),
             Self::Explain => (&EXPLAIN, None, None),
             Self::Attach => (&ATTACH, None, None),
+            Self::Drills { id, run } => (&DRILLS, id.as_ref(), run.as_ref()),
         }
     }
 }
@@ -222,6 +238,8 @@ mod tests {
             ("#/learn", Route::Map),
             ("#/explain", Route::Explain),
             ("#/attach", Route::Attach),
+            ("#/drills", Route::Drills { id: None, run: None }),
+            ("#/drills/08?run=1A", Route::Drills { id: Some("08".into()), run: Some("1A".into()) }),
             ("#/situations", Route::Situations { id: None }),
             ("#/situations/03-dead", Route::Situations { id: Some("03-dead".into()) }),
             ("#/learn/09", Route::Lesson { id: "09".into(), at: None }),

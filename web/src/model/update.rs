@@ -9,8 +9,8 @@ use slotscope_core::{
 use slotscope_tutorial::Layer;
 
 use super::{
-    Asked, ClockMsg, Cmd, LessonMsg, Msg, Notice, Overlay, Page, Parcel, Route, Settings, Tab,
-    Theme, Tool, playback, powers,
+    Asked, ClockMsg, Cmd, LessonMsg, Msg, Notice, Overlay, Page, Parcel, Playback, Route, Settings,
+    Tab, Theme, Tool, playback, powers,
 };
 use crate::{scene::id_of, source::ledger, words::Lang};
 
@@ -193,6 +193,7 @@ impl Page {
                 }
             }
             Msg::Log(msg) => return self.about_log(msg),
+            Msg::Drill(msg) => return self.in_drill(msg),
             Msg::Heard(report) => return self.heard(report.map(|report| *report)),
             Msg::CopyWanted => return self.copy_living(),
             Msg::SituationChosen(at) => return self.choose_situation(at),
@@ -354,6 +355,10 @@ impl Page {
             // Who was chosen belongs to another cluster.
             (self.run.selected, self.run.eyes, self.run.tool) = (None, None, Tool::None);
         }
+        if matches!(self.route, Route::Drills { .. }) {
+            self.play = Playback { clock_us: self.play.clock_us, ..Playback::default() };
+        }
+        self.drills.went(&route);
         self.route = route.clone();
         let mut cmds = Vec::from_iter(route.needs(self.settings.lang));
         match route {
@@ -365,6 +370,7 @@ impl Page {
             Route::Map | Route::Situations { .. } => {}
             // Nobody sees the stage, and a long log is not drawn ten times a second.
             Route::Explain => self.play.playing = false,
+            Route::Drills { .. } => (self.play.playing, self.lesson.motion) = (false, None),
             Route::Attach => {
                 self.play.playing = false;
                 cmds.extend(self.attached.listen());

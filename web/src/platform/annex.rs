@@ -103,18 +103,26 @@ impl Job {
             then.emit(Err(path.into()));
             return None;
         };
-        let listen = |kind: &'static str| {
-            let then = then.clone();
-            EventListener::new(&worker, kind, move |event| {
-                let data = Reflect::get(event, &"data".into()).unwrap_or_default();
-                then.emit(match data.dyn_ref::<Uint8Array>() {
-                    Some(reply) => Ok(reply.to_vec()),
-                    None => Err(data.as_string().unwrap_or_else(|| path.into())),
-                });
-            })
-        };
-        Some(Self { _listeners: [listen("message"), listen("error")], worker })
+        Some(Self { _listeners: listen(&worker, path, then), worker })
     }
+}
+
+/// Tells `then` each reply of the worker at `path`, or the browser's words for why there is none.
+pub(super) fn listen(
+    worker: &Worker,
+    path: &'static str,
+    then: &yew::Callback<Result<Vec<u8>, String>>,
+) -> [EventListener; 2] {
+    ["message", "error"].map(|kind| {
+        let then = then.clone();
+        EventListener::new(worker, kind, move |event| {
+            let data = Reflect::get(event, &"data".into()).unwrap_or_default();
+            then.emit(match data.dyn_ref::<Uint8Array>() {
+                Some(reply) => Ok(reply.to_vec()),
+                None => Err(data.as_string().unwrap_or_else(|| path.into())),
+            });
+        })
+    })
 }
 
 impl Drop for Job {

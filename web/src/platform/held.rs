@@ -55,6 +55,7 @@ pub fn tell(word: &Word) {
 fn wish(message: &JsValue) -> Option<Wish> {
     match of(message, "type").as_string()?.as_str() {
         "run" => Some(Wish::Run),
+        "line" => of(message, "line").as_string().map(Wish::Line),
         "answer" => {
             let choice = of(message, "choice").as_f64()?;
             (0..=u8::MAX).find(|n| f64::from(*n) == choice).map(|n| Wish::Answer(n.into()))

@@ -3,6 +3,7 @@
 
 mod annex;
 mod attached;
+mod drills;
 mod frame;
 mod held;
 mod panic;
@@ -11,6 +12,7 @@ mod still;
 
 pub use annex::{Brought, Job};
 pub use attached::attached;
+pub use drills::{DrillWorker, Line, attribute_at, months, readdress};
 pub use frame::every_frame;
 pub use held::{is_held, on_wish, tell};
 pub use panic::show_panics;

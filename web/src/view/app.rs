@@ -8,11 +8,11 @@ use slotscope_tutorial::{Entry, Press};
 use wasm_bindgen_futures::spawn_local;
 use yew::{html::Scope, prelude::*};
 
-use super::{Screen, explain, files, keys, shell};
+use super::{Screen, drills, explain, files, keys, shell};
 use crate::{
     model::{
-        Asked, ClockMsg, Cmd, LessonMsg, LogMsg, Msg, Notice, Page, Progress, Query, Route, Run,
-        Settings, Status, Tab, Theme, Word,
+        Asked, ClockMsg, Cmd, DRILLS_KEY, LessonMsg, LogMsg, Msg, Notice, Page, Progress, Query,
+        Route, Run, Settings, Status, Tab, Theme, Word,
     },
     paint, platform,
     scene::air,
@@ -45,6 +45,8 @@ pub(crate) enum Event {
     Spoke(Lang, String),
     /// The reader has brought logs as files.
     Brought(Vec<platform::Brought>),
+    /// Something was done to the screen of a drill: the wish that it means, if any.
+    InDrill(Option<String>),
 }
 
 /// What the page opens with: the messages of the reader's language.
@@ -74,6 +76,7 @@ pub(crate) struct App {
     keeping: LiteMap<String, (String, Timeout)>,
     notice: Option<Timeout>,
     logs: explain::Desk,
+    drills: drills::Desk,
     /// The ready situations are on the screen.
     on_shelf: bool,
     /// Where the page of a class that holds this one was last told that it is.
@@ -172,6 +175,7 @@ impl Component for App {
             keeping: LiteMap::new(),
             notice: None,
             logs: explain::Desk::default(),
+            drills: drills::Desk::default(),
             on_shelf: false,
             place: None,
             read: (0, Tab::Node, None, 0),
@@ -191,6 +195,10 @@ impl Component for App {
             Event::Key(key) => {
                 if key.key() == "Escape" {
                     platform::blur(".word:focus");
+                }
+                if let Some(wish) = drills::of_key(&key) {
+                    key.prevent_default();
+                    return Component::update(self, ctx, Event::InDrill(Some(wish.into())));
                 }
                 if platform::key_is_taken(&key) {
                     return false;
@@ -217,6 +225,11 @@ impl Component for App {
             Event::Page(msg) => self.say(ctx, msg),
             Event::Brought(files) if files.is_empty() => return false,
             Event::Brought(files) => self.bring(ctx, files),
+            Event::InDrill(wish) => {
+                let msg = wish.and_then(|wish| drills::at_line(wish, &mut self.page));
+                let Some(msg) = msg else { return false };
+                self.say(ctx, msg);
+            }
             Event::Spoke(lang, text) => {
                 if lang == self.asked {
                     self.words = Words::read(lang, text);
@@ -246,6 +259,7 @@ impl Component for App {
             settings.still,
             &self.words.say("title", &[]),
         );
+        self.drills.rendered(settings.narrow);
         let page = &self.page;
         let read = (page.lesson.shown, page.tab, page.run.asked, page.run.branches.here.id);
         if self.read != read {
@@ -334,6 +348,9 @@ impl App {
             self.carry_out(ctx, cmd);
         }
         self.tell_place();
+        if let Some(request) = self.drills.due(&mut self.page) {
+            self.drills.ask(request, self.kept(DRILLS_KEY), ctx.link());
+        }
         let lang = self.page.settings.lang;
         if core::mem::replace(&mut self.asked, lang) != lang {
             let link = ctx.link().clone();
@@ -384,6 +401,8 @@ impl App {
                 self.notice = Some(Timeout::new(NOTICE_MS, close));
             }
             Cmd::Address(fragment) => platform::go_to(&fragment),
+            Cmd::Readdress(fragment) => platform::readdress(&fragment),
+            Cmd::ShowDrill(focus) => self.drills.arrives(focus),
             Cmd::Save(name, text) => platform::save(&name, text.as_bytes()),
             Cmd::Make(what) => files::save(what, &self.page, &self.words),
             Cmd::Copy(text) => copy(ctx, &text),

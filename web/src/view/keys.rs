@@ -4,13 +4,21 @@ use yew::KeyboardEvent;
 
 use crate::{
     model::{ClockMsg, ConsoleMsg, Deed, LessonMsg, Msg, Overlay, Page, Route, Tab},
+    platform,
     source::picture,
 };
 
 /// The message of a key, if it has one now.
 pub(super) fn meaning(event: &KeyboardEvent, page: &Page) -> Option<Msg> {
+    let is_drill = matches!(page.route, Route::Drills { .. });
+    // Beside its stage, the arrows scroll the page of a drill.
+    if is_drill && platform::attribute_at(event, "data-node").is_none() {
+        return None;
+    }
+    // A living cluster is only looked at, and so is that of a drill.
+    let only_looks = is_drill || page.route == Route::Attach;
     if event.ctrl_key() || event.meta_key() {
-        if page.route == Route::Attach {
+        if only_looks {
             return None;
         }
         return (event.key() == "z").then_some(Msg::Did(Deed::Undo));
@@ -35,8 +43,7 @@ pub(super) fn meaning(event: &KeyboardEvent, page: &Page) -> Option<Msg> {
         }));
     }
     let looks = ["ArrowUp", "ArrowDown", "e", "E", "Escape"];
-    // A living cluster is only looked at.
-    if page.route == Route::Attach && !looks.contains(&&*key) && key.parse::<u8>().is_err() {
+    if only_looks && !looks.contains(&&*key) && key.parse::<u8>().is_err() {
         return None;
     }
     if page.is_on_wall() {

@@ -39,6 +39,7 @@ pub(super) fn map(s: Screen<'_>) -> Html {
         <main class="map" data-testid="map">
             <div class="map-head"><h1 class="say">{ t!(w, "map-title") }</h1>{ for next }</div>
             <div class="parts">{ for parts }</div>
+            <a class="door" data-testid="map-drills" href="#/drills"><b>{ t!(w, "drills") }</b>{ t!(w, "map-drills") }</a>
             <p class="left-out">{ t!(w, "map-more") }</p>
         </main>
     }

@@ -7,6 +7,7 @@ mod beats;
 mod clients;
 mod compare;
 mod console;
+mod drills;
 mod excerpt;
 mod explain;
 mod files;

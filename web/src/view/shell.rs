@@ -3,7 +3,9 @@
 use slotscope_tutorial::Layer;
 use yew::prelude::*;
 
-use super::{Screen, app::Event, attach, explain, lab, map, overlay, sheet, situations, timeline};
+use super::{
+    Screen, app::Event, attach, drills, explain, lab, map, overlay, sheet, situations, timeline,
+};
 use crate::{
     model::{Bridge, LessonMsg, Msg, Notice, Overlay, Parcel, Route, Tab, Theme},
     t,
@@ -38,6 +40,7 @@ pub(super) fn shell(s: Screen<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
         Route::Lab { .. } => lab::lab(s, canvas, other),
         Route::Situations { .. } => situations::situations(s),
         Route::Explain => explain::explain(s),
+        Route::Drills { .. } => drills::drills(s, canvas),
         Route::Attach => attach::attach(s, canvas),
     };
     html! {
@@ -84,12 +87,17 @@ fn header(s: Screen<'_>) -> Html {
         html! { <a {href} class={here.then_some("here")} aria-current={here.then_some("page")}>{ text }</a> }
     };
     let lesson = page.lesson.player.as_ref().map(slotscope_tutorial::Player::lesson);
-    let title = lesson.filter(|_| matches!(page.route, Route::Lesson { .. })).map(|lesson| {
-        let number = lesson.id.trim_start_matches('0').to_owned();
+    let lesson = lesson.filter(|_| matches!(page.route, Route::Lesson { .. })).map(|lesson| {
+        let number = t!(words, "lesson-n", n = lesson.id.trim_start_matches('0'));
+        ("#/learn", t!(words, "learn"), number, &lesson.title)
+    });
+    let drill = page.drills.shown.as_ref().filter(|shown| !shown.heading.is_empty());
+    let drill = drill.map(|it| ("#/drills", t!(words, "drills"), t!(words, "drills"), &it.heading));
+    let title = lesson.or(drill).map(|(href, title, number, name)| {
         html! {
-            <a class="lesson-name" href="#/learn" title={t!(words, "learn")}>
-                <span class="lesson-number">{ t!(words, "lesson-n", n = number) }</span>{ "\u{2002}" }
-                <span class="here">{ lesson.title.clone() }</span>
+            <a class="lesson-name" {href} {title}>
+                <span class="lesson-number">{ number }</span>{ "\u{2002}" }
+                <span class="here">{ name.clone() }</span>
             </a>
         }
     });
@@ -151,6 +159,7 @@ fn menu(s: Screen<'_>) -> Html {
                 if in_lesson || matches!(page.route, Route::Lab { .. }) {
                     { item("files", t!(w, "files"), Msg::Overlaid(Some(Overlay::Files))) }
                 }
+                { item("to-drills", t!(w, "drills"), Msg::Sent(Route::Drills { id: None, run: None })) }
                 { item("to-explain", t!(w, "explain"), Msg::Sent(Route::Explain)) }
                 { item("to-attach", t!(w, "attach"), Msg::Sent(Route::Attach)) }
                 if matches!(page.route, Route::Lab { .. }) {
@@ -173,6 +182,7 @@ fn notice(s: Screen<'_>) -> Html {
         Notice::LinkDiffers => ("link-differs", t!(w, "notice-link-differs")),
         Notice::Quiet => ("quiet", t!(w, "notice-quiet")),
         Notice::LinesCopied => ("copied", t!(w, "notice-lines-copied")),
+        Notice::TextCopied => ("copied", t!(w, "notice-text-copied")),
         Notice::Copied { carried: 0, .. } => ("copied", t!(w, "notice-copied")),
         Notice::Copied { carried, .. } => ("copied", t!(w, "notice-copied-with", n = *carried)),
         Notice::NotCopied(_) => ("not-copied", t!(w, "notice-not-copied")),

@@ -1,0 +1,117 @@
+//! What are the pages of a class told of drills? JSON; `web/TESTIDS.md` lists its fields.
+
+use serde_json::{Value, json};
+use slotscope_tutorial::{
+    Lang,
+    drill::{Cast, Debrief, Drill, Entry, Folder, Shift, Step, Strip, Tape, Words},
+};
+
+use crate::{Runs, runs};
+
+/// All drills, each with a run for each of its causes.
+#[must_use]
+pub fn shelf(lang: &str) -> Value {
+    let lang = words(lang).0;
+    let row = |folder: Folder| {
+        let Drill { source, script, story, .. } =
+            Drill::read(&folder, &Cast::default(), lang).ok()?;
+        let cause = |twist: Option<String>| {
+            let tape = runs::untouched(source.clone(), Cast { twist, ..Cast::default() });
+            json!({ "twist": tape.cast.twist, "run": tape.packed(), "fragment": runs::fragment(&tape) })
+        };
+        let twists = [None].into_iter().chain(script.twists.iter().cloned().map(Some));
+        Some(json!({
+            "drill": folder.number(), "level": script.level, "minutes": script.minutes,
+            "lessons": script.lessons, "title": story.title, "from": story.from, "alert": story.alert,
+            "causes": twists.map(cause).collect::<Value>(),
+        }))
+    };
+    Folder::shelf().into_iter().filter_map(row).collect()
+}
+
+/// A run; with its verdict if it is over.
+///
+/// # Errors
+/// A sentence: the run cannot be read, or this version has no such drill.
+pub fn run(runs: &mut Runs, run: &str, lang: &str) -> Result<Value, String> {
+    let words = words(lang);
+    let tape = tape(run, words)?;
+    if tape.is_done {
+        let debrief = runs.debrief(&tape, words.0)?;
+        Ok(told(&debrief.shift, Some(debrief)))
+    } else {
+        Ok(told(runs.shift(&tape, words.0)?, None))
+    }
+}
+
+/// What a line would answer after a run. The run stays as it is.
+///
+/// # Errors
+/// As [`run`]; or the line would be refused.
+pub fn peek(runs: &mut Runs, run: &str, line: &str, lang: &str) -> Result<Value, String> {
+    let words = words(lang);
+    let mut copy = runs.shift(&tape(run, words)?, words.0)?.clone();
+    copy.take(Step::Line(line.into())).map(step)
+}
+
+fn words(lang: &str) -> Words {
+    Words(Lang::of_tag(lang).unwrap_or(Lang::FIRST))
+}
+
+/// Of a fragment, a packed run, or the number of a drill.
+fn tape(run: &str, words: Words) -> Result<Tape, String> {
+    let run = run.strip_prefix("#/drills/").unwrap_or(run);
+    match run.split_once("?run=") {
+        None if run.len() <= 2 => runs::first_play(run, words),
+        parts => runs::unpacked(parts.map_or(run, |(_, run)| run), words).map(|(tape, _)| tape),
+    }
+}
+
+fn told(shift: &Shift, debrief: Option<&Debrief>) -> Value {
+    let Drill { source, cast, script, story, words, good } = shift.drill();
+    let tape = shift.tape(debrief.is_some());
+    let felt = debrief.map_or_else(|| shift.felt(), |it| it.own.findings.felt);
+    let last = shift.entries().iter().rfind(|entry| matches!(entry.step, Step::Line(_)));
+    let verdict = debrief.map(|it| {
+        let (verdict, sentences) = (it.own.judgement.verdict(), it.own.judgement.sentences(*words));
+        json!({
+            "id": verdict.id(), "words": verdict.say(*words), "sentence": sentences.first(),
+            "sentences": sentences, "numbers": it.numbers(),
+        })
+    });
+    json!({
+        "drill": runs::number(source), "twist": cast.twist, "seed": cast.seed,
+        "run": tape.packed(), "fragment": runs::fragment(&tape),
+        "closed": runs::fragment(&shift.tape(true)), "done": tape.is_done,
+        "open": script.open.as_millis(), "now": shift.now().as_millis(),
+        "prompt": shift.prompt().to_string(), "ports": script.ports(),
+        "errors": felt.errors, "lost": felt.lost, "felt": felt.say(*words),
+        "verdict": verdict,
+        "strip": debrief.map_or_else(|| strip(&shift.strip(), shift), |it| strip(&it.own.strip, shift)),
+        "goodStrip": debrief.map(|it| strip(&it.good.strip, &it.good_shift)),
+        "last": last.map(step),
+        "story": {
+            "title": story.title, "from": story.from, "alert": story.alert, "context": story.context,
+            "hints": story.hints, "cause": story.cause, "repair": story.repair, "notes": story.notes,
+        },
+        "good": runs::lines(good),
+        "goodSteps": good.iter().map(Step::to_string).collect::<Value>(),
+    })
+}
+
+fn strip(strip: &Strip, shift: &Shift) -> Value {
+    let mark = |entry: &Entry| json!({ "at": entry.at.as_millis(), "step": entry.step.to_string(), "deed": entry.is_deed });
+    json!({
+        "ok": strip.seconds.iter().map(|second| second.ok).collect::<Value>(),
+        "failed": strip.seconds.iter().map(|second| second.failed).collect::<Value>(),
+        "lost": strip.lost.iter().map(|at| at.as_millis()).collect::<Value>(),
+        "marks": shift.entries().iter().map(mark).collect::<Value>(),
+    })
+}
+
+fn step(entry: &Entry) -> Value {
+    json!({
+        "at": entry.at.as_millis(), "prompt": entry.prompt.to_string(),
+        "line": runs::lines([&entry.step]).pop(), "output": entry.said, "deed": entry.is_deed,
+    })
+}

@@ -1,0 +1,103 @@
+//! The terminal: what was typed and what it answered, the line, and for a phone words to tap.
+
+use slotscope_annex::drills::LINE;
+use slotscope_tutorial::drill::{Entry, Prompt, Shift, Step, Words, clock};
+
+use crate::tree::{El, button, el};
+
+/// The same words in every drill, so that they give nothing away.
+const PROGRAMS: &str =
+    "log,app,help,start,stop,restart,| grep,| tail,map,jobs,df,ping,ls,du,rm,redis-cli --cluster";
+const COMMANDS: &str = "CLUSTER,NODES,INFO,replication,CONFIG,GET,SET,REWRITE,DBSIZE,FAILOVER,FORCE,TAKEOVER,\
+                        REPLICATE,FORGET,MYID,persistence,check,fix,call";
+
+/// The entries from `first` on.
+pub(super) fn log(shift: &Shift, first: usize) -> El {
+    let words = shift.drill().words;
+    let entries = shift.entries().get(first..).unwrap_or_default();
+    let log = el("div.drill-log").known_as("drill-log").with("role", "log").with("tabindex", "0");
+    log.with("aria-label", words.say("page-output"))
+        .children(entries.iter().map(|one| entry(one, words)))
+}
+
+fn entry(Entry { step, at, prompt, said, .. }: &Entry, words: Words) -> El {
+    let time = el("time").with("aria-hidden", "true").text(clock(*at));
+    let entry = el("div.step").known_as("drill-entry").child(time);
+    match step {
+        Step::Line(line) => entry
+            .child(el("b").text(format!("{prompt} {line}")))
+            .children((!said.is_empty()).then(|| el("pre").known_as("drill-said").text(said))),
+        Step::Hint => entry
+            .child(el("p").text(what(step, words)).child(el("span.heard").text(" ").prose(said))),
+        Step::Wait(_) | Step::Stage => entry.child(el("p").text(what(step, words))),
+    }
+}
+
+/// A step in a few words; a line as it was typed.
+pub(super) fn what(step: &Step, words: Words) -> String {
+    match step {
+        Step::Line(line) => line.clone(),
+        Step::Wait(ms) => words.count("waited", ms / 1000),
+        Step::Hint => words.say("asked"),
+        Step::Stage => words.say("looked"),
+    }
+}
+
+/// What an empty terminal says.
+pub(super) fn welcome(shift: &Shift) -> El {
+    let drill = shift.drill();
+    let port = drill.script.ports().first().copied().unwrap_or_default();
+    el("p.welcome")
+        .known_as("drill-welcome")
+        .prose(&drill.words.with("page-welcome", &[("port", &port)]))
+}
+
+pub(super) fn line(shift: &Shift) -> El {
+    let words = shift.drill().words;
+    let mut input =
+        el("input").with("id", LINE).known_as(LINE).with("aria-describedby", "drill-prompt");
+    for name in ["autocapitalize", "autocomplete", "autocorrect"] {
+        input = input.with(name, "off");
+    }
+    let input = input.with("spellcheck", "false").with("enterkeyhint", "send");
+    let send = el("button").with("type", "submit").known_as("drill-send");
+    el("form.typing")
+        .child(
+            el("span")
+                .with("id", "drill-prompt")
+                .known_as("drill-prompt")
+                .text(shift.prompt().to_string()),
+        )
+        .child(input.with("aria-label", words.say("page-line")))
+        .child(send.with("aria-label", words.say("page-send")).text("↵"))
+}
+
+pub(super) fn taps(shift: &Shift) -> El {
+    let (drill, prompt) = (shift.drill(), shift.prompt());
+    let tap = |word: &str| button("tap", "drill-tap", format!("tap {word}")).text(word);
+    let key = |sign: &str, wish: &str| {
+        let label = drill.words.say(&format!("page-key-{wish}"));
+        button("tap", &format!("drill-{wish}"), wish).with("aria-label", label).text(sign)
+    };
+    let ports = drill.script.ports();
+    let each = |before: &'static str| ports.iter().map(move |port| tap(&format!("{before}{port}")));
+    let first = match prompt {
+        Prompt::Shell => {
+            el("div").child(tap("redis-cli -p")).children(PROGRAMS.split(',').map(tap))
+        }
+        Prompt::Cli { .. } => el("div").child(key("^C", "interrupt")).child(tap("exit")),
+        Prompt::Answer => el("div").child(key("^C", "interrupt")).children(["yes", "no"].map(tap)),
+    };
+    el("div.taps")
+        .with("role", "group")
+        .with("aria-label", drill.words.say("page-taps"))
+        .child(first)
+        .child(
+            el("div")
+                .children(each(""))
+                .child(key("⌫", "rub"))
+                .child(key("↑", "earlier"))
+                .children(each("127.0.0.1:")),
+        )
+        .child(el("div").children(COMMANDS.split(',').map(tap)))
+}
