@@ -57,6 +57,8 @@ pub const CLOCK: &str = "clock";
 pub const LINE: &str = "drill-line";
 /// The id of a screen's heading.
 pub const HEAD: &str = "drill-head";
+/// The id of what holds the stage in a debrief.
+pub const EXHIBIT: &str = "drill-exhibit";
 /// What stands for somebody's own outage where a drill has its number.
 pub const OWN: &str = "own";
 /// The wish for the next price.

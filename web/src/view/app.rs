@@ -226,7 +226,7 @@ impl Component for App {
             Event::Brought(files) if files.is_empty() => return false,
             Event::Brought(files) => self.bring(ctx, files),
             Event::InDrill(wish) => {
-                let msg = wish.and_then(|wish| drills::at_line(wish, &mut self.page));
+                let msg = wish.and_then(|wish| drills::grant(wish, &mut self.page));
                 let Some(msg) = msg else { return false };
                 self.say(ctx, msg);
             }

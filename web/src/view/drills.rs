@@ -3,7 +3,7 @@
 //! Only what must not wait for the worker is done here: the terminal's line, and the stage.
 
 use slotscope_annex::drills::{
-    ATTRIBUTES, BUSY, CLOCK, FIELD, HEAD, LINE, Node, Request, STAGE, WISH,
+    ATTRIBUTES, BUSY, CLOCK, EXHIBIT, FIELD, HEAD, LINE, Node, Request, STAGE, WISH,
 };
 use slotscope_tutorial::drill::clock;
 use yew::{
@@ -74,8 +74,12 @@ impl Desk {
     }
 }
 
-/// Does what a wish means for the terminal's line; what is left of it for the page.
-pub(super) fn at_line(wish: String, page: &mut Page) -> Option<Msg> {
+/// Does the browser's part of a wish, mostly in the terminal's line; what is left of it for the page.
+pub(super) fn grant(wish: String, page: &mut Page) -> Option<Msg> {
+    if wish.starts_with("see ") {
+        // On a phone the stage lies above that button.
+        platform::scroll_to(EXHIBIT);
+    }
     let Some(line) = Line::of(LINE) else { return Some(Msg::Drill(DrillMsg::Wished(wish))) };
     let typed = line.text();
     let (text, wish) = match wish.split_once(' ').unwrap_or((&wish, "")) {

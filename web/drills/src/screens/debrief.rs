@@ -1,9 +1,9 @@
 //! The debrief: the verdict and what each line was worth on the left; the stage where the terminal stood, and
 //! below it this run beside a good one.
 
-use slotscope_annex::drills::CLOCK;
+use slotscope_annex::drills::{CLOCK, EXHIBIT, FIELD};
 use slotscope_core::time::Instant;
-use slotscope_tutorial::drill::{Cast, Debrief, Folder, GRACE_MS, Source, Step, Tape};
+use slotscope_tutorial::drill::{Cast, Debrief, Folder, GRACE_MS, Source, Step};
 
 use super::{heading, plain, root_of, stage, strips::Axis, terminal};
 use crate::{
@@ -39,7 +39,7 @@ pub(crate) fn debrief(it: &Debrief, reads: bool, home: &str) -> El {
         .with("data-verdict", verdict.id())
         .with("data-left", it.prices_left())
         .child(head)
-        .child(el("div.exhibit").child(shown).child(strips(it, reads)))
+        .child(el("div.exhibit").with("id", EXHIBIT).child(shown).child(strips(it, reads)))
         .child(rest)
 }
 
@@ -151,7 +151,7 @@ fn ways_on(it: &Debrief, home: &str) -> El {
     let words = drill.words;
     let is_own = matches!(drill.source, Source::Own(_));
     let anew = |test_id: &str, id: &str, cast: Cast| {
-        let tape: Tape = runs::untouched(drill.source.clone(), cast);
+        let tape = runs::untouched(drill.source.clone(), cast);
         link("minor", test_id, runs::fragment(&tape)).text(words.say(id))
     };
     let seed = if is_own { 0 } else { drill.cast.seed.wrapping_add(1) };
@@ -197,8 +197,7 @@ fn strips(it: &Debrief, reads: bool) -> El {
         },
     );
     let end = Instant::from_millis(axis.end_ms);
-    let slider =
-        el("input").with("type", "range").known_as("drill-time").with("data-field", "seek");
+    let slider = el("input").with("type", "range").known_as("drill-time").with(FIELD, "seek");
     let slider = slider.with("min", 0).with("max", end.as_millis()).with("step", 100);
     let slider = slider.with("aria-label", words.say("page-time"));
     let play = button("minor", "drill-play", format!("play {}", end.as_millis()))

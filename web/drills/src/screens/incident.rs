@@ -118,19 +118,20 @@ impl Incident<'_> {
         let (shift, drill) = (self.shift, self.shift.drill());
         let (strip, words) = (shift.strip(), drill.words);
         let errors = shift.felt().errors;
-        let says = if errors == 0 {
-            words.say("page-no-errors")
-        } else {
-            words.count("page-errors", errors)
-        };
         let is_failing = strip.seconds.iter().rev().take(3).any(|second| second.failed > 0);
+        let says = match errors {
+            0 if is_failing => words.say("page-failing"),
+            0 => words.say("page-no-errors"),
+            errors => words.count("page-errors", errors),
+        };
         let axis = Axis {
             end_ms: (shift.now().as_millis() + AXIS_STEP_MS / 4).next_multiple_of(AXIS_STEP_MS),
         };
         let application = el(if is_failing { "p.patient.failing" } else { "p.patient" })
             .child(el("b").text(words.say("page-application")))
             .child(el("span").known_as("drill-errors").text(&says));
-        let strip = axis.strip(&strip, shift, &says).child(axis.put("span.this-moment", shift.now()));
+        let strip =
+            axis.strip(&strip, shift, &says).child(axis.put("span.this-moment", shift.now()));
         el("div.monitor").child(application).child(strip).child(axis.labels())
     }
 }

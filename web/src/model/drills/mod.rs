@@ -10,8 +10,12 @@ use slotscope_core::{
 };
 use slotscope_tutorial::{Layer, Point};
 
-use super::{Cmd, LessonState, Notice, Page, Route, Speed};
-use crate::{scene::Staging, source::sim::Sim, words::Lang};
+use super::{Cmd, LessonState, Notice, Page, Route, Run, Speed};
+use crate::{
+    scene::{NodeGlyph, Staging},
+    source::sim::Sim,
+    words::Lang,
+};
 
 /// Under this key the browser keeps what was achieved.
 pub const DRILLS_KEY: &str = "drills";
@@ -82,11 +86,19 @@ impl Drills {
         typed.get(typed.len() - self.recalled).map_or("", String::as_str)
     }
 
-    pub(super) fn staging(&self) -> Staging {
-        let ringed = self.scene.ringed.iter().filter(|_| !self.is_moved);
+    pub(super) fn staging(&self, run: &Run) -> Staging {
+        let is_ringed =
+            |node: &&NodeGlyph| !self.is_moved && self.scene.ringed.contains(&node.port);
+        let mut points = Vec::new();
+        for node in run.scene.nodes.iter().filter(is_ringed) {
+            // What is wrong with a replica shows beside its dead master.
+            let master = node.master.filter(|master| !run.picture.is_up(*master));
+            points.push(Point::Node(node.port));
+            points.extend(master.map(|master| Point::Node(run.picture.port(master))));
+        }
         Staging {
             layers: Some(LAYERS.into()),
-            points: ringed.map(|port| Point::Node(*port)).collect(),
+            points,
             ringed: true,
             since: Instant::NEVER,
             ..Staging::default()
@@ -216,7 +228,10 @@ impl Page {
             return;
         }
         self.drills.scene = scene;
-        self.dress_stage();
         self.stop_at(at);
+        self.dress_stage();
     }
 }
+
+#[cfg(test)]
+mod tests;
