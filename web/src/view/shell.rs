@@ -119,6 +119,10 @@ fn header(s: Screen<'_>) -> Html {
                     { place(Route::Map, t!(words, "learn")) }
                     { place(Route::Situations { id: None }, t!(words, "situations")) }
                     { place(Route::Lab { run: None }, t!(words, "lab")) }
+                    // A phone has no room for it, nor has the lab beside its futures: there it is in the menu.
+                    if !page.settings.narrow && !matches!(page.route, Route::Lab { .. }) {
+                        { place(Route::Drills { id: None, run: None }, t!(words, "drills")) }
+                    }
                 </nav>
             }
             if matches!(page.route, Route::Lab { .. }) && !page.settings.narrow { { timeline::futures(s) } }

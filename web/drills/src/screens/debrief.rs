@@ -13,6 +13,8 @@ use crate::{
 
 /// The stage begins to play so long before what is to be seen.
 const BEFORE_MS: u64 = 2000;
+/// What happened longer before the alert is not played unasked.
+const STORY_MS: u64 = 120_000;
 /// After a line that lost writes it plays for so long.
 const AFTER_MS: u64 = 15_000;
 
@@ -85,13 +87,11 @@ fn next_steps(it: &Debrief, reads: bool) -> El {
     let drill = it.shift.drill();
     let (words, script) = (drill.words, &drill.script);
     let end = it.own.left_at.plus_ms(GRACE_MS);
+    let mut blows = script.blows.iter().map(|blow| blow.at);
+    let began = blows.find(|at| at.plus_ms(STORY_MS) >= script.open);
     let (id, from, until) = match it.turn().filter(|turn| turn.entry.is_some()) {
         Some(turn) => ("page-see-lost", turn.at, turn.at.plus_ms(AFTER_MS)),
-        None => (
-            "page-see",
-            script.blows.first().map_or(script.open, |blow| blow.at.min(script.open)),
-            end,
-        ),
+        None => ("page-see", began.unwrap_or(script.open).min(script.open), end),
     };
     let see = if reads {
         button("main", "drill-picture", "transcript").text(words.say("page-picture"))

@@ -26,11 +26,16 @@ fn entry(Entry { step, at, prompt, said, .. }: &Entry, words: Words) -> El {
     match step {
         Step::Line(line) => entry
             .child(el("b").text(format!("{prompt} {line}")))
-            .children((!said.is_empty()).then(|| el("pre").known_as("drill-said").text(said))),
+            .children((!said.is_empty()).then(|| printed(said))),
         Step::Hint => entry
             .child(el("p").text(what(step, words)).child(el("span.heard").text(" ").prose(said))),
         Step::Wait(_) | Step::Stage => entry.child(el("p").text(what(step, words))),
     }
+}
+
+/// Row by row: one that does not fit goes on indented, so that the next one is found.
+fn printed(text: &str) -> El {
+    el("pre").known_as("drill-said").children(text.lines().map(|row| el("span").text(row)))
 }
 
 /// A step in a few words; a line as it was typed.
@@ -88,16 +93,11 @@ pub(super) fn taps(shift: &Shift) -> El {
         Prompt::Cli { .. } => el("div").child(key("^C", "interrupt")).child(tap("exit")),
         Prompt::Answer => el("div").child(key("^C", "interrupt")).children(["yes", "no"].map(tap)),
     };
+    let numbers = el("div").children(each("")).child(key("⌫", "rub")).child(key("↑", "earlier"));
+    let commands = el("div").children(COMMANDS.split(',').map(tap)).children(each("127.0.0.1:"));
     el("div.taps")
         .with("role", "group")
         .with("aria-label", drill.words.say("page-taps"))
         .child(first)
-        .child(
-            el("div")
-                .children(each(""))
-                .child(key("⌫", "rub"))
-                .child(key("↑", "earlier"))
-                .children(each("127.0.0.1:")),
-        )
-        .child(el("div").children(COMMANDS.split(',').map(tap)))
+        .child(el("div.two-rows").child(numbers).child(commands))
 }
