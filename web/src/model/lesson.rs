@@ -420,7 +420,7 @@ impl Page {
     /// Which parts of the world are drawn now.
     pub(super) fn dress_stage(&mut self) {
         let is_drill = matches!(self.route, Route::Drills { .. });
-        self.staging = if is_drill { self.drills.staging(&self.run) } else { self.staging_now() };
+        self.staging = if is_drill { self.drills.staging() } else { self.staging_now() };
     }
 
     fn staging_now(&self) -> Staging {

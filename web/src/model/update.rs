@@ -42,6 +42,9 @@ impl Page {
         if self.route == Route::Attach {
             return self.attached.pass(screen_ms, since_look_ms);
         }
+        if let Some(at) = self.drills.bound_for() {
+            return self.stride_to(at, has_time);
+        }
         if self.run.turning.look_on(&mut has_time) {
             return true;
         }

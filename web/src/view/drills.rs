@@ -139,7 +139,7 @@ pub(super) fn drills(s: Screen<'_>, canvas: &NodeRef) -> Html {
         }
     });
     html! {
-        <div class="on-call" {onclick} {oninput} {onsubmit}>
+        <div class={classes!("on-call", drills.bound_for().map(|_| "behind"))} {onclick} {oninput} {onsubmit}>
             <link rel="stylesheet" href={platform::file("drills/style.css")} />
             { screen }
             { failure.unwrap_or_default() }
@@ -148,10 +148,11 @@ pub(super) fn drills(s: Screen<'_>, canvas: &NodeRef) -> Html {
 }
 
 fn element(s: Screen<'_>, node: &Node, canvas: &NodeRef) -> Html {
+    let now = s.page.drills.bound_for().unwrap_or(s.run.now());
     let mut tag = match node.tag.as_str() {
         "" => return node.text.clone().into(),
         STAGE => return stage::stage(s, canvas),
-        CLOCK => return clock(s.run.now()).into(),
+        CLOCK => return clock(now).into(),
         name => VTag::new(name.to_owned()),
     };
     let busy = if s.page.drills.is_busy() { "true" } else { "false" };
@@ -163,7 +164,7 @@ fn element(s: Screen<'_>, node: &Node, canvas: &NodeRef) -> Html {
     tag.attributes = Attributes::Dynamic { keys: KEYS, values: KEYS.iter().map(value).collect() };
     tag.key = node.attribute("id").map(Into::into);
     if node.attribute("type") == Some("range") {
-        tag.set_value(s.run.now().as_millis().to_string());
+        tag.set_value(now.as_millis().to_string());
     }
     for child in &node.children {
         tag.add_child(element(s, child, canvas));

@@ -22,7 +22,7 @@ use crate::{
 };
 
 /// With more servers than this the stage needs its whole height.
-const FEW_SERVERS: usize = 7;
+const FEW_SERVERS: usize = 6;
 
 /// A number of a drill or a lesson as one says it: 8, not 08.
 pub(crate) fn plain(number: &str) -> String {

@@ -10,17 +10,15 @@ use slotscope_core::{
 };
 use slotscope_tutorial::{Layer, Point};
 
-use super::{Cmd, LessonState, Notice, Page, Route, Run, Speed};
-use crate::{
-    scene::{NodeGlyph, Staging},
-    source::sim::Sim,
-    words::Lang,
-};
+use super::{Cmd, LessonState, Notice, Page, Route, Speed};
+use crate::{scene::Staging, source::sim::Sim, words::Lang};
 
 /// Under this key the browser keeps what was achieved.
 pub const DRILLS_KEY: &str = "drills";
 /// A stretch that is longer than this is played faster.
 const SHORT_MS: u64 = 30_000;
+/// On its way to a moment the stage looks at the clock of the frame after so much of its own time.
+const STRIDE_MS: u64 = 500;
 /// The application has its strips below the stage, and heartbeats would hide what happened.
 const LAYERS: [Layer; 7] = [
     Layer::Nodes,
@@ -58,6 +56,7 @@ pub struct Drills {
     scene: Scene,
     /// The reader has moved the stage's clock.
     is_moved: bool,
+    bound_for: Option<Instant>,
 }
 
 /// What the worker is doing.
@@ -86,19 +85,17 @@ impl Drills {
         typed.get(typed.len() - self.recalled).map_or("", String::as_str)
     }
 
-    pub(super) fn staging(&self, run: &Run) -> Staging {
-        let is_ringed =
-            |node: &&NodeGlyph| !self.is_moved && self.scene.ringed.contains(&node.port);
-        let mut points = Vec::new();
-        for node in run.scene.nodes.iter().filter(is_ringed) {
-            // What is wrong with a replica shows beside its dead master.
-            let master = node.master.filter(|master| !run.picture.is_up(*master));
-            points.push(Point::Node(node.port));
-            points.extend(master.map(|master| Point::Node(run.picture.port(master))));
-        }
+    /// The moment to which the stage is on its way.
+    #[must_use]
+    pub const fn bound_for(&self) -> Option<Instant> {
+        self.bound_for
+    }
+
+    pub(super) fn staging(&self) -> Staging {
+        let ringed = self.scene.ringed.iter().filter(|_| !self.is_moved);
         Staging {
             layers: Some(LAYERS.into()),
-            points,
+            points: ringed.map(|port| Point::Node(*port)).collect(),
             ringed: true,
             since: Instant::NEVER,
             ..Staging::default()
@@ -162,6 +159,7 @@ impl Page {
     fn wish_in_drill(&mut self, wish: String) -> Vec<Cmd> {
         let (word, rest) = wish.split_once(' ').unwrap_or((&wish, ""));
         let (first, last) = rest.split_once(' ').unwrap_or((rest, rest));
+        let now = self.drills.bound_for.unwrap_or(self.run.sim.now());
         let [from, until] =
             [first, last].map(|ms| Instant::from_millis(ms.parse::<u32>().unwrap_or(0).into()));
         match word {
@@ -174,8 +172,8 @@ impl Page {
                 return vec![Cmd::Copy(rest.into()), Cmd::CloseNotice];
             }
             "seek" | "see" => self.play_stretch(from, until),
-            "play" if self.play.playing => self.stop_at(self.run.sim.now()),
-            "play" if self.now() < until => self.play_stretch(self.now(), until),
+            "play" if self.play.playing => self.play_stretch(now, now),
+            "play" if now < until => self.play_stretch(now, until),
             "play" => self.play_stretch(Instant::ZERO, until),
             _ => {
                 (self.drills.failure, self.drills.recalled) = (None, 0);
@@ -186,12 +184,28 @@ impl Page {
     }
 
     fn play_stretch(&mut self, from: Instant, until: Instant) {
-        self.drills.is_moved = true;
+        (self.drills.is_moved, self.drills.bound_for) = (true, Some(from));
         self.dress_stage();
-        self.stop_at(from);
         let speed = if until.ms_since(from) > SHORT_MS { "5" } else { "2" };
         self.play.speed = Speed::of_id(speed).unwrap_or_default();
         (self.play.playing, self.play.until) = (from < until, Some(until));
+    }
+
+    /// Brings the stage nearer to `at`, within one frame: ten minutes at once would hold up the page. True when it
+    /// is there.
+    pub(super) fn stride_to(&mut self, at: Instant, mut has_time: impl FnMut() -> bool) -> bool {
+        let sim = &mut self.run.sim;
+        loop {
+            sim.seek(at.min(sim.now().plus_ms(STRIDE_MS)));
+            if sim.now() >= at {
+                break;
+            } else if !has_time() {
+                return false;
+            }
+        }
+        self.drills.bound_for = None;
+        self.jumped();
+        true
     }
 
     fn take_reply(&mut self, mut reply: Reply, asked: Asked) -> Vec<Cmd> {
@@ -218,7 +232,7 @@ impl Page {
     fn stage_scene(&mut self, mut scene: Scene) {
         let (at, world) = (Instant::from_micros(scene.at_us), core::mem::take(&mut scene.world));
         if let Ok((plan, journal)) = postcard::from_bytes::<(Plan, Vec<TimedAction>)>(&world) {
-            match Sim::open(plan, &journal, at) {
+            match Sim::open(plan, &journal, Instant::ZERO) {
                 Ok(sim) => self.change(sim),
                 Err(words) => self.notice = Some(Notice::Core(words)),
             }
@@ -227,8 +241,7 @@ impl Page {
             // A price may point at another moment, but the clock is the reader's by now.
             return;
         }
-        self.drills.scene = scene;
-        self.stop_at(at);
+        (self.drills.scene, self.drills.bound_for, self.play.playing) = (scene, Some(at), false);
         self.dress_stage();
     }
 }

@@ -165,7 +165,7 @@ fn received(s: Screen<'_>, n: &NodeGlyph) -> Option<u64> {
     let tells = staging.points.contains(&Point::Node(n.port))
         && scene.nodes.iter().any(is_compared)
         && staging.key().is_none()
-        && (staging.shows(&Layer::App) || matches!(s.page.route, Route::Drills { .. }))
+        && staging.shows(&Layer::App)
         && !staging.shows(&Layer::Lost)
         && !beliefs::is_deaf(s, n.host)
         // Beside another system only a large stage has room for it.
