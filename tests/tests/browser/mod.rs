@@ -9,6 +9,7 @@
 mod anywhere;
 mod attach;
 mod class;
+mod drills;
 mod files;
 mod lab;
 mod lessons;

@@ -25,7 +25,7 @@ const LESSONS: &str = "return [...document.querySelectorAll(arguments[0])]
     .map((lesson) => lesson.dataset.lesson);";
 /// Serious findings of the audit, each with its element. What still fades in is waited for: half
 /// drawn, it has too little contrast.
-const AUDIT: &str = "const answer = arguments[0];
+pub(crate) const AUDIT: &str = "const answer = arguments[0];
     const short = (one) => one.effect.getComputedTiming().endTime < 2000;
     const drawn = document.getAnimations().filter(short).map((one) => one.finished);
     Promise.allSettled(drawn).then(() => axe.run(document, { resultTypes: ['violations'] }))
@@ -33,7 +33,7 @@ const AUDIT: &str = "const answer = arguments[0];
       .filter((one) => ['serious', 'critical'].includes(one.impact))
       .flatMap((one) => one.nodes.map((node) => `${one.id}: ${node.target}`))));";
 
-fn strings(value: &Value) -> Vec<String> {
+pub(crate) fn strings(value: &Value) -> Vec<String> {
     let all = value.as_array().into_iter().flatten();
     all.filter_map(Value::as_str).map(str::to_owned).collect()
 }
@@ -213,7 +213,7 @@ fn walls_narrow_windows_and_the_dark_are_readable_too() {
 }
 
 /// The audit's own program, from the package registry.
-fn audit_source() -> String {
+pub(crate) fn audit_source() -> String {
     let program = "node_modules/axe-core/axe.min.js";
     let folder = once::installed("audit", program, |folder| {
         let words = ["install", "--no-audit", "--no-fund", "--prefix", ".", "axe-core"];

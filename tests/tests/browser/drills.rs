@@ -1,0 +1,202 @@
+//! Drills in the page: the worker, the terminal under real keys and fingers, the address, and how it all looks.
+//!
+//! What a wish changes is tested without a browser, in `web/src/model/drills/tests.rs`.
+
+use std::time::Duration;
+
+use serde_json::json;
+use slotscope_tests::browser::{self, DESK, PHONE, Page, id, with};
+
+use super::{
+    Lab, is_han, open,
+    screens::{AUDIT, audit_source, look, strings},
+};
+
+/// Long enough for a page that was built without optimisation, on a busy machine.
+const PATIENCE: Duration = Duration::from_secs(180);
+const FORCE: &str = "redis-cli -p 7005 CLUSTER FAILOVER FORCE";
+
+/// Keys, as WebDriver names them.
+const TAB: char = '\u{e004}';
+const ENTER: char = '\u{e007}';
+const CONTROL: char = '\u{e009}';
+const UP: char = '\u{e013}';
+
+/// Asks the worker as a page of a class does.
+const CALL: &str = "const [call, args, answer] = arguments;
+    const worker = new Worker(document.querySelector('[data-files]').dataset.files + 'drills/worker.js');
+    worker.onmessage = ({ data }) => answer(data);
+    worker.postMessage({ id: 7, call, args });";
+
+async fn await_face(page: &Page, face: &str) {
+    page.await_within(&format!("[data-face={face}][data-busy=false]"), PATIENCE).await;
+}
+
+async fn await_entries(page: &Page, count: usize) {
+    let is_there = async || (page.count(&id("drill-entry")).await == count).then_some(());
+    page.poll_within("the terminal answers", PATIENCE, is_there).await;
+}
+
+/// Real keys, wherever the focus is.
+async fn press(page: &Page, keys: &str) {
+    page.find(":focus").await.send_keys(keys).await.unwrap();
+}
+
+async fn tab_to(page: &Page, test_id: &str) {
+    for _ in 0..20 {
+        press(page, &TAB.to_string()).await;
+        if page.count(&format!("{}:focus", id(test_id))).await == 1 {
+            return;
+        }
+    }
+    panic!("Tab does not reach {test_id}");
+}
+
+async fn go(page: &Page, fragment: &str) {
+    page.run("location.hash = arguments[0]", vec![json!(fragment)]).await;
+}
+
+/// Adds what cannot be read, seen or heard.
+async fn inspect(page: &Page, where_: &str, found: &mut Vec<String>) {
+    look(page, where_, found).await;
+    // The slider lies over both strips, and is transparent.
+    found.retain(|what| !what.ends_with("by drill-time"));
+    let findings = strings(&page.run_async(AUDIT, vec![]).await.unwrap());
+    found.extend(findings.into_iter().map(|what| format!("{where_}: {what}")));
+}
+
+#[test]
+fn a_trap_is_played_by_keyboard_alone_priced_sent_and_tried_again() {
+    let (lab, audit) = (Lab::start(), audit_source());
+    let url = lab.url("en", "learn");
+    browser::drive("drill-keys", &DESK, |page| async move {
+        let mut found = Vec::new();
+        open(&page, &url, "en").await;
+        page.run(&audit, vec![]).await;
+        page.click(&id("map-drills")).await;
+        await_face(&page, "shelf").await;
+        inspect(&page, "the shelf", &mut found).await;
+        let cell = with("drill-cell", &[("data-drill", "08")]);
+        page.enter(&cell, "").await;
+        await_face(&page, "incident").await;
+
+        press(&page, &format!("redis-cli -p 7005{ENTER}")).await;
+        await_entries(&page, 1).await;
+        assert_eq!(page.text(&id("drill-prompt")).await.unwrap(), "127.0.0.1:7005>");
+        press(&page, &format!("half a line{CONTROL}c")).await;
+        await_entries(&page, 2).await;
+        press(&page, &format!("{UP}{UP} CLUSTER FAILOVER FORCE{ENTER}start 7002{ENTER}")).await;
+        await_entries(&page, 4).await;
+        assert!(page.text(&id("drill-log")).await.unwrap().contains(&format!("$ {FORCE}\nOK")));
+        inspect(&page, "the terminal", &mut found).await;
+
+        tab_to(&page, "drill-done").await;
+        press(&page, &ENTER.to_string()).await;
+        let priced = with("drill", &[("data-left", "0"), ("data-verdict", "holds")]);
+        page.await_within(&priced, PATIENCE).await;
+        let harm = with("drill-price", &[("data-harm", "true")]);
+        let price = page.text(&harm).await.unwrap();
+        assert!(price.contains(FORCE) && price.contains("writes lost"), "{price}");
+        let node = |role| with("node", &[("data-node", "7005"), ("data-role", role)]);
+        page.await_there(&node("replica")).await;
+        inspect(&page, "the debrief", &mut found).await;
+        tab_to(&page, "drill-see").await;
+        press(&page, &ENTER.to_string()).await;
+        page.await_within(&node("master"), PATIENCE).await;
+
+        // Headless browsers have no clipboard to read: the page's own is watched.
+        let watch = "navigator.clipboard.writeText = async (text) => { window.copied = text; }";
+        page.run(watch, vec![]).await;
+        tab_to(&page, "drill-link").await;
+        press(&page, &ENTER.to_string()).await;
+        let link = page.run("return window.copied", vec![]).await;
+        let link = link.as_str().unwrap();
+        page.goto("about:blank").await;
+        page.goto(link).await;
+        page.await_within(&priced, PATIENCE).await;
+        assert_eq!(page.text(&harm).await.unwrap(), price);
+
+        tab_to(&page, "drill-again").await;
+        press(&page, &ENTER.to_string()).await;
+        await_face(&page, "incident").await;
+        press(&page, &format!("start 7002{ENTER}")).await;
+        await_entries(&page, 3).await;
+        page.reload().await;
+        await_entries(&page, 3).await;
+        page.run("history.back()", vec![]).await;
+        page.await_within(&priced, PATIENCE).await;
+        go(&page, "#/drills").await;
+        page.await_within(&format!("{cell}[data-verdict=holds]"), PATIENCE).await;
+        assert!(found.is_empty(), "{}", found.join("\n"));
+    });
+}
+
+#[test]
+fn a_drill_is_tapped_together_on_a_phone_in_chinese() {
+    let (lab, audit) = (Lab::start(), audit_source());
+    let url = lab.url("zh", "drills/08");
+    browser::drive("drill-phone", &PHONE, |page| async move {
+        let mut found = Vec::new();
+        open(&page, &url, "zh").await;
+        page.run(&audit, vec![]).await;
+        await_face(&page, "incident").await;
+        assert!(page.text(&id("drill-alert")).await.unwrap().chars().any(is_han));
+        for wish in ["tap start", "tap 7003", "rub", "tap 7002"] {
+            page.click(&format!("[data-wish='{wish}']")).await;
+        }
+        page.click(&id("drill-send")).await;
+        await_entries(&page, 1).await;
+        page.click(&id("drill-hint")).await;
+        await_entries(&page, 2).await;
+        inspect(&page, "the terminal", &mut found).await;
+        page.click(&id("drill-stage")).await;
+        page.await_within(&with("node", &[("data-node", "7002"), ("data-up", "true")]), PATIENCE)
+            .await;
+        page.click(&id("drill-back")).await;
+        page.await_there(&id("drill-stage")).await;
+        page.click(&id("drill-done")).await;
+        page.await_within(&with("drill", &[("data-left", "0")]), PATIENCE).await;
+        assert_eq!(page.text(&id("drill-verdict")).await.unwrap(), "一夜安稳");
+        inspect(&page, "the debrief", &mut found).await;
+        assert!(found.is_empty(), "{}", found.join("\n"));
+    });
+}
+
+/// Each drill of the shelf is closed at once, and its debrief is read.
+fn every_drill_is_judged(name: &'static str, lang: &'static str) {
+    let lab = Lab::start();
+    let url = lab.url(lang, "drills");
+    browser::drive(name, &DESK, |page| async move {
+        open(&page, &url, lang).await;
+        await_face(&page, "shelf").await;
+        let shelf = page.run_async(CALL, vec![json!("shelf"), json!([lang])]).await.unwrap();
+        let shelf = shelf["value"].as_array().unwrap();
+        assert_eq!((shelf.len(), page.count(&id("drill-cell")).await), (13, 13));
+        for drill in shelf {
+            let number = drill["drill"].as_str().unwrap();
+            let face = |face| with("drill", &[("data-drill", number), ("data-face", face)]);
+            go(&page, &format!("#/drills/{number}")).await;
+            page.await_within(&face("incident"), PATIENCE).await;
+            page.click(&id("drill-done")).await;
+            page.await_within(&face("debrief"), PATIENCE).await;
+            assert_ne!(page.attr(&id("drill"), "data-verdict").await.unwrap(), "quiet", "{number}");
+            assert!(page.count(&id("node")).await >= 3, "{number}");
+            for part in ["drill-verdict", "drill-cause"] {
+                let text = page.text(&id(part)).await.unwrap();
+                assert_eq!(text.chars().any(is_han), lang == "zh", "{number}: {text}");
+            }
+            let text = page.text(&id("drill")).await.unwrap();
+            assert!(!text.contains("page-") && !text.contains("{n}"), "{number}: {text}");
+        }
+    });
+}
+
+#[test]
+fn every_drill_is_judged_in_english() {
+    every_drill_is_judged("drills-en", "en");
+}
+
+#[test]
+fn every_drill_is_judged_in_chinese() {
+    every_drill_is_judged("drills-zh", "zh");
+}
