@@ -65,7 +65,7 @@ impl Desk {
             return;
         }
         platform::scroll_to_end(".drill-log");
-        platform::scroll_to_end(".alert:has(.advice)");
+        platform::scroll_to_end(".advices");
         if let Some(id) = self.focus.take() {
             // A phone's keyboard would cover the alert.
             platform::focus_id(if is_narrow { HEAD } else { &id });

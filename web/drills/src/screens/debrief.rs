@@ -5,7 +5,11 @@ use slotscope_annex::drills::{CLOCK, EXHIBIT, FIELD};
 use slotscope_core::time::Instant;
 use slotscope_tutorial::drill::{Cast, Debrief, Folder, GRACE_MS, Source, Step};
 
-use super::{heading, plain, root_of, stage, strips::Axis, terminal};
+use super::{
+    heading, plain, root_of, stage,
+    strips::{Axis, legend},
+    terminal,
+};
 use crate::{
     runs,
     tree::{El, button, el, link},
@@ -24,6 +28,7 @@ pub(crate) fn debrief(it: &Debrief, reads: bool, home: &str) -> El {
     let (words, verdict) = (drill.words, judgement.verdict());
     let mut sentences = judgement.sentences(words).into_iter();
     let head = el("div.verdict")
+        .child(el("p.small-print.title").text(&drill.story.title))
         .child(el("p.from").known_as("drill-verdict").text(verdict.say(words)))
         .child(heading(&sentences.next().unwrap_or_default()).known_as("drill-reason"))
         .children(
@@ -74,7 +79,7 @@ fn prices(it: &Debrief) -> El {
     });
     let status = match it.prices_left() {
         0 if it.prices.is_empty() => words.say("page-no-deeds"),
-        0 => words.say("page-prices-how"),
+        0 => words.say("prices-how"),
         left => words.count("page-prices-left", left),
     };
     el("section")
@@ -134,9 +139,8 @@ fn story(it: &Debrief) -> [El; 4] {
         };
         el("li").child(el(name).text(terminal::what(&entry.step, words)))
     });
-    let cause = words.with("pair", &[("name", &words.say("head-cause")), ("what", &story.title)]);
     [
-        section(cause).known_as("drill-cause").children(paragraphs(&story.cause)),
+        section(words.say("head-cause")).known_as("drill-cause").children(paragraphs(&story.cause)),
         section(words.say("head-repair")).children(paragraphs(&story.repair)),
         section(words.say("head-felt"))
             .child(el("dl").known_as("drill-numbers").children(numbers))
@@ -203,13 +207,9 @@ fn strips(it: &Debrief, reads: bool) -> El {
     let play = button("minor", "drill-play", format!("play {}", end.as_millis()))
         .child(el("span.to-play").text(words.say("page-play")))
         .child(el("span.to-pause").text(words.say("page-pause")));
-    let key = |name: &str, id: &str| el(name).text(words.say(id));
-    let keys = el("p.key-row")
-        .with("aria-hidden", "true")
-        .child(key("span.of-look", "page-key-look"))
-        .child(key("span.of-deed", "page-key-deed"))
-        .child(key("span.of-failed", "page-key-failed"))
-        .children((lost > 0).then(|| key("span.of-lost", "page-key-lost")));
+    let is_ringed = !reads && !it.shift.drill().script.culprits.is_empty();
+    let more = [(lost > 0).then_some("lost"), is_ringed.then_some("ring")];
+    let keys = legend(more.into_iter().flatten(), words);
     let flip = button("minor", "drill-transcript", "transcript").text(words.say(if reads {
         "page-picture"
     } else {

@@ -3,7 +3,11 @@
 
 use slotscope_tutorial::drill::{HINT_MS, LINE_MS, Machine, STAGE_MS, Shift, Step, clock};
 
-use super::{heading, notice, root_of, stage, strips::Axis, terminal};
+use super::{
+    heading, notice, root_of, stage,
+    strips::{Axis, legend},
+    terminal,
+};
 use crate::tree::{El, button, el};
 
 /// The axis grows by so much at a time, so that it does not creep.
@@ -55,13 +59,16 @@ impl Incident<'_> {
                 .prose(said)
         };
         let hints = entries.iter().filter(|entry| entry.step == Step::Hint);
-        el("section.alert")
+        let hints =
+            el("div.advices").with("role", "log").children(hints.map(|entry| hint(&entry.said)));
+        let hints = if hints.0.children.is_empty() { hints } else { hints.with("tabindex", "0") };
+        let page = el("section.paged")
             .with("tabindex", "0")
             .with("aria-label", words.say("page-alert"))
             .child(el("p.from").text(format!("{}\u{2002}{}", clock(drill.script.open), story.from)))
             .child(heading(&story.alert).known_as("drill-alert"))
-            .children(story.context.iter().map(|text| el("p.aside").prose(text)))
-            .child(el("div").with("role", "log").children(hints.map(|entry| hint(&entry.said))))
+            .children(story.context.iter().map(|text| el("p.aside").prose(text)));
+        el("div.alert").child(page).child(hints.with("aria-label", words.say("page-colleague")))
     }
 
     fn machines(&self) -> El {
@@ -132,6 +139,7 @@ impl Incident<'_> {
             .child(el("span").known_as("drill-errors").text(&says));
         let strip =
             axis.strip(&strip, shift, &says).child(axis.put("span.this-moment", shift.now()));
-        el("div.monitor").child(application).child(strip).child(axis.labels())
+        let head = el("div.monitor-head").child(application).child(legend([], words));
+        el("div.monitor").child(head).child(strip).child(axis.labels())
     }
 }

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use slotscope_core::time::Instant;
-use slotscope_tutorial::drill::{Shift, Step, Strip, clock};
+use slotscope_tutorial::drill::{Shift, Step, Strip, Words, clock};
 
 use crate::tree::{El, el};
 
@@ -17,6 +17,13 @@ const LABELS_MAX: u64 = 6;
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Axis {
     pub end_ms: u64,
+}
+
+/// What the signs on a strip mean, and some `more`.
+pub(super) fn legend<'a>(more: impl IntoIterator<Item = &'a str>, words: Words) -> El {
+    let key = |id| el(&format!("span.of-{id}")).text(words.say(&format!("page-key-{id}")));
+    let ids = ["look", "deed", "failed", "earlier"].into_iter().chain(more);
+    el("p.key-row").with("aria-hidden", "true").children(ids.map(key))
 }
 
 impl Axis {
@@ -40,7 +47,8 @@ impl Axis {
 
     /// One run; `says` is the same in words.
     pub(super) fn strip(self, strip: &Strip, shift: &Shift, says: &str) -> El {
-        let (mut good, mut bad, mut lost) = (String::new(), String::new(), String::new());
+        let [mut good, mut earlier, mut bad, mut lost] = [const { String::new() }; 4];
+        let open_ms = shift.drill().script.open.as_millis();
         let second =
             |stroke: u64| usize::try_from(stroke * self.end_ms / STROKES / 1000).unwrap_or(0);
         for stroke in 0..STROKES {
@@ -49,6 +57,8 @@ impl Axis {
             let (ok, failed) = seconds.fold((0, 0), |(ok, failed), it| {
                 (ok + u32::from(it.ok), failed + u32::from(it.failed))
             });
+            let is_earlier = (stroke + 1) * self.end_ms / STROKES <= open_ms;
+            let bad = if is_earlier { &mut earlier } else { &mut bad };
             // Writing to a string cannot fail.
             let _infallible = match (ok, failed) {
                 (0, 0) => Ok(()),
@@ -62,7 +72,12 @@ impl Axis {
         for stroke in strokes {
             let _infallible = write!(lost, "M{stroke}.5 1v7");
         }
-        let paths = [("path.ok", good), ("path.failed", bad), ("path.gone", lost)];
+        let paths = [
+            ("path.ok", good),
+            ("path.failed.earlier", earlier),
+            ("path.failed", bad),
+            ("path.gone", lost),
+        ];
         let picture = el("svg")
             .with("viewBox", format!("0 0 {STROKES} 26"))
             .with("preserveAspectRatio", "none")
