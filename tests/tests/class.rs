@@ -187,6 +187,13 @@ fn lies_count_for_nothing() {
         assert_eq!(liar.ask("lead", Some(json!({ "led": false }))).await.0, 403);
         assert_eq!(liar.ask("class?since=0", None).await.0, 403);
         assert_eq!(liar.ask("door", None).await.0, 403);
+        assert_eq!(liar.ask("results", None).await.0, 403);
+        let (_, results) = teacher.ask("results?lang=zh", None).await;
+        let csv = results["csv"].as_str().unwrap();
+        assert!(
+            csv.starts_with("\u{feff}编号,") && csv.contains("\n2,127.0.1.2,1,0,#1\r"),
+            "{csv}"
+        );
         // Neither a name that was made to point here, nor a page from elsewhere, nor files of this machine.
         for (request, status) in [
             ("GET / HTTP/1.1\r\nhost: evil.example", " 403 "),

@@ -5,6 +5,7 @@
 
 import { UNTOUCHED, ask, bars, clock, dress, id, lang, languages, make, say, speak } from "./parts.js";
 import { plans } from "./plans.js";
+import { saveResults } from "./results.js";
 
 const wall = new BroadcastChannel("slotscope-class");
 /// Since when the class is in a lesson.
@@ -115,6 +116,8 @@ await speak();
 const TOOLS = ["back", "lead", "answers", "freeze", "spotlight", "minute", "stop", "door"];
 id("notes-tools").append(...TOOLS.map((name) =>
   make("button", { click: () => wall.postMessage({ deed: name }), "data-testid": `notes-${name}` }, say(name))));
+// Saved from this window, the file does not show on the wall.
+id("notes-tools").append(make("button", { click: () => saveResults(location.hash.slice(1)), "data-testid": "notes-results" }, say("results")));
 id("notes-next").addEventListener("click", () => wall.postMessage({ deed: "next" }));
 id("class-plans").append(...plans((teach) => wall.postMessage({ teach })));
 addEventListener("keydown", (event) => {

@@ -5,6 +5,7 @@
 
 import { ask, bars, clock, follow, hold, id, make, say, shown, speak, wish } from "./parts.js";
 import { plans } from "./plans.js";
+import { saveResults } from "./results.js";
 
 /// The page may change at every frame; where it stands changes with a press.
 const LOOK_MS = 150;
@@ -42,7 +43,7 @@ function look() {
   isAbout = asks || now.face === "answered" || (isAbout && now.moves);
   if (Object.entries(there).some(([name, value]) => told[name] !== value)) {
     told = { ...told, ...there };
-    lead(there);
+    lead({ ...there, answers: question.answers });
   }
   const news = JSON.stringify([now, next()]);
   if (news !== looked) {
@@ -120,6 +121,7 @@ const deeds = {
   minute: () => lead({ countdown: (ends > Date.now() ? ends - Date.now() : 0) + 60_000 }),
   stop: () => lead({ countdown: 0 }),
   door: () => { id("class-welcome").hidden ^= true; },
+  results: () => saveResults(key),
   next: () => press("PageDown"),
   back: () => press("PageUp"),
   // The notes were opened, and know nothing yet.
@@ -191,7 +193,7 @@ const drawn = `<svg viewBox="-2 -2 ${door.size + 4} ${door.size + 4}" role="img"
 id("class-picture").innerHTML = drawn;
 for (const one of document.querySelectorAll('[data-testid="class-address"]')) one.textContent = door.address.replace("http://", "");
 for (const one of document.querySelectorAll('[data-testid="class-letters"]')) one.textContent = door.letters;
-document.querySelector("#tools").append(...["notes", "door", "minute", "stop", "freeze", "spotlight"].map((name) =>
+document.querySelector("#tools").append(...["notes", "door", "minute", "stop", "freeze", "spotlight", "results"].map((name) =>
   make("button", { click: deeds[name], popovertarget: "tools", popovertargetaction: "hide", "data-testid": `class-${name}` }, say(name))));
 id("class-plans").append(...await plans(teach),
   make("p", { class: "aside" }, make("button", { click: deeds.notes, "data-testid": "class-notes-first" }, say("notes")), say("notes-where")));

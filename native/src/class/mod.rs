@@ -2,12 +2,14 @@
 //! without the internet.
 //!
 //! The pages are those of `web/class/`; they hold the ordinary page in a frame and steer it. Here is what
-//! stands between them: who is there (`room.rs`), what they may ask for (`pace.rs`, `door.rs`), and the
-//! requests (`serve.rs`). The teacher's side answers this machine alone, and needs the key in its address.
+//! stands between them: who is there (`room.rs`), what they may ask for (`pace.rs`, `door.rs`), what they
+//! answered (`results.rs`), and the requests (`serve.rs`). The teacher's side answers this machine alone, and
+//! needs the key in its address.
 
 pub(crate) mod door;
 mod pace;
 mod picture;
+mod results;
 mod room;
 mod said;
 mod serve;
@@ -192,5 +194,5 @@ fn tell(at: IpAddr, teacher: &str, address: &str, letters: &str, picture: &qrcod
     } else if io::stdout().is_terminal() {
         print(&picture::printed(picture));
     }
-    say("Ctrl-C ends the class.");
+    say("Ctrl-C ends the class. To keep its answers, first press “Save the results” under “More”.");
 }

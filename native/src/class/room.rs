@@ -5,7 +5,11 @@
 
 use std::net::IpAddr;
 
-use super::said::{Answer, HandIn, Join, Lead, Run, Seen, Student, Told};
+use super::{
+    results::Results,
+    said::{Answer, HandIn, Join, Lead, Run, Seen, Student, Told},
+};
+use crate::sheets::Lang;
 
 /// More than any class; a stranger who takes seats takes no memory.
 const SEATS_MAX: usize = 400;
@@ -79,6 +83,8 @@ struct Question {
     /// As the teacher's page calls it.
     id: String,
     choices: usize,
+    /// Their words.
+    answers: Vec<String>,
     open: bool,
 }
 
@@ -94,6 +100,7 @@ pub(super) struct Room {
     question: Question,
     ends_ms: Option<u64>,
     runs: Vec<Run>,
+    results: Results,
     /// How many have ever joined.
     joined: u64,
     /// Counts what the students are to hear of.
@@ -113,6 +120,7 @@ impl Room {
             question: Question::default(),
             ends_ms: None,
             runs: Vec::new(),
+            results: Results::default(),
             joined: 0,
             // Nobody who asks for the first time has heard of anything.
             news: 1,
@@ -146,6 +154,7 @@ impl Room {
         let name = name(said.name.as_deref().unwrap_or_default());
         self.joined += 1;
         let number = self.joined;
+        self.results.join(number, &name);
         self.seats.push(Seat { key, number, name, address, seen_ms: now_ms, answer: None });
         self.events += 1;
         Ok(())
@@ -210,6 +219,11 @@ impl Room {
         }
     }
 
+    /// All that was answered so far, for a spreadsheet.
+    pub(super) fn results(&self, lang: Lang) -> String {
+        self.results.csv(&self.runs, lang)
+    }
+
     /// What was answered there to the present question.
     fn answer_of(&self, seat: &Seat) -> Option<usize> {
         seat.answer.filter(|(of, _)| *of == self.question.number).map(|(_, choice)| choice)
@@ -230,6 +244,12 @@ impl Room {
         // Too late is no lie: the class has just gone on.
         if is_open && seat.answer != Some((number, choice)) {
             seat.answer = Some((number, choice));
+            let student = seat.number;
+            self.results.answer(
+                student,
+                choice,
+                (number, &self.question.id, &self.question.answers),
+            );
             self.events += 1;
         }
         Ok(())
@@ -271,6 +291,9 @@ impl Room {
             }
             if let Some(choices) = said.choices {
                 self.question.choices = choices.min(CHOICES_MAX);
+            }
+            if let Some(answers) = said.answers {
+                self.question.answers = answers;
             }
         }
         if let Some(open) = said.open {

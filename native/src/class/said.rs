@@ -37,6 +37,8 @@ pub(super) struct Lead {
     /// As the teacher's page calls it.
     pub question: Option<String>,
     pub choices: Option<usize>,
+    /// Their words, for the results.
+    pub answers: Option<Vec<String>>,
     pub open: Option<bool>,
     /// In milliseconds; naught ends it.
     pub countdown: Option<u64>,

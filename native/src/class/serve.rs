@@ -35,9 +35,12 @@ use super::{
     pace::Pace,
     room::{Refusal, Room},
 };
-use crate::lab::{
-    Assets,
-    serve::{file, guarded, is_ours, json_of, plain, text},
+use crate::{
+    lab::{
+        Assets,
+        serve::{file, guarded, is_ours, json_of, plain, text},
+    },
+    sheets,
 };
 
 /// Whoever asks for news is answered after so long, if there are none.
@@ -186,9 +189,15 @@ async fn call(
                 Ok(json!(class.room().seen(class.now_ms())))
             }
             "door" if is_teacher => Ok(class.door.clone()),
+            "results" if is_teacher => {
+                let tag = head.uri.query().and_then(|query| query.strip_prefix("lang="));
+                Ok(
+                    json!({ "csv": class.room().results(sheets::Lang::of(tag.unwrap_or_default())) }),
+                )
+            }
             // The speaker's notes name them.
             "facts" => Ok(facts()),
-            "class" | "door" => Err(Refusal::Stranger),
+            "class" | "door" | "results" => Err(Refusal::Stranger),
             _ => Err(Refusal::Odd),
         };
     }

@@ -32,7 +32,12 @@ impl Lang {
     pub(crate) fn here() -> Self {
         let set = ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter();
         let said = set.filter_map(|name| env::var(name).ok()).find(|value| !value.is_empty());
-        Self(said.as_deref().and_then(Listed::of_tag).unwrap_or_default())
+        Self::of(&said.unwrap_or_default())
+    }
+
+    /// That of a tag such as `zh_CN.UTF-8`; English if it is not in the list.
+    pub(crate) fn of(tag: &str) -> Self {
+        Self(Listed::of_tag(tag).unwrap_or_default())
     }
 
     /// As the course has it.

@@ -146,6 +146,10 @@ fn a_class_sees_a_failover_together() {
         others_answer(&guests, 2).await;
         // Both students were away for a moment, and are back where the class is.
         teacher.hear("class", |heard| heard["counts"] == json!([0, OTHERS + 2, 0])).await;
+        // The results have the words that stood on the wall.
+        let (_, results) = teacher.ask("results?lang=en", None).await;
+        let csv = results["csv"].as_str().unwrap();
+        assert!(csv.contains(",Lesson 9: ") && csv.contains(",Student 0,2,0,7006,"), "{csv}");
         page.click(&id("class-lead")).await;
         for student in students {
             student.join().unwrap();

@@ -135,3 +135,29 @@ fn what_is_told_keeps_its_form() {
     });
     assert_eq!(json!(room.seen(100)), seen);
 }
+
+#[test]
+fn results_have_every_answer_of_every_student() {
+    let mut room = Room::new("KBTR".into(), false);
+    for (at, name) in (0..).zip(["王小明", "=1+1", "Lovelace, \"Ada\""]) {
+        let said = said!({ "letters": "KBTR", "name": name });
+        room.join(&said, format!("key{at}"), address(at), 0).unwrap();
+    }
+    let asks = |id: &str| said!({ "question": id, "choices": 2, "answers": ["Yes", "No, never"], "open": true });
+    room.lead(asks("09/first/Is it down?"), 0).unwrap();
+    for (key, choice) in [("key0", 1), ("key0", 0), ("key1", 1)] {
+        answer(&mut room, key, 1, choice).unwrap();
+    }
+    room.lead(asks("09/second/Nobody answers this"), 0).unwrap();
+    room.lead(asks("10/first/And/or now?"), 0).unwrap();
+    answer(&mut room, "key0", 3, 1).unwrap();
+    answer(&mut room, "key2", 1, 0).unwrap();
+    room.hand_in("key2", said!({ "run": "#/lab?run=a" })).unwrap();
+    assert_eq!(
+        room.results(Lang::En),
+        "\u{feff}Number,Name,Questions answered,Runs handed in,Lesson 9: Is it down?,Lesson 10: And/or now?\r\n\
+         1,王小明,2,0,Yes,\"No, never\"\r\n\
+         2,'=1+1,1,0,\"No, never\",\r\n\
+         3,\"Lovelace, \"\"Ada\"\"\",0,1,,\r\n"
+    );
+}
