@@ -114,6 +114,8 @@ fn cell(text: &str) -> String {
         let is_formula = part.trim_start_matches([' ', '"']).starts_with(FORMULA);
         format!("{}{part}", if is_formula { "'" } else { "" })
     };
+    // The page tells the browser where Chinese words end; a search for an answer would stumble over that.
+    let text = text.replace(['\u{200b}', '\u{2060}'], "");
     let text = text.split(';').map(as_text).collect::<Vec<_>>().join(";");
     if text.contains([',', ';', '"', '\r', '\n', '\t']) {
         return format!("\"{}\"", text.replace('"', "\"\""));
@@ -137,6 +139,7 @@ mod tests {
             ("\r=1", "\"'\r=1\""),
             ("Ada;=1+1", "\"Ada;'=1+1\""),
             ("=A(\"b\",1)", "\"'=A(\"\"b\"\",1)\""),
+            ("\u{200b}=都不是\u{200b}", "'=都不是"),
             ("Jean-Luc", "Jean-Luc"),
             ("王小明", "王小明"),
         ] {
