@@ -97,7 +97,8 @@ pub(crate) enum Command {
         slotscope consistency-test 127.0.0.1 7003\n\n\
         A line each second: reads and writes so far, with their errors.\n\
         `114 lost`: the cluster confirmed 114 writes and has forgotten them.\n\
-        `3 noack`: it has 3 writes that it did not confirm.")]
+        `3 noack`: it has 3 writes that it did not confirm.\n\
+        As client libraries do, it repeats a command for a moment before it counts an error.")]
     ConsistencyTest(Entry),
     /// Explain the log of a server, line by line, in plain words.
     #[command(after_help = explain::EXAMPLES)]

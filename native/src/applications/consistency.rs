@@ -58,7 +58,7 @@ impl Tally {
 
 /// Runs until Ctrl-C.
 pub(crate) fn run(entry: &Entry) -> anyhow::Result<()> {
-    let mut cluster = Client::new(entry.nodes()?);
+    let mut cluster = Client::patient(entry.nodes()?);
     let mut errors = Errors::default();
     // Which counter is next matters to nobody: each run may take the same way.
     let mut chance = Rng::new(Seed::from_u64(1));
@@ -67,6 +67,7 @@ pub(crate) fn run(entry: &Entry) -> anyhow::Result<()> {
     say(
         "Each second: reads (R) and writes (W) so far, with errors. `lost` counts writes that the cluster \
          confirmed and then forgot (how that can be: `slotscope sheet 6`); without that word, none are. \
+         Like a client library, it tries again for a moment before it counts an error. \
          After each error it rests a moment, so it slows down. Ctrl-C ends this.",
     );
     let mut shown = Instant::now();
@@ -74,7 +75,7 @@ pub(crate) fn run(entry: &Entry) -> anyhow::Result<()> {
     loop {
         let counter = chance.below(COUNTERS);
         let key = format!("key_{counter}");
-        match cluster.ask(&["GET", &key]) {
+        match cluster.insist(&["GET", &key]) {
             Ok(value) => {
                 tally.reads += 1;
                 let found = value.as_str().and_then(|text| text.parse().ok()).unwrap_or(0);
@@ -87,10 +88,14 @@ pub(crate) fn run(entry: &Entry) -> anyhow::Result<()> {
                 errors.say(format!("Reading: {why}"));
             }
         }
-        match cluster.ask(&["INCR", &key]) {
+        match cluster.insist(&["INCR", &key]) {
             Ok(value) => {
                 tally.writes += 1;
-                remembered.insert(counter, value.as_int().unwrap_or(0));
+                // A failover, or a second try, may lie between the read and this answer.
+                let found = value.as_int().unwrap_or(0);
+                if let Some(before) = remembered.insert(counter, found) {
+                    tally.compare(found, before.saturating_add(1));
+                }
             }
             Err(why) => {
                 tally.failed_writes += 1;
