@@ -43,7 +43,7 @@ Examples:
 
 Without a command, `slotscope` is `slotscope lab`. Called as `redis-server`, it is
 `slotscope server`; as `redis-sentinel`, `slotscope sentinel`; as `redis-cli` or `redis-trib.rb`,
-`slotscope cli`.";
+`slotscope cli`. The same goes for `valkey-server`, `valkey-sentinel` and `valkey-cli`.";
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {

@@ -42,11 +42,15 @@ fn main() -> ExitCode {
         return code;
     }
     match name {
-        Some("redis-server" | "keydb-server") => return server::run(words.get(1..).unwrap_or(&[])),
-        Some("redis-sentinel" | "keydb-sentinel") => {
+        Some("redis-server" | "valkey-server" | "keydb-server") => {
+            return server::run(words.get(1..).unwrap_or(&[]));
+        }
+        Some("redis-sentinel" | "valkey-sentinel" | "keydb-sentinel") => {
             return sentinel(words.get(1..).unwrap_or(&[]));
         }
-        Some("redis-cli" | "keydb-cli") => return redis_cli::run(words.get(1..).unwrap_or(&[])),
+        Some("redis-cli" | "valkey-cli" | "keydb-cli") => {
+            return redis_cli::run(words.get(1..).unwrap_or(&[]));
+        }
         Some("redis-trib") => return redis_cli::run_trib(words.get(1..).unwrap_or(&[])),
         Some(_) | None => {}
     }

@@ -1,6 +1,6 @@
 //! `slotscope cli`: a client for the command line, with the words of `redis-cli`.
 //!
-//! The tutorials type `redis-cli`, `keydb-cli` and `redis-trib.rb`; called by one of these names,
+//! The tutorials type `redis-cli`, `valkey-cli`, `keydb-cli` and `redis-trib.rb`; called by one of these names,
 //! this program is it. What it prints is held against the original by `tests/tests/cli.rs`.
 
 pub(crate) mod address;
@@ -70,7 +70,7 @@ The reply:
   -d TEXT, -D TEXT      what stands between the parts of a raw reply, and after it
   --show-pushes yes|no  what the server says unasked
 
-Called as redis-cli, keydb-cli or redis-trib.rb, the program takes the words of these.";
+Called as redis-cli, valkey-cli, keydb-cli or redis-trib.rb, the program takes the words of these.";
 
 /// Does what the words of `redis-cli` say.
 pub(crate) fn run(words: &[String]) -> ExitCode {

@@ -383,7 +383,7 @@ fn complete(line: &str, picture: &Picture) -> (String, Vec<String>) {
     let (before, start) = line.rsplit_once(' ').map_or(("", line), |(b, s)| (b, s));
     let words: Vec<&str> = before.split_whitespace().collect();
     let begins = |word: &&str| word.to_ascii_lowercase().starts_with(&start.to_ascii_lowercase());
-    let is_cli = words.first() == Some(&"redis-cli");
+    let is_cli = words.first().is_some_and(|word| CLIENTS.contains(word));
     let ports = || picture.here().map(|at| picture.port(at).to_string());
     let is_id = words.iter().any(|word| {
         [
