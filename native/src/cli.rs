@@ -14,7 +14,7 @@ use crate::{
     drill::{self, DrillArgs},
     explain::{self, ExplainArgs},
     redis_cli,
-    sheets::{SheetArgs, VerifyArgs},
+    sheets::{Lang, SheetArgs, VerifyArgs},
 };
 
 /// A Redis Cluster node you can look inside.
@@ -79,10 +79,10 @@ pub(crate) enum Command {
     Cli(CliArgs),
     /// Start, join, watch and stop a whole cluster on this machine.
     #[command(after_help = create_cluster::EXAMPLES)]
-    CreateCluster(ClusterArgs),
+    CreateCluster(Spoken<ClusterArgs>),
     /// Start a master, its replicas and the sentinels that watch them: the other way to fail over.
     #[command(after_help = create_sentinels::EXAMPLES)]
-    CreateSentinels(SentinelsArgs),
+    CreateSentinels(Spoken<SentinelsArgs>),
     /// Say what of a damaged append only file or snapshot can be saved, and save it.
     #[command(after_help = check::EXAMPLES)]
     Check(CheckArgs),
@@ -120,6 +120,17 @@ pub(crate) enum Command {
         Exit status: 0 all seeds held, 2 an invariant broke, 3 a cluster did not come to rest \
         after all was repaired, 1 anything else.")]
     Sim(SimArgs),
+}
+
+/// A command of which some actions speak Chinese, too.
+#[derive(Args, Debug)]
+pub(crate) struct Spoken<A: Args> {
+    #[command(flatten)]
+    pub args: A,
+    /// Language of `status` and `watch`, and of a cluster's `add`, `remove` and `replace` [default: that of this
+    /// terminal].
+    #[arg(long, global = true)]
+    pub lang: Option<Lang>,
 }
 
 #[derive(Args, Clone, Debug, Default)]

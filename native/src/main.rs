@@ -24,7 +24,10 @@ use std::{env, path::Path, process::ExitCode};
 
 use clap::Parser as _;
 
-use self::cli::{Cli, Command, LabArgs};
+use self::{
+    cli::{Cli, Command, LabArgs, Spoken},
+    sheets::Lang,
+};
 
 fn main() -> ExitCode {
     let words: Vec<String> = match env::args_os().map(std::ffi::OsString::into_string).collect() {
@@ -62,8 +65,18 @@ fn main() -> ExitCode {
         Some(Command::Lab(args)) => lab::run(&args),
         Some(Command::Class(args)) => class::run(&args),
         Some(Command::Attach(args)) => attach::run(&args),
-        Some(Command::CreateCluster(args)) => create_cluster::run(&args),
-        Some(Command::CreateSentinels(args)) => create_sentinels::run(&args),
+        Some(Command::CreateCluster(Spoken { args, lang })) => {
+            if args.action.is_translated() {
+                lang.unwrap_or_else(Lang::here).speak();
+            }
+            create_cluster::run(&args)
+        }
+        Some(Command::CreateSentinels(Spoken { args, lang })) => {
+            if args.action.is_translated() {
+                lang.unwrap_or_else(Lang::here).speak();
+            }
+            create_sentinels::run(&args)
+        }
         Some(Command::Example(entry)) => applications::example(&entry),
         Some(Command::ConsistencyTest(entry)) => applications::consistency_test(&entry),
         Some(Command::Drill(args)) => drill::run(&args),

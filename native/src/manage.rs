@@ -30,9 +30,19 @@ pub(crate) struct Ended {
 /// Runs the manager to its end. `answer` gives the person's line after a question; `None` ends it,
 /// as the end of the input does.
 pub(crate) fn run(
+    manager: Manager,
+    open: impl Fn(Addr) -> io::Result<Conversation>,
+    answer: impl FnMut() -> Option<String>,
+) -> Ended {
+    run_telling(manager, open, answer, print_marked)
+}
+
+/// The same, and `tell` gets what it would print.
+pub(crate) fn run_telling(
     mut manager: Manager,
     open: impl Fn(Addr) -> io::Result<Conversation>,
     mut answer: impl FnMut() -> Option<String>,
+    mut tell: impl FnMut(&str),
 ) -> Ended {
     let mut connections: BTreeMap<Addr, Conversation> = BTreeMap::new();
     let mut last_words = String::new();
@@ -51,7 +61,7 @@ pub(crate) fn run(
                 Answer::Done
             }
             Step::Say(text) => {
-                print_marked(&text);
+                tell(&text);
                 last_words = text;
                 Answer::Done
             }

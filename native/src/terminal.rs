@@ -74,14 +74,33 @@ pub(crate) fn print_bytes(bytes: &[u8]) -> io::Result<()> {
     out.flush()
 }
 
+/// How many columns of a terminal a text takes: Chinese, Japanese and Korean signs take two.
+pub(crate) fn width(text: &str) -> usize {
+    let is_wide = |sign: char| matches!(sign, '\u{2e80}'..='\u{a4cf}' | '\u{ac00}'..='\u{d7a3}' | '\u{f900}'..='\u{faff}' | '\u{ff01}'..='\u{ff60}');
+    text.chars().map(|sign| 1 + usize::from(is_wide(sign))).sum()
+}
+
+/// The beginning of a text, in so many columns at most.
+pub(crate) fn shortened(text: &str, columns: usize) -> String {
+    if width(text) <= columns {
+        return text.into();
+    }
+    let starts = text.char_indices().filter_map(|(end, _)| text.get(..end));
+    let start = starts.take_while(|start| width(start) < columns).last();
+    format!("{}…", start.unwrap_or_default().trim_end())
+}
+
 /// Lines of cells, as text in columns.
 pub(crate) fn columns(lines: &[Vec<String>]) -> String {
-    let cell = |line: &Vec<String>, n: usize| line.get(n).map_or(0, |cell| cell.chars().count());
-    let width = |n: usize| lines.iter().map(|line| cell(line, n)).max().unwrap_or(0);
-    let widths: Vec<usize> = (0..lines.first().map_or(0, Vec::len)).map(width).collect();
+    let cell = |line: &Vec<String>, n: usize| line.get(n).map_or(0, |cell| width(cell));
+    let widest = |n: usize| lines.iter().map(|line| cell(line, n)).max().unwrap_or(0);
+    let widths: Vec<usize> = (0..lines.first().map_or(0, Vec::len)).map(widest).collect();
     let mut text = String::new();
     for line in lines {
-        let cells = line.iter().zip(&widths).map(|(cell, &width)| format!("{cell:<width$}"));
+        let cells = line
+            .iter()
+            .zip(&widths)
+            .map(|(cell, room)| cell.clone() + &" ".repeat(room - width(cell)));
         text.push_str(cells.collect::<Vec<_>>().join("  ").trim_end());
         text.push('\n');
     }

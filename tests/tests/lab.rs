@@ -4,6 +4,7 @@
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
 mod care;
+mod members;
 mod releases;
 
 use std::{fs, net::TcpListener, path::Path, process::Command, time::Duration};

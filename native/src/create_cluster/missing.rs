@@ -9,20 +9,24 @@ use super::{
     row::{Row, follows},
     survey::Seen,
 };
+use crate::{processes::words::joined, sheets::worded};
 
 /// A line for each master that is missed, and that no replica will replace by itself.
 pub(super) fn missing(all: &[Seen], rows: &[Row]) -> Vec<String> {
-    let masters: Vec<&Row> = rows.iter().filter(|row| row.is_owner()).collect();
+    let owners = || rows.iter().filter(|row| row.is_owner());
+    // Its replica has just won, and not all have heard of that.
+    let is_replaced =
+        |row: &Row| !is_here(row) && owners().any(|heir| is_here(heir) && heir.slots == row.slots);
+    let masters: Vec<&Row> = owners().filter(|row| !is_replaced(row)).collect();
     let (here, gone): (Vec<&Row>, Vec<&Row>) = masters.iter().partition(|row| is_here(row));
     let needed = masters.len() / 2 + 1;
     if !gone.is_empty() && here.len() < needed {
-        let ports: Vec<String> = gone.iter().map(|row| row.who.to_string()).collect();
-        return vec![format!(
-            "Masters that answer: {} of {}, and a replica needs the votes of {needed} to take over. {} \
-             has to come back.",
-            here.len(),
-            masters.len(),
-            ports.join(" or ")
+        let ports = joined(gone.iter().map(|row| row.who), &worded!(" or ", " 或 "));
+        let (here, all) = (here.len(), masters.len());
+        return vec![worded!(
+            "Masters that answer: {here} of {all}, and a replica needs the votes of {needed} to take over. \
+             {ports} has to come back.",
+            "{all} 个主节点里只有 {here} 个回答，而副本要 {needed} 票才能接替。{ports} 必须回来。"
         )];
     }
     gone.into_iter().filter_map(|master| missed(master, all, rows)).collect()
@@ -45,12 +49,14 @@ fn missed(master: &Row, all: &[Seen], rows: &[Row]) -> Option<String> {
         said.is_some_and(|said| said.never_linked)
     };
     match replicas.first() {
-        None => Some(format!(
-            "{port} is gone, and it has no running replica. Restart {port} to get its keys back."
+        None => Some(worded!(
+            "{port} is gone, and it has no running replica. Restart {port} to get its keys back.",
+            "{port} 不在了，也没有运行中的副本。重启 {port}，才能取回它的键。"
         )),
-        Some(replica) if replicas.iter().all(is_stale) => Some(format!(
+        Some(replica) if replicas.iter().all(is_stale) => Some(worded!(
             "{replica} does not take over for {port}: it has not reached it since its own start, so \
-             its copy may be old. {port} has to come back, unless you tell {replica} to take over."
+             its copy may be old. {port} has to come back, unless you tell {replica} to take over.",
+            "{replica} 不会接替 {port}：它启动以后还没连上过 {port}，数据可能太旧。要么让 {port} 回来，要么命令 {replica} 接替。"
         )),
         // The election is on its way.
         Some(_) => None,
@@ -82,6 +88,8 @@ mod tests {
         assert!(missing(&replica(false), &rows).is_empty(), "it is about to take over");
         let told = missing(&replica(true), &rows);
         assert!(told[0].starts_with("7004 does not take over for 7001"), "{told:?}");
+        let won = [&rows[..3], &[sample(7004, Presence::Runs, Ok(&[(1, 1)]))]].concat();
+        assert!(missing(&[], &won).is_empty(), "it has taken over");
         rows[3].presence = Presence::Down;
         assert!(missing(&[], &rows)[0].contains("it has no running replica"));
         rows[2].presence = Presence::Paused;

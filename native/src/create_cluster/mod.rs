@@ -3,13 +3,16 @@
 //! The steps that make a cluster of empty nodes are `core`'s (`client::manager`); here are the
 //! processes, their files, and the words on the terminal.
 
+mod add;
 mod cables;
 pub(crate) mod heir;
 mod join;
+mod members;
 mod missing;
 mod newcomers;
 mod news;
 mod options;
+mod remove;
 mod row;
 mod start;
 mod survey;
@@ -34,6 +37,7 @@ use crate::{
         place::Place,
         watch::watch,
     },
+    sheets::worded,
     terminal::print,
 };
 
@@ -49,12 +53,12 @@ pub(crate) fn run(args: &ClusterArgs) -> anyhow::Result<()> {
         Action::Status => {
             let (places, first) = to_look_at(args)?;
             print(&table::table(&survey::look_around(&places, first)));
-            print(&format!("\n{}", table::WORDS));
+            print(&format!("\n{}", table::words()));
             Ok(())
         }
         Action::Watch => {
             let (places, first) = to_look_at(args)?;
-            watch_all(&places, first)
+            watch_all(args, places, first)
         }
         Action::Logs { ports, what } => logs(&args.dir, &chosen(args, ports)?, *what, names),
         Action::Call { words } => processes::call(&all()?, words),
@@ -82,15 +86,23 @@ pub(crate) fn run(args: &ClusterArgs) -> anyhow::Result<()> {
             cables::cut(&running, ports)
         }
         Action::Heal => cables::heal(&running(all()?)),
+        Action::Add(options) => add::add(args, options),
+        Action::Remove { node } => remove::remove(args, *node),
+        Action::Replace { node, program } => remove::replace(args, *node, program.as_ref()),
         Action::Stop => processes::stop(&with_their_cluster(args, all()?)),
         Action::Clean => processes::clean(&args.dir, &all()?),
     }
 }
 
-fn watch_all(places: &[Place], first: u16) -> ! {
+fn watch_all(args: &ClusterArgs, mut places: Vec<Place>, first: u16) -> ! {
     let mut news = News::default();
-    watch(table::WORDS, || {
-        let all = survey::look_around(places, first);
+    watch(table::words(), || {
+        // Nodes are added and removed meanwhile. Those of a folder that was cleaned may come again.
+        let now = in_folder(args);
+        if !now.is_empty() {
+            places = now;
+        }
+        let all = survey::look_around(&places, first);
         let changes = news.since(&all, &row::rows(&all));
         (table::table(&all), changes)
     })
@@ -119,33 +131,38 @@ fn next(args: &ClusterArgs, action: &str) -> String {
     line
 }
 
-/// The nodes with these ports; without any, all nodes of the folder that the options speak of.
-fn chosen(args: &ClusterArgs, ports: &[u16]) -> anyhow::Result<Vec<Place>> {
+/// All nodes of the folder that the options speak of.
+fn in_folder(args: &ClusterArgs) -> Vec<Place> {
     let from = args.port.unwrap_or(0);
-    let places: Vec<Place> = Place::all(&args.dir)
+    Place::all(&args.dir)
         .unwrap_or_default()
         .into_iter()
         .filter(|place| place.port >= from)
         .take(args.nodes.map_or(usize::MAX, usize::from))
-        .collect();
+        .collect()
+}
+
+/// The nodes with these ports; without any, all of them.
+fn chosen(args: &ClusterArgs, ports: &[u16]) -> anyhow::Result<Vec<Place>> {
+    let places = in_folder(args);
     if places.is_empty() {
         let first = args.port.unwrap_or(7000);
         let strangers = survey::look_around(&[], first);
         if let Some(one) = strangers.iter().find(|seen| seen.said.is_some()) {
-            bail!(
-                "the server on port {} was not started by `create-cluster`, which can show it (`{}`) and join it \
-                 with others: a log, if it writes one, is where you started it, and `slotscope cli -p {0} \
-                 SHUTDOWN` ends it",
-                one.port,
-                next(args, "watch")
-            );
+            let (port, watch) = (one.port, next(args, "watch"));
+            bail!(worded!(
+                "the server on port {port} was not started by `create-cluster`, which can show it (`{watch}`) and \
+                 join it with others: a log, if it writes one, is where you started it, and `slotscope cli -p \
+                 {port} SHUTDOWN` ends it",
+                "端口 {port} 上的服务器不是 create-cluster 启动的。可以用 {watch} 看它，用 slotscope cli -p {port} SHUTDOWN 关闭它"
+            ));
         }
-        bail!(
-            "there are no nodes in the folder {}: go to where you started them, or run `{}` to make \
+        let (dir, start) = (args.dir.display(), next(args, "start"));
+        bail!(worded!(
+            "there are no nodes in the folder {dir}: go to where you started them, or run `{start}` to make \
              new ones",
-            args.dir.display(),
-            next(args, "start")
-        );
+            "文件夹 {dir} 里没有节点。请回到启动它们的地方，或者运行 {start} 新建一组"
+        ));
     }
     processes::with_ports(places, ports)
 }

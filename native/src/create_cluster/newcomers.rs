@@ -4,6 +4,7 @@
 use slotscope_core::cluster::nodes_conf::syntax::NodeLine;
 
 use super::survey::{Said, Seen};
+use crate::{processes::words::listed, sheets::worded};
 
 /// Whether it knows nobody and has nothing to lose.
 pub(super) fn is_new(said: &Said) -> bool {
@@ -27,11 +28,12 @@ pub(super) fn invitation(all: &[Seen]) -> Option<String> {
     let first = new.first()?;
     let is_member = |seen: &&Seen| seen.said.is_some() && !new.contains(&seen.port);
     let member = all.iter().find(is_member)?.port;
-    let ports: Vec<String> = new.iter().map(u16::to_string).collect();
-    Some(format!(
-        "Not in the cluster yet: {}. `slotscope cli --cluster add-node 127.0.0.1:{first} 127.0.0.1:{member}` \
+    let ports = listed(new.iter().copied());
+    Some(worded!(
+        "Not in the cluster yet: {ports}. `slotscope cli --cluster add-node 127.0.0.1:{first} 127.0.0.1:{member}` \
          adds {first} as a master without slots; with `--cluster-slave` behind it, as a replica.",
-        ports.join(", ")
+        "还没加入集群：{ports}。运行 slotscope cli --cluster add-node 127.0.0.1:{first} 127.0.0.1:{member}，\
+         {first} 就成为没有槽的主节点；后面加上 --cluster-slave，则成为副本。"
     ))
 }
 

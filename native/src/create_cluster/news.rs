@@ -11,6 +11,10 @@ use super::{
     row::{self, Row},
     survey::Seen,
 };
+use crate::{
+    processes::words::{changed, joined},
+    sheets::worded,
+};
 
 /// What was seen so far.
 #[derive(Debug, Default)]
@@ -21,8 +25,6 @@ pub(super) struct News {
     /// Ports that have been masters with slots.
     served: BTreeSet<u16>,
 }
-
-const SERVED: &str = "the cluster answers its clients again";
 
 impl News {
     /// What is different now.
@@ -41,11 +43,22 @@ impl News {
         let line = |news| match news {
             news::News::Node { change, was, is } => self.about(change, &was, &is),
             news::News::Moved { from, to, slots } => Some(match slots.as_slice() {
-                [slot] => format!("slot {slot} went from {from} to {to}"),
-                slots => format!("{} slots went from {from} to {to}", slots.len()),
+                [slot] => worded!(
+                    "slot {slot} went from {from} to {to}",
+                    "{slot} 号槽从 {from} 转给了 {to}"
+                ),
+                slots => {
+                    let count = slots.len();
+                    worded!(
+                        "{count} slots went from {from} to {to}",
+                        "{count} 个槽从 {from} 转给了 {to}"
+                    )
+                }
             }),
             news::News::Closed => Some(why_all_refuse(rows)),
-            news::News::Opened => Some(SERVED.into()),
+            news::News::Opened => {
+                Some(worded!("the cluster answers its clients again", "集群恢复服务"))
+            }
         };
         found.into_iter().filter_map(line).collect()
     }
@@ -61,23 +74,26 @@ impl News {
                     (Some(Role::Master), Some(Role::Replica(Some(master))))
                         if self.served.contains(&port) =>
                     {
-                        format!(
+                        worded!(
                             ": {master} has the newer claim, and keeps the slots unless you type \
-                         `slotscope cli -p {port} CLUSTER FAILOVER`"
+                         `slotscope cli -p {port} CLUSTER FAILOVER`",
+                            "。{master} 的配置纪元更大，槽仍归它，除非你运行 slotscope cli -p {port} CLUSTER FAILOVER"
                         )
                     }
                     _ => String::new(),
                 };
-                Some(format!("{port} is {} (was: {}){why}", row::role(is), row::role(was)))
+                Some(changed(port, &row::role(is), &row::role(was)) + &why)
             }
-            Change::Link => Some(format!(
-                "{port} has {} link to its master",
-                if is.lacks_link { "no" } else { "a" }
-            )),
+            Change::Link if is.lacks_link => {
+                Some(worded!("{port} has no link to its master", "{port} 和主节点的链路断了"))
+            }
+            Change::Link => Some(worded!("{port} has a link to its master", "{port} 连上了主节点")),
             Change::Suspected | Change::Failed | Change::Forgiven | Change::Opinion => {
                 // That one more was asked is no news while all of them trust it.
                 let says = row::opinion(is);
-                (says != row::opinion(was)).then(|| format!("the others say of {port}: {says}"))
+                (says != row::opinion(was)).then(|| {
+                    worded!("the others say of {port}: {says}", "其他节点看 {port}：{says}")
+                })
             }
         }
     }
@@ -86,26 +102,31 @@ impl News {
 /// Why clients hear CLUSTERDOWN for every key, also for those whose master runs.
 fn why_all_refuse(rows: &[Row]) -> String {
     let masters = rows.iter().filter(|row| row.is_owner());
-    let gone: Vec<String> = masters
+    let gone: Vec<u16> = masters
         .clone()
         // One that is cut off runs, and nobody else reaches it.
         .filter(|row| row.presence != Presence::Runs || row.opinion.failed > 0)
-        .map(|row| row.who.to_string())
+        .map(|row| row.who)
         .collect();
     if gone.is_empty() {
-        return "CLUSTERDOWN: the cluster refuses all keys".into();
-    }
-    if gone.len() * 2 >= masters.count() {
-        return format!(
-            "CLUSTERDOWN: without {} there is no majority. Those who are left refuse all keys: the \
-             others might serve them elsewhere",
-            gone.join(" and ")
+        return worded!(
+            "CLUSTERDOWN: the cluster refuses all keys",
+            "CLUSTERDOWN：集群停止服务，拒绝所有的键"
         );
     }
-    format!(
-        "CLUSTERDOWN: nobody has the slots of {}, so all keys are refused, not only those \
+    let lacks_majority = gone.len() * 2 >= masters.count();
+    let gone = joined(gone, &worded!(" and ", " 和 "));
+    if lacks_majority {
+        return worded!(
+            "CLUSTERDOWN: without {gone} there is no majority. Those who are left refuse all keys: the \
+             others might serve them elsewhere",
+            "CLUSTERDOWN：少了 {gone}，主节点不过半。剩下的节点拒绝所有的键：另一边也许还在提供服务"
+        );
+    }
+    worded!(
+        "CLUSTERDOWN: nobody has the slots of {gone}, so all keys are refused, not only those \
          (setting cluster-require-full-coverage: with `no`, the rest goes on)",
-        gone.join(" and ")
+        "CLUSTERDOWN：{gone} 的槽没有节点负责，所以集群拒绝所有的键，不只是这些槽里的（把 cluster-require-full-coverage 设为 no，其余的槽就照常服务）"
     )
 }
 
@@ -136,7 +157,10 @@ mod tests {
         assert!(told[2].starts_with("CLUSTERDOWN: nobody has the slots of 7000,"), "{told:?}");
         let (gone, new) = (sample(7000, Down, Ok(&[])), sample(7003, Runs, Ok(&[(0, 5)])));
         let told = look(true, gone.clone(), new.clone());
-        assert_eq!(told, ["7003 is master (was: replica of 7000)", SERVED]);
+        assert_eq!(
+            told,
+            ["7003 is master (was: replica of 7000)", "the cluster answers its clients again"]
+        );
         assert_eq!(look(true, gone, new.clone()), ["6 slots went from 7000 to 7003"]);
         let told = look(true, sample(7000, Runs, Err(7003)), new.clone());
         assert_eq!(told[0], "7000 runs");

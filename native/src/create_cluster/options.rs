@@ -13,6 +13,10 @@ Examples:
   slotscope create-cluster watch                  who is master of which slots, live
   slotscope create-cluster kill 7002              then see how the others react
   slotscope create-cluster restart 7002
+  slotscope create-cluster add                    a fourth master with a replica, and its share of the slots
+  slotscope create-cluster add --of 7001          one more replica
+  slotscope create-cluster remove 7006            its slots go to the others first
+  slotscope create-cluster replace 7002           its machine is gone: an empty server takes its place
   slotscope create-cluster stop                   keeps the files, so `start` continues with the same data
   slotscope create-cluster clean                  removes the files
 
@@ -35,7 +39,8 @@ pub(crate) struct ClusterArgs {
     /// How many nodes [default: 6, or all nodes of the folder].
     #[arg(long, global = true, value_parser = clap::value_parser!(u16).range(1..=500))]
     pub nodes: Option<u16>,
-    /// For `create`: how many replicas each master gets [default: 1, or 0 with fewer than six nodes].
+    /// For `create`: how many replicas each master gets [default: 1, or 0 with fewer than six nodes]. For
+    /// `add`: how many the new master gets.
     #[arg(long, global = true)]
     pub replicas: Option<u16>,
     /// For `start`: cluster-node-timeout in milliseconds [default: 2000].
@@ -102,10 +107,52 @@ pub(crate) enum Action {
     },
     /// Repair all links.
     Heal,
+    /// Add a shard: a master, its replica, and its share of the slots. With --of, add one replica.
+    Add(AddArgs),
+    /// Take a node out for good, and remove its files. A master gives its slots to the others first.
+    Remove {
+        /// Which node.
+        #[arg(value_name = "PORT")]
+        node: u16,
+    },
+    /// Replace a node whose machine is gone: the others forget it, its files are removed, and an empty one joins
+    /// as a replica on the same port.
+    Replace {
+        /// Which node.
+        #[arg(value_name = "PORT")]
+        node: u16,
+        /// What the new one runs: redis-server, valkey-server, a path [default: what the old one ran].
+        #[arg(long, value_name = "PROGRAM")]
+        program: Option<String>,
+    },
     /// End the processes; their files stay.
     Stop,
     /// Remove the files of stopped nodes.
     Clean,
+}
+
+impl Action {
+    /// Whether it has its words in Chinese, too.
+    pub(crate) const fn is_translated(&self) -> bool {
+        matches!(
+            self,
+            Self::Status | Self::Watch | Self::Add(_) | Self::Remove { .. } | Self::Replace { .. }
+        )
+    }
+}
+
+/// Who is added.
+#[derive(Args, Clone, Debug)]
+pub(crate) struct AddArgs {
+    /// Only a replica, of the master on this port.
+    #[arg(long, value_name = "PORT")]
+    pub of: Option<u16>,
+    /// About how many slots the new master gets [default: an equal share].
+    #[arg(long, conflicts_with = "of", value_parser = clap::value_parser!(u16).range(0..=8192))]
+    pub slots: Option<u16>,
+    /// What to run: redis-server, valkey-server, a path [default: what the first node runs].
+    #[arg(long, value_name = "PROGRAM")]
+    pub program: Option<String>,
 }
 
 /// What a node is started with. It is kept in the node's folder: a later start needs none of it.

@@ -12,6 +12,7 @@ use super::{
     survey::{Said, Seen, State},
 };
 pub(super) use crate::processes::words::{Row, UNKNOWN, process, role, role_and_link};
+use crate::sheets::worded;
 
 /// A row for each node.
 pub(super) fn rows(all: &[Seen]) -> Vec<Row> {
@@ -78,11 +79,19 @@ pub(super) fn opinion(row: &Row) -> String {
     let Opinion { asked, known, suspected, failed, .. } = row.opinion;
     match (failed, suspected) {
         _ if asked == 0 => UNKNOWN.into(),
-        _ if known == 0 => "unknown".into(),
-        (0, 0) if known < asked => format!("known to {known} of {asked}"),
-        (0, 0) => "ok".into(),
-        (0, _) => format!("PFAIL: {suspected} of {asked} suspect it"),
-        (_, _) => format!("FAIL: {failed} of {asked} know it"),
+        _ if known == 0 => worded!("unknown", "不认识"),
+        (0, 0) if known < asked => {
+            worded!("known to {known} of {asked}", "{asked} 个里有 {known} 个认识它")
+        }
+        (0, 0) => worded!("ok", "正常"),
+        (0, _) => worded!(
+            "PFAIL: {suspected} of {asked} suspect it",
+            "疑似下线 PFAIL：{asked} 个里有 {suspected} 个怀疑"
+        ),
+        (_, _) => worded!(
+            "FAIL: {failed} of {asked} know it",
+            "已下线 FAIL：{asked} 个里有 {failed} 个知道"
+        ),
     }
 }
 

@@ -22,9 +22,9 @@ use crate::{
 };
 
 /// The cluster bus listens so much higher.
-const BUS_DISTANCE: u16 = 10_000;
+pub(super) const BUS_DISTANCE: u16 = 10_000;
 /// Fewer masters make no cluster.
-const MASTERS_MIN: usize = 3;
+pub(super) const MASTERS_MIN: usize = 3;
 
 pub(super) fn start(args: &ClusterArgs, options: &StartArgs) -> anyhow::Result<()> {
     fs::create_dir_all(&args.dir)

@@ -12,20 +12,36 @@ use super::{
     missing::missing,
     newcomers::{invitation, newcomers},
     row::{self, Row, UNKNOWN, rows},
-    survey::{Said, Seen, State},
+    survey::{SNAPSHOT, Said, Seen, State},
 };
-use crate::{processes::door::PASSWORD, terminal::columns};
+use crate::{
+    processes::{door::PASSWORD, words::listed},
+    sheets::{Lang, worded},
+    terminal::columns,
+};
 
 /// For who meets these words here first.
-pub(super) const WORDS: &str = "\
+pub(super) fn words() -> &'static str {
+    Lang::spoken().pick(WORDS, WORDS_ZH)
+}
+
+const WORDS: &str = "\
 slots  A key's name says in which of the 16384 slots it is (slotscope sheet 2)
 epoch  If two nodes claim the same slots, the higher number wins. A node that takes over
        slots gets a new one: six new nodes have used 1 to 6 (slotscope sheet 11)
 ";
+const WORDS_ZH: &str = "\
+槽    一共 16384 个。键进哪个槽，只看名字（slotscope sheet 2）
+纪元  两个节点声称同一个槽归自己时，纪元大的算数。节点接替时会得到新的纪元：
+      六个新节点用掉了 1 到 6（slotscope sheet 11）
+";
 
 /// The table that `status` and `watch` show.
 pub(super) fn table(all: &[Seen]) -> String {
-    let title = ["node", "process", "role", "slots", "epoch", "keys", "the others say"];
+    let title = Lang::spoken().pick(
+        ["node", "process", "role", "slots", "epoch", "keys", "the others say"],
+        ["节点", "进程", "角色", "槽", "纪元", "键数", "其他节点的看法"],
+    );
     let mut lines = vec![title.map(str::to_owned).to_vec()];
     lines.extend(rows(all).iter().zip(all).map(|(row, seen)| {
         let keys = seen.said.as_ref().and_then(|said| said.keys);
@@ -47,10 +63,13 @@ fn summary(all: &[Seen]) -> String {
     let said: Vec<&Said> = all.iter().filter_map(|seen| seen.said.as_ref()).collect();
     let locked = locked(all);
     if said.is_empty() {
-        return locked.unwrap_or_else(|| "No node answers.".into()) + "\n";
+        return locked.unwrap_or_else(|| worded!("No node answers.", "没有节点回答。")) + "\n";
     }
     if said.iter().all(|said| said.lines.len() < 2) && all.len() > 1 && locked.is_none() {
-        return "They do not know each other yet: `slotscope create-cluster create`\n".into();
+        return worded!(
+            "They do not know each other yet: `slotscope create-cluster create`\n",
+            "它们还互不相识。请运行 slotscope create-cluster create\n"
+        );
     }
     let rows = rows(all);
     let missing = missing(all, &rows);
@@ -58,27 +77,37 @@ fn summary(all: &[Seen]) -> String {
     let mut lines: Vec<String> = locked.into_iter().collect();
     lines.extend(rows.iter().filter_map(|row| silent(row, missing.is_empty())));
     lines.extend(unwritable(all));
-    let refusing: Vec<String> = all
+    let refusing: Vec<u16> = all
         .iter()
         .filter(|seen| seen.said.as_ref().is_some_and(|said| !said.is_ok))
         .filter(|seen| !new.contains(&seen.port))
-        .map(|seen| seen.port.to_string())
+        .map(|seen| seen.port)
         .collect();
     if refusing.len() + new.len() == said.len() {
-        lines.push("All nodes say: the cluster is down. They refuse all keys.".into());
+        lines.push(worded!(
+            "All nodes say: the cluster is down. They refuse all keys.",
+            "所有节点都已停止服务，拒绝所有的键。"
+        ));
     } else if !refusing.is_empty() {
-        lines.push(format!(
-            "These refuse all keys for now: {}. A node does so while it reaches at most half of the \
+        let refusing = listed(refusing);
+        lines.push(worded!(
+            "These refuse all keys for now: {refusing}. A node does so while it reaches at most half of the \
              masters or misses a slot's, and a master for some seconds after it is back.",
-            refusing.join(", ")
+            "{refusing} 暂时拒绝所有的键。节点联系得上的主节点不过半，或者有的槽没有节点负责，就会这样；主节点刚回来的几秒也是。"
         ));
     } else if lines.is_empty() {
         // Each node is asked a moment after the other: a slot that moves between is with neither.
         let owners = owners(&rows);
         let between = Slot::all().find(|slot| owners.len() == 16383 && !owners.contains_key(slot));
         lines.push(match between {
-            Some(slot) => format!("The cluster is ok. Slot {slot} is changing hands right now."),
-            None => "The cluster is ok: every slot has a master that answers.".into(),
+            Some(slot) => worded!(
+                "The cluster is ok. Slot {slot} is changing hands right now.",
+                "集群正常。{slot} 号槽正在交接。"
+            ),
+            None => worded!(
+                "The cluster is ok: every slot has a master that answers.",
+                "集群正常：每个槽都有主节点负责，而且都有回答。"
+            ),
         });
     }
     lines.extend(missing);
@@ -86,11 +115,11 @@ fn summary(all: &[Seen]) -> String {
     lines.extend(rejected(all).into_iter().map(rejection));
     let alone = alone(&rows);
     if !alone.is_empty() {
-        let alone: Vec<String> = alone.iter().map(u16::to_string).collect();
         let one = if alone.len() == 1 { "it fails" } else { "one of them fails" };
-        lines.push(format!(
-            "No running replica for {}: if {one}, nobody can take over.",
-            alone.join(", ")
+        let alone = listed(alone);
+        lines.push(worded!(
+            "No running replica for {alone}: if {one}, nobody can take over.",
+            "{alone} 没有运行中的副本：一旦停了，没有节点能接替。"
         ));
     }
     let own = said.iter().filter_map(|said| said.itself());
@@ -101,10 +130,11 @@ fn summary(all: &[Seen]) -> String {
     if let (Some(slot), Some(row)) =
         (open.first(), rows.iter().find(|row| row.presence == Presence::Runs))
     {
-        lines.push(format!(
+        let port = row.who;
+        lines.push(worded!(
             "Slot {slot} is half moved. If nobody is moving it any more, run `slotscope cli --cluster fix \
-             127.0.0.1:{}`",
-            row.who
+             127.0.0.1:{port}`",
+            "{slot} 号槽迁到一半。如果迁移已经中断，请运行 slotscope cli --cluster fix 127.0.0.1:{port}"
         ));
     }
     lines.extend(invitation(all));
@@ -114,12 +144,12 @@ fn summary(all: &[Seen]) -> String {
 /// Those who want a password that nobody here knows.
 fn locked(all: &[Seen]) -> Option<String> {
     let locked = all.iter().filter(|seen| seen.state == State::Locked);
-    let ports: Vec<String> = locked.map(|seen| seen.port.to_string()).collect();
+    let ports = listed(locked.map(|seen| seen.port));
     (!ports.is_empty()).then(|| {
-        format!(
-            "A password is needed to ask {}: set the variable {PASSWORD}, or write `requirepass` into the \
+        worded!(
+            "A password is needed to ask {ports}: set the variable {PASSWORD}, or write `requirepass` into the \
              redis.conf of its folder.",
-            ports.join(", ")
+            "{ports} 需要密码。请设置环境变量 {PASSWORD}，或者把 requirepass 写进它文件夹里的 redis.conf。"
         )
     })
 }
@@ -128,9 +158,11 @@ fn locked(all: &[Seen]) -> Option<String> {
 fn unwritable(all: &[Seen]) -> Vec<String> {
     let failing = all.iter().filter_map(|seen| Some((seen.port, seen.said.as_ref()?.unwritable?)));
     let line = |(port, what): (u16, &str)| {
-        format!(
+        let file = if what == SNAPSHOT { "快照" } else { " AOF 文件" };
+        worded!(
             "{port} cannot write its {what}, so it rejects writes (MISCONF). Is the disk full? Make room, and it \
-             goes on by itself; its log says why."
+             goes on by itself; its log says why.",
+            "{port} 写不了{file}，所以拒绝写入（MISCONF）。是不是磁盘满了？腾出空间，它就会自己恢复；原因见它的日志。"
         )
     };
     failing.map(line).collect()
@@ -148,26 +180,38 @@ pub(super) fn rejected(all: &[Seen]) -> Vec<(u16, u16)> {
 
 /// What helps one of them.
 pub(super) fn rejection((replica, master): (u16, u16)) -> String {
-    format!(
+    worded!(
         "{replica} cannot copy {master}, which wants a password: `slotscope cli -p {replica} CONFIG SET masterauth` \
-         and the password of {master}. Write the same into its redis.conf."
+         and the password of {master}. Write the same into its redis.conf.",
+        "{replica} 复制不了 {master}，因为 {master} 要密码。请运行 slotscope cli -p {replica} CONFIG SET masterauth，后面加上 {master} 的密码，再写进 {replica} 的 redis.conf。"
     )
 }
 
 /// One that does not answer, as long as nothing has come of it: first nobody has noticed, then its slots
 /// wait for a replica.
 fn silent(row: &Row, may_be_replaced: bool) -> Option<String> {
+    let (port, process) = (row.who, row::process(row));
     let how = match row.presence {
         Presence::Runs => return None,
-        Presence::Loads => return Some(format!("{} is still reading its data.", row.who)),
-        Presence::Silent => "does not answer".to_owned(),
-        Presence::Paused | Presence::Down => format!("is {}", row::process(row)),
+        Presence::Loads => {
+            return Some(worded!("{port} is still reading its data.", "{port} 还在加载数据。"));
+        }
+        Presence::Silent => worded!("does not answer", "没有回答"),
+        Presence::Paused | Presence::Down => worded!("is {process}", "{process}"),
     };
     if row::is_trusted(row) {
-        return Some(format!("{} {how}, and the others have not noticed yet.", row.who));
+        return Some(worded!(
+            "{port} {how}, and the others have not noticed yet.",
+            "{port} {how}，其他节点还没发现。"
+        ));
     }
     let is_missed = may_be_replaced && row.is_owner();
-    is_missed.then(|| format!("{} {how}, and no replica has taken over its slots yet.", row.who))
+    is_missed.then(|| {
+        worded!(
+            "{port} {how}, and no replica has taken over its slots yet.",
+            "{port} {how}，还没有副本接替它。"
+        )
+    })
 }
 
 /// Two that both claim a slot: one was cut off and has not heard of its successor. Its claim has the
@@ -187,14 +231,18 @@ fn rivals(said: &[&Said]) -> Option<String> {
         .filter(|(old, new)| old.config_epoch < new.config_epoch)
         .find(|(old, new)| old.slots.iter().any(|slots| new.slots.contains(slots)))?;
     let costs = if accepts(old.endpoint.port) {
-        "what it accepts now will be forgotten"
+        worded!("what it accepts now will be forgotten", "它现在接受的写入都会丢失")
     } else {
-        "it has noticed, and accepts nothing more. What it accepted since the cut will be forgotten, and \
-         applications that still ask it get errors"
+        worded!(
+            "it has noticed, and accepts nothing more. What it accepted since the cut will be forgotten, and \
+         applications that still ask it get errors",
+            "它已经发现，不再接受写入。断开以来接受的写入都会丢失，还在找它的应用会收到错误"
+        )
     };
-    Some(format!(
-        "{} and {} claim the same slots. {0} has the older claim: {costs}.",
-        old.endpoint.port, new.endpoint.port
+    let (old, new) = (old.endpoint.port, new.endpoint.port);
+    Some(worded!(
+        "{old} and {new} claim the same slots. {old} has the older claim: {costs}.",
+        "{old} 和 {new} 都声称同一段槽归自己。{old} 的配置纪元较小：{costs}。"
     ))
 }
 
@@ -275,7 +323,21 @@ mod tests {
              Slot 5 is half moved. If nobody is moving it any more, run `slotscope cli --cluster fix \
              127.0.0.1:7000`\n"
         );
+        Lang::Zh.speak();
+        let told = table(&all);
+        Lang::En.speak();
+        assert!(
+            told.starts_with(
+                "节点  进程    角色         槽         纪元  键数  其他节点的看法\n\
+                 7000  运行中  主节点       0-100      1     12    正常\n\
+                 7001  停了    主节点       101-16383  2     –     已下线 FAIL：2 个里有 1 个知道\n\
+                 7002  运行中  7001 的副本  –          2     3     正常\n"
+            ),
+            "{told}"
+        );
+        assert!(told.lines().all(|line| !line.is_ascii()), "{told}");
     }
+
     #[test]
     fn the_true_cause_is_named() {
         let lines = |itself: &str, other: &str| {

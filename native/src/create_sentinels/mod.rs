@@ -24,6 +24,7 @@ use crate::{
         place::Place,
         watch::watch,
     },
+    sheets::worded,
     terminal::{print, say},
 };
 
@@ -78,12 +79,12 @@ fn next(args: &SentinelsArgs, action: &str) -> String {
 fn chosen(args: &SentinelsArgs, ports: &[u16]) -> anyhow::Result<Vec<Place>> {
     let places = Place::all(&args.dir).unwrap_or_default();
     if places.is_empty() {
-        bail!(
-            "there are no servers in the folder {}: go to where you started them, or `{}` makes new \
+        let (dir, start) = (args.dir.display(), next(args, "start"));
+        bail!(worded!(
+            "there are no servers in the folder {dir}: go to where you started them, or `{start}` makes new \
              ones",
-            args.dir.display(),
-            next(args, "start")
-        );
+            "文件夹 {dir} 里没有服务器。请回到启动它们的地方，或者运行 {start} 新建一组"
+        ));
     }
     processes::with_ports(places, ports)
 }

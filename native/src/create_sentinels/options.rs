@@ -90,6 +90,13 @@ pub(crate) enum Action {
     Clean,
 }
 
+impl Action {
+    /// Whether it has its words in Chinese, too.
+    pub(crate) const fn is_translated(&self) -> bool {
+        matches!(self, Self::Status | Self::Watch)
+    }
+}
+
 /// How many there are, where, and what they are started with. All of it is kept in their folders: a
 /// later start needs none of it.
 #[derive(Args, Clone, Debug, Default)]

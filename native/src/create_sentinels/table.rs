@@ -14,12 +14,16 @@ use crate::{
         whose::Process,
         words::{self, Row, UNKNOWN},
     },
+    sheets::{Lang, worded},
     terminal::columns,
 };
 
 /// The table that `status` and `watch` show.
 pub(super) fn table(all: &[Seen]) -> String {
-    let title = ["port", "process", "role", "keys", "the sentinels say"];
+    let title = Lang::spoken().pick(
+        ["port", "process", "role", "keys", "the sentinels say"],
+        ["端口", "进程", "角色", "键数", "哨兵的看法"],
+    );
     let mut lines = vec![title.map(str::to_owned).to_vec()];
     lines.extend(rows(all).iter().zip(all).map(|(row, seen)| {
         let keys = match &seen.said {
@@ -109,12 +113,19 @@ fn opinion(row: &Row) -> String {
     let Opinion { asked: all, known, suspected, failed, .. } = row.opinion;
     match (failed, suspected) {
         _ if all == 0 => UNKNOWN.into(),
-        _ if known == 0 => "unknown".into(),
-        (0, 0) if known < all => format!("known to {known} of {all}"),
-        (0, 0) => "ok".into(),
-        (0, down) => format!("SDOWN: {down} of {all} consider it down"),
+        _ if known == 0 => worded!("unknown", "不认识"),
+        (0, 0) if known < all => {
+            worded!("known to {known} of {all}", "{all} 个里有 {known} 个认识它")
+        }
+        (0, 0) => worded!("ok", "正常"),
+        (0, down) => worded!(
+            "SDOWN: {down} of {all} consider it down",
+            "主观下线 SDOWN：{all} 个里有 {down} 个这样认为"
+        ),
         // Each was asked a moment after the other, so a number of them would be of no moment.
-        (_, _) => "ODOWN: enough of them consider it down".into(),
+        (_, _) => {
+            worded!("ODOWN: enough of them consider it down", "客观下线 ODOWN：同意的哨兵够数了")
+        }
     }
 }
 
@@ -126,24 +137,33 @@ fn summary(all: &[Seen]) -> String {
     let runs = |port: u16| rows.iter().any(|row| row.who == port && row.presence == Presence::Runs);
     let mut lines = Vec::new();
     match named.iter().collect::<Vec<_>>().as_slice() {
-        [] => lines.push(
-            "No sentinel answers, so nobody would replace the master. Start one again.".into(),
-        ),
-        [master] if runs(**master) => {
-            lines.push(format!("Applications that ask a sentinel are sent to {master}."));
-        }
-        [master] => lines.push(format!(
-            "Applications that ask a sentinel are still sent to {master}, which does not answer."
+        [] => lines.push(worded!(
+            "No sentinel answers, so nobody would replace the master. Start one again.",
+            "没有哨兵回答，主节点停了也不会有副本接替。请重启哨兵。"
         )),
-        _ => lines.push("The sentinels do not name the same master.".into()),
+        [master] if runs(**master) => {
+            lines.push(worded!(
+                "Applications that ask a sentinel are sent to {master}.",
+                "应用问哨兵，得到的地址是 {master}。"
+            ));
+        }
+        [master] => lines.push(worded!(
+            "Applications that ask a sentinel are still sent to {master}, which does not answer.",
+            "应用问哨兵，得到的地址仍是 {master}，可是它没有回答。"
+        )),
+        _ => lines.push(worded!(
+            "The sentinels do not name the same master.",
+            "谁是主节点，哨兵的说法不一。"
+        )),
     }
     let count = all.iter().filter(|seen| seen.kind == Kind::Sentinel).count();
     let majority = count / 2 + 1;
     if !sentinels.is_empty() && sentinels.len() < majority {
-        lines.push(format!(
-            "{} of {count} sentinels answer: a failover needs the votes of {majority}, so there will be \
+        let here = sentinels.len();
+        lines.push(worded!(
+            "{here} of {count} sentinels answer: a failover needs the votes of {majority}, so there will be \
              none.",
-            sentinels.len()
+            "{count} 个哨兵里只有 {here} 个回答。故障转移要 {majority} 票，所以不会发生。"
         ));
     }
     // While it lasts, the new master is one before the sentinels name it.
@@ -155,22 +175,26 @@ fn summary(all: &[Seen]) -> String {
     let strays = rows.iter().filter(is_master).filter(|row| !named.contains(&row.who));
     if !named.is_empty() {
         lines.extend(strays.map(|row| {
+            let port = row.who;
             if is_failover {
-                return format!(
-                    "{} is the new master: in a moment the sentinels send applications there.",
-                    row.who
+                return worded!(
+                    "{port} is the new master: in a moment the sentinels send applications there.",
+                    "{port} 是新的主节点：哨兵马上会让应用去找它。"
                 );
             }
-            format!(
-                "{} still thinks it is a master. Whatever it accepts now will be lost: soon a \
+            worded!(
+                "{port} still thinks it is a master. Whatever it accepts now will be lost: soon a \
                  sentinel makes it a replica.",
-                row.who
+                "{port} 还以为自己是主节点。它现在接受的写入都会丢失：哨兵很快会把它改成副本。"
             )
         }));
     }
     let replicas = rows.iter().filter(|row| matches!(row.role, Some(Role::Replica(_))));
     if replicas.count() == 0 && !named.is_empty() {
-        lines.push("No replica is running, so nobody could take over.".into());
+        lines.push(worded!(
+            "No replica is running, so nobody could take over.",
+            "没有运行中的副本，所以没有服务器能接替。"
+        ));
     }
     lines.join("\n") + "\n"
 }
@@ -182,14 +206,14 @@ pub(super) fn told(news: &News<u16>) -> Option<String> {
     match change {
         Change::Joined | Change::Left | Change::Slots => None,
         Change::Presence => Some(format!("{port} {}", words::process(is))),
-        Change::Took | Change::Role | Change::Link => Some(format!(
-            "{port} is {} (was: {})",
-            words::role_and_link(is),
-            words::role_and_link(was)
-        )),
-        Change::Suspected | Change::Failed | Change::Forgiven | Change::Opinion => (opinion(was)
-            != opinion(is))
-        .then(|| format!("the sentinels say of {port}: {}", opinion(is))),
+        Change::Took | Change::Role | Change::Link => {
+            Some(words::changed(port, &words::role_and_link(is), &words::role_and_link(was)))
+        }
+        Change::Suspected | Change::Failed | Change::Forgiven | Change::Opinion => {
+            let says = opinion(is);
+            (says != opinion(was))
+                .then(|| worded!("the sentinels say of {port}: {says}", "哨兵看 {port}：{says}"))
+        }
     }
 }
 
@@ -231,6 +255,10 @@ mod tests {
              Applications that ask a sentinel are still sent to 6379, which does not answer.\n\
              1 of 2 sentinels answer: a failover needs the votes of 2, so there will be none.\n"
         );
+        Lang::Zh.speak();
+        let told = table(&all).replace("ODOWN", "");
+        Lang::En.speak();
+        assert!(!told.contains(|sign: char| sign.is_ascii_alphabetic()), "{told}");
     }
 
     #[test]

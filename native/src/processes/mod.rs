@@ -17,8 +17,8 @@ use anyhow::bail;
 use rustix::process::Signal;
 
 use self::place::{Place, Stopped, send};
-pub(crate) use self::start::{Configure, Failures, is_free, start, taken_by};
-use crate::terminal::say;
+pub(crate) use self::start::{Configure, Failures, can_run, is_free, start, taken_by};
+use crate::{sheets::worded, terminal::say};
 
 /// Ends processes in good order if they run, and starts them again.
 pub(crate) fn restart(places: &[Place], configure: Configure<'_>) -> anyhow::Result<()> {
@@ -86,10 +86,11 @@ pub(crate) fn resume(places: &[Place]) -> anyhow::Result<()> {
 pub(crate) fn stop(places: &[Place]) -> anyhow::Result<()> {
     let mut left = Vec::new();
     for place in places {
+        let port = place.port;
         match place.stop() {
-            Ok(Stopped::Yes) => say(&format!("{}: stopped", place.port)),
+            Ok(Stopped::Yes) => say(&worded!("{port}: stopped", "{port}：已关闭")),
             Ok(Stopped::WasGone) => match place.stranger() {
-                None => say(&format!("{}: was not running", place.port)),
+                None => say(&worded!("{port}: was not running", "{port}：本来就没有运行")),
                 Some(who) => say(&format!(
                     "{0}: was not running. On port {0} is {who}, which stays.",
                     place.port

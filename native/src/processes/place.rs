@@ -206,7 +206,7 @@ impl Place {
     }
 
     /// The program that runs here, unless it is this one.
-    fn program(&self) -> Option<String> {
+    pub(crate) fn program(&self) -> Option<String> {
         fs::read_to_string(self.folder.join(PROGRAM)).ok().map(|program| program.trim().to_owned())
     }
 

@@ -2,7 +2,9 @@
 //! hold the rest of a cluster's keys.
 
 use std::{
+    env,
     net::{Ipv4Addr, TcpListener},
+    path::Path,
     process::Child,
     time::{Duration, Instant},
 };
@@ -16,7 +18,7 @@ use super::{
     place::{LOOK_AGAIN, Place},
     whose::Process,
 };
-use crate::terminal::say;
+use crate::{sheets::worded, terminal::say};
 
 /// What does not answer within this time has failed, unless it is reading its data.
 const START_PATIENCE: Duration = Duration::from_secs(30);
@@ -93,8 +95,9 @@ async fn start_all(
         }
     }
     for (place, child) in started {
+        let port = place.port;
         match wait_for(place, child).await {
-            Ok(pid) => say(&format!("{}: ready, pid {pid}", place.port)),
+            Ok(pid) => say(&worded!("{port}: ready, pid {pid}", "{port}：已就绪，pid {pid}")),
             Err(why) => {
                 failures.add(place, &format!("{why:#}"));
                 drop(child.kill());
@@ -122,12 +125,13 @@ fn told(place: &Place, why: &str) -> String {
 async fn begin(place: &Place, configure: Configure<'_>) -> anyhow::Result<Option<Child>> {
     let port = place.port;
     if let Some(pid) = survivor(place).await {
-        say(&format!("{port}: runs already, pid {pid}"));
+        say(&worded!("{port}: runs already, pid {pid}", "{port}：已在运行，pid {pid}"));
         return Ok(None);
     }
     await_port(place).await?;
     configure(place)?;
-    say(&format!("{port}: starting in {}", place.folder.display()));
+    let folder = place.folder.display();
+    say(&worded!("{port}: starting in {folder}", "{port}：正在 {folder} 里启动"));
     place.start().map(Some)
 }
 
@@ -146,6 +150,15 @@ async fn survivor(place: &Place) -> Option<Pid> {
         }
         time::sleep(LOOK_AGAIN).await;
     }
+}
+
+/// Whether there is a program of this name or path.
+pub(crate) fn can_run(program: &str) -> bool {
+    if program.contains('/') {
+        return Path::new(program).is_file();
+    }
+    let path = env::var_os("PATH").unwrap_or_default();
+    env::split_paths(&path).any(|folder| folder.join(program).is_file())
 }
 
 /// Whether nobody has this port.

@@ -9,12 +9,21 @@ use std::{
 
 use jiff::Zoned;
 
-use crate::terminal::print;
+use crate::{
+    sheets::Lang,
+    terminal::{print, width},
+};
 
 const EVERY: Duration = Duration::from_millis(500);
 /// Two empty lines.
 const LINES_BETWEEN: usize = 2;
-const LAST_LINE: &str = "Ctrl-C stops watching; the servers keep running.";
+
+fn last_line() -> &'static str {
+    Lang::spoken().pick(
+        "Ctrl-C stops watching; the servers keep running.",
+        "按 Ctrl-C 退出，服务器继续运行。",
+    )
+}
 
 /// Lines and columns of the terminal; of one that does not tell, what most have.
 fn terminal() -> (usize, usize) {
@@ -24,12 +33,12 @@ fn terminal() -> (usize, usize) {
 
 /// How many lines of the terminal a text takes: long ones take several.
 fn height(text: &str, columns: usize) -> usize {
-    text.lines().map(|line| line.chars().count().div_ceil(columns).max(1)).sum()
+    text.lines().map(|line| width(line).div_ceil(columns).max(1)).sum()
 }
 
 /// Forgets what is oldest until the rest fits: the table must not leave the screen at its top.
 fn fit(changes: &mut VecDeque<String>, table: &str, words: &str, (lines, columns): (usize, usize)) {
-    let taken = [table, words, LAST_LINE].iter().map(|text| height(text, columns)).sum::<usize>();
+    let taken = [table, words, last_line()].iter().map(|text| height(text, columns)).sum::<usize>();
     let room = lines.saturating_sub(taken + LINES_BETWEEN);
     while changes.iter().map(|change| height(change, columns)).sum::<usize>() > room {
         changes.pop_front();
@@ -56,7 +65,7 @@ pub(crate) fn watch(words: &str, mut look: impl FnMut() -> (String, Vec<String>)
             fit(&mut changes, &table, words, size);
             let news: String = changes.iter().map(String::as_str).collect();
             // From the upper left corner, over what stood there, and nothing below it.
-            let text = format!("{table}\n{news}\n{words}{LAST_LINE}");
+            let text = format!("{table}\n{news}\n{words}{}", last_line());
             print(&format!("\x1b[H{}\x1b[J", text.replace('\n', "\x1b[K\n")));
         } else if is_first {
             print(&table);

@@ -3,7 +3,7 @@
 //! In any of the course's list. What stands in files follows it; the few sentences of the program itself
 //! are written in English and Chinese.
 
-use std::{env, sync::LazyLock};
+use std::{cell::Cell, env, sync::LazyLock};
 
 use clap::{ValueEnum, builder::PossibleValue};
 use slotscope_tutorial::Lang as Listed;
@@ -11,6 +11,19 @@ use slotscope_tutorial::Lang as Listed;
 /// A language, as `--lang` takes it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Lang(Listed);
+
+thread_local! {
+    /// Commands share many sentences, and only some commands speak both languages throughout: these say so.
+    static SPOKEN: Cell<Lang> = const { Cell::new(Lang::En) };
+}
+
+/// As `format!`, in the language that the command speaks: `worded!("{port} runs", "{port} 运行中")`.
+macro_rules! worded {
+    ($en:literal, $zh:literal $(,)?) => {
+        $crate::sheets::Lang::spoken().pick(format!($en), format!($zh))
+    };
+}
+pub(crate) use worded;
 
 impl ValueEnum for Lang {
     fn value_variants<'a>() -> &'a [Self] {
@@ -43,6 +56,16 @@ impl Lang {
     /// As the course has it.
     pub(crate) const fn listed(self) -> Listed {
         self.0
+    }
+
+    /// From now on the command speaks this one.
+    pub(crate) fn speak(self) {
+        SPOKEN.set(self);
+    }
+
+    /// The one that it speaks; English unless it has chosen.
+    pub(crate) fn spoken() -> Self {
+        SPOKEN.get()
     }
 
     /// As the names and rows of files have it.

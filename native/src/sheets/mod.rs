@@ -17,7 +17,7 @@ use clap::Args;
 use slotscope_tutorial::hands;
 
 pub(crate) use self::{
-    lang::Lang,
+    lang::{Lang, worded},
     verify::{VerifyArgs, run as verify},
 };
 use crate::terminal::say;
