@@ -14,7 +14,10 @@ use crate::{
     drill::{self, DrillArgs},
     explain::{self, ExplainArgs},
     redis_cli,
-    sheets::{Lang, SheetArgs, VerifyArgs},
+    sheets::{
+        Lang, SheetArgs, VerifyArgs,
+        progress::{self, ProgressArgs},
+    },
 };
 
 /// A Redis Cluster node you can look inside.
@@ -105,14 +108,19 @@ pub(crate) enum Command {
     Explain(ExplainArgs),
     /// Print a lab sheet: a lesson's steps for real servers, line by line.
     #[command(after_help = "Examples:\n  slotscope sheet               all titles\n  \
-        slotscope sheet 09\n  slotscope sheet 09 --lang zh")]
+        slotscope sheet 09\n  slotscope sheet 09 --lang zh\n  \
+        slotscope sheet 09 --port 7100    on ports 7100 to 7107: each student of a machine takes their own")]
     Sheet(SheetArgs),
-    /// Check whether your cluster is in the state that a lesson's sheet describes.
+    /// Check how far your servers are on a lesson's sheet, and name the next step.
     #[command(
         after_help = "Examples:\n  slotscope verify 09\n  slotscope verify 09 --port 30001\n\n\
-        Exit status: 0 all results are there, 1 something is missing."
+        Exit status: 0 the sheet is finished, 1 a step is left. In the folder of a finished sheet it leaves\n\
+        a small file, so that `slotscope progress` knows that when the servers are gone."
     )]
     Verify(VerifyArgs),
+    /// For the teacher: one table of how far each student of this machine is on a sheet.
+    #[command(after_help = progress::EXAMPLES)]
+    Progress(ProgressArgs),
     /// Run the cluster in virtual time, with random faults, and check its invariants.
     #[command(after_help = "Examples:\n  slotscope sim --seeds 1..1000\n  \
         slotscope sim --seed 42 --until 60s --trace\n  \

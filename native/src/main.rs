@@ -82,6 +82,7 @@ fn main() -> ExitCode {
         Some(Command::Drill(args)) => drill::run(&args),
         Some(Command::Explain(args)) => explain::run(&args),
         Some(Command::Sheet(args)) => sheets::run(&args),
+        Some(Command::Progress(args)) => sheets::progress::run(&args),
         Some(Command::Check(args)) => match check::run(&args) {
             Ok(code) => return code,
             Err(error) => Err(error),

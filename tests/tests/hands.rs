@@ -1,6 +1,6 @@
 //! The lessons by hand: every command of every `hands.txt`, typed into a shell with the real
 //! `redis-cli`, against nodes of ours and against the reference. A learner who types them sees the
-//! same.
+//! same. After each step `slotscope verify` is asked for the next one.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -25,6 +25,21 @@ const WATCHED: [u16; 2] = [6379, 26_379];
 const PATIENCE: Duration = Duration::from_secs(60);
 /// What the shell says when a command is over.
 const OVER: &str = "-- over --";
+/// A step with one of these words changes a server, so `slotscope verify` has to see that it was done.
+const CHANGES: [&str; 12] = [
+    "kill",
+    "SHUTDOWN",
+    "redis-server",
+    "create",
+    "reshard",
+    "fix",
+    "import",
+    "MEET",
+    "FAILOVER",
+    "SETSLOT",
+    "REPLICATE",
+    "CONFIG",
+];
 
 #[test]
 fn lessons_by_hand_on_our_nodes() {
@@ -56,14 +71,17 @@ fn a_new_cluster_is_no_finished_sheet() {
                 let shows = nodes.to_string();
                 shell.types("start", &Typed { command, shows, proves: Proof::Nothing });
             }
-            // Each asks for some seconds before it gives up: they wait together.
             let (shell, start) = (&shell, &start);
             let is_unfinished = |lesson: &Lesson| {
                 let (good, said) = shell.verify(&lesson.id);
                 assert!(!good, "{make:?}, lesson {} after {done} steps: {said}", lesson.id);
                 let begins = lesson.hands.iter().zip(start).take_while(|(own, all)| own == all);
                 if begins.count() == done {
-                    assert!(!said.contains('✓'), "{make:?}, lesson {}: {said}", lesson.id);
+                    assert!(
+                        next_steps(&said).0 <= done + 1,
+                        "{make:?}, lesson {}: {said}",
+                        lesson.id
+                    );
                 }
             };
             thread::scope(|scope| {
@@ -90,12 +108,21 @@ fn type_all(make: Make) {
             for lesson in lessons {
                 scope.spawn(|| {
                     let mut shell = Shell::open(make);
-                    let Some((stop, steps)) = lesson.hands.split_last() else { return };
-                    let typed = steps.iter().flat_map(|step| &step.typed);
-                    typed.for_each(|typed| shell.types(&lesson.id, typed));
-                    shell.verifies(&lesson.id);
-                    stop.typed.iter().for_each(|typed| shell.types(&lesson.id, typed));
-                    shell.names_what_is_missing(&lesson.id);
+                    let (id, port) = (&lesson.id, shell.ports[0].to_string());
+                    shell.has_its_sheet(lesson);
+                    for (done, step) in lesson.hands.iter().enumerate() {
+                        shell.is_led_on(lesson, done);
+                        if done == 2 {
+                            shell.is_in_the_table(
+                                id,
+                                &port,
+                                &format!(" 2 of {} ", lesson.hands.len()),
+                            );
+                        }
+                        step.typed.iter().for_each(|typed| shell.types(id, typed));
+                    }
+                    shell.names_what_is_missing(id);
+                    shell.is_in_the_table(id, ".", "finished");
                     println!("lesson {} by hand: {make:?}", lesson.id);
                 });
             }
@@ -110,7 +137,7 @@ struct Shell {
     output: BufReader<ChildStdout>,
     /// Ours for each port of the texts.
     ports: Vec<u16>,
-    _folder: TempDir,
+    folder: TempDir,
 }
 
 impl Shell {
@@ -135,7 +162,7 @@ impl Shell {
         // `slotscope create-cluster` wants them in a row.
         let first = ports::free_run(PORTS.end - PORTS.start);
         let ports = (first..).take(PORTS.len()).collect();
-        Self { child, input, output: BufReader::new(output), ports, _folder: folder }
+        Self { child, input, output: BufReader::new(output), ports, folder }
     }
 
     /// Types a line until it shows what it should: servers need a moment for some things.
@@ -154,18 +181,47 @@ impl Shell {
         assert!(seen, "lesson {lesson}: $ {command}\nshows no `{shows}`, but\n{last}");
     }
 
-    /// `slotscope verify` finds all results of the sheet, with servers of either make.
-    fn verifies(&self, lesson: &str) {
-        let mut said = String::new();
-        let is_green = is_seen(|| {
-            let (good, text) = self.verify(lesson);
-            said = text;
-            good
-        });
-        assert!(is_green, "lesson {lesson}: {said}");
+    /// `slotscope sheet --port` prints the lines that are typed here.
+    fn has_its_sheet(&self, lesson: &Lesson) {
+        let (_, sheet) =
+            self.slotscope(&["sheet", &lesson.id, "--port", &self.ports[0].to_string()]);
+        for typed in lesson.hands.iter().flat_map(|step| &step.typed) {
+            let line = format!("$ {}\n", self.translated(&typed.command));
+            assert!(sheet.contains(&line), "lesson {}: no {line}in {sheet}", lesson.id);
+        }
     }
 
-    /// With its servers gone, it says so for each result.
+    /// After so many steps `slotscope verify` names the next one, and is content only if that is the last.
+    fn is_led_on(&self, lesson: &Lesson, done: usize) {
+        let (id, is_end) = (&lesson.id, done + 1 == lesson.hands.len());
+        let lines = lesson.hands[..done].last().into_iter().flat_map(|step| &step.typed);
+        let has_changed =
+            lines.flat_map(|typed| typed.command.split(' ')).any(|word| CHANGES.contains(&word));
+        let mut said = String::new();
+        let is_led = is_seen(|| {
+            let is_content;
+            (is_content, said) = self.verify(id);
+            assert!(is_end || !is_content, "lesson {id} after step {done}: {said}");
+            // A step that only looks may be named again.
+            let (first, last) = next_steps(&said);
+            let is_named = first == done + 1 || !has_changed && first <= done && done < last;
+            is_content == is_end
+                && (is_named || said.contains(&format!("continue with step {}.", done + 1)))
+        });
+        assert!(is_led, "lesson {id} after step {done}: {said}");
+    }
+
+    /// The teacher, who knows its port or its folder, reads this in the student's row.
+    fn is_in_the_table(&self, lesson: &str, desk: &str, words: &str) {
+        let mut table = String::new();
+        let is_there = is_seen(|| {
+            (_, table) = self.slotscope(&["progress", lesson, &format!("Ada={desk}")]);
+            table.lines().any(|row| row.starts_with("Ada") && row.contains(words))
+        });
+        assert!(is_there, "lesson {lesson}: no `{words}` in {table}");
+    }
+
+    /// With its servers gone, it says so.
     fn names_what_is_missing(&self, lesson: &str) {
         let (good, said) = self.verify(lesson);
         assert!(
@@ -176,10 +232,13 @@ impl Shell {
     }
 
     fn verify(&self, lesson: &str) -> (bool, String) {
-        let first = self.ports[0].to_string();
+        self.slotscope(&["verify", lesson, "--port", &self.ports[0].to_string()])
+    }
+
+    fn slotscope(&self, words: &[&str]) -> (bool, String) {
         let mut command = Command::new(places::slotscope());
-        command.args(["verify", lesson, "--lang", "en", "--port", &first]);
-        let output = command.output().unwrap();
+        let output =
+            command.args(words).args(["--lang", "en"]).current_dir(&self.folder).output().unwrap();
         (output.status.success(), String::from_utf8_lossy(&output.stdout).into_owned())
     }
 
@@ -223,6 +282,14 @@ impl Shell {
     }
 }
 
+/// The first and the last of the steps that `slotscope verify` names: `Next: steps 3 to 4.`
+fn next_steps(said: &str) -> (usize, usize) {
+    let named = said.split_once("Next: step").and_then(|(_, rest)| rest.split(['.', ',']).next());
+    let mut numbers = named.unwrap_or_default().split(' ').filter_map(|word| word.parse().ok());
+    let first = numbers.next().unwrap_or(0);
+    (first, numbers.next().unwrap_or(first))
+}
+
 /// Looks until it is there, or not in time: the caller says what was missing.
 fn is_seen(mut look: impl FnMut() -> bool) -> bool {
     let until = std::time::Instant::now() + PATIENCE;
@@ -240,14 +307,9 @@ impl Drop for Shell {
     fn drop(&mut self) {
         drop(self.child.kill());
         drop(self.child.wait());
+        let own = fs::canonicalize(&self.folder).unwrap();
         for process in fs::read_dir("/proc").into_iter().flatten().flatten() {
-            let line = fs::read(process.path().join("cmdline")).unwrap_or_default();
-            let line = String::from_utf8_lossy(&line).into_owned();
-            // As a word of its own: a compiler beside the tests has long numbers in its line, too.
-            let mut words = line.split(|letter: char| !letter.is_ascii_alphanumeric());
-            let is_ours =
-                words.any(|word| word.parse().is_ok_and(|port| self.ports.contains(&port)));
-            if is_ours && (line.contains("redis-") || line.contains("slotscope")) {
+            if fs::read_link(process.path().join("cwd")).is_ok_and(|cwd| cwd.starts_with(&own)) {
                 drop(Command::new("kill").arg("-9").arg(process.file_name()).output());
             }
         }

@@ -36,7 +36,8 @@ pub(crate) fn rows<'a>(text: &'a str, lang: &'a str) -> Vec<(&'a str, &'a str)> 
 /// What was expected in its place.
 pub fn take(row: &str, lang: &str, steps: &mut Vec<Step>) -> Result<(), &'static str> {
     const EXPECTED: &str = "expected: en words | the same behind the id of another language | $ command | > what it shows | \
-                            = what only this step leaves behind | & what is well again | with name";
+                            = what only this step leaves behind | & what is well again | \
+                            ? how the step is known | with name";
     let Some((key, rest)) = row.split_once(' ') else {
         return if row.is_empty() { Ok(()) } else { Err(EXPECTED) };
     };
@@ -44,6 +45,8 @@ pub fn take(row: &str, lang: &str, steps: &mut Vec<Step>) -> Result<(), &'static
     match key {
         _ if key == lang => steps.push(Step { words: rest, typed: Vec::new() }),
         _ if Lang::of_id(key).is_some() => {}
+        // For `slotscope verify` alone, which reads them itself.
+        "?" => {}
         "$" => {
             let step = steps.last_mut().ok_or("words come before their command")?;
             step.typed.push(Typed { command: rest, shows: String::new(), proves: Proof::Nothing });

@@ -1,100 +1,183 @@
-//! `slotscope verify 09`: does the running cluster look as the sheet of lesson 9 says? Of any make.
+//! `slotscope verify 09`: how far are the running servers on the sheet of lesson 9, and which step comes next?
 
 use std::{
+    fs,
+    path::Path,
     thread,
     time::{Duration, Instant},
 };
 
 use clap::Args;
-use slotscope_core::client::{
-    Value,
-    router::{HOPS_MAX, redirection},
-};
-use slotscope_tutorial::{
-    Proof,
-    hands::{self, Question},
-};
+use jiff::Zoned;
+use slotscope_tutorial::Proof;
 
-use super::{Lang, Sheet};
-use crate::{
-    conversation::{Conversation, here},
-    terminal::say,
+use super::{
+    Lang, Programs, Sheet,
+    ports::{FIRST, Ports},
+    servers::Servers,
+    stand::{self, Course, Outcome, Stand},
+    tell_step,
 };
+use crate::{conversation::here, terminal::say};
 
-/// So many ports from there on are used.
-const PORTS: u16 = 8;
-/// A replica says once a second how far it is, and a failover needs a moment, too: so long it is asked
-/// again, for all results together.
+/// A replica says once a second how far it is, and a failover needs a moment, too: so long the results
+/// of a finished sheet are asked for again.
 const PATIENCE: Duration = Duration::from_secs(3);
 const PAUSE: Duration = Duration::from_millis(200);
-/// Distance of the bus port.
-const BUS_OFFSET: u16 = 10_000;
 
 #[derive(Args, Clone, Debug)]
 pub(crate) struct VerifyArgs {
     /// Number of the lesson.
     lesson: String,
-    /// Port of your first server [default: as in the sheet].
-    #[arg(long, value_parser = clap::value_parser!(u16).range(1..))]
+    /// Port of your first server [default: that of the servers in this folder, or as in the sheet].
+    #[arg(long, value_parser = clap::value_parser!(u16).range(1..FIRST.end))]
     port: Option<u16>,
     /// Language of the answers [default: that of this terminal].
     #[arg(long)]
     lang: Option<Lang>,
 }
 
-/// Looks for what the sheet says is so at its end; true if all of it is.
+/// Names the next step; true if that is the last one, which stops the servers.
 pub(crate) fn run(args: &VerifyArgs) -> anyhow::Result<bool> {
     let lang = args.lang.unwrap_or_else(Lang::here);
     let sheet = Sheet::of(&args.lesson)?;
-    let told = sheet.first_port();
-    let ports = (told, args.port.unwrap_or(told));
-    let (mut good, mut missing) = (0_u32, 0_u32);
+    let folder = Path::new(".");
+    let own = Ports::in_folder(sheet, folder);
+    let ports = own.filter(|_| args.port.is_none()).unwrap_or_else(|| Ports::of(sheet, args.port));
+    let course = Course::new(sheet, ports, lang);
     let until = Instant::now() + PATIENCE;
-    for step in hands::steps(sheet.text, lang.tag()) {
-        for typed in step.typed.iter().filter(|typed| typed.proves != Proof::Nothing) {
-            let Some(question) = hands::question(&typed.command) else { continue };
-            let wanted = moved(&typed.shows, ports);
-            let (said, holds) = loop {
-                let said = ask(&question, ports);
-                let holds = said.as_ref().is_ok_and(|said| said.contains(&wanted));
-                if holds || said.is_err() || Instant::now() > until {
-                    break (said, holds);
-                }
-                thread::sleep(PAUSE);
-            };
-            // A cluster on which nobody has done anything is well, too: that earns no tick.
-            if holds && typed.proves == Proof::Health {
-                continue;
+    let (stand, mut servers) = loop {
+        let mut servers = Servers::look(ports);
+        let stand = course.stand(&mut servers);
+        if !matches!(stand, Stand::Lacks(_)) || Instant::now() > until {
+            break (stand, servers);
+        }
+        thread::sleep(PAUSE);
+    };
+    match stand {
+        Stand::Nobody => tell_nobody(&course, stand::note(sheet, folder).exists(), lang),
+        Stand::After(done) => {
+            tell_done(&course, done, lang);
+            say(&format!("    {}", servers.told(lang)));
+            tell_next(&course, done, lang);
+        }
+        Stand::Lacks(step) => {
+            tell_outcomes(&course, &mut servers, lang);
+            say(&lang.pick(
+                format!("\nNext: step {step}, whose result is missing. Some take a few seconds: try again."),
+                format!("\n下一步：第 {step} 步，还看不到它的结果。有的要等几秒，可以再试一次。"),
+            ));
+            tell_step(step, course.step(step), Programs::here());
+        }
+        Stand::Finished => {
+            tell_outcomes(&course, &mut servers, lang);
+            say(lang.pick(
+                "\nYour cluster is as the sheet leaves it.",
+                "\n你的集群和本页做完后的样子一致。",
+            ));
+            if own == Some(ports) {
+                leave_note(&stand::note(sheet, folder), lang);
             }
-            *(if holds { &mut good } else { &mut missing }) += 1;
-            say(&format!("{} {}", if holds { "✓" } else { "✗" }, step.words));
-            say(&format!("    $ {}", moved(&typed.command, ports)));
-            if holds {
-                say(&format!("    {wanted}"));
-            } else {
-                say(&format!("    {} {wanted}", lang.pick("should show:", "应该看到：")));
-                let said = said.unwrap_or_else(|error| error);
-                say(&format!(
-                    "    {} {}",
-                    lang.pick("shows:", "实际看到："),
-                    nearest(&said, &wanted)
-                ));
-            }
+            tell_next(&course, course.end(), lang);
         }
     }
-    let all = good + missing;
-    if missing == 0 {
-        say(lang.pick(
-            "\nYour cluster is as the sheet leaves it.",
-            "\n你的集群和本页做完后的样子一致。",
-        ));
-    } else {
-        say(&lang.pick(
-            format!("\n{good} of {all} results are correct. Some take a few seconds: try again."),
-            format!("\n{all} 项结果中，{good} 项正确。有的要等几秒，可以再试一次。"),
+    Ok(stand == Stand::Finished)
+}
+
+fn tell_nobody(course: &Course, was_finished: bool, lang: Lang) {
+    let first = here(course.ports.first);
+    say(&lang.pick(
+        format!("✗ {first} does not answer, and no other server of this sheet does."),
+        format!("✗ {first} 没有回答，本页的其他服务器也没有。"),
+    ));
+    if was_finished {
+        return say(lang.pick(
+            "You have finished this sheet in this folder before. To do it again, begin with step 1.",
+            "你在这个文件夹里做完过这一页。想再做一遍，就从第 1 步开始。",
         ));
     }
-    Ok(missing == 0)
+    if course.ports.option().is_empty() {
+        say(lang.pick(
+            "If yours are on other ports, name the first one with --port.",
+            "如果你用的是别的端口，请用 --port 写出第一个。",
+        ));
+    }
+    if let Some(pause) = course.pause() {
+        let next = pause + 1;
+        say(&lang.pick(
+            format!("If you have just stopped them in step {pause}, continue with step {next}."),
+            format!("如果你刚在第 {pause} 步关掉了它们，请接着做第 {next} 步。"),
+        ));
+    }
+    tell_next(course, 0, lang);
+}
+
+fn tell_done(course: &Course, done: usize, lang: Lang) {
+    let all = course.steps.len();
+    say(&match done {
+        0 => lang
+            .pick(
+                "✗ These servers are not as any step leaves them.",
+                "✗ 这些服务器和哪一步做完后的样子都不一致。",
+            )
+            .into(),
+        _ => lang.pick(
+            format!("✓ Your servers are as step {done} of {all} leaves them."),
+            format!("✓ 你的服务器和第 {done} 步做完后的样子一致，一共 {all} 步。"),
+        ),
+    });
+}
+
+fn tell_next(course: &Course, done: usize, lang: Lang) {
+    let next = course.after(done);
+    let (first, last) = (next.start(), next.end());
+    say(&if first == last {
+        lang.pick(format!("\nNext: step {first}."), format!("\n下一步：第 {first} 步。"))
+    } else {
+        lang.pick(
+            format!("\nNext: steps {first} to {last}. Only step {last} leaves a trace on the servers, so skip what you have done."),
+            format!("\n下一步：第 {first} 到 {last} 步。只有第 {last} 步会在服务器上留下痕迹，做过的可以跳过。"),
+        )
+    });
+    next.for_each(|n| tell_step(n, course.step(n), Programs::here()));
+}
+
+fn tell_outcomes(course: &Course, servers: &mut Servers, lang: Lang) {
+    for Outcome { step, typed, said, holds } in course.outcomes(1..=course.end(), servers) {
+        // A cluster on which nobody has done anything is well, too: that earns no tick.
+        if holds && typed.proves == Proof::Health {
+            continue;
+        }
+        let wanted = &typed.shows;
+        say(&format!("{} {}", if holds { "✓" } else { "✗" }, course.step(step).words));
+        say(&format!("    $ {}", Programs::here().line(&typed.command)));
+        if holds {
+            say(&format!("    {wanted}"));
+            continue;
+        }
+        let said = said.unwrap_or_else(|port| {
+            format!("{} {}", here(port), lang.pick("does not answer", "没有回答"))
+        });
+        say(&format!("    {} {wanted}", lang.pick("should show:", "应该看到：")));
+        let shown = Some(nearest(&said, wanted)).filter(|line| !line.is_empty());
+        let shown = shown.unwrap_or(lang.pick("(nothing)", "（空）"));
+        say(&format!("    {} {shown}", lang.pick("shows:", "实际看到：")));
+    }
+}
+
+/// A folder that cannot be written to takes nothing from the result.
+fn leave_note(file: &Path, lang: Lang) {
+    let (name, time) = (file.display(), Zoned::now().strftime("%Y-%m-%d %H:%M\n").to_string());
+    say(&match fs::write(file, time) {
+        Ok(()) => lang.pick(
+            format!("That is noted in {name}, for when the servers are gone."),
+            format!("已记在 {name} 里，关掉服务器以后也查得到。"),
+        ),
+        Err(error) => lang.pick(
+            format!("That could not be noted in {name}. ({error})"),
+            format!("没能记到 {name} 里。原因：{error}"),
+        ),
+    });
 }
 
 /// The line of an answer that speaks of what was wanted: `cluster_state:fail`; else the first one.
@@ -102,52 +185,6 @@ fn nearest<'a>(said: &'a str, wanted: &str) -> &'a str {
     let name = wanted.split_once([':', '=']).map_or(wanted, |(name, _)| name);
     let line = said.lines().find(|line| line.contains(name)).or_else(|| said.lines().next());
     line.unwrap_or_default()
-}
-
-/// The sheet's ports as those of this cluster, client and bus; of each the first one is known.
-fn moved(text: &str, (start, first): (u16, u16)) -> String {
-    let bus = start + BUS_OFFSET;
-    let ours = |number: u16| match number {
-        told if (start..start + PORTS).contains(&told) => Some(told - start),
-        told if (bus..bus + PORTS).contains(&told) => Some(told - bus + BUS_OFFSET),
-        _ => None,
-    };
-    let (mut out, mut rest) = (String::new(), text);
-    while let Some(at) = rest.find(|c: char| c.is_ascii_digit()) {
-        let (before, from) = rest.split_at(at);
-        let end = from.find(|c: char| !c.is_ascii_digit()).unwrap_or(from.len());
-        let (number, after) = from.split_at(end);
-        out.push_str(before);
-        match number.parse().ok().and_then(ours) {
-            Some(distance) => out.push_str(&(u32::from(first) + u32::from(distance)).to_string()),
-            None => out.push_str(number),
-        }
-        rest = after;
-    }
-    out + rest
-}
-
-/// Asks as `redis-cli` does, and answers with what it would print into a pipe.
-fn ask(question: &Question<'_>, (start, first): (u16, u16)) -> Result<String, String> {
-    let port = question.port.wrapping_sub(start).wrapping_add(first);
-    let mut to = here(port);
-    for _ in 0..HOPS_MAX {
-        let reply = Conversation::open(to).and_then(|mut node| node.ask(&question.words));
-        let reply = reply.map_err(|error| format!("{to} does not answer: {error}"))?;
-        match redirection(&reply, to).filter(|_| question.follows) {
-            Some(elsewhere) => to = elsewhere.to,
-            None => return Ok(plain(&reply)),
-        }
-    }
-    Err("the nodes send us from one to the other".into())
-}
-
-fn plain(reply: &Value) -> String {
-    match reply {
-        Value::Array(items) => items.iter().map(|item| plain(item) + "\n").collect(),
-        Value::Integer(number) => number.to_string(),
-        other => other.as_str().unwrap_or_default().into(),
-    }
 }
 
 #[cfg(test)]
@@ -164,12 +201,5 @@ mod tests {
         );
         assert_eq!(nearest("master\n26486\n", "slave"), "master");
         assert_eq!(nearest("", "slave"), "");
-    }
-
-    #[test]
-    fn ports_are_moved_once() {
-        assert_eq!(moved("redis-cli -p 7001 ROLE", (7000, 7000)), "redis-cli -p 7001 ROLE");
-        assert_eq!(moved("127.0.0.1:7000@17000 7002", (7000, 7001)), "127.0.0.1:7001@17001 7003");
-        assert_eq!(moved("127.0.0.1:7002@17002", (7000, 30001)), "127.0.0.1:30003@40003");
     }
 }

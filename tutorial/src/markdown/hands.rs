@@ -11,6 +11,7 @@
 //! node of ours and one of Redis, and sees what stands behind `>`. What stands behind `=` is so to
 //! the end of the sheet, and in no new cluster: by it `slotscope verify 09` sees that the step was done.
 //! What stands behind `&` is so to the end as well, and proves nothing: only its absence is told.
+//! Rows behind `?` are shown to nobody: by them `verify` finds the next step (`native/src/sheets/marks.rs`).
 
 use std::path::Path;
 

@@ -1,0 +1,132 @@
+//! How is a step known by the servers that it leaves? By its marks: the rows of `hands.txt` behind `?`, which no
+//! learner sees.
+//!
+//! ```text
+//! ? 7002 down                                    or `runs`, or `frozen`
+//! ? 7002 ROLE > slave                            its reply has these words
+//! ? 7001 CLUSTER NODES ! :7006@                  it replies, and without them
+//! ? any INFO commandstats > cmdstat_readonly     `any` and `none` speak of all servers of the sheet
+//! ```
+//!
+//! Together the marks of a step hold when it is done, and at no time before. They need not hold to the end: the
+//! last step whose marks hold is where somebody stands.
+
+use super::{
+    ports::Ports,
+    servers::{Servers, State, plain},
+};
+
+/// What a mark may ask: nothing of it changes a server.
+const ASKS: [&str; 8] = [
+    "CLIENT LIST",
+    "CLUSTER INFO",
+    "CLUSTER NODES",
+    "CONFIG GET ",
+    "GET ",
+    "INFO ",
+    "ROLE",
+    "SENTINEL MASTER ",
+];
+
+/// Of which servers a mark speaks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Who {
+    Port(u16),
+    Any,
+    None,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum What {
+    Is(State),
+    Replies { command: String, words: String, has_them: bool },
+}
+
+/// Something that can be seen of the servers.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Mark(Who, What);
+
+impl Mark {
+    /// What a step in the middle of a sheet leaves that stops all servers.
+    pub(super) const NOBODY: Self = Self(Who::None, What::Is(State::Runs));
+
+    /// Reads what stands behind `?`.
+    pub(super) fn read(row: &str) -> Option<Self> {
+        let (who, what) = row.split_once(' ')?;
+        let who = match who {
+            "any" => Who::Any,
+            "none" => Who::None,
+            port => Who::Port(port.parse().ok()?),
+        };
+        let replies = |sign: &str, has_them| {
+            let (command, words) = what.split_once(sign)?;
+            let is_question = ASKS.iter().any(|ask| command.starts_with(ask));
+            is_question.then(|| What::Replies {
+                command: command.into(),
+                words: words.into(),
+                has_them,
+            })
+        };
+        let what = match what {
+            "runs" => What::Is(State::Runs),
+            "frozen" => What::Is(State::Frozen),
+            "down" => What::Is(State::Down),
+            _ => replies(" > ", true).or_else(|| replies(" ! ", false))?,
+        };
+        Some(Self(who, what))
+    }
+
+    /// Whether it is so.
+    pub(super) fn holds(&self, servers: &mut Servers, ports: Ports) -> bool {
+        let mut is_so = |port: u16| match &self.1 {
+            What::Is(state) => servers.that(*state).contains(&port),
+            What::Replies { command, words, has_them } => {
+                let reply = servers.ask(port, &command.split(' ').collect::<Vec<_>>());
+                reply.filter(|reply| reply.as_error().is_none()).is_some_and(|reply| {
+                    // A name and its value may be two items of a list.
+                    plain(&reply).replace('\n', " ").contains(words) == *has_them
+                })
+            }
+        };
+        match self.0 {
+            Who::Port(port) => is_so(port),
+            Who::Any => ports.all().into_iter().any(is_so),
+            Who::None => !ports.all().into_iter().any(is_so),
+        }
+    }
+}
+
+/// The rows behind `?` of each step. Every step has words in English.
+pub(super) fn rows(text: &str) -> Vec<Vec<&str>> {
+    let mut steps: Vec<Vec<&str>> = Vec::new();
+    for row in text.lines() {
+        if row.starts_with("en ") {
+            steps.push(Vec::new());
+        } else if let (Some(mark), Some(step)) = (row.strip_prefix("? "), steps.last_mut()) {
+            step.push(mark);
+        }
+    }
+    steps
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{super::SHEETS, *};
+
+    #[test]
+    fn every_mark_of_every_sheet_can_be_read() {
+        for sheet in SHEETS {
+            for row in rows(sheet.text).concat() {
+                assert!(Mark::read(row).is_some(), "lesson {}: ? {row}", sheet.id);
+            }
+        }
+    }
+
+    #[test]
+    fn a_mark_only_asks() {
+        assert_eq!(Mark::read("none runs"), Some(Mark::NOBODY));
+        for row in ["7000 SET a b > OK", "7000 CLUSTER RESET > OK", "7000 ROLE", "some runs"] {
+            assert_eq!(Mark::read(row), None, "{row}");
+        }
+    }
+}
