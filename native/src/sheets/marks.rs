@@ -9,7 +9,8 @@
 //! ```
 //!
 //! Together the marks of a step hold when it is done, and at no time before. They need not hold to the end: the
-//! last step whose marks hold is where somebody stands.
+//! last step whose marks hold is where somebody stands. `INFO commandstats` tells what a server was
+//! asked since its start, and so also that it was started again.
 
 use super::{
     ports::Ports,
