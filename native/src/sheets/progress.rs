@@ -25,8 +25,8 @@ use crate::{
 pub(crate) const EXAMPLES: &str = "\
 Examples:
   slotscope progress 09 ada=7100 bo=7200       by the port that each gave to `slotscope sheet 09 --port`
-  slotscope progress 09 /home/*/lab            by the folder in which each types
-  slotscope progress 09 /home/*/lab --watch    live, with the minutes that each has spent on a step
+  slotscope progress 09 students/*             by the folder in which each types
+  slotscope progress 09 students/* --watch     live, with the minutes that each has spent on a step
 
 It only asks the servers; nothing is changed. The last step of a sheet stops them. After that, a folder
 still tells that `slotscope verify` saw the sheet finished there; a port does not.";
