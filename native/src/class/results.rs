@@ -4,7 +4,7 @@
 //! until the class ends. The file is CSV (RFC 4180) in UTF-8. Names come from students, so no cell may be
 //! taken for a formula.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::said::Run;
 use crate::sheets::Lang;
@@ -18,15 +18,24 @@ const IS_UTF_8: char = '\u{feff}';
 /// With these a cell is a formula; in East Asian spreadsheets also with the wide ones.
 const FORMULA: [char; 10] = ['=', '+', '-', '@', '\t', '\r', '＝', '＋', '－', '＠'];
 
+/// What a student has answered.
+#[derive(Debug)]
+pub(super) enum Given {
+    /// One of the question's answers.
+    Choice(usize),
+    /// Words of their own.
+    Words(String),
+}
+
 /// A question that somebody has answered.
 #[derive(Debug)]
 struct Asked {
-    /// `09/first/Who asks first?`: lesson, screen and words.
+    /// `09/first/Who asks first?`: lesson, screen and words; in a drill `drill-08/…/words`.
     id: String,
     /// The words of its answers.
     answers: Vec<String>,
     /// By the number of the student.
-    chosen: BTreeMap<u64, usize>,
+    chosen: BTreeMap<u64, Given>,
 }
 
 /// All answers of a class.
@@ -54,7 +63,7 @@ impl Results {
     pub(super) fn answer(
         &mut self,
         student: u64,
-        choice: usize,
+        choice: Given,
         (number, id, answers): (u64, &str, &[String]),
     ) {
         let has_room = self.asked.len() < QUESTIONS_MAX || self.asked.contains_key(&number);
@@ -64,22 +73,36 @@ impl Results {
         }
     }
 
-    /// A row for each student, a column for each question.
+    /// A row for each student, a column for each question, and one for each drill that was handed in.
     pub(super) fn csv(&self, runs: &[Run], lang: Lang) -> String {
         let title = lang.pick(
             ["Number", "Name", "Questions answered", "Runs handed in"],
             ["编号", "姓名", "答题数", "提交的运行"],
         );
         let questions = self.asked.values().map(|asked| asked.title(lang));
-        let mut text =
-            format!("{IS_UTF_8}{}", row(title.map(String::from).into_iter().chain(questions)));
+        let drills: BTreeSet<u8> = runs.iter().filter_map(Run::drill).collect();
+        let verdicts = drills
+            .iter()
+            .map(|n| lang.pick(format!("Drill {n}: verdicts"), format!("演练 {n}：结论")));
+        let titles = title.map(String::from).into_iter().chain(questions).chain(verdicts);
+        let mut text = format!("{IS_UTF_8}{}", row(titles));
         for (student, name) in &self.names {
             let answers = || self.asked.values().map(|asked| asked.answer_of(*student));
-            let handed_in = runs.iter().filter(|run| run.number == *student).count();
+            let own = || runs.iter().filter(|run| run.number == *student);
+            let handed_in = own().count();
+            let verdicts = drills.iter().map(|drill| {
+                let tries = own().filter(|run| run.drill() == Some(*drill));
+                let unjudged = lang.pick("not judged", "未评判");
+                tries
+                    .map(|run| run.verdict.as_deref().unwrap_or(unjudged))
+                    .collect::<Vec<_>>()
+                    .join(" → ")
+            });
             let answered = answers().flatten().count();
             let first =
                 [student.to_string(), name.clone(), answered.to_string(), handed_in.to_string()];
-            text += &row(first.into_iter().chain(answers().map(Option::unwrap_or_default)));
+            let answers = answers().map(Option::unwrap_or_default);
+            text += &row(first.into_iter().chain(answers).chain(verdicts));
         }
         text
     }
@@ -89,6 +112,9 @@ impl Asked {
     fn title(&self, lang: Lang) -> String {
         match self.id.splitn(3, '/').collect::<Vec<_>>().as_slice() {
             [lesson, _, words] => {
+                if let Some(n) = lesson.strip_prefix("drill-").and_then(|n| n.parse::<u8>().ok()) {
+                    return lang.pick(format!("Drill {n}: {words}"), format!("演练 {n}：{words}"));
+                }
                 let lesson = lesson.trim_start_matches('0');
                 lang.pick(format!("Lesson {lesson}: {words}"), format!("第 {lesson} 课：{words}"))
             }
@@ -98,8 +124,12 @@ impl Asked {
 
     /// In its words; by its place if the teacher's page has told none.
     fn answer_of(&self, student: u64) -> Option<String> {
-        let choice = *self.chosen.get(&student)?;
-        Some(self.answers.get(choice).cloned().unwrap_or_else(|| format!("#{}", choice + 1)))
+        Some(match self.chosen.get(&student)? {
+            Given::Choice(at) => {
+                self.answers.get(*at).cloned().unwrap_or_else(|| format!("#{}", at + 1))
+            }
+            Given::Words(words) => words.clone(),
+        })
     }
 }
 
@@ -151,10 +181,10 @@ mod tests {
     fn whoever_only_joins_pushes_no_answer_out() {
         let mut results = Results::default();
         results.join(0, "Ada");
-        results.answer(0, 1, (1, "q", &[]));
+        results.answer(0, Given::Choice(1), (1, "q", &[]));
         (1..3000).for_each(|student| results.join(student, "again"));
         results.join(3000, "Bo");
-        results.answer(3000, 0, (1, "q", &[]));
+        results.answer(3000, Given::Choice(0), (1, "q", &[]));
         let csv = results.csv(&[], Lang::En);
         assert_eq!(csv.lines().count(), 1 + STUDENTS_MAX);
         assert!(csv.contains("\n0,Ada,1,0,#2\r") && csv.ends_with("\n3000,Bo,1,0,#1\r\n"));

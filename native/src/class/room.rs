@@ -1,13 +1,16 @@
 //! Who is in the class, where is it, and what did it answer?
 //!
 //! The room knows no sockets and no clock: times come in as milliseconds. Whatever comes from a student
-//! is bounded here, and a seat has one answer to a question, however often it is sent.
+//! is bounded here, and a seat has one answer to a question, however often it is sent. What only a drill
+//! needs is in `room/drill.rs`.
+
+mod drill;
 
 use std::net::IpAddr;
 
 use super::{
-    results::Results,
-    said::{Answer, HandIn, Join, Lead, Run, Seen, Student, Told},
+    results::{Given, Results},
+    said::{Answer, HandIn, Join, Lead, Run, Seen, Student, Told, drill_of},
 };
 use crate::sheets::Lang;
 
@@ -32,7 +35,7 @@ const RUNS_MAX: usize = 400;
 pub(super) enum Refusal {
     /// The letters are others.
     Letters,
-    /// Nobody else can sit down.
+    /// Nobody else can sit down, or a list takes no more.
     Full,
     /// The key belongs to no seat of this class.
     Stranger,
@@ -73,6 +76,10 @@ struct Seat {
     seen_ms: u64,
     /// The number of a question, and which answer.
     answer: Option<(u64, usize)>,
+    /// The number of a question without answers, and what was written for it.
+    guess: Option<(u64, String)>,
+    /// The line that they want typed in a drill.
+    proposal: Option<String>,
 }
 
 /// The question that stands on the wall, or stood there last.
@@ -98,6 +105,7 @@ pub(super) struct Room {
     mode: Mode,
     place: String,
     question: Question,
+    drill: drill::Drill,
     ends_ms: Option<u64>,
     runs: Vec<Run>,
     results: Results,
@@ -118,6 +126,7 @@ impl Room {
             mode: Mode::default(),
             place: "#/learn".into(),
             question: Question::default(),
+            drill: drill::Drill::default(),
             ends_ms: None,
             runs: Vec::new(),
             results: Results::default(),
@@ -155,7 +164,17 @@ impl Room {
         self.joined += 1;
         let number = self.joined;
         self.results.join(number, &name);
-        self.seats.push(Seat { key, number, name, address, seen_ms: now_ms, answer: None });
+        let (answer, guess, proposal) = (None, None, None);
+        self.seats.push(Seat {
+            key,
+            number,
+            name,
+            address,
+            seen_ms: now_ms,
+            answer,
+            guess,
+            proposal,
+        });
         self.events += 1;
         Ok(())
     }
@@ -193,6 +212,7 @@ impl Room {
             open: self.question.open,
             answer: seat.and_then(|seat| self.answer_of(seat)),
             left: self.left_ms(now_ms),
+            drill: seat.and_then(|seat| self.drill_told(seat)),
         }
     }
 
@@ -204,7 +224,7 @@ impl Room {
             number: seat.number,
             name: seat.name.clone(),
             here: is_here(seat, now_ms),
-            answered: self.answer_of(seat).is_some(),
+            answered: self.answer_of(seat).is_some() || self.guess_of(seat).is_some(),
         };
         Seen {
             news: self.events,
@@ -216,6 +236,7 @@ impl Room {
             counts: (0..self.question.choices).map(count).collect(),
             left: self.left_ms(now_ms),
             runs: self.runs.clone(),
+            drill: self.drill_seen(),
         }
     }
 
@@ -247,7 +268,7 @@ impl Room {
             let student = seat.number;
             self.results.answer(
                 student,
-                choice,
+                Given::Choice(choice),
                 (number, &self.question.id, &self.question.answers),
             );
             self.events += 1;
@@ -257,6 +278,9 @@ impl Room {
 
     /// A run for the teacher, as the fragment of a link.
     pub(super) fn hand_in(&mut self, key: &str, HandIn { run }: HandIn) -> Result<(), Refusal> {
+        if is_place(&run) && drill_of(&run).is_some() && run.contains("?run=") {
+            return self.hand_in_drill(key, run);
+        }
         if !is_place(&run) || !run.starts_with("#/lab?run=") {
             return Err(Refusal::Odd);
         }
@@ -264,10 +288,11 @@ impl Room {
             let seat = self.seat(key)?;
             (seat.number, seat.name.clone())
         };
-        let of_one = self.runs.iter().filter(|run| run.number == number).count();
+        let of_lab = self.runs.iter().filter(|run| run.drill().is_none());
+        let of_one = of_lab.filter(|run| run.number == number).count();
         let is_new = !self.runs.iter().any(|other| other.run == run);
         if is_new && of_one < RUNS_OF_ONE && self.runs.len() < RUNS_MAX {
-            self.runs.push(Run { number, name, run });
+            self.runs.push(Run { number, name, run, verdict: None });
             self.events += 1;
         }
         Ok(())
@@ -275,9 +300,10 @@ impl Room {
 
     /// The teacher's page says where it is, or what the class shall do.
     pub(super) fn lead(&mut self, said: Lead, now_ms: u64) -> Result<(), Refusal> {
-        if said.place.as_deref().is_some_and(|place| !is_place(place)) {
+        if [&said.place, &said.start].into_iter().flatten().any(|place| !is_place(place)) {
             return Err(Refusal::Odd);
         }
+        self.lead_drill(said.start, said.poll, said.line);
         if let Some(led) = said.led {
             self.mode = if led { Mode::Led } else { Mode::Free };
         }
@@ -312,15 +338,19 @@ const fn is_here(seat: &Seat, now_ms: u64) -> bool {
     now_ms.saturating_sub(seat.seen_ms) < GONE_AFTER_MS
 }
 
-/// A name as it can stand in a list: short, on one line, and without signs that turn the line round.
+/// A name as it can stand in a list.
 fn name(said: &str) -> String {
+    plain(said).chars().take(NAME_MAX).collect()
+}
+
+/// On one line, and without signs that turn the line round.
+fn plain(said: &str) -> String {
     let is_plain = |c: &char| {
         !c.is_control()
             && !matches!(*c, '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{206f}' | '\u{feff}')
     };
-    let plain: String = said.chars().take(10 * NAME_MAX).filter(is_plain).collect();
-    let words: Vec<&str> = plain.split_whitespace().collect();
-    words.join(" ").chars().take(NAME_MAX).collect()
+    let plain: String = said.chars().filter(is_plain).collect();
+    plain.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// Whether it is the part of an address from `#` on, as this page writes it: that can lead nowhere else.

@@ -29,6 +29,47 @@ pub(super) struct HandIn {
     pub run: String,
 }
 
+/// A line that a student wants typed in a drill. To second somebody's is to say the same.
+#[derive(Debug, Deserialize)]
+pub(super) struct Propose {
+    /// Without one, the student takes theirs back.
+    pub line: Option<String>,
+}
+
+/// What a student thinks that a line will answer, in their own words.
+#[derive(Debug, Deserialize)]
+pub(super) struct Guess {
+    /// The number of the question that was meant.
+    pub question: u64,
+    pub text: String,
+}
+
+/// A proposal that the speaker has typed, or a proposal or guess that nobody shall see any more.
+#[derive(Debug, Deserialize)]
+pub(super) struct Strike {
+    pub text: String,
+}
+
+/// How a run of a drill has ended. The teacher's page plays it to find out: no student is believed.
+#[derive(Debug, Deserialize)]
+pub(super) struct Judged {
+    pub run: String,
+    pub verdict: String,
+}
+
+/// What the question is for, in a drill.
+#[derive(Clone, Copy, Debug, Default, Deserialize, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub(super) enum Poll {
+    /// Nothing is asked: what shall be typed?
+    #[default]
+    Propose,
+    /// What will a line answer? If there are no answers to choose from, everybody writes one.
+    Guess,
+    /// Which of these lines shall be typed?
+    Vote,
+}
+
 /// Where the teacher's page is, or what the class shall do. What it leaves out stays.
 #[derive(Debug, Deserialize)]
 pub(super) struct Lead {
@@ -42,6 +83,11 @@ pub(super) struct Lead {
     pub open: Option<bool>,
     /// In milliseconds; naught ends it.
     pub countdown: Option<u64>,
+    /// In a drill: the fragment at which everybody begins on their own.
+    pub start: Option<String>,
+    pub poll: Option<Poll>,
+    /// The line whose answer is guessed.
+    pub line: Option<String>,
 }
 
 /// What a student is told.
@@ -58,6 +104,36 @@ pub(super) struct Told {
     pub answer: Option<usize>,
     /// Milliseconds of the countdown.
     pub left: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub drill: Option<DrillTold>,
+}
+
+/// What a student is told while a drill is on the wall.
+#[derive(Debug, Serialize)]
+pub(super) struct DrillTold {
+    pub start: String,
+    pub poll: Poll,
+    pub line: String,
+    /// The words of the question's answers.
+    pub answers: Vec<String>,
+    pub proposals: Vec<Tally>,
+    /// This student's own.
+    pub proposal: Option<String>,
+    pub guess: Option<String>,
+}
+
+/// What the teacher sees while a drill is on the wall.
+#[derive(Debug, Serialize)]
+pub(super) struct DrillSeen {
+    pub proposals: Vec<Tally>,
+    pub guesses: Vec<Tally>,
+}
+
+/// Something that students have written, and how many of them.
+#[derive(Debug, Serialize)]
+pub(super) struct Tally {
+    pub text: String,
+    pub count: usize,
 }
 
 /// What the teacher sees.
@@ -74,6 +150,8 @@ pub(super) struct Seen {
     pub counts: Vec<usize>,
     pub left: Option<u64>,
     pub runs: Vec<Run>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub drill: Option<DrillSeen>,
 }
 
 /// A seat as the teacher sees it.
@@ -91,4 +169,19 @@ pub(super) struct Run {
     pub number: u64,
     pub name: String,
     pub run: String,
+    /// Of a drill, once it is judged.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub verdict: Option<String>,
+}
+
+impl Run {
+    /// The number of its drill, if it is no run of the lab.
+    pub(super) fn drill(&self) -> Option<u8> {
+        drill_of(&self.run)
+    }
+}
+
+/// The number of the drill that a fragment leads to.
+pub(super) fn drill_of(place: &str) -> Option<u8> {
+    place.strip_prefix("#/drills/")?.split('?').next()?.parse().ok()
 }

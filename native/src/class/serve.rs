@@ -215,7 +215,13 @@ async fn call(
         "answer" => class.change(|room| room.answer(key, read(&bytes)?)).map(done),
         "run" => class.change(|room| room.hand_in(key, read(&bytes)?)).map(done),
         "lead" if is_teacher => class.change(|room| room.lead(read(&bytes)?, now_ms)).map(done),
-        "lead" => Err(Refusal::Stranger),
+        "propose" => class.change(|room| room.propose(key, read(&bytes)?)).map(done),
+        "guess" => class.change(|room| room.guess(key, &read(&bytes)?)).map(done),
+        "strike" if is_teacher => {
+            class.change(|room| read(&bytes).map(|said| room.strike(&said))).map(done)
+        }
+        "judged" if is_teacher => class.change(|room| room.judged(&read(&bytes)?)).map(done),
+        "lead" | "strike" | "judged" => Err(Refusal::Stranger),
         _ => Err(Refusal::Odd),
     }
 }

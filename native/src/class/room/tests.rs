@@ -13,6 +13,8 @@ macro_rules! said {
     };
 }
 
+mod drill;
+
 fn address(n: u8) -> IpAddr {
     IpAddr::from(Ipv4Addr::new(10, 0, 0, n))
 }
