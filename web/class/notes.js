@@ -3,6 +3,8 @@
 // It stands on the laptop while the other window is on the wall. It shows what the class answered before the
 // class sees it, and its buttons do something over there.
 
+import { drillOf, fill, named } from "./drill-parts.js";
+import { drawDrill } from "./drill-speaker.js";
 import { UNTOUCHED, ask, bars, clock, dress, id, lang, languages, make, say, speak } from "./parts.js";
 import { plans } from "./plans.js";
 import { saveResults } from "./results.js";
@@ -87,11 +89,10 @@ function drawClass(seen, answers) {
   const press = (n) => ({ role: "button", tabindex: "0", click: () => answer(n) });
   id("class-bars").replaceChildren(...(answers.length === counts.length ? bars(answers, counts, seen.open ? press : undefined) : []));
   id("class-here").textContent = say("here", { n: here }) + (answered && answers.length ? ` · ${say("answered", { n: answered, of: here })}` : "");
-  const named = ({ name, number }) => name || say("student", { n: number });
   id("class-seats").replaceChildren(...seats.map((seat) =>
     make("li", { "data-here": `${seat.here}`, "data-answered": `${seat.answered}` }, named(seat))));
-  id("class-runs").replaceChildren(...runs.map((run) =>
-    make("li", {}, make("button", { click: () => wall.postMessage({ go: run.run }) }, named(run)))));
+  fill(id("class-runs"), runs, () => runs.map((run) =>
+    make("li", {}, make("button", { click: () => wall.postMessage({ go: run.run }) }, named(run), run.verdict && ` · ${run.verdict}`))));
   id("notes-lead").textContent = say(seen.led ? "set-free" : "lead");
   ends = (seen.left ?? null) === null ? undefined : Date.now() + seen.left;
 }
@@ -102,13 +103,16 @@ wall.addEventListener("message", ({ data }) => {
   // While a lesson moves, it still says the old.
   if (data.at.moves) return;
   // The map lies between two classes, and a moment without a lesson between two lessons.
-  if (data.at.lesson) began ??= Date.now();
+  // The notes of a drill count from its beginning.
+  if (drillOf(data.at.place) && drillOf(data.at.place) !== drillOf(at.place)) began = Date.now();
+  else if (data.at.lesson) began ??= Date.now();
   else if (isMap(data.at.place)) began = undefined;
   // What is said now stands on top.
-  if (data.at.screen !== at.screen) scrollTo(0, 0);
+  if (data.at.screen !== at.screen || drillOf(data.at.place) !== drillOf(at.place)) scrollTo(0, 0);
   at = { ...data.at, next: data.next };
   if (at.lesson) notesOf(at.lesson);
   draw();
+  drawDrill(data.onCall, data.seen);
 });
 
 dress();
@@ -122,7 +126,7 @@ id("notes-next").addEventListener("click", () => wall.postMessage({ deed: "next"
 id("class-plans").append(...plans((teach) => wall.postMessage({ teach })));
 addEventListener("keydown", (event) => {
   const deed = { PageDown: "next", ArrowRight: "next", PageUp: "back", ArrowLeft: "back" }[event.key];
-  if (deed) wall.postMessage({ deed });
+  if (deed && !(event.target.matches("input") && event.key.startsWith("Arrow"))) wall.postMessage({ deed });
 });
 setInterval(() => {
   id("notes-clock").textContent = began ? clock(Date.now() - began) : "";

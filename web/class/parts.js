@@ -89,8 +89,8 @@ export async function follow(what, key, then) {
       const heard = await ask(`${what}?since=${news}`, key);
       news = heard.news;
       then(heard);
-      // Forty answers in one second are two pictures, not forty.
-      if (what === "class") await pause(200);
+      // Forty answers in one second are two pictures, not forty; so are forty proposals.
+      if (what === "class" || heard.drill) await pause(200);
     } catch (error) {
       if (error instanceof Refused) return error.message;
       then(undefined);

@@ -1,8 +1,11 @@
 // The page of a student: the ordinary page, and one line above it.
 //
 // While the class goes together, the page in the frame is led to where the teacher is, and a press on an
-// answer is a guess: it is kept until the class goes on, so that everybody sees at once how it ends.
+// answer is a guess: it is kept until the class goes on, so that everybody sees at once how it ends. A drill
+// that the class plays together takes the frame's place (`drill-phone.js`).
 
+import { ownPlace, watchOwn } from "./drill-own.js";
+import { showDrill } from "./drill-phone.js";
 import { Refused, ask, clock, dress, follow, hold, id, keep, lang, languages, make, pause, recall, say, shown, speak, wish } from "./parts.js";
 
 /// What would take a student somewhere else than the class.
@@ -30,12 +33,15 @@ let led, guess, ends;
 let place = "";
 
 const together = () => heard?.led && heard.place.includes("?at=");
+const isOnCall = () => Boolean(heard?.led && heard.drill);
 
 // --- Joining -------------------------------------------------------------------------------------
 
 function open() {
   form.hidden = false;
   frame.hidden = line.hidden = true;
+  heard = undefined;
+  showDrill(undefined);
   const letters = location.hash.slice(1, 5).toUpperCase();
   if (letters) form.letters.value = letters;
   form.name.value ||= recall("class-name") ?? "";
@@ -86,15 +92,22 @@ function hear(news) {
   const before = heard;
   heard = news;
   ends = news.left === null ? undefined : Date.now() + news.left;
-  if (!form.hidden || frame.hidden) {
-    form.hidden = true;
-    frame.hidden = line.hidden = false;
-  }
-  if (!frame.src) {
+  form.hidden = true;
+  line.hidden = false;
+  frame.hidden = isOnCall();
+  showDrill(isOnCall() ? news : undefined, key);
+  const own = news.led ? undefined : ownPlace(key, news);
+  if (isOnCall()) {
+    led = undefined;
+  } else if (!frame.src) {
     led = news.led ? news.place : undefined;
-    hold(frame, new URLSearchParams(location.search), news.led ? news.place : "#/learn", guard, hears);
+    hold(frame, new URLSearchParams(location.search), news.led ? news.place : own ?? "#/learn", guard, hears);
   } else if (news.led && news.place !== led) {
     go();
+  } else if (own && (before?.led !== false || before.drill?.start !== news.drill.start)) {
+    // Until the page says where it is, nothing is kept or handed in.
+    if (own !== place) place = "";
+    replace(own);
   }
   if (before?.question !== news.question) guess = news.answer ?? undefined;
   tell();
@@ -107,20 +120,25 @@ function go() {
   if (!heard.open && guess !== undefined && asks && guess < answers.length) {
     wish(frame, { type: "answer", choice: guess });
   } else {
-    frame.contentWindow.location.replace(`${frame.contentWindow.location.href.split("#")[0]}${led}`);
+    replace(led);
   }
 }
 
+function replace(to) {
+  frame.contentWindow.location.replace(`${frame.contentWindow.location.href.split("#")[0]}${to}`);
+}
+
 function tell() {
+  id("class-hand-in").hidden = !heard || heard.led || !place.startsWith("#/lab");
+  if (!heard || isOnCall()) return;
   const isOpen = together() && heard.open;
   const words = !heard.led ? "free" : !together() ? "soon" : isOpen ? (guess === undefined ? "guess" : "guessed") : "led";
-  state.textContent = say(words);
+  state.textContent = watchOwn(key, heard, frame, place) ?? say(words);
   document.body.dataset.state = words;
   const page = frame.contentDocument?.documentElement;
   page?.toggleAttribute("data-together", Boolean(together()));
   // "As you said" was said to the teacher.
   page?.toggleAttribute("data-silent", Boolean(together()) && guess === undefined);
-  id("class-hand-in").hidden = heard.led || !place.startsWith("#/lab");
 }
 
 /// Stands between the student's hand and the page, as long as the class goes together.
@@ -205,6 +223,7 @@ setInterval(() => {
   countdown.hidden = ends === undefined || Date.now() > ends + 5000;
   countdown.textContent = clock(ends - Date.now());
   if (frame.contentDocument) mark(frame.contentDocument);
+  if (document.body.dataset.state === "free" && heard?.drill) tell();
 }, 250);
 
 dress();

@@ -1,8 +1,10 @@
 // The window for the projector: the ordinary page, and below it how to join and what the class answers.
 //
 // Where the page in the frame is, there is the class. The second window (`notes.js`) tells this one what to
-// do, so that the speaker's notes stay on the laptop.
+// do, so that the speaker's notes stay on the laptop. What a drill adds is in `drill-wall.js`.
 
+import { drillOf } from "./drill-parts.js";
+import * as drill from "./drill-wall.js";
 import { ask, bars, clock, follow, hold, id, make, say, shown, speak, wish } from "./parts.js";
 import { plans } from "./plans.js";
 import { saveResults } from "./results.js";
@@ -33,7 +35,7 @@ function look() {
   const now = shown(frame);
   // Once the outcome is on its way, everybody could know it.
   const asks = now.face === "asked" && !now.moves;
-  const there = { place, open: asks };
+  const there = { place, open: asks, ...drill.told() };
   if (asks) {
     if (now.question !== question.id) isShown = false;
     question = { id: now.question, answers: now.answers };
@@ -43,9 +45,10 @@ function look() {
   isAbout = asks || now.face === "answered" || (isAbout && now.moves);
   if (Object.entries(there).some(([name, value]) => told[name] !== value)) {
     told = { ...told, ...there };
-    lead({ ...there, answers: question.answers });
+    lead({ ...there, answers: drill.answers() ?? question.answers });
   }
-  const news = JSON.stringify([now, next()]);
+  drill.draw();
+  const news = JSON.stringify([now, next(), drill.state()]);
   if (news !== looked) {
     looked = news;
     draw();
@@ -55,7 +58,7 @@ function look() {
 
 /// The notes know what this window shows.
 function tellNotes() {
-  notes.postMessage({ at: { ...shown(frame), place }, next: next(), seen, answers: isAbout ? question.answers : [] });
+  notes.postMessage({ at: { ...shown(frame), place }, next: next(), seen, answers: isAbout ? question.answers : [], onCall: drill.state() });
 }
 
 /// What the main button of the page says.
@@ -129,8 +132,9 @@ const deeds = {
   notes: () => open(`notes.html${location.search}#${key}`, "slotscope-notes", "width=720,height=900"),
 };
 
-/// A clicker goes on: it presses the main button, but never chooses an answer.
+/// A clicker goes on: it presses the main button, but never chooses an answer. In a drill it turns the notes.
 function press(name) {
+  if (drillOf(place)) return drill.deeds.turn(name === "PageDown" ? 1 : -1);
   const page = frame.contentWindow;
   const button = id("lesson-main", page.document);
   if (name === "PageDown" && button && !button.closest(".moving")) return button.click();
@@ -139,7 +143,7 @@ function press(name) {
 
 function go(to) {
   id("class-welcome").hidden = true;
-  frame.contentWindow.location.hash = to;
+  drill.deeds.open(to);
 }
 
 /// A step of a plan is for the whole class, also after everybody was on their own.
@@ -152,9 +156,10 @@ notes.addEventListener("message", ({ data }) => {
   if (data.teach) teach(data.teach);
   else if (data.go) go(data.go);
   else if (data.answer) wish(frame, { type: "answer", choice: Number(data.answer) });
+  else if (data.drill) drill.deeds[data.drill]?.(data.what);
   else deeds[data.deed]?.();
 });
-for (const [name, deed] of [["class-lead", deeds.lead], ["class-show-answers", deeds.answers]]) id(name).addEventListener("click", deed);
+for (const [name, deed] of [["class-lead", deeds.lead], ["class-show-answers", deeds.answers], ["class-all-runs", drill.deeds.runs]]) id(name).addEventListener("click", deed);
 addEventListener("pointermove", spot);
 addEventListener("keydown", (event) => {
   if (["PageDown", "PageUp"].includes(event.key)) press(event.key);
@@ -172,10 +177,11 @@ function watch(page) {
   });
   page.addEventListener("keydown", (event) => {
     // What this window sends itself is for the page.
-    if (!event.isTrusted || event.key !== "PageDown" || !id("lesson", page.document)) return;
+    const turns = drillOf(place) ? ["PageDown", "PageUp"] : id("lesson", page.document) ? ["PageDown"] : [];
+    if (!event.isTrusted || !turns.includes(event.key)) return;
     event.preventDefault();
     event.stopImmediatePropagation();
-    press("PageDown");
+    press(event.key);
   }, true);
 }
 
@@ -197,7 +203,7 @@ document.querySelector("#tools").append(...["notes", "door", "minute", "stop", "
   make("button", { click: deeds[name], popovertarget: "tools", popovertargetaction: "hide", "data-testid": `class-${name}` }, say(name))));
 id("class-plans").append(...await plans(teach),
   make("p", { class: "aside" }, make("button", { click: deeds.notes, "data-testid": "class-notes-first" }, say("notes")), say("notes-where")));
-hold(frame, "profile=projector&theme=light", "#/learn", watch, { place: ({ fragment }) => { place = fragment; } });
+hold(frame, "profile=projector&theme=light", "#/learn", watch, { place: ({ fragment }) => drill.moved((place = fragment)) });
 frame.addEventListener("load", () => setInterval(look, LOOK_MS), { once: true });
 setInterval(() => {
   const countdown = id("class-countdown");
@@ -209,6 +215,7 @@ follow("class", key, (news) => {
   document.body.toggleAttribute("data-lost", !news);
   if (!news) return;
   seen = news;
+  drill.heard(news);
   ends = news.left === null ? undefined : Date.now() + news.left;
   draw();
   tellNotes();

@@ -118,15 +118,21 @@ fn the_list_of_languages_is_that_of_the_folders() {
     assert_eq!(folders.collect::<BTreeSet<_>>(), Lang::ALL.map(|lang| lang.id().into()).into());
 }
 
+/// The text of all files of `web/class` with this ending.
+fn of_the_classroom(ending: &str) -> String {
+    let files = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("class")).unwrap();
+    let paths = files.map(|file| file.unwrap().path());
+    let paths = paths.filter(|path| path.extension().is_some_and(|it| it == ending));
+    paths.map(|path| fs::read_to_string(path).unwrap()).collect()
+}
+
 /// Whoever has to treat a language otherwise asks the list how it is written.
 #[test]
 fn no_screen_knows_a_language_by_name() {
     let web = Path::new(env!("CARGO_MANIFEST_DIR"));
     let mut sources = String::new();
     gather(&web.join("src/view"), &mut sources);
-    for script in ["parts.js", "student.js", "teach.js", "notes.js"] {
-        sources += &fs::read_to_string(web.join("class").join(script)).unwrap();
-    }
+    sources += &of_the_classroom("js");
     for lang in Lang::ALL {
         for name in [format!("Lang::{lang:?}"), format!("\"{}\"", lang.id())] {
             assert!(!sources.contains(&name), "{name}");
@@ -186,17 +192,7 @@ fn the_classroom_speaks_both_languages() {
     let (en, zh) = (of("en"), of("zh"));
     assert!(en.len() > 50);
     assert_eq!(en, zh);
-    let pages = [
-        "index.html",
-        "teach.html",
-        "notes.html",
-        "student.js",
-        "teach.js",
-        "notes.js",
-        "parts.js",
-        "plans.js",
-    ];
-    let said: String = pages.into_iter().map(read).collect();
+    let said = of_the_classroom("html") + &of_the_classroom("js");
     // The parts of plans and what a request is refused for are put together.
     let unsaid =
         en.iter().filter(|(key, _)| !key.starts_with("plan-") && !key.starts_with("trouble-"));
