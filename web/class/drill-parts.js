@@ -63,8 +63,7 @@ export const shortNames = (output) => output.replace(/\b([0-9a-f]{8})[0-9a-f]{32
 
 /// A line as it was typed, and what it printed.
 export const printed = ({ prompt, line, output }) =>
-  make("pre", { class: "printed", "data-testid": "class-printed" }, make("b", {}, `${prompt} ${line}`),
-    shortNames(output).split("\n").map((row) => make("span", {}, row)));
+  make("pre", { class: "printed", "data-testid": "class-printed" }, make("b", {}, `${prompt} ${line}`), output.split("\n").map((row) => make("span", {}, row)));
 
 /// Tallies in the order in which they stand already, so that none moves under a finger; new ones follow.
 export function inOrder(tallies, texts) {

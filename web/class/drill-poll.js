@@ -2,7 +2,7 @@
 //
 // First only the question and how many have answered, below the terminal; then all answers, over it.
 
-import { fill, printed } from "./drill-parts.js";
+import { fill, printed, shortNames } from "./drill-parts.js";
 import { id, make, say } from "./parts.js";
 
 /// So many written guesses, and so many rows of a real answer, can be read from the last row.
@@ -33,7 +33,7 @@ function asking(poll, here) {
 }
 
 function showing(poll, close) {
-  const rows = poll.real?.output.split("\n") ?? [];
+  const rows = shortNames(poll.real?.output ?? "").split("\n");
   const output = rows.length > ROWS_MAX ? [...rows.slice(0, ROWS_MAX), "…"].join("\n") : rows.join("\n") || say("prints-nothing");
   const more = answered(poll.result.slice(GUESSES_MAX));
   return [

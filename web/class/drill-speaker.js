@@ -30,7 +30,7 @@ function note({ says, until }, at, all, isLed) {
     make("div", { class: "note" }, says.map((text) => make("p", {}, prose(text)))),
     make("p", { class: "ways" },
       at + 1 < all ? button("next-note", say("next-note"), () => tell("turn", 1), main) : isLed ? free : undefined,
-      at > 0 ? button("last-note", say("back"), () => tell("turn", -1)) : undefined,
+      at > 0 && isLed ? button("last-note", say("back"), () => tell("turn", -1)) : undefined,
       make("span", {}, say("note-of", { n: at + 1, of: all }), until ? ` · ${say("note-until", { time: clock(until * 60_000) })}` : "")),
   ];
 }

@@ -62,9 +62,11 @@ export function heard(news) {
   judge(key, news.runs);
 }
 
-/// What the class is to be told, beside its place.
+/// What the class is to be told of the drill.
 export function told() {
   if (!drillOf(place)) return {};
+  // A new start ends the proposals, so the class hears of a drill only together with it.
+  if (!report) return { place: undefined };
   if (!poll?.answers) return { start, poll: "propose" };
   return { start, poll: poll.kind, line: poll.line, question: poll.id, choices: poll.answers.length, open: !poll.isShown };
 }
@@ -144,7 +146,7 @@ export const deeds = {
   strike,
   press: (name) => id(name, frame.contentDocument)?.click(),
   turn(by) {
-    step = Math.max(0, Math.min(step + by, lastStep));
+    if (seen.led) step = Math.max(0, Math.min(step + by, lastStep));
     if (poll?.isShown && poll.kind === "guess") poll = undefined;
   },
   runs() {
