@@ -9,6 +9,7 @@
 mod anywhere;
 mod attach;
 mod class;
+mod class_drill;
 mod drills;
 mod files;
 mod lab;
