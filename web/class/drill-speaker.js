@@ -90,7 +90,7 @@ function tools({ done, presses, showsRuns }, isLed) {
 function others({ causes, twist }) {
   const cause = (one, at) => button("cause", say("cause-n", { n: at + 1 }), () => wall.postMessage({ teach: one.fragment }),
     { "data-twist": one.twist ?? "", "aria-pressed": `${one.twist === twist}` });
-  return [make("span", {}, say("begin-anew")), causes.map(cause)];
+  return [make("span", {}, say("start-with")), causes.map(cause)];
 }
 
 function solution({ story, good }) {
