@@ -6,6 +6,8 @@
 
 #![expect(clippy::unwrap_used, clippy::panic, reason = "what helpers cannot do ends the test")]
 
+mod tasks;
+
 use std::{collections::BTreeMap, path::Path, rc::Rc, time::Instant};
 
 use slotscope_core::{sim::What, time::Instant as WorldTime};

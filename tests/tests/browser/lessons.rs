@@ -114,7 +114,7 @@ fn lessons_1_and_5_are_played_by_clicking_and_the_map_knows() {
         assert_eq!(play(&page).await.len(), 9);
         page.goto(&fifth).await;
         page.await_there(&with("lesson", &[("data-lesson", "05")])).await;
-        assert_eq!(play(&page).await.len(), 10);
+        assert_eq!(play(&page).await.len(), 11);
         page.click(&id("menu")).await;
         page.click(&id("to-map")).await;
         for (lesson, status) in [("01", "passed"), ("05", "passed"), ("02", "new")] {
