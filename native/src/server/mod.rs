@@ -47,7 +47,10 @@ use self::{
     options::Options,
     persist::{Files, LoadError},
 };
-pub(crate) use self::{disk::rewrite as replace_file, options::text::decode as decode_text};
+pub(crate) use self::{
+    disk::rewrite as replace_file,
+    options::{foreign::valkey_name, text::decode as decode_text},
+};
 
 use crate::terminal::{complain, say};
 

@@ -7,7 +7,7 @@
 //! servers have, [`guards`] what protects a server, [`slips`] what is wrong with the rest, and
 //! [`watching`] checks the lines of a sentinel.
 
-mod foreign;
+pub(super) mod foreign;
 mod guards;
 mod reading;
 mod slips;

@@ -258,10 +258,10 @@ impl Flaw {
                 words.count(&id, n)
             }
             Self::Open(slot) => words.count(&id, slot),
-            Self::NotRestarted(ports) => words.with(&id, &[("ports", &words.list(ports))]),
+            Self::NotRestarted(ports) => words.with(&id, &[("ports", &words.enumerate(ports))]),
             Self::Differs(port, name) => words.with(&id, &[("ports", port), ("name", name)]),
             Self::Unwritten(ports, name) => {
-                words.with(&id, &[("ports", &words.list(ports)), ("name", name)])
+                words.with(&id, &[("ports", &words.enumerate(ports)), ("name", name)])
             }
             Self::AgainDown(n)
             | Self::AgainSlow(n)

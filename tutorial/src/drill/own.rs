@@ -100,7 +100,7 @@ pub fn drill(outage: &Outage, lang: Lang) -> Result<Drill, String> {
         Step::Wait(_) | Step::Hint | Step::Stage => None,
     });
     let way = words.with("own-way", &[("lines", &words.list(typed))]);
-    let died = words.list(&drill.script.culprits);
+    let died = words.enumerate(&drill.script.culprits);
     let fate = words.say(if outage.is_for_good { "own-for-good" } else { "own-passing" });
     let named = |node: &NodePlan| Some(format!("{} = {}", node.port, node.runs.own_name()?));
     let names = words.list(drill.script.plan.nodes.iter().filter_map(named));

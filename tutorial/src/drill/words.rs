@@ -54,7 +54,13 @@ impl Words {
         text
     }
 
-    /// Things in a row, with the commas of the language.
+    /// Names or numbers in a row: Chinese has a comma of its own for that.
+    #[must_use]
+    pub fn enumerate(self, things: impl IntoIterator<Item = impl Display>) -> String {
+        self.list(things).replace('，', "、")
+    }
+
+    /// Phrases in a row, with the commas of the language.
     #[must_use]
     pub fn list(self, things: impl IntoIterator<Item = impl Display>) -> String {
         let things: Vec<String> = things.into_iter().map(|one| one.to_string()).collect();
@@ -84,7 +90,7 @@ mod tests {
         };
         let rows = WORDS.lines().filter_map(|row| row.split_once(" en "));
         for (id, english) in rows.filter(|(id, _)| !id.ends_with(".one") && !id.contains(' ')) {
-            assert!(WORDS.contains(&format!("\n{id} zh ")), "{id}");
+            assert_eq!(WORDS.matches(&format!("\n{id} zh ")).count(), 1, "{id}");
             assert_eq!(gaps(english), gaps(&Words(Lang::Zh).say(id)), "{id}");
         }
     }

@@ -111,7 +111,7 @@ fn tell_findings(night: &Night, findings: &Findings) {
         (hints > 0).then(|| words.count("with-hints", hints)),
     ];
     let numbers = [
-        Some((words.say("you"), findings.say(words))),
+        Some((words.say("you-since"), findings.say(words))),
         findings.again.map(|again| (words.say("same-blow"), again.say(words))),
     ];
     let remarks: Vec<_> = remarks.into_iter().flatten().collect();

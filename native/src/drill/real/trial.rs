@@ -139,7 +139,8 @@ fn servers(night: &Night) -> Vec<Server> {
 }
 
 fn setting(night: &Night, place: &Place, name: &str) -> Option<Setting> {
-    let written = config::find(name)?.names().find_map(|it| place.directive(it));
+    let mut names = config::find(name)?.names().chain(crate::server::valkey_name(name));
+    let written = names.find_map(|it| place.directive(it));
     // A file may say `1gb` where a server says the number.
     let printed = |value: Option<&str>| {
         let mut config = Config::default();

@@ -110,6 +110,11 @@ pub(super) fn our_name(name: &str) -> &str {
     same().find(|(theirs, _)| *theirs == name).map_or(name, |(_, ours)| ours)
 }
 
+/// What Valkey calls a directive in the files that it writes, if not as Redis does.
+pub(crate) fn valkey_name(name: &str) -> Option<&'static str> {
+    same().find(|(_, ours)| *ours == name).map(|(theirs, _)| theirs)
+}
+
 /// What becomes of a directive that Slotscope lacks; `None` if nobody has it.
 pub(super) fn directive(name: &str, values: &[&str], has_module: bool) -> Option<Verdict> {
     let passed = |whose: &str, instead: &str| {

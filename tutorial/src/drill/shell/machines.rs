@@ -75,8 +75,10 @@ impl Line<'_> {
         let mut numbers =
             word.split(|sign: char| !sign.is_ascii_digit()).filter_map(|part| part.parse().ok());
         numbers.find(|port| script.host(*port).is_some()).ok_or_else(|| {
-            self.words
-                .with("no-server", &[("name", &word), ("ports", &self.words.list(script.ports()))])
+            self.words.with(
+                "no-server",
+                &[("name", &word), ("ports", &self.words.enumerate(script.ports()))],
+            )
         })
     }
 

@@ -159,7 +159,7 @@ fn ways_on(it: &Debrief, home: &str) -> El {
         link("minor", test_id, runs::fragment(&tape)).text(words.say(id))
     };
     let seed = if is_own { 0 } else { drill.cast.seed.wrapping_add(1) };
-    let lesson = drill.script.lessons.first().map(|id| {
+    let lesson = drill.script.explained_in.as_ref().map(|id| {
         link("minor", "drill-lesson", format!("#/learn/{id}"))
             .text(words.count("page-lesson", plain(id)))
     });

@@ -71,7 +71,8 @@ fn cell(drill: &Drill, kept: Kept<'_>) -> El {
     let mut lessons = script.lessons.clone();
     lessons.sort();
     let id = if lessons.len() == 1 { "page-after-one" } else { "page-after" };
-    let after = words.with(id, &[("lessons", &words.list(lessons.iter().map(|id| plain(id))))]);
+    let after =
+        words.with(id, &[("lessons", &words.enumerate(lessons.iter().map(|id| plain(id))))]);
     let needs =
         [Some(words.count("page-minutes", script.minutes)), (!lessons.is_empty()).then_some(after)];
     let played = best.map(|(verdict, _)| {
