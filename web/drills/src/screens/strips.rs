@@ -22,7 +22,7 @@ pub(super) struct Axis {
 /// What the signs on a strip mean, and some `more`.
 pub(super) fn legend<'a>(more: impl IntoIterator<Item = &'a str>, words: Words) -> El {
     let key = |id| el(&format!("span.of-{id}")).text(words.say(&format!("page-key-{id}")));
-    let ids = ["look", "deed", "failed", "earlier"].into_iter().chain(more);
+    let ids = ["look", "deed", "failed", "before"].into_iter().chain(more);
     el("p.key-row").with("aria-hidden", "true").children(ids.map(key))
 }
 
