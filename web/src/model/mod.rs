@@ -36,7 +36,7 @@ pub use attach::{Attached, Bridge};
 pub use clicker::Coming;
 pub use console::{Console, Needle, Trouble};
 pub use doom::Doom;
-pub use drills::{DRILLS_KEY, DrillMsg, Drills};
+pub use drills::{DRILLS_KEY, DrillMsg, Drills, Typed};
 pub use errand::Errand;
 pub use files::Keepsake;
 pub use held::{Wish, Word};

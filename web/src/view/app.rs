@@ -11,8 +11,8 @@ use yew::{html::Scope, prelude::*};
 use super::{Screen, drills, explain, files, keys, shell};
 use crate::{
     model::{
-        Asked, ClockMsg, Cmd, DRILLS_KEY, LessonMsg, LogMsg, Msg, Notice, Page, Progress, Query,
-        Route, Run, Settings, Status, Tab, Theme, Word,
+        Asked, ClockMsg, Cmd, DRILLS_KEY, DrillMsg, LessonMsg, LogMsg, Msg, Notice, Page, Progress,
+        Query, Route, Run, Settings, Status, Tab, Theme, Word,
     },
     paint, platform,
     scene::air,
@@ -196,10 +196,6 @@ impl Component for App {
                 if key.key() == "Escape" {
                     platform::blur(".word:focus");
                 }
-                if let Some(wish) = drills::of_key(&key) {
-                    key.prevent_default();
-                    return Component::update(self, ctx, Event::InDrill(Some(wish.into())));
-                }
                 if platform::key_is_taken(&key) {
                     return false;
                 }
@@ -225,11 +221,8 @@ impl Component for App {
             Event::Page(msg) => self.say(ctx, msg),
             Event::Brought(files) if files.is_empty() => return false,
             Event::Brought(files) => self.bring(ctx, files),
-            Event::InDrill(wish) => {
-                let msg = wish.and_then(|wish| drills::grant(wish, &mut self.page));
-                let Some(msg) = msg else { return false };
-                self.say(ctx, msg);
-            }
+            Event::InDrill(None) => return false,
+            Event::InDrill(Some(wish)) => self.say(ctx, Msg::Drill(DrillMsg::Wished(wish))),
             Event::Spoke(lang, text) => {
                 if lang == self.asked {
                     self.words = Words::read(lang, text);

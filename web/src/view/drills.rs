@@ -2,6 +2,8 @@
 //!
 //! Only what must not wait for the worker is done here: the terminal's line, and the stage.
 
+use std::{cell::RefCell, rc::Rc};
+
 use slotscope_annex::drills::{
     ATTRIBUTES, BUSY, CLOCK, EXHIBIT, FIELD, HEAD, LINE, Node, Request, STAGE, WISH,
 };
@@ -18,7 +20,7 @@ use super::{
     stage,
 };
 use crate::{
-    model::{DrillMsg, Msg, Page, Route},
+    model::{DrillMsg, Msg, Page, Route, Typed},
     platform::{self, DrillWorker, Line},
     t,
 };
@@ -75,27 +77,32 @@ impl Desk {
 }
 
 /// Does the browser's part of a wish, mostly in the terminal's line; what is left of it for the page.
-pub(super) fn grant(wish: String, page: &mut Page) -> Option<Msg> {
+///
+/// At once, within the browser's event: a message may wait, and by then the next letters are in the line.
+fn grant(wish: String, history: &RefCell<Typed>) -> Option<String> {
     if wish.starts_with("see ") {
         // On a phone the stage lies above that button.
         platform::scroll_to(EXHIBIT);
     }
-    let Some(line) = Line::of(LINE) else { return Some(Msg::Drill(DrillMsg::Wished(wish))) };
+    let Some(line) = Line::of(LINE) else { return Some(wish) };
     let typed = line.text();
     let (text, wish) = match wish.split_once(' ').unwrap_or((&wish, "")) {
         ("send", _) => (String::new(), Some(format!("line {typed}"))),
         ("interrupt", _) => (String::new(), Some(wish)),
         ("tap", word) => (format!("{} {word} ", typed.trim_end()).trim_start().into(), None),
         ("rub", _) => (typed.trim_end().trim_end_matches(|c| c != ' ').into(), None),
-        (way @ ("earlier" | "later"), _) => (page.drills.recall(way == "earlier").into(), None),
-        _ => return Some(Msg::Drill(DrillMsg::Wished(wish))),
+        (way @ ("earlier" | "later"), _) => (history.borrow_mut().recall(way == "earlier"), None),
+        _ => return Some(wish),
     };
     line.write(&text);
-    wish.map(|wish| Msg::Drill(DrillMsg::Wished(wish)))
+    if wish.is_some() {
+        history.borrow_mut().back = 0;
+    }
+    wish
 }
 
 /// The wish of a key that was pressed in the terminal's line.
-pub(super) fn of_key(key: &KeyboardEvent) -> Option<&'static str> {
+fn of_key(key: &KeyboardEvent) -> Option<&'static str> {
     platform::attribute_at(key, "id").filter(|id| id == LINE && !key.is_composing())?;
     match key.key().as_str() {
         "ArrowUp" => Some("earlier"),
@@ -108,21 +115,31 @@ pub(super) fn of_key(key: &KeyboardEvent) -> Option<&'static str> {
 /// The screen.
 pub(super) fn drills(s: Screen<'_>, canvas: &NodeRef) -> Html {
     let (drills, is_narrow) = (&s.page.drills, s.page.settings.narrow);
+    let history = Rc::clone(&drills.typed);
     let onclick = s.link.callback(move |e: MouseEvent| {
         let wish = platform::attribute_at(&e, WISH);
         // Whoever used the pointer types on; whoever used a key stays where the focus is.
         if wish.is_some() && e.detail() > 0 && !is_narrow {
             platform::focus_id(LINE);
         }
-        Event::InDrill(wish)
+        Event::InDrill(wish.and_then(|wish| grant(wish, &history)))
     });
     let oninput = s.link.callback(|e: InputEvent| {
         let field = platform::attribute_at(&e, FIELD);
         Event::InDrill(field.map(|field| format!("{field} {}", platform::value_of_input(&e))))
     });
-    let onsubmit = s.link.callback(|e: SubmitEvent| {
+    let history = Rc::clone(&drills.typed);
+    let onsubmit = s.link.callback(move |e: SubmitEvent| {
         e.prevent_default();
-        Event::InDrill(Some("send".into()))
+        Event::InDrill(grant("send".into(), &history))
+    });
+    let history = Rc::clone(&drills.typed);
+    let onkeydown = s.link.callback(move |key: KeyboardEvent| {
+        let wish = of_key(&key);
+        if wish.is_some() {
+            key.prevent_default();
+        }
+        Event::InDrill(wish.and_then(|wish| grant(wish.into(), &history)))
     });
     let screen = match &drills.shown {
         Some(shown) => element(s, &shown.screen, canvas),
@@ -139,7 +156,7 @@ pub(super) fn drills(s: Screen<'_>, canvas: &NodeRef) -> Html {
         }
     });
     html! {
-        <div class={classes!("on-call", drills.bound_for().map(|_| "behind"))} {onclick} {oninput} {onsubmit}>
+        <div class={classes!("on-call", drills.bound_for().map(|_| "behind"))} {onclick} {oninput} {onkeydown} {onsubmit}>
             <link rel="stylesheet" href={platform::file("drills/style.css")} />
             { screen }
             { failure.unwrap_or_default() }

@@ -3,6 +3,8 @@
 //! The run is in the address, and all else is the worker's (`web/drills`). Only the stage is the page's own, and
 //! so are the wishes that move its clock or fill the clipboard: they do not wait for a price.
 
+use std::{cell::RefCell, rc::Rc};
+
 use slotscope_annex::drills::{MORE, Place, Reply, Request, Scene};
 use slotscope_core::{
     sim::{Plan, TimedAction},
@@ -46,8 +48,8 @@ pub struct Drills {
     pub shown: Option<Reply>,
     /// The browser's words for why the worker has failed; nothing is asked of a new one until somebody wishes.
     pub failure: Option<String>,
-    /// So many steps back in the typed lines the terminal's line is.
-    pub recalled: usize,
+    /// Shared with the handlers of the terminal's keys, which cannot wait for a message.
+    pub typed: Rc<RefCell<Typed>>,
     waiting: Vec<String>,
     asked: Asked,
     /// The language of the last request.
@@ -57,6 +59,23 @@ pub struct Drills {
     /// The reader has moved the stage's clock.
     is_moved: bool,
     bound_for: Option<Instant>,
+}
+
+/// The lines that were typed, for the arrow keys.
+#[derive(Debug, Default)]
+pub struct Typed {
+    lines: Vec<String>,
+    /// So many steps back in them the terminal's line is.
+    pub back: usize,
+}
+
+impl Typed {
+    /// The line before or after the one that was recalled last; behind the newest there is an empty one.
+    pub fn recall(&mut self, is_earlier: bool) -> String {
+        let back = if is_earlier { self.back + 1 } else { self.back.saturating_sub(1) };
+        self.back = back.min(self.lines.len());
+        self.lines.get(self.lines.len() - self.back).cloned().unwrap_or_default()
+    }
 }
 
 /// What the worker is doing.
@@ -75,14 +94,6 @@ impl Drills {
     #[must_use]
     pub fn is_busy(&self) -> bool {
         self.asked == Asked::Wish || !self.waiting.is_empty()
-    }
-
-    /// The line before or after the one that was recalled last; behind the newest there is an empty one.
-    pub fn recall(&mut self, is_earlier: bool) -> &str {
-        let typed = self.shown.as_ref().map_or(&[][..], |shown| &shown.typed);
-        let back = if is_earlier { self.recalled + 1 } else { self.recalled.saturating_sub(1) };
-        self.recalled = back.min(typed.len());
-        typed.get(typed.len() - self.recalled).map_or("", String::as_str)
     }
 
     /// The moment to which the stage is on its way.
@@ -176,7 +187,7 @@ impl Page {
             "play" if now < until => self.play_stretch(now, until),
             "play" => self.play_stretch(Instant::ZERO, until),
             _ => {
-                (self.drills.failure, self.drills.recalled) = (None, 0);
+                self.drills.failure = None;
                 self.drills.waiting.push(wish);
             }
         }
@@ -225,6 +236,7 @@ impl Page {
             None => self.play.playing = false,
         }
         cmds.extend((asked == Asked::Wish).then(|| Cmd::ShowDrill(reply.focus.take())));
+        self.drills.typed.borrow_mut().lines = core::mem::take(&mut reply.typed);
         self.drills.shown = Some(reply);
         cmds
     }

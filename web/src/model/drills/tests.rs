@@ -143,8 +143,8 @@ fn lines_that_are_typed_ahead_wait_for_their_turn() {
     tab.wish("line clear");
     assert_eq!(tab.tape().steps, [line("app"), line("map")]);
     assert!(tab.all("drill-entry").is_empty());
-    let recalled =
-        [true, true, true, false, false].map(|back| tab.page.drills.recall(back).to_owned());
+    let recalled = [true, true, true, false, false]
+        .map(|back| tab.page.drills.typed.borrow_mut().recall(back));
     assert_eq!(recalled, ["map", "app", "app", "map", ""]);
 }
 
