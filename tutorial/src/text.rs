@@ -53,7 +53,8 @@ pub enum Span {
     Run {
         /// The number as the walk's run has it; shown where there is no run.
         text: String,
-        /// What to ask of the run, see [`crate::predicate::Query`].
+        /// What to ask of the run, see [`crate::predicate::Query`]. Behind `if:` stand conditions
+        /// instead: then `text` is a sentence, and the run blanks it unless it is the first that fits.
         ask: String,
     },
 }

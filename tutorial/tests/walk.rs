@@ -351,10 +351,18 @@ fn look(player: &Player, complaints: &mut Complaints) {
     let stop = player.last();
     let (lesson, screen) = (player.lesson(), player.screen(stop));
     let said = texts(screen, stop.face);
-    let length: usize = said.iter().map(|text| count(&plain(text))).sum();
+    // Of the sentences that say what came of a press there is one at a time: each has its own limit.
+    let outcomes = || said.iter().copied().flatten().filter(|span| tasks::is_outcome(span));
+    let stays = |text: &Text| -> Text {
+        text.iter().filter(|span| !tasks::is_outcome(span)).cloned().collect()
+    };
+    let length: usize = said.iter().map(|text| count(&plain(&stays(text)))).sum();
     let limit = WORDS_MAX.iter().find(|(lang, _)| *lang == lesson.lang).map_or(60, |(_, max)| *max);
     if length > limit && screen.doors.is_empty() {
         complaints.add(lesson, screen, format!("{length} words at once, {limit} are enough"));
+    }
+    for words in outcomes().map(Span::words).filter(|words| count(words) > limit / 2) {
+        complaints.add(lesson, screen, format!("more than half a screen of words: {words}"));
     }
     let terms = said.iter().flat_map(|text| text.iter());
     if terms.filter(|span| matches!(span, Span::Term { .. })).count() > 1 {
@@ -370,7 +378,8 @@ fn numbers(player: &Player, stop: &Stop, complaints: &mut Complaints) {
         return;
     }
     let screen = player.screen(stop);
-    for span in texts(screen, stop.face).into_iter().flatten() {
+    let spans = texts(screen, stop.face).into_iter().flatten();
+    for span in spans.filter(|span| !tasks::is_outcome(span)) {
         let Span::Run { text, ask } = span else { continue };
         let said = stop.number(ask).unwrap_or("nothing");
         if said != text {

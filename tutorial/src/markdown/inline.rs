@@ -119,6 +119,10 @@ fn closed(kind: Open, text: &str, lang: &str) -> Result<Span, String> {
     }
     let (first, rest) = to.split_once(':').unwrap_or((&to, ""));
     let ask = match first {
+        "if" => {
+            rest.split(';').try_for_each(|one| super::predicate(one.trim()).map(drop))?;
+            return Ok(Span::Run { text, ask: to });
+        }
         "run" => rest.to_owned(),
         "seconds" | "stretch" => {
             let rest = rest.replacen("stretch:", "stretch ", 1);

@@ -455,8 +455,11 @@ impl Player {
             self.stand(stop);
             return Ok(());
         }
-        self.go(&mut stop, acts, filled, stretch)?;
-        if !stop.done.contains(&at) {
+        let outcome = self.go(&mut stop, acts, filled, stretch)?;
+        // Where the reader looks for a way, a tick on a rejected command would say that it was a step.
+        let is_refused = self.screen(&stop).checks.iter().any(|one| one.optional && !one.album)
+            && self.runs[stop.run].holds(r#"T: saw Answer{text:"ERR"}"#, &outcome)?;
+        if !is_refused && !stop.done.contains(&at) {
             stop.done.push(at);
         }
         self.stand(stop);
@@ -540,6 +543,7 @@ impl Player {
                 Some((ask, said))
             })
             .collect();
+        said::blank(screen, &run.world, &mut stop.numbers);
         if !matches!(stop.face, Face::Asked(_)) {
             let reached = screen.checks.iter().filter(|check| check.clauses.is_empty());
             self.ticks.extend(reached.map(|check| check.id.clone()));

@@ -222,7 +222,6 @@ impl Run {
 }
 
 /// Whether a predicate holds of a run as it stands.
-#[cfg(feature = "parse")]
 pub(super) fn holds(what: &str, world: &World) -> Result<bool, String> {
     Ok(Witness::new(what, 0)?.holds(world))
 }

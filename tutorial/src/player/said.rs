@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use super::{Face, Player, Press};
+use slotscope_core::sim::World;
+
+use super::{Face, Player, Press, run::holds};
 use crate::{
     act::Filled,
     lesson::{Deed, Screen},
@@ -99,4 +101,18 @@ pub(super) fn asked(screen: &Screen, face: Face) -> BTreeSet<String> {
         all.extend(screen.beats.iter().map(|beat| beat.ask.clone()));
     }
     all
+}
+
+/// Blanks the sentences with an `if:`, but for the first one whose conditions all hold.
+pub(super) fn blank(screen: &Screen, world: &World, numbers: &mut Vec<(String, String)>) {
+    let mut is_said = false;
+    for span in screen.told.iter().flatten() {
+        let Span::Run { ask, .. } = span else { continue };
+        let Some(all) = ask.strip_prefix("if:") else { continue };
+        if !is_said && all.split(';').all(|one| matches!(holds(one.trim(), world), Ok(true))) {
+            is_said = true;
+        } else {
+            numbers.push((ask.clone(), String::new()));
+        }
+    }
 }

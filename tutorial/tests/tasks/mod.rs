@@ -8,11 +8,14 @@ use slotscope_tutorial::{Check, Leg, Lesson, Player, Press, Span, load_dir, plai
 
 /// Buttons that are pressed one after the other, and what comes of it.
 struct Way<'a> {
-    /// `done`; `open`: not done; `missed`: it cannot be done any more, and the page says so.
+    /// `done`; `open`: not done; `refused`: nor has the last button a tick;
+    /// `missed`: it cannot be done any more, and the page says so.
     outcome: &'a str,
     presses: &'a str,
     /// Part of the words on the screen afterwards, with the numbers of this run.
     says: &'a str,
+    /// Part of the one sentence that says why; `-` on the way, where there is none.
+    why: &'a str,
 }
 
 #[test]
@@ -40,10 +43,11 @@ fn a_task_is_done_in_two_ways_and_failed_in_one() {
 }
 
 fn read(row: &str) -> Way<'_> {
-    let [outcome, presses, says] = row.split('|').map(str::trim).collect::<Vec<_>>()[..] else {
-        panic!("`outcome | presses | words` expected: {row}")
+    let [outcome, presses, says, why] = row.split('|').map(str::trim).collect::<Vec<_>>()[..]
+    else {
+        panic!("`outcome | presses | words | why` expected: {row}")
     };
-    Way { outcome, presses, says }
+    Way { outcome, presses, says, why }
 }
 
 /// What is not as the ways have it.
@@ -51,14 +55,22 @@ fn tried(lesson: &Lesson, screen: &str, ways: &[Way<'_>]) -> Vec<String> {
     let arrived = Player::follow(&Rc::new(lesson.clone()), &[Leg::at(screen)]).unwrap();
     let check = arrived.screen(arrived.last()).checks[0].clone();
     let mut wrong = Vec::new();
-    if outcome(&arrived, &check) != "open" {
+    let mut unsaid = outcomes(&arrived);
+    if outcome(&arrived, &check) != "open" || !why(&arrived).is_empty() {
         wrong.push("it is decided before the first press".to_owned());
     }
     for way in ways {
         let mut player = arrived.clone();
         press(&mut player, way.presses);
         let (came, said) = (outcome(&player, &check), words(&player));
-        if came != way.outcome || !said.contains(way.says) {
+        let why = why(&player);
+        let is_explained = match why[..] {
+            [] => way.why == "-" && came == "open",
+            [one] => one.words().contains(way.why) && way.why.len() > 1,
+            _ => false,
+        };
+        unsaid.retain(|span| why.iter().all(|said| said != span));
+        if came != way.outcome || !said.contains(way.says) || !is_explained {
             wrong.push(format!("{}: {came}, and the screen says: {said}", way.presses));
         }
         if way.outcome != "done" {
@@ -69,7 +81,30 @@ fn tried(lesson: &Lesson, screen: &str, ways: &[Way<'_>]) -> Vec<String> {
             }
         }
     }
+    wrong.extend(unsaid.iter().map(|span| format!("no way leads to: {}", span.words())));
     wrong
+}
+
+/// Whether these words say what came of the presses, and stand only then.
+pub(super) fn is_outcome(span: &Span) -> bool {
+    matches!(span, Span::Run { ask, .. } if ask.starts_with("if:"))
+}
+
+fn outcomes(player: &Player) -> Vec<&Span> {
+    player.screen(player.last()).told.iter().flatten().filter(|span| is_outcome(span)).collect()
+}
+
+/// Those of them that the reader has now.
+fn why(player: &Player) -> Vec<&Span> {
+    outcomes(player).into_iter().filter(|span| !shown(player, span).is_empty()).collect()
+}
+
+/// As the page has it.
+fn shown<'a>(player: &'a Player, span: &'a Span) -> &'a str {
+    match span {
+        Span::Run { ask, text } => player.last().number(ask).unwrap_or(text),
+        other => other.words(),
+    }
 }
 
 /// Presses buttons by their labels; what is picked or typed follows behind `=`.
@@ -93,6 +128,10 @@ fn outcome(player: &Player, check: &Check) -> &'static str {
         "done"
     } else if player.report(&check.id).unwrap().is_missed() {
         "missed"
+    } else if matches!(player.presses().last(), Some(Press::Deed(at, _))
+        if player.last().over_ms > 0 && !player.last().done.contains(at))
+    {
+        "refused"
     } else {
         "open"
     }
@@ -100,12 +139,5 @@ fn outcome(player: &Player, check: &Check) -> &'static str {
 
 /// The paragraphs of the screen as the reader has them now.
 fn words(player: &Player) -> String {
-    let stop = player.last();
-    let spans = player.screen(stop).told.iter().flatten();
-    spans
-        .map(|span| match span {
-            Span::Run { ask, .. } => stop.number(ask).unwrap(),
-            other => other.words(),
-        })
-        .collect()
+    player.screen(player.last()).told.iter().flatten().map(|span| shown(player, span)).collect()
 }
