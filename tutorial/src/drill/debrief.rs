@@ -11,6 +11,7 @@ use super::{
 
 /// Any change moves messages by microseconds, and so an election by some writes: fewer errors than this are chance.
 const CHANCE_ERRORS: u64 = 5;
+const CHANCE_LOST: i64 = 3;
 /// How often the same lines are played with other luck.
 const LUCKS: u64 = 2;
 
@@ -229,9 +230,12 @@ impl Price {
         // What a dead disk took along only shows once its slots are served again. That line is not to blame.
         let has =
             |outcome: &Outcome, is_it: fn(&Flaw) -> bool| outcome.judgement.flaws.iter().any(is_it);
-        let only_shows = has(without, |flaw| matches!(flaw, Flaw::Uncovered(_)))
-            && !has(with, |flaw| matches!(flaw, Flaw::Lost(_)));
-        let lost = if only_shows { 0 } else { more(|outcome| outcome.findings.felt.lost, 0) };
+        let is_allowed = !has(with, |flaw| matches!(flaw, Flaw::Lost(_)));
+        let only_shows = is_allowed && has(without, |flaw| matches!(flaw, Flaw::Uncovered(_)));
+        let lost = more(|outcome| outcome.findings.felt.lost, 0);
+        // Which writes are on their way at the wrong moment is chance, too.
+        let is_chance = is_allowed && (1..=CHANCE_LOST).contains(&lost);
+        let lost = if only_shows || is_chance { 0 } else { lost };
         // A line that has brought them back leaves none to be saved, either.
         let wiped = without.saveable.saturating_sub(with.saveable);
         let wiped = if wiped > 2 * lost.unsigned_abs() + CHANCE_ERRORS { wiped } else { 0 };

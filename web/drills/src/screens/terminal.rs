@@ -7,9 +7,15 @@ use crate::tree::{El, button, el};
 
 /// The same words in every drill, so that they give nothing away.
 const PROGRAMS: &str =
-    "log,app,help,start,stop,restart,| grep,| tail,map,jobs,df,ping,ls,du,rm,redis-cli --cluster";
-const COMMANDS: &str = "CLUSTER,NODES,INFO,replication,CONFIG,GET,SET,REWRITE,DBSIZE,FAILOVER,FORCE,TAKEOVER,\
-                        REPLICATE,FORGET,MYID,persistence,check,fix,call";
+    "log,app,redis-cli --cluster,help,start,stop,restart,| grep,| tail,map,jobs,df,ping,ls,du,rm";
+const COMMANDS: &str = "CLUSTER,NODES,FAILOVER,FORCE,TAKEOVER,INFO,replication,CONFIG,GET,SET,REWRITE,\
+                        DBSIZE,REPLICATE,FORGET,persistence,cluster-*,cluster-node-timeout,\
+                        cluster-require-full-coverage,cluster-announce-port,masterauth,appendonly,yes,no,''";
+/// What the cluster manager begins with.
+const MANAGER: [&str; 3] = ["check", "fix", "call"];
+/// The letters of a node's ID; of so many a word to tap shows the first.
+const ID_LETTERS: usize = 40;
+const ID_SHOWN: usize = 8;
 
 /// The entries from `first` on.
 pub(super) fn log(shift: &Shift, first: usize) -> El {
@@ -93,11 +99,38 @@ pub(super) fn taps(shift: &Shift) -> El {
         Prompt::Cli { .. } => el("div").child(key("^C", "interrupt")).child(tap("exit")),
         Prompt::Answer => el("div").child(key("^C", "interrupt")).children(["yes", "no"].map(tap)),
     };
-    let numbers = el("div").children(each("")).child(key("⌫", "rub")).child(key("↑", "earlier"));
-    let commands = el("div").children(COMMANDS.split(',').map(tap)).children(each("127.0.0.1:"));
+    let numbers = el("div")
+        .child(key("⌫", "rub"))
+        .child(key("↑", "earlier"))
+        .children(each(""))
+        .children(seen(shift));
+    let commands = el("div").children(COMMANDS.split(',').map(tap));
+    let numbers = numbers.children(MANAGER.map(tap)).children(each("127.0.0.1:"));
     el("div.taps")
         .with("role", "group")
         .with("aria-label", drill.words.say("page-taps"))
         .child(first)
         .child(el("div.two-rows").child(numbers).child(commands))
+}
+
+/// Words to tap that the last answer has shown: IDs of nodes, each with its port, and names of jobs.
+fn seen(shift: &Shift) -> Vec<El> {
+    let tap =
+        |word: &str, text: String| button("tap", "drill-seen", format!("tap {word}")).text(text);
+    let jobs = &shift.drill().script.jobs;
+    let word = |row: &str| {
+        let mut words = row.split([' ', '"', '：']).filter(|word| !word.is_empty());
+        let first = words.next()?.trim_end_matches(':');
+        if first.len() == ID_LETTERS && first.bytes().all(|letter| letter.is_ascii_hexdigit()) {
+            let port =
+                words.next().and_then(|address| address.split('@').next()?.rsplit(':').next());
+            return Some(tap(
+                first,
+                format!("{}… {}", &first[..ID_SHOWN], port.unwrap_or_default()),
+            ));
+        }
+        jobs.iter().any(|job| job.name == first).then(|| tap(first, first.into()))
+    };
+    let said = shift.entries().last().map_or("", |entry| &entry.said);
+    said.lines().filter_map(word).take(shift.drill().script.plan.nodes.len() + 2).collect()
 }
