@@ -33,7 +33,10 @@ pub(crate) fn end(places: &[Place]) -> anyhow::Result<(Vec<Place>, Failures)> {
     let (mut ended, mut left) = (Vec::new(), Failures::default());
     for place in places {
         match place.stop()? {
-            Stopped::Yes => say(&format!("{}: stopped", place.port)),
+            Stopped::Yes => {
+                let port = place.port;
+                say(&worded!("{port}: stopped", "{port}：已关闭"));
+            }
             Stopped::WasGone => {}
             Stopped::Refuses => {
                 left.add(place, &refuses(place));
@@ -57,8 +60,11 @@ fn refuses(place: &Place) -> String {
 
 pub(crate) fn kill(places: &[Place]) -> anyhow::Result<()> {
     for place in places {
-        let was = if place.kill()? { "killed" } else { "was not running" };
-        say(&format!("{}: {was}", place.port));
+        let port = place.port;
+        say(&match place.kill()? {
+            true => worded!("{port}: killed", "{port}：已杀掉"),
+            false => worded!("{port}: was not running", "{port}：本来就没有运行"),
+        });
     }
     Ok(())
 }

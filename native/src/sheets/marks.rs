@@ -77,6 +77,11 @@ impl Mark {
         Some(Self(who, what))
     }
 
+    /// Whether it says that this server may be frozen.
+    pub(super) fn freezes(&self, port: u16) -> bool {
+        self.1 == What::Is(State::Frozen) && [Who::Port(port), Who::Any].contains(&self.0)
+    }
+
     /// Whether it is so.
     pub(super) fn holds(&self, servers: &mut Servers, ports: Ports) -> bool {
         let mut is_so = |port: u16| match &self.1 {

@@ -34,7 +34,7 @@ still tells that `slotscope verify` saw the sheet finished there; a port does no
 /// A whole room is asked: more often would be felt on its machine.
 const EVERY: Duration = Duration::from_secs(2);
 /// Columns for the words of a step.
-const WORDS_MAX: usize = 36;
+const WORDS_MAX: usize = 56;
 /// Each has a thread for each port while they are looked at.
 const AT_ONCE: usize = 16;
 
@@ -140,12 +140,19 @@ impl Student {
                 (Ports::in_folder(sheet, folder), stand::note(sheet, folder).exists())
             }
         };
-        let nobody = if has_note { Row::stopped(lang) } else { Row::nobody(lang) };
+        // Whatever runs there now is for another sheet.
+        if has_note {
+            return Row { ports, ..Row::stopped(lang) };
+        }
+        let nobody = Row::nobody(lang);
         let Some(ports) = ports else { return nobody };
         let (course, mut servers) = (Course::new(sheet, ports, lang), Servers::look(ports));
         let (stand, all) = (course.stand(&mut servers), course.steps.len());
         let (done, next) = match stand {
             Stand::Nobody => return Row { ports: Some(ports), ..nobody },
+            Stand::After(done) if !course.forgotten(done, &servers).is_empty() => {
+                (lang.pick("off the sheet", "偏离了步骤").into(), done + 1)
+            }
             Stand::After(done) => {
                 (lang.pick(format!("{done} of {all}"), format!("{done} / {all}")), done + 1)
             }
@@ -157,8 +164,10 @@ impl Student {
         let [running, frozen] = [State::Runs, State::Frozen].map(|state| servers.that(state).len());
         let servers = match frozen {
             0 => running.to_string(),
-            _ => lang
-                .pick(format!("{running}, {frozen} frozen"), format!("{running}，{frozen} 台卡住")),
+            _ => lang.pick(
+                format!("{running} running, {frozen} frozen"),
+                format!("{running} 台运行，{frozen} 台冻结"),
+            ),
         };
         let next = format!("{next}. {}", shortened(&course.step(next).words, WORDS_MAX));
         Row { ports: Some(ports), stand: Some(stand), done, servers, next }

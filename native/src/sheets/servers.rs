@@ -56,7 +56,7 @@ impl Servers {
 
     /// `running: 7000 7001; frozen: 7002`
     pub(super) fn told(&self, lang: Lang) -> String {
-        let names = lang.pick(["running: ", "frozen: "], ["运行中：", "卡住："]);
+        let names = lang.pick(["running: ", "frozen: "], ["运行中：", "冻结："]);
         let part = |(state, name): (State, &str)| {
             let ports: Vec<String> = self.that(state).iter().map(u16::to_string).collect();
             (!ports.is_empty()).then(|| format!("{name}{}", ports.join(" ")))

@@ -14,7 +14,7 @@ use super::{
     Lang, Sheet,
     marks::{self, Mark},
     ports::Ports,
-    servers::{Servers, plain},
+    servers::{Servers, State, plain},
 };
 
 /// A sheet with the ports of one person.
@@ -97,6 +97,13 @@ impl Course {
         }
         let missing = self.outcomes(1..=self.end(), servers).into_iter().find(|one| !one.holds);
         missing.map_or(Stand::Finished, |one| Stand::Lacks(one.step))
+    }
+
+    /// Servers that are frozen though no step up to this one freezes them: a step was skipped.
+    pub(super) fn forgotten(&self, done: usize, servers: &Servers) -> Vec<u16> {
+        let mut frozen = servers.that(State::Frozen);
+        frozen.retain(|port| !self.marks[..done].iter().flatten().any(|mark| mark.freezes(*port)));
+        frozen
     }
 
     fn is_done(&self, n: usize, servers: &mut Servers) -> bool {

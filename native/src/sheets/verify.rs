@@ -57,8 +57,21 @@ pub(crate) fn run(args: &VerifyArgs) -> anyhow::Result<bool> {
     match stand {
         Stand::Nobody => tell_nobody(&course, stand::note(sheet, folder).exists(), lang),
         Stand::After(done) => {
-            tell_done(&course, done, lang);
+            match course.forgotten(done, &servers).first() {
+                Some(port) => say(&lang.pick(
+                    format!("✗ {port} is frozen, and commands for it will hang. Did you skip a step? Unfreeze it with the sheet's `kill -CONT` line."),
+                    format!("✗ {port} 还冻结着，发给它的命令会一直等。是不是跳过了一步？请用本页的 `kill -CONT` 那一行让它继续运行。"),
+                )),
+                None => tell_done(&course, done, lang),
+            }
             say(&format!("    {}", servers.told(lang)));
+            if done > 0 {
+                let last = course.steps.len();
+                say(&lang.pick(
+                    format!("    If you have come further, something went another way: do step {last}, and begin again in an empty folder."),
+                    format!("    如果你已经做到更后面了，说明中间出了岔子：请做第 {last} 步，再到一个空文件夹里重新开始。"),
+                ));
+            }
             tell_next(&course, done, lang);
         }
         Stand::Lacks(step) => {
@@ -122,8 +135,8 @@ fn tell_done(course: &Course, done: usize, lang: Lang) {
             )
             .into(),
         _ => lang.pick(
-            format!("✓ Your servers are as step {done} of {all} leaves them."),
-            format!("✓ 你的服务器和第 {done} 步做完后的样子一致，一共 {all} 步。"),
+            format!("✓ The last step whose result is there is step {done} of {all}."),
+            format!("✓ 能看到结果的最后一步是第 {done} 步，一共 {all} 步。"),
         ),
     });
 }
