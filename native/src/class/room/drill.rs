@@ -37,6 +37,9 @@ impl Room {
         let number = self.seat(key)?.number;
         let others = self.seats.iter().filter(|seat| seat.number != number);
         let others = tally(others.filter_map(|seat| seat.proposal.as_ref()));
+        // The same command in other letters seconds the first one.
+        let same = |line: &String| others.iter().find(|it| it.text.eq_ignore_ascii_case(line));
+        let line = line.map(|line| same(&line).map_or(line, |it| it.text.clone()));
         let is_new = line.as_ref().is_some_and(|line| others.iter().all(|it| it.text != *line));
         if is_new && others.len() >= PROPOSALS_MAX {
             return Err(Refusal::Full);
