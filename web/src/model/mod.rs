@@ -17,6 +17,7 @@ mod held;
 mod led;
 mod lesson;
 mod log;
+mod luggage;
 mod motion;
 mod msg;
 mod playback;
@@ -42,6 +43,7 @@ pub use files::Keepsake;
 pub use held::{Wish, Word};
 pub use lesson::{LessonState, STORY};
 pub use log::{FIELD_CHARS, LogMsg, Pasted};
+pub use luggage::Luggage;
 pub use motion::Motion;
 pub use msg::{ClockMsg, Cmd, ConsoleMsg, FormMsg, LessonMsg, Msg};
 pub use playback::{FIXED, Playback, Speed, Tempo, TempoWhy};
@@ -162,6 +164,8 @@ pub enum Notice {
     NotKept,
     /// What the browser kept of this lesson was written by another version.
     ProgressOld,
+    /// What became of progress that was to move: the key of its sentence.
+    Luggage(&'static str),
     /// The cluster manager has ended.
     Ended {
         /// Its subcommand.

@@ -4,8 +4,8 @@ use slotscope_core::{explain::Why, sim::HostIdx, time::Instant};
 use slotscope_tutorial::{Entry, Lesson, Press, Situation};
 
 use super::{
-    Asks, Deed, DrillMsg, Group, Keepsake, LogMsg, Notice, Overlay, Parcel, Route, Speed, Status,
-    Tab, Wish, Word,
+    Asks, Deed, DrillMsg, Group, Keepsake, LogMsg, Luggage, Notice, Overlay, Parcel, Route, Speed,
+    Status, Tab, Wish, Word,
 };
 use crate::{source::report::Report, words::Lang};
 
@@ -83,6 +83,10 @@ pub enum Msg {
     Restarted,
     /// A run that was kept in a file.
     FileOpened(String),
+    /// Progress is wanted for another browser.
+    ProgressWanted(Luggage),
+    /// A file with the progress of another browser.
+    ProgressBrought(String),
     /// A ready situation was chosen, by its place.
     SituationChosen(usize),
     /// A ready situation was chosen for its rule: it is played with and without it.
@@ -229,6 +233,8 @@ pub enum LessonMsg {
 pub enum Cmd {
     /// Keep something for the next visit, a moment later: changes come in bunches.
     Remember(String, String),
+    /// Do this with what is kept.
+    Carry(Luggage),
     /// Take the notice away after a while.
     CloseNotice,
     /// Put this fragment into the address.

@@ -9,7 +9,7 @@ use slotscope_core::sim::{Plan, Runs};
 use super::{Cmd, Notice, Page, Route};
 
 /// Addresses longer than this are cut by some programs.
-const LINK_MAX: usize = 2000;
+pub(super) const LINK_MAX: usize = 2000;
 
 /// What is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

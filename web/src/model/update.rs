@@ -10,7 +10,7 @@ use slotscope_tutorial::Layer;
 
 use super::{
     Asked, ClockMsg, Cmd, LessonMsg, Msg, Notice, Overlay, Page, Parcel, Playback, Route, Settings,
-    Tab, Theme, Tool, playback, powers,
+    Tab, Theme, Tool, luggage, playback, powers,
 };
 use crate::{scene::id_of, source::ledger, words::Lang};
 
@@ -137,13 +137,9 @@ impl Page {
 
     fn take_in(&mut self, msg: Msg) -> Vec<Cmd> {
         match msg {
-            Msg::Went(fragment) => {
-                return self.went(match Route::of_fragment(&fragment) {
-                    // An article tells its own story.
-                    Route::Start if self.settings.excerpt => Route::Lab { run: None },
-                    route => route,
-                });
-            }
+            Msg::Went(fragment) => return self.open_address(&fragment),
+            Msg::ProgressWanted(how) => return vec![Cmd::Carry(how)],
+            Msg::ProgressBrought(word) => return self.unpack(&word),
             Msg::Sent(route) => return vec![Cmd::Address(route.fragment())],
             Msg::NodeChosen(host) => match self.answer_of(host) {
                 Some(press) => return self.in_lesson(LessonMsg::Pressed(press)),
@@ -350,7 +346,18 @@ impl Page {
         }
     }
 
-    fn went(&mut self, route: Route) -> Vec<Cmd> {
+    fn open_address(&mut self, fragment: &str) -> Vec<Cmd> {
+        if let Some(word) = fragment.strip_prefix(luggage::LINK) {
+            return self.unpack(word);
+        }
+        self.went(match Route::of_fragment(fragment) {
+            // An article tells its own story.
+            Route::Start if self.settings.excerpt => Route::Lab { run: None },
+            route => route,
+        })
+    }
+
+    pub(super) fn went(&mut self, route: Route) -> Vec<Cmd> {
         if self.route.is_told() {
             self.run.known = self.run.sim.world().journal().len();
         }

@@ -11,8 +11,8 @@ use yew::{html::Scope, prelude::*};
 use super::{Screen, drills, explain, files, keys, shell};
 use crate::{
     model::{
-        Asked, ClockMsg, Cmd, DRILLS_KEY, DrillMsg, LessonMsg, LogMsg, Msg, Notice, Page, Progress,
-        Query, Route, Run, Settings, Status, Tab, Theme, Word,
+        Asked, ClockMsg, Cmd, DRILLS_KEY, DrillMsg, LessonMsg, LogMsg, Luggage, Msg, Notice, Page,
+        Progress, Query, Route, Run, Settings, Status, Tab, Theme, Word,
     },
     paint, platform,
     scene::air,
@@ -376,6 +376,14 @@ impl App {
         waiting.or_else(|| platform::remembered(key))
     }
 
+    fn carry(&mut self, ctx: &Context<Self>, what: &Luggage) {
+        let (notice, cmds) = what.carried(&|key| self.kept(key));
+        (self.page.notice, self.notice) = (Some(notice), None);
+        for cmd in cmds {
+            self.carry_out(ctx, cmd);
+        }
+    }
+
     fn carry_out(&mut self, ctx: &Context<Self>, cmd: Cmd) {
         match cmd {
             Cmd::Remember(key, value) => {
@@ -388,6 +396,7 @@ impl App {
                 };
                 self.keeping.insert(name, (kept, Timeout::new(KEPT_AFTER_MS, write)));
             }
+            Cmd::Carry(what) => self.carry(ctx, &what),
             Cmd::CloseNotice => {
                 let link = ctx.link().clone();
                 let close = move || link.send_message(Event::Page(Msg::NoticeClosed));

@@ -3,9 +3,9 @@
 use slotscope_tutorial::Entry;
 use yew::prelude::*;
 
-use super::Screen;
+use super::{Screen, overlay};
 use crate::{
-    model::{Route, Status, next_lesson},
+    model::{Luggage, Msg, Route, Status, next_lesson},
     platform, t,
 };
 
@@ -41,7 +41,23 @@ pub(super) fn map(s: Screen<'_>) -> Html {
             <div class="parts">{ for parts }</div>
             <a class="door" data-testid="map-drills" href="#/drills"><b>{ t!(w, "drills") }</b>{ t!(w, "map-drills") }</a>
             <p class="left-out">{ t!(w, "map-more") }</p>
+            { luggage(s) }
         </main>
+    }
+}
+
+/// Progress, to another browser and from one.
+fn luggage(s: Screen<'_>) -> Html {
+    let button = |id: &'static str, how: Luggage| {
+        html! { <button data-testid={id} onclick={s.on(Msg::ProgressWanted(how))}>{ s.words.say(id, &[]) }</button> }
+    };
+    html! {
+        <section class="luggage">
+            <p>{ t!(s.words, "luggage") }</p>
+            { button("luggage-link", Luggage::Link) }
+            { button("luggage-file", Luggage::File) }
+            { overlay::opener(s, "luggage-open", Msg::ProgressBrought) }
+        </section>
     }
 }
 

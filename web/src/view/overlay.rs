@@ -110,6 +110,18 @@ fn hands(s: Screen<'_>) -> Html {
     html! { <><p>{ t!(s.words, "by-hand-about") }</p><ol class="hands">{ for steps }</ol></> }
 }
 
+/// A button that opens a file which the page has saved; `id` is also the key of its words.
+pub(super) fn opener(s: Screen<'_>, id: &'static str, opened: fn(String) -> Msg) -> Html {
+    let link = s.link.clone();
+    let open = Callback::from(move |e: yew::Event| {
+        let link = link.clone();
+        platform::read_file(&e, move |text| link.send_message(Event::Page(opened(text))));
+    });
+    html! {
+        <label class="open">{ s.words.say(id, &[]) }<input type="file" class="unseen" accept=".slotscope" data-testid={id} onchange={open} /></label>
+    }
+}
+
 fn run(s: Screen<'_>) -> Html {
     let w = s.words;
     let world = s.run.sim.world();
@@ -117,11 +129,6 @@ fn run(s: Screen<'_>) -> Html {
     let row = |term: String, value: String| {
         html! { <><dt>{ term }</dt><dd class="mono">{ value }</dd></> }
     };
-    let link = s.link.clone();
-    let open = Callback::from(move |e: yew::Event| {
-        let link = link.clone();
-        platform::read_file(&e, move |text| link.send_message(Event::Page(Msg::FileOpened(text))));
-    });
     let net = format!(
         "{}–{} ms",
         plan.net.latency_us / 1000,
@@ -149,7 +156,7 @@ fn run(s: Screen<'_>) -> Html {
                     platform::focus_id("stage");
                     Event::Page(Msg::Restarted)
                 })}>{ t!(w, "run-again") }</button>
-                <label class="open">{ t!(w, "run-open") }<input type="file" class="unseen" accept=".slotscope" data-testid="run-open" onchange={open} /></label>
+                { opener(s, "run-open", Msg::FileOpened) }
             </p>
         </>
     }

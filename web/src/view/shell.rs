@@ -196,6 +196,7 @@ fn notice(s: Screen<'_>) -> Html {
         Notice::LessonMissing(e) => ("lesson", t!(w, "notice-lesson-missing", error = e.as_str())),
         Notice::NotKept => ("not-kept", t!(w, "notice-not-kept")),
         Notice::ProgressOld => ("progress-old", t!(w, "notice-progress-old")),
+        Notice::Luggage(key) => (*key, w.say(key, &[])),
         Notice::Ended { job, good } => {
             let key = if *good { "notice-done" } else { "notice-failed" };
             ("ended", w.say(key, &[("what", reason::job(w, job).into())]))
