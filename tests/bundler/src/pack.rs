@@ -11,6 +11,7 @@ use std::{
 };
 
 use anyhow::{Context as _, Result, bail};
+use brotli::enc::{BrotliEncoderParams, backward_references::BrotliEncoderMode};
 
 /// What a first visit may weigh as brotli: everything that the first picture needs, the messages of one
 /// language, and one lesson.
@@ -106,11 +107,14 @@ fn gzip(bytes: &[u8]) -> Result<Vec<u8>> {
 }
 
 fn brotli(bytes: &[u8]) -> Result<Vec<u8>> {
+    let mut params = BrotliEncoderParams { quality: 11, lgwin: 22, ..Default::default() };
+    // Left alone, brotli guesses a byte from its neighbours as if they were text. In a module their high bits
+    // tell more: that saves one byte in a hundred.
+    if bytes.starts_with(b"\0asm") {
+        params.mode = BrotliEncoderMode::BROTLI_FORCE_MSB_PRIOR;
+    }
     let mut packed = Vec::new();
-    let (quality, window) = (11, 22);
-    let mut writer = brotli::CompressorWriter::new(&mut packed, 4096, quality, window);
-    writer.write_all(bytes)?;
-    drop(writer);
+    brotli::BrotliCompress(&mut &*bytes, &mut packed, &params)?;
     Ok(packed)
 }
 
@@ -135,6 +139,15 @@ mod tests {
         // A second time nothing is packed twice.
         pack(dir.path()).unwrap();
         assert!(!dir.path().join("a.css.br.br").exists());
+    }
+
+    #[test]
+    fn a_module_comes_back_as_it_was() {
+        let code = (0..20_000_u32).flat_map(|n| [0x20, (n * n % 251) as u8]);
+        let module: Vec<u8> = b"\0asm".iter().copied().chain(code).collect();
+        let mut back = Vec::new();
+        brotli::BrotliDecompress(&mut brotli(&module).unwrap().as_slice(), &mut back).unwrap();
+        assert_eq!(back, module);
     }
 
     /// A first load over the budget fails the build; lessons that wait for their reader do not.
