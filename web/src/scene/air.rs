@@ -12,7 +12,10 @@ use slotscope_core::{
 };
 
 use super::Scene;
-use crate::source::history::{Hop, HopEnd};
+use crate::{
+    plane,
+    source::history::{Hop, HopEnd},
+};
 
 /// A flight is never shorter than this on the screen.
 const SHORTEST_MS: f64 = 90.0;
@@ -322,7 +325,7 @@ fn path(scene: &Scene, from: End, to: End) -> Option<((f64, f64), (f64, f64))> {
         return Some((machine.outbox(), (x2 + (x1 - x2).signum() * r2, y2)));
     }
     let (dx, dy) = (x2 - x1, y2 - y1);
-    let length = dx.hypot(dy).max(1.0);
+    let length = plane::hypot(dx, dy).max(1.0);
     let (ux, uy) = (dx / length, dy / length);
     let (side_x, side_y) = (-uy * 4.0, ux * 4.0);
     Some((
@@ -351,9 +354,9 @@ pub fn shift(scene: &Scene, host: HostIdx) -> (f64, f64) {
     let count = mates.iter().map(|_| 1.0).sum::<f64>();
     let x = mates.iter().map(|p| p.x).sum::<f64>() / count - scene.frame.centre.0;
     let y = mates.iter().map(|p| p.y).sum::<f64>() / count - scene.frame.centre.1;
-    let length = x.hypot(y);
+    let length = plane::hypot(x, y);
     if length < 1.0 {
-        return (16.0 * node.place.angle.cos(), 16.0 * node.place.angle.sin());
+        return (16.0 * plane::cos(node.place.angle), 16.0 * plane::sin(node.place.angle));
     }
     (x / length * 16.0, y / length * 16.0)
 }

@@ -19,6 +19,7 @@ use super::{
     Moment, Tale,
 };
 use crate::{
+    plane,
     source::{
         history::{History, Hop, HopEnd, MarkKind},
         picture::Picture,
@@ -283,7 +284,7 @@ impl Drawing<'_> {
     fn arrow(&mut self, hop: &Hop, layer: Layer) {
         let (x, y) = (self.x(hop.from), self.places.y(hop.sent_at));
         let (dx, dy) = (self.x(hop.to) - x, self.places.y(ended(hop)) - y);
-        let long = dx.hypot(dy).max(1.0);
+        let long = plane::hypot(dx, dy).max(1.0);
         let (ux, uy) = (dx / long, dy / long);
         // A point on the way, and one beside it.
         let point = |far: f64, side: f64| (x + ux * far - uy * side, y + uy * far + ux * side);

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::{Screen, at, beliefs, clear_point, middle};
 use crate::{
     model::{Side, Tool},
+    plane,
     scene::{NodeGlyph, id_of, way},
     t,
 };
@@ -104,7 +105,7 @@ pub(super) fn cut(s: Screen<'_>, a: HostIdx, b: HostIdx) -> Option<(Html, Html)>
                 if !both {
                     // The way in which nothing passes.
                     <title>{ t!(s.words, "cut-one-way", from = a.port.to_string(), to = b.port.to_string()) }</title>
-                    <path transform={format!("rotate({:.0})", dy.atan2(dx).to_degrees())} d="M15 0h11M21 -5l6 5l-6 5" />
+                    <path transform={format!("rotate({:.0})", plane::atan2(dy, dx).to_degrees())} d="M15 0h11M21 -5l6 5l-6 5" />
                 }
             </g>
         </g>
