@@ -9,7 +9,7 @@ use slotscope_core::{
     slot::{Slot, checksum, hashed_part, key_slot},
 };
 
-use super::{Cmd, ConsoleMsg, Page, Tab, act::address};
+use super::{Cmd, ConsoleMsg, Page, Tab, act::address, addresses::Addresses};
 use crate::{
     scene::{id_of, redirected},
     source::picture::Picture,
@@ -43,6 +43,8 @@ pub enum Trouble {
     Quotes,
     /// No machine listens at that port.
     NoSuchPort,
+    /// Somebody's own cluster has no server at that host and port.
+    NoSuchAddress,
     /// A server runs there already.
     PortTaken,
 }
@@ -123,17 +125,6 @@ fn filled_in(line: &str, picture: &Picture) -> String {
     };
     let name = if line.contains("--cluster") { port.to_string() } else { format!("@{at}") };
     filled_in(&format!("{before}{name}{after}"), picture)
-}
-
-/// The machine of somebody's own cluster that has this address there.
-fn by_own_name(picture: &Picture, host: &str, port: Option<u16>) -> Option<HostIdx> {
-    let is_address = host.parse::<std::net::IpAddr>().is_ok();
-    let short = if is_address { host } else { host.split('.').next().unwrap_or(host) };
-    let whole = port.map(|port| format!("{short}:{port}"));
-    picture.each().find(|at| {
-        let name = picture.hosts.get(usize::from(at.0)).and_then(|one| one.runs.own_name());
-        name.is_some_and(|name| name == short || Some(name) == whole.as_deref())
-    })
 }
 
 /// Splits a line into words, with `redis-cli` and its options taken off its front.
@@ -289,8 +280,14 @@ impl Page {
             }
             return;
         }
+        let addresses = Addresses::of(self);
         if line.manages {
             let mut words = line.words.clone();
+            for word in &mut words {
+                if let Some(server) = addresses.server_at(word) {
+                    *word = address(self.run.picture.port(server));
+                }
+            }
             // Which cluster is meant goes without saying here.
             if words.len() == 1
                 && words[0] != "help"
@@ -303,10 +300,13 @@ impl Page {
             self.play.playing = true;
             return;
         }
-        let own =
-            line.host.as_ref().and_then(|host| by_own_name(&self.run.picture, host, line.port));
+        let host = line.host.as_deref();
+        let own = host.and_then(|host| addresses.server(host, line.port));
         if own.is_some() {
             self.run.selected = own;
+        } else if host.is_some_and(|host| !addresses.is_local(host)) {
+            self.console.trouble = Some(Trouble::NoSuchAddress);
+            return;
         } else if let Some(port) = line.port {
             let Some(host) = self.run.picture.by_port(port) else {
                 self.console.trouble = Some(Trouble::NoSuchPort);

@@ -4,6 +4,7 @@
 //! address, the clipboard, storage, the network) comes back as data in a list of [`Cmd`].
 
 mod act;
+mod addresses;
 mod answer;
 mod attach;
 mod clicker;

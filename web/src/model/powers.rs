@@ -77,6 +77,8 @@ pub enum Asks {
     OneWay,
     /// Two servers on one machine, which crashes.
     Machine,
+    /// A machine of somebody's own cluster crashes, with all its servers.
+    OwnMachine,
     /// Another program that writes.
     Program,
     /// A directive, by its place in [`SETTINGS`].
@@ -101,6 +103,7 @@ impl Asks {
             Self::Lossy => "lossy",
             Self::OneWay => "one-way",
             Self::Machine => "machine",
+            Self::OwnMachine => "own-machine",
             Self::Program => "program",
             Self::Setting(_) => "setting",
             Self::Rule => "rule",
@@ -113,6 +116,8 @@ impl Asks {
 pub enum Gap {
     /// One of these servers.
     Server(Vec<u16>),
+    /// A machine of somebody's own cluster.
+    Machine,
     /// A number from here to there.
     Number(u32, u32),
     /// One of these; the words behind `choice-` say what each means.
@@ -157,7 +162,9 @@ impl Form {
     /// A sentence with sensible words in its gaps.
     #[must_use]
     pub fn new(asks: Asks, page: &Page) -> Self {
-        let picture = &page.run.picture;
+        let (picture, machines) = (&page.run.picture, page.machines());
+        let asks =
+            if asks == Asks::Machine && !machines.is_empty() { Asks::OwnMachine } else { asks };
         let role = |at: HostIdx| page.run.scene.node(at).map(|node| node.role);
         let selected = page.run.selected.filter(|at| picture.here().any(|here| here == *at));
         let port =
@@ -209,6 +216,10 @@ impl Form {
             Asks::Lossy => vec![port(first), port(other(first, None)), "30".into()],
             Asks::OneWay => vec![port(first), port(other(first, None))],
             Asks::Machine => vec![port(first), port(other(first, Some(Role::Voter)))],
+            Asks::OwnMachine => {
+                let chosen = machines.iter().find(|(_, on)| on.iter().any(|at| Some(*at) == first));
+                vec![chosen.or(machines.first()).map(|(name, _)| name.clone()).unwrap_or_default()]
+            }
             Asks::Program => vec!["100".into(), KEYS[0].into(), WAITS[1].into()],
             Asks::Setting(at) => {
                 let (name, values) = SETTINGS[at.min(SETTINGS.len() - 1)];
@@ -242,6 +253,7 @@ impl Form {
             Asks::Size => vec![Gap::Number(1, 50), Gap::Number(0, 3)],
             Asks::Own => Vec::new(),
             Asks::Rule => vec![Gap::Rule],
+            Asks::OwnMachine => vec![Gap::Machine],
             Asks::Slow => vec![all(), all(), Gap::Number(0, 10_000)],
             Asks::Lossy => vec![all(), all(), Gap::Number(0, 100)],
             Asks::OneWay | Asks::Machine => vec![all(), all()],
@@ -330,11 +342,11 @@ impl Form {
                 let (a, b) = two()?;
                 Outcome::Do(vec![Action::Cut(a, b)])
             }
-            Asks::Machine => {
-                let (a, b) = two()?;
-                let living = [a, b].into_iter().filter(|at| picture.is_up(*at));
-                Outcome::Do(living.map(Action::Kill).collect())
-            }
+            Asks::Machine => crash(picture, &<[_; 2]>::from(two()?)),
+            Asks::OwnMachine => crash(
+                picture,
+                &page.machines().iter().find(|(name, _)| Some(&**name) == text(0))?.1,
+            ),
             Asks::Program => {
                 Outcome::Do(vec![Action::App(application(page, number(0)?, text(1), text(2)))])
             }
@@ -352,6 +364,11 @@ impl Form {
             }
         })
     }
+}
+
+/// Servers die at the same moment.
+fn crash(picture: &Picture, servers: &[HostIdx]) -> Outcome {
+    Outcome::Do(servers.iter().copied().filter(|at| picture.is_up(*at)).map(Action::Kill).collect())
 }
 
 /// One more application that writes: how often, to which keys, and whether it waits for a replica.

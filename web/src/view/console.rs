@@ -285,6 +285,7 @@ fn trouble(s: Screen<'_>) -> Html {
         None => return Html::default(),
         Some(Trouble::Quotes) => t!(w, "console-quotes"),
         Some(Trouble::NoSuchPort) => t!(w, "console-no-port"),
+        Some(Trouble::NoSuchAddress) => t!(w, "console-no-address"),
         Some(Trouble::PortTaken) => t!(w, "console-port-taken"),
     };
     html! { <p class="console-trouble" role="alert" data-testid="console-trouble">{ text }</p> }

@@ -368,6 +368,14 @@ fn field(s: Screen<'_>, at: usize, gap: &Gap, value: &str) -> Html {
             };
         }
         Gap::Server(ports) => ports.iter().map(|p| (p.to_string(), p.to_string())).collect(),
+        Gap::Machine => {
+            let named = |(name, servers): (String, Vec<_>)| {
+                let ports: Vec<_> =
+                    servers.iter().map(|at| s.run.picture.port(*at).to_string()).collect();
+                (name.clone(), format!("{name} ({})", ports.join(", ")))
+            };
+            s.page.machines().into_iter().map(named).collect()
+        }
         Gap::Rule => {
             let rules = GUARDS.iter().filter(|guard| **guard != "nothing");
             rules.map(|guard| ((*guard).into(), reason::rule(s.words, guard))).collect()

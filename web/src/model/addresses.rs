@@ -1,0 +1,178 @@
+//! Where are the servers of somebody's own cluster, in their owner's words?
+//!
+//! On the stage each has a port of `127.0.0.1`. The pasted text knows their addresses and host names; a link
+//! carries only the names that stand on the stage.
+
+use slotscope_core::{cluster::nodes_conf::copied, sim::HostIdx};
+
+use super::Page;
+
+/// Where `redis-cli` connects unless it is told a port.
+const USUAL_PORT: u16 = 6379;
+
+/// One way to reach a server.
+#[derive(Debug)]
+struct Address {
+    server: HostIdx,
+    host: String,
+    /// `None` where all have the same one, and a link does not say which.
+    port: Option<u16>,
+}
+
+/// All of them; the first of each server names its machine.
+#[derive(Debug)]
+pub(super) struct Addresses(Vec<Address>);
+
+impl Addresses {
+    pub(super) fn of(page: &Page) -> Self {
+        let (picture, mut all) = (&page.run.picture, Vec::new());
+        for node in copied::find(&page.pasted).map(|found| found.nodes).unwrap_or_default() {
+            let Some(server) = picture.ids.get(&node.id).copied() else { continue };
+            let ip = node.endpoint.ip.map(|ip| ip.to_string());
+            for host in [ip.unwrap_or_default(), node.endpoint.hostname] {
+                all.push(Address { server, host, port: Some(node.endpoint.port) });
+            }
+        }
+        for (server, one) in picture.each().zip(&picture.hosts) {
+            let Some(name) = one.runs.own_name() else { continue };
+            // Many colons without brackets are one address of IPv6.
+            let is_bare = name.contains("::") && !name.contains(']');
+            let (host, port) = split(name).filter(|_| !is_bare).unzip();
+            let pasted = all.iter().find(|one| one.server == server).and_then(|one| one.port);
+            all.push(Address { server, host: host.unwrap_or(name).into(), port: port.or(pasted) });
+        }
+        all.retain(|one| !one.host.is_empty());
+        Self(all)
+    }
+
+    /// Whether this is nobody's own cluster, or `host` means this computer: then a port is one of the stage.
+    pub(super) fn is_local(&self, host: &str) -> bool {
+        self.0.is_empty() || matches!(host, "127.0.0.1" | "localhost")
+    }
+
+    /// The server at this host and port.
+    pub(super) fn server(&self, host: &str, port: Option<u16>) -> Option<HostIdx> {
+        // A name on the stage is the first label of a longer one.
+        let is_there = |one: &&Address| {
+            host.strip_prefix(&one.host)
+                .is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+        };
+        let port = port.unwrap_or(USUAL_PORT);
+        let found = self.0.iter().filter(is_there).find(|one| one.port.unwrap_or(port) == port);
+        found.map(|one| one.server)
+    }
+
+    /// The server at `10.0.0.2:6379`.
+    pub(super) fn server_at(&self, word: &str) -> Option<HostIdx> {
+        split(word).and_then(|(host, port)| self.server(host, Some(port)))
+    }
+
+    /// The machine of a server.
+    pub(super) fn machine(&self, server: HostIdx) -> Option<&str> {
+        self.0.iter().find(|one| one.server == server).map(|one| one.host.as_str())
+    }
+}
+
+/// `10.0.0.2:6379`, `[::1]:6379`
+fn split(address: &str) -> Option<(&str, u16)> {
+    let (host, port) = address.rsplit_once(':')?;
+    Some((host.trim_start_matches('[').trim_end_matches(']'), port.parse().ok()?))
+}
+
+impl Page {
+    /// The machines of somebody's own cluster, each with its servers. Nothing, if its addresses do not tell
+    /// machines apart.
+    #[must_use]
+    pub fn machines(&self) -> Vec<(String, Vec<HostIdx>)> {
+        let addresses = Addresses::of(self);
+        let mut machines: Vec<(String, Vec<HostIdx>)> = Vec::new();
+        for server in self.run.picture.here() {
+            let Some(name) = addresses.machine(server) else { continue };
+            match machines.iter_mut().find(|(known, _)| known == name) {
+                Some((_, servers)) => servers.push(server),
+                None => machines.push((name.into(), vec![server])),
+            }
+        }
+        if machines.len() > 1 { machines } else { Vec::new() }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use slotscope_core::sim::Action;
+
+    use super::*;
+    use crate::model::{Asks, Cmd, ConsoleMsg, FormMsg, Msg, Parcel, Settings, Trouble};
+
+    /// Three machines, each with a master and the replica of another; `step` is between their ports.
+    fn pasted(step: u16) -> Page {
+        let id = |n: u16| format!("{}", n + 1).repeat(40);
+        let slots = ["0-5460", "5461-10922", "10923-16383"];
+        let line = |n: u16| {
+            let (machine, port) = (n % 3, 6379 + n / 3 + n % 3 * step);
+            let (role, slots) = match n {
+                0 => ("myself,master -".into(), slots[0]),
+                1 | 2 => ("master -".into(), slots[usize::from(n)]),
+                _ => (format!("slave {}", id((n + 1) % 3)), ""),
+            };
+            let at = format!("10.0.0.{}:{port}@1{port}", machine + 1);
+            format!("{} {at} {role} 0 0 {} connected {slots}\n", id(n), machine + 1)
+        };
+        let mut page = Page::new(Settings::default(), 42).unwrap();
+        page.update(Msg::Went("#/lab".into()));
+        page.update(Msg::Form(FormMsg::Opened(Asks::Own)));
+        page.update(Msg::Form(FormMsg::Filled(0, (0..6).map(line).collect())));
+        page.update(Msg::Form(FormMsg::Done));
+        page
+    }
+
+    fn by_link(page: &mut Page) -> Page {
+        let Some(Cmd::CopyLink(link)) = page.update(Msg::Shared(Parcel::Run)).pop() else {
+            panic!("no link")
+        };
+        let mut other = Page::new(Settings::default(), 1).unwrap();
+        other.update(Msg::Went(link));
+        other
+    }
+
+    fn named(page: &Page, digit: &str) -> HostIdx {
+        page.run.picture.ids.get(&digit.repeat(40).parse().unwrap()).copied().unwrap()
+    }
+
+    fn typed(page: &mut Page, line: &str) -> Option<Action> {
+        page.update(Msg::Console(ConsoleMsg::Ready(line.into())));
+        page.run.sim.world().journal().last().map(|entry| entry.action.clone())
+    }
+
+    #[test]
+    fn servers_that_share_an_address_die_together() {
+        for mut page in [pasted(0), pasted(10), by_link(&mut pasted(0))] {
+            page.update(Msg::NodeChosen(named(&page, "5")));
+            page.update(Msg::Form(FormMsg::Opened(Asks::Machine)));
+            assert_eq!(page.run.form.as_ref().unwrap().values, ["10.0.0.2"]);
+            page.update(Msg::Form(FormMsg::Done));
+            let dead = page.run.picture.here().filter(|at| !page.run.picture.is_up(*at));
+            assert_eq!(dead.collect::<Vec<_>>(), [named(&page, "2"), named(&page, "5")]);
+        }
+    }
+
+    #[test]
+    fn the_owners_addresses_work_in_the_console() {
+        for (mut page, port) in
+            [(pasted(0), 6380), (pasted(10), 6390), (by_link(&mut pasted(0)), 6380)]
+        {
+            // Nobody is there: no other server answers in its place.
+            assert_eq!(typed(&mut page, "redis-cli -h 10.0.0.9 -p 6379 PING"), None);
+            assert_eq!(page.console.trouble, Some(Trouble::NoSuchAddress));
+            let ping = |digit| Some(Action::Command(named(&page, digit), vec!["PING".into()]));
+            let (first, fifth) = (ping("1"), ping("5"));
+            assert_eq!(typed(&mut page, &format!("redis-cli -h 10.0.0.2 -p {port} PING")), fifth);
+            assert_eq!(typed(&mut page, "redis-cli -h 10.0.0.1 PING"), first);
+            let there = format!("127.0.0.1:{}", page.run.picture.port(named(&page, "5")));
+            assert_eq!(
+                typed(&mut page, &format!("redis-cli --cluster check 10.0.0.2:{port}")),
+                Some(Action::Manage(vec!["check".into(), there]))
+            );
+        }
+    }
+}
