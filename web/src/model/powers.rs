@@ -423,29 +423,22 @@ impl Page {
         owner.map(|owner| self.run.picture.port(owner))
     }
 
-    /// The value of a directive, as it was last set.
+    /// The value of a directive on the selected server, or on the first that runs.
     #[must_use]
     pub fn setting(&self, name: &str) -> String {
-        let past = self.run.sim.history().until(self.run.picture.now).iter().rev();
-        let set = past.filter_map(|record| match &record.what {
-            slotscope_core::sim::What::Did(Action::Command(_, words)) => match words.as_slice() {
-                [config, set, of, value] if config == "CONFIG" && set == "SET" && of == name => {
-                    Some(value.clone())
-                }
-                _ => None,
-            },
-            _ => None,
-        });
-        let planned = || {
-            let config = &self.run.sim.world().plan().config;
-            config.iter().rev().find(|(of, _)| of == name).map(|(_, value)| value.clone())
+        let world = self.run.sim.world();
+        let value = |host| match world.directives(host) {
+            Some(config) => config.value(name),
+            None => world.directives_on_disk(host)?.value(name),
         };
-        let usual = || {
-            let config = slotscope_core::config::Config::default();
-            config.value(name).unwrap_or_default()
-        };
-        set.into_iter().next().or_else(planned).unwrap_or_else(usual)
+        self.console_node().and_then(value).unwrap_or_default()
     }
+}
+
+/// The value of a directive that nobody has set.
+#[must_use]
+pub fn usual(name: &str) -> String {
+    slotscope_core::config::Config::default().value(name).unwrap_or_default()
 }
 
 /// What a line of the cluster manager is for: of several subcommands the last.
@@ -459,4 +452,23 @@ pub fn job(words: &[String]) -> &str {
 #[must_use]
 pub fn is_stranger(picture: &Picture, at: HostIdx) -> bool {
     picture.view(at).is_some_and(|view| view.peers.len() <= 1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::{ConsoleMsg, Msg, Settings};
+
+    /// The defaults are those of `redis.conf`, and a value is the server's, however it was set.
+    #[test]
+    fn settings_show_what_a_server_has_beside_the_default() {
+        assert_eq!(SETTINGS.map(|(name, _)| usual(name)), ["15000", "yes", "no", "1", "10", "no"]);
+        let mut page = Page::new(Settings::default(), 42).unwrap();
+        page.update(Msg::Went("#/lab".into()));
+        let line = "redis-cli -p 7001 config set cluster-node-timeout 1234";
+        page.update(Msg::Console(ConsoleMsg::Ready(line.into())));
+        assert_eq!(page.setting("cluster-node-timeout"), "1234");
+        page.update(Msg::NodeChosen(HostIdx(2)));
+        assert_eq!(page.setting("cluster-node-timeout"), "5000");
+    }
 }

@@ -8,7 +8,9 @@ use yew::prelude::*;
 
 use super::{Screen, app::Event, own};
 use crate::{
-    model::{Asks, ClockMsg, Deed, Form, FormMsg, Gap, Group, Msg, SETTINGS, Tool, is_stranger},
+    model::{
+        Asks, ClockMsg, Deed, Form, FormMsg, Gap, Group, Msg, SETTINGS, Tool, is_stranger, usual,
+    },
     platform,
     scene::Role,
     t,
@@ -256,18 +258,14 @@ fn of_programs(s: Screen<'_>) -> Vec<Power> {
     ]
 }
 
+/// What tests call each of [`SETTINGS`], and the key of what it means.
+const SETTING_IDS: [&str; 6] =
+    ["set-timeout", "set-coverage", "set-reads", "set-barrier", "set-validity", "set-no-failover"];
+
 fn of_settings(s: Screen<'_>) -> Vec<Power> {
-    const IDS: [&str; 6] = [
-        "set-timeout",
-        "set-coverage",
-        "set-reads",
-        "set-barrier",
-        "set-validity",
-        "set-no-failover",
-    ];
     let power = |(at, (name, _)): (usize, &(&str, _))| {
-        let text = format!("{}\u{2002}{}", s.words.say(IDS[at], &[]), s.page.setting(name));
-        Power::asks(IDS[at], text, Asks::Setting(at), true)
+        let now = t!(s.words, "setting-now", value = s.page.setting(name), usual = usual(name));
+        Power::asks(SETTING_IDS[at], format!("{name}\n{now}"), Asks::Setting(at), true)
     };
     SETTINGS.iter().enumerate().map(power).collect()
 }
@@ -330,9 +328,10 @@ fn sentence(s: Screen<'_>, form: &Form) -> Html {
         }
     });
     let directive = match form.asks {
-        Asks::Setting(at) => {
-            SETTINGS.get(at).map(|(name, _)| html! { <p><code>{ *name }</code></p> })
-        }
+        Asks::Setting(at) => SETTINGS.get(at).zip(SETTING_IDS.get(at)).map(|((name, _), id)| {
+            let about = t!(w, "setting-about", what = w.say(id, &[]), usual = usual(name));
+            html! { <p class="directive"><code>{ *name }</code>{ about }</p> }
+        }),
         _ => None,
     };
     html! {
