@@ -41,7 +41,7 @@ pub use lesson::{
 pub use markdown::{LessonError, Loaded, load_dir, load_each, load_situations};
 #[cfg(feature = "parse")]
 pub use player::holds;
-pub use player::{Face, Leg, Made, Player, Press, Stop, You, texts};
+pub use player::{Face, Keyed, Leg, Made, Player, Press, Stop, You, texts};
 pub use predicate::refusal_id;
 pub use runner::{CheckReport, CheckState, ClauseReport, Moment, Runner};
 pub use situation::{About, Rule, Situation};

@@ -72,7 +72,7 @@ pub fn way(lesson: &str, presses: &[Press]) -> Vec<Leg> {
             Press::On => true,
             Press::Deed(at, _) => screen.leads.contains(at),
             Press::Answer(_) => screen.is_guess,
-            Press::Again => false,
+            Press::Again | Press::Line(_) => false,
         };
         if leaves {
             gate = 0;

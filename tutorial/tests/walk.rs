@@ -7,6 +7,7 @@
 #![expect(clippy::unwrap_used, clippy::panic, reason = "what helpers cannot do ends the test")]
 
 mod tasks;
+mod typed;
 
 use std::{collections::BTreeMap, path::Path, rc::Rc, time::Instant};
 

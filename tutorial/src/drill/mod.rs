@@ -8,6 +8,7 @@
 //! | `shift` | one run, step by step; `night` is its world, `seen` its monitoring, `shell` its terminal |
 //! | `judge` | what a repair is worth, from [`Findings`]; `trial` gets those from a world, the program also from real processes |
 //! | `debrief`, `postmortem` | what each line was worth, and the same as a text to copy |
+//! | `practice` | how the same terminal serves the task of a lesson |
 //! | `words` | all sentences that are the same in every drill |
 
 mod cast;
@@ -17,6 +18,7 @@ mod judge;
 mod night;
 pub mod own;
 mod postmortem;
+mod practice;
 mod script;
 mod seen;
 mod shell;
@@ -31,6 +33,7 @@ pub use debrief::{Debrief, Price, Turn};
 pub use folder::{Fault, Folder, of_month};
 pub use judge::{Again, Felt, Findings, Flaw, Judgement, Server, Setting, Verdict};
 pub use night::Scene;
+pub use practice::{Attempt, Echo, Practice};
 pub use script::{Aim, Blow, Job, Machine, Need, Rules, Script};
 pub use seen::{Second, Strip};
 pub use shell::Prompt;

@@ -5,6 +5,7 @@
 //! the next stop, and the page then shows the way there at its own speed. Equal presses make equal
 //! runs, so a list of presses is all that has to be kept of a reader's way.
 
+mod keyed;
 mod run;
 mod said;
 mod shown;
@@ -16,6 +17,7 @@ use serde::{Deserialize, Serialize};
 use slotscope_core::{sim::World, time::Instant};
 
 pub use self::{
+    keyed::Keyed,
     run::You,
     said::texts,
     way::{Leg, Made},
@@ -46,6 +48,8 @@ pub enum Press {
     Deed(usize, Filled),
     /// On to the next screen, where no button does something.
     On,
+    /// A line that was typed beside a task.
+    Line(Keyed),
 }
 
 /// What a stop shows.
@@ -322,6 +326,7 @@ impl Player {
                 self.note_typed(&deed.lines, &deed.acts, filled);
             }
             Press::On => self.on(&[], &Filled::new())?,
+            Press::Line(keyed) => self.key_in(keyed)?,
         }
         self.presses.push(press.clone());
         Ok(())

@@ -22,7 +22,7 @@ use crate::{
 const LONGEST_MS: u64 = 60_000;
 /// Between two presses so much time passes: each stop then has an instant of its own, and what is
 /// done after it does not belong to it.
-const BREATH_MS: u64 = 1;
+pub(super) const BREATH_MS: u64 = 1;
 /// As often as `redis-cli -c` follows.
 const REDIRECTIONS_MAX: usize = 5;
 

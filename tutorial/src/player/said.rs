@@ -39,7 +39,7 @@ impl Player {
                 let deeds = &self.screen(from).deeds;
                 deeds.iter().find(|deed| deed.task.is_none()).map(|deed| deed.label.clone())
             }),
-            (Press::Answer(_) | Press::Again, _) => of_way.clone(),
+            (Press::Answer(_) | Press::Again | Press::Line(_), _) => of_way.clone(),
         });
         said.unwrap_or_else(|| vec![Span::Text { text: screen.title.clone() }])
     }

@@ -114,7 +114,7 @@ impl Player {
                 screen.deeds.get(*at).is_some_and(|deed| deed.task.is_none())
             }
             (Press::Answer(_), Face::Asked(gate)) => screen.gates[gate].rule.is_empty(),
-            (Press::Answer(_) | Press::Again, _) => false,
+            (Press::Answer(_) | Press::Again | Press::Line(_), _) => false,
         }
     }
 

@@ -7,10 +7,12 @@ mod door {
     use std::cell::RefCell;
 
     use slotscope_drills::{Desk, Runs, report as told};
+    use slotscope_tutorial::drill::Practice;
     use wasm_bindgen::prelude::*;
 
     thread_local! {
         static DESK: RefCell<Desk> = RefCell::default();
+        static PRACTICE: RefCell<Practice> = RefCell::default();
         static RUNS: RefCell<Runs> = RefCell::default();
     }
 
@@ -20,6 +22,14 @@ mod door {
         let request = postcard::from_bytes(request).map_err(|error| error.to_string())?;
         let reply = DESK.with_borrow_mut(|desk| desk.serve(&request));
         postcard::to_allocvec(&reply).map_err(|error| error.to_string())
+    }
+
+    /// Runs a line that was typed beside a lesson.
+    #[wasm_bindgen]
+    pub fn obey(attempt: &[u8]) -> Result<Vec<u8>, String> {
+        let attempt = postcard::from_bytes(attempt).map_err(|error| error.to_string())?;
+        let echo = PRACTICE.with_borrow_mut(|practice| practice.obey(attempt))?;
+        postcard::to_allocvec(&echo).map_err(|error| error.to_string())
     }
 
     /// All drills, as JSON.

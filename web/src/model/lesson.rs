@@ -14,7 +14,7 @@ use slotscope_tutorial::{
 
 use super::{
     Asks, Cmd, Errand, Form, Group, LessonMsg, Motion, Notice, Page, Progress, Route, Run, Tab,
-    Tempo, TempoWhy,
+    Tempo, TempoWhy, Typing,
 };
 use crate::{
     scene::{
@@ -44,6 +44,8 @@ pub struct LessonState {
     pub was_passed: bool,
     /// A press is being worked on.
     pub working: bool,
+    /// The terminal beside a task.
+    pub typing: Typing,
     /// The server under the pointer.
     pub pointed: Option<u16>,
     /// The pointer has moved since the words came. Before that it lies where the last button was.
@@ -513,7 +515,7 @@ impl Page {
         let presses = player.presses().get(..at).unwrap_or_default();
         if let Ok(mut player) = Player::replay(lesson, presses) {
             player.remember(ticks);
-            self.lesson.player = Some(player);
+            (self.lesson.player, self.lesson.typing) = (Some(player), Typing::default());
             self.stand();
         }
         self.keep_progress()

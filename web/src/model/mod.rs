@@ -30,6 +30,7 @@ mod runs;
 mod settings;
 mod share;
 mod turning;
+mod typing;
 mod update;
 
 pub use act::{Deed, Side, Tool, manager_line, spelt_out};
@@ -55,6 +56,7 @@ pub use run::{Beside, Judgement, Run};
 pub use settings::{Settings, Theme};
 pub use share::Parcel;
 pub use turning::Turning;
+pub use typing::{Typing, TypingMsg};
 
 use slotscope_core::{
     explain::Why,

@@ -5,7 +5,7 @@ use slotscope_tutorial::{Entry, Lesson, Press, Situation};
 
 use super::{
     Asks, Deed, DrillMsg, Group, Keepsake, LogMsg, Luggage, Notice, Overlay, Parcel, Route, Speed,
-    Status, Tab, Wish, Word,
+    Status, Tab, TypingMsg, Wish, Word,
 };
 use crate::{source::report::Report, words::Lang};
 
@@ -107,6 +107,8 @@ pub enum Msg {
     Console(ConsoleMsg),
     /// Something about the lesson.
     Lesson(LessonMsg),
+    /// Something about the terminal beside its task.
+    Typing(TypingMsg),
     /// The window became narrow, or wide.
     Resized {
         /// That of a phone.
@@ -243,6 +245,8 @@ pub enum Cmd {
     Readdress(String),
     /// Bring the newest part of a drill into sight, and give the focus to the element with this id.
     ShowDrill(Option<String>),
+    /// Have the shell run a line of a lesson: a packed `Attempt`.
+    Obey(Vec<u8>),
     /// Save this text under this name.
     Save(String, String),
     /// Make this file and save it.

@@ -218,6 +218,7 @@ impl Page {
             Msg::Clock(msg) => self.clock(msg),
             Msg::Console(msg) => return self.console(msg),
             Msg::Lesson(msg) => return self.in_lesson(msg),
+            Msg::Typing(msg) => return self.in_terminal(msg),
         }
         Vec::new()
     }
@@ -369,6 +370,7 @@ impl Page {
             self.play = Playback { clock_us: self.play.clock_us, ..Playback::default() };
         }
         self.drills.went(&route);
+        self.lesson.typing.leave();
         self.route = route.clone();
         let mut cmds = Vec::from_iter(route.needs(self.settings.lang));
         match route {

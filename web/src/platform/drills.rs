@@ -28,6 +28,11 @@ impl DrillWorker {
         // Bytes can always be sent.
         self.worker.post_message(&Uint8Array::from(request)).unwrap_or(());
     }
+
+    /// Hands it a line that was typed beside a lesson.
+    pub fn obey(&self, attempt: &[u8]) {
+        self.worker.post_message(&js_sys::Array::of1(&Uint8Array::from(attempt))).unwrap_or(());
+    }
 }
 
 impl Drop for DrillWorker {

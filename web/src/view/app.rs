@@ -8,7 +8,7 @@ use slotscope_tutorial::{Entry, Press};
 use wasm_bindgen_futures::spawn_local;
 use yew::{html::Scope, prelude::*};
 
-use super::{Screen, drills, explain, files, keys, shell};
+use super::{Screen, drills, explain, files, keys, shell, terminal};
 use crate::{
     model::{
         Asked, ClockMsg, Cmd, DRILLS_KEY, DrillMsg, LessonMsg, LogMsg, Luggage, Msg, Notice, Page,
@@ -47,6 +47,8 @@ pub(crate) enum Event {
     Brought(Vec<platform::Brought>),
     /// Something was done to the screen of a drill: the wish that it means, if any.
     InDrill(Option<String>),
+    /// An arrow key in the line beside a task.
+    Recalls { is_earlier: bool },
 }
 
 /// What the page opens with: the messages of the reader's language.
@@ -77,6 +79,7 @@ pub(crate) struct App {
     notice: Option<Timeout>,
     logs: explain::Desk,
     drills: drills::Desk,
+    terminal: terminal::Desk,
     /// The ready situations are on the screen.
     on_shelf: bool,
     /// Where the page of a class that holds this one was last told that it is.
@@ -176,6 +179,7 @@ impl Component for App {
             notice: None,
             logs: explain::Desk::default(),
             drills: drills::Desk::default(),
+            terminal: terminal::Desk::default(),
             on_shelf: false,
             place: None,
             read: (0, Tab::Node, None, 0),
@@ -223,6 +227,10 @@ impl Component for App {
             Event::Brought(files) => self.bring(ctx, files),
             Event::InDrill(None) => return false,
             Event::InDrill(Some(wish)) => self.say(ctx, Msg::Drill(DrillMsg::Wished(wish))),
+            Event::Recalls { is_earlier } => {
+                terminal::recall(is_earlier, &mut self.page);
+                return false;
+            }
             Event::Spoke(lang, text) => {
                 if lang == self.asked {
                     self.words = Words::read(lang, text);
@@ -261,6 +269,7 @@ impl Component for App {
             platform::scroll_to_top(".reading");
             // Answers stand below what was asked.
             platform::scroll_to_end(".terminal");
+            platform::scroll_to_end(".words:has(.typing :focus)");
             // On a phone the terminal lies below the buttons, and a task is about its answer.
             platform::scroll_to_end(".words:has(.terminal.steady:not(.empty)):has(.picked)");
         }
@@ -333,6 +342,7 @@ impl App {
     fn say(&mut self, ctx: &Context<Self>, msg: Msg) {
         let told = self.page.notice.clone();
         let cmds = self.page.update(msg);
+        self.terminal.tidy(&self.page);
         if self.page.notice != told {
             // The clock of the last notice does not take this one away.
             self.notice = None;
@@ -405,6 +415,7 @@ impl App {
             Cmd::Address(fragment) => platform::go_to(&fragment),
             Cmd::Readdress(fragment) => platform::readdress(&fragment),
             Cmd::ShowDrill(focus) => self.drills.arrives(focus),
+            Cmd::Obey(attempt) => self.terminal.ask(&attempt, ctx.link()),
             Cmd::Save(name, text) => platform::save(&name, text.as_bytes()),
             Cmd::Make(what) => files::save(what, &self.page, &self.words),
             Cmd::Copy(text) => copy(ctx, &text),

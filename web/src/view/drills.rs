@@ -102,7 +102,7 @@ fn grant(wish: String, history: &RefCell<Typed>) -> Option<String> {
 }
 
 /// The wish of a key that was pressed in the terminal's line.
-fn of_key(key: &KeyboardEvent) -> Option<&'static str> {
+pub(super) fn of_key(key: &KeyboardEvent) -> Option<&'static str> {
     platform::attribute_at(key, "id").filter(|id| id == LINE && !key.is_composing())?;
     match key.key().as_str() {
         "ArrowUp" => Some("earlier"),

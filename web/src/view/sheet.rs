@@ -59,6 +59,7 @@ pub(super) fn sheet(s: Screen<'_>, canvas: &NodeRef) -> Html {
                     if lesson.working { <p class="working">{ t!(s.words, "working") }</p> }
                 </div>
                 { terminal::terminal(s, step, stop) }
+                { terminal::entry(s) }
                 { foot(s, stop) }
             </main>
             { stage::stage(s, canvas) }
@@ -90,7 +91,9 @@ const fn face_id(face: Face) -> &'static str {
 fn told(s: Screen<'_>, step: &Step, stop: &Stop) -> Html {
     let say = |text: &Text| spans(s, stop, text);
     let lesson = &s.page.lesson;
-    if let Some((player, to)) = lesson.player.as_ref().zip(lesson.way_to()) {
+    // Whoever types keeps the task in sight.
+    let is_pressed = |player: &&Player| !matches!(player.presses().last(), Some(Press::Line(_)));
+    if let Some((player, to)) = lesson.player.as_ref().filter(is_pressed).zip(lesson.way_to()) {
         return html! { <h1 class="say" data-testid="meanwhile">{ say(&player.meanwhile(to)) }</h1> };
     }
     if !stop.found {

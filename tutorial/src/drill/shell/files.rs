@@ -105,7 +105,7 @@ impl Line<'_> {
         let (port, rest) =
             self.place(path).map_err(|_| self.words.with("rm-needed", &[("name", &path)]))?;
         let host = self.machine(port)?;
-        if rest.split('/').next() != Some("old") || rest.contains("..") {
+        if !matches!(rest.split('/').next(), Some("old" | "old.log")) || rest.contains("..") {
             return Err(self.words.with("rm-needed", &[("name", &path)]));
         }
         if !self.is_full(host) {

@@ -8,7 +8,10 @@ use slotscope_core::{
 };
 
 use super::{Line, Printed, Took};
-use crate::drill::{clock, script, seen::Logged};
+use crate::{
+    Keyed,
+    drill::{clock, script, seen::Logged},
+};
 
 /// `app` looks back so far.
 const APP_MS: u64 = 10_000;
@@ -54,7 +57,13 @@ impl Line<'_> {
             ("sleep" | "wait", [time]) => {
                 let ms = script::ms(time).or_else(|_| script::ms(&format!("{time}s")));
                 let ms = ms.map_err(|_| self.words.say("usage-sleep"))?;
-                self.night.wait(ms.min(self.night.left_ms()));
+                // Beside a lesson, what is too long need not be played to its end to be refused.
+                let most = if self.shell.is_practice {
+                    Keyed::LASTS_MAX_MS + 1
+                } else {
+                    self.night.left_ms()
+                };
+                self.night.wait(ms.min(most));
                 return Ok(String::new());
             }
             ("ping" | "jobs", _) => return Err(self.usage(name)),
@@ -64,6 +73,29 @@ impl Line<'_> {
         };
         self.took = Took::Time;
         Ok(printed)
+    }
+
+    /// `redis-server 7002.conf`, `kill -9 7002`: a port stands for the number of its process.
+    pub(super) fn process(&mut self, name: &str, words: &[&str]) -> Printed {
+        let (signals, named): (Vec<&str>, Vec<&str>) =
+            words.iter().partition(|word| word.starts_with('-'));
+        let port = named.iter().find_map(|word| self.port(word).ok());
+        let first = self.night.drill.script.ports()[0];
+        let port = port.ok_or_else(|| self.words.count("practice-process", first))?;
+        let host = self.machine(port)?;
+        let action = match (name, signals.as_slice()) {
+            ("kill", [] | ["-15" | "-TERM"]) => return self.service("stop", port),
+            ("kill", ["-9" | "-KILL"]) => Action::Kill(host),
+            ("kill", ["-STOP"]) => Action::Freeze(host),
+            ("kill", ["-CONT"]) => Action::Thaw(host),
+            ("kill", _) => return Err(self.words.count("practice-process", first)),
+            _ => return self.service("start", port),
+        };
+        if !self.night.is_up(host) {
+            return Err(self.words.count("stopped-already", port));
+        }
+        self.night.act(action);
+        Ok(String::new())
     }
 
     /// The port that a word names: `7002`, `redis-7002`, `127.0.0.1:7002`.

@@ -51,6 +51,8 @@ pub(super) enum Took {
 pub(super) struct Shell {
     prompt: Prompt,
     variables: BTreeMap<String, String>,
+    /// It stands beside a lesson, whose lines start and kill processes as on one's own computer.
+    is_practice: bool,
 }
 
 /// One line while it runs.
@@ -89,6 +91,14 @@ impl fmt::Display for Prompt {
 impl Shell {
     pub(super) const fn prompt(&self) -> Prompt {
         self.prompt
+    }
+
+    /// From now on it stands beside a lesson, in which the cluster manager waits for an answer or not.
+    pub(super) fn practise(&mut self, is_asked: bool) {
+        self.is_practice = true;
+        if is_asked || self.prompt == Prompt::Answer {
+            self.prompt = if is_asked { Prompt::Answer } else { Prompt::Shell };
+        }
     }
 
     /// Runs a line; what the terminal shows for it.
@@ -221,6 +231,12 @@ impl Line<'_> {
         // A phone begins a line with a capital.
         let name = name.to_ascii_lowercase();
         match name.as_str() {
+            "help" | "man" | "?" if self.shell.is_practice => {
+                Ok(self.words.count("practice-help", self.night.drill.script.ports()[0]))
+            }
+            "kill" | "redis-server" | "valkey-server" if self.shell.is_practice => {
+                self.process(&name, rest)
+            }
             "help" | "man" | "?" => Ok(self.words.say("help")),
             "sudo" | "export" | "time" => self.command(rest, pipes),
             "echo" => {

@@ -1,0 +1,97 @@
+//! The terminal of the drills beside the task of a lesson.
+//!
+//! A line runs in a replay of the lesson's run. What it did there comes back as actions, which the lesson's
+//! player does once more: so the player needs no shell, and a check sees them like those of a button.
+
+use std::rc::Rc;
+
+use serde::{Deserialize, Serialize};
+use slotscope_core::{
+    sim::{Plan, Terminal, TimedAction},
+    time::Instant,
+};
+
+use super::{Blow, Cast, Drill, Script, Source, Story, Words, night::Night, shell::Shell};
+use crate::{Keyed, Lang};
+
+/// After a change the others need a moment to hear of it. A look takes no time.
+const SETTLES_MS: u64 = 1000;
+/// No line is longer, in characters: it is kept with the reader's progress.
+const LINE_MAX: usize = 500;
+
+/// A line, and the run that it is typed into.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Attempt {
+    /// What was typed.
+    pub line: String,
+    /// The id of the reader's language.
+    pub lang: String,
+    /// Whether the shell begins anew: without variables, and outside of `redis-cli`.
+    pub is_first: bool,
+    /// The world.
+    pub plan: Plan,
+    /// All that was done to it.
+    pub journal: Vec<TimedAction>,
+    /// The moment of the line; nothing in the journal is later.
+    pub at: Instant,
+}
+
+/// What came of a line.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Echo {
+    /// What the lesson's player is to do.
+    pub keyed: Keyed,
+    /// What the terminal printed.
+    pub said: String,
+    /// What stands before the next line.
+    pub prompt: String,
+}
+
+/// The shell between two lines.
+#[derive(Debug, Default)]
+pub struct Practice(Shell);
+
+impl Practice {
+    /// Runs a line.
+    ///
+    /// # Errors
+    /// The world does not start, in words.
+    pub fn obey(&mut self, attempt: Attempt) -> Result<Echo, String> {
+        let Attempt { line, lang, is_first, plan, journal, at } = attempt;
+        let words = Words(Lang::of_id(&lang).unwrap_or(Lang::FIRST));
+        let done = journal.len();
+        let mut night = Night::fall(Rc::new(drill(plan, journal, at, words)))?;
+        let mut shell = if is_first { Shell::default() } else { self.0.clone() };
+        // A button may have been pressed since the manager asked.
+        shell.practise(night.world.terminal() == Terminal::Asks);
+        self.0 = shell.clone();
+        let line = line.trim().replace(char::is_control, " ");
+        let mut keyed = Keyed { line: line.chars().take(LINE_MAX).collect(), ..Keyed::default() };
+        let mut said = words.count("line-too-long", LINE_MAX);
+        if keyed.line == line {
+            night.seen.printed.clear();
+            said = shell.obey(&line, &mut night).0;
+            let has_waited = night.now().ms_since(at) >= SETTLES_MS;
+            night.wait(if night.deeds > 0 && !has_waited { SETTLES_MS } else { 0 });
+            let since = |then: Instant| then.as_micros() - at.as_micros();
+            if night.now().ms_since(at) > Keyed::LASTS_MAX_MS {
+                said = words.count("practice-too-long", Keyed::LASTS_MAX_MS / 1000);
+            } else {
+                let new = night.world.journal().iter().skip(done);
+                keyed.actions = new.map(|one| (since(one.at), one.action.clone())).collect();
+                keyed.lasts_us = since(night.now());
+                self.0 = shell;
+            }
+        }
+        Ok(Echo { keyed, said, prompt: self.0.prompt().to_string() })
+    }
+}
+
+/// A run as a drill without a story, whose alert is now.
+fn drill(plan: Plan, journal: Vec<TimedAction>, at: Instant, words: Words) -> Drill {
+    let blow = |TimedAction { at, action }| Blow { at, action, job: None };
+    let blows = journal.into_iter().map(blow).collect();
+    let script = Script { blows, open: at, ..Script::of(plan) };
+    let (source, cast) = (Source::Folder(String::new()), Cast::default());
+    Drill { source, cast, script, story: Story::default(), words, good: Vec::new() }
+}

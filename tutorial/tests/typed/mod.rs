@@ -1,0 +1,109 @@
+//! Does the terminal beside a task take what lessons print, and does a typed line do what it did in the shell?
+
+use std::{collections::BTreeSet, path::Path, rc::Rc};
+
+use slotscope_core::sim::Action;
+use slotscope_tutorial::{
+    Face, Lang, Leg, Lesson, Player, Press,
+    drill::{Echo, Practice},
+    load_dir,
+};
+
+fn lessons() -> Vec<Rc<Lesson>> {
+    let all = load_dir(&Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons")).unwrap();
+    all.into_iter().filter(|(lang, _)| lang == "en").map(|(_, one)| Rc::new(one)).collect()
+}
+
+fn at(id: &str, screen: &str) -> Player {
+    let lesson = lessons().into_iter().find(|lesson| lesson.id == id).unwrap();
+    Player::follow(&lesson, &[Leg::at(screen)]).unwrap()
+}
+
+fn typed(player: &mut Player, shell: &mut Practice, line: &str) -> Echo {
+    let echo = shell.obey(player.attempt(line, Lang::En, false)).unwrap();
+    player.press(&Press::Line(echo.keyed.clone())).unwrap();
+    echo
+}
+
+/// Each button of this stop, or one answer; the one that leads on is last.
+fn presses(player: &Player) -> Vec<Press> {
+    let screen = player.screen(player.last());
+    if let Face::Asked(gate) = player.last().face {
+        let right = screen.gates[gate].choices.iter().position(|choice| choice.right);
+        return vec![Press::Answer(right.unwrap_or(0))];
+    }
+    let press = |at: usize| {
+        let blanks = screen.deeds[at].blanks.iter();
+        Press::Deed(at, blanks.map(|one| (one.name.clone(), one.values[0].clone())).collect())
+    };
+    let (tasks, leads): (Vec<_>, Vec<_>) =
+        (0..screen.deeds.len()).partition(|at| screen.deeds[*at].task.is_some());
+    tasks.into_iter().map(press).chain([leads.first().map_or(Press::On, |at| press(*at))]).collect()
+}
+
+#[test]
+fn every_line_that_a_lesson_prints_is_taken() {
+    let (mut wrong, mut seen) = (Vec::new(), BTreeSet::new());
+    for lesson in lessons() {
+        let mut player = Player::open(Rc::clone(&lesson)).unwrap();
+        while player.last().screen + 1 < lesson.screens.len() {
+            let before = player.clone();
+            let mut lines = before.screen(before.last()).command.clone();
+            lines.retain(|line| line.starts_with("redis-cli "));
+            for press in presses(&before) {
+                player = before.clone();
+                player.press(&press).unwrap();
+                lines.extend(player.last().typed.clone());
+            }
+            for line in lines.into_iter().filter(|line| seen.insert(line.clone())) {
+                let echo = Practice::default().obey(before.attempt(&line, Lang::En, true)).unwrap();
+                // The shell turns a line away before it reaches the world; these are the world's own answers.
+                let is_answered = ["Could not connect", "is already running"]
+                    .iter()
+                    .any(|it| echo.said.contains(it));
+                let has_run = !echo.keyed.actions.is_empty() || echo.keyed.lasts_us > 0;
+                let is_strange = [
+                    "unknown command",
+                    "Unknown --cluster",
+                    "Unrecognized",
+                    "not found",
+                    "There is no",
+                ];
+                if !(has_run || is_answered) || is_strange.iter().any(|it| echo.said.contains(it)) {
+                    wrong.push(format!("{} {line}: {}", lesson.id, echo.said));
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty() && seen.len() > 50, "{} lines\n{}", seen.len(), wrong.join("\n"));
+}
+
+#[test]
+fn a_replica_is_added_by_hand_and_the_check_sees_it() {
+    let (mut player, mut shell) = (at("14", "turn"), Practice::default());
+    let add = "redis-cli --cluster add-node 127.0.0.1:7007 127.0.0.1:7000 --cluster-slave \
+               --cluster-master-id $(redis-cli -p 7006 CLUSTER MYID)";
+    let said = typed(&mut player, &mut shell, add).said;
+    assert!(said.contains("[OK] New node added correctly"), "{said}");
+    typed(&mut player, &mut shell, "sleep 8; kill -9 7006");
+    assert!(!player.ticks().contains("turn"));
+    typed(&mut player, &mut shell, "sleep 11");
+    assert!(player.ticks().contains("turn"));
+}
+
+#[test]
+fn a_look_takes_no_time_and_what_is_refused_does_nothing() {
+    let (mut player, mut shell) = (at("12", "turn"), Practice::default());
+    let look = typed(&mut player, &mut shell, "redis-cli -p 7000 CLUSTER INFO | grep state");
+    assert_eq!((look.said.as_str(), look.keyed.lasts_us), ("cluster_state:ok", 0));
+    let long = format!("redis-cli -p 7000 SET a {}", "x".repeat(500));
+    for (line, why) in
+        [("kill -9 7001; sleep 999", "at most 180 s"), (&long, "500"), ("kill -9", "by its port")]
+    {
+        let Echo { keyed, said, .. } = typed(&mut player, &mut shell, line);
+        assert!(said.contains(why) && keyed.actions.is_empty() && keyed.lasts_us == 0, "{said}");
+    }
+    assert_eq!(typed(&mut player, &mut shell, "redis-cli -p 7001").prompt, "127.0.0.1:7001>");
+    let ping = typed(&mut player, &mut shell, "PING");
+    assert!(ping.said == "PONG" && matches!(ping.keyed.actions[..], [(0, Action::Command(..))]));
+}

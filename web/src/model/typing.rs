@@ -1,0 +1,206 @@
+//! The terminal beside the task of a lesson: a line goes to the worker of the drills, which has the shell, and
+//! comes back as a press.
+//!
+//! What a line did is kept with the reader's way. What it printed is not: that may be long, and in another language.
+
+use slotscope_tutorial::{Player, Press, drill::Echo};
+
+use super::{Cmd, Page};
+
+/// Something about that terminal.
+#[derive(Clone, Debug)]
+pub enum TypingMsg {
+    /// A line is done.
+    Entered(String),
+    /// The worker has answered, or failed.
+    Replied(Result<Vec<u8>, String>),
+}
+
+/// What the page holds of it.
+#[derive(Debug, Default)]
+pub struct Typing {
+    /// The browser's words for why the last line has no answer.
+    pub failure: Option<String>,
+    /// What was printed, by the stop that its line led to.
+    said: Vec<(usize, String)>,
+    /// The last prompt, and the run to which it belongs.
+    prompt: Option<((usize, usize), String)>,
+    /// A line is with the worker; the lesson had so many stops then.
+    asked: Option<usize>,
+    /// Lines that were typed meanwhile, oldest first.
+    waiting: Vec<String>,
+    /// So many steps back in the typed lines the terminal's line is.
+    recalled: usize,
+}
+
+impl Typing {
+    /// Whether a line waits for its answer.
+    #[must_use]
+    pub const fn is_busy(&self) -> bool {
+        self.asked.is_some()
+    }
+
+    /// Whether a shell is in use.
+    #[must_use]
+    pub const fn has_shell(&self) -> bool {
+        self.is_busy() || self.prompt.is_some()
+    }
+
+    /// The reader has gone elsewhere, and the worker may end: no answer is waited for, and the shell begins anew.
+    pub(super) fn leave(&mut self) {
+        *self = Self { said: core::mem::take(&mut self.said), ..Self::default() };
+    }
+
+    /// What stands before the next line; `None` before the first one in this run.
+    #[must_use]
+    pub fn prompt(&self, player: &Player) -> Option<&str> {
+        self.prompt
+            .as_ref()
+            .filter(|(bench, _)| *bench == player.bench())
+            .map(|(_, it)| it.as_str())
+    }
+
+    /// What the line that led to this stop has printed.
+    #[must_use]
+    pub fn said(&self, stop: usize) -> &str {
+        self.said.iter().rfind(|(at, _)| *at == stop).map_or("", |(_, said)| said)
+    }
+}
+
+impl Page {
+    /// The line before or after the one that was recalled last, those of buttons too.
+    pub fn recall_line(&mut self, is_earlier: bool) -> String {
+        let typed = self.lesson.player.as_ref().map(Player::typed).unwrap_or_default();
+        let back = &mut self.lesson.typing.recalled;
+        *back = if is_earlier { *back + 1 } else { back.saturating_sub(1) }.min(typed.len());
+        typed.get(typed.len() - *back).copied().unwrap_or_default().into()
+    }
+
+    pub(super) fn in_terminal(&mut self, msg: TypingMsg) -> Vec<Cmd> {
+        let mut cmds = Vec::new();
+        match msg {
+            TypingMsg::Entered(line) => self.lesson.typing.waiting.push(line),
+            TypingMsg::Replied(bytes) => cmds = self.take_echo(bytes),
+        }
+        while !self.lesson.typing.is_busy() && !self.lesson.typing.waiting.is_empty() {
+            let line = self.lesson.typing.waiting.remove(0);
+            cmds.extend(self.send_line(&line));
+        }
+        cmds
+    }
+
+    fn send_line(&mut self, line: &str) -> Option<Cmd> {
+        // Whoever types does not wait for the picture.
+        self.arrive();
+        let (now, looks_back) = (self.run.sim.now(), self.lesson.looks_back());
+        let player = self.lesson.player.as_mut().filter(|it| it.takes_lines() && !looks_back)?;
+        let typing = &mut self.lesson.typing;
+        let prompt = typing.prompt(player);
+        // Only a program that has asked something takes an empty line, or is interrupted.
+        if prompt.is_none_or(|prompt| prompt == "$") && matches!(line.trim(), "" | "^C") {
+            return None;
+        }
+        if player.screen(player.last()).clock.runs {
+            player.catch_up(now);
+        }
+        let attempt = player.attempt(line, self.settings.lang, prompt.is_none());
+        (typing.asked, typing.failure, typing.recalled) = (Some(player.stops().len()), None, 0);
+        self.play.playing = false;
+        postcard::to_allocvec(&attempt).ok().map(Cmd::Obey)
+    }
+
+    fn take_echo(&mut self, bytes: Result<Vec<u8>, String>) -> Vec<Cmd> {
+        let typing = &mut self.lesson.typing;
+        let (asked, player) = (typing.asked.take(), self.lesson.player.as_ref());
+        // What was pressed meanwhile has made it a line for another moment.
+        let Some(player) = player.filter(|player| asked == Some(player.stops().len())) else {
+            typing.prompt = None;
+            return Vec::new();
+        };
+        match bytes.and_then(|bytes| postcard::from_bytes(&bytes).map_err(|e| e.to_string())) {
+            Ok(Echo { keyed, said, prompt }) => {
+                typing.said.push((player.stops().len(), said));
+                typing.prompt = Some((player.bench(), prompt));
+                self.lesson.shown = player.stops().len() - 1;
+                self.lesson.motion = None;
+                self.press(&Press::Line(keyed))
+            }
+            Err(words) => {
+                (typing.failure, typing.prompt, typing.waiting) = (Some(words), None, Vec::new());
+                Vec::new()
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use slotscope_tutorial::drill::Practice;
+
+    use super::*;
+    use crate::model::{
+        LessonMsg, Msg,
+        tests::{at_lesson, press},
+    };
+
+    fn at_task() -> Page {
+        let mut page = at_lesson("05", None);
+        page.update(Msg::Went("#/learn/05?at=turn".into()));
+        page
+    }
+
+    fn enter(page: &mut Page, line: &str) -> Vec<Cmd> {
+        page.update(Msg::Typing(TypingMsg::Entered(line.into())))
+    }
+
+    /// Plays the worker until it has nothing to do.
+    fn serve(page: &mut Page, shell: &mut Practice, mut cmds: Vec<Cmd>) {
+        while let Some(Cmd::Obey(bytes)) = cmds.pop() {
+            let echo = shell.obey(postcard::from_bytes(&bytes).unwrap()).unwrap();
+            cmds = page
+                .update(Msg::Typing(TypingMsg::Replied(Ok(postcard::to_allocvec(&echo).unwrap()))));
+        }
+        page.update(Msg::Lesson(LessonMsg::Skipped));
+    }
+
+    fn is_met(page: &Page) -> bool {
+        page.lesson.player.as_ref().unwrap().ticks().contains("turn")
+    }
+
+    #[test]
+    fn a_task_is_done_by_lines_typed_ahead_and_opens_again_without_a_shell() {
+        let (mut page, mut shell) = (at_task(), Practice::default());
+        let first = enter(&mut page, "TO=$(redis-cli -p 7002 CLUSTER MYID)");
+        for line in [
+            "redis-cli -p 7002 CLUSTER SETSLOT 866 IMPORTING $(redis-cli -p 7000 CLUSTER MYID)",
+            "redis-cli -p 7000 CLUSTER SETSLOT 866 MIGRATING $TO",
+            "redis-cli -p 7000 MIGRATE 127.0.0.1 7002 '' 0 1000 KEYS $(redis-cli -p 7000 CLUSTER GETKEYSINSLOT 866 9)",
+        ] {
+            assert_eq!(enter(&mut page, line), []);
+        }
+        serve(&mut page, &mut shell, first);
+        assert_eq!((page.lesson.typing.said(page.lesson.shown), is_met(&page)), ("OK", false));
+        let last = "for p in 7002 7000; do redis-cli -p $p CLUSTER SETSLOT 866 NODE $TO; done";
+        let cmds = enter(&mut page, last);
+        serve(&mut page, &mut shell, cmds);
+        assert!(is_met(&page));
+        assert_eq!(page.recall_line(true), last);
+        let again = at_lesson("05", Some(page.lesson.progress().written()));
+        assert_eq!((again.now(), again.run.picture.digest), (page.now(), page.run.picture.digest));
+    }
+
+    #[test]
+    fn a_late_answer_or_a_failure_changes_nothing() {
+        let (mut page, mut shell) = (at_task(), Practice::default());
+        let late = enter(&mut page, "kill -9 7000");
+        press(&mut page, Press::On);
+        let way = page.lesson.progress();
+        serve(&mut page, &mut shell, late);
+        assert_eq!(page.lesson.progress(), way);
+        let mut page = at_task();
+        enter(&mut page, "kill -9 7000");
+        assert_eq!(page.update(Msg::Typing(TypingMsg::Replied(Err("gone".into())))), []);
+        assert_eq!(page.lesson.typing.failure.as_deref(), Some("gone"));
+        assert!(matches!(enter(&mut page, "help")[..], [Cmd::Obey(_)]));
+    }
+}
