@@ -212,7 +212,7 @@ pub struct Door {
     pub to: Goal,
     /// What it says.
     pub label: Text,
-    /// What is open in the lab: `commands`, or `move`.
+    /// What is open in the lab: `commands`, `move`, `network`, or `all`.
     pub opens: Option<String>,
     /// What the lab looks like once its task is done; all of these hold.
     pub done: Vec<String>,

@@ -119,6 +119,9 @@ fn shape(lesson: &Lesson, ids: &[String], complaints: &mut Complaints) {
             Goal::Lab(Some(scene)) if lesson.scene(Some(scene)).is_none() => {
                 complaints.add(lesson, last, format!("there is no scene {scene}"));
             }
+            Goal::Lab(_) if door.done.is_empty() && lesson.part > 0 => {
+                complaints.add(lesson, last, "a door into the lab has a goal: `done`");
+            }
             Goal::Situation(name) => {
                 let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("situations");
                 if !folder.join(format!("{name}.txt")).exists() {

@@ -321,13 +321,13 @@ fn doors(rows: &[Row<'_>], first: usize) -> Result<Vec<Door>, Wrong> {
                 doors.push(Door { to, label: Text::new(), opens: None, done, learned });
             }
             "opens" => match doors.last_mut() {
-                Some(door) if ["commands", "move", "network"].contains(&row.value) => {
+                Some(door) if ["commands", "move", "network", "all"].contains(&row.value) => {
                     door.opens = Some(row.value.to_owned());
                 }
                 _ => {
-                    return Err(
-                        row.wrong("`opens: commands`, `move` or `network`, below a `to: lab`")
-                    );
+                    return Err(row.wrong(
+                        "`opens: commands`, `move`, `network` or `all`, below a `to: lab`",
+                    ));
                 }
             },
             "label" => match doors.last_mut() {

@@ -13,8 +13,8 @@ use slotscope_tutorial::{
 };
 
 use super::{
-    Asks, Cmd, Errand, Form, Group, LessonMsg, Motion, Notice, Page, Progress, Route, Run, Tab,
-    Tempo, TempoWhy, Typing,
+    Asks, Cmd, Errand, Form, LessonMsg, Motion, Notice, Page, Progress, Route, Run, Tab, Tempo,
+    TempoWhy, Typing,
 };
 use crate::{
     scene::{
@@ -544,18 +544,13 @@ impl Page {
                     None => {}
                 }
                 self.route = Route::Lab { run: None };
+                self.tab = if errand.types { Tab::Console } else { Tab::Node };
+                self.group = errand.needs.unwrap_or_default();
                 self.run.errand = Some(errand);
                 self.dress_stage();
                 self.jumped();
-                match opens.as_deref() {
-                    Some("commands") => self.tab = Tab::Console,
-                    Some("network") => (self.tab, self.group) = (Tab::Node, Group::Network),
-                    Some("move") => {
-                        self.group = Group::Cluster;
-                        self.run.form = Some(Form::new(Asks::Move, self));
-                    }
-                    _ => self.tab = Tab::Node,
-                }
+                self.run.form =
+                    (opens.as_deref() == Some("move")).then(|| Form::new(Asks::Move, self));
                 Route::Lab { run: None }
             }
         };

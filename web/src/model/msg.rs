@@ -33,6 +33,8 @@ pub enum Msg {
     WallBuilt,
     /// Other powers were asked for.
     GroupChosen(Group),
+    /// All tools were asked for, where a door has opened only some.
+    AllToolsWanted,
     /// Something about a power that has to know more.
     Form(FormMsg),
     /// Another future was asked for, by its number.

@@ -175,6 +175,7 @@ impl Page {
                 self.group = group;
                 self.run.form = None;
             }
+            Msg::AllToolsWanted => self.show_all_tools(),
             Msg::Form(msg) => self.fill(msg),
             Msg::BranchChosen(id) => self.go_to_branch(id),
             Msg::Compared(id) => self.compare(id),

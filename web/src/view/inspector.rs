@@ -31,6 +31,10 @@ pub(super) fn inspector(s: Screen<'_>) -> Html {
             >{ s.words.say(id, &[]) }</button>
         }
     };
+    let is_needed = |(tab, _): &(Tab, &str)| {
+        let is_usual = matches!(tab, Tab::Node | Tab::Why) || *tab == page.tab;
+        is_usual || page.focus().is_none_or(|errand| errand.types && *tab == Tab::Console)
+    };
     let body = match page.tab {
         Tab::Node => now::now(s),
         Tab::Why => why::why(s),
@@ -41,8 +45,8 @@ pub(super) fn inspector(s: Screen<'_>) -> Html {
     };
     html! {
         <>
-            <div class="views" role="tablist" aria-label={t!(s.words, "inspector")}>{ for TABS.into_iter().map(tab) }</div>
-            <div class={classes!("reading", tab_name(page.tab))} id="reading" role="tabpanel" tabindex="0">{ body }</div>
+            <div class="views" role="tablist" aria-label={t!(s.words, "inspector")}>{ for TABS.into_iter().filter(is_needed).map(tab) }</div>
+            <div class={classes!("reading", tab_name(page.tab))} id="reading" role="tabpanel" tabindex="0">{ body }{ for now::errand(s) }</div>
         </>
     }
 }

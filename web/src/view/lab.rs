@@ -4,7 +4,7 @@
 use yew::prelude::*;
 
 use super::{Screen, clients, compare, console, excerpt, inspector, powers, stage, timeline, wall};
-use crate::t;
+use crate::{model::Tab, t};
 
 /// The lab.
 pub(super) fn lab(s: Screen<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
@@ -24,7 +24,7 @@ pub(super) fn lab(s: Screen<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
                 { inspector::inspector(s) }
                 <div class="hand">
                     { powers::powers(s) }
-                    { console::entry(s) }
+                    if s.page.tab == Tab::Console || s.page.focus().is_none_or(|errand| errand.types) { { console::entry(s) } }
                 </div>
                 if s.page.settings.narrow { { timeline::futures(s) } }
                 { timeline::transport(s) }

@@ -28,7 +28,6 @@ pub(super) fn now(s: Screen<'_>) -> Html {
     };
     html! {
         <div class="whole">
-            { for errand(s) }
             if let Some(node) = selected { { node_card::node_card(s, node.host) } }
             else if !opens(s) { { news(s) } }
             { for s.run.situation.as_ref().map(|one| situation(s, one)) }
@@ -89,15 +88,20 @@ fn full_disks(s: Screen<'_>) -> Option<String> {
 }
 
 /// What a lesson sent its reader here for, and the way back.
-fn errand(s: Screen<'_>) -> Option<Html> {
+pub(super) fn errand(s: Screen<'_>) -> Option<Html> {
     let lesson = &s.page.lesson;
     let errand = s.run.errand.as_ref()?;
     let (door, stop) = (lesson.screen()?.doors.get(errand.door)?, lesson.stop()?);
     Some(html! {
-        <p class="ask" data-testid="errand" data-done={errand.is_done.to_string()}>
+        <p class="ask errand" data-testid="errand" data-done={errand.is_done.to_string()}>
             if errand.is_done { { "✓ " }{ prose::spans(s, stop, &door.learned) } }
             else { { prose::spans(s, stop, &door.label) } }
-            { " " }{ for back(s) }
+            <span class="ways">
+                { for back(s) }
+                if s.page.focus().is_some() {
+                    <button class="link" data-testid="all-tools" onclick={s.on(Msg::AllToolsWanted)}>{ t!(s.words, "all-tools") }</button>
+                }
+            </span>
         </p>
     })
 }

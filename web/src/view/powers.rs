@@ -83,7 +83,7 @@ pub(super) fn powers(s: Screen<'_>) -> Html {
     };
     html! {
         <section class="powers" aria-label={t!(s.words, "tools")}>
-            <div class="groups" role="tablist">{ for Group::ALL.into_iter().map(group) }</div>
+            <div class="groups" role="tablist">{ for Group::ALL.into_iter().filter(|it| page.shows_group(*it)).map(group) }</div>
             <div class="tools">
                 { for list.into_iter().map(button) }
                 if page.group == Group::Rules { { promises(s) } }

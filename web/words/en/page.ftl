@@ -256,6 +256,7 @@ hint = Give me a hint
 door-lesson = Lesson { $n }
 door-lab = In the lab, with this cluster
 door-lab-scene = In the lab
+all-tools = Show all tools
 n-seconds = { $n } s
 
 ## Map

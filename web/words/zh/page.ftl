@@ -242,6 +242,7 @@ hint = 给点提示
 door-lesson = 第 { $n } 课
 door-lab = 到实验台，接着用这个集群
 door-lab-scene = 到实验台
+all-tools = 显示全部工具
 n-seconds = { $n } 秒
 
 ## Map
