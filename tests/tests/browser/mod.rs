@@ -15,6 +15,7 @@ mod files;
 mod lab;
 mod lessons;
 mod logs;
+mod onward;
 mod own;
 mod powers;
 mod screens;
