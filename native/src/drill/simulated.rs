@@ -34,7 +34,7 @@ pub(super) fn play(drill: Drill, wants_post_mortem: bool) -> Result<()> {
         };
         match shift.take(step) {
             Ok(entry) if entry.step == Step::Hint => {
-                say(&words.with("colleague", &[("what", &entry.said)]))
+                say(&words.with("colleague", &[("what", &entry.said)]));
             }
             Ok(entry) => entry.said.lines().for_each(say),
             Err(why) => say(&why),

@@ -80,7 +80,8 @@ pub fn of_month(year: u16, month: u8) -> Option<(Folder, Cast)> {
     let round = months.checked_div(shelf.len())?;
     // Easy and hard ones take turns.
     let turn = months % shelf.len();
-    let folder = shelf.remove(if turn % 2 == 0 { turn / 2 } else { shelf.len() - 1 - turn / 2 });
+    let folder =
+        shelf.remove(if turn.is_multiple_of(2) { turn / 2 } else { shelf.len() - 1 - turn / 2 });
     let twists = Script::read(folder.file("plan.txt")?, None).ok()?.twists;
     let twist = twists.get(round % (twists.len() + 1)).cloned();
     Some((

@@ -285,10 +285,10 @@ impl Judgement {
         match found.again {
             Some(again) if !again.is_served => flaws.push(Flaw::AgainDown(again.felt.bad_seconds)),
             Some(again) if again.felt.lost > IN_FLIGHT_MAX => {
-                flaws.push(Flaw::AgainLost(again.felt.lost))
+                flaws.push(Flaw::AgainLost(again.felt.lost));
             }
             Some(again) if again.felt.bad_seconds > FAILOVER_MAX_S => {
-                flaws.push(Flaw::AgainSlow(again.felt.bad_seconds))
+                flaws.push(Flaw::AgainSlow(again.felt.bad_seconds));
             }
             Some(_) | None => {}
         }

@@ -73,7 +73,7 @@ pub fn servers(paste: &str, lang: Lang) -> Result<(Vec<Candidate>, Vec<String>),
 /// As [`servers`]; or nothing that ran has died.
 pub fn drill(outage: &Outage, lang: Lang) -> Result<Drill, String> {
     let words = Words(lang);
-    let script = script(outage, read(&outage.nodes, lang)?.0)
+    let script = script(outage, &read(&outage.nodes, lang)?.0)
         .ok_or_else(|| words.say("own-nothing-died"))?;
     let source = Source::Own(outage.clone());
     let (cast, story, good) = (Cast::default(), Story::default(), Vec::new());
@@ -144,11 +144,11 @@ fn is_down(node: &NodePlan) -> bool {
     matches!(&node.runs, Runs::Known(known) if known.is_down())
 }
 
-fn script(outage: &Outage, nodes: Vec<NodePlan>) -> Option<Script> {
+fn script(outage: &Outage, nodes: &[NodePlan]) -> Option<Script> {
     let config = vec![("appendonly".into(), "yes".into())];
-    let mut script = Script::of(Plan { nodes: nodes.clone(), config, ..Plan::cluster(1, 1, 0) });
+    let mut script = Script::of(Plan { nodes: nodes.to_vec(), config, ..Plan::cluster(1, 1, 0) });
     (script.open, script.explained_in) = (OPENS, Some("09".into()));
-    for node in &nodes {
+    for node in nodes {
         let dies = outage.died.contains(&node.port) && !is_down(node);
         if dies {
             script.blows.push(Blow {

@@ -140,7 +140,7 @@ fn word(signs: &mut Peekable<Chars<'_>>, end: Option<char>, depth: u8) -> Read<O
                 word.push(signs.next().unwrap_or(sign));
             }
             (Some(_), '\\') => {
-                word.push(signs.next_if(|next| "\"\\$`".contains(*next)).unwrap_or(sign))
+                word.push(signs.next_if(|next| "\"\\$`".contains(*next)).unwrap_or(sign));
             }
             (None, '<' | '>') => return Err("no-redirection"),
             (_, '`') => word.parts.push(Part::Output(within(signs, Some('`'), depth + 1)?)),
@@ -223,7 +223,7 @@ impl Word {
         match self.parts.last_mut() {
             Some(Part::Text(text)) => text.push(sign),
             Some(Part::Variable(_) | Part::Output(_)) | None => {
-                self.parts.push(Part::Text(sign.into()))
+                self.parts.push(Part::Text(sign.into()));
             }
         }
     }
