@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 use slotscope_core::{
-    sim::{Plan, Terminal, TimedAction},
+    sim::{Action, Plan, Terminal, TimedAction},
     time::Instant,
 };
 
@@ -79,6 +79,11 @@ impl Practice {
             } else {
                 let new = night.world.journal().iter().skip(done);
                 keyed.actions = new.map(|one| (since(one.at), one.action.clone())).collect();
+                // What a death leads to takes longer than a line.
+                if !has_waited && keyed.actions.iter().any(|(_, it)| matches!(it, Action::Kill(_)))
+                {
+                    said = format!("{said}\n{}", words.say("practice-time")).trim().to_owned();
+                }
                 keyed.lasts_us = since(night.now());
                 self.0 = shell;
             }

@@ -351,6 +351,13 @@ impl Ports<'_> {
                 ("leave", vec![self.host(*host), Value::Ms(i64::from(*away_ms)), role])
             }
             Action::Command(host, words) => {
+                // People type commands in small letters, too. Keys stay as they are.
+                let mut words = words.clone();
+                let is_cluster = words.first().is_some_and(|it| it.eq_ignore_ascii_case("cluster"));
+                words
+                    .iter_mut()
+                    .take(1 + usize::from(is_cluster))
+                    .for_each(|it| it.make_ascii_uppercase());
                 ("command", vec![Value::Text(words.join(" ")), self.host(*host)])
             }
             // No lesson asks for these yet.

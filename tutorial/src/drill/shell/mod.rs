@@ -238,6 +238,7 @@ impl Line<'_> {
                 self.process(&name, rest)
             }
             "help" | "man" | "?" => Ok(self.words.say("help")),
+            "clear" => Ok(String::new()),
             "sudo" | "export" | "time" => self.command(rest, pipes),
             "echo" => {
                 let text = rest.iter().copied().skip_while(|word| ["-n", "-e"].contains(word));
