@@ -3,10 +3,10 @@
 //! Some faults show only to a command with several keys (`TRYAGAIN` in a slot that is half moved), or to two
 //! applications that read what the other wrote (a wall with a master on each side).
 
-use alloc::{format, string::String, vec::Vec};
+use alloc::{format, string::String, vec, vec::Vec};
 
 use super::{AppPlan, HostIdx, turn::Turn, workload::App};
-use crate::client::{Value, encode_command};
+use crate::client::Value;
 
 /// How an application differs from the usual one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
@@ -25,21 +25,36 @@ pub struct Habits {
 }
 
 impl Habits {
-    pub(super) fn write(self, key: &str, number: u64) -> Vec<u8> {
+    /// The command that sets a key to the number of a write.
+    #[must_use]
+    pub fn write(self, key: String, number: u64) -> Vec<String> {
         let number = format!("{number}");
         if self.pairs {
-            encode_command(&["MSET", key, &number, &twin(key), &number])
+            let twin = twin(&key);
+            vec!["MSET".into(), key, number.clone(), twin, number]
         } else {
-            encode_command(&["SET", key, &number])
+            vec!["SET".into(), key, number]
         }
     }
 
-    pub(super) fn read(self, key: &str) -> Vec<u8> {
+    /// The command that reads it back.
+    #[must_use]
+    pub fn read(self, key: String) -> Vec<String> {
         if self.pairs {
-            encode_command(&["MGET", key, &twin(key)])
+            let twin = twin(&key);
+            vec!["MGET".into(), key, twin]
         } else {
-            encode_command(&["GET", key])
+            vec!["GET".into(), key]
         }
+    }
+
+    /// The write that the reply to that shows; of a pair, the older one.
+    #[must_use]
+    pub fn found(reply: &Value) -> u64 {
+        let number = |value: &Value| value.as_str().and_then(|text| text.parse().ok()).unwrap_or(0);
+        reply
+            .as_array()
+            .map_or_else(|| number(reply), |both| both.iter().map(number).min().unwrap_or(0))
     }
 
     /// The nearest key that the application `app` may write.
@@ -50,14 +65,6 @@ impl Habits {
 
 fn twin(key: &str) -> String {
     format!("{key}:sum")
-}
-
-/// The write that a reply shows; of a pair, the older one.
-pub(super) fn found(reply: &Value) -> u64 {
-    let number = |value: &Value| value.as_str().and_then(|text| text.parse().ok()).unwrap_or(0);
-    reply
-        .as_array()
-        .map_or_else(|| number(reply), |both| both.iter().map(number).min().unwrap_or(0))
 }
 
 impl Turn<'_> {
@@ -76,8 +83,6 @@ impl Turn<'_> {
 
 #[cfg(test)]
 mod tests {
-    use alloc::vec;
-
     use super::*;
     use crate::{
         sim::{Action, ClientEvent, ClientPlan, Plan, What, World},

@@ -15,7 +15,7 @@ use super::{
     check::{Loss, Witness},
     conn::{Carries, ConnId, Load, Place},
     digest::Digest,
-    finder, habits,
+    finder,
     queue::Event,
     turn::Turn,
 };
@@ -176,7 +176,9 @@ impl App {
 }
 
 impl AppPlan {
-    fn key(&self, key: u32) -> String {
+    /// The name of its key with this number.
+    #[must_use]
+    pub fn key(&self, key: u32) -> String {
         match &self.tag {
             Some(tag) => format!("{{{tag}}}:{key}"),
             None => format!("key:{key}"),
@@ -310,13 +312,13 @@ impl Turn<'_> {
         bytes.extend(match waiting.job {
             Job::Map => encode_command(&["CLUSTER", "SLOTS"]),
             Job::Find { .. } => finder::question(),
-            Job::Write { n, key } => habits.write(&plan.key(key), n),
+            Job::Write { n, key } => encode_command(&habits.write(plan.key(key), n)),
             Job::Confirm { .. } => {
                 // A little less than its own timeout, so that the answer is in time.
                 let ms = plan.client.timeout_ms * 3 / 4;
                 encode_command(&["WAIT", &format!("{}", plan.wait), &format!("{ms}")])
             }
-            Job::Read { key } => habits.read(&plan.key(key)),
+            Job::Read { key } => encode_command(&habits.read(plan.key(key))),
         });
         self.s.trace.bytes(&bytes);
         self.transmit(conn, 0, Load::Bytes(bytes), None);
@@ -461,7 +463,7 @@ impl Turn<'_> {
             }
             Job::Read { key } => {
                 let by = waiting.by.unwrap_or_else(|| self.witness(waiting.host));
-                let found = habits::found(value);
+                let found = Habits::found(value);
                 self.app_compares(app, key, found);
                 let this = self.app(app);
                 if let Some(promise) = this.promises.get(&key).copied()

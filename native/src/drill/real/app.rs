@@ -91,12 +91,8 @@ impl App {
     fn turn(&mut self, night: &Night, now: &dyn Fn() -> Instant) {
         let key = self.rng.below(self.plan.client.keys.max(1));
         self.writes += 1;
-        let (name, number) = (self.name(key), self.writes.to_string());
-        let written = if self.habits.pairs {
-            self.client.ask(&["MSET", &name, &number, &twin(&name), &number])
-        } else {
-            self.client.ask(&["SET", &name, &number])
-        };
+        let name = self.plan.key(key);
+        let written = self.client.send(&self.habits.write(name.clone(), self.writes));
         let mut ledger = held(&night.ledger);
         ledger.writes.push((now(), written.as_ref().err().cloned()));
         if written.is_err() {
@@ -115,24 +111,13 @@ impl App {
         let next = self.promises.range(self.next_read..).chain(&self.promises).next();
         let (key, write) = next.map(|(key, write)| (*key, *write))?;
         self.next_read = key + 1;
-        let name = self.name(key);
-        let read = if self.habits.pairs {
-            self.client.ask(&["MGET", &name, &twin(&name)])
-        } else {
-            self.client.ask(&["GET", &name])
-        };
+        let name = self.plan.key(key);
+        let read = self.client.send(&self.habits.read(name.clone()));
         // Nobody waits for a read that fails; the key's turn comes again.
-        (found(&read.ok()?) < write).then(|| {
+        (Habits::found(&read.ok()?) < write).then(|| {
             self.promises.remove(&key);
             Promise { key: name, write }
         })
-    }
-
-    fn name(&self, key: u32) -> String {
-        self.plan
-            .tag
-            .as_ref()
-            .map_or_else(|| format!("key:{key}"), |tag| format!("{{{tag}}}:{key}"))
     }
 }
 
@@ -148,6 +133,10 @@ impl Client {
             seed: 0,
             trusts_map: false,
         }
+    }
+
+    fn send(&mut self, words: &[String]) -> Result<Value, String> {
+        self.ask(&words.iter().map(String::as_str).collect::<Vec<_>>())
     }
 
     /// Sends a command whose second word is its key. The error is what an application would log.
@@ -222,16 +211,4 @@ impl Client {
             _ => format!("{to}: {error}"),
         }
     }
-}
-
-fn twin(key: &str) -> String {
-    format!("{key}:sum")
-}
-
-/// The write that a reply shows; of a pair, the older one.
-pub(super) fn found(reply: &Value) -> u64 {
-    let number = |value: &Value| value.as_str().and_then(|text| text.parse().ok()).unwrap_or(0);
-    reply
-        .as_array()
-        .map_or_else(|| number(reply), |both| both.iter().map(number).min().unwrap_or(0))
 }

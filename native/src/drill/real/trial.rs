@@ -7,7 +7,7 @@ use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use slotscope_core::{
     config::{self, Config},
-    sim::Action,
+    sim::{Action, Habits},
     slot::Slot,
     time::Instant,
 };
@@ -15,12 +15,7 @@ use slotscope_tutorial::drill::{
     AGAIN_MS, Again, Aim, Felt, Findings, GRACE_MS, LONGER_MS, Machine, SERVED_MS, Server, Setting,
 };
 
-use super::{
-    app::{Client, found},
-    held,
-    ledger::Promise,
-    night::Night,
-};
+use super::{app::Client, held, ledger::Promise, night::Night};
 use crate::{
     attach::ask::Silence,
     processes::place::Place,
@@ -107,7 +102,7 @@ fn gone(night: &Night, since: Instant) -> BTreeSet<Promise> {
     let (mut lacking, mut there) = (BTreeSet::new(), BTreeSet::new());
     for (key, write) in kept {
         if let Ok(reply) = client.ask(&["GET", &key]) {
-            let set = if found(&reply) < write { &mut lacking } else { &mut there };
+            let set = if Habits::found(&reply) < write { &mut lacking } else { &mut there };
             set.insert(Promise { key, write });
         }
     }
