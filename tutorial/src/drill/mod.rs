@@ -6,6 +6,7 @@
 //! | `own` | how somebody's own outage becomes one |
 //! | `tape` | what a person did, as a file and as a link |
 //! | `shift` | one run, step by step; `night` is its world, `seen` its monitoring, `shell` its terminal |
+//! | `tools` | what `app`, `map` and `jobs` print, in a world and on real processes |
 //! | `judge` | what a repair is worth, from [`Findings`]; `trial` gets those from a world, the program also from real processes |
 //! | `debrief`, `postmortem` | what each line was worth, and the same as a text to copy |
 //! | `practice` | how the same terminal serves the task of a lesson |
@@ -25,6 +26,7 @@ mod shell;
 mod shift;
 mod story;
 mod tape;
+mod tools;
 mod trial;
 mod words;
 
@@ -40,6 +42,7 @@ pub use shell::Prompt;
 pub use shift::{Entry, HINT_MS, LINE_MS, STAGE_MS, Shift};
 pub use story::Story;
 pub use tape::{Opened, Source, Step, Tape};
+pub use tools::{APP_MS, sleep_ms};
 pub use trial::{AGAIN_MS, GRACE_MS, LONGER_MS, Outcome, SERVED_MS};
 pub use words::{Words, clock};
 

@@ -160,15 +160,10 @@ impl Seen {
 
     /// What users have felt since a moment; as lost counts what an application has missed.
     pub(super) fn felt(&self, since: Instant) -> Felt {
-        let mut seconds: Vec<u64> =
-            self.errors(since).map(|(at, _)| at.as_millis() / 1000).collect();
-        let errors = seconds.len() as u64;
-        seconds.dedup();
         Felt {
-            errors,
-            bad_seconds: seconds.len() as u64,
             lost: self.missed.iter().filter(|(at, _)| *at >= since).count() as u64,
             stale: self.stale.iter().filter(|at| **at >= since).count() as u64,
+            ..Felt::of_errors(self.errors(since).map(|(at, _)| at))
         }
     }
 

@@ -44,12 +44,7 @@ impl Ledger {
 
     /// What users have felt since a moment; as lost counts what an application has missed.
     pub(super) fn felt(&self, since: Instant) -> Felt {
-        let mut seconds: Vec<u64> =
-            self.errors(since).map(|(at, _)| at.as_millis() / 1000).collect();
-        let errors = seconds.len() as u64;
-        seconds.sort_unstable();
-        seconds.dedup();
         let lost = self.missed.iter().filter(|(at, _)| *at >= since).count() as u64;
-        Felt { errors, bad_seconds: seconds.len() as u64, lost, stale: 0 }
+        Felt { lost, ..Felt::of_errors(self.errors(since).map(|(at, _)| at)) }
     }
 }

@@ -10,7 +10,7 @@ use std::{
 
 use serde::{Deserialize, Serialize};
 use slotscope_core::sim::{HostIdx, World};
-use slotscope_tutorial::drill::clock;
+use slotscope_tutorial::drill::{APP_MS, clock, sleep_ms};
 
 use super::{
     fit, held, logs,
@@ -19,10 +19,6 @@ use super::{
 };
 use crate::processes::place::Place;
 
-/// `app` looks back so far.
-const APP_MS: u64 = 10_000;
-/// `wait` takes no more.
-const WAIT_MAX_S: u64 = 3600;
 /// No request is longer, in bytes.
 const REQUEST_MAX: u64 = 1 << 20;
 /// Of more lines than this, as a loop types them, the rest is not played in a world.
@@ -98,7 +94,8 @@ impl Night {
             ["alert", ..] => return Ok(crate::drill::alert(&self.drill)),
             ["hint", ..] => return Ok(self.hint()),
             ["wait", ref time @ ..] => {
-                let ms = ms_of(time).ok_or_else(|| words.say("usage-wait"))?;
+                let ms = time.first().filter(|_| time.len() == 1).and_then(|time| sleep_ms(time));
+                let ms = ms.ok_or_else(|| words.say("usage-wait"))?;
                 self.pass(at.plus_ms(ms), is_wanted);
                 return Ok(String::new());
             }
@@ -108,8 +105,8 @@ impl Night {
                 logs::of(&places, &self.clock, words)
             }
             ["app", ..] => self.app(),
-            ["map", ..] => self.map(),
-            ["jobs"] => self.jobs(),
+            ["map", ..] => self.drill.say_map(),
+            ["jobs"] => self.drill.say_jobs(&held(&self.state).stopped_jobs),
             ["jobs", how @ ("stop" | "start"), job] => self.set_job(job, how == "start")?,
             ["jobs", ..] => return Err(words.say("usage-jobs")),
             ["start" | "stop" | "restart"] => {
@@ -187,17 +184,9 @@ impl Night {
 
     /// The servers that words name: `7002`, `7002/`, `127.0.0.1:7002`.
     fn places(&self, named: &[&str]) -> Result<Vec<&Place>, String> {
-        let place = |word: &&str| {
-            let numbers = word.split(|sign: char| !sign.is_ascii_digit());
-            numbers
-                .filter_map(|it| it.parse().ok())
-                .find_map(|port| self.servers.place(port))
-                .ok_or_else(|| {
-                    let ports = self.drill.words.list(self.drill.script.ports());
-                    self.drill.words.with("no-server", &[("name", word), ("ports", &ports)])
-                })
-        };
-        named.iter().map(place).collect()
+        let ports: Vec<u16> =
+            named.iter().map(|word| self.drill.port_in(word)).collect::<Result<_, _>>()?;
+        Ok(ports.into_iter().filter_map(|port| self.servers.place(port)).collect())
     }
 
     fn hint(&self) -> String {
@@ -210,60 +199,24 @@ impl Night {
     }
 
     fn app(&self) -> String {
-        let (words, since) = (self.drill.words, self.clock.now().minus_ms(APP_MS));
+        let since = self.clock.now().minus_ms(APP_MS);
         let ledger = held(&self.ledger);
-        let mut errors: Vec<(&str, u32)> = Vec::new();
-        for (_, error) in ledger.errors(since) {
-            match errors.iter_mut().find(|(known, _)| *known == error) {
-                Some((_, count)) => *count += 1,
-                None => errors.push((error, 1)),
-            }
-        }
-        let felt = ledger.felt(since);
-        let mut lines =
-            vec![words.with("app", &[("ok", &ledger.confirmed(since)), ("failed", &felt.errors)])];
-        lines.extend(errors.into_iter().map(|(error, count)| format!("  {count} x {error}")));
-        lines.extend((felt.lost > 0).then(|| words.count("app-missed", felt.lost)));
-        lines.join("\n")
-    }
-
-    fn map(&self) -> String {
-        let script = &self.drill.script;
-        let join = |ports: &[u16]| ports.iter().map(u16::to_string).collect::<Vec<_>>().join(" ");
-        if script.machines.is_empty() {
-            return join(&script.ports());
-        }
-        let lines = script.machines.iter().map(|it| format!("{}: {}", it.name, join(&it.ports)));
-        lines.collect::<Vec<_>>().join("\n")
-    }
-
-    fn jobs(&self) -> String {
-        let (words, jobs) = (self.drill.words, &self.drill.script.jobs);
-        let stopped = held(&self.state).stopped_jobs.clone();
-        let lines = jobs.iter().map(|job| {
-            let id = if stopped.contains(&job.name) { "job-stopped" } else { "job" };
-            words.with(id, &[("name", &job.name), ("what", &job.says)])
-        });
-        let last = words.say(if jobs.is_empty() { "no-jobs" } else { "usage-jobs" });
-        lines.chain([last]).collect::<Vec<_>>().join("\n")
+        let errors = ledger.errors(since).map(|(_, error)| error);
+        self.drill.say_app(ledger.confirmed(since), errors, ledger.felt(since))
     }
 
     fn set_job(&self, name: &str, runs: bool) -> Printed {
-        let words = self.drill.words;
-        if self.drill.script.jobs.iter().all(|job| job.name != name) {
-            return Err(words.with("no-such-job", &[("name", &name)]));
-        }
+        let said = self.drill.say_job_set(name, runs)?;
         let stopped = &mut held(&self.state).stopped_jobs;
         stopped.retain(|known| known != name);
         stopped.extend((!runs).then(|| name.to_owned()));
-        Ok(words.with(if runs { "job-runs-now" } else { "job-stopped-now" }, &[("name", &name)]))
+        Ok(said)
     }
 
     fn service(&self, how: &str, place: &Place) -> Printed {
         let (words, port) = (self.drill.words, place.port);
         if self.drill.script.is_away(port, self.clock.now()) {
-            let more = self.drill.story.away.as_ref().map(|more| format!("\n{more}"));
-            return Err(words.count("away", port) + &more.unwrap_or_default());
+            return Err(self.drill.say_away(port));
         }
         match (how, place.pid()) {
             ("start", Some(_)) => return Ok(words.count("runs-already", port)),
@@ -277,13 +230,4 @@ impl Night {
         self.start(place).map_err(|why| format!("{why:#}"))?;
         Ok(words.count("started", port))
     }
-}
-
-/// `30`, `30s`, `4m` or `500ms`
-fn ms_of(words: &[&str]) -> Option<u64> {
-    let [time] = words else { return None };
-    let units = [("ms", 1), ("s", 1000), ("m", 60_000), ("", 1000)];
-    let read =
-        |(unit, ms): (&str, u64)| time.strip_suffix(unit)?.parse::<u64>().ok()?.checked_mul(ms);
-    units.into_iter().find_map(read).filter(|ms| *ms <= WAIT_MAX_S * 1000)
 }

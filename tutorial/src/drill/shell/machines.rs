@@ -10,11 +10,9 @@ use slotscope_core::{
 use super::{Line, Printed, Took};
 use crate::{
     Keyed,
-    drill::{clock, script, seen::Logged},
+    drill::{APP_MS, clock, seen::Logged, sleep_ms},
 };
 
-/// `app` looks back so far.
-const APP_MS: u64 = 10_000;
 /// A line of a log that comes again within this time is a repetition.
 const REPEAT_MS: u64 = 6000;
 /// A server that has not ended so long after it was asked to is killed, as a service manager does it.
@@ -32,7 +30,7 @@ impl Line<'_> {
                 self.log(&ports.collect::<Result<Vec<_>, _>>()?)
             }
             ("app", _) => self.app(),
-            ("map", _) => self.map(),
+            ("map", _) => self.night.drill.say_map(),
             ("date", _) => clock(self.night.now()),
             ("ping", [from, to]) => self.ping(self.port(from)?, self.port(to)?),
             ("ping", [to]) => {
@@ -40,7 +38,7 @@ impl Line<'_> {
                 let others = self.night.drill.script.ports().into_iter().filter(|from| *from != to);
                 others.map(|from| self.ping(from, to)).collect::<Vec<_>>().join("\n")
             }
-            ("jobs" | "crontab", [] | ["-l"]) => self.jobs(),
+            ("jobs" | "crontab", [] | ["-l"]) => self.night.drill.say_jobs(&self.night.stopped),
             ("jobs", [how @ ("stop" | "start"), job]) => self.set_job(job, *how == "start")?,
             ("systemctl", [how @ ("start" | "stop" | "restart"), rest @ ..]) => {
                 return self.machines(how, rest);
@@ -55,8 +53,7 @@ impl Line<'_> {
                 said.collect::<Vec<_>>().join("\n")
             }
             ("sleep" | "wait", [time]) => {
-                let ms = script::ms(time).or_else(|_| script::ms(&format!("{time}s")));
-                let ms = ms.map_err(|_| self.words.say("usage-sleep"))?;
+                let ms = sleep_ms(time).ok_or_else(|| self.words.say("usage-sleep"))?;
                 // Beside a lesson, what is too long need not be played to its end to be refused.
                 let most = if self.shell.is_practice {
                     Keyed::LASTS_MAX_MS + 1
@@ -100,18 +97,7 @@ impl Line<'_> {
 
     /// The port that a word names: `7002`, `redis-7002`, `127.0.0.1:7002`.
     pub(super) fn port(&self, word: &str) -> Result<u16, String> {
-        let script = &self.night.drill.script;
-        if let Some(port) = self.own_port(word) {
-            return Ok(port);
-        }
-        let mut numbers =
-            word.split(|sign: char| !sign.is_ascii_digit()).filter_map(|part| part.parse().ok());
-        numbers.find(|port| script.host(*port).is_some()).ok_or_else(|| {
-            self.words.with(
-                "no-server",
-                &[("name", &word), ("ports", &self.words.enumerate(script.ports()))],
-            )
-        })
+        self.own_port(word).map_or_else(|| self.night.drill.port_in(word), Ok)
     }
 
     /// The port that stands for an address of somebody's own cluster.
@@ -125,10 +111,7 @@ impl Line<'_> {
         let drill = &self.night.drill;
         let host =
             drill.script.host(port).filter(|_| !drill.script.is_away(port, self.night.now()));
-        host.ok_or_else(|| {
-            let more = drill.story.away.as_ref().map(|more| format!("\n{more}"));
-            self.words.count("away", port) + &more.unwrap_or_default()
-        })
+        host.ok_or_else(|| drill.say_away(port))
     }
 
     /// The logs of these servers, or of all. A replica without a master says the same three things every second,
@@ -174,33 +157,8 @@ impl Line<'_> {
 
     fn app(&self) -> String {
         let (seen, since) = (&self.night.seen, self.night.now().minus_ms(APP_MS));
-        let mut errors: Vec<(&str, u32)> = Vec::new();
-        for (_, error) in seen.errors(since) {
-            match errors.iter_mut().find(|(known, _)| *known == error) {
-                Some((_, count)) => *count += 1,
-                None => errors.push((error, 1)),
-            }
-        }
-        let (felt, all) = (seen.felt(since), seen.writes(since).len() as u64);
-        let mut lines =
-            vec![self.words.with("app", &[("ok", &(all - felt.errors)), ("failed", &felt.errors)])];
-        lines.extend(errors.into_iter().map(|(error, count)| format!("  {count} x {error}")));
-        lines.extend((felt.lost > 0).then(|| self.words.count("app-missed", felt.lost)));
-        lines.extend((felt.stale > 0).then(|| self.words.count("app-stale", felt.stale)));
-        lines.join("\n")
-    }
-
-    fn map(&self) -> String {
-        let script = &self.night.drill.script;
-        let join = |ports: &[u16]| ports.iter().map(u16::to_string).collect::<Vec<_>>().join(" ");
-        if script.machines.is_empty() {
-            return join(&script.ports());
-        }
-        let lines = script
-            .machines
-            .iter()
-            .map(|machine| format!("{}: {}", machine.name, join(&machine.ports)));
-        lines.collect::<Vec<_>>().join("\n")
+        let ok = seen.writes(since).iter().filter(|(_, error)| error.is_none()).count();
+        self.night.drill.say_app(ok, seen.errors(since).map(|(_, error)| error), seen.felt(since))
     }
 
     /// Between the machines of two servers, whether those run or not.
@@ -216,24 +174,10 @@ impl Line<'_> {
         }
     }
 
-    fn jobs(&self) -> String {
-        let jobs = &self.night.drill.script.jobs;
-        let lines = jobs.iter().map(|job| {
-            let id = if self.night.stopped.contains(&job.name) { "job-stopped" } else { "job" };
-            self.words.with(id, &[("name", &job.name), ("what", &job.says)])
-        });
-        let last = self.words.say(if jobs.is_empty() { "no-jobs" } else { "usage-jobs" });
-        lines.chain([last]).collect::<Vec<_>>().join("\n")
-    }
-
     fn set_job(&mut self, name: &str, runs: bool) -> Printed {
-        if self.night.drill.script.jobs.iter().all(|job| job.name != name) {
-            return Err(self.words.with("no-such-job", &[("name", &name)]));
-        }
+        let said = self.night.drill.say_job_set(name, runs)?;
         self.night.set_job(name, runs);
-        Ok(self
-            .words
-            .with(if runs { "job-runs-now" } else { "job-stopped-now" }, &[("name", &name)]))
+        Ok(said)
     }
 
     fn service(&mut self, how: &str, port: u16) -> Printed {
