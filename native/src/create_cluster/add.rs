@@ -3,7 +3,7 @@
 use std::slice;
 
 use anyhow::{Context as _, bail};
-use slotscope_core::{cluster::nodes_conf::syntax::NodeLine, slot::SLOTS};
+use slotscope_core::{cluster::nodes_conf::syntax::NodeLine, config::quoted, slot::SLOTS};
 
 use super::{
     members::Members,
@@ -149,11 +149,7 @@ fn free_place(members: &Members<'_>) -> anyhow::Result<Place> {
 /// Runs a server that is configured like the others, unless the command line says otherwise.
 fn start(members: &Members<'_>, place: &Place, program: Option<&String>) -> anyhow::Result<()> {
     let like = &members.entry;
-    let quoted = |value: String| match value.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
-        true if !value.is_empty() => value,
-        _ => format!("\"{}\"", value.replace('\\', "\\\\").replace('"', "\\\"")),
-    };
-    let inherited = INHERITED.map(|name| (name, like.directive(name).map(quoted)));
+    let inherited = INHERITED.map(|name| (name, like.directive(name).as_deref().map(quoted)));
     let options =
         StartArgs { program: program.cloned().or_else(|| like.program()), appendonly: None };
     let is_made_here = !place.folder.exists();

@@ -173,14 +173,14 @@ fn await_heir(members: &mut Members<'_>, line: &NodeLine) -> anyhow::Result<()> 
     if !depends(members) {
         return Ok(());
     }
-    let in_vain = |members: &Members<'_>| missing(&members.seen, &rows(&members.seen));
-    if in_vain(members).is_empty() {
+    let obstacles = |members: &Members<'_>| missing(&members.seen, &rows(&members.seen));
+    if obstacles(members).is_empty() {
         say(&worded!("Waiting until a replica has taken over.", "正在等副本接替。"));
         let what = worded!("no replica has taken over", "没有副本接替");
-        members.until(&what, |members| !depends(members) || !in_vain(members).is_empty())?;
+        members.until(&what, |members| !depends(members) || !obstacles(members).is_empty())?;
     }
     if depends(members) {
-        let why = in_vain(members).join("\n");
+        let why = obstacles(members).join("\n");
         bail!(worded!(
             "no running master has the keys of {port}, so nothing was changed.\n{why}",
             "{port} 的键不在任何运行中的主节点上，所以什么都没有改。\n{why}"

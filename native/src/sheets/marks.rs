@@ -129,6 +129,13 @@ mod tests {
     }
 
     #[test]
+    fn only_a_mark_of_that_server_excuses_a_frozen_one() {
+        let rows = ["7001 frozen", "any frozen", "7002 frozen", "none frozen", "7001 runs"];
+        let excuses = rows.map(|row| Mark::read(row).unwrap().freezes(7001));
+        assert_eq!(excuses, [true, true, false, false, false]);
+    }
+
+    #[test]
     fn a_mark_only_asks() {
         assert_eq!(Mark::read("none runs"), Some(Mark::NOBODY));
         for row in ["7000 SET a b > OK", "7000 CLUSTER RESET > OK", "7000 ROLE", "some runs"] {

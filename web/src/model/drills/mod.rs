@@ -86,7 +86,7 @@ enum Asked {
     Wish,
     Price,
     /// Something for an address that has been left.
-    InVain,
+    Outdated,
 }
 
 impl Drills {
@@ -120,7 +120,7 @@ impl Drills {
             return;
         }
         if self.asked != Asked::Nothing {
-            self.asked = Asked::InVain;
+            self.asked = Asked::Outdated;
         }
         (self.waiting, self.failure) = (vec![String::new()], None);
     }
@@ -222,7 +222,7 @@ impl Page {
     fn take_reply(&mut self, mut reply: Reply, asked: Asked) -> Vec<Cmd> {
         let mut cmds =
             Vec::from_iter(reply.keep.take().map(|text| Cmd::Remember(DRILLS_KEY.into(), text)));
-        if asked == Asked::InVain {
+        if asked == Asked::Outdated {
             return cmds;
         }
         let Place { id, run } = reply.place.clone();
