@@ -148,9 +148,13 @@ impl Student {
         let Some(ports) = ports else { return nobody };
         let (course, mut servers) = (Course::new(sheet, ports, lang), Servers::look(ports));
         let (stand, all) = (course.stand(&mut servers), course.steps.len());
+        let forgotten = match stand {
+            Stand::After(done) => course.forgotten(done, &servers).first().copied(),
+            Stand::Nobody | Stand::Lacks(_) | Stand::Finished => None,
+        };
         let (done, next) = match stand {
             Stand::Nobody => return Row { ports: Some(ports), ..nobody },
-            Stand::After(done) if !course.forgotten(done, &servers).is_empty() => {
+            Stand::After(done) if forgotten.is_some() => {
                 (lang.pick("off the sheet", "偏离了步骤").into(), done + 1)
             }
             Stand::After(done) => {
@@ -169,7 +173,13 @@ impl Student {
                 format!("{running} 台运行，{frozen} 台冻结"),
             ),
         };
-        let next = format!("{next}. {}", shortened(&course.step(next).words, WORDS_MAX));
+        let next = match forgotten {
+            Some(port) => lang.pick(
+                format!("unfreeze {port}, then begin again"),
+                format!("让 {port} 继续运行，再从头开始"),
+            ),
+            None => format!("{next}. {}", shortened(&course.step(next).words, WORDS_MAX)),
+        };
         Row { ports: Some(ports), stand: Some(stand), done, servers, next }
     }
 }

@@ -56,24 +56,14 @@ pub(crate) fn run(args: &VerifyArgs) -> anyhow::Result<bool> {
     };
     match stand {
         Stand::Nobody => tell_nobody(&course, stand::note(sheet, folder).exists(), lang),
-        Stand::After(done) => {
-            match course.forgotten(done, &servers).first() {
-                Some(port) => say(&lang.pick(
-                    format!("✗ {port} is frozen, and commands for it will hang. Did you skip a step? Unfreeze it with the sheet's `kill -CONT` line."),
-                    format!("✗ {port} 还冻结着，发给它的命令会一直等。是不是跳过了一步？请用本页的 `kill -CONT` 那一行让它继续运行。"),
-                )),
-                None => tell_done(&course, done, lang),
+        Stand::After(done) => match course.forgotten(done, &servers).first() {
+            Some(port) => tell_astray(&course, *port, lang),
+            None => {
+                tell_done(&course, done, lang);
+                say(&format!("    {}", servers.told(lang)));
+                tell_next(&course, done, lang);
             }
-            say(&format!("    {}", servers.told(lang)));
-            if done > 0 {
-                let last = course.steps.len();
-                say(&lang.pick(
-                    format!("    If you have come further, something went another way: do step {last}, and begin again in an empty folder."),
-                    format!("    如果你已经做到更后面了，说明中间出了岔子：请做第 {last} 步，再到一个空文件夹里重新开始。"),
-                ));
-            }
-            tell_next(&course, done, lang);
-        }
+        },
         Stand::Lacks(step) => {
             tell_outcomes(&course, &mut servers, lang);
             say(&lang.pick(
@@ -123,6 +113,21 @@ fn tell_nobody(course: &Course, was_finished: bool, lang: Lang) {
         ));
     }
     tell_next(course, 0, lang);
+}
+
+/// The others may have replaced a frozen server meanwhile, and then no later step shows what it should.
+fn tell_astray(course: &Course, port: u16, lang: Lang) {
+    let last = course.steps.len();
+    say(&lang.pick(
+        format!(
+            "✗ {port} is still frozen, so a step was skipped, and the cluster may have gone on without it.\n\
+             Type every `kill -CONT` line of the sheet, stop the servers with step {last}, and begin again in an empty folder."
+        ),
+        format!(
+            "✗ {port} 还冻结着，说明跳过了一步，集群可能已经撇下它继续运行了。\n\
+             请把本页所有的 `kill -CONT` 都敲一遍，用第 {last} 步关掉服务器，再到一个空文件夹里重新开始。"
+        ),
+    ));
 }
 
 fn tell_done(course: &Course, done: usize, lang: Lang) {
