@@ -203,12 +203,19 @@ pub fn nodes(server: &Server) -> Vec<NodeLine> {
 /// Just after a restart all views agree before that is so, and a vote that finds no link is lost.
 #[must_use]
 pub fn are_linked(ports: &[u16]) -> bool {
+    ports.iter().all(|port| has_links(&wire::report(*port, &["CLUSTER", "NODES"]), ports))
+}
+
+/// Links are no part of a [`NodeLine`]: those are compared between nodes, and each node has its own links.
+fn has_links(view: &str, ports: &[u16]) -> bool {
+    let is_linked = |line: &str| {
+        let words: Vec<&str> = line.split(' ').collect();
+        matches!(words[..], [_, _, _, _, "0", _, _, "connected", ..])
+    };
     ports.iter().all(|port| {
-        wire::report(*port, &["CLUSTER", "NODES"]).lines().all(|line| {
-            let runs = NodeLine::parse(line).is_some_and(|node| ports.contains(&node.port));
-            let words: Vec<&str> = line.split(' ').collect();
-            !runs || matches!(words[..], [_, _, _, _, "0", _, _, "connected", ..])
-        })
+        let is_its = |line: &&str| NodeLine::parse(line).is_some_and(|node| node.port == *port);
+        let its: Vec<&str> = view.lines().filter(is_its).collect();
+        !its.is_empty() && its.into_iter().all(is_linked)
     })
 }
 
@@ -232,5 +239,16 @@ mod tests {
         assert_eq!(node.slots, ["5461-10922", "[5461->-07c37dfe]"]);
         assert_eq!(node.master, None);
         assert_eq!(NodeLine::parse("ERR This instance has cluster support disabled"), None);
+    }
+
+    /// Silence, a stranger, an open ping and a broken link are all no link.
+    #[test]
+    fn only_an_answered_link_counts() {
+        let line = |ping, link| format!("a 127.0.0.1:7001@17001 master - {ping} 9 1 {link}\n");
+        assert!(has_links(&line(0, "connected"), &[7001]));
+        assert!(!has_links("", &[7001]));
+        assert!(!has_links(&line(0, "connected"), &[7001, 7002]));
+        assert!(!has_links(&line(8, "connected"), &[7001]));
+        assert!(!has_links(&line(0, "disconnected"), &[7001]));
     }
 }

@@ -98,7 +98,7 @@ impl Sentinel {
     #[must_use]
     pub fn master(&self) -> Option<u16> {
         let said = wire::report(self.port, &["SENTINEL", "get-master-addr-by-name", "master"]);
-        said.lines().nth(1)?.parse().ok()
+        said.lines().last()?.parse().ok()
     }
 
     /// A field of `SENTINEL MASTER`.

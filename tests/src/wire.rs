@@ -1,7 +1,7 @@
 //! A connection without a library, so that what was answered is known to the byte.
 
 use std::{
-    io::{self, BufRead as _, BufReader, Read as _, Write as _},
+    io::{self, Read as _, Write as _},
     net::{Ipv4Addr, TcpStream},
 };
 
@@ -111,31 +111,16 @@ impl Wire {
     }
 }
 
-/// What a server answers to `INFO`, `CLUSTER NODES` and their like, a list with one item a line; empty if it
-/// does not answer, or with an error.
+/// One question on a connection of its own: the answer as [`Wire::answer`] gives it, empty if none comes.
 ///
 /// For waiting: `redis-cli` would say the same, but starting it costs more than all that a waiting test does.
 #[must_use]
 pub fn report(port: u16, words: &[&str]) -> String {
     let ask = || {
-        let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).ok()?;
-        stream.write_all(format!("{}\r\n", words.join(" ")).as_bytes()).ok()?;
-        text(&mut BufReader::new(stream))
+        let mut wire = Wire::of(TcpStream::connect((Ipv4Addr::LOCALHOST, port))?);
+        wire.say(words);
+        wire.send()?;
+        wire.answer()
     };
     ask().unwrap_or_default()
-}
-
-fn text(reader: &mut BufReader<TcpStream>) -> Option<String> {
-    let mut head = String::new();
-    reader.read_line(&mut head).ok()?;
-    let (kind, length) = head.trim_end().split_at_checked(1)?;
-    let length: usize = length.parse().ok()?;
-    if kind == "*" {
-        let items: Option<Vec<_>> = (0..length).map(|_| text(reader)).collect();
-        return Some(items?.join("\n"));
-    }
-    let mut bytes = vec![0; (kind == "$").then_some(length + 2)?];
-    reader.read_exact(&mut bytes).ok()?;
-    bytes.truncate(length);
-    String::from_utf8(bytes).ok()
 }
