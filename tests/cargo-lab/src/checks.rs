@@ -63,6 +63,21 @@ enum Folder {
     Wasm,
 }
 
+impl Folder {
+    /// The wasm ends with a link step that has one core, so it should not be the last.
+    const fn niceness(self) -> u8 {
+        match self {
+            Self::Wasm => COMPUTING_NICENESS + 2,
+            Self::Host => LAST_NICENESS,
+        }
+    }
+}
+
+/// Of the tests that only compute: they get about a tenth of what a test with servers gets.
+const COMPUTING_NICENESS: u8 = 10;
+/// The lowest priority that there is.
+const LAST_NICENESS: u8 = 19;
+
 const STAGES: &[Stage] = &[
     Stage { name: "format", what: "cargo fmt", run: Run::First(format) },
     Stage { name: "program", what: "the program and all tests compile", run: Run::First(program) },
@@ -171,11 +186,10 @@ pub fn run(selection: &Selection) -> Result<()> {
     } else {
         // Before anything runs beside it: only one apt-get can work at a time.
         install_for(&tests)?;
-        // The wasm ends with a link step that has one core, so it should not be the last.
-        let others = [(Folder::Host, 19), (Folder::Wasm, 12)].map(|(folder, niceness)| {
+        let others = [Folder::Host, Folder::Wasm].map(|folder| {
             let there = beside.iter().filter(|(_, own, _)| *own == folder);
             let names: Vec<_> = there.map(|(stage, ..)| stage.name).collect();
-            (!names.is_empty()).then(|| start_beside(&names, niceness))
+            (!names.is_empty()).then(|| start_beside(&names, folder.niceness()))
         });
         let tested = thread::scope(|scope| {
             let computed = scope.spawn(|| test(&tests, Clock::Virtual));
@@ -255,8 +269,8 @@ fn install_for(stages: &[&Stage]) -> Result<()> {
 /// Those of these tests that live by `clock`, beside each other.
 fn test(stages: &[&Stage], clock: Clock) -> Result<()> {
     let own = stages.iter().filter_map(|stage| match stage.run {
-        Run::Tests(own, filter) if own == clock => Some((stage.name, format!("({filter})"))),
-        _ => None,
+        Run::Tests(own, filter) => (own == clock).then(|| (stage.name, format!("({filter})"))),
+        Run::First(_) | Run::Beside(..) | Run::Last(_) | Run::Named(_) => None,
     });
     let (names, filter): (Vec<_>, Vec<_>) = own.unzip();
     if names.is_empty() {
@@ -270,7 +284,7 @@ fn test(stages: &[&Stage], clock: Clock) -> Result<()> {
     if clock == Clock::Virtual {
         // Two bars of progress would overwrite each other.
         tests.args(["--test-threads", "num-cpus", "--show-progress", "none"]);
-        tests = run::yielding(&tests, 10);
+        tests = run::yielding(&tests, COMPUTING_NICENESS);
     }
     run::run(&mut tests).context("tests failed; one again: cargo lab-test --only NAME")?;
     tell(&names, began.elapsed());
