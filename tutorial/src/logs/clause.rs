@@ -41,6 +41,8 @@ pub(super) struct Clause<'a> {
     pub(super) need: Need,
     /// With `*` at its end, an id stands for all that begin so.
     pub(super) ids: Vec<&'a str>,
+    /// The ids of the anchors that it is for, written as `ids`; it finds nothing around others.
+    anchors: &'a str,
     pub(super) tests: Vec<Test<'a>>,
     pub(super) is_anyone: bool,
     within_s: Option<i64>,
@@ -121,6 +123,7 @@ impl<'a> Clause<'a> {
             side,
             need,
             ids,
+            anchors: "*",
             tests,
             is_anyone: false,
             within_s,
@@ -139,6 +142,7 @@ impl<'a> Clause<'a> {
                 Some(("within", seconds)) => clause.within_s = Some(seconds.parse().ok()?),
                 Some(("apart", seconds)) => clause.apart_s = Some(seconds.parse().ok()?),
                 Some(("subjects", subjects)) => clause.subjects = subjects.parse().ok()?,
+                Some(("for", anchors)) => clause.anchors = anchors,
                 Some(("above", label)) => clause.above = Some(label),
                 Some(("times", times)) => clause.times = times.parse().ok()?,
                 Some(("servers", servers)) => clause.servers = servers.parse().ok()?,
@@ -154,9 +158,7 @@ impl<'a> Clause<'a> {
     }
 
     pub(super) fn names(&self, id: &str) -> bool {
-        let names =
-            |own: &&str| own.strip_suffix('*').map_or(*own == id, |head| id.starts_with(head));
-        self.ids.iter().any(names)
+        self.ids.iter().any(|own| stands_for(own, id))
     }
 
     /// The places of all lines of its ids that pass its tests, in the order of time.
@@ -170,7 +172,8 @@ impl<'a> Clause<'a> {
 
     /// The lines that it finds around an anchor, the nearest first; none if they are too few.
     pub(super) fn found(&self, log: &Log<'_>, anchor: usize, bound: &Bound<'_>) -> Vec<usize> {
-        let Some(first) = log.events.get(anchor) else { return Vec::new() };
+        let is_meant = |it: &&Event| self.anchors.split('|').any(|own| stands_for(own, &it.id));
+        let Some(first) = log.events.get(anchor).filter(is_meant) else { return Vec::new() };
         if self.side == Side::Here {
             let is_it = self.names(&first.id) && self.passes(first, log, bound);
             return is_it.then_some(anchor).into_iter().collect();
@@ -231,6 +234,11 @@ impl<'a> Clause<'a> {
             holds != test.is_negated
         })
     }
+}
+
+/// Whether `pattern`, an id or the beginning of ids with a `*`, means this one.
+fn stands_for(pattern: &str, id: &str) -> bool {
+    pattern.strip_suffix('*').map_or(pattern == id, |head| id.starts_with(head))
 }
 
 /// Whether `ip:port` is on the internet, rather than in somebody's own network.

@@ -47,7 +47,8 @@
 //!
 //! Behind the ids may stand `anyone` (any server), `within=SECONDS` or `ever`, `apart=SECONDS` (at least), `times=N`,
 //! `servers=N` (that write), `subjects=N` (that are the `who` of the lines), `above=LABEL` (higher up in the text
-//! than that line), tests, and last `as LABEL`. A test is of a gap, of the `line`, the `role` or the `process`:
+//! than that line), `for=IDS` (only around such an anchor), tests, and last `as LABEL`. A test is of a gap, of the
+//! `line`, the `role` or the `process`:
 //! `why~refused|no_route` in small letters, `addr~^:` for its beginning, `addr~@public` for an address on the
 //! internet, `n~@huge` for a terabyte, `who=own.who`, `who=.who` for the anchor's, `!~`, `!=`.
 //!

@@ -166,3 +166,18 @@ fn a_cause_is_named_only_if_it_is_near_and_trouble_that_ended_is_called_so() {
     assert!(sentences(&read([failed, saved].concat())).contains("this ended"));
     assert!(!sentences(&read(format!("a | {failed}b | {saved}"))).contains("this ended"));
 }
+
+/// Redis 7.0 goes on with MISCONF after a rewrite of its append only file.
+#[test]
+fn a_rewrite_ends_the_failure_of_a_rewrite_and_not_that_of_a_snapshot() {
+    let has_ended = |failure: &str| {
+        let report = read(format!(
+            "1:M 21 May 2025 19:06:01.000 # {failure}\n\
+             1:M 21 May 2025 19:07:01.000 * Background AOF rewrite finished successfully\n"
+        ));
+        assert!(answer_id(&report).starts_with("save.failing/"), "{failure}");
+        sentences(&report).contains("this ended")
+    };
+    assert!(has_ended("Background AOF rewrite terminated with error"));
+    assert!(!has_ended("Background saving error"));
+}
