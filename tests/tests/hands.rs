@@ -148,13 +148,6 @@ impl Shell {
         symlink(places::slotscope(), bin.join("slotscope")).unwrap();
         if make == Make::Slotscope {
             symlink(places::slotscope(), bin.join("redis-server")).unwrap();
-            symlink(places::slotscope(), bin.join("redis-sentinel")).unwrap();
-        } else {
-            // Debian has this link in a package of its own, which also starts a service.
-            let folders = std::env::var_os("PATH").unwrap();
-            let mut places = std::env::split_paths(&folders).map(|at| at.join("redis-server"));
-            let server = places.find(|place| place.exists()).unwrap();
-            symlink(server, bin.join("redis-sentinel")).unwrap();
         }
         let path = format!("{}:{}", bin.display(), std::env::var("PATH").unwrap());
         let mut child = Command::new("bash")

@@ -7,12 +7,14 @@ mod names;
 mod rounds;
 mod scripts;
 
-use std::time::Duration;
+use std::{fs, os::unix::process::CommandExt as _, process::Command, time::Duration};
 
 use slotscope_tests::{
-    process::wait_for,
+    places, ports,
+    process::{Process, wait_for},
     sentinel::{Sentinel, Watched, servers},
     server::Make,
+    wire,
 };
 
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -73,6 +75,21 @@ fn notes(sentinel: Make, makes: [Make; 3]) {
 fn the_notes_example_goes_as_written() {
     notes(Make::Slotscope, [Make::Redis, Make::Redis, Make::Redis]);
     notes(Make::Slotscope, [Make::Slotscope, Make::Slotscope, Make::Slotscope]);
+}
+
+#[test]
+fn a_link_called_redis_sentinel_is_one() {
+    for name in ["redis-sentinel", "valkey-sentinel", "/usr/bin/keydb-sentinel"] {
+        let (folder, port) = (tempfile::tempdir().unwrap(), ports::free());
+        let file = folder.path().join("sentinel.conf");
+        fs::write(&file, format!("port {port}\nbind 127.0.0.1\n")).unwrap();
+        let mut command = Command::new(places::slotscope());
+        let _process = Process::spawn("sentinel", command.arg0(name).arg(file), folder.path());
+        let role = wait_for("it answers", PATIENCE, || {
+            Some(wire::report(port, &["ROLE"])).filter(|role| !role.is_empty())
+        });
+        assert_eq!(role.lines().nth(1), Some("sentinel"), "{name}");
+    }
 }
 
 /// What clients and operators ask: the same fields, errors and numbers as from a real one.
