@@ -26,6 +26,7 @@ impl Digest {
         let (blocks, words) = words.as_chunks::<4>();
         if !blocks.is_empty() {
             let mut lanes = [Self::new(); 4];
+            // Written out: with little optimisation a loop over the lanes costs more than the hashing.
             for block in blocks {
                 lanes[0].word(u64::from_le_bytes(block[0]));
                 lanes[1].word(u64::from_le_bytes(block[1]));
