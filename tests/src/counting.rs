@@ -29,6 +29,8 @@ pub struct Ack {
     pub counter: u64,
     /// To what.
     pub value: u64,
+    /// When the write was sent.
+    pub asked: Instant,
     /// When the answer was there.
     pub at: Instant,
 }
@@ -112,9 +114,10 @@ impl Counting {
                 }
                 // 7 shares no factor with 300: every counter comes, neighbours far apart.
                 let counter = turn * 7 % COUNTERS;
+                let asked = Instant::now();
                 match app.incr(&name(counter)) {
                     Ok(value) => {
-                        tally.acks.push(Ack { counter, value, at: Instant::now() });
+                        tally.acks.push(Ack { counter, value, asked, at: Instant::now() });
                         given.fetch_add(1, Ordering::Relaxed);
                     }
                     Err(error) => {
@@ -192,7 +195,8 @@ mod tests {
 
     fn lost(acks: &[(u64, u64)], last: &[(u64, u64)]) -> Vec<(u64, u64)> {
         let at = Instant::now();
-        let acks = acks.iter().map(|&(counter, value)| Ack { counter, value, at }).collect();
+        let acks =
+            acks.iter().map(|&(counter, value)| Ack { counter, value, asked: at, at }).collect();
         let tally = Tally { acks, errors: Vec::new() };
         let lost = tally.lost(&last.iter().copied().collect());
         lost.iter().map(|ack| (ack.counter, ack.value)).collect()
