@@ -11,6 +11,7 @@ use slotscope_tests::{
     process::wait_for,
     sentinel::{Sentinel, servers},
     server::Make,
+    wire,
 };
 
 use super::{PATIENCE, watched};
@@ -48,6 +49,10 @@ fn told(make: Make) -> BTreeSet<String> {
     servers[0].kill();
     wait_for("the last warning of the failover", PATIENCE, || {
         said(&notified).iter().any(|line| line.contains("+switch-master")).then_some(())
+    });
+    // Scripts run beside each other: that of an earlier warning may end later.
+    wait_for("all scripts have ended", PATIENCE, || {
+        (wire::report(watcher.port, &["SENTINEL", "PENDING-SCRIPTS"]) == "*0").then_some(())
     });
     let new = watcher.master().unwrap();
     let lines = said(&notified).into_iter().chain(said(&moved));
