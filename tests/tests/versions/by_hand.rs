@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use slotscope_tests::server::Make;
+
 use super::rig::{LONG, Rig, SHORT, compare, shape};
 
 #[derive(Debug, PartialEq)]
@@ -42,6 +44,17 @@ fn hand_to(rig: &mut Rig, n: usize, wins: usize) {
     rig.agree();
 }
 
+/// In a handover, a replica of Redis 8.8 that hears the old master before the new one goes on following the old
+/// one. As the replica of a replica it never asks for votes. No other make is helped.
+fn put_behind(rig: &mut Rig, replica: usize, master: usize) {
+    let follows = rig.sees(replica, replica).and_then(|line| line.master);
+    if rig.servers[replica].make == Make::Redis8 && follows.as_ref() != Some(&rig.ids[master]) {
+        rig.order(replica, &format!("CLUSTER REPLICATE {}", rig.ids[master]));
+        rig.in_sync(replica);
+        rig.agree();
+    }
+}
+
 fn in_a_row(rig: &mut Rig) -> (InARow, BTreeSet<String>) {
     let (first, second, third) = (0, 3, 4);
     let before = unasked(rig, first);
@@ -53,6 +66,7 @@ fn in_a_row(rig: &mut Rig) -> (InARow, BTreeSet<String>) {
     hand_to(rig, second, 2);
     let elections = rig.lines(second, "Starting a failover election").len();
     let stays = rig.has_flag(voter, second, "master");
+    put_behind(rig, third, if stays { second } else { first });
 
     rig.timeout(LONG);
     rig.order(third, "CLUSTER FAILOVER FORCE");
