@@ -23,12 +23,13 @@ struct Class {
 }
 
 impl Class {
-    fn new() -> Self {
+    /// Each test looks from a port of its own: what seems free may be a server that another one has stopped.
+    fn new(from: u16) -> Self {
         let is_free = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok();
         let all_free =
             |first: &u16| (*first..first + 3).all(|port| is_free(port) && is_free(port + 20_000));
         // Sentinels listen 20000 higher, and that has to be below the ports of outgoing connections.
-        let port = (8000..12_000).step_by(3).find(all_free).unwrap();
+        let port = (from..12_000).step_by(3).find(all_free).unwrap();
         Self { folder: tempfile::tempdir().unwrap(), port }
     }
 
@@ -68,20 +69,21 @@ impl Drop for Class {
 
 #[test]
 fn a_class_watches_a_failover() {
-    an_hour("");
+    an_hour(8000, "");
 }
 
 #[test]
 fn a_class_watches_a_failover_of_real_servers() {
-    an_hour("--program redis-server");
+    an_hour(8300, "--program redis-server");
 }
 
-fn an_hour(program: &str) {
-    let class = Class::new();
+fn an_hour(from: u16, program: &str) {
+    let class = Class::new(from);
     let (first, sentinel) = (class.port, class.port + 20_000);
     let (good, said) = class.types("status");
     assert!(!good && said.contains("create-sentinels start"), "what comes first is said: {said}");
-    let said = class.does(&format!("start --port {first} --down-after 1000 {program}"));
+    // Long enough that a busy machine does not get the heir replaced, too.
+    let said = class.does(&format!("start --port {first} --down-after 5000 {program}"));
     assert!(said.contains("Next: slotscope create-sentinels watch"), "{said}");
     assert!(!said.contains("do not all know each other"), "{said}");
     assert!(class.row(first).contains("master") && class.row(first).ends_with("ok"));
