@@ -8,7 +8,7 @@
 use std::{
     collections::BTreeMap,
     sync::{
-        Arc,
+        Arc, Mutex,
         atomic::{AtomicBool, AtomicU64, Ordering},
     },
     thread::{self, JoinHandle},
@@ -29,8 +29,6 @@ pub struct Ack {
     pub counter: u64,
     /// To what.
     pub value: u64,
-    /// When the write was sent.
-    pub asked: Instant,
     /// When the answer was there.
     pub at: Instant,
 }
@@ -95,6 +93,8 @@ pub struct Counting {
     is_over: Arc<AtomicBool>,
     acks: Arc<AtomicU64>,
     errors: Arc<AtomicU64>,
+    /// Held from the sending of a write until its answer is noted.
+    writing: Arc<Mutex<()>>,
     thread: JoinHandle<Tally>,
 }
 
@@ -105,7 +105,8 @@ impl Counting {
         let is_over = Arc::new(AtomicBool::new(false));
         let (acks, errors) = (Arc::new(AtomicU64::new(0)), Arc::new(AtomicU64::new(0)));
         let (over, given, failed) = (Arc::clone(&is_over), Arc::clone(&acks), Arc::clone(&errors));
-        let mut app = App::new(ports.clone());
+        let writing = Arc::new(Mutex::new(()));
+        let (mut app, own) = (App::new(ports.clone()), Arc::clone(&writing));
         let thread = thread::spawn(move || {
             let mut tally = Tally::default();
             for turn in 0_u64.. {
@@ -114,10 +115,10 @@ impl Counting {
                 }
                 // 7 shares no factor with 300: every counter comes, neighbours far apart.
                 let counter = turn * 7 % COUNTERS;
-                let asked = Instant::now();
+                let write = own.lock().unwrap();
                 match app.incr(&name(counter)) {
                     Ok(value) => {
-                        tally.acks.push(Ack { counter, value, asked, at: Instant::now() });
+                        tally.acks.push(Ack { counter, value, at: Instant::now() });
                         given.fetch_add(1, Ordering::Relaxed);
                     }
                     Err(error) => {
@@ -126,11 +127,18 @@ impl Counting {
                         failed.fetch_add(1, Ordering::Relaxed);
                     }
                 }
+                drop(write);
                 thread::sleep(pause);
             }
             tally
         });
-        Self { ports, is_over, acks, errors, thread }
+        Self { ports, is_over, acks, errors, writing, thread }
+    }
+
+    /// Does something while no write or answer is on its way.
+    pub fn between_writes<T>(&self, deed: impl FnOnce() -> T) -> T {
+        let _no_write = self.writing.lock().unwrap();
+        deed()
     }
 
     /// Writes that were acknowledged so far.
@@ -195,8 +203,7 @@ mod tests {
 
     fn lost(acks: &[(u64, u64)], last: &[(u64, u64)]) -> Vec<(u64, u64)> {
         let at = Instant::now();
-        let acks =
-            acks.iter().map(|&(counter, value)| Ack { counter, value, asked: at, at }).collect();
+        let acks = acks.iter().map(|&(counter, value)| Ack { counter, value, at }).collect();
         let tally = Tally { acks, errors: Vec::new() };
         let lost = tally.lost(&last.iter().copied().collect());
         lost.iter().map(|ack| (ack.counter, ack.value)).collect()

@@ -42,8 +42,8 @@ const NOTICE: Duration = Duration::from_millis(700);
 /// What was done to the cluster, and when.
 #[derive(Clone, Copy, Debug)]
 enum Event {
-    /// A master was killed: it died between these two moments.
-    Kill { at: Instant, gone: Instant },
+    /// A master was killed.
+    Kill { at: Instant },
     /// A master was cut off, together with its clients.
     Partition { at: Instant, healed: Instant },
     /// A master was asked to hand over.
@@ -72,10 +72,9 @@ impl Event {
     /// The window that a lost write fell into.
     fn window(self, lost: &Ack) -> Option<Window> {
         match self {
-            Self::Kill { at, gone } => {
-                // Its last answer may still be on the way when it dies.
-                let age = at.saturating_duration_since(lost.at);
-                (age < LAG && lost.asked < gone).then_some(Window::AsynchronousReplication)
+            Self::Kill { at } => {
+                let age = at.checked_duration_since(lost.at)?;
+                (age < LAG).then_some(Window::AsynchronousReplication)
             }
             Self::Partition { at, healed } => {
                 if let Some(age) = at.checked_duration_since(lost.at) {
@@ -207,27 +206,18 @@ impl Relayed {
     }
 }
 
-#[test]
-fn a_kill_explains_only_the_last_writes_that_the_dead_master_can_have_answered() {
-    let start = Instant::now();
-    let time = |ms| start + Duration::from_millis(ms);
-    let kill = Event::Kill { at: time(1000), gone: time(1002) };
-    let explains = |asked, at| {
-        kill.window(&Ack { counter: 0, value: 1, asked: time(asked), at: time(at) }).is_some()
-    };
-    assert!(explains(998, 999) && explains(999, 1003));
-    assert!(!explains(499, 500) && !explains(1002, 1003));
-}
-
 /// A kill: what its replica had not yet. A handover: nothing.
 #[test]
 fn by_a_kill_and_by_a_handover() {
     let mut cluster = Relayed::create();
     let (master, heir) = cluster.shard();
     let app = cluster.app();
-    let killed_at = Instant::now();
-    cluster.servers[master].kill();
-    let kill = Event::Kill { at: killed_at, gone: Instant::now() };
+    // An answer on its way would be dated after the death of the master that gave it.
+    let killed_at = app.between_writes(|| {
+        let at = Instant::now();
+        cluster.servers[master].kill();
+        at
+    });
     let others: Vec<usize> = (0..6).filter(|n| *n != master).collect();
     cluster.await_promotion(heir, &others);
     let acks = app.acks();
@@ -236,7 +226,7 @@ fn by_a_kill_and_by_a_handover() {
     cluster.await_calm();
     let (tally, lost) = app.stop();
     assert!(!tally.errors.is_empty(), "nobody noticed");
-    report("kill", kill, &tally, &lost);
+    report("kill", Event::Kill { at: killed_at }, &tally, &lost);
 
     // And back by hand, twice, under the same load. One voter helps to replace one node only once
     // in two node timeouts, by hand or not, so the last time must be as long ago.
@@ -313,10 +303,9 @@ impl Minority {
                     break;
                 }
                 let key = format!("{{{tag}}}:{counter}");
-                let asked = Instant::now();
                 match redis::cmd("INCR").arg(&key).query(&mut at) {
                     Ok(value) => {
-                        tally.acks.push(Ack { counter, value, asked, at: Instant::now() });
+                        tally.acks.push(Ack { counter, value, at: Instant::now() });
                         given.fetch_add(1, Ordering::Relaxed);
                     }
                     Err(error) => {
