@@ -26,7 +26,7 @@ use slotscope_tutorial::Lang;
 /// For whom the bundle is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Flavour {
-    /// Small, packed, held to its budget.
+    /// Small and packed.
     Release,
     /// Made quickly, with names in backtraces.
     Dev,

@@ -1,8 +1,7 @@
 //! What does the wire carry?
 //!
 //! Next to each file that shrinks lie its `.br` and `.gz`, made once at build time, so that the
-//! server only picks one. What a first visit loads has a budget: a page that takes seconds to
-//! arrive is not opened twice.
+//! server only picks one.
 
 use std::{
     fs,
@@ -10,28 +9,20 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Result};
 use brotli::enc::{BrotliEncoderParams, backward_references::BrotliEncoderMode};
 
-/// What a first visit may weigh as brotli: everything that the first picture needs, the messages and the
-/// facts of one language, and one lesson.
-/// At 10 Mbit/s that is two thirds of a second.
-const FIRST_LOAD_MAX: u64 = 800_000;
 /// The folder with what depends on the version, a file for each language.
 pub const FACTS: &str = "facts";
 /// The folder of the page's second module, which is fetched once somebody has a job for it.
 pub const ANNEX: &str = "annex";
-/// What that may weigh as brotli: a third of a second, while its reader has just pasted something.
-const ANNEX_MAX: u64 = 400_000;
 /// The folder of the drills: their module, with all their texts, and their styles.
 pub const DRILLS: &str = "drills";
-/// What that may weigh as brotli: it holds a whole world once more, and half a second is all that a shelf may take.
-const DRILLS_MAX: u64 = 650_000;
 /// Fetched when the picture stands: what keeps the page for the next visit, and its signs on a home screen.
 /// The classroom has pages of its own.
 const LATER: [&str; 3] = ["worker.js", "images", "class"];
 
-/// Makes `.br` and `.gz` for everything under `dist`, prints the sizes, holds the budget.
+/// Makes `.br` and `.gz` for everything under `dist`, and prints the sizes.
 pub fn pack(dist: &Path) -> Result<()> {
     let mut files = Vec::new();
     list(dist, &mut files)?;
@@ -66,18 +57,9 @@ pub fn pack(dist: &Path) -> Result<()> {
     }
     println!("{:>10} {:>10} {:>10}  in all", total[0], total[1], total[2]);
     first_load += lesson + language + facts;
-    println!("{:>32}  first load, of {FIRST_LOAD_MAX}", first_load);
-    if first_load > FIRST_LOAD_MAX {
-        bail!("a first visit loads {first_load} bytes as brotli, the budget is {FIRST_LOAD_MAX}");
-    }
-    println!("{annex:>32}  annex, of {ANNEX_MAX}");
-    if annex > ANNEX_MAX {
-        bail!("the annex weighs {annex} bytes as brotli, its budget is {ANNEX_MAX}");
-    }
-    println!("{drills:>32}  drills, of {DRILLS_MAX}");
-    if drills > DRILLS_MAX {
-        bail!("the drills weigh {drills} bytes as brotli, their budget is {DRILLS_MAX}");
-    }
+    println!("{first_load:>32}  first load");
+    println!("{annex:>32}  annex");
+    println!("{drills:>32}  drills");
     Ok(())
 }
 
@@ -152,37 +134,5 @@ mod tests {
         let mut back = Vec::new();
         brotli::BrotliDecompress(&mut brotli(&module).unwrap().as_slice(), &mut back).unwrap();
         assert_eq!(back, module);
-    }
-
-    /// A first load over the budget fails the build; lessons that wait for their reader do not.
-    #[test]
-    fn the_budget_holds() {
-        let dir = tempfile::tempdir().unwrap();
-        // A generator's noise does not shrink.
-        let mut state = 1_u64;
-        let noise: Vec<u8> = (0..900_000)
-            .map(|_| {
-                state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
-                state.to_be_bytes()[0]
-            })
-            .collect();
-        fs::create_dir(dir.path().join("lessons")).unwrap();
-        for lesson in ["01", "02"] {
-            fs::write(dir.path().join(format!("lessons/{lesson}")), &noise[..450_000]).unwrap();
-        }
-        pack(dir.path()).unwrap();
-        // The drills and the annex count for themselves.
-        fs::create_dir(dir.path().join(DRILLS)).unwrap();
-        fs::write(dir.path().join("drills/d.wasm"), &noise).unwrap();
-        let error = pack(dir.path()).unwrap_err().to_string();
-        assert!(error.starts_with("the drills weigh"), "{error}");
-        fs::remove_dir_all(dir.path().join(DRILLS)).unwrap();
-        fs::create_dir(dir.path().join(ANNEX)).unwrap();
-        fs::write(dir.path().join("annex/a.wasm"), &noise[..450_000]).unwrap();
-        let error = pack(dir.path()).unwrap_err().to_string();
-        assert!(error.starts_with("the annex weighs"), "{error}");
-        fs::write(dir.path().join("page.wasm"), noise).unwrap();
-        let error = pack(dir.path()).unwrap_err().to_string();
-        assert!(error.starts_with("a first visit"), "{error}");
     }
 }

@@ -13,7 +13,7 @@ use crate::{embed, run, source, wasm_std};
 /// For whom the bundle is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Flavour {
-    /// Small, packed, held to its budget.
+    /// Small and packed.
     Release,
     /// Made quickly, with names in backtraces.
     Dev,

@@ -139,7 +139,7 @@ const STAGES: &[Stage] = &[
         what: "core as wasm imports nothing; one run in debug, release and wasm",
         run: Run::Last(purity),
     },
-    // A test fails unless this has made the page in the program from today's source, within its size.
+    // A test fails unless this has made the page in the program from today's source.
     Stage {
         name: "bundle",
         what: "only when named: the page, built again",

@@ -1,6 +1,6 @@
 //! The annex: work that few visits need, or that would hold up the page.
 //!
-//! The first load of the page has a budget, so such work is a module of its own, which runs in a worker
+//! Few visits need such work, so it is a module of its own, which runs in a worker
 //! (`worker.js`) and ends with its job. Bytes go in and bytes come out: a [`Request`] names the room, the
 //! reader's files follow in pieces, and the room's reply goes back. The page uses this library for those
 //! types alone; the linker leaves the rest out.
