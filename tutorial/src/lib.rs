@@ -27,6 +27,7 @@ pub mod released;
 mod runner;
 mod shell;
 mod situation;
+pub mod status;
 mod text;
 pub mod versions;
 mod world_rows;

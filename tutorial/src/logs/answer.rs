@@ -206,7 +206,7 @@ fn without_diagnosis(
         what.proof.push(proof(told));
     }
     let lesson = told.map(|told| told.lesson.clone()).unwrap_or_default();
-    let mut answer = Answer { id: id.into(), what, why, next, lesson };
+    let mut answer = Answer { id: id.into(), what, why, next, lesson, ..Answer::default() };
     let line = told.filter(|_| id != "routine").map_or("", |told| &told.line);
     let reason = book.reason(line).map(|it| (it, it.alone(book)));
     let topic = || book.topic(line).filter(|_| id != "unknown").map(|it| (it, it.why.into()));
@@ -247,6 +247,7 @@ impl<'a> Trial<'a> {
                 why,
                 next,
                 lesson: case.lesson.into(),
+                ..Answer::default()
             };
             Some((answer, [shown.clone(), because].concat()))
         })

@@ -44,7 +44,10 @@ mod writers;
 
 pub use book::Book;
 pub use reader::{LIMIT_BYTES, Reader};
-pub use report::{Answer, Event, Proof, Refusal, Report, Sentence, Told, Weight};
+pub use report::{
+    Answer, Candidate, Certainty, Event, Proof, Refusal, Report, Sentence, TimelineEntry, Told,
+    Weight,
+};
 
 #[cfg(test)]
 mod tests;

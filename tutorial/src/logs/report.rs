@@ -5,11 +5,19 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::status::Status;
+
 /// All that a log says.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
     /// Why the input was not read. Then nothing else is here; [`super::Book::refusal`] has the sentence.
     pub refusal: Option<Refusal>,
+    /// The state at the last line. Only an empty or refused log has none.
+    pub status: Option<Status>,
+    /// How long clients were not served, if the log shows an outage.
+    pub outage: Option<Sentence>,
+    /// Starts, stops, failovers, syncs and slot moves, in the order of time.
+    pub timeline: Vec<TimelineEntry>,
     /// What happened, why, and what to do. Only an empty or refused log has none.
     pub answer: Option<Answer>,
     /// A few other things that happened in the same log, what matters most first.
@@ -59,10 +67,59 @@ pub struct Answer {
     pub what: Sentence,
     /// Why; or that the log does not show why.
     pub why: Sentence,
+    /// Whether the lines show that cause, or only make it likely, or leave it open.
+    pub certainty: Certainty,
+    /// The causes that fit, where the lines leave several.
+    pub candidates: Vec<Candidate>,
     /// What to do now.
     pub next: Sentence,
+    /// The IDs of the repair procedures that `next` refers to.
+    pub repairs: Vec<String>,
     /// The lesson that teaches it: two digits, or nothing.
     pub lesson: String,
+}
+
+/// How well a log supports a cause.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Certainty {
+    /// The quoted lines show it.
+    Shown,
+    /// It is the usual reason for these lines, but they do not prove it.
+    Likely,
+    /// The lines do not show why.
+    #[default]
+    Undecided,
+}
+
+impl Certainty {
+    /// The name of the phrase that stands before such a cause.
+    #[must_use]
+    pub const fn label(self) -> &'static str {
+        match self {
+            Self::Shown | Self::Undecided => "why",
+            Self::Likely => "why-likely",
+        }
+    }
+}
+
+/// One of several causes that fit the same lines.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Candidate {
+    /// The cause.
+    pub cause: String,
+    /// The command that tells it from the others, and what that prints.
+    pub check: String,
+}
+
+/// One thing that happened to one server.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TimelineEntry {
+    /// Its time of day, or nothing.
+    pub at: String,
+    /// The server; nothing if the log has only one, without a name.
+    pub who: String,
+    /// What happened, with its outcome.
+    pub text: String,
 }
 
 /// Something that is said about a log.

@@ -1,0 +1,25 @@
+//! Is the cluster down, degraded or up? The first line of every diagnosis.
+
+use serde::{Deserialize, Serialize};
+
+/// How a cluster is doing, worst first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum State {
+    /// Some slot is not served.
+    Down,
+    /// All slots are served, but a server or a replication link is missing.
+    Degraded,
+    /// Nothing is wrong.
+    Up,
+    /// The text does not show it.
+    Unknown,
+}
+
+/// A state, and the line that tells it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Status {
+    /// The state.
+    pub state: State,
+    /// The whole line. In every language it begins with `DOWN`, `DEGRADED`, `UP` or `UNKNOWN`.
+    pub text: String,
+}
