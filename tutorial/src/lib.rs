@@ -24,6 +24,7 @@ pub mod own;
 mod player;
 pub mod predicate;
 pub mod released;
+pub mod repairs;
 mod runner;
 mod shell;
 mod situation;
