@@ -18,6 +18,7 @@ pub mod client;
 pub mod cluster;
 pub mod contents;
 pub mod counting;
+pub mod incidents;
 pub mod lab;
 pub mod moving;
 pub mod newer;

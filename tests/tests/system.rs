@@ -34,6 +34,7 @@ mod scripts;
 mod seeds;
 mod sentinel;
 mod sessions;
+mod staging;
 mod tutorials;
 mod versions;
 mod workload;

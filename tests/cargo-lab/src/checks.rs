@@ -257,6 +257,9 @@ fn install_for(stages: &[&Stage]) -> Result<()> {
     if stages.iter().any(|stage| stage.name != "unit") {
         packages::ensure(packages::REDIS)?;
     }
+    if needs("peers") {
+        packages::ensure(packages::NETWORK)?;
+    }
     if needs("clients") {
         packages::ensure(packages::CLIENTS)?;
     }

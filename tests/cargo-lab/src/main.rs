@@ -1,5 +1,5 @@
 //! What stands behind `cargo lab`, `cargo lab-build`, `cargo lab-test`, `cargo lab-bench`,
-//! `cargo lab-release` and `cargo lab-help`.
+//! `cargo lab-incidents`, `cargo lab-release` and `cargo lab-help`.
 //!
 //! One small program that needs nothing but cargo: it finds or builds the wasm standard library,
 //! turns `web/` into `web/dist`, starts the lab on it, and runs the checks of the repository in
@@ -11,6 +11,7 @@ mod checks;
 mod debian;
 mod embed;
 mod fuzz;
+mod incidents;
 mod lab;
 mod nextest;
 mod packages;
@@ -38,6 +39,8 @@ cargo lab-test --only name  each test that has this in its name, with what it pr
 cargo lab-bench             throughput, CPU and memory beside redis-server, in one table
 cargo lab-bench failover    kill to first accepted write, beside redis-server
                             (cargo lab-bench --help lists the options)
+cargo lab-incidents         stage incidents with a known cause on real servers, and judge `slotscope explain`
+                            by them (cargo lab-incidents --help says how)
 cargo lab-fuzz target [min] look for bytes that break a promise; the targets are the folders of
                             tests/fuzz/corpus
 cargo lab-help              this page
@@ -78,6 +81,7 @@ fn dispatch() -> Result<()> {
             "lab" => lab::lab(&std::env::args_os().skip(2).collect::<Vec<_>>()),
             // What follows belongs to the benchmark, unread.
             "bench" => bench::bench(&std::env::args_os().skip(2).collect::<Vec<_>>()),
+            "incidents" => incidents::incidents(&std::env::args_os().skip(2).collect::<Vec<_>>()),
             "release" => release::release(),
             "fuzz" => fuzz::fuzz(&std::env::args().skip(2).collect::<Vec<_>>()),
             "test" => checks::run(&test_options(parser)?),

@@ -30,6 +30,12 @@ pub const REDIS: &[Need] = &[
     Need { program: "redis-benchmark", package: "redis-tools" },
 ];
 
+/// What sets up a network namespace, and drops packets in it.
+pub const NETWORK: &[Need] = &[
+    Need { program: "/usr/sbin/ip", package: "iproute2" },
+    Need { program: "/usr/sbin/nft", package: "nftables" },
+];
+
 /// The languages of the client libraries, with their package managers.
 pub const CLIENTS: &[Need] = &[
     Need { program: "python3", package: "python3" },

@@ -1,0 +1,18 @@
+//! `cargo lab-incidents`: the real server and the network tools are there, then `tests/incidents` takes over.
+
+use std::ffi::OsString;
+
+use anyhow::Result;
+
+use crate::{packages, run};
+
+/// Hands over to the generator with the caller's own options.
+pub fn incidents(options: &[OsString]) -> Result<()> {
+    if options.first().is_some_and(|command| command == "stage") {
+        packages::ensure(packages::REDIS)?;
+        packages::ensure(packages::NETWORK)?;
+    }
+    let mut cargo = run::cargo();
+    cargo.args(["run", "--quiet", "--package", "slotscope-tests", "--bin", "slotscope-incidents"]);
+    run::replace(cargo.arg("--").args(options))
+}

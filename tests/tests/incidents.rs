@@ -1,0 +1,61 @@
+//! Are incidents with a known cause explained rightly? Those of `tests/data/incidents` that have a truth.
+
+#![allow(clippy::unwrap_used, reason = "helpers of tests are tests")]
+
+use slotscope_tests::{
+    incidents::judge::{Judged, Table, Verdict, judge_all, summary},
+    places,
+};
+use slotscope_tutorial::logs::{Answer, Certainty, Report};
+
+#[test]
+fn no_frozen_incident_gets_a_wrong_cause_or_a_wrong_state() {
+    let folder = places::root().join("tests/data/incidents");
+    let all = judge_all(&folder, &Table::load().unwrap()).unwrap();
+    let count = |verdict| all.iter().filter(|judged| judged.verdict == verdict).count();
+    let summary = summary(&all);
+    assert_eq!(count(Verdict::ConfidentlyWrong), 0, "\n{summary}");
+    assert!(!all.iter().any(Judged::is_state_wrong), "\n{summary}");
+    // An analysis that never decides is never wrong.
+    assert!(count(Verdict::Right) > count(Verdict::Undecided), "\n{summary}");
+}
+
+fn answer(id: &str, certainty: Certainty) -> Answer {
+    Answer { id: id.to_owned(), certainty, ..Answer::default() }
+}
+
+#[test]
+fn the_table_and_the_certainty_give_the_verdict() {
+    let table = Table::parse("# kinds\nkilled | */killed stop | silent/*\nfrozen |").unwrap();
+    for (kind, id, certainty, verdict) in [
+        ("killed", "failover/killed", Certainty::Likely, Verdict::Right),
+        ("killed", "stop", Certainty::Undecided, Verdict::Right),
+        ("killed", "silent/master", Certainty::Shown, Verdict::Undecided),
+        ("killed", "sync/loop", Certainty::Undecided, Verdict::Undecided),
+        ("killed", "failover/killed-twice", Certainty::Likely, Verdict::ConfidentlyWrong),
+        ("killed", "stopped", Certainty::Shown, Verdict::ConfidentlyWrong),
+        ("frozen", "failover/killed", Certainty::Shown, Verdict::ConfidentlyWrong),
+    ] {
+        let report = Report { answer: Some(answer(id, certainty)), ..Report::default() };
+        assert_eq!(table.verdict(kind, 0, &report), verdict, "{kind}: {id}");
+    }
+}
+
+#[test]
+fn a_loss_that_did_not_happen_is_wrong_in_any_answer() {
+    let table = Table::parse("killed | stop").unwrap();
+    let report = Report {
+        answer: Some(answer("stop", Certainty::Shown)),
+        also: vec![answer("data-loss/empty", Certainty::Undecided)],
+        ..Report::default()
+    };
+    assert_eq!(table.verdict("killed", 0, &report), Verdict::ConfidentlyWrong);
+    assert_eq!(table.verdict("killed", 1, &report), Verdict::Right);
+}
+
+#[test]
+fn a_malformed_table_is_refused_with_its_line() {
+    let error = |text| Table::parse(text).unwrap_err().to_string();
+    assert_eq!(error("a |\nb c"), "line 2 is not `kind | right ids | undecided ids`");
+    assert_eq!(error("a | x\n\na | y"), "line 3 repeats a");
+}
