@@ -1,4 +1,7 @@
 //! Words for a person at a terminal.
+//!
+//! Many of them quote a server, which can put anything into a reply. So control characters are shown as text,
+//! unless the caller asks for [`print_raw`].
 
 use std::{
     env,
@@ -11,11 +14,31 @@ use rustix::termios::{LocalModes, OptionalActions, tcgetattr, tcsetattr};
 pub(crate) fn say(line: &str) {
     let mut out = io::stdout().lock();
     // Whoever read it may be gone (`| head`): the work goes on without a reader.
-    drop(writeln!(out, "{line}").and_then(|()| out.flush()));
+    drop(writeln!(out, "{}", escaped(line)).and_then(|()| out.flush()));
 }
 
 /// Text on standard output, at once, with its own line ends.
 pub(crate) fn print(text: &str) {
+    print_raw(&escaped(text));
+}
+
+/// The text with its control characters spelled out (`\x1b`), except for line ends and tabs.
+pub(crate) fn escaped(text: &str) -> String {
+    let mut shown = String::with_capacity(text.len());
+    let mut chars = text.chars().peekable();
+    while let Some(next) = chars.next() {
+        let is_layout = matches!(next, '\n' | '\t') || next == '\r' && chars.peek() == Some(&'\n');
+        if next.is_control() && !is_layout {
+            shown.push_str(&format!("\\x{:02x}", u32::from(next)));
+        } else {
+            shown.push(next);
+        }
+    }
+    shown
+}
+
+/// Text with colours or cursor movements of our own. What it quotes must be [`escaped`] already.
+pub(crate) fn print_raw(text: &str) {
     let mut out = io::stdout().lock();
     drop(write!(out, "{text}").and_then(|()| out.flush()));
 }
@@ -30,7 +53,7 @@ pub(crate) fn print_marked(text: &str) {
     let marks =
         [("[OK]", "32"), ("[ERR]", "31"), ("[WARNING]", "33"), ("***", "33"), (">>>", "39")];
     let mut colored = String::new();
-    for line in text.split_inclusive('\n') {
+    for line in escaped(text).split_inclusive('\n') {
         match marks.iter().find(|(mark, _)| line.starts_with(mark)) {
             Some((_, color)) => {
                 let words = line.trim_end_matches('\n');
@@ -40,7 +63,7 @@ pub(crate) fn print_marked(text: &str) {
             None => colored.push_str(line),
         }
     }
-    print(&colored);
+    print_raw(&colored);
 }
 
 /// Asks for a password. What is typed at a terminal does not show.
@@ -64,7 +87,7 @@ pub(crate) fn ask_secretly(question: &str) -> String {
 
 /// One line on standard error.
 pub(crate) fn complain(line: &str) {
-    drop(writeln!(io::stderr().lock(), "{line}"));
+    drop(writeln!(io::stderr().lock(), "{}", escaped(line)));
 }
 
 /// Bytes on standard output, at once; an error means that nobody reads them any more.
@@ -105,4 +128,15 @@ pub(crate) fn columns(lines: &[Vec<String>]) -> String {
         text.push('\n');
     }
     text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn control_characters_are_shown_as_text() {
+        let shown = escaped("ERR \x1b]0;title\x07\u{9b}2J\rover\r\n\t槽");
+        assert_eq!(shown, "ERR \\x1b]0;title\\x07\\x9b2J\\x0dover\r\n\t槽");
+    }
 }

@@ -192,7 +192,7 @@ fn tell(at: IpAddr, teacher: &str, address: &str, letters: &str, picture: &qrcod
     if at.is_loopback() {
         say("Only this machine can join. To let others join, run: slotscope class --bind ADDRESS");
     } else if io::stdout().is_terminal() {
-        print(&picture::printed(picture));
+        crate::terminal::print_raw(&picture::printed(picture));
     }
     say("Ctrl-C ends the class. To keep its answers, first press “Save the results” under “More”.");
 }

@@ -15,7 +15,7 @@ use super::{
     place::{LOOK_AGAIN, Place},
     whose::Process,
 };
-use crate::terminal::{complain, print};
+use crate::terminal::{complain, escaped, print_raw};
 
 /// What they say about their files: it would bury the rest.
 const FILES: [&str; 9] = [
@@ -95,7 +95,7 @@ pub(crate) fn logs(
         }
         let text: String = entries.iter().map(|entry| entry.shown(&names)).collect();
         if !text.is_empty() {
-            print(&text);
+            print_raw(&text);
         }
         if !follow {
             let left = [
@@ -166,7 +166,7 @@ impl Entry {
             Some(n) => format!("\x1b[{}m{}\x1b[0m", 31 + n % 6, self.port),
             None => self.port.to_string(),
         };
-        format!("{time:<12} {port} {}\n", with_ports(&self.text, names))
+        format!("{time:<12} {port} {}\n", escaped(&with_ports(&self.text, names)))
     }
 }
 

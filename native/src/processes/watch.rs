@@ -66,7 +66,8 @@ pub(crate) fn watch(words: &str, mut look: impl FnMut() -> (String, Vec<String>)
             let news: String = changes.iter().map(String::as_str).collect();
             // From the upper left corner, over what stood there, and nothing below it.
             let text = format!("{table}\n{news}\n{words}{}", last_line());
-            print(&format!("\x1b[H{}\x1b[J", text.replace('\n', "\x1b[K\n")));
+            let text = crate::terminal::escaped(&text).replace('\n', "\x1b[K\n");
+            crate::terminal::print_raw(&format!("\x1b[H{text}\x1b[J"));
         } else if is_first {
             print(&table);
         } else {

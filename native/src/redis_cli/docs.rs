@@ -47,7 +47,7 @@ pub(super) fn answer(command: &[Vec<u8>], session: &mut Session) {
     }
     if session.is_connected() || session.connect().is_ok() {
         let is_colored = session.is_on_terminal();
-        print(&Docs::load(session).about(&topic, is_colored));
+        crate::terminal::print_raw(&Docs::load(session).about(&topic, is_colored));
     }
 }
 

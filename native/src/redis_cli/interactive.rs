@@ -110,7 +110,7 @@ fn obey(words: Option<Vec<Vec<u8>>>, session: &mut Session) -> Then {
     match lower.as_slice() {
         [] => {}
         ["quit" | "exit", ..] => return Then::Quit,
-        ["clear"] => print("\x1b[H\x1b[2J"),
+        ["clear"] => crate::terminal::print_raw("\x1b[H\x1b[2J"),
         ["connect", host, port] => {
             session.address.host = (*host).to_owned();
             // What is no port is one where nobody answers.
