@@ -12,7 +12,6 @@ mod drill;
 mod explain;
 mod lab;
 mod manage;
-mod own;
 mod processes;
 mod redis_cli;
 mod server;

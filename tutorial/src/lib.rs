@@ -21,6 +21,7 @@ pub mod logs;
 #[cfg(feature = "parse")]
 pub mod markdown;
 pub mod own;
+pub mod paste;
 mod player;
 pub mod predicate;
 pub mod released;

@@ -15,6 +15,19 @@ pub enum State {
     Unknown,
 }
 
+impl State {
+    /// Its name in rule files, JSON and the page's attributes.
+    #[must_use]
+    pub const fn id(self) -> &'static str {
+        match self {
+            Self::Down => "down",
+            Self::Degraded => "degraded",
+            Self::Up => "up",
+            Self::Unknown => "unknown",
+        }
+    }
+}
+
 /// A state, and the line that tells it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Status {

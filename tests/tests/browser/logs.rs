@@ -79,6 +79,33 @@ fn a_pasted_log_is_explained_in_both_languages_and_leads_to_the_lesson() {
     });
 }
 
+#[test]
+fn a_pasted_cluster_gets_its_state_its_causes_and_its_repair() {
+    let lab = Lab::start();
+    let url = lab.url("en", "explain");
+    let nodes = include_str!("../../../tutorial/tests/pastes/cases/cluster-is-down.txt");
+    browser::drive("logs-state", &DESK, |page| async move {
+        open(&page, &url, "en").await;
+        page.await_there(&id("log")).await;
+        page.run(PASTE, vec![json!(id("log")), json!(nodes)]).await;
+        page.await_there(&with("cluster-state", &[("data-state", "down")])).await;
+        let line = page.text(&id("cluster-state")).await.unwrap();
+        assert!(line.starts_with("DOWN now") && line.contains("5461 slots"), "{line}");
+        assert_eq!(page.count(&id("log-candidate")).await, 2);
+        assert_eq!(page.count(&format!("{} li", id("log-servers"))).await, 6);
+        let repair = with("log-repair", &[("data-repair", "start-server")]);
+        page.click(&format!("{repair} summary")).await;
+        assert!(page.text(&repair).await.unwrap().contains("redis-cli"));
+        let mut found = Vec::new();
+        look(&page, "a state with a repair", &mut found).await;
+        assert_eq!(found, Vec::<String>::new());
+
+        page.run(PASTE, vec![json!(id("log")), json!("(error) CROSSSLOT Keys in request")]).await;
+        page.await_there(&with("log-answer", &[("data-answer", "error.crossslot")])).await;
+        page.await_there(&with("cluster-state", &[("data-state", "unknown")])).await;
+    });
+}
+
 /// What the servers of the lab have logged is explained at a press.
 #[test]
 fn the_log_of_the_lab_is_explained() {

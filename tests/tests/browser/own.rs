@@ -55,7 +55,10 @@ fn your_own_cluster_is_pasted_and_broken() {
         let mut found = Vec::new();
         super::screens::look(&page, "a long answer", &mut found).await;
         assert!(found.is_empty(), "{found:?}");
+        paste(&page, &nodes.replacen(" master - ", " master,fail - ", 1)).await;
+        page.await_there(&with("cluster-state", &[("data-state", "down")])).await;
         paste(&page, &nodes).await;
+        page.await_there(&with("cluster-state", &[("data-state", "up")])).await;
         page.await_there(&id("own-said")).await;
         page.keep_picture("own-said").await;
         page.click(&id("form-done")).await;

@@ -21,7 +21,7 @@ const TAGS: [&str; 6] = ["code>", "pre>", "strong>", "em>", "p>", "details>"];
 /// No sequence for a colour is longer.
 const SEQUENCE: usize = 24;
 
-pub(super) fn clean(line: &str) -> String {
+pub(crate) fn clean(line: &str) -> String {
     // A spreadsheet puts a whole line into one cell, and doubles the quotes in it.
     let cell =
         line.strip_prefix('"').and_then(|rest| rest.trim_end_matches([',', ';']).strip_suffix('"'));

@@ -17,10 +17,10 @@ const TOOLS: [&str; 9] =
 
 /// A line, taken apart.
 #[derive(Debug, Default)]
-pub(super) struct Framed<'t> {
+pub(crate) struct Framed<'t> {
     /// What stands before the stamp.
     pub(super) prefix: &'t str,
-    pub(super) pid: Option<u32>,
+    pub(crate) pid: Option<u32>,
     pub(super) role: Option<char>,
     pub(super) time: Option<Time>,
     /// Who wrote it, in `create-cluster logs`: `03:05:27.317 7004 # text`.
@@ -29,7 +29,7 @@ pub(super) struct Framed<'t> {
 }
 
 /// The first line in `line` that has a stamp, and the lines behind it whose line ends were lost.
-pub(super) fn stamped(line: &str) -> Option<(Framed<'_>, &str)> {
+pub(crate) fn stamped(line: &str) -> Option<(Framed<'_>, &str)> {
     let mut framed = by_process(line, FRAME_BYTES).or_else(|| by_level(line))?;
     let next = by_process(framed.text, usize::MAX).filter(|next| next.time.is_some());
     let (text, rest) =

@@ -25,16 +25,16 @@ enum Encoding {
 
 /// A line without its end.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Line<'t> {
-    pub(super) text: &'t str,
+pub(crate) struct Line<'t> {
+    pub(crate) text: &'t str,
     /// From 1.
-    pub(super) number: u64,
-    pub(super) is_cut: bool,
+    pub(crate) number: u64,
+    pub(crate) is_cut: bool,
 }
 
 /// One file on its way to becoming lines.
 #[derive(Debug, Default)]
-pub(super) struct Lines {
+pub(crate) struct Lines {
     encoding: Encoding,
     /// Bytes that cannot be decoded yet.
     waiting: Vec<u8>,
@@ -49,7 +49,7 @@ impl Lines {
         self.encoding == Encoding::Archive
     }
 
-    pub(super) fn feed(&mut self, bytes: &[u8], each: &mut dyn FnMut(Line<'_>)) {
+    pub(crate) fn feed(&mut self, bytes: &[u8], each: &mut dyn FnMut(Line<'_>)) {
         for piece in bytes.chunks(LINE_BYTES) {
             self.waiting.extend_from_slice(piece);
             if self.encoding != Encoding::NotYetKnown || self.waiting.len() >= SNIFFED {
@@ -58,7 +58,7 @@ impl Lines {
         }
     }
 
-    pub(super) fn finish(&mut self, each: &mut dyn FnMut(Line<'_>)) {
+    pub(crate) fn finish(&mut self, each: &mut dyn FnMut(Line<'_>)) {
         self.decode(each);
         self.split(b"\n", each);
     }

@@ -26,14 +26,14 @@
 mod answer;
 mod book;
 mod clause;
-mod clean;
+pub(crate) mod clean;
 mod fields;
 mod form;
-mod frame;
-mod lines;
+pub(crate) mod frame;
+pub(crate) mod lines;
 mod reader;
 mod report;
-mod secrets;
+pub(crate) mod secrets;
 mod skeleton;
 pub mod source;
 mod speaker;

@@ -28,7 +28,7 @@ const HINTS: [&str; 11] =
     ["pas", "auth", "pwd", "secret", "token", "密码", "://", "-a ", "user ", "arg", "backlog is"];
 
 /// The line with its secret hidden, if it has one.
-pub(super) fn hidden(line: &str) -> Option<String> {
+pub(crate) fn hidden(line: &str) -> Option<String> {
     let lower = line.to_ascii_lowercase();
     if !HINTS.iter().any(|hint| lower.contains(hint)) {
         return None;

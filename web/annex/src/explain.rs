@@ -1,11 +1,17 @@
-//! Logs, explained: all that the screen shows of them, in its words and its order.
+//! Logs, outputs and errors, explained: all that the screen shows of them, in its words and its order.
 //!
 //! Whatever is put together here need not be in the page's first load.
 
+use std::collections::VecDeque;
+
 use serde::{Deserialize, Serialize};
 use slotscope_tutorial::{
+    Lang,
     incident::{Incident, Replay},
-    logs::{self, Book, Proof, Reader, Report, Told, Weight, source},
+    logs::{self, Book, Candidate, Proof, TimelineEntry, Told, Weight, source},
+    paste::{Explanation, Reader},
+    repairs::{self, Procedure},
+    status::Status,
 };
 
 use crate::Files;
@@ -20,10 +26,20 @@ const NAMED: usize = 6;
 pub struct Explained {
     /// Why they were not read, in one sentence; else empty.
     pub refusal: String,
+    /// Whether the cluster is down, degraded or up.
+    pub status: Option<Status>,
     /// The answer, then other things that happened.
     pub answers: Vec<Answer>,
     /// What those other things are called.
     pub also: String,
+    /// What happened to each server, in the order of time.
+    pub timeline: Vec<TimelineEntry>,
+    /// What that is called.
+    pub timeline_heading: String,
+    /// What was read besides logs, and what was left out.
+    pub notes: Vec<String>,
+    /// The servers of a pasted cluster: address, and role.
+    pub servers: Vec<[String; 2]>,
     /// Their failover, for the Lab.
     pub replay: Option<Replay>,
     /// All lines, what matters most first.
@@ -37,8 +53,10 @@ pub struct Explained {
 pub struct Answer {
     /// The diagnosis and its cause.
     pub id: String,
-    /// The three sentences.
+    /// What, why and what to do; in the first answer also the outage.
     pub sentences: Vec<Sentence>,
+    /// The repair procedures that it names and no answer before it has.
+    pub procedures: Vec<Procedure>,
     /// The lesson that teaches it: two digits, or nothing.
     pub lesson: String,
 }
@@ -52,6 +70,8 @@ pub struct Sentence {
     pub text: String,
     /// The lines that show it.
     pub proof: Vec<String>,
+    /// The causes that fit, each with its labelled check.
+    pub candidates: Vec<Candidate>,
 }
 
 /// Lines that matter equally.
@@ -80,13 +100,20 @@ pub struct Row {
     pub rule: String,
 }
 
-/// Reads the files as logs.
+/// Reads the files.
 pub(crate) fn explain(lang: &str, files: &mut dyn Files) -> Explained {
     let edition = source::edition(lang);
     let book = Book::read(&edition);
-    let report = read(&book, files);
-    if let Some(refusal) = report.refusal {
-        return Explained { refusal: book.refusal(refusal).into(), ..Explained::default() };
+    let listed = Lang::of_tag(lang).unwrap_or_default();
+    let Explanation { report, notes, servers, .. } = match read(&book, listed, files) {
+        Ok(explanation) => explanation,
+        Err(refusal) => return Explained { refusal, ..Explained::default() },
+    };
+    let mut shown: Vec<String> = Vec::new();
+    let all = report.answer.iter().chain(&report.also);
+    let mut answers: Vec<Answer> = all.map(|one| answer(&book, listed, one, &mut shown)).collect();
+    if let (Some(first), Some(outage)) = (answers.first_mut(), &report.outage) {
+        first.sentences.push(sentence(&book, "outage", outage));
     }
     let group = |weight: Weight| {
         let all = report.groups.iter().chain(&report.unknown);
@@ -100,7 +127,12 @@ pub(crate) fn explain(lang: &str, files: &mut dyn Files) -> Explained {
     };
     Explained {
         refusal: String::new(),
-        answers: report.answer.iter().chain(&report.also).map(|one| answer(&book, one)).collect(),
+        status: report.status.clone(),
+        answers,
+        timeline: report.timeline.clone(),
+        timeline_heading: book.phrase("timeline").into(),
+        notes,
+        servers,
         also: book.phrase("also").into(),
         replay: Incident::of(&report).map(|incident| incident.replay(lang)),
         groups: Weight::ALL.into_iter().filter_map(group).collect(),
@@ -108,8 +140,8 @@ pub(crate) fn explain(lang: &str, files: &mut dyn Files) -> Explained {
     }
 }
 
-fn read(book: &Book<'_>, files: &mut dyn Files) -> Report {
-    let mut reader = Reader::new(book);
+fn read(book: &Book<'_>, lang: Lang, files: &mut dyn Files) -> Result<Explanation, String> {
+    let mut reader = Reader::new(book, lang);
     let mut names: Vec<String> = Vec::new();
     let is_alone = files.left() == 1;
     'files: while let Some(name) = files.next_file() {
@@ -129,15 +161,41 @@ fn read(book: &Book<'_>, files: &mut dyn Files) -> Report {
     reader.finish()
 }
 
-fn answer(book: &Book<'_>, answer: &logs::Answer) -> Answer {
+/// `shown` has the IDs of the procedures that are on the page already.
+fn answer(book: &Book<'_>, lang: Lang, answer: &logs::Answer, shown: &mut Vec<String>) -> Answer {
+    let label = book.phrase("label").replace("{label}", book.phrase("check"));
+    let blank = if label.is_ascii() { " " } else { "" };
+    let labelled = |it: &Candidate| Candidate {
+        cause: it.cause.clone(),
+        check: format!("{label}{blank}{}", it.check),
+    };
+    let why = Sentence {
+        candidates: answer.candidates.iter().map(labelled).collect(),
+        ..sentence(book, answer.certainty.label(), &answer.why)
+    };
+    let mut sentences =
+        vec![sentence(book, "what", &answer.what), why, sentence(book, "next", &answer.next)];
+    sentences.retain(|it| !it.text.is_empty() || !it.candidates.is_empty());
+    // A procedure can send its reader on to another one, which must then be on the page too.
+    let (mut wanted, mut procedures) = (VecDeque::from(answer.repairs.clone()), Vec::new());
+    while let Some(id) = wanted.pop_front() {
+        if let Some(procedure) = repairs::find(&id, lang).filter(|_| !shown.contains(&id)) {
+            wanted.extend(procedure.see_also.iter().map(|other| other.id.clone()));
+            shown.push(id);
+            procedures.push(procedure);
+        }
+    }
+    Answer { id: answer.id.clone(), sentences, procedures, lesson: answer.lesson.clone() }
+}
+
+fn sentence(book: &Book<'_>, label: &str, sentence: &logs::Sentence) -> Sentence {
     let quoted = |proof: &Proof| joined(&[&proof.at, &proof.who, &proof.line]);
-    let parts = [("what", &answer.what), ("why", &answer.why), ("next", &answer.next)];
-    let sentences = parts.map(|(name, sentence)| Sentence {
-        label: book.phrase(name).into(),
+    Sentence {
+        label: book.phrase(label).into(),
         text: sentence.text.clone(),
         proof: sentence.proof.iter().map(quoted).collect(),
-    });
-    Answer { id: answer.id.clone(), sentences: sentences.into(), lesson: answer.lesson.clone() }
+        candidates: Vec::new(),
+    }
 }
 
 fn row(told: &Told) -> Row {

@@ -1,7 +1,12 @@
-//! The logs of real servers, explained: a field for them, the answer, the way to the stage, the list.
+//! Logs, outputs and errors of real servers, explained: a field for them, the state, the answers with their repair
+//! procedures, the timeline, the servers, and the list of log messages.
 
-use slotscope_annex::explain::{Answer, Group, Row, Sentence};
+use slotscope_annex::explain::{Answer, Explained, Group, Row, Sentence};
 use slotscope_markup::html;
+use slotscope_tutorial::{
+    logs::{Candidate, TimelineEntry},
+    repairs::{Procedure, Step},
+};
 use yew::{html::Scope, prelude::*};
 
 use super::{
@@ -68,15 +73,24 @@ pub(super) fn explain(s: Screen<'_>) -> Html {
             { for [field(s)] }
             { brought(s) }
             if !wrong.is_empty() { <p class="aside" role="alert" data-testid="log-wrong">{ wrong }</p> }
+            { for said.status.as_ref().map(|it| state_line(s, it.state.id(), &it.text)) }
             { for said.answers.first().map(|first| answer(s, first, "answer")) }
             if said.replay.is_some() {
                 <button class="main" data-testid="log-stage" onclick={s.on(Msg::Log(LogMsg::Staged))}>{ t!(w, "explain-stage") }</button>
             }
+            { for timeline(s, said) }
             if said.answers.len() > 1 { <h2>{ said.also.clone() }</h2> }
             { for said.answers.iter().skip(1).map(|other| answer(s, other, "also")) }
+            { for said.notes.iter().map(|note| html! { <p data-testid="log-note">{ sentence(s, note) }</p> }) }
+            { for servers(said) }
             { for said.groups.iter().map(|one| group(s, one)) }
         </main>
     }
+}
+
+/// The first line of a diagnosis, here, in the Lab and for a running cluster.
+pub(super) fn state_line(s: Screen<'_>, state: &str, text: &str) -> Html {
+    html! { <p class="cluster-state" role="status" data-testid="cluster-state" data-state={state.to_owned()}>{ sentence(s, text) }</p> }
 }
 
 fn field(s: Screen<'_>) -> Html {
@@ -118,6 +132,9 @@ fn brought(s: Screen<'_>) -> Html {
 }
 
 fn answer(s: Screen<'_>, answer: &Answer, class: &'static str) -> Html {
+    let candidate = |it: &Candidate| {
+        html! { <li data-testid="log-candidate"><p>{ sentence(s, &it.cause) }</p><p>{ sentence(s, &it.check) }</p></li> }
+    };
     let part = |part: &Sentence| {
         html! {
             <div>
@@ -125,6 +142,7 @@ fn answer(s: Screen<'_>, answer: &Answer, class: &'static str) -> Html {
                 <dd>
                     <p>{ sentence(s, &part.text) }</p>
                     { for part.proof.iter().map(|line| html! { <code data-testid="log-proof">{ line.clone() }</code> }) }
+                    if !part.candidates.is_empty() { <ol class="candidates">{ for part.candidates.iter().map(candidate) }</ol> }
                 </dd>
             </div>
         }
@@ -132,9 +150,65 @@ fn answer(s: Screen<'_>, answer: &Answer, class: &'static str) -> Html {
     html! {
         <section class={format!("log-{class}")} data-testid={format!("log-{class}")} data-answer={answer.id.clone()}>
             <dl>{ for answer.sentences.iter().map(part) }</dl>
+            { for answer.procedures.iter().map(|it| procedure(s, it)) }
             { for lesson(s, &answer.lesson).map(|(href, name)| html! { <a {href}>{ name }</a> }) }
         </section>
     }
+}
+
+/// A repair procedure, folded.
+fn procedure(s: Screen<'_>, procedure: &Procedure) -> Html {
+    let text = |text: &String| html! { <p>{ sentence(s, text) }</p> };
+    let step = |step: &Step| {
+        let check = step.check.iter().flat_map(|it| std::iter::once(&it.text).chain(&it.otherwise));
+        html! {
+            <li>
+                { text(&step.text) }
+                { for step.commands.iter().map(|line| html! { <code>{ line.clone() }</code> }) }
+                { for check.map(text) }
+            </li>
+        }
+    };
+    let mut steps_before = 0;
+    let sections = procedure.sections.iter().map(|section| {
+        let start = (steps_before + 1).to_string();
+        steps_before += section.steps.len();
+        html! { <><h3>{ section.heading.clone() }</h3><ol {start}>{ for section.steps.iter().map(step) }</ol></> }
+    });
+    let sections: Vec<Html> = sections.collect();
+    html! {
+        <details class="log-repair" data-testid="log-repair" data-repair={procedure.id.clone()}>
+            <summary>{ procedure.title.clone() }</summary>
+            { text(&procedure.when) }
+            { text(&procedure.placeholders) }
+            { for sections }
+            <h3>{ procedure.loss_heading.clone() }</h3>
+            { text(&procedure.loss) }
+        </details>
+    }
+}
+
+fn timeline(s: Screen<'_>, said: &Explained) -> Option<Html> {
+    let entry = |it: &TimelineEntry| {
+        html! { <li><code>{ format!("{} {}", it.at, it.who) }</code><span>{ sentence(s, &it.text) }</span></li> }
+    };
+    (!said.timeline.is_empty()).then(|| html! {
+        <>
+            <h2>{ said.timeline_heading.clone() }</h2>
+            <ol class="log-rows" data-testid="log-timeline">{ for said.timeline.iter().map(entry) }</ol>
+        </>
+    })
+}
+
+fn servers(said: &Explained) -> Option<Html> {
+    let row = |[name, role]: &[String; 2]| {
+        html! { <li><code>{ name.clone() }</code><span>{ role.clone() }</span></li> }
+    };
+    (!said.servers.is_empty()).then(|| {
+        html! {
+            <ul class="log-rows" data-testid="log-servers">{ for said.servers.iter().map(row) }</ul>
+        }
+    })
 }
 
 fn group(s: Screen<'_>, group: &Group) -> Html {

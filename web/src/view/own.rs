@@ -2,9 +2,10 @@
 //! understood of that.
 
 use slotscope_markup::html;
+use slotscope_tutorial::paste;
 use yew::prelude::*;
 
-use super::{Screen, app::Event};
+use super::{Screen, app::Event, explain::state_line};
 use crate::{
     model::{Form, FormMsg, Msg},
     platform, t,
@@ -24,6 +25,7 @@ pub(super) fn own(s: Screen<'_>, form: &Form) -> Html {
         },
         Err(wrong) => html! { <p class="wrong" data-testid="own-wrong" role="alert">{ wrong }</p> },
     });
+    let status = paste::status(&text, w.lang());
     let oninput = s.link.callback(|e: InputEvent| {
         Event::Page(Msg::Form(FormMsg::Filled(0, platform::value_of_input(&e))))
     });
@@ -40,6 +42,7 @@ pub(super) fn own(s: Screen<'_>, form: &Form) -> Html {
             <p>{ t!(w, "form-own") }</p>
             <code>{ "redis-cli -p 7000 cluster nodes" }</code>
             <textarea id="own" data-testid="own-text" aria-label="CLUSTER NODES" spellcheck="false" value={text} {oninput} />
+            { for status.map(|it| state_line(s, it.state.id(), &it.text)) }
             { for said }
             <button type="submit" class="main" data-testid="form-done">{ t!(w, "do-it") }</button>
             <button type="button" class="main quiet" data-testid="form-cancel" onclick={s.on(Msg::LetGo)}>{ t!(w, "cancel") }</button>
