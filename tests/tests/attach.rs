@@ -3,7 +3,14 @@
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
-use std::{collections::BTreeSet, process::Command, time::Duration};
+use std::{
+    collections::BTreeSet,
+    io::{self, Write as _},
+    net::{Ipv4Addr, TcpListener},
+    process::Command,
+    thread,
+    time::Duration,
+};
 
 use serde_json::Value;
 use slotscope_tests::{
@@ -44,6 +51,7 @@ fn through_a_failover(make: Make) {
         is_whole.then(|| of(&all, first)["id"].as_str().unwrap().to_owned())
     });
     agrees(&mut cluster, &attached);
+    await_state(&attached, "up");
 
     cluster.at(first).kill();
     wait_for("its silence is told", PATIENCE, || told(&attached, "silent", &id).then_some(()));
@@ -56,6 +64,7 @@ fn through_a_failover(make: Make) {
     });
     assert!(told(&attached, "failed", &id));
     agrees(&mut cluster, &attached);
+    await_state(&attached, "degraded");
     let last = attached.state();
     let gone = of(&last, first);
     assert_eq!((&gone["answers"], &gone["silence"]), (&false.into(), &"nobody".into()));
@@ -74,6 +83,16 @@ fn through_a_failover(make: Make) {
     assert!(told(&attached, "answers", &id));
     agrees(&mut cluster, &attached);
     only_looks(cluster.at(witness));
+}
+
+/// Waits until the page is told this state, and it is the last one that the terminal has printed.
+fn await_state(attached: &Attached, state: &str) {
+    wait_for(state, PATIENCE, || {
+        let log = attached.process.log();
+        let is_printed = (log.lines().rfind(|line| line.contains(" now")))
+            .is_some_and(|line| line.starts_with(&state.to_uppercase()));
+        (is_printed && attached.state()["state"] == state).then_some(())
+    });
 }
 
 fn listed(state: &Value) -> &Vec<Value> {
@@ -189,10 +208,27 @@ fn what_cannot_be_shown_is_said_with_advice() {
     // With the password, a node that knows nobody is shown as it is.
     let mut attached = Attached::with(locked, ports::free(), &["-a", "secret"]);
     assert_eq!(listed(&attached.state()).len(), 1);
+    assert!(attached.process.log().starts_with("DOWN now"), "{}", attached.process.log());
     assert!(!attached.state().to_string().contains("secret"));
     // A page that was made to point here is not served.
     assert!(attached.ask("evil.example", "/attach.json").starts_with("HTTP/1.1 403"));
     attached.process.signal("INT");
     let status = wait_for("Ctrl-C ends it", PATIENCE, || attached.process.ended());
     assert!(status.success());
+}
+
+#[test]
+fn terminal_escapes_in_a_reply_are_shown_as_text() {
+    let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
+    let at = listener.local_addr().unwrap().to_string();
+    thread::spawn(move || {
+        let (mut client, _) = listener.accept().unwrap();
+        client.write_all(b"-ERR \x1b[2J\x1b]0;title\x07no\r\n").unwrap();
+        drop(io::copy(&mut client, &mut io::sink()));
+    });
+    let mut command = Command::new(places::slotscope());
+    command.args(["attach", &at, "--no-open", "--dist"]).arg(places::dist());
+    let said =
+        String::from_utf8(command.env_remove("REDISCLI_AUTH").output().unwrap().stderr).unwrap();
+    assert!(said.contains(r"It says: ERR \x1b[2J\x1b]0;title\x07no"), "{said:?}");
 }

@@ -14,11 +14,13 @@ use std::{
     env,
     net::{IpAddr, Ipv4Addr, SocketAddr},
     path::PathBuf,
+    time::{Duration, Instant},
 };
 
 use anyhow::{Context as _, anyhow, bail};
 use clap::Args;
-use tokio::{runtime, signal};
+use slotscope_tutorial::{Lang, paste::LiveStatus};
+use tokio::{runtime, signal, time};
 
 use self::{ask::Silence, watch::Watch};
 use crate::{
@@ -34,12 +36,16 @@ Examples:
   slotscope attach redis.example:6379 --user reader -a secret
   REDISCLI_AUTH=secret slotscope attach 10.0.0.5:6379 --port 8000 --no-open
 
+The first line says whether the cluster is DOWN, DEGRADED or UP; another line follows whenever that changes.
+
 Nothing is ever changed: all that is sent is CLUSTER NODES, CLUSTER INFO, INFO replication and TIME, twice a
 second to each node, and CLUSTER GETSLOTMIGRATIONS (Valkey 9) to each master until it refuses that. A user
 needs: +cluster|nodes +cluster|info +info +time; +cluster|getslotmigrations is optional. Ctrl-C ends it.";
 
 /// Beside the ports of `slotscope lab` and `slotscope class`.
 const PORT: u16 = 7381;
+/// The first line waits so long for all nodes: one second to connect, and one for the answer.
+const FIRST_LOOK: Duration = Duration::from_secs(2);
 
 #[derive(Args, Clone, Debug)]
 pub(crate) struct AttachArgs {
@@ -85,6 +91,8 @@ pub(crate) fn run(args: &AttachArgs) -> anyhow::Result<()> {
         let (listeners, port) = class::listen(args.bind, args.port, PORT).await?;
         let here = IpAddr::from(Ipv4Addr::LOCALHOST);
         let url = |at| format!("http://{}/#/attach", SocketAddr::new(at, port));
+        let status = first_status(&watch).await;
+        say(&status.status(Lang::En).text);
         say(&format!("The cluster of {at}: {}", url(here)));
         if !args.bind.is_loopback() && !args.bind.is_unspecified() {
             say(&format!("For others: {}", url(args.bind)));
@@ -94,7 +102,7 @@ pub(crate) fn run(args: &AttachArgs) -> anyhow::Result<()> {
             lab::open_browser(&url(here));
         }
         tokio::select! {
-            ended = serve::serve(listeners, assets, watch) => ended.context("the page's server failed"),
+            ended = serve::serve(listeners, assets, watch, status) => ended.context("the page's server failed"),
             stopped = signal::ctrl_c() => {
                 stopped.context("cannot listen for Ctrl-C")?;
                 say("");
@@ -102,6 +110,15 @@ pub(crate) fn run(args: &AttachArgs) -> anyhow::Result<()> {
             }
         }
     })
+}
+
+/// The state once every node has been asked: a broken replication link shows only on its replica.
+async fn first_status(watch: &Watch) -> LiveStatus {
+    let began = Instant::now();
+    while !watch.has_asked_all() && began.elapsed() < FIRST_LOOK {
+        time::sleep(Duration::from_millis(10)).await;
+    }
+    watch.status()
 }
 
 /// Who is asked first: `127.0.0.1:7000`, `[::1]:7000`, `7000`, or as `redis-cli -u` takes it.

@@ -8,6 +8,7 @@ use axum::{
     http::{Method, StatusCode},
     response::Response,
 };
+use slotscope_tutorial::{Lang, paste::LiveStatus};
 use tokio::{
     net::TcpListener,
     sync::watch,
@@ -22,6 +23,7 @@ use crate::{
         Assets,
         serve::{file, guarded, is_ours, json_of, plain},
     },
+    terminal::say,
 };
 
 /// Whoever waits for the next look is answered after so long in any case.
@@ -31,17 +33,19 @@ const PATIENCE: Duration = Duration::from_secs(5);
 struct Bridge {
     assets: Assets,
     watch: Arc<Watch>,
-    /// How often the cluster was looked at.
-    turn: watch::Receiver<u64>,
+    /// How often the cluster was looked at, and its state at the last look.
+    turn: watch::Receiver<(u64, LiveStatus)>,
 }
 
-/// Looks at the cluster and serves what is seen, forever.
+/// Looks at the cluster and serves what is seen, forever. The terminal gets a line whenever the state changes
+/// from `status`, which it has already.
 pub(super) async fn serve(
     listeners: Vec<TcpListener>,
     assets: Assets,
     watch: Arc<Watch>,
+    status: LiveStatus,
 ) -> io::Result<()> {
-    let (told, turn) = watch::channel(0);
+    let (told, turn) = watch::channel((0, status));
     let bridge = Bridge { assets, watch: Arc::clone(&watch), turn };
     let mut doors = JoinSet::new();
     for listener in listeners {
@@ -57,7 +61,12 @@ pub(super) async fn serve(
             },
             _ = ticks.tick() => {
                 watch.look();
-                told.send_modify(|turn| *turn += 1);
+                let (turn, before) = (told.borrow().0, told.borrow().1.state());
+                let status = watch.status();
+                if status.state() != before {
+                    say(&status.status(Lang::En).text);
+                }
+                told.send_replace((turn + 1, status));
             }
         }
     }
@@ -74,8 +83,8 @@ async fn answer(State(mut bridge): State<Bridge>, request: Request) -> Response 
     } else {
         // `?since=7`: as soon as there is something newer.
         let since = uri.query().and_then(|query| query.strip_prefix("since=")?.parse().ok());
-        drop(timeout(PATIENCE, bridge.turn.wait_for(|turn| Some(*turn) != since)).await);
-        let turn = *bridge.turn.borrow();
-        json_of(StatusCode::OK, &bridge.watch.told(turn))
+        drop(timeout(PATIENCE, bridge.turn.wait_for(|(turn, _)| Some(*turn) != since)).await);
+        let (turn, status) = bridge.turn.borrow().clone();
+        json_of(StatusCode::OK, &bridge.watch.told(turn, &status))
     })
 }

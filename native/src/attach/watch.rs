@@ -18,6 +18,10 @@ use slotscope_core::{
     node::{PeerView, Snapshot},
     time,
 };
+use slotscope_tutorial::{
+    Lang,
+    paste::{LiveNode, LiveStatus},
+};
 
 use super::{
     ask::{self, Silence},
@@ -253,8 +257,24 @@ impl Watch {
         news.look(seen, now_ms);
     }
 
+    /// Whether every node that is known has answered or failed to.
+    pub(super) fn has_asked_all(&self) -> bool {
+        self.seen().0.iter().all(|seen| seen.said.is_some() || seen.silence.is_some())
+    }
+
+    /// Whether the cluster is down, degraded or up.
+    pub(super) fn status(&self) -> LiveStatus {
+        let now_ms = self.now_ms();
+        let said = |seen: &Seen| Some((seen.said.as_ref()?.0.clone(), seen.answers(now_ms)));
+        // Copied, so that the threads that ask need not wait for the verdict.
+        let answers: Vec<(Told, bool)> = self.seen().0.iter().filter_map(said).collect();
+        let nodes = answers.iter().map(|(told, answers)| LiveNode { told, is_answering: *answers });
+        LiveStatus::of(&nodes.collect::<Vec<_>>())
+    }
+
     /// All of it, for the page.
-    pub(super) fn told(&self, turn: u64) -> Value {
+    pub(super) fn told(&self, turn: u64, status: &LiveStatus) -> Value {
+        let line = |lang: Lang| json!({ "lang": lang.id(), "text": status.status(lang).text });
         let now_ms = self.now_ms();
         let guard = self.seen();
         let (seen, news) = &*guard;
@@ -276,6 +296,8 @@ impl Watch {
         };
         json!({
             "turn": turn,
+            "state": status.state().id(),
+            "status": Lang::ALL.map(line),
             "now_ms": now_ms,
             "through": self.through.to_string(),
             "nodes": seen.iter().map(node).collect::<Vec<Value>>(),

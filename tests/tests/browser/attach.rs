@@ -54,6 +54,7 @@ fn a_living_cluster_is_seen_through_a_failover() {
         open(&page, &url, "en").await;
         page.await_there(&with("attach", &[("data-state", "here")])).await;
         shows(&page, &mut cluster).await;
+        page.await_within(&with("cluster-state", &[("data-state", "up")]), STORY).await;
         page.keep_picture("attach-whole").await;
 
         cluster.at(dies).kill();
@@ -61,6 +62,7 @@ fn a_living_cluster_is_seen_through_a_failover() {
         page.await_within(&there("failed"), STORY).await;
         page.await_within(&with("live-news", &[("data-what", "took")]), STORY).await;
         shows(&page, &mut cluster).await;
+        page.await_within(&with("cluster-state", &[("data-state", "degraded")]), STORY).await;
         page.keep_picture("attach-failover").await;
         // Its last words are there, and not taken for the present.
         page.click(&with("node", &[("data-node", &name)])).await;

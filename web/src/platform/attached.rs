@@ -21,6 +21,10 @@ pub async fn attached(since: u64) -> Option<Report> {
         turn: number(&told, "turn"),
         now_ms: number(&told, "now_ms"),
         through: text_of(&told, "through"),
+        state: text_of(&told, "state"),
+        status: each(&told, "status")
+            .map(|it| (text_of(&it, "lang"), text_of(&it, "text")))
+            .collect(),
         nodes: each(&told, "nodes").map(|node| heard(&node)).collect(),
         news: each(&told, "news").map(|piece| news(&piece)).collect(),
     })

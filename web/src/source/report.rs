@@ -22,6 +22,10 @@ pub struct Report {
     pub now_ms: u64,
     /// The address that somebody typed.
     pub through: String,
+    /// `down`, `degraded`, `up` or `unknown`.
+    pub state: String,
+    /// The line that says so, with the ID of each language.
+    pub status: Vec<(String, String)>,
     /// The nodes.
     pub nodes: Vec<Heard>,
     /// What happened, newest last.

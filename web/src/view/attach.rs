@@ -5,7 +5,7 @@ use slotscope_core::sim::HostIdx;
 use slotscope_markup::html;
 use yew::prelude::*;
 
-use super::{Screen, node_card, now, sentence, stage};
+use super::{Screen, explain::state_line, node_card, now, sentence, stage};
 use crate::{
     model::{Bridge, Msg},
     platform,
@@ -45,6 +45,7 @@ pub(super) fn attach(s: Screen<'_>, canvas: &NodeRef) -> Html {
                 <div class="reading node" tabindex="0">
                     <div class="whole">
                         { news(s) }
+                        { for headline(s).filter(|_| !is_lost) }
                         <p class="say" data-testid="now" aria-live="polite">{ sentence(s, &so(s, is_lost)) }</p>
                     </div>
                 </div>
@@ -74,6 +75,13 @@ fn absent(s: Screen<'_>) -> Html {
             <p class="aside">{ sentence(s, &t!(s.words, "attach-how")) }</p>
         </main>
     }
+}
+
+/// Whether the cluster is down, degraded or up.
+fn headline(s: Screen<'_>) -> Option<Html> {
+    let report = &s.page.attached.living.report;
+    let (_, text) = report.status.iter().find(|(lang, _)| lang == s.words.lang().id())?;
+    Some(state_line(s, &report.state, text))
 }
 
 /// What is so, in one sentence.
