@@ -28,6 +28,7 @@ mod own_host;
 mod persistence;
 mod purity;
 mod renamed;
+mod repairs;
 mod replication;
 mod reshard;
 mod scripts;
