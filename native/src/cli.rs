@@ -15,6 +15,7 @@ use crate::{
     drill::{self, DrillArgs},
     explain::{self, ExplainArgs},
     redis_cli,
+    repairs::{self, RepairsArgs},
     sheets::{
         Lang, SheetArgs, VerifyArgs,
         progress::{self, ProgressArgs},
@@ -42,6 +43,7 @@ Examples:
   slotscope consistency-test                     write to it, and see whether writes get lost
   slotscope sheet 09                             what to type, step by step: a failover
   slotscope explain redis.log                    what the log of a server says
+  slotscope repairs                              how to repair a cluster without losing data
   slotscope cli -c -p 7000 SET fruit apple       a command for one of them
   slotscope sim --seeds 1..1000                  a thousand runs with random faults
 
@@ -107,6 +109,9 @@ pub(crate) enum Command {
     /// Explain the log of a server, line by line, in plain words.
     #[command(after_help = explain::EXAMPLES)]
     Explain(ExplainArgs),
+    /// Print a repair procedure: what to check first, the commands, and what can be lost.
+    #[command(after_help = repairs::EXAMPLES)]
+    Repairs(RepairsArgs),
     /// Print a lab sheet: a lesson's steps for real servers, line by line.
     #[command(after_help = "Examples:\n  slotscope sheet               all titles\n  \
         slotscope sheet 09\n  slotscope sheet 09 --lang zh\n  \

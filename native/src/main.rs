@@ -14,6 +14,7 @@ mod lab;
 mod manage;
 mod processes;
 mod redis_cli;
+mod repairs;
 mod server;
 mod sheets;
 mod sim;
@@ -80,6 +81,7 @@ fn main() -> ExitCode {
         Some(Command::ConsistencyTest(entry)) => applications::consistency_test(&entry),
         Some(Command::Drill(args)) => drill::run(&args),
         Some(Command::Explain(args)) => explain::run(&args),
+        Some(Command::Repairs(args)) => repairs::run(&args),
         Some(Command::Sheet(args)) => sheets::run(&args),
         Some(Command::Progress(args)) => sheets::progress::run(&args),
         Some(Command::Check(args)) => match check::run(&args) {

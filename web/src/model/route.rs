@@ -26,6 +26,11 @@ pub enum Route {
     },
     /// The log of a server, explained.
     Explain,
+    /// The repair procedures, or one of them.
+    Repairs {
+        /// Its ID.
+        id: Option<String>,
+    },
     /// A living cluster.
     Attach,
     /// The shelf of drills, or one of them.
@@ -129,6 +134,14 @@ const EXPLAIN: Place = Place {
     needs: |_, lang| Some(Cmd::Explain(lang)),
     stage: Stage::None,
 };
+const REPAIRS: Place = Place {
+    id: "repairs",
+    path: "repairs",
+    asks: "",
+    open: |id, _| Some(Route::Repairs { id: id.map(Into::into) }),
+    needs: |_, _| None,
+    stage: Stage::None,
+};
 const ATTACH: Place = Place {
     id: "attach",
     path: "attach",
@@ -147,7 +160,8 @@ const DRILLS: Place = Place {
 };
 
 /// Every kind of screen.
-const PLACES: [&Place; 8] = [&START, &MAP, &LESSON, &SITUATIONS, &LAB, &EXPLAIN, &ATTACH, &DRILLS];
+const PLACES: [&Place; 9] =
+    [&START, &MAP, &LESSON, &SITUATIONS, &LAB, &EXPLAIN, &REPAIRS, &ATTACH, &DRILLS];
 
 impl Route {
     /// The screen of a fragment; unknown ones lead to the start.
@@ -206,6 +220,7 @@ impl Route {
             Self::Situations { id } => (&SITUATIONS, id.as_ref(), None),
             Self::Lab { run } => (&LAB, None, run.as_ref()),
             Self::Explain => (&EXPLAIN, None, None),
+            Self::Repairs { id } => (&REPAIRS, id.as_ref(), None),
             Self::Attach => (&ATTACH, None, None),
             Self::Drills { id, run } => (&DRILLS, id.as_ref(), run.as_ref()),
         }
@@ -237,6 +252,8 @@ mod tests {
             ("#/lab?run=1Ab-_", Route::Lab { run: Some("1Ab-_".into()) }),
             ("#/learn", Route::Map),
             ("#/explain", Route::Explain),
+            ("#/repairs", Route::Repairs { id: None }),
+            ("#/repairs/takeover", Route::Repairs { id: Some("takeover".into()) }),
             ("#/attach", Route::Attach),
             ("#/drills", Route::Drills { id: None, run: None }),
             ("#/drills/08?run=1A", Route::Drills { id: Some("08".into()), run: Some("1A".into()) }),

@@ -380,7 +380,7 @@ impl Page {
             }
             Route::Map | Route::Situations { .. } => {}
             // Nobody sees the stage, and a long log is not drawn ten times a second.
-            Route::Explain => self.play.playing = false,
+            Route::Explain | Route::Repairs { .. } => self.play.playing = false,
             Route::Drills { .. } => (self.play.playing, self.lesson.motion) = (false, None),
             Route::Attach => {
                 self.play.playing = false;

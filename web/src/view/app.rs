@@ -82,6 +82,8 @@ pub(crate) struct App {
     terminal: terminal::Desk,
     /// The ready situations are on the screen.
     on_shelf: bool,
+    /// The repair procedure on the screen: another one begins at its top.
+    repair: Option<Route>,
     /// Where the page of a class that holds this one was last told that it is.
     place: Option<String>,
     /// What was last read: something new begins at its top.
@@ -183,6 +185,7 @@ impl Component for App {
             drills: drills::Desk::default(),
             terminal: terminal::Desk::default(),
             on_shelf: false,
+            repair: None,
             place: None,
             read: (0, Tab::Node, None, 0),
         }
@@ -280,6 +283,11 @@ impl Component for App {
             platform::scroll_to("chosen");
         }
         self.on_shelf = shelf;
+        let repair = matches!(page.route, Route::Repairs { .. }).then(|| page.route.clone());
+        if self.repair != repair {
+            self.repair = repair;
+            platform::scroll_to("repairs-title");
+        }
         let has_card = page.overlay.is_some();
         if has_card && !core::mem::replace(&mut self.has_card, has_card) {
             // So that its keys work in it at once: Page Down reads on.

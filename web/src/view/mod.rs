@@ -24,6 +24,7 @@ mod overlay;
 mod own;
 mod powers;
 mod prose;
+mod repairs;
 mod sheet;
 mod shell;
 mod situations;

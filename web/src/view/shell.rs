@@ -5,7 +5,8 @@ use slotscope_tutorial::Layer;
 use yew::prelude::*;
 
 use super::{
-    Screen, app::Event, attach, drills, explain, lab, map, overlay, sheet, situations, timeline,
+    Screen, app::Event, attach, drills, explain, lab, map, overlay, repairs, sheet, situations,
+    timeline,
 };
 use crate::{
     model::{Bridge, LessonMsg, Msg, Notice, Overlay, Parcel, Route, Tab, Theme},
@@ -41,6 +42,7 @@ pub(super) fn shell(s: Screen<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
         Route::Lab { .. } => lab::lab(s, canvas, other),
         Route::Situations { .. } => situations::situations(s),
         Route::Explain => explain::explain(s),
+        Route::Repairs { id } => repairs::repairs(s, id.as_deref()),
         Route::Drills { .. } => drills::drills(s, canvas),
         Route::Attach => attach::attach(s, canvas),
     };
@@ -167,6 +169,7 @@ fn menu(s: Screen<'_>) -> Html {
                 { item("versions", t!(w, "versions-menu"), Msg::Overlaid(Some(Overlay::Versions))) }
                 { item("to-drills", t!(w, "drills"), Msg::Sent(Route::Drills { id: None, run: None })) }
                 { item("to-explain", t!(w, "explain"), Msg::Sent(Route::Explain)) }
+                { item("to-repairs", t!(w, "repairs"), Msg::Sent(Route::Repairs { id: None })) }
                 { item("to-attach", t!(w, "attach"), Msg::Sent(Route::Attach)) }
                 if matches!(page.route, Route::Lab { .. }) {
                     if page.settings.narrow { { item("share", t!(w, "share"), Msg::SharePressed) } }

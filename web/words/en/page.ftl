@@ -1036,6 +1036,10 @@ now-replaced = { $port } is not running. { $new } has taken over its slots.
 rescue-alone = So far, only { $port } has the write. If a server without it takes over, the write is lost.
 
 ## A living cluster
+repairs = Repair procedures
+repairs-lead = What to check first, the commands, and what can be lost. Tests follow each procedure on Redis 7.0, Redis 8.8 and Valkey 9.1.
+repairs-unknown = There is no procedure at this address. Choose one from the list.
+repairs-all = All repair procedures
 attach = Watch a real cluster
 attach-title = This page can show a real, running cluster.
 attach-how = Run this in a terminal, with the address of any node of your cluster. The page opens again and shows that cluster. Slotscope never changes anything in it.

@@ -991,6 +991,10 @@ now-replaced = { $port } 停了，它的槽已由 { $new } 接管。
 rescue-alone = 目前只有 { $port } 有它。如果来接替的节点没收到它，它就丢了。
 
 ## 真实的集群
+repairs = 修复步骤
+repairs-lead = 先检查什么，用哪些命令，可能丢什么。每套步骤都由测试在 Redis 7.0、Redis 8.8 和 Valkey 9.1 上照着执行。
+repairs-unknown = 这个地址没有对应的修复步骤，请从列表里选一个。
+repairs-all = 全部修复步骤
 attach = 接入真实集群
 attach-title = 这个页面也能显示真正在运行的集群。
 attach-how = 在终端里输入这条命令，把地址换成集群里任意一个节点的。页面会重新打开，显示这个集群。这里只看，不会改动它。
