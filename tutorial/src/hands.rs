@@ -4,6 +4,7 @@
 use crate::{
     Lang,
     lesson::{Proof, Step, Typed},
+    repairs,
 };
 
 /// Reads a whole sheet in one language; rows that make no sense are left out, as tests have seen to
@@ -30,6 +31,16 @@ pub(crate) fn rows<'a>(text: &'a str, lang: &'a str) -> Vec<(&'a str, &'a str)> 
     rows
 }
 
+/// A sheet is typed in a terminal, so a marker becomes the command that prints its procedure.
+fn with_repairs(words: &str, lang: &str) -> String {
+    let (open, close) = if lang == "zh" { ("（", "）") } else { (" (", ")") };
+    let named = repairs::markers(words).fold(words.to_owned(), |words, id| {
+        let marker = format!("[repair:{id}]");
+        words.replace(&marker, &format!("{marker}{open}slotscope repairs {id}{close}"))
+    });
+    repairs::resolve(&named, Lang::of_id(lang).unwrap_or_default()).text
+}
+
 /// Reads one row.
 ///
 /// # Errors
@@ -43,7 +54,9 @@ pub fn take(row: &str, lang: &str, steps: &mut Vec<Step>) -> Result<(), &'static
     };
     let rest = rest.to_owned();
     match key {
-        _ if key == lang => steps.push(Step { words: rest, typed: Vec::new() }),
+        _ if key == lang => {
+            steps.push(Step { words: with_repairs(&rest, lang), typed: Vec::new() })
+        }
         _ if Lang::of_id(key).is_some() => {}
         // For `slotscope verify` alone, which reads them itself.
         "?" => {}

@@ -97,7 +97,10 @@ fn shape(lesson: &Lesson, ids: &[String], complaints: &mut Complaints) {
             complaints.add(lesson, screen, "more than a question and its second situation");
         }
         for span in screen.told.iter().flatten() {
-            if let Span::Link { to, .. } = span {
+            // A repair procedure opens beside the lesson, for the reader's own cluster.
+            if let Span::Link { to, .. } = span
+                && !to.starts_with("#/repairs/")
+            {
                 complaints.add(lesson, screen, format!("a link leads away: {to}"));
             }
         }

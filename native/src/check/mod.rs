@@ -127,7 +127,8 @@ fn print_use(files: &Files, saved: &Path) {
     if let Some(replica) = heir::replicas_of(place).first() {
         say(&format!(
             "Careful: if this server comes back as the master, its replica {replica} drops its own copy, \
-             which may be whole.\nTo keep that copy, first type: slotscope cli -p {replica} CLUSTER FAILOVER TAKEOVER"
+             which may be whole.\nIf DBSIZE there shows the keys, first type: slotscope cli -p {replica} CLUSTER FAILOVER TAKEOVER\n\
+             All steps, with their checks: slotscope repairs repair-files"
         ));
     }
     say("To go on with it:");
@@ -139,7 +140,7 @@ fn print_use(files: &Files, saved: &Path) {
     say(&format!("  cp {} {}", saved.display(), place.snapshot().display()));
     let dir = place.folder.parent().unwrap_or(Path::new("."));
     match place.port {
-        0 => say("  and start the server again"),
+        0 => say("  and start the server again (slotscope repairs start-server)"),
         port if dir.ends_with(USUAL_FOLDER) => {
             say(&format!("  slotscope create-cluster restart {port}"));
         }

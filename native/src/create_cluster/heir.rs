@@ -68,7 +68,8 @@ pub(super) fn copy_of(port: u16, all: &[Seen]) -> Option<String> {
     (keys > 0).then(|| {
         format!(
             "{replica} was the replica of {port} and has {keys} keys. To keep them, first type `slotscope cli -p {replica} \
-             CLUSTER FAILOVER TAKEOVER`. Then repair {port} with `slotscope check`: it comes back as a replica."
+             CLUSTER FAILOVER TAKEOVER`. Then repair {port} with `slotscope check`: it comes back as a replica. \
+             All steps, with their checks: slotscope repairs repair-files"
         )
     })
 }
@@ -101,7 +102,8 @@ impl Heir {
                 bail!(
                     "Its replica {new} has newer data, and has not taken over: most of the masters have to be \
                      there for that. If they do not come back, `slotscope cli -p {new} CLUSTER FAILOVER \
-                     TAKEOVER` makes {new} the master. Then start {old}."
+                     TAKEOVER` makes {new} the master. Then start {old}. What to check first: \
+                     slotscope repairs takeover"
                 );
             }
             thread::sleep(LOOK_AGAIN);

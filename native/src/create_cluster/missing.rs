@@ -55,8 +55,9 @@ fn missed(master: &Row, all: &[Seen], rows: &[Row]) -> Option<String> {
         )),
         Some(replica) if replicas.iter().all(is_stale) => Some(worded!(
             "{replica} does not take over for {port}: it has not reached it since its own start, so \
-             its copy may be old. {port} has to come back, unless you tell {replica} to take over.",
-            "{replica} 不会接替 {port}：它启动以后还没连上过 {port}，数据可能太旧。要么让 {port} 回来，要么命令 {replica} 接替。"
+             its copy may be old. {port} has to come back, unless you tell {replica} to take over \
+             (slotscope repairs force-failover).",
+            "{replica} 不会接替 {port}：它启动以后还没连上过 {port}，数据可能太旧。要么让 {port} 回来，要么命令 {replica} 接替（slotscope repairs force-failover）。"
         )),
         // The election is on its way.
         Some(_) => None,

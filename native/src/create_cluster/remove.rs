@@ -29,8 +29,8 @@ pub(super) fn remove(args: &ClusterArgs, port: u16) -> anyhow::Result<()> {
     let answers = !members.silent().any(|silent| silent == port);
     if answers && place.pid().is_none() {
         bail!(worded!(
-            "{port} was not started in this folder, so it stays. `slotscope cli --cluster del-node` takes any server out",
-            "{port} 不是在这个文件夹里启动的，所以没有动它。任何服务器都可以用 slotscope cli --cluster del-node 撤掉"
+            "{port} was not started in this folder, so it stays. `slotscope cli --cluster del-node` takes any server out; for one that is gone, see slotscope repairs forget-node",
+            "{port} 不是在这个文件夹里启动的，所以没有动它。任何服务器都可以用 slotscope cli --cluster del-node 撤掉；已经不在的，见 slotscope repairs forget-node"
         ));
     }
     let replicas = members.replicas_of(line.id);

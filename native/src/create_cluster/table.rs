@@ -133,8 +133,8 @@ fn summary(all: &[Seen]) -> String {
         let port = row.who;
         lines.push(worded!(
             "Slot {slot} is half moved. If nobody is moving it any more, run `slotscope cli --cluster fix \
-             127.0.0.1:{port}`",
-            "{slot} 号槽迁到一半。如果迁移已经中断，请运行 slotscope cli --cluster fix 127.0.0.1:{port}"
+             127.0.0.1:{port}`. By hand: slotscope repairs close-slot",
+            "{slot} 号槽迁到一半。如果迁移已经中断，请运行 slotscope cli --cluster fix 127.0.0.1:{port}。手动的做法见 slotscope repairs close-slot"
         ));
     }
     lines.extend(invitation(all));
@@ -181,9 +181,10 @@ pub(super) fn rejected(all: &[Seen]) -> Vec<(u16, u16)> {
 /// What helps one of them.
 pub(super) fn rejection((replica, master): (u16, u16)) -> String {
     worded!(
-        "{replica} cannot copy {master}, which wants a password: `slotscope cli -p {replica} CONFIG SET masterauth` \
-         and the password of {master}. Write the same into its redis.conf.",
-        "{replica} 复制不了 {master}，因为 {master} 要密码。请运行 slotscope cli -p {replica} CONFIG SET masterauth，后面加上 {master} 的密码，再写进 {replica} 的 redis.conf。"
+        "{replica} cannot copy {master}, which wants a password. If {master} has all the keys (slotscope repairs \
+         repair-replication): `slotscope cli -p {replica} CONFIG SET masterauth` and the password of {master}. \
+         Write the same into its redis.conf.",
+        "{replica} 复制不了 {master}，因为 {master} 要密码。先确认 {master} 上的键都在（slotscope repairs repair-replication），再运行 slotscope cli -p {replica} CONFIG SET masterauth，后面加上 {master} 的密码，再写进 {replica} 的 redis.conf。"
     )
 }
 
@@ -321,7 +322,7 @@ mod tests {
              come back.\n\
              No running replica for 7000: if it fails, nobody can take over.\n\
              Slot 5 is half moved. If nobody is moving it any more, run `slotscope cli --cluster fix \
-             127.0.0.1:7000`\n"
+             127.0.0.1:7000`. By hand: slotscope repairs close-slot\n"
         );
         Lang::Zh.speak();
         let told = table(&all);

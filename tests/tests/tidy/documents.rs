@@ -15,7 +15,7 @@ fn links_lead_somewhere() {
             let is_elsewhere = path.is_empty()
                 || target.contains("://")
                 || path.starts_with("mailto")
-                || (["term:", "fact:", "run:", "seconds:", "stretch:", "last-", "<if:"]
+                || (["term:", "fact:", "repair:", "run:", "seconds:", "stretch:", "last-", "<if:"]
                     .iter()
                     .any(|kind| path.starts_with(kind))
                     && file.path.starts_with("tutorial/"));

@@ -6,6 +6,7 @@ use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 use crate::{
     glossary,
     predicate::Query,
+    repairs,
     text::{Span, Text, plain},
     versions,
 };
@@ -116,6 +117,12 @@ fn closed(kind: Open, text: &str, lang: &str) -> Result<Span, String> {
     }
     if let Some(id) = to.strip_prefix("fact:") {
         return Ok(Span::Fact { id: id.into(), text, lines: versions::fact(id)?.lines(lang) });
+    }
+    if let Some(id) = to.strip_prefix("repair:") {
+        if repairs::ids().all(|known| known != id) {
+            return Err(format!("there is no repair procedure `{id}`"));
+        }
+        return Ok(Span::Link { text, to: format!("#/repairs/{id}") });
     }
     let (first, rest) = to.split_once(':').unwrap_or((&to, ""));
     let ask = match first {

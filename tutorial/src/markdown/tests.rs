@@ -165,6 +165,14 @@ fn a_plan_may_have_sentinels_beside_a_cluster() {
 }
 
 #[test]
+fn a_link_leads_to_a_repair_procedure() {
+    let lesson = read("First [check](repair:takeover).\n").unwrap();
+    let link = Span::Link { text: "check".into(), to: "#/repairs/takeover".into() };
+    assert_eq!(lesson.screens[0].told[0][1], link);
+    refuses("First [check](repair:none).\n", 10, "no repair procedure `none`");
+}
+
+#[test]
 fn what_depends_on_the_version_is_said_for_each() {
     let lesson = read("Tell [`all` of them](fact:forget).\n").unwrap();
     let Span::Fact { id, text, lines } = &lesson.screens[0].told[0][1] else {
