@@ -5,6 +5,8 @@
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
+#[path = "tidy/advice.rs"]
+mod advice;
 #[path = "tidy/documents.rs"]
 mod documents;
 #[path = "tidy/once.rs"]
