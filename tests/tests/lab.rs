@@ -5,6 +5,7 @@
 
 mod care;
 mod members;
+mod programs;
 mod releases;
 
 use std::{fs, net::TcpListener, path::Path, process::Command, time::Duration};

@@ -68,6 +68,7 @@ pub(super) fn start(args: &ClusterArgs, options: &StartArgs) -> anyhow::Result<(
             others.join(", ")
         ));
     }
+    failures.none()?;
     let next_step = match places.len() {
         _ if members > 0 => next(&ClusterArgs { nodes: None, ..args.clone() }, "status"),
         few if few < MASTERS_MIN => {
@@ -76,7 +77,7 @@ pub(super) fn start(args: &ClusterArgs, options: &StartArgs) -> anyhow::Result<(
         _ => next(args, "create"),
     };
     say(&format!("Next: {next_step}"));
-    failures.none()
+    Ok(())
 }
 
 /// Runs these nodes. One whose replica has newer data comes last: the replica needs the votes of the others.

@@ -6,7 +6,7 @@ use std::{
     env,
     fs::{self, File, TryLockError},
     io,
-    path::{Path, PathBuf},
+    path::{self, Path, PathBuf},
     process::{Child, Command, Stdio},
     thread,
     time::{Duration, Instant},
@@ -411,11 +411,15 @@ fn wait_for_end(pid: Pid) -> bool {
 }
 
 /// A path is made independent of the folder that it was typed in; a name stays one.
+///
+/// Symlinks are not resolved: Redis acts by the name that it is called by, and Debian's `redis-server` is a
+/// link to `redis-check-rdb`.
 fn absolute(program: &str) -> anyhow::Result<String> {
     if !program.contains('/') {
         return Ok(program.into());
     }
-    let path = fs::canonicalize(program).with_context(|| format!("there is no {program}"))?;
+    let path = fs::metadata(program).and_then(|_| path::absolute(program));
+    let path = path.with_context(|| format!("there is no {program}"))?;
     Ok(path.display().to_string())
 }
 

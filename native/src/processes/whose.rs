@@ -123,10 +123,12 @@ impl Place {
 
 /// Whether this process is the server of that place. After a reboot a pid may belong to any process.
 fn works_in(pid: Pid, place: &Place) -> bool {
-    let Some(words) = command_line(pid).filter(|words| is_server(words)) else { return false };
+    let Some(words) = command_line(pid) else { return false };
+    let (is_server, names_port) = (is_server(&words), names_port(place.port, &words));
     match folder_of(pid) {
-        Some(is_here) => is_here(&place.folder),
-        None => names_port(place.port, &words),
+        // `--program` may be a link with any name.
+        Some(is_here) => is_here(&place.folder) && (is_server || names_port),
+        None => is_server && names_port,
     }
 }
 
