@@ -11,8 +11,9 @@ use std::{
 use slotscope_tests::{
     client::{App, Writer},
     cluster::{Cluster, NodeLine, nodes},
+    ports,
     process::wait_for,
-    server::Make,
+    server::{Make, Server},
 };
 
 const NODE_TIMEOUT_MS: u32 = 2000;
@@ -146,4 +147,27 @@ fn promotion_is_as_quick_as_in_redis() {
     let ratio = ours.as_secs_f64() / theirs.as_secs_f64();
     println!("promotion: slotscope {ours:.2?}, redis-server {theirs:.2?}, ratio {ratio:.2}");
     assert!(ratio < 2.0, "slotscope needs {ratio:.2} times as long");
+}
+
+/// Nothing is evicted here. The log says so once, whether the policy comes at the start or later.
+#[test]
+fn an_eviction_policy_is_reported_as_unsupported() {
+    let folder = tempfile::tempdir().unwrap();
+    let words = ["--maxmemory-policy", "volatile-lru"];
+    let mut server = Server::start(Make::Slotscope, ports::free(), folder.path(), &words);
+    for (name, value) in [
+        ("maxmemory", "3mb"),
+        ("maxmemory-policy", "allkeys-lru"),
+        ("maxmemory", "4mb"),
+        ("maxmemory-clients", "1024"),
+    ] {
+        assert_eq!(server.cli(&["CONFIG", "SET", name, value]).trim(), "OK");
+    }
+    let log = wait_for("the last warning", PATIENCE, || {
+        Some(server.process().log()).filter(|log| log.contains("maxmemory-clients 1024 (ignored)"))
+    });
+    for policy in ["volatile-lru", "allkeys-lru"] {
+        let warning = format!("maxmemory-policy {policy} (ignored: no keys are evicted");
+        assert_eq!(log.matches(&warning).count(), 1, "{log}");
+    }
 }

@@ -65,6 +65,8 @@ pub(super) struct Driver {
     sentinel_file: Option<PathBuf>,
     /// The last change of that file could not be written.
     unsaved: Cell<bool>,
+    /// The warnings about unsupported settings that are in the log already and still apply.
+    unsupported: RefCell<Vec<String>>,
     /// Scripts of a sentinel.
     pub(super) programs: Programs,
     /// The dataset on disk.
@@ -143,6 +145,7 @@ impl Driver {
     ) -> Rc<Self> {
         log.set_role(node.role_letter());
         let driver = Rc::new(Self {
+            unsupported: RefCell::new(node.config().unsupported()),
             node: RefCell::new(node),
             out: RefCell::new(out),
             clock,
@@ -359,6 +362,11 @@ impl Driver {
             self.files.follow_config(config);
             self.queue.borrow_mut().follow(config);
         });
+        let unsupported = self.config(Config::unsupported);
+        let logged = self.unsupported.replace(unsupported.clone());
+        for line in unsupported.iter().filter(|line| !logged.contains(line)) {
+            self.log.warning(line);
+        }
         self.cables.notify_waiters();
     }
 

@@ -10,7 +10,7 @@ use slotscope_core::{
 };
 use tokio::{
     io::AsyncReadExt as _,
-    net::{self, TcpStream, tcp::WriteHalf},
+    net::{self, TcpSocket, TcpStream, tcp::WriteHalf},
     task, time,
 };
 
@@ -73,9 +73,16 @@ async fn connect(
         Purpose::Watch => DIAL_MAX,
     });
     let to = targets.first().map_or(0, SocketAddr::port);
+    // As in Redis, MIGRATE ignores the directive.
+    let source = driver
+        .config(|config| config.value("bind-source-addr"))
+        .filter(|source| !source.is_empty() && purpose != Purpose::Migration);
     let connecting = async {
         driver.reaches(to).await;
-        TcpStream::connect(targets).await
+        match source {
+            Some(source) => connect_from(&source, targets).await,
+            None => TcpStream::connect(targets).await,
+        }
     };
     let connected = time::timeout(patience.min(DIAL_MAX), connecting).await;
     let stream = match connected {
@@ -93,6 +100,33 @@ async fn connect(
     listen::tune(&stream, driver.config(|config| config.tcp_keepalive_s));
     driver.handle(Input::LinkUp { link: id, local });
     serve(driver, id, (stream, to), purpose, out).await;
+}
+
+/// Connects from `source`, an IP address or a name of this machine, to the first target that answers.
+///
+/// As in Redis, the system chooses the source address if this one cannot be used.
+async fn connect_from(source: &str, targets: &[SocketAddr]) -> io::Result<TcpStream> {
+    let sources: Vec<SocketAddr> =
+        net::lookup_host((source, 0)).await.into_iter().flatten().collect();
+    let mut last_error = io::ErrorKind::AddrNotAvailable.into();
+    for target in targets {
+        let mut usable = sources.iter().filter(|source| source.is_ipv4() == target.is_ipv4());
+        let connected = match usable.find_map(|source| bound_socket(*source).ok()) {
+            Some(socket) => socket.connect(*target).await,
+            None => TcpStream::connect(target).await,
+        };
+        match connected {
+            Ok(stream) => return Ok(stream),
+            Err(error) => last_error = error,
+        }
+    }
+    Err(last_error)
+}
+
+fn bound_socket(source: SocketAddr) -> io::Result<TcpSocket> {
+    let socket = if source.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
+    socket.bind(source)?;
+    Ok(socket)
 }
 
 /// Serves a connected link until one side ends it. `to` is the port that was dialled; 0 if the

@@ -175,8 +175,7 @@ impl Config {
         find(name).map(|row| row.print(self))
     }
 
-    /// What these directives ask for and this version cannot do: one line each, for the log at
-    /// start.
+    /// What these directives ask for and this version cannot do: one line each, for the log.
     #[must_use]
     pub fn unsupported(&self) -> Vec<String> {
         let mut lines = Vec::new();
@@ -184,7 +183,8 @@ impl Config {
             lines.push(format!("not supported yet in this version: {name} {value} ({instead})"));
         };
         if self.maxmemory_policy != "noeviction" {
-            add("maxmemory-policy", &self.maxmemory_policy, "ignored");
+            let how = "ignored: no keys are evicted, so maxmemory sets no limit";
+            add("maxmemory-policy", &self.maxmemory_policy, how);
         }
         let only_valkey = "ignored without slotscope-like valkey-9";
         if self.manual_timeout_ms() != self.cluster_manual_failover_timeout_ms {

@@ -2,7 +2,7 @@
 //!
 //! They are accepted so that configuration files and tools work unchanged, checked for their form,
 //! and answered by `CONFIG GET`. Rows marked `ASKS` ask for something that this version cannot do
-//! when they are set: the server logs that at its start.
+//! when they are set: the server logs that at its start and after `CONFIG SET`.
 
 use super::{
     directives::{Change, Directive, Home},
@@ -46,7 +46,8 @@ pub(super) static KEPT: &[Directive] = &[
     row("aof-rewrite-incremental-fsync", YesNo, Runtime, "yes", IDLE),
     row("aof_rewrite_cpulist", Text, Start, "", IDLE),
     row("bgsave_cpulist", Text, Start, "", IDLE),
-    row("bind-source-addr", Text, Runtime, "", ASKS),
+    // A driver with sockets reads it.
+    row("bind-source-addr", Text, Runtime, "", IDLE),
     row("bio_cpulist", Text, Start, "", IDLE),
     row("cluster-announce-tls-port", Number(0, 65_535), Runtime, "0", IDLE),
     row("crash-log-enabled", YesNo, Runtime, "yes", IDLE),
