@@ -7,7 +7,7 @@
 
 use super::state::ClusterState;
 use crate::{
-    config::{Config, Manners},
+    config::{Config, Manners, Version},
     endpoint::Addr,
     io::Outbox,
     rng::Rng,
@@ -74,6 +74,11 @@ impl Ctx<'_> {
     /// How this node behaves where versions differ.
     pub(crate) fn manners(&self) -> Manners {
         self.host.config().manners()
+    }
+
+    /// The server that this node behaves like.
+    pub(crate) fn version(&self) -> Version {
+        self.host.config().like
     }
 
     /// `cluster-node-timeout` in ms.

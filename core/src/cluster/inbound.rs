@@ -260,6 +260,9 @@ fn heartbeat(
             if kind == Kind::Meet && sender.is_none() {
                 meet::greeted(ctx, header, inbound.remote);
             }
+            if kind == Kind::Ping && sender.is_none() {
+                meet::follow_own_address(ctx, header, inbound.remote);
+            }
         }
         speak::pong(ctx, link);
     }

@@ -56,6 +56,16 @@ impl Ctx<'_> {
         self.out.because_if(|| reason);
     }
 
+    /// Logs a line that names nodes and is not a decision, with the brackets of this node's version.
+    pub(crate) fn log_about_nodes(&mut self, level: Level, line: String) {
+        let line = match self.manners().wording {
+            Wording::Redis7 => line,
+            Wording::Redis8 => bracketed(self, &line, false),
+            Wording::Valkey => bracketed(self, &line, true),
+        };
+        self.out.log(level, || line);
+    }
+
     /// The level of a step of a failover that goes well.
     pub(crate) fn good_news(&self) -> Level {
         if self.manners().wording == Wording::Redis7 { Level::Warning } else { Level::Notice }

@@ -8,7 +8,9 @@
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
+mod addresses;
 mod by_hand;
+mod clients;
 mod elections;
 mod gossip;
 mod rig;

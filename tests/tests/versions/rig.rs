@@ -11,7 +11,7 @@ use slotscope_tests::{
 };
 use tempfile::TempDir;
 
-const VERSIONS: [(Make, &str); 3] =
+pub(super) const VERSIONS: [(Make, &str); 3] =
     [(Make::Redis, "redis-7.0"), (Make::Redis8, "redis-8"), (Make::Valkey, "valkey-9")];
 
 /// A node timeout at which all nodes hear of each other every 1.5 s.

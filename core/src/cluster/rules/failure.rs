@@ -14,7 +14,7 @@
 //!
 //! Spec: Redis Cluster spec, "Failure detection"; Redis 7.0 behaviour. Reports of masters without
 //! slots count here although the majority is taken of those with slots, as in Redis.
-//! In Valkey they do not.
+//! In Valkey they do not. Valkey also needs no majority for a node at whose address another ID answers.
 
 use alloc::vec::Vec;
 
@@ -168,6 +168,15 @@ fn agree(ctx: &mut Ctx<'_>, at: PeerIdx) {
     let failed = verdict.failed;
     ctx.because(Reason::Fail(verdict));
     if failed {
+        set_fail(ctx, at);
+        speak::fail(ctx, at);
+    }
+}
+
+/// Another ID answered at this peer's address. Nobody pings a node without an address, so it would never be
+/// suspected, and its replica would never take over.
+pub(crate) fn fail_replaced(ctx: &mut Ctx<'_>, at: PeerIdx) {
+    if ctx.cluster.peers.get(at).is_some_and(|peer| !peer.is_failed()) {
         set_fail(ctx, at);
         speak::fail(ctx, at);
     }

@@ -2,6 +2,8 @@
 //!
 //! Spec: Redis Cluster spec, "The slots configuration update"; Redis 7.0 behaviour.
 
+use alloc::sync::Arc;
+
 use crate::{
     cluster::{Ctx, state::PeerIdx},
     explain::{Demotion, Reason},
@@ -37,7 +39,12 @@ pub(crate) fn follow(ctx: &mut Ctx<'_>, master: PeerIdx, cause: Cause) {
         // The operator knows it, or the rule has logged it.
         Cause::Told | Cause::Migration => {}
     }
+    let unsubscribes = ctx.version().unsubscribes_on_role_change();
     let cluster = &mut *ctx.cluster;
+    if unsubscribes {
+        let slots = Arc::clone(cluster.shown_slots());
+        cluster.lost.extend(slots.iter().chain(cluster.owners.importing.keys().copied()));
+    }
     if cluster.is_master() {
         cluster.owners.migrating.clear();
         cluster.owners.importing.clear();

@@ -23,6 +23,7 @@ use crate::{
         bus::{Gossip, NodeFlags},
         state::{ClusterState, Peer, PeerIdx},
     },
+    endpoint::Endpoint,
     io::{Effect, HangupReason, Level},
     time::{Now, UnixMillis},
 };
@@ -138,7 +139,10 @@ fn refresh_pong(ctx: &mut Ctx<'_>, about: PeerIdx, entry: &Gossip) {
 }
 
 /// A node that fails here is fine for the sender, at another address: it moved.
+///
+/// Redis corrects only the table, so a replica can keep dialling its master's old address.
 fn follow_address(ctx: &mut Ctx<'_>, about: PeerIdx, entry: &Gossip) {
+    let replicates_from_there = ctx.version().replicates_from_gossiped_address();
     let cluster: &mut ClusterState = &mut *ctx.cluster;
     let Some(peer) = cluster.peers.get_mut(about) else { return };
     let same = peer.endpoint.ip == entry.ip
@@ -146,6 +150,11 @@ fn follow_address(ctx: &mut Ctx<'_>, about: PeerIdx, entry: &Gossip) {
         && peer.endpoint.cport == entry.cport;
     if peer.is_fine() || same || entry.ip.is_none() {
         return;
+    }
+    if replicates_from_there {
+        let Gossip { ip, port, pport, cport, .. } = *entry;
+        let new = Endpoint { ip, port, pport, cport, ..Endpoint::default() };
+        return meet::update_address(ctx, about, &new);
     }
     peer.endpoint.ip = entry.ip;
     peer.endpoint.port = entry.port;

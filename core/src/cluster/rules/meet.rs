@@ -11,7 +11,7 @@
 
 use core::net::IpAddr;
 
-use super::forget;
+use super::{failure, forget};
 use crate::{
     cluster::{
         Ctx,
@@ -115,13 +115,16 @@ pub(crate) fn identify(
     if peer.id == header.sender {
         return Identity::Known;
     }
-    let (id, age_ms) = (peer.id, ctx.now.mono.ms_since(peer.created));
-    let flags = peer.flags().0;
-    ctx.out.log(Level::Debug, || {
-        alloc::format!(
-            "PONG contains mismatching sender ID. About node {id} added {age_ms} ms ago, having flags {flags}"
-        )
-    });
+    let fails = ctx.version().fails_replaced_nodes();
+    let about = alloc::format!("PONG contains mismatching sender ID. About node {}", peer.id);
+    let (age_ms, flags) = (ctx.now.mono.ms_since(peer.created), peer.flags().0);
+    let details = alloc::format!("added {age_ms} ms ago, having flags {flags}");
+    if fails {
+        let shard = ctx.cluster.shard_of(peer);
+        ctx.log_about_nodes(Level::Notice, alloc::format!("{about} in shard {shard} {details}"));
+    } else {
+        ctx.out.log(Level::Debug, || alloc::format!("{about} {details}"));
+    }
     if let Some(peer) = ctx.cluster.peers.get_mut(at) {
         peer.noaddr = true;
         peer.endpoint = Endpoint::default();
@@ -130,6 +133,9 @@ pub(crate) fn identify(
     ctx.cluster.links.gone(link);
     ctx.cluster.pending.write();
     ctx.out.push(Effect::Hangup { link, why: HangupReason::WrongNode });
+    if fails {
+        failure::fail_replaced(ctx, at);
+    }
     Identity::Dropped
 }
 
@@ -170,21 +176,38 @@ pub(crate) fn follow_address(ctx: &mut Ctx<'_>, at: PeerIdx, header: &Header<'_>
     renew_address(ctx, at, header, header.ip.unwrap_or(remote));
 }
 
+/// This node got its own PING: it now has the address at which it expected a peer, as after two nodes have
+/// swapped addresses. It corrects its own line as it would a peer's.
+///
+/// A copy of this node on other ports has the same ID, but says nothing about this node's address.
+pub(crate) fn follow_own_address(ctx: &mut Ctx<'_>, header: &Header<'_>, remote: IpAddr) {
+    let me = ctx.cluster.me();
+    if header.sender == me.id
+        && (header.port, header.cport) == (me.endpoint.port, me.endpoint.cport)
+    {
+        follow_address(ctx, PeerIdx::ME, header, remote);
+    }
+}
+
 /// Takes over the sender's ports from a header, and `ip` as its address.
 fn renew_address(ctx: &mut Ctx<'_>, at: PeerIdx, header: &Header<'_>, ip: IpAddr) {
-    let port = header.port;
     let new = Endpoint {
         ip: Some(ip),
-        port,
+        port: header.port,
         pport: header.pport,
         cport: header.cport,
         ..Endpoint::default()
     };
-    if move_to(ctx, at, &new) {
-        let id = header.sender;
-        ctx.out.log(Level::Warning, || {
-            alloc::format!("Address updated for node {id}, now {ip}:{port}")
-        });
+    update_address(ctx, at, &new);
+}
+
+/// Takes a node's new address and logs it, unless nothing changes.
+pub(crate) fn update_address(ctx: &mut Ctx<'_>, at: PeerIdx, new: &Endpoint) {
+    if move_to(ctx, at, new)
+        && let (Some(id), Some(ip)) = (ctx.cluster.peers.id_of(at), new.ip)
+    {
+        let line = alloc::format!("Address updated for node {id}, now {ip}:{}", new.port);
+        ctx.log_about_nodes(ctx.good_news(), line);
     }
 }
 

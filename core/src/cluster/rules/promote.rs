@@ -44,6 +44,9 @@ pub(crate) fn take_over(ctx: &mut Ctx<'_>, master: PeerIdx) {
         Some(peer) => peer.slots.iter().collect(),
         None => return,
     };
+    if ctx.host.config().like.unsubscribes_on_role_change() {
+        cluster.lost.extend(&slots);
+    }
     cluster.set_as_master(PeerIdx::ME);
     for slot in slots {
         cluster.assign(slot, PeerIdx::ME);

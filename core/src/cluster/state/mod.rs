@@ -70,7 +70,8 @@ pub(crate) struct ClusterState {
     pub pfail_count: usize,
     /// Work left for the end of the turn.
     pub pending: Pending,
-    /// Slots that left this node's shard in this turn: clients that use them are notified.
+    /// Slots that left this node's shard in this turn, in newer versions also those of a shard in which its role
+    /// changed: clients that use them are notified.
     pub lost: Vec<Slot>,
 }
 

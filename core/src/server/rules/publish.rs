@@ -5,7 +5,7 @@
 //! the bus goes no further. Subscribers to a channel get it before subscribers to patterns.
 //!
 //! When a slot leaves this node's shard, clients are unsubscribed from its channels and get a
-//! message.
+//! message. Newer versions also do that when a replica is promoted or follows another master.
 //!
 //! Spec: Redis Pub/Sub, "Sharded Pub/Sub"; Redis 7.0 behaviour.
 

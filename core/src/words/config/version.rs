@@ -1,7 +1,7 @@
 //! `slotscope-like`: which server a node behaves like, and what follows from that.
 //!
-//! No rule asks for a [`Version`]. It asks [`Manners`] one question, so that a new version is a new
-//! row here and nothing else.
+//! No rule compares versions. It asks [`Manners`] or a method of [`Version`] one question, so that a new
+//! version changes this file and nothing else.
 
 /// The names that `slotscope-like` takes, in the order of [`Version::ALL`].
 pub(super) const NAMES: &[&str] = &["slotscope", "redis-7.0", "redis-8", "valkey-9"];
@@ -82,6 +82,26 @@ impl Version {
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|version| version.name() == name)
+    }
+
+    /// It marks a node as FAIL, and tells the others, as soon as another ID answers at that node's address.
+    pub(crate) const fn fails_replaced_nodes(self) -> bool {
+        matches!(self, Self::Valkey9)
+    }
+
+    /// It logs an address that it learns from gossip, and replicates from there if it is its master's.
+    pub(crate) const fn replicates_from_gossiped_address(self) -> bool {
+        matches!(self, Self::Valkey9)
+    }
+
+    /// A replica ends its shard subscriptions when it is promoted or follows another master.
+    pub(crate) const fn unsubscribes_on_role_change(self) -> bool {
+        matches!(self, Self::Redis8 | Self::Valkey9)
+    }
+
+    /// A cluster master that becomes a replica redirects its blocked clients and keeps them connected.
+    pub(crate) const fn redirects_blocked_clients(self) -> bool {
+        matches!(self, Self::Valkey9)
     }
 
     /// How it behaves.

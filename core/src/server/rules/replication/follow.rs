@@ -164,8 +164,11 @@ fn lost_lines(ctx: &mut Ctx<'_>) {
 /// A master becomes a replica: it keeps data, id and offset for a partial resync.
 fn become_replica(ctx: &mut Ctx<'_>) {
     let waiters = ctx.state.repl.waiters.take_all().into_iter().map(|waiter| waiter.client);
-    let blocked: Vec<ClientId> =
-        waiters.chain(ctx.state.blocked.iter().map(|(client, _)| client)).collect();
+    // Those that stay blocked here are redirected at the end of the turn, since their slots are gone.
+    let config = &ctx.state.config;
+    let redirects = config.cluster_enabled && config.like.redirects_blocked_clients();
+    let on_keys = ctx.state.blocked.iter().map(|(client, _)| client).filter(|_| !redirects);
+    let blocked: Vec<ClientId> = waiters.chain(on_keys).collect();
     for client in blocked {
         let text = "-UNBLOCKED force unblock from blocking operation, instance state changed \
                     (master -> replica?)\r\n";
