@@ -94,7 +94,7 @@ impl Turn<'_> {
     fn run_next(&mut self, mut lines: Vec<Vec<String>>) {
         let Some(words) = lines.pop() else { return };
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
-        match Manager::new(&words) {
+        match Manager::new(&words).map(Manager::simulated) {
             Ok(manager) => {
                 self.s.program = Some(Program {
                     manager,

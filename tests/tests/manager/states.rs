@@ -4,6 +4,8 @@
 //! by our manager, the other one by `redis-cli`. What they say is laid side by side, and so is who has which
 //! keys, with which values, before and after. Each state has a slot of its own, so none has to be undone.
 
+mod real_servers;
+
 use std::{
     io::Write as _,
     net::{Ipv4Addr, TcpStream},

@@ -33,7 +33,7 @@ pub(super) fn command(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
         tasks.push(Task::Fail);
     }
     if options.search_owners {
-        let search = owners::search(talk, options.entry(), false)?;
+        let search = owners::search(talk, options, options.entry(), false)?;
         tasks.splice(0..0, search);
     }
     Ok(tasks)

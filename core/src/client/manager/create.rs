@@ -4,6 +4,9 @@
 //! epochs 1, 2, 3, …, everybody meets the first one, and once all know each other the replicas
 //! follow. `redis-cli` ends there. Here it also waits silently for the replicas, so that the
 //! cluster can bear the loss of a master right after it.
+//!
+//! An interrupted create leaves nodes with slots. They are still empty, so the next one assigns their slots
+//! again. Differs from redis-cli: it leaves them the slots that they have, even if it printed others.
 
 use alloc::{
     collections::VecDeque,
@@ -11,9 +14,10 @@ use alloc::{
     string::{String, ToString as _},
     vec::Vec,
 };
+use core::net::IpAddr;
 
 use super::{
-    Task,
+    Task, affinity,
     options::Options,
     survey::not_a_cluster_node,
     talk::{Go, Stop, Talk},
@@ -55,12 +59,16 @@ struct Planned {
     /// Where other nodes reach it, unless that is 10000 above its port (`cluster-port`).
     bus: Option<u16>,
     slots: Option<(u16, u16)>,
+    /// It owns slots already.
+    has_old_slots: bool,
     /// The place of its master in the list.
     master: Option<usize>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stage {
+    /// Nodes give up the slots of an earlier attempt.
+    Flush,
     /// Slots for this master.
     Slots(usize),
     Epochs,
@@ -83,8 +91,15 @@ pub(super) struct Part {
 pub(super) fn plan(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
     let mut nodes = Vec::new();
     for at in &options.nodes {
-        let (id, bus) = empty_node(talk, *at)?;
-        nodes.push(Planned { at: *at, id, bus, slots: None, master: None });
+        let line = empty_node(talk, *at)?;
+        nodes.push(Planned {
+            at: *at,
+            id: line.id.to_string(),
+            bus: unusual_bus(&line),
+            slots: None,
+            has_old_slots: line.has_slots(),
+            master: None,
+        });
     }
     let masters = nodes.len() / options.replicas.saturating_add(1);
     if masters < 3 {
@@ -115,12 +130,11 @@ pub(super) fn plan(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
     {
         return Err(Stop::End { good: true });
     }
-    Ok(alloc::vec![Task::Create(Part { stage: Stage::Slots(0), nodes })])
+    Ok(alloc::vec![Task::Create(Part { stage: Stage::Flush, nodes })])
 }
 
-/// The ID of a node that can become a member, and its bus port if it is an unusual one: it runs in cluster
-/// mode and knows nothing.
-pub(super) fn empty_node(talk: &mut Talk<'_>, at: Addr) -> Go<(String, Option<u16>)> {
+/// The own line of a node that can become a member: it runs in cluster mode, has no keys and knows no others.
+pub(super) fn empty_node(talk: &mut Talk<'_>, at: Addr) -> Go<NodeLine> {
     let Some(info) = talk.ask(at, &["INFO"])? else {
         return talk.fail(&format!("Could not connect to Redis at {at}: Connection refused"));
     };
@@ -132,7 +146,7 @@ pub(super) fn empty_node(talk: &mut Talk<'_>, at: Addr) -> Go<(String, Option<u1
     let nodes = talk.ask(at, &["CLUSTER", "NODES"])?.and_then(Value::as_str).unwrap_or_default();
     let mut lines = answer(nodes);
     match (lines.next(), lines.next()) {
-        (Some(me), None) if !has_keys => Ok((me.id.to_string(), unusual_bus(&me))),
+        (Some(me), None) if !has_keys => Ok(me),
         _ => talk.fail(&format!(
             "[ERR] Node {at} is not empty. Either the node already knows other nodes (check with \
              CLUSTER NODES) or contains some key in database 0."
@@ -180,6 +194,7 @@ fn pair(talk: &mut Talk<'_>, nodes: &mut [Planned], masters: usize, options: &Op
     let in_turn = options.pairs == Pairs::InOrder;
     let wanted = masters * options.replicas;
     let mut told_extra = false;
+    let mut replicas = alloc::vec![Vec::new(); masters];
     for n in 0..free.len() {
         let master = match () {
             () if n >= wanted => (n - wanted) % masters,
@@ -191,17 +206,16 @@ fn pair(talk: &mut Talk<'_>, nodes: &mut [Planned], masters: usize, options: &Op
         }
         let elsewhere = free.iter().position(|at| nodes[*at].at.ip != nodes[master].at.ip);
         let Some(replica) = free.remove(elsewhere.unwrap_or(0)) else { continue };
-        nodes[replica].master = Some(master);
+        replicas[master].push(replica);
         talk.say(&format!("Adding replica {} to {}", nodes[replica].at, nodes[master].at));
     }
-    talk.say(">>> Trying to optimize slaves allocation for anti-affinity");
-    let shares_host =
-        |node: &Planned| node.master.is_some_and(|master| nodes[master].at.ip == node.at.ip);
-    talk.say(if nodes.iter().any(shares_host) {
-        "[WARNING] Some slaves are in the same host as their master"
-    } else {
-        "[OK] Perfect anti-affinity obtained!"
-    });
+    let hosts: Vec<IpAddr> = nodes.iter().map(|node| node.at.ip).collect();
+    affinity::optimize(talk, &hosts, &mut replicas);
+    for (master, replicas) in replicas.iter().enumerate() {
+        for replica in replicas {
+            nodes[*replica].master = Some(master);
+        }
+    }
 }
 
 fn described(node: &Planned, all: &[Planned]) -> String {
@@ -222,6 +236,12 @@ pub(super) fn go(talk: &mut Talk<'_>, _: &Options, part: &Part) -> Go<Vec<Task>>
     let nodes = &part.nodes;
     let next = |stage| Ok(alloc::vec![Task::Create(Part { stage, nodes: nodes.clone() })]);
     match part.stage {
+        Stage::Flush => {
+            for node in nodes.iter().filter(|node| node.has_old_slots) {
+                talk.order(node.at, &["CLUSTER", "FLUSHSLOTS"])?;
+            }
+            next(Stage::Slots(0))
+        }
         Stage::Slots(n) => {
             let Some((node, (first, last))) =
                 nodes.get(n).and_then(|node| Some((node, node.slots?)))

@@ -19,18 +19,20 @@ use super::{
     options::Options,
     survey::{Member, Survey},
     talk::{Go, Stop, Talk},
+    versions,
 };
 use crate::{client::Value, endpoint::Addr, slot::Slot};
 
 /// `--cluster fix`
 pub(super) fn command(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
     let entry = options.entry();
-    let survey = Survey::load(talk, entry)?;
+    let mut survey = Survey::load(talk, entry)?;
     summary(talk, &survey)?;
     look_at_nodes(talk, &survey, true);
     let open = survey.open_slots();
     if !open.is_empty() {
         needs_all_masters(talk, options, &survey, "open slots")?;
+        versions::detect(talk, options, &mut survey)?;
     }
     let is_done = open.is_empty() && survey.uncovered().is_empty();
     let disagrees = is_done && !survey.agrees();
@@ -67,7 +69,7 @@ pub(super) fn needs_all_masters(
     Err(Stop::End { good: false })
 }
 
-/// How many keys of a slot a node has. Without an answer there is no going on: they would be taken for
+/// How many keys of a slot a node shows. Without an answer there is no going on: they would be taken for
 /// none.
 pub(super) fn count_keys(talk: &mut Talk<'_>, node: Addr, slot: u16) -> Go<i64> {
     let reply = talk.ask(node, &["CLUSTER", "COUNTKEYSINSLOT", &slot.to_string()])?;
@@ -98,13 +100,32 @@ pub(super) fn stable(talk: &mut Talk<'_>, node: Addr, slot: u16, says: bool) -> 
 /// are moved.
 ///
 /// This comes before the other one is made the owner. A node that hears a newer claim to a slot of its own
-/// deletes the keys of it.
-pub(super) fn renounce(talk: &mut Talk<'_>, node: Addr, slot: u16, owner: &str) -> Go<()> {
-    let slot = slot.to_string();
+/// deletes the keys of it. [`import_late`] has to follow once the other one is the owner.
+pub(super) fn renounce(talk: &mut Talk<'_>, member: &Member, slot: u16, owner: &str) -> Go<()> {
+    let (node, slot) = (member.at(), slot.to_string());
     talk.suggest(node, &["CLUSTER", "DELSLOTS", &slot])?;
     talk.order(node, &["CLUSTER", "SETSLOT", &slot, "NODE", owner])?;
+    if member.finishes_imports {
+        return Ok(());
+    }
     // Without this mark it would send MIGRATE to the owner.
     talk.order(node, &["CLUSTER", "SETSLOT", &slot, "IMPORTING", owner])
+}
+
+/// Sets the IMPORTING mark that [`renounce`] left out on Valkey.
+///
+/// Any earlier, a heartbeat in which the owner does not claim the slot yet would make Valkey take it. The owner
+/// would then lose the slot and delete its keys.
+pub(super) fn import_late(
+    talk: &mut Talk<'_>,
+    others: &[&Member],
+    slot: u16,
+    owner: &str,
+) -> Go<()> {
+    for member in others.iter().filter(|member| member.finishes_imports) {
+        talk.order(member.at(), &["CLUSTER", "SETSLOT", &slot.to_string(), "IMPORTING", owner])?;
+    }
+    Ok(())
 }
 
 /// Makes a node the owner of slots, with an epoch that wins.

@@ -9,11 +9,13 @@ use alloc::{format, sync::Arc, vec::Vec};
 use super::{
     Task,
     check::look_for_holes,
-    fix::{count_keys, needs_all_masters, own, renounce},
+    fix::{import_late, needs_all_masters, own, renounce},
+    hidden_keys,
     moving::Move,
     options::Options,
     survey::{Member, Survey, ranges},
     talk::{Go, Talk},
+    versions,
 };
 use crate::{endpoint::Addr, order};
 
@@ -35,13 +37,14 @@ pub(super) const LOOKS: usize = 16;
 
 /// Looks for slots that nobody has.
 pub(super) fn cover(talk: &mut Talk<'_>, options: &Options, entry: Addr) -> Go<Vec<Task>> {
-    let survey = Survey::load_again(talk, entry)?;
+    let mut survey = Survey::load_again(talk, entry)?;
     let mut left = look_for_holes(talk, &survey);
     if left.is_empty() {
         return Ok(Vec::new());
     }
     needs_all_masters(talk, options, &survey, "slots coverage")?;
     talk.say(">>> Fixing slots coverage...");
+    versions::detect(talk, options, &mut survey)?;
     let with_keys = survey.with_keys(talk)?;
     left.reverse();
     let holes = Holes { left, with_keys, ..Holes::default() };
@@ -64,10 +67,10 @@ pub(super) fn fill(
     let mut found = Vec::new();
     for slot in looked_at.take(looks) {
         let mut holders = Vec::new();
-        for node in &holes.with_keys {
-            let keys = count_keys(talk, *node, *slot)?;
+        for member in survey.masters().filter(|member| holes.with_keys.contains(&member.at())) {
+            let keys = hidden_keys::count(talk, member, *slot)?;
             if keys > 0 {
-                holders.push((keys, *node));
+                holders.push((keys, member.at()));
             }
         }
         order::sort_by_key(&mut holders, |(keys, _)| core::cmp::Reverse(*keys));
@@ -196,13 +199,15 @@ pub(super) fn gather(
     talk.say(&format!(">>> Covering slot {slot} moving keys to {to}"));
     let to = member_at(talk, survey, *to)?;
     let mut tasks = Vec::new();
-    for from in others {
-        let from = member_at(talk, survey, *from)?;
-        renounce(talk, from.at(), slot, &to.id)?;
+    let others: Vec<&Member> =
+        others.iter().map(|at| member_at(talk, survey, *at)).collect::<Go<_>>()?;
+    for from in &others {
+        renounce(talk, from, slot, &to.id)?;
         tasks.push(Task::Move(Move::keys_only(survey, slot, from, to)));
         tasks.push(Task::Unmark(from.at(), slot));
     }
     own(talk, to, &[slot])?;
+    import_late(talk, &others, slot, &to.id)?;
     Ok(tasks)
 }
 

@@ -9,12 +9,14 @@
 //! to go to "a random node" goes to the one with the fewest slots; `import` goes on
 //! past keys of types that the cluster does not have.
 
+mod affinity;
 mod at_once;
 mod call;
 mod check;
 mod create;
 pub mod first;
 mod fix;
+mod hidden_keys;
 mod holes;
 mod import;
 mod members;
@@ -26,6 +28,7 @@ mod rebalance;
 mod reshard;
 mod survey;
 mod talk;
+mod versions;
 
 use alloc::{collections::VecDeque, string::String, sync::Arc, vec::Vec};
 
@@ -74,6 +77,8 @@ enum Task {
     Owners(Addr),
     /// The next part of that search.
     Search(Arc<Survey>, owners::Search),
+    /// The same after a slot was fixed.
+    ResumeSearch(Arc<Survey>, owners::Search),
     /// Bring the keys of a server in.
     Import(import::Import),
     /// Print this.
@@ -147,6 +152,14 @@ impl Manager {
             Some(user) => ["AUTH2", user, pass].map(Into::into).to_vec(),
             None => ["AUTH", pass].map(Into::into).to_vec(),
         };
+        self
+    }
+
+    /// All nodes are simulated, so none hides keys. Asking for their versions would take virtual time, and
+    /// stored runs would replay differently.
+    #[cfg(feature = "sim")]
+    pub(crate) const fn simulated(mut self) -> Self {
+        self.options.is_simulated = true;
         self
     }
 
@@ -251,8 +264,9 @@ impl Task {
             Self::Holes(survey, holes) => holes::fill(talk, options, survey, holes),
             Self::Give(survey, to, slots) => holes::give(talk, survey, *to, slots),
             Self::Gather(survey, slot, nodes) => holes::gather(talk, survey, *slot, nodes),
-            Self::Owners(node) => owners::search(talk, *node, true),
+            Self::Owners(node) => owners::search(talk, options, *node, true),
             Self::Search(survey, search) => owners::go(talk, survey, search),
+            Self::ResumeSearch(survey, search) => owners::resume(talk, options, survey, search),
             Self::Import(job) => import::go(talk, options, job),
             Self::Say(text) => {
                 talk.print(text);

@@ -26,7 +26,7 @@ use crate::{client::Value, endpoint::Addr};
 const PARTS: u32 = 16;
 
 /// What a node answers when it has become a replica with its last slot: then it knows the new owner.
-const GONE: &str = "ERR Please use SETSLOT only with masters.";
+pub(super) const GONE: &str = "ERR Please use SETSLOT only with masters.";
 
 /// How much is printed of it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -18,7 +18,8 @@ use alloc::{
 
 use super::{
     Task,
-    fix::{count_keys, own, renounce, richest},
+    fix::{import_late, own, renounce, richest},
+    hidden_keys,
     moving::Move,
     survey::{Member, Survey},
     talk::{Go, Talk},
@@ -44,7 +45,7 @@ pub(super) fn close(talk: &mut Talk<'_>, survey: &Arc<Survey>, slot: u16) -> Go<
     talk.say(&format!(">>> Fixing open slot {slot}"));
     let mut parts = Vec::new();
     for member in survey.masters() {
-        let keys = count_keys(talk, member.at(), slot)?;
+        let keys = hidden_keys::count(talk, member, slot)?;
         let is_open = |slots: &[(u16, String)]| slots.iter().any(|(open, _)| *open == slot);
         let side = match () {
             () if is_open(&member.migrating) => Side::Gives,
@@ -74,7 +75,10 @@ fn the_owner<'s>(talk: &mut Talk<'_>, parts: &mut [Part<'s>], slot: u16) -> Go<&
         talk.say(&format!("*** Found keys about slot {slot} in non-owner node {at}!"));
     }
     let mut holders = parts.iter().filter(|part| holds(part));
-    let sole = holders.next().filter(|_| holders.next().is_none()).map(|part| part.member);
+    let sole = holders.next().filter(|_| holders.next().is_none());
+    // A source that has lost the slot cannot give it away before it owns it again.
+    let sole = sole.filter(|part| part.side != Side::Gives || part.member.owns(slot));
+    let sole = sole.map(|part| part.member);
     for part in parts.iter_mut().filter(|part| part.side == Side::None && part.keys > 0) {
         if sole.is_none_or(|owner| owner.id != part.member.id) {
             let at = part.member.at();
@@ -97,16 +101,24 @@ fn the_owner<'s>(talk: &mut Talk<'_>, parts: &mut [Part<'s>], slot: u16) -> Go<&
         return talk.fail("[ERR] Can't select a slot owner. Impossible to fix.");
     };
     talk.say(&format!("*** Configuring {} as the slot owner", owner.at()));
+    // Valkey would take the slot when its source gives it up.
+    for part in parts.iter().filter(|part| part.side == Side::Takes && part.member.finishes_imports)
+    {
+        talk.order(part.member.at(), &["CLUSTER", "SETSLOT", &slot.to_string(), "STABLE"])?;
+    }
+    let mut others = Vec::new();
     for part in parts.iter_mut() {
         if part.member.id == owner.id {
             part.side = Side::None;
         } else if holds(part) {
-            renounce(talk, part.member.at(), slot, &owner.id)?;
+            renounce(talk, part.member, slot, &owner.id)?;
+            others.push(part.member);
             part.side = Side::Takes;
         }
     }
     talk.order(owner.at(), &["CLUSTER", "SETSLOT", &slot.to_string(), "STABLE"])?;
     own(talk, owner, &[slot])?;
+    import_late(talk, &others, slot, &owner.id)?;
     Ok(owner)
 }
 

@@ -95,6 +95,8 @@ pub(super) struct Options {
     /// Percent, in parts of [`ONE`].
     pub threshold: u64,
     pub with_unreachable: bool,
+    /// The nodes are those of a simulation.
+    pub is_simulated: bool,
     /// Slots that several have are looked for.
     pub search_owners: bool,
     /// How to sign in at the server that `import` reads.
@@ -136,6 +138,7 @@ impl Default for Options {
             simulate: false,
             threshold: 2 * ONE,
             with_unreachable: false,
+            is_simulated: false,
             search_owners: false,
             from_user: None,
             from_pass: None,

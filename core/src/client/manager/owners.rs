@@ -10,11 +10,14 @@ use alloc::{format, sync::Arc, vec::Vec};
 
 use super::{
     Task,
-    fix::{count_keys, own, renounce, richest},
+    fix::{count_keys, import_late, own, renounce, richest},
+    hidden_keys,
     holes::LOOKS,
     moving::Move,
+    options::Options,
     survey::{Member, Survey},
     talk::{Go, Talk},
+    versions,
 };
 use crate::{endpoint::Addr, slot::SLOTS};
 
@@ -28,12 +31,40 @@ pub(super) struct Search {
 }
 
 /// Begins the search; `mends` also puts right what it finds.
-pub(super) fn search(talk: &mut Talk<'_>, entry: Addr, mends: bool) -> Go<Vec<Task>> {
-    let survey = Survey::load_again(talk, entry)?;
+pub(super) fn search(
+    talk: &mut Talk<'_>,
+    options: &Options,
+    entry: Addr,
+    mends: bool,
+) -> Go<Vec<Task>> {
+    let mut survey = Survey::load_again(talk, entry)?;
+    versions::detect(talk, options, &mut survey)?;
     let with_keys = survey.with_keys(talk)?;
     talk.say(">>> Check for multiple slot owners...");
-    let search = Search { next: 0, with_keys, mends, found: false };
+    let mut found = false;
+    // A check changes nothing, so it cannot make a node show these keys.
+    for member in survey.masters().filter(|member| member.hides_keys && !mends) {
+        talk.say(&format!(
+            "[WARNING] Node {} may have keys of slots that it neither owns nor imports. It hides them, \
+             so they cannot be checked.",
+            member.at()
+        ));
+        found = true;
+    }
+    let search = Search { next: 0, with_keys, mends, found };
     Ok(alloc::vec![Task::Search(Arc::new(survey), search)])
+}
+
+/// Continues after a slot was fixed. If that moved the last hidden keys, the other slots take less time.
+pub(super) fn resume(
+    talk: &mut Talk<'_>,
+    options: &Options,
+    survey: &Survey,
+    search: &Search,
+) -> Go<Vec<Task>> {
+    let mut survey = survey.clone();
+    versions::detect(talk, options, &mut survey)?;
+    Ok(alloc::vec![Task::Search(Arc::new(survey), search.clone())])
 }
 
 /// Looks at the next slots.
@@ -44,7 +75,11 @@ pub(super) fn go(talk: &mut Talk<'_>, survey: &Arc<Survey>, search: &Search) -> 
         let mut owners: Vec<(i64, &Member)> = Vec::new();
         for member in survey.masters() {
             let has_keys = search.with_keys.contains(&member.at());
-            let keys = if has_keys { count_keys(talk, member.at(), slot)? } else { 0 };
+            let keys = match (has_keys, search.mends) {
+                (false, _) => 0,
+                (true, false) => count_keys(talk, member.at(), slot)?,
+                (true, true) => hidden_keys::count(talk, member, slot)?,
+            };
             if keys > 0 || member.owns(slot) {
                 owners.push((keys, member));
             }
@@ -59,7 +94,7 @@ pub(super) fn go(talk: &mut Talk<'_>, survey: &Arc<Survey>, search: &Search) -> 
         rest.found |= !search.mends;
         if search.mends {
             let mut tasks = mend(talk, survey, slot, &owners)?;
-            tasks.push(Task::Search(Arc::clone(survey), rest));
+            tasks.push(Task::ResumeSearch(Arc::clone(survey), rest));
             return Ok(tasks);
         }
     }
@@ -82,15 +117,17 @@ fn mend(
     talk.say(&format!(">>> Fixing multiple owners for slot {slot}..."));
     let Some(owner) = richest(owners.iter().copied()) else { return Ok(Vec::new()) };
     talk.say(&format!(">>> Setting slot {slot} owner: {}", owner.at()));
-    let mut tasks = Vec::new();
+    let (mut tasks, mut sources) = (Vec::new(), Vec::new());
     for (keys, other) in owners.iter().filter(|(_, other)| other.id != owner.id) {
-        renounce(talk, other.at(), slot, &owner.id)?;
+        renounce(talk, other, slot, &owner.id)?;
+        sources.push(*other);
         if *keys > 0 {
             tasks.push(Task::Move(Move::keys_only(survey, slot, other, owner)));
         }
         tasks.push(Task::Unmark(other.at(), slot));
     }
     own(talk, owner, &[slot])?;
+    import_late(talk, &sources, slot, &owner.id)?;
     let others = survey.masters().filter(|member| member.id != owner.id).map(Member::at);
     tasks.push(Task::Tell(others.collect(), slot, owner.id.clone()));
     Ok(tasks)

@@ -41,6 +41,10 @@ pub(super) struct Member {
     pub importing: Vec<(u16, String)>,
     /// Who has which slots, as this node believes.
     pub map: Vec<(NodeId, Vec<(Slot, Slot)>)>,
+    /// It may have keys that it does not show. Set by `versions::detect`.
+    pub hides_keys: bool,
+    /// It takes a slot that it imports, with a new epoch, as soon as the source does not claim it. Set likewise.
+    pub finishes_imports: bool,
 }
 
 /// A cluster, as its nodes describe it.
@@ -72,6 +76,8 @@ impl Member {
             migrating: open(&me.migrating),
             importing: open(&me.importing),
             map: owners.map(|line| (line.id, line.slots.clone())).collect(),
+            hides_keys: false,
+            finishes_imports: false,
         })
     }
 

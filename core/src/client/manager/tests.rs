@@ -164,3 +164,50 @@ fn nothing_is_mended_while_a_master_does_not_answer() {
         assert!(!good && text.contains("with 1 unreachable masters"), "{text}");
     }
 }
+
+/// Valkey takes a slot that it imports as soon as the source does not claim it, and the source deletes its keys.
+#[test]
+fn valkey_imports_no_slot_while_its_owner_changes() {
+    let [a, b, c] = ["a", "b", "c"].map(|letter| letter.repeat(40));
+    let mut changes = Vec::new();
+    let (text, good) = play(Manager::new(&["fix", "7000"]).unwrap(), |to, words| {
+        let flags = |port| if to.port == port { "myself,master" } else { "master" };
+        let mark =
+            |port| if to.port == port { alloc::format!(" [7-<-{a}]") } else { String::new() };
+        match words {
+            "INFO server" => reply("redis_version:7.2.4\r\nvalkey_version:9.1.0\r\n"),
+            "DBSIZE" | "CLUSTER COUNTKEYSINSLOT 7" => {
+                Answer::Reply(Value::Integer(i64::from(7002 - to.port)))
+            }
+            "CLUSTER GETKEYSINSLOT 7 10" => Answer::Reply(Value::Array(Vec::new())),
+            "CLUSTER NODES" => reply(&alloc::format!(
+                "{a} 127.0.0.1:7000@17000 {} - 0 0 1 connected 0-8000\n\
+                 {b} 127.0.0.1:7001@17001 {} - 0 0 2 connected 8001-9000{}\n\
+                 {c} 127.0.0.1:7002@17002 {} - 0 0 3 connected 9001-16383{}\n",
+                flags(7000),
+                flags(7001),
+                mark(7001),
+                flags(7002),
+                mark(7002)
+            )),
+            _ => {
+                let change = words.trim_start_matches("CLUSTER ").replace(&a, "A");
+                changes.push(alloc::format!("{} {change}", to.port));
+                reply("OK")
+            }
+        }
+    });
+    assert!(good, "{text}");
+    let expected = [
+        "7001 SETSLOT 7 STABLE",
+        "7002 SETSLOT 7 STABLE",
+        "7001 DELSLOTS 7",
+        "7001 SETSLOT 7 NODE A",
+        "7000 SETSLOT 7 STABLE",
+        "7000 DELSLOTS 7",
+        "7000 ADDSLOTS 7",
+        "7000 BUMPEPOCH",
+        "7001 SETSLOT 7 IMPORTING A",
+    ];
+    assert_eq!(changes[..expected.len()], expected);
+}

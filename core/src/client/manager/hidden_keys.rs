@@ -1,0 +1,51 @@
+//! How many keys of a slot does a master store, even if it does not show them?
+//!
+//! Redis 8.8 answers `CLUSTER COUNTKEYSINSLOT` with 0 for a slot that it neither owns nor imports, and leaves
+//! those keys out of `GETKEYSINSLOT`, `KEYS` and `SCAN`. These are the keys that `fix` has to find. So a master
+//! that has hidden keys imports the slot for as long as it takes to count them. If the run is interrupted right
+//! then, the slot is open, and the next `fix` closes it.
+//!
+//! Differs from Redis: its `redis-cli` believes the 0, closes the slot and leaves the keys behind.
+
+use alloc::string::ToString as _;
+
+use super::{
+    fix::count_keys,
+    moving::GONE,
+    survey::Member,
+    talk::{Go, Talk},
+};
+use crate::{client::Value, endpoint::Addr};
+
+/// The number of keys that DBSIZE counts and no slot shows. It is a script so that no write comes in between.
+const COUNT_HIDDEN: &str = "local hidden = redis.call('DBSIZE') \
+    for slot = 0, 16383 do hidden = hidden - redis.call('CLUSTER', 'COUNTKEYSINSLOT', slot) end \
+    return hidden";
+
+/// Whether a master has hidden keys. Each SETSLOT rewrites `nodes.conf`, so [`count`] spares those without.
+///
+/// One that does not tell, for example because scripts are forbidden, is treated as if it had some.
+pub(super) fn exist(talk: &mut Talk<'_>, master: Addr) -> Go<bool> {
+    Ok(talk.ask(master, &["EVAL_RO", COUNT_HIDDEN, "0"])? != Some(&Value::Integer(0)))
+}
+
+/// The number of keys of `slot` on a master, hidden ones included.
+pub(super) fn count(talk: &mut Talk<'_>, member: &Member, slot: u16) -> Go<i64> {
+    let at = member.at();
+    let imports = member.importing.iter().any(|(open, _)| *open == slot);
+    if !member.hides_keys || member.owns(slot) || imports {
+        return count_keys(talk, at, slot);
+    }
+    let number = slot.to_string();
+    // The source may be any master that it knows, and it always knows itself.
+    let reply = talk.ask(at, &["CLUSTER", "SETSLOT", &number, "IMPORTING", &member.id])?;
+    match reply.and_then(Value::as_str) {
+        Some("OK") => {}
+        // It gave its last slot away earlier in this run.
+        Some(GONE) => return Ok(0),
+        why => return talk.refused(at, why.unwrap_or("no answer")),
+    }
+    let keys = count_keys(talk, at, slot)?;
+    talk.order(at, &["CLUSTER", "SETSLOT", &number, "STABLE"])?;
+    Ok(keys)
+}

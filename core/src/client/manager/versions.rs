@@ -1,0 +1,34 @@
+//! Which masters need special care from `fix`? Redis 8 hides keys, and Valkey finishes imports by itself.
+
+use super::{
+    hidden_keys,
+    options::Options,
+    survey::Survey,
+    talk::{Go, Talk},
+};
+use crate::client::Value;
+
+/// Earlier major versions of Redis show all keys. So does Valkey, whose `redis_version` is 7.2.
+const FIRST_HIDING_VERSION: u32 = 8;
+
+/// Asks each master for its version, and notes in the survey what follows from it.
+pub(super) fn detect(talk: &mut Talk<'_>, options: &Options, survey: &mut Survey) -> Go<()> {
+    if options.is_simulated {
+        return Ok(());
+    }
+    for member in survey.members.iter_mut().filter(|member| member.is_master()) {
+        let info = talk.ask(member.at(), &["INFO", "server"])?.and_then(Value::as_str);
+        let major = info.and_then(major_version);
+        // The precautions are harmless on any server, so one that does not tell its version gets both.
+        member.finishes_imports =
+            major.is_none() || info.is_some_and(|info| info.contains("valkey_version:"));
+        member.hides_keys = major.is_none_or(|major| major >= FIRST_HIDING_VERSION)
+            && hidden_keys::exist(talk, member.at())?;
+    }
+    Ok(())
+}
+
+fn major_version(info: &str) -> Option<u32> {
+    let version = info.lines().find_map(|line| line.strip_prefix("redis_version:"))?;
+    version.split('.').next()?.parse().ok()
+}
