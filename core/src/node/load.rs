@@ -6,8 +6,8 @@
 //!
 //! Spec: Redis persistence. A master skips expired keys of a snapshot; a replica keeps them until
 //! its master sends DEL, and a log is replayed without looking at the clock. Differs from Redis: a
-//! log that ends within the EXEC of a transaction is good up to its MULTI, while 7.0 leaves the
-//! MULTI open in the file and treats what is appended later as part of it.
+//! log that ends within a transaction is always good up to its MULTI. If it ends inside a command, 7.0
+//! leaves the MULTI open in the file and treats what is appended later as part of it.
 
 use alloc::{
     string::{String, ToString as _},
