@@ -6,6 +6,7 @@
 //! | `own` | how somebody's own outage becomes one |
 //! | `tape` | what a person did, as a file and as a link |
 //! | `shift` | one run, step by step; `night` is its world, `seen` its monitoring, `shell` its terminal |
+//! | `slow_sync` | how a full sync takes time in a simulation |
 //! | `tools` | what `app`, `map` and `jobs` print, in a world and on real processes |
 //! | `judge` | what a repair is worth, from [`Findings`]; `trial` gets those from a world, the program also from real processes |
 //! | `debrief`, `postmortem` | what each line was worth, and the same as a text to copy |
@@ -24,6 +25,7 @@ mod script;
 mod seen;
 mod shell;
 mod shift;
+mod slow_sync;
 mod story;
 mod tape;
 mod tools;

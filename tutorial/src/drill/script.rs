@@ -18,6 +18,8 @@ use crate::{
 pub(super) const END_MS: u64 = 3_600_000;
 /// The alert comes within this time.
 const OPEN_MAX_MS: u64 = 600_000;
+/// A replica gives up on a sync that is silent for a minute (`repl-timeout`).
+const SYNC_MAX_MS: u64 = 30_000;
 /// A terminal is no place for more servers than this.
 pub(super) const SERVERS_MAX: usize = 24;
 
@@ -48,6 +50,8 @@ pub struct Script {
     pub jobs: Vec<Job>,
     /// Ports whose machine cannot be reached before that moment.
     pub away: Vec<(u16, Instant)>,
+    /// How long the full sync of a replica takes after somebody has started it; 0 is no time.
+    pub sync_ms: u64,
     /// The servers that the debrief points at.
     pub culprits: Vec<u16>,
     /// What the judge asks for.
@@ -130,7 +134,7 @@ pub enum Aim {
 
 const EXPECTED: &str = "expected a row of a world (seed, config, latency, jitter, cluster, node, client) or one of: \
      level n | minutes n | after lessons | explained in lesson | ports stay | machine name ports | at time action | open time | \
-     job name every time from time action | cron name words | away port until time | look at ports | settles time | \
+     job name every time from time action | cron name words | away port until time | sync takes time | look at ports | settles time | \
      quiet time | allow n errors | allow n lost | needs … | judge name: predicate | again time action | again none | twist name";
 const NEEDS: &str = "expected: needs no replicas | needs restarts | needs same directive | needs written directive | needs job name";
 
@@ -150,6 +154,7 @@ impl Script {
             machines: Vec::new(),
             jobs: Vec::new(),
             away: Vec::new(),
+            sync_ms: 0,
             culprits: Vec::new(),
             rules: Rules {
                 settles: Instant::ZERO,
@@ -256,6 +261,11 @@ impl Script {
                 let port = self.server(port)?;
                 self.away.retain(|(known, _)| *known != port);
                 self.away.push((port, until));
+            }
+            ["sync", "takes", time] => {
+                self.sync_ms = Some(ms(time)?)
+                    .filter(|ms| *ms <= SYNC_MAX_MS)
+                    .ok_or("a sync takes at most 30s")?;
             }
             ["needs", ref what @ ..] => self.need(what)?,
             ["settles" | "quiet" | "allow" | "judge" | "again", ..] => self.rule(words)?,

@@ -138,8 +138,13 @@ impl Night {
         // Nothing waits for a node timeout in a cluster that is whole.
         let timeout_ms = if is_whole(&looks) { 0 } else { self.node_timeout_ms() };
         let is_at_rest = held(&self.pace).is_at_rest(&looks, timeout_ms);
+        // A slow sync takes real seconds.
+        let is_syncing =
+            script.sync_ms > 0 && views(&looks).any(|view| view.repl.link == MasterLink::Syncing);
         // A replica counts for itself how long its link has been down.
-        is_at_rest && held(&self.lines).age_ms().is_none_or(|ms| ms >= too_old_ms(script))
+        is_at_rest
+            && !is_syncing
+            && held(&self.lines).age_ms().is_none_or(|ms| ms >= too_old_ms(script))
     }
 
     /// The longest that is in force: the person may have changed it.

@@ -19,7 +19,7 @@ use std::{
 use anyhow::{Context as _, Result, anyhow, ensure};
 use rustix::process::{Pid, Signal, kill_process_group};
 use slotscope_core::sim::{HostIdx, World};
-use slotscope_tutorial::drill::{Drill, Words};
+use slotscope_tutorial::drill::{Drill, Script, Words};
 
 use super::{held, janitor};
 use crate::{
@@ -82,8 +82,8 @@ impl Servers {
     pub(super) fn make(&self, drill: &Drill) -> Result<Owner<'_>> {
         let plan = &drill.script.plan;
         let world = World::new(plan.clone()).map_err(|why| anyhow!(why))?;
-        let asked: String =
-            plan.config.iter().map(|(name, value)| format!("{name} {value}\n")).collect();
+        let asked = plan.config.iter().map(|(name, value)| format!("{name} {value}\n"));
+        let asked: String = asked.chain(slow_sync(&drill.script)).collect();
         let owner = Owner(self);
         let write = || {
             let mut own = held(&self.own);
@@ -227,6 +227,15 @@ impl Servers {
         }
         then()
     }
+}
+
+/// The directives with which a snapshot of one master's share of the keys takes as long as the plan says. A replica
+/// must not keep the file of its last sync: with that it would catch up from the backlog in no time.
+fn slow_sync(script: &Script) -> Option<String> {
+    let keys: u64 = script.plan.clients.iter().map(|client| u64::from(client.keys)).sum();
+    let masters = script.plan.nodes.iter().filter(|node| !node.slots.is_empty()).count() as u64;
+    let us_per_key = (script.sync_ms * 1000 * masters).checked_div(keys)?;
+    (us_per_key > 0).then(|| format!("rdb-key-save-delay {us_per_key}\nrdb-del-sync-files yes\n"))
 }
 
 impl Own {

@@ -193,6 +193,7 @@ impl Line<'_> {
             return Ok(self.words.count("stopped", port));
         }
         self.night.act(Action::Restart(host));
+        self.night.delay_full_sync(host);
         self.night.wait(BOOT_MS);
         Ok(self.words.count(if self.night.is_up(host) { "started" } else { "ended-at-once" }, port))
     }
