@@ -47,6 +47,20 @@ fn lines_print_what_a_shell_would() {
         ("redis-cli -p 7000 SUBSCRIBE news | wc -l; redis-cli -p 7000 PING", "3\nPONG"),
         ("seq 7000 7001 | xargs -I{} redis-cli -p {} PING | cut -c 1-2", "PO\nPO"),
         ("redis-cli -p 7005 --scan --pattern 'fo*' | xargs -n 1 echo key", "key foo"),
+        (r"printf 'PING\nECHO %s\n' a b | redis-cli -p 7000 | xargs", "PONG a PONG b"),
+        (r"printf '%-3s|%03d%%\n' a 7", "a  |007%"),
+        (r#"echo -e "MULTI\nPING\nEXEC" | redis-cli -p 7000 | cat"#, "OK\nQUEUED\nPONG"),
+        (r"echo 'a\nb'; echo -n c; echo $'d\te'", "a\\nb\ncd\te"),
+        ("echo -n hello | redis-cli -p 7000 -x ECHO", "\"hello\""),
+        (
+            r"printf '*1\r\n$4\r\nPING\r\nPING\r\n' | redis-cli -p 7000 --pipe",
+            "errors: 0, replies: 2",
+        ),
+        (r#"seq 600 | awk '{print "ECHO n" $1}' | redis-cli -p 7000 | tail -1"#, "n600"),
+        (r"seq 5 -2 1 | sed 's/^/ECHO /' | redis-cli -p 7000 | tr '\n' ,", "5,3,1,"),
+        ("echo a b c | while read -r x y; do echo $y $x; done", "b c a"),
+        ("until app | grep -q failed; do sleep 1; done; echo {t}:{1..2} > /dev/null", ""),
+        ("echo {t}:{1..2}", "{t}:1 {t}:2"),
         // As phones, Chinese keyboards and copied text have it.
         ("$ Redis-cli -p 7000 ECHO “a b” ｜ head -1", "a b"),
         ("redis-cli —cluster info localhost:7000 | grep -c slots", "3"),
@@ -78,7 +92,10 @@ fn a_mistake_gets_its_reason_and_costs_nothing() {
         ("redis-cli -p 7000 CLUSTER FORGET <id>", "placeholder"),
         ("echo a | grep -E '('", "It knows: grep"),
         ("vim 7000/redis.conf", "CONFIG REWRITE"),
-        ("for a in {1..99}; do for b in {1..99}; do echo; done; done", "at most 200 commands"),
+        ("for a in {1..99}; do for b in {1..99}; do echo; done; done", "at most 5000 commands"),
+        ("while true; do true; done", "at most 5000 commands"),
+        ("printf %q a", "It knows: printf"),
+        ("echo 7000 | xargs -0 stop", "It knows: xargs"),
     ] {
         let said = said(&mut shift, line);
         assert!(said.contains(reason), "{line}: {said}");
@@ -148,5 +165,29 @@ fn no_line_ends_a_drill() {
             said(&mut shift, &(0..count).map(|_| piece()).collect::<Vec<_>>().join(" "));
         }
         assert_eq!(first.with(&shift.tape(false).steps).entries(), shift.entries());
+    }
+}
+
+#[test]
+fn xargs_never_runs_its_input() {
+    let mut shift = typed("00", &[]);
+    for options in ["", "-n 2", "-r", "-L1"] {
+        assert_eq!(said(&mut shift, &format!("echo stop 7000 | xargs {options}")), "stop 7000");
+    }
+    assert!(shift.entries().iter().all(|entry| !entry.is_deed));
+}
+
+#[test]
+fn a_loop_reaches_every_one_of_hundreds_of_keys() {
+    let mut shift = typed("00", &[]);
+    let (cli, keys) = ("redis-cli -p 7005", "redis-cli -p 7005 --scan --pattern '{foo}*'");
+    for (line, count) in [
+        (format!("for n in $(seq 496); do {cli} SET {{foo}}$n 1 >/dev/null; done"), "496"),
+        (format!("{keys} | while read key; do {cli} DEL $key; done"), "0"),
+        (format!("printf 'SET %s 1\\n' {{foo}}{{1..496}} | {cli}"), "496"),
+        (format!("{keys} | xargs -n1 {cli} DEL"), "0"),
+    ] {
+        said(&mut shift, &line);
+        assert_eq!(said(&mut shift, &format!("{keys} | grep -c foo")), count, "{line}");
     }
 }

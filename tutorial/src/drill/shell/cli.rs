@@ -8,7 +8,7 @@ use slotscope_core::{
     sim::{Action, HostIdx, Terminal},
 };
 
-use super::{Line, Pipes, Printed, Prompt, Took};
+use super::{Line, Pipes, Printed, Prompt, TEXT_MAX, Took};
 
 /// After so long without an answer a person presses Ctrl-C: a command (`SHUTDOWN` waits ten seconds for
 /// replicas); the cluster manager.
@@ -37,6 +37,18 @@ struct Options<'a> {
     password: Option<&'a str>,
     follows: bool,
     is_raw: bool,
+    input: Input,
+}
+
+/// What `redis-cli` makes of a text that is piped into it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Input {
+    /// A command in each line, unless there is one among its words.
+    Commands,
+    /// `-x`: the last argument of its command.
+    LastArgument,
+    /// `--pipe`: commands, also in the protocol's own form; their replies are only counted.
+    Bulk,
 }
 
 impl Line<'_> {
@@ -47,6 +59,7 @@ impl Line<'_> {
             password: None,
             follows: false,
             is_raw: !pipes.is_terminal,
+            input: Input::Commands,
         };
         let mut keys = ["KEYS", ""];
         let mut words = words;
@@ -67,6 +80,11 @@ impl Line<'_> {
                     options.host = host;
                     rest
                 }
+                ("-n", ["0", rest @ ..]) => rest,
+                ("-x" | "--pipe", _) => {
+                    options.input = if *option == "-x" { Input::LastArgument } else { Input::Bulk };
+                    rest
+                }
                 ("--scan", [] | ["--pattern", _]) => {
                     (options.is_raw, keys[1]) = (true, rest.last().unwrap_or(&"*"));
                     words = &keys;
@@ -82,6 +100,7 @@ impl Line<'_> {
         }
         let first = self.night.drill.script.ports()[0];
         let own = self.own_port(&format!("{}:{}", options.host, options.port.unwrap_or("6379")));
+        let own = own.or_else(|| self.own_port(options.host).filter(|_| options.port.is_none()));
         let mut port = match (own, options.port) {
             (Some(port), _) => port,
             // All other servers answer at one address.
@@ -97,22 +116,45 @@ impl Line<'_> {
             self.shell.prompt = Prompt::Cli { port, follows: options.follows };
             return Ok(self.words.say("cli-prompt"));
         }
-        let typed = pipes.input.filter(|_| words.is_empty()).unwrap_or_default();
-        let lines: Vec<Vec<String>> =
-            typed.lines().take(100).filter_map(|line| config::words(line).ok()).collect();
-        let mut lines: Vec<Vec<&str>> =
-            lines.iter().map(|line| line.iter().map(String::as_str).collect()).collect();
-        lines.push(words.to_vec());
-        let mut text = String::new();
-        for words in lines.iter().filter(|words| !words.is_empty()) {
-            let reply = self.ask(&mut port, words, options.follows)?;
-            text +=
-                if options.is_raw { raw(&reply) } else { reply.to_text() }.trim_end_matches('\n');
-            text.push('\n');
-        }
-        let is_sticky = |word: &&str| STICKY.iter().any(|one| word.eq_ignore_ascii_case(one));
-        if options.password.is_some() || lines.iter().flatten().any(is_sticky) {
+        let commands = commands(words, pipes.input.unwrap_or_default(), options.input);
+        let text = self.send_all(&mut port, &commands, &options);
+        let is_sticky = |word: &String| STICKY.iter().any(|one| word.eq_ignore_ascii_case(one));
+        if options.password.is_some() || commands.iter().flatten().flatten().any(is_sticky) {
             self.hang_up(port);
+        }
+        text
+    }
+
+    /// Sends commands one after the other; `None` is a line that could not be read.
+    fn send_all(
+        &mut self,
+        port: &mut u16,
+        commands: &[Option<Vec<String>>],
+        options: &Options<'_>,
+    ) -> Printed {
+        let (mut text, mut errors) = (String::new(), 0);
+        for (n, words) in commands.iter().enumerate() {
+            // The first one was counted as the program itself.
+            if let Some(Err(complaint)) = (n > 0).then(|| self.count_command()) {
+                return Ok(text + &complaint);
+            }
+            let Some(words) = words else {
+                text += "Invalid argument(s)\n";
+                errors += 1;
+                continue;
+            };
+            let words: Vec<&str> = words.iter().map(String::as_str).collect();
+            let reply = self.ask(port, &words, options.follows)?;
+            errors += usize::from(reply.as_error().is_some());
+            if (options.input != Input::Bulk || reply.as_error().is_some()) && text.len() < TEXT_MAX
+            {
+                let printed = if options.is_raw { raw(&reply) } else { reply.to_text() };
+                text += printed.trim_end_matches('\n');
+                text.push('\n');
+            }
+        }
+        if options.input == Input::Bulk {
+            text += &format!("errors: {errors}, replies: {}\n", commands.len());
         }
         Ok(text)
     }
@@ -153,7 +195,8 @@ impl Line<'_> {
 
     fn manage(&mut self, words: &[&str], input: Option<&str>) -> Printed {
         self.took = Took::Time;
-        let address = |word: &&str| match self.own_port(word) {
+        // Node IDs and numbers are what they are.
+        let address = |word: &&str| match self.own_port(word).filter(|_| word.contains(':')) {
             Some(port) => format!("127.0.0.1:{port}"),
             None => word.replace("localhost:", "127.0.0.1:"),
         };
@@ -235,6 +278,25 @@ impl Line<'_> {
             self.night.act(Action::Command(host, vec!["QUIT".into()]));
         }
     }
+}
+
+/// The commands that `redis-cli` sends, for its words and the text that is piped into it.
+fn commands(words: &[&str], text: &str, input: Input) -> Vec<Option<Vec<String>>> {
+    if !words.is_empty() {
+        let last = (input == Input::LastArgument).then_some(text);
+        return vec![Some(words.iter().copied().chain(last).map(Into::into).collect())];
+    }
+    let (mut lines, mut commands) = (text.lines(), Vec::new());
+    while let Some(line) = lines.next() {
+        let count = line.strip_prefix('*').and_then(|count| count.parse::<usize>().ok());
+        commands.push(match count.filter(|_| input == Input::Bulk) {
+            // Each word follows a line with its length.
+            Some(count) => (0..count).map(|_| lines.nth(1).map(Into::into)).collect(),
+            None => config::words(line).ok(),
+        });
+    }
+    commands.retain(|words| words.as_ref().is_none_or(|words| !words.is_empty()));
+    commands
 }
 
 /// A reply as `redis-cli` prints it into a pipe: no quotes, no numbers before the items.

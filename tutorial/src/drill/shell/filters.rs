@@ -2,11 +2,11 @@
 
 use regex_lite::RegexBuilder;
 
-use super::{Line, Printed};
+use super::{Line, Printed, TEXT_MAX, builtins::unescaped};
 
-pub(super) const NAMES: [&str; 13] = [
+pub(super) const NAMES: [&str; 14] = [
     "cat", "less", "more", "grep", "egrep", "head", "tail", "wc", "sort", "uniq", "cut", "awk",
-    "tr",
+    "tr", "sed",
 ];
 
 /// A command's options, each letter with its value, and its other words.
@@ -60,26 +60,32 @@ impl Line<'_> {
     pub(super) fn filter(&mut self, name: &str, words: &[&str], input: Option<&str>) -> Printed {
         let (switches, valued, form) = match name {
             "grep" | "egrep" => {
-                ("ivcEFwo", "eABC", "grep [-i -v -c -w -o -E -F] [-A n] [-B n] [-C n] pattern")
+                ("ivcEFwoq", "eABC", "grep [-i -v -c -w -o -q -E -F] [-A n] [-B n] [-C n] pattern")
             }
             "head" | "tail" => ("f", "n", "head -n 5, tail -n 5"),
             "wc" => ("l", "", "wc -l"),
             "sort" => ("ru", "", "sort [-r -u]"),
             "uniq" => ("c", "", "uniq [-c]"),
             "cut" => ("", "cdf", "cut -d ' ' -f 1,3; cut -c 1-8"),
-            "awk" => ("", "F", "awk [-F :] '{print $1, $3}'"),
-            "tr" => ("", "d", "tr -d '\\r'"),
+            "awk" => ("", "F", "awk [-F :] '{print $1, \"text\" $3}'"),
+            "tr" => ("", "d", "tr -d '\\r'; tr '\\n' ' '"),
+            "sed" => ("E", "e", "sed [-E] 's/pattern/text/g'"),
             _ => ("", "", "cat 7000/redis.conf"),
         };
         let usage = self.words.with("usage-filter", &[("form", &form)]);
         let mut arguments =
             Arguments::read(words, switches, valued).ok_or_else(|| usage.clone())?;
-        let takes_program = name == "awk" || name.ends_with("grep") && !arguments.has('e');
+        if let ("tr", Some(text)) = (name, input) {
+            return translated(&arguments, text).ok_or(usage);
+        }
+        let takes_program =
+            name == "awk" || (name == "sed" || name.ends_with("grep")) && !arguments.has('e');
         if takes_program && !arguments.words.is_empty() {
             let program = arguments.words.remove(0);
             arguments.options.push(('e', program));
         }
         let text = match (arguments.words.as_slice(), input) {
+            _ if name == "tr" => return Err(self.words.with("needs-input", &[("name", &name)])),
             ([], Some(text)) => text.to_owned(),
             ([], None) => return Err(self.words.with("needs-input", &[("name", &name)])),
             (paths, _) => paths
@@ -93,7 +99,7 @@ impl Line<'_> {
         }
         let kept = filtered(name, &arguments, text.lines().collect()).ok_or(usage)?;
         self.is_good = !kept.is_empty() || !name.ends_with("grep");
-        Ok(kept.into_iter().map(|line| line + "\n").collect())
+        Ok(kept.into_iter().filter(|_| !arguments.has('q')).map(|line| line + "\n").collect())
     }
 }
 
@@ -103,11 +109,7 @@ fn filtered(name: &str, arguments: &Arguments<'_>, mut lines: Vec<&str>) -> Opti
         "grep" | "egrep" => return grep(arguments, &lines),
         "cut" | "awk" => return columns(name, arguments, &lines),
         "wc" => return Some(vec![lines.len().to_string()]),
-        "tr" => {
-            let gone: Vec<char> =
-                arguments.value('d')?.replace("\\r", "\r").replace("\\n", "\n").chars().collect();
-            return Some(lines.iter().map(|line| line.replace(gone.as_slice(), "")).collect());
-        }
+        "sed" => return sed(arguments, &lines),
         "uniq" if arguments.has('c') => {
             let alike = lines.chunk_by(|a, b| a == b);
             return Some(alike.map(|same| format!("{:>7} {}", same.len(), same[0])).collect());
@@ -122,6 +124,40 @@ fn filtered(name: &str, arguments: &Arguments<'_>, mut lines: Vec<&str>) -> Opti
         _ => {}
     }
     Some(lines.into_iter().map(Into::into).collect())
+}
+
+/// `tr -d signs`, `tr from to`
+fn translated(arguments: &Arguments<'_>, text: &str) -> Option<String> {
+    if let Some(gone) = arguments.value('d').map(unescaped) {
+        return Some(text.replace(|sign| gone.contains(sign), ""));
+    }
+    let [from, to] = <[&str; 2]>::try_from(arguments.words.as_slice()).ok()?.map(unescaped);
+    // Ranges and classes are not known here.
+    let last = to.chars().last().filter(|_| from.len() < 3 || !from.contains(['-', ':']))?;
+    let changed = |sign| {
+        let at = from.chars().position(|one| one == sign);
+        at.map_or(sign, |at| to.chars().nth(at).unwrap_or(last))
+    };
+    Some(text.chars().map(changed).collect())
+}
+
+/// `sed 's/pattern/text/g'`, with `&` and `\1` in the text.
+fn sed(arguments: &Arguments<'_>, lines: &[&str]) -> Option<Vec<String>> {
+    let mut program = arguments.value('e')?.strip_prefix('s')?.chars();
+    let separator = program.next()?;
+    let parts: Vec<&str> = program.as_str().split(separator).collect();
+    let [pattern, text, flags @ ("" | "g")] = parts[..] else { return None };
+    let pattern = if arguments.has('E') { pattern.into() } else { extended(pattern) };
+    let pattern = RegexBuilder::new(&pattern).size_limit(1 << 16).build().ok()?;
+    let text = (1..=9).fold(text.replace('$', "$$").replace('&', "${0}"), |text, n| {
+        text.replace(&format!("\\{n}"), &format!("${{{n}}}"))
+    });
+    let (limit, text) = (usize::from(flags.is_empty()), unescaped(&text));
+    // Each sign may be replaced, by a text that repeats the whole line.
+    let size = lines.iter().map(|line| line.len() + 1).sum::<usize>();
+    let growth = if limit == 0 { text.len() } else { text.matches("${").count() };
+    let changed = |line: &&str| pattern.replacen(line, limit, text.as_str()).into_owned();
+    (size.saturating_mul(growth) <= TEXT_MAX).then(|| lines.iter().map(changed).collect())
 }
 
 fn grep(arguments: &Arguments<'_>, lines: &[&str]) -> Option<Vec<String>> {
@@ -212,19 +248,43 @@ fn columns(name: &str, arguments: &Arguments<'_>, lines: &[&str]) -> Option<Vec<
     let only = if only.is_empty() { only } else { only.strip_prefix('/')?.strip_suffix('/')? };
     let only = RegexBuilder::new(only).size_limit(1 << 16).build().ok()?;
     let print = print.trim().strip_suffix('}')?.trim().strip_prefix("print")?;
-    let field = |word: &str| word.trim().strip_prefix('$')?.parse::<usize>().ok();
-    let wanted: Vec<usize> = print.split(',').map(field).collect::<Option<_>>()?;
+    let wanted = printed_parts(print)?;
     let print = |line: &&str| {
         let mut fields = vec![*line];
         match arguments.value('F') {
             Some(between) => fields.extend(line.split(between)),
             None => fields.extend(line.split_whitespace()),
         }
-        wanted
-            .iter()
-            .map(|n| fields.get(*n).copied().unwrap_or_default())
-            .collect::<Vec<_>>()
-            .join(" ")
+        let part = |part: &Part<'_>| match part {
+            Part::Field(n) => fields.get(*n).copied().unwrap_or_default().to_owned(),
+            Part::Text(text) => unescaped(text),
+        };
+        wanted.iter().map(part).collect()
     };
     Some(lines.iter().filter(|line| only.is_match(line)).map(print).collect())
+}
+
+/// What `print` of `awk` puts into a line.
+enum Part<'a> {
+    Field(usize),
+    Text(&'a str),
+}
+
+/// `$1, "text" $3`: a comma is a blank.
+fn printed_parts(mut list: &str) -> Option<Vec<Part<'_>>> {
+    let mut parts = Vec::new();
+    while let Some((first, rest)) = list.trim_start().split_at_checked(1) {
+        let (part, rest) = match first {
+            "," => (Part::Text(" "), rest),
+            "\"" => rest.split_once('"').map(|(text, rest)| (Part::Text(text), rest))?,
+            "$" => {
+                let after = rest.trim_start_matches(|sign: char| sign.is_ascii_digit());
+                (Part::Field(rest[..rest.len() - after.len()].parse().ok()?), after)
+            }
+            _ => return None,
+        };
+        parts.push(part);
+        list = rest;
+    }
+    (list.trim().is_empty() && !parts.is_empty()).then_some(parts)
 }

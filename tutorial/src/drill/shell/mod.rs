@@ -1,21 +1,30 @@
 //! The terminal of a drill: a small shell, with the tools of somebody on call.
 //!
 //! `syntax` reads a line; `cli` is `redis-cli`, `machines` starts and stops servers and shows what monitoring
-//! has, `files` are the servers' folders, `filters` stand behind a pipe. A line that does nothing costs no time.
+//! has, `files` are the servers' folders, `filters` stand behind a pipe, `builtins` make text and run commands
+//! for it. A line that does nothing costs no time.
 
+mod builtins;
 mod cli;
 mod files;
 mod filters;
 mod machines;
 mod syntax;
 
-use std::{collections::BTreeMap, fmt};
+use std::{
+    collections::{BTreeMap, VecDeque},
+    fmt,
+};
 
 use super::{Words, night::Night};
-use syntax::{Part, Statement, Then, Word};
+use syntax::{Part, Pipeline, Stage, Then, Word};
 
-/// Commands that one line may run, with all its loops.
-const COMMANDS_MAX: u32 = 200;
+/// Commands that one line may run, with all its loops: a few for each key of a drill.
+const COMMANDS_MAX: u32 = 5000;
+/// The same beside a lesson, where they are kept with the reader's progress.
+const PRACTICE_COMMANDS_MAX: u32 = 200;
+/// No command has more words.
+const WORDS_MAX: usize = 100_000;
 /// Of a longer text a terminal shows the end.
 const LINES_MAX: usize = 400;
 /// No text in a pipe, and no word, is longer.
@@ -66,6 +75,8 @@ struct Line<'a> {
     is_good: bool,
     took: Took,
     commands: u32,
+    /// What is left of the text that is piped into the loop that is running, for `read`.
+    unread: VecDeque<String>,
 }
 
 /// What a command reads, and where it writes.
@@ -112,6 +123,7 @@ impl Shell {
             is_good: true,
             took: Took::Nothing,
             commands: 0,
+            unread: VecDeque::new(),
         };
         let text = syntax::as_meant(text);
         let printed = match prompt {
@@ -133,19 +145,18 @@ impl Shell {
 
 impl Line<'_> {
     /// Runs statements. On a terminal they print as they go; else their text is returned.
-    fn script(&mut self, script: &[(Then, Statement)], is_terminal: bool) -> String {
+    fn script(&mut self, script: &[(Then, Pipeline)], is_terminal: bool) -> String {
         let mut all = String::new();
-        for (then, statement) in script {
+        for (then, pipeline) in script {
             let is_due = match then {
                 Then::Anyway => true,
                 Then::IfGood => self.is_good,
                 Then::IfBad => !self.is_good,
             };
-            // A program that waits for the keyboard has it until it ends.
-            if !is_due || self.shell.prompt != Prompt::Shell || self.commands > COMMANDS_MAX {
+            if !is_due || self.is_stopped() {
                 continue;
             }
-            let text = self.statement(statement, is_terminal);
+            let text = self.pipeline(pipeline, is_terminal);
             let to = if is_terminal { &mut self.shown } else { &mut all };
             if to.len() < TEXT_MAX {
                 *to += &text;
@@ -154,39 +165,84 @@ impl Line<'_> {
         all
     }
 
-    fn statement(&mut self, Statement { repeats, pipe }: &Statement, is_terminal: bool) -> String {
-        let mut text = repeats.as_ref().map(|(name, values, body)| {
-            let mut all = String::new();
-            for value in self.expanded(values).into_iter().take(COMMANDS_MAX as usize + 1) {
-                self.shell.variables.insert(name.clone(), value);
-                all += &self.script(body, is_terminal && pipe.is_empty());
-            }
-            all
-        });
-        for (n, command) in pipe.iter().enumerate() {
-            let words = self.expanded(command);
-            let words: Vec<&str> = words.iter().map(String::as_str).collect();
+    const fn commands_max(&self) -> u32 {
+        if self.shell.is_practice { PRACTICE_COMMANDS_MAX } else { COMMANDS_MAX }
+    }
+
+    /// Whether the rest of the line is left out. A program that waits for the keyboard has it until it ends.
+    fn is_stopped(&self) -> bool {
+        self.shell.prompt != Prompt::Shell || self.commands > self.commands_max()
+    }
+
+    /// Counts a command, unless this line may run no more.
+    fn count_command(&mut self) -> Result<(), String> {
+        self.commands += 1;
+        if self.commands > self.commands_max() {
+            return Err(self.words.count("too-many-commands", self.commands_max()));
+        }
+        if self.night.left_ms() == 0 {
+            self.commands = u32::MAX / 2;
+            return Err(self.words.say("shift-over"));
+        }
+        Ok(())
+    }
+
+    fn pipeline(&mut self, stages: &[Stage], is_terminal: bool) -> String {
+        let mut text: Option<String> = None;
+        for (n, stage) in stages.iter().enumerate() {
             let pipes =
-                Pipes { input: text.as_deref(), is_terminal: is_terminal && n + 1 == pipe.len() };
-            self.is_good = true;
-            let mut printed = self.command(&words, pipes).unwrap_or_else(|complaint| {
+                Pipes { input: text.as_deref(), is_terminal: is_terminal && n + 1 == stages.len() };
+            text = Some(self.stage(stage, pipes).unwrap_or_else(|complaint| {
                 self.is_good = false;
                 self.shown += &format!("{complaint}\n");
                 String::new()
-            });
-            if !printed.is_empty()
-                && !printed.ends_with('\n')
-                && self.shell.prompt != Prompt::Answer
-            {
-                printed.push('\n');
-            }
-            text = Some(printed);
+            }));
             // Nobody could answer a question that a filter has swallowed.
-            if self.shell.prompt != Prompt::Shell {
+            if self.is_stopped() {
                 break;
             }
         }
         text.unwrap_or_default()
+    }
+
+    fn stage(&mut self, stage: &Stage, pipes: Pipes<'_>) -> Printed {
+        let mut all = String::new();
+        let mut keep = |text: String| all.extend((all.len() < TEXT_MAX).then_some(text));
+        match stage {
+            Stage::Command(command) => {
+                let words = self.expanded(command);
+                self.is_good = true;
+                return self.command(&words.iter().map(String::as_str).collect::<Vec<_>>(), pipes);
+            }
+            Stage::For { name, values, body } => {
+                for value in self.expanded(values) {
+                    if self.is_stopped() || body.is_empty() {
+                        break;
+                    }
+                    self.shell.variables.insert(name.clone(), value);
+                    keep(self.script(body, pipes.is_terminal));
+                }
+            }
+            Stage::While { condition, goes_on_if, body } => {
+                let lines = pipes.input.map(|text| text.lines().map(Into::into).collect());
+                let outer = lines.map(|lines| std::mem::replace(&mut self.unread, lines));
+                loop {
+                    let commands = self.commands;
+                    keep(self.script(condition, pipes.is_terminal));
+                    if self.is_good != *goes_on_if || self.is_stopped() || self.commands == commands
+                    {
+                        break;
+                    }
+                    keep(self.script(body, pipes.is_terminal));
+                }
+                if let Some(outer) = outer {
+                    self.unread = outer;
+                }
+                self.is_good = true;
+            }
+            Stage::Discard => {}
+        }
+        Ok(all)
     }
 
     /// Words with their variables and `$( )` filled in; what is not in quotes falls apart at blanks.
@@ -209,20 +265,24 @@ impl Line<'_> {
             if *is_quoted || all.is_empty() && assignment(&text).is_some() {
                 all.push(text);
             } else {
-                all.extend(text.split_whitespace().flat_map(syntax::counted));
+                let room = WORDS_MAX.saturating_sub(all.len());
+                // As in a shell, braces count only where they were typed.
+                let is_typed = |part: &Part| matches!(part, Part::Text(text) if text.contains('{'));
+                let words = text.split_whitespace();
+                if parts.iter().any(is_typed) {
+                    all.extend(words.flat_map(syntax::counted).take(room));
+                } else {
+                    all.extend(words.map(Into::into).take(room));
+                }
             }
         }
         all
     }
 
     fn command(&mut self, words: &[&str], pipes: Pipes<'_>) -> Printed {
-        self.commands += 1;
-        if self.commands > COMMANDS_MAX {
-            return Err(self.words.count("too-many-commands", COMMANDS_MAX));
-        }
-        if self.night.left_ms() == 0 {
-            return Err(self.words.say("shift-over"));
-        }
+        self.count_command()?;
+        // `IFS= read -r key` reads as `read` does here anyway.
+        let words = words.strip_prefix(&["IFS="]).unwrap_or(words);
         let [name, rest @ ..] = words else { return Ok(String::new()) };
         if let (Some((name, value)), []) = (assignment(name), rest) {
             self.shell.variables.insert(name.into(), value.into());
@@ -230,7 +290,7 @@ impl Line<'_> {
         }
         // A phone begins a line with a capital.
         let name = name.to_ascii_lowercase();
-        match name.as_str() {
+        let printed = match name.as_str() {
             "help" | "man" | "?" if self.shell.is_practice => {
                 Ok(self.words.count("practice-help", self.night.drill.script.ports()[0]))
             }
@@ -238,44 +298,20 @@ impl Line<'_> {
                 self.process(&name, rest)
             }
             "help" | "man" | "?" => Ok(self.words.say("help")),
-            "clear" => Ok(String::new()),
-            "sudo" | "export" | "time" => self.command(rest, pipes),
-            "echo" => {
-                let text = rest.iter().copied().skip_while(|word| ["-n", "-e"].contains(word));
-                Ok(text.collect::<Vec<_>>().join(" ") + "\n")
+            "clear" | "true" | ":" => Ok(String::new()),
+            // These decide themselves whether their text ends with a new line.
+            "sudo" | "export" | "time" => return self.command(rest, pipes),
+            _ if builtins::NAMES.contains(&name.as_str()) => {
+                return self.builtin(&name, rest, pipes);
             }
-            "xargs" => self.xargs(rest, pipes),
-            "yes" => Ok(format!("{}\n", rest.first().unwrap_or(&"y")).repeat(8)),
-            "seq" => Ok(syntax::counted(&format!("{{{}}}", rest.join(".."))).join("\n")),
+            "sed" if pipes.input.is_none() => Err(self.unknown(&name)),
             "redis-cli" | "valkey-cli" | "keydb-cli" => self.cli(rest, pipes),
             "ls" | "du" | "rm" | "df" => self.files(&name, rest),
             _ if filters::NAMES.contains(&name.as_str()) => self.filter(&name, rest, pipes.input),
             _ => self.machines(&name, rest),
-        }
-    }
-
-    /// `xargs command`, `xargs -n 1 command`, `xargs -I {} command {}`
-    fn xargs(&mut self, words: &[&str], pipes: Pipes<'_>) -> Printed {
-        let items: Vec<&str> = pipes.input.unwrap_or_default().split_whitespace().collect();
-        let (mark, each, command) = match *words {
-            ["-I", mark, ref command @ ..] => (Some(mark), 1, command),
-            ["-I{}", ref command @ ..] => (Some("{}"), 1, command),
-            ["-n", "1", ref command @ ..] | ["-n1", ref command @ ..] => (None, 1, command),
-            _ => (None, items.len().max(1), words),
-        };
-        let mut all = String::new();
-        for some in items.chunks(each) {
-            let filled = |word: &&str| {
-                mark.map_or_else(|| (*word).into(), |mark| word.replace(mark, some[0]))
-            };
-            let line: Vec<String> = command.iter().map(filled).collect();
-            let line = line
-                .iter()
-                .map(String::as_str)
-                .chain(some.iter().copied().filter(|_| mark.is_none()));
-            all += &self.command(&line.collect::<Vec<_>>(), Pipes { input: None, ..pipes })?;
-        }
-        Ok(all)
+        }?;
+        let is_ended = printed.is_empty() || printed.ends_with('\n');
+        Ok(if is_ended || self.shell.prompt == Prompt::Answer { printed } else { printed + "\n" })
     }
 
     /// Why a word is no command, and what to type instead.

@@ -1,17 +1,20 @@
 //! How is a line read? As a POSIX shell reads it, as far as somebody on call types: quotes, `$name`, `$( )`,
-//! pipes, `;`, `&&`, `||` and `for`. An error is the id of its sentence.
+//! pipes, `;`, `&&`, `||`, `for`, `while` and `until`. An error is the id of its sentence.
 
 use std::{iter::Peekable, str::Chars};
 
+use super::builtins::unescaped;
+
 /// So deep `$( )` and loops may lie within each other.
 const DEPTH_MAX: u8 = 4;
-/// `{1..100}` is as far as it counts.
-const COUNT_MAX: u32 = 100;
+/// `{1..n}` and `seq` give at most so many numbers: one for each slot.
+pub(super) const COUNT_MAX: u32 = 16_384;
 
 type Read<T> = Result<T, &'static str>;
-pub(super) type Script = Vec<(Then, Statement)>;
+pub(super) type Script = Vec<(Then, Pipeline)>;
+pub(super) type Pipeline = Vec<Stage>;
 
-/// When a statement runs, after the one before it.
+/// When a pipeline runs, after the one before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Then {
     Anyway,
@@ -19,12 +22,24 @@ pub(super) enum Then {
     IfBad,
 }
 
-/// Commands in a pipe, perhaps behind a loop.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Statement {
+/// One part of a pipeline.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Stage {
+    Command(Vec<Word>),
     /// `for name in values; do body; done`
-    pub repeats: Option<(String, Vec<Word>, Script)>,
-    pub pipe: Vec<Vec<Word>>,
+    For {
+        name: String,
+        values: Vec<Word>,
+        body: Script,
+    },
+    /// `while condition; do body; done`, or `until` if it goes on while the condition fails.
+    While {
+        condition: Script,
+        goes_on_if: bool,
+        body: Script,
+    },
+    /// `>/dev/null` behind the stage before it.
+    Discard,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -44,6 +59,8 @@ pub(super) enum Part {
 enum Token {
     Word(Word),
     Pipe,
+    /// `>/dev/null`
+    Discard,
     Then(Then),
 }
 
@@ -68,17 +85,17 @@ pub(super) const fn is_name(sign: char) -> bool {
     sign.is_ascii_alphanumeric() || sign == '_'
 }
 
-/// `{7000..7002}` is three words, and so is `700{0..2}`; any other is one.
+/// `{7000..7002}` is three words, and so are `700{0..2}` and `{tag}:{0..2}`; any other is one.
 pub(super) fn counted(word: &str) -> Vec<String> {
-    let range = || {
-        let (before, rest) = word.split_once('{')?;
-        let (range, after) = rest.split_once('}')?;
+    let range = |(brace, _)| {
+        let before = &word[..brace];
+        let (range, after) = word[brace + 1..].split_once('}')?;
         let (first, last) = range.split_once("..")?;
         let (first, last): (u32, u32) = (first.parse().ok()?, last.parse().ok()?);
         let words = (first..=last).map(|n| format!("{before}{n}{after}"));
         (last.checked_sub(first)? < COUNT_MAX).then(|| words.collect())
     };
-    range().unwrap_or_else(|| vec![word.into()])
+    word.match_indices('{').find_map(range).unwrap_or_else(|| vec![word.into()])
 }
 
 /// The statements up to the sign that ends them, or to the end of the line.
@@ -94,6 +111,10 @@ fn within(signs: &mut Peekable<Chars<'_>>, end: Option<char>, depth: u8) -> Read
             None => return Err("open-bracket"),
             Some('#') if end.is_none() => break,
             Some(' ' | '\t') => None,
+            Some('>' | '&') if discards(signs) => {
+                tokens.push(Token::Discard);
+                continue;
+            }
             Some(';') => Some(Token::Then(Then::Anyway)),
             Some(sign @ ('|' | '&')) => {
                 signs.next();
@@ -116,7 +137,14 @@ fn within(signs: &mut Peekable<Chars<'_>>, end: Option<char>, depth: u8) -> Read
         tokens.extend(token);
     }
     signs.next();
-    statements(&mut tokens.into_iter().peekable(), depth, false)
+    statements(&mut tokens.into_iter().peekable(), depth, None)
+}
+
+/// Takes `>/dev/null` in one of its spellings, if that comes next.
+fn discards(signs: &mut Peekable<Chars<'_>>) -> bool {
+    let spellings = [">/dev/null", "> /dev/null", "&>/dev/null", "&> /dev/null"];
+    let found = spellings.iter().find(|it| signs.clone().take(it.len()).eq(it.chars()));
+    found.is_some_and(|it| signs.nth(it.len() - 1).is_some())
 }
 
 /// One word; `None` for `2>&1` and `2>/dev/null`, which change nothing here.
@@ -144,6 +172,12 @@ fn word(signs: &mut Peekable<Chars<'_>>, end: Option<char>, depth: u8) -> Read<O
             }
             (None, '<' | '>') => return Err("no-redirection"),
             (_, '`') => word.parts.push(Part::Output(within(signs, Some('`'), depth + 1)?)),
+            (None, '$') if signs.next_if_eq(&'\'').is_some() => {
+                let text: String = std::iter::from_fn(|| signs.next_if(|it| *it != '\'')).collect();
+                signs.next().ok_or("open-quote")?;
+                word.is_quoted = true;
+                word.parts.push(Part::Text(unescaped(&text)));
+            }
             (_, '$') if signs.next_if_eq(&'(').is_some() => {
                 word.parts.push(Part::Output(within(signs, Some(')'), depth + 1)?));
             }
@@ -163,45 +197,56 @@ fn word(signs: &mut Peekable<Chars<'_>>, end: Option<char>, depth: u8) -> Read<O
 
 type Tokens = Peekable<std::vec::IntoIter<Token>>;
 
-fn statements(tokens: &mut Tokens, depth: u8, is_in_loop: bool) -> Read<Script> {
+/// The pipelines up to a keyword of a loop, or up to the end.
+fn statements(tokens: &mut Tokens, depth: u8, end: Option<&str>) -> Read<Script> {
+    if depth > DEPTH_MAX {
+        return Err("too-deep");
+    }
     let (mut script, mut then) = (Script::new(), Then::Anyway);
     loop {
         if let Some(Token::Then(next)) = tokens.next_if(|token| matches!(token, Token::Then(_))) {
             then = next;
-        } else if is_in_loop && takes(tokens, "done") {
+        } else if end.is_some_and(|keyword| takes(tokens, keyword)) {
             return Ok(script);
         } else if tokens.peek().is_none() {
-            return if is_in_loop { Err("bad-loop") } else { Ok(script) };
+            return if end.is_some() { Err("bad-loop") } else { Ok(script) };
         } else {
-            script.push((then, statement(tokens, depth)?));
+            script.push((then, pipeline(tokens, depth)?));
         }
     }
 }
 
-fn statement(tokens: &mut Tokens, depth: u8) -> Read<Statement> {
-    let mut statement = Statement::default();
+fn pipeline(tokens: &mut Tokens, depth: u8) -> Read<Pipeline> {
+    let mut stages = Vec::new();
+    loop {
+        stages.push(stage(tokens, depth)?);
+        stages.extend(tokens.next_if_eq(&Token::Discard).map(|_| Stage::Discard));
+        if tokens.next_if_eq(&Token::Pipe).is_none() {
+            return Ok(stages);
+        }
+    }
+}
+
+fn stage(tokens: &mut Tokens, depth: u8) -> Read<Stage> {
+    let body = |tokens: &mut Tokens| statements(tokens, depth + 1, Some("done"));
     if takes(tokens, "for") {
         let head = words(tokens);
         tokens.next_if_eq(&Token::Then(Then::Anyway));
         let [name, is_in, values @ ..] = head.as_slice() else { return Err("bad-loop") };
         let name = name.plain().filter(|_| is_in.plain() == Some("in") && takes(tokens, "do"));
-        if depth >= DEPTH_MAX {
-            return Err("too-deep");
-        }
         let name = name.ok_or("bad-loop")?.to_owned();
-        statement.repeats = Some((name, values.to_vec(), statements(tokens, depth + 1, true)?));
-        if tokens.next_if_eq(&Token::Pipe).is_none() {
-            return Ok(statement);
+        return Ok(Stage::For { name, values: values.to_vec(), body: body(tokens)? });
+    }
+    for (keyword, goes_on_if) in [("while", true), ("until", false)] {
+        if takes(tokens, keyword) {
+            let condition = statements(tokens, depth + 1, Some("do"))?;
+            if condition.is_empty() {
+                return Err("bad-loop");
+            }
+            return Ok(Stage::While { condition, goes_on_if, body: body(tokens)? });
         }
     }
-    loop {
-        statement
-            .pipe
-            .push(Some(words(tokens)).filter(|words| !words.is_empty()).ok_or("empty-pipe")?);
-        if tokens.next_if_eq(&Token::Pipe).is_none() {
-            return Ok(statement);
-        }
-    }
+    Some(words(tokens)).filter(|words| !words.is_empty()).map(Stage::Command).ok_or("empty-pipe")
 }
 
 fn words(tokens: &mut Tokens) -> Vec<Word> {
