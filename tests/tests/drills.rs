@@ -13,7 +13,7 @@ use std::{
     time::Duration,
 };
 
-use slotscope_tests::{places, ports, process::wait_for, server::Make, terminal::Terminal};
+use slotscope_tests::{newer, places, ports, process::wait_for, server::Make, terminal::Terminal};
 use slotscope_tutorial::{
     Lang,
     drill::{Cast, Drill, Folder, Step, Verdict, Words},
@@ -89,12 +89,17 @@ impl Desk {
     }
 
     fn play(self, name: &str, make: Make, lines: &str) -> Run {
+        self.play_on(name, (make != Make::Slotscope).then(|| make.program().into()), lines)
+    }
+
+    /// On the servers of this program, or on our own.
+    fn play_on(self, name: &str, program: Option<PathBuf>, lines: &str) -> Run {
         let file = |name: &str| self.folder.path().join(name);
         fs::write(file("typed"), lines).unwrap();
         let said = File::create(file("said")).unwrap();
         let mut command = self.command(name);
-        if make != Make::Slotscope {
-            command.arg("--program").arg(make.program());
+        if let Some(program) = program {
+            command.arg("--post-mortem").arg("--program").arg(program);
         }
         command.stdin(File::open(file("typed")).unwrap());
         let child = command.stdout(said.try_clone().unwrap()).stderr(said).spawn().unwrap();
@@ -183,7 +188,7 @@ fn five_drills_are_repaired_and_a_half_repair_is_caught_on_both_makes() {
     // The simulation that follows the verdict takes as much of the processor as all before it: one is enough.
     wait_for("all are judged", PATIENCE, || {
         let is_judged = |run: &mut Run| {
-            if run.said().contains(&WORDS.say("real-replay")) {
+            if run.said().contains(&WORDS.say("real-removed")) {
                 run.end();
             }
             run.child.try_wait().unwrap().is_some()
@@ -192,7 +197,7 @@ fn five_drills_are_repaired_and_a_half_repair_is_caught_on_both_makes() {
     });
     for (run, sign) in &runs {
         let said = run.said();
-        assert!(said.contains(&WORDS.say("real-replay")) && run.desk.is_clean(), "{said}");
+        assert!(said.contains(&WORDS.say("real-removed")) && run.desk.is_clean(), "{said}");
         let (before, _) = said.split_once("The alert is closed").unwrap();
         assert!(before.split("own shell").nth(1).unwrap().contains(*sign), "no {sign} in:\n{said}");
         // A busy machine makes writes late; nothing else may be wrong.
@@ -222,6 +227,66 @@ fn five_drills_are_repaired_and_a_half_repair_is_caught_on_both_makes() {
         prices.contains("CONFIG SET masterauth ''") && prices.contains("#/drills/01?run="),
         "{said}"
     );
+}
+
+#[test]
+fn a_replay_speaks_the_dialect_of_the_servers_or_says_why_it_has_no_prices() {
+    let play = |name: &str, program: PathBuf, lines: &str| {
+        let desk = Desk::new();
+        let cast = Cast { first_port: Some(desk.port), ..Cast::default() };
+        let lines = Drill::recast(&Folder::named(name).unwrap(), &cast, lines);
+        desk.play_on(name, Some(program), &lines)
+    };
+    let repair = "redis-cli -p 7005 config set primaryauth ''\nredis-cli -p 7005 config rewrite\n";
+    let unknown = "redis-cli -p 7000 config set availability-zone a\n";
+    let mut runs = [
+        play("01", newer::valkey(), &format!("redis-cli -p 7005 commandlog len slow\n{repair}")),
+        play("01", newer::valkey(), &format!("{unknown}{repair}")),
+        play("02", newer::redis_8(), "redis-cli -p 7002 CLUSTER SETSLOT 15997 STABLE\n"),
+    ];
+    let [translated, refused, stranded] = runs.each_mut().map(Run::finish);
+    assert!(translated.contains("In the simulation: Quiet night"), "{translated}");
+    let (real, simulated) = translated.split_once(&WORDS.say("real-simulated-times")).unwrap();
+    assert!(real.contains("config set primaryauth ''`"), "{translated}");
+    assert!(simulated.contains("config set masterauth ''`: Without it"), "{translated}");
+    assert!(refused.contains("do not understand this line: `redis-cli"), "{refused}");
+    assert!(!refused.contains("In the simulation") && !refused.contains("?run="), "{refused}");
+    assert!(judged(&stranded).starts_with(&Verdict::Lost.say(WORDS)), "{stranded}");
+    assert!(judged(&stranded).contains("keys are orphaned on"), "{stranded}");
+}
+
+#[test]
+fn the_good_runs_keep_every_key_on_redis_8_and_the_blind_restart_does_not() {
+    let play = |name: &str, file: &str| {
+        let desk = Desk::new();
+        let lines = desk.lines(name, file);
+        desk.play_on(name, Some(newer::redis_8()), &lines)
+    };
+    let desk = Desk::new();
+    let (master, replica) = (desk.port, desk.port + 3);
+    let blind = format!(
+        "restart {replica}\nredis-cli -p {replica} CLUSTER FAILOVER\nsleep 6\nrestart {master}\n"
+    );
+    let blind = desk.play_on("05", Some(newer::redis_8()), &blind);
+    let mut runs = [play("02", "good.run"), play("05", "good.run"), blind];
+    let [moved, restarted, blind] = runs.each_mut().map(Run::finish);
+    for said in [moved, restarted] {
+        assert!(
+            judged(&said).contains("none lost") && !judged(&said).contains("orphaned"),
+            "{said}"
+        );
+        assert!(!judged(&said).starts_with(&Verdict::Rings.say(WORDS)), "{said}");
+    }
+    assert!(judged(&blind).contains("confirmed writes are gone"), "{blind}");
+}
+
+#[test]
+fn a_twist_that_a_drill_lacks_is_refused_with_those_that_it_has() {
+    for (name, twist, reason) in [("01", "1", "has only one cause"), ("08", "3", "from 0 to 2")] {
+        let output = Desk::new().command(name).args(["--twist", twist]).output().unwrap();
+        let said = String::from_utf8_lossy(&output.stderr);
+        assert!(!output.status.success() && said.contains(reason), "{said}");
+    }
 }
 
 #[test]

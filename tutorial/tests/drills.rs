@@ -9,14 +9,16 @@
 mod debrief;
 #[path = "drills/folders.rs"]
 mod folders;
+#[path = "drills/judge.rs"]
+mod judge;
 #[path = "drills/shell.rs"]
 mod shell;
 
-use std::{env, fs, path::Path, rc::Rc};
+use std::{cmp::Reverse, env, fs, path::Path, rc::Rc};
 
 use slotscope_tutorial::{
     Lang,
-    drill::{Cast, Debrief, Drill, Folder, Shift, Step, Verdict, clock},
+    drill::{Cast, Debrief, Drill, Flaw, Folder, Shift, Step, Verdict, clock},
 };
 
 /// The folder as it is on the disk now, with all of its runs.
@@ -60,9 +62,34 @@ fn play(mut shift: Shift, text: &str, wrong: &mut Vec<String>) -> Debrief {
 }
 
 fn expectation(debrief: &Debrief) -> String {
-    let (judgement, felt) = (&debrief.own.judgement, debrief.own.findings.felt);
-    let flaws: String = judgement.flaws.iter().map(|flaw| format!(" {}", flaw.id())).collect();
-    format!("expect {}{flaws} errors {} lost {}", judgement.verdict().id(), felt.errors, felt.lost)
+    let judgement = &debrief.own.judgement;
+    expect_row(debrief, judgement.verdict(), judgement.flaws.iter())
+}
+
+/// The row as it was written before avoidable loss had its own verdict and orphaned keys were looked for. People
+/// have folders with such rows.
+fn earlier_expectation(debrief: &Debrief) -> (Verdict, String) {
+    let verdict = |flaw: &Flaw| match flaw.verdict() {
+        Verdict::Lost => Verdict::Holds,
+        other => other,
+    };
+    let flaws = debrief.own.judgement.flaws.iter();
+    let mut flaws: Vec<&Flaw> = flaws.filter(|it| !matches!(it, Flaw::Orphaned(..))).collect();
+    flaws.sort_by_key(|flaw| (Reverse(verdict(flaw)), !matches!(flaw, Flaw::AgainSlow(_))));
+    let verdict = flaws.first().map_or(Verdict::Quiet, |flaw| verdict(flaw));
+    (verdict, expect_row(debrief, verdict, flaws.into_iter()))
+}
+
+fn expect_row<'a>(
+    debrief: &Debrief,
+    verdict: Verdict,
+    flaws: impl Iterator<Item = &'a Flaw>,
+) -> String {
+    let felt = debrief.own.findings.felt;
+    let mut words: Vec<&str> = flaws.map(Flaw::id).collect();
+    words.dedup();
+    words.insert(0, verdict.id());
+    format!("expect {} errors {} lost {}", words.join(" "), felt.errors, felt.lost)
 }
 
 fn runs_end_as_written(id: &str) {
@@ -74,7 +101,8 @@ fn runs_end_as_written(id: &str) {
         let cast = Cast { twist, ..Cast::default() };
         println!("===== {id}/{name}");
         let debrief = play(begin(&folder, &cast), text, &mut wrong);
-        let (found, verdict) = (expectation(&debrief), debrief.own.judgement.verdict());
+        let (found, mut verdict) = (expectation(&debrief), debrief.own.judgement.verdict());
+        let earlier = earlier_expectation(&debrief);
         println!("{found}   again: {:?}", debrief.own.findings.again);
         if env::var_os("UPDATE").is_some() {
             let kept = text.lines().filter(|row| !row.starts_with("expect "));
@@ -84,6 +112,8 @@ fn runs_end_as_written(id: &str) {
                 text,
             )
             .unwrap();
+        } else if text.lines().any(|row| row == earlier.1) {
+            verdict = earlier.0;
         } else if !text.lines().any(|row| row == found) {
             wrong.push(format!("{name}: {found}"));
         }

@@ -46,7 +46,8 @@ async function answer(what, said, given) {
 
 function page({ story, verdict, felt, last }) {
   if (verdict) {
-    return [make("p", { class: "from", "data-testid": "class-verdict", "data-verdict": verdict.id }, verdict.words), make("h1", {}, prose(verdict.sentence)), make("p", {}, felt)];
+    return [make("p", { class: "from", "data-testid": "class-verdict", "data-verdict": verdict.id }, verdict.words), make("h1", {}, prose(verdict.sentence)),
+      ...verdict.sentences.slice(1).map((text) => make("p", {}, prose(text))), make("p", {}, felt)];
   }
   return [
     make("p", { class: "from" }, story.from), make("h1", { "data-testid": "class-alert" }, prose(story.alert)),

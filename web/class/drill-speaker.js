@@ -74,7 +74,7 @@ function judged({ verdict, felt, prices }) {
     make("span", {}, make("code", {}, line), make("br"), says), button("from-here", say("from-here"), () => tell("open", to)));
   return [
     make("h2", { "data-testid": "notes-verdict", "data-verdict": verdict.id }, say("verdict-felt", { verdict: verdict.words, felt })),
-    make("p", {}, prose(verdict.sentence)),
+    ...verdict.sentences.map((text) => make("p", {}, prose(text))),
     make("ul", { class: "lines" }, prices.map(row)),
   ];
 }
@@ -95,7 +95,7 @@ function others({ causes, twist }) {
 
 function solution({ story, good }) {
   const part = (title, texts) => [make("h2", {}, say(title)), ...texts.map((text) => make("p", {}, prose(text)))];
-  return [part("hints", story.hints), part("cause", story.cause), part("repair", story.repair),
+  return [part("hints", story.hints), part("cause", story.cause), part("repair", [...story.repair, ...story.procedures]),
     make("h2", {}, say("good-run")), make("pre", { class: "printed" }, good.join("\n"))];
 }
 

@@ -87,7 +87,7 @@ export function state() {
   if (!report) return { trouble };
   const page = frame.contentDocument;
   const words = (element) => element.innerText.replace(/\s+/g, " ").trim();
-  const price = (row) => ({ line: words(row.firstChild), says: [...row.querySelectorAll("p > span")].map(words).join(" · "), to: id("drill-from-here", row).hash });
+  const price = (row) => ({ line: words(row.querySelector("code")), says: [...row.querySelectorAll("p > span")].map(words).join(" · "), to: id("drill-from-here", row).hash });
   const { drill, twist, story, good, done, verdict, felt, last } = report;
   return {
     drill, twist, story, good, done, verdict, felt, last, causes, step, showsRuns,

@@ -14,7 +14,7 @@ use std::{
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use clap::Args;
 use slotscope_tutorial::drill::{
-    Cast, Debrief, Drill, Folder, Judgement, Source, Step, Words, clock, of_month, own,
+    Cast, Debrief, Drill, Folder, Source, Step, Words, clock, of_month, own,
 };
 
 pub(crate) use self::real::tool;
@@ -56,7 +56,7 @@ pub(crate) struct DrillArgs {
     /// Your own outage: a file with what CLUSTER NODES printed. It is simulated.
     #[arg(long, value_name = "FILE")]
     own: Option<PathBuf>,
-    /// The servers that died in it, by port or address; a host stands for all of its servers.
+    /// The servers that died in it, by address, host name, port or node ID; a host stands for all of its servers.
     #[arg(long, requires = "own", value_delimiter = ',', value_name = "SERVERS")]
     died: Vec<String>,
     /// They cannot be started again.
@@ -125,7 +125,13 @@ fn chosen(args: &DrillArgs, name: &str, words: Words) -> Result<(Folder, Cast)> 
         // A number does not give the cause away.
         let twists = Drill::read(&folder, &Cast::default(), words.0)?.script.twists;
         let counted = twist.parse().ok().and_then(|n: usize| twists.get(n.checked_sub(1)?));
-        cast.twist = (twist != "0").then(|| counted.unwrap_or(twist).clone());
+        let found = counted.or_else(|| twists.iter().find(|known| *known == twist));
+        let id = if twists.is_empty() { "no-twists" } else { "no-such-twist" };
+        ensure!(
+            found.is_some() || twist == "0",
+            words.with(id, &[("name", twist), ("n", &twists.len())])
+        );
+        cast.twist = found.cloned();
     }
     cast.seed = args.seed.unwrap_or(cast.seed);
     cast.first_port = args.real.port;
@@ -163,16 +169,27 @@ fn own_outage(args: &DrillArgs, file: &Path, words: Words) -> Result<Drill> {
     let known =
         || format!("--died takes: {}", servers.iter().map(called).collect::<Vec<_>>().join(","));
     let ports = |name: &String| {
-        let is_meant = |it: &&own::Candidate| match it.name.as_str() {
-            "" => name.rsplit(':').next() == Some(&it.port.to_string()),
-            address => address == name || own::machine_of(address) == name,
-        };
-        let found: Vec<u16> = servers.iter().filter(is_meant).map(|it| it.port).collect();
+        let mut found = own::named(&nodes, name, words.0).map_err(|why| anyhow!(why))?;
+        if found.is_empty() {
+            // Where each server has a port of its own, the host before it may be any.
+            let is_meant = |it: &&own::Candidate| {
+                it.name.is_empty() && name.rsplit(':').next() == Some(&it.port.to_string())
+            };
+            found.extend(servers.iter().filter(is_meant).map(|it| it.port));
+        }
         ensure!(!found.is_empty(), "{name} is not in {}; {}", file.display(), known());
+        let is_shared_port = found.len() > 1 && name.parse::<u16>().is_ok();
+        ensure!(!is_shared_port, "{} servers have the port {name}; {}", found.len(), known());
         Ok(found)
     };
     ensure!(!args.died.is_empty(), "say what died; {}", known());
-    let died = args.died.iter().map(ports).collect::<Result<Vec<_>>>()?.concat();
+    let died = args
+        .died
+        .iter()
+        .filter(|name| !name.is_empty())
+        .map(ports)
+        .collect::<Result<Vec<_>>>()?
+        .concat();
     own::drill(&own::Outage { nodes, died, is_for_good: args.for_good }, words.0)
         .map_err(|why| anyhow!(why))
 }
@@ -192,15 +209,10 @@ fn tell_alert(drill: &Drill) {
 }
 
 /// The verdict with its reasons, the numbers, and what was wrong.
-fn tell_verdict(
-    drill: &Drill,
-    judgement: &Judgement,
-    remarks: &[String],
-    numbers: &[(String, String)],
-) {
+fn tell_verdict(drill: &Drill, headline: &str, findings: &[String], numbers: &[(String, String)]) {
     let Drill { story, words, .. } = drill;
-    say(&format!("\n== {} ==", judgement.verdict().say(*words)));
-    judgement.sentences(*words).iter().chain(remarks).for_each(|line| say(line));
+    say(&format!("\n== {headline} =="));
+    findings.iter().for_each(|line| say(line));
     say("");
     for (name, what) in numbers {
         say(&words.with("pair", &[("name", name), ("what", what)]));
@@ -211,6 +223,10 @@ fn tell_verdict(
     story.cause.iter().chain(&story.repair).for_each(|line| say(line));
     if let Some(lesson) = &drill.script.explained_in {
         say(&words.count("lesson-explains", lesson.trim_start_matches('0')));
+    }
+    if !story.procedures.is_empty() {
+        say(&format!("\n== {} ==\n{}", words.say("head-procedures"), words.say("procedures-how")));
+        story.procedures.iter().for_each(|procedure| say(&procedure.how_to_read(*words)));
     }
 }
 
@@ -246,8 +262,7 @@ fn link(debrief: &Debrief) -> Option<String> {
 }
 
 /// What can be done next.
-fn tell_ways_on(debrief: &Debrief, wants_post_mortem: bool) {
-    let (drill, link) = (debrief.shift.drill(), link(debrief));
+fn tell_ways_on(drill: &Drill, link: Option<&str>) {
     say("");
     if let (Some(cast), Source::Folder(id)) = (drill.other_cause(), &drill.source) {
         let name = Folder::named(id).map_or_else(|| id.clone(), |folder| folder.number().into());
@@ -257,7 +272,4 @@ fn tell_ways_on(debrief: &Debrief, wants_post_mortem: bool) {
         say(&drill.words.with("other-cause", &[("line", &line)]));
     }
     link.iter().for_each(|link| say(&drill.words.with("link", &[("link", link)])));
-    if wants_post_mortem {
-        print(&format!("\n{}", debrief.post_mortem(link.as_deref())));
-    }
 }

@@ -9,8 +9,8 @@ use anyhow::{Result, anyhow};
 use rustyline::{DefaultEditor, error::ReadlineError};
 use slotscope_tutorial::drill::{Debrief, Drill, Prompt, Shift, Step, clock};
 
-use super::{tell_alert, tell_prices, tell_verdict, tell_ways_on};
-use crate::terminal::say;
+use super::{link, tell_alert, tell_prices, tell_verdict, tell_ways_on};
+use crate::terminal::{print, say};
 
 pub(super) fn play(drill: Drill, wants_post_mortem: bool) -> Result<()> {
     let words = drill.words;
@@ -34,24 +34,27 @@ pub(super) fn play(drill: Drill, wants_post_mortem: bool) -> Result<()> {
         };
         match shift.take(step) {
             Ok(entry) if entry.step == Step::Hint => {
-                say(&words.with("colleague", &[("what", &entry.said)]));
+                let hint = entry.said.clone();
+                say(&shift.drill().say_hint(&hint));
             }
             Ok(entry) => entry.said.lines().for_each(say),
             Err(why) => say(&why),
         }
     }
     let mut debrief = Debrief::of(shift);
-    while !debrief.is_whole() {
-        debrief.go_on();
-    }
+    debrief.finish();
     tell_verdict(
         debrief.shift.drill(),
-        &debrief.own.judgement,
-        &debrief.remarks(),
+        &debrief.headline(),
+        &[debrief.own.judgement.sentences(words), debrief.remarks()].concat(),
         &debrief.numbers(),
     );
     tell_prices(&debrief);
-    tell_ways_on(&debrief, wants_post_mortem);
+    let link = link(&debrief);
+    tell_ways_on(debrief.shift.drill(), link.as_deref());
+    if wants_post_mortem {
+        print(&format!("\n{}", debrief.post_mortem(link.as_deref())));
+    }
     Ok(())
 }
 

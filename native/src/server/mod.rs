@@ -49,7 +49,10 @@ use self::{
 };
 pub(crate) use self::{
     disk::rewrite as replace_file,
-    options::{foreign::valkey_name, text::decode as decode_text},
+    options::{
+        foreign::{our_name, valkey_name},
+        text::decode as decode_text,
+    },
 };
 
 use crate::terminal::{complain, say};

@@ -92,7 +92,7 @@ fn a_trap_is_played_by_keyboard_alone_priced_sent_and_tried_again() {
 
         tab_to(&page, "drill-done").await;
         press(&page, &ENTER.to_string()).await;
-        let priced = [("data-left", "0"), ("data-verdict", "holds"), ("data-busy", "false")];
+        let priced = [("data-left", "0"), ("data-verdict", "lost"), ("data-busy", "false")];
         let priced = with("drill", &priced);
         page.await_within(&priced, PATIENCE).await;
         let harm = with("drill-price", &[("data-harm", "true")]);
@@ -127,7 +127,7 @@ fn a_trap_is_played_by_keyboard_alone_priced_sent_and_tried_again() {
         page.run("history.back()", vec![]).await;
         page.await_within(&priced, PATIENCE).await;
         go(&page, "#/drills").await;
-        page.await_within(&format!("{cell}[data-verdict=holds]"), PATIENCE).await;
+        page.await_within(&format!("{cell}[data-verdict=lost]"), PATIENCE).await;
         assert!(found.is_empty(), "{}", found.join("\n"));
     });
 }

@@ -6,14 +6,12 @@
 use slotscope_core::time::Instant;
 
 use super::{
-    Flaw, Outcome, Scene, Shift, Step, Verdict, Words, night::Night, shift::Desk, trial::try_out,
+    Flaw, Outcome, Price, Scene, Shift, Step, Verdict,
+    night::Night,
+    odds::Odds,
+    pricing::{Pricing, replay_without},
+    trial::try_out,
 };
-
-/// Any change moves messages by microseconds, and so an election by some writes: fewer errors than this are chance.
-const CHANCE_ERRORS: u64 = 5;
-const CHANCE_LOST: i64 = 3;
-/// How often the same lines are played with other luck.
-const LUCKS: u64 = 2;
 
 /// A run that is over, and all that can be said of it.
 #[derive(Clone, Debug)]
@@ -30,27 +28,9 @@ pub struct Debrief {
     pub nothing: Option<Outcome>,
     /// The prices that are known, in the order of their lines. The last line comes first: its run is the shortest.
     pub prices: Vec<Price>,
-    /// The most writes that the same lines lose with other luck, if that is more than they may.
-    pub unlucky: Option<u64>,
-    lucks: u64,
+    pricing: Pricing,
+    odds: Odds,
     end: Night,
-}
-
-/// What one line did, all in all.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Price {
-    /// Which of the run's entries it is.
-    pub entry: usize,
-    /// So many more writes failed because of it; fewer if negative.
-    pub errors: i64,
-    /// So many more are gone because of it; fewer if negative.
-    pub lost: i64,
-    /// Of so many writes that are gone either way, it has destroyed the last copy.
-    pub wiped: u64,
-    /// The worst thing, beside those numbers, that is only so without it.
-    pub spared: Option<Flaw>,
-    /// The worst thing that is only so with it.
-    pub caused: Option<Flaw>,
 }
 
 /// The moment from which on something was lost.
@@ -70,68 +50,76 @@ impl Debrief {
         let own = try_out(&mut end, has_looked(&shift));
         let good_shift = shift.with(&shift.drill().good);
         let good = try_out(&mut good_shift.desk.night.clone(), true);
-        let lucks = if shift.before.is_empty() || own.judgement.verdict() != Verdict::Quiet {
-            0
-        } else {
-            LUCKS
-        };
-        Self {
-            shift,
-            own,
-            good_shift,
-            good,
-            nothing: None,
-            prices: Vec::new(),
-            unlucky: None,
-            lucks,
-            end,
-        }
+        let (pricing, odds) = (Pricing::new(&shift), Odds::new(&shift, &own));
+        let prices = Vec::new();
+        Self { shift, own, good_shift, good, nothing: None, prices, pricing, odds, end }
     }
 
-    /// How many lines have no price yet.
+    /// How many lines have no price yet; at least one while a price may still change.
     #[must_use]
-    pub const fn prices_left(&self) -> usize {
-        self.shift.before.len() - self.prices.len()
+    pub fn prices_left(&self) -> usize {
+        let unpriced = self.shift.before.len().saturating_sub(self.prices.len());
+        if self.pricing.is_done() { 0 } else { unpriced.max(1) }
     }
 
     /// Whether [`Debrief::go_on`] has nothing more to do.
     #[must_use]
-    pub const fn is_whole(&self) -> bool {
-        self.prices_left() == 0 && self.nothing.is_some() && self.lucks == 0
+    pub fn is_whole(&self) -> bool {
+        self.pricing.is_done() && self.nothing.is_some() && self.odds.is_done()
     }
 
     /// Plays one more run.
     pub fn go_on(&mut self) {
-        if let Some((entry, before)) =
-            self.prices_left().checked_sub(1).map(|at| &self.shift.before[at])
-        {
-            let without = self.played(Desk::clone(before), entry + 1);
-            self.prices.insert(0, Price::of(*entry, &self.own, &without));
+        if !self.pricing.is_done() {
+            self.prices = self.pricing.advance(&self.shift, &self.own);
         } else if self.nothing.is_none() {
             self.nothing = Some(match self.shift.before.first() {
-                Some((_, before)) => self.played(Desk::clone(before), self.shift.entries().len()),
+                Some((first, _)) => {
+                    let all = (*first..self.shift.entries().len()).collect();
+                    replay_without(&self.shift, &self.own, &all).0
+                }
                 None => self.own.clone(),
             });
-        } else if let (1.., Some((entry, before))) = (self.lucks, self.shift.before.first()) {
-            let mut desk = Desk::clone(before);
-            desk.night.world.change_luck(self.lucks);
-            let lost = self.played(desk, *entry).findings.felt.lost;
-            let is_worse = lost > self.shift.drill().script.rules.lost_max;
-            self.unlucky = self.unlucky.max(is_worse.then_some(lost));
-            self.lucks -= 1;
+        } else if !self.odds.is_done() {
+            self.odds.advance(&self.shift, &self.own);
         }
     }
 
-    /// The steps from `first` on, each at its time, from this state.
-    fn played(&self, mut desk: Desk, first: usize) -> Outcome {
-        for entry in &self.shift.entries()[first..] {
-            desk.night.go_to(entry.at);
-            if matches!(entry.step, Step::Line(_)) {
-                desk.take(&entry.step);
-            }
+    /// Plays all that is left.
+    pub fn finish(&mut self) {
+        while !self.is_whole() {
+            self.go_on();
         }
-        desk.night.go_to(self.own.left_at);
-        try_out(&mut desk.night, true)
+    }
+
+    /// Plays what it takes to know whether the run was a gamble, and no prices.
+    pub fn finish_odds(&mut self) {
+        while !self.odds.is_done() {
+            self.odds.advance(&self.shift, &self.own);
+        }
+    }
+
+    /// Whether the same lines lose writes in a world that the person could not have told from this one, as far
+    /// as that is known yet.
+    #[must_use]
+    pub fn is_gamble(&self) -> bool {
+        self.odds.is_gamble()
+    }
+
+    /// That it was a gamble, with its odds; nothing if it was none.
+    #[must_use]
+    pub fn odds(&self) -> Vec<String> {
+        self.odds.sentences(self.shift.drill().words)
+    }
+
+    /// The verdict in a few words, and whether it was a gamble.
+    #[must_use]
+    pub fn headline(&self) -> String {
+        let (words, verdict) = (self.shift.drill().words, self.own.judgement.verdict());
+        if self.is_gamble() && verdict != Verdict::Rings {
+            return words.with("verdict-gamble", &[("verdict", &verdict.say(words))]);
+        }
+        verdict.say(words)
     }
 
     /// From when on writes were lost; `None` if none were, or while prices are missing.
@@ -175,11 +163,10 @@ impl Debrief {
         let hints = steps(&Step::Hint).min(self.shift.drill().story.hints.len());
         let remarks = [
             (is_slow && is_harmless).then(|| words.say("only-time")),
-            self.unlucky.map(|lost| words.count("lucky", lost)),
             (hints > 0).then(|| words.count("with-hints", hints)),
             (steps(&Step::Stage) > 0).then(|| words.say("with-stage")),
         ];
-        remarks.into_iter().flatten().collect()
+        self.odds().into_iter().chain(remarks.into_iter().flatten()).collect()
     }
 
     /// The numbers, in rows of a name and what it says: this run, a good one, none, the second blow.
@@ -204,75 +191,6 @@ impl Debrief {
             self.own.findings.again.map(|again| (words.say("same-blow"), again.say(words))),
         ];
         rows.into_iter().flatten().collect()
-    }
-}
-
-impl Price {
-    fn of(entry: usize, with: &Outcome, without: &Outcome) -> Self {
-        let more = |of: fn(&Outcome) -> u64, chance: u64| {
-            let (with, without) = (of(with), of(without));
-            if with.abs_diff(without) <= chance {
-                0
-            } else {
-                with.cast_signed() - without.cast_signed()
-            }
-        };
-        let only = |here: &Outcome, there: &Outcome| {
-            let is_number =
-                |flaw: &Flaw| matches!(flaw, Flaw::Lost(_) | Flaw::Slow(_) | Flaw::Late(_));
-            let is_there =
-                |flaw: &Flaw| there.judgement.flaws.iter().any(|one| one.id() == flaw.id());
-            here.judgement.flaws.iter().find(|flaw| !is_number(flaw) && !is_there(flaw)).cloned()
-        };
-        // A cluster that stays down is never hit again, and nobody can ask it what is gone.
-        let (spared, caused) = (only(without, with), only(with, without));
-        let is_down = |flaw: &Option<Flaw>| matches!(flaw, Some(Flaw::Failing(_)));
-        // What a dead disk took along only shows once its slots are served again. That line is not to blame.
-        let has =
-            |outcome: &Outcome, is_it: fn(&Flaw) -> bool| outcome.judgement.flaws.iter().any(is_it);
-        let is_allowed = !has(with, |flaw| matches!(flaw, Flaw::Lost(_)));
-        let only_shows = is_allowed && has(without, |flaw| matches!(flaw, Flaw::Uncovered(_)));
-        let lost = more(|outcome| outcome.findings.felt.lost, 0);
-        // Which writes are on their way at the wrong moment is chance, too.
-        let is_chance = is_allowed && (1..=CHANCE_LOST).contains(&lost);
-        let lost = if only_shows || is_chance { 0 } else { lost };
-        // A line that has brought them back leaves none to be saved, either.
-        let wiped = without.saveable.saturating_sub(with.saveable);
-        let wiped = if wiped > 2 * lost.unsigned_abs() + CHANCE_ERRORS { wiped } else { 0 };
-        Self {
-            entry,
-            wiped,
-            errors: more(|outcome| outcome.findings.felt.errors, CHANCE_ERRORS),
-            lost: if wiped > 0 { 0 } else { lost },
-            spared: spared.clone().filter(|_| !is_down(&caused)),
-            caused: caused.filter(|_| !is_down(&spared)),
-        }
-    }
-
-    /// Whether the run would have been better without it in some way. Errors that bought something are no harm.
-    #[must_use]
-    pub const fn is_harm(&self) -> bool {
-        let has_bought = self.lost < 0 || self.spared.is_some();
-        self.errors > 0 && !has_bought || self.wiped > 0 || self.lost > 0 || self.caused.is_some()
-    }
-
-    /// What it did, in a few words each, with whether that is harm.
-    #[must_use]
-    pub fn say(&self, words: Words) -> Vec<(String, bool)> {
-        let number = |n: i64, more: &str, fewer: &str| {
-            (n != 0)
-                .then(|| (words.count(if n > 0 { more } else { fewer }, n.unsigned_abs()), n > 0))
-        };
-        let flaw = |id: &str, flaw: &Flaw| words.with(id, &[("what", &flaw.say(words))]);
-        let parts = [
-            number(self.errors, "errors-more", "errors-fewer"),
-            number(self.lost, "lost-more", "lost-fewer"),
-            (self.wiped > 0).then(|| (words.count("wiped", self.wiped), true)),
-            self.caused.as_ref().map(|one| (flaw("caused", one), true)),
-            self.spared.as_ref().map(|one| (flaw("spared", one), false)),
-        ];
-        let parts: Vec<_> = parts.into_iter().flatten().collect();
-        if parts.is_empty() { vec![(words.say("no-price"), false)] } else { parts }
     }
 }
 

@@ -39,6 +39,8 @@ pub struct Server {
     pub is_away: bool,
     /// Whether it was started since the alert.
     pub was_started: bool,
+    /// Keys that it stores as a master, in slots that it neither owns nor imports: no client finds them.
+    pub orphaned_keys: u64,
     /// The directives that [`Rules::directives`] names.
     pub settings: Vec<Setting>,
 }
@@ -91,6 +93,8 @@ pub enum Verdict {
     Quiet,
     /// It is served and will stay so, but it cost more than it had to.
     Holds,
+    /// It is served and will stay so, but confirmed writes are gone that could have been kept.
+    Lost,
     /// It is not repaired, or not for long.
     Rings,
 }
@@ -126,6 +130,15 @@ pub enum Flaw {
     AgainSlow(u64),
     /// This server could run, and does not.
     Stopped(u16),
+    /// This replica could run and does not, and its master has no other that copies.
+    LastReplicaStopped {
+        /// The replica's port.
+        replica: u16,
+        /// Its master's.
+        master: u16,
+    },
+    /// This server stores so many keys of slots that are not its own.
+    Orphaned(u16, u64),
     /// This job is needed, and was stopped.
     JobStopped(String),
     /// So many writes failed after the person had left; then it was calm.
@@ -172,18 +185,43 @@ impl Server {
         self.view.as_ref().is_some_and(|view| !view.myself().slots.is_empty())
     }
 
+    /// Whether it owns or imports a slot, in its own eyes.
+    #[must_use]
+    pub fn is_home_of(&self, slot: Slot) -> bool {
+        self.view.as_ref().is_some_and(|view| {
+            view.myself().slots.iter().any(|(first, last)| (*first..=*last).contains(&slot))
+                || view.importing.iter().any(|(open, _)| *open == slot)
+        })
+    }
+
+    /// Whether it runs and is no replica, be it without slots.
+    #[must_use]
+    pub fn has_own_data(&self) -> bool {
+        self.view.as_ref().is_some_and(|view| !view.myself().is_replica)
+    }
+
     fn setting(&self, name: &str) -> Option<&Setting> {
         self.settings.iter().find(|setting| setting.name == name)
     }
 }
 
 impl Verdict {
+    /// All of them, the best first.
+    pub const ALL: [Self; 4] = [Self::Quiet, Self::Holds, Self::Lost, Self::Rings];
+
+    /// The one with this [`Verdict::id`].
+    #[must_use]
+    pub fn from_id(id: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|verdict| verdict.id() == id)
+    }
+
     /// As files and style sheets call it.
     #[must_use]
     pub const fn id(self) -> &'static str {
         match self {
             Self::Quiet => "quiet",
             Self::Holds => "holds",
+            Self::Lost => "lost",
             Self::Rings => "rings",
         }
     }
@@ -209,7 +247,9 @@ impl Flaw {
             | Self::Unmet(_)
             | Self::AgainDown(_)
             | Self::AgainLost(_) => Verdict::Rings,
-            Self::Lost(_)
+            Self::Lost(_) => Verdict::Lost,
+            Self::Orphaned(..)
+            | Self::LastReplicaStopped { .. }
             | Self::NoReplica(_)
             | Self::NoLink(_)
             | Self::AgainSlow(_)
@@ -238,7 +278,8 @@ impl Flaw {
             Self::AgainLost(_) => "again-lost",
             Self::Lost(_) => "lost",
             Self::NoReplica(_) => "no-replica",
-            Self::Stopped(_) => "stopped",
+            Self::Stopped(_) | Self::LastReplicaStopped { .. } => "stopped",
+            Self::Orphaned(..) => "orphaned",
             Self::JobStopped(_) => "job-stopped",
             Self::Late(_) => "late",
             Self::Slow(_) => "slow",
@@ -257,6 +298,10 @@ impl Flaw {
             Self::Uncovered(n) | Self::NoReplica(n) | Self::NoLink(n) | Self::Stopped(n) => {
                 words.count(&id, n)
             }
+            Self::LastReplicaStopped { replica, master } => {
+                words.with("flaw-last-replica", &[("replica", replica), ("master", master)])
+            }
+            Self::Orphaned(port, keys) => words.with(&id, &[("port", port), ("n", keys)]),
             Self::Open(slot) => words.count(&id, slot),
             Self::NotRestarted(ports) => words.with(&id, &[("ports", &words.enumerate(ports))]),
             Self::Differs(port, name) => words.with(&id, &[("ports", port), ("name", name)]),
@@ -293,9 +338,11 @@ impl Judgement {
             Some(_) | None => {}
         }
         flaws.extend((found.felt.lost > rules.lost_max).then_some(Flaw::Lost(found.felt.lost)));
-        flaws.extend(rules.needs.iter().filter_map(|need| unmet(need, found)));
-        let idle = found.servers.iter().find(|server| server.view.is_none() && !server.is_away);
-        flaws.extend(idle.map(|server| Flaw::Stopped(server.port)));
+        let with_orphans = found.servers.iter().filter(|server| server.orphaned_keys > 0);
+        flaws.extend(with_orphans.map(|it| Flaw::Orphaned(it.port, it.orphaned_keys)));
+        flaws.extend(rules.needs.iter().flat_map(|need| unmet(need, found)));
+        let idle = found.servers.iter().filter(|server| server.view.is_none() && !server.is_away);
+        flaws.extend(idle.map(|server| stopped(server.port, &found.servers)));
         if found.failing.is_none() {
             flaws.extend((found.late_errors > 0).then_some(Flaw::Late(found.late_errors)));
             flaws.extend(
@@ -323,7 +370,27 @@ impl Judgement {
                 words.count(if self.lost == 0 { "flawless" } else { "loss-kept-down" }, self.lost),
             ];
         }
-        self.flaws.iter().map(|flaw| flaw.say(words)).collect()
+        self.reported().map(|flaw| flaw.say(words)).collect()
+    }
+
+    /// The flaws without those that another one explains: a master whose last replica is stopped has none.
+    pub(super) fn reported(&self) -> impl Iterator<Item = &Flaw> {
+        let is_explained = |port: u16| {
+            let mut flaws = self.flaws.iter();
+            flaws.any(|it| matches!(it, Flaw::LastReplicaStopped { master, .. } if *master == port))
+        };
+        self.flaws
+            .iter()
+            .filter(move |flaw| !matches!(flaw, Flaw::NoReplica(port) if is_explained(*port)))
+    }
+
+    /// The verdict without the flaws that depend on how fast a person and a machine are.
+    #[must_use]
+    pub fn verdict_ignoring_time(&self) -> Verdict {
+        let is_time = |flaw: &Flaw| {
+            matches!(flaw, Flaw::Slow(_) | Flaw::Late(_) | Flaw::AgainSlow(_) | Flaw::Unseen)
+        };
+        self.flaws.iter().find(|flaw| !is_time(flaw)).map_or(Verdict::Quiet, Flaw::verdict)
     }
 }
 
@@ -377,39 +444,57 @@ fn of_slots(servers: &[Server]) -> impl Iterator<Item = Flaw> {
     uncovered.into_iter().chain(open.map(|(slot, _)| Flaw::Open(*slot)))
 }
 
-fn unmet(need: &Need, found: &Findings) -> Option<Flaw> {
+/// Whether a replica has a working link to this master.
+fn is_copied(master: &Server, servers: &[Server]) -> bool {
+    let id = master.view.as_ref().map(|view| view.id);
+    let mut views = servers.iter().filter(|it| !it.is_away).filter_map(|it| it.view.as_ref());
+    views.any(|view| view.myself().master == id && view.repl.link == MasterLink::Up)
+}
+
+/// What it means that the server at this port is not running.
+fn stopped(port: u16, servers: &[Server]) -> Flaw {
+    let is_its_master = |server: &&Server| {
+        server.view.as_ref().is_some_and(|view| {
+            let mut replicas = view.peers.iter().filter(|peer| peer.master == Some(view.id));
+            replicas.any(|peer| peer.addr.is_some_and(|addr| addr.port == port))
+        })
+    };
+    match servers.iter().find(is_its_master) {
+        Some(master) if master.is_master() && !is_copied(master, servers) => {
+            Flaw::LastReplicaStopped { replica: port, master: master.port }
+        }
+        Some(_) | None => Flaw::Stopped(port),
+    }
+}
+
+fn unmet(need: &Need, found: &Findings) -> Vec<Flaw> {
     let servers = || found.servers.iter().filter(|server| !server.is_away);
     let ports = |is_meant: &dyn Fn(&Server) -> bool| {
         let mut ports: Vec<u16> = servers().filter(|it| is_meant(it)).map(|it| it.port).collect();
         ports.sort_unstable();
         Some(ports).filter(|ports| !ports.is_empty())
     };
-    match need {
+    let flaw = match need {
         Need::Replicas => {
-            let is_copied = |master: &Server| {
-                let id = master.view.as_ref().map(|view| view.id);
-                let mut views = servers().filter_map(|server| server.view.as_ref());
-                views.any(|view| view.myself().master == id && view.repl.link == MasterLink::Up)
-            };
             let is_cut_off = |server: &Server| {
                 server.view.as_ref().is_some_and(|view| {
                     view.myself().is_replica && view.repl.link != MasterLink::Up
                 })
             };
-            let alone = ports(&|server| server.is_master() && !is_copied(server));
+            if let Some(alone) = ports(&|it| it.is_master() && !is_copied(it, &found.servers)) {
+                return alone.into_iter().map(Flaw::NoReplica).collect();
+            }
             // While a master is missing, that is the news.
             let cut_off = ports(&is_cut_off).filter(|_| found.failing.is_none());
-            alone
-                .map(|ports| Flaw::NoReplica(ports[0]))
-                .or(cut_off.map(|ports| Flaw::NoLink(ports[0])))
+            return cut_off.into_iter().flatten().map(Flaw::NoLink).collect();
         }
         Need::Restarts => ports(&|server| !server.was_started).map(Flaw::NotRestarted),
         Need::Same(name) => {
             let value = |server: &Server| server.setting(name).map(|it| it.in_force.clone());
             let alike =
                 |one: &&Server| servers().filter(|other| value(other) == value(one)).count();
-            let odd = servers().min_by_key(alike).filter(|odd| alike(odd) < servers().count())?;
-            Some(Flaw::Differs(odd.port, name.clone()))
+            let odd = servers().min_by_key(alike).filter(|odd| alike(odd) < servers().count());
+            odd.map(|odd| Flaw::Differs(odd.port, name.clone()))
         }
         Need::Written(name) => {
             ports(&|server| server.setting(name).is_some_and(|it| it.in_force != it.on_disk))
@@ -418,5 +503,6 @@ fn unmet(need: &Need, found: &Findings) -> Option<Flaw> {
         Need::Job(name) => {
             found.stopped_jobs.contains(name).then(|| Flaw::JobStopped(name.clone()))
         }
-    }
+    };
+    Vec::from_iter(flaw)
 }

@@ -3,24 +3,31 @@
 //! | file | what it answers |
 //! | --- | --- |
 //! | `folder`, `script`, `story`, `cast` | what a [`Drill`] is made from, and on which ports it plays |
-//! | `own` | how somebody's own outage becomes one |
+//! | `own`, `names` | how somebody's own outage becomes one; what its servers are called |
 //! | `tape` | what a person did, as a file and as a link |
 //! | `shift` | one run, step by step; `night` is its world, `seen` its monitoring, `shell` its terminal |
 //! | `slow_sync` | how a full sync takes time in a simulation |
 //! | `tools` | what `app`, `map` and `jobs` print, in a world and on real processes |
 //! | `judge` | what a repair is worth, from [`Findings`]; `trial` gets those from a world, the program also from real processes |
 //! | `debrief`, `postmortem` | what each line was worth, and the same as a text to copy |
+//! | `price`, `pricing`, `odds` | the difference that lines make; which are left out together; whether a run was a gamble |
+//! | `commands` | which commands only read |
 //! | `practice` | how the same terminal serves the task of a lesson |
 //! | `words` | all sentences that are the same in every drill |
 
 mod cast;
+mod commands;
 mod debrief;
 mod folder;
 mod judge;
+mod names;
 mod night;
+mod odds;
 pub mod own;
 mod postmortem;
 mod practice;
+mod price;
+mod pricing;
 mod script;
 mod seen;
 mod shell;
@@ -33,20 +40,26 @@ mod trial;
 mod words;
 
 pub use cast::Cast;
-pub use debrief::{Debrief, Price, Turn};
+pub use commands::is_read_only;
+pub use debrief::{Debrief, Turn};
 pub use folder::{Fault, Folder, of_month};
 pub use judge::{Again, Felt, Findings, Flaw, Judgement, Server, Setting, Verdict};
+pub use names::ServerNames;
 pub use night::Scene;
+pub use postmortem::PostMortem;
 pub use practice::{Attempt, Echo, Practice};
+pub use price::Price;
 pub use script::{Aim, Blow, Job, Machine, Need, Rules, Script};
 pub use seen::{Second, Strip};
 pub use shell::Prompt;
 pub use shift::{Entry, HINT_MS, LINE_MS, STAGE_MS, Shift};
-pub use story::Story;
+pub use story::{Procedure, Story};
 pub use tape::{Opened, Source, Step, Tape};
 pub use tools::{APP_MS, sleep_ms};
 pub use trial::{AGAIN_MS, GRACE_MS, LONGER_MS, Outcome, SERVED_MS};
 pub use words::{Words, clock};
+
+use std::sync::Arc;
 
 use crate::Lang;
 
@@ -65,6 +78,8 @@ pub struct Drill {
     pub words: Words,
     /// What somebody types who knows the way.
     pub good: Vec<Step>,
+    /// What it was read from, for its other causes.
+    folder: Option<Arc<Folder>>,
 }
 
 impl Drill {
@@ -88,11 +103,13 @@ impl Drill {
             file(&[lang, Lang::FIRST].map(|lang| format!("drill.{}.md", lang.id())))?;
         let story =
             Story::read(&ports.apply(text), twist).map_err(|fault| fault.within(folder, &name))?;
+        let story = story.resolved(lang);
         let (name, text) = file(&[format!("good@{}.run", twist.unwrap_or("")), "good.run".into()])?;
         let good =
             Step::read_all(&ports.apply(text)).map_err(|fault| fault.within(folder, &name))?;
         let source = Source::Folder(folder.id.clone());
-        Ok(Self { source, cast: cast.clone(), script, story, words: Words(lang), good })
+        let folder = Some(Arc::new(folder.clone()));
+        Ok(Self { source, cast: cast.clone(), script, story, words: Words(lang), good, folder })
     }
 
     /// The drill that a tape was made in.

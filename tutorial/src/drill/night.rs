@@ -8,7 +8,7 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{Drill, seen::Seen};
+use super::{Drill, is_read_only, seen::Seen};
 
 /// So long after the alert nothing more can be done: every price is another run of this length.
 const SHIFT_MS: u64 = 1_800_000;
@@ -95,8 +95,10 @@ impl Night {
         let is_deed = match &action {
             // That is one command for all servers, and may only look.
             Action::Manage(words) if words.len() > 2 && words[0] == "call" => {
-                Action::Command(HostIdx(0), words[2..].to_vec()).is_deed()
+                !is_read_only(&words[2..])
+                    && Action::Command(HostIdx(0), words[2..].to_vec()).is_deed()
             }
+            Action::Command(_, words) if is_read_only(words) => false,
             other => other.is_deed(),
         };
         self.deeds += u32::from(is_deed);

@@ -12,8 +12,8 @@ use slotscope_core::{
 };
 
 use super::{
-    Blow, Cast, Debrief, Drill, Flaw, Machine, Need, Script, Shift, Source, Step, Story, Words,
-    script::SERVERS_MAX, trial,
+    Blow, Cast, Debrief, Drill, Flaw, Machine, Need, Script, ServerNames, Shift, Source, Step,
+    Story, Words, script::SERVERS_MAX, trial,
 };
 use crate::{Lang, own};
 
@@ -57,7 +57,7 @@ pub struct Candidate {
 /// # Errors
 /// Why it is no cluster for a drill, as a sentence.
 pub fn servers(paste: &str, lang: Lang) -> Result<(Vec<Candidate>, Vec<String>), String> {
-    let (nodes, remarks) = read(paste, lang)?;
+    let Paste { nodes, remarks, .. } = read(paste, lang)?;
     let candidate = |node: &NodePlan| Candidate {
         port: node.port,
         name: node.runs.own_name().unwrap_or_default().into(),
@@ -67,17 +67,26 @@ pub fn servers(paste: &str, lang: Lang) -> Result<(Vec<Candidate>, Vec<String>),
     Ok((nodes.iter().map(candidate).collect(), remarks))
 }
 
+/// The ports in the drill of the servers that a word names, as the paste does: see [`ServerNames::find`].
+///
+/// # Errors
+/// As [`servers`].
+pub fn named(paste: &str, word: &str, lang: Lang) -> Result<Vec<u16>, String> {
+    Ok(ServerNames::find(&read(paste, lang)?.names, word))
+}
+
 /// The drill.
 ///
 /// # Errors
 /// As [`servers`]; or nothing that ran has died.
 pub fn drill(outage: &Outage, lang: Lang) -> Result<Drill, String> {
     let words = Words(lang);
-    let script = script(outage, &read(&outage.nodes, lang)?.0)
-        .ok_or_else(|| words.say("own-nothing-died"))?;
+    let Paste { nodes, names, .. } = read(&outage.nodes, lang)?;
+    let script = script(outage, &nodes).ok_or_else(|| words.say("own-nothing-died"))?;
+    let script = Script { names, ..script };
     let source = Source::Own(outage.clone());
     let (cast, story, good) = (Cast::default(), Story::default(), Vec::new());
-    let mut drill = Drill { source, cast, script, story, words, good };
+    let mut drill = Drill { source, cast, script, story, words, good, folder: None };
     let mut shift = Shift::begin(Rc::new(drill.clone()))?;
     let seen = &shift.desk.night.seen;
     let error = seen.errors(OPENS.minus_ms(3000)).last().map(|(_, error)| format!("`{error}`"));
@@ -99,7 +108,8 @@ pub fn drill(outage: &Outage, lang: Lang) -> Result<Drill, String> {
         }
         Step::Wait(_) | Step::Hint | Step::Stage => None,
     });
-    let way = words.with("own-way", &[("lines", &words.list(typed))]);
+    let mut way = vec![words.with("own-way", &[("lines", &words.list(typed))])];
+    way.extend(checks(&drill.good, words));
     let died = words.enumerate(&drill.script.culprits);
     let fate = words.say(if outage.is_for_good { "own-for-good" } else { "own-passing" });
     let named = |node: &NodePlan| Some(format!("{} = {}", node.port, node.runs.own_name()?));
@@ -110,15 +120,38 @@ pub fn drill(outage: &Outage, lang: Lang) -> Result<Drill, String> {
         from: words.say("own-from"),
         alert,
         context: error.into_iter().chain([fate, words.say("own-settings")]).chain(names).collect(),
-        hints: vec![words.say("own-hint-look"), words.say("own-hint-idea"), way.clone()],
+        hints: vec![words.say("own-hint-look"), words.say("own-hint-idea"), way.join(" ")],
         cause: vec![words.with("own-cause", &[("ports", &died)])],
-        repair: vec![way],
+        repair: way,
         ..Story::default()
-    };
+    }
+    .resolved(lang);
     Ok(drill)
 }
 
-fn read(paste: &str, lang: Lang) -> Result<(Vec<NodePlan>, Vec<String>), String> {
+/// The sentence that names the procedures behind the lines of a good run; `None` if it only looks.
+fn checks(good: &[Step], words: Words) -> Option<String> {
+    let procedures = [
+        ("start ", "start-server"),
+        ("FORCE", "force-failover"),
+        ("TAKEOVER", "takeover"),
+        ("--cluster fix", "cover-slots"),
+    ];
+    let is_typed =
+        |text| good.iter().any(|step| matches!(step, Step::Line(it) if it.contains(text)));
+    let used = procedures.iter().filter(|(text, _)| is_typed(*text));
+    let markers = words.enumerate(used.map(|(_, id)| format!("[repair:{id}]")));
+    (!markers.is_empty()).then(|| words.with("own-way-checks", &[("procedures", &markers)]))
+}
+
+/// The cluster in a paste.
+struct Paste {
+    nodes: Vec<NodePlan>,
+    names: Vec<ServerNames>,
+    remarks: Vec<String>,
+}
+
+fn read(paste: &str, lang: Lang) -> Result<Paste, String> {
     let words = Words(lang);
     if paste.len() > PASTE_MAX {
         return Err(words.count("own-too-many", SERVERS_MAX));
@@ -128,15 +161,20 @@ fn read(paste: &str, lang: Lang) -> Result<(Vec<NodePlan>, Vec<String>), String>
         0 => Err(words.say("own-no-nodes")),
         1..=SERVERS_MAX => {
             let remarks = own::remarks(lang, &found.nodes, &found.remarks);
-            Ok((sim::machines(found.nodes), remarks))
+            let nodes = sim::machines(found.nodes.clone());
+            let names = nodes.iter().filter_map(|node| {
+                let Runs::Known(known) = &node.runs else { return None };
+                let line = found.nodes.iter().find(|line| line.id.packed() == Some(known.id))?;
+                Some(ServerNames::of(line, node.port, paste))
+            });
+            Ok(Paste { names: names.collect(), nodes, remarks })
         }
         _ => Err(words.count("own-too-many", SERVERS_MAX)),
     }
 }
 
 /// `10.0.0.2` of `10.0.0.2:6379`.
-#[must_use]
-pub fn machine_of(address: &str) -> &str {
+fn machine_of(address: &str) -> &str {
     address.rsplit_once(':').map_or(address, |(host, _)| host)
 }
 
@@ -179,6 +217,9 @@ fn repair(shift: &mut Shift, outage: &Outage) -> Vec<Step> {
     for port in script.culprits.iter().filter(|_| !outage.is_for_good) {
         type_in(shift, format!("start {port}"));
     }
+    let masters = script.plan.nodes.iter().filter(|node| !node.slots.is_empty()).count();
+    let voters = trial::servers(&shift.desk.night).iter().filter(|it| it.is_master()).count();
+    let how = if 2 * voters > masters { "FORCE" } else { "TAKEOVER" };
     for port in script.ports() {
         let servers = trial::servers(&shift.desk.night);
         let views =
@@ -186,7 +227,8 @@ fn repair(shift: &mut Shift, outage: &Outage) -> Vec<Step> {
         let master =
             views().find(|(one, _)| *one == port).and_then(|(_, view)| view.myself().master);
         if master.is_some_and(|master| views().all(|(_, view)| view.id != master)) {
-            type_in(shift, format!("redis-cli -p {port} CLUSTER FAILOVER TAKEOVER"));
+            type_in(shift, format!("redis-cli -p {port} DBSIZE"));
+            type_in(shift, format!("redis-cli -p {port} CLUSTER FAILOVER {how}"));
         }
     }
     let found = trial::try_out(&mut shift.desk.night.clone(), true);

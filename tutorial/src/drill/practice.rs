@@ -98,5 +98,5 @@ fn drill(plan: Plan, journal: Vec<TimedAction>, at: Instant, words: Words) -> Dr
     let blows = journal.into_iter().map(blow).collect();
     let script = Script { blows, open: at, ..Script::of(plan) };
     let (source, cast) = (Source::Folder(String::new()), Cast::default());
-    Drill { source, cast, script, story: Story::default(), words, good: Vec::new() }
+    Drill { source, cast, script, story: Story::default(), words, good: Vec::new(), folder: None }
 }

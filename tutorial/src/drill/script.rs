@@ -7,7 +7,7 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{Fault, cast::Ports};
+use super::{Fault, ServerNames, cast::Ports};
 use crate::{
     act::{self, Act, Filled},
     predicate::{Predicate, Source},
@@ -44,6 +44,8 @@ pub struct Script {
     pub blows: Vec<Blow>,
     /// When the alert comes.
     pub open: Instant,
+    /// What the servers of somebody's own cluster are called.
+    pub names: Vec<ServerNames>,
     /// Which server stands where.
     pub machines: Vec<Machine>,
     /// What runs again and again, until somebody stops it.
@@ -151,6 +153,7 @@ impl Script {
             plan,
             blows: Vec::new(),
             open: Instant::ZERO,
+            names: Vec::new(),
             machines: Vec::new(),
             jobs: Vec::new(),
             away: Vec::new(),
@@ -217,10 +220,8 @@ impl Script {
 
     fn is_whole(&self, twist: Option<&str>) -> Result<(), String> {
         if let Some(name) = twist.filter(|name| self.twists.iter().all(|known| known != name)) {
-            return Err(format!(
-                "there is no twist `{name}`; there are: {}",
-                self.twists.join(", ")
-            ));
+            let known = if self.twists.is_empty() { "none".into() } else { self.twists.join(", ") };
+            return Err(format!("there is no twist `{name}`; there are: {known}"));
         }
         if !(1..=SERVERS_MAX).contains(&self.plan.nodes.len()) {
             return Err(format!("expected 1 to {SERVERS_MAX} servers, as in `cluster 3 1`"));

@@ -1,6 +1,10 @@
 //! What would monitoring have kept? Logs, and the fate of each write, read from the records of a world.
 
-use std::{collections::BTreeMap, fmt, rc::Rc};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fmt,
+    rc::Rc,
+};
 
 use slotscope_core::{
     node::Snapshot,
@@ -193,6 +197,11 @@ impl Seen {
         gone.sort();
         gone.dedup();
         gone.into_iter().cloned().collect()
+    }
+
+    /// The slots in which a write was confirmed.
+    pub(super) fn written_slots(&self) -> BTreeSet<Slot> {
+        self.kept.keys().map(|key| key_slot(key.as_bytes())).collect()
     }
 
     pub(super) fn strip(&self, now: Instant) -> Strip {

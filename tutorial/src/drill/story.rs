@@ -2,8 +2,10 @@
 //!
 //! Sections are named by `{#id}` behind their heading, and `{#id@twist}` replaces one for that twist. They hold
 //! paragraphs or the items of a list, and backticks are their only markup: the page shows them as text.
+//! `[repair:ID]` stands for the title of a repair procedure.
 
-use super::Fault;
+use super::{Fault, Words};
+use crate::{Lang, repairs};
 
 /// What a drill says.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -28,16 +30,70 @@ pub struct Story {
     pub again: Option<String>,
     /// For the speaker in a class.
     pub notes: Vec<String>,
+    /// The repair procedures that these texts name, each once.
+    pub procedures: Vec<Procedure>,
+}
+
+/// A procedure of the catalogue in [`crate::repairs`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Procedure {
+    /// As in `slotscope repairs ID`.
+    pub id: String,
+    /// Its title, in quotes, as the texts name it.
+    pub title: String,
+}
+
+impl Procedure {
+    /// Its title, and the command that prints it.
+    #[must_use]
+    pub fn how_to_read(&self, words: Words) -> String {
+        words.with("read-procedure", &[("title", &self.title), ("id", &self.id)])
+    }
 }
 
 const SECTIONS: [&str; 7] = ["page", "hints", "away", "cause", "repair", "again", "notes"];
 
 impl Story {
+    /// Replaces each `[repair:ID]` with the title of that procedure, and lists the procedures.
+    pub(super) fn resolved(mut self, lang: Lang) -> Self {
+        let lists = [
+            &mut self.repair,
+            &mut self.hints,
+            &mut self.cause,
+            &mut self.context,
+            &mut self.notes,
+        ];
+        let texts = lists.into_iter().flatten().chain(&mut self.away).chain(&mut self.again);
+        for text in texts.chain([&mut self.alert]) {
+            let resolved = repairs::resolve(text, lang);
+            *text = resolved.text;
+            for id in resolved.ids {
+                if self.procedures.iter().all(|known| known.id != id) {
+                    let title = repairs::resolve(&format!("[repair:{id}]"), lang).text;
+                    self.procedures.push(Procedure { id, title });
+                }
+            }
+        }
+        self
+    }
+
+    /// The procedures that one of its texts names.
+    pub fn procedures_in<'a>(&'a self, text: &'a str) -> impl Iterator<Item = &'a Procedure> {
+        self.procedures.iter().filter(move |procedure| text.contains(&procedure.title))
+    }
+
     pub(super) fn read(text: &str, twist: Option<&str>) -> Result<Self, Fault> {
         let mut title = None;
         let mut sections: Vec<(&str, Vec<String>)> = Vec::new();
         let mut goes_on = false;
         for (line, row) in (1..).zip(text.lines().map(str::trim)) {
+            if let Some(id) = repairs::markers(row).find(|id| repairs::ids().all(|it| it != *id)) {
+                let known = repairs::ids().collect::<Vec<_>>().join(", ");
+                return Err(Fault::at(
+                    line,
+                    format!("no repair procedure `{id}`; there are: {known}"),
+                ));
+            }
             if let Some(words) = row.strip_prefix("# ") {
                 title = Some(words);
             } else if row.starts_with("## ") {
@@ -87,6 +143,7 @@ impl Story {
             repair: section("repair"),
             again: section("again").pop(),
             notes: section("notes"),
+            procedures: Vec::new(),
         })
     }
 }

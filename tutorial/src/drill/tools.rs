@@ -46,6 +46,14 @@ impl Drill {
         self.words.count("away", port) + &more.unwrap_or_default()
     }
 
+    /// A hint for a terminal, with how to read the procedures that it names.
+    #[must_use]
+    pub fn say_hint(&self, hint: &str) -> String {
+        let procedures = self.story.procedures_in(hint).map(|it| it.how_to_read(self.words));
+        let said = self.words.with("colleague", &[("what", &hint)]);
+        procedures.fold(said, |text, line| format!("{text}\n  {line}"))
+    }
+
     /// `app`, from the confirmed writes, the errors and the numbers of the last [`APP_MS`].
     pub fn say_app<'a>(
         &self,

@@ -2,6 +2,7 @@
 
 use slotscope_core::{
     sim::{Action, HostIdx},
+    slot::Slot,
     time::Instant,
 };
 
@@ -57,7 +58,7 @@ pub(super) fn try_out(night: &mut Night, has_looked: bool) -> Outcome {
         late_errors: late.len() as u64,
         again: (failing.is_none() && !rules.again.is_empty()).then(|| again(night.clone())),
         failing,
-        servers: servers(night),
+        servers: with_orphans(servers(night), night),
         stopped_jobs: night.stopped.clone(),
         unmet: unmet.map(|(name, _)| name.clone()).collect(),
         has_looked,
@@ -103,6 +104,17 @@ fn again(mut night: Night) -> Again {
     }
 }
 
+/// The servers, each with the number of its orphaned keys.
+fn with_orphans(mut servers: Vec<Server>, night: &Night) -> Vec<Server> {
+    let slots = night.seen.written_slots();
+    for (host, server) in (0..).map(HostIdx).zip(&mut servers).filter(|(_, it)| it.has_own_data()) {
+        let foreign = slots.iter().filter(|slot| !server.is_home_of(**slot));
+        let count = |slot: &Slot| night.world.keys_in(host, *slot).len() as u64;
+        server.orphaned_keys = foreign.map(count).sum();
+    }
+    servers
+}
+
 pub(super) fn servers(night: &Night) -> Vec<Server> {
     let (script, world) = (&night.drill.script, &night.world);
     let server = |(host, port): (HostIdx, u16)| {
@@ -124,6 +136,7 @@ pub(super) fn servers(night: &Night) -> Vec<Server> {
                 .starts
                 .iter()
                 .any(|(at, one)| *one == host && *at >= script.open),
+            orphaned_keys: 0,
             settings: script.rules.directives().filter_map(setting).collect(),
         }
     };

@@ -10,11 +10,9 @@ use slotscope_tutorial::{
 
 use crate::{begin, typed};
 
-fn whole(shift: Shift) -> Debrief {
+pub(crate) fn whole(shift: Shift) -> Debrief {
     let mut debrief = Debrief::of(shift);
-    while !debrief.is_whole() {
-        debrief.go_on();
-    }
+    debrief.finish();
     debrief
 }
 
@@ -138,4 +136,40 @@ fn own_addresses_can_be_typed_and_tell_the_machines() {
     {
         assert!(entry.said.contains(said), "{entry:?}");
     }
+}
+
+#[test]
+fn a_server_is_found_by_any_name_that_the_paste_gives_it() {
+    let mut nodes = typed("05", &["redis-cli -p 7000 CLUSTER NODES"]).entries()[0].said.clone();
+    let id = nodes.lines().find(|line| line.contains(":7002@")).unwrap()[..40].to_owned();
+    for n in 0..6 {
+        let address = format!("10.42.{n}.11:6379@16379,redis-{n}.cache.svc.cluster.local");
+        nodes = nodes.replace(&format!("127.0.0.1:700{n}@1700{n}"), &address);
+    }
+    let named = |word: &str| own::named(&nodes, word, Lang::En).unwrap();
+    for word in [
+        "10.42.2.11",
+        "10.42.2.11:6379",
+        "10.42.2.11:6379@16379",
+        "redis-2",
+        "redis-2.cache",
+        "Redis-2.cache.svc.cluster.local.",
+        "redis-2.cache.svc.cluster.local:6379",
+        "7002",
+        &id,
+        &id[..8],
+    ] {
+        assert_eq!(named(word), [7002], "{word}");
+    }
+    for word in ["10.42.2.1", "10.42", "redis", "10.42.2.11:6380", ""] {
+        assert_eq!(named(word), [0; 0], "{word}");
+    }
+
+    let outage = own::Outage { nodes, died: vec![7002], is_for_good: false };
+    let lines = ["redis-cli -h 10.42.1.11 PING", "start redis-2.cache.svc.cluster.local"];
+    let shift = Shift::begin(Rc::new(own::drill(&outage, Lang::En).unwrap())).unwrap();
+    let shift = shift.with(&lines.map(|line| Step::Line(line.into())));
+    let said: Vec<&str> = shift.entries().iter().map(|entry| entry.said.as_str()).collect();
+    assert_eq!(said, ["PONG", "7002 has started."]);
+    assert!(shift.drill().story.procedures.iter().any(|it| it.id == "start-server"));
 }

@@ -19,8 +19,7 @@ impl<'a> Kept<'a> {
     /// The best verdict of a drill, and how often it was played.
     pub(crate) fn best(self, number: &str) -> Option<(Verdict, u32)> {
         let (id, times) = self.row(number)?;
-        let verdicts = [Verdict::Quiet, Verdict::Holds, Verdict::Rings];
-        Some((verdicts.into_iter().find(|verdict| verdict.id() == id)?, times.parse().ok()?))
+        Some((Verdict::from_id(id)?, times.parse().ok()?))
     }
 
     /// The number and the run that were left open.
@@ -61,6 +60,8 @@ mod tests {
         let kept = Kept(&Kept(&kept).with_open("03", "1CD")).with_verdict("08", Verdict::Quiet);
         assert_eq!(Kept(&kept).best("08"), Some((Verdict::Quiet, 4)));
         assert_eq!(Kept(&kept).open(), Some(("03", "1CD")));
+        let best = |kept: &str| Kept(kept).with_verdict("08", Verdict::Lost);
+        assert_eq!([best("08 holds 1\n"), best("08 rings 1\n")], ["08 holds 2\n", "08 lost 2\n"]);
         assert_eq!(Kept("08 splendid many").best("08"), None);
     }
 }

@@ -38,6 +38,7 @@ pub fn run(runs: &mut Runs, run: &str, lang: &str) -> Result<Value, String> {
     let tape = tape(run, words)?;
     if tape.is_done {
         let debrief = runs.debrief(&tape, words.0)?;
+        debrief.finish_odds();
         Ok(told(&debrief.shift, Some(debrief)))
     } else {
         Ok(told(runs.shift(&tape, words.0)?, None))
@@ -68,14 +69,15 @@ fn tape(run: &str, words: Words) -> Result<Tape, String> {
 }
 
 fn told(shift: &Shift, debrief: Option<&Debrief>) -> Value {
-    let Drill { source, cast, script, story, words, good } = shift.drill();
+    let Drill { source, cast, script, story, words, good, .. } = shift.drill();
     let tape = shift.tape(debrief.is_some());
     let felt = debrief.map_or_else(|| shift.felt(), |it| it.own.findings.felt);
     let last = shift.entries().iter().rfind(|entry| matches!(entry.step, Step::Line(_)));
     let verdict = debrief.map(|it| {
         let (verdict, sentences) = (it.own.judgement.verdict(), it.own.judgement.sentences(*words));
+        let sentences = [sentences, it.odds()].concat();
         json!({
-            "id": verdict.id(), "words": verdict.say(*words), "sentence": sentences.first(),
+            "id": verdict.id(), "words": it.headline(), "gamble": it.is_gamble(), "sentence": sentences.first(),
             "sentences": sentences, "numbers": it.numbers(),
         })
     });
@@ -93,6 +95,7 @@ fn told(shift: &Shift, debrief: Option<&Debrief>) -> Value {
         "story": {
             "title": story.title, "from": story.from, "alert": story.alert, "context": story.context,
             "hints": story.hints, "cause": story.cause, "repair": story.repair, "notes": story.notes,
+            "procedures": story.procedures.iter().map(|it| it.how_to_read(*words)).collect::<Value>(),
         },
         "good": runs::lines(good),
         "goodSteps": good.iter().map(Step::to_string).collect::<Value>(),

@@ -143,10 +143,9 @@ fn drills(mine: &str, theirs: &str) -> String {
     fn name(row: &str) -> Option<&str> {
         row.split(' ').next()
     }
-    const VERDICTS: [Verdict; 3] = [Verdict::Quiet, Verdict::Holds, Verdict::Rings];
     let played = |row: &str| {
         let (id, times) = row.split_once(' ')?.1.split_once(' ')?;
-        Some((VERDICTS.into_iter().find(|one| one.id() == id)?, times.parse::<u32>().ok()?))
+        Some((Verdict::from_id(id)?, times.parse::<u32>().ok()?))
     };
     let is_new = |row: &&str| mine.lines().all(|own| name(own) != name(row));
     let mut both = String::new();

@@ -144,6 +144,8 @@ pub enum Notice {
     LinkPartial(usize),
     /// A link of another version, whose run goes otherwise here.
     LinkDiffers,
+    /// The Lab has opened on the cluster of a drill.
+    FromDrill,
     /// Nothing interesting lies within a minute.
     Quiet,
     /// Lines for a terminal are in the clipboard.

@@ -388,6 +388,9 @@ impl Page {
             }
             Route::Lab { run: None } => {
                 // What is on the stage goes on, wherever the reader came from.
+                if core::mem::take(&mut self.run.is_from_drill) {
+                    self.notice = Some(Notice::FromDrill);
+                }
                 self.lesson.motion = None;
                 self.run.eyes = None;
                 // A ready situation stands until its reader has read what it is about.

@@ -189,6 +189,7 @@ fn notice(s: Screen<'_>) -> Html {
         Notice::LinkDamaged => ("link-damaged", t!(w, "notice-link-damaged")),
         Notice::LinkPartial(n) => ("link-partial", t!(w, "notice-link-partial", n = *n)),
         Notice::LinkDiffers => ("link-differs", t!(w, "notice-link-differs")),
+        Notice::FromDrill => ("from-drill", t!(w, "notice-from-drill")),
         Notice::Quiet => ("quiet", t!(w, "notice-quiet")),
         Notice::LinesCopied => ("copied", t!(w, "notice-lines-copied")),
         Notice::TextCopied => ("copied", t!(w, "notice-text-copied")),

@@ -22,6 +22,7 @@ epoch = epoch
 ## Notices
 notice-link-old = This link comes from another version of Slotscope and cannot be opened here. You see a new run instead.
 notice-link-damaged = This link is damaged and cannot be opened. You see a new run instead. Ask the sender to copy the link again.
+notice-from-drill = This is the cluster of your last drill, with its faults and your commands. For a healthy cluster, start over.
 notice-link-differs = This link comes from another version of Slotscope. In this version, the run turns out differently.
 notice-link-partial = { $n ->
     [0] This link is damaged. Only the starting point could be restored, none of the actions.

@@ -22,6 +22,7 @@ epoch = 纪元
 ## Notices
 notice-link-old = 这个链接来自另一个版本，打不开。已为你重新开始。
 notice-link-damaged = 链接已损坏，打不开。已为你重新开始。
+notice-from-drill = 这是你上次演练的集群，里面有当时的故障和你输入的命令。想要健康的集群，请重新开始。
 notice-link-differs = 这个链接来自另一个版本，在这里运行结果不同。
 notice-link-partial = { $n ->
     [0] 链接不完整：只恢复了最初的集群，操作都丢了。

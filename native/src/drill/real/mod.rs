@@ -8,10 +8,11 @@
 //! | `clock`, `pace`, `survey` | what time it is, and when time may pass quickly |
 //! | `app`, `ledger` | the applications, and what they were promised |
 //! | `shell`, `wrapper`, `tools`, `logs` | the person's shell; a tool in it; what the drill answers to that |
-//! | `trial`, `replay` | the findings for the judge; the same lines in a world, for their prices |
+//! | `trial`, `replay`, `dialect` | the findings for the judge; the same lines in a world, for their prices; their words there |
 
 mod app;
 mod clock;
+mod dialect;
 mod fit;
 mod janitor;
 mod ledger;
@@ -36,13 +37,14 @@ use std::{
 
 use anyhow::Result;
 use clap::Args;
-use slotscope_tutorial::drill::{Drill, Findings, Flaw, Judgement};
+use slotscope_core::time::Instant;
+use slotscope_tutorial::drill::{Debrief, Drill, Findings, Flaw, Judgement, PostMortem};
 
 pub(super) use self::fit::lack;
 pub(crate) use self::wrapper::tool;
 use self::{night::Night, servers::Servers};
-use super::{tell_alert, tell_prices, tell_verdict, tell_ways_on};
-use crate::terminal::say;
+use super::{link, tell_alert, tell_prices, tell_verdict, tell_ways_on};
+use crate::terminal::{print, say};
 
 /// What only a drill on processes asks for.
 #[derive(Args, Debug)]
@@ -87,23 +89,51 @@ pub(super) fn play(drill: Drill, args: &RealArgs, wants_post_mortem: bool) -> Re
     let findings = trial::try_out(&night);
     night.end();
     drop(owner);
-    tell_findings(&night, &findings);
+    let judgement = Judgement::of(drill, &findings);
+    let mut report = report(&night, &findings, &judgement, left_at);
+    tell_verdict(drill, &report.headline, &report.findings, &report.numbers);
 
-    say(&format!("\n{}", words.say("real-replay")));
-    let debrief = replay::debrief(drill.clone(), &night.typed(), left_at)?;
-    let verdict = debrief.own.judgement.verdict().say(words);
-    say(&words.with("real-replayed", &[("verdict", &verdict)]));
-    for (name, what) in debrief.numbers() {
-        say(&words.with("pair", &[("name", &name), ("what", &what)]));
+    say(&format!("\n{}", words.say("real-removed")));
+    let replay = replay::debrief(drill.clone(), &night.typed(), left_at, &judgement)?;
+    report.simulation = match &replay {
+        Ok(debrief) => tell_replay(debrief),
+        Err(why) => {
+            say(why);
+            vec![why.clone()]
+        }
+    };
+    let link = replay.ok().and_then(|debrief| link(&debrief));
+    tell_ways_on(drill, link.as_deref());
+    if wants_post_mortem {
+        print(&format!("\n{}", report.markdown(link.as_deref())));
     }
-    tell_prices(&debrief);
-    tell_ways_on(&debrief, wants_post_mortem);
     Ok(())
 }
 
-fn tell_findings(night: &Night, findings: &Findings) {
+/// Prints what the simulation says of the same lines, and returns that as paragraphs of a post-mortem.
+fn tell_replay(debrief: &Debrief) -> Vec<String> {
+    let words = debrief.shift.drill().words;
+    say(&words.say("real-replay"));
+    let verdict = words.with("real-replayed", &[("verdict", &debrief.headline())]);
+    [&verdict].into_iter().chain(&debrief.odds()).for_each(|line| say(line));
+    for (name, what) in debrief.numbers() {
+        say(&words.with("pair", &[("name", &name), ("what", &what)]));
+    }
+    tell_prices(debrief);
+    let priced: Vec<_> = debrief.prices.iter().map(|price| debrief.step(price.entry)).collect();
+    let prices = (!priced.is_empty()).then(|| PostMortem::time_line(&priced));
+    let head = [words.say("real-simulated-times"), verdict];
+    head.into_iter().chain(debrief.odds()).chain(prices).collect()
+}
+
+/// What happened on the processes themselves.
+fn report<'a>(
+    night: &'a Night,
+    findings: &Findings,
+    judgement: &Judgement,
+    left_at: Instant,
+) -> PostMortem<'a> {
     let words = night.drill.words;
-    let judgement = Judgement::of(&night.drill, findings);
     let is_slow = matches!(judgement.flaws[..], [Flaw::Slow(_)]);
     let hints = held(&night.state).hints;
     let remarks = [
@@ -114,9 +144,20 @@ fn tell_findings(night: &Night, findings: &Findings) {
         Some((words.say("you-since"), findings.say(words))),
         findings.again.map(|again| (words.say("same-blow"), again.say(words))),
     ];
-    let remarks: Vec<_> = remarks.into_iter().flatten().collect();
-    let numbers: Vec<_> = numbers.into_iter().flatten().collect();
-    tell_verdict(&night.drill, &judgement, &remarks, &numbers);
+    let typed = night.typed().into_iter();
+    PostMortem {
+        drill: &night.drill,
+        headline: judgement.verdict().say(words),
+        findings: judgement
+            .sentences(words)
+            .into_iter()
+            .chain(remarks.into_iter().flatten())
+            .collect(),
+        steps: typed.map(|one| (one.at, format!("`{}`", one.original))).collect(),
+        left_at,
+        numbers: numbers.into_iter().flatten().collect(),
+        simulation: Vec::new(),
+    }
 }
 
 /// A thread that has panicked must not keep the others from cleaning up.

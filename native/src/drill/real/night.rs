@@ -9,6 +9,7 @@ use std::{
 use anyhow::{Context as _, Result, bail, ensure};
 use rustix::process::Signal;
 use slotscope_core::{
+    client::Value,
     sim::{Action, AppPlan, Care, Habits, HostIdx},
     time::Instant,
 };
@@ -17,6 +18,7 @@ use slotscope_tutorial::drill::{Drill, clock};
 use super::{
     app,
     clock::Clock,
+    dialect::Dialect,
     held,
     ledger::Ledger,
     lines::{self, Lines},
@@ -40,6 +42,7 @@ const TICK: Duration = Duration::from_millis(20);
 pub(super) struct Night {
     pub drill: Drill,
     pub servers: Arc<Servers>,
+    pub dialect: Dialect,
     pub clock: Clock,
     pub survey: Mutex<Survey>,
     pub pace: Mutex<Pace>,
@@ -84,9 +87,12 @@ impl Night {
             ensure!(begun.elapsed() < READY_PATIENCE, drill.words.say("real-no-cluster"));
             thread::sleep(2 * LOOK_AGAIN);
         }
+        let mut ask = |words: &[&str]| survey.ask(&servers.places[0], words).unwrap_or(Value::Null);
+        let dialect = Dialect::of(&ask(&["COMMAND"]), &ask(&["CONFIG", "GET", "*"]));
         let night = Arc::new(Self {
             drill,
             servers,
+            dialect,
             clock: Clock::start(),
             survey: Mutex::new(survey),
             pace: Mutex::new(Pace::new()),

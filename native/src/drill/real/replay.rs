@@ -1,20 +1,31 @@
 //! What was each line worth? Processes cannot be played again without it, so the same lines are typed into a
-//! world, each at its time, and priced there.
+//! world, each at its time, and priced there. Prices of a replay that is not faithful would be wrong,
+//! so there are none then.
 
 use std::rc::Rc;
 
 use anyhow::{Result, anyhow};
 use slotscope_core::time::Instant;
-use slotscope_tutorial::drill::{Debrief, Drill, LINE_MS, Prompt, Shift, Step};
+use slotscope_tutorial::drill::{Debrief, Drill, Judgement, LINE_MS, Prompt, Shift, Step};
 
 /// A shorter pause is not worth a step of its own.
 const PAUSE_MIN_MS: u64 = 1000;
+/// More lines than this, as a loop types them, are not replayed.
+pub(super) const TYPED_MAX: usize = 500;
+/// How a simulated server refuses what it does not know; in lower case.
+const UNKNOWN: [&str; 4] =
+    ["unknown command", "unknown subcommand", "unknown option", "unknown client type"];
 
-/// A line that went through a tool, as the terminal of a world takes it.
+/// A line that went through a tool.
 #[derive(Clone, Debug)]
 pub(super) struct Typed {
     pub at: Instant,
+    /// As it was typed.
+    pub original: String,
+    /// In the words of Redis 7.0.
     pub line: String,
+    /// Whether it is a command that the real servers know, and that may change something there.
+    pub may_change: bool,
     /// For the cluster manager: then its questions were answered with yes.
     pub ended_well: bool,
 }
@@ -28,25 +39,47 @@ pub(super) fn quoted(word: &str) -> String {
     format!("'{}'", word.replace('\'', r#"'"'"'"#))
 }
 
-/// The whole debrief of these lines.
-pub(super) fn debrief(drill: Drill, typed: &[Typed], left_at: Instant) -> Result<Debrief> {
+/// The whole debrief of these lines; or, as a sentence, why it would say nothing about the real run, which was
+/// judged so.
+pub(super) fn debrief(
+    drill: Drill,
+    typed: &[Typed],
+    left_at: Instant,
+    real: &Judgement,
+) -> Result<Result<Debrief, String>> {
+    let words = drill.words;
+    let too_long = || Ok(Err(words.say("real-unpriced-long")));
+    if typed.len() > TYPED_MAX {
+        return too_long();
+    }
     let mut shift = Shift::begin(Rc::new(drill)).map_err(|why| anyhow!(why))?;
     for (n, one) in typed.iter().enumerate() {
         wait_until(&mut shift, one.at);
-        let Some(after) = with_line(&shift, one) else { continue };
+        let Some(after) = with_line(&shift, one) else {
+            if one.may_change {
+                return too_long();
+            }
+            continue;
+        };
+        let entry = after.entries().last();
+        let said = entry.map(|entry| entry.said.to_ascii_lowercase()).unwrap_or_default();
+        if one.may_change && UNKNOWN.iter().any(|refusal| said.contains(refusal)) {
+            return Ok(Err(words.with("real-unpriced-unknown", &[("line", &one.original)])));
+        }
         // A line takes five seconds there. Looks that were quicker than that would make the deeds late.
         let next_at = typed.get(n + 1).map_or(Instant::NEVER, |next| next.at);
         let has_time = shift.now().plus_ms(LINE_MS) <= next_at;
-        if has_time || after.entries().last().is_some_and(|entry| entry.is_deed) {
+        if has_time || entry.is_some_and(|entry| entry.is_deed) {
             shift = after;
         }
     }
     wait_until(&mut shift, left_at);
     let mut debrief = Debrief::of(shift);
-    while !debrief.is_whole() {
-        debrief.go_on();
+    if debrief.own.judgement.verdict_ignoring_time() != real.verdict_ignoring_time() {
+        return Ok(Err(words.say("real-unpriced-differs")));
     }
-    Ok(debrief)
+    debrief.finish();
+    Ok(Ok(debrief))
 }
 
 fn wait_until(shift: &mut Shift, moment: Instant) {

@@ -13,16 +13,14 @@ use slotscope_core::sim::{HostIdx, World};
 use slotscope_tutorial::drill::{APP_MS, clock, sleep_ms};
 
 use super::{
-    fit, held, logs,
+    dialect, fit, held, logs,
     night::{Night, Phase},
-    replay::{Typed, quoted},
+    replay::{TYPED_MAX, Typed, quoted},
 };
 use crate::processes::place::Place;
 
 /// No request is longer, in bytes.
 const REQUEST_MAX: u64 = 1 << 20;
-/// Of more lines than this, as a loop types them, the rest is not played in a world.
-const TYPED_MAX: usize = 500;
 /// The length of a node's name.
 const ID_LEN: usize = 40;
 
@@ -130,14 +128,15 @@ impl Night {
     }
 
     fn note(&self, words: &[&str]) {
-        self.note_line(words.iter().map(|word| quoted(word)).collect::<Vec<_>>().join(" "));
+        let line = words.iter().map(|word| quoted(word)).collect::<Vec<_>>().join(" ");
+        self.note_line(line.clone(), line, false);
     }
 
-    fn note_line(&self, line: String) {
+    fn note_line(&self, original: String, line: String, may_change: bool) {
         let at = self.clock.now();
         let mut state = held(&self.state);
-        if state.typed.len() < TYPED_MAX {
-            state.typed.push(Typed { at, line, ended_well: false });
+        if state.typed.len() <= TYPED_MAX {
+            state.typed.push(Typed { at, original, line, may_change, ended_well: false });
         }
     }
 
@@ -147,10 +146,12 @@ impl Night {
             Some(port) => format!("$(redis-cli -p {port} CLUSTER MYID)"),
             None => quoted(word),
         };
-        self.note_line(format!(
-            "redis-cli {}",
-            words.iter().map(told).collect::<Vec<_>>().join(" ")
-        ));
+        let line = |words: Vec<String>| format!("redis-cli {}", words.join(" "));
+        self.note_line(
+            line(words.iter().map(|word| quoted(word)).collect()),
+            line(dialect::translated(words).iter().map(told).collect()),
+            self.dialect.may_change(words),
+        );
         self.stir();
     }
 
@@ -195,7 +196,7 @@ impl Night {
             return self.drill.words.say("no-more-hints");
         };
         state.hints += 1;
-        self.drill.words.with("colleague", &[("what", hint)])
+        self.drill.say_hint(hint)
     }
 
     fn app(&self) -> String {

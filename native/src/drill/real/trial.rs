@@ -6,9 +6,10 @@
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use slotscope_core::{
+    client::Value,
     config::{self, Config},
     sim::{Action, Habits},
-    slot::Slot,
+    slot::{Slot, key_slot},
     time::Instant,
 };
 use slotscope_tutorial::drill::{
@@ -35,7 +36,10 @@ pub(super) fn try_out(night: &Arc<Night>) -> Findings {
     let failing = if late.is_empty() { None } else { watch(night, rules.quiet_ms).pop() };
     let lost = gone(night, open);
     let felt = Felt { lost: lost.len() as u64, ..held(&night.ledger).felt(open) };
-    let servers = servers(night);
+    let mut servers = servers(night);
+    for (server, place) in servers.iter_mut().zip(&night.servers.places) {
+        server.orphaned_keys = orphaned_keys(night, place, server).unwrap_or(0);
+    }
     let again = (failing.is_none() && !rules.again.is_empty()).then(|| again(night, &lost));
     let state = held(&night.state);
     Findings {
@@ -123,6 +127,7 @@ fn servers(night: &Night) -> Vec<Server> {
             view,
             is_away: script.is_away(place.port, night.clock.now()),
             was_started,
+            orphaned_keys: 0,
             settings: script
                 .rules
                 .directives()
@@ -131,6 +136,22 @@ fn servers(night: &Night) -> Vec<Server> {
         }
     };
     night.servers.places.iter().map(server).collect()
+}
+
+/// Redis 8.8 neither lists nor counts the keys of a slot that it does not own, but `DBSIZE` includes them.
+fn orphaned_keys(night: &Night, place: &Place, server: &Server) -> Option<u64> {
+    server.has_own_data().then_some(())?;
+    let mut survey = held(&night.survey);
+    // In one transaction: the applications keep writing.
+    for command in [&["MULTI"][..], &["DBSIZE"], &["KEYS", "*"]] {
+        survey.ask(place, command).ok()?;
+    }
+    let replies = survey.ask(place, &["EXEC"]).ok()?;
+    drop(survey);
+    let [size, keys] = replies.as_array()? else { return None };
+    let keys = keys.as_array()?.iter().filter_map(Value::as_bytes);
+    let at_home = keys.filter(|key| server.is_home_of(key_slot(key))).count();
+    u64::try_from(size.as_int()?).ok()?.checked_sub(at_home as u64)
 }
 
 fn setting(night: &Night, place: &Place, name: &str) -> Option<Setting> {

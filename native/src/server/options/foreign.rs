@@ -105,7 +105,7 @@ pub(super) fn names() -> impl Iterator<Item = &'static str> {
 }
 
 /// What Redis 7.0 calls the directive.
-pub(super) fn our_name(name: &str) -> &str {
+pub(crate) fn our_name(name: &str) -> &str {
     same().find(|(theirs, _)| *theirs == name).map_or(name, |(_, ours)| ours)
 }
 

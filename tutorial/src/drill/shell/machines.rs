@@ -10,7 +10,7 @@ use slotscope_core::{
 use super::{Line, Printed, Took};
 use crate::{
     Keyed,
-    drill::{APP_MS, clock, seen::Logged, sleep_ms},
+    drill::{APP_MS, ServerNames, clock, seen::Logged, sleep_ms},
 };
 
 /// A line of a log that comes again within this time is a repetition.
@@ -97,13 +97,22 @@ impl Line<'_> {
 
     /// The port that a word names: `7002`, `redis-7002`, `127.0.0.1:7002`.
     pub(super) fn port(&self, word: &str) -> Result<u16, String> {
+        if let Some(port) =
+            word.parse().ok().filter(|it| self.night.drill.script.host(*it).is_some())
+        {
+            return Ok(port);
+        }
         self.own_port(word).map_or_else(|| self.night.drill.port_in(word), Ok)
     }
 
     /// The port that stands for an address of somebody's own cluster.
     pub(super) fn own_port(&self, address: &str) -> Option<u16> {
         let mut nodes = self.night.drill.script.plan.nodes.iter();
-        nodes.find(|node| node.runs.own_name() == Some(address)).map(|node| node.port)
+        let shown = nodes.find(|node| node.runs.own_name() == Some(address));
+        match ServerNames::find(&self.night.drill.script.names, address)[..] {
+            [port] => Some(port),
+            _ => shown.map(|node| node.port),
+        }
     }
 
     /// The machine of a port, if it can be reached.

@@ -3,7 +3,7 @@
 
 use slotscope_annex::drills::{CLOCK, EXHIBIT, FIELD};
 use slotscope_core::time::Instant;
-use slotscope_tutorial::drill::{Cast, Debrief, Folder, GRACE_MS, Source, Step};
+use slotscope_tutorial::drill::{Cast, Debrief, Folder, GRACE_MS, Source, Step, clock};
 
 use super::{
     heading, plain, root_of, stage,
@@ -29,7 +29,7 @@ pub(crate) fn debrief(it: &Debrief, reads: bool, home: &str) -> El {
     let mut sentences = judgement.sentences(words).into_iter();
     let head = el("div.verdict")
         .child(el("p.small-print.title").text(&drill.story.title))
-        .child(el("p.from").known_as("drill-verdict").text(verdict.say(words)))
+        .child(el("p.from").known_as("drill-verdict").text(it.headline()))
         .child(heading(&sentences.next().unwrap_or_default()).known_as("drill-reason"))
         .children(
             sentences
@@ -59,10 +59,14 @@ fn before(it: &Debrief, entry: usize) -> String {
 
 fn prices(it: &Debrief) -> El {
     let words = it.shift.drill().words;
-    let deeds = it.shift.entries().iter().enumerate().filter(|(_, entry)| entry.is_deed);
+    // A line that changed nothing has a price if it stands in for another.
+    let has_price = |n: usize| it.prices.iter().any(|price| price.entry == n);
+    let entries = it.shift.entries().iter().enumerate();
+    let deeds = entries.filter(|(n, entry)| entry.is_deed || has_price(*n));
     let rows = deeds.map(|(n, entry)| {
         let line = terminal::what(&entry.step, words);
-        let row = el("li").child(el("code").text(&line));
+        let row = el("li").child(el("time").text(format!("{} ", clock(entry.at))));
+        let row = row.child(el("code").text(&line));
         let Some(price) = it.prices.iter().find(|price| price.entry == n) else {
             return row.child(el("p").text("…"));
         };
@@ -141,13 +145,27 @@ fn story(it: &Debrief) -> [El; 4] {
     });
     [
         section(words.say("head-cause")).known_as("drill-cause").children(paragraphs(&story.cause)),
-        section(words.say("head-repair")).children(paragraphs(&story.repair)),
+        section(words.say("head-repair"))
+            .children(paragraphs(&story.repair))
+            .children(procedures(it)),
         section(words.say("head-felt"))
             .child(el("dl").known_as("drill-numbers").children(numbers))
             .children(blow.map(|text| el("p.small-print").prose(&text))),
         section(words.say("good-run"))
             .child(el("ol.good-lines").known_as("drill-good").children(good)),
     ]
+}
+
+/// Links to the repair procedures that the drill names.
+fn procedures(it: &Debrief) -> Option<El> {
+    let drill = it.shift.drill();
+    let links = drill.story.procedures.iter().map(|procedure| {
+        link("minor", "drill-procedure", format!("#/repairs/{}", procedure.id))
+            .text(&procedure.title)
+    });
+    let intro = el("p.small-print").text(drill.words.say("procedures-how"));
+    let all = el("div.procedures").child(intro).child(el("div.choices").children(links));
+    (!drill.story.procedures.is_empty()).then_some(all)
 }
 
 fn ways_on(it: &Debrief, home: &str) -> El {

@@ -245,7 +245,10 @@ impl Page {
         let (at, world) = (Instant::from_micros(scene.at_us), core::mem::take(&mut scene.world));
         if let Ok((plan, journal)) = postcard::from_bytes::<(Plan, Vec<TimedAction>)>(&world) {
             match Sim::open(plan, &journal, Instant::ZERO) {
-                Ok(sim) => self.change(sim),
+                Ok(sim) => {
+                    self.change(sim);
+                    self.run.is_from_drill = true;
+                }
                 Err(words) => self.notice = Some(Notice::Core(words)),
             }
             (self.lesson, self.drills.is_moved) = (LessonState::default(), false);

@@ -88,6 +88,8 @@ pub struct Run {
     pub echo: Vec<String>,
     /// What the next press of a clicker does.
     pub coming: Option<Coming>,
+    /// Whether it is the run of a drill, and the Lab has not said so yet.
+    pub is_from_drill: bool,
     /// Where the clicker has stood.
     pub stops: Vec<Instant>,
 }
@@ -118,6 +120,7 @@ impl Run {
             branches: Branches::default(),
             beside: None,
             situation: None,
+            is_from_drill: false,
             facts: Vec::new(),
             errand: None,
             details: Details::default(),
