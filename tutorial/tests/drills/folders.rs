@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use slotscope_tutorial::{
     Lang,
-    drill::{Cast, Debrief, Drill, Flaw, Folder, of_month},
+    drill::{Cast, Debrief, Drill, Flaw, Folder, Story, of_month},
 };
 
 use crate::begin;
@@ -21,6 +21,10 @@ fn each_cause_is_told_alike_in_both_languages() {
             let [en, zh] = Lang::ALL.map(|lang| Drill::read(&folder, &cast, lang).unwrap().story);
             let name = format!("{} {:?}", folder.id, cast.twist);
             assert!(en.title != zh.title && en.hints.len() == 3, "{name}");
+            let ids =
+                |story: &Story| story.procedures.iter().map(|it| it.id.clone()).collect::<Vec<_>>();
+            assert_eq!(ids(&en), ids(&zh), "{name}");
+            assert!(!format!("{en:?}{zh:?}").contains("[repair:"), "{name}");
             assert!(!en.cause.is_empty() && !en.repair.is_empty(), "{name}");
             for (en, zh) in [
                 (en.context, zh.context),
@@ -56,6 +60,8 @@ fn a_fault_is_told_with_file_line_and_what_was_expected() {
         ("plan.txt", "needs same colour", "no directive `colour`"),
         ("plan.txt", "judge x: S: nod(1)", "column"),
         ("drill.en.md", "## Words {#word}", "page, hints"),
+        ("drill.en.md", "See [repair:pray].", "no repair procedure `pray`"),
+        ("plan.txt", "sync takes 5m", "at most 30s"),
         ("good.run", "start 7002", "expected: $ line"),
     ] {
         let folder = changed(file, |text| format!("\n{row}\n{text}"));
@@ -98,4 +104,14 @@ fn every_drill_has_its_month_before_one_comes_again() {
         (2027..).flat_map(|year| (1..=12).map(move |month| of_month(year, month).unwrap()));
     let ids: BTreeSet<String> = months.take(count).map(|(folder, _)| folder.id).collect();
     assert_eq!(ids.len(), count);
+}
+
+#[test]
+fn a_hint_and_a_post_mortem_tell_how_to_read_the_procedure_that_they_name() {
+    let debrief = Debrief::of(begin(&Folder::named("01").unwrap(), &Cast::default()));
+    let drill = debrief.shift.drill();
+    let line = "“Repair a replication link”: `slotscope repairs repair-replication`";
+    assert!(!drill.say_hint(&drill.story.hints[0]).contains("slotscope repairs"));
+    assert!(drill.say_hint(&drill.story.hints[2]).ends_with(line));
+    assert!(debrief.post_mortem(None).contains(line));
 }

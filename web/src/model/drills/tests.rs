@@ -5,7 +5,7 @@ use slotscope_drills::{Desk, Runs, report};
 use slotscope_tutorial::drill::{Opened, Step, Tape};
 
 use crate::{
-    model::{Cmd, DrillMsg, Msg, Page, Route, Settings, Wish, Word},
+    model::{Cmd, DrillMsg, Msg, Notice, Page, Route, Settings, Wish, Word},
     words::Lang,
 };
 
@@ -113,7 +113,7 @@ fn a_trap_gets_its_price_and_another_try_begins_before_it() {
     assert_eq!(tab.attribute("drill", "data-left"), "2");
     tab.price_all();
     assert_eq!(tab.attribute("drill-price", "data-harm"), "true");
-    assert_eq!(tab.kept, "08 holds 1\n");
+    assert_eq!(tab.kept, "08 lost 1\n");
 
     // The stage stands before the line, and plays the same run on from there.
     let role =
@@ -254,4 +254,41 @@ fn a_class_is_told_of_a_run_and_may_peek_without_changing_it() {
     assert_eq!(closed["verdict"]["words"], tab.text("drill-verdict"));
     assert!(!closed["strip"]["lost"].as_array().unwrap().is_empty());
     assert!(report::run(&mut runs, "what", "en").unwrap_err().contains("cannot be read"));
+}
+
+#[test]
+fn a_debrief_links_to_its_procedures_and_the_lab_says_whose_cluster_it_shows() {
+    let mut tab = Tab::at("#/drills/08");
+    tab.wish("done");
+    assert_eq!(tab.attribute("drill-procedure", "href"), "#/repairs/start-server");
+    assert!(!tab.text("drill").contains("[repair:"));
+    for (fragment, notice) in [("#/learn", None), ("#/lab", Some(Notice::FromDrill))] {
+        tab.page.update(Msg::Went(fragment.into()));
+        assert_eq!(tab.page.notice, notice);
+    }
+}
+
+#[test]
+fn the_page_and_a_class_call_a_gamble_one() {
+    let mut tab = Tab::at("#/drills/12");
+    for command in ["CLUSTER BUMPEPOCH", "CONFIG SET cluster-node-timeout 5000", "CONFIG REWRITE"] {
+        tab.wish(&format!("line redis-cli -p 7001 {command}"));
+    }
+    tab.wish("done");
+    tab.price_all();
+    assert_eq!(tab.text("drill-verdict"), "Quiet night, but it was a gamble");
+    assert!(tab.text("drill-remark").contains("of 12 runs"));
+    let told = report::run(&mut Runs::default(), &tab.page.route.fragment(), "en").unwrap();
+    assert_eq!(told["verdict"]["words"], tab.text("drill-verdict"));
+}
+
+#[test]
+fn a_line_that_changed_nothing_is_listed_with_the_one_that_it_stands_in_for() {
+    let mut tab = Tab::at("#/drills/08");
+    for wish in ["line start 7002", "line start 7002", "done"] {
+        tab.wish(wish);
+    }
+    tab.price_all();
+    let prices = tab.all("drill-price").into_iter().map(text);
+    assert_eq!(prices.filter(|it| it.contains("together with the line at")).count(), 2);
 }
