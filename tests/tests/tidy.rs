@@ -408,8 +408,10 @@ fn one_word_for_a_master() {
     let banned = concat!("prim", "ary");
     let mut found = Vec::new();
     for file in [files(".rs"), files(".md"), files(".ftl")].concat_all() {
-        // It writes the lines of Valkey's log, word for word.
-        if file.path == "core/src/cluster/wording.rs" {
+        // These write the lines of Valkey's log and read its commands, word for word.
+        if ["core/src/cluster/wording.rs", "native/src/drill/real/dialect.rs"]
+            .contains(&&*file.path)
+        {
             continue;
         }
         let text = file.text.to_lowercase();

@@ -7,7 +7,11 @@
 
 use std::rc::Rc;
 
-use slotscope_core::sim::HostIdx;
+use slotscope_core::{
+    cluster::nodes_conf::syntax::{self, NodeLine},
+    id::NodeId,
+    sim::HostIdx,
+};
 
 use super::{Cast, Drill, Outcome, Shift, Step, Words, night::Night, shift::Desk, trial::try_out};
 
@@ -18,8 +22,6 @@ const SEEDS: u64 = 6;
 const CHANCE_LOST: u64 = 5;
 /// Far more lost writes are twice as many, and so many on top.
 const FAR_MORE_LOST: u64 = 50;
-/// The letters of a node ID, with which a line of `nodes.conf` begins.
-const ID_LEN: usize = 40;
 
 /// One other world.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -179,18 +181,15 @@ fn masters(night: &Night) -> Vec<Option<bool>> {
 }
 
 /// The node ID of each server, from its `nodes.conf`: it may not be running.
-fn node_ids(night: &Night) -> Vec<Option<&str>> {
-    let id = |host| {
-        let mut lines = night.world.image(host)?.lines();
-        lines.find(|line| line.contains("myself"))?.get(..ID_LEN)
-    };
-    hosts(night).map(id).collect()
+fn node_ids(night: &Night) -> Vec<Option<NodeId>> {
+    let id = |host| syntax::answer(night.world.image(host)?).find(NodeLine::is_myself);
+    hosts(night).map(|host| id(host).map(|line| line.id)).collect()
 }
 
 /// A line with the node IDs of the other world.
-fn with_ids(line: &str, ids: &[(Option<&str>, Option<&str>)]) -> String {
+fn with_ids(line: &str, ids: &[(Option<NodeId>, Option<NodeId>)]) -> String {
     let pairs = ids.iter().filter_map(|(own, other)| own.zip(*other));
-    pairs.fold(line.to_owned(), |line, (own, other)| line.replace(own, other))
+    pairs.fold(line.to_owned(), |line, (own, other)| line.replace(own.as_str(), other.as_str()))
 }
 
 /// An answer without its numbers: times and offsets differ by chance.
