@@ -5,6 +5,8 @@
 
 mod addresses;
 mod failover;
+mod identity;
+mod limits;
 mod no_failover;
 mod replication;
 mod slots;
@@ -66,6 +68,11 @@ pub static KINDS: &[Kind] = &[
     kind("damaged-aof", &[aof], storage::damaged_aof),
     kind("port-in-use", &[], addresses::port_in_use),
     kind("whole-cluster-restart", &[persistent], no_failover::whole_cluster_restart),
+    kind("connection-leak", &[], limits::connection_leak),
+    kind("snapshot-child-killed", &[rdb], limits::snapshot_child_killed),
+    kind("backlog-too-small", &[own_ips], limits::backlog_too_small),
+    kind("truncated-nodes-conf", &[], identity::truncated_nodes_conf),
+    kind("reset-by-mistake", &[], identity::reset_by_mistake),
     kind("nothing-wrong", &[any_replicas, no_planned_failover], nothing_wrong),
 ];
 
@@ -116,6 +123,10 @@ fn no_persistence(setup: &mut Setup, _: &mut Random) {
 
 fn persistent(setup: &mut Setup, random: &mut Random) {
     setup.persistence = random.pick(&[Persistence::Rdb, Persistence::Aof]);
+}
+
+fn rdb(setup: &mut Setup, _: &mut Random) {
+    setup.persistence = Persistence::Rdb;
 }
 
 fn aof(setup: &mut Setup, _: &mut Random) {
