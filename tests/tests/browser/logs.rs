@@ -93,10 +93,12 @@ fn a_pasted_cluster_gets_its_state_its_causes_and_its_repair() {
         assert!(line.starts_with("DOWN now") && line.contains("5461 slots"), "{line}");
         assert_eq!(page.count(&id("log-candidate")).await, 2);
         assert_eq!(page.count(&format!("{} li", id("log-servers"))).await, 6);
+        assert_eq!(page.count(&id("log-repair")).await, 1, "only what the answer names");
         let repair = with("log-repair", &[("data-repair", "start-server")]);
         page.click(&format!("{repair} summary")).await;
         assert!(page.text(&repair).await.unwrap().contains("redis-cli"));
         let mut found = Vec::new();
+        page.run("scrollTo(0, 0)", vec![]).await;
         look(&page, "a state with a repair", &mut found).await;
         assert_eq!(found, Vec::<String>::new());
 

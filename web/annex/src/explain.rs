@@ -2,8 +2,6 @@
 //!
 //! Whatever is put together here need not be in the page's first load.
 
-use std::collections::VecDeque;
-
 use serde::{Deserialize, Serialize};
 use slotscope_tutorial::{
     Lang,
@@ -176,15 +174,10 @@ fn answer(book: &Book<'_>, lang: Lang, answer: &logs::Answer, shown: &mut Vec<St
     let mut sentences =
         vec![sentence(book, "what", &answer.what), why, sentence(book, "next", &answer.next)];
     sentences.retain(|it| !it.text.is_empty() || !it.candidates.is_empty());
-    // A procedure can send its reader on to another one, which must then be on the page too.
-    let (mut wanted, mut procedures) = (VecDeque::from(answer.repairs.clone()), Vec::new());
-    while let Some(id) = wanted.pop_front() {
-        if let Some(procedure) = repairs::find(&id, lang).filter(|_| !shown.contains(&id)) {
-            wanted.extend(procedure.see_also.iter().map(|other| other.id.clone()));
-            shown.push(id);
-            procedures.push(procedure);
-        }
-    }
+    let new: Vec<String> =
+        answer.repairs.iter().filter(|id| !shown.contains(id)).cloned().collect();
+    let procedures = new.iter().filter_map(|id| repairs::find(id, lang)).collect();
+    shown.extend(new);
     Answer { id: answer.id.clone(), sentences, procedures, lesson: answer.lesson.clone() }
 }
 

@@ -109,6 +109,8 @@ fn so(s: Screen<'_>, is_lost: bool) -> String {
     let silent = scene.nodes.iter().find(|node| node.role == Role::Voter && !node.up && !node.gone);
     match silent.filter(|_| scene.voters_up >= scene.majority || !scene.is_closed()) {
         Some(node) => t!(w, "attach-missing", port = node.port.to_string()),
+        // The picture does not know a master without an address, and would call that cluster healthy.
+        None if attached.living.report.state == "down" && !scene.is_closed() => String::new(),
         None => now::of_cluster(s),
     }
 }

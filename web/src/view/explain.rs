@@ -5,14 +5,14 @@ use slotscope_annex::explain::{Answer, Explained, Group, Row, Sentence};
 use slotscope_markup::html;
 use slotscope_tutorial::{
     logs::{Candidate, TimelineEntry},
-    repairs::{Procedure, Step},
+    repairs::{Procedure, Reference},
 };
 use yew::{html::Scope, prelude::*};
 
 use super::{
     Screen,
     app::{App, Event},
-    sentence,
+    repairs, sentence,
 };
 use crate::{
     model::{FIELD_CHARS, LogMsg, Msg, Pasted, Route},
@@ -159,21 +159,12 @@ fn answer(s: Screen<'_>, answer: &Answer, class: &'static str) -> Html {
 /// A repair procedure, folded.
 fn procedure(s: Screen<'_>, procedure: &Procedure) -> Html {
     let text = |text: &String| html! { <p>{ sentence(s, text) }</p> };
-    let step = |step: &Step| {
-        let check = step.check.iter().flat_map(|it| std::iter::once(&it.text).chain(&it.otherwise));
-        html! {
-            <li>
-                { text(&step.text) }
-                { for step.commands.iter().map(|line| html! { <code>{ line.clone() }</code> }) }
-                { for check.map(text) }
-            </li>
-        }
-    };
+    let other = |it: &Reference| html! { <p>{ repairs::link(&it.id, &it.title) }</p> };
     let mut steps_before = 0;
     let sections = procedure.sections.iter().map(|section| {
         let start = (steps_before + 1).to_string();
         steps_before += section.steps.len();
-        html! { <><h3>{ section.heading.clone() }</h3><ol {start}>{ for section.steps.iter().map(step) }</ol></> }
+        html! { <><h3>{ section.heading.clone() }</h3><ol {start}>{ for section.steps.iter().map(repairs::step) }</ol></> }
     });
     let sections: Vec<Html> = sections.collect();
     html! {
@@ -184,6 +175,8 @@ fn procedure(s: Screen<'_>, procedure: &Procedure) -> Html {
             { for sections }
             <h3>{ procedure.loss_heading.clone() }</h3>
             { text(&procedure.loss) }
+            if !procedure.see_also.is_empty() { <h3>{ procedure.see_also_heading.clone() }</h3> }
+            { for procedure.see_also.iter().map(other) }
         </details>
     }
 }

@@ -1,8 +1,10 @@
 //! Somebody's own cluster: the command that prints it, the field that takes what it printed, and what was
 //! understood of that.
 
+use std::cell::RefCell;
+
 use slotscope_markup::html;
-use slotscope_tutorial::paste;
+use slotscope_tutorial::{Lang, paste, status::Status};
 use yew::prelude::*;
 
 use super::{Screen, app::Event, explain::state_line};
@@ -25,7 +27,7 @@ pub(super) fn own(s: Screen<'_>, form: &Form) -> Html {
         },
         Err(wrong) => html! { <p class="wrong" data-testid="own-wrong" role="alert">{ wrong }</p> },
     });
-    let status = paste::status(&text, w.lang());
+    let status = status(&text, w.lang());
     let oninput = s.link.callback(|e: InputEvent| {
         Event::Page(Msg::Form(FormMsg::Filled(0, platform::value_of_input(&e))))
     });
@@ -48,4 +50,18 @@ pub(super) fn own(s: Screen<'_>, form: &Form) -> Html {
             <button type="button" class="main quiet" data-testid="form-cancel" onclick={s.on(Msg::LetGo)}>{ t!(w, "cancel") }</button>
         </form>
     }
+}
+
+/// The first line for a text. The last one is kept: the form is drawn again while the cluster behind it runs,
+/// and a paste can have thousands of nodes.
+fn status(text: &str, lang: Lang) -> Option<Status> {
+    thread_local! {
+        static LAST: RefCell<(String, Lang, Option<Status>)> = RefCell::default();
+    }
+    LAST.with_borrow_mut(|last| {
+        if (last.0.as_str(), last.1) != (text, lang) {
+            *last = (text.to_owned(), lang, paste::status(text, lang));
+        }
+        last.2.clone()
+    })
 }

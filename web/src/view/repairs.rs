@@ -58,7 +58,7 @@ fn procedure(s: Screen<'_>, procedure: &Procedure) -> Html {
     }
 }
 
-fn step(step: &Step) -> Html {
+pub(super) fn step(step: &Step) -> Html {
     let check = step.check.as_ref();
     html! {
         <li>
@@ -70,7 +70,7 @@ fn step(step: &Step) -> Html {
     }
 }
 
-fn link(id: &str, title: &str) -> Html {
+pub(super) fn link(id: &str, title: &str) -> Html {
     let href = Route::Repairs { id: Some(id.to_owned()) }.fragment();
     html! { <a {href} data-testid="repair-link" data-repair={id.to_owned()}>{ title.to_owned() }</a> }
 }
