@@ -198,6 +198,7 @@ fn a_slot_map_with_a_hole_is_down_and_a_repeated_one_is_not_doubled() {
     let map = &outputs("redis-7.0")["up slots raw"];
     assert_verdict(&map.replace("\n5460\n", "\n5000\n"), Down, "nodes.unowned");
     assert!(first_line(&map.replace("\n5460\n", "\n5000\n")).contains("460 slots"));
+    assert_verdict("10.0.0.9:6379> cluster slots\n(empty array)\n", Down, "slots.empty");
     assert_eq!(read(&map.repeat(2)).servers, read(map).servers);
 }
 
@@ -246,7 +247,8 @@ fn what_a_log_or_a_tool_quotes_is_left_to_the_log_reader() {
     );
     let edition = source::edition("en");
     let book = Book::read(&edition);
-    for text in [LOG, &crash, &case("check-unreachable")] {
+    let bare = "redis | Error condition on socket for SYNC: Connection refused\n".repeat(2);
+    for text in [LOG, &bare, &crash, &case("check-unreachable")] {
         let mut reader = slotscope_tutorial::logs::Reader::new(&book);
         reader.feed(text.as_bytes()).unwrap();
         assert_eq!(read(text), Explanation { report: reader.finish(), ..Explanation::default() });
@@ -269,7 +271,8 @@ fn the_innermost_cause_of_a_client_error_leads_and_no_password_is_repeated() {
         let explanation = read(&text);
         assert_eq!(explanation.report.answer.as_ref().unwrap().id, id, "{text}");
         assert_eq!((explanation.report.also.len(), explanation.report.lines), (0, 0), "{text}");
-        assert!(!format!("{explanation:?}").contains("hunter2"), "{explanation:?}");
+        let said = format!("{explanation:?}");
+        assert!(!said.contains("hunter2") && !said.contains("app:1234"), "{said}");
     }
     let moved = answer("(error) MOVED 12182 10.0.0.3:6379");
     assert!(moved.what.text.contains("slot 12182") && moved.what.text.contains("10.0.0.3:6379."));
@@ -332,8 +335,9 @@ fn a_running_cluster_is_judged_by_all_its_nodes() {
         ..Told::default()
     };
     let healthy = told("up nodes raw", "up replication raw");
+    let id = &healthy.nodes[..40];
     let state = |nodes: &[(&Told, bool)]| {
-        let nodes = nodes.iter().map(|&(told, is_answering)| LiveNode { told, is_answering });
+        let nodes = nodes.iter().map(|&(told, is_answering)| LiveNode { id, told, is_answering });
         LiveStatus::of(&nodes.collect::<Vec<_>>()).state()
     };
     assert_eq!(state(&[(&healthy, true)]), Up);
@@ -341,4 +345,7 @@ fn a_running_cluster_is_judged_by_all_its_nodes() {
     assert_eq!(state(&[(&told("up nodes raw", "nolink replication raw"), true)]), Degraded);
     assert_eq!(state(&[(&told("dead nodes raw", "up replication raw"), true)]), Down);
     assert_eq!(state(&[(&healthy, false)]), Unknown);
+    // The link of every replica counts, however many views are read.
+    let unlinked = told("up nodes raw", "nolink replication raw");
+    assert_eq!(state(&[vec![(&healthy, true); 400], vec![(&unlinked, true)]].concat()), Degraded);
 }

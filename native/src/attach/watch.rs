@@ -265,10 +265,14 @@ impl Watch {
     /// Whether the cluster is down, degraded or up.
     pub(super) fn status(&self) -> LiveStatus {
         let now_ms = self.now_ms();
-        let said = |seen: &Seen| Some((seen.said.as_ref()?.0.clone(), seen.answers(now_ms)));
+        let said = |it: &Seen| Some((it.id, it.said.as_ref()?.0.clone(), it.answers(now_ms)));
         // Copied, so that the threads that ask need not wait for the verdict.
-        let answers: Vec<(Told, bool)> = self.seen().0.iter().filter_map(said).collect();
-        let nodes = answers.iter().map(|(told, answers)| LiveNode { told, is_answering: *answers });
+        let answers: Vec<(NodeId, Told, bool)> = self.seen().0.iter().filter_map(said).collect();
+        let nodes = answers.iter().map(|(id, told, answers)| LiveNode {
+            id: id.as_str(),
+            told,
+            is_answering: *answers,
+        });
         LiveStatus::of(&nodes.collect::<Vec<_>>())
     }
 

@@ -193,10 +193,12 @@ fn problems(evidence: &Evidence, lang: Lang) -> Vec<String> {
 /// The errors without those that a known line of a server or a tool only quotes.
 fn client_errors(mut errors: Vec<Finding>, log: &Report) -> Vec<Finding> {
     errors.retain(|error| {
+        // The log reader keeps only the first line of a kind, and may have cut or hidden its end.
         let is_same = |told: &&logs::Told| {
+            let first_word = told.line.split(' ').next().unwrap_or_default();
             error.proof.iter().any(|it| {
-                it.number == told.number
-                    && it.line.contains(told.line.split(' ').next().unwrap_or_default())
+                it.line.contains(&told.line)
+                    || it.number == told.number && it.line.contains(first_word)
             })
         };
         log.groups.iter().filter(is_same).all(|told| is_client_error(&told.line))

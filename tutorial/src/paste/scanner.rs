@@ -5,7 +5,7 @@
 
 use super::{
     errors::ErrorsParser, evidence::Evidence, info::InfoParser, nodes::NodesParser,
-    replies::RepliesParser, view::NODES_LIMIT,
+    replies::RepliesParser, rules::Finding, view::NODES_LIMIT,
 };
 use crate::logs::{
     Proof,
@@ -61,6 +61,8 @@ struct File {
     nodes: NodesParser,
     replies: RepliesParser,
     info: InfoParser,
+    has_asked_slots: bool,
+    empty_slots: Option<Finding>,
     is_in_crash_report: bool,
     has_log: bool,
     /// Nodes in the files before this one.
@@ -107,7 +109,7 @@ impl Scanner {
         let file = std::mem::take(&mut self.file);
         let (count, evidence) = (file.node_count(), &mut self.evidence);
         evidence.has_log |= file.has_log;
-        evidence.fields.extend(file.info.finish());
+        evidence.fields.extend(file.info.finish().into_iter().chain(file.empty_slots));
         let mut views = file.replies.finish();
         let is_saved_file = file.nodes.is_saved_file;
         evidence.has_saved_file |= is_saved_file;
@@ -155,6 +157,12 @@ impl File {
         let is_below_limit = self.node_count() <= NODES_LIMIT;
         let server = self.prompt.as_deref().unwrap_or(&self.name);
         let place = Place { file: &self.name, number: line.number, server };
+        // An empty reply says something only right behind its command.
+        if self.has_asked_slots && text.starts_with("(empty") && self.empty_slots.is_none() {
+            let (proof, seen_by) = (vec![place.proof(&text)], server.to_owned());
+            self.empty_slots = Some(Finding { proof, seen_by, ..Finding::new("slots.empty") });
+        }
+        self.has_asked_slots = text.ends_with("cluster slots") || text.ends_with("CLUSTER SLOTS");
         self.nodes.keep(line.text, line.number);
         if is_below_limit && !self.nodes.line(&text, place) {
             self.replies.line(&text, line.is_cut, server);
@@ -199,17 +207,17 @@ pub(super) fn quote(text: &str, chars_max: usize) -> String {
     let text = clean(text);
     let text = secrets::hidden(&text).unwrap_or(text);
     // `user:password@host` has no word that announces it. `10.0.0.1:7000@17000` is a node's address.
-    let is_login = |word: &&str| {
-        word.rsplit_once('@')
-            .and_then(|(before, _)| before.rsplit_once(':'))
-            .is_some_and(|(_, secret)| !secret.is_empty() && secret.parse::<u16>().is_err())
-    };
-    let hide = |word: &'_ str| match Some(word).filter(is_login).and_then(|it| it.rsplit_once('@'))
-    {
-        Some((_, host)) => format!("(hidden)@{host}"),
-        None => word.to_owned(),
+    let hide = |word: &str| match word.rsplit_once('@') {
+        Some((login, host)) if login.contains(':') && !is_bus_port(host) => {
+            format!("(hidden)@{host}")
+        }
+        _ => word.to_owned(),
     };
     cut(&text.split(' ').map(hide).collect::<Vec<_>>().join(" "), chars_max)
+}
+
+fn is_bus_port(after_at: &str) -> bool {
+    after_at.split([',', '\'']).next().is_some_and(|port| port.parse::<u16>().is_ok())
 }
 
 fn cut(text: &str, chars_max: usize) -> String {

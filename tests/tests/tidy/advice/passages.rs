@@ -51,7 +51,8 @@ pub fn of(file: &File) -> Vec<Passage> {
         sheet(&file.text)
     } else {
         // In these, the rows without a language are patterns, or plans for the simulator.
-        let has_code = is(&[".txt"]) && is_in(&["tutorial/logs/", "tutorial/situations/"]);
+        let has_code =
+            is(&[".txt"]) && is_in(&["tutorial/logs/", "tutorial/pastes/", "tutorial/situations/"]);
         rows(&file.text, has_code)
     }
 }
