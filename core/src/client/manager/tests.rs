@@ -199,6 +199,7 @@ fn valkey_imports_no_slot_while_its_owner_changes() {
     });
     assert!(good, "{text}");
     let expected = [
+        "7000 SETSLOT 7 STABLE",
         "7001 SETSLOT 7 STABLE",
         "7002 SETSLOT 7 STABLE",
         "7001 DELSLOTS 7",
