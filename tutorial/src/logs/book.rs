@@ -3,14 +3,15 @@
 //! A book is what [`super::source::edition`] has written, made ready for looking up: forms are found by
 //! their first bytes, so a line is held against a few of them, not against a thousand.
 
+use std::collections::BTreeMap;
+
 use super::{
-    Reader, Refusal, Told, Weight,
-    answer::{Case, Cause, Reason},
+    Certainty, Reader, Refusal, Told, Weight,
     clause::Clause,
     form::{Form, Gaps},
     skeleton::{Letters, Skeleton},
-    story::Gravity,
 };
+use crate::Lang;
 
 /// Forms are shelved by so many first bytes.
 const KEY: usize = 4;
@@ -38,6 +39,92 @@ pub(super) struct Found<'a, 't> {
     pub(super) is_telling: bool,
 }
 
+/// Something that happens to servers, and the lines by which it is known.
+#[derive(Debug)]
+pub(super) struct Case<'a> {
+    pub(super) id: &'a str,
+    pub(super) lesson: &'a str,
+    pub(super) gravity: Gravity,
+    pub(super) what: &'a str,
+    /// The first finds the anchor.
+    pub(super) clauses: Vec<Clause<'a>>,
+    pub(super) causes: Vec<Cause<'a>>,
+}
+
+/// How much a case matters; the word behind its lesson.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Gravity {
+    /// It does not pass with time.
+    Lasting,
+    Grave,
+    Lesser,
+    Usual,
+}
+
+/// A reason for a case or a finding, and its remedy.
+#[derive(Debug)]
+pub(super) struct Cause<'a> {
+    pub(super) id: &'a str,
+    pub(super) certainty: Certainty,
+    pub(super) why: &'a str,
+    pub(super) next: &'a str,
+    /// The IDs of the causes that fit.
+    pub(super) candidates: Vec<&'a str>,
+    pub(super) clauses: Vec<Clause<'a>>,
+}
+
+/// What words of the operating system, or names of parts of a server, mean in whatever line they stand.
+#[derive(Debug)]
+pub(super) struct Reason<'a> {
+    pub(super) id: &'a str,
+    pub(super) why: &'a str,
+    pub(super) next: &'a str,
+    /// The words in small letters, with `|` between them.
+    pub(super) signs: &'a str,
+}
+
+/// The words of a finding, a candidate, a piece of advice or a phrase.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Text<'a> {
+    /// The lesson of a finding.
+    pub(super) lesson: &'a str,
+    pub(super) statement: &'a str,
+    pub(super) next: &'a str,
+}
+
+impl<'a> Case<'a> {
+    /// Cases whose ids begin alike are views of one thing.
+    pub(super) fn family(&self) -> &'a str {
+        self.id.split('.').next().unwrap_or_default()
+    }
+}
+
+impl Gravity {
+    pub(super) fn of(word: &str) -> Option<Self> {
+        match word {
+            "lasting" => Some(Self::Lasting),
+            "" => Some(Self::Grave),
+            "lesser" => Some(Self::Lesser),
+            "usual" => Some(Self::Usual),
+            _ => None,
+        }
+    }
+}
+
+impl<'a> Cause<'a> {
+    fn new(id: &'a str, certainty: &str, why: &'a str, next: &'a str, rows: &[&'a str]) -> Self {
+        let certainty = match (id, certainty) {
+            ("not-shown", _) | (_, "undecided") => Certainty::Undecided,
+            (_, "shown") => Certainty::Shown,
+            _ => Certainty::Likely,
+        };
+        let listed = rows.iter().filter_map(|row| row.strip_prefix("candidates "));
+        let candidates = listed.flat_map(|ids| ids.split(' ')).collect();
+        let clauses = rows.iter().copied().filter_map(Clause::read).collect();
+        Self { id, certainty, why, next, candidates, clauses }
+    }
+}
+
 /// All that is known about lines, in one language.
 #[derive(Debug)]
 pub struct Book<'a> {
@@ -51,7 +138,11 @@ pub struct Book<'a> {
     pub(super) cases: Vec<Case<'a>>,
     pub(super) reasons: Vec<Reason<'a>>,
     topics: Vec<Reason<'a>>,
-    phrases: Vec<(&'a str, &'a str)>,
+    /// The causes of findings.
+    causes: BTreeMap<&'a str, Cause<'a>>,
+    /// By their sort and their ID.
+    texts: BTreeMap<(&'a str, &'a str), Text<'a>>,
+    pub(super) lang: Lang,
 }
 
 impl<'a> Book<'a> {
@@ -66,52 +157,63 @@ impl<'a> Book<'a> {
             cases: Vec::new(),
             reasons: Vec::new(),
             topics: Vec::new(),
-            phrases: Vec::new(),
+            causes: BTreeMap::new(),
+            texts: BTreeMap::new(),
+            lang: Lang::default(),
         };
         for line in edition.lines() {
             let mut fields = line.split('\t');
             let mut next = || fields.next().unwrap_or_default();
             let (sort, id) = (next(), next());
-            match sort {
-                "phrase" => book.phrases.push((id, next())),
-                "reason" | "topic" => {
-                    let list = if sort == "reason" { &mut book.reasons } else { &mut book.topics };
-                    list.push(Reason { id, why: next(), next: next(), signs: next() });
-                }
-                "case" => {
-                    let (about, what) = (next(), next());
-                    let (lesson, gravity) = about.split_once(' ').unwrap_or((about, ""));
-                    let gravity = Gravity::of(gravity).unwrap_or(Gravity::Grave);
-                    let clauses = fields.filter_map(Clause::read).collect();
-                    let causes = Vec::new();
-                    book.cases.push(Case { id, lesson, gravity, what, clauses, causes });
-                }
-                "because" => {
-                    let (why, then) = (next(), next());
-                    let clauses = fields.filter_map(Clause::read).collect();
-                    if let Some(case) = book.cases.last_mut() {
-                        case.causes.push(Cause { id, why, next: then, clauses });
-                    }
-                }
-                _ => {
-                    let weight = Weight::of(sort).unwrap_or(Weight::Unknown);
-                    let kind = Kind { weight, id, lesson: next(), rule: next(), words: next() };
-                    for form in fields.map(Form::new) {
-                        if let Some(skeleton) = Skeleton::of(&form)
-                            && let Some(shelf) =
-                                shelf(&skeleton.head).and_then(|at| book.skeletons.get_mut(at))
-                        {
-                            shelf.push((skeleton, book.kinds.len()));
-                        }
-                        let shelf = shelf(form.head).and_then(|at| book.shelves.get_mut(at));
-                        shelf.unwrap_or(&mut book.headless).push((form, book.kinds.len()));
-                    }
-                    book.kinds.push(kind);
-                }
+            if sort == "lang" {
+                book.lang = Lang::of_tag(id).unwrap_or_default();
+            } else if let Some(weight) = Weight::of(sort) {
+                let kind = Kind { weight, id, lesson: next(), rule: next(), words: next() };
+                book.add_kind(kind, fields);
+            } else {
+                let text = Text { lesson: next(), statement: next(), next: next() };
+                book.add_block(sort, id, text, &fields.collect::<Vec<_>>());
             }
         }
         book.cases.sort_by_key(|case| case.gravity);
         book
+    }
+
+    fn add_kind(&mut self, kind: Kind<'a>, forms: impl Iterator<Item = &'a str>) {
+        for form in forms.map(Form::new) {
+            if let Some(skeleton) = Skeleton::of(&form)
+                && let Some(shelf) = shelf(&skeleton.head).and_then(|at| self.skeletons.get_mut(at))
+            {
+                shelf.push((skeleton, self.kinds.len()));
+            }
+            let shelf = shelf(form.head).and_then(|at| self.shelves.get_mut(at));
+            shelf.unwrap_or(&mut self.headless).push((form, self.kinds.len()));
+        }
+        self.kinds.push(kind);
+    }
+
+    fn add_block(&mut self, sort: &'a str, id: &'a str, text: Text<'a>, rows: &[&'a str]) {
+        let Text { lesson: about, statement, next } = text;
+        match sort {
+            "reason" => self.reasons.push(Reason { id, why: statement, next, signs: about }),
+            "topic" => self.topics.push(Reason { id, why: statement, next, signs: about }),
+            "case" => {
+                let (lesson, gravity) = about.split_once(' ').unwrap_or((about, ""));
+                let gravity = Gravity::of(gravity).unwrap_or(Gravity::Grave);
+                let clauses = rows.iter().copied().filter_map(Clause::read).collect();
+                let causes = Vec::new();
+                self.cases.push(Case { id, lesson, gravity, what: statement, clauses, causes });
+            }
+            "because" => {
+                if let Some(case) = self.cases.last_mut() {
+                    case.causes.push(Cause::new(id, about, statement, next, rows));
+                }
+            }
+            "cause" => drop(self.causes.insert(id, Cause::new(id, about, statement, next, rows))),
+            _ => {
+                self.texts.insert((sort, id), text);
+            }
+        }
     }
 
     /// The words for a group of lines.
@@ -125,7 +227,18 @@ impl<'a> Book<'a> {
     /// `also`.
     #[must_use]
     pub fn phrase(&self, name: &str) -> &'a str {
-        self.phrases.iter().find(|(id, _)| *id == name).map_or("", |(_, words)| words)
+        self.text("phrase", name).map_or("", |text| text.statement)
+    }
+
+    /// A block of `tutorial/logs/findings`, or a phrase.
+    pub(super) fn text(&self, sort: &str, id: &str) -> Option<Text<'a>> {
+        let texts: &BTreeMap<(&str, &str), Text<'a>> = &self.texts;
+        texts.get(&(sort, id)).copied()
+    }
+
+    /// The cause of a finding.
+    pub(super) fn cause(&self, id: &str) -> Option<&Cause<'a>> {
+        self.causes.get(id)
     }
 
     /// One sentence: why an input is not read, and what to do.
@@ -134,6 +247,7 @@ impl<'a> Book<'a> {
         self.phrase(match refusal {
             Refusal::TooLarge => "too-large",
             Refusal::Compressed => "compressed",
+            Refusal::NotText => "not-text",
             Refusal::NotALog => "not-a-log",
         })
     }

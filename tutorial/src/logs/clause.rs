@@ -2,11 +2,16 @@
 //!
 //! A clause is one condition, as [`super::source`] describes it: `before failure.failed anyone as down`.
 //! It is held against the events of a log, around the line that the diagnosis begins with: its anchor.
+//! Unless it says so, it takes no evidence from another run of the anchor's server, or from an episode that
+//! had succeeded before the anchor.
 
 use core::net::Ipv4Addr;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Event, form};
+use super::{
+    Event, form,
+    timeline::{Timeline, matches_id},
+};
 
 /// Lines further apart than this belong to different incidents, unless a clause says otherwise.
 const NEAR_S: i64 = 600;
@@ -34,6 +39,17 @@ pub(super) enum Need {
     Ends,
 }
 
+/// Which lines of the anchor's server count as evidence.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Scope {
+    /// Those of the same process, but not of episodes that had succeeded.
+    Current,
+    /// All of the same process.
+    Finished,
+    /// All.
+    Restarts,
+}
+
 /// One condition.
 #[derive(Debug)]
 pub(super) struct Clause<'a> {
@@ -45,6 +61,7 @@ pub(super) struct Clause<'a> {
     anchors: &'a str,
     pub(super) tests: Vec<Test<'a>>,
     pub(super) is_anyone: bool,
+    scope: Scope,
     within_s: Option<i64>,
     /// The least time between it and the anchor.
     pub(super) apart_s: Option<i64>,
@@ -71,22 +88,21 @@ pub(super) struct Test<'a> {
 #[derive(Debug)]
 pub(super) struct Log<'e> {
     pub(super) events: &'e [Event],
+    pub(super) timeline: &'e Timeline<'e>,
     places: BTreeMap<&'e str, Vec<usize>>,
-    /// The numbers of the writers that have no name.
-    pub(super) unnamed: BTreeSet<u32>,
 }
 
 /// The places of the lines that clauses have found, by their labels.
 pub(super) type Bound<'a> = Vec<(&'a str, usize)>;
 
 impl<'e> Log<'e> {
-    pub(super) fn new(events: &'e [Event]) -> Self {
+    pub(super) fn new(timeline: &'e Timeline<'e>) -> Self {
+        let events = timeline.events;
         let mut places: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
         for (place, event) in events.iter().enumerate() {
             places.entry(&event.id).or_default().push(place);
         }
-        let unnamed = events.iter().filter(|it| it.who.is_empty() && it.writer > 0);
-        Self { events, places, unnamed: unnamed.map(|it| it.writer).collect() }
+        Self { events, timeline, places }
     }
 
     /// The line with this label.
@@ -126,6 +142,7 @@ impl<'a> Clause<'a> {
             anchors: "*",
             tests,
             is_anyone: false,
+            scope: Scope::Current,
             within_s,
             apart_s: None,
             above: None,
@@ -137,6 +154,8 @@ impl<'a> Clause<'a> {
         for word in words {
             match word.split_once(['=', '~']) {
                 None if word == "anyone" => clause.is_anyone = true,
+                None if word == "finished" => clause.scope = Scope::Finished,
+                None if word == "restarts" => clause.scope = Scope::Restarts,
                 None if word == "ever" => clause.within_s = None,
                 None => return None,
                 Some(("within", seconds)) => clause.within_s = Some(seconds.parse().ok()?),
@@ -158,7 +177,7 @@ impl<'a> Clause<'a> {
     }
 
     pub(super) fn names(&self, id: &str) -> bool {
-        self.ids.iter().any(|own| stands_for(own, id))
+        self.ids.iter().any(|own| matches_id(own, id))
     }
 
     /// The places of all lines of its ids that pass its tests, in the order of time.
@@ -172,7 +191,7 @@ impl<'a> Clause<'a> {
 
     /// The lines that it finds around an anchor, the nearest first; none if they are too few.
     pub(super) fn found(&self, log: &Log<'_>, anchor: usize, bound: &Bound<'_>) -> Vec<usize> {
-        let is_meant = |it: &&Event| self.anchors.split('|').any(|own| stands_for(own, &it.id));
+        let is_meant = |it: &&Event| self.anchors.split('|').any(|own| matches_id(own, &it.id));
         let Some(first) = log.events.get(anchor).filter(is_meant) else { return Vec::new() };
         if self.side == Side::Here {
             let is_it = self.names(&first.id) && self.passes(first, log, bound);
@@ -189,7 +208,12 @@ impl<'a> Clause<'a> {
             let apart = event.time_ms.zip(first.time_ms).map(|(a, b)| (a - b).abs() / 1000);
             let is_near = apart.zip(self.within_s).is_none_or(|(apart, limit)| apart <= limit);
             let is_far = self.apart_s.is_none_or(|least| apart.is_some_and(|apart| apart >= least));
-            is_on_side && is_near && is_far && (self.is_anyone || are_of_one(event, first))
+            let is_by = self.is_anyone || are_of_one(event, first);
+            is_on_side
+                && is_near
+                && is_far
+                && is_by
+                && self.is_in_scope(log.timeline, place, anchor)
         });
         places.sort_by_key(|place| place.abs_diff(anchor));
         let events = || places.iter().filter_map(|&place| log.events.get(place));
@@ -197,6 +221,18 @@ impl<'a> Clause<'a> {
             && events().map(speaker).collect::<BTreeSet<_>>().len() >= self.servers
             && events().map(subject).collect::<BTreeSet<_>>().len() >= self.subjects;
         if is_enough { places } else { Vec::new() }
+    }
+
+    /// What ends trouble or rules a diagnosis out may come after a restart.
+    fn is_in_scope(&self, timeline: &Timeline<'_>, line: usize, anchor: usize) -> bool {
+        let is_other_run = timeline.server(line) == timeline.server(anchor)
+            && !timeline.are_of_one_process(line, anchor);
+        match (self.need, self.scope) {
+            (_, Scope::Restarts) => true,
+            (Need::MustNot | Need::Ends, _) if self.side == Side::After => true,
+            (Need::MustNot | Need::Ends, _) | (_, Scope::Finished) => !is_other_run,
+            (_, Scope::Current) => !is_other_run && !timeline.had_finished(line, anchor),
+        }
     }
 
     fn passes(&self, event: &Event, log: &Log<'_>, bound: &Bound<'_>) -> bool {
@@ -234,11 +270,6 @@ impl<'a> Clause<'a> {
             holds != test.is_negated
         })
     }
-}
-
-/// Whether `pattern`, an id or the beginning of ids with a `*`, means this one.
-fn stands_for(pattern: &str, id: &str) -> bool {
-    pattern.strip_suffix('*').map_or(pattern == id, |head| id.starts_with(head))
 }
 
 /// Whether `ip:port` is on the internet, rather than in somebody's own network.

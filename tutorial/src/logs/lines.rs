@@ -4,11 +4,17 @@
 //! line ends with LF, CR or both. Zero bytes are dropped: they are holes that a rotation left, or ASCII in
 //! UTF-16 that was appended to another file. Where the pieces were cut makes no difference.
 
+use super::Refusal;
+
 /// Of a longer line only so much is read. Servers cut their own lines at 1 KB; this leaves room for a few
 /// hundred of them whose line ends were lost.
 const LINE_BYTES: usize = 64 * 1024;
 /// So many bytes tell the encoding, also behind a title in Chinese.
 const SNIFFED: usize = 256;
+/// Binary data has a control character in about every tenth byte. Text with more than one in so many is none.
+const CONTROL_RATIO: usize = 25;
+/// So many are forgiven: a log may quote a client's bytes, or have a damaged block.
+const CONTROL_MIN: usize = 64;
 /// How archives begin: gzip, zip, xz, zstd, bzip2.
 const ARCHIVES: [&[u8]; 5] =
     [b"\x1f\x8b", b"PK\x03\x04", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd", b"BZh9"];
@@ -42,11 +48,17 @@ pub(crate) struct Lines {
     ended: u64,
     is_after_cr: bool,
     is_skipping: bool,
+    /// How many bytes were decoded, and how many of them no text has.
+    bytes: usize,
+    controls: usize,
+    is_binary: bool,
 }
 
 impl Lines {
-    pub(super) fn is_archive(&self) -> bool {
-        self.encoding == Encoding::Archive
+    /// Why reading on is useless, if it is.
+    pub(super) fn refusal(&self) -> Option<Refusal> {
+        let compressed = (self.encoding == Encoding::Archive).then_some(Refusal::Compressed);
+        compressed.or(self.is_binary.then_some(Refusal::NotText))
     }
 
     pub(crate) fn feed(&mut self, bytes: &[u8], each: &mut dyn FnMut(Line<'_>)) {
@@ -82,11 +94,17 @@ impl Lines {
     }
 
     fn split(&mut self, mut bytes: &[u8], each: &mut dyn FnMut(Line<'_>)) {
-        while !bytes.is_empty() {
+        while !bytes.is_empty() && !self.is_binary {
             let mut end = 0;
             while end < bytes.len() && !matches!(bytes[end], b'\n' | b'\r' | 0) {
+                if matches!(bytes[end], 1..=6 | 14..=26 | 28..=31) {
+                    self.controls += 1;
+                    self.is_binary |=
+                        self.controls > CONTROL_MIN.max((self.bytes + end) / CONTROL_RATIO);
+                }
                 end += 1;
             }
+            self.bytes += end;
             let (piece, rest) = bytes.split_at(end);
             self.is_after_cr &= piece.is_empty();
             if !self.is_skipping {

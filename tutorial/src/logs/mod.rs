@@ -18,7 +18,9 @@
 //!
 //! Bytes become `lines`; a line is made `clean`; its `frame` is taken off, which tells the `time` and the
 //! `speaker`; `secrets` are hidden; the rest is looked up (`book`, `form`, `skeleton`) and counted (`tally`,
-//! `writers`). At the end each `answer` is found, by the `clause`s of the diagnoses, and one is the `story`.
+//! `writers`). At the end the lines become each server's `timeline`. The `findings` about that, and the `rules`
+//! with their `clause`s, give each `answer`; `status`, `outage` and `summary` say the rest, and `render` has what
+//! they share.
 //!
 //! Nothing here knows a screen. Whatever a log holds costs time in proportion to its length, and no more
 //! memory than the limits in `lines` and `tally` allow.
@@ -28,18 +30,24 @@ mod book;
 mod clause;
 pub(crate) mod clean;
 mod fields;
+mod findings;
 mod form;
 pub(crate) mod frame;
 pub(crate) mod lines;
+mod outage;
 mod reader;
+mod render;
 mod report;
+mod rules;
 pub(crate) mod secrets;
 mod skeleton;
 pub mod source;
 mod speaker;
-mod story;
+mod status;
+mod summary;
 mod tally;
 mod time;
+mod timeline;
 mod writers;
 
 pub use book::Book;

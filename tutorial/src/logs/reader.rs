@@ -10,12 +10,17 @@ use super::{
     book::Found,
     clean::clean,
     fields,
+    findings::Analysis,
     frame::{self, Framed},
     lines::{Line, Lines},
+    outage,
+    render::Renderer,
     secrets,
     speaker::{self, Heading},
+    status, summary,
     tally::{self, Said, Tally},
     time,
+    timeline::Timeline,
 };
 
 /// The most that is read, of all files together. More would take minutes, and the hour around the trouble
@@ -127,14 +132,25 @@ impl<'b> Reader<'b> {
     pub fn finish(mut self) -> Report {
         self.end_file();
         let alarm = self.sorter.tally.alarm();
-        let mut report = self.sorter.tally.report();
+        let report = self.sorter.tally.report();
         let is_foreign = report.lines > 0 && !self.sorter.has_server;
         if let Some(refusal) = self.refusal.or(is_foreign.then_some(Refusal::NotALog)) {
             return Report { refusal: Some(refusal), ..Report::default() };
         }
-        let mut answers = answer::find(self.sorter.book, &report, alarm.as_ref()).into_iter();
-        (report.answer, report.also) = (answers.next(), answers.collect());
-        report
+        let timeline = Timeline::new(&report.events);
+        let renderer = Renderer::new(self.sorter.book, &timeline);
+        let analysis = Analysis::new(&renderer);
+        let mut answers = answer::find(&renderer, &analysis, &report, alarm.as_ref()).into_iter();
+        let status = (report.lines > 0).then(|| status::at_the_end(&renderer, &analysis));
+        let (outage, timeline) = (outage::longest(&renderer, &analysis), summary::of(&renderer));
+        Report {
+            status,
+            outage,
+            timeline,
+            answer: answers.next(),
+            also: answers.collect(),
+            ..report
+        }
     }
 
     /// The list alone, of any text.
@@ -148,7 +164,7 @@ impl<'b> Reader<'b> {
     fn read(&mut self, bytes: &[u8]) -> Result<(), Refusal> {
         if self.refusal.is_none() {
             self.lines.feed(bytes, &mut |line| self.sorter.line(line));
-            self.refusal = self.lines.is_archive().then_some(Refusal::Compressed);
+            self.refusal = self.lines.refusal();
         }
         self.refusal.map_or(Ok(()), Err)
     }
@@ -156,7 +172,7 @@ impl<'b> Reader<'b> {
     fn end_file(&mut self) {
         self.lines.finish(&mut |line| self.sorter.line(line));
         self.sorter.flush();
-        self.refusal = self.refusal.or(self.lines.is_archive().then_some(Refusal::Compressed));
+        self.refusal = self.refusal.or(self.lines.refusal());
     }
 }
 

@@ -53,7 +53,10 @@ pub enum Refusal {
     /// It is an archive.
     #[error("the log is compressed")]
     Compressed,
-    /// No line of a server is in it: a novel, a picture, the log of another program.
+    /// It is a picture, a snapshot or other binary data.
+    #[error("this is not text")]
+    NotText,
+    /// No line of a server is in it: a novel, or the log of another program.
     #[error("this is not the log of a server")]
     NotALog,
 }
@@ -170,6 +173,8 @@ pub struct Event {
     /// What stands in the gaps of its form, by their names. Node IDs are whole, and newer servers put a
     /// name or an address behind them: `1f1f…1f (10.0.0.1:7000)`.
     pub values: Vec<(String, String)>,
+    /// Whether earlier lines of its kind, by the same server, were left out just before it.
+    pub is_after_gap: bool,
 }
 
 impl Event {

@@ -25,7 +25,7 @@
 //! case failover.won 09
 //!   see election.won
 //!   what en {I} became a master.
-//! because manual
+//! because manual shown
 //!   before manual.asked.* within=60
 //!   why en Somebody asked for it.
 //!   do en Nothing.
@@ -37,6 +37,11 @@
 //! only if the log has no error. A word behind the lesson says that a case matters more than others
 //! (`lasting`), or less (`lesser`, then `usual`).
 //!
+//! A cause is presented as likely, unless the word behind its id says that its lines prove it (`shown`) or leave
+//! it open (`undecided`, as `not-shown` always does). A row `candidates a b` lists causes that fit, each a block
+//! `candidate` with `why` and, as `do`, the check that tells it from the others. A `do` that can cost data names
+//! its procedure as `[repair:ID]`.
+//!
 //! | clause | holds if |
 //! | --- | --- |
 //! | `is IDS` | the anchor is such a line |
@@ -47,7 +52,8 @@
 //!
 //! Behind the ids may stand `anyone` (any server), `within=SECONDS` or `ever`, `apart=SECONDS` (at least), `times=N`,
 //! `servers=N` (that write), `subjects=N` (that are the `who` of the lines), `above=LABEL` (higher up in the text
-//! than that line), `for=IDS` (only around such an anchor), tests, and last `as LABEL`. A test is of a gap, of the
+//! than that line), `for=IDS` (only around such an anchor), `finished` (also lines of a sync, election, save or
+//! migration that had succeeded before the anchor), `restarts` (those, and lines of the server's other runs), tests, and last `as LABEL`. A test is of a gap, of the
 //! `line`, the `role` or the `process`:
 //! `why~refused|no_route` in small letters, `addr~^:` for its beginning, `addr~@public` for an address on the
 //! internet, `n~@huge` for a terabyte, `who=own.who`, `who=.who` for the anchor's, `!~`, `!=`.
@@ -60,6 +66,12 @@
 //! operating system mean in any line. It explains an error that no case covers, known or not, and adds its
 //! `why` to causes called `system` or `said`, which only quote. If the anchor has one, it replaces a cause
 //! called `not-shown`. A `topic` is written alike, and helps with an error that has neither case nor reason.
+//!
+//! # Findings
+//!
+//! What takes several servers or several runs of one to see is decided in code, on the timeline.
+//! `tutorial/logs/findings` has its words: `finding ID LESSON` with `what`, `cause ID CERTAINTY` with `why` and
+//! perhaps `do` and `candidates`, and `advice ID` with `do`. Lines that a finding explains begin no case.
 
 use super::Weight;
 
@@ -80,7 +92,12 @@ const SOURCES: [&str; 12] = [
 ];
 
 /// A server that does not run comes before data at risk, and that before who is the master.
-const ANSWERS: [&str; 13] = [
+const ANSWERS: [&str; 18] = [
+    include_str!("../../logs/findings/findings.txt"),
+    include_str!("../../logs/findings/causes.txt"),
+    include_str!("../../logs/findings/candidates.txt"),
+    include_str!("../../logs/findings/advice.txt"),
+    include_str!("../../logs/findings/summary.txt"),
     include_str!("../../logs/answers/phrases.txt"),
     include_str!("../../logs/answers/reasons.txt"),
     include_str!("../../logs/answers/topics.txt"),
@@ -148,12 +165,13 @@ fn entry(paragraph: &'static str) -> Entry {
     entry
 }
 
-/// A case, a cause, a reason or a phrase, as it is written down.
+/// A case, a finding, a cause, a reason or a phrase, as it is written down.
 #[derive(Debug, Default)]
 pub(super) struct Block {
     pub(super) sort: &'static str,
     pub(super) id: &'static str,
-    pub(super) lesson: &'static str,
+    /// The rest of its first line.
+    pub(super) about: &'static str,
     pub(super) clauses: Vec<&'static str>,
     /// Which sentence, in which language, and its words.
     pub(super) words: Vec<(&'static str, &'static str, &'static str)>,
@@ -167,7 +185,7 @@ pub(super) fn blocks() -> Vec<Block> {
         let [first, second, rest] = [(); 3].map(|()| words.next().unwrap_or_default());
         match blocks.last_mut().filter(|_| line.starts_with(' ')) {
             None => {
-                blocks.push(Block { sort: first, id: second, lesson: rest, ..Block::default() });
+                blocks.push(Block { sort: first, id: second, about: rest, ..Block::default() });
             }
             Some(block) if matches!(first, "what" | "why" | "do" | "say") => {
                 block.words.push((first, second, rest));
@@ -181,7 +199,7 @@ pub(super) fn blocks() -> Vec<Block> {
 /// Everything in one language, for [`super::Book::read`]: an entry a line, its fields separated by tabs.
 #[must_use]
 pub fn edition(lang: &str) -> String {
-    let mut text = String::new();
+    let mut text = format!("lang\t{lang}\n");
     for Entry { forms, weight, lesson, rule, id, words } in entries() {
         let mut fields: Vec<String> =
             [weight, id, lesson, rule, said(&words, lang)].map(String::from).into();
@@ -189,18 +207,14 @@ pub fn edition(lang: &str) -> String {
         text.push_str(&fields.join("\t"));
         text.push('\n');
     }
-    for Block { sort, id, lesson, clauses, words } in blocks() {
+    for Block { sort, id, about, clauses, words } in blocks() {
         let part = |name: &str| {
             let of_part = words.iter().filter(|(part, ..)| *part == name);
             said(&of_part.map(|&(_, lang, words)| (lang, words)).collect::<Vec<_>>(), lang)
         };
-        let sentences = match sort {
-            "case" => [lesson.trim_start_matches('-'), part("what")],
-            "because" | "reason" | "topic" => [part("why"), part("do")],
-            _ => [part("say"), ""],
-        };
-        let clauses = if matches!(sort, "reason" | "topic") { vec![lesson] } else { clauses };
-        text.push_str(&[&[sort, id][..], &sentences, &clauses].concat().join("\t"));
+        let statement = [part("what"), part("why"), part("say")].concat();
+        let fields = [sort, id, about.trim_start_matches('-'), &statement, part("do")];
+        text.push_str(&[&fields[..], &clauses].concat().join("\t"));
         text.push('\n');
     }
     text

@@ -1,7 +1,7 @@
 //! What is kept of lines that have been read?
 //!
 //! Little, and never more than the limits here allow: each message once with its count, and of each id and
-//! server the first and the last few lines. How trouble began and how it ended is in those; the thousand
+//! server the first few and the latest lines. How trouble began and how it ended is in those; the thousand
 //! repeats in between say nothing new.
 
 use std::collections::{BTreeMap, VecDeque};
@@ -27,8 +27,9 @@ const UNKNOWN: usize = 200;
 const SERVERS: usize = 256;
 /// Pairs of id and server that have events of their own; further servers share theirs.
 const TRACKS: usize = 1000;
-/// Events that are kept at each end of a track.
-const ENDS: usize = 10;
+/// Events that are kept at the beginning of a track, and at its end.
+const FIRST_EVENTS: usize = 10;
+const LAST_EVENTS: usize = 200;
 /// Words by which a line that is not known sounds like a failure.
 const ALARMS: [&str; 23] = [
     "abort",
@@ -234,12 +235,14 @@ impl Tally {
             number: said.number,
             line: clipped(&said.text, LINE_BYTES),
             values: values.collect(),
+            is_after_gap: false,
         };
         let has_room = self.tracks.len() < TRACKS || self.tracks.contains_key(&(found.place, by));
         let track =
             self.tracks.entry((found.place, if has_room { by } else { (SERVERS, 0) })).or_default();
-        if track.len() >= 2 * ENDS {
-            track.remove(ENDS);
+        if track.len() >= FIRST_EVENTS + LAST_EVENTS {
+            track.remove(FIRST_EVENTS);
+            track[FIRST_EVENTS].2.is_after_gap = true;
             self.report.events_left_out += 1;
         }
         track.push_back((self.latest_ms, self.report.lines, event));

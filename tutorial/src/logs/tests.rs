@@ -68,30 +68,39 @@ fn diagnoses_are_complete_in_both_languages() {
     let blocks = source::blocks();
     for (at, block) in blocks.iter().enumerate() {
         let parts: &[&str] = match block.sort {
-            "case" => &["what"],
-            "because" | "reason" | "topic" => &["why", "do"],
+            "case" | "finding" => &["what"],
+            "because" | "reason" | "topic" | "candidate" => &["why", "do"],
+            "cause" if block.words.len() > 2 => &["why", "do"],
+            "cause" => &["why"],
+            "advice" => &["do"],
             "phrase" => &["say"],
             other => panic!("`{other}` begins no block"),
         };
-        let (_, gravity) = block.lesson.split_once(' ').unwrap_or_default();
-        assert!(block.sort != "case" || story::Gravity::of(gravity).is_some(), "{block:?}");
+        let (_, gravity) = block.about.split_once(' ').unwrap_or_default();
+        assert!(block.sort != "case" || book::Gravity::of(gravity).is_some(), "{block:?}");
         for part in parts {
             let of = |lang| {
                 block.words.iter().find(|it| (it.0, it.1) == (*part, lang)).map(|it| gaps(it.2))
             };
             assert!(of("en").is_some() && of("en") == of("zh"), "{block:?}");
         }
-        for text in &block.clauses {
+        let is_cause = matches!(block.sort, "because" | "cause") && block.id != "not-shown";
+        assert!(!is_cause || ["shown", "likely", "undecided"].contains(&block.about), "{block:?}");
+        let (lists, clauses): (Vec<&str>, Vec<&str>) =
+            block.clauses.iter().partition(|row| row.starts_with("candidates "));
+        for id in lists.iter().flat_map(|row| row.split(' ').skip(1)) {
+            let is_it = |other: &source::Block| (other.sort, other.id) == ("candidate", id);
+            assert!(blocks.iter().any(is_it), "no candidate is called `{id}`");
+        }
+        for text in &clauses {
             let clause = Clause::read(text).unwrap_or_else(|| panic!("`{text}` is no clause"));
             for own in &clause.ids {
-                let names = |id: &&str| {
-                    own.strip_suffix('*').map_or(own == id, |head| id.starts_with(head))
-                };
+                let names = |id: &&str| timeline::matches_id(own, id);
                 assert!(ids.iter().any(names), "no line is called `{own}`");
             }
         }
         let is_last = blocks.get(at + 1).is_none_or(|next| next.sort != "because");
-        let always_holds = block.clauses.iter().all(|clause| clause.starts_with("show-"));
+        let always_holds = clauses.iter().all(|clause| clause.starts_with("show-"));
         assert!(block.sort != "because" || !is_last || always_holds, "{block:?} may not hold");
     }
 }

@@ -9,7 +9,7 @@ use super::tally::Said;
 /// Lines of one process come out of order by less than this.
 const JITTER_MS: i64 = 2000;
 /// Containers count their processes from 1, so numbers below this repeat from server to server.
-const COMMON_PIDS: u32 = 100;
+pub(super) const COMMON_PIDS: u32 = 100;
 /// Processes that are remembered under one name.
 const PROCESSES: usize = 64;
 /// How the ids of lines begin that a process writes while it starts.
@@ -54,7 +54,7 @@ impl Writers {
         }
         let Some((known, pid)) = self.names.get_mut(name).zip(said.pid) else { return 0 };
         let is_sentinel = match said.role {
-            Some('C') if id != "server.starting" => {
+            Some('C') if !STARTS.iter().any(|start| id.starts_with(start)) => {
                 let parent = known.iter().rfind(|it| !it.is_sentinel);
                 return parent.filter(|it| !it.is_past(ms)).map_or(0, |it| it.writer);
             }

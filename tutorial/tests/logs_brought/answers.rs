@@ -9,13 +9,18 @@ const SAMPLES: [(&str, &str, &[&str], &str); 15] = [
     ("l01", "serving.down/not-shown", &["redis-1 stopped serving clients"], "redis-1 -"),
     ("l02", "serving.down/not-shown", &["host1 stopped serving clients"], "[88]"),
     ("l03", "serving.down/rejected", &["NOAUTH", "masterauth"], "2025"),
-    ("l04", "failover.several/not-shown", &["redis-4 and redis-5 became masters."], "redis-1"),
+    ("l04", "failover.several/no-trigger", &["redis-4 and redis-5 became masters."], "redis-1"),
     ("l05", "failover.voted/not-shown", &["In election 7 it has"], "stdout"),
     ("l06", "failover.begun/not-shown", &["has begun an election", ": 16."], "I0521"),
     ("l07", "quiet.cluster/done", &["this server answers clients"], "\\"),
     ("l08", "serving.down/not-shown", &["stopped serving clients"], "\u{feff}"),
     ("l09", "failover.asked/manual", &["Somebody asked for the change"], "replica is down"),
-    ("l10", "watch.not-elected/ghosts", &["SENTINEL RESET shop", "its own attempt"], "too many"),
+    (
+        "l10",
+        "watch.not-elected/ghosts",
+        &["SENTINEL SENTINELS shop", "its own attempt"],
+        "too many",
+    ),
     ("l11", "start.nodes-conf/line", &["rejected the message", "connected 0-5460"], "newer one"),
     ("l12", "save.failing/not-shown", &["NOAUTH", "LOADING", "could not load it"], "took over"),
     ("l13", "slots/permission", &["not allowed to run select"], "copy everything"),
@@ -142,12 +147,10 @@ fn files_are_servers_whose_lines_are_put_in_the_order_of_time() {
     ];
     assert_eq!(events, expected);
     let answer = report.answer.clone().unwrap();
-    assert!(answer.why.text.starts_with("a had been told to shut down"), "{answer:?}");
-    assert!(answer.why.text.ends_with("no answer from a."), "{answer:?}");
-    assert_eq!(
-        answer.why.proof.iter().map(|it| (&*it.who, it.number)).collect::<Vec<_>>(),
-        [("a", 2), ("b", 1)]
-    );
+    assert_eq!(answer.what.text, "The master a stopped answering, and b took over.");
+    assert!(answer.why.text.starts_with("a was told to shut down"), "{answer:?}");
+    let quoted = answer.what.proof.iter().chain(&answer.why.proof).map(|it| (&*it.who, it.number));
+    assert_eq!(quoted.collect::<Vec<_>>(), [("b", 1), ("b", 2), ("a", 2)]);
     assert_eq!(postcard::from_bytes(&postcard::to_allocvec(&report).unwrap()), Ok(report));
 }
 

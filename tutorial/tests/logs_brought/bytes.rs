@@ -65,7 +65,7 @@ fn what_is_not_a_log_is_refused_before_its_end() {
     let picture: Vec<u8> = (0..9000).map(|_| u8::try_from(dice.below(256)).unwrap()).collect();
     let inputs: [(&[u8], _); 4] = [
         (novel.as_bytes(), Refusal::NotALog),
-        (&picture, Refusal::NotALog),
+        (&picture, Refusal::NotText),
         (&[0; 512], Refusal::NotALog),
         (b"\x1f\x8b\x08 packed", Refusal::Compressed),
     ];
@@ -75,6 +75,10 @@ fn what_is_not_a_log_is_refused_before_its_end() {
         assert_eq!((fed, reader.finish().refusal), (Err(refusal), Some(refusal)));
         assert!(!BOOK.refusal(refusal).is_empty());
     }
+    // Among random bytes, some line always looks like a server's.
+    let mut reader = Reader::new(&BOOK);
+    let noise = [format!("{STAMP} Cluster state changed: ok\n").as_bytes(), &picture].concat();
+    assert_eq!(reader.feed(&noise), Err(Refusal::NotText));
     assert_eq!(read(novel).refusal, Some(Refusal::NotALog));
     assert_eq!(read("").refusal, None);
 }

@@ -1,17 +1,20 @@
 //! Logs as people bring them: in frames, saved again, huge, or not logs at all.
 //!
 //! The files beside this one are made up, each after a kind of log that was once misread (`l…`), or were
-//! printed by two real servers while slots moved between them (`m…`).
+//! printed by two real servers while slots moved between them (`m…`). Those called `u…` once got
+//! a cause that their lines do not prove.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "this file is a test")]
 
 mod answers;
 mod bytes;
 mod excerpts;
+mod findings;
 mod frames;
 mod kinds;
 mod moves;
 mod stories;
+mod unproven;
 
 use std::sync::LazyLock;
 

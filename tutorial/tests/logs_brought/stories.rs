@@ -71,14 +71,17 @@ fn a_nuisance_comes_before_what_happens_to_every_server() {
 fn old_trouble_gives_way_to_new_trouble_but_not_to_its_consequence() {
     let refused = "Error condition on socket for SYNC: Connection refused";
     let first = |began: &str| {
-        let lines =
-            [("1:S", "03:00:00", WON), ("1:S", began, refused), ("1:S", "10:00:00", refused)];
+        let lines = [
+            ("1:S", "03:00:00", SAVE_FAILED),
+            ("1:S", began, refused),
+            ("1:S", "10:00:00", refused),
+        ];
         answer_id(&read(log(&lines))).to_owned()
     };
     assert_eq!(first("09:59:00"), "copy.unreachable/refused");
-    assert_eq!(first("03:00:05"), "failover.won/not-shown");
-    let two_clocks = [("410:S", "03:00:00", WON), ("520:S", "11:00:00", refused)];
-    assert_eq!(answer_id(&read(log(&two_clocks))), "failover.won/not-shown");
+    assert_eq!(first("03:00:05"), "save.failing/not-shown");
+    let two_clocks = [("410:S", "03:00:00", SAVE_FAILED), ("520:S", "11:00:00", refused)];
+    assert_eq!(answer_id(&read(log(&two_clocks))), "save.failing/not-shown");
 }
 
 #[test]
@@ -130,7 +133,7 @@ fn servers_that_fail_together_are_one_event_and_one_that_fails_twice_is_not() {
         let report = read(log(&[("1:M", "10:00:00", &failed("a")), ("1:M", at, &failed(second))]));
         report.answer.unwrap().what.text
     };
-    assert!(first("b", "10:00:01").starts_with("aaaaaaaa and bbbbbbbb were declared down"));
+    assert!(first("b", "10:00:01").starts_with("aaaaaaaa and bbbbbbbb went away together"));
     assert!(first("a", "10:00:01").starts_with("The cluster considers aaaaaaaa down"));
     assert!(first("b", "10:05:00").starts_with("The cluster considers bbbbbbbb down"));
 }

@@ -1,0 +1,199 @@
+//! Each finding and each cause is the answer to a log that shows it. The logs are in `findings.txt`.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use slotscope_tutorial::logs::{Book, Reader, Report, source};
+
+use super::BOOK;
+
+const SCENARIOS: &str = include_str!("findings.txt");
+
+/// Rows that stand for several.
+const PRELUDES: [(&str, &str); 3] = [
+    (
+        "cluster",
+        "a M 0 start loaded aof\nb M 0 start loaded aof\nc M 0 start loaded aof\nd M 0 start loaded aof\n\
+         a M 1 ok\nb M 1 ok\nc M 1 ok\nd S 1 ok\na M 2 serves d\nd S 2 copies a 9",
+    ),
+    (
+        "restarted",
+        "a M 100 start loaded aof\nb M 100 start loaded aof\nd M 100 start loaded aof\nd S 100 ok\n\
+         a M 102 ok\nb M 102 ok\na M 105 down\nb M 105 down",
+    ),
+    ("looping", "cluster\nd S 100 breaks a\nd S 110 breaks a\nd S 120 breaks a"),
+];
+
+/// The lines that an abbreviation stands for.
+fn expand(server: &str, second: u32, text: &str) -> String {
+    let words: Vec<&str> = text.splitn(3, ' ').collect();
+    // Each sync has a replication ID of its own.
+    let history = format!("{second:040}");
+    let connects = |to: &str| format!("Connecting to MASTER 10.0.0.{to}:6379");
+    let starting = "oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo";
+    match words[..] {
+        ["start", identity, data] => {
+            let identity = match identity {
+                "new" => format!("No cluster configuration found, I'm {}", "0".repeat(40)),
+                _ => format!("Node configuration loaded, I'm @{server}"),
+            };
+            let data = match data {
+                "aof" => "DB loaded from append only file: 0.1 seconds\n",
+                "snapshot" => "DB loaded from disk: 0.1 seconds\n",
+                _ => "",
+            };
+            let address = if second == 0 {
+                format!("\nIP address for this node updated to 10.0.0.{server}")
+            } else {
+                String::new()
+            };
+            format!(
+                "{starting}\n{identity}\nRunning mode=cluster, port=6379.\nServer initialized\n{data}Ready to accept connections{address}"
+            )
+        }
+        ["fails", ..] => format!("{starting}\n{}", &text["fails ".len()..]),
+        ["stop"] => "User requested shutdown...\nRedis is now ready to exit, bye bye...".into(),
+        ["ok"] => "Cluster state changed: ok".into(),
+        ["down"] => "Cluster state changed: fail".into(),
+        ["won"] => "Failover election won: I'm the new master.".into(),
+        ["fail", who] => {
+            format!("Marking node @{who} as failing (quorum reached).\nCluster state changed: fail")
+        }
+        ["clear", who] => format!("Clear FAIL state for node @{who}: replica is reachable again."),
+        ["yields", who] => {
+            format!("Configuration change detected. Reconfiguring myself as a replica of @{who}")
+        }
+        ["refused", to] => format!(
+            "Connection with master lost.\n{}\nError condition on socket for SYNC: Connection refused",
+            connects(to)
+        ),
+        ["resumes", to] => {
+            format!("{}\nSuccessful partial resynchronization with master.", connects(to))
+        }
+        ["breaks", to] => format!(
+            "{}\nFull resync from master: {history}:0\nI/O error trying to sync with MASTER: connection lost",
+            connects(to)
+        ),
+        ["copies", to, keys] => format!(
+            "{}\nTrying a partial resynchronization (request 1:500).\nFull resync from master: {history}:0\n\
+             Done loading RDB, keys loaded: {keys}, keys expired: 0.\nMASTER <-> REPLICA sync: Finished with success",
+            connects(to)
+        ),
+        ["serves", to] => format!(
+            "Replica 10.0.0.{to}:6379 asks for synchronization\n\
+             Replication backlog created, my new replication IDs are '{history}' and '0'\n\
+             Synchronization with replica 10.0.0.{to}:6379 succeeded"
+        ),
+        _ => text.into(),
+    }
+}
+
+fn rows(text: &'static str) -> Vec<&'static str> {
+    let with_preludes =
+        |row| PRELUDES.iter().find(|it| it.0 == row).map_or_else(|| vec![row], |it| rows(it.1));
+    text.lines().filter(|row| !row.is_empty()).flat_map(with_preludes).collect()
+}
+
+/// Each row is a little later than the one before, and every process is number 1, as in containers.
+fn report(book: &Book<'_>, text: &'static str) -> Report {
+    let mut logs: BTreeMap<&str, Vec<(u32, String)>> = BTreeMap::new();
+    for (order, row) in rows(text).into_iter().enumerate() {
+        let [server, role, second, text] = row.splitn(4, ' ').collect::<Vec<_>>()[..] else {
+            panic!("`{row}` is no row");
+        };
+        let second: u32 = second.parse().unwrap();
+        let mut lines = expand(server, second, text);
+        for (name, digit) in "abcdexy".chars().zip("abcde12".chars()) {
+            lines = lines.replace(&format!("@{name}"), &digit.to_string().repeat(40));
+        }
+        let stamp =
+            format!("1:{role} 21 May 2025 10:{:02}:{:02}.{order:03} #", second / 60, second % 60);
+        logs.entry(server)
+            .or_default()
+            .extend(lines.lines().map(|line| (second, format!("{stamp} {line}\n"))));
+    }
+    let mut reader = Reader::new(book);
+    for (server, mut lines) in logs {
+        lines.sort_by_key(|(second, _)| *second);
+        reader.begin(server);
+        lines.iter().for_each(|(_, line)| reader.feed(line.as_bytes()).unwrap());
+    }
+    reader.finish()
+}
+
+fn scenarios() -> impl Iterator<Item = (&'static str, &'static str)> {
+    SCENARIOS.split("\n== ").skip(1).map(|scenario| scenario.split_once('\n').unwrap())
+}
+
+#[test]
+fn each_log_gets_its_finding_its_state_and_its_outage() {
+    let mut wrong = Vec::new();
+    for (expected, rows) in scenarios() {
+        let report = report(&BOOK, rows);
+        assert_eq!(report.unknown, [], "{expected}");
+        let mut words = expected.splitn(3, ' ');
+        let (id, state, outage) = (words.next().unwrap(), words.next().unwrap(), words.next());
+        // A crash, a failed start or a failed save is told first, with its details.
+        let mut answers = report.answer.iter().chain(&report.also).map(|it| it.id.as_str());
+        let first =
+            answers.find(|id| !["crash.", "start.", "save."].iter().any(|it| id.starts_with(it)));
+        let found_state = format!("{:?}", report.status.unwrap().state);
+        let found_outage = report.outage.map(|it| it.text).unwrap_or_default();
+        let has_outage =
+            outage.is_none_or(|length| found_outage.contains(&format!("for {length},")));
+        if first != Some(id) || found_state != state || !has_outage {
+            wrong.push(format!("{expected}: {first:?} {found_state} {found_outage}"));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn every_finding_cause_and_piece_of_advice_is_reached_in_both_languages() {
+    let chinese = source::edition("zh");
+    let chinese = Book::read(&chinese);
+    let (mut ids, mut advice) = (BTreeSet::new(), String::new());
+    for (expected, rows) in scenarios() {
+        let [english, chinese] = [&*BOOK, &chinese].map(|book| {
+            let report = report(book, rows);
+            report.answer.into_iter().chain(report.also).collect::<Vec<_>>()
+        });
+        assert_eq!(english.len(), chinese.len(), "{expected}");
+        for (english, chinese) in english.into_iter().zip(chinese) {
+            assert_eq!((&english.id, &english.repairs), (&chinese.id, &chinese.repairs));
+            assert!(!chinese.next.text.is_ascii() && !english.next.text.is_empty(), "{english:?}");
+            ids.extend(english.id.split('/').map(String::from));
+            advice += &english.next.text;
+        }
+    }
+    let blocks = [
+        include_str!("../../logs/findings/findings.txt"),
+        include_str!("../../logs/findings/causes.txt"),
+    ];
+    let heads = blocks.iter().flat_map(|it| it.lines()).filter(|row| row.starts_with(['f', 'c']));
+    let mut missing: Vec<&str> =
+        heads.filter_map(|row| row.split(' ').nth(1)).filter(|id| !ids.contains(*id)).collect();
+    let sentences = include_str!("../../logs/findings/advice.txt")
+        .lines()
+        .filter_map(|row| row.strip_prefix("  do en "));
+    let is_said = |sentence: &&str| {
+        sentence.split(['{', '}', '[', ']']).step_by(2).all(|part| advice.contains(part))
+    };
+    missing.extend(sentences.filter(|it| !is_said(it)));
+    assert_eq!(missing, [""; 0]);
+}
+
+#[test]
+fn a_failure_is_found_at_the_end_of_a_log_that_has_too_many_lines_to_keep() {
+    let restarts = (0..600).map(|n| {
+        let stamp = format!("1:M 21 May 2025 {:02}:{:02}:00.000 #", n / 60, n % 60);
+        let lines = expand("a", 1, "start loaded aof")
+            + "\nCluster state changed: ok\n"
+            + &expand("a", 1, "stop");
+        lines.lines().map(|line| format!("{stamp} {line}\n")).collect::<String>()
+    });
+    let report = super::read(restarts.collect::<String>());
+    assert!(report.events_left_out > 0);
+    let ids: Vec<&str> =
+        report.answer.iter().chain(&report.also).map(|it| it.id.as_str()).collect();
+    assert_eq!(ids, ["master.down/shutdown", "master.returned/shutdown"]);
+}
