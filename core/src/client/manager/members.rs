@@ -117,7 +117,7 @@ pub(super) fn delete(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
         // It would refuse to be reset, after all others have forgotten it.
         return talk.fail(&format!(
             "[ERR] Node {} has {keys} keys of slots that others have: `--cluster fix \
-             --cluster-search-multiple-owners` gives them back.",
+             --cluster-search-multiple-owners` gives them back. By hand: slotscope repairs close-slot",
             gone.at()
         ));
     }
