@@ -2,11 +2,13 @@
 
 #![allow(clippy::unwrap_used, reason = "helpers of tests are tests")]
 
+use std::fs;
+
 use slotscope_tests::{
     incidents::judge::{Judged, Table, Verdict, judge_all, summary},
     places,
 };
-use slotscope_tutorial::logs::{Answer, Certainty, Report};
+use slotscope_tutorial::logs::{Answer, Book, Certainty, Reader, Report, source};
 
 #[test]
 fn no_frozen_incident_gets_a_wrong_cause_or_a_wrong_state() {
@@ -18,6 +20,49 @@ fn no_frozen_incident_gets_a_wrong_cause_or_a_wrong_state() {
     assert!(!all.iter().any(Judged::is_state_wrong), "\n{summary}");
     // An analysis that never decides is never wrong.
     assert!(count(Verdict::Right) > count(Verdict::Undecided), "\n{summary}");
+}
+
+/// Each frozen incident with its verdict, and the texts of its logs.
+fn frozen() -> Vec<(Judged, Vec<String>)> {
+    let folder = places::root().join("tests/data/incidents");
+    let with_logs = |judged: Judged| {
+        let files = fs::read_dir(folder.join(&judged.name)).unwrap().map(|it| it.unwrap().path());
+        let mut files: Vec<_> = files.filter(|it| it.extension().unwrap() == "log").collect();
+        files.sort();
+        (judged, files.iter().map(|file| fs::read_to_string(file).unwrap()).collect())
+    };
+    judge_all(&folder, &Table::load().unwrap()).unwrap().into_iter().map(with_logs).collect()
+}
+
+fn answer_ids(book: &Book<'_>, log: &str) -> Vec<String> {
+    let mut reader = Reader::new(book);
+    reader.feed(log.as_bytes()).unwrap();
+    let report = reader.finish();
+    report.answer.into_iter().chain(report.also).map(|answer| answer.id).collect()
+}
+
+#[test]
+fn logs_that_are_joined_without_names_get_the_same_answer() {
+    let edition = source::edition("en");
+    let book = Book::read(&edition);
+    for (judged, logs) in frozen() {
+        let expected = judged.report.answer.unwrap().id;
+        assert_eq!(answer_ids(&book, &logs.concat())[0], expected, "{}", judged.name);
+    }
+}
+
+#[test]
+fn one_log_alone_invents_no_loss_and_denies_no_failover() {
+    let edition = source::edition("en");
+    let book = Book::read(&edition);
+    for (judged, logs) in frozen() {
+        let has_failed_over = judged.report.answer.unwrap().id.starts_with("failover/");
+        for id in logs.iter().flat_map(|log| answer_ids(&book, log)) {
+            assert!(judged.truth.keys_lost > 0 || !id.starts_with("data-loss"), "{}", judged.name);
+            let denies = ["no-failover", "master.returned"].iter().any(|it| id.starts_with(it));
+            assert!(!(has_failed_over && denies), "{}: {id}", judged.name);
+        }
+    }
 }
 
 fn answer(id: &str, certainty: Certainty) -> Answer {
