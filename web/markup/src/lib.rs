@@ -1,7 +1,7 @@
 //! How does markup get into the page's module without becoming code?
 //!
-//! Yew's own `html!` writes the instructions that build each element, some hundred bytes of them, and the page
-//! is held to its size. This one reads the same notation and writes a *form*: one text with all that never
+//! Yew's own `html!` writes the instructions that build each element, some hundred bytes of them.
+//! This one reads the same notation and writes a *form*: one text with all that never
 //! changes. Only what fills its gaps is code. `web/src/view/form.rs` says how a form is spelled, and makes
 //! yew's elements of it.
 //!
