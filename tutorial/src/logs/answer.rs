@@ -11,7 +11,7 @@ use super::{
     findings::{Analysis, Finding, Severity},
     render::{Renderer, joined_tightly},
     rules::{Match, Rules, give_reason},
-    timeline::{Kind, Line, Timeline, has_id},
+    timeline::{Episode, Kind, Line, Timeline, has_id},
 };
 use crate::status::State;
 
@@ -140,12 +140,12 @@ impl Entry {
                 .iter()
                 .filter(|it| matches!(it.kind, Kind::Sync | Kind::ServeSync));
             let last = syncs.rfind(|it| timeline.server(it.first()) == timeline.server(anchor));
-            last.and_then(|it| it.success()).is_some_and(|line| line > anchor)
+            last.and_then(Episode::success).is_some_and(|line| line > anchor)
         };
         let rank = match (case.gravity, case.family()) {
             (Gravity::Lasting, _) => Rank::Lasting,
             (Gravity::Grave, "start" | "crash" | "save") => Rank::Broken,
-            (Gravity::Grave, "copy") if has_synced() => Rank::Recovered,
+            (Gravity::Grave, "copy" | "resync") if has_synced() => Rank::Recovered,
             (Gravity::Grave, _) => Rank::Ongoing,
             (Gravity::Lesser, _) => Rank::Nuisance,
             (Gravity::Usual, _) => Rank::Usual,

@@ -3,7 +3,7 @@
 use super::{
     findings::{Analysis, failed_saves, has_no_link, is_member, outages},
     render::Renderer,
-    timeline::{End, Kind, Node, Outcome, Process, Timeline},
+    timeline::{End, Episode, Kind, Line, Node, Outcome, Process, Timeline},
 };
 use crate::status::{State, Status};
 
@@ -11,12 +11,7 @@ pub(super) fn at_the_end(renderer: &Renderer<'_>, analysis: &Analysis<'_>) -> St
     let timeline = renderer.timeline;
     let is_cluster = timeline.processes.iter().any(|it| is_member(timeline, it));
     let (state, reason) = if is_cluster { of_cluster(analysis) } else { of_servers(timeline) };
-    let word = match state {
-        State::Down => "DOWN",
-        State::Degraded => "DEGRADED",
-        State::Up => "UP",
-        State::Unknown => "UNKNOWN",
-    };
+    let word = renderer.book.phrase(state.id());
     let at = timeline.events.iter().rev().map(|event| event.at.as_str()).find(|at| !at.is_empty());
     let reason = renderer.book.phrase(reason);
     let values = [("state", word), ("at", at.unwrap_or_default()), ("reason", reason)];
@@ -37,11 +32,14 @@ fn of_cluster(analysis: &Analysis<'_>) -> (State, &'static str) {
     let is_present = |line| present.iter().any(|it| it.first() == timeline.process(line).first());
     let has_finding = |state| analysis.findings.iter().any(|it| it.state == state);
     let last_ok = timeline.all("serving.ok").rfind(|&line| is_present(line));
-    let mut open =
-        outages(timeline).filter(|it| it.outcome == Outcome::Open && is_present(it.first()));
-    let last_open = open.by_ref().map(|it| it.first()).max();
+    let open = outages(timeline).filter(|it| it.outcome == Outcome::Open && is_present(it.first()));
+    let open: Vec<Line> = open.map(Episode::first).collect();
+    let last_open = open.last().copied();
     let has_all_logs = timeline.servers.len() >= 3;
-    if last_open.is_some() && last_open > last_ok {
+    let is_alone = open.len() == 1 && present.len() >= 3 && away().next().is_none();
+    if is_alone && !has_finding(State::Down) {
+        (State::Unknown, "state-one-not-serving")
+    } else if last_open.is_some() && last_open > last_ok {
         (State::Down, "state-not-serving")
     } else if present.is_empty() && !has_all_logs {
         (State::Unknown, "state-stopped")

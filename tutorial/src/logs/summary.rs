@@ -11,8 +11,10 @@ use super::{
 
 /// So many of the latest entries are kept.
 const ENTRIES: usize = 40;
-/// What happens again within this time, or on another server, is one entry.
+/// What a server does again within this time is one entry.
 const REPEAT_MS: i64 = 3000;
+/// So is what several servers do within this time.
+const TOGETHER_MS: i64 = 1000;
 
 /// Lines that are entries by themselves, with their phrases.
 const LINES: [(&str, &str); 8] = [
@@ -50,7 +52,12 @@ pub(super) fn of(renderer: &Renderer<'_>) -> Vec<TimelineEntry> {
         let server = timeline.server(line);
         let mut recent = entries.iter_mut().rev().take(ENTRIES);
         let is_repeat = |it: &&mut Entry| {
-            it.text == text && timeline.ms(line) - timeline.ms(it.last) <= REPEAT_MS
+            let (since, limit) = if it.servers.contains(&server) {
+                (it.last, REPEAT_MS)
+            } else {
+                (it.line, TOGETHER_MS)
+            };
+            it.text == text && timeline.ms(line) - timeline.ms(since) <= limit
         };
         if let Some(entry) = recent.find(is_repeat) {
             entry.times += usize::from(!entry.servers.insert(server));

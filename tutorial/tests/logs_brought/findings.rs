@@ -197,3 +197,19 @@ fn a_failure_is_found_at_the_end_of_a_log_that_has_too_many_lines_to_keep() {
         report.answer.iter().chain(&report.also).map(|it| it.id.as_str()).collect();
     assert_eq!(ids, ["master.down/shutdown", "master.returned/shutdown"]);
 }
+
+#[test]
+fn a_server_that_goes_into_the_background_has_not_been_killed() {
+    let stamped = |pid: u32, second: u32, text: &str| {
+        let stamp = format!("{pid}:M 21 May 2025 10:00:{second:02}.000 #");
+        expand("a", 1, text).lines().map(|line| format!("{stamp} {line}\n")).collect::<String>()
+    };
+    let start = |pid: u32, second: u32| {
+        let warning = stamped(pid, second, "WARNING Memory overcommit must be enabled!");
+        warning + &stamped(pid + 1, second, "start loaded aof") + &stamped(pid + 1, second, "ok")
+    };
+    let report = super::read(start(500, 0) + &stamped(501, 10, "stop") + &start(600, 20));
+    let entries: Vec<&str> = report.timeline.iter().map(|entry| entry.text.as_str()).collect();
+    assert_eq!(entries, ["started", "shut down", "started and loaded the append only file"]);
+    assert_eq!(super::answer_id(&report), "master.returned/shutdown");
+}

@@ -86,3 +86,14 @@ fn warnings_of_every_start_are_not_among_what_went_wrong() {
     let report = read("1:M 21 May 2025 19:06:01.458 # WARNING overcommit_memory is set to 0!");
     assert_eq!(report.groups[0].weight, Weight::Step);
 }
+
+#[test]
+fn a_bug_report_about_a_damaged_nodes_conf_is_no_bug() {
+    let stamp = "70:M 21 May 2025 19:06:01.458 #";
+    let report = read(format!(
+        "{stamp} oO0OoO0OoO0Oo Valkey is starting oO0OoO0OoO0Oo\n\
+         === VALKEY BUG REPORT START: Cut & paste starting from here ===\n\
+         {stamp} Guru Meditation: Unrecoverable error: corrupted cluster config file \"da05 1\". #cluster_legacy.c:1043\n"
+    ));
+    assert_eq!((answer_id(&report), report.also.len()), ("start.nodes-conf/line", 0));
+}

@@ -1,10 +1,10 @@
 //! When was a server of a cluster away, and who took its place?
 //!
-//! Three things show it: its process ended, the others marked it FAIL, or it fell silent while a replica or
+//! Three things show it: its process ended or was reset, the others marked it FAIL, or it fell silent while a replica or
 //! the rest of the cluster missed it. What they show of one server at one time is one absence.
 
-use super::{is_member, outages};
-use crate::logs::timeline::{End, Kind, Line, Node, Process, Timeline, only};
+use super::{has_served, is_member, outages};
+use crate::logs::timeline::{End, Episode, Line, Node, Process, Timeline, only};
 
 /// So many of the latest absences of each origin are looked at.
 const LATEST: usize = 60;
@@ -14,6 +14,7 @@ pub(super) const NOTICE_MS: i64 = 120_000;
 pub(super) const ANSWER_MS: i64 = 1500;
 /// A replica stands for election within this time of a FAIL.
 const ELECTION_MS: i64 = 15_000;
+pub(super) const WON: &str = "election.won|manual.asked.takeover";
 const FAIL: &str = "failure.failed|failure.heard";
 const STANDS: &str = "election.delayed|election.first-in-line|election.waits.data-age|election.won";
 
@@ -23,7 +24,7 @@ pub(in crate::logs) struct Absence<'t> {
     pub(in crate::logs) node: Node<'t>,
     /// What it was running, if its log is here.
     pub(super) process: Option<&'t Process>,
-    /// Whether that process ended, rather than fell silent.
+    /// Whether that process ended or was reset, rather than fell silent.
     pub(super) has_ended: bool,
     /// The first line that tells of it.
     pub(in crate::logs) first: Line,
@@ -74,6 +75,7 @@ impl<'t> Absence<'t> {
 /// All absences, in the order of their first lines.
 pub(super) fn find<'t>(timeline: &'t Timeline<'t>) -> Vec<Absence<'t>> {
     let mut absences = ended_processes(timeline);
+    absences.extend(resets(timeline));
     for (id, declared, cleared) in fail_marks(timeline) {
         add_fail_mark(timeline, &mut absences, id, declared, cleared);
     }
@@ -95,7 +97,7 @@ pub(super) fn find<'t>(timeline: &'t Timeline<'t>) -> Vec<Absence<'t>> {
 
 /// The lines at which replicas became masters.
 pub(in crate::logs) fn promotions<'t>(timeline: &'t Timeline<'t>) -> impl Iterator<Item = Line> {
-    timeline.all("election.won|manual.asked.takeover")
+    timeline.all(WON)
 }
 
 /// The line at which a process got a node ID that its predecessor did not have.
@@ -128,6 +130,36 @@ fn ended_processes<'t>(timeline: &'t Timeline<'t>) -> Vec<Absence<'t>> {
         Some(Absence { has_ended: true, began, back, ..absence })
     });
     absences.filter(|it| it.first >= timeline.complete_from).take(LATEST).collect()
+}
+
+/// A member that is reset keeps running, but has left the cluster. After a FORGET that is on purpose.
+fn resets<'t>(timeline: &'t Timeline<'t>) -> Vec<Absence<'t>> {
+    let mut absences: Vec<Absence<'_>> = Vec::new();
+    for line in timeline.all("cluster.reset").filter(|&line| has_served(timeline, line)) {
+        let (process, ms) = (timeline.process(line), timeline.ms(line));
+        let node = Node::Logged(process.server);
+        let is_removed = timeline.during(ms - NOTICE_MS..=ms, "cluster.forget").next().is_some();
+        let is_away =
+            absences.iter().rev().take(LATEST).any(|it| it.node == node && it.covers(line));
+        if !is_removed && !is_away {
+            let later = timeline.processes_of(process.server);
+            let back = later.flat_map(|it| timeline.lines(it, "serving.ok")).find(|&it| it > line);
+            // A replica becomes a master before it logs the reset.
+            let detaches = "replica.link-lost|replica.cached|history.renamed|cluster.reset";
+            let before = process.lines.iter().rfind(|&&it| it < line && !timeline.is(it, detaches));
+            let is_master =
+                before.and_then(|&it| timeline.role(process, it)).map(|role| role == 'M');
+            let absence = Absence::new(node, Some(process), line);
+            absences.push(Absence {
+                has_ended: true,
+                began: Some(line),
+                back,
+                is_master,
+                ..absence
+            });
+        }
+    }
+    absences.split_off(absences.len().saturating_sub(LATEST))
 }
 
 /// Each node ID that was marked FAIL, with the first such line and the first that takes it back.
@@ -297,7 +329,18 @@ fn add_replicas<'t>(timeline: &'t Timeline<'t>, absence: &mut Absence<'t>) {
     for server in (0..timeline.servers.len()).filter(|&it| Node::Logged(it) != absence.node) {
         let Some(process) = timeline.process_at(server, moment) else { continue };
         let master = timeline.directory.master_of(timeline, process, moment);
-        let follows = master == Some(absence.node) && timeline.role(process, moment) == Some('S');
+        // Without a majority the FAIL comes only after somebody has promoted a replica.
+        let last =
+            absence.process.and_then(|it| it.lines.iter().copied().rfind(|&line| line < moment));
+        let has_taken_over = || {
+            timeline.lines(process, WON).any(|it| {
+                last.is_some_and(|last| last < it)
+                    && it < moment
+                    && ms - timeline.ms(it) <= NOTICE_MS
+            })
+        };
+        let follows = master == Some(absence.node)
+            && (timeline.role(process, moment) == Some('S') || has_taken_over());
         // Where the names do not match, a replica shows by its election whose replica it is.
         let stands = || {
             let is_near = |line: &Line| (timeline.ms(*line) - ms).abs() <= ELECTION_MS;
@@ -324,9 +367,7 @@ fn add_witnesses(timeline: &Timeline<'_>, absence: &mut Absence<'_>) {
     // Whatever it logged itself, it logged while it was still there.
     let own = absence.process.and_then(|it| it.lines.iter().copied().rfind(|&line| line < moment));
     let own = absence.began.filter(|_| absence.has_ended).or(own).map(|line| timeline.ms(line));
-    let since = own
-        .filter(|_| absence.has_ended)
-        .unwrap_or_else(|| own.unwrap_or(i64::MIN).max(ms - NOTICE_MS));
+    let since = own.unwrap_or(ms - NOTICE_MS);
     let master = absence.process.and_then(|it| directory.master_of(timeline, it, moment));
     let is_by_replica = |line: Line| {
         absence.replicas.iter().any(|it| it.server == timeline.server(line))
@@ -354,6 +395,9 @@ fn add_witnesses(timeline: &Timeline<'_>, absence: &mut Absence<'_>) {
     let witness =
         lost.or(refused).or_else(|| lines("master.link-lost").rfind(|&line| is_by_master(line)));
     absence.began = absence.began.or(witness);
+    let is_by_replica =
+        |line: &Line| absence.replicas.iter().any(|it| it.server == timeline.server(*line));
+    let witness = witness.or_else(|| lines(WON).find(is_by_replica));
     absence.first = absence.first.min(witness.unwrap_or(Line::MAX));
 }
 
@@ -368,19 +412,14 @@ fn successor<'t>(
     let window = timeline.ms(absence.first)..=until;
     let is_replica =
         |line: Line| absence.replicas.iter().any(|it| it.server == timeline.server(line));
-    let mut wins = timeline.during(window.clone(), "election.won|manual.asked.takeover");
+    let mut wins = timeline.during(window.clone(), WON);
     if let Some(line) = wins.find(|line| !taken.contains(line) && is_replica(*line)) {
         return Some((Node::Logged(timeline.server(line)), line));
     }
     let named = |line: Line| Some(timeline.directory.with_id(timeline.subject(line)?));
-    let served = absence.declared.and_then(|declared| {
-        let outage = timeline
-            .during(timeline.ms(declared)..=timeline.ms(declared) + ANSWER_MS, "serving.fail");
-        let outage = outage
-            .into_iter()
-            .find(|&it| it > declared && Node::Logged(timeline.server(it)) != absence.node);
-        timeline.episode(outage?)?.success().filter(|&ok| absence.back.is_none_or(|back| ok < back))
-    });
+    let was_replica = absence.process.and_then(|it| timeline.role(it, absence.first)) == Some('S');
+    let served = outage_of(timeline, absence).filter(|_| !was_replica).and_then(Episode::success);
+    let served = served.filter(|&ok| absence.back.is_none_or(|back| ok < back));
     let voted = served.and_then(|ok| {
         let ms = timeline.ms(ok);
         let vote = timeline
@@ -402,9 +441,20 @@ fn successor<'t>(
     Some((name, served.or(yields)?))
 }
 
+/// The outage that follows from its FAIL: a server stops serving in the very turn in which it learns of that.
+fn outage_of<'t>(timeline: &'t Timeline<'t>, absence: &Absence<'_>) -> Option<&'t Episode> {
+    let declared = absence.declared?;
+    let ms = timeline.ms(declared);
+    let mut stops = timeline.during(ms..=ms + ANSWER_MS, "serving.fail");
+    timeline.episode(stops.find(|&line| {
+        let mark = timeline.lines(timeline.process(line), FAIL).rfind(|&it| it < line);
+        mark.is_some_and(|it| it >= declared && timeline.subject(it) == timeline.subject(declared))
+    })?)
+}
+
 fn was_master(timeline: &Timeline<'_>, absence: &Absence<'_>) -> Option<bool> {
-    if absence.successor.is_some() || absence.is_master.is_some() {
-        return Some(true);
+    if let Some(known) = absence.successor.map(|_| true).or(absence.is_master) {
+        return Some(known);
     }
     if let Some(role) =
         absence.process.and_then(|it| timeline.role(it, absence.declared.unwrap_or(absence.first)))
@@ -412,10 +462,7 @@ fn was_master(timeline: &Timeline<'_>, absence: &Absence<'_>) -> Option<bool> {
         return Some(role == 'M');
     }
     let cleared = absence.back.map(|line| timeline.events[line].id.as_str());
-    let stops_serving = absence.declared.is_some_and(|mark| {
-        let mut next = timeline.episodes_of(timeline.process(mark), Kind::Outage);
-        next.any(|it| it.first() > mark && timeline.ms(it.first()) - timeline.ms(mark) <= ANSWER_MS)
-    });
+    let stops_serving = outage_of(timeline, absence).is_some();
     if stops_serving
         || !absence.replicas.is_empty()
         || cleared == Some("failure.forgiven.nobody-served")

@@ -262,7 +262,7 @@ fn find_stale_replica(analysis: &mut Analysis<'_>, moves: &[Move<'_>]) {
             Finding::new("stale-replica", failure, Cause::new("master-moved", [moved.line]));
         let finding = finding.with("replica", analysis.writer(failure)).with("old", address);
         let finding = finding.with("who", analysis.name(moved.node)).with("address", moved.address);
-        analysis.findings.push(finding.advise(["meet"]).state(State::Degraded));
+        analysis.findings.push(finding.advise(["repoint"]).state(State::Degraded));
         analysis.explained.extend(timeline.lines(timeline.process(failure), "replica.*"));
     }
 }

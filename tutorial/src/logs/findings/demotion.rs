@@ -5,15 +5,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Analysis, Cause, Finding, Severity, has_served};
-use crate::logs::timeline::{Line, Node, Timeline};
+use super::{Analysis, Cause, Finding, Severity, absence::WON, has_served};
+use crate::logs::timeline::{Episode, Line, Node, Timeline};
 
 /// Two clusters have sorted out their claims after this time.
 const MERGE_MS: i64 = 30_000;
 /// A reshard seldom takes longer.
 const RESHARD_MS: i64 = 3_600_000;
 const YIELDS: &str = "follow.slots-lost|slot.last-gone";
-const WON: &str = "election.won|manual.asked.takeover";
 const MOVES: &str = "slot.migrating|slot.importing|slot.job-begun|slot.job-done";
 
 /// Two clusters have become one.
@@ -68,7 +67,7 @@ pub(super) fn find(analysis: &mut Analysis<'_>) {
     });
     let moved = last_move(timeline, line);
     let was_alone = |&start: &Line| {
-        let end = timeline.episode(start).and_then(|it| it.success());
+        let end = timeline.episode(start).and_then(Episode::success);
         !is_replica(timeline, line)
             && ms - timeline.ms(start) > 1000
             && end.is_none_or(|end| timeline.ms(end) >= ms - 1000)

@@ -6,7 +6,7 @@ use super::{
     cause, no_failover, outages,
 };
 use crate::{
-    logs::timeline::{End, Kind, Line, Node, Process, Timeline},
+    logs::timeline::{End, Episode, Kind, Line, Loaded, Node, Process, Timeline},
     status::State,
 };
 
@@ -79,13 +79,19 @@ fn find_whole_restart(analysis: &mut Analysis<'_>) {
     let around = |master: &Absence<'_>| {
         let distance =
             |it: &&Absence<'_>| (timeline.ms(it.first) - timeline.ms(master.first)).abs();
-        let nearest =
-            |server| ended().filter(|it| it.node == Node::Logged(server)).min_by_key(distance);
-        let all: Vec<&Absence<'_>> = servers().map(nearest).collect::<Option<_>>()?;
+        let of_server = |server| {
+            ended().find(|it| {
+                it.node == Node::Logged(server)
+                    && it.back.is_none_or(|back| {
+                        timeline.ms(back) + ANSWER_MS > timeline.ms(master.first)
+                    })
+            })
+        };
+        let all: Vec<&Absence<'_>> = servers().map(of_server).collect::<Option<_>>()?;
         let first_back =
             all.iter().filter_map(|it| it.back).min().map_or(i64::MAX, |it| timeline.ms(it));
         let has_stopped = |it: &&Absence<'_>| {
-            let last = it.process.map_or(it.first, |process| process.last());
+            let last = it.process.map_or(it.first, Process::last);
             timeline.ms(it.first.min(last)) - ANSWER_MS <= first_back && distance(it) <= NOTICE_MS
         };
         (all.len() >= 3 && all.iter().all(has_stopped)).then_some(all)
@@ -127,7 +133,7 @@ fn together(
     let stuck = several.iter().any(|it| it.relieved().is_none());
     let first = &several[0];
     let is_unmarked = several.iter().all(|it| it.declared.is_none() && it.successor.is_none());
-    let outage = outages(timeline).map(|it| it.first()).find(|&line| first.covers(line));
+    let outage = outages(timeline).map(Episode::first).find(|&line| first.covers(line));
     let marks = several.iter().filter_map(|it| it.declared);
     let finding = Finding::new("several", first.first, cause::of(timeline, first));
     let finding = finding.with("who", analysis.name(first.node));
@@ -185,7 +191,15 @@ fn alone(analysis: &Analysis<'_>, absence: &Absence<'_>) -> Vec<Finding> {
             finding.with("new", name).advise(was_late(timeline, won).then_some("late"))
         }
         (Some(true), None, None) => away("master.down").state(State::Down),
-        (Some(true), None, Some(back)) => finding("master.returned").quote([back]).advise(["over"]),
+        (Some(true), None, Some(back)) => {
+            let is_empty = timeline.is(back, "server.ready")
+                && timeline.process(back).loaded == Loaded::Nothing;
+            finding("master.returned").quote([back]).advise([if is_empty {
+                "back-empty"
+            } else {
+                "over"
+            }])
+        }
         (Some(false), _, None) => away("replica.down"),
         (None, _, None) => away("server.down"),
         (Some(false), _, Some(back)) if is_planned => {
@@ -209,7 +223,7 @@ fn find_promotions(analysis: &mut Analysis<'_>) {
     let mut lines: Vec<Line> = lines.collect();
     let mut unexplained = Vec::new();
     for won in lines.split_off(lines.len().saturating_sub(LATEST)) {
-        let first = timeline.episode(won).map_or(won, |it| it.first());
+        let first = timeline.episode(won).map_or(won, Episode::first);
         let finding = |id| {
             Finding::new("failover.manual", won, Cause::new(id, [first]))
                 .with("new", analysis.writer(won))
@@ -228,12 +242,12 @@ fn find_promotions(analysis: &mut Analysis<'_>) {
         analysis.explain(first, Some(won));
     }
     for won in promotions(timeline) {
-        let asked = timeline.episode(won).map_or(won, |it| it.first());
+        let asked = timeline.episode(won).map_or(won, Episode::first);
         let ms = timeline.ms(asked) - ANSWER_MS..=timeline.ms(won);
         analysis.explained.extend(timeline.during(ms, "manual.asked.*|manual.requested"));
     }
     if let Some(&last) = unexplained.last() {
-        let first = timeline.episode(last).map_or(last, |it| it.first());
+        let first = timeline.episode(last).map_or(last, Episode::first);
         let winners = unexplained.iter().map(|&line| Node::Logged(timeline.server(line)));
         let is_several = winners.clone().any(|it| it != Node::Logged(timeline.server(last)));
         let (id, name) = if is_several {
@@ -266,8 +280,8 @@ fn lost_writes(timeline: &Timeline<'_>, won: Line) -> Option<Line> {
 fn was_late(timeline: &Timeline<'_>, won: Line) -> bool {
     let mut elections = timeline.episodes_of(timeline.process(won), Kind::Election).rev();
     let earlier = elections.find(|it| it.last() < won);
-    let first = timeline.episode(won).map_or(won, |it| it.first());
-    earlier.and_then(|it| it.failure()).is_some_and(|line| {
+    let first = timeline.episode(won).map_or(won, Episode::first);
+    earlier.and_then(Episode::failure).is_some_and(|line| {
         timeline.is(line, "election.*") && timeline.ms(first) - timeline.ms(line) <= 40 * ANSWER_MS
     })
 }

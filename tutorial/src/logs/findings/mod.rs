@@ -22,7 +22,7 @@ pub(super) use absence::Absence;
 use super::{
     Answer, Sentence,
     render::Renderer,
-    timeline::{End, Episode, Kind, Line, Node, Process, Timeline},
+    timeline::{End, Episode, Kind, Line, Node, Outcome, Process, Timeline},
 };
 use crate::status::State;
 
@@ -160,7 +160,7 @@ impl<'t> Analysis<'t> {
         let (absences, findings) = (absence::find(timeline), Vec::new());
         let mut analysis =
             Self { renderer, timeline, absences, findings, explained: BTreeSet::new() };
-        analysis.explain_formation();
+        analysis.explain_starts();
         data_loss::find(&mut analysis);
         demotion::find_merge(&mut analysis);
         new_id::find(&mut analysis);
@@ -200,11 +200,14 @@ impl<'t> Analysis<'t> {
     fn explain(&mut self, from: Line, to: Option<Line>) {
         let timeline = self.timeline;
         let end = to.map_or(i64::MAX, |to| timeline.ms(to).saturating_add(SETTLE_MS));
-        // A replica that still has no link in the end has trouble of its own.
+        // What begins later and lasts to the end is trouble of its own.
         let is_lasting = |line: Line| {
-            to.is_some_and(|to| line > to)
-                && timeline.is(line, "replica.*")
-                && has_no_link(timeline, timeline.process(line))
+            let is_open = timeline.episode(line).is_some_and(|it| {
+                it.outcome == Outcome::Open && it.kind == Kind::Outage && Some(it.first()) > to
+            });
+            let is_unlinked =
+                || timeline.is(line, "replica.*") && has_no_link(timeline, timeline.process(line));
+            to.is_some_and(|to| line > to) && (is_open || is_unlinked())
         };
         let lines = timeline.during(timeline.ms(from)..=end, CONSEQUENCES);
         self.explained.extend(lines.filter(|&line| !is_lasting(line)));
@@ -239,10 +242,14 @@ impl<'t> Analysis<'t> {
         self.explained.extend(own.chain(earlier).chain(about).chain(peers));
     }
 
-    /// A new node has no slots at first, and its replicas begin with a full sync.
-    fn explain_formation(&mut self) {
+    /// Marks what belongs to a start. A new node has no slots at first, and its replicas begin with a full sync.
+    fn explain_starts(&mut self) {
         let timeline = self.timeline;
         for process in &timeline.processes {
+            // Valkey reports a damaged nodes.conf with a whole bug report.
+            if timeline.lines(process, "nodes-conf.corrupt").next().is_some() {
+                self.explained.extend(timeline.lines(process, "crash.*|trace.*"));
+            }
             let Some(ok) = timeline.lines(process, "serving.ok").next() else { continue };
             let is_first_run = timeline.previous(process).is_none();
             if is_first_run && timeline.lines(process, "myself.new").next().is_some() {
@@ -292,12 +299,13 @@ pub(super) fn outages<'t>(timeline: &'t Timeline<'t>) -> impl Iterator<Item = &'
 }
 
 /// The times in which a master rejected writes because it could not save. A failed snapshot has that effect
-/// only where snapshots are taken by schedule.
+/// only where snapshots are configured, as they are by default; one that was made for a replica does not show it.
 pub(super) fn failed_saves(
     timeline: &Timeline<'_>,
     process: &Process,
 ) -> Vec<(Line, Option<Line>)> {
-    let is_scheduled = timeline.lines(process, "save.due").next().is_some();
+    let has = |ids| timeline.lines(process, ids).next().is_some();
+    let is_scheduled = has("save.due") || !has("master.snapshot-failed");
     let kinds = [
         ("aof.unwritable", "aof.writable", true),
         ("save.failed|save.killed", "save.done", is_scheduled),

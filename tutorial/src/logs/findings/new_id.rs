@@ -1,19 +1,24 @@
-//! Did a server come back without its `nodes.conf`, and so with a new node ID?
+//! Has a server lost its place in the cluster, by starting without its `nodes.conf` or by a reset?
 
-use super::{Analysis, Cause, Finding, absence::new_identity, is_member};
+use super::{
+    Analysis, Cause, Finding,
+    absence::{WON, new_identity},
+    is_member,
+};
 use crate::{logs::timeline::Node, status::State};
 
 pub(super) fn find(analysis: &mut Analysis<'_>) {
     let timeline = analysis.timeline;
     for index in 0..analysis.absences.len() {
         let absence = analysis.absences[index].clone();
-        let next = absence.process.filter(|_| absence.has_ended).and_then(|it| timeline.next(it));
-        let Some((next, line)) = next.and_then(|it| Some((it, new_identity(timeline, it)?))) else {
+        let Some(process) = absence.process.filter(|_| absence.has_ended) else { continue };
+        let reset = absence.began.filter(|&line| timeline.is(line, "cluster.reset"));
+        let Some(line) = reset.or_else(|| new_identity(timeline, timeline.next(process)?)) else {
             continue;
         };
-        let later = timeline.processes_of(next.server).filter(|it| it.first() >= next.first());
-        let joined = later.flat_map(|it| timeline.lines(it, "serving.ok")).next();
-        // Without its file nobody marks it FAIL on Redis, so only a person can end this.
+        let all = timeline.processes_of(process.server);
+        let joined = all.flat_map(|it| timeline.lines(it, "serving.ok")).find(|&it| it > line);
+        // Nobody marks the old ID FAIL on Redis, so only a person can end this.
         let is_master = absence.is_master == Some(true);
         let (advice, state) = match (is_master && absence.successor.is_none(), joined) {
             (true, _) if absence.replicas.is_empty() => ("check-old-id", State::Unknown),
@@ -21,10 +26,14 @@ pub(super) fn find(analysis: &mut Analysis<'_>) {
             (false, None) => ("rejoin", State::Degraded),
             (false, Some(_)) => ("forget-old-id", State::Up),
         };
-        let old =
-            absence.process.and_then(|it| timeline.lines(it, "myself.new|myself.loaded").next());
-        let id = if state == State::Down { "new-id.master" } else { "new-id" };
-        let finding = Finding::new(id, line, Cause::new("no-nodes-conf", old)).advise([advice]);
+        let old = timeline.lines(process, "myself.new|myself.loaded").next();
+        let (id, cause) = match (reset, state) {
+            (Some(_), State::Down) => ("reset.master", Cause::new("reset-command", [])),
+            (Some(_), _) => ("reset", Cause::new("reset-command", [])),
+            (None, State::Down) => ("new-id.master", Cause::new("no-nodes-conf", old)),
+            (None, _) => ("new-id", Cause::new("no-nodes-conf", old)),
+        };
+        let finding = Finding::new(id, line, cause).advise([advice]);
         let finding = finding.quote(absence.successor.map(|(_, won)| won));
         analysis.findings.push(finding.with("who", analysis.name(absence.node)).state(state));
         analysis.absences[index].is_told = true;
@@ -50,7 +59,7 @@ fn find_without_old_log(analysis: &mut Analysis<'_>) {
         let called = timeline.lines(stranger, "master.asked").next();
         let other_id = timeline.all("bus.other-id").find(|&it| it > line);
         let Some(proof) = called.or(other_id).filter(|_| !is_met) else { continue };
-        let won = timeline.all("election.won|manual.asked.takeover").find(|&it| it > line);
+        let won = timeline.all(WON).find(|&it| it > line);
         let is_down = called.is_some() && won.is_none();
         let (id, advice, state) = if is_down {
             ("new-id.master", "replace-old-id", State::Down)

@@ -103,7 +103,11 @@ fn loop_cause(timeline: &Timeline<'_>, first: Line, last: Line) -> Cause {
     let found = |id, line: Option<Line>| line.map(|line| Cause::new(id, [line]));
     found("buffer-limit", during("client.buffer").rfind(|&it| is_replica_buffer(timeline, it)))
         .or_else(|| {
-            found("repl-timeout", during("replica.copy-timeout|master.replica-silent").next_back())
+            found(
+                "repl-timeout",
+                during("replica.copy-timeout|master.replica-silent")
+                    .rfind(|&it| !timeline.events[it].line.contains("streaming")),
+            )
         })
         .or_else(|| {
             found(
@@ -111,6 +115,7 @@ fn loop_cause(timeline: &Timeline<'_>, first: Line, last: Line) -> Cause {
                 during("master.snapshot-failed|save.error|save.no-fork|save.killed").next_back(),
             )
         })
+        .or_else(|| found("backlog", during("sync.full.outside-backlog").next_back()))
         .unwrap_or_else(|| Cause::new("loop-unexplained", []))
 }
 

@@ -87,7 +87,8 @@ impl Process {
 
     fn is_restarted_by(&self, event: &Event) -> bool {
         let is_other_pid = own_pid(event).zip(self.pid).is_some_and(|(new, old)| new != old);
-        is_other_pid
+        // A server that goes into the background gets a new number while it starts.
+        is_other_pid && (self.is_running || self.steps_seen[1] || self.steps_seen[2])
             || match start_step(event) {
                 // There are several pieces of advice.
                 Some(3) => self.is_running,
@@ -106,7 +107,7 @@ impl Process {
             self.ready.get_or_insert(line);
         }
         self.is_running |= has_id(event, RUNNING);
-        self.pid = self.pid.or(own_pid(event));
+        self.pid = own_pid(event).or(self.pid);
         self.lines.push(line);
     }
 
@@ -133,6 +134,9 @@ impl Process {
         let is_own = |event: &Event| {
             event.role != Some('C') && (event.role.is_some() || event.pid == self.pid.or(own))
         };
+        if let Some(line) = lines().find(|&at| events[at].id == "nodes-conf.corrupt") {
+            return End::Fatal(line);
+        }
         if let Some(line) = lines().find(|&at| has_id(&events[at], CRASH) && is_own(&events[at])) {
             return End::Crash(line);
         }
