@@ -1,6 +1,6 @@
 //! What does an explanation look like in a terminal?
 //!
-//! The top is what somebody on call needs: the state, the first answer and its repair procedures. The timeline,
+//! The top is what somebody on call needs: the state, the first answer and its first repair procedure. The timeline,
 //! further answers, the servers and the list of log messages follow.
 
 use std::collections::BTreeSet;
@@ -42,9 +42,19 @@ impl Printer<'_> {
         let outage = report.outage.as_ref().map(|outage| self.sentence("outage", outage, ""));
         let first = report.answer.as_ref().map(|answer| self.answer(answer));
         blocks.push(first.into_iter().chain(outage).collect());
-        let in_full = report.answer.as_ref().map_or(&[][..], |answer| &answer.repairs);
         let procedure = |id: &String| repairs::find(id, listed(self.lang));
-        for procedure in in_full.iter().filter_map(procedure) {
+        let titles = |ids: &[String]| {
+            let named = ids.iter().filter_map(procedure);
+            named
+                .map(|it| format!("    {} (slotscope repairs {})\n", it.title, it.id))
+                .collect::<String>()
+        };
+        // The first is the one to begin with; later ones are needed afterwards, or only if it fails.
+        let ids = report.answer.as_ref().map_or(&[][..], |answer| &answer.repairs);
+        if ids.len() > 1 {
+            blocks.push(titles(ids));
+        }
+        if let Some(procedure) = ids.first().and_then(procedure) {
             let text = procedure.to_text();
             let (heading, steps) = text.split_once('\n').unwrap_or((&text, ""));
             blocks.push(format!("{}\n{steps}", self.paint("1", heading)));
@@ -54,9 +64,7 @@ impl Printer<'_> {
             blocks.push(format!("{}\n", self.paint("1", self.book.phrase("also"))));
         }
         for answer in &report.also {
-            let named = answer.repairs.iter().filter_map(procedure);
-            let named = named.map(|it| format!("    {} (slotscope repairs {})\n", it.title, it.id));
-            blocks.push(self.answer(answer) + &named.collect::<String>());
+            blocks.push(self.answer(answer) + &titles(&answer.repairs));
         }
         blocks.push(explanation.notes.iter().map(|note| format!("{}\n", escaped(note))).collect());
         let rows: Vec<Vec<String>> = explanation.servers.iter().map(|row| row.to_vec()).collect();
@@ -265,7 +273,7 @@ mod tests {
         assert!(text[..places[0]].trim_end().lines().count() <= 1, "{text}");
         assert!(!text.contains('\x1b') && !text.contains('\x07'));
         let text = explained(LOG, "zh", true);
-        assert!(text.contains("副本停止了服务") && text.contains("\x1b[31m"), "{text}");
+        assert!(text.contains("从节点停止了服务") && text.contains("\x1b[31m"), "{text}");
     }
 
     #[test]
