@@ -22,6 +22,9 @@ fn main() -> Result<(), String> {
     let table = sheets(&lessons).map_err(|error| format!("{}: {error}", lessons.display()))?;
     fs::write(Path::new(&out).join("sheets.rs"), table)
         .map_err(|error| format!("the table of sheets: {error}"))?;
+    let table = titles(&lessons).map_err(|error| format!("{}: {error}", lessons.display()))?;
+    fs::write(Path::new(&out).join("titles.rs"), table)
+        .map_err(|error| format!("the table of titles: {error}"))?;
     tell_source(&Path::new(&here).join(".."))
         .map_err(|error| format!("the page's source: {error}"))?;
     println!("cargo::rerun-if-changed=page");
@@ -61,25 +64,12 @@ fn list(root: &Path, folder: &Path, files: &mut Vec<(String, PathBuf)>) -> io::R
     Ok(())
 }
 
-/// The sheet of each lesson that has one: its number, its titles, its steps.
+/// The sheet of each lesson that has one: its number and its steps.
 fn sheets(lessons: &Path) -> io::Result<String> {
-    let mut folders: Vec<PathBuf> =
-        fs::read_dir(lessons)?.map(|entry| Ok(entry?.path())).collect::<io::Result<_>>()?;
-    folders.sort();
     let mut table = String::from("&[\n");
-    for folder in folders.iter().filter(|folder| folder.join("hands.txt").is_file()) {
+    for folder in sorted(lessons)?.iter().filter(|folder| folder.join("hands.txt").is_file()) {
         let name = folder.file_name().unwrap_or_default().to_string_lossy();
         let id = name.split('-').next().unwrap_or_default();
-        let mut titles = Vec::new();
-        for file in fs::read_dir(folder)? {
-            let name = file?.file_name().to_string_lossy().into_owned();
-            if let Some(lang) = name.strip_prefix("lesson.").and_then(|n| n.strip_suffix(".md")) {
-                let text = fs::read_to_string(folder.join(&name))?;
-                let title = text.lines().find_map(|line| line.strip_prefix("title: "));
-                titles.push((lang.to_owned(), title.unwrap_or_default().to_owned()));
-            }
-        }
-        titles.sort();
         let mut text = String::new();
         for row in fs::read_to_string(folder.join("hands.txt"))?.lines() {
             // `with start` stands for the steps of `start.txt`.
@@ -90,11 +80,35 @@ fn sheets(lessons: &Path) -> io::Result<String> {
             text.push('\n');
         }
         // Writing to a string cannot fail.
-        let _infallible =
-            writeln!(table, "    Sheet {{ id: {id:?}, titles: &{titles:?}, text: {text:?} }},");
+        let _infallible = writeln!(table, "    Sheet {{ id: {id:?}, text: {text:?} }},");
     }
     table.push_str("]\n");
     Ok(table)
+}
+
+/// The number, the language and the title of each lesson.
+fn titles(lessons: &Path) -> io::Result<String> {
+    let mut titles = Vec::new();
+    for folder in sorted(lessons)?.iter().filter(|folder| folder.is_dir()) {
+        let name = folder.file_name().unwrap_or_default().to_string_lossy();
+        let id = name.split('-').next().unwrap_or_default().to_owned();
+        for file in sorted(folder)? {
+            let name = file.file_name().unwrap_or_default().to_string_lossy();
+            if let Some(lang) = name.strip_prefix("lesson.").and_then(|n| n.strip_suffix(".md")) {
+                let text = fs::read_to_string(&file)?;
+                let title = text.lines().find_map(|line| line.strip_prefix("title: "));
+                titles.push((id.clone(), lang.to_owned(), title.unwrap_or_default().to_owned()));
+            }
+        }
+    }
+    Ok(format!("&{titles:?}\n"))
+}
+
+fn sorted(folder: &Path) -> io::Result<Vec<PathBuf>> {
+    let mut paths: Vec<PathBuf> =
+        fs::read_dir(folder)?.map(|entry| Ok(entry?.path())).collect::<io::Result<_>>()?;
+    paths.sort();
+    Ok(paths)
 }
 
 #[path = "build/commit.rs"]

@@ -35,13 +35,14 @@ use crate::{processes::is_free, terminal::say};
 struct Sheet {
     /// The number of its lesson: `09`.
     id: &'static str,
-    /// Its title in each language that the lesson is written in.
-    titles: &'static [(&'static str, &'static str)],
     text: &'static str,
 }
 
 /// All of them, in the order of lessons.
 static SHEETS: &[Sheet] = include!(concat!(env!("OUT_DIR"), "/sheets.rs"));
+
+/// The number, the language and the title of each lesson, also of those without a sheet.
+static TITLES: &[(&str, &str, &str)] = include!(concat!(env!("OUT_DIR"), "/titles.rs"));
 
 #[derive(Args, Clone, Debug)]
 pub(crate) struct SheetArgs {
@@ -63,8 +64,7 @@ impl Sheet {
     }
 
     fn title(&self, lang: Lang) -> &'static str {
-        let of = |lang: &str| self.titles.iter().find(|(of, _)| *of == lang);
-        of(lang.tag()).or_else(|| of(Lang::En.tag())).map_or("", |(_, title)| title)
+        title(self.id, lang)
     }
 
     fn has_sentinels(&self) -> bool {
@@ -74,7 +74,8 @@ impl Sheet {
 
 /// The title of a lesson.
 pub(crate) fn title(lesson: &str, lang: Lang) -> &'static str {
-    Sheet::of(lesson).map_or("", |sheet| sheet.title(lang))
+    let of = |lang: Lang| TITLES.iter().find(|it| (it.0, it.1) == (lesson, lang.tag()));
+    of(lang).or_else(|| of(Lang::En)).map_or("", |it| it.2)
 }
 
 /// Prints a sheet, or the list of them.
