@@ -993,7 +993,7 @@ rescue-alone = 目前只有 { $port } 有它。如果来接替的节点没收到
 
 ## 真实的集群
 repairs = 修复步骤
-repairs-lead = 先检查什么，用哪些命令，可能丢什么。每套步骤都由测试在 Redis 7.0、Redis 8.8 和 Valkey 9.1 上照着执行。
+repairs-lead = 先检查什么，用哪些命令，可能丢什么。每套步骤都在 Redis 7.0、Redis 8.8 和 Valkey 9.1 上测试过。
 repairs-unknown = 这个地址没有对应的修复步骤，请从列表里选一个。
 repairs-all = 全部修复步骤
 attach = 接入真实集群
