@@ -174,9 +174,11 @@ fn damage(folder: &Path) -> Result<()> {
     let manifest = fs::read_to_string(folder.join("appendonly.aof.manifest"))?;
     let name = manifest.split_whitespace().rfind(|word| word.ends_with(".incr.aof"));
     let path = folder.join(name.context("the AOF has no incremental file")?);
-    let mut text = fs::read_to_string(&path)?;
-    let starts: Vec<usize> = text.match_indices("\n*").map(|(at, _)| at + 1).collect();
+    // A slot that has moved in leaves binary payloads in it.
+    let mut bytes = fs::read(&path)?;
+    let starts: Vec<usize> =
+        (1..bytes.len()).filter(|&at| bytes[at - 1..].starts_with(b"\n*")).collect();
     let at = *starts.get(starts.len() / 2).context("the AOF has too few commands")?;
-    text.replace_range(at..at + 4, "????");
-    Ok(fs::write(path, text)?)
+    bytes[at..at + 4].fill(b'?');
+    Ok(fs::write(path, bytes)?)
 }
