@@ -89,7 +89,7 @@ impl Desk {
     }
 
     fn play(self, name: &str, make: Make, lines: &str) -> Run {
-        self.play_on(name, (make != Make::Slotscope).then(|| make.program().into()), lines)
+        self.play_on(name, (make != Make::Slotscope).then(|| make.program()), lines)
     }
 
     /// On the servers of this program, or on our own.

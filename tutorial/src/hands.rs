@@ -55,7 +55,7 @@ pub fn take(row: &str, lang: &str, steps: &mut Vec<Step>) -> Result<(), &'static
     let rest = rest.to_owned();
     match key {
         _ if key == lang => {
-            steps.push(Step { words: with_repairs(&rest, lang), typed: Vec::new() })
+            steps.push(Step { words: with_repairs(&rest, lang), typed: Vec::new() });
         }
         _ if Lang::of_id(key).is_some() => {}
         // For `slotscope verify` alone, which reads them itself.

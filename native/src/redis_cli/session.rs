@@ -256,7 +256,7 @@ impl Session {
             let link = self.link.as_mut().ok_or(io::ErrorKind::NotConnected)?;
             match link.hear()? {
                 Value::Push(items) if self.shows_pushes => {
-                    crate::terminal::print_raw(&pushed(items))
+                    crate::terminal::print_raw(&pushed(items));
                 }
                 Value::Push(_) => {}
                 reply => return Ok(reply),

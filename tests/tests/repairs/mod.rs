@@ -4,6 +4,8 @@
 //! checks of `tutorial/repairs` are run as they are written there (`operator.rs`). At the end the cluster must be
 //! healthy and hold exactly the keys that were written, but for the loss that the procedure announces.
 
+#![expect(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
+
 mod failover;
 mod files;
 mod members;
