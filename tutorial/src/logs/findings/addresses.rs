@@ -111,12 +111,13 @@ fn find_swap<'t>(analysis: &mut Analysis<'t>, moves: &[Move<'t>]) -> bool {
         }
         (None, None) => return false,
     };
-    let is_over = finding.state == State::Up;
+    let (is_over, is_known) = (finding.state == State::Up, finding.state != State::Unknown);
     analysis.findings.push(finding.advise([if is_over { "check-swap" } else { "meet" }]));
     let last = moves.last().map_or(since, |it| it.line);
     analysis.tell_absences(&(timeline.ms(since)..=timeline.ms(last) + NOTICE_MS), &nodes);
-    let end = timeline.all("bus.address-changed|serving.ok").next_back();
-    analysis.explain(since, end.filter(|_| is_over));
+    let settling = timeline.ms(last)..=timeline.ms(last) + NOTICE_MS;
+    let end = timeline.during(settling, "bus.address-changed|serving.ok").next_back();
+    analysis.explain(since, end.filter(|_| is_over || !is_known));
     true
 }
 
