@@ -156,7 +156,9 @@ fn a_drill_is_tapped_together_on_a_phone_in_chinese() {
         page.click(&id("drill-back")).await;
         page.await_there(&id("drill-stage")).await;
         page.click(&id("drill-done")).await;
-        let at_rest = with("drill", &[("data-left", "0"), ("data-busy", "false")]);
+        // The sign that it computes also shows while the picture catches up.
+        let at_rest =
+            with("drill", &[("data-left", "0"), ("data-busy", "false")]) + ":not(.behind *)";
         page.await_within(&at_rest, PATIENCE).await;
         assert_eq!(page.text(&id("drill-verdict")).await.unwrap(), "一夜安稳");
         inspect(&page, "the debrief", &mut found).await;
