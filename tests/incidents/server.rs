@@ -24,7 +24,7 @@ const DEADLINE: Duration = Duration::from_secs(45);
 pub fn wait_until(what: &str, mut condition: impl FnMut() -> bool) -> Result<()> {
     let began = Instant::now();
     while !condition() {
-        ensure!(began.elapsed() < DEADLINE, "waited in vain until {what}");
+        ensure!(began.elapsed() < DEADLINE, "timed out waiting until {what}");
         let (least, most) = (Duration::from_millis(20), Duration::from_millis(500));
         thread::sleep(began.elapsed().clamp(least, most));
     }
