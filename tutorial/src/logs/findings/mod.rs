@@ -239,6 +239,10 @@ impl<'t> Analysis<'t> {
         let until = absence.back.map_or(ms + SETTLE_MS, |_| end);
         let peers = timeline
             .during(ms - 1000..=until, "master.link-lost|master.replica-silent|sync.full.*");
+        let peers = peers.filter(|&line| {
+            let replica = timeline.value(line, "who").map(|it| timeline.directory.at(it, line));
+            replica.is_none_or(|it| it == absence.node || it.logged().is_none())
+        });
         self.explained.extend(own.chain(earlier).chain(about).chain(peers));
     }
 
