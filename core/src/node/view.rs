@@ -154,7 +154,7 @@ pub(super) fn why(
 /// The keys of a slot in order, each with its value if that is a string.
 pub(super) fn keys_in(state: &ServerState, slot: Slot) -> Vec<(String, Option<String>)> {
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-    let value = |key: &[u8]| match &state.store.entry(slot, key)?.value {
+    let value = |key: &[u8]| match state.store.entry(slot, key)?.value() {
         Value::Str(held) => Some(text(held.view(&mut itoa::Buffer::new()))),
         Value::Hash(_) | Value::List(_) | Value::Set(_) | Value::ZSet(_) => None,
     };

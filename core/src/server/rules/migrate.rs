@@ -95,8 +95,9 @@ fn send(ctx: &mut Ctx<'_>, id: LinkId) {
     task.due.clear();
     for key in &task.keys {
         let Some(entry) = ctx.state.store.live(key_slot(key), key, now.wall) else { continue };
-        let payload = rdb::dump_as(ctx.state.config.rdbcompression, |to| entry.value.write_to(to));
-        let ttl = format!("{}", entry.expire.map_or(0, |at| left(at, now.wall)));
+        let payload =
+            rdb::dump_as(ctx.state.config.rdbcompression, |to| entry.value().write_to(to));
+        let ttl = format!("{}", entry.expire().map_or(0, |at| left(at, now.wall)));
         let mut words: Vec<&[u8]> = alloc::vec![restore, key, ttl.as_bytes(), &payload];
         if task.replaces {
             words.push(b"REPLACE");

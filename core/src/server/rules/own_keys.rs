@@ -26,7 +26,7 @@ pub(crate) fn wrote<'k>(ctx: &mut Ctx<'_>, keys: impl Iterator<Item = &'k [u8]>)
     }
     let store = &ctx.state.store;
     let expires =
-        |key: &&[u8]| store.entry(key_slot(key), key).is_some_and(|entry| entry.expire.is_some());
+        |key: &&[u8]| store.entry(key_slot(key), key).is_some_and(|entry| entry.expire().is_some());
     ctx.state
         .repl
         .own_keys
@@ -41,7 +41,7 @@ pub(crate) fn expire(ctx: &mut Ctx<'_>, budget: usize) {
         let (database, key) = &own;
         let keys = ctx.state.store.of(*database);
         let entry = keys.and_then(|keys| keys.entry(key_slot(key), key));
-        let expires = entry.is_some_and(|entry| entry.expire.is_some());
+        let expires = entry.is_some_and(|entry| entry.expire().is_some());
         let is_due = entry.is_some_and(|entry| entry.is_expired(now));
         if is_due {
             ctx.state.store.select(*database);

@@ -6,27 +6,8 @@
 
 use alloc::{sync::Arc, vec::Vec};
 
-use super::{SlotMap, Value};
-use crate::{
-    slot::{SLOTS, Slot},
-    time::UnixMillis,
-};
-
-/// What a key holds.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Entry {
-    /// The value.
-    pub value: Value,
-    /// When it expires.
-    pub expire: Option<UnixMillis>,
-}
-
-impl Entry {
-    /// Whether it has expired.
-    pub fn is_expired(&self, now: UnixMillis) -> bool {
-        self.expire.is_some_and(|at| at < now)
-    }
-}
+use super::SlotMap;
+use crate::slot::{SLOTS, Slot};
 
 const PAGE: usize = 64;
 const PAGES: usize = SLOTS as usize / PAGE;

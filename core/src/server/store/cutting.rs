@@ -57,10 +57,10 @@ impl Cutting {
         let Some((key, entry)) = self.maps.get(self.map).and_then(|map| map.at(self.key)) else {
             return;
         };
-        match entry.value.part(key, self.within, write) {
+        match entry.value().part(key, self.within, write) {
             Some(next) => self.within = next,
             None => {
-                if let Some(at) = entry.expire {
+                if let Some(at) = entry.expire() {
                     write(&[b"PEXPIREAT", key, itoa::Buffer::new().format(at.0).as_bytes()]);
                 }
                 self.pass_key();

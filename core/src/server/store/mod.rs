@@ -15,6 +15,7 @@ mod by_slot;
 mod cutting;
 mod databases;
 mod dataset;
+mod entry;
 mod exchange;
 mod glob;
 mod hash;
@@ -32,11 +33,11 @@ mod zset;
 
 use alloc::{collections::BTreeSet, sync::Arc, vec::Vec};
 
-pub(crate) use by_slot::Entry;
 use by_slot::SlotTable;
 pub(crate) use cutting::Cutting;
 pub(crate) use databases::{Databases, database};
 pub(crate) use dataset::Sum;
+pub(crate) use entry::Entry;
 pub(crate) use glob::glob;
 pub(crate) use hash::Hash;
 pub(crate) use key::Key;
@@ -105,7 +106,7 @@ impl Keyspace {
 
     /// Estimated memory of one key.
     pub fn memory_of(&self, slot: Slot, key: &[u8]) -> Option<u64> {
-        self.slots.get(slot)?.get(key).map(|entry| cost(key, &entry.value))
+        self.slots.get(slot)?.get(key).map(|entry| cost(key, entry.value()))
     }
 
     /// From now on collections that are written are packed up to these limits.
@@ -164,7 +165,7 @@ impl Keyspace {
 
     /// The value of a key, hidden if it expired by `now`.
     pub fn get(&self, slot: Slot, key: &[u8], now: UnixMillis) -> Option<&Value> {
-        self.live(slot, key, now).map(|entry| &entry.value)
+        self.live(slot, key, now).map(Entry::value)
     }
 
     /// Whether the key is there but has expired.
@@ -183,15 +184,12 @@ impl Keyspace {
         self.bytes += cost(key, &value);
         let map = self.slots.get_or_make(slot);
         if let Some((name, entry)) = map.get_mut(key) {
-            self.bytes -= cost(name, &entry.value);
-            if entry.expire != expire {
+            self.bytes -= cost(name, entry.value());
+            *entry.value_mut() = value;
+            if entry.expire() != expire {
                 let name = Key::clone(name);
-                let old = entry.expire;
-                entry.expire = expire;
-                entry.value = value;
+                let old = entry.replace_expire(expire);
                 self.reschedule(slot, &name, old, expire);
-            } else {
-                entry.value = value;
             }
             return;
         }
@@ -202,7 +200,7 @@ impl Keyspace {
         if let Some(fresh) = &mut self.fresh {
             fresh.push(Key::clone(&name));
         }
-        map.append(name, Entry { value, expire });
+        map.append(name, Entry::new(value, expire));
         self.len += 1;
     }
 
@@ -214,9 +212,9 @@ impl Keyspace {
         change: impl FnOnce(&mut Value) -> R,
     ) -> Option<R> {
         let (_, entry) = self.slots.get_mut(slot)?.get_mut(key)?;
-        self.bytes -= entry.value.size();
-        let answer = change(&mut entry.value);
-        self.bytes += entry.value.size();
+        self.bytes -= entry.value().size();
+        let answer = change(entry.value_mut());
+        self.bytes += entry.value().size();
         self.dirty += 1;
         Some(answer)
     }
@@ -226,7 +224,7 @@ impl Keyspace {
         let found = self.slots.get_mut(slot).and_then(|map| map.get_mut(key));
         let Some((name, entry)) = found else { return false };
         let name = Key::clone(name);
-        let old = core::mem::replace(&mut entry.expire, expire);
+        let old = entry.replace_expire(expire);
         self.reschedule(slot, &name, old, expire);
         self.dirty += 1;
         true
@@ -239,7 +237,7 @@ impl Keyspace {
         if map.is_empty() {
             self.slots.remove(slot);
         }
-        self.reschedule(slot, &name, entry.expire, None);
+        self.reschedule(slot, &name, entry.expire(), None);
         self.forget(&name, &entry);
         Some(entry)
     }
@@ -248,7 +246,7 @@ impl Keyspace {
     pub fn remove_slot(&mut self, slot: Slot) -> usize {
         let Some(map) = self.slots.remove(slot) else { return 0 };
         for (name, entry) in map.iter() {
-            self.reschedule(slot, name, entry.expire, None);
+            self.reschedule(slot, name, entry.expire(), None);
             self.forget(name, entry);
         }
         map.len()
@@ -275,7 +273,7 @@ impl Keyspace {
         self.slots
             .iter()
             .flat_map(|(_, map)| map.iter())
-            .map(|(name, entry)| (name, &entry.value, entry.expire))
+            .map(|(name, entry)| (name, entry.value(), entry.expire()))
     }
 
     /// A key drawn evenly, expired or not.
@@ -350,7 +348,7 @@ impl Keyspace {
 
     fn forget(&mut self, name: &[u8], entry: &Entry) {
         self.len -= 1;
-        self.bytes -= cost(name, &entry.value);
+        self.bytes -= cost(name, entry.value());
         self.dirty += 1;
     }
 }

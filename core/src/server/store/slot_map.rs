@@ -188,7 +188,7 @@ mod tests {
     }
 
     fn entry(n: u32) -> Entry {
-        Entry { value: Value::str(alloc::format!("{n}").as_bytes()), expire: None }
+        Entry::new(Value::str(alloc::format!("{n}").as_bytes()), None)
     }
 
     /// The order is that of a plain vector with `swap_remove`, below and above the change from

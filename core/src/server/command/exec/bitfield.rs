@@ -194,7 +194,7 @@ fn run(ctx: &mut Ctx<'_>, call: &mut Call<'_>, steps: &[Step]) {
     for step in steps {
         let found = ctx.state.store.live(call.slot_of(key), key, call.clock(ctx));
         let mut room = itoa::Buffer::new();
-        let bytes = found.and_then(|entry| Str::of(&entry.value)).map(|text| text.view(&mut room));
+        let bytes = found.and_then(|entry| Str::of(entry.value())).map(|text| text.view(&mut room));
         let old = step.width.load(bytes.unwrap_or_default(), step.at);
         let (new, answer_old) = match step.act {
             Act::Get => (Some(old), true),

@@ -33,7 +33,7 @@ pub(super) fn offset(ctx: &Ctx<'_>, call: &mut Call<'_>, at: usize, width: u64) 
 /// necessary.
 pub(super) fn make_room(ctx: &mut Ctx<'_>, call: &Call<'_>, key: &[u8], place: usize) -> bool {
     let (slot, need) = (call.slot_of(key), place / 8 + 1);
-    match ctx.state.store.entry(slot, key).and_then(|entry| Str::of(&entry.value)) {
+    match ctx.state.store.entry(slot, key).and_then(|entry| Str::of(entry.value())) {
         Some(text) if text.len() >= need => {
             // OBJECT ENCODING says `raw` from now on, even if no bit changes.
             if !matches!(text, Str::Grown(_)) {

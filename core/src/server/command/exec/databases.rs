@@ -99,7 +99,8 @@ fn is_taken(ctx: &mut Ctx<'_>, call: &Call<'_>, number: u32, key: &[u8]) -> bool
 fn put(ctx: &mut Ctx<'_>, call: &mut Call<'_>, to: u32, key: &[u8], entry: Entry, event: &str) {
     let from = ctx.state.store.number();
     ctx.state.store.select(to);
-    ctx.state.store.insert(call.slot_of(key), key, entry.value, entry.expire);
+    let (value, expire) = entry.into_parts();
+    ctx.state.store.insert(call.slot_of(key), key, value, expire);
     notify::fresh(ctx);
     notify::event(ctx, event::GENERIC, event, key);
     watch::touched(ctx, key);

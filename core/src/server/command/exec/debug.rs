@@ -196,7 +196,7 @@ fn digest_values(ctx: &Ctx<'_>, call: &mut Call<'_>) {
     for key in keys {
         // Expired keys are not deleted here.
         let found = ctx.state.store.entry(call.slot_of(key), key);
-        let sum = found.map(|entry| Sum::of_value(&entry.value, entry.expire.is_some()));
+        let sum = found.map(|entry| Sum::of_value(entry.value(), entry.expire().is_some()));
         call.reply.simple(&format!("{}", sum.unwrap_or_default()));
     }
 }
@@ -208,14 +208,14 @@ fn object(ctx: &Ctx<'_>, call: &mut Call<'_>) {
         return call.reply.error("ERR no such key");
     };
     // Without the type, the version and the checksum.
-    let len = dump(|to| entry.value.write_to(to)).len().saturating_sub(11);
-    let extra = match &entry.value {
+    let len = dump(|to| entry.value().write_to(to)).len().saturating_sub(11);
+    let extra = match entry.value() {
         Value::List(list) => format!(" ql_nodes:{}", list.pieces()),
         Value::Str(_) | Value::Hash(_) | Value::Set(_) | Value::ZSet(_) => String::new(),
     };
     call.reply.simple(&format!(
         "Value at:0x0 refcount:1 encoding:{} serializedlength:{len} lru:0 lru_seconds_idle:0{extra}",
-        entry.value.encoding()
+        entry.value().encoding()
     ));
 }
 

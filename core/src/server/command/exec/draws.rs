@@ -231,7 +231,7 @@ pub(in crate::server::command) fn hrandfield(ctx: &mut Ctx<'_>, call: &mut Call<
         let len = held.map_or(0, Hash::len);
         let at = ctx.state.rng.index(len);
         let held = ctx.state.store.entry(call.slot_of(key), key).filter(|_| len > 0);
-        return match held.and_then(|entry| Hash::of(&entry.value)?.at(at)) {
+        return match held.and_then(|entry| Hash::of(entry.value())?.at(at)) {
             Some((field, _)) => call.reply.bulk(field),
             None => call.reply.null(),
         };

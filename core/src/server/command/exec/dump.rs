@@ -12,7 +12,7 @@ use crate::server::{
 /// `DUMP key`
 pub(in crate::server::command) fn dump(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let payload =
-        read(ctx, call, call.arg(1)).map(|entry| rdb::dump(|to| entry.value.write_to(to)));
+        read(ctx, call, call.arg(1)).map(|entry| rdb::dump(|to| entry.value().write_to(to)));
     match payload {
         Some(payload) => call.reply.bulk(&payload),
         None => call.reply.null(),

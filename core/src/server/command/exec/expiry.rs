@@ -1,6 +1,7 @@
 //! How long keys live: EXPIRE and similar commands.
 
 use super::{exists, integer, millis, read, settle, strings::Unit, wall};
+use crate::server::store::Entry;
 use crate::server::{
     Ctx,
     command::{Call, Propagate, wording::Shown},
@@ -84,7 +85,7 @@ fn set(ctx: &mut Ctx<'_>, call: &mut Call<'_>, unit: Unit) {
     let Some(entry) = ctx.state.store.live(slot, key, call.clock(ctx)) else {
         return call.reply.integer(0);
     };
-    if !only.allows(entry.expire.map(millis), at) {
+    if !only.allows(entry.expire().map(millis), at) {
         return call.reply.integer(0);
     }
     // Commands from a log or a master are applied exactly as written: later ones rely on that.
@@ -125,7 +126,7 @@ pub(in crate::server::command) fn pexpiretime(ctx: &mut Ctx<'_>, call: &mut Call
 /// -2 without the key, -1 without an expiry.
 fn tell(ctx: &mut Ctx<'_>, call: &mut Call<'_>, answer: impl FnOnce(i64) -> i64) {
     let key = call.arg(1);
-    let n = match read(ctx, call, key).map(|entry| entry.expire) {
+    let n = match read(ctx, call, key).map(Entry::expire) {
         None => -2,
         Some(None) => -1,
         Some(Some(at)) => answer(millis(at)),
@@ -138,7 +139,7 @@ pub(in crate::server::command) fn persist(ctx: &mut Ctx<'_>, call: &mut Call<'_>
     let key = call.arg(1);
     let slot = call.slot_of(key);
     let had = exists(ctx, call, key)
-        && ctx.state.store.entry(slot, key).is_some_and(|entry| entry.expire.is_some());
+        && ctx.state.store.entry(slot, key).is_some_and(|entry| entry.expire().is_some());
     if had {
         ctx.state.store.set_expiry(slot, key, None);
         call.propagate = Propagate::Verbatim;

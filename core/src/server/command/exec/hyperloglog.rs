@@ -16,7 +16,7 @@ use super::{Refused, peek_as, read_as, same};
 use crate::server::{
     Ctx,
     command::{Call, Propagate},
-    store::{Kind as _, Str, Value},
+    store::{Entry, Kind as _, Str, Value},
 };
 
 /// How many registers there are.
@@ -105,7 +105,7 @@ fn noted(ctx: &mut Ctx<'_>, call: &mut Call<'_>, key: &[u8]) -> Result<Option<i6
 fn note(ctx: &mut Ctx<'_>, call: &mut Call<'_>, key: &[u8], n: u64) {
     let slot = call.slot_of(key);
     let is_stale = ctx.state.store.entry(slot, key).is_some_and(|entry| {
-        Str::of(&entry.value).is_some_and(|text| {
+        Str::of(entry.value()).is_some_and(|text| {
             text.view(&mut itoa::Buffer::new()).get(HEAD - 1).is_some_and(|byte| byte & STALE != 0)
         })
     });
@@ -175,7 +175,7 @@ fn is_one(bytes: &[u8]) -> bool {
 fn raise(ctx: &mut Ctx<'_>, call: &Call<'_>, key: &[u8]) -> Option<bool> {
     let slot = call.slot_of(key);
     let entry = ctx.state.store.entry(slot, key)?;
-    let text = Str::of(&entry.value)?;
+    let text = Str::of(entry.value())?;
     let mut room = itoa::Buffer::new();
     let bytes = text.view(&mut room);
     if !is_one(bytes) || bytes[4] != 0 {
@@ -239,7 +239,7 @@ fn load(ctx: &mut Ctx<'_>, call: &mut Call<'_>, key: &[u8]) -> Result<Option<Ske
 fn store(ctx: &mut Ctx<'_>, call: &mut Call<'_>, key: &[u8], sketch: &Sketch) {
     let bytes = sketch.write(ctx.state.config.hll_sparse_max_bytes);
     let slot = call.slot_of(key);
-    let expire = ctx.state.store.entry(slot, key).and_then(|entry| entry.expire);
+    let expire = ctx.state.store.entry(slot, key).and_then(Entry::expire);
     ctx.state.store.insert(slot, key, Value::Str(Str::Grown(bytes)), expire);
     call.propagate = Propagate::Verbatim;
 }

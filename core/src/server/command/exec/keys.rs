@@ -41,7 +41,7 @@ pub(in crate::server::command) fn exists_all(ctx: &mut Ctx<'_>, call: &mut Call<
 /// `TYPE key`
 pub(in crate::server::command) fn type_of(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let key = call.arg(1);
-    let name = read(ctx, call, key).map_or("none", |entry| entry.value.type_name());
+    let name = read(ctx, call, key).map_or("none", |entry| entry.value().type_name());
     call.reply.simple(name);
 }
 
@@ -80,7 +80,8 @@ fn move_key(ctx: &mut Ctx<'_>, call: &mut Call<'_>, target: Target) -> bool {
     if old != new
         && let Some(entry) = ctx.state.store.remove(call.slot_of(old), old)
     {
-        ctx.state.store.insert(call.slot_of(new), new, entry.value, entry.expire);
+        let (value, expire) = entry.into_parts();
+        ctx.state.store.insert(call.slot_of(new), new, value, expire);
         notify::fresh(ctx);
         notify::event(ctx, event::GENERIC, "rename_from", old);
         notify::event(ctx, event::GENERIC, "rename_to", new);

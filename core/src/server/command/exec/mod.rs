@@ -143,7 +143,7 @@ fn shared<T: Kind>(
 ) -> Result<Option<Value>, Refused> {
     let found = read(ctx, call, key);
     typed::<T>(found, call)?;
-    Ok(found.map(|entry| entry.value.clone()))
+    Ok(found.map(|entry| entry.value().clone()))
 }
 
 /// The same for a command that will write the key: no statistics.
@@ -162,7 +162,7 @@ fn typed<'c, T: Kind + 'c>(
     call: &mut Call<'_>,
 ) -> Result<Option<&'c T>, Refused> {
     let Some(entry) = found else { return Ok(None) };
-    let held = T::of(&entry.value);
+    let held = T::of(entry.value());
     if held.is_none() {
         call.reply.error(WRONG_TYPE);
         return Err(Refused);

@@ -4,7 +4,7 @@ use super::{NOT_AN_INTEGER, decimal, integer, peek_as};
 use crate::server::{
     Ctx,
     command::{Call, Propagate},
-    store::{Str, Value},
+    store::{Entry, Str, Value},
 };
 
 /// `INCR key`
@@ -74,7 +74,7 @@ pub(in crate::server::command) fn incrbyfloat(ctx: &mut Ctx<'_>, call: &mut Call
             return call.reply.error("ERR increment would produce NaN or Infinity");
         }
     };
-    let expire = ctx.state.store.entry(slot, key).and_then(|entry| entry.expire);
+    let expire = ctx.state.store.entry(slot, key).and_then(Entry::expire);
     // Text even if it spells an integer, as OBJECT ENCODING shows in Redis.
     let text = Value::Str(Str::text(new.as_bytes()));
     ctx.state.store.insert(slot, key, text, expire);

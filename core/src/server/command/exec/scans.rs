@@ -78,7 +78,7 @@ pub(in crate::server::command) fn scan(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let next = ctx.state.store.scan(step.cursor, step.count, |key, entry| {
         let fits = ctx.state.shows(key)
             && step.fits(key)
-            && step.kind.is_none_or(|kind| same(kind, entry.value.type_name()));
+            && step.kind.is_none_or(|kind| same(kind, entry.value().type_name()));
         if fits && entry.is_expired(now) {
             due.push(Key::clone(key));
         } else if fits {

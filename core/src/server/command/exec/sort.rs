@@ -90,7 +90,7 @@ pub(in crate::server::command) fn sort_ro(ctx: &mut Ctx<'_>, call: &mut Call<'_>
 fn sort_with(ctx: &mut Ctx<'_>, call: &mut Call<'_>, may_store: bool) {
     let Some(options) = options(ctx, call, may_store) else { return };
     let key = call.arg(1);
-    let held = read(ctx, call, key).map(|entry| entry.value.clone());
+    let held = read(ctx, call, key).map(|entry| entry.value().clone());
     let items: Vec<Vec<u8>> = match &held {
         None => Vec::new(),
         Some(Value::List(list)) => list.iter().map(<[u8]>::to_vec).collect(),

@@ -10,7 +10,7 @@ use crate::{
         command::{Call, Propagate},
         resp::parse_i64,
         rules::notify,
-        store::{Kind as _, Str, Value},
+        store::{Entry, Kind as _, Str, Value},
     },
     time::UnixMillis,
 };
@@ -173,7 +173,7 @@ pub(in crate::server::command) fn set(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         return;
     }
     let kept = match options.life {
-        Life::Keep => ctx.state.store.entry(slot, key).and_then(|entry| entry.expire),
+        Life::Keep => ctx.state.store.entry(slot, key).and_then(Entry::expire),
         Life::Unsaid | Life::Persist | Life::Until { .. } => expire,
     };
     ctx.state.store.insert(slot, key, Value::str(value), kept);
@@ -270,8 +270,8 @@ pub(in crate::server::command) fn getex(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
         Life::Unsaid | Life::Keep | Life::Persist => None,
     };
     let found = read(ctx, call, key);
-    let had_expiry = found.is_some_and(|entry| entry.expire.is_some());
-    write(call, found.and_then(|entry| Str::of(&entry.value)));
+    let had_expiry = found.is_some_and(|entry| entry.expire().is_some());
+    write(call, found.and_then(|entry| Str::of(entry.value())));
     let slot = call.slot_of(key);
     match (expire, options.life) {
         (Some(at), _) if at <= call.clock(ctx) && !ctx.state.is_replica() => {
@@ -300,7 +300,7 @@ pub(in crate::server::command) fn mget(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     call.reply.array(call.args.len() - 1);
     for key in call.args.iter().skip(1) {
         // A value of another type counts as missing here.
-        let found = read(ctx, call, key).and_then(|entry| Str::of(&entry.value));
+        let found = read(ctx, call, key).and_then(|entry| Str::of(entry.value()));
         write(call, found);
     }
 }

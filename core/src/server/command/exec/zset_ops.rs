@@ -149,7 +149,7 @@ fn request(
     };
     let mut sources = Vec::with_capacity(count);
     for key in keys {
-        let value = read(ctx, call, key).map(|entry| entry.value.clone());
+        let value = read(ctx, call, key).map(|entry| entry.value().clone());
         if !matches!(value, None | Some(Value::ZSet(_) | Value::Set(_))) {
             call.reply.error(WRONG_TYPE);
             return None;

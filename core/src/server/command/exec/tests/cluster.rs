@@ -36,7 +36,7 @@ fn a_replica_hides_what_has_expired_and_waits() {
     );
     assert!(bench.apply("INCR k"), "to the stream it is still there");
     assert_eq!(
-        bench.state.store.entry(key_slot(b"k"), b"k").map(|entry| entry.value.clone()),
+        bench.state.store.entry(key_slot(b"k"), b"k").map(|entry| entry.value().clone()),
         Some(Value::str(b"6"))
     );
     assert!(bench.apply("DEL k"));
