@@ -32,7 +32,7 @@ fn libraries_follow_a_failover_of_sentinels() {
     let make = Make::under_test();
     let mut servers = servers(&[make; 3], folder.path());
     let first = servers[0].port;
-    let watched = Watched { master: first, quorum: 2, down_after_ms: 1000, more: String::new() };
+    let watched = Watched { master: first, quorum: 2, down_after_ms: 3000, more: String::new() };
     let committee = [make; 3].map(|make| Sentinel::start(make, folder.path(), &watched));
     let content = || committee.iter().all(|one| one.is_content(2, 2)).then_some(());
     wait_for("all is well", PATIENCE, content);

@@ -19,9 +19,10 @@ use slotscope_tests::{
 
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// What the notes say, and no more.
+/// What the notes say, and no more. The timeout is long: on a busy machine a healthy server can stall for a second,
+/// and a sentinel would rightly replace it.
 const fn watched(master: u16, quorum: u32) -> Watched {
-    Watched { master, quorum, down_after_ms: 1000, more: String::new() }
+    Watched { master, quorum, down_after_ms: 5000, more: String::new() }
 }
 
 /// The example of the notes: one sentinel, two replicas, the master is killed, and comes back as a
