@@ -1,4 +1,5 @@
-//! Compiles the folders of `drills` into the library, so that a new drill is a new folder and nothing else.
+//! Compiles the folders of `drills` and the sheets of `lessons` into the library, so that a new drill or lesson is a
+//! new folder and nothing else.
 
 use std::{
     env,
@@ -9,9 +10,18 @@ use std::{
 
 fn main() -> io::Result<()> {
     let variable = |name| env::var_os(name).map(PathBuf::from).ok_or(io::ErrorKind::NotFound);
+    let (here, out) = (variable("CARGO_MANIFEST_DIR")?, variable("OUT_DIR")?);
     println!("cargo::rerun-if-changed=drills");
+    println!("cargo::rerun-if-changed=lessons");
+    fs::write(out.join("drills.rs"), drills(&here.join("drills"))?)?;
+    fs::write(out.join("sheets.rs"), sheets(&here.join("lessons"))?)?;
+    fs::write(out.join("titles.rs"), titles(&here.join("lessons"))?)
+}
+
+/// The name of each drill, and its files.
+fn drills(drills: &Path) -> io::Result<String> {
     let mut table = String::from("&[\n");
-    for folder in sorted(&variable("CARGO_MANIFEST_DIR")?.join("drills"))? {
+    for folder in sorted(drills)? {
         if folder.is_dir() {
             let is_shipped = |file: &PathBuf| {
                 // Only good runs are compared with a learner's; the others are for the tests.
@@ -25,7 +35,50 @@ fn main() -> io::Result<()> {
             let _infallible = writeln!(table, "({:?}, &[{}]),", name(&folder), files.join(", "));
         }
     }
-    fs::write(variable("OUT_DIR")?.join("drills.rs"), table + "]\n")
+    Ok(table + "]\n")
+}
+
+/// The sheet of each lesson that has one: its number and its steps.
+fn sheets(lessons: &Path) -> io::Result<String> {
+    let mut table = String::from("&[\n");
+    for folder in sorted(lessons)?.iter().filter(|folder| folder.join("hands.txt").is_file()) {
+        let id = number(folder);
+        let mut text = String::new();
+        for row in fs::read_to_string(folder.join("hands.txt"))?.lines() {
+            // `with start` stands for the steps of `start.txt`.
+            match row.strip_prefix("with ") {
+                Some(name) => text += &fs::read_to_string(lessons.join(format!("{name}.txt")))?,
+                None => text += row,
+            }
+            text.push('\n');
+        }
+        // Writing to a string cannot fail.
+        let _infallible = writeln!(table, "    ({id:?}, {text:?}),");
+    }
+    table.push_str("]\n");
+    Ok(table)
+}
+
+/// The number, the language and the title of each lesson.
+fn titles(lessons: &Path) -> io::Result<String> {
+    let mut titles = Vec::new();
+    for folder in sorted(lessons)?.iter().filter(|folder| folder.is_dir()) {
+        let id = number(folder);
+        for file in sorted(folder)? {
+            let name = name(&file);
+            if let Some(lang) = name.strip_prefix("lesson.").and_then(|n| n.strip_suffix(".md")) {
+                let text = fs::read_to_string(&file)?;
+                let title = text.lines().find_map(|line| line.strip_prefix("title: "));
+                titles.push((id.clone(), lang.to_owned(), title.unwrap_or_default().to_owned()));
+            }
+        }
+    }
+    Ok(format!("&{titles:?}\n"))
+}
+
+/// `09` of `09-failover`.
+fn number(lesson: &Path) -> String {
+    name(lesson).split('-').next().unwrap_or_default().to_owned()
 }
 
 fn sorted(folder: &Path) -> io::Result<Vec<PathBuf>> {

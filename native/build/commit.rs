@@ -14,12 +14,12 @@ const SOURCES: [&str; 5] =
     ["core/src", "native/src", "tutorial/src", "tutorial/logs", "Cargo.lock"];
 
 /// Tells the compiler; `version` is that of the package.
-pub(crate) fn tell(root: &Path, version: &str) {
+pub(crate) fn tell(root: Option<&Path>, version: &str) {
     println!("cargo::rerun-if-changed=build");
-    for source in SOURCES {
-        println!("cargo::rerun-if-changed={}", root.join(source).display());
+    for source in root.into_iter().flat_map(|root| SOURCES.map(|source| root.join(source))) {
+        println!("cargo::rerun-if-changed={}", source.display());
     }
-    let (told, sha) = match commit(root) {
+    let (told, sha) = match root.and_then(commit) {
         Some((id, false)) => (format!("{version} ({id})"), format!("{id}:0")),
         Some((id, true)) => (format!("{version} ({id}, changed)"), format!("{id}:1")),
         None => (version.to_owned(), "00000000:0".to_owned()),
@@ -30,7 +30,7 @@ pub(crate) fn tell(root: &Path, version: &str) {
 
 /// Its first letters, and whether there are changes since; `None` without a repository or without git.
 fn commit(root: &Path) -> Option<(String, bool)> {
-    // An unpacked package may lie within somebody else's repository.
+    // An unpacked archive may lie within somebody else's repository.
     if !root.join(".git").exists() {
         return None;
     }

@@ -26,8 +26,16 @@ const SOURCES: [&str; 11] = [
 /// What lies among them and changes nothing: tests, documents, what was made before.
 const OTHERS: [&str; 5] = ["tests", "tests.rs", "dist", "dist.new", "target"];
 
+/// Whether all of them are in this folder.
+pub(crate) fn is_repository(root: &Path) -> bool {
+    SOURCES.iter().all(|name| root.join(name).exists())
+}
+
 /// All sources of the page, by their names in the repository.
 pub(crate) fn files(root: &Path) -> io::Result<Vec<String>> {
+    if !is_repository(root) {
+        return Err(io::Error::other(format!("{} is not the repository", root.display())));
+    }
     let mut files = Vec::new();
     for name in SOURCES {
         list(root, name, &mut files)?;

@@ -14,6 +14,7 @@ use crate::{
     create_sentinels::{self, SentinelsArgs},
     drill::{self, DrillArgs},
     explain::{self, ExplainArgs},
+    generate::{self, CompletionsArgs, ManArgs},
     redis_cli,
     repairs::{self, RepairsArgs},
     sheets::{
@@ -134,6 +135,12 @@ pub(crate) enum Command {
         Exit status: 0 all seeds held, 2 an invariant broke, 3 a cluster did not come to rest \
         after all was repaired, 1 anything else.")]
     Sim(SimArgs),
+    /// Print a script with which your shell completes these commands and options.
+    #[command(after_help = generate::COMPLETIONS_EXAMPLES)]
+    Completions(CompletionsArgs),
+    /// Print the man page.
+    #[command(after_help = generate::MAN_EXAMPLES)]
+    Man(ManArgs),
 }
 
 /// A command of which some actions speak Chinese, too.

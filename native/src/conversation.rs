@@ -12,6 +12,8 @@ use slotscope_core::{
     endpoint::Addr,
 };
 
+use crate::platform;
+
 /// How long a healthy server on this machine may take for anything asked here.
 const PATIENCE: Duration = Duration::from_secs(10);
 
@@ -69,7 +71,7 @@ impl Conversation {
         if let Some(fence) = FENCE.get() {
             fence.admits(Addr { ip: to.ip(), port: to.port() })?;
         }
-        let stream = TcpStream::connect_timeout(&to, limit)?;
+        let stream = platform::net::connect(to, limit)?;
         stream.set_write_timeout(Some(limit))?;
         stream.set_nodelay(true)?;
         Self { stream, unread: Vec::new() }.waiting(Some(limit))

@@ -1,5 +1,11 @@
 //! The program `slotscope`: a node, a cluster of them, a client, the simulator, the lab.
 
+// Some helpers serve only drills on real processes, which Windows does not have.
+#![cfg_attr(
+    windows,
+    allow(dead_code, unused_imports, reason = "the other systems find what nobody uses")
+)]
+
 mod applications;
 mod attach;
 mod check;
@@ -10,26 +16,34 @@ mod create_cluster;
 mod create_sentinels;
 mod drill;
 mod explain;
+mod generate;
 mod lab;
 mod manage;
+mod platform;
 mod processes;
 mod redis_cli;
 mod repairs;
 mod server;
 mod sheets;
+mod shell;
 mod sim;
 mod terminal;
 
-use std::{env, path::Path, process::ExitCode};
+use std::{env, io, path::Path, process::ExitCode};
 
-use clap::Parser as _;
+use clap::{CommandFactory as _, Parser as _};
 
 use self::{
     cli::{Cli, Command, LabArgs, Spoken},
     sheets::Lang,
 };
 
+/// Keys are many small allocations. This allocator puts no header before each, and is equally fast on every system.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 fn main() -> ExitCode {
+    platform::init();
     let words: Vec<String> = match env::args_os().map(std::ffi::OsString::into_string).collect() {
         Ok(words) => words,
         Err(word) => {
@@ -93,6 +107,11 @@ fn main() -> ExitCode {
             Ok(false) => return ExitCode::FAILURE,
             Err(error) => Err(error),
         },
+        Some(Command::Completions(args)) => {
+            generate::completions(&args, Cli::command());
+            Ok(())
+        }
+        Some(Command::Man(args)) => generate::man(&args, Cli::command()),
         Some(Command::Sim(args)) => match sim::run(&args) {
             Ok(code) => return code,
             Err(error) => Err(error),
@@ -102,8 +121,19 @@ fn main() -> ExitCode {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             terminal::complain(&format!("slotscope: {error:#}"));
+            keep_window_open();
             ExitCode::FAILURE
         }
+    }
+}
+
+/// After a double-click the window would close before anybody has read the error.
+fn keep_window_open() {
+    if env::args_os().len() == 1 && platform::terminal::has_own_window() {
+        terminal::complain(
+            Lang::here().pick("Press Enter to close this window.", "按回车键关闭窗口。"),
+        );
+        drop(io::stdin().read_line(&mut String::new()));
     }
 }
 

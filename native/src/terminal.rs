@@ -3,12 +3,9 @@
 //! Many of them quote a server, which can put anything into a reply. So control characters are shown as text,
 //! unless the caller asks for [`print_raw`].
 
-use std::{
-    env,
-    io::{self, IsTerminal as _, Write as _},
-};
+use std::io::{self, Write as _};
 
-use rustix::termios::{LocalModes, OptionalActions, tcgetattr, tcsetattr};
+use crate::platform;
 
 /// One line on standard output, at once: a person, a test or a script may be waiting for it.
 pub(crate) fn say(line: &str) {
@@ -46,8 +43,7 @@ pub(crate) fn print_raw(text: &str) {
 /// The same for the cluster manager, whose lines begin with a mark: what is good is green on a
 /// terminal, what is bad is red.
 pub(crate) fn print_marked(text: &str) {
-    let has_colors = env::var("TERM").is_ok_and(|name| name.contains("xterm"));
-    if !has_colors || !io::stdout().is_terminal() {
+    if !platform::terminal::has_colors() {
         return print(text);
     }
     let marks =
@@ -69,20 +65,8 @@ pub(crate) fn print_marked(text: &str) {
 /// Asks for a password. What is typed at a terminal does not show.
 pub(crate) fn ask_secretly(question: &str) -> String {
     print(question);
-    let input = io::stdin();
-    let before = tcgetattr(&input).ok();
-    if let Some(mut modes) = before.clone() {
-        modes.local_modes.remove(LocalModes::ECHO);
-        let _hidden = tcsetattr(&input, OptionalActions::Now, &modes);
-    }
-    let mut line = String::new();
     // An empty password is what the end of the input means, too.
-    drop(input.read_line(&mut line));
-    if let Some(modes) = before {
-        let _shown = tcsetattr(&input, OptionalActions::Now, &modes);
-        print("\n");
-    }
-    line.trim_end_matches(['\r', '\n']).into()
+    platform::terminal::read_password().unwrap_or_default()
 }
 
 /// One line on standard error.

@@ -1,8 +1,8 @@
-//! `cargo lab-bench`: how fast, how frugal, how soon back? Beside `redis-server`, in one run.
+//! `cargo lab-bench`: how fast, how frugal, how soon back? Beside real servers, in one run.
 //!
-//! Both servers run at the same time with the same directives and are asked in turn, several
-//! rounds, so that a busy moment of the machine falls on both. What is printed is the median of
-//! the rounds. [`speed`] asks by `redis-benchmark`, [`memory`] fills both, [`failover`] and [`sentinel`]
+//! All servers run at the same time with the same directives and are asked in turn, several
+//! rounds, so that a busy moment of the machine falls on all. What is printed is the median of
+//! the rounds. [`speed`] asks by `redis-benchmark`, [`memory`] fills them, [`failover`] and [`sentinel`]
 //! kill, [`reshard`] moves slots. [`world`] has no peer: it measures virtual time.
 //!
 //! Nothing here knows what a good number is, except for the last column, which says what the
@@ -30,13 +30,17 @@ use std::{
 
 use anyhow::{Context as _, Result, bail};
 use lexopt::{Arg, ValueExt as _};
-use slotscope_tests::{places, process};
+use slotscope_tests::{places, process, server::Make};
 use tokio::signal::unix::{SignalKind, signal};
+
+/// Speed and memory are compared with these.
+const PEERS: [Make; 2] = [Make::Redis8, Make::Valkey];
 
 const HELP: &str = "\
 cargo lab-bench [speed] [memory] [failover] [sentinel] [reshard] [world] [options]
 
-speed                 redis-benchmark -c 50: GET, SET and INCR, at -P 1 and -P 16
+speed                 redis-benchmark -c 50: GET, SET and INCR, at -P 1 and -P 16, beside
+                      Redis 8.8 and Valkey 9.1: the ratio is to the faster one
 memory                resident memory for a million values of 64 bytes
 failover              kill -9 of a master to the first accepted write on its slots
 sentinel              kill -9 of a master to +switch-master of its sentinels
@@ -44,7 +48,7 @@ reshard               slots at once and key by key, beside Valkey and Redis: key
 world                 virtual time of idle clusters, natively and in the page
                       (without any of these words: speed and memory)
 
---rounds N            rounds of speed, in each of which both are measured; of reshard and world (5)
+--rounds N            rounds of speed, in each of which all are measured; of reshard and world (5)
 --requests N          requests of one measurement at -P 1; four times as many at -P 16 (200000)
 --keys N,N            numbers of different keys of speed (100000,1000000)
 --size N              bytes of a value of speed (3, as redis-benchmark has it)
@@ -72,7 +76,7 @@ struct Options {
     pin: bool,
     runs: Option<usize>,
     timeouts_ms: Vec<u32>,
-    /// Another program than the one that is handed out.
+    /// Another program than the one that is built from here.
     program: Option<PathBuf>,
 }
 
@@ -191,17 +195,17 @@ fn beside_redis(options: &Options) -> Result<()> {
     if !std::path::Path::new("/proc/self/stat").exists() {
         bail!("CPU time and memory of a server are read from /proc, which this system lacks");
     }
-    let named = options.program.clone();
-    places::use_program(named.unwrap_or_else(|| {
-        eprintln!("building slotscope as it is handed out (slow only the first time)");
-        places::slotscope_for_speed()
-    }));
+    match options.program.clone() {
+        Some(program) => places::use_program(program),
+        None => eprintln!("building slotscope as `cargo install` does (slow only the first time)"),
+    }
     let program = places::slotscope();
-    let versions = [
-        first_line(program.as_os_str(), "--version")?,
-        first_line("redis-server".as_ref(), "--version")?,
-    ];
-    println!("{}\n{}", versions[0], versions[1]);
+    println!("{}", first_line(program.as_os_str(), "--version")?);
+    let newer = PEERS.iter().filter(|_| options.speed || options.memory || options.reshard);
+    let debian = (options.failover || options.sentinel || options.reshard).then_some(&Make::Redis);
+    for peer in newer.chain(debian) {
+        println!("{}", first_line(peer.program().as_os_str(), "--version")?);
+    }
     if options.speed {
         speed::run(options)?;
     }

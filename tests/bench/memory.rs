@@ -8,7 +8,7 @@ use slotscope_tests::server::Make;
 use tempfile::TempDir;
 
 use crate::{
-    Options, fill,
+    Options, PEERS, fill,
     table::{self, Promise, Row},
 };
 
@@ -16,10 +16,19 @@ const SIZE: usize = 64;
 
 /// Measures and prints.
 pub fn run(options: &Options) -> Result<()> {
-    let [ours, theirs] = [measure(options, Make::Slotscope)?, measure(options, Make::Redis)?];
-    let row = Row { what: "RSS growth".into(), ours, theirs, ratio: ours / theirs };
+    let ours = measure(options, Make::Slotscope)?;
+    let mut rows = Vec::new();
+    for peer in PEERS {
+        let theirs = measure(options, peer)?;
+        rows.push(Row {
+            what: format!("RSS growth to {peer:?}"),
+            ours,
+            theirs,
+            ratio: ours / theirs,
+        });
+    }
     let title = format!("bytes per key, {} values of {SIZE} bytes", options.memory_keys);
-    table::print(&title, Promise::AtMost(1.2), 1, &[row]);
+    table::print(&title, Promise::AtMost(1.0), 1, &rows);
     Ok(())
 }
 

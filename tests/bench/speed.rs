@@ -10,13 +10,13 @@ use slotscope_tests::{
 use tempfile::TempDir;
 
 use crate::{
-    Options,
+    Options, PEERS,
     cpu::{self, Pins},
     fill,
     table::{self, Promise, Row, median},
 };
 
-const MAKES: [Make; 2] = [Make::Slotscope, Make::Redis];
+const MAKES: [Make; 3] = [Make::Slotscope, PEERS[0], PEERS[1]];
 const COMMANDS: [&str; 3] = ["GET", "SET", "INCR"];
 /// Requests under way on each connection; how many times as many requests are measured.
 const PIPELINES: [(u64, u64); 2] = [(1, 1), (16, 4)];
@@ -28,8 +28,8 @@ struct Sample {
     cpu_per_million: f64,
 }
 
-/// Both servers in each round.
-type Pair = [Sample; 2];
+/// One of each of [`MAKES`].
+type Round = [Sample; MAKES.len()];
 
 /// Measures and prints both tables for each number of keys: a hundred thousand fit into the cache of a
 /// processor, a million do not.
@@ -56,38 +56,37 @@ fn run_with(options: &Options, keys: u64) -> Result<()> {
         .into_iter()
         .flat_map(|(depth, times)| COMMANDS.map(|command| (depth, times, command)))
         .collect();
-    let mut rounds: Vec<Vec<Pair>> = vec![Vec::new(); cells.len()];
+    let mut rounds: Vec<Vec<Round>> = vec![Vec::new(); cells.len()];
     for round in 1..=options.rounds {
         for (cell, samples) in cells.iter().zip(&mut rounds) {
             let (depth, times, command) = *cell;
             let count = options.requests * times;
-            let mut pair = [Sample { per_second: 0.0, cpu_per_million: 0.0 }; 2];
+            let mut taken: Round = [Sample { per_second: 0.0, cpu_per_million: 0.0 }; MAKES.len()];
             // Who goes first changes from round to round.
-            for turn in 0..2 {
-                let who = (turn + round) % 2;
+            for turn in 0..MAKES.len() {
+                let who = (turn + round) % MAKES.len();
                 let at = folder.path();
-                pair[who] =
+                taken[who] =
                     measure(&mut servers[who], pins, options, keys, (depth, count, command), at)?;
             }
-            samples.push(pair);
-            let [ours, theirs] = pair;
+            samples.push(taken);
+            let rates = taken.map(|sample| sample.per_second.round());
             eprintln!(
-                "round {round} of {}: {command:<4} -P {depth:<2}  {:>9.0}/s to {:>9.0}/s, CPU \
-                 {:.2} s to {:.2} s a million",
-                options.rounds,
-                ours.per_second,
-                theirs.per_second,
-                ours.cpu_per_million,
-                theirs.cpu_per_million
+                "round {round} of {}: {command:<4} -P {depth:<2} {MAKES:?} {rates:?}",
+                options.rounds
             );
         }
     }
     let rows = |number: fn(Sample) -> f64| -> Vec<Row> {
-        let line = |(cell, samples): (&(u64, u64, &str), &Vec<Pair>)| Row {
-            what: format!("{:<4} -P {}", cell.2, cell.0),
-            ours: median(samples.iter().map(|pair| number(pair[0]))),
-            theirs: median(samples.iter().map(|pair| number(pair[1]))),
-            ratio: median(samples.iter().map(|pair| number(pair[0]) / number(pair[1]))),
+        let line = |(cell, samples): (&(u64, u64, &str), &Vec<Round>)| {
+            let rate = |who: usize| median(samples.iter().map(|round| round[who].per_second));
+            let peer = if rate(1) >= rate(2) { 1 } else { 2 };
+            Row {
+                what: format!("{:<4} -P {:<2} to {:?}", cell.2, cell.0, MAKES[peer]),
+                ours: median(samples.iter().map(|round| number(round[0]))),
+                theirs: median(samples.iter().map(|round| number(round[peer]))),
+                ratio: median(samples.iter().map(|round| number(round[0]) / number(round[peer]))),
+            }
         };
         cells.iter().zip(&rounds).map(line).collect()
     };

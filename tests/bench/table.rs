@@ -41,10 +41,10 @@ impl Promise {
 /// Prints a table.
 pub fn print(title: &str, promise: Promise, decimals: usize, rows: &[Row]) {
     println!("\n{title}; ratio promised: {}", promise.words());
-    println!("{:<14} {:>14} {:>14} {:>8}", "", "slotscope", "redis-server", "ratio");
+    println!("{:<24} {:>14} {:>14} {:>8}", "", "slotscope", "peer", "ratio");
     for Row { what, ours, theirs, ratio } in rows {
         let mark = if promise.is_kept(*ratio) { "" } else { "  short" };
-        println!("{what:<14} {ours:>14.decimals$} {theirs:>14.decimals$} {ratio:>8.3}{mark}");
+        println!("{what:<24} {ours:>14.decimals$} {theirs:>14.decimals$} {ratio:>8.3}{mark}");
     }
 }
 

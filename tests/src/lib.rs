@@ -13,6 +13,7 @@
 pub mod attach;
 pub mod between;
 pub mod browser;
+#[cfg(unix)]
 pub mod class;
 pub mod client;
 pub mod cluster;
@@ -29,7 +30,9 @@ pub mod process;
 pub mod sentinel;
 pub mod server;
 pub mod table;
+#[cfg(unix)]
 pub mod terminal;
+#[cfg(unix)]
 pub mod typing;
 pub mod verbatim;
 pub mod wire;

@@ -25,7 +25,7 @@ pub fn target() -> PathBuf {
 pub fn slotscope() -> &'static Path {
     SLOTSCOPE.get_or_init(|| {
         let named = std::env::var_os("SLOTSCOPE_PROGRAM");
-        named.map_or_else(|| built("slotscope", "release"), PathBuf::from)
+        named.map_or_else(|| built("slotscope"), PathBuf::from)
     })
 }
 
@@ -35,26 +35,20 @@ pub fn use_program(path: PathBuf) {
     drop(SLOTSCOPE.set(path));
 }
 
-/// `slotscope` as it is handed out, for whoever measures it.
-#[must_use]
-pub fn slotscope_for_speed() -> PathBuf {
-    built("slotscope", "dist")
-}
-
 static SLOTSCOPE: OnceLock<PathBuf> = OnceLock::new();
 
 /// `slotscope-probe`, in release; built now if it is not up to date.
 pub fn probe() -> &'static Path {
     static PATH: OnceLock<PathBuf> = OnceLock::new();
-    PATH.get_or_init(|| built("slotscope-probe", "release"))
+    PATH.get_or_init(|| built("slotscope-probe"))
 }
 
-fn built(program: &str, profile: &str) -> PathBuf {
+fn built(program: &str) -> PathBuf {
     // Always with `slotscope`, so that the core has the same features and is compiled once.
     let packages = ["-p", "slotscope", "-p", program];
-    let status = cargo().args(["build", "--quiet", "--profile", profile]).args(packages).status();
+    let status = cargo().args(["build", "--quiet", "--release"]).args(packages).status();
     assert!(status.unwrap().success(), "{program} does not build");
-    target().join(profile).join(program)
+    target().join("release").join(program)
 }
 
 /// The bundle; built now if it is not up to date. `SLOTSCOPE_PAGE` names the folder of another one; with

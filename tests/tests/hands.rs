@@ -26,7 +26,12 @@ const PATIENCE: Duration = Duration::from_secs(60);
 /// What the shell says when a command is over.
 const OVER: &str = "-- over --";
 /// A step with one of these words changes a server, so `slotscope verify` has to see that it was done.
-const CHANGES: [&str; 12] = [
+const CHANGES: [&str; 17] = [
+    "start",
+    "restart",
+    "pause",
+    "resume",
+    "add",
     "kill",
     "SHUTDOWN",
     "redis-server",
@@ -120,6 +125,9 @@ fn type_all(make: Make) {
                             );
                         }
                         step.typed.iter().for_each(|typed| shell.types(id, typed));
+                        if step.words.contains("Ctrl-C") {
+                            shell.stops_second_terminal();
+                        }
                     }
                     shell.names_what_is_missing(id);
                     shell.is_in_the_table(id, ".", "finished");
@@ -167,6 +175,11 @@ impl Shell {
     /// Types a line until it shows what it should: servers need a moment for some things.
     fn types(&mut self, lesson: &str, typed: &Typed) {
         let (command, shows) = (self.translated(&typed.command), self.translated(&typed.shows));
+        if command.contains(" -r -1 ") {
+            // It runs until Ctrl-C, in a second terminal.
+            self.run(&format!("{command} > second-terminal.txt 2>&1 &"));
+            return;
+        }
         let mut last = String::new();
         let mut tries = 0;
         let seen = is_seen(|| {
@@ -178,6 +191,17 @@ impl Shell {
             last.contains(&shows)
         });
         assert!(seen, "lesson {lesson}: $ {command}\nshows no `{shows}`, but\n{last}");
+    }
+
+    /// The program there goes on counting, and has met no error.
+    fn stops_second_terminal(&mut self) {
+        let file = self.folder.path().join("second-terminal.txt");
+        let printed = || fs::read_to_string(&file).unwrap();
+        let before = printed().lines().count();
+        assert!(is_seen(|| printed().lines().count() > before + 10), "{}", printed());
+        self.run("kill $!");
+        let is_fine = |line: &str| line.parse::<u64>().is_ok() || line.starts_with("-> Redirected");
+        assert!(printed().lines().all(is_fine), "{}", printed());
     }
 
     /// `slotscope sheet --port` prints the lines that are typed here.

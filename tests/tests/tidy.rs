@@ -300,7 +300,10 @@ fn files_are_reached() {
         let is_reached = all
             .iter()
             .filter(|parent| parents.iter().any(|path| path == Path::new(&parent.path)))
-            .any(|parent| parent.text.lines().any(|line| module_name(line) == Some(name)));
+            .any(|parent| {
+                parent.text.lines().any(|line| module_name(line) == Some(name))
+                    || parent.text.contains(&format!("path = \"{name}.rs\""))
+            });
         if !is_reached {
             found.push(file.path.clone());
         }
@@ -317,9 +320,15 @@ fn nothing_forbidden_is_named() {
             && !path.starts_with("web/src/platform/")
             && !path.starts_with("web/src/paint/")
     };
+    let portable = |path: &str| {
+        path.starts_with("native/src/")
+            && !["native/src/platform/", "native/src/drill/real/"]
+                .iter()
+                .any(|it| path.starts_with(it))
+    };
     let anywhere = |_: &str| true;
     type Rule<'a> = (&'a str, &'a dyn Fn(&str) -> bool, &'a str);
-    let rules: [Rule<'_>; 9] = [
+    let rules: [Rule<'_>; 13] = [
         (concat!("to", "do!"), &anywhere, "nothing unfinished is merged"),
         (concat!("un", "implemented!"), &anywhere, "nothing unfinished is merged"),
         (concat!("db", "g!"), &anywhere, "left over from debugging"),
@@ -328,6 +337,10 @@ fn nothing_forbidden_is_named() {
         ("std::fs", &in_core, "the core has no files"),
         ("std::collections::HashMap", &in_core, "its order differs from run to run"),
         ("std::collections::HashSet", &in_core, "its order differs from run to run"),
+        ("rustix", &portable, "only platform/ differs between systems"),
+        ("windows_sys", &portable, "only platform/ differs between systems"),
+        ("sysinfo", &portable, "only platform/ differs between systems"),
+        ("fs::rename", &portable, "platform::fs::rename waits for Windows"),
         ("web_sys", &outside_platform, "only platform/ and paint/ touch the browser"),
     ];
     let mut found = Vec::new();

@@ -106,7 +106,8 @@ pub fn question(line: &str) -> Option<Question<'_>> {
     let follows = words.next_if_eq(&"-c").is_some();
     words.next_if_eq(&"-p")?;
     let port = words.next()?.parse().ok()?;
-    let words: Vec<&str> = words.collect();
+    // PowerShell needs quotes around a word with braces.
+    let words: Vec<&str> = words.map(|word| word.trim_matches('"')).collect();
     let asks = match words.as_slice() {
         ["CLUSTER", what, ..] => CLUSTER_ASKS.contains(what),
         ["CONFIG", what, ..] => *what == "GET",

@@ -12,6 +12,7 @@ pub mod act;
 pub mod base64;
 mod clock;
 pub mod drill;
+pub mod embedded;
 pub mod glossary;
 pub mod hands;
 pub mod incident;

@@ -21,7 +21,7 @@ use self::{
     files::Files,
     read::{Reader, Report},
 };
-use crate::{create_cluster::heir, processes::door::USUAL_FOLDER, terminal::say};
+use crate::{create_cluster::heir, processes::door::USUAL_FOLDER, shell::Shell, terminal::say};
 
 pub(crate) const EXAMPLES: &str = "\
 Examples:
@@ -132,12 +132,12 @@ fn print_use(files: &Files, saved: &Path) {
         ));
     }
     say("To go on with it:");
-    let log = place.manifest();
+    let (log, shell) = (place.manifest(), Shell::here());
     let old = [log.parent().map(Path::to_owned), Some(place.old_log()), Some(place.snapshot())];
     for path in old.into_iter().flatten().filter(|path| path.exists()) {
-        say(&format!("  mv {0} {0}.damaged", path.display()));
+        say(&format!("  {}", shell.rename(&path, &path.with_added_extension("damaged"))));
     }
-    say(&format!("  cp {} {}", saved.display(), place.snapshot().display()));
+    say(&format!("  {}", shell.copy(saved, &place.snapshot())));
     let dir = place.folder.parent().unwrap_or(Path::new("."));
     match place.port {
         0 => say("  and start the server again (slotscope repairs start-server)"),
@@ -145,7 +145,7 @@ fn print_use(files: &Files, saved: &Path) {
             say(&format!("  slotscope create-cluster restart {port}"));
         }
         port => {
-            say(&format!("  slotscope create-cluster restart {port} --dir {}", dir.display()));
+            say(&format!("  slotscope create-cluster restart {port} --dir {}", shell.quote(dir)));
         }
     }
 }

@@ -32,6 +32,7 @@ use self::{
 };
 use crate::{
     lab::{self, Assets},
+    platform,
     terminal::{print, say},
 };
 
@@ -85,7 +86,7 @@ pub(crate) fn run(args: &ClassArgs) -> anyhow::Result<()> {
         None => asked()?,
     };
     // Where the system allows fewer, fewer students can join.
-    drop(rlimit::increase_nofile_limit(FILES));
+    drop(platform::raise_open_file_limit(FILES));
     let runtime = runtime::Builder::new_current_thread()
         .enable_all()
         .build()
@@ -173,7 +174,11 @@ pub(crate) async fn listen(
         return Ok((listeners, port));
     }
     let (door, port, error) = trouble.context("there is no port to listen on")?;
-    Err(error).with_context(|| format!("cannot listen on port {port} of {door}"))
+    let advice = match error.kind() {
+        io::ErrorKind::AddrNotAvailable => "give --bind an address of this machine",
+        _ => "leave out --port to get a free one",
+    };
+    bail!("cannot listen on port {port} of {door}: {advice} ({error})")
 }
 
 /// The letters for the students, and the key of the teacher.

@@ -15,8 +15,9 @@ use super::{
 };
 use crate::{
     conversation::here,
+    platform::net::is_free,
     processes::{
-        self, is_free,
+        self,
         place::{Kind, LIKE, Place},
     },
     sheets::worded,

@@ -38,6 +38,7 @@ use crate::{
         watch::watch,
     },
     sheets::worded,
+    shell::Shell,
     terminal::print,
 };
 
@@ -118,7 +119,7 @@ fn names(place: &Place) -> Vec<(String, u16)> {
 fn next(args: &ClusterArgs, action: &str) -> String {
     let mut line = format!("slotscope create-cluster {action}");
     if args.dir.as_os_str() != USUAL_FOLDER {
-        line.push_str(&format!(" --dir {}", args.dir.display()));
+        line.push_str(&format!(" --dir {}", Shell::here().quote(&args.dir)));
     }
     for (name, number) in [("port", args.port), ("nodes", args.nodes)] {
         if let Some(number) = number {

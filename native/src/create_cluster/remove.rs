@@ -17,7 +17,8 @@ use super::{
     survey::State,
 };
 use crate::{
-    processes::{self, is_free, place::Place, words::listed},
+    platform::net::is_free,
+    processes::{self, place::Place, words::listed},
     sheets::worded,
     terminal::say,
 };

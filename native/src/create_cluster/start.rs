@@ -1,6 +1,6 @@
 //! Starts the nodes of a cluster: those that a folder has, or new ones.
 
-use std::{fs, slice};
+use std::slice;
 
 use anyhow::{Context as _, bail};
 
@@ -13,6 +13,7 @@ use super::{
     survey::{Seen, look_around, survey},
 };
 use crate::{
+    platform::net,
     processes::{
         self, Failures,
         place::{Kind, LIKE, LOG, PID, Place},
@@ -27,8 +28,7 @@ pub(super) const BUS_DISTANCE: u16 = 10_000;
 pub(super) const MASTERS_MIN: usize = 3;
 
 pub(super) fn start(args: &ClusterArgs, options: &StartArgs) -> anyhow::Result<()> {
-    fs::create_dir_all(&args.dir)
-        .with_context(|| format!("cannot make the folder {}", args.dir.display()))?;
+    processes::make_folder(&args.dir)?;
     let kept = Place::all(&args.dir)?;
     let places = to_start(args, &kept)?;
     let new: Vec<&Place> = places.iter().filter(|place| !kept.contains(place)).collect();
@@ -132,10 +132,10 @@ fn to_start(args: &ClusterArgs, kept: &[Place]) -> anyhow::Result<Vec<Place>> {
 /// New servers need ports that nobody has. Looked at before the first one starts, so that nothing has to be
 /// taken back.
 fn need_free_ports(new: &[&Place]) -> anyhow::Result<()> {
-    let is_free = |port: u16| processes::is_free(port) && processes::is_free(port + BUS_DISTANCE);
+    let is_free = |port: u16| net::is_free(port) && net::is_free(port + BUS_DISTANCE);
     let Some(taken) = new.iter().find(|place| !is_free(place.port)) else { return Ok(()) };
     let port = taken.port;
-    let who = if processes::is_free(port) {
+    let who = if net::is_free(port) {
         format!("its bus port {} is taken by another program", port + BUS_DISTANCE)
     } else {
         format!("it is taken by {}", processes::taken_by(taken))

@@ -25,6 +25,7 @@ use crate::{
         watch::watch,
     },
     sheets::worded,
+    shell::Shell,
     terminal::{print, say},
 };
 
@@ -70,7 +71,7 @@ pub(crate) fn run(args: &SentinelsArgs) -> anyhow::Result<()> {
 fn next(args: &SentinelsArgs, action: &str) -> String {
     let mut line = format!("slotscope create-sentinels {action}");
     if args.dir.as_os_str() != FOLDER {
-        line.push_str(&format!(" --dir {}", args.dir.display()));
+        line.push_str(&format!(" --dir {}", Shell::here().quote(&args.dir)));
     }
     line
 }

@@ -1,11 +1,8 @@
 //! Starts everybody: the servers first, and the sentinels once there is something to watch.
 
-use std::{
-    fs,
-    time::{Duration, Instant},
-};
+use std::time::{Duration, Instant};
 
-use anyhow::{Context as _, bail};
+use anyhow::bail;
 
 use super::{
     MASTER, next,
@@ -32,8 +29,7 @@ struct Plan {
 }
 
 pub(super) fn start(args: &SentinelsArgs, options: &StartArgs) -> anyhow::Result<()> {
-    fs::create_dir_all(&args.dir)
-        .with_context(|| format!("cannot make the folder {}", args.dir.display()))?;
+    processes::make_folder(&args.dir)?;
     let kept = Place::all(&args.dir)?;
     if !kept.is_empty() && options.is_about_new_ones() {
         bail!(

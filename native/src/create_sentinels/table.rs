@@ -223,7 +223,7 @@ mod tests {
 
     fn seen(port: u16, said: Option<Said>) -> Seen {
         let kind = if port > 20_000 { Kind::Sentinel } else { Kind::Server };
-        let runs = Process::Runs(rustix::process::getpid());
+        let runs = Process::Runs(crate::platform::process::Pid::new(1).unwrap());
         Seen { port, kind, process: if said.is_some() { runs } else { Process::Gone }, said }
     }
 

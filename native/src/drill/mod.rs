@@ -3,6 +3,7 @@
 //! The drill, its judge and its words are `slotscope_tutorial::drill`, as in the page. Here is which drill is
 //! meant and what is printed around it; `simulated` plays it in a world, `real` on processes.
 
+#[cfg_attr(windows, path = "real_windows.rs")]
 mod real;
 mod simulated;
 
@@ -46,7 +47,7 @@ pub(crate) struct DrillArgs {
     #[arg(long)]
     simulated: bool,
     #[command(flatten)]
-    real: real::RealArgs,
+    real: RealArgs,
     /// Another cause behind the same alert: 1 or 2; 0 is the first one.
     #[arg(long)]
     twist: Option<String>,
@@ -68,6 +69,20 @@ pub(crate) struct DrillArgs {
     /// The language [default: that of the terminal].
     #[arg(long)]
     lang: Option<Lang>,
+}
+
+/// What only a drill on processes asks for.
+#[derive(Args, Debug)]
+struct RealArgs {
+    /// Run this server instead of Slotscope's own: `redis-server`, `valkey-server`, or a path.
+    #[arg(long, conflicts_with_all = ["simulated", "own"])]
+    program: Option<String>,
+    /// The port of the first server [default: 7000].
+    #[arg(long, conflicts_with = "own", value_parser = clap::value_parser!(u16).range(1024..=54_000))]
+    port: Option<u16>,
+    /// The drill makes its folder in this one, and removes it at the end [default: the temporary folder].
+    #[arg(long, conflicts_with_all = ["simulated", "own"])]
+    dir: Option<PathBuf>,
 }
 
 pub(crate) fn run(args: &DrillArgs) -> Result<()> {
@@ -148,7 +163,10 @@ fn read_folder(path: &Path) -> Result<Folder> {
             files.push((name.to_string_lossy().into_owned(), read_text(&file)?));
         }
     }
-    Ok(Folder { id: path.display().to_string().trim_end_matches('/').into(), files })
+    Ok(Folder {
+        id: path.display().to_string().trim_end_matches(std::path::is_separator).into(),
+        files,
+    })
 }
 
 fn read_text(file: &Path) -> Result<String> {

@@ -9,7 +9,7 @@ use std::{
     collections::BTreeSet,
     fs::{self, File},
     io::{self, ErrorKind, IsTerminal as _, Read, stdin, stdout},
-    path::{Path, PathBuf},
+    path::{MAIN_SEPARATOR, Path, PathBuf},
 };
 
 use anyhow::{Context as _, anyhow, bail};
@@ -131,8 +131,8 @@ fn names(files: &[PathBuf]) -> Vec<String> {
     let tells_apart = |names: &Vec<String>| {
         names.iter().filter(|name| !name.is_empty()).collect::<BTreeSet<_>>().len() == count
     };
-    ways.find(tells_apart)
-        .unwrap_or_else(|| servers.iter().map(|it| it.display().to_string()).collect())
+    let whole = |path: &PathBuf| path.display().to_string().replace(MAIN_SEPARATOR, "/");
+    ways.find(tells_apart).unwrap_or_else(|| servers.iter().map(whole).collect())
 }
 
 #[cfg(test)]

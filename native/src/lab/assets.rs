@@ -58,7 +58,8 @@ impl Assets {
                  the program"
             );
         }
-        if !assets.is_made_from(env!("SLOTSCOPE_SOURCE")) {
+        // A package has no source to compare with.
+        if option_env!("SLOTSCOPE_SOURCE").is_some_and(|source| !assets.is_made_from(source)) {
             complain(
                 "slotscope: this page was made from another source than this program. In the repository, \
                  `cargo lab` builds and starts a pair that matches.",

@@ -3,16 +3,13 @@
 mod assets;
 pub(crate) mod serve;
 
-use std::{
-    net::{Ipv4Addr, SocketAddr},
-    process::{Command, Stdio},
-};
+use std::net::{Ipv4Addr, SocketAddr};
 
 use anyhow::{Context as _, anyhow};
 use tokio::{net::TcpListener, runtime, signal};
 
 pub(crate) use self::assets::Assets;
-use crate::{cli::LabArgs, terminal::say};
+use crate::{cli::LabArgs, platform, sheets::Lang, terminal::say};
 
 /// The lab's port, unless it is taken.
 pub(crate) const PORT: u16 = 7379;
@@ -29,6 +26,12 @@ pub(crate) fn run(args: &LabArgs) -> anyhow::Result<()> {
         let at = listener.local_addr().context("cannot tell the lab's own address")?;
         let url = format!("http://{at}/");
         say(&format!("Slotscope lab: {url}"));
+        if platform::terminal::has_own_window() {
+            say(Lang::here().pick(
+                "Keep this window open while you use the lab.",
+                "使用实验台期间，请不要关闭这个窗口。",
+            ));
+        }
         if !args.no_open {
             open_browser(&url);
         }
@@ -61,30 +64,9 @@ async fn listen(asked: Option<u16>) -> anyhow::Result<TcpListener> {
 
 /// Opens the page, or says how to get there.
 pub(crate) fn open_browser(url: &str) {
-    if !starts_browser(url) {
+    if !platform::open_browser(url) {
         say(
             "No browser was found: open this address yourself (from another machine, through `ssh -L`).",
         );
     }
-}
-
-fn starts_browser(url: &str) -> bool {
-    let opener = if cfg!(target_os = "macos") {
-        "open"
-    } else {
-        let has_screen = ["DISPLAY", "WAYLAND_DISPLAY"]
-            .iter()
-            .any(|name| std::env::var_os(name).is_some_and(|value| !value.is_empty()));
-        if !has_screen {
-            return false;
-        }
-        "xdg-open"
-    };
-    Command::new(opener)
-        .arg(url)
-        .stdin(Stdio::null())
-        .stdout(Stdio::null())
-        .stderr(Stdio::null())
-        .spawn()
-        .is_ok()
 }

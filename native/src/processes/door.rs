@@ -6,7 +6,10 @@ use std::{env, io, path::Path, time::Duration};
 use slotscope_core::{client::Value, endpoint::Addr};
 
 use super::place::Place;
-use crate::conversation::{Conversation, here};
+use crate::{
+    conversation::{Conversation, here},
+    platform::process::Pid,
+};
 
 /// Holds a password for all servers.
 pub(crate) const PASSWORD: &str = "REDISCLI_AUTH";
@@ -26,7 +29,7 @@ pub(crate) struct Door {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Greeting {
     /// It answers, and this is its pid, unless it wants a password first.
-    Ready(Option<i32>),
+    Ready(Option<Pid>),
     /// It is reading its data.
     Loads,
     /// Nobody answers.
@@ -85,7 +88,7 @@ impl Door {
     }
 
     /// The pid and the working folder of who answers here, as far as it tells them.
-    pub(super) fn who(&self) -> Option<(Option<i32>, Option<String>)> {
+    pub(super) fn who(&self) -> Option<(Option<Pid>, Option<String>)> {
         let mut server = self.open_within(PATIENCE).ok()?;
         let info = server.ask(&["INFO", "server"]).ok()?;
         let dir = server.ask(&["CONFIG", "GET", "dir"]).ok()?;

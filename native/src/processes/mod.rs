@@ -13,12 +13,26 @@ pub(crate) mod words;
 
 use std::{fs, path::Path};
 
-use anyhow::bail;
-use rustix::process::Signal;
+use anyhow::{anyhow, bail};
 
-use self::place::{Place, Stopped, send};
-pub(crate) use self::start::{Configure, Failures, can_run, is_free, start, taken_by};
-use crate::{sheets::worded, terminal::say};
+use self::place::{Place, Stopped, control};
+pub(crate) use self::start::{Configure, Failures, can_run, start, taken_by};
+use crate::{
+    platform::{self, process},
+    sheets::worded,
+    terminal::say,
+};
+
+/// Makes the folder for servers' files, unless it is there.
+pub(crate) fn make_folder(folder: &Path) -> anyhow::Result<()> {
+    fs::create_dir_all(folder).map_err(|error| {
+        anyhow!(
+            "cannot make the folder {}: go to a folder that you can write to, or name one with --dir ({})",
+            folder.display(),
+            platform::error_text(&error)
+        )
+    })
+}
 
 /// Ends processes in good order if they run, and starts them again.
 pub(crate) fn restart(places: &[Place], configure: Configure<'_>) -> anyhow::Result<()> {
@@ -73,7 +87,7 @@ pub(crate) fn kill(places: &[Place]) -> anyhow::Result<()> {
 pub(crate) fn pause(places: &[Place], resume: &str) -> anyhow::Result<()> {
     for place in places {
         let Some(pid) = place.pid() else { bail!("{} is not running", place.port) };
-        send(pid, Signal::STOP)?;
+        control(pid, process::pause)?;
         say(&format!("{0}: paused; `{resume} {0}` lets it go on", place.port));
     }
     Ok(())
@@ -82,7 +96,7 @@ pub(crate) fn pause(places: &[Place], resume: &str) -> anyhow::Result<()> {
 pub(crate) fn resume(places: &[Place]) -> anyhow::Result<()> {
     for place in places {
         let Some(pid) = place.pid() else { bail!("{} is not running", place.port) };
-        send(pid, Signal::CONT)?;
+        control(pid, process::resume)?;
         say(&format!("{}: goes on", place.port));
     }
     Ok(())

@@ -4,23 +4,26 @@
 use std::{
     collections::BTreeSet,
     env,
-    fs::{self, File, TryLockError},
+    fs::{self, File},
     io,
-    path::{self, Path, PathBuf},
+    path::{Path, PathBuf},
     process::{Child, Command, Stdio},
     thread,
     time::{Duration, Instant},
 };
 
 use anyhow::{Context as _, bail};
-use rustix::process::{Pid, Signal, kill_process};
 use slotscope_core::config::words;
 
-use super::{
-    door::Door,
-    whose::{Data, is_alive},
+use super::{door::Door, whose::Data};
+use crate::{
+    platform::{
+        self,
+        fs::rename,
+        process::{self, Pid},
+    },
+    server::{SENTINEL, replace_file},
 };
-use crate::server::{SENTINEL, replace_file};
 
 /// How often a condition outside of this program is looked at again.
 pub(crate) const LOOK_AGAIN: Duration = Duration::from_millis(50);
@@ -81,7 +84,7 @@ impl Place {
     /// The place with this folder; its port is 0 if the name tells none.
     pub(crate) fn at(folder: &Path) -> Self {
         // `.` has no name of its own.
-        let folder = fs::canonicalize(folder).unwrap_or_else(|_| folder.into());
+        let folder = platform::fs::canonicalize(folder).unwrap_or_else(|_| folder.into());
         let name = folder.file_name().and_then(|name| name.to_str());
         Self { port: name.and_then(|name| name.parse().ok()).unwrap_or(0), folder }
     }
@@ -173,8 +176,7 @@ impl Place {
         changes: &[(&str, Option<String>)],
         program: Option<&String>,
     ) -> anyhow::Result<()> {
-        fs::create_dir_all(&self.folder)
-            .with_context(|| format!("cannot make the folder {}", self.folder.display()))?;
+        super::make_folder(&self.folder)?;
         let write = |name: &str, text: &str| {
             let file = self.folder.join(name);
             if fs::read_to_string(&file).is_ok_and(|old| old == text) {
@@ -209,7 +211,7 @@ impl Place {
         let free = names.map(|name| self.folder.join(name)).find(|path| !path.exists());
         let manifest = self.manifest();
         let (Some(log), Some(free)) = (manifest.parent(), free) else { return Ok(()) };
-        fs::rename(log, &free).with_context(|| format!("cannot rename {}", log.display()))
+        rename(log, &free).with_context(|| format!("cannot rename {}", log.display()))
     }
 
     /// The program that runs here, unless it is this one.
@@ -256,10 +258,7 @@ impl Place {
         if let Some(other) = self.reads_first() {
             command.args(["--appendonly", other]);
         }
-        // In a group of its own: a later Ctrl-C at the terminal does not end it.
-        #[cfg(unix)]
-        std::os::unix::process::CommandExt::process_group(&mut command, 0);
-        command.spawn().with_context(|| match program {
+        process::detach(&mut command).spawn().with_context(|| match program {
             Some(program) => format!("cannot run {program}"),
             None => format!("cannot start what listens on port {}", self.port),
         })
@@ -302,9 +301,13 @@ impl Place {
     /// Ends the process that runs here. It gets the time that it needs to write its data to disk.
     pub(crate) fn stop(&self) -> anyhow::Result<Stopped> {
         let Some(pid) = self.pid() else { return Ok(Stopped::WasGone) };
-        send(pid, Signal::TERM)?;
+        let has_signal = control(pid, process::terminate)?;
         // One that is frozen hears it when it goes on.
-        send(pid, Signal::CONT)?;
+        control(pid, process::resume)?;
+        if !has_signal && self.stranger().is_none() {
+            // A server that obeys sends no reply. One that does not is dealt with below.
+            drop(self.door().open().and_then(|mut server| server.ask(&["SHUTDOWN"])));
+        }
         while !wait_for_end(pid) {
             if self.is_saving() {
                 continue;
@@ -312,7 +315,7 @@ impl Place {
             if self.kind() == Kind::Server && self.data() != Data::Log {
                 return Ok(Stopped::Refuses);
             }
-            send(pid, Signal::KILL)?;
+            control(pid, process::kill)?;
         }
         Ok(Stopped::Yes)
     }
@@ -327,15 +330,14 @@ impl Place {
     /// Ends it at once; false when none runs here.
     pub(crate) fn kill(&self) -> anyhow::Result<bool> {
         let Some(pid) = self.pid() else { return Ok(false) };
-        send(pid, Signal::KILL)?;
+        control(pid, process::kill)?;
         wait_for_end(pid);
         Ok(true)
     }
 
     /// Whether some process holds the file that a node of a cluster locks, wherever that process is.
     pub(crate) fn is_locked(&self) -> bool {
-        let file = File::open(self.named("cluster-config-file", NODES));
-        file.is_ok_and(|file| matches!(file.try_lock(), Err(TryLockError::WouldBlock)))
+        platform::fs::is_locked(&self.named("cluster-config-file", NODES))
     }
 
     /// Removes what a server has left here, and the folder if nothing else is in it; the names of what
@@ -375,7 +377,7 @@ impl Place {
         let is_left_over = |name: &str| {
             name.starts_with("temp-")
                 || name.starts_with(OLD_LOG)
-                || name == "nodes.conf.old"
+                || ["nodes.conf.old", "nodes.conf.lock"].contains(&name)
                 || name.starts_with(SERVER_CONF) && name.ends_with(".new")
         };
         let is_own = |name: &String| own.contains(name) || is_left_over(name);
@@ -384,12 +386,9 @@ impl Place {
     }
 }
 
-/// Sends a signal to a process that may have ended meanwhile.
-pub(crate) fn send(pid: Pid, signal: Signal) -> anyhow::Result<()> {
-    match kill_process(pid, signal) {
-        Ok(()) | Err(rustix::io::Errno::SRCH) => Ok(()),
-        Err(error) => Err(error).with_context(|| format!("cannot signal the process {pid}")),
-    }
+/// Gives a process one of the orders of [`process`].
+pub(crate) fn control<T>(pid: Pid, order: fn(Pid) -> io::Result<T>) -> anyhow::Result<T> {
+    order(pid).with_context(|| format!("cannot signal the process {pid}"))
 }
 
 const fn conf_of(kind: Kind) -> &'static str {
@@ -401,7 +400,7 @@ const fn conf_of(kind: Kind) -> &'static str {
 
 fn wait_for_end(pid: Pid) -> bool {
     let asked = Instant::now();
-    while is_alive(pid) {
+    while process::is_alive(pid) {
         if asked.elapsed() > STOP_PATIENCE {
             return false;
         }
@@ -411,15 +410,11 @@ fn wait_for_end(pid: Pid) -> bool {
 }
 
 /// A path is made independent of the folder that it was typed in; a name stays one.
-///
-/// Symlinks are not resolved: Redis acts by the name that it is called by, and Debian's `redis-server` is a
-/// link to `redis-check-rdb`.
 fn absolute(program: &str) -> anyhow::Result<String> {
-    if !program.contains('/') {
+    if !process::is_path(program) {
         return Ok(program.into());
     }
-    let path = fs::metadata(program).and_then(|_| path::absolute(program));
-    let path = path.with_context(|| format!("there is no {program}"))?;
+    let path = process::find_program(program).with_context(|| format!("there is no {program}"))?;
     Ok(path.display().to_string())
 }
 

@@ -2,15 +2,11 @@
 //! hold the rest of a cluster's keys.
 
 use std::{
-    env,
-    net::{Ipv4Addr, TcpListener},
-    path::Path,
     process::Child,
     time::{Duration, Instant},
 };
 
 use anyhow::bail;
-use rustix::process::Pid;
 use tokio::{runtime, signal, time};
 
 use super::{
@@ -18,7 +14,15 @@ use super::{
     place::{LOOK_AGAIN, Place},
     whose::Process,
 };
-use crate::{sheets::worded, terminal::say};
+use crate::{
+    platform::{
+        net::{is_airplay_port, is_free},
+        process::{Pid, find_program},
+    },
+    sheets::worded,
+    shell::Shell,
+    terminal::say,
+};
 
 /// What does not answer within this time has failed, unless it is reading its data.
 const START_PATIENCE: Duration = Duration::from_secs(30);
@@ -110,7 +114,7 @@ async fn start_all(
 
 /// Why one did not start, and what helps if its files are the reason.
 fn told(place: &Place, why: &str) -> String {
-    let (port, folder) = (place.port, place.folder.display());
+    let (port, folder) = (place.port, Shell::here().quote(&place.folder));
     let is_damaged =
         ["append only file", "AOF", "RDB", "rdb file"].iter().any(|word| why.contains(word));
     if !is_damaged {
@@ -154,16 +158,7 @@ async fn survivor(place: &Place) -> Option<Pid> {
 
 /// Whether there is a program of this name or path.
 pub(crate) fn can_run(program: &str) -> bool {
-    if program.contains('/') {
-        return Path::new(program).is_file();
-    }
-    let path = env::var_os("PATH").unwrap_or_default();
-    env::split_paths(&path).any(|folder| folder.join(program).is_file())
-}
-
-/// Whether nobody has this port.
-pub(crate) fn is_free(port: u16) -> bool {
-    TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok()
+    find_program(program).is_some()
 }
 
 /// One that was killed a moment ago still holds its port.
@@ -180,7 +175,14 @@ async fn await_port(place: &Place) -> anyhow::Result<()> {
 
 /// Who has a place's port, as far as it says.
 pub(crate) fn taken_by(place: &Place) -> String {
-    place.stranger().map_or_else(|| "another program".into(), |stranger| stranger.to_string())
+    match place.stranger() {
+        Some(stranger) => stranger.to_string(),
+        None if is_airplay_port(place.port) => {
+            "another program, on a Mac usually AirPlay Receiver (a switch in System Settings)"
+                .into()
+        }
+        None => "another program".into(),
+    }
 }
 
 /// Waits until the process answers, and gives its pid; if it ends instead, fails with what it said last.
@@ -197,7 +199,7 @@ async fn wait_for(place: &Place, child: &mut Child) -> anyhow::Result<Pid> {
         match place.door().knock() {
             Greeting::Ready(own) => {
                 // Our own process must be the one that answers.
-                let pid = place.pid().filter(|pid| own.is_none_or(|own| own == pid.as_raw_pid()));
+                let pid = place.pid().filter(|pid| own.is_none_or(|own| own == *pid));
                 if let Some(pid) = pid {
                     place.has_started()?;
                     return Ok(pid);

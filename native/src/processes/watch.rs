@@ -10,6 +10,7 @@ use std::{
 use jiff::Zoned;
 
 use crate::{
+    platform,
     sheets::Lang,
     terminal::{print, width},
 };
@@ -27,8 +28,7 @@ fn last_line() -> &'static str {
 
 /// Lines and columns of the terminal; of one that does not tell, what most have.
 fn terminal() -> (usize, usize) {
-    let told = rustix::termios::tcgetwinsize(stdout()).ok().filter(|size| size.ws_col > 0);
-    told.map_or((24, 80), |size| (size.ws_row.into(), size.ws_col.into()))
+    platform::terminal::size().unwrap_or((24, 80))
 }
 
 /// How many lines of the terminal a text takes: long ones take several.

@@ -7,11 +7,13 @@
 //!
 //! A folder is read by what is in it, not by who made it: releases before `redis.conf` left a snapshot alone.
 
-use std::{fs, os::unix::fs::MetadataExt as _, path::Path, process::Command, time::SystemTime};
-
-use rustix::process::{Pid, test_kill_process};
+use std::{fs, path::Path, time::SystemTime};
 
 use super::place::{PID, Place};
+use crate::platform::{
+    fs::is_same,
+    process::{self, Pid},
+};
 
 /// What a process is doing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,7 +27,7 @@ pub(crate) enum Process {
 /// Somebody who listens at a place's port and works elsewhere.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Stranger {
-    pid: Option<i32>,
+    pid: Option<Pid>,
     dir: Option<String>,
 }
 
@@ -57,7 +59,7 @@ impl Place {
     /// The process that works here, if one does.
     pub(crate) fn process(&self) -> Process {
         let Some(pid) = self.pid() else { return Process::Gone };
-        if is_stopped(pid) { Process::Paused(pid) } else { Process::Runs(pid) }
+        if process::is_paused(pid) { Process::Paused(pid) } else { Process::Runs(pid) }
     }
 
     /// The pid of what runs here or is paused.
@@ -65,7 +67,7 @@ impl Place {
         let noted = self.noted_pid().filter(|pid| works_in(*pid, self));
         noted.or_else(|| at_work_in(&self.folder)).or_else(|| {
             let (pid, dir) = self.door().who()?;
-            is_same(Path::new(&dir?), &self.folder).then_some(Pid::from_raw(pid?)?)
+            is_same(Path::new(&dir?), &self.folder).then_some(pid?)
         })
     }
 
@@ -84,8 +86,7 @@ impl Place {
     fn noted_pid(&self) -> Option<Pid> {
         let name = self.directive("pidfile").unwrap_or_else(|| PID.into());
         let text = fs::read_to_string(self.folder.join(name)).ok()?;
-        // Kill with a negative number would mean a whole group.
-        Pid::from_raw(text.trim().parse().ok().filter(|number: &i32| *number > 0)?)
+        text.trim().parse().ok()
     }
 
     /// Where its keys are.
@@ -123,42 +124,29 @@ impl Place {
 
 /// Whether this process is the server of that place. After a reboot a pid may belong to any process.
 fn works_in(pid: Pid, place: &Place) -> bool {
-    let Some(words) = command_line(pid) else { return false };
-    let (is_server, names_port) = (is_server(&words), names_port(place.port, &words));
-    match folder_of(pid) {
+    let Some(process) = process::find(pid) else { return false };
+    let words = &process.command_line;
+    let (is_server, names_port) = (is_server(words), names_port(place.port, words));
+    match &process.working_directory {
         // `--program` may be a link with any name.
-        Some(is_here) => is_here(&place.folder) && (is_server || names_port),
+        Some(directory) => is_same(directory, &place.folder) && (is_server || names_port),
         None => is_server && names_port,
     }
 }
 
 /// Any server that works in this folder.
 fn at_work_in(folder: &Path) -> Option<Pid> {
-    let all = fs::read_dir("/proc").ok()?;
-    let pids = all.filter_map(|entry| entry.ok()?.file_name().to_str()?.parse().ok());
-    pids.filter(|pid: &i32| *pid > 0).filter_map(Pid::from_raw).find(|pid| {
-        folder_of(*pid).is_some_and(|is_here| is_here(folder))
-            && command_line(*pid).is_some_and(|words| is_server(&words))
-    })
-}
-
-/// Compares a folder with the one that a process works in, where the system tells that.
-fn folder_of(pid: Pid) -> Option<impl Fn(&Path) -> bool> {
-    let there = fs::metadata(format!("/proc/{pid}/cwd")).ok()?;
-    Some(move |folder: &Path| {
-        fs::metadata(folder)
-            .is_ok_and(|here| (here.dev(), here.ino()) == (there.dev(), there.ino()))
-    })
-}
-
-fn is_same(one: &Path, other: &Path) -> bool {
-    let [one, other] = [one, other].map(|path| fs::canonicalize(path).ok());
-    one.is_some() && one == other
+    let mut servers = process::all().into_iter().filter(|process| is_server(&process.command_line));
+    let is_here = |directory: &Path| is_same(directory, folder);
+    Some(servers.find(|server| server.working_directory.as_deref().is_some_and(is_here))?.pid)
 }
 
 /// `slotscope server …`, or `redis-server …`, which also is what Redis calls itself once it runs.
 fn is_server(words: &[String]) -> bool {
-    let program = words.first().and_then(|word| word.rsplit('/').next()).unwrap_or_default();
+    let program = words
+        .first()
+        .and_then(|word| word.rsplit(std::path::is_separator).next())
+        .unwrap_or_default();
     ["-server", "-sentinel"].iter().any(|kind| program.contains(kind))
         || words.get(1).is_some_and(|word| ["server", "sentinel"].contains(&word.as_str()))
 }
@@ -168,35 +156,6 @@ fn names_port(port: u16, words: &[String]) -> bool {
     let named = format!(":{port} ");
     words.windows(2).any(|pair| pair[0] == "--port" && pair[1].parse() == Ok(port))
         || words.iter().any(|word| format!("{word} ").contains(&named))
-}
-
-/// A process that ended and was not waited for (a zombie) is not alive.
-pub(crate) fn is_alive(pid: Pid) -> bool {
-    test_kill_process(pid).is_ok() && command_line(pid).is_some_and(|words| !words.is_empty())
-}
-
-fn is_stopped(pid: Pid) -> bool {
-    if cfg!(target_os = "linux") {
-        let stat = fs::read_to_string(format!("/proc/{pid}/stat")).unwrap_or_default();
-        // The state stands behind the name, which may hold anything but ends with the last bracket.
-        return stat.rsplit_once(") ").is_some_and(|(_, rest)| rest.starts_with('T'));
-    }
-    shown_by_ps("state=", pid).is_some_and(|state| state.starts_with('T'))
-}
-
-/// The words of a running process.
-fn command_line(pid: Pid) -> Option<Vec<String>> {
-    if cfg!(target_os = "linux") {
-        let bytes = fs::read(format!("/proc/{pid}/cmdline")).ok()?;
-        let words = bytes.split(|byte| *byte == 0).filter(|word| !word.is_empty());
-        return Some(words.map(|word| String::from_utf8_lossy(word).into_owned()).collect());
-    }
-    shown_by_ps("command=", pid).map(|text| text.split_whitespace().map(str::to_owned).collect())
-}
-
-fn shown_by_ps(field: &str, pid: Pid) -> Option<String> {
-    let shown = Command::new("ps").args(["-o", field, "-p", &pid.to_string()]).output().ok()?;
-    shown.status.success().then(|| String::from_utf8_lossy(&shown.stdout).trim().to_owned())
 }
 
 #[cfg(test)]

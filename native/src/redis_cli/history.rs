@@ -1,6 +1,8 @@
 //! Which lines were typed before? The file of `redis-cli`, one line each, so that both know them.
 
-use std::{env, fs, io::Write as _, os::unix::fs::OpenOptionsExt as _, path::PathBuf};
+use std::{env, fs, io::Write as _, path::PathBuf};
+
+use crate::platform::fs::private;
 
 /// Lines that are kept.
 const LINES_MAX: usize = 1000;
@@ -15,7 +17,7 @@ pub(super) struct History {
 impl History {
     /// The person's own: `REDISCLI_HISTFILE`, or `.rediscli_history` at home.
     pub(super) fn load() -> Self {
-        let home = || Some(PathBuf::from(env::var_os("HOME")?).join(".rediscli_history"));
+        let home = || Some(env::home_dir()?.join(".rediscli_history"));
         let named = env::var_os("REDISCLI_HISTFILE").filter(|name| !name.is_empty());
         Self::of(named.map(PathBuf::from).or_else(home))
     }
@@ -41,7 +43,7 @@ impl History {
         let Some(file) = &self.file else { return };
         // Keys and values are nobody else's business.
         let opened =
-            fs::OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(file);
+            private(fs::OpenOptions::new().write(true).create(true).truncate(true)).open(file);
         if let Ok(mut opened) = opened {
             drop(opened.write_all((self.lines.join("\n") + "\n").as_bytes()));
         }
@@ -67,8 +69,6 @@ pub(super) fn has_secret(command: &[Vec<u8>]) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use std::os::unix::fs::PermissionsExt as _;
-
     use super::*;
 
     #[test]
@@ -80,7 +80,8 @@ mod tests {
             history.add(line);
         }
         assert_eq!(History::of(Some(file.clone())).lines(), ["GET a", "GET b", "GET a"]);
-        assert_eq!(fs::metadata(&file).unwrap().permissions().mode() & 0o777, 0o600);
+        #[cfg(unix)]
+        assert_eq!(std::os::unix::fs::MetadataExt::mode(&file.metadata().unwrap()) & 0o777, 0o600);
         fs::write(&file, "GET a\n".repeat(LINES_MAX)).unwrap();
         History::of(Some(file.clone())).add("GET b");
         assert_eq!(History::of(Some(file)).lines().len(), LINES_MAX);

@@ -340,7 +340,6 @@ pub(super) fn words_of(error: &io::Error) -> String {
     if error.kind() == io::ErrorKind::UnexpectedEof {
         return "Server closed the connection".into();
     }
-    let text = error.to_string();
-    let text = text.strip_prefix("failed to lookup address information: ").unwrap_or(&text);
-    text.split(" (os error").next().unwrap_or(text).to_owned()
+    let text = crate::platform::error_text(error);
+    text.strip_prefix("failed to lookup address information: ").unwrap_or(&text).to_owned()
 }

@@ -8,17 +8,21 @@
 //! Spec: Redis 7.0 documentation, `EVAL`, "Scripts with longer execution times".
 //! Differs from Redis: new connections wait, and so do those through a unix socket.
 
-use std::{cell::RefCell, collections::BTreeMap, process, rc::Rc};
-
-use rustix::{
-    io::Errno,
-    net::{RecvFlags, SendFlags, recv, send},
+use std::{
+    cell::RefCell,
+    collections::BTreeMap,
+    io::{self, Read as _, Write as _},
+    net::TcpStream,
+    process,
+    rc::Rc,
 };
+
 use slotscope_core::{
     id::ClientId,
     server::{resp::Parser, script::WhileBusy},
 };
-use tokio::net::{TcpStream, tcp::OwnedWriteHalf};
+use socket2::SockRef;
+use tokio::net::tcp::OwnedWriteHalf;
 
 use super::outbound::Outbound;
 
@@ -61,10 +65,9 @@ impl Line {
         if is_busy || out.is_ending() {
             return false;
         }
-        let socket: &TcpStream = (*self.socket).as_ref();
+        let Ok(socket) = self.duplicate() else { return false };
         let mut room = [0; LOOK_BYTES];
-        let look = RecvFlags::PEEK | RecvFlags::DONTWAIT;
-        let Ok((_, len)) = recv(socket, &mut room[..], look) else { return false };
+        let Ok(len) = socket.peek(&mut room) else { return false };
         let (mut taken, mut replies, mut is_killed) = (0, Vec::new(), false);
         let mut parser = Parser::default();
         while let Ok(Some(request)) = parser.next(room.get(taken..len).unwrap_or_default()) {
@@ -82,23 +85,30 @@ impl Line {
             taken += request.consumed;
         }
         if taken > 0 {
-            self.exchange(socket, &mut room[..taken], &replies);
+            self.exchange(&socket, &mut room[..taken], &replies);
         }
         is_killed
     }
 
+    /// A second handle that asks the system. Tokio's own asks only when its loop has seen an event.
+    fn duplicate(&self) -> io::Result<TcpStream> {
+        let socket = SockRef::from((*self.socket).as_ref()).try_clone()?;
+        socket.set_nonblocking(true)?;
+        Ok(socket.into())
+    }
+
     /// Takes out what was answered, and answers.
-    fn exchange(&self, socket: &TcpStream, taken: &mut [u8], replies: &[u8]) {
+    fn exchange(&self, mut socket: &TcpStream, taken: &mut [u8], replies: &[u8]) {
         let mut left = taken.len();
         while left > 0 {
-            match recv(socket, &mut taken[..left], RecvFlags::DONTWAIT) {
-                Ok((_, 0)) | Err(_) => break,
-                Ok((_, n)) => left -= n,
+            match socket.read(&mut taken[..left]) {
+                Ok(0) | Err(_) => break,
+                Ok(n) => left -= n,
             }
         }
-        let sent = match send(socket, replies, SendFlags::DONTWAIT | SendFlags::NOSIGNAL) {
+        let sent = match socket.write(replies) {
             Ok(sent) => sent,
-            Err(Errno::AGAIN) => 0,
+            Err(error) if error.kind() == io::ErrorKind::WouldBlock => 0,
             // The connection is broken: its task will find out.
             Err(_) => replies.len(),
         };

@@ -9,15 +9,16 @@ use slotscope_core::{
 };
 use tokio::{
     io::{AsyncRead, AsyncReadExt as _},
-    net::{TcpStream, UnixStream},
+    net::TcpStream,
     task,
 };
 
 use super::{
     busy,
     driver::{Close, Driver},
-    outbound::{End, Outbound, Writer},
+    outbound::{End, Outbound},
 };
+use crate::platform::net::{UnixStream, Writer};
 
 /// The least room before each read: Redis's own size, a batch of small commands.
 const READ_BYTES: usize = 16 << 10;

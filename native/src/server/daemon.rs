@@ -7,9 +7,10 @@
 use std::{
     env,
     io::{self, Write as _},
-    os::unix::process::CommandExt as _,
     process::{Command, Stdio},
 };
+
+use crate::platform::process::{daemonize, set_name};
 
 /// Set for the process in the background.
 const MARK: &str = "SLOTSCOPE_IN_BACKGROUND";
@@ -23,8 +24,8 @@ pub(super) fn is_background() -> bool {
 pub(super) fn start_background(piped: Option<&str>) -> io::Result<()> {
     let mut words = env::args_os();
     let name = words.next().unwrap_or_default();
-    let mut child = Command::new(env::current_exe()?)
-        .arg0(name)
+    let mut command = Command::new(env::current_exe()?);
+    let mut child = daemonize(set_name(&mut command, name))
         .args(words)
         .env(MARK, "yes")
         .stdin(if piped.is_some() { Stdio::piped() } else { Stdio::null() })
@@ -35,10 +36,4 @@ pub(super) fn start_background(piped: Option<&str>) -> io::Result<()> {
         to.write_all(text.as_bytes())?;
     }
     Ok(())
-}
-
-/// Leaves the session of the terminal, so that its end is not this process's end.
-pub(super) fn leave_terminal() {
-    // Fails only for a process that leads a session already, which is as good.
-    let _ = rustix::process::setsid();
 }

@@ -10,27 +10,23 @@
 //! lack the promise on the disk. From then on both files hold it, and the operating system may
 //! write the others when it likes: whatever a power failure leaves is no older than the promise.
 //!
-//! The lock is `flock` on `nodes.conf` itself, as in Redis, so that a `redis-server` is kept out
-//! too. Both files are locked, so the name always leads to a locked one, before and after an
-//! exchange. A process that opened the file just before its last owner ended may hold one that has
-//! another name now; therefore [`NodesFile::open`] compares the file it locked with the one under
-//! the name.
+//! Where the system cannot exchange names (Windows), each image is synced and then renamed.
 
 use std::{
     fs::{self, File, OpenOptions, TryLockError},
     io::{self, Seek as _, SeekFrom, Write as _},
-    mem,
     path::{Path, PathBuf},
 };
 
 use slotscope_core::io::Durability;
 
+use crate::platform::fs::{FileLock, rename, start_writeback, sync_parent};
+
 /// The locked `nodes.conf` of this process.
 #[derive(Debug)]
 pub(super) struct NodesFile {
     path: PathBuf,
-    /// The named file, open only for its lock.
-    named: File,
+    lock: FileLock,
     /// What the next image is written to, once there was one.
     spare: Option<File>,
     /// The spare file may lack the last promise on the disk.
@@ -49,28 +45,13 @@ pub(super) enum OpenError {
 impl NodesFile {
     /// Opens (or makes) and locks the file; gives its text, `None` for a new or empty one.
     pub(super) fn open(path: &Path) -> Result<(Self, Option<Vec<u8>>), OpenError> {
-        loop {
-            let file = OpenOptions::new()
-                .read(true)
-                .write(true)
-                .create(true)
-                .truncate(false)
-                .open(path)
-                .map_err(OpenError::Io)?;
-            match file.try_lock() {
-                Ok(()) => {}
-                Err(TryLockError::WouldBlock) => return Err(OpenError::Taken),
-                Err(TryLockError::Error(error)) => return Err(OpenError::Io(error)),
-            }
-            if !still_named(&file, path) {
-                // It was replaced between opening and locking: it is in use.
-                continue;
-            }
-            let text = fs::read(path).map_err(OpenError::Io)?;
-            let text = (!text.is_empty()).then_some(text);
-            let path = path.to_owned();
-            return Ok((Self { path, named: file, spare: None, is_spare_behind: true }, text));
-        }
+        let lock = FileLock::acquire(path).map_err(|error| match error {
+            TryLockError::WouldBlock => OpenError::Taken,
+            TryLockError::Error(error) => OpenError::Io(error),
+        })?;
+        let text = fs::read(path).map_err(OpenError::Io)?;
+        let text = (!text.is_empty()).then_some(text);
+        Ok((Self { path: path.to_owned(), lock, spare: None, is_spare_behind: true }, text))
     }
 
     /// Replaces the file by `text`. What is not synced takes some microseconds.
@@ -79,13 +60,12 @@ impl NodesFile {
         let is_promise = durability == Durability::Synced;
         let sync = self.waits_for(durability);
         let written = write(self.spare.take(), &beside, text, sync)
-            .and_then(|fresh| exchange(&beside, &self.path).map(|is_kept| (fresh, is_kept)));
+            .and_then(|fresh| self.lock.replace(fresh, &beside, &self.path));
         match written {
-            Ok((fresh, is_kept)) => {
-                let old = mem::replace(&mut self.named, fresh);
-                self.spare = is_kept.then_some(old);
-                self.is_spare_behind = is_promise || !is_kept;
-                if is_promise { sync_folder(&self.path) } else { Ok(()) }
+            Ok(old) => {
+                self.is_spare_behind = is_promise || old.is_none();
+                self.spare = old;
+                if is_promise { sync_parent(&self.path) } else { Ok(()) }
             }
             Err(error) => {
                 // What is left of the attempt would only fill the disk further.
@@ -123,22 +103,19 @@ pub(crate) fn rewrite(path: &Path, text: &str) -> io::Result<()> {
     let fresh = path.with_file_name(name);
     let mut file = File::create(&fresh)?;
     let written = file.write_all(text.as_bytes()).and_then(|()| file.sync_all());
-    if let Err(error) = written.and_then(|()| fs::rename(&fresh, path)) {
+    drop(file);
+    if let Err(error) = written.and_then(|()| rename(&fresh, path)) {
         drop(fs::remove_file(&fresh));
         return Err(error);
     }
-    sync_folder(path)
+    sync_parent(path)
 }
 
 /// Writes `text` to the spare file, or to a new one at `path`.
 fn write(spare: Option<File>, path: &Path, text: &str, sync: bool) -> io::Result<File> {
     let mut file = match spare {
         Some(file) => file,
-        None => {
-            let file = OpenOptions::new().write(true).create(true).truncate(false).open(path)?;
-            file.try_lock()?;
-            file
-        }
+        None => OpenOptions::new().write(true).create(true).truncate(false).open(path)?,
     };
     file.seek(SeekFrom::Start(0))?;
     file.write_all(text.as_bytes())?;
@@ -146,62 +123,9 @@ fn write(spare: Option<File>, path: &Path, text: &str, sync: bool) -> io::Result
     if sync {
         file.sync_all()?;
     } else {
-        soon_written(&file);
+        start_writeback(&file);
     }
     Ok(file)
-}
-
-/// Asks the operating system to begin to write now, rather than in half a minute.
-#[cfg(target_os = "linux")]
-fn soon_written(file: &File) {
-    use rustix::fs::{Advice, fadvise};
-
-    // Only a hint.
-    let _ = fadvise(file, 0, None, Advice::DontNeed);
-}
-
-#[cfg(not(target_os = "linux"))]
-fn soon_written(_: &File) {}
-
-/// Gives the file at `fresh` the name `path`; true if the old one has the name `fresh` now, false
-/// if it is gone.
-fn exchange(fresh: &Path, path: &Path) -> io::Result<bool> {
-    #[cfg(any(target_os = "linux", target_os = "macos"))]
-    {
-        use rustix::fs::{CWD, RenameFlags, renameat_with};
-
-        // Not every file system can do it.
-        if renameat_with(CWD, fresh, CWD, path, RenameFlags::EXCHANGE).is_ok() {
-            return Ok(true);
-        }
-    }
-    fs::rename(fresh, path).map(|()| false)
-}
-
-/// Makes the rename itself durable.
-pub(super) fn sync_folder(path: &Path) -> io::Result<()> {
-    let folder = match path.parent() {
-        Some(folder) if folder != Path::new("") => folder,
-        Some(_) | None => Path::new("."),
-    };
-    File::open(folder)?.sync_all()
-}
-
-/// Whether `path` still names the file that was opened.
-#[cfg(unix)]
-fn still_named(file: &File, path: &Path) -> bool {
-    use std::os::unix::fs::MetadataExt as _;
-
-    match (file.metadata(), fs::metadata(path)) {
-        (Ok(ours), Ok(named)) => (ours.dev(), ours.ino()) == (named.dev(), named.ino()),
-        _ => false,
-    }
-}
-
-/// Elsewhere an open file cannot be renamed over, so it still has its name.
-#[cfg(not(unix))]
-fn still_named(_: &File, _: &Path) -> bool {
-    true
 }
 
 #[cfg(test)]

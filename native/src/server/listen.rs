@@ -12,13 +12,17 @@ use slotscope_core::{
     endpoint::Addr,
     io::{Input, Level, Purpose},
 };
-use socket2::{Domain, Protocol, SockRef, Socket, TcpKeepalive, Type};
+use socket2::{SockRef, TcpKeepalive};
 use tokio::{
-    net::{TcpListener, TcpStream, UnixListener},
+    net::{TcpListener, TcpStream},
     task, time,
 };
 
 use super::{client, driver::Driver, link};
+use crate::platform::{
+    error_text,
+    net::{self, UnixListener},
+};
 
 /// The pause after a failed accept (most likely no file descriptors are left): the next one would
 /// fail as well.
@@ -42,7 +46,7 @@ pub(super) fn bind(config: &Config, port: u16) -> Result<Vec<TcpListener>, Strin
             Err(error) => {
                 return Err(format!(
                     "Could not create server TCP listening socket {name}:{port}: bind: {}",
-                    reason(&error)
+                    error_text(&error)
                 ));
             }
         }
@@ -62,23 +66,14 @@ fn resolve(name: &str, port: u16) -> io::Result<SocketAddr> {
 }
 
 fn bind_one(address: SocketAddr, backlog: u32) -> io::Result<TcpListener> {
-    let socket = Socket::new(Domain::for_address(address), Type::STREAM, Some(Protocol::TCP))?;
+    let socket = net::listener_socket(address)?;
     if address.is_ipv6() {
         socket.set_only_v6(true)?;
     }
-    // A restarted node must not wait for its old connections to be forgotten.
-    #[cfg(unix)]
-    socket.set_reuse_address(true)?;
     socket.bind(&address.into())?;
     socket.listen(i32::try_from(backlog).unwrap_or(i32::MAX))?;
     socket.set_nonblocking(true)?;
     TcpListener::from_std(socket.into())
-}
-
-/// The words of the operating system without Rust's ` (os error 98)`.
-fn reason(error: &io::Error) -> String {
-    let text = error.to_string();
-    text.split_once(" (os error").map_or(text.clone(), |(words, _)| words.to_owned())
 }
 
 /// No delay for small packets; a sign of life from a silent peer after `keepalive_s`.
@@ -126,7 +121,7 @@ pub(super) async fn nodes(driver: Rc<Driver>, listener: TcpListener) {
 }
 
 async fn pause(driver: &Driver, error: &io::Error) {
-    driver.log(Level::Warning, &format!("Error accepting a connection: {}", reason(error)));
+    driver.log(Level::Warning, &format!("Error accepting a connection: {}", error_text(error)));
     time::sleep(ACCEPT_PAUSE).await;
 }
 
@@ -151,20 +146,9 @@ fn welcome(driver: &Rc<Driver>, stream: TcpStream, peer: SocketAddr) {
 /// Binds the unix socket at `path`, replacing what an earlier process left there.
 ///
 /// The error is the line for the log.
-#[cfg(unix)]
 pub(super) fn bind_unix(path: &str, permissions: &str) -> Result<UnixListener, String> {
-    use std::{fs, os::unix::fs::PermissionsExt as _};
-
-    // As Redis does: an unused socket file would block the path forever.
-    drop(fs::remove_file(path));
-    let failed = |error: &io::Error| format!("Failed opening Unix socket: bind: {}", reason(error));
-    let listener = UnixListener::bind(path).map_err(|error| failed(&error))?;
-    let mode = u32::from_str_radix(permissions, 8).unwrap_or(0);
-    if mode != 0 {
-        fs::set_permissions(path, fs::Permissions::from_mode(mode))
-            .map_err(|error| failed(&error))?;
-    }
-    Ok(listener)
+    net::bind_unix(path, u32::from_str_radix(permissions, 8).unwrap_or(0))
+        .map_err(|error| format!("Failed opening Unix socket: bind: {}", error_text(&error)))
 }
 
 /// Accepts clients of this machine, forever.

@@ -32,12 +32,7 @@ use slotscope_core::{
     io::{Exit, Level, Outbox, Signal, Wait},
     sentinel,
 };
-use tokio::{
-    net::TcpListener,
-    runtime,
-    signal::unix::{SignalKind, signal},
-    task, time,
-};
+use tokio::{net::TcpListener, runtime, task, time};
 
 use self::{
     clock::Clock,
@@ -55,7 +50,10 @@ pub(crate) use self::{
     },
 };
 
-use crate::terminal::{complain, say};
+use crate::{
+    platform::{self, signal::ShutdownSignals},
+    terminal::{complain, say},
+};
 
 /// The word that makes a server a sentinel.
 pub(crate) const SENTINEL: &str = "--sentinel";
@@ -138,7 +136,7 @@ pub(crate) fn run(args: &[String]) -> ExitCode {
         }
     };
     if daemon::is_background() {
-        daemon::leave_terminal();
+        platform::process::leave_terminal();
     } else if options.config.daemonize {
         return match daemon::start_background(options.piped.as_deref()) {
             Ok(()) => ExitCode::SUCCESS,
@@ -304,7 +302,7 @@ fn greet(config: &Config, file: Option<&str>, notes: &[String], log: &Log) {
         log.warning(line);
     }
     let wanted = u64::from(config.maxclients) + RESERVED_FILES;
-    match rlimit::increase_nofile_limit(wanted) {
+    match platform::raise_open_file_limit(wanted) {
         Ok(files) if files < wanted => log.warning(&format!(
             "The operating system allows {files} open files, {wanted} are wanted for maxclients \
              {}: raise it with ulimit -n",
@@ -333,8 +331,14 @@ fn listen_on(config: &Config, port: u16, what: &str) -> Result<Vec<TcpListener>,
     if port == 0 {
         return Ok(Vec::new());
     }
-    let listeners = listen::bind(config, port)
-        .map_err(|error| format!("{error}. Failed listening on port {port} ({what}), aborting."))?;
+    let listeners = listen::bind(config, port).map_err(|error| {
+        let hint = if platform::net::is_airplay_port(port) {
+            " On a Mac, AirPlay Receiver usually has this port: choose another with --port."
+        } else {
+            ""
+        };
+        format!("{error}. Failed listening on port {port} ({what}), aborting.{hint}")
+    })?;
     if listeners.is_empty() && what == "cluster" {
         return Err("No bind address is configured, but it is required for the Cluster bus.".into());
     }
@@ -409,24 +413,19 @@ fn write_pidfile(config: &Config, log: &Log) {
 }
 
 async fn obey_signals(driver: Rc<Driver>) {
-    let (Ok(mut term), Ok(mut int)) =
-        (signal(SignalKind::terminate()), signal(SignalKind::interrupt()))
-    else {
-        // Without handlers the signals end the process the hard way, which is safe.
-        return;
-    };
+    // Without handlers the signals end the process the hard way, which is safe.
+    let Ok(mut signals) = ShutdownSignals::listen() else { return };
     let mut interrupted = false;
     loop {
-        let (signal, line) = tokio::select! {
-            _ = term.recv() => (Signal::Term, "Received SIGTERM scheduling shutdown..."),
+        let signal = signals.next().await;
+        let line = match signal {
+            Signal::Term => "Received SIGTERM scheduling shutdown...",
             // A second Ctrl-C means it.
-            _ = int.recv() => match std::mem::replace(&mut interrupted, true) {
-                true => {
-                    driver.log(Level::Warning, "You insist... exiting now.");
-                    return driver.insist();
-                }
-                false => (Signal::Int, "Received SIGINT scheduling shutdown..."),
-            },
+            Signal::Int if std::mem::replace(&mut interrupted, true) => {
+                driver.log(Level::Warning, "You insist... exiting now.");
+                return driver.insist();
+            }
+            Signal::Int => "Received SIGINT scheduling shutdown...",
         };
         driver.log(Level::Warning, line);
         driver.shut_down(signal);

@@ -21,6 +21,7 @@ use std::{fs, io};
 use slotscope_core::{config::Config, sentinel};
 
 use self::reading::Reading;
+use crate::platform::error_text;
 
 /// The result of the command line.
 #[derive(Debug)]
@@ -69,11 +70,11 @@ pub(super) fn read_sentinel(args: &[String]) -> Result<Options, String> {
         return Err("Sentinel needs config file on disk to save state. Exiting...".into());
     };
     let opened = fs::File::open(file).map_err(|error| {
-        format!("Fatal error, can't open config file '{file}': {}", plain(&error))
+        format!("Fatal error, can't open config file '{file}': {}", error_text(&error))
     })?;
     let text = watching::in_our_words(&text::read(file, opened)?);
     fs::OpenOptions::new().append(true).open(file).map_err(|error| {
-        format!("Sentinel config file {file} is not writable: {}. Exiting...", plain(&error))
+        format!("Sentinel config file {file} is not writable: {}. Exiting...", error_text(&error))
     })?;
     let mut config = Config::default();
     // It listens elsewhere than a server, to everybody, and has nothing to save.
@@ -93,12 +94,6 @@ pub(super) fn read_sentinel(args: &[String]) -> Result<Options, String> {
         (Err(common), Err(own)) => Err(format!("{common}\n{own}")),
         (Err(one), Ok(_)) | (Ok(_), Err(one)) => Err(one),
     }
-}
-
-/// As the operating system words it, without its number.
-fn plain(error: &io::Error) -> String {
-    let text = error.to_string();
-    text.split(" (os error").next().unwrap_or_default().to_owned()
 }
 
 /// The words of the command line as lines of a file, as `redis-server` joins them: a word with two

@@ -6,16 +6,14 @@
 use std::{
     cell::{Cell, RefCell},
     future, io,
-    rc::Rc,
     task::{Poll, Waker},
     time::{Duration, Instant},
 };
 
 use slotscope_core::config::BufferLimit;
-use tokio::{
-    net::{tcp, unix},
-    sync::Notify,
-};
+use tokio::sync::Notify;
+
+use crate::platform::net::Writer;
 
 /// A buffer larger than this is given back once it is empty.
 const KEEP_BYTES: usize = 64 << 10;
@@ -26,45 +24,6 @@ const ROOM_BYTES: usize = 256 << 10;
 /// The most time that a closing connection gets for what waits: a client that never reads would
 /// stay forever.
 const ENDING: Duration = Duration::from_secs(10);
-
-/// The writing half of a socket of either kind.
-pub(super) trait Writer {
-    /// Writes what the socket takes now.
-    fn try_write(&self, bytes: &[u8]) -> io::Result<usize>;
-
-    /// Resolves when it takes more.
-    fn writable(&self) -> impl Future<Output = io::Result<()>>;
-}
-
-impl Writer for tcp::WriteHalf<'_> {
-    fn try_write(&self, bytes: &[u8]) -> io::Result<usize> {
-        tcp::WriteHalf::try_write(self, bytes)
-    }
-
-    async fn writable(&self) -> io::Result<()> {
-        tcp::WriteHalf::writable(self).await
-    }
-}
-
-impl Writer for Rc<tcp::OwnedWriteHalf> {
-    fn try_write(&self, bytes: &[u8]) -> io::Result<usize> {
-        tcp::OwnedWriteHalf::try_write(self, bytes)
-    }
-
-    async fn writable(&self) -> io::Result<()> {
-        tcp::OwnedWriteHalf::writable(self).await
-    }
-}
-
-impl Writer for unix::WriteHalf<'_> {
-    fn try_write(&self, bytes: &[u8]) -> io::Result<usize> {
-        unix::WriteHalf::try_write(self, bytes)
-    }
-
-    async fn writable(&self) -> io::Result<()> {
-        unix::WriteHalf::writable(self).await
-    }
-}
 
 /// How a connection is to end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -8,6 +8,8 @@ use std::{cell::Cell, env, sync::LazyLock};
 use clap::{ValueEnum, builder::PossibleValue};
 use slotscope_tutorial::Lang as Listed;
 
+use crate::platform;
+
 /// A language, as `--lang` takes it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Lang(Listed);
@@ -41,11 +43,11 @@ impl Lang {
     pub(crate) const En: Self = Self(Listed::En);
     pub(crate) const Zh: Self = Self(Listed::Zh);
 
-    /// What the terminal is set to; English if that is not in the list.
+    /// What the terminal is set to, or else the desktop; English if that is not in the list.
     pub(crate) fn here() -> Self {
         let set = ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter();
         let said = set.filter_map(|name| env::var(name).ok()).find(|value| !value.is_empty());
-        Self::of(&said.unwrap_or_default())
+        Self::of(&said.or_else(platform::system_language).unwrap_or_default())
     }
 
     /// That of a tag such as `zh_CN.UTF-8`; English if it is not in the list.

@@ -117,11 +117,11 @@ pub(super) fn rows(text: &str) -> Vec<Vec<&str>> {
 
 #[cfg(test)]
 mod tests {
-    use super::{super::SHEETS, *};
+    use super::{super::Sheet, *};
 
     #[test]
     fn every_mark_of_every_sheet_can_be_read() {
-        for sheet in SHEETS {
+        for sheet in Sheet::all() {
             for row in rows(sheet.text).concat() {
                 assert!(Mark::read(row).is_some(), "lesson {}: ? {row}", sheet.id);
             }

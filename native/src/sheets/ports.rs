@@ -103,7 +103,7 @@ mod tests {
     use super::*;
 
     fn ports(lesson: &str, first: u16) -> Ports {
-        Ports::of(Sheet::of(lesson).unwrap(), Some(first))
+        Ports::of(&Sheet::of(lesson).unwrap(), Some(first))
     }
 
     #[test]
@@ -122,7 +122,7 @@ mod tests {
     #[test]
     fn a_folder_tells_its_ports() {
         let folder = tempfile::tempdir().unwrap();
-        let first = |lesson| Ports::in_folder(Sheet::of(lesson).unwrap(), folder.path());
+        let first = |lesson| Ports::in_folder(&Sheet::of(lesson).unwrap(), folder.path());
         fs::create_dir(folder.path().join("2024")).unwrap();
         assert_eq!((first("09"), first("18")), (None, None));
         for port in ["7101", "7100"] {

@@ -1,42 +1,58 @@
 //! By which names are the programs of a sheet run on this machine?
 
-use crate::processes::can_run;
+use std::process::Command;
+
+use crate::platform::process::find_program;
+
+/// Older servers lack commands that the sheets type. Old ports of Redis to Windows are still common.
+const OLDEST_MAJOR: u32 = 7;
 
 /// The sheets name Redis; Valkey takes the same lines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Programs {
     Redis,
     Valkey,
-    /// Neither is installed: this program stands in.
-    Missing,
+    /// Neither is installed: this program is server and client.
+    Slotscope,
 }
 
 impl Programs {
     pub(super) fn here() -> Self {
-        Self::of(can_run)
+        Self::of(|name| {
+            let Some(program) = find_program(name) else { return false };
+            name.ends_with("-cli")
+                || Command::new(program).arg("--version").output().is_ok_and(|output| {
+                    major_version(&String::from_utf8_lossy(&output.stdout)) >= Some(OLDEST_MAJOR)
+                })
+        })
     }
 
-    fn of(is_there: impl Fn(&str) -> bool) -> Self {
+    fn of(is_usable: impl Fn(&str) -> bool) -> Self {
         let has =
-            |make: &str| ["server", "cli"].iter().all(|kind| is_there(&format!("{make}-{kind}")));
+            |make: &str| ["server", "cli"].iter().all(|kind| is_usable(&format!("{make}-{kind}")));
         match () {
             () if has("redis") => Self::Redis,
             () if has("valkey") => Self::Valkey,
-            () => Self::Missing,
+            () => Self::Slotscope,
         }
     }
 
-    /// A line of a sheet as it is typed here.
+    /// A line of a sheet with these programs.
     pub(super) fn line(self, command: &str) -> String {
-        match self {
-            Self::Redis | Self::Missing => command.into(),
-            Self::Valkey => {
-                ["server", "sentinel", "cli"].iter().fold(command.into(), |line, kind| {
-                    line.replace(&format!("redis-{kind}"), &format!("valkey-{kind}"))
-                })
-            }
-        }
+        let (line, prefix) = match self {
+            Self::Redis => return command.into(),
+            Self::Valkey => (command.to_owned(), "valkey-"),
+            Self::Slotscope => (command.replace(" --program redis-server", ""), "slotscope "),
+        };
+        ["server", "sentinel", "cli"].iter().fold(line, |line, kind| {
+            line.replace(&format!("redis-{kind}"), &format!("{prefix}{kind}"))
+        })
     }
+}
+
+/// From `Redis server v=7.0.15 sha=…`.
+fn major_version(printed: &str) -> Option<u32> {
+    printed.split_once(" v=")?.1.split('.').next()?.parse().ok()
 }
 
 #[cfg(test)]
@@ -44,13 +60,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn where_only_valkey_is_installed_its_names_are_typed() {
-        let line = "redis-server redis.conf; redis-sentinel a; redis-cli -p $(redis-cli)";
+    fn the_installed_programs_are_typed() {
+        let line = "start --program redis-server; redis-server a; redis-cli -p $(redis-cli)";
+        assert_eq!(Programs::of(|_| true).line(line), line);
         assert_eq!(
             Programs::of(|name| name.starts_with("valkey-")).line(line),
-            "valkey-server redis.conf; valkey-sentinel a; valkey-cli -p $(valkey-cli)"
+            "start --program valkey-server; valkey-server a; valkey-cli -p $(valkey-cli)"
         );
-        assert_eq!(Programs::of(|_| true).line(line), line);
-        assert_eq!(Programs::of(|name| name.ends_with("-cli")), Programs::Missing);
+        assert_eq!(
+            Programs::of(|name| name.ends_with("-cli")).line(line),
+            "start; slotscope server a; slotscope cli -p $(slotscope cli)"
+        );
+    }
+
+    #[test]
+    fn a_server_tells_its_version() {
+        assert_eq!(major_version("Redis server v=5.0.14.1 sha=ec77f72d:0"), Some(5));
+        assert_eq!(major_version("Valkey server v=10.0.0 sha=0"), Some(10));
+        assert_eq!(major_version("not found"), None);
     }
 }

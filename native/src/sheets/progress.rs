@@ -81,7 +81,7 @@ struct Row {
 pub(crate) fn run(args: &ProgressArgs) -> anyhow::Result<()> {
     let lang = args.lang.unwrap_or_else(Lang::here);
     lang.speak();
-    let sheet = Sheet::of(&args.lesson)?;
+    let sheet = &Sheet::of(&args.lesson)?;
     let students = args.students.iter().map(|word| Student::read(word));
     let students = students.collect::<anyhow::Result<Vec<_>>>()?;
     let mut rows = look_at_all(&students, sheet, lang);
@@ -277,7 +277,7 @@ mod tests {
 
     #[test]
     fn the_table_remembers_who_has_finished_and_tells_of_shared_ports() {
-        let (sheet, lang) = (Sheet::of("09").unwrap(), Lang::En);
+        let (sheet, lang) = (&Sheet::of("09").unwrap(), Lang::En);
         let students = ["小明=7100", "bo=7104"].map(|word| Student::read(word).unwrap());
         let gone = |port| Row { ports: Some(Ports::of(sheet, Some(port))), ..Row::nobody(lang) };
         let rows =

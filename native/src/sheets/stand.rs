@@ -145,12 +145,12 @@ pub(super) fn note(sheet: &Sheet, folder: &Path) -> PathBuf {
 
 #[cfg(test)]
 mod tests {
-    use super::{super::SHEETS, *};
+    use super::*;
 
     #[test]
     fn the_end_of_every_sheet_leaves_a_trace() {
-        for sheet in SHEETS {
-            let course = Course::new(sheet, Ports::of(sheet, None), Lang::Zh);
+        for sheet in Sheet::all() {
+            let course = Course::new(&sheet, Ports::of(&sheet, None), Lang::Zh);
             assert_eq!(course.marks.len(), course.steps.len(), "lesson {}", sheet.id);
             assert!(course.leaves_a_trace(course.end()), "lesson {}: it needs a `?`", sheet.id);
         }

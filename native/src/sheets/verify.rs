@@ -12,7 +12,7 @@ use jiff::Zoned;
 use slotscope_tutorial::Proof;
 
 use super::{
-    Lang, Programs, Sheet,
+    Lang, Sheet, Syntax,
     ports::{FIRST, Ports},
     servers::Servers,
     stand::{self, Course, Outcome, Stand},
@@ -40,7 +40,7 @@ pub(crate) struct VerifyArgs {
 /// Names the next step; true if that is the last one, which stops the servers.
 pub(crate) fn run(args: &VerifyArgs) -> anyhow::Result<bool> {
     let lang = args.lang.unwrap_or_else(Lang::here);
-    let sheet = Sheet::of(&args.lesson)?;
+    let sheet = &Sheet::of(&args.lesson)?;
     let folder = Path::new(".");
     let own = Ports::in_folder(sheet, folder);
     let ports = own.filter(|_| args.port.is_none()).unwrap_or_else(|| Ports::of(sheet, args.port));
@@ -70,7 +70,7 @@ pub(crate) fn run(args: &VerifyArgs) -> anyhow::Result<bool> {
                 format!("\nNext: step {step}, whose result is missing. Some take a few seconds: try again."),
                 format!("\n下一步：第 {step} 步，还看不到它的结果。有的要等几秒，可以再试一次。"),
             ));
-            tell_step(step, course.step(step), Programs::here());
+            tell_step(step, course.step(step), Syntax::new(None));
         }
         Stand::Finished => {
             tell_outcomes(&course, &mut servers, lang);
@@ -121,11 +121,11 @@ fn tell_astray(course: &Course, port: u16, lang: Lang) {
     say(&lang.pick(
         format!(
             "✗ {port} is still frozen, so a step was skipped, and the cluster may have gone on without it.\n\
-             Type every `kill -CONT` line of the sheet, stop the servers with step {last}, and begin again in an empty folder."
+             Stop the servers with step {last}, and begin again in an empty folder."
         ),
         format!(
             "✗ {port} 还冻结着，说明跳过了一步，集群可能已经撇下它继续运行了。\n\
-             请把本页所有的 `kill -CONT` 都敲一遍，用第 {last} 步关掉服务器，再到一个空文件夹里重新开始。"
+             请用第 {last} 步关掉服务器，再到一个空文件夹里重新开始。"
         ),
     ));
 }
@@ -157,7 +157,7 @@ fn tell_next(course: &Course, done: usize, lang: Lang) {
             format!("\n下一步：第 {first} 到 {last} 步。只有第 {last} 步会在服务器上留下痕迹，做过的可以跳过。"),
         )
     });
-    next.for_each(|n| tell_step(n, course.step(n), Programs::here()));
+    next.for_each(|n| tell_step(n, course.step(n), Syntax::new(None)));
 }
 
 fn tell_outcomes(course: &Course, servers: &mut Servers, lang: Lang) {
@@ -168,7 +168,7 @@ fn tell_outcomes(course: &Course, servers: &mut Servers, lang: Lang) {
         }
         let wanted = &typed.shows;
         say(&format!("{} {}", if holds { "✓" } else { "✗" }, course.step(step).words));
-        say(&format!("    $ {}", Programs::here().line(&typed.command)));
+        say(&format!("    $ {}", Syntax::new(None).line(&typed.command)));
         if holds {
             say(&format!("    {wanted}"));
             continue;

@@ -4,12 +4,12 @@ use std::ffi::OsString;
 
 use anyhow::Result;
 
-use crate::{packages, run};
+use crate::{nextest, packages, run};
 
 /// Hands over to the benchmark with the caller's own options.
 pub fn bench(options: &[OsString]) -> Result<()> {
     packages::ensure(packages::REDIS)?;
     let mut cargo = run::cargo();
-    cargo.args(["run", "--quiet", "--package", "slotscope-tests", "--bin", "slotscope-bench"]);
+    cargo.args(["run", "--quiet", "--features", nextest::FEATURE, "--bin", "slotscope-bench"]);
     run::replace(cargo.arg("--").args(options))
 }

@@ -13,7 +13,7 @@ use std::{
 
 use anyhow::{Context as _, Result, bail};
 
-use crate::{build, nextest, packages, run, wasm_std};
+use crate::{build, conda, cross, install, nextest, packages, run, wasm_std};
 
 /// Which stages to run.
 #[derive(Clone, Debug, Default)]
@@ -60,6 +60,7 @@ enum Clock {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Folder {
     Host,
+    /// For other targets: wasm, macOS and Windows.
     Wasm,
 }
 
@@ -84,7 +85,7 @@ const STAGES: &[Stage] = &[
     Stage {
         name: "unit",
         what: "unit, property, scenario and tidy tests",
-        run: Run::Tests(Clock::Virtual, "not binary(system)"),
+        run: Run::Tests(Clock::Virtual, "not binary(system) and not binary(program)"),
     },
     Stage {
         name: "seeds",
@@ -96,7 +97,7 @@ const STAGES: &[Stage] = &[
         what: "real processes, real redis-server and valkey-server",
         run: Run::Tests(
             Clock::Real,
-            "binary(system) and not test(/^(seeds|tutorials|hands|clients|browser|purity|determinism)::/)",
+            "binary(program) or binary(system) and not test(/^(seeds|tutorials|hands|clients|browser|purity|determinism)::/)",
         ),
     },
     Stage {
@@ -125,6 +126,11 @@ const STAGES: &[Stage] = &[
         run: Run::Beside(Folder::Wasm, clippy_web),
     },
     Stage {
+        name: "cross",
+        what: "lints for macOS and Windows",
+        run: Run::Beside(Folder::Wasm, cross::clippy),
+    },
+    Stage {
         name: "docs",
         what: "documentation, and its examples",
         run: Run::Beside(Folder::Host, docs),
@@ -144,6 +150,21 @@ const STAGES: &[Stage] = &[
         name: "bundle",
         what: "only when named: the page, built again",
         run: Run::Named(bundle),
+    },
+    Stage {
+        name: "wine",
+        what: "only when named: the Windows program under Wine",
+        run: Run::Named(cross::wine),
+    },
+    Stage {
+        name: "install",
+        what: "only when named: the last commit, installed from its packages and from git",
+        run: Run::Named(install::check),
+    },
+    Stage {
+        name: "workflows",
+        what: "only when named: cargo-deny and actionlint",
+        run: Run::Named(workflows),
     },
 ];
 
@@ -356,6 +377,13 @@ fn docs() -> Result<()> {
 
 fn bundle() -> Result<()> {
     build::build(build::Flavour::Release).map(drop)
+}
+
+fn workflows() -> Result<()> {
+    let packages = ["cargo-deny=0.19.0", "actionlint=1.7.12"];
+    let bin = conda::install("workflow-checks", &packages, "install micromamba")?;
+    run::run(run::command(bin.join("cargo-deny")).args(["check", "licenses", "bans", "sources"]))?;
+    run::run(&mut run::command(bin.join("actionlint")))
 }
 
 fn purity() -> Result<()> {

@@ -8,10 +8,13 @@
 mod bench;
 mod build;
 mod checks;
+mod conda;
+mod cross;
 mod debian;
 mod embed;
 mod fuzz;
 mod incidents;
+mod install;
 mod lab;
 mod nextest;
 mod packages;
@@ -31,12 +34,12 @@ cargo lab [options]         build the program (and the page, if you changed it),
                             (options go to `slotscope lab`; `cargo lab --help` lists them)
 cargo lab-build [--dev]     only build the page, into web/dist: any web server can hand out that folder, and
                             the next `cargo build --release` puts it into the program
-cargo lab-release           the program as one file that needs nothing else, with the page in it
+cargo lab-release           the program as one file that needs nothing else, and its archive for a release
 cargo lab-test [stage..]    everything that CI runs; or only the stages named
 cargo lab-test --list       the stages and what each is for
 cargo lab-test --from stage start at that stage (after a failure)
 cargo lab-test --only name  each test that has this in its name, with what it prints
-cargo lab-bench             throughput, CPU and memory beside redis-server, in one table
+cargo lab-bench             throughput, CPU and memory beside Redis 8.8 and Valkey 9.1
 cargo lab-bench failover    kill to first accepted write, beside redis-server
                             (cargo lab-bench --help lists the options)
 cargo lab-incidents         stage incidents with a known cause on real servers, and judge `slotscope explain`
@@ -45,7 +48,7 @@ cargo lab-fuzz target [min] look for bytes that break a promise; the targets are
                             tests/fuzz/corpus
 cargo lab-help              this page
 
-cargo test --workspace      unit, property and tidy tests: needs Rust and nothing else
+cargo test                  the tests that need no other program, on Linux, macOS and Windows
 cargo run --release -- server --port 7000 --cluster-enabled yes
                             one node over TCP, with the directives of redis.conf
 cargo run --release -- create-cluster start

@@ -4,16 +4,14 @@
 
 use std::{fs, path::PathBuf, process::Command};
 
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Result};
 
-use crate::{embed, run};
+use crate::{conda, embed, run};
 
 /// What brings in the whole-system tests.
 pub const FEATURE: &str = "slotscope-tests/system";
 /// Its release.
 const VERSION: &str = "0.9.132";
-/// Any of these installs a package of conda-forge in the same way.
-const INSTALLERS: [&str; 3] = ["micromamba", "mamba", "conda"];
 
 /// `cargo nextest run`, for the whole workspace; compiles what is not up to date.
 pub fn command() -> Result<Command> {
@@ -63,21 +61,7 @@ fn program() -> Result<PathBuf> {
     if run::is_there("cargo-nextest") {
         return Ok("cargo-nextest".into());
     }
-    let folder = run::target().join("tools").join(format!("cargo-nextest-{VERSION}"));
-    let program = folder.join("bin/cargo-nextest");
-    if program.exists() {
-        return Ok(program);
-    }
-    let Some(installer) = INSTALLERS.into_iter().find(|name| run::is_there(name)) else {
-        bail!("please run this once, then try again: cargo install --locked cargo-nextest");
-    };
-    run::say("installing cargo-nextest from conda-forge");
-    embed::remove(&folder)?;
-    run::run(
-        run::command(installer)
-            .args(["create", "--yes", "--quiet", "--override-channels", "-c", "conda-forge", "-p"])
-            .arg(&folder)
-            .arg(format!("cargo-nextest={VERSION}")),
-    )?;
-    Ok(program)
+    let (name, package) = (format!("cargo-nextest-{VERSION}"), format!("cargo-nextest={VERSION}"));
+    let folder = conda::install(&name, &[&package], "cargo install --locked cargo-nextest")?;
+    Ok(folder.join("cargo-nextest"))
 }

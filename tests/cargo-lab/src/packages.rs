@@ -44,6 +44,13 @@ pub const CLIENTS: &[Need] = &[
     Need { program: "npm", package: "npm" },
 ];
 
+/// What builds the program for Windows, and runs it.
+pub const WINE: &[Need] = &[
+    Need { program: "x86_64-w64-mingw32-gcc", package: "gcc-mingw-w64-x86-64-win32" },
+    Need { program: "wine", package: "wine" },
+    Need { program: "/usr/lib/wine/wine64", package: "wine64" },
+];
+
 /// A browser, its driver, and letters for Chinese.
 pub const BROWSER: &[Need] = &[
     Need { program: "chromium", package: "chromium" },

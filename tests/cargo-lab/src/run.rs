@@ -25,6 +25,12 @@ pub fn target() -> PathBuf {
     }
 }
 
+/// Where cargo keeps its programs and downloads.
+pub fn cargo_home() -> PathBuf {
+    let named = std::env::var_os("CARGO_HOME").map(PathBuf::from);
+    named.or_else(|| Some(std::env::home_dir()?.join(".cargo"))).unwrap_or_default()
+}
+
 /// A line for the person who waits.
 pub fn say(line: &str) {
     eprintln!("\x1b[1mslotscope\x1b[0m {line}");
@@ -73,7 +79,8 @@ pub fn cargo() -> Command {
 /// A program of the workspace, built now for those who work on it. Cargo decides features for all packages
 /// together, so that programs and tests share what is compiled.
 pub fn built(program: &str) -> Result<Command> {
-    run(cargo().args(["build", "--quiet", "--workspace", "--bin", program]))?;
+    let features = ["--features", crate::nextest::FEATURE];
+    run(cargo().args(["build", "--quiet", "--workspace", "--bin", program]).args(features))?;
     Ok(command(target().join("debug").join(program)))
 }
 
@@ -126,8 +133,9 @@ pub fn quiet(command: &mut Command) -> Option<String> {
 
 /// Whether a program of that name can be found.
 pub fn is_there(program: &str) -> bool {
+    let file = format!("{program}{}", std::env::consts::EXE_SUFFIX);
     std::env::var_os("PATH")
-        .is_some_and(|path| std::env::split_paths(&path).any(|dir| dir.join(program).is_file()))
+        .is_some_and(|path| std::env::split_paths(&path).any(|dir| dir.join(&file).is_file()))
 }
 
 /// The command as one would type it.

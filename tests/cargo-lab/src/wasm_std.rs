@@ -47,9 +47,7 @@ pub fn folder() -> PathBuf {
 /// The places of panics in libraries are in the module as text, with the folders of whoever built it. The
 /// page lies in the repository, so they get a name that is the same everywhere.
 pub fn nameless() -> String {
-    let home = env::var_os("CARGO_HOME").map(PathBuf::from);
-    let home = home.or_else(|| env::home_dir().map(|home| home.join(".cargo"))).unwrap_or_default();
-    let libraries = home.join("registry/src");
+    let libraries = run::cargo_home().join("registry/src");
     if !libraries.exists() {
         // It comes with the first download. Without a network the build itself says what is missing.
         drop(run::run(run::cargo().args(["fetch", "--quiet", "--locked"])));

@@ -137,7 +137,9 @@ pub struct Entry {
 
 /// All entries, those of the headings first.
 pub fn entries() -> impl Iterator<Item = Entry> {
+    // The files may have been checked out with Windows line ends.
     let paragraphs = SOURCES.into_iter().flat_map(|source| source.split("\n\n"));
+    let paragraphs = paragraphs.flat_map(|text| text.split("\r\n\r\n"));
     paragraphs.map(entry).filter(|entry| !entry.words.is_empty())
 }
 

@@ -255,7 +255,7 @@ news-lost = { $n ->
   }
 not-found = What this screen describes did not happen in this run. Go back, or restart the lesson (•••).
 by-hand = Try it with real servers
-by-hand-about = You need redis-server, redis-cli and an empty folder. Below each command you see part of its output. If a server needs a moment, run the command again.
+by-hand-about = You need the slotscope program, Redis and an empty folder. Without Redis, or on Windows, run “slotscope sheet”: it prints these steps for your machine. Below each command you see part of its output. If a server needs a moment, run the command again.
 working = Working …
 hint = Give me a hint
 door-lesson = Lesson { $n }

@@ -241,7 +241,7 @@ news-lost = { $n ->
   }
 not-found = 这一屏要讲的事，这次没有发生。请回上一屏，或者从头开始本课（•••）。
 by-hand = 用真实的服务器试一试
-by-hand-about = 在一个空文件夹里执行下面的命令，需要装有 redis-server 和 redis-cli。命令下面只列出一部分输出；结果还没出来，就稍等片刻再执行一次。
+by-hand-about = 在一个空文件夹里执行下面的命令，需要装有 slotscope 程序和 Redis。没有 Redis，或者用的是 Windows，请运行 slotscope sheet，它会按你的机器给出同样的步骤。命令下面只列出一部分输出；结果还没出来，就稍等片刻再执行一次。
 working = 正在计算……
 hint = 给点提示
 door-lesson = 第 { $n } 课

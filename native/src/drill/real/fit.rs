@@ -1,17 +1,16 @@
 //! Can processes of this machine play this drill? Asked before anything is started.
 
-use std::{
-    env, fs,
-    os::unix::fs::PermissionsExt as _,
-    path::{self, Path, PathBuf},
-};
+use std::path::PathBuf;
 
 use anyhow::{Context as _, Result, bail};
 use slotscope_core::sim::{Action, Habits, Runs};
 use slotscope_tutorial::drill::{Aim, Blow, Drill, Script, Words};
 
 use super::{lines, wrapper::third_party};
-use crate::processes::is_free;
+use crate::platform::{
+    net::{is_airplay_port, is_free},
+    process::find_program,
+};
 
 /// The cluster bus listens so much higher.
 const BUS_DISTANCE: u16 = 10_000;
@@ -129,25 +128,13 @@ pub(super) fn need_free_ports(drill: &Drill) -> Result<()> {
         |other: &u16| all.iter().all(|port| port.checked_add(other - first).is_some_and(is_free));
     let other = (first..=PORT_MAX).step_by(PORT_STEP).skip(1).find(has_room);
     let other = other.map_or_else(|| "PORT".into(), |port| port.to_string());
-    bail!(drill.words.with("real-port-taken", &[("port", taken), ("other", &other)]))
+    let id = if is_airplay_port(*taken) { "real-port-airplay" } else { "real-port-taken" };
+    bail!(drill.words.with(id, &[("port", taken), ("other", &other)]))
 }
 
 /// Where a program is, by its name or its path.
 pub(super) fn program(name: &str, words: Words) -> Result<PathBuf> {
-    find(name).with_context(|| words.with("real-no-program", &[("name", &name)]))
-}
-
-/// As a shell finds it. Links stay links: some programs act by the name that they were called by.
-pub(super) fn find(name: &str) -> Option<PathBuf> {
-    let can_run = |path: &PathBuf| {
-        fs::metadata(path).is_ok_and(|it| it.is_file() && it.permissions().mode() & 0o111 != 0)
-    };
-    let found = if name.contains('/') {
-        Some(Path::new(name).to_owned()).filter(can_run)
-    } else {
-        env::split_paths(&env::var_os("PATH")?).map(|folder| folder.join(name)).find(can_run)
-    };
-    path::absolute(found?).ok()
+    find_program(name).with_context(|| words.with("real-no-program", &[("name", &name)]))
 }
 
 #[cfg(test)]

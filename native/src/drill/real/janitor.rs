@@ -2,13 +2,15 @@
 
 use std::{
     env, fs, io,
-    os::unix::process::CommandExt as _,
     path::Path,
     process::{Child, Command, ExitCode, Stdio},
 };
 
 use super::servers::PREFIX;
-use crate::processes::place::Place;
+use crate::{
+    platform::process::{detach, set_name},
+    processes::place::Place,
+};
 
 /// What this program is called then.
 pub(super) const NAME: &str = "slotscope-drill-janitor";
@@ -16,7 +18,7 @@ pub(super) const NAME: &str = "slotscope-drill-janitor";
 /// Starts it in the drill's folder. A drill that cleans up by itself kills it.
 pub(super) fn hire(folder: &Path) -> io::Result<Child> {
     let mut command = Command::new(env::current_exe()?);
-    command.arg0(NAME).current_dir(folder).process_group(0);
+    detach(set_name(&mut command, NAME)).current_dir(folder);
     command.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null()).spawn()
 }
 

@@ -31,34 +31,18 @@ mod wrapper;
 
 use std::{
     env,
-    path::PathBuf,
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
 use anyhow::Result;
-use clap::Args;
 use slotscope_core::time::Instant;
 use slotscope_tutorial::drill::{Debrief, Drill, Findings, Flaw, Judgement, PostMortem};
 
 pub(super) use self::fit::lack;
 pub(crate) use self::wrapper::tool;
 use self::{night::Night, servers::Servers};
-use super::{link, tell_alert, tell_prices, tell_verdict, tell_ways_on};
+use super::{RealArgs, link, tell_alert, tell_prices, tell_verdict, tell_ways_on};
 use crate::terminal::{print, say};
-
-/// What only a drill on processes asks for.
-#[derive(Args, Debug)]
-pub(super) struct RealArgs {
-    /// Run this server instead of Slotscope's own: `redis-server`, `valkey-server`, or a path.
-    #[arg(long, conflicts_with_all = ["simulated", "own"])]
-    program: Option<String>,
-    /// The port of the first server [default: 7000].
-    #[arg(long, conflicts_with = "own", value_parser = clap::value_parser!(u16).range(1024..=54_000))]
-    pub port: Option<u16>,
-    /// The drill makes its folder in this one, and removes it at the end [default: the temporary folder].
-    #[arg(long, conflicts_with_all = ["simulated", "own"])]
-    dir: Option<PathBuf>,
-}
 
 /// Plays a drill that has no [`lack`].
 pub(super) fn play(drill: Drill, args: &RealArgs, wants_post_mortem: bool) -> Result<()> {

@@ -7,7 +7,6 @@ use std::{
 };
 
 use anyhow::{Context as _, Result, bail, ensure};
-use rustix::process::Signal;
 use slotscope_core::{
     client::Value,
     sim::{Action, AppPlan, Care, Habits, HostIdx},
@@ -27,9 +26,12 @@ use super::{
     servers::Servers,
     survey::{Look, Survey},
 };
-use crate::processes::{
-    place::{LOOK_AGAIN, Place, send},
-    whose::Process,
+use crate::{
+    platform::process::{pause, resume},
+    processes::{
+        place::{LOOK_AGAIN, Place, control},
+        whose::Process,
+    },
 };
 
 /// New servers have so long to find each other.
@@ -155,8 +157,8 @@ impl Night {
             Action::Restart(host) => self.start(self.place(*host))?,
             Action::Freeze(host) | Action::Thaw(host) => {
                 match (action, self.place(*host).process()) {
-                    (Action::Freeze(_), Process::Runs(pid)) => send(pid, Signal::STOP)?,
-                    (Action::Thaw(_), Process::Paused(pid)) => send(pid, Signal::CONT)?,
+                    (Action::Freeze(_), Process::Runs(pid)) => control(pid, pause)?,
+                    (Action::Thaw(_), Process::Paused(pid)) => control(pid, resume)?,
                     _ => return Ok(()),
                 }
             }

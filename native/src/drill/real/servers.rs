@@ -8,7 +8,7 @@ use std::{
     env,
     fs::{self, DirBuilder, File},
     io,
-    os::unix::{fs::DirBuilderExt as _, process::CommandExt as _},
+    os::unix::fs::DirBuilderExt as _,
     path::{self, Path, PathBuf},
     process::{Child, Command, Stdio},
     sync::Mutex,
@@ -17,17 +17,18 @@ use std::{
 };
 
 use anyhow::{Context as _, Result, anyhow, ensure};
-use rustix::process::{Pid, Signal, kill_process_group};
 use slotscope_core::sim::{HostIdx, World};
 use slotscope_tutorial::drill::{Drill, Script, Words};
 
 use super::{held, janitor};
 use crate::{
+    platform::{
+        net::is_free,
+        process::{self, Pid},
+    },
     processes::{
         door::Greeting,
-        is_free,
-        place::{LOOK_AGAIN, PID, Place, Stopped, send},
-        whose::is_alive,
+        place::{LOOK_AGAIN, PID, Place, Stopped},
     },
     terminal::complain,
 };
@@ -142,11 +143,9 @@ impl Servers {
             .current_dir(&place.folder)
             .stdin(Stdio::null())
             .stdout(log.try_clone()?)
-            .stderr(log)
-            // Ctrl-C at the terminal is not for it.
-            .process_group(0);
+            .stderr(log);
         let name = command.get_program().display().to_string();
-        let child = command
+        let child = process::detach(&mut command)
             .spawn()
             .with_context(|| self.words.with("real-cannot-run", &[("name", &name)]))?;
         own.children.insert(place.port, child);
@@ -189,7 +188,7 @@ impl Servers {
     pub(super) fn spawn_shell(&self, command: &mut Command) -> io::Result<Child> {
         let mut own = held(&self.own);
         let child = command.spawn()?;
-        own.shell = Some(Pid::from_child(&child));
+        own.shell = Pid::new(child.id());
         Ok(child)
     }
 
@@ -205,9 +204,9 @@ impl Servers {
     pub(super) fn clean_up<T>(&self, then: impl FnOnce() -> T) -> T {
         let mut own = held(&self.own);
         if let Some(shell) = own.shell.take() {
-            drop(send(shell, Signal::HUP));
+            drop(process::hang_up(shell));
             let begun = Instant::now();
-            while is_alive(shell) && begun.elapsed() < SHELL_PATIENCE {
+            while process::is_alive(shell) && begun.elapsed() < SHELL_PATIENCE {
                 thread::sleep(LOOK_AGAIN);
             }
         }
@@ -248,7 +247,7 @@ impl Own {
     fn reap(&mut self, place: &Place) {
         let has_ended = self.has_ended(place);
         if let Some(mut child) = self.children.remove(&place.port).filter(|_| !has_ended) {
-            let _gone = kill_process_group(Pid::from_child(&child), Signal::KILL);
+            drop(Pid::new(child.id()).map(process::kill_group));
             drop(child.wait());
         }
     }

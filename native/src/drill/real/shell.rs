@@ -6,7 +6,7 @@
 use std::{
     env, fs,
     io::{self, IsTerminal as _, Write as _},
-    os::unix::{fs::symlink, net::UnixListener, process::ExitStatusExt as _},
+    os::unix::{fs::symlink, net::UnixListener},
     path::{Path, PathBuf},
     process::{Command, Stdio},
     thread,
@@ -15,8 +15,11 @@ use std::{
 use anyhow::{Context as _, Result};
 use slotscope_tutorial::drill::Words;
 
-use super::{fit, replay::quoted, servers::Servers, signals};
-use crate::terminal::say;
+use super::{replay::quoted, servers::Servers, signals};
+use crate::{
+    platform::process::{exit_signal, find_program},
+    terminal::say,
+};
 
 /// The variable that tells a tool where its drill listens.
 pub(super) const DOOR: &str = "SLOTSCOPE_DRILL";
@@ -93,14 +96,14 @@ pub(super) fn run(servers: &Servers, words: Words) -> Result<()> {
     let status = child.wait();
     servers.forget_shell();
     // Whoever closes the window has not said that it is repaired.
-    status?.signal().map_or(Ok(()), |signal| signals::leave(servers, words, signal))
+    exit_signal(status?).map_or(Ok(()), |signal| signals::leave(servers, words, signal))
 }
 
 fn chosen(words: Words) -> PathBuf {
     let own = env::var("SHELL").unwrap_or_default();
-    let found = fit::find(&own).filter(|shell| KNOWN.contains(&name_of(shell)));
+    let found = find_program(&own).filter(|shell| KNOWN.contains(&name_of(shell)));
     found.unwrap_or_else(|| {
-        let other = fit::find("bash").unwrap_or_else(|| "/bin/sh".into());
+        let other = find_program("bash").unwrap_or_else(|| "/bin/sh".into());
         if !own.is_empty() {
             say(&words.with("real-other-shell", &[("name", &own), ("other", &other.display())]));
         }

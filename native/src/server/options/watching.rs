@@ -4,7 +4,8 @@ use std::{cell::RefCell, collections::HashMap, net::ToSocketAddrs as _, path::Pa
 
 use slotscope_core::sentinel::{Refused, Start};
 
-use super::{super::programs::can_run, foreign, reading::LISTED_MAX};
+use super::{foreign, reading::LISTED_MAX};
+use crate::platform::fs::is_executable;
 
 /// Lines that are known to hold no secret, and are quoted whole.
 const PUBLIC: [&str; 9] = [
@@ -45,7 +46,7 @@ pub(super) fn start(text: &str, dir: &str) -> Result<Start, String> {
     while wrong.len() < LISTED_MAX {
         let mut start = Start::split(&left).0;
         start.look_up(find);
-        match start.check(|path| can_run(&Path::new(dir).join(path))) {
+        match start.check(|path| is_executable(&Path::new(dir).join(path))) {
             Ok(()) if wrong.is_empty() => return Ok(start),
             Ok(()) => break,
             Err(refused) => {

@@ -29,8 +29,9 @@ use super::{
     Report,
     direct::{Direct, Shared},
     folder::{Folder, Open},
-    snapshot::{self, Failed, plain},
+    snapshot::{self, Failed},
 };
+use crate::platform::{error_text, fs::truncate};
 
 /// What it is asked for.
 #[derive(Debug)]
@@ -256,12 +257,12 @@ impl Appender {
                 }
             }
             Err(error) => {
-                let taken_back = file.set_len(*good);
+                let taken_back = truncate(file, *good);
                 if let Err(error) = taken_back {
                     let line = format!(
                         "Could not remove short write from the append-only file.  Redis may \
                          refuse to load the AOF the next time it starts.  ftruncate: {}",
-                        plain(&error)
+                        error_text(&error)
                     );
                     self.say(Level::Warning, line);
                 }
@@ -309,7 +310,7 @@ impl Appender {
 
     fn failed(&mut self, error: &io::Error) {
         if !std::mem::replace(&mut self.failing, true) {
-            self.report(Report::Failed(plain(error)));
+            self.report(Report::Failed(error_text(error)));
         }
     }
 
@@ -317,7 +318,7 @@ impl Appender {
 
     fn rewrite(&mut self, job: JobId, dataset: Dataset, appends: bool, cancel: Arc<AtomicBool>) {
         if let Err(error) = self.begin_rewrite(appends) {
-            self.report(Report::Rewritten(job, Err(plain(&error))));
+            self.report(Report::Rewritten(job, Err(error_text(&error))));
             return;
         }
         let pid = std::process::id();
@@ -338,7 +339,7 @@ impl Appender {
             }
         });
         if let Err(error) = started {
-            self.report(Report::Rewritten(job, Err(plain(&error))));
+            self.report(Report::Rewritten(job, Err(error_text(&error))));
         }
     }
 
@@ -372,7 +373,7 @@ impl Appender {
             Ok(bytes) => bytes,
             Err(Failed::Cancelled) => return,
             Err(Failed::Io(_, error)) => {
-                self.report(Report::Rewritten(job, Err(plain(&error))));
+                self.report(Report::Rewritten(job, Err(error_text(&error))));
                 return;
             }
         };
@@ -395,7 +396,7 @@ impl Appender {
             }
             Err(error) => {
                 drop(fs::remove_file(&temp));
-                self.report(Report::Rewritten(job, Err(plain(&error))));
+                self.report(Report::Rewritten(job, Err(error_text(&error))));
             }
         }
     }

@@ -16,6 +16,8 @@ use std::{
     sync::atomic::{AtomicBool, AtomicU64, Ordering},
 };
 
+use crate::platform::fs::truncate;
+
 /// What the loop and the thread share without waking each other.
 #[derive(Debug, Default)]
 pub(super) struct Shared {
@@ -75,7 +77,7 @@ impl Direct {
             }
             Err(error) => {
                 // The thread tries the same again, and says so if it cannot either.
-                drop(self.file.set_len(self.good));
+                drop(truncate(&mut self.file, self.good));
                 Err(error)
             }
         }

@@ -5,14 +5,17 @@
 //! and what it no longer names is deleted last.
 
 use std::{
-    fs::{self, File, OpenOptions},
+    fs::{self, File},
     io::{self, Write as _},
     path::{Path, PathBuf},
 };
 
 use slotscope_core::{config::Config, io::DatasetForm, server::formats::manifest::Manifest};
 
-use super::{super::disk::sync_folder, snapshot::plain};
+use crate::platform::{
+    error_text,
+    fs::{open_for_append, rename, sync_parent},
+};
 
 /// The folder and what its manifest says.
 #[derive(Debug)]
@@ -46,7 +49,7 @@ impl Folder {
                 return Err(Unusable(vec![format!(
                     "Fatal error: can't open the AOF manifest file {} for reading: {}",
                     named.display(),
-                    plain(&error)
+                    error_text(&error)
                 )]));
             }
         };
@@ -93,7 +96,7 @@ impl Folder {
     pub(super) fn make(&self) -> io::Result<()> {
         match fs::create_dir(&self.path) {
             Err(error) if error.kind() == io::ErrorKind::AlreadyExists => Ok(()),
-            made => made.and_then(|()| sync_folder(&self.path)),
+            made => made.and_then(|()| sync_parent(&self.path)),
         }
     }
 
@@ -105,13 +108,13 @@ impl Folder {
             file.write_all(manifest.print().as_bytes())?;
             file.sync_all()
         });
-        let placed = written.and_then(|()| fs::rename(&temp, &named));
+        let placed = written.and_then(|()| rename(&temp, &named));
         if placed.is_err() {
             drop(fs::remove_file(&temp));
         }
         placed?;
         self.manifest = manifest;
-        sync_folder(&named)
+        sync_parent(&named)
     }
 
     /// A log from before 7.0 in the working directory becomes the base; returns its name, if there
@@ -136,9 +139,9 @@ impl Folder {
         let mut manifest = Manifest::default();
         manifest.adopt(&self.stem);
         self.adopt(manifest)?;
-        fs::rename(&old, self.file(&self.stem))?;
-        sync_folder(&self.file(&self.stem))?;
-        sync_folder(&old)?;
+        rename(&old, self.file(&self.stem))?;
+        sync_parent(&self.file(&self.stem))?;
+        sync_parent(&old)?;
         Ok(Some(self.stem.clone()))
     }
 
@@ -159,7 +162,7 @@ impl Folder {
     /// Opens the newest increment to go on with it: the file, its length, its name.
     pub(super) fn last_increment(&self) -> io::Result<Option<(File, u64, String)>> {
         let Some(last) = self.manifest.increments.last() else { return Ok(None) };
-        let file = OpenOptions::new().append(true).open(self.file(&last.name))?;
+        let file = open_for_append(&self.file(&last.name))?;
         let length = file.metadata()?.len();
         Ok(Some((file, length, last.name.clone())))
     }
@@ -176,13 +179,13 @@ impl Folder {
         let mut manifest = self.manifest.clone();
         let is_rdb = form == DatasetForm::Rdb;
         let base = manifest.replace_base(&self.stem, is_rdb, open == Open::Listed).name.clone();
-        fs::rename(temp, self.file(&base))?;
+        rename(temp, self.file(&base))?;
         lines.push(format!("Successfully renamed the temporary AOF base file {temp} into {base}"));
         let mut increment = None;
         if open == Open::Temporary {
             let name = manifest.add_increment(&self.stem).name.clone();
             let from = self.temp_increment();
-            fs::rename(self.file(&from), self.file(&name))?;
+            rename(self.file(&from), self.file(&name))?;
             lines.push(format!(
                 "Successfully renamed the temporary AOF incr file {from} into {name}"
             ));
@@ -192,7 +195,7 @@ impl Folder {
             // The old files are still in force: what is open goes on as it was.
             drop(fs::remove_file(self.file(&base)));
             if let Some((from, name)) = increment {
-                drop(fs::rename(self.file(&name), self.file(&from)));
+                drop(rename(self.file(&name), self.file(&from)));
             }
             return Err(error);
         }
@@ -244,6 +247,6 @@ pub(super) fn keeps_history(config: &Config) -> bool {
 
 fn create(path: &Path) -> io::Result<File> {
     drop(File::create(path)?);
-    sync_folder(path)?;
-    OpenOptions::new().append(true).open(path)
+    sync_parent(path)?;
+    open_for_append(path)
 }

@@ -32,7 +32,11 @@ use tokio::{task, time};
 use super::{
     super::driver::Driver,
     folder::{Folder, Unusable},
-    snapshot::{self, Failed, plain},
+    snapshot::{self, Failed},
+};
+use crate::{
+    platform::{self, error_text},
+    shell::Shell,
 };
 
 /// The most that is read at once.
@@ -82,7 +86,7 @@ pub(crate) async fn at_start(driver: &Rc<Driver>, has_data: bool) -> Result<Star
             "Error trying to move the old AOF file {} into dir {}: {}",
             config.appendfilename,
             config.appenddirname,
-            plain(&error)
+            error_text(&error)
         ))
     })? {
         driver.log.notice(&format!(
@@ -213,7 +217,7 @@ impl Loading<'_> {
             Err(error) => {
                 return Err(fatal(format!(
                     "Fatal error loading the DB: {}. Exiting.",
-                    plain(&error)
+                    error_text(&error)
                 )));
             }
         };
@@ -233,7 +237,10 @@ impl Loading<'_> {
         let mut piece = vec![0; piece_size(self.driver)];
         loop {
             let n = file.read(&mut piece).map_err(|error| {
-                fatal(format!("Fatal error loading the DB: {name}: {}. Exiting.", plain(&error)))
+                fatal(format!(
+                    "Fatal error loading the DB: {name}: {}. Exiting.",
+                    error_text(&error)
+                ))
             })?;
             let driver = self.driver;
             let ended = driver.node.borrow_mut().load_rdb(
@@ -292,7 +299,7 @@ impl Loading<'_> {
         let mut file = File::open(path).map_err(|error| {
             fatal(format!(
                 "Fatal error: can't open the append log file {name} for reading: {}",
-                plain(&error)
+                error_text(&error)
             ))
         })?;
         let mut bytes = Vec::new();
@@ -332,7 +339,7 @@ impl Loading<'_> {
             let n = file.read(&mut piece).map_err(|error| {
                 fatal(format!(
                     "Unrecoverable error reading the append only file {name}: {}",
-                    plain(&error)
+                    error_text(&error)
                 ))
             })?;
             if n == 0 {
@@ -382,7 +389,7 @@ impl Loading<'_> {
                 file.sync_all()
             })
             .map_err(|error| {
-                fatal(format!("Error truncating the AOF file {name}: {}", plain(&error)))
+                fatal(format!("Error truncating the AOF file {name}: {}", error_text(&error)))
             })?;
         self.driver
             .log
@@ -392,7 +399,8 @@ impl Loading<'_> {
 
     /// Opens what is appended to; a log that has no file yet gets its first base and increment.
     fn open(&mut self, folder: &mut Folder) -> Result<(File, u64), LoadError> {
-        let broken = |what: &str, error: &io::Error| fatal(format!("{what}: {}", plain(error)));
+        let broken =
+            |what: &str, error: &io::Error| fatal(format!("{what}: {}", error_text(error)));
         folder.make().map_err(|error| {
             let dir = folder.path.display();
             broken(&format!("Can't open or create append-only dir {dir}"), &error)
@@ -433,7 +441,7 @@ impl Loading<'_> {
         match error {
             None => Ok(()),
             Some(error) => {
-                Err(fatal(format!("Can't create the AOF base file {name}: {}", plain(&error))))
+                Err(fatal(format!("Can't create the AOF base file {name}: {}", error_text(&error))))
             }
         }
     }
@@ -454,8 +462,8 @@ fn starts_as_rdb(path: &Path) -> bool {
 
 /// What helps with a damaged file. The command can be typed in any folder.
 fn advice(path: &Path) -> String {
-    let path = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
-    format!("What can be saved of it: slotscope check {}", path.display())
+    let path = platform::fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
+    format!("What can be saved of it: slotscope check {}", Shell::here().quote(&path))
 }
 
 fn lost_manifest(folder: &Folder, stray: &Path) -> LoadError {

@@ -38,8 +38,9 @@ use self::{
     appender::{Appender, Order},
     direct::{Direct, Shared},
     folder::keeps_history,
-    snapshot::{Failed, plain},
+    snapshot::Failed,
 };
+use crate::platform::error_text;
 
 pub(super) use load::{LoadError, Start, at_start, reload};
 pub(super) use snapshot::linger;
@@ -130,7 +131,7 @@ impl Files {
         );
         let thread = thread::Builder::new().name("aof".into());
         if let Err(error) = thread.spawn(move || appender.run(&taken)) {
-            self.tell(Report::Failed(plain(&error)));
+            self.tell(Report::Failed(error_text(&error)));
         }
     }
 
@@ -257,13 +258,13 @@ impl Files {
             busy.fetch_sub(1, Ordering::Relaxed);
             let result = match result {
                 Err(Failed::Cancelled) => return,
-                Err(Failed::Io(doing, error)) => Err(save_error(doing, &plain(&error), &temp)),
+                Err(Failed::Io(doing, error)) => Err(save_error(doing, &error_text(&error), &temp)),
                 Ok(()) => Ok(()),
             };
             drop(reports.send(Report::Saved(job, result)));
         });
         if let Err(error) = started {
-            self.tell(Report::Saved(job, Err(plain(&error))));
+            self.tell(Report::Saved(job, Err(error_text(&error))));
             return None;
         }
         background.then(|| format!("Background saving started by pid {pid}"))
@@ -313,11 +314,11 @@ impl Files {
         let started = thread::Builder::new().name("config".into()).spawn(move || {
             let written = rewrite::rewrite(&path, &config);
             let result =
-                written.map_err(|error| format!("Rewriting config file: {}", plain(&error)));
+                written.map_err(|error| format!("Rewriting config file: {}", error_text(&error)));
             drop(reports.send(Report::Configured(client, result)));
         });
         if let Err(error) = started {
-            self.tell(Report::Configured(client, Err(plain(&error))));
+            self.tell(Report::Configured(client, Err(error_text(&error))));
         }
     }
 
@@ -347,7 +348,7 @@ impl Files {
         let cancel = AtomicBool::new(false);
         match snapshot::replace(dataset, &temp, Path::new(dbfilename), &cancel) {
             Ok(()) | Err(Failed::Cancelled) => Ok(()),
-            Err(Failed::Io(doing, error)) => Err(save_error(doing, &plain(&error), &temp)),
+            Err(Failed::Io(doing, error)) => Err(save_error(doing, &error_text(&error), &temp)),
         }
     }
 }

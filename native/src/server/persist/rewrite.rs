@@ -8,7 +8,8 @@ use std::{
 
 use slotscope_core::config::Config;
 
-use super::super::{disk::sync_folder, options::text};
+use super::super::options::text;
+use crate::platform::fs::{rename, sync_parent};
 
 /// Brings the file up to date with the directives in force.
 pub(super) fn rewrite(path: &Path, config: &Config) -> io::Result<()> {
@@ -28,10 +29,10 @@ pub(super) fn rewrite(path: &Path, config: &Config) -> io::Result<()> {
         }
         file.sync_all()
     });
-    let placed = written.and_then(|()| fs::rename(&temp, path));
+    let placed = written.and_then(|()| rename(&temp, path));
     if placed.is_err() {
         drop(fs::remove_file(&temp));
     }
     placed?;
-    sync_folder(path)
+    sync_parent(path)
 }

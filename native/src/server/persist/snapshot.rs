@@ -14,7 +14,7 @@ use std::{
 
 use slotscope_core::io::Dataset;
 
-use super::super::disk::sync_folder;
+use crate::platform::fs::{rename, sync_parent};
 
 /// Bytes between two syncs, so that the last sync does not have to write everything at once while
 /// others wait for theirs (Redis: `rdb-save-incremental-fsync`).
@@ -99,18 +99,9 @@ pub(super) fn replace(
         drop(fs::remove_file(temp));
         return Err(Failed::Cancelled);
     }
-    fs::rename(temp, path).map_err(|error| {
+    rename(temp, path).map_err(|error| {
         drop(fs::remove_file(temp));
         Failed::Io("rename", error)
     })?;
-    sync_folder(path).map_err(|error| Failed::Io("fsync", error))
-}
-
-/// An error as C programs word it: without Rust's number behind it.
-pub(super) fn plain(error: &io::Error) -> String {
-    let text = error.to_string();
-    match text.split_once(" (os error") {
-        Some((plain, _)) => plain.to_owned(),
-        None => text,
-    }
+    sync_parent(path).map_err(|error| Failed::Io("fsync", error))
 }

@@ -1,0 +1,62 @@
+//! Requests from outside to end this process.
+
+use std::io;
+
+use slotscope_core::io::Signal;
+#[cfg(unix)]
+use tokio::signal::unix::{self, SignalKind};
+#[cfg(windows)]
+use tokio::signal::windows;
+
+/// While it lives, SIGTERM and Ctrl-C do not end the process, but arrive here.
+#[cfg(unix)]
+#[derive(Debug)]
+pub(crate) struct ShutdownSignals {
+    terminate: unix::Signal,
+    interrupt: unix::Signal,
+}
+
+#[cfg(unix)]
+impl ShutdownSignals {
+    pub(crate) fn listen() -> io::Result<Self> {
+        Ok(Self {
+            terminate: unix::signal(SignalKind::terminate())?,
+            interrupt: unix::signal(SignalKind::interrupt())?,
+        })
+    }
+
+    pub(crate) async fn next(&mut self) -> Signal {
+        tokio::select! {
+            _ = self.terminate.recv() => Signal::Term,
+            _ = self.interrupt.recv() => Signal::Int,
+        }
+    }
+}
+
+/// While it lives, Ctrl-C arrives here. Ctrl-Break and closing the window count as SIGTERM.
+#[cfg(windows)]
+#[derive(Debug)]
+pub(crate) struct ShutdownSignals {
+    ctrl_c: windows::CtrlC,
+    ctrl_break: windows::CtrlBreak,
+    close: windows::CtrlClose,
+}
+
+#[cfg(windows)]
+impl ShutdownSignals {
+    pub(crate) fn listen() -> io::Result<Self> {
+        Ok(Self {
+            ctrl_c: windows::ctrl_c()?,
+            ctrl_break: windows::ctrl_break()?,
+            close: windows::ctrl_close()?,
+        })
+    }
+
+    pub(crate) async fn next(&mut self) -> Signal {
+        tokio::select! {
+            _ = self.ctrl_c.recv() => Signal::Int,
+            _ = self.ctrl_break.recv() => Signal::Term,
+            _ = self.close.recv() => Signal::Term,
+        }
+    }
+}
