@@ -16,4 +16,4 @@ jobs:
       - name: Ten thousand seeds, from one that the number of the run gives
         run: |
           first=$((GITHUB_RUN_NUMBER * 10000))
-          cargo run --locked --profile dist -- sim --seeds "$first..$((first + 9999))"
+          cargo run --locked --release -- sim --seeds "$first..$((first + 9999))"

@@ -1,5 +1,5 @@
 # A tag such as v0.2.0 becomes a release, once all tests have passed: the program as one file that needs
-# nothing else, for each kind of machine, with its checksum.
+# nothing else, for each kind of machine, in an archive with its checksum. `cargo binstall` finds them there.
 name: release
 on:
   push:
@@ -17,22 +17,41 @@ jobs:
   test:
     needs: tag
     uses: ./.github/workflows/test.yml
+  page:
+    needs: tag
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - name: Build the page from source, whatever is committed
+        run: rm native/page/made-from && cargo lab-build
+      - uses: actions/upload-artifact@v7
+        with:
+          name: page
+          path: native/page
+          include-hidden-files: true
+          if-no-files-found: error
   build:
-    needs: test
+    needs: [test, page]
     strategy:
       matrix:
-        os: [ubuntu-latest, ubuntu-24.04-arm, macos-latest, macos-15-intel]
+        os: [ubuntu-latest, ubuntu-24.04-arm, macos-latest, macos-15-intel, windows-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
+      - name: Remove the committed page
+        shell: bash
+        run: rm -r native/page
+      - uses: actions/download-artifact@v8
+        with:
+          name: page
+          path: native/page
       - run: cargo lab-release
-      - name: Its checksum, beside it
-        run: cd target && for file in slotscope-*; do shasum -a 256 "$file" > "$file.sha256"; done
       - uses: actions/upload-artifact@v7
         with:
           name: program-${{ matrix.os }}
-          path: target/slotscope-*
+          path: target/archives/*
           if-no-files-found: error
   release:
     needs: build

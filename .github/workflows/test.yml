@@ -16,7 +16,8 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { name: lints, stages: format clippy docs }
+          - { name: lints, stages: format clippy docs workflows }
+          - { name: cross, stages: cross }
           - { name: page, stages: clippy-web bundle purity }
           - { name: units, stages: program unit seeds }
           - { name: peers, stages: program peers }
@@ -25,8 +26,11 @@ jobs:
     name: ${{ matrix.name }}
     runs-on: ubuntu-latest
     # Debian: what the tests need beside Rust, git and a C linker, they install from there.
-    container: rust:1.95.0-bookworm
-    timeout-minutes: 60
+    container:
+      image: rust:1.95.0-bookworm
+      # Tests of names and partitions make namespaces and mounts of their own.
+      options: --privileged
+    timeout-minutes: 90
     env:
       # The files belong to another user than the one in the container, and git asks whose they are.
       GIT_CONFIG_COUNT: 1
@@ -38,10 +42,26 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
+      # Debian's Node.js 18 is too old for ioredis.
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 22
       - uses: Swatinem/rust-cache@v2
         with:
           shared-key: ${{ matrix.name }}
       - run: cargo lab-test ${{ matrix.stages }}
+  # Among these tests: create a cluster, kill a master, see the failover.
+  systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - uses: Swatinem/rust-cache@v2
+      - run: cargo test --locked --package slotscope
   dependencies:
     runs-on: ubuntu-latest
     timeout-minutes: 15
