@@ -42,6 +42,14 @@ pub(crate) fn raise_open_file_limit(wanted: u64) -> io::Result<u64> {
     rlimit::increase_nofile_limit(wanted)
 }
 
+/// Turns transparent huge pages off for this process, as Redis does. With them, a buffer that is only reserved takes
+/// real memory: a client could claim a megabyte by announcing a long value.
+pub(crate) fn disable_huge_pages() {
+    // A kernel without the option has no such pages.
+    #[cfg(target_os = "linux")]
+    let _ = rustix::thread::disable_transparent_huge_pages(true);
+}
+
 /// The language of the desktop, such as `zh-CN`. On Linux the environment alone says it.
 pub(crate) fn system_language() -> Option<String> {
     if cfg!(any(windows, target_os = "macos")) { sys_locale::get_locale() } else { None }

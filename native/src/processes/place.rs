@@ -19,7 +19,7 @@ use super::{door::Door, whose::Data};
 use crate::{
     platform::{
         self,
-        fs::rename,
+        fs::{is_locked, rename},
         process::{self, Pid},
     },
     server::{SENTINEL, replace_file},
@@ -337,7 +337,7 @@ impl Place {
 
     /// Whether some process holds the file that a node of a cluster locks, wherever that process is.
     pub(crate) fn is_locked(&self) -> bool {
-        platform::fs::is_locked(&self.named("cluster-config-file", NODES))
+        is_locked(&self.named("cluster-config-file", NODES))
     }
 
     /// Removes what a server has left here, and the folder if nothing else is in it; the names of what

@@ -117,6 +117,7 @@ pub(crate) fn run(args: &[String]) -> ExitCode {
         }
     }
     end_with_a_panic();
+    platform::disable_huge_pages();
     let is_sentinel = args.iter().any(|word| word == SENTINEL);
     let read = if is_sentinel {
         let others = args.iter().filter(|word| *word != SENTINEL).cloned();
