@@ -218,9 +218,7 @@ impl Node {
         reply: &mut ReplyBuf,
         out: &mut Outbox,
     ) -> Outcome {
-        #[cfg(feature = "full")]
         let mut spare = Vec::new();
-        #[cfg(feature = "full")]
         let Some(args) = self.server.config.renamed.usual(args, &mut spare) else {
             let ctx = &mut Ctx { now, state: &mut self.server, out };
             return command::refuse_gone(ctx, &mut self.cluster, client, args, reply);

@@ -44,9 +44,9 @@ pub(crate) struct Settings {
 }
 
 impl Settings {
-    /// Whether a server may have a name in place of its address. The page, held to its size, knows none.
+    /// Whether a server may have a name in place of its address.
     pub const fn takes_names(&self) -> bool {
-        cfg!(feature = "full") && self.resolves_names
+        self.resolves_names
     }
 }
 

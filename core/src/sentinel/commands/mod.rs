@@ -142,14 +142,12 @@ fn sentinel(ctx: &mut Ctx<'_>, word: &[u8], rest: &[&[u8]], reply: &mut ReplyBuf
         ("failover", [_]) => force(ctx, at, reply),
         ("ckquorum", [_]) => check_quorum(ctx, at, reply),
         ("set", [_, pairs @ ..]) if pairs.len() >= 2 => change::set(ctx, at, pairs, reply),
-        // The page, held to its size, has what its sentinels and lessons need.
-        _ if cfg!(feature = "full") => tend(ctx, (&name, word), at, rest, reply),
-        _ => command::unknown(&[word], reply),
+        _ => administer(ctx, (&name, word), at, rest, reply),
     }
 }
 
-/// What people who run sentinels ask and change.
-fn tend(
+/// The subcommands that operators use.
+fn administer(
     ctx: &mut Ctx<'_>,
     (name, word): (&str, &[u8]),
     at: usize,

@@ -42,7 +42,6 @@ pub(crate) fn execute(
 }
 
 /// Answers a command that `rename-command` has taken away as one that never was.
-#[cfg(feature = "full")]
 pub(crate) fn refuse_gone(
     ctx: &mut Ctx<'_>,
     cluster: &mut ClusterState,
@@ -64,7 +63,6 @@ fn answer(
     ctx.state.stats.commands += 1;
     ctx.state.record.last = None;
     let mark = reply.len();
-    #[cfg(feature = "full")]
     let found = found.map(|command| exec::scripts::declared(ctx.state, command, args));
     let caller = caller(ctx, client, found.ok());
     ctx.state.scripts.asking = caller.asking;
@@ -311,7 +309,6 @@ fn changed(ctx: &mut Ctx<'_>, command: &Command, args: Args<'_>, told: &Propagat
     if command.is(flag::NOTIFIES) {
         return;
     }
-    #[cfg(feature = "full")]
     super::events::tell(ctx, command, args, told);
     let tracks = !ctx.state.tracking.clients.is_empty();
     if ctx.state.watchers.is_empty() && ctx.state.blocked.is_empty() && !tracks {

@@ -81,7 +81,6 @@ pub(super) const CHANNELS: Specs = &[at(&["not_key"], 1, -1, 1)];
 /// Takes elements away.
 pub(super) const REDUCE: Specs = &[at(&["RW", "delete"], 1, 0, 1)];
 /// Hands out what two keys hold.
-#[cfg(feature = "full")]
 pub(super) const READ_TWO: Specs = &[at(READS, 1, 1, 1)];
 /// Hands out the values of several keys; the first word is their number.
 pub(super) const READ_COUNTED: Specs = &[counted(READS, 1)];
@@ -100,20 +99,17 @@ pub(super) const PUT_FROM_ALL: Specs = &[at(PUTS, 1, 0, 1), at(READS, 2, -1, 1)]
 /// The same, as SINTERSTORE says it.
 pub(super) const TOUCH_FROM_ALL: Specs = &[at(&["RW", "update"], 1, 0, 1), at(READS, 2, -1, 1)];
 /// Overwrites one key with what others hold; the second word is their number.
-#[cfg(feature = "full")]
 pub(super) const PUT_FROM_COUNTED: Specs = &[at(PUTS, 1, 0, 1), counted(READS, 2)];
 /// Overwrites the key after an operator with what all others hold.
 pub(super) const BITOP: Specs = &[at(PUTS, 2, 0, 1), at(READS, 3, -1, 1)];
 /// Hands out one key's value to another key.
 pub(super) const COPY: Specs = &[at(READS, 1, 0, 1), at(PUTS, 2, 0, 1)];
 /// BITFIELD, which only reads if all of it is GET.
-#[cfg(feature = "full")]
 pub(super) const BITFIELD: Specs = &[KeySpec {
     flags: &["RW", "access", "update", "variable_flags"],
     notes: Some("it writes unless all it is asked for is GET"),
     ..at(CHANGES, 1, 0, 1)
 }];
-#[cfg(feature = "full")]
 const SORT_NAMES: KeySpec = KeySpec {
     flags: READS,
     notes: Some("what BY and GET read: the content of the key says which keys those are"),
@@ -121,10 +117,8 @@ const SORT_NAMES: KeySpec = KeySpec {
     find: Find::Range { last: 0, step: 1 },
 };
 /// SORT without STORE.
-#[cfg(feature = "full")]
 pub(super) const SORT_READ: Specs = &[at(READS, 1, 0, 1), SORT_NAMES];
 /// SORT.
-#[cfg(feature = "full")]
 pub(super) const SORT: Specs = &[
     at(READS, 1, 0, 1),
     SORT_NAMES,
@@ -136,30 +130,23 @@ pub(super) const SORT: Specs = &[
     },
 ];
 /// Counts what all keys together hold, and may store the count in them.
-#[cfg(feature = "full")]
 pub(super) const COUNT_ALL: Specs = &[KeySpec {
     notes: Some("what was counted may be noted in the value"),
     ..at(&["RW", "access"], 1, -1, 1)
 }];
 /// What a script may change.
-#[cfg(feature = "full")]
 pub(super) const SCRIPT: Specs =
     &[KeySpec { notes: Some("what a script does to them shows when it runs"), ..SCRIPT_NAMED[0] }];
 /// The same for a script that is called by its hash.
-#[cfg(feature = "full")]
 pub(super) const SCRIPT_NAMED: Specs = &[counted(CHANGES, 2)];
 /// What a script may read.
-#[cfg(feature = "full")]
 pub(super) const SCRIPT_READS: Specs = &[KeySpec {
     notes: Some("what a script does with them shows when it runs"),
     ..SCRIPT_NAMED_READS[0]
 }];
 /// The same for a script that is called by its hash.
-#[cfg(feature = "full")]
 pub(super) const SCRIPT_NAMED_READS: Specs = &[counted(READS, 2)];
 /// Adds to one key what all others hold.
-#[cfg(feature = "full")]
 pub(super) const MERGE: Specs = &[at(&["RW", "access", "insert"], 1, 0, 1), at(READS, 2, -1, 1)];
 /// Looks at the value after a subcommand.
-#[cfg(feature = "full")]
 pub(super) const READ_SECOND: Specs = &[at(&["RW", "access"], 2, 0, 1)];

@@ -15,12 +15,10 @@ use crate::{
 
 mod desk;
 mod dispatch;
-#[cfg(feature = "full")]
 mod events;
 mod exec;
 pub(crate) mod flag;
-#[cfg(feature = "full")]
-mod full_rows;
+mod extra_rows;
 mod key_slots;
 mod keyspecs;
 mod refusals;
@@ -32,7 +30,6 @@ mod table;
 mod value_rows;
 mod wording;
 
-#[cfg(feature = "full")]
 pub(crate) use dispatch::refuse_gone;
 pub(crate) use dispatch::{apply, execute, known};
 pub(crate) use exec::{
@@ -193,7 +190,6 @@ pub(crate) enum Propagate {
 
 impl Propagate {
     /// Whether data has changed.
-    #[cfg(feature = "full")]
     pub const fn changes_keys(&self) -> bool {
         matches!(self, Self::Verbatim | Self::As(_))
     }

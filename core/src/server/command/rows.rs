@@ -8,17 +8,13 @@
 //! A command that writes names its events for keyspace notifications: `"lpush"`; `"set" or del`, if
 //! the key may be gone instead; `as told`, if replicas get another command; `by handler`;
 //! `nothing`.
-//!
-//! `=> [full] handler` is left out of the page, which has to be small. It stays known there: a wrong
-//! server redirects it, the right one says who has it.
 
-#[cfg(feature = "full")]
-use super::full_rows::FULL_ROWS;
 use super::{
     exec::{
         connection, container, dump, expiry, failover, info, introspect, keys, migrate, numbers,
         persistence, pubsub, record, replication, scans, server, strings, transaction,
     },
+    extra_rows::EXTRA_ROWS,
     keyspecs::{
         CHANGE, CHANNEL, CHANNELS, CREATE, CREATE_PAIRS, DELETE_ALL, EXTEND, LOOK, LOOK_ALL,
         MIGRATE, NO_KEYS, PUT, PUT_PAIRS, READ, READ_ALL, READ_RENEW, RENAME, RENAME_NEW, SET,
@@ -37,7 +33,7 @@ macro_rules! rows {
     ($vis:vis $name:ident $container:literal: $(
         $word:literal $arity:literal [$($flag:ident)*] [$($category:ident)*] $keys:ident
         [$($tip:literal)*] $group:ident $since:literal $summary:literal
-        $(tells [$($events:tt)*])? => $([$full:ident])? $handler:path $(, $subs:ident)?;
+        $(tells [$($events:tt)*])? => $handler:path $(, $subs:ident)?;
     )*) => {
         $vis const $name: &[$crate::server::command::table::Command] = &[$(
             $crate::server::command::table::Command {
@@ -45,17 +41,14 @@ macro_rules! rows {
                 container: $container,
                 arity: $arity,
                 flags: 0 $(| $crate::server::command::table::flag::$flag)*,
-                categories: $crate::server::command::table::told(
-                    0 $(| $crate::server::command::table::acl::$category)*,
-                    0,
-                ),
+                categories: 0 $(| $crate::server::command::table::acl::$category)*,
                 keys: $keys,
-                tips: $crate::server::command::table::told(&[$($tip),*], &[]),
+                tips: &[$($tip),*],
                 group: $crate::server::command::table::Group::$group,
-                since: $crate::server::command::table::told($since, ""),
-                summary: $crate::server::command::table::summary($container, $summary),
+                since: $since,
+                summary: $summary,
                 events: rows!(@events $($($events)*)?),
-                handler: rows!(@handler $($full)? $handler),
+                handler: $handler,
                 subcommands: rows!(@subs $($subs)?),
             },
         )*];
@@ -66,22 +59,15 @@ macro_rules! rows {
     (@events as told) => { $crate::server::command::table::Events::AsTold };
     (@events $event:literal) => { $crate::server::command::table::Events::One($event) };
     (@events $event:literal or del) => { $crate::server::command::table::Events::OneOrDel($event) };
-    (@handler full $handler:path) => {
-        if cfg!(feature = "full") { $handler } else { $crate::server::command::exec::left_out }
-    };
-    (@handler $handler:path) => { $handler };
     (@subs $subs:ident) => { $subs };
     (@subs) => { &[] };
 }
 pub(super) use rows;
 
-#[cfg(not(feature = "full"))]
-const FULL_ROWS: &[Command] = &[];
-
-/// All rows: those below, then those on values made of elements, then what only a server needs.
+/// All rows: those below, then those on values made of elements, then the extra ones.
 pub(super) const ROWS: &[Command] = &{
     let values = SERVER_ROWS.len() + VALUE_ROWS.len();
-    let mut all = [SERVER_ROWS[0]; SERVER_ROWS.len() + VALUE_ROWS.len() + FULL_ROWS.len()];
+    let mut all = [SERVER_ROWS[0]; SERVER_ROWS.len() + VALUE_ROWS.len() + EXTRA_ROWS.len()];
     let mut at = 0;
     while at < all.len() {
         all[at] = if at < SERVER_ROWS.len() {
@@ -89,7 +75,7 @@ pub(super) const ROWS: &[Command] = &{
         } else if at < values {
             VALUE_ROWS[at - SERVER_ROWS.len()]
         } else {
-            FULL_ROWS[at - values]
+            EXTRA_ROWS[at - values]
         };
         at += 1;
     }
@@ -115,7 +101,7 @@ rows!(SERVER_ROWS "":
         String "6.2.0" "Reads a string and deletes it." tells ["del" or del] => strings::getdel;
     "getex" -2 [WRITE FAST] [STRING] READ_RENEW []
         String "6.2.0" "Reads a string and changes its expiry."
-        tells [by handler] => [full] strings::getex;
+        tells [by handler] => strings::getex;
     "incr" 2 [WRITE DENYOOM FAST] [STRING] CHANGE []
         String "1.0.0" "Adds one to a number." tells ["incrby"] => numbers::incr;
     "decr" 2 [WRITE DENYOOM FAST] [STRING] CHANGE []
@@ -126,7 +112,7 @@ rows!(SERVER_ROWS "":
         String "1.0.0" "Subtracts from a number." tells ["incrby"] => numbers::decrby;
     "incrbyfloat" 3 [WRITE DENYOOM FAST] [STRING] CHANGE []
         String "2.6.0" "Adds to a floating point number."
-        tells ["incrbyfloat"] => [full] numbers::incrbyfloat;
+        tells ["incrbyfloat"] => numbers::incrbyfloat;
     "append" 3 [WRITE DENYOOM FAST] [STRING] EXTEND []
         String "2.0.0" "Lengthens a string, or makes it." tells ["append"] => strings::append;
     "mget" -2 [READONLY FAST] [STRING] READ_ALL ["request_policy:multi_shard"]
@@ -269,7 +255,7 @@ rows!(SERVER_ROWS "":
     "client" -2 [] [] NO_KEYS []
         Connection "2.4.0" "Tells about and steers connections." => container, CLIENT;
     "command" -1 [LOADING STALE] [CONNECTION] NO_KEYS ["nondeterministic_output_order"]
-        Server "2.8.13" "Describes all commands." => [full] introspect::all, COMMAND;
+        Server "2.8.13" "Describes all commands." => introspect::all, COMMAND;
     "config" -2 [] [] NO_KEYS []
         Server "2.0.0" "Reads and changes directives." => container, CONFIG;
     "info" -1 [LOADING STALE] [DANGEROUS] NO_KEYS
@@ -295,7 +281,7 @@ rows!(SERVER_ROWS "":
         Server "5.0.0" "Says what this is." => server::lolwut;
     "memory" -2 [] [] NO_KEYS [] Server "4.0.0" "Tells about memory." => container, MEMORY;
     "monitor" 1 [ADMIN NOSCRIPT LOADING STALE] [] NO_KEYS []
-        Server "1.0.0" "Shows every command that clients send." => [full] record::monitor;
+        Server "1.0.0" "Shows every command that clients send." => record::monitor;
     "slowlog" -2 [] [] NO_KEYS []
         Server "2.2.12" "Slow commands." => container, SLOWLOG;
     "latency" -2 [] [] NO_KEYS []

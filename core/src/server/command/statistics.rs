@@ -31,9 +31,6 @@ pub(super) fn ran(
     args: Args<'_>,
     reply: &[u8],
 ) -> Option<usize> {
-    if !cfg!(feature = "full") {
-        return None;
-    }
     let name = (command.container, command.name);
     let is_counted = core::mem::take(&mut ctx.state.scripts.is_counted);
     let failed = if is_counted { reply.starts_with(b"-") } else { count_error(ctx.state, reply) };
@@ -51,11 +48,9 @@ pub(super) fn ran(
 
 /// A command of the master's stream was applied.
 pub(crate) fn applied(state: &mut ServerState, command: &'static Command, failed: bool) {
-    if cfg!(feature = "full") {
         let counts = state.record.commands.entry((command.container, command.name)).or_default();
         counts.calls += 1;
         counts.failed += u64::from(failed);
-    }
 }
 
 /// A command that had to wait has its answer at last.
@@ -73,9 +68,6 @@ pub(super) fn served(
 
 /// A command was refused before it ran.
 pub(super) fn refused(ctx: &mut Ctx<'_>, command: Option<&'static Command>, reply: &[u8]) {
-    if !cfg!(feature = "full") {
-        return;
-    }
     count_error(ctx.state, reply);
     ctx.state.record.last = None;
     if let Some(command) = command {
@@ -86,7 +78,7 @@ pub(super) fn refused(ctx: &mut Ctx<'_>, command: Option<&'static Command>, repl
 
 /// Counts the error that a reply is, if it is one.
 pub(super) fn count_error(state: &mut ServerState, reply: &[u8]) -> bool {
-    let Some(text) = reply.strip_prefix(b"-").filter(|_| cfg!(feature = "full")) else {
+    let Some(text) = reply.strip_prefix(b"-") else {
         return false;
     };
     let code = text.split(u8::is_ascii_whitespace).next().unwrap_or_default();

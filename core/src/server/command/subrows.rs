@@ -50,12 +50,12 @@ rows!(pub(super) CLIENT "client|":
     "getredir" 2 [NOSCRIPT LOADING STALE] [CONNECTION] NO_KEYS []
         Connection "6.0.0" "Who gets what this connection's tracking finds." => tracking::getredir;
     "tracking" -3 [NOSCRIPT LOADING STALE] [CONNECTION] NO_KEYS []
-        Connection "6.0.0" "Asks to be told when keys change that the client has read." => [full] tracking::tracking;
+        Connection "6.0.0" "Asks to be told when keys change that the client has read." => tracking::tracking;
     "trackinginfo" 2 [NOSCRIPT LOADING STALE] [CONNECTION] NO_KEYS []
         Connection "6.2.0" "Whether keys are tracked for this connection."
-        => [full] tracking::trackinginfo;
+        => tracking::trackinginfo;
     "caching" 3 [NOSCRIPT LOADING STALE] [CONNECTION] NO_KEYS []
-        Connection "6.0.0" "Whether the keys of the next command are tracked." => [full] tracking::caching;
+        Connection "6.0.0" "Whether the keys of the next command are tracked." => tracking::caching;
     "pause" -3 [ADMIN NOSCRIPT LOADING STALE] [CONNECTION] NO_KEYS []
         Connection "2.9.50" "Lets clients wait for some time, with writes or with all they ask."
         => client::pause;
@@ -82,17 +82,17 @@ rows!(pub(super) PUBSUB "pubsub|":
 
 rows!(pub(super) COMMAND "command|":
     "count" 2 [LOADING STALE] [CONNECTION] NO_KEYS []
-        Server "2.8.13" "Counts the commands." => [full] introspect::count;
+        Server "2.8.13" "Counts the commands." => introspect::count;
     "info" -2 [LOADING STALE] [CONNECTION] NO_KEYS ["nondeterministic_output_order"]
-        Server "2.8.13" "Describes some commands." => [full] introspect::info;
+        Server "2.8.13" "Describes some commands." => introspect::info;
     "docs" -2 [LOADING STALE] [CONNECTION] NO_KEYS ["nondeterministic_output_order"]
-        Server "7.0.0" "Documents some commands." => [full] introspect::docs;
+        Server "7.0.0" "Documents some commands." => introspect::docs;
     "list" -2 [LOADING STALE] [CONNECTION] NO_KEYS ["nondeterministic_output_order"]
-        Server "7.0.0" "Names the commands." => [full] introspect::list;
+        Server "7.0.0" "Names the commands." => introspect::list;
     "getkeys" -4 [LOADING STALE] [CONNECTION] NO_KEYS []
-        Server "2.8.13" "Finds the keys in a command." => [full] introspect::getkeys;
+        Server "2.8.13" "Finds the keys in a command." => introspect::getkeys;
     "getkeysandflags" -4 [LOADING STALE] [CONNECTION] NO_KEYS []
-        Server "7.0.0" "Finds the keys in a command and what it does to them." => [full] introspect::getkeysandflags;
+        Server "7.0.0" "Finds the keys in a command and what it does to them." => introspect::getkeysandflags;
     "help" 2 [LOADING STALE] [CONNECTION] NO_KEYS []
         Server "5.0.0" "Lists these subcommands." => introspect::help;
 );
@@ -114,7 +114,7 @@ rows!(pub(super) CONFIG "config|":
 rows!(pub(super) MEMORY "memory|":
     "doctor" 2 [] [] NO_KEYS
         ["nondeterministic_output" "request_policy:all_shards" "response_policy:special"]
-        Server "4.0.0" "Tells about memory in words." => [full] memory::doctor;
+        Server "4.0.0" "Tells about memory in words." => memory::doctor;
     "malloc-stats" 2 [] [] NO_KEYS
         ["nondeterministic_output" "request_policy:all_shards" "response_policy:special"]
         Server "4.0.0" "What the allocator counts, if it counts." => memory::malloc_stats;
@@ -122,7 +122,7 @@ rows!(pub(super) MEMORY "memory|":
         Server "4.0.0" "Gives memory back that is not needed; nothing has to be done for it." => server::ok;
     "stats" 2 [] [] NO_KEYS
         ["nondeterministic_output" "request_policy:all_shards" "response_policy:special"]
-        Server "4.0.0" "What the memory is used for." => [full] memory::stats;
+        Server "4.0.0" "What the memory is used for." => memory::stats;
     "usage" -3 [READONLY] [] LOOK_SECOND []
         Server "4.0.0" "Estimates the memory of a key." => memory::usage;
     "help" 2 [LOADING STALE] [] NO_KEYS []
@@ -131,7 +131,7 @@ rows!(pub(super) MEMORY "memory|":
 
 rows!(pub(super) SLOWLOG "slowlog|":
     "get" -2 [ADMIN LOADING STALE] [] NO_KEYS ["request_policy:all_nodes" "nondeterministic_output"]
-        Server "2.2.12" "The latest slow commands." => [full] record::slowlog_get;
+        Server "2.2.12" "The latest slow commands." => record::slowlog_get;
     "len" 2 [ADMIN LOADING STALE] [] NO_KEYS
         ["request_policy:all_nodes" "response_policy:agg_sum" "nondeterministic_output"]
         Server "2.2.12" "Counts the slow commands that are kept." => record::slowlog_len;
@@ -145,19 +145,19 @@ rows!(pub(super) SLOWLOG "slowlog|":
 rows!(pub(super) LATENCY "latency|":
     "doctor" 2 [ADMIN NOSCRIPT LOADING STALE] [] NO_KEYS
         ["nondeterministic_output" "request_policy:all_nodes" "response_policy:special"]
-        Server "2.8.13" "Tells about spikes in words." => [full] record::doctor;
+        Server "2.8.13" "Tells about spikes in words." => record::doctor;
     "graph" 3 [ADMIN NOSCRIPT LOADING STALE] [] NO_KEYS
         ["nondeterministic_output" "request_policy:all_nodes" "response_policy:special"]
-        Server "2.8.13" "Shows the spikes of one kind." => [full] record::graph;
+        Server "2.8.13" "Shows the spikes of one kind." => record::graph;
     "histogram" -2 [ADMIN NOSCRIPT LOADING STALE] [] NO_KEYS
         ["nondeterministic_output" "request_policy:all_nodes" "response_policy:special"]
-        Server "7.0.0" "How many calls of commands took how long." => [full] record::histogram;
+        Server "7.0.0" "How many calls of commands took how long." => record::histogram;
     "history" 3 [ADMIN NOSCRIPT LOADING STALE] [] NO_KEYS
         ["nondeterministic_output" "request_policy:all_nodes" "response_policy:special"]
-        Server "2.8.13" "Lists the spikes of one kind." => [full] record::history;
+        Server "2.8.13" "Lists the spikes of one kind." => record::history;
     "latest" 2 [ADMIN NOSCRIPT LOADING STALE] [] NO_KEYS
         ["nondeterministic_output" "request_policy:all_nodes" "response_policy:special"]
-        Server "2.8.13" "The last spike of each kind." => [full] record::latest;
+        Server "2.8.13" "The last spike of each kind." => record::latest;
     "reset" -2 [ADMIN NOSCRIPT LOADING STALE] [] NO_KEYS
         ["request_policy:all_nodes" "response_policy:all_succeeded"]
         Server "2.8.13" "Forgets spikes." => record::reset;
@@ -185,15 +185,15 @@ rows!(pub(super) ACL "acl|":
     "whoami" 2 [NOSCRIPT LOADING STALE] [] NO_KEYS []
         Server "6.0.0" "The user of this connection." => acl::whoami;
     "list" 2 [ADMIN NOSCRIPT LOADING STALE] [] NO_KEYS []
-        Server "6.0.0" "The rules of all users." => [full] acl::list;
+        Server "6.0.0" "The rules of all users." => acl::list;
     "users" 2 [ADMIN NOSCRIPT LOADING STALE] [] NO_KEYS []
-        Server "6.0.0" "The names of all users." => [full] acl::users;
+        Server "6.0.0" "The names of all users." => acl::users;
     "getuser" 3 [ADMIN NOSCRIPT LOADING STALE] [] NO_KEYS []
-        Server "6.0.0" "The rules of one user." => [full] acl::getuser;
+        Server "6.0.0" "The rules of one user." => acl::getuser;
     "cat" -2 [NOSCRIPT LOADING STALE] [] NO_KEYS []
-        Server "6.0.0" "The categories of commands, or the commands of one." => [full] acl::cat;
+        Server "6.0.0" "The categories of commands, or the commands of one." => acl::cat;
     "log" -2 [ADMIN NOSCRIPT LOADING STALE] [] NO_KEYS []
-        Server "6.0.0" "Always empty." => [full] acl::log;
+        Server "6.0.0" "Always empty." => acl::log;
     "help" 2 [LOADING STALE] [] NO_KEYS []
         Server "6.0.0" "Lists these subcommands." => introspect::help;
 );

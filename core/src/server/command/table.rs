@@ -83,7 +83,6 @@ pub(crate) enum Group {
     Set,
     SortedSet,
     Bitmap,
-    #[cfg(feature = "full")]
     Hyperloglog,
     Generic,
     Connection,
@@ -105,7 +104,6 @@ impl Group {
             Self::Set => "set",
             Self::SortedSet => "sorted-set",
             Self::Bitmap => "bitmap",
-            #[cfg(feature = "full")]
             Self::Hyperloglog => "hyperloglog",
             Self::Generic => "generic",
             Self::Connection => "connection",
@@ -138,10 +136,8 @@ pub(crate) enum Begin {
     /// At a word; the command's name is 0.
     At(usize),
     /// Nowhere: the names come from the content of a key.
-    #[cfg_attr(not(feature = "full"), expect(dead_code, reason = "only SORT looks there"))]
     Nowhere,
     /// After the last STORE among the options of SORT.
-    #[cfg_attr(not(feature = "full"), expect(dead_code, reason = "only SORT looks there"))]
     SortStore,
     /// At MIGRATE's own key, unless that is empty.
     MigrateOne,
@@ -247,15 +243,6 @@ pub(crate) enum Events {
     OneOrDel(&'static str),
 }
 
-/// What of a row only COMMAND and ACL tell: the page leaves them out, and this with them.
-pub(super) const fn told<T: Copy>(what: T, nothing: T) -> T {
-    if cfg!(feature = "full") { what } else { nothing }
-}
-
-/// The summary of a row. HELP tells those of subcommands.
-pub(super) const fn summary(container: &str, summary: &'static str) -> &'static str {
-    if container.is_empty() { told(summary, "") } else { summary }
-}
 
 /// One command or subcommand.
 #[derive(Clone, Copy, Debug)]

@@ -40,11 +40,11 @@ rows!(pub(super) VALUE_ROWS "":
         Hash "2.0.0" "Adds to a number in a field." tells ["hincrby"] => hashes::hincrby;
     "hincrbyfloat" 4 [WRITE DENYOOM FAST] [HASH] CHANGE []
         Hash "2.6.0" "Adds to a floating point number in a field."
-        tells ["hincrbyfloat"] => [full] hashes::hincrbyfloat;
+        tells ["hincrbyfloat"] => hashes::hincrbyfloat;
     "hscan" -3 [READONLY] [HASH] READ ["nondeterministic_output"]
-        Hash "2.8.0" "Goes through a hash in steps." => [full] scans::hscan;
+        Hash "2.8.0" "Goes through a hash in steps." => scans::hscan;
     "hrandfield" -2 [READONLY] [HASH] READ ["nondeterministic_output"]
-        Hash "6.2.0" "Draws fields by chance." => [full] draws::hrandfield;
+        Hash "6.2.0" "Draws fields by chance." => draws::hrandfield;
     "lpush" -3 [WRITE DENYOOM FAST] [LIST] EXTEND []
         List "1.0.0" "Adds elements at the head." tells ["lpush"] => lists::lpush;
     "rpush" -3 [WRITE DENYOOM FAST] [LIST] EXTEND []
@@ -66,47 +66,47 @@ rows!(pub(super) VALUE_ROWS "":
     "lindex" 3 [READONLY] [LIST] READ []
         List "1.0.0" "Reads an element by its place." => lists::lindex;
     "lset" 4 [WRITE DENYOOM] [LIST] TOUCH []
-        List "1.0.0" "Replaces an element by its place." tells ["lset"] => [full] lists::lset;
+        List "1.0.0" "Replaces an element by its place." tells ["lset"] => lists::lset;
     "linsert" 5 [WRITE DENYOOM] [LIST] EXTEND []
-        List "2.2.0" "Puts an element beside another one." tells ["linsert"] => [full] lists::linsert;
+        List "2.2.0" "Puts an element beside another one." tells ["linsert"] => lists::linsert;
     "lrem" 4 [WRITE] [LIST] REDUCE []
-        List "1.0.0" "Deletes elements that equal a value." tells ["lrem"] => [full] lists::lrem;
+        List "1.0.0" "Deletes elements that equal a value." tells ["lrem"] => lists::lrem;
     "ltrim" 4 [WRITE] [LIST] REDUCE []
-        List "1.0.0" "Keeps only a part of a list." tells ["ltrim"] => [full] lists::ltrim;
+        List "1.0.0" "Keeps only a part of a list." tells ["ltrim"] => lists::ltrim;
     "lpos" -3 [READONLY] [LIST] READ []
-        List "6.0.6" "Finds the places of a value." => [full] lists::lpos;
+        List "6.0.6" "Finds the places of a value." => lists::lpos;
     "lmove" 5 [WRITE DENYOOM] [LIST] MOVE []
-        List "6.2.0" "Moves an element from one end to another." tells [by handler] => [full] lists::lmove;
+        List "6.2.0" "Moves an element from one end to another." tells [by handler] => lists::lmove;
     "rpoplpush" 3 [WRITE DENYOOM] [LIST] MOVE []
         List "1.2.0" "Moves an element from a tail to a head."
-        tells [by handler] => [full] lists::rpoplpush;
+        tells [by handler] => lists::rpoplpush;
     "lmpop" -4 [WRITE MOVABLEKEYS] [LIST] TAKE_COUNTED []
         List "7.0.0" "Takes elements from the first list that has some."
-        tells [as told] => [full] lists::lmpop;
+        tells [as told] => lists::lmpop;
     "blpop" -3 [WRITE NOSCRIPT BLOCKING] [LIST] TAKE_BUT_LAST []
         List "2.0.0" "Takes the head of the first list that has one, or waits for it."
-        tells [as told] => [full] blocking::take_or_wait;
+        tells [as told] => blocking::take_or_wait;
     "brpop" -3 [WRITE NOSCRIPT BLOCKING] [LIST] TAKE_BUT_LAST []
         List "2.0.0" "Takes the tail of the first list that has one, or waits for it."
-        tells [as told] => [full] blocking::take_or_wait;
+        tells [as told] => blocking::take_or_wait;
     "blmove" 6 [WRITE DENYOOM NOSCRIPT BLOCKING] [LIST] MOVE []
         List "6.2.0" "Moves an element from one end to another, or waits for it."
-        tells [by handler] => [full] blocking::take_or_wait;
+        tells [by handler] => blocking::take_or_wait;
     "brpoplpush" 4 [WRITE DENYOOM NOSCRIPT BLOCKING] [LIST] MOVE []
         List "2.2.0" "Moves an element from a tail to a head, or waits for it."
-        tells [by handler] => [full] blocking::take_or_wait;
+        tells [by handler] => blocking::take_or_wait;
     "blmpop" -5 [WRITE BLOCKING MOVABLEKEYS] [LIST] TAKE_COUNTED_SECOND []
         List "7.0.0" "Takes elements from the first list that has some, or waits for them."
-        tells [as told] => [full] blocking::take_or_wait;
+        tells [as told] => blocking::take_or_wait;
     "bzpopmin" -3 [WRITE NOSCRIPT BLOCKING FAST] [SORTEDSET] TAKE_BUT_LAST []
         SortedSet "5.0.0" "Takes the lowest member of the first set that has one, or waits."
-        tells [as told] => [full] blocking::take_or_wait;
+        tells [as told] => blocking::take_or_wait;
     "bzpopmax" -3 [WRITE NOSCRIPT BLOCKING FAST] [SORTEDSET] TAKE_BUT_LAST []
         SortedSet "5.0.0" "Takes the highest member of the first set that has one, or waits."
-        tells [as told] => [full] blocking::take_or_wait;
+        tells [as told] => blocking::take_or_wait;
     "bzmpop" -5 [WRITE BLOCKING MOVABLEKEYS] [SORTEDSET] TAKE_COUNTED_SECOND []
         SortedSet "7.0.0" "Takes members of the first set that has some, or waits for them."
-        tells [as told] => [full] blocking::take_or_wait;
+        tells [as told] => blocking::take_or_wait;
     "sadd" -3 [WRITE DENYOOM FAST] [SET] EXTEND []
         Set "1.0.0" "Adds members." tells ["sadd"] => sets::sadd;
     "srem" -3 [WRITE FAST] [SET] REDUCE []
@@ -120,30 +120,30 @@ rows!(pub(super) VALUE_ROWS "":
     "scard" 2 [READONLY FAST] [SET] LOOK []
         Set "1.0.0" "Counts the members." => sets::scard;
     "spop" -2 [WRITE FAST] [SET] TAKE ["nondeterministic_output"]
-        Set "1.0.0" "Takes members by chance." tells ["spop"] => [full] draws::spop;
+        Set "1.0.0" "Takes members by chance." tells ["spop"] => draws::spop;
     "srandmember" -2 [READONLY] [SET] READ ["nondeterministic_output"]
-        Set "1.0.0" "Draws members by chance." => [full] draws::srandmember;
+        Set "1.0.0" "Draws members by chance." => draws::srandmember;
     "smove" 4 [WRITE FAST] [SET] MOVE []
-        Set "1.0.0" "Moves a member to another set." tells [by handler] => [full] sets::smove;
+        Set "1.0.0" "Moves a member to another set." tells [by handler] => sets::smove;
     "sinter" -2 [READONLY] [SET] READ_ALL ["nondeterministic_output_order"]
-        Set "1.0.0" "Lists what is in all sets." => [full] set_ops::sinter;
+        Set "1.0.0" "Lists what is in all sets." => set_ops::sinter;
     "sinterstore" -3 [WRITE DENYOOM] [SET] TOUCH_FROM_ALL []
         Set "1.0.0" "Keeps what is in all sets."
-        tells ["sinterstore" or del] => [full] set_ops::sinterstore;
+        tells ["sinterstore" or del] => set_ops::sinterstore;
     "sintercard" -3 [READONLY MOVABLEKEYS] [SET] READ_COUNTED []
-        Set "7.0.0" "Counts what is in all sets." => [full] set_ops::sintercard;
+        Set "7.0.0" "Counts what is in all sets." => set_ops::sintercard;
     "sunion" -2 [READONLY] [SET] READ_ALL ["nondeterministic_output_order"]
-        Set "1.0.0" "Lists what is in any of the sets." => [full] set_ops::sunion;
+        Set "1.0.0" "Lists what is in any of the sets." => set_ops::sunion;
     "sunionstore" -3 [WRITE DENYOOM] [SET] PUT_FROM_ALL []
         Set "1.0.0" "Keeps what is in any of the sets."
-        tells ["sunionstore" or del] => [full] set_ops::sunionstore;
+        tells ["sunionstore" or del] => set_ops::sunionstore;
     "sdiff" -2 [READONLY] [SET] READ_ALL ["nondeterministic_output_order"]
-        Set "1.0.0" "Lists what is in the first set only." => [full] set_ops::sdiff;
+        Set "1.0.0" "Lists what is in the first set only." => set_ops::sdiff;
     "sdiffstore" -3 [WRITE DENYOOM] [SET] PUT_FROM_ALL []
         Set "1.0.0" "Keeps what is in the first set only."
-        tells ["sdiffstore" or del] => [full] set_ops::sdiffstore;
+        tells ["sdiffstore" or del] => set_ops::sdiffstore;
     "sscan" -3 [READONLY] [SET] READ ["nondeterministic_output"]
-        Set "2.8.0" "Goes through a set in steps." => [full] scans::sscan;
+        Set "2.8.0" "Goes through a set in steps." => scans::sscan;
     "zadd" -4 [WRITE DENYOOM FAST] [SORTEDSET] TOUCH []
         SortedSet "1.2.0" "Adds members, or changes their scores."
         tells [by handler] => zsets::zadd;
@@ -152,73 +152,73 @@ rows!(pub(super) VALUE_ROWS "":
     "zscore" 3 [READONLY FAST] [SORTEDSET] READ []
         SortedSet "1.2.0" "Tells a member's score." => zsets::zscore;
     "zmscore" -3 [READONLY FAST] [SORTEDSET] READ []
-        SortedSet "6.2.0" "Tells the scores of several members." => [full] zsets::zmscore;
+        SortedSet "6.2.0" "Tells the scores of several members." => zsets::zmscore;
     "zincrby" 4 [WRITE DENYOOM FAST] [SORTEDSET] CHANGE []
         SortedSet "1.2.0" "Adds to a score." tells [by handler] => zsets::zincrby;
     "zcard" 2 [READONLY FAST] [SORTEDSET] LOOK []
         SortedSet "1.2.0" "Counts the members." => zsets::zcard;
     "zcount" 4 [READONLY FAST] [SORTEDSET] READ []
-        SortedSet "2.0.0" "Counts the members between two scores." => [full] zranges::zcount;
+        SortedSet "2.0.0" "Counts the members between two scores." => zranges::zcount;
     "zlexcount" 4 [READONLY FAST] [SORTEDSET] READ []
-        SortedSet "2.8.9" "Counts the members between two names." => [full] zranges::zlexcount;
+        SortedSet "2.8.9" "Counts the members between two names." => zranges::zlexcount;
     "zrank" 3 [READONLY FAST] [SORTEDSET] READ []
         SortedSet "2.0.0" "Tells how many members come before one." => zsets::zrank;
     "zrevrank" 3 [READONLY FAST] [SORTEDSET] READ []
-        SortedSet "2.0.0" "Tells how many members come after one." => [full] zsets::zrevrank;
+        SortedSet "2.0.0" "Tells how many members come after one." => zsets::zrevrank;
     "zrange" -4 [READONLY] [SORTEDSET] READ []
         SortedSet "1.2.0" "Lists members between two ranks, scores or names." => zranges::zrange;
     "zrangestore" -5 [WRITE DENYOOM] [SORTEDSET] PUT_FROM []
         SortedSet "6.2.0" "Keeps members between two ranks, scores or names."
-        tells ["zrangestore" or del] => [full] zranges::zrangestore;
+        tells ["zrangestore" or del] => zranges::zrangestore;
     "zrevrange" -4 [READONLY] [SORTEDSET] READ []
-        SortedSet "1.2.0" "Lists members between two ranks from the end." => [full] zranges::zrevrange;
+        SortedSet "1.2.0" "Lists members between two ranks from the end." => zranges::zrevrange;
     "zrangebyscore" -4 [READONLY] [SORTEDSET] READ []
-        SortedSet "1.0.5" "Lists members between two scores." => [full] zranges::zrangebyscore;
+        SortedSet "1.0.5" "Lists members between two scores." => zranges::zrangebyscore;
     "zrevrangebyscore" -4 [READONLY] [SORTEDSET] READ []
         SortedSet "2.2.0" "Lists members between two scores, highest first."
-        => [full] zranges::zrevrangebyscore;
+        => zranges::zrevrangebyscore;
     "zrangebylex" -4 [READONLY] [SORTEDSET] READ []
-        SortedSet "2.8.9" "Lists members between two names." => [full] zranges::zrangebylex;
+        SortedSet "2.8.9" "Lists members between two names." => zranges::zrangebylex;
     "zrevrangebylex" -4 [READONLY] [SORTEDSET] READ []
-        SortedSet "2.8.9" "Lists members between two names, last first." => [full] zranges::zrevrangebylex;
+        SortedSet "2.8.9" "Lists members between two names, last first." => zranges::zrevrangebylex;
     "zremrangebyrank" 4 [WRITE] [SORTEDSET] REDUCE []
         SortedSet "2.0.0" "Deletes members between two ranks."
-        tells ["zremrangebyrank"] => [full] zranges::zremrangebyrank;
+        tells ["zremrangebyrank"] => zranges::zremrangebyrank;
     "zremrangebyscore" 4 [WRITE] [SORTEDSET] REDUCE []
         SortedSet "1.2.0" "Deletes members between two scores."
-        tells ["zremrangebyscore"] => [full] zranges::zremrangebyscore;
+        tells ["zremrangebyscore"] => zranges::zremrangebyscore;
     "zremrangebylex" 4 [WRITE] [SORTEDSET] REDUCE []
         SortedSet "2.8.9" "Deletes members between two names."
-        tells ["zremrangebylex"] => [full] zranges::zremrangebylex;
+        tells ["zremrangebylex"] => zranges::zremrangebylex;
     "zpopmin" -2 [WRITE FAST] [SORTEDSET] TAKE []
         SortedSet "5.0.0" "Takes the members with the lowest scores."
-        tells ["zpopmin"] => [full] zsets::zpopmin;
+        tells ["zpopmin"] => zsets::zpopmin;
     "zpopmax" -2 [WRITE FAST] [SORTEDSET] TAKE []
         SortedSet "5.0.0" "Takes the members with the highest scores."
-        tells ["zpopmax"] => [full] zsets::zpopmax;
+        tells ["zpopmax"] => zsets::zpopmax;
     "zmpop" -4 [WRITE MOVABLEKEYS] [SORTEDSET] TAKE_COUNTED []
         SortedSet "7.0.0" "Takes members from the first sorted set that has some."
-        tells [as told] => [full] zsets::zmpop;
+        tells [as told] => zsets::zmpop;
     "zscan" -3 [READONLY] [SORTEDSET] READ ["nondeterministic_output"]
-        SortedSet "2.8.0" "Goes through a sorted set in steps." => [full] scans::zscan;
+        SortedSet "2.8.0" "Goes through a sorted set in steps." => scans::zscan;
     "zrandmember" -2 [READONLY] [SORTEDSET] READ ["nondeterministic_output"]
-        SortedSet "6.2.0" "Draws members by chance." => [full] draws::zrandmember;
+        SortedSet "6.2.0" "Draws members by chance." => draws::zrandmember;
     "setbit" 4 [WRITE DENYOOM] [BITMAP] CHANGE []
-        Bitmap "2.2.0" "Sets or clears a bit." tells ["setbit"] => [full] bits::setbit;
+        Bitmap "2.2.0" "Sets or clears a bit." tells ["setbit"] => bits::setbit;
     "getbit" 3 [READONLY FAST] [BITMAP] READ []
-        Bitmap "2.2.0" "Reads a bit." => [full] bits::getbit;
+        Bitmap "2.2.0" "Reads a bit." => bits::getbit;
     "bitcount" -2 [READONLY] [BITMAP] READ []
-        Bitmap "2.6.0" "Counts the bits that are set." => [full] bits::bitcount;
+        Bitmap "2.6.0" "Counts the bits that are set." => bits::bitcount;
     "bitpos" -3 [READONLY] [BITMAP] READ []
-        Bitmap "2.8.7" "Finds the first bit of a kind." => [full] bits::bitpos;
+        Bitmap "2.8.7" "Finds the first bit of a kind." => bits::bitpos;
     "bitop" -4 [WRITE DENYOOM] [BITMAP] BITOP []
-        Bitmap "2.6.0" "Combines strings bit by bit." tells ["set" or del] => [full] bits::bitop;
+        Bitmap "2.6.0" "Combines strings bit by bit." tells ["set" or del] => bits::bitop;
     "copy" -3 [WRITE DENYOOM NOTIFIES] [KEYSPACE] COPY []
-        Generic "6.2.0" "Copies a key." tells [by handler] => [full] databases::copy;
+        Generic "6.2.0" "Copies a key." tells [by handler] => databases::copy;
     "move" 3 [WRITE FAST NOTIFIES] [KEYSPACE] CHANGE []
         Generic "1.0.0" "Moves a key to another database; a cluster has only one."
-        tells [by handler] => [full] databases::move_to;
+        tells [by handler] => databases::move_to;
     "swapdb" 3 [WRITE FAST] [KEYSPACE DANGEROUS] NO_KEYS []
         Server "4.0.0" "Exchanges two databases; a cluster has only one."
-        tells [nothing] => [full] databases::swapdb;
+        tells [nothing] => databases::swapdb;
 );

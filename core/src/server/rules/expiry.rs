@@ -38,7 +38,7 @@ pub(crate) fn expire(ctx: &mut Ctx<'_>) {
     if ctx.state.debug.expires_lazily {
         return;
     }
-    if cfg!(feature = "full") && !ctx.state.repl.own_keys.is_empty() {
+    if !ctx.state.repl.own_keys.is_empty() {
         own_keys::expire(ctx, BUDGET);
     }
     // Keys that are being imported expire when their source says so. The others wait as long.

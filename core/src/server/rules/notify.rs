@@ -14,7 +14,7 @@ use crate::{cluster::Reach, config::event, server::Ctx, slot::key_slot};
 /// Something happened to a key.
 pub(crate) fn event(ctx: &mut Ctx<'_>, class: u16, name: &str, key: &[u8]) {
     let wanted = ctx.state.config.notify_keyspace_events;
-    if !cfg!(feature = "full") || !wanted.has(class) {
+    if !wanted.has(class) {
         return;
     }
     let database = ctx.state.store.number();

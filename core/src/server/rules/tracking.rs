@@ -44,7 +44,7 @@ pub(crate) fn read<'k>(ctx: &mut Ctx<'_>, client: ClientId, keys: impl Iterator<
 
 /// A key has changed, or is gone.
 pub(crate) fn changed(ctx: &mut Ctx<'_>, key: &[u8]) {
-    if !cfg!(feature = "full") || ctx.state.tracking.clients.is_empty() {
+    if ctx.state.tracking.clients.is_empty() {
         return;
     }
     let tracking = &mut ctx.state.tracking;
@@ -80,9 +80,6 @@ pub(crate) fn settle(ctx: &mut Ctx<'_>) {
 
 /// All keys are gone.
 pub(crate) fn flushed(ctx: &mut Ctx<'_>) {
-    if !cfg!(feature = "full") {
-        return;
-    }
     ctx.state.tracking.readers.clear();
     let clients: Vec<ClientId> = ctx.state.tracking.clients.keys().copied().collect();
     clients.into_iter().for_each(|client| tell(ctx, client, None));

@@ -33,9 +33,9 @@ pub(crate) struct Blocked {
 }
 
 impl Blocked {
-    /// Whether nobody waits. In the page nobody ever does: it leaves these commands out.
+    /// Whether nobody waits.
     pub fn is_empty(&self) -> bool {
-        !cfg!(feature = "full") || self.clients.is_empty()
+        self.clients.is_empty()
     }
 
     /// How many wait.
@@ -90,7 +90,7 @@ impl Blocked {
 
     /// Whether clients are to be served.
     pub fn has_ready(&self) -> bool {
-        cfg!(feature = "full") && !self.ready.is_empty()
+        !self.ready.is_empty()
     }
 
     /// The keys that were written since the last call, in order.

@@ -42,7 +42,6 @@ pub(crate) use glob::glob;
 pub(crate) use hash::Hash;
 pub(crate) use key::Key;
 pub(crate) use list::{End, List};
-#[cfg(feature = "full")]
 pub(crate) use set::Member;
 pub(crate) use set::Set;
 use slot_map::SlotMap;

@@ -79,13 +79,11 @@ impl ZSet {
     }
 
     /// An empty one that is not packed, however small it stays: it keeps the sign of a zero.
-    #[cfg(feature = "full")]
     pub fn unpacked() -> Self {
         Self { form: Form::Large(Box::default()), ..Self::default() }
     }
 
     /// The same, packed if it is small enough.
-    #[cfg(feature = "full")]
     pub fn packed(self) -> Self {
         if !self.is_small() {
             return self;

@@ -237,7 +237,7 @@ mod tests {
                 assert!(seen.insert(name), "{name} stands twice");
                 assert_eq!(name, name.to_ascii_lowercase());
             }
-            assert_eq!(row.about.is_empty(), !cfg!(feature = "full"), "{}", row.name);
+            assert!(!row.about.is_empty(), "{}", row.name);
             // What CONFIG GET prints can be set again, and prints the same.
             let printed = row.print(&fresh);
             let mut again = Config::default();

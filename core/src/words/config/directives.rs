@@ -30,7 +30,7 @@ pub struct Directive {
     pub change: Change,
     /// It is for tests: patterns of `CONFIG GET` do not find it.
     pub hidden: bool,
-    /// Its effect, in words for users. Empty without `full`: the page never shows it.
+    /// Its effect, in words for users.
     pub about: &'static str,
     pub(super) home: Home,
 }
@@ -174,7 +174,6 @@ const fn row(
     name: &'static str, shape: Shape, unit: &'static str, change: Change, home: Home,
     about: &'static str,
 ) -> Directive {
-    let about = if cfg!(feature = "full") { about } else { "" };
     Directive { name, alias: None, shape, unit, change, hidden: false, about, home }
 }
 

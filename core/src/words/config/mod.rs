@@ -18,7 +18,6 @@ mod glob;
 mod kept;
 mod level;
 mod parse;
-#[cfg(feature = "full")]
 mod renamed;
 mod rewrite;
 mod value;
@@ -30,7 +29,6 @@ pub use directives::{Change, Directive, all, find};
 pub use glob::matches;
 pub use level::Level;
 pub use parse::{FileError, quoted, words};
-#[cfg(feature = "full")]
 pub use renamed::{Called, Renamed};
 pub use value::Shape;
 pub use version::{Manners, Version, Wording};
@@ -246,7 +244,6 @@ pub struct Config {
     /// `slotscope-cut`: client ports of nodes that this one cannot talk to.
     pub cut: Vec<u16>,
     /// `rename-command`: commands that have another name, or none.
-    #[cfg(feature = "full")]
     pub renamed: Renamed,
     /// Directives of Redis that this version only remembers, where they were set.
     pub kept: LiteMap<&'static str, String>,
@@ -417,7 +414,6 @@ impl Default for Config {
             broken: Broken::Nothing,
             like: Version::Slotscope,
             cut: Vec::new(),
-            #[cfg(feature = "full")]
             renamed: Renamed::default(),
             kept: LiteMap::new(),
         }

@@ -36,9 +36,6 @@ const NOT_POSITIVE: &str = "ERR value is out of range, must be positive";
 
 /// The subcommands of DEBUG that change how this server behaves; false if it is none of them.
 pub(super) fn switch(ctx: &mut Ctx<'_>, call: &mut Call<'_>) -> bool {
-    if !cfg!(feature = "full") {
-        return false;
-    }
     let word = call.arg(1);
     match call.args.len() {
         3 if same(word, "SLEEP") => {

@@ -370,9 +370,6 @@ fn stats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
 
 fn commandstats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
     text.head("Commandstats");
-    if !cfg!(feature = "full") {
-        return;
-    }
     for ((container, name), counts) in &ctx.state.record.commands {
         let (calls, us) = (counts.calls, counts.us);
         let hundredths = (us * 100).checked_div(calls).unwrap_or(0);
@@ -391,9 +388,6 @@ fn commandstats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
 
 fn errorstats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
     text.head("Errorstats");
-    if !cfg!(feature = "full") {
-        return;
-    }
     for (code, count) in &ctx.state.record.errors {
         text.put(&alloc::format!("errorstat_{code}"), format_args!("count={count}"));
     }
@@ -401,7 +395,7 @@ fn errorstats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
 
 fn latencystats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
     text.head("Latencystats");
-    if !cfg!(feature = "full") || !ctx.state.config.latency_tracking {
+    if !ctx.state.config.latency_tracking {
         return;
     }
     let wanted = &ctx.state.config.latency_percentiles;

@@ -2,7 +2,6 @@
 
 pub(super) mod acl;
 mod args;
-#[cfg(feature = "full")]
 pub(super) mod bitfield;
 pub(super) mod bits;
 pub(super) mod blocking;
@@ -19,12 +18,10 @@ pub(super) mod dump;
 pub(super) mod expiry;
 pub(super) mod failover;
 pub(super) mod hashes;
-#[cfg(feature = "full")]
 pub(super) mod hyperloglog;
 pub(super) mod info;
 pub(super) mod introspect;
 pub(super) mod keys;
-#[cfg(feature = "full")]
 pub(super) mod lcs;
 pub(super) mod lists;
 pub(super) mod memory;
@@ -35,12 +32,10 @@ pub(super) mod pubsub;
 pub(super) mod record;
 pub(super) mod replication;
 pub(super) mod scans;
-#[cfg(feature = "full")]
 pub(super) mod scripts;
 pub(super) mod server;
 pub(super) mod set_ops;
 pub(super) mod sets;
-#[cfg(feature = "full")]
 pub(super) mod sort;
 pub(super) mod strings;
 #[cfg(test)]
@@ -48,7 +43,6 @@ mod tests;
 pub(super) mod tracking;
 pub(super) mod transaction;
 pub(super) mod zranges;
-#[cfg(feature = "full")]
 pub(super) mod zset_ops;
 pub(super) mod zsets;
 
@@ -72,11 +66,6 @@ const WRONG_TYPE: &str = "WRONGTYPE Operation against a key holding the wrong ki
 /// subcommand the arity is wrong, and an unknown one is refused.
 pub(super) fn container(_: &mut Ctx<'_>, call: &mut Call<'_>) {
     call.syntax_error();
-}
-
-/// The handler of what a build without the feature `full` leaves out: the page has to be small.
-pub(super) fn left_out(_: &mut Ctx<'_>, call: &mut Call<'_>) {
-    call.reply.error("ERR this is left out here; the program `slotscope server` has it");
 }
 
 /// Refuses a subcommand whose words do not fit, as Redis words it.

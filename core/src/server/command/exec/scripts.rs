@@ -19,7 +19,7 @@ use self::host::Host;
 use super::{NOT_AN_INTEGER, info, same};
 use crate::server::{
     Ctx,
-    command::{Args, Call, Command, full_rows::FULL_ROWS, statistics, table::flag},
+    command::{Args, Call, Command, extra_rows::EXTRA_ROWS, statistics, table::flag},
     resp::parse_i64,
     rules::persistence,
     script::{Ended, Known, Promise, Script, Sha},
@@ -29,19 +29,19 @@ use crate::server::{
 const NO_ENGINE: &str = "ERR this node runs no scripts: whoever drives it has no interpreter";
 const NO_SCRIPT: &str = "NOSCRIPT No matching script. Please use EVAL.";
 
-/// Rows that run scripts; they are the first in `FULL_ROWS`.
+/// Rows that run scripts; they are the first in `EXTRA_ROWS`.
 const RUNNERS: usize = 4;
 /// The combinations of the three script flags that change flags of the row.
 const PROMISES: usize = 8;
 
 /// The rows of [`RUNNERS`] for scripts that declare flags.
 static DECLARED: [[Command; PROMISES]; RUNNERS] = {
-    let mut all = [[FULL_ROWS[0]; PROMISES]; RUNNERS];
+    let mut all = [[EXTRA_ROWS[0]; PROMISES]; RUNNERS];
     let mut row = 0;
     while row < RUNNERS {
         let mut promise = 0;
         while promise < PROMISES {
-            let mut flags = FULL_ROWS[row].flags
+            let mut flags = EXTRA_ROWS[row].flags
                 & !(flag::STALE | flag::DENYOOM | flag::WRITE | flag::MAY_REPLICATE);
             let (no_writes, allows_oom) = (promise & 1 != 0, promise & 2 != 0);
             if !no_writes {
@@ -53,7 +53,7 @@ static DECLARED: [[Command; PROMISES]; RUNNERS] = {
             if promise & 4 != 0 {
                 flags |= flag::STALE;
             }
-            all[row][promise] = Command { flags, ..FULL_ROWS[row] };
+            all[row][promise] = Command { flags, ..EXTRA_ROWS[row] };
             promise += 1;
         }
         row += 1;
@@ -70,7 +70,7 @@ pub(in crate::server::command) fn declared(
     if !command.is_script() {
         return command;
     }
-    let Some(row) = FULL_ROWS[..RUNNERS].iter().position(|row| row.name == command.name) else {
+    let Some(row) = EXTRA_ROWS[..RUNNERS].iter().position(|row| row.name == command.name) else {
         return command;
     };
     let text = args.get(1).copied().unwrap_or_default();

@@ -233,7 +233,7 @@ pub(in crate::server::command) fn track(
     command: &'static Command,
     args: Args<'_>,
 ) {
-    if !cfg!(feature = "full") || !ctx.state.tracking.clients.contains_key(&client) {
+    if !ctx.state.tracking.clients.contains_key(&client) {
         return;
     }
     if command.is(flag::READONLY) {
@@ -249,7 +249,7 @@ pub(in crate::server::command) fn end(
     client: ClientId,
     command: &'static Command,
 ) {
-    if !cfg!(feature = "full") || ctx.state.tracking.clients.is_empty() {
+    if ctx.state.tracking.clients.is_empty() {
         return;
     }
     let lasts = command.container == "client|"

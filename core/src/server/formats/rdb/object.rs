@@ -11,30 +11,27 @@ use alloc::{
 use super::{Object, RdbError, container, cursor::Cursor, kind};
 use crate::server::formats::packed::{self, Element, Flaw, Intset, Listpack, Ziplist, Zipmap};
 
-/// Whether encodings are read that this version does not write. The page has only its own.
-const OLD: bool = cfg!(feature = "full");
-
 /// A value of the type `code`; `key` is for the error only.
 pub(super) fn read(cur: &mut Cursor<'_>, code: u8, key: &[u8]) -> Result<Object, RdbError> {
     match code {
         kind::STRING => Ok(Object::String(cur.text()?)),
-        kind::LIST if OLD => Ok(Object::List(counted(cur, Cursor::text)?)),
-        kind::LIST_ZIPLIST if OLD => Ok(Object::List(texts(ziplist(cur)?))),
-        kind::LIST_QUICKLIST if OLD => quicklist(cur, code),
+        kind::LIST => Ok(Object::List(counted(cur, Cursor::text)?)),
+        kind::LIST_ZIPLIST => Ok(Object::List(texts(ziplist(cur)?))),
+        kind::LIST_QUICKLIST => quicklist(cur, code),
         kind::LIST_QUICKLIST_2 => quicklist(cur, code),
         kind::SET => Ok(Object::Set(counted(cur, Cursor::text)?)),
-        kind::SET_LISTPACK if OLD => Ok(Object::Set(texts(listpack(cur)?))),
+        kind::SET_LISTPACK => Ok(Object::Set(texts(listpack(cur)?))),
         kind::SET_INTSET => {
             let numbers = blob(cur, |blob| Intset::new(blob)?.collect::<Result<Vec<_>, _>>())?;
             Ok(Object::Set(numbers.into_iter().map(|n| Element::Int(n).to_vec()).collect()))
         }
         kind::HASH => Ok(Object::Hash(counted(cur, |cur| Ok((cur.text()?, cur.text()?)))?)),
-        kind::HASH_ZIPMAP if OLD => Ok(Object::Hash(blob(cur, |blob| {
+        kind::HASH_ZIPMAP => Ok(Object::Hash(blob(cur, |blob| {
             Zipmap::new(blob)?
                 .map(|entry| entry.map(|(field, value)| (field.to_vec(), value.to_vec())))
                 .collect()
         })?)),
-        kind::HASH_ZIPLIST if OLD => {
+        kind::HASH_ZIPLIST => {
             let texts = texts(ziplist(cur)?);
             Ok(Object::Hash(pairs(cur, texts)?))
         }
@@ -42,13 +39,13 @@ pub(super) fn read(cur: &mut Cursor<'_>, code: u8, key: &[u8]) -> Result<Object,
             let texts = texts(listpack(cur)?);
             Ok(Object::Hash(pairs(cur, texts)?))
         }
-        kind::ZSET if OLD => {
+        kind::ZSET => {
             Ok(Object::SortedSet(counted(cur, |cur| Ok((cur.text()?, spelled(cur)?)))?))
         }
         kind::ZSET_BINARY => {
             Ok(Object::SortedSet(counted(cur, |cur| Ok((cur.text()?, binary(cur)?)))?))
         }
-        kind::ZSET_ZIPLIST if OLD => {
+        kind::ZSET_ZIPLIST => {
             let members = ziplist(cur)?;
             Ok(Object::SortedSet(scored(cur, members)?))
         }
@@ -143,7 +140,7 @@ fn texts(elements: Vec<Owned>) -> Vec<Vec<u8>> {
 fn quicklist(cur: &mut Cursor<'_>, code: u8) -> Result<Object, RdbError> {
     let mut all = Vec::new();
     for _ in 0..cur.length()? {
-        if OLD && code == kind::LIST_QUICKLIST {
+        if code == kind::LIST_QUICKLIST {
             all.append(&mut texts(ziplist(cur)?));
             continue;
         }

@@ -7,7 +7,6 @@
 
 mod cluster;
 mod data;
-#[cfg(feature = "full")]
 mod scripts;
 mod server;
 mod sessions;

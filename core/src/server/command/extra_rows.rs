@@ -1,4 +1,4 @@
-//! The rows of commands that only a server needs, and not the page; `rows` says how to read them.
+//! The rows of scripting, HyperLogLog, SORT, LCS, BITFIELD and operations on several sorted sets. `rows` has the syntax.
 
 use super::{
     exec::{bitfield, container, hyperloglog, introspect, lcs, scripts, sort, zset_ops},
@@ -11,7 +11,7 @@ use super::{
 };
 
 // The first four run scripts, and `scripts` counts on that.
-rows!(pub(super) FULL_ROWS "":
+rows!(pub(super) EXTRA_ROWS "":
     "eval" -3 [NOSCRIPT STALE SKIP_MONITOR MAY_REPLICATE NO_MANDATORY_KEYS MOVABLEKEYS] [SCRIPTING]
         KEYS_OF_SCRIPT []
         Scripting "2.6.0" "Runs a script." => scripts::eval;
