@@ -152,6 +152,8 @@ impl Sim {
                 break;
             }
         }
+        // A slice can end between two events of one instant, and no seek or link could return there.
+        while self.world.run_until(self.now(), u32::MAX) != RunEnd::Reached {}
         self.look();
     }
 
@@ -294,5 +296,23 @@ impl Sim {
         };
         self.history.absorb(self.world.records(from), votes);
         self.reached = self.reached.max(self.world.now());
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// On a slow machine every frame runs out of time.
+    #[test]
+    fn a_frame_that_runs_out_of_time_stops_where_a_seek_can_return() {
+        let mut sim = Sim::new(lab_plan(7)).unwrap();
+        let until = Instant::ZERO.plus_ms(30_000);
+        while sim.now() < until {
+            sim.advance(until, || false);
+            let mut world = sim.world().fork();
+            world.seek(sim.now());
+            assert_eq!(world.digest(), sim.world().digest(), "at {}", sim.now());
+        }
     }
 }
