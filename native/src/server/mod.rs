@@ -67,7 +67,7 @@ const LAST_WORDS: Duration = Duration::from_millis(100);
 /// In the form in which scripts look for the version of Redis.
 fn version() -> String {
     format!(
-        "Redis server v=7.0.15 sha={} malloc=libc bits={} build=slotscope-{}",
+        "Redis server v=7.0.15 sha={} malloc=mimalloc bits={} build=slotscope-{}",
         env!("SLOTSCOPE_SHA"),
         usize::BITS,
         env!("CARGO_PKG_VERSION")
