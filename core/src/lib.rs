@@ -59,5 +59,4 @@ mod earlier;
 #[expect(deprecated, reason = "whoever uses them is told")]
 pub use earlier::{bus, command, resp, script, store_formats};
 pub use node::Node;
-pub(crate) use words::few;
 pub use words::{config, digest, endpoint, epoch, id, order, rng, slot, time};

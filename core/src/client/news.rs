@@ -7,7 +7,7 @@
 
 use alloc::{collections::BTreeMap, vec::Vec};
 
-use crate::{epoch::Epoch, node::Health, order, slot::Slot};
+use crate::{epoch::Epoch, node::Health, slot::Slot};
 
 /// What can be seen of a node's process from outside.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -225,7 +225,7 @@ impl<K: Copy + Ord> Finder<K> {
 #[must_use]
 pub fn owners<K: Copy>(all: &[Look<K>]) -> Owners<K> {
     let mut masters: Vec<&Look<K>> = all.iter().filter(|look| look.is_owner()).collect();
-    order::sort_by_key(&mut masters, |look| look.epoch);
+    masters.sort_by_key(|look| look.epoch);
     let mut owners = Owners::new();
     for master in masters {
         let slots = master.slots.iter().flat_map(|(first, last)| Slot::range(*first, *last));

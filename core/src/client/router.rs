@@ -8,7 +8,7 @@
 use alloc::vec::Vec;
 
 use super::Value;
-use crate::{endpoint::Addr, order, slot::Slot};
+use crate::{endpoint::Addr, slot::Slot};
 
 /// Redirections a client follows for one command before it calls it an error; what most
 /// libraries use.
@@ -30,7 +30,7 @@ impl SlotMap {
     /// A client that knows these owners.
     #[must_use]
     pub fn of(mut ranges: Vec<(Slot, Slot, Addr)>) -> Self {
-        order::sort(&mut ranges);
+        ranges.sort_unstable();
         Self { ranges }
     }
 
@@ -75,7 +75,7 @@ impl SlotMap {
             }
         }
         ranges.push((slot, slot, to));
-        order::sort(&mut ranges);
+        ranges.sort_unstable();
         self.ranges = ranges;
     }
 

@@ -1,8 +1,6 @@
 //! Snapshots and answers to "why (not)?": beliefs as plain data.
 
-use alloc::{string::String, vec::Vec};
-
-use litemap::LiteMap;
+use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use crate::{
     cluster::{
@@ -13,7 +11,6 @@ use crate::{
     explain::{Reason, Why},
     id::NodeId,
     node::{ElectionView, Health, MasterLink, MoveView, PeerView, ReplView, Snapshot},
-    order,
     server::{
         jobs::Job,
         repl::{Phase, Repl},
@@ -75,7 +72,7 @@ fn move_view(job: &Job, now: Now) -> MoveView {
     }
 }
 
-fn open_slots(cluster: &ClusterState, marks: &LiteMap<Slot, PeerIdx>) -> Vec<(Slot, NodeId)> {
+fn open_slots(cluster: &ClusterState, marks: &BTreeMap<Slot, PeerIdx>) -> Vec<(Slot, NodeId)> {
     marks.iter().filter_map(|(slot, at)| Some((*slot, cluster.peers.id_of(*at)?))).collect()
 }
 
@@ -159,7 +156,7 @@ pub(super) fn keys_in(state: &ServerState, slot: Slot) -> Vec<(String, Option<St
         Value::Hash(_) | Value::List(_) | Value::Set(_) | Value::ZSet(_) => None,
     };
     let mut keys = state.store.keys_in_slot(slot, usize::MAX);
-    order::sort(&mut keys);
+    keys.sort_unstable();
     keys.iter().map(|key| (text(key), value(key))).collect()
 }
 

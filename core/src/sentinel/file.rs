@@ -5,13 +5,11 @@
 //! Comments and lines of others stay.
 
 use alloc::{
-    collections::VecDeque,
+    collections::{BTreeMap, VecDeque},
     format,
     string::{String, ToString as _},
     vec::Vec,
 };
-
-use litemap::LiteMap;
 
 use super::{
     site::Site,
@@ -36,7 +34,7 @@ impl File {
 
     /// The text with what holds now.
     pub fn rewrite(&mut self, wanted: Vec<String>) -> String {
-        let mut places: LiteMap<String, VecDeque<usize>> = LiteMap::new();
+        let mut places: BTreeMap<String, VecDeque<usize>> = BTreeMap::new();
         for (at, line) in self.0.iter().enumerate() {
             if let Some(key) = key(line) {
                 places.entry(key).or_default().push_back(at);

@@ -1,9 +1,7 @@
 //! Names of servers: what the driver found when it looked them up.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{collections::BTreeMap, string::String, vec::Vec};
 use core::net::IpAddr;
-
-use litemap::LiteMap;
 
 use super::{
     site::Site,
@@ -18,7 +16,7 @@ const LONGEST: usize = 253;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Names {
     /// In lower case.
-    known: LiteMap<String, Known>,
+    known: BTreeMap<String, Known>,
     /// Clients whose request waits for a name.
     pub waiting: Vec<ClientId>,
 }

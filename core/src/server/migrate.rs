@@ -4,12 +4,10 @@
 //! to them meanwhile.
 
 use alloc::{
-    collections::VecDeque,
+    collections::{BTreeMap, VecDeque},
     string::{String, ToString as _},
     vec::Vec,
 };
-
-use litemap::LiteMap;
 
 use crate::{
     digest::Fnv,
@@ -22,7 +20,7 @@ use crate::{
 /// Links to the data ports of other servers, by number.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Migrations {
-    pub links: LiteMap<LinkId, Link>,
+    pub links: BTreeMap<LinkId, Link>,
     dialled: u64,
 }
 

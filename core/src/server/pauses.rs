@@ -7,9 +7,12 @@
 //!
 //! Spec: Redis 7.0, `CLIENT PAUSE`; Redis Cluster specification, manual failover.
 
-use alloc::{collections::VecDeque, vec::Vec};
+use alloc::{
+    collections::{BTreeSet, VecDeque},
+    vec::Vec,
+};
 
-use crate::{digest::Fnv, few::Set, id::ClientId, server::store::Key, time::Instant};
+use crate::{digest::Fnv, id::ClientId, server::store::Key, time::Instant};
 
 /// What a pause holds back; the later one is the stricter one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -44,7 +47,7 @@ struct Pause {
 pub(crate) struct Pauses {
     /// By [`Purpose`].
     pauses: [Option<Pause>; 4],
-    moving: Set<Key>,
+    moving: BTreeSet<Key>,
     /// In the order in which they came: they are offered again in that order.
     waiting: VecDeque<ClientId>,
     /// Something ended, so waiting clients may try again.

@@ -8,10 +8,8 @@
 //!
 //! Spec: Redis 7.0 documentation, "Scripting with Lua" and "Redis Lua API reference".
 
-use alloc::{boxed::Box, string::String, sync::Arc, vec::Vec};
+use alloc::{boxed::Box, collections::BTreeMap, string::String, sync::Arc, vec::Vec};
 use core::fmt;
-
-use litemap::LiteMap;
 
 use crate::{
     id::ClientId,
@@ -186,7 +184,7 @@ pub(crate) struct Known {
 #[expect(clippy::struct_excessive_bools, reason = "each is a question of its own")]
 pub(crate) struct Scripts {
     /// By name. They stay until SCRIPT FLUSH, as in Redis 7.0.
-    pub known: LiteMap<Sha, Known>,
+    pub known: BTreeMap<Sha, Known>,
     /// Bytes of the texts.
     pub bytes: u64,
     /// The client sent ASKING before the running command: calls of a script may rely on it.

@@ -13,9 +13,7 @@
 //! ours, and so is a loss by a restart with `appendfsync always`. Slots that move at once
 //! lose nothing unless a process ends or a replica takes over.
 
-use alloc::{format, string::String, vec::Vec};
-
-use litemap::LiteMap;
+use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
 use super::{HostIdx, Promise, What, deeds::Deeds, turn::Turn};
 use crate::{
@@ -33,26 +31,26 @@ pub(super) struct Checks {
     /// The promises that they broke.
     pub broken: Vec<Promise>,
     /// Who got the vote of a voter in an epoch.
-    grants: LiteMap<(HostIdx, u64), HostIdx>,
+    grants: BTreeMap<(HostIdx, u64), HostIdx>,
     /// Who won an epoch by votes.
-    winners: LiteMap<u64, HostIdx>,
+    winners: BTreeMap<u64, HostIdx>,
     /// The epochs (current, last vote) on each disk.
-    persisted: LiteMap<HostIdx, (u64, u64)>,
+    persisted: BTreeMap<HostIdx, (u64, u64)>,
     /// The node's name there: a reset node has a new one, and starts again.
-    bearers: LiteMap<HostIdx, String>,
+    bearers: BTreeMap<HostIdx, String>,
     /// The epochs that were synced to disk, so no crash can undo them.
-    synced: LiteMap<HostIdx, (u64, u64)>,
+    synced: BTreeMap<HostIdx, (u64, u64)>,
     /// The machine that now runs an operator's command that breaks the rules on purpose.
     excused: Option<HostIdx>,
     /// Replicas that have processed all their master's data, for a manual failover: when, and who
     /// the master was.
-    caught_up: LiteMap<HostIdx, (Instant, Witness)>,
+    caught_up: BTreeMap<HostIdx, (Instant, Witness)>,
     /// Masters promoted that way: no write acknowledged before may be missing.
-    rises: LiteMap<HostIdx, Rise>,
+    rises: BTreeMap<HostIdx, Rise>,
     /// Names of the decisions seen, with how often.
-    pub seen: LiteMap<&'static str, u32>,
+    pub seen: BTreeMap<&'static str, u32>,
     /// How often a machine has become a replica, which throws away what it alone had.
-    demotions: LiteMap<HostIdx, u32>,
+    demotions: BTreeMap<HostIdx, u32>,
     /// A process has ended, or a replica has taken over.
     pub was_upset: bool,
     /// What persons have done to keys and slots.

@@ -6,9 +6,7 @@
 //! explains the loss of what was acknowledged before it, in these slots, and of nothing else: a fault that
 //! loses other writes, or later ones, is seen as before.
 
-use litemap::LiteMap;
-
-use alloc::vec::Vec;
+use alloc::{collections::BTreeMap, vec::Vec};
 
 use crate::{
     server::command::{self, Changes},
@@ -19,7 +17,7 @@ use crate::{
 /// When a person last did something to slots.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Deeds {
-    slots: LiteMap<Slot, Instant>,
+    slots: BTreeMap<Slot, Instant>,
     /// To all of them.
     all: Option<Instant>,
     /// Slots that a person has told to move at once. By itself that explains no loss.

@@ -6,9 +6,7 @@
 
 use core::net::{IpAddr, Ipv4Addr};
 
-use alloc::{string::String, vec::Vec};
-
-use litemap::LiteMap;
+use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::{
     Flight, FlightKind, HostIdx, NodePlan, Runs, What,
@@ -90,8 +88,8 @@ pub(super) struct Host {
     pub inbox: Vec<Held>,
     /// How far the wall clock is off.
     pub clock_offset_ms: i64,
-    links: LiteMap<LinkId, ConnId>,
-    pub clients: LiteMap<ClientId, Client>,
+    links: BTreeMap<LinkId, ConnId>,
+    pub clients: BTreeMap<ClientId, Client>,
     /// The operator's client, if there is one.
     pub person: Option<ClientId>,
     /// What was typed, while the node postpones it.
@@ -118,8 +116,8 @@ impl Host {
             disk: Disk::default(),
             inbox: Vec::new(),
             clock_offset_ms: 0,
-            links: LiteMap::new(),
-            clients: LiteMap::new(),
+            links: BTreeMap::new(),
+            clients: BTreeMap::new(),
             person: None,
             typed: Vec::new(),
             queue: Queue::default(),
@@ -188,7 +186,7 @@ impl Turn<'_> {
         for (link, conn) in links {
             self.close(conn, u8::from(link.is_accepted()), DownReason::Reset);
         }
-        for conn in clients.into_iter().filter_map(|(_, client)| client.conn) {
+        for conn in clients.into_values().filter_map(|client| client.conn) {
             self.close(conn, 1, DownReason::Reset);
         }
         for item in held {

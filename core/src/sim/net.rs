@@ -6,9 +6,7 @@
 //! way is free again both ends see a reset. An end that closes notifies the other one as soon as it
 //! can. Sending to a closed end returns a reset.
 
-use alloc::vec::Vec;
-
-use litemap::LiteMap;
+use alloc::{collections::BTreeMap, vec::Vec};
 
 use super::{
     Flight, FlightKind, HostIdx, NetPlan, What,
@@ -22,7 +20,6 @@ use crate::{
     endpoint::Addr,
     id::{ClientId, LinkId},
     io::DownReason,
-    order,
     rng::{Rng, Seed},
     time::Instant,
 };
@@ -35,9 +32,9 @@ pub(super) struct Net {
     pub walls: Vec<Vec<HostIdx>>,
     /// Applications that stand on the side of a machine, whatever wall comes.
     pub beside: Vec<(u16, HostIdx)>,
-    latencies: LiteMap<(HostIdx, HostIdx), u32>,
+    latencies: BTreeMap<(HostIdx, HostIdx), u32>,
     /// Packets lost of a thousand.
-    losses: LiteMap<(HostIdx, HostIdx), u16>,
+    losses: BTreeMap<(HostIdx, HostIdx), u16>,
     plan: NetPlan,
     rng: Rng,
     next_parcel: u64,
@@ -55,8 +52,8 @@ impl Net {
             cuts: Vec::new(),
             walls: Vec::new(),
             beside: Vec::new(),
-            latencies: LiteMap::new(),
-            losses: LiteMap::new(),
+            latencies: BTreeMap::new(),
+            losses: BTreeMap::new(),
             plan,
             rng,
             next_parcel: 0,
@@ -158,7 +155,7 @@ impl Net {
             .filter(|(flight, _)| flight.arrives_at >= now)
             .map(|(flight, _)| flight.clone())
             .collect();
-        order::sort_by_key(&mut flights, |flight| (flight.arrives_at, flight.id));
+        flights.sort_by_key(|flight| (flight.arrives_at, flight.id));
         flights
     }
 

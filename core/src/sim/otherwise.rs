@@ -13,7 +13,6 @@ use crate::{
         Reason, ServingVerdict, VoteRefusal, VoteVerdict,
     },
     node::Snapshot,
-    order,
     time::Instant,
 };
 
@@ -266,7 +265,7 @@ fn changes(world: &World, host: HostIdx, decided: &Reason, at: Instant) -> Vec<C
             }
             // A node with old data has missed news: first restore the lines, then try the actions.
             Some(VoteRefusal::StaleClaim { .. } | VoteRefusal::EpochBehind) => {
-                order::sort_by_key(&mut without, |change| {
+                without.sort_by_key(|change| {
                     !matches!(change, Change::Without(TimedAction { action: Action::Cut(..), .. }))
                 });
             }

@@ -18,7 +18,6 @@ use crate::{
         },
     },
     id::NodeId,
-    order,
     slot::Slot,
 };
 
@@ -41,7 +40,7 @@ pub fn pasted(text: &str) -> Result<Vec<NodePlan>, ImageError> {
 /// The machines for the nodes that [`copied::find`] has found.
 #[must_use]
 pub fn machines(mut lines: Vec<NodeLine>) -> Vec<NodePlan> {
-    order::sort_by_key(&mut lines, |line| {
+    lines.sort_by_key(|line| {
         // Where most of its slots are: a few that came later do not make it the first.
         let most = line.slots.iter().max_by_key(|(first, last)| last.get() - first.get());
         let first = most.map_or(u16::MAX, |(first, _)| first.get());

@@ -11,7 +11,6 @@ use crate::{
     epoch::Epoch,
     id::NodeId,
     node::{Health, MasterLink, Snapshot},
-    order,
     slot::{SLOTS, Slot},
 };
 
@@ -30,8 +29,8 @@ impl View {
             slots.extend(peer.slots.iter().map(|(first, last)| (*first, *last, peer.id)));
             peers.push((peer.id, peer.master, peer.config_epoch));
         }
-        order::sort(&mut slots);
-        order::sort(&mut peers);
+        slots.sort_unstable();
+        peers.sort_unstable();
         Self { slots, peers }
     }
 

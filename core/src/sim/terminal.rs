@@ -3,9 +3,7 @@
 //! The operator sits beside the machines: walls and cuts have no effect, a dead process refuses and
 //! a stopped one keeps the program waiting. There is one terminal: a new program ends the old one.
 
-use alloc::{string::String, vec::Vec};
-
-use litemap::LiteMap;
+use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::{HostIdx, What, conn::Place, digest::Digest, host::IP, queue::Event, turn::Turn};
 use crate::{
@@ -54,7 +52,7 @@ enum Waits {
 pub(super) struct Program {
     manager: Manager,
     waits: Waits,
-    clients: LiteMap<HostIdx, ClientId>,
+    clients: BTreeMap<HostIdx, ClientId>,
     unread: Vec<u8>,
     /// Commands after `&&`: they run if this one ends well.
     next: Vec<Vec<String>>,
@@ -99,7 +97,7 @@ impl Turn<'_> {
                 self.s.program = Some(Program {
                     manager,
                     waits: Waits::Answer(Answer::Done),
-                    clients: LiteMap::new(),
+                    clients: BTreeMap::new(),
                     unread: Vec::new(),
                     next: lines,
                     turn: self.s.programs,

@@ -4,9 +4,7 @@
 //! who leads has the votes of a majority of all sentinels, unless a person asked for the failover; the epochs
 //! in a file never fall. That one master is left in the end is looked at in `watched`.
 
-use alloc::format;
-
-use litemap::LiteMap;
+use alloc::{collections::BTreeMap, format};
 
 use super::{HostIdx, Promise, turn::Turn};
 use crate::{
@@ -19,11 +17,11 @@ use crate::{
 #[derive(Clone, Debug, Default)]
 pub(super) struct Watching {
     /// Whom a sentinel said that it voted for in an epoch.
-    votes: LiteMap<(HostIdx, u64), NodeId>,
+    votes: BTreeMap<(HostIdx, u64), NodeId>,
     /// Who led a failover in an epoch.
-    leaders: LiteMap<u64, HostIdx>,
+    leaders: BTreeMap<u64, HostIdx>,
     /// The epochs in a sentinel's file: the current one, the master's, that of the last vote.
-    files: LiteMap<HostIdx, [u64; 3]>,
+    files: BTreeMap<HostIdx, [u64; 3]>,
 }
 
 /// The epochs of a sentinel's file, as [`Watching`] keeps them. A fresh file has none.

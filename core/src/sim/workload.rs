@@ -6,9 +6,7 @@
 //! redirection or an error, and closes a connection whose answer does not come in time. What it
 //! was promised stands in its ledger.
 
-use alloc::{format, string::String, vec::Vec};
-
-use litemap::LiteMap;
+use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
 use super::{
     AppPlan, ClientEvent, Habits, HostIdx, Ledger, What,
@@ -98,7 +96,7 @@ pub(super) struct App {
     map: SlotMap,
     /// The map may be old: fetch it before the next write.
     stale: bool,
-    conns: LiteMap<HostIdx, Connection>,
+    conns: BTreeMap<HostIdx, Connection>,
     waiting: Option<Waiting>,
     next_request: u64,
     next_write: u64,
@@ -106,7 +104,7 @@ pub(super) struct App {
     wrote_at: Instant,
     /// Whom to ask for the map.
     seed_host: u16,
-    promises: LiteMap<u32, Promise>,
+    promises: BTreeMap<u32, Promise>,
     /// Keys whose last write ended in an error, and whose part of the cluster has not answered
     /// since: while there are some, the outage goes on.
     out: Vec<u32>,
@@ -126,13 +124,13 @@ impl App {
             rng,
             map: SlotMap::new(),
             stale: true,
-            conns: LiteMap::new(),
+            conns: BTreeMap::new(),
             waiting: None,
             next_request: 0,
             next_write: 0,
             wrote_at: Instant::ZERO,
             seed_host: 0,
-            promises: LiteMap::new(),
+            promises: BTreeMap::new(),
             out: Vec::new(),
             next_read: 0,
             ledger: Ledger { only, ..Ledger::new() },
@@ -263,8 +261,7 @@ impl Turn<'_> {
     fn app_read(&mut self, app: u16) {
         let this = self.app(app);
         let from = this.next_read;
-        let (Ok(at) | Err(at)) = this.promises.find_index(&from);
-        let next = this.promises.get_indexed(at).or_else(|| this.promises.first());
+        let next = this.promises.range(from..).next().or_else(|| this.promises.first_key_value());
         let Some((&key, _)) = next else { return };
         // One that shares its keys reads the other's in between.
         let peeks = this.habits.shares.is_some() && this.ledger.acked.is_multiple_of(2);

@@ -28,7 +28,6 @@ use crate::{
     id::NodeId,
     io::{Level, Outbox},
     node::Snapshot,
-    order,
     rng::{Rng, Seed},
     time::Instant,
 };
@@ -176,7 +175,7 @@ impl World {
     pub fn expect(&mut self, actions: &[TimedAction]) {
         self.forget_ahead();
         self.journal.extend(actions.iter().filter(|entry| entry.at >= self.s.now).cloned());
-        order::sort_by_key(&mut self.journal[self.s.applied..], |entry| entry.at);
+        self.journal[self.s.applied..].sort_by_key(|entry| entry.at);
     }
 
     /// Replaces the future by the entries of a whole journal that are not carried out yet.

@@ -5,7 +5,6 @@
 pub mod digest;
 pub mod endpoint;
 pub mod epoch;
-pub(crate) mod few;
 pub mod id;
 pub mod order;
 pub mod rng;

@@ -1,9 +1,6 @@
-//! How is a short list put in order?
+//! A stable sort that also takes keys with a partial order.
 //!
-//! The standard library brings a fast sort of its own for each type that is sorted, some four kilobytes each
-//! time, and the page is held to its size. So one merge for all types finds out where everything belongs, and
-//! only the moving is made anew for each. Long lists (SORT, the keys of a sorted set) stay with the standard
-//! library: there speed counts.
+//! It is public API of earlier releases. This workspace uses `slice::sort` instead.
 
 use alloc::vec::Vec;
 

@@ -29,7 +29,6 @@ use crate::{
         nodes_conf::syntax::{NodeLine, answer},
     },
     endpoint::Addr,
-    order,
     slot::SLOTS,
 };
 
@@ -343,7 +342,7 @@ pub(super) fn know_each_other(talk: &mut Talk<'_>, nodes: &[Addr], roles: bool) 
         if view.iter().any(|line| line.is(NodeFlags::HANDSHAKE) || !line.connected) {
             return Ok(false);
         }
-        order::sort_by_key(&mut view, |line| line.id);
+        view.sort_by_key(|line| line.id);
         let facts = |line: NodeLine| (line.id, line.master.filter(|_| roles), line.slots);
         let view: Vec<_> = view.into_iter().map(facts).collect();
         if view.len() < nodes.len() {

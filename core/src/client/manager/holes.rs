@@ -17,7 +17,7 @@ use super::{
     talk::{Go, Talk},
     versions,
 };
-use crate::{endpoint::Addr, order};
+use crate::endpoint::Addr;
 
 /// Slots without an owner, sorted by where their keys are.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -73,7 +73,7 @@ pub(super) fn fill(
                 holders.push((keys, member.at()));
             }
         }
-        order::sort_by_key(&mut holders, |(keys, _)| core::cmp::Reverse(*keys));
+        holders.sort_by_key(|(keys, _)| core::cmp::Reverse(*keys));
         found.push((*slot, holders));
     }
     let mut holes = holes.clone();

@@ -12,7 +12,7 @@ use super::{
     survey::{Member, Survey},
     talk::{Go, Talk},
 };
-use crate::{order, slot::SLOTS};
+use crate::slot::SLOTS;
 
 /// A master and how many slots it has too many.
 struct Share<'s> {
@@ -100,7 +100,7 @@ fn moves(survey: &Survey, options: &Options, shares: &mut [Share<'_>]) -> Vec<Ta
             break;
         }
     }
-    order::sort_by_key(shares, |share| share.balance);
+    shares.sort_by_key(|share| share.balance);
     let mut tasks = Vec::new();
     let (mut to, mut from) = (0, shares.len().saturating_sub(1));
     while to < from {

@@ -11,7 +11,7 @@ use super::{
     survey::{Member, Survey},
     talk::{Go, Stop, Talk},
 };
-use crate::{order, slot::SLOTS};
+use crate::slot::SLOTS;
 
 /// `--cluster reshard`
 pub(super) fn command(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
@@ -137,7 +137,7 @@ fn add<'s>(talk: &mut Talk<'_>, to: &mut Vec<&'s Member>, source: &'s Member, ta
 /// Who gives which slots: each in proportion to what it has, the largest first.
 pub(super) fn table<'s>(sources: &[&'s Member], count: usize) -> Vec<(u16, &'s Member)> {
     let mut sources = sources.to_vec();
-    order::sort_by_key(&mut sources, |member| core::cmp::Reverse(member.slot_count()));
+    sources.sort_by_key(|member| core::cmp::Reverse(member.slot_count()));
     let total: usize = sources.iter().map(|member| member.slot_count()).sum();
     let mut moves = Vec::new();
     for (n, source) in sources.iter().enumerate() {

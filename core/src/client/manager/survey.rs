@@ -22,7 +22,6 @@ use crate::{
     },
     endpoint::Addr,
     id::NodeId,
-    order,
     slot::{SLOTS, Slot, SlotSet},
 };
 
@@ -58,7 +57,7 @@ impl Member {
     /// Reads what a node says; `at` is where it was asked.
     fn read(text: &str, at: Addr) -> Option<Self> {
         let mut lines: Vec<NodeLine> = answer(text).collect();
-        order::sort_by_key(&mut lines, |line| line.id);
+        lines.sort_by_key(|line| line.id);
         let me = lines.iter().find(|line| line.is_myself())?;
         let open = |marks: &[(Slot, NodeId)]| {
             marks.iter().map(|(slot, id)| (slot.get(), id.to_string())).collect()
@@ -239,7 +238,7 @@ impl Survey {
     pub(super) fn open_slots(&self) -> Vec<u16> {
         let open = self.members.iter().flat_map(|m| m.migrating.iter().chain(&m.importing));
         let mut slots: Vec<u16> = open.map(|(slot, _)| *slot).collect();
-        order::sort(&mut slots);
+        slots.sort_unstable();
         slots.dedup();
         slots
     }

@@ -2,9 +2,7 @@
 //!
 //! `syntax` has the grammar; this file gives the fields their meaning.
 
-use alloc::{string::String, vec::Vec};
-
-use litemap::LiteMap;
+use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use crate::{
     cluster::{
@@ -21,7 +19,7 @@ pub(crate) fn line(cluster: &ClusterState, at: PeerIdx, now: Now) -> Option<Node
     let peer = cluster.peers.get(at)?;
     let mine = at == PeerIdx::ME;
     let ms = |instant: Option<Instant>| instant.map_or(0, |instant| now.wall_at(instant).0);
-    let open = |slots: &LiteMap<Slot, PeerIdx>| -> Vec<_> {
+    let open = |slots: &BTreeMap<Slot, PeerIdx>| -> Vec<_> {
         let marks = slots.iter().filter(|_| mine);
         marks.filter_map(|(slot, at)| Some((*slot, cluster.peers.id_of(*at)?))).collect()
     };

@@ -30,7 +30,6 @@ use crate::{
     endpoint::Endpoint,
     epoch::Epoch,
     id::NodeId,
-    order,
     slot::{Slot, SlotSet},
 };
 
@@ -96,7 +95,7 @@ impl NodeLine {
         let moving = self.migrating.iter().map(|(slot, id)| (slot, '>', id));
         let coming = self.importing.iter().map(|(slot, id)| (slot, '<', id));
         let mut open: Vec<_> = moving.chain(coming).collect();
-        order::sort(&mut open);
+        open.sort_unstable();
         for (slot, direction, id) in open {
             write!(to, " [{slot}-{direction}-{id}]")?;
         }

@@ -4,10 +4,8 @@
 //! was dialled). The two are independent; which peer an inbound link belongs to is known only
 //! once a message on it named its sender.
 
-use alloc::vec::Vec;
+use alloc::{collections::BTreeMap, vec::Vec};
 use core::net::IpAddr;
-
-use litemap::LiteMap;
 
 use super::PeerIdx;
 use crate::{id::LinkId, time::Instant};
@@ -32,8 +30,8 @@ const UNBOUND_MAX: usize = 256;
 /// All links of one node.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Links {
-    outbound: LiteMap<LinkId, PeerIdx>,
-    inbound: LiteMap<LinkId, Inbound>,
+    outbound: BTreeMap<LinkId, PeerIdx>,
+    inbound: BTreeMap<LinkId, Inbound>,
     next: u64,
 }
 

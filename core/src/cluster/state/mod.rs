@@ -16,9 +16,7 @@ pub(crate) use ownership::{Offer, Ownership};
 pub(crate) use peer::{Condition, Handshake, Outbound, Peer, Report, Role};
 pub(crate) use peers::{PeerIdx, PeerTable};
 
-use alloc::{sync::Arc, vec::Vec};
-
-use litemap::LiteMap;
+use alloc::{collections::BTreeMap, sync::Arc, vec::Vec};
 
 use crate::{
     cluster::bus::Kind,
@@ -57,7 +55,7 @@ pub(crate) struct ClusterState {
     /// Connections of the bus.
     pub links: Links,
     /// Nodes that were forgotten, and until when gossip may not bring them back.
-    pub banned: LiteMap<NodeId, Instant>,
+    pub banned: BTreeMap<NodeId, Instant>,
     /// Messages of this kind are ignored (`DEBUG DROP-CLUSTER-PACKET-FILTER`).
     pub deaf_to: Option<Kind>,
     /// Messages sent and received by kind, for CLUSTER INFO.
@@ -151,7 +149,7 @@ impl ClusterState {
             manual: None,
             migration_wait: None,
             links: Links::default(),
-            banned: LiteMap::new(),
+            banned: BTreeMap::new(),
             deaf_to: None,
             traffic: Traffic::default(),
             ticks: 0,

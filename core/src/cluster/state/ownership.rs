@@ -1,8 +1,6 @@
 //! Who owns which slot, and which slots are on the move.
 
-use alloc::{sync::Arc, vec::Vec};
-
-use litemap::LiteMap;
+use alloc::{collections::BTreeMap, sync::Arc, vec::Vec};
 
 use super::PeerIdx;
 use crate::{
@@ -22,9 +20,9 @@ pub(crate) struct Ownership {
     /// else claims them, even with a lower epoch.
     pub not_claimed: Arc<SlotSet>,
     /// Open slots that leave this node: to whom.
-    pub migrating: LiteMap<Slot, PeerIdx>,
+    pub migrating: BTreeMap<Slot, PeerIdx>,
     /// Open slots that come to this node: from whom.
-    pub importing: LiteMap<Slot, PeerIdx>,
+    pub importing: BTreeMap<Slot, PeerIdx>,
     /// Slots of this node that another master may take at any moment.
     pub offers: Vec<Offer>,
 }
@@ -45,8 +43,8 @@ impl Default for Ownership {
         Self {
             table: Arc::new([NOBODY; SLOTS as usize]),
             not_claimed: Arc::new(SlotSet::new()),
-            migrating: LiteMap::new(),
-            importing: LiteMap::new(),
+            migrating: BTreeMap::new(),
+            importing: BTreeMap::new(),
             offers: Vec::new(),
         }
     }

@@ -10,13 +10,10 @@ use core::cmp::Reverse;
 
 use alloc::{string::String, vec::Vec};
 
-use crate::{
-    order,
-    sentinel::{
-        Ctx,
-        events::Numbers,
-        state::{Instance, Who},
-    },
+use crate::sentinel::{
+    Ctx,
+    events::Numbers,
+    state::{Instance, Who},
 };
 
 /// So many times `down-after-milliseconds` a replica's link may have been down.
@@ -53,7 +50,7 @@ pub(super) fn best(ctx: &Ctx<'_>, master: usize) -> Option<Choice> {
     };
     let mut good: Vec<(usize, &Instance)> =
         one.replicas.iter().enumerate().filter(|(_, replica)| may(replica)).collect();
-    order::sort_by_key(&mut good, |(_, replica)| rank(replica));
+    good.sort_by_key(|(_, replica)| rank(replica));
     let priority = |at: usize| u64::try_from(good.get(at)?.1.report.priority).ok();
     let own = priority(0).unwrap_or(0);
     good.first()

@@ -48,9 +48,9 @@ pub(super) fn ran(
 
 /// A command of the master's stream was applied.
 pub(crate) fn applied(state: &mut ServerState, command: &'static Command, failed: bool) {
-        let counts = state.record.commands.entry((command.container, command.name)).or_default();
-        counts.calls += 1;
-        counts.failed += u64::from(failed);
+    let counts = state.record.commands.entry((command.container, command.name)).or_default();
+    counts.calls += 1;
+    counts.failed += u64::from(failed);
 }
 
 /// A command that had to wait has its answer at last.

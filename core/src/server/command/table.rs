@@ -243,7 +243,6 @@ pub(crate) enum Events {
     OneOrDel(&'static str),
 }
 
-
 /// One command or subcommand.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Command {

@@ -30,13 +30,14 @@ pub(crate) use wait::{Waiter, Waiters};
 
 use core::fmt;
 
-use alloc::{string::String, vec::Vec};
-
-use litemap::LiteMap;
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    string::String,
+    vec::Vec,
+};
 
 use crate::{
     config::Config,
-    few::Set,
     id::{ClientId, LinkId, NodeId},
     rng::Rng,
     server::store::Key,
@@ -57,7 +58,7 @@ pub(crate) struct Repl {
     /// Attached replicas.
     pub replicas: Replicas,
     /// What clients announced by REPLCONF.
-    pub introductions: LiteMap<ClientId, Introduction>,
+    pub introductions: BTreeMap<ClientId, Introduction>,
     /// This node is a replica, even if it does not know yet where its master is.
     pub is_replica: bool,
     /// The link to its master.
@@ -70,7 +71,7 @@ pub(crate) struct Repl {
     /// The database selected in the stream of this node's master.
     pub database: u32,
     /// Keys that expire and that clients have made on this replica, each with its database.
-    pub own_keys: Set<(u32, Key)>,
+    pub own_keys: BTreeSet<(u32, Key)>,
     /// Commands of a MULTI in the master's stream that has not ended: applied at its EXEC.
     pub queued: Option<Vec<Vec<Vec<u8>>>>,
     /// What a command or a transaction that is running has put into the stream so far.
@@ -78,7 +79,7 @@ pub(crate) struct Repl {
     /// Clients blocked by WAIT.
     pub waiters: Waiters,
     /// Offset behind the last write of each client, for WAIT.
-    pub written: LiteMap<ClientId, u64>,
+    pub written: BTreeMap<ClientId, u64>,
     /// This master hands its role over (FAILOVER).
     pub failover: Option<Failover>,
     /// No PING and no GETACK now: a manual failover waits for equal offsets.

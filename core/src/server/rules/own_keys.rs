@@ -19,8 +19,7 @@ use crate::{
 
 /// A client has written keys of the selected database: those that expire are remembered.
 pub(crate) fn wrote<'k>(ctx: &mut Ctx<'_>, keys: impl Iterator<Item = &'k [u8]>) {
-    if !ctx.state.repl.has_master() || ctx.state.config.replica_read_only
-    {
+    if !ctx.state.repl.has_master() || ctx.state.config.replica_read_only {
         return;
     }
     let store = &ctx.state.store;

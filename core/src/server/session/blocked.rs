@@ -2,9 +2,7 @@
 //!
 //! For each key, the first client is served first. Empty and free of cost while none waits.
 
-use alloc::{sync::Arc, vec::Vec};
-
-use litemap::LiteMap;
+use alloc::{collections::BTreeMap, sync::Arc, vec::Vec};
 
 use crate::{digest::Fnv, id::ClientId, time::Instant};
 
@@ -26,8 +24,8 @@ pub(crate) struct Wait {
 /// All clients that wait for keys.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Blocked {
-    clients: LiteMap<ClientId, Wait>,
-    queues: LiteMap<Arc<[u8]>, Vec<ClientId>>,
+    clients: BTreeMap<ClientId, Wait>,
+    queues: BTreeMap<Arc<[u8]>, Vec<ClientId>>,
     /// Keys that somebody waits for and that have been written, in that order, with the database.
     ready: Vec<(u32, Arc<[u8]>)>,
 }

@@ -15,9 +15,9 @@ pub(crate) use record::{Record, Slow};
 pub(crate) use tracking::{Mode, Tracked, Tracking};
 pub(crate) use transaction::{Transaction, Watch, Watched, Watchers};
 
-use alloc::{boxed::Box, string::String, vec::Vec};
+use alloc::{boxed::Box, collections::BTreeMap, string::String, vec::Vec};
 
-use crate::{endpoint::Addr, few::Map, id::ClientId, server::resp::Protocol, time::Instant};
+use crate::{endpoint::Addr, id::ClientId, server::resp::Protocol, time::Instant};
 
 /// One client's state between commands.
 #[derive(Clone, Debug)]
@@ -110,4 +110,4 @@ impl Session {
 }
 
 /// All clients, by number.
-pub(crate) type Sessions = Map<ClientId, Session>;
+pub(crate) type Sessions = BTreeMap<ClientId, Session>;

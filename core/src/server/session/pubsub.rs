@@ -3,12 +3,13 @@
 //! Names are in byte order, so nothing that is listed depends on hash values. Channels of a shard
 //! are kept by slot: when a slot leaves, its listeners are found without looking at the others.
 
-use alloc::{sync::Arc, vec::Vec};
-
-use litemap::LiteMap;
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+    vec::Vec,
+};
 
 use crate::{
-    few::{Map, Set, name_in},
     id::ClientId,
     slot::{Slot, key_slot},
 };
@@ -25,27 +26,27 @@ pub(crate) enum Kind {
 }
 
 type Name = Arc<[u8]>;
-type Listeners = Map<Name, Set<ClientId>>;
+type Listeners = BTreeMap<Name, BTreeSet<ClientId>>;
 
 /// All subscriptions of a node's clients.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct PubSub {
     channels: Listeners,
     patterns: Listeners,
-    shards: LiteMap<Slot, Listeners>,
-    clients: Map<ClientId, Own>,
+    shards: BTreeMap<Slot, Listeners>,
+    clients: BTreeMap<ClientId, Own>,
 }
 
 /// What one client listens to.
 #[derive(Clone, Debug, Default)]
 struct Own {
-    channels: Set<Name>,
-    patterns: Set<Name>,
-    shards: Set<Name>,
+    channels: BTreeSet<Name>,
+    patterns: BTreeSet<Name>,
+    shards: BTreeSet<Name>,
 }
 
 impl Own {
-    const fn names(&mut self, kind: Kind) -> &mut Set<Name> {
+    const fn names(&mut self, kind: Kind) -> &mut BTreeSet<Name> {
         match kind {
             Kind::Channel => &mut self.channels,
             Kind::Pattern => &mut self.patterns,
@@ -66,7 +67,9 @@ impl PubSub {
     /// A client listens; nothing changes if it does already.
     pub fn add(&mut self, client: ClientId, kind: Kind, name: &[u8]) {
         let listeners = self.listeners(kind, name);
-        let shared = name_in(listeners, name);
+        let shared = listeners
+            .get_key_value(name)
+            .map_or_else(|| Arc::from(name), |(known, _)| Arc::clone(known));
         listeners.entry(Arc::clone(&shared)).or_default().insert(client);
         self.clients.entry(client).or_default().names(kind).insert(shared);
     }
@@ -132,7 +135,7 @@ impl PubSub {
     }
 
     /// All patterns with their listeners.
-    pub fn patterns(&self) -> impl Iterator<Item = (&Arc<[u8]>, &Set<ClientId>)> {
+    pub fn patterns(&self) -> impl Iterator<Item = (&Arc<[u8]>, &BTreeSet<ClientId>)> {
         self.patterns.iter()
     }
 
@@ -148,7 +151,7 @@ impl PubSub {
 
     /// How many channels of shards have listeners.
     pub fn shard_count(&self) -> usize {
-        self.shards.values().map(Map::len).sum()
+        self.shards.values().map(BTreeMap::len).sum()
     }
 
     /// The channels that have listeners.
@@ -158,17 +161,17 @@ impl PubSub {
 
     /// The channels of shards that have listeners.
     pub fn shard_channels(&self) -> impl Iterator<Item = &Arc<[u8]>> {
-        self.shards.values().flat_map(Map::keys)
+        self.shards.values().flat_map(BTreeMap::keys)
     }
 
     /// How many listen to a channel by its name.
     pub fn channel_listeners(&self, name: &[u8]) -> usize {
-        self.channels.get(name).map_or(0, Set::len)
+        self.channels.get(name).map_or(0, BTreeSet::len)
     }
 
     /// How many listen to a channel of a shard.
     pub fn shard_listeners(&self, name: &[u8]) -> usize {
-        self.shards.get(&key_slot(name)).and_then(|names| names.get(name)).map_or(0, Set::len)
+        self.shards.get(&key_slot(name)).and_then(|names| names.get(name)).map_or(0, BTreeSet::len)
     }
 
     /// Who listens to which channel of a slot, in order.

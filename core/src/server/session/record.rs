@@ -3,13 +3,17 @@
 //! Nothing depends on it. The driver reports how long a command took, since a node reads no clock;
 //! without reports all times are 0.
 
-use alloc::{borrow::ToOwned as _, collections::VecDeque, string::String, vec::Vec};
+use alloc::{
+    borrow::ToOwned as _,
+    collections::{BTreeMap, BTreeSet, VecDeque},
+    string::String,
+    vec::Vec,
+};
 
 use foldhash::fast::FixedState;
 use indexmap::IndexMap;
-use litemap::LiteMap;
 
-use crate::{few::Set, id::ClientId, time::UnixMillis};
+use crate::{id::ClientId, time::UnixMillis};
 
 /// A command by the container with its bar (or nothing), and its own name.
 pub(crate) type Name = (&'static str, &'static str);
@@ -71,7 +75,7 @@ pub(crate) struct Record {
     /// Counts by command, in the order in which each was seen first.
     pub commands: IndexMap<Name, Counts, FixedState>,
     /// Errors by their first word.
-    pub errors: LiteMap<String, u64>,
+    pub errors: BTreeMap<String, u64>,
     /// Errors of all kinds.
     pub errors_total: u64,
     /// The place among `commands` of the one that ran last; the driver's report is about it.
@@ -81,9 +85,9 @@ pub(crate) struct Record {
     /// How many have been slow.
     pub slow_total: u64,
     /// Spikes by kind.
-    pub spikes: LiteMap<&'static str, Spikes>,
+    pub spikes: BTreeMap<&'static str, Spikes>,
     /// Clients in MONITOR.
-    pub monitors: Set<ClientId>,
+    pub monitors: BTreeSet<ClientId>,
 }
 
 impl Record {

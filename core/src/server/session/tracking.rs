@@ -1,11 +1,12 @@
 //! CLIENT TRACKING: which client caches which keys?
 
-use alloc::{sync::Arc, vec::Vec};
-
-use crate::{
-    few::{Map, Set},
-    id::ClientId,
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+    vec::Vec,
 };
+
+use crate::id::ClientId;
 
 /// Which keys a client tracks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -39,19 +40,19 @@ pub(crate) struct Tracked {
 }
 
 /// Keys in byte order.
-pub(crate) type Keys = Set<Arc<[u8]>>;
+pub(crate) type Keys = BTreeSet<Arc<[u8]>>;
 
 /// All clients that have asked, and what they have read.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Tracking {
     /// By client.
-    pub clients: Map<ClientId, Tracked>,
+    pub clients: BTreeMap<ClientId, Tracked>,
     /// Those of them with prefixes: every write looks at these.
-    pub broadcasting: Set<ClientId>,
+    pub broadcasting: BTreeSet<ClientId>,
     /// Who has read a key since it was changed last.
-    pub readers: Map<Arc<[u8]>, Set<ClientId>>,
+    pub readers: BTreeMap<Arc<[u8]>, BTreeSet<ClientId>>,
     /// Changed keys to send at the end of the turn, by client and prefix.
-    pub pending: Map<(ClientId, Vec<u8>), Keys>,
+    pub pending: BTreeMap<(ClientId, Vec<u8>), Keys>,
     /// Whose command is running.
     pub current: Option<ClientId>,
     /// Messages to that client about its own command: they follow the reply.
@@ -79,7 +80,7 @@ impl Tracking {
     pub fn read(&mut self, client: ClientId, key: &[u8]) {
         match self.readers.get_mut(key) {
             Some(readers) => drop(readers.insert(client)),
-            None => drop(self.readers.insert(Arc::from(key), Set::from([client]))),
+            None => drop(self.readers.insert(Arc::from(key), BTreeSet::from([client]))),
         }
     }
 }

@@ -1,11 +1,12 @@
 //! What a client queued since MULTI, and the keys that it watches.
 
-use alloc::{sync::Arc, vec::Vec};
-
-use crate::{
-    few::{Map, Set, name_in},
-    id::ClientId,
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+    vec::Vec,
 };
+
+use crate::id::ClientId;
 
 /// A transaction that has begun and not ended.
 #[derive(Clone, Debug, Default)]
@@ -57,7 +58,7 @@ pub(crate) enum Watched {
 /// Who watches which key. Empty, and free of cost, while nobody watches.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Watchers {
-    keys: Map<Arc<[u8]>, Set<ClientId>>,
+    keys: BTreeMap<Arc<[u8]>, BTreeSet<ClientId>>,
 }
 
 impl Watchers {
@@ -68,7 +69,10 @@ impl Watchers {
 
     /// A client watches a key; the name of the key, shared with other watchers.
     pub fn add(&mut self, key: &[u8], client: ClientId) -> Arc<[u8]> {
-        let shared = name_in(&self.keys, key);
+        let shared = self
+            .keys
+            .get_key_value(key)
+            .map_or_else(|| Arc::from(key), |(known, _)| Arc::clone(known));
         self.keys.entry(Arc::clone(&shared)).or_default().insert(client);
         shared
     }

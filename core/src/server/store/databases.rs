@@ -9,13 +9,11 @@
 //! Spec: SELECT, MOVE and SWAPDB of Redis; each client has a database of its own, and so has the
 //! stream to replicas and files.
 
-use alloc::vec::Vec;
+use alloc::{collections::BTreeMap, vec::Vec};
 use core::{
     mem,
     ops::{Deref, DerefMut},
 };
-
-use litemap::LiteMap;
 
 use super::{Digest, Keyspace, Sum};
 use crate::{config::Config, server::resp::parse_i64, time::UnixMillis};
@@ -32,7 +30,7 @@ pub(crate) struct Databases {
     number: u32,
     selected: Keyspace,
     /// The others, if they have keys.
-    resting: LiteMap<u32, Keyspace>,
+    resting: BTreeMap<u32, Keyspace>,
 }
 
 impl Deref for Databases {

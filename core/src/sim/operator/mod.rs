@@ -13,11 +13,10 @@ mod membership;
 mod moves;
 
 use alloc::{
+    collections::BTreeMap,
     string::{String, ToString},
     vec::Vec,
 };
-
-use litemap::LiteMap;
 
 use self::{fix::Fix, membership::Leave, moves::Move};
 use super::{HostIdx, digest::Digest, queue::Event, turn::Turn};
@@ -57,10 +56,10 @@ struct Refused;
 /// The operator and the open jobs.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Operator {
-    jobs: LiteMap<u32, Job>,
+    jobs: BTreeMap<u32, Job>,
     next: u32,
     /// When something was last done to a slot.
-    touched: LiteMap<Slot, Instant>,
+    touched: BTreeMap<Slot, Instant>,
 }
 
 impl Operator {

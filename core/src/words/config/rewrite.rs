@@ -9,13 +9,11 @@
 
 use alloc::{
     borrow::ToOwned as _,
-    collections::VecDeque,
+    collections::{BTreeMap, VecDeque},
     format,
     string::{String, ToString as _},
     vec::Vec,
 };
-
-use litemap::LiteMap;
 
 use super::{Config, Directive, Shape, all, find, words};
 
@@ -27,7 +25,7 @@ impl Config {
     #[must_use]
     pub fn rewrite(&self, old: &str) -> String {
         let mut lines: Vec<Option<String>> = Vec::new();
-        let mut places: LiteMap<&'static str, VecDeque<usize>> = LiteMap::new();
+        let mut places: BTreeMap<&'static str, VecDeque<usize>> = BTreeMap::new();
         for line in old.lines() {
             if let Some(row) = directive_of(line) {
                 places.entry(row.name).or_default().push_back(lines.len());

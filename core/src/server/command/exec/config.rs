@@ -1,9 +1,7 @@
 //! CONFIG: directives at run time.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{collections::BTreeMap, string::String, vec::Vec};
 use core::str;
-
-use litemap::LiteMap;
 
 use crate::{
     cluster::rules::announce,
@@ -19,7 +17,7 @@ use crate::{
 /// `CONFIG GET pattern...`
 pub(in crate::server::command) fn get(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     // A directive that fits two patterns is answered once.
-    let mut found: LiteMap<&'static str, String> = LiteMap::new();
+    let mut found: BTreeMap<&'static str, String> = BTreeMap::new();
     for pattern in call.args.iter().skip(2) {
         if let Ok(pattern) = str::from_utf8(pattern) {
             found.extend(ctx.state.config.get(&pattern.to_ascii_lowercase()));

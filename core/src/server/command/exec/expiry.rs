@@ -1,10 +1,10 @@
 //! How long keys live: EXPIRE and similar commands.
 
 use super::{exists, integer, millis, read, settle, strings::Unit, wall};
-use crate::server::store::Entry;
 use crate::server::{
     Ctx,
     command::{Call, Propagate, wording::Shown},
+    store::Entry,
 };
 
 /// `EXPIRE key seconds [NX|XX|GT|LT]`

@@ -355,7 +355,7 @@ fn stats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
     );
     let tracking = &ctx.state.tracking;
     text.put("tracking_total_keys", tracking.readers.len());
-    let items = tracking.readers.values().map(crate::few::Set::len);
+    let items = tracking.readers.values().map(alloc::collections::BTreeSet::len);
     text.put("tracking_total_items", items.sum::<usize>());
     let prefixes = tracking.clients.values().filter(|tracked| tracked.mode == Mode::Broadcast);
     text.put("tracking_total_prefixes", prefixes.map(|it| it.prefixes.len().max(1)).sum::<usize>());

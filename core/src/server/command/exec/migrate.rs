@@ -2,12 +2,14 @@
 
 use core::str;
 
-use alloc::{collections::VecDeque, vec::Vec};
+use alloc::{
+    collections::{BTreeSet, VecDeque},
+    vec::Vec,
+};
 
 use super::{exists, same};
 use crate::{
     endpoint::Target,
-    few::Set,
     server::{
         Ctx,
         command::{Call, Outcome},
@@ -40,7 +42,7 @@ pub(in crate::server::command) fn migrate(ctx: &mut Ctx<'_>, call: &mut Call<'_>
     };
     let timeout_ms = u64::try_from(timeout).ok().filter(|ms| *ms > 0).unwrap_or(TIMEOUT_MS);
     let named = options.keys.unwrap_or(&call.args[3..4]);
-    let mut seen = Set::new();
+    let mut seen = BTreeSet::new();
     let mut keys: Vec<Key> = Vec::new();
     for key in named {
         let name = Key::from(*key);

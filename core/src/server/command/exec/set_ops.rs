@@ -7,14 +7,11 @@ use super::{
     args::{counted_keys, number},
     same, settle, shared,
 };
-use crate::{
-    order,
-    server::{
-        Ctx,
-        command::{Call, Propagate},
-        resp::parse_i64,
-        store::{Kind as _, Set, Value},
-    },
+use crate::server::{
+    Ctx,
+    command::{Call, Propagate},
+    resp::parse_i64,
+    store::{Kind as _, Set, Value},
 };
 
 /// How sets are put together.
@@ -151,7 +148,7 @@ fn joined(
             let Some(mut all) = sets.into_iter().collect::<Option<Vec<&Set>>>() else {
                 return Ok(result);
             };
-            order::sort_by_key(&mut all, |set| set.len());
+            all.sort_by_key(|set| set.len());
             let Some((least, rest)) = all.split_first() else { return Ok(result) };
             for member in least.iter().filter(|m| rest.iter().all(|set| set.contains(m))) {
                 if result.len() >= limit {

@@ -5,7 +5,6 @@ use alloc::vec::Vec;
 use super::{integer, same};
 use crate::{
     id::ClientId,
-    order,
     server::{
         Ctx,
         command::{Args, Call, Command, table::flag, wording::Shown},
@@ -64,7 +63,7 @@ pub(in crate::server::command) fn tracking(ctx: &mut Ctx<'_>, call: &mut Call<'_
         prefixes.append(&mut wish.prefixes);
         wish.prefixes = prefixes;
     }
-    order::sort(&mut wish.prefixes);
+    wish.prefixes.sort_unstable();
     wish.prefixes.dedup();
     ctx.state.tracking.follow(client, wish);
     call.reply.ok();

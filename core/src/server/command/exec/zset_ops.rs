@@ -9,14 +9,11 @@ use super::{
     set_ops::limit,
     zranges::keep,
 };
-use crate::{
-    order,
-    server::{
-        Ctx,
-        command::{Call, exec::WRONG_TYPE},
-        resp::{Protocol, parse_i64},
-        store::{Member, Set, Value, ZSet},
-    },
+use crate::server::{
+    Ctx,
+    command::{Call, exec::WRONG_TYPE},
+    resp::{Protocol, parse_i64},
+    store::{Member, Set, Value, ZSet},
 };
 
 /// How sorted sets are put together.
@@ -212,7 +209,7 @@ fn joined(mut request: Request, join: Join) -> ZSet {
     let (mut result, aggregate, limit) = (ZSet::unpacked(), request.aggregate, request.limit);
     if join != Join::Diff {
         // The order in which scores are added up affects their last digits.
-        order::sort_by_key(&mut request.sources, Source::len);
+        request.sources.sort_by_key(Source::len);
     }
     let Some((first, rest)) = request.sources.split_first() else { return result };
     match join {

@@ -39,9 +39,7 @@ pub(super) fn read(cur: &mut Cursor<'_>, code: u8, key: &[u8]) -> Result<Object,
             let texts = texts(listpack(cur)?);
             Ok(Object::Hash(pairs(cur, texts)?))
         }
-        kind::ZSET => {
-            Ok(Object::SortedSet(counted(cur, |cur| Ok((cur.text()?, spelled(cur)?)))?))
-        }
+        kind::ZSET => Ok(Object::SortedSet(counted(cur, |cur| Ok((cur.text()?, spelled(cur)?)))?)),
         kind::ZSET_BINARY => {
             Ok(Object::SortedSet(counted(cur, |cur| Ok((cur.text()?, binary(cur)?)))?))
         }

@@ -9,7 +9,6 @@ use crate::{
         state::{Peer, PeerIdx},
     },
     config::EndpointType,
-    order,
     server::{Ctx, command::Call, resp::ReplyBuf},
     slot::Slot,
 };
@@ -35,7 +34,7 @@ pub(crate) fn slots(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         .iter()
         .flat_map(|(at, peer)| peer.slots.ranges().map(move |(from, to)| (from, to, at)))
         .collect();
-    order::sort(&mut ranges);
+    ranges.sort_unstable();
     call.reply.array(ranges.len());
     for (from, to, master) in ranges {
         let replicas: Vec<(PeerIdx, &Peer)> = cluster
