@@ -47,17 +47,7 @@ pub const PHONE: Window = Window(390, 844, true);
 /// WebDriver carries text; this is how bytes become text.
 #[must_use]
 pub fn base64(bytes: &[u8]) -> String {
-    const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    let mut text = String::with_capacity(bytes.len().div_ceil(3) * 4);
-    for chunk in bytes.chunks(3) {
-        let at = |n: usize| u32::from(chunk.get(n).copied().unwrap_or(0));
-        let bits = at(0) << 16 | at(1) << 8 | at(2);
-        for n in 0..4 {
-            let index = usize::try_from(bits >> (18 - 6 * n) & 63).unwrap();
-            text.push(if n <= chunk.len() { char::from(LETTERS[index]) } else { '=' });
-        }
-    }
-    text
+    base64::Engine::encode(&base64::prelude::BASE64_STANDARD, bytes)
 }
 
 /// Opens a browser, gives its tab to `body`, and closes it whether `body` panics or not. When it

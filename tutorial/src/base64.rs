@@ -1,36 +1,42 @@
-//! Bytes in the letters that an address may hold (base64url, without padding).
+//! The base64url of links and saved progress. It has no padding, and a link that was cut short still decodes.
 
-const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+use base64::{
+    Engine as _,
+    alphabet::URL_SAFE,
+    engine::{GeneralPurpose, general_purpose::NO_PAD},
+};
 
-/// Bytes as text.
+const ENGINE: GeneralPurpose =
+    GeneralPurpose::new(&URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
+
+/// Encodes `bytes`.
 #[must_use]
-pub fn written(bytes: &[u8]) -> String {
-    let mut to = String::with_capacity(bytes.len() * 4 / 3 + 2);
-    for chunk in bytes.chunks(3) {
-        let mut three = [0; 3];
-        three[..chunk.len()].copy_from_slice(chunk);
-        let word = u32::from_be_bytes([0, three[0], three[1], three[2]]);
-        for place in 0..=chunk.len() {
-            let six = (word >> (18 - 6 * place)) & 63;
-            to.push(char::from(ALPHABET[six as usize]));
-        }
-    }
-    to
+pub fn encode(bytes: &[u8]) -> String {
+    ENGINE.encode(bytes)
 }
 
-/// The bytes up to the first character that does not belong, and whether there was none.
+/// Decodes `text` up to its first invalid character. The flag is true if it has none.
 #[must_use]
-pub fn read(text: &str) -> (Vec<u8>, bool) {
-    let mut bytes = Vec::with_capacity(text.len() / 4 * 3 + 2);
-    let (mut word, mut bits) = (0_u32, 0_u32);
-    for c in text.bytes() {
-        let Some(six) = ALPHABET.iter().position(|a| *a == c) else { return (bytes, false) };
-        word = (word << 6 | u32::try_from(six).unwrap_or(0)) & 0xFFFF;
-        bits += 6;
-        if bits >= 8 {
-            bits -= 8;
-            bytes.push((word >> bits & 0xFF) as u8);
+pub fn decode_prefix(text: &str) -> (Vec<u8>, bool) {
+    let valid = text.bytes().take_while(|c| c.is_ascii_alphanumeric() || b"-_".contains(c)).count();
+    // A single character after the last group of four holds less than a byte.
+    let usable = valid - usize::from(valid % 4 == 1);
+    let bytes = ENGINE.decode(&text[..usable]).expect("only valid characters and lengths are left");
+    (bytes, valid == text.len())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn text_cut_anywhere_decodes_to_a_prefix() {
+        let bytes: Vec<u8> = (0..=255).rev().collect();
+        let text = encode(&bytes);
+        for end in 0..=text.len() {
+            let prefix = bytes[..end * 6 / 8].to_vec();
+            assert_eq!(decode_prefix(&text[..end]), (prefix.clone(), true));
+            assert_eq!(decode_prefix(&format!("{}。AAAA", &text[..end])), (prefix, false));
         }
     }
-    (bytes, true)
 }

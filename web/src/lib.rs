@@ -5,7 +5,6 @@
 //! rule lives here: the page shows what the core decided.
 
 pub mod model;
-mod plane;
 pub mod scene;
 pub mod source;
 pub mod words;

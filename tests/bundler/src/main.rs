@@ -6,8 +6,6 @@
 
 mod bindgen;
 mod lessons;
-mod names;
-mod order;
 mod pack;
 mod stamp;
 mod style;
@@ -80,11 +78,6 @@ fn bundle(flavour: Flavour, page: &Path, annex: &Path, drills: &Path, folder: &P
     let langs = Lang::ALL.map(Lang::id);
     words::write_page(&web.join("words"), &langs, &files.join("words"))?;
     style::join(&files.join("style"))?;
-    // The names in a quick build belong to the places that its functions have.
-    if flavour == Flavour::Release {
-        order::arrange_all(&files)?;
-        names::count_all(&files)?;
-    }
     let count = lessons::write(&written, &langs, &files)?;
     eprintln!("lessons: {count} files");
     lessons::write_facts(&langs, &files.join(pack::FACTS))?;

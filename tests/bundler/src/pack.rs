@@ -9,8 +9,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use anyhow::{Context as _, Result};
-use brotli::enc::{BrotliEncoderParams, backward_references::BrotliEncoderMode};
+use anyhow::{Context as _, Result, ensure};
+use brotli::enc::BrotliEncoderParams;
 
 /// The folder with what depends on the version, a file for each language.
 pub const FACTS: &str = "facts";
@@ -21,6 +21,8 @@ pub const DRILLS: &str = "drills";
 /// Fetched when the picture stands: what keeps the page for the next visit, and its signs on a home screen.
 /// The classroom has pages of its own.
 const LATER: [&str; 3] = ["worker.js", "images", "class"];
+/// The build fails if the first load is larger, in bytes of brotli.
+const FIRST_LOAD_MAX: u64 = 2_000_000;
 
 /// Makes `.br` and `.gz` for everything under `dist`, and prints the sizes.
 pub fn pack(dist: &Path) -> Result<()> {
@@ -60,6 +62,10 @@ pub fn pack(dist: &Path) -> Result<()> {
     println!("{first_load:>32}  first load");
     println!("{annex:>32}  annex");
     println!("{drills:>32}  drills");
+    ensure!(
+        first_load <= FIRST_LOAD_MAX,
+        "the first load is {first_load} bytes, over {FIRST_LOAD_MAX}"
+    );
     Ok(())
 }
 
@@ -93,12 +99,7 @@ fn gzip(bytes: &[u8]) -> Result<Vec<u8>> {
 }
 
 fn brotli(bytes: &[u8]) -> Result<Vec<u8>> {
-    let mut params = BrotliEncoderParams { quality: 11, lgwin: 22, ..Default::default() };
-    // Left alone, brotli guesses a byte from its neighbours as if they were text. In a module their high bits
-    // tell more: that saves one byte in a hundred.
-    if bytes.starts_with(b"\0asm") {
-        params.mode = BrotliEncoderMode::BROTLI_FORCE_MSB_PRIOR;
-    }
+    let params = BrotliEncoderParams { quality: 11, lgwin: 22, ..Default::default() };
     let mut packed = Vec::new();
     brotli::BrotliCompress(&mut &*bytes, &mut packed, &params)?;
     Ok(packed)
@@ -125,14 +126,5 @@ mod tests {
         // A second time nothing is packed twice.
         pack(dir.path()).unwrap();
         assert!(!dir.path().join("a.css.br.br").exists());
-    }
-
-    #[test]
-    fn a_module_comes_back_as_it_was() {
-        let code = (0..20_000_u32).flat_map(|n| [0x20, (n * n % 251) as u8]);
-        let module: Vec<u8> = b"\0asm".iter().copied().chain(code).collect();
-        let mut back = Vec::new();
-        brotli::BrotliDecompress(&mut brotli(&module).unwrap().as_slice(), &mut back).unwrap();
-        assert_eq!(back, module);
     }
 }

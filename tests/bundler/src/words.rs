@@ -5,23 +5,24 @@
 
 use std::{collections::BTreeMap, fs, io::ErrorKind, path::Path};
 
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, anyhow, ensure};
+use fluent_syntax::{
+    ast::{Entry, Resource},
+    parser, serializer,
+};
 use serde_json::json;
 use slotscope_tutorial::Lang;
 
 /// Writes `<language>.ftl` into `to`, of the folders in `words`.
 pub fn write_page(words: &Path, langs: &[&str], to: &Path) -> Result<()> {
     fs::create_dir_all(to)?;
-    let english = read(words, Lang::FIRST.id(), "page.ftl")?.context("no English page.ftl")?;
+    let english = messages(words, Lang::FIRST.id())?;
+    ensure!(!english.is_empty(), "there is no English page.ftl");
     for lang in langs {
-        let own = read(words, lang, "page.ftl")?.unwrap_or_default();
-        let mut all = messages(&own);
-        let lacking =
-            messages(&english).into_iter().filter(|(key, _)| all.iter().all(|own| own.0 != *key));
-        let lacking: Vec<_> = lacking.collect();
-        all.extend(lacking);
-        let text: String = all.into_iter().map(|(_, message)| message).collect();
-        fs::write(to.join(format!("{lang}.ftl")), text)?;
+        let mut all = english.clone();
+        all.extend(messages(words, lang)?);
+        let resource = Resource { body: all.into_values().collect() };
+        fs::write(to.join(format!("{lang}.ftl")), serializer::serialize(&resource))?;
     }
     Ok(())
 }
@@ -52,19 +53,17 @@ fn read(words: &Path, lang: &str, name: &str) -> Result<Option<String>> {
     }
 }
 
-/// Each message with its key, without the comments between them. A message begins at the edge, and goes on
-/// in lines that do not.
-fn messages(text: &str) -> Vec<(&str, String)> {
-    let mut all: Vec<(&str, String)> = Vec::new();
-    for line in text.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
-        if let Some((key, _)) = line.split_once('=').filter(|_| !line.starts_with([' ', '}'])) {
-            all.push((key.trim_end(), String::new()));
-        }
-        if let Some((_, message)) = all.last_mut() {
-            message.extend([line, "\n"]);
-        }
-    }
-    all
+/// The messages and terms of a language, by id and without comments.
+fn messages(words: &Path, lang: &str) -> Result<BTreeMap<String, Entry<String>>> {
+    let text = read(words, lang, "page.ftl")?.unwrap_or_default();
+    let resource = parser::parse_runtime(text)
+        .map_err(|(_, errors)| anyhow!("words/{lang}/page.ftl is not Fluent: {errors:?}"))?;
+    let with_id = |entry: Entry<String>| match &entry {
+        Entry::Message(message) => Some((message.id.name.clone(), entry)),
+        Entry::Term(term) => Some((format!("-{}", term.id.name), entry)),
+        _ => None,
+    };
+    Ok(resource.body.into_iter().filter_map(with_id).collect())
 }
 
 #[cfg(test)]
@@ -75,7 +74,7 @@ mod tests {
     fn what_a_language_lacks_is_said_in_english() {
         let dir = tempfile::tempdir().unwrap();
         let (words, to) = (dir.path().join("words"), dir.path().join("to"));
-        let keys = "keys = { $n ->\n    [one] a = b\n   *[other] keys\n  }\n";
+        let keys = "keys =\n    { $n ->\n        [one] a = b\n       *[other] keys\n    }\n";
         for (name, text) in [
             ("en/page.ftl", &*format!("# Words.\nlab = Lab\n\n{keys}")),
             ("en/class.json", r#"{ "join": "Join", "name": "Name" }"#),
@@ -88,9 +87,9 @@ mod tests {
         write_page(&words, &["eo", "la"], &to).unwrap();
         write_class(&words, &["eo", "la"], &to).unwrap();
         let read = |name: &str| fs::read_to_string(to.join(name)).unwrap();
-        assert_eq!(read("eo.ftl"), format!("lab = Laboratorio\n{keys}"));
+        assert_eq!(read("eo.ftl"), format!("{keys}lab = Laboratorio\n"));
         assert_eq!(read("eo.json"), r#"{"join":"Join","name":"Nomo"}"#);
-        assert_eq!(read("la.ftl"), format!("lab = Lab\n{keys}"));
+        assert_eq!(read("la.ftl"), format!("{keys}lab = Lab\n"));
         assert_eq!(read("la.json"), r#"{"join":"Join","name":"Name"}"#);
     }
 }

@@ -109,7 +109,7 @@ impl Tape {
         // Writing to a string cannot fail.
         let _infallible = self.write(&mut text);
         let length = u16::try_from(text.len()).unwrap_or(u16::MAX);
-        format!("{VERSION}{}", base64::written(&[&length.to_be_bytes(), text.as_bytes()].concat()))
+        format!("{VERSION}{}", base64::encode(&[&length.to_be_bytes(), text.as_bytes()].concat()))
     }
 
     fn write(&self, text: &mut String) -> fmt::Result {
@@ -135,7 +135,7 @@ impl Tape {
             let is_later = link.starts_with(|first: char| first.is_ascii_digit());
             return if is_later { Opened::Later } else { Opened::Damaged };
         };
-        let (bytes, _) = base64::read(link);
+        let (bytes, _) = base64::decode_prefix(link);
         let Some((length, bytes)) = bytes.split_first_chunk() else { return Opened::Damaged };
         let length = usize::from(u16::from_be_bytes(*length));
         let text = String::from_utf8_lossy(bytes.get(..length).unwrap_or(bytes));

@@ -3,7 +3,6 @@
 use slotscope_core::{
     id::NodeId,
     node::{Health, MasterLink, MoveStage, PeerView, Snapshot},
-    order,
     sentinel::SentinelView,
     sim::{Ledger, World},
     slot::Slot,
@@ -52,7 +51,7 @@ impl Facts {
         }
         let peers = facts.views().flat_map(|(_, s)| &s.peers);
         let mut ids: Vec<NodeId> = peers.flat_map(|p| [Some(p.id), p.master]).flatten().collect();
-        order::sort(&mut ids);
+        ids.sort_unstable();
         ids.dedup();
         let port = |id| facts.nodes.get(usize::from(world.host_of(id)?.0)).map(|node| node.port);
         facts.names = ids.into_iter().filter_map(|id| Some((id, port(id)?))).collect();
@@ -205,7 +204,7 @@ impl Facts {
                 };
                 let mut open: Vec<Slot> =
                     self.views().flat_map(|view| -> Vec<Slot> { marks(view) }).collect();
-                order::sort(&mut open);
+                open.sort_unstable();
                 open.dedup();
                 Value::count(u64::try_from(open.len()).unwrap_or(u64::MAX))
             }
@@ -223,7 +222,7 @@ impl Facts {
             "epochs_distinct" => {
                 let mut epochs: Vec<u64> = masters.iter().map(|(v, _)| v.config_epoch.0).collect();
                 let all = epochs.len();
-                order::sort(&mut epochs);
+                epochs.sort_unstable();
                 epochs.dedup();
                 Value::Word(if epochs.len() == all { "yes" } else { "no" })
             }

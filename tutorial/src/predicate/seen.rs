@@ -1,9 +1,6 @@
 //! The events of a run that somebody asks for, read as they come.
 
-use slotscope_core::{
-    order,
-    sim::{HostIdx, Record, What, World},
-};
+use slotscope_core::sim::{HostIdx, Record, What, World};
 
 use super::{Event, Ports};
 
@@ -19,7 +16,7 @@ pub(crate) struct Seen {
 impl Seen {
     /// Events of these names from record `from` on.
     pub(crate) fn new(mut names: Vec<&'static str>, from: u64) -> Self {
-        order::sort(&mut names);
+        names.sort_unstable();
         names.dedup();
         Self { names, events: Vec::new(), next: from }
     }

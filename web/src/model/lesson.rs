@@ -4,9 +4,11 @@
 //! for what is decided on it, while the old words stay; the new ones come when the world stands.
 //! Looking back shows an earlier stop on a copy of its run, and changes nothing.
 
-use std::{collections::BTreeSet, rc::Rc};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    rc::Rc,
+};
 
-use litemap::LiteMap;
 use slotscope_core::{sim::HostIdx, time::Instant};
 use slotscope_tutorial::{
     Check, CheckReport, Deed, Face, Goal, Layer, Lesson, Player, Press, Screen, Stop, You, plain,
@@ -37,7 +39,7 @@ pub struct LessonState {
     /// The way to it, while it is shown.
     pub motion: Option<Motion>,
     /// What the reader typed into the fields of the screen, by button and field.
-    pub fields: LiteMap<(usize, usize), String>,
+    pub fields: BTreeMap<(usize, usize), String>,
     /// Hints uncovered, by check.
     pub hints: Vec<(String, usize)>,
     /// The lesson was passed before: whoever plays a part of it again loses nothing.

@@ -89,7 +89,7 @@ fn packed(kept: Kept<'_>, has_room: bool) -> Option<String> {
     }
     if let Some(drills) = kept(DRILLS_KEY) {
         let rows = drills.split_inclusive('\n').filter(|row| has_room || !row.starts_with(OPEN));
-        parts += &format!(".{DRILLS_KEY}.{}", base64::written(rows.collect::<String>().as_bytes()));
+        parts += &format!(".{DRILLS_KEY}.{}", base64::encode(rows.collect::<String>().as_bytes()));
     }
     (!parts.is_empty()).then(|| format!("{VERSION}{}{parts}", sum(&parts)))
 }
@@ -108,7 +108,7 @@ fn unpacked(word: &str, kept: Kept<'_>) -> Option<Vec<Cmd>> {
     let (mut parts, mut cmds) = (parts.split('.').skip(1), Vec::new());
     while let Some((name, value)) = parts.next().zip(parts.next()) {
         if name == DRILLS_KEY {
-            let theirs = String::from_utf8(base64::read(value).0).ok()?;
+            let theirs = String::from_utf8(base64::decode_prefix(value).0).ok()?;
             let both = drills(&kept(name).unwrap_or_default(), &theirs);
             cmds.push(Cmd::Remember(name.into(), both));
         } else if name.len() == 2 {

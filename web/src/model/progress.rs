@@ -67,11 +67,11 @@ impl Progress {
     #[must_use]
     pub fn read(kept: &str, lesson: &str) -> Option<Self> {
         if let Some(packed) = kept.strip_prefix(BY_SCREEN) {
-            return postcard::from_bytes(&base64::read(packed).0).ok();
+            return postcard::from_bytes(&base64::decode_prefix(packed).0).ok();
         }
         let packed = kept.strip_prefix(BY_PLACE)?;
         let ByPlace { presses, ticks, hints, passed, .. } =
-            postcard::from_bytes(&base64::read(packed).0).ok()?;
+            postcard::from_bytes(&base64::decode_prefix(packed).0).ok()?;
         Some(Self { way: released::way(lesson, &presses), ticks, hints, passed })
     }
 
@@ -87,7 +87,7 @@ impl Progress {
     #[must_use]
     pub fn written(&self) -> String {
         let packed = postcard::to_allocvec(self).unwrap_or_default();
-        format!("{BY_SCREEN}{}", base64::written(&packed))
+        format!("{BY_SCREEN}{}", base64::encode(&packed))
     }
 
     /// How this lesson stands.

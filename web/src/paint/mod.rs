@@ -8,7 +8,6 @@ use slotscope_core::sim::FlightKind;
 
 use crate::{
     model::{Page, Route, Run, Theme},
-    plane,
     scene::{
         NodeGlyph,
         air::{Dot, Ink, is_foreground, name},
@@ -153,14 +152,13 @@ fn is_at_once(dot: &Dot, run: &Run) -> bool {
 
 /// In a still picture, half a message on the rim of a server looks like dirt.
 fn has_as_good_as_arrived(dot: &Dot, run: &Run) -> bool {
-    let covers =
-        |n: &NodeGlyph| plane::hypot(dot.x - n.place.x, dot.y - n.place.y) < n.place.r + 6.0;
+    let covers = |n: &NodeGlyph| (dot.x - n.place.x).hypot(dot.y - n.place.y) < n.place.r + 6.0;
     run.scene.nodes.iter().any(covers)
 }
 
 fn tail(pen: &mut dyn Pen, dot: &Dot, stroke: Stroke<'_>) {
     let (dx, dy) = (dot.from.0 - dot.x, dot.from.1 - dot.y);
-    let part = (TAIL / plane::hypot(dx, dy).max(1.0)).min(1.0);
+    let part = (TAIL / dx.hypot(dy).max(1.0)).min(1.0);
     let end = (dot.x + dx * part, dot.y + dy * part);
     pen.lines(&[((dot.x, dot.y), end)], Stroke { alpha: 0.3, ..stroke });
 }
@@ -232,9 +230,9 @@ fn cross(pen: &mut dyn Pen, dot: &Dot, size: f64, stroke: Stroke<'_>) {
 
 /// The way of a message that stands still, with its head.
 fn arrow(pen: &mut dyn Pen, dot: &Dot, stroke: Stroke<'_>) {
-    let angle = plane::atan2(dot.to.1 - dot.from.1, dot.to.0 - dot.from.0);
+    let angle = (dot.to.1 - dot.from.1).atan2(dot.to.0 - dot.from.0);
     let head = |turn: f64| {
-        let (x, y) = (8.0 * plane::cos(angle + turn), 8.0 * plane::sin(angle + turn));
+        let (x, y) = (8.0 * (angle + turn).cos(), 8.0 * (angle + turn).sin());
         (dot.to, (dot.to.0 + x, dot.to.1 + y))
     };
     let dashes = (dot.ink != Ink::Message(FlightKind::Fail)).then_some((2.0, 4.0));

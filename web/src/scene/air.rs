@@ -6,16 +6,12 @@
 use std::collections::VecDeque;
 
 use slotscope_core::{
-    order,
     sim::{ClientEvent, Flight, FlightKind, HostIdx, Record, What},
     time::Instant,
 };
 
 use super::Scene;
-use crate::{
-    plane,
-    source::history::{Hop, HopEnd},
-};
+use crate::source::history::{Hop, HopEnd};
 
 /// A flight is never shorter than this on the screen.
 const SHORTEST_MS: f64 = 90.0;
@@ -254,7 +250,7 @@ impl Air {
                 dot(scene, s.ink, (s.from, s.to), part, (dead.then_some(grave), s.sent_at))
             })
             .collect();
-        order::sort_by_key(&mut dots, |d| d.ink);
+        dots.sort_by_key(|d| d.ink);
         dots
     }
 }
@@ -274,7 +270,7 @@ pub fn still(scene: &Scene, flights: &[Flight], now: Instant) -> Vec<Dot> {
             dot(scene, Ink::Message(f.kind), ends, part, (None, Some(f.sent_at)))
         })
         .collect();
-    order::sort_by_key(&mut dots, |d| d.ink);
+    dots.sort_by_key(|d| d.ink);
     dots
 }
 
@@ -325,7 +321,7 @@ fn path(scene: &Scene, from: End, to: End) -> Option<((f64, f64), (f64, f64))> {
         return Some((machine.outbox(), (x2 + (x1 - x2).signum() * r2, y2)));
     }
     let (dx, dy) = (x2 - x1, y2 - y1);
-    let length = plane::hypot(dx, dy).max(1.0);
+    let length = dx.hypot(dy).max(1.0);
     let (ux, uy) = (dx / length, dy / length);
     let (side_x, side_y) = (-uy * 4.0, ux * 4.0);
     Some((
@@ -354,9 +350,9 @@ pub fn shift(scene: &Scene, host: HostIdx) -> (f64, f64) {
     let count = mates.iter().map(|_| 1.0).sum::<f64>();
     let x = mates.iter().map(|p| p.x).sum::<f64>() / count - scene.frame.centre.0;
     let y = mates.iter().map(|p| p.y).sum::<f64>() / count - scene.frame.centre.1;
-    let length = plane::hypot(x, y);
+    let length = x.hypot(y);
     if length < 1.0 {
-        return (16.0 * plane::cos(node.place.angle), 16.0 * plane::sin(node.place.angle));
+        return (16.0 * node.place.angle.cos(), 16.0 * node.place.angle.sin());
     }
     (x / length * 16.0, y / length * 16.0)
 }

@@ -4,8 +4,6 @@
 //! slots; the outer one everybody without a vote. Shards stand at equal angles, A at twelve o'clock,
 //! replicas fan out behind their master.
 
-use crate::plane;
-
 /// The measures of a stage, in its own pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Frame {
@@ -203,7 +201,7 @@ pub fn places(frame: &Frame, nodes: &[(Option<u8>, Circle)]) -> Vec<Place> {
             // Among many, mates stand as near to each other as to their neighbours.
             let room = sector / as_f64(count);
             // On the left half they are counted from above, as answers stand in a list.
-            let rank = if plane::cos(base) < -0.01 { count - 1 - rank } else { rank };
+            let rank = if base.cos() < -0.01 { count - 1 - rank } else { rank };
             let angle = base + gap.min(room) * (as_f64(rank) - (as_f64(count) - 1.0) / 2.0);
             place(frame, (radius, angle), r, seat.1)
         })
@@ -223,7 +221,7 @@ fn with_strangers(
     let before = strangers(frame, nodes);
     let pick = |n: usize| if nodes[n].0.is_none() { before[n] } else { places[n] };
     let after: Vec<Place> = (0..nodes.len()).map(pick).collect();
-    let touches = |a: &Place, b: &Place| plane::hypot(a.x - b.x, a.y - b.y) < a.r + b.r + 10.0;
+    let touches = |a: &Place, b: &Place| (a.x - b.x).hypot(a.y - b.y) < a.r + b.r + 10.0;
     let is_tight = after.iter().enumerate().any(|(n, a)| after[..n].iter().any(|b| touches(a, b)));
     if !is_tight {
         places = after;
@@ -259,8 +257,7 @@ fn strangers(frame: &Frame, nodes: &[(Option<u8>, Circle)]) -> Vec<Place> {
 }
 
 fn place(frame: &Frame, (radius, angle): (f64, f64), r: f64, circle: Circle) -> Place {
-    let (x, y) =
-        (frame.centre.0 + radius * plane::cos(angle), frame.centre.1 + radius * plane::sin(angle));
+    let (x, y) = (frame.centre.0 + radius * angle.cos(), frame.centre.1 + radius * angle.sin());
     Place { x, y, r, angle, circle }
 }
 
@@ -293,7 +290,7 @@ mod tests {
         let mut closest = f64::MAX;
         for (i, a) in places.iter().enumerate() {
             for b in &places[..i] {
-                closest = closest.min(plane::hypot(a.x - b.x, a.y - b.y) - a.r - b.r);
+                closest = closest.min((a.x - b.x).hypot(a.y - b.y) - a.r - b.r);
             }
         }
         closest

@@ -1,6 +1,6 @@
 //! The slot ruler: who owns which slots, and who else claims them.
 
-use slotscope_core::{order, sim::HostIdx, slot::SLOTS};
+use slotscope_core::{sim::HostIdx, slot::SLOTS};
 
 use crate::source::picture::Picture;
 
@@ -51,7 +51,7 @@ pub fn segments(picture: &Picture, eyes: Option<HostIdx>) -> Vec<Segment> {
     let claims = claims(picture, eyes);
     let mut edges: Vec<u32> = claims.iter().flat_map(|c| [c.from, c.end]).collect();
     edges.extend([0, u32::from(SLOTS)]);
-    order::sort(&mut edges);
+    edges.sort_unstable();
     edges.dedup();
     let mut out: Vec<Segment> = Vec::new();
     for pair in edges.windows(2) {
@@ -70,7 +70,7 @@ pub fn segments(picture: &Picture, eyes: Option<HostIdx>) -> Vec<Segment> {
             .filter(|c| c.own && Some(c.owner) != owner)
             .map(|c| (c.owner, c.epoch))
             .collect();
-        order::sort(&mut rivals);
+        rivals.sort_unstable();
         let piece = Segment {
             from: u16::try_from(from).unwrap_or(0),
             to: u16::try_from(end - 1).unwrap_or(0),

@@ -15,10 +15,7 @@ use slotscope_core::{
 };
 
 use super::{Answer, Ballot, Circle, Frame, Halo, NodeGlyph, Place, Role, Scene};
-use crate::{
-    plane,
-    source::{history::History, picture::Picture},
-};
+use crate::source::{history::History, picture::Picture};
 
 /// The measures of both halves, in pixels of the whole drawing. `inner` and `outer` say how far the
 /// servers reach: to both sides and up and down on the left, up and down on the right.
@@ -190,14 +187,14 @@ fn in_rows(frame: &Frame, node: &NodeGlyph, columns: u8) -> Place {
             (frame.outer, frame.replica, Circle::Outer)
         }
     };
-    let angle = plane::atan2(dy, x - frame.centre.0);
+    let angle = dy.atan2(x - frame.centre.0);
     Place { x, y: frame.centre.1 + dy, r, angle, circle }
 }
 
 /// One of six seats round the master, from twelve o'clock.
 fn round(frame: &Frame, seat: u32, r: f64) -> Place {
     let angle = f64::from(seat % 6) / 6.0 * TAU - TAU / 4.0;
-    let (x, y) = (frame.inner * plane::cos(angle), frame.outer * plane::sin(angle));
+    let (x, y) = (frame.inner * angle.cos(), frame.outer * angle.sin());
     // Whatever is written at a server stands below it, wherever its seat is.
     let angle = TAU / 4.0;
     Place { x: frame.centre.0 + x, y: frame.centre.1 + y, r, angle, circle: Circle::Outer }

@@ -1,7 +1,6 @@
 //! A line between two servers that leads round whoever stands between them.
 
 use super::{NodeGlyph, Scene, air::shift};
-use crate::plane;
 
 /// A point on the stage.
 type Point = (f64, f64);
@@ -54,13 +53,13 @@ impl Way {
     /// Whether a mark in its middle is not hidden by its own ends.
     fn shows_mark(&self, ends: &[(Point, f64)]) -> bool {
         let (x, y) = self.at(0.5);
-        ends.iter().all(|((at_x, at_y), r)| plane::hypot(x - at_x, y - at_y) >= r * 1.3 + MARK)
+        ends.iter().all(|((at_x, at_y), r)| (x - at_x).hypot(y - at_y) >= r * 1.3 + MARK)
     }
 
     /// With its handle so far from the straight line.
     fn bent(from: Point, to: Point, by: f64) -> Self {
         let (dx, dy) = (to.0 - from.0, to.1 - from.1);
-        let length = plane::hypot(dx, dy).max(1.0);
+        let length = dx.hypot(dy).max(1.0);
         let middle = (f64::midpoint(from.0, to.0), f64::midpoint(from.1, to.1));
         Self { from, handle: (middle.0 - dy / length * by, middle.1 + dx / length * by), to }
     }
@@ -68,7 +67,7 @@ impl Way {
     /// Whether it keeps so far from all discs, and there is room for a mark in its middle.
     fn is_clear(&self, discs: &[(Point, f64)], air: f64) -> bool {
         let far = |(x, y): Point, air: f64| {
-            discs.iter().all(|((at_x, at_y), r)| plane::hypot(x - at_x, y - at_y) >= r + air)
+            discs.iter().all(|((at_x, at_y), r)| (x - at_x).hypot(y - at_y) >= r + air)
         };
         PARTS.iter().all(|part| far(self.at(*part), air)) && (air < AIR || far(self.at(0.5), MARK))
     }

@@ -4,7 +4,6 @@
 //! be gone back to. Taking something back is the same: the future with it stays, too.
 
 use slotscope_core::{
-    order,
     sim::{Action, Change, HostIdx, Record, TimedAction, What},
     time::Instant,
 };
@@ -96,7 +95,7 @@ impl Branches {
 
     fn keep(&mut self, branch: Branch) {
         self.others.push(branch);
-        order::sort_by_key(&mut self.others, |branch| branch.origin.id);
+        self.others.sort_by_key(|branch| branch.origin.id);
         if self.others.len() > KEPT_MAX {
             self.others.remove(0);
         }
@@ -111,7 +110,7 @@ impl Branches {
         let left_at = core::mem::replace(&mut branch.left_at, sim.now());
         core::mem::swap(&mut branch.sim, sim);
         core::mem::swap(&mut branch.origin, &mut self.here);
-        order::sort_by_key(&mut self.others, |branch| branch.origin.id);
+        self.others.sort_by_key(|branch| branch.origin.id);
         sim.seek(left_at);
         true
     }
@@ -165,7 +164,7 @@ impl Branches {
         let others = self.others.iter().map(|branch| (branch.origin.clone(), &branch.sim));
         let others = others.filter(|(origin, _)| Some(origin.id) != self.undone);
         let mut all: Vec<(Origin, &Sim)> = others.chain([(self.here.clone(), sim)]).collect();
-        order::sort_by_key(&mut all, |(origin, _)| origin.id);
+        all.sort_by_key(|(origin, _)| origin.id);
         all
     }
 

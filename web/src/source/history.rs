@@ -3,14 +3,14 @@
 //! The history outlives a step back: what lies ahead of the present stays known until somebody
 //! acts, because the same plan and journal make it happen again, record for record.
 
+use std::collections::BTreeMap;
+
 use slotscope_core::{
     explain::Reason,
     id::NodeId,
     sim::{ClientEvent, FlightKind, HostIdx, Record, What},
     time::Instant,
 };
-
-use litemap::LiteMap;
 
 use super::mark;
 
@@ -171,7 +171,7 @@ pub struct Mark {
 pub struct History {
     items: Vec<Record>,
     hops: Vec<Hop>,
-    in_air: LiteMap<u64, usize>,
+    in_air: BTreeMap<u64, usize>,
     marks: Vec<Mark>,
     instants: Vec<Instant>,
     next_seq: u64,

@@ -3,15 +3,14 @@
 //! A lost write was doomed before anybody noticed: when the last server that had it ended, or when
 //! another one took over that never had it. That moment is found here.
 
+use std::collections::BTreeMap;
+
 use slotscope_core::{
     explain::{ManualMode, ManualStep, ManualVerdict, Reason},
-    order,
     sim::{Action, ClientEvent, HostIdx, What},
     slot::Slot,
     time::Instant,
 };
-
-use litemap::LiteMap;
 
 use super::{history::History, picture::Picture};
 
@@ -84,7 +83,7 @@ pub enum Doom {
 #[must_use]
 pub fn writes(history: &History, now: Instant, most: usize) -> Vec<Write> {
     // By number first: so most come at the end.
-    let mut found: LiteMap<(u64, u16), Write> = LiteMap::new();
+    let mut found: BTreeMap<(u64, u16), Write> = BTreeMap::new();
     for record in history.until(now) {
         let What::Client { client, event } = &record.what else { continue };
         let (app, at) = (*client, record.at);
@@ -124,8 +123,8 @@ pub fn writes(history: &History, now: Instant, most: usize) -> Vec<Write> {
             ClientEvent::MapLoaded(_) | ClientEvent::Stale { .. } => {}
         }
     }
-    let mut writes: Vec<Write> = found.into_iter().map(|(_, write)| write).collect();
-    order::sort_by_key(&mut writes, |write| core::cmp::Reverse((write.sent, write.app)));
+    let mut writes: Vec<Write> = found.into_values().collect();
+    writes.sort_by_key(|write| core::cmp::Reverse((write.sent, write.app)));
     let is_lost = |write: &Write| matches!(write.fate, Fate::Lost { .. });
     let mut left = most;
     writes.retain(|write| {
@@ -133,7 +132,7 @@ pub fn writes(history: &History, now: Instant, most: usize) -> Vec<Write> {
         left = left.saturating_sub(1);
         shown
     });
-    order::sort_by_key(&mut writes, |write| !is_lost(write));
+    writes.sort_by_key(|write| !is_lost(write));
     writes
 }
 

@@ -95,10 +95,10 @@ pub fn pack(run: &Run) -> String {
     let mut bytes = check(&body).to_be_bytes().to_vec();
     bytes.append(&mut body);
     let mut text = String::from(VERSION);
-    text.push_str(&base64::written(&bytes));
+    text.push_str(&base64::encode(&bytes));
     if let Some(seen) = run.seen {
         text.push('.');
-        text.push_str(&base64::written(&seen.to_be_bytes()));
+        text.push_str(&base64::encode(&seen.to_be_bytes()));
     }
     text
 }
@@ -139,8 +139,8 @@ pub fn open(text: &str) -> Opened {
         return Opened::Damaged;
     }
     let (text, seen) = chars.as_str().split_once('.').unwrap_or((chars.as_str(), ""));
-    let seen = base64::read(seen).0.try_into().ok().map(u32::from_be_bytes);
-    let (bytes, clean) = base64::read(text);
+    let seen = base64::decode_prefix(seen).0.try_into().ok().map(u32::from_be_bytes);
+    let (bytes, clean) = base64::decode_prefix(text);
     let Some((sum, body)) = bytes.split_first_chunk::<4>() else { return Opened::Damaged };
     let mut rest = body;
     let Some(plan) = take::<Plan>(&mut rest).filter(fits) else { return Opened::Damaged };

@@ -2,7 +2,8 @@
 //!
 //! One file a server, line by line as `redis-server` writes them, up to the present.
 
-use litemap::LiteMap;
+use std::collections::BTreeMap;
+
 use slotscope_core::{
     sim::{Action, WALL_START_MS, What},
     time::UnixMillis,
@@ -12,8 +13,8 @@ use super::{history::History, picture::Picture};
 
 /// The logs up to the moment of `picture`, by port.
 #[must_use]
-pub fn files(history: &History, picture: &Picture) -> LiteMap<u16, String> {
-    let mut logs: LiteMap<u16, String> = LiteMap::new();
+pub fn files(history: &History, picture: &Picture) -> BTreeMap<u16, String> {
+    let mut logs: BTreeMap<u16, String> = BTreeMap::new();
     // A clock that was stepped is seen in the log, too.
     let mut off_ms = vec![0_i64; picture.hosts.len()];
     for record in history.until(picture.now) {

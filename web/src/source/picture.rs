@@ -1,5 +1,7 @@
 //! One moment of a run, copied out of the world: what the screen reads.
 
+use std::collections::BTreeMap;
+
 use slotscope_core::{
     id::NodeId,
     node::Snapshot,
@@ -7,8 +9,6 @@ use slotscope_core::{
     sim::{HostIdx, HostView, Ledger, Plan, Promise, Terminal, World},
     time::Instant,
 };
-
-use litemap::LiteMap;
 
 use super::letters::Letters;
 
@@ -28,9 +28,9 @@ pub struct Picture {
     /// What the sentinel of each machine believes, where one runs.
     pub sentinels: Vec<Option<SentinelView>>,
     /// Which machine has which name.
-    pub ids: LiteMap<NodeId, HostIdx>,
+    pub ids: BTreeMap<NodeId, HostIdx>,
     /// The same with the names that no node knows any more: old news speaks of them.
-    pub ever: LiteMap<NodeId, HostIdx>,
+    pub ever: BTreeMap<NodeId, HostIdx>,
     /// What has its OK is on disk: who starts again still has it.
     pub keeps: bool,
     /// The applications' ledgers.
@@ -60,7 +60,7 @@ impl Picture {
         let hosts = world.hosts();
         let views: Vec<Option<Snapshot>> =
             (0..hosts.len()).map(|n| world.snapshot(host(n))).collect();
-        let mut ids = LiteMap::new();
+        let mut ids = BTreeMap::new();
         for peer in views.iter().flatten().flat_map(|view| &view.peers) {
             if let Some(at) = world.host_of(peer.id) {
                 ids.insert(peer.id, at);
@@ -80,7 +80,7 @@ impl Picture {
             hosts,
             views,
             ids,
-            ever: world.names().clone(),
+            ever: world.names().iter().map(|(id, host)| (*id, *host)).collect(),
             ledgers,
             next_event_at: world.next_event_at(),
             violations: world.violations().to_vec(),

@@ -6,7 +6,6 @@ use slotscope_core::{
     cluster::nodes_conf::syntax::NodeLine,
     id::NodeId,
     node::{MoveView, Snapshot},
-    order,
     sim::{HostView, Known, Runs, ports_and_names},
     time::Instant,
 };
@@ -88,7 +87,7 @@ impl Living {
             // Another cluster.
             (self.seats, self.letters, self.ports) = Default::default();
         }
-        order::sort_by_key(&mut lines, |line| {
+        lines.sort_by_key(|line| {
             let first = line.slots.first().map_or(u16::MAX, |(first, _)| first.get());
             (first, line.endpoint.port, line.endpoint.ip)
         });

@@ -5,7 +5,6 @@ use slotscope_core::{
     explain::Reason,
     sim::{Action, Record, What},
 };
-use slotscope_markup::html;
 use slotscope_tutorial::{Check, Stop, plain, refusal_id};
 use yew::prelude::*;
 

@@ -1,9 +1,8 @@
 //! The one component with a state: it owns the page, runs the frames and carries out commands.
 
-use std::{cell::RefCell, rc::Rc};
+use std::{cell::RefCell, collections::BTreeMap, rc::Rc};
 
 use gloo_timers::callback::Timeout;
-use litemap::LiteMap;
 use slotscope_tutorial::{Entry, Press};
 use wasm_bindgen_futures::spawn_local;
 use yew::{html::Scope, prelude::*};
@@ -75,7 +74,7 @@ pub(crate) struct App {
     /// A card lies over the page.
     has_card: bool,
     /// What waits to be written, by key, with its value. A newer one takes the place of an older.
-    keeping: LiteMap<String, (String, Timeout)>,
+    keeping: BTreeMap<String, (String, Timeout)>,
     notice: Option<Timeout>,
     logs: explain::Desk,
     drills: drills::Desk,
@@ -179,7 +178,7 @@ impl Component for App {
             painted: false,
             focus_console: false,
             has_card: false,
-            keeping: LiteMap::new(),
+            keeping: BTreeMap::new(),
             notice: None,
             logs: explain::Desk::default(),
             drills: drills::Desk::default(),

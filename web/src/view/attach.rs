@@ -2,7 +2,6 @@
 //! with its source and its age, because nobody has the present of a cluster.
 
 use slotscope_core::sim::HostIdx;
-use slotscope_markup::html;
 use yew::prelude::*;
 
 use super::{Screen, explain::state_line, node_card, now, sentence, stage};

@@ -1,7 +1,6 @@
 //! What stands beside the sentences of a lesson: commands, the line of time at the end of a story, drawn to
 //! scale, and what the model leaves out.
 
-use slotscope_markup::html;
 use slotscope_tutorial::{Screen as Step, Stop};
 use yew::prelude::*;
 

@@ -1,6 +1,5 @@
 //! The numbers of the programs for those who do not see the stage, and for tests.
 
-use slotscope_markup::html;
 use yew::prelude::*;
 
 use slotscope_core::sim::Ledger;

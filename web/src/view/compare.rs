@@ -4,7 +4,6 @@ use slotscope_core::{
     sim::{Action, Promise, Record, What},
     time::Instant,
 };
-use slotscope_markup::html;
 use slotscope_tutorial::Rule;
 use yew::prelude::*;
 

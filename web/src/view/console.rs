@@ -1,7 +1,6 @@
 //! The console: commands typed to a node, as into `redis-cli`, and what they answered.
 
 use slotscope_core::sim::{Action, Record, Terminal, What};
-use slotscope_markup::html;
 use yew::prelude::*;
 
 use super::{Screen, app::Event, letter};

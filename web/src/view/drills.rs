@@ -7,9 +7,9 @@ use std::{cell::RefCell, rc::Rc};
 use slotscope_annex::drills::{
     ATTRIBUTES, BUSY, CLOCK, EXHIBIT, FIELD, HEAD, LINE, Node, Request, STAGE, WISH,
 };
-use slotscope_markup::html;
 use slotscope_tutorial::drill::clock;
 use yew::{
+    html,
     html::Scope,
     prelude::*,
     virtual_dom::{AttributeOrProperty, Attributes, VTag},

@@ -1,6 +1,5 @@
 //! The lab in an article or on a slide: the cluster, what is so, the clock, and the way to all of it.
 
-use slotscope_markup::html;
 use yew::prelude::*;
 
 use super::{Screen, now, sentence, stage, timeline, wall};

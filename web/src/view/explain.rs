@@ -2,12 +2,11 @@
 //! procedures, the timeline, the servers, and the list of log messages.
 
 use slotscope_annex::explain::{Answer, Explained, Group, Row, Sentence};
-use slotscope_markup::html;
 use slotscope_tutorial::{
     logs::{Candidate, TimelineEntry},
     repairs::{Procedure, Reference},
 };
-use yew::{html::Scope, prelude::*};
+use yew::{html, html::Scope, prelude::*};
 
 use super::{
     Screen,
@@ -100,7 +99,7 @@ fn field(s: Screen<'_>) -> Html {
     });
     let onpaste = s.link.callback(|e: yew::Event| Event::Brought(Brought::pasted(&e, FIELD_CHARS)));
     // Only yew's own macro can give a field a text to begin with.
-    yew::html! {
+    html! {
         <textarea key={pasted.cleared} data-testid="log" spellcheck="false" aria-label={t!(w, "explain-title")} placeholder={t!(w, "explain-hint")} defaultvalue={pasted.log.clone()} {oninput} {onpaste} />
     }
 }

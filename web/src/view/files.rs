@@ -1,6 +1,5 @@
 //! The card with what can be taken out of the page.
 
-use slotscope_markup::html;
 use yew::prelude::*;
 
 use super::Screen;

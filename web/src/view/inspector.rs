@@ -1,6 +1,5 @@
 //! What can be read in the lab: what is so, why, what became of each write, logs, opinions, commands.
 
-use slotscope_markup::html;
 use yew::prelude::*;
 
 use super::{Screen, console, log, matrix, now, shell::tab_name, why, writes};

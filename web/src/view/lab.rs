@@ -1,7 +1,6 @@
 //! The lab: the same sheet, with every tool. What is so on the left, below it what can be done, the
 //! cluster where it always was, and time at its foot.
 
-use slotscope_markup::html;
 use yew::prelude::*;
 
 use super::{

@@ -1,6 +1,5 @@
 //! The nodes' logs, merged; each line leads to its moment.
 
-use slotscope_markup::html;
 use yew::prelude::*;
 
 use slotscope_core::sim::What;

@@ -1,6 +1,5 @@
 //! The course map: lessons in their parts, with how each stands. No code names a lesson.
 
-use slotscope_markup::html;
 use slotscope_tutorial::Entry;
 use yew::prelude::*;
 

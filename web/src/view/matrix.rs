@@ -1,6 +1,5 @@
 //! Who thinks what of whom: a row for each observer.
 
-use slotscope_markup::html;
 use yew::prelude::*;
 
 use slotscope_core::{node::Health, sim::HostIdx};

@@ -11,7 +11,6 @@ mod drills;
 mod excerpt;
 mod explain;
 mod files;
-mod form;
 mod inspector;
 mod keys;
 mod lab;
@@ -42,8 +41,7 @@ mod writes;
 pub use app::start;
 
 use slotscope_core::sim::FlightKind;
-use slotscope_markup::html;
-use yew::{Callback, Html, html::Scope};
+use yew::{Callback, Html, html, html::Scope};
 
 use crate::{
     model::{ClockMsg, Msg, Page, Run},

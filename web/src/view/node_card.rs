@@ -1,6 +1,5 @@
 //! One node's own beliefs, as `CLUSTER NODES` tells them.
 
-use slotscope_markup::html;
 use yew::prelude::*;
 
 use slotscope_core::{

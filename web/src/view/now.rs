@@ -2,7 +2,6 @@
 //! here, or what that server believes.
 
 use slotscope_core::sim::{HostIdx, What};
-use slotscope_markup::html;
 use slotscope_tutorial::Situation;
 use yew::prelude::*;
 

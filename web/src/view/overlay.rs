@@ -1,6 +1,5 @@
 //! Cards over the page: the keys, and about this run.
 
-use slotscope_markup::html;
 use yew::prelude::*;
 
 use super::{Screen, app::Event, files, versions};

@@ -3,7 +3,6 @@
 
 use std::cell::RefCell;
 
-use slotscope_markup::html;
 use slotscope_tutorial::{Lang, paste, status::Status};
 use yew::prelude::*;
 

@@ -4,7 +4,6 @@ use slotscope_core::{
     config::GUARDS,
     sim::{Kept, Promise, What},
 };
-use slotscope_markup::html;
 use yew::prelude::*;
 
 use super::{Screen, app::Event, own};

@@ -1,6 +1,5 @@
 //! The sentences of a lesson as HTML: marked words, numbers of the run, and where Chinese may break.
 
-use slotscope_markup::html;
 use slotscope_tutorial::{Span, Stop, Text};
 use yew::prelude::*;
 

@@ -1,6 +1,5 @@
 //! The repair procedures: their list, or one of them.
 
-use slotscope_markup::html;
 use slotscope_tutorial::repairs::{self, Procedure, Step};
 use yew::prelude::*;
 

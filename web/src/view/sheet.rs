@@ -1,7 +1,6 @@
 //! The story and the lessons: words on the left, the cluster on the right. Above the shelf stands
 //! what is so, below it what the hand can do.
 
-use slotscope_markup::html;
 use slotscope_tutorial::{
     Check, Deed, Door, Face, Gate, Goal, Layer, Player, Press, Screen as Step, Stop, Text, plain,
     texts,

@@ -1,6 +1,5 @@
 //! The frame around every screen: one white sheet with a quiet line on top.
 
-use slotscope_markup::html;
 use slotscope_tutorial::Layer;
 use yew::prelude::*;
 

@@ -1,7 +1,6 @@
 //! The shelf of ready situations: each with what to watch for, and a question.
 
 use slotscope_core::config::Version;
-use slotscope_markup::html;
 use slotscope_tutorial::Situation;
 use yew::prelude::*;
 

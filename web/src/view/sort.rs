@@ -1,7 +1,6 @@
 //! Facts that are sorted into two columns: the heads of the columns are the answers, and what was sorted
 //! stands below them.
 
-use slotscope_markup::html;
 use slotscope_tutorial::{Gate, Press, Screen as Step, Span, Text, plain};
 use yew::prelude::*;
 

@@ -1,6 +1,5 @@
 //! Lanes above the line of time: one for each server, with the messages that changed something.
 
-use slotscope_markup::html;
 use yew::prelude::*;
 
 use slotscope_core::sim::FlightKind;

@@ -2,9 +2,8 @@
 //! servers say. Beside a task it can be typed into.
 
 use slotscope_annex::drills::LINE;
-use slotscope_markup::html;
 use slotscope_tutorial::{Layer, Player, Press, Screen as Step, Stop};
-use yew::{html::Scope, prelude::*};
+use yew::{html, html::Scope, prelude::*};
 
 use super::{
     Screen,

@@ -1,10 +1,8 @@
 //! Time: what moves the clock, the line from the beginning of the run to its end, and its futures.
 
-use slotscope_markup::html;
 use yew::prelude::*;
 
 use slotscope_core::{
-    order,
     sim::{ClientEvent, Outlook, Plan, What},
     time::Instant,
 };
@@ -137,7 +135,7 @@ pub(super) fn futures(s: Screen<'_>) -> Html {
     let mut all = s.run.branches.all(&s.run.sim);
     let beside = s.run.other().filter(|_| s.run.twin().is_none());
     all.extend(beside.map(|beside| (beside.branches.here.clone(), &beside.sim)));
-    order::sort_by_key(&mut all, |(origin, _)| origin.id);
+    all.sort_by_key(|(origin, _)| origin.id);
     if all.len() < 2 {
         return Html::default();
     }
@@ -349,7 +347,7 @@ fn marks(s: Screen<'_>, from: u64, to: u64, place: &dyn Fn(Instant) -> u64) -> V
         marks[at].1 = low.chain(high).any(|(other, _)| rank(other) > rank(&marks[at].0));
     }
     // The one on top is drawn last.
-    order::sort_by_key(&mut marks, |(mark, covered)| (!covered, mark.seq));
+    marks.sort_by_key(|(mark, covered)| (!covered, mark.seq));
     marks
 }
 

@@ -1,7 +1,6 @@
 //! One run under two versions, side by side. The hand stays where it is in the lab, and does everything to both.
 
 use slotscope_core::config::Version;
-use slotscope_markup::html;
 use slotscope_tutorial::Situation;
 use yew::prelude::*;
 

@@ -3,7 +3,6 @@
 //! Wherever a fact stands, "My servers are …" stands with it. Two versions side by side are in `twins.rs`.
 
 use slotscope_core::config::Version;
-use slotscope_markup::html;
 use slotscope_tutorial::{Span, Text, versions::Told};
 use yew::prelude::*;
 
@@ -83,7 +82,7 @@ fn lines(s: Screen<'_>, fact: &Told, only_mine: bool) -> Html {
         Some(_) if only_mine => None,
         _ => Some(html! { <span class="on" data-testid="fact-line">{ line }</span> }),
     };
-    html! { <span class="told-fact" data-fact={fact.id.clone()}>{ for fact.lines.iter().map(line) }</span> }
+    html! { <span class="told-fact" data-fact={fact.id.clone()}>{ for fact.lines.iter().filter_map(line) }</span> }
 }
 
 /// What holds for the reader's servers, marked as theirs.

@@ -2,7 +2,6 @@
 //! button says what comes.
 
 use slotscope_core::sim::{Action, Record, What};
-use slotscope_markup::html;
 use yew::prelude::*;
 
 use super::{Screen, now, sentence, stage, timeline};

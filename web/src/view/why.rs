@@ -1,6 +1,5 @@
 //! The Why card: a decision as the comparisons that made it, in the order of the code.
 
-use slotscope_markup::html;
 use slotscope_tutorial::Situation;
 use yew::prelude::*;
 

@@ -1,7 +1,6 @@
 //! The writes of the programs, each from sent to confirmed, copied, and kept or lost.
 
 use slotscope_core::{sim::HostIdx, time::Instant};
-use slotscope_markup::html;
 use yew::prelude::*;
 
 use super::{Screen, letter, why};

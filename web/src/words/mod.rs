@@ -103,9 +103,7 @@ impl Words {
         let file = match FluentResource::try_new(text) {
             Ok(file) | Err((file, _)) => file,
         };
-        // Plural rules ask for the language alone, and the reader of whole tags weighs kilobytes.
-        let mut tag = LanguageIdentifier::default();
-        tag.language = lang.id().parse().unwrap_or_default();
+        let tag: LanguageIdentifier = lang.id().parse().unwrap_or_default();
         let mut bundle = FluentBundle::new(vec![tag]);
         // The marks would end up in attributes and in copied text.
         bundle.set_use_isolating(false);

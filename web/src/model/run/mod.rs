@@ -10,9 +10,9 @@ mod twin;
 
 pub use judgement::Judgement;
 
-use litemap::LiteMap;
+use std::collections::BTreeMap;
+
 use slotscope_core::{
-    order,
     sim::{Action, HostIdx},
     time::Instant,
 };
@@ -78,7 +78,7 @@ pub struct Run {
     /// When it became inevitable.
     pub doom: Doom,
     /// The card that was open when another future was left.
-    pub(super) cards: LiteMap<u32, Asked>,
+    pub(super) cards: BTreeMap<u32, Asked>,
 
     /// A tool that waits for more.
     pub tool: Tool,
@@ -133,7 +133,7 @@ impl Run {
             tried: None,
             turning: Turning::default(),
             doom: Doom::default(),
-            cards: LiteMap::new(),
+            cards: BTreeMap::new(),
             tool: Tool::None,
             form: None,
             echo: Vec::new(),
@@ -283,7 +283,7 @@ impl Run {
         let Self { sim, branches, .. } = beside.run;
         let left_at = sim.now();
         self.branches.others.push(Branch { origin: branches.here, sim, left_at });
-        order::sort_by_key(&mut self.branches.others, |branch| branch.origin.id);
+        self.branches.others.sort_by_key(|branch| branch.origin.id);
     }
 
     /// What stays when another run takes the stage: the other futures, and this one if its reader did something.

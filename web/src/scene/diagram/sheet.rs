@@ -5,7 +5,6 @@
 
 use slotscope_core::{
     explain::Reason,
-    order,
     sim::{FlightKind, HostIdx, What},
     time::Instant,
 };
@@ -19,7 +18,6 @@ use super::{
     Moment, Tale,
 };
 use crate::{
-    plane,
     source::{
         history::{History, Hop, HopEnd, MarkKind},
         picture::Picture,
@@ -76,7 +74,7 @@ impl Places {
         let hops = tale.hops.iter().flat_map(|hop| [hop.sent_at, ended(hop)]);
         let mut instants: Vec<Instant> =
             tale.moments.iter().map(|m| m.mark.at).chain(hops).collect();
-        order::sort(&mut instants);
+        instants.sort_unstable();
         instants.dedup();
         let mut moments = tale.moments.iter().zip(rows).peekable();
         let mut places = Self::default();
@@ -284,7 +282,7 @@ impl Drawing<'_> {
     fn arrow(&mut self, hop: &Hop, layer: Layer) {
         let (x, y) = (self.x(hop.from), self.places.y(hop.sent_at));
         let (dx, dy) = (self.x(hop.to) - x, self.places.y(ended(hop)) - y);
-        let long = plane::hypot(dx, dy).max(1.0);
+        let long = dx.hypot(dy).max(1.0);
         let (ux, uy) = (dx / long, dy / long);
         // A point on the way, and one beside it.
         let point = |far: f64, side: f64| (x + ux * far - uy * side, y + uy * far + ux * side);

@@ -1,6 +1,5 @@
 //! Two machines, and the wire between them: where a write can be when its server dies.
 
-use slotscope_markup::html;
 use slotscope_tutorial::Layer;
 use yew::prelude::*;
 

@@ -5,7 +5,6 @@ use slotscope_core::{
     node::{Health, PeerView},
     sim::HostIdx,
 };
-use slotscope_markup::html;
 use slotscope_tutorial::{Layer, Point};
 use yew::prelude::*;
 

@@ -1,7 +1,6 @@
 //! One slot, enlarged below its place on the ruler: its keys, each level with the server that has it.
 
-use slotscope_core::{order, sim::HostIdx};
-use slotscope_markup::html;
+use slotscope_core::sim::HostIdx;
 use yew::prelude::*;
 
 use super::{Screen, at, moves};
@@ -33,7 +32,7 @@ pub(super) fn lens(s: Screen<'_>, slot: u16) -> Html {
     let (size, x) = if narrow { (&PHONE, 8.0) } else { (&DESK, ruler_x) };
     let holders = holders(s, slot);
     let mut nodes: Vec<&NodeGlyph> = holders.iter().filter_map(|host| scene.node(*host)).collect();
-    order::sort_by_key(&mut nodes, |one| one.place.y);
+    nodes.sort_by(|a, b| a.place.y.total_cmp(&b.place.y));
     let Some((top, bottom)) = nodes.first().zip(nodes.last()) else { return Html::default() };
     let (top, bottom) = (at(s, top).1 - size.over, at(s, bottom).1 + size.over);
     let point = ruler_x + on_ruler(u32::from(slot), width);

@@ -1,14 +1,12 @@
 //! Lines between servers: who knows whom, who copies whom, what is cut, where a wall stands.
 
-use slotscope_core::{node::MasterLink, order, sim::HostIdx};
-use slotscope_markup::html;
+use slotscope_core::{node::MasterLink, sim::HostIdx};
 use slotscope_tutorial::{Layer, Point};
 use yew::prelude::*;
 
 use super::{Screen, at, beliefs, clear_point, middle};
 use crate::{
     model::{Side, Tool},
-    plane,
     scene::{NodeGlyph, id_of, way},
     t,
 };
@@ -106,7 +104,7 @@ pub(super) fn cut(s: Screen<'_>, a: HostIdx, b: HostIdx) -> Option<(Html, Html)>
                 if !both {
                     // The way in which nothing passes.
                     <title>{ t!(s.words, "cut-one-way", from = a.port.to_string(), to = b.port.to_string()) }</title>
-                    <path transform={format!("rotate({:.0})", plane::atan2(dy, dx).to_degrees())} d="M15 0h11M21 -5l6 5l-6 5" />
+                    <path transform={format!("rotate({:.0})", dy.atan2(dx).to_degrees())} d="M15 0h11M21 -5l6 5l-6 5" />
                 }
             </g>
         </g>
@@ -131,7 +129,7 @@ pub(super) fn fences(s: Screen<'_>) -> Html {
     let class = if chosen.is_some() || room.is_some() { "fence planned" } else { "fence" };
     let sides = chosen.as_ref().or(room.as_ref()).unwrap_or(&scene.sides);
     let mut groups: Vec<u8> = sides.iter().copied().filter(|side| *side > 1).collect();
-    order::sort(&mut groups);
+    groups.sort_unstable();
     groups.dedup();
     // Whoever stands with the application has the smaller room: then that one is fenced.
     let count = |group: u8| sides.iter().filter(|side| **side == group).count();
@@ -142,7 +140,7 @@ pub(super) fn fences(s: Screen<'_>) -> Html {
     let fences = groups.iter().map(|group| {
         let beyond = scene.nodes.iter().zip(sides).filter(|(_, side)| *side == group);
         let mut mates: Vec<&NodeGlyph> = beyond.map(|(node, _)| node).collect();
-        order::sort_by_key(&mut mates, |one| one.place.angle);
+        mates.sort_by(|a, b| a.place.angle.total_cmp(&b.place.angle));
         let with_app = *group == 1 && staging.shows(&Layer::App);
         let (servers, program) = outline(s, &mates, with_app);
         let layer = |class: &'static str| {

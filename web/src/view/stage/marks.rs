@@ -3,15 +3,12 @@
 
 use std::f64::consts::TAU;
 
-use slotscope_core::order;
-use slotscope_markup::html;
 use slotscope_tutorial::{Layer, Point, Screen as Lesson};
 use yew::prelude::*;
 
 use super::{Screen, at, beliefs, clear_point, moves, programs, watched};
 use crate::{
     model::{Route, is_stranger},
-    plane,
     scene::{
         Answer, Ballot, Halo, NodeGlyph, Role, Wait, id_of,
         layout::{Circle, DESK, Frame, is_crowd},
@@ -67,7 +64,7 @@ pub(super) fn rim(s: Screen<'_>, n: &NodeGlyph) -> f64 {
 pub(super) fn arc(r: f64, from: f64, to: f64) -> String {
     let point = |part: f64| {
         let angle = (part - 0.25) * TAU;
-        (r * plane::cos(angle), r * plane::sin(angle))
+        (r * angle.cos(), r * angle.sin())
     };
     let ((x1, y1), (x2, y2)) = (point(from), point(to));
     let large = u8::from(to - from > 0.5);
@@ -84,7 +81,7 @@ fn halo_ring(n: &NodeGlyph, halo: &Halo) -> Html {
     });
     let badge = n.place.r * 0.85;
     // A replaced master at the left has its successor, and what it answered, at its upper right.
-    let is_left = n.place.circle == Circle::Outer && plane::cos(n.place.angle) < -0.3;
+    let is_left = n.place.circle == Circle::Outer && n.place.angle.cos() < -0.3;
     let badge_x = if is_left { -badge } else { badge };
     html! {
         <g
@@ -117,7 +114,7 @@ fn clock(n: &NodeGlyph, wait: &Wait, frame: &Frame) -> Html {
     let (_, top, _, high) = frame.ruler;
     let is_high = n.place.y - r - 22.0 < top + high;
     let angle = (if is_high { total.max(0.17) } else { total } - 0.25) * TAU;
-    let (x, y) = (r * plane::cos(angle), r * plane::sin(angle));
+    let (x, y) = (r * angle.cos(), r * angle.sin());
     // As large as the writing, or on a phone it covers what stands below the next replica.
     let size = (frame.text / DESK.text).min(1.0);
     html! {
@@ -202,7 +199,7 @@ fn below(s: Screen<'_>, n: &NodeGlyph, wait: Option<&Wait>) -> Html {
         let known = s.run.picture.view(n.host).map(|view| {
             let others = view.peers.iter().filter(|peer| Some(peer.id) != id && !peer.handshake);
             let mut ports: Vec<String> = others.map(|peer| s.run.picture.name(peer.id)).collect();
-            order::sort(&mut ports);
+            ports.sort_unstable();
             ports.join(" ")
         });
         if let Some(known) = known.filter(|known| !known.is_empty()) {
@@ -242,25 +239,25 @@ fn below(s: Screen<'_>, n: &NodeGlyph, wait: Option<&Wait>) -> Html {
         || staging.clocks_of().is_some();
     let from = rim(s, n) + size * if is_ringed && wait.is_none() { 1.9 } else { 1.25 };
     // Above a master there is no room below: the words stand beside.
-    let is_above = n.place.circle == Circle::Outer && plane::sin(n.place.angle) < -0.5;
+    let is_above = n.place.circle == Circle::Outer && n.place.angle.sin() < -0.5;
     let in_lab = page.route.shows_all();
     // Above the programs there is none either.
     let sinks = n.place.y + from > s.run.scene.frame.foot.0 - programs::HALF;
     // On a wall, what the uppermost master believes would lie on a line that is cut, and close to another one.
-    let is_top = believes && page.settings.on_wall() && plane::sin(n.place.angle) < -0.9;
+    let is_top = believes && page.settings.on_wall() && n.place.angle.sin() < -0.9;
     if sinks || is_top || (is_above && (in_lab || n.master.is_some())) {
         let air = if wait.is_some() || is_ringed { 1.2 } else { 0.5 };
         let (x, y) = (rim(s, n) + size * air, size * 0.3);
         // Towards the middle, where the window does not end.
         let (x, lean) =
-            if sinks && plane::cos(n.place.angle) > 0.0 { (-x, "left") } else { (x, "beside") };
+            if sinks && n.place.angle.cos() > 0.0 { (-x, "left") } else { (x, "beside") };
         let lines = (0_u32..).zip(lines).map(|(at, line)| {
             html! { <text class={classes!("below", lean)} x={x.to_string()} y={(y + f64::from(at) * size * 1.15).to_string()}>{ line }</text> }
         });
         return html! { <>{ for lines }</> };
     }
     // Below a voter at the side there is its replica: the words lean towards the middle.
-    let (side, low) = (plane::cos(n.place.angle), plane::sin(n.place.angle));
+    let (side, low) = (n.place.angle.cos(), n.place.angle.sin());
     let is_long = believes || !names.is_empty();
     let hides = caption(s, n).is_some_and(|text| is_covered(s, n, from, &text));
     let leans =
@@ -359,7 +356,7 @@ fn is_between(s: Screen<'_>, from: (f64, f64), to: (f64, f64)) -> bool {
     let middle = (f64::midpoint(from.0, to.0), f64::midpoint(from.1, to.1));
     s.run.scene.nodes.iter().any(|n| {
         let (x, y) = at(s, n);
-        plane::hypot(x - middle.0, y - middle.1) < n.place.r
+        (x - middle.0).hypot(y - middle.1) < n.place.r
     })
 }
 

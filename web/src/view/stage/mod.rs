@@ -14,14 +14,13 @@ mod ruler;
 mod watched;
 
 use slotscope_core::config::Broken;
-use slotscope_markup::html;
 use slotscope_tutorial::{Layer, Point};
 use yew::prelude::*;
 
 use super::{Screen, app::Event};
 use crate::{
     model::{Msg, Route},
-    plane, platform,
+    platform,
     scene::{NodeGlyph, Role, air, layout::is_crowd},
     t,
 };
@@ -95,7 +94,7 @@ fn at(s: Screen<'_>, node: &NodeGlyph) -> (f64, f64) {
 /// The middle of what is to be seen of a line between two servers.
 fn middle(s: Screen<'_>, a: &NodeGlyph, b: &NodeGlyph) -> (f64, f64) {
     let ((x1, y1), (x2, y2)) = (at(s, a), at(s, b));
-    let length = plane::hypot(x2 - x1, y2 - y1).max(1.0);
+    let length = (x2 - x1).hypot(y2 - y1).max(1.0);
     let part = (a.place.r + (length - a.place.r - b.place.r) / 2.0) / length;
     (x1 + (x2 - x1) * part, y1 + (y2 - y1) * part)
 }
@@ -108,9 +107,9 @@ fn clear_point(s: Screen<'_>, a: &NodeGlyph, b: &NodeGlyph, taken: &[(f64, f64)]
     let is_clear = |(x, y): (f64, f64)| {
         let far = |n: &NodeGlyph| {
             let (at_x, at_y) = at(s, n);
-            plane::hypot(x - at_x, y - at_y) > n.place.r + MARK
+            (x - at_x).hypot(y - at_y) > n.place.r + MARK
         };
-        let apart = |(at_x, at_y): &(f64, f64)| plane::hypot(x - at_x, y - at_y) > 2.0 * MARK;
+        let apart = |(at_x, at_y): &(f64, f64)| (x - at_x).hypot(y - at_y) > 2.0 * MARK;
         s.run.scene.nodes.iter().all(far) && taken.iter().all(apart)
     };
     let parts = [0.5, 0.42, 0.58, 0.34, 0.66, 0.27, 0.73];

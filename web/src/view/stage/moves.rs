@@ -5,7 +5,6 @@ use slotscope_core::{
     sim::{ClientEvent, HostIdx, What},
     time::Instant,
 };
-use slotscope_markup::html;
 use slotscope_tutorial::{Layer, Point};
 use yew::prelude::*;
 

@@ -1,7 +1,6 @@
 //! One server: shape and line say its state, hue its shard, a text says everything.
 
 use slotscope_core::node::{Health, MasterLink};
-use slotscope_markup::html;
 use slotscope_tutorial::{Layer, Point};
 use yew::prelude::*;
 

@@ -1,11 +1,7 @@
 //! Programs at the foot of the stage: the application with its writes, the reader's own client with
 //! its slot map and questions, or what was typed at a server.
 
-use slotscope_core::{
-    order,
-    sim::{ClientEvent, What},
-};
-use slotscope_markup::html;
+use slotscope_core::sim::{ClientEvent, What};
 use slotscope_tutorial::{Layer, Point, You};
 use yew::prelude::*;
 
@@ -334,7 +330,7 @@ fn client(s: Screen<'_>, you: &You) -> Html {
         (out > 0.0, piece)
     });
     let mut notes: Vec<(bool, Html)> = notes.collect();
-    order::sort_by_key(&mut notes, |(single, _)| *single);
+    notes.sort_by_key(|(single, _)| *single);
     let knows = if you.map.ranges().is_empty() {
         t!(w, "knows-port", port = you.last.port.to_string())
     } else {

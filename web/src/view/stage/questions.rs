@@ -1,13 +1,11 @@
 //! What was asked and answered: an arrow to whoever was asked, and one back if the answer sends the
 //! client elsewhere. Servers pass nothing on, so no arrow leads from one to another.
 
-use slotscope_markup::html;
 use yew::prelude::*;
 
 use super::{Screen, at, marks, programs};
 use crate::{
     model::Motion,
-    plane,
     scene::{
         NodeGlyph, Talk,
         post::{self, ARROWS_MAX, ASIDE},
@@ -64,14 +62,10 @@ fn rim(s: Screen<'_>, node: &NodeGlyph, aside: f64) -> (f64, f64) {
 
 fn arrow(class: &'static str, from: (f64, f64), to: (f64, f64)) -> Html {
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
-    let length = plane::hypot(dx, dy).max(1.0);
+    let length = dx.hypot(dy).max(1.0);
     let (x, y) = (to.0 - dx / length * 12.0, to.1 - dy / length * 12.0);
-    let place = format!(
-        "translate({:.1} {:.1}) rotate({:.1})",
-        to.0,
-        to.1,
-        plane::atan2(dy, dx).to_degrees()
-    );
+    let place =
+        format!("translate({:.1} {:.1}) rotate({:.1})", to.0, to.1, dy.atan2(dx).to_degrees());
     html! {
         <>
             <path {class} d={format!("M{:.1} {:.1}L{x:.1} {y:.1}", from.0, from.1)} />
@@ -142,7 +136,7 @@ fn ways(s: Screen<'_>, asked: &[(&Talk, &NodeGlyph)], top: f64) -> Html {
     let ways = nodes.iter().map(|(node, count)| {
         let (x, y) = at(s, node);
         let (dx, dy) = (x - centre, y - top);
-        let part = 1.0 - (node.place.r + 10.0) / plane::hypot(dx, dy).max(1.0);
+        let part = 1.0 - (node.place.r + 10.0) / dx.hypot(dy).max(1.0);
         html! {
             <g class="question">
                 { arrow("arrow thin", (centre, top), (centre + dx * part, top + dy * part)) }

@@ -1,11 +1,10 @@
 //! The slots: a table from 0 to 16383, not a ring; and needles for the keys that were typed.
 
-use slotscope_core::{order, server::command, slot::key_slot};
-use slotscope_markup::html;
+use std::collections::BTreeMap;
+
+use slotscope_core::{server::command, slot::key_slot};
 use slotscope_tutorial::{Layer, Point};
 use yew::prelude::*;
-
-use litemap::LiteMap;
 
 use super::{
     super::{app::Event, letter},
@@ -231,7 +230,7 @@ fn needles(s: Screen<'_>) -> Html {
     }
     let (x, y, width, height) = s.run.scene.frame.ruler;
     // Keys of one slot share a needle: that they are together is what there is to see.
-    let mut marks: LiteMap<u16, Vec<String>> = LiteMap::new();
+    let mut marks: BTreeMap<u16, Vec<String>> = BTreeMap::new();
     for key in keys {
         marks.entry(key_slot(key.as_bytes()).get()).or_default().push(key);
     }
@@ -271,9 +270,7 @@ type Mark = (bool, u16, Vec<String>);
 
 /// From above to below, so that the line of one crosses the words of another as rarely as can be.
 fn in_rows(s: Screen<'_>, mut marks: Vec<Mark>, width: f64) -> Vec<Mark> {
-    order::sort_by_key(&mut marks, |(turned, slot, _)| {
-        (*turned, if *turned { *slot } else { 16_384 - *slot })
-    });
+    marks.sort_by_key(|(turned, slot, _)| (*turned, if *turned { *slot } else { 16_384 - *slot }));
     let covers = |(turned, slot, keys): &Mark, other: &Mark| {
         let (at, line) = (on_ruler(u32::from(*slot), width), on_ruler(u32::from(other.1), width));
         let wide = wide(s, keys);
@@ -303,7 +300,7 @@ fn wide(s: Screen<'_>, keys: &[String]) -> f64 {
 }
 
 /// On which side of their lines words stand.
-fn leaning(s: Screen<'_>, marks: LiteMap<u16, Vec<String>>, width: f64) -> Vec<Mark> {
+fn leaning(s: Screen<'_>, marks: BTreeMap<u16, Vec<String>>, width: f64) -> Vec<Mark> {
     let sparse = s.page.staging.sparse;
     let said = |keys: &[String]| wide(s, keys);
     // Words stand on the side on which their owner has more room.

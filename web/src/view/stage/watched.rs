@@ -1,7 +1,6 @@
 //! What stands beside a cluster: the names of both systems, all keys in one place, and sentinels.
 
 use slotscope_core::sim::Action;
-use slotscope_markup::html;
 use slotscope_tutorial::{Layer, Point};
 use yew::prelude::*;
 
