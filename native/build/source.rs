@@ -15,13 +15,13 @@ const SOURCES: [&str; 11] = [
     "core/Cargo.toml",
     "core/src",
     "rust-toolchain.toml",
-    "tests/bundler",
+    "xtask/bundler",
     "tutorial",
     "web",
     // What decides how the module is compiled.
-    "tests/cargo-lab/src/build.rs",
-    "tests/cargo-lab/src/debian.rs",
-    "tests/cargo-lab/src/wasm_std.rs",
+    "xtask/src/build.rs",
+    "xtask/src/debian.rs",
+    "xtask/src/wasm_std.rs",
 ];
 /// What lies among them and changes nothing: tests, documents, what was made before.
 const OTHERS: [&str; 5] = ["tests", "tests.rs", "dist", "dist.new", "target"];

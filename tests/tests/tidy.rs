@@ -497,12 +497,15 @@ fn the_top_level_is_what_it_is() {
         "LICENSE-APACHE",
         "LICENSE-MIT",
         "README.md",
+        "README.zh.md",
         "core",
+        "docs",
         "native",
         "rust-toolchain.toml",
         "tests",
         "tutorial",
         "web",
+        "xtask",
     ];
     let list = listed();
     let mut found: Vec<String> = list

@@ -59,7 +59,7 @@ pub fn clippy() -> Result<()> {
     let mut cargo =
         if LINTED.into_iter().all(has_standard_library) { run::cargo() } else { conda_cargo()? };
     cargo.args(["clippy", "--quiet", "--all-targets"]).env("CARGO_TARGET_DIR", folder());
-    for package in ["slotscope", "slotscope-tests", "slotscope-cargo-lab"] {
+    for package in ["slotscope", "slotscope-tests", "xtask"] {
         cargo.args(["--package", package]);
     }
     for target in LINTED {

@@ -20,7 +20,7 @@ mod nextest;
 mod packages;
 mod release;
 mod run;
-#[path = "../../../native/build/source.rs"]
+#[path = "../../native/build/source.rs"]
 mod source;
 mod wasm_std;
 
