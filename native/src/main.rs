@@ -6,27 +6,14 @@
     allow(dead_code, unused_imports, reason = "the other systems find what nobody uses")
 )]
 
-mod applications;
-mod attach;
-mod check;
-mod class;
 mod cli;
-mod conversation;
-mod create_cluster;
-mod create_sentinels;
-mod drill;
-mod explain;
-mod generate;
-mod lab;
-mod manage;
+mod client;
+mod commands;
+mod lang;
 mod platform;
 mod processes;
-mod redis_cli;
-mod repairs;
 mod server;
-mod sheets;
 mod shell;
-mod sim;
 mod terminal;
 
 use std::{env, io, path::Path, process::ExitCode};
@@ -34,8 +21,14 @@ use std::{env, io, path::Path, process::ExitCode};
 use clap::{CommandFactory as _, Parser as _};
 
 use self::{
-    cli::{Cli, Command, LabArgs, Spoken},
-    sheets::Lang,
+    cli::{Cli, Command, Spoken},
+    commands::{
+        applications, attach, check, class, create_cluster, create_sentinels, drill, explain,
+        generate,
+        lab::{self, LabArgs},
+        redis_cli, repairs, sheets, sim,
+    },
+    lang::Lang,
 };
 
 /// Keys are many small allocations. This allocator puts no header before each, and is equally fast on every system.

@@ -1,7 +1,7 @@
 //! What else happens to a cluster, and is not the cause of anything?
 
 use anyhow::Result;
-use slotscope_tutorial::status::State;
+use slotscope_tutorial::diagnose::status::State;
 
 use crate::{cluster::Cluster, server::wait_until, setup::Persistence};
 

@@ -9,7 +9,7 @@ use std::{
 
 use anyhow::{Context as _, Result, bail, ensure};
 use slotscope_tests::incidents::{TRUTH_FILE, Truth};
-use slotscope_tutorial::status::State;
+use slotscope_tutorial::diagnose::status::State;
 
 use crate::{
     cluster::Cluster,

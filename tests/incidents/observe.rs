@@ -4,7 +4,7 @@ use std::{collections::HashSet, ops::RangeInclusive};
 
 use anyhow::{Context as _, Result};
 use slotscope_core::slot::{SLOTS, key_slot};
-use slotscope_tutorial::status::State;
+use slotscope_tutorial::diagnose::status::State;
 
 use crate::server::{Server, command, field};
 

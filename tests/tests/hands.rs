@@ -14,7 +14,7 @@ use std::{
 };
 
 use slotscope_tests::{places, ports, server::Make};
-use slotscope_tutorial::{Lesson, Proof, Typed, hands, load_dir};
+use slotscope_tutorial::{Lesson, Proof, Typed, lesson::hands, load_dir};
 use tempfile::TempDir;
 
 /// The ports of the texts.

@@ -8,7 +8,7 @@ use slotscope_tests::{
     incidents::judge::{Judged, Table, Verdict, judge_all, summary},
     places,
 };
-use slotscope_tutorial::logs::{Answer, Book, Certainty, Reader, Report, source};
+use slotscope_tutorial::diagnose::logs::{Answer, Book, Certainty, Reader, Report, source};
 
 #[test]
 fn no_frozen_incident_gets_a_wrong_cause_or_a_wrong_state() {

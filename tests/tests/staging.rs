@@ -5,7 +5,7 @@
 use std::{fs, process::Command};
 
 use slotscope_tests::incidents::Truth;
-use slotscope_tutorial::status::State;
+use slotscope_tutorial::diagnose::status::State;
 
 fn run(words: &[&str]) -> String {
     let program = env!("CARGO_BIN_EXE_slotscope-incidents");

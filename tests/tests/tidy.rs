@@ -322,7 +322,7 @@ fn nothing_forbidden_is_named() {
     };
     let portable = |path: &str| {
         path.starts_with("native/src/")
-            && !["native/src/platform/", "native/src/drill/real/"]
+            && !["native/src/platform/", "native/src/commands/drill/real/"]
                 .iter()
                 .any(|it| path.starts_with(it))
     };
@@ -422,7 +422,7 @@ fn one_word_for_a_master() {
     let mut found = Vec::new();
     for file in [files(".rs"), files(".md"), files(".ftl")].concat_all() {
         // These write the lines of Valkey's log and read its commands, word for word.
-        if ["core/src/cluster/wording.rs", "native/src/drill/real/dialect.rs"]
+        if ["core/src/cluster/wording.rs", "native/src/commands/drill/real/dialect.rs"]
             .contains(&&*file.path)
         {
             continue;

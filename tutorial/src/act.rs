@@ -23,13 +23,14 @@
 //!
 //! `<name>` stands for what the reader filled in.
 
+use serde::{Deserialize, Serialize};
 use slotscope_core::{
     config,
     sim::{Action, AppPlan, ClientPlan, Habits, HostIdx, Plan},
     slot::Slot,
 };
 
-use crate::{clock::Until, predicate::Predicate, shell};
+use crate::predicate::Predicate;
 
 /// What an action line asks for.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,8 +47,26 @@ pub(crate) enum Act {
     BeginAgain,
 }
 
+/// How far a stretch goes.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Until {
+    /// For so many milliseconds.
+    Passed(u64),
+    /// Up to the first instant at which this predicate holds.
+    Holds(String),
+}
+
 /// What the reader filled in, by name.
 pub type Filled = Vec<(String, String)>;
+
+/// A line with what the reader has filled in.
+#[must_use]
+pub(crate) fn fill(line: &str, filled: &Filled) -> String {
+    let put =
+        |line: String, (name, value): &(String, String)| line.replace(&format!("<{name}>"), value);
+    filled.iter().fold(line.to_owned(), put)
+}
 
 /// The line that opens the scene anew.
 pub(crate) const BEGIN_AGAIN: &str = "begin-again";
@@ -69,7 +88,7 @@ pub(crate) fn parse(line: &str, plan: &Plan, filled: &Filled) -> Result<Act, Str
     }
     let mut words = config::words(line).map_err(str::to_owned)?;
     for word in &mut words {
-        *word = shell::fill(word, filled);
+        *word = fill(word, filled);
     }
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
     read(&words, plan).ok_or_else(|| EXPECTED.to_owned())

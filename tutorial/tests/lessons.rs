@@ -13,7 +13,8 @@ use std::{
 
 use serde_json::{Value, json};
 use slotscope_tutorial::{
-    Face, Lesson, Player, Press, Screen, Span, Text, load_dir, plain, released, texts, versions,
+    Face, Lesson, Player, Press, Screen, Span, Text, lesson::released, load_dir, plain, texts,
+    versions,
 };
 
 fn lessons() -> Vec<(String, Lesson)> {

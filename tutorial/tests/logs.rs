@@ -13,8 +13,8 @@ use slotscope_core::{
     sim::{What, World},
 };
 use slotscope_tutorial::{
+    diagnose::logs::{Book, Told, Weight, source},
     load_situations,
-    logs::{Book, Told, Weight, source},
 };
 
 /// Words that the lessons do without, too.

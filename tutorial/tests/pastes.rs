@@ -11,9 +11,11 @@ use std::{collections::BTreeMap, fmt::Write as _, fs, path::Path};
 use slotscope_core::client::told::Told;
 use slotscope_tutorial::{
     Lang,
-    logs::{Answer, Book, Certainty, source},
-    paste::{self, Explanation, LiveNode, LiveStatus, NODES_LIMIT, Reader},
-    status::State::{self, Degraded, Down, Unknown, Up},
+    diagnose::{
+        logs::{Answer, Book, Certainty, source},
+        paste::{self, Explanation, LiveNode, LiveStatus, NODES_LIMIT, Reader},
+        status::State::{self, Degraded, Down, Unknown, Up},
+    },
 };
 
 const VERSIONS: [&str; 3] = ["redis-7.0", "redis-8.8", "valkey-9.1"];
@@ -249,7 +251,7 @@ fn what_a_log_or_a_tool_quotes_is_left_to_the_log_reader() {
     let book = Book::read(&edition);
     let bare = "redis | Error condition on socket for SYNC: Connection refused\n".repeat(2);
     for text in [LOG, &bare, &crash, &case("check-unreachable")] {
-        let mut reader = slotscope_tutorial::logs::Reader::new(&book);
+        let mut reader = slotscope_tutorial::diagnose::logs::Reader::new(&book);
         reader.feed(text.as_bytes()).unwrap();
         assert_eq!(read(text), Explanation { report: reader.finish(), ..Explanation::default() });
     }

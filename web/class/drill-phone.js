@@ -91,7 +91,7 @@ function draw() {
   // Half a line is no guess.
   if (form.dataset.writes !== `${writes}`) field.value = "";
   form.dataset.writes = writes;
-  // As much as the class takes (`native/src/class/room/drill.rs`).
+  // As much as the class takes (`native/src/commands/class/room/drill.rs`).
   field.maxLength = writes ? 60 : 160;
   field.placeholder = field.ariaLabel = say(writes ? "guess-hint" : "line-hint");
   id("class-say-send").textContent = say(writes ? "send-guess" : "propose");

@@ -1,4 +1,4 @@
-// The results of the class, as a file that a spreadsheet opens. The program writes it (`native/src/class/results.rs`).
+// The results of the class, as a file that a spreadsheet opens. The program writes it (`native/src/commands/class/results.rs`).
 
 import { ask, lang, make, say } from "./parts.js";
 

@@ -7,7 +7,7 @@ use slotscope_core::{client::Value, endpoint::Addr};
 
 use super::place::Place;
 use crate::{
-    conversation::{Conversation, here},
+    client::conversation::{Conversation, here},
     platform::process::Pid,
 };
 

@@ -18,8 +18,8 @@ use anyhow::{anyhow, bail};
 use self::place::{Place, Stopped, control};
 pub(crate) use self::start::{Configure, Failures, can_run, start, taken_by};
 use crate::{
+    lang::worded,
     platform::{self, process},
-    sheets::worded,
     terminal::say,
 };
 

@@ -15,11 +15,11 @@ use super::{
     whose::Process,
 };
 use crate::{
+    lang::worded,
     platform::{
         net::{is_airplay_port, is_free},
         process::{Pid, find_program},
     },
-    sheets::worded,
     shell::Shell,
     terminal::say,
 };

@@ -10,8 +10,8 @@ use std::{
 use jiff::Zoned;
 
 use crate::{
+    lang::Lang,
     platform,
-    sheets::Lang,
     terminal::{print, width},
 };
 

@@ -2,7 +2,7 @@
 
 use slotscope_core::client::news::{Look, Presence, Role};
 
-use crate::sheets::{Lang, worded};
+use crate::lang::{Lang, worded};
 
 /// A server or a sentinel, by its port.
 pub(crate) type Row = Look<u16>;

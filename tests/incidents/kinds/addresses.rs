@@ -3,7 +3,7 @@
 use std::net::TcpListener;
 
 use anyhow::{Result, ensure};
-use slotscope_tutorial::status::State;
+use slotscope_tutorial::diagnose::status::State;
 
 use crate::{
     cluster::Cluster,

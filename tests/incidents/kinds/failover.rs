@@ -1,7 +1,7 @@
 //! Incidents in which a replica takes over, or is asked to.
 
 use anyhow::{Result, ensure};
-use slotscope_tutorial::status::State;
+use slotscope_tutorial::diagnose::status::State;
 
 use crate::{cluster::Cluster, harmless::meanwhile, network::Traffic, server::command};
 

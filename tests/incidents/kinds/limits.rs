@@ -1,7 +1,7 @@
 //! Incidents in which something runs out: connections, memory, or the backlog.
 
 use anyhow::{Context as _, Result, ensure};
-use slotscope_tutorial::status::State;
+use slotscope_tutorial::diagnose::status::State;
 
 use crate::{
     cluster::{Cluster, slot_of},

@@ -1,7 +1,7 @@
 //! Incidents in which a master is gone and no replica takes over.
 
 use anyhow::{Result, ensure};
-use slotscope_tutorial::status::State;
+use slotscope_tutorial::diagnose::status::State;
 
 use crate::{
     cluster::Cluster, harmless::meanwhile, network::Traffic, server::wait_until, setup::Persistence,

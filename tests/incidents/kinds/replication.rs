@@ -1,7 +1,7 @@
 //! Incidents that leave a master without a working replica.
 
 use anyhow::{Context as _, Result};
-use slotscope_tutorial::status::State;
+use slotscope_tutorial::diagnose::status::State;
 
 use crate::{
     cluster::{Cluster, slot_of},

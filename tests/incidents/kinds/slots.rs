@@ -2,7 +2,7 @@
 
 use anyhow::{Context as _, Result, ensure};
 use redis::Value;
-use slotscope_tutorial::status::State;
+use slotscope_tutorial::diagnose::status::State;
 
 use crate::{
     cluster::{Cluster, SMALL_SHARD_SLOTS},

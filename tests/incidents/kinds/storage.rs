@@ -8,7 +8,7 @@ use std::{
 };
 
 use anyhow::{Context as _, Result, ensure};
-use slotscope_tutorial::status::State;
+use slotscope_tutorial::diagnose::status::State;
 
 use crate::{
     cluster::Cluster,

@@ -5,7 +5,7 @@
 use std::{collections::BTreeMap, fmt::Write as _, fs, path::Path};
 
 use anyhow::{Context as _, Result, bail, ensure};
-use slotscope_tutorial::{
+use slotscope_tutorial::diagnose::{
     logs::{Book, Certainty, Reader, Report, source},
     status::State,
 };

@@ -12,7 +12,7 @@ use std::{
 
 use anyhow::{Context as _, Result};
 use serde::{Deserialize, Serialize};
-use slotscope_tutorial::status::State;
+use slotscope_tutorial::diagnose::status::State;
 
 /// The file that makes a folder an incident.
 pub const TRUTH_FILE: &str = "truth.json";

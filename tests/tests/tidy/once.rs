@@ -63,9 +63,9 @@ fn one_finder_of_news() {
         &elsewhere(&["core/src/client/news.rs"], &marks),
     );
     for user in [
-        "native/src/attach/news.rs",
-        "native/src/create_cluster/news.rs",
-        "native/src/create_sentinels/mod.rs",
+        "native/src/commands/attach/news.rs",
+        "native/src/commands/create_cluster/news.rs",
+        "native/src/commands/create_sentinels/mod.rs",
     ] {
         assert!(files(user)[0].text.contains("finder.look("), "{user}");
     }

@@ -47,7 +47,7 @@ pub use judge::{Again, Felt, Findings, Flaw, Judgement, Server, Setting, Verdict
 pub use names::ServerNames;
 pub use night::Scene;
 pub use postmortem::PostMortem;
-pub use practice::{Attempt, Echo, Practice};
+pub use practice::{Echo, Practice};
 pub use price::Price;
 pub use script::{Aim, Blow, Job, Machine, Need, Rules, Script};
 pub use seen::{Second, Strip};

@@ -15,7 +15,7 @@ use super::{
     Blow, Cast, Debrief, Drill, Flaw, Machine, Need, Script, ServerNames, Shift, Source, Step,
     Story, Words, script::SERVERS_MAX, trial,
 };
-use crate::{Lang, own};
+use crate::{Lang, diagnose::own};
 
 /// The servers die when the application has written for a while.
 const DIES: Instant = Instant::from_millis(20_000);

@@ -12,29 +12,12 @@ use slotscope_core::{
 };
 
 use super::{Blow, Cast, Drill, Script, Source, Story, Words, night::Night, shell::Shell};
-use crate::{Keyed, Lang};
+use crate::{Attempt, Keyed, Lang};
 
 /// After a change the others need a moment to hear of it. A look takes no time.
 const SETTLES_MS: u64 = 1000;
 /// No line is longer, in characters: it is kept with the reader's progress.
 const LINE_MAX: usize = 500;
-
-/// A line, and the run that it is typed into.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Attempt {
-    /// What was typed.
-    pub line: String,
-    /// The id of the reader's language.
-    pub lang: String,
-    /// Whether the shell begins anew: without variables, and outside of `redis-cli`.
-    pub is_first: bool,
-    /// The world.
-    pub plan: Plan,
-    /// All that was done to it.
-    pub journal: Vec<TimedAction>,
-    /// The moment of the line; nothing in the journal is later.
-    pub at: Instant,
-}
 
 /// What came of a line.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -2,13 +2,13 @@
 
 use slotscope_core::time::Instant;
 
+use super::Moment;
 use super::{
     ast::{Expr, Op, Path, Pattern, Term},
     facts::Facts,
     trace::Event,
     value::Value,
 };
-use crate::runner::Moment;
 
 /// How many meanings of the variables are followed at once.
 const ENVS_MAX: usize = 64;

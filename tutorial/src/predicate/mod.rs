@@ -42,7 +42,7 @@ pub use facts::Facts;
 pub use query::Query;
 pub use schema::{EVENTS, fields_of};
 pub(crate) use seen::{Seen, is_there};
-pub use trace::{Event, Ports, refusal_id};
+pub use trace::{Event, Moment, Ports, refusal_id};
 pub use value::Value;
 
 impl Predicate {

@@ -2,6 +2,7 @@
 
 use core::fmt;
 
+use serde::{Deserialize, Serialize};
 use slotscope_core::{
     explain::{
         Back, ClaimVerdict, ElectionWait, FailVerdict, ForgiveVerdict, ManualMode, ManualStep,
@@ -13,6 +14,15 @@ use slotscope_core::{
 };
 
 use super::{schema::fields_of, value::Value};
+
+/// A moment of the run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Moment {
+    /// The record.
+    pub seq: u64,
+    /// World time.
+    pub at: Instant,
+}
 
 /// Something that happened, in the words of the language.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! The answer is the one that the log's owner was looking for, however the log was saved.
 
-use slotscope_tutorial::logs::{Book, Reader, source};
+use slotscope_tutorial::diagnose::logs::{Book, Reader, source};
 
 use super::{BOOK, answer_id, in_pieces, read, sample, sentences};
 

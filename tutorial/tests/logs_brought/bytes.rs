@@ -1,6 +1,6 @@
 //! Any bytes, in any pieces: no panic, no secret, no report that grows with the log.
 
-use slotscope_tutorial::logs::{Reader, Refusal};
+use slotscope_tutorial::diagnose::logs::{Reader, Refusal};
 
 use super::{BOOK, in_pieces, read, sample};
 

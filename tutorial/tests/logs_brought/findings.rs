@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use slotscope_tutorial::logs::{Book, Reader, Report, source};
+use slotscope_tutorial::diagnose::logs::{Book, Reader, Report, source};
 
 use super::BOOK;
 

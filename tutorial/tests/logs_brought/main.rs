@@ -18,7 +18,7 @@ mod unproven;
 
 use std::sync::LazyLock;
 
-use slotscope_tutorial::logs::{Book, Reader, Report, source};
+use slotscope_tutorial::diagnose::logs::{Book, Reader, Report, source};
 
 static ENGLISH: LazyLock<String> = LazyLock::new(|| source::edition("en"));
 static BOOK: LazyLock<Book<'static>> = LazyLock::new(|| Book::read(&ENGLISH));

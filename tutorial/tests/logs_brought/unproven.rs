@@ -1,6 +1,6 @@
 //! No cause is named that the lines do not prove.
 
-use slotscope_tutorial::{
+use slotscope_tutorial::diagnose::{
     logs::{Answer, Certainty, Weight},
     status::State,
 };

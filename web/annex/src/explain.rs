@@ -5,11 +5,13 @@
 use serde::{Deserialize, Serialize};
 use slotscope_tutorial::{
     Lang,
-    incident::{Incident, Replay},
-    logs::{self, Book, Candidate, Proof, TimelineEntry, Told, Weight, source},
-    paste::{Explanation, Reader},
+    diagnose::{
+        incident::{Incident, Replay},
+        logs::{self, Book, Candidate, Proof, TimelineEntry, Told, Weight, source},
+        paste::{Explanation, Reader},
+        status::Status,
+    },
     repairs::{self, Procedure},
-    status::Status,
 };
 
 use crate::Files;

@@ -50,7 +50,7 @@ pub use luggage::Luggage;
 pub use motion::Motion;
 pub use msg::{ClockMsg, Cmd, ConsoleMsg, FormMsg, LessonMsg, Msg};
 pub use playback::{FIXED, Playback, Speed, Tempo, TempoWhy};
-pub use powers::{Asks, Form, Gap, Group, SETTINGS, is_stranger, job, usual};
+pub use powers::{Asks, Form, Gap, Group, SETTINGS, is_stranger, usual};
 pub use progress::{Progress, Status, next_lesson};
 pub use route::{Query, Route};
 pub use run::{Beside, Judgement, Run};

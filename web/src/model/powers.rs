@@ -443,13 +443,6 @@ pub fn usual(name: &str) -> String {
     slotscope_core::config::Config::default().value(name).unwrap_or_default()
 }
 
-/// What a line of the cluster manager is for: of several subcommands the last.
-#[must_use]
-pub fn job(words: &[String]) -> &str {
-    let last = words.rsplit(|word| word == "&&").next();
-    last.and_then(|words| words.first()).map_or("", String::as_str)
-}
-
 /// Whether somebody belongs to no cluster: it can be switched off without harm.
 #[must_use]
 pub fn is_stranger(picture: &Picture, at: HostIdx) -> bool {

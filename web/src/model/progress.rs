@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use slotscope_tutorial::{Entry, Leg, Press, released};
+use slotscope_tutorial::{Entry, Leg, Press, lesson::released};
 
 use crate::source::base64;
 

@@ -10,7 +10,7 @@ use slotscope_tutorial::Layer;
 
 use super::{
     Asked, ClockMsg, Cmd, LessonMsg, Msg, Notice, Overlay, Page, Parcel, Playback, Route, Settings,
-    Tab, Theme, Tool, luggage, playback, powers,
+    Tab, Theme, Tool, luggage, playback,
 };
 use crate::{scene::id_of, source::ledger, words::Lang};
 
@@ -104,7 +104,10 @@ impl Page {
             _ => None,
         });
         if let (Some(good), Some(words)) = (good, job) {
-            self.notice = Some(Notice::Ended { job: powers::job(&words).into(), good });
+            self.notice = Some(Notice::Ended {
+                job: crate::source::history::manager_subcommand(&words).into(),
+                good,
+            });
             self.later.push(Cmd::CloseNotice);
         }
     }

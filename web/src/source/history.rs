@@ -500,6 +500,13 @@ impl History {
     }
 }
 
+/// What a line of the cluster manager is for: of several subcommands the last.
+#[must_use]
+pub fn manager_subcommand(words: &[String]) -> &str {
+    let last = words.rsplit(|word| word == "&&").next();
+    last.and_then(|words| words.first()).map_or("", String::as_str)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

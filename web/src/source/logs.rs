@@ -47,7 +47,7 @@ pub fn files(history: &History, picture: &Picture) -> BTreeMap<u16, String> {
 #[cfg(test)]
 mod tests {
     use slotscope_core::{sim::HostIdx, time::Instant};
-    use slotscope_tutorial::logs::{Book, Weight, source};
+    use slotscope_tutorial::diagnose::logs::{Book, Weight, source};
 
     use super::*;
     use crate::source::sim::{Sim, lab_plan};

@@ -3,7 +3,7 @@
 
 use slotscope_annex::explain::{Answer, Explained, Group, Row, Sentence};
 use slotscope_tutorial::{
-    logs::{Candidate, TimelineEntry},
+    diagnose::logs::{Candidate, TimelineEntry},
     repairs::{Procedure, Reference},
 };
 use yew::{html, html::Scope, prelude::*};

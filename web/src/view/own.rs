@@ -3,7 +3,10 @@
 
 use std::cell::RefCell;
 
-use slotscope_tutorial::{Lang, paste, status::Status};
+use slotscope_tutorial::{
+    Lang,
+    diagnose::{paste, status::Status},
+};
 use yew::prelude::*;
 
 use super::{Screen, app::Event, explain::state_line};

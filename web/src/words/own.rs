@@ -6,7 +6,7 @@ use slotscope_core::{
     node::Health,
     sim::{NodePlan, Runs, machines},
 };
-use slotscope_tutorial::own;
+use slotscope_tutorial::diagnose::own;
 
 use super::Words;
 use crate::t;

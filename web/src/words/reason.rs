@@ -6,7 +6,10 @@ use slotscope_core::{
 };
 
 use super::{Arg, Words};
-use crate::{model, source::picture::Picture, t};
+use crate::{
+    source::{history::manager_subcommand, picture::Picture},
+    t,
+};
 
 /// The key of an id of the core: dots become dashes.
 #[must_use]
@@ -114,7 +117,7 @@ pub fn act(w: &Words, picture: &Picture, action: &Action) -> String {
         }
         Action::App(_) | Action::PlainApp(..) | Action::AppWith(..) => t!(w, "did-app"),
         Action::AppEnds(n) => t!(w, "did-app-ends", n = u64::from(*n) + 1),
-        Action::Manage(words) => job(w, model::job(words)),
+        Action::Manage(words) => job(w, manager_subcommand(words)),
         Action::Type(line) => t!(w, "did-type", line = line.as_str()),
         Action::Interrupt => t!(w, "did-interrupt"),
     }

@@ -16,7 +16,7 @@ use slotscope_core::{
     sim::{Action, HostIdx},
     time::Instant,
 };
-use slotscope_tutorial::{Layer, Situation, incident::Fact};
+use slotscope_tutorial::{Layer, Situation, diagnose::incident::Fact};
 
 use super::{Asked, Coming, Doom, Errand, Form, Route, Settings, Tool, Turning, act};
 use crate::{

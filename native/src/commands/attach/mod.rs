@@ -1,0 +1,216 @@
+//! `slotscope attach`: a living cluster on the stage of the page. It is only looked at.
+//!
+//! Any of its nodes will do to begin with (`ask.rs`); the others are found through it, and all of them are
+//! asked, each about itself and about the others (`watch.rs`), and about slots that move at once (`moves.rs`).
+//! What has changed is told in a list (`news.rs`), and the page gets all of it from one address (`serve.rs`).
+
+mod moves;
+mod news;
+mod serve;
+mod watch;
+
+use std::{
+    env,
+    net::{IpAddr, Ipv4Addr, SocketAddr},
+    path::PathBuf,
+    time::{Duration, Instant},
+};
+
+use anyhow::{Context as _, anyhow, bail};
+use clap::Args;
+use slotscope_tutorial::{Lang, diagnose::paste::LiveStatus};
+use tokio::{runtime, signal, time};
+
+use self::watch::Watch;
+use crate::client::ask::Silence;
+use crate::{
+    commands::{
+        class,
+        lab::{self, Assets},
+        redis_cli::address::{Address, read_uri},
+    },
+    terminal::say,
+};
+
+pub(crate) const EXAMPLES: &str = "\
+Examples:
+  slotscope attach 127.0.0.1:7000            any node will do: the others are found
+  slotscope attach redis.example:6379 --user reader -a secret
+  REDISCLI_AUTH=secret slotscope attach 10.0.0.5:6379 --port 8000 --no-open
+
+The first line says whether the cluster is DOWN, DEGRADED or UP; another line follows whenever that changes.
+
+Nothing is ever changed: all that is sent is CLUSTER NODES, CLUSTER INFO, INFO replication and TIME, twice a
+second to each node, and CLUSTER GETSLOTMIGRATIONS (Valkey 9) to each master until it refuses that. A user
+needs: +cluster|nodes +cluster|info +info +time; +cluster|getslotmigrations is optional. Ctrl-C ends it.";
+
+/// Beside the ports of `slotscope lab` and `slotscope class`.
+const PORT: u16 = 7381;
+/// The first line waits so long for all nodes: one second to connect, and one for the answer.
+const FIRST_LOOK: Duration = Duration::from_secs(2);
+
+#[derive(Args, Clone, Debug)]
+pub(crate) struct AttachArgs {
+    /// Any node of the cluster.
+    #[arg(value_name = "HOST:PORT", default_value = "127.0.0.1:7000")]
+    pub node: String,
+    /// The password of the servers; to keep it out of your shell history, use the environment variable REDISCLI_AUTH instead.
+    #[arg(short = 'a', long = "pass", value_name = "PASSWORD")]
+    pub pass: Option<String>,
+    /// The user name that belongs to the password.
+    #[arg(long, value_name = "NAME")]
+    pub user: Option<String>,
+    /// Port of this machine for the page [default: 7381, or a free one if that is taken].
+    #[arg(long)]
+    pub port: Option<u16>,
+    /// Show the page to others, too, at this address of this machine; 0.0.0.0 for all of them.
+    #[arg(long, value_name = "ADDRESS", default_value_t = IpAddr::from(Ipv4Addr::LOCALHOST))]
+    pub bind: IpAddr,
+    /// Do not open the browser.
+    #[arg(long)]
+    pub no_open: bool,
+    /// Serve the page from this folder instead of the program's own.
+    #[arg(long, value_name = "DIR")]
+    pub dist: Option<PathBuf>,
+}
+
+/// Shows the cluster until Ctrl-C.
+pub(crate) fn run(args: &AttachArgs) -> anyhow::Result<()> {
+    let assets = Assets::open(args.dist.as_ref())?;
+    let through = address(args)?;
+    let at = through.to_string();
+    let (node, told) = crate::client::ask::open(&through)
+        .and_then(|mut node| crate::client::ask::ask(&mut node).map(|told| (node, told)))
+        .map_err(|silence| anyhow!("{}", advice(&at, &silence)))?;
+    let watch = Watch::begin(through, node, told).map_err(|why| {
+        anyhow!("{at} says something about its cluster that cannot be read: {why}")
+    })?;
+    let runtime = runtime::Builder::new_current_thread()
+        .enable_all()
+        .build()
+        .context("cannot start the page's server")?;
+    runtime.block_on(async {
+        let (listeners, port) = class::listen(args.bind, args.port, PORT).await?;
+        let here = IpAddr::from(Ipv4Addr::LOCALHOST);
+        let url = |at| format!("http://{}/#/attach", SocketAddr::new(at, port));
+        let status = first_status(&watch).await;
+        say(&status.status(Lang::En).text);
+        say(&format!("The cluster of {at}: {}", url(here)));
+        if !args.bind.is_loopback() && !args.bind.is_unspecified() {
+            say(&format!("For others: {}", url(args.bind)));
+        }
+        say("Slotscope only watches and changes nothing. Ctrl-C stops watching; the cluster keeps running.");
+        if !args.no_open {
+            lab::open_browser(&url(here));
+        }
+        tokio::select! {
+            ended = serve::serve(listeners, assets, watch, status) => ended.context("the page's server failed"),
+            stopped = signal::ctrl_c() => {
+                stopped.context("cannot listen for Ctrl-C")?;
+                say("");
+                Ok(())
+            }
+        }
+    })
+}
+
+/// The state once every node has been asked: a broken replication link shows only on its replica.
+async fn first_status(watch: &Watch) -> LiveStatus {
+    let began = Instant::now();
+    while !watch.has_asked_all() && began.elapsed() < FIRST_LOOK {
+        time::sleep(Duration::from_millis(10)).await;
+    }
+    watch.status()
+}
+
+/// Who is asked first: `127.0.0.1:7000`, `[::1]:7000`, `7000`, or as `redis-cli -u` takes it.
+fn address(args: &AttachArgs) -> anyhow::Result<Address> {
+    let text = args.node.as_str();
+    let mut to = Address::default();
+    if text.contains("://") {
+        read_uri(text, &mut to).map_err(|why| anyhow!("{why}"))?;
+    } else {
+        let (host, port) = match text.rsplit_once(':') {
+            // An IPv6 address without a port has colons of its own.
+            Some(_) if text.parse::<IpAddr>().is_ok() || text.ends_with(']') => (text, None),
+            Some((host, port)) => (host, Some(port)),
+            None if text.parse::<u16>().is_ok() => ("", Some(text)),
+            None => (text, None),
+        };
+        if !host.is_empty() {
+            to.host = host.trim_matches(['[', ']']).to_owned();
+        }
+        if let Some(port) = port {
+            let wrong = || format!("`{text}` is not an address: use a form such as 127.0.0.1:7000");
+            to.port = port.parse().with_context(wrong)?;
+        }
+    }
+    to.user = args.user.clone().or(to.user);
+    to.pass = args.pass.clone().or(to.pass).or_else(|| env::var("REDISCLI_AUTH").ok());
+    if to.user.is_some() && to.pass.is_none() {
+        bail!("--user needs a password: -a PASSWORD, or REDISCLI_AUTH in the environment");
+    }
+    Ok(to)
+}
+
+/// What to do where nothing can be shown.
+fn advice(at: &str, silence: &Silence) -> String {
+    match silence {
+        Silence::Nobody => format!(
+            "no server listens at {at}. `slotscope create-cluster start` makes a cluster to look at"
+        ),
+        Silence::Late => {
+            format!("{at} does not answer. Check the address, and whether the server is frozen.")
+        }
+        Silence::Refuses(why) if why.contains("cluster support disabled") => format!(
+            "{at} is a server without a cluster (cluster-enabled no), and only clusters can be shown"
+        ),
+        Silence::Refuses(why) if why.starts_with("NOAUTH") => {
+            format!("{at} wants a password: -a PASSWORD, or REDISCLI_AUTH in the environment")
+        }
+        Silence::Refuses(why) if why.starts_with("WRONGPASS") => {
+            format!("{at} refuses this password, or there is no such user")
+        }
+        Silence::Refuses(why) if why.starts_with("NOPERM") => format!(
+            "this user may not look at the cluster; it needs +cluster|nodes +cluster|info +info +time. \
+             {at} says: {why}"
+        ),
+        Silence::Refuses(why) => format!("{at} cannot be looked at. It says: {why}"),
+        Silence::Other(why) => format!("cannot ask {at}: {why}"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::Parser;
+
+    use super::*;
+
+    #[derive(Parser)]
+    struct Line {
+        #[command(flatten)]
+        args: AttachArgs,
+    }
+
+    #[test]
+    fn a_node_is_named_as_people_do() {
+        let read = |words: &str| {
+            let line = Line::parse_from(["attach"].into_iter().chain(words.split_whitespace()));
+            address(&line.args).map(|to| to.to_string()).map_err(|error| error.to_string())
+        };
+        let good = [
+            ("", "127.0.0.1:7000"),
+            ("7003", "127.0.0.1:7003"),
+            ("redis.example", "redis.example:6379"),
+            ("redis.example:7003", "redis.example:7003"),
+            ("[::1]:7003", "[::1]:7003"),
+            ("::1", "[::1]:6379"),
+            ("redis://me:secret@10.0.0.5:7003", "10.0.0.5:7003"),
+        ];
+        for (words, at) in good {
+            assert_eq!(read(words).as_deref(), Ok(at), "{words}");
+        }
+        assert!(read("127.0.0.1:70000").unwrap_err().contains("not an address"));
+        assert!(read("rediss://x").unwrap_err().contains("TLS"));
+    }
+}

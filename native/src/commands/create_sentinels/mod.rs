@@ -1,0 +1,107 @@
+//! `slotscope create-sentinels`: a master, its replicas and the sentinels that watch them, as processes
+//! of this machine, for a class to break.
+//!
+//! The other way to fail over. Processes and their files are those of `create-cluster`
+//! (`crate::processes`); here is who there is, and what is shown of them.
+
+mod options;
+mod start;
+mod survey;
+mod table;
+
+use anyhow::bail;
+use slotscope_core::client::news::Finder;
+
+pub(crate) use self::options::{EXAMPLES, SentinelsArgs};
+use self::{
+    options::{Action, FOLDER},
+    survey::survey,
+};
+use crate::{
+    lang::worded,
+    processes::{
+        self,
+        logs::{logs, trouble_begins},
+        place::Place,
+        watch::watch,
+    },
+    shell::Shell,
+    terminal::{print, say},
+};
+
+/// What the sentinels call the master.
+const MASTER: &str = "mymaster";
+
+/// Does what the command line says.
+pub(crate) fn run(args: &SentinelsArgs) -> anyhow::Result<()> {
+    let all = || chosen(args, &[]);
+    match &args.action {
+        Action::Start(options) => start::start(args, options),
+        Action::Status => {
+            print(&table::table(&survey(&all()?)));
+            Ok(())
+        }
+        Action::Watch => watch_all(&all()?),
+        Action::Logs { ports, what } => logs(&args.dir, &chosen(args, ports)?, *what, name),
+        Action::Call { words } => processes::call(&all()?, words),
+        Action::Kill { ports } => {
+            let chosen = chosen(args, ports)?;
+            trouble_begins(&args.dir);
+            processes::kill(&chosen)?;
+            let ports: Vec<String> = ports.iter().map(u16::to_string).collect();
+            let restart = next(args, &format!("restart {}", ports.join(" ")));
+            say(&format!("Next: {}, then {restart}", next(args, "watch")));
+            Ok(())
+        }
+        Action::Pause { ports } => {
+            let chosen = chosen(args, ports)?;
+            trouble_begins(&args.dir);
+            processes::pause(&chosen, &next(args, "resume"))
+        }
+        Action::Resume { ports } => processes::resume(&chosen(args, ports)?),
+        Action::Restart { ports, program } => processes::restart(&chosen(args, ports)?, &|place| {
+            place.configure(place.kind(), "", &[], program.as_ref())
+        }),
+        Action::Stop => processes::stop(&all()?),
+        Action::Clean => processes::clean(&args.dir, &all()?),
+    }
+}
+
+/// The command line for another action on the same processes.
+fn next(args: &SentinelsArgs, action: &str) -> String {
+    let mut line = format!("slotscope create-sentinels {action}");
+    if args.dir.as_os_str() != FOLDER {
+        line.push_str(&format!(" --dir {}", Shell::here().quote(&args.dir)));
+    }
+    line
+}
+
+/// Those with these ports; without any, everybody in the folder.
+fn chosen(args: &SentinelsArgs, ports: &[u16]) -> anyhow::Result<Vec<Place>> {
+    let places = Place::all(&args.dir).unwrap_or_default();
+    if places.is_empty() {
+        let (dir, start) = (args.dir.display(), next(args, "start"));
+        bail!(worded!(
+            "there are no servers in the folder {dir}: go to where you started them, or `{start}` makes new \
+             ones",
+            "文件夹 {dir} 里没有服务器。请回到启动它们的地方，或者运行 {start} 新建一组"
+        ));
+    }
+    processes::with_ports(places, ports)
+}
+
+fn watch_all(places: &[Place]) -> ! {
+    let mut finder = Finder::default();
+    watch("", || {
+        let all = survey(places);
+        let changes = finder.look(table::rows(&all)).iter().filter_map(table::told).collect();
+        (table::table(&all), changes)
+    })
+}
+
+/// A sentinel's ID and its port.
+fn name(place: &Place) -> Vec<(String, u16)> {
+    let text = place.conf().unwrap_or_default();
+    let id = text.lines().find_map(|line| line.strip_prefix("sentinel myid "));
+    id.map(|id| (id.trim().to_owned(), place.port)).into_iter().collect()
+}

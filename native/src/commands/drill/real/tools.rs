@@ -1,0 +1,234 @@
+//! What does the drill answer when a tool of the person's shell asks? One request for each connection.
+
+use std::{
+    io::{self, BufRead as _, BufReader, Read as _},
+    net::{Ipv4Addr, Ipv6Addr},
+    os::unix::net::{UnixListener, UnixStream},
+    sync::Arc,
+    thread,
+};
+
+use serde::{Deserialize, Serialize};
+use slotscope_core::sim::{HostIdx, World};
+use slotscope_tutorial::drill::{APP_MS, clock, sleep_ms};
+
+use super::{
+    dialect, fit, held, logs,
+    night::{Night, Phase},
+    replay::{TYPED_MAX, Typed, quoted},
+};
+use crate::processes::place::Place;
+
+/// No request is longer, in bytes.
+const REQUEST_MAX: u64 = 1 << 20;
+/// The length of a node's name.
+const ID_LEN: usize = 40;
+
+/// What a tool wants.
+#[derive(Debug, Deserialize, Serialize)]
+pub(super) enum Request {
+    /// Its name and its words.
+    Tool(Vec<String>),
+    /// Whether `redis-cli` may have to do with this host and port.
+    Reach(String, u16),
+    /// `redis-cli` does what these words say.
+    Cli(Vec<String>),
+    /// The cluster manager has done all that it was asked for.
+    EndedWell,
+}
+
+/// What a tool prints, or its complaint.
+pub(super) type Printed = Result<String, String>;
+
+/// Answers from now on.
+pub(super) fn serve(door: UnixListener, night: Arc<Night>) {
+    thread::spawn(move || {
+        for stream in door.incoming().map_while(Result::ok) {
+            let night = Arc::clone(&night);
+            // A tool that has gone needs no answer.
+            thread::spawn(move || drop(answer(&stream, &night)));
+        }
+    });
+}
+
+fn answer(mut stream: &UnixStream, night: &Night) -> io::Result<()> {
+    let mut line = String::new();
+    BufReader::new(stream.take(REQUEST_MAX)).read_line(&mut line)?;
+    let is_open = || held(&night.state).phase == Phase::Open;
+    // A tool says nothing after its request: if there is something to read, that is its end.
+    let is_wanted = move || {
+        let mut tool = stream;
+        is_open() && tool.read(&mut [0]).is_err_and(|why| why.kind() == io::ErrorKind::WouldBlock)
+    };
+    stream.set_nonblocking(true)?;
+    let printed = match serde_json::from_str(&line)? {
+        _ if !is_open() => Err(night.drill.words.say("real-closed")),
+        Request::Tool(words) => night.tool(&words, &is_wanted),
+        Request::Reach(host, port) => night.reach(&host, port),
+        Request::Cli(words) => {
+            night.note_cli(&words);
+            Ok(String::new())
+        }
+        Request::EndedWell => {
+            let mut state = held(&night.state);
+            let last = state.typed.iter_mut().rfind(|one| one.line.contains("--cluster"));
+            last.into_iter().for_each(|one| one.ended_well = true);
+            drop(state);
+            night.stir();
+            Ok(String::new())
+        }
+    };
+    stream.set_nonblocking(false)?;
+    io::Write::write_all(&mut stream, &serde_json::to_vec(&printed)?)
+}
+
+impl Night {
+    fn tool(&self, line: &[String], is_wanted: &dyn Fn() -> bool) -> Printed {
+        let (words, at) = (self.drill.words, self.clock.now());
+        let line: Vec<&str> = line.iter().map(String::as_str).collect();
+        let printed = match line[..] {
+            [] | ["help" | "--help", ..] => return Ok(words.say("help-real")),
+            ["clock"] => return Ok(clock(at)),
+            ["alert", ..] => return Ok(crate::commands::drill::alert(&self.drill)),
+            ["hint", ..] => return Ok(self.hint()),
+            ["wait", ref time @ ..] => {
+                let ms = time.first().filter(|_| time.len() == 1).and_then(|time| sleep_ms(time));
+                let ms = ms.ok_or_else(|| words.say("usage-wait"))?;
+                self.pass(at.plus_ms(ms), is_wanted);
+                return Ok(String::new());
+            }
+            ["log", ref named @ ..] => {
+                let all = || self.servers.places.iter().collect();
+                let places = if named.is_empty() { all() } else { self.places(named)? };
+                logs::of(&places, &self.clock, words)
+            }
+            ["app", ..] => self.app(),
+            ["map", ..] => self.drill.say_map(),
+            ["jobs"] => self.drill.say_jobs(&held(&self.state).stopped_jobs),
+            ["jobs", how @ ("stop" | "start"), job] => self.set_job(job, how == "start")?,
+            ["jobs", ..] => return Err(words.say("usage-jobs")),
+            ["start" | "stop" | "restart"] => {
+                return Err(words.with("usage-start", &[("port", &self.drill.script.ports()[0])]));
+            }
+            [how @ ("start" | "stop" | "restart"), ref named @ ..] => {
+                let places = self.places(named)?;
+                self.note(&line);
+                let done: Vec<Printed> =
+                    places.iter().map(|place| self.service(how, place)).collect();
+                self.stir();
+                let said: Vec<&str> =
+                    done.iter().map(|(Ok(said) | Err(said))| said.as_str()).collect();
+                let said = said.join("\n");
+                return if done.iter().all(Result::is_ok) { Ok(said) } else { Err(said) };
+            }
+            [name, ..] => return Err(words.with("not-found", &[("name", &name)])),
+        };
+        self.note(&line);
+        Ok(printed)
+    }
+
+    fn note(&self, words: &[&str]) {
+        let line = words.iter().map(|word| quoted(word)).collect::<Vec<_>>().join(" ");
+        self.note_line(line.clone(), line, false);
+    }
+
+    fn note_line(&self, original: String, line: String, may_change: bool) {
+        let at = self.clock.now();
+        let mut state = held(&self.state);
+        if state.typed.len() <= TYPED_MAX {
+            state.typed.push(Typed { at, original, line, may_change, ended_well: false });
+        }
+    }
+
+    fn note_cli(&self, words: &[String]) {
+        held(&self.survey).overhear(words);
+        let told = |word: &String| match self.renamed(word) {
+            Some(port) => format!("$(redis-cli -p {port} CLUSTER MYID)"),
+            None => quoted(word),
+        };
+        let line = |words: Vec<String>| format!("redis-cli {}", words.join(" "));
+        self.note_line(
+            line(words.iter().map(|word| quoted(word)).collect()),
+            line(dialect::translated(words).iter().map(told).collect()),
+            self.dialect.may_change(words),
+        );
+        self.stir();
+    }
+
+    /// The server that has taken this name since the drill began: in a world it has taken another one.
+    fn renamed(&self, word: &str) -> Option<u16> {
+        let looks = (word.len() == ID_LEN).then(|| self.look_around())?;
+        let host =
+            looks.iter().position(|look| look.id.is_some_and(|id| id.to_string() == word))?;
+        let world = World::new(self.drill.script.plan.clone()).ok()?;
+        let first = world.image(HostIdx(host.try_into().ok()?))?;
+        (!first.contains(word)).then_some(self.servers.places[host].port)
+    }
+
+    /// The complaint is what stands behind "Could not connect".
+    fn reach(&self, host: &str, port: u16) -> Printed {
+        let script = &self.drill.script;
+        let is_ours = script.host(port).is_some();
+        if is_ours && (host == "localhost" || host.parse() == Ok(Ipv4Addr::LOCALHOST)) {
+            let is_away = script.is_away(port, self.clock.now());
+            return if is_away { Err("No route to host".into()) } else { Ok(String::new()) };
+        }
+        // `localhost` has a second address, at which no server of a drill listens.
+        if is_ours && host.parse() == Ok(Ipv6Addr::LOCALHOST)
+            || fit::dead_ports(script).contains(&port)
+        {
+            return Err("Connection refused".into());
+        }
+        let (words, ports) = (self.drill.words, script.ports());
+        Err(words.with("real-stranger", &[("port", &ports[0]), ("ports", &words.list(&ports))]))
+    }
+
+    /// The servers that words name: `7002`, `7002/`, `127.0.0.1:7002`.
+    fn places(&self, named: &[&str]) -> Result<Vec<&Place>, String> {
+        let ports: Vec<u16> =
+            named.iter().map(|word| self.drill.port_in(word)).collect::<Result<_, _>>()?;
+        Ok(ports.into_iter().filter_map(|port| self.servers.place(port)).collect())
+    }
+
+    fn hint(&self) -> String {
+        let mut state = held(&self.state);
+        let Some(hint) = self.drill.story.hints.get(state.hints) else {
+            return self.drill.words.say("no-more-hints");
+        };
+        state.hints += 1;
+        self.drill.say_hint(hint)
+    }
+
+    fn app(&self) -> String {
+        let since = self.clock.now().minus_ms(APP_MS);
+        let ledger = held(&self.ledger);
+        let errors = ledger.errors(since).map(|(_, error)| error);
+        self.drill.say_app(ledger.confirmed(since), errors, ledger.felt(since))
+    }
+
+    fn set_job(&self, name: &str, runs: bool) -> Printed {
+        let said = self.drill.say_job_set(name, runs)?;
+        let stopped = &mut held(&self.state).stopped_jobs;
+        stopped.retain(|known| known != name);
+        stopped.extend((!runs).then(|| name.to_owned()));
+        Ok(said)
+    }
+
+    fn service(&self, how: &str, place: &Place) -> Printed {
+        let (words, port) = (self.drill.words, place.port);
+        if self.drill.script.is_away(port, self.clock.now()) {
+            return Err(self.drill.say_away(port));
+        }
+        match (how, place.pid()) {
+            ("start", Some(_)) => return Ok(words.count("runs-already", port)),
+            ("stop", None) => return Ok(words.count("stopped-already", port)),
+            (_, Some(_)) => self.servers.stop(place).map_err(|why| format!("{why:#}"))?,
+            (_, None) => {}
+        }
+        if how == "stop" {
+            return Ok(words.count("stopped", port));
+        }
+        self.start(place).map_err(|why| format!("{why:#}"))?;
+        Ok(words.count("started", port))
+    }
+}

@@ -1,0 +1,356 @@
+//! What does an explanation look like in a terminal?
+//!
+//! The top is what somebody on call needs: the state, the first answer and its first repair procedure. The timeline,
+//! further answers, the servers and the list of log messages follow.
+
+use std::collections::BTreeSet;
+
+use slotscope_tutorial::{
+    diagnose::{
+        logs::{Answer, Book, Report, Sentence, Told, Weight},
+        own,
+        paste::Explanation,
+        status::State,
+    },
+    repairs,
+};
+
+use super::listed;
+use crate::{
+    commands::sheets::title,
+    lang::Lang,
+    terminal::{columns, escaped},
+};
+
+/// A line that nobody reads to its end is cut here.
+const SHOWN: usize = 300;
+/// Servers that are named beside a line.
+const NAMED: usize = 6;
+
+pub(super) struct Printer<'a> {
+    pub book: &'a Book<'a>,
+    pub lang: Lang,
+    pub in_colour: bool,
+}
+
+impl Printer<'_> {
+    /// All that is printed.
+    pub fn explanation(&self, explanation: &Explanation) -> String {
+        let report = &explanation.report;
+        let mut blocks: Vec<String> = Vec::new();
+        if let Some(status) = &report.status {
+            let code = if status.state == State::Down { "1;31" } else { "1" };
+            blocks.push(format!("{}\n", self.paint(code, &status.text)));
+        }
+        let outage = report.outage.as_ref().map(|outage| self.sentence("outage", outage, ""));
+        let first = report.answer.as_ref().map(|answer| self.answer(answer));
+        blocks.push(first.into_iter().chain(outage).collect());
+        let procedure = |id: &String| repairs::find(id, listed(self.lang));
+        let titles = |ids: &[String]| {
+            let named = ids.iter().filter_map(procedure);
+            named
+                .map(|it| format!("    {} (slotscope repairs {})\n", it.title, it.id))
+                .collect::<String>()
+        };
+        // The first is the one to begin with; later ones are needed afterwards, or only if it fails.
+        let ids = report.answer.as_ref().map_or(&[][..], |answer| &answer.repairs);
+        if ids.len() > 1 {
+            blocks.push(titles(ids));
+        }
+        if let Some(procedure) = ids.first().and_then(procedure) {
+            let text = procedure.to_text();
+            let (heading, steps) = text.split_once('\n').unwrap_or((&text, ""));
+            blocks.push(format!("{}\n{steps}", self.paint("1", heading)));
+        }
+        blocks.push(self.timeline(report));
+        if !report.also.is_empty() {
+            blocks.push(format!("{}\n", self.paint("1", self.book.phrase("also"))));
+        }
+        for answer in &report.also {
+            blocks.push(self.answer(answer) + &titles(&answer.repairs));
+        }
+        blocks.push(explanation.notes.iter().map(|note| format!("{}\n", escaped(note))).collect());
+        let rows: Vec<Vec<String>> = explanation.servers.iter().map(|row| row.to_vec()).collect();
+        blocks.push(columns(&rows));
+        if explanation.fits_lab {
+            blocks.push(own::say(listed(self.lang), "lab", 0, 0, "") + "\n");
+        }
+        if report.lines > 0 || report.answer.is_none() {
+            blocks.push(self.messages(report));
+        }
+        blocks.push(self.lessons(report));
+        blocks.retain(|block| !block.is_empty());
+        blocks.join("\n")
+    }
+
+    fn answer(&self, answer: &Answer) -> String {
+        let mut text = self.sentence("what", &answer.what, "");
+        text += &self.sentence(answer.certainty.label(), &answer.why, "");
+        for (number, candidate) in (1..).zip(&answer.candidates) {
+            text += &format!("{number:>3}. {}\n", escaped(&candidate.cause));
+            text += &format!("     {}{}\n", self.label("check"), escaped(&candidate.check));
+        }
+        text + &self.sentence("next", &answer.next, &answer.lesson)
+    }
+
+    /// A labelled sentence with the lines that show it; nothing if it is empty.
+    fn sentence(&self, label: &str, sentence: &Sentence, lesson: &str) -> String {
+        if sentence.text.is_empty() {
+            return String::new();
+        }
+        let (label, words) = (self.paint("1", &self.label(label)), escaped(&sentence.text));
+        let mut text = format!("{label}{words}{}\n", self.taught(lesson));
+        for proof in &sentence.proof {
+            let place = self.counted("line", proof.number);
+            let parts = [&proof.who, &place, &proof.at].map(String::as_str);
+            let from: Vec<&str> = parts.into_iter().filter(|part| !part.is_empty()).collect();
+            let quote = format!("    [{}] {}", from.join(", "), cut(&proof.line));
+            text += &format!("{}\n", self.paint("2", &quote));
+        }
+        text
+    }
+
+    fn label(&self, phrase: &str) -> String {
+        let label = self.book.phrase("label").replace("{label}", self.book.phrase(phrase));
+        if label.is_ascii() { label + " " } else { label }
+    }
+
+    fn timeline(&self, report: &Report) -> String {
+        if report.timeline.is_empty() {
+            return String::new();
+        }
+        let has_names = report.timeline.iter().any(|entry| !entry.who.is_empty());
+        let rows = report.timeline.iter().map(|entry| {
+            let who = has_names.then(|| entry.who.clone());
+            let cells = [String::new(), entry.at.clone()].into_iter().chain(who);
+            cells.chain([entry.text.clone()]).collect()
+        });
+        let table = columns(&rows.collect::<Vec<Vec<String>>>());
+        format!("{}\n{}", self.paint("1", self.book.phrase("timeline")), escaped(&table))
+    }
+
+    /// Each message of the logs once.
+    fn messages(&self, report: &Report) -> String {
+        let mut text = String::new();
+        let said = (report.groups.len() + report.unknown.len()) as u64;
+        let summary =
+            self.book.phrase("summary").replace("{said}", &self.counted("messages", said));
+        let summary = summary.replace("{lines}", &self.counted("lines", report.lines));
+        text += &summary.replace("{unknown}", &self.counted("lines", report.unknown_lines));
+        text.push('\n');
+        for (phrase, n) in [("cut", report.cut_lines), ("left-out", report.unknown_left_out)] {
+            if n > 0 {
+                text += &format!("{}\n", self.counted(phrase, n));
+            }
+        }
+        // Several logs in one row tell a story: it stays in its order, and says who speaks.
+        let is_story =
+            !report.groups.is_empty() && report.groups.iter().all(|told| told.at.contains(' '));
+        if is_story {
+            text.push('\n');
+            for told in &report.groups {
+                let code = match told.weight {
+                    Weight::Bad => "31",
+                    Weight::New => "1",
+                    Weight::Step | Weight::Unknown => "0",
+                };
+                let words = self.paint(code, &format!("{}{}", times(told), told.words));
+                text += &format!("{}  {words}{}\n", told.at, self.taught(&told.lesson));
+            }
+        }
+        let listed = report.groups.iter().filter(|_| !is_story).chain(&report.unknown);
+        for weight in Weight::ALL {
+            let group: String =
+                listed.clone().filter(|it| it.weight == weight).map(|it| self.told(it)).collect();
+            if !group.is_empty() {
+                text += &format!("\n{}\n{group}", self.paint("1", self.book.heading(weight)));
+            }
+        }
+        text
+    }
+
+    fn told(&self, told: &Told) -> String {
+        let at = if told.at.is_empty() { String::new() } else { format!("{} ", told.at) };
+        let mut names: Vec<&str> = told.who.iter().take(NAMED).map(String::as_str).collect();
+        names.extend((told.who.len() > NAMED).then_some("…"));
+        let who = if names.is_empty() { String::new() } else { format!("[{}] ", names.join(", ")) };
+        let line = format!("  {at}{}{who}{}\n", times(told), self.paint("2", &cut(&told.line)));
+        if told.words.is_empty() {
+            return line;
+        }
+        let words = self.paint(if told.weight == Weight::Bad { "31" } else { "0" }, &told.words);
+        let mixed =
+            if told.is_mixed { format!(" {}", self.book.phrase("mixed")) } else { String::new() };
+        format!("\n{line}  {words}{mixed}{}\n", self.taught(&told.lesson))
+    }
+
+    /// Words with a number in them; some have a form of their own for one.
+    fn counted(&self, phrase: &str, n: u64) -> String {
+        let one = if n == 1 { self.book.phrase(&format!("{phrase}-one")) } else { "" };
+        if one.is_empty() { self.book.phrase(phrase) } else { one }.replace("{n}", &n.to_string())
+    }
+
+    /// Where one learns more.
+    fn taught(&self, lesson: &str) -> String {
+        match lesson.trim_start_matches('0') {
+            "" => String::new(),
+            number => format!(" → {}", self.book.phrase("lesson").replace("{n}", number)),
+        }
+    }
+
+    /// The lessons that teach what the log is about.
+    fn lessons(&self, report: &Report) -> String {
+        let answers = report.answer.iter().chain(&report.also).map(|answer| &answer.lesson);
+        let all = report.groups.iter().map(|told| &told.lesson).chain(answers);
+        let ids: BTreeSet<&String> = all.filter(|id| !id.is_empty()).collect();
+        if ids.is_empty() {
+            return String::new();
+        }
+        let mut text = format!("{}\n", self.book.phrase("lessons"));
+        for id in ids {
+            text += &format!("  {:>2}  {}\n", id.trim_start_matches('0'), title(id, self.lang));
+        }
+        text
+    }
+
+    fn paint(&self, code: &str, text: &str) -> String {
+        let text = escaped(text);
+        if self.in_colour { format!("\x1b[{code}m{text}\x1b[0m") } else { text }
+    }
+}
+
+fn times(told: &Told) -> String {
+    if told.times > 1 { format!("{}× ", told.times) } else { String::new() }
+}
+
+fn cut(line: &str) -> String {
+    line.chars().take(SHOWN).chain(line.chars().nth(SHOWN).map(|_| '…')).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::ValueEnum as _;
+    use slotscope_tutorial::diagnose::{
+        logs::{Candidate, Certainty, TimelineEntry, source},
+        paste::Reader,
+        status::Status,
+    };
+
+    use super::*;
+
+    const LOG: &str = "\
+1058:S 23 Nov 08:34:51.240 * MASTER <-> SLAVE sync started
+1058:S 23 Nov 08:34:52.240 * MASTER <-> SLAVE sync started
+1058:S 23 Nov 08:35:09.174 # Cluster state changed: fail
+1058:S 23 Nov 08:35:10.174 # \x1b[2J\x07Nobody knows this
+";
+
+    fn explained(log: &str, tag: &str, in_colour: bool) -> String {
+        let edition = source::edition(tag);
+        let book = Book::read(&edition);
+        let lang = Lang::from_str(tag, false).unwrap();
+        let mut reader = Reader::new(&book, listed(lang));
+        reader.feed(log.as_bytes()).unwrap();
+        Printer { book: &book, lang, in_colour }.explanation(&reader.finish().unwrap())
+    }
+
+    #[test]
+    fn the_answer_comes_first_and_then_what_matters_most() {
+        let text = explained(LOG, "en", false);
+        let order = [
+            "What happened: The replica stopped serving clients",
+            "[line 3, 08:35:09.174] Cluster state changed: fail",
+            "Why: ",
+            "What to do now: ",
+            "4 lines, 3 different messages",
+            "08:35:09.174 Cluster state changed: fail",
+            "08:34:51.240 2× MASTER",
+            "Not known here",
+            "08:35:10.174 Nobody knows this",
+            "One server goes silent",
+        ];
+        let places =
+            order.map(|part| text.find(part).unwrap_or_else(|| panic!("no `{part}` in\n{text}")));
+        assert!(places.is_sorted(), "{text}");
+        // Only the state may come before the answer.
+        assert!(text[..places[0]].trim_end().lines().count() <= 1, "{text}");
+        assert!(!text.contains('\x1b') && !text.contains('\x07'));
+        let text = explained(LOG, "zh", true);
+        assert!(text.contains("从节点停止了服务") && text.contains("\x1b[31m"), "{text}");
+    }
+
+    #[test]
+    fn every_part_of_a_report_is_printed_in_the_order_in_which_it_is_needed() {
+        let sentence = |text: &str| Sentence { text: text.into(), proof: Vec::new() };
+        let answer = |what: &str, repairs: &[&str]| Answer {
+            what: sentence(what),
+            why: sentence("A guess."),
+            certainty: Certainty::Likely,
+            candidates: vec![Candidate { cause: "A port.".into(), check: "Try it.".into() }],
+            next: sentence("Repair it."),
+            repairs: repairs.iter().map(ToString::to_string).collect(),
+            ..Answer::default()
+        };
+        let entry = TimelineEntry { at: "08:00".into(), who: "a".into(), text: "Started.".into() };
+        let report = Report {
+            status: Some(Status { state: State::Down, text: "DOWN now: no master.".into() }),
+            outage: Some(sentence("9 seconds.")),
+            timeline: vec![entry],
+            answer: Some(answer("First.", &["start-server"])),
+            also: vec![answer("Second.", &["start-server", "forget-node"])],
+            ..Report::default()
+        };
+        let edition = source::edition("en");
+        let printer = Printer { book: &Book::read(&edition), lang: Lang::En, in_colour: false };
+        let text = printer.explanation(&Explanation { report, ..Explanation::default() });
+        let [start, forget] = ["start-server", "forget-node"]
+            .map(|id| repairs::find(id, listed(Lang::En)).unwrap().to_text());
+        let order = [
+            "DOWN now: no master.\n",
+            "What happened: First.",
+            "Likely cause (the lines do not prove it): A guess.",
+            "  1. A port.\n     Check: Try it.\n",
+            "What to do now: Repair it.",
+            "Outage: 9 seconds.",
+            &start,
+            "Timeline\n  08:00  a  Started.\n",
+            "What happened: Second.",
+        ];
+        let places =
+            order.map(|part| text.find(part).unwrap_or_else(|| panic!("no `{part}` in\n{text}")));
+        assert!(places[0] == 0 && places.is_sorted(), "{text}");
+        assert_eq!((text.matches(&start).count(), text.matches(&forget).count()), (1, 0));
+        assert!(text[places[8]..].contains("(slotscope repairs forget-node)"), "{text}");
+    }
+
+    #[test]
+    fn a_pasted_cluster_has_its_state_first_and_its_servers_last() {
+        let text =
+            explained(include_str!("../../../../core/tests/copied-nodes/ghost.txt"), "en", false);
+        assert!(text.starts_with("DEGRADED now, as 10.0.0.1:7000 sees it: "), "{text}");
+        let rows = "10.0.0.1:7000  master  0-5460\n10.0.0.4:7000  replica of 10.0.0.1:7000\n";
+        assert!(text.contains(rows) && text.contains("`slotscope lab`"), "{text}");
+        assert!(!text.contains("without an explanation"), "{text}");
+    }
+
+    #[test]
+    fn logs_in_one_row_tell_a_story() {
+        const ROW: &str = "\
+08:35:09.174 7004 # Cluster state changed: fail
+08:35:09.180 7000 # Cluster state changed: fail
+08:35:09.300 7004 # Start of election delayed for 612 milliseconds (rank #0, offset 243).
+08:35:10.100 7004 # Cluster state changed: ok
+08:35:10.200 7004 # Nobody knows this
+";
+        let text = explained(ROW, "en", false);
+        let said: Vec<&str> = text.lines().filter(|line| line.starts_with("08:")).collect();
+        assert_eq!(said.len(), 4, "{text}");
+        assert!(said[1].starts_with("08:35:09.180 7000  "), "{text}");
+        assert!(said[2].contains("waits 612 ms") && text.contains("Nobody knows this"), "{text}");
+    }
+
+    #[test]
+    fn an_empty_log_says_nothing() {
+        assert_eq!(explained("\n\n", "en", false).lines().count(), 1);
+    }
+}

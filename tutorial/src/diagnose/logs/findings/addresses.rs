@@ -1,0 +1,279 @@
+//! Do running servers fail to find each other: have addresses changed, or is the bus blocked?
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{
+    Analysis, Cause, Finding, SETTLE_MS, Severity,
+    absence::{ANSWER_MS, NOTICE_MS},
+    has_no_link, has_served, is_member, outages,
+};
+use crate::diagnose::{
+    logs::timeline::{End, Episode, Kind, Line, Node, Process, Timeline},
+    status::State,
+};
+
+/// Servers notice within this time of each other that they are alone.
+const TOGETHER_MS: i64 = 10_000;
+
+/// A server is seen at another address.
+struct Move<'t> {
+    node: Node<'t>,
+    address: &'t str,
+    line: Line,
+    /// The end of its previous process, or else the same line.
+    left: Line,
+}
+
+pub(super) fn find(analysis: &mut Analysis<'_>) {
+    let moves = moves(analysis);
+    let is_told = find_swap(analysis, &moves) || find_apart(analysis, &moves);
+    if !is_told {
+        find_stale_replica(analysis, &moves);
+        find_move(analysis, &moves);
+    }
+}
+
+/// The latest changes of address, each once.
+fn moves<'t>(analysis: &Analysis<'t>) -> Vec<Move<'t>> {
+    let timeline = analysis.timeline;
+    let Some(last) = timeline.all("bus.address-changed").next_back() else { return Vec::new() };
+    let mut first: BTreeMap<Node<'_>, Move<'_>> = BTreeMap::new();
+    for line in timeline.during(timeline.ms(last) - NOTICE_MS..=i64::MAX, "bus.address-changed") {
+        let Some((id, address)) = timeline.subject(line).zip(timeline.value(line, "addr")) else {
+            continue;
+        };
+        let node = timeline.directory.with_id(id);
+        let absence =
+            analysis.absences.iter().rfind(|it| it.node == node && it.has_ended && it.first < line);
+        let left = absence.map_or(line, |it| it.first);
+        // Gossip can bring the old address back for a moment.
+        if timeline.directory.seen_at(address, left) != Some(node) {
+            first.entry(node).or_insert(Move { node, address, line, left });
+        }
+    }
+    let mut moves: Vec<_> = first.into_values().collect();
+    moves.sort_by_key(|it| it.line);
+    moves
+}
+
+/// The process that each server is still running.
+fn running<'t>(timeline: &'t Timeline<'t>) -> impl Iterator<Item = &'t Process> {
+    let last = (0..timeline.servers.len()).filter_map(|it| timeline.process_at(it, Line::MAX));
+    last.filter(|it| it.end == End::NotLogged && is_member(timeline, it))
+}
+
+/// The failure of a replica's last attempt to sync, and the address that it had dialled.
+fn last_failure<'t>(timeline: &'t Timeline<'t>, replica: &'t Process) -> Option<(Line, &'t str)> {
+    let sync = timeline.episodes_of(replica, Kind::Sync).rfind(|it| it.failure().is_some())?;
+    let failure = sync.failure().filter(|_| has_no_link(timeline, replica))?;
+    let is_last = !timeline.lines(replica, "replica.synced|replica.resumed").any(|it| it > failure);
+    is_last.then_some((failure, timeline.value(sync.first(), "addr")?))
+}
+
+/// A server has the address that another one had, and that one has moved too.
+fn find_swap<'t>(analysis: &mut Analysis<'t>, moves: &[Move<'t>]) -> bool {
+    let timeline = analysis.timeline;
+    let since = moves.iter().map(|it| it.left).min().unwrap_or_default();
+    let took = |own: &&Move<'_>| {
+        let before = timeline.directory.seen_at(own.address, since);
+        moves.iter().any(|other| other.node != own.node && Some(other.node) == before)
+            || calls_itself(timeline, own.node)
+    };
+    let swapped: Vec<&Move<'_>> = moves.iter().filter(took).collect();
+    let follows_itself = running(timeline).find_map(|replica| {
+        let (failure, address) = last_failure(timeline, replica)?;
+        let own = moves
+            .iter()
+            .find(|it| it.node == Node::Logged(replica.server) && it.address == address)?;
+        Some((own, failure))
+    });
+    let nodes: Vec<Node<'_>> = moves.iter().map(|it| it.node).collect();
+    let finding = match (follows_itself, swapped.first()) {
+        (Some((own, failure)), _) => {
+            let finding =
+                Finding::new("follows-itself", failure, Cause::new("own-address", [own.line]));
+            let finding =
+                finding.with("who", analysis.writer(failure)).with("address", own.address);
+            finding.state(State::Degraded)
+        }
+        (None, Some(first)) => {
+            let cause = Cause::new("swapped", swapped.iter().take(2).map(|it| it.line));
+            let finding = Finding::new("addresses.swapped", first.line, cause);
+            if nodes.len() < 2 {
+                return false;
+            }
+            let names = if swapped.len() > 1 {
+                swapped.iter().map(|it| it.node).collect()
+            } else {
+                nodes.clone()
+            };
+            finding.with("all", analysis.names(names)).state(after_swap(timeline, &swapped))
+        }
+        (None, None) => return false,
+    };
+    let (is_over, is_known) = (finding.state == State::Up, finding.state != State::Unknown);
+    analysis.findings.push(finding.advise([if is_over { "check-swap" } else { "meet" }]));
+    let last = moves.last().map_or(since, |it| it.line);
+    analysis.tell_absences(&(timeline.ms(since)..=timeline.ms(last) + NOTICE_MS), &nodes);
+    let settling = timeline.ms(last)..=timeline.ms(last) + NOTICE_MS;
+    let end = timeline.during(settling, "bus.address-changed|serving.ok").next_back();
+    analysis.explain(since, end.filter(|_| is_over || !is_known));
+    true
+}
+
+/// Whether a server that has just started dials another one, and reaches itself.
+fn calls_itself(timeline: &Timeline<'_>, node: Node<'_>) -> bool {
+    let process = node.logged().and_then(|server| timeline.process_at(server, Line::MAX));
+    process.and_then(|it| Some((it, it.start?))).is_some_and(|(process, start)| {
+        timeline.lines(process, "bus.address-changed").any(|line| {
+            timeline.ms(line) - timeline.ms(process.ready.unwrap_or(start)) <= 2 * ANSWER_MS
+                && timeline.subject(line).and_then(|id| timeline.directory.logged(id))
+                    == node.logged()
+        })
+    })
+}
+
+/// On Redis, two servers that have swapped can end up without an address for each other, which no line says.
+/// They have one if each has logged the other's.
+fn after_swap(timeline: &Timeline<'_>, swapped: &[&Move<'_>]) -> State {
+    let process =
+        |it: &Move<'_>| it.node.logged().and_then(|server| timeline.process_at(server, Line::MAX));
+    let processes = swapped.iter().map(|it| process(it)).collect::<Option<Vec<_>>>();
+    let Some(processes) = processes.filter(|it| it.len() > 1) else {
+        return State::Unknown;
+    };
+    let knows = |own: &Process, other: &Process| {
+        let mut lines = timeline.lines(own, "bus.address-changed|follow.slots-lost");
+        let is_other = |id| timeline.directory.with_id(id) == Node::Logged(other.server);
+        own.server == other.server || lines.any(|line| timeline.subject(line).is_some_and(is_other))
+    };
+    let is_master = |it: &&Process| timeline.role(it, it.last()) == Some('M');
+    if processes.iter().all(|own| processes.iter().all(|other| knows(own, other))) {
+        State::Up
+    } else if processes.iter().all(is_master) {
+        State::Down
+    } else {
+        State::Unknown
+    }
+}
+
+/// Most masters stop serving although they are running, and nobody has been marked FAIL.
+fn find_apart<'t>(analysis: &mut Analysis<'t>, moves: &[Move<'t>]) -> bool {
+    let timeline = analysis.timeline;
+    let is_unexplained = |episode: &&Episode| {
+        let line = episode.first();
+        let is_away = |it: &super::Absence<'_>| {
+            it.is_master != Some(false)
+                && it.successor.is_none_or(|(_, won)| won > line)
+                && it.back.is_none_or(|back| {
+                    back > line
+                        || it.declared.is_some()
+                            && timeline.ms(line) < timeline.ms(back) + ANSWER_MS
+                })
+                && timeline.ms(it.first) <= timeline.ms(line)
+        };
+        let is_uncovered = episode
+            .find(timeline, "serving.uncovered")
+            .is_some_and(|it| timeline.ms(it) - timeline.ms(line) < ANSWER_MS);
+        timeline.is(line, "serving.*")
+            && !is_uncovered
+            && !analysis.explained.contains(&line)
+            && has_served(timeline, line)
+            && !analysis.absences.iter().any(is_away)
+    };
+    let all: Vec<&Episode> = outages(timeline).filter(is_unexplained).collect();
+    let is_master = |line: Line| timeline.events[line].role == Some('M');
+    let Some(last) = all.iter().rfind(|it| is_master(it.first())) else { return false };
+    let ms = timeline.ms(last.first());
+    let together = all.iter().filter(|it| (timeline.ms(it.first()) - ms).abs() <= TOGETHER_MS);
+    let together: Vec<_> = together.collect();
+    let masters: Vec<Line> =
+        together.iter().map(|it| it.first()).filter(|&it| is_master(it)).collect();
+    let nodes: BTreeSet<_> =
+        masters.iter().map(|&line| Node::Logged(timeline.server(line))).collect();
+    let first = together[0].first();
+    let processes: Vec<_> =
+        (0..timeline.servers.len()).filter_map(|it| timeline.process_at(it, first)).collect();
+    let logged = processes
+        .iter()
+        .filter(|it| is_member(timeline, it) && timeline.role(it, first) == Some('M'));
+    if nodes.len() < 2 || nodes.len() * 2 <= logged.count() {
+        return false;
+    }
+    let is_recent = |start: &Line| timeline.ms(first) - timeline.ms(*start) <= NOTICE_MS;
+    let loaded = |line: Line| {
+        timeline.lines(timeline.process(line), "myself.loaded").next().filter(is_recent)
+    };
+    let restarts: Vec<Line> = masters.iter().filter_map(|&line| loaded(line)).collect();
+    let since = restarts.iter().copied().min().unwrap_or(first);
+    let unreachable = timeline
+        .during(
+            timeline.ms(first) - ANSWER_MS..=ms + TOGETHER_MS,
+            "replica.unreachable|replica.no-answer|replica.no-address",
+        )
+        .next();
+    let moved = moves.iter().find(|it| it.line > since).map(|it| it.line);
+    let is_restart = restarts.len() == masters.len();
+    let (cause, advice) = match (is_restart, unreachable, moved) {
+        (true, _, Some(line)) => (Cause::new("moved-all", [since, line]), "meet"),
+        (true, Some(line), None) => (Cause::new("old-addresses", [since, line]), "meet"),
+        (true, None, None) => (Cause::new("apart", [since]), "meet-or-open"),
+        (false, None, _) if processes.iter().any(|it| timeline.role(it, first) == Some('S')) => {
+            (Cause::new("bus-blocked", []), "open-bus")
+        }
+        (false, ..) => (Cause::new("apart", unreachable), "meet-or-open"),
+    };
+    let ends: Option<Vec<Line>> =
+        masters.iter().map(|&line| timeline.episode(line)?.success()).collect();
+    let end = ends.and_then(|ends| ends.into_iter().max());
+    let finding =
+        Finding::new("apart", masters[0], cause).quote(masters.iter().copied().take(3)).quote(end);
+    let finding = finding.with("all", analysis.names(nodes));
+    analysis.findings.push(match end {
+        Some(_) => finding.advise(["over", "check-links"]),
+        None => finding.advise([advice]).state(State::Down),
+    });
+    let from = if is_restart { timeline.ms(since) - NOTICE_MS } else { timeline.ms(first) };
+    let from = analysis
+        .absences
+        .iter()
+        .find(|it| is_restart && timeline.ms(it.first) >= from && it.back >= Some(since))
+        .map_or(since, |it| it.first.min(since));
+    let until = end.map_or(i64::MAX, |line| timeline.ms(line) + SETTLE_MS);
+    analysis.tell_absences(&(timeline.ms(from)..=until), &[]);
+    analysis.explain(from, end);
+    if end.is_some() {
+        find_stale_replica(analysis, moves);
+    }
+    true
+}
+
+/// A replica keeps dialling the address that its master had before a restart.
+fn find_stale_replica(analysis: &mut Analysis<'_>, moves: &[Move<'_>]) {
+    let timeline = analysis.timeline;
+    let stale = running(timeline).find_map(|replica| {
+        let (failure, address) = last_failure(timeline, replica)?;
+        let master = timeline.directory.seen_at(address, failure)?;
+        let moved = moves.iter().find(|it| it.node == master && it.address != address)?;
+        let is_late = timeline.ms(failure) > timeline.ms(moved.line) + 2 * ANSWER_MS;
+        is_late.then_some((failure, address, moved))
+    });
+    if let Some((failure, address, moved)) = stale {
+        let finding =
+            Finding::new("stale-replica", failure, Cause::new("master-moved", [moved.line]));
+        let finding = finding.with("replica", analysis.writer(failure)).with("old", address);
+        let finding = finding.with("who", analysis.name(moved.node)).with("address", moved.address);
+        analysis.findings.push(finding.advise(["repoint"]).state(State::Degraded));
+        analysis.explained.extend(timeline.lines(timeline.process(failure), "replica.*"));
+    }
+}
+
+/// Servers were restarted at other addresses, and the cluster has followed them.
+fn find_move<'t>(analysis: &mut Analysis<'t>, moves: &[Move<'t>]) {
+    let restarted: Vec<&Move<'_>> = moves.iter().filter(|it| it.left != it.line).collect();
+    let Some(last) = restarted.last() else { return };
+    let cause = Cause::new("moved", restarted.iter().map(|it| it.left).take(1));
+    let finding = Finding::new("addresses.changed", last.line, cause).advise(["check-links"]);
+    let finding = finding.with("all", analysis.names(restarted.iter().map(|it| it.node)));
+    analysis.findings.push(finding.severity(Severity::Incident));
+}

@@ -1,0 +1,287 @@
+//! Which servers were away, and did a replica take over?
+
+use super::{
+    Absence, Analysis, Cause, Finding, Severity,
+    absence::{ANSWER_MS, NOTICE_MS, promotions},
+    cause, no_failover, outages,
+};
+use crate::diagnose::{
+    logs::timeline::{End, Episode, Kind, Line, Loaded, Node, Process, Timeline},
+    status::State,
+};
+
+/// Servers that go away within this time of each other, while the first is away, go together.
+const TOGETHER_MS: i64 = 10_000;
+/// So many of the latest failovers without a failure are told.
+const LATEST: usize = 20;
+
+pub(super) fn find(analysis: &mut Analysis<'_>) {
+    find_whole_restart(analysis);
+    for group in groups(analysis).into_iter().rev() {
+        let (masters, others): (Vec<_>, Vec<_>) =
+            group.iter().cloned().partition(|it| it.is_master == Some(true));
+        let findings = match together(analysis, &group, &masters) {
+            Some(finding) => vec![finding],
+            None => masters.iter().chain(&others).flat_map(|it| alone(analysis, it)).collect(),
+        };
+        analysis.findings.extend(findings);
+        for absence in &masters {
+            analysis.explain(absence.first, absence.relieved());
+        }
+    }
+    for absence in analysis.absences.clone() {
+        analysis.explain_absence(&absence);
+        if let Some(back) = absence.back.filter(|_| absence.is_master == Some(true)) {
+            analysis.explain(back, Some(back));
+        }
+    }
+    // That includes the shutdowns that are too long ago to be told.
+    let timeline = analysis.timeline;
+    let has_absence = |it: &&Process| {
+        analysis.absences.iter().any(|own| own.has_ended && own.node == Node::Logged(it.server))
+    };
+    let stopped = timeline
+        .processes
+        .iter()
+        .filter(|it| matches!(it.end, End::Shutdown(_)))
+        .filter(has_absence);
+    let stops: Vec<Line> =
+        stopped.flat_map(|it| timeline.lines(it, "stop.signal|stop.asked|stop.done")).collect();
+    analysis.explained.extend(stops);
+    find_promotions(analysis);
+}
+
+/// The absences that no finding has told yet, those that began together in one group.
+fn groups<'t>(analysis: &Analysis<'t>) -> Vec<Vec<Absence<'t>>> {
+    let timeline = analysis.timeline;
+    let mut groups: Vec<Vec<Absence<'_>>> = Vec::new();
+    for absence in analysis.absences.iter().filter(|it| !it.is_told) {
+        let joins = |other: &Absence<'_>| {
+            let noticed = other.declared.unwrap_or(other.first);
+            other.node != absence.node
+                && other.covers(absence.first)
+                && other.successor.is_none_or(|(_, line)| absence.first < line)
+                && timeline.ms(absence.first) - timeline.ms(noticed) <= TOGETHER_MS
+        };
+        match groups.last_mut().filter(|group| group.iter().any(joins)) {
+            Some(group) => group.push(absence.clone()),
+            None => groups.push(vec![absence.clone()]),
+        }
+    }
+    groups
+}
+
+/// All servers were down together: none of them wrote anything between the first one's return and its own.
+fn find_whole_restart(analysis: &mut Analysis<'_>) {
+    let timeline = analysis.timeline;
+    let ended = || analysis.absences.iter().filter(|it| it.has_ended && !it.is_told);
+    let servers = || (0..timeline.servers.len()).filter(|&it| !timeline.servers[it].is_sentinel);
+    let around = |master: &Absence<'_>| {
+        let distance =
+            |it: &&Absence<'_>| (timeline.ms(it.first) - timeline.ms(master.first)).abs();
+        let of_server = |server| {
+            ended().find(|it| {
+                it.node == Node::Logged(server)
+                    && it.back.is_none_or(|back| {
+                        timeline.ms(back) + ANSWER_MS > timeline.ms(master.first)
+                    })
+            })
+        };
+        let all: Vec<&Absence<'_>> = servers().map(of_server).collect::<Option<_>>()?;
+        let first_back =
+            all.iter().filter_map(|it| it.back).min().map_or(i64::MAX, |it| timeline.ms(it));
+        let has_stopped = |it: &&Absence<'_>| {
+            let last = it.process.map_or(it.first, Process::last);
+            timeline.ms(it.first.min(last)) - ANSWER_MS <= first_back && distance(it) <= NOTICE_MS
+        };
+        (all.len() >= 3 && all.iter().all(has_stopped)).then_some(all)
+    };
+    let Some(all) = ended().rev().filter(|it| it.is_master == Some(true)).find_map(around) else {
+        return;
+    };
+    let firsts: Vec<Line> = all.iter().map(|it| it.first).collect();
+    let Some(first) = all.iter().min_by_key(|it| it.first) else { return };
+    let away: Vec<_> = all.iter().filter(|it| it.back.is_none()).collect();
+    let back = all.iter().filter_map(|it| it.back).max().filter(|_| away.is_empty());
+    let finding = Finding::new("restart.all", first.first, cause::of(timeline, first));
+    let finding = finding.with("who", analysis.name(first.node)).with("n", all.len().to_string());
+    let finding = if away.is_empty() {
+        finding.quote(back).advise(["check-keys"])
+    } else {
+        let is_down = away.iter().any(|it| it.is_master == Some(true) && it.successor.is_none());
+        let finding = Finding { id: "stopped.all", ..finding }.advise(["start-all"]);
+        let finding = finding.with("all", analysis.names(away.iter().map(|it| it.node)));
+        finding.state(if is_down { State::Down } else { State::Degraded })
+    };
+    let from = first.first;
+    let until = back.map_or(i64::MAX, |line| timeline.ms(line));
+    analysis.findings.push(finding);
+    analysis.tell_absences(&(timeline.ms(from)..=until), &[]);
+    analysis.absences.iter_mut().for_each(|it| it.is_told |= firsts.contains(&it.first));
+    analysis.explain(from, back);
+}
+
+/// Several masters were away at once, or several servers of which the lines do not tell the roles.
+fn together(
+    analysis: &Analysis<'_>,
+    group: &[Absence<'_>],
+    masters: &[Absence<'_>],
+) -> Option<Finding> {
+    let timeline = analysis.timeline;
+    let unknown: Vec<_> = group.iter().filter(|it| it.is_master.is_none()).cloned().collect();
+    let several = [masters, &unknown].into_iter().find(|it| it.len() > 1)?;
+    let stuck = several.iter().any(|it| it.relieved().is_none());
+    let first = &several[0];
+    let is_unmarked = several.iter().all(|it| it.declared.is_none() && it.successor.is_none());
+    let outage = outages(timeline).map(Episode::first).find(|&line| first.covers(line));
+    let marks = several.iter().filter_map(|it| it.declared);
+    let finding = Finding::new("several", first.first, cause::of(timeline, first));
+    let finding = finding.with("who", analysis.name(first.node));
+    let finding = finding.with("all", analysis.names(several.iter().map(|it| it.node)));
+    match (outage.filter(|_| is_unmarked), stuck) {
+        (Some(line), true) => {
+            let finding = Finding { id: "majority-lost", ..finding }.quote([line]);
+            Some(finding.state(State::Down).advise(["restore-majority"]))
+        }
+        (Some(line), false) => Some(
+            Finding { id: "majority-lost", ..finding }.quote([line]).advise(["over", "common"]),
+        ),
+        // Each has its own reason why nobody took over.
+        (None, true) if first.is_master == Some(true) => None,
+        (None, _) => {
+            let is_back = several.iter().all(|it| it.back.is_some());
+            let (advice, state) =
+                if is_back { ("over", State::Up) } else { ("check-all", State::Degraded) };
+            let won = several.iter().filter_map(|it| it.successor).map(|(_, line)| line);
+            Some(
+                finding
+                    .quote(marks.take(3))
+                    .quote(won.take(3))
+                    .advise([advice, "common"])
+                    .state(state),
+            )
+        }
+    }
+}
+
+/// What there is to say about one absence.
+fn alone(analysis: &Analysis<'_>, absence: &Absence<'_>) -> Vec<Finding> {
+    let timeline = analysis.timeline;
+    let cause = cause::of(timeline, absence);
+    let (is_stopped, is_planned) =
+        (cause::is_stopped(&cause), matches!(cause.id, "signal" | "shutdown"));
+    let bring_back = if is_stopped { "start" } else { "reach" };
+    let noticed = absence.declared.unwrap_or(absence.first);
+    let finding =
+        |id| Finding::new(id, noticed, cause.clone()).with("who", analysis.name(absence.node));
+    let away = |id| finding(id).advise([bring_back]).state(State::Degraded);
+    let finding = match (absence.is_master, absence.successor, absence.back) {
+        (Some(true), Some((successor, won)), back) => {
+            let finding = match back {
+                Some(_) => finding("failover").advise(["back-as-replica"]),
+                None => away("failover").advise(["no-replica-now"]),
+            };
+            let lost = lost_writes(timeline, won);
+            let finding = finding.quote([won]).quote(lost).advise(lost.map(|_| "writes-lost"));
+            let name = if successor == Node::Unnamed {
+                analysis.renderer.book.phrase("a-replica").into()
+            } else {
+                analysis.name(successor)
+            };
+            finding.with("new", name).advise(was_late(timeline, won).then_some("late"))
+        }
+        (Some(true), None, None) => away("master.down").state(State::Down),
+        (Some(true), None, Some(back)) => {
+            let is_empty = timeline.is(back, "server.ready")
+                && timeline.process(back).loaded == Loaded::Nothing;
+            finding("master.returned").quote([back]).advise([if is_empty {
+                "back-empty"
+            } else {
+                "over"
+            }])
+        }
+        (Some(false), _, None) => away("replica.down"),
+        (None, _, None) => away("server.down"),
+        (Some(false), _, Some(back)) if is_planned => {
+            finding("replica.returned").quote([back]).advise(["over"]).severity(Severity::Trivial)
+        }
+        (Some(false), _, Some(back)) => {
+            finding("replica.returned").quote([back]).advise(["over"]).severity(Severity::Minor)
+        }
+        (None, _, Some(back)) => finding("server.returned").quote([back]).advise(["over"]),
+    };
+    no_failover::find(analysis, absence).into_iter().chain([finding]).collect()
+}
+
+/// Failovers that no absence explains.
+fn find_promotions(analysis: &mut Analysis<'_>) {
+    let timeline = analysis.timeline;
+    let has_absence = |line: &Line| {
+        analysis.absences.iter().any(|it| it.successor.is_some_and(|it| it.1 == *line))
+    };
+    let lines = promotions(timeline).filter(|it| !has_absence(it));
+    let mut lines: Vec<Line> = lines.collect();
+    let mut unexplained = Vec::new();
+    for won in lines.split_off(lines.len().saturating_sub(LATEST)) {
+        let first = timeline.episode(won).map_or(won, Episode::first);
+        let finding = |id| {
+            Finding::new("failover.manual", won, Cause::new(id, [first]))
+                .with("new", analysis.writer(won))
+        };
+        let lost = lost_writes(timeline, won);
+        let finding = match timeline.events[first].id.as_str() {
+            "manual.asked.default" => finding("planned").severity(Severity::Routine),
+            "manual.asked.force" => finding("forced").quote(lost),
+            "manual.asked.takeover" => finding("takeover").quote(lost),
+            _ => {
+                unexplained.extend((!analysis.explained.contains(&won)).then_some(won));
+                continue;
+            }
+        };
+        analysis.findings.push(finding.advise(lost.map(|_| "writes-lost")));
+        analysis.explain(first, Some(won));
+    }
+    for won in promotions(timeline) {
+        let asked = timeline.episode(won).map_or(won, Episode::first);
+        let ms = timeline.ms(asked) - ANSWER_MS..=timeline.ms(won);
+        analysis.explained.extend(timeline.during(ms, "manual.asked.*|manual.requested"));
+    }
+    if let Some(&last) = unexplained.last() {
+        let first = timeline.episode(last).map_or(last, Episode::first);
+        let winners = unexplained.iter().map(|&line| Node::Logged(timeline.server(line)));
+        let is_several = winners.clone().any(|it| it != Node::Logged(timeline.server(last)));
+        let (id, name) = if is_several {
+            ("failover.several", analysis.names(winners))
+        } else {
+            ("failover.won", analysis.writer(last))
+        };
+        let finding = Finding::new(id, last, Cause::new("no-trigger", []));
+        analysis
+            .findings
+            .push(finding.quote(unexplained.iter().rev().take(3).copied()).with("new", name));
+        analysis.explain(first, Some(last));
+    }
+}
+
+/// The new master finds that a server had writes beyond the point at which it took over.
+fn lost_writes(timeline: &Timeline<'_>, won: Line) -> Option<Line> {
+    /// The old master's pings to its replicas count, too, with 14 bytes each.
+    const PING_BYTES: u64 = 14;
+    let number =
+        |line: Line, gap| timeline.value(line, gap)?.trim_end_matches('.').parse::<u64>().ok();
+    let mut lines = timeline.lines(timeline.process(won), "sync.full.lost-writes");
+    lines.find(|&line| line > won).filter(|&line| {
+        let ahead = number(line, "asked").zip(number(line, "end"));
+        ahead.is_some_and(|(asked, end)| asked.saturating_sub(end) % PING_BYTES != 0)
+    })
+}
+
+/// Whether an earlier election of the same replica had just failed.
+fn was_late(timeline: &Timeline<'_>, won: Line) -> bool {
+    let mut elections = timeline.episodes_of(timeline.process(won), Kind::Election).rev();
+    let earlier = elections.find(|it| it.last() < won);
+    let first = timeline.episode(won).map_or(won, Episode::first);
+    earlier.and_then(Episode::failure).is_some_and(|line| {
+        timeline.is(line, "election.*") && timeline.ms(first) - timeline.ms(line) <= 40 * ANSWER_MS
+    })
+}

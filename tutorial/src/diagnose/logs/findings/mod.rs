@@ -1,0 +1,345 @@
+//! What happened to the cluster as a whole?
+//!
+//! Findings are about the [`Timeline`]: about processes and episodes, not about lines that are near each
+//! other. `absence` finds when a server was away, and `cause` why. The other files each look for one kind of
+//! incident, causes before consequences; what one has accounted for, later ones and the rules leave alone.
+//! The words are in `tutorial/logs/findings`.
+
+mod absence;
+mod addresses;
+mod cause;
+mod data_loss;
+mod demotion;
+mod failover;
+mod new_id;
+mod no_failover;
+mod replication;
+
+use std::{collections::BTreeSet, ops::RangeInclusive};
+
+pub(super) use absence::Absence;
+
+use super::{
+    Answer, Sentence,
+    render::Renderer,
+    timeline::{End, Episode, Kind, Line, Node, Outcome, Process, Timeline},
+};
+use crate::diagnose::status::State;
+
+/// What any failure or failover makes servers write.
+const CONSEQUENCES: &str = "failure.*|serving.*|vote.*|election.*|follow.*|claim.*|role.replica\
+    |role.master|stop.signal|stop.asked|stop.done|server.starting|manual.on-shutdown\
+    |replica.link-lost|replica.connecting|replica.unreachable|replica.no-answer\
+    |replica.cut-off|replica.master-not-ready|replica.master-silent|replica.cached|master.link-lost\
+    |master.replica-silent|master.transfer-failed|sync.full.*|bus.other-id|bus.address-changed\
+    |shard.diverges|aof.created|aof.truncated|slot.moved|slot.last-gone";
+/// Consequences follow within this time: the servers agree, and replicas sync.
+const SETTLE_MS: i64 = 10_000;
+
+/// How much a finding matters, most first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Severity {
+    /// Keys are gone, or are about to be.
+    DataLoss,
+    /// Clients have noticed it, or will.
+    Incident,
+    /// Something failed, and no client has noticed it.
+    Minor,
+    /// Somebody changed roles on purpose, and it went well.
+    Routine,
+    /// A replica was restarted on purpose.
+    Trivial,
+}
+
+/// A cause in `tutorial/logs/findings/causes.txt`, and the lines that show it.
+#[derive(Clone, Debug)]
+pub(super) struct Cause {
+    id: &'static str,
+    proof: Vec<Line>,
+}
+
+/// Something that happened, in terms of the words that tell it.
+#[derive(Clone, Debug)]
+pub(super) struct Finding {
+    id: &'static str,
+    /// Never empty.
+    proof: Vec<Line>,
+    cause: Cause,
+    values: Vec<(&'static str, String)>,
+    advice: Vec<&'static str>,
+    pub(super) severity: Severity,
+    /// What it leaves of the cluster at the end of the log.
+    pub(super) state: State,
+}
+
+/// All findings about one log.
+#[derive(Debug)]
+pub(super) struct Analysis<'t> {
+    renderer: &'t Renderer<'t>,
+    pub(super) timeline: &'t Timeline<'t>,
+    pub(super) absences: Vec<Absence<'t>>,
+    pub(super) findings: Vec<Finding>,
+    /// The lines that the findings account for.
+    pub(super) explained: BTreeSet<Line>,
+}
+
+impl Cause {
+    fn new(id: &'static str, proof: impl IntoIterator<Item = Line>) -> Self {
+        Self { id, proof: proof.into_iter().collect() }
+    }
+}
+
+impl Finding {
+    /// An incident that is over.
+    fn new(id: &'static str, line: Line, cause: Cause) -> Self {
+        let (values, advice) = (Vec::new(), Vec::new());
+        let (severity, state) = (Severity::Incident, State::Up);
+        Self { id, proof: vec![line], cause, values, advice, severity, state }
+    }
+
+    fn quote(mut self, lines: impl IntoIterator<Item = Line>) -> Self {
+        self.proof.extend(lines);
+        self
+    }
+
+    fn with(mut self, gap: &'static str, value: impl Into<String>) -> Self {
+        self.values.push((gap, value.into()));
+        self
+    }
+
+    fn advise(mut self, advice: impl IntoIterator<Item = &'static str>) -> Self {
+        self.advice.extend(advice);
+        self
+    }
+
+    fn severity(self, severity: Severity) -> Self {
+        Self { severity, ..self }
+    }
+
+    fn state(self, state: State) -> Self {
+        Self { state, ..self }
+    }
+
+    /// Its first and its last line.
+    pub(super) fn span(&self) -> (Line, Line) {
+        let lines = || self.proof.iter().copied();
+        (lines().min().unwrap_or_default(), lines().max().unwrap_or_default())
+    }
+
+    pub(super) fn answer(&self, renderer: &Renderer<'_>) -> Option<Answer> {
+        let book = renderer.book;
+        // `{master:who}` is the name with its role.
+        let value = |gap: &str| {
+            let (role, gap) =
+                gap.split_once(':').map_or((None, gap), |(role, gap)| (Some(role), gap));
+            let Some((_, name)) = self.values.iter().find(|it| it.0 == gap) else {
+                // Other gaps are those of the lines that show the cause.
+                let value =
+                    self.cause.proof.iter().find_map(|&it| renderer.timeline.value(it, gap));
+                return value.map(|value| renderer.value(value));
+            };
+            Some(role.map_or_else(|| name.clone(), |role| renderer.with_role(role, name)))
+        };
+        let (text, cause) = (book.text("finding", self.id)?, book.cause(self.cause.id)?);
+        let advice = self.advice.iter().map(|id| Some(book.text("advice", id)?.next));
+        let mut next = advice.collect::<Option<Vec<_>>>()?;
+        next.extend((!cause.next.is_empty()).then_some(cause.next));
+        let mut answer = renderer.cause(cause, &next.join(" "), &value)?;
+        let mut because = self.cause.proof.clone();
+        because.retain(|line| !self.proof.contains(line));
+        answer.why.proof = renderer.quotes(&because);
+        let (words, proof) = (renderer.text(text.statement, &value)?, renderer.quotes(&self.proof));
+        let (id, what) = (format!("{}/{}", self.id, cause.id), Sentence { text: words, proof });
+        Some(Answer { id, what, lesson: text.lesson.into(), ..answer })
+    }
+}
+
+impl<'t> Analysis<'t> {
+    pub(super) fn new(renderer: &'t Renderer<'t>) -> Self {
+        let timeline = renderer.timeline;
+        let (absences, findings) = (absence::find(timeline), Vec::new());
+        let mut analysis =
+            Self { renderer, timeline, absences, findings, explained: BTreeSet::new() };
+        analysis.explain_starts();
+        data_loss::find(&mut analysis);
+        demotion::find_merge(&mut analysis);
+        new_id::find(&mut analysis);
+        addresses::find(&mut analysis);
+        failover::find(&mut analysis);
+        demotion::find(&mut analysis);
+        replication::find(&mut analysis);
+        analysis
+    }
+
+    /// What a server is called.
+    pub(super) fn name(&self, node: Node<'_>) -> String {
+        match node {
+            Node::Logged(server) => {
+                let first = self.timeline.processes_of(server).next().map(Process::first);
+                let name = first.and_then(|line| self.renderer.writer(line));
+                name.unwrap_or_else(|| self.renderer.book.phrase("server").into())
+            }
+            Node::Id(name) | Node::Address(name) => self.renderer.value(name),
+            Node::Unnamed => self.renderer.book.phrase("master").into(),
+        }
+    }
+
+    fn writer(&self, line: Line) -> String {
+        self.renderer.writer_or_role(line)
+    }
+
+    fn names(&self, nodes: impl IntoIterator<Item = Node<'t>>) -> String {
+        let nodes: BTreeSet<Node<'_>> = nodes.into_iter().collect();
+        let mut names: Vec<String> = nodes.into_iter().map(|node| self.name(node)).collect();
+        names.sort();
+        self.renderer.list(names)
+    }
+
+    /// Marks the usual consequences between these lines, and a little after, as explained. Without an end,
+    /// all to the end of the log.
+    fn explain(&mut self, from: Line, to: Option<Line>) {
+        let timeline = self.timeline;
+        let end = to.map_or(i64::MAX, |to| timeline.ms(to).saturating_add(SETTLE_MS));
+        // What begins later and lasts to the end is trouble of its own.
+        let is_lasting = |line: Line| {
+            let is_open = timeline.episode(line).is_some_and(|it| {
+                it.outcome == Outcome::Open && it.kind == Kind::Outage && Some(it.first()) > to
+            });
+            let is_unlinked =
+                || timeline.is(line, "replica.*") && has_no_link(timeline, timeline.process(line));
+            to.is_some_and(|to| line > to) && (is_open || is_unlinked())
+        };
+        let lines = timeline.during(timeline.ms(from)..=end, CONSEQUENCES);
+        self.explained.extend(lines.filter(|&line| !is_lasting(line)));
+    }
+
+    /// Marks what a server and its peers write while it is away, or has only just come back.
+    fn explain_absence(&mut self, absence: &Absence<'_>) {
+        let timeline = self.timeline;
+        let end = absence.back.map_or(i64::MAX, |back| timeline.ms(back).saturating_add(SETTLE_MS));
+        let ms = timeline.ms(absence.first);
+        let is_own = |line: &Line| {
+            let is_lasting = Some(*line) > absence.back
+                && timeline.is(*line, "replica.*")
+                && has_no_link(timeline, timeline.process(*line));
+            Node::Logged(timeline.server(*line)) == absence.node && !is_lasting
+        };
+        let own = "stop.signal|stop.asked|stop.done|server.starting|aof.truncated|replica.link-lost\
+                   |replica.connecting|replica.unreachable|replica.no-answer|replica.master-silent\
+                   |replica.cut-off|master.link-lost|master.replica-silent|serving.*|failure.*|follow.*";
+        let own = timeline.during(ms..=end, own).filter(is_own);
+        // A server that is cut off notices it before the others do.
+        let earlier = timeline.during(ms - SETTLE_MS..=ms, "serving.*|failure.*").filter(is_own);
+        let about = timeline.during(ms - SETTLE_MS..=end, "failure.*").filter(|&line| {
+            timeline.subject(line).is_some_and(|id| {
+                timeline.directory.with_id(id) == absence.node
+                    || absence.declared.and_then(|it| timeline.subject(it)) == Some(id)
+            })
+        });
+        let until = absence.back.map_or(ms + SETTLE_MS, |_| end);
+        let peers = timeline
+            .during(ms - 1000..=until, "master.link-lost|master.replica-silent|sync.full.*");
+        let peers = peers.filter(|&line| {
+            let replica = timeline.value(line, "who").map(|it| timeline.directory.at(it, line));
+            replica.is_none_or(|it| it == absence.node || it.logged().is_none())
+        });
+        self.explained.extend(own.chain(earlier).chain(about).chain(peers));
+    }
+
+    /// Marks what belongs to a start. A new node has no slots at first, and its replicas begin with a full sync.
+    fn explain_starts(&mut self) {
+        let timeline = self.timeline;
+        for process in &timeline.processes {
+            // Valkey reports a damaged nodes.conf with a whole bug report.
+            if timeline.lines(process, "nodes-conf.corrupt").next().is_some() {
+                self.explained.extend(timeline.lines(process, "crash.*|trace.*"));
+            }
+            let Some(ok) = timeline.lines(process, "serving.ok").next() else { continue };
+            let is_first_run = timeline.previous(process).is_none();
+            if is_first_run && timeline.lines(process, "myself.new").next().is_some() {
+                let until = timeline.ms(ok) + 3 * SETTLE_MS;
+                let syncs = timeline.lines(process, "sync.full.other-history|shard.diverges");
+                self.explained.extend(syncs.filter(|&line| timeline.ms(line) <= until));
+            }
+            let waiting = timeline.lines(process, "serving.minority|serving.uncovered");
+            self.explained.extend(waiting.filter(|&line| line < ok && process.start.is_some()));
+        }
+    }
+
+    /// The answer for the logs of a whole cluster in which nothing has failed.
+    pub(super) fn no_failure(&self) -> Option<Finding> {
+        let timeline = self.timeline;
+        let serving: BTreeSet<usize> =
+            timeline.all("serving.ok").map(|it| timeline.server(it)).collect();
+        let last = timeline.all("serving.ok").next_back().filter(|_| serving.len() >= 3)?;
+        let finding = Finding::new("no-failure", last, Cause::new("nothing-logged", []));
+        Some(finding.severity(Severity::Routine))
+    }
+
+    /// Marks the absences as told that begin in this time, and are over or are those of these servers.
+    fn tell_absences(&mut self, ms: &RangeInclusive<i64>, nodes: &[Node<'_>]) {
+        for absence in &mut self.absences {
+            let is_part = absence.back.is_some() || nodes.contains(&absence.node);
+            absence.is_told |= is_part && ms.contains(&self.timeline.ms(absence.first));
+        }
+    }
+}
+
+/// Whether a process is a member of a cluster, as far as its lines show.
+pub(super) fn is_member(timeline: &Timeline<'_>, process: &Process) -> bool {
+    let has = |ids| timeline.lines(process, ids).next().is_some();
+    has("myself.loaded|serving.ok|serving.fail|failure.*|election.*|vote.*|follow.*|manual.*")
+}
+
+/// The times in which a server did not serve clients. A new node that waits for its slots has none.
+pub(super) fn outages<'t>(timeline: &'t Timeline<'t>) -> impl Iterator<Item = &'t Episode> {
+    timeline.episodes.iter().filter(|episode| {
+        let process = timeline.process(episode.first());
+        let before = |ids| timeline.lines(process, ids).any(|line| line < episode.first());
+        episode.kind == Kind::Outage
+            && episode.first() >= timeline.complete_from
+            && (before("serving.ok") || !before("myself.new"))
+    })
+}
+
+/// The times in which a master rejected writes because it could not save. A failed snapshot has that effect
+/// only where snapshots are configured, as they are by default; one that was made for a replica does not show it.
+pub(super) fn failed_saves(
+    timeline: &Timeline<'_>,
+    process: &Process,
+) -> Vec<(Line, Option<Line>)> {
+    let has = |ids| timeline.lines(process, ids).next().is_some();
+    let is_scheduled = has("save.due") || !has("master.snapshot-failed");
+    let kinds = [
+        ("aof.unwritable", "aof.writable", true),
+        ("save.failed|save.killed", "save.done", is_scheduled),
+    ];
+    let mut times: Vec<(Line, Option<Line>)> = Vec::new();
+    for (failure, success, _) in kinds.into_iter().filter(|kind| kind.2) {
+        let mut since = None;
+        for &line in &process.lines {
+            if timeline.is(line, failure) && timeline.events[line].role != Some('S') {
+                since.get_or_insert(line);
+            } else if timeline.is(line, success) {
+                times.extend(since.take().map(|since| (since, Some(line))));
+            }
+        }
+        let end = (process.end != End::NotLogged).then(|| process.last());
+        times.extend(since.map(|since| (since, end)));
+    }
+    times
+}
+
+/// Whether a process ends as a replica whose link is down.
+pub(super) fn has_no_link(timeline: &Timeline<'_>, process: &Process) -> bool {
+    let ids = "replica.synced|replica.resumed|replica.link-lost|replica.connecting|election.won\
+               |manual.asked.takeover|role.told-master|history.renamed";
+    let last = timeline.lines(process, ids).next_back();
+    last.is_some_and(|line| timeline.is(line, "replica.link-lost|replica.connecting"))
+}
+
+/// Whether the process that wrote a line had served clients before it, or may have.
+pub(super) fn has_served(timeline: &Timeline<'_>, line: Line) -> bool {
+    let process = timeline.process(line);
+    process.start.is_none() || timeline.lines(process, "serving.ok").any(|it| it < line)
+}

@@ -1,0 +1,9 @@
+//! Explains what people bring from real clusters: logs, the output of commands, and errors of clients.
+//!
+//! `paste` takes any text and hands its log lines to `logs`. `incident` turns the result into a run for the Lab.
+
+pub mod incident;
+pub mod logs;
+pub mod own;
+pub mod paste;
+pub mod status;

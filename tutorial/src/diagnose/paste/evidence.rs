@@ -1,0 +1,103 @@
+//! Which of the findings in a paste decides the first line?
+//!
+//! The worst one, with two exceptions. Of two outputs of `CLUSTER NODES` from one server, the later one is the
+//! present. And a server that is cut off or alone does not outvote one that still hears a majority.
+
+use std::collections::BTreeSet;
+
+use slotscope_core::cluster::nodes_conf::copied::Trouble;
+
+use super::{
+    diagnose::diagnose,
+    rules::{Finding, phrase},
+    view::{Command, View},
+};
+use crate::{
+    Lang,
+    diagnose::status::{State, Status},
+};
+
+/// All that the scanner has found.
+#[derive(Debug, Default)]
+pub(super) struct Evidence {
+    pub views: Vec<View>,
+    /// The findings of `CLUSTER INFO` and `INFO`.
+    pub fields: Vec<Finding>,
+    pub errors: Vec<Finding>,
+    /// Why an output of `CLUSTER NODES` could not be read.
+    pub trouble: Option<Trouble>,
+    pub is_over_limit: bool,
+    /// Whether a view comes from a nodes.conf.
+    pub has_saved_file: bool,
+    /// Whether there were lines with the stamp of a server's log.
+    pub has_log: bool,
+}
+
+impl Evidence {
+    /// The findings about the state, the deciding one first, and the view that the gravest of them come from.
+    pub fn state(&self) -> (Vec<Finding>, Option<&View>) {
+        let mut speakers = BTreeSet::new();
+        let latest = self
+            .views
+            .iter()
+            .rev()
+            .filter(|view| view.myself().is_none_or(|it| speakers.insert(&it.id)));
+        let mut diagnosed: Vec<(&View, Vec<Finding>)> =
+            latest.map(|view| (view, diagnose(view))).collect();
+        diagnosed.reverse();
+        let is_isolated = |finding: &Finding| finding.rule.has_flag("isolated");
+        let has_majority = diagnosed.iter().any(|(view, findings)| {
+            view.command == Command::Nodes && !view.is_partial && !findings.iter().any(is_isolated)
+        });
+        let outvoted = |finding: &Finding| has_majority && is_isolated(finding);
+        diagnosed.sort_by_key(|(view, findings)| {
+            (findings.first().map(|it| (outvoted(it), it.state())), view.command != Command::Nodes)
+        });
+        let shown = diagnosed.first().map(|(view, _)| *view);
+        let of_views = diagnosed.into_iter().flat_map(|(_, findings)| findings);
+        let mut findings: Vec<Finding> = of_views.chain(self.fields.iter().cloned()).collect();
+        if let Some(isolated) = findings.iter().find(|it| outvoted(it)) {
+            let who = if isolated.seen_by.is_empty() { "CLUSTER INFO" } else { &isolated.seen_by };
+            findings.push(Finding::new("views.disagree").with("who", who));
+        }
+        findings.sort_by_key(|finding| (outvoted(finding), finding.state()));
+        // That one output shows nothing wrong is not worth saying beside one that does, and a count of
+        // `CLUSTER INFO` adds nothing to the names in `CLUSTER NODES`.
+        let mut told = BTreeSet::new();
+        let first_view_state =
+            findings.iter().find(|it| it.value("command").is_some()).map(Finding::state);
+        findings.retain(|it| {
+            let is_repeated = it.rule.has_flag("summary")
+                && first_view_state.is_some_and(|state| state <= it.state());
+            !is_repeated
+                && (told.is_empty() || !it.rule.has_flag("fine"))
+                && told.insert(it.rule.id)
+        });
+        (findings, shown)
+    }
+}
+
+/// The first line for a finding.
+pub(super) fn status_of(finding: &Finding, lang: Lang) -> Status {
+    let state = finding.state();
+    let frame = match finding {
+        _ if state == State::Unknown => "first-line-unknown",
+        _ if !finding.rule.texts.is_empty() => "first-line-error",
+        _ if finding.seen_by.is_empty() => "first-line",
+        _ => "first-line-of",
+    };
+    let reason = finding.reason(lang).unwrap_or_else(|| phrase(lang, "error-alone", &[]));
+    let values = [
+        ("state", phrase(lang, state.id(), &[])),
+        ("who", finding.seen_by.clone()),
+        ("reason", reason),
+    ];
+    let mut text = phrase(lang, frame, &values);
+    if let (State::Down, Some(own), Some(all)) =
+        (state, finding.value("n"), finding.value("unserved"))
+        && own != all
+    {
+        text = phrase(lang, "in-all", &[("line", text), ("n", all.into())]);
+    }
+    Status { state, text }
+}

@@ -1,0 +1,91 @@
+//! The first line for a running cluster, of which every node has been asked.
+
+use std::collections::BTreeMap;
+
+use slotscope_core::{client::told::Told, cluster::nodes_conf::syntax};
+
+use super::{
+    diagnose::diagnose,
+    evidence::{Evidence, status_of},
+    info::InfoParser,
+    rules::Finding,
+    scanner::Place,
+    view::{NODES_LIMIT, Server, View, list},
+};
+use crate::{
+    Lang,
+    diagnose::status::{State, Status},
+};
+
+/// The views of n nodes have n² lines, and are judged twice a second. So only as many are read as have this
+/// many lines together, which is all of them up to 40 nodes; but enough for one that is cut off to be outvoted.
+const LINES_MAX: usize = 1600;
+const VIEWS_MIN: usize = 3;
+
+/// What a node said last.
+#[derive(Clone, Copy, Debug)]
+pub struct LiveNode<'a> {
+    /// Its node ID.
+    pub id: &'a str,
+    /// Its answers.
+    pub told: &'a Told,
+    /// False if it has stopped answering since.
+    pub is_answering: bool,
+}
+
+/// The state of a running cluster, in no language yet.
+#[derive(Clone, Debug)]
+pub struct LiveStatus(Finding);
+
+impl LiveStatus {
+    /// Judges by the same rules as for a paste of all these answers.
+    #[must_use]
+    pub fn of(nodes: &[LiveNode<'_>]) -> Self {
+        let mut evidence = Evidence::default();
+        let mut names: BTreeMap<String, String> = BTreeMap::new();
+        let mut lines_read = 0;
+        for node in nodes.iter().filter(|node| node.is_answering) {
+            let mut info = "";
+            if evidence.views.len() < VIEWS_MIN || lines_read < LINES_MAX {
+                let lines = syntax::answer(&node.told.nodes).take(NODES_LIMIT);
+                let view = View::of_nodes(lines.map(|line| Server::of(&line)).collect());
+                lines_read += view.servers.len();
+                names.extend(view.servers.iter().map(|it| (it.id.clone(), it.name.clone())));
+                // The `cluster_state` of a node that is cut off says nothing about the others.
+                if !diagnose(&view).iter().any(|it| it.rule.has_flag("isolated")) {
+                    info = &node.told.info;
+                }
+                evidence.views.push(view);
+            }
+            let server = names.get(node.id).map_or(node.id, String::as_str);
+            let mut parser = InfoParser::default();
+            for line in info.lines().chain(node.told.replication.lines()) {
+                parser.line(line, Place { server, ..Place::default() });
+            }
+            // A master without slots needs no replica, and only the views show which one that is.
+            let is_needed = |it: &Finding| it.rule.id != "master.no-replica";
+            evidence.fields.extend(parser.finish().into_iter().filter(is_needed));
+        }
+        let silent = nodes.iter().filter(|node| !node.is_answering);
+        let silent: Vec<String> = silent.filter_map(|node| names.get(node.id).cloned()).collect();
+        Self(match evidence.state().0.into_iter().next() {
+            None => Finding::new("live.nobody"),
+            Some(first) if first.state() >= State::Up && !silent.is_empty() => {
+                Finding::new("live.silent").with("who", &list(silent.into_iter()))
+            }
+            Some(first) => first,
+        })
+    }
+
+    /// Down, degraded, up or unknown.
+    #[must_use]
+    pub fn state(&self) -> State {
+        self.0.state()
+    }
+
+    /// The line.
+    #[must_use]
+    pub fn status(&self, lang: Lang) -> Status {
+        status_of(&self.0, lang)
+    }
+}

@@ -1,0 +1,35 @@
+//! What does a paste say: is the cluster down, degraded or up, and what is wrong?
+//!
+//! Every front end reads through here. A [`Reader`] takes any mix of server logs, `CLUSTER NODES`,
+//! `CLUSTER INFO`, `CLUSTER SHARDS`, `CLUSTER SLOTS`, `INFO` and client errors:
+//!
+//! ```
+//! use slotscope_tutorial::{Lang, logs, paste::Reader, status::State};
+//!
+//! let edition = logs::source::edition("en");
+//! let book = logs::Book::read(&edition);
+//! let mut reader = Reader::new(&book, Lang::En);
+//! reader.feed(b"(error) CLUSTERDOWN Hash slot not served\n").unwrap();
+//! let report = reader.finish().unwrap().report;
+//! assert_eq!(report.status.unwrap().state, State::Down);
+//! ```
+//!
+//! Logs are left to [`crate::diagnose::logs`]. The `scanner` hands every other line to the parsers: `nodes` and `replies`
+//! build a `view` of the cluster, `info` collects fields, `errors` matches error texts. `diagnose` and `info`
+//! turn that into findings, `evidence` ranks them, and `rules` has their words (`tutorial/pastes/*.txt`).
+
+mod diagnose;
+mod errors;
+mod evidence;
+mod info;
+mod live;
+mod nodes;
+mod reader;
+mod replies;
+mod rules;
+mod scanner;
+mod view;
+
+pub use live::{LiveNode, LiveStatus};
+pub use reader::{Explanation, Reader, status};
+pub use view::NODES_LIMIT;

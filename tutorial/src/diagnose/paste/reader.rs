@@ -1,0 +1,246 @@
+//! How do logs, the state of a cluster and errors of clients become one report?
+//!
+//! A pasted state is the present, so it decides the first line; then comes the log; an error alone comes last.
+//! The answers are in the same order, except that the log's answer leads while the cluster is not down.
+
+use slotscope_core::{cluster::nodes_conf::copied::NODES_MAX, slot::SLOTS};
+
+use super::{
+    errors::{is_client_error, nest},
+    evidence::{Evidence, status_of},
+    rules::{Finding, phrase},
+    scanner::{Scanner, quote},
+    view::{Command, NODES_LIMIT, View, slot_count},
+};
+use crate::{
+    Lang,
+    diagnose::{
+        logs::{self, Answer, Book, LIMIT_BYTES, Refusal, Report, Weight},
+        own,
+        status::{State, Status},
+    },
+};
+
+/// A long output of `CLUSTER NODES` is withheld from the log reader after so many bytes. It would otherwise
+/// refuse the file, and the logs beside it too.
+const STATE_BYTES: u64 = 128 * 1024;
+/// Text that is no log is searched so far for a first error or output.
+const SEARCH_BYTES: u64 = 8 << 20;
+/// Input is split so that both limits are noticed in time.
+const PIECE_BYTES: usize = 32 * 1024;
+/// Further errors that are explained beside the first.
+const ERRORS_MAX: usize = 4;
+
+/// All that a paste says.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Explanation {
+    /// The first line and the answers. The rest is about logs, and empty if there are none.
+    pub report: Report,
+    /// What was read besides logs, and what was left out.
+    pub notes: Vec<String>,
+    /// The servers of a pasted cluster: the address, then role, marks and slots.
+    pub servers: Vec<[String; 2]>,
+    /// Whether the Lab can simulate that cluster.
+    pub fits_lab: bool,
+}
+
+/// Reads any paste in pieces, in linear time.
+#[derive(Debug)]
+pub struct Reader<'b> {
+    book: &'b Book<'b>,
+    lang: Lang,
+    logs: logs::Reader<'b>,
+    scanner: Scanner,
+    bytes: u64,
+    file_bytes: u64,
+    refusal: Option<Refusal>,
+}
+
+impl<'b> Reader<'b> {
+    /// A reader that has read nothing. The book is that of the same language.
+    #[must_use]
+    pub fn new(book: &'b Book<'b>, lang: Lang) -> Self {
+        let (logs, scanner) = (logs::Reader::new(book), Scanner::default());
+        Self { book, lang, logs, scanner, bytes: 0, file_bytes: 0, refusal: None }
+    }
+
+    /// What is fed from now on is another file, from the server `name`. A single file needs no name.
+    pub fn begin(&mut self, name: &str) {
+        self.logs.begin(name);
+        self.scanner.begin(name);
+        self.file_bytes = 0;
+    }
+
+    /// Reads the next piece, which may end anywhere.
+    ///
+    /// # Errors
+    /// When it is clear that reading on is useless. [`Reader::finish`] then says the same.
+    pub fn feed(&mut self, bytes: &[u8]) -> Result<(), Refusal> {
+        for piece in bytes.chunks(PIECE_BYTES) {
+            if self.refusal.is_none() {
+                self.refusal = self.read(piece).err();
+            }
+        }
+        self.refusal.map_or(Ok(()), Err)
+    }
+
+    fn read(&mut self, piece: &[u8]) -> Result<(), Refusal> {
+        self.bytes += piece.len() as u64;
+        self.file_bytes += piece.len() as u64;
+        if self.bytes > LIMIT_BYTES {
+            return Err(Refusal::TooLarge);
+        }
+        self.scanner.feed(piece);
+        if self.file_bytes > STATE_BYTES && self.scanner.is_state_only() {
+            return Ok(());
+        }
+        let may_come = self.file_bytes < SEARCH_BYTES && !self.scanner.is_binary();
+        match self.logs.feed(piece) {
+            Err(Refusal::NotALog) if may_come || self.scanner.has_any() => Ok(()),
+            fed => fed,
+        }
+    }
+
+    /// All that the paste says.
+    ///
+    /// # Errors
+    /// One sentence: why nothing could be read.
+    pub fn finish(self) -> Result<Explanation, String> {
+        let (book, lang) = (self.book, self.lang);
+        let mut log = self.logs.finish();
+        let final_refusal = log.refusal.filter(|refusal| *refusal != Refusal::NotALog);
+        if let Some(refusal) = self.refusal.or(final_refusal) {
+            return Err(book.refusal(refusal).into());
+        }
+        let mut evidence = self.scanner.finish();
+        let errors = client_errors(std::mem::take(&mut evidence.errors), &log);
+        let (state, view) = evidence.state();
+        let mut notes = problems(&evidence, lang);
+        if state.is_empty() && errors.is_empty() {
+            let has_log = log.refusal.is_none() && (evidence.has_log || notes.is_empty());
+            if has_log {
+                return Ok(Explanation { report: log, notes, ..Explanation::default() });
+            }
+            return Err(notes.pop().unwrap_or_else(|| book.refusal(Refusal::NotALog).into()));
+        }
+        let mut own_lines = log.groups.iter().filter(|told| !is_client_error(&told.line));
+        let has_news = own_lines.any(|told| matches!(told.weight, Weight::Bad | Weight::New));
+        if log.refusal.is_some() || !evidence.has_log && !has_news {
+            log = Report::default();
+        }
+        let was_worse = log.status.as_ref().is_some_and(|status| status.state < State::Up);
+        if was_worse && state.first().is_some_and(|first| first.state() == State::Up) {
+            notes.push(phrase(lang, "log-is-older", &[]));
+        }
+        let mut explanation = Explanation {
+            report: merge(log, has_news, &state, &errors, lang),
+            notes,
+            ..Explanation::default()
+        };
+        if let Some(view) = view {
+            explanation.describe(view, evidence.views.len(), lang);
+            explanation
+                .notes
+                .extend(evidence.has_saved_file.then(|| phrase(lang, "saved-file", &[])));
+        }
+        Ok(explanation)
+    }
+}
+
+impl Explanation {
+    fn describe(&mut self, view: &View, outputs: usize, lang: Lang) {
+        let replicas = view.servers.iter().filter(|server| server.is_replica()).count();
+        let owned = usize::from(SLOTS) - slot_count(&view.unowned());
+        let values = [
+            ("command", view.command.name().to_owned()),
+            ("masters", (view.servers.len() - replicas).to_string()),
+            ("replicas", replicas.to_string()),
+            ("slots", owned.to_string()),
+        ];
+        self.notes.push(phrase(lang, "found", &values));
+        if outputs > 1 {
+            self.notes.push(phrase(lang, "several", &[("n", outputs.to_string())]));
+        }
+        if view.is_partial {
+            self.notes.push(phrase(lang, "partial", &[]));
+        }
+        let left_out;
+        (self.servers, left_out) = view.table(lang);
+        if left_out > 0 {
+            self.notes.push(phrase(lang, "left-out", &[("n", left_out.to_string())]));
+        }
+        self.fits_lab =
+            view.command == Command::Nodes && !view.is_partial && view.servers.len() <= NODES_MAX;
+    }
+}
+
+/// The first line for a text that is already in memory, without regard to logs in it.
+#[must_use]
+pub fn status(text: &str, lang: Lang) -> Option<Status> {
+    let mut scanner = Scanner::default();
+    scanner.feed(text.as_bytes());
+    let evidence = scanner.finish();
+    let state = evidence.state().0;
+    let worst_error = evidence.errors.iter().min_by_key(|error| error.state());
+    state.first().or(worst_error).map(|finding| status_of(finding, lang))
+}
+
+/// Why outputs were not read.
+fn problems(evidence: &Evidence, lang: Lang) -> Vec<String> {
+    let trouble = evidence.trouble.as_ref().map(|it| quote(&own::trouble(lang, it), 400));
+    let limit = || phrase(lang, "too-many-nodes", &[("n", NODES_LIMIT.to_string())]);
+    trouble.into_iter().chain(evidence.is_over_limit.then(limit)).collect()
+}
+
+/// The errors without those that a known line of a server or a tool only quotes.
+fn client_errors(mut errors: Vec<Finding>, log: &Report) -> Vec<Finding> {
+    errors.retain(|error| {
+        // The log reader keeps only the first line of a kind, and may have cut or hidden its end.
+        let is_same = |told: &&logs::Told| {
+            let first_word = told.line.split(' ').next().unwrap_or_default();
+            error.proof.iter().any(|it| {
+                it.line.contains(&told.line)
+                    || it.number == told.number && it.line.contains(first_word)
+            })
+        };
+        log.groups.iter().filter(is_same).all(|told| is_client_error(&told.line))
+    });
+    let mut errors = nest(errors);
+    errors.truncate(1 + ERRORS_MAX);
+    errors
+}
+
+fn merge(
+    mut log: Report,
+    has_news: bool,
+    state: &[Finding],
+    errors: &[Finding],
+    lang: Lang,
+) -> Report {
+    let worst_error = errors.iter().min_by_key(|error| error.state());
+    let [of_state, of_error] =
+        [state.first(), worst_error].map(|it| it.map(|it| status_of(it, lang)));
+    // A quiet log does not refute an error that proves an outage.
+    let [second, third] =
+        if has_news { [log.status.take(), of_error] } else { [of_error, log.status.take()] };
+    log.status =
+        [of_state, second, third].into_iter().flatten().min_by_key(|it| it.state == State::Unknown);
+    let is_about_errors = |answer: &Answer| {
+        let proof = &answer.what.proof;
+        !errors.is_empty() && !proof.is_empty() && proof.iter().all(|it| is_client_error(&it.line))
+    };
+    let mut of_log: Vec<Answer> = log.answer.take().into_iter().chain(log.also.drain(..)).collect();
+    of_log.retain(|answer| !is_about_errors(answer));
+    let words =
+        |findings: &[Finding]| findings.iter().map(|it| it.answer(lang)).collect::<Vec<_>>();
+    let is_down = state.first().is_some_and(|first| first.state() == State::Down);
+    let is_fine = state.first().is_some_and(|first| first.rule.has_flag("fine"));
+    let state = if is_fine && (has_news || !errors.is_empty()) { &[] } else { state };
+    let order = match (has_news, is_down) {
+        (true, true) => [words(state), of_log, words(errors)],
+        (true, false) => [of_log, words(state), words(errors)],
+        (false, _) => [words(state), words(errors), of_log],
+    };
+    let mut answers = order.into_iter().flatten();
+    Report { answer: answers.next(), also: answers.collect(), ..log }
+}

@@ -1,0 +1,64 @@
+//! Front matter: `key: value` between two lines of `---`.
+
+use super::Wrong;
+use crate::lesson::model::Lesson;
+
+/// The front matter, the rest, and the line on which the rest begins.
+pub(super) fn split(text: &str) -> Result<(&str, &str, usize), Wrong> {
+    let no_front = || Wrong::at(1, "a lesson begins with front matter between lines of ---");
+    let rest = text.strip_prefix("---\n").ok_or_else(no_front)?;
+    let (front, body) = rest.split_once("\n---\n").ok_or_else(no_front)?;
+    Ok((front, body, front.lines().count() + 3))
+}
+
+/// A lesson that has its name, and no screens yet.
+pub(super) fn parse(front: &str) -> Result<Lesson, Wrong> {
+    let mut lesson = Lesson {
+        id: String::new(),
+        lang: String::new(),
+        title: String::new(),
+        part: 0,
+        after: None,
+        minutes: 0,
+        can: String::new(),
+        scenes: Vec::new(),
+        screens: Vec::new(),
+        hands: Vec::new(),
+    };
+    for (line, text) in (2..).zip(front.lines()) {
+        let pair = text.split_once(':').map(|(key, value)| (key.trim(), value.trim()));
+        let (key, value) = pair.ok_or_else(|| Wrong::at(line, "`key: value` expected"))?;
+        match key {
+            "id" => lesson.id = value.into(),
+            "lang" => lesson.lang = value.into(),
+            "title" => lesson.title = value.into(),
+            "can" => lesson.can = value.into(),
+            "after" => lesson.after = Some(value.into()),
+            "part" => {
+                let part = value.parse().map_err(|_| "a number from 1 to 4 expected");
+                lesson.part = part.map_err(|what| Wrong::at(line, what))?;
+            }
+            "minutes" => {
+                let minutes = value.parse().map_err(|_| "a number of minutes expected");
+                lesson.minutes = minutes.map_err(|what| Wrong::at(line, what))?;
+            }
+            _ => {
+                let known = "id, lang, title, part, after, minutes, can";
+                let what = format!("unknown key `{key}`; known are {known}");
+                return Err(Wrong::at(line, what));
+            }
+        }
+    }
+    for (key, missing) in [
+        ("id", lesson.id.is_empty()),
+        ("lang", lesson.lang.is_empty()),
+        ("title", lesson.title.is_empty()),
+        ("minutes", lesson.minutes == 0),
+        ("can", lesson.can.is_empty()),
+    ] {
+        if missing {
+            return Err(Wrong::at(1, format!("`{key}` is missing")));
+        }
+    }
+    Ok(lesson)
+}

@@ -1,0 +1,197 @@
+//! `plan.txt`: the worlds of a lesson and its clock, the same in all languages.
+//!
+//! First the main world, then other worlds (`scene`), then the screens in the order of the lesson.
+//! `tutorial/README.md` says what each row does.
+
+use slotscope_core::{sim::Plan, time::Instant};
+
+use super::{Wrong, rows::stretch_row};
+use crate::{
+    act::{self, Act, Filled, Until, micros},
+    lesson::clock::{Client, Clock, Layer, Point, Scene},
+    world_rows,
+};
+
+/// What a `plan.txt` says.
+pub(super) struct Script {
+    /// The worlds; the first is the main run.
+    pub(super) scenes: Vec<Scene>,
+    /// The clocks of the screens, each with its id and its line.
+    pub(super) clocks: Vec<(String, Clock, usize)>,
+    /// Applications of the main world that have no slot map: other worlds have them, too.
+    plain_apps: Vec<String>,
+}
+
+pub(super) fn parse(text: &str) -> Result<Script, Wrong> {
+    let mut script =
+        Script { scenes: vec![empty_scene()], clocks: Vec::new(), plain_apps: Vec::new() };
+    for (line, text) in (1..).zip(text.lines()) {
+        // A comment begins a line or follows a blank: `#` may stand in a key.
+        let text = text.split(" #").next().unwrap_or_default().trim();
+        if text.is_empty() || text.starts_with('#') {
+            continue;
+        }
+        let words: Vec<&str> = text.split_whitespace().collect();
+        script.row(text, &words, line).map_err(|what| Wrong::at(line, what))?;
+    }
+    if script.scenes[0].plan.nodes.is_empty() {
+        return Err(Wrong::at(0, "a plan has nodes: `node 7000 slots 0-16383`"));
+    }
+    Ok(script)
+}
+
+fn empty_scene() -> Scene {
+    let plan = world_rows::empty();
+    let open = Until::Passed(0);
+    Scene { name: String::new(), is_test: false, plan, before: Vec::new(), open, you: None }
+}
+
+/// When the applications of a plan begin.
+const APPS_START_MS: u64 = 3000;
+
+const OF_WORLD: &str = "expected: seed n | config directive value | latency time | jitter time | \
+     node port slots a-b | node port replicates port | node port alone | node port single | \
+     node port copies port | sentinel port watches port quorum n | cluster masters replicas | client every time keys n \
+     timeout time [knows ports] | you port [map] | at time action | open time or predicate | scene name [alone] [test] | \
+     screen id";
+const OF_SCREEN: &str = "expected: in scene | do action | until time or predicate | plus time | \
+     over time | show layers | hide layers | point ports, ruler, app or you | eyes port | free | was screens | \
+     runs | screen id";
+
+impl Script {
+    fn row(&mut self, text: &str, words: &[&str], line: usize) -> Result<(), String> {
+        match words {
+            ["scene", name, kinds @ ..]
+                if kinds.iter().all(|kind| ["alone", "test"].contains(kind)) =>
+            {
+                if self.scenes.iter().any(|scene| scene.name == *name) {
+                    return Err(format!("scene `{name}` stands twice"));
+                }
+                let name = (*name).to_owned();
+                let is_test = kinds.contains(&"test");
+                let mut scene = Scene { name, is_test, ..empty_scene() };
+                if !kinds.contains(&"alone") {
+                    scene.plan = self.scenes[0].plan.clone();
+                    scene.you = self.scenes[0].you;
+                    for line in &self.plain_apps {
+                        put(&mut scene.before, Instant::from_millis(APPS_START_MS), line.clone());
+                    }
+                }
+                self.scenes.push(scene);
+                Ok(())
+            }
+            ["screen", id] => {
+                if self.clocks.iter().any(|(known, ..)| known == id) {
+                    return Err(format!("screen `{id}` stands twice"));
+                }
+                self.clocks.push(((*id).to_owned(), Clock::default(), line));
+                Ok(())
+            }
+            _ => {
+                let rest = text.split_once(char::is_whitespace).map_or("", |(_, rest)| rest.trim());
+                if self.clocks.is_empty() {
+                    self.of_world(words, rest)
+                } else {
+                    self.of_screen(words, rest)
+                }
+            }
+        }
+    }
+
+    fn of_world(&mut self, words: &[&str], rest: &str) -> Result<(), String> {
+        let Some(scene) = self.scenes.last_mut() else { return Ok(()) };
+        match words {
+            ["at", time, ..] => {
+                let at = micros(time).ok_or("a time expected, as 5s or 7500ms")?;
+                let line = rest[time.len()..].trim();
+                check_act(line, &scene.plan)?;
+                put(&mut scene.before, Instant::from_micros(u64::from(at)), line.into());
+                Ok(())
+            }
+            ["client", .., "knows", _] => {
+                let line = format!("app {}", words[1..].join(" "));
+                check_act(&line, &scene.plan)?;
+                put(&mut scene.before, Instant::from_millis(APPS_START_MS), line.clone());
+                if self.scenes.len() == 1 {
+                    self.plain_apps.push(line);
+                }
+                Ok(())
+            }
+            ["open", ..] => {
+                scene.open = until(rest)?;
+                Ok(())
+            }
+            ["you", port, map @ ..] if matches!(map, [] | ["map"]) => {
+                let knows = port.parse().map_err(|_| OF_WORLD)?;
+                scene.you = Some(Client { knows, map: !map.is_empty() });
+                Ok(())
+            }
+            _ => world_rows::read(&mut scene.plan, words).ok_or_else(|| OF_WORLD.to_owned()),
+        }
+    }
+
+    fn of_screen(&mut self, words: &[&str], rest: &str) -> Result<(), String> {
+        let Some((_, clock, _)) = self.clocks.last_mut() else { return Ok(()) };
+        let layers = || -> Result<Vec<Layer>, String> {
+            let read = |text: &&str| Layer::read(text).ok_or_else(|| format!("no layer `{text}`"));
+            words[1..].iter().map(read).collect()
+        };
+        match words {
+            ["in", name] => {
+                if self.scenes.iter().all(|scene| scene.name != *name) {
+                    return Err(format!("there is no scene `{name}`"));
+                }
+                clock.scene = Some((*name).to_owned());
+            }
+            ["was", gone @ ..] if !gone.is_empty() => {
+                clock.was.extend(gone.iter().map(|id| (*id).to_owned()));
+            }
+            ["do", ..] => {
+                check_act(rest, &everybody(&self.scenes))?;
+                clock.acts.push(rest.into());
+            }
+            ["show", _, ..] => clock.show.extend(layers()?),
+            ["hide", _, ..] => clock.hide.extend(layers()?),
+            ["point", points @ ..] if !points.is_empty() => {
+                let points: Option<Vec<Point>> = points.iter().map(|p| Point::read(p)).collect();
+                clock.point = points.ok_or("ports, ruler, app or you expected")?;
+            }
+            ["eyes", port] => clock.eyes = Some(port.parse().map_err(|_| "a port expected")?),
+            ["free"] => clock.free = true,
+            ["runs"] => clock.runs = true,
+            [key, ..] if stretch_row(&mut clock.stretch, key, rest)? => {}
+            _ => return Err(OF_SCREEN.into()),
+        }
+        Ok(())
+    }
+}
+
+/// Adds something that is done before a world opens, at its place in time.
+fn put(before: &mut Vec<(Instant, String)>, at: Instant, line: String) {
+    let place = before.partition_point(|(earlier, _)| *earlier <= at);
+    before.insert(place, (at, line));
+}
+
+/// The servers of all scenes, to see whether an action names one of them.
+pub(super) fn everybody(scenes: &[Scene]) -> Plan {
+    let mut all = scenes[0].plan.clone();
+    for node in scenes.iter().flat_map(|scene| &scene.plan.nodes) {
+        if all.nodes.iter().all(|known| known.port != node.port) {
+            all.nodes.push(node.clone());
+        }
+    }
+    all
+}
+
+/// A length of time, or a predicate.
+pub(super) fn until(text: &str) -> Result<Until, String> {
+    if let Some(us) = micros(text) {
+        return Ok(Until::Passed(u64::from(us / 1000)));
+    }
+    super::predicate(text).map(Until::Holds)
+}
+
+/// An action must be one of this plan.
+pub(super) fn check_act(line: &str, plan: &Plan) -> Result<Act, String> {
+    act::parse(line, plan, &Filled::new())
+}
