@@ -21,7 +21,7 @@
 //!
 //! # Reading order
 //!
-//! `words/slot/hash` → `cluster/bus` → `io` → `cluster/rules/failure` → `cluster/rules/vote` →
+//! `types/slot/hash` → `cluster/bus` → `io` → `cluster/rules/failure` → `cluster/rules/vote` →
 //! `cluster/rules/claim` → `cluster/inbound` → `sim`. Map: `ARCHITECTURE.md` beside this crate.
 
 #![no_std]
@@ -34,8 +34,8 @@
 
 extern crate alloc;
 
-// Layer 0: words.
-mod words;
+// Layer 0: basic types.
+mod types;
 // Layer 1: why.
 pub mod explain;
 // Layer 2: what goes into a machine, and what comes out.
@@ -54,9 +54,9 @@ pub mod client;
 #[cfg(feature = "sim")]
 pub mod sim;
 // Layer 9: paths of earlier releases.
-mod earlier;
+mod compat;
 
 #[expect(deprecated, reason = "whoever uses them is told")]
-pub use earlier::{bus, command, resp, script, store_formats};
+pub use compat::{bus, command, resp, script, store_formats};
 pub use node::Node;
-pub use words::{config, digest, endpoint, epoch, id, order, rng, slot, time};
+pub use types::{config, digest, endpoint, epoch, id, order, rng, slot, time};

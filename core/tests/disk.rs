@@ -3,7 +3,7 @@
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
 use slotscope_core::{
-    sim::{Action, HostIdx, Plan, Promise, What, World},
+    sim::{Action, HostIdx, Invariant, Plan, What, World},
     time::Instant,
 };
 
@@ -94,7 +94,7 @@ fn an_answer_waits_for_the_disk_with_always() {
     assert!(keys(&mut world).contains('0'));
 }
 
-/// The same fault is provoked on sockets, in `tests/tests/order.rs`.
+/// The same fault is provoked on sockets, in `tests/tests/disk_order.rs`.
 #[test]
 fn without_the_queue_an_answer_leaves_before_its_write() {
     let is_ok_and_lost = |guard: &str| {
@@ -129,7 +129,7 @@ fn without_the_queue_a_vote_leaves_before_its_sync() {
         assert!(world.snapshot(NODE).is_none(), "a voter that cannot remember ends");
         (
             !world.snapshot(replica).unwrap().myself().is_replica,
-            world.has_broken(Promise::DiskFirst),
+            world.has_broken(Invariant::DiskFirst),
         )
     };
     assert_eq!(wins_and_is_caught("nothing"), (false, false));

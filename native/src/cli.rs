@@ -4,7 +4,7 @@ use clap::{Args, Parser, Subcommand};
 
 use crate::{
     commands::{
-        applications::Entry,
+        applications::SeedNode,
         attach::{self, AttachArgs},
         check::{self, CheckArgs},
         class::{self, ClassArgs},
@@ -88,10 +88,10 @@ pub(crate) enum Command {
     Cli(CliArgs),
     /// Start, join, watch and stop a whole cluster on this machine.
     #[command(after_help = create_cluster::EXAMPLES)]
-    CreateCluster(Spoken<ClusterArgs>),
+    CreateCluster(WithLang<ClusterArgs>),
     /// Start a master, its replicas and the sentinels that watch them: the other way to fail over.
     #[command(after_help = create_sentinels::EXAMPLES)]
-    CreateSentinels(Spoken<SentinelsArgs>),
+    CreateSentinels(WithLang<SentinelsArgs>),
     /// Say what of a damaged append only file or snapshot can be saved, and save it.
     #[command(after_help = check::EXAMPLES)]
     Check(CheckArgs),
@@ -100,7 +100,7 @@ pub(crate) enum Command {
         after_help = "Examples:\n  slotscope example\n  slotscope example 127.0.0.1 7003\n\n\
         Kill a master meanwhile, or move slots, and see what the application notices."
     )]
-    Example(Entry),
+    Example(SeedNode),
     /// Increment counters in the cluster and check that no write gets lost: the tutorials' consistency-test.rb.
     #[command(after_help = "Examples:\n  slotscope consistency-test\n  \
         slotscope consistency-test 127.0.0.1 7003\n\n\
@@ -108,7 +108,7 @@ pub(crate) enum Command {
         `114 lost`: the cluster confirmed 114 writes and has forgotten them.\n\
         `3 noack`: it has 3 writes that it did not confirm.\n\
         As client libraries do, it repeats a command for a moment before it counts an error.")]
-    ConsistencyTest(Entry),
+    ConsistencyTest(SeedNode),
     /// Explain the log of a server, line by line, in plain words.
     #[command(after_help = explain::EXAMPLES)]
     Explain(ExplainArgs),
@@ -147,7 +147,7 @@ pub(crate) enum Command {
 
 /// A command of which some actions speak Chinese, too.
 #[derive(Args, Debug)]
-pub(crate) struct Spoken<A: Args> {
+pub(crate) struct WithLang<A: Args> {
     #[command(flatten)]
     pub args: A,
     /// Language of `status` and `watch`, and of a cluster's `add`, `remove` and `replace` [default: that of this

@@ -21,7 +21,7 @@ use std::{env, io, path::Path, process::ExitCode};
 use clap::{CommandFactory as _, Parser as _};
 
 use self::{
-    cli::{Cli, Command, Spoken},
+    cli::{Cli, Command, WithLang},
     commands::{
         applications, attach, check, class, create_cluster, create_sentinels, drill, explain,
         generate,
@@ -72,13 +72,13 @@ fn main() -> ExitCode {
         Some(Command::Lab(args)) => lab::run(&args),
         Some(Command::Class(args)) => class::run(&args),
         Some(Command::Attach(args)) => attach::run(&args),
-        Some(Command::CreateCluster(Spoken { args, lang })) => {
+        Some(Command::CreateCluster(WithLang { args, lang })) => {
             if args.action.is_translated() {
                 lang.unwrap_or_else(Lang::here).speak();
             }
             create_cluster::run(&args)
         }
-        Some(Command::CreateSentinels(Spoken { args, lang })) => {
+        Some(Command::CreateSentinels(WithLang { args, lang })) => {
             if args.action.is_translated() {
                 lang.unwrap_or_else(Lang::here).speak();
             }

@@ -16,7 +16,7 @@ use slotscope_core::slot::key_slot;
 use slotscope_tests::{
     cluster::{Cluster, nodes},
     process::is_interrupted,
-    server::Make,
+    server::ServerKind,
 };
 
 use crate::{
@@ -39,7 +39,7 @@ pub fn run(options: &Options) -> Result<()> {
     for &timeout_ms in &options.timeouts_ms {
         eprintln!("failover: two clusters with a node timeout of {timeout_ms} ms");
         let measure = |make| thread::spawn(move || runs_of(make, timeout_ms, runs));
-        let (ours, theirs) = (measure(Make::Slotscope), measure(Make::Redis));
+        let (ours, theirs) = (measure(ServerKind::Slotscope), measure(ServerKind::Redis));
         let (ours, theirs) = (joined(ours)?, joined(theirs)?);
         rows.push(Row { what: format!("{timeout_ms} ms"), ours, theirs, ratio: ours / theirs });
     }
@@ -56,7 +56,7 @@ fn joined(thread: thread::JoinHandle<Result<f64>>) -> Result<f64> {
     }
 }
 
-fn runs_of(make: Make, timeout_ms: u32, runs: usize) -> Result<f64> {
+fn runs_of(make: ServerKind, timeout_ms: u32, runs: usize) -> Result<f64> {
     let (mut cluster, _) = Cluster::create(make, timeout_ms);
     let lines = nodes(&cluster.servers[0]);
     let mut master = cluster.servers[0].port;

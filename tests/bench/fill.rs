@@ -11,14 +11,14 @@ use anyhow::{Context as _, Result, bail};
 use slotscope_tests::{
     ports,
     process::{is_interrupted, wait_for},
-    server::{Make, Server},
+    server::{Server, ServerKind},
 };
 
 /// So many requests are sent before their answers are read.
 const BATCH: usize = 1000;
 
 /// Starts a node in cluster mode and gives it every slot.
-pub fn sole_node(make: Make, below: &Path) -> Server {
+pub fn sole_node(make: ServerKind, below: &Path) -> Server {
     let server = Server::cluster_member(make, ports::free(), below, 15_000);
     let answer = server.cli(&["CLUSTER", "ADDSLOTSRANGE", "0", "16383"]);
     assert!(answer.trim() == "OK", "{make:?} does not take all slots: {answer}");

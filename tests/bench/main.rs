@@ -30,11 +30,11 @@ use std::{
 
 use anyhow::{Context as _, Result, bail};
 use lexopt::{Arg, ValueExt as _};
-use slotscope_tests::{places, process, server::Make};
+use slotscope_tests::{paths, process, server::ServerKind};
 use tokio::signal::unix::{SignalKind, signal};
 
 /// Speed and memory are compared with these.
-const PEERS: [Make; 2] = [Make::Redis8, Make::Valkey];
+const PEERS: [ServerKind; 2] = [ServerKind::Redis8, ServerKind::Valkey];
 
 const HELP: &str = "\
 cargo lab-bench [speed] [memory] [failover] [sentinel] [reshard] [world] [options]
@@ -196,13 +196,14 @@ fn beside_redis(options: &Options) -> Result<()> {
         bail!("CPU time and memory of a server are read from /proc, which this system lacks");
     }
     match options.program.clone() {
-        Some(program) => places::use_program(program),
+        Some(program) => paths::use_program(program),
         None => eprintln!("building slotscope as `cargo install` does (slow only the first time)"),
     }
-    let program = places::slotscope();
+    let program = paths::slotscope();
     println!("{}", first_line(program.as_os_str(), "--version")?);
     let newer = PEERS.iter().filter(|_| options.speed || options.memory || options.reshard);
-    let debian = (options.failover || options.sentinel || options.reshard).then_some(&Make::Redis);
+    let debian =
+        (options.failover || options.sentinel || options.reshard).then_some(&ServerKind::Redis);
     for peer in newer.chain(debian) {
         println!("{}", first_line(peer.program().as_os_str(), "--version")?);
     }

@@ -4,7 +4,7 @@
 //! mentioned.
 
 use anyhow::{Context as _, Result};
-use slotscope_tests::server::Make;
+use slotscope_tests::server::ServerKind;
 use tempfile::TempDir;
 
 use crate::{
@@ -16,7 +16,7 @@ const SIZE: usize = 64;
 
 /// Measures and prints.
 pub fn run(options: &Options) -> Result<()> {
-    let ours = measure(options, Make::Slotscope)?;
+    let ours = measure(options, ServerKind::Slotscope)?;
     let mut rows = Vec::new();
     for peer in PEERS {
         let theirs = measure(options, peer)?;
@@ -32,7 +32,7 @@ pub fn run(options: &Options) -> Result<()> {
     Ok(())
 }
 
-fn measure(options: &Options, make: Make) -> Result<f64> {
+fn measure(options: &Options, make: ServerKind) -> Result<f64> {
     let folder = TempDir::new().context("no temporary folder")?;
     let mut server = fill::sole_node(make, folder.path());
     // Threads, buffers and tables of an empty server are no cost of keys.

@@ -15,7 +15,7 @@ use anyhow::{Result, bail};
 use slotscope_tests::{
     moving::{self, BORDER, PATIENCE, Writer, id, key},
     process::wait_for,
-    server::{Make, Server, redis_cli},
+    server::{Server, ServerKind, redis_cli},
     wire::Wire,
 };
 
@@ -35,13 +35,13 @@ enum Way {
 }
 
 /// The first two are compared.
-const RUNNERS: [(&str, Make, Way); 6] = [
-    ("slotscope, at once", Make::Slotscope, Way::AtOnce),
-    ("Valkey 9.1, at once", Make::Valkey, Way::AtOnce),
-    ("Redis 8.8, at once", Make::Redis8, Way::AtOnce),
-    ("slotscope, key by key", Make::Slotscope, Way::KeyByKey),
-    ("Valkey 9.1, key by key", Make::Valkey, Way::KeyByKey),
-    ("Redis 7.0, key by key", Make::Redis, Way::KeyByKey),
+const RUNNERS: [(&str, ServerKind, Way); 6] = [
+    ("slotscope, at once", ServerKind::Slotscope, Way::AtOnce),
+    ("Valkey 9.1, at once", ServerKind::Valkey, Way::AtOnce),
+    ("Redis 8.8, at once", ServerKind::Redis8, Way::AtOnce),
+    ("slotscope, key by key", ServerKind::Slotscope, Way::KeyByKey),
+    ("Valkey 9.1, key by key", ServerKind::Valkey, Way::KeyByKey),
+    ("Redis 7.0, key by key", ServerKind::Redis, Way::KeyByKey),
 ];
 
 /// Keys a second; the longest wait in ms of the writer to moving slots, and of the other one.
@@ -71,7 +71,7 @@ pub fn run(options: &Options) -> Result<()> {
     Ok(())
 }
 
-fn pair(make: Make, below: &Path) -> [Server; 2] {
+fn pair(make: ServerKind, below: &Path) -> [Server; 2] {
     let pair = [(); 2].map(|()| moving::node(make, below, &[]));
     moving::join(&[&pair[0], &pair[1]]);
     moving::fill(pair[0].port, SLOTS, EACH);
@@ -95,7 +95,9 @@ fn measure(from: &Server, to: &Server, way: Way, stays: u16, number: u32) -> Res
     let mut wire = Wire::open(from.port);
     let since = Instant::now();
     let said = match (way, from.make) {
-        (Way::AtOnce, Make::Redis8) => to.cli(&["CLUSTER", "MIGRATION", "IMPORT", "0", "999"]),
+        (Way::AtOnce, ServerKind::Redis8) => {
+            to.cli(&["CLUSTER", "MIGRATION", "IMPORT", "0", "999"])
+        }
         (Way::AtOnce, _) => moving::order(from, &target, &SLOTS),
         (Way::KeyByKey, _) => {
             let at = format!("127.0.0.1:{}", from.port);

@@ -15,8 +15,8 @@ use std::{
 use anyhow::{Context as _, Result, bail};
 use slotscope_tests::{
     process::wait_for,
-    sentinel::{Sentinel, Watched, servers},
-    server::Make,
+    sentinel::{MonitorConfig, Sentinel, servers},
+    server::ServerKind,
 };
 
 use crate::{
@@ -36,7 +36,7 @@ pub fn run(options: &Options) -> Result<()> {
     for &down_after_ms in &options.timeouts_ms {
         eprintln!("sentinel: two committees with down-after-milliseconds {down_after_ms}");
         let measure = |make| thread::spawn(move || runs_of(make, down_after_ms, runs));
-        let (ours, theirs) = (measure(Make::Slotscope), measure(Make::Redis));
+        let (ours, theirs) = (measure(ServerKind::Slotscope), measure(ServerKind::Redis));
         let (ours, theirs) = (joined(ours)?, joined(theirs)?);
         for (which, ours, theirs) in
             [("first", ours.first, theirs.first), ("last", ours.last, theirs.last)]
@@ -64,11 +64,11 @@ fn joined(thread: thread::JoinHandle<Result<Times>>) -> Result<Times> {
     }
 }
 
-fn runs_of(make: Make, down_after_ms: u32, runs: usize) -> Result<Times> {
+fn runs_of(make: ServerKind, down_after_ms: u32, runs: usize) -> Result<Times> {
     let folder = tempfile::tempdir()?;
-    let mut servers = servers(&[Make::Redis; 3], folder.path());
+    let mut servers = servers(&[ServerKind::Redis; 3], folder.path());
     let more = "sentinel failover-timeout master 10000\n".into();
-    let watched = Watched { master: servers[0].port, quorum: 2, down_after_ms, more };
+    let watched = MonitorConfig { master: servers[0].port, quorum: 2, down_after_ms, more };
     let committee = [make; 3].map(|make| Sentinel::start(make, folder.path(), &watched));
     let (mut firsts, mut lasts) = (Vec::new(), Vec::new());
     for run in 1..=runs {

@@ -5,7 +5,7 @@ use std::{fs::File, path::Path, process::Stdio, thread, time::Duration};
 use anyhow::{Context as _, Result, bail};
 use slotscope_tests::{
     process::is_interrupted,
-    server::{Make, Server},
+    server::{Server, ServerKind},
 };
 use tempfile::TempDir;
 
@@ -16,7 +16,7 @@ use crate::{
     table::{self, Promise, Row, median},
 };
 
-const MAKES: [Make; 3] = [Make::Slotscope, PEERS[0], PEERS[1]];
+const MAKES: [ServerKind; 3] = [ServerKind::Slotscope, PEERS[0], PEERS[1]];
 const COMMANDS: [&str; 3] = ["GET", "SET", "INCR"];
 /// Requests under way on each connection; how many times as many requests are measured.
 const PIPELINES: [(u64, u64); 2] = [(1, 1), (16, 4)];

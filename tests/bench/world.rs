@@ -8,7 +8,7 @@ use std::{fs, process::Command};
 
 use anyhow::{Context as _, Result};
 use serde_json::json;
-use slotscope_tests::{browser, places};
+use slotscope_tests::{browser, paths};
 
 use crate::table::median;
 
@@ -37,8 +37,8 @@ const SCRIPT: &str = "
 /// Measures and prints.
 pub fn run(rounds: usize) -> Result<()> {
     eprintln!("world: building the core for this machine and as wasm");
-    let module = browser::base64(&fs::read(places::probe_wasm())?);
-    places::probe();
+    let module = browser::base64(&fs::read(paths::probe_wasm())?);
+    paths::probe();
     println!("\nhow many times faster than real time idle clusters run, medians of {rounds}");
     println!("{:<14} {:>9} {:>9} {:>9} {:>9}", "", "natively", "promised", "the page", "promised");
     browser::drive("world", &browser::DESK, move |page| async move {
@@ -72,7 +72,7 @@ pub fn run(rounds: usize) -> Result<()> {
 /// Seconds that an idle cluster takes natively.
 fn native_s(nodes: u16, timeout_s: u32, seconds: u32) -> Result<f64> {
     let numbers = [nodes.into(), timeout_s, seconds].map(|number: u32| number.to_string());
-    let output = Command::new(places::probe()).arg("idle").args(numbers).output()?;
+    let output = Command::new(paths::probe()).arg("idle").args(numbers).output()?;
     let text = String::from_utf8(output.stdout)?;
     let took_us: f64 = text.split(' ').next().unwrap_or_default().parse()?;
     Ok(took_us / 1_000_000.0)

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use slotscope_tests::newer;
+use slotscope_tests::conda_servers;
 
 use crate::random::Random;
 
@@ -33,8 +33,8 @@ impl Version {
     pub fn program(self) -> PathBuf {
         match self {
             Self::Redis7 => "redis-server".into(),
-            Self::Redis8 => newer::redis_8(),
-            Self::Valkey9 => newer::valkey(),
+            Self::Redis8 => conda_servers::redis_8(),
+            Self::Valkey9 => conda_servers::valkey(),
         }
     }
 }

@@ -11,7 +11,7 @@ use serde_json::Value;
 use tempfile::TempDir;
 
 use crate::{
-    places, ports,
+    paths, ports,
     process::{Process, wait_for},
 };
 
@@ -36,9 +36,9 @@ impl Attached {
     #[must_use]
     pub fn with(node: u16, port: u16, words: &[&str]) -> Self {
         let folder = TempDir::new().unwrap();
-        let mut command = Command::new(places::slotscope());
+        let mut command = Command::new(paths::slotscope());
         command.args(["attach", &format!("127.0.0.1:{node}"), "--no-open"]).args(words);
-        command.args(["--port", &port.to_string(), "--dist"]).arg(places::dist());
+        command.args(["--port", &port.to_string(), "--dist"]).arg(paths::dist());
         let mut process = Process::spawn("attach", &mut command, folder.path());
         wait_for("the page is served", Duration::from_secs(20), || {
             assert_eq!(process.ended(), None, "{}", process.log());

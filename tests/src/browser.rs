@@ -17,7 +17,7 @@ use serde_json::{Map, Value, json};
 use tempfile::TempDir;
 
 use crate::{
-    places,
+    paths,
     process::{Process, wait_for},
 };
 
@@ -290,7 +290,7 @@ impl Page {
 
     /// Keeps a picture as `target/browser/<name>.png`.
     pub async fn keep_picture(&self, name: &str) -> Option<PathBuf> {
-        let path = places::target().join("browser").join(format!("{name}.png"));
+        let path = paths::target().join("browser").join(format!("{name}.png"));
         let picture = self.client.screenshot().await.ok()?;
         fs::create_dir_all(path.parent()?).ok()?;
         fs::write(&path, picture).ok()?;

@@ -14,7 +14,7 @@ use tokio::{
 };
 
 use crate::{
-    places, ports,
+    paths, ports,
     process::{Process, wait_for},
 };
 
@@ -37,9 +37,9 @@ impl Class {
     #[must_use]
     pub fn open() -> Self {
         let (folder, port) = (TempDir::new().unwrap(), ports::free());
-        let mut command = Command::new(places::slotscope());
+        let mut command = Command::new(paths::slotscope());
         command.args(["class", "--no-open", "--bind", "127.0.0.1", "--port", &port.to_string()]);
-        command.arg("--dist").arg(places::dist());
+        command.arg("--dist").arg(paths::dist());
         let mut process = Process::spawn("class", &mut command, folder.path());
         let log = wait_for("the class tells how to join", Duration::from_secs(20), || {
             assert_eq!(process.ended(), None, "{}", process.log());
@@ -55,14 +55,14 @@ impl Class {
 
     /// Somebody on a device of their own: `n` is the end of its address.
     #[must_use]
-    pub fn guest(&self, n: u8) -> Guest {
-        Guest { from: Ipv4Addr::new(127, 0, 1, n), port: self.port, key: String::new() }
+    pub fn guest(&self, n: u8) -> ClassClient {
+        ClassClient { from: Ipv4Addr::new(127, 0, 1, n), port: self.port, key: String::new() }
     }
 
     /// The teacher.
     #[must_use]
-    pub fn teacher(&self) -> Guest {
-        Guest { from: Ipv4Addr::LOCALHOST, port: self.port, key: self.key.clone() }
+    pub fn teacher(&self) -> ClassClient {
+        ClassClient { from: Ipv4Addr::LOCALHOST, port: self.port, key: self.key.clone() }
     }
 
     /// Time of a core that the process has used so far.
@@ -79,7 +79,7 @@ impl Class {
 
 /// One who speaks the protocol.
 #[derive(Clone, Debug)]
-pub struct Guest {
+pub struct ClassClient {
     /// The address that it comes from.
     pub from: Ipv4Addr,
     port: u16,
@@ -87,7 +87,7 @@ pub struct Guest {
     pub key: String,
 }
 
-impl Guest {
+impl ClassClient {
     /// A connection from this device.
     pub async fn connect(&self) -> std::io::Result<TcpStream> {
         let socket = TcpSocket::new_v4()?;

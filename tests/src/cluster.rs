@@ -7,7 +7,7 @@ use tempfile::TempDir;
 use crate::{
     ports,
     process::wait_for,
-    server::{Make, Server, redis_cli},
+    server::{Server, ServerKind, redis_cli},
     wire,
 };
 
@@ -66,7 +66,7 @@ impl NodeLine {
 impl Cluster {
     /// Starts nodes of these makes that do not know each other yet.
     #[must_use]
-    pub fn start(makes: &[Make], node_timeout_ms: u32) -> Self {
+    pub fn start(makes: &[ServerKind], node_timeout_ms: u32) -> Self {
         let folder = TempDir::new().unwrap();
         let ports = ports::free_many(makes.len());
         let servers = makes
@@ -80,7 +80,7 @@ impl Cluster {
     /// Six nodes of one make, joined by the real `redis-cli --cluster create` as three masters
     /// with a replica each. Returns also what it printed.
     #[must_use]
-    pub fn create(make: Make, node_timeout_ms: u32) -> (Self, String) {
+    pub fn create(make: ServerKind, node_timeout_ms: u32) -> (Self, String) {
         let cluster = Self::start(&[make; 6], node_timeout_ms);
         let addresses: Vec<String> =
             cluster.servers.iter().map(|server| format!("127.0.0.1:{}", server.port)).collect();

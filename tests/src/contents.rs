@@ -9,7 +9,7 @@ use redis::{Client, Connection, FromRedisValue, Value};
 
 use crate::{
     process::wait_for,
-    server::{Make, Server},
+    server::{Server, ServerKind},
 };
 
 /// How far apart two clocks may read one expiry: the questions are asked one after the other.
@@ -17,7 +17,7 @@ const EXPIRY_SLACK_MS: i64 = 5000;
 
 /// A key's value, in a form that does not depend on its encoding.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Held {
+pub struct Contents {
     kind: String,
     /// Sorted where order means nothing.
     parts: Vec<String>,
@@ -37,7 +37,7 @@ pub fn reader(server: &Server) -> Connection {
 
 /// Everything that a node holds.
 #[must_use]
-pub fn contents(server: &Server) -> BTreeMap<String, Held> {
+pub fn contents(server: &Server) -> BTreeMap<String, Contents> {
     let mut at = reader(server);
     let mut names: Vec<String> = redis::cmd("KEYS").arg("*").query(&mut at).unwrap();
     names.sort();
@@ -78,7 +78,7 @@ fn reading<'a>(name: &'a str, kind: &str) -> Vec<&'a str> {
     }
 }
 
-fn held(kind: String, value: Value, ends_ms: i64) -> Held {
+fn held(kind: String, value: Value, ends_ms: i64) -> Contents {
     let mut parts = match value {
         Value::Array(values) => values.iter().map(|value| format!("{value:?}")).collect(),
         value => vec![format!("{value:?}")],
@@ -89,7 +89,7 @@ fn held(kind: String, value: Value, ends_ms: i64) -> Held {
     if kind == "hash" || kind == "set" {
         parts.sort();
     }
-    Held { kind, parts, ends_ms }
+    Contents { kind, parts, ends_ms }
 }
 
 /// Waits until the replica has its master's whole stream, then compares all that both hold.
@@ -110,7 +110,10 @@ pub fn assert_same(master: &Server, replica: &Server, patience: Duration) -> usi
         assert!(apart < EXPIRY_SLACK_MS, "{name} ends at {} and {}", wanted.ends_ms, got.ends_ms);
     }
     // Since Redis 7.2 a large score goes into the digest as 1e+9, before that with all its zeros.
-    if [master.make, replica.make].iter().any(|make| matches!(make, Make::Redis8 | Make::Valkey)) {
+    if [master.make, replica.make]
+        .iter()
+        .any(|make| matches!(make, ServerKind::Redis8 | ServerKind::Valkey))
+    {
         return theirs.len();
     }
     let digest = |server: &Server| server.cli(&["DEBUG", "DIGEST"]).trim().to_owned();

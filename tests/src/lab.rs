@@ -7,7 +7,7 @@ use std::{
 
 use tempfile::TempDir;
 
-use crate::{places, ports, process::Process, server::redis_cli};
+use crate::{paths, ports, process::Process, server::redis_cli};
 
 /// Six nodes of a class.
 #[derive(Debug)]
@@ -45,7 +45,7 @@ impl Lab {
     /// The command line of an action, to be run by the test.
     #[must_use]
     pub fn command(&self, line: &str) -> Command {
-        let mut command = Command::new(places::slotscope());
+        let mut command = Command::new(paths::slotscope());
         command.args(["create-cluster", "--port", &self.port.to_string(), "--dir"]);
         command.arg(self.folder.path()).args(line.split_whitespace());
         command

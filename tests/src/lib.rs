@@ -11,22 +11,23 @@
 #![allow(clippy::unwrap_used, clippy::panic, reason = "this crate is tests, helpers included")]
 
 pub mod attach;
-pub mod between;
 pub mod browser;
 #[cfg(unix)]
 pub mod class;
 pub mod client;
 pub mod cluster;
+pub mod conda_servers;
 pub mod contents;
 pub mod counting;
 pub mod incidents;
 pub mod lab;
 pub mod moving;
-pub mod newer;
 pub mod once;
-pub mod places;
+pub mod paths;
 pub mod ports;
 pub mod process;
+pub mod raw_replies;
+pub mod relay;
 pub mod sentinel;
 pub mod server;
 pub mod table;
@@ -34,5 +35,4 @@ pub mod table;
 pub mod terminal;
 #[cfg(unix)]
 pub mod typing;
-pub mod verbatim;
 pub mod wire;

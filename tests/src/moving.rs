@@ -19,7 +19,7 @@ use crate::{
     cluster::nodes,
     ports,
     process::wait_for,
-    server::{Make, Server},
+    server::{Server, ServerKind},
     wire::Wire,
 };
 
@@ -40,7 +40,7 @@ pub fn key(slot: u16, name: impl std::fmt::Display) -> String {
 
 /// A node that knows nobody yet.
 #[must_use]
-pub fn node(make: Make, below: &Path, directives: &[&str]) -> Server {
+pub fn node(make: ServerKind, below: &Path, directives: &[&str]) -> Server {
     let mut words = vec!["--cluster-enabled", "yes", "--enable-debug-command", "yes"];
     words.extend(["--repl-diskless-sync-delay", "0"].iter().chain(directives));
     Server::start(make, ports::free(), below, &words)
@@ -135,7 +135,7 @@ pub fn at_once(from: &Server, to: &Server, slots: &RangeInclusive<u16>) {
 
 /// What a [`Writer`] has seen.
 #[derive(Debug, Default)]
-pub struct Seen {
+pub struct WriterReport {
     /// For each counter, how often it was raised with an answer.
     pub raised: BTreeMap<String, u64>,
     /// How often each kind of refusal came, by its first word; `WRONG` for a counter that skipped or fell.
@@ -149,7 +149,7 @@ pub struct Seen {
 pub struct Writer {
     stops: Arc<AtomicBool>,
     tries: Arc<AtomicU64>,
-    thread: thread::JoinHandle<Seen>,
+    thread: thread::JoinHandle<WriterReport>,
 }
 
 /// Between two writes: it leaves the processors to the servers.
@@ -163,7 +163,7 @@ impl Writer {
         let keys: Vec<String> = slots.map(|slot| key(slot, name)).collect();
         let (stop, count) = (Arc::clone(&stops), Arc::clone(&tries));
         let thread = thread::spawn(move || {
-            let (mut seen, mut wires, mut port) = (Seen::default(), BTreeMap::new(), port);
+            let (mut seen, mut wires, mut port) = (WriterReport::default(), BTreeMap::new(), port);
             for key in keys.iter().cycle().take_while(|_| !stop.load(Ordering::Relaxed)) {
                 let since = Instant::now();
                 seen.raise(key, &mut port, &mut wires);
@@ -189,13 +189,13 @@ impl Writer {
 
     /// Ends it.
     #[must_use]
-    pub fn stop(self) -> Seen {
+    pub fn stop(self) -> WriterReport {
         self.stops.store(true, Ordering::Relaxed);
         self.thread.join().unwrap()
     }
 }
 
-impl Seen {
+impl WriterReport {
     fn raise(&mut self, key: &str, home: &mut u16, wires: &mut BTreeMap<u16, Wire>) {
         let (mut port, mut is_asked) = (*home, false);
         loop {

@@ -7,12 +7,12 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use crate::places;
+use crate::paths;
 
 /// The folder `name` beside what cargo builds. If `proof` is not in it yet, `install` fills it anew; what an
 /// interrupted installation left is removed first.
 pub fn installed(name: &str, proof: &str, install: impl FnOnce(&Path)) -> PathBuf {
-    let folder = places::target().join(name);
+    let folder = paths::target().join(name);
     fs::create_dir_all(&folder).unwrap();
     let lock = File::create(folder.with_extension("lock")).unwrap();
     lock.lock().unwrap();

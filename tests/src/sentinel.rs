@@ -10,7 +10,7 @@ use std::{
 use crate::{
     ports,
     process::{Process, wait_for},
-    server::{Make, Server, redis_cli},
+    server::{Server, ServerKind, redis_cli},
     wire,
 };
 
@@ -18,7 +18,7 @@ const PATIENCE: Duration = Duration::from_secs(60);
 
 /// What sentinels are told at their start.
 #[derive(Clone, Debug)]
-pub struct Watched {
+pub struct MonitorConfig {
     /// The port of the master.
     pub master: u16,
     /// So many have to agree that it is down.
@@ -33,7 +33,7 @@ pub struct Watched {
 #[derive(Debug)]
 pub struct Sentinel {
     /// Who made it.
-    pub make: Make,
+    pub make: ServerKind,
     /// Its port.
     pub port: u16,
     /// Where its file is.
@@ -45,11 +45,11 @@ pub struct Sentinel {
 impl Sentinel {
     /// Starts one.
     #[must_use]
-    pub fn start(make: Make, below: &Path, watched: &Watched) -> Self {
+    pub fn start(make: ServerKind, below: &Path, watched: &MonitorConfig) -> Self {
         let port = ports::free();
         let folder = below.join(format!("sentinel-{port}"));
         fs::create_dir_all(&folder).unwrap();
-        let Watched { master, quorum, down_after_ms, more } = watched;
+        let MonitorConfig { master, quorum, down_after_ms, more } = watched;
         let text = format!(
             "port {port}\nbind 127.0.0.1\nsentinel monitor master 127.0.0.1 {master} {quorum}\n\
              sentinel down-after-milliseconds master {down_after_ms}\n{}",
@@ -71,12 +71,14 @@ impl Sentinel {
 
     /// The program, with the `sentinel.conf` of a folder.
     #[must_use]
-    pub fn command(make: Make, folder: &Path) -> Command {
+    pub fn command(make: ServerKind, folder: &Path) -> Command {
         let mut command = Command::new(make.program());
         // Each by the word that people use for it.
         command.args(match make {
-            Make::Slotscope => ["sentinel", "sentinel.conf"],
-            Make::Redis | Make::Redis8 | Make::Valkey => ["sentinel.conf", "--sentinel"],
+            ServerKind::Slotscope => ["sentinel", "sentinel.conf"],
+            ServerKind::Redis | ServerKind::Redis8 | ServerKind::Valkey => {
+                ["sentinel.conf", "--sentinel"]
+            }
         });
         command.current_dir(folder);
         command
@@ -144,7 +146,7 @@ impl Sentinel {
     }
 }
 
-fn spawn(make: Make, port: u16, folder: &Path) -> Process {
+fn spawn(make: ServerKind, port: u16, folder: &Path) -> Process {
     let name = format!("{make:?}-sentinel-{port}").to_lowercase();
     Process::spawn(&name, &mut Sentinel::command(make, folder), folder)
 }
@@ -152,8 +154,8 @@ fn spawn(make: Make, port: u16, folder: &Path) -> Process {
 /// A master, and its replicas in step with it. They are told by command whom they copy: whoever is
 /// killed comes back as a master, as the old master of a real failover does.
 #[must_use]
-pub fn servers(makes: &[Make], below: &Path) -> Vec<Server> {
-    let start = |make: &Make| {
+pub fn servers(makes: &[ServerKind], below: &Path) -> Vec<Server> {
+    let start = |make: &ServerKind| {
         Server::start(*make, ports::free(), below, &["--repl-diskless-sync-delay", "0"])
     };
     let all: Vec<Server> = makes.iter().map(start).collect();

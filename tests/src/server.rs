@@ -10,14 +10,14 @@ use std::{
 };
 
 use crate::{
-    newer, places,
+    conda_servers, paths,
     process::{Process, wait_for},
     wire,
 };
 
 /// Who made it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Make {
+pub enum ServerKind {
     /// This project.
     Slotscope,
     /// The reference: `redis-server` 7.0.
@@ -28,7 +28,7 @@ pub enum Make {
     Valkey,
 }
 
-impl Make {
+impl ServerKind {
     /// Who is under test: this project, unless `SLOTSCOPE_UNDER_TEST=redis` asks what the
     /// reference does in its place. A test that fails there too asks for the wrong thing.
     #[must_use]
@@ -43,10 +43,10 @@ impl Make {
     #[must_use]
     pub fn program(self) -> PathBuf {
         match self {
-            Self::Slotscope => places::slotscope().to_path_buf(),
+            Self::Slotscope => paths::slotscope().to_path_buf(),
             Self::Redis => "redis-server".into(),
-            Self::Redis8 => newer::redis_8(),
-            Self::Valkey => newer::valkey(),
+            Self::Redis8 => conda_servers::redis_8(),
+            Self::Valkey => conda_servers::valkey(),
         }
     }
 }
@@ -55,7 +55,7 @@ impl Make {
 #[derive(Debug)]
 pub struct Server {
     /// Who made it.
-    pub make: Make,
+    pub make: ServerKind,
     /// Its data port.
     pub port: u16,
     /// Where its `nodes.conf` and its dump are.
@@ -67,7 +67,7 @@ pub struct Server {
 impl Server {
     /// Starts it and waits until it accepts connections. `directives` as on the command line:
     /// `["--cluster-node-timeout", "2000"]`.
-    pub fn start(make: Make, port: u16, below: &Path, directives: &[&str]) -> Self {
+    pub fn start(make: ServerKind, port: u16, below: &Path, directives: &[&str]) -> Self {
         let folder = below.join(port.to_string());
         fs::create_dir_all(&folder).unwrap();
         let directives: Vec<String> = directives.iter().map(|&word| word.to_owned()).collect();
@@ -78,10 +78,10 @@ impl Server {
     }
 
     /// A member of a cluster, with the time after which silence counts as failure.
-    pub fn cluster_member(make: Make, port: u16, below: &Path, node_timeout_ms: u32) -> Self {
+    pub fn cluster_member(make: ServerKind, port: u16, below: &Path, node_timeout_ms: u32) -> Self {
         let timeout = node_timeout_ms.to_string();
         let mut words = vec!["--cluster-enabled", "yes", "--cluster-node-timeout", &timeout];
-        if make != Make::Slotscope {
+        if make != ServerKind::Slotscope {
             // It waits five seconds for more replicas before a snapshot, and tells nobody what
             // its data add up to, unless it is told otherwise.
             words.extend(["--repl-diskless-sync-delay", "0", "--enable-debug-command", "yes"]);
@@ -165,9 +165,9 @@ impl Server {
     }
 }
 
-fn spawn(make: Make, port: u16, folder: &Path, directives: &[String]) -> Process {
+fn spawn(make: ServerKind, port: u16, folder: &Path, directives: &[String]) -> Process {
     let mut command = Command::new(make.program());
-    if make == Make::Slotscope {
+    if make == ServerKind::Slotscope {
         command.arg("server");
     }
     let name = format!("{make:?}-{port}").to_lowercase();

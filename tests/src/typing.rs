@@ -19,10 +19,10 @@ use std::{
 use tempfile::TempDir;
 
 use crate::{
-    places,
+    paths,
     ports::{self, BUS_OFFSET},
     process::{Process, wait_for},
-    server::Make,
+    server::ServerKind,
     table::{self, Row},
     terminal::Terminal,
     wire,
@@ -33,9 +33,9 @@ pub const PATIENCE: Duration = Duration::from_secs(300);
 
 /// One reader of one text.
 #[derive(Debug)]
-pub struct Desk {
+pub struct TutorialShell {
     /// Who makes the nodes.
-    pub make: Make,
+    pub make: ServerKind,
     /// Nodes by the port that the text gives them.
     pub nodes: BTreeMap<u16, Process>,
     /// Where commands are typed.
@@ -49,23 +49,23 @@ pub struct Desk {
     below: TempDir,
 }
 
-impl Desk {
+impl TutorialShell {
     /// For the rows of these texts, which use these ports.
     #[must_use]
-    pub fn new(make: Make, texts: &[u8], ports: &[u16]) -> Self {
+    pub fn new(make: ServerKind, texts: &[u8], ports: &[u16]) -> Self {
         let below = TempDir::new().unwrap();
         let bin = below.path().join("bin");
         fs::create_dir(&bin).unwrap();
         let server = match make {
-            Make::Slotscope | Make::Redis8 | Make::Valkey => make.program(),
-            Make::Redis => on_path("redis-server"),
+            ServerKind::Slotscope | ServerKind::Redis8 | ServerKind::Valkey => make.program(),
+            ServerKind::Redis => on_path("redis-server"),
         };
         for name in ["redis-server", "keydb-server"] {
             symlink(&server, bin.join(name)).unwrap();
         }
-        symlink(places::slotscope(), bin.join("slotscope")).unwrap();
+        symlink(paths::slotscope(), bin.join("slotscope")).unwrap();
         symlink(on_path("redis-cli"), bin.join("keydb-cli")).unwrap();
-        symlink(places::slotscope(), bin.join("redis-trib.rb")).unwrap();
+        symlink(paths::slotscope(), bin.join("redis-trib.rb")).unwrap();
         let rows = table::read(include_str!("../data/tutorials.txt"));
         let rows = rows.into_iter().filter(|row| texts.contains(&row.text)).collect();
         let ports = ports.iter().map(|&told| (told, ports::free())).collect();
@@ -88,7 +88,7 @@ impl Desk {
             let link = self.bin.join(name);
             // It may be the real one until now.
             drop(fs::remove_file(&link));
-            symlink(places::slotscope(), link).unwrap();
+            symlink(paths::slotscope(), link).unwrap();
         }
         self
     }
@@ -126,7 +126,7 @@ impl Desk {
         self.types_and_answers(step, instead, "")
     }
 
-    /// As [`Desk::types`], with answers to what it may ask.
+    /// As [`TutorialShell::types`], with answers to what it may ask.
     pub fn types_and_answers(&self, step: &str, instead: &[(&str, &str)], answers: &str) -> String {
         let shown = self.shell(&self.line(step, instead), answers);
         table::assert_seen(step, &shown, &self.row(step).seen);
@@ -139,7 +139,7 @@ impl Desk {
         self.shell_as_is(&self.to_ours(line), answers)
     }
 
-    /// As [`Desk::shell`], with the numbers as they are.
+    /// As [`TutorialShell::shell`], with the numbers as they are.
     #[must_use]
     pub fn shell_as_is(&self, line: &str, answers: &str) -> String {
         let mut child = self

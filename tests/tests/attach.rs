@@ -16,29 +16,29 @@ use serde_json::Value;
 use slotscope_tests::{
     attach::Attached,
     cluster::{Cluster, NodeLine, nodes},
-    places, ports,
+    paths, ports,
     process::wait_for,
-    server::{Make, Server},
+    server::{Server, ServerKind},
 };
 
 const PATIENCE: Duration = Duration::from_secs(30);
 
 #[test]
 fn redis_servers_are_shown_through_a_failover_and_a_return() {
-    through_a_failover(Make::Redis);
+    through_a_failover(ServerKind::Redis);
 }
 
 #[test]
 fn our_servers_are_shown_through_a_failover_and_a_return() {
-    through_a_failover(Make::Slotscope);
+    through_a_failover(ServerKind::Slotscope);
 }
 
 #[test]
 fn valkey_servers_are_shown_through_a_failover_and_a_return() {
-    through_a_failover(Make::Valkey);
+    through_a_failover(ServerKind::Valkey);
 }
 
-fn through_a_failover(make: Make) {
+fn through_a_failover(make: ServerKind) {
     let (mut cluster, _) = Cluster::create(make, 1000);
     // Whoever was asked first is the one that dies.
     let first = cluster.servers[0].port;
@@ -188,8 +188,8 @@ fn only_looks(server: &Server) {
 fn what_cannot_be_shown_is_said_with_advice() {
     let folder = tempfile::tempdir().unwrap();
     let say = |words: &[&str]| {
-        let mut command = Command::new(places::slotscope());
-        command.args(["attach", "--no-open", "--dist"]).arg(places::dist()).args(words);
+        let mut command = Command::new(paths::slotscope());
+        command.args(["attach", "--no-open", "--dist"]).arg(paths::dist()).args(words);
         let output = command.env_remove("REDISCLI_AUTH").output().unwrap();
         assert!(!output.status.success());
         String::from_utf8_lossy(&output.stderr).into_owned()
@@ -197,10 +197,10 @@ fn what_cannot_be_shown_is_said_with_advice() {
     let at = |port: u16| format!("127.0.0.1:{port}");
     assert!(say(&[&at(ports::free())]).contains("no server listens"));
     let [single, locked] = [ports::free(), ports::free()];
-    let _single = Server::start(Make::Redis, single, folder.path(), &[]);
+    let _single = Server::start(ServerKind::Redis, single, folder.path(), &[]);
     assert!(say(&[&at(single)]).contains("cluster-enabled no"));
     let words = ["--cluster-enabled", "yes", "--requirepass", "secret"];
-    let _locked = Server::start(Make::Redis, locked, folder.path(), &words);
+    let _locked = Server::start(ServerKind::Redis, locked, folder.path(), &words);
     assert!(say(&[&at(locked)]).contains("-a PASSWORD"));
     assert!(say(&[&at(locked), "-a", "wrong"]).contains("refuses this password"));
     assert!(say(&["127.0.0.1:x"]).contains("is not an address"));
@@ -226,8 +226,8 @@ fn terminal_escapes_in_a_reply_are_shown_as_text() {
         client.write_all(b"-ERR \x1b[2J\x1b]0;title\x07no\r\n").unwrap();
         drop(io::copy(&mut client, &mut io::sink()));
     });
-    let mut command = Command::new(places::slotscope());
-    command.args(["attach", &at, "--no-open", "--dist"]).arg(places::dist());
+    let mut command = Command::new(paths::slotscope());
+    command.args(["attach", &at, "--no-open", "--dist"]).arg(paths::dist());
     let said =
         String::from_utf8(command.env_remove("REDISCLI_AUTH").output().unwrap().stderr).unwrap();
     assert!(said.contains(r"It says: ERR \x1b[2J\x1b]0;title\x07no"), "{said:?}");

@@ -14,7 +14,7 @@ use std::{
 };
 
 use serde_json::{Value, json};
-use slotscope_tests::class::{Class, Guest};
+use slotscope_tests::class::{Class, ClassClient};
 use tokio::{io::AsyncWriteExt as _, task::JoinSet, time::timeout};
 
 /// Students of a class.
@@ -32,7 +32,7 @@ async fn soon<T>(what: &str, future: impl Future<Output = T>) -> T {
     timeout(SOON, future).await.unwrap_or_else(|_| panic!("not within {SOON:?}: {what}"))
 }
 
-async fn forty(class: &Class) -> Vec<Guest> {
+async fn forty(class: &Class) -> Vec<ClassClient> {
     let mut joining = JoinSet::new();
     for n in 1..=FORTY {
         let (mut guest, letters) = (class.guest(n), class.letters.clone());
@@ -47,8 +47,8 @@ async fn forty(class: &Class) -> Vec<Guest> {
 /// Does the same for each student at the same time.
 async fn all<F: Future<Output = ()> + Send + 'static>(
     what: &str,
-    students: &[Guest],
-    deed: impl Fn(usize, Guest) -> F,
+    students: &[ClassClient],
+    deed: impl Fn(usize, ClassClient) -> F,
 ) {
     let mut doing = JoinSet::new();
     for (n, student) in students.iter().enumerate() {
@@ -57,12 +57,12 @@ async fn all<F: Future<Output = ()> + Send + 'static>(
     drop(soon(what, doing.join_all()).await);
 }
 
-async fn lead(teacher: &Guest, what: Value) {
+async fn lead(teacher: &ClassClient, what: Value) {
     assert_eq!(teacher.ask("lead", Some(what)).await.0, 200);
 }
 
 /// One question, from its first sight to all answers on the wall.
-async fn question(teacher: &Guest, students: &[Guest], number: u64) {
+async fn question(teacher: &ClassClient, students: &[ClassClient], number: u64) {
     let asked = json!({ "question": format!("q{number}"), "choices": 3, "open": true });
     lead(teacher, asked).await;
     all("all have answered", students, |n, student| async move {
@@ -143,7 +143,7 @@ fn a_flood_disturbs_nobody() {
     assert!(grown < GROWTH_MAX, "grown by {grown} bytes");
 }
 
-async fn pour(kind: u8, flood: &Guest, is_over: &AtomicBool) {
+async fn pour(kind: u8, flood: &ClassClient, is_over: &AtomicBool) {
     let mut held = Vec::new();
     while !is_over.load(Ordering::Relaxed) {
         let Ok(mut stream) = flood.connect().await else { continue };

@@ -15,9 +15,9 @@ use std::{
 
 use slotscope_tests::{
     cluster::Cluster,
-    places, ports,
+    paths, ports,
     process::wait_for,
-    server::{Make, Server},
+    server::{Server, ServerKind},
     terminal::Terminal,
 };
 use tempfile::TempDir;
@@ -32,23 +32,23 @@ fn typed(file: &str) -> impl Iterator<Item = &str> {
 }
 
 /// A folder in which `redis-cli` is one of the two.
-struct Desk {
+struct CliFolder {
     folder: TempDir,
 }
 
-impl Desk {
-    fn new(make: Make) -> Self {
+impl CliFolder {
+    fn new(make: ServerKind) -> Self {
         let folder = TempDir::new().unwrap();
         let original = std::env::split_paths(&std::env::var_os("PATH").unwrap())
             .map(|folder| folder.join("redis-cli"))
             .find(|path| path.exists())
             .expect("redis-cli is installed");
         let program = match make {
-            Make::Slotscope => places::slotscope().to_path_buf(),
-            Make::Redis | Make::Redis8 | Make::Valkey => original,
+            ServerKind::Slotscope => paths::slotscope().to_path_buf(),
+            ServerKind::Redis | ServerKind::Redis8 | ServerKind::Valkey => original,
         };
         symlink(&program, folder.path().join("redis-cli")).unwrap();
-        symlink(places::slotscope(), folder.path().join("redis-trib.rb")).unwrap();
+        symlink(paths::slotscope(), folder.path().join("redis-trib.rb")).unwrap();
         Self { folder }
     }
 
@@ -108,11 +108,11 @@ fn assert_same(where_to: &str, theirs: &str, ours: &str) {
 
 #[test]
 fn a_line_prints_what_it_prints_with_the_original() {
-    let (theirs, ours) = (Desk::new(Make::Redis), Desk::new(Make::Slotscope));
+    let (theirs, ours) = (CliFolder::new(ServerKind::Redis), CliFolder::new(ServerKind::Slotscope));
     let below = TempDir::new().unwrap();
     let lines: Vec<&str> = typed(LINES).collect();
     assert!(lines.len() > 60);
-    let mut server = Server::start(Make::Redis, ports::free(), below.path(), &[]);
+    let mut server = Server::start(ServerKind::Redis, ports::free(), below.path(), &[]);
     let mut run = |by: &dyn Fn(u16) -> String| {
         let text = by(server.port);
         // The last line has stopped it.
@@ -128,7 +128,7 @@ fn a_line_prints_what_it_prints_with_the_original() {
 }
 
 /// A person at the prompt: what the terminal shows, from the first prompt to the last word.
-fn session(desk: &Desk, server: &mut Server) -> String {
+fn session(desk: &CliFolder, server: &mut Server) -> String {
     let port = server.port;
     // With a terminal of its own, so that Ctrl-C reaches it.
     let mut command = desk.command("setsid", port);
@@ -177,9 +177,9 @@ fn session(desk: &Desk, server: &mut Server) -> String {
 #[test]
 fn a_session_looks_like_one_with_the_original() {
     let below = TempDir::new().unwrap();
-    let mut server = Server::start(Make::Redis, ports::free(), below.path(), &[]);
-    let [theirs, ours] = [Make::Redis, Make::Slotscope].map(|make| {
-        let desk = Desk::new(make);
+    let mut server = Server::start(ServerKind::Redis, ports::free(), below.path(), &[]);
+    let [theirs, ours] = [ServerKind::Redis, ServerKind::Slotscope].map(|make| {
+        let desk = CliFolder::new(make);
         server.restart();
         let shown = session(&desk, &mut server);
         (shown, fs::read_to_string(desk.history()).unwrap())
@@ -190,7 +190,7 @@ fn a_session_looks_like_one_with_the_original() {
 }
 
 /// The plan of a reshard, asked for at a terminal and not carried out.
-fn questions(desk: &Desk, at: &str, names: &[String; 3]) -> String {
+fn questions(desk: &CliFolder, at: &str, names: &[String; 3]) -> String {
     let mut command = desk.command("redis-cli", 0);
     let mut terminal = Terminal::open(command.args(["--cluster", "reshard", at]), PATIENCE);
     let mut shown = String::new();
@@ -210,8 +210,8 @@ fn questions(desk: &Desk, at: &str, names: &[String; 3]) -> String {
 
 #[test]
 fn a_cluster_is_made_used_and_changed_as_with_the_original() {
-    let (theirs, ours) = (Desk::new(Make::Redis), Desk::new(Make::Slotscope));
-    let mut cluster = Cluster::start(&[Make::Slotscope; 6], 5000);
+    let (theirs, ours) = (CliFolder::new(ServerKind::Redis), CliFolder::new(ServerKind::Slotscope));
+    let mut cluster = Cluster::start(&[ServerKind::Slotscope; 6], 5000);
     let port = cluster.servers[0].port;
     let nodes: Vec<String> =
         cluster.servers.iter().map(|server| format!("127.0.0.1:{}", server.port)).collect();
@@ -226,7 +226,7 @@ fn a_cluster_is_made_used_and_changed_as_with_the_original() {
         .map(|line| line.replace("$A", &names[0]).replace("$B", &names[1]).replace("$NEXT", &next))
         .collect();
     let lines: Vec<&str> = named.iter().map(String::as_str).collect();
-    let run = |desk: &Desk| {
+    let run = |desk: &CliFolder| {
         // What the lines before have changed.
         for server in &cluster.servers {
             drop(server.cli(&["FLUSHALL"]));
@@ -275,8 +275,8 @@ fn a_cluster_is_made_used_and_changed_as_with_the_original() {
 #[test]
 fn tab_completes_and_the_line_before_comes_back() {
     let below = TempDir::new().unwrap();
-    let server = Server::start(Make::Slotscope, ports::free(), below.path(), &[]);
-    let desk = Desk::new(Make::Slotscope);
+    let server = Server::start(ServerKind::Slotscope, ports::free(), below.path(), &[]);
+    let desk = CliFolder::new(ServerKind::Slotscope);
     let mut command = desk.command("env", server.port);
     command.args(["TERM=xterm", "redis-cli", "-p", &server.port.to_string()]);
     let mut terminal = Terminal::open(&mut command, PATIENCE);

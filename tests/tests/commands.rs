@@ -13,8 +13,8 @@ use slotscope_core::rng::{Rng, Seed};
 use slotscope_tests::{
     ports,
     process::wait_for,
-    server::{Make, Server},
-    verbatim::Verbatim,
+    raw_replies::Verbatim,
+    server::{Server, ServerKind},
 };
 
 use super::workload;
@@ -27,7 +27,7 @@ fn both() -> (tempfile::TempDir, Server, Server) {
         let directives = ["--repl-diskless-sync", "no", "--enable-debug-command", "yes"];
         Server::start(make, ports::free(), folder.path(), &directives)
     };
-    let (theirs, ours) = (start(Make::Redis), start(Make::Slotscope));
+    let (theirs, ours) = (start(ServerKind::Redis), start(ServerKind::Slotscope));
     (folder, theirs, ours)
 }
 
@@ -150,7 +150,7 @@ fn random(rng: &mut Rng) -> Vec<&'static str> {
 }
 
 /// A cluster of one, with all slots.
-fn cluster_of_one(make: Make, folder: &std::path::Path) -> Server {
+fn cluster_of_one(make: ServerKind, folder: &std::path::Path) -> Server {
     let directives = ["--cluster-enabled", "yes", "--enable-debug-command", "yes"];
     let server = Server::start(make, ports::free(), folder, &directives);
     assert_eq!(server.cli(&["cluster", "addslotsrange", "0", "16383"]).trim(), "OK");
@@ -163,8 +163,8 @@ fn cluster_of_one(make: Make, folder: &std::path::Path) -> Server {
 #[test]
 fn every_data_command_does_the_same_in_a_cluster() {
     let folder = tempfile::tempdir().unwrap();
-    let theirs = cluster_of_one(Make::Redis, folder.path());
-    let ours = cluster_of_one(Make::Slotscope, folder.path());
+    let theirs = cluster_of_one(ServerKind::Redis, folder.path());
+    let ours = cluster_of_one(ServerKind::Slotscope, folder.path());
     let mut differences = Vec::new();
     for (seed, hello) in [(1, "2"), (2, "3"), (3, "2")] {
         let (mut theirs, mut ours) = (Verbatim::to(&theirs), Verbatim::to(&ours));
@@ -193,7 +193,9 @@ fn every_data_command_does_the_same_in_a_cluster() {
 
 #[test]
 fn a_replica_of_the_other_make_holds_the_same() {
-    for (make, other) in [(Make::Redis, Make::Slotscope), (Make::Slotscope, Make::Redis)] {
+    for (make, other) in
+        [(ServerKind::Redis, ServerKind::Slotscope), (ServerKind::Slotscope, ServerKind::Redis)]
+    {
         let folder = tempfile::tempdir().unwrap();
         let debug = ["--enable-debug-command", "yes"];
         let master = Server::start(make, ports::free(), folder.path(), &debug);

@@ -13,8 +13,8 @@ use slotscope_tests::{
     ports,
     process::wait_for,
     server::{
-        Make::{self, Redis, Slotscope},
         Server,
+        ServerKind::{self, Redis, Slotscope},
     },
     wire::Wire,
 };
@@ -99,7 +99,7 @@ fn digest(server: &Server) -> String {
     ask(&mut Wire::open(server.port), &["DEBUG", "DIGEST"])
 }
 
-fn start(make: Make, below: &TempDir, directives: &[&str]) -> Server {
+fn start(make: ServerKind, below: &TempDir, directives: &[&str]) -> Server {
     let directives: Vec<&str> = DEBUG.iter().chain(directives).copied().collect();
     Server::start(make, ports::free(), below.path(), &directives)
 }

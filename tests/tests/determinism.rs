@@ -6,7 +6,7 @@
 use std::{fs, process::Command};
 
 use serde_json::{Value, json};
-use slotscope_tests::{browser, places};
+use slotscope_tests::{browser, paths};
 
 const SEEDS: [u64; 3] = [1, 7, 0xDEAD_BEEF_0000_0001];
 
@@ -26,7 +26,7 @@ fn in_debug(seed: u64) -> String {
 }
 
 fn in_release(seed: u64) -> String {
-    let output = Command::new(places::probe()).args(["story", &seed.to_string()]).output().unwrap();
+    let output = Command::new(paths::probe()).args(["story", &seed.to_string()]).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).unwrap().trim().to_owned()
 }
@@ -46,7 +46,7 @@ fn one_run_everywhere() {
     println!("release: {release:?}");
     assert_eq!(here, release, "debug and release");
 
-    let module = browser::base64(&fs::read(places::probe_wasm()).unwrap());
+    let module = browser::base64(&fs::read(paths::probe_wasm()).unwrap());
     browser::drive("determinism", &browser::DESK, move |page| async move {
         page.goto("about:blank").await;
         let mut wasm = Vec::new();

@@ -13,31 +13,33 @@ use std::{
     time::Duration,
 };
 
-use slotscope_tests::{newer, places, ports, process::wait_for, server::Make, terminal::Terminal};
+use slotscope_tests::{
+    conda_servers, paths, ports, process::wait_for, server::ServerKind, terminal::Terminal,
+};
 use slotscope_tutorial::{
     Lang,
-    drill::{Cast, Drill, Folder, Step, Verdict, Words},
+    drill::{Drill, Folder, Messages, Step, Variant, Verdict},
 };
 use tempfile::TempDir;
 
 const PATIENCE: Duration = Duration::from_secs(600);
-const WORDS: Words = Words(Lang::En);
+const WORDS: Messages = Messages(Lang::En);
 /// Six servers, and an address at which nobody listens.
 const PORTS: u16 = 7;
 
 /// Where one drill is played.
-struct Desk {
+struct DrillFolder {
     folder: TempDir,
     port: u16,
 }
 
 /// A drill whose lines come from a file.
 struct Run {
-    desk: Desk,
+    desk: DrillFolder,
     child: Child,
 }
 
-impl Desk {
+impl DrillFolder {
     fn new() -> Self {
         let desk = Self { folder: tempfile::tempdir().unwrap(), port: ports::free_run(PORTS) };
         fs::create_dir(desk.below()).unwrap();
@@ -57,7 +59,7 @@ impl Desk {
     }
 
     fn command(&self, name: &str) -> Command {
-        self.drill(Command::new(places::slotscope()), name)
+        self.drill(Command::new(paths::slotscope()), name)
     }
 
     /// A copy of a drill of the shelf that keeps to this desk's ports, and in which a replica is too old after
@@ -77,9 +79,9 @@ impl Desk {
     /// The lines of a run file. Each is followed by the time that it takes in a world.
     fn lines(&self, name: &str, file: &str) -> String {
         let folder = Folder::named(name).unwrap();
-        let path = places::root().join("tutorial/drills").join(&folder.id).join(file);
-        let cast = Cast { first_port: Some(self.port), ..Cast::default() };
-        let text = Drill::recast(&folder, &cast, &fs::read_to_string(path).unwrap());
+        let path = paths::root().join("tutorial/drills").join(&folder.id).join(file);
+        let variant = Variant { first_port: Some(self.port), ..Variant::default() };
+        let text = Drill::recast(&folder, &variant, &fs::read_to_string(path).unwrap());
         let line = |step| match step {
             Step::Line(line) => format!("{line}\nwait 5s\n"),
             Step::Wait(ms) => format!("wait {ms}ms\n"),
@@ -88,8 +90,8 @@ impl Desk {
         Step::read_all(&text).unwrap().into_iter().map(line).collect()
     }
 
-    fn play(self, name: &str, make: Make, lines: &str) -> Run {
-        self.play_on(name, (make != Make::Slotscope).then(|| make.program()), lines)
+    fn play(self, name: &str, make: ServerKind, lines: &str) -> Run {
+        self.play_on(name, (make != ServerKind::Slotscope).then(|| make.program()), lines)
     }
 
     /// On the servers of this program, or on our own.
@@ -154,8 +156,8 @@ fn judged(said: &str) -> &str {
     said.split("\n== ").nth(1).unwrap_or_else(|| panic!("no verdict in:\n{said}"))
 }
 
-/// What that says of the second blow.
-fn second_blow(said: &str) -> &str {
+/// What that says of the second fault.
+fn second_fault(said: &str) -> &str {
     judged(said).split_once(&format!("{}: ", WORDS.say("same-blow"))).map_or("", |(_, cost)| cost)
 }
 
@@ -170,9 +172,9 @@ fn five_drills_are_repaired_and_a_half_repair_is_caught_on_both_makes() {
         ("09", "app", "CLUSTERDOWN"),
     ];
     let mut runs = Vec::new();
-    for make in [Make::Slotscope, Make::Redis] {
+    for make in [ServerKind::Slotscope, ServerKind::Redis] {
         for (name, look, sign) in signs {
-            let desk = Desk::new();
+            let desk = DrillFolder::new();
             let copy = desk.copy(name);
             let look = format!(
                 "for _ in $(seq 60); do {look} | grep -m 1 '{sign}' && break; wait 1s; done"
@@ -181,9 +183,9 @@ fn five_drills_are_repaired_and_a_half_repair_is_caught_on_both_makes() {
             runs.push((desk.play(&copy, make, &lines), sign));
         }
     }
-    let desk = Desk::new();
+    let desk = DrillFolder::new();
     let lines = desk.lines("01", "half.run");
-    let mut half = desk.play("01", Make::Redis, &lines);
+    let mut half = desk.play("01", ServerKind::Redis, &lines);
 
     // The simulation that follows the verdict takes as much of the processor as all before it: one is enough.
     wait_for("all are judged", PATIENCE, || {
@@ -217,11 +219,11 @@ fn five_drills_are_repaired_and_a_half_repair_is_caught_on_both_makes() {
             judged(&said).lines().skip(1).take_while(|line| !line.is_empty()).all(is_fine),
             "{said}"
         );
-        assert!(second_blow(&said).starts_with(|it: char| it.is_ascii_digit()), "{said}");
+        assert!(second_fault(&said).starts_with(|it: char| it.is_ascii_digit()), "{said}");
     }
     let said = half.finish();
     assert!(judged(&said).starts_with(&Verdict::Rings.say(WORDS)), "{said}");
-    assert!(second_blow(&said).starts_with(&WORDS.say("stays-down")), "{said}");
+    assert!(second_fault(&said).starts_with(&WORDS.say("stays-down")), "{said}");
     let (_, prices) = said.split_once(&WORDS.say("head-prices")).unwrap();
     assert!(
         prices.contains("CONFIG SET masterauth ''") && prices.contains("#/drills/01?run="),
@@ -232,17 +234,21 @@ fn five_drills_are_repaired_and_a_half_repair_is_caught_on_both_makes() {
 #[test]
 fn a_replay_speaks_the_dialect_of_the_servers_or_says_why_it_has_no_prices() {
     let play = |name: &str, program: PathBuf, lines: &str| {
-        let desk = Desk::new();
-        let cast = Cast { first_port: Some(desk.port), ..Cast::default() };
-        let lines = Drill::recast(&Folder::named(name).unwrap(), &cast, lines);
+        let desk = DrillFolder::new();
+        let variant = Variant { first_port: Some(desk.port), ..Variant::default() };
+        let lines = Drill::recast(&Folder::named(name).unwrap(), &variant, lines);
         desk.play_on(name, Some(program), &lines)
     };
     let repair = "redis-cli -p 7005 config set primaryauth ''\nredis-cli -p 7005 config rewrite\n";
     let unknown = "redis-cli -p 7000 config set availability-zone a\n";
     let mut runs = [
-        play("01", newer::valkey(), &format!("redis-cli -p 7005 commandlog len slow\n{repair}")),
-        play("01", newer::valkey(), &format!("{unknown}{repair}")),
-        play("02", newer::redis_8(), "redis-cli -p 7002 CLUSTER SETSLOT 15997 STABLE\n"),
+        play(
+            "01",
+            conda_servers::valkey(),
+            &format!("redis-cli -p 7005 commandlog len slow\n{repair}"),
+        ),
+        play("01", conda_servers::valkey(), &format!("{unknown}{repair}")),
+        play("02", conda_servers::redis_8(), "redis-cli -p 7002 CLUSTER SETSLOT 15997 STABLE\n"),
     ];
     let [translated, refused, stranded] = runs.each_mut().map(Run::finish);
     assert!(translated.contains("In the simulation: Quiet night"), "{translated}");
@@ -258,16 +264,16 @@ fn a_replay_speaks_the_dialect_of_the_servers_or_says_why_it_has_no_prices() {
 #[test]
 fn the_good_runs_keep_every_key_on_redis_8_and_the_blind_restart_does_not() {
     let play = |name: &str, file: &str| {
-        let desk = Desk::new();
+        let desk = DrillFolder::new();
         let lines = desk.lines(name, file);
-        desk.play_on(name, Some(newer::redis_8()), &lines)
+        desk.play_on(name, Some(conda_servers::redis_8()), &lines)
     };
-    let desk = Desk::new();
+    let desk = DrillFolder::new();
     let (master, replica) = (desk.port, desk.port + 3);
     let blind = format!(
         "restart {replica}\nredis-cli -p {replica} CLUSTER FAILOVER\nsleep 6\nrestart {master}\n"
     );
-    let blind = desk.play_on("05", Some(newer::redis_8()), &blind);
+    let blind = desk.play_on("05", Some(conda_servers::redis_8()), &blind);
     let mut runs = [play("02", "good.run"), play("05", "good.run"), blind];
     let [moved, restarted, blind] = runs.each_mut().map(Run::finish);
     for said in [moved, restarted] {
@@ -283,7 +289,7 @@ fn the_good_runs_keep_every_key_on_redis_8_and_the_blind_restart_does_not() {
 #[test]
 fn a_twist_that_a_drill_lacks_is_refused_with_those_that_it_has() {
     for (name, twist, reason) in [("01", "1", "has only one cause"), ("08", "3", "from 0 to 2")] {
-        let output = Desk::new().command(name).args(["--twist", twist]).output().unwrap();
+        let output = DrillFolder::new().command(name).args(["--twist", twist]).output().unwrap();
         let said = String::from_utf8_lossy(&output.stderr);
         assert!(!output.status.success() && said.contains(reason), "{said}");
     }
@@ -291,7 +297,7 @@ fn a_twist_that_a_drill_lacks_is_refused_with_those_that_it_has() {
 
 #[test]
 fn what_cannot_work_is_refused_before_anything_begins() {
-    let desk = Desk::new();
+    let desk = DrillFolder::new();
     let refused = |command: &mut Command, words: &str| {
         let output = command.output().unwrap();
         let said = String::from_utf8_lossy(&output.stderr);
@@ -321,7 +327,7 @@ fn what_cannot_work_is_refused_before_anything_begins() {
 fn the_tools_reach_no_server_but_the_drills() {
     let other = ports::free();
     let stranger = TcpListener::bind((Ipv4Addr::LOCALHOST, other)).unwrap();
-    let desk = Desk::new();
+    let desk = DrillFolder::new();
     let own = desk.port;
     let lines = [
         format!("redis-cli -p {other} PING"),
@@ -332,7 +338,7 @@ fn the_tools_reach_no_server_but_the_drills() {
         format!("restart {own} {other}"),
     ];
     let typed: String = lines.iter().map(|line| format!("{line} || echo refused\n")).collect();
-    let said = desk.play("05", Make::Slotscope, &typed).finish();
+    let said = desk.play("05", ServerKind::Slotscope, &typed).finish();
     assert_eq!(said.lines().filter(|line| *line == "refused").count(), lines.len(), "{said}");
     assert!(
         said.contains("not a server of this drill") && said.contains(&format!("no server {other}")),
@@ -350,9 +356,9 @@ fn nothing_stays_after_a_signal() {
     let during = ("05", "PONG");
     let cases = [("INT", before), ("TERM", during), ("HUP", during), ("KILL", during)];
     let begin = |(signal, (name, sign))| {
-        let desk = Desk::new();
+        let desk = DrillFolder::new();
         let lines = format!("redis-cli -p {} PING\nwait 60m\n", desk.port);
-        (desk.play(name, Make::Redis, &lines), signal, sign)
+        (desk.play(name, ServerKind::Redis, &lines), signal, sign)
     };
     for (mut run, signal, sign) in cases.map(begin) {
         wait_for(sign, PATIENCE, || run.said().contains(sign).then_some(()));
@@ -366,12 +372,12 @@ fn nothing_stays_after_a_signal() {
 
 #[test]
 fn at_a_terminal_ctrl_c_ends_a_command_and_not_the_drill() {
-    let desk = Desk::new();
+    let desk = DrillFolder::new();
     fs::write(desk.folder.path().join(".bashrc"), "alias alert=false mine='echo my own'\n")
         .unwrap();
     // Keys become signals only at the terminal that controls a session.
     let mut session = Command::new("setsid");
-    session.arg("--ctty").arg(places::slotscope());
+    session.arg("--ctty").arg(paths::slotscope());
     let mut terminal = Terminal::open(&mut desk.drill(session, "05"), PATIENCE);
     terminal.await_words("may be hit again");
     terminal.await_words("00:0");

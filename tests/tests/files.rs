@@ -13,11 +13,11 @@ use std::{
 };
 
 use slotscope_tests::{
-    places, ports,
+    paths, ports,
     process::{Process, wait_for},
     server::{
-        Make::{self, Redis, Slotscope},
         Server,
+        ServerKind::{self, Redis, Slotscope},
     },
     wire::Wire,
 };
@@ -25,7 +25,7 @@ use tempfile::TempDir;
 
 const PATIENCE: Duration = Duration::from_secs(60);
 
-fn start(make: Make, below: &TempDir, directives: &[&str]) -> Server {
+fn start(make: ServerKind, below: &TempDir, directives: &[&str]) -> Server {
     Server::start(make, ports::free(), below.path(), directives)
 }
 
@@ -37,7 +37,7 @@ fn loaded(server: &Server) {
 }
 
 /// Starts another make in the same folder.
-fn hand_over(server: &mut Server, to: Make) {
+fn hand_over(server: &mut Server, to: ServerKind) {
     assert_eq!(server.cli(&["SHUTDOWN"]).trim(), "");
     wait_for("the process has ended", PATIENCE, || server.process().ended());
     server.make = to;
@@ -147,7 +147,7 @@ fn rewrite(server: &Server) {
     assert_eq!(server.info("aof_last_bgrewrite_status").as_deref(), Some("ok"));
 }
 
-fn logs_are_exchanged(first: Make, second: Make, preamble: &str) {
+fn logs_are_exchanged(first: ServerKind, second: ServerKind, preamble: &str) {
     let folder = tempfile::tempdir().unwrap();
     let directives =
         ["--appendonly", "yes", "--aof-use-rdb-preamble", preamble, "--appendfsync", "no"];
@@ -212,7 +212,7 @@ fn files(folder: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
 fn refuses(server: &mut Server, directives: &[&str], words: &[&str]) {
     server.kill();
     let before = files(&server.folder);
-    let mut command = Command::new(places::slotscope());
+    let mut command = Command::new(paths::slotscope());
     command.args(["server", "--port", &server.port.to_string(), "--dir"]);
     command.arg(&server.folder).args(directives);
     let mut process = Process::spawn("refusing", &mut command, &server.folder);

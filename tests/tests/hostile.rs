@@ -16,10 +16,10 @@ use std::{
 
 use slotscope_core::rng::{Rng, Seed};
 use slotscope_tests::{
-    places,
+    paths,
     ports::{self, BUS_OFFSET},
     process::{Process, wait_for},
-    server::{Make, Server},
+    server::{Server, ServerKind},
 };
 use tempfile::TempDir;
 
@@ -68,8 +68,12 @@ fn noise(rng: &mut Rng, len: usize) -> Vec<u8> {
 #[test]
 fn noise_on_both_ports() {
     let folder = TempDir::new().unwrap();
-    let mut server =
-        Server::cluster_member(Make::Slotscope, ports::free(), folder.path(), NODE_TIMEOUT_MS);
+    let mut server = Server::cluster_member(
+        ServerKind::Slotscope,
+        ports::free(),
+        folder.path(),
+        NODE_TIMEOUT_MS,
+    );
     let before = server.process().memory();
     let mut rng = Rng::new(Seed::from_u64(1));
     for port in [server.port, server.port + BUS_OFFSET] {
@@ -88,8 +92,8 @@ fn noise_on_both_ports() {
 #[test]
 fn malformed_requests_are_answered_as_redis_does() {
     let folder = TempDir::new().unwrap();
-    let mut ours = Server::start(Make::Slotscope, ports::free(), folder.path(), &[]);
-    let theirs = Server::start(Make::Redis, ports::free(), folder.path(), &[]);
+    let mut ours = Server::start(ServerKind::Slotscope, ports::free(), folder.path(), &[]);
+    let theirs = Server::start(ServerKind::Redis, ports::free(), folder.path(), &[]);
     let before = ours.process().memory();
     let long_inline = vec![b'x'; 70_000];
     let long_count = [b"*".as_slice(), &[b'1'; 70_000]].concat();
@@ -123,8 +127,12 @@ fn malformed_requests_are_answered_as_redis_does() {
 #[test]
 fn promises_cost_nothing() {
     let folder = TempDir::new().unwrap();
-    let mut server =
-        Server::cluster_member(Make::Slotscope, ports::free(), folder.path(), NODE_TIMEOUT_MS);
+    let mut server = Server::cluster_member(
+        ServerKind::Slotscope,
+        ports::free(),
+        folder.path(),
+        NODE_TIMEOUT_MS,
+    );
     let before = server.process().memory();
     let mut open = Vec::new();
     for _ in 0..100 {
@@ -156,8 +164,12 @@ fn promises_cost_nothing() {
 #[test]
 fn frames_with_a_broken_field() {
     let folder = TempDir::new().unwrap();
-    let mut server =
-        Server::cluster_member(Make::Slotscope, ports::free(), folder.path(), NODE_TIMEOUT_MS);
+    let mut server = Server::cluster_member(
+        ServerKind::Slotscope,
+        ports::free(),
+        folder.path(),
+        NODE_TIMEOUT_MS,
+    );
     let before = server.process().memory();
     let mut rng = Rng::new(Seed::from_u64(2));
     const HEADER: usize = 2256;
@@ -183,7 +195,7 @@ fn frames_with_a_broken_field() {
 
 /// Starts a server that must refuse; what it said.
 fn refused(folder: &Path, words: &[&str]) -> String {
-    let mut command = Command::new(places::slotscope());
+    let mut command = Command::new(paths::slotscope());
     command.arg("server").args(words).current_dir(folder);
     let mut process = Process::spawn("refused", &mut command, folder);
     let status =
@@ -199,7 +211,8 @@ fn refused(folder: &Path, words: &[&str]) -> String {
 fn a_damaged_nodes_conf_is_refused_and_untouched() {
     let folder = TempDir::new().unwrap();
     let port = ports::free();
-    let mut server = Server::cluster_member(Make::Slotscope, port, folder.path(), NODE_TIMEOUT_MS);
+    let mut server =
+        Server::cluster_member(ServerKind::Slotscope, port, folder.path(), NODE_TIMEOUT_MS);
     assert_eq!(server.cli(&["CLUSTER", "ADDSLOTSRANGE", "0", "16383"]).trim(), "OK");
     server.kill();
     let path = server.folder.join("nodes.conf");
@@ -231,8 +244,12 @@ fn a_damaged_nodes_conf_is_refused_and_untouched() {
 #[test]
 fn what_is_taken_is_named() {
     let folder = TempDir::new().unwrap();
-    let server =
-        Server::cluster_member(Make::Slotscope, ports::free(), folder.path(), NODE_TIMEOUT_MS);
+    let server = Server::cluster_member(
+        ServerKind::Slotscope,
+        ports::free(),
+        folder.path(),
+        NODE_TIMEOUT_MS,
+    );
     let other = ports::free().to_string();
     let log = refused(&server.folder, &["--port", &other, "--cluster-enabled", "yes"]);
     assert!(log.contains("nodes.conf"), "the file is not named:\n{log}");

@@ -6,13 +6,13 @@ use std::fs;
 
 use slotscope_tests::{
     incidents::judge::{Judged, Table, Verdict, judge_all, summary},
-    places,
+    paths,
 };
-use slotscope_tutorial::diagnose::logs::{Answer, Book, Certainty, Reader, Report, source};
+use slotscope_tutorial::diagnose::logs::{Answer, Certainty, Reader, Report, RuleSet, source};
 
 #[test]
 fn no_frozen_incident_gets_a_wrong_cause_or_a_wrong_state() {
-    let folder = places::root().join("tests/data/incidents");
+    let folder = paths::root().join("tests/data/incidents");
     let all = judge_all(&folder, &Table::load().unwrap()).unwrap();
     let count = |verdict| all.iter().filter(|judged| judged.verdict == verdict).count();
     let summary = summary(&all);
@@ -24,7 +24,7 @@ fn no_frozen_incident_gets_a_wrong_cause_or_a_wrong_state() {
 
 /// Each frozen incident with its verdict, and the texts of its logs.
 fn frozen() -> Vec<(Judged, Vec<String>)> {
-    let folder = places::root().join("tests/data/incidents");
+    let folder = paths::root().join("tests/data/incidents");
     let with_logs = |judged: Judged| {
         let files = fs::read_dir(folder.join(&judged.name)).unwrap().map(|it| it.unwrap().path());
         let mut files: Vec<_> = files.filter(|it| it.extension().unwrap() == "log").collect();
@@ -34,7 +34,7 @@ fn frozen() -> Vec<(Judged, Vec<String>)> {
     judge_all(&folder, &Table::load().unwrap()).unwrap().into_iter().map(with_logs).collect()
 }
 
-fn answer_ids(book: &Book<'_>, log: &str) -> Vec<String> {
+fn answer_ids(book: &RuleSet<'_>, log: &str) -> Vec<String> {
     let mut reader = Reader::new(book);
     reader.feed(log.as_bytes()).unwrap();
     let report = reader.finish();
@@ -44,7 +44,7 @@ fn answer_ids(book: &Book<'_>, log: &str) -> Vec<String> {
 #[test]
 fn logs_that_are_joined_without_names_get_the_same_answer() {
     let edition = source::edition("en");
-    let book = Book::read(&edition);
+    let book = RuleSet::read(&edition);
     for (judged, logs) in frozen() {
         let expected = judged.report.answer.unwrap().id;
         assert_eq!(answer_ids(&book, &logs.concat())[0], expected, "{}", judged.name);
@@ -54,7 +54,7 @@ fn logs_that_are_joined_without_names_get_the_same_answer() {
 #[test]
 fn one_log_alone_invents_no_loss_and_denies_no_failover() {
     let edition = source::edition("en");
-    let book = Book::read(&edition);
+    let book = RuleSet::read(&edition);
     for (judged, logs) in frozen() {
         let has_failed_over = judged.report.answer.unwrap().id.starts_with("failover/");
         for id in logs.iter().flat_map(|log| answer_ids(&book, log)) {

@@ -3,7 +3,7 @@
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
-mod care;
+mod data_safety;
 mod members;
 mod programs;
 mod releases;
@@ -12,7 +12,7 @@ use std::{fs, net::TcpListener, path::Path, process::Command, time::Duration};
 
 use slotscope_tests::{
     lab::Lab,
-    places,
+    paths,
     process::{Process, wait_for},
     server::redis_cli,
 };
@@ -99,7 +99,7 @@ fn interrupted(lab: &Lab) {
 }
 
 fn consistency_test(lab: &Lab) -> Process {
-    let mut command = Command::new(places::slotscope());
+    let mut command = Command::new(paths::slotscope());
     command.args(["consistency-test", "127.0.0.1", &lab.port.to_string()]);
     lab.runs("consistency", &mut command)
 }
@@ -130,7 +130,7 @@ fn reset_is_noticed(lab: &Lab, application: &Process) {
 fn backup_is_whole(lab: &Lab) {
     let entry = format!("127.0.0.1:{}", lab.port);
     let [ours, theirs] = ["ours", "theirs"].map(|name| lab.folder().join(name));
-    for (program, folder) in [(places::slotscope(), &ours), (Path::new("redis-cli"), &theirs)] {
+    for (program, folder) in [(paths::slotscope(), &ours), (Path::new("redis-cli"), &theirs)] {
         fs::create_dir(folder).unwrap();
         let mut command = Command::new(program);
         command.args((program != Path::new("redis-cli")).then_some("cli"));
@@ -218,7 +218,7 @@ fn servers_that_others_started_are_shown() {
     let lab = Lab::with_ports(8);
     let elsewhere = tempfile::tempdir().unwrap();
     let status = || {
-        let mut command = Command::new(places::slotscope());
+        let mut command = Command::new(paths::slotscope());
         command.args(["create-cluster", "status", "--port", &lab.port.to_string(), "--dir"]);
         let output = command.arg(elsewhere.path().join("none")).output().unwrap();
         (output.status.success(), String::from_utf8_lossy(&output.stdout).into_owned())
@@ -238,7 +238,7 @@ fn the_example_goes_on_with_its_count() {
     lab.does("start");
     lab.does("create");
     for from in [1, 4] {
-        let mut command = Command::new(places::slotscope());
+        let mut command = Command::new(paths::slotscope());
         command.args(["example", "127.0.0.1", &lab.port.to_string()]);
         let mut example = lab.runs(&format!("example-{from}"), &mut command);
         wait_for("it counts", PATIENCE, || (example.log().lines().count() >= 4).then_some(()));

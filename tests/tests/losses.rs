@@ -21,13 +21,13 @@ use std::{
 };
 
 use slotscope_tests::{
-    between::Between,
     client::App,
     cluster::{NodeLine, nodes},
     counting::{Ack, Counting, Tally},
     ports::{self, BUS_OFFSET},
     process::wait_for,
-    server::{Make, Server, redis_cli},
+    relay::Relay,
+    server::{Server, ServerKind, redis_cli},
 };
 
 const NODE_TIMEOUT_MS: u32 = 2000;
@@ -116,14 +116,14 @@ struct Relayed {
     servers: Vec<Server>,
     /// By server.
     announced: Vec<u16>,
-    between: Between,
+    between: Relay,
     _folder: tempfile::TempDir,
 }
 
 impl Relayed {
     fn create() -> Self {
         let folder = tempfile::tempdir().unwrap();
-        let between = Between::default();
+        let between = Relay::default();
         let timeout = NODE_TIMEOUT_MS.to_string();
         let (mut servers, mut announced) = (Vec::new(), Vec::new());
         for _ in 0..6 {
@@ -131,7 +131,7 @@ impl Relayed {
             between.relay(relay, port);
             let (data, bus) = (relay.to_string(), (relay + BUS_OFFSET).to_string());
             servers.push(Server::start(
-                Make::under_test(),
+                ServerKind::under_test(),
                 port,
                 folder.path(),
                 &[

@@ -28,8 +28,9 @@ use slotscope_tests::{
     cluster::{Cluster, nodes},
     ports,
     server::{
-        Make::{Redis, Slotscope},
-        Server, redis_cli,
+        Server,
+        ServerKind::{Redis, Slotscope},
+        redis_cli,
     },
 };
 

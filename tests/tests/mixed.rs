@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use slotscope_tests::{
     cluster::{Cluster, nodes},
     process::wait_for,
-    server::Make::{Redis, Slotscope},
+    server::ServerKind::{Redis, Slotscope},
 };
 
 const NODE_TIMEOUT_MS: u32 = 2000;

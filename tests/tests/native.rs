@@ -10,7 +10,7 @@ use slotscope_tests::{
     cluster::{Cluster, NodeLine, nodes},
     ports,
     process::wait_for,
-    server::{Make, Server},
+    server::{Server, ServerKind},
 };
 
 const NODE_TIMEOUT_MS: u32 = 2000;
@@ -29,7 +29,7 @@ fn first_shard(cluster: &Cluster) -> (NodeLine, NodeLine) {
 /// redirections, from whichever node one starts.
 #[test]
 fn redis_cli_makes_and_uses_a_cluster() {
-    let (mut cluster, printed) = Cluster::create(Make::Slotscope, NODE_TIMEOUT_MS);
+    let (mut cluster, printed) = Cluster::create(ServerKind::Slotscope, NODE_TIMEOUT_MS);
     assert!(printed.contains("[OK] All nodes agree about slots configuration."), "{printed}");
     let first = format!("127.0.0.1:{}", cluster.servers[0].port);
     let checked = slotscope_tests::server::redis_cli(&["--cluster", "check", &first]);
@@ -55,7 +55,7 @@ fn redis_cli_makes_and_uses_a_cluster() {
 /// the writes that were acknowledged, only those of the replication lag may be gone.
 #[test]
 fn a_killed_master_is_replaced_and_returns() {
-    let (mut cluster, _) = Cluster::create(Make::Slotscope, NODE_TIMEOUT_MS);
+    let (mut cluster, _) = Cluster::create(ServerKind::Slotscope, NODE_TIMEOUT_MS);
     let (master, replica) = first_shard(&cluster);
     let ports: Vec<u16> = cluster.servers.iter().map(|server| server.port).collect();
     let writer = Writer::start(ports.clone());
@@ -126,7 +126,7 @@ fn a_killed_master_is_replaced_and_returns() {
 fn an_eviction_policy_is_reported_as_unsupported() {
     let folder = tempfile::tempdir().unwrap();
     let words = ["--maxmemory-policy", "volatile-lru"];
-    let mut server = Server::start(Make::Slotscope, ports::free(), folder.path(), &words);
+    let mut server = Server::start(ServerKind::Slotscope, ports::free(), folder.path(), &words);
     for (name, value) in [
         ("maxmemory", "3mb"),
         ("maxmemory-policy", "allkeys-lru"),

@@ -18,11 +18,12 @@ use std::{
 
 use slotscope_tests::{
     lab::Lab,
-    places, ports,
+    paths, ports,
     process::{Process, wait_for},
     server::{
-        Make::{Redis, Slotscope},
-        Server, redis_cli,
+        Server,
+        ServerKind::{Redis, Slotscope},
+        redis_cli,
     },
     wire::Wire,
 };
@@ -240,7 +241,7 @@ pub(crate) fn cramped(
     let mut command = Command::new("sh");
     // Without a handler the kernel would end a process that writes too much.
     command.args(["-c", "trap '' XFSZ; limit=$1; shift; ulimit -S -f $limit; exec \"$@\"", "sh"]);
-    command.arg(kilobytes.to_string()).arg(places::slotscope()).arg("server");
+    command.arg(kilobytes.to_string()).arg(paths::slotscope()).arg("server");
     command.args(["--port", &port.to_string(), "--dir"]).arg(folder).args(directives);
     let process = Process::spawn("cramped", &mut command, folder);
     wait_for("it answers", PATIENCE, || {

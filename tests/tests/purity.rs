@@ -7,7 +7,7 @@
 
 use std::{collections::BTreeMap, fs, path::Path};
 
-use slotscope_tests::places;
+use slotscope_tests::paths;
 use wasmparser::{Parser, Payload};
 
 /// The imports of a module, counted by the module that they come from.
@@ -27,7 +27,7 @@ fn imports(path: &Path) -> BTreeMap<String, usize> {
 /// The core and its simulator, as wasm, import nothing.
 #[test]
 fn the_core_imports_nothing() {
-    let path = places::probe_wasm();
+    let path = paths::probe_wasm();
     let found = imports(path);
     let size = fs::metadata(path).unwrap().len();
     println!("core as wasm: {} imports, {size} bytes", found.values().sum::<usize>());
@@ -37,7 +37,7 @@ fn the_core_imports_nothing() {
 /// The page imports only what wasm-bindgen writes for it.
 #[test]
 fn the_page_imports_only_its_bindings() {
-    let path = places::build_of(places::dist()).join("slotscope-web_bg.wasm");
+    let path = paths::build_of(paths::dist()).join("slotscope-web_bg.wasm");
     let found = imports(&path);
     println!("page as wasm: imports {found:?}");
     let foreign: Vec<&String> =

@@ -2,7 +2,7 @@
 
 use slotscope_tests::{
     ports,
-    server::{Make, Server},
+    server::{Server, ServerKind},
 };
 
 const CHART: &str =
@@ -26,7 +26,7 @@ mget a b c
 fn a_renamed_command_answers_to_its_new_name_only() {
     let folder = tempfile::tempdir().unwrap();
     let directives = ["--include", CHART, "--rename-command", "SET", "put"];
-    let [ours, theirs] = [Make::Slotscope, Make::Redis].map(|make| {
+    let [ours, theirs] = [ServerKind::Slotscope, ServerKind::Redis].map(|make| {
         Server::start(make, ports::free(), folder.path(), &directives).cli_script(TYPED)
     });
     assert!(

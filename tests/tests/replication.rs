@@ -9,15 +9,15 @@ use slotscope_tests::{
     contents, ports,
     process::wait_for,
     server::{
-        Make::{self, Redis, Redis8, Slotscope, Valkey},
         Server,
+        ServerKind::{self, Redis, Redis8, Slotscope, Valkey},
     },
 };
 
 const PATIENCE: Duration = Duration::from_secs(60);
 const KEYS: usize = 3000;
 
-fn pair(master: Make, replica: Make, below: &tempfile::TempDir) -> (Server, Server) {
+fn pair(master: ServerKind, replica: ServerKind, below: &tempfile::TempDir) -> (Server, Server) {
     let ports = ports::free_many(2);
     // Redis waits five seconds for more replicas before it starts a snapshot, and tells nobody
     // what its data add up to.
@@ -102,7 +102,7 @@ fn number(server: &Server, field: &str) -> u64 {
     server.info(field).unwrap().parse().unwrap()
 }
 
-fn replicate(master: Make, replica: Make) {
+fn replicate(master: ServerKind, replica: ServerKind) {
     let folder = tempfile::tempdir().unwrap();
     let (a, b) = pair(master, replica, &folder);
     let mut script = String::new();

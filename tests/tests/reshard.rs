@@ -18,8 +18,9 @@ use std::{
 use slotscope_tests::{
     cluster::{Cluster, nodes},
     server::{
-        Make::{self, Redis, Slotscope},
-        Server, redis_cli,
+        Server,
+        ServerKind::{self, Redis, Slotscope},
+        redis_cli,
     },
 };
 
@@ -31,7 +32,7 @@ const KEYS: usize = 600;
 const SLOTS: &str = "500";
 
 /// Three masters without replicas.
-fn three(makes: [Make; 3]) -> Cluster {
+fn three(makes: [ServerKind; 3]) -> Cluster {
     let mut cluster = Cluster::start(&makes, NODE_TIMEOUT_MS);
     let addresses: Vec<String> =
         cluster.servers.iter().map(|server| format!("127.0.0.1:{}", server.port)).collect();
@@ -153,7 +154,7 @@ fn width(range: &str) -> usize {
     }
 }
 
-fn there_and_back(makes: [Make; 3]) {
+fn there_and_back(makes: [ServerKind; 3]) {
     let mut cluster = three(makes);
     let names = fill(&cluster);
     let before = digests(&cluster);

@@ -10,8 +10,8 @@ use std::{path::Path, time::Duration};
 use slotscope_tests::{
     ports,
     process::wait_for,
-    server::{Make, Server},
-    verbatim::Verbatim,
+    raw_replies::Verbatim,
+    server::{Server, ServerKind},
 };
 
 const PATIENCE: Duration = Duration::from_secs(20);
@@ -46,7 +46,7 @@ fn requests(list: &str) -> Vec<Vec<String>> {
 fn scripts_answer_the_same_word_for_word() {
     let folder = tempfile::tempdir().unwrap();
     let start = |make| Server::start(make, ports::free(), folder.path(), &[]);
-    let (theirs, ours) = (start(Make::Redis), start(Make::Slotscope));
+    let (theirs, ours) = (start(ServerKind::Redis), start(ServerKind::Slotscope));
     let (mut theirs, mut ours) = (Verbatim::to(&theirs), Verbatim::to(&ours));
     let requests = requests(include_str!("scripts.txt"));
     assert!(requests.len() > 200);
@@ -60,7 +60,7 @@ fn scripts_answer_the_same_word_for_word() {
 }
 
 /// A node of a cluster that has the lower half of the slots; nobody has the others.
-fn half_a_cluster(make: Make, folder: &Path) -> Server {
+fn half_a_cluster(make: ServerKind, folder: &Path) -> Server {
     let directives = ["--cluster-enabled", "yes", "--cluster-require-full-coverage", "no"];
     let server = Server::start(make, ports::free(), folder, &directives);
     assert_eq!(server.cli(&["cluster", "addslotsrange", "0", "8191"]).trim(), "OK");
@@ -101,8 +101,8 @@ exec
 fn in_a_cluster_scripts_stay_where_their_keys_are() {
     let folder = tempfile::tempdir().unwrap();
     let (theirs, ours) = (
-        half_a_cluster(Make::Redis, folder.path()),
-        half_a_cluster(Make::Slotscope, folder.path()),
+        half_a_cluster(ServerKind::Redis, folder.path()),
+        half_a_cluster(ServerKind::Slotscope, folder.path()),
     );
     let (mut theirs, mut ours) = (Verbatim::to(&theirs), Verbatim::to(&ours));
     let found = differences(&mut theirs, &mut ours, &requests(IN_A_CLUSTER));
@@ -145,7 +145,7 @@ fn replicas_are_told_what_scripts_did() {
         };
         stream.stream_until_end().into_iter().map(plain).collect::<Vec<_>>()
     };
-    assert_eq!(told(Make::Slotscope), told(Make::Redis));
+    assert_eq!(told(ServerKind::Slotscope), told(ServerKind::Redis));
 }
 
 #[test]
@@ -153,7 +153,7 @@ fn a_script_that_runs_for_too_long_can_be_ended_unless_it_has_written() {
     const BUSY: &str =
         "-BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.";
     let folder = tempfile::tempdir().unwrap();
-    for make in [Make::Redis, Make::Slotscope] {
+    for make in [ServerKind::Redis, ServerKind::Slotscope] {
         let directives = ["--busy-reply-threshold", "20"];
         let mut server = Server::start(make, ports::free(), folder.path(), &directives);
         let (mut slow, mut other) = (Verbatim::to(&server), Verbatim::to(&server));
@@ -183,7 +183,8 @@ fn a_script_that_runs_for_too_long_can_be_ended_unless_it_has_written() {
 fn a_slow_script_in_a_cluster_comes_with_a_warning() {
     let folder = tempfile::tempdir().unwrap();
     let directives = ["--cluster-enabled", "yes", "--busy-reply-threshold", "20"];
-    let mut server = Server::start(Make::Slotscope, ports::free(), folder.path(), &directives);
+    let mut server =
+        Server::start(ServerKind::Slotscope, ports::free(), folder.path(), &directives);
     let (mut slow, mut other) = (Verbatim::to(&server), Verbatim::to(&server));
     other.ask(&["PING"]);
     slow.say(&["EVAL", "while true do end", "0"]);
@@ -217,7 +218,7 @@ fn no_script_ends_the_process() {
          return all(n - 1, 'k', ...) end return all(7995)",
     ];
     let folder = tempfile::tempdir().unwrap();
-    let ours = Server::start(Make::Slotscope, ports::free(), folder.path(), &[]);
+    let ours = Server::start(ServerKind::Slotscope, ports::free(), folder.path(), &[]);
     let eval = |body: &str| ours.cli(&["EVAL", body, "0"]);
     for body in BODIES {
         let said = eval(&format!("{MANY}{body}"));

@@ -4,7 +4,7 @@
 
 use std::process::{Command, Output};
 
-use slotscope_tests::places;
+use slotscope_tests::paths;
 
 /// What `slotscope sim` answers when an invariant broke.
 const VIOLATED: i32 = 2;
@@ -13,7 +13,7 @@ const VIOLATED: i32 = 2;
 const SEEDS: &str = "1..1000";
 
 fn sim(words: &[&str]) -> Output {
-    Command::new(places::slotscope()).arg("sim").args(words).output().unwrap()
+    Command::new(paths::slotscope()).arg("sim").args(words).output().unwrap()
 }
 
 fn both(output: &Output) -> String {

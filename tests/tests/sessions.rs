@@ -13,10 +13,10 @@ use std::{
 
 use slotscope_tests::{
     cluster::Cluster,
-    places, ports,
+    paths, ports,
     process::wait_for,
-    server::{Make, Server, redis_cli},
-    verbatim::Verbatim,
+    raw_replies::Verbatim,
+    server::{Server, ServerKind, redis_cli},
 };
 
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -73,7 +73,7 @@ fn clients_meet_as_on_redis() {
     let folder = tempfile::tempdir().unwrap();
     let start =
         |make| Server::start(make, ports::free(), folder.path(), &["--repl-diskless-sync", "no"]);
-    let (theirs, ours) = (start(Make::Redis), start(Make::under_test()));
+    let (theirs, ours) = (start(ServerKind::Redis), start(ServerKind::under_test()));
     let script = include_str!("sessions.txt");
     let (wanted, got) = (play(&theirs, script), play(&ours, script));
     let differences: Vec<String> = wanted
@@ -100,7 +100,7 @@ fn plain(line: &str) -> String {
 
 /// Masters of both makes, each with a replica of the other make.
 fn mixed() -> Cluster {
-    let (ours, theirs) = (Make::under_test(), Make::Redis);
+    let (ours, theirs) = (ServerKind::under_test(), ServerKind::Redis);
     let mut cluster = Cluster::start(&[ours, theirs, ours, theirs, ours, theirs], 5000);
     let address: Vec<String> =
         cluster.servers.iter().map(|server| format!("127.0.0.1:{}", server.port)).collect();
@@ -184,7 +184,7 @@ fn a_link_called_redis_server_is_one() {
     let folder = tempfile::tempdir().unwrap();
     let dir = folder.path();
     let version = |name: &str| {
-        let output = Command::new(places::slotscope()).arg0(name).arg("--version").output();
+        let output = Command::new(paths::slotscope()).arg0(name).arg("--version").output();
         String::from_utf8(output.unwrap().stdout).unwrap()
     };
     for name in ["redis-server", "/usr/bin/keydb-server"] {
@@ -193,7 +193,7 @@ fn a_link_called_redis_server_is_one() {
     let (port, socket) = (ports::free().to_string(), dir.join("s.sock"));
     fs::write(dir.join("redis.conf"), format!("dir {}\nport 1\nsave \"\"\n", dir.display()))
         .unwrap();
-    let status = Command::new(places::slotscope())
+    let status = Command::new(paths::slotscope())
         .arg0("redis-server")
         .arg(dir.join("redis.conf"))
         .args(["--port", &port, "--daemonize", "yes", "--logfile", "log", "--pidfile", "pid"])
@@ -222,7 +222,7 @@ fn a_link_called_redis_server_is_one() {
 #[test]
 fn silent_clients_are_closed_and_listeners_are_not() {
     let folder = tempfile::tempdir().unwrap();
-    let server = Server::start(Make::under_test(), ports::free(), folder.path(), &[]);
+    let server = Server::start(ServerKind::under_test(), ports::free(), folder.path(), &[]);
     let [mut silent, mut listens, mut waits] = [(); 3].map(|()| Verbatim::to(&server));
     silent.ask(&["PING"]);
     listens.ask(&["SUBSCRIBE", "c"]);

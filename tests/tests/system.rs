@@ -4,27 +4,26 @@
 //! these tests need, and runs them beside each other ([`tests/nextest.toml`](../nextest.toml) says
 //! which); a stage of it is a room here: `cargo lab-test browser`, or one test: `cargo lab-test --only manager::fix`.
 
-mod at_once;
+mod atomic_migration;
 mod attach;
 mod browser;
-mod citizen;
 mod class;
 mod cli;
 mod clients;
 mod commands;
+mod custom_host;
 mod databases;
 mod determinism;
+mod disk_order;
 mod drills;
 mod files;
-mod hands;
 mod hostile;
+mod interop;
 mod lab;
 mod losses;
 mod manager;
 mod mixed;
 mod native;
-mod order;
-mod own_host;
 mod persistence;
 mod purity;
 mod renamed;
@@ -39,3 +38,4 @@ mod staging;
 mod tutorials;
 mod versions;
 mod workload;
+mod worksheets;

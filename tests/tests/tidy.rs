@@ -19,7 +19,7 @@ use std::{
     process::Command,
 };
 
-use slotscope_tests::places::root;
+use slotscope_tests::paths::root;
 
 /// A file of the repository, with its path as git prints it.
 struct File {
@@ -209,8 +209,8 @@ fn rooms_of_core_hold() {
     let inside: BTreeMap<String, BTreeMap<String, u32>> =
         rooms.keys().map(|room| (room.clone(), layers(&format!("{room}/mod.rs")))).collect();
     // What everybody speaks is named without its room.
-    let words = inside["words"].clone();
-    let first = rooms["words"];
+    let words = inside["types"].clone();
+    let first = rooms["types"];
     rooms.extend(words.keys().map(|name| (name.clone(), first)));
     let mut found = Vec::new();
     for file in files(".rs").iter().filter(|file| file.path.starts_with("core/src/")) {
@@ -231,7 +231,7 @@ fn rooms_of_core_hold() {
         let mine = layer(module[0], module.get(1).copied());
         for (at, path) in named(code, &module) {
             let (room, name) = match path.as_slice() {
-                [word, ..] if words.contains_key(word) => ("words", Some(word.as_str())),
+                [word, ..] if words.contains_key(word) => ("types", Some(word.as_str())),
                 [room, name, ..] => (room.as_str(), Some(name.as_str())),
                 [room] => (room.as_str(), None),
                 [] => continue,
@@ -422,7 +422,7 @@ fn one_word_for_a_master() {
     let mut found = Vec::new();
     for file in [files(".rs"), files(".md"), files(".ftl")].concat_all() {
         // These write the lines of Valkey's log and read its commands, word for word.
-        if ["core/src/cluster/wording.rs", "native/src/commands/drill/real/dialect.rs"]
+        if ["core/src/cluster/log_wording.rs", "native/src/commands/drill/real/dialect.rs"]
             .contains(&&*file.path)
         {
             continue;

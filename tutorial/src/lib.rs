@@ -3,7 +3,7 @@
 //!
 //! This crate is part of the `slotscope` program and has no stable API. Programs of your own use `slotscope-core`.
 
-pub mod act;
+pub mod action;
 pub mod base64;
 pub mod diagnose;
 pub mod drill;
@@ -16,18 +16,21 @@ mod text;
 pub mod versions;
 mod world_rows;
 
-pub use act::Until;
+pub use action::Until;
 pub use lang::{Lang, Script};
-pub use lesson::clock::{Client, Clock, Layer, Point, Scene, Stretch};
+pub use lesson::clock::{Client, Clock, Highlight, Layer, Scene, Stretch};
 #[cfg(feature = "parse")]
 pub use lesson::markdown::{LessonError, Loaded, load_dir, load_each, load_situations};
 pub use lesson::model::{
-    Beat, Blank, Check, Choice, Deed, Door, Entry, Eyes, Gate, Goal, Lesson, Proof, Screen, Step,
-    Typed,
+    ActionButton, Blank, Check, Choice, CommandLine, Entry, Lesson, LinkTarget, NextLink, Proof,
+    Quiz, Screen, Step, TimelineMoment, Viewpoint,
 };
 #[cfg(feature = "parse")]
 pub use lesson::player::holds;
-pub use lesson::player::{Attempt, Face, Keyed, Leg, Made, Player, Press, Stop, You, texts};
+pub use lesson::player::{
+    LineRequest, Player, Press, ReaderClient, RecordedPress, ScreenPresses, Stop, StopContent,
+    TypedLine, texts,
+};
 pub use lesson::runner::{CheckReport, CheckState, ClauseReport, Runner};
 pub use lesson::situation::{About, Rule, Situation};
 pub use predicate::{Moment, refusal_id};

@@ -68,7 +68,7 @@ pub struct Fact {
 
 /// A fact in one language, as the page fetches it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Told {
+pub struct LocalizedFact {
     /// Its id.
     pub id: String,
     /// See [`Fact::lines`].
@@ -79,7 +79,7 @@ pub struct Told {
     places: Vec<usize>,
 }
 
-impl Told {
+impl LocalizedFact {
     /// The line that holds for these servers.
     #[must_use]
     pub fn on(&self, like: Like) -> &str {
@@ -106,7 +106,7 @@ const fn release(like: Like) -> (Program, Version) {
 impl Fact {
     /// In one language.
     #[must_use]
-    pub fn told(&self, lang: &str) -> Told {
+    pub fn told(&self, lang: &str) -> LocalizedFact {
         let place = |like: Like| {
             let (program, version) = release(like);
             let rows = self.rows.iter().enumerate();
@@ -114,7 +114,7 @@ impl Fact {
             let begun = all.filter(|((of, since), _)| *of == program && *since <= Some(version));
             begun.max().map_or(0, |(_, at)| at)
         };
-        Told {
+        LocalizedFact {
             id: self.id.into(),
             lines: self.lines(lang),
             cards: self.cards.iter().map(|id| (*id).into()).collect(),

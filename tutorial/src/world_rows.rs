@@ -2,7 +2,7 @@
 
 use slotscope_core::sim::{ClientPlan, NetPlan, NodePlan, Plan, Runs};
 
-use crate::act::{self, micros, range};
+use crate::action::{self, micros, range};
 
 /// A world before its first row.
 pub(crate) const fn empty() -> Plan {
@@ -34,7 +34,7 @@ pub(crate) fn read(plan: &mut Plan, words: &[&str]) -> Option<()> {
             plan.nodes.push(NodePlan { port, slots, master: None, runs: Runs::Member });
         }
         ["node", port, "replicates", of] => {
-            let master = Some(act::host(plan, of.parse().ok()?)?);
+            let master = Some(action::host(plan, of.parse().ok()?)?);
             let port = port.parse().ok()?;
             plan.nodes.push(NodePlan { port, slots: Vec::new(), master, runs: Runs::Member });
         }
@@ -48,12 +48,12 @@ pub(crate) fn read(plan: &mut Plan, words: &[&str]) -> Option<()> {
             plan.nodes.push(NodePlan { port, slots, master: None, runs: Runs::Single });
         }
         ["node", port, "copies", of] => {
-            let master = Some(act::host(plan, of.parse().ok()?)?);
+            let master = Some(action::host(plan, of.parse().ok()?)?);
             let (port, slots) = (port.parse().ok()?, Vec::new());
             plan.nodes.push(NodePlan { port, slots, master, runs: Runs::Single });
         }
         ["sentinel", port, "watches", of, "quorum", quorum] => {
-            let master = Some(act::host(plan, of.parse().ok()?)?);
+            let master = Some(action::host(plan, of.parse().ok()?)?);
             let (port, slots) = (port.parse().ok()?, Vec::new());
             let runs = Runs::Sentinel { quorum: quorum.parse().ok()? };
             plan.nodes.push(NodePlan { port, slots, master, runs });

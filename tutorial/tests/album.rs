@@ -5,7 +5,7 @@
 
 use std::{path::Path, rc::Rc};
 
-use slotscope_tutorial::{Face, Lesson, Player, Press, load_dir};
+use slotscope_tutorial::{Lesson, Player, Press, StopContent, load_dir};
 
 /// Buttons of the workbench, in their order.
 const ASK: usize = 0;
@@ -34,12 +34,14 @@ fn at_the_bench() -> Player {
             return player;
         }
         let next = match player.last().face {
-            Face::Asked(gate) => {
-                let right = screen.gates[gate].choices.iter().position(|choice| choice.right);
+            StopContent::Asked(quiz) => {
+                let right = screen.quizzes[quiz].choices.iter().position(|choice| choice.right);
                 Press::Answer(right.unwrap())
             }
-            Face::Told | Face::Answered { .. } if screen.deeds.is_empty() => Press::On,
-            Face::Told | Face::Answered { .. } => press(0),
+            StopContent::Told | StopContent::Answered { .. } if screen.deeds.is_empty() => {
+                Press::On
+            }
+            StopContent::Told | StopContent::Answered { .. } => press(0),
         };
         player.press(&next).unwrap();
     }

@@ -18,7 +18,7 @@ use std::{cmp::Reverse, env, fs, path::Path, rc::Rc};
 
 use slotscope_tutorial::{
     Lang,
-    drill::{Cast, Debrief, Drill, Flaw, Folder, Shift, Step, Verdict, clock},
+    drill::{Debrief, Drill, DrillSession, Flaw, Folder, Step, Variant, Verdict, clock},
 };
 
 /// The folder as it is on the disk now, with all of its runs.
@@ -33,32 +33,32 @@ fn on_disk(id: &str) -> Folder {
     Folder { id: id.into(), files }
 }
 
-fn begin(folder: &Folder, cast: &Cast) -> Shift {
-    let drill = Drill::read(folder, cast, Lang::En).unwrap_or_else(|fault| panic!("{fault}"));
-    Shift::begin(Rc::new(drill)).unwrap()
+fn begin(folder: &Folder, variant: &Variant) -> DrillSession {
+    let drill = Drill::read(folder, variant, Lang::En).unwrap_or_else(|fault| panic!("{fault}"));
+    DrillSession::begin(Rc::new(drill)).unwrap()
 }
 
 /// A drill of the shelf after these lines.
-fn typed(name: &str, lines: &[&str]) -> Shift {
+fn typed(name: &str, lines: &[&str]) -> DrillSession {
     let steps: Vec<Step> = lines.iter().map(|line| Step::Line((*line).into())).collect();
-    begin(&Folder::named(name).unwrap(), &Cast::default()).with(&steps)
+    begin(&Folder::named(name).unwrap(), &Variant::default()).with(&steps)
 }
 
 /// Plays a run file, and notes what it should have seen and did not.
-fn play(mut shift: Shift, text: &str, wrong: &mut Vec<String>) -> Debrief {
+fn play(mut session: DrillSession, text: &str, wrong: &mut Vec<String>) -> Debrief {
     for row in text.lines() {
         if let Some(wanted) = row.strip_prefix("> ") {
-            let said = &shift.entries().last().unwrap().said;
+            let said = &session.entries().last().unwrap().said;
             wrong
                 .extend((!said.contains(wanted)).then(|| format!("`{wanted}` is not in:\n{said}")));
         } else if let Some(step) = Step::read_all(row).unwrap().pop() {
-            let entry = shift.take(step).unwrap();
+            let entry = session.take(step).unwrap();
             if env::var_os("TRACE").is_some() {
                 println!("{} {row}\n{}", clock(entry.at), entry.said);
             }
         }
     }
-    Debrief::of(shift)
+    Debrief::of(session)
 }
 
 fn expectation(debrief: &Debrief) -> String {
@@ -85,11 +85,11 @@ fn expect_row<'a>(
     verdict: Verdict,
     flaws: impl Iterator<Item = &'a Flaw>,
 ) -> String {
-    let felt = debrief.own.findings.felt;
+    let impact = debrief.own.findings.impact;
     let mut words: Vec<&str> = flaws.map(Flaw::id).collect();
     words.dedup();
     words.insert(0, verdict.id());
-    format!("expect {} errors {} lost {}", words.join(" "), felt.errors, felt.lost)
+    format!("expect {} errors {} lost {}", words.join(" "), impact.errors, impact.lost)
 }
 
 fn runs_end_as_written(id: &str) {
@@ -98,9 +98,9 @@ fn runs_end_as_written(id: &str) {
     for (name, text) in folder.files.iter().filter(|(name, _)| name.ends_with(".run")) {
         let twist =
             name.trim_end_matches(".run").split_once('@').map(|(_, twist)| twist.to_owned());
-        let cast = Cast { twist, ..Cast::default() };
+        let variant = Variant { twist, ..Variant::default() };
         println!("===== {id}/{name}");
-        let debrief = play(begin(&folder, &cast), text, &mut wrong);
+        let debrief = play(begin(&folder, &variant), text, &mut wrong);
         let (found, mut verdict) = (expectation(&debrief), debrief.own.judgement.verdict());
         let earlier = earlier_expectation(&debrief);
         println!("{found}   again: {:?}", debrief.own.findings.again);
@@ -122,9 +122,9 @@ fn runs_end_as_written(id: &str) {
             wrong.push(format!("{name} does not end as its name says: {found}"));
         }
         if name.starts_with("good") {
-            let cast = Cast { seed: 202_612, ..cast };
+            let variant = Variant { seed: 202_612, ..variant };
             let dealt =
-                play(begin(&folder, &cast), &Drill::recast(&folder, &cast, text), &mut wrong);
+                play(begin(&folder, &variant), &Drill::recast(&folder, &variant, text), &mut wrong);
             if dealt.own.judgement.verdict() != Verdict::Quiet {
                 wrong.push(format!("{name} on other ports: {}", expectation(&dealt)));
             }

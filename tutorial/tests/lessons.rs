@@ -13,7 +13,7 @@ use std::{
 
 use serde_json::{Value, json};
 use slotscope_tutorial::{
-    Face, Lesson, Player, Press, Screen, Span, Text, lesson::released, load_dir, plain, texts,
+    Lesson, Player, Press, Screen, Span, StopContent, Text, lesson::compat, load_dir, plain, texts,
     versions,
 };
 
@@ -155,10 +155,10 @@ fn a_new_word_is_new_once() {
 
 /// Everything that can be read on a screen, each text once.
 fn all_texts(screen: &Screen) -> Vec<&Text> {
-    let mut all = texts(screen, Face::Told);
-    for gate in &screen.gates {
-        all.extend([&gate.lead, &gate.question, &gate.rule, &gate.meanwhile]);
-        all.extend(gate.choices.iter().flat_map(|choice| [&choice.text, &choice.why]));
+    let mut all = texts(screen, StopContent::Told);
+    for quiz in &screen.quizzes {
+        all.extend([&quiz.lead, &quiz.question, &quiz.rule, &quiz.meanwhile]);
+        all.extend(quiz.choices.iter().flat_map(|choice| [&choice.text, &choice.why]));
     }
     all.push(&screen.meanwhile);
     all.extend(screen.deeds.iter().map(|deed| &deed.meanwhile));
@@ -235,7 +235,7 @@ fn facts_are_known_used_and_told_in_both_languages() {
 fn every_screen_that_was_released_has_a_successor() {
     let mut wrong = Vec::new();
     for (_, lesson) in lessons().into_iter().filter(|(lang, _)| lang == "en") {
-        for old in released::screens(&lesson.id) {
+        for old in compat::screens(&lesson.id) {
             let Some(at) = lesson.place(old.screen) else {
                 let what = format!("lesson {}: the screen `{}` is gone", lesson.id, old.screen);
                 wrong.push(format!("{what}. Which one has its idea? It says `was {}`", old.screen));
@@ -276,7 +276,7 @@ fn a_reader_finds_an_idea_that_has_moved() {
     let (first, votes) = (place(&changed, "first"), place(&changed, "votes"));
     changed.screens[votes].id = "ballot".into();
     changed.screens[votes].clock.was.push("votes".into());
-    changed.screens[first].gates[0].choices.reverse();
+    changed.screens[first].quizzes[0].choices.reverse();
     let new = Screen { id: "new".into(), title: "New".into(), ..Screen::default() };
     changed.screens.insert(first, new);
     let back = Player::follow(&Rc::new(changed), &way).unwrap();
@@ -284,9 +284,9 @@ fn a_reader_finds_an_idea_that_has_moved() {
     // Who was wrong is still told so.
     let answered = |player: &Player| {
         let faces = player.stops().iter().map(|stop| stop.face);
-        faces.filter(|face| matches!(face, Face::Answered { .. })).collect::<Vec<_>>()
+        faces.filter(|face| matches!(face, StopContent::Answered { .. })).collect::<Vec<_>>()
     };
-    let is_right = |face: &Face| matches!(face, Face::Answered { choice, right, .. } if Some(*choice) == *right);
+    let is_right = |face: &StopContent| matches!(face, StopContent::Answered { choice, right, .. } if Some(*choice) == *right);
     let told = |player: &Player| answered(player).iter().map(is_right).collect::<Vec<_>>();
     assert_eq!(told(&back), told(&reader));
 }
@@ -304,7 +304,7 @@ fn the_way_has_words_of_its_own() {
         }
         (1..5).map(|stop| plain(&reader.meanwhile(stop))).collect::<Vec<_>>()
     };
-    let (screens, question) = (&lesson.screens, &lesson.screens[3].gates[0].question);
+    let (screens, question) = (&lesson.screens, &lesson.screens[3].quizzes[0].question);
     let button = |screen: usize| plain(&screens[screen].deeds[0].label);
     let way = [button(0), button(1), screens[3].title.clone(), plain(question)];
     assert_eq!(said(lesson.clone()), way);

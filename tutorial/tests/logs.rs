@@ -13,7 +13,7 @@ use slotscope_core::{
     sim::{What, World},
 };
 use slotscope_tutorial::{
-    diagnose::logs::{Book, Told, Weight, source},
+    diagnose::logs::{LineGroup, RuleSet, Weight, source},
     load_situations,
 };
 
@@ -25,7 +25,7 @@ fn here(path: &str) -> std::path::PathBuf {
 }
 
 /// What a single line means.
-fn line(book: &Book<'_>, line: &str) -> Told {
+fn line(book: &RuleSet<'_>, line: &str) -> LineGroup {
     let mut told = book.explain(line);
     assert_eq!(told.len(), 1, "{line}");
     told.remove(0)
@@ -34,7 +34,7 @@ fn line(book: &Book<'_>, line: &str) -> Told {
 #[test]
 fn every_line_is_explained_in_both_languages() {
     let editions = ["en", "zh"].map(source::edition);
-    let books = [("en", Book::read(&editions[0])), ("zh", Book::read(&editions[1]))];
+    let books = [("en", RuleSet::read(&editions[0])), ("zh", RuleSet::read(&editions[1]))];
     let (mut lines, mut wrong) = (0, Vec::new());
     for file in fs::read_dir(here("tests/logs")).unwrap() {
         let path = file.unwrap().path();
@@ -55,7 +55,7 @@ fn every_line_is_explained_in_both_languages() {
 #[test]
 fn entries_are_complete_and_none_hides_another() {
     let editions = ["en", "zh"].map(source::edition);
-    let books = editions.each_ref().map(|edition| Book::read(edition));
+    let books = editions.each_ref().map(|edition| RuleSet::read(edition));
     let lessons: BTreeSet<String> = fs::read_dir(here("lessons"))
         .unwrap()
         .map(|entry| entry.unwrap().file_name().to_string_lossy().chars().take(2).collect())
@@ -97,7 +97,7 @@ fn entries_are_complete_and_none_hides_another() {
 #[test]
 fn a_line_leads_to_the_decision_that_wrote_it() {
     let edition = source::edition("en");
-    let book = Book::read(&edition);
+    let book = RuleSet::read(&edition);
     let mut seen = BTreeSet::new();
     for one in load_situations(&here("situations")).unwrap() {
         let (_, situation) = &one.langs[0];
@@ -122,7 +122,7 @@ fn a_line_leads_to_the_decision_that_wrote_it() {
 #[test]
 fn lines_that_our_servers_write_are_known() {
     let edition = source::edition("en");
-    let book = Book::read(&edition);
+    let book = RuleSet::read(&edition);
     let mut sources = Vec::new();
     for room in ["cluster", "node", "sentinel", "server"] {
         gather(&here("../core/src").join(room), &mut sources);

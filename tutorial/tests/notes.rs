@@ -32,7 +32,7 @@ fn notes_lead_from_their_first_screen_to_their_last() {
         let (_, lesson) = lessons.iter().find(|(_, lesson)| lesson.id == id).unwrap();
         let noted = places(&text);
         // All that a class sees on the way, in its order; a second question comes after a wrong answer only.
-        let seen = lesson.screens.iter().flat_map(|screen| match screen.gates.is_empty() {
+        let seen = lesson.screens.iter().flat_map(|screen| match screen.quizzes.is_empty() {
             true => vec![screen.id.clone()],
             false => vec![format!("{} asked", screen.id), format!("{} answered", screen.id)],
         });

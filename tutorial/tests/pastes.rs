@@ -8,11 +8,11 @@
 
 use std::{collections::BTreeMap, fmt::Write as _, fs, path::Path};
 
-use slotscope_core::client::told::Told;
+use slotscope_core::client::remote_snapshot::RemoteSnapshot;
 use slotscope_tutorial::{
     Lang,
     diagnose::{
-        logs::{Answer, Book, Certainty, source},
+        logs::{Answer, Certainty, RuleSet, source},
         paste::{self, Explanation, LiveNode, LiveStatus, NODES_LIMIT, Reader},
         status::State::{self, Degraded, Down, Unknown, Up},
     },
@@ -46,7 +46,7 @@ fn outputs(version: &str) -> BTreeMap<String, String> {
 
 fn read_files(files: &[(&str, &[u8])], lang: Lang) -> Result<Explanation, String> {
     let edition = source::edition(lang.id());
-    let book = Book::read(&edition);
+    let book = RuleSet::read(&edition);
     let mut reader = Reader::new(&book, lang);
     for (name, bytes) in files {
         reader.begin(name);
@@ -248,7 +248,7 @@ fn what_a_log_or_a_tool_quotes_is_left_to_the_log_reader() {
         case("ring")
     );
     let edition = source::edition("en");
-    let book = Book::read(&edition);
+    let book = RuleSet::read(&edition);
     let bare = "redis | Error condition on socket for SYNC: Connection refused\n".repeat(2);
     for text in [LOG, &bare, &crash, &case("check-unreachable")] {
         let mut reader = slotscope_tutorial::diagnose::logs::Reader::new(&book);
@@ -331,14 +331,14 @@ fn a_cluster_of_any_real_size_gets_its_state_and_a_short_table() {
 #[test]
 fn a_running_cluster_is_judged_by_all_its_nodes() {
     let outputs = outputs("redis-7.0");
-    let told = |nodes: &str, replication: &str| Told {
+    let told = |nodes: &str, replication: &str| RemoteSnapshot {
         nodes: outputs[nodes].clone(),
         replication: outputs[replication].clone(),
-        ..Told::default()
+        ..RemoteSnapshot::default()
     };
     let healthy = told("up nodes raw", "up replication raw");
     let id = &healthy.nodes[..40];
-    let state = |nodes: &[(&Told, bool)]| {
+    let state = |nodes: &[(&RemoteSnapshot, bool)]| {
         let nodes = nodes.iter().map(|&(told, is_answering)| LiveNode { id, told, is_answering });
         LiveStatus::of(&nodes.collect::<Vec<_>>()).state()
     };

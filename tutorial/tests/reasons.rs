@@ -11,7 +11,7 @@ use slotscope_core::{
     node::Snapshot,
     sim::{Change, HostIdx, Search, What, World},
 };
-use slotscope_tutorial::{About, Face, Player, Press, load_dir, load_situations};
+use slotscope_tutorial::{About, Player, Press, StopContent, load_dir, load_situations};
 
 /// How the ids of refusals begin.
 const NO: &[&str] = &[
@@ -64,7 +64,7 @@ fn walk(mut player: Player, seen: &mut Ids) {
         let deed = screen.deeds.iter().position(|deed| deed.task.is_none());
         let next = match (player.last().face, deed) {
             // A fact that stood in the wrong column belongs to the other one.
-            (Face::Asked(_), _) => Press::Answer(usize::from(player.last().missed)),
+            (StopContent::Asked(_), _) => Press::Answer(usize::from(player.last().missed)),
             (_, None) => Press::On,
             (_, Some(at)) => {
                 let blanks = screen.deeds[at].blanks.iter();

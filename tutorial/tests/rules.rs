@@ -7,7 +7,7 @@ use std::{collections::BTreeSet, path::Path};
 
 use slotscope_core::{
     config::GUARDS,
-    sim::{Kept, Promise, Record, What, World},
+    sim::{Invariant, InvariantState, Record, What, World},
     time::Instant,
 };
 use slotscope_tutorial::{Situation, load_situations};
@@ -37,11 +37,13 @@ fn each_rule_has_a_situation_that_goes_otherwise_without_it() {
         let same = |(a, b): &(&Record, &Record)| (a.at, a.host, &a.what) == (b.at, b.host, &b.what);
         let differs = decided(&with).zip(decided(&without)).find(|pair| !same(pair));
         let promise =
-            Promise::ALL.into_iter().find(|one| Some(one.id()) == rule.promise.as_deref());
+            Invariant::ALL.into_iter().find(|one| Some(one.id()) == rule.promise.as_deref());
         let kept = promise.map(|promise| (with.keeps(promise), without.keeps(promise)));
         let first = differs.as_ref().map(|(a, b)| (a.at, &a.what, &b.what));
         println!("{} {}: {kept:?} {first:?}", situation.id, rule.guard);
-        if differs.is_none() || kept.is_some_and(|kept| kept != (Kept::Yes, Kept::No)) {
+        if differs.is_none()
+            || kept.is_some_and(|kept| kept != (InvariantState::Yes, InvariantState::No))
+        {
             wrong.push(situation.id.clone());
         }
         broken += u32::from(promise.is_some());

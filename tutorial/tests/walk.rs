@@ -13,8 +13,8 @@ use std::{collections::BTreeMap, path::Path, rc::Rc, time::Instant};
 
 use slotscope_core::{sim::What, time::Instant as WorldTime};
 use slotscope_tutorial::{
-    Beat, Check, Deed, Face, Gate, Goal, Layer, Lesson, Player, Press, Screen, Span, Stop, Text,
-    load_dir, plain, texts,
+    ActionButton, Check, Layer, Lesson, LinkTarget, Player, Press, Quiz, Screen, Span, Stop,
+    StopContent, Text, TimelineMoment, load_dir, plain, texts,
 };
 
 /// Words on a screen; a Chinese character counts as one.
@@ -87,13 +87,13 @@ fn shape(lesson: &Lesson, ids: &[String], complaints: &mut Complaints) {
     let mut since_deed = 0;
     for screen in &lesson.screens {
         let acts =
-            screen.deeds.iter().any(|deed| !deed.acts.is_empty()) || !screen.gates.is_empty();
+            screen.deeds.iter().any(|deed| !deed.acts.is_empty()) || !screen.quizzes.is_empty();
         let is_busy = acts || screen.clock.free || !screen.doors.is_empty();
         since_deed = if is_busy { 0 } else { since_deed + 1 };
         if since_deed == 3 {
             complaints.add(lesson, screen, "three screens in a row without a deed or a question");
         }
-        if screen.gates.len() > 2 && !screen.gates[0].sorts {
+        if screen.quizzes.len() > 2 && !screen.quizzes[0].sorts {
             complaints.add(lesson, screen, "more than a question and its second situation");
         }
         for span in screen.told.iter().flatten() {
@@ -111,27 +111,27 @@ fn shape(lesson: &Lesson, ids: &[String], complaints: &mut Complaints) {
     }
     let next = ids.iter().skip_while(|id| **id != lesson.id).nth(1);
     let first = last.doors.first().map(|door| &door.to);
-    if let Some(next) = next.filter(|next| first != Some(&Goal::Lesson((*next).clone()))) {
+    if let Some(next) = next.filter(|next| first != Some(&LinkTarget::Lesson((*next).clone()))) {
         complaints.add(lesson, last, format!("the first door is `to: next`, to lesson {next}"));
     }
     for door in &last.doors {
         match &door.to {
-            Goal::Lesson(id) if !ids.contains(id) => {
+            LinkTarget::Lesson(id) if !ids.contains(id) => {
                 complaints.add(lesson, last, format!("there is no lesson {id}"));
             }
-            Goal::Lab(Some(scene)) if lesson.scene(Some(scene)).is_none() => {
+            LinkTarget::Lab(Some(scene)) if lesson.scene(Some(scene)).is_none() => {
                 complaints.add(lesson, last, format!("there is no scene {scene}"));
             }
-            Goal::Lab(_) if door.done.is_empty() && lesson.part > 0 => {
+            LinkTarget::Lab(_) if door.done.is_empty() && lesson.part > 0 => {
                 complaints.add(lesson, last, "a door into the lab has a goal: `done`");
             }
-            Goal::Situation(name) => {
+            LinkTarget::Situation(name) => {
                 let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("situations");
                 if !folder.join(format!("{name}.txt")).exists() {
                     complaints.add(lesson, last, format!("there is no situation {name}"));
                 }
             }
-            Goal::Lesson(_) | Goal::Map | Goal::Lab(_) => {}
+            LinkTarget::Lesson(_) | LinkTarget::Map | LinkTarget::Lab(_) => {}
         }
     }
     if last.leaves_out.is_empty() && lesson.part > 0 {
@@ -170,29 +170,29 @@ fn through(player: &mut Player, complaints: &mut Complaints, every_answer: bool)
         let stop = player.last().clone();
         let screen = player.screen(&stop).clone();
         let lesson = player.lesson().clone();
-        if let Face::Asked(gate) = stop.face {
-            let gate = &screen.gates[gate];
-            if gate.sorts {
-                stops += sorted(player, gate, complaints);
+        if let StopContent::Asked(quiz) = stop.face {
+            let quiz = &screen.quizzes[quiz];
+            if quiz.sorts {
+                stops += sorted(player, quiz, complaints);
                 continue;
             }
-            if gate.rule.is_empty() {
-                for choice in 1..gate.choices.len() {
+            if quiz.rule.is_empty() {
+                for choice in 1..quiz.choices.len() {
                     press(&mut player.clone(), &Press::Answer(choice), complaints);
                 }
                 press(player, &Press::Answer(0), complaints);
                 continue;
             }
             press(player, &Press::Answer(0), complaints);
-            let Face::Answered { right, .. } = player.last().face else { continue };
+            let StopContent::Answered { right, .. } = player.last().face else { continue };
             let Some(right) = right else {
-                let what = format!("not exactly one answer is right: {}", plain(&gate.question));
+                let what = format!("not exactly one answer is right: {}", plain(&quiz.question));
                 complaints.add(&lesson, &screen, what);
                 continue;
             };
-            expected(gate, right, &lesson, &screen, complaints);
-            let mut is_tried = !every_answer || screen.gates.len() < 2;
-            for choice in (0..gate.choices.len()).filter(|choice| *choice != right) {
+            expected(quiz, right, &lesson, &screen, complaints);
+            let mut is_tried = !every_answer || screen.quizzes.len() < 2;
+            for choice in (0..quiz.choices.len()).filter(|choice| *choice != right) {
                 let mut other = player.clone();
                 other.instead(choice);
                 look(&other, complaints);
@@ -215,11 +215,11 @@ fn through(player: &mut Player, complaints: &mut Complaints, every_answer: bool)
 }
 
 /// A fact goes into the wrong column first, then into the right one.
-fn sorted(player: &mut Player, gate: &Gate, complaints: &mut Complaints) -> usize {
+fn sorted(player: &mut Player, quiz: &Quiz, complaints: &mut Complaints) -> usize {
     for wrong in [true, false] {
-        let column = gate.choices.iter().position(|choice| choice.right != wrong);
+        let column = quiz.choices.iter().position(|choice| choice.right != wrong);
         press(player, &Press::Answer(column.unwrap()), complaints);
-        assert_eq!(player.last().missed, wrong, "{}", plain(&gate.question));
+        assert_eq!(player.last().missed, wrong, "{}", plain(&quiz.question));
         look(player, complaints);
     }
     1
@@ -227,14 +227,14 @@ fn sorted(player: &mut Player, gate: &Gate, complaints: &mut Complaints) -> usiz
 
 /// What is said after the outcome fits only one answer.
 fn expected(
-    gate: &Gate,
+    quiz: &Quiz,
     right: usize,
     lesson: &Lesson,
     screen: &Screen,
     complaints: &mut Complaints,
 ) {
-    if !gate.choices[right].right {
-        let is = plain(&gate.choices[right].text);
+    if !quiz.choices[right].right {
+        let is = plain(&quiz.choices[right].text);
         complaints.add(
             lesson,
             screen,
@@ -246,17 +246,17 @@ fn expected(
 /// All answers of a second question; then the way on must be open.
 fn second(player: &mut Player, complaints: &mut Complaints, stops: &mut usize) {
     look(player, complaints);
-    let gate = player.screen(player.last()).gates[1].clone();
+    let quiz = player.screen(player.last()).quizzes[1].clone();
     press(player, &Press::Answer(0), complaints);
-    if matches!(player.last().face, Face::Answered { right: None, .. }) {
+    if matches!(player.last().face, StopContent::Answered { right: None, .. }) {
         let (lesson, screen) = (player.lesson(), player.screen(player.last()));
         complaints.add(lesson, screen, "not exactly one answer of the second question is right");
     }
-    if let Face::Answered { right: Some(right), .. } = player.last().face {
-        expected(&gate, right, player.lesson(), player.screen(player.last()), complaints);
+    if let StopContent::Answered { right: Some(right), .. } = player.last().face {
+        expected(&quiz, right, player.lesson(), player.screen(player.last()), complaints);
     }
     trace(player);
-    for choice in 0..gate.choices.len() {
+    for choice in 0..quiz.choices.len() {
         player.instead(choice);
         look(player, complaints);
         *stops += 1;
@@ -314,7 +314,7 @@ fn on(player: &mut Player, complaints: &mut Complaints, every_answer: bool) {
 }
 
 /// Everything that the blanks of a button can be.
-fn ways(deed: &Deed) -> Vec<Vec<(String, String)>> {
+fn ways(deed: &ActionButton) -> Vec<Vec<(String, String)>> {
     let mut ways = vec![Vec::new()];
     for blank in &deed.blanks {
         let values =
@@ -394,9 +394,10 @@ fn numbers(player: &Player, stop: &Stop, complaints: &mut Complaints) {
             complaints.add(player.lesson(), screen, what);
         }
     }
-    let when = |beat: &Beat| stop.number(&beat.ask).and_then(|said| said.parse::<u64>().ok());
+    let when =
+        |beat: &TimelineMoment| stop.number(&beat.ask).and_then(|said| said.parse::<u64>().ok());
     let times: Vec<Option<u64>> = screen.beats.iter().map(when).collect();
-    let is_told = !matches!(stop.face, Face::Asked(_));
+    let is_told = !matches!(stop.face, StopContent::Asked(_));
     if is_told && !(times.iter().all(Option::is_some) && times.is_sorted()) {
         complaints.add(player.lesson(), screen, format!("the line of time is none: {times:?}"));
     }

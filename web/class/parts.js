@@ -1,7 +1,7 @@
 // What do the three pages of a class have in common?
 //
 // Their words, their requests, and the ordinary page in a frame. It is led by its address, asked and heard
-// by messages (`web/src/model/held.rs`), and what it shows is read by its contract (`web/TESTIDS.md`).
+// by messages (`web/src/model/iframe.rs`), and what it shows is read by its contract (`web/TESTIDS.md`).
 
 export const id = (name, within = document) => within.querySelector(`[data-testid="${name}"]`);
 

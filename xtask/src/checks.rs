@@ -97,13 +97,13 @@ const STAGES: &[Stage] = &[
         what: "real processes, real redis-server and valkey-server",
         run: Run::Tests(
             Clock::Real,
-            "binary(program) or binary(system) and not test(/^(seeds|tutorials|hands|clients|browser|purity|determinism)::/)",
+            "binary(program) or binary(system) and not test(/^(seeds|tutorials|worksheets|clients|browser|purity|determinism)::/)",
         ),
     },
     Stage {
         name: "tutorials",
         what: "every line of the tutorials, typed",
-        run: Run::Tests(Clock::Real, "binary(system) and test(/^(tutorials|hands)::/)"),
+        run: Run::Tests(Clock::Real, "binary(system) and test(/^(tutorials|worksheets)::/)"),
     },
     Stage {
         name: "clients",

@@ -5,7 +5,10 @@
 
 pub mod manager;
 pub mod news;
+pub mod remote_snapshot;
 pub mod router;
-pub mod told;
 
 pub use crate::server::resp::{Incomplete, Value, encode_command, quoted, split_line};
+
+// Names of earlier releases.
+pub use self::remote_snapshot as told;

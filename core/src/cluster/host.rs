@@ -7,7 +7,7 @@
 
 use super::state::ClusterState;
 use crate::{
-    config::{Config, Manners, Version},
+    config::{Config, Version, VersionBehavior},
     endpoint::Addr,
     io::Outbox,
     rng::Rng,
@@ -72,7 +72,7 @@ pub(crate) struct Ctx<'a> {
 
 impl Ctx<'_> {
     /// How this node behaves where versions differ.
-    pub(crate) fn manners(&self) -> Manners {
+    pub(crate) fn manners(&self) -> VersionBehavior {
         self.host.config().manners()
     }
 

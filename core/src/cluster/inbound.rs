@@ -14,7 +14,7 @@ use crate::{
         Ctx, Reach,
         bus::{self, Body, Header, Kind, Message, MsgFlags},
         rules::{
-            candidacy, claim, epoch, failure, gossip, manual, meet, ping, shard, speak,
+            candidacy, claim, epoch, failure, gossip, manual, meet, ping, send, shard,
             vote::{self, VoteRequest},
         },
         state::{Outbound, Peer, PeerIdx, Role},
@@ -264,7 +264,7 @@ fn heartbeat(
                 meet::follow_own_address(ctx, header, inbound.remote);
             }
         }
-        speak::pong(ctx, link);
+        send::pong(ctx, link);
     }
     ctx.out.log(Level::Debug, || {
         let links = &ctx.cluster.links;

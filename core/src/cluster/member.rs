@@ -9,14 +9,14 @@ use alloc::{string::String, vec::Vec};
 use core::net::IpAddr;
 
 use super::{
-    Ctx, Host, inbound,
+    Ctx, Host, inbound, log_wording,
     nodes_conf::{self, node_lines, syntax::ImageError},
     rules::{
         announce, meet, ping,
         slot_orders::{self, Refused, SlotOrder},
     },
     state::{ClusterState, PeerIdx},
-    turn, wording,
+    turn,
 };
 use crate::{
     endpoint::Endpoint,
@@ -182,7 +182,7 @@ impl Member {
         // Only a server's subscribers have to be told of these.
         ctx.cluster.lost = Vec::new();
         turn::save(ctx);
-        wording::say_primary(ctx);
+        log_wording::say_primary(ctx);
         result
     }
 }

@@ -7,8 +7,8 @@ pub(crate) mod host;
 pub mod nodes_conf;
 pub(crate) mod state;
 // Layer 2: decisions, and the words that they are logged in.
+pub(crate) mod log_wording;
 pub(crate) mod rules;
-pub(crate) mod wording;
 // Layer 3: frames come in; a turn ends.
 pub(crate) mod inbound;
 pub(crate) mod turn;

@@ -18,7 +18,7 @@ use alloc::collections::VecDeque;
 
 use super::{DiskOrder, Durability, Effect, Outbox};
 use crate::{
-    config::{Broken, Config, Fsync},
+    config::{Config, DisabledGuard, Fsync},
     time::Instant,
 };
 
@@ -37,7 +37,7 @@ pub struct Queue<R> {
     /// Each with the number of the last append before it.
     before_log: VecDeque<(u64, Leaving<R>)>,
     log: Appends,
-    broken: Broken,
+    broken: DisabledGuard,
     /// Of several images that wait only the last is written; but see [`Queue::writing_each_image`].
     merges: bool,
 }
@@ -81,7 +81,7 @@ impl<R> Default for Queue<R> {
             is_persisting: false,
             before_log: VecDeque::new(),
             log: Appends { fsync: Fsync::No, given: 0, durable: 0, is_failing: false, ages },
-            broken: Broken::Nothing,
+            broken: DisabledGuard::Nothing,
             merges: true,
         }
     }
@@ -103,7 +103,7 @@ impl<R> Queue<R> {
     /// What the replies of this turn wait for; `None` if they leave at once, before its effects. `promises`:
     /// a request ended with [`crate::server::command::Outcome::AfterPersist`].
     pub fn judge(&self, now: Instant, out: &mut Outbox, promises: bool) -> Option<Wait> {
-        let shows_data = out.take_touched() && self.broken.stands(Broken::NoWriteFirst);
+        let shows_data = out.take_touched() && self.broken.stands(DisabledGuard::NoWriteFirst);
         let is_due = || self.log.holds(now) || self.log.fsync == Fsync::Always && out.appends();
         if promises { Some(Wait::File) } else { (shows_data && is_due()).then_some(Wait::Log) }
     }
@@ -115,7 +115,9 @@ impl<R> Queue<R> {
         for effect in out.drain() {
             match effect {
                 Effect::Disk(order) => self.orders.push_back(order),
-                Effect::Persist { .. } if self.broken == Broken::NoBarrier => late = Some(effect),
+                Effect::Persist { .. } if self.broken == DisabledGuard::NoBarrier => {
+                    late = Some(effect);
+                }
                 effect => self.push(effect),
             }
         }
@@ -206,7 +208,7 @@ impl<R> Queue<R> {
 
     /// Whether something for a client has to be kept back, for the disk or to stay in order.
     fn keeps(&self, now: Instant) -> bool {
-        self.broken.stands(Broken::NoWriteFirst)
+        self.broken.stands(DisabledGuard::NoWriteFirst)
             && (!self.before_log.is_empty() || self.log.holds(now))
     }
 

@@ -16,7 +16,7 @@ use alloc::{
 
 use super::Node;
 use crate::{
-    cluster::{rules::found_keys, state::ClusterState},
+    cluster::{rules::unowned_keys, state::ClusterState},
     io::{Dataset, Level, Outbox},
     server::{
         Ctx, atomic, command,
@@ -300,7 +300,7 @@ impl Node {
         atomic::import::loaded(ctx, cluster);
         let slots = ctx.state.store.slots_with_keys();
         let slots: Vec<Slot> = slots.filter(|slot| !ctx.state.jobs.hides(*slot)).collect();
-        found_keys::judge(&mut ctx.with(cluster), &slots);
+        unowned_keys::judge(&mut ctx.with(cluster), &slots);
         self.settle(now, out);
     }
 

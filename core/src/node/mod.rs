@@ -24,11 +24,11 @@ use alloc::{boxed::Box, string::String, vec::Vec};
 
 use crate::{
     cluster::{
-        inbound,
+        inbound, log_wording,
         nodes_conf::{self, node_lines, syntax::ImageError},
         rules::announce,
         state::ClusterState,
-        turn, wording,
+        turn,
     },
     config::Config,
     endpoint::{Addr, Target},
@@ -265,7 +265,7 @@ impl Node {
         turn::save(&mut ctx.with(cluster));
         // A sentinel's events are read by programs, and say "master" in every version.
         if self.sentinel.is_none() {
-            wording::say_primary(&mut ctx.with(cluster));
+            log_wording::say_primary(&mut ctx.with(cluster));
         }
     }
 

@@ -17,7 +17,7 @@ use crate::{
 const HERE: IpAddr = IpAddr::V4(Ipv4Addr::LOCALHOST);
 
 /// Nodes on one machine, an instant network, no disks.
-struct Bench {
+struct Fixture {
     ms: u64,
     nodes: Vec<Option<Node>>,
     // (node, its link) on both sides of each connection.
@@ -25,7 +25,7 @@ struct Bench {
     accepted: u64,
 }
 
-impl Bench {
+impl Fixture {
     fn new(images: &[alloc::string::String], timeout_ms: u64) -> Self {
         let mut bench = Self { ms: 0, nodes: vec![], wires: BTreeMap::new(), accepted: 0 };
         for (n, image) in images.iter().enumerate() {
@@ -170,9 +170,9 @@ fn image(me: usize) -> alloc::string::String {
     text
 }
 
-fn six() -> Bench {
+fn six() -> Fixture {
     let images: Vec<_> = (0..6).map(image).collect();
-    Bench::new(&images, 1000)
+    Fixture::new(&images, 1000)
 }
 
 #[test]
@@ -223,7 +223,7 @@ fn silent_links_have_a_bound() {
 fn the_bus_can_be_disturbed_on_purpose() {
     let mut bench = six();
     bench.run(3000);
-    let say = |bench: &mut Bench, words: &[&str]| {
+    let say = |bench: &mut Fixture, words: &[&str]| {
         let (now, node) = (bench.now(), bench.nodes[0].as_mut().unwrap());
         let (mut out, mut reply) = (Outbox::new(), crate::server::resp::ReplyBuf::new());
         let words: Vec<&[u8]> = words.iter().map(|word| word.as_bytes()).collect();

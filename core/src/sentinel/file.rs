@@ -12,7 +12,7 @@ use alloc::{
 };
 
 use super::{
-    site::Site,
+    address::Address,
     state::{Master, PERIODS, State},
 };
 use crate::config::quoted;
@@ -116,7 +116,7 @@ fn of_master(master: &Master, lines: &mut Vec<String>) {
     let name = quoted(&master.name);
     let address = master.address();
     let mut add = |what: &str, value: String| lines.push(format!("sentinel {what} {name} {value}"));
-    let kept = |site: &Site| format!("{} {}", site.kept(), site.port);
+    let kept = |site: &Address| format!("{} {}", site.kept(), site.port);
     add("monitor", format!("{} {}", kept(address), master.quorum));
     let options = &master.options;
     for (what, value, usual) in [

@@ -13,15 +13,15 @@ use alloc::format;
 
 use super::{
     Ctx, events, links,
-    state::{At, Master, Who},
+    state::{InstanceKind, InstanceRef, Master},
 };
-use crate::{config::Broken, explain::SentinelStep, io::Level, time::Instant};
+use crate::{config::DisabledGuard, explain::SentinelStep, io::Level, time::Instant};
 
 /// How long an answer of another sentinel counts, in periods of asking.
 const ANSWER_PERIODS: u64 = 5;
 
 /// For how long this instance has not answered.
-fn silence_ms(ctx: &Ctx<'_>, at: At) -> u64 {
+fn silence_ms(ctx: &Ctx<'_>, at: InstanceRef) -> u64 {
     let (now, link) = (ctx.now.mono, &ctx.state.one(at).link);
     match link.ping_waits {
         Some(since) => now.ms_since(since),
@@ -31,7 +31,7 @@ fn silence_ms(ctx: &Ctx<'_>, at: At) -> u64 {
 }
 
 /// Is it down in the opinion of this sentinel?
-pub(super) fn judge_alone(ctx: &mut Ctx<'_>, at: At) {
+pub(super) fn judge_alone(ctx: &mut Ctx<'_>, at: InstanceRef) {
     let now = ctx.now.mono;
     renew(ctx, at);
     let options = &ctx.state.masters[at.master].options;
@@ -40,7 +40,7 @@ pub(super) fn judge_alone(ctx: &mut Ctx<'_>, at: At) {
     let silent_ms = silence_ms(ctx, at);
     let silent = silent_ms > limit_ms;
     let one = ctx.state.one_mut(at);
-    let is_master = at.who == Who::Master;
+    let is_master = at.who == InstanceKind::Master;
     let denies =
         is_master && !one.report.is_master && now.ms_since(one.report.role_since) > patience_ms;
     let starts = |since: Instant| reboot_ms > 0 && now.ms_since(since) > reboot_ms;
@@ -57,7 +57,7 @@ pub(super) fn judge_alone(ctx: &mut Ctx<'_>, at: At) {
 }
 
 /// Closes connections on which nothing comes: new ones may do better.
-fn renew(ctx: &mut Ctx<'_>, at: At) {
+fn renew(ctx: &mut Ctx<'_>, at: InstanceRef) {
     let now = ctx.now.mono;
     let half_ms = ctx.state.masters[at.master].options.down_after_ms / 2;
     let (old_ms, quiet_ms) = (ctx.state.periods.reconnect(), 3 * ctx.state.periods.publish());
@@ -92,7 +92,8 @@ pub(super) fn judge_together(ctx: &mut Ctx<'_>, master: usize) {
     }
     let agree = agreeing(one);
     let quorum = one.quorum;
-    let needed = if ctx.server.config.broken.stands(Broken::SentinelNoQuorum) { quorum } else { 1 };
+    let needed =
+        if ctx.server.config.broken.stands(DisabledGuard::SentinelNoQuorum) { quorum } else { 1 };
     let is_down = agree >= needed as usize;
     if is_down == one.odown_since.is_some() {
         return;
@@ -100,10 +101,10 @@ pub(super) fn judge_together(ctx: &mut Ctx<'_>, master: usize) {
     one.odown_since = is_down.then_some(now);
     if is_down {
         let more = format!("#quorum {agree}/{quorum}");
-        events::more_about(ctx, Level::Warning, "+odown", At::master(master), &more);
+        events::more_about(ctx, Level::Warning, "+odown", InstanceRef::master(master), &more);
     } else {
-        events::about(ctx, Level::Warning, "-odown", At::master(master));
+        events::about(ctx, Level::Warning, "-odown", InstanceRef::master(master));
     }
     let step = if is_down { SentinelStep::Odown } else { SentinelStep::OdownOver };
-    events::because(ctx, step, At::master(master), (agree as u64, u64::from(quorum)));
+    events::because(ctx, step, InstanceRef::master(master), (agree as u64, u64::from(quorum)));
 }

@@ -6,19 +6,20 @@
 use alloc::{format, string::String, vec::Vec};
 
 use super::{
-    Ctx, events, failover,
-    link::Ask,
+    Ctx,
+    address::Address,
+    events, failover,
+    link::PendingRequest,
     links, resolve, scripts,
-    site::Site,
-    state::{At, Instance, KNOWN_MAX, Who},
+    state::{Instance, InstanceKind, InstanceRef, KNOWN_MAX},
 };
-use crate::{config::Broken, io::Level};
+use crate::{config::DisabledGuard, io::Level};
 
 /// The channel.
 pub(super) const CHANNEL: &[u8] = b"__sentinel__:hello";
 
 /// Says hello to, or through, one instance.
-pub(super) fn say(ctx: &mut Ctx<'_>, at: At) {
+pub(super) fn say(ctx: &mut Ctx<'_>, at: InstanceRef) {
     let state = &*ctx.state;
     let connection = state.one(at).link.commands.as_ref();
     let Some(local) = connection.and_then(|one| one.local) else { return };
@@ -41,7 +42,7 @@ pub(super) fn say(ctx: &mut Ctx<'_>, at: At) {
         address.port,
         master.config_epoch
     );
-    links::say(ctx, at, Ask::Hello, &[b"PUBLISH", CHANNEL, text.as_bytes()]);
+    links::say(ctx, at, PendingRequest::Hello, &[b"PUBLISH", CHANNEL, text.as_bytes()]);
 }
 
 /// A hello came, over a channel or from the sentinel itself.
@@ -67,11 +68,11 @@ pub(super) fn came(ctx: &mut Ctx<'_>, text: &str, from_client: bool) {
     }
     let known = ctx.state.masters[master].sentinels.iter().position(|one| one.id == id);
     let Some(place) = known else { return };
-    let at = At { master, who: Who::Sentinel(place) };
+    let at = InstanceRef { master, who: InstanceKind::Sentinel(place) };
     ctx.state.one_mut(at).opinion.hello = Some(ctx.now.mono);
     let said = master_port.parse().ok().and_then(|port| resolve::site(ctx, master_ip, port));
     let (Some(address), Ok(config_epoch)) = (said, config_epoch.parse::<u64>()) else { return };
-    let is_strict = ctx.server.config.broken.stands(Broken::SentinelNoConfigEpoch);
+    let is_strict = ctx.server.config.broken.stands(DisabledGuard::SentinelNoConfigEpoch);
     let one = &mut ctx.state.masters[master];
     // Who is known by a name stays so, and is compared by it: addresses of names may be old news.
     let known = one.replica(&address).map(|place| one.replicas[place].site.clone());
@@ -109,7 +110,7 @@ pub(super) fn advance(ctx: &mut Ctx<'_>, master: usize, epoch: u64) {
 }
 
 /// A sentinel that watches the same master: a new one, one that has moved, or one that is known.
-fn meet(ctx: &mut Ctx<'_>, master: usize, id: &str, site: &Site) {
+fn meet(ctx: &mut Ctx<'_>, master: usize, id: &str, site: &Address) {
     let sentinels = &ctx.state.masters[master].sentinels;
     if sentinels.iter().any(|one| one.id == id && one.site.is(site)) {
         return;
@@ -122,13 +123,13 @@ fn meet(ctx: &mut Ctx<'_>, master: usize, id: &str, site: &Site) {
             ctx,
             Level::Notice,
             "+sentinel-address-switch",
-            At::master(master),
+            InstanceRef::master(master),
             &more,
         );
         forget(ctx, master, place);
     } else if let Some(place) = replaced {
         // Somebody with another name listens there now.
-        let at = At { master, who: Who::Sentinel(place) };
+        let at = InstanceRef { master, who: InstanceKind::Sentinel(place) };
         events::about(ctx, Level::Notice, "+sentinel-invalid-addr", at);
         forget(ctx, master, place);
     }
@@ -139,12 +140,17 @@ fn meet(ctx: &mut Ctx<'_>, master: usize, id: &str, site: &Site) {
     ctx.state.masters[master].sentinels.push(one);
     let place = ctx.state.masters[master].sentinels.len() - 1;
     if moved.is_none() {
-        events::about(ctx, Level::Notice, "+sentinel", At { master, who: Who::Sentinel(place) });
+        events::about(
+            ctx,
+            Level::Notice,
+            "+sentinel",
+            InstanceRef { master, who: InstanceKind::Sentinel(place) },
+        );
     }
     ctx.state.must_save = true;
 }
 
 fn forget(ctx: &mut Ctx<'_>, master: usize, place: usize) {
-    links::close(ctx, At { master, who: Who::Sentinel(place) }, None);
+    links::close(ctx, InstanceRef { master, who: InstanceKind::Sentinel(place) }, None);
     ctx.state.masters[master].sentinels.remove(place);
 }

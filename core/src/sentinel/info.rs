@@ -12,13 +12,13 @@ use alloc::{
 
 use super::{
     Ctx, events, failover, resolve,
-    state::{At, Instance, KNOWN_MAX, Who},
+    state::{Instance, InstanceKind, InstanceRef, KNOWN_MAX},
 };
 use crate::io::Level;
 
 /// What the lines say that matter here.
 #[derive(Default)]
-struct Read {
+struct InfoFields {
     run_id: Option<String>,
     is_master: bool,
     replicas: Vec<(String, u16)>,
@@ -31,8 +31,8 @@ struct Read {
     is_announced: Option<bool>,
 }
 
-fn read(text: &str) -> Read {
-    let mut read = Read::default();
+fn read(text: &str) -> InfoFields {
+    let mut read = InfoFields::default();
     for line in text.split("\r\n") {
         let Some((name, value)) = line.split_once(':') else { continue };
         match name {
@@ -67,7 +67,7 @@ fn replica(fields: &str) -> Option<(String, u16)> {
 }
 
 /// INFO came.
-pub(super) fn came(ctx: &mut Ctx<'_>, at: At, text: String) {
+pub(super) fn came(ctx: &mut Ctx<'_>, at: InstanceRef, text: String) {
     let now = ctx.now.mono;
     let read = read(&text);
     let one = ctx.state.one_mut(at);
@@ -81,13 +81,13 @@ pub(super) fn came(ctx: &mut Ctx<'_>, at: At, text: String) {
             events::about(ctx, Level::Notice, "+reboot", at);
         }
     }
-    if at.who == Who::Master {
+    if at.who == InstanceKind::Master {
         for (host, port) in &read.replicas {
             found(ctx, at.master, host, *port);
         }
     }
     role(ctx, at, &read);
-    if ctx.state.tilt.is_some() || !matches!(at.who, Who::Replica(_)) {
+    if ctx.state.tilt.is_some() || !matches!(at.who, InstanceKind::Replica(_)) {
         return;
     }
     failover::reported(ctx, at);
@@ -111,12 +111,17 @@ fn found(ctx: &mut Ctx<'_>, master: usize, host: &str, port: u16) {
     let one = Instance::new(site, String::new(), false, ctx.now.mono);
     ctx.state.masters[master].replicas.push(one);
     let place = ctx.state.masters[master].replicas.len() - 1;
-    events::about(ctx, Level::Notice, "+slave", At { master, who: Who::Replica(place) });
+    events::about(
+        ctx,
+        Level::Notice,
+        "+slave",
+        InstanceRef { master, who: InstanceKind::Replica(place) },
+    );
     ctx.state.must_save = true;
 }
 
 /// Its role, and what a replica tells besides.
-fn role(ctx: &mut Ctx<'_>, at: At, read: &Read) {
+fn role(ctx: &mut Ctx<'_>, at: InstanceRef, read: &InfoFields) {
     let now = ctx.now.mono;
     let report = &mut ctx.state.one_mut(at).report;
     report.link_down_ms = read.link_down_s.saturating_mul(1000);
@@ -140,7 +145,7 @@ fn role(ctx: &mut Ctx<'_>, at: At, read: &Read) {
         report.is_announced = read.is_announced.unwrap_or(report.is_announced);
     }
     if is_new {
-        let is_expected = read.is_master == (at.who == Who::Master);
+        let is_expected = read.is_master == (at.who == InstanceKind::Master);
         let event = if is_expected { "+role-change" } else { "-role-change" };
         let role = if read.is_master { "master" } else { "slave" };
         let more = format!("new reported role is {role}");

@@ -13,13 +13,13 @@ pub(crate) struct Scripts {
     /// In the order in which they were wanted.
     pub jobs: VecDeque<Job>,
     /// Paths that clients want to set, and whether there are programs.
-    pub sought: Vec<Sought>,
+    pub sought: Vec<PathLookup>,
     begun: u64,
 }
 
 /// A path that waits for the driver to look at it, or for the client to say it again.
 #[derive(Clone, Debug)]
-pub(crate) struct Sought {
+pub(crate) struct PathLookup {
     /// The question.
     pub id: ScriptId,
     /// Who asks.
@@ -36,14 +36,14 @@ pub(crate) struct Job {
     /// The program, and what it is told.
     pub words: Vec<String>,
     /// What it does now.
-    pub doing: Doing,
+    pub doing: JobState,
     /// How often it was started.
     pub tries: u32,
 }
 
 /// Whether a script runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Doing {
+pub(crate) enum JobState {
     /// It is started at that time, or soon after.
     Waits(Instant),
     /// It runs.
@@ -62,7 +62,7 @@ pub(crate) enum Doing {
 impl Scripts {
     /// How many run.
     pub fn running(&self) -> usize {
-        self.jobs.iter().filter(|job| matches!(job.doing, Doing::Runs { .. })).count()
+        self.jobs.iter().filter(|job| matches!(job.doing, JobState::Runs { .. })).count()
     }
 
     /// A number for the next run; numbers may be left out.
@@ -74,9 +74,9 @@ impl Scripts {
     /// One more.
     pub fn add(&mut self, words: Vec<String>, now: Instant) {
         if self.jobs.len() >= KEPT_MAX {
-            let oldest = self.jobs.iter().position(|job| matches!(job.doing, Doing::Waits(_)));
+            let oldest = self.jobs.iter().position(|job| matches!(job.doing, JobState::Waits(_)));
             oldest.map(|place| self.jobs.remove(place));
         }
-        self.jobs.push_back(Job { words, doing: Doing::Waits(now), tries: 0 });
+        self.jobs.push_back(Job { words, doing: JobState::Waits(now), tries: 0 });
     }
 }

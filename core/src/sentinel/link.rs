@@ -3,7 +3,7 @@
 use alloc::{collections::VecDeque, vec::Vec};
 use core::net::IpAddr;
 
-use super::state::Who;
+use super::state::InstanceKind;
 use crate::{id::LinkId, time::Instant};
 
 /// The connections to one instance, and when what was heard on them.
@@ -39,7 +39,7 @@ pub(crate) struct Connection {
     /// This end of it, once it is up.
     pub local: Option<IpAddr>,
     /// What the next answers are about, in their order.
-    pub open: VecDeque<Ask>,
+    pub open: VecDeque<PendingRequest>,
     /// What is sent once it is up.
     pub unsent: Vec<u8>,
     /// What came and is not a whole answer yet.
@@ -48,7 +48,7 @@ pub(crate) struct Connection {
 
 /// What was asked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Ask {
+pub(crate) enum PendingRequest {
     /// The answer does not matter.
     Nothing,
     /// PING.
@@ -97,8 +97,9 @@ impl Link {
     }
 
     /// Whether a connection is missing.
-    pub const fn is_broken(&self, who: Who) -> bool {
-        self.commands.is_none() || self.channel.is_none() && !matches!(who, Who::Sentinel(_))
+    pub const fn is_broken(&self, who: InstanceKind) -> bool {
+        self.commands.is_none()
+            || self.channel.is_none() && !matches!(who, InstanceKind::Sentinel(_))
     }
 
     /// How many questions are open.

@@ -9,9 +9,9 @@ use core::net::IpAddr;
 
 use super::{
     Ctx, hello, info,
-    link::{Ask, Connection},
+    link::{Connection, PendingRequest},
     resolve,
-    state::{At, Who},
+    state::{InstanceKind, InstanceRef},
     votes,
 };
 use crate::{
@@ -31,7 +31,7 @@ pub(super) const OPEN_MAX: usize = 100;
 const SENTINEL_LINK: u64 = 1 << 60;
 
 /// Dials what is missing.
-pub(super) fn keep(ctx: &mut Ctx<'_>, at: At) {
+pub(super) fn keep(ctx: &mut Ctx<'_>, at: InstanceRef) {
     let (now, period) = (ctx.now.mono, ctx.state.periods.ping());
     let one = ctx.state.one_mut(at);
     let has_waited = one.link.attempted.is_none_or(|then| now.ms_since(then) >= period);
@@ -39,7 +39,7 @@ pub(super) fn keep(ctx: &mut Ctx<'_>, at: At) {
         return;
     }
     one.link.attempted = Some(now);
-    let lacks_channel = one.link.channel.is_none() && !matches!(at.who, Who::Sentinel(_));
+    let lacks_channel = one.link.channel.is_none() && !matches!(at.who, InstanceKind::Sentinel(_));
     let lacks_commands = one.link.commands.is_none();
     let host = one.site.host.clone().filter(|_| lacks_commands);
     // Somebody who does not answer may be found elsewhere by now.
@@ -59,11 +59,11 @@ pub(super) fn keep(ctx: &mut Ctx<'_>, at: At) {
         link.channel = Some(connection);
         link.heard = now;
         introduce(ctx, at, "pubsub");
-        send(ctx, at, true, Ask::Hello, &[b"SUBSCRIBE", hello::CHANNEL]);
+        send(ctx, at, true, PendingRequest::Hello, &[b"SUBSCRIBE", hello::CHANNEL]);
     }
 }
 
-fn dial(ctx: &mut Ctx<'_>, at: At) -> Connection {
+fn dial(ctx: &mut Ctx<'_>, at: InstanceRef) -> Connection {
     ctx.state.dialled += 1;
     let id = LinkId(SENTINEL_LINK | ctx.state.dialled);
     let to = ctx.state.one(at).site.addr();
@@ -72,10 +72,10 @@ fn dial(ctx: &mut Ctx<'_>, at: At) -> Connection {
 }
 
 /// AUTH if need be, and a name for CLIENT LIST.
-fn introduce(ctx: &mut Ctx<'_>, at: At, kind: &str) {
+fn introduce(ctx: &mut Ctx<'_>, at: InstanceRef, kind: &str) {
     let to_channel = kind == "pubsub";
     let (user, password) = match at.who {
-        Who::Sentinel(_) => {
+        InstanceKind::Sentinel(_) => {
             let settings = &ctx.state.settings;
             if settings.password.is_empty() {
                 (String::new(), ctx.server.config.requirepass.clone())
@@ -83,7 +83,7 @@ fn introduce(ctx: &mut Ctx<'_>, at: At, kind: &str) {
                 (settings.user.clone(), settings.password.clone())
             }
         }
-        Who::Master | Who::Replica(_) => {
+        InstanceKind::Master | InstanceKind::Replica(_) => {
             let options = &ctx.state.masters[at.master].options;
             (options.auth_user.clone(), options.auth_pass.clone())
         }
@@ -91,20 +91,20 @@ fn introduce(ctx: &mut Ctx<'_>, at: At, kind: &str) {
     if !password.is_empty() {
         let words: [&[u8]; 3] = [b"AUTH", user.as_bytes(), password.as_bytes()];
         if user.is_empty() {
-            send(ctx, at, to_channel, Ask::Nothing, &[words[0], words[2]]);
+            send(ctx, at, to_channel, PendingRequest::Nothing, &[words[0], words[2]]);
         } else {
-            send(ctx, at, to_channel, Ask::Nothing, &words);
+            send(ctx, at, to_channel, PendingRequest::Nothing, &words);
         }
     }
     let head = &ctx.state.id.as_str()[..8];
     let name = format!("sentinel-{head}-{kind}");
-    send(ctx, at, to_channel, Ask::Nothing, &[b"CLIENT", b"SETNAME", name.as_bytes()]);
+    send(ctx, at, to_channel, PendingRequest::Nothing, &[b"CLIENT", b"SETNAME", name.as_bytes()]);
 }
 
 /// PING; the clock of an older one without an answer runs on.
-pub(super) fn ping(ctx: &mut Ctx<'_>, at: At) {
+pub(super) fn ping(ctx: &mut Ctx<'_>, at: InstanceRef) {
     let now = ctx.now.mono;
-    if say(ctx, at, Ask::Ping, &[b"PING"]) {
+    if say(ctx, at, PendingRequest::Ping, &[b"PING"]) {
         let link = &mut ctx.state.one_mut(at).link;
         link.pinged = now;
         link.ping_waits.get_or_insert(now);
@@ -112,11 +112,22 @@ pub(super) fn ping(ctx: &mut Ctx<'_>, at: At) {
 }
 
 /// Sends a command; false without a connection.
-pub(super) fn say(ctx: &mut Ctx<'_>, at: At, ask: Ask, words: &[&[u8]]) -> bool {
+pub(super) fn say(
+    ctx: &mut Ctx<'_>,
+    at: InstanceRef,
+    ask: PendingRequest,
+    words: &[&[u8]],
+) -> bool {
     send(ctx, at, false, ask, words)
 }
 
-fn send(ctx: &mut Ctx<'_>, at: At, to_channel: bool, ask: Ask, words: &[&[u8]]) -> bool {
+fn send(
+    ctx: &mut Ctx<'_>,
+    at: InstanceRef,
+    to_channel: bool,
+    ask: PendingRequest,
+    words: &[&[u8]],
+) -> bool {
     let mut words = words.to_vec();
     let usual = String::from_utf8_lossy(words[0]).to_ascii_lowercase();
     if let Some(name) = ctx.state.masters[at.master].options.renamed.get(&usual) {
@@ -159,7 +170,7 @@ pub(crate) fn down(ctx: &mut Ctx<'_>, id: LinkId) -> bool {
 }
 
 /// Closes connections: both, or the one that is named.
-pub(super) fn close(ctx: &mut Ctx<'_>, at: At, only: Option<LinkId>) {
+pub(super) fn close(ctx: &mut Ctx<'_>, at: InstanceRef, only: Option<LinkId>) {
     let link = &mut ctx.state.one_mut(at).link;
     for one in [&mut link.commands, &mut link.channel] {
         if let Some(connection) = one.take_if(|one| only.is_none_or(|id| id == one.id)) {
@@ -169,7 +180,7 @@ pub(super) fn close(ctx: &mut Ctx<'_>, at: At, only: Option<LinkId>) {
     }
 }
 
-fn connection<'a>(ctx: &'a mut Ctx<'_>, at: At, id: LinkId) -> Option<&'a mut Connection> {
+fn connection<'a>(ctx: &'a mut Ctx<'_>, at: InstanceRef, id: LinkId) -> Option<&'a mut Connection> {
     let link = &mut ctx.state.one_mut(at).link;
     [&mut link.commands, &mut link.channel].into_iter().flatten().find(|one| one.id == id)
 }
@@ -201,10 +212,16 @@ pub(crate) fn bytes(ctx: &mut Ctx<'_>, id: LinkId, bytes: &[u8]) -> bool {
 }
 
 /// A message of the channel, or an answer to what was said there.
-fn listen(ctx: &mut Ctx<'_>, at: At, id: LinkId, ask: Option<Ask>, value: &Value) {
+fn listen(
+    ctx: &mut Ctx<'_>,
+    at: InstanceRef,
+    id: LinkId,
+    ask: Option<PendingRequest>,
+    value: &Value,
+) {
     match value {
         // SUBSCRIBE was refused. Redis closes it as well, so that it shows as disconnected.
-        Value::Error(_) if ask == Some(Ask::Hello) => close(ctx, at, Some(id)),
+        Value::Error(_) if ask == Some(PendingRequest::Hello) => close(ctx, at, Some(id)),
         Value::Array(parts) => {
             ctx.state.one_mut(at).link.heard = ctx.now.mono;
             if let [kind, _, Value::Bulk(text)] = parts.as_slice()
@@ -217,28 +234,28 @@ fn listen(ctx: &mut Ctx<'_>, at: At, id: LinkId, ask: Option<Ask>, value: &Value
     }
 }
 
-fn answered(ctx: &mut Ctx<'_>, at: At, ask: Option<Ask>, value: &Value) {
+fn answered(ctx: &mut Ctx<'_>, at: InstanceRef, ask: Option<PendingRequest>, value: &Value) {
     let now = ctx.now.mono;
     match ask {
-        None | Some(Ask::Nothing) => {}
-        Some(Ask::Ping) => ponged(ctx, at, value),
-        Some(Ask::Info) => {
+        None | Some(PendingRequest::Nothing) => {}
+        Some(PendingRequest::Ping) => ponged(ctx, at, value),
+        Some(PendingRequest::Info) => {
             if let Value::Bulk(text) = value {
                 info::came(ctx, at, String::from_utf8_lossy(text).into_owned());
             }
         }
-        Some(Ask::Hello) => {
+        Some(PendingRequest::Hello) => {
             if value.as_error().is_none() {
                 ctx.state.one_mut(at).link.greeted = now;
             }
         }
-        Some(Ask::Opinion) => votes::heard(ctx, at, value),
+        Some(PendingRequest::Opinion) => votes::heard(ctx, at, value),
     }
 }
 
 /// An answer to PING. A server that loads its data, or has lost its master, works; one that is busy
 /// with a script does not.
-fn ponged(ctx: &mut Ctx<'_>, at: At, value: &Value) {
+fn ponged(ctx: &mut Ctx<'_>, at: InstanceRef, value: &Value) {
     let now = ctx.now.mono;
     let one = ctx.state.one_mut(at);
     one.link.answered = now;
@@ -251,6 +268,6 @@ fn ponged(ctx: &mut Ctx<'_>, at: At, value: &Value) {
         }
     } else if text.starts_with("BUSY") && one.is_down() && !one.is_script_killed {
         one.is_script_killed = true;
-        say(ctx, at, Ask::Nothing, &[b"SCRIPT", b"KILL"]);
+        say(ctx, at, PendingRequest::Nothing, &[b"SCRIPT", b"KILL"]);
     }
 }

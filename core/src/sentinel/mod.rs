@@ -14,12 +14,12 @@
 //! other sentinels; `resolve` says what is different about host names.
 
 // Layer 0: state.
+pub(crate) mod address;
 pub(crate) mod file;
 pub(crate) mod jobs;
 pub(crate) mod link;
 pub(crate) mod names;
 pub(crate) mod settings;
-pub(crate) mod site;
 pub(crate) mod state;
 // Layer 1: what others hear of.
 pub(crate) mod events;

@@ -4,7 +4,7 @@ use alloc::{collections::BTreeMap, string::String, vec::Vec};
 use core::net::IpAddr;
 
 use super::{
-    site::Site,
+    address::Address,
     state::{KNOWN_MAX, State},
 };
 use crate::{id::ClientId, time::Instant};
@@ -79,17 +79,17 @@ fn is_name(host: &str) -> bool {
 
 impl State {
     /// Where that is, as far as is known: an address, or a name if names are allowed.
-    pub fn site(&self, host: &str, port: u16) -> Option<Site> {
+    pub fn site(&self, host: &str, port: u16) -> Option<Address> {
         if let Ok(ip) = host.parse() {
-            return Some(Site { host: None, ip: Some(ip), port });
+            return Some(Address { host: None, ip: Some(ip), port });
         }
         let is_allowed = self.settings.takes_names() && is_name(host);
         let ip = self.names.answer(host).flatten();
-        is_allowed.then(|| Site { host: Some(host.into()), ip, port })
+        is_allowed.then(|| Address { host: Some(host.into()), ip, port })
     }
 
     /// How clients, servers and other sentinels are told of it.
-    pub fn told(&self, site: &Site) -> String {
+    pub fn told(&self, site: &Address) -> String {
         site.told(self.settings.announces_names)
     }
 }

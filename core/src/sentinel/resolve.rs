@@ -14,9 +14,10 @@ use alloc::{format, vec::Vec};
 use core::net::IpAddr;
 
 use super::{
-    Ctx, info, links,
-    site::Site,
-    state::{At, Who},
+    Ctx,
+    address::Address,
+    info, links,
+    state::{InstanceKind, InstanceRef},
 };
 use crate::{
     id::ClientId,
@@ -25,7 +26,7 @@ use crate::{
 
 /// Where that is. `None` is no address and no name, or a name whose answer has not come yet: whoever spoke
 /// of it will do so again.
-pub(super) fn site(ctx: &mut Ctx<'_>, host: &str, port: u16) -> Option<Site> {
+pub(super) fn site(ctx: &mut Ctx<'_>, host: &str, port: u16) -> Option<Address> {
     let site = ctx.state.site(host, port)?;
     if site.host.is_some() {
         look_up(ctx, host);
@@ -80,7 +81,7 @@ pub(super) fn heard(ctx: &mut Ctx<'_>, host: &str, ip: Option<IpAddr>) {
 }
 
 /// Whoever has this name is at this address now, unless it is connected: then it is still where it was.
-fn lead(ctx: &mut Ctx<'_>, at: At, host: &str, ip: IpAddr) {
+fn lead(ctx: &mut Ctx<'_>, at: InstanceRef, host: &str, ip: IpAddr) {
     let one = ctx.state.one_mut(at);
     let is_named_so = one.site.host.as_ref().is_some_and(|name| name.eq_ignore_ascii_case(host));
     let is_connected = one.link.commands.as_ref().is_some_and(|link| link.local.is_some());
@@ -94,7 +95,7 @@ fn lead(ctx: &mut Ctx<'_>, at: At, host: &str, ip: IpAddr) {
 /// A server that has moved may have been found at its new address before its name led there.
 fn drop_doubles(ctx: &mut Ctx<'_>, master: usize) {
     let one = &ctx.state.masters[master];
-    let mut named: Vec<&Site> = one.replicas.iter().map(|one| &one.site).collect();
+    let mut named: Vec<&Address> = one.replicas.iter().map(|one| &one.site).collect();
     named.push(&one.own.site);
     named.retain(|site| site.host.is_some());
     let is_double = |place: &usize| {
@@ -103,7 +104,7 @@ fn drop_doubles(ctx: &mut Ctx<'_>, master: usize) {
     };
     let doubles: Vec<usize> = (0..one.replicas.len()).filter(is_double).collect();
     for place in doubles.into_iter().rev() {
-        links::close(ctx, At { master, who: Who::Replica(place) }, None);
+        links::close(ctx, InstanceRef { master, who: InstanceKind::Replica(place) }, None);
         ctx.state.masters[master].replicas.remove(place);
         ctx.state.must_save = true;
     }

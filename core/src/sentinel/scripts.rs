@@ -16,9 +16,10 @@ use alloc::{
 };
 
 use super::{
-    Ctx, events,
-    jobs::{Doing, Job, Sought},
-    site::Site,
+    Ctx,
+    address::Address,
+    events,
+    jobs::{Job, JobState, PathLookup},
 };
 use crate::{
     id::ClientId,
@@ -51,7 +52,7 @@ pub(super) enum Role {
 }
 
 /// Clients of a master are to go elsewhere.
-pub(super) fn moved(ctx: &mut Ctx<'_>, master: usize, role: Role, to: &Site) {
+pub(super) fn moved(ctx: &mut Ctx<'_>, master: usize, role: Role, to: &Address) {
     let one = &ctx.state.masters[master];
     let path = &one.options.client_reconfig_script;
     if path.is_empty() {
@@ -73,14 +74,14 @@ pub(super) fn look(ctx: &mut Ctx<'_>) {
         let next = ctx.state.scripts.next_run();
         let job = &mut ctx.state.scripts.jobs[place];
         match &mut job.doing {
-            Doing::Waits(due) if *due <= now && running < RUNNING_MAX => {
+            JobState::Waits(due) if *due <= now && running < RUNNING_MAX => {
                 running += 1;
                 job.tries += 1;
-                job.doing = Doing::Runs { id: next, since: now, pid: 0, is_killed: false };
+                job.doing = JobState::Runs { id: next, since: now, pid: 0, is_killed: false };
                 let words = job.words.clone();
                 ctx.out.push(Effect::Script(ScriptOrder::Run { id: next, words }));
             }
-            Doing::Runs { id, since, pid, is_killed }
+            JobState::Runs { id, since, pid, is_killed }
                 if !*is_killed && now.ms_since(*since) > limit_ms =>
             {
                 *is_killed = true;
@@ -89,7 +90,7 @@ pub(super) fn look(ctx: &mut Ctx<'_>) {
                 events::tell(ctx, Level::Warning, "-script-timeout", &what);
                 ctx.out.push(Effect::Script(order));
             }
-            Doing::Waits(_) | Doing::Runs { .. } => {}
+            JobState::Waits(_) | JobState::Runs { .. } => {}
         }
     }
 }
@@ -113,7 +114,7 @@ pub(super) fn are_awaited(ctx: &mut Ctx<'_>, client: ClientId, pairs: &[&[u8]]) 
                 scripts.sought.remove(0);
             }
             ctx.out.push(Effect::Script(ScriptOrder::Find { id, path: path.clone() }));
-            scripts.sought.push(Sought { id, client, path, can_run: None });
+            scripts.sought.push(PathLookup { id, client, path, can_run: None });
         }
     }
     ctx.state.scripts.sought.iter().any(|one| one.client == client && one.can_run.is_none())
@@ -135,11 +136,11 @@ pub(super) fn heard(ctx: &mut Ctx<'_>, about: ScriptId, report: ScriptReport) {
         }
         return;
     }
-    let is_it = |job: &Job| matches!(job.doing, Doing::Runs { id, .. } if id == about);
+    let is_it = |job: &Job| matches!(job.doing, JobState::Runs { id, .. } if id == about);
     let Some(place) = ctx.state.scripts.jobs.iter().position(is_it) else { return };
     let retry_ms = ctx.state.periods.script_retry();
     let job = &mut ctx.state.scripts.jobs[place];
-    let Doing::Runs { pid, .. } = &mut job.doing else { return };
+    let JobState::Runs { pid, .. } = &mut job.doing else { return };
     let (code, signal) = match report {
         ScriptReport::Started { pid: now } => {
             *pid = now;
@@ -152,7 +153,7 @@ pub(super) fn heard(ctx: &mut Ctx<'_>, about: ScriptId, report: ScriptReport) {
     if (signal != 0 || code == 1) && job.tries < TRIES_MAX {
         // 30 s, a minute, two minutes …
         let wait_ms = retry_ms.saturating_mul(1 << (job.tries - 1));
-        job.doing = Doing::Waits(now.plus_ms(wait_ms));
+        job.doing = JobState::Waits(now.plus_ms(wait_ms));
         return events::tell(ctx, Level::Debug, "-script-child", &told);
     }
     let path = ctx.state.scripts.jobs.remove(place).and_then(|job| job.words.into_iter().next());

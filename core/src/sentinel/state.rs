@@ -3,12 +3,12 @@
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::{
+    address::Address,
     file::{self, File},
     jobs::Scripts,
     link::Link,
     names::Names,
     settings::Settings,
-    site::Site,
 };
 use crate::{
     id::{LinkId, NodeId},
@@ -173,7 +173,7 @@ pub(crate) struct Vote {
 #[derive(Clone, Debug)]
 pub(crate) struct Instance {
     /// Where it is.
-    pub site: Site,
+    pub site: Address,
     /// Its `run_id`, or a sentinel's name; empty while unknown.
     pub id: String,
     /// The connections to it.
@@ -259,7 +259,7 @@ pub(crate) struct Failover {
     /// An operator asked for it (SENTINEL FAILOVER).
     pub is_forced: bool,
     /// The replica that becomes the master.
-    pub promoted: Option<Site>,
+    pub promoted: Option<Address>,
 }
 
 /// The steps of a failover, in their order.
@@ -295,7 +295,7 @@ impl Step {
 
 /// One of a master's: the master itself, a replica or a sentinel, by its place.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Who {
+pub(crate) enum InstanceKind {
     /// The master itself.
     Master,
     /// A replica.
@@ -306,23 +306,23 @@ pub(crate) enum Who {
 
 /// Whose, and who. Places are good until the lists change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct At {
+pub(crate) struct InstanceRef {
     /// The master's place.
     pub master: usize,
     /// Which of its instances.
-    pub who: Who,
+    pub who: InstanceKind,
 }
 
-impl At {
+impl InstanceRef {
     /// The master itself.
     pub const fn master(master: usize) -> Self {
-        Self { master, who: Who::Master }
+        Self { master, who: InstanceKind::Master }
     }
 }
 
 impl Instance {
     /// One that nothing is known of yet.
-    pub fn new(site: Site, id: String, is_master: bool, now: Instant) -> Self {
+    pub fn new(site: Address, id: String, is_master: bool, now: Instant) -> Self {
         Self {
             site,
             id,
@@ -357,13 +357,13 @@ impl Instance {
 
 impl Master {
     /// The address that clients are told: the new one as soon as the replica is a master.
-    pub fn address(&self) -> &Site {
+    pub fn address(&self) -> &Address {
         let promoted = self.failover.as_ref().filter(|failover| failover.step >= Step::Others);
         promoted.and_then(|failover| failover.promoted.as_ref()).unwrap_or(&self.own.site)
     }
 
     /// The place of a replica.
-    pub fn replica(&self, site: &Site) -> Option<usize> {
+    pub fn replica(&self, site: &Address) -> Option<usize> {
         self.replicas.iter().position(|replica| replica.site.is(site))
     }
 
@@ -394,36 +394,36 @@ impl State {
     }
 
     /// One of the instances.
-    pub fn one(&self, at: At) -> &Instance {
+    pub fn one(&self, at: InstanceRef) -> &Instance {
         let master = &self.masters[at.master];
         match at.who {
-            Who::Master => &master.own,
-            Who::Replica(place) => &master.replicas[place],
-            Who::Sentinel(place) => &master.sentinels[place],
+            InstanceKind::Master => &master.own,
+            InstanceKind::Replica(place) => &master.replicas[place],
+            InstanceKind::Sentinel(place) => &master.sentinels[place],
         }
     }
 
     /// The same, to be changed.
-    pub fn one_mut(&mut self, at: At) -> &mut Instance {
+    pub fn one_mut(&mut self, at: InstanceRef) -> &mut Instance {
         let master = &mut self.masters[at.master];
         match at.who {
-            Who::Master => &mut master.own,
-            Who::Replica(place) => &mut master.replicas[place],
-            Who::Sentinel(place) => &mut master.sentinels[place],
+            InstanceKind::Master => &mut master.own,
+            InstanceKind::Replica(place) => &mut master.replicas[place],
+            InstanceKind::Sentinel(place) => &mut master.sentinels[place],
         }
     }
 
     /// All instances of a master, itself first.
-    pub fn all_of(&self, master: usize) -> Vec<At> {
+    pub fn all_of(&self, master: usize) -> Vec<InstanceRef> {
         let one = &self.masters[master];
-        let replicas = (0..one.replicas.len()).map(Who::Replica);
-        let sentinels = (0..one.sentinels.len()).map(Who::Sentinel);
-        let all = core::iter::once(Who::Master).chain(replicas).chain(sentinels);
-        all.map(|who| At { master, who }).collect()
+        let replicas = (0..one.replicas.len()).map(InstanceKind::Replica);
+        let sentinels = (0..one.sentinels.len()).map(InstanceKind::Sentinel);
+        let all = core::iter::once(InstanceKind::Master).chain(replicas).chain(sentinels);
+        all.map(|who| InstanceRef { master, who }).collect()
     }
 
     /// Whose connection this is.
-    pub fn owner(&self, link: LinkId) -> Option<At> {
+    pub fn owner(&self, link: LinkId) -> Option<InstanceRef> {
         let mut all = (0..self.masters.len()).flat_map(|master| self.all_of(master));
         all.find(|at| self.one(*at).link.has(link))
     }

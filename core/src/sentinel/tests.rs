@@ -20,7 +20,7 @@ use crate::{
 const HERE: IpAddr = IpAddr::V4(Ipv4Addr::LOCALHOST);
 
 /// A sentinel whose connections are all up.
-struct Bench {
+struct Fixture {
     node: Node,
     ms: u64,
     /// Connections, each with the port that it leads to.
@@ -34,7 +34,7 @@ struct Bench {
     said: Vec<(u16, String)>,
 }
 
-impl Bench {
+impl Fixture {
     fn new(quorum: u32) -> Self {
         let text = format!(
             "sentinel monitor m 127.0.0.1 1 {quorum}\nsentinel down-after-milliseconds m 1000\n"
@@ -113,20 +113,20 @@ impl Bench {
 
 #[test]
 fn silence_is_down_for_one_and_quorum_makes_it_down_for_all() {
-    let mut bench = Bench::new(1);
+    let mut bench = Fixture::new(1);
     bench.pass(5000, &[]);
     assert!(!bench.has("+sdown"), "{:?}", bench.events);
     bench.pass(3000, &[1]);
     assert!(bench.has("+sdown master m 127.0.0.1 1") && bench.has("+odown"), "{:?}", bench.events);
     assert!(bench.has("-failover-abort-no-good-slave"), "nobody is there to take over");
-    let mut alone = Bench::new(2);
+    let mut alone = Fixture::new(2);
     alone.pass(5000, &[1]);
     assert!(alone.has("+sdown") && !alone.has("+odown"), "one opinion is not enough");
 }
 
 #[test]
 fn one_vote_an_epoch_and_the_first_who_asks_gets_it() {
-    let mut bench = Bench::new(2);
+    let mut bench = Fixture::new(2);
     bench.pass(100, &[]);
     let mut ask = |epoch: &str, id: u8| {
         let id = [id; 40];
@@ -142,7 +142,7 @@ fn one_vote_an_epoch_and_the_first_who_asks_gets_it() {
 
 #[test]
 fn what_strangers_say_stays_out_of_the_file_and_ends_no_elections() {
-    let mut bench = Bench::new(1);
+    let mut bench = Fixture::new(1);
     bench.pass(100, &[]);
     let forged = [
         format!("127.0.0.1,9,{:<40},0,m,127.0.0.1,1,0", "a\nrequirepass x"),
@@ -187,14 +187,14 @@ sentinel known-replica m two 1
 
 #[test]
 fn a_server_with_a_name_is_found_where_the_name_leads() {
-    let mut bench = Bench::of(NAMED);
+    let mut bench = Fixture::of(NAMED);
     let at = |n: u8| IpAddr::V4(Ipv4Addr::new(127, 0, 0, n));
     bench.pass(3000, &[]);
     assert!(bench.dialled.is_empty() && bench.has("Failed to resolve hostname 'first'"));
     assert!(bench.has("+monitor master m first 1"), "{:?}", bench.events);
     bench.hosts = alloc::vec![("first", at(2))];
     bench.pass(3000, &[]);
-    let dialled = |bench: &Bench, n: u8| bench.dialled.contains(&Addr { ip: at(n), port: 1 });
+    let dialled = |bench: &Fixture, n: u8| bench.dialled.contains(&Addr { ip: at(n), port: 1 });
     assert!(dialled(&bench, 2));
     // It moves, and is looked for there as soon as its connections are gone.
     bench.hosts = alloc::vec![("first", at(3))];
@@ -225,7 +225,7 @@ fn a_name_stays_in_the_file_whatever_others_are_told() {
 
 #[test]
 fn forged_hellos_do_not_fill_the_memory() {
-    let mut bench = Bench::new(2);
+    let mut bench = Fixture::new(2);
     for n in 0..2 * KNOWN_MAX {
         let hello = format!("127.0.0.1,{},{n:040},0,m,127.0.0.1,1,0", 2 + n);
         assert_eq!(bench.say(&[b"PUBLISH", b"__sentinel__:hello", hello.as_bytes()]), ":1\r\n");
@@ -244,7 +244,7 @@ proptest! {
         fields in proptest::collection::vec("[a-z0-9.,:-]{0,12}", 8),
         info in "(role:(master|slave)|slave[0-9]:ip=[0-9.]{1,9},port=[0-9]{1,6}|master_port:[0-9]{1,9}|run_id:[a-f0-9]{40}|\r\n){0,12}",
     ) {
-        let mut bench = Bench::new(1);
+        let mut bench = Fixture::new(1);
         bench.pass(200, &[]);
         let info = format!("${}\r\n{info}\r\n", info.len());
         for bytes in [info.as_bytes(), &bytes, info.as_bytes()] {

@@ -8,10 +8,10 @@
 
 use super::{
     Ctx, events, failover, health, hello,
-    link::Ask,
+    link::PendingRequest,
     links::{self, OPEN_MAX},
     scripts,
-    state::{At, Who},
+    state::{InstanceKind, InstanceRef},
     votes,
 };
 use crate::io::Level;
@@ -66,14 +66,14 @@ fn tilt(ctx: &mut Ctx<'_>) {
     }
 }
 
-fn look(ctx: &mut Ctx<'_>, at: At) {
+fn look(ctx: &mut Ctx<'_>, at: InstanceRef) {
     links::keep(ctx, at);
     ask(ctx, at);
     if ctx.state.tilt.is_some() {
         return;
     }
     health::judge_alone(ctx, at);
-    if at.who == Who::Master {
+    if at.who == InstanceKind::Master {
         health::judge_together(ctx, at.master);
         if failover::begin_if_due(ctx, at.master) {
             votes::ask(ctx, at.master, true);
@@ -84,27 +84,27 @@ fn look(ctx: &mut Ctx<'_>, at: At) {
 }
 
 /// INFO, PING and hello, when their time has come.
-fn ask(ctx: &mut Ctx<'_>, at: At) {
+fn ask(ctx: &mut Ctx<'_>, at: InstanceRef) {
     let (now, periods) = (ctx.now.mono, &ctx.state.periods);
     let master = &ctx.state.masters[at.master];
     let one = ctx.state.one(at);
     if one.link.is_broken(at.who) || one.link.open() >= OPEN_MAX {
         return;
     }
-    let is_replica = matches!(at.who, Who::Replica(_));
+    let is_replica = matches!(at.who, InstanceKind::Replica(_));
     let is_urgent = is_replica
         && (master.odown_since.is_some()
             || master.failover.is_some()
             || one.report.link_down_ms != 0);
     let info_ms = if is_urgent { 1000 } else { periods.info() };
     let ping_ms = master.options.down_after_ms.min(periods.ping());
-    let wants_info = !matches!(at.who, Who::Sentinel(_))
+    let wants_info = !matches!(at.who, InstanceKind::Sentinel(_))
         && one.report.at.is_none_or(|then| now.ms_since(then) > info_ms);
     let wants_ping =
         now.ms_since(one.link.answered) > ping_ms && now.ms_since(one.link.pinged) > ping_ms / 2;
     let wants_hello = now.ms_since(one.link.greeted) > periods.publish();
     if wants_info {
-        links::say(ctx, at, Ask::Info, &[b"INFO"]);
+        links::say(ctx, at, PendingRequest::Info, &[b"INFO"]);
     }
     if wants_ping {
         links::ping(ctx, at);

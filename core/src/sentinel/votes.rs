@@ -17,13 +17,14 @@ use alloc::{
 };
 
 use super::{
-    Ctx, events, hello,
-    link::Ask,
+    Ctx,
+    address::Address,
+    events, hello,
+    link::PendingRequest,
     links::{self, OPEN_MAX},
-    site::Site,
-    state::{At, Vote, Who},
+    state::{InstanceKind, InstanceRef, Vote},
 };
-use crate::{config::Broken, explain::SentinelStep, io::Level, server::resp::Value};
+use crate::{config::DisabledGuard, explain::SentinelStep, io::Level, server::resp::Value};
 
 /// So much at random is added to the beginning of a failover: its deadlines and the next attempt
 /// shift, so that two sentinels rarely ask at once.
@@ -37,7 +38,7 @@ pub(super) fn ask(ctx: &mut Ctx<'_>, master: usize, at_once: bool) {
         return;
     }
     for place in 0..ctx.state.masters[master].sentinels.len() {
-        let at = At { master, who: Who::Sentinel(place) };
+        let at = InstanceRef { master, who: InstanceKind::Sentinel(place) };
         let one = ctx.state.one(at);
         let is_due = one.opinion.at.is_none_or(|at| now.ms_since(at) >= period);
         if one.link.is_broken(at.who) || !(at_once || is_due) || one.link.open() >= OPEN_MAX {
@@ -57,12 +58,12 @@ pub(super) fn ask(ctx: &mut Ctx<'_>, master: usize, at_once: bool) {
             epoch.as_bytes(),
             if leads { id.as_bytes() } else { b"*" },
         ];
-        links::say(ctx, at, Ask::Opinion, &words);
+        links::say(ctx, at, PendingRequest::Opinion, &words);
     }
 }
 
 /// Another sentinel answered: `[down, who it voted for, in which epoch]`.
-pub(super) fn heard(ctx: &mut Ctx<'_>, at: At, answer: &Value) {
+pub(super) fn heard(ctx: &mut Ctx<'_>, at: InstanceRef, answer: &Value) {
     let Some([Value::Integer(down), leader, Value::Integer(epoch)]) = answer.as_array() else {
         return;
     };
@@ -84,7 +85,7 @@ pub(super) fn heard(ctx: &mut Ctx<'_>, at: At, answer: &Value) {
 /// Another sentinel asks: the answer, after a vote if it wants one.
 pub(super) fn answer(
     ctx: &mut Ctx<'_>,
-    about: Option<&Site>,
+    about: Option<&Address>,
     epoch: u64,
     asker: &str,
 ) -> (bool, Vote) {
@@ -106,14 +107,14 @@ pub(super) fn vote(ctx: &mut Ctx<'_>, master: usize, epoch: u64, for_: &str) -> 
     let current = ctx.state.current_epoch;
     let broken = ctx.server.config.broken;
     let one = &mut ctx.state.masters[master];
-    let is_new = one.vote.epoch < epoch || !broken.stands(Broken::SentinelNoOneVote);
-    let is_current = current <= epoch || !broken.stands(Broken::SentinelNoVoteEpoch);
+    let is_new = one.vote.epoch < epoch || !broken.stands(DisabledGuard::SentinelNoOneVote);
+    let is_current = current <= epoch || !broken.stands(DisabledGuard::SentinelNoVoteEpoch);
     if is_new && is_current {
         one.vote = Vote { leader: Some(for_.into()), epoch: current };
-        ctx.state.must_save |= broken.stands(Broken::SentinelNoSavedVote);
+        ctx.state.must_save |= broken.stands(DisabledGuard::SentinelNoSavedVote);
         events::warn(ctx, master, "+vote-for-leader", &format!("{for_} {current}"));
-        events::voted(ctx, SentinelStep::Vote, At::master(master), for_, current);
-        if for_ != ctx.state.id.as_str() && broken.stands(Broken::SentinelNoPause) {
+        events::voted(ctx, SentinelStep::Vote, InstanceRef::master(master), for_, current);
+        if for_ != ctx.state.id.as_str() && broken.stands(DisabledGuard::SentinelNoPause) {
             // Somebody else leads: this one keeps out of the way.
             let wait = u64::from(ctx.server.rng.below(DESYNC_MS));
             ctx.state.masters[master].failover_began = Some(ctx.now.mono.plus_ms(wait));
@@ -148,11 +149,12 @@ pub(super) fn count(ctx: &mut Ctx<'_>, master: usize, epoch: u64) -> Count {
         None => counts.push((leader.into(), 1)),
     };
     let votes = one.sentinels.iter().map(|sentinel| &sentinel.opinion.vote);
-    let counts_all = !broken.stands(Broken::SentinelNoCountEpoch);
+    let counts_all = !broken.stands(DisabledGuard::SentinelNoCountEpoch);
     for vote in votes.filter(|vote| vote.epoch == current || counts_all) {
         vote.leader.iter().for_each(|leader| count(leader));
     }
-    let majority = if broken.stands(Broken::SentinelNoMajority) { one.voters() / 2 + 1 } else { 1 };
+    let majority =
+        if broken.stands(DisabledGuard::SentinelNoMajority) { one.voters() / 2 + 1 } else { 1 };
     let needed = majority.max(one.quorum as usize);
     let ahead = counts.iter().rev().max_by_key(|(_, votes)| *votes);
     let ahead = ahead.map_or_else(|| ctx.state.id.to_string(), |(leader, _)| leader.clone());

@@ -5,10 +5,10 @@
 use alloc::{collections::VecDeque, format, string::String, sync::Arc, vec::Vec};
 
 use crate::{
-    cluster::wording,
+    cluster::log_wording,
     digest::Fnv,
     id::{ClientId, LinkId, NodeId},
-    server::store::{Cutting, Keyspace},
+    server::store::{Keyspace, SlotExport},
     slot::{Slot, SlotSet},
     time::{Instant, Now, UnixMillis},
 };
@@ -27,11 +27,11 @@ pub(crate) struct Jobs {
     /// All keys were deleted in this turn.
     pub was_flushed: bool,
     /// Keys that are gone here, of which replicas and files have yet to hear.
-    pub leftovers: Cutting,
+    pub leftovers: SlotExport,
     /// The slots that they were in.
     pub left: Vec<Slot>,
     /// Leftovers that nobody needs; see [`crate::Node::take_garbage`].
-    pub garbage: Option<Cutting>,
+    pub garbage: Option<SlotExport>,
     /// When there is something to do.
     pub due: Option<Instant>,
 }
@@ -59,22 +59,22 @@ pub(crate) struct Job {
     /// The source, on the target.
     pub client: Option<ClientId>,
     /// The target, on the source.
-    pub line: Line,
+    pub line: ExportLink,
     /// The target owned slots when it got the go-ahead.
     pub had_slots: bool,
     /// See `atomic/doubt.rs`.
-    pub doubt: Option<Doubt>,
+    pub doubt: Option<HandoffTimeout>,
 }
 
 /// The source's connection, and what is still to be sent on it.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Line {
+pub(crate) struct ExportLink {
     pub link: Option<LinkId>,
     /// Answers that are not whole yet.
     pub inbox: Vec<u8>,
     /// Those that are due: to AUTH, and to ESTABLISH.
     pub answers_due: u8,
-    pub copy: Cutting,
+    pub copy: SlotExport,
     /// Writes that wait for the end of the copy.
     pub backlog: Vec<u8>,
     /// What the driver said last.
@@ -84,7 +84,7 @@ pub(crate) struct Line {
 
 /// The source has given its go-ahead, and has not heard that the target took over.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Doubt {
+pub(crate) struct HandoffTimeout {
     /// Since when it claims the slots again.
     pub since: Instant,
     /// The process that got the go-ahead has ended, or has ended the job.
@@ -147,7 +147,7 @@ impl Stage {
             Self::Receiving => "receiving-snapshot",
             Self::WaitingForPaused => "waiting-for-paused",
             Self::Requested => "failover-requested",
-            Self::AtMaster => wording::AT_MASTER,
+            Self::AtMaster => log_wording::AT_MASTER,
             Self::CleaningUp => "cleaning-up",
             Self::Success => "success",
             Self::Failed => "failed",
@@ -178,7 +178,7 @@ impl Job {
             speaks_at: now.mono,
             until: Instant::NEVER,
             client: None,
-            line: Line::default(),
+            line: ExportLink::default(),
             had_slots: false,
             doubt: None,
         }
@@ -250,7 +250,7 @@ impl Jobs {
         if !job.stage.is_end() {
             return self.open.insert(at.min(self.open.len()), job);
         }
-        job.line = Line::default();
+        job.line = ExportLink::default();
         if self.ended.len() >= ENDED_MAX {
             self.ended.pop_front();
         }

@@ -161,12 +161,12 @@ pub(crate) struct Shutdown {
     /// How long replicas may still catch up; `None` when the wait is over.
     pub until: Option<Instant>,
     /// Whether a replica is still to be told to take over.
-    pub heir: Heir,
+    pub heir: ShutdownFailover,
 }
 
 /// How far a master is with giving its place away.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Heir {
+pub(crate) enum ShutdownFailover {
     /// It was not asked to, or has done what it can.
     None,
     /// It will, when its replicas have caught up.

@@ -155,7 +155,7 @@ impl fmt::Debug for Sha {
 /// The flags of a script after `#!lua`; a script without that line follows older rules.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "flags of the specification, each by itself")]
-pub(crate) struct Promise {
+pub(crate) struct ScriptFlags {
     /// It has such a line.
     pub declared: bool,
     /// `no-writes`
@@ -176,7 +176,7 @@ pub(crate) struct Known {
     /// See [`Script::body`].
     pub body: Arc<[u8]>,
     /// Its flags.
-    pub promise: Promise,
+    pub promise: ScriptFlags,
 }
 
 /// Everything about scripts that a node holds.

@@ -10,7 +10,7 @@ use crate::{
         persist::Persist,
         repl::Repl,
         script::Scripts,
-        session::{Blocked, PubSub, Record, Sessions, Tracking, Watchers},
+        session::{Blocked, PubSub, Sessions, Statistics, Tracking, Watchers},
         store::Databases,
     },
     slot::key_slot,
@@ -49,7 +49,7 @@ pub(crate) struct ServerState {
     /// Who keeps copies of which keys.
     pub tracking: Tracking,
     /// What is noted of commands.
-    pub record: Record,
+    pub record: Statistics,
     /// Scripts that are known, and who runs them.
     pub scripts: Scripts,
     /// It is the front desk of a sentinel, and has no keys.
@@ -78,7 +78,7 @@ impl ServerState {
             blocked: Blocked::default(),
             rng,
             stats: Stats::default(),
-            record: Record::default(),
+            record: Statistics::default(),
             tracking: Tracking::default(),
             scripts: Scripts::default(),
             is_sentinel: false,

@@ -6,7 +6,7 @@ use alloc::{string::String, vec::Vec};
 
 use super::{
     Action, AppPlan, ClientPlan, HostIdx, NodePlan, Runs, check,
-    conn::Place,
+    conn::ConnEndRef,
     host::{Host, IP},
     turn::Turn,
 };
@@ -17,7 +17,7 @@ const MACHINES_MAX: usize = 128;
 
 /// What an action does to the health of a process, a link, a disk or a clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Care {
+pub enum FaultEffect {
     /// Something works worse than before.
     Breaks,
     /// Something works again.
@@ -61,7 +61,7 @@ impl Action {
 
     /// What an action does to the health of what it touches.
     #[must_use]
-    pub const fn care(&self) -> Care {
+    pub const fn care(&self) -> FaultEffect {
         match self {
             Self::Kill(_)
             | Self::Freeze(_)
@@ -72,13 +72,13 @@ impl Action {
             | Self::DiskFull(_, true)
             | Self::ClockStep(..)
             | Self::Remove(_)
-            | Self::Leave(..) => Care::Breaks,
+            | Self::Leave(..) => FaultEffect::Breaks,
             Self::Restart(_)
             | Self::Thaw(_)
             | Self::Join(..)
             | Self::Heal
             | Self::DiskFull(_, false)
-            | Self::Fix => Care::Mends,
+            | Self::Fix => FaultEffect::Mends,
             Self::Command(..)
             | Self::Move(..)
             | Self::Add(_)
@@ -88,7 +88,7 @@ impl Action {
             | Self::AppEnds(_)
             | Self::Manage(_)
             | Self::Type(_)
-            | Self::Interrupt => Care::Neither,
+            | Self::Interrupt => FaultEffect::Neither,
         }
     }
 
@@ -235,7 +235,7 @@ impl Turn<'_> {
     /// A new machine with an empty node; nothing happens if one listens at its ports.
     fn add_machine(&mut self, port: u16) {
         let Some(cport) = port.checked_add(10_000) else { return };
-        let taken = |port| self.listener(Addr { ip: IP, port }, false) != Place::Nowhere;
+        let taken = |port| self.listener(Addr { ip: IP, port }, false) != ConnEndRef::Nowhere;
         let Ok(n) = u16::try_from(self.s.hosts.len()) else { return };
         if port == 0 || taken(port) || self.s.hosts.len() >= MACHINES_MAX {
             return;

@@ -15,7 +15,7 @@
 
 use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
-use super::{HostIdx, Promise, What, deeds::Deeds, turn::Turn};
+use super::{HostIdx, Invariant, What, operator_actions::OperatorActions, turn::Turn};
 use crate::{
     config::Fsync,
     explain::{ElectionWait, ManualStep, ManualVerdict, Reason},
@@ -29,7 +29,7 @@ use crate::{
 pub(super) struct Checks {
     pub violations: Vec<String>,
     /// The promises that they broke.
-    pub broken: Vec<Promise>,
+    pub broken: Vec<Invariant>,
     /// Who got the vote of a voter in an epoch.
     grants: BTreeMap<(HostIdx, u64), HostIdx>,
     /// Who won an epoch by votes.
@@ -46,7 +46,7 @@ pub(super) struct Checks {
     /// the master was.
     caught_up: BTreeMap<HostIdx, (Instant, Witness)>,
     /// Masters promoted that way: no write acknowledged before may be missing.
-    rises: BTreeMap<HostIdx, Rise>,
+    rises: BTreeMap<HostIdx, ManualPromotion>,
     /// Names of the decisions seen, with how often.
     pub seen: BTreeMap<&'static str, u32>,
     /// How often a machine has become a replica, which throws away what it alone had.
@@ -54,9 +54,9 @@ pub(super) struct Checks {
     /// A process has ended, or a replica has taken over.
     pub was_upset: bool,
     /// What persons have done to keys and slots.
-    deeds: Deeds,
+    deeds: OperatorActions,
     pub losses: Losses,
-    pub watching: super::watch_check::Watching,
+    pub watching: super::sentinel_check::SentinelChecks,
 }
 
 /// Acknowledged writes lost, by the window that explains them.
@@ -75,7 +75,7 @@ pub struct Losses {
 
 /// A promotion by a manual failover that waited for the master's data.
 #[derive(Clone, Copy, Debug)]
-struct Rise {
+struct ManualPromotion {
     caught_up: Instant,
     new: Witness,
     old: Witness,
@@ -158,12 +158,12 @@ impl Turn<'_> {
     /// A vote leaves a machine.
     pub(super) fn vote_leaves(&mut self, voter: HostIdx, to: HostIdx, frame: &[u8]) {
         if let Err(text) = self.s.checks.grant(voter, to, frame) {
-            self.violated(Promise::OneVote, text);
+            self.violated(Invariant::OneVote, text);
         }
         let on_disk = self.s.checks.synced.get(&voter).map_or(0, |(_, voted)| *voted);
         if epoch_of(frame).is_some_and(|epoch| epoch > on_disk) {
             self.violated(
-                Promise::DiskFirst,
+                Invariant::DiskFirst,
                 format!(
                     "a vote of node {} left before it was synced to disk (there: {on_disk})",
                     voter.0
@@ -176,14 +176,14 @@ impl Turn<'_> {
     pub(super) fn request_leaves(&mut self, candidate: HostIdx, frame: &[u8]) {
         let on_disk = self.s.checks.synced.get(&candidate).map_or(0, |(current, _)| *current);
         if epoch_of(frame).is_some_and(|epoch| epoch > on_disk) {
-            self.violated(Promise::DiskFirst, format!(
+            self.violated(Invariant::DiskFirst, format!(
                 "node {} asked for votes before its epoch was synced to disk (there: {on_disk})",
                 candidate.0
             ));
         }
     }
 
-    pub(super) fn violated(&mut self, promise: Promise, text: String) {
+    pub(super) fn violated(&mut self, promise: Invariant, text: String) {
         if !self.s.checks.broken.contains(&promise) {
             self.s.checks.broken.push(promise);
         }
@@ -225,13 +225,13 @@ impl Turn<'_> {
             losses.by_hand += 1;
         } else if at_once && !checks.was_upset {
             let text = format!("slots that moved at once lost the acknowledged write {write}");
-            self.violated(Promise::Writes, text);
+            self.violated(Invariant::Writes, text);
         } else if at_once {
             // Any of its owners may have died, or been replaced.
             losses.moving += 1;
         } else if manual {
             self.violated(
-                Promise::Writes,
+                Invariant::Writes,
                 format!(
                     "a manual failover to node {} lost the acknowledged write {write}",
                     found.host.0
@@ -240,7 +240,7 @@ impl Turn<'_> {
         } else if promised.host != found.host {
             losses.failover += 1;
         } else if promised == found {
-            self.violated(Promise::Writes, format!(
+            self.violated(Invariant::Writes, format!(
                 "node {} lost the acknowledged write {write} without having died or stepped down",
                 found.host.0
             ));
@@ -248,7 +248,7 @@ impl Turn<'_> {
             && self.config.appendfsync == Fsync::Always
             && promised.demotions == found.demotions
         {
-            self.violated(Promise::Writes, format!(
+            self.violated(Invariant::Writes, format!(
                 "node {} came back without the acknowledged write {write}, with appendfsync always",
                 found.host.0
             ));
@@ -265,7 +265,7 @@ impl Turn<'_> {
         if let Some(Err(broken)) = host.node.as_ref().map(|node| node.check_with_peer(turn)) {
             let text = format!("node {}: {broken}", idx.0);
             if self.s.checks.violations.last() != Some(&text) {
-                self.violated(Promise::Sound, text);
+                self.violated(Invariant::Sound, text);
             }
         }
     }
@@ -289,7 +289,7 @@ impl Turn<'_> {
         };
         if let Some((at, old)) = caught_up.filter(stands) {
             let new = self.witness(idx);
-            self.s.checks.rises.insert(idx, Rise { caught_up: at, new, old });
+            self.s.checks.rises.insert(idx, ManualPromotion { caught_up: at, new, old });
         }
         let host = &self.s.hosts[usize::from(idx.0)];
         let Some(node) = &host.node else { return };
@@ -298,7 +298,7 @@ impl Turn<'_> {
         let votes = self.s.checks.votes_for(idx, epoch);
         if votes < serving.needed {
             self.violated(
-                Promise::Majority,
+                Invariant::Majority,
                 format!(
                     "node {} became master in epoch {epoch} with {votes} of {} votes",
                     idx.0, serving.needed
@@ -311,7 +311,7 @@ impl Turn<'_> {
             && (other != idx || !may_repeat)
         {
             self.violated(
-                Promise::OneWinner,
+                Invariant::OneWinner,
                 format!("epoch {epoch} was won by node {} and by node {}", other.0, idx.0),
             );
         }
@@ -335,7 +335,7 @@ impl Turn<'_> {
         let fell = epochs.0 < before.0 || epochs.1 < before.1;
         if fell {
             self.violated(
-                Promise::Epochs,
+                Invariant::Epochs,
                 format!("node {}: persisted epochs fell from {before:?} to {epochs:?}", idx.0),
             );
         }

@@ -14,7 +14,7 @@ pub(super) struct ConnId(pub u64);
 
 /// One of the two ends of a connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Place {
+pub(super) enum ConnEndRef {
     Host(HostIdx),
     App(u16),
     /// An address at which there is no machine.
@@ -23,7 +23,7 @@ pub(super) enum Place {
 
 /// What a connection was made for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Carries {
+pub(super) enum ConnPurpose {
     /// Bus frames.
     Bus,
     /// A replica's side of the data port.
@@ -38,7 +38,7 @@ pub(super) enum Carries {
 
 #[derive(Clone, Debug)]
 pub(super) struct End {
-    pub place: Place,
+    pub place: ConnEndRef,
     /// The node's number for it: of a link or of a client.
     pub label: u64,
     pub open: bool,
@@ -46,7 +46,7 @@ pub(super) struct End {
 
 /// Something on its way.
 #[derive(Clone, Debug)]
-pub(super) enum Load {
+pub(super) enum Payload {
     /// A connection attempt.
     Open,
     /// It succeeded.
@@ -58,17 +58,17 @@ pub(super) enum Load {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Parcel {
+pub(super) struct Packet {
     pub id: u64,
     pub arrives_at: Instant,
-    pub load: Load,
+    pub load: Payload,
     /// The flight that a watcher sees, and the record of its start.
     pub flight: Option<(Flight, Option<u64>)>,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lane {
-    pub parcels: VecDeque<Parcel>,
+    pub parcels: VecDeque<Packet>,
     /// Something was lost: nothing may follow it.
     pub broken: bool,
     pub last_arrival: Instant,
@@ -77,7 +77,7 @@ pub(super) struct Lane {
 impl Lane {
     /// Takes the parcel at the front. An empty lane keeps no room: most lanes are empty most of the
     /// time, and the next parcel finds memory that was in use a moment ago.
-    pub(super) fn take_first(&mut self) -> Option<Parcel> {
+    pub(super) fn take_first(&mut self) -> Option<Packet> {
         let first = self.parcels.pop_front();
         if self.parcels.is_empty() {
             self.parcels = VecDeque::new();
@@ -88,7 +88,7 @@ impl Lane {
 
 #[derive(Clone, Debug)]
 pub(super) struct Conn {
-    pub carries: Carries,
+    pub carries: ConnPurpose,
     /// Who dialled, who accepted.
     pub ends: [End; 2],
     /// Lane 0 leads from the dialler.

@@ -4,7 +4,7 @@
 //! any journal, so a failing seed is replayed, shortened and looked at like any other run.
 
 mod moving;
-mod watched;
+mod sentinel;
 
 use alloc::{string::ToString, vec::Vec};
 
@@ -16,7 +16,7 @@ use crate::{
 };
 
 pub use moving::{moving_plan, moving_schedule};
-pub use watched::{watched_plan, watched_schedule};
+pub use sentinel::{watched_plan, watched_schedule};
 
 /// When faults begin: a restored cluster serves after two seconds.
 const FROM_MS: u64 = 4000;

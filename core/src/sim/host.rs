@@ -10,7 +10,7 @@ use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::{
     Flight, FlightKind, HostIdx, NodePlan, Runs, What,
-    conn::{Carries, ConnId, Load, Place},
+    conn::{ConnEndRef, ConnId, ConnPurpose, Payload},
     digest::Digest,
     disk::Disk,
     queue::Event,
@@ -262,10 +262,10 @@ impl Turn<'_> {
     }
 
     /// Tells a node of a new connection.
-    pub(super) fn announce(&mut self, idx: HostIdx, id: ConnId, from: Place) {
+    pub(super) fn announce(&mut self, idx: HostIdx, id: ConnId, from: ConnEndRef) {
         let Some(conn) = self.s.net.conns.get(id) else { return };
         let label = conn.ends[1].label;
-        if conn.carries == Carries::Bus {
+        if conn.carries == ConnPurpose::Bus {
             let link = LinkId(label);
             // An ephemeral port as a kernel would give it; nothing listens there.
             let port = 32_768 + u16::try_from(label % 28_000).unwrap_or(0);
@@ -276,7 +276,7 @@ impl Turn<'_> {
         let local = Some(Addr { ip: IP, port: self.host(idx).port });
         // Ephemeral ports as a kernel would give them; nothing listens there.
         let port = 32_768 + u16::try_from(label % 28_000).unwrap_or(0);
-        let remote = (from != Place::Nowhere).then_some(Addr { ip: IP, port });
+        let remote = (from != ConnEndRef::Nowhere).then_some(Addr { ip: IP, port });
         self.input(idx, Input::ClientUp { client: ClientId(label), remote, local });
     }
 
@@ -399,18 +399,23 @@ impl Turn<'_> {
             }
             Effect::Dial { link, to, purpose } => {
                 let (carries, bus) = match purpose {
-                    Purpose::Bus => (Carries::Bus, true),
-                    Purpose::Replication => (Carries::Replication, false),
-                    Purpose::Migration => (Carries::Migration, false),
-                    Purpose::Watch => (Carries::Watch, false),
+                    Purpose::Bus => (ConnPurpose::Bus, true),
+                    Purpose::Replication => (ConnPurpose::Replication, false),
+                    Purpose::Migration => (ConnPurpose::Migration, false),
+                    Purpose::Watch => (ConnPurpose::Watch, false),
                 };
                 let to = self.listener(to, bus);
-                let conn = self.dial(Place::Host(idx), link.0, to, carries);
+                let conn = self.dial(ConnEndRef::Host(idx), link.0, to, carries);
                 self.host(idx).links.insert(link, conn);
             }
             // No host names here.
             Effect::DialHost { link, .. } => {
-                let conn = self.dial(Place::Host(idx), link.0, Place::Nowhere, Carries::Migration);
+                let conn = self.dial(
+                    ConnEndRef::Host(idx),
+                    link.0,
+                    ConnEndRef::Nowhere,
+                    ConnPurpose::Migration,
+                );
                 self.host(idx).links.insert(link, conn);
             }
             Effect::Resolve { host } => {
@@ -424,7 +429,7 @@ impl Turn<'_> {
                         self.sentinel_orders(idx, &bytes);
                     }
                     let kind = self.stream_kind(conn, &bytes);
-                    self.transmit(conn, 0, Load::Bytes(bytes), kind);
+                    self.transmit(conn, 0, Payload::Bytes(bytes), kind);
                 }
             }
             Effect::Hangup { link, why: _ } => {
@@ -468,12 +473,12 @@ impl Turn<'_> {
             self.request_leaves(idx, &frame);
         }
         if kind == Some(Kind::AuthAck)
-            && let Some(Place::Host(to)) =
+            && let Some(ConnEndRef::Host(to)) =
                 self.s.net.conns.get(conn).map(|c| c.ends[usize::from(1 - lane)].place)
         {
             self.vote_leaves(idx, to, &frame);
         }
-        self.transmit(conn, lane, Load::Frame(frame), kind.map(FlightKind::from));
+        self.transmit(conn, lane, Payload::Frame(frame), kind.map(FlightKind::from));
     }
 
     pub(super) fn reply(&mut self, idx: HostIdx, client: ClientId, bytes: Vec<u8>) {
@@ -494,22 +499,22 @@ impl Turn<'_> {
             self.sentinel_answers(idx, &bytes);
         }
         let kind = self.stream_kind(conn, &bytes);
-        self.transmit(conn, 1, Load::Bytes(bytes), kind);
+        self.transmit(conn, 1, Payload::Bytes(bytes), kind);
     }
 
     /// Whether a sentinel dialled it.
     fn is_watch(&self, conn: ConnId) -> bool {
-        self.s.net.conns.get(conn).is_some_and(|conn| conn.carries == Carries::Watch)
+        self.s.net.conns.get(conn).is_some_and(|conn| conn.carries == ConnPurpose::Watch)
     }
 
     /// What a watcher sees of bytes on a data port.
     fn stream_kind(&self, conn: ConnId, bytes: &[u8]) -> Option<FlightKind> {
         let conn = self.s.net.conns.get(conn)?;
         match conn.carries {
-            Carries::Replication => Some(FlightKind::Replication),
-            Carries::Migration => Some(FlightKind::Migration),
-            Carries::Watch => self.watch_kind(conn, bytes),
-            Carries::Bus | Carries::Commands => None,
+            ConnPurpose::Replication => Some(FlightKind::Replication),
+            ConnPurpose::Migration => Some(FlightKind::Migration),
+            ConnPurpose::Watch => self.watch_kind(conn, bytes),
+            ConnPurpose::Bus | ConnPurpose::Commands => None,
         }
     }
 

@@ -4,60 +4,66 @@
 //! natively and in wasm. Checkpoints (clones) make any past moment reachable.
 
 mod act;
-mod ahead;
 mod boot;
 mod check;
 mod commands;
 mod conn;
-mod copies;
+mod counterfactual;
 mod data;
-mod deeds;
 mod digest;
 mod disk;
 pub mod faults;
-mod finder;
-mod habits;
+mod forecast;
 mod history;
 mod host;
 mod image;
-mod inevitable;
+mod invariant;
+mod master_discovery;
 mod net;
 mod operator;
-mod otherwise;
+mod operator_actions;
 mod pasted;
+mod pending_actions;
 mod plan;
-mod promise;
 mod queue;
 mod record;
+mod replicated_writes;
 mod report;
 mod script;
+mod sentinel_check;
+mod sentinel_plan;
 mod settled;
 mod sweep;
 mod terminal;
 mod turn;
 mod views;
-mod watch_check;
-mod watched;
 mod workload;
+mod workload_options;
 mod world;
 
-pub use act::Care;
+pub use act::FaultEffect;
 pub use check::{Losses, MARKS, name as reason_name};
-pub use habits::Habits;
+pub use counterfactual::{Change, Counterfactual, Search};
+pub use forecast::{ForecastTarget, Forecaster, Odds};
 pub use history::Watch;
 pub use host::WALL_START_MS;
 pub use image::MASTER_NAME;
-pub use inevitable::{Odds, Outlook, Stake};
-pub use otherwise::{Change, Search, Turned};
+pub use invariant::{Invariant, InvariantState};
 pub use pasted::{machines, pasted, ports_and_names};
 pub use plan::{
     Action, AppPlan, ClientPlan, HostIdx, Known, NetPlan, NodePlan, Plan, Runs, TimedAction,
 };
-pub use promise::{Kept, Promise};
 pub use record::{ClientEvent, Flight, FlightKind, Record, What};
 pub use report::Detail;
 pub use script::{play, play_with};
 pub use sweep::{SeedReport, moving_seed_run, seed_run, sweep, sweep_seed, watched_seed_run};
 pub use terminal::Terminal;
 pub use views::{HostView, Ledger};
+pub use workload_options::WorkloadOptions;
 pub use world::{RunEnd, World};
+
+// Names of earlier releases.
+pub use self::{
+    Counterfactual as Turned, FaultEffect as Care, ForecastTarget as Stake, Forecaster as Outlook,
+    Invariant as Promise, InvariantState as Kept, WorkloadOptions as Habits,
+};

@@ -10,7 +10,7 @@ use alloc::{collections::BTreeMap, vec::Vec};
 
 use super::{
     Flight, FlightKind, HostIdx, NetPlan, What,
-    conn::{Carries, Conn, ConnId, Conns, End, Lane, Load, Parcel, Place},
+    conn::{Conn, ConnEndRef, ConnId, ConnPurpose, Conns, End, Lane, Packet, Payload},
     digest::Digest,
     host::Held,
     queue::Event,
@@ -67,11 +67,11 @@ impl Net {
     }
 
     /// Whether packets pass from one place to another.
-    pub(super) fn passable(&self, from: Place, to: Place) -> bool {
-        if to == Place::Nowhere {
+    pub(super) fn passable(&self, from: ConnEndRef, to: ConnEndRef) -> bool {
+        if to == ConnEndRef::Nowhere {
             return false;
         }
-        if let (Place::Host(from), Place::Host(to)) = (from, to)
+        if let (ConnEndRef::Host(from), ConnEndRef::Host(to)) = (from, to)
             && self.cuts.contains(&(from, to))
         {
             return false;
@@ -79,18 +79,18 @@ impl Net {
         self.walls.is_empty() || self.side(from) == self.side(to)
     }
 
-    fn side(&self, place: Place) -> usize {
+    fn side(&self, place: ConnEndRef) -> usize {
         match place {
-            Place::Host(host) => self
+            ConnEndRef::Host(host) => self
                 .walls
                 .iter()
                 .position(|group| group.contains(&host))
                 .unwrap_or(self.walls.len()),
-            Place::App(app) => {
+            ConnEndRef::App(app) => {
                 let beside = self.beside.iter().find(|(one, _)| *one == app);
-                beside.map_or(0, |(_, host)| self.side(Place::Host(*host)))
+                beside.map_or(0, |(_, host)| self.side(ConnEndRef::Host(*host)))
             }
-            Place::Nowhere => 0,
+            ConnEndRef::Nowhere => 0,
         }
     }
 
@@ -100,9 +100,9 @@ impl Net {
     }
 
     /// One way, with jitter; at least a microsecond, so that nothing arrives before it is sent.
-    fn delay_us(&mut self, from: Place, to: Place) -> u64 {
+    fn delay_us(&mut self, from: ConnEndRef, to: ConnEndRef) -> u64 {
         let special = match (from, to) {
-            (Place::Host(a), Place::Host(b)) if !self.latencies.is_empty() => {
+            (ConnEndRef::Host(a), ConnEndRef::Host(b)) if !self.latencies.is_empty() => {
                 self.latencies.get(&(a.min(b), a.max(b))).copied()
             }
             _ => None,
@@ -114,8 +114,8 @@ impl Net {
 
     /// How much later a packet comes because it was lost and sent again, as in TCP: after 200 ms,
     /// then after twice as long each time.
-    fn resent_us(&mut self, from: Place, to: Place) -> u64 {
-        let (Place::Host(a), Place::Host(b)) = (from, to) else { return 0 };
+    fn resent_us(&mut self, from: ConnEndRef, to: ConnEndRef) -> u64 {
+        let (ConnEndRef::Host(a), ConnEndRef::Host(b)) = (from, to) else { return 0 };
         let Some(permille) = self.losses.get(&(a.min(b), a.max(b))).copied() else { return 0 };
         let (mut late, mut wait) = (0, 200_000);
         while late < 10_000_000 && self.rng.chance(permille.into()) {
@@ -171,9 +171,9 @@ impl Net {
                 for parcel in &lane.parcels {
                     digest.word(parcel.id);
                     match &parcel.load {
-                        Load::Open | Load::Opened | Load::Close(_) => {}
-                        Load::Frame(frame) => digest.bytes(frame),
-                        Load::Bytes(bytes) => digest.bytes(bytes),
+                        Payload::Open | Payload::Opened | Payload::Close(_) => {}
+                        Payload::Frame(frame) => digest.bytes(frame),
+                        Payload::Bytes(bytes) => digest.bytes(bytes),
                     }
                 }
             }
@@ -203,7 +203,13 @@ const fn other(lane: u8) -> u8 {
 
 impl Turn<'_> {
     /// Begins a connection; the answer comes as a parcel.
-    pub(super) fn dial(&mut self, from: Place, label: u64, to: Place, carries: Carries) -> ConnId {
+    pub(super) fn dial(
+        &mut self,
+        from: ConnEndRef,
+        label: u64,
+        to: ConnEndRef,
+        carries: ConnPurpose,
+    ) -> ConnId {
         let net = &mut self.s.net;
         let end = |place, label, open| End { place, label, open };
         let conn = Conn {
@@ -214,10 +220,10 @@ impl Turn<'_> {
             connected: false,
         };
         let id = net.conns.add(conn);
-        if to == Place::Nowhere {
-            self.inject(id, 1, Load::Close(DownReason::Refused));
+        if to == ConnEndRef::Nowhere {
+            self.inject(id, 1, Payload::Close(DownReason::Refused));
         } else {
-            self.transmit(id, 0, Load::Open, None);
+            self.transmit(id, 0, Payload::Open, None);
             let again = self.s.now.plus_ms(DIAL_AGAIN_MS[0]);
             self.s.queue.push(again, Event::DialAgain { conn: id, attempt: 1 });
         }
@@ -225,13 +231,17 @@ impl Turn<'_> {
     }
 
     /// The machine that listens at `to`, and for what.
-    pub(super) fn listener(&self, to: Addr, bus: bool) -> Place {
+    pub(super) fn listener(&self, to: Addr, bus: bool) -> ConnEndRef {
         let listens = |host: &&super::host::Host| {
             (if bus { host.cport } else { host.port }) == to.port
                 && to.ip == super::host::IP
                 && !host.gone
         };
-        self.s.hosts.iter().find(listens).map_or(Place::Nowhere, |host| Place::Host(host.idx))
+        self.s
+            .hosts
+            .iter()
+            .find(listens)
+            .map_or(ConnEndRef::Nowhere, |host| ConnEndRef::Host(host.idx))
     }
 
     pub(super) fn dial_again(&mut self, id: ConnId, attempt: u8) {
@@ -241,26 +251,32 @@ impl Turn<'_> {
         }
         match DIAL_AGAIN_MS.get(usize::from(attempt)) {
             Some(wait) => {
-                self.transmit(id, 0, Load::Open, None);
+                self.transmit(id, 0, Payload::Open, None);
                 let again = self.s.now.plus_ms(*wait);
                 self.s.queue.push(again, Event::DialAgain { conn: id, attempt: attempt + 1 });
             }
-            None => self.inject(id, 1, Load::Close(DownReason::Unreachable)),
+            None => self.inject(id, 1, Payload::Close(DownReason::Unreachable)),
         }
     }
 
     /// Puts a load on a lane; it may be delayed or lost.
-    pub(super) fn transmit(&mut self, id: ConnId, lane: u8, load: Load, kind: Option<FlightKind>) {
+    pub(super) fn transmit(
+        &mut self,
+        id: ConnId,
+        lane: u8,
+        load: Payload,
+        kind: Option<FlightKind>,
+    ) {
         let Some(conn) = self.s.net.conns.get(id) else { return };
         let from = conn.ends[usize::from(lane)].place;
         let to = conn.ends[usize::from(other(lane))].place;
-        let is_data = matches!(load, Load::Frame(_) | Load::Bytes(_));
+        let is_data = matches!(load, Payload::Frame(_) | Payload::Bytes(_));
         let swallowed =
             !self.s.net.passable(from, to) || is_data && conn.lanes[usize::from(lane)].broken;
         let last = conn.lanes[usize::from(lane)].last_arrival;
         let delay = self.s.net.delay_us(from, to);
         let mut arrives_at = Instant::from_micros(self.s.now.as_micros() + delay).max(last);
-        if let (Load::Bytes(bytes), Some(FlightKind::Migration)) = (&load, kind)
+        if let (Payload::Bytes(bytes), Some(FlightKind::Migration)) = (&load, kind)
             && let Some(ms) =
                 self.plan.key_speed().and_then(|it| (bytes.len() as u64).checked_div(it))
         {
@@ -272,37 +288,37 @@ impl Turn<'_> {
         let at = &mut conn.lanes[usize::from(lane)];
         if swallowed {
             // A lost attempt to connect is repeated; anything else leaves a gap.
-            at.broken |= !matches!(load, Load::Open | Load::Opened);
+            at.broken |= !matches!(load, Payload::Open | Payload::Opened);
             self.lost(flight);
             return;
         }
         at.last_arrival = arrives_at;
         let parcel = net.next_parcel;
         net.next_parcel += 1;
-        at.parcels.push_back(Parcel { id: parcel, arrives_at, load, flight });
+        at.parcels.push_back(Packet { id: parcel, arrives_at, load, flight });
         self.s.queue.push(arrives_at, Event::Arrive { conn: id, lane, parcel });
     }
 
     /// Puts a load from this side's own kernel on a lane: it arrives at once.
-    fn inject(&mut self, id: ConnId, lane: u8, load: Load) {
+    fn inject(&mut self, id: ConnId, lane: u8, load: Payload) {
         let now = self.s.now;
         let net = &mut self.s.net;
         let Some(conn) = net.conns.get_mut(id) else { return };
         let parcel = net.next_parcel;
         net.next_parcel += 1;
         let at = &mut conn.lanes[usize::from(lane)];
-        at.parcels.push_back(Parcel { id: parcel, arrives_at: now, load, flight: None });
+        at.parcels.push_back(Packet { id: parcel, arrives_at: now, load, flight: None });
         self.s.queue.push(now, Event::Arrive { conn: id, lane, parcel });
     }
 
     fn take_off(
         &mut self,
-        from: Place,
-        to: Place,
+        from: ConnEndRef,
+        to: ConnEndRef,
         kind: FlightKind,
         arrives_at: Instant,
     ) -> Option<(Flight, Option<u64>)> {
-        let (Place::Host(from), Place::Host(to)) = (from, to) else { return None };
+        let (ConnEndRef::Host(from), ConnEndRef::Host(to)) = (from, to) else { return None };
         let id = self.s.net.next_flight;
         self.s.net.next_flight += 1;
         let flight = Flight { id, from, to, kind, sent_at: self.s.now, arrives_at };
@@ -327,16 +343,16 @@ impl Turn<'_> {
             return false;
         };
         let to = conn.ends[usize::from(other(lane))].place;
-        if let Place::Host(host) = to
+        if let ConnEndRef::Host(host) = to
             && self.s.hosts[usize::from(host.0)].frozen
         {
             // The kernel of a machine answers for a stopped process, and keeps what came for it.
-            let opens = matches!(way.parcels[place].load, Load::Open);
+            let opens = matches!(way.parcels[place].load, Payload::Open);
             let answers = opens && !conn.accepted;
             conn.accepted |= opens;
             self.s.hosts[usize::from(host.0)].inbox.push(Held::Arrive { conn: id, lane, parcel });
             if answers {
-                self.transmit(id, other(lane), Load::Opened, None);
+                self.transmit(id, other(lane), Payload::Opened, None);
             }
             return true;
         }
@@ -345,20 +361,20 @@ impl Turn<'_> {
         }
         let Some(parcel) = way.take_first() else { return false };
         match parcel.load {
-            Load::Open => self.accept(id),
-            Load::Opened => self.opened(id),
-            Load::Frame(_) | Load::Bytes(_) => self.deliver(id, lane, parcel),
-            Load::Close(why) => self.closed(id, usize::from(other(lane)), why),
+            Payload::Open => self.accept(id),
+            Payload::Opened => self.opened(id),
+            Payload::Frame(_) | Payload::Bytes(_) => self.deliver(id, lane, parcel),
+            Payload::Close(why) => self.closed(id, usize::from(other(lane)), why),
         }
         true
     }
 
     fn accept(&mut self, id: ConnId) {
         let Some(conn) = self.s.net.conns.get_mut(id) else { return };
-        let Place::Host(at) = conn.ends[1].place else { return };
+        let ConnEndRef::Host(at) = conn.ends[1].place else { return };
         let host = &mut self.s.hosts[usize::from(at.0)];
         if host.node.is_none() {
-            self.transmit(id, 1, Load::Close(DownReason::Refused), None);
+            self.transmit(id, 1, Payload::Close(DownReason::Refused), None);
             return;
         }
         let answers = !core::mem::replace(&mut conn.accepted, true) || conn.ends[1].open;
@@ -368,17 +384,20 @@ impl Turn<'_> {
             let label = self.s.net.label();
             let link = LinkId::accepted(label);
             if let Some(conn) = self.s.net.conns.get_mut(id) {
-                conn.ends[1].label = if carries == Carries::Bus { link.0 } else { label };
+                conn.ends[1].label = if carries == ConnPurpose::Bus { link.0 } else { label };
             }
             match carries {
-                Carries::Bus => host.accept_link(link, id),
-                Carries::Replication | Carries::Migration | Carries::Commands | Carries::Watch => {
+                ConnPurpose::Bus => host.accept_link(link, id),
+                ConnPurpose::Replication
+                | ConnPurpose::Migration
+                | ConnPurpose::Commands
+                | ConnPurpose::Watch => {
                     host.accept_client(ClientId(label), Some(id));
                 }
             }
         }
         if answers {
-            self.transmit(id, 1, Load::Opened, None);
+            self.transmit(id, 1, Payload::Opened, None);
         }
         if fresh {
             self.announce(at, id, from);
@@ -392,43 +411,43 @@ impl Turn<'_> {
         }
         let label = conn.ends[0].label;
         match conn.ends[0].place {
-            Place::Host(host) => self.link_up(host, LinkId(label)),
-            Place::App(app) => self.app_connected(app, id),
-            Place::Nowhere => {}
+            ConnEndRef::Host(host) => self.link_up(host, LinkId(label)),
+            ConnEndRef::App(app) => self.app_connected(app, id),
+            ConnEndRef::Nowhere => {}
         }
     }
 
-    fn deliver(&mut self, id: ConnId, lane: u8, parcel: Parcel) {
+    fn deliver(&mut self, id: ConnId, lane: u8, parcel: Packet) {
         let Some(conn) = self.s.net.conns.get(id) else { return };
         let end = &conn.ends[usize::from(other(lane))];
         if !end.open {
             let sender_open = conn.ends[usize::from(lane)].open;
             self.lost(parcel.flight);
             if sender_open {
-                self.transmit(id, other(lane), Load::Close(DownReason::Reset), None);
+                self.transmit(id, other(lane), Payload::Close(DownReason::Reset), None);
             }
             return;
         }
         let (place, label, carries) = (end.place, end.label, conn.carries);
         match place {
-            Place::Host(host) => {
+            ConnEndRef::Host(host) => {
                 let arrived = self.land(host, parcel.flight);
                 match parcel.load {
-                    Load::Frame(frame) => self.frame(host, LinkId(label), &frame),
-                    Load::Bytes(bytes) if lane == 0 => {
+                    Payload::Frame(frame) => self.frame(host, LinkId(label), &frame),
+                    Payload::Bytes(bytes) if lane == 0 => {
                         self.client_bytes(host, ClientId(label), &bytes);
                     }
-                    Load::Bytes(bytes) => self.stream(host, LinkId(label), &bytes),
-                    Load::Open | Load::Opened | Load::Close(_) => {}
+                    Payload::Bytes(bytes) => self.stream(host, LinkId(label), &bytes),
+                    Payload::Open | Payload::Opened | Payload::Close(_) => {}
                 }
                 self.landed(arrived);
             }
-            Place::App(app) if carries == Carries::Commands => {
-                if let Load::Bytes(bytes) = parcel.load {
+            ConnEndRef::App(app) if carries == ConnPurpose::Commands => {
+                if let Payload::Bytes(bytes) = parcel.load {
                     self.app_bytes(app, id, &bytes);
                 }
             }
-            Place::App(_) | Place::Nowhere => {}
+            ConnEndRef::App(_) | ConnEndRef::Nowhere => {}
         }
     }
 
@@ -443,13 +462,13 @@ impl Turn<'_> {
         if why == DownReason::Refused || why == DownReason::Unreachable {
             conn.ends[1 - end].open = false;
         }
-        let is_client = end == 1 && conn.carries != Carries::Bus;
+        let is_client = end == 1 && conn.carries != ConnPurpose::Bus;
         self.bury(id);
         match place {
-            Place::Host(host) if is_client => self.client_gone(host, ClientId(label)),
-            Place::Host(host) => self.link_down(host, LinkId(label), why),
-            Place::App(app) => self.app_closed(app, id, why),
-            Place::Nowhere => {}
+            ConnEndRef::Host(host) if is_client => self.client_gone(host, ClientId(label)),
+            ConnEndRef::Host(host) => self.link_down(host, LinkId(label), why),
+            ConnEndRef::App(app) => self.app_closed(app, id, why),
+            ConnEndRef::Nowhere => {}
         }
     }
 
@@ -458,7 +477,7 @@ impl Turn<'_> {
         let Some(conn) = self.s.net.conns.get_mut(id) else { return };
         conn.ends[usize::from(end)].open = false;
         if conn.ends[usize::from(other(end))].open {
-            self.transmit(id, end, Load::Close(why), None);
+            self.transmit(id, end, Payload::Close(why), None);
         }
         self.bury(id);
     }
@@ -493,7 +512,7 @@ impl Turn<'_> {
                 // What has arrived and waits for a stopped process is not on its way any more.
                 let there = way.parcels.iter().take_while(|p| p.arrives_at <= now).count();
                 for parcel in way.parcels.drain(there..) {
-                    way.broken |= !matches!(parcel.load, Load::Open | Load::Opened);
+                    way.broken |= !matches!(parcel.load, Payload::Open | Payload::Opened);
                     swallowed.push(parcel.flight);
                 }
             }
@@ -518,7 +537,7 @@ impl Turn<'_> {
             let open = [conn.ends[0].open, conn.ends[1].open];
             for lane in 0..2_u8 {
                 if broken && open[usize::from(other(lane))] {
-                    self.transmit(id, lane, Load::Close(DownReason::Reset), None);
+                    self.transmit(id, lane, Payload::Close(DownReason::Reset), None);
                 }
             }
         }

@@ -273,7 +273,7 @@ pub enum Action {
     /// asks them for the master; else it stays with the first.
     PlainApp(AppPlan, Vec<HostIdx>),
     /// An application begins that has habits of its own.
-    AppWith(AppPlan, super::Habits),
+    AppWith(AppPlan, super::WorkloadOptions),
 }
 
 /// An action with the moment it happened at: a line of the journal.

@@ -2,7 +2,7 @@
 
 use alloc::{string::String, vec::Vec};
 
-use super::{Action, HostIdx, Promise};
+use super::{Action, HostIdx, Invariant};
 use crate::{cluster::bus::Kind, explain::Reason, io::Level, slot::Slot, time::Instant};
 
 /// One thing that happened.
@@ -65,7 +65,7 @@ pub enum What {
     /// The answer to an [`Action::Command`], as redis-cli prints it.
     Answer(String),
     /// An invariant is broken. Always a bug of ours.
-    Violation(Promise, String),
+    Violation(Invariant, String),
     /// The program at the keyboard prints something; lines end where the text says so.
     Printed(String),
     /// That program is over.

@@ -408,7 +408,7 @@ fn action(words: &[&str]) -> Result<Action, String> {
             };
             let wait = option(options, "wait").map_or(Ok(0), number)?;
             let app = AppPlan { client, wait, tag: option(options, "tag").map(Into::into) };
-            let habits = super::Habits {
+            let habits = super::WorkloadOptions {
                 pairs: option(options, "pairs").is_some(),
                 trusts: option(options, "trusts").is_some(),
                 beside: option(options, "beside").map(host).transpose()?,
@@ -416,7 +416,7 @@ fn action(words: &[&str]) -> Result<Action, String> {
             };
             match option(options, "knows") {
                 Some(knows) => Action::PlainApp(app, group(&knows)?),
-                None if habits == super::Habits::default() => Action::App(app),
+                None if habits == super::WorkloadOptions::default() => Action::App(app),
                 None => Action::AppWith(app, habits),
             }
         }

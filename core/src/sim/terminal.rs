@@ -5,7 +5,7 @@
 
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
-use super::{HostIdx, What, conn::Place, digest::Digest, host::IP, queue::Event, turn::Turn};
+use super::{HostIdx, What, conn::ConnEndRef, digest::Digest, host::IP, queue::Event, turn::Turn};
 use crate::{
     client::{
         Value, encode_command,
@@ -178,7 +178,7 @@ impl Turn<'_> {
     }
 
     fn send_command(&mut self, to: Addr, command: Vec<Vec<u8>>) {
-        let Place::Host(idx) = self.listener(to, false) else {
+        let ConnEndRef::Host(idx) = self.listener(to, false) else {
             return self.wait_for(Answer::Unreachable, HOP_US);
         };
         let host = self.host(idx);

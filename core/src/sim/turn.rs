@@ -11,13 +11,13 @@ use litemap::LiteMap;
 use super::{
     HostIdx, Plan, What,
     check::Checks,
-    copies::Copies,
     digest::Digest,
     history::Recorder,
     host::Host,
     net::Net,
     operator::Operator,
     queue::{Event, Queue},
+    replicated_writes::Copies,
     terminal::Program,
     workload::App,
 };

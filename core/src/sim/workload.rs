@@ -9,11 +9,11 @@
 use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
 use super::{
-    AppPlan, ClientEvent, Habits, HostIdx, Ledger, What,
+    AppPlan, ClientEvent, HostIdx, Ledger, What, WorkloadOptions,
     check::{Loss, Witness},
-    conn::{Carries, ConnId, Load, Place},
+    conn::{ConnEndRef, ConnId, ConnPurpose, Payload},
     digest::Digest,
-    finder,
+    master_discovery,
     queue::Event,
     turn::Turn,
 };
@@ -79,7 +79,7 @@ struct Connection {
 
 /// A key's last acked write.
 #[derive(Clone, Copy, Debug)]
-struct Promise {
+struct AckedWrite {
     write: u64,
     acked_at: Instant,
     by: Witness,
@@ -91,7 +91,7 @@ pub(super) struct App {
     plan: AppPlan,
     /// Machines that it knows; none: any node of the cluster tells it the slot map.
     pub knows: Vec<HostIdx>,
-    pub habits: Habits,
+    pub habits: WorkloadOptions,
     rng: Rng,
     map: SlotMap,
     /// The map may be old: fetch it before the next write.
@@ -104,7 +104,7 @@ pub(super) struct App {
     wrote_at: Instant,
     /// Whom to ask for the map.
     seed_host: u16,
-    promises: BTreeMap<u32, Promise>,
+    promises: BTreeMap<u32, AckedWrite>,
     /// Keys whose last write ended in an error, and whose part of the cluster has not answered
     /// since: while there are some, the outage goes on.
     out: Vec<u32>,
@@ -120,7 +120,7 @@ impl App {
         Self {
             plan,
             knows,
-            habits: Habits::default(),
+            habits: WorkloadOptions::default(),
             rng,
             map: SlotMap::new(),
             stale: true,
@@ -199,8 +199,8 @@ impl Turn<'_> {
 
     fn host_at(&self, addr: Addr) -> Option<HostIdx> {
         match self.listener(addr, false) {
-            Place::Host(host) => Some(host),
-            Place::App(_) | Place::Nowhere => None,
+            ConnEndRef::Host(host) => Some(host),
+            ConnEndRef::App(_) | ConnEndRef::Nowhere => None,
         }
     }
 
@@ -295,8 +295,8 @@ impl Turn<'_> {
             Some(conn) if conn.up => self.app_send(app, conn.id),
             Some(_) => {}
             None => {
-                let to = Place::Host(host);
-                let id = self.dial(Place::App(app), 0, to, Carries::Commands);
+                let to = ConnEndRef::Host(host);
+                let id = self.dial(ConnEndRef::App(app), 0, to, ConnPurpose::Commands);
                 self.app(app).conns.insert(host, Connection { id, up: false });
             }
         }
@@ -308,7 +308,7 @@ impl Turn<'_> {
         let mut bytes = if waiting.asking { encode_command(&["ASKING"]) } else { Vec::new() };
         bytes.extend(match waiting.job {
             Job::Map => encode_command(&["CLUSTER", "SLOTS"]),
-            Job::Find { .. } => finder::question(),
+            Job::Find { .. } => master_discovery::question(),
             Job::Write { n, key } => encode_command(&habits.write(plan.key(key), n)),
             Job::Confirm { .. } => {
                 // A little less than its own timeout, so that the answer is in time.
@@ -318,7 +318,7 @@ impl Turn<'_> {
             Job::Read { key } => encode_command(&habits.read(plan.key(key))),
         });
         self.s.trace.bytes(&bytes);
-        self.transmit(conn, 0, Load::Bytes(bytes), None);
+        self.transmit(conn, 0, Payload::Bytes(bytes), None);
     }
 
     pub(super) fn app_connected(&mut self, app: u16, id: ConnId) {
@@ -376,7 +376,8 @@ impl Turn<'_> {
     /// that has stepped down when the answer arrives.
     pub(super) fn app_is_answered(&mut self, host: HostIdx, id: ConnId) {
         let by = self.witness(host);
-        let Some(Place::App(app)) = self.s.net.conns.get(id).map(|conn| conn.ends[0].place) else {
+        let Some(ConnEndRef::App(app)) = self.s.net.conns.get(id).map(|conn| conn.ends[0].place)
+        else {
             return;
         };
         let this = self.app(app);
@@ -454,13 +455,13 @@ impl Turn<'_> {
                 if let (true, Some((_, end @ None))) = (out.is_empty(), &mut ledger.outage) {
                     *end = Some(now);
                 }
-                this.promises.insert(key, Promise { write: n, acked_at: now, by });
+                this.promises.insert(key, AckedWrite { write: n, acked_at: now, by });
                 self.tell(app, || ClientEvent::Acked { write: n });
                 self.app_read(app);
             }
             Job::Read { key } => {
                 let by = waiting.by.unwrap_or_else(|| self.witness(waiting.host));
-                let found = Habits::found(value);
+                let found = WorkloadOptions::found(value);
                 self.app_compares(app, key, found);
                 let this = self.app(app);
                 if let Some(promise) = this.promises.get(&key).copied()
@@ -482,7 +483,7 @@ impl Turn<'_> {
     fn app_compares(&mut self, app: u16, key: u32, found: u64) {
         let App { habits, wrote_at, .. } = *self.app(app);
         let other = habits.shares.and_then(|other| self.s.apps.get(usize::from(other)));
-        if let Some(Promise { write, acked_at, .. }) =
+        if let Some(AckedWrite { write, acked_at, .. }) =
             other.and_then(|it| it.promises.get(&key)).copied()
             && acked_at < wrote_at
             && found < write

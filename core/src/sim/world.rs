@@ -7,7 +7,7 @@
 use alloc::{format, string::String, sync::Arc, vec::Vec};
 
 use super::{
-    Action, AppPlan, Flight, HostIdx, HostView, Ledger, Plan, Promise, Record, Runs, TimedAction,
+    Action, AppPlan, Flight, HostIdx, HostView, Invariant, Ledger, Plan, Record, Runs, TimedAction,
     What,
     check::{Checks, Losses},
     digest::Digest,
@@ -134,7 +134,7 @@ impl World {
                 operator: super::operator::Operator::default(),
                 program: None,
                 programs: 0,
-                copies: super::copies::Copies::new(),
+                copies: super::replicated_writes::Copies::new(),
                 checks: Checks::default(),
                 names: litemap::LiteMap::new(),
                 trace: Digest::new(),
@@ -435,9 +435,9 @@ impl World {
         &self.s.checks.violations
     }
 
-    /// Whether a promise of [`Promise::AT_ONCE`] was broken.
+    /// Whether a promise of [`Invariant::AT_ONCE`] was broken.
     #[must_use]
-    pub fn has_broken(&self, promise: Promise) -> bool {
+    pub fn has_broken(&self, promise: Invariant) -> bool {
         self.s.checks.broken.contains(&promise)
     }
 

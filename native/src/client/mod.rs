@@ -1,5 +1,5 @@
 //! How the subcommands talk to servers.
 
-pub(crate) mod ask;
-pub(crate) mod conversation;
-pub(crate) mod manage;
+pub(crate) mod cluster_manager;
+pub(crate) mod connection;
+pub(crate) mod node_query;

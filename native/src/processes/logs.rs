@@ -12,8 +12,8 @@ use clap::Args;
 use jiff::Zoned;
 
 use super::{
-    place::{LOOK_AGAIN, Place},
-    whose::Process,
+    instance::{Instance, LOOK_AGAIN},
+    ownership::Process,
 };
 use crate::terminal::{complain, escaped, print_raw};
 
@@ -51,8 +51,8 @@ const TROUBLE: &str = "trouble-began";
 /// Notes that somebody is about to make trouble: who reads the logs then wants to know what came of it.
 /// A second kill while one of them is away belongs to the first.
 pub(crate) fn trouble_begins(dir: &Path) {
-    let is_running = |place: &Place| matches!(place.process(), Process::Runs(_));
-    if Place::all(dir).unwrap_or_default().iter().all(is_running) {
+    let is_running = |place: &Instance| matches!(place.process(), Process::Runs(_));
+    if Instance::all(dir).unwrap_or_default().iter().all(is_running) {
         let now = Zoned::now().strftime("%Y %m %d %H:%M:%S%.3f").to_string();
         // Without it, logs are shown from their beginning.
         drop(fs::write(dir.join(TROUBLE), now));
@@ -68,9 +68,9 @@ pub(crate) fn trouble_is_forgotten(dir: &Path) {
 /// of a place tell them.
 pub(crate) fn logs(
     dir: &Path,
-    places: &[Place],
+    places: &[Instance],
     LogArgs { follow, all }: LogArgs,
-    names: impl Fn(&Place) -> Vec<(String, u16)>,
+    names: impl Fn(&Instance) -> Vec<(String, u16)>,
 ) -> anyhow::Result<()> {
     let in_colour = stdout().is_terminal() && std::env::var_os("NO_COLOR").is_none();
     let mut read: BTreeMap<u16, u64> = BTreeMap::new();
@@ -117,7 +117,7 @@ pub(crate) fn logs(
 }
 
 /// The whole lines that a log has since `from`.
-fn news(place: &Place, from: &mut u64) -> String {
+fn news(place: &Instance, from: &mut u64) -> String {
     let mut read = || {
         let mut file = File::open(place.log())?;
         if file.metadata()?.len() < *from {

@@ -3,19 +3,19 @@
 //!
 //! `create_cluster` and `create_sentinels` say which ones, and show what became of them.
 
-pub(crate) mod door;
+pub(crate) mod instance;
+pub(crate) mod labels;
+pub(crate) mod login;
 pub(crate) mod logs;
-pub(crate) mod place;
+pub(crate) mod ownership;
 mod start;
 pub(crate) mod watch;
-pub(crate) mod whose;
-pub(crate) mod words;
 
 use std::{fs, path::Path};
 
 use anyhow::{anyhow, bail};
 
-use self::place::{Place, Stopped, control};
+use self::instance::{Instance, Stopped, control};
 pub(crate) use self::start::{Configure, Failures, can_run, start, taken_by};
 use crate::{
     lang::worded,
@@ -35,7 +35,7 @@ pub(crate) fn make_folder(folder: &Path) -> anyhow::Result<()> {
 }
 
 /// Ends processes in good order if they run, and starts them again.
-pub(crate) fn restart(places: &[Place], configure: Configure<'_>) -> anyhow::Result<()> {
+pub(crate) fn restart(places: &[Instance], configure: Configure<'_>) -> anyhow::Result<()> {
     let (ended, left) = end(places)?;
     let mut failures = start(&ended, configure)?;
     failures.join(left);
@@ -43,7 +43,7 @@ pub(crate) fn restart(places: &[Place], configure: Configure<'_>) -> anyhow::Res
 }
 
 /// Ends those that run, before they start again: who is down now, and who stays as it is because it cannot end.
-pub(crate) fn end(places: &[Place]) -> anyhow::Result<(Vec<Place>, Failures)> {
+pub(crate) fn end(places: &[Instance]) -> anyhow::Result<(Vec<Instance>, Failures)> {
     let (mut ended, mut left) = (Vec::new(), Failures::default());
     for place in places {
         match place.stop()? {
@@ -63,7 +63,7 @@ pub(crate) fn end(places: &[Place]) -> anyhow::Result<(Vec<Place>, Failures)> {
 }
 
 /// A server does not end before its data is on disk, and this is better so.
-fn refuses(place: &Place) -> String {
+fn refuses(place: &Instance) -> String {
     format!(
         "It still runs, because it cannot write its data to disk ({1} says why): ending it would lose what is \
          only in its memory. Make room and try again. `kill {0}` ends it all the same.",
@@ -72,7 +72,7 @@ fn refuses(place: &Place) -> String {
     )
 }
 
-pub(crate) fn kill(places: &[Place]) -> anyhow::Result<()> {
+pub(crate) fn kill(places: &[Instance]) -> anyhow::Result<()> {
     for place in places {
         let port = place.port;
         say(&match place.kill()? {
@@ -84,7 +84,7 @@ pub(crate) fn kill(places: &[Place]) -> anyhow::Result<()> {
 }
 
 /// Freezes processes; `resume` is the command that lets one go on, without its port.
-pub(crate) fn pause(places: &[Place], resume: &str) -> anyhow::Result<()> {
+pub(crate) fn pause(places: &[Instance], resume: &str) -> anyhow::Result<()> {
     for place in places {
         let Some(pid) = place.pid() else { bail!("{} is not running", place.port) };
         control(pid, process::pause)?;
@@ -93,7 +93,7 @@ pub(crate) fn pause(places: &[Place], resume: &str) -> anyhow::Result<()> {
     Ok(())
 }
 
-pub(crate) fn resume(places: &[Place]) -> anyhow::Result<()> {
+pub(crate) fn resume(places: &[Instance]) -> anyhow::Result<()> {
     for place in places {
         let Some(pid) = place.pid() else { bail!("{} is not running", place.port) };
         control(pid, process::resume)?;
@@ -103,7 +103,7 @@ pub(crate) fn resume(places: &[Place]) -> anyhow::Result<()> {
 }
 
 /// Ends them in good order. One that fails does not keep the others from ending.
-pub(crate) fn stop(places: &[Place]) -> anyhow::Result<()> {
+pub(crate) fn stop(places: &[Instance]) -> anyhow::Result<()> {
     let mut left = Vec::new();
     for place in places {
         let port = place.port;
@@ -131,8 +131,8 @@ pub(crate) fn stop(places: &[Place]) -> anyhow::Result<()> {
 
 /// Removes the files of `places`, and their folder if nothing else is in it. As long as one of them is in use,
 /// all of them stay: a server that is down belongs to those that run.
-pub(crate) fn clean(dir: &Path, places: &[Place]) -> anyhow::Result<()> {
-    let user = |place: &Place| match place.pid() {
+pub(crate) fn clean(dir: &Path, places: &[Instance]) -> anyhow::Result<()> {
+    let user = |place: &Instance| match place.pid() {
         Some(pid) => Some(format!("{} (pid {pid})", place.port)),
         None => place.is_locked().then(|| place.port.to_string()),
     };
@@ -158,8 +158,8 @@ pub(crate) fn clean(dir: &Path, places: &[Place]) -> anyhow::Result<()> {
 }
 
 /// Asks everybody who runs the same.
-pub(crate) fn call(places: &[Place], words: &[String]) -> anyhow::Result<()> {
-    let running: Vec<&Place> = places.iter().filter(|place| place.pid().is_some()).collect();
+pub(crate) fn call(places: &[Instance], words: &[String]) -> anyhow::Result<()> {
+    let running: Vec<&Instance> = places.iter().filter(|place| place.pid().is_some()).collect();
     if running.is_empty() {
         bail!("none of them is running");
     }
@@ -174,12 +174,12 @@ pub(crate) fn call(places: &[Place], words: &[String]) -> anyhow::Result<()> {
 }
 
 /// Those of `places` that have one of these ports; all of them without any.
-pub(crate) fn with_ports(places: Vec<Place>, ports: &[u16]) -> anyhow::Result<Vec<Place>> {
+pub(crate) fn with_ports(places: Vec<Instance>, ports: &[u16]) -> anyhow::Result<Vec<Instance>> {
     let known = |port: &&u16| places.iter().any(|place| place.port == **port);
     if let Some(stranger) = ports.iter().find(|port| !known(port)) {
         let all: Vec<String> = places.iter().map(|place| place.port.to_string()).collect();
         bail!("there is none on port {stranger}, but on {}", all.join(", "));
     }
-    let is_meant = |place: &Place| ports.is_empty() || ports.contains(&place.port);
+    let is_meant = |place: &Instance| ports.is_empty() || ports.contains(&place.port);
     Ok(places.into_iter().filter(is_meant).collect())
 }

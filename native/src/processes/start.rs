@@ -10,9 +10,9 @@ use anyhow::bail;
 use tokio::{runtime, signal, time};
 
 use super::{
-    door::Greeting,
-    place::{LOOK_AGAIN, Place},
-    whose::Process,
+    instance::{Instance, LOOK_AGAIN},
+    login::Greeting,
+    ownership::Process,
 };
 use crate::{
     lang::worded,
@@ -30,7 +30,7 @@ const START_PATIENCE: Duration = Duration::from_secs(30);
 const PORT_PATIENCE: Duration = Duration::from_secs(2);
 
 /// Writes a place's files before its process starts.
-pub(crate) type Configure<'a> = &'a dyn Fn(&Place) -> anyhow::Result<()>;
+pub(crate) type Configure<'a> = &'a dyn Fn(&Instance) -> anyhow::Result<()>;
 
 /// Those that did not start. Each was told with its reason.
 #[derive(Debug, Default)]
@@ -39,7 +39,7 @@ pub(crate) struct Failures(Vec<u16>);
 
 impl Failures {
     /// Tells one.
-    pub(crate) fn add(&mut self, place: &Place, why: &str) {
+    pub(crate) fn add(&mut self, place: &Instance, why: &str) {
         self.0.push(place.port);
         say(&told(place, why));
     }
@@ -66,7 +66,7 @@ impl Failures {
 
 /// Runs what does not run yet. If the person stops it, those that this call began are ended; those that ran
 /// before stay.
-pub(crate) fn start(places: &[Place], configure: Configure<'_>) -> anyhow::Result<Failures> {
+pub(crate) fn start(places: &[Instance], configure: Configure<'_>) -> anyhow::Result<Failures> {
     let runtime = runtime::Builder::new_current_thread().enable_all().build()?;
     let mut started = Vec::new();
     let ended = runtime.block_on(async {
@@ -86,9 +86,9 @@ pub(crate) fn start(places: &[Place], configure: Configure<'_>) -> anyhow::Resul
 }
 
 async fn start_all(
-    places: &[Place],
+    places: &[Instance],
     configure: Configure<'_>,
-    started: &mut Vec<(Place, Child)>,
+    started: &mut Vec<(Instance, Child)>,
 ) -> Failures {
     let mut failures = Failures::default();
     for place in places {
@@ -113,7 +113,7 @@ async fn start_all(
 }
 
 /// Why one did not start, and what helps if its files are the reason.
-fn told(place: &Place, why: &str) -> String {
+fn told(place: &Instance, why: &str) -> String {
     let (port, folder) = (place.port, Shell::here().quote(&place.folder));
     let is_damaged =
         ["append only file", "AOF", "RDB", "rdb file"].iter().any(|word| why.contains(word));
@@ -126,7 +126,7 @@ fn told(place: &Place, why: &str) -> String {
 }
 
 /// Starts one, unless it runs.
-async fn begin(place: &Place, configure: Configure<'_>) -> anyhow::Result<Option<Child>> {
+async fn begin(place: &Instance, configure: Configure<'_>) -> anyhow::Result<Option<Child>> {
     let port = place.port;
     if let Some(pid) = survivor(place).await {
         say(&worded!("{port}: runs already, pid {pid}", "{port}：已在运行，pid {pid}"));
@@ -141,7 +141,7 @@ async fn begin(place: &Place, configure: Configure<'_>) -> anyhow::Result<Option
 
 /// The pid of what runs here. One that was killed a moment ago still looks alive, but it
 /// does not answer any more.
-async fn survivor(place: &Place) -> Option<Pid> {
+async fn survivor(place: &Instance) -> Option<Pid> {
     let begun = Instant::now();
     loop {
         let pid = match place.process() {
@@ -162,7 +162,7 @@ pub(crate) fn can_run(program: &str) -> bool {
 }
 
 /// One that was killed a moment ago still holds its port.
-async fn await_port(place: &Place) -> anyhow::Result<()> {
+async fn await_port(place: &Instance) -> anyhow::Result<()> {
     let begun = Instant::now();
     while !is_free(place.port) {
         if begun.elapsed() > PORT_PATIENCE {
@@ -174,7 +174,7 @@ async fn await_port(place: &Place) -> anyhow::Result<()> {
 }
 
 /// Who has a place's port, as far as it says.
-pub(crate) fn taken_by(place: &Place) -> String {
+pub(crate) fn taken_by(place: &Instance) -> String {
     match place.stranger() {
         Some(stranger) => stranger.to_string(),
         None if is_airplay_port(place.port) => {
@@ -186,7 +186,7 @@ pub(crate) fn taken_by(place: &Place) -> String {
 }
 
 /// Waits until the process answers, and gives its pid; if it ends instead, fails with what it said last.
-async fn wait_for(place: &Place, child: &mut Child) -> anyhow::Result<Pid> {
+async fn wait_for(place: &Instance, child: &mut Child) -> anyhow::Result<Pid> {
     let mut begun = Instant::now();
     let mut is_told = false;
     loop {

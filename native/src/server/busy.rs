@@ -30,19 +30,19 @@ use super::outbound::Outbound;
 const LOOK_BYTES: usize = 16 << 10;
 
 /// A connection of the data port.
-struct Line {
+struct BusyConnection {
     socket: Rc<OwnedWriteHalf>,
     out: Rc<Outbound>,
 }
 
 thread_local! {
     /// The connections of this thread's node.
-    static LINES: RefCell<BTreeMap<ClientId, Line>> = const { RefCell::new(BTreeMap::new()) };
+    static LINES: RefCell<BTreeMap<ClientId, BusyConnection>> = const { RefCell::new(BTreeMap::new()) };
 }
 
 /// Adds a client.
 pub(super) fn note(id: ClientId, socket: Rc<OwnedWriteHalf>, out: Rc<Outbound>) {
-    LINES.with(|lines| lines.borrow_mut().insert(id, Line { socket, out }));
+    LINES.with(|lines| lines.borrow_mut().insert(id, BusyConnection { socket, out }));
 }
 
 /// Removes it.
@@ -58,7 +58,7 @@ pub(super) fn answer(judge: &mut dyn FnMut(ClientId, &[&[u8]]) -> WhileBusy) -> 
     })
 }
 
-impl Line {
+impl BusyConnection {
     fn answer(&self, id: ClientId, judge: &mut dyn FnMut(ClientId, &[&[u8]]) -> WhileBusy) -> bool {
         let out = &self.out;
         let is_busy = out.waiting() > 0 || out.is_blocked.get() || out.has_unread.get();

@@ -278,7 +278,7 @@ impl Driver {
             }
             Effect::Reply { client, bytes } => self.feed(client, &bytes),
             Effect::Snapshot { client, head, dataset, framing } => {
-                self.send_snapshot(client, snapshot::Gift { head, dataset, framing });
+                self.send_snapshot(client, snapshot::SnapshotReply { head, dataset, framing });
             }
             Effect::Push { client, bytes } => self.push(client, &bytes),
             Effect::CloseClient { client } => {

@@ -4,17 +4,17 @@
 //! command line come after those of the file, so they win. Values run up to the next `--word`.
 //!
 //! [`text`] makes text of bytes and [`reading`] goes through its lines. [`foreign`] knows what other
-//! servers have, [`guards`] what protects a server, [`slips`] what is wrong with the rest, and
-//! [`watching`] checks the lines of a sentinel.
+//! servers have, [`security`] what protects a server, [`mistakes`] what is wrong with the rest, and
+//! [`sentinel_lines`] checks the lines of a sentinel.
 
 pub(super) mod foreign;
-mod guards;
+mod mistakes;
 mod reading;
-mod slips;
+mod security;
+mod sentinel_lines;
 #[cfg(test)]
 mod tests;
 pub(super) mod text;
-mod watching;
 
 use std::{fs, io};
 
@@ -72,7 +72,7 @@ pub(super) fn read_sentinel(args: &[String]) -> Result<Options, String> {
     let opened = fs::File::open(file).map_err(|error| {
         format!("Fatal error, can't open config file '{file}': {}", error_text(&error))
     })?;
-    let text = watching::in_our_words(&text::read(file, opened)?);
+    let text = sentinel_lines::in_our_words(&text::read(file, opened)?);
     fs::OpenOptions::new().append(true).open(file).map_err(|error| {
         format!("Sentinel config file {file} is not writable: {}. Exiting...", error_text(&error))
     })?;
@@ -85,7 +85,7 @@ pub(super) fn read_sentinel(args: &[String]) -> Result<Options, String> {
     let mut reading = Reading::new(config);
     reading.text(file, &sentinel::Start::split(&text).1)?;
     reading.command_line(&lines(directives));
-    let start = watching::start(&text, &reading.config.dir);
+    let start = sentinel_lines::start(&text, &reading.config.dir);
     match (reading.finish(), start) {
         (Ok((config, notes)), Ok(start)) => {
             let file = Some(file.clone());

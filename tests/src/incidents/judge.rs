@@ -6,12 +6,12 @@ use std::{collections::BTreeMap, fmt::Write as _, fs, path::Path};
 
 use anyhow::{Context as _, Result, bail, ensure};
 use slotscope_tutorial::diagnose::{
-    logs::{Book, Certainty, Reader, Report, source},
+    logs::{Certainty, Reader, Report, RuleSet, source},
     status::State,
 };
 
 use super::{TRUTH_FILE, Truth, entries};
-use crate::places;
+use crate::paths;
 
 /// How good an answer is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,7 +41,7 @@ impl Table {
     /// # Errors
     /// If it is missing or malformed.
     pub fn load() -> Result<Self> {
-        let path = places::root().join("tests/incidents/verdicts.txt");
+        let path = paths::root().join("tests/incidents/verdicts.txt");
         let read = || Self::parse(&fs::read_to_string(&path)?);
         read().with_context(|| format!("cannot read {}", path.display()))
     }
@@ -134,7 +134,7 @@ impl Judged {
 /// If a file cannot be read, or there is no incident.
 pub fn judge_all(folder: &Path, table: &Table) -> Result<Vec<Judged>> {
     let edition = source::edition("en");
-    let book = Book::read(&edition);
+    let book = RuleSet::read(&edition);
     let mut all = Vec::new();
     for incident in entries(folder)?.iter().filter(|path| path.join(TRUTH_FILE).exists()) {
         let truth = Truth::read(incident)?;
@@ -148,7 +148,7 @@ pub fn judge_all(folder: &Path, table: &Table) -> Result<Vec<Judged>> {
 }
 
 /// What `slotscope explain *.log` does.
-fn explain(incident: &Path, book: &Book<'_>) -> Result<Report> {
+fn explain(incident: &Path, book: &RuleSet<'_>) -> Result<Report> {
     let mut logs = entries(incident)?;
     logs.retain(|path| path.extension().is_some_and(|extension| extension == "log"));
     ensure!(!logs.is_empty(), "{} has no log", incident.display());

@@ -12,7 +12,7 @@ use std::{
 use serde_json::json;
 use slotscope_tests::{
     browser::{self, DESK, Page, Window, id, with},
-    places, ports,
+    paths, ports,
     process::{Process, wait_for},
 };
 use tempfile::TempDir;
@@ -59,7 +59,7 @@ struct Plain {
 impl Plain {
     fn start(words: &[&str]) -> Self {
         let folder = TempDir::new().unwrap();
-        copy(places::dist(), &folder.path().join("files").join(PLACE));
+        copy(paths::dist(), &folder.path().join("files").join(PLACE));
         let port = ports::free();
         let mut command = Command::new("python3");
         command.args(words).arg(port.to_string()).current_dir(folder.path().join("files"));
@@ -146,7 +146,7 @@ fn the_second_visit_needs_no_server() {
 
 /// The same page under the name of another build.
 fn rebuilt(dist: &Path, name: &str) {
-    let old = places::build_of(dist);
+    let old = paths::build_of(dist);
     let was = old.file_name().unwrap().to_str().unwrap().to_owned();
     fs::rename(&old, dist.join(name)).unwrap();
     for file in ["index.html", "worker.js"] {
@@ -161,7 +161,7 @@ fn rebuilt(dist: &Path, name: &str) {
 fn a_reload_shows_the_new_build() {
     let folder = TempDir::new().unwrap();
     let dist: PathBuf = folder.path().join("dist");
-    copy(places::dist(), &dist);
+    copy(paths::dist(), &dist);
     let lab = Lab::of(Some(&dist));
     let url = lab.url("en", "lab");
     browser::drive("builds", &DESK, |page| async move {
@@ -186,12 +186,12 @@ fn a_reload_shows_the_new_build() {
 /// `cargo lab-build`, then `cargo build --release`: the program needs no folder any more.
 #[test]
 fn the_program_carries_the_page() {
-    places::dist();
+    paths::dist();
     let lab = Lab::of(None);
     let url = lab.url("en", "lab");
     browser::drive("carried", &DESK, |page| async move {
         open(&page, &url, "en").await;
-        let built = places::build_of(places::dist());
+        let built = paths::build_of(paths::dist());
         assert!(built.ends_with(build_of(&page).await), "another page than {}", built.display());
         can_learn(&page).await;
         // Who takes nothing packed gets the same.
@@ -213,7 +213,7 @@ fn ask(url: &str, request: &str) -> String {
 /// Opened by a double click, the page cannot run, and says what it is and what it needs.
 #[test]
 fn a_page_that_cannot_run_says_why() {
-    let address = format!("file://{}", places::dist().join("index.html").display());
+    let address = format!("file://{}", paths::dist().join("index.html").display());
     browser::drive("file", &DESK, |page| async move {
         page.goto(&address).await;
         let text = page.text(&id("missing")).await.unwrap();

@@ -7,7 +7,7 @@ use slotscope_tests::{
     browser::{self, DESK, Page, id, with},
     cluster::{Cluster, nodes},
     ports,
-    server::Make,
+    server::ServerKind,
 };
 
 use super::{Lab, open};
@@ -43,7 +43,7 @@ async fn shows(page: &Page, cluster: &mut Cluster) {
 
 #[test]
 fn a_living_cluster_is_seen_through_a_failover() {
-    let (mut cluster, _) = Cluster::create(Make::Redis, 1000);
+    let (mut cluster, _) = Cluster::create(ServerKind::Redis, 1000);
     let dies = cluster.servers[0].port;
     let port = ports::free();
     let mut attached = Attached::with(cluster.servers[1].port, port, &[]);

@@ -9,7 +9,7 @@ use std::{
 use serde_json::json;
 use slotscope_tests::{
     browser::{self, DESK, PHONE, Page, id},
-    class::{Class, Guest},
+    class::{Class, ClassClient},
 };
 
 /// Students without a browser.
@@ -78,7 +78,7 @@ fn student(n: u8, port: u16, letters: &str, told: Sender<()>) {
     });
 }
 
-async fn others(class: &Class) -> Vec<Guest> {
+async fn others(class: &Class) -> Vec<ClassClient> {
     let mut guests = Vec::new();
     for n in 1..=OTHERS {
         let mut guest = class.guest(n);
@@ -89,7 +89,7 @@ async fn others(class: &Class) -> Vec<Guest> {
 }
 
 /// All others guess 7005, and then two votes.
-async fn others_answer(guests: &[Guest], question: u64) {
+async fn others_answer(guests: &[ClassClient], question: u64) {
     for guest in guests {
         guest
             .hear("now", |heard| heard["question"] == question && heard["open"] == json!(true))

@@ -5,7 +5,7 @@ use std::{fs, process::Command};
 use serde_json::json;
 use slotscope_tests::{
     browser::{self, DESK, Page, id, with},
-    places,
+    paths,
 };
 use tempfile::TempDir;
 
@@ -56,7 +56,7 @@ fn check_logs(archive: &[u8]) {
     let names: Vec<&str> = files.iter().map(|(name, _)| name.as_str()).collect();
     assert_eq!(names, ["7000.log", "7001.log", "7002.log", "7003.log", "7004.log", "7005.log"]);
     let folder = TempDir::new().unwrap();
-    let mut explain = Command::new(places::slotscope());
+    let mut explain = Command::new(paths::slotscope());
     explain.args(["explain", "--lang", "en"]);
     for (name, log) in &files {
         let path = folder.path().join(name);

@@ -3,7 +3,7 @@
 use serde_json::json;
 use slotscope_tests::{
     browser::{self, DESK, Page, id, with},
-    places,
+    paths,
 };
 use slotscope_tutorial::load_dir;
 
@@ -166,9 +166,9 @@ fn a_reader_finds_their_place_again() {
 #[test]
 fn a_reader_of_the_first_release_finds_their_place() {
     let lab = Lab::start();
-    let kept = std::fs::read_to_string(places::root().join("tests/data/kept.txt")).unwrap();
+    let kept = std::fs::read_to_string(paths::root().join("tests/data/kept.txt")).unwrap();
     // The screen that stands in the place of a released one is known to the lessons.
-    let all = load_dir(&places::root().join("tutorial/lessons")).unwrap();
+    let all = load_dir(&paths::root().join("tutorial/lessons")).unwrap();
     let url = lab.url("en", "learn");
     browser::drive("kept", &DESK, |page| async move {
         for row in kept

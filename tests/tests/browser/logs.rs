@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde_json::json;
 use slotscope_tests::{
     browser::{self, DESK, Page, id, with},
-    places,
+    paths,
 };
 
 use super::{
@@ -130,7 +130,7 @@ fn the_log_of_the_lab_is_explained() {
 fn a_real_failover_stands_on_the_stage_and_can_be_prevented() {
     let lab = Lab::start();
     let url = lab.url("en", "explain");
-    let folder = places::root().join("tests/data/incidents/killed").canonicalize().unwrap();
+    let folder = paths::root().join("tests/data/incidents/killed").canonicalize().unwrap();
     let files = ["23100", "23101", "23103"].map(|port| format!("{}/{port}.log", folder.display()));
     browser::drive("logs-incident", &DESK, |page| async move {
         let node = |port, name, value| with("node", &[("data-node", port), (name, value)]);

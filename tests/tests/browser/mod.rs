@@ -27,7 +27,7 @@ use std::{path::Path, process::Command, time::Duration};
 
 use slotscope_tests::{
     browser::{Page, with},
-    places, ports,
+    paths, ports,
     process::{Process, wait_for},
 };
 use tempfile::TempDir;
@@ -41,14 +41,14 @@ struct Lab {
 
 impl Lab {
     fn start() -> Self {
-        Self::of(Some(places::dist()))
+        Self::of(Some(paths::dist()))
     }
 
     /// The lab on another page than the one that is built, or on the one in the program.
     fn of(dist: Option<&Path>) -> Self {
         let folder = TempDir::new().unwrap();
         let port = ports::free().to_string();
-        let mut command = Command::new(places::slotscope());
+        let mut command = Command::new(paths::slotscope());
         command.args(["lab", "--no-open", "--port", &port]);
         if let Some(dist) = dist {
             command.arg("--dist").arg(dist);

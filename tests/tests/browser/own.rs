@@ -5,7 +5,7 @@ use std::fs;
 use serde_json::json;
 use slotscope_tests::{
     browser::{self, DESK, Page, id, with},
-    places,
+    paths,
 };
 
 use super::{
@@ -32,7 +32,7 @@ async fn requests(page: &Page) -> serde_json::Value {
 fn your_own_cluster_is_pasted_and_broken() {
     let lab = Lab::start();
     let url = lab.url("en", "lab");
-    let file = places::root().join("core/tests/cluster-nodes/redis-7.0.txt");
+    let file = paths::root().join("core/tests/cluster-nodes/redis-7.0.txt");
     let nodes = fs::read_to_string(file).unwrap();
     browser::drive("own", &DESK, |page| async move {
         open(&page, &url, "en").await;

@@ -11,9 +11,9 @@ use std::{
 
 use slotscope_tests::{
     cluster::{Cluster, NodeLine, nodes},
-    once, places,
+    once, paths,
     process::{Process, wait_for},
-    server::{Make, redis_cli},
+    server::{ServerKind, redis_cli},
 };
 use slotscope_tutorial::{Lesson, Screen, load_dir, plain};
 
@@ -30,8 +30,8 @@ const RETRIES: &str = "(1)";
 fn the_lines_of_the_lesson_write_through_a_reshard_and_a_failover() {
     let (libraries, lesson) = (Libraries::install(), lesson());
     let project = rust_project(&lines(&lesson, "Rust"));
-    let (mut cluster, _) = Cluster::create(Make::under_test(), NODE_TIMEOUT_MS);
-    let desk = Desk::new(&cluster, &libraries);
+    let (mut cluster, _) = Cluster::create(ServerKind::under_test(), NODE_TIMEOUT_MS);
+    let desk = ProjectFolder::new(&cluster, &libraries);
     let (python, node) = (lines(&lesson, "Python"), lines(&lesson, "Node"));
     let mut patient = [
         desk.rust(&project, &lines(&lesson, "Rust")),
@@ -85,8 +85,8 @@ fn the_lines_of_the_lesson_write_through_a_reshard_and_a_failover() {
 #[test]
 fn the_first_mistakes_fail_with_the_words_of_the_lesson() {
     let (libraries, lesson) = (Libraries::install(), lesson());
-    let (cluster, _) = Cluster::create(Make::under_test(), NODE_TIMEOUT_MS);
-    let desk = Desk::new(&cluster, &libraries);
+    let (cluster, _) = Cluster::create(ServerKind::under_test(), NODE_TIMEOUT_MS);
+    let desk = ProjectFolder::new(&cluster, &libraries);
     let python = "from redis import Redis\nRedis(port=7000).set('foo', 3)";
     let node = "import { Redis } from 'ioredis'\nawait new Redis(7000).set('foo', 3)";
     // The name of each library stands above its error.
@@ -110,7 +110,7 @@ fn the_first_mistakes_fail_with_the_words_of_the_lesson() {
 }
 
 fn lesson() -> Lesson {
-    let all = load_dir(&places::root().join("tutorial/lessons")).unwrap();
+    let all = load_dir(&paths::root().join("tutorial/lessons")).unwrap();
     all.into_iter().find(|(lang, lesson)| lang == "en" && lesson.id == "19").unwrap().1
 }
 
@@ -170,12 +170,12 @@ fn cargo(project: &Path, words: &[&str]) {
 }
 
 /// An empty folder in which programs find the libraries, and the masters that stand for [`PORTS`].
-struct Desk {
+struct ProjectFolder {
     folder: PathBuf,
     masters: [NodeLine; 3],
 }
 
-impl Desk {
+impl ProjectFolder {
     fn new(cluster: &Cluster, libraries: &Libraries) -> Self {
         let folder = cluster.folder().join("desk");
         fs::create_dir(&folder).unwrap();

@@ -30,9 +30,9 @@ use redis::{
 use serde_json::{Value, json};
 use slotscope_tests::{
     cluster::{Cluster, nodes},
-    once, places,
+    once, paths,
     process::wait_for,
-    server::{Make, redis_cli},
+    server::{ServerKind, redis_cli},
 };
 
 const NODE_TIMEOUT_MS: u32 = 2000;
@@ -63,7 +63,7 @@ enum Worker {
 
 impl Worker {
     fn script(program: &str, script: &str, folder: &Path, ports: &[String]) -> Self {
-        let script = places::root().join("tests/clients").join(script);
+        let script = paths::root().join("tests/clients").join(script);
         let mut child = Command::new(program)
             .arg(script)
             .args(ports)
@@ -136,7 +136,7 @@ impl Libraries {
 type Met = BTreeMap<String, Value>;
 
 /// All three libraries at once, through everything.
-fn work(make: Make, libraries: &Libraries) -> Met {
+fn work(make: ServerKind, libraries: &Libraries) -> Met {
     let (mut cluster, _) = Cluster::create(make, NODE_TIMEOUT_MS);
     let ports: Vec<String> = cluster.servers.iter().map(|server| server.port.to_string()).collect();
     let mut workers = vec![
@@ -208,8 +208,8 @@ fn rest(time: Duration) {
 fn libraries_meet_no_error_that_is_ours() {
     let libraries = Libraries::install();
     let (theirs, ours) = thread::scope(|scope| {
-        let theirs = scope.spawn(|| work(Make::Redis, &libraries));
-        let ours = work(Make::under_test(), &libraries);
+        let theirs = scope.spawn(|| work(ServerKind::Redis, &libraries));
+        let ours = work(ServerKind::under_test(), &libraries);
         (theirs.join().unwrap(), ours)
     });
     let mut bad = Vec::new();

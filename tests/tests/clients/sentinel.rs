@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 use slotscope_tests::{
     process::wait_for,
-    sentinel::{Sentinel, Watched, servers},
-    server::{Make, Server},
+    sentinel::{MonitorConfig, Sentinel, servers},
+    server::{Server, ServerKind},
 };
 
 use super::{LOST_MAX, Libraries, PATIENCE, Worker, is_outage, phases};
@@ -29,10 +29,11 @@ fn await_work(master: &Server) {
 fn libraries_follow_a_failover_of_sentinels() {
     let libraries = Libraries::install();
     let folder = tempfile::tempdir().unwrap();
-    let make = Make::under_test();
+    let make = ServerKind::under_test();
     let mut servers = servers(&[make; 3], folder.path());
     let first = servers[0].port;
-    let watched = Watched { master: first, quorum: 2, down_after_ms: 3000, more: String::new() };
+    let watched =
+        MonitorConfig { master: first, quorum: 2, down_after_ms: 3000, more: String::new() };
     let committee = [make; 3].map(|make| Sentinel::start(make, folder.path(), &watched));
     let content = || committee.iter().all(|one| one.is_content(2, 2)).then_some(());
     wait_for("all is well", PATIENCE, content);

@@ -13,7 +13,7 @@ use std::{
 
 use slotscope_tests::{
     lab::Lab,
-    places,
+    paths,
     process::{Process, wait_for},
     server::redis_cli,
 };
@@ -24,7 +24,7 @@ const NODES: u16 = 6;
 const BUS_DISTANCE: u16 = 10_000;
 
 fn all() -> Vec<PathBuf> {
-    let folder = places::root().join("tests/data/releases");
+    let folder = paths::root().join("tests/data/releases");
     let entries = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
     let mut all: Vec<PathBuf> = entries.filter(|path| path.is_dir()).collect();
     all.sort();
@@ -158,7 +158,7 @@ fn they_open_by_server() {
                     format!("port {port}\nbind 127.0.0.1\ncluster-enabled yes\nappendonly yes\n");
                 fs::write(conf, text).unwrap();
             }
-            let mut command = Command::new(places::slotscope());
+            let mut command = Command::new(paths::slotscope());
             command.args(["server", "redis.conf", "--save", "3600", "1"]).current_dir(&folder);
             Process::spawn(&format!("server-{port}"), &mut command, kept.lab.folder())
         };
@@ -200,7 +200,7 @@ fn fill(lab: &Lab) {
 #[ignore = "adds a folder to tests/data/releases: SLOTSCOPE_RELEASE=<commit>"]
 fn keep_this_release() {
     let commit = std::env::var("SLOTSCOPE_RELEASE").expect("SLOTSCOPE_RELEASE names the commit");
-    let release = places::root().join("tests/data/releases").join(commit);
+    let release = paths::root().join("tests/data/releases").join(commit);
     assert!(!release.exists(), "{} is kept already", release.display());
     let lab = Lab::new();
     lab.does("start");

@@ -4,8 +4,8 @@ use slotscope_tests::{
     cluster::{Cluster, nodes},
     ports,
     server::{
-        Make::{Redis, Slotscope},
         Server,
+        ServerKind::{Redis, Slotscope},
     },
 };
 

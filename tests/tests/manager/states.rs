@@ -20,8 +20,8 @@ use slotscope_tests::{
     cluster::Cluster,
     process::wait_for,
     server::{
-        Make::{self, Redis, Slotscope},
         Server,
+        ServerKind::{self, Redis, Slotscope},
     },
 };
 
@@ -102,7 +102,7 @@ fn order(server: &Server, words: &[&str]) {
 }
 
 impl Side {
-    fn start(make: Make, tool: fn(&[&str]) -> String, epochs: [u8; 3]) -> Self {
+    fn start(make: ServerKind, tool: fn(&[&str]) -> String, epochs: [u8; 3]) -> Self {
         let mut cluster = Cluster::start(&[make; 3], 1000);
         let servers = std::mem::take(&mut cluster.servers);
         for (n, (server, (first, last))) in servers.iter().zip(SLOTS).enumerate() {

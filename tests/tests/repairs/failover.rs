@@ -1,11 +1,11 @@
 //! FORCE and TAKEOVER.
 
-use slotscope_tests::server::Make;
+use slotscope_tests::server::ServerKind;
 
 use super::{members, replication, servers::Servers, starts};
 
 /// The replica is behind, and later empty, while the master is alive or can be started.
-pub fn the_master_has_the_better_copy(make: Make) {
+pub fn the_master_has_the_better_copy(make: ServerKind) {
     let names = [("master", 0), ("replica", 3), ("other", 1)];
     let mut servers = Servers::cluster(make, &[0]);
     // Its flag `nofailover` is not `fail`.
@@ -32,7 +32,7 @@ pub fn the_master_has_the_better_copy(make: Make) {
 }
 
 /// The master's machine is lost, with writes that the replica never received.
-pub fn the_master_is_gone_for_good(make: Make) {
+pub fn the_master_is_gone_for_good(make: ServerKind) {
     let mut servers = Servers::cluster(make, &[0]);
     servers.break_link(3);
     let unreplicated = servers.write(0, 20);
@@ -45,7 +45,7 @@ pub fn the_master_is_gone_for_good(make: Make) {
 }
 
 /// Of two masters, one has a replica that is behind, and the other an empty one.
-pub fn two_masters_have_the_better_copies(make: Make) {
+pub fn two_masters_have_the_better_copies(make: ServerKind) {
     let (first, second) = ([("master", 0), ("replica", 3)], [("master", 1), ("replica", 4)]);
     let mut servers = Servers::cluster(make, &[0, 1]);
     servers.break_link(3);
@@ -69,7 +69,7 @@ pub fn two_masters_have_the_better_copies(make: Make) {
 }
 
 /// One TAKEOVER restores the majority, and the other replica is elected. Later the old masters return.
-pub fn two_masters_are_gone(make: Make) {
+pub fn two_masters_are_gone(make: ServerKind) {
     let mut servers = Servers::cluster(make, &[0, 1]);
     servers.order(4, "CONFIG SET cluster-replica-no-failover no cluster-replica-validity-factor 0");
     servers.kill(0);

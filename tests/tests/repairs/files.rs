@@ -2,14 +2,14 @@
 
 use std::fs;
 
-use slotscope_tests::server::Make;
+use slotscope_tests::server::ServerKind;
 
 use super::{failover, servers::Servers};
 
 const AOF: &str = "appendonly.aof.1.incr.aof";
 
 /// A master's AOF is damaged, and its replica has not taken over.
-pub fn the_replica_has_a_whole_copy(make: Make) {
+pub fn the_replica_has_a_whole_copy(make: ServerKind) {
     let names = [("server", 0), ("replica", 3)];
     let mut servers = Servers::cluster(make, &[0]);
     let later = servers.write(0, 20);
@@ -25,7 +25,7 @@ pub fn the_replica_has_a_whole_copy(make: Make) {
 }
 
 /// A master's replica is empty. First its AOF is damaged, then the `nodes.conf` of a master without a replica.
-pub fn the_only_copy_is_damaged(make: Make) {
+pub fn the_only_copy_is_damaged(make: ServerKind) {
     let mut servers = Servers::cluster(make, &[0]);
     servers.empty_replica(3);
     let later = servers.write(0, 20);
@@ -51,7 +51,7 @@ pub fn the_only_copy_is_damaged(make: Make) {
 }
 
 /// A shard was flushed. The backup is a snapshot, the AOF is on, and the replica would take over.
-pub fn a_backup_is_restored(make: Make) {
+pub fn a_backup_is_restored(make: ServerKind) {
     let mut servers = Servers::cluster(make, &[0]);
     servers.order(3, "CONFIG SET cluster-replica-no-failover no");
     servers.order(0, "SAVE");

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use slotscope_tests::{ports, server::Make};
+use slotscope_tests::{ports, server::ServerKind};
 
 use super::{
     failover, files,
@@ -13,7 +13,7 @@ use super::{
 const ALL: [usize; 4] = [0, 1, 2, 3];
 
 /// Every server has a new address, one master has lost its data, and a server of another cluster runs nearby.
-pub fn all_have_moved_and_a_master_is_empty(make: Make) {
+pub fn all_have_moved_and_a_master_is_empty(make: ServerKind) {
     let names = [("other", 1), ("master", 0), ("replica", 3)];
     let mut servers = Servers::cluster(make, &[0]);
     ALL.into_iter().for_each(|n| servers.kill(n));
@@ -40,7 +40,7 @@ pub fn all_have_moved_and_a_master_is_empty(make: Make) {
 }
 
 /// First a master and its replica swap their addresses, then two masters.
-pub fn addresses_were_swapped(make: Make) {
+pub fn addresses_were_swapped(make: ServerKind) {
     for (first, second) in [(0, 3), (1, 2)] {
         let mut servers = Servers::cluster(make, &[0]);
         let (first_port, second_port) = (servers.nodes[first].port, servers.nodes[second].port);
@@ -78,7 +78,7 @@ fn meet(servers: &mut Servers, other: usize, master: usize, replica: usize) {
 }
 
 /// A master is back at its address with its keys and a new ID. Its replica copies whatever it has.
-pub fn a_master_lost_its_node_id(make: Make) {
+pub fn a_master_lost_its_node_id(make: ServerKind) {
     let names = [("server", 0), ("old", 0), ("master", 3), ("other", 1)];
     let mut servers = Servers::cluster(make, &[0]);
     servers.kill(0);
@@ -99,7 +99,7 @@ pub fn a_master_lost_its_node_id(make: Make) {
 }
 
 /// An empty replica was promoted, and the server with the new ID has the only copy.
-pub fn a_stranger_has_the_only_copy(make: Make) {
+pub fn a_stranger_has_the_only_copy(make: ServerKind) {
     let names = [("server", 0), ("old", 0), ("master", 3), ("other", 1)];
     let mut servers = Servers::cluster(make, &[0]);
     failover::promote_empty_replica(&mut servers);
@@ -114,7 +114,7 @@ pub fn a_stranger_has_the_only_copy(make: Make) {
 }
 
 /// One dead master still owns slots. Another has none, but a replica.
-pub fn the_dead_still_own_slots_and_replicas(make: Make) {
+pub fn the_dead_still_own_slots_and_replicas(make: ServerKind) {
     let mut servers = Servers::cluster(make, &[0]);
     let (spare, follower) = (servers.add_stranger(), servers.add_stranger());
     for n in [spare, follower] {

@@ -16,7 +16,7 @@ mod servers;
 mod slots;
 mod starts;
 
-use slotscope_tests::server::Make;
+use slotscope_tests::server::ServerKind;
 use slotscope_tutorial::repairs;
 
 /// Three tests for each procedure, one on each real server.
@@ -27,24 +27,24 @@ macro_rules! procedures {
         $(mod $name {
             use super::*;
 
-            fn on(make: Make) {
+            fn on(make: ServerKind) {
                 $($scenario(make);)+
                 operator::assert_all_was_tried(&stringify!($name).replace('_', "-"));
             }
 
             #[test]
             fn on_redis_7() {
-                on(Make::Redis);
+                on(ServerKind::Redis);
             }
 
             #[test]
             fn on_redis_8() {
-                on(Make::Redis8);
+                on(ServerKind::Redis8);
             }
 
             #[test]
             fn on_valkey_9() {
-                on(Make::Valkey);
+                on(ServerKind::Valkey);
             }
         })+
     };

@@ -1,13 +1,13 @@
 //! Replication links, and the last copy of a shard.
 
-use slotscope_tests::{ports, server::Make};
+use slotscope_tests::{ports, server::ServerKind};
 
 use super::servers::{KEYS, Servers};
 
 const PAIR: [(&str, usize); 2] = [("master", 0), ("replica", 3)];
 
 /// A wrong password is all that keeps the replica from copying an empty master.
-pub fn the_master_came_back_empty(make: Make) {
+pub fn the_master_came_back_empty(make: ServerKind) {
     let mut servers = Servers::cluster(make, &[0]);
     servers.break_link(3);
     servers.restart_empty(0);
@@ -32,7 +32,7 @@ pub fn the_master_came_back_empty(make: Make) {
 }
 
 /// The master has the keys; the password is wrong, and the replica's buffer is too small.
-pub fn the_link_is_broken(make: Make) {
+pub fn the_link_is_broken(make: ServerKind) {
     let mut servers = Servers::cluster(make, &[0]);
     servers.break_link(3);
     servers.write(0, 20);
@@ -74,7 +74,7 @@ pub fn the_link_is_broken(make: Make) {
 }
 
 /// Outside a cluster, nobody tells the replica its master's new address.
-pub fn a_single_master_has_moved(make: Make) {
+pub fn a_single_master_has_moved(make: ServerKind) {
     let mut servers = Servers::replicated(make, 1);
     servers.kill(0);
     servers.move_to(0, ports::free());
@@ -88,7 +88,7 @@ pub fn a_single_master_has_moved(make: Make) {
 }
 
 /// Outside a cluster: one replica has copied the empty master, the other has the last copy.
-pub fn a_single_master_came_back_empty(make: Make) {
+pub fn a_single_master_came_back_empty(make: ServerKind) {
     let mut servers = Servers::replicated(make, 2);
     servers.break_link(1);
     servers.restart_empty(0);

@@ -2,12 +2,12 @@
 
 use std::fmt::Write as _;
 
-use slotscope_tests::{ports, server::Make};
+use slotscope_tests::{ports, server::ServerKind};
 
 use super::{operator::Operator, servers::Servers, starts};
 
 /// Two of the four known sentinels are long gone, so nobody is elected when the master dies.
-pub fn dead_sentinels_block_the_election(make: Make) {
+pub fn dead_sentinels_block_the_election(make: ServerKind) {
     let mut servers = Servers::replicated(make, 1);
     let sentinels = watch(&mut servers, 2);
     servers.kill(0);
@@ -26,7 +26,7 @@ pub fn dead_sentinels_block_the_election(make: Make) {
 }
 
 /// The master came back empty, one replica has copied it, and the other has the last copy.
-pub fn one_replica_has_the_last_copy(make: Make) {
+pub fn one_replica_has_the_last_copy(make: ServerKind) {
     let mut servers = Servers::replicated(make, 2);
     servers.break_link(1);
     servers.restart_empty(0);

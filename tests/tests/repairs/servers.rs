@@ -13,7 +13,7 @@ use std::{
 use slotscope_tests::{
     ports,
     process::{Process, wait_for},
-    server::Make,
+    server::ServerKind,
     wire::{self, Wire},
 };
 use tempfile::TempDir;
@@ -45,7 +45,7 @@ pub struct Node {
 
 /// All servers of a scenario, by number.
 pub struct Servers {
-    pub make: Make,
+    pub make: ServerKind,
     pub nodes: Vec<Node>,
     /// The confirmed writes that must be there at the end.
     pub expected: BTreeMap<String, String>,
@@ -56,13 +56,13 @@ pub struct Servers {
 }
 
 impl Servers {
-    pub fn none(make: Make) -> Self {
+    pub fn none(make: ServerKind) -> Self {
         let (expected, notes, folder) = (BTreeMap::new(), BTreeMap::new(), TempDir::new().unwrap());
         Self { make, nodes: Vec::new(), expected, notes, written: 0, folder }
     }
 
     /// The masters 0, 1 and 2 with their keys, and from 3 on a replica of each of `masters`.
-    pub fn cluster(make: Make, masters: &[usize]) -> Self {
+    pub fn cluster(make: ServerKind, masters: &[usize]) -> Self {
         let mut servers = Self::none(make);
         for _ in 0..SLOTS.len() + masters.len() {
             servers.add(CLUSTER_MEMBER);
@@ -91,7 +91,7 @@ impl Servers {
     }
 
     /// The master 0 with its keys and so many replicas, outside a cluster.
-    pub fn replicated(make: Make, replicas: usize) -> Self {
+    pub fn replicated(make: ServerKind, replicas: usize) -> Self {
         let mut servers = Self::none(make);
         servers.add("");
         for _ in 0..replicas {
@@ -140,8 +140,8 @@ impl Servers {
     /// A shell that runs this line with the programs of the make under test.
     pub fn shell(&self, line: &str) -> Command {
         let line = match self.make {
-            Make::Valkey => line.replace("redis-", "valkey-"),
-            Make::Slotscope | Make::Redis | Make::Redis8 => line.to_owned(),
+            ServerKind::Valkey => line.replace("redis-", "valkey-"),
+            ServerKind::Slotscope | ServerKind::Redis | ServerKind::Redis8 => line.to_owned(),
         };
         let program = self.make.program();
         let own = program.parent().filter(|_| program.is_absolute()).map(Path::to_owned);

@@ -1,6 +1,6 @@
 //! Slots that are half moved, or have no owner.
 
-use slotscope_tests::{server::Make, wire::Wire};
+use slotscope_tests::{server::ServerKind, wire::Wire};
 
 use super::{
     servers::{SLOTS, Servers},
@@ -10,7 +10,7 @@ use super::{
 const MOVE: [(&str, usize); 2] = [("source", 0), ("target", 1)];
 
 /// Three moves from 0 to 1 were given up halfway: with both marks left, with one, and with none.
-pub fn moves_were_abandoned(make: Make) {
+pub fn moves_were_abandoned(make: ServerKind) {
     let mut servers = Servers::cluster(make, &[0]);
 
     let (slot, _) = move_half(&mut servers, "f");
@@ -29,7 +29,7 @@ pub fn moves_were_abandoned(make: Make) {
     servers.order(1, &format!("CLUSTER SETSLOT {slot} STABLE"));
     // Why `--cluster fix` leaves these keys behind on Redis 8.8.
     let counted = servers.ask(1, &format!("CLUSTER COUNTKEYSINSLOT {slot}"));
-    let visible = if make == Make::Redis8 { 0 } else { moved.len() };
+    let visible = if make == ServerKind::Redis8 { 0 } else { moved.len() };
     assert_eq!(counted.trim_start_matches(':'), visible.to_string());
     servers.follow("close-slot", &MOVE).with("slot", slot).completes();
     servers.assert_healthy();
@@ -65,7 +65,7 @@ fn move_half(servers: &mut Servers, tag: &str) -> (u16, Vec<String>) {
 }
 
 /// A colleague has sent FORGET for a dead master that still owned slots. Its replica has the only copy.
-pub fn the_owner_was_forgotten(make: Make) {
+pub fn the_owner_was_forgotten(make: ServerKind) {
     let names = [("server", 0), ("replica", 3), ("other", 1)];
     let mut servers = Servers::cluster(make, &[0]);
     servers.kill(0);
@@ -89,7 +89,7 @@ pub fn the_owner_was_forgotten(make: Make) {
 }
 
 /// DELSLOTS was sent for slots whose keys are still there. Then a master without a replica is lost.
-pub fn slots_were_dropped_or_lost(make: Make) {
+pub fn slots_were_dropped_or_lost(make: ServerKind) {
     let mut servers = Servers::cluster(make, &[]);
     let (first, last) = SLOTS[2];
     for n in [2, 1, 0] {

@@ -1,11 +1,11 @@
 //! Starting and restarting servers.
 
-use slotscope_tests::server::Make;
+use slotscope_tests::server::ServerKind;
 
 use super::{failover, files, replication, servers::Servers};
 
 /// The replica never synced, and the master is down.
-pub fn only_the_files_have_the_keys(make: Make) {
+pub fn only_the_files_have_the_keys(make: ServerKind) {
     let mut servers = Servers::cluster(make, &[0]);
     servers.empty_replica(3);
     servers.kill(0);
@@ -15,7 +15,7 @@ pub fn only_the_files_have_the_keys(make: Make) {
 }
 
 /// The master has lost its data, and its replica has not taken over.
-pub fn only_the_replica_has_the_keys(make: Make) {
+pub fn only_the_replica_has_the_keys(make: ServerKind) {
     let mut servers = Servers::cluster(make, &[0]);
     servers.kill(0);
     servers.lose_data(0);
@@ -29,7 +29,7 @@ pub fn only_the_replica_has_the_keys(make: Make) {
 }
 
 /// A colleague has promoted a replica that never synced.
-pub fn an_empty_replica_has_taken_over(make: Make) {
+pub fn an_empty_replica_has_taken_over(make: ServerKind) {
     let mut servers = Servers::cluster(make, &[0]);
     failover::promote_empty_replica(&mut servers);
     servers
@@ -42,7 +42,7 @@ pub fn an_empty_replica_has_taken_over(make: Make) {
 }
 
 /// The stopped server is a replica, and its master has come back empty meanwhile.
-pub fn a_stopped_replica_has_the_last_copy(make: Make) {
+pub fn a_stopped_replica_has_the_last_copy(make: ServerKind) {
     let mut servers = Servers::cluster(make, &[0]);
     servers.kill(3);
     servers.restart_empty(0);
@@ -56,7 +56,7 @@ pub fn a_stopped_replica_has_the_last_copy(make: Make) {
 }
 
 /// The replica is empty and waits for its first sync, and nothing is kept on disk.
-pub fn the_sync_is_slow(make: Make) {
+pub fn the_sync_is_slow(make: ServerKind) {
     const STEPS: [&str; 3] = ["replica-is-synced", "hand-over", "is-replica"];
     let pair = [("server", 0), ("replica", 3)];
     let mut servers = Servers::cluster(make, &[0]);
@@ -87,7 +87,7 @@ pub fn the_sync_is_slow(make: Make) {
 }
 
 /// A master has no replica, its keys are in memory only, and its snapshot cannot be written.
-pub fn a_lone_master_cannot_save(make: Make) {
+pub fn a_lone_master_cannot_save(make: ServerKind) {
     let mut servers = Servers::cluster(make, &[]);
     servers.configure(1, "appendonly no");
     servers.order(1, "CONFIG SET appendonly no");

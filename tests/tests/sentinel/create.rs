@@ -8,7 +8,7 @@ use std::{
 };
 
 use slotscope_tests::{
-    places,
+    paths,
     process::{Process, wait_for},
 };
 use tempfile::TempDir;
@@ -34,7 +34,7 @@ impl Class {
     }
 
     fn command(&self, line: &str) -> Command {
-        let mut command = Command::new(places::slotscope());
+        let mut command = Command::new(paths::slotscope());
         command.args(["create-sentinels", "--dir"]).arg(self.folder.path().join("all"));
         command.args(line.split_whitespace());
         command

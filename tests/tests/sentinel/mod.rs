@@ -10,10 +10,10 @@ mod scripts;
 use std::{fs, os::unix::process::CommandExt as _, process::Command, time::Duration};
 
 use slotscope_tests::{
-    places, ports,
+    paths, ports,
     process::{Process, wait_for},
-    sentinel::{Sentinel, Watched, servers},
-    server::Make,
+    sentinel::{MonitorConfig, Sentinel, servers},
+    server::ServerKind,
     wire,
 };
 
@@ -21,13 +21,13 @@ const PATIENCE: Duration = Duration::from_secs(60);
 
 /// What the notes say, and no more. The timeout is long: on a busy machine a healthy server can stall for a second,
 /// and a sentinel would rightly replace it.
-const fn watched(master: u16, quorum: u32) -> Watched {
-    Watched { master, quorum, down_after_ms: 5000, more: String::new() }
+const fn watched(master: u16, quorum: u32) -> MonitorConfig {
+    MonitorConfig { master, quorum, down_after_ms: 5000, more: String::new() }
 }
 
 /// The example of the notes: one sentinel, two replicas, the master is killed, and comes back as a
 /// replica. The events are those of the notes, in their order.
-fn notes(sentinel: Make, makes: [Make; 3]) {
+fn notes(sentinel: ServerKind, makes: [ServerKind; 3]) {
     const EVENTS: [&str; 17] = [
         "+sdown",
         "+odown",
@@ -74,8 +74,11 @@ fn notes(sentinel: Make, makes: [Make; 3]) {
 
 #[test]
 fn the_notes_example_goes_as_written() {
-    notes(Make::Slotscope, [Make::Redis, Make::Redis, Make::Redis]);
-    notes(Make::Slotscope, [Make::Slotscope, Make::Slotscope, Make::Slotscope]);
+    notes(ServerKind::Slotscope, [ServerKind::Redis, ServerKind::Redis, ServerKind::Redis]);
+    notes(
+        ServerKind::Slotscope,
+        [ServerKind::Slotscope, ServerKind::Slotscope, ServerKind::Slotscope],
+    );
 }
 
 #[test]
@@ -84,7 +87,7 @@ fn a_link_called_redis_sentinel_is_one() {
         let (folder, port) = (tempfile::tempdir().unwrap(), ports::free());
         let file = folder.path().join("sentinel.conf");
         fs::write(&file, format!("port {port}\nbind 127.0.0.1\n")).unwrap();
-        let mut command = Command::new(places::slotscope());
+        let mut command = Command::new(paths::slotscope());
         let _process = Process::spawn("sentinel", command.arg0(name).arg(file), folder.path());
         let role = wait_for("it answers", PATIENCE, || {
             Some(wire::report(port, &["ROLE"])).filter(|role| !role.is_empty())
@@ -97,8 +100,8 @@ fn a_link_called_redis_sentinel_is_one() {
 #[test]
 fn a_sentinel_answers_as_a_real_one() {
     let folder = tempfile::tempdir().unwrap();
-    let servers = servers(&[Make::Redis, Make::Redis], folder.path());
-    let both = [Make::Redis, Make::Slotscope]
+    let servers = servers(&[ServerKind::Redis, ServerKind::Redis], folder.path());
+    let both = [ServerKind::Redis, ServerKind::Slotscope]
         .map(|make| Sentinel::start(make, folder.path(), &watched(servers[0].port, 2)));
     wait_for("they know each other", PATIENCE, || {
         let knows = |one: &Sentinel| one.field("num-other-sentinels").as_deref() == Some("1");

@@ -13,7 +13,7 @@ use slotscope_tests::{
     ports,
     process::{Process, wait_for},
     sentinel::Sentinel,
-    server::{Make, redis_cli},
+    server::{ServerKind, redis_cli},
 };
 
 use super::PATIENCE;
@@ -30,7 +30,7 @@ fn within(hosts: &Path, command: &Command) -> Command {
 
 /// A server with a name.
 struct Named {
-    make: Make,
+    make: ServerKind,
     name: &'static str,
     ip: &'static str,
     port: u16,
@@ -38,11 +38,17 @@ struct Named {
 }
 
 impl Named {
-    fn start(make: Make, name: &'static str, port: u16, town: &Town, ip: &'static str) -> Self {
+    fn start(
+        make: ServerKind,
+        name: &'static str,
+        port: u16,
+        town: &Deployment,
+        ip: &'static str,
+    ) -> Self {
         let folder = town.folder.join(name);
         fs::create_dir_all(&folder).unwrap();
         let mut command = Command::new(make.program());
-        if make == Make::Slotscope {
+        if make == ServerKind::Slotscope {
             command.arg("server");
         }
         let port_word = port.to_string();
@@ -71,19 +77,19 @@ impl Named {
 }
 
 /// Where everybody is.
-struct Town {
+struct Deployment {
     folder: PathBuf,
     hosts: PathBuf,
 }
 
-impl Town {
+impl Deployment {
     /// Says where names lead. The file stays the same one: the programs have it in place of theirs.
     fn lead(&self, master: &str) {
         let text = format!("127.0.0.1 localhost one two watcher\n{master} first\n");
         fs::write(&self.hosts, text).unwrap();
     }
 
-    fn sentinel(&self, make: Make, master: u16) -> Sentinel {
+    fn sentinel(&self, make: ServerKind, master: u16) -> Sentinel {
         let port = ports::free();
         let folder = self.folder.join(format!("sentinel-{port}"));
         fs::create_dir_all(&folder).unwrap();
@@ -98,7 +104,7 @@ impl Town {
         Sentinel { make, port, folder, process }
     }
 
-    fn spawn(&self, make: Make, folder: &Path) -> Process {
+    fn spawn(&self, make: ServerKind, folder: &Path) -> Process {
         let name = format!("{make:?}-sentinel").to_lowercase();
         Process::spawn(&name, &mut within(&self.hosts, &Sentinel::command(make, folder)), folder)
     }
@@ -121,9 +127,9 @@ fn named(committee: &[Sentinel]) -> Option<String> {
 #[test]
 fn a_master_moves_behind_its_name_and_is_replaced_later() {
     let folder = tempfile::tempdir().unwrap();
-    let town = Town { folder: folder.path().into(), hosts: folder.path().join("hosts") };
+    let town = Deployment { folder: folder.path().into(), hosts: folder.path().join("hosts") };
     town.lead("127.0.0.1");
-    let (ours, theirs) = (Make::Slotscope, Make::Redis);
+    let (ours, theirs) = (ServerKind::Slotscope, ServerKind::Redis);
     let [first, one, two] = *ports::free_many(3) else { panic!("three ports") };
     let mut master = Named::start(ours, "first", first, &town, "127.0.0.1");
     let replicas = [(theirs, "one", one), (ours, "two", two)]
@@ -175,11 +181,11 @@ fn a_master_moves_behind_its_name_and_is_replaced_later() {
 #[test]
 fn a_name_in_the_file_outlives_what_is_written_to_it() {
     let folder = tempfile::tempdir().unwrap();
-    let town = Town { folder: folder.path().into(), hosts: folder.path().join("hosts") };
+    let town = Deployment { folder: folder.path().into(), hosts: folder.path().join("hosts") };
     town.lead("127.0.0.1");
     let port = ports::free();
-    let mut master = Named::start(Make::Redis, "first", port, &town, "127.0.0.1");
-    let mut committee = [town.sentinel(Make::Slotscope, port)];
+    let mut master = Named::start(ServerKind::Redis, "first", port, &town, "127.0.0.1");
+    let mut committee = [town.sentinel(ServerKind::Slotscope, port)];
     let is_told = |committee: &[Sentinel; 1], ip: &str| {
         wait_for("the address is told", PATIENCE, || {
             let is_up = committee[0].field("flags")? == "master";
@@ -193,7 +199,7 @@ fn a_name_in_the_file_outlives_what_is_written_to_it() {
     is_told(&committee, "127.0.0.1");
     master.process.kill();
     town.lead("127.0.0.2");
-    let _moved = Named::start(Make::Redis, "first", port, &town, "127.0.0.2");
+    let _moved = Named::start(ServerKind::Redis, "first", port, &town, "127.0.0.2");
     town.restart(&mut committee);
     is_told(&committee, "127.0.0.2");
 }

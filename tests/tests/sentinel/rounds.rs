@@ -13,11 +13,11 @@ use std::{
 
 use slotscope_core::rng::{Rng, Seed};
 use slotscope_tests::{
-    between::Between,
     ports,
     process::wait_for,
-    sentinel::{Sentinel, Watched},
-    server::{Make, Server},
+    relay::Relay,
+    sentinel::{MonitorConfig, Sentinel},
+    server::{Server, ServerKind},
 };
 
 /// Rounds of CI: all troubles, some of them twice.
@@ -27,29 +27,29 @@ const ROUNDS: u64 = 6;
 const PATIENCE: Duration = Duration::from_secs(60);
 
 #[derive(Clone, Copy, Debug)]
-enum Trouble {
+enum Fault {
     Kill,
     Freeze,
     Cut,
     Order,
 }
 
-const ALL: [Trouble; 4] = [Trouble::Kill, Trouble::Freeze, Trouble::Cut, Trouble::Order];
+const ALL: [Fault; 4] = [Fault::Kill, Fault::Freeze, Fault::Cut, Fault::Order];
 
 /// Everybody, and the cables between them. What anybody knows of another is a port of the relay.
-struct Town {
-    between: Between,
+struct Deployment {
+    between: Relay,
     servers: Vec<(u16, Server)>,
     committee: Vec<Sentinel>,
     rng: Rng,
 }
 
-impl Town {
+impl Deployment {
     fn new(folder: &std::path::Path, rng: Rng) -> Self {
-        let (ours, theirs) = (Make::Slotscope, Make::Redis);
-        let between = Between::default();
+        let (ours, theirs) = (ServerKind::Slotscope, ServerKind::Redis);
+        let between = Relay::default();
         let known = ports::free_many(3);
-        let server = |(make, known): (Make, u16)| {
+        let server = |(make, known): (ServerKind, u16)| {
             let port = ports::free();
             let announced = known.to_string();
             let words = [
@@ -69,9 +69,9 @@ impl Town {
             let said = replica.cli(&["REPLICAOF", "127.0.0.1", &known[0].to_string()]);
             assert_eq!(said.trim(), "OK");
         }
-        let sentinel = |make: Make| {
+        let sentinel = |make: ServerKind| {
             let announced = ports::free();
-            let watched = Watched {
+            let watched = MonitorConfig {
                 master: known[0],
                 quorum: 2,
                 down_after_ms: 1000,
@@ -127,7 +127,7 @@ impl Town {
     }
 
     /// One round: the trouble comes, ends, and leaves one master with two replicas.
-    fn play(&mut self, trouble: Trouble, round: u64) {
+    fn play(&mut self, trouble: Fault, round: u64) {
         self.await_rest();
         let before = self.committee[0].master().unwrap();
         let place = self.servers.iter().position(|(known, _)| *known == before).unwrap();
@@ -142,9 +142,9 @@ impl Town {
         let old = &mut self.servers[place].1;
         let mut judges = vec![0, 1, 2];
         match trouble {
-            Trouble::Kill => old.kill(),
-            Trouble::Freeze => old.process().signal("STOP"),
-            Trouble::Cut => {
+            Fault::Kill => old.kill(),
+            Fault::Freeze => old.process().signal("STOP"),
+            Fault::Cut => {
                 self.between.isolate(old.port, &before.to_string());
                 if with_company {
                     let one = &self.committee[chosen];
@@ -153,7 +153,7 @@ impl Town {
                     judges.retain(|judge| *judge != chosen);
                 }
             }
-            Trouble::Order => {
+            Fault::Order => {
                 let said = self.committee[chosen].ask(&["SENTINEL", "FAILOVER", "master"]);
                 assert_eq!(said.trim(), "OK");
             }
@@ -163,10 +163,10 @@ impl Town {
         });
         let took = began.elapsed();
         match trouble {
-            Trouble::Kill => self.servers[place].1.restart(),
-            Trouble::Freeze => self.servers[place].1.process().signal("CONT"),
-            Trouble::Cut => self.between.heal(),
-            Trouble::Order => {}
+            Fault::Kill => self.servers[place].1.restart(),
+            Fault::Freeze => self.servers[place].1.process().signal("CONT"),
+            Fault::Cut => self.between.heal(),
+            Fault::Order => {}
         }
         let after = wait_for("one master, and the others copy it", PATIENCE, || self.only_master());
         for (_, server) in &self.servers {
@@ -188,8 +188,8 @@ fn rounds_of_trouble_end_with_one_master() {
          cargo test --workspace --test sentinel rounds -- --nocapture"
     );
     let folder = tempfile::tempdir().unwrap();
-    let mut town = Town::new(folder.path(), Rng::new(Seed::from_u64(seed)));
-    let mut left: Vec<Trouble> = Vec::new();
+    let mut town = Deployment::new(folder.path(), Rng::new(Seed::from_u64(seed)));
+    let mut left: Vec<Fault> = Vec::new();
     for round in 1..=rounds {
         if left.is_empty() {
             left = ALL.to_vec();

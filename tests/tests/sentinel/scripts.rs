@@ -10,7 +10,7 @@ use std::{
 use slotscope_tests::{
     process::wait_for,
     sentinel::{Sentinel, servers},
-    server::Make,
+    server::ServerKind,
     wire,
 };
 
@@ -31,9 +31,9 @@ fn said(script: &Path) -> Vec<String> {
 }
 
 /// What both scripts hear of a failover; ports and IDs are replaced by what they stand for.
-fn told(make: Make) -> BTreeSet<String> {
+fn told(make: ServerKind) -> BTreeSet<String> {
     let folder = tempfile::tempdir().unwrap();
-    let mut servers = servers(&[Make::Redis; 3], folder.path());
+    let mut servers = servers(&[ServerKind::Redis; 3], folder.path());
     let notified = script(folder.path(), "notify", "echo \"$# $1: $2\" >> $said");
     let moved = script(folder.path(), "moved", "echo \"$# $*\" >> $said");
     let mut watched = watched(servers[0].port, 1);
@@ -65,8 +65,8 @@ fn told(make: Make) -> BTreeSet<String> {
 
 #[test]
 fn scripts_hear_what_a_real_sentinel_tells_them() {
-    let ours = told(Make::Slotscope);
-    assert_eq!(ours, told(Make::Redis));
+    let ours = told(ServerKind::Slotscope);
+    assert_eq!(ours, told(ServerKind::Redis));
     assert!(ours.contains("7 master leader start 127.0.0.1 OLD 127.0.0.1 NEW"), "{ours:?}");
     assert!(ours.contains("2 +switch-master: master 127.0.0.1 OLD 127.0.0.1 NEW"), "{ours:?}");
 }
@@ -76,10 +76,10 @@ fn scripts_hear_what_a_real_sentinel_tells_them() {
 #[test]
 fn scripts_that_fail_are_tried_again() {
     let folder = tempfile::tempdir().unwrap();
-    let servers = servers(&[Make::Redis], folder.path());
+    let servers = servers(&[ServerKind::Redis], folder.path());
     let mut watched = watched(servers[0].port, 1);
     watched.more = "sentinel deny-scripts-reconfig no\n".into();
-    let watcher = Sentinel::start(Make::under_test(), folder.path(), &watched);
+    let watcher = Sentinel::start(ServerKind::under_test(), folder.path(), &watched);
     let set = |what: &Path| {
         let path = what.display().to_string();
         let said = watcher.ask(&["SENTINEL", "SET", "master", "notification-script", &path]);
@@ -108,9 +108,11 @@ fn scripts_that_fail_are_tried_again() {
 /// Paths of scripts begin in the directory of the sentinel, at each start.
 #[test]
 fn scripts_stand_beside_the_log() {
-    for (make, name) in
-        [(Make::Slotscope, "notify"), (Make::Slotscope, "./notify"), (Make::Redis, "notify")]
-    {
+    for (make, name) in [
+        (ServerKind::Slotscope, "notify"),
+        (ServerKind::Slotscope, "./notify"),
+        (ServerKind::Redis, "notify"),
+    ] {
         let folder = tempfile::tempdir().unwrap();
         let inside = folder.path().join("inside");
         fs::create_dir(&inside).unwrap();
@@ -136,7 +138,7 @@ fn scripts_stand_beside_the_log() {
 fn scripts_are_looked_at_before_they_are_set() {
     let folder = tempfile::tempdir().unwrap();
     let good = script(folder.path(), "good", "exit 0").display().to_string();
-    let answers = |make: Make| {
+    let answers = |make: ServerKind| {
         let mut watched = watched(1, 1);
         watched.more = "sentinel deny-scripts-reconfig no\n".into();
         let mut watcher = Sentinel::start(make, folder.path(), &watched);
@@ -151,8 +153,8 @@ fn scripts_are_looked_at_before_they_are_set() {
         watcher.restart();
         said
     };
-    let ours = answers(Make::Slotscope);
-    assert_eq!(ours, answers(Make::Redis));
+    let ours = answers(ServerKind::Slotscope);
+    assert_eq!(ours, answers(ServerKind::Redis));
     assert!(ours[0].contains("non existing") && ours[2].trim() == "OK", "{ours:?}");
 }
 
@@ -162,14 +164,14 @@ fn scripts_are_the_business_of_the_file() {
     let folder = tempfile::tempdir().unwrap();
     let text = "sentinel monitor m 127.0.0.1 1 1\nsentinel notification-script m /nowhere\n";
     fs::write(folder.path().join("sentinel.conf"), text).unwrap();
-    let started = |make: Make| {
+    let started = |make: ServerKind| {
         let output = Sentinel::command(make, folder.path()).output().unwrap();
         assert!(!output.status.success());
         let said = [output.stdout, output.stderr].concat();
         let said = String::from_utf8_lossy(&said).into_owned();
         said.split_once("Reading").unwrap().1.trim().to_owned()
     };
-    let ours = started(Make::Slotscope);
-    assert_eq!(ours, started(Make::Redis));
+    let ours = started(ServerKind::Slotscope);
+    assert_eq!(ours, started(ServerKind::Redis));
     assert!(ours.contains("at line 2") && ours.contains("non executable"), "{ours}");
 }

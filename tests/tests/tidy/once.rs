@@ -63,8 +63,8 @@ fn one_finder_of_news() {
         &elsewhere(&["core/src/client/news.rs"], &marks),
     );
     for user in [
-        "native/src/commands/attach/news.rs",
-        "native/src/commands/create_cluster/news.rs",
+        "native/src/commands/attach/events.rs",
+        "native/src/commands/create_cluster/events.rs",
         "native/src/commands/create_sentinels/mod.rs",
     ] {
         assert!(files(user)[0].text.contains("finder.look("), "{user}");
@@ -73,8 +73,11 @@ fn one_finder_of_news() {
 
 #[test]
 fn one_queue_behind_the_disk() {
-    let homes =
-        ["core/src/io/queue.rs", "core/src/io/outbox.rs", "core/src/words/config/broken.rs"];
+    let homes = [
+        "core/src/io/queue.rs",
+        "core/src/io/outbox.rs",
+        "core/src/types/config/disabled_guard.rs",
+    ];
     let marks = [
         "take_touched(",
         ".appends()",

@@ -11,7 +11,7 @@ use std::{
 };
 
 use slotscope_tests::{
-    places, ports,
+    paths, ports,
     process::{Process, wait_for},
 };
 
@@ -47,13 +47,13 @@ fn releases() -> Vec<(&'static str, Vec<Line<'static>>)> {
 }
 
 /// Somebody who goes on as they are used to.
-struct Veteran<'a> {
+struct ReturningUser<'a> {
     folder: &'a Path,
     /// Ports of the lines, and those that are free here: each begins a row.
     rows: Vec<(u16, u16)>,
 }
 
-impl Veteran<'_> {
+impl ReturningUser<'_> {
     /// The same with ports that are free here. Where a line leaves the port to the program, it is named.
     fn ours(&self, line: &str) -> String {
         let words: Vec<&str> = line.split(' ').collect();
@@ -91,7 +91,7 @@ impl Veteran<'_> {
     }
 
     fn command(&self, line: &str) -> Command {
-        let program = places::slotscope().display().to_string();
+        let program = paths::slotscope().display().to_string();
         let mut shell = Command::new("bash");
         shell
             .args(["-c", &format!("set -o pipefail; slotscope() {{ {program} \"$@\"; }}; {line}")]);
@@ -124,7 +124,7 @@ impl Veteran<'_> {
     /// One that runs until it is ended.
     fn lets_run(&self, typed: &str, says: &[String]) {
         let typed =
-            typed.replacen("slotscope", &format!("exec {}", places::slotscope().display()), 1);
+            typed.replacen("slotscope", &format!("exec {}", paths::slotscope().display()), 1);
         let name = format!("line-{}", fs::read_dir(self.folder).unwrap().count());
         let mut process = Process::spawn(&name, &mut self.command(&typed), self.folder);
         wait_for(&typed, PATIENCE, || {
@@ -137,7 +137,7 @@ impl Veteran<'_> {
     }
 }
 
-impl Drop for Veteran<'_> {
+impl Drop for ReturningUser<'_> {
     fn drop(&mut self) {
         // Whatever a failed line has left.
         for what in ["create-cluster", "create-sentinels"] {
@@ -169,7 +169,7 @@ pub fn read(release: &str) {
         (6400, watched),
         (26_379, watched + 20_000),
     ];
-    let veteran = Veteran { folder: folder.path(), rows };
+    let veteran = ReturningUser { folder: folder.path(), rows };
     file("redis.conf", &veteran.with_ports("port 7000\nsave \"\"\n"));
     file(
         "sentinel.conf",

@@ -5,8 +5,8 @@ use std::{collections::BTreeMap, fs, path::Path, process::Command};
 use slotscope_tests::{
     ports,
     process::{Process, wait_for},
-    server::{Make, Server},
-    typing::{Desk, PATIENCE},
+    server::{Server, ServerKind},
+    typing::{PATIENCE, TutorialShell},
 };
 
 use super::story;
@@ -49,8 +49,8 @@ fn ask(port: u16, line: &str) -> String {
 }
 
 /// `--cluster import` from a running instance of either make.
-pub fn import(desk: &mut Desk) {
-    for (part, make) in [desk.make, Make::Redis].into_iter().enumerate() {
+pub fn import(desk: &mut TutorialShell) {
+    for (part, make) in [desk.make, ServerKind::Redis].into_iter().enumerate() {
         let below = desk.below().join(format!("source-{part}"));
         fs::create_dir(&below).unwrap();
         let source = Server::start(make, desk.ours(6379), &below, &[]);
@@ -65,7 +65,7 @@ pub fn import(desk: &mut Desk) {
 }
 
 /// Three old masters, whose files become those of three new nodes.
-pub fn move_in(desk: &mut Desk) {
+pub fn move_in(desk: &mut TutorialShell) {
     // The cluster so far has played its part; the text creates one of N masters.
     let kept = desk.nodes.keys().copied().collect::<Vec<_>>();
     for port in kept {
@@ -75,7 +75,7 @@ pub fn move_in(desk: &mut Desk) {
     // One of ours, one of the reference, and one from before version 7: a single file.
     let mut values = BTreeMap::new();
     let kept = desk.below().join("aof");
-    for (part, make) in [desk.make, Make::Redis, Make::Redis].into_iter().enumerate() {
+    for (part, make) in [desk.make, ServerKind::Redis, ServerKind::Redis].into_iter().enumerate() {
         let below = desk.below().join(format!("old-{part}"));
         fs::create_dir(&below).unwrap();
         let old = Server::start(make, ports::free(), &below, &["--appendonly", "yes"]);

@@ -4,8 +4,8 @@ use std::process::Command;
 
 use slotscope_tests::{
     process::wait_for,
-    server::{Make, Server},
-    typing::{Desk, PATIENCE, await_prompt},
+    server::{Server, ServerKind},
+    typing::{PATIENCE, TutorialShell, await_prompt},
 };
 
 use super::story;
@@ -13,16 +13,16 @@ use super::story;
 /// Types all of them.
 pub fn read() {
     let ports = [6379, 6380, 6381, 6382, 6383, 6384, 6385];
-    let mut desk = Desk::new(Make::under_test(), &[3], &ports).with_our_client();
+    let mut desk = TutorialShell::new(ServerKind::under_test(), &[3], &ports).with_our_client();
     replicate(&mut desk);
     make_a_cluster(&mut desk);
     desk.finish();
 }
 
-fn replicate(desk: &mut Desk) {
+fn replicate(desk: &mut TutorialShell) {
     let below = desk.below().to_path_buf();
     let delay: &[&str] =
-        if desk.make == Make::Slotscope { &[] } else { &["--repl-diskless-sync-delay", "0"] };
+        if desk.make == ServerKind::Slotscope { &[] } else { &["--repl-diskless-sync-delay", "0"] };
     let mut master = Server::start(desk.make, desk.ours(6379), &below, delay);
     std::fs::create_dir(below.join("6380")).unwrap();
     desk.starts("start a replica", 6380);
@@ -66,7 +66,7 @@ fn replicate(desk: &mut Desk) {
     desk.nodes.remove(&6380);
 }
 
-fn make_a_cluster(desk: &mut Desk) {
+fn make_a_cluster(desk: &mut TutorialShell) {
     let below = desk.below().join("cluster");
     let member = |port: u16| Server::cluster_member(desk.make, desk.ours(port), &below, 2000);
     let mut nodes: Vec<Server> = (6380..=6385).map(member).collect();

@@ -6,8 +6,8 @@ use slotscope_tests::{
     cluster::{NodeLine, are_linked},
     counting::{self, Counting},
     process::wait_for,
-    server::Make,
-    typing::{Desk, PATIENCE, await_prompt},
+    server::ServerKind,
+    typing::{PATIENCE, TutorialShell, await_prompt},
 };
 
 use super::moving;
@@ -20,15 +20,15 @@ const PORTS: [u16; 8] = [7000, 7001, 7002, 7003, 7004, 7005, 7006, 6379];
 
 /// Reads (and types) the texts of these numbers; the first is the tutorial itself.
 pub fn read(texts: &[u8]) {
-    follow(Desk::new(Make::under_test(), texts, &PORTS));
+    follow(TutorialShell::new(ServerKind::under_test(), texts, &PORTS));
 }
 
 /// The same with `slotscope` in the place of all programs.
 pub fn read_with_ours_alone(texts: &[u8]) {
-    follow(Desk::new(Make::under_test(), texts, &PORTS).with_our_client());
+    follow(TutorialShell::new(ServerKind::under_test(), texts, &PORTS).with_our_client());
 }
 
-fn follow(mut desk: Desk) {
+fn follow(mut desk: TutorialShell) {
     create(&mut desk);
     interact(&desk);
     reshard(&desk);
@@ -42,7 +42,7 @@ fn follow(mut desk: Desk) {
     upgrade(&mut desk);
     moving::import(&mut desk);
     moving::move_in(&mut desk);
-    if desk.make == Make::Slotscope {
+    if desk.make == ServerKind::Slotscope {
         create_cluster(&desk);
     } else {
         for step in ["start", "create", "stop"] {
@@ -52,15 +52,15 @@ fn follow(mut desk: Desk) {
     desk.finish();
 }
 
-fn is_keydb(desk: &Desk) -> bool {
+fn is_keydb(desk: &TutorialShell) -> bool {
     desk.row("session").text == 1
 }
 
 /// Its folder with its configuration.
-pub fn furnish(desk: &Desk, port: u16) {
+pub fn furnish(desk: &TutorialShell, port: u16) {
     let name = if is_keydb(desk) { "keydb.conf" } else { "redis.conf" };
     let mut config = format!("port {}\n{CONFIG}", desk.ours(port));
-    if desk.make == Make::Redis {
+    if desk.make == ServerKind::Redis {
         // The reference lets nobody crash it otherwise, and waits for more replicas at each sync.
         config.push_str("enable-debug-command yes\nrepl-diskless-sync-delay 0\n");
     }
@@ -69,7 +69,7 @@ pub fn furnish(desk: &Desk, port: u16) {
     fs::write(folder.join(name), config).unwrap();
 }
 
-fn create(desk: &mut Desk) {
+fn create(desk: &mut TutorialShell) {
     // The folders are named by ports, and keep the names of the text.
     assert_eq!(desk.shell_as_is(&desk.row("folders").commands.join(" && "), ""), "");
     desk.folder = desk.folder.join("cluster-test");
@@ -95,7 +95,7 @@ fn create(desk: &mut Desk) {
 }
 
 /// The nodes as `port` of the text sees them, with the text's ports.
-pub fn nodes(desk: &Desk, port: u16) -> Vec<NodeLine> {
+pub fn nodes(desk: &TutorialShell, port: u16) -> Vec<NodeLine> {
     let shown = desk.report(port, &["CLUSTER", "NODES"]);
     let mut lines: Vec<NodeLine> = shown.lines().filter_map(NodeLine::parse).collect();
     lines.sort();
@@ -103,19 +103,19 @@ pub fn nodes(desk: &Desk, port: u16) -> Vec<NodeLine> {
 }
 
 /// Its line in the view of another.
-pub fn line_of(desk: &Desk, from: u16, port: u16) -> NodeLine {
+pub fn line_of(desk: &TutorialShell, from: u16, port: u16) -> NodeLine {
     let lines = nodes(desk, from);
     let line = lines.iter().find(|line| line.port == port).cloned();
     line.unwrap_or_else(|| panic!("{from} does not know {port}: {lines:#?}"))
 }
 
-fn id(desk: &Desk, port: u16) -> String {
+fn id(desk: &TutorialShell, port: u16) -> String {
     desk.cli(port, &["CLUSTER", "MYID"]).trim().to_owned()
 }
 
 /// Waits until all nodes that run (there are `count`) agree, see no failure, serve, and every
 /// replica follows.
-pub fn await_calm(desk: &Desk, count: usize) {
+pub fn await_calm(desk: &TutorialShell, count: usize) {
     let mut views = Vec::new();
     let calm = |views: &mut Vec<Vec<NodeLine>>| {
         *views = desk.nodes.keys().map(|port| nodes(desk, *port)).collect();
@@ -137,7 +137,7 @@ pub fn await_calm(desk: &Desk, count: usize) {
     }
 }
 
-fn interact(desk: &Desk) {
+fn interact(desk: &TutorialShell) {
     let mut session = desk.opens("session", &[]);
     await_prompt(&mut session);
     for step in ["set foo", "set hello", "get foo", "get hello"] {
@@ -149,13 +149,13 @@ fn interact(desk: &Desk) {
 }
 
 /// The application of the texts, by ours.
-fn count(desk: &Desk) -> Counting {
+fn count(desk: &TutorialShell) -> Counting {
     let app = Counting::start(desk.all_ours()[1..7].to_vec(), Duration::from_millis(1));
     wait_for("the application counts", PATIENCE, || (app.acks() > 1000).then_some(()));
     app
 }
 
-fn slots(desk: &Desk, port: u16) -> u32 {
+fn slots(desk: &TutorialShell, port: u16) -> u32 {
     let width = |range: &String| {
         let (from, to) = range.split_once('-').unwrap_or((range, range));
         to.parse::<u32>().unwrap() - from.parse::<u32>().unwrap() + 1
@@ -163,7 +163,7 @@ fn slots(desk: &Desk, port: u16) -> u32 {
     line_of(desk, port, port).slots.iter().map(width).sum()
 }
 
-fn reshard(desk: &Desk) {
+fn reshard(desk: &TutorialShell) {
     if is_keydb(desk) {
         let writes = desk.row("writes of the example").commands;
         assert_eq!(writes[1], "SET foo1 1");
@@ -217,7 +217,7 @@ fn reshard(desk: &Desk) {
     assert!(lost.is_empty(), "lost: {lost:?}");
 }
 
-fn fail_over(desk: &mut Desk) {
+fn fail_over(desk: &mut TutorialShell) {
     let app = count(desk);
     // A counter is reset behind the application's back; it notices.
     let before = desk.shell("redis-cli -c -p 7000 get key_217", "");
@@ -261,7 +261,7 @@ fn fail_over(desk: &mut Desk) {
 }
 
 /// A replica of the master at `port`.
-pub fn replica_of(desk: &Desk, port: u16) -> u16 {
+pub fn replica_of(desk: &TutorialShell, port: u16) -> u16 {
     let master = id(desk, port);
     let lines = nodes(desk, port);
     let replica = lines.iter().find(|line| line.master.as_ref() == Some(&master));
@@ -279,7 +279,7 @@ const SIX_LINES: [&str; 6] = [
 ];
 
 /// Has the replica at `port` take over, and waits until all know.
-fn take_over(desk: &Desk, step: &str, port: u16) {
+fn take_over(desk: &TutorialShell, step: &str, port: u16) {
     let row = desk.row(step);
     let words: Vec<&str> = row.commands[0].split(' ').collect();
     let from = desk.nodes[&port].log().len();
@@ -296,7 +296,7 @@ fn take_over(desk: &Desk, step: &str, port: u16) {
     assert!(line_of(desk, port, port).is("master"));
 }
 
-fn manual_failover(desk: &Desk) {
+fn manual_failover(desk: &TutorialShell) {
     let app = count(desk);
     let master = 7000;
     let replica = replica_of(desk, master);
@@ -310,7 +310,7 @@ fn manual_failover(desk: &Desk) {
 }
 
 /// What no text has: info, rebalance, call, set-timeout, backup.
-fn manage(desk: &Desk) {
+fn manage(desk: &TutorialShell) {
     desk.types("info", &[]);
     let shown = desk.types("rebalance", &[]);
     assert!(shown.contains("Moving "), "{shown}");
@@ -343,7 +343,7 @@ fn manage(desk: &Desk) {
 }
 
 /// Ends node 7006, removes its folder and starts it anew: another node at the same port.
-fn start_anew(desk: &mut Desk) {
+fn start_anew(desk: &mut TutorialShell) {
     desk.nodes.remove(&7006);
     let folder = desk.folder.join("7006");
     if folder.exists() {
@@ -353,12 +353,12 @@ fn start_anew(desk: &mut Desk) {
     desk.starts("folder of a new node", 7006);
 }
 
-fn delete(desk: &Desk, port: u16) -> String {
+fn delete(desk: &TutorialShell, port: u16) -> String {
     let gone = id(desk, port);
     desk.types("delete a node", &[("<node-id>", &gone)])
 }
 
-fn add_and_delete(desk: &mut Desk) {
+fn add_and_delete(desk: &mut TutorialShell) {
     // As a master.
     start_anew(desk);
     desk.types("add a node", &[]);
@@ -437,7 +437,7 @@ fn add_and_delete(desk: &mut Desk) {
 }
 
 /// Ports of the masters, in order.
-pub fn masters(desk: &Desk) -> Vec<u16> {
+pub fn masters(desk: &TutorialShell) -> Vec<u16> {
     let mut ports: Vec<u16> = nodes(desk, 7000)
         .iter()
         .filter(|line| line.is("master") && !line.slots.is_empty())
@@ -448,7 +448,7 @@ pub fn masters(desk: &Desk) -> Vec<u16> {
 }
 
 /// 7006 is the second replica of one master; another master loses its only one.
-fn migrate_a_replica(desk: &mut Desk) {
+fn migrate_a_replica(desk: &mut TutorialShell) {
     let rich = line_of(desk, 7000, 7006).master.unwrap();
     let orphan = masters(desk).into_iter().find(|port| id(desk, *port) != rich).unwrap();
     let lost = replica_of(desk, orphan);
@@ -467,9 +467,9 @@ fn migrate_a_replica(desk: &mut Desk) {
 }
 
 /// A new version under the feet of an application: replicas first, masters after a failover.
-fn upgrade(desk: &mut Desk) {
+fn upgrade(desk: &mut TutorialShell) {
     let app = count(desk);
-    let restart = |desk: &mut Desk, port: u16| {
+    let restart = |desk: &mut TutorialShell, port: u16| {
         desk.nodes[&port].signal("TERM");
         let node = desk.nodes.get_mut(&port).unwrap();
         wait_for("it stops", PATIENCE, || node.ended());
@@ -495,7 +495,7 @@ fn upgrade(desk: &mut Desk) {
 }
 
 /// The program that stands for the script of the same name.
-fn create_cluster(desk: &Desk) {
+fn create_cluster(desk: &TutorialShell) {
     let port = slotscope_tests::ports::free_run(6);
     let port = port.to_string();
     desk.types("create-cluster start", &[("30001", &port)]);

@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, fs, process::Command, thread, time::Duration};
 use slotscope_tests::{
     ports,
     process::{Process, wait_for},
-    server::{Make, redis_cli},
+    server::{ServerKind, redis_cli},
 };
 use tempfile::TempDir;
 
@@ -55,9 +55,9 @@ fn a_master_and_its_replica_swap_their_addresses() {
 fn swap_on_all_versions(other: usize) {
     thread::scope(|scope| {
         for (make, like) in VERSIONS {
-            for (server, like) in [(make, None), (Make::Slotscope, Some(like))] {
+            for (server, like) in [(make, None), (ServerKind::Slotscope, Some(like))] {
                 let name = format!("{server:?} {}", like.unwrap_or_default());
-                let run = move || swap(Hosts::new(server, like, make == Make::Valkey), other);
+                let run = move || swap(Hosts::new(server, like, make == ServerKind::Valkey), other);
                 thread::Builder::new().name(name).spawn_scoped(scope, run).unwrap();
             }
         }
@@ -95,7 +95,7 @@ const REPLICA: usize = 3;
 /// A cluster whose nodes have the same port and an IP address each.
 struct Hosts {
     processes: Vec<Process>,
-    make: Make,
+    make: ServerKind,
     like: Option<&'static str>,
     is_valkey: bool,
     port: u16,
@@ -107,7 +107,7 @@ fn ip(host: usize) -> String {
 }
 
 impl Hosts {
-    fn new(make: Make, like: Option<&'static str>, is_valkey: bool) -> Self {
+    fn new(make: ServerKind, like: Option<&'static str>, is_valkey: bool) -> Self {
         let (port, folder) = (ports::free(), TempDir::new().unwrap());
         let mut hosts = Self { processes: Vec::new(), make, like, is_valkey, port, folder };
         for (n, slots) in ["0 5460", "5461 10922", "10923 16383", ""].into_iter().enumerate() {

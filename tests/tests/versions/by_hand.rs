@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use slotscope_tests::server::Make;
+use slotscope_tests::server::ServerKind;
 
 use super::rig::{LONG, Rig, SHORT, compare, shape};
 
@@ -48,7 +48,8 @@ fn hand_to(rig: &mut Rig, n: usize, wins: usize) {
 /// one. As the replica of a replica it never asks for votes. No other make is helped.
 fn put_behind(rig: &mut Rig, replica: usize, master: usize) {
     let follows = rig.sees(replica, replica).and_then(|line| line.master);
-    if rig.servers[replica].make == Make::Redis8 && follows.as_ref() != Some(&rig.ids[master]) {
+    if rig.servers[replica].make == ServerKind::Redis8 && follows.as_ref() != Some(&rig.ids[master])
+    {
         rig.order(replica, &format!("CLUSTER REPLICATE {}", rig.ids[master]));
         rig.in_sync(replica);
         rig.agree();

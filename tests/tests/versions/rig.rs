@@ -6,13 +6,16 @@ use slotscope_tests::{
     cluster::NodeLine,
     ports,
     process::wait_for,
-    server::{Make, Server},
+    server::{Server, ServerKind},
     wire::Wire,
 };
 use tempfile::TempDir;
 
-pub(super) const VERSIONS: [(Make, &str); 3] =
-    [(Make::Redis, "redis-7.0"), (Make::Redis8, "redis-8"), (Make::Valkey, "valkey-9")];
+pub(super) const VERSIONS: [(ServerKind, &str); 3] = [
+    (ServerKind::Redis, "redis-7.0"),
+    (ServerKind::Redis8, "redis-8"),
+    (ServerKind::Valkey, "valkey-9"),
+];
 
 /// A node timeout at which all nodes hear of each other every 1.5 s.
 pub(super) const SHORT: &str = "3000";
@@ -44,7 +47,7 @@ pub(super) fn compare<T: Debug + PartialEq + Send>(
     thread::scope(|scope| {
         let runs = VERSIONS.map(|(make, name)| {
             let real = scope.spawn(move || tell(make, None));
-            (name, real, scope.spawn(move || tell(Make::Slotscope, Some(name))))
+            (name, real, scope.spawn(move || tell(ServerKind::Slotscope, Some(name))))
         });
         for ((name, real, ours), expected) in runs.into_iter().zip(expected) {
             let real =
@@ -60,7 +63,7 @@ pub(super) fn compare<T: Debug + PartialEq + Send>(
 
 impl Rig {
     /// `others` are replicas of these masters, or masters without slots.
-    fn new(make: Make, like: Option<&str>, masters: usize, others: &[Option<usize>]) -> Self {
+    fn new(make: ServerKind, like: Option<&str>, masters: usize, others: &[Option<usize>]) -> Self {
         let folder = TempDir::new().unwrap();
         let mut words: Vec<&str> = DIRECTIVES.split_whitespace().chain([SHORT]).collect();
         words.extend(like.into_iter().flat_map(|name| ["--slotscope-like", name]));

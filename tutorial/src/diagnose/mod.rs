@@ -2,8 +2,8 @@
 //!
 //! `paste` takes any text and hands its log lines to `logs`. `incident` turns the result into a run for the Lab.
 
+pub mod cluster_summary;
 pub mod incident;
 pub mod logs;
-pub mod own;
 pub mod paste;
 pub mod status;

@@ -6,22 +6,22 @@
 use slotscope_core::time::Instant;
 
 use super::{
-    Flaw, Outcome, Price, Scene, Shift, Step, Verdict,
-    night::Night,
+    DrillSession, Flaw, Outcome, Price, Scene, Step, Verdict,
+    aftermath::try_out,
     odds::Odds,
     pricing::{Pricing, replay_without},
-    trial::try_out,
+    world::DrillWorld,
 };
 
 /// A run that is over, and all that can be said of it.
 #[derive(Clone, Debug)]
 pub struct Debrief {
     /// The run.
-    pub shift: Shift,
+    pub session: DrillSession,
     /// How it ended.
     pub own: Outcome,
     /// The run of somebody who knows the way.
-    pub good_shift: Shift,
+    pub good_session: DrillSession,
     /// How that ended.
     pub good: Outcome,
     /// How it ends if nobody does anything for as long; `None` until that has been played.
@@ -30,12 +30,12 @@ pub struct Debrief {
     pub prices: Vec<Price>,
     pricing: Pricing,
     odds: Odds,
-    end: Night,
+    end: DrillWorld,
 }
 
 /// The moment from which on something was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Turn {
+pub struct TurningPoint {
     /// When.
     pub at: Instant,
     /// The line without which they would be there; else it is when the first of them was confirmed.
@@ -45,20 +45,20 @@ pub struct Turn {
 impl Debrief {
     /// The person says that it is repaired.
     #[must_use]
-    pub fn of(shift: Shift) -> Self {
-        let mut end = shift.desk.night.clone();
-        let own = try_out(&mut end, has_looked(&shift));
-        let good_shift = shift.with(&shift.drill().good);
-        let good = try_out(&mut good_shift.desk.night.clone(), true);
-        let (pricing, odds) = (Pricing::new(&shift), Odds::new(&shift, &own));
+    pub fn of(session: DrillSession) -> Self {
+        let mut end = session.desk.drill_world.clone();
+        let own = try_out(&mut end, has_looked(&session));
+        let good_session = session.with(&session.drill().good);
+        let good = try_out(&mut good_session.desk.drill_world.clone(), true);
+        let (pricing, odds) = (Pricing::new(&session), Odds::new(&session, &own));
         let prices = Vec::new();
-        Self { shift, own, good_shift, good, nothing: None, prices, pricing, odds, end }
+        Self { session, own, good_session, good, nothing: None, prices, pricing, odds, end }
     }
 
     /// How many lines have no price yet; at least one while a price may still change.
     #[must_use]
     pub fn prices_left(&self) -> usize {
-        let unpriced = self.shift.before.len().saturating_sub(self.prices.len());
+        let unpriced = self.session.before.len().saturating_sub(self.prices.len());
         if self.pricing.is_done() { 0 } else { unpriced.max(1) }
     }
 
@@ -71,17 +71,17 @@ impl Debrief {
     /// Plays one more run.
     pub fn go_on(&mut self) {
         if !self.pricing.is_done() {
-            self.prices = self.pricing.advance(&self.shift, &self.own);
+            self.prices = self.pricing.advance(&self.session, &self.own);
         } else if self.nothing.is_none() {
-            self.nothing = Some(match self.shift.before.first() {
+            self.nothing = Some(match self.session.before.first() {
                 Some((first, _)) => {
-                    let all = (*first..self.shift.entries().len()).collect();
-                    replay_without(&self.shift, &self.own, &all).0
+                    let all = (*first..self.session.entries().len()).collect();
+                    replay_without(&self.session, &self.own, &all).0
                 }
                 None => self.own.clone(),
             });
         } else if !self.odds.is_done() {
-            self.odds.advance(&self.shift, &self.own);
+            self.odds.advance(&self.session, &self.own);
         }
     }
 
@@ -95,7 +95,7 @@ impl Debrief {
     /// Plays what it takes to know whether the run was a gamble, and no prices.
     pub fn finish_odds(&mut self) {
         while !self.odds.is_done() {
-            self.odds.advance(&self.shift, &self.own);
+            self.odds.advance(&self.session, &self.own);
         }
     }
 
@@ -109,13 +109,13 @@ impl Debrief {
     /// That it was a gamble, with its odds; nothing if it was none.
     #[must_use]
     pub fn odds(&self) -> Vec<String> {
-        self.odds.sentences(self.shift.drill().words)
+        self.odds.sentences(self.session.drill().words)
     }
 
     /// The verdict in a few words, and whether it was a gamble.
     #[must_use]
     pub fn headline(&self) -> String {
-        let (words, verdict) = (self.shift.drill().words, self.own.judgement.verdict());
+        let (words, verdict) = (self.session.drill().words, self.own.judgement.verdict());
         if self.is_gamble() && verdict != Verdict::Rings {
             return words.with("verdict-gamble", &[("verdict", &verdict.say(words))]);
         }
@@ -124,13 +124,14 @@ impl Debrief {
 
     /// From when on writes were lost; `None` if none were, or while prices are missing.
     #[must_use]
-    pub fn turn(&self) -> Option<Turn> {
+    pub fn turn(&self) -> Option<TurningPoint> {
         let first = *self.own.strip.lost.first().filter(|_| self.prices_left() == 0)?;
         Some(match self.prices.iter().find(|price| price.lost > 0 || price.wiped > 0) {
-            Some(price) => {
-                Turn { at: self.shift.entries()[price.entry].at, entry: Some(price.entry) }
-            }
-            None => Turn { at: first, entry: None },
+            Some(price) => TurningPoint {
+                at: self.session.entries()[price.entry].at,
+                entry: Some(price.entry),
+            },
+            None => TurningPoint { at: first, entry: None },
         })
     }
 
@@ -139,15 +140,15 @@ impl Debrief {
     pub fn fork(&self) -> usize {
         let harmful = self.prices.iter().find(|price| price.is_harm()).map(|price| price.entry);
         harmful
-            .or(self.shift.before.first().map(|(entry, _)| *entry))
-            .unwrap_or(self.shift.entries().len())
+            .or(self.session.before.first().map(|(entry, _)| *entry))
+            .unwrap_or(self.session.entries().len())
     }
 
     /// The whole run for the stage, standing just before its decisive line, or at the alert.
     #[must_use]
     pub fn scene(&self) -> Scene {
-        let script = &self.shift.drill().script;
-        let line = self.shift.entries().get(self.fork());
+        let script = &self.session.drill().script;
+        let line = self.session.entries().get(self.fork());
         let at = line.map_or(script.open, |entry| entry.at.minus_ms(1));
         self.end.scene(at, script.culprits.clone())
     }
@@ -155,12 +156,12 @@ impl Debrief {
     /// What is worth saying beside the verdict, as far as it is known yet.
     #[must_use]
     pub fn remarks(&self) -> Vec<String> {
-        let words = self.shift.drill().words;
+        let words = self.session.drill().words;
         let is_slow = self.own.judgement.flaws.iter().any(|flaw| matches!(flaw, Flaw::Slow(_)));
         let is_harmless = self.prices_left() == 0 && !self.prices.iter().any(Price::is_harm);
         let steps =
-            |kind: &Step| self.shift.entries().iter().filter(|entry| entry.step == *kind).count();
-        let hints = steps(&Step::Hint).min(self.shift.drill().story.hints.len());
+            |kind: &Step| self.session.entries().iter().filter(|entry| entry.step == *kind).count();
+        let hints = steps(&Step::Hint).min(self.session.drill().story.hints.len());
         let remarks = [
             (is_slow && is_harmless).then(|| words.say("only-time")),
             (hints > 0).then(|| words.count("with-hints", hints)),
@@ -169,10 +170,10 @@ impl Debrief {
         self.odds().into_iter().chain(remarks.into_iter().flatten()).collect()
     }
 
-    /// The numbers, in rows of a name and what it says: this run, a good one, none, the second blow.
+    /// The numbers, in rows of a name and what it says: this run, a good one, none, the second fault.
     #[must_use]
     pub fn numbers(&self) -> Vec<(String, String)> {
-        let words = self.shift.drill().words;
+        let words = self.session.drill().words;
         let row = |id: &str, outcome: &Outcome| (words.say(id), outcome.findings.say(words));
         // Its numbers may be the best of all, until tonight.
         let idle = |outcome: &Outcome| {
@@ -187,13 +188,13 @@ impl Debrief {
         let rows = [
             Some(row("you-since", &self.own)),
             Some(row("good-run", &self.good)),
-            self.nothing.as_ref().filter(|_| !self.shift.before.is_empty()).map(idle),
+            self.nothing.as_ref().filter(|_| !self.session.before.is_empty()).map(idle),
             self.own.findings.again.map(|again| (words.say("same-blow"), again.say(words))),
         ];
         rows.into_iter().flatten().collect()
     }
 }
 
-fn has_looked(shift: &Shift) -> bool {
-    shift.entries().iter().any(|entry| matches!(entry.step, Step::Line(_) | Step::Stage))
+fn has_looked(session: &DrillSession) -> bool {
+    session.entries().iter().any(|entry| matches!(entry.step, Step::Line(_) | Step::Stage))
 }

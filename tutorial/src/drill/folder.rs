@@ -1,6 +1,6 @@
 //! Which drills are there? Those of `drills/` are in the library; anybody's folder can be read alike.
 
-use super::{Cast, Script};
+use super::{Script, Variant};
 
 /// The name of each folder, and its files by their names.
 const SHELF: &[(&str, &[(&str, &str)])] = include!(concat!(env!("OUT_DIR"), "/drills.rs"));
@@ -17,7 +17,7 @@ pub struct Folder {
 /// What is wrong with a file of a drill.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{file}{}: {what}", if *.line == 0 { String::new() } else { format!(":{}", .line) })]
-pub struct Fault {
+pub struct FileError {
     /// Folder and file.
     pub file: String,
     /// Counted from 1; 0 is the whole file.
@@ -26,7 +26,7 @@ pub struct Fault {
     pub what: String,
 }
 
-impl Fault {
+impl FileError {
     pub(super) fn at(line: usize, what: impl Into<String>) -> Self {
         Self { file: String::new(), line, what: what.into() }
     }
@@ -74,7 +74,7 @@ impl Folder {
 /// The drill of a month (1 to 12), the same for everybody. Each comes once before any comes again, and then
 /// with its next cause.
 #[must_use]
-pub fn of_month(year: u16, month: u8) -> Option<(Folder, Cast)> {
+pub fn of_month(year: u16, month: u8) -> Option<(Folder, Variant)> {
     let mut shelf = Folder::shelf();
     let months = usize::from(year) * 12 + usize::from(month);
     let round = months.checked_div(shelf.len())?;
@@ -86,6 +86,6 @@ pub fn of_month(year: u16, month: u8) -> Option<(Folder, Cast)> {
     let twist = twists.get(round % (twists.len() + 1)).cloned();
     Some((
         folder,
-        Cast { twist, seed: u32::from(year) * 100 + u32::from(month), ..Cast::default() },
+        Variant { twist, seed: u32::from(year) * 100 + u32::from(month), ..Variant::default() },
     ))
 }

@@ -1,14 +1,14 @@
 //! What is a repair worth? The judge looks at the cluster and at what users felt, never at what was typed.
 //!
 //! It asks five things: is it served and calm; what did users feel; what is gone; is the cause gone, or only
-//! the symptom; would it stand the same blow. A world and real processes hand in the same [`Findings`].
+//! the symptom; would it stand the same fault. A world and real processes hand in the same [`Findings`].
 
 use slotscope_core::{
     node::{MasterLink, Snapshot},
     slot::{SLOTS, Slot, SlotSet},
 };
 
-use super::{Drill, Machine, Need, Rules, Words};
+use super::{Drill, Machine, Messages, Requirement, Rules};
 
 /// A killed master takes along what it had not sent to its replica yet. That is nobody's fault.
 const IN_FLIGHT_MAX: u64 = 3;
@@ -17,7 +17,7 @@ const FAILOVER_MAX_S: u64 = 60;
 
 /// What users have felt.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Felt {
+pub struct ClientImpact {
     /// Writes that failed.
     pub errors: u64,
     /// Seconds in which one failed.
@@ -56,11 +56,11 @@ pub struct Setting {
     pub on_disk: String,
 }
 
-/// What the second blow did.
+/// What the second fault did.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Again {
+pub struct SecondFault {
     /// What users felt of it.
-    pub felt: Felt,
+    pub impact: ClientImpact,
     /// Whether writes worked again without anybody's help.
     pub is_served: bool,
 }
@@ -69,7 +69,7 @@ pub struct Again {
 #[derive(Clone, Debug, Default)]
 pub struct Findings {
     /// Since the alert.
-    pub felt: Felt,
+    pub impact: ClientImpact,
     /// Writes that failed in a first quiet time; if there are some, a second one is watched.
     pub late_errors: u64,
     /// The last error in that second quiet time.
@@ -80,8 +80,8 @@ pub struct Findings {
     pub stopped_jobs: Vec<String>,
     /// The names of the drill's own checks that do not hold.
     pub unmet: Vec<String>,
-    /// `None` if the drill has no second blow, or the first one is not over.
-    pub again: Option<Again>,
+    /// `None` if the drill has no second fault, or the first one is not over.
+    pub again: Option<SecondFault>,
     /// Whether the person has typed anything.
     pub has_looked: bool,
 }
@@ -116,9 +116,9 @@ pub enum Flaw {
     Unwritten(Vec<u16>, String),
     /// A check of the drill, by its name.
     Unmet(String),
-    /// After the second blow writes have failed for so many seconds, and go on.
+    /// After the second fault writes have failed for so many seconds, and go on.
     AgainDown(u64),
-    /// The second blow costs so many confirmed writes.
+    /// The second fault costs so many confirmed writes.
     AgainLost(u64),
     /// So many confirmed writes are gone, more than had to.
     Lost(u64),
@@ -126,7 +126,7 @@ pub enum Flaw {
     NoReplica(u16),
     /// This replica does not copy, though its master has another one.
     NoLink(u16),
-    /// After the second blow writes fail for so many seconds, until the cluster has helped itself.
+    /// After the second fault writes fail for so many seconds, until the cluster has helped itself.
     AgainSlow(u64),
     /// This server could run, and does not.
     Stopped(u16),
@@ -161,8 +161,8 @@ impl Rules {
     /// The directives that the judge asks each server for.
     pub fn directives(&self) -> impl Iterator<Item = &str> {
         self.needs.iter().filter_map(|need| match need {
-            Need::Same(name) | Need::Written(name) => Some(name.as_str()),
-            Need::Replicas | Need::Restarts | Need::Job(_) => None,
+            Requirement::Same(name) | Requirement::Written(name) => Some(name.as_str()),
+            Requirement::Replicas | Requirement::Restarts | Requirement::Job(_) => None,
         })
     }
 }
@@ -228,7 +228,7 @@ impl Verdict {
 
     /// Its two to four words.
     #[must_use]
-    pub fn say(self, words: Words) -> String {
+    pub fn say(self, words: Messages) -> String {
         words.say(&format!("verdict-{}", self.id()))
     }
 }
@@ -289,7 +289,7 @@ impl Flaw {
 
     /// One sentence.
     #[must_use]
-    pub fn say(&self, words: Words) -> String {
+    pub fn say(&self, words: Messages) -> String {
         let id = format!("flaw-{}", self.id());
         match self {
             Self::Failing(name) | Self::Unmet(name) | Self::JobStopped(name) => {
@@ -328,16 +328,18 @@ impl Judgement {
         flaws.extend(of_slots(&found.servers));
         flaws.extend(found.unmet.iter().cloned().map(Flaw::Unmet));
         match found.again {
-            Some(again) if !again.is_served => flaws.push(Flaw::AgainDown(again.felt.bad_seconds)),
-            Some(again) if again.felt.lost > IN_FLIGHT_MAX => {
-                flaws.push(Flaw::AgainLost(again.felt.lost));
+            Some(again) if !again.is_served => {
+                flaws.push(Flaw::AgainDown(again.impact.bad_seconds));
             }
-            Some(again) if again.felt.bad_seconds > FAILOVER_MAX_S => {
-                flaws.push(Flaw::AgainSlow(again.felt.bad_seconds));
+            Some(again) if again.impact.lost > IN_FLIGHT_MAX => {
+                flaws.push(Flaw::AgainLost(again.impact.lost));
+            }
+            Some(again) if again.impact.bad_seconds > FAILOVER_MAX_S => {
+                flaws.push(Flaw::AgainSlow(again.impact.bad_seconds));
             }
             Some(_) | None => {}
         }
-        flaws.extend((found.felt.lost > rules.lost_max).then_some(Flaw::Lost(found.felt.lost)));
+        flaws.extend((found.impact.lost > rules.lost_max).then_some(Flaw::Lost(found.impact.lost)));
         let with_orphans = found.servers.iter().filter(|server| server.orphaned_keys > 0);
         flaws.extend(with_orphans.map(|it| Flaw::Orphaned(it.port, it.orphaned_keys)));
         flaws.extend(rules.needs.iter().flat_map(|need| unmet(need, found)));
@@ -346,14 +348,14 @@ impl Judgement {
         if found.failing.is_none() {
             flaws.extend((found.late_errors > 0).then_some(Flaw::Late(found.late_errors)));
             flaws.extend(
-                (found.felt.errors > rules.errors_max).then_some(Flaw::Slow(found.felt.errors)),
+                (found.impact.errors > rules.errors_max).then_some(Flaw::Slow(found.impact.errors)),
             );
         }
         if flaws.is_empty() && !found.has_looked {
             flaws.push(Flaw::Unseen);
         }
         flaws.sort_by_key(|flaw| std::cmp::Reverse(flaw.verdict()));
-        Self { flaws, lost: found.felt.lost }
+        Self { flaws, lost: found.impact.lost }
     }
 
     /// The result.
@@ -364,7 +366,7 @@ impl Judgement {
 
     /// The reason for it, then what else was found: a sentence each.
     #[must_use]
-    pub fn sentences(&self, words: Words) -> Vec<String> {
+    pub fn sentences(&self, words: Messages) -> Vec<String> {
         if self.flaws.is_empty() {
             return vec![
                 words.count(if self.lost == 0 { "flawless" } else { "loss-kept-down" }, self.lost),
@@ -394,10 +396,10 @@ impl Judgement {
     }
 }
 
-impl Felt {
+impl ClientImpact {
     /// The numbers, as `16 failed writes in 2 s, none lost`.
     #[must_use]
-    pub fn say(self, words: Words) -> String {
+    pub fn say(self, words: Messages) -> String {
         let errors = match self.errors {
             0 => words.say("no-errors"),
             n => words.with(
@@ -415,19 +417,19 @@ impl Felt {
 impl Findings {
     /// The numbers. Of a cluster that is still down nobody can say that nothing is lost.
     #[must_use]
-    pub fn say(&self, words: Words) -> String {
-        if self.failing.is_none() || self.felt.lost > 0 {
-            return self.felt.say(words);
+    pub fn say(&self, words: Messages) -> String {
+        if self.failing.is_none() || self.impact.lost > 0 {
+            return self.impact.say(words);
         }
-        words.with("errors-go-on", &[("errors", &words.count("n-errors", self.felt.errors))])
+        words.with("errors-go-on", &[("errors", &words.count("n-errors", self.impact.errors))])
     }
 }
 
-impl Again {
+impl SecondFault {
     /// What it cost.
     #[must_use]
-    pub fn say(self, words: Words) -> String {
-        if self.is_served { self.felt.say(words) } else { words.say("stays-down") }
+    pub fn say(self, words: Messages) -> String {
+        if self.is_served { self.impact.say(words) } else { words.say("stays-down") }
     }
 }
 
@@ -467,7 +469,7 @@ fn stopped(port: u16, servers: &[Server]) -> Flaw {
     }
 }
 
-fn unmet(need: &Need, found: &Findings) -> Vec<Flaw> {
+fn unmet(need: &Requirement, found: &Findings) -> Vec<Flaw> {
     let servers = || found.servers.iter().filter(|server| !server.is_away);
     let ports = |is_meant: &dyn Fn(&Server) -> bool| {
         let mut ports: Vec<u16> = servers().filter(|it| is_meant(it)).map(|it| it.port).collect();
@@ -475,7 +477,7 @@ fn unmet(need: &Need, found: &Findings) -> Vec<Flaw> {
         Some(ports).filter(|ports| !ports.is_empty())
     };
     let flaw = match need {
-        Need::Replicas => {
+        Requirement::Replicas => {
             let is_cut_off = |server: &Server| {
                 server.view.as_ref().is_some_and(|view| {
                     view.myself().is_replica && view.repl.link != MasterLink::Up
@@ -488,19 +490,19 @@ fn unmet(need: &Need, found: &Findings) -> Vec<Flaw> {
             let cut_off = ports(&is_cut_off).filter(|_| found.failing.is_none());
             return cut_off.into_iter().flatten().map(Flaw::NoLink).collect();
         }
-        Need::Restarts => ports(&|server| !server.was_started).map(Flaw::NotRestarted),
-        Need::Same(name) => {
+        Requirement::Restarts => ports(&|server| !server.was_started).map(Flaw::NotRestarted),
+        Requirement::Same(name) => {
             let value = |server: &Server| server.setting(name).map(|it| it.in_force.clone());
             let alike =
                 |one: &&Server| servers().filter(|other| value(other) == value(one)).count();
             let odd = servers().min_by_key(alike).filter(|odd| alike(odd) < servers().count());
             odd.map(|odd| Flaw::Differs(odd.port, name.clone()))
         }
-        Need::Written(name) => {
+        Requirement::Written(name) => {
             ports(&|server| server.setting(name).is_some_and(|it| it.in_force != it.on_disk))
                 .map(|ports| Flaw::Unwritten(ports, name.clone()))
         }
-        Need::Job(name) => {
+        Requirement::Job(name) => {
             found.stopped_jobs.contains(name).then(|| Flaw::JobStopped(name.clone()))
         }
     };

@@ -2,62 +2,62 @@
 //!
 //! | file | what it answers |
 //! | --- | --- |
-//! | `folder`, `script`, `story`, `cast` | what a [`Drill`] is made from, and on which ports it plays |
-//! | `own`, `names` | how somebody's own outage becomes one; what its servers are called |
-//! | `tape` | what a person did, as a file and as a link |
-//! | `shift` | one run, step by step; `night` is its world, `seen` its monitoring, `shell` its terminal |
+//! | `folder`, `script`, `story`, `variant` | what a [`Drill`] is made from, and on which ports it plays |
+//! | `pasted_outage`, `names` | how somebody's own outage becomes one; what its servers are called |
+//! | `recording` | what a person did, as a file and as a link |
+//! | `session` | one run, step by step; `world` is its world, `monitoring` its monitoring, `shell` its terminal |
 //! | `slow_sync` | how a full sync takes time in a simulation |
 //! | `tools` | what `app`, `map` and `jobs` print, in a world and on real processes |
-//! | `judge` | what a repair is worth, from [`Findings`]; `trial` gets those from a world, the program also from real processes |
+//! | `judge` | what a repair is worth, from [`Findings`]; `aftermath` gets those from a world, the program also from real processes |
 //! | `debrief`, `postmortem` | what each line was worth, and the same as a text to copy |
 //! | `price`, `pricing`, `odds` | the difference that lines make; which are left out together; whether a run was a gamble |
 //! | `commands` | which commands only read |
 //! | `practice` | how the same terminal serves the task of a lesson |
-//! | `words` | all sentences that are the same in every drill |
+//! | `messages` | all sentences that are the same in every drill |
 
-mod cast;
+mod aftermath;
 mod commands;
 mod debrief;
 mod folder;
 mod judge;
+mod messages;
+mod monitoring;
 mod names;
-mod night;
 mod odds;
-pub mod own;
+pub mod pasted_outage;
 mod postmortem;
 mod practice;
 mod price;
 mod pricing;
+mod recording;
 mod script;
-mod seen;
+mod session;
 mod shell;
-mod shift;
 mod slow_sync;
 mod story;
-mod tape;
 mod tools;
-mod trial;
-mod words;
+mod variant;
+mod world;
 
-pub use cast::Cast;
+pub use aftermath::{AGAIN_MS, GRACE_MS, LONGER_MS, Outcome, SERVED_MS};
 pub use commands::is_read_only;
-pub use debrief::{Debrief, Turn};
-pub use folder::{Fault, Folder, of_month};
-pub use judge::{Again, Felt, Findings, Flaw, Judgement, Server, Setting, Verdict};
+pub use debrief::{Debrief, TurningPoint};
+pub use folder::{FileError, Folder, of_month};
+pub use judge::{ClientImpact, Findings, Flaw, Judgement, SecondFault, Server, Setting, Verdict};
+pub use messages::{Messages, clock};
+pub use monitoring::{Second, WriteTimeline};
 pub use names::ServerNames;
-pub use night::Scene;
 pub use postmortem::PostMortem;
-pub use practice::{Echo, Practice};
+pub use practice::{LineResult, Practice};
 pub use price::Price;
-pub use script::{Aim, Blow, Job, Machine, Need, Rules, Script};
-pub use seen::{Second, Strip};
+pub use recording::{Opened, Recording, Source, Step};
+pub use script::{Fault, FaultTarget, Job, Machine, Requirement, Rules, Script};
+pub use session::{DrillSession, Entry, HINT_MS, LINE_MS, STAGE_MS};
 pub use shell::Prompt;
-pub use shift::{Entry, HINT_MS, LINE_MS, STAGE_MS, Shift};
 pub use story::{Procedure, Story};
-pub use tape::{Opened, Source, Step, Tape};
 pub use tools::{APP_MS, sleep_ms};
-pub use trial::{AGAIN_MS, GRACE_MS, LONGER_MS, Outcome, SERVED_MS};
-pub use words::{Words, clock};
+pub use variant::Variant;
+pub use world::Scene;
 
 use std::sync::Arc;
 
@@ -69,13 +69,13 @@ pub struct Drill {
     /// Where it is from.
     pub source: Source,
     /// Which cause, and which ports.
-    pub cast: Cast,
-    /// Its world, its blows and what the judge asks for.
+    pub variant: Variant,
+    /// Its world, its faults and what the judge asks for.
     pub script: Script,
     /// Its own words.
     pub story: Story,
     /// The words of all drills, in the same language.
-    pub words: Words,
+    pub words: Messages,
     /// What somebody types who knows the way.
     pub good: Vec<Step>,
     /// What it was read from, for its other causes.
@@ -87,16 +87,16 @@ impl Drill {
     ///
     /// # Errors
     /// The first fault, with its file and line.
-    pub fn read(folder: &Folder, cast: &Cast, lang: Lang) -> Result<Self, Fault> {
-        let twist = cast.twist.as_deref();
+    pub fn read(folder: &Folder, variant: &Variant, lang: Lang) -> Result<Self, FileError> {
+        let twist = variant.twist.as_deref();
         let file = |names: &[String]| {
             let found = names.iter().find_map(|name| Some((name.clone(), folder.file(name)?)));
             let last = names.last().map_or("", String::as_str);
-            found.ok_or_else(|| Fault::at(0, "this file is missing").within(folder, last))
+            found.ok_or_else(|| FileError::at(0, "this file is missing").within(folder, last))
         };
         let (name, plan) = file(&["plan.txt".into()])?;
         let written = Script::read(plan, twist).map_err(|fault| fault.within(folder, &name))?;
-        let ports = cast.ports(&written);
+        let ports = variant.ports(&written);
         let script =
             Script::dealt(plan, twist, &ports).map_err(|fault| fault.within(folder, &name))?;
         let (name, text) =
@@ -109,38 +109,47 @@ impl Drill {
             Step::read_all(&ports.apply(text)).map_err(|fault| fault.within(folder, &name))?;
         let source = Source::Folder(folder.id.clone());
         let folder = Some(Arc::new(folder.clone()));
-        Ok(Self { source, cast: cast.clone(), script, story, words: Words(lang), good, folder })
+        Ok(Self {
+            source,
+            variant: variant.clone(),
+            script,
+            story,
+            words: Messages(lang),
+            good,
+            folder,
+        })
     }
 
-    /// The drill that a tape was made in.
+    /// The drill that a recording was made in.
     ///
     /// # Errors
     /// A sentence for the reader: this version has no such drill, or the outage is none.
-    pub fn of_tape(tape: &Tape, lang: Lang) -> Result<Self, String> {
-        match &tape.source {
-            Source::Own(outage) => own::drill(outage, lang),
+    pub fn of_recording(recording: &Recording, lang: Lang) -> Result<Self, String> {
+        match &recording.source {
+            Source::Own(outage) => pasted_outage::drill(outage, lang),
             Source::Folder(id) => {
-                let unknown = || Words(lang).with("no-such-drill", &[("name", id)]);
+                let unknown = || Messages(lang).with("no-such-drill", &[("name", id)]);
                 let folder = Folder::named(id).ok_or_else(unknown)?;
-                Self::read(&folder, &tape.cast, lang).map_err(|_| unknown())
+                Self::read(&folder, &recording.variant, lang).map_err(|_| unknown())
             }
         }
     }
 
     /// A text that was written for this drill's folder, such as a run, with the ports of this cast.
     #[must_use]
-    pub fn recast(folder: &Folder, cast: &Cast, text: &str) -> String {
-        let script = folder.file("plan.txt").map(|plan| Script::read(plan, cast.twist.as_deref()));
-        script.and_then(Result::ok).map_or_else(|| text.into(), |it| cast.ports(&it).apply(text))
+    pub fn recast(folder: &Folder, variant: &Variant, text: &str) -> String {
+        let script =
+            folder.file("plan.txt").map(|plan| Script::read(plan, variant.twist.as_deref()));
+        script.and_then(Result::ok).map_or_else(|| text.into(), |it| variant.ports(&it).apply(text))
     }
 
     /// The next cause behind the same alert, on other ports; `None` if there is only one.
     #[must_use]
-    pub fn other_cause(&self) -> Option<Cast> {
+    pub fn other_cause(&self) -> Option<Variant> {
         let twists = &self.script.twists;
-        let now = twists.iter().position(|one| Some(one) == self.cast.twist.as_ref());
+        let now = twists.iter().position(|one| Some(one) == self.variant.twist.as_ref());
         let twist = twists.get(now.map_or(0, |at| at + 1)).cloned();
-        let seed = self.cast.seed.wrapping_add(1);
-        (!twists.is_empty()).then(|| Cast { twist, seed, ..self.cast.clone() })
+        let seed = self.variant.seed.wrapping_add(1);
+        (!twists.is_empty()).then(|| Variant { twist, seed, ..self.variant.clone() })
     }
 }

@@ -13,7 +13,10 @@ use slotscope_core::{
     sim::HostIdx,
 };
 
-use super::{Cast, Drill, Outcome, Shift, Step, Words, night::Night, shift::Desk, trial::try_out};
+use super::{
+    Drill, DrillSession, Messages, Outcome, Step, Variant, aftermath::try_out,
+    session::SessionState, world::DrillWorld,
+};
 
 /// Each cause is played with so many seeds, the drill's own among them. If node IDs decide, as in a tie of
 /// epochs, one of five others is very likely to show it.
@@ -25,7 +28,7 @@ const FAR_MORE_LOST: u64 = 50;
 
 /// One other world.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Variant {
+struct AlternateWorld {
     twist: Option<String>,
     /// Is added to the seed of the plan.
     seed: u64,
@@ -44,30 +47,31 @@ struct Replay {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Odds {
     own_twist: Option<String>,
-    played: Vec<(Variant, Replay)>,
+    played: Vec<(AlternateWorld, Replay)>,
     /// The last comes first.
-    left: Vec<Variant>,
+    left: Vec<AlternateWorld>,
 }
 
 impl Odds {
     /// Nothing is to be played for a run that changed nothing, or has not gone well.
-    pub(super) fn new(shift: &Shift, own: &Outcome) -> Self {
-        let Drill { script, cast, .. } = shift.drill();
+    pub(super) fn new(session: &DrillSession, own: &Outcome) -> Self {
+        let Drill { script, variant, .. } = session.drill();
         let has_gone_well =
-            own.findings.failing.is_none() && own.findings.felt.lost <= script.rules.lost_max;
-        if shift.before.is_empty() || !has_gone_well {
+            own.findings.failing.is_none() && own.findings.impact.lost <= script.rules.lost_max;
+        if session.before.is_empty() || !has_gone_well {
             return Self::default();
         }
         let twists = [None].into_iter().chain(script.twists.iter().cloned().map(Some));
-        let variants = twists
-            .flat_map(|twist| (0..SEEDS).map(move |seed| Variant { twist: twist.clone(), seed }));
+        let worlds = twists.flat_map(|twist| {
+            (0..SEEDS).map(move |seed| AlternateWorld { twist: twist.clone(), seed })
+        });
         let (own, mut left): (Vec<_>, Vec<_>) =
-            variants.partition(|it| it.twist == cast.twist && it.seed == 0);
+            worlds.partition(|it| it.twist == variant.twist && it.seed == 0);
         // What can show a gamble comes first; the rest only counts the odds.
-        left.sort_by_key(|it| it.twist == cast.twist || it.seed == 0);
+        left.sort_by_key(|it| it.twist == variant.twist || it.seed == 0);
         let won = Replay { bad_loss: None, looks_the_same: true };
-        let played = own.into_iter().map(|variant| (variant, won)).collect();
-        Self { own_twist: cast.twist.clone(), played, left }
+        let played = own.into_iter().map(|world| (world, won)).collect();
+        Self { own_twist: variant.twist.clone(), played, left }
     }
 
     pub(super) fn is_done(&self) -> bool {
@@ -86,32 +90,32 @@ impl Odds {
     }
 
     /// Plays one more world.
-    pub(super) fn advance(&mut self, shift: &Shift, own: &Outcome) {
-        if let Some(variant) = self.left.pop() {
-            self.played.extend(variant.replay(shift, own).map(|replay| (variant, replay)));
+    pub(super) fn advance(&mut self, session: &DrillSession, own: &Outcome) {
+        if let Some(world) = self.left.pop() {
+            self.played.extend(world.replay(session, own).map(|replay| (world, replay)));
         }
     }
 
     /// That it was a gamble, and its odds: all in all, and for each cause if there are several.
-    pub(super) fn sentences(&self, words: Words) -> Vec<String> {
+    pub(super) fn sentences(&self, words: Messages) -> Vec<String> {
         if !self.is_gamble() {
             return Vec::new();
         }
-        let say = |id: &str, is_meant: &dyn Fn(&Variant) -> bool| {
-            let losses = self.played.iter().filter(|(variant, _)| is_meant(variant));
+        let say = |id: &str, is_meant: &dyn Fn(&AlternateWorld) -> bool| {
+            let losses = self.played.iter().filter(|(world, _)| is_meant(world));
             let losses: Vec<_> = losses.map(|(_, it)| it.bad_loss).collect();
             let won = losses.iter().filter(|loss| loss.is_none()).count();
             let worst = losses.iter().flatten().max().copied().unwrap_or_default();
             words.with(id, &[("won", &won), ("runs", &losses.len()), ("n", &worst)])
         };
         let mut twists = vec![&self.own_twist];
-        for (Variant { twist, .. }, _) in &self.played {
+        for (AlternateWorld { twist, .. }, _) in &self.played {
             twists.extend((!twists.contains(&twist)).then_some(twist));
         }
         let by_cause = twists.iter().map(|twist| {
             let is_own = **twist == self.own_twist;
             let id = if is_own { "gamble-this-cause" } else { "gamble-other-cause" };
-            say(id, &|variant| variant.twist == **twist)
+            say(id, &|world| world.twist == **twist)
         });
         let by_cause = (twists.len() > 1)
             .then(|| words.with("gamble-causes", &[("odds", &words.list(by_cause))]));
@@ -119,14 +123,14 @@ impl Odds {
     }
 }
 
-impl Variant {
+impl AlternateWorld {
     /// The drill in this world. Only its losses are asked for, so it is not hit a second time.
     fn drill(&self, own: &Drill) -> Option<Drill> {
-        let mut drill = if self.twist == own.cast.twist {
+        let mut drill = if self.twist == own.variant.twist {
             own.clone()
         } else {
-            let cast = Cast { twist: self.twist.clone(), ..own.cast.clone() };
-            Drill::read(own.folder.as_deref()?, &cast, own.words.0).ok()?
+            let variant = Variant { twist: self.twist.clone(), ..own.variant.clone() };
+            Drill::read(own.folder.as_deref()?, &variant, own.words.0).ok()?
         };
         drill.script.plan.seed = drill.script.plan.seed.wrapping_add(self.seed);
         drill.script.rules.again.clear();
@@ -134,20 +138,20 @@ impl Variant {
     }
 
     /// `None` if this seed has dealt other roles by the time of the alert: the lines would mean something else.
-    fn replay(&self, shift: &Shift, own: &Outcome) -> Option<Replay> {
-        let start = Shift::begin(Rc::new(self.drill(shift.drill())?)).ok()?;
-        let (there, here) = (&start.first.night, &shift.first.night);
-        let is_same_cause = self.twist == shift.drill().cast.twist;
+    fn replay(&self, session: &DrillSession, own: &Outcome) -> Option<Replay> {
+        let start = DrillSession::begin(Rc::new(self.drill(session.drill())?)).ok()?;
+        let (there, here) = (&start.first.drill_world, &session.first.drill_world);
+        let is_same_cause = self.twist == session.drill().variant.twist;
         if is_same_cause && masters(there) != masters(here) {
             return None;
         }
         let alert = |drill: &Drill| (drill.story.alert.clone(), drill.story.context.clone());
-        let mut has_seen_the_same = alert(start.drill()) == alert(shift.drill());
-        let last_deed = shift.before.last().map_or(0, |(entry, _)| *entry);
+        let mut has_seen_the_same = alert(start.drill()) == alert(session.drill());
+        let last_deed = session.before.last().map_or(0, |(entry, _)| *entry);
         let ids: Vec<_> = node_ids(here).into_iter().zip(node_ids(there)).collect();
-        let mut desk = Desk::clone(&start.first);
-        for (n, entry) in shift.entries().iter().enumerate() {
-            desk.night.go_to(entry.at);
+        let mut desk = SessionState::clone(&start.first);
+        for (n, entry) in session.entries().iter().enumerate() {
+            desk.drill_world.go_to(entry.at);
             let said = desk.take(&match &entry.step {
                 Step::Line(line) => Step::Line(with_ids(line, &ids)),
                 other => other.clone(),
@@ -155,13 +159,13 @@ impl Variant {
             let tells = entry.step == Step::Stage || wording(&said) != wording(&entry.said);
             has_seen_the_same &= n >= last_deed || !tells;
         }
-        desk.night.go_to(own.left_at);
-        let lost = try_out(&mut desk.night, true).findings.felt.lost;
+        desk.drill_world.go_to(own.left_at);
+        let lost = try_out(&mut desk.drill_world, true).findings.impact.lost;
         let lost_by_good_run = || {
-            let mut night = start.with(&start.drill().good).desk.night;
-            try_out(&mut night, true).findings.felt.lost
+            let mut drill_world = start.with(&start.drill().good).desk.drill_world;
+            try_out(&mut drill_world, true).findings.impact.lost
         };
-        let is_bad = lost > 2 * own.findings.felt.lost + FAR_MORE_LOST
+        let is_bad = lost > 2 * own.findings.impact.lost + FAR_MORE_LOST
             || lost > start.drill().script.rules.lost_max
                 && lost > lost_by_good_run() + CHANCE_LOST;
         Some(Replay {
@@ -171,19 +175,21 @@ impl Variant {
     }
 }
 
-fn hosts(night: &Night) -> impl Iterator<Item = HostIdx> {
-    (0..).map(HostIdx).take(night.drill.script.plan.nodes.len())
+fn hosts(drill_world: &DrillWorld) -> impl Iterator<Item = HostIdx> {
+    (0..).map(HostIdx).take(drill_world.drill.script.plan.nodes.len())
 }
 
 /// For each server whether it is a master; `None` while it is not running.
-fn masters(night: &Night) -> Vec<Option<bool>> {
-    hosts(night).map(|host| Some(!night.world.snapshot(host)?.myself().is_replica)).collect()
+fn masters(drill_world: &DrillWorld) -> Vec<Option<bool>> {
+    hosts(drill_world)
+        .map(|host| Some(!drill_world.world.snapshot(host)?.myself().is_replica))
+        .collect()
 }
 
 /// The node ID of each server, from its `nodes.conf`: it may not be running.
-fn node_ids(night: &Night) -> Vec<Option<NodeId>> {
-    let id = |host| syntax::answer(night.world.image(host)?).find(NodeLine::is_myself);
-    hosts(night).map(|host| id(host).map(|line| line.id)).collect()
+fn node_ids(drill_world: &DrillWorld) -> Vec<Option<NodeId>> {
+    let id = |host| syntax::answer(drill_world.world.image(host)?).find(NodeLine::is_myself);
+    hosts(drill_world).map(|host| id(host).map(|line| line.id)).collect()
 }
 
 /// A line with the node IDs of the other world.

@@ -65,12 +65,12 @@ impl Debrief {
     /// The post-mortem of a simulated run; `link` is the address that opens it, if it has one.
     #[must_use]
     pub fn post_mortem(&self, link: Option<&str>) -> String {
-        let drill = self.shift.drill();
+        let drill = self.session.drill();
         let report = PostMortem {
             drill,
             headline: self.headline(),
             findings: [self.own.judgement.sentences(drill.words), self.remarks()].concat(),
-            steps: (0..self.shift.entries().len()).map(|entry| self.step(entry)).collect(),
+            steps: (0..self.session.entries().len()).map(|entry| self.step(entry)).collect(),
             left_at: self.own.left_at,
             numbers: self.numbers(),
             simulation: Vec::new(),
@@ -81,7 +81,7 @@ impl Debrief {
     /// When an entry was taken, and what it was, with its price.
     #[must_use]
     pub fn step(&self, n: usize) -> (Instant, String) {
-        let (entry, words) = (&self.shift.entries()[n], self.shift.drill().words);
+        let (entry, words) = (&self.session.entries()[n], self.session.drill().words);
         let what = match &entry.step {
             Step::Line(line) => format!("`{line}`"),
             Step::Wait(ms) => words.count("waited", ms / 1000),

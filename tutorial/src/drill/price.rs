@@ -2,7 +2,7 @@
 
 use slotscope_core::time::Instant;
 
-use super::{Flaw, Outcome, Words, clock};
+use super::{Flaw, Messages, Outcome, clock};
 
 /// Any change moves messages by microseconds, and so an election by some writes: fewer errors than this are chance.
 const CHANCE_ERRORS: u64 = 5;
@@ -57,7 +57,7 @@ impl Price {
             |outcome: &Outcome, is_it: fn(&Flaw) -> bool| outcome.judgement.flaws.iter().any(is_it);
         let is_allowed = !has(with, |flaw| matches!(flaw, Flaw::Lost(_)));
         let only_shows = is_allowed && has(without, |flaw| matches!(flaw, Flaw::Uncovered(_)));
-        let lost = more(|outcome| outcome.findings.felt.lost, 0);
+        let lost = more(|outcome| outcome.findings.impact.lost, 0);
         // Which writes are on their way at the wrong moment is chance, too.
         let is_chance = is_allowed && (1..=CHANCE_LOST).contains(&lost);
         let lost = if only_shows || is_chance { 0 } else { lost };
@@ -67,7 +67,7 @@ impl Price {
         Self {
             entry,
             wiped,
-            errors: more(|outcome| outcome.findings.felt.errors, CHANCE_ERRORS),
+            errors: more(|outcome| outcome.findings.impact.errors, CHANCE_ERRORS),
             lost: if wiped > 0 { 0 } else { lost },
             spared: spared.clone().filter(|_| !is_down(&caused)),
             caused: caused.filter(|_| !is_down(&spared)),
@@ -106,7 +106,7 @@ impl Price {
 
     /// What it did, in a few words each, with whether that is harm.
     #[must_use]
-    pub fn say(&self, words: Words) -> Vec<(String, bool)> {
+    pub fn say(&self, words: Messages) -> Vec<(String, bool)> {
         let number = |n: i64, more: &str, fewer: &str| {
             (n != 0)
                 .then(|| (words.count(if n > 0 { more } else { fewer }, n.unsigned_abs()), n > 0))

@@ -9,7 +9,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Outcome, Price, Shift, Step, shift::Desk, trial::try_out};
+use super::{DrillSession, Outcome, Price, Step, aftermath::try_out, session::SessionState};
 
 /// The search for stand-ins ends after so many replays, beside one for each line.
 const SEARCH_REPLAYS_MAX: usize = 40;
@@ -34,8 +34,8 @@ pub(super) struct Pricing {
 }
 
 impl Pricing {
-    pub(super) fn new(shift: &Shift) -> Self {
-        let next = shift.before.last().map(|(entry, _)| Omitted::from([*entry]));
+    pub(super) fn new(session: &DrillSession) -> Self {
+        let next = session.before.last().map(|(entry, _)| Omitted::from([*entry]));
         Self { replays: BTreeMap::new(), next }
     }
 
@@ -44,16 +44,16 @@ impl Pricing {
     }
 
     /// Plays one more replay. The prices that are known then, in the order of their lines.
-    pub(super) fn advance(&mut self, shift: &Shift, own: &Outcome) -> Vec<Price> {
+    pub(super) fn advance(&mut self, session: &DrillSession, own: &Outcome) -> Vec<Price> {
         if let Some(omitted) = self.next.take() {
-            let (outcome, activated) = replay_without(shift, own, &omitted);
+            let (outcome, activated) = replay_without(session, own, &omitted);
             let price = Price::of(omitted.first().copied().unwrap_or_default(), own, &outcome);
             self.replays.insert(omitted, Replay { price, activated });
         }
         let mut prices = BTreeMap::new();
-        let missing = self.search(shift, &mut prices).err();
+        let missing = self.search(session, &mut prices).err();
         self.next =
-            missing.filter(|_| self.replays.len() < shift.before.len() + SEARCH_REPLAYS_MAX);
+            missing.filter(|_| self.replays.len() < session.before.len() + SEARCH_REPLAYS_MAX);
         prices.into_values().collect()
     }
 
@@ -62,8 +62,12 @@ impl Pricing {
     }
 
     /// Fills in the prices, up to the first replay that is missing.
-    fn search(&self, shift: &Shift, prices: &mut BTreeMap<usize, Price>) -> Result<(), Omitted> {
-        let deeds: Vec<usize> = shift.before.iter().map(|(entry, _)| *entry).collect();
+    fn search(
+        &self,
+        session: &DrillSession,
+        prices: &mut BTreeMap<usize, Price>,
+    ) -> Result<(), Omitted> {
+        let deeds: Vec<usize> = session.before.iter().map(|(entry, _)| *entry).collect();
         let (mut redundant, mut candidates) = (Omitted::new(), Omitted::new());
         // The last line comes first: its replay is the shortest.
         for entry in deeds.iter().rev() {
@@ -73,8 +77,8 @@ impl Pricing {
             candidates.extend(price.is_nothing().then_some(*entry));
         }
         // A third `start` only acts when the first two are gone.
-        let repeats = shift.entries().iter().enumerate().filter(|(_, entry)| {
-            !entry.is_deed && redundant.iter().any(|it| shift.entries()[*it].step == entry.step)
+        let repeats = session.entries().iter().enumerate().filter(|(_, entry)| {
+            !entry.is_deed && redundant.iter().any(|it| session.entries()[*it].step == entry.step)
         });
         redundant.extend(repeats.map(|(n, _)| n).collect::<Vec<_>>());
         let redundant = self.with_redundant(redundant, &candidates)?;
@@ -86,7 +90,7 @@ impl Pricing {
             let price = &self.without(&group)?.price;
             for member in &group {
                 let others = group.iter().filter(|other| *other != member);
-                let stand_ins = others.map(|other| shift.entries()[*other].at).collect();
+                let stand_ins = others.map(|other| session.entries()[*other].at).collect();
                 prices.insert(*member, Price { entry: *member, stand_ins, ..price.clone() });
             }
         }
@@ -138,21 +142,21 @@ impl Pricing {
 
 /// How the run ends without these lines, the others each at its time; and which of those act only now.
 pub(super) fn replay_without(
-    shift: &Shift,
+    session: &DrillSession,
     own: &Outcome,
     omitted: &Omitted,
 ) -> (Outcome, Vec<usize>) {
-    let start = shift.before.iter().rfind(|(entry, _)| Some(entry) <= omitted.first());
-    let (first, desk) = start.map_or((0, &shift.first), |(entry, desk)| (*entry, desk));
-    let (mut desk, mut activated) = (Desk::clone(desk), Vec::new());
-    for (n, entry) in shift.entries().iter().enumerate().skip(first) {
-        desk.night.go_to(entry.at);
+    let start = session.before.iter().rfind(|(entry, _)| Some(entry) <= omitted.first());
+    let (first, desk) = start.map_or((0, &session.first), |(entry, desk)| (*entry, desk));
+    let (mut desk, mut activated) = (SessionState::clone(desk), Vec::new());
+    for (n, entry) in session.entries().iter().enumerate().skip(first) {
+        desk.drill_world.go_to(entry.at);
         if matches!(entry.step, Step::Line(_)) && !omitted.contains(&n) {
-            let deeds = desk.night.deeds;
+            let deeds = desk.drill_world.deeds;
             desk.take(&entry.step);
-            activated.extend((desk.night.deeds > deeds && !entry.is_deed).then_some(n));
+            activated.extend((desk.drill_world.deeds > deeds && !entry.is_deed).then_some(n));
         }
     }
-    desk.night.go_to(own.left_at);
-    (try_out(&mut desk.night, true), activated)
+    desk.drill_world.go_to(own.left_at);
+    (try_out(&mut desk.drill_world, true), activated)
 }

@@ -1,4 +1,4 @@
-//! `plan.txt` of a drill: its world, its blows, and what the judge asks for. `drills/README.md` lists the rows.
+//! `plan.txt` of a drill: its world, its faults, and what the judge asks for. `drills/README.md` lists the rows.
 
 use slotscope_core::{
     config,
@@ -7,9 +7,9 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{Fault, ServerNames, cast::Ports};
+use super::{FileError, ServerNames, variant::Ports};
 use crate::{
-    act::{self, Act, Filled},
+    action::{self, Act, Filled},
     predicate::{Predicate, Source},
     world_rows,
 };
@@ -41,7 +41,7 @@ pub struct Script {
     /// The world.
     pub plan: Plan,
     /// All that is done to it, before the alert and after it, in the order of time.
-    pub blows: Vec<Blow>,
+    pub faults: Vec<Fault>,
     /// When the alert comes.
     pub open: Instant,
     /// What the servers of somebody's own cluster are called.
@@ -62,7 +62,7 @@ pub struct Script {
 
 /// Something that happens whatever the person on call does.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Blow {
+pub struct Fault {
     /// When.
     pub at: Instant,
     /// What.
@@ -101,16 +101,16 @@ pub struct Rules {
     /// More lost writes than this were needless.
     pub lost_max: u64,
     /// What has to be so in the end.
-    pub needs: Vec<Need>,
+    pub needs: Vec<Requirement>,
     /// Further conditions, by their names; only a world can answer them.
     pub checks: Vec<(String, Predicate)>,
-    /// The second blow: each part with its delay in milliseconds.
-    pub again: Vec<(u64, Aim)>,
+    /// The second fault: each part with its delay in milliseconds.
+    pub again: Vec<(u64, FaultTarget)>,
 }
 
 /// Something that has to be so in the end.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Need {
+pub enum Requirement {
     /// Each master has a replica whose link is up.
     Replicas,
     /// Each server was started anew.
@@ -123,9 +123,9 @@ pub enum Need {
     Job(String),
 }
 
-/// A part of the second blow.
+/// A part of the second fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Aim {
+pub enum FaultTarget {
     /// This happens.
     Does(Action),
     /// The server that owns this slot then is killed.
@@ -151,7 +151,7 @@ impl Script {
             twists: Vec::new(),
             is_dealt: true,
             plan,
-            blows: Vec::new(),
+            faults: Vec::new(),
             open: Instant::ZERO,
             names: Vec::new(),
             machines: Vec::new(),
@@ -164,18 +164,18 @@ impl Script {
                 quiet_ms: 20_000,
                 errors_max: u64::MAX,
                 lost_max: 0,
-                needs: vec![Need::Replicas],
+                needs: vec![Requirement::Replicas],
                 checks: Vec::new(),
                 again: Vec::new(),
             },
         }
     }
 
-    pub(super) fn read(text: &str, twist: Option<&str>) -> Result<Self, Fault> {
+    pub(super) fn read(text: &str, twist: Option<&str>) -> Result<Self, FileError> {
         Self::dealt(text, twist, &Ports::AS_WRITTEN)
     }
 
-    pub(super) fn dealt(text: &str, twist: Option<&str>, ports: &Ports) -> Result<Self, Fault> {
+    pub(super) fn dealt(text: &str, twist: Option<&str>, ports: &Ports) -> Result<Self, FileError> {
         let mut script = Self::of(world_rows::empty());
         for (line, row) in (1..).zip(ports.apply(text).lines()) {
             let row = row.split(" #").next().unwrap_or_default().trim();
@@ -186,22 +186,22 @@ impl Script {
                 && !row.starts_with('#')
                 && script.twists.last().is_none_or(|name| Some(name.as_str()) == twist)
             {
-                script.row(&words).map_err(|what| Fault::at(line, what))?;
+                script.row(&words).map_err(|what| FileError::at(line, what))?;
                 // This row makes ports without naming them.
                 if row.starts_with("cluster") {
                     script.plan.nodes.iter_mut().for_each(|node| node.port = ports.of(node.port));
                 }
             }
         }
-        script.blows.sort_by_key(|blow| blow.at);
-        script.is_whole(twist).map_err(|what| Fault::at(0, what))?;
+        script.faults.sort_by_key(|fault| fault.at);
+        script.is_whole(twist).map_err(|what| FileError::at(0, what))?;
         Ok(script)
     }
 
     /// The machine of the world that has this port.
     #[must_use]
     pub fn host(&self, port: u16) -> Option<HostIdx> {
-        act::host(&self.plan, port)
+        action::host(&self.plan, port)
     }
 
     /// All ports, ascending.
@@ -246,12 +246,12 @@ impl Script {
             }
             ["look", "at", ref ports @ ..] => self.culprits = self.servers(ports)?,
             ["open", time] => self.open = moment(time)?,
-            ["at", time, ref action @ ..] => self.plan_blow(moment(time)?, action, None)?,
+            ["at", time, ref action @ ..] => self.plan_fault(moment(time)?, action, None)?,
             ["job", name, "every", every, "from", from, ref action @ ..] => {
                 let every = usize::try_from(ms(every)?).ok().filter(|every| *every >= 1000);
                 let every = every.ok_or("a job runs at most once a second")?;
                 for at in (ms(from)?..END_MS).step_by(every) {
-                    self.plan_blow(Instant::from_millis(at), action, Some(name))?;
+                    self.plan_fault(Instant::from_millis(at), action, Some(name))?;
                 }
             }
             ["cron", name, ref says @ ..] => {
@@ -295,11 +295,11 @@ impl Script {
             ["again", "none"] => self.rules.again.clear(),
             ["again", time, ref what @ ..] => {
                 let aims = match *what {
-                    ["kill", "fullest"] => vec![Aim::Fullest],
+                    ["kill", "fullest"] => vec![FaultTarget::Fullest],
                     ["kill", "owner", slot] => {
-                        vec![Aim::Owner(Slot::new(number(slot)?).ok_or("expected a slot")?)]
+                        vec![FaultTarget::Owner(Slot::new(number(slot)?).ok_or("expected a slot")?)]
                     }
-                    _ => self.actions(what)?.into_iter().map(Aim::Does).collect(),
+                    _ => self.actions(what)?.into_iter().map(FaultTarget::Does).collect(),
                 };
                 let delay = ms(time)?;
                 self.rules.again.extend(aims.into_iter().map(|aim| (delay, aim)));
@@ -315,28 +315,33 @@ impl Script {
         };
         let need = match *words {
             ["no", "replicas"] => {
-                self.rules.needs.retain(|need| *need != Need::Replicas);
+                self.rules.needs.retain(|need| *need != Requirement::Replicas);
                 return Ok(());
             }
-            ["restarts"] => Need::Restarts,
-            ["same", name] => Need::Same(directive(name)?),
-            ["written", name] => Need::Written(directive(name)?),
-            ["job", name] => Need::Job(name.into()),
+            ["restarts"] => Requirement::Restarts,
+            ["same", name] => Requirement::Same(directive(name)?),
+            ["written", name] => Requirement::Written(directive(name)?),
+            ["job", name] => Requirement::Job(name.into()),
             _ => return Err(NEEDS.into()),
         };
         self.rules.needs.push(need);
         Ok(())
     }
 
-    fn plan_blow(&mut self, at: Instant, action: &[&str], job: Option<&str>) -> Result<(), String> {
+    fn plan_fault(
+        &mut self,
+        at: Instant,
+        action: &[&str],
+        job: Option<&str>,
+    ) -> Result<(), String> {
         for action in self.actions(action)? {
-            self.blows.push(Blow { at, action, job: job.map(Into::into) });
+            self.faults.push(Fault { at, action, job: job.map(Into::into) });
         }
         Ok(())
     }
 
     fn actions(&self, words: &[&str]) -> Result<Vec<Action>, String> {
-        match act::parse(&words.join(" "), &self.plan, &Filled::new())? {
+        match action::parse(&words.join(" "), &self.plan, &Filled::new())? {
             Act::World(actions) => Ok(actions),
             Act::Move(..) | Act::Say { .. } | Act::Wait(_) | Act::BeginAgain => {
                 Err("move, say, wait and begin-again are for lessons".into())
@@ -365,8 +370,9 @@ fn moment(text: &str) -> Result<Instant, String> {
 /// `5m`, `90s` or `100ms`
 pub(super) fn ms(text: &str) -> Result<u64, String> {
     let minutes = text.strip_suffix('m').and_then(|n| n.parse::<u16>().ok());
-    let ms =
-        minutes.map(|n| u64::from(n) * 60_000).or(act::micros(text).map(|us| u64::from(us / 1000)));
+    let ms = minutes
+        .map(|n| u64::from(n) * 60_000)
+        .or(action::micros(text).map(|us| u64::from(us / 1000)));
     ms.filter(|ms| *ms <= END_MS)
         .ok_or_else(|| format!("expected a time of up to an hour, as 90s or 5m, not `{text}`"))
 }

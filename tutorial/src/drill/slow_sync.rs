@@ -8,7 +8,7 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::night::Night;
+use super::world::DrillWorld;
 
 /// What a replica logs when it asks for a sync, with or without data of its own, and its master when the request arrives.
 const REQUESTED: &str = "artial resynchronization";
@@ -18,7 +18,7 @@ const REQUEST_TIMEOUT_MS: u64 = 2000;
 /// The log is checked at least so many microseconds apart.
 const STEP_MIN_US: u32 = 100;
 
-impl Night {
+impl DrillWorld {
     /// If the server that has just started is a replica, its full sync takes as long as the plan says.
     pub(super) fn delay_full_sync(&mut self, replica: HostIdx) {
         let Ok(delay_us @ 1..) = u32::try_from(self.drill.script.sync_ms * 1000) else { return };

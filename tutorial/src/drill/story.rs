@@ -4,7 +4,7 @@
 //! paragraphs or the items of a list, and backticks are their only markup: the page shows them as text.
 //! `[repair:ID]` stands for the title of a repair procedure.
 
-use super::{Fault, Words};
+use super::{FileError, Messages};
 use crate::{Lang, repairs};
 
 /// What a drill says.
@@ -26,7 +26,7 @@ pub struct Story {
     pub cause: Vec<String>,
     /// What helps.
     pub repair: Vec<String>,
-    /// What the second blow is.
+    /// What the second fault is.
     pub again: Option<String>,
     /// For the speaker in a class.
     pub notes: Vec<String>,
@@ -46,7 +46,7 @@ pub struct Procedure {
 impl Procedure {
     /// Its title, and the command that prints it.
     #[must_use]
-    pub fn how_to_read(&self, words: Words) -> String {
+    pub fn how_to_read(&self, words: Messages) -> String {
         words.with("read-procedure", &[("title", &self.title), ("id", &self.id)])
     }
 }
@@ -82,14 +82,14 @@ impl Story {
         self.procedures.iter().filter(move |procedure| text.contains(&procedure.title))
     }
 
-    pub(super) fn read(text: &str, twist: Option<&str>) -> Result<Self, Fault> {
+    pub(super) fn read(text: &str, twist: Option<&str>) -> Result<Self, FileError> {
         let mut title = None;
         let mut sections: Vec<(&str, Vec<String>)> = Vec::new();
         let mut goes_on = false;
         for (line, row) in (1..).zip(text.lines().map(str::trim)) {
             if let Some(id) = repairs::markers(row).find(|id| repairs::ids().all(|it| it != *id)) {
                 let known = repairs::ids().collect::<Vec<_>>().join(", ");
-                return Err(Fault::at(
+                return Err(FileError::at(
                     line,
                     format!("no repair procedure `{id}`; there are: {known}"),
                 ));
@@ -100,7 +100,7 @@ impl Story {
                 let id = row.strip_suffix('}').and_then(|row| row.rsplit_once("{#"));
                 let is_known = |id: &&str| SECTIONS.contains(&id.split('@').next().unwrap_or(id));
                 let id = id.map(|(_, id)| id).filter(is_known).ok_or_else(|| {
-                    Fault::at(
+                    FileError::at(
                         line,
                         format!(
                             "expected `## Words {{#id}}`, with one of: {}",
@@ -111,7 +111,7 @@ impl Story {
                 sections.push((id, Vec::new()));
             } else if !row.is_empty() {
                 let (_, parts) = sections.last_mut().ok_or_else(|| {
-                    Fault::at(line, "expected `# Title`, then `## The page {#page}`")
+                    FileError::at(line, "expected `# Title`, then `## The page {#page}`")
                 })?;
                 match (row.strip_prefix("- "), parts.last_mut()) {
                     (None, Some(last)) if goes_on => *last = format!("{last} {row}"),
@@ -130,10 +130,13 @@ impl Story {
             .first()
             .and_then(|first| first.split_once(": ").or_else(|| first.split_once('：')))
             .ok_or_else(|| {
-                Fault::at(0, "expected a section {#page} that begins like `P1 shop: Writes fail.`")
+                FileError::at(
+                    0,
+                    "expected a section {#page} that begins like `P1 shop: Writes fail.`",
+                )
             })?;
         Ok(Self {
-            title: title.ok_or_else(|| Fault::at(1, "expected `# Title`"))?.into(),
+            title: title.ok_or_else(|| FileError::at(1, "expected `# Title`"))?.into(),
             from: from.into(),
             alert: alert.into(),
             context: page[1..].to_vec(),

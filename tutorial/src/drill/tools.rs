@@ -3,7 +3,7 @@
 
 use slotscope_core::time::Instant;
 
-use super::{Drill, Felt, script};
+use super::{ClientImpact, Drill, script};
 
 /// `app` looks back so far.
 pub const APP_MS: u64 = 10_000;
@@ -14,7 +14,7 @@ pub fn sleep_ms(time: &str) -> Option<u64> {
     script::ms(time).or_else(|_| script::ms(&format!("{time}s"))).ok()
 }
 
-impl Felt {
+impl ClientImpact {
     /// Of writes that failed at these moments.
     pub fn of_errors(moments: impl Iterator<Item = Instant>) -> Self {
         let mut seconds: Vec<u64> = moments.map(|at| at.as_millis() / 1000).collect();
@@ -59,7 +59,7 @@ impl Drill {
         &self,
         ok: usize,
         errors: impl Iterator<Item = &'a str>,
-        felt: Felt,
+        impact: ClientImpact,
     ) -> String {
         let mut counted: Vec<(&str, u32)> = Vec::new();
         for error in errors {
@@ -68,10 +68,10 @@ impl Drill {
                 None => counted.push((error, 1)),
             }
         }
-        let mut lines = vec![self.words.with("app", &[("ok", &ok), ("failed", &felt.errors)])];
+        let mut lines = vec![self.words.with("app", &[("ok", &ok), ("failed", &impact.errors)])];
         lines.extend(counted.into_iter().map(|(error, count)| format!("  {count} x {error}")));
-        lines.extend((felt.lost > 0).then(|| self.words.count("app-missed", felt.lost)));
-        lines.extend((felt.stale > 0).then(|| self.words.count("app-stale", felt.stale)));
+        lines.extend((impact.lost > 0).then(|| self.words.count("app-missed", impact.lost)));
+        lines.extend((impact.stale > 0).then(|| self.words.count("app-stale", impact.stale)));
         lines.join("\n")
     }
 

@@ -7,7 +7,7 @@
 use serde::{Deserialize, Serialize};
 use slotscope_core::{sim::Plan, time::Instant};
 
-use crate::act::Until;
+use crate::action::Until;
 
 /// A world of the lesson. The first one is the main run, the others are for single screens.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -18,7 +18,7 @@ pub struct Scene {
     pub is_test: bool,
     /// The machines, the network, the applications.
     pub plan: Plan,
-    /// What is done on the way to the opening, each at its time; see [`crate::act`].
+    /// What is done on the way to the opening, each at its time; see [`crate::action`].
     pub before: Vec<(Instant, String)>,
     /// Where the world opens, standing. What lies before is not shown.
     pub open: Until,
@@ -61,14 +61,14 @@ pub struct Clock {
     pub stretch: Stretch,
     /// The scene in which it plays; `None`: the main run goes on.
     pub scene: Option<String>,
-    /// What the world does at the beginning of the stretch; see [`crate::act`].
+    /// What the world does at the beginning of the stretch; see [`crate::action`].
     pub acts: Vec<String>,
     /// Layers that come with the words and stay.
     pub show: Vec<Layer>,
     /// Layers that go.
     pub hide: Vec<Layer>,
     /// What the words speak of: it gets a ring, and the rest pales.
-    pub point: Vec<Point>,
+    pub point: Vec<Highlight>,
     /// Through whose eyes: a port.
     pub eyes: Option<u16>,
     /// The reader has the tools and the clock.
@@ -217,7 +217,7 @@ impl Layer {
 /// Something on the stage that the words speak of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Point {
+pub enum Highlight {
     /// The server with this port.
     Node(u16),
     /// The slots.
@@ -228,7 +228,7 @@ pub enum Point {
     You,
 }
 
-impl Point {
+impl Highlight {
     /// Reads `7002`, `ruler`, `app`, `you`.
     #[must_use]
     pub fn read(text: &str) -> Option<Self> {

@@ -6,13 +6,13 @@
 //! the test that plays every screen use the same player.
 
 pub(crate) mod clock;
+mod command_lines;
+pub mod compat;
 pub mod embedded;
-pub mod hands;
 #[cfg(feature = "parse")]
 pub mod markdown;
 pub(crate) mod model;
 pub(crate) mod player;
-pub mod released;
 pub(crate) mod runner;
-mod shell;
 pub(crate) mod situation;
+pub mod worksheet;

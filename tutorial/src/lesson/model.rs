@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    act::BEGIN_AGAIN,
-    lesson::clock::{Clock, Layer, Point, Scene, Stretch},
+    action::BEGIN_AGAIN,
+    lesson::clock::{Clock, Highlight, Layer, Scene, Stretch},
     text::Text,
 };
 
@@ -39,12 +39,12 @@ pub struct Step {
     /// What it is about.
     pub words: String,
     /// What is typed.
-    pub typed: Vec<Typed>,
+    pub typed: Vec<CommandLine>,
 }
 
 /// A line that is typed into a shell.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Typed {
+pub struct CommandLine {
     /// The line.
     pub command: String,
     /// What is to be seen in its output; empty: nothing in particular.
@@ -80,13 +80,13 @@ pub struct Screen {
     /// Commands to show, one a line.
     pub command: Vec<String>,
     /// What happened one after the other, with the time that each part took.
-    pub beats: Vec<Beat>,
+    pub beats: Vec<TimelineMoment>,
     /// A question; a second one is asked only after a wrong answer to the first. Or facts to sort.
-    pub gates: Vec<Gate>,
+    pub quizzes: Vec<Quiz>,
     /// Buttons.
-    pub deeds: Vec<Deed>,
+    pub deeds: Vec<ActionButton>,
     /// Where to go from here; on the last screen only.
-    pub doors: Vec<Door>,
+    pub doors: Vec<NextLink>,
     /// What can be achieved here.
     pub checks: Vec<Check>,
     /// What this model leaves out; on the last screen.
@@ -95,7 +95,7 @@ pub struct Screen {
 
 /// A moment on the line of time at the end of a story.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Beat {
+pub struct TimelineMoment {
     /// What to ask of the run for its time in milliseconds, see [`crate::predicate::Query`].
     pub ask: String,
     /// What happened then.
@@ -104,7 +104,7 @@ pub struct Beat {
 
 /// A question about what is on the stage. The run answers it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Gate {
+pub struct Quiz {
     /// Unique in the lesson, the same in all languages.
     pub id: String,
     /// What leads to the question, if it is the second one.
@@ -113,7 +113,7 @@ pub struct Gate {
     pub question: Text,
     /// The answers to choose from.
     pub choices: Vec<Choice>,
-    /// Done when the answer is given; see [`crate::act`].
+    /// Done when the answer is given; see [`crate::action`].
     pub acts: Vec<String>,
     /// What one would type for them, where that is not what the actions say.
     pub lines: Vec<String>,
@@ -124,9 +124,9 @@ pub struct Gate {
     /// Layers that come with the outcome and stay.
     pub show: Vec<Layer>,
     /// What the outcome speaks of; empty: what the screen speaks of.
-    pub point: Vec<Point>,
+    pub point: Vec<Highlight>,
     /// Through whose eyes the outcome is seen, if not through those of the question.
-    pub eyes: Option<Eyes>,
+    pub eyes: Option<Viewpoint>,
     /// The one idea, said to everybody afterwards. Without it the question is a guess about the
     /// whole lesson: the next screen follows, and the last one comes back to it.
     pub rule: Text,
@@ -142,14 +142,14 @@ pub struct Gate {
 /// Through whose eyes the stage is seen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Eyes {
+pub enum Viewpoint {
     /// As it is.
     All,
     /// As the server with this port believes.
     Node(u16),
 }
 
-/// One answer of a [`Gate`].
+/// One answer of a [`Quiz`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Choice {
     /// The answer.
@@ -165,10 +165,10 @@ pub struct Choice {
 
 /// A button that does something to the world.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Deed {
+pub struct ActionButton {
     /// What the button says.
     pub label: Text,
-    /// What it does, in order; see [`crate::act`].
+    /// What it does, in order; see [`crate::action`].
     pub acts: Vec<String>,
     /// What one would type for it, where that is not what the actions say.
     pub lines: Vec<String>,
@@ -180,7 +180,7 @@ pub struct Deed {
     pub task: Option<Stretch>,
 }
 
-impl Deed {
+impl ActionButton {
     /// Whether it breaks something: then the button warns.
     #[must_use]
     pub fn breaks(&self) -> bool {
@@ -207,9 +207,9 @@ pub struct Blank {
 
 /// A way on, at the end of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Door {
+pub struct NextLink {
     /// Where to.
-    pub to: Goal,
+    pub to: LinkTarget,
     /// What it says.
     pub label: Text,
     /// What is open in the lab: `commands`, `move`, `network`, or `all`.
@@ -220,10 +220,10 @@ pub struct Door {
     pub learned: Text,
 }
 
-/// Where a [`Door`] leads.
+/// Where a [`NextLink`] leads.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Goal {
+pub enum LinkTarget {
     /// To the lesson with this id.
     Lesson(String),
     /// To the course map.

@@ -44,7 +44,7 @@ pub(crate) struct Scope<'a> {
 
 /// What came of it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Outlook {
+pub(crate) struct Evaluation {
     /// The meanings for which it holds; none: it does not hold.
     pub(crate) envs: Vec<Env>,
     /// The value seen.
@@ -55,26 +55,26 @@ pub(crate) struct Outlook {
     pub(crate) nearest: Option<Moment>,
 }
 
-impl Outlook {
+impl Evaluation {
     pub(crate) fn holds(&self) -> bool {
         !self.envs.is_empty()
     }
 }
 
 impl Scope<'_> {
-    pub(crate) fn solve(&self, expr: &Expr, env: &Env) -> Outlook {
+    pub(crate) fn solve(&self, expr: &Expr, env: &Env) -> Evaluation {
         match expr {
             Expr::And(all) => self.and(all, env),
             Expr::Or(any) => {
-                let tried: Vec<Outlook> = any.iter().map(|expr| self.solve(expr, env)).collect();
-                let chosen = tried.iter().position(Outlook::holds).unwrap_or(0);
+                let tried: Vec<Evaluation> = any.iter().map(|expr| self.solve(expr, env)).collect();
+                let chosen = tried.iter().position(Evaluation::holds).unwrap_or(0);
                 tried.into_iter().nth(chosen).unwrap_or_default()
             }
             Expr::Not(inner) => {
                 let inner = self.solve(inner, env);
                 let envs = if inner.holds() { Vec::new() } else { vec![env.clone()] };
                 let wanted = format!("not {}", inner.wanted);
-                Outlook { envs, wanted, ..inner }
+                Evaluation { envs, wanted, ..inner }
             }
             Expr::ForAll(names, inner) => self.for_all(names, inner, env),
             Expr::Compare(left, op, right) => self.compare(left, *op, right, env),
@@ -82,15 +82,16 @@ impl Scope<'_> {
         }
     }
 
-    fn and(&self, all: &[Expr], env: &Env) -> Outlook {
-        let mut so_far = Outlook { envs: vec![env.clone()], ..Outlook::default() };
+    fn and(&self, all: &[Expr], env: &Env) -> Evaluation {
+        let mut so_far = Evaluation { envs: vec![env.clone()], ..Evaluation::default() };
         for expr in all {
-            let tried: Vec<Outlook> = so_far.envs.iter().map(|env| self.solve(expr, env)).collect();
+            let tried: Vec<Evaluation> =
+                so_far.envs.iter().map(|env| self.solve(expr, env)).collect();
             let mut envs: Vec<Env> = tried.iter().flat_map(|one| one.envs.clone()).collect();
             envs.truncate(ENVS_MAX);
-            let chosen = tried.iter().position(Outlook::holds).unwrap_or(0);
+            let chosen = tried.iter().position(Evaluation::holds).unwrap_or(0);
             let Some(one) = tried.into_iter().nth(chosen) else { break };
-            so_far = Outlook { nearest: one.nearest.or(so_far.nearest), envs, ..one };
+            so_far = Evaluation { nearest: one.nearest.or(so_far.nearest), envs, ..one };
             if !so_far.holds() {
                 break;
             }
@@ -99,21 +100,21 @@ impl Scope<'_> {
     }
 
     /// The first node for which it does not hold is the one to show.
-    fn for_all(&self, names: &[char], inner: &Expr, env: &Env) -> Outlook {
+    fn for_all(&self, names: &[char], inner: &Expr, env: &Env) -> Evaluation {
         let Some((name, rest)) = names.split_first() else { return self.solve(inner, env) };
-        let mut last = Outlook { envs: vec![env.clone()], ..Outlook::default() };
+        let mut last = Evaluation { envs: vec![env.clone()], ..Evaluation::default() };
         for port in self.facts.running() {
             let one = self.for_all(rest, inner, &env.with(*name, Value::port(Some(port))));
             if !one.holds() {
                 let seen = format!("{name} = {port}: {}", one.seen);
-                return Outlook { seen, envs: Vec::new(), ..one };
+                return Evaluation { seen, envs: Vec::new(), ..one };
             }
-            last = Outlook { envs: vec![env.clone()], ..one };
+            last = Evaluation { envs: vec![env.clone()], ..one };
         }
         last
     }
 
-    fn compare(&self, left: &Term, op: Op, right: &Term, env: &Env) -> Outlook {
+    fn compare(&self, left: &Term, op: Op, right: &Term, env: &Env) -> Evaluation {
         let (seen, nearest) = self.value(left, env);
         // A variable that nothing bound yet means nothing.
         let holds = if let (Op::In, Term::Between(low, high)) = (op, right) {
@@ -126,7 +127,7 @@ impl Scope<'_> {
             _ => format!("{} {}", op.as_str(), self.value(right, env).0),
         };
         let envs = if holds { vec![env.clone()] } else { Vec::new() };
-        Outlook { envs, seen: seen.to_string(), wanted, nearest }
+        Evaluation { envs, seen: seen.to_string(), wanted, nearest }
     }
 
     pub(crate) fn value(&self, term: &Term, env: &Env) -> (Value, Option<Moment>) {
@@ -255,7 +256,7 @@ impl Scope<'_> {
 
     /// Events one after the other. Of equal meanings only the earliest event is followed: what
     /// comes after it can only be more.
-    fn chain(&self, chain: &[Pattern], env: &Env) -> Outlook {
+    fn chain(&self, chain: &[Pattern], env: &Env) -> Evaluation {
         let mut ends: Vec<(Env, Option<&Event>)> = vec![(env.clone(), None)];
         for (at, pattern) in chain.iter().enumerate() {
             let mut next: Vec<(Env, Option<&Event>)> = Vec::new();
@@ -277,7 +278,7 @@ impl Scope<'_> {
             ends = next;
         }
         let last = ends.first().and_then(|(_, last)| *last);
-        Outlook {
+        Evaluation {
             envs: ends.iter().map(|(env, _)| env.clone()).collect(),
             seen: last.map_or_else(String::new, |event| format!("{event} at {}", event.at)),
             wanted: chain.last().map_or_else(String::new, |pattern| pattern.text.clone()),
@@ -287,13 +288,13 @@ impl Scope<'_> {
 }
 
 /// A chain that broke off at pattern `at`, after the event `last`.
-fn missed(chain: &[Pattern], at: usize, last: Option<&Event>) -> Outlook {
+fn missed(chain: &[Pattern], at: usize, last: Option<&Event>) -> Evaluation {
     let wanted = chain[at].text.clone();
     let seen = match last {
         Some(event) => format!("{event} at {}, then none", event.at),
         None => "none".into(),
     };
-    Outlook { envs: Vec::new(), seen, wanted, nearest: last.map(moment) }
+    Evaluation { envs: Vec::new(), seen, wanted, nearest: last.map(moment) }
 }
 
 fn moment(event: &Event) -> Moment {

@@ -21,13 +21,13 @@
 
 mod ast;
 mod eval;
+mod event_log;
 mod facts;
 mod lexer;
 mod parser;
 mod paths;
 mod query;
 mod schema;
-mod seen;
 #[cfg(test)]
 mod tests;
 mod trace;
@@ -37,11 +37,11 @@ use slotscope_core::time::Instant;
 
 pub(crate) use ast::{Mode, Pattern};
 pub use ast::{Predicate, Source};
-pub(crate) use eval::{Env, Outlook, Scope};
+pub(crate) use eval::{Env, Evaluation, Scope};
+pub(crate) use event_log::{EventLog, is_there};
 pub use facts::Facts;
 pub use query::Query;
 pub use schema::{EVENTS, fields_of};
-pub(crate) use seen::{Seen, is_there};
 pub use trace::{Event, Moment, Ports, refusal_id};
 pub use value::Value;
 

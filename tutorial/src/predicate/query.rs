@@ -7,7 +7,7 @@ use slotscope_core::{sim::World, time::Instant};
 
 use super::{
     Env, Event, Facts, Predicate, PredicateError, Scope, Source, Value, ast::Term,
-    parser::parse_value, seen::Seen,
+    event_log::EventLog, parser::parse_value,
 };
 
 /// What to ask of a run.
@@ -57,7 +57,7 @@ impl Query {
     pub fn of(&self, world: &World, pressed: Instant) -> String {
         let names = self.term.pattern().map(|pattern| pattern.name).into_iter();
         let names = names.chain(matches!(self.span, Span::Kill).then_some("kill")).collect();
-        let mut seen = Seen::new(names, 0);
+        let mut seen = EventLog::new(names, 0);
         seen.read(world);
         let of_state = matches!(self.source, Source::State | Source::Ledger);
         let facts = if of_state { Facts::of(world) } else { Facts::default() };

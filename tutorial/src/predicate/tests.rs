@@ -91,7 +91,7 @@ fn story() -> Vec<Event> {
     ])
 }
 
-fn ask(text: &str, env: &Env) -> Outlook {
+fn ask(text: &str, env: &Env) -> Evaluation {
     let (facts, events) = (Facts::default(), story());
     let predicate = Predicate::parse(text).unwrap();
     let scope =

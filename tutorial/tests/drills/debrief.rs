@@ -5,13 +5,16 @@ use std::rc::Rc;
 use slotscope_core::sim::World;
 use slotscope_tutorial::{
     Lang,
-    drill::{Cast, Debrief, Drill, Flaw, Folder, Opened, Shift, Step, Tape, Verdict, own},
+    drill::{
+        Debrief, Drill, DrillSession, Flaw, Folder, Opened, Recording, Step, Variant, Verdict,
+        pasted_outage,
+    },
 };
 
 use crate::{begin, typed};
 
-pub(crate) fn whole(shift: Shift) -> Debrief {
-    let mut debrief = Debrief::of(shift);
+pub(crate) fn whole(session: DrillSession) -> Debrief {
+    let mut debrief = Debrief::of(session);
     debrief.finish();
     debrief
 }
@@ -25,12 +28,12 @@ fn a_line_costs_what_the_run_without_it_keeps() {
     debrief.go_on();
     debrief.go_on();
     let [force, start] = debrief.prices.as_slice() else { panic!("{:?}", debrief.prices) };
-    let lost = debrief.own.findings.felt.lost;
+    let lost = debrief.own.findings.impact.lost;
     assert!(lost > 10 && force.lost == lost.cast_signed() && force.errors < 0, "{force:?}");
     assert!(!start.is_harm() && start.spared.is_some(), "{start:?}");
     assert_eq!((debrief.turn().unwrap().entry, debrief.fork()), (Some(1), 1));
     // They had their OK long before the alert.
-    assert!(debrief.own.strip.lost.iter().all(|at| *at < debrief.shift.drill().script.open));
+    assert!(debrief.own.strip.lost.iter().all(|at| *at < debrief.session.drill().script.open));
     let text = debrief.post_mortem(Some("http://x"));
     assert!(
         text.contains(&format!("FORCE`: {} fewer errors, {lost} writes lost", -force.errors)),
@@ -40,11 +43,11 @@ fn a_line_costs_what_the_run_without_it_keeps() {
 
 #[test]
 fn a_line_is_not_blamed_for_what_a_dead_disk_took() {
-    let cast = Cast { twist: Some("dead-disk".into()), ..Cast::default() };
-    let shift = begin(&Folder::named("08").unwrap(), &cast);
-    let debrief = whole(shift.with(&shift.drill().good));
+    let variant = Variant { twist: Some("dead-disk".into()), ..Variant::default() };
+    let session = begin(&Folder::named("08").unwrap(), &variant);
+    let debrief = whole(session.with(&session.drill().good));
     assert!(
-        debrief.own.findings.felt.lost > 10 && !debrief.prices[0].is_harm(),
+        debrief.own.findings.impact.lost > 10 && !debrief.prices[0].is_harm(),
         "{:?}",
         debrief.prices
     );
@@ -77,20 +80,29 @@ fn the_stage_and_a_link_show_the_same_run() {
     let failed: u64 = debrief.own.strip.seconds.iter().map(|second| u64::from(second.failed)).sum();
     assert_eq!(world.ledger(0).unwrap().errors, failed);
 
-    let Opened::Whole(tape) = Tape::open(&debrief.shift.tape(true).packed()) else { panic!() };
-    let drill = Drill::of_tape(&tape, Lang::Zh).unwrap();
-    let again = Debrief::of(Shift::begin(Rc::new(drill)).unwrap().with(&tape.steps));
+    let Opened::Whole(recording) = Recording::open(&debrief.session.recording(true).packed())
+    else {
+        panic!()
+    };
+    let drill = Drill::of_recording(&recording, Lang::Zh).unwrap();
+    let again = Debrief::of(DrillSession::begin(Rc::new(drill)).unwrap().with(&recording.steps));
     assert_eq!(again.own.strip, debrief.own.strip);
 }
 
-fn outage(died: &[u16], is_for_good: bool) -> Shift {
-    let shift = typed("05", &["redis-cli -p 7000 CLUSTER NODES"]);
-    let outage =
-        own::Outage { nodes: shift.entries()[0].said.clone(), died: died.into(), is_for_good };
-    let shift = Shift::begin(Rc::new(own::drill(&outage, Lang::En).unwrap())).unwrap();
-    let Opened::Whole(tape) = Tape::open(&shift.tape(false).packed()) else { panic!() };
-    assert_eq!(Drill::of_tape(&tape, Lang::En).unwrap().good, shift.drill().good);
-    shift
+fn outage(died: &[u16], is_for_good: bool) -> DrillSession {
+    let session = typed("05", &["redis-cli -p 7000 CLUSTER NODES"]);
+    let outage = pasted_outage::Outage {
+        nodes: session.entries()[0].said.clone(),
+        died: died.into(),
+        is_for_good,
+    };
+    let session =
+        DrillSession::begin(Rc::new(pasted_outage::drill(&outage, Lang::En).unwrap())).unwrap();
+    let Opened::Whole(recording) = Recording::open(&session.recording(false).packed()) else {
+        panic!()
+    };
+    assert_eq!(Drill::of_recording(&recording, Lang::En).unwrap().good, session.drill().good);
+    session
 }
 
 #[test]
@@ -103,14 +115,16 @@ fn an_own_outage_has_a_way_out_and_is_not_over_by_itself() {
         let debrief = Debrief::of(outage(died, is_for_good));
         assert_eq!(debrief.good.judgement.flaws, [], "{died:?}");
         assert_ne!(debrief.own.judgement.verdict(), Verdict::Quiet, "{died:?}");
-        let good = &debrief.shift.drill().good;
+        let good = &debrief.session.drill().good;
         assert!(
             good.iter().any(|step| matches!(step, Step::Line(it) if it.contains(line))),
             "{good:?}"
         );
     }
     assert!(
-        own::servers("Call me Ishmael.", Lang::En).unwrap_err().starts_with("No node was found")
+        pasted_outage::servers("Call me Ishmael.", Lang::En)
+            .unwrap_err()
+            .starts_with("No node was found")
     );
 }
 
@@ -121,18 +135,21 @@ fn own_addresses_can_be_typed_and_tell_the_machines() {
         let address = format!("10.0.0.{}:{}", n % 3, 6379 + n / 3);
         nodes = nodes.replace(&format!("127.0.0.1:700{n}@1700{n}"), &format!("{address}@16379"));
     }
-    let died = vec![own::servers(&nodes, Lang::En).unwrap().0[0].port];
-    let drill = own::drill(&own::Outage { nodes, died, is_for_good: false }, Lang::En).unwrap();
+    let died = vec![pasted_outage::servers(&nodes, Lang::En).unwrap().0[0].port];
+    let drill =
+        pasted_outage::drill(&pasted_outage::Outage { nodes, died, is_for_good: false }, Lang::En)
+            .unwrap();
     assert!(drill.script.machines.iter().all(|machine| machine.ports.len() == 2));
     let lines = [
         "redis-cli -h 10.0.0.0 PING",
         "redis-cli -h 10.0.0.0 -p 6380 PING",
         "redis-cli --cluster check 10.0.0.1:6379",
     ];
-    let shift =
-        Shift::begin(Rc::new(drill)).unwrap().with(&lines.map(|line| Step::Line(line.into())));
+    let session = DrillSession::begin(Rc::new(drill))
+        .unwrap()
+        .with(&lines.map(|line| Step::Line(line.into())));
     for (entry, said) in
-        shift.entries().iter().zip(["Connection refused", "PONG", "All 16384 slots covered"])
+        session.entries().iter().zip(["Connection refused", "PONG", "All 16384 slots covered"])
     {
         assert!(entry.said.contains(said), "{entry:?}");
     }
@@ -146,7 +163,7 @@ fn a_server_is_found_by_any_name_that_the_paste_gives_it() {
         let address = format!("10.42.{n}.11:6379@16379,redis-{n}.cache.svc.cluster.local");
         nodes = nodes.replace(&format!("127.0.0.1:700{n}@1700{n}"), &address);
     }
-    let named = |word: &str| own::named(&nodes, word, Lang::En).unwrap();
+    let named = |word: &str| pasted_outage::named(&nodes, word, Lang::En).unwrap();
     for word in [
         "10.42.2.11",
         "10.42.2.11:6379",
@@ -165,11 +182,12 @@ fn a_server_is_found_by_any_name_that_the_paste_gives_it() {
         assert_eq!(named(word), [0; 0], "{word}");
     }
 
-    let outage = own::Outage { nodes, died: vec![7002], is_for_good: false };
+    let outage = pasted_outage::Outage { nodes, died: vec![7002], is_for_good: false };
     let lines = ["redis-cli -h 10.42.1.11 PING", "start redis-2.cache.svc.cluster.local"];
-    let shift = Shift::begin(Rc::new(own::drill(&outage, Lang::En).unwrap())).unwrap();
-    let shift = shift.with(&lines.map(|line| Step::Line(line.into())));
-    let said: Vec<&str> = shift.entries().iter().map(|entry| entry.said.as_str()).collect();
+    let session =
+        DrillSession::begin(Rc::new(pasted_outage::drill(&outage, Lang::En).unwrap())).unwrap();
+    let session = session.with(&lines.map(|line| Step::Line(line.into())));
+    let said: Vec<&str> = session.entries().iter().map(|entry| entry.said.as_str()).collect();
     assert_eq!(said, ["PONG", "7002 has started."]);
-    assert!(shift.drill().story.procedures.iter().any(|it| it.id == "start-server"));
+    assert!(session.drill().story.procedures.iter().any(|it| it.id == "start-server"));
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use slotscope_tutorial::{
     Lang,
-    drill::{Cast, Debrief, Drill, Flaw, Folder, Story, of_month},
+    drill::{Debrief, Drill, Flaw, Folder, Story, Variant, of_month},
 };
 
 use crate::begin;
@@ -15,11 +15,12 @@ fn each_cause_is_told_alike_in_both_languages() {
         texts.iter().flat_map(|text| text.split('`').skip(1).step_by(2)).map(Into::into).collect()
     };
     for folder in Folder::shelf() {
-        let first = Drill::read(&folder, &Cast::default(), Lang::En).unwrap();
+        let first = Drill::read(&folder, &Variant::default(), Lang::En).unwrap();
         for twist in first.script.twists.iter().cloned().map(Some).chain([None]) {
-            let cast = Cast { twist, ..Cast::default() };
-            let [en, zh] = Lang::ALL.map(|lang| Drill::read(&folder, &cast, lang).unwrap().story);
-            let name = format!("{} {:?}", folder.id, cast.twist);
+            let variant = Variant { twist, ..Variant::default() };
+            let [en, zh] =
+                Lang::ALL.map(|lang| Drill::read(&folder, &variant, lang).unwrap().story);
+            let name = format!("{} {:?}", folder.id, variant.twist);
             assert!(en.title != zh.title && en.hints.len() == 3, "{name}");
             let ids =
                 |story: &Story| story.procedures.iter().map(|it| it.id.clone()).collect::<Vec<_>>();
@@ -65,7 +66,7 @@ fn a_fault_is_told_with_file_line_and_what_was_expected() {
         ("good.run", "start 7002", "expected: $ line"),
     ] {
         let folder = changed(file, |text| format!("\n{row}\n{text}"));
-        let fault = Drill::read(&folder, &Cast::default(), Lang::En).unwrap_err().to_string();
+        let fault = Drill::read(&folder, &Variant::default(), Lang::En).unwrap_err().to_string();
         assert!(
             fault.starts_with(&format!("08-too-old/{file}:2: ")) && fault.contains(expected),
             "{fault}"
@@ -81,10 +82,10 @@ fn files_from_windows_are_the_same_drill() {
         *text = format!("\u{feff}{}", text.replace('\n', " \r\n"));
     }
     let [clean, saved] =
-        [clean, saved].map(|it| Drill::read(&it, &Cast::default(), Lang::Zh).unwrap());
+        [clean, saved].map(|it| Drill::read(&it, &Variant::default(), Lang::Zh).unwrap());
     assert_eq!(
-        (clean.story, clean.good, clean.script.blows),
-        (saved.story, saved.good, saved.script.blows)
+        (clean.story, clean.good, clean.script.faults),
+        (saved.story, saved.good, saved.script.faults)
     );
 }
 
@@ -93,7 +94,7 @@ fn a_drill_can_ask_for_something_of_its_own() {
     let folder = changed("plan.txt", |text| {
         format!("judge 7005 leads: S: node(7005).role == master\n{text}")
     });
-    let debrief = Debrief::of(begin(&folder, &Cast::default()));
+    let debrief = Debrief::of(begin(&folder, &Variant::default()));
     assert_eq!(debrief.good.judgement.flaws, [Flaw::Unmet("7005 leads".into())]);
 }
 
@@ -108,8 +109,8 @@ fn every_drill_has_its_month_before_one_comes_again() {
 
 #[test]
 fn a_hint_and_a_post_mortem_tell_how_to_read_the_procedure_that_they_name() {
-    let debrief = Debrief::of(begin(&Folder::named("01").unwrap(), &Cast::default()));
-    let drill = debrief.shift.drill();
+    let debrief = Debrief::of(begin(&Folder::named("01").unwrap(), &Variant::default()));
+    let drill = debrief.session.drill();
     let line = "“Repair a replication link”: `slotscope repairs repair-replication`";
     assert!(!drill.say_hint(&drill.story.hints[0]).contains("slotscope repairs"));
     assert!(drill.say_hint(&drill.story.hints[2]).ends_with(line));

@@ -2,12 +2,12 @@
 
 use slotscope_tutorial::{
     Lang,
-    drill::{Cast, Debrief, Flaw, Folder, Price, Step, Verdict, Words},
+    drill::{Debrief, Flaw, Folder, Messages, Price, Step, Variant, Verdict},
 };
 
 use crate::{begin, debrief::whole, earlier_expectation, expectation, typed};
 
-const WORDS: Words = Words(Lang::En);
+const WORDS: Messages = Messages(Lang::En);
 const BUMP: &str = "redis-cli -p 7001 CLUSTER BUMPEPOCH";
 const TIMEOUT: &str =
     "redis-cli -p 7001 CONFIG SET cluster-node-timeout 5000; redis-cli -p 7001 CONFIG REWRITE";
@@ -24,7 +24,7 @@ fn a_command_that_is_sent_twice_is_priced_as_one() {
     let [first, unrelated, second] = &debrief.prices[..] else { panic!("{:?}", debrief.prices) };
     assert!(first.lost < -800 && second.lost == first.lost, "{:?}", debrief.prices);
     assert!(said(first).ends_with("together with the line at 00:01:20, which can do the same job"));
-    assert_eq!(second.stand_ins, [debrief.shift.entries()[0].at]);
+    assert_eq!(second.stand_ins, [debrief.session.entries()[0].at]);
     assert_eq!(said(unrelated), "made no difference");
 }
 
@@ -86,11 +86,11 @@ fn a_gamble_is_called_one_with_its_odds_for_each_cause() {
 
 #[test]
 fn force_is_a_gamble_only_without_a_look_at_the_old_master() {
-    let cast = Cast { twist: Some("dead-disk".into()), ..Cast::default() };
-    let shift = begin(&Folder::named("08").unwrap(), &cast);
+    let variant = Variant { twist: Some("dead-disk".into()), ..Variant::default() };
+    let session = begin(&Folder::named("08").unwrap(), &variant);
     let force = Step::Line("redis-cli -p 7005 CLUSTER FAILOVER FORCE".into());
     let is_gamble = |steps: &[_]| {
-        let mut debrief = Debrief::of(shift.with(steps));
+        let mut debrief = Debrief::of(session.with(steps));
         debrief.finish_odds();
         debrief.is_gamble()
     };
@@ -101,19 +101,19 @@ fn force_is_a_gamble_only_without_a_look_at_the_old_master() {
 #[test]
 fn no_good_run_is_a_gamble() {
     for folder in Folder::shelf() {
-        let twists = begin(&folder, &Cast::default()).drill().script.twists.clone();
+        let twists = begin(&folder, &Variant::default()).drill().script.twists.clone();
         for twist in twists.into_iter().map(Some).chain([None]) {
-            let shift = begin(&folder, &Cast { twist, ..Cast::default() });
-            let mut debrief = Debrief::of(shift.with(&shift.drill().good));
+            let session = begin(&folder, &Variant { twist, ..Variant::default() });
+            let mut debrief = Debrief::of(session.with(&session.drill().good));
             debrief.finish_odds();
-            assert_eq!(debrief.odds(), [""; 0], "{} {:?}", folder.id, shift.drill().cast);
+            assert_eq!(debrief.odds(), [""; 0], "{} {:?}", folder.id, session.drill().variant);
         }
     }
 }
 
 #[test]
 fn a_command_that_only_reads_is_no_change_even_if_it_is_for_admins() {
-    let shift = typed(
+    let session = typed(
         "00",
         &[
             "redis-cli -p 7000 latency doctor",
@@ -123,6 +123,6 @@ fn a_command_that_only_reads_is_no_change_even_if_it_is_for_admins() {
             "redis-cli -c -p 7000 SET info 1",
         ],
     );
-    let changes: Vec<bool> = shift.entries().iter().map(|entry| entry.is_deed).collect();
+    let changes: Vec<bool> = session.entries().iter().map(|entry| entry.is_deed).collect();
     assert_eq!(changes, [false, false, false, false, true]);
 }

@@ -1,16 +1,16 @@
 //! Does the terminal take what people type, and say something useful to the rest?
 
-use slotscope_tutorial::drill::{Debrief, LINE_MS, Prompt, Shift, Step};
+use slotscope_tutorial::drill::{Debrief, DrillSession, LINE_MS, Prompt, Step};
 
 use crate::typed;
 
-fn said(shift: &mut Shift, line: &str) -> String {
-    shift.take(Step::Line(line.into())).unwrap().said.clone()
+fn said(session: &mut DrillSession, line: &str) -> String {
+    session.take(Step::Line(line.into())).unwrap().said.clone()
 }
 
 #[test]
 fn lines_print_what_a_shell_would() {
-    let mut shift = typed("00", &[]);
+    let mut session = typed("00", &[]);
     for (line, printed) in [
         ("redis-cli -p 7000 PING", "PONG"),
         ("valkey-cli -h localhost -p 7000 ECHO 'a b'", "\"a b\""),
@@ -65,14 +65,14 @@ fn lines_print_what_a_shell_would() {
         ("$ Redis-cli -p 7000 ECHO “a b” ｜ head -1", "a b"),
         ("redis-cli —cluster info localhost:7000 | grep -c slots", "3"),
     ] {
-        assert_eq!(said(&mut shift, line), printed, "{line}");
+        assert_eq!(said(&mut session, line), printed, "{line}");
     }
 }
 
 #[test]
 fn a_mistake_gets_its_reason_and_costs_nothing() {
-    let mut shift = typed("04", &[]);
-    let open = shift.now();
+    let mut session = typed("04", &[]);
+    let open = session.now();
     for (line, reason) in [
         ("frobnicate", "command not found"),
         ("CLUSTER NODES", "redis-cli -p 7000 cluster"),
@@ -97,35 +97,37 @@ fn a_mistake_gets_its_reason_and_costs_nothing() {
         ("printf %q a", "It knows: printf"),
         ("echo 7000 | xargs -0 stop", "It knows: xargs"),
     ] {
-        let said = said(&mut shift, line);
+        let said = said(&mut session, line);
         assert!(said.contains(reason), "{line}: {said}");
-        assert_eq!(shift.now(), open, "{line}");
+        assert_eq!(session.now(), open, "{line}");
     }
-    assert!(shift.take(Step::Line("x".repeat(3000))).unwrap_err().contains("Nothing was run"));
-    said(&mut shift, "df");
-    assert_eq!(shift.now(), open.plus_ms(LINE_MS));
-    said(&mut shift, "redis-cli --cluster call 127.0.0.1:7000 DBSIZE");
-    assert!(shift.entries().iter().all(|entry| !entry.is_deed));
+    assert!(session.take(Step::Line("x".repeat(3000))).unwrap_err().contains("Nothing was run"));
+    said(&mut session, "df");
+    assert_eq!(session.now(), open.plus_ms(LINE_MS));
+    said(&mut session, "redis-cli --cluster call 127.0.0.1:7000 DBSIZE");
+    assert!(session.entries().iter().all(|entry| !entry.is_deed));
 }
 
 #[test]
 fn programs_that_ask_have_the_keyboard_until_they_end() {
-    let mut shift = typed("00", &["redis-cli -p 7000"]);
-    assert_eq!(shift.prompt().to_string(), "127.0.0.1:7000>");
-    assert_eq!(said(&mut shift, "ping"), "PONG");
-    said(&mut shift, "exit");
-    assert!(said(&mut shift, "redis-cli --cluster reshard 127.0.0.1:7000").ends_with('?'));
-    assert_eq!(shift.prompt(), Prompt::Answer);
-    assert!(said(&mut shift, "1").contains("receiving node"));
-    said(&mut shift, "^C");
-    assert_eq!(shift.prompt(), Prompt::Shell);
+    let mut session = typed("00", &["redis-cli -p 7000"]);
+    assert_eq!(session.prompt().to_string(), "127.0.0.1:7000>");
+    assert_eq!(said(&mut session, "ping"), "PONG");
+    said(&mut session, "exit");
+    assert!(said(&mut session, "redis-cli --cluster reshard 127.0.0.1:7000").ends_with('?'));
+    assert_eq!(session.prompt(), Prompt::Answer);
+    assert!(said(&mut session, "1").contains("receiving node"));
+    said(&mut session, "^C");
+    assert_eq!(session.prompt(), Prompt::Shell);
 }
 
 #[test]
 fn a_log_says_once_what_a_server_says_every_second() {
-    let mut shift = typed("08", &[]);
+    let mut session = typed("08", &[]);
     let [folded, whole] = ["log 7005", "cat 7005/redis.log"].map(|look| {
-        said(&mut shift, &format!("{look} | grep -c 'Connection refused'")).parse::<u32>().unwrap()
+        said(&mut session, &format!("{look} | grep -c 'Connection refused'"))
+            .parse::<u32>()
+            .unwrap()
     });
     assert!(folded == 1 && whole > 10, "{folded} {whole}");
 }
@@ -133,20 +135,20 @@ fn a_log_says_once_what_a_server_says_every_second() {
 #[test]
 fn a_stopped_job_finishes_its_pass_and_can_run_again() {
     // The backup has just paused 7002.
-    let mut shift = typed("10", &["sleep 47", "jobs stop backup", "sleep 5"]);
-    assert_eq!(said(&mut shift, "redis-cli -p 7002 PING"), "PONG");
-    said(&mut shift, "jobs start backup; sleep 40");
-    assert!(said(&mut shift, "redis-cli -p 7002 PING").contains("no answer"));
+    let mut session = typed("10", &["sleep 47", "jobs stop backup", "sleep 5"]);
+    assert_eq!(said(&mut session, "redis-cli -p 7002 PING"), "PONG");
+    said(&mut session, "jobs start backup; sleep 40");
+    assert!(said(&mut session, "redis-cli -p 7002 PING").contains("no answer"));
 }
 
 #[test]
-fn a_shift_ends_and_is_judged_all_the_same() {
-    let mut shift = typed("00", &["sleep 60m"]);
-    assert!(shift.take(Step::Wait(1)).unwrap_err().contains("This shift is over"));
-    assert_eq!(Debrief::of(shift).own.findings.felt.errors, 0);
+fn a_session_ends_and_is_judged_all_the_same() {
+    let mut session = typed("00", &["sleep 60m"]);
+    assert!(session.take(Step::Wait(1)).unwrap_err().contains("This shift is over"));
+    assert_eq!(Debrief::of(session).own.findings.impact.errors, 0);
 }
 
-/// Pieces of lines in an order that nobody would type: there is an answer, and the tape plays the same again.
+/// Pieces of lines in an order that nobody would type: there is an answer, and the recording plays the same again.
 #[test]
 fn no_line_ends_a_drill() {
     use slotscope_core::rng::{Rng, Seed};
@@ -158,28 +160,28 @@ fn no_line_ends_a_drill() {
     let mut rng = Rng::new(Seed::from_u64(28));
     let first = typed("04", &[]);
     for _ in 0..12 {
-        let mut shift = first.clone();
+        let mut session = first.clone();
         for _ in 0..150 {
             let count = 1 + rng.below(6);
             let mut piece = || pieces[rng.below(u32::try_from(pieces.len()).unwrap()) as usize];
-            said(&mut shift, &(0..count).map(|_| piece()).collect::<Vec<_>>().join(" "));
+            said(&mut session, &(0..count).map(|_| piece()).collect::<Vec<_>>().join(" "));
         }
-        assert_eq!(first.with(&shift.tape(false).steps).entries(), shift.entries());
+        assert_eq!(first.with(&session.recording(false).steps).entries(), session.entries());
     }
 }
 
 #[test]
 fn xargs_never_runs_its_input() {
-    let mut shift = typed("00", &[]);
+    let mut session = typed("00", &[]);
     for options in ["", "-n 2", "-r", "-L1"] {
-        assert_eq!(said(&mut shift, &format!("echo stop 7000 | xargs {options}")), "stop 7000");
+        assert_eq!(said(&mut session, &format!("echo stop 7000 | xargs {options}")), "stop 7000");
     }
-    assert!(shift.entries().iter().all(|entry| !entry.is_deed));
+    assert!(session.entries().iter().all(|entry| !entry.is_deed));
 }
 
 #[test]
 fn a_loop_reaches_every_one_of_hundreds_of_keys() {
-    let mut shift = typed("00", &[]);
+    let mut session = typed("00", &[]);
     let (cli, keys) = ("redis-cli -p 7005", "redis-cli -p 7005 --scan --pattern '{foo}*'");
     for (line, count) in [
         (format!("for n in $(seq 496); do {cli} SET {{foo}}$n 1 >/dev/null; done"), "496"),
@@ -187,7 +189,7 @@ fn a_loop_reaches_every_one_of_hundreds_of_keys() {
         (format!("printf 'SET %s 1\\n' {{foo}}{{1..496}} | {cli}"), "496"),
         (format!("{keys} | xargs -n1 {cli} DEL"), "0"),
     ] {
-        said(&mut shift, &line);
-        assert_eq!(said(&mut shift, &format!("{keys} | grep -c foo")), count, "{line}");
+        said(&mut session, &line);
+        assert_eq!(said(&mut session, &format!("{keys} | grep -c foo")), count, "{line}");
     }
 }

@@ -2,7 +2,7 @@
 
 use std::{fs, path::Path};
 
-use slotscope_tutorial::{Face, Player, Press, load_dir, load_each};
+use slotscope_tutorial::{Player, Press, StopContent, load_dir, load_each};
 
 const EARLIER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/earlier");
 
@@ -17,9 +17,9 @@ fn a_lesson_of_the_first_release_is_read_and_played() {
         assert_eq!(lesson.screens.len(), titles, "{lang}");
         let mut player = Player::open(lesson.into()).unwrap();
         while player.screen(player.last()).doors.is_empty() {
-            if let Face::Asked(_) = player.last().face {
+            if let StopContent::Asked(_) = player.last().face {
                 player.press(&Press::Answer(1)).unwrap();
-                let right = Face::Answered { gate: 0, choice: 1, right: Some(1) };
+                let right = StopContent::Answered { quiz: 0, choice: 1, right: Some(1) };
                 assert_eq!(player.last().face, right, "the second answer was the right one");
             }
             for deed in 0..player.screen(player.last()).deeds.len() {

@@ -1,6 +1,6 @@
 //! The answer is the one that the log's owner was looking for, however the log was saved.
 
-use slotscope_tutorial::diagnose::logs::{Book, Reader, source};
+use slotscope_tutorial::diagnose::logs::{Reader, RuleSet, source};
 
 use super::{BOOK, answer_id, in_pieces, read, sample, sentences};
 
@@ -93,7 +93,7 @@ fn each_sample_gets_its_answer_however_it_was_saved() {
 #[test]
 fn the_diagnosis_is_the_same_in_every_language() {
     let editions = ["zh", "a language that nobody has written"].map(source::edition);
-    let [chinese, other] = editions.each_ref().map(|edition| Book::read(edition));
+    let [chinese, other] = editions.each_ref().map(|edition| RuleSet::read(edition));
     for (number, id, ..) in SAMPLES {
         let bytes = sample(number);
         let report = in_pieces(&chinese, [&bytes[..]]);

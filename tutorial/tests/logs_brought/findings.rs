@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use slotscope_tutorial::diagnose::logs::{Book, Reader, Report, source};
+use slotscope_tutorial::diagnose::logs::{Reader, Report, RuleSet, source};
 
 use super::BOOK;
 
@@ -94,7 +94,7 @@ fn rows(text: &'static str) -> Vec<&'static str> {
 }
 
 /// Each row is a little later than the one before, and every process is number 1, as in containers.
-fn report(book: &Book<'_>, text: &'static str) -> Report {
+fn report(book: &RuleSet<'_>, text: &'static str) -> Report {
     let mut logs: BTreeMap<&str, Vec<(u32, String)>> = BTreeMap::new();
     for (order, row) in rows(text).into_iter().enumerate() {
         let [server, role, second, text] = row.splitn(4, ' ').collect::<Vec<_>>()[..] else {
@@ -150,7 +150,7 @@ fn each_log_gets_its_finding_its_state_and_its_outage() {
 #[test]
 fn every_finding_cause_and_piece_of_advice_is_reached_in_both_languages() {
     let chinese = source::edition("zh");
-    let chinese = Book::read(&chinese);
+    let chinese = RuleSet::read(&chinese);
     let (mut ids, mut advice) = (BTreeSet::new(), String::new());
     for (expected, rows) in scenarios() {
         let [english, chinese] = [&*BOOK, &chinese].map(|book| {

@@ -18,16 +18,16 @@ mod unproven;
 
 use std::sync::LazyLock;
 
-use slotscope_tutorial::diagnose::logs::{Book, Reader, Report, source};
+use slotscope_tutorial::diagnose::logs::{Reader, Report, RuleSet, source};
 
 static ENGLISH: LazyLock<String> = LazyLock::new(|| source::edition("en"));
-static BOOK: LazyLock<Book<'static>> = LazyLock::new(|| Book::read(&ENGLISH));
+static BOOK: LazyLock<RuleSet<'static>> = LazyLock::new(|| RuleSet::read(&ENGLISH));
 
 fn read(log: impl AsRef<[u8]>) -> Report {
     in_pieces(&BOOK, [log.as_ref()])
 }
 
-fn in_pieces<'p>(book: &Book<'_>, pieces: impl IntoIterator<Item = &'p [u8]>) -> Report {
+fn in_pieces<'p>(book: &RuleSet<'_>, pieces: impl IntoIterator<Item = &'p [u8]>) -> Report {
     let mut reader = Reader::new(book);
     // The report repeats a refusal.
     let _refused = pieces.into_iter().try_for_each(|piece| reader.feed(piece));

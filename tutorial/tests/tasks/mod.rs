@@ -4,7 +4,7 @@
 
 use std::{fs, path::Path, rc::Rc};
 
-use slotscope_tutorial::{Check, Leg, Lesson, Player, Press, Span, load_dir, plain};
+use slotscope_tutorial::{Check, Lesson, Player, Press, ScreenPresses, Span, load_dir, plain};
 
 /// Buttons that are pressed one after the other, and what comes of it.
 struct Way<'a> {
@@ -52,7 +52,7 @@ fn read(row: &str) -> Way<'_> {
 
 /// What is not as the ways have it.
 fn tried(lesson: &Lesson, screen: &str, ways: &[Way<'_>]) -> Vec<String> {
-    let arrived = Player::follow(&Rc::new(lesson.clone()), &[Leg::at(screen)]).unwrap();
+    let arrived = Player::follow(&Rc::new(lesson.clone()), &[ScreenPresses::at(screen)]).unwrap();
     let check = arrived.screen(arrived.last()).checks[0].clone();
     let mut wrong = Vec::new();
     let mut unsaid = outcomes(&arrived);

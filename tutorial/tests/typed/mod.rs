@@ -4,8 +4,8 @@ use std::{collections::BTreeSet, path::Path, rc::Rc};
 
 use slotscope_core::sim::Action;
 use slotscope_tutorial::{
-    Face, Lang, Leg, Lesson, Player, Press,
-    drill::{Echo, Practice},
+    Lang, Lesson, Player, Press, ScreenPresses, StopContent,
+    drill::{LineResult, Practice},
     load_dir,
 };
 
@@ -16,10 +16,10 @@ fn lessons() -> Vec<Rc<Lesson>> {
 
 fn at(id: &str, screen: &str) -> Player {
     let lesson = lessons().into_iter().find(|lesson| lesson.id == id).unwrap();
-    Player::follow(&lesson, &[Leg::at(screen)]).unwrap()
+    Player::follow(&lesson, &[ScreenPresses::at(screen)]).unwrap()
 }
 
-fn typed(player: &mut Player, shell: &mut Practice, line: &str) -> Echo {
+fn typed(player: &mut Player, shell: &mut Practice, line: &str) -> LineResult {
     let echo = shell.obey(player.attempt(line, Lang::En, false)).unwrap();
     player.press(&Press::Line(echo.keyed.clone())).unwrap();
     echo
@@ -28,8 +28,8 @@ fn typed(player: &mut Player, shell: &mut Practice, line: &str) -> Echo {
 /// Each button of this stop, or one answer; the one that leads on is last.
 fn presses(player: &Player) -> Vec<Press> {
     let screen = player.screen(player.last());
-    if let Face::Asked(gate) = player.last().face {
-        let right = screen.gates[gate].choices.iter().position(|choice| choice.right);
+    if let StopContent::Asked(quiz) = player.last().face {
+        let right = screen.quizzes[quiz].choices.iter().position(|choice| choice.right);
         return vec![Press::Answer(right.unwrap_or(0))];
     }
     let press = |at: usize| {
@@ -100,7 +100,7 @@ fn a_look_takes_no_time_and_what_is_refused_does_nothing() {
     for (line, why) in
         [("kill -9 7001; sleep 999", "at most 180 s"), (&long, "500"), ("kill -9", "by its port")]
     {
-        let Echo { keyed, said, .. } = typed(&mut player, &mut shell, line);
+        let LineResult { keyed, said, .. } = typed(&mut player, &mut shell, line);
         assert!(said.contains(why) && keyed.actions.is_empty() && keyed.lasts_us == 0, "{said}");
     }
     assert_eq!(typed(&mut player, &mut shell, "redis-cli -p 7001").prompt, "127.0.0.1:7001>");

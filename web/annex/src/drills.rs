@@ -66,7 +66,7 @@ pub const MORE: &str = "more";
 
 /// The two parts of an address `#/drills/08?run=…`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Place {
+pub struct DrillAddress {
     /// The number of a drill, or [`OWN`]; none on the shelf.
     pub id: Option<String>,
     /// A packed tape.
@@ -77,7 +77,7 @@ pub struct Place {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Request {
     /// Where the page is.
-    pub place: Place,
+    pub place: DrillAddress,
     /// A word and what belongs to it, as `line log 7002`; empty for nothing but the screen.
     pub wish: String,
     /// The id of the reader's language.
@@ -96,7 +96,7 @@ pub struct Request {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reply {
     /// Where the page is now.
-    pub place: Place,
+    pub place: DrillAddress,
     /// What stands in the header beside "On call".
     pub heading: String,
     /// The screen.

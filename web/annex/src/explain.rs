@@ -7,7 +7,7 @@ use slotscope_tutorial::{
     Lang,
     diagnose::{
         incident::{Incident, Replay},
-        logs::{self, Book, Candidate, Proof, TimelineEntry, Told, Weight, source},
+        logs::{self, Candidate, LineGroup, Proof, RuleSet, TimelineEntry, Weight, source},
         paste::{Explanation, Reader},
         status::Status,
     },
@@ -103,7 +103,7 @@ pub struct Row {
 /// Reads the files.
 pub(crate) fn explain(lang: &str, files: &mut dyn Files) -> Explained {
     let edition = source::edition(lang);
-    let book = Book::read(&edition);
+    let book = RuleSet::read(&edition);
     let listed = Lang::of_tag(lang).unwrap_or_default();
     let Explanation { report, notes, servers, .. } = match read(&book, listed, files) {
         Ok(explanation) => explanation,
@@ -117,7 +117,7 @@ pub(crate) fn explain(lang: &str, files: &mut dyn Files) -> Explained {
     }
     let group = |weight: Weight| {
         let all = report.groups.iter().chain(&report.unknown);
-        let told: Vec<&Told> = all.filter(|told| told.weight == weight).collect();
+        let told: Vec<&LineGroup> = all.filter(|told| told.weight == weight).collect();
         let unlisted = if weight == Weight::Unknown { report.unknown_left_out } else { 0 };
         (!told.is_empty()).then(|| Group {
             heading: format!("{} · {}", book.heading(weight), told.len()),
@@ -140,7 +140,7 @@ pub(crate) fn explain(lang: &str, files: &mut dyn Files) -> Explained {
     }
 }
 
-fn read(book: &Book<'_>, lang: Lang, files: &mut dyn Files) -> Result<Explanation, String> {
+fn read(book: &RuleSet<'_>, lang: Lang, files: &mut dyn Files) -> Result<Explanation, String> {
     let mut reader = Reader::new(book, lang);
     let mut names: Vec<String> = Vec::new();
     let is_alone = files.left() == 1;
@@ -162,7 +162,12 @@ fn read(book: &Book<'_>, lang: Lang, files: &mut dyn Files) -> Result<Explanatio
 }
 
 /// `shown` has the IDs of the procedures that are on the page already.
-fn answer(book: &Book<'_>, lang: Lang, answer: &logs::Answer, shown: &mut Vec<String>) -> Answer {
+fn answer(
+    book: &RuleSet<'_>,
+    lang: Lang,
+    answer: &logs::Answer,
+    shown: &mut Vec<String>,
+) -> Answer {
     let label = book.phrase("label").replace("{label}", book.phrase("check"));
     let blank = if label.is_ascii() { " " } else { "" };
     let labelled = |it: &Candidate| Candidate {
@@ -183,7 +188,7 @@ fn answer(book: &Book<'_>, lang: Lang, answer: &logs::Answer, shown: &mut Vec<St
     Answer { id: answer.id.clone(), sentences, procedures, lesson: answer.lesson.clone() }
 }
 
-fn sentence(book: &Book<'_>, label: &str, sentence: &logs::Sentence) -> Sentence {
+fn sentence(book: &RuleSet<'_>, label: &str, sentence: &logs::Sentence) -> Sentence {
     let quoted = |proof: &Proof| joined(&[&proof.at, &proof.who, &proof.line]);
     Sentence {
         label: book.phrase(label).into(),
@@ -193,7 +198,7 @@ fn sentence(book: &Book<'_>, label: &str, sentence: &logs::Sentence) -> Sentence
     }
 }
 
-fn row(told: &Told) -> Row {
+fn row(told: &LineGroup) -> Row {
     let times = if told.times > 1 { format!("{}×", told.times) } else { String::new() };
     let mut who: Vec<&str> = told.who.iter().map(String::as_str).take(NAMED).collect();
     who.extend((told.who.len() > NAMED).then_some("…"));

@@ -4,18 +4,18 @@
 //!
 //! | file | what it answers |
 //! | --- | --- |
-//! | `desk` | what a wish of the page changes, and which screen follows |
+//! | `worker` | what a wish of the page changes, and which screen follows |
 //! | `runs` | how an address becomes a run, without playing again what was played |
-//! | `kept` | what the browser remembers |
+//! | `progress` | what the browser remembers |
 //! | `screens` | what the shelf, the incident and the debrief show; `tree` is what they are written with |
 //! | `report` | what the pages of a class are told of a run |
 
-mod desk;
-mod kept;
+mod progress;
 pub mod report;
 mod runs;
 mod screens;
 mod tree;
+mod worker;
 
-pub use desk::Desk;
 pub use runs::Runs;
+pub use worker::WorkerState;

@@ -6,12 +6,12 @@ fn main() {}
 mod door {
     use std::cell::RefCell;
 
-    use slotscope_drills::{Desk, Runs, report as told};
+    use slotscope_drills::{Runs, WorkerState, report as told};
     use slotscope_tutorial::drill::Practice;
     use wasm_bindgen::prelude::*;
 
     thread_local! {
-        static DESK: RefCell<Desk> = RefCell::default();
+        static DESK: RefCell<WorkerState> = RefCell::default();
         static PRACTICE: RefCell<Practice> = RefCell::default();
         static RUNS: RefCell<Runs> = RefCell::default();
     }

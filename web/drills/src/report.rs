@@ -3,7 +3,10 @@
 use serde_json::{Value, json};
 use slotscope_tutorial::{
     Lang,
-    drill::{Cast, Debrief, Drill, Entry, Folder, Shift, Step, Strip, Tape, Words},
+    drill::{
+        Debrief, Drill, DrillSession, Entry, Folder, Messages, Recording, Step, Variant,
+        WriteTimeline,
+    },
 };
 
 use crate::{Runs, runs};
@@ -14,10 +17,11 @@ pub fn shelf(lang: &str) -> Value {
     let lang = words(lang).0;
     let row = |folder: Folder| {
         let Drill { source, script, story, .. } =
-            Drill::read(&folder, &Cast::default(), lang).ok()?;
+            Drill::read(&folder, &Variant::default(), lang).ok()?;
         let cause = |twist: Option<String>| {
-            let tape = runs::untouched(source.clone(), Cast { twist, ..Cast::default() });
-            json!({ "twist": tape.cast.twist, "run": tape.packed(), "fragment": runs::fragment(&tape) })
+            let recording =
+                runs::untouched(source.clone(), Variant { twist, ..Variant::default() });
+            json!({ "twist": recording.variant.twist, "run": recording.packed(), "fragment": runs::fragment(&recording) })
         };
         let twists = [None].into_iter().chain(script.twists.iter().cloned().map(Some));
         Some(json!({
@@ -35,13 +39,13 @@ pub fn shelf(lang: &str) -> Value {
 /// A sentence: the run cannot be read, or this version has no such drill.
 pub fn run(runs: &mut Runs, run: &str, lang: &str) -> Result<Value, String> {
     let words = words(lang);
-    let tape = tape(run, words)?;
-    if tape.is_done {
-        let debrief = runs.debrief(&tape, words.0)?;
+    let recording = recording(run, words)?;
+    if recording.is_done {
+        let debrief = runs.debrief(&recording, words.0)?;
         debrief.finish_odds();
-        Ok(told(&debrief.shift, Some(debrief)))
+        Ok(told(&debrief.session, Some(debrief)))
     } else {
-        Ok(told(runs.shift(&tape, words.0)?, None))
+        Ok(told(runs.session(&recording, words.0)?, None))
     }
 }
 
@@ -51,28 +55,30 @@ pub fn run(runs: &mut Runs, run: &str, lang: &str) -> Result<Value, String> {
 /// As [`run`]; or the line would be refused.
 pub fn peek(runs: &mut Runs, run: &str, line: &str, lang: &str) -> Result<Value, String> {
     let words = words(lang);
-    let mut copy = runs.shift(&tape(run, words)?, words.0)?.clone();
+    let mut copy = runs.session(&recording(run, words)?, words.0)?.clone();
     copy.take(Step::Line(line.into())).map(step)
 }
 
-fn words(lang: &str) -> Words {
-    Words(Lang::of_tag(lang).unwrap_or(Lang::FIRST))
+fn words(lang: &str) -> Messages {
+    Messages(Lang::of_tag(lang).unwrap_or(Lang::FIRST))
 }
 
 /// Of a fragment, a packed run, or the number of a drill.
-fn tape(run: &str, words: Words) -> Result<Tape, String> {
+fn recording(run: &str, words: Messages) -> Result<Recording, String> {
     let run = run.strip_prefix("#/drills/").unwrap_or(run);
     match run.split_once("?run=") {
         None if run.len() <= 2 => runs::first_play(run, words),
-        parts => runs::unpacked(parts.map_or(run, |(_, run)| run), words).map(|(tape, _)| tape),
+        parts => {
+            runs::unpacked(parts.map_or(run, |(_, run)| run), words).map(|(recording, _)| recording)
+        }
     }
 }
 
-fn told(shift: &Shift, debrief: Option<&Debrief>) -> Value {
-    let Drill { source, cast, script, story, words, good, .. } = shift.drill();
-    let tape = shift.tape(debrief.is_some());
-    let felt = debrief.map_or_else(|| shift.felt(), |it| it.own.findings.felt);
-    let last = shift.entries().iter().rfind(|entry| matches!(entry.step, Step::Line(_)));
+fn told(session: &DrillSession, debrief: Option<&Debrief>) -> Value {
+    let Drill { source, variant, script, story, words, good, .. } = session.drill();
+    let recording = session.recording(debrief.is_some());
+    let impact = debrief.map_or_else(|| session.impact(), |it| it.own.findings.impact);
+    let last = session.entries().iter().rfind(|entry| matches!(entry.step, Step::Line(_)));
     let verdict = debrief.map(|it| {
         let (verdict, sentences) = (it.own.judgement.verdict(), it.own.judgement.sentences(*words));
         let sentences = [sentences, it.odds()].concat();
@@ -82,15 +88,15 @@ fn told(shift: &Shift, debrief: Option<&Debrief>) -> Value {
         })
     });
     json!({
-        "drill": runs::number(source), "twist": cast.twist, "seed": cast.seed,
-        "run": tape.packed(), "fragment": runs::fragment(&tape),
-        "closed": runs::fragment(&shift.tape(true)), "done": tape.is_done,
-        "open": script.open.as_millis(), "now": shift.now().as_millis(),
-        "prompt": shift.prompt().to_string(), "ports": script.ports(),
-        "errors": felt.errors, "lost": felt.lost, "felt": felt.say(*words),
+        "drill": runs::number(source), "twist": variant.twist, "seed": variant.seed,
+        "run": recording.packed(), "fragment": runs::fragment(&recording),
+        "closed": runs::fragment(&session.recording(true)), "done": recording.is_done,
+        "open": script.open.as_millis(), "now": session.now().as_millis(),
+        "prompt": session.prompt().to_string(), "ports": script.ports(),
+        "errors": impact.errors, "lost": impact.lost, "felt": impact.say(*words),
         "verdict": verdict,
-        "strip": debrief.map_or_else(|| strip(&shift.strip(), shift), |it| strip(&it.own.strip, shift)),
-        "goodStrip": debrief.map(|it| strip(&it.good.strip, &it.good_shift)),
+        "strip": debrief.map_or_else(|| strip(&session.strip(), session), |it| strip(&it.own.strip, session)),
+        "goodStrip": debrief.map(|it| strip(&it.good.strip, &it.good_session)),
         "last": last.map(step),
         "story": {
             "title": story.title, "from": story.from, "alert": story.alert, "context": story.context,
@@ -102,13 +108,13 @@ fn told(shift: &Shift, debrief: Option<&Debrief>) -> Value {
     })
 }
 
-fn strip(strip: &Strip, shift: &Shift) -> Value {
+fn strip(strip: &WriteTimeline, session: &DrillSession) -> Value {
     let mark = |entry: &Entry| json!({ "at": entry.at.as_millis(), "step": entry.step.to_string(), "deed": entry.is_deed });
     json!({
         "ok": strip.seconds.iter().map(|second| second.ok).collect::<Value>(),
         "failed": strip.seconds.iter().map(|second| second.failed).collect::<Value>(),
         "lost": strip.lost.iter().map(|at| at.as_millis()).collect::<Value>(),
-        "marks": shift.entries().iter().map(mark).collect::<Value>(),
+        "marks": session.entries().iter().map(mark).collect::<Value>(),
     })
 }
 

@@ -2,70 +2,85 @@
 
 use std::rc::Rc;
 
-use slotscope_annex::drills::{OWN, Place};
+use slotscope_annex::drills::{DrillAddress, OWN};
 use slotscope_tutorial::{
     Lang,
-    drill::{Cast, Debrief, Drill, Folder, Opened, Shift, Source, Step, Tape, Words},
+    drill::{
+        Debrief, Drill, DrillSession, Folder, Messages, Opened, Recording, Source, Step, Variant,
+    },
 };
 
 /// The last run and the last debrief.
 #[derive(Debug, Default)]
 pub struct Runs {
-    shift: Option<Shift>,
+    session: Option<DrillSession>,
     debrief: Option<Debrief>,
 }
 
 impl Runs {
-    /// The run of a tape, or in words why there is none.
-    pub(crate) fn shift(&mut self, tape: &Tape, lang: Lang) -> Result<&mut Shift, String> {
-        let mut shift = match self.shift.take().filter(|shift| is_of(shift, tape, lang)) {
-            Some(shift) => shift,
-            None => Shift::begin(Rc::new(Drill::of_tape(tape, lang)?))?,
-        };
-        match tape.steps.strip_prefix(shift.tape(false).steps.as_slice()) {
-            Some(rest) => drop(rest.iter().try_for_each(|step| shift.take(step.clone()).map(drop))),
-            None => shift = shift.with(&tape.steps),
+    /// The run of a recording, or in words why there is none.
+    pub(crate) fn session(
+        &mut self,
+        recording: &Recording,
+        lang: Lang,
+    ) -> Result<&mut DrillSession, String> {
+        let mut session =
+            match self.session.take().filter(|session| is_of(session, recording, lang)) {
+                Some(session) => session,
+                None => DrillSession::begin(Rc::new(Drill::of_recording(recording, lang)?))?,
+            };
+        match recording.steps.strip_prefix(session.recording(false).steps.as_slice()) {
+            Some(rest) => {
+                drop(rest.iter().try_for_each(|step| session.take(step.clone()).map(drop)))
+            }
+            None => session = session.with(&recording.steps),
         }
-        Ok(self.shift.insert(shift))
+        Ok(self.session.insert(session))
     }
 
     /// Its debrief, with the prices that are known so far.
-    pub(crate) fn debrief(&mut self, tape: &Tape, lang: Lang) -> Result<&mut Debrief, String> {
-        // A tape from outside may have steps that were refused: the run is what counts.
-        let played = self.shift(tape, lang)?.tape(true);
-        let is_same = |it: &Debrief| is_of(&it.shift, tape, lang) && it.shift.tape(true) == played;
+    pub(crate) fn debrief(
+        &mut self,
+        recording: &Recording,
+        lang: Lang,
+    ) -> Result<&mut Debrief, String> {
+        // A recording from outside may have steps that were refused: the run is what counts.
+        let played = self.session(recording, lang)?.recording(true);
+        let is_same = |it: &Debrief| {
+            is_of(&it.session, recording, lang) && it.session.recording(true) == played
+        };
         let debrief = match self.debrief.take().filter(is_same) {
             Some(debrief) => debrief,
-            None => Debrief::of(self.shift(tape, lang)?.clone()),
+            None => Debrief::of(self.session(recording, lang)?.clone()),
         };
         Ok(self.debrief.insert(debrief))
     }
 }
 
-fn is_of(shift: &Shift, tape: &Tape, lang: Lang) -> bool {
-    let Drill { source, cast, words, .. } = shift.drill();
-    (source, cast, words.0) == (&tape.source, &tape.cast, lang)
+fn is_of(session: &DrillSession, recording: &Recording, lang: Lang) -> bool {
+    let Drill { source, variant, words, .. } = session.drill();
+    (source, variant, words.0) == (&recording.source, &recording.variant, lang)
 }
 
-/// The tape of a packed run, and whether all of it could be read; or in words why there is none.
-pub(crate) fn unpacked(run: &str, words: Words) -> Result<(Tape, bool), String> {
-    match Tape::open(run) {
-        Opened::Whole(tape) => Ok((tape, true)),
-        Opened::Partial(tape) => Ok((tape, false)),
+/// The recording of a packed run, and whether all of it could be read; or in words why there is none.
+pub(crate) fn unpacked(run: &str, words: Messages) -> Result<(Recording, bool), String> {
+    match Recording::open(run) {
+        Opened::Whole(recording) => Ok((recording, true)),
+        Opened::Partial(recording) => Ok((recording, false)),
         Opened::Later => Err(words.say("page-link-later")),
         Opened::Damaged => Err(words.say("page-link-damaged")),
     }
 }
 
 /// A drill as it is played for the first time, by its number.
-pub(crate) fn first_play(name: &str, words: Words) -> Result<Tape, String> {
+pub(crate) fn first_play(name: &str, words: Messages) -> Result<Recording, String> {
     let folder =
         Folder::named(name).ok_or_else(|| words.with("no-such-drill", &[("name", &name)]))?;
-    Ok(untouched(Source::Folder(folder.id), Cast::default()))
+    Ok(untouched(Source::Folder(folder.id), Variant::default()))
 }
 
-pub(crate) const fn untouched(source: Source, cast: Cast) -> Tape {
-    Tape { source, cast, steps: Vec::new(), is_done: false }
+pub(crate) const fn untouched(source: Source, variant: Variant) -> Recording {
+    Recording { source, variant, steps: Vec::new(), is_done: false }
 }
 
 /// What a drill is called in an address.
@@ -76,12 +91,12 @@ pub(crate) fn number(source: &Source) -> String {
     }
 }
 
-pub(crate) fn place(tape: &Tape) -> Place {
-    Place { id: Some(number(&tape.source)), run: Some(tape.packed()) }
+pub(crate) fn place(recording: &Recording) -> DrillAddress {
+    DrillAddress { id: Some(number(&recording.source)), run: Some(recording.packed()) }
 }
 
-pub(crate) fn fragment(tape: &Tape) -> String {
-    format!("#/drills/{}?run={}", number(&tape.source), tape.packed())
+pub(crate) fn fragment(recording: &Recording) -> String {
+    format!("#/drills/{}?run={}", number(&recording.source), recording.packed())
 }
 
 /// The typed ones among steps.

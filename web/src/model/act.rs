@@ -6,7 +6,7 @@ use crate::{scene::id_of, source::picture::Picture};
 
 /// What a reader does at once, to the selected machine or to all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Deed {
+pub enum QuickAction {
     /// End its process.
     Kill,
     /// Start it again.
@@ -54,7 +54,7 @@ pub enum Tool {
     #[default]
     None,
     /// Something to be done to the server that is chosen next.
-    Aim(Deed),
+    Aim(QuickAction),
     /// Sides of a wall, one for each machine.
     Wall(Vec<Side>),
     /// The other end of a link from here.

@@ -102,7 +102,9 @@ mod tests {
     use slotscope_core::sim::Action;
 
     use super::*;
-    use crate::model::{Asks, Cmd, ConsoleMsg, FormMsg, Msg, Parcel, Settings, Trouble};
+    use crate::model::{
+        Cmd, ConsoleError, ConsoleMsg, FormKind, FormMsg, Msg, Settings, ShareScope,
+    };
 
     /// Three machines, each with a master and the replica of another; `step` is between their ports.
     fn pasted(step: u16) -> Page {
@@ -120,14 +122,14 @@ mod tests {
         };
         let mut page = Page::new(Settings::default(), 42).unwrap();
         page.update(Msg::Went("#/lab".into()));
-        page.update(Msg::Form(FormMsg::Opened(Asks::Own)));
+        page.update(Msg::Form(FormMsg::Opened(FormKind::Own)));
         page.update(Msg::Form(FormMsg::Filled(0, (0..6).map(line).collect())));
         page.update(Msg::Form(FormMsg::Done));
         page
     }
 
     fn by_link(page: &mut Page) -> Page {
-        let Some(Cmd::CopyLink(link)) = page.update(Msg::Shared(Parcel::Run)).pop() else {
+        let Some(Cmd::CopyLink(link)) = page.update(Msg::Shared(ShareScope::Run)).pop() else {
             panic!("no link")
         };
         let mut other = Page::new(Settings::default(), 1).unwrap();
@@ -148,7 +150,7 @@ mod tests {
     fn servers_that_share_an_address_die_together() {
         for mut page in [pasted(0), pasted(10), by_link(&mut pasted(0))] {
             page.update(Msg::NodeChosen(named(&page, "5")));
-            page.update(Msg::Form(FormMsg::Opened(Asks::Machine)));
+            page.update(Msg::Form(FormMsg::Opened(FormKind::Machine)));
             assert_eq!(page.run.form.as_ref().unwrap().values, ["10.0.0.2"]);
             page.update(Msg::Form(FormMsg::Done));
             let dead = page.run.picture.here().filter(|at| !page.run.picture.is_up(*at));
@@ -163,7 +165,7 @@ mod tests {
         {
             // Nobody is there: no other server answers in its place.
             assert_eq!(typed(&mut page, "redis-cli -h 10.0.0.9 -p 6379 PING"), None);
-            assert_eq!(page.console.trouble, Some(Trouble::NoSuchAddress));
+            assert_eq!(page.console.trouble, Some(ConsoleError::NoSuchAddress));
             let ping = |digit| Some(Action::Command(named(&page, digit), vec!["PING".into()]));
             let (first, fifth) = (ping("1"), ping("5"));
             assert_eq!(typed(&mut page, &format!("redis-cli -h 10.0.0.2 -p {port} PING")), fifth);

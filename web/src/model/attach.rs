@@ -10,7 +10,7 @@ use crate::{
     scene::{self, Details},
     source::{
         history::History,
-        report::{Living, Report},
+        report::{LiveCluster, Report},
         sim::lab_plan,
     },
 };
@@ -26,7 +26,7 @@ const TICK_MS: f64 = 250.0;
 
 /// Whether somebody looks at the cluster for this page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Bridge {
+pub enum AttachState {
     /// It is being asked.
     #[default]
     Asked,
@@ -42,9 +42,9 @@ pub enum Bridge {
 #[derive(Clone, Debug, Default)]
 pub struct Attached {
     /// What it said last.
-    pub living: Living,
+    pub living: LiveCluster,
     /// Whether it says more.
-    pub bridge: Bridge,
+    pub bridge: AttachState,
     /// Screen time now, and when the last picture came.
     clock_ms: f64,
     came_ms: f64,
@@ -64,10 +64,10 @@ impl Attached {
     /// Lets screen time pass. True when what stands on the page has become older.
     pub(super) fn pass(&mut self, screen_ms: f64, since_look_ms: f64) -> bool {
         self.clock_ms = screen_ms;
-        if self.bridge == Bridge::Here && screen_ms - self.came_ms > LATE_MS {
-            self.bridge = Bridge::Lost;
+        if self.bridge == AttachState::Here && screen_ms - self.came_ms > LATE_MS {
+            self.bridge = AttachState::Lost;
         }
-        since_look_ms > TICK_MS && matches!(self.bridge, Bridge::Here | Bridge::Lost)
+        since_look_ms > TICK_MS && matches!(self.bridge, AttachState::Here | AttachState::Lost)
     }
 
     /// How old something is that was said at this time.
@@ -93,13 +93,13 @@ impl Page {
         let attached = &mut self.attached;
         let after_ms = if let Some(report) = report {
             attached.came_ms = attached.clock_ms;
-            attached.bridge = Bridge::Here;
+            attached.bridge = AttachState::Here;
             self.run.picture = attached.living.take(report);
             self.draw_living();
             0
         } else {
-            let was_here = matches!(attached.bridge, Bridge::Here | Bridge::Lost);
-            attached.bridge = if was_here { Bridge::Lost } else { Bridge::Absent };
+            let was_here = matches!(attached.bridge, AttachState::Here | AttachState::Lost);
+            attached.bridge = if was_here { AttachState::Lost } else { AttachState::Absent };
             if was_here { AGAIN_MS } else { SELDOM_MS }
         };
         vec![Cmd::Listen { since: self.attached.living.report.turn, after_ms }]

@@ -15,7 +15,7 @@ use crate::{
 
 /// What the next press does.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Coming {
+pub enum NextPress {
     /// The world runs to this moment.
     News(Instant),
     /// Nothing lies ahead: this is done to the cluster.
@@ -42,7 +42,7 @@ impl Page {
         // A run that was shown, or prepared, is shown so again before anything new is done to it.
         let later = self.run.stops.iter().filter(|at| **at > now).min().copied();
         if let Some(later) = later.filter(|later| *later <= self.run.sim.end()) {
-            self.run.coming = Some(Coming::News(later));
+            self.run.coming = Some(NextPress::News(later));
             return;
         }
         let mut ahead = self.run.sim.clone();
@@ -52,7 +52,8 @@ impl Page {
         let served = marks().find(|mark| mark.kind == MarkKind::Serving).map(|mark| mark.at);
         let known = self.run.sim.has_future().then(|| self.run.sim.end());
         let next = news.or(known).or_else(|| ready(ahead).max(served));
-        self.run.coming = Some(next.map_or_else(|| Coming::Deed(self.next_deed()), Coming::News));
+        self.run.coming =
+            Some(next.map_or_else(|| NextPress::Deed(self.next_deed()), NextPress::News));
     }
 
     /// The key that goes on.
@@ -64,11 +65,11 @@ impl Page {
         self.play.playing = false;
         self.look_ahead();
         match self.run.coming.take() {
-            Some(Coming::News(at)) => {
+            Some(NextPress::News(at)) => {
                 self.play.until = Some(at);
                 self.play.playing = true;
             }
-            Some(Coming::Deed(action)) => {
+            Some(NextPress::Deed(action)) => {
                 // A moment of its own, so that the way back leads to before it.
                 self.run.sim.seek(self.run.sim.now().plus_ms(1));
                 self.act(action);

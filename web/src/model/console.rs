@@ -28,7 +28,7 @@ pub struct Console {
     /// Whether redirections are followed (`redis-cli -c`).
     pub follows: bool,
     /// Why the last line could not be sent.
-    pub trouble: Option<Trouble>,
+    pub trouble: Option<ConsoleError>,
     /// What the word that is being typed may become.
     pub offers: Vec<String>,
     typed: Vec<String>,
@@ -38,7 +38,7 @@ pub struct Console {
 
 /// Why a line was not sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Trouble {
+pub enum ConsoleError {
     /// A quote is not closed.
     Quotes,
     /// No machine listens at that port.
@@ -51,7 +51,7 @@ pub enum Trouble {
 
 /// Where the first key of the typed line belongs, step by step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Needle {
+pub struct KeyLocation {
     /// What stands before the hashed part, the hashed part, and what stands behind it.
     pub key: [String; 3],
     /// Its CRC16.
@@ -77,7 +77,7 @@ struct Line {
 impl Console {
     /// Where the line's first key belongs, once the command is known to have one.
     #[must_use]
-    pub fn needle(&self) -> Option<Needle> {
+    pub fn needle(&self) -> Option<KeyLocation> {
         let line = read(&self.line).ok()?;
         let words: Vec<&[u8]> = line.words.iter().map(String::as_bytes).collect();
         let key = line.words.get(command::first_key(&words)?)?.as_bytes();
@@ -94,7 +94,7 @@ impl Console {
         let text = |part: &[u8]| String::from_utf8_lossy(part).into_owned();
         let (before, rest) = key.split_at(from);
         let (part, after) = rest.split_at(hashed.len());
-        Some(Needle {
+        Some(KeyLocation {
             key: [text(before), text(part), text(after)],
             crc: checksum(key),
             slot: key_slot(key),
@@ -128,7 +128,7 @@ fn filled_in(line: &str, picture: &Picture) -> String {
 }
 
 /// Splits a line into words, with `redis-cli` and its options taken off its front.
-fn read(line: &str) -> Result<Line, Trouble> {
+fn read(line: &str) -> Result<Line, ConsoleError> {
     let mut parser = Parser::default();
     let ended = format!("{}\r\n", line.trim());
     let mut words = match parser.next(ended.as_bytes()) {
@@ -137,7 +137,7 @@ fn read(line: &str) -> Result<Line, Trouble> {
             args.iter().map(|word| String::from_utf8_lossy(word).into_owned()).collect()
         }
         Ok(None) => Vec::new(),
-        Err(_) => return Err(Trouble::Quotes),
+        Err(_) => return Err(ConsoleError::Quotes),
     };
     let mut read = Line {
         host: None,
@@ -154,7 +154,7 @@ fn read(line: &str) -> Result<Line, Trouble> {
         // `--port 7006`, or the name or folder of its file: `7006.conf`, `./7006/redis.conf`.
         let numbers = words.iter().flat_map(|word| word.split(|c: char| !c.is_ascii_digit()));
         let port = numbers.filter_map(|part| part.parse().ok()).find(|port| *port > 1023);
-        read.starts = Some(port.ok_or(Trouble::NoSuchPort)?);
+        read.starts = Some(port.ok_or(ConsoleError::NoSuchPort)?);
         return Ok(read);
     }
     // `--cluster fix` is for the same program, whether it is named or not.
@@ -172,7 +172,7 @@ fn read(line: &str) -> Result<Line, Trouble> {
                 "-p" => {
                     used += 1;
                     let port = words.get(used).and_then(|port| port.parse().ok());
-                    read.port = Some(port.ok_or(Trouble::NoSuchPort)?);
+                    read.port = Some(port.ok_or(ConsoleError::NoSuchPort)?);
                 }
                 "--cluster" => {
                     read.manages = true;
@@ -273,7 +273,7 @@ impl Page {
         if let Some(port) = line.starts {
             match self.run.picture.by_port(port) {
                 Some(host) if self.run.picture.is_up(host) => {
-                    self.console.trouble = Some(Trouble::PortTaken);
+                    self.console.trouble = Some(ConsoleError::PortTaken);
                 }
                 Some(host) => self.act(Action::Restart(host)),
                 None => self.act(Action::Add(port)),
@@ -305,11 +305,11 @@ impl Page {
         if own.is_some() {
             self.run.selected = own;
         } else if host.is_some_and(|host| !addresses.is_local(host)) {
-            self.console.trouble = Some(Trouble::NoSuchAddress);
+            self.console.trouble = Some(ConsoleError::NoSuchAddress);
             return;
         } else if let Some(port) = line.port {
             let Some(host) = self.run.picture.by_port(port) else {
-                self.console.trouble = Some(Trouble::NoSuchPort);
+                self.console.trouble = Some(ConsoleError::NoSuchPort);
                 return;
             };
             self.run.selected = Some(host);
@@ -478,7 +478,7 @@ mod tests {
         let words = |line: &str| read(line).map(|line| line.words);
         assert_eq!(words("SET a 'b c'"), Ok(vec!["SET".into(), "a".into(), "b c".into()]));
         assert_eq!(words("  "), Ok(vec![]));
-        assert_eq!(words("SET a \"b"), Err(Trouble::Quotes));
+        assert_eq!(words("SET a \"b"), Err(ConsoleError::Quotes));
         let all = read("redis-cli -c -h 127.0.0.1 -p 7001 GET a").unwrap();
         assert_eq!((all.port, all.follows), (Some(7001), Some(true)));
         assert_eq!(all.words, ["GET", "a"]);
@@ -486,7 +486,7 @@ mod tests {
         assert!(managed.manages && managed.words == ["check", "127.0.0.1:7000"]);
         let short = read("--cluster fix").unwrap();
         assert!(short.manages && short.words == ["fix"]);
-        assert_eq!(words("redis-cli -p"), Err(Trouble::NoSuchPort));
+        assert_eq!(words("redis-cli -p"), Err(ConsoleError::NoSuchPort));
     }
 
     /// Lines that lessons, tutorials and people's own notes print.

@@ -4,14 +4,14 @@ use slotscope_core::time::Instant;
 
 use super::Page;
 use crate::{
-    scene::diagram::{self, Tale},
+    i18n::Messages,
+    scene::diagram::{self, SequenceDiagram},
     source::{logs, zip},
-    words::Words,
 };
 
 /// A file that the page makes when it is asked for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Keepsake {
+pub enum Export {
     /// The stage as it is.
     Picture,
     /// Who told whom what.
@@ -35,13 +35,13 @@ impl Page {
 
     /// That part as a sheet of paper.
     #[must_use]
-    pub fn diagram(&self, words: &Words) -> String {
+    pub fn diagram(&self, words: &Messages) -> String {
         let span = self.drawn_span();
         // What the servers were when it began is known there and not here.
         let mut then = self.run.sim.clone();
         then.seek(span.0);
         let hosts: Vec<_> = self.run.picture.each().collect();
-        let tale = Tale::of(self.run.sim.history(), span, &hosts);
+        let tale = SequenceDiagram::of(self.run.sim.history(), span, &hosts);
         diagram::draw(self.run.sim.history(), tale, &then.picture(), &self.run.picture, words)
     }
 

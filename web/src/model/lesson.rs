@@ -11,17 +11,18 @@ use std::{
 
 use slotscope_core::{sim::HostIdx, time::Instant};
 use slotscope_tutorial::{
-    Check, CheckReport, Deed, Face, Goal, Layer, Lesson, Player, Press, Screen, Stop, You, plain,
+    ActionButton, Check, CheckReport, Layer, Lesson, LinkTarget, Player, Press, ReaderClient,
+    Screen, Stop, StopContent, plain,
 };
 
 use super::{
-    Asks, Cmd, Errand, Form, LessonMsg, Motion, Notice, Page, Progress, Route, Run, Tab, Tempo,
-    TempoWhy, Typing,
+    Cmd, Form, FormKind, LabTask, LessonMsg, Motion, Notice, Page, Progress, Route, Run, Tab,
+    Tempo, TempoWhy, Typing,
 };
 use crate::{
     scene::{
         Staging,
-        post::{self, Parcel},
+        reader_client::{self, Packet},
     },
     source::{picture, sim::Sim},
 };
@@ -136,8 +137,9 @@ impl LessonState {
     /// several things to do.
     #[must_use]
     pub fn has_bench(&self) -> bool {
-        let can_be_repeated =
-            |deed: &Deed| deed.task.is_some() || deed.blanks.iter().any(|blank| blank.picks);
+        let can_be_repeated = |deed: &ActionButton| {
+            deed.task.is_some() || deed.blanks.iter().any(|blank| blank.picks)
+        };
         self.screen().is_some_and(|screen| screen.deeds.iter().any(can_be_repeated))
     }
 
@@ -176,8 +178,8 @@ impl LessonState {
     fn pages(&self) -> Vec<usize> {
         let stops = self.player.as_ref().map_or(&[][..], Player::stops);
         let said = |stop: &Stop| match stop.face {
-            Face::Asked(gate) | Face::Answered { gate, .. } => (stop.screen, gate),
-            Face::Told => (stop.screen, 0),
+            StopContent::Asked(quiz) | StopContent::Answered { quiz, .. } => (stop.screen, quiz),
+            StopContent::Told => (stop.screen, 0),
         };
         let is_last =
             |at: &usize| stops.get(at + 1).is_none_or(|next| said(next) != said(&stops[*at]));
@@ -301,10 +303,10 @@ impl Page {
     /// The answer that a server on the stage stands for, while a question is open.
     #[must_use]
     pub fn answer_of(&self, host: HostIdx) -> Option<Press> {
-        let Face::Asked(gate) = self.lesson.stop()?.face else { return None };
+        let StopContent::Asked(quiz) = self.lesson.stop()?.face else { return None };
         let port = self.run.picture.port(host).to_string();
         let is_free = self.lesson.motion.is_none() && !self.lesson.looks_back();
-        let choices = &self.lesson.screen()?.gates.get(gate)?.choices;
+        let choices = &self.lesson.screen()?.quizzes.get(quiz)?.choices;
         let at = choices.iter().position(|choice| plain(&choice.text) == port)?;
         (is_free && matches!(self.route, Route::Lesson { .. })).then_some(Press::Answer(at))
     }
@@ -430,7 +432,7 @@ impl Page {
     fn staging_now(&self) -> Staging {
         if self.route.shows_all() {
             // Whoever comes from a lesson about versions still sees them.
-            let player = self.lesson.player.as_ref().filter(|_| self.run.errand.is_some());
+            let player = self.lesson.player.as_ref().filter(|_| self.run.lab_task.is_some());
             let mut screens = player.into_iter().flat_map(|player| &player.lesson().screens);
             let is_shown = screens.any(|screen| screen.clock.show.contains(&Layer::Version));
             let also = if is_shown { vec![Layer::Version] } else { Vec::new() };
@@ -445,14 +447,15 @@ impl Page {
         let target = self.lesson.motion.as_ref().and_then(|motion| player.stops().get(motion.stop));
         let stop = target.unwrap_or(shown);
         let moves = target.is_some();
-        let tells = moves && matches!(stop.face, Face::Answered { .. });
+        let tells = moves && matches!(stop.face, StopContent::Answered { .. });
         let drawn = if tells { shown } else { stop };
         let mut layers: Vec<Layer> = player.layers(drawn).into_iter().cloned().collect();
         if tells {
             let happens = |layer: &&Layer| matches!(layer, Layer::Ballot | Layer::Lost);
             layers.extend(player.layers(stop).into_iter().filter(happens).cloned());
         }
-        let asks = matches!(stop.face, Face::Asked(_)) || player.screen(stop).gates.is_empty();
+        let asks =
+            matches!(stop.face, StopContent::Asked(_)) || player.screen(stop).quizzes.is_empty();
         let is_apart = layers.iter().any(|layer| matches!(layer, Layer::Between(..)));
         Staging {
             layers: Some(layers),
@@ -473,19 +476,19 @@ impl Page {
 
     /// The question of the reader's client that is on its way just now, or the answer to it.
     #[must_use]
-    pub fn parcel(&self) -> Option<Parcel> {
+    pub fn parcel(&self) -> Option<Packet> {
         let motion = self.lesson.motion.as_ref()?;
         let (frame, text) = (&self.run.scene.frame, self.run.scene.frame.text);
         let (left, top, wide, _) =
-            post::client(frame, self.settings.narrow, self.settings.on_wall());
+            reader_client::client(frame, self.settings.narrow, self.settings.on_wall());
         // What is written below a server keeps free.
         let below = if self.run.details.values.is_empty() { 8.0 } else { text * 1.7 + 8.0 };
         let travels = motion.travelling()?;
-        post::parcel(&self.run.scene, (left, top, wide), travels, below, motion.is_busy())
+        reader_client::parcel(&self.run.scene, (left, top, wide), travels, below, motion.is_busy())
     }
 
     /// What the reader's client has learned on the way to this stop so far.
-    fn learned(&self, stop: &Stop) -> Option<You> {
+    fn learned(&self, stop: &Stop) -> Option<ReaderClient> {
         let heard = self.lesson.motion.as_ref()?.heard()?;
         let mut learned = stop.learned.iter().rev();
         learned.find(|(asked_at, _)| *asked_at <= heard).map(|(_, you)| you.clone())
@@ -528,12 +531,12 @@ impl Page {
         let Some(door) = self.lesson.screen().and_then(|screen| screen.doors.get(at)) else {
             return Vec::new();
         };
-        let (to, opens, errand) = (door.to.clone(), door.opens.clone(), Errand::of(at, door));
+        let (to, opens, lab_task) = (door.to.clone(), door.opens.clone(), LabTask::of(at, door));
         let route = match to {
-            Goal::Lesson(id) => Route::Lesson { id, at: None },
-            Goal::Map => Route::Map,
-            Goal::Situation(id) => Route::Situations { id: Some(id) },
-            Goal::Lab(scene) => {
+            LinkTarget::Lesson(id) => Route::Lesson { id, at: None },
+            LinkTarget::Map => Route::Map,
+            LinkTarget::Situation(id) => Route::Situations { id: Some(id) },
+            LinkTarget::Lab(scene) => {
                 let scene = scene.as_ref().zip(self.lesson.player.as_ref());
                 match scene.map(|(name, player)| player.scene(name)) {
                     Some(Ok(world)) => {
@@ -546,13 +549,13 @@ impl Page {
                     None => {}
                 }
                 self.route = Route::Lab { run: None };
-                self.tab = if errand.types { Tab::Console } else { Tab::Node };
-                self.group = errand.needs.unwrap_or_default();
-                self.run.errand = Some(errand);
+                self.tab = if lab_task.types { Tab::Console } else { Tab::Node };
+                self.group = lab_task.needs.unwrap_or_default();
+                self.run.lab_task = Some(lab_task);
                 self.dress_stage();
                 self.jumped();
                 self.run.form =
-                    (opens.as_deref() == Some("move")).then(|| Form::new(Asks::Move, self));
+                    (opens.as_deref() == Some("move")).then(|| Form::new(FormKind::Move, self));
                 Route::Lab { run: None }
             }
         };
@@ -561,8 +564,8 @@ impl Page {
 
     /// What a hand has achieved on a free screen counts, too.
     pub(super) fn watch_by_hand(&mut self) {
-        if let Some(errand) = &mut self.run.errand {
-            errand.look(self.run.sim.world());
+        if let Some(lab_task) = &mut self.run.lab_task {
+            lab_task.look(self.run.sim.world());
         }
         if !matches!(self.route, Route::Lesson { .. }) || !self.lesson.is_free() {
             return;

@@ -10,7 +10,7 @@ use slotscope_annex::{Request, explain::Explained};
 use slotscope_core::sim::What;
 
 use super::{Cmd, Notice, Page, Route, Tab};
-use crate::{source::sim::Sim, words::Lang};
+use crate::{i18n::Lang, source::sim::Sim};
 
 /// A longer text is not put into the field: a browser lays out all of it, and stands still meanwhile.
 pub const FIELD_CHARS: usize = 100_000;
@@ -111,7 +111,7 @@ impl Page {
         let situation = replay.situation;
         match Sim::open(situation.plan.clone(), &situation.journal, situation.at) {
             Ok(mut sim) => {
-                // Its reader tries what would have helped: that must not spare the cluster the blow.
+                // Its reader tries what would have helped: that must not spare the cluster the fault.
                 sim.bind();
                 self.change(sim);
                 (self.play.zoom_s, self.tab) = (0, Tab::Node);
@@ -197,7 +197,7 @@ mod tests {
     }
 
     #[test]
-    fn the_blow_still_falls_when_the_reader_has_done_something_before() {
+    fn the_fault_still_falls_when_the_reader_has_done_something_before() {
         let mut page = explained();
         page.update(Msg::Log(LogMsg::Staged));
         let command = |words: &str| words.split(' ').map(Into::into).collect();
@@ -218,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn taking_a_try_back_leaves_the_blow_planned() {
+    fn taking_a_try_back_leaves_the_fault_planned() {
         let mut page = explained();
         page.update(Msg::Log(LogMsg::Staged));
         let planned = page.run.sim.world().journal().to_vec();

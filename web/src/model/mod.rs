@@ -7,56 +7,56 @@ mod act;
 mod addresses;
 mod answer;
 mod attach;
+mod class_follow;
 mod clicker;
 mod console;
-mod doom;
+mod counterfactual;
 mod drills;
-mod errand;
 mod files;
-mod hand;
-mod held;
-mod led;
+mod forecast;
+mod iframe;
+mod lab_actions;
+mod lab_task;
 mod lesson;
 mod log;
-mod luggage;
 mod motion;
 mod msg;
 mod playback;
-mod powers;
 mod progress;
+mod progress_transfer;
 mod route;
 mod run;
 mod runs;
 mod settings;
 mod share;
-mod turning;
 mod typing;
 mod update;
+mod user_actions;
 mod versions;
 
-pub use act::{Deed, Side, Tool, manager_line, spelt_out};
+pub use act::{QuickAction, Side, Tool, manager_line, spelt_out};
 pub use answer::Answer;
-pub use attach::{Attached, Bridge};
-pub use clicker::Coming;
-pub use console::{Console, Needle, Trouble};
-pub use doom::Doom;
+pub use attach::{AttachState, Attached};
+pub use clicker::NextPress;
+pub use console::{Console, ConsoleError, KeyLocation};
+pub use counterfactual::CounterfactualSearch;
 pub use drills::{DRILLS_KEY, DrillMsg, Drills, Typed};
-pub use errand::Errand;
-pub use files::Keepsake;
-pub use held::{Wish, Word};
+pub use files::Export;
+pub use forecast::Forecast;
+pub use iframe::{FrameEvent, FrameRequest};
+pub use lab_actions::{Form, FormField, FormKind, Group, SETTINGS, is_stranger, usual};
+pub use lab_task::LabTask;
 pub use lesson::{LessonState, STORY};
 pub use log::{FIELD_CHARS, LogMsg, Pasted};
-pub use luggage::Luggage;
 pub use motion::Motion;
 pub use msg::{ClockMsg, Cmd, ConsoleMsg, FormMsg, LessonMsg, Msg};
 pub use playback::{FIXED, Playback, Speed, Tempo, TempoWhy};
-pub use powers::{Asks, Form, Gap, Group, SETTINGS, is_stranger, usual};
 pub use progress::{Progress, Status, next_lesson};
+pub use progress_transfer::ProgressTransfer;
 pub use route::{Query, Route};
 pub use run::{Beside, Judgement, Run};
 pub use settings::{Settings, Theme};
-pub use share::Parcel;
-pub use turning::Turning;
+pub use share::ShareScope;
 pub use typing::{Typing, TypingMsg};
 pub use versions::{SERVERS_KEY, VERSIONS, VersionMsg, kept_version};
 
@@ -65,7 +65,7 @@ use slotscope_core::{
     sim::{Action, Flight, FlightKind, HostIdx, NodePlan, Plan, Runs},
     time::Instant,
 };
-use slotscope_tutorial::{About, Entry, Layer, Point, Situation, versions::Told};
+use slotscope_tutorial::{About, Entry, Highlight, Layer, Situation, versions::LocalizedFact};
 
 use crate::{
     scene::Staging,
@@ -94,7 +94,7 @@ pub enum Tab {
 
 /// What the Why card shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Asked {
+pub enum WhyQuestion {
     /// A decision of the run.
     Record(u64),
     /// Something that did not happen (so far), asked of a node.
@@ -105,7 +105,7 @@ pub enum Asked {
     Gone,
 }
 
-impl From<About> for Asked {
+impl From<About> for WhyQuestion {
     fn from(about: About) -> Self {
         match about {
             About::Decided(seq) => Self::Record(seq),
@@ -164,7 +164,7 @@ pub enum Notice {
     /// The run is too long for a link, and was saved.
     Saved,
     /// The link would tell where the servers of somebody's own cluster are.
-    TellsAddresses(Parcel),
+    TellsAddresses(ShareScope),
     /// A gap of a sentence holds something that does not fit.
     Unclear,
     /// The lesson could not be loaded.
@@ -220,7 +220,7 @@ pub struct Page {
     /// Ready situations, once they arrived.
     pub situations: Vec<Situation>,
     /// What depends on the version, once it arrived.
-    pub by_version: Vec<Told>,
+    pub by_version: Vec<LocalizedFact>,
     /// The log that is explained.
     pub pasted_log: Pasted,
     /// The drill, or their shelf.
@@ -287,7 +287,7 @@ impl Page {
         let mut flights = run.sim.world().flights();
         if !matches!(self.route, Route::Lab { .. }) {
             let port = |host| run.picture.port(host);
-            let meant = |host| self.staging.points.contains(&Point::Node(port(host)));
+            let meant = |host| self.staging.points.contains(&Highlight::Node(port(host)));
             flights.retain(|flight| {
                 meant(flight.from)
                     && meant(flight.to)

@@ -14,9 +14,9 @@ use slotscope_tutorial::{Layer, Stop};
 
 use crate::{
     scene::{
-        Talk,
-        apart::{Ends, load},
+        CommandExchange,
         staging::talks,
+        two_machines::{Ends, load},
     },
     source::picture::host,
 };
@@ -46,12 +46,12 @@ struct Leg {
     to: Instant,
     lasts_ms: f64,
     /// The world stands, and this travels.
-    travels: Option<Travels>,
+    travels: Option<RequestAnimation>,
 }
 
 /// A question of the reader's client on its way to a server, or the answer on its way back.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Travels {
+pub struct RequestAnimation {
     /// Which of the commands that were typed on this way.
     pub talk: usize,
     /// It is the answer.
@@ -69,7 +69,7 @@ pub struct Motion {
     pub(super) gone_ms: f64,
     legs: Vec<Leg>,
     /// What was typed on it.
-    talks: Vec<Talk>,
+    talks: Vec<CommandExchange>,
 }
 
 impl Motion {
@@ -109,7 +109,7 @@ impl Motion {
         (from, to): (Instant, Instant),
         lasts_ms: f64,
         mut moments: Vec<(Instant, Instant)>,
-        talks: Vec<Talk>,
+        talks: Vec<CommandExchange>,
     ) -> Self {
         let travels = travels(&talks, from, to);
         let (each_ms, rest_ms) = shares(travels.len(), lasts_ms, to.ms_since(from));
@@ -186,7 +186,7 @@ impl Motion {
 
     /// The question or answer that travels now, and which part of its way is over.
     #[must_use]
-    pub fn travelling(&self) -> Option<(&Talk, bool, f64)> {
+    pub fn travelling(&self) -> Option<(&CommandExchange, bool, f64)> {
         let (at, _, gone_ms) = self.leg().filter(|_| self.gone_ms < self.lasts_ms)?;
         let leg = &self.legs[at];
         let one = leg.travels?;
@@ -200,7 +200,7 @@ impl Motion {
     }
 
     /// Takes out of these commands and answers what has not reached its end on the screen yet.
-    pub(super) fn hide_travelling(&self, talks: &mut Vec<Talk>) {
+    pub(super) fn hide_travelling(&self, talks: &mut Vec<CommandExchange>) {
         let Some((now, ..)) = self.leg() else { return };
         let ahead = |back: bool| {
             let mut ahead = self.legs[now..].iter().filter_map(|leg| leg.travels);
@@ -222,7 +222,11 @@ impl Motion {
 }
 
 /// When each question sets out, and each answer. The server has not heard a question that is on its way.
-fn travels(talks: &[Talk], from: Instant, to: Instant) -> Vec<(Instant, Travels)> {
+fn travels(
+    talks: &[CommandExchange],
+    from: Instant,
+    to: Instant,
+) -> Vec<(Instant, RequestAnimation)> {
     let mut travels = Vec::new();
     let mut last = from;
     for (talk, one) in talks.iter().enumerate().filter(|(_, talk)| !talk.is_admin()) {
@@ -230,7 +234,7 @@ fn travels(talks: &[Talk], from: Instant, to: Instant) -> Vec<(Instant, Travels)
         let ways = [(Some(before), false), (one.answered_at, true)];
         for (at, back) in ways.into_iter().filter_map(|(at, back)| Some((at?, back))) {
             last = last.max(at).min(to);
-            travels.push((last, Travels { talk, back }));
+            travels.push((last, RequestAnimation { talk, back }));
         }
     }
     travels

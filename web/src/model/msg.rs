@@ -1,13 +1,13 @@
 //! What can happen to the page, and what it asks of the world outside.
 
 use slotscope_core::{explain::Why, sim::HostIdx, time::Instant};
-use slotscope_tutorial::{Entry, Lesson, Press, Situation, versions::Told};
+use slotscope_tutorial::{Entry, Lesson, Press, Situation, versions::LocalizedFact};
 
 use super::{
-    Asks, Deed, DrillMsg, Group, Keepsake, LogMsg, Luggage, Notice, Overlay, Parcel, Route, Speed,
-    Status, Tab, TypingMsg, VersionMsg, Wish, Word,
+    DrillMsg, Export, FormKind, FrameEvent, FrameRequest, Group, LogMsg, Notice, Overlay,
+    ProgressTransfer, QuickAction, Route, ShareScope, Speed, Status, Tab, TypingMsg, VersionMsg,
 };
-use crate::{source::report::Report, words::Lang};
+use crate::{i18n::Lang, source::report::Report};
 
 /// Something that happened.
 #[derive(Clone, Debug)]
@@ -28,7 +28,7 @@ pub enum Msg {
         god: bool,
     },
     /// A tool was taken, a thing done.
-    Did(Deed),
+    Did(QuickAction),
     /// The wall was confirmed.
     WallBuilt,
     /// Other powers were asked for.
@@ -66,17 +66,17 @@ pub enum Msg {
     /// Something was laid over the page, or taken away.
     Overlaid(Option<Overlay>),
     /// A file was asked for.
-    FileWanted(Keepsake),
+    FileWanted(Export),
     /// The link of this run was asked for.
     SharePressed,
     /// A link of this was asked for, by somebody who knows what it tells.
-    Shared(Parcel),
+    Shared(ShareScope),
     /// An article shows a part of the page: all of it was asked for, with the same run.
     WantedInFull,
     /// The lines that put this run into an article were asked for.
     ExcerptCopied,
     /// The page that holds this one in a frame asks for something.
-    Wished(Wish),
+    Wished(FrameRequest),
     /// Something has to be told.
     Noticed(Notice),
     /// The notice was read.
@@ -86,7 +86,7 @@ pub enum Msg {
     /// A run that was kept in a file.
     FileOpened(String),
     /// Progress is wanted for another browser.
-    ProgressWanted(Luggage),
+    ProgressWanted(ProgressTransfer),
     /// A file with the progress of another browser.
     ProgressBrought(String),
     /// A ready situation was chosen, by its place.
@@ -98,7 +98,7 @@ pub enum Msg {
     /// Something about versions.
     Version(VersionMsg),
     /// What depends on the version arrived, in this language.
-    FactsCame(Lang, Vec<Told>),
+    FactsCame(Lang, Vec<LocalizedFact>),
     /// Something about a log that is explained.
     Log(LogMsg),
     /// Something about a drill.
@@ -126,7 +126,7 @@ pub enum Msg {
 #[derive(Clone, Debug)]
 pub enum FormMsg {
     /// A power was chosen that has to know more.
-    Opened(Asks),
+    Opened(FormKind),
     /// A gap was filled.
     Filled(usize, String),
     /// The sentence is right.
@@ -242,7 +242,7 @@ pub enum Cmd {
     /// Keep something for the next visit, a moment later: changes come in bunches.
     Remember(String, String),
     /// Do this with what is kept.
-    Carry(Luggage),
+    Carry(ProgressTransfer),
     /// Take the notice away after a while.
     CloseNotice,
     /// Put this fragment into the address.
@@ -256,7 +256,7 @@ pub enum Cmd {
     /// Save this text under this name.
     Save(String, String),
     /// Make this file and save it.
-    Make(Keepsake),
+    Make(Export),
     /// Put this text into the clipboard (relative links are completed).
     CopyLink(String),
     /// Put this text into the clipboard.
@@ -268,7 +268,7 @@ pub enum Cmd {
     /// Open this part of the page in a window of its own.
     Open(String),
     /// Say this to the page that holds this one in a frame.
-    Tell(Word),
+    Tell(FrameEvent),
     /// Fetch a lesson.
     Fetch {
         /// Two digits.

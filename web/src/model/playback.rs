@@ -3,7 +3,7 @@
 use slotscope_core::{node::Health, sim::Terminal, time::Instant};
 
 use crate::{
-    scene::{Scene, air::is_foreground},
+    scene::{Scene, message_animations::is_foreground},
     source::{picture::Picture, sim::Sim},
 };
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use slotscope_tutorial::{Entry, Leg, Press, lesson::released};
+use slotscope_tutorial::{Entry, Press, ScreenPresses, lesson::compat};
 
 use crate::source::base64;
 
@@ -17,7 +17,7 @@ const BY_PLACE: char = '2';
 pub struct Progress {
     /// Everything that was pressed, screen by screen: it leads to the same idea, also when the lesson was
     /// changed.
-    pub way: Vec<Leg>,
+    pub way: Vec<ScreenPresses>,
     /// Checks that were met.
     pub ticks: BTreeSet<String>,
     /// Hints that were uncovered, by check.
@@ -72,14 +72,14 @@ impl Progress {
         let packed = kept.strip_prefix(BY_PLACE)?;
         let ByPlace { presses, ticks, hints, passed, .. } =
             postcard::from_bytes(&base64::decode_prefix(packed).0).ok()?;
-        Some(Self { way: released::way(lesson, &presses), ticks, hints, passed })
+        Some(Self { way: compat::way(lesson, &presses), ticks, hints, passed })
     }
 
     /// Reads where a link leads in this lesson: what a browser keeps, or just the id of a screen.
     #[must_use]
     pub fn of_link(at: &str, lesson: &str) -> Option<Self> {
         let is_id = at.starts_with(|c: char| c.is_ascii_lowercase());
-        let there = || Self { way: vec![Leg::at(at)], ..Self::default() };
+        let there = || Self { way: vec![ScreenPresses::at(at)], ..Self::default() };
         if is_id { Some(there()) } else { Self::read(at, lesson) }
     }
 
@@ -157,7 +157,7 @@ mod tests {
 
     #[test]
     fn what_is_kept_comes_back_and_what_is_strange_does_not() {
-        let way = released::way("09", &[Press::Deed(0, Vec::new()), Press::On]);
+        let way = compat::way("09", &[Press::Deed(0, Vec::new()), Press::On]);
         let mut progress = Progress { way, ..Progress::default() };
         progress.ticks.insert("met".into());
         assert_eq!(Progress::read(&progress.written(), "09"), Some(progress));

@@ -4,7 +4,7 @@
 //! its line in `Route::parts`, and its view in `view/shell.rs`.
 
 use super::{Cmd, STORY};
-use crate::words::Lang;
+use crate::i18n::Lang;
 
 /// A screen.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -52,7 +52,7 @@ pub enum Route {
 
 /// What is so of one kind of screen. Its address is `#/path`, `#/path/name` or either with `?asks=value`.
 #[derive(Debug)]
-struct Place {
+struct RouteInfo {
     /// The stable name that tests and style sheets use.
     id: &'static str,
     /// The first part of its address.
@@ -78,7 +78,7 @@ enum Stage {
     Whole,
 }
 
-const START: Place = Place {
+const START: RouteInfo = RouteInfo {
     id: "start",
     path: "",
     asks: "",
@@ -86,7 +86,7 @@ const START: Place = Place {
     needs: |_, lang| Some(Cmd::Fetch { id: STORY.into(), lang }),
     stage: Stage::Told,
 };
-const MAP: Place = Place {
+const MAP: RouteInfo = RouteInfo {
     id: "map",
     path: "learn",
     asks: "",
@@ -94,7 +94,7 @@ const MAP: Place = Place {
     needs: |_, lang| Some(Cmd::FetchMap(lang)),
     stage: Stage::None,
 };
-const LESSON: Place = Place {
+const LESSON: RouteInfo = RouteInfo {
     id: "lesson",
     path: "learn",
     asks: "at",
@@ -107,7 +107,7 @@ const LESSON: Place = Place {
     needs: |id, lang| Some(Cmd::Fetch { id: id?.into(), lang }),
     stage: Stage::Told,
 };
-const SITUATIONS: Place = Place {
+const SITUATIONS: RouteInfo = RouteInfo {
     id: "situations",
     path: "situations",
     asks: "",
@@ -118,7 +118,7 @@ const SITUATIONS: Place = Place {
     needs: |_, lang| Some(Cmd::FetchSituations(lang)),
     stage: Stage::None,
 };
-const LAB: Place = Place {
+const LAB: RouteInfo = RouteInfo {
     id: "lab",
     path: "lab",
     asks: "run",
@@ -126,7 +126,7 @@ const LAB: Place = Place {
     needs: |_, _| None,
     stage: Stage::Whole,
 };
-const EXPLAIN: Place = Place {
+const EXPLAIN: RouteInfo = RouteInfo {
     id: "explain",
     path: "explain",
     asks: "",
@@ -134,7 +134,7 @@ const EXPLAIN: Place = Place {
     needs: |_, lang| Some(Cmd::Explain(lang)),
     stage: Stage::None,
 };
-const REPAIRS: Place = Place {
+const REPAIRS: RouteInfo = RouteInfo {
     id: "repairs",
     path: "repairs",
     asks: "",
@@ -142,7 +142,7 @@ const REPAIRS: Place = Place {
     needs: |_, _| None,
     stage: Stage::None,
 };
-const ATTACH: Place = Place {
+const ATTACH: RouteInfo = RouteInfo {
     id: "attach",
     path: "attach",
     asks: "",
@@ -150,7 +150,7 @@ const ATTACH: Place = Place {
     needs: |_, _| None,
     stage: Stage::Whole,
 };
-const DRILLS: Place = Place {
+const DRILLS: RouteInfo = RouteInfo {
     id: "drills",
     path: "drills",
     asks: "run",
@@ -160,7 +160,7 @@ const DRILLS: Place = Place {
 };
 
 /// Every kind of screen.
-const PLACES: [&Place; 9] =
+const PLACES: [&RouteInfo; 9] =
     [&START, &MAP, &LESSON, &SITUATIONS, &LAB, &EXPLAIN, &REPAIRS, &ATTACH, &DRILLS];
 
 impl Route {
@@ -172,7 +172,7 @@ impl Route {
         let mut parts = path.split('/').filter(|p| !p.is_empty());
         let (path, name) = (parts.next().unwrap_or_default(), parts.next());
         let open =
-            |place: &Place| (place.open)(name, Query(query).value(place.asks).map(Into::into));
+            |place: &RouteInfo| (place.open)(name, Query(query).value(place.asks).map(Into::into));
         PLACES.into_iter().filter(|place| place.path == path).find_map(open).unwrap_or_default()
     }
 
@@ -212,7 +212,7 @@ impl Route {
     }
 
     /// Its kind, and the name and the value in its address.
-    const fn parts(&self) -> (&'static Place, Option<&String>, Option<&String>) {
+    const fn parts(&self) -> (&'static RouteInfo, Option<&String>, Option<&String>) {
         match self {
             Self::Start => (&START, None, None),
             Self::Map => (&MAP, None, None),

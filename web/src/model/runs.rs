@@ -7,7 +7,7 @@ use slotscope_core::{
 };
 use slotscope_tutorial::Situation;
 
-use super::{Asked, Cmd, Notice, Page, Route, Run, Tab, VersionMsg, versions};
+use super::{Cmd, Notice, Page, Route, Run, Tab, VersionMsg, WhyQuestion, versions};
 use crate::source::{
     branches::Branches,
     link::{self, Opened},
@@ -146,7 +146,7 @@ impl Page {
                 self.change(sim);
                 self.play.zoom_s = 0;
                 self.tab = if chosen.about.is_some() { Tab::Why } else { Tab::Node };
-                self.run.asked = chosen.about.map(Asked::from);
+                self.run.asked = chosen.about.map(WhyQuestion::from);
                 // Runs that belong to another question would only confuse.
                 if was_told || chosen.about.is_some() {
                     self.run.branches = Branches::default();
@@ -168,7 +168,7 @@ mod tests {
     use slotscope_core::sim::{Action, HostIdx};
 
     use super::*;
-    use crate::model::{ClockMsg, Msg, Parcel, Settings};
+    use crate::model::{ClockMsg, Msg, Settings, ShareScope};
 
     fn page(excerpt: bool) -> Page {
         Page::new(Settings { excerpt, ..Settings::default() }, 7).unwrap()
@@ -181,7 +181,7 @@ mod tests {
         page.act(Action::Kill(HostIdx(2)));
         page.update(Msg::Clock(ClockMsg::To(page.run.sim.end())));
         page.stop_at(page.now().plus_ms(12_000));
-        let Opened::Whole(mut run) = link::open(&page.run.packed(Parcel::Run)) else {
+        let Opened::Whole(mut run) = link::open(&page.run.packed(ShareScope::Run)) else {
             panic!("not whole")
         };
         change(&mut run);

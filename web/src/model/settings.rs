@@ -3,11 +3,11 @@
 use slotscope_core::config::Version;
 
 use crate::{
+    i18n::Lang,
     scene::{
         layout::{DESK, FLAT, Frame, LAB, LAB_PHONE, LAB_WALL, PHONE, PROJECTOR},
-        watched::{self, Pair},
+        sentinels::{self, Pair},
     },
-    words::Lang,
 };
 
 /// Light or dark.
@@ -80,9 +80,9 @@ impl Settings {
     #[must_use]
     pub const fn pair(&self) -> &'static Pair {
         match (self.on_wall(), self.narrow) {
-            (true, _) => &watched::PROJECTOR,
-            (false, true) => &watched::PHONE,
-            (false, false) => &watched::DESK,
+            (true, _) => &sentinels::PROJECTOR,
+            (false, true) => &sentinels::PHONE,
+            (false, false) => &sentinels::DESK,
         }
     }
 

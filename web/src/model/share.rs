@@ -13,7 +13,7 @@ pub(super) const LINK_MAX: usize = 2000;
 
 /// What is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Parcel {
+pub enum ShareScope {
     /// The run on the stage, and the one that it is compared with.
     Run,
     /// All other runs of this page, too.
@@ -25,20 +25,20 @@ pub enum Parcel {
 impl Page {
     /// The end of an address that shows this run in the language of its reader.
     pub(super) fn part(&mut self, how: &str) -> String {
-        let run = Some(self.run.packed(Parcel::Excerpt));
+        let run = Some(self.run.packed(ShareScope::Excerpt));
         let fragment = Route::Lab { run }.fragment();
         format!("?lang={}{how}{fragment}", self.settings.lang.id())
     }
 
     /// Whether it would tell where the servers of somebody's own cluster are.
-    pub(super) fn tells_addresses(&self, what: Parcel) -> bool {
+    pub(super) fn tells_addresses(&self, what: ShareScope) -> bool {
         let own = |plan: &Plan| plan.nodes.iter().any(|node| matches!(node.runs, Runs::Known(_)));
         own(self.run.sim.world().plan())
             || self.run.carried(what).iter().any(|other| other.plan.as_ref().is_some_and(own))
     }
 
     /// Copies a link, unless something has to be said before.
-    pub(super) fn share(&mut self, what: Parcel) -> Vec<Cmd> {
+    pub(super) fn share(&mut self, what: ShareScope) -> Vec<Cmd> {
         if self.tells_addresses(what) {
             self.notice = Some(Notice::TellsAddresses(what));
             return Vec::new();
@@ -47,8 +47,8 @@ impl Page {
     }
 
     /// Copies it.
-    pub(super) fn send(&mut self, what: Parcel) -> Vec<Cmd> {
-        if what == Parcel::Excerpt {
+    pub(super) fn send(&mut self, what: ShareScope) -> Vec<Cmd> {
+        if what == ShareScope::Excerpt {
             self.notice = Some(Notice::LinesCopied);
             return vec![Cmd::CloseNotice, Cmd::CopyExcerpt(self.part("&embed=yes"))];
         }
@@ -59,7 +59,7 @@ impl Page {
             return vec![Cmd::Save("run.slotscope".into(), text)];
         }
         let carried = self.run.carried(what).len();
-        let left_out = if what == Parcel::All { 0 } else { self.run.branches.others.len() };
+        let left_out = if what == ShareScope::All { 0 } else { self.run.branches.others.len() };
         self.notice = Some(Notice::Copied { carried, left_out });
         let link = Cmd::CopyLink(Route::Lab { run: Some(text) }.fragment());
         // An offer stays until it was read.
@@ -113,7 +113,7 @@ mod tests {
         assert_eq!((other.run.picture.digest, other.notice), (page.run.picture.digest, None));
         assert!(other.run.branches.others.is_empty());
         // All of them are too much for an address: then nothing is copied, and the page says so.
-        let cmds = page.update(Msg::Shared(Parcel::All));
+        let cmds = page.update(Msg::Shared(ShareScope::All));
         let [Cmd::Save(_, text)] = cmds.as_slice() else { panic!("{cmds:?}") };
         assert_eq!(page.notice, Some(Notice::Saved));
         let mut other = self::page();

@@ -3,10 +3,10 @@
 mod lessons;
 
 use slotscope_core::sim::{HostIdx, Runs};
-use slotscope_tutorial::{Face, Lesson, Press, load_dir};
+use slotscope_tutorial::{Lesson, Press, StopContent, load_dir};
 
 use super::*;
-use crate::{scene, words::Lang};
+use crate::{i18n::Lang, scene};
 
 fn page() -> Page {
     Page::new(Settings::default(), 42).unwrap()
@@ -55,7 +55,7 @@ fn stepping_back_and_playing_again_is_the_same_run() {
     page.play.playing = true;
     play(&mut page, 1);
     page.update(Msg::NodeChosen(HostIdx(2)));
-    page.update(Msg::Did(Deed::Kill));
+    page.update(Msg::Did(QuickAction::Kill));
     let killed_at = page.now();
     play(&mut page, 4);
     page.update(Msg::Clock(ClockMsg::Play));
@@ -76,12 +76,12 @@ fn undo_goes_to_before_the_last_action_and_redo_brings_it_back() {
         page.update(Msg::Clock(ClockMsg::Step));
     }
     page.update(Msg::NodeChosen(HostIdx(1)));
-    page.update(Msg::Did(Deed::Kill));
+    page.update(Msg::Did(QuickAction::Kill));
     assert!(!page.run.picture.is_up(HostIdx(1)));
-    page.update(Msg::Did(Deed::Undo));
+    page.update(Msg::Did(QuickAction::Undo));
     assert!(page.run.picture.is_up(HostIdx(1)));
     assert!(page.run.sim.world().journal().is_empty() && page.run.branches.can_redo());
-    page.update(Msg::Did(Deed::Redo));
+    page.update(Msg::Did(QuickAction::Redo));
     assert!(!page.run.picture.is_up(HostIdx(1)));
 }
 
@@ -94,7 +94,7 @@ fn a_shared_link_opens_the_same_moment() {
     page.play.playing = true;
     play(&mut page, 1);
     page.update(Msg::NodeChosen(HostIdx(2)));
-    page.update(Msg::Did(Deed::Kill));
+    page.update(Msg::Did(QuickAction::Kill));
     play(&mut page, 1);
     let Some(Cmd::CopyLink(fragment)) = page.update(Msg::SharePressed).pop() else {
         panic!("no link")
@@ -122,11 +122,11 @@ fn the_clock_stops_at_decisions_and_opens_their_card() {
     let mut page = page();
     page.update(Msg::Went("#/lab".into()));
     page.update(Msg::NodeChosen(HostIdx(2)));
-    page.update(Msg::Did(Deed::Kill));
+    page.update(Msg::Did(QuickAction::Kill));
     let mut suspected = false;
     for _ in 0..40 {
         page.update(Msg::Clock(ClockMsg::Next));
-        if let Some(Asked::Record(seq)) = page.run.asked {
+        if let Some(WhyQuestion::Record(seq)) = page.run.asked {
             let record = page.run.sim.history().item(seq).unwrap();
             assert_eq!(record.at, page.now());
             suspected |= page
@@ -145,14 +145,14 @@ fn the_clock_stops_at_decisions_and_opens_their_card() {
 fn a_wall_is_chosen_and_built_and_taken_down() {
     let mut page = page();
     page.update(Msg::Went("#/lab".into()));
-    page.update(Msg::Did(Deed::Wall));
+    page.update(Msg::Did(QuickAction::Wall));
     page.update(Msg::WallBuilt);
     assert!(page.run.picture.wall.is_empty(), "a wall with nobody beyond it");
     page.update(Msg::NodeChosen(HostIdx(1)));
     page.update(Msg::NodeChosen(HostIdx(4)));
     page.update(Msg::WallBuilt);
     assert!(page.run.scene.is_walled());
-    page.update(Msg::Did(Deed::Heal));
+    page.update(Msg::Did(QuickAction::Heal));
     assert!(!page.run.scene.is_walled());
 }
 
@@ -201,7 +201,7 @@ fn the_console_speaks_to_a_node_and_follows_redirections() {
     assert_eq!(page.run.selected, Some(HostIdx(2)), "the prompt follows");
     assert_eq!(say(&mut page, "GET foo").unwrap(), "\"bar\"");
     say(&mut page, "SET \"foo");
-    assert_eq!(page.console.trouble, Some(Trouble::Quotes));
+    assert_eq!(page.console.trouble, Some(ConsoleError::Quotes));
     page.update(Msg::Console(ConsoleMsg::Earlier));
     page.update(Msg::Console(ConsoleMsg::Earlier));
     assert_eq!(page.console.line, "GET foo");
@@ -281,7 +281,7 @@ fn a_server_comes_and_goes_by_buttons() {
     let mut page = page();
     page.update(Msg::Went("#/lab".into()));
     fixed(&mut page, "5");
-    let press = |page: &mut Page, asks: Asks, values: &[&str]| {
+    let press = |page: &mut Page, asks: FormKind, values: &[&str]| {
         page.update(Msg::Form(FormMsg::Opened(asks)));
         for (at, value) in values.iter().enumerate() {
             page.update(Msg::Form(FormMsg::Filled(at, (*value).into())));
@@ -302,13 +302,13 @@ fn a_server_comes_and_goes_by_buttons() {
             .map(scene::Segment::len)
             .sum::<u32>()
     };
-    press(&mut page, Asks::Join, &["7006", "as-master"]);
-    press(&mut page, Asks::Move, &["500", "7000", "7006"]);
+    press(&mut page, FormKind::Join, &["7006", "as-master"]);
+    press(&mut page, FormKind::Move, &["500", "7000", "7006"]);
     assert_eq!(slots(&page, 7006), 500, "{}", printed(&page));
-    press(&mut page, Asks::Leave, &["7006", "7002"]);
+    press(&mut page, FormKind::Leave, &["7006", "7002"]);
     assert_eq!((slots(&page, 7006), slots(&page, 7002)), (0, 5461 + 500), "{}", printed(&page));
     page.run.selected = page.run.picture.by_port(7006);
-    page.update(Msg::Did(Deed::SwitchOff));
+    page.update(Msg::Did(QuickAction::SwitchOff));
     assert_eq!(page.run.picture.by_port(7006), None);
 }
 
@@ -318,7 +318,7 @@ fn a_link_with_two_futures_opens_both() {
     let mut page = page();
     page.update(Msg::Went("#/lab".into()));
     page.update(Msg::NodeChosen(HostIdx(2)));
-    page.update(Msg::Did(Deed::Kill));
+    page.update(Msg::Did(QuickAction::Kill));
     page.update(Msg::Clock(ClockMsg::To(page.now().plus_ms(20_000))));
     fixed(&mut page, "10");
     page.play.playing = true;
@@ -326,9 +326,9 @@ fn a_link_with_two_futures_opens_both() {
     let (then, digest) = (page.now(), page.run.picture.digest);
     page.update(Msg::Clock(ClockMsg::To(Instant::from_millis(3000))));
     page.update(Msg::NodeChosen(HostIdx(1)));
-    page.update(Msg::Did(Deed::Kill));
+    page.update(Msg::Did(QuickAction::Kill));
     assert_eq!(page.run.branches.others.len(), 1);
-    let Some(Cmd::CopyLink(fragment)) = page.update(Msg::Shared(Parcel::All)).pop() else {
+    let Some(Cmd::CopyLink(fragment)) = page.update(Msg::Shared(ShareScope::All)).pop() else {
         panic!("no link")
     };
     let mut other = Page::new(Settings::default(), 1).unwrap();
@@ -344,27 +344,27 @@ fn a_link_with_two_futures_opens_both() {
 fn every_power_has_words_in_both_languages() {
     let page = page();
     let all = [
-        Asks::Move,
-        Asks::HandOver,
-        Asks::Join,
-        Asks::Leave,
-        Asks::Follow,
-        Asks::Size,
-        Asks::Own,
-        Asks::Slow,
-        Asks::Lossy,
-        Asks::OneWay,
-        Asks::Machine,
-        Asks::Program,
-        Asks::Setting(0),
+        FormKind::Move,
+        FormKind::HandOver,
+        FormKind::Join,
+        FormKind::Leave,
+        FormKind::Follow,
+        FormKind::Size,
+        FormKind::Own,
+        FormKind::Slow,
+        FormKind::Lossy,
+        FormKind::OneWay,
+        FormKind::Machine,
+        FormKind::Program,
+        FormKind::Setting(0),
     ];
-    for words in Lang::ALL.map(crate::words::Words::new) {
+    for words in Lang::ALL.map(crate::i18n::Messages::new) {
         let has = |key: String| assert!(words.has(&key), "no {key}");
         Group::ALL.iter().for_each(|group| has(format!("group-{}", group.id())));
         for asks in all {
             has(format!("form-{}", asks.id()));
             for gap in Form::new(asks, &page).gaps(&page) {
-                if let Gap::Choice(choices) = gap {
+                if let FormField::Choice(choices) = gap {
                     choices.iter().for_each(|choice| has(format!("choice-{choice}")));
                 }
             }
@@ -382,12 +382,12 @@ fn a_clicker_shows_a_failover() {
     let opened = page.now();
     play(&mut page, 5);
     assert_eq!(page.now(), opened);
-    let Some(Coming::Deed(Action::Kill(dead))) = page.run.coming.clone() else {
+    let Some(NextPress::Deed(Action::Kill(dead))) = page.run.coming.clone() else {
         panic!("{page:?}")
     };
     page.update(Msg::Clock(ClockMsg::On));
     let mut told = Vec::new();
-    while page.run.coming != Some(Coming::Deed(Action::Restart(dead))) {
+    while page.run.coming != Some(NextPress::Deed(Action::Restart(dead))) {
         page.update(Msg::Clock(ClockMsg::On));
         play(&mut page, 20);
         assert!(!page.play.playing, "it stands until it was read");
@@ -411,8 +411,8 @@ fn a_clicker_shows_a_failover() {
 fn a_deed_without_a_server_asks_which() {
     let mut page = page();
     page.update(Msg::Went("#/lab".into()));
-    page.update(Msg::Did(Deed::Kill));
-    assert_eq!(page.run.tool, Tool::Aim(Deed::Kill));
+    page.update(Msg::Did(QuickAction::Kill));
+    assert_eq!(page.run.tool, Tool::Aim(QuickAction::Kill));
     assert!(page.run.sim.world().journal().is_empty());
     page.update(Msg::NodeChosen(HostIdx(1)));
     assert!(!page.run.picture.is_up(HostIdx(1)));
@@ -426,11 +426,13 @@ fn another_cluster_does_not_wipe_what_was_done() {
     page.update(Msg::Went("#/lab".into()));
     page.act(Action::Kill(HostIdx(1)));
     let first = page.run.picture.digest;
-    page.update(Msg::Form(FormMsg::Opened(Asks::Size)));
+    page.update(Msg::Form(FormMsg::Opened(FormKind::Size)));
     page.update(Msg::Form(FormMsg::Filled(0, "2".into())));
     page.update(Msg::Form(FormMsg::Done));
     assert_eq!(page.run.scene.voters, 2);
-    let Some(Cmd::CopyLink(link)) = page.update(Msg::Shared(Parcel::All)).pop() else { panic!() };
+    let Some(Cmd::CopyLink(link)) = page.update(Msg::Shared(ShareScope::All)).pop() else {
+        panic!()
+    };
     let mut other = Page::new(Settings::default(), 1).unwrap();
     other.update(Msg::Went(link));
     for page in [&mut page, &mut other] {

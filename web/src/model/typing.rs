@@ -3,7 +3,7 @@
 //!
 //! What a line did is kept with the reader's way. What it printed is not: that may be long, and in another language.
 
-use slotscope_tutorial::{Player, Press, drill::Echo};
+use slotscope_tutorial::{Player, Press, drill::LineResult};
 
 use super::{Cmd, Page};
 
@@ -118,7 +118,7 @@ impl Page {
             return Vec::new();
         };
         match bytes.and_then(|bytes| postcard::from_bytes(&bytes).map_err(|e| e.to_string())) {
-            Ok(Echo { keyed, said, prompt }) => {
+            Ok(LineResult { keyed, said, prompt }) => {
                 typing.said.push((player.stops().len(), said));
                 typing.prompt = Some((player.bench(), prompt));
                 self.lesson.shown = player.stops().len() - 1;

@@ -9,10 +9,10 @@ use slotscope_core::{
 use slotscope_tutorial::Layer;
 
 use super::{
-    Asked, ClockMsg, Cmd, LessonMsg, Msg, Notice, Overlay, Page, Parcel, Playback, Route, Settings,
-    Tab, Theme, Tool, luggage, playback,
+    ClockMsg, Cmd, LessonMsg, Msg, Notice, Overlay, Page, Playback, Route, Settings, ShareScope,
+    Tab, Theme, Tool, WhyQuestion, playback, progress_transfer,
 };
-use crate::{scene::id_of, source::ledger, words::Lang};
+use crate::{i18n::Lang, scene::id_of, source::ledger};
 
 /// Screen time between two looks at the world while it runs: the panels' rate.
 pub const LOOK_EVERY_MS: f64 = 100.0;
@@ -28,7 +28,7 @@ impl Page {
     ) -> bool {
         let moved = self.pass(screen_ms, passed_ms, since_look_ms, &mut has_time);
         // The run itself comes first.
-        self.run.doom.look_on(has_time) || moved
+        self.run.forecast.look_on(has_time) || moved
     }
 
     fn pass(
@@ -133,8 +133,8 @@ impl Page {
     pub fn update(&mut self, msg: Msg) -> Vec<Cmd> {
         let cmds = self.take_in(msg);
         self.keep_twin();
-        self.wonder();
-        self.wonder_when();
+        self.start_counterfactual();
+        self.start_counterfactual_when();
         self.look_ahead();
         cmds
     }
@@ -200,13 +200,13 @@ impl Page {
             Msg::RuleChosen(at) => return self.choose_rule(at),
             Msg::Overlaid(overlay) => self.lay_over(overlay),
             Msg::FileWanted(what) => return vec![Cmd::Make(what)],
-            Msg::SharePressed => return self.share(Parcel::Run),
+            Msg::SharePressed => return self.share(ShareScope::Run),
             Msg::Shared(what) => return self.send(what),
             Msg::WantedInFull => {
                 self.play.playing = false;
                 return vec![Cmd::Open(self.part(""))];
             }
-            Msg::ExcerptCopied => return self.share(Parcel::Excerpt),
+            Msg::ExcerptCopied => return self.share(ShareScope::Excerpt),
             Msg::Wished(wish) => return self.wished(wish),
             Msg::Noticed(notice) => self.notice = Some(notice),
             Msg::NoticeClosed => self.notice = None,
@@ -278,7 +278,8 @@ impl Page {
             ClockMsg::ToEnd => self.stop_at(self.run.sim.end()),
             ClockMsg::Dragged(at) => {
                 // What was read was about another moment. A lost write is not.
-                self.run.asked = self.run.asked.filter(|card| matches!(card, Asked::Loss(..)));
+                self.run.asked =
+                    self.run.asked.filter(|card| matches!(card, WhyQuestion::Loss(..)));
                 self.stop_at(at.min(self.run.sim.end()));
             }
             ClockMsg::To(at) => self.stop_at(at.min(self.run.sim.end())),
@@ -332,12 +333,12 @@ impl Page {
     }
 
     /// The card of a record. A lost write is the same write in other futures, too.
-    fn card_of(&self, seq: u64) -> Asked {
+    fn card_of(&self, seq: u64) -> WhyQuestion {
         match self.run.sim.history().item(seq).map(|record| &record.what) {
             Some(What::Client { client, event: ClientEvent::LostWrite { write, .. } }) => {
-                Asked::Loss(*client, *write)
+                WhyQuestion::Loss(*client, *write)
             }
-            _ => Asked::Record(seq),
+            _ => WhyQuestion::Record(seq),
         }
     }
 
@@ -350,7 +351,7 @@ impl Page {
     }
 
     fn open_address(&mut self, fragment: &str) -> Vec<Cmd> {
-        if let Some(word) = fragment.strip_prefix(luggage::LINK) {
+        if let Some(word) = fragment.strip_prefix(progress_transfer::LINK) {
             return self.unpack(word);
         }
         self.went(match Route::of_fragment(fragment) {
@@ -431,16 +432,16 @@ impl Page {
         let Some(lost) = lost.into_iter().find(|w| (w.app, w.number) == (app, write)) else {
             return;
         };
-        let doom = ledger::doom(history, &self.run.picture, &lost);
-        self.run.asked = Some(Asked::Loss(app, write));
+        let forecast = ledger::loss_cause(history, &self.run.picture, &lost);
+        self.run.asked = Some(WhyQuestion::Loss(app, write));
         self.tab = Tab::Why;
-        if let Some((at, ..)) = doom {
+        if let Some((at, ..)) = forecast {
             self.stop_at(at);
         }
     }
 
     fn ask(&mut self, host: HostIdx, why: Why) {
-        self.run.asked = Some(Asked::Question(host, why));
+        self.run.asked = Some(WhyQuestion::Question(host, why));
         self.tab = Tab::Why;
     }
 
@@ -463,12 +464,12 @@ impl Page {
         let replica = self.run.scene.node(host).is_some_and(|n| n.master.is_some());
         if self.run.picture.view(host).is_some() {
             let why = if replica { Why::NotElected } else { Why::Serving };
-            self.run.asked = Some(Asked::Question(host, why));
+            self.run.asked = Some(WhyQuestion::Question(host, why));
         } else if let (Some(id), Some(judge)) = (
             id_of(&self.run.picture, host),
             self.run.picture.each().find(|h| self.run.picture.view(*h).is_some()),
         ) {
-            self.run.asked = Some(Asked::Question(judge, Why::NotFailed(id)));
+            self.run.asked = Some(WhyQuestion::Question(judge, Why::NotFailed(id)));
         }
     }
 

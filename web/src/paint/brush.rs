@@ -3,7 +3,7 @@
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-use crate::scene::pen::{Area, Letters, Pen, Point, Stroke};
+use crate::scene::pen::{Area, Pen, Point, Stroke, TextStyle};
 
 /// A canvas in the stage's own pixels.
 #[derive(Debug)]
@@ -89,8 +89,8 @@ impl Pen for Brush {
         }
     }
 
-    fn word(&mut self, (x, y): Point, text: &str, letters: Letters<'_>) {
-        let Letters { ink, size, weight, around } = letters;
+    fn word(&mut self, (x, y): Point, text: &str, letters: TextStyle<'_>) {
+        let TextStyle { ink, size, weight, around } = letters;
         self.0.set_font(&format!("{weight} {size}px system-ui, sans-serif"));
         if let Some(around) = around {
             self.0.set_stroke_style_str(around);

@@ -10,9 +10,9 @@ use crate::{
     model::{Page, Route, Run, Theme},
     scene::{
         NodeGlyph,
-        air::{Dot, Ink, is_foreground, name},
-        pen::{Area, Letters, Pen, Point, Sketch, Stroke},
-        post::Parcel,
+        message_animations::{Dot, DotKind, is_foreground, name},
+        pen::{Area, Pen, Point, Sketch, Stroke, TextStyle},
+        reader_client::Packet,
     },
 };
 
@@ -30,7 +30,7 @@ const DARK: Colours =
     Colours { ink: "#E8ECF4", faint: "#8792A5", crimson: "#FF5A6E", stage: "#10141D" };
 
 /// What masters and replicas send each other.
-const REPLICATION: Ink = Ink::Message(FlightKind::Replication);
+const REPLICATION: DotKind = DotKind::Message(FlightKind::Replication);
 /// Length of the tail that shows a message's direction in a still picture.
 const TAIL: f64 = 22.0;
 
@@ -74,7 +74,7 @@ fn draw(pen: &mut dyn Pen, dots: &[Dot], still: bool, page: &Page, run: &Run, co
         } else if explains {
             arrow(pen, dot, stroke);
             message(pen, dot, size, stroke, colours);
-            let Ink::Message(kind) = dot.ink else { continue };
+            let DotKind::Message(kind) = dot.ink else { continue };
             if let Some(name) = name(kind).filter(|_| all_named || is_foreground(kind)) {
                 let name = if kind == FlightKind::Migration && is_at_once(dot, run) {
                     "SYNCSLOTS"
@@ -83,7 +83,7 @@ fn draw(pen: &mut dyn Pen, dots: &[Dot], still: bool, page: &Page, run: &Run, co
                 };
                 let size = (size * 2.4).max(11.0);
                 let around = Some(colours.stage);
-                let letters = Letters { ink: stroke.ink, size, weight: 600, around };
+                let letters = TextStyle { ink: stroke.ink, size, weight: 600, around };
                 pen.word((dot.x, dot.y - size * 0.67 - 8.0), name, letters);
             }
         } else if !(still && has_as_good_as_arrived(dot, run)) {
@@ -111,7 +111,7 @@ fn packet(pen: &mut dyn Pen, dot: &Dot, load: &str, page: &Page, run: &Run, colo
 }
 
 /// A question of the reader's client, or the answer that it gets.
-fn travels(pen: &mut dyn Pen, parcel: &Parcel, run: &Run, colours: &Colours) {
+fn travels(pen: &mut dyn Pen, parcel: &Packet, run: &Run, colours: &Colours) {
     let size = (run.scene.frame.text * 0.8).max(13.0);
     let (ink, paper) =
         if parcel.back { (colours.stage, colours.ink) } else { (colours.ink, colours.stage) };
@@ -141,7 +141,7 @@ fn label(pen: &mut dyn Pen, (x, y): Point, text: &str, (size, ink, paper): (f64,
         (x - half, y - high + cut),
     ];
     pen.area(Area::Corners(&corners), paper, Some(Stroke::plain(ink, 2.0)));
-    pen.word((x, y + size * 0.05), text, Letters { ink, size, weight: 600, around: None });
+    pen.word((x, y + size * 0.05), text, TextStyle { ink, size, weight: 600, around: None });
 }
 
 /// Whether its sender takes part in a move of slots at once, in which nobody says MIGRATE.
@@ -165,10 +165,10 @@ fn tail(pen: &mut dyn Pen, dot: &Dot, stroke: Stroke<'_>) {
 
 fn colour(dot: &Dot, colours: &Colours) -> &'static str {
     match dot.ink {
-        Ink::Ask | Ink::Ack => colours.faint,
-        Ink::Refusal | Ink::Message(FlightKind::Fail) => colours.crimson,
-        Ink::Message(FlightKind::Replication) => colours.faint,
-        Ink::Message(_) => colours.ink,
+        DotKind::Ask | DotKind::Ack => colours.faint,
+        DotKind::Refusal | DotKind::Message(FlightKind::Fail) => colours.crimson,
+        DotKind::Message(FlightKind::Replication) => colours.faint,
+        DotKind::Message(_) => colours.ink,
     }
 }
 
@@ -181,7 +181,7 @@ fn message(pen: &mut dyn Pen, dot: &Dot, size: f64, edge: Stroke<'_>, colours: &
         [(x - half, y - half), (x + half, y - half), (x + half, y + half), (x - half, y + half)]
     };
     let mut full = |area: Area<'_>| pen.area(area, ink, None);
-    let Ink::Message(kind) = dot.ink else { return full(disc(0.55)) };
+    let DotKind::Message(kind) = dot.ink else { return full(disc(0.55)) };
     match kind {
         FlightKind::Ping => full(disc(0.9)),
         FlightKind::Replication => full(Area::Corners(&square(0.4))),
@@ -219,7 +219,7 @@ fn message(pen: &mut dyn Pen, dot: &Dot, size: f64, edge: Stroke<'_>, colours: &
 }
 
 fn glyph(pen: &mut dyn Pen, (x, y): Point, text: &str, size: f64, ink: &str) {
-    pen.word((x, y + 0.5), text, Letters { ink, size: size * 2.0, weight: 700, around: None });
+    pen.word((x, y + 0.5), text, TextStyle { ink, size: size * 2.0, weight: 700, around: None });
 }
 
 /// Where a message died.
@@ -235,7 +235,7 @@ fn arrow(pen: &mut dyn Pen, dot: &Dot, stroke: Stroke<'_>) {
         let (x, y) = (8.0 * (angle + turn).cos(), 8.0 * (angle + turn).sin());
         (dot.to, (dot.to.0 + x, dot.to.1 + y))
     };
-    let dashes = (dot.ink != Ink::Message(FlightKind::Fail)).then_some((2.0, 4.0));
+    let dashes = (dot.ink != DotKind::Message(FlightKind::Fail)).then_some((2.0, 4.0));
     let stroke = Stroke { dashes, alpha: 0.55, ..stroke };
     pen.lines(&[(dot.from, dot.to), head(2.7), head(-2.7)], stroke);
 }

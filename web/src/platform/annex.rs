@@ -10,9 +10,9 @@ use web_sys::{ClipboardEvent, DragEvent, File, FileList, HtmlInputElement, Worke
 
 /// A file of the reader's, or a text that is treated as one.
 #[derive(Clone, Debug)]
-pub struct Brought(File);
+pub struct UserFile(File);
 
-impl Brought {
+impl UserFile {
     /// A text, as a file without a name.
     pub fn text(text: &str) -> Option<Self> {
         Self::of_string(&text.into())
@@ -91,10 +91,10 @@ impl Job {
     /// there is none.
     pub fn start<'a>(
         request: &[u8],
-        files: impl Iterator<Item = &'a Brought>,
+        files: impl Iterator<Item = &'a UserFile>,
         then: &yew::Callback<Result<Vec<u8>, String>>,
     ) -> Option<Self> {
-        let files: Array = files.map(|Brought(file)| file).collect();
+        let files: Array = files.map(|UserFile(file)| file).collect();
         let path = "annex/worker.js";
         let started = Worker::new(&super::file(path)).and_then(|worker| {
             worker.post_message(&Array::of2(&Uint8Array::from(request), &files)).map(|()| worker)

@@ -3,13 +3,13 @@
 use gloo_net::http::Request;
 use js_sys::{Array, JSON, Reflect};
 use slotscope_core::{
-    client::told::Told,
+    client::remote_snapshot::RemoteSnapshot,
     node::{MoveStage, MoveView},
     slot::Slot,
 };
 use wasm_bindgen::JsValue;
 
-use crate::source::report::{Heard, Piece, Report};
+use crate::source::report::{ClusterEvent, NodeReport, Report};
 
 /// The newest state, once there is a newer one than `since`. None: nobody looks at a cluster for this page.
 pub async fn attached(since: u64) -> Option<Report> {
@@ -30,13 +30,13 @@ pub async fn attached(since: u64) -> Option<Report> {
     })
 }
 
-fn heard(node: &JsValue) -> Heard {
-    Heard {
+fn heard(node: &JsValue) -> NodeReport {
+    NodeReport {
         id: text_of(node, "id"),
         answers: of(node, "answers").is_truthy(),
         silence: text_of(node, "silence"),
         at_ms: number(node, "at_ms"),
-        told: Told {
+        told: RemoteSnapshot {
             nodes: text_of(node, "nodes"),
             info: text_of(node, "info"),
             replication: text_of(node, "replication"),
@@ -63,8 +63,8 @@ fn moving(job: &JsValue) -> MoveView {
     }
 }
 
-fn news(piece: &JsValue) -> Piece {
-    Piece {
+fn news(piece: &JsValue) -> ClusterEvent {
+    ClusterEvent {
         at_ms: number(piece, "at_ms"),
         what: text_of(piece, "what"),
         who: text_of(piece, "who"),

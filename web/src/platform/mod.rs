@@ -5,19 +5,19 @@ mod annex;
 mod attached;
 mod drills;
 mod frame;
-mod held;
+mod iframe;
+mod line_breaks;
 mod panic;
-mod phrase;
-mod still;
+mod svg_export;
 
-pub use annex::{Brought, Job};
+pub use annex::{Job, UserFile};
 pub use attached::attached;
 pub use drills::{DrillWorker, Line, attribute_at, months, readdress};
 pub use frame::every_frame;
-pub use held::{is_held, on_wish, tell};
+pub use iframe::{is_held, on_wish, tell};
+pub use line_breaks::phrased;
 pub use panic::show_panics;
-pub use phrase::phrased;
-pub use still::still;
+pub use svg_export::stage_svg;
 
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_net::http::Request;

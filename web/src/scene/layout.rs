@@ -128,7 +128,7 @@ impl Circle {
 
 /// A place on the stage.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Place {
+pub struct Position {
     /// From the left.
     pub x: f64,
     /// From the top.
@@ -146,7 +146,7 @@ const SEATS: u8 = 3;
 
 /// Whether there is no room for a name in a glyph so small.
 #[must_use]
-pub fn is_nameless(place: &Place) -> bool {
+pub fn is_nameless(place: &Position) -> bool {
     place.r < 16.0
 }
 
@@ -158,7 +158,7 @@ pub const fn is_crowd(count: usize) -> bool {
 
 /// Places for all machines, given the shard and circle of each.
 #[must_use]
-pub fn places(frame: &Frame, nodes: &[(Option<u8>, Circle)]) -> Vec<Place> {
+pub fn places(frame: &Frame, nodes: &[(Option<u8>, Circle)]) -> Vec<Position> {
     let shards = nodes.iter().filter_map(|n| n.0).max().map_or(0, |last| last + 1);
     if shards == 0 {
         return strangers(frame, nodes);
@@ -184,7 +184,7 @@ pub fn places(frame: &Frame, nodes: &[(Option<u8>, Circle)]) -> Vec<Place> {
         (shard.unwrap_or_else(own), *circle)
     });
     let seats: Vec<(u8, Circle)> = seats.collect();
-    let places: Vec<Place> = seats
+    let places: Vec<Position> = seats
         .iter()
         .enumerate()
         .map(|(n, seat)| {
@@ -213,15 +213,15 @@ pub fn places(frame: &Frame, nodes: &[(Option<u8>, Circle)]) -> Vec<Place> {
 fn with_strangers(
     frame: &Frame,
     nodes: &[(Option<u8>, Circle)],
-    mut places: Vec<Place>,
-) -> Vec<Place> {
+    mut places: Vec<Position>,
+) -> Vec<Position> {
     if !takes_turns(nodes.len()) || nodes.iter().all(|(shard, _)| shard.is_some()) {
         return places;
     }
     let before = strangers(frame, nodes);
     let pick = |n: usize| if nodes[n].0.is_none() { before[n] } else { places[n] };
-    let after: Vec<Place> = (0..nodes.len()).map(pick).collect();
-    let touches = |a: &Place, b: &Place| (a.x - b.x).hypot(a.y - b.y) < a.r + b.r + 10.0;
+    let after: Vec<Position> = (0..nodes.len()).map(pick).collect();
+    let touches = |a: &Position, b: &Position| (a.x - b.x).hypot(a.y - b.y) < a.r + b.r + 10.0;
     let is_tight = after.iter().enumerate().any(|(n, a)| after[..n].iter().any(|b| touches(a, b)));
     if !is_tight {
         places = after;
@@ -236,7 +236,7 @@ const fn takes_turns(count: usize) -> bool {
 
 /// Machines of which none owns anything stand on one circle. Those that will be masters and those
 /// that will be replicas take turns, so that nobody has to pass anybody later.
-fn strangers(frame: &Frame, nodes: &[(Option<u8>, Circle)]) -> Vec<Place> {
+fn strangers(frame: &Frame, nodes: &[(Option<u8>, Circle)]) -> Vec<Position> {
     let (count, half) = (nodes.len(), nodes.len() / 2);
     let takes_turns = takes_turns(count);
     // Four stand in a square, not on a tip: their names keep apart.
@@ -256,9 +256,9 @@ fn strangers(frame: &Frame, nodes: &[(Option<u8>, Circle)]) -> Vec<Place> {
         .collect()
 }
 
-fn place(frame: &Frame, (radius, angle): (f64, f64), r: f64, circle: Circle) -> Place {
+fn place(frame: &Frame, (radius, angle): (f64, f64), r: f64, circle: Circle) -> Position {
     let (x, y) = (frame.centre.0 + radius * angle.cos(), frame.centre.1 + radius * angle.sin());
-    Place { x, y, r, angle, circle }
+    Position { x, y, r, angle, circle }
 }
 
 fn as_f64(n: usize) -> f64 {
@@ -286,7 +286,7 @@ pub fn on_ruler(slot: u32, width: f64) -> f64 {
 mod tests {
     use super::*;
 
-    fn closest(places: &[Place]) -> f64 {
+    fn closest(places: &[Position]) -> f64 {
         let mut closest = f64::MAX;
         for (i, a) in places.iter().enumerate() {
             for b in &places[..i] {
@@ -319,7 +319,7 @@ mod tests {
             for count in 2..=8 {
                 let places = places(frame, &vec![(None, Circle::Outer); count]);
                 assert!(closest(&places) > 10.0, "{count}");
-                let inside = |p: &Place| p.x > p.r && p.x + p.r < frame.size.0;
+                let inside = |p: &Position| p.x > p.r && p.x + p.r < frame.size.0;
                 assert!(places.iter().all(inside), "{count}");
             }
         }
@@ -375,7 +375,7 @@ mod tests {
             let owns = places(frame, &nodes);
             assert_eq!(six[..], joined[..6]);
             assert_eq!(six[..], owns[..6]);
-            let angle = |places: &[Place]| (places[6].angle * 1000.0).round();
+            let angle = |places: &[Position]| (places[6].angle * 1000.0).round();
             assert_eq!(angle(&joined), angle(&owns), "it moves inwards, not around");
         }
     }

@@ -3,18 +3,18 @@
 //!
 //! Hue belongs to shards; state belongs to shape, line and texture.
 
-pub mod air;
-pub mod apart;
+pub mod arc;
 pub mod diagram;
 pub mod layout;
 mod marks;
+pub mod message_animations;
 pub mod owners;
 pub mod pen;
-pub mod post;
+pub mod reader_client;
+pub mod sentinels;
 pub mod staging;
 pub mod strip;
-pub mod watched;
-pub mod way;
+pub mod two_machines;
 
 use slotscope_core::{
     id::NodeId,
@@ -23,12 +23,12 @@ use slotscope_core::{
 };
 
 use crate::source::{history::History, picture::Picture};
-pub use apart::Apart;
-pub use layout::{Circle, Frame, Place};
+pub use layout::{Circle, Frame, Position};
 pub use marks::{Answer, Ballot, Halo, Wait};
 pub use owners::Segment;
-pub use staging::{Details, Staging, Talk, redirected};
-pub use watched::Watched;
+pub use sentinels::SentinelSide;
+pub use staging::{CommandExchange, Details, Staging, redirected};
+pub use two_machines::TwoMachines;
 
 /// What a node is at this moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -72,7 +72,7 @@ pub struct NodeGlyph {
     /// Whom it replicates.
     pub master: Option<HostIdx>,
     /// Where it stands.
-    pub place: Place,
+    pub place: Position,
     /// The process runs (god view).
     pub up: bool,
     /// The machine was taken away: it is not drawn.
@@ -150,9 +150,9 @@ pub struct Scene {
     /// The measures of the stage; beside another system, those of the cluster's half.
     pub frame: Frame,
     /// What stands beside the cluster: servers that sentinels watch.
-    pub watched: Option<Watched>,
+    pub watched: Option<SentinelSide>,
     /// Two servers stand alone, far from each other.
-    pub apart: Option<Apart>,
+    pub apart: Option<TwoMachines>,
 }
 
 impl Scene {
@@ -235,8 +235,8 @@ pub fn build(picture: &Picture, history: &History, eyes: Option<HostIdx>, frame:
         .collect();
     let mut seats = layout::places(frame, &shards).into_iter();
     // Who was taken away leaves no gap.
-    let nowhere = Place { x: -99.0, y: -99.0, r: 0.0, angle: 0.0, circle: Circle::Outer };
-    let places: Vec<Place> = picture
+    let nowhere = Position { x: -99.0, y: -99.0, r: 0.0, angle: 0.0, circle: Circle::Outer };
+    let places: Vec<Position> = picture
         .hosts
         .iter()
         .map(|machine| if machine.gone { nowhere } else { seats.next().unwrap_or(nowhere) })

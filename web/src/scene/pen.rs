@@ -39,7 +39,7 @@ impl<'a> Stroke<'a> {
 
 /// How letters look.
 #[derive(Clone, Copy, Debug)]
-pub struct Letters<'a> {
+pub struct TextStyle<'a> {
     /// Their colour.
     pub ink: &'a str,
     /// Their size.
@@ -57,7 +57,7 @@ pub trait Pen {
     /// An area, with an edge if need be.
     fn area(&mut self, area: Area<'_>, fill: &str, edge: Option<Stroke<'_>>);
     /// A word, its middle at a point.
-    fn word(&mut self, at: Point, text: &str, letters: Letters<'_>);
+    fn word(&mut self, at: Point, text: &str, letters: TextStyle<'_>);
 }
 
 /// A drawing that becomes a file: SVG, written as text. `about` are attributes, as they stand there.
@@ -116,8 +116,8 @@ impl Pen for Sketch {
         }
     }
 
-    fn word(&mut self, (x, y): Point, text: &str, letters: Letters<'_>) {
-        let Letters { ink, size, weight, around } = letters;
+    fn word(&mut self, (x, y): Point, text: &str, letters: TextStyle<'_>) {
+        let TextStyle { ink, size, weight, around } = letters;
         // Letters stand on a line a third of their size below their middle.
         let at = (x, y + size * 0.35);
         let about = format!("font-size=\"{size}\" font-weight=\"{weight}\" text-anchor=\"middle\"");
@@ -166,7 +166,7 @@ mod tests {
     #[test]
     fn a_sketch_is_markup_whatever_is_written_in_it() {
         let mut sketch = Sketch::default();
-        let letters = Letters { ink: "#000", size: 10.0, weight: 400, around: None };
+        let letters = TextStyle { ink: "#000", size: 10.0, weight: 400, around: None };
         sketch.word((1.0, 2.0), "a<b & \"c\"", letters);
         assert!(sketch.svg.ends_with(">a&lt;b &amp; &quot;c&quot;</text>"), "{}", sketch.svg);
     }

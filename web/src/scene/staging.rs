@@ -5,9 +5,9 @@ use slotscope_core::{
     slot::{Slot, key_slot},
     time::Instant,
 };
-use slotscope_tutorial::{Layer, Point, You};
+use slotscope_tutorial::{Highlight, Layer, ReaderClient};
 
-use super::air::{Ink, is_foreground};
+use super::message_animations::{DotKind, is_foreground};
 use crate::source::{history::History, picture::Picture};
 
 /// What the stage shows.
@@ -18,13 +18,13 @@ pub struct Staging {
     /// What the lab shows beside them, for whoever comes from a lesson.
     pub also: Vec<Layer>,
     /// What the words speak of; everything else pales. Empty: nothing pales.
-    pub points: Vec<Point>,
+    pub points: Vec<Highlight>,
     /// A ring is drawn round what the words speak of.
     pub ringed: bool,
     /// Commands typed since then are shown.
     pub since: Instant,
     /// The reader's client.
-    pub you: Option<You>,
+    pub you: Option<ReaderClient>,
     /// The server that the pointer is on, here or in the list of answers.
     pub pointed: Option<u16>,
     /// A small stage, or a large one in front of many: what the words do not speak of is left out.
@@ -127,26 +127,26 @@ impl Staging {
 
     /// Whether the words speak of this, or of nothing in particular.
     #[must_use]
-    pub fn means(&self, point: Point) -> bool {
+    pub fn means(&self, point: Highlight) -> bool {
         self.points.is_empty() || self.points.contains(&point)
     }
 
     /// Whether there is room for something beside the servers.
     #[must_use]
-    pub fn has_room(&self, point: Point) -> bool {
+    pub fn has_room(&self, point: Highlight) -> bool {
         !self.sparse || self.means(point)
     }
 
     /// Whether a message of this kind is drawn: what a layer shows also moves.
     #[must_use]
-    pub fn carries(&self, ink: Ink) -> bool {
+    pub fn carries(&self, ink: DotKind) -> bool {
         match ink {
-            Ink::Ask | Ink::Ack | Ink::Refusal => {
-                self.shows(&Layer::App) && self.has_room(Point::App)
+            DotKind::Ask | DotKind::Ack | DotKind::Refusal => {
+                self.shows(&Layer::App) && self.has_room(Highlight::App)
             }
-            Ink::Message(FlightKind::Replication) => self.shows(&Layer::Copies),
-            Ink::Message(FlightKind::Migration) => self.shows(&Layer::Nodes),
-            Ink::Message(kind) => {
+            DotKind::Message(FlightKind::Replication) => self.shows(&Layer::Copies),
+            DotKind::Message(FlightKind::Migration) => self.shows(&Layer::Nodes),
+            DotKind::Message(kind) => {
                 // Suspicions, votes and claims come as messages.
                 let told = [Layer::Halo, Layer::Ballot, Layer::Flags];
                 let tells = told.iter().any(|layer| self.shows(layer));
@@ -157,7 +157,7 @@ impl Staging {
 
     /// The class of a thing that the words may not speak of.
     #[must_use]
-    pub fn tone(&self, point: Point) -> Option<&'static str> {
+    pub fn tone(&self, point: Highlight) -> Option<&'static str> {
         (!self.means(point)).then_some("pale")
     }
 }
@@ -207,7 +207,7 @@ const fn is_of_lab(layer: &Layer) -> bool {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Details {
     /// Commands typed since the last press.
-    pub talks: Vec<Talk>,
+    pub talks: Vec<CommandExchange>,
     /// What the key of the values layer holds, where it is.
     pub values: Vec<(HostIdx, String)>,
     /// The keys of the enlarged slot, where they are.
@@ -260,7 +260,7 @@ fn restarts(past: &[Record], host: HostIdx) -> u32 {
 
 /// A command that somebody typed, and its answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Talk {
+pub struct CommandExchange {
     /// Where.
     pub host: HostIdx,
     /// The command.
@@ -273,7 +273,7 @@ pub struct Talk {
     pub answered_at: Option<Instant>,
 }
 
-impl Talk {
+impl CommandExchange {
     /// A command of the person who runs the cluster, not of a program that uses it.
     #[must_use]
     pub fn is_admin(&self) -> bool {
@@ -305,12 +305,12 @@ pub fn redirected(answer: &str) -> Option<(bool, u16)> {
 
 /// What was typed since `since`, with the answers so far.
 #[must_use]
-pub fn talks(past: &[Record], since: Instant) -> Vec<Talk> {
-    let mut talks: Vec<Talk> = Vec::new();
+pub fn talks(past: &[Record], since: Instant) -> Vec<CommandExchange> {
+    let mut talks: Vec<CommandExchange> = Vec::new();
     for record in &past[past.partition_point(|record| record.at <= since)..] {
         match &record.what {
             What::Did(Action::Command(host, words)) => {
-                talks.push(Talk {
+                talks.push(CommandExchange {
                     host: *host,
                     words: words.clone(),
                     asked_at: record.at,
@@ -319,8 +319,9 @@ pub fn talks(past: &[Record], since: Instant) -> Vec<Talk> {
                 });
             }
             What::Answer(text) => {
-                let asked =
-                    |talk: &&mut Talk| Some(talk.host) == record.host && talk.answer.is_none();
+                let asked = |talk: &&mut CommandExchange| {
+                    Some(talk.host) == record.host && talk.answer.is_none()
+                };
                 if let Some(talk) = talks.iter_mut().find(asked) {
                     talk.answer = Some(text.clone());
                     talk.answered_at = Some(record.at);

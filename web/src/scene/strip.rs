@@ -5,7 +5,7 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::air::is_foreground;
+use super::message_animations::is_foreground;
 use crate::source::history::{History, HopEnd, Mark};
 
 /// Lines drawn at most; the youngest win.

@@ -100,7 +100,7 @@ fn a_wall_parts_two_sides_that_step_back_from_it() {
     let scene = at(&mut sim, 1);
     assert!(scene.is_walled());
     assert_eq!(scene.sides, [1, 2, 2, 1, 2, 2]);
-    let (dx, dy) = air::shift(&scene, HostIdx(0));
+    let (dx, dy) = message_animations::shift(&scene, HostIdx(0));
     assert!((dx.hypot(dy) - 16.0).abs() < 0.01 && dy < 0.0);
 }
 

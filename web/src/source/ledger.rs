@@ -16,7 +16,7 @@ use super::{history::History, picture::Picture};
 
 /// How far a write has come.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum WriteState {
     /// No answer yet.
     Sent,
     /// It ended in an error: nothing was promised.
@@ -30,7 +30,7 @@ pub enum Fate {
     },
 }
 
-impl Fate {
+impl WriteState {
     /// The stable name that tests and style sheets use.
     #[must_use]
     pub const fn id(&self) -> &'static str {
@@ -63,12 +63,12 @@ pub struct Write {
     /// The first copy: when, and where.
     pub copied: Option<(Instant, HostIdx)>,
     /// What became of it.
-    pub fate: Fate,
+    pub fate: WriteState,
 }
 
 /// Why a write could not be saved any more.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Doom {
+pub enum LossCause {
     /// Its server ended before anybody had a copy, and had nothing on disk.
     Ended(HostIdx),
     /// The second took over from the first and never had it.
@@ -103,29 +103,29 @@ pub fn writes(history: &History, now: Instant, most: usize) -> Vec<Write> {
                     sent: at,
                     confirmed: None,
                     copied: None,
-                    fate: Fate::Sent,
+                    fate: WriteState::Sent,
                 };
                 found.insert((write.number, app), write);
             }
             ClientEvent::Moved { write, to } => with(write, &mut |write| write.to = *to),
             ClientEvent::Acked { write } => with(write, &mut |write| {
-                (write.confirmed, write.fate) = (Some(at), Fate::Confirmed);
+                (write.confirmed, write.fate) = (Some(at), WriteState::Confirmed);
             }),
             ClientEvent::Copied { write, to } => with(write, &mut |write| {
                 write.copied.get_or_insert((at, *to));
             }),
             ClientEvent::Error { write, text } => {
-                with(write, &mut |write| write.fate = Fate::Failed(text.clone()));
+                with(write, &mut |write| write.fate = WriteState::Failed(text.clone()));
             }
             ClientEvent::LostWrite { write, .. } => {
-                with(write, &mut |write| write.fate = Fate::Lost { seen: at });
+                with(write, &mut |write| write.fate = WriteState::Lost { seen: at });
             }
             ClientEvent::MapLoaded(_) | ClientEvent::Stale { .. } => {}
         }
     }
     let mut writes: Vec<Write> = found.into_values().collect();
     writes.sort_by_key(|write| core::cmp::Reverse((write.sent, write.app)));
-    let is_lost = |write: &Write| matches!(write.fate, Fate::Lost { .. });
+    let is_lost = |write: &Write| matches!(write.fate, WriteState::Lost { .. });
     let mut left = most;
     writes.retain(|write| {
         let shown = left > 0 || is_lost(write);
@@ -138,7 +138,11 @@ pub fn writes(history: &History, now: Instant, most: usize) -> Vec<Write> {
 
 /// When and why a lost write could not be saved any more.
 #[must_use]
-pub fn doom(history: &History, picture: &Picture, write: &Write) -> Option<(Instant, u64, Doom)> {
+pub fn loss_cause(
+    history: &History,
+    picture: &Picture,
+    write: &Write,
+) -> Option<(Instant, u64, LossCause)> {
     let confirmed = write.confirmed?;
     let mut replaced: Option<(Instant, u64, HostIdx)> = None;
     for record in history.items() {
@@ -155,7 +159,7 @@ pub fn doom(history: &History, picture: &Picture, write: &Write) -> Option<(Inst
                 if record.at <= confirmed {
                     replaced = Some((record.at, record.seq, new));
                 } else if write.copied.is_none_or(|(at, to)| at > record.at || to != new) {
-                    return Some((record.at, record.seq, Doom::Replaced(write.to, new)));
+                    return Some((record.at, record.seq, LossCause::Replaced(write.to, new)));
                 }
             }
             What::Process { up: true } if record.host == Some(write.to) => replaced = None,
@@ -165,14 +169,14 @@ pub fn doom(history: &History, picture: &Picture, write: &Write) -> Option<(Inst
                     && record.at >= confirmed.minus_ms(1000)
                     && write.copied.is_none_or(|(at, _)| at > record.at) =>
             {
-                return Some((record.at, record.seq, Doom::Ended(write.to)));
+                return Some((record.at, record.seq, LossCause::Ended(write.to)));
             }
             _ => {}
         }
         if record.at > confirmed
             && let Some((_, seq, new)) = replaced
         {
-            return Some((confirmed, seq, Doom::TooLate(write.to, new)));
+            return Some((confirmed, seq, LossCause::TooLate(write.to, new)));
         }
     }
     let began = history.items().iter().find(|record| {
@@ -180,7 +184,7 @@ pub fn doom(history: &History, picture: &Picture, write: &Write) -> Option<(Inst
             && record.host == Some(write.to)
             && matches!(record.what, What::Process { up: true })
     });
-    began.map(|record| (record.at, record.seq, Doom::Empty(write.to)))
+    began.map(|record| (record.at, record.seq, LossCause::Empty(write.to)))
 }
 
 /// What was done to the network of its server last, before the write was confirmed: why there is no
@@ -230,12 +234,12 @@ mod tests {
         let (history, picture) = (sim.history(), Picture::of(sim.world()));
         let writes = writes(history, sim.now(), 10);
         let gone: Vec<&Write> =
-            writes.iter().filter(|write| matches!(write.fate, Fate::Lost { .. })).collect();
+            writes.iter().filter(|write| matches!(write.fate, WriteState::Lost { .. })).collect();
         assert_eq!(gone.len() as u64, lost);
         for write in gone {
-            let (at, _, doom) = doom(history, &picture, write).unwrap();
+            let (at, _, loss_cause) = loss_cause(history, &picture, write).unwrap();
             // Until then its server could have been started again, with all its data.
-            assert_eq!(doom, Doom::Replaced(HostIdx(2), HostIdx(5)));
+            assert_eq!(loss_cause, LossCause::Replaced(HostIdx(2), HostIdx(5)));
             assert!(at > Instant::from_millis(9000), "{at}");
         }
         assert_eq!(World::new(lab_plan(5)).unwrap().apps(), 1);

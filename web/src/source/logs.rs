@@ -47,7 +47,7 @@ pub fn files(history: &History, picture: &Picture) -> BTreeMap<u16, String> {
 #[cfg(test)]
 mod tests {
     use slotscope_core::{sim::HostIdx, time::Instant};
-    use slotscope_tutorial::diagnose::logs::{Book, Weight, source};
+    use slotscope_tutorial::diagnose::logs::{RuleSet, Weight, source};
 
     use super::*;
     use crate::source::sim::{Sim, lab_plan};
@@ -63,7 +63,7 @@ mod tests {
         let files = files(sim.history(), &picture);
         assert!(files.keys().copied().eq(7000..=7005));
         let edition = source::edition("en");
-        let book = Book::read(&edition);
+        let book = RuleSet::read(&edition);
         for (port, log) in &files {
             let told = book.explain(log);
             assert!(told.iter().all(|told| told.weight != Weight::Unknown), "{port}: {log}");

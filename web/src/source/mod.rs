@@ -3,12 +3,12 @@
 pub mod branches;
 pub mod history;
 pub mod ledger;
-pub mod letters;
 pub mod link;
 pub mod logs;
 mod mark;
 pub mod picture;
 pub mod report;
+pub mod shard_letters;
 pub mod sim;
 pub mod zip;
 

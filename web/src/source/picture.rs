@@ -6,11 +6,11 @@ use slotscope_core::{
     id::NodeId,
     node::Snapshot,
     sentinel::SentinelView,
-    sim::{HostIdx, HostView, Ledger, Plan, Promise, Terminal, World},
+    sim::{HostIdx, HostView, Invariant, Ledger, Plan, Terminal, World},
     time::Instant,
 };
 
-use super::letters::Letters;
+use super::shard_letters::ShardLetters;
 
 /// Everything the screen shows of a world at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -44,7 +44,7 @@ pub struct Picture {
     /// Broken invariants.
     pub violations: Vec<String>,
     /// The promises among them.
-    pub broken: Vec<Promise>,
+    pub broken: Vec<Invariant>,
     /// The rule that was taken out of the core.
     pub without: Option<String>,
     /// What is done at the keyboard.
@@ -84,10 +84,10 @@ impl Picture {
             ledgers,
             next_event_at: world.next_event_at(),
             violations: world.violations().to_vec(),
-            broken: Promise::ALL.into_iter().filter(|one| world.has_broken(*one)).collect(),
+            broken: Invariant::ALL.into_iter().filter(|one| world.has_broken(*one)).collect(),
             without: without(world.plan()),
             terminal: world.terminal(),
-            letters: Letters::of(world.plan()).each().to_vec(),
+            letters: ShardLetters::of(world.plan()).each().to_vec(),
         }
     }
 

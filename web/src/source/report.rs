@@ -2,7 +2,7 @@
 //! says, in the form in which the stage takes the picture of a world.
 
 use slotscope_core::{
-    client::told::Told,
+    client::remote_snapshot::RemoteSnapshot,
     cluster::nodes_conf::syntax::NodeLine,
     id::NodeId,
     node::{MoveView, Snapshot},
@@ -26,14 +26,14 @@ pub struct Report {
     /// The line that says so, with the ID of each language.
     pub status: Vec<(String, String)>,
     /// The nodes.
-    pub nodes: Vec<Heard>,
+    pub nodes: Vec<NodeReport>,
     /// What happened, newest last.
-    pub news: Vec<Piece>,
+    pub news: Vec<ClusterEvent>,
 }
 
 /// What one node said last.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Heard {
+pub struct NodeReport {
     /// Its name.
     pub id: String,
     /// Whether that is the present.
@@ -43,14 +43,14 @@ pub struct Heard {
     /// When it said it; 0: never.
     pub at_ms: u64,
     /// Its words.
-    pub told: Told,
+    pub told: RemoteSnapshot,
     /// Slots that it gives or takes at once.
     pub moves: Vec<MoveView>,
 }
 
 /// Something that happened.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Piece {
+pub struct ClusterEvent {
     /// When it was seen.
     pub at_ms: u64,
     /// What, by its name in the words of the page.
@@ -67,7 +67,7 @@ pub struct Piece {
 
 /// The nodes in the places that they got when they were first seen.
 #[derive(Clone, Debug, Default)]
-pub struct Living {
+pub struct LiveCluster {
     /// The newest state.
     pub report: Report,
     seats: Vec<NodeId>,
@@ -77,7 +77,7 @@ pub struct Living {
     ports: Vec<u16>,
 }
 
-impl Living {
+impl LiveCluster {
     /// Takes in a newer state, and makes a picture of it.
     pub fn take(&mut self, report: Report) -> Picture {
         self.report = report;
@@ -99,7 +99,7 @@ impl Living {
 
     /// What a node said last, and what it believed then.
     #[must_use]
-    pub fn said(&self, seat: usize) -> Option<(&Heard, Option<Snapshot>)> {
+    pub fn said(&self, seat: usize) -> Option<(&NodeReport, Option<Snapshot>)> {
         let id = self.seats.get(seat)?;
         let heard = self.report.nodes.iter().find(|heard| heard.id == id.as_str())?;
         let view = heard.told.snapshot(Instant::from_millis(heard.at_ms)).ok();
@@ -189,19 +189,19 @@ mod tests {
     fn report(text: &str, silent: &str) -> Report {
         let text = text.replace("myself,", "");
         let names = text.lines().filter_map(|line| line.split(' ').next());
-        let heard = |id: &str| Heard {
+        let heard = |id: &str| NodeReport {
             id: id.into(),
             answers: id != silent,
             silence: String::new(),
             at_ms: 1,
             moves: Vec::new(),
-            told: Told {
+            told: RemoteSnapshot {
                 nodes: text
                     .lines()
                     .map(|line| if line.starts_with(id) { myself(line) } else { line.into() })
                     .collect::<Vec<String>>()
                     .join("\n"),
-                ..Told::default()
+                ..RemoteSnapshot::default()
             },
         };
         Report { now_ms: 2, nodes: names.map(heard).collect(), ..Report::default() }
@@ -213,7 +213,7 @@ mod tests {
 
     #[test]
     fn a_living_cluster_stands_in_order_and_keeps_its_places() {
-        let mut living = Living::default();
+        let mut living = LiveCluster::default();
         let whole = living.take(report(NODES, ""));
         let ports: Vec<u16> = whole.hosts.iter().map(|host| host.port).collect();
         assert_eq!(ports, [7000, 7001, 7002, 7003, 7004, 7005]);

@@ -6,7 +6,7 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{history::History, letters::Letters, picture::Picture};
+use super::{history::History, picture::Picture, shard_letters::ShardLetters};
 
 /// Events between two looks at the clock; some tens of microseconds of work.
 const SLICE: u32 = 256;
@@ -22,7 +22,7 @@ const LOOK_AHEAD_MS: u64 = 60_000;
 pub struct Sim {
     world: World,
     history: History,
-    letters: Letters,
+    letters: ShardLetters,
     /// The furthest moment that was seen of this future.
     reached: Instant,
     /// What is still done when its time comes, whatever the reader has done before.
@@ -103,7 +103,7 @@ impl Sim {
     /// Takes over a world as it stands.
     #[must_use]
     pub fn of(world: World) -> Self {
-        let letters = Letters::of(world.plan());
+        let letters = ShardLetters::of(world.plan());
         let (history, reached) = (History::default(), Instant::ZERO);
         let mut sim = Self { world, history, letters, reached, bound: Vec::new() };
         sim.look();

@@ -8,7 +8,7 @@ use slotscope_core::{
 use slotscope_tutorial::{Check, Stop, plain, refusal_id};
 use yew::prelude::*;
 
-use super::{Screen, prose::spans, sheet::trouble};
+use super::{Screen, lesson::trouble, prose::spans};
 use crate::{
     model::{LessonMsg, Msg},
     t,

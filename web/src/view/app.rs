@@ -9,14 +9,15 @@ use yew::{html::Scope, prelude::*};
 
 use super::{Screen, drills, explain, files, keys, shell, terminal};
 use crate::{
+    i18n::{Lang, Messages},
     model::{
-        Asked, ClockMsg, Cmd, DRILLS_KEY, DrillMsg, LessonMsg, LogMsg, Luggage, Msg, Notice, Page,
-        Progress, Query, Route, Run, SERVERS_KEY, Settings, Status, Tab, Theme, Word, kept_version,
+        ClockMsg, Cmd, DRILLS_KEY, DrillMsg, FrameEvent, LessonMsg, LogMsg, Msg, Notice, Page,
+        Progress, ProgressTransfer, Query, Route, Run, SERVERS_KEY, Settings, Status, Tab, Theme,
+        WhyQuestion, kept_version,
     },
     paint, platform,
-    scene::air,
+    scene::message_animations,
     t,
-    words::{Lang, Words},
 };
 
 /// World time may take so much of a frame; more of one in which nothing moves.
@@ -43,7 +44,7 @@ pub(crate) enum Event {
     /// The messages of another language came.
     Spoke(Lang, String),
     /// The reader has brought logs as files.
-    Brought(Vec<platform::Brought>),
+    Brought(Vec<platform::UserFile>),
     /// Something was done to the screen of a drill: the wish that it means, if any.
     InDrill(Option<String>),
     /// An arrow key in the line beside a task.
@@ -59,7 +60,7 @@ pub(crate) struct Opening {
 /// The application.
 pub(crate) struct App {
     page: Page,
-    words: Words,
+    words: Messages,
     /// The language whose messages were asked for last.
     asked: Lang,
     canvas: NodeRef,
@@ -76,9 +77,9 @@ pub(crate) struct App {
     /// What waits to be written, by key, with its value. A newer one takes the place of an older.
     keeping: BTreeMap<String, (String, Timeout)>,
     notice: Option<Timeout>,
-    logs: explain::Desk,
-    drills: drills::Desk,
-    terminal: terminal::Desk,
+    logs: explain::WorkerState,
+    drills: drills::WorkerState,
+    terminal: terminal::WorkerState,
     /// The ready situations are on the screen.
     on_shelf: bool,
     /// The repair procedure on the screen: another one begins at its top.
@@ -86,7 +87,7 @@ pub(crate) struct App {
     /// Where the page of a class that holds this one was last told that it is.
     place: Option<String>,
     /// What was last read: something new begins at its top.
-    read: (usize, Tab, Option<Asked>, u32),
+    read: (usize, Tab, Option<WhyQuestion>, u32),
 }
 
 /// Mounts the page.
@@ -151,7 +152,7 @@ impl Component for App {
         let settings = settings();
         let search = platform::query();
         let seed = Query(&search).value("seed").and_then(|s| s.parse().ok());
-        let words = Words::read(settings.lang, ctx.props().text.clone());
+        let words = Messages::read(settings.lang, ctx.props().text.clone());
         let page = Page::new(settings, seed.unwrap_or_else(platform::seed))
             .unwrap_or_else(|e| panic_with(&e));
         let link = ctx.link().clone();
@@ -180,9 +181,9 @@ impl Component for App {
             has_card: false,
             keeping: BTreeMap::new(),
             notice: None,
-            logs: explain::Desk::default(),
-            drills: drills::Desk::default(),
-            terminal: terminal::Desk::default(),
+            logs: explain::WorkerState::default(),
+            drills: drills::WorkerState::default(),
+            terminal: terminal::WorkerState::default(),
             on_shelf: false,
             repair: None,
             place: None,
@@ -237,7 +238,7 @@ impl Component for App {
             }
             Event::Spoke(lang, text) => {
                 if lang == self.asked {
-                    self.words = Words::read(lang, text);
+                    self.words = Messages::read(lang, text);
                 }
             }
         }
@@ -328,7 +329,7 @@ impl App {
         let still = !page.play.playing || page.settings.still;
         let dots_of = |run: &Run| {
             let mut dots = if still {
-                air::still(&run.scene, &page.flights_of(run), run.sim.now())
+                message_animations::still(&run.scene, &page.flights_of(run), run.sim.now())
             } else {
                 run.air.dots(&run.scene, ms)
             };
@@ -381,11 +382,11 @@ impl App {
         let place = platform::is_held().then(|| self.page.place()).flatten();
         if let Some(place) = place.filter(|place| Some(place) != self.place.as_ref()) {
             self.place = Some(place.clone());
-            platform::tell(&Word::Place(place));
+            platform::tell(&FrameEvent::Place(place));
         }
     }
 
-    fn bring(&mut self, ctx: &Context<Self>, files: Vec<platform::Brought>) {
+    fn bring(&mut self, ctx: &Context<Self>, files: Vec<platform::UserFile>) {
         let labels = self.logs.add(&self.page.pasted_log, files);
         self.say(ctx, Msg::Log(LogMsg::Brought(labels)));
     }
@@ -396,7 +397,7 @@ impl App {
         waiting.or_else(|| platform::remembered(key))
     }
 
-    fn carry(&mut self, ctx: &Context<Self>, what: &Luggage) {
+    fn carry(&mut self, ctx: &Context<Self>, what: &ProgressTransfer) {
         let (notice, cmds) = what.carried(&|key| self.kept(key));
         (self.page.notice, self.notice) = (Some(notice), None);
         for cmd in cmds {
@@ -458,7 +459,7 @@ impl App {
                 fetch(ctx, path, Msg::SituationsCame);
             }
             Cmd::Explain(lang) => self.logs.explain(&mut self.page.pasted_log, lang, ctx.link()),
-            Cmd::Bring(log) => self.bring(ctx, Vec::from_iter(platform::Brought::text(&log))),
+            Cmd::Bring(log) => self.bring(ctx, Vec::from_iter(platform::UserFile::text(&log))),
             Cmd::Listen { since, after_ms } => {
                 let link = ctx.link().clone();
                 let ask = move || {

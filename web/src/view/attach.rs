@@ -4,14 +4,14 @@
 use slotscope_core::sim::HostIdx;
 use yew::prelude::*;
 
-use super::{Screen, explain::state_line, node_card, now, sentence, stage};
+use super::{Screen, explain::state_line, node_card, sentence, stage, status};
 use crate::{
-    model::{Bridge, Msg},
+    i18n::seconds,
+    model::{AttachState, Msg},
     platform,
     scene::Role,
-    source::report::Piece,
+    source::report::ClusterEvent,
     t,
-    words::seconds,
 };
 
 /// What makes this page show a cluster.
@@ -31,12 +31,12 @@ const REPLICATION: &[&str] = &[
 pub(super) fn attach(s: Screen<'_>, canvas: &NodeRef) -> Html {
     let (w, attached) = (s.words, &s.page.attached);
     let state = match attached.bridge {
-        Bridge::Asked => return Html::default(),
-        Bridge::Absent => return absent(s),
-        Bridge::Here => "here",
-        Bridge::Lost => "lost",
+        AttachState::Asked => return Html::default(),
+        AttachState::Absent => return absent(s),
+        AttachState::Here => "here",
+        AttachState::Lost => "lost",
     };
-    let is_lost = attached.bridge == Bridge::Lost;
+    let is_lost = attached.bridge == AttachState::Lost;
     html! {
         <>
             <main class="words bench" data-testid="attach" data-state={state}>
@@ -95,7 +95,7 @@ fn so(s: Screen<'_>, is_lost: bool) -> String {
         let at_ms =
             attached.living.said(usize::from(node.host.0)).map_or(0, |(heard, _)| heard.at_ms);
         return match (node.up, at_ms) {
-            (true, _) => now::of_selected(s).unwrap_or_default(),
+            (true, _) => status::of_selected(s).unwrap_or_default(),
             (false, 0) => t!(w, "attach-never", port = port),
             (false, _) => {
                 t!(w, "attach-silent", port = port, seconds = attached.age_ms(at_ms) / 1000)
@@ -110,7 +110,7 @@ fn so(s: Screen<'_>, is_lost: bool) -> String {
         Some(node) => t!(w, "attach-missing", port = node.port.to_string()),
         // The picture does not know a master without an address, and would call that cluster healthy.
         None if attached.living.report.state == "down" && !scene.is_closed() => String::new(),
-        None => now::of_cluster(s),
+        None => status::of_cluster(s),
     }
 }
 
@@ -120,7 +120,7 @@ fn news(s: Screen<'_>) -> Html {
         let id = id.parse().ok();
         id.map(|id| s.run.picture.name(id)).unwrap_or_default()
     };
-    let piece = |piece: &Piece| {
+    let piece = |piece: &ClusterEvent| {
         let by: Vec<String> = piece.by.iter().map(name).collect();
         let text = s.words.say(
             &format!("live-{}", piece.what),

@@ -5,7 +5,7 @@ use slotscope_tutorial::{Screen as Step, Stop};
 use yew::prelude::*;
 
 use super::{Screen, prose::spans, terminal};
-use crate::{t, words::seconds};
+use crate::{i18n::seconds, t};
 
 /// Commands, below the large line.
 pub(super) fn command(step: &Step) -> Html {

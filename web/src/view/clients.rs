@@ -5,7 +5,7 @@ use yew::prelude::*;
 use slotscope_core::sim::Ledger;
 
 use super::Screen;
-use crate::{t, words::seconds};
+use crate::{i18n::seconds, t};
 
 /// One paragraph for each.
 pub(super) fn clients(s: Screen<'_>) -> Html {

@@ -1,27 +1,27 @@
 //! Two futures side by side, in step: where do they first differ?
 
 use slotscope_core::{
-    sim::{Action, Promise, Record, What},
+    sim::{Action, Invariant, Record, What},
     time::Instant,
 };
 use slotscope_tutorial::Rule;
 use yew::prelude::*;
 
 use super::{
-    Screen, now,
-    powers::promised,
-    stage,
+    Screen,
+    lab_actions::promised,
+    stage, status,
     timeline::{self, Apart},
     versions,
 };
 use crate::{
+    i18n::{Script, reason, seconds},
     model::{Judgement, Msg, Run},
     source::{
         branches::{first_otherwise, parting},
         history::{History, Mark},
     },
     t,
-    words::{Script, reason, seconds},
 };
 
 /// The future on the stage and another one, in the order of their buttons.
@@ -30,7 +30,7 @@ pub(super) fn compare(s: Screen<'_>, beside: &Run, canvas: &NodeRef, other: &Nod
     let apart = Apart::of([s.run, beside].into_iter().map(|run| (&run.branches.here, &run.sim)));
     let rule = s.run.situation.as_ref().and_then(|one| one.rule.as_ref()).filter(|_| apart.ruled);
     let promise = rule.and_then(|rule| {
-        Promise::ALL.into_iter().find(|one| Some(one.id()) == rule.promise.as_deref())
+        Invariant::ALL.into_iter().find(|one| Some(one.id()) == rule.promise.as_deref())
     });
     let half = |of: Screen<'_>, class: &'static str, canvas: &NodeRef| {
         let name = timeline::name(of, &of.run.sim, &of.run.branches.here, apart);
@@ -39,7 +39,7 @@ pub(super) fn compare(s: Screen<'_>, beside: &Run, canvas: &NodeRef, other: &Nod
             <section class={classes!("half", class)} aria-label={name.clone()}>
                 <h2>{ name }</h2>
                 <p class="said-of">
-                    { now::of_cluster(of) }{ " " }{ counts(of, &judged) }<br />{ for told(of, judged.took_over) }
+                    { status::of_cluster(of) }{ " " }{ counts(of, &judged) }<br />{ for told(of, judged.took_over) }
                 </p>
                 { for judged.promises.iter().map(|(one, kept)| promised(of, *one, *kept)) }
                 { stage::stage(of, canvas) }

@@ -5,9 +5,9 @@ use yew::prelude::*;
 
 use super::{Screen, app::Event, letter};
 use crate::{
-    model::{ClockMsg, ConsoleMsg, Msg, Tab, Trouble, manager_line, spelt_out},
+    i18n::Messages,
+    model::{ClockMsg, ConsoleError, ConsoleMsg, Msg, Tab, manager_line, spelt_out},
     platform, t,
-    words::Words,
 };
 
 /// So many lines are on the page; earlier ones are reached by going back in time.
@@ -243,7 +243,7 @@ pub(super) fn quoted(word: &str) -> String {
 }
 
 /// What an error means, for those who meet it for the first time.
-pub(super) fn gloss(w: &Words, answer: &str) -> Option<String> {
+pub(super) fn gloss(w: &Messages, answer: &str) -> Option<String> {
     let error = answer.strip_prefix("(error) ")?;
     Some(match error.split(' ').next()? {
         "MOVED" => t!(w, "gloss-moved"),
@@ -283,10 +283,10 @@ fn trouble(s: Screen<'_>) -> Html {
     let w = s.words;
     let text = match s.page.console.trouble {
         None => return Html::default(),
-        Some(Trouble::Quotes) => t!(w, "console-quotes"),
-        Some(Trouble::NoSuchPort) => t!(w, "console-no-port"),
-        Some(Trouble::NoSuchAddress) => t!(w, "console-no-address"),
-        Some(Trouble::PortTaken) => t!(w, "console-port-taken"),
+        Some(ConsoleError::Quotes) => t!(w, "console-quotes"),
+        Some(ConsoleError::NoSuchPort) => t!(w, "console-no-port"),
+        Some(ConsoleError::NoSuchAddress) => t!(w, "console-no-address"),
+        Some(ConsoleError::PortTaken) => t!(w, "console-port-taken"),
     };
     html! { <p class="console-trouble" role="alert" data-testid="console-trouble">{ text }</p> }
 }

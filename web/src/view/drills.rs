@@ -28,7 +28,7 @@ use crate::{
 
 /// What of a drill only a browser can hold.
 #[derive(Debug, Default)]
-pub(super) struct Desk {
+pub(super) struct WorkerState {
     worker: Option<DrillWorker>,
     /// A reply is about to be shown.
     is_arriving: bool,
@@ -36,7 +36,7 @@ pub(super) struct Desk {
     focus: Option<String>,
 }
 
-impl Desk {
+impl WorkerState {
     /// The request that is due. A worker that has failed, or is needed no more, ends.
     pub(super) fn due(&mut self, page: &mut Page) -> Option<Request> {
         if !matches!(page.route, Route::Drills { .. }) || page.drills.failure.is_some() {

@@ -14,25 +14,25 @@ use super::{
     repairs, sentence,
 };
 use crate::{
+    i18n::Lang,
     model::{FIELD_CHARS, LogMsg, Msg, Pasted, Route},
-    platform::{self, Brought, Job},
+    platform::{self, Job, UserFile},
     t,
-    words::Lang,
 };
 
 /// What of the logs only a browser can hold: the files that [`Pasted`] lists, and the job that reads them.
 #[derive(Debug, Default)]
-pub(super) struct Desk {
-    files: Vec<Brought>,
+pub(super) struct WorkerState {
+    files: Vec<UserFile>,
     job: Option<Job>,
 }
 
-impl Desk {
+impl WorkerState {
     /// Takes the files that it does not have yet, and returns their labels.
-    pub(super) fn add(&mut self, pasted: &Pasted, mut files: Vec<Brought>) -> Vec<(String, u32)> {
+    pub(super) fn add(&mut self, pasted: &Pasted, mut files: Vec<UserFile>) -> Vec<(String, u32)> {
         self.files.truncate(pasted.files.len());
         files.retain(|file| !self.files.iter().any(|had| had.is(file)));
-        let labels = files.iter().map(Brought::label).collect();
+        let labels = files.iter().map(UserFile::label).collect();
         self.files.append(&mut files);
         labels
     }
@@ -43,7 +43,7 @@ impl Desk {
         if let Some(request) = pasted.request(lang) {
             let then = link.callback(|reply| Event::Page(Msg::Log(LogMsg::Replied(reply))));
             let field = Some(&pasted.log).filter(|log| !log.trim().is_empty());
-            let field = field.and_then(|log| Brought::text(log));
+            let field = field.and_then(|log| UserFile::text(log));
             self.job = Job::start(&request, field.iter().chain(&self.files), &then);
         } else if !pasted.is_reading {
             self.done();
@@ -65,7 +65,7 @@ pub(super) fn explain(s: Screen<'_>) -> Html {
         error => t!(w, "explain-failed", error = error),
     };
     // Files may be dropped anywhere; a text goes into the field as it always does.
-    let ondrop = s.link.callback(|e: DragEvent| Event::Brought(Brought::dropped(&e)));
+    let ondrop = s.link.callback(|e: DragEvent| Event::Brought(UserFile::dropped(&e)));
     html! {
         <main class="map logs" data-testid="explain" aria-busy={pasted.is_reading.to_string()} {ondrop} ondragover={|e: DragEvent| e.prevent_default()}>
             <h1 class="say">{ t!(w, "explain-title") }</h1>
@@ -97,7 +97,8 @@ fn field(s: Screen<'_>) -> Html {
     let oninput = s.link.callback(|e: InputEvent| {
         Event::Page(Msg::Log(LogMsg::Typed(platform::value_of_input(&e))))
     });
-    let onpaste = s.link.callback(|e: yew::Event| Event::Brought(Brought::pasted(&e, FIELD_CHARS)));
+    let onpaste =
+        s.link.callback(|e: yew::Event| Event::Brought(UserFile::pasted(&e, FIELD_CHARS)));
     // Only yew's own macro can give a field a text to begin with.
     html! {
         <textarea key={pasted.cleared} data-testid="log" spellcheck="false" aria-label={t!(w, "explain-title")} placeholder={t!(w, "explain-hint")} defaultvalue={pasted.log.clone()} {oninput} {onpaste} />
@@ -107,7 +108,7 @@ fn field(s: Screen<'_>) -> Html {
 /// The files, and how far reading has come.
 fn brought(s: Screen<'_>) -> Html {
     let (pasted, w) = (&s.page.pasted_log, s.words);
-    let onchange = s.link.callback(|e: yew::Event| Event::Brought(Brought::chosen(&e)));
+    let onchange = s.link.callback(|e: yew::Event| Event::Brought(UserFile::chosen(&e)));
     let file = |(name, kb): &(String, u32)| {
         let name = if name.is_empty() { t!(w, "explain-text") } else { name.clone() };
         let size = if *kb < 2000 { format!("{kb} kB") } else { format!("{} MB", kb / 1000) };

@@ -4,11 +4,11 @@ use yew::prelude::*;
 
 use super::Screen;
 use crate::{
-    model::{Keepsake, Msg, Page},
+    i18n::{Messages, seconds},
+    model::{Export, Msg, Page},
     paint, platform,
-    scene::{air, pen::Sketch},
+    scene::{message_animations, pen::Sketch},
     t,
-    words::{Words, seconds},
 };
 
 /// What there is, and what it is good for.
@@ -16,34 +16,34 @@ pub(super) fn files(s: Screen<'_>) -> Html {
     let w = s.words;
     let (from, to) = s.page.drawn_span();
     let (from, to) = (seconds(from.as_millis()), seconds(to.as_millis()));
-    let file = |id: &'static str, what: Keepsake, name: String, about: String| {
+    let file = |id: &'static str, what: Export, name: String, about: String| {
         html! { <button class="door" data-testid={id} onclick={s.on(Msg::FileWanted(what))}><b>{ name }</b>{ about }</button> }
     };
     html! {
         <div class="files">
-            { file("save-picture", Keepsake::Picture, t!(w, "files-picture"), t!(w, "files-picture-about")) }
-            { file("save-diagram", Keepsake::Diagram, t!(w, "files-diagram"), t!(w, "files-diagram-about", from = from, to = to)) }
-            { file("save-logs", Keepsake::Logs, t!(w, "files-logs"), t!(w, "files-logs-about")) }
+            { file("save-picture", Export::Picture, t!(w, "files-picture"), t!(w, "files-picture-about")) }
+            { file("save-diagram", Export::Diagram, t!(w, "files-diagram"), t!(w, "files-diagram-about", from = from, to = to)) }
+            { file("save-logs", Export::Logs, t!(w, "files-logs"), t!(w, "files-logs-about")) }
         </div>
     }
 }
 
 /// Makes a file and hands it to the browser.
-pub(super) fn save(what: Keepsake, page: &Page, words: &Words) {
+pub(super) fn save(what: Export, page: &Page, words: &Messages) {
     let (name, bytes) = match what {
-        Keepsake::Picture => match platform::still(&in_front(page, words)) {
+        Export::Picture => match platform::stage_svg(&in_front(page, words)) {
             Some(picture) => ("cluster.svg", picture.into_bytes()),
             None => return,
         },
-        Keepsake::Diagram => ("messages.svg", page.diagram(words).into_bytes()),
-        Keepsake::Logs => ("logs.zip", page.logs()),
+        Export::Diagram => ("messages.svg", page.diagram(words).into_bytes()),
+        Export::Logs => ("logs.zip", page.logs()),
     };
     platform::save(name, &bytes);
 }
 
 /// What the page shows in front of the stage's own drawing: messages on their way, and whose eyes see it.
-fn in_front(page: &Page, words: &Words) -> String {
-    let mut dots = air::still(&page.run.scene, &page.flights(), page.run.sim.now());
+fn in_front(page: &Page, words: &Messages) -> String {
+    let mut dots = message_animations::still(&page.run.scene, &page.flights(), page.run.sim.now());
     dots.retain(|dot| page.staging.carries(dot.ink));
     let mut sketch = Sketch { svg: paint::sketch(&dots, page) };
     if let Some(eyes) = page.run.scene.eyes {

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::{Screen, console, log, matrix, now, shell::tab_name, why, writes};
+use super::{Screen, console, log, matrix, shell::tab_name, status, why, writes};
 use crate::{
     model::{Msg, Tab},
     t,
@@ -39,10 +39,10 @@ pub(super) fn inspector(s: Screen<'_>) -> Html {
     let page = s.page;
     let is_needed = |tab: Tab| {
         let is_usual = matches!(tab, Tab::Node | Tab::Why) || tab == page.tab;
-        is_usual || page.focus().is_none_or(|errand| errand.types && tab == Tab::Console)
+        is_usual || page.focus().is_none_or(|lab_task| lab_task.types && tab == Tab::Console)
     };
     let body = match page.tab {
-        Tab::Node => now::now(s),
+        Tab::Node => status::now(s),
         Tab::Why => why::why(s),
         Tab::Writes => writes::writes(s),
         Tab::Matrix => matrix::matrix(s),
@@ -52,7 +52,7 @@ pub(super) fn inspector(s: Screen<'_>) -> Html {
     html! {
         <>
             { tabs(s, page.tab, &is_needed) }
-            <div class={classes!("reading", tab_name(page.tab))} id="reading" role="tabpanel" tabindex="0">{ body }{ for now::errand(s) }</div>
+            <div class={classes!("reading", tab_name(page.tab))} id="reading" role="tabpanel" tabindex="0">{ body }{ for status::lab_task(s) }</div>
         </>
     }
 }

@@ -3,7 +3,7 @@
 use yew::KeyboardEvent;
 
 use crate::{
-    model::{ClockMsg, ConsoleMsg, Deed, LessonMsg, Msg, Overlay, Page, Route, Tab},
+    model::{ClockMsg, ConsoleMsg, LessonMsg, Msg, Overlay, Page, QuickAction, Route, Tab},
     platform,
     source::picture,
 };
@@ -21,7 +21,7 @@ pub(super) fn meaning(event: &KeyboardEvent, page: &Page) -> Option<Msg> {
         if only_looks {
             return None;
         }
-        return (event.key() == "z").then_some(Msg::Did(Deed::Undo));
+        return (event.key() == "z").then_some(Msg::Did(QuickAction::Undo));
     }
     if event.alt_key() {
         return None;
@@ -74,11 +74,11 @@ pub(super) fn meaning(event: &KeyboardEvent, page: &Page) -> Option<Msg> {
         "w" | "W" => Msg::WhyPressed,
         "/" => Msg::Console(ConsoleMsg::Opened),
         "m" | "M" => Msg::TabChosen(Tab::Matrix),
-        "k" | "K" => Msg::Did(Deed::Kill),
-        "r" | "R" => Msg::Did(Deed::Restart),
-        "z" | "Z" => Msg::Did(Deed::Freeze),
-        "p" | "P" => Msg::Did(Deed::Wall),
-        "x" | "X" => Msg::Did(Deed::Link),
+        "k" | "K" => Msg::Did(QuickAction::Kill),
+        "r" | "R" => Msg::Did(QuickAction::Restart),
+        "z" | "Z" => Msg::Did(QuickAction::Freeze),
+        "p" | "P" => Msg::Did(QuickAction::Wall),
+        "x" | "X" => Msg::Did(QuickAction::Link),
         "t" | "T" => Msg::LanesFlipped,
         "+" | "=" => Msg::Clock(ClockMsg::Zoomed { closer: true }),
         "-" => Msg::Clock(ClockMsg::Zoomed { closer: false }),

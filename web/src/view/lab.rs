@@ -4,8 +4,8 @@
 use yew::prelude::*;
 
 use super::{
-    Screen, clients, compare, console, excerpt, inspector, powers, stage, timeline, twins,
-    versions, wall,
+    Screen, clients, compare, console, embed, inspector, lab_actions, projector, stage, timeline,
+    twins, versions,
 };
 use crate::{model::Tab, t};
 
@@ -18,10 +18,10 @@ pub(super) fn lab(s: Screen<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
         return compare::compare(s, beside, canvas, other);
     }
     if s.page.settings.excerpt {
-        return excerpt::excerpt(s, canvas);
+        return embed::excerpt(s, canvas);
     }
     if s.page.settings.on_wall() {
-        return wall::wall(s, canvas);
+        return projector::wall(s, canvas);
     }
     html! {
         <>
@@ -29,8 +29,8 @@ pub(super) fn lab(s: Screen<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
                 <h1 class="unseen">{ t!(s.words, "lab") }</h1>
                 { inspector::inspector(s) }
                 <div class="hand">
-                    { powers::powers(s) }
-                    if s.page.tab == Tab::Console || s.page.focus().is_none_or(|errand| errand.types) { { console::entry(s) } }
+                    { lab_actions::powers(s) }
+                    if s.page.tab == Tab::Console || s.page.focus().is_none_or(|lab_task| lab_task.types) { { console::entry(s) } }
                 </div>
                 if s.page.settings.narrow { { timeline::futures(s) } }
                 if s.page.settings.narrow { { versions::sign(s) } }

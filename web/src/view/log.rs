@@ -6,7 +6,7 @@ use slotscope_core::sim::What;
 
 use super::Screen;
 use crate::{
-    model::{ClockMsg, Keepsake, LogMsg, Msg},
+    model::{ClockMsg, Export, LogMsg, Msg},
     t,
 };
 
@@ -58,7 +58,7 @@ pub(super) fn log(s: Screen<'_>) -> Html {
                 { filter(None, t!(w, "log-all")) }
                 { for filters }
                 <button data-testid="log-explain" onclick={s.on(Msg::Log(LogMsg::OwnAsked))}>{ t!(w, "explain") }</button>
-                <button data-testid="log-save" onclick={s.on(Msg::FileWanted(Keepsake::Logs))}>{ t!(w, "files") }</button>
+                <button data-testid="log-save" onclick={s.on(Msg::FileWanted(Export::Logs))}>{ t!(w, "files") }</button>
             </div>
             if lines.is_empty() { <p class="hint">{ t!(w, "log-empty") }</p> }
             <div class="log-lines">{ for lines }</div>

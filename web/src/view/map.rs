@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::{Screen, overlay, versions};
 use crate::{
-    model::{Luggage, Msg, Route, Status, next_lesson},
+    model::{Msg, ProgressTransfer, Route, Status, next_lesson},
     platform, t,
 };
 
@@ -42,21 +42,21 @@ pub(super) fn map(s: Screen<'_>) -> Html {
             <div class="parts">{ for parts }</div>
             <a class="door" data-testid="map-drills" href="#/drills"><b>{ t!(w, "drills") }</b>{ t!(w, "map-drills") }</a>
             <p class="left-out">{ t!(w, "map-more") }</p>
-            { luggage(s) }
+            { transfer(s) }
         </main>
     }
 }
 
 /// Progress, to another browser and from one.
-fn luggage(s: Screen<'_>) -> Html {
-    let button = |id: &'static str, how: Luggage| {
+fn transfer(s: Screen<'_>) -> Html {
+    let button = |id: &'static str, how: ProgressTransfer| {
         html! { <button data-testid={id} onclick={s.on(Msg::ProgressWanted(how))}>{ s.words.say(id, &[]) }</button> }
     };
     html! {
         <section class="luggage">
             <p>{ t!(s.words, "luggage") }</p>
-            { button("luggage-link", Luggage::Link) }
-            { button("luggage-file", Luggage::File) }
+            { button("luggage-link", ProgressTransfer::Link) }
+            { button("luggage-file", ProgressTransfer::File) }
             { overlay::opener(s, "luggage-open", Msg::ProgressBrought) }
         </section>
     }

@@ -8,33 +8,33 @@ mod clients;
 mod compare;
 mod console;
 mod drills;
-mod excerpt;
+mod embed;
 mod explain;
 mod files;
 mod inspector;
 mod keys;
 mod lab;
+mod lab_actions;
+mod lesson;
 mod log;
 mod map;
 mod matrix;
 mod node_card;
-mod now;
 mod overlay;
-mod own;
-mod powers;
+mod pasted_cluster;
+mod projector;
 mod prose;
 mod repairs;
-mod sheet;
 mod shell;
 mod situations;
 mod sort;
 mod stage;
+mod status;
 mod strip;
 mod terminal;
 mod timeline;
 mod twins;
 mod versions;
-mod wall;
 mod why;
 mod writes;
 
@@ -44,9 +44,9 @@ use slotscope_core::sim::FlightKind;
 use yew::{Callback, Html, html, html::Scope};
 
 use crate::{
+    i18n::{Messages, Script},
     model::{ClockMsg, Msg, Page, Run},
     platform,
-    words::{Script, Words},
 };
 
 /// What every part of the screen draws from.
@@ -55,7 +55,7 @@ pub(crate) struct Screen<'a> {
     pub page: &'a Page,
     /// The run that is drawn: that of the page, or the one beside it.
     pub run: &'a Run,
-    pub words: &'a Words,
+    pub words: &'a Messages,
     pub link: &'a Scope<app::App>,
 }
 

@@ -7,11 +7,11 @@ use slotscope_core::{
     sim::HostIdx,
 };
 
-use super::{Screen, now, why};
+use super::{Screen, status, why};
 use crate::{
+    i18n::seconds,
     scene::{Role, id_of},
     t,
-    words::seconds,
 };
 
 /// The card of a node.
@@ -27,7 +27,7 @@ pub(super) fn node_card(s: Screen<'_>, host: HostIdx) -> Html {
         return html! {
             <div class="node-card">
                 <p class="mono id">{ id }</p>
-                <p data-testid="stopped">{ match s.run.scene.node(host).and_then(|node| now::heir(s, node)) {
+                <p data-testid="stopped">{ match s.run.scene.node(host).and_then(|node| status::heir(s, node)) {
                     Some(new) => t!(w, "node-stopped-replaced", port = port.to_string(), new = new.port.to_string()),
                     None if is_copy => t!(w, "node-stopped-copy"),
                     None if s.run.picture.keeps => t!(w, "node-stopped-keeps"),

@@ -4,7 +4,7 @@ use slotscope_tutorial::{Span, Stop, Text};
 use yew::prelude::*;
 
 use super::{Screen, versions};
-use crate::{platform, words::Script};
+use crate::{i18n::Script, platform};
 
 /// Running text. Chinese breaks after punctuation: each clause is one piece.
 pub(super) fn spans(s: Screen<'_>, stop: &Stop, text: &Text) -> Html {

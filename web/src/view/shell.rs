@@ -4,13 +4,13 @@ use slotscope_tutorial::Layer;
 use yew::prelude::*;
 
 use super::{
-    Screen, app::Event, attach, drills, explain, lab, map, overlay, repairs, sheet, situations,
+    Screen, app::Event, attach, drills, explain, lab, lesson, map, overlay, repairs, situations,
     timeline,
 };
 use crate::{
-    model::{Bridge, LessonMsg, Msg, Notice, Overlay, Parcel, Route, Tab, Theme},
+    i18n::{Lang, reason, seconds},
+    model::{AttachState, LessonMsg, Msg, Notice, Overlay, Route, ShareScope, Tab, Theme},
     t,
-    words::{Lang, reason, seconds},
 };
 
 /// The whole page.
@@ -26,7 +26,8 @@ pub(super) fn shell(s: Screen<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
         page.lesson.aimed.then_some("aimed"),
         (!page.staging.shows(&Layer::Nodes)).then_some("flat"),
         page.lesson.is_busy().then_some("busy"),
-        (page.route == Route::Attach && page.attached.bridge == Bridge::Lost).then_some("lost"),
+        (page.route == Route::Attach && page.attached.bridge == AttachState::Lost)
+            .then_some("lost"),
     );
     let in_lesson = page.route.is_told();
     let onmousemove = (in_lesson && !page.lesson.aimed).then(|| {
@@ -36,7 +37,7 @@ pub(super) fn shell(s: Screen<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
         })
     });
     let body = match &page.route {
-        Route::Start | Route::Lesson { .. } => sheet::sheet(s, canvas),
+        Route::Start | Route::Lesson { .. } => lesson::sheet(s, canvas),
         Route::Map => map::map(s),
         Route::Lab { .. } => lab::lab(s, canvas, other),
         Route::Situations { .. } => situations::situations(s),
@@ -222,11 +223,13 @@ fn notice(s: Screen<'_>) -> Html {
 /// What can be done about a notice.
 fn offer(s: Screen<'_>, notice: &Notice) -> Html {
     let w = s.words;
-    let send = |what: Parcel, text: String| {
+    let send = |what: ShareScope, text: String| {
         html! { <button class="offer" data-testid="notice-offer" onclick={s.on(Msg::Shared(what))}>{ text }</button> }
     };
     match notice {
-        Notice::Copied { left_out: n @ 1.., .. } => send(Parcel::All, t!(w, "share-all", n = *n)),
+        Notice::Copied { left_out: n @ 1.., .. } => {
+            send(ShareScope::All, t!(w, "share-all", n = *n))
+        }
         Notice::TellsAddresses(what) => send(*what, t!(w, "share-own")),
         // One click selects all of it.
         Notice::NotCopied(text) => {

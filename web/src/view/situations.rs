@@ -5,7 +5,7 @@ use slotscope_tutorial::Situation;
 use yew::prelude::*;
 
 use super::{Screen, versions};
-use crate::{model::Msg, source::sim::like_of, t, words::reason};
+use crate::{i18n::reason, model::Msg, source::sim::like_of, t};
 
 /// The shelf.
 pub(super) fn situations(s: Screen<'_>) -> Html {

@@ -1,7 +1,7 @@
 //! Facts that are sorted into two columns: the heads of the columns are the answers, and what was sorted
 //! stands below them.
 
-use slotscope_tutorial::{Gate, Press, Screen as Step, Span, Text, plain};
+use slotscope_tutorial::{Press, Quiz, Screen as Step, Span, Text, plain};
 use yew::prelude::*;
 
 use super::Screen;
@@ -11,18 +11,18 @@ use crate::{
 };
 
 /// Why a fact does not belong where it was put.
-pub(super) fn why(s: Screen<'_>, gate: &Gate) -> Vec<Text> {
-    let wrong = gate.choices.iter().find(|choice| !choice.right);
+pub(super) fn why(s: Screen<'_>, quiz: &Quiz) -> Vec<Text> {
+    let wrong = quiz.choices.iter().find(|choice| !choice.right);
     let no = [Span::Emphasis { text: t!(s.words, "other-column") }];
     wrong.map(|choice| [&no[..], &choice.why].concat()).into_iter().collect()
 }
 
 /// Both columns, with the facts before the present one; none is present once all are sorted.
 pub(super) fn columns(s: Screen<'_>, step: &Step, at: Option<usize>) -> Html {
-    let Some(first) = step.gates.first() else { return Html::default() };
+    let Some(first) = step.quizzes.first() else { return Html::default() };
     let sorted = |column: usize| {
-        let is_here = move |fact: &&Gate| fact.choices.get(column).is_some_and(|one| one.right);
-        let facts = step.gates.iter().take(at.unwrap_or(usize::MAX)).filter(is_here);
+        let is_here = move |fact: &&Quiz| fact.choices.get(column).is_some_and(|one| one.right);
+        let facts = step.quizzes.iter().take(at.unwrap_or(usize::MAX)).filter(is_here);
         facts.map(|fact| html! { <li>{ plain(&fact.question) }</li> })
     };
     let column = |(n, text): (usize, &Text)| {

@@ -13,7 +13,7 @@ use super::{
 use crate::{
     model::{LessonMsg, Msg, Page, TypingMsg},
     platform::{DrillWorker, Line},
-    scene::Talk,
+    scene::CommandExchange,
     t,
 };
 
@@ -22,9 +22,9 @@ const ANSWER_LINES: usize = 3;
 
 /// The worker that has the shell, from the first line on.
 #[derive(Debug, Default)]
-pub(super) struct Desk(Option<DrillWorker>);
+pub(super) struct WorkerState(Option<DrillWorker>);
 
-impl Desk {
+impl WorkerState {
     pub(super) fn ask(&mut self, attempt: &[u8], link: &Scope<App>) {
         if self.0.is_none() {
             let then = link.callback(|reply| Event::Page(Msg::Typing(TypingMsg::Replied(reply))));
@@ -138,7 +138,7 @@ pub(super) fn terminal(s: Screen<'_>, step: &Step, stop: &Stop) -> Html {
     // One line may stand for many commands: then their answers are not its answer.
     let answers = talks.len() == stop.typed.len();
     let lines = stop.typed.iter().enumerate().map(|(at, line)| {
-        let same = |talk: &&Talk| line.ends_with(&talk.words.join(" "));
+        let same = |talk: &&CommandExchange| line.ends_with(&talk.words.join(" "));
         let talk = if answers { talks.get(at) } else { talks.iter().rev().find(same) };
         // A pipe through grep shows what it would.
         let wanted = line.split_once("| grep ").map_or("", |(_, wanted)| wanted);

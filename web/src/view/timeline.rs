@@ -3,13 +3,14 @@
 use yew::prelude::*;
 
 use slotscope_core::{
-    sim::{ClientEvent, Outlook, Plan, What},
+    sim::{ClientEvent, Forecaster, Plan, What},
     time::Instant,
 };
 
 use super::{Screen, app::Event, strip, versions};
 use crate::{
-    model::{ClockMsg, Deed, FIXED, Msg, Overlay, Speed, TempoWhy},
+    i18n::{reason, seconds},
+    model::{ClockMsg, FIXED, Msg, Overlay, QuickAction, Speed, TempoWhy},
     platform,
     source::{
         branches::Origin,
@@ -18,7 +19,6 @@ use crate::{
         sim::{Sim, like_of},
     },
     t,
-    words::{reason, seconds},
 };
 
 /// The line is drawn in thousandths.
@@ -43,7 +43,7 @@ pub(super) fn transport(s: Screen<'_>) -> Html {
         };
     let playing = page.play.playing;
     let play_text = if playing { t!(w, "pause") } else { t!(w, "play") };
-    let deed = |id: &'static str, key: &'static str, text: String, deed: Deed, on: bool| {
+    let deed = |id: &'static str, key: &'static str, text: String, deed: QuickAction, on: bool| {
         html! {
             <button class="quiet" data-testid={id} disabled={!on} title={format!("{text} ({key})")} onclick={s.on(Msg::Did(deed))}>{ text }</button>
         }
@@ -65,9 +65,9 @@ pub(super) fn transport(s: Screen<'_>) -> Html {
             { speed(s) }
             <span class="grow" />
             if s.run.branches.can_redo() {
-                { deed("action-redo", "", t!(w, "redo"), Deed::Redo, true) }
+                { deed("action-redo", "", t!(w, "redo"), QuickAction::Redo, true) }
             }
-            { deed("action-undo", "Ctrl+Z", t!(w, "undo"), Deed::Undo, s.run.branches.can_undo(&s.run.sim)) }
+            { deed("action-undo", "Ctrl+Z", t!(w, "undo"), QuickAction::Undo, s.run.branches.can_undo(&s.run.sim)) }
         </div>
     }
 }
@@ -295,8 +295,8 @@ pub(super) fn timeline(s: Screen<'_>) -> Html {
             if page.has_lanes() { { strip::strip(s, from, to) } }
             <div class="line">
                 <svg viewBox="0 0 1000 16" preserveAspectRatio="none" aria-hidden="true">
-                    { doom(s.run.doom.alone.as_ref(), "alone", &place) }
-                    { doom(s.run.doom.helped.as_ref(), "helped", &place) }
+                    { forecast(s.run.forecast.alone.as_ref(), "alone", &place) }
+                    { forecast(s.run.forecast.helped.as_ref(), "helped", &place) }
                     { writes(s, from, to, &place) }
                 </svg>
                 <div class="scale" aria-hidden="true">{ for ticks }</div>
@@ -352,8 +352,12 @@ fn marks(s: Screen<'_>, from: u64, to: u64, place: &dyn Fn(Instant) -> u64) -> V
 }
 
 /// The share of futures that end badly, as high as the line when all do.
-fn doom(outlook: Option<&Outlook>, class: &'static str, place: &dyn Fn(Instant) -> u64) -> Html {
-    let odds = outlook.map(Outlook::odds).unwrap_or_default();
+fn forecast(
+    outlook: Option<&Forecaster>,
+    class: &'static str,
+    place: &dyn Fn(Instant) -> u64,
+) -> Html {
+    let odds = outlook.map(Forecaster::odds).unwrap_or_default();
     let Some((first, last)) = odds.first().zip(odds.last()) else { return Html::default() };
     let top = odds.iter().map(|one| format!("L{} {}", place(one.at), 16 - 16 * one.bad / one.of));
     let path = format!("M{} 16{}V16z", place(first.at), top.collect::<String>());

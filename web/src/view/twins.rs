@@ -5,7 +5,7 @@ use slotscope_tutorial::Situation;
 use yew::prelude::*;
 
 use super::{
-    Screen, compare, console, inspector, log, matrix, now, powers, shell::tab_name, stage,
+    Screen, compare, console, inspector, lab_actions, log, matrix, shell::tab_name, stage, status,
     timeline, versions,
 };
 use crate::{
@@ -29,12 +29,12 @@ pub(super) fn twins(s: Screen<'_>, twin: &Run, canvas: &NodeRef, other: &NodeRef
                         <p data-testid="story">{ &one.story }</p>
                         <p data-testid="watch"><b>{ t!(s.words, "watch-for") }</b>{ &one.watch }</p>
                         <p class="ask">{ &one.question }</p>
-                        if now::opens(s) { { now::begin(s) } }
+                        if status::opens(s) { { status::begin(s) } }
                     } else {
                         <p class="ask">{ t!(s.words, "twins") }</p>
                     }
                     // One side lies below the other here, out of sight.
-                    if s.page.settings.narrow && !now::opens(s) {
+                    if s.page.settings.narrow && !status::opens(s) {
                         { for [s, Screen { run: twin, ..s }].map(result) }
                     } else {
                         { versions::mine(s) }
@@ -46,7 +46,7 @@ pub(super) fn twins(s: Screen<'_>, twin: &Run, canvas: &NodeRef, other: &NodeRef
                     { side(Screen { run: twin, ..s }, open, story, other, ("like-beside", VersionMsg::Beside)) }
                 </div>
                 <div class="hand">
-                    { powers::powers(s) }
+                    { lab_actions::powers(s) }
                     { console::entry(s) }
                     <button class="link" data-testid="compare-end" onclick={s.on(Msg::Compared(None))}>{ t!(s.words, "compare-end") }</button>
                 </div>
@@ -85,7 +85,7 @@ fn side(
         Tab::Node | Tab::Why | Tab::Writes => html! {
             <>
                 { for facts.iter().map(|fact| html! { <p class="so" data-testid="side-fact">{ fact.on(like) }</p> }) }
-                { now::news(s) }
+                { status::news(s) }
             </>
         },
     };
@@ -96,7 +96,7 @@ fn side(
                 if like == Version::Slotscope { <b>{ versions::name(s, like) }</b> }
                 if is_mine { <span class="yours"><b>{ t!(s.words, "your-servers") }</b></span> }
             </div>
-            <p class="said-of">{ now::of_cluster(s) }<br />{ compare::counts(s, &s.run.judge(&[])) }</p>
+            <p class="said-of">{ status::of_cluster(s) }<br />{ compare::counts(s, &s.run.judge(&[])) }</p>
             if matches!(open, Tab::Node | Tab::Console) { { stage::stage(s, canvas) } }
             <div class={classes!("side-reading", tab_name(open))} tabindex="0">{ reading }</div>
         </section>

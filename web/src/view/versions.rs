@@ -3,7 +3,7 @@
 //! Wherever a fact stands, "My servers are …" stands with it. Two versions side by side are in `twins.rs`.
 
 use slotscope_core::config::Version;
-use slotscope_tutorial::{Span, Text, versions::Told};
+use slotscope_tutorial::{Span, Text, versions::LocalizedFact};
 use yew::prelude::*;
 
 use super::{Screen, prose};
@@ -65,17 +65,17 @@ fn behaves(s: Screen<'_>) -> String {
 }
 
 /// The facts that were written into a text as these lines.
-pub(super) fn among<'a>(s: Screen<'a>, lines: &[String]) -> Vec<&'a Told> {
+pub(super) fn among<'a>(s: Screen<'a>, lines: &[String]) -> Vec<&'a LocalizedFact> {
     s.page.by_version.iter().filter(|fact| fact.is_among(lines)).collect()
 }
 
 /// The facts that a decision of this id depends on.
-pub(super) fn of_card<'a>(s: Screen<'a>, id: &str) -> Vec<&'a Told> {
+pub(super) fn of_card<'a>(s: Screen<'a>, id: &str) -> Vec<&'a LocalizedFact> {
     s.page.by_version.iter().filter(|fact| fact.cards.iter().any(|card| card == id)).collect()
 }
 
 /// What is so on each version; or, if `only_mine` and the reader has said which, on those servers.
-fn lines(s: Screen<'_>, fact: &Told, only_mine: bool) -> Html {
+fn lines(s: Screen<'_>, fact: &LocalizedFact, only_mine: bool) -> Html {
     let mine = s.page.settings.servers.map(|version| fact.on(version));
     let line = |line: &String| match mine {
         Some(mine) if mine == line.as_str() => Some(yours(s, fact)),
@@ -86,7 +86,7 @@ fn lines(s: Screen<'_>, fact: &Told, only_mine: bool) -> Html {
 }
 
 /// What holds for the reader's servers, marked as theirs.
-fn yours(s: Screen<'_>, fact: &Told) -> Html {
+fn yours(s: Screen<'_>, fact: &LocalizedFact) -> Html {
     html! {
         if let Some(version) = s.page.settings.servers {
             <span class="on yours" data-testid="fact-yours" data-version={version.name()}>
@@ -97,7 +97,7 @@ fn yours(s: Screen<'_>, fact: &Told) -> Html {
 }
 
 /// Facts that stand in the open: below a card or a story.
-pub(super) fn block(s: Screen<'_>, facts: &[&Told]) -> Html {
+pub(super) fn block(s: Screen<'_>, facts: &[&LocalizedFact]) -> Html {
     html! {
         if !facts.is_empty() {
             <div class="versions" data-testid="by-version">
@@ -108,7 +108,7 @@ pub(super) fn block(s: Screen<'_>, facts: &[&Told]) -> Html {
 }
 
 /// The note of a marked word: what the word means, if it is a term, and what is so where.
-pub(super) fn note(s: Screen<'_>, means: Option<&str>, facts: &[&Told]) -> Html {
+pub(super) fn note(s: Screen<'_>, means: Option<&str>, facts: &[&LocalizedFact]) -> Html {
     html! {
         <span class="word-note">
             { for means.map(|text| html! { <span class="told-fact">{ text }</span> }) }
@@ -120,7 +120,7 @@ pub(super) fn note(s: Screen<'_>, means: Option<&str>, facts: &[&Told]) -> Html 
 }
 
 /// A few marked words with these facts behind them, where there is no room for more.
-pub(super) fn word(s: Screen<'_>, facts: &[&Told]) -> Html {
+pub(super) fn word(s: Screen<'_>, facts: &[&LocalizedFact]) -> Html {
     html! {
         if !facts.is_empty() {
             <span class="word fact" tabindex="0" onmousedown={prose::close} data-testid="fact">{ t!(s.words, "by-version") }{ note(s, None, facts) }</span>
@@ -132,7 +132,7 @@ pub(super) fn word(s: Screen<'_>, facts: &[&Told]) -> Html {
 pub(super) fn otherwise(s: Screen<'_>, texts: &[&Text]) -> Html {
     let Some(mine) = s.page.settings.servers else { return Html::default() };
     let spans = || texts.iter().flat_map(|text| text.iter());
-    let differs = |fact: &&Told| {
+    let differs = |fact: &&LocalizedFact| {
         fact.on(mine) != fact.on(s.run.like())
             && spans().any(|span| matches!(span, Span::Fact { id, .. } if *id == fact.id))
     };

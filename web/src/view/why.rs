@@ -9,16 +9,16 @@ use slotscope_core::{
     },
     id::NodeId,
     node::Health,
-    sim::{Change, HostIdx, Outlook, Record, TimedAction, Turned, What},
+    sim::{Change, Counterfactual, Forecaster, HostIdx, Record, TimedAction, What},
     time::Instant,
 };
 
-use super::{Screen, app::Event, now, versions, writes};
+use super::{Screen, app::Event, status, versions, writes};
 use crate::{
-    model::{Answer, Asked, ClockMsg, Msg},
+    i18n::{reason, seconds},
+    model::{Answer, ClockMsg, Msg, WhyQuestion},
     scene::id_of,
     t,
-    words::{reason, seconds},
 };
 
 /// Whoever wants to help has so much time.
@@ -33,7 +33,7 @@ pub(super) fn why(s: Screen<'_>) -> Html {
     html! {
         <>
             if let Some(one) = told {
-                { for now::back(s).map(|link| html! { <p class="way-back">{ link }</p> }) }
+                { for status::back(s).map(|link| html! { <p class="way-back">{ link }</p> }) }
                 <p class="aside" data-testid="watch">{ one.story.clone() }</p>
                 <p class="ask">{ one.question.clone() }</p>
             }
@@ -47,7 +47,9 @@ pub(super) fn why(s: Screen<'_>) -> Html {
 fn beside_card(s: Screen<'_>, one: &Situation) -> Html {
     let mut facts = versions::among(s, &one.versions);
     let card = match s.run.asked {
-        Some(Asked::Record(seq)) => s.run.sim.history().decision(seq).map(|(_, it)| it.card().id),
+        Some(WhyQuestion::Record(seq)) => {
+            s.run.sim.history().decision(seq).map(|(_, it)| it.card().id)
+        }
         _ => None,
     };
     facts.retain(|fact| fact.cards.iter().all(|id| Some(id.as_str()) != card));
@@ -57,17 +59,17 @@ fn beside_card(s: Screen<'_>, one: &Situation) -> Html {
 fn answer(s: Screen<'_>) -> Html {
     let (page, w) = (s.page, s.words);
     match s.run.asked {
-        Some(Asked::Record(seq)) => match s.run.sim.history().item(seq) {
+        Some(WhyQuestion::Record(seq)) => match s.run.sim.history().item(seq) {
             Some(record) => of_record(s, record),
             None => html! { <p class="hint">{ t!(w, "why-gone") }</p> },
         },
-        Some(Asked::Gone) => html! { <p class="hint">{ t!(w, "why-gone") }</p> },
-        Some(Asked::Question(host, question)) => match page.answer(host, question) {
+        Some(WhyQuestion::Gone) => html! { <p class="hint">{ t!(w, "why-gone") }</p> },
+        Some(WhyQuestion::Question(host, question)) => match page.answer(host, question) {
             Some(Answer::Past(record)) => of_record(s, record),
             Some(Answer::Now(host, answer)) => card(s, Some(host), &answer, None),
             None => html! { <p class="hint">{ t!(w, "why-no-answer") }</p> },
         },
-        Some(Asked::Loss(app, write)) => writes::why_lost(s, app, write),
+        Some(WhyQuestion::Loss(app, write)) => writes::why_lost(s, app, write),
         None => html! {
             <div class="hint">
                 <p>{ t!(w, "why-none") }</p>
@@ -314,9 +316,9 @@ fn change(s: Screen<'_>, card: &Card) -> Html {
 
 /// From when on all futures of this run end like that.
 pub(super) fn inevitable(s: Screen<'_>) -> Html {
-    let (w, doom) = (s.words, &s.run.doom);
-    let Some(alone) = &doom.alone else { return Html::default() };
-    if doom.looks() {
+    let (w, forecast) = (s.words, &s.run.forecast);
+    let Some(alone) = &forecast.alone else { return Html::default() };
+    if forecast.looks() {
         return html! { <p class="change" data-testid="doom-looks">{ t!(w, "doom-looks") }</p> };
     }
     let Some(since) = alone.inevitable() else { return Html::default() };
@@ -325,7 +327,7 @@ pub(super) fn inevitable(s: Screen<'_>) -> Html {
         these.fold((0, 0), |(bad, of), odds| (bad + odds.bad, of + odds.of))
     };
     let ((all, _), (bad, of)) = (sum(true), sum(false));
-    let late = doom.helped.as_ref().and_then(Outlook::inevitable);
+    let late = forecast.helped.as_ref().and_then(Forecaster::inevitable);
     html! {
         <>
             <p class="change" data-testid="doom" data-since-us={since.as_micros().to_string()}>
@@ -359,7 +361,7 @@ fn deed_at(s: Screen<'_>, at: Instant) -> Option<String> {
     })
 }
 
-fn otherwise(s: Screen<'_>, turned: &Turned) -> String {
+fn otherwise(s: Screen<'_>, turned: &Counterfactual) -> String {
     let w = s.words;
     let did = |entry: &TimedAction| reason::act(w, &s.run.picture, &entry.action);
     match &turned.change {

@@ -5,10 +5,10 @@ use yew::prelude::*;
 
 use super::{Screen, letter, why};
 use crate::{
+    i18n::{reason, seconds},
     model::{ClockMsg, Msg},
-    source::ledger::{self, Doom, Fate, Write},
+    source::ledger::{self, LossCause, Write, WriteState},
     t,
-    words::{reason, seconds},
 };
 
 /// The youngest; lost ones are shown however old they are.
@@ -46,13 +46,13 @@ fn row(s: Screen<'_>, write: &Write, several: bool) -> Html {
     let w = s.words;
     let owner = s.run.picture.letter(write.to);
     let port = |host| s.run.picture.port(host).to_string();
-    let is_lost = matches!(write.fate, Fate::Lost { .. });
+    let is_lost = matches!(write.fate, WriteState::Lost { .. });
     let fate = match (&write.fate, write.copied) {
-        (Fate::Sent, _) => t!(w, "fate-sent", port = port(write.to)),
-        (Fate::Failed(why), _) => why.clone(),
-        (Fate::Lost { .. }, _) => t!(w, "fate-lost"),
-        (Fate::Confirmed, None) => t!(w, "fate-confirmed", port = port(write.to)),
-        (Fate::Confirmed, Some((_, to))) => {
+        (WriteState::Sent, _) => t!(w, "fate-sent", port = port(write.to)),
+        (WriteState::Failed(why), _) => why.clone(),
+        (WriteState::Lost { .. }, _) => t!(w, "fate-lost"),
+        (WriteState::Confirmed, None) => t!(w, "fate-confirmed", port = port(write.to)),
+        (WriteState::Confirmed, Some((_, to))) => {
             t!(w, "fate-copied", port = port(write.to), copy = port(to))
         }
     };
@@ -134,8 +134,8 @@ pub(super) fn why_lost(s: Screen<'_>, app: u16, number: u64) -> Html {
         };
         html! { <li {class}><span class="sign">{ sign }</span><span class="guard-text">{ text }</span><span class="numbers">{ when }</span></li> }
     };
-    let doom = ledger::doom(history, &s.run.picture, write);
-    let copied = write.copied.filter(|(at, _)| doom.is_none_or(|(doomed, ..)| *at < doomed));
+    let loss_cause = ledger::loss_cause(history, &s.run.picture, write);
+    let copied = write.copied.filter(|(at, _)| loss_cause.is_none_or(|(doomed, ..)| *at < doomed));
     let trouble = copied.is_none().then(|| ledger::trouble(history, write)).flatten();
     let cause = trouble
         .map(|(at, action)| step(Some(at), reason::act(w, &s.run.picture, action), "not-reached"));
@@ -148,18 +148,20 @@ pub(super) fn why_lost(s: Screen<'_>, app: u16, number: u64) -> Html {
             if is_early { (Some(step), None) } else { (None, Some(step)) }
         }
     };
-    let why = doom.map(|(at, _, doom)| {
-        let text = match doom {
-            Doom::Ended(host) => t!(w, "loss-ended", port = port(host)),
-            Doom::Replaced(_, new) => t!(w, "loss-replaced", new = port(new)),
-            Doom::Empty(host) => t!(w, "loss-empty", port = port(host)),
-            Doom::TooLate(old, new) => t!(w, "loss-too-late", new = port(new), port = port(old)),
+    let why = loss_cause.map(|(at, _, loss_cause)| {
+        let text = match loss_cause {
+            LossCause::Ended(host) => t!(w, "loss-ended", port = port(host)),
+            LossCause::Replaced(_, new) => t!(w, "loss-replaced", new = port(new)),
+            LossCause::Empty(host) => t!(w, "loss-empty", port = port(host)),
+            LossCause::TooLate(old, new) => {
+                t!(w, "loss-too-late", new = port(new), port = port(old))
+            }
         };
         step(Some(at), text, "failed")
     });
     let seen = match write.fate {
-        Fate::Lost { seen } => Some(seen),
-        Fate::Sent | Fate::Failed(_) | Fate::Confirmed => None,
+        WriteState::Lost { seen } => Some(seen),
+        WriteState::Sent | WriteState::Failed(_) | WriteState::Confirmed => None,
     };
     html! {
         <article class="why-card" data-testid="loss" data-write={number.to_string()}>

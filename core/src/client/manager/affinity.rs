@@ -7,13 +7,13 @@
 use alloc::vec::Vec;
 use core::{mem, net::IpAddr};
 
-use super::talk::Talk;
+use super::conversation::Conversation;
 
 /// The penalty for a replica on its master's host. It outweighs any number of replicas that share another one.
 const WITH_MASTER: usize = 10_000;
 
 /// Improves the assignment and reports on it. Nodes are indices of `hosts`; `replicas[n]` are those of node `n`.
-pub(super) fn optimize(talk: &mut Talk<'_>, hosts: &[IpAddr], replicas: &mut [Vec<usize>]) {
+pub(super) fn optimize(talk: &mut Conversation<'_>, hosts: &[IpAddr], replicas: &mut [Vec<usize>]) {
     if total_penalty(hosts, replicas) == 0 {
         return;
     }

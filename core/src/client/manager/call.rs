@@ -8,14 +8,14 @@ use alloc::{
 
 use super::{
     Task,
+    conversation::{Conversation, Go},
     options::Options,
     survey::Survey,
-    talk::{Go, Talk},
 };
 use crate::client::Value;
 
 /// `--cluster call`
-pub(super) fn command(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
+pub(super) fn command(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<Task>> {
     let survey = Survey::load(talk, options.entry())?;
     talk.say(&format!(">>> Calling {}", options.words.join(" ")));
     let words: Vec<&str> = options.words.iter().map(String::as_str).collect();
@@ -45,7 +45,7 @@ fn raw(value: &Value) -> String {
 }
 
 /// `--cluster set-timeout`
-pub(super) fn set_timeout(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
+pub(super) fn set_timeout(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<Task>> {
     let ms = options.words.first().cloned().unwrap_or_default();
     if ms.parse::<u64>().is_ok_and(|ms| ms < 100) {
         return talk.fail("Setting a node timeout of less than 100 milliseconds is a bad idea.");

@@ -4,28 +4,28 @@ use alloc::{format, string::ToString as _, vec::Vec};
 
 use super::{
     Task,
+    conversation::{Conversation, Go, Stop},
     options::Options,
     owners,
     survey::Survey,
-    talk::{Go, Stop, Talk},
 };
 use crate::{client::Value, endpoint::Addr, slot::SLOTS};
 
 /// What a check found.
-pub(super) struct Found {
+pub(super) struct CheckResult {
     pub open: Vec<u16>,
     pub uncovered: Vec<u16>,
     pub agrees: bool,
 }
 
-impl Found {
+impl CheckResult {
     pub(super) fn is_fine(&self) -> bool {
         self.agrees && self.open.is_empty() && self.uncovered.is_empty()
     }
 }
 
 /// `--cluster check`
-pub(super) fn command(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
+pub(super) fn command(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<Task>> {
     let survey = Survey::load(talk, options.entry())?;
     summary(talk, &survey)?;
     let mut tasks = Vec::new();
@@ -40,14 +40,14 @@ pub(super) fn command(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
 }
 
 /// `--cluster info`
-pub(super) fn info(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
+pub(super) fn info(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<Task>> {
     let survey = Survey::load(talk, options.entry())?;
     summary(talk, &survey)?;
     Ok(Vec::new())
 }
 
 /// The check at the end of a create.
-pub(super) fn after_create(talk: &mut Talk<'_>, node: Addr) -> Go<Vec<Task>> {
+pub(super) fn after_create(talk: &mut Conversation<'_>, node: Addr) -> Go<Vec<Task>> {
     let survey = Survey::load(talk, node)?;
     if !look(talk, &survey, true).is_fine() {
         return Err(Stop::End { good: false });
@@ -56,7 +56,7 @@ pub(super) fn after_create(talk: &mut Talk<'_>, node: Addr) -> Go<Vec<Task>> {
 }
 
 /// Keys, slots and replicas of each master.
-pub(super) fn summary(talk: &mut Talk<'_>, survey: &Survey) -> Go<()> {
+pub(super) fn summary(talk: &mut Conversation<'_>, survey: &Survey) -> Go<()> {
     let (mut masters, mut all_keys) = (0, 0);
     for member in survey.masters() {
         let keys = talk.ask(member.at(), &["DBSIZE"])?.and_then(Value::as_int).unwrap_or(0);
@@ -77,14 +77,14 @@ pub(super) fn summary(talk: &mut Talk<'_>, survey: &Survey) -> Go<()> {
 }
 
 /// Looks for what is wrong and says so; the nodes are listed unless that would be too much.
-pub(super) fn look(talk: &mut Talk<'_>, survey: &Survey, lists: bool) -> Found {
+pub(super) fn look(talk: &mut Conversation<'_>, survey: &Survey, lists: bool) -> CheckResult {
     look_at_nodes(talk, survey, lists);
     let uncovered = look_for_holes(talk, survey);
-    Found { open: survey.open_slots(), uncovered, agrees: survey.agrees() }
+    CheckResult { open: survey.open_slots(), uncovered, agrees: survey.agrees() }
 }
 
 /// The first half of it: what the nodes say, and whether a slot is open.
-pub(super) fn look_at_nodes(talk: &mut Talk<'_>, survey: &Survey, lists: bool) {
+pub(super) fn look_at_nodes(talk: &mut Conversation<'_>, survey: &Survey, lists: bool) {
     let entry = survey.members.first().map(|member| member.at().to_string()).unwrap_or_default();
     talk.say(&format!(">>> Performing Cluster Check (using node {entry})"));
     for member in survey.members.iter().filter(|_| lists) {
@@ -115,7 +115,7 @@ pub(super) fn look_at_nodes(talk: &mut Talk<'_>, survey: &Survey, lists: bool) {
 }
 
 /// Looks for slots that nobody has.
-pub(super) fn look_for_holes(talk: &mut Talk<'_>, survey: &Survey) -> Vec<u16> {
+pub(super) fn look_for_holes(talk: &mut Conversation<'_>, survey: &Survey) -> Vec<u16> {
     talk.say(">>> Check slots coverage...");
     let uncovered = survey.uncovered();
     if uncovered.is_empty() {

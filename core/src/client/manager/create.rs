@@ -18,9 +18,9 @@ use core::net::IpAddr;
 
 use super::{
     Task, affinity,
+    conversation::{Conversation, Go, Stop},
     options::Options,
     survey::not_a_cluster_node,
-    talk::{Go, Stop, Talk},
 };
 use crate::{
     client::Value,
@@ -87,7 +87,7 @@ pub(super) struct Part {
 }
 
 /// `--cluster create`: the plan.
-pub(super) fn plan(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
+pub(super) fn plan(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<Task>> {
     let mut nodes = Vec::new();
     for at in &options.nodes {
         let line = empty_node(talk, *at)?;
@@ -133,7 +133,7 @@ pub(super) fn plan(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
 }
 
 /// The own line of a node that can become a member: it runs in cluster mode, has no keys and knows no others.
-pub(super) fn empty_node(talk: &mut Talk<'_>, at: Addr) -> Go<NodeLine> {
+pub(super) fn empty_node(talk: &mut Conversation<'_>, at: Addr) -> Go<NodeLine> {
     let Some(info) = talk.ask(at, &["INFO"])? else {
         return talk.fail(&format!("Could not connect to Redis at {at}: Connection refused"));
     };
@@ -182,7 +182,7 @@ fn mix_hosts(nodes: &mut Vec<Planned>) {
 }
 
 /// Gives each replica a master, on another machine if there is one.
-fn pair(talk: &mut Talk<'_>, nodes: &mut [Planned], masters: usize, options: &Options) {
+fn pair(talk: &mut Conversation<'_>, nodes: &mut [Planned], masters: usize, options: &Options) {
     let mut free: VecDeque<usize> = (masters..nodes.len()).collect();
     if free.is_empty() {
         return;
@@ -231,7 +231,7 @@ fn described(node: &Planned, all: &[Planned]) -> String {
 }
 
 /// The next part of it.
-pub(super) fn go(talk: &mut Talk<'_>, _: &Options, part: &Part) -> Go<Vec<Task>> {
+pub(super) fn go(talk: &mut Conversation<'_>, _: &Options, part: &Part) -> Go<Vec<Task>> {
     let nodes = &part.nodes;
     let next = |stage| Ok(alloc::vec![Task::Create(Part { stage, nodes: nodes.clone() })]);
     match part.stage {
@@ -321,7 +321,12 @@ fn waits_for(nodes: &[Planned]) -> String {
 }
 
 /// Has a node meet another one, whose bus port is named if it is an unusual one.
-pub(super) fn meet(talk: &mut Talk<'_>, node: Addr, other: Addr, bus: Option<u16>) -> Go<()> {
+pub(super) fn meet(
+    talk: &mut Conversation<'_>,
+    node: Addr,
+    other: Addr,
+    bus: Option<u16>,
+) -> Go<()> {
     let (ip, port) = (other.ip.to_string(), other.port.to_string());
     let bus = bus.map(|bus| bus.to_string());
     let mut words = alloc::vec!["CLUSTER", "MEET", &ip, &port];
@@ -330,7 +335,11 @@ pub(super) fn meet(talk: &mut Talk<'_>, node: Addr, other: Addr, bus: Option<u16
 }
 
 /// Whether all of these nodes know all others, and agree on slots (and roles).
-pub(super) fn know_each_other(talk: &mut Talk<'_>, nodes: &[Addr], roles: bool) -> Go<bool> {
+pub(super) fn know_each_other(
+    talk: &mut Conversation<'_>,
+    nodes: &[Addr],
+    roles: bool,
+) -> Go<bool> {
     let mut views = Vec::new();
     for node in nodes {
         let text = talk.ask(*node, &["CLUSTER", "NODES"])?.and_then(Value::as_str);

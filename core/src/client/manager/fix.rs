@@ -16,15 +16,15 @@ use alloc::{
 use super::{
     Task,
     check::{look_at_nodes, summary},
+    conversation::{Conversation, Go, Stop},
     options::Options,
     survey::{Member, Survey},
-    talk::{Go, Stop, Talk},
     versions,
 };
 use crate::{client::Value, endpoint::Addr, slot::Slot};
 
 /// `--cluster fix`
-pub(super) fn command(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
+pub(super) fn command(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<Task>> {
     let entry = options.entry();
     let mut survey = Survey::load(talk, entry)?;
     summary(talk, &survey)?;
@@ -51,7 +51,7 @@ pub(super) fn command(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
 
 /// Ends the run while a master does not answer, unless the person insists.
 pub(super) fn needs_all_masters(
-    talk: &mut Talk<'_>,
+    talk: &mut Conversation<'_>,
     options: &Options,
     survey: &Survey,
     what: &str,
@@ -71,7 +71,7 @@ pub(super) fn needs_all_masters(
 
 /// How many keys of a slot a node shows. Without an answer there is no going on: they would be taken for
 /// none.
-pub(super) fn count_keys(talk: &mut Talk<'_>, node: Addr, slot: u16) -> Go<i64> {
+pub(super) fn count_keys(talk: &mut Conversation<'_>, node: Addr, slot: u16) -> Go<i64> {
     let reply = talk.ask(node, &["CLUSTER", "COUNTKEYSINSLOT", &slot.to_string()])?;
     match reply {
         Some(Value::Integer(keys)) => Ok(*keys),
@@ -88,7 +88,12 @@ pub(super) fn richest<T: Copy>(nodes: impl Iterator<Item = (i64, T)>) -> Option<
 }
 
 /// Takes the mark of an open slot off a node.
-pub(super) fn stable(talk: &mut Talk<'_>, node: Addr, slot: u16, says: bool) -> Go<Vec<Task>> {
+pub(super) fn stable(
+    talk: &mut Conversation<'_>,
+    node: Addr,
+    slot: u16,
+    says: bool,
+) -> Go<Vec<Task>> {
     if says {
         talk.say(&format!(">>> Setting {slot} as STABLE in {node}"));
     }
@@ -101,7 +106,12 @@ pub(super) fn stable(talk: &mut Talk<'_>, node: Addr, slot: u16, says: bool) -> 
 ///
 /// This comes before the other one is made the owner. A node that hears a newer claim to a slot of its own
 /// deletes the keys of it. [`import_late`] has to follow once the other one is the owner.
-pub(super) fn renounce(talk: &mut Talk<'_>, member: &Member, slot: u16, owner: &str) -> Go<()> {
+pub(super) fn renounce(
+    talk: &mut Conversation<'_>,
+    member: &Member,
+    slot: u16,
+    owner: &str,
+) -> Go<()> {
     let (node, slot) = (member.at(), slot.to_string());
     talk.suggest(node, &["CLUSTER", "DELSLOTS", &slot])?;
     talk.order(node, &["CLUSTER", "SETSLOT", &slot, "NODE", owner])?;
@@ -117,7 +127,7 @@ pub(super) fn renounce(talk: &mut Talk<'_>, member: &Member, slot: u16, owner: &
 /// Any earlier, a heartbeat in which the owner does not claim the slot yet would make Valkey take it. The owner
 /// would then lose the slot and delete its keys.
 pub(super) fn import_late(
-    talk: &mut Talk<'_>,
+    talk: &mut Conversation<'_>,
     others: &[&Member],
     slot: u16,
     owner: &str,
@@ -129,7 +139,7 @@ pub(super) fn import_late(
 }
 
 /// Makes a node the owner of slots, with an epoch that wins.
-pub(super) fn own(talk: &mut Talk<'_>, node: &Member, slots: &[u16]) -> Go<()> {
+pub(super) fn own(talk: &mut Conversation<'_>, node: &Member, slots: &[u16]) -> Go<()> {
     if !try_own(talk, node, slots)? {
         // Its map has changed since it was asked.
         for slot in slots {
@@ -142,7 +152,7 @@ pub(super) fn own(talk: &mut Talk<'_>, node: &Member, slots: &[u16]) -> Go<()> {
 }
 
 /// The same with two commands for all of them; false if the node refuses.
-fn try_own(talk: &mut Talk<'_>, node: &Member, slots: &[u16]) -> Go<bool> {
+fn try_own(talk: &mut Conversation<'_>, node: &Member, slots: &[u16]) -> Go<bool> {
     let assigned = node.assigned();
     let is_assigned = |slot: &&u16| Slot::new(**slot).is_some_and(|slot| assigned.contains(slot));
     let taken: Vec<u16> = slots.iter().filter(is_assigned).copied().collect();
@@ -163,7 +173,12 @@ fn try_own(talk: &mut Talk<'_>, node: &Member, slots: &[u16]) -> Go<bool> {
 }
 
 /// Tells masters who has a slot. Gossip reaches them, too: one that does not answer now is no problem.
-pub(super) fn tell(talk: &mut Talk<'_>, nodes: &[Addr], slot: u16, owner: &str) -> Go<Vec<Task>> {
+pub(super) fn tell(
+    talk: &mut Conversation<'_>,
+    nodes: &[Addr],
+    slot: u16,
+    owner: &str,
+) -> Go<Vec<Task>> {
     for node in nodes {
         let _told = talk.ask(*node, &["CLUSTER", "SETSLOT", &slot.to_string(), "NODE", owner])?;
     }

@@ -10,10 +10,10 @@
 use alloc::string::ToString as _;
 
 use super::{
+    conversation::{Conversation, Go},
     fix::count_keys,
-    moving::GONE,
+    move_slot::GONE,
     survey::Member,
-    talk::{Go, Talk},
 };
 use crate::{client::Value, endpoint::Addr};
 
@@ -25,12 +25,12 @@ const COUNT_HIDDEN: &str = "local hidden = redis.call('DBSIZE') \
 /// Whether a master has hidden keys. Each SETSLOT rewrites `nodes.conf`, so [`count`] spares those without.
 ///
 /// One that does not tell, for example because scripts are forbidden, is treated as if it had some.
-pub(super) fn exist(talk: &mut Talk<'_>, master: Addr) -> Go<bool> {
+pub(super) fn exist(talk: &mut Conversation<'_>, master: Addr) -> Go<bool> {
     Ok(talk.ask(master, &["EVAL_RO", COUNT_HIDDEN, "0"])? != Some(&Value::Integer(0)))
 }
 
 /// The number of keys of `slot` on a master, hidden ones included.
-pub(super) fn count(talk: &mut Talk<'_>, member: &Member, slot: u16) -> Go<i64> {
+pub(super) fn count(talk: &mut Conversation<'_>, member: &Member, slot: u16) -> Go<i64> {
     let at = member.at();
     let imports = member.importing.iter().any(|(open, _)| *open == slot);
     if !member.hides_keys || member.owns(slot) || imports {

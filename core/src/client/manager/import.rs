@@ -12,9 +12,9 @@ use alloc::{
 use super::{
     Task,
     check::look,
+    conversation::{Conversation, Go, Stop},
     options::{Options, address},
     survey::{Member, Survey},
-    talk::{Go, Stop, Talk},
 };
 use crate::{
     client::{Value, router::SlotMap},
@@ -41,7 +41,7 @@ pub(super) struct Import {
 }
 
 /// The subcommand: looks at the cluster and at the server first.
-pub(super) fn command(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
+pub(super) fn command(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<Task>> {
     let entry = options.entry();
     let Some(from) = options.from.as_deref().and_then(address) else {
         return talk.fail("[ERR] Option '--cluster-from' is required for subcommand 'import'.");
@@ -74,7 +74,7 @@ pub(super) fn command(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
 }
 
 /// Says who reads the keys, if their server has a password of its own.
-fn sign_in(talk: &mut Talk<'_>, options: &Options, from: Addr) -> Go<()> {
+fn sign_in(talk: &mut Conversation<'_>, options: &Options, from: Addr) -> Go<()> {
     let pass = match &options.from_pass {
         _ if options.from_asks => talk.question("Please input import source node password: ")?,
         Some(pass) => pass,
@@ -89,7 +89,7 @@ fn sign_in(talk: &mut Talk<'_>, options: &Options, from: Addr) -> Go<()> {
 }
 
 /// Sends some keys, or lists the next ones.
-pub(super) fn go(talk: &mut Talk<'_>, options: &Options, job: &Import) -> Go<Vec<Task>> {
+pub(super) fn go(talk: &mut Conversation<'_>, options: &Options, job: &Import) -> Go<Vec<Task>> {
     let mut rest = job.clone();
     if job.keys.is_empty() {
         let Some(cursor) = &job.cursor else { return end(talk, job) };
@@ -112,7 +112,7 @@ pub(super) fn go(talk: &mut Talk<'_>, options: &Options, job: &Import) -> Go<Vec
 }
 
 /// Sends one key to its owner; false if the owner does not know its type.
-fn send(talk: &mut Talk<'_>, options: &Options, job: &Import, key: &[u8]) -> Go<bool> {
+fn send(talk: &mut Conversation<'_>, options: &Options, job: &Import, key: &[u8]) -> Go<bool> {
     let Some(to) = job.owners.owner(key_slot(key)) else {
         return talk.fail("[ERR] Not all slots are covered.");
     };
@@ -137,11 +137,11 @@ fn send(talk: &mut Talk<'_>, options: &Options, job: &Import, key: &[u8]) -> Go<
     Ok(true)
 }
 
-fn refused<T>(talk: &mut Talk<'_>, from: Addr, why: &str) -> Go<T> {
+fn refused<T>(talk: &mut Conversation<'_>, from: Addr, why: &str) -> Go<T> {
     talk.fail(&format!("Source {from} replied with error:\n{why}"))
 }
 
-fn end(talk: &mut Talk<'_>, job: &Import) -> Go<Vec<Task>> {
+fn end(talk: &mut Conversation<'_>, job: &Import) -> Go<Vec<Task>> {
     if job.left.is_empty() {
         return Ok(Vec::new());
     }

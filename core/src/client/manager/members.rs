@@ -5,10 +5,10 @@ use alloc::{format, vec::Vec};
 use super::{
     Task,
     check::look,
+    conversation::{Conversation, Go, Stop},
     create::{empty_node, know_each_other, meet},
     options::Options,
     survey::{Member, Survey},
-    talk::{Go, Stop, Talk},
 };
 use crate::{client::Value, endpoint::Addr};
 
@@ -16,7 +16,7 @@ use crate::{client::Value, endpoint::Addr};
 const JOIN_S: u32 = 60;
 
 /// `--cluster add-node`
-pub(super) fn add(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
+pub(super) fn add(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<Task>> {
     let [new, entry] = options.nodes.as_slice() else { return Ok(Vec::new()) };
     talk.say(&format!(">>> Adding node {new} to cluster {entry}"));
     let survey = Survey::load(talk, *entry)?;
@@ -56,7 +56,7 @@ pub(super) fn add(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
 }
 
 /// A new master needs the functions that clients call on any master.
-fn copy_functions(talk: &mut Talk<'_>, from: Addr, to: Addr) -> Go<()> {
+fn copy_functions(talk: &mut Conversation<'_>, from: Addr, to: Addr) -> Go<()> {
     talk.say(">>> Getting functions from cluster");
     let functions = match talk.ask(from, &["FUNCTION", "DUMP"])? {
         Some(Value::Bulk(bytes)) => bytes.clone(),
@@ -80,7 +80,7 @@ fn copy_functions(talk: &mut Talk<'_>, from: Addr, to: Addr) -> Go<()> {
     talk.order_bytes(to, &[b"FUNCTION", b"RESTORE", &functions])
 }
 
-fn follow(talk: &mut Talk<'_>, survey: &Survey, new: Addr, master: &Member) -> Go<()> {
+fn follow(talk: &mut Conversation<'_>, survey: &Survey, new: Addr, master: &Member) -> Go<()> {
     talk.say("Waiting for the cluster to join");
     let all: Vec<Addr> = survey.members.iter().map(Member::at).chain([new]).collect();
     for round in 0.. {
@@ -99,7 +99,7 @@ fn follow(talk: &mut Talk<'_>, survey: &Survey, new: Addr, master: &Member) -> G
 }
 
 /// `--cluster del-node`
-pub(super) fn delete(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
+pub(super) fn delete(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<Task>> {
     let (entry, name) = (options.entry(), options.words.first().cloned().unwrap_or_default());
     talk.say(&format!(">>> Removing node {name} from cluster {entry}"));
     let survey = Survey::load(talk, entry)?;

@@ -10,35 +10,35 @@
 //! past keys of types that the cluster does not have.
 
 mod affinity;
-mod at_once;
+mod atomic_migration;
 mod call;
 mod check;
+mod conversation;
 mod create;
 pub mod first;
 mod fix;
 mod hidden_keys;
-mod holes;
 mod import;
 mod members;
-mod moving;
-mod open;
+mod move_slot;
+mod open_slots;
 mod options;
 mod owners;
 mod rebalance;
 mod reshard;
 mod survey;
-mod talk;
+mod uncovered_slots;
 mod versions;
 
 use alloc::{collections::VecDeque, string::String, sync::Arc, vec::Vec};
 
 #[expect(deprecated, reason = "whoever uses it is told")]
 pub use self::first::Create;
+use self::{conversation::Stop, options::Options, survey::Survey};
 pub use self::{
+    conversation::{Answer, Step},
     create::Pairs,
-    talk::{Answer, Step},
 };
-use self::{options::Options, survey::Survey, talk::Stop};
 use crate::endpoint::Addr;
 
 /// One thing to do. It may leave others to be done right after it.
@@ -54,9 +54,9 @@ enum Task {
     /// Check the cluster that this node belongs to.
     Check(Addr),
     /// Move a slot.
-    Move(moving::Move),
+    Move(move_slot::Move),
     /// Move slots at once.
-    AtOnce(at_once::AtOnce),
+    AtOnce(atomic_migration::AtomicMigration),
     /// Close what is open about a slot.
     Close(Arc<Survey>, u16),
     /// Take the mark of an open slot off a node, and say so.
@@ -68,7 +68,7 @@ enum Task {
     /// Look for slots that nobody has.
     Cover(Addr),
     /// Find out who has keys of them, and give them away.
-    Holes(Arc<Survey>, holes::Holes),
+    Holes(Arc<Survey>, uncovered_slots::UncoveredSlots),
     /// Give slots that nobody has to a node.
     Give(Arc<Survey>, Addr, Vec<u16>),
     /// Give such a slot to the first of these nodes, with the keys of the others.
@@ -185,7 +185,7 @@ impl Manager {
         }
         loop {
             let Some(task) = self.tasks.front() else { return Step::End { good: !self.failed } };
-            let mut talk = talk::Talk::new(&self.heard);
+            let mut talk = conversation::Conversation::new(&self.heard);
             let done = task.go(&mut talk, &self.options);
             let text = talk.into_text();
             let step = match done {
@@ -233,7 +233,11 @@ impl Task {
         matches!(self, Self::Cover(_) | Self::Owners(_))
     }
 
-    fn go(&self, talk: &mut talk::Talk<'_>, options: &Options) -> talk::Go<Vec<Self>> {
+    fn go(
+        &self,
+        talk: &mut conversation::Conversation<'_>,
+        options: &Options,
+    ) -> conversation::Go<Vec<Self>> {
         match self {
             Self::Command(command) => match command {
                 Command::Create => create::plan(talk, options),
@@ -254,16 +258,18 @@ impl Task {
             },
             Self::Create(part) => create::go(talk, options, part),
             Self::Check(node) => check::after_create(talk, *node),
-            Self::Move(slot) => moving::go(talk, options, slot),
-            Self::AtOnce(job) => at_once::go(talk, job),
-            Self::Close(survey, slot) => open::close(talk, survey, *slot),
+            Self::Move(slot) => move_slot::go(talk, options, slot),
+            Self::AtOnce(job) => atomic_migration::go(talk, job),
+            Self::Close(survey, slot) => open_slots::close(talk, survey, *slot),
             Self::Stable(node, slot) => fix::stable(talk, *node, *slot, true),
             Self::Unmark(node, slot) => fix::stable(talk, *node, *slot, false),
             Self::Tell(nodes, slot, owner) => fix::tell(talk, nodes, *slot, owner),
-            Self::Cover(node) => holes::cover(talk, options, *node),
-            Self::Holes(survey, holes) => holes::fill(talk, options, survey, holes),
-            Self::Give(survey, to, slots) => holes::give(talk, survey, *to, slots),
-            Self::Gather(survey, slot, nodes) => holes::gather(talk, survey, *slot, nodes),
+            Self::Cover(node) => uncovered_slots::cover(talk, options, *node),
+            Self::Holes(survey, holes) => uncovered_slots::fill(talk, options, survey, holes),
+            Self::Give(survey, to, slots) => uncovered_slots::give(talk, survey, *to, slots),
+            Self::Gather(survey, slot, nodes) => {
+                uncovered_slots::gather(talk, survey, *slot, nodes)
+            }
             Self::Owners(node) => owners::search(talk, options, *node, true),
             Self::Search(survey, search) => owners::go(talk, survey, search),
             Self::ResumeSearch(survey, search) => owners::resume(talk, options, survey, search),

@@ -104,12 +104,12 @@ pub(super) struct Options {
     pub from_pass: Option<String>,
     /// The person is asked for that password.
     pub from_asks: bool,
-    pub only: Option<Only>,
+    pub only: Option<CallTargets>,
 }
 
 /// Whom `call` asks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Only {
+pub(super) enum CallTargets {
     Masters,
     Replicas,
 }
@@ -278,8 +278,8 @@ impl Options {
             "fix-with-unreachable-masters" => self.with_unreachable = true,
             "search-multiple-owners" => self.search_owners = true,
             "from-askpass" => self.from_asks = true,
-            "only-masters" => self.only = Some(Only::Masters),
-            "only-replicas" => self.only = Some(Only::Replicas),
+            "only-masters" => self.only = Some(CallTargets::Masters),
+            "only-replicas" => self.only = Some(CallTargets::Replicas),
             _ => return false,
         }
         true

@@ -10,13 +10,13 @@ use alloc::{format, sync::Arc, vec::Vec};
 
 use super::{
     Task,
+    conversation::{Conversation, Go},
     fix::{count_keys, import_late, own, renounce, richest},
     hidden_keys,
-    holes::LOOKS,
-    moving::Move,
+    move_slot::Move,
     options::Options,
     survey::{Member, Survey},
-    talk::{Go, Talk},
+    uncovered_slots::LOOKS,
     versions,
 };
 use crate::{endpoint::Addr, slot::SLOTS};
@@ -32,7 +32,7 @@ pub(super) struct Search {
 
 /// Begins the search; `mends` also puts right what it finds.
 pub(super) fn search(
-    talk: &mut Talk<'_>,
+    talk: &mut Conversation<'_>,
     options: &Options,
     entry: Addr,
     mends: bool,
@@ -57,7 +57,7 @@ pub(super) fn search(
 
 /// Continues after a slot was fixed. If that moved the last hidden keys, the other slots take less time.
 pub(super) fn resume(
-    talk: &mut Talk<'_>,
+    talk: &mut Conversation<'_>,
     options: &Options,
     survey: &Survey,
     search: &Search,
@@ -68,7 +68,11 @@ pub(super) fn resume(
 }
 
 /// Looks at the next slots.
-pub(super) fn go(talk: &mut Talk<'_>, survey: &Arc<Survey>, search: &Search) -> Go<Vec<Task>> {
+pub(super) fn go(
+    talk: &mut Conversation<'_>,
+    survey: &Arc<Survey>,
+    search: &Search,
+) -> Go<Vec<Task>> {
     let mut rest = search.clone();
     for slot in (search.next..SLOTS).take(LOOKS) {
         rest.next = slot + 1;
@@ -109,7 +113,7 @@ pub(super) fn go(talk: &mut Talk<'_>, survey: &Arc<Survey>, search: &Search) -> 
 }
 
 fn mend(
-    talk: &mut Talk<'_>,
+    talk: &mut Conversation<'_>,
     survey: &Survey,
     slot: u16,
     owners: &[(i64, &Member)],

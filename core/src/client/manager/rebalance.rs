@@ -4,13 +4,13 @@ use alloc::{format, vec::Vec};
 
 use super::{
     Task,
-    at_once::AtOnce,
+    atomic_migration::AtomicMigration,
     check::look,
-    moving::{Move, Style},
+    conversation::{Conversation, Go},
+    move_slot::{Move, Style},
     options::{ONE, Options},
     reshard::table,
     survey::{Member, Survey},
-    talk::{Go, Talk},
 };
 use crate::slot::SLOTS;
 
@@ -23,7 +23,7 @@ struct Share<'s> {
 }
 
 /// `--cluster rebalance`
-pub(super) fn command(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
+pub(super) fn command(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<Task>> {
     let survey = Survey::load(talk, options.entry())?;
     let mut weights = Vec::new();
     for (name, weight) in &options.weights {
@@ -118,7 +118,9 @@ fn moves(survey: &Survey, options: &Options, shares: &mut [Share<'_>]) -> Vec<Ta
                 tasks.push(Task::Say("#".repeat(slots)));
             } else if options.at_once {
                 let all: Vec<_> = all.collect();
-                tasks.extend(AtOnce::of(&all, source, target, Style::Mark).map(Task::AtOnce));
+                tasks.extend(
+                    AtomicMigration::of(&all, source, target, Style::Mark).map(Task::AtOnce),
+                );
             } else {
                 tasks.extend(all.map(|(slot, _)| {
                     let slot = Move::new(survey, slot, source, target);

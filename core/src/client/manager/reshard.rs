@@ -4,17 +4,17 @@ use alloc::{format, string::String, vec::Vec};
 
 use super::{
     Task,
-    at_once::AtOnce,
+    atomic_migration::AtomicMigration,
     check::look,
-    moving::{Move, Style},
+    conversation::{Conversation, Go, Stop},
+    move_slot::{Move, Style},
     options::Options,
     survey::{Member, Survey},
-    talk::{Go, Stop, Talk},
 };
 use crate::slot::SLOTS;
 
 /// `--cluster reshard`
-pub(super) fn command(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
+pub(super) fn command(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<Task>> {
     let survey = Survey::load(talk, options.entry())?;
     if !look(talk, &survey, true).is_fine() {
         return talk.fail("*** Please fix your cluster problems before resharding");
@@ -40,7 +40,9 @@ pub(super) fn command(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
     let mut tasks = Vec::new();
     if options.at_once {
         for from in &sources {
-            let Some(job) = AtOnce::of(&moves, from, target, Style::Line) else { continue };
+            let Some(job) = AtomicMigration::of(&moves, from, target, Style::Line) else {
+                continue;
+            };
             talk.say(&format!("    Moving slot range {} from {}", job.ranges, from.id));
             tasks.push(Task::AtOnce(job));
         }
@@ -59,7 +61,7 @@ pub(super) fn command(talk: &mut Talk<'_>, options: &Options) -> Go<Vec<Task>> {
     Ok(tasks)
 }
 
-fn answered(talk: &mut Talk<'_>, question: &str) -> Go<String> {
+fn answered(talk: &mut Conversation<'_>, question: &str) -> Go<String> {
     loop {
         let answer = talk.question(question)?;
         if !answer.is_empty() {
@@ -68,7 +70,7 @@ fn answered(talk: &mut Talk<'_>, question: &str) -> Go<String> {
     }
 }
 
-fn how_many(talk: &mut Talk<'_>) -> Go<u16> {
+fn how_many(talk: &mut Conversation<'_>) -> Go<u16> {
     let question = format!("How many slots do you want to move (from 1 to {SLOTS})? ");
     loop {
         let answer = answered(talk, &question)?;
@@ -78,7 +80,7 @@ fn how_many(talk: &mut Talk<'_>) -> Go<u16> {
     }
 }
 
-fn master<'s>(talk: &mut Talk<'_>, survey: &'s Survey, name: &str) -> Go<&'s Member> {
+fn master<'s>(talk: &mut Conversation<'_>, survey: &'s Survey, name: &str) -> Go<&'s Member> {
     match survey.find(name).filter(|member| member.is_master()) {
         Some(member) => Ok(member),
         None => talk.fail(&format!(
@@ -92,7 +94,7 @@ fn all_but<'s>(survey: &'s Survey, target: &Member) -> Vec<&'s Member> {
 }
 
 fn named<'s>(
-    talk: &mut Talk<'_>,
+    talk: &mut Conversation<'_>,
     survey: &'s Survey,
     target: &Member,
     names: &str,
@@ -108,7 +110,11 @@ fn named<'s>(
     Ok(sources)
 }
 
-fn asked<'s>(talk: &mut Talk<'_>, survey: &'s Survey, target: &Member) -> Go<Vec<&'s Member>> {
+fn asked<'s>(
+    talk: &mut Conversation<'_>,
+    survey: &'s Survey,
+    target: &Member,
+) -> Go<Vec<&'s Member>> {
     talk.say("Please enter all the source node IDs.");
     talk.say("  Type 'all' to use all the nodes as source nodes for the hash slots.");
     talk.say("  Type 'done' once you entered all the source nodes IDs.");
@@ -126,7 +132,12 @@ fn asked<'s>(talk: &mut Talk<'_>, survey: &'s Survey, target: &Member) -> Go<Vec
     }
 }
 
-fn add<'s>(talk: &mut Talk<'_>, to: &mut Vec<&'s Member>, source: &'s Member, target: &Member) {
+fn add<'s>(
+    talk: &mut Conversation<'_>,
+    to: &mut Vec<&'s Member>,
+    source: &'s Member,
+    target: &Member,
+) {
     if source.id == target.id {
         talk.say("*** It is not possible to use the target node as source node.");
     } else if to.iter().all(|known| known.id != source.id) {
@@ -151,7 +162,7 @@ pub(super) fn table<'s>(sources: &[&'s Member], count: usize) -> Vec<(u16, &'s M
 }
 
 fn show_plan(
-    talk: &mut Talk<'_>,
+    talk: &mut Conversation<'_>,
     survey: &Survey,
     count: u16,
     target: &Member,

@@ -10,9 +10,9 @@ use alloc::{
 };
 
 use super::{
+    conversation::{Conversation, Go},
     create::unusual_bus,
-    options::Only,
-    talk::{Go, Talk},
+    options::CallTargets,
 };
 use crate::{
     client::Value,
@@ -119,16 +119,16 @@ impl Member {
 
 impl Survey {
     /// Asks the node at `entry` for the others, and each of them about itself.
-    pub(super) fn load(talk: &mut Talk<'_>, entry: Addr) -> Go<Self> {
+    pub(super) fn load(talk: &mut Conversation<'_>, entry: Addr) -> Go<Self> {
         Self::ask(talk, entry, true)
     }
 
     /// The same for a later task of a command: nothing is reported twice.
-    pub(super) fn load_again(talk: &mut Talk<'_>, entry: Addr) -> Go<Self> {
+    pub(super) fn load_again(talk: &mut Conversation<'_>, entry: Addr) -> Go<Self> {
         Self::ask(talk, entry, false)
     }
 
-    fn ask(talk: &mut Talk<'_>, entry: Addr, tells: bool) -> Go<Self> {
+    fn ask(talk: &mut Conversation<'_>, entry: Addr, tells: bool) -> Go<Self> {
         let Some(first) = talk.ask(entry, &["CLUSTER", "NODES"])? else {
             return talk.fail(&no_answer(entry));
         };
@@ -188,7 +188,7 @@ impl Survey {
     }
 
     /// The masters that have any keys: the others need not be asked for those of each slot.
-    pub(super) fn with_keys(&self, talk: &mut Talk<'_>) -> Go<Vec<Addr>> {
+    pub(super) fn with_keys(&self, talk: &mut Conversation<'_>) -> Go<Vec<Addr>> {
         let mut found = Vec::new();
         for at in self.masters().map(Member::at) {
             match talk.ask(at, &["DBSIZE"])?.and_then(Value::as_int) {
@@ -200,11 +200,11 @@ impl Survey {
         Ok(found)
     }
 
-    pub(super) fn only(&self, only: Option<Only>) -> impl Iterator<Item = &Member> {
+    pub(super) fn only(&self, only: Option<CallTargets>) -> impl Iterator<Item = &Member> {
         self.members.iter().filter(move |member| match only {
             None => true,
-            Some(Only::Masters) => member.is_master(),
-            Some(Only::Replicas) => !member.is_master(),
+            Some(CallTargets::Masters) => member.is_master(),
+            Some(CallTargets::Replicas) => !member.is_master(),
         })
     }
 
@@ -275,6 +275,6 @@ fn no_answer(node: Addr) -> String {
 }
 
 /// Ends with an error: the server is not a cluster node.
-pub(super) fn not_a_cluster_node<T>(talk: &mut Talk<'_>, node: Addr) -> Go<T> {
+pub(super) fn not_a_cluster_node<T>(talk: &mut Conversation<'_>, node: Addr) -> Go<T> {
     talk.fail(&format!("[ERR] Node {node} is not configured as a cluster node."))
 }

@@ -1,10 +1,10 @@
 //! Which masters need special care from `fix`? Redis 8 hides keys, and Valkey finishes imports by itself.
 
 use super::{
+    conversation::{Conversation, Go},
     hidden_keys,
     options::Options,
     survey::Survey,
-    talk::{Go, Talk},
 };
 use crate::client::Value;
 
@@ -12,7 +12,11 @@ use crate::client::Value;
 const FIRST_HIDING_VERSION: u32 = 8;
 
 /// Asks each master for its version, and notes in the survey what follows from it.
-pub(super) fn detect(talk: &mut Talk<'_>, options: &Options, survey: &mut Survey) -> Go<()> {
+pub(super) fn detect(
+    talk: &mut Conversation<'_>,
+    options: &Options,
+    survey: &mut Survey,
+) -> Go<()> {
     if options.is_simulated {
         return Ok(());
     }

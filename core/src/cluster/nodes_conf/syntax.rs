@@ -107,7 +107,7 @@ impl NodeLine {
     /// # Errors
     /// A sentence that says what is wrong.
     pub fn parse(line: &str) -> Result<Self, String> {
-        let node = Self::read(line, Care::Strict)?;
+        let node = Self::read(line, Strictness::Strict)?;
         node.adds_up()?;
         Ok(node)
     }
@@ -136,7 +136,7 @@ impl NodeLine {
         !self.slots.is_empty()
     }
 
-    pub(super) fn read(line: &str, care: Care) -> Result<Self, String> {
+    pub(super) fn read(line: &str, care: Strictness) -> Result<Self, String> {
         let node_id = |word| care.name(word);
         let mut words = line.split_ascii_whitespace();
         let mut word = |what: &str| words.next().ok_or_else(|| format!("no {what}: cut off?"));
@@ -177,7 +177,12 @@ impl NodeLine {
     }
 
     /// `N`, `A-B`, `[N->-id]` or `[N-<-id]`.
-    fn slot_word(&mut self, word: &str, owned: &mut SlotSet, care: Care) -> Result<(), String> {
+    fn slot_word(
+        &mut self,
+        word: &str,
+        owned: &mut SlotSet,
+        care: Strictness,
+    ) -> Result<(), String> {
         let wrong = || format!("'{word}' is no slot");
         if let Some(open) = word.strip_prefix('[') {
             let open = open.strip_suffix(']').ok_or_else(wrong)?;
@@ -222,12 +227,12 @@ impl NodeLine {
 /// The nodes in a server's answer to `CLUSTER NODES`, or in a file that is only looked at. Other lines are
 /// passed over.
 pub fn answer(text: &str) -> impl Iterator<Item = NodeLine> {
-    text.lines().filter_map(|line| NodeLine::read(line, Care::Patient).ok())
+    text.lines().filter_map(|line| NodeLine::read(line, Strictness::Patient).ok())
 }
 
 /// How closely a line has to follow the format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Care {
+pub(super) enum Strictness {
     /// As this program writes it.
     Strict,
     /// Any word may be a name or a host, since servers announce host names and people hide theirs; flags of
@@ -235,7 +240,7 @@ pub(super) enum Care {
     Patient,
 }
 
-impl Care {
+impl Strictness {
     /// A word that is no node ID stands for one, the same wherever it occurs.
     pub(super) fn name(self, word: &str) -> Result<NodeId, String> {
         match node_id(word) {
@@ -391,10 +396,10 @@ fn slot(word: &str) -> Option<Slot> {
     u16::try_from(number(word).ok()?).ok().and_then(Slot::new)
 }
 
-fn flags(word: &str, care: Care) -> Result<NodeFlags, String> {
+fn flags(word: &str, care: Strictness) -> Result<NodeFlags, String> {
     let mut flags = NodeFlags::NONE;
     for name in word.split(',') {
-        let unknown = (care == Care::Patient).then_some(NodeFlags::NONE);
+        let unknown = (care == Strictness::Patient).then_some(NodeFlags::NONE);
         flags |= NodeFlags::from_name(name)
             .or(unknown)
             .ok_or_else(|| format!("unknown flag '{name}'"))?;
@@ -403,14 +408,16 @@ fn flags(word: &str, care: Care) -> Result<NodeFlags, String> {
 }
 
 /// `<ip>:<port>[@<cport>][,<hostname>][,<name>=<value>…]`; an address may be empty.
-fn endpoint(word: &str, care: Care) -> Result<Endpoint, String> {
+fn endpoint(word: &str, care: Strictness) -> Result<Endpoint, String> {
     let wrong = || format!("'{word}' is no address");
     let mut parts = word.split(',');
     // An IPv6 address has colons of its own.
     let (ip, ports) = parts.next().and_then(|addr| addr.rsplit_once(':')).ok_or_else(wrong)?;
     let (ip, mut hostname) = match (ip, ip.parse()) {
         (_, Ok(ip)) => (Some(ip), String::new()),
-        (name, Err(_)) if name.is_empty() || care == Care::Patient => (None, name.to_string()),
+        (name, Err(_)) if name.is_empty() || care == Strictness::Patient => {
+            (None, name.to_string())
+        }
         (_, Err(_)) => return Err(wrong()),
     };
     let port = |word: &str| number(word).ok().and_then(|port| u16::try_from(port).ok());
@@ -418,7 +425,7 @@ fn endpoint(word: &str, care: Care) -> Result<Endpoint, String> {
         Some((data, bus)) => (port(data).ok_or_else(wrong)?, port(bus).ok_or_else(wrong)?),
         None => {
             let data = port(ports).ok_or_else(wrong)?;
-            let unknown = (care == Care::Patient).then_some(0);
+            let unknown = (care == Strictness::Patient).then_some(0);
             (data, data.checked_add(10_000).or(unknown).ok_or_else(wrong)?)
         }
     };
@@ -426,7 +433,7 @@ fn endpoint(word: &str, care: Care) -> Result<Endpoint, String> {
         match part {
             "" if at == 0 => {}
             name if at == 0 && is_hostname(name) => hostname = name.to_string(),
-            pair if pair.contains('=') || care == Care::Patient => {}
+            pair if pair.contains('=') || care == Strictness::Patient => {}
             _ => return Err(wrong()),
         }
     }

@@ -10,7 +10,7 @@ use crate::{cluster::state::ClusterState, config::Config};
 
 /// Copies the directives into this node's own entry; true if anything changed there.
 pub(crate) fn follow_config(cluster: &mut ClusterState, config: &Config) -> bool {
-    let (port, cport) = super::speak::announced_ports(config);
+    let (port, cport) = super::send::announced_ports(config);
     let me = cluster.me_mut();
     let before = (me.endpoint.clone(), me.nofailover);
     me.endpoint.port = port;

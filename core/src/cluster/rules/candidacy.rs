@@ -12,13 +12,13 @@
 
 use alloc::vec::Vec;
 
-use super::{delay, promote, speak};
+use super::{delay, promote, send};
 use crate::{
     cluster::{
         Ctx, Host,
-        state::{ClusterState, Manual, Peer, PeerIdx, Relog, Scheduled},
+        state::{ClusterState, LastRefusalLog, ManualFailover, Peer, PeerIdx, Scheduled},
     },
-    config::Broken,
+    config::DisabledGuard,
     epoch::Epoch,
     explain::{ElectionWait, Reason},
     time::Instant,
@@ -52,7 +52,7 @@ fn judge_right(cluster: &ClusterState, host: &dyn Host, now: Instant) -> Option<
         return Some(ElectionWait::NoMaster);
     };
     // A manual failover is allowed if the master is up, and with `cluster-replica-no-failover`.
-    let manual = cluster.manual.is_some_and(Manual::is_ready);
+    let manual = cluster.manual.is_some_and(ManualFailover::is_ready);
     if !master.is_failed() && !manual {
         if let Some(manual) = cluster.manual {
             return Some(super::manual::wait(manual, host.offset()));
@@ -124,7 +124,7 @@ fn judge(cluster: &ClusterState, host: &dyn Host, now: Instant) -> Next {
 }
 
 fn needed_votes(cluster: &ClusterState, host: &dyn Host) -> u32 {
-    if host.config().broken.stands(Broken::NoQuorum) { majority(cluster) } else { 1 }
+    if host.config().broken.stands(DisabledGuard::NoQuorum) { majority(cluster) } else { 1 }
 }
 
 /// How many votes win the present election, or the next one.
@@ -169,7 +169,7 @@ fn plan(ctx: &mut Ctx<'_>) {
     cluster.election.plan =
         Some(Scheduled { planned: now, asks_at, delay, epoch: None, needed: 0, votes: Vec::new() });
     // The other replicas of this master learn this one's offset before anybody asks.
-    speak::pong_to_siblings(ctx);
+    send::pong_to_siblings(ctx);
 }
 
 /// During the delay, another replica that turns out to hold more data goes first.
@@ -216,7 +216,7 @@ fn ask(ctx: &mut Ctx<'_>) {
     let broken = ctx.host.config().broken;
     let cluster = &mut *ctx.cluster;
     let Some(master) = cluster.my_master().and_then(|at| cluster.peers.id_of(at)) else { return };
-    if broken.stands(Broken::NoElectionEpoch) {
+    if broken.stands(DisabledGuard::NoElectionEpoch) {
         cluster.current_epoch = cluster.current_epoch.next();
     }
     let (epoch, needed) = (cluster.current_epoch, cluster.majority());
@@ -226,7 +226,7 @@ fn ask(ctx: &mut Ctx<'_>) {
     cluster.election.is_left_over = false;
     cluster.pending.sync();
     ctx.because(Reason::VotesAsked { epoch, master });
-    speak::auth_request(ctx);
+    send::auth_request(ctx);
 }
 
 /// A vote arrived. It counts if it comes from a voter whose clock has reached this election.
@@ -237,11 +237,11 @@ pub(crate) fn count_vote(ctx: &mut Ctx<'_>, from: PeerIdx, current_epoch: Epoch)
         return;
     }
     let needed = majority(cluster);
-    let may_count = |peer: &&Peer| peer.is_voter() || broken == Broken::NoCountRights;
+    let may_count = |peer: &&Peer| peer.is_voter() || broken == DisabledGuard::NoCountRights;
     let Some(voter) = cluster.peers.get(from).filter(may_count) else { return };
     let from = voter.id;
     let Some(plan) = &mut cluster.election.plan else { return };
-    let in_time = |epoch: &Epoch| current_epoch >= *epoch || broken == Broken::NoCountEpoch;
+    let in_time = |epoch: &Epoch| current_epoch >= *epoch || broken == DisabledGuard::NoCountEpoch;
     let Some(epoch) = plan.epoch.filter(in_time) else { return };
     let have = plan.count(from);
     cluster.pending.election = true;
@@ -275,7 +275,7 @@ fn note_wait(ctx: &mut Ctx<'_>, wait: ElectionWait) {
     let quiet = master_failed_ms(ctx.cluster, now).is_some_and(|ms| ms < quiet_ms);
     let fresh = same.is_none();
     let logged = (!quiet).then_some(now);
-    ctx.cluster.election.relog = Some(Relog { wait: wait.clone(), logged });
+    ctx.cluster.election.relog = Some(LastRefusalLog { wait: wait.clone(), logged });
     if !quiet {
         ctx.because(Reason::ElectionWaits(wait));
     } else if fresh {

@@ -18,14 +18,14 @@ use alloc::{sync::Arc, vec::Vec};
 
 use super::{
     follow::{self, Cause},
-    speak,
+    send,
 };
 use crate::{
     cluster::{
         Ctx,
         state::{ClusterState, Peer, PeerIdx},
     },
-    config::Broken,
+    config::DisabledGuard,
     epoch::Epoch,
     explain::{ClaimVerdict, Reason},
     id::NodeId,
@@ -51,10 +51,10 @@ pub(crate) fn judge(
     claimant: PeerIdx,
     epoch: Epoch,
     slot: Slot,
-    broken: Broken,
+    broken: DisabledGuard,
 ) -> Judgement {
-    let importing =
-        cluster.owners.importing.contains_key(&slot) && broken.stands(Broken::NoClaimImporting);
+    let importing = cluster.owners.importing.contains_key(&slot)
+        && broken.stands(DisabledGuard::NoClaimImporting);
     let Some(owner) = cluster.owner(slot) else {
         return if importing { Judgement::Importing } else { Judgement::Won };
     };
@@ -65,8 +65,12 @@ pub(crate) fn judge(
         return Judgement::Importing;
     }
     let older = cluster.peers.get(owner).is_none_or(|peer| peer.config_epoch < epoch);
-    let given_up = !cluster.owners.is_claimed(slot) && broken.stands(Broken::NoClaimGivenUp);
-    if older || given_up || is_offered(cluster, slot, claimant) || broken == Broken::NoClaimEpoch {
+    let given_up = !cluster.owners.is_claimed(slot) && broken.stands(DisabledGuard::NoClaimGivenUp);
+    if older
+        || given_up
+        || is_offered(cluster, slot, claimant)
+        || broken == DisabledGuard::NoClaimEpoch
+    {
         Judgement::Won
     } else {
         Judgement::Stale
@@ -91,7 +95,7 @@ pub(crate) fn hear(ctx: &mut Ctx<'_>, from: PeerIdx, epoch: Epoch, claim: &[u8; 
     if sender.is_master() {
         apply(ctx, from, epoch, claim);
     }
-    if ctx.host.config().broken.stands(Broken::NoUpdate) {
+    if ctx.host.config().broken.stands(DisabledGuard::NoUpdate) {
         teach(ctx, from, epoch, claim);
     }
 }
@@ -131,13 +135,13 @@ pub(crate) fn apply(ctx: &mut Ctx<'_>, claimant: PeerIdx, epoch: Epoch, claim: &
         .and_then(|at| cluster.peers.get(at))
         .and_then(Peer::master)
         .filter(|at| *at != PeerIdx::ME)
-        .filter(|_| ctx.host.config().broken.stands(Broken::NoGrandmaster));
-    let lost_all = lost_all && ctx.host.config().broken.stands(Broken::NoFollow);
+        .filter(|_| ctx.host.config().broken.stands(DisabledGuard::NoGrandmaster));
+    let lost_all = lost_all && ctx.host.config().broken.stands(DisabledGuard::NoFollow);
     if lost_all && (ctx.host.config().cluster_allow_replica_migration || whole_claim) {
         follow::follow(ctx, claimant, Cause::SlotsLost);
     } else if let Some(grandmaster) = grandmaster {
         follow::follow(ctx, grandmaster, Cause::Grandmaster);
-    } else if ctx.host.config().broken.stands(Broken::NoCleanSlots) {
+    } else if ctx.host.config().broken.stands(DisabledGuard::NoCleanSlots) {
         // This node keeps its other slots; keys of the lost ones belong to their new owner now.
         for slot in taken.from_me {
             ctx.host.drop_keys(ctx.now, ctx.out, slot);
@@ -231,7 +235,7 @@ pub(crate) fn send_update(ctx: &mut Ctx<'_>, at: PeerIdx, owner: PeerIdx) {
     let peers = &ctx.cluster.peers;
     let (Some(to), Some(about)) = (peers.id_of(at), peers.get(owner)) else { return };
     ctx.because(Reason::UpdateSent { to, about: about.id, epoch: about.config_epoch });
-    speak::update(ctx, at, owner);
+    send::update(ctx, at, owner);
 }
 
 /// A master says that it follows its own replica, which has not been heard yet: that one has won `epoch`.
@@ -269,7 +273,8 @@ pub(crate) fn hear_update(
         return;
     }
     let broken = ctx.host.config().broken;
-    let is_news = |peer: &&mut Peer| peer.config_epoch < epoch || broken == Broken::NoUpdateEpoch;
+    let is_news =
+        |peer: &&mut Peer| peer.config_epoch < epoch || broken == DisabledGuard::NoUpdateEpoch;
     let Some(peer) = cluster.peers.get_mut(at).filter(is_news) else { return };
     peer.config_epoch = epoch;
     let was_replica = !peer.is_master();

@@ -10,7 +10,7 @@
 
 use crate::{
     cluster::{Ctx, state::PeerIdx},
-    config::Broken,
+    config::DisabledGuard,
     epoch::Epoch,
     explain::Reason,
 };
@@ -21,12 +21,12 @@ pub(crate) fn adopt(ctx: &mut Ctx<'_>, from: PeerIdx, current: Epoch, config: Ep
     let Some(peer) = cluster.peers.get_mut(from) else { return };
     let from = peer.id;
     let broken = ctx.host.config().broken;
-    let is_newer = config > peer.config_epoch && broken.stands(Broken::NoConfigEpochAdopted);
+    let is_newer = config > peer.config_epoch && broken.stands(DisabledGuard::NoConfigEpochAdopted);
     if is_newer {
         peer.config_epoch = config;
         cluster.pending.sync();
     }
-    if current > cluster.current_epoch && broken.stands(Broken::NoEpochAdopted) {
+    if current > cluster.current_epoch && broken.stands(DisabledGuard::NoEpochAdopted) {
         let old = cluster.current_epoch;
         cluster.current_epoch = current;
         cluster.pending.write();
@@ -42,7 +42,7 @@ pub(crate) fn collide(ctx: &mut Ctx<'_>, with: PeerIdx, told: Epoch) {
     let cluster = &mut *ctx.cluster;
     let Some(other) = cluster.peers.get(with) else { return };
     let broken = ctx.host.config().broken;
-    if !cluster.is_master() || !other.is_master() || broken == Broken::NoCollision {
+    if !cluster.is_master() || !other.is_master() || broken == DisabledGuard::NoCollision {
         return;
     }
     let shared = cluster.me().config_epoch;
@@ -50,7 +50,7 @@ pub(crate) fn collide(ctx: &mut Ctx<'_>, with: PeerIdx, told: Epoch) {
         return;
     }
     let with = other.id;
-    let moves = cluster.my_id() < with || broken == Broken::NoCollisionOrder;
+    let moves = cluster.my_id() < with || broken == DisabledGuard::NoCollisionOrder;
     let new = moves.then(|| cluster.current_epoch.next());
     if let Some(new) = new {
         cluster.current_epoch = new;
@@ -70,7 +70,7 @@ pub(crate) fn bump_without_consensus(ctx: &mut Ctx<'_>) -> (Epoch, bool) {
     let cluster = &mut *ctx.cluster;
     let max = cluster.max_epoch();
     let mine = cluster.me().config_epoch;
-    let once = ctx.host.config().broken.stands(Broken::NoBumpOnce);
+    let once = ctx.host.config().broken.stands(DisabledGuard::NoBumpOnce);
     if mine != Epoch::ZERO && mine == max && once {
         ctx.out.because_if(|| Reason::EpochBumped { old: mine, new: mine });
         return (mine, false);

@@ -18,7 +18,7 @@
 
 use alloc::vec::Vec;
 
-use super::speak;
+use super::send;
 use crate::{
     cluster::{
         Ctx,
@@ -169,7 +169,7 @@ fn agree(ctx: &mut Ctx<'_>, at: PeerIdx) {
     ctx.because(Reason::Fail(verdict));
     if failed {
         set_fail(ctx, at);
-        speak::fail(ctx, at);
+        send::fail(ctx, at);
     }
 }
 
@@ -178,7 +178,7 @@ fn agree(ctx: &mut Ctx<'_>, at: PeerIdx) {
 pub(crate) fn fail_replaced(ctx: &mut Ctx<'_>, at: PeerIdx) {
     if ctx.cluster.peers.get(at).is_some_and(|peer| !peer.is_failed()) {
         set_fail(ctx, at);
-        speak::fail(ctx, at);
+        send::fail(ctx, at);
     }
 }
 
@@ -212,7 +212,7 @@ pub(crate) fn hear_fail(ctx: &mut Ctx<'_>, from: PeerIdx, about: PeerIdx) {
     ctx.because(Reason::FailHeard { from: from_id, about: about_id });
     if is_urgent(ctx, about) {
         // Its request must not reach a voter before the news does.
-        speak::fail(ctx, about);
+        send::fail(ctx, about);
     }
 }
 

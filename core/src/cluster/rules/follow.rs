@@ -64,6 +64,6 @@ pub(crate) fn follow(ctx: &mut Ctx<'_>, master: PeerIdx, cause: Cause) {
     // In Redis 7.0 the others hear of it with the next heartbeat. Until then they take this node for a
     // master, and a manual failover back to it gets no pause and no votes.
     if ctx.manners().announces_new_master {
-        super::speak::pong_to_all(ctx);
+        super::send::pong_to_all(ctx);
     }
 }

@@ -11,11 +11,11 @@
 //!
 //! Spec: Redis Cluster spec, "Manual failover"; Redis 7.0 behaviour.
 
-use super::{candidacy, epoch, promote, speak};
+use super::{candidacy, epoch, promote, send};
 use crate::{
     cluster::{
         Ctx,
-        state::{Manual, Part, PeerIdx},
+        state::{ManualFailover, Part, PeerIdx},
     },
     explain::{ElectionWait, ManualMode, ManualStep, ManualVerdict, Reason},
     id::LinkId,
@@ -30,10 +30,10 @@ pub(crate) fn ask(ctx: &mut Ctx<'_>, master: PeerIdx, mode: ManualMode) {
     reset(ctx);
     let part = if mode == ManualMode::Default { Part::Asked } else { Part::Ready };
     let until = ctx.now.mono.plus_ms(ctx.host.config().manual_timeout_ms());
-    ctx.cluster.manual = Some(Manual { until, part });
+    ctx.cluster.manual = Some(ManualFailover { until, part });
     explain(ctx, ManualStep::Asked(mode), master, None);
     match mode {
-        ManualMode::Default => speak::manual_failover_start(ctx, master),
+        ManualMode::Default => send::manual_failover_start(ctx, master),
         ManualMode::Force => start(ctx),
         ManualMode::Takeover => {
             epoch::bump_without_consensus(ctx);
@@ -52,11 +52,11 @@ pub(crate) fn hear_start(ctx: &mut Ctx<'_>, from: PeerIdx, link: LinkId) {
     }
     reset(ctx);
     let until = ctx.now.mono.plus_ms(ctx.host.config().manual_timeout_ms());
-    ctx.cluster.manual = Some(Manual { until, part: Part::Paused { replica: from } });
+    ctx.cluster.manual = Some(ManualFailover { until, part: Part::Paused { replica: from } });
     pause(ctx);
     explain(ctx, ManualStep::Requested, from, None);
     // Sends the offset at once, on the link of the request; then with every tick.
-    speak::ping_on(ctx, link);
+    send::ping_on(ctx, link);
 }
 
 /// A header of this replica's master says that it is paused, at `offset`.
@@ -77,14 +77,15 @@ pub(crate) fn hear_offset(ctx: &mut Ctx<'_>, master: PeerIdx, offset: u64) {
 
 /// Has this replica processed all that its master had? Asked at the end of each turn.
 pub(crate) fn step(ctx: &mut Ctx<'_>) {
-    let Some(Manual { part: Part::CatchingUp { offset }, until }) = ctx.cluster.manual else {
+    let Some(ManualFailover { part: Part::CatchingUp { offset }, until }) = ctx.cluster.manual
+    else {
         return;
     };
     let Some(master) = ctx.cluster.my_master() else { return };
     if ctx.host.offset() != offset {
         return;
     }
-    ctx.cluster.manual = Some(Manual { until, part: Part::Ready });
+    ctx.cluster.manual = Some(ManualFailover { until, part: Part::Ready });
     start(ctx);
     explain(ctx, ManualStep::CaughtUp, master, Some(offset));
 }
@@ -120,7 +121,7 @@ pub(crate) fn reset(ctx: &mut Ctx<'_>) {
 }
 
 /// What a replica in a manual failover waits for, before it may ask for votes.
-pub(crate) fn wait(manual: Manual, mine: u64) -> ElectionWait {
+pub(crate) fn wait(manual: ManualFailover, mine: u64) -> ElectionWait {
     let needed = match manual.part {
         Part::CatchingUp { offset } => Some(offset),
         Part::Asked | Part::Ready | Part::Paused { .. } => None,

@@ -8,7 +8,7 @@
 //!
 //! Spec: Redis Cluster spec, "Heartbeat and gossip messages"; Redis 7.0 behaviour.
 
-use super::{candidacy, failure, forget, manual, replica_migration, serving, speak};
+use super::{candidacy, failure, forget, manual, replica_migration, send, serving};
 use crate::{
     cluster::{
         Ctx,
@@ -116,7 +116,7 @@ fn ping_at_random(ctx: &mut Ctx<'_>) {
         if let Some(id) = ctx.cluster.peers.id_of(at) {
             ctx.out.log(Level::Debug, || alloc::format!("Pinging node {id}"));
         }
-        speak::ping(ctx, at);
+        send::ping(ctx, at);
     }
 }
 
@@ -141,7 +141,7 @@ fn watch(ctx: &mut Ctx<'_>, at: PeerIdx) -> bool {
     if peer.ping_sent.is_none() && stale {
         match peer.link {
             Outbound::Up { .. } => {
-                speak::ping(ctx, at);
+                send::ping(ctx, at);
                 return false;
             }
             // The ping is due. It is sent when the link is up, but its clock starts now.
@@ -155,7 +155,7 @@ fn watch(ctx: &mut Ctx<'_>, at: PeerIdx) -> bool {
     let waits_for_me = ctx.cluster.manual.is_some_and(|m| m.paused_for() == Some(at));
     if waits_for_me && ctx.cluster.peers.get(at).is_some_and(|p| p.link.up().is_some()) {
         // The replica needs the offset soon, even if the first answer was lost.
-        speak::ping(ctx, at);
+        send::ping(ctx, at);
         return false;
     }
     failure::suspect(ctx, at)
@@ -197,7 +197,7 @@ fn start_replication(ctx: &mut Ctx<'_>) {
 /// that breaks again and again does not hide a dead node.
 pub(crate) fn linked(ctx: &mut Ctx<'_>, at: PeerIdx) {
     let waiting = ctx.cluster.peers.get(at).and_then(|peer| peer.ping_sent);
-    speak::ping(ctx, at);
+    send::ping(ctx, at);
     if let (Some(_), Some(peer)) = (waiting, ctx.cluster.peers.get_mut(at)) {
         peer.ping_sent = waiting;
     }

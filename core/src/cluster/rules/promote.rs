@@ -4,7 +4,7 @@
 
 use alloc::vec::Vec;
 
-use super::speak;
+use super::send;
 use crate::{
     cluster::{Ctx, state::PeerIdx},
     explain::Reason,
@@ -58,6 +58,6 @@ pub(crate) fn take_over(ctx: &mut Ctx<'_>, master: PeerIdx) {
     ctx.out.push(Effect::Notice(Notice::BecameMaster { epoch }));
     ctx.host.follow_nobody(ctx.now, ctx.out);
     super::serving::update(ctx);
-    speak::pong_of_takeover(ctx, master);
+    send::pong_of_takeover(ctx, master);
     super::manual::reset(ctx);
 }

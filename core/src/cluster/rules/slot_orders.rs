@@ -10,7 +10,7 @@ use alloc::format;
 use super::{
     epoch,
     follow::{self, Cause},
-    serving, speak,
+    send, serving,
 };
 use crate::{
     cluster::{
@@ -114,7 +114,7 @@ fn give(ctx: &mut Ctx<'_>, slot: Slot, to: PeerIdx, has_keys: bool) -> Result<()
                 .log(Level::Warning, || format!("configEpoch updated after importing slot {slot}"));
         }
         serving::update(ctx);
-        speak::pong_to_all(ctx);
+        send::pong_to_all(ctx);
     } else if lost_all && ctx.host.config().cluster_allow_replica_migration {
         follow::follow(ctx, to, Cause::SlotsLost);
     }

@@ -5,7 +5,7 @@ use alloc::{format, vec, vec::Vec};
 use super::{candidacy, claim, delay, failure, serving, vote};
 use crate::{
     cluster::state::{ClusterState, Condition, Peer, PeerIdx, Report, Role, Scheduled},
-    config::{Broken, Config},
+    config::{Config, DisabledGuard},
     epoch::Epoch,
     explain::{Back, DelayedElection, VoteRefusal},
     id::NodeId,
@@ -179,7 +179,7 @@ fn fail_is_cleared_at_once_for_those_with_nothing_to_lose() {
 fn a_claim_wins_what_nobody_owns_or_an_older_epoch_owns() {
     let mut cluster = cluster();
     let judge = |cluster: &ClusterState, n, epoch, s| {
-        claim::judge(cluster, PeerIdx(n), Epoch(epoch), slot(s), Broken::Nothing)
+        claim::judge(cluster, PeerIdx(n), Epoch(epoch), slot(s), DisabledGuard::Nothing)
     };
     assert_eq!(judge(&cluster, 2, 3, 16383), claim::Judgement::AlreadyTheirs);
     assert_eq!(judge(&cluster, 6, 3, 16383), claim::Judgement::Stale, "equal is not newer");

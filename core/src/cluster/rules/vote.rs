@@ -12,13 +12,13 @@
 //!
 //! Spec: Redis Cluster spec, "Replica election and promotion"; Redis 7.0 behaviour.
 
-use super::{failure, serving, speak};
+use super::{failure, send, serving};
 use crate::{
     cluster::{
         Ctx,
         state::{ClusterState, Peer, PeerIdx},
     },
-    config::{Broken, Config},
+    config::{Config, DisabledGuard},
     epoch::Epoch,
     explain::{Reason, VoteRefusal, VoteVerdict},
     slot::SlotSet,
@@ -68,31 +68,31 @@ pub(crate) fn judge(
         refused: None,
     };
     let stands = |guard| broken.stands(guard);
-    verdict.refused = if !cluster.me().is_voter() && stands(Broken::NoVoteRights) {
+    verdict.refused = if !cluster.me().is_voter() && stands(DisabledGuard::NoVoteRights) {
         Some(VoteRefusal::NotVoter)
     } else if let Some(wait_ms) =
         serving::starting_ms(cluster, now).filter(|_| !manners.votes_at_once)
     {
         Some(VoteRefusal::JustStarted { wait_ms })
-    } else if request.current_epoch < cluster.current_epoch && stands(Broken::NoVoteEpoch) {
+    } else if request.current_epoch < cluster.current_epoch && stands(DisabledGuard::NoVoteEpoch) {
         Some(VoteRefusal::EpochBehind)
     } else if cluster.last_vote_epoch == cluster.current_epoch {
         Some(VoteRefusal::AlreadyVoted)
-    } else if candidate.is_master() && stands(Broken::NoVoteReplica) {
+    } else if candidate.is_master() && stands(DisabledGuard::NoVoteReplica) {
         Some(VoteRefusal::NotReplica)
     } else if let Some(master) = master {
         let voted_ms = master.voted_at.filter(|_| verdict.pauses).map(|at| now.ms_since(at));
         let pause_ms = node_timeout_ms.saturating_mul(2);
-        if !master.is_failed() && !request.forced && stands(Broken::NoVoteMasterFailed) {
+        if !master.is_failed() && !request.forced && stands(DisabledGuard::NoVoteMasterFailed) {
             Some(VoteRefusal::MasterUp)
         } else if let Some(ago) =
-            voted_ms.filter(|ago| *ago < pause_ms && stands(Broken::NoVotePause))
+            voted_ms.filter(|ago| *ago < pause_ms && stands(DisabledGuard::NoVotePause))
         {
             Some(VoteRefusal::TooSoon { wait_ms: pause_ms - ago })
         } else {
-            stale_claim(cluster, request).filter(|_| stands(Broken::NoVoteClaims))
+            stale_claim(cluster, request).filter(|_| stands(DisabledGuard::NoVoteClaims))
         }
-    } else if broken == Broken::NoVoteMasterKnown || broken == Broken::NoVoteReplica {
+    } else if broken == DisabledGuard::NoVoteMasterKnown || broken == DisabledGuard::NoVoteReplica {
         stale_claim(cluster, request)
     } else {
         Some(VoteRefusal::MasterUnknown)
@@ -132,7 +132,7 @@ fn grant(ctx: &mut Ctx<'_>, to: PeerIdx) {
     let now = ctx.now.mono;
     let broken = ctx.host.config().broken;
     let cluster = &mut *ctx.cluster;
-    if broken.stands(Broken::NoLastVoteEpoch) {
+    if broken.stands(DisabledGuard::NoLastVoteEpoch) {
         cluster.last_vote_epoch = cluster.current_epoch;
         if let Some(master) = cluster.peers.get(to).and_then(Peer::master)
             && let Some(master) = cluster.peers.get_mut(master)
@@ -141,5 +141,5 @@ fn grant(ctx: &mut Ctx<'_>, to: PeerIdx) {
         }
     }
     cluster.pending.sync();
-    speak::auth_ack(ctx, to);
+    send::auth_ack(ctx, to);
 }

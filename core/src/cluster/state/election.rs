@@ -17,7 +17,7 @@ pub(crate) struct Election {
     /// That attempt is from before this node's role changed.
     pub is_left_over: bool,
     /// The reason last logged for not failing over, so that it is not logged each tick.
-    pub relog: Option<Relog>,
+    pub relog: Option<LastRefusalLog>,
 }
 
 /// One attempt.
@@ -49,7 +49,7 @@ impl Scheduled {
 
 /// What was last logged about not failing over.
 #[derive(Clone, Debug)]
-pub(crate) struct Relog {
+pub(crate) struct LastRefusalLog {
     /// The reason.
     pub wait: ElectionWait,
     /// When it was logged; `None` if it is not logged yet.

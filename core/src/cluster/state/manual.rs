@@ -5,7 +5,7 @@ use crate::time::Instant;
 
 /// A manual failover under way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Manual {
+pub(crate) struct ManualFailover {
     /// When it is given up.
     pub until: Instant,
     /// This node's part in it.
@@ -31,7 +31,7 @@ pub(crate) enum Part {
     },
 }
 
-impl Manual {
+impl ManualFailover {
     /// Whether votes may be asked for now.
     pub(crate) const fn is_ready(self) -> bool {
         matches!(self.part, Part::Ready)

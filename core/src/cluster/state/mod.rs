@@ -9,10 +9,10 @@ mod ownership;
 mod peer;
 mod peers;
 
-pub(crate) use election::{Election, Relog, Scheduled};
+pub(crate) use election::{Election, LastRefusalLog, Scheduled};
 pub(crate) use links::Links;
-pub(crate) use manual::{Manual, Part};
-pub(crate) use ownership::{Offer, Ownership};
+pub(crate) use manual::{ManualFailover, Part};
+pub(crate) use ownership::{Ownership, SlotHandoff};
 pub(crate) use peer::{Condition, Handshake, Outbound, Peer, Report, Role};
 pub(crate) use peers::{PeerIdx, PeerTable};
 
@@ -20,7 +20,7 @@ use alloc::{collections::BTreeMap, sync::Arc, vec::Vec};
 
 use crate::{
     cluster::bus::Kind,
-    config::Broken,
+    config::DisabledGuard,
     epoch::Epoch,
     explain::{MigrationWait, ServingVerdict},
     id::{LinkId, NodeId},
@@ -49,7 +49,7 @@ pub(crate) struct ClusterState {
     /// The election it waits for or holds.
     pub election: Election,
     /// The manual failover it takes part in.
-    pub manual: Option<Manual>,
+    pub manual: Option<ManualFailover>,
     /// Why this replica last did not migrate, so that it is reported once.
     pub migration_wait: Option<MigrationWait>,
     /// Connections of the bus.
@@ -348,10 +348,14 @@ impl ClusterState {
     }
 
     /// Those of `slots` that this node does not keep out of its claims because it has offered them.
-    pub(crate) fn without_offers(&self, mut slots: Arc<SlotSet>, broken: Broken) -> Arc<SlotSet> {
+    pub(crate) fn without_offers(
+        &self,
+        mut slots: Arc<SlotSet>,
+        broken: DisabledGuard,
+    ) -> Arc<SlotSet> {
         for offer in &self.owners.offers {
             let is_claimed = offer.is_claimed && offer.epoch == self.me().config_epoch;
-            if !is_claimed && broken.stands(Broken::NoMoveSilence) {
+            if !is_claimed && broken.stands(DisabledGuard::NoMoveSilence) {
                 slots = Arc::new(slots.without(&offer.slots));
             }
         }

@@ -24,12 +24,12 @@ pub(crate) struct Ownership {
     /// Open slots that come to this node: from whom.
     pub importing: BTreeMap<Slot, PeerIdx>,
     /// Slots of this node that another master may take at any moment.
-    pub offers: Vec<Offer>,
+    pub offers: Vec<SlotHandoff>,
 }
 
 /// See `rules/offer.rs`.
 #[derive(Clone, Debug)]
-pub(crate) struct Offer {
+pub(crate) struct SlotHandoff {
     pub to: NodeId,
     pub slots: Arc<SlotSet>,
     /// This node's config epoch when it made the offer.

@@ -10,7 +10,7 @@ use crate::{
 
 const NOW: Instant = Instant::from_millis(1000);
 
-fn queue(appendfsync: Fsync, broken: Broken) -> Queue<&'static str> {
+fn queue(appendfsync: Fsync, broken: DisabledGuard) -> Queue<&'static str> {
     let mut queue = Queue::default();
     queue.follow(&Config { appendfsync, broken, ..Config::default() });
     queue
@@ -66,7 +66,7 @@ fn write(queue: &mut Queue<&'static str>, now: Instant, promises: bool) -> Optio
 
 #[test]
 fn a_vote_and_its_log_line_wait_for_the_file() {
-    let mut queue = queue(Fsync::No, Broken::Nothing);
+    let mut queue = queue(Fsync::No, DisabledGuard::Nothing);
     let line = Effect::Log { level: Level::Notice, line: String::new() };
     queue.take(&mut turn([persist("a", Durability::Synced), vote(), line]));
     assert_eq!(leaving(&mut queue, NOW), ["a Synced"]);
@@ -77,7 +77,7 @@ fn a_vote_and_its_log_line_wait_for_the_file() {
 
 #[test]
 fn of_images_that_wait_the_last_is_written_as_firmly_as_any() {
-    let mut queue = queue(Fsync::No, Broken::Nothing);
+    let mut queue = queue(Fsync::No, DisabledGuard::Nothing);
     queue.take(&mut turn([persist("a", Durability::Written)]));
     assert_eq!(leaving(&mut queue, NOW), ["a Written"]);
     queue.take(&mut turn([persist("b", Durability::Synced), vote()]));
@@ -90,7 +90,7 @@ fn of_images_that_wait_the_last_is_written_as_firmly_as_any() {
 
 #[test]
 fn with_always_clients_wait_for_the_log_and_the_bus_does_not() {
-    let mut queue = queue(Fsync::Always, Broken::Nothing);
+    let mut queue = queue(Fsync::Always, DisabledGuard::Nothing);
     assert_eq!(write(&mut queue, NOW, false), Some(Wait::Log));
     queue.push(vote());
     assert_eq!(leaving(&mut queue, NOW), ["append 1", "vote"]);
@@ -103,7 +103,7 @@ fn with_always_clients_wait_for_the_log_and_the_bus_does_not() {
 
 #[test]
 fn a_reply_that_promises_both_waits_for_both() {
-    let mut queue = queue(Fsync::Always, Broken::Nothing);
+    let mut queue = queue(Fsync::Always, DisabledGuard::Nothing);
     queue.take(&mut turn([persist("a", Durability::Synced)]));
     assert_eq!(write(&mut queue, NOW, true), Some(Wait::File));
     assert_eq!(leaving(&mut queue, NOW), ["append 1", "a Synced"]);
@@ -117,7 +117,7 @@ fn a_reply_that_promises_both_waits_for_both() {
 
 #[test]
 fn with_everysec_clients_wait_only_for_a_slow_disk_that_still_works() {
-    let mut queue = queue(Fsync::EverySecond, Broken::Nothing);
+    let mut queue = queue(Fsync::EverySecond, DisabledGuard::Nothing);
     assert_eq!(write(&mut queue, NOW, false), None);
     assert_eq!(leaving(&mut queue, NOW), ["append 1", "push"]);
     let late = NOW.plus_ms(LAG_MAX_MS + 1);
@@ -132,10 +132,10 @@ fn with_everysec_clients_wait_only_for_a_slow_disk_that_still_works() {
 
 #[test]
 fn each_gate_can_be_taken_out() {
-    let mut hasty = queue(Fsync::No, Broken::NoBarrier);
+    let mut hasty = queue(Fsync::No, DisabledGuard::NoBarrier);
     hasty.take(&mut turn([persist("a", Durability::Synced), vote()]));
     assert_eq!(leaving(&mut hasty, NOW), ["vote", "a Synced"]);
-    let mut hasty = queue(Fsync::Always, Broken::NoWriteFirst);
+    let mut hasty = queue(Fsync::Always, DisabledGuard::NoWriteFirst);
     assert_eq!(write(&mut hasty, NOW, false), None);
     assert_eq!(leaving(&mut hasty, NOW), ["append 1", "push"]);
 }

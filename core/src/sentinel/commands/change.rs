@@ -12,7 +12,7 @@ use crate::{
     sentinel::{
         Ctx, events, links, scripts,
         settings::{self, option, yes_no},
-        state::{At, Instance, PERIODS, Who},
+        state::{Instance, InstanceKind, InstanceRef, PERIODS},
     },
     server::{resp::ReplyBuf, store::glob},
 };
@@ -95,7 +95,7 @@ fn set_all(ctx: &mut Ctx<'_>, master: usize, words: &[&[u8]], reply: &mut ReplyB
             name == "auth-pass" && values.first().is_some_and(|value| !value.is_empty());
         let shown = if is_secret { "******".into() } else { values.join(" ") };
         let more = format!("{typed} {shown}");
-        events::more_about(ctx, Level::Warning, "+set", At::master(master), &more);
+        events::more_about(ctx, Level::Warning, "+set", InstanceRef::master(master), &more);
         changed += 1;
     }
     ctx.state.must_save = true;
@@ -212,7 +212,7 @@ pub(super) fn config(ctx: &mut Ctx<'_>, how: &[u8], words: &[&[u8]], reply: &mut
         // With the new name and password from the next attempt on.
         for master in 0..ctx.state.masters.len() {
             let all = ctx.state.all_of(master).into_iter();
-            for at in all.filter(|at| matches!(at.who, Who::Sentinel(_))) {
+            for at in all.filter(|at| matches!(at.who, InstanceKind::Sentinel(_))) {
                 links::close(ctx, at, None);
             }
         }

@@ -15,7 +15,7 @@ use alloc::{
     vec::Vec,
 };
 
-use super::{Ctx, events, failover, hello, resolve, scripts, state::At, votes};
+use super::{Ctx, events, failover, hello, resolve, scripts, state::InstanceRef, votes};
 use crate::{
     cluster::state::ClusterState,
     id::ClientId,
@@ -282,5 +282,5 @@ fn info(
 
 /// Tells that a master is watched from now on, or no longer.
 fn told(ctx: &mut Ctx<'_>, event: &str, master: usize) {
-    events::about(ctx, Level::Warning, event, At::master(master));
+    events::about(ctx, Level::Warning, event, InstanceRef::master(master));
 }

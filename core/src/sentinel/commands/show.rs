@@ -9,8 +9,8 @@ use alloc::{
 use crate::{
     sentinel::{
         Ctx, events,
-        jobs::Doing,
-        state::{At, Instance, Master, Move, Who},
+        jobs::JobState,
+        state::{Instance, InstanceKind, InstanceRef, Master, Move},
     },
     server::resp::ReplyBuf,
     time::Instant,
@@ -35,7 +35,7 @@ pub(super) fn masters(ctx: &Ctx<'_>, reply: &mut ReplyBuf) {
 /// `SENTINEL MASTER name`
 pub(super) fn master(ctx: &Ctx<'_>, place: usize, reply: &mut ReplyBuf) {
     let one = &ctx.state.masters[place];
-    let mut fields = shared(ctx, At::master(place));
+    let mut fields = shared(ctx, InstanceRef::master(place));
     reported(ctx, &one.own, &mut fields);
     fields.extend([
         ("config-epoch", one.config_epoch.to_string()),
@@ -62,7 +62,7 @@ pub(super) fn replicas(ctx: &Ctx<'_>, master: usize, reply: &mut ReplyBuf) {
     let shown: Vec<_> = all.filter(|(_, one)| one.report.is_announced).collect();
     reply.array(shown.len());
     for (place, one) in shown {
-        let mut fields = shared(ctx, At { master, who: Who::Replica(place) });
+        let mut fields = shared(ctx, InstanceRef { master, who: InstanceKind::Replica(place) });
         reported(ctx, one, &mut fields);
         let report = &one.report;
         let (host, port) = report.master.clone().unwrap_or_else(|| ("?".into(), 0));
@@ -84,7 +84,7 @@ pub(super) fn sentinels(ctx: &Ctx<'_>, master: usize, reply: &mut ReplyBuf) {
     let all = &ctx.state.masters[master].sentinels;
     reply.array(all.len());
     for (place, one) in all.iter().enumerate() {
-        let mut fields = shared(ctx, At { master, who: Who::Sentinel(place) });
+        let mut fields = shared(ctx, InstanceRef { master, who: InstanceKind::Sentinel(place) });
         fields.extend([
             ("last-hello-message", ago(ctx, one.opinion.hello)),
             ("voted-leader", one.opinion.vote.leader.clone().unwrap_or_else(|| "?".into())),
@@ -99,12 +99,12 @@ fn ago(ctx: &Ctx<'_>, then: Option<Instant>) -> String {
 }
 
 /// What is shown of everybody.
-fn shared(ctx: &Ctx<'_>, at: At) -> Fields {
+fn shared(ctx: &Ctx<'_>, at: InstanceRef) -> Fields {
     let (master, one) = (&ctx.state.masters[at.master], ctx.state.one(at));
     let name = match at.who {
-        Who::Master => master.name.clone(),
-        Who::Replica(_) => events::name(ctx.state, &one.site),
-        Who::Sentinel(_) => one.id.clone(),
+        InstanceKind::Master => master.name.clone(),
+        InstanceKind::Replica(_) => events::name(ctx.state, &one.site),
+        InstanceKind::Sentinel(_) => one.id.clone(),
     };
     let mut fields: Fields = alloc::vec![
         ("name", name),
@@ -115,7 +115,7 @@ fn shared(ctx: &Ctx<'_>, at: At) -> Fields {
         ("link-pending-commands", one.link.open().to_string()),
         ("link-refcount", "1".into()),
     ];
-    if let Some(failover) = master.failover.as_ref().filter(|_| at.who == Who::Master) {
+    if let Some(failover) = master.failover.as_ref().filter(|_| at.who == InstanceKind::Master) {
         fields.push(("failover-state", failover.step.name().into()));
     }
     fields.extend([
@@ -126,7 +126,7 @@ fn shared(ctx: &Ctx<'_>, at: At) -> Fields {
     if one.is_down() {
         fields.push(("s-down-time", ago(ctx, one.sdown_since)));
     }
-    if at.who == Who::Master && master.odown_since.is_some() {
+    if at.who == InstanceKind::Master && master.odown_since.is_some() {
         fields.push(("o-down-time", ago(ctx, master.odown_since)));
     }
     fields.push(("down-after-milliseconds", master.options.down_after_ms.to_string()));
@@ -142,18 +142,18 @@ fn reported(ctx: &Ctx<'_>, one: &Instance, fields: &mut Fields) {
     ]);
 }
 
-fn flags(master: &Master, one: &Instance, who: Who) -> String {
-    let is_master = who == Who::Master;
+fn flags(master: &Master, one: &Instance, who: InstanceKind) -> String {
+    let is_master = who == InstanceKind::Master;
     let failover = master.failover.as_ref();
     let is_promoted = failover
         .is_some_and(|failover| failover.promoted.as_ref().is_some_and(|site| site.is(&one.site)));
-    let moves = matches!(who, Who::Replica(_)) && !is_promoted;
+    let moves = matches!(who, InstanceKind::Replica(_)) && !is_promoted;
     let all = [
         ("s_down", one.is_down()),
         ("o_down", is_master && master.odown_since.is_some()),
         ("master", is_master),
-        ("slave", matches!(who, Who::Replica(_))),
-        ("sentinel", matches!(who, Who::Sentinel(_))),
+        ("slave", matches!(who, InstanceKind::Replica(_))),
+        ("sentinel", matches!(who, InstanceKind::Sentinel(_))),
         ("disconnected", one.link.is_broken(who)),
         ("master_down", one.opinion.is_down),
         ("failover_in_progress", is_master && failover.is_some()),
@@ -200,8 +200,10 @@ pub(super) fn pending_scripts(ctx: &Ctx<'_>, reply: &mut ReplyBuf) {
         reply.array(job.words.len());
         job.words.iter().for_each(|word| reply.bulk(word.as_bytes()));
         let (flags, pid, (time, ms)) = match job.doing {
-            Doing::Runs { pid, since, .. } => ("running", pid, ("run-time", now.ms_since(since))),
-            Doing::Waits(due) => ("scheduled", 0, ("run-delay", due.ms_since(now))),
+            JobState::Runs { pid, since, .. } => {
+                ("running", pid, ("run-time", now.ms_since(since)))
+            }
+            JobState::Waits(due) => ("scheduled", 0, ("run-delay", due.ms_since(now))),
         };
         let rest = [
             ("flags", flags.to_string()),

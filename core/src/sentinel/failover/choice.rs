@@ -13,7 +13,7 @@ use alloc::{string::String, vec::Vec};
 use crate::sentinel::{
     Ctx,
     events::Numbers,
-    state::{Instance, Who},
+    state::{Instance, InstanceKind},
 };
 
 /// So many times `down-after-milliseconds` a replica's link may have been down.
@@ -37,7 +37,7 @@ pub(super) fn best(ctx: &Ctx<'_>, master: usize) -> Option<Choice> {
     let info_ms = if one.own.is_down() { 5 * periods.ping() } else { 3 * periods.info() };
     let may = |replica: &Instance| {
         !replica.is_down()
-            && !replica.link.is_broken(Who::Replica(0))
+            && !replica.link.is_broken(InstanceKind::Replica(0))
             && now.ms_since(replica.link.worked) <= 5 * periods.ping()
             && replica.report.priority != 0
             && replica.report.at.is_some_and(|at| now.ms_since(at) <= info_ms)

@@ -20,11 +20,12 @@ use alloc::{
 };
 
 use super::{
-    Ctx, events,
-    link::Ask,
+    Ctx,
+    address::Address,
+    events,
+    link::PendingRequest,
     links,
-    site::Site,
-    state::{At, Failover, Step, Who},
+    state::{Failover, InstanceKind, InstanceRef, Step},
     votes,
 };
 use crate::{
@@ -63,8 +64,8 @@ pub(super) fn begin(ctx: &mut Ctx<'_>, master: usize, is_forced: bool) {
     ctx.state.current_epoch += 1;
     let epoch = ctx.state.current_epoch;
     events::warn(ctx, master, "+new-epoch", &epoch.to_string());
-    events::about(ctx, Level::Warning, "+try-failover", At::master(master));
-    events::because(ctx, SentinelStep::Stands, At::master(master), (0, 0));
+    events::about(ctx, Level::Warning, "+try-failover", InstanceRef::master(master));
+    events::because(ctx, SentinelStep::Stands, InstanceRef::master(master), (0, 0));
     let wait = u64::from(ctx.server.rng.below(votes::DESYNC_MS));
     let one = &mut ctx.state.masters[master];
     let step = Step::Election;
@@ -113,17 +114,17 @@ fn elect(ctx: &mut Ctx<'_>, master: usize, failover: &Failover) {
         }
         return;
     }
-    events::about(ctx, Level::Warning, "+elected-leader", At::master(master));
-    events::because(ctx, SentinelStep::Leads, At::master(master), numbers);
+    events::about(ctx, Level::Warning, "+elected-leader", InstanceRef::master(master));
+    events::because(ctx, SentinelStep::Leads, InstanceRef::master(master), numbers);
     next(ctx, master, Step::Choice);
-    events::about(ctx, Level::Warning, "+failover-state-select-slave", At::master(master));
+    events::about(ctx, Level::Warning, "+failover-state-select-slave", InstanceRef::master(master));
 }
 
 fn choose(ctx: &mut Ctx<'_>, master: usize) {
     let Some(choice) = choice::best(ctx, master) else {
         return give_up(ctx, master, "-failover-abort-no-good-slave", (0, 0));
     };
-    let at = At { master, who: Who::Replica(choice.place) };
+    let at = InstanceRef { master, who: InstanceKind::Replica(choice.place) };
     events::about(ctx, Level::Warning, "+selected-slave", at);
     events::because(ctx, SentinelStep::Picks, at, choice.priorities);
     let site = ctx.state.one(at).site.clone();
@@ -138,7 +139,7 @@ fn promote(ctx: &mut Ctx<'_>, master: usize, since: Instant) {
     let Some(place) = ctx.state.masters[master].promoted() else {
         return give_up(ctx, master, "-failover-abort-slave-timeout", (0, 0));
     };
-    let at = At { master, who: Who::Replica(place) };
+    let at = InstanceRef { master, who: InstanceKind::Replica(place) };
     if ctx.state.one(at).link.is_broken(at.who) {
         if is_over(ctx, master, since) {
             give_up(ctx, master, "-failover-abort-slave-timeout", (0, 0));
@@ -162,14 +163,14 @@ fn is_over(ctx: &Ctx<'_>, master: usize, since: Instant) -> bool {
 }
 
 fn give_up(ctx: &mut Ctx<'_>, master: usize, why: &str, votes: events::Numbers) {
-    events::about(ctx, Level::Warning, why, At::master(master));
-    events::because(ctx, SentinelStep::GivesUp, At::master(master), votes);
+    events::about(ctx, Level::Warning, why, InstanceRef::master(master));
+    events::because(ctx, SentinelStep::GivesUp, InstanceRef::master(master), votes);
     ctx.state.masters[master].failover = None;
 }
 
 /// Has a server follow another one, or nobody, and makes its clients connect anew: they may have come
 /// for another role. What came of it is seen in its next INFO.
-fn tell_to_follow(ctx: &mut Ctx<'_>, at: At, master: Option<&Site>) -> bool {
+fn tell_to_follow(ctx: &mut Ctx<'_>, at: InstanceRef, master: Option<&Address>) -> bool {
     let (host, port) = match master {
         Some(site) => (ctx.state.told(site), site.port.to_string()),
         None => (String::from("NO"), String::from("ONE")),
@@ -182,7 +183,7 @@ fn tell_to_follow(ctx: &mut Ctx<'_>, at: At, master: Option<&Site>) -> bool {
         &[b"CLIENT", b"KILL", b"TYPE", b"pubsub"],
         &[b"EXEC"],
     ];
-    commands.iter().all(|words| links::say(ctx, at, Ask::Nothing, words))
+    commands.iter().all(|words| links::say(ctx, at, PendingRequest::Nothing, words))
 }
 
 /// `Thu Dec 17 07:02:56 2026`, in UTC.

@@ -6,7 +6,7 @@ use crate::{
     io::Level,
     sentinel::{
         Ctx, events,
-        state::{At, Move, Step, Who},
+        state::{InstanceKind, InstanceRef, Move, Step},
     },
     time::Instant,
 };
@@ -26,7 +26,7 @@ pub(super) fn step(ctx: &mut Ctx<'_>, master: usize, since: Instant) {
         if busy >= at_a_time {
             break;
         }
-        let at = At { master, who: Who::Replica(place) };
+        let at = InstanceRef { master, who: InstanceKind::Replica(place) };
         match ctx.state.one(at).move_ {
             Move::Due if !ctx.state.one(at).link.is_broken(at.who) => {
                 if tell_to_follow(ctx, at, Some(&target)) {
@@ -57,12 +57,17 @@ pub(super) fn step(ctx: &mut Ctx<'_>, master: usize, since: Instant) {
         return;
     }
     if is_late {
-        events::about(ctx, Level::Warning, "+failover-end-for-timeout", At::master(master));
+        events::about(
+            ctx,
+            Level::Warning,
+            "+failover-end-for-timeout",
+            InstanceRef::master(master),
+        );
     }
-    events::about(ctx, Level::Warning, "+failover-end", At::master(master));
+    events::about(ctx, Level::Warning, "+failover-end", InstanceRef::master(master));
     if is_late {
         for place in places {
-            let at = At { master, who: Who::Replica(place) };
+            let at = InstanceRef { master, who: InstanceKind::Replica(place) };
             let one = ctx.state.one(at);
             if one.move_ == Move::Due
                 && !one.link.is_broken(at.who)

@@ -9,15 +9,16 @@ use crate::{
     explain::SentinelStep,
     io::Level,
     sentinel::{
-        Ctx, events, resolve, scripts,
-        site::Site,
-        state::{At, Move, Step, Who},
+        Ctx,
+        address::Address,
+        events, resolve, scripts,
+        state::{InstanceKind, InstanceRef, Move, Step},
     },
     time::Instant,
 };
 
 /// Looks at what a replica says of itself.
-pub(in crate::sentinel) fn reported(ctx: &mut Ctx<'_>, at: At) {
+pub(in crate::sentinel) fn reported(ctx: &mut Ctx<'_>, at: InstanceRef) {
     let one = ctx.state.one(at);
     let failover = ctx.state.masters[at.master].failover.as_ref();
     let is_promoted = failover
@@ -34,7 +35,7 @@ pub(in crate::sentinel) fn reported(ctx: &mut Ctx<'_>, at: At) {
 }
 
 /// The replica is a master now: everybody may know.
-fn confirmed(ctx: &mut Ctx<'_>, at: At) {
+fn confirmed(ctx: &mut Ctx<'_>, at: InstanceRef) {
     let now = ctx.now.mono;
     let master = &mut ctx.state.masters[at.master];
     if let Some(failover) = &master.failover {
@@ -44,7 +45,12 @@ fn confirmed(ctx: &mut Ctx<'_>, at: At) {
     ctx.state.must_save = true;
     events::about(ctx, Level::Warning, "+promoted-slave", at);
     events::because(ctx, SentinelStep::Promoted, at, (0, 0));
-    events::about(ctx, Level::Warning, "+failover-state-reconf-slaves", At::master(at.master));
+    events::about(
+        ctx,
+        Level::Warning,
+        "+failover-state-reconf-slaves",
+        InstanceRef::master(at.master),
+    );
     let address = ctx.state.one(at).site.clone();
     scripts::moved(ctx, at.master, scripts::Role::Leader, &address);
     // The next look says hello to all of them.
@@ -55,7 +61,7 @@ fn confirmed(ctx: &mut Ctx<'_>, at: At) {
 }
 
 /// A replica on its way to the new master.
-fn progress(ctx: &mut Ctx<'_>, at: At) {
+fn progress(ctx: &mut Ctx<'_>, at: InstanceRef) {
     let promoted =
         ctx.state.masters[at.master].failover.as_ref().and_then(|one| one.promoted.clone());
     let Some(target) = promoted else { return };
@@ -71,7 +77,7 @@ fn progress(ctx: &mut Ctx<'_>, at: At) {
 }
 
 /// Whether a replica says that it follows the server at `site`.
-fn follows(ctx: &mut Ctx<'_>, at: At, site: &Site) -> bool {
+fn follows(ctx: &mut Ctx<'_>, at: InstanceRef, site: &Address) -> bool {
     let report = &ctx.state.one(at).report;
     let Some((host, port)) = report.master.clone().filter(|_| !report.is_master) else {
         return false;
@@ -79,7 +85,7 @@ fn follows(ctx: &mut Ctx<'_>, at: At, site: &Site) -> bool {
     resolve::site(ctx, &host, port).is_some_and(|master| master.is(site))
 }
 
-fn repair(ctx: &mut Ctx<'_>, at: At) {
+fn repair(ctx: &mut Ctx<'_>, at: InstanceRef) {
     let now = ctx.now.mono;
     let target = ctx.state.masters[at.master].own.site.clone();
     let is_followed = follows(ctx, at, &target);
@@ -101,7 +107,8 @@ fn repair(ctx: &mut Ctx<'_>, at: At) {
         let is_due = is_astray && long_since(one.report.master_since, wait_ms) && was_up(wait_ms);
         is_due.then_some("+fix-slave-config")
     };
-    let Some(event) = event.filter(|_| is_sane && matches!(at.who, Who::Replica(_))) else {
+    let Some(event) = event.filter(|_| is_sane && matches!(at.who, InstanceKind::Replica(_)))
+    else {
         return;
     };
     if tell_to_follow(ctx, at, Some(&target)) {

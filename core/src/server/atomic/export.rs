@@ -9,16 +9,16 @@
 use alloc::{format, string::String, vec::Vec};
 
 use super::{
-    ACK_MS, AFTER_GRANT_MS, come_back, doubt, each, enter, has_all, hindrance, known, log, lost,
-    words,
+    ACK_MS, AFTER_GRANT_MS, come_back, each, enter, handoff_timeout, has_all, hindrance, known,
+    log, lost, slot_ranges,
 };
 use crate::{
     cluster::{
-        rules::offer,
+        log_wording::ONLY_MASTERS,
+        rules::slot_handoff,
         state::{ClusterState, PeerIdx},
-        wording::ONLY_MASTERS,
     },
-    config::Broken,
+    config::DisabledGuard,
     id::{LinkId, NodeId},
     io::{DownReason, Effect, HangupReason, Level, Purpose},
     server::{
@@ -28,7 +28,7 @@ use crate::{
         repl::wire,
         resp::Parser,
         state::ServerState,
-        store::Cutting,
+        store::SlotExport,
     },
     slot::{SlotSet, key_slot},
     time::Instant,
@@ -56,7 +56,9 @@ pub(crate) fn order(
         return Err("Slots are being manually imported".into());
     } else if !cluster.owners.migrating.is_empty() {
         return Err("Slots are being manually migrated".into());
-    } else if ctx.state.jobs.any(false) && ctx.state.config.broken.stands(Broken::NoMoveOneWay) {
+    } else if ctx.state.jobs.any(false)
+        && ctx.state.config.broken.stands(DisabledGuard::NoMoveOneWay)
+    {
         return Err("Slot import in progress.".into());
     }
     let mut orders: Vec<(SlotSet, NodeId)> = Vec::new();
@@ -86,15 +88,15 @@ pub(crate) fn order(
 
 /// Takes `SLOTSRANGE … NODE id` off the front.
 fn read_order(cluster: &ClusterState, args: &mut Args<'_>) -> Result<(SlotSet, NodeId), String> {
-    if !words::keyword(args, "SLOTSRANGE") {
-        return Err(words::SYNTAX.into());
+    if !slot_ranges::keyword(args, "SLOTSRANGE") {
+        return Err(slot_ranges::SYNTAX.into());
     }
-    let slots = words::ranges(args)?;
-    if words::owner(cluster, &slots)? != Some(PeerIdx::ME) {
+    let slots = slot_ranges::ranges(args)?;
+    if slot_ranges::owner(cluster, &slots)? != Some(PeerIdx::ME) {
         return Err("Slots are not served by this node.".into());
     }
-    let is_named = words::keyword(args, "NODE");
-    let (name, rest) = args.split_first().filter(|_| is_named).ok_or(words::SYNTAX)?;
+    let is_named = slot_ranges::keyword(args, "NODE");
+    let (name, rest) = args.split_first().filter(|_| is_named).ok_or(slot_ranges::SYNTAX)?;
     *args = rest;
     let shown = String::from_utf8_lossy(&name[..name.len().min(128)]);
     let to = NodeId::from_bytes(name).ok_or_else(|| format!("Invalid node name: {shown}"))?;
@@ -152,7 +154,7 @@ pub(super) fn end(
     why: &str,
 ) {
     hang_up(ctx, job);
-    offer::end(&mut ctx.with(cluster), &job.slots);
+    slot_handoff::end(&mut ctx.with(cluster), &job.slots);
     job.message = why.into();
     enter(ctx, job, how);
 }
@@ -202,7 +204,7 @@ pub(crate) fn down(
     on_link(ctx, link, &mut |ctx, job| {
         job.line.link = None;
         let message = match job.stage {
-            Stage::Granted => return doubt::unlinked(ctx, job, why),
+            Stage::Granted => return handoff_timeout::unlinked(ctx, job, why),
             Stage::Connecting => format!("Unable to connect to target node: {}", why.text()),
             _ => lost("target"),
         };
@@ -227,7 +229,7 @@ pub(crate) fn bytes(
             if job.stage == Stage::Granted {
                 // Whatever it says, it has the go-ahead.
                 hang_up(ctx, job);
-                doubt::unlinked(ctx, job, DownReason::Garbage);
+                handoff_timeout::unlinked(ctx, job, DownReason::Garbage);
             } else {
                 end(ctx, cluster, job, Stage::Failed, &why);
             }
@@ -267,7 +269,7 @@ fn hear(
             ("+OK", 1, _) => Ok(()),
             (_, 1, _) => Err(format!("Failed to AUTH to target node: {heard}")),
             (_, _, Stage::Granted) => {
-                doubt::answered(ctx, cluster, job, heard);
+                handoff_timeout::answered(ctx, cluster, job, heard);
                 Ok(())
             }
             ("+OK", ..) => {
@@ -296,7 +298,7 @@ fn grant(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, job: &mut Job) -> Result
     };
     job.until = job.until.max(ctx.now.mono.plus_ms(AFTER_GRANT_MS));
     job.had_slots = known(cluster, job.peer).is_some_and(|target| target.slot_count > 0);
-    offer::make(&mut ctx.with(cluster), to, &job.slots);
+    slot_handoff::make(&mut ctx.with(cluster), to, &job.slots);
     // Valkey passes over CAPA.
     say(ctx, job, &format!("CAPA EPOCH {}", cluster.me().config_epoch));
     say(ctx, job, "FAILOVER-GRANTED");
@@ -335,7 +337,7 @@ pub(super) fn step(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, job: &mut Job)
     }
     // A target that has claimed some of the slots may still claim the rest.
     if job.stage == Stage::Granted && !job.slots.both(&cluster.me().slots).is_empty() {
-        return doubt::step(ctx, cluster, job);
+        return handoff_timeout::step(ctx, cluster, job);
     }
     if !has_all(cluster, Some(cluster.my_id()), job) {
         return end(ctx, cluster, job, Stage::Failed, "Slots are no longer owned by myself");
@@ -373,7 +375,7 @@ fn stream(ctx: &mut Ctx<'_>, job: &mut Job) {
     let backlog = core::mem::take(&mut job.line.backlog);
     send(ctx, job, backlog);
     if job.stage == Stage::Snapshotting {
-        job.line.copy = Cutting::default();
+        job.line.copy = SlotExport::default();
         say(ctx, job, "SNAPSHOT-EOF");
         enter(ctx, job, Stage::Replicating);
     } else if job.stage == Stage::WaitingToPause && job.line.unsent == 0 {
@@ -407,7 +409,7 @@ fn copy(ctx: &mut Ctx<'_>, job: &mut Job) {
 }
 
 fn say(ctx: &mut Ctx<'_>, job: &Job, what: &str) {
-    send(ctx, job, words::message(what));
+    send(ctx, job, slot_ranges::message(what));
 }
 
 fn send(ctx: &mut Ctx<'_>, job: &Job, bytes: Vec<u8>) {

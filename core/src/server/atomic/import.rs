@@ -9,12 +9,12 @@
 use alloc::{format, string::String, vec::Vec};
 
 use super::{
-    ACK_MS, AFTER_GRANT_MS, each, enter, export::JOBS_MAX, has_all, hindrance, leftovers, log,
-    lost, words,
+    ACK_MS, AFTER_GRANT_MS, cleanup, each, enter, export::JOBS_MAX, has_all, hindrance, log, lost,
+    slot_ranges,
 };
 use crate::{
-    cluster::{rules::offer, state::ClusterState, wording::ONLY_MASTERS},
-    config::Broken,
+    cluster::{log_wording::ONLY_MASTERS, rules::slot_handoff, state::ClusterState},
+    config::DisabledGuard,
     epoch::Epoch,
     id::{ClientId, NodeId},
     io::{Effect, Level},
@@ -34,8 +34,8 @@ pub(crate) fn establish(
     client: ClientId,
     args: Args<'_>,
 ) -> Result<(), String> {
-    let words::Mark { source, name, slots } = words::mark(args)?;
-    let from = cluster.peers.find(source.ok_or(words::SYNTAX)?);
+    let slot_ranges::Mark { source, name, slots } = slot_ranges::mark(args)?;
+    let from = cluster.peers.find(source.ok_or(slot_ranges::SYNTAX)?);
     let jobs = &ctx.state.jobs;
     // A source in doubt relies on this order: what may mean "I have them" comes first.
     let refusal = if !cluster.is_master() {
@@ -44,13 +44,13 @@ pub(crate) fn establish(
         "Target node does not know the source node"
     } else if source == Some(cluster.my_id()) {
         "Source node is target node itself"
-    } else if words::owner(cluster, &slots)? != from {
+    } else if slot_ranges::owner(cluster, &slots)? != from {
         "Target node does not agree about current slot ownership"
     } else if jobs.open.iter().any(|job| job.name == name || !job.slots.both(&slots).is_empty()) {
         "Slot is already being imported on the target by a different migration"
     } else if !cluster.owners.importing.is_empty() || !cluster.owners.migrating.is_empty() {
         "A slot on the target node is being manually imported or migrated"
-    } else if jobs.any(true) && ctx.state.config.broken.stands(Broken::NoMoveOneWay) {
+    } else if jobs.any(true) && ctx.state.config.broken.stands(DisabledGuard::NoMoveOneWay) {
         "Slot export in progress."
     } else if jobs.open.len() >= JOBS_MAX {
         "Too many slot migrations at once"
@@ -63,11 +63,11 @@ pub(crate) fn establish(
     // Keys that lie here by some accident would be mixed with those that come.
     replication::close_unit(ctx, true);
     slots.iter().for_each(|slot| ctx.state.jobs.cut(&mut ctx.state.store, slot));
-    leftovers::tell(ctx, usize::MAX);
+    cleanup::tell(ctx, usize::MAX);
     let mut job = Job::new(name, source, slots, Stage::WaitingForAck, ctx.now);
     (job.client, job.speaks_at) = (Some(client), ctx.now.mono.plus_ms(ACK_MS));
     let mark = format!("ESTABLISH {}", job.mark(source));
-    replication::propagate(ctx, &words::command(&mark));
+    replication::propagate(ctx, &slot_ranges::command(&mark));
     begin(ctx, job);
     Ok(())
 }
@@ -96,7 +96,9 @@ pub(crate) fn request(
     let mut job = ctx.state.jobs.open.remove(at);
     job.heard = ctx.now;
     let mut rest = args;
-    let done = if words::keyword(&mut rest, "CLUSTER") && words::keyword(&mut rest, "SYNCSLOTS") {
+    let done = if slot_ranges::keyword(&mut rest, "CLUSTER")
+        && slot_ranges::keyword(&mut rest, "SYNCSLOTS")
+    {
         hear(ctx, cluster, &mut job, rest)
     } else {
         write(ctx, cluster, &job, args)
@@ -158,7 +160,7 @@ fn hear(
             if let ([_, b"EPOCH", number], Some(source)) = (args, job.peer)
                 && let Some(epoch) = parse_i64(number).and_then(|n| u64::try_from(n).ok())
             {
-                offer::hear_epoch(&mut ctx.with(cluster), source, Epoch(epoch));
+                slot_handoff::hear_epoch(&mut ctx.with(cluster), source, Epoch(epoch));
             }
         }
         (b"ACK" | b"CAPA", _) => {}
@@ -176,12 +178,14 @@ fn hear(
         }
         (b"FAILOVER-GRANTED", Stage::Requested) => {
             let broken = ctx.state.config.broken;
-            if now > job.until && !matches!(broken, Broken::NoMoveDeadline | Broken::NoMoveDoubt) {
+            if now > job.until
+                && !matches!(broken, DisabledGuard::NoMoveDeadline | DisabledGuard::NoMoveDoubt)
+            {
                 return Err(
                     "The go-ahead came too late: the source may be taking writes again".into()
                 );
             }
-            offer::take(&mut ctx.with(cluster), &job.slots);
+            slot_handoff::take(&mut ctx.with(cluster), &job.slots);
             let line = "completed successfully. This node is now the owner of the slots";
             log(ctx, Level::Notice, job, line);
             finish(ctx, job, Stage::Success);
@@ -254,7 +258,7 @@ fn hang_up(ctx: &mut Ctx<'_>, job: &mut Job) {
 
 fn finish(ctx: &mut Ctx<'_>, job: &mut Job, how: Stage) {
     let text = format!("FINISH STATE {} NAME {}", how.name(), job.name);
-    let mut command = words::command(&text);
+    let mut command = slot_ranges::command(&text);
     if !job.message.is_empty() {
         command.extend([b"MESSAGE", job.message.as_bytes()]);
     }
@@ -265,13 +269,13 @@ fn finish(ctx: &mut Ctx<'_>, job: &mut Job, how: Stage) {
 fn say(ctx: &mut Ctx<'_>, job: &Job, what: &str) {
     // As any word to a client, it waits until what was written is as durable as `appendfsync` asks.
     if let Some(client) = job.client {
-        ctx.out.push(Effect::Push { client, bytes: words::message(what).into() });
+        ctx.out.push(Effect::Push { client, bytes: slot_ranges::message(what).into() });
     }
 }
 
 /// ESTABLISH, from a master or a file.
 pub(crate) fn told_of(ctx: &mut Ctx<'_>, args: Args<'_>) -> Result<(), String> {
-    let words::Mark { name, slots, .. } = words::mark(args)?;
+    let slot_ranges::Mark { name, slots, .. } = slot_ranges::mark(args)?;
     let open = &mut ctx.state.jobs.open;
     // One whose end was never told must not hide the keys of a later one for good.
     open.retain(|job| job.stage != Stage::AtMaster || job.slots.both(&slots).is_empty());
@@ -297,7 +301,7 @@ pub(crate) fn told_of_end(ctx: &mut Ctx<'_>, args: Args<'_>) -> Result<(), Strin
         let pair = args.chunks_exact(2).find(|pair| pair[0].eq_ignore_ascii_case(name));
         pair.map(|pair| pair[1]).unwrap_or_default()
     };
-    let name = NodeId::from_bytes(field(b"NAME")).ok_or(words::SYNTAX)?;
+    let name = NodeId::from_bytes(field(b"NAME")).ok_or(slot_ranges::SYNTAX)?;
     let is_good = field(b"STATE").eq_ignore_ascii_case(b"success");
     each(ctx, &mut |ctx, job| {
         if job.name == name && job.stage == Stage::AtMaster {

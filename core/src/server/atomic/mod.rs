@@ -9,15 +9,15 @@
 //! target            +OK                         REQUEST-PAUSE         REQUEST-FAILOVER                  PONG to all
 //! ```
 //!
-//! `export` is the source, `import` the target with its replicas and files, `doubt` a source that hears
-//! nothing after its go-ahead; `words` reads orders, `leftovers` deletes. Who owns the slots is decided in
-//! `cluster/rules/offer.rs`.
+//! `export` is the source, `import` the target with its replicas and files, `handoff_timeout` a source that hears
+//! nothing after its go-ahead; `slot_ranges` reads orders, `cleanup` deletes. Who owns the slots is decided in
+//! `cluster/rules/slot_handoff.rs`.
 
-mod doubt;
+mod cleanup;
 pub(crate) mod export;
+mod handoff_timeout;
 pub(crate) mod import;
-mod leftovers;
-mod words;
+mod slot_ranges;
 
 use alloc::{format, string::String};
 
@@ -63,7 +63,7 @@ pub(crate) fn settle(ctx: &mut Ctx<'_>, cluster: &mut ClusterState) {
     } else {
         ctx.state.pauses.unpause(Purpose::Slots);
     }
-    leftovers::step(ctx, cluster);
+    cleanup::step(ctx, cluster);
 }
 
 /// Does something with each open job.

@@ -7,12 +7,12 @@ use alloc::{string::String, vec::Vec};
 
 use super::{
     Args, Call, Outcome, Propagate,
+    error_text::{refuse_arity, refuse_unknown},
     exec::{self, blocking, transaction},
     key_slots::sole_slot,
     refusals::{Caller, Refused, check, must_wait},
     statistics,
     table::{self, Command, flag},
-    wording::{refuse_arity, refuse_unknown},
 };
 use crate::{
     cluster::state::ClusterState,
@@ -21,7 +21,7 @@ use crate::{
     server::{
         Ctx, atomic,
         resp::{Protocol, ReplyBuf},
-        rules::{own_keys, replication, watch},
+        rules::{replica_writes, replication, watch},
         session::Replies,
     },
     slot::{Slot, key_slot},
@@ -298,7 +298,7 @@ fn handle(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
 fn wrote(ctx: &mut Ctx<'_>, command: &Command, args: Args<'_>, told: &Propagate) {
     if ctx.state.repl.has_master() {
         let keys = command.key_places(args).filter_map(|(at, _)| args.get(at).copied());
-        own_keys::wrote(ctx, keys);
+        replica_writes::wrote(ctx, keys);
     }
     changed(ctx, command, args, told);
 }

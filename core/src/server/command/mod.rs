@@ -13,8 +13,9 @@ use crate::{
     time::UnixMillis,
 };
 
-mod desk;
+mod command_list;
 mod dispatch;
+mod error_text;
 mod events;
 mod exec;
 mod extra_rows;
@@ -28,7 +29,6 @@ mod statistics;
 mod subrows;
 mod table;
 mod value_rows;
-mod wording;
 
 pub(crate) use dispatch::refuse_gone;
 pub(crate) use dispatch::{apply, execute, known};
@@ -41,7 +41,7 @@ pub(crate) use table::Command;
 
 /// Refuses a command that nobody here has.
 pub(crate) fn unknown(args: Args<'_>, reply: &mut ReplyBuf) {
-    wording::refuse_unknown(table::Unknown::Command, args, reply);
+    error_text::refuse_unknown(table::Unknown::Command, args, reply);
 }
 
 /// Which word of a request is its first key, if the command is known and has keys there.

@@ -9,10 +9,10 @@ use alloc::vec::Vec;
 
 use super::{
     Args,
+    error_text::refuse_arity,
     exec::{info, transaction},
     key_slots::slot_of,
     table::{self, Command, flag},
-    wording::refuse_arity,
 };
 use crate::{
     cluster::state::ClusterState,

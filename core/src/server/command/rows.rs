@@ -11,8 +11,8 @@
 
 use super::{
     exec::{
-        connection, container, dump, expiry, failover, info, introspect, keys, migrate, numbers,
-        persistence, pubsub, record, replication, scans, server, strings, transaction,
+        connection, container, dump, expiry, failover, info, introspect, keys, migrate, monitoring,
+        numbers, persistence, pubsub, replication, scans, server, strings, transaction,
     },
     extra_rows::EXTRA_ROWS,
     keyspecs::{
@@ -281,7 +281,7 @@ rows!(SERVER_ROWS "":
         Server "5.0.0" "Says what this is." => server::lolwut;
     "memory" -2 [] [] NO_KEYS [] Server "4.0.0" "Tells about memory." => container, MEMORY;
     "monitor" 1 [ADMIN NOSCRIPT LOADING STALE] [] NO_KEYS []
-        Server "1.0.0" "Shows every command that clients send." => record::monitor;
+        Server "1.0.0" "Shows every command that clients send." => monitoring::monitor;
     "slowlog" -2 [] [] NO_KEYS []
         Server "2.2.12" "Slow commands." => container, SLOWLOG;
     "latency" -2 [] [] NO_KEYS []

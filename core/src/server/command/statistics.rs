@@ -13,7 +13,7 @@ use super::{
 use crate::{
     id::ClientId,
     io::Effect,
-    server::{Ctx, session::Slow, state::ServerState},
+    server::{Ctx, session::SlowlogEntry, state::ServerState},
     time::Now,
 };
 
@@ -135,7 +135,7 @@ fn note_slow(state: &mut ServerState, now: Now, client: ClientId, args: Args<'_>
     }
     let session = state.sessions.get(&client);
     let remote = session.and_then(|session| session.remote);
-    let slow = Slow {
+    let slow = SlowlogEntry {
         id: state.record.slow_total,
         at: now.wall,
         us,

@@ -2,8 +2,8 @@
 
 use super::{
     exec::{
-        acl, client, clients, cluster, config, introspect, keys, memory, pubsub, record, server,
-        tracking,
+        acl, client, clients, cluster, config, introspect, keys, memory, monitoring, pubsub,
+        server, tracking,
     },
     keyspecs::{LOOK_SECOND, NO_KEYS},
     rows::rows,
@@ -131,13 +131,13 @@ rows!(pub(super) MEMORY "memory|":
 
 rows!(pub(super) SLOWLOG "slowlog|":
     "get" -2 [ADMIN LOADING STALE] [] NO_KEYS ["request_policy:all_nodes" "nondeterministic_output"]
-        Server "2.2.12" "The latest slow commands." => record::slowlog_get;
+        Server "2.2.12" "The latest slow commands." => monitoring::slowlog_get;
     "len" 2 [ADMIN LOADING STALE] [] NO_KEYS
         ["request_policy:all_nodes" "response_policy:agg_sum" "nondeterministic_output"]
-        Server "2.2.12" "Counts the slow commands that are kept." => record::slowlog_len;
+        Server "2.2.12" "Counts the slow commands that are kept." => monitoring::slowlog_len;
     "reset" 2 [ADMIN LOADING STALE] [] NO_KEYS
         ["request_policy:all_nodes" "response_policy:all_succeeded"]
-        Server "2.2.12" "Forgets the slow commands." => record::slowlog_reset;
+        Server "2.2.12" "Forgets the slow commands." => monitoring::slowlog_reset;
     "help" 2 [LOADING STALE] [] NO_KEYS []
         Server "6.2.0" "Lists these subcommands." => introspect::help;
 );
@@ -145,22 +145,22 @@ rows!(pub(super) SLOWLOG "slowlog|":
 rows!(pub(super) LATENCY "latency|":
     "doctor" 2 [ADMIN NOSCRIPT LOADING STALE] [] NO_KEYS
         ["nondeterministic_output" "request_policy:all_nodes" "response_policy:special"]
-        Server "2.8.13" "Tells about spikes in words." => record::doctor;
+        Server "2.8.13" "Tells about spikes in words." => monitoring::doctor;
     "graph" 3 [ADMIN NOSCRIPT LOADING STALE] [] NO_KEYS
         ["nondeterministic_output" "request_policy:all_nodes" "response_policy:special"]
-        Server "2.8.13" "Shows the spikes of one kind." => record::graph;
+        Server "2.8.13" "Shows the spikes of one kind." => monitoring::graph;
     "histogram" -2 [ADMIN NOSCRIPT LOADING STALE] [] NO_KEYS
         ["nondeterministic_output" "request_policy:all_nodes" "response_policy:special"]
-        Server "7.0.0" "How many calls of commands took how long." => record::histogram;
+        Server "7.0.0" "How many calls of commands took how long." => monitoring::histogram;
     "history" 3 [ADMIN NOSCRIPT LOADING STALE] [] NO_KEYS
         ["nondeterministic_output" "request_policy:all_nodes" "response_policy:special"]
-        Server "2.8.13" "Lists the spikes of one kind." => record::history;
+        Server "2.8.13" "Lists the spikes of one kind." => monitoring::history;
     "latest" 2 [ADMIN NOSCRIPT LOADING STALE] [] NO_KEYS
         ["nondeterministic_output" "request_policy:all_nodes" "response_policy:special"]
-        Server "2.8.13" "The last spike of each kind." => record::latest;
+        Server "2.8.13" "The last spike of each kind." => monitoring::latest;
     "reset" -2 [ADMIN NOSCRIPT LOADING STALE] [] NO_KEYS
         ["request_policy:all_nodes" "response_policy:all_succeeded"]
-        Server "2.8.13" "Forgets spikes." => record::reset;
+        Server "2.8.13" "Forgets spikes." => monitoring::reset;
     "help" 2 [LOADING STALE] [] NO_KEYS []
         Server "2.8.13" "Lists these subcommands." => introspect::help;
 );

@@ -2,7 +2,10 @@
 //! types; `rows` says how to read them.
 
 use super::{
-    exec::{bits, blocking, databases, draws, hashes, lists, scans, set_ops, sets, zranges, zsets},
+    exec::{
+        bits, blocking, databases, hashes, lists, random_elements, scans, set_ops, sets, zranges,
+        zsets,
+    },
     keyspecs::{
         BITOP, CHANGE, COPY, EXTEND, LOOK, MOVE, NO_KEYS, PUT_FROM, PUT_FROM_ALL, READ, READ_ALL,
         READ_COUNTED, REDUCE, TAKE, TAKE_BUT_LAST, TAKE_COUNTED, TAKE_COUNTED_SECOND, TOUCH,
@@ -44,7 +47,7 @@ rows!(pub(super) VALUE_ROWS "":
     "hscan" -3 [READONLY] [HASH] READ ["nondeterministic_output"]
         Hash "2.8.0" "Goes through a hash in steps." => scans::hscan;
     "hrandfield" -2 [READONLY] [HASH] READ ["nondeterministic_output"]
-        Hash "6.2.0" "Draws fields by chance." => draws::hrandfield;
+        Hash "6.2.0" "Draws fields by chance." => random_elements::hrandfield;
     "lpush" -3 [WRITE DENYOOM FAST] [LIST] EXTEND []
         List "1.0.0" "Adds elements at the head." tells ["lpush"] => lists::lpush;
     "rpush" -3 [WRITE DENYOOM FAST] [LIST] EXTEND []
@@ -120,9 +123,9 @@ rows!(pub(super) VALUE_ROWS "":
     "scard" 2 [READONLY FAST] [SET] LOOK []
         Set "1.0.0" "Counts the members." => sets::scard;
     "spop" -2 [WRITE FAST] [SET] TAKE ["nondeterministic_output"]
-        Set "1.0.0" "Takes members by chance." tells ["spop"] => draws::spop;
+        Set "1.0.0" "Takes members by chance." tells ["spop"] => random_elements::spop;
     "srandmember" -2 [READONLY] [SET] READ ["nondeterministic_output"]
-        Set "1.0.0" "Draws members by chance." => draws::srandmember;
+        Set "1.0.0" "Draws members by chance." => random_elements::srandmember;
     "smove" 4 [WRITE FAST] [SET] MOVE []
         Set "1.0.0" "Moves a member to another set." tells [by handler] => sets::smove;
     "sinter" -2 [READONLY] [SET] READ_ALL ["nondeterministic_output_order"]
@@ -202,7 +205,7 @@ rows!(pub(super) VALUE_ROWS "":
     "zscan" -3 [READONLY] [SORTEDSET] READ ["nondeterministic_output"]
         SortedSet "2.8.0" "Goes through a sorted set in steps." => scans::zscan;
     "zrandmember" -2 [READONLY] [SORTEDSET] READ ["nondeterministic_output"]
-        SortedSet "6.2.0" "Draws members by chance." => draws::zrandmember;
+        SortedSet "6.2.0" "Draws members by chance." => random_elements::zrandmember;
     "setbit" 4 [WRITE DENYOOM] [BITMAP] CHANGE []
         Bitmap "2.2.0" "Sets or clears a bit." tells ["setbit"] => bits::setbit;
     "getbit" 3 [READONLY FAST] [BITMAP] READ []

@@ -18,7 +18,7 @@ use crate::{
     io::{DownReason, Effect, Exit, HangupReason, Level},
     server::{
         Ctx,
-        repl::{Form, Heard, Phase, Repl, ReplId, Transfer, wire},
+        repl::{Form, LinkEvent, Phase, Repl, ReplId, Transfer, wire},
         rules::{
             persistence,
             replication::{acknowledge, drop_replicas, failover_answered, lost},
@@ -75,7 +75,7 @@ pub(crate) fn bytes(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, link: LinkId,
             return;
         };
         match up.next(limit) {
-            Heard::Nothing => {
+            LinkEvent::Nothing => {
                 up.compact();
                 return;
             }
@@ -84,33 +84,33 @@ pub(crate) fn bytes(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, link: LinkId,
     }
 }
 
-fn hear(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, heard: Heard) {
+fn hear(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, heard: LinkEvent) {
     match heard {
-        Heard::Nothing => {}
-        Heard::Pong(Ok(())) => {
+        LinkEvent::Nothing => {}
+        LinkEvent::Pong(Ok(())) => {
             let line = "Master replied to PING, replication can continue...";
             ctx.out.log(Level::Notice, || line.into());
             introduce(ctx);
         }
-        Heard::Pong(Err(line)) => {
+        LinkEvent::Pong(Err(line)) => {
             give_up(ctx, || alloc::format!("Error reply to PING from master: '{line}'"));
         }
-        Heard::Auth(Ok(())) => {}
-        Heard::Auth(Err(line)) => {
+        LinkEvent::Auth(Ok(())) => {}
+        LinkEvent::Auth(Err(line)) => {
             give_up(ctx, || alloc::format!("Unable to AUTH to MASTER: {line}"));
         }
-        Heard::Introduced(answer) => introduced(ctx, answer.err()),
-        Heard::FullResync(id, offset) => {
+        LinkEvent::Introduced(answer) => introduced(ctx, answer.err()),
+        LinkEvent::FullResync(id, offset) => {
             let line = || alloc::format!("Full resync from master: {id}:{offset}");
             ctx.out.log(Level::Notice, line);
             failover_answered(ctx, true);
             expect_snapshot(ctx, Some((id, offset)));
         }
-        Heard::Continue(id) => {
+        LinkEvent::Continue(id) => {
             failover_answered(ctx, true);
             resume(ctx, id);
         }
-        Heard::Later(line) => {
+        LinkEvent::Later(line) => {
             give_up(ctx, || {
                 alloc::format!(
                     "Master is currently unable to PSYNC but should be in the future: {line}"
@@ -118,7 +118,7 @@ fn hear(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, heard: Heard) {
             });
             failover_answered(ctx, false);
         }
-        Heard::Unsupported(line) => {
+        LinkEvent::Unsupported(line) => {
             if ctx.state.repl.failover.is_some() {
                 return failover_answered(ctx, false);
             }
@@ -130,7 +130,7 @@ fn hear(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, heard: Heard) {
             expect_snapshot(ctx, None);
             send(ctx, b"SYNC\r\n".to_vec());
         }
-        Heard::Snapshot(form) => ctx.out.log(Level::Notice, || match form {
+        LinkEvent::Snapshot(form) => ctx.out.log(Level::Notice, || match form {
             Form::Sized(n) => {
                 alloc::format!("MASTER <-> REPLICA sync: receiving {n} bytes from master to disk")
             }
@@ -138,9 +138,9 @@ fn hear(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, heard: Heard) {
                                 EOF to disk"
                 .into(),
         }),
-        Heard::Piece(bytes, last) => load::piece(ctx, &bytes, last),
-        Heard::Command(words) => command(ctx, cluster, words),
-        Heard::Broken(why) => {
+        LinkEvent::Piece(bytes, last) => load::piece(ctx, &bytes, last),
+        LinkEvent::Command(words) => command(ctx, cluster, words),
+        LinkEvent::Broken(why) => {
             if ctx.state.repl.link_is_up() {
                 // Resuming at this offset would bring the same bytes.
                 ctx.state.repl.resumable = false;

@@ -8,7 +8,7 @@ use crate::{id::ClientId, time::Instant};
 
 /// What a client announced by `REPLCONF` before it asked for the stream.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Introduction {
+pub(crate) struct ReplconfInfo {
     /// `listening-port`; 0 while unknown.
     pub port: u16,
     /// `ip-address`, when it announces another one than its socket's.

@@ -23,8 +23,8 @@ mod wait;
 pub(crate) mod wire;
 
 pub(crate) use backlog::Backlog;
-pub(crate) use master::{Introduction, Replica, ReplicaName, Replicas, Stage};
-pub(crate) use replica::{Form, Heard, Phase, Transfer, Upstream};
+pub(crate) use master::{ReplconfInfo, Replica, ReplicaName, Replicas, Stage};
+pub(crate) use replica::{Form, LinkEvent, Phase, Transfer, Upstream};
 pub(crate) use staging::Staging;
 pub(crate) use wait::{Waiter, Waiters};
 
@@ -58,7 +58,7 @@ pub(crate) struct Repl {
     /// Attached replicas.
     pub replicas: Replicas,
     /// What clients announced by REPLCONF.
-    pub introductions: BTreeMap<ClientId, Introduction>,
+    pub introductions: BTreeMap<ClientId, ReplconfInfo>,
     /// This node is a replica, even if it does not know yet where its master is.
     pub is_replica: bool,
     /// The link to its master.

@@ -6,7 +6,7 @@
 //!    └────────────────────────── any break, each second ──────────────────────────────────┘
 //! ```
 //!
-//! This file only reads: [`Upstream::next`] turns bytes into one [`Heard`] after the other. What
+//! This file only reads: [`Upstream::next`] turns bytes into one [`LinkEvent`] after the other. What
 //! follows from it (answers, log lines, loading, applying) is in `rules/replication` and
 //! `master_link`.
 //!
@@ -94,7 +94,7 @@ pub(crate) enum Form {
 
 /// What came.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Heard {
+pub(crate) enum LinkEvent {
     /// Nothing complete.
     Nothing,
     /// The answer to PING; `Err` if we cannot go on after it.
@@ -169,9 +169,9 @@ impl Upstream {
     }
 
     /// What comes next. `limit` bounds what may wait for its end: a line, a command, a MULTI.
-    pub fn next(&mut self, limit: usize) -> Heard {
+    pub fn next(&mut self, limit: usize) -> LinkEvent {
         match self.phase {
-            Phase::Waiting | Phase::Dialling => Heard::Nothing,
+            Phase::Waiting | Phase::Dialling => LinkEvent::Nothing,
             Phase::Ping | Phase::Introducing { .. } | Phase::Asking => self.line_heard(),
             Phase::Receiving(Transfer { form: None, .. }) => self.header_heard(),
             Phase::Receiving(_) => self.piece_heard(),
@@ -180,9 +180,9 @@ impl Upstream {
     }
 
     /// The next bytes of a snapshot.
-    fn piece_heard(&mut self) -> Heard {
+    fn piece_heard(&mut self) -> LinkEvent {
         let Phase::Receiving(Transfer { form: Some(form), received, .. }) = &mut self.phase else {
-            return Heard::Nothing;
+            return LinkEvent::Nothing;
         };
         let (len, last) = match form {
             Form::Sized(total) => {
@@ -197,18 +197,18 @@ impl Upstream {
             }
         };
         if len == 0 && !last {
-            return Heard::Nothing;
+            return LinkEvent::Nothing;
         }
         *received += len as u64;
         if *received > SNAPSHOT_MAX {
-            return Heard::Broken(too_long(*received));
+            return LinkEvent::Broken(too_long(*received));
         }
         let rest = self.inbox.split_off(len);
         let piece = core::mem::replace(&mut self.inbox, rest);
         if let (Form::Marked(_), true) = (form, last) {
             self.inbox.clear();
         }
-        Heard::Piece(piece, last)
+        LinkEvent::Piece(piece, last)
     }
 
     /// The bytes of the stream that were read and not yet applied.
@@ -247,26 +247,26 @@ impl Upstream {
         }
     }
 
-    fn line_heard(&mut self) -> Heard {
+    fn line_heard(&mut self) -> LinkEvent {
         let line = match self.take_line() {
             Ok(Some(line)) => line,
-            Ok(None) => return Heard::Nothing,
-            Err(why) => return Heard::Broken(why),
+            Ok(None) => return LinkEvent::Nothing,
+            Err(why) => return LinkEvent::Broken(why),
         };
         let answer = if line.starts_with('-') { Err(line.clone()) } else { Ok(()) };
         match &mut self.phase {
             Phase::Ping => {
                 let known = ["-NOAUTH", "-NOPERM", "-ERR operation not permitted"];
                 let fine = line.starts_with('+') || known.iter().any(|text| line.starts_with(text));
-                Heard::Pong(if fine { Ok(()) } else { Err(line) })
+                LinkEvent::Pong(if fine { Ok(()) } else { Err(line) })
             }
             Phase::Introducing { auth, .. } if *auth => {
                 *auth = false;
-                Heard::Auth(answer)
+                LinkEvent::Auth(answer)
             }
             Phase::Introducing { replies, .. } => {
                 *replies = replies.saturating_sub(1);
-                Heard::Introduced(answer)
+                LinkEvent::Introduced(answer)
             }
             Phase::Waiting
             | Phase::Dialling
@@ -276,28 +276,28 @@ impl Upstream {
         }
     }
 
-    fn header_heard(&mut self) -> Heard {
+    fn header_heard(&mut self) -> LinkEvent {
         let line = match self.take_line() {
             Ok(Some(line)) => line,
-            Ok(None) => return Heard::Nothing,
-            Err(why) => return Heard::Broken(why),
+            Ok(None) => return LinkEvent::Nothing,
+            Err(why) => return LinkEvent::Broken(why),
         };
         if let Some(why) = line.strip_prefix('-') {
-            return Heard::Broken(alloc::format!(
+            return LinkEvent::Broken(alloc::format!(
                 "MASTER aborted replication with an error: {why}"
             ));
         }
         let form = match header(&line) {
             Ok(form) => form,
-            Err(why) => return Heard::Broken(why),
+            Err(why) => return LinkEvent::Broken(why),
         };
         if let Phase::Receiving(transfer) = &mut self.phase {
             transfer.form = Some(form);
         }
-        Heard::Snapshot(form)
+        LinkEvent::Snapshot(form)
     }
 
-    fn command_heard(&mut self, limit: usize) -> Heard {
+    fn command_heard(&mut self, limit: usize) -> LinkEvent {
         // Bare newlines are not part of the stream: neither counted nor forwarded.
         let fresh = &self.inbox[self.read..];
         let blank = fresh.iter().take_while(|byte| matches!(byte, b'\r' | b'\n')).count();
@@ -305,28 +305,28 @@ impl Upstream {
         let fresh = &self.inbox[self.read..];
         // The parser also accepts lines of words, as people type them; a master sends none.
         if fresh.first().is_some_and(|first| *first != b'*') {
-            return Heard::Broken("the master sent something that is no command".into());
+            return LinkEvent::Broken("the master sent something that is no command".into());
         }
         match self.parser.next(fresh) {
             Ok(None) if self.inbox.len() - self.applied > limit => {
-                Heard::Broken("the master sent a command that is too long".into())
+                LinkEvent::Broken("the master sent a command that is too long".into())
             }
-            Ok(None) => Heard::Nothing,
-            Err(why) => Heard::Broken(alloc::format!("the master sent no command: {why}")),
+            Ok(None) => LinkEvent::Nothing,
+            Err(why) => LinkEvent::Broken(alloc::format!("the master sent no command: {why}")),
             Ok(Some(command)) if command.args().is_empty() => {
-                Heard::Broken("the master sent something that is no command".into())
+                LinkEvent::Broken("the master sent something that is no command".into())
             }
             Ok(Some(command)) => {
                 let words = command.args().iter().map(|word| word.to_vec()).collect();
                 self.read += command.consumed;
-                Heard::Command(words)
+                LinkEvent::Command(words)
             }
         }
     }
 }
 
 /// The answer to PSYNC.
-fn psync_answer(line: String) -> Heard {
+fn psync_answer(line: String) -> LinkEvent {
     let mut words = line.split(' ').filter(|word| !word.is_empty());
     match words.next() {
         Some("+FULLRESYNC") => {
@@ -335,15 +335,15 @@ fn psync_answer(line: String) -> Heard {
             let offset: Option<i64> = words.next().and_then(|word| word.parse().ok());
             let offset = offset.and_then(|offset| u64::try_from(offset).ok());
             match (id, offset) {
-                (Some(id), Some(offset)) => Heard::FullResync(id, offset),
-                _ => Heard::Broken("Master replied with wrong +FULLRESYNC syntax.".into()),
+                (Some(id), Some(offset)) => LinkEvent::FullResync(id, offset),
+                _ => LinkEvent::Broken("Master replied with wrong +FULLRESYNC syntax.".into()),
             }
         }
         Some("+CONTINUE") => {
-            Heard::Continue(words.next().and_then(|word| ReplId::from_bytes(word.as_bytes())))
+            LinkEvent::Continue(words.next().and_then(|word| ReplId::from_bytes(word.as_bytes())))
         }
-        Some("-NOMASTERLINK" | "-LOADING") => Heard::Later(line),
-        _ => Heard::Unsupported(line),
+        Some("-NOMASTERLINK" | "-LOADING") => LinkEvent::Later(line),
+        _ => LinkEvent::Unsupported(line),
     }
 }
 

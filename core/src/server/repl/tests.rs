@@ -16,7 +16,7 @@ fn upstream(phase: Phase) -> Upstream {
 }
 
 /// Reads everything that `pieces` mean, changing phases as the node would.
-fn hear<'a>(pieces: impl Iterator<Item = &'a [u8]>) -> Vec<Heard> {
+fn hear<'a>(pieces: impl Iterator<Item = &'a [u8]>) -> Vec<LinkEvent> {
     let mut up = upstream(Phase::Ping);
     let (mut all, mut snapshot) = (Vec::new(), Vec::new());
     for piece in pieces {
@@ -24,27 +24,27 @@ fn hear<'a>(pieces: impl Iterator<Item = &'a [u8]>) -> Vec<Heard> {
         loop {
             let heard = up.next(LIMIT);
             match &heard {
-                Heard::Nothing => break,
-                Heard::Pong(_) => up.phase = Phase::Introducing { auth: true, replies: 2 },
-                Heard::Introduced(_) if up.phase == DONE => up.phase = Phase::Asking,
-                Heard::FullResync(id, offset) => {
+                LinkEvent::Nothing => break,
+                LinkEvent::Pong(_) => up.phase = Phase::Introducing { auth: true, replies: 2 },
+                LinkEvent::Introduced(_) if up.phase == DONE => up.phase = Phase::Asking,
+                LinkEvent::FullResync(id, offset) => {
                     up.phase = Phase::Receiving(Transfer {
                         history: Some((*id, *offset)),
                         form: None,
                         received: 0,
                     });
                 }
-                Heard::Piece(bytes, last) => {
+                LinkEvent::Piece(bytes, last) => {
                     // Joined into one piece, so that the cuts do not matter.
                     snapshot.extend_from_slice(bytes);
                     if *last {
                         up.phase = Phase::Streaming;
-                        all.push(Heard::Piece(core::mem::take(&mut snapshot), true));
+                        all.push(LinkEvent::Piece(core::mem::take(&mut snapshot), true));
                     }
                     continue;
                 }
-                Heard::Continue(_) => up.phase = Phase::Streaming,
-                Heard::Broken(_) => {
+                LinkEvent::Continue(_) => up.phase = Phase::Streaming,
+                LinkEvent::Broken(_) => {
                     all.push(heard);
                     return all;
                 }
@@ -58,8 +58,8 @@ fn hear<'a>(pieces: impl Iterator<Item = &'a [u8]>) -> Vec<Heard> {
 
 const DONE: Phase = Phase::Introducing { auth: false, replies: 0 };
 
-fn words(words: &[&str]) -> Heard {
-    Heard::Command(words.iter().map(|word| word.as_bytes().to_vec()).collect())
+fn words(words: &[&str]) -> LinkEvent {
+    LinkEvent::Command(words.iter().map(|word| word.as_bytes().to_vec()).collect())
 }
 
 #[test]
@@ -70,13 +70,13 @@ fn a_full_resync_is_the_same_however_it_is_cut() {
     bytes.extend(b"\n");
     bytes.extend(wire::encoded(&[b"set", b"k", b"v"]));
     let expected = [
-        Heard::Pong(Ok(())),
-        Heard::Auth(Ok(())),
-        Heard::Introduced(Err("-ERR no such option".into())),
-        Heard::Introduced(Ok(())),
-        Heard::FullResync(id(b'a'), 17),
-        Heard::Snapshot(Form::Sized(6)),
-        Heard::Piece(b"RDB\r\n!".to_vec(), true),
+        LinkEvent::Pong(Ok(())),
+        LinkEvent::Auth(Ok(())),
+        LinkEvent::Introduced(Err("-ERR no such option".into())),
+        LinkEvent::Introduced(Ok(())),
+        LinkEvent::FullResync(id(b'a'), 17),
+        LinkEvent::Snapshot(Form::Sized(6)),
+        LinkEvent::Piece(b"RDB\r\n!".to_vec(), true),
         words(&["SELECT", "0"]),
         words(&["set", "k", "v"]),
     ];
@@ -100,7 +100,7 @@ fn a_marked_snapshot_ends_at_its_mark() {
     for at in 0..body.len() {
         let (a, b) = body.split_at(at);
         let heard = hear([&head[..], a, b, &stream].into_iter());
-        assert_eq!(heard[6], Heard::Piece(b"RDB 0123456789".to_vec(), true), "split at {at}");
+        assert_eq!(heard[6], LinkEvent::Piece(b"RDB 0123456789".to_vec(), true), "split at {at}");
         assert_eq!(heard[7], words(&["PING"]));
     }
 }
@@ -113,7 +113,7 @@ fn absurd_answers_break_the_link_in_a_sentence() {
     };
     let full = alloc::format!("+FULLRESYNC {} 0\r\n", id(b'a'));
     let broken = |answer: &str| match after_hello(answer) {
-        Heard::Broken(why) => why,
+        LinkEvent::Broken(why) => why,
         heard => panic!("{answer}: {heard:?}"),
     };
     assert!(broken(&alloc::format!("{full}$99999999999999\r\n")).contains("longer than"));
@@ -131,9 +131,9 @@ fn absurd_answers_break_the_link_in_a_sentence() {
     assert!(broken("+CONTINUE\r\n*0\r\n").contains("no command"));
     let long = alloc::format!("+CONTINUE\r\n*1\r\n$4000000\r\n{}", "x".repeat(LIMIT));
     assert!(broken(&long).contains("too long"));
-    let later = Heard::Later("-NOMASTERLINK x".into());
+    let later = LinkEvent::Later("-NOMASTERLINK x".into());
     assert_eq!(after_hello("-NOMASTERLINK x\r\n"), later);
-    let unsupported = Heard::Unsupported("-ERR unknown command".into());
+    let unsupported = LinkEvent::Unsupported("-ERR unknown command".into());
     assert_eq!(after_hello("-ERR unknown command\r\n"), unsupported);
 }
 
@@ -158,8 +158,8 @@ proptest::proptest! {
             up.receive(piece, Instant::ZERO);
             for _ in 0..bytes.len() {
                 match up.next(100) {
-                    Heard::Nothing | Heard::Broken(_) => break,
-                    Heard::Command(_) => up.set_applied(),
+                    LinkEvent::Nothing | LinkEvent::Broken(_) => break,
+                    LinkEvent::Command(_) => up.set_applied(),
                     _ => {}
                 }
             }

@@ -5,7 +5,7 @@
 
 use alloc::vec::Vec;
 
-use super::{notify, own_keys, replication, watch};
+use super::{notify, replica_writes, replication, watch};
 use crate::{
     config::event,
     server::{Ctx, store::Keyspace},
@@ -39,7 +39,7 @@ pub(crate) fn expire(ctx: &mut Ctx<'_>) {
         return;
     }
     if !ctx.state.repl.own_keys.is_empty() {
-        own_keys::expire(ctx, BUDGET);
+        replica_writes::expire(ctx, BUDGET);
     }
     // Keys that are being imported expire when their source says so. The others wait as long.
     if ctx.state.is_replica() || ctx.state.jobs.any(false) {

@@ -12,7 +12,7 @@
 use alloc::{sync::Arc, vec::Vec};
 
 use crate::{
-    cluster::{Reach, rules::speak, state::ClusterState},
+    cluster::{Reach, rules::send, state::ClusterState},
     id::ClientId,
     io::Effect,
     server::{
@@ -39,8 +39,8 @@ pub(crate) fn publish(
     if ctx.state.config.cluster_enabled {
         let ctx = &mut ctx.with(cluster);
         match reach {
-            Reach::Everybody => speak::publish(ctx, channel, message),
-            Reach::Shard => speak::publish_to_shard(ctx, channel, message),
+            Reach::Everybody => send::publish(ctx, channel, message),
+            Reach::Shard => send::publish_to_shard(ctx, channel, message),
         }
     }
     receivers

@@ -1,17 +1,17 @@
 //! What a node remembers about each client of its data port.
 //!
 //! `transaction` has queued commands and watched keys, `pubsub` subscriptions, `blocked` clients
-//! that wait for keys, `record` statistics of commands, `tracking` which client caches which keys.
+//! that wait for keys, `statistics` statistics of commands, `tracking` which client caches which keys.
 
 mod blocked;
 mod pubsub;
-mod record;
+mod statistics;
 mod tracking;
 mod transaction;
 
 pub(crate) use blocked::{Blocked, Wait};
 pub(crate) use pubsub::{Kind, PubSub};
-pub(crate) use record::{Record, Slow};
+pub(crate) use statistics::{SlowlogEntry, Statistics};
 pub(crate) use tracking::{Mode, Tracked, Tracking};
 pub(crate) use transaction::{Transaction, Watch, Watched, Watchers};
 

@@ -34,18 +34,18 @@ pub(crate) struct PubSub {
     channels: Listeners,
     patterns: Listeners,
     shards: BTreeMap<Slot, Listeners>,
-    clients: BTreeMap<ClientId, Own>,
+    clients: BTreeMap<ClientId, Subscriptions>,
 }
 
 /// What one client listens to.
 #[derive(Clone, Debug, Default)]
-struct Own {
+struct Subscriptions {
     channels: BTreeSet<Name>,
     patterns: BTreeSet<Name>,
     shards: BTreeSet<Name>,
 }
 
-impl Own {
+impl Subscriptions {
     const fn names(&mut self, kind: Kind) -> &mut BTreeSet<Name> {
         match kind {
             Kind::Channel => &mut self.channels,

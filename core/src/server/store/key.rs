@@ -12,10 +12,10 @@ const SHORT_MAX: usize = 22;
 
 /// The bytes of a key; compared, ordered and hashed as those.
 #[derive(Clone)]
-pub(crate) struct Key(Kept);
+pub(crate) struct Key(Repr);
 
 #[derive(Clone)]
-enum Kept {
+enum Repr {
     Short { len: u8, bytes: [u8; SHORT_MAX] },
     Long(Arc<[u8]>),
 }
@@ -26,9 +26,9 @@ impl From<&[u8]> for Key {
         Self(match (bytes.get_mut(..key.len()), u8::try_from(key.len())) {
             (Some(room), Ok(len)) => {
                 room.copy_from_slice(key);
-                Kept::Short { len, bytes }
+                Repr::Short { len, bytes }
             }
-            _ => Kept::Long(Arc::from(key)),
+            _ => Repr::Long(Arc::from(key)),
         })
     }
 }
@@ -38,8 +38,8 @@ impl Deref for Key {
 
     fn deref(&self) -> &[u8] {
         match &self.0 {
-            Kept::Short { len, bytes } => bytes.get(..usize::from(*len)).unwrap_or(bytes),
-            Kept::Long(bytes) => bytes,
+            Repr::Short { len, bytes } => bytes.get(..usize::from(*len)).unwrap_or(bytes),
+            Repr::Long(bytes) => bytes,
         }
     }
 }

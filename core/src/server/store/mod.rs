@@ -12,18 +12,18 @@
 //! Not here: types of errors and replies (`command`), payload formats (`formats`).
 
 mod by_slot;
-mod cutting;
 mod databases;
 mod dataset;
 mod entry;
-mod exchange;
 mod glob;
 mod hash;
 mod key;
 mod list;
 mod pack;
 mod scan;
+mod serialization;
 mod set;
+mod slot_export;
 mod slot_map;
 #[cfg(test)]
 mod tests;
@@ -34,7 +34,6 @@ mod zset;
 use alloc::{collections::BTreeSet, sync::Arc, vec::Vec};
 
 use by_slot::SlotTable;
-pub(crate) use cutting::Cutting;
 pub(crate) use databases::{Databases, database};
 pub(crate) use dataset::Sum;
 pub(crate) use entry::Entry;
@@ -44,6 +43,7 @@ pub(crate) use key::Key;
 pub(crate) use list::{End, List};
 pub(crate) use set::Member;
 pub(crate) use set::Set;
+pub(crate) use slot_export::SlotExport;
 use slot_map::SlotMap;
 pub(crate) use value::{Collection, Kind, Str, Value};
 pub(crate) use zset::ZSet;

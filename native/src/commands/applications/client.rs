@@ -17,8 +17,8 @@ use slotscope_core::{
 };
 
 use crate::{
-    client::conversation::Conversation,
-    processes::door::{Door, PASSWORD},
+    client::connection::Connection,
+    processes::login::{Login, PASSWORD},
 };
 
 /// A node that does not answer within this time counts as an error, as in most applications.
@@ -37,12 +37,12 @@ const NOT_NOW: Duration = Duration::from_secs(5);
 
 /// Why a command failed, and for how long a library would try again.
 #[derive(Debug)]
-struct Trouble {
+struct CommandError {
     words: String,
     passes_within: Duration,
 }
 
-impl From<String> for Trouble {
+impl From<String> for CommandError {
     fn from(words: String) -> Self {
         let passes =
             ["CLUSTERDOWN", "TRYAGAIN", "LOADING"].iter().any(|code| words.starts_with(code));
@@ -56,7 +56,7 @@ pub(super) struct Client {
     /// The nodes it was told about, and those it has heard of.
     known: Vec<Addr>,
     map: SlotMap,
-    open: BTreeMap<Addr, Conversation>,
+    open: BTreeMap<Addr, Connection>,
     /// For each reply.
     patience: Duration,
     /// When a command failed last, for all its tries.
@@ -107,7 +107,7 @@ impl Client {
         }
     }
 
-    fn try_once(&mut self, words: &[&str]) -> Result<Value, Trouble> {
+    fn try_once(&mut self, words: &[&str]) -> Result<Value, CommandError> {
         let answer = self.follow(words);
         if answer.is_err() {
             // Whatever it was, slots may have other owners now.
@@ -116,7 +116,7 @@ impl Client {
         answer
     }
 
-    fn follow(&mut self, words: &[&str]) -> Result<Value, Trouble> {
+    fn follow(&mut self, words: &[&str]) -> Result<Value, CommandError> {
         let slot = key_slot(words.get(1).copied().unwrap_or_default().as_bytes());
         if self.map.ranges().is_empty() {
             self.look()?;
@@ -130,7 +130,7 @@ impl Client {
                 // One that is frozen has had its time, and would do each try when it goes on.
                 let is_frozen = error.kind() == io::ErrorKind::TimedOut;
                 let passes_within = if is_frozen { Duration::ZERO } else { AWAY };
-                Trouble { words: format!("{to} does not answer: {error}"), passes_within }
+                CommandError { words: format!("{to} does not answer: {error}"), passes_within }
             })?;
             let Some(elsewhere) = redirection(&reply, to) else {
                 return match reply.as_error() {
@@ -150,7 +150,7 @@ impl Client {
         let node = match self.open.entry(to) {
             Entry::Occupied(node) => node.into_mut(),
             Entry::Vacant(place) => {
-                place.insert(Door::at(to).open()?.waiting(Some(self.patience))?)
+                place.insert(Login::at(to).open()?.waiting(Some(self.patience))?)
             }
         };
         if asking {
@@ -204,7 +204,7 @@ mod tests {
     };
 
     use super::*;
-    use crate::client::conversation::here;
+    use crate::client::connection::here;
 
     /// A client of a node that owns all slots and gives these replies; for an empty one it hangs up.
     fn client_of(replies: &'static [&'static str]) -> Client {

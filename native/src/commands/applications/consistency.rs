@@ -10,7 +10,7 @@ use std::{
 
 use slotscope_core::rng::{Rng, Seed};
 
-use super::{Errors, client::Client, options::Entry};
+use super::{Errors, client::Client, options::SeedNode};
 use crate::terminal::say;
 
 const COUNTERS: u32 = 1000;
@@ -57,7 +57,7 @@ impl Tally {
 }
 
 /// Runs until Ctrl-C.
-pub(crate) fn run(entry: &Entry) -> anyhow::Result<()> {
+pub(crate) fn run(entry: &SeedNode) -> anyhow::Result<()> {
     let mut cluster = Client::patient(entry.nodes()?);
     let mut errors = Errors::default();
     // Which counter is next matters to nobody: each run may take the same way.

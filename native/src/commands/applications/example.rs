@@ -2,7 +2,7 @@
 
 use std::{thread, time::Duration};
 
-use super::{Errors, client::Client, options::Entry};
+use super::{Errors, client::Client, options::SeedNode};
 use crate::terminal::say;
 
 /// Slow enough to be read.
@@ -11,7 +11,7 @@ const EVERY: Duration = Duration::from_millis(100);
 const LAST: &str = "__last__";
 
 /// Runs until Ctrl-C.
-pub(crate) fn run(entry: &Entry) -> anyhow::Result<()> {
+pub(crate) fn run(entry: &SeedNode) -> anyhow::Result<()> {
     let mut cluster = Client::new(entry.nodes()?);
     let mut errors = Errors::default();
     let mut last: u64 = loop {

@@ -12,7 +12,7 @@ use std::{
 };
 
 pub(crate) use self::{
-    consistency::run as consistency_test, example::run as example, options::Entry,
+    consistency::run as consistency_test, example::run as example, options::SeedNode,
 };
 use crate::terminal::say;
 

@@ -9,13 +9,13 @@ use slotscope_core::endpoint::Addr;
 const PORT: u16 = 7000;
 
 #[derive(Args, Clone, Debug)]
-pub(crate) struct Entry {
+pub(crate) struct SeedNode {
     /// Any node of the cluster: `127.0.0.1 7000`, `127.0.0.1:7000` or `7000` [default: 7000].
     #[arg(value_name = "HOST PORT", num_args = 0..=2)]
     at: Vec<String>,
 }
 
-impl Entry {
+impl SeedNode {
     /// The node, and its neighbour in case it is down: the others are found out.
     pub(super) fn nodes(&self) -> anyhow::Result<Vec<Addr>> {
         let text = self.at.join(":");
@@ -42,7 +42,7 @@ mod tests {
     fn a_node_is_named_as_people_do() {
         let first = |words: &[&str]| {
             let at = words.iter().map(ToString::to_string).collect();
-            Entry { at }.nodes().map(|nodes| nodes[0].to_string()).ok()
+            SeedNode { at }.nodes().map(|nodes| nodes[0].to_string()).ok()
         };
         assert_eq!(first(&[]).as_deref(), Some("127.0.0.1:7000"));
         assert_eq!(first(&["7003"]).as_deref(), Some("127.0.0.1:7003"));

@@ -2,10 +2,10 @@
 //!
 //! Any of its nodes will do to begin with (`ask.rs`); the others are found through it, and all of them are
 //! asked, each about itself and about the others (`watch.rs`), and about slots that move at once (`moves.rs`).
-//! What has changed is told in a list (`news.rs`), and the page gets all of it from one address (`serve.rs`).
+//! What has changed is told in a list (`events.rs`), and the page gets all of it from one address (`serve.rs`).
 
+mod events;
 mod moves;
-mod news;
 mod serve;
 mod watch;
 
@@ -22,7 +22,7 @@ use slotscope_tutorial::{Lang, diagnose::paste::LiveStatus};
 use tokio::{runtime, signal, time};
 
 use self::watch::Watch;
-use crate::client::ask::Silence;
+use crate::client::node_query::NoReply;
 use crate::{
     commands::{
         class,
@@ -79,8 +79,8 @@ pub(crate) fn run(args: &AttachArgs) -> anyhow::Result<()> {
     let assets = Assets::open(args.dist.as_ref())?;
     let through = address(args)?;
     let at = through.to_string();
-    let (node, told) = crate::client::ask::open(&through)
-        .and_then(|mut node| crate::client::ask::ask(&mut node).map(|told| (node, told)))
+    let (node, told) = crate::client::node_query::open(&through)
+        .and_then(|mut node| crate::client::node_query::ask(&mut node).map(|told| (node, told)))
         .map_err(|silence| anyhow!("{}", advice(&at, &silence)))?;
     let watch = Watch::begin(through, node, told).map_err(|why| {
         anyhow!("{at} says something about its cluster that cannot be read: {why}")
@@ -154,29 +154,29 @@ fn address(args: &AttachArgs) -> anyhow::Result<Address> {
 }
 
 /// What to do where nothing can be shown.
-fn advice(at: &str, silence: &Silence) -> String {
+fn advice(at: &str, silence: &NoReply) -> String {
     match silence {
-        Silence::Nobody => format!(
+        NoReply::Nobody => format!(
             "no server listens at {at}. `slotscope create-cluster start` makes a cluster to look at"
         ),
-        Silence::Late => {
+        NoReply::Late => {
             format!("{at} does not answer. Check the address, and whether the server is frozen.")
         }
-        Silence::Refuses(why) if why.contains("cluster support disabled") => format!(
+        NoReply::Refuses(why) if why.contains("cluster support disabled") => format!(
             "{at} is a server without a cluster (cluster-enabled no), and only clusters can be shown"
         ),
-        Silence::Refuses(why) if why.starts_with("NOAUTH") => {
+        NoReply::Refuses(why) if why.starts_with("NOAUTH") => {
             format!("{at} wants a password: -a PASSWORD, or REDISCLI_AUTH in the environment")
         }
-        Silence::Refuses(why) if why.starts_with("WRONGPASS") => {
+        NoReply::Refuses(why) if why.starts_with("WRONGPASS") => {
             format!("{at} refuses this password, or there is no such user")
         }
-        Silence::Refuses(why) if why.starts_with("NOPERM") => format!(
+        NoReply::Refuses(why) if why.starts_with("NOPERM") => format!(
             "this user may not look at the cluster; it needs +cluster|nodes +cluster|info +info +time. \
              {at} says: {why}"
         ),
-        Silence::Refuses(why) => format!("{at} cannot be looked at. It says: {why}"),
-        Silence::Other(why) => format!("cannot ask {at}: {why}"),
+        NoReply::Refuses(why) => format!("{at} cannot be looked at. It says: {why}"),
+        NoReply::Other(why) => format!("cannot ask {at}: {why}"),
     }
 }
 

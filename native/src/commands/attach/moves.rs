@@ -3,8 +3,8 @@
 use serde_json::json;
 use slotscope_core::{client::Value, id::NodeId};
 
-use crate::client::ask::Silence;
-use crate::client::conversation::Conversation;
+use crate::client::connection::Connection;
+use crate::client::node_query::NoReply;
 
 /// A node keeps a thousand jobs that have ended, newest first; so many do not end between two looks.
 const JOBS_MAX: usize = 100;
@@ -60,7 +60,7 @@ impl Move {
 }
 
 /// The jobs of a node, newest first; `None` if it does not know the question, or the user may not ask it.
-pub(super) fn ask(node: &mut Conversation) -> Result<Option<Vec<Move>>, Silence> {
+pub(super) fn ask(node: &mut Connection) -> Result<Option<Vec<Move>>, NoReply> {
     let answer = node.ask(&["CLUSTER", "GETSLOTMIGRATIONS"])?;
     let read = |jobs: &[Value]| {
         let all = jobs.iter().filter_map(Move::read).enumerate();

@@ -19,7 +19,7 @@ use tokio::{
 use super::watch::{EVERY, Watch};
 use crate::{
     commands::{
-        class::door::Door,
+        class::connection_limits::LimitedListener,
         lab::{
             Assets,
             serve::{file, guarded, is_ours, json_of, plain},
@@ -32,7 +32,7 @@ use crate::{
 const PATIENCE: Duration = Duration::from_secs(5);
 
 #[derive(Clone, Debug)]
-struct Bridge {
+struct SharedState {
     assets: Assets,
     watch: Arc<Watch>,
     /// How often the cluster was looked at, and its state at the last look.
@@ -48,11 +48,12 @@ pub(super) async fn serve(
     status: LiveStatus,
 ) -> io::Result<()> {
     let (told, turn) = watch::channel((0, status));
-    let bridge = Bridge { assets, watch: Arc::clone(&watch), turn };
+    let bridge = SharedState { assets, watch: Arc::clone(&watch), turn };
     let mut doors = JoinSet::new();
     for listener in listeners {
         let router = Router::new().fallback(answer).with_state(bridge.clone());
-        doors.spawn(async move { axum::serve(Door::new(listener, false), router).await });
+        doors
+            .spawn(async move { axum::serve(LimitedListener::new(listener, false), router).await });
     }
     let mut ticks = interval(EVERY);
     loop {
@@ -74,7 +75,7 @@ pub(super) async fn serve(
     }
 }
 
-async fn answer(State(mut bridge): State<Bridge>, request: Request) -> Response {
+async fn answer(State(mut bridge): State<SharedState>, request: Request) -> Response {
     let (method, uri, headers) = (request.method(), request.uri(), request.headers());
     guarded(if !is_ours(headers) {
         plain(StatusCode::FORBIDDEN, "This page answers to addresses of this machine only.\n")

@@ -12,7 +12,7 @@ use std::{
 
 use serde_json::{Value, json};
 use slotscope_core::{
-    client::told::Told,
+    client::remote_snapshot::RemoteSnapshot,
     cluster::nodes_conf::syntax::answer,
     id::NodeId,
     node::{PeerView, Snapshot},
@@ -24,11 +24,11 @@ use slotscope_tutorial::{
 };
 
 use super::{
+    events::EventLog,
     moves::{self, Move},
-    news::News,
 };
-use crate::client::ask::{self, Silence};
-use crate::{client::conversation::Conversation, commands::redis_cli::address::Address};
+use crate::client::node_query::{self, NoReply};
+use crate::{client::connection::Connection, commands::redis_cli::address::Address};
 
 /// A failover has steps that last half a second.
 pub(super) const EVERY: Duration = Duration::from_millis(500);
@@ -39,25 +39,26 @@ const NODES_MAX: usize = 200;
 
 /// A node of the cluster.
 #[derive(Clone, Debug)]
-pub(super) struct Seen {
+pub(super) struct WatchedNode {
     pub id: NodeId,
     /// Its last answer, when it came, and what it believed then.
-    pub said: Option<(Told, u64, Snapshot)>,
+    pub said: Option<(RemoteSnapshot, u64, Snapshot)>,
     /// Why there was no answer to the last question.
-    pub silence: Option<Silence>,
+    pub silence: Option<NoReply>,
     /// Its moves of slots at once, also those that are over; `None` unless it has told them.
     pub moves: Option<Vec<Move>>,
 }
 
-impl Seen {
+impl WatchedNode {
     const fn new(id: NodeId) -> Self {
         Self { id, said: None, silence: None, moves: None }
     }
 
     /// Whether what it said last is the present.
     pub(super) fn answers(&self, now_ms: u64) -> bool {
-        let is_fresh =
-            |(_, at_ms, _): &(Told, u64, Snapshot)| now_ms.saturating_sub(*at_ms) < FRESH_MS;
+        let is_fresh = |(_, at_ms, _): &(RemoteSnapshot, u64, Snapshot)| {
+            now_ms.saturating_sub(*at_ms) < FRESH_MS
+        };
         self.silence.is_none() && self.said.as_ref().is_some_and(is_fresh)
     }
 
@@ -80,15 +81,15 @@ pub(super) struct Watch {
     began: Instant,
     /// By the wall clock, so that times mean something to a reader.
     began_ms: u64,
-    seen: Mutex<(Vec<Seen>, News)>,
+    seen: Mutex<(Vec<WatchedNode>, EventLog)>,
 }
 
 impl Watch {
     /// Begins with a node that has answered.
     pub(super) fn begin(
         through: Address,
-        node: Conversation,
-        told: Told,
+        node: Connection,
+        told: RemoteSnapshot,
     ) -> Result<Arc<Self>, String> {
         let wall = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default();
         let began_ms = u64::try_from(wall.as_millis()).unwrap_or(0);
@@ -98,7 +99,7 @@ impl Watch {
             first: id,
             began: Instant::now(),
             began_ms,
-            seen: Mutex::new((vec![Seen::new(id)], News::default())),
+            seen: Mutex::new((vec![WatchedNode::new(id)], EventLog::default())),
         });
         watch.hear(id, told).map_err(|silence| silence.to_string())?;
         watch.follow(id, Some(node));
@@ -110,12 +111,12 @@ impl Watch {
         self.began_ms.saturating_add(passed)
     }
 
-    fn seen(&self) -> MutexGuard<'_, (Vec<Seen>, News)> {
+    fn seen(&self) -> MutexGuard<'_, (Vec<WatchedNode>, EventLog)> {
         self.seen.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Asks a node again and again, for as long as it belongs to the cluster.
-    fn follow(self: &Arc<Self>, id: NodeId, mut node: Option<Conversation>) {
+    fn follow(self: &Arc<Self>, id: NodeId, mut node: Option<Connection>) {
         let watch = Arc::clone(self);
         thread::spawn(move || {
             // A refusal counts as an error on the server, so it is got once for each connection.
@@ -140,15 +141,15 @@ impl Watch {
     }
 
     /// Asks once more; without a connection, at each address under which the others know it.
-    fn turn(self: &Arc<Self>, id: NodeId, node: &mut Option<Conversation>) -> Result<(), Silence> {
+    fn turn(self: &Arc<Self>, id: NodeId, node: &mut Option<Connection>) -> Result<(), NoReply> {
         if let Some(open) = node {
-            return self.hear(id, ask::ask(open)?);
+            return self.hear(id, node_query::ask(open)?);
         }
         let mut why = None;
         for (host, port) in self.doors(id) {
             let to = Address { host, port, ..self.through.clone() };
-            let heard = ask::open(&to).and_then(|mut open| {
-                let told = ask::ask(&mut open)?;
+            let heard = node_query::open(&to).and_then(|mut open| {
+                let told = node_query::ask(&mut open)?;
                 self.hear(id, told)?;
                 Ok(open)
             });
@@ -160,13 +161,13 @@ impl Watch {
                 Err(silence) => why = why.or(Some(silence)),
             }
         }
-        Err(why.unwrap_or_else(|| Silence::Other("nobody knows its address".into())))
+        Err(why.unwrap_or_else(|| NoReply::Other("nobody knows its address".into())))
     }
 
     /// Asks a master for its moves of slots at once; false if it does not tell them.
-    fn ask_moves(&self, id: NodeId, node: &mut Conversation) -> Result<bool, Silence> {
+    fn ask_moves(&self, id: NodeId, node: &mut Connection) -> Result<bool, NoReply> {
         let is_master = |view: &Snapshot| view.id == id && !view.myself().is_replica;
-        let asks = self.seen().0.iter().filter_map(Seen::view).any(is_master);
+        let asks = self.seen().0.iter().filter_map(WatchedNode::view).any(is_master);
         let moves = if asks { moves::ask(node)? } else { None };
         let tells = !asks || moves.is_some();
         if let Some(seen) = self.seen().0.iter_mut().find(|seen| seen.id == id) {
@@ -178,7 +179,7 @@ impl Watch {
     /// The newest address first. From outside of the cluster's network only the one may work that was typed.
     fn doors(&self, id: NodeId) -> Vec<(String, u16)> {
         let seen = self.seen();
-        let mut said: Vec<&(Told, u64, Snapshot)> =
+        let mut said: Vec<&(RemoteSnapshot, u64, Snapshot)> =
             seen.0.iter().filter_map(|seen| seen.said.as_ref()).collect();
         said.sort_by_key(|(_, at_ms, _)| std::cmp::Reverse(*at_ms));
         let lines = said.into_iter().flat_map(|(told, ..)| answer(&told.nodes));
@@ -200,9 +201,9 @@ impl Watch {
     }
 
     /// Takes in what was said at the address of `id`.
-    fn hear(self: &Arc<Self>, id: NodeId, told: Told) -> Result<(), Silence> {
+    fn hear(self: &Arc<Self>, id: NodeId, told: RemoteSnapshot) -> Result<(), NoReply> {
         let now_ms = self.now_ms();
-        let view = told.snapshot(time::Instant::from_millis(now_ms)).map_err(Silence::Other)?;
+        let view = told.snapshot(time::Instant::from_millis(now_ms)).map_err(NoReply::Other)?;
         let speaker = view.id;
         let named = view.peers.iter().filter(|peer| !peer.handshake && is_there(peer));
         let named: Vec<NodeId> = named.map(|peer| peer.id).chain([speaker]).collect();
@@ -214,12 +215,12 @@ impl Watch {
         // The address has another owner, perhaps of another cluster: that one is looked at only when this
         // cluster is silent.
         if speaker != id && seen.0.iter().any(|seen| seen.answers(now_ms)) {
-            return Err(Silence::Other(format!("at its address answers {speaker}")));
+            return Err(NoReply::Other(format!("at its address answers {speaker}")));
         }
         let mut new = Vec::new();
         for id in named {
             if seen.0.len() < NODES_MAX && !seen.0.iter().any(|seen| seen.id == id) {
-                seen.0.push(Seen::new(id));
+                seen.0.push(WatchedNode::new(id));
                 new.push(id);
             }
         }
@@ -233,7 +234,7 @@ impl Watch {
         if speaker == id {
             return Ok(());
         }
-        Err(Silence::Other(format!("at its address answers {speaker}")))
+        Err(NoReply::Other(format!("at its address answers {speaker}")))
     }
 
     /// Lets go of those whom nobody names any more, and looks for what has changed.
@@ -241,11 +242,11 @@ impl Watch {
         let now_ms = self.now_ms();
         let mut guard = self.seen();
         let (seen, news) = &mut *guard;
-        let names = |of: &Seen, by: &Seen| {
+        let names = |of: &WatchedNode, by: &WatchedNode| {
             let view = by.view().filter(|_| by.id != of.id && by.answers(now_ms));
             view.map(|view| view.peer(of.id).is_some_and(is_there))
         };
-        let left = |of: &Seen| {
+        let left = |of: &WatchedNode| {
             let mut others = seen.iter().filter_map(|by| names(of, by)).peekable();
             others.peek().is_some() && !others.any(|named| named)
         };
@@ -265,9 +266,11 @@ impl Watch {
     /// Whether the cluster is down, degraded or up.
     pub(super) fn status(&self) -> LiveStatus {
         let now_ms = self.now_ms();
-        let said = |it: &Seen| Some((it.id, it.said.as_ref()?.0.clone(), it.answers(now_ms)));
+        let said =
+            |it: &WatchedNode| Some((it.id, it.said.as_ref()?.0.clone(), it.answers(now_ms)));
         // Copied, so that the threads that ask need not wait for the verdict.
-        let answers: Vec<(NodeId, Told, bool)> = self.seen().0.iter().filter_map(said).collect();
+        let answers: Vec<(NodeId, RemoteSnapshot, bool)> =
+            self.seen().0.iter().filter_map(said).collect();
         let nodes = answers.iter().map(|(id, told, answers)| LiveNode {
             id: id.as_str(),
             told,
@@ -282,14 +285,14 @@ impl Watch {
         let now_ms = self.now_ms();
         let guard = self.seen();
         let (seen, news) = &*guard;
-        let node = |seen: &Seen| {
+        let node = |seen: &WatchedNode| {
             let (told, at_ms) =
                 seen.said.clone().map_or_else(Default::default, |(told, at, _)| (told, at));
             let moves = seen.moves.iter().flatten().filter(|job| !job.is_over());
             json!({
                 "id": seen.id.as_str(),
                 "answers": seen.answers(now_ms),
-                "silence": seen.silence.as_ref().map_or("", Silence::id),
+                "silence": seen.silence.as_ref().map_or("", NoReply::id),
                 "at_ms": at_ms,
                 "time_ms": told.time_ms,
                 "nodes": told.nodes,

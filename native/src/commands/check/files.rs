@@ -10,7 +10,7 @@ use std::{
 use anyhow::Context as _;
 use slotscope_core::server::formats::manifest::Manifest;
 
-use crate::processes::place::Place;
+use crate::processes::instance::Instance;
 
 /// What to read.
 #[derive(Debug, Default)]
@@ -20,7 +20,7 @@ pub(super) struct Files {
     /// What was wrong before the first of them was opened.
     pub notes: Vec<String>,
     /// The server's folder, if the path led there.
-    pub server: Option<Place>,
+    pub server: Option<Instance>,
 }
 
 /// Finds them.
@@ -38,7 +38,7 @@ pub(super) fn find(path: &Path) -> anyhow::Result<Files> {
     if entries(path)?.iter().any(|path| ends_with(path, ".aof")) {
         return Ok(guessed(path)?.noted("its manifest is gone: read in the order of their names"));
     }
-    let place = Place { folder: path.into(), ..Place::at(path) };
+    let place = Instance { folder: path.into(), ..Instance::at(path) };
     let log = place.manifest();
     let log = log.parent().filter(|folder| folder.is_dir()).map(Path::to_owned);
     let files = match log {

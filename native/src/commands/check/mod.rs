@@ -22,7 +22,8 @@ use self::{
     read::{Reader, Report},
 };
 use crate::{
-    commands::create_cluster::heir, processes::door::USUAL_FOLDER, shell::Shell, terminal::say,
+    commands::create_cluster::newer_replica, processes::login::USUAL_FOLDER, shell::Shell,
+    terminal::say,
 };
 
 pub(crate) const EXAMPLES: &str = "\
@@ -126,7 +127,7 @@ fn save(dataset: &Dataset, path: &Path) -> anyhow::Result<()> {
 /// How a server goes on with what was saved.
 fn print_use(files: &Files, saved: &Path) {
     let Some(place) = &files.server else { return };
-    if let Some(replica) = heir::replicas_of(place).first() {
+    if let Some(replica) = newer_replica::replicas_of(place).first() {
         say(&format!(
             "Careful: if this server comes back as the master, its replica {replica} drops its own copy, \
              which may be whole.\nIf DBSIZE there shows the keys, first type: slotscope cli -p {replica} CLUSTER FAILOVER TAKEOVER\n\

@@ -2,16 +2,16 @@
 //! without the internet.
 //!
 //! The pages are those of `web/class/`; they hold the ordinary page in a frame and steer it. Here is what
-//! stands between them: who is there (`room.rs`), what they may ask for (`pace.rs`, `door.rs`), what they
+//! stands between them: who is there (`room.rs`), what they may ask for (`rate_limit.rs`, `connection_limits.rs`), what they
 //! answered (`results.rs`), and the requests (`serve.rs`). The teacher's side answers this machine alone, and
 //! needs the key in its address.
 
-pub(crate) mod door;
-mod pace;
-mod picture;
+pub(crate) mod connection_limits;
+mod messages;
+mod qr_code;
+mod rate_limit;
 mod results;
 mod room;
-mod said;
 mod serve;
 
 use std::{
@@ -97,8 +97,8 @@ pub(crate) fn run(args: &ClassArgs) -> anyhow::Result<()> {
         let reached = if at.is_unspecified() { here().unwrap_or(at) } else { at };
         let address = format!("http://{}", SocketAddr::new(reached, port));
         let link = format!("{address}/#{letters}");
-        let picture = picture::drawn(&link)?;
-        let door = json!({ "address": address, "letters": letters, "size": picture.size(), "picture": picture::path(&picture) });
+        let picture = qr_code::drawn(&link)?;
+        let door = json!({ "address": address, "letters": letters, "size": picture.size(), "picture": qr_code::path(&picture) });
         let teacher = format!("http://127.0.0.1:{port}/class/teach.html#{key}");
         tell(at, &teacher, &address, &letters, &picture);
         if !args.no_open {
@@ -197,7 +197,7 @@ fn tell(at: IpAddr, teacher: &str, address: &str, letters: &str, picture: &qrcod
     if at.is_loopback() {
         say("Only this machine can join. To let others join, run: slotscope class --bind ADDRESS");
     } else if io::stdout().is_terminal() {
-        crate::terminal::print_raw(&picture::printed(picture));
+        crate::terminal::print_raw(&qr_code::printed(picture));
     }
     say("Ctrl-C ends the class. To keep its answers, first press “Save the results” under “More”.");
 }

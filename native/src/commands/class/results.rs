@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::said::Run;
+use super::messages::Run;
 use crate::lang::Lang;
 
 /// More than a day of lessons asks.
@@ -20,7 +20,7 @@ const FORMULA: [char; 10] = ['=', '+', '-', '@', '\t', '\r', '＝', '＋', '－'
 
 /// What a student has answered.
 #[derive(Debug)]
-pub(super) enum Given {
+pub(super) enum StudentAnswers {
     /// One of the question's answers.
     Choice(usize),
     /// Words of their own.
@@ -29,13 +29,13 @@ pub(super) enum Given {
 
 /// A question that somebody has answered.
 #[derive(Debug)]
-struct Asked {
+struct AnsweredQuestion {
     /// `09/first/Who asks first?`: lesson, screen and words; in a drill `drill-08/…/words`.
     id: String,
     /// The words of its answers.
     answers: Vec<String>,
     /// By the number of the student.
-    chosen: BTreeMap<u64, Given>,
+    chosen: BTreeMap<u64, StudentAnswers>,
 }
 
 /// All answers of a class.
@@ -44,7 +44,7 @@ pub(super) struct Results {
     /// By the number of the student.
     names: BTreeMap<u64, String>,
     /// By the number of the question.
-    asked: BTreeMap<u64, Asked>,
+    asked: BTreeMap<u64, AnsweredQuestion>,
 }
 
 impl Results {
@@ -63,12 +63,16 @@ impl Results {
     pub(super) fn answer(
         &mut self,
         student: u64,
-        choice: Given,
+        choice: StudentAnswers,
         (number, id, answers): (u64, &str, &[String]),
     ) {
         let has_room = self.asked.len() < QUESTIONS_MAX || self.asked.contains_key(&number);
         if has_room && self.names.contains_key(&student) {
-            let new = || Asked { id: id.into(), answers: answers.into(), chosen: BTreeMap::new() };
+            let new = || AnsweredQuestion {
+                id: id.into(),
+                answers: answers.into(),
+                chosen: BTreeMap::new(),
+            };
             self.asked.entry(number).or_insert_with(new).chosen.insert(student, choice);
         }
     }
@@ -108,7 +112,7 @@ impl Results {
     }
 }
 
-impl Asked {
+impl AnsweredQuestion {
     fn title(&self, lang: Lang) -> String {
         match self.id.splitn(3, '/').collect::<Vec<_>>().as_slice() {
             [lesson, _, words] => {
@@ -125,10 +129,10 @@ impl Asked {
     /// In its words; by its place if the teacher's page has told none.
     fn answer_of(&self, student: u64) -> Option<String> {
         Some(match self.chosen.get(&student)? {
-            Given::Choice(at) => {
+            StudentAnswers::Choice(at) => {
                 self.answers.get(*at).cloned().unwrap_or_else(|| format!("#{}", at + 1))
             }
-            Given::Words(words) => words.clone(),
+            StudentAnswers::Words(words) => words.clone(),
         })
     }
 }
@@ -181,10 +185,10 @@ mod tests {
     fn whoever_only_joins_pushes_no_answer_out() {
         let mut results = Results::default();
         results.join(0, "Ada");
-        results.answer(0, Given::Choice(1), (1, "q", &[]));
+        results.answer(0, StudentAnswers::Choice(1), (1, "q", &[]));
         (1..3000).for_each(|student| results.join(student, "again"));
         results.join(3000, "Bo");
-        results.answer(3000, Given::Choice(0), (1, "q", &[]));
+        results.answer(3000, StudentAnswers::Choice(0), (1, "q", &[]));
         let csv = results.csv(&[], Lang::En);
         assert_eq!(csv.lines().count(), 1 + STUDENTS_MAX);
         assert!(csv.contains("\n0,Ada,1,0,#2\r") && csv.ends_with("\n3000,Bo,1,0,#1\r\n"));

@@ -9,8 +9,10 @@ mod drill;
 use std::net::IpAddr;
 
 use super::{
-    results::{Given, Results},
-    said::{Answer, HandIn, Join, Lead, Run, Seen, Student, Told, drill_of},
+    messages::{
+        Answer, HandIn, Join, Run, Student, StudentView, TeacherUpdate, TeacherView, drill_of,
+    },
+    results::{Results, StudentAnswers},
 };
 use crate::lang::Lang;
 
@@ -67,7 +69,7 @@ enum Mode {
 
 /// One who has joined.
 #[derive(Clone, Debug)]
-struct Seat {
+struct Participant {
     key: String,
     /// Whoever gives no name is called by it.
     number: u64,
@@ -101,7 +103,7 @@ pub(super) struct Room {
     letters: String,
     /// One address may hold them all: the class sits behind a router.
     is_behind_one: bool,
-    seats: Vec<Seat>,
+    seats: Vec<Participant>,
     mode: Mode,
     place: String,
     question: Question,
@@ -154,7 +156,7 @@ impl Room {
             return Err(Refusal::Letters);
         }
         let most = if self.is_behind_one { SEATS_MAX } else { SEATS_AT_ONE_ADDRESS };
-        let here = |seat: &&Seat| seat.address == address;
+        let here = |seat: &&Participant| seat.address == address;
         if self.seats.iter().filter(here).count() >= most {
             self.free_one(|seat| seat.address == address, now_ms)?;
         } else if self.seats.len() >= SEATS_MAX {
@@ -165,7 +167,7 @@ impl Room {
         let number = self.joined;
         self.results.join(number, &name);
         let (answer, guess, proposal) = (None, None, None);
-        self.seats.push(Seat {
+        self.seats.push(Participant {
             key,
             number,
             name,
@@ -180,7 +182,11 @@ impl Room {
     }
 
     /// Takes the seat of whoever has been away for the longest time; those who are there keep theirs.
-    fn free_one(&mut self, among: impl Fn(&Seat) -> bool, now_ms: u64) -> Result<(), Refusal> {
+    fn free_one(
+        &mut self,
+        among: impl Fn(&Participant) -> bool,
+        now_ms: u64,
+    ) -> Result<(), Refusal> {
         let seats = (0..).zip(&self.seats);
         let away = seats.filter(|(_, seat)| among(seat) && !is_here(seat, now_ms));
         let (at, _) = away.min_by_key(|(_, seat)| seat.seen_ms).ok_or(Refusal::Full)?;
@@ -188,7 +194,7 @@ impl Room {
         Ok(())
     }
 
-    fn seat(&mut self, key: &str) -> Result<&mut Seat, Refusal> {
+    fn seat(&mut self, key: &str) -> Result<&mut Participant, Refusal> {
         self.seats.iter_mut().find(|seat| seat.key == key).ok_or(Refusal::Stranger)
     }
 
@@ -202,9 +208,9 @@ impl Room {
     }
 
     /// What a student is told.
-    pub(super) fn told(&self, key: &str, now_ms: u64) -> Told {
+    pub(super) fn told(&self, key: &str, now_ms: u64) -> StudentView {
         let seat = self.seats.iter().find(|seat| seat.key == key);
-        Told {
+        StudentView {
             news: self.news,
             led: self.mode == Mode::Led,
             place: self.place.clone(),
@@ -217,16 +223,16 @@ impl Room {
     }
 
     /// What the teacher sees.
-    pub(super) fn seen(&self, now_ms: u64) -> Seen {
+    pub(super) fn seen(&self, now_ms: u64) -> TeacherView {
         let seats = || self.seats.iter();
         let count = |choice| seats().filter(|seat| self.answer_of(seat) == Some(choice)).count();
-        let student = |seat: &Seat| Student {
+        let student = |seat: &Participant| Student {
             number: seat.number,
             name: seat.name.clone(),
             here: is_here(seat, now_ms),
             answered: self.answer_of(seat).is_some() || self.guess_of(seat).is_some(),
         };
-        Seen {
+        TeacherView {
             news: self.events,
             led: self.mode == Mode::Led,
             here: seats().filter(|seat| is_here(seat, now_ms)).count(),
@@ -246,7 +252,7 @@ impl Room {
     }
 
     /// What was answered there to the present question.
-    fn answer_of(&self, seat: &Seat) -> Option<usize> {
+    fn answer_of(&self, seat: &Participant) -> Option<usize> {
         seat.answer.filter(|(of, _)| *of == self.question.number).map(|(_, choice)| choice)
     }
 
@@ -268,7 +274,7 @@ impl Room {
             let student = seat.number;
             self.results.answer(
                 student,
-                Given::Choice(choice),
+                StudentAnswers::Choice(choice),
                 (number, &self.question.id, &self.question.answers),
             );
             self.events += 1;
@@ -299,7 +305,7 @@ impl Room {
     }
 
     /// The teacher's page says where it is, or what the class shall do.
-    pub(super) fn lead(&mut self, said: Lead, now_ms: u64) -> Result<(), Refusal> {
+    pub(super) fn lead(&mut self, said: TeacherUpdate, now_ms: u64) -> Result<(), Refusal> {
         if [&said.place, &said.start].into_iter().flatten().any(|place| !is_place(place)) {
             return Err(Refusal::Odd);
         }
@@ -334,7 +340,7 @@ impl Room {
     }
 }
 
-const fn is_here(seat: &Seat, now_ms: u64) -> bool {
+const fn is_here(seat: &Participant, now_ms: u64) -> bool {
     now_ms.saturating_sub(seat.seen_ms) < GONE_AFTER_MS
 }
 

@@ -31,8 +31,8 @@ use tokio::{
 };
 
 use super::{
-    door::{Door, From},
-    pace::Pace,
+    connection_limits::{LimitedListener, RemoteAddr},
+    rate_limit::RateLimiter,
     room::{Refusal, Room},
 };
 use crate::commands::lab::{
@@ -57,7 +57,7 @@ const KEY: HeaderName = HeaderName::from_static("x-key");
 pub(super) struct Class {
     assets: Assets,
     room: Mutex<Room>,
-    pace: Mutex<Pace>,
+    pace: Mutex<RateLimiter>,
     /// How much there was to hear of, for the students and for the teacher.
     news: watch::Sender<(u64, u64)>,
     began: Instant,
@@ -108,9 +108,9 @@ impl Class {
 pub(super) async fn serve(listeners: Vec<TcpListener>, class: Arc<Class>) -> io::Result<()> {
     let mut doors = tokio::task::JoinSet::new();
     for listener in listeners {
-        let door = Door::new(listener, class.is_behind_one);
+        let door = LimitedListener::new(listener, class.is_behind_one);
         let router = Router::new().fallback(answer).with_state(Arc::clone(&class));
-        let service = router.into_make_service_with_connect_info::<From>();
+        let service = router.into_make_service_with_connect_info::<RemoteAddr>();
         doors.spawn(async move { axum::serve(door, service).await });
     }
     match doors.join_next().await {
@@ -121,7 +121,7 @@ pub(super) async fn serve(listeners: Vec<TcpListener>, class: Arc<Class>) -> io:
 
 async fn answer(
     State(class): State<Arc<Class>>,
-    ConnectInfo(From(from)): ConnectInfo<From>,
+    ConnectInfo(RemoteAddr(from)): ConnectInfo<RemoteAddr>,
     request: Request,
 ) -> Response {
     let (head, body) = request.into_parts();

@@ -7,19 +7,19 @@ use slotscope_core::{cluster::nodes_conf::syntax::NodeLine, config::quoted, slot
 
 use super::{
     members::Members,
-    newcomers::is_new,
     next,
     options::{AddArgs, ClusterArgs, StartArgs},
     start::{BUS_DISTANCE, configure},
     survey::survey,
+    unjoined::is_new,
 };
 use crate::{
-    client::conversation::here,
+    client::connection::here,
     lang::worded,
     platform::net::is_free,
     processes::{
         self,
-        place::{Kind, LIKE, Place},
+        instance::{Instance, Kind, LIKE},
     },
     terminal::say,
 };
@@ -99,7 +99,7 @@ fn add_shard(members: &mut Members<'_>, options: &AddArgs) -> anyhow::Result<()>
 /// Starts an empty server there, and waits until it has a copy of `master`.
 pub(super) fn add_replica(
     members: &mut Members<'_>,
-    place: &Place,
+    place: &Instance,
     master: &NodeLine,
     program: Option<&String>,
 ) -> anyhow::Result<()> {
@@ -135,27 +135,27 @@ fn await_known(members: &mut Members<'_>, port: u16) -> anyhow::Result<()> {
 }
 
 /// The first place behind the members that is nobody's, or whose server waits to be let in.
-fn free_place(members: &Members<'_>) -> anyhow::Result<Place> {
+fn free_place(members: &Members<'_>) -> anyhow::Result<Instance> {
     let last = members.lines.iter().map(|line| line.endpoint.port).max().unwrap_or(0);
-    let can_be_taken = |place: &Place| match place.folder.exists() {
+    let can_be_taken = |place: &Instance| match place.folder.exists() {
         true => {
             survey(slice::from_ref(place)).iter().any(|seen| seen.said.as_ref().is_some_and(is_new))
         }
         false => is_free(place.port) && is_free(place.port + BUS_DISTANCE),
     };
     let ports = last.saturating_add(1)..=u16::MAX - BUS_DISTANCE;
-    let place = ports.map(|port| Place::new(&members.args.dir, port)).find(can_be_taken);
+    let place = ports.map(|port| Instance::new(&members.args.dir, port)).find(can_be_taken);
     place.with_context(|| worded!("no port above {last} is free", "{last} 以上没有空闲的端口"))
 }
 
 /// Runs a server that is configured like the others, unless the command line says otherwise.
-fn start(members: &Members<'_>, place: &Place, program: Option<&String>) -> anyhow::Result<()> {
+fn start(members: &Members<'_>, place: &Instance, program: Option<&String>) -> anyhow::Result<()> {
     let like = &members.entry;
     let inherited = INHERITED.map(|name| (name, like.directive(name).as_deref().map(quoted)));
     let options =
         StartArgs { program: program.cloned().or_else(|| like.program()), ..StartArgs::default() };
     let is_made_here = !place.folder.exists();
-    let write = |place: &Place| {
+    let write = |place: &Instance| {
         let as_the_others = ClusterArgs { node_timeout: None, ..members.args.clone() };
         configure(&as_the_others, place, &options)?;
         place.configure(Kind::Server, "", &inherited, None)?;

@@ -10,20 +10,20 @@ use slotscope_core::{
 };
 
 use super::{
-    missing::missing,
-    newcomers::{invitation, is_new, newcomers},
+    down_reason::missing,
     next,
     options::ClusterArgs,
     row::rows,
-    survey::{Said, Seen, State, look_around},
+    survey::{NodeReply, NodeStatus, State, look_around},
     table::{rejected, rejection},
+    unjoined::{invitation, is_new, newcomers},
 };
 use crate::{
-    client::{conversation::here, manage},
+    client::{cluster_manager, connection::here},
     commands::sheets,
     processes::{
-        door::Door,
-        place::{LOOK_AGAIN, Place},
+        instance::{Instance, LOOK_AGAIN},
+        login::Login,
     },
     terminal::say,
 };
@@ -38,15 +38,17 @@ const WITH_REPLICAS: usize = 6;
 /// Who waits longer than this wants to know for what.
 const SILENCE: Duration = Duration::from_secs(3);
 
-pub(super) fn create(args: &ClusterArgs, places: &[Place]) -> anyhow::Result<()> {
+pub(super) fn create(args: &ClusterArgs, places: &[Instance]) -> anyhow::Result<()> {
     let seen = look_around(places, 0);
     let all = said(args, &seen)?;
     let usual = u16::from(places.len() >= WITH_REPLICAS);
     let replicas = args.replicas.unwrap_or(usual);
-    let (new, members): (Vec<&Said>, Vec<&Said>) = all.iter().partition(|said| is_new(said));
+    let (new, members): (Vec<&NodeReply>, Vec<&NodeReply>) =
+        all.iter().partition(|said| is_new(said));
     let ports: Vec<u16> =
         members.iter().filter_map(|said| said.itself()).map(|line| line.endpoint.port).collect();
-    let is_whole = |said: &&Said| said.is_ok && ports.iter().all(|port| knows(&said.lines, *port));
+    let is_whole =
+        |said: &&NodeReply| said.is_ok && ports.iter().all(|port| knows(&said.lines, *port));
     let itself = || members.iter().filter_map(|said| said.itself());
     // Interrupted after the slots were shared out: masters that should have become replicas.
     let lacks_replicas =
@@ -77,7 +79,7 @@ pub(super) fn create(args: &ClusterArgs, places: &[Place]) -> anyhow::Result<()>
     let nodes: Vec<Addr> = places.iter().map(|place| here(place.port)).collect();
     let manager = Manager::create(nodes, usize::from(replicas), Pairs::InOrder);
     // Running the command means yes.
-    let ended = manage::run(manager, |at| door(places, at).open(), || Some("yes".into()));
+    let ended = cluster_manager::run(manager, |at| door(places, at).open(), || Some("yes".into()));
     if !ended.good {
         bail!("{}", ended.last_words.lines().last().unwrap_or("the cluster was not made"));
     }
@@ -93,19 +95,19 @@ pub(super) fn create(args: &ClusterArgs, places: &[Place]) -> anyhow::Result<()>
 }
 
 /// The door of a node, with the password of its folder.
-fn door(places: &[Place], at: Addr) -> Door {
+fn door(places: &[Instance], at: Addr) -> Login {
     let place = places.iter().find(|place| here(place.port) == at);
-    place.map_or_else(|| Door::at(at), Place::door)
+    place.map_or_else(|| Login::at(at), Instance::door)
 }
 
 /// For two seconds new masters still answer CLUSTERDOWN. And who kills one of them before its
 /// replica has a copy finds nobody to take over: a bad first lesson.
-pub(super) fn await_all(args: &ClusterArgs, places: &[Place]) {
+pub(super) fn await_all(args: &ClusterArgs, places: &[Instance]) {
     let begun = Instant::now();
     let lacks_copy =
-        |said: &Said| said.itself().is_some_and(NodeLine::is_replica) && !said.has_link;
-    let is_ready = |said: &Said| said.is_ok && !lacks_copy(said);
-    let waits = |seen: &Seen| match &seen.said {
+        |said: &NodeReply| said.itself().is_some_and(NodeLine::is_replica) && !said.has_link;
+    let is_ready = |said: &NodeReply| said.is_ok && !lacks_copy(said);
+    let waits = |seen: &NodeStatus| match &seen.said {
         Some(said) => !is_ready(said),
         None => seen.state == State::Loads,
     };
@@ -140,8 +142,8 @@ pub(super) fn await_all(args: &ClusterArgs, places: &[Place]) {
 }
 
 /// What all nodes say; an error where one does not answer.
-fn said(args: &ClusterArgs, all: &[Seen]) -> anyhow::Result<Vec<Said>> {
-    let answer = |seen: &Seen| {
+fn said(args: &ClusterArgs, all: &[NodeStatus]) -> anyhow::Result<Vec<NodeReply>> {
+    let answer = |seen: &NodeStatus| {
         seen.said.clone().with_context(|| match seen.state {
             State::Locked => format!("{} wants a password: set REDISCLI_AUTH", seen.port),
             State::Loads => {
@@ -161,13 +163,13 @@ fn knows(lines: &[NodeLine], port: u16) -> bool {
 }
 
 /// Knows others, or has slots of its own.
-fn is_begun(said: &Said) -> bool {
+fn is_begun(said: &NodeReply) -> bool {
     said.lines.len() > 1 || said.itself().is_some_and(NodeLine::has_slots)
 }
 
 /// An earlier `create` was interrupted: its nodes have slots, or know some of the others. As long as
 /// there are no keys, nothing is lost by starting afresh.
-fn forget(args: &ClusterArgs, places: &[Place]) -> anyhow::Result<()> {
+fn forget(args: &ClusterArgs, places: &[Instance]) -> anyhow::Result<()> {
     say("An earlier attempt left an incomplete cluster without keys. Resetting the nodes.");
     let begun = Instant::now();
     loop {

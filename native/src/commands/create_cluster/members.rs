@@ -18,15 +18,15 @@ use slotscope_core::{
 use super::{
     chosen, next,
     options::ClusterArgs,
-    survey::{Said, Seen, State, look_around, survey},
+    survey::{NodeReply, NodeStatus, State, look_around, survey},
 };
 use crate::{
-    client::{conversation::here, manage},
+    client::{cluster_manager, connection::here},
     lang::worded,
     processes::{
-        door::PASSWORD,
-        place::{LOOK_AGAIN, Place},
-        words::listed,
+        instance::{Instance, LOOK_AGAIN},
+        labels::listed,
+        login::PASSWORD,
     },
     terminal::say,
 };
@@ -42,10 +42,10 @@ const TOLD_EVERY: usize = 500;
 pub(super) struct Members<'a> {
     pub args: &'a ClusterArgs,
     /// A server of the folder that runs: newcomers are introduced to it, and configured like it.
-    pub entry: Place,
+    pub entry: Instance,
     /// All members: each as it describes itself, or as the entry does if it is silent.
     pub lines: Vec<NodeLine>,
-    pub seen: Vec<Seen>,
+    pub seen: Vec<NodeStatus>,
 }
 
 impl<'a> Members<'a> {
@@ -54,8 +54,9 @@ impl<'a> Members<'a> {
         let places = chosen(args, &[])?;
         let seen = survey(&places);
         let is_member =
-            |said: &Said| said.lines.len() > 1 && said.lines.iter().any(NodeLine::has_slots);
-        let knows = |said: &Said| said.lines.iter().any(|line| Some(line.endpoint.port) == about);
+            |said: &NodeReply| said.lines.len() > 1 && said.lines.iter().any(NodeLine::has_slots);
+        let knows =
+            |said: &NodeReply| said.lines.iter().any(|line| Some(line.endpoint.port) == about);
         let all =
             places.iter().zip(&seen).filter_map(|(place, seen)| Some((place, seen.said.as_ref()?)));
         let members = all.filter(|(_, said)| is_member(said));
@@ -70,18 +71,18 @@ impl<'a> Members<'a> {
         Self::of(args, entry.clone())
     }
 
-    fn of(args: &'a ClusterArgs, entry: Place) -> anyhow::Result<Self> {
+    fn of(args: &'a ClusterArgs, entry: Instance) -> anyhow::Result<Self> {
         let port = entry.port;
         let said = survey(std::slice::from_ref(&entry)).pop().and_then(|seen| seen.said);
         let mut lines =
             said.with_context(|| worded!("{port} does not answer", "{port} 没有回答"))?.lines;
         lines.retain(|line| !line.is(NodeFlags::HANDSHAKE) && line.endpoint.port != 0);
         lines.sort_by_key(|line| line.endpoint.port);
-        let places: Vec<Place> =
-            lines.iter().map(|line| Place::new(&args.dir, line.endpoint.port)).collect();
+        let places: Vec<Instance> =
+            lines.iter().map(|line| Instance::new(&args.dir, line.endpoint.port)).collect();
         let mut seen = look_around(&places, port);
         for (line, seen) in lines.iter_mut().zip(&mut seen) {
-            match seen.said.as_ref().and_then(Said::itself) {
+            match seen.said.as_ref().and_then(NodeReply::itself) {
                 Some(itself) if itself.id == line.id => line.clone_from(itself),
                 Some(_) => (seen.state, seen.said) = (State::Down, None),
                 None => {}
@@ -130,7 +131,7 @@ impl<'a> Members<'a> {
     }
 
     /// Those who answer, with what they say.
-    pub(super) fn running(&self) -> impl Iterator<Item = (&NodeLine, &Said)> + Clone {
+    pub(super) fn running(&self) -> impl Iterator<Item = (&NodeLine, &NodeReply)> + Clone {
         self.lines
             .iter()
             .zip(&self.seen)
@@ -175,7 +176,7 @@ impl<'a> Members<'a> {
         let line = words.join(" ");
         say(&format!("{port}: {line}"));
         let reply =
-            Place::new(&self.args.dir, port).door().open().and_then(|mut one| one.ask(words));
+            Instance::new(&self.args.dir, port).door().open().and_then(|mut one| one.ask(words));
         match reply.with_context(|| format!("{port}: {line}"))?.as_error() {
             Some(error) => bail!("{port}: {line}: {error}"),
             None => Ok(()),
@@ -203,7 +204,7 @@ impl<'a> Members<'a> {
         let what =
             worded!("the servers do not agree on who owns the slots", "各服务器对槽的归属说法不一");
         self.until(&what, |members| {
-            let knows = |said: &Said, line: &NodeLine| {
+            let knows = |said: &NodeReply, line: &NodeLine| {
                 let is_same = |own: &NodeLine| {
                     (own.id, &own.slots, own.master) == (line.id, &line.slots, line.master)
                 };
@@ -224,10 +225,11 @@ impl<'a> Members<'a> {
         if let Some(password) = password.filter(|password| !password.is_empty()) {
             manager = manager.signed_in(None, &password);
         }
-        let open =
-            |at: slotscope_core::endpoint::Addr| Place::new(&self.args.dir, at.port).door().open();
+        let open = |at: slotscope_core::endpoint::Addr| {
+            Instance::new(&self.args.dir, at.port).door().open()
+        };
         let (mut troubles, mut moved) = (String::new(), 0_usize);
-        let ended = manage::run_telling(
+        let ended = cluster_manager::run_telling(
             manager,
             open,
             || None,

@@ -4,19 +4,19 @@
 //! processes, their files, and the words on the terminal.
 
 mod add;
-mod cables;
-pub(crate) mod heir;
+mod down_reason;
+mod events;
 mod join;
 mod members;
-mod missing;
-mod newcomers;
-mod news;
+pub(crate) mod newer_replica;
 mod options;
+mod partition;
 mod remove;
 mod row;
 mod start;
 mod survey;
 mod table;
+mod unjoined;
 
 use std::{fs, slice};
 
@@ -25,7 +25,7 @@ use slotscope_core::cluster::nodes_conf::syntax::answer;
 
 pub(crate) use self::options::{ClusterArgs, EXAMPLES};
 use self::{
-    news::News,
+    events::EventLog,
     options::{Action, StartArgs},
     survey::State,
 };
@@ -33,9 +33,9 @@ use crate::{
     lang::worded,
     processes::{
         self,
-        door::USUAL_FOLDER,
+        instance::Instance,
+        login::USUAL_FOLDER,
         logs::{logs, trouble_begins},
-        place::Place,
         watch::watch,
     },
     shell::Shell,
@@ -84,9 +84,9 @@ pub(crate) fn run(args: &ClusterArgs) -> anyhow::Result<()> {
         Action::Cut { ports } => {
             let running = running(all()?);
             trouble_begins(&args.dir);
-            cables::cut(&running, ports)
+            partition::cut(&running, ports)
         }
-        Action::Heal => cables::heal(&running(all()?)),
+        Action::Heal => partition::heal(&running(all()?)),
         Action::Add(options) => add::add(args, options),
         Action::Remove { node } => remove::remove(args, *node),
         Action::Replace { node, program } => remove::replace(args, *node, program.as_ref()),
@@ -95,8 +95,8 @@ pub(crate) fn run(args: &ClusterArgs) -> anyhow::Result<()> {
     }
 }
 
-fn watch_all(args: &ClusterArgs, mut places: Vec<Place>, first: u16) -> ! {
-    let mut news = News::default();
+fn watch_all(args: &ClusterArgs, mut places: Vec<Instance>, first: u16) -> ! {
+    let mut news = EventLog::default();
     watch(table::words(), || {
         // Nodes are added and removed meanwhile. Those of a folder that was cleaned may come again.
         let now = in_folder(args);
@@ -110,7 +110,7 @@ fn watch_all(args: &ClusterArgs, mut places: Vec<Place>, first: u16) -> ! {
 }
 
 /// Ports by node ID: those in a node's own file.
-fn names(place: &Place) -> Vec<(String, u16)> {
+fn names(place: &Instance) -> Vec<(String, u16)> {
     let text = fs::read_to_string(place.nodes_conf()).unwrap_or_default();
     answer(&text).map(|line| (line.id.to_string(), line.endpoint.port)).collect()
 }
@@ -133,9 +133,9 @@ fn next(args: &ClusterArgs, action: &str) -> String {
 }
 
 /// All nodes of the folder that the options speak of.
-fn in_folder(args: &ClusterArgs) -> Vec<Place> {
+fn in_folder(args: &ClusterArgs) -> Vec<Instance> {
     let from = args.port.unwrap_or(0);
-    Place::all(&args.dir)
+    Instance::all(&args.dir)
         .unwrap_or_default()
         .into_iter()
         .filter(|place| place.port >= from)
@@ -144,7 +144,7 @@ fn in_folder(args: &ClusterArgs) -> Vec<Place> {
 }
 
 /// The nodes with these ports; without any, all of them.
-fn chosen(args: &ClusterArgs, ports: &[u16]) -> anyhow::Result<Vec<Place>> {
+fn chosen(args: &ClusterArgs, ports: &[u16]) -> anyhow::Result<Vec<Instance>> {
     let places = in_folder(args);
     if places.is_empty() {
         let first = args.port.unwrap_or(7000);
@@ -168,23 +168,23 @@ fn chosen(args: &ClusterArgs, ports: &[u16]) -> anyhow::Result<Vec<Place>> {
     processes::with_ports(places, ports)
 }
 
-fn running(mut places: Vec<Place>) -> Vec<Place> {
+fn running(mut places: Vec<Instance>) -> Vec<Instance> {
     places.retain(|place| place.pid().is_some());
     places
 }
 
 /// Who stops a part of a cluster by its port alone means the cluster. With `--nodes` it is that part.
-fn with_their_cluster(args: &ClusterArgs, chosen: Vec<Place>) -> Vec<Place> {
+fn with_their_cluster(args: &ClusterArgs, chosen: Vec<Instance>) -> Vec<Instance> {
     if args.port.is_none() || args.nodes.is_some() {
         return chosen;
     }
-    let known = |place: &Place| -> Vec<u16> {
+    let known = |place: &Instance| -> Vec<u16> {
         names(place).into_iter().map(|(_, port)| port).filter(|port| *port != place.port).collect()
     };
     let mates: Vec<u16> = chosen.iter().flat_map(known).collect();
     let is_anybody_alone = chosen.iter().any(|place| known(place).is_empty());
-    let all = Place::all(&args.dir).unwrap_or_default();
-    let is_meant = |place: &Place| {
+    let all = Instance::all(&args.dir).unwrap_or_default();
+    let is_meant = |place: &Instance| {
         chosen.contains(place)
             || mates.contains(&place.port)
             || is_anybody_alone && known(place).is_empty()
@@ -193,7 +193,7 @@ fn with_their_cluster(args: &ClusterArgs, chosen: Vec<Place>) -> Vec<Place> {
 }
 
 /// The nodes that become a cluster: those of the folder, or servers that somebody started by hand.
-fn to_join(args: &ClusterArgs) -> anyhow::Result<Vec<Place>> {
+fn to_join(args: &ClusterArgs) -> anyhow::Result<Vec<Instance>> {
     let missing = match chosen(args, &[]) {
         Ok(places) => return Ok(places),
         Err(error) => error,
@@ -201,13 +201,13 @@ fn to_join(args: &ClusterArgs) -> anyhow::Result<Vec<Place>> {
     let first = args.port.unwrap_or(7000);
     let count = args.nodes.unwrap_or(NODES);
     let ports = first..first.saturating_add(count);
-    let places: Vec<Place> = ports.map(|port| Place::new(&args.dir, port)).collect();
-    let is_there = |place: &&Place| {
+    let places: Vec<Instance> = ports.map(|port| Instance::new(&args.dir, port)).collect();
+    let is_there = |place: &&Instance| {
         survey::look_around(slice::from_ref(*place), first)
             .iter()
             .all(|seen| seen.state != State::Down)
     };
-    let there: Vec<Place> = places.iter().take_while(is_there).cloned().collect();
+    let there: Vec<Instance> = places.iter().take_while(is_there).cloned().collect();
     match there.len() {
         0 => Err(missing),
         _ if args.nodes.is_some() => Ok(places),
@@ -217,7 +217,7 @@ fn to_join(args: &ClusterArgs) -> anyhow::Result<Vec<Place>> {
 
 /// The nodes of the folder, for who only looks. Without any, the servers that somebody started by hand
 /// will do, as the sheets have it: the port of the first one.
-fn to_look_at(args: &ClusterArgs) -> anyhow::Result<(Vec<Place>, u16)> {
+fn to_look_at(args: &ClusterArgs) -> anyhow::Result<(Vec<Instance>, u16)> {
     let first = args.port.unwrap_or(7000);
     match chosen(args, &[]) {
         Ok(places) => Ok((places, first)),

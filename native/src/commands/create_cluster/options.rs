@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::{Args, Subcommand};
 use slotscope_core::config::Version;
 
-use crate::processes::{door::USUAL_FOLDER, logs::LogArgs};
+use crate::processes::{login::USUAL_FOLDER, logs::LogArgs};
 
 pub(crate) const EXAMPLES: &str = "\
 Examples:

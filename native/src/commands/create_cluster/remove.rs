@@ -8,8 +8,8 @@ use slotscope_core::cluster::nodes_conf::syntax::NodeLine;
 
 use super::{
     add::add_replica,
+    down_reason::missing,
     members::Members,
-    missing::missing,
     next,
     options::ClusterArgs,
     row::rows,
@@ -19,14 +19,14 @@ use super::{
 use crate::{
     lang::worded,
     platform::net::is_free,
-    processes::{self, place::Place, words::listed},
+    processes::{self, instance::Instance, labels::listed},
     terminal::say,
 };
 
 /// Takes a server out; a master gives its slots to the others first.
 pub(super) fn remove(args: &ClusterArgs, port: u16) -> anyhow::Result<()> {
     let mut members = Members::find(args, Some(port))?;
-    let (line, place) = (members.at(port)?, Place::new(&args.dir, port));
+    let (line, place) = (members.at(port)?, Instance::new(&args.dir, port));
     let answers = !members.silent().any(|silent| silent == port);
     if answers && place.pid().is_none() {
         bail!(worded!(
@@ -73,7 +73,7 @@ pub(super) fn replace(
     program: Option<&String>,
 ) -> anyhow::Result<()> {
     let mut members = Members::find(args, Some(port))?;
-    let (line, place) = (members.at(port)?, Place::new(&args.dir, port));
+    let (line, place) = (members.at(port)?, Instance::new(&args.dir, port));
     if members.seen.iter().any(|seen| seen.port == port && seen.state != State::Down)
         || place.pid().is_some()
     {
@@ -219,7 +219,7 @@ fn forget(members: &mut Members<'_>, line: &NodeLine) -> anyhow::Result<()> {
 }
 
 /// Who plays that a machine is gone may have removed its folder.
-fn clean(place: &Place) -> anyhow::Result<()> {
+fn clean(place: &Instance) -> anyhow::Result<()> {
     if place.folder.exists() {
         let (kept, folder) = (place.clean()?.join(", "), place.folder.display());
         if !kept.is_empty() {

@@ -8,19 +8,19 @@ use slotscope_core::{
 };
 
 use super::{
-    newcomers::newcomers,
-    survey::{Said, Seen, State},
+    survey::{NodeReply, NodeStatus, State},
+    unjoined::newcomers,
 };
 use crate::lang::worded;
-pub(super) use crate::processes::words::{Row, UNKNOWN, process, role, role_and_link};
+pub(super) use crate::processes::labels::{Row, UNKNOWN, process, role, role_and_link};
 
 /// A row for each node.
-pub(super) fn rows(all: &[Seen]) -> Vec<Row> {
+pub(super) fn rows(all: &[NodeStatus]) -> Vec<Row> {
     let new = newcomers(all);
     all.iter().map(|seen| row(seen, all, &new)).collect()
 }
 
-fn row(seen: &Seen, all: &[Seen], new: &[u16]) -> Row {
+fn row(seen: &NodeStatus, all: &[NodeStatus], new: &[u16]) -> Row {
     let others = all.iter().filter(|other| other.port != seen.port && !new.contains(&other.port));
     let others = others.filter_map(|other| {
         let said = other.said.as_ref()?;
@@ -28,12 +28,12 @@ fn row(seen: &Seen, all: &[Seen], new: &[u16]) -> Row {
     });
     // Of one that does not answer, the others know.
     let told = others.clone().find_map(|(_, _, about)| about);
-    let itself = seen.said.as_ref().and_then(Said::itself).or(told);
+    let itself = seen.said.as_ref().and_then(NodeReply::itself).or(told);
     let lines = all.iter().filter_map(|seen| seen.said.as_ref()).flat_map(|said| &said.lines);
     let port_of =
         |id: NodeId| lines.clone().rfind(|line| line.id == id).map(|line| line.endpoint.port);
     let role = |line: &NodeLine| line.master.map_or(Role::Master, |id| Role::Replica(port_of(id)));
-    let votes = |said: &Said| said.itself().is_some_and(NodeLine::has_slots);
+    let votes = |said: &NodeReply| said.itself().is_some_and(NodeLine::has_slots);
     Row {
         who: seen.port,
         presence: match seen.state {

@@ -5,19 +5,18 @@ use std::slice;
 use anyhow::{Context as _, bail};
 
 use super::{
-    heir,
     join::await_all,
-    newcomers::invitation,
-    next,
+    newer_replica, next,
     options::{ClusterArgs, StartArgs},
-    survey::{Seen, look_around, survey},
+    survey::{NodeStatus, look_around, survey},
+    unjoined::invitation,
 };
 use crate::{
     platform::net,
     processes::{
         self, Failures,
-        place::{Kind, LIKE, LOG, PID, Place},
-        whose::Data,
+        instance::{Instance, Kind, LIKE, LOG, PID},
+        ownership::Data,
     },
     terminal::say,
 };
@@ -29,11 +28,11 @@ pub(super) const MASTERS_MIN: usize = 3;
 
 pub(super) fn start(args: &ClusterArgs, options: &StartArgs) -> anyhow::Result<()> {
     processes::make_folder(&args.dir)?;
-    let kept = Place::all(&args.dir)?;
+    let kept = Instance::all(&args.dir)?;
     let places = to_start(args, &kept)?;
-    let new: Vec<&Place> = places.iter().filter(|place| !kept.contains(place)).collect();
+    let new: Vec<&Instance> = places.iter().filter(|place| !kept.contains(place)).collect();
     need_free_ports(&new)?;
-    let is_old = |place: &&Place| place.conf().is_none() && place.data() == Data::Snapshot;
+    let is_old = |place: &&Instance| place.conf().is_none() && place.data() == Data::Snapshot;
     if places.iter().filter(is_old).any(|place| place.pid().is_none()) {
         say(
             "An earlier release made these servers. They keep their keys, and get a redis.conf and an append \
@@ -46,17 +45,18 @@ pub(super) fn start(args: &ClusterArgs, options: &StartArgs) -> anyhow::Result<(
     }
     let failures = run(args, &places, options)?;
     let all = survey(&places);
-    let is_member = |seen: &&Seen| seen.said.as_ref().is_some_and(|said| said.lines.len() > 1);
+    let is_member =
+        |seen: &&NodeStatus| seen.said.as_ref().is_some_and(|said| said.lines.len() > 1);
     let members = all.iter().filter(is_member).count();
     if members > 0 {
         // Those that do not run, too: without one of them the others may have to wait for a person.
-        await_all(args, &Place::all(&args.dir)?);
+        await_all(args, &Instance::all(&args.dir)?);
         invitation(&all).iter().for_each(|line| say(line));
     }
     if !failures.ports().is_empty() {
         // The replica may be one that this did not start.
-        let all = look_around(&Place::all(&args.dir)?, 0);
-        let copies = failures.ports().iter().filter_map(|port| heir::copy_of(*port, &all));
+        let all = look_around(&Instance::all(&args.dir)?, 0);
+        let copies = failures.ports().iter().filter_map(|port| newer_replica::copy_of(*port, &all));
         copies.for_each(|line| say(&line));
     }
     let others = kept.iter().filter(|place| !places.contains(place) && place.pid().is_none());
@@ -83,13 +83,13 @@ pub(super) fn start(args: &ClusterArgs, options: &StartArgs) -> anyhow::Result<(
 /// Runs these nodes. One whose replica has newer data comes last: the replica needs the votes of the others.
 pub(super) fn run(
     args: &ClusterArgs,
-    places: &[Place],
+    places: &[Instance],
     options: &StartArgs,
 ) -> anyhow::Result<Failures> {
-    let write = |place: &Place| configure(args, place, options);
-    let heirs = places.iter().map(|place| (place, heir::of(args, place)));
+    let write = |place: &Instance| configure(args, place, options);
+    let heirs = places.iter().map(|place| (place, newer_replica::of(args, place)));
     let (late, soon): (Vec<_>, Vec<_>) = heirs.partition(|(_, heir)| heir.is_some());
-    let soon: Vec<Place> = soon.into_iter().map(|(place, _)| place.clone()).collect();
+    let soon: Vec<Instance> = soon.into_iter().map(|(place, _)| place.clone()).collect();
     let mut failures = processes::start(&soon, &write)?;
     for (place, heir) in late {
         match heir.map_or(Ok(()), |heir| heir.takes_over(place)) {
@@ -105,7 +105,7 @@ fn next_with(args: &ClusterArgs, action: &str, nodes: u16) -> String {
 }
 
 /// The nodes that the folder has; without any, or as many as are asked for, new ones.
-fn to_start(args: &ClusterArgs, kept: &[Place]) -> anyhow::Result<Vec<Place>> {
+fn to_start(args: &ClusterArgs, kept: &[Instance]) -> anyhow::Result<Vec<Instance>> {
     let first = args.port.or(kept.first().map(|place| place.port)).unwrap_or(7000);
     if args.nodes.is_none() {
         if args.port.is_none() && !kept.is_empty() {
@@ -113,7 +113,7 @@ fn to_start(args: &ClusterArgs, kept: &[Place]) -> anyhow::Result<Vec<Place>> {
         }
         let from = kept.iter().skip_while(|place| place.port != first);
         let row = from.zip(first..).take_while(|(place, port)| place.port == *port);
-        let row: Vec<Place> = row.map(|(place, _)| place.clone()).collect();
+        let row: Vec<Instance> = row.map(|(place, _)| place.clone()).collect();
         if !row.is_empty() {
             return Ok(row);
         }
@@ -126,12 +126,12 @@ fn to_start(args: &ClusterArgs, kept: &[Place]) -> anyhow::Result<Vec<Place>> {
              higher"
         )
     })?;
-    Ok((first..=last).map(|port| Place::new(&args.dir, port)).collect())
+    Ok((first..=last).map(|port| Instance::new(&args.dir, port)).collect())
 }
 
 /// New servers need ports that nobody has. Looked at before the first one starts, so that nothing has to be
 /// taken back.
-fn need_free_ports(new: &[&Place]) -> anyhow::Result<()> {
+fn need_free_ports(new: &[&Instance]) -> anyhow::Result<()> {
     let is_free = |port: u16| net::is_free(port) && net::is_free(port + BUS_DISTANCE);
     let Some(taken) = new.iter().find(|place| !is_free(place.port)) else { return Ok(()) };
     let port = taken.port;
@@ -153,7 +153,7 @@ fn need_free_ports(new: &[&Place]) -> anyhow::Result<()> {
 /// Folders of the first releases have keys and no configuration.
 pub(super) fn configure(
     args: &ClusterArgs,
-    place: &Place,
+    place: &Instance,
     options: &StartArgs,
 ) -> anyhow::Result<()> {
     let usual = format!(

@@ -8,11 +8,11 @@ use slotscope_core::{
 };
 
 use crate::{
-    client::conversation::{Conversation, here},
+    client::connection::{Connection, here},
     processes::{
-        door::{Door, field, is_loading},
-        place::Place,
-        whose::Process,
+        instance::Instance,
+        login::{Login, field, is_loading},
+        ownership::Process,
     },
 };
 
@@ -27,7 +27,7 @@ pub(super) const SNAPSHOT: &str = "snapshot";
 
 /// What one node says.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Said {
+pub(super) struct NodeReply {
     pub lines: Vec<NodeLine>,
     pub is_ok: bool,
     pub keys: Option<i64>,
@@ -59,13 +59,13 @@ pub(super) enum State {
 
 /// A node, and what it says if it answers.
 #[derive(Clone, Debug)]
-pub(super) struct Seen {
+pub(super) struct NodeStatus {
     pub port: u16,
     pub state: State,
-    pub said: Option<Said>,
+    pub said: Option<NodeReply>,
 }
 
-impl Said {
+impl NodeReply {
     /// The node's line about itself.
     pub(super) fn itself(&self) -> Option<&NodeLine> {
         self.lines.iter().find(|line| line.is_myself())
@@ -73,22 +73,23 @@ impl Said {
 }
 
 /// Asks all nodes that run in these places.
-pub(super) fn survey(places: &[Place]) -> Vec<Seen> {
-    let look = |place: &Place| match place.process() {
+pub(super) fn survey(places: &[Instance]) -> Vec<NodeStatus> {
+    let look = |place: &Instance| match place.process() {
         Process::Runs(_) => seen(place.port, place.door().open()),
         // It would keep us waiting.
-        Process::Paused(_) => Seen { port: place.port, state: State::Paused, said: None },
-        Process::Gone => Seen { port: place.port, state: State::Down, said: None },
+        Process::Paused(_) => NodeStatus { port: place.port, state: State::Paused, said: None },
+        Process::Gone => NodeStatus { port: place.port, state: State::Down, said: None },
     };
     places.iter().map(look).collect()
 }
 
 /// Asks whoever answers, for those who only look: where no process of ours runs, a sheet may have
 /// started a server of its own. Without any places, those are looked for from port `first` on.
-pub(super) fn look_around(places: &[Place], first: u16) -> Vec<Seen> {
+pub(super) fn look_around(places: &[Instance], first: u16) -> Vec<NodeStatus> {
     if places.is_empty() {
         let ports = first..first.saturating_add(SHEET_PORTS);
-        let mut all: Vec<Seen> = ports.map(|port| stranger(port, &Door::at(here(port)))).collect();
+        let mut all: Vec<NodeStatus> =
+            ports.map(|port| stranger(port, &Login::at(here(port)))).collect();
         let said = all.iter().filter_map(|seen| seen.said.as_ref());
         let known: BTreeSet<u16> =
             said.flat_map(|said| &said.lines).map(|line| line.endpoint.port).collect();
@@ -97,7 +98,7 @@ pub(super) fn look_around(places: &[Place], first: u16) -> Vec<Seen> {
         return all;
     }
     let ours = survey(places).into_iter().zip(places);
-    let look = |(seen, place): (Seen, &Place)| match seen.state {
+    let look = |(seen, place): (NodeStatus, &Instance)| match seen.state {
         State::Down => stranger(seen.port, &place.door()),
         _ => seen,
     };
@@ -105,23 +106,23 @@ pub(super) fn look_around(places: &[Place], first: u16) -> Vec<Seen> {
 }
 
 /// A server whose process we know nothing of.
-fn stranger(port: u16, door: &Door) -> Seen {
+fn stranger(port: u16, door: &Login) -> NodeStatus {
     match door.open_within(STRANGER_PATIENCE) {
         Ok(node) => seen(port, Ok(node)),
         Err(error) if error.kind() == io::ErrorKind::TimedOut => seen(port, Err(error)),
-        Err(_) => Seen { port, state: State::Down, said: None },
+        Err(_) => NodeStatus { port, state: State::Down, said: None },
     }
 }
 
-fn seen(port: u16, node: io::Result<Conversation>) -> Seen {
+fn seen(port: u16, node: io::Result<Connection>) -> NodeStatus {
     match node.map_err(|_| State::NoAnswer).and_then(ask) {
-        Ok(said) => Seen { port, state: State::Runs, said: Some(said) },
-        Err(state) => Seen { port, state, said: None },
+        Ok(said) => NodeStatus { port, state: State::Runs, said: Some(said) },
+        Err(state) => NodeStatus { port, state, said: None },
     }
 }
 
 /// What a node says; or why it says nothing.
-fn ask(mut node: Conversation) -> Result<Said, State> {
+fn ask(mut node: Connection) -> Result<NodeReply, State> {
     let mut ask = |words: &[&str]| match node.ask(words) {
         Err(_) => Err(State::NoAnswer),
         Ok(reply) if is_loading(&reply) => Err(State::Loads),
@@ -141,7 +142,7 @@ fn ask(mut node: Conversation) -> Result<Said, State> {
     };
     let (is_locked, has_key) = (is_set("requirepass"), is_set("masterauth"));
     let is = |name: &str, value: &str| field(&info, name) == Some(value);
-    Ok(Said {
+    Ok(NodeReply {
         lines: answer(nodes.as_str().unwrap_or_default()).collect(),
         is_ok: state.as_str().is_some_and(|state| state.contains("cluster_state:ok")),
         keys,

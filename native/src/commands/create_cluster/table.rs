@@ -9,14 +9,14 @@ use slotscope_core::{
 };
 
 use super::{
-    missing::missing,
-    newcomers::{invitation, newcomers},
+    down_reason::missing,
     row::{self, Row, UNKNOWN, rows},
-    survey::{SNAPSHOT, Said, Seen, State},
+    survey::{NodeReply, NodeStatus, SNAPSHOT, State},
+    unjoined::{invitation, newcomers},
 };
 use crate::{
     lang::{Lang, worded},
-    processes::{door::PASSWORD, words::listed},
+    processes::{labels::listed, login::PASSWORD},
     terminal::columns,
 };
 
@@ -37,7 +37,7 @@ const WORDS_ZH: &str = "\
 ";
 
 /// The table that `status` and `watch` show.
-pub(super) fn table(all: &[Seen]) -> String {
+pub(super) fn table(all: &[NodeStatus]) -> String {
     let title = Lang::spoken().pick(
         ["node", "process", "role", "slots", "epoch", "keys", "the others say"],
         ["节点", "进程", "角色", "槽", "纪元", "键数", "其他节点的看法"],
@@ -59,8 +59,8 @@ pub(super) fn table(all: &[Seen]) -> String {
 }
 
 /// How the whole cluster is, and what is not as it should be: a line each.
-fn summary(all: &[Seen]) -> String {
-    let said: Vec<&Said> = all.iter().filter_map(|seen| seen.said.as_ref()).collect();
+fn summary(all: &[NodeStatus]) -> String {
+    let said: Vec<&NodeReply> = all.iter().filter_map(|seen| seen.said.as_ref()).collect();
     let locked = locked(all);
     if said.is_empty() {
         return locked.unwrap_or_else(|| worded!("No node answers.", "没有节点回答。")) + "\n";
@@ -142,7 +142,7 @@ fn summary(all: &[Seen]) -> String {
 }
 
 /// Those who want a password that nobody here knows.
-fn locked(all: &[Seen]) -> Option<String> {
+fn locked(all: &[NodeStatus]) -> Option<String> {
     let locked = all.iter().filter(|seen| seen.state == State::Locked);
     let ports = listed(locked.map(|seen| seen.port));
     (!ports.is_empty()).then(|| {
@@ -155,7 +155,7 @@ fn locked(all: &[Seen]) -> Option<String> {
 }
 
 /// Those who cannot write to their disk.
-fn unwritable(all: &[Seen]) -> Vec<String> {
+fn unwritable(all: &[NodeStatus]) -> Vec<String> {
     let failing = all.iter().filter_map(|seen| Some((seen.port, seen.said.as_ref()?.unwritable?)));
     let line = |(port, what): (u16, &str)| {
         let file = if what == SNAPSHOT { "快照" } else { " AOF 文件" };
@@ -169,7 +169,7 @@ fn unwritable(all: &[Seen]) -> Vec<String> {
 }
 
 /// Replicas that their masters reject because they name no password: each with its master.
-pub(super) fn rejected(all: &[Seen]) -> Vec<(u16, u16)> {
+pub(super) fn rejected(all: &[NodeStatus]) -> Vec<(u16, u16)> {
     let said = |port: u16| all.iter().find(|seen| seen.port == port)?.said.as_ref();
     let pair = |row: Row| {
         let Role::Replica(Some(master)) = row.role.filter(|_| row.lacks_link)? else { return None };
@@ -217,7 +217,7 @@ fn silent(row: &Row, may_be_replaced: bool) -> Option<String> {
 
 /// Two that both claim a slot: one was cut off and has not heard of its successor. Its claim has the
 /// lower epoch, so it will give way, and what it accepted until then is lost.
-fn rivals(said: &[&Said]) -> Option<String> {
+fn rivals(said: &[&NodeReply]) -> Option<String> {
     let masters: Vec<&NodeLine> = said
         .iter()
         .filter_map(|said| said.itself())
@@ -280,14 +280,14 @@ mod tests {
         assert_eq!(rivals(&[&other, &new]), None);
     }
 
-    fn said(text: &str, keys: i64) -> Said {
+    fn said(text: &str, keys: i64) -> NodeReply {
         let lines = answer(text).collect();
-        Said { lines, is_ok: true, keys: Some(keys), has_link: true, ..Said::default() }
+        NodeReply { lines, is_ok: true, keys: Some(keys), has_link: true, ..NodeReply::default() }
     }
 
     #[test]
     fn a_table_names_masters_by_port_and_tells_of_the_silent() {
-        let seen = |port, state, said| Seen { port, state, said };
+        let seen = |port, state, said| NodeStatus { port, state, said };
         let all = [
             seen(
                 7000,
@@ -344,16 +344,16 @@ mod tests {
         let lines = |itself: &str, other: &str| {
             said(&format!("{itself} 0 0 1 connected 0-16383\n{other} 0 0 1 connected"), 1)
         };
-        let master = Said {
+        let master = NodeReply {
             unwritable: Some("append only file"),
             is_locked: true,
             ..lines("aa 127.0.0.1:7000@1 myself,master -", "bb 127.0.0.1:7001@1 slave aa")
         };
-        let replica = Said {
+        let replica = NodeReply {
             has_link: false,
             ..lines("aa 127.0.0.1:7000@1 master -", "bb 127.0.0.1:7001@1 myself,slave aa")
         };
-        let seen = |port, state, said| Seen { port, state, said };
+        let seen = |port, state, said| NodeStatus { port, state, said };
         let all = [
             seen(7000, State::Runs, Some(master)),
             seen(7001, State::Runs, Some(replica)),

@@ -21,8 +21,8 @@ use crate::{
     lang::worded,
     processes::{
         self,
+        instance::Instance,
         logs::{logs, trouble_begins},
-        place::Place,
         watch::watch,
     },
     shell::Shell,
@@ -77,8 +77,8 @@ fn next(args: &SentinelsArgs, action: &str) -> String {
 }
 
 /// Those with these ports; without any, everybody in the folder.
-fn chosen(args: &SentinelsArgs, ports: &[u16]) -> anyhow::Result<Vec<Place>> {
-    let places = Place::all(&args.dir).unwrap_or_default();
+fn chosen(args: &SentinelsArgs, ports: &[u16]) -> anyhow::Result<Vec<Instance>> {
+    let places = Instance::all(&args.dir).unwrap_or_default();
     if places.is_empty() {
         let (dir, start) = (args.dir.display(), next(args, "start"));
         bail!(worded!(
@@ -90,7 +90,7 @@ fn chosen(args: &SentinelsArgs, ports: &[u16]) -> anyhow::Result<Vec<Place>> {
     processes::with_ports(places, ports)
 }
 
-fn watch_all(places: &[Place]) -> ! {
+fn watch_all(places: &[Instance]) -> ! {
     let mut finder = Finder::default();
     watch("", || {
         let all = survey(places);
@@ -100,7 +100,7 @@ fn watch_all(places: &[Place]) -> ! {
 }
 
 /// A sentinel's ID and its port.
-fn name(place: &Place) -> Vec<(String, u16)> {
+fn name(place: &Instance) -> Vec<(String, u16)> {
     let text = place.conf().unwrap_or_default();
     let id = text.lines().find_map(|line| line.strip_prefix("sentinel myid "));
     id.map(|id| (id.trim().to_owned(), place.port)).into_iter().collect()

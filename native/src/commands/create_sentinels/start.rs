@@ -7,12 +7,12 @@ use anyhow::bail;
 use super::{
     MASTER, next,
     options::{SentinelsArgs, StartArgs},
-    survey::{Said, Seen, survey},
+    survey::{InstanceStatus, Reply, survey},
 };
 use crate::{
     processes::{
         self,
-        place::{Kind, LOG, LOOK_AGAIN, PID, Place},
+        instance::{Instance, Kind, LOG, LOOK_AGAIN, PID},
     },
     terminal::say,
 };
@@ -30,7 +30,7 @@ struct Plan {
 
 pub(super) fn start(args: &SentinelsArgs, options: &StartArgs) -> anyhow::Result<()> {
     processes::make_folder(&args.dir)?;
-    let kept = Place::all(&args.dir)?;
+    let kept = Instance::all(&args.dir)?;
     if !kept.is_empty() && options.is_about_new_ones() {
         bail!(
             "the folder {} has servers and sentinels already: `{}` runs those; new ones need another \
@@ -43,8 +43,8 @@ pub(super) fn start(args: &SentinelsArgs, options: &StartArgs) -> anyhow::Result
     let master = options.port.unwrap_or(6379);
     let sentinels = options.sentinels.unwrap_or(3);
     let plan = Plan { master, quorum: options.quorum.unwrap_or(sentinels / 2 + 1) };
-    let (watched, watching): (Vec<Place>, Vec<Place>) = if kept.is_empty() {
-        let place = |port| Place::new(&args.dir, port);
+    let (watched, watching): (Vec<Instance>, Vec<Instance>) = if kept.is_empty() {
+        let place = |port| Instance::new(&args.dir, port);
         let last = master + options.replicas.unwrap_or(2);
         let first = master + DISTANCE;
         ((master..=last).map(place).collect(), (first..first + sentinels).map(place).collect())
@@ -64,7 +64,7 @@ pub(super) fn start(args: &SentinelsArgs, options: &StartArgs) -> anyhow::Result
 }
 
 /// Whether it came to be within the time that it may take.
-fn wait_until(places: &[Place], is_so: impl Fn(&[Seen]) -> bool) -> bool {
+fn wait_until(places: &[Instance], is_so: impl Fn(&[InstanceStatus]) -> bool) -> bool {
     let begun = Instant::now();
     while !is_so(&survey(places)) {
         if begun.elapsed() > PATIENCE {
@@ -75,22 +75,22 @@ fn wait_until(places: &[Place], is_so: impl Fn(&[Seen]) -> bool) -> bool {
     true
 }
 
-fn is_in_step(seen: &Seen) -> bool {
+fn is_in_step(seen: &InstanceStatus) -> bool {
     match &seen.said {
-        Some(Said::Server(server)) => server.master.is_none() || server.has_link,
-        Some(Said::Sentinel(_)) | None => true,
+        Some(Reply::Server(server)) => server.master.is_none() || server.has_link,
+        Some(Reply::Sentinel(_)) | None => true,
     }
 }
 
 /// Servers know nobody; a sentinel that is frozen or dead knows nobody either, and is not waited for.
-fn knows_all(seen: &Seen, count: usize) -> bool {
+fn knows_all(seen: &InstanceStatus, count: usize) -> bool {
     match &seen.said {
-        Some(Said::Sentinel(sentinel)) => sentinel.flags.len() + 1 >= count,
-        Some(Said::Server(_)) | None => true,
+        Some(Reply::Sentinel(sentinel)) => sentinel.flags.len() + 1 >= count,
+        Some(Reply::Server(_)) | None => true,
     }
 }
 
-fn server(place: &Place, plan: &Plan, options: &StartArgs) -> anyhow::Result<()> {
+fn server(place: &Instance, plan: &Plan, options: &StartArgs) -> anyhow::Result<()> {
     let mut usual = format!(
         "port {}\nbind 127.0.0.1\nappendonly yes\nrepl-diskless-sync-delay 0\nlogfile {LOG}\npidfile {PID}\n",
         place.port
@@ -101,7 +101,7 @@ fn server(place: &Place, plan: &Plan, options: &StartArgs) -> anyhow::Result<()>
     place.configure(Kind::Server, &usual, &[], options.program.as_ref())
 }
 
-fn sentinel(place: &Place, plan: &Plan, options: &StartArgs) -> anyhow::Result<()> {
+fn sentinel(place: &Instance, plan: &Plan, options: &StartArgs) -> anyhow::Result<()> {
     let usual = format!(
         "port {}\nbind 127.0.0.1\nlogfile {LOG}\npidfile {PID}\n\
          sentinel monitor {MASTER} 127.0.0.1 {} {}\nsentinel down-after-milliseconds {MASTER} 5000\n\

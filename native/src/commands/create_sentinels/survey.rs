@@ -7,8 +7,8 @@ use slotscope_core::client::Value;
 
 use super::MASTER;
 use crate::processes::{
-    place::{Kind, Place},
-    whose::Process,
+    instance::{Instance, Kind},
+    ownership::Process,
 };
 
 /// What a server says of itself.
@@ -30,36 +30,36 @@ pub(super) struct Sentinel {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Said {
+pub(super) enum Reply {
     Server(Server),
     Sentinel(Sentinel),
 }
 
 /// A place, its process, and what it says if it answers.
 #[derive(Clone, Debug)]
-pub(super) struct Seen {
+pub(super) struct InstanceStatus {
     pub port: u16,
     pub kind: Kind,
     pub process: Process,
-    pub said: Option<Said>,
+    pub said: Option<Reply>,
 }
 
 /// Asks everybody who runs.
-pub(super) fn survey(places: &[Place]) -> Vec<Seen> {
-    let look = |place: &Place| {
+pub(super) fn survey(places: &[Instance]) -> Vec<InstanceStatus> {
+    let look = |place: &Instance| {
         let (kind, process) = (place.kind(), place.process());
         let ask = || match kind {
-            Kind::Server => server(place).map(Said::Server),
-            Kind::Sentinel => sentinel(place).map(Said::Sentinel),
+            Kind::Server => server(place).map(Reply::Server),
+            Kind::Sentinel => sentinel(place).map(Reply::Sentinel),
         };
         // A frozen process would keep us waiting.
         let said = matches!(process, Process::Runs(_)).then(|| ask().ok()).flatten();
-        Seen { port: place.port, kind, process, said }
+        InstanceStatus { port: place.port, kind, process, said }
     };
     places.iter().map(look).collect()
 }
 
-fn server(place: &Place) -> anyhow::Result<Server> {
+fn server(place: &Instance) -> anyhow::Result<Server> {
     let mut conversation = place.door().open()?;
     let info = conversation.ask(&["INFO", "replication"])?;
     let info = info.as_str().context("an answer without text")?;
@@ -74,7 +74,7 @@ fn server(place: &Place) -> anyhow::Result<Server> {
     })
 }
 
-fn sentinel(place: &Place) -> anyhow::Result<Sentinel> {
+fn sentinel(place: &Instance) -> anyhow::Result<Sentinel> {
     let mut conversation = place.door().open()?;
     let mut ask = |what: &str| conversation.ask(&["SENTINEL", what, MASTER]);
     let address = ask("GET-MASTER-ADDR-BY-NAME")?;

@@ -7,19 +7,19 @@ use slotscope_core::{
     node::Health,
 };
 
-use super::survey::{Said, Seen, Sentinel};
+use super::survey::{InstanceStatus, Reply, Sentinel};
 use crate::{
     lang::{Lang, worded},
     processes::{
-        place::Kind,
-        whose::Process,
-        words::{self, Row, UNKNOWN},
+        instance::Kind,
+        labels::{self, Row, UNKNOWN},
+        ownership::Process,
     },
     terminal::columns,
 };
 
 /// The table that `status` and `watch` show.
-pub(super) fn table(all: &[Seen]) -> String {
+pub(super) fn table(all: &[InstanceStatus]) -> String {
     let title = Lang::spoken().pick(
         ["port", "process", "role", "keys", "the sentinels say"],
         ["端口", "进程", "角色", "键数", "哨兵的看法"],
@@ -27,13 +27,13 @@ pub(super) fn table(all: &[Seen]) -> String {
     let mut lines = vec![title.map(str::to_owned).to_vec()];
     lines.extend(rows(all).iter().zip(all).map(|(row, seen)| {
         let keys = match &seen.said {
-            Some(Said::Server(server)) => server.keys.to_string(),
-            Some(Said::Sentinel(_)) | None => UNKNOWN.into(),
+            Some(Reply::Server(server)) => server.keys.to_string(),
+            Some(Reply::Sentinel(_)) | None => UNKNOWN.into(),
         };
         vec![
             row.who.to_string(),
-            words::process(row).into(),
-            words::role_and_link(row),
+            labels::process(row).into(),
+            labels::role_and_link(row),
             keys,
             opinion(row),
         ]
@@ -42,9 +42,9 @@ pub(super) fn table(all: &[Seen]) -> String {
 }
 
 /// A row for each.
-pub(super) fn rows(all: &[Seen]) -> Vec<Row> {
+pub(super) fn rows(all: &[InstanceStatus]) -> Vec<Row> {
     let sentinels = sentinels(all);
-    let row = |seen: &Seen| {
+    let row = |seen: &InstanceStatus| {
         let others = sentinels.iter().filter(|(own, _)| *own != seen.port);
         let opinions = others
             .map(|(own, one)| (*own, true, one.flags.get(&seen.port).map(|flags| health(flags))));
@@ -57,7 +57,7 @@ pub(super) fn rows(all: &[Seen]) -> Vec<Row> {
                 (Process::Gone, _) => Presence::Down,
             },
             role: role(seen, &sentinels),
-            lacks_link: matches!(&seen.said, Some(Said::Server(one)) if one.master.is_some() && !one.has_link),
+            lacks_link: matches!(&seen.said, Some(Reply::Server(one)) if one.master.is_some() && !one.has_link),
             // These are a cluster's.
             epoch: Default::default(),
             slots: Vec::new(),
@@ -69,24 +69,24 @@ pub(super) fn rows(all: &[Seen]) -> Vec<Row> {
 }
 
 /// Sentinels that answer, with their ports.
-fn sentinels(all: &[Seen]) -> Vec<(u16, &Sentinel)> {
-    let sentinel = |seen: &'_ Seen| match &seen.said {
-        Some(Said::Sentinel(_)) => Some(seen.port),
-        Some(Said::Server(_)) | None => None,
+fn sentinels(all: &[InstanceStatus]) -> Vec<(u16, &Sentinel)> {
+    let sentinel = |seen: &'_ InstanceStatus| match &seen.said {
+        Some(Reply::Sentinel(_)) => Some(seen.port),
+        Some(Reply::Server(_)) | None => None,
     };
     let ports = all.iter().filter_map(sentinel);
     let said = all.iter().filter_map(|seen| match &seen.said {
-        Some(Said::Sentinel(sentinel)) => Some(sentinel),
-        Some(Said::Server(_)) | None => None,
+        Some(Reply::Sentinel(sentinel)) => Some(sentinel),
+        Some(Reply::Server(_)) | None => None,
     });
     ports.zip(said).collect()
 }
 
-fn role(seen: &Seen, sentinels: &[(u16, &Sentinel)]) -> Option<Role<u16>> {
+fn role(seen: &InstanceStatus, sentinels: &[(u16, &Sentinel)]) -> Option<Role<u16>> {
     match (&seen.said, seen.kind) {
-        (Some(Said::Sentinel(sentinel)), _) => Some(Role::Sentinel(Some(sentinel.master))),
+        (Some(Reply::Sentinel(sentinel)), _) => Some(Role::Sentinel(Some(sentinel.master))),
         (None, Kind::Sentinel) => Some(Role::Sentinel(None)),
-        (Some(Said::Server(server)), _) => {
+        (Some(Reply::Server(server)), _) => {
             Some(server.master.map_or(Role::Master, |port| Role::Replica(Some(port))))
         }
         // Of one that does not answer, the sentinels know.
@@ -130,7 +130,7 @@ fn opinion(row: &Row) -> String {
 }
 
 /// How all of it is, and what is not as it should be: a line each.
-fn summary(all: &[Seen]) -> String {
+fn summary(all: &[InstanceStatus]) -> String {
     let sentinels = sentinels(all);
     let named: BTreeSet<u16> = sentinels.iter().map(|(_, one)| one.master).collect();
     let rows = rows(all);
@@ -205,9 +205,9 @@ pub(super) fn told(news: &News<u16>) -> Option<String> {
     let port = is.who;
     match change {
         Change::Joined | Change::Left | Change::Slots => None,
-        Change::Presence => Some(format!("{port} {}", words::process(is))),
+        Change::Presence => Some(format!("{port} {}", labels::process(is))),
         Change::Took | Change::Role | Change::Link => {
-            Some(words::changed(port, &words::role_and_link(is), &words::role_and_link(was)))
+            Some(labels::changed(port, &labels::role_and_link(is), &labels::role_and_link(was)))
         }
         Change::Suspected | Change::Failed | Change::Forgiven | Change::Opinion => {
             let says = opinion(is);
@@ -221,19 +221,24 @@ pub(super) fn told(news: &News<u16>) -> Option<String> {
 mod tests {
     use super::{super::survey::Server, *};
 
-    fn seen(port: u16, said: Option<Said>) -> Seen {
+    fn seen(port: u16, said: Option<Reply>) -> InstanceStatus {
         let kind = if port > 20_000 { Kind::Sentinel } else { Kind::Server };
         let runs = Process::Runs(crate::platform::process::Pid::new(1).unwrap());
-        Seen { port, kind, process: if said.is_some() { runs } else { Process::Gone }, said }
+        InstanceStatus {
+            port,
+            kind,
+            process: if said.is_some() { runs } else { Process::Gone },
+            said,
+        }
     }
 
-    fn server(port: u16, master: Option<u16>) -> Seen {
-        seen(port, Some(Said::Server(Server { master, has_link: true, keys: 3 })))
+    fn server(port: u16, master: Option<u16>) -> InstanceStatus {
+        seen(port, Some(Reply::Server(Server { master, has_link: true, keys: 3 })))
     }
 
-    fn sentinel(port: u16, master: u16, flags: &[(u16, &str)]) -> Seen {
+    fn sentinel(port: u16, master: u16, flags: &[(u16, &str)]) -> InstanceStatus {
         let flags = flags.iter().map(|(port, flags)| (*port, (*flags).into())).collect();
-        seen(port, Some(Said::Sentinel(Sentinel { master, flags })))
+        seen(port, Some(Reply::Sentinel(Sentinel { master, flags })))
     }
 
     #[test]

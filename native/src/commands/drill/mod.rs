@@ -15,7 +15,7 @@ use std::{
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use clap::Args;
 use slotscope_tutorial::drill::{
-    Cast, Debrief, Drill, Folder, Source, Step, Words, clock, of_month, own,
+    Debrief, Drill, Folder, Messages, Source, Step, Variant, clock, of_month, pasted_outage,
 };
 
 pub(crate) use self::real::tool;
@@ -86,12 +86,12 @@ struct RealArgs {
 }
 
 pub(crate) fn run(args: &DrillArgs) -> Result<()> {
-    let words = Words(args.lang.unwrap_or_else(Lang::here).listed());
+    let words = Messages(args.lang.unwrap_or_else(Lang::here).listed());
     let drill = match (&args.own, &args.name) {
         (Some(file), _) => own_outage(args, file, words)?,
         (None, Some(name)) => {
-            let (folder, cast) = chosen(args, name, words)?;
-            Drill::read(&folder, &cast, words.0)?
+            let (folder, variant) = chosen(args, name, words)?;
+            Drill::read(&folder, &variant, words.0)?
         }
         (None, None) => return list(words),
     };
@@ -104,10 +104,10 @@ pub(crate) fn run(args: &DrillArgs) -> Result<()> {
     simulated::play(drill, args.post_mortem)
 }
 
-fn list(words: Words) -> Result<()> {
+fn list(words: Messages) -> Result<()> {
     let mut rows = vec![words.say("list-head").split('|').map(Into::into).collect()];
     for folder in Folder::shelf() {
-        let Drill { script, story, .. } = Drill::read(&folder, &Cast::default(), words.0)?;
+        let Drill { script, story, .. } = Drill::read(&folder, &Variant::default(), words.0)?;
         let place = if real::lack(&script).is_none() { "list-real" } else { "list-simulated" };
         let mut lessons = script.lessons;
         lessons.sort();
@@ -126,19 +126,22 @@ fn list(words: Words) -> Result<()> {
     Ok(())
 }
 
-fn chosen(args: &DrillArgs, name: &str, words: Words) -> Result<(Folder, Cast)> {
+fn chosen(args: &DrillArgs, name: &str, words: Messages) -> Result<(Folder, Variant)> {
     let today = jiff::Zoned::now();
     let month = || of_month(today.year().unsigned_abs(), today.month().unsigned_abs());
-    let ours =
-        if name == "month" { month() } else { Folder::named(name).map(|it| (it, Cast::default())) };
-    let (folder, mut cast) = match ours {
+    let ours = if name == "month" {
+        month()
+    } else {
+        Folder::named(name).map(|it| (it, Variant::default()))
+    };
+    let (folder, mut variant) = match ours {
         Some(ours) => ours,
-        None if Path::new(name).is_dir() => (read_folder(Path::new(name))?, Cast::default()),
+        None if Path::new(name).is_dir() => (read_folder(Path::new(name))?, Variant::default()),
         None => bail!(words.with("no-such-name", &[("name", &name)])),
     };
     if let Some(twist) = &args.twist {
         // A number does not give the cause away.
-        let twists = Drill::read(&folder, &Cast::default(), words.0)?.script.twists;
+        let twists = Drill::read(&folder, &Variant::default(), words.0)?.script.twists;
         let counted = twist.parse().ok().and_then(|n: usize| twists.get(n.checked_sub(1)?));
         let found = counted.or_else(|| twists.iter().find(|known| *known == twist));
         let id = if twists.is_empty() { "no-twists" } else { "no-such-twist" };
@@ -146,11 +149,11 @@ fn chosen(args: &DrillArgs, name: &str, words: Words) -> Result<(Folder, Cast)> 
             found.is_some() || twist == "0",
             words.with(id, &[("name", twist), ("n", &twists.len())])
         );
-        cast.twist = found.cloned();
+        variant.twist = found.cloned();
     }
-    cast.seed = args.seed.unwrap_or(cast.seed);
-    cast.first_port = args.real.port;
-    Ok((folder, cast))
+    variant.seed = args.seed.unwrap_or(variant.seed);
+    variant.first_port = args.real.port;
+    Ok((folder, variant))
 }
 
 fn read_folder(path: &Path) -> Result<Folder> {
@@ -177,20 +180,20 @@ fn read_text(file: &Path) -> Result<String> {
     crate::server::decode_text(&bytes).with_context(|| format!("{} is not text", file.display()))
 }
 
-fn own_outage(args: &DrillArgs, file: &Path, words: Words) -> Result<Drill> {
+fn own_outage(args: &DrillArgs, file: &Path, words: Messages) -> Result<Drill> {
     let nodes = read_text(file)?;
-    let (servers, remarks) = own::servers(&nodes, words.0).map_err(|why| anyhow!(why))?;
+    let (servers, remarks) = pasted_outage::servers(&nodes, words.0).map_err(|why| anyhow!(why))?;
     remarks.iter().for_each(|remark| say(remark));
-    let called = |it: &own::Candidate| {
+    let called = |it: &pasted_outage::Candidate| {
         if it.name.is_empty() { it.port.to_string() } else { it.name.clone() }
     };
     let known =
         || format!("--died takes: {}", servers.iter().map(called).collect::<Vec<_>>().join(","));
     let ports = |name: &String| {
-        let mut found = own::named(&nodes, name, words.0).map_err(|why| anyhow!(why))?;
+        let mut found = pasted_outage::named(&nodes, name, words.0).map_err(|why| anyhow!(why))?;
         if found.is_empty() {
             // Where each server has a port of its own, the host before it may be any.
-            let is_meant = |it: &&own::Candidate| {
+            let is_meant = |it: &&pasted_outage::Candidate| {
                 it.name.is_empty() && name.rsplit(':').next() == Some(&it.port.to_string())
             };
             found.extend(servers.iter().filter(is_meant).map(|it| it.port));
@@ -208,8 +211,11 @@ fn own_outage(args: &DrillArgs, file: &Path, words: Words) -> Result<Drill> {
         .map(ports)
         .collect::<Result<Vec<_>>>()?
         .concat();
-    own::drill(&own::Outage { nodes, died, is_for_good: args.for_good }, words.0)
-        .map_err(|why| anyhow!(why))
+    pasted_outage::drill(
+        &pasted_outage::Outage { nodes, died, is_for_good: args.for_good },
+        words.0,
+    )
+    .map_err(|why| anyhow!(why))
 }
 
 /// The alert, what other teams say, and where the servers stand.
@@ -250,12 +256,12 @@ fn tell_verdict(drill: &Drill, headline: &str, findings: &[String], numbers: &[(
 
 /// Each deed with its price.
 fn tell_prices(debrief: &Debrief) {
-    let words = debrief.shift.drill().words;
+    let words = debrief.session.drill().words;
     if !debrief.prices.is_empty() {
         say(&format!("\n== {} ==", words.say("head-prices")));
     }
     for price in &debrief.prices {
-        let entry = &debrief.shift.entries()[price.entry];
+        let entry = &debrief.session.entries()[price.entry];
         if let Step::Line(line) = &entry.step {
             say(&format!("{}  {line}", clock(entry.at)));
         }
@@ -271,26 +277,26 @@ fn tell_prices(debrief: &Debrief) {
 
 /// The address that opens a run in the page; a folder of one's own is not there.
 fn link(debrief: &Debrief) -> Option<String> {
-    let tape = debrief.shift.tape(true);
-    let name = match &tape.source {
+    let recording = debrief.session.recording(true);
+    let name = match &recording.source {
         Source::Folder(id) => Folder::named(id)?.number().to_owned(),
         Source::Own(_) => "own".into(),
     };
     Some(format!(
         "http://127.0.0.1:{}/#/drills/{name}?run={}",
         crate::commands::lab::PORT,
-        tape.packed()
+        recording.packed()
     ))
 }
 
 /// What can be done next.
 fn tell_ways_on(drill: &Drill, link: Option<&str>) {
     say("");
-    if let (Some(cast), Source::Folder(id)) = (drill.other_cause(), &drill.source) {
+    if let (Some(variant), Source::Folder(id)) = (drill.other_cause(), &drill.source) {
         let name = Folder::named(id).map_or_else(|| id.clone(), |folder| folder.number().into());
-        let twist = drill.script.twists.iter().position(|one| Some(one) == cast.twist.as_ref());
+        let twist = drill.script.twists.iter().position(|one| Some(one) == variant.twist.as_ref());
         let twist = twist.map_or(0, |at| at + 1);
-        let line = format!("slotscope drill {name} --twist {twist} --seed {}", cast.seed);
+        let line = format!("slotscope drill {name} --twist {twist} --seed {}", variant.seed);
         say(&drill.words.with("other-cause", &[("line", &line)]));
     }
     link.iter().for_each(|link| say(&drill.words.with("link", &[("link", link)])));

@@ -7,51 +7,51 @@ use std::{
 
 use anyhow::{Result, anyhow};
 use rustyline::{DefaultEditor, error::ReadlineError};
-use slotscope_tutorial::drill::{Debrief, Drill, Prompt, Shift, Step, clock};
+use slotscope_tutorial::drill::{Debrief, Drill, DrillSession, Prompt, Step, clock};
 
 use super::{link, tell_alert, tell_prices, tell_verdict, tell_ways_on};
 use crate::terminal::{print, say};
 
 pub(super) fn play(drill: Drill, wants_post_mortem: bool) -> Result<()> {
     let words = drill.words;
-    let mut shift = Shift::begin(Rc::new(drill)).map_err(|why| anyhow!(why))?;
-    tell_alert(shift.drill());
+    let mut session = DrillSession::begin(Rc::new(drill)).map_err(|why| anyhow!(why))?;
+    tell_alert(session.drill());
     say(&words.say("how-simulated"));
     let mut editor = io::stdin().is_terminal().then(DefaultEditor::new).transpose()?;
     loop {
         say("");
-        let prompt = format!("{} {} ", clock(shift.now()), shift.prompt());
+        let prompt = format!("{} {} ", clock(session.now()), session.prompt());
         let Some(line) = next_line(editor.as_mut(), &prompt) else { break };
-        let step = match (line.trim(), shift.prompt()) {
+        let step = match (line.trim(), session.prompt()) {
             ("" | "^C" | "clear", Prompt::Shell) => continue,
             ("repaired" | "done" | "exit" | "quit", Prompt::Shell) => break,
             ("alert", Prompt::Shell) => {
-                tell_alert(shift.drill());
+                tell_alert(session.drill());
                 continue;
             }
             ("hint", _) => Step::Hint,
             _ => Step::Line(line),
         };
-        match shift.take(step) {
+        match session.take(step) {
             Ok(entry) if entry.step == Step::Hint => {
                 let hint = entry.said.clone();
-                say(&shift.drill().say_hint(&hint));
+                say(&session.drill().say_hint(&hint));
             }
             Ok(entry) => entry.said.lines().for_each(say),
             Err(why) => say(&why),
         }
     }
-    let mut debrief = Debrief::of(shift);
+    let mut debrief = Debrief::of(session);
     debrief.finish();
     tell_verdict(
-        debrief.shift.drill(),
+        debrief.session.drill(),
         &debrief.headline(),
         &[debrief.own.judgement.sentences(words), debrief.remarks()].concat(),
         &debrief.numbers(),
     );
     tell_prices(&debrief);
     let link = link(&debrief);
-    tell_ways_on(debrief.shift.drill(), link.as_deref());
+    tell_ways_on(debrief.session.drill(), link.as_deref());
     if wants_post_mortem {
         print(&format!("\n{}", debrief.post_mortem(link.as_deref())));
     }

@@ -15,7 +15,7 @@ use std::{
 use anyhow::{Context as _, anyhow, bail};
 use clap::Args;
 use slotscope_tutorial::diagnose::{
-    logs::{Book, LIMIT_BYTES, Refusal, source},
+    logs::{LIMIT_BYTES, Refusal, RuleSet, source},
     paste::Reader,
 };
 
@@ -63,7 +63,7 @@ is 0 whatever the state is, and 1 if nothing could be read.";
 pub(crate) fn run(args: &ExplainArgs) -> anyhow::Result<()> {
     let lang = args.lang.unwrap_or_else(Lang::here);
     let edition = source::edition(lang.tag());
-    let book = Book::read(&edition);
+    let book = RuleSet::read(&edition);
     // A file that cannot be asked for its size says so when it is opened.
     let sizes = args.files.iter().filter_map(|file| fs::metadata(file).ok()).map(|it| it.len());
     if sizes.fold(0, u64::saturating_add) > LIMIT_BYTES {

@@ -7,8 +7,8 @@ use std::collections::BTreeSet;
 
 use slotscope_tutorial::{
     diagnose::{
-        logs::{Answer, Book, Report, Sentence, Told, Weight},
-        own,
+        cluster_summary,
+        logs::{Answer, LineGroup, Report, RuleSet, Sentence, Weight},
         paste::Explanation,
         status::State,
     },
@@ -28,7 +28,7 @@ const SHOWN: usize = 300;
 const NAMED: usize = 6;
 
 pub(super) struct Printer<'a> {
-    pub book: &'a Book<'a>,
+    pub book: &'a RuleSet<'a>,
     pub lang: Lang,
     pub in_colour: bool,
 }
@@ -73,7 +73,7 @@ impl Printer<'_> {
         let rows: Vec<Vec<String>> = explanation.servers.iter().map(|row| row.to_vec()).collect();
         blocks.push(columns(&rows));
         if explanation.fits_lab {
-            blocks.push(own::say(listed(self.lang), "lab", 0, 0, "") + "\n");
+            blocks.push(cluster_summary::say(listed(self.lang), "lab", 0, 0, "") + "\n");
         }
         if report.lines > 0 || report.answer.is_none() {
             blocks.push(self.messages(report));
@@ -169,7 +169,7 @@ impl Printer<'_> {
         text
     }
 
-    fn told(&self, told: &Told) -> String {
+    fn told(&self, told: &LineGroup) -> String {
         let at = if told.at.is_empty() { String::new() } else { format!("{} ", told.at) };
         let mut names: Vec<&str> = told.who.iter().take(NAMED).map(String::as_str).collect();
         names.extend((told.who.len() > NAMED).then_some("…"));
@@ -219,7 +219,7 @@ impl Printer<'_> {
     }
 }
 
-fn times(told: &Told) -> String {
+fn times(told: &LineGroup) -> String {
     if told.times > 1 { format!("{}× ", told.times) } else { String::new() }
 }
 
@@ -247,7 +247,7 @@ mod tests {
 
     fn explained(log: &str, tag: &str, in_colour: bool) -> String {
         let edition = source::edition(tag);
-        let book = Book::read(&edition);
+        let book = RuleSet::read(&edition);
         let lang = Lang::from_str(tag, false).unwrap();
         let mut reader = Reader::new(&book, listed(lang));
         reader.feed(log.as_bytes()).unwrap();
@@ -301,7 +301,7 @@ mod tests {
             ..Report::default()
         };
         let edition = source::edition("en");
-        let printer = Printer { book: &Book::read(&edition), lang: Lang::En, in_colour: false };
+        let printer = Printer { book: &RuleSet::read(&edition), lang: Lang::En, in_colour: false };
         let text = printer.explanation(&Explanation { report, ..Explanation::default() });
         let [start, forget] = ["start-server", "forget-node"]
             .map(|id| repairs::find(id, listed(Lang::En)).unwrap().to_text());

@@ -12,7 +12,7 @@ use slotscope_core::{client::manager::Manager, endpoint::Addr};
 
 use super::{address::Address, backup};
 use crate::{
-    client::{conversation::Conversation, manage},
+    client::{cluster_manager, connection::Connection},
     terminal::{ask_secretly, complain},
 };
 
@@ -55,7 +55,7 @@ pub(super) fn run(words: &[String], who: &Address) -> ExitCode {
         // Its password is another one, and the manager says it.
         if stranger == Some(to) { patient(to) } else { open(to, who) }
     };
-    let ended = manage::run(manager, open_as_told, answer);
+    let ended = cluster_manager::run(manager, open_as_told, answer);
     if let Some((entry, folder)) = backup.filter(|_| ended.good)
         && let Err(error) = backup::save(entry, who, folder)
     {
@@ -105,11 +105,11 @@ fn addressed(word: &str) -> Option<String> {
     found.iter().find(|addr| addr.is_ipv4()).or(found.first()).map(ToString::to_string)
 }
 
-fn patient(to: Addr) -> io::Result<Conversation> {
-    Conversation::open(to)?.waiting(Some(PATIENCE))
+fn patient(to: Addr) -> io::Result<Connection> {
+    Connection::open(to)?.waiting(Some(PATIENCE))
 }
 
-pub(super) fn open(to: Addr, who: &Address) -> io::Result<Conversation> {
+pub(super) fn open(to: Addr, who: &Address) -> io::Result<Connection> {
     let mut node = patient(to)?;
     if let Some(words) = who.sign_in()
         && let Some(why) = node.ask(&words)?.as_error()

@@ -58,7 +58,7 @@ fn at_terminal(mut session: Session) -> ExitCode {
     for line in history.lines() {
         drop(editor.history_mut().add(line));
     }
-    editor.set_helper(Some(Tab(Docs::load(&mut session))));
+    editor.set_helper(Some(TabCompleter(Docs::load(&mut session))));
     loop {
         let line = match editor.readline(&session.prompt()) {
             Ok(line) => line,
@@ -154,9 +154,9 @@ fn repeated(words: &[Vec<u8>]) -> (Option<u64>, &[Vec<u8>]) {
 }
 
 /// What Tab does.
-struct Tab(Docs);
+struct TabCompleter(Docs);
 
-impl Completer for Tab {
+impl Completer for TabCompleter {
     type Candidate = String;
 
     fn complete(
@@ -169,15 +169,15 @@ impl Completer for Tab {
     }
 }
 
-impl Hinter for Tab {
+impl Hinter for TabCompleter {
     type Hint = String;
 }
 
-impl Highlighter for Tab {}
+impl Highlighter for TabCompleter {}
 
-impl Validator for Tab {}
+impl Validator for TabCompleter {}
 
-impl Helper for Tab {}
+impl Helper for TabCompleter {}
 
 #[cfg(test)]
 mod tests {

@@ -25,7 +25,7 @@ use std::{
 use slotscope_core::client::split_line;
 
 use self::{
-    options::{Input, Instead, Options},
+    options::{EarlyExit, Input, Options},
     output::{Notation, Output},
     session::{Failed, Reader, Session},
 };
@@ -76,16 +76,16 @@ Called as redis-cli, valkey-cli, keydb-cli or redis-trib.rb, the program takes t
 pub(crate) fn run(words: &[String]) -> ExitCode {
     let options = match options::read(words) {
         Ok(options) => options,
-        Err(Instead::Help) => {
+        Err(EarlyExit::Help) => {
             say("Usage: slotscope cli [OPTIONS] [COMMAND]\n");
             say(HELP);
             return ExitCode::SUCCESS;
         }
-        Err(Instead::Version) => {
+        Err(EarlyExit::Version) => {
             say(&version());
             return ExitCode::SUCCESS;
         }
-        Err(Instead::Wrong(why)) => {
+        Err(EarlyExit::Wrong(why)) => {
             complain(&why);
             return ExitCode::FAILURE;
         }

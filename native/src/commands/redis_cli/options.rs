@@ -59,7 +59,7 @@ pub(super) enum Protocol {
 
 /// Why there is nothing to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Instead {
+pub(super) enum EarlyExit {
     Help,
     Version,
     /// The line is wrong; what to say about it.
@@ -116,7 +116,7 @@ const ELSEWHERE: [&str; 21] = [
 ];
 
 /// Reads the command line, and the environment for what it leaves open.
-pub(super) fn read(words: &[String]) -> Result<Options, Instead> {
+pub(super) fn read(words: &[String]) -> Result<Options, EarlyExit> {
     let mut options = Options::default();
     let (mut warns, mut asks) = (true, false);
     let mut rest = words;
@@ -163,21 +163,21 @@ fn is_for_manager(word: &str) -> bool {
     !word.starts_with('-') || word.starts_with("--cluster-")
 }
 
-fn unknown(word: &str) -> Instead {
+fn unknown(word: &str) -> EarlyExit {
     let advice = if ELSEWHERE.contains(&word) {
         format!("slotscope cli does not have {word}: use redis-cli for it.")
     } else {
         "Type `slotscope cli --help` for all options.".into()
     };
-    Instead::Wrong(format!("Unrecognized option or bad number of args for: '{word}'\n{advice}"))
+    EarlyExit::Wrong(format!("Unrecognized option or bad number of args for: '{word}'\n{advice}"))
 }
 
 impl Options {
     /// An option without a value; false if it has one.
-    fn switch(&mut self, word: &str) -> Result<bool, Instead> {
+    fn switch(&mut self, word: &str) -> Result<bool, EarlyExit> {
         match word {
-            "--help" => return Err(Instead::Help),
-            "-v" | "--version" => return Err(Instead::Version),
+            "--help" => return Err(EarlyExit::Help),
+            "-v" | "--version" => return Err(EarlyExit::Version),
             "-c" => self.follows = true,
             "-e" => self.errors_end = true,
             "-x" => self.input = Input::Last,
@@ -201,7 +201,7 @@ impl Options {
         Ok(true)
     }
 
-    fn set(&mut self, word: &str, value: &str) -> Result<(), Instead> {
+    fn set(&mut self, word: &str, value: &str) -> Result<(), EarlyExit> {
         let wrong = || unknown(word);
         match word {
             "-h" => self.address.host = value.into(),
@@ -209,7 +209,7 @@ impl Options {
             "-n" => self.address.db = value.parse().map_err(|_| wrong())?,
             "-a" | "--pass" => self.address.pass = Some(value.into()),
             "--user" => self.address.user = Some(value.into()),
-            "-u" => address::read_uri(value, &mut self.address).map_err(Instead::Wrong)?,
+            "-u" => address::read_uri(value, &mut self.address).map_err(EarlyExit::Wrong)?,
             "-r" => {
                 let times: i64 = value.parse().map_err(|_| wrong())?;
                 // Less than nothing means for ever, and this is longer than anybody waits.
@@ -236,7 +236,7 @@ impl Options {
 mod tests {
     use super::*;
 
-    fn options(line: &str) -> Result<Options, Instead> {
+    fn options(line: &str) -> Result<Options, EarlyExit> {
         let words: Vec<String> = line.split_whitespace().map(Into::into).collect();
         read(&words)
     }
@@ -270,10 +270,10 @@ mod tests {
             ("-p x PING", "slotscope cli --help"),
             ("--bigkeys", "use redis-cli"),
         ] {
-            let Err(Instead::Wrong(why)) = options(line) else { panic!("{line} is fine") };
+            let Err(EarlyExit::Wrong(why)) = options(line) else { panic!("{line} is fine") };
             assert!(why.starts_with("Unrecognized option") && why.contains(advice), "{why}");
         }
         assert_eq!(options("GET --help").unwrap().command, ["GET", "--help"]);
-        assert_eq!(options("-h x --help").unwrap_err(), Instead::Help);
+        assert_eq!(options("-h x --help").unwrap_err(), EarlyExit::Help);
     }
 }

@@ -16,7 +16,7 @@ use super::{
     output::{Notation, Output},
 };
 use crate::{
-    client::conversation::Conversation,
+    client::connection::Connection,
     terminal::{complain, print, print_bytes},
 };
 
@@ -39,7 +39,7 @@ pub(super) struct Session {
     /// Where to connect to next; after a redirection another place than at first.
     pub address: Address,
     pub interrupt: Interrupt,
-    link: Option<Conversation>,
+    link: Option<Connection>,
     /// The database that the server has chosen for us.
     db: u32,
     /// Inside MULTI: the database before it.
@@ -104,7 +104,7 @@ impl Session {
     pub(super) fn connect(&mut self) -> Result<(), Failed> {
         self.link = None;
         (self.db, self.transaction) = (0, None);
-        let link = Conversation::open_by_name(&self.address.host, self.address.port)
+        let link = Connection::open_by_name(&self.address.host, self.address.port)
             .and_then(|link| link.waiting(None));
         match link {
             Ok(link) => self.link = Some(link),

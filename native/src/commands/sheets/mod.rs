@@ -1,15 +1,15 @@
 //! The lab sheets: each lesson's steps for real servers, on the terminal.
 //!
 //! They are compiled in from `tutorial/lessons/*/hands.txt`, the same text that the page shows and a
-//! test types. `ports.rs` moves them to one student's ports; `stand.rs` says how far somebody has come, by the
-//! `marks.rs` of each step on their `servers.rs`; `verify.rs` tells that to the student, `progress.rs` to the teacher.
+//! test types. `ports.rs` moves them to one student's ports; `position.rs` says how far somebody has come, by the
+//! `conditions.rs` of each step on their `servers.rs`; `verify.rs` tells that to the student, `progress.rs` to the teacher.
 
-mod marks;
+mod conditions;
 mod ports;
+mod position;
 mod programs;
 pub(crate) mod progress;
 mod servers;
-mod stand;
 mod verify;
 
 use std::{env, path::Path};
@@ -24,8 +24,8 @@ use slotscope_tutorial::{
 pub(crate) use self::verify::{VerifyArgs, run as verify};
 use self::{
     ports::{BUS_OFFSET, COUNT, FIRST, Ports},
+    position::StudentSheet,
     programs::Programs,
-    stand::Course,
 };
 use crate::{
     lang::Lang,
@@ -33,7 +33,7 @@ use crate::{
         net::{is_airplay_port, is_free},
         process::find_program,
     },
-    processes::door::USUAL_FOLDER,
+    processes::login::USUAL_FOLDER,
     shell::Shell,
     terminal::say,
 };
@@ -147,7 +147,7 @@ pub(crate) fn run(args: &SheetArgs) -> anyhow::Result<()> {
         ));
     }
     warn_of_taken_ports(sheet, ports, lang);
-    let steps = Course::new(sheet, ports, lang).steps;
+    let steps = StudentSheet::new(sheet, ports, lang).steps;
     for (n, step) in (1..).zip(&steps) {
         if n == steps.len() {
             let asks = lang.pick(
@@ -249,7 +249,7 @@ pub(crate) const HINT: &str =
 
 #[cfg(test)]
 mod tests {
-    use slotscope_tutorial::{Proof, lesson::hands};
+    use slotscope_tutorial::{Proof, lesson::worksheet};
 
     use super::*;
 
@@ -257,7 +257,7 @@ mod tests {
     fn every_sheet_can_be_looked_after_in_both_languages() {
         assert!(SHEETS.len() >= 17, "{}", SHEETS.len());
         for sheet in Sheet::all() {
-            let [en, zh] = ["en", "zh"].map(|lang| hands::steps(sheet.text, lang));
+            let [en, zh] = ["en", "zh"].map(|lang| worksheet::steps(sheet.text, lang));
             let stays = |step: &Step| step.typed.iter().any(|typed| typed.proves == Proof::Deed);
             assert!(en.iter().any(stays), "lesson {}: nothing to verify", sheet.id);
             assert_eq!(en.len(), zh.len(), "lesson {}", sheet.id);
@@ -271,7 +271,8 @@ mod tests {
     #[test]
     fn every_line_can_be_typed_in_every_shell() {
         for sheet in Sheet::all() {
-            for typed in hands::steps(sheet.text, "en").into_iter().flat_map(|step| step.typed) {
+            for typed in worksheet::steps(sheet.text, "en").into_iter().flat_map(|step| step.typed)
+            {
                 let line = typed.command;
                 let program = line.split(' ').next().unwrap();
                 let known =

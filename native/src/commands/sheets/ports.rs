@@ -4,7 +4,7 @@
 use std::{fs, ops::Range, path::Path};
 
 use super::Sheet;
-use crate::processes::door::USUAL_FOLDER;
+use crate::processes::login::USUAL_FOLDER;
 
 /// So many ports a sheet needs at most.
 pub(super) const COUNT: u16 = 8;

@@ -14,12 +14,12 @@ use clap::Args;
 use super::{
     Sheet,
     ports::{COUNT, FIRST, Ports},
+    position::{self, Position, StudentSheet},
     servers::{Servers, State},
-    stand::{self, Course, Stand},
 };
 use crate::lang::Lang;
 use crate::{
-    processes::{watch::watch, words::UNKNOWN},
+    processes::{labels::UNKNOWN, watch::watch},
     terminal::{columns, print, shortened},
 };
 
@@ -56,7 +56,7 @@ pub(crate) struct ProgressArgs {
 
 /// How a student is found.
 #[derive(Debug, PartialEq, Eq)]
-enum Desk {
+enum StudentLocation {
     Port(u16),
     Folder(PathBuf),
 }
@@ -64,14 +64,14 @@ enum Desk {
 #[derive(Debug, PartialEq, Eq)]
 struct Student {
     name: String,
-    desk: Desk,
+    desk: StudentLocation,
 }
 
 /// What one look has found of a student.
 #[derive(Clone, Debug, Default)]
 struct Row {
     ports: Option<Ports>,
-    stand: Option<Stand>,
+    stand: Option<Position>,
     /// In the words of the table.
     done: String,
     servers: String,
@@ -117,7 +117,7 @@ impl Student {
             Ok(port) => {
                 let port = u16::try_from(port).ok().filter(|_| FIRST.contains(&port));
                 let (from, to) = (FIRST.start, FIRST.end - 1);
-                Desk::Port(port.with_context(|| {
+                StudentLocation::Port(port.with_context(|| {
                     format!("{word}: a first port lies between {from} and {to}")
                 })?)
             }
@@ -125,20 +125,20 @@ impl Student {
                 bail!("{word}: that is a file. Name a student's first port or folder")
             }
             // It may be made later: the table says so until then.
-            Err(_) => Desk::Folder(desk.into()),
+            Err(_) => StudentLocation::Folder(desk.into()),
         };
         Ok(Self { name: name.into(), desk })
     }
 
     fn look(&self, sheet: &Sheet, lang: Lang) -> Row {
         let (ports, has_note) = match &self.desk {
-            Desk::Port(port) => (Some(Ports::of(sheet, Some(*port))), false),
-            Desk::Folder(folder) => {
+            StudentLocation::Port(port) => (Some(Ports::of(sheet, Some(*port))), false),
+            StudentLocation::Folder(folder) => {
                 if let Err(error) = fs::read_dir(folder) {
                     let done = lang.pick("folder not readable", "读不了文件夹").into();
                     return Row { done, next: error.to_string(), ..Row::default() };
                 }
-                (Ports::in_folder(sheet, folder), stand::note(sheet, folder).exists())
+                (Ports::in_folder(sheet, folder), position::note(sheet, folder).exists())
             }
         };
         // Whatever runs there now is for another sheet.
@@ -147,24 +147,24 @@ impl Student {
         }
         let nobody = Row::nobody(lang);
         let Some(ports) = ports else { return nobody };
-        let (course, mut servers) = (Course::new(sheet, ports, lang), Servers::look(ports));
+        let (course, mut servers) = (StudentSheet::new(sheet, ports, lang), Servers::look(ports));
         let (stand, all) = (course.stand(&mut servers), course.steps.len());
         let forgotten = match stand {
-            Stand::After(done) => course.forgotten(done, &servers).first().copied(),
-            Stand::Nobody | Stand::Lacks(_) | Stand::Finished => None,
+            Position::After(done) => course.forgotten(done, &servers).first().copied(),
+            Position::Nobody | Position::Lacks(_) | Position::Finished => None,
         };
         let (done, next) = match stand {
-            Stand::Nobody => return Row { ports: Some(ports), ..nobody },
-            Stand::After(done) if forgotten.is_some() => {
+            Position::Nobody => return Row { ports: Some(ports), ..nobody },
+            Position::After(done) if forgotten.is_some() => {
                 (lang.pick("off the sheet", "偏离了步骤").into(), done + 1)
             }
-            Stand::After(done) => {
+            Position::After(done) => {
                 (lang.pick(format!("{done} of {all}"), format!("{done} / {all}")), done + 1)
             }
-            Stand::Lacks(n) => {
+            Position::Lacks(n) => {
                 (lang.pick(format!("all but step {n}"), format!("只差第 {n} 步")), n)
             }
-            Stand::Finished => (lang.pick("finished", "已完成").into(), all),
+            Position::Finished => (lang.pick("finished", "已完成").into(), all),
         };
         let [running, frozen] = [State::Runs, State::Frozen].map(|state| servers.that(state).len());
         let servers = match frozen {
@@ -188,19 +188,19 @@ impl Student {
 impl Row {
     fn nobody(lang: Lang) -> Self {
         let done = lang.pick("no server found", "没找到服务器").into();
-        Self { stand: Some(Stand::Nobody), done, ..Self::default() }
+        Self { stand: Some(Position::Nobody), done, ..Self::default() }
     }
 
     /// The sheet was finished, and its servers are gone.
     fn stopped(lang: Lang) -> Self {
         let done = lang.pick("finished", "已完成").into();
-        Self { stand: Some(Stand::Finished), done, ..Self::default() }
+        Self { stand: Some(Position::Finished), done, ..Self::default() }
     }
 
     /// Servers that stop at the end of a sheet do not take back that it was finished.
     fn after(self, was: &Self, lang: Lang) -> Self {
         match (was.stand, self.stand) {
-            (Some(Stand::Finished), Some(Stand::Nobody)) => {
+            (Some(Position::Finished), Some(Position::Nobody)) => {
                 Self { ports: self.ports, ..Self::stopped(lang) }
             }
             _ => self,
@@ -270,9 +270,12 @@ mod tests {
     #[test]
     fn students_are_named_by_port_or_folder() {
         let read = |word| Student::read(word).map(|one| (one.name, one.desk)).ok();
-        assert_eq!(read("7100"), Some(("7100".into(), Desk::Port(7100))));
-        assert_eq!(read("小明=7100"), Some(("小明".into(), Desk::Port(7100))));
-        assert_eq!(read("bo=lab/bo"), Some(("bo".into(), Desk::Folder("lab/bo".into()))));
+        assert_eq!(read("7100"), Some(("7100".into(), StudentLocation::Port(7100))));
+        assert_eq!(read("小明=7100"), Some(("小明".into(), StudentLocation::Port(7100))));
+        assert_eq!(
+            read("bo=lab/bo"),
+            Some(("bo".into(), StudentLocation::Folder("lab/bo".into())))
+        );
         assert_eq!((read("bo=80"), read("70000"), read("Cargo.toml")), (None, None, None));
     }
 

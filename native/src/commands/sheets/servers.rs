@@ -9,7 +9,7 @@ use slotscope_core::client::{
 };
 
 use super::ports::Ports;
-use crate::client::conversation::{Conversation, here};
+use crate::client::connection::{Connection, here};
 use crate::lang::Lang;
 
 /// A server that takes longer for a PING counts as frozen.
@@ -28,7 +28,7 @@ pub(super) enum State {
 #[derive(Debug)]
 pub(super) struct Servers {
     /// By port: the way to it, or why there is none.
-    doors: BTreeMap<u16, Result<Conversation, State>>,
+    doors: BTreeMap<u16, Result<Connection, State>>,
     heard: BTreeMap<(u16, Vec<String>), Option<Value>>,
 }
 
@@ -93,9 +93,9 @@ impl Servers {
     }
 }
 
-fn knock(port: u16) -> Result<Conversation, State> {
+fn knock(port: u16) -> Result<Connection, State> {
     let open = || {
-        let mut server = Conversation::open_within(&here(port).ip.to_string(), port, PATIENCE)?;
+        let mut server = Connection::open_within(&here(port).ip.to_string(), port, PATIENCE)?;
         server.ask(&["PING"])?;
         io::Result::Ok(server)
     };

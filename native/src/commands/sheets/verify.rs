@@ -14,12 +14,12 @@ use slotscope_tutorial::Proof;
 use super::{
     Sheet, Syntax,
     ports::{FIRST, Ports},
+    position::{self, Outcome, Position, StudentSheet},
     servers::Servers,
-    stand::{self, Course, Outcome, Stand},
     tell_step,
 };
 use crate::lang::Lang;
-use crate::{client::conversation::here, terminal::say};
+use crate::{client::connection::here, terminal::say};
 
 /// A replica says once a second how far it is, and a failover needs a moment, too: so long the results
 /// of a finished sheet are asked for again.
@@ -45,19 +45,19 @@ pub(crate) fn run(args: &VerifyArgs) -> anyhow::Result<bool> {
     let folder = Path::new(".");
     let own = Ports::in_folder(sheet, folder);
     let ports = own.filter(|_| args.port.is_none()).unwrap_or_else(|| Ports::of(sheet, args.port));
-    let course = Course::new(sheet, ports, lang);
+    let course = StudentSheet::new(sheet, ports, lang);
     let until = Instant::now() + PATIENCE;
     let (stand, mut servers) = loop {
         let mut servers = Servers::look(ports);
         let stand = course.stand(&mut servers);
-        if !matches!(stand, Stand::Lacks(_)) || Instant::now() > until {
+        if !matches!(stand, Position::Lacks(_)) || Instant::now() > until {
             break (stand, servers);
         }
         thread::sleep(PAUSE);
     };
     match stand {
-        Stand::Nobody => tell_nobody(&course, stand::note(sheet, folder).exists(), lang),
-        Stand::After(done) => match course.forgotten(done, &servers).first() {
+        Position::Nobody => tell_nobody(&course, position::note(sheet, folder).exists(), lang),
+        Position::After(done) => match course.forgotten(done, &servers).first() {
             Some(port) => tell_astray(&course, *port, lang),
             None => {
                 tell_done(&course, done, lang);
@@ -65,7 +65,7 @@ pub(crate) fn run(args: &VerifyArgs) -> anyhow::Result<bool> {
                 tell_next(&course, done, lang);
             }
         },
-        Stand::Lacks(step) => {
+        Position::Lacks(step) => {
             tell_outcomes(&course, &mut servers, lang);
             say(&lang.pick(
                 format!("\nNext: step {step}, whose result is missing. Some take a few seconds: try again."),
@@ -73,22 +73,22 @@ pub(crate) fn run(args: &VerifyArgs) -> anyhow::Result<bool> {
             ));
             tell_step(step, course.step(step), Syntax::new(None));
         }
-        Stand::Finished => {
+        Position::Finished => {
             tell_outcomes(&course, &mut servers, lang);
             say(lang.pick(
                 "\nYour cluster is as the sheet leaves it.",
                 "\n你的集群和本页做完后的样子一致。",
             ));
             if own == Some(ports) {
-                leave_note(&stand::note(sheet, folder), lang);
+                leave_note(&position::note(sheet, folder), lang);
             }
             tell_next(&course, course.end(), lang);
         }
     }
-    Ok(stand == Stand::Finished)
+    Ok(stand == Position::Finished)
 }
 
-fn tell_nobody(course: &Course, was_finished: bool, lang: Lang) {
+fn tell_nobody(course: &StudentSheet, was_finished: bool, lang: Lang) {
     let first = here(course.ports.first);
     say(&lang.pick(
         format!("✗ {first} does not answer, and no other server of this sheet does."),
@@ -117,7 +117,7 @@ fn tell_nobody(course: &Course, was_finished: bool, lang: Lang) {
 }
 
 /// The others may have replaced a frozen server meanwhile, and then no later step shows what it should.
-fn tell_astray(course: &Course, port: u16, lang: Lang) {
+fn tell_astray(course: &StudentSheet, port: u16, lang: Lang) {
     let last = course.steps.len();
     say(&lang.pick(
         format!(
@@ -131,7 +131,7 @@ fn tell_astray(course: &Course, port: u16, lang: Lang) {
     ));
 }
 
-fn tell_done(course: &Course, done: usize, lang: Lang) {
+fn tell_done(course: &StudentSheet, done: usize, lang: Lang) {
     let all = course.steps.len();
     say(&match done {
         0 => lang
@@ -147,7 +147,7 @@ fn tell_done(course: &Course, done: usize, lang: Lang) {
     });
 }
 
-fn tell_next(course: &Course, done: usize, lang: Lang) {
+fn tell_next(course: &StudentSheet, done: usize, lang: Lang) {
     let next = course.after(done);
     let (first, last) = (next.start(), next.end());
     say(&if first == last {
@@ -161,7 +161,7 @@ fn tell_next(course: &Course, done: usize, lang: Lang) {
     next.for_each(|n| tell_step(n, course.step(n), Syntax::new(None)));
 }
 
-fn tell_outcomes(course: &Course, servers: &mut Servers, lang: Lang) {
+fn tell_outcomes(course: &StudentSheet, servers: &mut Servers, lang: Lang) {
     for Outcome { step, typed, said, holds } in course.outcomes(1..=course.end(), servers) {
         // A cluster on which nobody has done anything is well, too: that earns no tick.
         if holds && typed.proves == Proof::Health {

@@ -19,7 +19,7 @@ const AHEAD: usize = 4;
 
 /// What a client gets for an answer: bytes before, a dataset, and how its end is marked.
 #[derive(Debug)]
-pub(super) struct Gift {
+pub(super) struct SnapshotReply {
     pub head: Vec<u8>,
     pub dataset: Dataset,
     pub framing: Framing,
@@ -27,7 +27,7 @@ pub(super) struct Gift {
 
 impl Driver {
     /// Begins to send a snapshot; the node is notified when the connection has all of it.
-    pub(super) fn send_snapshot(self: &Rc<Self>, client: ClientId, gift: Gift) {
+    pub(super) fn send_snapshot(self: &Rc<Self>, client: ClientId, gift: SnapshotReply) {
         let clients = self.clients.borrow();
         let Some(out) = clients.get(&client).map(|client| Rc::clone(&client.out)) else { return };
         let driver = Rc::clone(self);
@@ -40,8 +40,8 @@ impl Driver {
 }
 
 /// False if the connection ended before.
-async fn give(out: &Outbound, gift: Gift) -> bool {
-    let Gift { head, dataset, framing } = gift;
+async fn give(out: &Outbound, gift: SnapshotReply) -> bool {
+    let SnapshotReply { head, dataset, framing } = gift;
     let (made, mut pieces) = mpsc::channel(AHEAD);
     let delay = Duration::from_micros(u64::try_from(dataset.delay).unwrap_or(0));
     let maker = task::spawn_blocking(move || {

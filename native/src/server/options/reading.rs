@@ -8,9 +8,9 @@ use std::{fs, path::Path};
 use slotscope_core::config::{Config, ConfigError, find, matches, words};
 
 use super::{
-    foreign,
-    guards::{self, DefaultUser},
-    slips, text,
+    foreign, mistakes,
+    security::{self, DefaultUser},
+    text,
 };
 
 /// How deep `include` may nest; a file that includes itself must end somewhere.
@@ -68,7 +68,7 @@ impl Reading {
             let numbered = (1_usize..).zip(text.lines().map(str::trim));
             numbered.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'))
         };
-        if let Some(what) = slips::other_kind(lines().map(|(_, line)| line)) {
+        if let Some(what) = mistakes::other_kind(lines().map(|(_, line)| line)) {
             return Err(format!("{file} {what}"));
         }
         for (number, line) in lines() {
@@ -128,7 +128,7 @@ impl Reading {
             }
             Err(what) => Verdict::Refused((*what).into()),
         };
-        self.is_behind_secret = slips::is_secret(line) && matches!(verdict, Verdict::Refused(_));
+        self.is_behind_secret = mistakes::is_secret(line) && matches!(verdict, Verdict::Refused(_));
         self.keep(place, verdict);
     }
 
@@ -136,12 +136,12 @@ impl Reading {
         match (name, values) {
             ("include", [pattern]) => self.include(pattern),
             ("include", _) => Verdict::Refused("'include' takes one file name".into()),
-            ("rename-command", _) => guards::rename(&mut self.config.renamed, values),
+            ("rename-command", _) => security::rename(&mut self.config.renamed, values),
             ("user", ["default", rules @ ..]) => {
                 self.default_user = Some((place.into(), DefaultUser::read(rules)));
                 Verdict::Taken
             }
-            ("user", _) => guards::other_user(values),
+            ("user", _) => security::other_user(values),
             ("loadmodule", _) => {
                 self.has_module = true;
                 foreign::module(values)
@@ -157,15 +157,15 @@ impl Reading {
 
     fn setting(&mut self, name: &str, values: &[&str]) -> Verdict {
         match self.config.set(foreign::our_name(name), values) {
-            Ok(()) => guards::unprotected(&self.config, name),
+            Ok(()) => security::unprotected(&self.config, name),
             Err(ConfigError::Value { what, .. }) => foreign::value(&mut self.config, name, values)
                 .unwrap_or_else(|| {
-                    Verdict::Refused(format!("'{name}': {what}{}", slips::hint(values)))
+                    Verdict::Refused(format!("'{name}': {what}{}", mistakes::hint(values)))
                 }),
             // Looking for the name that was meant takes time: not for lines that are only counted.
             Err(_) => foreign::directive(name, values, self.has_module).unwrap_or_else(|| {
                 let is_listed = self.refusals.len() < LISTED_MAX;
-                let why = is_listed.then(|| slips::unknown(name, values, self.is_behind_secret));
+                let why = is_listed.then(|| mistakes::unknown(name, values, self.is_behind_secret));
                 Verdict::Refused(why.unwrap_or_default())
             }),
         }

@@ -14,7 +14,7 @@ use slotscope_core::{
 };
 
 use super::{
-    Errand, Run, convert,
+    HostRequest, Run, convert,
     failure::{Counted, Raised, first},
     function, number,
 };
@@ -144,7 +144,7 @@ pub(super) fn table(lua: &Lua, run: &Rc<Run>) -> mlua::Result<Table> {
     redis.raw_set("error_reply", function(lua, error_reply)?)?;
     redis.raw_set("status_reply", function(lua, status_reply)?)?;
     redis.raw_set("sha1hex", function(lua, sha1hex)?)?;
-    for (name, errand) in [("log", Errand::Log), ("acl_check_cmd", Errand::May)] {
+    for (name, errand) in [("log", HostRequest::Log), ("acl_check_cmd", HostRequest::May)] {
         let run = Rc::clone(run);
         let asked =
             lua.create_function(move |_, args: MultiValue| run.ask::<MultiValue>(errand, args))?;

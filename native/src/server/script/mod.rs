@@ -80,7 +80,7 @@ struct Run {
     busy_at: Cell<Option<Instant>>,
     /// It is to end.
     is_killed: Cell<bool>,
-    /// See [`Errand`].
+    /// See [`HostRequest`].
     errands: RefCell<Option<Function>>,
     /// What `math.random` draws from; it goes on from run to run.
     random: Cell<Random>,
@@ -140,7 +140,7 @@ impl State {
                 return Ok(VmState::Continue);
             }
             run.busy_at.set(Some(now + ANSWER_EVERY));
-            if !run.ask::<bool>(Errand::Answer, MultiValue::new())? {
+            if !run.ask::<bool>(HostRequest::Answer, MultiValue::new())? {
                 return Ok(VmState::Continue);
             }
             run.is_killed.set(true);
@@ -200,10 +200,10 @@ impl State {
             }
             let errands = scope.create_function(move |lua: &Lua, mut words: MultiValue| {
                 let errand = words.pop_front();
-                match Errand::of(errand.as_ref()) {
-                    Errand::Log => api::log(lua, host, &words).map(|()| Value::Nil),
-                    Errand::May => api::may(host, &words).map(Value::Boolean),
-                    Errand::Answer => {
+                match HostRequest::of(errand.as_ref()) {
+                    HostRequest::Log => api::log(lua, host, &words).map(|()| Value::Nil),
+                    HostRequest::May => api::may(host, &words).map(Value::Boolean),
+                    HostRequest::Answer => {
                         let mut host = host.borrow_mut();
                         if !is_slow.replace(true) {
                             let ms = started.elapsed().as_millis();
@@ -245,7 +245,7 @@ impl State {
 
 impl Run {
     /// Lets the function of this run that has the server do something.
-    fn ask<T: FromLuaMulti>(&self, errand: Errand, mut words: MultiValue) -> mlua::Result<T> {
+    fn ask<T: FromLuaMulti>(&self, errand: HostRequest, mut words: MultiValue) -> mlua::Result<T> {
         let errands = self.errands.borrow().clone();
         let errands = errands.ok_or_else(|| Raised::command("ERR no script is running"))?;
         words.push_front(Value::Integer(errand.number()));
@@ -256,13 +256,13 @@ impl Run {
 /// What a script asks its server for now and then: one function does all of it, because each costs
 /// something at the beginning of every run.
 #[derive(Clone, Copy, Debug)]
-enum Errand {
+enum HostRequest {
     Log,
     May,
     Answer,
 }
 
-impl Errand {
+impl HostRequest {
     const fn number(self) -> i64 {
         match self {
             Self::Log => 0,

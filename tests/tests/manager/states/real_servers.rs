@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use slotscope_tests::server::Make;
+use slotscope_tests::server::ServerKind;
 
 use super::{STATES, Side, ask, order, ours_with_yes, tag, text};
 
@@ -24,24 +24,24 @@ const CANCELLED: &[(&str, &str)] = &[
 
 #[test]
 fn fix_strands_no_key_on_redis_7() {
-    fix_each_state(Make::Redis);
+    fix_each_state(ServerKind::Redis);
 }
 
 #[test]
 fn fix_strands_no_key_on_redis_8() {
-    fix_each_state(Make::Redis8);
+    fix_each_state(ServerKind::Redis8);
 }
 
 #[test]
 fn fix_strands_no_key_on_valkey() {
-    fix_each_state(Make::Valkey);
+    fix_each_state(ServerKind::Valkey);
 }
 
-fn fix_each_state(make: Make) {
+fn fix_each_state(make: ServerKind) {
     let side = Side::start(make, ours_with_yes, [1, 2, 3]);
     for (slot, (what, state)) in (100..).zip(STATES.iter().chain(CANCELLED)) {
         // Valkey rejects a move from a node to itself.
-        if make == Make::Valkey && state.contains("A>A") {
+        if make == ServerKind::Valkey && state.contains("A>A") {
             continue;
         }
         let (tag, before) = (tag(slot), stored_keys(&side));
@@ -76,7 +76,7 @@ fn fix_each_state(make: Make) {
 /// A check cannot see hidden keys, and says so. A fix finds them even where it may not run a script.
 #[test]
 fn hidden_keys_are_reported_by_check_and_found_without_scripts() {
-    let side = Side::start(Make::Redis8, ours_with_yes, [1, 2, 3]);
+    let side = Side::start(ServerKind::Redis8, ours_with_yes, [1, 2, 3]);
     side.bring_about("A:a A:c B:b A>B", "100", &tag(100));
     let said = side.run("check --cluster-search-multiple-owners").join("\n");
     assert_eq!(said.matches("may have keys of slots").count(), 1, "{said}");

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::names::{Names, Who};
+use super::names::{Names, ServerName};
 use crate::diagnose::logs::{Event, Report};
 
 /// Time that falls by more than this between two lines of a text has the beginning of another log
@@ -17,7 +17,7 @@ pub(super) struct Clue {
     /// Its time of day, or nothing.
     pub shown: String,
     /// Who wrote it.
-    pub by: Who,
+    pub by: ServerName,
     /// `M` or `S`, if the line says so.
     pub role: Option<char>,
     pub sign: Sign,
@@ -31,19 +31,19 @@ pub(super) enum Sign {
     /// It was told to end.
     Stops,
     /// It connects to this master.
-    Follows(Who),
+    Follows(ServerName),
     /// This replica connects to it.
-    Serves(Who),
+    Serves(ServerName),
     /// The first is a replica of the second.
-    Pair(Who, Who),
+    Pair(ServerName, ServerName),
     /// The link to its master has closed.
     Lost,
     /// Nobody listens at its master's port.
     Refused,
     /// This server counts as down.
-    Failed(Who),
+    Failed(ServerName),
     /// This server answers again.
-    Back(Who),
+    Back(ServerName),
     /// It serves no clients.
     Down,
     /// It serves clients.
@@ -55,19 +55,19 @@ pub(super) enum Sign {
     /// It needs so many votes.
     Needs(u16),
     /// It votes for this replica in this epoch.
-    Votes(Who, u64),
+    Votes(ServerName, u64),
     /// It does not vote for this replica.
-    Denies(Who),
+    Denies(ServerName),
     /// It is a master now, perhaps with the name of its old one.
-    Won(Option<Who>),
+    Won(Option<ServerName>),
     /// This server is a master now.
-    Rose(Who),
+    Rose(ServerName),
     /// It follows this server from now on, which has taken the slots of its shard.
-    Yields(Who),
+    Yields(ServerName),
     /// It was sent `CLUSTER FAILOVER`.
     Told(Option<&'static str>),
     /// This replica of it was sent `CLUSTER FAILOVER`.
-    Paused(Who),
+    Paused(ServerName),
 }
 
 /// The clues in the order of time, and all that they name.
@@ -113,7 +113,7 @@ fn parts(report: &Report) -> BTreeMap<&str, BTreeMap<u64, u32>> {
 }
 
 /// What the event says; what it says of its writer's names goes to `names`.
-fn sign(event: &Event, by: Who, names: &mut Names) -> Option<Sign> {
+fn sign(event: &Event, by: ServerName, names: &mut Names) -> Option<Sign> {
     let epoch = || event.value("epoch").and_then(|epoch| epoch.parse().ok());
     // A server that is only mentioned has its ID beside its address, too.
     let mut named = |gap: &str| names.mentioned(event.value(gap)?);

@@ -2,21 +2,21 @@
 //!
 //! The events of a [`Report`] become `clues`. Logs call one server by a file's name, a node ID and an
 //! address, and `names` finds out which of them are the same. Of all trouble in the logs one `episode`
-//! is chosen; `roles` says who followed whom before it, and `blows` what was done to whom. `seats`
+//! is chosen; `roles` says who followed whom before it, and `faults` what was done to whom. `topology`
 //! fills up what no log mentions to a whole cluster: that is the [`Incident`]. `replay` makes a
 //! situation for the Lab of it, and the sentences that tell what is known and what is guessed.
 //!
-//! Nothing is invented silently: whatever no line shows is [`Sure::Guessed`]. The clocks of the servers
+//! Nothing is invented silently: whatever no line shows is [`Provenance::Guessed`]. The clocks of the servers
 //! are taken to agree.
 
-mod blows;
 mod clues;
 mod episode;
+mod faults;
+mod messages;
 mod names;
 mod replay;
 mod roles;
-mod seats;
-mod words;
+mod topology;
 
 pub use replay::{Fact, Replay};
 
@@ -24,7 +24,7 @@ use crate::diagnose::logs::Report;
 
 /// Where a fact comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sure {
+pub enum Provenance {
     /// Lines of the logs show it.
     Known,
     /// It is the likeliest thing that fits them.
@@ -37,7 +37,7 @@ pub struct Incident {
     /// The masters, then the replicas, as they were before.
     pub servers: Vec<Server>,
     /// What was done to them, in the order of time; never empty.
-    pub blows: Vec<Blow>,
+    pub faults: Vec<Fault>,
     /// Which servers became masters, by their places, each with the time of day of that.
     pub winners: Vec<(usize, String)>,
     /// How long after a server's end the others agreed that it was down, if both are in the logs.
@@ -65,14 +65,14 @@ pub struct Server {
 
 /// Something that was done to a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Blow {
+pub struct Fault {
     /// The place of the server.
     pub server: usize,
     /// What it was.
     pub kind: Kind,
     /// Whether the logs show that it was this kind.
-    pub sure: Sure,
-    /// So long after the first blow.
+    pub sure: Provenance,
+    /// So long after the first fault.
     pub after_ms: u64,
     /// The time of day of the first line that tells of it, or nothing.
     pub shown: String,
@@ -104,8 +104,8 @@ impl Incident {
         names.recognise(&clues);
         let episode = episode::choose(&clues)?;
         let roles = roles::before(&episode, &mut names);
-        let struck = blows::find(&episode, &roles, &names);
-        seats::seat(&episode, &roles, &names, &struck)
+        let struck = faults::find(&episode, &roles, &names);
+        topology::seat(&episode, &roles, &names, &struck)
     }
 }
 

@@ -21,7 +21,7 @@ const ID_SHOWN: usize = 8;
 
 /// One name of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Who(usize);
+pub(super) struct ServerName(usize);
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Key {
@@ -33,7 +33,7 @@ enum Key {
 
 /// All that is known of a server's names.
 #[derive(Clone, Debug, Default)]
-struct Card {
+struct KnownNames {
     /// The card that has taken this one in.
     same: Option<usize>,
     name: Option<String>,
@@ -47,29 +47,31 @@ struct Card {
 #[derive(Debug, Default)]
 pub(super) struct Names {
     places: BTreeMap<Key, usize>,
-    cards: Vec<Card>,
+    cards: Vec<KnownNames>,
 }
 
 impl Names {
     /// The writer of the log of this name.
-    pub(super) fn speaker(&mut self, name: &str) -> Who {
-        let card = Card { name: Some(name.replace(".log", "")), ..Card::default() };
+    pub(super) fn speaker(&mut self, name: &str) -> ServerName {
+        let card = KnownNames { name: Some(name.replace(".log", "")), ..KnownNames::default() };
         self.of(Key::Speaker(name.into(), 0, None), card)
     }
 
     /// A process in a part of a text, which may have several writers.
-    pub(super) fn unnamed(&mut self, text: &str, part: u32, pid: Option<u32>) -> Who {
-        self.of(Key::Speaker(text.into(), part, pid), Card::default())
+    pub(super) fn unnamed(&mut self, text: &str, part: u32, pid: Option<u32>) -> ServerName {
+        self.of(Key::Speaker(text.into(), part, pid), KnownNames::default())
     }
 
     /// The server in a gap of a line: an ID, an address, or `ID (address)`.
-    pub(super) fn mentioned(&mut self, value: &str) -> Option<Who> {
+    pub(super) fn mentioned(&mut self, value: &str) -> Option<ServerName> {
         let (first, rest) = value.split_once(' ').unwrap_or((value, ""));
         if first.len() != ID_LEN || !first.bytes().all(|byte| byte.is_ascii_hexdigit()) {
             return self.address(first);
         }
-        let who =
-            self.of(Key::Id(first.into()), Card { id: Some(first.into()), ..Card::default() });
+        let who = self.of(
+            Key::Id(first.into()),
+            KnownNames { id: Some(first.into()), ..KnownNames::default() },
+        );
         if let Some(address) = self.address(rest.trim_matches(['(', ')'])) {
             self.join(who, address);
         }
@@ -77,23 +79,23 @@ impl Names {
     }
 
     /// A server that must exist, and that no line names.
-    pub(super) fn nameless(&mut self) -> Who {
-        self.cards.push(Card::default());
-        Who(self.cards.len() - 1)
+    pub(super) fn nameless(&mut self) -> ServerName {
+        self.cards.push(KnownNames::default());
+        ServerName(self.cards.len() - 1)
     }
 
-    pub(super) fn listens(&mut self, who: Who, port: u16) {
+    pub(super) fn listens(&mut self, who: ServerName, port: u16) {
         let at = self.root(who);
         self.cards[at].port = Some(port);
     }
 
-    pub(super) fn lives(&mut self, who: Who, ip: &str) {
+    pub(super) fn lives(&mut self, who: ServerName, ip: &str) {
         let at = self.root(who);
         self.cards[at].ip = Some(ip.into());
     }
 
     /// Makes one server of two, unless they have different IDs.
-    pub(super) fn join(&mut self, one: Who, other: Who) {
+    pub(super) fn join(&mut self, one: ServerName, other: ServerName) {
         let (one, other) = (self.root(one), self.root(other));
         let (one, other) = (one.min(other), one.max(other));
         if one == other || (self.cards[one].id.is_some() && self.cards[other].id.is_some()) {
@@ -109,16 +111,16 @@ impl Names {
         card.port = card.port.or(gone.port);
     }
 
-    pub(super) fn same(&self, one: Who, other: Who) -> bool {
+    pub(super) fn same(&self, one: ServerName, other: ServerName) -> bool {
         self.root(one) == self.root(other)
     }
 
-    pub(super) fn has_id(&self, who: Who) -> bool {
+    pub(super) fn has_id(&self, who: ServerName) -> bool {
         self.cards[self.root(who)].id.is_some()
     }
 
     /// The server by its best name, without a role.
-    pub(super) fn server(&self, who: Who) -> Server {
+    pub(super) fn server(&self, who: ServerName) -> Server {
         let card = self.cards[self.root(who)].clone();
         let short_id = || Some(card.id.as_ref()?.get(..ID_SHOWN)?.to_owned());
         let name = card.name.or(card.address).or(card.port.map(|port| port.to_string()));
@@ -160,14 +162,17 @@ impl Names {
 
     /// Gives each writer its address: by what it says of itself, or by a port that only one address has.
     fn find_addresses(&mut self) {
-        let mut by_port: BTreeMap<u16, Vec<Who>> = BTreeMap::new();
+        let mut by_port: BTreeMap<u16, Vec<ServerName>> = BTreeMap::new();
         let mut speakers = Vec::new();
         for (key, at) in &self.places {
             match key {
                 Key::Address(address) => {
-                    by_port.entry(port_of(address).unwrap_or_default()).or_default().push(Who(*at));
+                    by_port
+                        .entry(port_of(address).unwrap_or_default())
+                        .or_default()
+                        .push(ServerName(*at));
                 }
-                Key::Speaker(..) => speakers.push(Who(*at)),
+                Key::Speaker(..) => speakers.push(ServerName(*at)),
                 Key::Id(_) => {}
             }
         }
@@ -188,20 +193,20 @@ impl Names {
         }
     }
 
-    fn address(&mut self, text: &str) -> Option<Who> {
+    fn address(&mut self, text: &str) -> Option<ServerName> {
         let port = Some(port_of(text)?);
-        let card = Card { address: Some(text.into()), port, ..Card::default() };
+        let card = KnownNames { address: Some(text.into()), port, ..KnownNames::default() };
         Some(self.of(Key::Address(text.into()), card))
     }
 
-    fn of(&mut self, key: Key, card: Card) -> Who {
-        Who(*self.places.entry(key).or_insert_with(|| {
+    fn of(&mut self, key: Key, card: KnownNames) -> ServerName {
+        ServerName(*self.places.entry(key).or_insert_with(|| {
             self.cards.push(card);
             self.cards.len() - 1
         }))
     }
 
-    fn root(&self, Who(mut at): Who) -> usize {
+    fn root(&self, ServerName(mut at): ServerName) -> usize {
         while let Some(same) = self.cards[at].same {
             at = same;
         }

@@ -9,13 +9,13 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{Blow, Incident, Kind, Server, Sure, words::say};
+use super::{Fault, Incident, Kind, Provenance, Server, messages::say};
 use crate::Situation;
 
 /// The run opens here: the servers have met, and the application is writing.
 const OPENS_MS: u64 = 5000;
-/// The first blow falls here, so that something that the reader does before has time to work.
-const BLOW_MS: u64 = 10_000;
+/// The first fault falls here, so that something that the reader does before has time to work.
+const FAULT_MS: u64 = 10_000;
 /// Bus ports are 10000 above.
 const PORT_MAX: u16 = 55_535;
 /// The ports of servers whose own cannot be used begin here.
@@ -26,7 +26,7 @@ const LABEL_CHARS: usize = 21;
 /// An incident for the Lab, in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Replay {
-    /// The cluster, with the blows planned.
+    /// The cluster, with the faults planned.
     pub situation: Situation,
     /// Who is who, and what happened.
     pub facts: Vec<Fact>,
@@ -45,7 +45,7 @@ impl Incident {
     /// The situation and its facts, in the language with this tag.
     #[must_use]
     pub fn replay(&self, lang: &str) -> Replay {
-        let teller = Teller { incident: self, lang, ports: ports(&self.servers) };
+        let teller = Narrator { incident: self, lang, ports: ports(&self.servers) };
         let journal = self.journal();
         let last = journal.last().map_or(Instant::ZERO, |entry| entry.at);
         let situation = Situation {
@@ -68,14 +68,15 @@ impl Incident {
 
     fn journal(&self) -> Vec<TimedAction> {
         let mut journal = Vec::new();
-        for blow in &self.blows {
-            let (at, who) = (Instant::from_millis(BLOW_MS + blow.after_ms), host(blow.server));
+        for fault in &self.faults {
+            let (at, who) = (Instant::from_millis(FAULT_MS + fault.after_ms), host(fault.server));
             let others = || (0..self.servers.len()).map(host).filter(|other| *other != who);
             let both_ways = |deed: fn(HostIdx, HostIdx) -> Action| {
                 others().flat_map(|other| [deed(who, other), deed(other, who)]).collect()
             };
-            let is_only_cut = self.blows.iter().filter(|one| one.kind == Kind::CutOff).count() == 1;
-            let (does, undoes): (Vec<Action>, Vec<Action>) = match blow.kind {
+            let is_only_cut =
+                self.faults.iter().filter(|one| one.kind == Kind::CutOff).count() == 1;
+            let (does, undoes): (Vec<Action>, Vec<Action>) = match fault.kind {
                 Kind::Died | Kind::Stopped => (vec![Action::Kill(who)], vec![Action::Restart(who)]),
                 Kind::Froze => (vec![Action::Freeze(who)], vec![Action::Thaw(who)]),
                 Kind::CutOff if is_only_cut => (
@@ -90,7 +91,7 @@ impl Incident {
                 }
             };
             journal.extend(does.into_iter().map(|action| TimedAction { at, action }));
-            if let Some(at) = blow.back_ms.map(|ms| at.plus_ms(ms)) {
+            if let Some(at) = fault.back_ms.map(|ms| at.plus_ms(ms)) {
                 journal.extend(undoes.into_iter().map(|action| TimedAction { at, action }));
             }
         }
@@ -100,13 +101,13 @@ impl Incident {
 }
 
 /// An incident, its reader's language, and the ports of its servers on the stage.
-struct Teller<'a> {
+struct Narrator<'a> {
     incident: &'a Incident,
     lang: &'a str,
     ports: Vec<u16>,
 }
 
-impl Teller<'_> {
+impl Narrator<'_> {
     fn say(&self, name: &str, values: &[(&str, &str)]) -> String {
         say(self.lang, name, values)
     }
@@ -163,33 +164,34 @@ impl Teller<'_> {
     }
 
     fn story(&self) -> String {
-        let blows = &self.incident.blows;
-        let Some(first) = blows.first() else { return String::new() };
-        let at_once = blows.iter().filter(|blow| blow.kind == first.kind && blow.after_ms < 1000);
-        let ports: Vec<String> = at_once.map(|blow| self.port(blow.server)).collect();
+        let faults = &self.incident.faults;
+        let Some(first) = faults.first() else { return String::new() };
+        let at_once =
+            faults.iter().filter(|fault| fault.kind == first.kind && fault.after_ms < 1000);
+        let ports: Vec<String> = at_once.map(|fault| self.port(fault.server)).collect();
         let name = format!("story-{}", kind_name(first.kind));
         let who = ports.join(&self.say("list", &[]).replace('_', " "));
-        self.say(&name, &[("who", &who), ("seconds", &seconds(BLOW_MS))])
+        self.say(&name, &[("who", &who), ("seconds", &seconds(FAULT_MS))])
     }
 
     /// What to try with the tools of the Lab.
     fn advice(&self) -> String {
-        let Incident { servers, blows, .. } = self.incident;
-        let failures = || blows.iter().filter(|blow| !matches!(blow.kind, Kind::Asked(_)));
-        let is_struck = |place: usize| failures().any(|blow| blow.server == place);
-        let struck: Vec<&Blow> =
+        let Incident { servers, faults, .. } = self.incident;
+        let failures = || faults.iter().filter(|fault| !matches!(fault.kind, Kind::Asked(_)));
+        let is_struck = |place: usize| failures().any(|fault| fault.server == place);
+        let struck: Vec<&Fault> =
             failures().filter(|it| servers[it.server].master.is_none()).collect();
         let heir = |master: usize| {
             (0..servers.len()).find(|at| servers[*at].master == Some(master) && !is_struck(*at))
         };
-        let bare = struck.iter().find(|blow| heir(blow.server).is_none());
+        let bare = struck.iter().find(|fault| heir(fault.server).is_none());
         let (name, place) = match (struck.first(), bare) {
             (None, _) => ("try-anything", 0),
-            (_, Some(blow)) => ("try-replica", blow.server),
+            (_, Some(fault)) => ("try-replica", fault.server),
             _ if struck.len() * 2 >= self.masters() => ("try-majority", 0),
-            (Some(blow), None) => match blow.kind {
-                Kind::Stopped => ("try-hand-over", heir(blow.server).unwrap_or_default()),
-                Kind::Froze | Kind::CutOff if blow.back_ms.is_some() => ("try-longer", 0),
+            (Some(fault), None) => match fault.kind {
+                Kind::Stopped => ("try-hand-over", heir(fault.server).unwrap_or_default()),
+                Kind::Froze | Kind::CutOff if fault.back_ms.is_some() => ("try-longer", 0),
                 Kind::Died | Kind::Froze | Kind::CutOff | Kind::Asked(_) => ("try-shorter", 0),
             },
         };
@@ -221,20 +223,20 @@ impl Teller<'_> {
             facts.push(Fact { is_known, text: self.say(name, values) });
         };
         let time = |shown: &str| if shown.is_empty() { "?".to_owned() } else { shown.to_owned() };
-        for blow in &incident.blows {
-            let (who, is_known) = (self.port(blow.server), blow.sure == Sure::Known);
+        for fault in &incident.faults {
+            let (who, is_known) = (self.port(fault.server), fault.sure == Provenance::Known);
             let name =
-                format!("{}{}", kind_name(blow.kind), if is_known { "" } else { "-guessed" });
-            let how = match blow.kind {
+                format!("{}{}", kind_name(fault.kind), if is_known { "" } else { "-guessed" });
+            let how = match fault.kind {
                 Kind::Asked(Some(how)) => format!("CLUSTER FAILOVER {how}"),
                 _ => "CLUSTER FAILOVER".into(),
             };
             tell(
                 is_known,
                 &name,
-                &[("who", &who), ("time", &time(&blow.shown)), ("command", &how)],
+                &[("who", &who), ("time", &time(&fault.shown)), ("command", &how)],
             );
-            if let Some(ms) = blow.back_ms {
+            if let Some(ms) = fault.back_ms {
                 // Its return is in the logs; how long it was away only if its end is, too.
                 let is_timed = is_known && incident.noticed_ms.is_some();
                 tell(is_timed, "back", &[("who", &who), ("seconds", &seconds(ms))]);
@@ -245,7 +247,7 @@ impl Teller<'_> {
             tell(is_known, "won", &[("who", &self.port(*place)), ("time", &time(shown))]);
             let master = incident.servers[*place].master;
             let rivals = incident.servers.iter().filter(|server| server.master == master).count();
-            if rivals > 1 && !incident.blows.iter().any(|blow| blow.server == *place) {
+            if rivals > 1 && !incident.faults.iter().any(|fault| fault.server == *place) {
                 tell(false, "rivals", &[("who", &self.port(*place))]);
             }
         }

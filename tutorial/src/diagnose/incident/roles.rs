@@ -7,7 +7,7 @@
 use super::{
     clues::{Clue, Sign},
     episode::Episode,
-    names::{Names, Who},
+    names::{Names, ServerName},
 };
 
 /// A server stops serving in the same turn in which it learns that a master is down.
@@ -19,27 +19,27 @@ const MANUAL_MS: u64 = 5000;
 #[derive(Debug, Default)]
 pub(super) struct Roles {
     /// Replicas with their masters.
-    pub pairs: Vec<(Who, Who)>,
+    pub pairs: Vec<(ServerName, ServerName)>,
     /// Masters, each perhaps several times.
-    pub masters: Vec<Who>,
+    pub masters: Vec<ServerName>,
     /// Replicas whose master no line names.
-    pub strays: Vec<Who>,
+    pub strays: Vec<ServerName>,
 }
 
 impl Roles {
-    pub(super) fn master_of(&self, who: Who, names: &Names) -> Option<Who> {
+    pub(super) fn master_of(&self, who: ServerName, names: &Names) -> Option<ServerName> {
         self.pairs.iter().find(|(replica, _)| names.same(*replica, who)).map(|(_, master)| *master)
     }
 
-    fn leads(&self, who: Who, names: &Names) -> bool {
+    fn leads(&self, who: ServerName, names: &Names) -> bool {
         self.pairs.iter().any(|(_, master)| names.same(*master, who))
     }
 
-    fn free(&mut self, who: Who, names: &Names) {
+    fn free(&mut self, who: ServerName, names: &Names) {
         self.pairs.retain(|(replica, _)| !names.same(*replica, who));
     }
 
-    fn pair(&mut self, replica: Who, master: Who, names: &Names) {
+    fn pair(&mut self, replica: ServerName, master: ServerName, names: &Names) {
         if names.same(replica, master) {
             return;
         }
@@ -64,7 +64,7 @@ impl Roles {
     }
 
     /// The old master is left out until a line shows that it is back.
-    fn promote(&mut self, who: Who, names: &Names) {
+    fn promote(&mut self, who: ServerName, names: &Names) {
         let Some(old) = self.master_of(who, names) else { return };
         self.free(who, names);
         for pair in self.pairs.iter_mut().filter(|(_, master)| names.same(*master, old)) {
@@ -94,7 +94,7 @@ pub(super) fn before(episode: &Episode<'_>, names: &mut Names) -> Roles {
         }
     }
     for (at, clue) in episode.clues.iter().enumerate() {
-        let knows = |roles: &Roles, who: Who| {
+        let knows = |roles: &Roles, who: ServerName| {
             let mut listed = roles.masters.iter().chain(&roles.strays);
             listed.any(|one| names.same(*one, who))
                 || roles.leads(who, names)
@@ -120,13 +120,13 @@ pub(super) fn before(episode: &Episode<'_>, names: &mut Names) -> Roles {
 }
 
 /// Pairs a replica that stands at `ms` with its master, under all names that the master has.
-fn find_master(replica: Who, ms: i64, clues: &[Clue], roles: &mut Roles, names: &mut Names) {
+fn find_master(replica: ServerName, ms: i64, clues: &[Clue], roles: &mut Roles, names: &mut Names) {
     let told = |clue: &Clue| match clue.sign {
         Sign::Won(old) if names.same(clue.by, replica) => old,
         Sign::Yields(to) if clue.role == Some('M') && names.same(to, replica) => Some(clue.by),
         _ => None,
     };
-    let mut found: Vec<Who> = roles.master_of(replica, names).into_iter().collect();
+    let mut found: Vec<ServerName> = roles.master_of(replica, names).into_iter().collect();
     found.extend(clues.iter().find_map(told));
     let is_asked = |clue: &Clue| matches!(clue.sign, Sign::Told(None) | Sign::Paused(_));
     let is_manual = clues.iter().any(|clue| is_asked(clue) && ms.abs_diff(clue.ms) <= MANUAL_MS);

@@ -8,7 +8,7 @@ use slotscope_core::{
 };
 
 use super::*;
-use crate::diagnose::logs::{Book, Reader, source};
+use crate::diagnose::logs::{Reader, RuleSet, source};
 
 /// The logs of a folder of `tests/data/incidents`, with their names.
 fn logs(folder: &str) -> Vec<(String, String)> {
@@ -23,8 +23,8 @@ fn logs(folder: &str) -> Vec<(String, String)> {
 
 fn found(logs: &[(String, String)]) -> Option<Incident> {
     let edition = source::edition("en");
-    let book = Book::read(&edition);
-    let mut reader = Reader::new(&book);
+    let rule_set = RuleSet::read(&edition);
+    let mut reader = Reader::new(&rule_set);
     for (name, log) in logs {
         reader.begin(name);
         reader.feed(log.as_bytes()).unwrap();
@@ -36,26 +36,26 @@ fn pasted(text: &str) -> Option<Incident> {
     found(&[(String::new(), text.into())])
 }
 
-/// The servers, each replica with `<` and the place of its master; `?` marks a guess. Then the blows.
+/// The servers, each replica with `<` and the place of its master; `?` marks a guess. Then the faults.
 fn sketch(incident: &Incident) -> String {
     let server = |server: &Server| {
         let port = server.port.map_or_else(|| "_".into(), |port| port.to_string());
         let master = server.master.map(|master| format!("<{master}")).unwrap_or_default();
         format!("{port}{master}{}", if server.is_placed { "" } else { "?" })
     };
-    let blow = |blow: &Blow| {
-        let back = blow.back_ms.map_or("", |_| " back");
+    let fault = |fault: &Fault| {
+        let back = fault.back_ms.map_or("", |_| " back");
         format!(
             "{} {:?}{}{back}",
-            blow.server,
-            blow.kind,
-            if blow.sure == Sure::Known { "" } else { "?" }
+            fault.server,
+            fault.kind,
+            if fault.sure == Provenance::Known { "" } else { "?" }
         )
     };
     let servers: Vec<String> = incident.servers.iter().map(server).collect();
-    let blows: Vec<String> = incident.blows.iter().map(blow).collect();
+    let faults: Vec<String> = incident.faults.iter().map(fault).collect();
     let winners: Vec<usize> = incident.winners.iter().map(|(place, _)| *place).collect();
-    format!("{} | {} | {winners:?} {}", servers.join(" "), blows.join(", "), incident.timeout_ms)
+    format!("{} | {} | {winners:?} {}", servers.join(" "), faults.join(", "), incident.timeout_ms)
 }
 
 /// The places of the replicas that are masters when the replay is over.

@@ -6,10 +6,10 @@
 use std::cmp::Reverse;
 
 use super::{
-    Answer, Certainty, Event, Proof, Report, Sentence, Told, Weight,
-    book::Gravity,
+    Answer, Certainty, Event, LineGroup, Proof, Report, Sentence, Weight,
     findings::{Analysis, Finding, Severity},
     render::{Renderer, joined_tightly},
+    rule_set::Importance,
     rules::{Match, Rules, give_reason},
     timeline::{Episode, Kind, Line, Timeline, has_id},
 };
@@ -55,12 +55,12 @@ pub(super) fn find(
     renderer: &Renderer<'_>,
     analysis: &Analysis<'_>,
     report: &Report,
-    alarm: Option<&Told>,
+    alarm: Option<&LineGroup>,
 ) -> Vec<Answer> {
-    let (book, timeline) = (renderer.book, renderer.timeline);
+    let (rule_set, timeline) = (renderer.rule_set, renderer.timeline);
     let rules = Rules::new(renderer, &analysis.explained);
     let (quiet, loud): (Vec<_>, Vec<_>) =
-        book.cases.iter().partition(|case| case.family() == "quiet");
+        rule_set.cases.iter().partition(|case| case.family() == "quiet");
     let matches = |cases, may_have_ended| {
         rules.matches(cases, may_have_ended).into_iter().map(|it| Entry::of_match(timeline, it))
     };
@@ -77,14 +77,14 @@ pub(super) fn find(
     let is_calm = entries.iter().all(|it| it.rank >= Rank::Routine);
     // An error that no diagnosis covers may be the very trouble.
     let errors = || {
-        let is_explained = |told: &Told| {
+        let is_explained = |told: &LineGroup| {
             analysis.explained.iter().any(|&it| timeline.events[it].line == told.line)
         };
         report.groups.iter().filter(move |told| {
             told.weight == Weight::Bad && !is_harmless(told, report) && !is_explained(told)
         })
     };
-    let has_reason = |told: &&Told| book.reason(&told.line).is_some();
+    let has_reason = |told: &&LineGroup| rule_set.reason(&told.line).is_some();
     let bad = errors().rfind(has_reason).or_else(|| errors().next_back());
     if bad.is_none() && alarm.is_none() && entries.iter().all(|it| it.rank == Rank::Usual) {
         match analysis.no_failure() {
@@ -104,9 +104,9 @@ pub(super) fn find(
         first.certainty == Certainty::Undecided && first.id.contains('/') && !is_calm
     };
     if let Some((first, alarm)) = answers.first_mut().filter(has_no_cause).zip(alarm) {
-        first.why.text = joined_tightly(&[&first.why.text, book.phrase("but")].join(" "));
+        first.why.text = joined_tightly(&[&first.why.text, rule_set.phrase("but")].join(" "));
         first.why.proof.push(proof(alarm));
-        is_told = book.reason(&alarm.line).is_none();
+        is_told = rule_set.reason(&alarm.line).is_none();
     }
     let matters = alarm.is_some_and(|alarm| is_calm || has_reason(&alarm));
     if !is_told && answers.len() < ANSWERS && matters {
@@ -143,12 +143,12 @@ impl Entry {
             last.and_then(Episode::success).is_some_and(|line| line > anchor)
         };
         let rank = match (case.gravity, case.family()) {
-            (Gravity::Lasting, _) => Rank::Lasting,
-            (Gravity::Grave, "start" | "crash" | "save") => Rank::Broken,
-            (Gravity::Grave, "copy" | "resync") if has_synced() => Rank::Recovered,
-            (Gravity::Grave, _) => Rank::Ongoing,
-            (Gravity::Lesser, _) => Rank::Nuisance,
-            (Gravity::Usual, _) => Rank::Usual,
+            (Importance::Lasting, _) => Rank::Lasting,
+            (Importance::Grave, "start" | "crash" | "save") => Rank::Broken,
+            (Importance::Grave, "copy" | "resync") if has_synced() => Rank::Recovered,
+            (Importance::Grave, _) => Rank::Ongoing,
+            (Importance::Lesser, _) => Rank::Nuisance,
+            (Importance::Usual, _) => Rank::Usual,
         };
         Self { answer, rank, first, last: anchor }
     }
@@ -194,7 +194,7 @@ fn in_order(timeline: &Timeline<'_>, mut entries: Vec<Entry>) -> Vec<Answer> {
 }
 
 /// Whether a line only warns of a setting of the machine, or of a server that a script did not reach yet.
-fn is_harmless(told: &Told, report: &Report) -> bool {
+fn is_harmless(told: &LineGroup, report: &Report) -> bool {
     let is_mild = |event: &Event| has_id(event, "advice.*|cli.unreachable|app.unreachable");
     // A server goes on without an address that is optional.
     let is_passed = |event: &Event| {
@@ -213,12 +213,12 @@ fn is_harmless(told: &Told, report: &Report) -> bool {
 }
 
 /// The latest of the known lines that matter most.
-fn weightiest(report: &Report) -> Option<&Told> {
+fn weightiest(report: &Report) -> Option<&LineGroup> {
     let of = |weight| report.groups.iter().rfind(|told| told.weight == weight);
     [Weight::Bad, Weight::New, Weight::Step].into_iter().find_map(of)
 }
 
-fn proof(told: &Told) -> Proof {
+fn proof(told: &LineGroup) -> Proof {
     let who = told.who.first().cloned().unwrap_or_default();
     Proof { who, at: told.at.clone(), number: told.number, line: told.line.clone() }
 }
@@ -227,12 +227,13 @@ fn proof(told: &Told) -> Proof {
 fn without_diagnosis(
     renderer: &Renderer<'_>,
     report: &Report,
-    bad: Option<&Told>,
-    alarm: Option<&Told>,
+    bad: Option<&LineGroup>,
+    alarm: Option<&LineGroup>,
 ) -> Answer {
-    let book = renderer.book;
+    let rule_set = renderer.rule_set;
     // With nothing else to tell, the line of a start script counts as much as a server's.
-    let alarm = alarm.or_else(|| report.unknown.iter().rfind(|it| book.reason(&it.line).is_some()));
+    let alarm =
+        alarm.or_else(|| report.unknown.iter().rfind(|it| rule_set.reason(&it.line).is_some()));
     let (id, told) = match (bad, report.unknown.last()) {
         (Some(bad), _) => ("other", Some(bad)),
         (None, _) if alarm.is_some() => ("alarming", alarm),
@@ -240,7 +241,7 @@ fn without_diagnosis(
         (None, _) => ("routine", weightiest(report)),
     };
     let sentence = |part: &str| Sentence {
-        text: book.phrase(&format!("{id}-{part}")).into(),
+        text: rule_set.phrase(&format!("{id}-{part}")).into(),
         proof: Vec::new(),
     };
     let (mut what, why, next) = (sentence("what"), sentence("why"), sentence("next"));
@@ -251,10 +252,10 @@ fn without_diagnosis(
     let lesson = told.map(|told| told.lesson.clone()).unwrap_or_default();
     let mut answer = Answer { id: id.into(), what, why, next, lesson, ..Answer::default() };
     let line = told.filter(|_| id != "routine").map_or("", |told| &told.line);
-    if let Some(reason) = book.reason(line) {
+    if let Some(reason) = rule_set.reason(line) {
         answer.id = format!("{id}/{}", reason.id);
         give_reason(renderer, &mut answer, reason);
-    } else if let Some(topic) = book.topic(line).filter(|_| id != "unknown") {
+    } else if let Some(topic) = rule_set.topic(line).filter(|_| id != "unknown") {
         (answer.id, answer.why.text) = (format!("{id}/{}", topic.id), topic.why.into());
         renderer.advise(&mut answer, topic.next);
     }

@@ -9,7 +9,7 @@ use core::net::Ipv4Addr;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{
-    Event, form,
+    Event, template,
     timeline::{Timeline, matches_id},
 };
 
@@ -255,7 +255,7 @@ impl<'a> Clause<'a> {
                 if test.is_reference {
                     let (label, gap) = test.wanted.split_once('.').unwrap_or(("", test.wanted));
                     let other = log.labelled(bound, label).and_then(|other| other.value(gap));
-                    other.map(form::short) == Some(form::short(value))
+                    other.map(template::short) == Some(template::short(value))
                 } else {
                     let value = value.to_ascii_lowercase().replace(' ', "_");
                     test.wanted.split('|').any(|piece| match piece {
@@ -291,7 +291,7 @@ pub(super) fn are_of_one(a: &Event, b: &Event) -> bool {
 
 /// The server that a line is about.
 pub(super) fn subject(event: &Event) -> &str {
-    event.value("who").map_or("", form::short)
+    event.value("who").map_or("", template::short)
 }
 
 /// What tells the writer of a line from others: its name, or else its number or its process.

@@ -6,19 +6,19 @@
 use std::collections::BTreeMap;
 
 use super::{
-    Book, Refusal, Report, Told, answer,
-    book::Found,
+    LineGroup, Refusal, Report, RuleSet, answer,
     clean::clean,
+    envelope::{self, Unwrapped},
     fields,
     findings::Analysis,
-    frame::{self, Framed},
     lines::{Line, Lines},
     outage,
     render::Renderer,
+    rule_set::Found,
     secrets,
     speaker::{self, Heading},
     status, summary,
-    tally::{self, Said, Tally},
+    tally::{self, LogMessage, Tally},
     time,
     timeline::Timeline,
 };
@@ -53,18 +53,18 @@ pub struct Reader<'b> {
 /// Takes lines apart, and hands them to the tally.
 #[derive(Debug)]
 struct Sorter<'b> {
-    book: &'b Book<'b>,
+    rule_set: &'b RuleSet<'b>,
     tally: Tally,
     file: File,
     /// A line of a server that is not known as it is, or that a window may have broken.
-    waiting: Option<Said>,
+    waiting: Option<LogMessage>,
     /// If that line fills a window: what the break has swallowed, a blank or nothing.
     seam: Option<&'static str>,
     /// In which file a prefix named a server first.
     homes: BTreeMap<String, String>,
     /// Lines without a stamp that were not known, by their shape. Finding that out is the dearest way through
     /// this file, and the log of a whole machine repeats such lines all day.
-    foreign: BTreeMap<Vec<u8>, Said>,
+    foreign: BTreeMap<Vec<u8>, LogMessage>,
     has_server: bool,
 }
 
@@ -83,9 +83,9 @@ struct File {
 impl<'b> Reader<'b> {
     /// A reader that has read nothing.
     #[must_use]
-    pub fn new(book: &'b Book<'b>) -> Self {
+    pub fn new(rule_set: &'b RuleSet<'b>) -> Self {
         let sorter = Sorter {
-            book,
+            rule_set,
             tally: Tally::default(),
             file: File::default(),
             waiting: None,
@@ -138,7 +138,7 @@ impl<'b> Reader<'b> {
             return Report { refusal: Some(refusal), ..Report::default() };
         }
         let timeline = Timeline::new(&report.events);
-        let renderer = Renderer::new(self.sorter.book, &timeline);
+        let renderer = Renderer::new(self.sorter.rule_set, &timeline);
         let analysis = Analysis::new(&renderer);
         let mut answers = answer::find(&renderer, &analysis, &report, alarm.as_ref()).into_iter();
         let status = (report.lines > 0).then(|| status::at_the_end(&renderer, &analysis));
@@ -154,8 +154,8 @@ impl<'b> Reader<'b> {
     }
 
     /// The list alone, of any text.
-    pub(super) fn list(book: &'b Book<'b>, log: &str) -> Vec<Told> {
-        let mut reader = Self::new(book);
+    pub(super) fn list(rule_set: &'b RuleSet<'b>, log: &str) -> Vec<LineGroup> {
+        let mut reader = Self::new(rule_set);
         reader.lines.feed(log.as_bytes(), &mut |line| reader.sorter.line(line));
         reader.end_file();
         reader.sorter.tally.list()
@@ -182,20 +182,21 @@ impl<'b> Sorter<'b> {
             self.tally.count_cut();
         }
         self.file.lines += 1;
-        self.unpack(line.text, &Said { number: line.number, ..Said::default() }, DEPTH);
+        self.unpack(line.text, &LogMessage { number: line.number, ..LogMessage::default() }, DEPTH);
     }
 
     /// `outer` is what the records around this text have said.
-    fn unpack(&mut self, text: &str, outer: &Said, depth: u8) {
+    fn unpack(&mut self, text: &str, outer: &LogMessage, depth: u8) {
         let line = clean(text);
         // A server's line may quote a record; then its stamp comes before any quote.
-        let quotes =
-            |(before, _): (&str, &str)| frame::stamped(before).is_some_and(|it| it.0.pid.is_some());
+        let quotes = |(before, _): (&str, &str)| {
+            envelope::stamped(before).is_some_and(|it| it.0.pid.is_some())
+        };
         let record = fields::record(&line).filter(|_| !line.split_once('"').is_some_and(quotes));
         if let Some(record) = record.filter(|_| depth > 0) {
             let before = line.split_once('{').map(|(prefix, _)| self.name(prefix));
             let named = record.who.map(|who| speaker::named(&clean(&who)));
-            let outer = Said {
+            let outer = LogMessage {
                 who: named
                     .or(before)
                     .filter(|who| !who.is_empty())
@@ -212,7 +213,7 @@ impl<'b> Sorter<'b> {
                 .for_each(|line| self.unpack(line, &outer, depth - 1));
         }
         let mut rest = line.as_str();
-        while let Some((framed, behind)) = frame::stamped(rest) {
+        while let Some((framed, behind)) = envelope::stamped(rest) {
             self.flush();
             // Among headings, one may stand in front of the first of its lines.
             if framed.prefix.ends_with(": ") && matches!(self.file.heading, Some(Heading::Name(_)))
@@ -221,10 +222,10 @@ impl<'b> Sorter<'b> {
                     speaker::heading(framed.prefix.trim_end()).or(self.file.heading.take());
             }
             let shown = secrets::hidden(framed.text);
-            let framed = Framed { text: shown.as_deref().unwrap_or(framed.text), ..framed };
-            let said = Said { is_stamped: true, ..self.said(framed, outer) };
+            let framed = Unwrapped { text: shown.as_deref().unwrap_or(framed.text), ..framed };
+            let said = LogMessage { is_stamped: true, ..self.said(framed, outer) };
             self.seam = seam(&line).filter(|_| behind.is_empty());
-            match self.book.look_up(&said.text).filter(|_| self.seam.is_none()) {
+            match self.rule_set.look_up(&said.text).filter(|_| self.seam.is_none()) {
                 Some(found) => self.count(&said, Some(&found)),
                 None => self.waiting = Some(said).filter(|said| !said.text.is_empty()),
             }
@@ -238,7 +239,7 @@ impl<'b> Sorter<'b> {
         }
     }
 
-    fn unstamped(&mut self, line: &str, outer: &Said) {
+    fn unstamped(&mut self, line: &str, outer: &LogMessage) {
         if self.completes(line) {
             return;
         }
@@ -251,17 +252,17 @@ impl<'b> Sorter<'b> {
         // What looks like a frame may be the very words that announce a secret.
         let shown = secrets::hidden(line);
         let line = shown.as_deref().unwrap_or(line);
-        let said = self.said(frame::unstamped(line), outer);
-        if let Some(found) = self.book.look_up(&said.text) {
+        let said = self.said(envelope::unstamped(line), outer);
+        if let Some(found) = self.rule_set.look_up(&said.text) {
             return self.count(&said, Some(&found));
         }
-        for (prefix, text) in frame::beginnings(line) {
-            if let Some(found) = self.book.look_up_loosely(text) {
-                let said = self.said(Framed { prefix, text, ..Framed::default() }, outer);
+        for (prefix, text) in envelope::beginnings(line) {
+            if let Some(found) = self.rule_set.look_up_loosely(text) {
+                let said = self.said(Unwrapped { prefix, text, ..Unwrapped::default() }, outer);
                 return self.count(&said, Some(&found));
             }
         }
-        if let Some(found) = self.book.look_up_letters(&said.text) {
+        if let Some(found) = self.rule_set.look_up_letters(&said.text) {
             return self.count(&said, Some(&found));
         }
         let is_plain = said.time.is_none() || line.ends_with("<==");
@@ -279,17 +280,17 @@ impl<'b> Sorter<'b> {
     /// Whether `line` is the second half of the line that waits; then both are counted as one.
     fn completes(&mut self, line: &str) -> bool {
         let Some(first) = &mut self.waiting else { return false };
-        let book = self.book;
+        let rule_set = self.rule_set;
         // A gap at the end of a form takes any text, so here the look of the second half has to decide.
-        if book.look_up(&first.text).is_some() {
+        if rule_set.look_up(&first.text).is_some() {
             let is_rest = line.starts_with(|c: char| c.is_ascii_lowercase() || c.is_ascii_digit())
-                && frame::unstamped(line).prefix.is_empty()
+                && envelope::unstamped(line).prefix.is_empty()
                 && time::within(line).is_none()
                 && first.text.len() < MENDED_BYTES;
             let Some(blank) = self.seam.filter(|_| is_rest) else { return false };
             let whole = format!("{}{blank}{line}", first.text);
             let whole = secrets::hidden(&whole).unwrap_or(whole);
-            let is_whole = book.look_up(&whole).is_some() && book.look_up(line).is_none();
+            let is_whole = rule_set.look_up(&whole).is_some() && rule_set.look_up(line).is_none();
             if is_whole {
                 (first.text, self.seam) = (whole, seam(line));
             }
@@ -297,39 +298,45 @@ impl<'b> Sorter<'b> {
         }
         let halves = [" ", ""].map(|blank| format!("{}{blank}{line}", first.text));
         let mut wholes = halves.into_iter().map(|whole| secrets::hidden(&whole).unwrap_or(whole));
-        let Some(text) = wholes.find(|whole| book.look_up(whole).is_some()) else { return false };
+        let Some(text) = wholes.find(|whole| rule_set.look_up(whole).is_some()) else {
+            return false;
+        };
         (first.text, self.seam) = (text, seam(line));
         true
     }
 
     fn flush(&mut self) {
         if let Some(said) = self.waiting.take() {
-            let (book, text) = (self.book, said.text.as_str());
-            let found = book
+            let (rule_set, text) = (self.rule_set, said.text.as_str());
+            let found = rule_set
                 .look_up(text)
-                .or_else(|| book.look_up_loosely(text))
-                .or_else(|| book.look_up_letters(text))
-                .or_else(|| book.look_up(frame::untagged(text)?).filter(|found| found.is_telling))
-                .or_else(|| book.look_up_stump(text))
+                .or_else(|| rule_set.look_up_loosely(text))
+                .or_else(|| rule_set.look_up_letters(text))
+                .or_else(|| {
+                    rule_set.look_up(envelope::untagged(text)?).filter(|found| found.is_telling)
+                })
+                .or_else(|| rule_set.look_up_stump(text))
                 // `systemctl status` leaves out the middle of a long line.
-                .or_else(|| book.look_up_stump(text.split_once("...").or(text.split_once('…'))?.0));
+                .or_else(|| {
+                    rule_set.look_up_stump(text.split_once("...").or(text.split_once('…'))?.0)
+                });
             self.count(&said, found.as_ref());
         }
     }
 
-    fn count(&mut self, said: &Said, found: Option<&Found<'b, '_>>) {
+    fn count(&mut self, said: &LogMessage, found: Option<&Found<'b, '_>>) {
         self.file.has_server |= said.is_stamped || found.is_some_and(|found| found.is_telling);
         self.has_server |= self.file.has_server;
         self.file.timed_lines += u64::from(said.time.is_some());
         self.tally.add(said, found);
     }
 
-    fn said(&mut self, framed: Framed<'_>, outer: &Said) -> Said {
+    fn said(&mut self, framed: Unwrapped<'_>, outer: &LogMessage) -> LogMessage {
         let mut named = framed.port.map_or_else(|| self.name(framed.prefix), String::from);
         if named.is_empty() {
             named.clone_from(&outer.who);
         }
-        Said {
+        LogMessage {
             who: self.who(named),
             pid: framed.pid.or(outer.pid),
             role: framed.role.or(outer.role),

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::{
-    Answer, Book, Candidate, Proof, Sentence,
-    book::Cause,
-    form,
+    Answer, Candidate, Proof, RuleSet, Sentence,
+    rule_set::Cause,
+    template,
     timeline::{Line, Timeline},
 };
 use crate::repairs;
@@ -22,16 +22,16 @@ pub(super) type Values<'v> = &'v dyn Fn(&str) -> Option<String>;
 /// Writes sentences about one log, in one language.
 #[derive(Debug)]
 pub(super) struct Renderer<'a> {
-    pub(super) book: &'a Book<'a>,
+    pub(super) rule_set: &'a RuleSet<'a>,
     pub(super) timeline: &'a Timeline<'a>,
     /// The numbers of the writers that have no name.
     unnamed: BTreeSet<u32>,
 }
 
 impl<'a> Renderer<'a> {
-    pub(super) fn new(book: &'a Book<'a>, timeline: &'a Timeline<'a>) -> Self {
+    pub(super) fn new(rule_set: &'a RuleSet<'a>, timeline: &'a Timeline<'a>) -> Self {
         let unnamed = timeline.events.iter().filter(|it| it.who.is_empty() && it.writer > 0);
-        Self { book, timeline, unnamed: unnamed.map(|it| it.writer).collect() }
+        Self { rule_set, timeline, unnamed: unnamed.map(|it| it.writer).collect() }
     }
 
     /// What the writer of a line is called, if it has a name or needs one.
@@ -56,20 +56,20 @@ impl<'a> Renderer<'a> {
             None if self.timeline.is(line, "replica.*|election.*") => "replica",
             _ => "server",
         };
-        self.writer(line).unwrap_or_else(|| self.book.phrase(role).into())
+        self.writer(line).unwrap_or_else(|| self.rule_set.phrase(role).into())
     }
 
     /// `the master redis-4`, or `the master` for one that has no name.
     pub(super) fn with_role(&self, role: &str, name: &str) -> String {
-        let is_name = ROLES.iter().all(|it| self.book.phrase(it) != name);
-        let role = self.book.phrase(role);
+        let is_name = ROLES.iter().all(|it| self.rule_set.phrase(it) != name);
+        let role = self.rule_set.phrase(role);
         if is_name { format!("{role} {name}") } else { role.into() }
     }
 
     /// A value for reading: a node ID becomes the name of its server, if the logs show that.
     pub(super) fn value(&self, value: &str) -> String {
-        let own = form::node_id(value).and_then(|id| self.timeline.directory.line_by(id));
-        own.and_then(|line| self.writer(line)).unwrap_or_else(|| form::short(value).into())
+        let own = template::node_id(value).and_then(|id| self.timeline.directory.line_by(id));
+        own.and_then(|line| self.writer(line)).unwrap_or_else(|| template::short(value).into())
     }
 
     /// `redis-4 and redis-5`
@@ -99,14 +99,14 @@ impl<'a> Renderer<'a> {
 
     pub(super) fn phrase(&self, id: &str, values: &[(&str, &str)]) -> String {
         let value = |gap: &str| values.iter().find(|it| it.0 == gap).map(|it| it.1.to_owned());
-        joined_tightly(&form::fill(self.book.phrase(id), value).unwrap_or_default())
+        joined_tightly(&template::fill(self.rule_set.phrase(id), value).unwrap_or_default())
     }
 
     /// Nothing, if a gap has no value.
     pub(super) fn text(&self, words: &str, values: Values<'_>) -> Option<String> {
-        let mut text = form::fill(words, values)?;
+        let mut text = template::fill(words, values)?;
         // A name keeps its small letter; "the replica" does not.
-        for role in ROLES.map(|it| self.book.phrase(it)) {
+        for role in ROLES.map(|it| self.rule_set.phrase(it)) {
             let mut capital = role.to_owned();
             capital.get_mut(..1).map(str::make_ascii_uppercase);
             text = text.replace(&format!(". {role}"), &format!(". {capital}"));
@@ -134,12 +134,12 @@ impl<'a> Renderer<'a> {
         values: Values<'_>,
     ) -> Option<Answer> {
         let candidate = |id: &&str| {
-            let text = self.book.text("candidate", id)?;
+            let text = self.rule_set.text("candidate", id)?;
             let (cause, check) =
                 (self.text(text.statement, values)?, self.text(text.next, values)?);
             Some(Candidate { cause, check })
         };
-        let advice = repairs::resolve(next, self.book.lang);
+        let advice = repairs::resolve(next, self.rule_set.lang);
         Some(Answer {
             why: Sentence { text: self.text(cause.why, values)?, proof: Vec::new() },
             certainty: cause.certainty,
@@ -152,7 +152,7 @@ impl<'a> Renderer<'a> {
 
     /// Replaces the advice of an answer with words that have no gaps.
     pub(super) fn advise(&self, answer: &mut Answer, next: &str) {
-        let advice = repairs::resolve(next, self.book.lang);
+        let advice = repairs::resolve(next, self.rule_set.lang);
         (answer.next.text, answer.repairs) = (advice.text, advice.ids);
     }
 }

@@ -1,6 +1,6 @@
 //! What is known of a log once it has been read?
 //!
-//! Plain data in the language of the book, small whatever the size of the log. No text in it has a control
+//! Plain data in the language of the rule set, small whatever the size of the log. No text in it has a control
 //! character, or something that looks like a password.
 
 use serde::{Deserialize, Serialize};
@@ -10,7 +10,7 @@ use crate::diagnose::status::Status;
 /// All that a log says.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
-    /// Why the input was not read. Then nothing else is here; [`super::Book::refusal`] has the sentence.
+    /// Why the input was not read. Then nothing else is here; [`super::RuleSet::refusal`] has the sentence.
     pub refusal: Option<Refusal>,
     /// The state at the last line. Only an empty or refused log has none.
     pub status: Option<Status>,
@@ -23,9 +23,9 @@ pub struct Report {
     /// A few other things that happened in the same log, what matters most first.
     pub also: Vec<Answer>,
     /// Known lines, each message once, in the order in which the log has them first.
-    pub groups: Vec<Told>,
+    pub groups: Vec<LineGroup>,
     /// The same for lines that nobody here knows. Lines that differ only in numbers are one.
-    pub unknown: Vec<Told>,
+    pub unknown: Vec<LineGroup>,
     /// Lines that have an id, in the order of time. Of each id and server the first and the last ones.
     pub events: Vec<Event>,
     /// The servers that the log names as speakers, in the order in which they speak first.
@@ -215,7 +215,7 @@ impl Weight {
 
 /// Lines of a log that say the same.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Told {
+pub struct LineGroup {
     /// How much they matter.
     pub weight: Weight,
     /// When the first was written, as it says itself; and by whom, if `create-cluster logs` has put several

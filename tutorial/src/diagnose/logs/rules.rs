@@ -7,9 +7,9 @@ use std::collections::BTreeSet;
 
 use super::{
     Answer, Certainty, Event, Sentence,
-    book::{Case, Reason},
     clause::{Bound, Clause, Log, Need, Side, speaker, subject},
     render::{Renderer, joined_tightly},
+    rule_set::{Case, Reason},
     timeline::Line,
 };
 
@@ -86,7 +86,7 @@ impl<'a> Rules<'a> {
 
 /// Makes the reason that a line quotes the cause of an answer.
 pub(super) fn give_reason(renderer: &Renderer<'_>, answer: &mut Answer, reason: &Reason<'_>) {
-    answer.why.text = joined_tightly(&[renderer.book.phrase("reason"), reason.why].join(" "));
+    answer.why.text = joined_tightly(&[renderer.rule_set.phrase("reason"), reason.why].join(" "));
     (answer.certainty, answer.candidates) = (Certainty::Shown, Vec::new());
     renderer.advise(answer, reason.next);
 }
@@ -94,7 +94,7 @@ pub(super) fn give_reason(renderer: &Renderer<'_>, answer: &mut Answer, reason: 
 impl<'a> Trial<'a> {
     /// The answer, and the lines that it quotes.
     fn run(mut self, case: &'a Case<'a>) -> Option<(Answer, Vec<Line>)> {
-        let (renderer, book) = (self.renderer, self.renderer.book);
+        let (renderer, rule_set) = (self.renderer, self.renderer.rule_set);
         let shown = self.holds(&case.clauses)?;
         let mut text = renderer.text(case.what, &|gap| self.value(gap))?;
         // Whatever had not ended was found in the first round.
@@ -109,11 +109,11 @@ impl<'a> Trial<'a> {
             let mut answer = renderer.cause(cause, cause.next, &|gap| trial.value(gap))?;
             answer.why.proof = renderer.quotes(&because);
             let only_quotes = matches!(cause.id, "system" | "said");
-            if let Some(reason) = book.reason(&answer.why.text).filter(|_| only_quotes) {
+            if let Some(reason) = rule_set.reason(&answer.why.text).filter(|_| only_quotes) {
                 answer.why.text = joined_tightly(&[&answer.why.text, reason.why].join(" "));
             }
             // The first line may say itself what no cause has asked it for.
-            let own = book.reason(&self.log.events[self.anchor].line);
+            let own = rule_set.reason(&self.log.events[self.anchor].line);
             if let Some(reason) = own.filter(|_| cause.id == "not-shown") {
                 give_reason(renderer, &mut answer, reason);
             }
@@ -161,7 +161,7 @@ impl<'a> Trial<'a> {
             } else {
                 renderer.writer(line).or_else(|| Some(format!("pid {}", events[line].pid?)))
             };
-            name.unwrap_or_else(|| renderer.book.phrase("server").into())
+            name.unwrap_or_else(|| renderer.rule_set.phrase("server").into())
         };
         self.crowd = found.iter().copied().collect::<BTreeSet<_>>().into_iter().map(name).collect();
     }
@@ -176,7 +176,7 @@ impl<'a> Trial<'a> {
         let event = &self.log.events[line];
         match gap {
             "I" if !label.is_empty() && event.role == Some('M') => {
-                renderer.writer(line).or_else(|| Some(renderer.book.phrase("master").into()))
+                renderer.writer(line).or_else(|| Some(renderer.rule_set.phrase("master").into()))
             }
             "I" => Some(renderer.writer_or_role(line)),
             "span" => Some(renderer.duration(renderer.timeline.elapsed_ms(self.anchor, line)?)),

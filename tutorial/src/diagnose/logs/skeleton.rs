@@ -3,7 +3,7 @@
 //! People type lines off a screen, web pages swallow `<->`, and versions move a comma. As a last resort a
 //! line and a form are compared by their letters and digits alone.
 
-use super::form::{Form, Gaps};
+use super::template::{Gaps, Template};
 
 /// With fewer letters than this, different lines begin to look alike.
 const LETTERS: usize = 16;
@@ -38,7 +38,7 @@ impl Letters {
 
 impl<'f> Skeleton<'f> {
     /// Nothing if only signs part two gaps of the form, or if it has too few letters.
-    pub(super) fn of(form: &Form<'f>) -> Option<Self> {
+    pub(super) fn of(form: &Template<'f>) -> Option<Self> {
         let head = Letters::of(form.head).text;
         let piece = |text: &str| Letters::of(text.trim_start_matches(['+', '-'])).text;
         let rest: Vec<_> = form.rest.iter().map(|(gap, text)| (*gap, piece(text))).collect();

@@ -198,7 +198,7 @@ pub(super) fn blocks() -> Vec<Block> {
     blocks
 }
 
-/// Everything in one language, for [`super::Book::read`]: an entry a line, its fields separated by tabs.
+/// Everything in one language, for [`super::RuleSet::read`]: an entry a line, its fields separated by tabs.
 #[must_use]
 pub fn edition(lang: &str) -> String {
     let mut text = format!("lang\t{lang}\n");

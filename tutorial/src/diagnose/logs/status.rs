@@ -11,9 +11,9 @@ pub(super) fn at_the_end(renderer: &Renderer<'_>, analysis: &Analysis<'_>) -> St
     let timeline = renderer.timeline;
     let is_cluster = timeline.processes.iter().any(|it| is_member(timeline, it));
     let (state, reason) = if is_cluster { of_cluster(analysis) } else { of_servers(timeline) };
-    let word = renderer.book.phrase(state.id());
+    let word = renderer.rule_set.phrase(state.id());
     let at = timeline.events.iter().rev().map(|event| event.at.as_str()).find(|at| !at.is_empty());
-    let reason = renderer.book.phrase(reason);
+    let reason = renderer.rule_set.phrase(reason);
     let values = [("state", word), ("at", at.unwrap_or_default()), ("reason", reason)];
     Status {
         state,

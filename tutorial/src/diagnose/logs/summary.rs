@@ -158,5 +158,5 @@ fn single(renderer: &Renderer<'_>, line: Line) -> Option<(Line, String)> {
     let phrase =
         listed.or(is_import.then_some("entry-moved")).or(is_recovery.then_some("entry-up"))?;
     let value = |gap: &str| timeline.value(line, gap).map(|value| renderer.value(value));
-    Some((line, renderer.text(renderer.book.phrase(phrase), &value)?))
+    Some((line, renderer.text(renderer.rule_set.phrase(phrase), &value)?))
 }

@@ -7,9 +7,9 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use super::{
-    Event, Report, Told, Weight,
-    book::Found,
-    form::{self, clipped},
+    Event, LineGroup, Report, Weight,
+    rule_set::Found,
+    template::{self, clipped},
     time::{Calendar, Time},
     writers::Writers,
 };
@@ -59,7 +59,7 @@ const ALARMS: [&str; 23] = [
 
 /// A line without its frame, and what the frame said.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Said {
+pub(super) struct LogMessage {
     pub(super) who: String,
     pub(super) pid: Option<u32>,
     pub(super) role: Option<char>,
@@ -80,7 +80,7 @@ type Author = (usize, u32);
 #[derive(Debug, Default)]
 pub(super) struct Tally {
     report: Report,
-    told: Vec<Told>,
+    told: Vec<LineGroup>,
     /// Places in `told`, by the place of the kind and what tells its messages apart.
     places: BTreeMap<Option<usize>, BTreeMap<Vec<u8>, usize>>,
     /// How many unknown lines are listed: without a stamp, and with one.
@@ -106,7 +106,7 @@ impl Tally {
         self.writers.begin_file();
     }
 
-    pub(super) fn add(&mut self, said: &Said, found: Option<&Found<'_, '_>>) {
+    pub(super) fn add(&mut self, said: &LogMessage, found: Option<&Found<'_, '_>>) {
         self.report.lines += 1;
         // The line of another program tells neither the name of a server nor its time.
         let is_servers = said.is_stamped || found.is_some();
@@ -132,12 +132,12 @@ impl Tally {
     }
 
     /// An unknown line that forbids saying that nothing has failed.
-    pub(super) fn alarm(&self) -> Option<Told> {
+    pub(super) fn alarm(&self) -> Option<LineGroup> {
         self.told.get(self.alarm?).cloned()
     }
 
     /// Everything once, known or not.
-    pub(super) fn list(self) -> Vec<Told> {
+    pub(super) fn list(self) -> Vec<LineGroup> {
         self.told
     }
 
@@ -171,13 +171,13 @@ impl Tally {
         Some(*place)
     }
 
-    fn known(&mut self, said: &Said, found: &Found<'_, '_>) -> usize {
+    fn known(&mut self, said: &LogMessage, found: &Found<'_, '_>) -> usize {
         let kind = found.kind;
         let value = |name: &str| {
             let (_, value) = found.gaps.iter().find(|(gap, _)| *gap == name)?;
-            Some(clipped(form::short(value), VALUE_BYTES))
+            Some(clipped(template::short(value), VALUE_BYTES))
         };
-        let words = form::fill(kind.words, value).unwrap_or_default();
+        let words = template::fill(kind.words, value).unwrap_or_default();
         let mut key = [if said.is_story { &said.who } else { "" }, &words].concat().into_bytes();
         // Errors that are explained alike may still name different causes.
         if kind.weight == Weight::Bad {
@@ -188,7 +188,7 @@ impl Tally {
         let is_mixed = places.len() >= limit && !places.contains_key(&key);
         *places.entry(if is_mixed { Vec::new() } else { key }).or_insert_with(|| {
             let (lesson, rule) = (kind.lesson.into(), kind.rule.into());
-            self.told.push(Told {
+            self.told.push(LineGroup {
                 weight: kind.weight,
                 words,
                 lesson,
@@ -200,7 +200,7 @@ impl Tally {
         })
     }
 
-    fn unknown(&mut self, said: &Said) -> Option<usize> {
+    fn unknown(&mut self, said: &LogMessage) -> Option<usize> {
         self.report.unknown_lines += 1;
         let (places, key) = (self.places.entry(None).or_default(), shape(&said.text));
         if let Some(place) = places.get(&key) {
@@ -221,7 +221,13 @@ impl Tally {
         Some(self.told.len() - 1)
     }
 
-    fn track(&mut self, said: &Said, found: &Found<'_, '_>, by: Author, time_ms: Option<i64>) {
+    fn track(
+        &mut self,
+        said: &LogMessage,
+        found: &Found<'_, '_>,
+        by: Author,
+        time_ms: Option<i64>,
+    ) {
         let values =
             found.gaps.iter().map(|(gap, value)| ((*gap).into(), clipped(value, VALUE_BYTES)));
         let event = Event {
@@ -250,9 +256,9 @@ impl Tally {
 }
 
 /// A line that has not been counted yet, and is not known.
-fn told(said: &Said) -> Told {
+fn told(said: &LogMessage) -> LineGroup {
     let time = said.time.as_ref().map_or("", |time| &time.shown);
-    Told {
+    LineGroup {
         weight: Weight::Unknown,
         at: if said.is_story { format!("{time} {}", said.who) } else { time.into() },
         line: clipped(&said.text, LINE_BYTES),

@@ -9,8 +9,8 @@ use super::{
 
 const ID: &str = "fea781a76cf0dc84b047bdee3f82112be362d483";
 
-fn told(log: &str) -> Vec<Told> {
-    Book::read(&source::edition("en")).explain(log)
+fn told(log: &str) -> Vec<LineGroup> {
+    RuleSet::read(&source::edition("en")).explain(log)
 }
 
 #[test]
@@ -34,7 +34,7 @@ fn what_stands_in_front_of_a_line_does_not_matter() {
 
 #[test]
 fn gaps_hold_what_stands_there() {
-    let fit = |form, text| form::Form::new(form).fit(text);
+    let fit = |form, text| template::Template::new(form).fit(text);
     assert_eq!(fit("a {x} b {y}", "a 1 b 2 b 3"), Some(vec![("x", "1"), ("y", "2 b 3")]));
     assert_eq!(fit("{x} of {y}.", "3 of 4."), Some(vec![("x", "3"), ("y", "4")]));
     assert_eq!(fit("all", "all"), Some(vec![]));
@@ -42,8 +42,11 @@ fn gaps_hold_what_stands_there() {
     for (form, text) in [("all", "all of it"), ("a{x}a", "a"), ("{x} of {y}.", "3 of 4")] {
         assert_eq!(fit(form, text), None, "{form}: {text}");
     }
-    let value = |gap: &str| Some(if gap == "who" { form::short(ID) } else { "who" }.to_owned());
-    assert_eq!(form::fill("{who} is {x}, says who?", value).unwrap(), "fea781a7 is who, says who?");
+    let value = |gap: &str| Some(if gap == "who" { template::short(ID) } else { "who" }.to_owned());
+    assert_eq!(
+        template::fill("{who} is {x}, says who?", value).unwrap(),
+        "fea781a7 is who, says who?"
+    );
 }
 
 #[test]
@@ -77,7 +80,7 @@ fn diagnoses_are_complete_in_both_languages() {
             other => panic!("`{other}` begins no block"),
         };
         let (_, gravity) = block.about.split_once(' ').unwrap_or_default();
-        assert!(block.sort != "case" || book::Gravity::of(gravity).is_some(), "{block:?}");
+        assert!(block.sort != "case" || rule_set::Importance::of(gravity).is_some(), "{block:?}");
         for part in parts {
             let of = |lang| {
                 block.words.iter().find(|it| (it.0, it.1) == (*part, lang)).map(|it| gaps(it.2))
@@ -130,17 +133,17 @@ fn lines_for(clauses: &[&Clause<'_>]) -> Vec<String> {
             wanted
         })
     };
-    entries.flat_map(|entry| entry.forms).filter_map(|form| form::fill(form, value)).collect()
+    entries.flat_map(|entry| entry.forms).filter_map(|form| template::fill(form, value)).collect()
 }
 
 /// Each cause is the answer to some log that has just the lines that it asks for.
 #[test]
 fn no_diagnosis_hides_another() {
     let edition = source::edition("en");
-    let book = Book::read(&edition);
+    let rule_set = RuleSet::read(&edition);
     let mut hidden = Vec::new();
     for (case, cause) in
-        book.cases.iter().flat_map(|case| case.causes.iter().map(move |it| (case, it)))
+        rule_set.cases.iter().flat_map(|case| case.causes.iter().map(move |it| (case, it)))
     {
         let needed =
             || case.clauses.iter().chain(&cause.clauses).filter(|it| it.need == Need::Must);
@@ -167,7 +170,7 @@ fn no_diagnosis_hides_another() {
                 let lines =
                     [around(false, variant), vec![(7, 0, anchor.clone())], around(true, variant)]
                         .concat();
-                let mut reader = Reader::new(&book);
+                let mut reader = Reader::new(&rule_set);
                 for (pid, apart_s, line) in lines {
                     let (minute, second) = ((1800 + apart_s) / 60, (1800 + apart_s) % 60);
                     let stamp = format!("{pid}:{role} 21 May 2025 19:{minute:02}:{second:02}.458");

@@ -4,7 +4,7 @@
 //! still tells them apart: by the process, by the role, and, since in containers every server is process 1,
 //! by a clock that jumps back. A process that starts after another has ended is the same server.
 
-use super::tally::Said;
+use super::tally::LogMessage;
 
 /// Lines of one process come out of order by less than this.
 const JITTER_MS: i64 = 2000;
@@ -48,7 +48,7 @@ impl Writers {
     }
 
     /// The number for [`super::Event::writer`]. `name` is the place of the server's name, `id` that of the line.
-    pub(super) fn of(&mut self, name: usize, said: &Said, ms: Option<i64>, id: &str) -> u32 {
+    pub(super) fn of(&mut self, name: usize, said: &LogMessage, ms: Option<i64>, id: &str) -> u32 {
         if self.names.len() <= name {
             self.names.resize_with(name + 1, Vec::new);
         }

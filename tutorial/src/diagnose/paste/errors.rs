@@ -9,7 +9,7 @@ use std::{collections::BTreeMap, sync::LazyLock};
 
 use super::{
     rules::{Finding, RULES},
-    scanner::{Place, quote},
+    scanner::{LineLocation, quote},
 };
 
 /// How far `{any}` and `{addr}` reach. The bound keeps the search linear in a long line.
@@ -65,7 +65,7 @@ impl ErrorsParser {
     }
 
     /// Reads a cleaned line.
-    pub fn line(&mut self, line: &str, place: Place<'_>) {
+    pub fn line(&mut self, line: &str, place: LineLocation<'_>) {
         for hit in hits(line) {
             let rule = &RULES[hit.rule];
             if self.found.contains_key(&hit.rule) {

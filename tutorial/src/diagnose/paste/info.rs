@@ -9,7 +9,7 @@ use slotscope_core::slot::SLOTS;
 
 use super::{
     rules::Finding,
-    scanner::{Place, quote},
+    scanner::{LineLocation, quote},
 };
 use crate::diagnose::logs::Proof;
 
@@ -58,7 +58,7 @@ struct Output {
 
 impl InfoParser {
     /// Reads a cleaned line.
-    pub fn line(&mut self, line: &str, place: Place<'_>) {
+    pub fn line(&mut self, line: &str, place: LineLocation<'_>) {
         let unquoted =
             line.replace("\\r", " ").replace("\\n", " ").replace(['"', '\'', '`', '{', '}'], "");
         let mut words = unquoted.split(' ').peekable();
@@ -82,7 +82,7 @@ impl InfoParser {
         self.findings
     }
 
-    fn field(&mut self, name: &str, value: &str, place: Place<'_>) {
+    fn field(&mut self, name: &str, value: &str, place: LineLocation<'_>) {
         let (output, field) = if let Some(field) = CLUSTER_FIELDS.iter().find(|it| **it == name) {
             if self.cluster.fields.contains_key(field) {
                 self.end_cluster_info();

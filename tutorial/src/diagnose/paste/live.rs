@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use slotscope_core::{client::told::Told, cluster::nodes_conf::syntax};
+use slotscope_core::{client::remote_snapshot::RemoteSnapshot, cluster::nodes_conf::syntax};
 
 use super::{
     diagnose::diagnose,
     evidence::{Evidence, status_of},
     info::InfoParser,
     rules::Finding,
-    scanner::Place,
+    scanner::LineLocation,
     view::{NODES_LIMIT, Server, View, list},
 };
 use crate::{
@@ -28,7 +28,7 @@ pub struct LiveNode<'a> {
     /// Its node ID.
     pub id: &'a str,
     /// Its answers.
-    pub told: &'a Told,
+    pub told: &'a RemoteSnapshot,
     /// False if it has stopped answering since.
     pub is_answering: bool,
 }
@@ -60,7 +60,7 @@ impl LiveStatus {
             let server = names.get(node.id).map_or(node.id, String::as_str);
             let mut parser = InfoParser::default();
             for line in info.lines().chain(node.told.replication.lines()) {
-                parser.line(line, Place { server, ..Place::default() });
+                parser.line(line, LineLocation { server, ..LineLocation::default() });
             }
             // A master without slots needs no replica, and only the views show which one that is.
             let is_needed = |it: &Finding| it.rule.id != "master.no-replica";

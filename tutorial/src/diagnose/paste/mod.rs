@@ -7,8 +7,8 @@
 //! use slotscope_tutorial::{Lang, logs, paste::Reader, status::State};
 //!
 //! let edition = logs::source::edition("en");
-//! let book = logs::Book::read(&edition);
-//! let mut reader = Reader::new(&book, Lang::En);
+//! let rule set = logs::Book::read(&edition);
+//! let mut reader = Reader::new(&rule set, Lang::En);
 //! reader.feed(b"(error) CLUSTERDOWN Hash slot not served\n").unwrap();
 //! let report = reader.finish().unwrap().report;
 //! assert_eq!(report.status.unwrap().state, State::Down);

@@ -14,7 +14,7 @@ use slotscope_core::cluster::{
 };
 
 use super::{
-    scanner::{Place, is_node_id},
+    scanner::{LineLocation, is_node_id},
     view::{Server, View},
 };
 
@@ -50,7 +50,7 @@ impl NodesParser {
     }
 
     /// Reads a cleaned line; true if it holds a node.
-    pub fn line(&mut self, line: &str, place: Place<'_>) -> bool {
+    pub fn line(&mut self, line: &str, place: LineLocation<'_>) -> bool {
         self.is_saved_file |= line.starts_with("vars currentEpoch");
         if !line.contains("connected") {
             return false;
@@ -68,7 +68,7 @@ impl NodesParser {
         self.count > before
     }
 
-    fn add(&mut self, node: &NodeLine, line: &str, place: Place<'_>) {
+    fn add(&mut self, node: &NodeLine, line: &str, place: LineLocation<'_>) {
         let mut server = Server::of(node);
         if server.is_marked() || !server.is_connected || !server.open_slots.is_empty() {
             server.proof = Some(place.proof(line));

@@ -15,8 +15,8 @@ use super::{
 use crate::{
     Lang,
     diagnose::{
-        logs::{self, Answer, Book, LIMIT_BYTES, Refusal, Report, Weight},
-        own,
+        cluster_summary,
+        logs::{self, Answer, LIMIT_BYTES, Refusal, Report, RuleSet, Weight},
         status::{State, Status},
     },
 };
@@ -47,7 +47,7 @@ pub struct Explanation {
 /// Reads any paste in pieces, in linear time.
 #[derive(Debug)]
 pub struct Reader<'b> {
-    book: &'b Book<'b>,
+    rule_set: &'b RuleSet<'b>,
     lang: Lang,
     logs: logs::Reader<'b>,
     scanner: Scanner,
@@ -57,11 +57,11 @@ pub struct Reader<'b> {
 }
 
 impl<'b> Reader<'b> {
-    /// A reader that has read nothing. The book is that of the same language.
+    /// A reader that has read nothing. The rule set is that of the same language.
     #[must_use]
-    pub fn new(book: &'b Book<'b>, lang: Lang) -> Self {
-        let (logs, scanner) = (logs::Reader::new(book), Scanner::default());
-        Self { book, lang, logs, scanner, bytes: 0, file_bytes: 0, refusal: None }
+    pub fn new(rule_set: &'b RuleSet<'b>, lang: Lang) -> Self {
+        let (logs, scanner) = (logs::Reader::new(rule_set), Scanner::default());
+        Self { rule_set, lang, logs, scanner, bytes: 0, file_bytes: 0, refusal: None }
     }
 
     /// What is fed from now on is another file, from the server `name`. A single file needs no name.
@@ -106,11 +106,11 @@ impl<'b> Reader<'b> {
     /// # Errors
     /// One sentence: why nothing could be read.
     pub fn finish(self) -> Result<Explanation, String> {
-        let (book, lang) = (self.book, self.lang);
+        let (rule_set, lang) = (self.rule_set, self.lang);
         let mut log = self.logs.finish();
         let final_refusal = log.refusal.filter(|refusal| *refusal != Refusal::NotALog);
         if let Some(refusal) = self.refusal.or(final_refusal) {
-            return Err(book.refusal(refusal).into());
+            return Err(rule_set.refusal(refusal).into());
         }
         let mut evidence = self.scanner.finish();
         let errors = client_errors(std::mem::take(&mut evidence.errors), &log);
@@ -121,7 +121,7 @@ impl<'b> Reader<'b> {
             if has_log {
                 return Ok(Explanation { report: log, notes, ..Explanation::default() });
             }
-            return Err(notes.pop().unwrap_or_else(|| book.refusal(Refusal::NotALog).into()));
+            return Err(notes.pop().unwrap_or_else(|| rule_set.refusal(Refusal::NotALog).into()));
         }
         let mut own_lines = log.groups.iter().filter(|told| !is_client_error(&told.line));
         let has_news = own_lines.any(|told| matches!(told.weight, Weight::Bad | Weight::New));
@@ -187,7 +187,8 @@ pub fn status(text: &str, lang: Lang) -> Option<Status> {
 
 /// Why outputs were not read.
 fn problems(evidence: &Evidence, lang: Lang) -> Vec<String> {
-    let trouble = evidence.trouble.as_ref().map(|it| quote(&own::trouble(lang, it), 400));
+    let trouble =
+        evidence.trouble.as_ref().map(|it| quote(&cluster_summary::trouble(lang, it), 400));
     let limit = || phrase(lang, "too-many-nodes", &[("n", NODES_LIMIT.to_string())]);
     trouble.into_iter().chain(evidence.is_over_limit.then(limit)).collect()
 }
@@ -196,7 +197,7 @@ fn problems(evidence: &Evidence, lang: Lang) -> Vec<String> {
 fn client_errors(mut errors: Vec<Finding>, log: &Report) -> Vec<Finding> {
     errors.retain(|error| {
         // The log reader keeps only the first line of a kind, and may have cut or hidden its end.
-        let is_same = |told: &&logs::Told| {
+        let is_same = |told: &&logs::LineGroup| {
             let first_word = told.line.split(' ').next().unwrap_or_default();
             error.proof.iter().any(|it| {
                 it.line.contains(&told.line)

@@ -10,7 +10,7 @@ use super::{
 use crate::diagnose::logs::{
     Proof,
     clean::clean,
-    frame,
+    envelope,
     lines::{Line, Lines},
     secrets,
 };
@@ -22,14 +22,14 @@ const LEAD_BYTES: usize = 120;
 
 /// Where a line is.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Place<'a> {
+pub(super) struct LineLocation<'a> {
     pub file: &'a str,
     pub number: u64,
     /// The server whose prompt came last, or else the name of the file.
     pub server: &'a str,
 }
 
-impl Place<'_> {
+impl LineLocation<'_> {
     pub fn proof(&self, line: &str) -> Proof {
         let line = quote(line, QUOTED_CHARS);
         Proof { who: self.file.into(), at: String::new(), number: self.number, line }
@@ -147,7 +147,8 @@ impl File {
         }
         self.garbled_lines += u64::from(line.text.contains(char::REPLACEMENT_CHARACTER));
         let text = clean(line.text);
-        if self.is_in_crash_report || frame::stamped(&text).is_some_and(|it| it.0.pid.is_some()) {
+        if self.is_in_crash_report || envelope::stamped(&text).is_some_and(|it| it.0.pid.is_some())
+        {
             self.has_log = true;
             return;
         }
@@ -156,7 +157,7 @@ impl File {
         }
         let is_below_limit = self.node_count() <= NODES_LIMIT;
         let server = self.prompt.as_deref().unwrap_or(&self.name);
-        let place = Place { file: &self.name, number: line.number, server };
+        let place = LineLocation { file: &self.name, number: line.number, server };
         // An empty reply says something only right behind its command.
         if self.has_asked_slots && text.starts_with("(empty") && self.empty_slots.is_none() {
             let (proof, seen_by) = (vec![place.proof(&text)], server.to_owned());

@@ -14,7 +14,7 @@ use slotscope_core::{
 use super::scanner::quote;
 use crate::{
     Lang,
-    diagnose::{logs::Proof, own},
+    diagnose::{cluster_summary, logs::Proof},
 };
 
 /// The most nodes that are read, in all outputs together: 16384 masters with two replicas each fit.
@@ -165,7 +165,7 @@ impl View {
             (master.slots.is_empty(), master.slots.first(), &master.id, server.is_replica())
         });
         listed.truncate(ROWS_MAX);
-        let say = |id: &str, who: &str| own::say(lang, id, 0, 0, who);
+        let say = |id: &str, who: &str| cluster_summary::say(lang, id, 0, 0, who);
         let row = |server: &&Server| {
             let mut words = vec![match master_of(server) {
                 Some(master) => say("replica", &master.name),

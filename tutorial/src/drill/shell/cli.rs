@@ -98,7 +98,7 @@ impl Line<'_> {
                 _ => return Err(self.words.with("cli-options", &[("name", option)])),
             };
         }
-        let first = self.night.drill.script.ports()[0];
+        let first = self.drill_world.drill.script.ports()[0];
         let own = self.own_port(&format!("{}:{}", options.host, options.port.unwrap_or("6379")));
         let own = own.or_else(|| self.own_port(options.host).filter(|_| options.port.is_none()));
         let mut port = match (own, options.port) {
@@ -187,7 +187,11 @@ impl Line<'_> {
     /// A line for the cluster manager, which has asked.
     pub(super) fn answer(&mut self, line: &str) -> Printed {
         self.took = Took::Time;
-        self.night.act(if line == "^C" { Action::Interrupt } else { Action::Type(line.into()) });
+        self.drill_world.act(if line == "^C" {
+            Action::Interrupt
+        } else {
+            Action::Type(line.into())
+        });
         let printed = self.managed(None);
         // The terminal has shown the answer already.
         Ok(printed.strip_prefix(&format!("{line}\n")).unwrap_or(&printed).to_owned())
@@ -201,7 +205,7 @@ impl Line<'_> {
             None => word.replace("localhost:", "127.0.0.1:"),
         };
         let words = words.iter().map(address).collect();
-        self.night.act(Action::Manage(words));
+        self.drill_world.act(Action::Manage(words));
         Ok(self.managed(input))
     }
 
@@ -209,27 +213,28 @@ impl Line<'_> {
     fn managed(&mut self, input: Option<&str>) -> String {
         let mut answers = input.unwrap_or_default().lines();
         self.shell.prompt = loop {
-            self.night
-                .wait_for(MANAGER_PATIENCE_MS, |night| night.world.terminal() != Terminal::Busy);
-            let action = match (self.night.world.terminal(), answers.next()) {
+            self.drill_world.wait_for(MANAGER_PATIENCE_MS, |drill_world| {
+                drill_world.world.terminal() != Terminal::Busy
+            });
+            let action = match (self.drill_world.world.terminal(), answers.next()) {
                 (Terminal::Free, _) => break Prompt::Shell,
                 (Terminal::Asks, Some(answer)) => Action::Type(answer.into()),
                 (Terminal::Asks, None) if input.is_none() => break Prompt::Answer,
                 (Terminal::Asks | Terminal::Busy, _) => Action::Interrupt,
             };
-            self.night.act(action);
+            self.drill_world.act(action);
         };
-        self.is_good = self.night.seen.ended_well;
-        std::mem::take(&mut self.night.seen.printed)
+        self.is_good = self.drill_world.seen.ended_well;
+        std::mem::take(&mut self.drill_world.seen.printed)
     }
 
     /// The machine of a server that accepts a connection.
     fn reach(&mut self, port: u16) -> Result<HostIdx, String> {
         self.took = Took::Time;
-        let script = &self.night.drill.script;
+        let script = &self.drill_world.drill.script;
         let why = match script.host(port) {
-            Some(host) if self.night.is_up(host) => return Ok(host),
-            Some(_) if script.is_away(port, self.night.now()) => "No route to host",
+            Some(host) if self.drill_world.is_up(host) => return Ok(host),
+            Some(_) if script.is_away(port, self.drill_world.now()) => "No route to host",
             Some(_) | None => "Connection refused",
         };
         Err(format!("Could not connect to Redis at 127.0.0.1:{port}: {why}"))
@@ -257,25 +262,29 @@ impl Line<'_> {
     }
 
     pub(super) fn send(&mut self, host: HostIdx, words: &[&str]) -> Value {
-        self.night.seen.answer = None;
+        self.drill_world.seen.answer = None;
         let words = words.iter().map(|word| (*word).to_owned()).collect();
-        if let Some(reply) = self.night.act(Action::Command(host, words)) {
+        if let Some(reply) = self.drill_world.act(Action::Command(host, words)) {
             return reply;
         }
         // It comes later, and then as text; or never, after `SHUTDOWN`.
-        let is_over = self
-            .night
-            .wait_for(PATIENCE_MS, |night| night.seen.answer.is_some() || !night.is_up(host));
+        let is_over = self.drill_world.wait_for(PATIENCE_MS, |drill_world| {
+            drill_world.seen.answer.is_some() || !drill_world.is_up(host)
+        });
         Value::Status(
-            self.night.seen.answer.take().unwrap_or_else(|| if is_over { "" } else { "^C" }.into()),
+            self.drill_world
+                .seen
+                .answer
+                .take()
+                .unwrap_or_else(|| if is_over { "" } else { "^C" }.into()),
         )
     }
 
     fn hang_up(&mut self, port: u16) {
         if let Some(host) =
-            self.night.drill.script.host(port).filter(|host| self.night.is_up(*host))
+            self.drill_world.drill.script.host(port).filter(|host| self.drill_world.is_up(*host))
         {
-            self.night.act(Action::Command(host, vec!["QUIT".into()]));
+            self.drill_world.act(Action::Command(host, vec!["QUIT".into()]));
         }
     }
 }

@@ -14,7 +14,7 @@ impl Line<'_> {
     pub(super) fn files(&mut self, name: &str, words: &[&str]) -> Printed {
         let paths: Vec<&str> =
             words.iter().copied().filter(|word| !word.starts_with('-')).collect();
-        let ports = self.night.drill.script.ports();
+        let ports = self.drill_world.drill.script.ports();
         let lines: Vec<String> = match (name, paths.as_slice()) {
             ("df", _) => ports.into_iter().map(|port| self.df(port)).collect(),
             ("ls", [] | ["." | "*"]) => {
@@ -39,12 +39,12 @@ impl Line<'_> {
         let (port, name) = self.place(path)?;
         let text = match name {
             "redis.log" => {
-                let lines = self.night.seen.log.iter().filter(|line| line.port == port);
+                let lines = self.drill_world.seen.log.iter().filter(|line| line.port == port);
                 Some(lines.map(|line| format!("{line}\n")).collect())
             }
-            "nodes.conf" => self.night.world.image(self.machine(port)?).map(Into::into),
+            "nodes.conf" => self.drill_world.world.image(self.machine(port)?).map(Into::into),
             "redis.conf" => {
-                let config = self.night.world.directives_on_disk(self.machine(port)?);
+                let config = self.drill_world.world.directives_on_disk(self.machine(port)?);
                 config
                     .map(|config| config.rewrite("").lines().skip(1).collect::<Vec<_>>().join("\n"))
             }
@@ -60,17 +60,22 @@ impl Line<'_> {
     fn place<'a>(&self, path: &'a str) -> Result<(u16, &'a str), String> {
         let within = path.trim_start_matches("./").trim_start_matches("/data/");
         let (folder, rest) = within.split_once('/').unwrap_or((within, ""));
-        let first = self.night.drill.script.ports()[0];
+        let first = self.drill_world.drill.script.ports()[0];
         let unknown = |_| self.words.with("no-text", &[("name", &path), ("port", &first)]);
         Ok((self.port(folder).map_err(unknown)?, rest))
     }
 
     fn is_full(&self, host: HostIdx) -> bool {
-        self.night.world.hosts().get(usize::from(host.0)).is_some_and(|host| host.disk_full)
+        self.drill_world.world.hosts().get(usize::from(host.0)).is_some_and(|host| host.disk_full)
     }
 
     fn has_old(&self, host: HostIdx) -> bool {
-        self.night.drill.script.blows.iter().any(|blow| blow.action == Action::DiskFull(host, true))
+        self.drill_world
+            .drill
+            .script
+            .faults
+            .iter()
+            .any(|fault| fault.action == Action::DiskFull(host, true))
     }
 
     fn df(&self, port: u16) -> String {
@@ -92,7 +97,7 @@ impl Line<'_> {
         if rest.starts_with("old") && self.has_old(host) {
             return Ok(if self.is_full(host) { OLD.join("  ") } else { String::new() });
         }
-        let config = self.night.world.directives_on_disk(host);
+        let config = self.drill_world.world.directives_on_disk(host);
         let names = [
             config.is_some_and(|config| config.appendonly).then_some("appendonlydir/"),
             self.has_old(host).then_some("dump.rdb  old/"),
@@ -114,7 +119,7 @@ impl Line<'_> {
         if rest.ends_with(".rdb") && !rest.contains(['*', '?']) {
             return Err(self.words.count("rm-one", port));
         }
-        self.night.act(Action::DiskFull(host, false));
+        self.drill_world.act(Action::DiskFull(host, false));
         Ok(self.words.count("removed", port))
     }
 }

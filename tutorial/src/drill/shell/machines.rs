@@ -9,8 +9,8 @@ use slotscope_core::{
 
 use super::{Line, Printed, Took};
 use crate::{
-    Keyed,
-    drill::{APP_MS, ServerNames, clock, seen::Logged, sleep_ms},
+    TypedLine,
+    drill::{APP_MS, ServerNames, clock, monitoring::Logged, sleep_ms},
 };
 
 /// A line of a log that comes again within this time is a repetition.
@@ -30,15 +30,18 @@ impl Line<'_> {
                 self.log(&ports.collect::<Result<Vec<_>, _>>()?)
             }
             ("app", _) => self.app(),
-            ("map", _) => self.night.drill.say_map(),
-            ("date", _) => clock(self.night.now()),
+            ("map", _) => self.drill_world.drill.say_map(),
+            ("date", _) => clock(self.drill_world.now()),
             ("ping", [from, to]) => self.ping(self.port(from)?, self.port(to)?),
             ("ping", [to]) => {
                 let to = self.port(to)?;
-                let others = self.night.drill.script.ports().into_iter().filter(|from| *from != to);
+                let others =
+                    self.drill_world.drill.script.ports().into_iter().filter(|from| *from != to);
                 others.map(|from| self.ping(from, to)).collect::<Vec<_>>().join("\n")
             }
-            ("jobs" | "crontab", [] | ["-l"]) => self.night.drill.say_jobs(&self.night.stopped),
+            ("jobs" | "crontab", [] | ["-l"]) => {
+                self.drill_world.drill.say_jobs(&self.drill_world.stopped)
+            }
             ("jobs", [how @ ("stop" | "start"), job]) => self.set_job(job, *how == "start")?,
             ("systemctl", [how @ ("start" | "stop" | "restart"), rest @ ..]) => {
                 return self.machines(how, rest);
@@ -56,11 +59,11 @@ impl Line<'_> {
                 let ms = sleep_ms(time).ok_or_else(|| self.words.say("usage-sleep"))?;
                 // Beside a lesson, what is too long need not be played to its end to be refused.
                 let most = if self.shell.is_practice {
-                    Keyed::LASTS_MAX_MS + 1
+                    TypedLine::LASTS_MAX_MS + 1
                 } else {
-                    self.night.left_ms()
+                    self.drill_world.left_ms()
                 };
-                self.night.wait(ms.min(most));
+                self.drill_world.wait(ms.min(most));
                 return Ok(String::new());
             }
             ("ping" | "jobs", _) => return Err(self.usage(name)),
@@ -77,7 +80,7 @@ impl Line<'_> {
         let (signals, named): (Vec<&str>, Vec<&str>) =
             words.iter().partition(|word| word.starts_with('-'));
         let port = named.iter().find_map(|word| self.port(word).ok());
-        let first = self.night.drill.script.ports()[0];
+        let first = self.drill_world.drill.script.ports()[0];
         let port = port.ok_or_else(|| self.words.count("practice-process", first))?;
         let host = self.machine(port)?;
         let action = match (name, signals.as_slice()) {
@@ -88,28 +91,28 @@ impl Line<'_> {
             ("kill", _) => return Err(self.words.count("practice-process", first)),
             _ => return self.service("start", port),
         };
-        if !self.night.is_up(host) {
+        if !self.drill_world.is_up(host) {
             return Err(self.words.count("stopped-already", port));
         }
-        self.night.act(action);
+        self.drill_world.act(action);
         Ok(String::new())
     }
 
     /// The port that a word names: `7002`, `redis-7002`, `127.0.0.1:7002`.
     pub(super) fn port(&self, word: &str) -> Result<u16, String> {
         if let Some(port) =
-            word.parse().ok().filter(|it| self.night.drill.script.host(*it).is_some())
+            word.parse().ok().filter(|it| self.drill_world.drill.script.host(*it).is_some())
         {
             return Ok(port);
         }
-        self.own_port(word).map_or_else(|| self.night.drill.port_in(word), Ok)
+        self.own_port(word).map_or_else(|| self.drill_world.drill.port_in(word), Ok)
     }
 
     /// The port that stands for an address of somebody's own cluster.
     pub(super) fn own_port(&self, address: &str) -> Option<u16> {
-        let mut nodes = self.night.drill.script.plan.nodes.iter();
+        let mut nodes = self.drill_world.drill.script.plan.nodes.iter();
         let shown = nodes.find(|node| node.runs.own_name() == Some(address));
-        match ServerNames::find(&self.night.drill.script.names, address)[..] {
+        match ServerNames::find(&self.drill_world.drill.script.names, address)[..] {
             [port] => Some(port),
             _ => shown.map(|node| node.port),
         }
@@ -117,9 +120,9 @@ impl Line<'_> {
 
     /// The machine of a port, if it can be reached.
     pub(super) fn machine(&self, port: u16) -> Result<HostIdx, String> {
-        let drill = &self.night.drill;
+        let drill = &self.drill_world.drill;
         let host =
-            drill.script.host(port).filter(|_| !drill.script.is_away(port, self.night.now()));
+            drill.script.host(port).filter(|_| !drill.script.is_away(port, self.drill_world.now()));
         host.ok_or_else(|| drill.say_away(port))
     }
 
@@ -127,7 +130,7 @@ impl Line<'_> {
     /// so such lines are folded, as a system log does it.
     fn log(&self, ports: &[u16]) -> String {
         let lines = self
-            .night
+            .drill_world
             .seen
             .log
             .iter()
@@ -157,7 +160,7 @@ impl Line<'_> {
     }
 
     fn usage(&self, name: &str) -> String {
-        let ports = self.night.drill.script.ports();
+        let ports = self.drill_world.drill.script.ports();
         self.words.with(
             &format!("usage-{name}"),
             &[("port", &ports[0]), ("other", &ports[ports.len() - 1])],
@@ -165,16 +168,20 @@ impl Line<'_> {
     }
 
     fn app(&self) -> String {
-        let (seen, since) = (&self.night.seen, self.night.now().minus_ms(APP_MS));
+        let (seen, since) = (&self.drill_world.seen, self.drill_world.now().minus_ms(APP_MS));
         let ok = seen.writes(since).iter().filter(|(_, error)| error.is_none()).count();
-        self.night.drill.say_app(ok, seen.errors(since).map(|(_, error)| error), seen.felt(since))
+        self.drill_world.drill.say_app(
+            ok,
+            seen.errors(since).map(|(_, error)| error),
+            seen.impact(since),
+        )
     }
 
     /// Between the machines of two servers, whether those run or not.
     fn ping(&self, from: u16, to: u16) -> String {
         let there_and_back = || {
             let (from, to) = (self.machine(from).ok()?, self.machine(to).ok()?);
-            let way = |from, to| self.night.world.way_us(from, to).map(u64::from);
+            let way = |from, to| self.drill_world.world.way_us(from, to).map(u64::from);
             Some(way(from, to)? + way(to, from)?)
         };
         match there_and_back() {
@@ -184,14 +191,14 @@ impl Line<'_> {
     }
 
     fn set_job(&mut self, name: &str, runs: bool) -> Printed {
-        let said = self.night.drill.say_job_set(name, runs)?;
-        self.night.set_job(name, runs);
+        let said = self.drill_world.drill.say_job_set(name, runs)?;
+        self.drill_world.set_job(name, runs);
         Ok(said)
     }
 
     fn service(&mut self, how: &str, port: u16) -> Printed {
         let host = self.machine(port)?;
-        let runs = self.night.is_up(host);
+        let runs = self.drill_world.is_up(host);
         match (how, runs) {
             ("start", true) => return Ok(self.words.count("runs-already", port)),
             ("stop", false) => return Ok(self.words.count("stopped-already", port)),
@@ -201,23 +208,25 @@ impl Line<'_> {
         if how == "stop" {
             return Ok(self.words.count("stopped", port));
         }
-        self.night.act(Action::Restart(host));
-        self.night.delay_full_sync(host);
-        self.night.wait(BOOT_MS);
-        Ok(self.words.count(if self.night.is_up(host) { "started" } else { "ended-at-once" }, port))
+        self.drill_world.act(Action::Restart(host));
+        self.drill_world.delay_full_sync(host);
+        self.drill_world.wait(BOOT_MS);
+        Ok(self
+            .words
+            .count(if self.drill_world.is_up(host) { "started" } else { "ended-at-once" }, port))
     }
 
     fn stop(&mut self, host: HostIdx) {
         // A signal needs no password.
         let password =
-            self.night.world.directives(host).and_then(|config| config.value("requirepass"));
+            self.drill_world.world.directives(host).and_then(|config| config.value("requirepass"));
         if let Some(password) = password.filter(|password| !password.is_empty()) {
             self.send(host, &["AUTH", &password]);
         }
-        self.night.act(Action::Command(host, vec!["SHUTDOWN".into()]));
-        if !self.night.wait_for(STOP_MS, |night| !night.is_up(host)) {
-            self.night.act(Action::Kill(host));
+        self.drill_world.act(Action::Command(host, vec!["SHUTDOWN".into()]));
+        if !self.drill_world.wait_for(STOP_MS, |drill_world| !drill_world.is_up(host)) {
+            self.drill_world.act(Action::Kill(host));
         }
-        self.night.wait(PAUSE_MS);
+        self.drill_world.wait(PAUSE_MS);
     }
 }

@@ -16,7 +16,7 @@ use std::{
     fmt,
 };
 
-use super::{Words, night::Night};
+use super::{Messages, world::DrillWorld};
 use syntax::{Part, Pipeline, Stage, Then, Word};
 
 /// Commands that one line may run, with all its loops: a few for each key of a drill.
@@ -67,8 +67,8 @@ pub(super) struct Shell {
 /// One line while it runs.
 struct Line<'a> {
     shell: &'a mut Shell,
-    night: &'a mut Night,
-    words: Words,
+    drill_world: &'a mut DrillWorld,
+    words: Messages,
     /// What stands on the screen; complaints come here past every pipe.
     shown: String,
     /// Whether the last command was content.
@@ -113,11 +113,11 @@ impl Shell {
     }
 
     /// Runs a line; what the terminal shows for it.
-    pub(super) fn obey(&mut self, text: &str, night: &mut Night) -> (String, Took) {
-        let (words, prompt) = (night.drill.words, self.prompt);
+    pub(super) fn obey(&mut self, text: &str, drill_world: &mut DrillWorld) -> (String, Took) {
+        let (words, prompt) = (drill_world.drill.words, self.prompt);
         let mut line = Line {
             shell: self,
-            night,
+            drill_world,
             words,
             shown: String::new(),
             is_good: true,
@@ -180,7 +180,7 @@ impl Line<'_> {
         if self.commands > self.commands_max() {
             return Err(self.words.count("too-many-commands", self.commands_max()));
         }
-        if self.night.left_ms() == 0 {
+        if self.drill_world.left_ms() == 0 {
             self.commands = u32::MAX / 2;
             return Err(self.words.say("shift-over"));
         }
@@ -292,7 +292,7 @@ impl Line<'_> {
         let name = name.to_ascii_lowercase();
         let printed = match name.as_str() {
             "help" | "man" | "?" if self.shell.is_practice => {
-                Ok(self.words.count("practice-help", self.night.drill.script.ports()[0]))
+                Ok(self.words.count("practice-help", self.drill_world.drill.script.ports()[0]))
             }
             "kill" | "redis-server" | "valkey-server" if self.shell.is_practice => {
                 self.process(&name, rest)
@@ -323,7 +323,7 @@ impl Line<'_> {
             "cluster" | "info" | "config" | "get" | "dbsize" | "role" => "is-for-server",
             _ => "not-found",
         };
-        self.words.with(id, &[("name", &name), ("port", &self.night.drill.script.ports()[0])])
+        self.words.with(id, &[("name", &name), ("port", &self.drill_world.drill.script.ports()[0])])
     }
 }
 

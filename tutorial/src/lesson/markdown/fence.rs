@@ -9,10 +9,13 @@ use super::{
     rows::{Row, rows, stretch_row},
 };
 use crate::{
-    act::{Act, BEGIN_AGAIN},
+    action::{Act, BEGIN_AGAIN},
     lesson::{
-        clock::{Layer, Point, Stretch},
-        model::{Beat, Blank, Check, Choice, Deed, Door, Eyes, Gate, Goal, Screen},
+        clock::{Highlight, Layer, Stretch},
+        model::{
+            ActionButton, Blank, Check, Choice, LinkTarget, NextLink, Quiz, Screen, TimelineMoment,
+            Viewpoint,
+        },
     },
     predicate::Query,
     text::Text,
@@ -37,8 +40,8 @@ pub(super) fn parse(
             *place = words;
         }
         "times" => screen.beats.extend(beats(&rows()?, first)?),
-        "gate" => screen.gates.push(gate(&rows()?, first, plan)?),
-        "sort" => screen.gates.extend(sort(&rows()?, first, lang)?),
+        "gate" => screen.quizzes.push(quiz(&rows()?, first, plan)?),
+        "sort" => screen.quizzes.extend(sort(&rows()?, first, lang)?),
         "check" => screen.checks.push(check(&rows()?, first)?),
         "album" => screen.checks.extend(album(&rows()?)?),
         "do" => screen.deeds.push(deed(&rows()?, first, plan)?),
@@ -63,14 +66,14 @@ fn action(row: &Row<'_>, plan: &Plan) -> Result<String, Wrong> {
 }
 
 /// Moments of the run: each is an event and what is said of it.
-fn beats(rows: &[Row<'_>], first: usize) -> Result<Vec<Beat>, Wrong> {
-    let mut beats: Vec<Beat> = Vec::new();
+fn beats(rows: &[Row<'_>], first: usize) -> Result<Vec<TimelineMoment>, Wrong> {
+    let mut beats: Vec<TimelineMoment> = Vec::new();
     for row in rows {
         match (row.key, beats.last_mut()) {
             ("at", _) => {
                 let ask = format!("T:after({})", row.value);
                 Query::parse(&ask).map_err(|error| row.wrong(error.to_string()))?;
-                beats.push(Beat { ask, text: Text::new() });
+                beats.push(TimelineMoment { ask, text: Text::new() });
             }
             ("what", Some(beat)) => beat.text = row.text()?,
             ("what", None) => return Err(row.wrong("this belongs to the `at` above it")),
@@ -86,21 +89,21 @@ fn beats(rows: &[Row<'_>], first: usize) -> Result<Vec<Beat>, Wrong> {
     Ok(beats)
 }
 
-fn gate(rows: &[Row<'_>], first: usize, plan: &Plan) -> Result<Gate, Wrong> {
+fn quiz(rows: &[Row<'_>], first: usize, plan: &Plan) -> Result<Quiz, Wrong> {
     const KNOWN: &str = "id, lead, question, choice, right, holds, why, action, line, until, plus, over, \
                          while, show, point, eyes, in, rule";
-    let mut gate = Gate::default();
+    let mut quiz = Quiz::default();
     for row in rows {
         match row.key {
-            "id" => gate.id = row.value.into(),
-            "lead" => gate.lead = row.text()?,
-            "question" => gate.question = row.text()?,
+            "id" => quiz.id = row.value.into(),
+            "lead" => quiz.lead = row.text()?,
+            "question" => quiz.question = row.text()?,
             "choice" | "right" => {
                 let right = row.key == "right";
-                gate.choices.push(Choice { text: row.text()?, right, ..Choice::default() });
+                quiz.choices.push(Choice { text: row.text()?, right, ..Choice::default() });
             }
             "holds" | "why" => {
-                let Some(choice) = gate.choices.last_mut() else {
+                let Some(choice) = quiz.choices.last_mut() else {
                     return Err(row.wrong("this belongs to the choice above it"));
                 };
                 if row.key == "why" {
@@ -110,63 +113,63 @@ fn gate(rows: &[Row<'_>], first: usize, plan: &Plan) -> Result<Gate, Wrong> {
                     choice.holds = Some(holds);
                 }
             }
-            "action" => gate.acts.push(action(row, plan)?),
-            "line" => gate.lines.push(row.value.into()),
-            "rule" => gate.rule = row.text()?,
-            "while" => gate.meanwhile = row.text()?,
-            "in" if row.value == "copy" => gate.on_copy = true,
-            "in" => gate.scene = Some(row.value.into()),
+            "action" => quiz.acts.push(action(row, plan)?),
+            "line" => quiz.lines.push(row.value.into()),
+            "rule" => quiz.rule = row.text()?,
+            "while" => quiz.meanwhile = row.text()?,
+            "in" if row.value == "copy" => quiz.on_copy = true,
+            "in" => quiz.scene = Some(row.value.into()),
             "eyes" => {
-                gate.eyes = Some(match row.value {
-                    "all" => Eyes::All,
+                quiz.eyes = Some(match row.value {
+                    "all" => Viewpoint::All,
                     port => {
                         let port = port.parse().map_err(|_| row.wrong("a port or `all` expected"));
-                        Eyes::Node(port?)
+                        Viewpoint::Node(port?)
                     }
                 });
             }
             "show" => {
                 let layers = row.value.split_whitespace().map(Layer::read).collect();
                 let layers: Option<Vec<Layer>> = layers;
-                gate.show = layers.ok_or_else(|| row.wrong("there is no such layer"))?;
+                quiz.show = layers.ok_or_else(|| row.wrong("there is no such layer"))?;
             }
             "point" => {
-                let points: Option<Vec<Point>> =
-                    row.value.split_whitespace().map(Point::read).collect();
-                gate.point =
+                let points: Option<Vec<Highlight>> =
+                    row.value.split_whitespace().map(Highlight::read).collect();
+                quiz.point =
                     points.ok_or_else(|| row.wrong("ports, ruler, app or you expected"))?;
             }
             _ => {
-                let known = stretch_row(&mut gate.stretch, row.key, row.value);
+                let known = stretch_row(&mut quiz.stretch, row.key, row.value);
                 if !known.map_err(|what| row.wrong(what))? {
                     return Err(row.unknown(KNOWN));
                 }
             }
         }
     }
-    if gate.id.is_empty() || gate.question.is_empty() || gate.choices.len() < 2 {
+    if quiz.id.is_empty() || quiz.question.is_empty() || quiz.choices.len() < 2 {
         return Err(Wrong::at(first, "a gate has an id, a question and at least two choices"));
     }
-    if gate.rule.is_empty() {
-        if gate.choices.iter().all(|choice| !choice.why.is_empty()) {
-            return Ok(gate);
+    if quiz.rule.is_empty() {
+        if quiz.choices.iter().all(|choice| !choice.why.is_empty()) {
+            return Ok(quiz);
         }
         let what = "a gate has a `rule`, the one idea, said afterwards; a guess about the whole \
                     lesson has a `why` for every choice instead";
         return Err(Wrong::at(first, what));
     }
-    if gate.choices.iter().filter(|choice| choice.right).count() != 1 {
+    if quiz.choices.iter().filter(|choice| choice.right).count() != 1 {
         let what = "one answer is `right:`, the one for which the rule is written; with `holds:` \
                     the run is asked";
         return Err(Wrong::at(first, what));
     }
-    Ok(gate)
+    Ok(quiz)
 }
 
 /// Facts to sort into two columns: a question each, with the columns as answers.
-fn sort(rows: &[Row<'_>], first: usize, lang: &str) -> Result<Vec<Gate>, Wrong> {
+fn sort(rows: &[Row<'_>], first: usize, lang: &str) -> Result<Vec<Quiz>, Wrong> {
     let (mut id, mut columns, mut rule) = ("", Vec::new(), Text::new());
-    let mut facts: Vec<Gate> = Vec::new();
+    let mut facts: Vec<Quiz> = Vec::new();
     for row in rows {
         match row.key {
             "id" => id = row.value,
@@ -183,7 +186,7 @@ fn sort(rows: &[Row<'_>], first: usize, lang: &str) -> Result<Vec<Gate>, Wrong> 
                 };
                 let choices = columns.iter().enumerate().map(choice).collect();
                 let id = format!("{id}-{}", facts.len() + 1);
-                facts.push(Gate { id, question, choices, sorts: true, ..Gate::default() });
+                facts.push(Quiz { id, question, choices, sorts: true, ..Quiz::default() });
             }
             "why" => {
                 let fact = facts.last_mut().ok_or_else(|| row.wrong("this belongs to a fact"))?;
@@ -195,7 +198,7 @@ fn sort(rows: &[Row<'_>], first: usize, lang: &str) -> Result<Vec<Gate>, Wrong> 
             _ => return Err(row.unknown("id, columns, first, second, why, rule")),
         }
     }
-    let is_told = |fact: &Gate| fact.choices.iter().any(|choice| !choice.why.is_empty());
+    let is_told = |fact: &Quiz| fact.choices.iter().any(|choice| !choice.why.is_empty());
     if id.is_empty() || columns.len() != 2 || rule.is_empty() || !facts.iter().all(is_told) {
         let what = "a sort has an id, `columns: one | other`, facts with a `why` each, and a rule";
         return Err(Wrong::at(first, what));
@@ -247,8 +250,8 @@ fn album(rows: &[Row<'_>]) -> Result<Vec<Check>, Wrong> {
     Ok(all)
 }
 
-fn deed(rows: &[Row<'_>], first: usize, plan: &Plan) -> Result<Deed, Wrong> {
-    let mut deed = Deed::default();
+fn deed(rows: &[Row<'_>], first: usize, plan: &Plan) -> Result<ActionButton, Wrong> {
+    let mut deed = ActionButton::default();
     let mut stretch = Stretch::default();
     for row in rows {
         match row.key {
@@ -274,7 +277,8 @@ fn deed(rows: &[Row<'_>], first: usize, plan: &Plan) -> Result<Deed, Wrong> {
     let value = |blank: &Blank| (blank.name.clone(), blank.values[0].clone());
     let filled = deed.blanks.iter().map(value).collect();
     for line in &deed.acts {
-        let act = crate::act::parse(line, plan, &filled).map_err(|what| Wrong::at(first, what))?;
+        let act =
+            crate::action::parse(line, plan, &filled).map_err(|what| Wrong::at(first, what))?;
         let is_open = |action: &Action| matches!(action, Action::Command(_, words) if words.iter().any(|word| word.starts_with('<')));
         if matches!(act, Act::World(actions) if actions.iter().any(is_open)) {
             return Err(Wrong::at(first, format!("`{line}` has a blank that no `blank:` fills")));
@@ -300,27 +304,27 @@ fn blank(row: &Row<'_>) -> Result<Blank, Wrong> {
     Ok(Blank { name, values, picks: true })
 }
 
-fn doors(rows: &[Row<'_>], first: usize) -> Result<Vec<Door>, Wrong> {
-    let mut doors: Vec<Door> = Vec::new();
+fn doors(rows: &[Row<'_>], first: usize) -> Result<Vec<NextLink>, Wrong> {
+    let mut doors: Vec<NextLink> = Vec::new();
     for row in rows {
         match row.key {
             "to" => {
                 let words: Vec<&str> = row.value.split_whitespace().collect();
                 let to = match words.as_slice() {
                     // It gets its number when all lessons are there.
-                    ["next"] => Goal::Lesson(NEXT.to_owned()),
-                    ["lesson", id] => Goal::Lesson((*id).to_owned()),
-                    ["map"] => Goal::Map,
-                    ["lab"] => Goal::Lab(None),
-                    ["lab", scene] => Goal::Lab(Some((*scene).to_owned())),
-                    ["situation", id] => Goal::Situation((*id).to_owned()),
+                    ["next"] => LinkTarget::Lesson(NEXT.to_owned()),
+                    ["lesson", id] => LinkTarget::Lesson((*id).to_owned()),
+                    ["map"] => LinkTarget::Map,
+                    ["lab"] => LinkTarget::Lab(None),
+                    ["lab", scene] => LinkTarget::Lab(Some((*scene).to_owned())),
+                    ["situation", id] => LinkTarget::Situation((*id).to_owned()),
                     _ => {
                         let known = "next | lesson 04 | map | lab | lab scene | situation name";
                         return Err(row.wrong(format!("expected: {known}")));
                     }
                 };
                 let (done, learned) = (Vec::new(), Text::new());
-                doors.push(Door { to, label: Text::new(), opens: None, done, learned });
+                doors.push(NextLink { to, label: Text::new(), opens: None, done, learned });
             }
             "opens" => match doors.last_mut() {
                 Some(door) if ["commands", "move", "network", "all"].contains(&row.value) => {
@@ -337,7 +341,7 @@ fn doors(rows: &[Row<'_>], first: usize) -> Result<Vec<Door>, Wrong> {
                 None => return Err(row.wrong("a `label` belongs to the `to` above it")),
             },
             "done" | "learned" => {
-                let door = doors.last_mut().filter(|door| matches!(door.to, Goal::Lab(_)));
+                let door = doors.last_mut().filter(|door| matches!(door.to, LinkTarget::Lab(_)));
                 let door = door.ok_or_else(|| row.wrong("it belongs to the `to: lab` above it"))?;
                 if row.key == "learned" {
                     door.learned = row.text()?;

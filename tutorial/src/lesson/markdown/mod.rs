@@ -7,15 +7,15 @@
 //! are refused: a screen holds one idea. `tutorial/README.md` shows how to write one.
 
 mod body;
-mod earlier;
+mod compat;
 mod fence;
 mod front;
-mod hands;
 mod inline;
 mod order;
 mod plan;
 mod rows;
 mod situation;
+mod worksheet;
 
 use std::{
     fs,
@@ -26,7 +26,7 @@ use self::plan::Script;
 pub use self::situation::{Written, load_situations};
 use crate::{
     lesson::{
-        model::{Goal, Lesson},
+        model::{Lesson, LinkTarget},
         player::Player,
     },
     predicate::Predicate,
@@ -121,8 +121,8 @@ fn put_in_order(loaded: &mut Loaded, folder: &Path) {
     }
     let screens = loaded.lessons.iter_mut().flat_map(|(_, lesson)| &mut lesson.screens);
     for door in screens.flat_map(|screen| &mut screen.doors) {
-        if door.to == Goal::Lesson(order::NEXT.into()) {
-            door.to = Goal::Map;
+        if door.to == LinkTarget::Lesson(order::NEXT.into()) {
+            door.to = LinkTarget::Map;
         }
     }
 }
@@ -139,11 +139,8 @@ fn load(folder: &Path) -> Result<Vec<(String, Lesson)>, LessonError> {
             continue;
         };
         let text = text(&file)?;
-        let read = if earlier::is_one(&text) {
-            earlier::parse(&text, &plan)
-        } else {
-            parse(&text, &script)
-        };
+        let read =
+            if compat::is_one(&text) { compat::parse(&text, &plan) } else { parse(&text, &script) };
         let mut lesson = read.map_err(|wrong| match wrong {
             Fault::Words(wrong) => wrong.within(&file),
             Fault::Plan(wrong) => wrong.within(&plan_file),
@@ -153,7 +150,7 @@ fn load(folder: &Path) -> Result<Vec<(String, Lesson)>, LessonError> {
             let what = "id and lang must be those of the folder and the file name";
             return Err(Wrong::at(0, what).within(&file));
         }
-        lesson.hands = hands::load(folder, lang)?;
+        lesson.hands = worksheet::load(folder, lang)?;
         found.push((lang.to_owned(), lesson));
     }
     Ok(found)
@@ -187,7 +184,7 @@ fn parse(text: &str, script: &Script) -> Result<Lesson, Fault> {
             return Err(Fault::Plan(Wrong::at(*at, what)));
         }
         screen.clock = clock.clone();
-        for name in screen.gates.iter().filter_map(|gate| gate.scene.as_ref()) {
+        for name in screen.quizzes.iter().filter_map(|quiz| quiz.scene.as_ref()) {
             if script.scenes.iter().all(|scene| scene.name != *name) {
                 return Err(Wrong::at(line, format!("plan.txt has no scene `{name}`")).into());
             }

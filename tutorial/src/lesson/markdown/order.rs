@@ -3,7 +3,7 @@
 //! By their numbers, unless one says `after: 04`: then it stands behind that lesson, whatever its own number
 //! is. So a lesson can come between two others, and every link to a number stays what it was.
 
-use crate::lesson::model::{Goal, Lesson};
+use crate::lesson::model::{Lesson, LinkTarget};
 
 /// Stands for the number of the next lesson until it is known.
 pub(super) const NEXT: &str = "next";
@@ -16,7 +16,7 @@ pub(super) fn put(lessons: &mut [(String, Lesson)]) -> Result<(), String> {
         let at = order.iter().position(|id| *id == lesson.id);
         let next = at.and_then(|at| order.get(at + 1));
         for door in lesson.screens.iter_mut().flat_map(|screen| &mut screen.doors) {
-            if let Goal::Lesson(id) = &mut door.to
+            if let LinkTarget::Lesson(id) = &mut door.to
                 && id == NEXT
             {
                 let last =

@@ -7,8 +7,8 @@ use slotscope_core::{sim::Plan, time::Instant};
 
 use super::{Wrong, rows::stretch_row};
 use crate::{
-    act::{self, Act, Filled, Until, micros},
-    lesson::clock::{Client, Clock, Layer, Point, Scene},
+    action::{self, Act, Filled, Until, micros},
+    lesson::clock::{Client, Clock, Highlight, Layer, Scene},
     world_rows,
 };
 
@@ -153,7 +153,8 @@ impl Script {
             ["show", _, ..] => clock.show.extend(layers()?),
             ["hide", _, ..] => clock.hide.extend(layers()?),
             ["point", points @ ..] if !points.is_empty() => {
-                let points: Option<Vec<Point>> = points.iter().map(|p| Point::read(p)).collect();
+                let points: Option<Vec<Highlight>> =
+                    points.iter().map(|p| Highlight::read(p)).collect();
                 clock.point = points.ok_or("ports, ruler, app or you expected")?;
             }
             ["eyes", port] => clock.eyes = Some(port.parse().map_err(|_| "a port expected")?),
@@ -193,5 +194,5 @@ pub(super) fn until(text: &str) -> Result<Until, String> {
 
 /// An action must be one of this plan.
 pub(super) fn check_act(line: &str, plan: &Plan) -> Result<Act, String> {
-    act::parse(line, plan, &Filled::new())
+    action::parse(line, plan, &Filled::new())
 }

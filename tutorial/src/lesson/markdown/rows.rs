@@ -1,7 +1,7 @@
 //! `key: value` rows of a fenced block, and what some blocks share.
 
 use super::{Wrong, inline, plan::until};
-use crate::{act::micros, lesson::clock::Stretch, text::Text};
+use crate::{action::micros, lesson::clock::Stretch, text::Text};
 
 /// `key: value`
 pub(super) struct Row<'a> {

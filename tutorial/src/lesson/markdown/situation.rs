@@ -7,14 +7,14 @@ use std::{collections::BTreeSet, fs, path::Path};
 use slotscope_core::{
     config::{GUARDS, Version},
     explain::{Outcome, Reason, Why},
-    sim::{HostIdx, Promise, What, World},
+    sim::{HostIdx, Invariant, What, World},
     time::Instant,
 };
 
 use super::{LessonError, Wrong, inline, plan};
 use crate::{
     Lang,
-    act::micros,
+    action::micros,
     lesson::{
         player,
         situation::{About, Rule, Situation},
@@ -179,9 +179,9 @@ fn read_versions(row: &str) -> Result<(Version, Version), String> {
 /// A guard, and perhaps a promise.
 fn read_rule(row: &str) -> Result<Rule, String> {
     let (guard, promise) = row.split_once(' ').map_or((row, None), |(a, b)| (a, Some(b)));
-    let known = promise.is_none_or(|id| Promise::ALL.iter().any(|promise| promise.id() == id));
+    let known = promise.is_none_or(|id| Invariant::ALL.iter().any(|promise| promise.id() == id));
     if !GUARDS.contains(&guard) || !known {
-        let promises = Promise::ALL.map(Promise::id).join(", ");
+        let promises = Invariant::ALL.map(Invariant::id).join(", ");
         return Err(format!("a rule of {GUARDS:?}, and perhaps one of {promises}"));
     }
     Ok(Rule { guard: guard.into(), promise: promise.map(Into::into) })

@@ -4,8 +4,8 @@ use slotscope_core::{sim::World, time::Instant};
 
 use super::*;
 use crate::{
-    act::Act,
-    lesson::model::Goal,
+    action::Act,
+    lesson::model::LinkTarget,
     predicate::{Facts, Query},
     text::Span,
 };
@@ -54,7 +54,7 @@ fn a_screen_has_words_buttons_and_doors() {
     assert_eq!(screen.command, ["redis-cli -p 7000 PING"]);
     assert!(screen.deeds[0].breaks() && screen.deeds[0].task.is_none());
     assert!(screen.deeds[1].task.is_some() && screen.deeds[1].blanks[0].values == ["shoe", "hat"]);
-    assert_eq!(screen.doors[0].to, Goal::Lesson("02".into()));
+    assert_eq!(screen.doors[0].to, LinkTarget::Lesson("02".into()));
     assert_eq!(screen.checks[0].hints.len(), 1);
     let packed = postcard::to_allocvec(&lesson).unwrap();
     assert_eq!(postcard::from_bytes::<Lesson>(&packed).unwrap(), lesson);
@@ -98,16 +98,16 @@ fn words_and_clock_have_the_same_screens() {
 }
 
 #[test]
-fn a_gate_is_answered_by_the_run_or_by_its_author() {
-    let gate = |rows: &str| format!("```gate\nid: g\nquestion: q?\n{rows}```\n");
+fn a_quiz_is_answered_by_the_run_or_by_its_author() {
+    let quiz = |rows: &str| format!("```gate\nid: g\nquestion: q?\n{rows}```\n");
     let answers = "right: a\nholds: T: saw kill{node:7001}\nchoice: b\n";
-    assert!(read(&gate(&format!("{answers}rule: So.\n"))).is_ok());
-    assert!(read(&gate("right: a\nchoice: b\nrule: So.\n")).is_ok());
-    refuses(&gate("choice: a\nchoice: b\nrule: So.\n"), 11, "one answer is `right:`");
-    refuses(&gate(answers), 11, "a gate has a `rule`");
-    refuses(&gate("right: a\nrule: So.\n"), 11, "at least two choices");
+    assert!(read(&quiz(&format!("{answers}rule: So.\n"))).is_ok());
+    assert!(read(&quiz("right: a\nchoice: b\nrule: So.\n")).is_ok());
+    refuses(&quiz("choice: a\nchoice: b\nrule: So.\n"), 11, "one answer is `right:`");
+    refuses(&quiz(answers), 11, "a gate has a `rule`");
+    refuses(&quiz("right: a\nrule: So.\n"), 11, "at least two choices");
     // A guess about the whole lesson: the last screen comes back to it.
-    assert!(read(&gate("choice: a\nwhy: yes\nchoice: b\nwhy: no\n")).is_ok());
+    assert!(read(&quiz("choice: a\nwhy: yes\nchoice: b\nwhy: no\n")).is_ok());
 }
 
 #[test]

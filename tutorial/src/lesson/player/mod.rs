@@ -5,11 +5,11 @@
 //! the next stop, and the page then shows the way there at its own speed. Equal presses make equal
 //! runs, so a list of presses is all that has to be kept of a reader's way.
 
-mod keyed;
+mod history;
 mod run;
-mod said;
-mod shown;
-mod way;
+mod stage;
+mod text;
+mod typed_line;
 
 use std::{collections::BTreeSet, rc::Rc};
 
@@ -17,22 +17,22 @@ use serde::{Deserialize, Serialize};
 use slotscope_core::{sim::World, time::Instant};
 
 pub use self::{
-    keyed::{Attempt, Keyed},
-    run::You,
-    said::texts,
-    way::{Leg, Made},
+    history::{RecordedPress, ScreenPresses},
+    run::ReaderClient,
+    text::texts,
+    typed_line::{LineRequest, TypedLine},
 };
 use self::{
     run::{Outcome, Run},
-    said::asked,
+    text::asked,
 };
 use crate::{
-    act::{BEGIN_AGAIN, Filled},
+    action::{BEGIN_AGAIN, Filled},
     lesson::{
         clock::{Scene, Stretch},
-        model::{Gate, Lesson, Screen},
+        command_lines,
+        model::{Lesson, Quiz, Screen},
         runner::{CheckReport, CheckState, Runner},
-        shell,
     },
     predicate::Query,
     text::Text,
@@ -51,12 +51,12 @@ pub enum Press {
     /// On to the next screen, where no button does something.
     On,
     /// A line that was typed beside a task.
-    Line(Keyed),
+    Line(TypedLine),
 }
 
 /// What a stop shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Face {
+pub enum StopContent {
     /// The words of the screen.
     Told,
     /// A question: the first or the second of the screen.
@@ -64,7 +64,7 @@ pub enum Face {
     /// What came of an answer.
     Answered {
         /// Which question.
-        gate: usize,
+        quiz: usize,
         /// The answer that was given.
         choice: usize,
         /// The answer that the run gave; `None` if it was not exactly one.
@@ -78,7 +78,7 @@ pub struct Stop {
     /// Which screen.
     pub screen: usize,
     /// What it shows.
-    pub face: Face,
+    pub face: StopContent,
     /// Which run is on the stage.
     pub run: usize,
     /// The run of the screen itself: a second question may play elsewhere.
@@ -92,9 +92,9 @@ pub struct Stop {
     /// The condition of the stop was met.
     pub found: bool,
     /// What the reader's client knows.
-    pub you: Option<You>,
+    pub you: Option<ReaderClient>,
     /// What that client knew after each of its questions on the way here, and when it asked.
-    pub learned: Vec<(Instant, You)>,
+    pub learned: Vec<(Instant, ReaderClient)>,
     /// The fact was put into the wrong column just now.
     pub missed: bool,
     /// Tasks of this screen that were done.
@@ -284,7 +284,7 @@ impl Player {
     pub fn verdict(&self, stop: &Stop) -> Option<&Text> {
         let (screen, choice) =
             self.guess.filter(|_| stop.screen + 1 == self.lesson.screens.len())?;
-        Some(&self.lesson.screens[screen].gates.first()?.choices.get(choice)?.why)
+        Some(&self.lesson.screens[screen].quizzes.first()?.choices.get(choice)?.why)
     }
 
     /// Lets the main run go on to this instant: for screens on which the world runs.
@@ -336,40 +336,40 @@ impl Player {
 
     fn answer(&mut self, choice: usize) -> Result<(), String> {
         let mut stop = self.last().clone();
-        let Face::Asked(at) = stop.face else { return Err("no question is open".into()) };
-        let gate = self.screen(&stop).gates.get(at).cloned().unwrap_or_default();
-        if choice >= gate.choices.len() {
+        let StopContent::Asked(at) = stop.face else { return Err("no question is open".into()) };
+        let quiz = self.screen(&stop).quizzes.get(at).cloned().unwrap_or_default();
+        if choice >= quiz.choices.len() {
             return Err("no such answer".into());
         }
         stop.typed.clear();
-        if gate.rule.is_empty() {
+        if quiz.rule.is_empty() {
             self.guess = Some((stop.screen, choice));
             return self.leave(&[], &Filled::new());
         }
-        if gate.sorts {
-            self.sort(stop, (at, choice), &gate);
+        if quiz.sorts {
+            self.sort(stop, (at, choice), &quiz);
             return Ok(());
         }
-        if gate.on_copy {
+        if quiz.on_copy {
             self.runs.push(Run { is_copy: true, ..self.runs[stop.run].clone() });
             stop.run = self.runs.len() - 1;
         }
-        let outcome = self.go(&mut stop, &gate.acts, &Filled::new(), &gate.stretch)?;
-        let right = self.right(&gate, stop.run, &outcome)?;
-        stop.face = Face::Answered { gate: at, choice, right };
+        let outcome = self.go(&mut stop, &quiz.acts, &Filled::new(), &quiz.stretch)?;
+        let right = self.right(&quiz, stop.run, &outcome)?;
+        stop.face = StopContent::Answered { quiz: at, choice, right };
         self.stand(stop);
-        self.note_typed(&gate.lines, &gate.acts, &Filled::new());
+        self.note_typed(&quiz.lines, &quiz.acts, &Filled::new());
         Ok(())
     }
 
     /// A fact in the right column makes room for the next one; in the wrong one it is told why.
-    fn sort(&mut self, mut stop: Stop, (at, choice): (usize, usize), gate: &Gate) {
-        let is_last = at + 1 == self.screen(&stop).gates.len();
-        stop.missed = !gate.choices[choice].right;
+    fn sort(&mut self, mut stop: Stop, (at, choice): (usize, usize), quiz: &Quiz) {
+        let is_last = at + 1 == self.screen(&stop).quizzes.len();
+        stop.missed = !quiz.choices[choice].right;
         stop.face = match (stop.missed, is_last) {
-            (true, _) => Face::Asked(at),
-            (false, false) => Face::Asked(at + 1),
-            (false, true) => Face::Answered { gate: at, choice, right: Some(choice) },
+            (true, _) => StopContent::Asked(at),
+            (false, false) => StopContent::Asked(at + 1),
+            (false, true) => StopContent::Answered { quiz: at, choice, right: Some(choice) },
         };
         (stop.from, stop.over_ms) = (stop.at, 0);
         self.stand(stop);
@@ -384,9 +384,9 @@ impl Player {
     /// Notes what one would have typed: what the lesson says, or what follows from the actions.
     fn note_typed(&mut self, lines: &[String], acts: &[String], filled: &Filled) {
         let lines = if lines.is_empty() {
-            shell::lines(acts, filled)
+            command_lines::lines(acts, filled)
         } else {
-            lines.iter().map(|line| crate::act::fill(line, filled)).collect()
+            lines.iter().map(|line| crate::action::fill(line, filled)).collect()
         };
         if let Some(stop) = self.stops.last_mut() {
             stop.typed = lines;
@@ -397,7 +397,7 @@ impl Player {
     /// walk tries all answers with this.
     pub fn instead(&mut self, other: usize) {
         if let Some(Press::Answer(choice)) = self.presses.last_mut()
-            && let Some(Stop { face: Face::Answered { choice: shown, .. }, .. }) =
+            && let Some(Stop { face: StopContent::Answered { choice: shown, .. }, .. }) =
                 self.stops.last_mut()
         {
             (*choice, *shown) = (other, other);
@@ -405,9 +405,9 @@ impl Player {
     }
 
     /// The one answer that the run agrees with.
-    fn right(&self, gate: &Gate, run: usize, outcome: &Outcome) -> Result<Option<usize>, String> {
+    fn right(&self, quiz: &Quiz, run: usize, outcome: &Outcome) -> Result<Option<usize>, String> {
         let mut right = Vec::new();
-        for (at, choice) in gate.choices.iter().enumerate() {
+        for (at, choice) in quiz.choices.iter().enumerate() {
             let holds = match &choice.holds {
                 Some(what) => self.runs[run].holds(what, outcome)?,
                 None => choice.right,
@@ -422,17 +422,17 @@ impl Player {
     /// A second situation of the same idea, on a run of its own.
     fn again(&mut self) -> Result<(), String> {
         let mut stop = self.last().clone();
-        let asked = matches!(stop.face, Face::Answered { gate: 0, choice, right }
+        let asked = matches!(stop.face, StopContent::Answered { quiz: 0, choice, right }
             if right.is_some_and(|right| right != choice));
-        let gate = self.screen(&stop).gates.get(1).filter(|_| asked);
-        let scene = gate.ok_or("no second question is due")?.scene.clone();
+        let quiz = self.screen(&stop).quizzes.get(1).filter(|_| asked);
+        let scene = quiz.ok_or("no second question is due")?.scene.clone();
         let run = match scene.and_then(|name| self.lesson.scene(Some(&name))) {
             Some(at) => Run::open(at, &self.lesson.scenes[at])?,
             None => self.runs[stop.run].clone(),
         };
         self.runs.push(run);
         stop.run = self.runs.len() - 1;
-        stop.face = Face::Asked(1);
+        stop.face = StopContent::Asked(1);
         stop.typed.clear();
         stop.at = self.runs[stop.run].world.now();
         stop.from = stop.at;
@@ -474,7 +474,7 @@ impl Player {
     }
 
     fn on(&mut self, acts: &[String], filled: &Filled) -> Result<(), String> {
-        if matches!(self.last().face, Face::Asked(_)) {
+        if matches!(self.last().face, StopContent::Asked(_)) {
             return Err("a question is open".into());
         }
         self.leave(acts, filled)
@@ -550,8 +550,8 @@ impl Player {
                 Some((ask, said))
             })
             .collect();
-        said::blank(screen, &run.world, &mut stop.numbers);
-        if !matches!(stop.face, Face::Asked(_)) {
+        text::blank(screen, &run.world, &mut stop.numbers);
+        if !matches!(stop.face, StopContent::Asked(_)) {
             let reached = screen.checks.iter().filter(|check| check.clauses.is_empty());
             self.ticks.extend(reached.map(|check| check.id.clone()));
         }
@@ -561,6 +561,6 @@ impl Player {
     }
 }
 
-fn opening_face(screen: &Screen) -> Face {
-    if screen.gates.is_empty() { Face::Told } else { Face::Asked(0) }
+fn opening_face(screen: &Screen) -> StopContent {
+    if screen.quizzes.is_empty() { StopContent::Told } else { StopContent::Asked(0) }
 }

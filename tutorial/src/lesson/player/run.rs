@@ -13,9 +13,9 @@ use slotscope_core::{
 };
 
 use crate::{
-    act::{self, Act, Filled, Until},
+    action::{self, Act, Filled, Until},
     lesson::clock::{Client, Scene, Stretch},
-    predicate::{Env, Event, Facts, Predicate, Scope, Seen, Source},
+    predicate::{Env, Event, EventLog, Facts, Predicate, Scope, Source},
 };
 
 /// A stop is found within so much world time, or the lesson is wrong.
@@ -32,23 +32,23 @@ pub(super) struct Run {
     /// Which scene of the lesson.
     pub(super) scene: usize,
     pub(super) world: World,
-    pub(super) you: Option<You>,
+    pub(super) you: Option<ReaderClient>,
     /// What that client knew after each of its questions since the last press, and when it asked.
-    pub(super) learned: Vec<(Instant, You)>,
+    pub(super) learned: Vec<(Instant, ReaderClient)>,
     /// A question is tried out on it; the run that it was copied from stands still.
     pub(super) is_copy: bool,
 }
 
 /// The reader's own client.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct You {
+pub struct ReaderClient {
     /// Its slot map.
     pub map: SlotMap,
     /// Whom it asks when the map says nothing: whoever answered last.
     pub last: Addr,
 }
 
-impl You {
+impl ReaderClient {
     fn new(client: Client, scene: &Scene) -> Self {
         let at = |port: u16| Addr { ip: core::net::Ipv4Addr::LOCALHOST.into(), port };
         let mut ranges = Vec::new();
@@ -88,7 +88,7 @@ impl Run {
     /// The scene at its opening.
     pub(super) fn open(at: usize, scene: &Scene) -> Result<Self, String> {
         let world = World::new(scene.plan.clone())?;
-        let you = scene.you.map(|client| You::new(client, scene));
+        let you = scene.you.map(|client| ReaderClient::new(client, scene));
         let mut run = Self { scene: at, world, you, learned: Vec::new(), is_copy: false };
         for (at, line) in &scene.before {
             run.world.seek(*at);
@@ -138,7 +138,7 @@ impl Run {
     }
 
     fn perform(&mut self, line: &str, filled: &Filled, since: u64) -> Result<(), String> {
-        match act::parse(line, self.world.plan(), filled)? {
+        match action::parse(line, self.world.plan(), filled)? {
             Act::World(actions) => actions.into_iter().for_each(|action| self.world.act(action)),
             Act::Move(ranges, to) => {
                 for slot in Slot::all() {
@@ -186,7 +186,7 @@ impl Run {
     }
 
     fn host(&self, addr: Addr) -> Option<HostIdx> {
-        act::host(self.world.plan(), addr.port)
+        action::host(self.world.plan(), addr.port)
     }
 
     /// Runs to the first instant at which this holds.
@@ -197,7 +197,7 @@ impl Run {
 
     /// Runs until every command that was typed has its answer.
     fn find_answers(&mut self, since: u64) -> bool {
-        let mut seen = Seen::new(vec!["command", "Answer"], since);
+        let mut seen = EventLog::new(vec!["command", "Answer"], since);
         self.run_to(|world| {
             seen.read(world);
             let count = |name| seen.events().iter().filter(|event| event.name == name).count();
@@ -229,7 +229,7 @@ pub(super) fn holds(what: &str, world: &World) -> Result<bool, String> {
 /// Looks at a run with one predicate.
 struct Witness {
     predicate: Predicate,
-    seen: Seen,
+    seen: EventLog,
     last: bool,
     looked: bool,
 }
@@ -237,7 +237,7 @@ struct Witness {
 impl Witness {
     fn new(what: &str, since: u64) -> Result<Self, String> {
         let predicate = Predicate::parse(what).map_err(|error| error.to_string())?;
-        let seen = Seen::new(predicate.names().collect(), since);
+        let seen = EventLog::new(predicate.names().collect(), since);
         Ok(Self { predicate, seen, last: false, looked: false })
     }
 

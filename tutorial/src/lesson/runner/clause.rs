@@ -7,7 +7,7 @@ use super::{
     report::{CheckState, ClauseReport},
 };
 use crate::predicate::{
-    Env, Event, Facts, Mode, Moment, Outlook, Pattern, Predicate, Scope, Source,
+    Env, Evaluation, Event, Facts, Mode, Moment, Pattern, Predicate, Scope, Source,
 };
 
 /// A clause that is being watched.
@@ -37,10 +37,10 @@ impl Tracked {
         let asked: &[Env] = if envs.is_empty() { &none } else { envs };
         let (span, started) = self.span(facts, events, &asked[0]);
         let scope = Scope { facts, events, from: span.0, until: span.1 };
-        let tried: Vec<Outlook> =
+        let tried: Vec<Evaluation> =
             asked.iter().map(|env| scope.solve(&self.predicate.expr, env)).collect();
         let found: Vec<Env> = tried.iter().flat_map(|one| one.envs.clone()).collect();
-        let chosen = tried.iter().position(Outlook::holds).unwrap_or(0);
+        let chosen = tried.iter().position(Evaluation::holds).unwrap_or(0);
         let outlook = tried.into_iter().nth(chosen).unwrap_or_default();
         let holds = outlook.holds();
         self.history.note(facts.now, holds);

@@ -20,7 +20,7 @@ use self::clause::Tracked;
 pub use self::report::{CheckReport, CheckState, ClauseReport};
 use crate::{
     lesson::model::Check,
-    predicate::{Env, Facts, Predicate, PredicateError, Seen, Source, is_there},
+    predicate::{Env, EventLog, Facts, Predicate, PredicateError, Source, is_there},
 };
 
 /// Watches one run of a lesson.
@@ -29,7 +29,7 @@ pub struct Runner {
     checks: Vec<Watch>,
     reports: Vec<CheckReport>,
     of_state: bool,
-    seen: Seen,
+    seen: EventLog,
     facts: Facts,
     /// The last record read, to notice another way that the run took.
     tail: Option<Record>,
@@ -62,7 +62,7 @@ impl Runner {
         Ok(Self {
             reports,
             of_state,
-            seen: Seen::new(names, 0),
+            seen: EventLog::new(names, 0),
             facts: Facts::default(),
             tail: None,
             now: Instant::ZERO,

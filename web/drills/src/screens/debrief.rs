@@ -3,7 +3,7 @@
 
 use slotscope_annex::drills::{CLOCK, EXHIBIT, FIELD};
 use slotscope_core::time::Instant;
-use slotscope_tutorial::drill::{Cast, Debrief, Folder, GRACE_MS, Source, Step, clock};
+use slotscope_tutorial::drill::{Debrief, Folder, GRACE_MS, Source, Step, Variant, clock};
 
 use super::{
     heading, plain, root_of, stage,
@@ -24,7 +24,7 @@ const AFTER_MS: u64 = 15_000;
 
 /// The screen; if the reader `reads`, with the transcript in the place of the stage. `home` is the page's address.
 pub(crate) fn debrief(it: &Debrief, reads: bool, home: &str) -> El {
-    let (drill, judgement) = (it.shift.drill(), &it.own.judgement);
+    let (drill, judgement) = (it.session.drill(), &it.own.judgement);
     let (words, verdict) = (drill.words, judgement.verdict());
     let mut sentences = judgement.sentences(words).into_iter();
     let head = el("div.verdict")
@@ -36,7 +36,8 @@ pub(crate) fn debrief(it: &Debrief, reads: bool, home: &str) -> El {
                 .chain(it.remarks())
                 .map(|text| el("p.aside").known_as("drill-remark").prose(&text)),
         );
-    let shown = if reads { el("div.tty").child(terminal::log(&it.shift, 0)) } else { stage(drill) };
+    let shown =
+        if reads { el("div.tty").child(terminal::log(&it.session, 0)) } else { stage(drill) };
     let rest = el("div.findings")
         .child(prices(it))
         .child(next_steps(it, reads))
@@ -52,16 +53,16 @@ pub(crate) fn debrief(it: &Debrief, reads: bool, home: &str) -> El {
 
 /// The same run up to an entry.
 fn before(it: &Debrief, entry: usize) -> String {
-    let mut tape = it.shift.tape(false);
-    tape.steps.truncate(entry);
-    runs::fragment(&tape)
+    let mut recording = it.session.recording(false);
+    recording.steps.truncate(entry);
+    runs::fragment(&recording)
 }
 
 fn prices(it: &Debrief) -> El {
-    let words = it.shift.drill().words;
+    let words = it.session.drill().words;
     // A line that changed nothing has a price if it stands in for another.
     let has_price = |n: usize| it.prices.iter().any(|price| price.entry == n);
-    let entries = it.shift.entries().iter().enumerate();
+    let entries = it.session.entries().iter().enumerate();
     let deeds = entries.filter(|(n, entry)| entry.is_deed || has_price(*n));
     let rows = deeds.map(|(n, entry)| {
         let line = terminal::what(&entry.step, words);
@@ -93,11 +94,11 @@ fn prices(it: &Debrief) -> El {
 }
 
 fn next_steps(it: &Debrief, reads: bool) -> El {
-    let drill = it.shift.drill();
+    let drill = it.session.drill();
     let (words, script) = (drill.words, &drill.script);
     let end = it.own.left_at.plus_ms(GRACE_MS);
-    let mut blows = script.blows.iter().map(|blow| blow.at);
-    let began = blows.find(|at| at.plus_ms(STORY_MS) >= script.open);
+    let mut faults = script.faults.iter().map(|fault| fault.at);
+    let began = faults.find(|at| at.plus_ms(STORY_MS) >= script.open);
     let (id, from, until) = match it.turn().filter(|turn| turn.entry.is_some()) {
         Some(turn) => ("page-see-lost", turn.at, turn.at.plus_ms(AFTER_MS)),
         None => ("page-see", began.unwrap_or(script.open).min(script.open), end),
@@ -123,7 +124,7 @@ fn next_steps(it: &Debrief, reads: bool) -> El {
 }
 
 fn story(it: &Debrief) -> [El; 4] {
-    let drill = it.shift.drill();
+    let drill = it.session.drill();
     let (story, words) = (&drill.story, drill.words);
     let section = |title: String| el("section").child(el("h2").text(title));
     let paragraphs =
@@ -132,10 +133,10 @@ fn story(it: &Debrief) -> [El; 4] {
         .numbers()
         .into_iter()
         .flat_map(|(name, what)| [el("dt").text(name), el("dd").text(what)]);
-    let blow = story.again.as_ref().filter(|_| it.own.findings.again.is_some());
-    let blow =
-        blow.map(|what| words.with("pair", &[("name", &words.say("same-blow")), ("what", what)]));
-    let good = it.good_shift.entries().iter().map(|entry| {
+    let fault = story.again.as_ref().filter(|_| it.own.findings.again.is_some());
+    let fault =
+        fault.map(|what| words.with("pair", &[("name", &words.say("same-blow")), ("what", what)]));
+    let good = it.good_session.entries().iter().map(|entry| {
         let name = match (&entry.step, entry.is_deed) {
             (Step::Line(_), true) => "code.act",
             (Step::Line(_), false) => "code",
@@ -150,7 +151,7 @@ fn story(it: &Debrief) -> [El; 4] {
             .children(procedures(it)),
         section(words.say("head-felt"))
             .child(el("dl").known_as("drill-numbers").children(numbers))
-            .children(blow.map(|text| el("p.small-print").prose(&text))),
+            .children(fault.map(|text| el("p.small-print").prose(&text))),
         section(words.say("good-run"))
             .child(el("ol.good-lines").known_as("drill-good").children(good)),
     ]
@@ -158,7 +159,7 @@ fn story(it: &Debrief) -> [El; 4] {
 
 /// Links to the repair procedures that the drill names.
 fn procedures(it: &Debrief) -> Option<El> {
-    let drill = it.shift.drill();
+    let drill = it.session.drill();
     let links = drill.story.procedures.iter().map(|procedure| {
         link("minor", "drill-procedure", format!("#/repairs/{}", procedure.id))
             .text(&procedure.title)
@@ -169,25 +170,27 @@ fn procedures(it: &Debrief) -> Option<El> {
 }
 
 fn ways_on(it: &Debrief, home: &str) -> El {
-    let drill = it.shift.drill();
+    let drill = it.session.drill();
     let words = drill.words;
     let is_own = matches!(drill.source, Source::Own(_));
-    let anew = |test_id: &str, id: &str, cast: Cast| {
-        let tape = runs::untouched(drill.source.clone(), cast);
-        link("minor", test_id, runs::fragment(&tape)).text(words.say(id))
+    let anew = |test_id: &str, id: &str, variant: Variant| {
+        let recording = runs::untouched(drill.source.clone(), variant);
+        link("minor", test_id, runs::fragment(&recording)).text(words.say(id))
     };
-    let seed = if is_own { 0 } else { drill.cast.seed.wrapping_add(1) };
+    let seed = if is_own { 0 } else { drill.variant.seed.wrapping_add(1) };
     let lesson = drill.script.explained_in.as_ref().map(|id| {
         link("minor", "drill-lesson", format!("#/learn/{id}"))
             .text(words.count("page-lesson", plain(id)))
     });
-    let address = format!("{home}{}", runs::fragment(&it.shift.tape(true)));
+    let address = format!("{home}{}", runs::fragment(&it.session.recording(true)));
     let post_mortem = format!("copy {}", it.post_mortem(Some(&address)));
     let ways = el("div.choices")
         .children(
-            drill.other_cause().map(|cast| anew("drill-other-cause", "page-other-cause", cast)),
+            drill
+                .other_cause()
+                .map(|variant| anew("drill-other-cause", "page-other-cause", variant)),
         )
-        .child(anew("drill-replay", "page-replay", Cast { seed, ..drill.cast.clone() }))
+        .child(anew("drill-replay", "page-replay", Variant { seed, ..drill.variant.clone() }))
         .children(lesson)
         .child(button("minor", "drill-link", "link").text(words.say("page-copy-link")))
         .child(
@@ -201,7 +204,7 @@ fn ways_on(it: &Debrief, home: &str) -> El {
 }
 
 fn strips(it: &Debrief, reads: bool) -> El {
-    let words = it.shift.drill().words;
+    let words = it.session.drill().words;
     let (own, good) = (&it.own, &it.good);
     let axis = Axis { end_ms: own.strip.seconds.len().max(good.strip.seconds.len()) as u64 * 1000 };
     let lost = own.strip.lost.len();
@@ -209,13 +212,13 @@ fn strips(it: &Debrief, reads: bool) -> El {
         let id = if turn.entry.is_some() { "page-turn-line" } else { "page-turn" };
         axis.put("p.turn", turn.at).known_as("drill-turn").child(el("span").text(words.say(id)))
     });
-    let rows = [("you", own, &it.shift), ("good-run", good, &it.good_shift)].map(
-        |(id, outcome, shift)| {
-            let (name, felt) = (words.say(id), outcome.findings.felt.say(words));
-            let says = words.with("pair", &[("name", &name), ("what", &felt)]);
+    let rows = [("you", own, &it.session), ("good-run", good, &it.good_session)].map(
+        |(id, outcome, session)| {
+            let (name, impact) = (words.say(id), outcome.findings.impact.say(words));
+            let says = words.with("pair", &[("name", &name), ("what", &impact)]);
             let name =
-                el("p.run-name").with("aria-hidden", "true").child(el("b").text(name)).text(felt);
-            el("div").child(name).child(axis.strip(&outcome.strip, shift, &says))
+                el("p.run-name").with("aria-hidden", "true").child(el("b").text(name)).text(impact);
+            el("div").child(name).child(axis.strip(&outcome.strip, session, &says))
         },
     );
     let end = Instant::from_millis(axis.end_ms);
@@ -225,7 +228,7 @@ fn strips(it: &Debrief, reads: bool) -> El {
     let play = button("minor", "drill-play", format!("play {}", end.as_millis()))
         .child(el("span.to-play").text(words.say("page-play")))
         .child(el("span.to-pause").text(words.say("page-pause")));
-    let is_ringed = !reads && !it.shift.drill().script.culprits.is_empty();
+    let is_ringed = !reads && !it.session.drill().script.culprits.is_empty();
     let more = [(lost > 0).then_some("lost"), is_ringed.then_some("ring")];
     let keys = legend(more.into_iter().flatten(), words);
     let flip = button("minor", "drill-transcript", "transcript").text(words.say(if reads {

@@ -1,7 +1,7 @@
 //! The incident: the alert and what can be done on the left; machines, terminal and monitoring where the cluster
 //! will stand.
 
-use slotscope_tutorial::drill::{HINT_MS, LINE_MS, Machine, STAGE_MS, Shift, Step, clock};
+use slotscope_tutorial::drill::{DrillSession, HINT_MS, LINE_MS, Machine, STAGE_MS, Step, clock};
 
 use super::{
     heading, notice, root_of, stage,
@@ -15,7 +15,7 @@ const AXIS_STEP_MS: u64 = 60_000;
 
 /// A run under way, as its reader looks at it.
 pub(crate) struct Incident<'a> {
-    pub shift: &'a Shift,
+    pub session: &'a DrillSession,
     /// So many entries are not shown.
     pub cleared: usize,
     /// The stage is open.
@@ -27,19 +27,19 @@ pub(crate) struct Incident<'a> {
 
 impl Incident<'_> {
     pub(crate) fn screen(&self) -> El {
-        let (shift, drill) = (self.shift, self.shift.drill());
+        let (session, drill) = (self.session, self.session.drill());
         // It stays in the page behind the stage, with what was typed so far.
         let terminal = el(if self.is_staged { "div.tty.away" } else { "div.tty" })
             .child(self.machines())
             .child(el("div.blank-space").children(
-                (shift.entries().len() <= self.cleared).then(|| terminal::welcome(shift)),
+                (session.entries().len() <= self.cleared).then(|| terminal::welcome(session)),
             ))
-            .child(terminal::log(shift, self.cleared))
+            .child(terminal::log(session, self.cleared))
             .child(el("div").children(self.notice.as_deref().map(notice)))
-            .child(terminal::taps(shift))
-            .child(terminal::line(shift));
+            .child(terminal::taps(session))
+            .child(terminal::line(session));
         let time = el("p.wall-clock")
-            .child(el("b").known_as("drill-clock").text(clock(shift.now())))
+            .child(el("b").known_as("drill-clock").text(clock(session.now())))
             .child(el("span").text(drill.words.count("page-clock-stands", LINE_MS / 1000)));
         root_of(drill, "incident")
             .child(self.alert())
@@ -50,7 +50,7 @@ impl Incident<'_> {
     }
 
     fn alert(&self) -> El {
-        let (drill, entries) = (self.shift.drill(), self.shift.entries());
+        let (drill, entries) = (self.session.drill(), self.session.entries());
         let (story, words) = (&drill.story, drill.words);
         let hint = |said: &str| {
             el("p.advice")
@@ -72,7 +72,7 @@ impl Incident<'_> {
     }
 
     fn machines(&self) -> El {
-        let drill = self.shift.drill();
+        let drill = self.session.drill();
         let machines = &drill.script.machines;
         let mut others = drill.script.ports();
         others.retain(|port| !machines.iter().any(|machine| machine.ports.contains(port)));
@@ -86,7 +86,7 @@ impl Incident<'_> {
     }
 
     fn deeds(&self) -> El {
-        let (drill, hints) = (self.shift.drill(), self.shift.hints_left());
+        let (drill, hints) = (self.session.drill(), self.session.hints_left());
         let words = drill.words;
         // A phone has room for a word each.
         let priced = |test_id: &str, wish: &str, id: &str, ms: Option<u64>| {
@@ -122,9 +122,9 @@ impl Incident<'_> {
     }
 
     fn monitor(&self) -> El {
-        let (shift, drill) = (self.shift, self.shift.drill());
-        let (strip, words) = (shift.strip(), drill.words);
-        let errors = shift.felt().errors;
+        let (session, drill) = (self.session, self.session.drill());
+        let (strip, words) = (session.strip(), drill.words);
+        let errors = session.impact().errors;
         let is_failing = strip.seconds.iter().rev().take(3).any(|second| second.failed > 0);
         let says = match errors {
             0 if is_failing => words.say("page-failing"),
@@ -132,13 +132,13 @@ impl Incident<'_> {
             errors => words.count("page-errors", errors),
         };
         let axis = Axis {
-            end_ms: (shift.now().as_millis() + AXIS_STEP_MS / 4).next_multiple_of(AXIS_STEP_MS),
+            end_ms: (session.now().as_millis() + AXIS_STEP_MS / 4).next_multiple_of(AXIS_STEP_MS),
         };
         let application = el(if is_failing { "p.patient.failing" } else { "p.patient" })
             .child(el("b").text(words.say("page-application")))
             .child(el("span").known_as("drill-errors").text(&says));
         let strip =
-            axis.strip(&strip, shift, &says).child(axis.put("span.this-moment", shift.now()));
+            axis.strip(&strip, session, &says).child(axis.put("span.this-moment", session.now()));
         let head = el("div.monitor-head").child(application).child(legend([], words));
         el("div.monitor").child(head).child(strip).child(axis.labels())
     }

@@ -1,20 +1,20 @@
-//! What is on the screen: `shelf`, `own` (the form for one's own outage), `incident`, `debrief`; and what the
+//! What is on the screen: `list`, `pasted_outage` (the form for one's own outage), `incident`, `debrief`; and what the
 //! last two share: `terminal`, `strips`.
 
 mod debrief;
 mod incident;
-mod own;
-mod shelf;
+mod list;
+mod pasted_outage;
 mod strips;
 mod terminal;
 
 pub(crate) use debrief::debrief;
 pub(crate) use incident::Incident;
-pub(crate) use own::own;
-pub(crate) use shelf::shelf;
+pub(crate) use list::drill_list;
+pub(crate) use pasted_outage::outage_form;
 
 use slotscope_annex::drills::{BUSY, HEAD, STAGE};
-use slotscope_tutorial::drill::{Drill, Words};
+use slotscope_tutorial::drill::{Drill, Messages};
 
 use crate::{
     runs,
@@ -30,7 +30,7 @@ pub(crate) fn plain(number: &str) -> String {
 }
 
 /// What every screen is in. Its id keeps the page from making one screen out of the elements of another.
-fn root(face: &str, words: Words) -> El {
+fn root(face: &str, words: Messages) -> El {
     let root = el(&format!("main.drills.is-{face}")).with("id", format!("drills-{face}"));
     let busy = el("p.at-work").known_as("drill-busy").text(words.say("page-busy"));
     root.with("data-face", face).with(BUSY, "").child(busy)

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use slotscope_core::time::Instant;
-use slotscope_tutorial::drill::{Shift, Step, Strip, Words, clock};
+use slotscope_tutorial::drill::{DrillSession, Messages, Step, WriteTimeline, clock};
 
 use crate::tree::{El, el};
 
@@ -20,7 +20,7 @@ pub(super) struct Axis {
 }
 
 /// What the signs on a strip mean, and some `more`.
-pub(super) fn legend<'a>(more: impl IntoIterator<Item = &'a str>, words: Words) -> El {
+pub(super) fn legend<'a>(more: impl IntoIterator<Item = &'a str>, words: Messages) -> El {
     let key = |id| el(&format!("span.of-{id}")).text(words.say(&format!("page-key-{id}")));
     let ids = ["look", "deed", "failed", "before"].into_iter().chain(more);
     el("p.key-row").with("aria-hidden", "true").children(ids.map(key))
@@ -46,9 +46,9 @@ impl Axis {
     }
 
     /// One run; `says` is the same in words.
-    pub(super) fn strip(self, strip: &Strip, shift: &Shift, says: &str) -> El {
+    pub(super) fn strip(self, strip: &WriteTimeline, session: &DrillSession, says: &str) -> El {
         let [mut good, mut earlier, mut bad, mut lost] = [const { String::new() }; 4];
-        let open_ms = shift.drill().script.open.as_millis();
+        let open_ms = session.drill().script.open.as_millis();
         let second =
             |stroke: u64| usize::try_from(stroke * self.end_ms / STROKES / 1000).unwrap_or(0);
         for stroke in 0..STROKES {
@@ -82,7 +82,7 @@ impl Axis {
             .with("viewBox", format!("0 0 {STROKES} 26"))
             .with("preserveAspectRatio", "none")
             .children(paths.map(|(name, path)| el(name).with("d", path)));
-        let marks = shift.entries().iter().filter_map(|entry| {
+        let marks = session.entries().iter().filter_map(|entry| {
             let Step::Line(line) = &entry.step else { return None };
             Some(self.put(if entry.is_deed { "i.act" } else { "i" }, entry.at).with("title", line))
         });

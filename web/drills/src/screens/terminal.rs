@@ -1,7 +1,7 @@
 //! The terminal: what was typed and what it answered, the line, and for a phone words to tap.
 
 use slotscope_annex::drills::LINE;
-use slotscope_tutorial::drill::{Entry, Prompt, Shift, Step, Words, clock};
+use slotscope_tutorial::drill::{DrillSession, Entry, Messages, Prompt, Step, clock};
 
 use crate::tree::{El, button, el};
 
@@ -18,15 +18,15 @@ const ID_LETTERS: usize = 40;
 const ID_SHOWN: usize = 8;
 
 /// The entries from `first` on.
-pub(super) fn log(shift: &Shift, first: usize) -> El {
-    let words = shift.drill().words;
-    let entries = shift.entries().get(first..).unwrap_or_default();
+pub(super) fn log(session: &DrillSession, first: usize) -> El {
+    let words = session.drill().words;
+    let entries = session.entries().get(first..).unwrap_or_default();
     let log = el("div.drill-log").known_as("drill-log").with("role", "log").with("tabindex", "0");
     log.with("aria-label", words.say("page-output"))
         .children(entries.iter().map(|one| entry(one, words)))
 }
 
-fn entry(Entry { step, at, prompt, said, .. }: &Entry, words: Words) -> El {
+fn entry(Entry { step, at, prompt, said, .. }: &Entry, words: Messages) -> El {
     let time = el("time").with("aria-hidden", "true").text(clock(*at));
     let entry = el("div.step").known_as("drill-entry").child(time);
     match step {
@@ -45,7 +45,7 @@ fn printed(text: &str) -> El {
 }
 
 /// A step in a few words; a line as it was typed.
-pub(super) fn what(step: &Step, words: Words) -> String {
+pub(super) fn what(step: &Step, words: Messages) -> String {
     match step {
         Step::Line(line) => line.clone(),
         Step::Wait(ms) => words.count("waited", ms / 1000),
@@ -55,16 +55,16 @@ pub(super) fn what(step: &Step, words: Words) -> String {
 }
 
 /// What an empty terminal says.
-pub(super) fn welcome(shift: &Shift) -> El {
-    let drill = shift.drill();
+pub(super) fn welcome(session: &DrillSession) -> El {
+    let drill = session.drill();
     let port = drill.script.ports().first().copied().unwrap_or_default();
     el("p.welcome")
         .known_as("drill-welcome")
         .prose(&drill.words.with("page-welcome", &[("port", &port)]))
 }
 
-pub(super) fn line(shift: &Shift) -> El {
-    let words = shift.drill().words;
+pub(super) fn line(session: &DrillSession) -> El {
+    let words = session.drill().words;
     let mut input =
         el("input").with("id", LINE).known_as(LINE).with("aria-describedby", "drill-prompt");
     for name in ["autocapitalize", "autocomplete", "autocorrect"] {
@@ -77,14 +77,14 @@ pub(super) fn line(shift: &Shift) -> El {
             el("span")
                 .with("id", "drill-prompt")
                 .known_as("drill-prompt")
-                .text(shift.prompt().to_string()),
+                .text(session.prompt().to_string()),
         )
         .child(input.with("aria-label", words.say("page-line")))
         .child(send.with("aria-label", words.say("page-send")).text("↵"))
 }
 
-pub(super) fn taps(shift: &Shift) -> El {
-    let (drill, prompt) = (shift.drill(), shift.prompt());
+pub(super) fn taps(session: &DrillSession) -> El {
+    let (drill, prompt) = (session.drill(), session.prompt());
     let tap = |word: &str| button("tap", "drill-tap", format!("tap {word}")).text(word);
     let key = |sign: &str, wish: &str| {
         let label = drill.words.say(&format!("page-key-{wish}"));
@@ -103,7 +103,7 @@ pub(super) fn taps(shift: &Shift) -> El {
         .child(key("⌫", "rub"))
         .child(key("↑", "earlier"))
         .children(each(""))
-        .children(seen(shift));
+        .children(seen(session));
     let commands = el("div").children(COMMANDS.split(',').map(tap));
     let numbers = numbers.children(MANAGER.map(tap)).children(each("127.0.0.1:"));
     el("div.taps")
@@ -114,10 +114,10 @@ pub(super) fn taps(shift: &Shift) -> El {
 }
 
 /// Words to tap that the last answer has shown: IDs of nodes, each with its port, and names of jobs.
-fn seen(shift: &Shift) -> Vec<El> {
+fn seen(session: &DrillSession) -> Vec<El> {
     let tap =
         |word: &str, text: String| button("tap", "drill-seen", format!("tap {word}")).text(text);
-    let jobs = &shift.drill().script.jobs;
+    let jobs = &session.drill().script.jobs;
     let word = |row: &str| {
         let mut words = row.split([' ', '"', '：']).filter(|word| !word.is_empty());
         let first = words.next()?.trim_end_matches(':');
@@ -131,6 +131,6 @@ fn seen(shift: &Shift) -> Vec<El> {
         }
         jobs.iter().any(|job| job.name == first).then(|| tap(first, first.into()))
     };
-    let said = shift.entries().last().map_or("", |entry| &entry.said);
-    said.lines().filter_map(word).take(shift.drill().script.plan.nodes.len() + 2).collect()
+    let said = session.entries().last().map_or("", |entry| &entry.said);
+    said.lines().filter_map(word).take(session.drill().script.plan.nodes.len() + 2).collect()
 }

@@ -5,15 +5,15 @@
 
 use std::{cell::RefCell, rc::Rc};
 
-use slotscope_annex::drills::{MORE, Place, Reply, Request, Scene};
+use slotscope_annex::drills::{DrillAddress, MORE, Reply, Request, Scene};
 use slotscope_core::{
     sim::{Plan, TimedAction},
     time::Instant,
 };
-use slotscope_tutorial::{Layer, Point};
+use slotscope_tutorial::{Highlight, Layer};
 
 use super::{Cmd, LessonState, Notice, Page, Route, Speed};
-use crate::{scene::Staging, source::sim::Sim, words::Lang};
+use crate::{i18n::Lang, scene::Staging, source::sim::Sim};
 
 /// Under this key the browser keeps what was achieved.
 pub const DRILLS_KEY: &str = "drills";
@@ -106,7 +106,7 @@ impl Drills {
         let ringed = self.scene.ringed.iter().filter(|_| !self.is_moved);
         Staging {
             layers: Some(LAYERS.into()),
-            points: ringed.map(|port| Point::Node(*port)).collect(),
+            points: ringed.map(|port| Highlight::Node(*port)).collect(),
             ringed: true,
             since: Instant::NEVER,
             ..Staging::default()
@@ -144,7 +144,7 @@ impl Page {
         };
         (drills.asked, drills.lang) = (asked, Some(lang));
         let (place, staged) =
-            (Place { id: id.clone(), run: run.clone() }, drills.scene.name.clone());
+            (DrillAddress { id: id.clone(), run: run.clone() }, drills.scene.name.clone());
         Some(Request { place, wish, lang: lang.id().into(), staged, ..Request::default() })
     }
 
@@ -225,7 +225,7 @@ impl Page {
         if asked == Asked::Outdated {
             return cmds;
         }
-        let Place { id, run } = reply.place.clone();
+        let DrillAddress { id, run } = reply.place.clone();
         let route = Route::Drills { id, run };
         if route != self.route {
             cmds.push(Cmd::Readdress(route.fragment()));

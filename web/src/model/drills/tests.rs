@@ -1,12 +1,12 @@
 //! The page and the worker of the drills together, without a browser.
 
 use slotscope_annex::drills::{Node, Request};
-use slotscope_drills::{Desk, Runs, report};
-use slotscope_tutorial::drill::{Opened, Step, Tape};
+use slotscope_drills::{Runs, WorkerState, report};
+use slotscope_tutorial::drill::{Opened, Recording, Step};
 
 use crate::{
-    model::{Cmd, DrillMsg, Msg, Notice, Page, Route, Settings, Wish, Word},
-    words::Lang,
+    i18n::Lang,
+    model::{Cmd, DrillMsg, FrameEvent, FrameRequest, Msg, Notice, Page, Route, Settings},
 };
 
 const FORCE: &str = "redis-cli -p 7005 CLUSTER FAILOVER FORCE";
@@ -15,14 +15,14 @@ const NODES: &str = include_str!("../../../../core/tests/cluster-nodes/redis-7.0
 /// A page with its worker, and what its browser keeps.
 struct Tab {
     page: Page,
-    desk: Desk,
+    desk: WorkerState,
     kept: String,
 }
 
 impl Tab {
     fn at(fragment: &str) -> Self {
         let page = Page::new(Settings::default(), 42).unwrap();
-        let mut tab = Self { page, desk: Desk::default(), kept: String::new() };
+        let mut tab = Self { page, desk: WorkerState::default(), kept: String::new() };
         tab.say(Msg::Went(fragment.into()));
         tab
     }
@@ -88,10 +88,10 @@ impl Tab {
         self.say(Msg::Went(self.attribute(test_id, "href")));
     }
 
-    fn tape(&self) -> Tape {
+    fn recording(&self) -> Recording {
         let Route::Drills { run: Some(run), .. } = &self.page.route else { panic!("no run") };
-        let Opened::Whole(tape) = Tape::open(run) else { panic!("{run}") };
-        tape
+        let Opened::Whole(recording) = Recording::open(run) else { panic!("{run}") };
+        recording
     }
 }
 
@@ -123,7 +123,7 @@ fn a_trap_gets_its_price_and_another_try_begins_before_it() {
     assert_eq!(role(&tab), None);
 
     tab.follow("drill-again");
-    assert_eq!(tab.tape().steps, [line("app")]);
+    assert_eq!(tab.recording().steps, [line("app")]);
     tab.wish("line start 7002");
     tab.wish("done");
     assert_eq!(tab.kept, "08 quiet 2\n");
@@ -135,13 +135,13 @@ fn a_trap_gets_its_price_and_another_try_begins_before_it() {
 #[test]
 fn lines_that_are_typed_ahead_wait_for_their_turn() {
     let mut tab = Tab::at("#/drills/08");
-    tab.page.update(Msg::Wished(Wish::Line("app".into())));
+    tab.page.update(Msg::Wished(FrameRequest::Line("app".into())));
     let first = tab.page.drill_request().unwrap();
-    tab.page.update(Msg::Wished(Wish::Line("map".into())));
+    tab.page.update(Msg::Wished(FrameRequest::Line("map".into())));
     assert_eq!(tab.page.drill_request(), None);
     tab.answer(first);
     tab.wish("line clear");
-    assert_eq!(tab.tape().steps, [line("app"), line("map")]);
+    assert_eq!(tab.recording().steps, [line("app"), line("map")]);
     assert!(tab.all("drill-entry").is_empty());
     let recalled = [true, true, true, false, false]
         .map(|back| tab.page.drills.typed.borrow_mut().recall(back));
@@ -156,7 +156,7 @@ fn a_page_follows_the_place_of_another_in_its_own_language_and_keeps_nothing() {
         front.wish(wish);
         student.say(Msg::Went(front.page.place().unwrap()));
         assert_eq!(student.text("drill-said"), front.text("drill-said"));
-        assert_eq!(student.tape(), front.tape());
+        assert_eq!(student.recording(), front.recording());
     }
     assert_eq!(
         (student.text("drill-verdict").as_str(), student.kept.as_str()),
@@ -167,14 +167,14 @@ fn a_page_follows_the_place_of_another_in_its_own_language_and_keeps_nothing() {
 #[test]
 fn the_answer_to_an_address_that_was_left_is_not_shown() {
     let mut tab = Tab::at("#/drills/08");
-    tab.page.update(Msg::Wished(Wish::Line("app".into())));
+    tab.page.update(Msg::Wished(FrameRequest::Line("app".into())));
     let late = tab.page.drill_request().unwrap();
     tab.page.update(Msg::Went("#/drills".into()));
     tab.answer(late);
     assert_eq!(tab.page.route.fragment(), "#/drills");
     tab.wish("");
     tab.follow("drill-go-on");
-    assert_eq!(tab.tape().steps, [line("app")]);
+    assert_eq!(tab.recording().steps, [line("app")]);
 }
 
 #[test]
@@ -183,7 +183,7 @@ fn the_stage_costs_once_and_tells_nothing_of_what_comes() {
     for wish in ["stage", "back", "stage", "interrupt"] {
         tab.wish(wish);
     }
-    assert_eq!(tab.tape().steps, [Step::Stage]);
+    assert_eq!(tab.recording().steps, [Step::Stage]);
     assert_eq!(slotscope_tutorial::drill::clock(tab.page.now()), tab.text("drill-clock"));
     assert_eq!(tab.page.run.sim.end(), tab.page.now());
     assert!(tab.page.staging.points.is_empty());
@@ -210,14 +210,14 @@ fn what_cannot_be_done_is_said_and_one_can_go_on() {
     }
 
     tab.wish("line app");
-    tab.page.update(Msg::Wished(Wish::Line("map".into())));
+    tab.page.update(Msg::Wished(FrameRequest::Line("map".into())));
     tab.page.drill_request().unwrap();
     tab.page.update(Msg::Drill(DrillMsg::Replied(Err("out of memory".into()))));
     assert_eq!((tab.page.drill_request(), tab.page.drills.is_busy()), (None, false));
-    tab.desk = Desk::default();
+    tab.desk = WorkerState::default();
     tab.wish("line jobs");
     assert_eq!(
-        (tab.tape().steps, tab.page.drills.failure),
+        (tab.recording().steps, tab.page.drills.failure),
         (vec![line("app"), line("jobs")], None)
     );
 }
@@ -237,7 +237,7 @@ fn an_outage_of_one_s_own_is_played_but_neither_kept_nor_told() {
     tab.wish("done");
     assert_eq!((tab.attribute("drill", "data-face").as_str(), tab.kept.as_str()), ("debrief", ""));
     assert_eq!(tab.page.place().unwrap(), "#/drills");
-    assert_eq!(tab.page.update(Msg::Wished(Wish::Run)), [Cmd::Tell(Word::Private)]);
+    assert_eq!(tab.page.update(Msg::Wished(FrameRequest::Run)), [Cmd::Tell(FrameEvent::Private)]);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 //!
 //! Judging changes nothing and asks for no page: two runs are compared by their judgements.
 
-use slotscope_core::sim::{Kept, Ledger, Promise};
+use slotscope_core::sim::{Invariant, InvariantState, Ledger};
 
 use super::Run;
 use crate::source::history::{Mark, MarkKind};
@@ -19,13 +19,13 @@ pub struct Judgement {
     /// The last election that was won.
     pub took_over: Option<Mark>,
     /// Each promise that was asked about, and whether it is kept.
-    pub promises: Vec<(Promise, Kept)>,
+    pub promises: Vec<(Invariant, InvariantState)>,
 }
 
 impl Run {
     /// What came of it. Some promises take a look at every server, so whoever asks names those that matter.
     #[must_use]
-    pub fn judge(&self, promises: &[Promise]) -> Judgement {
+    pub fn judge(&self, promises: &[Invariant]) -> Judgement {
         let (history, now) = (self.sim.history(), self.now());
         let sum = |of: fn(&Ledger) -> u64| self.picture.ledgers.iter().map(of).sum();
         let mut past = history.marks().iter().rev().filter(|mark| mark.at <= now);

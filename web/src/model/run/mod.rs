@@ -18,9 +18,15 @@ use slotscope_core::{
 };
 use slotscope_tutorial::{Layer, Situation, diagnose::incident::Fact};
 
-use super::{Asked, Coming, Doom, Errand, Form, Route, Settings, Tool, Turning, act};
+use super::{
+    CounterfactualSearch, Forecast, Form, LabTask, NextPress, Route, Settings, Tool, WhyQuestion,
+    act,
+};
 use crate::{
-    scene::{self, Details, Scene, Staging, air::Air, apart, layout::DESK, watched},
+    scene::{
+        self, Details, Scene, Staging, layout::DESK, message_animations::MessageAnimations,
+        sentinels, two_machines,
+    },
     source::{
         branches::{Branch, Branches},
         history::{Hop, Mark},
@@ -46,7 +52,7 @@ pub struct Run {
     /// What is known and what is guessed of it, if it was rebuilt from logs.
     pub facts: Vec<Fact>,
     /// What a lesson sent its reader into it for.
-    pub errand: Option<Errand>,
+    pub lab_task: Option<LabTask>,
     /// So much was done before its reader had the hand: a lesson, a ready situation.
     pub(super) known: usize,
 
@@ -57,7 +63,7 @@ pub struct Run {
     /// What the parts that are drawn need beside the picture.
     pub details: Details,
     /// What moves.
-    pub air: Air,
+    pub air: MessageAnimations,
     /// What was recorded before this has taken off already.
     pub(super) seen_seq: u64,
     /// The last mark that was announced to screen readers.
@@ -70,15 +76,15 @@ pub struct Run {
     /// Only this node's log lines.
     pub log_of: Option<HostIdx>,
     /// What the Why card shows.
-    pub asked: Option<Asked>,
+    pub asked: Option<WhyQuestion>,
     /// The lost write whose card was open when something was done: was it saved by that?
-    pub tried: Option<Asked>,
+    pub tried: Option<WhyQuestion>,
     /// What would change it.
-    pub turning: Turning,
+    pub turning: CounterfactualSearch,
     /// When it became inevitable.
-    pub doom: Doom,
+    pub forecast: Forecast,
     /// The card that was open when another future was left.
-    pub(super) cards: BTreeMap<u32, Asked>,
+    pub(super) cards: BTreeMap<u32, WhyQuestion>,
 
     /// A tool that waits for more.
     pub tool: Tool,
@@ -87,7 +93,7 @@ pub struct Run {
     /// The commands that do what was last done by hand.
     pub echo: Vec<String>,
     /// What the next press of a clicker does.
-    pub coming: Option<Coming>,
+    pub coming: Option<NextPress>,
     /// Whether it is the run of a drill, and the Lab has not said so yet.
     pub is_from_drill: bool,
     /// Where the clicker has stood.
@@ -122,17 +128,17 @@ impl Run {
             situation: None,
             is_from_drill: false,
             facts: Vec::new(),
-            errand: None,
+            lab_task: None,
             details: Details::default(),
-            air: Air::default(),
+            air: MessageAnimations::default(),
             announced: None,
             selected: None,
             eyes: None,
             log_of: None,
             asked: None,
             tried: None,
-            turning: Turning::default(),
-            doom: Doom::default(),
+            turning: CounterfactualSearch::default(),
+            forecast: Forecast::default(),
             cards: BTreeMap::new(),
             tool: Tool::None,
             form: None,
@@ -165,7 +171,7 @@ impl Run {
     pub(super) fn look(&mut self, settings: &Settings, route: &Route, staging: &Staging) {
         self.picture = self.sim.picture();
         let (history, is_lab) = (self.sim.history(), matches!(route, Route::Lab { .. }));
-        let pair = watched::is_one(&self.picture).then(|| settings.pair());
+        let pair = sentinels::is_one(&self.picture).then(|| settings.pair());
         let frame = match pair {
             Some(pair) => &pair.cluster,
             None if is_lab => settings.lab_frame(),
@@ -174,13 +180,13 @@ impl Run {
         let frame = scene::Frame { seats: staging.seats().unwrap_or(frame.seats), ..*frame };
         self.scene = scene::build(&self.picture, history, self.eyes, &frame);
         if let Some(pair) = pair {
-            watched::arrange(&mut self.scene, &self.picture, history, &pair.watched);
+            sentinels::arrange(&mut self.scene, &self.picture, history, &pair.watched);
         }
         if is_lab {
             self.scene.believe(&self.picture);
         }
         if let Some((ports, has_machines)) = staging.apart() {
-            apart::arrange(&mut self.scene, ports, has_machines);
+            two_machines::arrange(&mut self.scene, ports, has_machines);
         }
         self.details = Details::of(staging, &self.picture, history, self.sim.world());
         self.announced = history.mark_before(self.picture.now.plus_ms(1));
@@ -239,7 +245,7 @@ impl Run {
     /// Does several things to the world, now.
     pub(super) fn act(&mut self, actions: Vec<Action>) {
         self.coming = None;
-        self.tried = self.asked.filter(|card| matches!(card, Asked::Loss(..)));
+        self.tried = self.asked.filter(|card| matches!(card, WhyQuestion::Loss(..)));
         let now = self.sim.now();
         self.stops.retain(|stop| *stop <= now);
         self.echo = actions.iter().filter_map(|a| act::command_for(a, &self.picture)).collect();
@@ -259,8 +265,9 @@ impl Run {
 
     /// Something is done before the decision on the card, or undone: its number belongs to another one now.
     pub(super) fn drop_card(&mut self) {
-        if matches!(self.asked, Some(Asked::Record(seq)) if seq >= self.sim.world().next_seq()) {
-            self.asked = Some(Asked::Gone);
+        if matches!(self.asked, Some(WhyQuestion::Record(seq)) if seq >= self.sim.world().next_seq())
+        {
+            self.asked = Some(WhyQuestion::Gone);
         }
     }
 

@@ -4,7 +4,7 @@ use slotscope_core::time::Instant;
 
 use super::Run;
 use crate::{
-    model::Parcel,
+    model::ShareScope,
     source::{
         branches::{Origin, parting},
         link::{self, Future},
@@ -16,7 +16,7 @@ use crate::{
 impl Run {
     /// The other runs that a link carries beside this one.
     #[must_use]
-    pub fn carried(&self, what: Parcel) -> Vec<Future> {
+    pub fn carried(&self, what: ShareScope) -> Vec<Future> {
         let future = |sim: &Sim, origin: &Origin, left_at| Future {
             plan: Some(sim.world().plan()).filter(|own| *own != self.sim.world().plan()).cloned(),
             journal: sim.world().journal().to_vec(),
@@ -24,10 +24,10 @@ impl Run {
             left_at,
         };
         let mut all = Vec::new();
-        if let Some(other) = self.other().filter(|_| what != Parcel::Excerpt) {
+        if let Some(other) = self.other().filter(|_| what != ShareScope::Excerpt) {
             all.push(future(&other.sim, &other.branches.here, other.sim.now()));
         }
-        if what == Parcel::All {
+        if what == ShareScope::All {
             for branch in &self.branches.others {
                 all.push(future(&branch.sim, &branch.origin, branch.left_at));
             }
@@ -36,7 +36,7 @@ impl Run {
     }
 
     /// The run as it stands, packed for a link.
-    pub fn packed(&mut self, what: Parcel) -> String {
+    pub fn packed(&mut self, what: ShareScope) -> String {
         // All of this moment, as whoever opens the link gets it.
         self.sim.seek(self.sim.now());
         let world = self.sim.world();

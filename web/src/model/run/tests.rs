@@ -1,10 +1,10 @@
 //! A run alone, beside another one, judged, and in a link.
 
-use slotscope_core::sim::{Kept, Promise};
+use slotscope_core::sim::{Invariant, InvariantState};
 
 use super::*;
 use crate::{
-    model::{Msg, Page, Parcel},
+    model::{Msg, Page, ShareScope},
     source::{
         link::{self, Opened},
         sim::lab_plan,
@@ -30,9 +30,9 @@ fn lab() -> Page {
 #[test]
 fn nothing_that_was_asked_of_a_run_is_left_for_the_next() {
     let mut page = lab();
-    page.run.asked = Some(Asked::Loss(0, 7));
+    page.run.asked = Some(WhyQuestion::Loss(0, 7));
     page.act(Action::Heal);
-    assert_eq!(page.run.tried, Some(Asked::Loss(0, 7)));
+    assert_eq!(page.run.tried, Some(WhyQuestion::Loss(0, 7)));
     page.begin(lab_plan(1));
     assert_eq!((page.run.asked, page.run.tried), (None, None));
     assert_eq!(page.run.branches.others.len(), 2);
@@ -44,10 +44,10 @@ fn two_futures_are_judged_by_what_came_of_each() {
     page.update(Msg::Compared(Some(page.run.branches.others[0].origin.id)));
     let calm = page.run.other().unwrap().judge(&[]);
     assert_eq!((calm.errors, calm.outage_ms, calm.took_over), (0, 0, None));
-    let hit = page.run.judge(&[Promise::Served]);
+    let hit = page.run.judge(&[Invariant::Served]);
     assert!(hit.errors > 0 && hit.outage_ms > 0, "{hit:?}");
     assert_eq!(hit.took_over.and_then(|mark| mark.host), Some(HostIdx(5)));
-    assert_eq!(hit.promises, [(Promise::Served, Kept::Yes)]);
+    assert_eq!(hit.promises, [(Invariant::Served, InvariantState::Yes)]);
     // What lies ahead of the moment on the screen does not count, in either.
     page.stop_at(at(5000));
     assert_eq!(page.run.other().unwrap().now(), at(5000));
@@ -68,8 +68,8 @@ fn both_runs_stand_in_the_same_window() {
 #[test]
 fn a_run_out_of_a_link_is_judged_the_same() {
     let mut run = lab().run;
-    let Opened::Whole(link) = link::open(&run.packed(Parcel::All)) else { panic!("not whole") };
+    let Opened::Whole(link) = link::open(&run.packed(ShareScope::All)) else { panic!("not whole") };
     let again = Run::unpacked(link).unwrap();
-    assert_eq!(again.judge(&Promise::ALL), run.judge(&Promise::ALL));
+    assert_eq!(again.judge(&Invariant::ALL), run.judge(&Invariant::ALL));
     assert_eq!(again.branches.others.len(), 1);
 }

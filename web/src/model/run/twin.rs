@@ -7,7 +7,7 @@ use slotscope_core::{config::Version, sim::Action};
 
 use super::{Beside, Run};
 use crate::{
-    model::{Doom, Turning},
+    model::{CounterfactualSearch, Forecast},
     source::sim::{Sim, like, like_of},
 };
 
@@ -34,7 +34,7 @@ impl Run {
             self.sim = self.sim.under(version)?;
             // These were about decisions of the other run.
             (self.asked, self.tried) = (None, None);
-            (self.turning, self.doom) = (Turning::default(), Doom::default());
+            (self.turning, self.forecast) = (CounterfactualSearch::default(), Forecast::default());
             self.cards.remove(&self.branches.here.id);
             self.stops.clear();
             // A story that was written for one version need not be true of another.

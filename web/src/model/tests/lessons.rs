@@ -96,12 +96,13 @@ fn a_wrong_guess_earns_another_case() {
         press(&mut page, one);
     }
     press(&mut page, Press::Answer(1));
-    let Some(Face::Answered { right: Some(0), .. }) = page.lesson.stop().map(|stop| stop.face)
+    let Some(StopContent::Answered { right: Some(0), .. }) =
+        page.lesson.stop().map(|stop| stop.face)
     else {
         panic!("{:?}", page.lesson.stop())
     };
     press(&mut page, Press::Again);
-    assert_eq!(page.lesson.stop().map(|stop| stop.face), Some(Face::Asked(1)));
+    assert_eq!(page.lesson.stop().map(|stop| stop.face), Some(StopContent::Asked(1)));
     press(&mut page, Press::Answer(1));
     press(&mut page, Press::On);
     assert_eq!(screen(&page), "votes");
@@ -116,7 +117,7 @@ fn a_hand_can_meet_a_check() {
         let stop = page.lesson.stop().unwrap().clone();
         let step = page.lesson.screen().unwrap().clone();
         let next = match stop.face {
-            Face::Asked(_) => Press::Answer(0),
+            StopContent::Asked(_) => Press::Answer(0),
             _ if step.deeds.is_empty() => Press::On,
             _ => Press::Deed(0, Vec::new()),
         };
@@ -125,7 +126,7 @@ fn a_hand_can_meet_a_check() {
     // 7005 cannot ask, so 7006 does.
     for host in [HostIdx(5), HostIdx(2)] {
         page.update(Msg::NodeChosen(host));
-        page.update(Msg::Did(Deed::Kill));
+        page.update(Msg::Did(QuickAction::Kill));
         play(&mut page, 1);
     }
     for _ in 0..30 {
@@ -141,7 +142,7 @@ fn a_task_that_was_left_open_can_be_taken_up() {
     let mut page = at_lesson("03", None);
     let pick = |of: &str| vec![("of".to_owned(), of.to_owned())];
     while screen(&page) != "pairs" {
-        let asked = matches!(page.lesson.stop().unwrap().face, Face::Asked(_));
+        let asked = matches!(page.lesson.stop().unwrap().face, StopContent::Asked(_));
         let leads = !page.lesson.screen().unwrap().deeds.is_empty() && !asked;
         let due = if leads { Press::Deed(0, Vec::new()) } else { Press::On };
         press(&mut page, if asked { Press::Answer(0) } else { due });

@@ -11,7 +11,7 @@ use slotscope_tutorial::load_situations;
 
 use super::*;
 use crate::{
-    model::{Asks, ClockMsg, Deed, FormMsg, Msg, Run, Settings},
+    model::{ClockMsg, FormKind, FormMsg, Msg, QuickAction, Run, Settings},
     source::sim::{Sim, lab_plan},
 };
 
@@ -60,7 +60,7 @@ fn a_new_cluster_is_like_the_servers_of_its_reader() {
     // What is on the stage stays, also when it begins again.
     page.update(Msg::Restarted);
     assert_eq!(page.run.like(), Redis7);
-    page.update(Msg::Form(FormMsg::Opened(Asks::Size)));
+    page.update(Msg::Form(FormMsg::Opened(FormKind::Size)));
     page.update(Msg::Form(FormMsg::Done));
     assert_eq!(page.run.like(), Valkey9);
 }
@@ -108,12 +108,12 @@ fn the_twin_follows_into_other_futures() {
     say(&mut page, VersionMsg::Beside(Valkey9));
     page.update(Msg::NodeChosen(HostIdx(2)));
     assert_eq!(page.run.twin().unwrap().selected, Some(HostIdx(2)));
-    page.update(Msg::Did(Deed::Kill));
+    page.update(Msg::Did(QuickAction::Kill));
     wait(&mut page, 2000);
     let is_up = |page: &Page| page.run.twin().unwrap().picture.is_up(HostIdx(2));
     for (msg, up) in [
-        (Msg::Did(Deed::Undo), true),
-        (Msg::Did(Deed::Redo), false),
+        (Msg::Did(QuickAction::Undo), true),
+        (Msg::Did(QuickAction::Redo), false),
         (Msg::BranchChosen(1), true),
         (Msg::Restarted, true),
     ] {

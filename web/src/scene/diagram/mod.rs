@@ -31,7 +31,7 @@ const NEAR_MS: u64 = 120;
 
 /// What a sheet shows: moments, messages, and for whom there is a line.
 #[derive(Clone, Debug, Default)]
-pub struct Tale {
+pub struct SequenceDiagram {
     /// From when on.
     pub from: Instant,
     /// Until when.
@@ -90,7 +90,7 @@ const fn weight(kind: MarkKind) -> u8 {
     }
 }
 
-impl Tale {
+impl SequenceDiagram {
     /// What happened between two moments, as far as it can be told on a sheet.
     #[must_use]
     pub fn of(history: &History, (from, to): (Instant, Instant), hosts: &[HostIdx]) -> Self {

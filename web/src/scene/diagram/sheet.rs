@@ -11,19 +11,19 @@ use slotscope_core::{
 
 use super::{
     super::{
-        air, owners,
+        message_animations, owners,
         pen::{Point, Sketch},
         strip,
     },
-    Moment, Tale,
+    Moment, SequenceDiagram,
 };
 use crate::{
+    i18n::{Messages, reason, seconds},
     source::{
         history::{History, Hop, HopEnd, MarkKind},
         picture::Picture,
     },
     t,
-    words::{Words, reason, seconds},
 };
 
 /// A sheet of A4 or Letter without its margins, in quarters of a millimetre. What is short takes less.
@@ -70,7 +70,7 @@ struct Places {
 
 impl Places {
     /// `scale`: so much of the sheet is a millisecond.
-    fn of(tale: &Tale, rows: &[Vec<String>], scale: f64) -> Self {
+    fn of(tale: &SequenceDiagram, rows: &[Vec<String>], scale: f64) -> Self {
         let hops = tale.hops.iter().flat_map(|hop| [hop.sent_at, ended(hop)]);
         let mut instants: Vec<Instant> =
             tale.moments.iter().map(|m| m.mark.at).chain(hops).collect();
@@ -127,13 +127,13 @@ enum Layer {
 /// All that the drawing is made from.
 struct Drawing<'a> {
     history: &'a History,
-    tale: &'a Tale,
+    tale: &'a SequenceDiagram,
     places: &'a Places,
     /// Between the lines of two servers.
     apart: f64,
     /// Beside the last of them.
     right: f64,
-    w: &'a Words,
+    w: &'a Messages,
     sketch: Sketch,
 }
 
@@ -141,10 +141,10 @@ struct Drawing<'a> {
 #[must_use]
 pub fn draw(
     history: &History,
-    mut tale: Tale,
+    mut tale: SequenceDiagram,
     before: &Picture,
     picture: &Picture,
-    w: &Words,
+    w: &Messages,
 ) -> String {
     let lanes = tale.lanes.iter().fold(0.0_f64, |n, _| n + 1.0);
     let apart = (440.0 / lanes).min(64.0);
@@ -318,7 +318,8 @@ impl Drawing<'_> {
                     (other.kind, other.from, other.sent_at) == (hop.kind, hop.from, hop.sent_at)
                 };
                 let mut all = self.tale.hops.iter().filter(same);
-                let Some(name) = air::name(hop.kind).filter(|_| all.all(|it| way(it) >= way(hop)))
+                let Some(name) = message_animations::name(hop.kind)
+                    .filter(|_| all.all(|it| way(it) >= way(hop)))
                 else {
                     return;
                 };
@@ -395,7 +396,13 @@ impl Drawing<'_> {
 }
 
 /// What a moment is, in a sentence; nothing if it was told with another one.
-fn told(w: &Words, picture: &Picture, history: &History, tale: &Tale, moment: &Moment) -> String {
+fn told(
+    w: &Messages,
+    picture: &Picture,
+    history: &History,
+    tale: &SequenceDiagram,
+    moment: &Moment,
+) -> String {
     let Some(record) = history.item(moment.mark.seq) else { return String::new() };
     let mut text = reason::record(w, picture, record);
     match &record.what {
@@ -431,7 +438,7 @@ fn told(w: &Words, picture: &Picture, history: &History, tale: &Tale, moment: &M
 }
 
 /// The same in a word.
-fn tag(w: &Words, history: &History, moment: &Moment) -> String {
+fn tag(w: &Messages, history: &History, moment: &Moment) -> String {
     let epoch = |n: u64| format!("{} {n}", t!(w, "epoch"));
     match history.decision(moment.mark.seq) {
         Some((_, Reason::Suspected { .. })) => "PFAIL".into(),

@@ -4,9 +4,9 @@ use slotscope_core::sim::Action;
 
 use super::*;
 use crate::{
+    i18n::{Lang, Messages},
     model::{Page, Settings},
     source::sim::{Sim, lab_plan_of},
-    words::{Lang, Words},
 };
 
 /// A page on which the third master was killed, with so many masters and replicas of each.
@@ -27,7 +27,7 @@ fn a_failover_is_told_from_the_deed_to_the_news() {
     assert_eq!(from, Instant::from_millis(20_000));
     assert!(to < Instant::from_millis(35_000), "{to}");
     let hosts: Vec<HostIdx> = page.run.picture.each().collect();
-    let tale = Tale::of(page.run.sim.history(), (from, to), &hosts);
+    let tale = SequenceDiagram::of(page.run.sim.history(), (from, to), &hosts);
     let has = |kind: MarkKind| tale.moments.iter().any(|m| m.mark.kind == kind);
     for kind in
         [MarkKind::Action, MarkKind::Pfail, MarkKind::Fail, MarkKind::Vote, MarkKind::Elected]
@@ -44,7 +44,7 @@ fn every_run_fits_on_one_sheet() {
     for (masters, replicas) in [(3, 1), (8, 2)] {
         let mut page = page(masters, replicas);
         for lang in Lang::ALL {
-            let svg = page.diagram(&Words::new(lang));
+            let svg = page.diagram(&Messages::new(lang));
             assert!(svg.contains("AUTH_ACK"), "{svg}");
             assert!(svg.contains(">7002<") && !svg.contains('⟨'), "{svg}");
             assert!(furthest(&svg, " y=") < 1000.0, "{masters} masters");
@@ -53,7 +53,7 @@ fn every_run_fits_on_one_sheet() {
         }
         // All of a run, too.
         page.play.zoom_s = 3600;
-        let svg = page.diagram(&Words::new(Lang::En));
+        let svg = page.diagram(&Messages::new(Lang::En));
         assert!(furthest(&svg, " y=") < 1000.0, "{masters} masters, all of the run");
     }
 }

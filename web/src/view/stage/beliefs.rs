@@ -5,7 +5,7 @@ use slotscope_core::{
     node::{Health, PeerView},
     sim::HostIdx,
 };
-use slotscope_tutorial::{Layer, Point};
+use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
 use super::{
@@ -13,9 +13,9 @@ use super::{
     marks::{arc, rim},
 };
 use crate::{
+    i18n::seconds,
     scene::{NodeGlyph, Role, id_of, layout::is_crowd},
     t,
-    words::seconds,
 };
 
 /// As much of a name as one can compare at a glance.
@@ -43,7 +43,7 @@ pub(super) fn lines(s: Screen<'_>, n: &NodeGlyph) -> Vec<Html> {
         lines.extend(of(Health::Fail).map(|ports| unit(t!(w, "gave-up", ports = ports))));
     }
     if staging.shows(&Layer::Clocks)
-        && staging.points.contains(&Point::Node(n.port))
+        && staging.points.contains(&Highlight::Node(n.port))
         && let Some(machine) = picture.hosts.get(usize::from(n.host.0))
     {
         let now = i64::try_from(picture.now.as_millis()).unwrap_or(0) + machine.clock_ahead_ms;

@@ -1,13 +1,13 @@
 //! Lines between servers: who knows whom, who copies whom, what is cut, where a wall stands.
 
 use slotscope_core::{node::MasterLink, sim::HostIdx};
-use slotscope_tutorial::{Layer, Point};
+use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
 use super::{Screen, at, beliefs, clear_point, middle};
 use crate::{
     model::{Side, Tool},
-    scene::{NodeGlyph, id_of, way},
+    scene::{NodeGlyph, arc, id_of},
     t,
 };
 
@@ -58,7 +58,7 @@ pub(super) fn copy(s: Screen<'_>, node: &NodeGlyph) -> Option<Html> {
         Some(MasterLink::Syncing) => "link syncing",
         Some(MasterLink::Down(_) | MasterLink::None) | None => "link down",
     };
-    let tone = s.page.staging.tone(Point::Node(node.port));
+    let tone = s.page.staging.tone(Highlight::Node(node.port));
     Some(html! {
         <g key={format!("link-{}", node.port)} class={classes!(Screen::shard_class(node.shard), tone)}>
             { line(class, node.port.to_string(), at(s, master), at(s, node)) }
@@ -89,7 +89,7 @@ pub(super) fn cut(s: Screen<'_>, a: HostIdx, b: HostIdx) -> Option<(Html, Html)>
     let ((x1, y1), (x2, y2)) = (at(s, a), at(s, b));
     let (dx, dy) = (x2 - x1, y2 - y1);
     // A line behind a third server would seem to be a link of that one.
-    let round = way::round(&s.run.scene, a, b).filter(|_| is_bare);
+    let round = arc::round(&s.run.scene, a, b).filter(|_| is_bare);
     let (d, (x, y)) = round.unwrap_or_else(|| {
         let mark = if is_copy { middle(s, a, b) } else { clear_point(s, a, b, &[]) };
         (format!("M{x1:.1} {y1:.1}L{x2:.1} {y2:.1}"), mark)

@@ -3,10 +3,10 @@
 
 use std::f64::consts::TAU;
 
-use slotscope_tutorial::{Layer, Point, Screen as Lesson};
+use slotscope_tutorial::{Highlight, Layer, Screen as Lesson};
 use yew::prelude::*;
 
-use super::{Screen, at, beliefs, clear_point, moves, programs, watched};
+use super::{Screen, at, beliefs, clear_point, moves, programs, sentinels};
 use crate::{
     model::{Route, is_stranger},
     scene::{
@@ -31,14 +31,14 @@ pub(super) fn marks(s: Screen<'_>, n: &NodeGlyph, selected: bool) -> Html {
     let wait = n.wait.as_ref().filter(|_| staging.shows(&Layer::Wait));
     // Where clocks stand round the servers, a ring would be one more.
     let rings = staging.ringed && staging.clocks_of().is_none();
-    let meant = rings && staging.points.contains(&Point::Node(n.port));
+    let meant = rings && staging.points.contains(&Highlight::Node(n.port));
     let ring = if n.role == Role::Replica { n.place.r * 1.53 } else { n.place.r * 1.2 };
     // The ring becomes the clock when time begins to count.
     let ring = if halo.is_some() { ring + 10.0 } else { ring };
     html! {
         <>
             if n.role == Role::Watcher {
-                if meant || selected { { watched::ring(n) } }
+                if meant || selected { { sentinels::ring(n) } }
             } else if (meant || selected) && wait.is_none() { <circle class="ring" r={ring.to_string()} /> }
             if let Some(halo) = halo { { halo_ring(n, halo) } }
             if let Some(wait) = wait { { clock(n, wait, &s.run.scene.frame) } }
@@ -52,7 +52,7 @@ pub(super) fn marks(s: Screen<'_>, n: &NodeGlyph, selected: bool) -> Html {
 pub(super) fn rim(s: Screen<'_>, n: &NodeGlyph) -> f64 {
     let staging = &s.page.staging;
     let clocked = n.wait.is_some() && staging.shows(&Layer::Wait);
-    let ringed = staging.ringed && staging.points.contains(&Point::Node(n.port));
+    let ringed = staging.ringed && staging.points.contains(&Highlight::Node(n.port));
     match (clocked || ringed || staging.clocks_of().is_some(), n.role) {
         (true, Role::Replica) => n.place.r * 1.53,
         (true, _) => n.place.r * 1.2,
@@ -158,10 +158,10 @@ fn received(s: Screen<'_>, n: &NodeGlyph) -> Option<u64> {
         |mate: &NodeGlyph| mate.shard == n.shard && mate.repl.is_some() && share(s, mate) < 0.98;
     // One number alone says nothing: is that what it has, or what it lacks?
     let is_compared = |mate: &NodeGlyph| {
-        let is_meant = staging.points.contains(&Point::Node(mate.port));
+        let is_meant = staging.points.contains(&Highlight::Node(mate.port));
         mate.host != n.host && mate.shard == n.shard && mate.repl.is_some() && is_meant
     };
-    let tells = staging.points.contains(&Point::Node(n.port))
+    let tells = staging.points.contains(&Highlight::Node(n.port))
         && scene.nodes.iter().any(is_compared)
         && staging.key().is_none()
         && staging.shows(&Layer::App)
@@ -386,7 +386,7 @@ pub(super) fn votes(s: Screen<'_>, n: &NodeGlyph) -> Option<Html> {
         };
         // A line over a master that is gone would seem to be its vote.
         let round =
-            crate::scene::way::round(&s.run.scene, voter, n).filter(|_| n.role != Role::Watcher);
+            crate::scene::arc::round(&s.run.scene, voter, n).filter(|_| n.role != Role::Watcher);
         let (way, (mark_x, mark_y)) = round.unwrap_or((way, (mark_x, mark_y)));
         let (mark, class) = match answer {
             Answer::Open | Answer::Silent => return None,

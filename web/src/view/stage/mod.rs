@@ -1,7 +1,6 @@
 //! The stage: slots on top, servers in the middle, programs at the bottom; and the canvas for what
 //! moves. One component for the story, the lessons and the lab: nobody learns a second notation.
 
-mod apart;
 mod beliefs;
 mod lens;
 mod lines;
@@ -11,17 +10,18 @@ mod node;
 mod programs;
 mod questions;
 mod ruler;
-mod watched;
+mod sentinels;
+mod two_machines;
 
-use slotscope_core::config::Broken;
-use slotscope_tutorial::{Layer, Point};
+use slotscope_core::config::DisabledGuard;
+use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
 use super::{Screen, app::Event};
 use crate::{
     model::{Msg, Route},
     platform,
-    scene::{NodeGlyph, Role, air, layout::is_crowd},
+    scene::{NodeGlyph, Role, layout::is_crowd, message_animations},
     t,
 };
 
@@ -44,7 +44,7 @@ pub(super) fn stage(s: Screen<'_>, canvas: &NodeRef) -> Html {
     let rules = !page.settings.on_wall()
         || about_slots
         || is_pair
-        || staging.points.contains(&Point::Ruler);
+        || staging.points.contains(&Highlight::Ruler);
     let (cuts, scissors): (Vec<Html>, Vec<Html>) =
         s.run.scene.cuts.iter().filter_map(|(a, b)| lines::cut(s, *a, *b)).unzip();
     html! {
@@ -52,13 +52,13 @@ pub(super) fn stage(s: Screen<'_>, canvas: &NodeRef) -> Html {
             <svg class={classes!(is_crowd(s.run.scene.nodes.len()).then_some("crowd"), is_pair.then_some("pair"))} viewBox={format!("0 0 {width} {height}")} role="group" aria-label={t!(w, "stage-nodes")}>
                 { defs(s) }
                 if on(Layer::Ruler) && rules { { ruler::ruler(s) } }
-                if let Some(half) = &s.run.scene.watched { { watched::half(s, half) } }
+                if let Some(half) = &s.run.scene.watched { { sentinels::half(s, half) } }
                 if let Some(slot) = staging.slot() { { lens::lens(s, slot) } }
                 if !on(Layer::Ports) { { lines::fences(s) } }
                 if on(Layer::Bus) && staging.layers.is_some() { <g class="bus">{ for lines::bus(s, &shown) }</g> }
-                if on(Layer::App) && staging.has_room(Point::App) { { programs::wires(s, &shown) } }
+                if on(Layer::App) && staging.has_room(Highlight::App) { { programs::wires(s, &shown) } }
                 if on(Layer::Copies) { <g>{ for shown.iter().filter_map(|n| lines::copy(s, n)) }</g> }
-                { for s.run.scene.apart.iter().map(|pair| apart::machines(s, pair)) }
+                { for s.run.scene.apart.iter().map(|pair| two_machines::machines(s, pair)) }
                 <g>{ for cuts }</g>
                 if on(Layer::Ballot) { <g>{ for shown.iter().filter_map(|n| marks::votes(s, n)) }</g> }
                 <g>{ for shown.iter().map(|n| node::node(s, n)) }</g>
@@ -87,7 +87,7 @@ fn at(s: Screen<'_>, node: &NodeGlyph) -> (f64, f64) {
     if s.page.staging.shows(&Layer::Ports) {
         return (node.place.x, node.place.y);
     }
-    let (dx, dy) = air::shift(&s.run.scene, node.host);
+    let (dx, dy) = message_animations::shift(&s.run.scene, node.host);
     (node.place.x + dx, node.place.y + dy)
 }
 
@@ -150,7 +150,7 @@ fn eyes(s: Screen<'_>) -> Html {
         let mut config = s.run.sim.world().plan().config.iter();
         if let Some((_, guard)) = config.find(|(directive, _)| directive == "slotscope-break") {
             // Without this one, a node is closer to the real server than with it.
-            let is_real = guard == Broken::NoMoveDoubt.name();
+            let is_real = guard == DisabledGuard::NoMoveDoubt.name();
             let words = if is_real { t!(w, "rule-as-valkey") } else { t!(w, "rule-off") };
             return html! { <p class="eyes on" data-testid="rule-off">{ words }</p> };
         }

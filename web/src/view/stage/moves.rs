@@ -5,11 +5,11 @@ use slotscope_core::{
     sim::{ClientEvent, HostIdx, What},
     time::Instant,
 };
-use slotscope_tutorial::{Layer, Point};
+use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
 use super::{Screen, programs::HALF};
-use crate::{t, words::seconds};
+use crate::{i18n::seconds, t};
 
 /// So much time fits into an application's row.
 const ROW_MS: u32 = 4000;
@@ -99,7 +99,7 @@ pub(super) fn waits(s: Screen<'_>, n: u16, x: f64, wide: f64) -> Html {
         (0, errors) => t!(w, "app-errors", n = errors),
         (lost, _) => t!(w, "app-lost", n = lost),
     };
-    let class = classes!("app", ledger.failing.then_some("failing"), staging.tone(Point::App));
+    let class = classes!("app", ledger.failing.then_some("failing"), staging.tone(Highlight::App));
     let top = (middle - 4.0).to_string();
     html! {
         <g {class} data-testid="application" data-errors={ledger.errors.to_string()} data-lost={ledger.lost.to_string()}>

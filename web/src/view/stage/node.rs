@@ -1,20 +1,21 @@
 //! One server: shape and line say its state, hue its shard, a text says everything.
 
 use slotscope_core::node::{Health, MasterLink};
-use slotscope_tutorial::{Layer, Point};
+use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
 use super::{
     super::{app::Event, letter},
-    Screen, at, beliefs, marks, watched,
+    Screen, at, beliefs, marks, sentinels,
 };
 use crate::{
+    i18n,
     model::{LessonMsg, Msg, Side, Tool},
     scene::{
         NodeGlyph, Role,
         layout::{is_crowd, is_nameless},
     },
-    t, words,
+    t,
 };
 
 /// A server with its marks.
@@ -108,7 +109,7 @@ pub(in super::super) const fn health_id(health: Health) -> &'static str {
 fn body(s: Screen<'_>, n: &NodeGlyph) -> Html {
     let r = n.place.r;
     if n.role == Role::Watcher {
-        return watched::eye(n);
+        return sentinels::eye(n);
     }
     if n.role != Role::Replica {
         return html! {
@@ -137,7 +138,7 @@ fn body(s: Screen<'_>, n: &NodeGlyph) -> Html {
 fn tone(s: Screen<'_>, n: &NodeGlyph) -> Option<&'static str> {
     let staging = &s.page.staging;
     if staging.news_of().and_then(|port| s.run.picture.by_port(port)).is_none() {
-        return staging.tone(Point::Node(n.port));
+        return staging.tone(Highlight::Node(n.port));
     }
     (!beliefs::has_news(s, n)).then_some("pale")
 }
@@ -145,7 +146,7 @@ fn tone(s: Screen<'_>, n: &NodeGlyph) -> Option<&'static str> {
 /// Whether the words ask about this master.
 fn is_subject(s: Screen<'_>, n: &NodeGlyph) -> bool {
     let staging = &s.page.staging;
-    n.role == Role::Voter && staging.ringed && staging.points.contains(&Point::Node(n.port))
+    n.role == Role::Voter && staging.ringed && staging.points.contains(&Highlight::Node(n.port))
 }
 
 /// The machine of a program: it lives on when the program dies, unless its power went with it.
@@ -165,7 +166,7 @@ fn machine(s: Screen<'_>, n: &NodeGlyph) -> Html {
 fn names(s: Screen<'_>, n: &NodeGlyph, owned: bool) -> Html {
     let size = s.run.scene.frame.text;
     let is_crowd = is_crowd(s.run.scene.nodes.len());
-    let is_lettered = owned && !is_crowd && watched::is_lettered(s, n);
+    let is_lettered = owned && !is_crowd && sentinels::is_lettered(s, n);
     let letter = if is_lettered { letter(n.shard) } else { String::new() };
     let y = if letter.is_empty() { size * 0.36 } else { size * 0.55 };
     html! {
@@ -238,7 +239,7 @@ pub(super) fn sentence(s: Screen<'_>, n: &NodeGlyph) -> String {
             MasterLink::Syncing => t!(w, "node-link-syncing"),
             MasterLink::Down(since) => {
                 let for_ms = s.run.picture.now.ms_since(since);
-                t!(w, "node-link-down", seconds = words::seconds(for_ms))
+                t!(w, "node-link-down", seconds = i18n::seconds(for_ms))
             }
             MasterLink::None => String::new(),
         });

@@ -2,7 +2,7 @@
 //! its slot map and questions, or what was typed at a server.
 
 use slotscope_core::sim::{ClientEvent, What};
-use slotscope_tutorial::{Layer, Point, You};
+use slotscope_tutorial::{Highlight, Layer, ReaderClient};
 use yew::prelude::*;
 
 use super::{
@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     model::{Msg, Route, Tab},
-    scene::{NodeGlyph, Role, Talk, layout::on_ruler, post},
+    scene::{CommandExchange, NodeGlyph, Role, layout::on_ruler, reader_client},
     t,
 };
 
@@ -40,7 +40,7 @@ pub(super) fn programs(s: Screen<'_>) -> Html {
                     { for s.run.scene.programs.iter().map(|(n, x, wide)| application(s, *n, *x, *wide)) }
                 } else if staging.shows(&Layer::Waits) {
                     { for s.run.scene.programs.iter().map(|(n, x, wide)| moves::waits(s, *n, *x, *wide)) }
-                } else if staging.has_room(Point::App) {
+                } else if staging.has_room(Highlight::App) {
                     { application(s, 0, s.run.scene.frame.centre.0, s.run.scene.frame.foot.1) }
                 }
             }
@@ -85,7 +85,7 @@ pub(super) fn wires(s: Screen<'_>, nodes: &[&NodeGlyph]) -> Html {
             html! { <path key={format!("{of}-{}", n.port)} class="wire" d={format!("M{x} {y}L{to_x:.1} {to_y:.1}")} /> }
         })
     });
-    html! { <g class={classes!(s.page.staging.tone(Point::App))}>{ for lines }</g> }
+    html! { <g class={classes!(s.page.staging.tone(Highlight::App))}>{ for lines }</g> }
 }
 
 /// A program in the lab: its name, its own map of the slots, and what it met. Its writes stand on the
@@ -193,7 +193,7 @@ fn application(s: Screen<'_>, n: u16, x: f64, wide: f64) -> Html {
         "app",
         ledger.failing.then_some("failing"),
         about_lost.then_some("about-lost"),
-        page.staging.tone(Point::App)
+        page.staging.tone(Highlight::App)
     );
     html! {
         <g
@@ -218,7 +218,7 @@ fn typed_foot(s: Screen<'_>) -> f64 {
 }
 
 /// What was typed at a server, and what it said; the last line stands at `foot`.
-fn typed(s: Screen<'_>, talks: &[&Talk], foot: f64) -> Html {
+fn typed(s: Screen<'_>, talks: &[&CommandExchange], foot: f64) -> Html {
     let frame = s.run.scene.frame;
     let x = frame.centre.0.to_string();
     let row = frame.text * if s.page.settings.on_wall() { 0.8 } else { 1.12 };
@@ -229,7 +229,7 @@ fn typed(s: Screen<'_>, talks: &[&Talk], foot: f64) -> Html {
         servers > 1 && talks.iter().filter(|talk| talk.words == words).count() >= servers
     };
     let told = (0..talks.len()).filter(|at| is_first(*at) || !to_all(&talks[*at].words));
-    let talks: Vec<&Talk> = told.map(|at| talks[at]).collect();
+    let talks: Vec<&CommandExchange> = told.map(|at| talks[at]).collect();
     let first = talks.len().saturating_sub(if s.page.staging.sparse { 3 } else { LINES_MAX });
     let mut y = foot;
     let lines = talks[first..].iter().rev().map(|talk| {
@@ -260,7 +260,7 @@ fn typed(s: Screen<'_>, talks: &[&Talk], foot: f64) -> Html {
 }
 
 /// A command as it would be typed; the names of nodes are long, so they are described.
-pub(super) fn line(s: Screen<'_>, talk: &Talk) -> String {
+pub(super) fn line(s: Screen<'_>, talk: &CommandExchange) -> String {
     let word = |word: &String| {
         let host = word.strip_prefix("@n").and_then(|n| n.parse().ok());
         host.map_or_else(
@@ -304,18 +304,18 @@ pub(super) fn short(s: Screen<'_>, answer: &str, most: usize) -> String {
 }
 
 /// The reader's client with what it knows, and its last questions.
-fn client(s: Screen<'_>, you: &You) -> Html {
+fn client(s: Screen<'_>, you: &ReaderClient) -> Html {
     let (page, w) = (s.page, s.words);
     let frame = s.run.scene.frame;
     let talks = &s.run.details.talks;
     let narrow = page.settings.narrow;
-    let (of_admin, of_program): (Vec<&Talk>, Vec<&Talk>) =
+    let (of_admin, of_program): (Vec<&CommandExchange>, Vec<&CommandExchange>) =
         talks.iter().partition(|talk| talk.is_admin());
     // A phone has room for one of the two.
-    if narrow && !page.staging.means(Point::You) {
+    if narrow && !page.staging.means(Highlight::You) {
         return typed(s, &of_admin, frame.foot.0 + 14.0);
     }
-    let (x, y, wide, high) = post::client(&frame, narrow, page.settings.on_wall());
+    let (x, y, wide, high) = reader_client::client(&frame, narrow, page.settings.on_wall());
     let (notes_x, notes_w) = (x + 24.0, wide - 48.0);
     let (name_y, notes_y) = if narrow { (y + 21.0, y + 30.0) } else { (y + 31.0, y + high - 38.0) };
     let notes = you.map.ranges().iter().map(|(from, to, owner)| {
@@ -337,7 +337,7 @@ fn client(s: Screen<'_>, you: &You) -> Html {
         t!(w, "slot-map-of-it")
     };
     html! {
-        <g class={classes!("you", page.staging.tone(Point::You))} data-testid="client" data-notes={you.map.ranges().len().to_string()}>
+        <g class={classes!("you", page.staging.tone(Highlight::You))} data-testid="client" data-notes={you.map.ranges().len().to_string()}>
             { questions::questions(s, &of_program, (x, y, wide)) }
             if !page.staging.sparse && !of_admin.is_empty() { { by_admin(s, &of_admin) } }
             <rect class="program" x={x.to_string()} y={y.to_string()} width={wide.to_string()} height={high.to_string()} rx="20" />
@@ -350,7 +350,7 @@ fn client(s: Screen<'_>, you: &You) -> Html {
 }
 
 /// What the person who runs the cluster does stands apart from the program, under the slots.
-fn by_admin(s: Screen<'_>, talks: &[&Talk]) -> Html {
+fn by_admin(s: Screen<'_>, talks: &[&CommandExchange]) -> Html {
     let frame = s.run.scene.frame;
     let (x, top) =
         (frame.ruler.0 + frame.ruler.2, frame.ruler.1 + frame.ruler.3 + frame.text * 2.0);

@@ -7,8 +7,8 @@ use super::{Screen, at, marks, programs};
 use crate::{
     model::Motion,
     scene::{
-        NodeGlyph, Talk,
-        post::{self, ARROWS_MAX, ASIDE},
+        CommandExchange, NodeGlyph,
+        reader_client::{self, ARROWS_MAX, ASIDE},
     },
 };
 
@@ -16,26 +16,26 @@ use crate::{
 pub(super) type Client = (f64, f64, f64);
 
 /// The questions since the last press.
-pub(super) fn questions(s: Screen<'_>, talks: &[&Talk], client: Client) -> Html {
+pub(super) fn questions(s: Screen<'_>, talks: &[&CommandExchange], client: Client) -> Html {
     let scene = &s.run.scene;
     // Whoever has died since has nothing to say any more.
     let asked = talks.iter().filter_map(|talk| Some((*talk, scene.node(talk.host)?)));
-    let asked: Vec<(&Talk, &NodeGlyph)> = asked.filter(|(_, node)| node.up).collect();
+    let asked: Vec<(&CommandExchange, &NodeGlyph)> = asked.filter(|(_, node)| node.up).collect();
     let motion = s.page.lesson.motion.as_ref();
     if asked.len() > ARROWS_MAX || motion.is_some_and(Motion::is_busy) {
         return ways(s, &asked, client.1);
     }
     // On the way each one comes when it has arrived.
     let moves = motion.is_some();
-    let is_asking = |talk: &Talk| talk.words.iter().any(|word| word == "ASKING");
+    let is_asking = |talk: &CommandExchange| talk.words.iter().any(|word| word == "ASKING");
     let arrows = asked.iter().enumerate().map(|(n, (talk, node))| {
-        let here = |(_, other): &&(&Talk, &NodeGlyph)| other.port == node.port;
+        let here = |(_, other): &&(&CommandExchange, &NodeGlyph)| other.port == node.port;
         let (rank, after) =
             (asked[..n].iter().filter(here).count(), asked[n + 1..].iter().filter(here).count());
         let once = asked.iter().filter(here).any(|(talk, _)| is_asking(talk));
         let ((x, y), (back_x, back_y)) = (rim(s, node, ASIDE), rim(s, node, -ASIDE));
         let (left, top, wide) = client;
-        let foot = |x: f64| post::door((left, wide), x);
+        let foot = |x: f64| reader_client::door((left, wide), x);
         let class = if once { "arrow thin once" } else { "arrow thin" };
         let style = format!("animation-delay:{}ms", if moves { 0 } else { n * 600 });
         let arrows = html! {
@@ -77,7 +77,7 @@ fn arrow(class: &'static str, from: (f64, f64), to: (f64, f64)) -> Html {
 /// Question and answer stand beside the server that was asked, several below one another.
 fn words(
     s: Screen<'_>,
-    talk: &Talk,
+    talk: &CommandExchange,
     node: &NodeGlyph,
     (left, top, wide): Client,
     (before, after): (usize, usize),
@@ -124,7 +124,7 @@ fn words(
 }
 
 /// Many questions: one way to each server, with their number.
-fn ways(s: Screen<'_>, asked: &[(&Talk, &NodeGlyph)], top: f64) -> Html {
+fn ways(s: Screen<'_>, asked: &[(&CommandExchange, &NodeGlyph)], top: f64) -> Html {
     let mut nodes: Vec<(&NodeGlyph, usize)> = Vec::new();
     for (_, node) in asked {
         match nodes.iter_mut().find(|(known, _)| known.port == node.port) {

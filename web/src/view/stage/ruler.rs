@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use slotscope_core::{server::command, slot::key_slot};
-use slotscope_tutorial::{Layer, Point};
+use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
 use super::{
@@ -27,7 +27,7 @@ pub(super) fn ruler(s: Screen<'_>) -> Html {
     let believers: Vec<u16> = staging.believers().collect();
     if !believers.is_empty() {
         return html! {
-            <g class={classes!("ruler", staging.tone(Point::Ruler))} role="group" aria-label={t!(s.words, "ruler")}>
+            <g class={classes!("ruler", staging.tone(Highlight::Ruler))} role="group" aria-label={t!(s.words, "ruler")}>
                 { for (0_u32..).zip(believers).filter_map(|(at, port)| believed(s, at, port)) }
             </g>
         };
@@ -44,7 +44,7 @@ pub(super) fn ruler(s: Screen<'_>) -> Html {
         s.run.scene.ruler.iter().partition(|segment| segment.len() >= NARROW);
     let text = y + height / 2.0;
     html! {
-        <g class={classes!("ruler", staging.tone(Point::Ruler))} role="group" aria-label={t!(s.words, "ruler")}>
+        <g class={classes!("ruler", staging.tone(Highlight::Ruler))} role="group" aria-label={t!(s.words, "ruler")}>
             if owned {
                 { for wide.iter().chain(&narrow).map(|segment| piece(s, segment, s.run.scene.frame.ruler)) }
             } else {

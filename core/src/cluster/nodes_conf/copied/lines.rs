@@ -10,7 +10,7 @@ use super::words::{ID_LEN, Word, is_id};
 use crate::{
     cluster::{
         bus::NodeFlags,
-        nodes_conf::syntax::{Care, ImageError, NodeLine},
+        nodes_conf::syntax::{ImageError, NodeLine, Strictness},
     },
     id::NodeId,
     slot::SLOTS,
@@ -116,11 +116,12 @@ impl<'a> Scan<'a> {
             let follows_a_gap = end_before > 0 && line > self.words[end_before - 1].line + 1;
             end_before = head.end + used;
             let names = [fields[0].clone(), fields[3].clone()];
-            match NodeLine::read(&format!("{}{slots}", with_a_port(fields)), Care::Patient) {
+            match NodeLine::read(&format!("{}{slots}", with_a_port(fields)), Strictness::Patient) {
                 Ok(node) => found.push(Found { node, line, follows_a_gap, names }),
                 Err(what) => {
                     let error = ImageError { line, what };
-                    self.damaged.extend(Care::Patient.name(&names[0]).ok().map(|id| (id, error)));
+                    self.damaged
+                        .extend(Strictness::Patient.name(&names[0]).ok().map(|id| (id, error)));
                 }
             }
         }

@@ -9,9 +9,9 @@ use crate::server::{
     Ctx,
     command::{
         Call,
+        error_text::LossyUtf8,
         exec::same,
         table::{self, acl},
-        wording::Shown,
     },
     resp::parse_i64,
 };
@@ -90,7 +90,7 @@ pub(in crate::server::command) fn cat(_: &mut Ctx<'_>, call: &mut Call<'_>) {
     };
     let bit = acl::NAMES.iter().find(|(_, known)| same(name, known.trim_start_matches('@')));
     let Some((bit, _)) = bit else {
-        return call.reply.error_fmt(format_args!("ERR Unknown category '{}'", Shown(name)));
+        return call.reply.error_fmt(format_args!("ERR Unknown category '{}'", LossyUtf8(name)));
     };
     let rows = table::all().iter().flat_map(|row| core::iter::once(row).chain(row.subcommands));
     let found: Vec<String> = rows

@@ -3,7 +3,7 @@
 use super::{connection, same, wrong_subcommand};
 use crate::server::{
     Ctx,
-    command::{Call, wording::Shown},
+    command::{Call, error_text::LossyUtf8},
     pauses::{self, Scope},
     resp::parse_i64,
     session::Replies,
@@ -69,7 +69,7 @@ pub(in crate::server::command) fn no_evict(ctx: &mut Ctx<'_>, call: &mut Call<'_
 pub(in crate::server::command) fn setinfo(_: &mut Ctx<'_>, call: &mut Call<'_>) {
     let (name, value) = (call.arg(2), call.arg(3));
     if !same(name, "LIB-NAME") && !same(name, "LIB-VER") {
-        return call.reply.error_fmt(format_args!("ERR Unrecognized option '{}'", Shown(name)));
+        return call.reply.error_fmt(format_args!("ERR Unrecognized option '{}'", LossyUtf8(name)));
     }
     if connection::client_name(value).is_none() {
         let name = if same(name, "LIB-NAME") { "lib-name" } else { "lib-ver" };

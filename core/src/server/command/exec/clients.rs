@@ -11,7 +11,7 @@ use crate::{
     io::HangupReason,
     server::{
         Ctx,
-        command::{Call, Outcome, wording::Shown},
+        command::{Call, Outcome, error_text::LossyUtf8},
         resp::{Protocol, parse_i64},
         rules::{clients, replication},
         session::{Mode, Session},
@@ -95,7 +95,7 @@ impl Kind {
 }
 
 fn unknown_kind(call: &mut Call<'_>, name: &[u8]) {
-    call.reply.error_fmt(format_args!("ERR Unknown client type '{}'", Shown(name)));
+    call.reply.error_fmt(format_args!("ERR Unknown client type '{}'", LossyUtf8(name)));
 }
 
 /// The size of a new query buffer in Redis; it is freed when a client is idle.
@@ -236,7 +236,9 @@ pub(in crate::server::command) fn kill(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
             target.local = Some(value);
         } else if same(word, "USER") {
             if value != b"default" {
-                return call.reply.error_fmt(format_args!("ERR No such user '{}'", Shown(value)));
+                return call
+                    .reply
+                    .error_fmt(format_args!("ERR No such user '{}'", LossyUtf8(value)));
             }
             target.user = Some(value);
         } else if same(word, "SKIPME") && (same(value, "yes") || same(value, "no")) {

@@ -8,7 +8,7 @@ use crate::{
     io::{DiskOrder, Effect, Notice},
     server::{
         Ctx,
-        command::{Call, Outcome, exec::connection, refusals::LOADING, wording::Shown},
+        command::{Call, Outcome, error_text::LossyUtf8, exec::connection, refusals::LOADING},
         rules::persistence,
         state::Stats,
     },
@@ -43,7 +43,7 @@ pub(in crate::server::command) fn set(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
             _ => {
                 return call.reply.error_fmt(format_args!(
                     "ERR CONFIG SET failed (possibly related to argument '{}') - not UTF-8",
-                    Shown(pair[0])
+                    LossyUtf8(pair[0])
                 ));
             }
         }

@@ -5,7 +5,7 @@ use alloc::string::String;
 use super::{pubsub, same};
 use crate::server::{
     Ctx,
-    command::{Call, Outcome, wording::Shown},
+    command::{Call, Outcome, error_text::LossyUtf8},
     resp::{Protocol, parse_i64},
     rules::watch,
     session::{Replies, Session},
@@ -153,7 +153,7 @@ fn hello_options<'a>(call: &mut Call<'a>) -> Option<(Login<'a>, Option<String>)>
             at += 2;
         } else {
             call.reply
-                .error_fmt(format_args!("ERR Syntax error in HELLO option '{}'", Shown(word)));
+                .error_fmt(format_args!("ERR Syntax error in HELLO option '{}'", LossyUtf8(word)));
             return None;
         }
     }

@@ -4,7 +4,7 @@
 
 use alloc::{format, string::String};
 
-use super::{Shown, args, cluster, same};
+use super::{LossyUtf8, args, cluster, same};
 use crate::{
     io::Level,
     server::{
@@ -54,11 +54,11 @@ pub(super) fn switch(ctx: &mut Ctx<'_>, call: &mut Call<'_>) -> bool {
             ctx.state.repl.shift(id);
         }
         3 if same(word, "LOG") => {
-            let text = format!("DEBUG LOG: {}", Shown(call.arg(2)));
+            let text = format!("DEBUG LOG: {}", LossyUtf8(call.arg(2)));
             ctx.out.log(Level::Warning, || text);
         }
         3 if same(word, "ERROR") => {
-            call.reply.error_fmt(format_args!("{}", Shown(call.arg(2))));
+            call.reply.error_fmt(format_args!("{}", LossyUtf8(call.arg(2))));
             return true;
         }
         3 if same(word, "PROTOCOL") => {
@@ -178,7 +178,7 @@ pub(super) fn look(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         }
         2 if same(word, "HELP") => help(call),
         _ => {
-            let word = Shown(word);
+            let word = LossyUtf8(word);
             call.reply.error_fmt(format_args!(
                 "ERR unknown subcommand or wrong number of arguments for '{word}'. Try DEBUG HELP."
             ));

@@ -3,7 +3,7 @@
 use super::{exists, integer, millis, read, settle, strings::Unit, wall};
 use crate::server::{
     Ctx,
-    command::{Call, Propagate, wording::Shown},
+    command::{Call, Propagate, error_text::LossyUtf8},
     store::Entry,
 };
 
@@ -55,7 +55,7 @@ fn condition(call: &mut Call<'_>) -> Option<OnlyIf> {
             b"GT" => only.greater = true,
             b"LT" => only.less = true,
             _ => {
-                call.reply.error_fmt(format_args!("ERR Unsupported option {}", Shown(word)));
+                call.reply.error_fmt(format_args!("ERR Unsupported option {}", LossyUtf8(word)));
                 return None;
             }
         }

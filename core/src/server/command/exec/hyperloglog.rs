@@ -160,7 +160,7 @@ pub(in crate::server::command) fn pfdebug(ctx: &mut Ctx<'_>, call: &mut Call<'_>
     } else {
         call.reply.error_fmt(format_args!(
             "ERR Unknown PFDEBUG subcommand '{}'",
-            crate::server::command::wording::Shown(word)
+            crate::server::command::error_text::LossyUtf8(word)
         ));
     }
 }

@@ -7,7 +7,7 @@ use crate::server::{
     Ctx,
     command::{
         Call,
-        desk::{by_full_name, listed},
+        command_list::{by_full_name, listed},
         table::{self, Begin, Command, Find, KeySpec, acl, flag},
     },
     resp::ReplyBuf,

@@ -13,7 +13,6 @@ pub(super) mod connection;
 pub(super) mod databases;
 mod debug;
 mod decimal;
-pub(super) mod draws;
 pub(super) mod dump;
 pub(super) mod expiry;
 pub(super) mod failover;
@@ -26,10 +25,11 @@ pub(super) mod lcs;
 pub(super) mod lists;
 pub(super) mod memory;
 pub(super) mod migrate;
+pub(super) mod monitoring;
 pub(super) mod numbers;
 pub(super) mod persistence;
 pub(super) mod pubsub;
-pub(super) mod record;
+pub(super) mod random_elements;
 pub(super) mod replication;
 pub(super) mod scans;
 pub(super) mod scripts;
@@ -46,7 +46,7 @@ pub(super) mod zranges;
 pub(super) mod zset_ops;
 pub(super) mod zsets;
 
-use super::{Call, table::flag, wording::Shown};
+use super::{Call, error_text::LossyUtf8, table::flag};
 use crate::{
     config::event,
     server::{
@@ -74,7 +74,7 @@ fn wrong_subcommand(call: &mut Call<'_>) {
     let container = call.command.container.trim_end_matches('|').to_ascii_uppercase();
     call.reply.error_fmt(format_args!(
         "ERR unknown subcommand or wrong number of arguments for '{}'. Try {container} HELP.",
-        Shown(word.get(..128).unwrap_or(word))
+        LossyUtf8(word.get(..128).unwrap_or(word))
     ));
 }
 

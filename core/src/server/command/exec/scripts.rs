@@ -22,7 +22,7 @@ use crate::server::{
     command::{Args, Call, Command, extra_rows::EXTRA_ROWS, statistics, table::flag},
     resp::parse_i64,
     rules::persistence,
-    script::{Ended, Known, Promise, Script, Sha},
+    script::{Ended, Known, Script, ScriptFlags, Sha},
     state::ServerState,
 };
 
@@ -153,7 +153,7 @@ pub(in crate::server::command) fn eval(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
 }
 
 /// Why a script may not start.
-fn refusal(ctx: &Ctx<'_>, promise: Promise, only_reads: bool) -> Option<String> {
+fn refusal(ctx: &Ctx<'_>, promise: ScriptFlags, only_reads: bool) -> Option<String> {
     let config = &ctx.state.config;
     let replicates = ctx.state.is_replica();
     let is_stale = replicates && !config.replica_serve_stale_data && !ctx.state.repl.link_is_up();

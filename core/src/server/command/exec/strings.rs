@@ -35,7 +35,7 @@ fn write(call: &mut Call<'_>, found: Option<&Str>) {
 struct Options {
     only_if: Option<OnlyIf>,
     get: bool,
-    life: Life,
+    life: ExpiryChange,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,7 +46,7 @@ enum OnlyIf {
 
 /// What becomes of the expiry.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-enum Life {
+enum ExpiryChange {
     /// Not specified: SET removes it, GETEX keeps it.
     #[default]
     Unsaid,
@@ -90,16 +90,16 @@ fn options(call: &Call<'_>, from: usize, syntax: Syntax) -> Option<Options> {
         let unit = UNITS.into_iter().find(|(name, _)| same(word, name));
         if let Some((_, unit)) = unit {
             let fits = match options.life {
-                Life::Unsaid => true,
+                ExpiryChange::Unsaid => true,
                 // The same option twice: the later one counts.
-                Life::Until { unit: before, .. } => before == unit,
-                Life::Keep | Life::Persist => false,
+                ExpiryChange::Until { unit: before, .. } => before == unit,
+                ExpiryChange::Keep | ExpiryChange::Persist => false,
             };
             if !fits || at + 1 >= call.args.len() {
                 return None;
             }
             at += 1;
-            options.life = Life::Until { at, unit };
+            options.life = ExpiryChange::Until { at, unit };
         } else if syntax == Syntax::Set && same(word, "NX") {
             if options.only_if == Some(OnlyIf::Present) {
                 return None;
@@ -114,11 +114,11 @@ fn options(call: &Call<'_>, from: usize, syntax: Syntax) -> Option<Options> {
             options.get = true;
         } else {
             let life = match syntax {
-                Syntax::Set if same(word, "KEEPTTL") => Life::Keep,
-                Syntax::Getex if same(word, "PERSIST") => Life::Persist,
+                Syntax::Set if same(word, "KEEPTTL") => ExpiryChange::Keep,
+                Syntax::Getex if same(word, "PERSIST") => ExpiryChange::Persist,
                 Syntax::Set | Syntax::Getex => return None,
             };
-            if options.life != Life::Unsaid && options.life != life {
+            if options.life != ExpiryChange::Unsaid && options.life != life {
                 return None;
             }
             options.life = life;
@@ -149,11 +149,11 @@ pub(in crate::server::command) fn set(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let Some(options) = options(call, 3, Syntax::Set) else { return call.syntax_error() };
     let (key, value) = (call.arg(1), call.arg(2));
     let expire = match options.life {
-        Life::Until { at, unit } => match until(ctx, call, at, unit) {
+        ExpiryChange::Until { at, unit } => match until(ctx, call, at, unit) {
             Some(until) => Some(until),
             None => return,
         },
-        Life::Unsaid | Life::Keep | Life::Persist => None,
+        ExpiryChange::Unsaid | ExpiryChange::Keep | ExpiryChange::Persist => None,
     };
     if options.get {
         let Ok(found) = read_as(ctx, call, key) else { return };
@@ -173,8 +173,8 @@ pub(in crate::server::command) fn set(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         return;
     }
     let kept = match options.life {
-        Life::Keep => ctx.state.store.entry(slot, key).and_then(Entry::expire),
-        Life::Unsaid | Life::Persist | Life::Until { .. } => expire,
+        ExpiryChange::Keep => ctx.state.store.entry(slot, key).and_then(Entry::expire),
+        ExpiryChange::Unsaid | ExpiryChange::Persist | ExpiryChange::Until { .. } => expire,
     };
     ctx.state.store.insert(slot, key, Value::str(value), kept);
     if !options.get {
@@ -263,11 +263,11 @@ pub(in crate::server::command) fn getex(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
         }
     }
     let expire = match options.life {
-        Life::Until { at, unit } => match until(ctx, call, at, unit) {
+        ExpiryChange::Until { at, unit } => match until(ctx, call, at, unit) {
             Some(until) => Some(until),
             None => return,
         },
-        Life::Unsaid | Life::Keep | Life::Persist => None,
+        ExpiryChange::Unsaid | ExpiryChange::Keep | ExpiryChange::Persist => None,
     };
     let found = read(ctx, call, key);
     let had_expiry = found.is_some_and(|entry| entry.expire().is_some());
@@ -286,7 +286,7 @@ pub(in crate::server::command) fn getex(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
             let words: [&[u8]; 3] = [b"PEXPIREAT", key, room.format(at.0).as_bytes()];
             call.propagate = Propagate::as_one(&words);
         }
-        (None, Life::Persist) if had_expiry => {
+        (None, ExpiryChange::Persist) if had_expiry => {
             ctx.state.store.set_expiry(slot, key, None);
             notify::event(ctx, event::GENERIC, "persist", key);
             call.propagate = Propagate::as_one(&[b"PERSIST", key]);

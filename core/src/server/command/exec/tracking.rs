@@ -7,7 +7,7 @@ use crate::{
     id::ClientId,
     server::{
         Ctx,
-        command::{Args, Call, Command, table::flag, wording::Shown},
+        command::{Args, Call, Command, error_text::LossyUtf8, table::flag},
         rules::tracking as tracked_keys,
         session::{Mode, Tracked},
     },
@@ -148,8 +148,8 @@ fn overlaps(call: &mut Call<'_>, others: &[Vec<u8>], new: &[Vec<u8>], which: &st
         call.reply.error_fmt(format_args!(
             "ERR Prefix '{}' overlaps with {which} prefix '{}'. Prefixes for a single client must \
              not overlap.",
-            Shown(new),
-            Shown(other)
+            LossyUtf8(new),
+            LossyUtf8(other)
         ));
     }
     found.is_some()

@@ -18,13 +18,13 @@ const HERE: IpAddr = IpAddr::V4(Ipv4Addr::LOCALHOST);
 const MOVER: ClientId = ClientId(1);
 const WRITER: ClientId = ClientId(2);
 
-struct Bench {
+struct Fixture {
     node: Node,
     out: Outbox,
     ms: u64,
 }
 
-impl Bench {
+impl Fixture {
     fn new() -> Self {
         let mut bench = Self {
             node: Node::new(Config::default(), Seed::from_u64(1), at(0), &mut Outbox::new()),
@@ -113,7 +113,7 @@ fn at(ms: u64) -> Now {
 
 #[test]
 fn writes_to_keys_on_their_way_wait_and_all_else_goes_on() {
-    let mut bench = Bench::new();
+    let mut bench = Fixture::new();
     for key in ["a", "b", "c"] {
         bench.say(WRITER, &alloc::format!("SET {key} 1"));
     }
@@ -140,7 +140,7 @@ fn writes_to_keys_on_their_way_wait_and_all_else_goes_on() {
 
 #[test]
 fn a_link_is_kept_and_a_stale_one_is_dialled_again_once() {
-    let mut bench = Bench::new();
+    let mut bench = Fixture::new();
     for key in ["a", "b", "c"] {
         bench.say(WRITER, &alloc::format!("SET {key} 1"));
     }
@@ -180,7 +180,7 @@ fn a_link_is_kept_and_a_stale_one_is_dialled_again_once() {
 
 #[test]
 fn a_host_may_be_named() {
-    let mut bench = Bench::new();
+    let mut bench = Fixture::new();
     bench.say(WRITER, "MSET a 1 b 1");
     bench.say(MOVER, "MIGRATE localhost 7001 a 0 500");
     bench.dialled();
@@ -199,7 +199,7 @@ fn a_host_may_be_named() {
 
 #[test]
 fn silence_has_a_limit_and_the_keys_stay() {
-    let mut bench = Bench::new();
+    let mut bench = Fixture::new();
     bench.say(WRITER, "SET a 1");
     bench.say(MOVER, "MIGRATE 127.0.0.1 7001 a 0 300");
     bench.dialled();
@@ -218,7 +218,7 @@ fn silence_has_a_limit_and_the_keys_stay() {
 
 #[test]
 fn who_is_not_let_in_keeps_the_keys() {
-    let mut bench = Bench::new();
+    let mut bench = Fixture::new();
     for key in ["a", "b"] {
         bench.say(WRITER, &alloc::format!("SET {key} 1"));
     }
@@ -239,7 +239,7 @@ fn who_is_not_let_in_keeps_the_keys() {
 
 #[test]
 fn what_has_arrived_goes_even_if_the_rest_is_refused() {
-    let mut bench = Bench::new();
+    let mut bench = Fixture::new();
     for key in ["a", "b", "c"] {
         bench.say(WRITER, &alloc::format!("SET {key} 1"));
     }
@@ -258,7 +258,7 @@ fn what_has_arrived_goes_even_if_the_rest_is_refused() {
 
 #[test]
 fn a_peer_that_talks_without_being_asked_is_left() {
-    let mut bench = Bench::new();
+    let mut bench = Fixture::new();
     bench.say(WRITER, "SET a 1");
     bench.say(MOVER, "MIGRATE 127.0.0.1 7001 a 0 500");
     let link = bench.dialled();

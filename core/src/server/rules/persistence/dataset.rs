@@ -17,7 +17,7 @@ use crate::{
 const PIECE: usize = 64 << 10;
 
 /// All keys, and what stands at the head of its snapshot.
-struct Still {
+struct FrozenKeyspace {
     /// Databases with their numbers, and how many keys of each expire.
     databases: Vec<(u32, u64, Keyspace)>,
     head: Vec<(&'static str, String)>,
@@ -44,12 +44,12 @@ pub(crate) fn freeze_base(ctx: &Ctx<'_>) -> Dataset {
     dataset(still(ctx, false, true), form)
 }
 
-fn dataset(still: Still, form: DatasetForm) -> Dataset {
+fn dataset(still: FrozenKeyspace, form: DatasetForm) -> Dataset {
     let delay = still.delay;
     Dataset::new(still, form).delayed(delay)
 }
 
-fn still(ctx: &Ctx<'_>, with_history: bool, is_base: bool) -> Still {
+fn still(ctx: &Ctx<'_>, with_history: bool, is_base: bool) -> FrozenKeyspace {
     let (store, repl) = (&ctx.state.store, &ctx.state.repl);
     let mut head = alloc::vec![
         ("redis-ver", String::from("7.0.15")),
@@ -65,7 +65,7 @@ fn still(ctx: &Ctx<'_>, with_history: bool, is_base: bool) -> Still {
     }
     head.push(("aof-base", String::from(if is_base { "1" } else { "0" })));
     head.extend(ctx.state.jobs.marks().map(|mark| (rdb::IMPORT_FIELD, mark)));
-    Still {
+    FrozenKeyspace {
         databases: store.freeze_all(),
         head,
         compress: ctx.state.config.rdbcompression,
@@ -75,13 +75,13 @@ fn still(ctx: &Ctx<'_>, with_history: bool, is_base: bool) -> Still {
 }
 
 /// Without the keys: the page need not carry how each kind of value is printed.
-impl fmt::Debug for Still {
+impl fmt::Debug for FrozenKeyspace {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("Still")
     }
 }
 
-impl Frozen for Still {
+impl Frozen for FrozenKeyspace {
     fn write(&self, form: DatasetForm, sink: &mut dyn FnMut(&[u8]) -> bool) -> bool {
         match form {
             DatasetForm::Rdb => self.write_rdb(sink),
@@ -90,7 +90,7 @@ impl Frozen for Still {
     }
 }
 
-impl Still {
+impl FrozenKeyspace {
     /// The sink gets at least this much at once.
     const fn piece(&self) -> usize {
         if self.delay == 0 { PIECE } else { 1 }

@@ -11,16 +11,16 @@
 mod aof;
 mod cron;
 mod dataset;
-mod heir;
 mod rdb;
 mod shutdown;
+mod shutdown_failover;
 
 pub(crate) use aof::{bgrewrite, feed, follow_config, log, restart, rewritten};
 pub(crate) use cron::cron;
 pub(crate) use dataset::{freeze, freeze_base};
-pub(crate) use heir::appoint;
 pub(crate) use rdb::{bgsave, flushed, refusal, save, save_for, saved};
 pub(crate) use shutdown::{ShutdownOptions, abort, shut_down, signalled};
+pub(crate) use shutdown_failover::appoint;
 
 use crate::{
     io::{DiskReport, Effect, Exit, Level},

@@ -17,7 +17,7 @@ use crate::{
     io::{DiskOrder, Effect, Exit, Level, Signal},
     server::{
         pauses::{Purpose, Scope},
-        persist::{AofState, Heir, SaveFor, Shutdown},
+        persist::{AofState, SaveFor, Shutdown, ShutdownFailover},
         repl::Replica,
     },
     time::Instant,
@@ -77,9 +77,9 @@ pub(crate) fn shut_down(ctx: &mut Ctx<'_>, client: Option<ClientId>, mut options
         force: options.force,
         until: waits.then(|| ctx.now.mono.plus_ms(patience_ms)),
         heir: if options.failover && ctx.state.config.cluster_enabled {
-            Heir::Wanted
+            ShutdownFailover::Wanted
         } else {
-            Heir::None
+            ShutdownFailover::None
         },
     });
     if waits {
@@ -107,9 +107,9 @@ fn lagging<'a>(ctx: &'a Ctx<'_>) -> impl Iterator<Item = &'a Replica> {
 /// The wait for replicas is over.
 fn finish(ctx: &mut Ctx<'_>) {
     let Some(shutdown) = &mut ctx.state.persist.shutdown else { return };
-    if shutdown.heir == Heir::Wanted {
-        shutdown.heir = Heir::Due;
-        shutdown.until = Some(ctx.now.mono.plus_ms(super::heir::PATIENCE_MS));
+    if shutdown.heir == ShutdownFailover::Wanted {
+        shutdown.heir = ShutdownFailover::Due;
+        shutdown.until = Some(ctx.now.mono.plus_ms(super::shutdown_failover::PATIENCE_MS));
         ctx.state.pauses.pause(Purpose::Shutdown, Scope::Writes, Instant::NEVER);
         return;
     }

@@ -11,7 +11,7 @@ use crate::{
     io::{Effect, Framing, Level},
     server::{
         Ctx,
-        repl::{Introduction, Repl, ReplId, Replica, ReplicaName, Stage},
+        repl::{Repl, ReplId, ReplconfInfo, Replica, ReplicaName, Stage},
         resp,
         rules::persistence,
     },
@@ -101,7 +101,7 @@ pub(crate) fn attach(
     Ok(())
 }
 
-fn name_of(ctx: &Ctx<'_>, client: ClientId, said: &Introduction) -> ReplicaName {
+fn name_of(ctx: &Ctx<'_>, client: ClientId, said: &ReplconfInfo) -> ReplicaName {
     let session = ctx.state.sessions.get(&client);
     let socket = session.and_then(|session| session.remote);
     let ip = said.ip.clone().or_else(|| socket.map(|addr| alloc::format!("{}", addr.ip)));

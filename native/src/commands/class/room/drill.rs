@@ -5,10 +5,13 @@
 
 use std::cmp::Reverse;
 
-use super::{Mode, RUNS_MAX, Refusal, Room, Seat, plain};
+use super::{Mode, Participant, RUNS_MAX, Refusal, Room, plain};
 use crate::commands::class::{
-    results::Given,
-    said::{DrillSeen, DrillTold, Guess, Judged, Poll, Propose, Run, Strike, Tally, drill_of},
+    messages::{
+        DrillResult, Guess, Poll, Propose, RemoveProposal, Run, StudentDrillView, Tally,
+        TeacherDrillView, drill_of,
+    },
+    results::StudentAnswers,
 };
 
 /// Letters of a proposed line: enough for `--cluster call` with a setting, or a command with a node's name.
@@ -74,7 +77,7 @@ impl Room {
             let student = seat.number;
             self.results.answer(
                 student,
-                Given::Words(text),
+                StudentAnswers::Words(text),
                 (said.question, &self.question.id, &[]),
             );
             self.events += 1;
@@ -83,7 +86,7 @@ impl Room {
     }
 
     /// Takes these words off the lists. The results keep a guess.
-    pub(in crate::commands::class) fn strike(&mut self, Strike { text }: &Strike) {
+    pub(in crate::commands::class) fn strike(&mut self, RemoveProposal { text }: &RemoveProposal) {
         for seat in &mut self.seats {
             seat.proposal.take_if(|line| line == text);
             seat.guess.take_if(|(_, guess)| guess == text);
@@ -93,7 +96,7 @@ impl Room {
     }
 
     /// The verdict of a run, whoever has handed it in.
-    pub(in crate::commands::class) fn judged(&mut self, said: &Judged) -> Result<(), Refusal> {
+    pub(in crate::commands::class) fn judged(&mut self, said: &DrillResult) -> Result<(), Refusal> {
         let verdict = bounded(&said.verdict, VERDICT_MAX)?;
         for run in self.runs.iter_mut().filter(|run| run.run == said.run) {
             run.verdict = Some(verdict.clone());
@@ -141,8 +144,8 @@ impl Room {
     }
 
     /// Nobody is told the guesses of others: who sees them does not think.
-    pub(super) fn drill_told(&self, seat: &Seat) -> Option<DrillTold> {
-        self.has_drill().then(|| DrillTold {
+    pub(super) fn drill_told(&self, seat: &Participant) -> Option<StudentDrillView> {
+        self.has_drill().then(|| StudentDrillView {
             start: self.drill.start.clone(),
             poll: self.drill.poll,
             line: self.drill.line.clone(),
@@ -153,15 +156,15 @@ impl Room {
         })
     }
 
-    pub(super) fn drill_seen(&self) -> Option<DrillSeen> {
-        self.has_drill().then(|| DrillSeen {
+    pub(super) fn drill_seen(&self) -> Option<TeacherDrillView> {
+        self.has_drill().then(|| TeacherDrillView {
             proposals: self.proposals(),
             guesses: tally(self.seats.iter().filter_map(|seat| self.guess_of(seat))),
         })
     }
 
     /// What was written there for the present question.
-    pub(super) fn guess_of<'a>(&self, seat: &'a Seat) -> Option<&'a String> {
+    pub(super) fn guess_of<'a>(&self, seat: &'a Participant) -> Option<&'a String> {
         seat.guess.as_ref().filter(|(of, _)| *of == self.question.number).map(|(_, text)| text)
     }
 

@@ -19,13 +19,13 @@ use slotscope_core::{
     },
     endpoint::Addr,
     rng::{Rng, Seed},
-    sim::{AppPlan, Habits},
+    sim::{AppPlan, WorkloadOptions},
     slot::key_slot,
     time::Instant,
 };
 
-use super::{clock::ms_since, held, ledger::Promise, night::Night};
-use crate::client::conversation::{Conversation, here};
+use super::{clock::ms_since, held, ledger::AckedWrite, session::RealDrill};
+use crate::client::connection::{Connection, here};
 
 /// The clock may jump while an application rests, so it never rests longer.
 const REST_MS: u64 = 20;
@@ -35,18 +35,18 @@ const REST_MS: u64 = 20;
 pub(super) struct Client {
     servers: Vec<Addr>,
     patience: Duration,
-    open: BTreeMap<Addr, Conversation>,
+    open: BTreeMap<Addr, Connection>,
     map: SlotMap,
     is_stale: bool,
     /// Which of the servers is asked for the map.
     seed: usize,
-    /// See [`Habits::trusts`].
+    /// See [`WorkloadOptions::trusts`].
     trusts_map: bool,
 }
 
 struct App {
     plan: AppPlan,
-    habits: Habits,
+    habits: WorkloadOptions,
     client: Client,
     rng: Rng,
     writes: u64,
@@ -56,44 +56,48 @@ struct App {
 }
 
 /// An application begins, and runs until the drill is over.
-pub(super) fn start(night: &Arc<Night>, plan: AppPlan, habits: Habits) {
-    let mut due = night.clock.now();
+pub(super) fn start(real_drill: &Arc<RealDrill>, plan: AppPlan, habits: WorkloadOptions) {
+    let mut due = real_drill.clock.now();
     let n = {
-        let mut ledger = held(&night.ledger);
+        let mut ledger = held(&real_drill.ledger);
         ledger.due.push(due);
         ledger.due.len() - 1
     };
     let every_ms = u64::from(plan.client.every_us / 1000).max(1);
-    let client = Client::new(night, Duration::from_millis(plan.client.timeout_ms.max(1).into()));
+    let client =
+        Client::new(real_drill, Duration::from_millis(plan.client.timeout_ms.max(1).into()));
     let client = Client { trusts_map: habits.trusts, ..client };
-    let rng = Rng::new(Seed::from_u64(night.drill.script.plan.seed.wrapping_add(n as u64)));
+    let rng = Rng::new(Seed::from_u64(real_drill.drill.script.plan.seed.wrapping_add(n as u64)));
     let mut app =
         App { plan, habits, client, rng, writes: 0, promises: BTreeMap::new(), next_read: 0 };
-    let night = Arc::clone(night);
+    let real_drill = Arc::clone(real_drill);
     thread::spawn(move || {
-        while !night.is_over() {
-            let early_ms = due.ms_since(night.clock.now());
+        while !real_drill.is_over() {
+            let early_ms = due.ms_since(real_drill.clock.now());
             if early_ms > 0 {
                 thread::sleep(Duration::from_millis(early_ms.min(REST_MS)));
                 continue;
             }
             let begun = time::Instant::now();
-            app.turn(&night, &|| due.plus_ms(ms_since(begun)));
+            app.turn(&real_drill, &|| due.plus_ms(ms_since(begun)));
             // It makes up for what the clock skips, but not while answers are slow: it would never catch up.
-            due =
-                if ms_since(begun) > every_ms { night.clock.now() } else { due.plus_ms(every_ms) };
-            held(&night.ledger).due[n] = due;
+            due = if ms_since(begun) > every_ms {
+                real_drill.clock.now()
+            } else {
+                due.plus_ms(every_ms)
+            };
+            held(&real_drill.ledger).due[n] = due;
         }
     });
 }
 
 impl App {
-    fn turn(&mut self, night: &Night, now: &dyn Fn() -> Instant) {
+    fn turn(&mut self, real_drill: &RealDrill, now: &dyn Fn() -> Instant) {
         let key = self.rng.below(self.plan.client.keys.max(1));
         self.writes += 1;
         let name = self.plan.key(key);
         let written = self.client.send(&self.habits.write(name.clone(), self.writes));
-        let mut ledger = held(&night.ledger);
+        let mut ledger = held(&real_drill.ledger);
         ledger.writes.push((now(), written.as_ref().err().cloned()));
         if written.is_err() {
             return;
@@ -102,28 +106,28 @@ impl App {
         drop(ledger);
         self.promises.insert(key, self.writes);
         if let Some(missed) = self.read_back() {
-            held(&night.ledger).missed.push((now(), missed));
+            held(&real_drill.ledger).missed.push((now(), missed));
         }
     }
 
     /// Reads the next key that has a confirmed write; that write, if it is not there.
-    fn read_back(&mut self) -> Option<Promise> {
+    fn read_back(&mut self) -> Option<AckedWrite> {
         let next = self.promises.range(self.next_read..).chain(&self.promises).next();
         let (key, write) = next.map(|(key, write)| (*key, *write))?;
         self.next_read = key + 1;
         let name = self.plan.key(key);
         let read = self.client.send(&self.habits.read(name.clone()));
         // Nobody waits for a read that fails; the key's turn comes again.
-        (Habits::found(&read.ok()?) < write).then(|| {
+        (WorkloadOptions::found(&read.ok()?) < write).then(|| {
             self.promises.remove(&key);
-            Promise { key: name, write }
+            AckedWrite { key: name, write }
         })
     }
 }
 
 impl Client {
-    pub(super) fn new(night: &Night, patience: Duration) -> Self {
-        let servers = night.servers.places.iter().map(|place| here(place.port)).collect();
+    pub(super) fn new(real_drill: &RealDrill, patience: Duration) -> Self {
+        let servers = real_drill.servers.places.iter().map(|place| here(place.port)).collect();
         Self {
             servers,
             patience,
@@ -186,7 +190,7 @@ impl Client {
         let kept = self.open.remove(&to);
         let is_kept = kept.is_some();
         let mut server =
-            kept.map_or_else(|| Conversation::open(to)?.waiting(Some(self.patience)), Ok)?;
+            kept.map_or_else(|| Connection::open(to)?.waiting(Some(self.patience)), Ok)?;
         let asked = if asking { server.ask(&["ASKING"]).map(drop) } else { Ok(()) };
         match asked.and_then(|()| server.ask(words)) {
             Ok(reply) => {

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use slotscope_core::time::Instant;
-use slotscope_tutorial::drill::Felt;
+use slotscope_tutorial::drill::ClientImpact;
 
 /// A write that was confirmed.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Promise {
+pub(super) struct AckedWrite {
     pub key: String,
     pub write: u64,
 }
@@ -22,7 +22,7 @@ pub(super) struct Ledger {
     /// The last confirmed write of each key.
     pub kept: BTreeMap<String, u64>,
     /// What an application has missed, and when.
-    pub missed: Vec<(Instant, Promise)>,
+    pub missed: Vec<(Instant, AckedWrite)>,
 }
 
 impl Ledger {
@@ -43,8 +43,8 @@ impl Ledger {
     }
 
     /// What users have felt since a moment; as lost counts what an application has missed.
-    pub(super) fn felt(&self, since: Instant) -> Felt {
+    pub(super) fn impact(&self, since: Instant) -> ClientImpact {
         let lost = self.missed.iter().filter(|(at, _)| *at >= since).count() as u64;
-        Felt { lost, ..Felt::of_errors(self.errors(since).map(|(at, _)| at)) }
+        ClientImpact { lost, ..ClientImpact::of_errors(self.errors(since).map(|(at, _)| at)) }
     }
 }

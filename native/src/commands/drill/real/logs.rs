@@ -5,10 +5,10 @@
 use std::{collections::BTreeMap, fs};
 
 use jiff::{SignedDuration, Timestamp, civil::DateTime, tz::TimeZone};
-use slotscope_tutorial::drill::{Words, clock};
+use slotscope_tutorial::drill::{Messages, clock};
 
 use super::{clock::Clock, servers::LOG};
-use crate::processes::place::Place;
+use crate::processes::instance::Instance;
 
 /// A line that comes again within this time is a repetition.
 const REPEAT: SignedDuration = SignedDuration::from_secs(6);
@@ -24,8 +24,8 @@ struct Folded {
 }
 
 /// The lines of these servers, as `7002:M 00:01:30.123 # …`, in the order of time.
-pub(super) fn of(places: &[&Place], drill_clock: &Clock, words: Words) -> String {
-    let read = |place: &&Place| {
+pub(super) fn of(places: &[&Instance], drill_clock: &Clock, words: Messages) -> String {
+    let read = |place: &&Instance| {
         let bytes = fs::read(place.folder.join(LOG)).unwrap_or_default();
         folded(place.port, &String::from_utf8_lossy(&bytes))
     };

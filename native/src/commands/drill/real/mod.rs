@@ -2,31 +2,31 @@
 //!
 //! | file | what it answers |
 //! | --- | --- |
-//! | `fit` | which drills processes can play, and on which ports |
-//! | `servers`, `signals`, `janitor` | the processes and their folder; that nothing of them stays |
-//! | `night`, `lines` | what is done to them, and when; a cut line |
-//! | `clock`, `pace`, `survey` | what time it is, and when time may pass quickly |
+//! | `requirements` | which drills processes can play, and on which ports |
+//! | `servers`, `signals`, `cleanup` | the processes and their folder; that nothing of them stays |
+//! | `session`, `link_faults` | what is done to them, and when; a cut line |
+//! | `clock`, `fast_forward`, `survey` | what time it is, and when time may pass quickly |
 //! | `app`, `ledger` | the applications, and what they were promised |
 //! | `shell`, `wrapper`, `tools`, `logs` | the person's shell; a tool in it; what the drill answers to that |
-//! | `trial`, `replay`, `dialect` | the findings for the judge; the same lines in a world, for their prices; their words there |
+//! | `aftermath`, `replay`, `dialect` | the findings for the judge; the same lines in a world, for their prices; their words there |
 
+mod aftermath;
 mod app;
+mod cleanup;
 mod clock;
 mod dialect;
-mod fit;
-mod janitor;
+mod fast_forward;
 mod ledger;
-mod lines;
+mod link_faults;
 mod logs;
-mod night;
-mod pace;
 mod replay;
+mod requirements;
 mod servers;
+mod session;
 mod shell;
 mod signals;
 mod survey;
 mod tools;
-mod trial;
 mod wrapper;
 
 use std::{
@@ -38,17 +38,18 @@ use anyhow::Result;
 use slotscope_core::time::Instant;
 use slotscope_tutorial::drill::{Debrief, Drill, Findings, Flaw, Judgement, PostMortem};
 
-pub(super) use self::fit::lack;
+pub(super) use self::requirements::lack;
 pub(crate) use self::wrapper::tool;
-use self::{night::Night, servers::Servers};
+use self::{servers::Servers, session::RealDrill};
 use super::{RealArgs, link, tell_alert, tell_prices, tell_verdict, tell_ways_on};
 use crate::terminal::{print, say};
 
 /// Plays a drill that has no [`lack`].
 pub(super) fn play(drill: Drill, args: &RealArgs, wants_post_mortem: bool) -> Result<()> {
     let words = drill.words;
-    let program = args.program.as_deref().map(|name| fit::program(name, words)).transpose()?;
-    fit::need_free_ports(&drill)?;
+    let program =
+        args.program.as_deref().map(|name| requirements::program(name, words)).transpose()?;
+    requirements::need_free_ports(&drill)?;
     let below = args.dir.clone().unwrap_or_else(env::temp_dir);
     let servers = Arc::new(Servers::new(&below, program, &drill)?);
     signals::watch(&servers, words)?;
@@ -58,27 +59,27 @@ pub(super) fn play(drill: Drill, args: &RealArgs, wants_post_mortem: bool) -> Re
         (args.program.as_deref().unwrap_or("slotscope server"), servers.folder.display());
     say(&words.with("real-begins", &[("program", &program), ("folder", &folder)]));
 
-    let night = Night::fall(drill, Arc::clone(&servers))?;
-    let drill = &night.drill;
-    say(&words.count("real-alert-in", pace::seconds_to_alert(&drill.script)));
-    night.pass(drill.script.open, &|| true);
-    night.went_as_planned()?;
-    tools::serve(door, Arc::clone(&night));
+    let real_drill = RealDrill::fall(drill, Arc::clone(&servers))?;
+    let drill = &real_drill.drill;
+    say(&words.count("real-alert-in", fast_forward::seconds_to_alert(&drill.script)));
+    real_drill.pass(drill.script.open, &|| true);
+    real_drill.went_as_planned()?;
+    tools::serve(door, Arc::clone(&real_drill));
     tell_alert(drill);
     say(&words.say("how-real"));
     shell::run(&servers, words)?;
 
-    let left_at = night.close();
+    let left_at = real_drill.close();
     say(&format!("\n{}", words.say("real-watching")));
-    let findings = trial::try_out(&night);
-    night.end();
+    let findings = aftermath::try_out(&real_drill);
+    real_drill.end();
     drop(owner);
     let judgement = Judgement::of(drill, &findings);
-    let mut report = report(&night, &findings, &judgement, left_at);
+    let mut report = report(&real_drill, &findings, &judgement, left_at);
     tell_verdict(drill, &report.headline, &report.findings, &report.numbers);
 
     say(&format!("\n{}", words.say("real-removed")));
-    let replay = replay::debrief(drill.clone(), &night.typed(), left_at, &judgement)?;
+    let replay = replay::debrief(drill.clone(), &real_drill.typed(), left_at, &judgement)?;
     report.simulation = match &replay {
         Ok(debrief) => tell_replay(debrief),
         Err(why) => {
@@ -96,7 +97,7 @@ pub(super) fn play(drill: Drill, args: &RealArgs, wants_post_mortem: bool) -> Re
 
 /// Prints what the simulation says of the same lines, and returns that as paragraphs of a post-mortem.
 fn tell_replay(debrief: &Debrief) -> Vec<String> {
-    let words = debrief.shift.drill().words;
+    let words = debrief.session.drill().words;
     say(&words.say("real-replay"));
     let verdict = words.with("real-replayed", &[("verdict", &debrief.headline())]);
     [&verdict].into_iter().chain(&debrief.odds()).for_each(|line| say(line));
@@ -112,14 +113,14 @@ fn tell_replay(debrief: &Debrief) -> Vec<String> {
 
 /// What happened on the processes themselves.
 fn report<'a>(
-    night: &'a Night,
+    real_drill: &'a RealDrill,
     findings: &Findings,
     judgement: &Judgement,
     left_at: Instant,
 ) -> PostMortem<'a> {
-    let words = night.drill.words;
+    let words = real_drill.drill.words;
     let is_slow = matches!(judgement.flaws[..], [Flaw::Slow(_)]);
-    let hints = held(&night.state).hints;
+    let hints = held(&real_drill.state).hints;
     let remarks = [
         is_slow.then(|| words.say("real-slow")),
         (hints > 0).then(|| words.count("with-hints", hints)),
@@ -128,9 +129,9 @@ fn report<'a>(
         Some((words.say("you-since"), findings.say(words))),
         findings.again.map(|again| (words.say("same-blow"), again.say(words))),
     ];
-    let typed = night.typed().into_iter();
+    let typed = real_drill.typed().into_iter();
     PostMortem {
-        drill: &night.drill,
+        drill: &real_drill.drill,
         headline: judgement.verdict().say(words),
         findings: judgement
             .sentences(words)

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use anyhow::{Result, anyhow};
 use slotscope_core::time::Instant;
-use slotscope_tutorial::drill::{Debrief, Drill, Judgement, LINE_MS, Prompt, Shift, Step};
+use slotscope_tutorial::drill::{Debrief, Drill, DrillSession, Judgement, LINE_MS, Prompt, Step};
 
 /// A shorter pause is not worth a step of its own.
 const PAUSE_MIN_MS: u64 = 1000;
@@ -52,10 +52,10 @@ pub(super) fn debrief(
     if typed.len() > TYPED_MAX {
         return too_long();
     }
-    let mut shift = Shift::begin(Rc::new(drill)).map_err(|why| anyhow!(why))?;
+    let mut session = DrillSession::begin(Rc::new(drill)).map_err(|why| anyhow!(why))?;
     for (n, one) in typed.iter().enumerate() {
-        wait_until(&mut shift, one.at);
-        let Some(after) = with_line(&shift, one) else {
+        wait_until(&mut session, one.at);
+        let Some(after) = with_line(&session, one) else {
             if one.may_change {
                 return too_long();
             }
@@ -68,13 +68,13 @@ pub(super) fn debrief(
         }
         // A line takes five seconds there. Looks that were quicker than that would make the deeds late.
         let next_at = typed.get(n + 1).map_or(Instant::NEVER, |next| next.at);
-        let has_time = shift.now().plus_ms(LINE_MS) <= next_at;
+        let has_time = session.now().plus_ms(LINE_MS) <= next_at;
         if has_time || entry.is_some_and(|entry| entry.is_deed) {
-            shift = after;
+            session = after;
         }
     }
-    wait_until(&mut shift, left_at);
-    let mut debrief = Debrief::of(shift);
+    wait_until(&mut session, left_at);
+    let mut debrief = Debrief::of(session);
     if debrief.own.judgement.verdict_ignoring_time() != real.verdict_ignoring_time() {
         return Ok(Err(words.say("real-unpriced-differs")));
     }
@@ -82,19 +82,19 @@ pub(super) fn debrief(
     Ok(Ok(debrief))
 }
 
-fn wait_until(shift: &mut Shift, moment: Instant) {
-    let ms = moment.ms_since(shift.now());
+fn wait_until(session: &mut DrillSession, moment: Instant) {
+    let ms = moment.ms_since(session.now());
     if ms >= PAUSE_MIN_MS {
         // After the end of a shift nothing more is played.
-        drop(shift.take(Step::Wait(ms)));
+        drop(session.take(Step::Wait(ms)));
     }
 }
 
 /// The run after one more line; `None` if it takes no more.
-fn with_line(shift: &Shift, typed: &Typed) -> Option<Shift> {
+fn with_line(session: &DrillSession, typed: &Typed) -> Option<DrillSession> {
     let answer = if typed.ended_well { "yes yes" } else { "echo no" };
     [typed.line.clone(), format!("{answer} | {}", typed.line)].into_iter().find_map(|line| {
-        let mut after = shift.clone();
+        let mut after = session.clone();
         after.take(Step::Line(line)).ok()?;
         (after.prompt() == Prompt::Shell).then_some(after)
     })

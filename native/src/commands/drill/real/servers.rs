@@ -18,17 +18,17 @@ use std::{
 
 use anyhow::{Context as _, Result, anyhow, ensure};
 use slotscope_core::sim::{HostIdx, World};
-use slotscope_tutorial::drill::{Drill, Script, Words};
+use slotscope_tutorial::drill::{Drill, Messages, Script};
 
-use super::{held, janitor};
+use super::{cleanup, held};
 use crate::{
     platform::{
         net::is_free,
         process::{self, Pid},
     },
     processes::{
-        door::Greeting,
-        place::{LOOK_AGAIN, PID, Place, Stopped},
+        instance::{Instance, LOOK_AGAIN, PID, Stopped},
+        login::Greeting,
     },
     terminal::complain,
 };
@@ -49,10 +49,10 @@ pub(super) struct Servers {
     /// It has a folder for each port.
     pub folder: PathBuf,
     /// In the order of the plan.
-    pub places: Vec<Place>,
+    pub places: Vec<Instance>,
     /// Unless it is this one.
     program: Option<PathBuf>,
-    words: Words,
+    words: Messages,
     own: Mutex<Own>,
 }
 
@@ -66,31 +66,31 @@ struct Own {
 
 /// When it is dropped, the servers are ended and their folder is removed.
 #[derive(Debug)]
-pub(super) struct Owner<'a>(&'a Servers);
+pub(super) struct CleanupGuard<'a>(&'a Servers);
 
 impl Servers {
     /// Chooses a name for the folder; nothing is made yet.
     pub(super) fn new(below: &Path, program: Option<PathBuf>, drill: &Drill) -> Result<Self> {
         let chance = getrandom::u32().map_err(|error| anyhow!("no random number: {error}"))?;
         let folder = path::absolute(below)?.join(format!("{PREFIX}{chance:08x}"));
-        let places = drill.script.plan.nodes.iter().map(|node| Place::new(&folder, node.port));
+        let places = drill.script.plan.nodes.iter().map(|node| Instance::new(&folder, node.port));
         let places = places.collect();
         Ok(Self { folder, places, program, words: drill.words, own: Mutex::default() })
     }
 
     /// Makes the folders. Each server gets the `nodes.conf` that it has in a world: they are a cluster from
     /// their first moment, and a node's name means the same there and here.
-    pub(super) fn make(&self, drill: &Drill) -> Result<Owner<'_>> {
+    pub(super) fn make(&self, drill: &Drill) -> Result<CleanupGuard<'_>> {
         let plan = &drill.script.plan;
         let world = World::new(plan.clone()).map_err(|why| anyhow!(why))?;
         let asked = plan.config.iter().map(|(name, value)| format!("{name} {value}\n"));
         let asked: String = asked.chain(slow_sync(&drill.script)).collect();
-        let owner = Owner(self);
+        let owner = CleanupGuard(self);
         let write = || {
             let mut own = held(&self.own);
             DirBuilder::new().mode(0o700).create(&self.folder)?;
             own.has_folder = true;
-            own.janitor = Some(janitor::hire(&self.folder)?);
+            own.janitor = Some(cleanup::hire(&self.folder)?);
             for (host, place) in (0..).map(HostIdx).zip(&self.places) {
                 // As in a world, replicas get their copy at once, and no snapshot is taken unasked.
                 let usual = format!(
@@ -120,17 +120,17 @@ impl Servers {
     }
 
     /// The place of a port, if it is one of the drill.
-    pub(super) fn place(&self, port: u16) -> Option<&Place> {
+    pub(super) fn place(&self, port: u16) -> Option<&Instance> {
         self.places.iter().find(|place| place.port == port)
     }
 
     /// Starts one that does not run, and waits until it answers.
-    pub(super) fn start(&self, place: &Place) -> Result<()> {
+    pub(super) fn start(&self, place: &Instance) -> Result<()> {
         self.spawn(place)?;
         self.await_answer(place)
     }
 
-    pub(super) fn spawn(&self, place: &Place) -> Result<()> {
+    pub(super) fn spawn(&self, place: &Instance) -> Result<()> {
         let mut own = held(&self.own);
         own.reap(place);
         ensure!(is_free(place.port), self.words.count("real-port-lost", place.port));
@@ -152,7 +152,7 @@ impl Servers {
         Ok(())
     }
 
-    pub(super) fn await_answer(&self, place: &Place) -> Result<()> {
+    pub(super) fn await_answer(&self, place: &Instance) -> Result<()> {
         let begun = Instant::now();
         while !matches!(place.door().knock(), Greeting::Ready(_)) {
             let has_ended = held(&self.own).has_ended(place) && place.pid().is_none();
@@ -169,7 +169,7 @@ impl Servers {
     }
 
     /// Asks one to end, and kills it if it does not, as a service manager does.
-    pub(super) fn stop(&self, place: &Place) -> Result<()> {
+    pub(super) fn stop(&self, place: &Instance) -> Result<()> {
         if place.stop()? == Stopped::Refuses {
             place.kill()?;
         }
@@ -178,7 +178,7 @@ impl Servers {
     }
 
     /// `kill -9`
-    pub(super) fn kill(&self, place: &Place) -> Result<()> {
+    pub(super) fn kill(&self, place: &Instance) -> Result<()> {
         place.kill()?;
         held(&self.own).reap(place);
         Ok(())
@@ -238,13 +238,13 @@ fn slow_sync(script: &Script) -> Option<String> {
 }
 
 impl Own {
-    fn has_ended(&mut self, place: &Place) -> bool {
+    fn has_ended(&mut self, place: &Instance) -> bool {
         self.children.get_mut(&place.port).is_none_or(|child| !matches!(child.try_wait(), Ok(None)))
     }
 
     /// Kills what was started here, with the children that write its files. A pid that nobody has waited for
     /// cannot be another's.
-    fn reap(&mut self, place: &Place) {
+    fn reap(&mut self, place: &Instance) {
         let has_ended = self.has_ended(place);
         if let Some(mut child) = self.children.remove(&place.port).filter(|_| !has_ended) {
             drop(Pid::new(child.id()).map(process::kill_group));
@@ -253,7 +253,7 @@ impl Own {
     }
 }
 
-impl Drop for Owner<'_> {
+impl Drop for CleanupGuard<'_> {
     fn drop(&mut self) {
         self.0.clean_up(|| ());
     }

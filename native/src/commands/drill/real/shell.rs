@@ -13,7 +13,7 @@ use std::{
 };
 
 use anyhow::{Context as _, Result};
-use slotscope_tutorial::drill::Words;
+use slotscope_tutorial::drill::Messages;
 
 use super::{replay::quoted, servers::Servers, signals};
 use crate::{
@@ -41,7 +41,7 @@ const ZSH: &str = "ZDOTDIR=$OWN_ZDOTDIR\n[ -f \"$ZDOTDIR/.zshrc\" ] && . \"$ZDOT
                    precmd_functions=() RPROMPT=\nunset -f precmd 2>/dev/null\nsetopt prompt_subst\n";
 
 /// Writes the tools and what shells read at their start; the door at which the tools will ask.
-pub(super) fn furnish(servers: &Servers, words: Words) -> Result<UnixListener> {
+pub(super) fn furnish(servers: &Servers, words: Messages) -> Result<UnixListener> {
     let hidden = servers.folder.join(HIDDEN);
     let (bin, program) = (hidden.join("bin"), env::current_exe()?);
     let names = || TOOLS.iter().chain(&CLIS);
@@ -69,7 +69,7 @@ pub(super) fn furnish(servers: &Servers, words: Words) -> Result<UnixListener> {
 }
 
 /// Runs it until the person leaves it. Lines from a pipe are run, too.
-pub(super) fn run(servers: &Servers, words: Words) -> Result<()> {
+pub(super) fn run(servers: &Servers, words: Messages) -> Result<()> {
     let (hidden, shell) = (servers.folder.join(HIDDEN), chosen(words));
     let mut command = Command::new(&shell);
     command.current_dir(&servers.folder).env(DOOR, hidden.join("door"));
@@ -99,7 +99,7 @@ pub(super) fn run(servers: &Servers, words: Words) -> Result<()> {
     exit_signal(status?).map_or(Ok(()), |signal| signals::leave(servers, words, signal))
 }
 
-fn chosen(words: Words) -> PathBuf {
+fn chosen(words: Messages) -> PathBuf {
     let own = env::var("SHELL").unwrap_or_default();
     let found = find_program(&own).filter(|shell| KNOWN.contains(&name_of(shell)));
     found.unwrap_or_else(|| {

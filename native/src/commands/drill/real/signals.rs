@@ -7,7 +7,7 @@ use std::{
     thread,
 };
 
-use slotscope_tutorial::drill::Words;
+use slotscope_tutorial::drill::Messages;
 use tokio::{
     runtime,
     signal::unix::{SignalKind, signal},
@@ -20,7 +20,7 @@ use crate::terminal::complain;
 const SIGNALLED: i32 = 128;
 
 /// Takes over Ctrl-C, Ctrl-\, SIGTERM and SIGHUP, from the moment that it returns.
-pub(super) fn watch(servers: &Arc<Servers>, words: Words) -> io::Result<()> {
+pub(super) fn watch(servers: &Arc<Servers>, words: Messages) -> io::Result<()> {
     let runtime = runtime::Builder::new_current_thread().enable_all().build()?;
     let kinds = [
         SignalKind::interrupt(),
@@ -45,7 +45,7 @@ pub(super) fn watch(servers: &Arc<Servers>, words: Words) -> io::Result<()> {
 }
 
 /// Ends the program as that signal would, with nothing left behind.
-pub(super) fn leave(servers: &Servers, words: Words, signal: i32) -> ! {
+pub(super) fn leave(servers: &Servers, words: Messages, signal: i32) -> ! {
     servers.clean_up(|| {
         complain(&format!("\n{}", words.say("real-interrupted")));
         process::exit(SIGNALLED + signal)

@@ -6,25 +6,25 @@ use slotscope_core::{client::Value, id::NodeId, node::Snapshot, time::Instant};
 
 use crate::{
     client::{
-        ask::{self, Silence},
-        conversation::Conversation,
+        connection::Connection,
+        node_query::{self, NoReply},
     },
     commands::redis_cli::address::Address,
-    processes::place::Place,
+    processes::instance::Instance,
 };
 
 /// One server.
 #[derive(Clone, Debug)]
-pub(super) struct Look {
+pub(super) struct ServerStatus {
     /// The name that it had when it last answered.
     pub id: Option<NodeId>,
-    pub said: Result<Snapshot, Silence>,
+    pub said: Result<Snapshot, NoReply>,
 }
 
 /// The drill's own connections.
 #[derive(Debug, Default)]
 pub(super) struct Survey {
-    open: BTreeMap<u16, Conversation>,
+    open: BTreeMap<u16, Connection>,
     ids: BTreeMap<u16, NodeId>,
     /// Those that were set while the drill ran: the judge is let in, whoever else is not.
     passwords: Vec<String>,
@@ -37,23 +37,23 @@ impl Survey {
         self.passwords.extend(pairs.map(|pair| pair[1].clone()));
     }
 
-    pub(super) fn look(&mut self, place: &Place) -> Look {
-        let told = self.with(place, ask::ask);
-        let said = told.and_then(|told| told.snapshot(Instant::ZERO).map_err(Silence::Other));
+    pub(super) fn look(&mut self, place: &Instance) -> ServerStatus {
+        let told = self.with(place, node_query::ask);
+        let said = told.and_then(|told| told.snapshot(Instant::ZERO).map_err(NoReply::Other));
         self.ids.extend(said.as_ref().ok().map(|view| (place.port, view.id)));
-        Look { id: self.ids.get(&place.port).copied(), said }
+        ServerStatus { id: self.ids.get(&place.port).copied(), said }
     }
 
     /// One command.
-    pub(super) fn ask(&mut self, place: &Place, words: &[&str]) -> Result<Value, Silence> {
+    pub(super) fn ask(&mut self, place: &Instance, words: &[&str]) -> Result<Value, NoReply> {
         self.with(place, |server| Ok(server.ask(words)?))
     }
 
     fn with<T>(
         &mut self,
-        place: &Place,
-        talk: impl Fn(&mut Conversation) -> Result<T, Silence>,
-    ) -> Result<T, Silence> {
+        place: &Instance,
+        talk: impl Fn(&mut Connection) -> Result<T, NoReply>,
+    ) -> Result<T, NoReply> {
         let kept = self.open.remove(&place.port);
         // A connection that was kept may be one to the process before.
         let is_kept = kept.is_some();
@@ -63,13 +63,13 @@ impl Survey {
                 self.open.insert(place.port, server);
                 Ok(answer)
             }
-            Err(why) if is_kept && why != Silence::Late => self.with(place, talk),
+            Err(why) if is_kept && why != NoReply::Late => self.with(place, talk),
             Err(why) => Err(why),
         }
     }
 
-    fn connect(&self, place: &Place) -> Result<Conversation, Silence> {
-        let mut server = ask::open(&Address { port: place.port, ..Address::default() })?;
+    fn connect(&self, place: &Instance) -> Result<Connection, NoReply> {
+        let mut server = node_query::open(&Address { port: place.port, ..Address::default() })?;
         for password in self.passwords.iter().rev().cloned().chain(place.directive("requirepass")) {
             if server.ask(&["AUTH", &password])?.as_error().is_none() {
                 break;

@@ -13,11 +13,12 @@ use slotscope_core::sim::{HostIdx, World};
 use slotscope_tutorial::drill::{APP_MS, clock, sleep_ms};
 
 use super::{
-    dialect, fit, held, logs,
-    night::{Night, Phase},
+    dialect, held, logs,
     replay::{TYPED_MAX, Typed, quoted},
+    requirements,
+    session::{Phase, RealDrill},
 };
-use crate::processes::place::Place;
+use crate::processes::instance::Instance;
 
 /// No request is longer, in bytes.
 const REQUEST_MAX: u64 = 1 << 20;
@@ -41,20 +42,20 @@ pub(super) enum Request {
 pub(super) type Printed = Result<String, String>;
 
 /// Answers from now on.
-pub(super) fn serve(door: UnixListener, night: Arc<Night>) {
+pub(super) fn serve(door: UnixListener, real_drill: Arc<RealDrill>) {
     thread::spawn(move || {
         for stream in door.incoming().map_while(Result::ok) {
-            let night = Arc::clone(&night);
+            let real_drill = Arc::clone(&real_drill);
             // A tool that has gone needs no answer.
-            thread::spawn(move || drop(answer(&stream, &night)));
+            thread::spawn(move || drop(answer(&stream, &real_drill)));
         }
     });
 }
 
-fn answer(mut stream: &UnixStream, night: &Night) -> io::Result<()> {
+fn answer(mut stream: &UnixStream, real_drill: &RealDrill) -> io::Result<()> {
     let mut line = String::new();
     BufReader::new(stream.take(REQUEST_MAX)).read_line(&mut line)?;
-    let is_open = || held(&night.state).phase == Phase::Open;
+    let is_open = || held(&real_drill.state).phase == Phase::Open;
     // A tool says nothing after its request: if there is something to read, that is its end.
     let is_wanted = move || {
         let mut tool = stream;
@@ -62,19 +63,19 @@ fn answer(mut stream: &UnixStream, night: &Night) -> io::Result<()> {
     };
     stream.set_nonblocking(true)?;
     let printed = match serde_json::from_str(&line)? {
-        _ if !is_open() => Err(night.drill.words.say("real-closed")),
-        Request::Tool(words) => night.tool(&words, &is_wanted),
-        Request::Reach(host, port) => night.reach(&host, port),
+        _ if !is_open() => Err(real_drill.drill.words.say("real-closed")),
+        Request::Tool(words) => real_drill.tool(&words, &is_wanted),
+        Request::Reach(host, port) => real_drill.reach(&host, port),
         Request::Cli(words) => {
-            night.note_cli(&words);
+            real_drill.note_cli(&words);
             Ok(String::new())
         }
         Request::EndedWell => {
-            let mut state = held(&night.state);
+            let mut state = held(&real_drill.state);
             let last = state.typed.iter_mut().rfind(|one| one.line.contains("--cluster"));
             last.into_iter().for_each(|one| one.ended_well = true);
             drop(state);
-            night.stir();
+            real_drill.stir();
             Ok(String::new())
         }
     };
@@ -82,7 +83,7 @@ fn answer(mut stream: &UnixStream, night: &Night) -> io::Result<()> {
     io::Write::write_all(&mut stream, &serde_json::to_vec(&printed)?)
 }
 
-impl Night {
+impl RealDrill {
     fn tool(&self, line: &[String], is_wanted: &dyn Fn() -> bool) -> Printed {
         let (words, at) = (self.drill.words, self.clock.now());
         let line: Vec<&str> = line.iter().map(String::as_str).collect();
@@ -175,7 +176,7 @@ impl Night {
         }
         // `localhost` has a second address, at which no server of a drill listens.
         if is_ours && host.parse() == Ok(Ipv6Addr::LOCALHOST)
-            || fit::dead_ports(script).contains(&port)
+            || requirements::dead_ports(script).contains(&port)
         {
             return Err("Connection refused".into());
         }
@@ -184,7 +185,7 @@ impl Night {
     }
 
     /// The servers that words name: `7002`, `7002/`, `127.0.0.1:7002`.
-    fn places(&self, named: &[&str]) -> Result<Vec<&Place>, String> {
+    fn places(&self, named: &[&str]) -> Result<Vec<&Instance>, String> {
         let ports: Vec<u16> =
             named.iter().map(|word| self.drill.port_in(word)).collect::<Result<_, _>>()?;
         Ok(ports.into_iter().filter_map(|port| self.servers.place(port)).collect())
@@ -203,7 +204,7 @@ impl Night {
         let since = self.clock.now().minus_ms(APP_MS);
         let ledger = held(&self.ledger);
         let errors = ledger.errors(since).map(|(_, error)| error);
-        self.drill.say_app(ledger.confirmed(since), errors, ledger.felt(since))
+        self.drill.say_app(ledger.confirmed(since), errors, ledger.impact(since))
     }
 
     fn set_job(&self, name: &str, runs: bool) -> Printed {
@@ -214,7 +215,7 @@ impl Night {
         Ok(said)
     }
 
-    fn service(&self, how: &str, place: &Place) -> Printed {
+    fn service(&self, how: &str, place: &Instance) -> Printed {
         let (words, port) = (self.drill.words, place.port);
         if self.drill.script.is_away(port, self.clock.now()) {
             return Err(self.drill.say_away(port));

@@ -13,15 +13,15 @@ use std::{
 };
 
 use slotscope_core::endpoint::Addr;
-use slotscope_tutorial::drill::Words;
+use slotscope_tutorial::drill::Messages;
 
 use super::{
-    held, janitor,
+    cleanup, held,
     shell::{CLIS, DOOR, TOOLS},
     tools::{Printed, Request},
 };
 use crate::{
-    client::conversation::{self, Fence},
+    client::connection::{self, ConnectionFilter},
     commands::redis_cli,
     lang::Lang,
     terminal::{complain, say},
@@ -40,8 +40,8 @@ struct Wrapper {
 
 /// Does what the tool of this name does; `None` if it is none, or this is not the shell of a drill.
 pub(crate) fn tool(name: &str, words: &[String]) -> Option<ExitCode> {
-    if name == janitor::NAME {
-        return Some(janitor::run());
+    if name == cleanup::NAME {
+        return Some(cleanup::run());
     }
     let door = PathBuf::from(env::var_os(DOOR)?);
     if CLIS.contains(&name) {
@@ -62,7 +62,7 @@ pub(crate) fn tool(name: &str, words: &[String]) -> Option<ExitCode> {
 
 fn cli(door: &Path, words: &[String]) -> ExitCode {
     let is_manager = words.iter().any(|word| word == "--cluster");
-    conversation::fence_in(Wrapper { door: door.into(), is_manager, password: Mutex::default() });
+    connection::fence_in(Wrapper { door: door.into(), is_manager, password: Mutex::default() });
     // If the drill is over, the fence says so.
     drop(is_manager.then(|| ask(door, &Request::Cli(words.to_vec()))));
     let code = redis_cli::run(words);
@@ -70,7 +70,7 @@ fn cli(door: &Path, words: &[String]) -> ExitCode {
     code
 }
 
-impl Fence for Wrapper {
+impl ConnectionFilter for Wrapper {
     fn admits(&self, to: Addr) -> io::Result<()> {
         self.ask(&Request::Reach(to.ip.to_string(), to.port))
     }
@@ -120,5 +120,5 @@ fn ask(door: &Path, request: &Request) -> Printed {
         stream.write_all(format!("{}\n", serde_json::to_string(request)?).as_bytes())?;
         io::Result::Ok(serde_json::from_reader(io::BufReader::new(stream))?)
     };
-    talk().unwrap_or_else(|_| Err(Words(Lang::here().listed()).say("real-closed")))
+    talk().unwrap_or_else(|_| Err(Messages(Lang::here().listed()).say("real-closed")))
 }

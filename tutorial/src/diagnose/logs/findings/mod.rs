@@ -127,7 +127,7 @@ impl Finding {
     }
 
     pub(super) fn answer(&self, renderer: &Renderer<'_>) -> Option<Answer> {
-        let book = renderer.book;
+        let rule_set = renderer.rule_set;
         // `{master:who}` is the name with its role.
         let value = |gap: &str| {
             let (role, gap) =
@@ -140,8 +140,8 @@ impl Finding {
             };
             Some(role.map_or_else(|| name.clone(), |role| renderer.with_role(role, name)))
         };
-        let (text, cause) = (book.text("finding", self.id)?, book.cause(self.cause.id)?);
-        let advice = self.advice.iter().map(|id| Some(book.text("advice", id)?.next));
+        let (text, cause) = (rule_set.text("finding", self.id)?, rule_set.cause(self.cause.id)?);
+        let advice = self.advice.iter().map(|id| Some(rule_set.text("advice", id)?.next));
         let mut next = advice.collect::<Option<Vec<_>>>()?;
         next.extend((!cause.next.is_empty()).then_some(cause.next));
         let mut answer = renderer.cause(cause, &next.join(" "), &value)?;
@@ -177,10 +177,10 @@ impl<'t> Analysis<'t> {
             Node::Logged(server) => {
                 let first = self.timeline.processes_of(server).next().map(Process::first);
                 let name = first.and_then(|line| self.renderer.writer(line));
-                name.unwrap_or_else(|| self.renderer.book.phrase("server").into())
+                name.unwrap_or_else(|| self.renderer.rule_set.phrase("server").into())
             }
             Node::Id(name) | Node::Address(name) => self.renderer.value(name),
-            Node::Unnamed => self.renderer.book.phrase("master").into(),
+            Node::Unnamed => self.renderer.rule_set.phrase("master").into(),
         }
     }
 

@@ -5,13 +5,13 @@ use core::net::IpAddr;
 use super::{node_at, saved_ok, word};
 use crate::{
     cluster::{
+        log_wording,
         rules::{
             epoch,
             follow::{self, Cause},
             forget as forgetting, manual, meet as meeting,
         },
         state::{Peer, PeerIdx},
-        wording,
     },
     epoch::Epoch,
     explain::ManualMode,
@@ -103,7 +103,7 @@ pub(crate) fn failover(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         return call.reply.error("ERR Master is down or failed, please use CLUSTER FAILOVER FORCE");
     }
     manual::ask(&mut ctx.with(call.cluster), at, mode);
-    wording::name_asker(&mut ctx.with(call.cluster), call.client);
+    log_wording::name_asker(&mut ctx.with(call.cluster), call.client);
     call.reply.ok();
     call.outcome = crate::server::command::Outcome::AfterPersist;
 }

@@ -1,19 +1,20 @@
 //! CLUSTER and its subcommands: looking (`read`, `topology`), slots
-//! (`slot_admin`), slots that move at once (`moves`), nodes and epochs (`admin`). What DEBUG does to the bus is in `trouble`.
+//! (`slot_admin`), slots that move at once (`moves`), nodes and epochs (`admin`). What DEBUG does to the bus is in `debug_bus`.
 //!
 //! Handlers parse and answer; what follows from a command is decided by `rules`. Error texts are
 //! Redis 7.0's, because `redis-cli --cluster` and client libraries compare some of them.
 
 mod admin;
+mod debug_bus;
 mod moves;
 mod read;
 mod slot_admin;
 mod topology;
-mod trouble;
 
 pub(crate) use admin::{
     bumpepoch, failover, forget, meet, replicate, reset, saveconfig, set_config_epoch,
 };
+pub(super) use debug_bus::{cut, drop_kind};
 pub(crate) use moves::{cancelslotmigrations, getslotmigrations, migrateslots, syncslots};
 pub(crate) use read::{
     count_failure_reports, countkeysinslot, getkeysinslot, info, keyslot, links, myid, myshardid,
@@ -23,7 +24,6 @@ pub(crate) use slot_admin::{
     addslots, addslotsrange, delslots, delslotsrange, flushslots, setslot,
 };
 pub(crate) use topology::{nodes, shards, slots};
-pub(super) use trouble::{cut, drop_kind};
 
 use alloc::string::{String, ToString as _};
 

@@ -7,7 +7,7 @@ use alloc::{format, string::String};
 use crate::server::{
     Ctx,
     atomic::{export, import},
-    command::{Call, table, wording},
+    command::{Call, error_text, table},
     resp::ReplyBuf,
 };
 
@@ -40,7 +40,7 @@ pub(crate) fn syncslots(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         (Some(client), b"ESTABLISH") => import::establish(ctx, call.cluster, client, rest),
         (Some(_), _) => Err(format!(
             "CLUSTER SYNCSLOTS {} should only be used by slot migration clients",
-            wording::Shown(&what[..what.len().min(40)])
+            error_text::LossyUtf8(&what[..what.len().min(40)])
         )),
     };
     answer(call, done);
@@ -83,7 +83,7 @@ pub(crate) fn getslotmigrations(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
 fn is_known(ctx: &Ctx<'_>, call: &mut Call<'_>) -> bool {
     let is_known = ctx.state.config.manners().moves_slots_at_once;
     if let (false, Some(cluster)) = (is_known, table::find(b"cluster")) {
-        wording::refuse_unknown(table::Unknown::Subcommand(cluster), call.args, call.reply);
+        error_text::refuse_unknown(table::Unknown::Subcommand(cluster), call.args, call.reply);
     }
     is_known
 }

@@ -25,7 +25,7 @@ use crate::{
         },
         resp::{Protocol, ReplyBuf},
         rules::persistence,
-        script::{Promise, ScriptHost, WhileBusy},
+        script::{ScriptFlags, ScriptHost, WhileBusy},
         session::Replies,
     },
     slot::Slot,
@@ -43,7 +43,7 @@ pub(super) struct Host<'h, 'c> {
     ctx: &'h mut Ctx<'c>,
     cluster: &'h mut ClusterState,
     client: ClientId,
-    promise: Promise,
+    promise: ScriptFlags,
     /// It was called by a command that only reads, or declares that it only reads.
     only_reads: bool,
     /// Memory was short when it began.
@@ -62,7 +62,7 @@ impl<'h, 'c> Host<'h, 'c> {
         cluster: &'h mut ClusterState,
         client: ClientId,
         slot: Option<Slot>,
-        promise: Promise,
+        promise: ScriptFlags,
         only_reads: bool,
     ) -> Self {
         let was_full = info::is_full(ctx.state);

@@ -6,13 +6,13 @@
 
 use alloc::string::String;
 
-use crate::server::script::Promise;
+use crate::server::script::ScriptFlags;
 
 /// The declared flags, and the text to compile: all but that line, whose line break stays so that
 /// errors name the right line.
-pub(super) fn read(text: &[u8]) -> Result<(Promise, &[u8]), String> {
+pub(super) fn read(text: &[u8]) -> Result<(ScriptFlags, &[u8]), String> {
     if !text.starts_with(b"#!") {
-        return Ok((Promise::default(), text));
+        return Ok((ScriptFlags::default(), text));
     }
     let end = text.iter().position(|byte| *byte == b'\n');
     let (line, body) = text.split_at(end.ok_or("ERR Invalid script shebang")?);
@@ -22,7 +22,7 @@ pub(super) fn read(text: &[u8]) -> Result<(Promise, &[u8]), String> {
     if engine != "#!lua" {
         return Err(alloc::format!("ERR Unexpected engine in script shebang: {engine}"));
     }
-    let mut promise = Promise { declared: true, ..Promise::default() };
+    let mut promise = ScriptFlags { declared: true, ..ScriptFlags::default() };
     for word in words {
         let flags = word
             .strip_prefix("flags=")

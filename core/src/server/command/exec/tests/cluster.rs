@@ -2,7 +2,7 @@
 
 use alloc::{format, string::String, vec::Vec};
 
-use super::{Bench, in_cluster};
+use super::{Fixture, in_cluster};
 use crate::{
     cluster::state::{Peer, PeerIdx, Role},
     config::EndpointType,
@@ -15,7 +15,7 @@ use crate::{
 
 #[test]
 fn a_replica_hides_what_has_expired_and_waits() {
-    let mut bench = Bench::new(in_cluster());
+    let mut bench = Fixture::new(in_cluster());
     bench.check("SET k 5 PX 100");
     bench.check("READONLY -> OK");
     let master = NodeId::random(&mut bench.state.rng);
@@ -54,7 +54,7 @@ fn a_replica_hides_what_has_expired_and_waits() {
 
 #[test]
 fn one_slot_one_node() {
-    let mut bench = Bench::new(in_cluster());
+    let mut bench = Fixture::new(in_cluster());
     bench.check(
         r#"
         MSET {t}a 1 {t}b 2 -> OK
@@ -78,7 +78,7 @@ fn one_slot_one_node() {
 
 #[test]
 fn a_moving_slot() {
-    let mut bench = Bench::new(in_cluster());
+    let mut bench = Fixture::new(in_cluster());
     let id = NodeId::random(&mut bench.state.rng);
     let mut peer = Peer::new(id, Instant::ZERO);
     peer.endpoint.ip = "10.0.0.2".parse().ok();
@@ -119,8 +119,8 @@ fn a_moving_slot() {
 /// CONFIG SET also changes what this node announces to others, not only CONFIG GET.
 #[test]
 fn announcements_change_while_it_runs() {
-    let mut bench = Bench::new(in_cluster());
-    let nodes = |bench: &mut Bench| bench.say("CLUSTER NODES");
+    let mut bench = Fixture::new(in_cluster());
+    let nodes = |bench: &mut Fixture| bench.say("CLUSTER NODES");
     bench.check("CONFIG SET cluster-announce-hostname host.example -> OK");
     assert!(nodes(&mut bench).contains(",host.example myself"), "{}", nodes(&mut bench));
     bench.check("CONFIG SET cluster-announce-ip 10.0.0.9 cluster-announce-port 7123 -> OK");
@@ -137,7 +137,7 @@ fn announcements_change_while_it_runs() {
 /// is taken.
 #[test]
 fn keys_in_foreign_slots_at_start_open_them() {
-    let mut bench = Bench::new(in_cluster());
+    let mut bench = Fixture::new(in_cluster());
     bench.check("SET bar 1 -> OK");
     bench.check("SET foo 2 -> OK");
     let other =
@@ -150,7 +150,7 @@ fn keys_in_foreign_slots_at_start_open_them() {
     let now = bench.now();
     let mut ctx = crate::server::Ctx { now, state: &mut bench.state, out: &mut bench.out };
     let slots = [key_slot(b"bar"), key_slot(b"foo")];
-    crate::cluster::rules::found_keys::judge(&mut ctx.with(&mut bench.cluster), &slots);
+    crate::cluster::rules::unowned_keys::judge(&mut ctx.with(&mut bench.cluster), &slots);
     assert!(bench.cluster.is_mine(key_slot(b"foo")));
     assert_eq!(bench.cluster.me().slot_count, 1);
     assert_eq!(bench.cluster.owners.importing.get(&key_slot(b"bar")), Some(&other));
@@ -175,7 +175,7 @@ fn keys_in_foreign_slots_at_start_open_them() {
 /// What a manual failover of a replica refuses.
 #[test]
 fn failover_is_for_replicas_with_a_living_master() {
-    let mut bench = Bench::new(in_cluster());
+    let mut bench = Fixture::new(in_cluster());
     bench.check("CLUSTER FAILOVER -> -ERR You should send CLUSTER FAILOVER to a replica");
     bench.check("CLUSTER FAILOVER NOW -> -ERR syntax error");
     bench.check(
@@ -191,5 +191,5 @@ fn failover_is_for_replicas_with_a_living_master() {
     bench.check(&format!("CLUSTER FAILOVER -> {down}"));
     assert!(bench.cluster.manual.is_none());
     bench.check("CLUSTER FAILOVER FORCE -> OK");
-    assert!(bench.cluster.manual.is_some_and(crate::cluster::state::Manual::is_ready));
+    assert!(bench.cluster.manual.is_some_and(crate::cluster::state::ManualFailover::is_ready));
 }

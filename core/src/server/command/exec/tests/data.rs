@@ -2,7 +2,7 @@
 
 use alloc::{format, string::String};
 
-use super::{Bench, check};
+use super::{Fixture, check};
 use crate::{config::Config, server::formats::rdb::dump};
 
 #[test]
@@ -225,7 +225,7 @@ fn keys_as_such() {
 fn replicas_get_a_newer_payload_in_our_own_form() {
     let theirs = b"\0\xc2\x87\xd6\x12\0\x50\0\x26\x14\xd7\xa7\xb5\x69\x1b\xaa";
     let ours = dump(|to| to.string(b"1234567"));
-    let mut bench = Bench::new(Config::default());
+    let mut bench = Fixture::new(Config::default());
     for payload in [&theirs[..], &ours] {
         assert_eq!(bench.run(&[b"RESTORE", b"n", b"0", payload, b"REPLACE"]).1, "OK");
         let told = String::from_utf8_lossy(&ours).replace('"', "");

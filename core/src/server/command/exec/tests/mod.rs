@@ -36,7 +36,7 @@ const ME: ClientId = ClientId(7);
 const START: u64 = 1_700_000_000_000;
 
 /// A node without its driver.
-struct Bench {
+struct Fixture {
     cluster: ClusterState,
     state: ServerState,
     out: Outbox,
@@ -45,7 +45,7 @@ struct Bench {
     heard: u64,
 }
 
-impl Bench {
+impl Fixture {
     fn new(config: Config) -> Self {
         let mut rng = Rng::new(Seed::from_u64(1));
         let mut cluster = ClusterState::alone(NodeId::random(&mut rng), Instant::ZERO);
@@ -160,7 +160,7 @@ impl Bench {
 }
 
 fn check(script: &str) {
-    Bench::new(Config::default()).check(script);
+    Fixture::new(Config::default()).check(script);
 }
 
 fn in_cluster() -> Config {

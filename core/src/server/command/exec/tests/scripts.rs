@@ -3,7 +3,7 @@
 
 use alloc::{boxed::Box, string::String, vec::Vec};
 
-use super::{Bench, split};
+use super::{Fixture, split};
 use crate::{
     config::Config,
     server::{
@@ -50,8 +50,8 @@ impl ScriptEngine for Lines {
     }
 }
 
-fn bench(config: Config) -> Bench {
-    let mut bench = Bench::new(config);
+fn bench(config: Config) -> Fixture {
+    let mut bench = Fixture::new(config);
     bench.state.scripts.engine.0 = Some(Box::new(Lines));
     bench
 }

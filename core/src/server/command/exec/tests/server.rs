@@ -2,7 +2,7 @@
 
 use alloc::format;
 
-use super::{Bench, check, in_cluster};
+use super::{Fixture, check, in_cluster};
 use crate::{
     config::Config,
     io::{DiskOrder, Effect, Exit},
@@ -11,7 +11,7 @@ use crate::{
 
 #[test]
 fn a_password_locks_the_door() {
-    let mut bench = Bench::new(Config { requirepass: "pw".into(), ..Config::default() });
+    let mut bench = Fixture::new(Config { requirepass: "pw".into(), ..Config::default() });
     bench.check(
         r#"
         GET k -> -NOAUTH Authentication required.
@@ -57,7 +57,7 @@ fn the_connection() {
         ACL WHOAMI -> "default"
         "#,
     );
-    let mut bench = Bench::new(in_cluster());
+    let mut bench = Fixture::new(in_cluster());
     bench.check("SELECT 1 -> -ERR SELECT is not allowed in cluster mode");
     assert!(bench.say("CLIENT INFO").contains("addr=127.0.0.1:50000"));
     assert!(bench.say("HELLO").contains("\"mode\" \"cluster\""));
@@ -68,18 +68,18 @@ fn the_connection() {
 #[test]
 fn ends_are_effects() {
     for (command, exit) in [("SHUTDOWN NOSAVE", Exit::Shutdown), ("DEBUG SEGFAULT", Exit::Crash)] {
-        let mut bench = Bench::new(Config::default());
+        let mut bench = Fixture::new(Config::default());
         assert_eq!(bench.say(command), "");
         assert_eq!(bench.out.drain().next_back(), Some(Effect::Exit(exit)));
     }
-    let mut bench = Bench::new(Config::default());
+    let mut bench = Fixture::new(Config::default());
     bench.check("SHUTDOWN SAVE NOSAVE -> -ERR syntax error");
     assert!(bench.out.is_empty());
 }
 
 #[test]
 fn a_flush_gives_a_snapshot_up() {
-    let mut bench = Bench::new(Config::default());
+    let mut bench = Fixture::new(Config::default());
     bench.say("CONFIG SET save \"\"");
     bench.say("BGSAVE");
     drop(bench.out.drain());
@@ -91,7 +91,7 @@ fn a_flush_gives_a_snapshot_up() {
 
 #[test]
 fn configuration_at_run_time() {
-    let mut bench = Bench::new(Config::default());
+    let mut bench = Fixture::new(Config::default());
     bench.check(
         r#"
         CONFIG SET cluster-node-timeout 5000 maxmemory 1mb -> OK
@@ -106,7 +106,7 @@ fn configuration_at_run_time() {
 
 #[test]
 fn info_has_what_clients_look_for() {
-    let mut bench = Bench::new(in_cluster());
+    let mut bench = Fixture::new(in_cluster());
     let text = bench.say("INFO");
     for line in ["redis_version:7.0.15", "redis_mode:cluster", "cluster_enabled:1", "loading:0"] {
         assert!(text.contains(&format!("{line}\r\n")), "{line} in {text}");
@@ -138,7 +138,7 @@ fn commands_describe_themselves() {
         COMMAND DOCS dbsize nosuch -> ["dbsize" ["summary" "Counts the keys of this node." "since" "1.0.0" "group" "server"]]
         "#,
     );
-    let mut bench = Bench::new(Config::default());
+    let mut bench = Fixture::new(Config::default());
     let count = bench.say("COMMAND COUNT");
     assert_eq!(count, format!(":{}", crate::server::command::table::all().len()));
     assert!(bench.say("CONFIG HELP").contains("GET     Reads the directives"));
@@ -157,9 +157,9 @@ fn refusals_before_a_handler() {
         READONLY -> -ERR This instance has cluster support disabled
         "#,
     );
-    let said = Bench::new(Config::default()).say("nosuch a b");
+    let said = Fixture::new(Config::default()).say("nosuch a b");
     assert!(said.ends_with("'a' 'b' "), "each word is followed by a space: {said}");
-    let mut bench = Bench::new(Config { min_replicas_to_write: 1, ..Config::default() });
+    let mut bench = Fixture::new(Config { min_replicas_to_write: 1, ..Config::default() });
     bench.check("SET k v -> -NOREPLICAS Not enough good replicas to write.");
     bench.check("GET k -> nil");
 }
@@ -221,14 +221,14 @@ fn debug_helps_tests_of_clients() {
         DEBUG NOSUCH -> -ERR unknown subcommand or wrong number of arguments for 'NOSUCH'. Try DEBUG HELP.
         "#,
     );
-    let mut bench = Bench::new(Config::default());
+    let mut bench = Fixture::new(Config::default());
     bench.check("DEBUG SLEEP 0.25 -> OK");
     assert_eq!(bench.out.take_sleep(), 250_000);
 }
 
 #[test]
 fn commands_and_errors_are_counted() {
-    let mut bench = Bench::new(Config::default());
+    let mut bench = Fixture::new(Config::default());
     bench.check(
         r#"
         SET k v -> OK
@@ -255,7 +255,7 @@ fn commands_and_errors_are_counted() {
 
 #[test]
 fn who_monitors_sees_what_others_say() {
-    let mut bench = Bench::new(Config::default());
+    let mut bench = Fixture::new(Config::default());
     assert_eq!(bench.say_as(9, "MONITOR"), "OK");
     bench.check("SET k a\"b -> OK");
     bench.check("CONFIG GET port");
@@ -267,7 +267,7 @@ fn who_monitors_sees_what_others_say() {
 /// A client in MONITOR mode may not use keys, and a second MONITOR gets no reply.
 #[test]
 fn who_monitors_only_looks_on() {
-    let mut bench = Bench::new(Config::default());
+    let mut bench = Fixture::new(Config::default());
     assert_eq!(bench.say_as(9, "MONITOR"), "OK");
     assert_eq!(bench.say_as(9, "MONITOR"), "");
     let refused = "-ERR Replica can't interact with the keyspace";
@@ -279,7 +279,7 @@ fn who_monitors_only_looks_on() {
 /// Messages to a tracking client about its own writes come right after the replies to these.
 #[test]
 fn own_writes_are_told_behind_their_reply() {
-    let mut bench = Bench::new(Config::default());
+    let mut bench = Fixture::new(Config::default());
     bench.say_as(9, "HELLO 3");
     bench.say_as(9, "CLIENT TRACKING ON");
     bench.say_as(9, "GET k");
@@ -292,7 +292,7 @@ fn own_writes_are_told_behind_their_reply() {
 /// An HTTP connection is closed before its later lines can run as commands.
 #[test]
 fn http_is_not_spoken_here() {
-    let mut bench = Bench::new(Config::default());
+    let mut bench = Fixture::new(Config::default());
     for words in [[&b"POST"[..], b"/", b"HTTP/1.1"], [b"Host:", b"127.0.0.1:6379", b""]] {
         assert_eq!(bench.run(&words), (Outcome::Close, "".into()));
     }
@@ -316,7 +316,7 @@ fn populate_takes_sizes_that_a_client_could_send() {
 /// PFCOUNT counts as a hit, whether its result was stored or has to be computed.
 #[test]
 fn counting_is_reading() {
-    let mut bench = Bench::new(Config::default());
+    let mut bench = Fixture::new(Config::default());
     bench.check("PFADD hl a b\nPFCOUNT hl -> :2\nPFCOUNT hl -> :2\nPFCOUNT none -> :0");
     let stats = bench.say("INFO stats");
     assert!(stats.contains("keyspace_hits:2\r\nkeyspace_misses:1\r\n"), "{stats}");

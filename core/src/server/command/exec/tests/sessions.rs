@@ -1,6 +1,6 @@
 //! Transactions, watched keys, channels: what clients have to do with each other.
 
-use super::{Bench, check, in_cluster, show};
+use super::{Fixture, check, in_cluster, show};
 use crate::{
     cluster::state::Peer, config::Config, id::NodeId, io::Effect, server::Ctx, slot::key_slot,
     time::Instant,
@@ -96,7 +96,7 @@ fn exec_does_nothing_when_a_watched_key_has_changed() {
         ("DEL k", "DEL k", true),
         ("SET k 1 PX 50", "PING", true),
     ] {
-        let mut bench = Bench::new(Config::default());
+        let mut bench = Fixture::new(Config::default());
         bench.say(before);
         bench.say("WATCH k other2");
         bench.say_as(8, between);
@@ -112,7 +112,7 @@ fn exec_does_nothing_when_a_watched_key_has_changed() {
 
 #[test]
 fn a_watched_key_that_expires_has_changed_unless_it_had_expired_before() {
-    let mut bench = Bench::new(Config::default());
+    let mut bench = Fixture::new(Config::default());
     bench.check("SET k 1 PX 5 -> OK\nWATCH k -> OK\n+ 6\nMULTI -> OK\nEXEC -> nil");
     bench.check("SET k 1 PX 5 -> OK\n+ 6\nWATCH k -> OK\nMULTI -> OK");
     // Deleting it is no change: for clients it was already gone.
@@ -126,7 +126,7 @@ fn a_watched_key_that_expires_has_changed_unless_it_had_expired_before() {
 
 #[test]
 fn keys_are_judged_when_queued_and_again_at_exec() {
-    let mut bench = Bench::new(in_cluster());
+    let mut bench = Fixture::new(in_cluster());
     bench.check(
         "
         MULTI -> OK
@@ -160,7 +160,7 @@ fn keys_are_judged_when_queued_and_again_at_exec() {
 
 #[test]
 fn a_replica_refuses_a_transaction_that_writes() {
-    let mut bench = Bench::new(Config::default());
+    let mut bench = Fixture::new(Config::default());
     bench.check("MULTI -> OK\nSET a 1 -> QUEUED");
     bench.state.repl.is_replica = true;
     bench.state.repl.upstream = Some(crate::server::repl::Upstream::new(
@@ -175,7 +175,7 @@ fn a_replica_refuses_a_transaction_that_writes() {
 
 #[test]
 fn messages_reach_channels_and_patterns() {
-    let mut bench = Bench::new(Config::default());
+    let mut bench = Fixture::new(Config::default());
     assert_eq!(
         bench.say_as(8, "SUBSCRIBE news sport"),
         "[\"subscribe\" \"news\" :1] | [\"subscribe\" \"sport\" :2]"
@@ -212,7 +212,7 @@ fn messages_reach_channels_and_patterns() {
 
 #[test]
 fn listeners_of_a_slot_that_leaves_are_told() {
-    let mut bench = Bench::new(in_cluster());
+    let mut bench = Fixture::new(in_cluster());
     let other =
         bench.cluster.peers.add(Peer::new(NodeId::from_bytes(&[b'b'; 40]).unwrap(), Instant::ZERO));
     assert_eq!(
@@ -239,7 +239,7 @@ fn listeners_of_a_slot_that_leaves_are_told() {
 
 #[test]
 fn a_client_gets_the_replies_that_it_wants() {
-    let mut bench = Bench::new(Config::default());
+    let mut bench = Fixture::new(Config::default());
     for (line, reply) in [
         ("CLIENT REPLY SKIP", ""),
         ("PING", ""),
@@ -257,7 +257,7 @@ fn a_client_gets_the_replies_that_it_wants() {
 }
 
 /// The answers that waiting clients have got, `<client> <reply>` each.
-fn answered(bench: &mut Bench) -> alloc::vec::Vec<alloc::string::String> {
+fn answered(bench: &mut Fixture) -> alloc::vec::Vec<alloc::string::String> {
     bench
         .out
         .drain()
@@ -272,7 +272,7 @@ fn answered(bench: &mut Bench) -> alloc::vec::Vec<alloc::string::String> {
 
 #[test]
 fn who_came_first_is_served_first() {
-    let mut bench = Bench::new(Config::default());
+    let mut bench = Fixture::new(Config::default());
     assert_eq!(bench.say_as(8, "BLPOP a b 0"), "");
     assert_eq!(bench.say_as(9, "BRPOP a 0"), "");
     assert_eq!(bench.say_as(10, "BLMOVE a c LEFT RIGHT 0"), "");
@@ -303,7 +303,7 @@ fn who_came_first_is_served_first() {
 
 #[test]
 fn waiting_ends_with_time_with_a_word_or_with_the_slot() {
-    let mut bench = Bench::new(in_cluster());
+    let mut bench = Fixture::new(in_cluster());
     for (client, line) in [
         (8, "BLPOP a 0.0101"),
         (9, "BLPOP a 0"),

@@ -1,7 +1,7 @@
 //! Hashes, lists, sets, sorted sets and bits: replies as a real server gave them, and what goes to
 //! replicas. What is random is in `tests/tests/commands.rs`, beside a real server.
 
-use super::{Bench, check, in_cluster};
+use super::{Fixture, check, in_cluster};
 use crate::config::Config;
 
 /// Commands by the key whose type they are for; `_` stands for the key.
@@ -20,7 +20,7 @@ const OWN: [(&str, &str); 10] = [
 
 #[test]
 fn every_command_refuses_another_type() {
-    let mut bench = Bench::new(Config::default());
+    let mut bench = Fixture::new(Config::default());
     for line in ["SET s v", "RPUSH l a", "HSET h f v", "SADD m a", "ZADD z 1 a"] {
         bench.say(line);
     }
@@ -169,7 +169,7 @@ fn sorting_and_copying() {
         LRANGE d 0 -1 -> ["3" "10" "2" "x"]
         "#,
     );
-    let mut bench = Bench::new(in_cluster());
+    let mut bench = Fixture::new(in_cluster());
     bench.check(
         "
         RPUSH l 1 2 -> :2
@@ -185,7 +185,7 @@ fn sorting_and_copying() {
 
 #[test]
 fn large_things_scan_to_their_end() {
-    let mut bench = Bench::new(Config::default());
+    let mut bench = Fixture::new(Config::default());
     for n in 0..1000 {
         bench.say(&alloc::format!("HSET h f{n} v"));
         bench.say(&alloc::format!("SADD s m{n}"));

@@ -1,0 +1,400 @@
+//! What would have changed a decision? The same run with one thing changed: the smallest change
+//! first, until the same node decides the other way.
+//!
+//! Nobody is advised to break what works: a change neither breaks something nor leaves out or delays
+//! a repair. Where only that would help, nothing is found, and the page says it in words.
+
+use alloc::{string::String, vec, vec::Vec};
+
+use super::{Action, FaultEffect, HostIdx, TimedAction, What, World};
+use crate::{
+    explain::{
+        ElectionWait, ManualMode, ManualStep, ManualVerdict, MigrationVerdict, MigrationWait,
+        Reason, ServingVerdict, VoteRefusal, VoteVerdict,
+    },
+    node::Snapshot,
+    time::Instant,
+};
+
+/// The other decision has to come within this time.
+const SOON_MS: u64 = 30_000;
+/// How many past actions are left out in turn, the last one first.
+const LEFT_OUT_MAX: usize = 12;
+/// How many are tried later, by these times.
+const LATER_MAX: usize = 3;
+const LATER_MS: [u64; 3] = [1000, 5000, 15_000];
+/// An action this long before a vote is known to all nodes by then.
+const KNOWN_MS: u64 = 2000;
+
+/// One thing done otherwise.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Change {
+    /// Nothing: it only takes time.
+    Wait,
+    /// This was not done.
+    Without(TimedAction),
+    /// This was done so many ms later.
+    Later(TimedAction, u64),
+    /// This was done, too.
+    Also(TimedAction),
+}
+
+impl Change {
+    /// Just before it, and what is done from then on.
+    fn of(&self, journal: &[TimedAction]) -> Option<(Instant, Vec<TimedAction>)> {
+        let mut journal = journal.to_vec();
+        let mut take = |entry: &TimedAction| {
+            journal.iter().position(|one| one == entry).map(|at| journal.remove(at))
+        };
+        let first = match self {
+            Self::Wait => return None,
+            Self::Without(entry) => {
+                let TimedAction { at, action } = take(entry)?;
+                // A line is cut in both directions.
+                if let Action::Cut(from, to) = action {
+                    take(&TimedAction { at, action: Action::Cut(to, from) });
+                }
+                at
+            }
+            Self::Later(entry, ms) => {
+                let TimedAction { at, action } = take(entry)?;
+                journal.push(TimedAction { at: at.plus_ms(*ms), action });
+                at
+            }
+            Self::Also(entry) => {
+                journal.push(entry.clone());
+                entry.at
+            }
+        };
+        Some((Instant::from_micros(first.as_micros().saturating_sub(1)), journal))
+    }
+
+    /// Whether something works worse with it: nobody should be advised to do that.
+    #[must_use]
+    pub const fn harms(&self) -> bool {
+        match self {
+            Self::Wait => false,
+            Self::Without(entry) | Self::Later(entry, _) => {
+                matches!(entry.action.care(), FaultEffect::Mends)
+            }
+            Self::Also(entry) => matches!(entry.action.care(), FaultEffect::Breaks),
+        }
+    }
+}
+
+/// A change that flips the decision.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Counterfactual {
+    /// What has to be different.
+    pub change: Change,
+    /// When the other decision falls.
+    pub at: Instant,
+    /// Its record in that run.
+    pub seq: u64,
+}
+
+/// Looks for that change, as far as there is time.
+#[derive(Clone, Debug)]
+pub struct Search {
+    world: World,
+    host: HostIdx,
+    decided: Reason,
+    until: Instant,
+    /// Not tried yet, the smallest change last.
+    ahead: Vec<Change>,
+    trying: Option<(Change, World, u64)>,
+    found: Option<Counterfactual>,
+}
+
+impl World {
+    /// Changes one thing: the world goes back to just before it, and later actions still follow.
+    pub fn change(&mut self, change: &Change) {
+        if let Some((before, journal)) = change.of(self.journal()) {
+            self.seek(before);
+            self.expect_all(&journal);
+        }
+    }
+}
+
+impl Search {
+    /// What would have reversed this decision of `host`, made at `at`? `None` if that makes no
+    /// sense: it is no refusal and no "not yet".
+    #[must_use]
+    pub fn new(world: &World, host: HostIdx, decided: &Reason, at: Instant) -> Option<Self> {
+        if !is_no(decided) {
+            return None;
+        }
+        let mut ahead = changes(world, host, decided, at);
+        ahead.retain(|change| !change.harms());
+        ahead.reverse();
+        let mut world = world.bare();
+        world.seek(at);
+        let (decided, until) = (decided.clone(), at.plus_ms(SOON_MS));
+        Some(Self { world, host, decided, until, ahead, trying: None, found: None })
+    }
+
+    /// The change, once it is found.
+    #[must_use]
+    pub const fn found(&self) -> Option<&Counterfactual> {
+        self.found.as_ref()
+    }
+
+    /// The decision that it is about.
+    #[must_use]
+    pub const fn decided(&self) -> &Reason {
+        &self.decided
+    }
+
+    /// What is still to be tried, the smallest change last.
+    #[must_use]
+    pub fn ahead(&self) -> &[Change] {
+        &self.ahead
+    }
+
+    /// Whether it was found, or nothing is left to try.
+    #[must_use]
+    pub const fn is_over(&self) -> bool {
+        self.found.is_some() || (self.trying.is_none() && self.ahead.is_empty())
+    }
+
+    /// Tries for this many events.
+    pub fn go_on(&mut self, events: u32) {
+        if self.is_over() {
+            return;
+        }
+        if self.trying.is_none() {
+            let Some(change) = self.ahead.pop() else { return };
+            let mut world = self.world.clone();
+            world.change(&change);
+            let seen = world.next_seq();
+            self.trying = Some((change, world, seen));
+        }
+        let Some((change, world, seen)) = &mut self.trying else { return };
+        let end = world.run_until(self.until, events);
+        let first = world.records(*seen).iter().find_map(|record| match &record.what {
+            What::Decided(now) if record.host == Some(self.host) => {
+                turns(&self.decided, now).map(|other| (other, record.at, record.seq))
+            }
+            _ => None,
+        });
+        *seen = world.next_seq();
+        match first {
+            Some((true, at, seq)) => {
+                self.found = Some(Counterfactual { change: change.clone(), at, seq });
+                self.trying = None;
+            }
+            // The same answer again, or none in time.
+            Some((false, ..)) => self.trying = None,
+            None if end != super::RunEnd::Budget => self.trying = None,
+            None => {}
+        }
+    }
+}
+
+/// Whether a decision is a "no" or a "not yet".
+const fn is_no(decided: &Reason) -> bool {
+    match decided {
+        Reason::Vote(vote) => vote.refused.is_some(),
+        Reason::Fail(verdict) => !verdict.failed,
+        Reason::Forgive(verdict) => verdict.back.is_none(),
+        Reason::Serving(verdict) => !verdict.ok,
+        Reason::Migration(verdict) => verdict.refused.is_some(),
+        Reason::ElectionWaits(_)
+        | Reason::NotSuspected { .. }
+        | Reason::Manual(ManualVerdict { step: ManualStep::TimedOut, .. }) => true,
+        _ => false,
+    }
+}
+
+/// Whether `now` is the other answer to the question that `before` answered with no. `None`: still
+/// open. A vote is asked for once, all else again and again.
+fn turns(before: &Reason, now: &Reason) -> Option<bool> {
+    let is_yes = match (before, now) {
+        (Reason::Vote(before), Reason::Vote(now)) => {
+            return (before.candidate == now.candidate).then_some(now.refused.is_none());
+        }
+        // It has asked already: to ask again would be the same answer.
+        (
+            Reason::ElectionWaits(ElectionWait::Votes { .. } | ElectionWait::Expired { .. })
+            | Reason::Manual(_),
+            _,
+        ) => takes_over(now),
+        (Reason::ElectionWaits(_), _) => {
+            takes_over(now) || matches!(now, Reason::VotesAsked { .. })
+        }
+        (Reason::Serving(_), Reason::Serving(ServingVerdict { ok: true, .. }))
+        | (Reason::Migration(_), Reason::Migration(MigrationVerdict { refused: None, .. })) => true,
+        (Reason::NotSuspected { about, .. }, Reason::Suspected { about: now, .. }) => about == now,
+        (Reason::Fail(before), Reason::Fail(now)) => now.failed && before.about == now.about,
+        (Reason::Fail(before), Reason::FailHeard { about, .. }) => before.about == *about,
+        (Reason::Forgive(before), Reason::Forgive(now)) => {
+            now.back.is_some() && before.about == now.about
+        }
+        _ => false,
+    };
+    is_yes.then_some(true)
+}
+
+/// Whether a replica has just taken its master's place.
+const fn takes_over(now: &Reason) -> bool {
+    match now {
+        Reason::Elected { .. } => true,
+        Reason::Manual(verdict) => matches!(verdict.step, ManualStep::Asked(ManualMode::Takeover)),
+        _ => false,
+    }
+}
+
+/// What could have been different, the smallest change first.
+fn changes(world: &World, host: HostIdx, decided: &Reason, at: Instant) -> Vec<Change> {
+    let past = world.journal().iter().rev();
+    let deeds: Vec<&TimedAction> =
+        past.filter(|entry| entry.at <= at && entry.action.is_deed()).collect();
+    let mut without: Vec<Change> =
+        deeds.iter().take(LEFT_OUT_MAX).map(|entry| Change::Without((*entry).clone())).collect();
+    let later = deeds
+        .iter()
+        .take(LATER_MAX)
+        .flat_map(|entry| LATER_MS.iter().map(|ms| Change::Later((*entry).clone(), *ms)));
+    let mut all = Vec::new();
+    if let Reason::Vote(vote) = decided {
+        match vote.refused {
+            // Asking after the pause would be enough.
+            Some(VoteRefusal::TooSoon { wait_ms }) => {
+                let ms = wait_ms.next_multiple_of(1000);
+                all.extend(deeds.first().map(|entry| Change::Later((*entry).clone(), ms)));
+            }
+            // A node with old data has missed news: first restore the lines, then try the actions.
+            Some(VoteRefusal::StaleClaim { .. } | VoteRefusal::EpochBehind) => {
+                without.sort_by_key(|change| {
+                    !matches!(change, Change::Without(TimedAction { action: Action::Cut(..), .. }))
+                });
+            }
+            _ => {}
+        }
+        all.extend(without);
+        all.extend(before_a_vote(world, host, vote, at).into_iter().map(Change::Also));
+        all.extend(later);
+    } else {
+        // For a "not yet", the question is what is missing now.
+        all.push(Change::Wait);
+        let now = missing(world, host, decided).into_iter();
+        all.extend(now.map(|action| Change::Also(TimedAction { at, action })));
+        all.extend(without);
+    }
+    all
+}
+
+fn command(host: HostIdx, words: &str) -> Action {
+    Action::Command(host, words.split(' ').map(String::from).collect())
+}
+
+/// What makes a voter say yes, if done before it is asked.
+fn before_a_vote(
+    world: &World,
+    host: HostIdx,
+    vote: &VoteVerdict,
+    at: Instant,
+) -> Vec<TimedAction> {
+    let Some(candidate) = world.host_of(vote.candidate) else { return Vec::new() };
+    // When this machine last asked for votes, up to then.
+    let asked = |who: HostIdx, until: Instant| {
+        let past = world.records(0).iter().rev().filter(|record| record.at <= until);
+        let mut asked = past.filter(|record| {
+            record.host == Some(who)
+                && matches!(record.what, What::Decided(Reason::VotesAsked { .. }))
+        });
+        asked.next().map(|record| Instant::from_micros(record.at.as_micros().saturating_sub(1)))
+    };
+    let Some(now) = asked(candidate, at) else { return Vec::new() };
+    let earlier = Instant::from_micros(now.as_micros().saturating_sub(KNOWN_MS * 1000));
+    match vote.refused {
+        // Only nodes with slots have a vote.
+        Some(VoteRefusal::NotVoter) => {
+            let slots = |view: &Snapshot| view.myself().slots.first().map(|(first, _)| *first);
+            let others = (0_u16..).zip(world.hosts()).map(|(n, _)| HostIdx(n));
+            let spared = others.filter_map(|other| {
+                world.snapshot(other).filter(|view| Some(view.id) != vote.master)
+            });
+            let slot = spared.filter_map(|view| slots(&view)).next();
+            let is_replica =
+                world.snapshot(host).is_some_and(|view| view.myself().master.is_some());
+            let action = if is_replica {
+                Some(command(host, "CLUSTER FAILOVER"))
+            } else {
+                slot.map(|slot| Action::Move(slot, host))
+            };
+            action.map(|action| TimedAction { at: earlier, action }).into_iter().collect()
+        }
+        // Without the other candidate's request.
+        Some(VoteRefusal::AlreadyVoted | VoteRefusal::TooSoon { .. }) => {
+            let given = world.records(0).iter().rev().find_map(|record| match &record.what {
+                What::Decided(Reason::Vote(other))
+                    if record.host == Some(host) && record.at <= at && other.refused.is_none() =>
+                {
+                    Some((world.host_of(other.candidate)?, record.at))
+                }
+                _ => None,
+            });
+            let rival = given.and_then(|(rival, when)| Some((rival, asked(rival, when)?)));
+            let still = rival.map(|(rival, at)| TimedAction { at, action: stand_back(rival) });
+            still.into_iter().collect()
+        }
+        // A forced failover may ask though the master is up.
+        Some(VoteRefusal::MasterUp) => {
+            vec![TimedAction { at: now, action: command(candidate, "CLUSTER FAILOVER FORCE") }]
+        }
+        Some(
+            VoteRefusal::EpochBehind
+            | VoteRefusal::NotReplica
+            | VoteRefusal::MasterUnknown
+            | VoteRefusal::StaleClaim { .. },
+        ) => vec![TimedAction { at: earlier, action: Action::Heal }],
+        // Only time helps.
+        Some(VoteRefusal::JustStarted { .. }) | None => Vec::new(),
+    }
+}
+
+/// What keeps a healthy replica from asking for votes.
+fn stand_back(host: HostIdx) -> Action {
+    command(host, "CONFIG SET cluster-replica-no-failover yes")
+}
+
+/// What could be done now to make it happen.
+fn missing(world: &World, host: HostIdx, decided: &Reason) -> Vec<Action> {
+    let hosts = world.hosts();
+    let works = |at: HostIdx| hosts.get(usize::from(at.0)).is_some_and(|one| one.up && !one.frozen);
+    let again = || {
+        let all = (0_u16..).map(HostIdx).zip(&hosts).filter(|(_, one)| !one.gone);
+        all.filter_map(|(at, one)| match (one.up, one.frozen) {
+            (false, _) => Some(Action::Restart(at)),
+            (true, true) => Some(Action::Thaw(at)),
+            (true, false) => None,
+        })
+    };
+    let repairs = || core::iter::once(Action::Heal).chain(again());
+    match decided {
+        Reason::ElectionWaits(ElectionWait::DataAge { .. }) => {
+            vec![command(host, "CONFIG SET cluster-replica-validity-factor 0")]
+        }
+        Reason::ElectionWaits(ElectionWait::NoFailover) => {
+            vec![command(host, "CONFIG SET cluster-replica-no-failover no")]
+        }
+        Reason::ElectionWaits(_) | Reason::Manual(_) => {
+            let master = world.snapshot(host).and_then(|view| world.host_of(view.myself().master?));
+            if master.is_some_and(works) {
+                // Nobody has to die for a replica to take over: the two can change places.
+                vec![Action::Heal, command(host, "CLUSTER FAILOVER")]
+            } else {
+                let last = command(host, "CLUSTER FAILOVER TAKEOVER");
+                repairs().chain([last]).collect()
+            }
+        }
+        Reason::Serving(_)
+        | Reason::Forgive(_)
+        | Reason::Migration(MigrationVerdict {
+            refused: Some(MigrationWait::NotServing), ..
+        }) => repairs().collect(),
+        Reason::Migration(_) => vec![command(host, "CONFIG SET cluster-migration-barrier 0")],
+        _ => Vec::new(),
+    }
+}

@@ -1,0 +1,340 @@
+//! The lessons by hand: every command of every `hands.txt`, typed into a shell with the real
+//! `redis-cli`, against nodes of ours and against the reference. A learner who types them sees the
+//! same. After each step `slotscope verify` is asked for the next one.
+
+#![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
+
+use std::{
+    fs,
+    io::{BufRead as _, BufReader, Write as _},
+    os::unix::fs::symlink,
+    process::{Child, ChildStdin, ChildStdout, Command, Stdio},
+    thread,
+    time::Duration,
+};
+
+use slotscope_tests::{paths, ports, server::ServerKind};
+use slotscope_tutorial::{CommandLine, Lesson, Proof, lesson::worksheet, load_dir};
+use tempfile::TempDir;
+
+/// The ports of the texts.
+const PORTS: std::ops::Range<u16> = 7000..7008;
+/// Where those of the lesson about sentinels begin: three servers, then three sentinels.
+const WATCHED: [u16; 2] = [6379, 26_379];
+/// A failover with its node timeout of five seconds, on a busy machine.
+const PATIENCE: Duration = Duration::from_secs(60);
+/// What the shell says when a command is over.
+const OVER: &str = "-- over --";
+/// A step with one of these words changes a server, so `slotscope verify` has to see that it was done.
+const CHANGES: [&str; 17] = [
+    "start",
+    "restart",
+    "pause",
+    "resume",
+    "add",
+    "kill",
+    "SHUTDOWN",
+    "redis-server",
+    "create",
+    "reshard",
+    "fix",
+    "import",
+    "MEET",
+    "FAILOVER",
+    "SETSLOT",
+    "REPLICATE",
+    "CONFIG",
+];
+
+#[test]
+fn lessons_by_hand_on_our_nodes() {
+    type_all(ServerKind::Slotscope);
+}
+
+#[test]
+fn lessons_by_hand_on_the_reference() {
+    type_all(ServerKind::Redis);
+}
+
+/// Lessons that are typed at the same time: mostly they wait, but each has its servers.
+const AT_ONCE: usize = 6;
+
+/// `slotscope verify` confirms nothing that nobody has done: not on six strangers, and not on the
+/// cluster with which most sheets begin.
+#[test]
+fn a_new_cluster_is_no_finished_sheet() {
+    let start = fs::read_to_string(paths::root().join("tutorial/lessons/start.txt")).unwrap();
+    let start = worksheet::steps(&start, "en");
+    let ready = [("CLUSTER INFO", "cluster_state:ok", 6), ("INFO", "master_link_status:up", 3)];
+    for make in [ServerKind::Slotscope, ServerKind::Redis] {
+        let mut shell = Shell::open(make);
+        for (done, step) in (1..).zip(&start) {
+            step.typed.iter().for_each(|typed| shell.types("start", typed));
+            for (ask, line, nodes) in ready.iter().filter(|_| done == start.len()) {
+                let call = format!("redis-cli --cluster call 127.0.0.1:7000 {ask}");
+                let command = format!("{call} | grep -c {line}");
+                let shows = nodes.to_string();
+                shell.types("start", &CommandLine { command, shows, proves: Proof::Nothing });
+            }
+            let (shell, start) = (&shell, &start);
+            let is_unfinished = |lesson: &Lesson| {
+                let (good, said) = shell.verify(&lesson.id);
+                assert!(!good, "{make:?}, lesson {} after {done} steps: {said}", lesson.id);
+                let begins = lesson.hands.iter().zip(start).take_while(|(own, all)| own == all);
+                if begins.count() == done {
+                    assert!(
+                        next_steps(&said).0 <= done + 1,
+                        "{make:?}, lesson {}: {said}",
+                        lesson.id
+                    );
+                }
+            };
+            thread::scope(|scope| {
+                for lesson in by_hand() {
+                    scope.spawn(move || is_unfinished(&lesson));
+                }
+            });
+        }
+    }
+}
+
+fn by_hand() -> Vec<Lesson> {
+    let lessons = load_dir(&paths::root().join("tutorial/lessons")).unwrap();
+    let english = lessons.into_iter().filter(|(lang, _)| lang == "en").map(|(_, lesson)| lesson);
+    let by_hand: Vec<Lesson> = english.filter(|lesson| !lesson.hands.is_empty()).collect();
+    assert!(by_hand.len() >= 7, "{} lessons can be done by hand", by_hand.len());
+    by_hand
+}
+
+/// All lessons, some of them at the same time.
+fn type_all(make: ServerKind) {
+    for lessons in by_hand().chunks(AT_ONCE) {
+        thread::scope(|scope| {
+            for lesson in lessons {
+                scope.spawn(|| {
+                    let mut shell = Shell::open(make);
+                    let (id, port) = (&lesson.id, shell.ports[0].to_string());
+                    shell.has_its_sheet(lesson);
+                    for (done, step) in lesson.hands.iter().enumerate() {
+                        shell.is_led_on(lesson, done);
+                        if done == 2 {
+                            shell.is_in_the_table(
+                                id,
+                                &port,
+                                &format!(" 2 of {} ", lesson.hands.len()),
+                            );
+                        }
+                        step.typed.iter().for_each(|typed| shell.types(id, typed));
+                        if step.words.contains("Ctrl-C") {
+                            shell.stops_second_terminal();
+                        }
+                    }
+                    shell.names_what_is_missing(id);
+                    shell.is_in_the_table(id, ".", "finished");
+                    println!("lesson {} by hand: {make:?}", lesson.id);
+                });
+            }
+        });
+    }
+}
+
+/// A shell in an empty folder, in which `redis-server` is the node under test.
+struct Shell {
+    child: Child,
+    input: ChildStdin,
+    output: BufReader<ChildStdout>,
+    /// Ours for each port of the texts.
+    ports: Vec<u16>,
+    folder: TempDir,
+}
+
+impl Shell {
+    fn open(make: ServerKind) -> Self {
+        let folder = TempDir::new().unwrap();
+        let bin = folder.path().join("bin");
+        fs::create_dir(&bin).unwrap();
+        symlink(paths::slotscope(), bin.join("slotscope")).unwrap();
+        if make == ServerKind::Slotscope {
+            symlink(paths::slotscope(), bin.join("redis-server")).unwrap();
+        }
+        let path = format!("{}:{}", bin.display(), std::env::var("PATH").unwrap());
+        let mut child = Command::new("bash")
+            .env("PATH", path)
+            .current_dir(folder.path())
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .spawn()
+            .unwrap();
+        let (input, output) = (child.stdin.take().unwrap(), child.stdout.take().unwrap());
+        // `slotscope create-cluster` wants them in a row.
+        let first = ports::free_run(PORTS.end - PORTS.start);
+        let ports = (first..).take(PORTS.len()).collect();
+        Self { child, input, output: BufReader::new(output), ports, folder }
+    }
+
+    /// Types a line until it shows what it should: servers need a moment for some things.
+    fn types(&mut self, lesson: &str, typed: &CommandLine) {
+        let (command, shows) = (self.translated(&typed.command), self.translated(&typed.shows));
+        if command.contains(" -r -1 ") {
+            // It runs until Ctrl-C, in a second terminal.
+            self.run(&format!("{command} > second-terminal.txt 2>&1 &"));
+            return;
+        }
+        let mut last = String::new();
+        let mut tries = 0;
+        let seen = is_seen(|| {
+            // What changes something is typed once.
+            if tries == 0 || !shows.is_empty() {
+                last = self.run(&command);
+                tries += 1;
+            }
+            last.contains(&shows)
+        });
+        assert!(seen, "lesson {lesson}: $ {command}\nshows no `{shows}`, but\n{last}");
+    }
+
+    /// The program there goes on counting, and has met no error.
+    fn stops_second_terminal(&mut self) {
+        let file = self.folder.path().join("second-terminal.txt");
+        let printed = || fs::read_to_string(&file).unwrap();
+        let before = printed().lines().count();
+        assert!(is_seen(|| printed().lines().count() > before + 10), "{}", printed());
+        self.run("kill $!");
+        let is_fine = |line: &str| line.parse::<u64>().is_ok() || line.starts_with("-> Redirected");
+        assert!(printed().lines().all(is_fine), "{}", printed());
+    }
+
+    /// `slotscope sheet --port` prints the lines that are typed here.
+    fn has_its_sheet(&self, lesson: &Lesson) {
+        let (_, sheet) =
+            self.slotscope(&["sheet", &lesson.id, "--port", &self.ports[0].to_string()]);
+        for typed in lesson.hands.iter().flat_map(|step| &step.typed) {
+            let line = format!("$ {}\n", self.translated(&typed.command));
+            assert!(sheet.contains(&line), "lesson {}: no {line}in {sheet}", lesson.id);
+        }
+    }
+
+    /// After so many steps `slotscope verify` names the next one, and is content only if that is the last.
+    fn is_led_on(&self, lesson: &Lesson, done: usize) {
+        let (id, is_end) = (&lesson.id, done + 1 == lesson.hands.len());
+        let lines = lesson.hands[..done].last().into_iter().flat_map(|step| &step.typed);
+        let has_changed =
+            lines.flat_map(|typed| typed.command.split(' ')).any(|word| CHANGES.contains(&word));
+        let mut said = String::new();
+        let is_led = is_seen(|| {
+            let is_content;
+            (is_content, said) = self.verify(id);
+            assert!(is_end || !is_content, "lesson {id} after step {done}: {said}");
+            // A step that only looks may be named again.
+            let (first, last) = next_steps(&said);
+            let is_named = first == done + 1 || !has_changed && first <= done && done < last;
+            is_content == is_end
+                && (is_named || said.contains(&format!("continue with step {}.", done + 1)))
+        });
+        assert!(is_led, "lesson {id} after step {done}: {said}");
+    }
+
+    /// The teacher, who knows its port or its folder, reads this in the student's row.
+    fn is_in_the_table(&self, lesson: &str, desk: &str, words: &str) {
+        let mut table = String::new();
+        let is_there = is_seen(|| {
+            (_, table) = self.slotscope(&["progress", lesson, &format!("Ada={desk}")]);
+            table.lines().any(|row| row.starts_with("Ada") && row.contains(words))
+        });
+        assert!(is_there, "lesson {lesson}: no `{words}` in {table}");
+    }
+
+    /// With its servers gone, it says so.
+    fn names_what_is_missing(&self, lesson: &str) {
+        let (good, said) = self.verify(lesson);
+        assert!(
+            !good && said.contains('✗') && said.contains("does not answer"),
+            "{lesson}: {said}"
+        );
+        assert!(!said.contains('✓'), "lesson {lesson}: {said}");
+    }
+
+    fn verify(&self, lesson: &str) -> (bool, String) {
+        self.slotscope(&["verify", lesson, "--port", &self.ports[0].to_string()])
+    }
+
+    fn slotscope(&self, words: &[&str]) -> (bool, String) {
+        let mut command = Command::new(paths::slotscope());
+        let output =
+            command.args(words).args(["--lang", "en"]).current_dir(&self.folder).output().unwrap();
+        (output.status.success(), String::from_utf8_lossy(&output.stdout).into_owned())
+    }
+
+    fn run(&mut self, command: &str) -> String {
+        writeln!(self.input, "{{ {command}\n}} 2>&1; echo; echo '{OVER}'").unwrap();
+        let mut shown = String::new();
+        loop {
+            let mut line = String::new();
+            assert!(self.output.read_line(&mut line).unwrap() > 0, "the shell ended: {command}");
+            if line.trim_end() == OVER {
+                return shown;
+            }
+            shown.push_str(&line);
+        }
+    }
+
+    /// The ports of the texts as ours, each number once.
+    fn translated(&self, text: &str) -> String {
+        let ours = |number: &str| {
+            let told: u16 = number.parse().ok()?;
+            let bus = ports::BUS_OFFSET;
+            let at = |first: u16| usize::from(told.wrapping_sub(first));
+            let [first, sentinels] = WATCHED;
+            self.ports
+                .get(at(PORTS.start))
+                .or_else(|| self.ports[..3].get(at(first)))
+                .or_else(|| self.ports[4..7].get(at(sentinels)))
+                .copied()
+                .or_else(|| self.ports.get(at(PORTS.start + bus)).map(|port| port + bus))
+        };
+        let mut out = String::new();
+        for part in text.split_inclusive(|c: char| !c.is_ascii_digit()) {
+            let number = part.trim_end_matches(|c: char| !c.is_ascii_digit());
+            match ours(number) {
+                Some(port) => out.push_str(&port.to_string()),
+                None => out.push_str(number),
+            }
+            out.push_str(&part[number.len()..]);
+        }
+        out
+    }
+}
+
+/// The first and the last of the steps that `slotscope verify` names: `Next: steps 3 to 4.`
+fn next_steps(said: &str) -> (usize, usize) {
+    let named = said.split_once("Next: step").and_then(|(_, rest)| rest.split(['.', ',']).next());
+    let mut numbers = named.unwrap_or_default().split(' ').filter_map(|word| word.parse().ok());
+    let first = numbers.next().unwrap_or(0);
+    (first, numbers.next().unwrap_or(first))
+}
+
+/// Looks until it is there, or not in time: the caller says what was missing.
+fn is_seen(mut look: impl FnMut() -> bool) -> bool {
+    let until = std::time::Instant::now() + PATIENCE;
+    while std::time::Instant::now() < until {
+        if look() {
+            return true;
+        }
+        thread::sleep(Duration::from_millis(200));
+    }
+    false
+}
+
+impl Drop for Shell {
+    /// Servers in the background outlive their shell, and a test that fails does not stop them.
+    fn drop(&mut self) {
+        drop(self.child.kill());
+        drop(self.child.wait());
+        let own = fs::canonicalize(&self.folder).unwrap();
+        for process in fs::read_dir("/proc").into_iter().flatten().flatten() {
+            if fs::read_link(process.path().join("cwd")).is_ok_and(|cwd| cwd.starts_with(&own)) {
+                drop(Command::new("kill").arg("-9").arg(process.file_name()).output());
+            }
+        }
+    }
+}

@@ -1,0 +1,211 @@
+//! What did a person do? The same steps make the same run, so a run is kept as its steps.
+//!
+//! ```text
+//! drill 08-too-old          a link is "1", then base64url of: the length of this text in two bytes, the text
+//! seed 202612
+//! $ log 7005 | tail -3      `*.run` files have these four kinds of rows,
+//! wait 10s                  and comments (#), what must be seen (>) and how it ends (expect)
+//! hint
+//! stage
+//! done
+//! ```
+
+use std::fmt::{self, Write as _};
+
+use super::{FileError, Variant, pasted_outage::Outage, script::ms};
+use crate::base64;
+
+const VERSION: char = '1';
+
+/// One thing that the person on call does.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Step {
+    /// Types a line.
+    Line(String),
+    /// Lets so many milliseconds pass.
+    Wait(u64),
+    /// Asks a colleague.
+    Hint,
+    /// Looks at the stage.
+    Stage,
+}
+
+/// Where a drill is from.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Source {
+    /// The folder of this name.
+    Folder(String),
+    /// Somebody's own cluster.
+    Own(Outage),
+}
+
+/// A run of a drill.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Recording {
+    /// Which drill.
+    pub source: Source,
+    /// In which form.
+    pub variant: Variant,
+    /// What was done.
+    pub steps: Vec<Step>,
+    /// Whether the person has said that it is repaired.
+    pub is_done: bool,
+}
+
+/// What could be read of a link.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Opened {
+    /// All of it.
+    Whole(Recording),
+    /// Its end is missing: these are its first steps.
+    Partial(Recording),
+    /// A later version has made it.
+    Later,
+    /// Nothing can be read.
+    Damaged,
+}
+
+impl Step {
+    /// The steps of a `*.run` file.
+    ///
+    /// # Errors
+    /// The first row that is none.
+    pub fn read_all(text: &str) -> Result<Vec<Self>, FileError> {
+        let is_step = |(_, row): &(usize, &str)| {
+            !row.is_empty() && !row.starts_with(['#', '>']) && !row.starts_with("expect ")
+        };
+        let expected = "expected: $ line | wait time | hint | stage | > what is seen | expect …";
+        let read = |(line, row)| Self::read(row).ok_or_else(|| FileError::at(line, expected));
+        (1..).zip(text.lines().map(str::trim)).filter(is_step).map(read).collect()
+    }
+
+    fn read(row: &str) -> Option<Self> {
+        Some(match row.split_once(' ').unwrap_or((row, "")) {
+            ("$", line) => Self::Line(line.into()),
+            ("wait", time) => Self::Wait(ms(time).ok()?),
+            ("hint", "") => Self::Hint,
+            ("stage", "") => Self::Stage,
+            _ => return None,
+        })
+    }
+}
+
+impl fmt::Display for Step {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Line(line) => write!(f, "$ {line}"),
+            Self::Wait(ms) => write!(f, "wait {ms}ms"),
+            Self::Hint => f.write_str("hint"),
+            Self::Stage => f.write_str("stage"),
+        }
+    }
+}
+
+impl Recording {
+    /// What stands in a link.
+    #[must_use]
+    pub fn packed(&self) -> String {
+        let mut text = String::new();
+        // Writing to a string cannot fail.
+        let _infallible = self.write(&mut text);
+        let length = u16::try_from(text.len()).unwrap_or(u16::MAX);
+        format!("{VERSION}{}", base64::encode(&[&length.to_be_bytes(), text.as_bytes()].concat()))
+    }
+
+    fn write(&self, text: &mut String) -> fmt::Result {
+        match &self.source {
+            Source::Folder(id) => writeln!(text, "drill {id}")?,
+            Source::Own(Outage { nodes, died, is_for_good }) => {
+                writeln!(text, "outage {}", if *is_for_good { "for-good" } else { "passing" })?;
+                nodes.lines().try_for_each(|line| writeln!(text, "| {line}"))?;
+                died.iter().try_for_each(|port| writeln!(text, "died {port}"))?;
+            }
+        }
+        self.variant.twist.iter().try_for_each(|twist| writeln!(text, "twist {twist}"))?;
+        self.variant.first_port.iter().try_for_each(|port| writeln!(text, "ports {port}"))?;
+        writeln!(text, "seed {}", self.variant.seed)?;
+        self.steps.iter().try_for_each(|step| writeln!(text, "{step}"))?;
+        text.write_str(if self.is_done { "done\n" } else { "" })
+    }
+
+    /// Back from [`Recording::packed`], as far as it can be read.
+    #[must_use]
+    pub fn open(link: &str) -> Opened {
+        let Some(link) = link.strip_prefix(VERSION) else {
+            let is_later = link.starts_with(|first: char| first.is_ascii_digit());
+            return if is_later { Opened::Later } else { Opened::Damaged };
+        };
+        let (bytes, _) = base64::decode_prefix(link);
+        let Some((length, bytes)) = bytes.split_first_chunk() else { return Opened::Damaged };
+        let length = usize::from(u16::from_be_bytes(*length));
+        let text = String::from_utf8_lossy(bytes.get(..length).unwrap_or(bytes));
+        // Half a line would be another command.
+        let mut rows = text.split_inclusive('\n').filter_map(|row| row.strip_suffix('\n'));
+        let source = match rows.next().and_then(|row| row.split_once(' ')) {
+            Some(("drill", id)) => Source::Folder(id.into()),
+            Some(("outage", how)) => {
+                Source::Own(Outage { is_for_good: how == "for-good", ..Outage::default() })
+            }
+            _ => return Opened::Damaged,
+        };
+        let mut recording =
+            Self { source, variant: Variant::default(), steps: Vec::new(), is_done: false };
+        if rows.all(|row| recording.row(row).is_some()) && bytes.len() >= length {
+            Opened::Whole(recording)
+        } else {
+            Opened::Partial(recording)
+        }
+    }
+
+    fn row(&mut self, row: &str) -> Option<()> {
+        match (row.split_once(' ').unwrap_or((row, "")), &mut self.source) {
+            (("|", line), Source::Own(outage)) => outage.nodes += &format!("{line}\n"),
+            (("died", port), Source::Own(outage)) => outage.died.push(port.parse().ok()?),
+            (("twist", name), _) => self.variant.twist = Some(name.into()),
+            (("ports", port), _) => self.variant.first_port = Some(port.parse().ok()?),
+            (("seed", seed), _) => self.variant.seed = seed.parse().ok()?,
+            (("done", ""), _) => self.is_done = true,
+            _ => self.steps.push(Step::read(row)?),
+        }
+        Some(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn recording() -> Recording {
+        Recording {
+            source: Source::Folder("08-too-old".into()),
+            variant: Variant { twist: Some("dead-disk".into()), seed: 7, first_port: None },
+            steps: vec![
+                Step::Line("echo 你好".into()),
+                Step::Wait(10_000),
+                Step::Hint,
+                Step::Stage,
+            ],
+            is_done: true,
+        }
+    }
+
+    /// People have such links: this one has to open for ever.
+    #[test]
+    fn a_link_of_the_first_version_opens() {
+        let link = "1AFNkcmlsbCAwOC10b28tb2xkCnR3aXN0IGRlYWQtZGlzawpzZWVkIDcKJCBlY2hvIOS9oOWlvQp3YWl0IDEwMDAwbXMKaGludApzdGFnZQpkb25lCg";
+        assert_eq!(recording().packed(), link);
+        assert_eq!(Recording::open(link), Opened::Whole(recording()));
+    }
+
+    #[test]
+    fn a_link_that_was_cut_never_passes_for_whole_and_invents_no_step() {
+        let link = recording().packed();
+        for end in 0..link.len() {
+            match Recording::open(&link[..end]) {
+                Opened::Partial(part) => assert!(recording().steps.starts_with(&part.steps)),
+                other => assert_eq!(other, Opened::Damaged),
+            }
+        }
+        assert_eq!(Recording::open(&format!("2{}", &link[1..])), Opened::Later);
+    }
+}

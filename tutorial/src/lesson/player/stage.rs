@@ -1,0 +1,57 @@
+//! What does the stage show at a stop, what do the words point at, and through whose eyes?
+
+use super::{Player, Stop, StopContent};
+use crate::{Highlight, Layer, Viewpoint};
+
+impl Player {
+    /// What the stage shows at a stop.
+    #[must_use]
+    pub fn layers(&self, stop: &Stop) -> Vec<&Layer> {
+        let mut layers: Vec<&Layer> = Vec::new();
+        for (at, screen) in self.lesson.screens.iter().enumerate().take(stop.screen + 1) {
+            layers.extend(&screen.clock.show);
+            layers.retain(|layer| !screen.clock.hide.contains(layer));
+            // What a second question shows comes with it: it is a situation of its own.
+            let answered = match stop.face {
+                StopContent::Answered { quiz, .. } => quiz + 1,
+                StopContent::Told | StopContent::Asked(0) => 0,
+                StopContent::Asked(quiz) => quiz + 1,
+            };
+            let told = if at < stop.screen { screen.quizzes.len().min(1) } else { answered };
+            for quiz in screen.quizzes.iter().take(told) {
+                layers.retain(|layer| !quiz.show.iter().any(|new| new.replaces(layer)));
+                layers.extend(&quiz.show);
+            }
+        }
+        layers
+    }
+
+    /// What the words of a stop speak of.
+    #[must_use]
+    pub fn points(&self, stop: &Stop) -> &[Highlight] {
+        let screen = self.screen(stop);
+        match stop.face {
+            StopContent::Answered { quiz, .. } | StopContent::Asked(quiz)
+                if screen.quizzes.get(quiz).is_some_and(|quiz| !quiz.point.is_empty())
+                    && (quiz > 0 || stop.face != StopContent::Asked(0)) =>
+            {
+                &screen.quizzes[quiz].point
+            }
+            _ => &screen.clock.point,
+        }
+    }
+
+    /// Through whose eyes a stop is seen: a port.
+    #[must_use]
+    pub fn eyes(&self, stop: &Stop) -> Option<u16> {
+        let screen = self.screen(stop);
+        match stop.face {
+            StopContent::Answered { quiz, .. } => match screen.quizzes.get(quiz)?.eyes {
+                Some(Viewpoint::Node(port)) => Some(port),
+                Some(Viewpoint::All) => None,
+                None => screen.clock.eyes,
+            },
+            StopContent::Told | StopContent::Asked(_) => screen.clock.eyes,
+        }
+    }
+}

@@ -1,0 +1,209 @@
+//! When did it become inevitable? For the lost write, or the failed election, on the Why card: many
+//! futures of this run, played on between two frames.
+
+use slotscope_core::{
+    explain::{ElectionWait, Reason},
+    sim::{ForecastTarget, Forecaster, HostIdx},
+    time::Instant,
+};
+
+use super::{Page, Tab, WhyQuestion};
+use crate::source::ledger::{self, WriteState};
+
+/// Events between two looks at the clock.
+const SLICE: u32 = 256;
+
+/// The futures for the card that is open.
+#[derive(Clone, Debug, Default)]
+pub struct Forecast {
+    /// About what, and in which future.
+    asked: Option<(u32, WhyQuestion)>,
+    /// Nobody does anything any more.
+    pub alone: Option<Forecaster>,
+    /// All that is broken is repaired at once.
+    pub helped: Option<Forecaster>,
+}
+
+impl Forecast {
+    /// Whether some are still played.
+    #[must_use]
+    pub fn looks(&self) -> bool {
+        self.alone.iter().chain(&self.helped).any(|outlook| !outlook.is_over())
+    }
+
+    /// Plays on as long as there is time; true when that has just ended.
+    pub(super) fn look_on(&mut self, mut has_time: impl FnMut() -> bool) -> bool {
+        let mut ahead = self.alone.iter_mut().chain(&mut self.helped);
+        let Some(outlook) = ahead.find(|outlook| !outlook.is_over()) else { return false };
+        while has_time() && !outlook.is_over() {
+            outlook.go_on(SLICE);
+        }
+        outlook.is_over()
+    }
+}
+
+impl Page {
+    /// A card about something that ended badly was just opened.
+    pub(super) fn start_counterfactual_when(&mut self) {
+        let card = self.run.asked.filter(|_| self.tab == Tab::Why);
+        let asked = card.map(|card| (self.run.branches.here.id, card));
+        // A write that was being saved may be lost by now.
+        let may_change =
+            self.run.forecast.alone.is_none() && matches!(card, Some(WhyQuestion::Loss(..)));
+        if asked == self.run.forecast.asked && !may_change {
+            return;
+        }
+        let stake = card.and_then(|card| self.at_stake(card));
+        let look = |helped: bool| {
+            let (stake, between) = stake.clone()?;
+            let asks = !helped || matches!(stake, ForecastTarget::Write(..));
+            asks.then(|| Forecaster::new(self.run.sim.world(), stake, between, helped))
+        };
+        self.run.forecast = Forecast { asked, alone: look(false), helped: look(true) };
+    }
+
+    /// What ended badly, and between which moments that was decided.
+    fn at_stake(&self, card: WhyQuestion) -> Option<(ForecastTarget, (Instant, Instant))> {
+        let history = self.run.sim.history();
+        let (app, write) = match card {
+            WhyQuestion::Loss(app, write) => (app, write),
+            WhyQuestion::Gone => return None,
+            WhyQuestion::Question(host, why) => {
+                let answer = self.run.sim.world().why(host, why);
+                let failed = answer.is_some_and(|reason| has_failed(&reason));
+                return self.election(host, self.run.sim.now()).filter(|_| failed);
+            }
+            WhyQuestion::Record(seq) => {
+                let (record, reason) = history.decision(seq)?;
+                return self.election(record.host?, record.at).filter(|_| has_failed(reason));
+            }
+        };
+        let all = ledger::writes(history, self.run.sim.end(), 0);
+        let lost = all.into_iter().find(|one| (one.app, one.number) == (app, write))?;
+        let WriteState::Lost { seen } = lost.fate else { return None };
+        Some((ForecastTarget::Write(lost.key, lost.slot, write), (lost.confirmed?, seen)))
+    }
+
+    /// An election that failed was at stake since something was last done to the master.
+    fn election(
+        &self,
+        replica: HostIdx,
+        failed: Instant,
+    ) -> Option<(ForecastTarget, (Instant, Instant))> {
+        let master = self.run.sim.world().snapshot(replica)?.myself().master?;
+        let master = self.run.sim.world().host_of(master)?;
+        let past = self.run.sim.world().journal().iter().rev().filter(|entry| entry.at <= failed);
+        let mut done = past.filter(|entry| entry.action.hosts().contains(&master));
+        Some((ForecastTarget::Election(replica, failed), (done.next()?.at, failed)))
+    }
+}
+
+const fn has_failed(reason: &Reason) -> bool {
+    matches!(reason, Reason::ElectionWaits(ElectionWait::Expired { .. }))
+}
+
+#[cfg(test)]
+mod tests {
+    use slotscope_core::sim::{Action, NetPlan, Odds, Plan, What};
+
+    use super::*;
+    use crate::{
+        model::{ClockMsg, Cmd, Msg, Settings},
+        source::sim::{Sim, lab_plan},
+    };
+
+    fn at(ms: u64) -> Instant {
+        Instant::from_millis(ms)
+    }
+
+    /// The page of a run with the card of the first lost write, if there is one.
+    fn loss(seed: u64, deeds: &[(u64, Action)]) -> Option<Page> {
+        let mut plan = lab_plan(seed);
+        plan.clients[0].every_us = 20_000;
+        let mut sim = Sim::new(plan).unwrap();
+        for (ms, deed) in deeds {
+            sim.seek(at(*ms));
+            sim.act(deed.clone());
+        }
+        let mut page = Page::new(Settings::default(), 1).unwrap();
+        page.show(sim);
+        ask(&mut page)?;
+        Some(page)
+    }
+
+    /// Runs to the end, opens the card, and waits for the futures.
+    fn ask(page: &mut Page) -> Option<()> {
+        page.stop_at(at(60_000));
+        let lost =
+            ledger::writes(page.run.sim.history(), page.run.sim.end(), 0).into_iter().next()?;
+        page.update(Msg::LossAsked(lost.app, lost.number));
+        while page.run.forecast.looks() {
+            page.frame(0.0, 0.0, 0.0, || true);
+        }
+        Some(())
+    }
+
+    fn odds(page: &Page) -> [&[Odds]; 2] {
+        [&page.run.forecast.alone, &page.run.forecast.helped]
+            .map(|outlook| outlook.as_ref().unwrap().odds())
+    }
+
+    /// Left to itself a write is lost from the deed on that dooms it, or from its OK on. Help comes too
+    /// late a little before somebody takes over without it: the votes are on their way.
+    #[test]
+    fn futures_and_records_agree_on_when_a_write_was_lost() {
+        let (old, copy) = (HostIdx(2), HostIdx(5));
+        let rest = [0, 1, 3, 4, 5].map(HostIdx).to_vec();
+        let killed = [(6000, Action::Cut(old, copy)), (6400, Action::Kill(old))];
+        let walled = [(6000, Action::Partition(vec![vec![old], rest])), (30_000, Action::Heal)];
+        for (deeds, sealed) in [(killed, 6400), (walled, 6000)] {
+            let page = (1..9).find_map(|seed| loss(seed, &deeds)).unwrap();
+            let [alone, helped] = odds(&page);
+            let since = |odds: &[Odds]| odds.iter().find(|one| one.bad == one.of).unwrap().at;
+            let confirmed = alone[0].at;
+            assert!(since(alone).ms_since(confirmed.max(at(sealed))) <= 1);
+            // The page stands where, by the records, it was lost for good.
+            assert!(page.now().ms_since(since(helped)) < 500 && since(helped) <= page.now());
+        }
+    }
+
+    /// Whoever opens the link sees the same figures.
+    #[test]
+    fn a_link_brings_the_same_figures() {
+        let killed =
+            [(6000, Action::Cut(HostIdx(2), HostIdx(5))), (6400, Action::Kill(HostIdx(2)))];
+        let mut page = loss(1, &killed).unwrap();
+        let link = page.update(Msg::SharePressed).into_iter().find_map(|cmd| match cmd {
+            Cmd::CopyLink(fragment) => Some(fragment),
+            _ => None,
+        });
+        let mut other = Page::new(Settings::default(), 2).unwrap();
+        other.update(Msg::Went(link.unwrap()));
+        ask(&mut other).unwrap();
+        assert_eq!(odds(&page), odds(&other));
+    }
+
+    /// Two replicas that ask at the same moment may both fail; who asks a little later does not.
+    #[test]
+    fn an_election_fails_by_chance_until_the_votes_are_split() {
+        let mut plan = Plan::cluster(334, 3, 2);
+        plan.net = NetPlan { latency_us: 20_000, jitter_us: 10_000 };
+        plan.clients.clear();
+        let mut sim = Sim::new(plan).unwrap();
+        sim.seek(at(6000));
+        sim.act(Action::Kill(HostIdx(2)));
+        sim.seek(at(30_000));
+        let mut past = sim.history().items().iter();
+        let failed = past.find(|r| matches!(&r.what, What::Decided(why) if has_failed(why)));
+        let failed = failed.map(|r| (r.seq, r.at)).unwrap();
+        let mut page = Page::new(Settings::default(), 1).unwrap();
+        page.show(sim);
+        page.update(Msg::Clock(ClockMsg::ToRecord(failed.0, failed.1)));
+        while page.run.forecast.looks() {
+            page.frame(0.0, 0.0, 0.0, || true);
+        }
+        let odds = page.run.forecast.alone.as_ref().unwrap().odds();
+        assert!(page.run.forecast.helped.is_none());
+        assert!(odds[0].bad < odds[0].of && odds.last().unwrap().bad == 10, "{odds:?}");
+    }
+}

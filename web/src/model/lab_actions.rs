@@ -1,0 +1,480 @@
+//! What can be done in the lab, and what some of it has to know first: a sentence with gaps.
+
+use slotscope_core::sim::{Action, AppPlan, ClientPlan, HostIdx, NodePlan, pasted};
+
+use super::{Page, act::address};
+use crate::{scene::Role, source::picture::Picture};
+
+/// Powers stand in groups, so that never more than six are seen.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Group {
+    /// What is done to one server.
+    #[default]
+    Server,
+    /// What changes who is in it, and who has which slots.
+    Cluster,
+    /// Ways between machines.
+    Network,
+    /// Programs that write.
+    Programs,
+    /// Directives.
+    Settings,
+    /// Rules of the core, and what it promises.
+    Rules,
+}
+
+impl Group {
+    /// All, in their order.
+    pub const ALL: [Self; 6] =
+        [Self::Server, Self::Cluster, Self::Network, Self::Programs, Self::Settings, Self::Rules];
+
+    /// The stable name that tests and messages use.
+    #[must_use]
+    pub const fn id(self) -> &'static str {
+        match self {
+            Self::Server => "server",
+            Self::Cluster => "cluster",
+            Self::Network => "network",
+            Self::Programs => "programs",
+            Self::Settings => "settings",
+            Self::Rules => "rules",
+        }
+    }
+}
+
+/// Directives that can be changed at the stage, with values that show what they do.
+pub const SETTINGS: [(&str, &[&str]); 6] = [
+    ("cluster-node-timeout", &["1000", "2000", "5000", "15000"]),
+    ("cluster-require-full-coverage", &["yes", "no"]),
+    ("cluster-allow-reads-when-down", &["no", "yes"]),
+    ("cluster-migration-barrier", &["1", "2", "0"]),
+    ("cluster-replica-validity-factor", &["10", "0", "1"]),
+    ("cluster-replica-no-failover", &["no", "yes"]),
+];
+
+/// Something that has to know more first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FormKind {
+    /// Slots go from one master to another.
+    Move,
+    /// A replica changes places with its master.
+    HandOver,
+    /// A new server.
+    Join,
+    /// A server leaves.
+    Leave,
+    /// A server becomes a replica.
+    Follow,
+    /// Another cluster.
+    Size,
+    /// The cluster that its reader has, as it prints itself.
+    Own,
+    /// A slow line.
+    Slow,
+    /// A line that loses packets.
+    Lossy,
+    /// A line that works in one direction.
+    OneWay,
+    /// Two servers on one machine, which crashes.
+    Machine,
+    /// A machine of somebody's own cluster crashes, with all its servers.
+    OwnMachine,
+    /// Another program that writes.
+    Program,
+    /// A directive, by its place in [`SETTINGS`].
+    Setting(usize),
+    /// A rule to take out.
+    Rule,
+}
+
+impl FormKind {
+    /// The key of its sentence, and what tests call it.
+    #[must_use]
+    pub const fn id(self) -> &'static str {
+        match self {
+            Self::Move => "move",
+            Self::HandOver => "hand-over",
+            Self::Join => "join",
+            Self::Leave => "leave",
+            Self::Follow => "follow",
+            Self::Size => "size",
+            Self::Own => "own",
+            Self::Slow => "slow",
+            Self::Lossy => "lossy",
+            Self::OneWay => "one-way",
+            Self::Machine => "machine",
+            Self::OwnMachine => "own-machine",
+            Self::Program => "program",
+            Self::Setting(_) => "setting",
+            Self::Rule => "rule",
+        }
+    }
+}
+
+/// A gap in a sentence.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum FormField {
+    /// One of these servers.
+    Server(Vec<u16>),
+    /// A machine of somebody's own cluster.
+    Machine,
+    /// A number from here to there.
+    Number(u32, u32),
+    /// One of these; the words behind `choice-` say what each means.
+    Choice(&'static [&'static str]),
+    /// One of these values, as it stands.
+    Value(&'static [&'static str]),
+    /// A rule of the core.
+    Rule,
+}
+
+const HAND_OVER: &[&str] = &["with-master", "force", "takeover"];
+const WAYS: &[&str] = &["at-once", "key-by-key"];
+const AT_ONCE: &str = " --cluster-use-atomic-slot-migration";
+const ROLES: &[&str] = &["as-replica", "as-master", "as-stranger"];
+const KEYS: &[&str] = &["many-keys", "one-slot", "one-key"];
+const WAITS: &[&str] = &["no-wait", "wait-1"];
+const WHO: &[&str] = &["all-servers", "this-server"];
+
+/// A sentence that is being filled in.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Form {
+    /// What it is for.
+    pub asks: FormKind,
+    /// What stands in its gaps.
+    pub values: Vec<String>,
+}
+
+/// What a filled sentence leads to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    /// These things are done, all at once.
+    Do(Vec<Action>),
+    /// Another cluster: masters, and replicas for each.
+    Begin(u16, u16),
+    /// Another cluster: these machines.
+    Stand(Vec<NodePlan>),
+    /// The same run without this rule.
+    Without(String),
+    /// A gap is filled with something that does not fit.
+    Unclear,
+}
+
+impl Form {
+    /// A sentence with sensible words in its gaps.
+    #[must_use]
+    pub fn new(asks: FormKind, page: &Page) -> Self {
+        let (picture, machines) = (&page.run.picture, page.machines());
+        let asks = if asks == FormKind::Machine && !machines.is_empty() {
+            FormKind::OwnMachine
+        } else {
+            asks
+        };
+        let role = |at: HostIdx| page.run.scene.node(at).map(|node| node.role);
+        let selected = page.run.selected.filter(|at| picture.here().any(|here| here == *at));
+        let port =
+            |at: Option<HostIdx>| at.map_or_else(String::new, |at| picture.port(at).to_string());
+        let with = |wanted: Role| picture.here().filter(move |at| role(*at) == Some(wanted));
+        let first = selected.or_else(|| picture.here().next());
+        let other = |than: Option<HostIdx>, wanted: Option<Role>| {
+            let fits = |at: &HostIdx| {
+                Some(*at) != than && wanted.is_none_or(|wanted| role(*at) == Some(wanted))
+            };
+            // Who is dead can take nothing.
+            picture
+                .here()
+                .filter(fits)
+                .max_by_key(|at| (picture.is_up(*at), core::cmp::Reverse(*at)))
+        };
+        let master = selected.filter(|at| role(*at) == Some(Role::Voter));
+        let values = match asks {
+            FormKind::Move => {
+                let from = master.or_else(|| other(None, Some(Role::Voter)));
+                let to = other(from, Some(Role::Empty)).or_else(|| other(from, Some(Role::Voter)));
+                let way = (page.setting("slotscope-like") == "valkey-9").then(|| WAYS[0].into());
+                ["1000".into(), port(from), port(to)].into_iter().chain(way).collect()
+            }
+            FormKind::HandOver => {
+                let replica = selected.filter(|at| role(*at) == Some(Role::Replica));
+                let of_selected = with(Role::Replica)
+                    .find(|at| page.run.scene.node(*at).is_some_and(|n| n.master == selected));
+                let any = with(Role::Replica).next();
+                vec![port(replica.or(of_selected).or(any)), HAND_OVER[0].into()]
+            }
+            FormKind::Join => {
+                let taken = picture.here().map(|at| picture.port(at)).max().unwrap_or(6999);
+                vec![(taken + 1).to_string(), ROLES[0].into()]
+            }
+            FormKind::Leave => {
+                // A master with slots is taken out only by whoever names it.
+                let gone = selected.filter(|at| role(*at) != Some(Role::Voter));
+                let gone = gone.or_else(|| picture.here().last());
+                vec![port(gone), port(other(gone, Some(Role::Voter)))]
+            }
+            FormKind::Follow => {
+                let replica = selected.or_else(|| with(Role::Empty).next()).or(first);
+                vec![port(replica), port(other(replica, Some(Role::Voter)))]
+            }
+            FormKind::Size => vec!["3".into(), "1".into()],
+            FormKind::Own => vec![page.pasted.clone()],
+            FormKind::Rule => vec!["no-quorum".into()],
+            FormKind::Slow => vec![port(first), port(other(first, None)), "500".into()],
+            FormKind::Lossy => vec![port(first), port(other(first, None)), "30".into()],
+            FormKind::OneWay => vec![port(first), port(other(first, None))],
+            FormKind::Machine => vec![port(first), port(other(first, Some(Role::Voter)))],
+            FormKind::OwnMachine => {
+                let chosen = machines.iter().find(|(_, on)| on.iter().any(|at| Some(*at) == first));
+                vec![chosen.or(machines.first()).map(|(name, _)| name.clone()).unwrap_or_default()]
+            }
+            FormKind::Program => vec!["100".into(), KEYS[0].into(), WAITS[1].into()],
+            FormKind::Setting(at) => {
+                let (name, values) = SETTINGS[at.min(SETTINGS.len() - 1)];
+                let now = page.setting(name);
+                let next = values.iter().find(|value| **value != now).unwrap_or(&values[0]);
+                vec![(*next).to_string(), WHO[0].into()]
+            }
+        };
+        Self { asks, values }
+    }
+
+    /// What may stand in the gaps.
+    #[must_use]
+    pub fn gaps(&self, page: &Page) -> Vec<FormField> {
+        let all = || {
+            FormField::Server(page.run.picture.here().map(|at| page.run.picture.port(at)).collect())
+        };
+        let with = |roles: &[Role]| {
+            let nodes = page.run.scene.nodes.iter().filter(|node| !node.gone);
+            FormField::Server(nodes.filter(|n| roles.contains(&n.role)).map(|n| n.port).collect())
+        };
+        match self.asks {
+            FormKind::Move => vec![
+                FormField::Number(1, 16_384),
+                with(&[Role::Voter]),
+                with(&[Role::Voter, Role::Empty]),
+                FormField::Choice(WAYS),
+            ],
+            FormKind::HandOver => vec![with(&[Role::Replica]), FormField::Choice(HAND_OVER)],
+            FormKind::Join => vec![FormField::Number(1, 55_535), FormField::Choice(ROLES)],
+            FormKind::Leave => vec![all(), with(&[Role::Voter])],
+            FormKind::Follow => vec![all(), with(&[Role::Voter])],
+            FormKind::Size => vec![FormField::Number(1, 50), FormField::Number(0, 3)],
+            FormKind::Own => Vec::new(),
+            FormKind::Rule => vec![FormField::Rule],
+            FormKind::OwnMachine => vec![FormField::Machine],
+            FormKind::Slow => vec![all(), all(), FormField::Number(0, 10_000)],
+            FormKind::Lossy => vec![all(), all(), FormField::Number(0, 100)],
+            FormKind::OneWay | FormKind::Machine => vec![all(), all()],
+            FormKind::Program => {
+                vec![
+                    FormField::Number(5, 10_000),
+                    FormField::Choice(KEYS),
+                    FormField::Choice(WAITS),
+                ]
+            }
+            FormKind::Setting(at) => {
+                vec![
+                    FormField::Value(SETTINGS[at.min(SETTINGS.len() - 1)].1),
+                    FormField::Choice(WHO),
+                ]
+            }
+        }
+    }
+
+    /// What comes of it.
+    #[must_use]
+    pub fn outcome(&self, page: &Page) -> Outcome {
+        self.read(page).unwrap_or(Outcome::Unclear)
+    }
+
+    fn read(&self, page: &Page) -> Option<Outcome> {
+        let picture = &page.run.picture;
+        let text = |at: usize| self.values.get(at).map(|value| value.trim());
+        let gaps = self.gaps(page);
+        let number = |at: usize| {
+            let FormField::Number(least, most) = *gaps.get(at)? else { return None };
+            text(at)?.parse::<u32>().ok().filter(|n| (least..=most).contains(n))
+        };
+        let port = |at: usize| u16::try_from(text(at)?.parse::<u32>().ok()?).ok();
+        let host = |at: usize| picture.by_port(port(at)?);
+        let two = || Some((host(0)?, host(1)?)).filter(|(a, b)| a != b);
+        let words = |line: String| line.split(' ').map(Into::into).collect::<Vec<String>>();
+        Some(match self.asks {
+            FormKind::Move => {
+                let (from, to) = port(1).zip(port(2)).filter(|(from, to)| from != to)?;
+                let way = if text(3) == Some(WAYS[0]) { AT_ONCE } else { "" };
+                Outcome::Do(vec![Action::Manage(words(format!(
+                    "reshard {} --cluster-from {from} --cluster-to {to} --cluster-slots {} \
+                     --cluster-yes{way}",
+                    address(to),
+                    number(0)?
+                )))])
+            }
+            FormKind::HandOver => {
+                let mode = match text(1)? {
+                    "force" => " FORCE",
+                    "takeover" => " TAKEOVER",
+                    _ => "",
+                };
+                let line = words(format!("CLUSTER FAILOVER{mode}"));
+                Outcome::Do(vec![Action::Command(host(0)?, line)])
+            }
+            FormKind::Join => {
+                let port = u16::try_from(number(0)?).ok()?;
+                if picture.by_port(port).is_some() {
+                    return None;
+                }
+                let member = page.member_port().filter(|_| text(1) != Some("as-stranger"));
+                let slave = if text(1) == Some("as-replica") { " --cluster-slave" } else { "" };
+                let join = member.map(|member| {
+                    let line = format!("add-node {} {}{slave}", address(port), address(member));
+                    Action::Manage(words(line))
+                });
+                Outcome::Do(core::iter::once(Action::Add(port)).chain(join).collect())
+            }
+            FormKind::Leave => leave(page, host(0)?, host(1)?)?,
+            FormKind::Follow => {
+                let (replica, master) = two()?;
+                let line = words(format!("CLUSTER REPLICATE @{master}"));
+                Outcome::Do(vec![Action::Command(replica, line)])
+            }
+            FormKind::Size => {
+                Outcome::Begin(u16::try_from(number(0)?).ok()?, u16::try_from(number(1)?).ok()?)
+            }
+            FormKind::Own => Outcome::Stand(own(text(0)?)?),
+            FormKind::Rule => Outcome::Without(text(0)?.into()),
+            FormKind::Slow => {
+                let (a, b) = two()?;
+                Outcome::Do(vec![Action::Latency(a, b, number(2)? * 1000)])
+            }
+            FormKind::Lossy => {
+                let (a, b) = two()?;
+                Outcome::Do(vec![Action::Loss(a, b, u16::try_from(number(2)? * 10).ok()?)])
+            }
+            FormKind::OneWay => {
+                let (a, b) = two()?;
+                Outcome::Do(vec![Action::Cut(a, b)])
+            }
+            FormKind::Machine => crash(picture, &<[_; 2]>::from(two()?)),
+            FormKind::OwnMachine => crash(
+                picture,
+                &page.machines().iter().find(|(name, _)| Some(&**name) == text(0))?.1,
+            ),
+            FormKind::Program => {
+                Outcome::Do(vec![Action::App(application(page, number(0)?, text(1), text(2)))])
+            }
+            FormKind::Setting(at) => {
+                let (name, values) = SETTINGS.get(at)?;
+                let value = values.iter().find(|value| Some(**value) == text(0))?;
+                let line = words(format!("CONFIG SET {name} {value}"));
+                let one = page.run.selected.filter(|_| text(1) == Some("this-server"));
+                let whom: Vec<HostIdx> = match one {
+                    Some(one) => vec![one],
+                    None => picture.here().filter(|at| picture.is_up(*at)).collect(),
+                };
+                let set = |at| Action::Command(at, line.clone());
+                Outcome::Do(whom.into_iter().map(set).collect())
+            }
+        })
+    }
+}
+
+/// Servers die at the same moment.
+fn crash(picture: &Picture, servers: &[HostIdx]) -> Outcome {
+    Outcome::Do(servers.iter().copied().filter(|at| picture.is_up(*at)).map(Action::Kill).collect())
+}
+
+/// One more application that writes: how often, to which keys, and whether it waits for a replica.
+fn application(page: &Page, every_ms: u32, keys: Option<&str>, wait: Option<&str>) -> AppPlan {
+    let tag =
+        (keys != Some("many-keys")).then(|| format!("app{}", page.run.picture.ledgers.len() + 1));
+    let keys = if keys == Some("one-key") { 1 } else { 100 };
+    let client = ClientPlan { every_us: every_ms * 1000, keys, timeout_ms: 1000 };
+    AppPlan { client, tag, wait: u8::from(wait == Some("wait-1")) }
+}
+
+/// The machines of a pasted cluster.
+fn own(text: &str) -> Option<Vec<NodePlan>> {
+    pasted(text).ok().filter(|nodes| !nodes.is_empty())
+}
+
+/// A server leaves: its slots go first, then everybody forgets it.
+fn leave(page: &Page, gone: HostIdx, heir: HostIdx) -> Option<Outcome> {
+    let (port, to) = (page.run.picture.port(gone), page.run.picture.port(heir));
+    if gone == heir {
+        return None;
+    }
+    let owned = |segment: &&crate::scene::Segment| segment.owner == Some(gone);
+    let slots: u32 =
+        page.run.scene.ruler.iter().filter(owned).map(crate::scene::Segment::len).sum();
+    let mut line = String::new();
+    if slots > 0 {
+        line = format!(
+            "reshard {} --cluster-from {port} --cluster-to {to} --cluster-slots {slots} \
+             --cluster-yes && ",
+            address(to)
+        );
+    }
+    line.push_str(&format!("del-node {} {port}", address(to)));
+    Some(Outcome::Do(vec![Action::Manage(line.split(' ').map(Into::into).collect())]))
+}
+
+impl Page {
+    /// Whether a line is slow, or loses packets.
+    #[must_use]
+    pub fn is_slowed(&self) -> bool {
+        let past =
+            self.run.sim.world().journal().iter().rev().filter(|e| e.at <= self.run.picture.now);
+        past.map(|entry| &entry.action)
+            .take_while(|action| !matches!(action, Action::Heal))
+            .any(|action| matches!(action, Action::Latency(..) | Action::Loss(..)))
+    }
+
+    /// A server of the cluster, if there is a cluster.
+    fn member_port(&self) -> Option<u16> {
+        let owner = self.run.scene.ruler.iter().find_map(|segment| segment.owner);
+        owner.map(|owner| self.run.picture.port(owner))
+    }
+
+    /// The value of a directive on the selected server, or on the first that runs.
+    #[must_use]
+    pub fn setting(&self, name: &str) -> String {
+        let world = self.run.sim.world();
+        let value = |host| match world.directives(host) {
+            Some(config) => config.value(name),
+            None => world.directives_on_disk(host)?.value(name),
+        };
+        self.console_node().and_then(value).unwrap_or_default()
+    }
+}
+
+/// The value of a directive that nobody has set.
+#[must_use]
+pub fn usual(name: &str) -> String {
+    slotscope_core::config::Config::default().value(name).unwrap_or_default()
+}
+
+/// Whether somebody belongs to no cluster: it can be switched off without harm.
+#[must_use]
+pub fn is_stranger(picture: &Picture, at: HostIdx) -> bool {
+    picture.view(at).is_some_and(|view| view.peers.len() <= 1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::{ConsoleMsg, Msg, Settings};
+
+    /// The defaults are those of `redis.conf`, and a value is the server's, however it was set.
+    #[test]
+    fn settings_show_what_a_server_has_beside_the_default() {
+        assert_eq!(SETTINGS.map(|(name, _)| usual(name)), ["15000", "yes", "no", "1", "10", "no"]);
+        let mut page = Page::new(Settings::default(), 42).unwrap();
+        page.update(Msg::Went("#/lab".into()));
+        let line = "redis-cli -p 7001 config set cluster-node-timeout 1234";
+        page.update(Msg::Console(ConsoleMsg::Ready(line.into())));
+        assert_eq!(page.setting("cluster-node-timeout"), "1234");
+        page.update(Msg::NodeChosen(HostIdx(2)));
+        assert_eq!(page.setting("cluster-node-timeout"), "5000");
+    }
+}

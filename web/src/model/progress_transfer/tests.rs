@@ -1,0 +1,135 @@
+//! Two browsers, without one.
+
+use std::collections::BTreeMap;
+
+use slotscope_tutorial::{Press, RecordedPress};
+
+use super::*;
+use crate::model::{
+    Msg, Settings,
+    tests::{at_lesson, press, screen},
+};
+
+#[derive(Clone, Debug, Default, PartialEq)]
+struct Browser(BTreeMap<String, String>);
+
+impl Browser {
+    fn with(mut self, key: &str, value: &str) -> Self {
+        self.0.insert(key.into(), value.into());
+        self
+    }
+
+    fn carry(&self, what: &ProgressTransfer) -> (Notice, Vec<Cmd>) {
+        what.carried(&|key| self.0.get(key).cloned())
+    }
+
+    fn link(&self) -> String {
+        let Some(Cmd::CopyLink(link)) = self.carry(&ProgressTransfer::Link).1.pop() else {
+            panic!("no link")
+        };
+        link
+    }
+
+    /// What the page says after this.
+    fn hear(&mut self, msg: Msg) -> Notice {
+        let mut page = Page::new(Settings::default(), 1).unwrap();
+        let cmds = page.update(msg);
+        // The map is read after the progress has been added.
+        let [Cmd::Carry(what), Cmd::Readdress(_), Cmd::FetchMap(_)] = &cmds[..] else {
+            panic!("{cmds:?}")
+        };
+        let (notice, cmds) = self.carry(what);
+        for cmd in cmds {
+            let Cmd::Remember(key, value) = cmd else { panic!("{cmd:?}") };
+            self.0.insert(key, value);
+        }
+        notice
+    }
+
+    fn lesson(&self, id: &str) -> Progress {
+        Progress::read(&self.0[&format!("lesson-{id}")], id).unwrap()
+    }
+}
+
+/// Lesson 9 after so many presses.
+fn played(presses: usize) -> (String, String) {
+    let mut page = at_lesson("09", None);
+    page.settings.still = true;
+    let way = [Press::Deed(0, Vec::new()), Press::Deed(0, Vec::new()), Press::On];
+    way.into_iter().take(presses).for_each(|one| drop(press(&mut page, one)));
+    (page.lesson.progress().written(), screen(&page).into())
+}
+
+fn achieved(tick: &str, hints: usize, passed: bool) -> String {
+    let (ticks, hints) = ([tick.into()].into(), vec![(tick.into(), 1); hints]);
+    Progress { way: vec![ScreenPresses::at("end")], ticks, hints, passed }.written()
+}
+
+#[test]
+fn both_browsers_end_with_the_best_of_both_however_often_it_is_opened() {
+    let ((near, _), (far, there)) = (played(1), played(3));
+    let home = Browser::default()
+        .with("lesson-09", &far)
+        .with("lesson-04", &achieved("hops", 1, true))
+        .with("drills", "08 rings 3\n02 quiet 1\nopen 05 1AB\n");
+    let work = Browser::default()
+        .with("lesson-09", &near)
+        .with("lesson-04", &achieved("map", 0, true))
+        .with("lesson-12", &achieved("turn", 0, false))
+        .with("drills", "08 holds 1\nopen 03 1CD\nstreak 7\n");
+    for (mut here, other) in [(work.clone(), &home), (home.clone(), &work)] {
+        assert_eq!(here.hear(Msg::Went(other.link())), Notice::Luggage("luggage-added"));
+        assert_eq!(screen(&at_lesson("09", here.0.get("lesson-09").cloned())), there);
+        let four = here.lesson("04");
+        assert_eq!((four.passed, four.hints.len(), four.ticks.len()), (true, 0, 2));
+        assert!(here.lesson("12").ticks.contains("turn"));
+        let rows: Vec<&str> = here.0["drills"].lines().collect();
+        assert!(["08 holds 3", "02 quiet 1", "streak 7"].iter().all(|row| rows.contains(row)));
+        let open = if *other == home { "open 03 1CD" } else { "open 05 1AB" };
+        assert!(rows.contains(&open) && rows.len() == 4, "{rows:?}");
+        let once = here.clone();
+        here.hear(Msg::Went(other.link()));
+        assert_eq!(here, once);
+    }
+}
+
+#[test]
+fn a_link_without_room_keeps_the_place_and_a_file_keeps_all() {
+    let (kept, there) = played(3);
+    let mut long = Progress::read(&kept, "09").unwrap();
+    let press = Press::Deed(0, vec![("key".into(), "x".repeat(LINK_MAX))]);
+    long.way[0].made.push(RecordedPress { press, is_right: false });
+    let home = Browser::default().with("lesson-09", &long.written());
+    let mut work = Browser::default().with("lesson-09", &played(1).0);
+    work.hear(Msg::Went(home.link()));
+    assert_eq!(screen(&at_lesson("09", work.0.get("lesson-09").cloned())), there);
+    assert_eq!(work.lesson("09").ticks, long.ticks);
+    let Some(Cmd::Save(_, file)) = home.carry(&ProgressTransfer::File).1.pop() else {
+        panic!("no file")
+    };
+    let mut fresh = Browser::default();
+    fresh.hear(Msg::ProgressBrought(file + "\r\n"));
+    assert_eq!(fresh, home);
+}
+
+#[test]
+fn what_is_cut_or_changed_gets_a_sentence_and_changes_nothing() {
+    let home = Browser::default().with("lesson-04", &achieved("hops", 0, true));
+    let link = home.with("drills", "08 holds 1\n").link();
+    let mut work = Browser::default();
+    let cut = (LINK.len()..link.len()).step_by(7).map(|end| link[..end].to_owned());
+    for damaged in cut.chain([link.replace(".04.", ".05."), format!("{LINK}2.进度")]) {
+        assert_eq!(work.hear(Msg::Went(damaged)), Notice::Luggage("luggage-damaged"));
+    }
+    assert_eq!(work.carry(&ProgressTransfer::Link), (Notice::Luggage("luggage-empty"), Vec::new()));
+}
+
+/// People have such links and files: this one has to open for ever.
+#[test]
+fn a_word_of_the_first_version_opens() {
+    let mut work = Browser::default();
+    work.hear(Msg::ProgressBrought(
+        "1.d1f26ae4.04.3AQNlbmQAAQRob3BzAAE.drills.MDggaG9sZHMgMQo".into(),
+    ));
+    assert!(work.lesson("04").passed && work.0["drills"] == "08 holds 1\n");
+}

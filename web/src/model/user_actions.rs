@@ -1,0 +1,287 @@
+//! What the hand does to the cluster: choose a server, use a tool, fill in a sentence.
+
+use slotscope_core::sim::{Action, HostIdx, Plan};
+
+use super::{
+    Cmd, Form, FormKind, FormMsg, Notice, Page, QuickAction, Side, Tool,
+    act::address,
+    lab_actions::{self, Group},
+};
+use crate::source::sim::{lab_plan, lab_plan_of};
+
+impl Page {
+    pub(super) fn node_chosen(&mut self, host: HostIdx) {
+        match &mut self.run.tool {
+            Tool::Wall(sides) => {
+                if let Some(side) = sides.get_mut(usize::from(host.0)) {
+                    *side = match side {
+                        Side::Near => Side::Far,
+                        Side::Far => Side::Near,
+                    };
+                }
+            }
+            Tool::Link(from) if *from != host => {
+                let from = *from;
+                self.run.tool = Tool::None;
+                let cut =
+                    |pair: &(HostIdx, HostIdx)| *pair == (from, host) || *pair == (host, from);
+                if self.run.picture.cuts.iter().any(cut) {
+                    self.act(Action::Join(from, host));
+                    self.act(Action::Join(host, from));
+                } else {
+                    self.act(Action::Cut(from, host));
+                    self.act(Action::Cut(host, from));
+                }
+                // In a lesson the next line begins at the next server that is pressed.
+                if !self.route.shows_all() {
+                    self.run.selected = None;
+                }
+            }
+            // The same server once more is still one end.
+            Tool::Link(_) => {}
+            Tool::Aim(QuickAction::Link) => {
+                self.run.tool = Tool::Link(host);
+                self.run.selected = Some(host);
+            }
+            Tool::Aim(deed) => {
+                let deed = *deed;
+                self.run.tool = Tool::None;
+                self.run.selected = Some(host);
+                self.deed(deed);
+            }
+            Tool::None => {
+                self.run.selected = if self.run.selected == Some(host) { None } else { Some(host) };
+                // The command in the panel was for somebody else.
+                self.run.echo.clear();
+                // What can be done to it is one glance away.
+                self.group = Group::Server;
+                self.run.form = None;
+            }
+        }
+    }
+
+    pub(super) fn let_go(&mut self) {
+        if self.overlay.is_some() {
+            self.overlay = None;
+        } else if self.run.tool != Tool::None {
+            self.run.tool = Tool::None;
+        } else if self.run.form.is_some() {
+            self.run.form = None;
+        } else {
+            self.run.selected = None;
+        }
+    }
+
+    pub(super) fn deed(&mut self, deed: QuickAction) {
+        let machine = |p: &Self, h: HostIdx| p.run.picture.hosts.get(usize::from(h.0)).cloned();
+        let chosen = self.run.selected.and_then(|h| machine(self, h).map(|m| (h, m)));
+        match (deed, chosen) {
+            (QuickAction::Kill, Some((host, m))) if m.up => self.act(Action::Kill(host)),
+            (QuickAction::Restart, Some((host, m))) if !m.up => self.act(Action::Restart(host)),
+            (QuickAction::Freeze, Some((host, m))) if m.up => {
+                self.act(if m.frozen { Action::Thaw(host) } else { Action::Freeze(host) });
+            }
+            (QuickAction::FreeDisk, Some((host, _))) => self.act(Action::DiskFull(host, false)),
+            (QuickAction::Wall, _) => {
+                self.run.tool = match self.run.tool {
+                    Tool::Wall(_) => Tool::None,
+                    Tool::None | Tool::Link(_) | Tool::Aim(_) => {
+                        let mut sides = vec![Side::Near; self.run.picture.hosts.len()];
+                        if let Some(side) =
+                            self.run.selected.and_then(|h| sides.get_mut(usize::from(h.0)))
+                        {
+                            *side = Side::Far;
+                        }
+                        Tool::Wall(sides)
+                    }
+                };
+            }
+            (QuickAction::Heal, _) => self.act(Action::Heal),
+            (QuickAction::Undo, _) => {
+                self.run.leave_card();
+                if self.run.branches.undo(&mut self.run.sim) {
+                    self.run.drop_card();
+                    self.play.playing = false;
+                    self.run.echo.clear();
+                    self.jumped();
+                }
+            }
+            (QuickAction::Redo, _) => {
+                if self.run.branches.redo(&mut self.run.sim) {
+                    self.run.asked = self.run.cards.get(&self.run.branches.here.id).copied();
+                    self.jumped();
+                }
+            }
+            (QuickAction::Create, _) => {
+                let up = self.run.picture.here().filter(|at| self.run.picture.is_up(*at));
+                let all: Vec<String> = up.map(|at| address(self.run.picture.port(at))).collect();
+                let replicas = if all.len() < 6 { "0" } else { "1" };
+                let mut words = vec!["create".to_owned()];
+                words.extend(all);
+                words.extend(["--cluster-replicas", replicas, "--cluster-yes"].map(Into::into));
+                self.manage(words);
+            }
+            (QuickAction::Balance, _) => {
+                let entry = self.run.picture.here().find(|at| self.run.picture.is_up(*at));
+                let entry = entry.map_or(7000, |at| self.run.picture.port(at));
+                let words = ["rebalance", &address(entry), "--cluster-use-empty-masters"];
+                self.manage(words.map(Into::into).to_vec());
+            }
+            (QuickAction::RestartAll, _) => {
+                let all: Vec<HostIdx> = self.run.picture.here().collect();
+                let ends = all.iter().map(|at| Action::Kill(*at));
+                self.act_all(ends.chain(all.iter().map(|at| Action::Restart(*at))).collect());
+            }
+            (QuickAction::SwitchOff, Some((host, _))) => {
+                self.act(Action::Remove(host));
+                self.run.selected = None;
+            }
+            (QuickAction::EndProgram, _) => {
+                if let Some(last) = self.run.picture.ledgers.iter().rposition(|app| !app.over) {
+                    self.act(Action::AppEnds(u16::try_from(last).unwrap_or(u16::MAX)));
+                }
+            }
+            // Who is chosen is one end of the line.
+            (QuickAction::Link, Some((host, _))) => self.run.tool = Tool::Link(host),
+            (QuickAction::Kill | QuickAction::Freeze | QuickAction::Link, None) => {
+                self.run.selected = None;
+                self.run.tool = Tool::Aim(deed);
+            }
+            (
+                QuickAction::SwitchOff
+                | QuickAction::Kill
+                | QuickAction::Restart
+                | QuickAction::Freeze
+                | QuickAction::FreeDisk,
+                _,
+            ) => {}
+        }
+    }
+
+    /// Lets the cluster manager work, which takes time.
+    pub(super) fn manage(&mut self, words: Vec<String>) {
+        self.act(Action::Manage(words));
+        self.play.playing = true;
+    }
+
+    pub(super) fn fill(&mut self, msg: FormMsg) {
+        match msg {
+            FormMsg::Opened(asks) => {
+                self.run.form = Some(Form::new(asks, self));
+                if asks == FormKind::Own {
+                    self.later.push(Cmd::FocusConsole);
+                }
+            }
+            FormMsg::Filled(at, value) => {
+                let Some(form) = &mut self.run.form else { return };
+                if form.asks == FormKind::Own {
+                    // It took a walk to a terminal to get it.
+                    self.pasted.clone_from(&value);
+                }
+                if let Some(gap) = form.values.get_mut(at) {
+                    *gap = value;
+                }
+            }
+            FormMsg::Done => {
+                let Some(form) = self.run.form.take() else { return };
+                match form.outcome(self) {
+                    lab_actions::Outcome::Do(actions) => {
+                        // The manager's work takes time.
+                        let manages = actions.iter().any(|a| matches!(a, Action::Manage(_)));
+                        self.act_all(actions);
+                        self.play.playing |= manages;
+                    }
+                    lab_actions::Outcome::Begin(masters, replicas) => {
+                        let seed = self.run.sim.world().plan().seed;
+                        self.begin(lab_plan_of(seed, masters, replicas));
+                    }
+                    lab_actions::Outcome::Stand(nodes) => {
+                        let seed = self.run.sim.world().plan().seed;
+                        self.begin(Plan { nodes, ..lab_plan(seed) });
+                    }
+                    lab_actions::Outcome::Without(guard) => {
+                        if let Some(id) = self.take_out(&guard) {
+                            self.go_to_branch(id);
+                        }
+                    }
+                    lab_actions::Outcome::Unclear => {
+                        // What is wrong with a pasted text stands under it.
+                        self.notice = (form.asks != FormKind::Own).then_some(Notice::Unclear);
+                        self.run.form = Some(form);
+                    }
+                }
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::{ClockMsg, ConsoleMsg, Msg, Settings, ShareScope};
+
+    /// Somebody's own cluster stands on the stage, travels in a link, and is broken there.
+    #[test]
+    fn a_pasted_cluster_is_broken_and_travels_in_a_link() {
+        const NODES: &str = include_str!("../../../core/tests/cluster-nodes/redis-8.2-hosts.txt");
+        let mut page = Page::new(Settings::default(), 42).unwrap();
+        page.update(Msg::Went("#/lab".into()));
+        let before = page.run.picture.digest;
+        let paste = |page: &mut Page, text: &str| {
+            page.update(Msg::Form(FormMsg::Opened(FormKind::Own)));
+            page.update(Msg::Form(FormMsg::Filled(0, text.into())));
+            page.update(Msg::Form(FormMsg::Done));
+        };
+        // What cannot be read changes nothing, and stays to be mended.
+        paste(&mut page, &NODES[..NODES.len() / 2]);
+        assert_eq!((page.run.picture.digest, &page.notice), (before, &None));
+        assert_eq!(page.run.form.as_ref().unwrap().values[0], NODES[..NODES.len() / 2]);
+        paste(&mut page, NODES);
+        assert!(page.run.form.is_none());
+        assert_eq!((page.run.scene.voters, page.run.scene.served), (3, 16_384));
+        let host = page.run.picture.by_port(7001).unwrap();
+        assert_eq!(
+            page.run.picture.hosts[usize::from(host.0)].runs.own_name(),
+            Some("127.0.82.12")
+        );
+        assert!(page.run.picture.ids.contains_key(&NODES[..40].parse().unwrap()));
+        // Its owner's own notes name it by its address.
+        let line = "redis-cli -h 127.0.82.12 -p 6379 PING";
+        page.update(Msg::Console(ConsoleMsg::Ready(line.into())));
+        assert_eq!((page.run.selected, page.console.trouble), (Some(host), None));
+        page.act(Action::Kill(host));
+        page.update(Msg::Clock(ClockMsg::To(page.run.sim.end())));
+        page.stop_at(page.now().plus_ms(12_000));
+        assert_eq!(page.run.scene.served, 16_384, "nobody took over");
+        // Its addresses are in the link: that is said before anything is copied.
+        assert_eq!(page.update(Msg::SharePressed), []);
+        assert_eq!(page.notice, Some(Notice::TellsAddresses(ShareScope::Run)));
+        let Some(Cmd::CopyLink(link)) = page.update(Msg::Shared(ShareScope::Run)).pop() else {
+            panic!("no link")
+        };
+        let mut other = Page::new(Settings::default(), 1).unwrap();
+        other.update(Msg::Went(link));
+        assert_eq!((other.run.picture.digest, other.notice), (page.run.picture.digest, None));
+        // Again means again with it, and the text is still there.
+        page.update(Msg::Restarted);
+        assert!(
+            page.run.picture.is_up(host)
+                && page.run.picture.ids.contains_key(&NODES[..40].parse().unwrap())
+        );
+        page.update(Msg::Form(FormMsg::Opened(FormKind::Own)));
+        assert_eq!(page.run.form.unwrap().values[0], NODES);
+    }
+
+    /// Thirty servers with their names find room in an address, too.
+    #[test]
+    fn a_large_cluster_fits_into_a_link() {
+        const NODES: &str = include_str!("../../../core/tests/cluster-nodes/redis-7.0-thirty.txt");
+        let mut page = Page::new(Settings::default(), 42).unwrap();
+        page.update(Msg::Went("#/lab".into()));
+        page.update(Msg::Form(FormMsg::Opened(FormKind::Own)));
+        page.update(Msg::Form(FormMsg::Filled(0, NODES.into())));
+        page.update(Msg::Form(FormMsg::Done));
+        page.act(Action::Kill(HostIdx(0)));
+        assert!(matches!(page.update(Msg::Shared(ShareScope::Run)).pop(), Some(Cmd::CopyLink(_))));
+    }
+}

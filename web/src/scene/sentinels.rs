@@ -1,0 +1,370 @@
+//! Two systems beside each other: on the left servers that sentinels watch, on the right a cluster.
+//!
+//! Both have the same three storeys and the same rows, so that the same thing lies at the same height. The
+//! cluster's masters stand below their slots, each above its replica. On the left the sentinels stand
+//! round the master that they watch, and the way from the application to it is free.
+
+use std::f64::consts::TAU;
+
+use slotscope_core::{
+    explain::{Reason, SentinelStep},
+    node::Health,
+    sentinel::{MasterView, SentinelView},
+    sim::{HostIdx, Record, Runs, What},
+    time::Instant,
+};
+
+use super::{Answer, Ballot, Circle, Frame, Halo, NodeGlyph, Position, Role, Scene};
+use crate::source::{history::History, picture::Picture};
+
+/// The measures of both halves, in pixels of the whole drawing. `inner` and `outer` say how far the
+/// servers reach: to both sides and up and down on the left, up and down on the right.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Pair {
+    /// Servers and the sentinels that watch them.
+    pub watched: Frame,
+    /// The cluster.
+    pub cluster: Frame,
+}
+
+/// A window.
+pub const DESK: Pair = pair(
+    Frame {
+        ruler: (8.0, 44.0, 416.0, 26.0),
+        centre: (216.0, 370.0),
+        inner: 168.0,
+        outer: 216.0,
+        foot: (690.0, 416.0),
+        ..super::layout::DESK
+    },
+    (448.0, 0.0),
+    (108.0, 108.0),
+);
+
+/// A phone: one system below the other.
+pub const PHONE: Pair = pair(
+    Frame {
+        ruler: (20.0, 17.0, 350.0, 16.0),
+        centre: (195.0, 107.0),
+        inner: 162.0,
+        outer: 54.0,
+        master: 21.0,
+        replica: 19.0,
+        foot: (184.0, 350.0),
+        ..super::layout::PHONE
+    },
+    (0.0, 214.0),
+    (42.0, 20.0),
+);
+
+/// A wall in front of a class.
+pub const PROJECTOR: Pair = pair(
+    Frame {
+        ruler: (0.0, 44.0, 366.0, 34.0),
+        centre: (183.0, 366.0),
+        inner: 137.0,
+        outer: 210.0,
+        master: 42.0,
+        replica: 40.0,
+        foot: (690.0, 366.0),
+        ..super::layout::PROJECTOR
+    },
+    (394.0, 0.0),
+    (105.0, 105.0),
+);
+
+/// The cluster has the measures of the other half, moved by so much; its rows are its own.
+const fn pair(watched: Frame, (x, y): (f64, f64), (inner, outer): (f64, f64)) -> Pair {
+    let (left, top, wide, high) = watched.ruler;
+    let cluster = Frame {
+        ruler: (left + x, top + y, wide, high),
+        centre: (watched.centre.0 + x, watched.centre.1 + y),
+        foot: (watched.foot.0 + y, watched.foot.1),
+        inner,
+        outer,
+        ..watched
+    };
+    Pair { watched, cluster }
+}
+
+/// The hue of what sentinels watch: one that no shard of a small cluster has.
+const HUE: u8 = 4;
+/// A smaller eye has no room for a name.
+const EYE_MIN: f64 = 16.0;
+/// How long the votes stay on the stage after a sentinel was elected.
+const BALLOT_LINGERS_MS: u64 = 3000;
+
+/// The left half.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SentinelSide {
+    /// Its measures.
+    pub frame: Frame,
+    /// To whom sentinels send clients: the newest of what they say.
+    pub master: Option<HostIdx>,
+    /// The applications that stand here.
+    pub programs: Vec<u16>,
+}
+
+/// Whether a world has sentinels.
+#[must_use]
+pub fn is_one(picture: &Picture) -> bool {
+    picture.hosts.iter().any(|host| matches!(host.runs, Runs::Sentinel { .. }))
+}
+
+/// Puts everything into its half.
+pub fn arrange(scene: &mut Scene, picture: &Picture, history: &History, frame: &Frame) {
+    let believed = picture.sentinels.iter().flatten().flat_map(|view| &view.masters);
+    let newest = believed.max_by_key(|master| master.config_epoch);
+    let master = newest.and_then(|master| picture.by_port(master.addr.port));
+    let right = scene.frame;
+    let columns =
+        scene.nodes.iter().filter_map(|node| node.shard).max().map_or(3, |n| n.max(2) + 1);
+    let (mut sentinels, mut copies) = (0, 0);
+    let past = history.until(picture.now);
+    for (node, host) in scene.nodes.iter_mut().zip(&picture.hosts) {
+        match host.runs {
+            Runs::Stranger | Runs::Member | Runs::Known(_) => {
+                node.place = in_rows(&right, node, columns);
+            }
+            Runs::Sentinel { .. } => {
+                node.role = Role::Watcher;
+                // From eight o'clock, clockwise: the first one is asked by the application.
+                node.place = round(frame, 4 + sentinels * 2, eye(frame));
+                node.ballot = ballot(picture, past, node.host);
+                sentinels += 1;
+            }
+            Runs::Single => {
+                node.shard = Some(HUE);
+                node.epoch = None;
+                if node.role != Role::Replica {
+                    node.role = Role::Lone;
+                }
+                if Some(node.host) == master {
+                    let (x, y) = frame.centre;
+                    node.place =
+                        Position { x, y, circle: Circle::Inner, ..round(frame, 0, frame.master) };
+                } else {
+                    // Ten o'clock, two o'clock: six o'clock last, where the application looks up.
+                    node.place = round(frame, 5 + copies * 2, frame.replica);
+                    copies += 1;
+                }
+                (node.halo, node.health) = halo(picture, node.port);
+                node.fail_views = usize::from(node.health == Health::Fail);
+            }
+        }
+    }
+    let (mut left, mut programs) = (Vec::new(), Vec::new());
+    for (n, ..) in &scene.programs {
+        if is_outside(picture, *n) { left.push(*n) } else { programs.push(*n) }
+    }
+    let place = |frame: &Frame, apps: &[u16]| -> Vec<(u16, f64, f64)> {
+        let place = |(at, n): (usize, &u16)| {
+            let (x, wide) = super::layout::program(frame, at, apps.len());
+            (*n, x, wide)
+        };
+        apps.iter().enumerate().map(place).collect()
+    };
+    scene.programs = place(frame, &left);
+    scene.programs.extend(place(&right, &programs));
+    scene.watched = Some(SentinelSide { frame: *frame, master, programs: left });
+}
+
+/// Whether an application writes to a server outside of the cluster.
+fn is_outside(picture: &Picture, app: u16) -> bool {
+    let map = picture.ledgers.get(usize::from(app)).and_then(|ledger| ledger.map.first());
+    let host = map.and_then(|(.., owner)| picture.hosts.get(usize::from(owner.0)));
+    host.is_some_and(|host| !host.runs.is_node())
+}
+
+/// Masters stand in the upper row, each below its slots; all others in the lower one.
+fn in_rows(frame: &Frame, node: &NodeGlyph, columns: u8) -> Position {
+    let (left, _, wide, _) = frame.ruler;
+    let column = node.shard.unwrap_or(u8::try_from(node.host.0).unwrap_or(0) % columns);
+    let x = left + wide * (f64::from(column) + 0.5) / f64::from(columns);
+    let (dy, r, circle) = match node.role {
+        Role::Voter => (-frame.inner, frame.master, Circle::Inner),
+        Role::Empty | Role::Replica | Role::Lone | Role::Watcher => {
+            (frame.outer, frame.replica, Circle::Outer)
+        }
+    };
+    let angle = dy.atan2(x - frame.centre.0);
+    Position { x, y: frame.centre.1 + dy, r, angle, circle }
+}
+
+/// One of six seats round the master, from twelve o'clock.
+fn round(frame: &Frame, seat: u32, r: f64) -> Position {
+    let angle = f64::from(seat % 6) / 6.0 * TAU - TAU / 4.0;
+    let (x, y) = (frame.inner * angle.cos(), frame.outer * angle.sin());
+    // Whatever is written at a server stands below it, wherever its seat is.
+    let angle = TAU / 4.0;
+    Position { x: frame.centre.0 + x, y: frame.centre.1 + y, r, angle, circle: Circle::Outer }
+}
+
+/// Half the height of a sentinel: its number is longer than those of servers.
+const fn eye(frame: &Frame) -> f64 {
+    if frame.master < EYE_MIN / 0.7 { EYE_MIN } else { frame.master * 0.7 }
+}
+
+/// Who of the sentinels holds a server for down. Closed: enough of them do.
+fn halo(picture: &Picture, port: u16) -> (Option<Halo>, Health) {
+    let holds = |view: &SentinelView| {
+        let of = |master: &MasterView| {
+            (master.judged.port == port && master.is_down)
+                || master.replicas.iter().any(|(addr, is_down)| addr.port == port && *is_down)
+        };
+        view.masters.iter().any(of)
+    };
+    let watchers = picture.each().zip(&picture.hosts);
+    let watchers = watchers.filter(|(_, host)| matches!(host.runs, Runs::Sentinel { .. }));
+    let view = |at: HostIdx| picture.sentinels.get(usize::from(at.0)).and_then(Option::as_ref);
+    let segments: Vec<(HostIdx, bool)> =
+        watchers.map(|(at, _)| (at, view(at).is_some_and(holds))).collect();
+    let mut masters = picture.sentinels.iter().flatten().flat_map(|view| &view.masters);
+    let needed = masters.clone().map(|master| master.quorum).next().unwrap_or(0);
+    let closed = masters.any(|master| master.judged.port == port && master.is_agreed);
+    let is_suspected = segments.iter().any(|(_, holds)| *holds);
+    let health = match (closed, is_suspected) {
+        (true, _) => Health::Fail,
+        (false, true) => Health::Pfail,
+        (false, false) => Health::Ok,
+    };
+    let needed = usize::try_from(needed).unwrap_or(usize::MAX);
+    ((closed || is_suspected).then_some(Halo { segments, needed, closed }), health)
+}
+
+/// The last election in which this sentinel stood, while it is still news.
+fn ballot(picture: &Picture, past: &[Record], host: HostIdx) -> Option<Ballot> {
+    let own = picture.sentinels.get(usize::from(host.0))?.as_ref()?;
+    let asked = past.iter().rposition(|record| {
+        record.host == Some(host) && step(record).is_some_and(|it| it.step == SentinelStep::Stands)
+    })?;
+    let epoch = step(&past[asked])?.epoch;
+    let watchers = picture.each().zip(&picture.sentinels);
+    let mut boxes: Vec<(HostIdx, Answer)> = watchers
+        .filter(|(at, view)| view.is_some() && *at != host)
+        .map(|(at, _)| (at, Answer::Open))
+        .collect();
+    let mut won: Option<Instant> = None;
+    for record in &past[asked..] {
+        let Some(verdict) = step(record).filter(|verdict| verdict.epoch == epoch) else { continue };
+        if verdict.step == SentinelStep::Vote && verdict.leader == Some(own.id) {
+            let voter = boxes.iter_mut().find(|(at, _)| Some(*at) == record.host);
+            voter.into_iter().for_each(|voter| voter.1 = Answer::Given);
+        } else if verdict.step == SentinelStep::Leads && record.host == Some(host) {
+            won = Some(record.at);
+            boxes
+                .iter_mut()
+                .filter(|it| it.1 == Answer::Given)
+                .for_each(|it| it.1 = Answer::Counted);
+        }
+    }
+    let needed = own.masters.first().map_or(0, |master| master.majority);
+    let news_until = won.unwrap_or(past[asked].at).plus_ms(BALLOT_LINGERS_MS);
+    (picture.now < news_until).then(|| Ballot {
+        epoch: epoch.0,
+        boxes,
+        needed: usize::try_from(needed).unwrap_or(usize::MAX),
+        won: won.is_some(),
+        asked: past[asked].at,
+    })
+}
+
+/// What a sentinel decided.
+fn step(record: &Record) -> Option<&slotscope_core::explain::SentinelVerdict> {
+    match &record.what {
+        What::Decided(Reason::Sentinel(verdict)) => Some(verdict),
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use slotscope_core::{
+        node::MasterLink,
+        sim::{Action, NodePlan},
+    };
+
+    use super::*;
+    use crate::source::sim::{Sim, lab_plan};
+
+    /// A cluster, and beside it a master with two copies that three sentinels watch.
+    fn both() -> Sim {
+        let mut plan = lab_plan(91);
+        let mut add = |port, master, runs| {
+            plan.nodes.push(NodePlan { port, slots: Vec::new(), master, runs });
+        };
+        add(6379, None, Runs::Single);
+        add(6380, Some(HostIdx(6)), Runs::Single);
+        add(6381, Some(HostIdx(6)), Runs::Single);
+        for port in 26_379..26_382 {
+            add(port, Some(HostIdx(6)), Runs::Sentinel { quorum: 2 });
+        }
+        let limit = "down-after-milliseconds m 5000";
+        plan.config.push(("sentinel".into(), limit.into()));
+        Sim::new(plan).unwrap()
+    }
+
+    fn at(sim: &mut Sim, ms: u64, pair: &Pair) -> Scene {
+        sim.advance(Instant::from_millis(ms), || true);
+        let picture = sim.picture();
+        let mut scene = super::super::build(&picture, sim.history(), None, &pair.cluster);
+        arrange(&mut scene, &picture, sim.history(), &pair.watched);
+        scene
+    }
+
+    /// Nothing touches anything, whatever the window; eyes are wider than high.
+    #[test]
+    fn both_halves_have_room() {
+        let mut sim = both();
+        for pair in [&DESK, &PHONE, &PROJECTOR] {
+            let scene = at(&mut sim, 5000, pair);
+            let half = |node: &NodeGlyph| match node.role {
+                Role::Watcher => (node.place.r * 2.0, node.place.r),
+                _ => (node.place.r, node.place.r),
+            };
+            for (n, a) in scene.nodes.iter().enumerate() {
+                let (wide, high) = half(a);
+                let size = pair.cluster.size;
+                assert!(a.place.x - wide >= 0.0 && a.place.x + wide <= size.0, "{a:?}");
+                assert!(a.place.y + high < pair.cluster.foot.0 - 18.0, "{a:?}");
+                for b in &scene.nodes[..n] {
+                    let (x, y) = ((a.place.x - b.place.x).abs(), (a.place.y - b.place.y).abs());
+                    let (other_wide, other_high) = half(b);
+                    let apart = x > wide + other_wide || y > high + other_high;
+                    assert!(apart, "{} and {} in {:?}", a.port, b.port, pair.cluster.size);
+                }
+            }
+        }
+    }
+
+    /// The crash on the left in the notation of the right: a halo of the sentinels, votes for one of them,
+    /// another server in the middle.
+    #[test]
+    fn a_failover_by_sentinels_is_told_by_the_same_shapes() {
+        let mut sim = both();
+        let scene = at(&mut sim, 8000, &DESK);
+        let centre = |scene: &Scene| scene.watched.as_ref().unwrap().master;
+        assert_eq!(centre(&scene), Some(HostIdx(6)));
+        let repl = scene.by_port(6380).unwrap().repl.unwrap();
+        assert_eq!((repl.master, repl.link), (HostIdx(6), MasterLink::Up));
+        sim.act(Action::Kill(HostIdx(6)));
+        let (mut suspected, mut closed, mut votes) = (false, false, 0);
+        for step in 1..160 {
+            let scene = at(&mut sim, 8000 + step * 50, &DESK);
+            if let Some(halo) = &scene.by_port(6379).unwrap().halo {
+                assert_eq!((halo.segments.len(), halo.needed), (3, 2));
+                suspected |= !halo.closed;
+                closed |= halo.closed;
+            }
+            let is_blamed = |port| scene.by_port(port).unwrap().halo.is_some();
+            assert!(!is_blamed(6380) && !is_blamed(6381), "the heirs are well");
+            let ballots = scene.nodes.iter().filter_map(|node| node.ballot.as_ref());
+            votes = votes.max(ballots.map(|ballot| ballot.votes() + 1).max().unwrap_or(0));
+        }
+        assert!(suspected && closed && votes >= 2, "{suspected} {closed} {votes}");
+        let scene = at(&mut sim, 17_000, &DESK);
+        let new = scene.node(centre(&scene).unwrap()).unwrap();
+        assert!(new.port != 6379 && new.role == Role::Lone && new.up, "{new:?}");
+        assert_eq!((new.place.x, new.place.y), DESK.watched.centre);
+    }
+}

@@ -1,0 +1,26 @@
+//! The lab in an article or on a slide: the cluster, what is so, the clock, and the way to all of it.
+
+use yew::prelude::*;
+
+use super::{Screen, projector, sentence, stage, status, timeline};
+use crate::{model::Msg, t};
+
+/// The screen.
+pub(super) fn excerpt(s: Screen<'_>, canvas: &NodeRef) -> Html {
+    // Whoever clicks a server asks about it.
+    let (lead, said) =
+        status::of_selected(s).map_or_else(|| projector::says(s), |said| (None, said));
+    html! {
+        <>
+            { stage::stage(s, canvas) }
+            <main class="words excerpt">
+                <div class="told" aria-live="polite">
+                    { for lead.map(|text| html! { <p class="aside">{ sentence(s, &text) }</p> }) }
+                    <p class="say" data-testid="now">{ sentence(s, &said) }</p>
+                </div>
+                { timeline::transport(s) }
+                <button class="link" data-testid="in-full" onclick={s.on(Msg::WantedInFull)}>{ t!(s.words, "in-full") }</button>
+            </main>
+        </>
+    }
+}

@@ -1,0 +1,430 @@
+//! What can be done, in groups of six; and the sentence of a power that has to know more first.
+
+use slotscope_core::{
+    config::GUARDS,
+    sim::{Invariant, InvariantState, What},
+};
+use yew::prelude::*;
+
+use super::{Screen, app::Event, pasted_cluster};
+use crate::{
+    i18n::reason,
+    model::{
+        ClockMsg, Form, FormField, FormKind, FormMsg, Group, Msg, QuickAction, SETTINGS, Tool,
+        is_stranger, usual,
+    },
+    platform,
+    scene::Role,
+    t,
+};
+
+/// A button of a group.
+struct LabAction {
+    id: &'static str,
+    key: &'static str,
+    text: String,
+    msg: Msg,
+    /// Whether it can be done now.
+    on: bool,
+    breaks: bool,
+}
+
+impl LabAction {
+    fn new(id: &'static str, key: &'static str, text: String, msg: Msg, on: bool) -> Self {
+        Self { id, key, text, msg, on, breaks: false }
+    }
+
+    fn asks(id: &'static str, text: String, asks: FormKind, on: bool) -> Self {
+        Self::new(id, "", text, Msg::Form(FormMsg::Opened(asks)), on)
+    }
+}
+
+/// The groups and the powers of the one that is open; or the sentence that waits for more.
+pub(super) fn powers(s: Screen<'_>) -> Html {
+    let page = s.page;
+    if let Some(form) = &s.run.form {
+        return if form.asks == FormKind::Own {
+            pasted_cluster::own(s, form)
+        } else {
+            sentence(s, form)
+        };
+    }
+    if s.run.tool != Tool::None {
+        return help(s);
+    }
+    let group = |group: Group| {
+        let text = match (group, s.run.selected) {
+            (Group::Server, Some(host)) => s.run.picture.port(host).to_string(),
+            _ => s.words.say(&format!("group-{}", group.id()), &[]),
+        };
+        html! {
+            <button
+                role="tab"
+                data-testid="group"
+                data-group={group.id()}
+                aria-selected={(page.group == group).to_string()}
+                onclick={s.on(Msg::GroupChosen(group))}
+            >{ text }</button>
+        }
+    };
+    let list = match page.group {
+        Group::Server => of_server(s),
+        Group::Cluster => of_cluster(s),
+        Group::Network => of_network(s),
+        Group::Programs => of_programs(s),
+        Group::Settings => of_settings(s),
+        Group::Rules => {
+            vec![LabAction::asks("action-rule", t!(s.words, "take-out"), FormKind::Rule, true)]
+        }
+    };
+    let button = |power: LabAction| {
+        html! {
+            <button
+                class={classes!("power", power.breaks.then_some("breaks"))}
+                data-testid={power.id}
+                disabled={!power.on}
+                aria-keyshortcuts={(!power.key.is_empty()).then_some(power.key)}
+                onclick={s.on(power.msg)}
+            ><span>{ power.text }</span>if !power.key.is_empty() { <kbd>{ power.key }</kbd> }</button>
+        }
+    };
+    html! {
+        <section class="powers" aria-label={t!(s.words, "tools")}>
+            <div class="groups" role="tablist">{ for Group::ALL.into_iter().filter(|it| page.shows_group(*it)).map(group) }</div>
+            <div class="tools">
+                { for list.into_iter().map(button) }
+                if page.group == Group::Rules { { promises(s) } }
+            </div>
+        </section>
+    }
+}
+
+/// What a cluster promises, and whether it has kept it so far.
+fn promises(s: Screen<'_>) -> Html {
+    let line = |promise: Invariant| {
+        let broken = s.run.picture.broken.contains(&promise);
+        let kept = if broken { InvariantState::No } else { InvariantState::Yes };
+        line(s, promise, kept, reason::promise(s.words, promise))
+    };
+    html! { <div class="promises">{ for Invariant::AT_ONCE.into_iter().map(line) }</div> }
+}
+
+/// A promise, and how it stands.
+pub(super) fn promised(s: Screen<'_>, promise: Invariant, kept: InvariantState) -> Html {
+    let (w, what) = (s.words, reason::promise(s.words, promise));
+    let text = match kept {
+        InvariantState::Yes => t!(w, "promise-kept", what = what),
+        InvariantState::No => t!(w, "promise-broken", what = what),
+        InvariantState::Open => t!(w, "promise-open", what = what),
+    };
+    line(s, promise, kept, text)
+}
+
+fn line(s: Screen<'_>, promise: Invariant, kept: InvariantState, text: String) -> Html {
+    let (state, sign) = match kept {
+        InvariantState::Yes => ("kept", "✓"),
+        InvariantState::No => ("broken", "✗"),
+        InvariantState::Open => ("open", "…"),
+    };
+    let items = s.run.sim.history().items().iter();
+    let broken =
+        items.clone().find(|r| matches!(r.what, What::Violation(one, _) if one == promise));
+    let onclick = broken.map(|r| s.on(Msg::Clock(ClockMsg::ToRecord(r.seq, r.at))));
+    html! {
+        <p class={classes!("promise", state)} data-testid="promise" data-promise={promise.id()} data-state={state}>
+            { sign }{ " " }
+            if onclick.is_some() { <button class="link" {onclick}>{ text }</button> } else { { text } }
+        </p>
+    }
+}
+
+/// A server that dies, stops, is cut off or changes its role.
+pub(super) fn of_server_basic(s: Screen<'_>) -> Html {
+    let list = of_server(s)
+        .into_iter()
+        .filter(|power| power.id != "action-follow" && power.id != "action-hand-over");
+    let any = !s.run.picture.cuts.is_empty() || !s.run.picture.wall.is_empty();
+    let heal =
+        LabAction::new("action-heal", "", t!(s.words, "heal"), Msg::Did(QuickAction::Heal), any);
+    let undo = s.run.branches.can_undo(&s.run.sim);
+    let undo = LabAction::new(
+        "action-undo",
+        "Ctrl+Z",
+        t!(s.words, "undo"),
+        Msg::Did(QuickAction::Undo),
+        undo,
+    );
+    let button = |power: LabAction| {
+        html! {
+            <button data-testid={power.id} disabled={!power.on} onclick={s.on(power.msg)}><span>{ power.text }</span></button>
+        }
+    };
+    if s.run.tool != Tool::None {
+        return help(s);
+    }
+    // The line stays, so that no button moves under the pointer.
+    let chosen = s.run.selected.map(|host| s.run.picture.port(host).to_string());
+    let chosen = match chosen {
+        Some(port) => t!(s.words, "chosen-is", port = port),
+        None => t!(s.words, "choose-node"),
+    };
+    html! {
+        <section class="tools" aria-label={t!(s.words, "tools")}>
+            <span class="chosen none">{ chosen }</span>
+            { for list.chain([heal, undo]).map(button) }
+        </section>
+    }
+}
+
+fn of_server(s: Screen<'_>) -> Vec<LabAction> {
+    let w = s.words;
+    let machine = s.run.selected.and_then(|h| s.run.picture.hosts.get(usize::from(h.0)));
+    let port = machine.map_or_else(String::new, |m| m.port.to_string());
+    // With nobody selected, the next server that is pressed is meant.
+    let up = machine.is_none_or(|m| m.up);
+    let did = Msg::Did;
+    let replica =
+        s.run.selected.and_then(|h| s.run.scene.node(h)).is_some_and(|n| n.role == Role::Replica);
+    let has_replicas = s.run.scene.nodes.iter().any(|n| n.role == Role::Replica && n.up);
+    let first = if machine.is_some_and(|m| !m.up) {
+        LabAction::new(
+            "action-restart",
+            "R",
+            t!(w, "restart", port = port),
+            did(QuickAction::Restart),
+            true,
+        )
+    } else {
+        let kill = LabAction::new(
+            "action-kill",
+            "K",
+            t!(w, "kill", port = port),
+            did(QuickAction::Kill),
+            up,
+        );
+        LabAction { breaks: machine.is_some_and(|m| m.up), ..kill }
+    };
+    let freeze = if machine.is_some_and(|m| m.frozen) {
+        LabAction::new("action-thaw", "Z", t!(w, "thaw"), did(QuickAction::Freeze), up)
+    } else {
+        LabAction::new("action-freeze", "Z", t!(w, "freeze"), did(QuickAction::Freeze), up)
+    };
+    let cut =
+        s.run.selected.is_some_and(|h| s.run.picture.cuts.iter().any(|(a, b)| *a == h || *b == h));
+    let link = if cut { t!(w, "link-join") } else { t!(w, "link") };
+    let hand_over = if replica { t!(w, "take-over") } else { t!(w, "hand-over") };
+    // At the end: once it is pressed, no other power comes to lie under the hand.
+    let free_disk = machine.is_some_and(|m| m.disk_full).then(|| {
+        LabAction::new("action-free-disk", "", t!(w, "free-disk"), did(QuickAction::FreeDisk), true)
+    });
+    let usual = [
+        first,
+        freeze,
+        LabAction::asks("action-hand-over", hand_over, FormKind::HandOver, has_replicas),
+        LabAction::asks("action-follow", t!(w, "follow"), FormKind::Follow, up),
+        LabAction::new("action-link", "X", link, did(QuickAction::Link), true),
+        LabAction::new("action-wall", "P", t!(w, "wall"), did(QuickAction::Wall), true),
+    ];
+    usual.into_iter().chain(free_disk).collect()
+}
+
+fn of_cluster(s: Screen<'_>) -> Vec<LabAction> {
+    let w = s.words;
+    let stranger = s.run.selected.is_some_and(|host| is_stranger(&s.run.picture, host));
+    let leave = if stranger {
+        LabAction::new(
+            "action-off",
+            "",
+            t!(w, "switch-off"),
+            Msg::Did(QuickAction::SwitchOff),
+            true,
+        )
+    } else {
+        LabAction::asks("action-leave", t!(w, "leave"), FormKind::Leave, true)
+    };
+    let share = if s.run.scene.voters == 0 {
+        LabAction::new("action-create", "", t!(w, "create"), Msg::Did(QuickAction::Create), true)
+    } else {
+        LabAction::new("action-balance", "", t!(w, "balance"), Msg::Did(QuickAction::Balance), true)
+    };
+    vec![
+        LabAction::asks("action-join", t!(w, "join"), FormKind::Join, true),
+        leave,
+        LabAction::asks("action-move", t!(w, "move"), FormKind::Move, true),
+        share,
+        LabAction::new(
+            "action-restart-all",
+            "",
+            t!(w, "restart-all"),
+            Msg::Did(QuickAction::RestartAll),
+            true,
+        ),
+        LabAction::asks("action-size", t!(w, "size"), FormKind::Size, true),
+    ]
+}
+
+fn of_network(s: Screen<'_>) -> Vec<LabAction> {
+    let (w, picture) = (s.words, &s.run.picture);
+    let any = !picture.cuts.is_empty() || !picture.wall.is_empty() || s.page.is_slowed();
+    vec![
+        LabAction::asks("action-slow", t!(w, "slow"), FormKind::Slow, true),
+        LabAction::asks("action-lossy", t!(w, "lossy"), FormKind::Lossy, true),
+        LabAction::asks("action-one-way", t!(w, "one-way"), FormKind::OneWay, true),
+        LabAction::new("action-wall", "P", t!(w, "wall"), Msg::Did(QuickAction::Wall), true),
+        LabAction::asks("action-machine", t!(w, "machine"), FormKind::Machine, true),
+        LabAction::new("action-heal", "", t!(w, "heal"), Msg::Did(QuickAction::Heal), any),
+    ]
+}
+
+fn of_programs(s: Screen<'_>) -> Vec<LabAction> {
+    let any = s.run.picture.ledgers.iter().any(|ledger| !ledger.over);
+    vec![
+        LabAction::asks("action-program", t!(s.words, "program"), FormKind::Program, true),
+        LabAction::new(
+            "action-program-ends",
+            "",
+            t!(s.words, "program-ends"),
+            Msg::Did(QuickAction::EndProgram),
+            any,
+        ),
+    ]
+}
+
+/// What tests call each of [`SETTINGS`], and the key of what it means.
+const SETTING_IDS: [&str; 6] =
+    ["set-timeout", "set-coverage", "set-reads", "set-barrier", "set-validity", "set-no-failover"];
+
+fn of_settings(s: Screen<'_>) -> Vec<LabAction> {
+    let power = |(at, (name, _)): (usize, &(&str, _))| {
+        let now = t!(s.words, "setting-now", value = s.page.setting(name), usual = usual(name));
+        LabAction::asks(SETTING_IDS[at], format!("{name}\n{now}"), FormKind::Setting(at), true)
+    };
+    SETTINGS.iter().enumerate().map(power).collect()
+}
+
+/// What the tool in the hand waits for.
+fn help(s: Screen<'_>) -> Html {
+    let w = s.words;
+    let cancel = html! { <button class="main quiet" onclick={s.on(Msg::LetGo)}>{ t!(w, "cancel") }</button> };
+    match &s.run.tool {
+        Tool::Aim(deed) => html! {
+            <section class="tool-help" data-testid="aim">
+                <p class="aside">{ match deed {
+                    QuickAction::Kill => t!(w, "aim-kill"),
+                    QuickAction::Freeze => t!(w, "aim-freeze"),
+                    _ => t!(w, "aim-link"),
+                } }</p>
+                { cancel }
+            </section>
+        },
+        Tool::Wall(_) => html! {
+            <section class="tool-help">
+                <p class="aside">{ t!(w, "wall-help") }</p>
+                <button
+                    class="main"
+                    data-testid="wall-apply"
+                    disabled={s.run.tool.groups().is_none()}
+                    onclick={s.on(Msg::WallBuilt)}
+                >{ t!(w, "wall-apply") }</button>
+                { cancel }
+            </section>
+        },
+        Tool::Link(from) => html! {
+            <section class="tool-help">
+                <p class="aside">{ t!(w, "link-help", port = s.run.picture.port(*from).to_string()) }</p>
+                { cancel }
+            </section>
+        },
+        Tool::None => Html::default(),
+    }
+}
+
+/// Stands in a sentence where a gap belongs.
+const MARK: char = '\u{1}';
+
+/// A sentence with gaps, in the order of the language.
+fn sentence(s: Screen<'_>, form: &Form) -> Html {
+    let w = s.words;
+    let gaps = form.gaps(s.page);
+    let marks: Vec<(&'static str, crate::i18n::Arg)> = ["a", "b", "c", "d"]
+        .into_iter()
+        .enumerate()
+        .map(|(at, name)| (name, format!("{MARK}{at}{MARK}").into()))
+        .collect();
+    // Only a cluster that has two ways to move slots is asked which one.
+    let id = if form.values.len() == 4 { "move-how" } else { form.asks.id() };
+    let text = w.say(&format!("form-{id}"), &marks);
+    let parts = text.split(MARK).enumerate().map(|(n, part)| {
+        let gap = part.parse::<usize>().ok().filter(|_| n % 2 == 1);
+        match gap.and_then(|at| Some((at, gaps.get(at)?, form.values.get(at)?))) {
+            Some((at, gap, value)) => field(s, at, gap, value),
+            None => html! { { part } },
+        }
+    });
+    let directive = match form.asks {
+        FormKind::Setting(at) => {
+            SETTINGS.get(at).zip(SETTING_IDS.get(at)).map(|((name, _), id)| {
+                let about = t!(w, "setting-about", what = w.say(id, &[]), usual = usual(name));
+                html! { <p class="directive"><code>{ *name }</code>{ about }</p> }
+            })
+        }
+        _ => None,
+    };
+    html! {
+        <form
+            class="sentence"
+            data-testid="form"
+            data-asks={form.asks.id()}
+            onsubmit={s.link.callback(|e: SubmitEvent| {
+                e.prevent_default();
+                Event::Page(Msg::Form(FormMsg::Done))
+            })}
+        >
+            { for directive }
+            <p class="aside">{ for parts }</p>
+            <button type="submit" class="main" data-testid="form-done">{ t!(w, "do-it") }</button>
+            <button type="button" class="main quiet" data-testid="form-cancel" onclick={s.on(Msg::LetGo)}>{ t!(w, "cancel") }</button>
+            if form.asks == FormKind::Size {
+                <button type="button" class="link" data-testid="action-own" onclick={s.on(Msg::Form(FormMsg::Opened(FormKind::Own)))}>{ t!(w, "own") }</button>
+            }
+        </form>
+    }
+}
+
+fn field(s: Screen<'_>, at: usize, gap: &FormField, value: &str) -> Html {
+    let filled = move |value: String| Event::Page(Msg::Form(FormMsg::Filled(at, value)));
+    let options: Vec<(String, String)> = match gap {
+        FormField::Number(least, most) => {
+            let oninput =
+                s.link.callback(move |e: InputEvent| filled(platform::value_of_input(&e)));
+            let (min, max) = (least.to_string(), most.to_string());
+            return html! {
+                <input type="number" data-testid="form-gap" data-gap={at.to_string()} aria-label={format!("{min}–{max}")} {min} {max} value={value.to_owned()} {oninput} onfocus={|e: FocusEvent| platform::select_all(&e)} />
+            };
+        }
+        FormField::Server(ports) => ports.iter().map(|p| (p.to_string(), p.to_string())).collect(),
+        FormField::Machine => {
+            let named = |(name, servers): (String, Vec<_>)| {
+                let ports: Vec<_> =
+                    servers.iter().map(|at| s.run.picture.port(*at).to_string()).collect();
+                (name.clone(), format!("{name} ({})", ports.join(", ")))
+            };
+            s.page.machines().into_iter().map(named).collect()
+        }
+        FormField::Rule => {
+            let rules = GUARDS.iter().filter(|guard| **guard != "nothing");
+            rules.map(|guard| ((*guard).into(), reason::rule(s.words, guard))).collect()
+        }
+        FormField::Value(values) => values.iter().map(|v| ((*v).into(), (*v).into())).collect(),
+        FormField::Choice(all) => {
+            let text = |id: &&str| s.words.say(&format!("choice-{id}"), &[]);
+            all.iter().map(|id| ((*id).into(), text(id))).collect()
+        }
+    };
+    let onchange = s.link.callback(move |e: yew::Event| filled(platform::value_of(&e)));
+    html! {
+        <select data-testid="form-gap" data-gap={at.to_string()} aria-label={value.to_owned()} {onchange}>
+            { for options.into_iter().map(|(id, text)| html! { <option value={id.clone()} selected={id == value}>{ text }</option> }) }
+        </select>
+    }
+}

@@ -1,0 +1,555 @@
+//! The story and the lessons: words on the left, the cluster on the right. Above the shelf stands
+//! what is so, below it what the hand can do.
+
+use slotscope_tutorial::{
+    ActionButton, Check, Layer, LinkTarget, NextLink, Player, Press, Quiz, Screen as Step, Stop,
+    StopContent, Text, plain, texts,
+};
+use yew::prelude::*;
+
+use super::{
+    Screen, album, app::Event, beats, console, lab_actions, prose::spans, sort, stage, terminal,
+    versions,
+};
+use crate::{
+    i18n::{reason, seconds},
+    model::{ClockMsg, LessonMsg, Msg, Overlay, STORY},
+    platform,
+    scene::NodeGlyph,
+    source::history::MarkKind,
+    t,
+};
+
+/// A stretch that is faster than this is said to be shortened.
+const SHORTENED: u64 = 3;
+
+/// More tasks than these stand beside each other, and none of them is the strong one.
+const MANY: usize = 3;
+
+/// More bytes of text than these leave no room for the buttons on a wall, in its usual letters.
+const FULL: usize = 170;
+
+/// Words and stage.
+pub(super) fn sheet(s: Screen<'_>, canvas: &NodeRef) -> Html {
+    let lesson = &s.page.lesson;
+    let Some((player, stop)) = lesson.player.as_ref().zip(lesson.stop()) else {
+        return html! {
+            <>
+                <main class="words"><div class="told"><p class="aside">{ t!(s.words, "lesson-loading") }</p></div></main>
+                { stage::stage(s, canvas) }
+            </>
+        };
+    };
+    let step = player.screen(stop);
+    let moves = lesson.motion.is_some();
+    html! {
+        <>
+            <main
+                class={classes!("words", moves.then_some("moving"), is_full(step, stop).then_some("full"))}
+                lang={s.page.settings.lang.tag()}
+                data-testid="lesson"
+                data-lesson={player.lesson().id.clone()}
+                data-screen={step.id.clone()}
+                data-face={face_id(stop.face)}
+                data-moving={(moves || lesson.working).to_string()}
+                data-ticks={player.ticks().len().to_string()}
+            >
+                <div class="told" aria-live="polite">{ told(s, step, stop) }</div>
+                <div class={classes!("hand", has_many(step, stop).then_some("many"))}>
+                    { hand(s, step, stop) }
+                    if lesson.working { <p class="working">{ t!(s.words, "working") }</p> }
+                </div>
+                { terminal::terminal(s, step, stop) }
+                { terminal::entry(s) }
+                { foot(s, stop) }
+            </main>
+            { stage::stage(s, canvas) }
+        </>
+    }
+}
+
+/// What goes otherwise on the reader's servers. Not beside a question: it might answer that.
+fn otherwise(s: Screen<'_>, step: &Step, stop: &Stop) -> Html {
+    let mut all = texts(step, stop.face);
+    all.push(&step.leaves_out);
+    versions::otherwise(s, &all)
+}
+
+/// Whether there is so much to read that a wall needs smaller letters.
+fn is_full(step: &Step, stop: &Stop) -> bool {
+    let length: usize = texts(step, stop.face).iter().map(|text| plain(text).len()).sum();
+    length > FULL || !step.doors.is_empty() || !step.command.is_empty()
+}
+
+/// Whether so many buttons stay on the screen that none can be the strong one.
+fn has_many(step: &Step, stop: &Stop) -> bool {
+    matches!(stop.face, StopContent::Told)
+        && step.deeds.iter().filter(|deed| deed.task.is_some()).count() > MANY
+}
+
+const fn face_id(face: StopContent) -> &'static str {
+    match face {
+        StopContent::Told => "told",
+        StopContent::Asked(_) => "asked",
+        StopContent::Answered { .. } => "answered",
+    }
+}
+
+/// What is so: one large line, and what leads to it. On the way to something else the old words are gone.
+fn told(s: Screen<'_>, step: &Step, stop: &Stop) -> Html {
+    let say = |text: &Text| spans(s, stop, text);
+    let lesson = &s.page.lesson;
+    // Whoever types keeps the task in sight.
+    let is_pressed = |player: &&Player| !matches!(player.presses().last(), Some(Press::Line(_)));
+    if let Some((player, to)) = lesson.player.as_ref().filter(is_pressed).zip(lesson.way_to()) {
+        return html! { <h1 class="say" data-testid="meanwhile">{ say(&player.meanwhile(to)) }</h1> };
+    }
+    if !stop.found {
+        return html! { <p class="aside" data-testid="not-found">{ t!(s.words, "not-found") }</p> };
+    }
+    match stop.face {
+        StopContent::Asked(at) => {
+            let Some(quiz) = step.quizzes.get(at) else { return Html::default() };
+            let lead = match at {
+                _ if stop.missed => sort::why(s, quiz),
+                0 => step.told.clone(),
+                _ => vec![quiz.lead.clone()],
+            };
+            html! {
+                <>
+                    { for lead.iter().map(|text| html! { <p class="aside">{ say(text) }</p> }) }
+                    <h1 class="ask">{ say(&quiz.question) }</h1>
+                </>
+            }
+        }
+        StopContent::Answered { quiz, choice, right } => {
+            let Some(quiz) = step.quizzes.get(quiz) else { return Html::default() };
+            html! {
+                <>
+                    <p class="aside" data-testid="outcome" data-right={(right == Some(choice)).to_string()}>
+                        { outcome(s, stop, quiz, choice, right) }
+                    </p>
+                    <h1 class="say">{ say(&quiz.rule) }</h1>
+                    { beats::command(step) }
+                    { for step.checks.iter().filter_map(|check| task(s, stop, check)) }
+                    { for album::album(s, stop) }
+                    { beats::leaves_out(s, step, stop) }
+                    { otherwise(s, step, stop) }
+                </>
+            }
+        }
+        StopContent::Told => {
+            let verdict = s.page.lesson.player.as_ref().and_then(|player| player.verdict(stop));
+            // Who took over is news only where elections are known.
+            let tells = s.page.lesson.is_free() && s.page.staging.shows(&Layer::Ballot);
+            let news = tells.then(|| news(s)).flatten();
+            let last = step.told.len().saturating_sub(1);
+            // Whoever has begun to collect needs the room for what the voters say.
+            let collects = step.checks.iter().any(|check| check.album) && !stop.done.is_empty();
+            let from = if collects { last } else { 0 };
+            html! {
+                <>
+                    { for verdict.map(|text| html! { <p class="aside">{ say(text) }</p> }) }
+                    { for step.told.iter().enumerate().skip(from).map(|(at, text)| if at == last {
+                        html! { <>{ beats::beats(s, step, stop) }<h1 class="say">{ say(text) }</h1></> }
+                    } else {
+                        html! { <p class="aside">{ say(text) }</p> }
+                    }) }
+                    { beats::command(step) }
+                    { for step.checks.iter().filter_map(|check| task(s, stop, check)) }
+                    { for album::album(s, stop) }
+                    { for news.map(|text| html! { <p class="aside" data-testid="news">{ text }</p> }) }
+                    { for trouble(s, stop).map(|text| html! { <p class="aside" data-testid="gloss">{ text }</p> }) }
+                    { beats::leaves_out(s, step, stop) }
+                    { otherwise(s, step, stop) }
+                </>
+            }
+        }
+    }
+}
+
+/// What came of the reader's own deeds: who took over last, and what was lost.
+fn news(s: Screen<'_>) -> Option<String> {
+    let history = s.run.sim.history();
+    let mut past = history.marks().iter().filter(|mark| mark.at <= s.run.now()).rev();
+    let mark = past.find(|mark| mark.kind == MarkKind::Elected)?;
+    let won = reason::record(s.words, &s.run.picture, history.item(mark.seq)?);
+    let lost = s.run.picture.ledgers.iter().map(|ledger| ledger.lost).sum::<u64>();
+    let lost = (lost > 0).then(|| t!(s.words, "news-lost", n = lost));
+    Some(format!("{won}{}{}", t!(s.words, "stop"), lost.unwrap_or_default()))
+}
+
+/// Why the command that the reader has just tried failed.
+pub(super) fn trouble(s: Screen<'_>, stop: &Stop) -> Option<String> {
+    let answer = s.run.details.talks.last().filter(|_| !stop.done.is_empty())?.answer.as_ref()?;
+    console::gloss(s.words, answer)
+}
+
+/// What was said, and what the run says.
+fn outcome(s: Screen<'_>, stop: &Stop, quiz: &Quiz, choice: usize, right: Option<usize>) -> Html {
+    let w = s.words;
+    let words = |at: usize| quiz.choices.get(at).map_or_else(String::new, |it| plain(&it.text));
+    let right = right.unwrap_or(choice);
+    // On a wall many have answered, and the one who pressed is none of them.
+    if right == choice && !s.page.settings.on_wall() {
+        return html! { { t!(w, "as-you-said", answer = words(choice)) } };
+    }
+    let why = quiz.choices.get(choice).filter(|it| right != choice && !it.why.is_empty());
+    html! {
+        <>
+            if let Some(said) = why {
+                { t!(w, "you-said", answer = words(choice)) }{ spans(s, stop, &said.why) }
+            }
+            { t!(w, "it-was", answer = words(right)) }
+        </>
+    }
+}
+
+/// Whether the reader has to bring it about; other checks are met by the way.
+const fn is_task(check: &Check) -> bool {
+    !check.clauses.is_empty() && (!check.hints.is_empty() || check.optional) && !check.album
+}
+
+/// Something to bring about, with help if it is wanted.
+fn task(s: Screen<'_>, stop: &Stop, check: &Check) -> Option<Html> {
+    if !is_task(check) {
+        return None;
+    }
+    let lesson = &s.page.lesson;
+    let met = lesson.player.as_ref().is_some_and(|player| player.ticks().contains(&check.id));
+    // Whoever has tried everything once gets the first hint unasked.
+    let step = lesson.screen()?;
+    let mut tasks = (0..).zip(&step.deeds).filter(|(_, deed)| deed.task.is_some()).peekable();
+    let tried = tasks.peek().is_some() && tasks.all(|(at, _)| stop.done.contains(&at));
+    let shown = lesson.hints_of(&check.id) + usize::from(tried);
+    let more = !met && shown < check.hints.len();
+    Some(html! {
+        <div class={classes!("task", met.then_some("met"))} data-testid="check" data-check={check.id.clone()} data-met={met.to_string()}>
+            <p><span class="sign" aria-hidden="true" />{ spans(s, stop, &check.words) }</p>
+            { for progress(s, check).filter(|_| !met) }
+            if !met { { for check.hints.iter().take(shown).map(|hint| html! { <p class="hint">{ spans(s, stop, hint) }</p> }) } }
+            if more {
+                <button class="again" data-testid="hint" onclick={s.on(Msg::Lesson(LessonMsg::Hint(check.id.clone())))}>
+                    { t!(s.words, "hint") }
+                </button>
+            }
+        </div>
+    })
+}
+
+/// How long the run still has to go well, or that it did not.
+fn progress(s: Screen<'_>, check: &Check) -> Option<Html> {
+    let report = s.page.lesson.player.as_ref()?.report(&check.id)?;
+    let text = if report.is_missed() {
+        let lost: u64 = s.run.picture.ledgers.iter().map(|app| app.lost).sum();
+        let errors: u64 = s.run.picture.ledgers.iter().map(|app| app.errors).sum();
+        t!(s.words, "task-missed", lost = lost, errors = errors)
+    } else {
+        let left_ms = report.clauses.iter().find_map(|clause| clause.left_ms)?;
+        t!(s.words, "task-left", seconds = left_ms.div_ceil(1000))
+    };
+    Some(html! { <p class="hint">{ text }</p> })
+}
+
+/// What can be done: the main button first, always in the same place.
+fn hand(s: Screen<'_>, step: &Step, stop: &Stop) -> Html {
+    let (lesson, w) = (&s.page.lesson, s.words);
+    let press = |press: Press| Msg::Lesson(LessonMsg::Pressed(press));
+    if lesson.motion.is_some() {
+        return html! { <>{ main(s, "skips", t!(w, "skip"), Msg::Lesson(LessonMsg::Skipped)) }{ for lesson.way().map(|(passes, lasts)| html! { <p class="again">{ shortened(s, passes, lasts) }</p> }) }</> };
+    }
+    if lesson.looks_back() {
+        return html! {
+            <>
+                if step.clock.free { { by_hand(s) } }
+                if lesson.left_open() { { main(s, "", t!(w, "take-up"), Msg::Lesson(LessonMsg::TakenUp)) } }
+                { main(s, if lesson.left_open() { "quiet" } else { "" }, t!(w, "forth"), Msg::Lesson(LessonMsg::Forth)) }
+                if lesson.has_bench() && !lesson.left_open() { { main(s, "quiet", t!(w, "try-again"), Msg::Lesson(LessonMsg::TakenUp)) } }
+                { see_again(s, stop) }
+            </>
+        };
+    }
+    let sorts = step.quizzes.iter().any(|quiz| quiz.sorts);
+    if let StopContent::Asked(at) = stop.face {
+        if sorts {
+            return sort::columns(s, step, Some(at));
+        }
+        let choices = step.quizzes.get(at).map(|quiz| quiz.choices.iter().enumerate());
+        let choices: Vec<(usize, &Text)> =
+            choices.into_iter().flatten().map(|(n, choice)| (n, &choice.text)).collect();
+        // Where all answers are servers, they wear their shapes; one alone would stand out.
+        let servers = choices.iter().all(|(_, text)| server(s, text).is_some());
+        return html! { <>{ for choices.iter().map(|(n, text)| answer(s, stop, *n, text, servers)) }</> };
+    }
+    let wrong = matches!(stop.face, StopContent::Answered { quiz: 0, choice, right }
+        if right.is_some_and(|right| right != choice) && step.quizzes.len() > 1);
+    if wrong {
+        return html! { <>{ main(s, "", t!(w, "another-case"), press(Press::Again)) }{ see_again(s, stop) }</> };
+    }
+    if !step.doors.is_empty() {
+        let player = lesson.player.as_ref();
+        let by_hand = player.is_some_and(|player| !player.lesson().hands.is_empty());
+        return html! {
+            <>
+                { for step.doors.iter().enumerate().map(|(at, one)| door(s, stop, at, one)) }
+                if by_hand {
+                    <p class="again">
+                        <button data-testid="lesson-hands" onclick={s.on(Msg::Overlaid(Some(Overlay::Hands)))}>{ t!(w, "by-hand") }</button>
+                        { for player.map(|player| terminal::copy(s, player)) }
+                    </p>
+                }
+            </>
+        };
+    }
+    let tasks: Vec<(usize, &ActionButton)> =
+        step.deeds.iter().enumerate().filter(|(_, deed)| deed.task.is_some()).collect();
+    // As long as there is something to do here, that is the strong button.
+    let ticks = lesson.player.as_ref().map(Player::ticks);
+    let mut checks = step.checks.iter().filter(|check| is_task(check)).peekable();
+    let mut album = step.checks.iter().filter(|check| check.album).peekable();
+    let is_busy = if album.peek().is_some() {
+        album.any(|check| ticks.is_none_or(|ticks| !ticks.contains(&check.id)))
+    } else if checks.peek().is_some() {
+        checks.any(|check| ticks.is_none_or(|ticks| !ticks.contains(&check.id)))
+    } else {
+        tasks.iter().any(|(at, _)| !stop.done.contains(at))
+    };
+    let leading = step.deeds.iter().enumerate().find(|(_, deed)| deed.task.is_none());
+    html! {
+        <>
+            { for tasks.iter().map(|(at, one)| deed(s, *at, one, is_busy && !one.begins_again(), stop.done.contains(at))) }
+            if step.clock.free { { by_hand(s) } }
+            if let Some((at, one)) = leading {
+                { deed(s, at, one, true, false) }
+            } else {
+                { main(s, if is_busy { "quiet" } else { "leads" }, if is_busy { t!(w, "leave-open") } else { t!(w, "go-on") }, press(Press::On)) }
+            }
+            if !tasks.is_empty() && stop.over_ms == 0 && !s.page.settings.still {
+                // Its place is kept, so that the buttons stay where they are after the first press.
+                <p class="again" aria-hidden="true"><button class="hidden" disabled={true}>{ t!(w, "see-again") }</button></p>
+            }
+            { see_again(s, stop) }
+            if sorts { { sort::columns(s, step, None) } }
+        </>
+    }
+}
+
+/// The one strong button.
+fn main(s: Screen<'_>, class: impl Into<Classes>, label: String, msg: Msg) -> Html {
+    html! {
+        <button class={classes!("main", class.into())} key="main" data-testid="lesson-main" onclick={s.on(msg)}>{ label }</button>
+    }
+}
+
+fn see_again(s: Screen<'_>, stop: &Stop) -> Html {
+    if stop.over_ms == 0 || s.page.settings.still {
+        return Html::default();
+    }
+    html! {
+        <p class="again">
+            <button data-testid="lesson-again" onclick={s.on(Msg::Lesson(LessonMsg::SeenAgain))}>{ t!(s.words, "see-again") }</button>
+            { shortened(s, stop.at.ms_since(stop.from), stop.over_ms) }
+        </p>
+    }
+}
+
+/// Waiting is shortened, and said.
+fn shortened(s: Screen<'_>, passes_ms: u64, lasts_ms: u64) -> Html {
+    if passes_ms < SHORTENED * lasts_ms {
+        return Html::default();
+    }
+    let (passes, lasts) = (seconds(passes_ms), seconds(lasts_ms));
+    html! { <span data-testid="shortened">{ t!(s.words, "shortened", passes = passes, lasts = lasts) }</span> }
+}
+
+/// The server on the stage that these words name.
+fn server<'a>(s: Screen<'a>, text: &Text) -> Option<&'a NodeGlyph> {
+    s.run.scene.by_port(plain(text).parse().ok()?)
+}
+
+/// An answer; servers wear their shape and hue.
+fn answer(s: Screen<'_>, stop: &Stop, at: usize, text: &Text, servers: bool) -> Html {
+    let node = server(s, text).filter(|_| servers);
+    let port = node.map(|node| node.port);
+    let point = |port: Option<u16>| s.on(Msg::Lesson(LessonMsg::Pointed(port)));
+    let glyph = node.map(|node| {
+        let class = classes!("glyph", node.role.id(), Screen::shard_class(node.shard));
+        html! {
+            <svg {class} width="26" height="26" viewBox="-13 -13 26 26" aria-hidden="true">
+                if node.role == crate::scene::Role::Replica {
+                    <rect class="body" x="-10.5" y="-10.5" width="21" height="21" rx="6" />
+                } else {
+                    <circle class="body" r="11" />
+                }
+            </svg>
+        }
+    });
+    let pointed = port.is_some() && s.page.lesson.pointed == port;
+    html! {
+        <button
+            class={classes!("answer", pointed.then_some("meant"))}
+            key={format!("answer-{at}")}
+            data-testid="lesson-answer"
+            data-value={at.to_string()}
+            onclick={s.on(Msg::Lesson(LessonMsg::Pressed(Press::Answer(at))))}
+            onmouseenter={port.map(|port| point(Some(port)))}
+            onmouseleave={port.map(|_| point(None))}
+        >{ for glyph }<span>{ spans(s, stop, text) }</span></button>
+    }
+}
+
+/// A button that does something, with what has to be filled in before.
+fn deed(s: Screen<'_>, at: usize, deed: &ActionButton, strong: bool, done: bool) -> Html {
+    let state = &s.page.lesson;
+    let value = |blank: usize| {
+        let typed = state.fields.get(&(at, blank)).cloned();
+        typed.unwrap_or_else(|| deed.blanks[blank].values.first().cloned().unwrap_or_default())
+    };
+    let press = |filled: Vec<(String, String)>| {
+        Msg::Lesson(LessonMsg::Pressed(if deed.acts.is_empty() {
+            Press::On
+        } else {
+            Press::Deed(at, filled)
+        }))
+    };
+    let label = plain(&deed.label);
+    // What was picked last, as long as this screen is there.
+    let picked = state.player.as_ref().filter(|_| done).and_then(|player| {
+        let mut presses = player.presses().iter().rev();
+        presses.find_map(|press| match press {
+            Press::Deed(of, filled) if *of == at => filled.first().map(|(_, value)| value.clone()),
+            _ => None,
+        })
+    });
+    if let Some(picks) = deed.blanks.first().filter(|blank| blank.picks) {
+        return html! {
+            <fieldset class="picks">
+                <legend>{ label.clone() }</legend>
+                <div class="one-of">{ for picks.values.iter().map(|pick| html! {
+                    <button
+                        class={classes!("main", (!strong || picked.is_some()).then_some("quiet"), (picked.as_ref() == Some(pick)).then_some("picked"))}
+                        aria-pressed={(picked.as_ref() == Some(pick)).to_string()}
+                        data-testid="lesson-pick"
+                        data-deed={at.to_string()}
+                        data-value={pick.clone()}
+                        aria-label={format!("{label} {pick}")}
+                        onclick={s.on(press(vec![(picks.name.clone(), pick.clone())]))}
+                    >{ pick.clone() }</button>
+                }) }</div>
+            </fieldset>
+        };
+    }
+    let filled: Vec<(String, String)> =
+        (0..deed.blanks.len()).map(|n| (deed.blanks[n].name.clone(), value(n))).collect();
+    let go = press(filled);
+    let entered = go.clone();
+    let onkeydown = s.link.batch_callback(move |e: KeyboardEvent| {
+        (e.key() == "Enter").then(|| Event::Page(entered.clone()))
+    });
+    let fields = (0..deed.blanks.len()).map(|n| {
+        let oninput = s.link.callback(move |e: InputEvent| {
+            Event::Page(Msg::Lesson(LessonMsg::Field(at, n, platform::value_of_input(&e))))
+        });
+        html! {
+            <input
+                class="field"
+                data-testid="lesson-field"
+                aria-label={format!("{label} {}", n + 1)}
+                autocomplete="off"
+                autocapitalize="off"
+                spellcheck="false"
+                value={value(n)}
+                {oninput}
+                onfocus={Callback::from(|e: FocusEvent| platform::select_all(&e))}
+                onkeydown={onkeydown.clone()}
+            />
+        }
+    });
+    let class = match (strong, deed.breaks()) {
+        (false, _) => "quiet",
+        (true, true) => "breaks",
+        (true, false) => "",
+    };
+    html! {
+        <div class="deed">
+            { for fields }
+            // In a run that is spoiled, a tick would praise what spoiled it.
+            { main(s, classes!(class, (done && !state.has_missed()).then_some("did")), label, go) }
+        </div>
+    }
+}
+
+/// The tools and the clock, where they are the reader's.
+fn by_hand(s: Screen<'_>) -> Html {
+    let (w, playing) = (s.words, s.page.play.playing);
+    html! {
+        <>
+            <div class="by-hand">{ lab_actions::of_server_basic(s) }</div>
+            <div class="clock-row">
+                <button data-testid="play" aria-pressed={playing.to_string()} onclick={s.on(Msg::Clock(ClockMsg::Play))}>
+                    { if playing { t!(w, "pause") } else { t!(w, "play") } }
+                </button>
+                <button data-testid="begin-again" onclick={s.on(Msg::Lesson(LessonMsg::SeenAgain))}>{ t!(w, "begin-again") }</button>
+                <span class="clock" data-testid="clock">{ t!(w, "n-seconds", n = seconds(s.run.now().as_millis())) }</span>
+            </div>
+        </>
+    }
+}
+
+/// A way on.
+fn door(s: Screen<'_>, stop: &Stop, at: usize, door: &NextLink) -> Html {
+    let w = s.words;
+    let (to, where_to) = match &door.to {
+        LinkTarget::Lesson(id) => {
+            (format!("lesson-{id}"), t!(w, "door-lesson", n = id.trim_start_matches('0')))
+        }
+        LinkTarget::Map => ("map".into(), t!(w, "learn")),
+        LinkTarget::Situation(_) => ("lab".into(), t!(w, "door-lab-scene")),
+        LinkTarget::Lab(None) => ("lab".into(), t!(w, "door-lab")),
+        LinkTarget::Lab(Some(_)) => ("lab".into(), t!(w, "door-lab-scene")),
+    };
+    html! {
+        <button
+            class={classes!("door", (at == 0).then_some("first"))}
+            key={format!("door-{at}")}
+            data-testid="lesson-door"
+            data-to={to}
+            onclick={s.on(Msg::Lesson(LessonMsg::Door(at)))}
+        >
+            <b>{ spans(s, stop, &door.label) }</b>{ where_to }
+            <svg class="go" width="20" height="14" viewBox="0 0 20 14" aria-hidden="true"><path d="M1 7h17M12 1l6 6-6 6" /></svg>
+        </button>
+    }
+}
+
+/// Back, and one bar a screen; a tick above what was achieved.
+fn foot(s: Screen<'_>, stop: &Stop) -> Html {
+    let Some(player) = &s.page.lesson.player else { return Html::default() };
+    let back = (stop.screen > 0).then(|| html! {
+        <button data-testid="lesson-back" onclick={s.on(Msg::Lesson(LessonMsg::Back))}>{ t!(s.words, "back") }</button>
+    });
+    if player.lesson().id == STORY {
+        return html! { <nav class="foot">{ for back }</nav> };
+    }
+    let reached = player.last().screen;
+    let bars = player.lesson().screens.iter().enumerate().map(|(at, step)| {
+        // A tick is for something done, not for having been here.
+        let mut tasks = step.checks.iter().filter(|check| is_task(check));
+        let ticked = tasks.any(|check| player.ticks().contains(&check.id));
+        let class = classes!(
+            (at <= reached).then_some("seen"),
+            (at == stop.screen).then_some("now"),
+            ticked.then_some("tick"),
+        );
+        html! { <i {class} title={step.title.clone()} /> }
+    });
+    let place =
+        t!(s.words, "lesson-place", n = stop.screen + 1, of = player.lesson().screens.len());
+    html! {
+        <nav class="foot" aria-label={t!(s.words, "lesson-screens")}>
+            { for back }
+            <span class="screens" role="img" aria-label={place}>{ for bars }</span>
+            { versions::sign(s) }
+        </nav>
+    }
+}

@@ -1,0 +1,69 @@
+//! Somebody's own cluster: the command that prints it, the field that takes what it printed, and what was
+//! understood of that.
+
+use std::cell::RefCell;
+
+use slotscope_tutorial::{
+    Lang,
+    diagnose::{paste, status::Status},
+};
+use yew::prelude::*;
+
+use super::{Screen, app::Event, explain::state_line};
+use crate::{
+    i18n::pasted_cluster::understood,
+    model::{Form, FormMsg, Msg},
+    platform, t,
+};
+
+/// The form in place of the powers.
+pub(super) fn own(s: Screen<'_>, form: &Form) -> Html {
+    let w = s.words;
+    let text = form.values.first().cloned().unwrap_or_default();
+    let said = (!text.trim().is_empty()).then(|| match understood(w, &text) {
+        Ok(said) => html! {
+            <>
+                <p data-testid="own-said" role="status">{ said }</p>
+                <p class="quiet-text">{ t!(w, "own-assumed") }</p>
+            </>
+        },
+        Err(wrong) => html! { <p class="wrong" data-testid="own-wrong" role="alert">{ wrong }</p> },
+    });
+    let status = status(&text, w.lang());
+    let oninput = s.link.callback(|e: InputEvent| {
+        Event::Page(Msg::Form(FormMsg::Filled(0, platform::value_of_input(&e))))
+    });
+    html! {
+        <form
+            class="sentence own"
+            data-testid="form"
+            data-asks={form.asks.id()}
+            onsubmit={s.link.callback(|e: SubmitEvent| {
+                e.prevent_default();
+                Event::Page(Msg::Form(FormMsg::Done))
+            })}
+        >
+            <p>{ t!(w, "form-own") }</p>
+            <code>{ "redis-cli -p 7000 cluster nodes" }</code>
+            <textarea id="own" data-testid="own-text" aria-label="CLUSTER NODES" spellcheck="false" value={text} {oninput} />
+            { for status.map(|it| state_line(s, it.state.id(), &it.text)) }
+            { for said }
+            <button type="submit" class="main" data-testid="form-done">{ t!(w, "do-it") }</button>
+            <button type="button" class="main quiet" data-testid="form-cancel" onclick={s.on(Msg::LetGo)}>{ t!(w, "cancel") }</button>
+        </form>
+    }
+}
+
+/// The first line for a text. The last one is kept: the form is drawn again while the cluster behind it runs,
+/// and a paste can have thousands of nodes.
+fn status(text: &str, lang: Lang) -> Option<Status> {
+    thread_local! {
+        static LAST: RefCell<(String, Lang, Option<Status>)> = RefCell::default();
+    }
+    LAST.with_borrow_mut(|last| {
+        if (last.0.as_str(), last.1) != (text, lang) {
+            *last = (text.to_owned(), lang, paste::status(text, lang));
+        }
+        last.2.clone()
+    })
+}

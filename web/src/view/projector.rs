@@ -1,0 +1,97 @@
+//! The lab in front of a class: the cluster, one sentence, one button. A clicker presses it, and the
+//! button says what comes.
+
+use slotscope_core::sim::{Action, Record, What};
+use yew::prelude::*;
+
+use super::{Screen, sentence, stage, status, timeline};
+use crate::{
+    i18n::{reason, seconds},
+    model::{ClockMsg, Msg, NextPress},
+    source::history::{Mark, MarkKind},
+    t,
+};
+
+/// The screen.
+pub(super) fn wall(s: Screen<'_>, canvas: &NodeRef) -> Html {
+    let (lead, said) = says(s);
+    html! {
+        <>
+            <main class="words wall">
+                <div class="told" aria-live="polite">
+                    <h1 class="say" data-testid="now">{ sentence(s, &said) }</h1>
+                    { for lead.map(|text| html! { <p class="aside">{ sentence(s, &text) }</p> }) }
+                </div>
+                <div class="hand">{ press(s) }</div>
+            </main>
+            { stage::stage(s, canvas) }
+            { timeline::timeline(s) }
+        </>
+    }
+}
+
+/// What the moment is about in one sentence, and a smaller one before it.
+pub(super) fn says(s: Screen<'_>) -> (Option<String>, String) {
+    let history = s.run.sim.history();
+    let here = |mark: &Mark| mark.at == s.run.now() && mark.kind != MarkKind::Serving;
+    let mark = history.news().into_iter().find(here);
+    let told = mark.and_then(|mark| Some(tell(s, mark.kind, history.item(mark.seq)?)));
+    let whole = || status::of_cluster(s);
+    // When nothing more happens by itself, what came of it is the news.
+    let is_over = matches!(&s.run.coming, Some(NextPress::Deed(_)));
+    let is_calm = matches!(&s.run.coming, Some(NextPress::Deed(Action::Kill(_))));
+    let cost = if is_calm { summary(s) } else { None };
+    match (cost, told, &s.run.situation) {
+        (Some(cost), ..) => (Some(cost), whole()),
+        (None, Some((news, _)), _) if is_over => (Some(news), whole()),
+        (None, Some((news, note)), _) => (Some(note.unwrap_or_else(whole)), news),
+        (None, None, Some(one)) => (Some(one.story.clone()), one.question.clone()),
+        (None, None, None) => (None, whole()),
+    }
+}
+
+/// A sentence for the last row, and a smaller one for what it leads to.
+fn tell(s: Screen<'_>, kind: MarkKind, record: &Record) -> (String, Option<String>) {
+    let (w, picture) = (s.words, &s.run.picture);
+    let id = match &record.what {
+        What::Did(Action::Kill(_)) => "kill",
+        What::Did(Action::Restart(_)) => "restart",
+        _ => kind.id(),
+    };
+    let (who, subject) = match &record.what {
+        What::Did(Action::Kill(host) | Action::Restart(host)) => (Some(*host), None),
+        What::Decided(reason) => (record.host, reason.card().subject),
+        _ => (record.host, None),
+    };
+    let who = who.map(|host| picture.port(host).to_string()).unwrap_or_default();
+    let subject = subject.map(|id| picture.name(id)).unwrap_or_default();
+    let args = [("who", who.into()), ("subject", subject.into())];
+    let text = |front: &str| {
+        let key = format!("{front}-{id}");
+        w.has(&key).then(|| w.say(&key, &args))
+    };
+    (text("wall-say").unwrap_or_else(|| reason::record(w, picture, record)), text("wall"))
+}
+
+/// What an outage has cost, once it is over.
+fn summary(s: Screen<'_>) -> Option<String> {
+    let (first, last) = s.run.sim.history().outage(0, s.run.now())?;
+    let lost: u64 = s.run.picture.ledgers.iter().map(|app| app.lost).sum();
+    Some(t!(s.words, "wall-summary", seconds = seconds(last.ms_since(first)), lost = lost))
+}
+
+/// What the key that goes on does now.
+fn press(s: Screen<'_>) -> Html {
+    let (page, w) = (s.page, s.words);
+    let port = |host| s.run.picture.port(host).to_string();
+    let (text, breaks) = match &s.run.coming {
+        Some(NextPress::Deed(Action::Kill(host))) => (t!(w, "kill", port = port(*host)), true),
+        Some(NextPress::Deed(Action::Restart(host))) => {
+            (t!(w, "restart", port = port(*host)), false)
+        }
+        Some(NextPress::Deed(_)) => (t!(w, "heal"), false),
+        Some(NextPress::News(_)) | None => (t!(w, "click-on"), false),
+    };
+    let class = classes!("main", breaks.then_some("breaks"), page.play.playing.then_some("quiet"));
+    html! { <button {class} data-testid="click-on" onclick={s.on(Msg::Clock(ClockMsg::On))}>{ text }</button> }
+}

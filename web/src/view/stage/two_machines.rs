@@ -1,0 +1,58 @@
+//! Two machines, and the wire between them: where a write can be when its server dies.
+
+use slotscope_tutorial::Layer;
+use yew::prelude::*;
+
+use super::Screen;
+use crate::{
+    scene::{TwoMachines, two_machines::Machine},
+    t,
+};
+
+/// Both machines, each with its process and its operating system, as far as the lesson shows them.
+pub(super) fn machines(s: Screen<'_>, pair: &TwoMachines) -> Html {
+    html! {
+        if pair.has_machines && s.page.staging.shows(&Layer::Machines) {
+            { machine(s, &pair.from) }{ machine(s, &pair.to) }
+        }
+    }
+}
+
+fn machine(s: Screen<'_>, machine: &Machine) -> Html {
+    let (scene, w) = (&s.run.scene, s.words);
+    let Some(node) = scene.node(machine.host) else { return Html::default() };
+    let port = node.port.to_string();
+    // Without power nothing leaves the machine any more.
+    let dark = !node.up && scene.cuts.iter().any(|(from, _)| *from == machine.host);
+    let name = match (node.up, dark) {
+        (true, _) => t!(w, "machine-of", port = port),
+        (false, true) => t!(w, "machine-off"),
+        (false, false) => t!(w, "machine-on"),
+    };
+    let process = if node.up { t!(w, "process") } else { t!(w, "process-dead") };
+    let system = t!(w, "operating-system");
+    let (size, sparse) = (scene.frame.text, s.page.staging.sparse);
+    let row = size * if sparse { 0.85 } else { 1.0 };
+    let ((x, y, wide, high), (in_x, in_y, in_wide, in_high)) = (machine.edge, machine.system);
+    // Two words stand below one another where one line has no room for them.
+    let parts: Vec<&str> = if sparse { system.split(' ').collect() } else { vec![&system] };
+    let over = node.place.y - node.place.r - 10.0;
+    let first = over - row * f64::from(u32::try_from(parts.len() - 1).unwrap_or(0));
+    let lines = (0_u32..).zip(parts).map(|(at, part)| {
+        html! { <text class="small" x={(in_x + in_wide / 2.0).to_string()} y={(first + row * f64::from(at)).to_string()} text-anchor="middle">{ part }</text> }
+    });
+    let place = |x: f64, y: f64, wide: f64, high: f64| {
+        (x.to_string(), y.to_string(), wide.to_string(), high.to_string())
+    };
+    let (x1, y1, w1, h1) = place(x, y, wide, high);
+    let (x2, y2, w2, h2) = place(in_x, in_y, in_wide, in_high);
+    html! {
+        <g class={if dark { "machine dark" } else { "machine" }} data-testid="machine" data-node={node.port.to_string()} data-power={(!dark).to_string()}>
+            <rect x={x1} y={y1} width={w1} height={h1} rx="12" />
+            <text class="name" x={(x + wide / 2.0).to_string()} y={(y - 10.0).to_string()} text-anchor="middle">{ name }</text>
+            <rect class="system" x={x2} y={y2} width={w2} height={h2} rx="8" />
+            { for lines }
+            <text class="small" x={node.place.x.to_string()} y={over.to_string()} text-anchor="middle">{ process }</text>
+        </g>
+    }
+}

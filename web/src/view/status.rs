@@ -1,0 +1,284 @@
+//! What is so, in one large line: about the selected server, or about the cluster. Above it what led
+//! here, or what that server believes.
+
+use slotscope_core::sim::{HostIdx, What};
+use slotscope_tutorial::Situation;
+use yew::prelude::*;
+
+use super::{Screen, console, explain, node_card, prose, sentence, timeline, versions};
+use crate::{
+    i18n::{reason, seconds},
+    model::{ClockMsg, Msg, STORY, is_stranger},
+    scene::{NodeGlyph, Role, Segment},
+    t,
+};
+
+/// Moments that find room.
+const NEWS: usize = 5;
+
+/// The panel.
+pub(super) fn now(s: Screen<'_>) -> Html {
+    let page = s.page;
+    let selected = s.run.selected.and_then(|host| s.run.scene.node(host)).filter(|node| !node.gone);
+    // When nobody is served, that is what matters, whatever is selected.
+    let (text, also) = match selected {
+        Some(node) if s.run.scene.is_closed() => (of_cluster(s), Some(of_node(s, node))),
+        Some(node) => (of_node(s, node), None),
+        None => (of_cluster(s), None),
+    };
+    html! {
+        <div class="whole">
+            if let Some(node) = selected { { node_card::node_card(s, node.host) } }
+            else if !opens(s) { { news(s) } }
+            { for s.run.situation.as_ref().map(|one| situation(s, one)) }
+            // Where a story has just told it, the same once more would only push it away.
+            <p class={if opens(s) && selected.is_none() { "unseen" } else { "say" }} data-testid="now" aria-live="polite">{ sentence(s, &text) }</p>
+            { for also.map(|text| html! { <p class="aside">{ text }</p> }) }
+            { for full_disks(s).map(|text| html! { <p class="aside" data-testid="disk-full">{ text }</p> }) }
+            if !s.run.echo.is_empty() {
+                <div class="echo" data-testid="command-echo">
+                    <span class="quiet-text">{ t!(s.words, "same-as") }</span>
+                    { for s.run.echo.iter().take(3).map(|line| html! { <code>{ line.clone() }</code> }) }
+                    if s.run.echo.len() > 3 { <code>{ format!("… (+{})", s.run.echo.len() - 3) }</code> }
+                    { for refusal(s) }
+                </div>
+                if !page.play.playing && !s.run.sim.has_future() {
+                    <button class="link" data-testid="go-on" onclick={s.on(Msg::Clock(ClockMsg::Play))}>{ t!(s.words, "time-stands") }</button>
+                }
+            }
+        </div>
+    }
+}
+
+/// Whether a ready situation stands as it opened: nothing has happened since.
+pub(super) fn opens(s: Screen<'_>) -> bool {
+    let page = s.page;
+    s.run.situation.as_ref().is_some_and(|one| !page.play.playing && s.run.now() <= one.at)
+}
+
+/// What a ready situation is about. First what one sees and how to go on, then what to look at.
+fn situation(s: Screen<'_>, one: &Situation) -> Html {
+    let tells = opens(s) || one.watch.is_empty();
+    html! {
+        <>
+            { for back(s).map(|link| html! { <p class="way-back">{ link }</p> }) }
+            if tells { <p class="aside" data-testid="story">{ one.story.clone() }</p> }
+            if !one.watch.is_empty() {
+                <p class="aside" data-testid="watch"><b>{ t!(s.words, "watch-for") }</b>{ one.watch.clone() }</p>
+            }
+            <p class="ask">{ one.question.clone() }</p>
+            // What is so on other versions would answer the question.
+            if !opens(s) { { versions::block(s, &versions::among(s, &one.versions)) } }
+            if opens(s) { { begin(s) } }
+            { for explain::facts(s) }
+        </>
+    }
+}
+
+/// The button that lets a ready situation go on.
+pub(super) fn begin(s: Screen<'_>) -> Html {
+    html! {
+        <button class="main begin" data-testid="begin" onclick={s.on(Msg::Clock(ClockMsg::Play))}>
+            { timeline::icon("M5 3v14l12-7z") }{ t!(s.words, "press-play") }
+        </button>
+    }
+}
+
+/// Whose disk is full.
+fn full_disks(s: Screen<'_>) -> Option<String> {
+    let full = s.run.picture.hosts.iter().filter(|machine| machine.disk_full && !machine.gone);
+    let ports: Vec<String> = full.map(|machine| machine.port.to_string()).collect();
+    (!ports.is_empty())
+        .then(|| t!(s.words, "now-disk-full", ports = ports.join(&t!(s.words, "list"))))
+}
+
+/// What a lesson sent its reader here for, and the way back.
+pub(super) fn lab_task(s: Screen<'_>) -> Option<Html> {
+    let lesson = &s.page.lesson;
+    let lab_task = s.run.lab_task.as_ref()?;
+    let (door, stop) = (lesson.screen()?.doors.get(lab_task.door)?, lesson.stop()?);
+    Some(html! {
+        <p class="ask errand" data-testid="errand" data-done={lab_task.is_done.to_string()}>
+            if lab_task.is_done { { "✓ " }{ prose::spans(s, stop, &door.learned) } }
+            else { { prose::spans(s, stop, &door.label) } }
+            <span class="ways">
+                { for back(s) }
+                if s.page.focus().is_some() {
+                    <button class="link" data-testid="all-tools" onclick={s.on(Msg::AllToolsWanted)}>{ t!(s.words, "all-tools") }</button>
+                }
+            </span>
+        </p>
+    })
+}
+
+/// The way back to the lesson that the reader was in last.
+pub(super) fn back(s: Screen<'_>) -> Option<Html> {
+    let id = &s.page.lesson.player.as_ref()?.lesson().id;
+    (id != STORY).then(|| html! {
+        <a class="link" href={format!("#/learn/{id}")}>{ t!(s.words, "back-to-lesson", n = id.trim_start_matches('0')) }</a>
+    })
+}
+
+/// What the server said to what was done last, if it said no.
+fn refusal(s: Screen<'_>) -> Option<Html> {
+    let past = s.run.sim.history().until(s.run.now()).iter().rev();
+    let answer =
+        past.take_while(|r| !matches!(r.what, What::Did(_))).find_map(|r| match &r.what {
+            What::Answer(text) if text.starts_with("(error)") => Some(text.clone()),
+            _ => None,
+        })?;
+    let gloss = console::gloss(s.words, &answer);
+    Some(
+        html! { <p class="refusal" role="alert" data-testid="refusal">{ gloss.unwrap_or(answer) }</p> },
+    )
+}
+
+/// What led here, newest last; a press goes there.
+pub(super) fn news(s: Screen<'_>) -> Html {
+    let (history, now) = (s.run.sim.history(), s.run.now());
+    let news = history.news();
+    let past = &news[..news.partition_point(|mark| mark.at <= now)];
+    let rows = past[past.len().saturating_sub(NEWS)..].iter().filter_map(|mark| {
+        let record = history.item(mark.seq)?;
+        let to = ClockMsg::ToRecord(mark.seq, mark.at);
+        Some(html! {
+            <li key={mark.seq.to_string()}>
+                <button class="link" onclick={s.on(Msg::Clock(to))}>
+                    <small>{ seconds(mark.at.as_millis()) }</small>
+                    <span>{ reason::record(s.words, &s.run.picture, record) }</span>
+                </button>
+            </li>
+        })
+    });
+    html! { <ol class="news" aria-label={t!(s.words, "news")}>{ for rows }</ol> }
+}
+
+/// Slots of one owner, as a person says them.
+fn slots_of(s: Screen<'_>, host: HostIdx) -> String {
+    let owned: Vec<&Segment> =
+        s.run.scene.ruler.iter().filter(|piece| piece.owner == Some(host)).collect();
+    let count: u32 = owned.iter().map(|piece| piece.len()).sum();
+    match owned.as_slice() {
+        [one] => t!(s.words, "slots-range", from = one.from.to_string(), to = one.to.to_string()),
+        _ => t!(s.words, "slots-count", n = u64::from(count)),
+    }
+}
+
+/// About the server that was clicked.
+pub(super) fn of_selected(s: Screen<'_>) -> Option<String> {
+    let node = s.run.selected.and_then(|host| s.run.scene.node(host));
+    node.filter(|node| !node.gone).map(|node| of_node(s, node))
+}
+
+/// Who has taken the slots of a dead master.
+pub(super) fn heir<'a>(s: Screen<'a>, dead: &NodeGlyph) -> Option<&'a NodeGlyph> {
+    let was_master = !dead.up && !matches!(dead.role, Role::Voter | Role::Replica);
+    let is_heir = |other: &&NodeGlyph| {
+        other.role == Role::Voter && other.shard.is_some() && other.shard == dead.shard
+    };
+    s.run.scene.nodes.iter().find(is_heir).filter(|_| was_master)
+}
+
+fn of_node(s: Screen<'_>, node: &NodeGlyph) -> String {
+    let (w, picture) = (s.words, &s.run.picture);
+    let port = node.port.to_string();
+    let copies: Vec<String> = s
+        .run
+        .scene
+        .nodes
+        .iter()
+        .filter(|other| other.master == Some(node.host) && !other.gone && (other.up || !node.up))
+        .map(|other| other.port.to_string())
+        .collect();
+    let names = copies.join(&t!(w, "list"));
+    let mut nodes = s.run.scene.nodes.iter();
+    let has_living_copy = nodes.any(|other| other.master == Some(node.host) && other.up);
+    match (node.role, node.up) {
+        (Role::Voter, true) if node.lid => {
+            t!(w, "now-master-closed", port = port, slots = slots_of(s, node.host))
+        }
+        (Role::Voter, true) if copies.is_empty() => {
+            t!(w, "now-master-alone", port = port, slots = slots_of(s, node.host))
+        }
+        (Role::Voter, true) => t!(
+            w,
+            "now-master",
+            port = port,
+            slots = slots_of(s, node.host),
+            n = copies.len(),
+            copies = names
+        ),
+        (Role::Voter, false) if copies.is_empty() => t!(w, "now-dead-alone", port = port),
+        (Role::Voter, false) if !has_living_copy => t!(w, "now-dead-all", port = port),
+        (Role::Voter, false) => t!(w, "now-dead", port = port, n = copies.len(), copies = names),
+        (Role::Replica, false) => t!(w, "now-dead-replica", port = port),
+        (_, false) => match heir(s, node) {
+            Some(new) => t!(w, "now-replaced", port = port, new = new.port.to_string()),
+            None => t!(w, "now-off", port = port),
+        },
+        (Role::Replica, true) => match node.master {
+            Some(master) => {
+                t!(w, "now-replica", port = port, master = picture.port(master).to_string())
+            }
+            None => t!(w, "now-lost", port = port),
+        },
+        (Role::Empty, true) if is_stranger(picture, node.host) => {
+            t!(w, "now-stranger", port = port)
+        }
+        (Role::Empty, true) => t!(w, "now-empty", port = port),
+        (Role::Lone, true) => t!(w, "node-lone", port = port),
+        (Role::Watcher, true) => t!(w, "node-watcher", port = port),
+    }
+}
+
+/// Why nobody is served comes first; then who is missing; else how it is built.
+pub(super) fn of_cluster(s: Screen<'_>) -> String {
+    let (w, scene) = (s.words, &s.run.scene);
+    // Who belongs to no cluster serves nobody, and nobody misses it.
+    let outside = |node: &NodeGlyph| {
+        scene.voters > 0 && node.role == Role::Empty && is_stranger(&s.run.picture, node.host)
+    };
+    let here = scene.nodes.iter().filter(|node| !node.gone && !outside(node));
+    let (living, closed) = here
+        .clone()
+        .filter(|n| n.up)
+        .fold((0_u64, 0_u64), |(all, closed), node| (all + 1, closed + u64::from(node.lid)));
+    if living == 0 {
+        return t!(w, "now-nobody");
+    }
+    if scene.uncovered == 16_384 {
+        return t!(w, "now-no-slots");
+    }
+    if scene.is_closed() && scene.voters_up < scene.majority {
+        return t!(w, "now-minority", up = scene.voters_up, of = scene.voters);
+    }
+    if scene.uncovered > 0 {
+        return t!(w, "now-uncovered", n = w.number(u64::from(scene.uncovered)));
+    }
+    let dead = here.clone().find(|node| node.role == Role::Voter && !node.up);
+    let is_lost = |dead: &NodeGlyph| !here.clone().any(|n| n.up && n.master == Some(dead.host));
+    if scene.is_closed() {
+        return match dead {
+            Some(dead) if is_lost(dead) => {
+                t!(w, "now-closed-lost", port = dead.port.to_string())
+            }
+            Some(dead) => t!(w, "now-closed-dead", port = dead.port.to_string()),
+            None => t!(w, "now-closed"),
+        };
+    }
+    if closed > 0 {
+        return t!(w, "now-some-closed", n = closed);
+    }
+    if let Some(dead) = dead {
+        // By default one slot without a master stops everybody, as soon as they know.
+        let stops = s.run.picture.views.iter().flatten().any(|view| view.serving.full_coverage);
+        let what = match (is_lost(dead), stops) {
+            (true, true) => "now-missing-soon",
+            (true, false) => "now-missing-lost",
+            (false, _) => "now-missing",
+        };
+        return t!(w, what, port = dead.port.to_string());
+    }
+    let replicas = here.filter(|node| node.role == Role::Replica && node.up).count();
+    t!(w, "now-whole", masters = scene.voters, replicas = replicas)
+}
