@@ -1,4 +1,4 @@
-//! Where is `slotscope_core::bus`? Paths of the first release, for programs that were written then.
+//! Module paths of the first release, kept for programs that use them.
 //!
 //! Each leads to the same things under their present name. New code uses that one.
 

@@ -1,4 +1,4 @@
-//! Where do servers come from that are newer than Debian's?
+//! Installs servers that are newer than Debian's, from conda-forge.
 //!
 //! From conda-forge, where they are built from their makers' sources. They are installed once, beside
 //! what cargo builds. The versions are fixed, so that a test fails for what changed here and not for

@@ -1,4 +1,4 @@
-//! Where are the things under test?
+//! The paths of the programs and files under test.
 
 use std::{
     fs::{self, File},

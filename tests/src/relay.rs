@@ -1,4 +1,4 @@
-//! A network between nodes that can be cut, without any right on this machine.
+//! A relay between nodes that tests can cut, without privileges.
 //!
 //! Every node announces two ports of a relay instead of its own, so all that nodes say to each
 //! other goes through here. Who is at the other end of a connection is told by its first bytes: a

@@ -1,6 +1,5 @@
-//! A full citizen: three nodes of ours and three of another make in one cluster, each make
-//! replicating the other, through reshards and failovers in both directions under load, and a
-//! restart of all. The other make is `redis-server` 7.0, 8.8 and `valkey-server` 9.1.
+//! Three Slotscope nodes and three real ones in one cluster, replicating each other, through reshards and failovers
+//! under load and a restart of all. The real ones are Redis 7.0, Redis 8.8 and Valkey 9.1.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 

@@ -1,5 +1,4 @@
-//! What does a living node believe? Whatever it tells everybody who asks, as the snapshot that a world takes
-//! of its own nodes, so that one stage can show both.
+//! Builds a node's snapshot from its replies, so that real and simulated nodes can be drawn alike.
 //!
 //! Four answers say it: `CLUSTER NODES`, `CLUSTER INFO`, `INFO replication` and `TIME`. All of them only read.
 //! A node does not tell its last vote, the reports that it holds and the elections it plans, so those are

@@ -1,4 +1,4 @@
-//! In which words does a newer server log a decision?
+//! The wording of log lines in newer versions of Redis and Valkey.
 //!
 //! `explain/log.rs` has the lines of Redis 7.0. Later servers put brackets behind the name of a node, for
 //! a name that people gave it (Valkey falls back on its address), and keep the level `warning` for what

@@ -1,5 +1,4 @@
-//! What would have changed a decision? The same run with one thing changed: the smallest change
-//! first, until the same node decides the other way.
+//! Searches for the smallest change to a run that makes a node decide the other way.
 //!
 //! Nobody is advised to break what works: a change neither breaks something nor leaves out or delays
 //! a repair. Where only that would help, nothing is found, and the page says it in words.

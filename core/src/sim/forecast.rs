@@ -1,5 +1,5 @@
-//! When did it become inevitable? Many futures of one moment, each with other luck, and how many of
-//! them end badly; the moments lie closest where that changes.
+//! Finds the moment at which a bad outcome became inevitable. It plays many futures of each moment with other
+//! random numbers, and samples most densely where the share of bad outcomes changes.
 //!
 //! Luck is what a run draws from its seed: how long messages take, who gossips with whom, how long
 //! a replica waits before it asks for votes.

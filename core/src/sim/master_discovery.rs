@@ -1,4 +1,4 @@
-//! How does an application find its server without a slot map? It asks a sentinel, or knows one address.
+//! How an application without a slot map finds its server: it asks a sentinel, or knows one address.
 //!
 //! It behaves like a common client library: it asks the sentinels one after the other for the address of
 //! the master, and asks again after an error and when its connection is gone. Without an answer from any

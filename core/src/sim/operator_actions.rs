@@ -1,4 +1,4 @@
-//! What did a person do to keys and slots? A write that is lost by it is no broken promise of the core.
+//! Remembers what an operator did to keys and slots. A write that is lost that way breaks no invariant.
 //!
 //! `SETSLOT … STABLE` on a node that imports leaves the keys there behind, where no client looks for them;
 //! `DEL` and `FLUSHALL` need no word. Whoever typed it is answered as Redis answers, and the application

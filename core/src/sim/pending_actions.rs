@@ -1,4 +1,4 @@
-//! What is still to come? Faults that are planned go on while somebody works on the cluster.
+//! Planned faults that still happen while somebody works on the cluster.
 //!
 //! [`World::act`] begins another future and drops the old one, as the Lab needs it. On call it is the other way
 //! round: the backup runs at its hour, whatever was typed before.

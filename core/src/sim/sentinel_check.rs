@@ -1,4 +1,4 @@
-//! Do sentinels keep what they promise? Their invariants, seen from outside as those of clusters are.
+//! Checks the invariants of sentinels, from outside the nodes.
 //!
 //! A sentinel votes once in an epoch, and the vote is in its file before it leaves; an epoch has one leader;
 //! who leads has the votes of a majority of all sentinels, unless a person asked for the failover; the epochs

@@ -1,4 +1,4 @@
-//! What can an application do beside setting one key at a time?
+//! What a simulated application can do besides setting one key at a time.
 //!
 //! Some faults show only to a command with several keys (`TRYAGAIN` in a slot that is half moved), or to two
 //! applications that read what the other wrote (a wall with a master on each side).

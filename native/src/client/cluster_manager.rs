@@ -1,4 +1,4 @@
-//! What drives the cluster manager of `core`: it opens the connections, waits, prints and asks.
+//! Drives the cluster manager of `core`: opens its connections, waits, prints, and asks the user.
 
 use std::{
     collections::{BTreeMap, btree_map::Entry},

@@ -1,4 +1,4 @@
-//! A conversation with one server: send a command, read its reply, with a time limit or without.
+//! A blocking connection to one server, with an optional timeout.
 
 use std::{
     io::{self, Read as _, Write as _},

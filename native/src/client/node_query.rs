@@ -1,5 +1,4 @@
-//! What does one node say of itself, and of the others? Four questions, none of which changes anything, on a
-//! connection that is kept.
+//! Asks one node about itself and its peers, with four read-only commands on a reused connection.
 
 use std::{fmt, io, time::Duration};
 

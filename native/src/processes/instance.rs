@@ -1,5 +1,5 @@
-//! The place of a server or a sentinel on this machine: its folder, the file it is configured by, and how
-//! its process is started and ended. Whose process that is stands in `whose`.
+//! One local server or sentinel: its folder, its configuration file, and how its process is started and stopped.
+//! `ownership` decides whether a process is ours.
 
 use std::{
     collections::BTreeSet,

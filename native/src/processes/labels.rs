@@ -1,4 +1,4 @@
-//! What the tables of both labs call a process and its role.
+//! The labels for states and roles in the tables of `create-cluster` and `create-sentinels`.
 
 use slotscope_core::client::news::{Look, Presence, Role};
 

@@ -1,5 +1,4 @@
-//! How is a server of this machine spoken to? At its port, with the password that its own file names, or with
-//! that of `REDISCLI_AUTH`, as in `redis-cli`.
+//! Connects to a local server, with the password from its own file or from `REDISCLI_AUTH`.
 
 use std::{env, io, path::Path, time::Duration};
 

@@ -1,4 +1,4 @@
-//! Whose folder, port and process is this? Decided here for every verb, before it starts, ends or removes
+//! Decides whether a folder, port or process is ours. Every subcommand asks before it starts, stops or removes
 //! anything.
 //!
 //! A server belongs to the folder that it works in: that is where it writes, whoever started it and whatever

@@ -1,4 +1,4 @@
-//! What is said about somebody's own `CLUSTER NODES`: the same sentences in the page and in a terminal.
+//! The sentences about a pasted `CLUSTER NODES`, for both the page and the terminal.
 //!
 //! The core's `copied` finds the cluster, and what there is to say; `own/words.txt` has the words.
 

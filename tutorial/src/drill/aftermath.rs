@@ -1,4 +1,4 @@
-//! The person has gone back to bed. What does the world do by itself, and what does the same fault do to a copy of it?
+//! What the cluster does by itself after the alert is closed, and what a second fault does to a copy of it.
 
 use slotscope_core::{
     sim::{Action, HostIdx},

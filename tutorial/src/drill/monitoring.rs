@@ -1,4 +1,4 @@
-//! What would monitoring have kept? Logs, and the fate of each write, read from the records of a world.
+//! What monitoring would have kept of a run: the logs, and the result of each write.
 
 use std::{
     collections::{BTreeMap, BTreeSet},

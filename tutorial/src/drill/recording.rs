@@ -1,4 +1,4 @@
-//! What did a person do? The same steps make the same run, so a run is kept as its steps.
+//! A drill run, stored as the user's steps. The same steps always give the same run.
 //!
 //! ```text
 //! drill 08-too-old          a link is "1", then base64url of: the length of this text in two bytes, the text

@@ -1,4 +1,4 @@
-//! Who plays which part? A drill is written for ports from 7000; a seed deals them out anew.
+//! The variant of a drill. A drill is written for ports from 7000, and a seed assigns them to other servers.
 //!
 //! Only the numbers change, in every file alike, and the world draws its luck as before. So the story that was
 //! tested holds for every seed, and `start 7002` is not worth remembering.

@@ -1,4 +1,4 @@
-//! The world of a drill, with all that was seen of it. A clone is a future of its own.
+//! The simulated cluster of a drill, with its monitoring. A clone runs on independently.
 
 use std::rc::Rc;
 

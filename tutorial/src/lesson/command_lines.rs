@@ -1,4 +1,4 @@
-//! What would one type in a terminal for what a button does?
+//! The shell commands that would do what a lesson's button does.
 //!
 //! Commands are typed at a server; what happens to machines and cables is not typed at all. Where
 //! one line of a tool stands for many commands, the lesson says it.

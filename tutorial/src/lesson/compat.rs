@@ -1,4 +1,4 @@
-//! What did a list of presses mean in a lesson as it was released?
+//! Reads progress that was saved for a lesson of an earlier release.
 //!
 //! The first release kept a reader's way by the places of buttons and answers alone. `versions/screens.txt`
 //! remembers the lessons of that time, so that such a way can be told screen by screen ([`ScreenPresses`]).

@@ -1,5 +1,4 @@
-//! A sheet for real servers: what is typed, and what is to be seen. Its rows are shown in
-//! `markdown/hands.rs`.
+//! A lab sheet for real servers: what to type and what to expect. `markdown/worksheet.rs` describes its rows.
 
 use crate::{
     Lang,

@@ -1,4 +1,4 @@
-//! What does the browser remember of drills?
+//! What the browser stores about drills.
 //!
 //! ```text
 //! 08 holds 2           a drill, its best verdict, how often it was played to its end

@@ -1,4 +1,4 @@
-//! What does a wish of the page change, and which screen follows?
+//! Handles a request of the page, and answers with the next screen.
 //!
 //! The run is in the address. Beside it there is only what a reload may forget: a cleared terminal, an open
 //! transcript, a form that is half filled in.

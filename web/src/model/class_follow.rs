@@ -1,4 +1,4 @@
-//! A class goes where the one in front is (`web/class`): how does an address lead into a lesson?
+//! Opens a lesson at the teacher's position, which a class page (`web/class`) passes in the address.
 //!
 //! It carries what was pressed there, as the browser keeps it. The same presses lead to the same place, and the
 //! last one is made before the reader's eyes, so that everybody sees the same stretch.

@@ -1,4 +1,4 @@
-//! What would have changed the decision on the Why card? Looked for between two frames.
+//! Searches, between frames, for what would have changed the decision on the Why card.
 
 use slotscope_core::{
     explain::Card,

@@ -1,5 +1,4 @@
-//! When did it become inevitable? For the lost write, or the failed election, on the Why card: many
-//! futures of this run, played on between two frames.
+//! Computes, between frames, when the lost write or failed election on the Why card became inevitable.
 
 use slotscope_core::{
     explain::{ElectionWait, Reason},

@@ -1,4 +1,4 @@
-//! A page of a class holds this one in a frame (`web/class`): what may it ask for, and what is it told?
+//! The requests and events between this page and a class page (`web/class`) that embeds it.
 //!
 //! Each message has a type. How they travel, and from whom they are taken, is in `platform/held.rs`.
 

@@ -1,4 +1,4 @@
-//! What can be done in the lab, and what some of it has to know first: a sentence with gaps.
+//! The actions of the Lab, and the forms of those that need parameters.
 
 use slotscope_core::sim::{Action, AppPlan, ClientPlan, HostIdx, NodePlan, pasted};
 

@@ -1,4 +1,4 @@
-//! What a lesson sends its reader into the lab for, and whether it is done.
+//! The task that a lesson sets for the Lab, and whether it is done.
 
 use std::iter;
 

@@ -1,4 +1,4 @@
-//! How does progress get into another browser? As one word, in a link or in a file.
+//! Carries progress to another browser, as one string in a link or a file.
 //!
 //! ```text
 //! 1.<check sum>.04.<as lesson 4 is kept>.09.<…>.drills.<what is kept of drills, in base64>

@@ -1,4 +1,4 @@
-//! What the hand does to the cluster: choose a server, use a tool, fill in a sentence.
+//! What the user does to the cluster: selects a server, uses a tool, fills in a form.
 
 use slotscope_core::sim::{Action, HostIdx, Plan};
 

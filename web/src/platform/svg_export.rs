@@ -1,4 +1,4 @@
-//! The stage as a file of its own.
+//! Exports the stage as an SVG file.
 //!
 //! In the page the style sheets say how each part looks. A file that opens anywhere has none: what they
 //! say is computed by the browser and written beside each part. It is always that of paper, whatever the

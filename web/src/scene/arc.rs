@@ -1,4 +1,4 @@
-//! A line between two servers that leads round whoever stands between them.
+//! A curve between two servers that avoids the servers between them.
 
 use super::{NodeGlyph, Scene, message_animations::shift};
 

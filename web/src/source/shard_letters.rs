@@ -1,4 +1,4 @@
-//! Which shard does a machine belong to?
+//! The letter of the shard that each machine belongs to.
 //!
 //! Shards have letters, and a letter stays with its slots as long as it can: a replica has its
 //! master's and keeps it when it takes over; whoever comes to own slots without one gets the next.

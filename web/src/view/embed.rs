@@ -1,4 +1,4 @@
-//! The lab in an article or on a slide: the cluster, what is so, the clock, and the way to all of it.
+//! The Lab embedded in an article or a slide: cluster, status, clock, and a link to the whole Lab.
 
 use yew::prelude::*;
 

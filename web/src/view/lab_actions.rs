@@ -1,4 +1,4 @@
-//! What can be done, in groups of six; and the sentence of a power that has to know more first.
+//! The action buttons of the Lab, in groups of six, and their forms.
 
 use slotscope_core::{
     config::GUARDS,

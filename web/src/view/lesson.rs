@@ -1,5 +1,4 @@
-//! The story and the lessons: words on the left, the cluster on the right. Above the shelf stands
-//! what is so, below it what the hand can do.
+//! The screen of a lesson: its text and buttons on the left, the cluster on the right.
 
 use slotscope_tutorial::{
     ActionButton, Check, Layer, LinkTarget, NextLink, Player, Press, Quiz, Screen as Step, Stop,

@@ -1,5 +1,4 @@
-//! The lab in front of a class: the cluster, one sentence, one button. A clicker presses it, and the
-//! button says what comes.
+//! The Lab on a projector: the cluster, one sentence, and one button for a clicker.
 
 use slotscope_core::sim::{Action, Record, What};
 use yew::prelude::*;

@@ -1,5 +1,4 @@
-//! What is so, in one large line: about the selected server, or about the cluster. Above it what led
-//! here, or what that server believes.
+//! The status of the cluster or of the selected server in one large line, with what led to it.
 
 use slotscope_core::sim::{HostIdx, What};
 use slotscope_tutorial::Situation;

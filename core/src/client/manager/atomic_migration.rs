@@ -1,5 +1,5 @@
-//! How do slots move with `--cluster-use-atomic-slot-migration`? One order for each pair of masters; then
-//! the source is asked until the job has ended.
+//! Moves slots for `--cluster-use-atomic-slot-migration`: sends one command for each pair of masters, then polls
+//! the source until the job ends.
 //!
 //! The option and what is printed are those of `valkey-cli` 9.1.
 

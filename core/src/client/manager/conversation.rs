@@ -1,5 +1,4 @@
-//! How is a conversation written down as plain code? As a function that runs again after each
-//! answer.
+//! Lets a task of the cluster manager be written as plain code: its function runs again after each reply.
 //!
 //! A task asks (`talk.ask(…)?`) and uses the answer in the next line, but it never blocks: if an
 //! answer is missing, the `?` leaves the function with the next step, and once the answer is there

@@ -1,4 +1,4 @@
-//! A slot is half moved: where does it belong?
+//! Decides who owns a half-moved slot, for `--cluster fix`.
 //!
 //! Who has keys of a slot counts as an owner of it, whatever it says. If there are several, the one with
 //! most keys gets the slot, and the others become sources. Then only four cases are left: one gives and

@@ -1,4 +1,4 @@
-//! Nobody has some slots: who gets them?
+//! Assigns the slots that have no owner, for `--cluster fix`.
 //!
 //! Whoever has keys of a slot; of several the one with most, and the others give it theirs. Slots without
 //! keys go to the masters with the fewest slots, in one piece each, so that the map stays short. For each

@@ -1,4 +1,4 @@
-//! Slots that move at once: how does their owner change?
+//! The change of owner at the end of an atomic slot migration.
 //!
 //! With its go-ahead the source *offers* the slots. It stops claiming them, so that no late heartbeat of
 //! it can take them back from the target, and it accepts the target's claim whatever its epoch. The target

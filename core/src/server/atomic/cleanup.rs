@@ -1,4 +1,4 @@
-//! How are the keys of slots deleted that have moved away, or have not arrived?
+//! Deletes the keys of slots that have moved away, or whose import failed.
 //!
 //! Here they are gone at once. Replicas and files get a DEL for each, some in every turn, so that no
 //! client waits for all of them.

@@ -1,4 +1,4 @@
-//! The source has given its go-ahead and hears nothing: may it take writes for these slots again?
+//! Decides when a source may accept writes again, after it has offered its slots and got no answer.
 //!
 //! Not while the target can still take over. So when the pause ends, other slots are served again and these
 //! are refused. Meanwhile the source finds out:

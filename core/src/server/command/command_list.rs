@@ -1,4 +1,4 @@
-//! Which commands does this server have? What COMMAND lists: all of them, or the few of a sentinel.
+//! The commands that COMMAND lists: all of them, or the few that a sentinel has.
 //!
 //! A sentinel answers SENTINEL by itself, so its row has no handler here.
 

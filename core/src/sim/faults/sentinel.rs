@@ -1,4 +1,4 @@
-//! The same for a master that sentinels watch: what is drawn, and which world it is drawn for.
+//! Random fault schedules for a master that sentinels watch, and the plan of its world.
 
 use alloc::{string::ToString, vec::Vec};
 

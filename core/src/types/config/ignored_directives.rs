@@ -1,4 +1,4 @@
-//! Directives of Redis 7.0 that this version only remembers.
+//! Directives of Redis 7.0 that are accepted and stored, but have no effect.
 //!
 //! They are accepted so that configuration files and tools work unchanged, checked for their form,
 //! and answered by `CONFIG GET`. Rows marked `ASKS` ask for something that this version cannot do

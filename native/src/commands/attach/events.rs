@@ -1,4 +1,4 @@
-//! What does the page get to hear of a living cluster? What the core's finder finds, as a list that is kept.
+//! The list of events that `attach` keeps for the page, as `client::news` of the core finds them.
 //!
 //! The page puts each piece into words.
 

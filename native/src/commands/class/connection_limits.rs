@@ -1,4 +1,4 @@
-//! Who may hold how many connections, and for how long in silence?
+//! Limits the connections of each address, and closes idle ones.
 //!
 //! A server runs out of connections long before it runs out of anything else. So one address holds a
 //! few, and a connection on which nothing moves is closed.

@@ -1,4 +1,4 @@
-//! What do the pages of a class send, and what are they answered?
+//! The JSON requests of the class pages, and the replies to them.
 //!
 //! Each message is a JSON object, and each has its type here. Fields that are not known are passed over, so
 //! a page that was loaded from an older program goes on; a field of another type refuses the whole message.

@@ -1,4 +1,4 @@
-//! The address of the class as a picture that a phone reads.
+//! The address of the class as a QR code.
 
 use anyhow::Context as _;
 use qrcodegen::{QrCode, QrCodeEcc};

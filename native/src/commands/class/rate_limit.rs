@@ -1,4 +1,4 @@
-//! How much may one address ask for?
+//! Limits the rate of requests from one address.
 //!
 //! Each has a bucket of requests that fills up again by and by. A class that opens the page at once
 //! fits into it, also behind one router; a flood does not, and costs the others next to nothing.

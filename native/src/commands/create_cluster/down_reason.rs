@@ -1,4 +1,4 @@
-//! Why does nobody take over, and which server has to come back? Told below the table.
+//! Explains, below the status table, why no replica takes over and which server has to come back.
 //!
 //! A replica takes over by itself if it was in touch with its master shortly before, and if most of
 //! the masters can vote. Where one of the two is missing, waiting does not help.

@@ -1,4 +1,4 @@
-//! The words for what has changed since the last look, and why: the lines below the table of `watch`.
+//! The lines below the table of `watch`: what has changed since the last poll, and why.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! Who has newer data than a master that was killed?
+//! Finds a replica that has newer data than a master that was killed.
 //!
 //! Without an append only file a master that was killed has lost what came after its last snapshot, and its
 //! replica still has it. Started at once, the master would be taken for the one that knows, and the replica

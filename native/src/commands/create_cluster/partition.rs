@@ -1,5 +1,5 @@
-//! Cables between the nodes of a cluster: cut, and mended. Each node gets its side with
-//! `slotscope-cut`, so it takes no right on this machine, and clients reach all nodes as before.
+//! Partitions a cluster, and heals it. Each node is told its side with `slotscope-cut`, so this needs no
+//! privileges, and clients still reach all nodes.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,5 @@
-//! Who runs beside a cluster, empty, and is no member of it yet? `start` with more nodes than there were makes
-//! such, and only a person can say what they shall be.
+//! Finds empty nodes that run beside a cluster without being members. `start` with more nodes than before leaves
+//! them, and only the user can say what role they get.
 
 use slotscope_core::cluster::nodes_conf::syntax::NodeLine;
 

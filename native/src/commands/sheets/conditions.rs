@@ -1,5 +1,5 @@
-//! How is a step known by the servers that it leaves? By its marks: the rows of `hands.txt` behind `?`, which no
-//! learner sees.
+//! The conditions by which `verify` recognises a finished step: the `?` rows of `hands.txt`, which learners never
+//! see.
 //!
 //! ```text
 //! ? 7002 down                                    or `runs`, or `frozen`

@@ -1,4 +1,4 @@
-//! How far has somebody come on a sheet? Asked of their servers, for `verify` and for the teacher's table.
+//! Asks a student's servers how far the sheet has got, for `verify` and `progress`.
 //!
 //! They stand behind the last step whose marks hold (`marks.rs`). A step that only looks leaves none, so it is
 //! named together with the next one that does.

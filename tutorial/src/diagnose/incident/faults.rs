@@ -1,4 +1,4 @@
-//! What was done to whom, and when?
+//! Works out from the logs which fault hit which server, and when.
 //!
 //! The others say of a dead, a frozen and an isolated server the same: it is down. The difference is in
 //! its own log, and in that of its replica: a closed port is a process that has ended.

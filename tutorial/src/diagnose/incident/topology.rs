@@ -1,4 +1,4 @@
-//! What is the whole cluster, of which the logs show a part?
+//! Completes the cluster of which the logs show only a part.
 //!
 //! The smallest that fits: three masters unless more are seen or more votes were needed, and for each as
 //! many replicas as the struck master had.

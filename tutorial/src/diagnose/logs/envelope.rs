@@ -1,4 +1,4 @@
-//! Where in a line does the server begin to speak?
+//! Separates a server's message from what log collectors and the server put in front of it.
 //!
 //! A server puts a stamp before its words: `7941:M 20 Nov 2026 03:05:27.317 # `, in 2.8 `[7941] 20 Nov …`,
 //! in KeyDB with a thread behind the process. The stamp is looked for, wherever it stands, and what is before

@@ -1,4 +1,4 @@
-//! Which kind of line is this?
+//! The known kinds of log line, and the lookup of a line among them.
 //!
 //! A rule set is what [`super::source::edition`] has written, made ready for looking up: forms are found by
 //! their first bytes, so a line is held against a few of them, not against a thousand.

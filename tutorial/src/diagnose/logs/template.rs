@@ -1,4 +1,4 @@
-//! Does a line have this form, and what stands in its gaps?
+//! Matches a log line against a template, and captures its placeholders.
 //!
 //! A form is a line with names in braces where lines of its kind differ: `Cluster state changed: {state}`.
 //! Each piece of text between two gaps is looked for from where the last one ended, and never again, so

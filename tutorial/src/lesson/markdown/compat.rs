@@ -1,4 +1,4 @@
-//! Lessons of the first release: what would they be today?
+//! Converts lessons in the format of the first release.
 //!
 //! Their texts were longer, and their world ran while one read; buttons (`see`) jumped to a moment of it.
 //! Such a lesson is written anew here, line by line, and then read like any other: lists and tables become

@@ -1,4 +1,4 @@
-//! How does a reader come back to the same idea, although the lesson was changed?
+//! Saves a reader's presses so that they lead to the same screen after the lesson has changed.
 //!
 //! What was pressed is kept screen by screen, under the id of the screen. On the way back each screen gets
 //! what was pressed on it, as far as it still fits, and a new screen gets what leads through it. The way ends

@@ -1,4 +1,4 @@
-//! What does the stage show at a stop, what do the words point at, and through whose eyes?
+//! What the stage shows at a stop: its layers, its highlights and its viewpoint.
 
 use super::{Player, Stop, StopContent};
 use crate::{Highlight, Layer, Viewpoint};

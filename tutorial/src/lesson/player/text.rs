@@ -1,4 +1,4 @@
-//! What can be read at a stop and on the way to it, and what do the words ask of the run?
+//! The text at a stop and on the way to it, and the values of the run that it quotes.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! What does a typed line do to a lesson? What it did in a replay, where the shell ran it (`drill::Practice`).
+//! Applies a typed line to a lesson, by repeating the actions that it caused in a replay (`drill::Practice`).
 
 use serde::{Deserialize, Serialize};
 use slotscope_core::{

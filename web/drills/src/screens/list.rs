@@ -1,4 +1,4 @@
-//! The shelf: all drills with what was achieved in them, that of the month, and the way to one's own outage.
+//! The list of drills with their results, the drill of the month, and the link to a pasted outage.
 
 use slotscope_annex::drills::OWN;
 use slotscope_tutorial::drill::{Drill, Folder, Messages, Variant, of_month};

@@ -1,4 +1,4 @@
-//! SHUTDOWN FAILOVER: a master that ends gives its place to a replica first.
+//! SHUTDOWN FAILOVER: a master lets a replica take over before it exits.
 //!
 //! It waits for its replicas as at any shutdown. Then it puts `CLUSTER FAILOVER FORCE REPLICAID id` into
 //! the stream, for one that has everything. That one asks for votes at once, so clients need not wait until

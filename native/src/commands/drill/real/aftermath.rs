@@ -1,4 +1,4 @@
-//! The person has gone back to bed. What do the processes do by themselves, and what does the same fault do to them?
+//! What the processes do by themselves after the alert is closed, and what a second fault does to them.
 //!
 //! The steps and their times are those of a world (`tutorial/src/drill/aftermath.rs`). There the fault hits a copy;
 //! here it hits the cluster itself, so everything else is looked at first.

@@ -1,4 +1,4 @@
-//! Who cleans up after `kill -9`? A second process, which does nothing until the drill's end of a pipe closes.
+//! Cleans up after the drill is killed with SIGKILL. A second process waits until the drill's end of a pipe closes.
 
 use std::{
     env, fs, io,

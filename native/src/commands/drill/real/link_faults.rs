@@ -1,4 +1,4 @@
-//! How is the line between a replica and its master cut, without any right on this machine?
+//! Cuts the link between a replica and its master, without privileges.
 //!
 //! Our servers have a directive for it. Any other master stops listening (`bind ""`, since Redis 7.0): those who
 //! are connected stay so, and a replica that loses its link is refused each time that it comes back. The bus

@@ -1,4 +1,4 @@
-//! Can processes of this machine play this drill? Asked before anything is started.
+//! Checks, before anything starts, whether a drill can run on real processes here.
 
 use std::path::PathBuf;
 
