@@ -137,6 +137,7 @@ fn runs_end_as_written(id: &str) {
 fn every_run_ends_as_written() {
     let only = env::var("DRILL").unwrap_or_default();
     let shelf = Folder::shelf();
+    assert!(shelf.iter().any(|folder| folder.id.starts_with(&only)), "DRILL={only} names no drill");
     let failed = shelf
         .iter()
         .filter(|folder| folder.id.starts_with(&only))

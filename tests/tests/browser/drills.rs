@@ -175,7 +175,8 @@ fn every_drill_is_judged(name: &'static str, lang: &'static str) {
         await_face(&page, "shelf").await;
         let shelf = page.run_async(CALL, vec![json!("shelf"), json!([lang])]).await.unwrap();
         let shelf = shelf["value"].as_array().unwrap();
-        assert_eq!((shelf.len(), page.count(&id("drill-cell")).await), (13, 13));
+        let drills = slotscope_tutorial::drill::Folder::shelf().len();
+        assert_eq!((shelf.len(), page.count(&id("drill-cell")).await), (drills, drills));
         for drill in shelf {
             let number = drill["drill"].as_str().unwrap();
             let face = |face| with("drill", &[("data-drill", number), ("data-face", face)]);

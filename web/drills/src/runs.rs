@@ -31,7 +31,7 @@ impl Runs {
             };
         match recording.steps.strip_prefix(session.recording(false).steps.as_slice()) {
             Some(rest) => {
-                drop(rest.iter().try_for_each(|step| session.take(step.clone()).map(drop)))
+                drop(rest.iter().try_for_each(|step| session.take(step.clone()).map(drop)));
             }
             None => session = session.with(&recording.steps),
         }

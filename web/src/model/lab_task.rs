@@ -67,7 +67,7 @@ impl Page {
 #[cfg(test)]
 mod tests {
     use slotscope_core::sim::{Action, HostIdx, Record};
-    use slotscope_tutorial::LinkTarget;
+    use slotscope_tutorial::{LinkTarget, lesson::embedded::TITLES};
 
     use super::*;
     use crate::model::{
@@ -75,16 +75,31 @@ mod tests {
         tests::{at_lesson, screen},
     };
 
-    /// Lessons whose goal has a way here: a typed line, a deed with ports, or the form that is open.
-    const WAYS: [(&str, &[&str]); 10] = [
+    /// How to reach the goal of each lesson: typed lines, actions with ports, or the form that is open.
+    const WAYS: &[(&str, &[&str])] = &[
         ("01", &["wall 7001"]),
         ("02", &["redis-cli -c MSET {a}x 1 {a}y 2"]),
         ("03", &["kill 7000"]),
         ("04", &["redis-cli -c -p 7002 SET cake lemon", "redis-cli -c -p 7001 GET cake"]),
         ("05", &["form"]),
         ("07", &["kill 7003"]),
+        ("08", &["cut 7000 7001", "cut 7000 7002"]),
         ("10", &["kill 7001 7002"]),
         ("11", &["restart 7002"]),
+        ("12", &["wall 7001"]),
+        ("14", &["kill 7007", "kill 7006"]),
+        ("15", &["kill 7004", "wait", "kill 7006", "kill 7001"]),
+        ("16", &["kill 7001", "wait", "restart 7001", "kill 7002", "wait", "restart 7002"]),
+        (
+            "17",
+            &[
+                "redis-cli -p 7005 CONFIG SET masterauth \"\"",
+                "free-disk 7002",
+                "restart 7002",
+                "wait",
+                "redis-cli --cluster fix 127.0.0.1:7000",
+            ],
+        ),
         ("19", &["kill 7001"]),
         ("20", &["form"]),
     ];
@@ -113,6 +128,14 @@ mod tests {
         match word {
             "kill" => page.act_all(hosts.into_iter().map(Action::Kill).collect()),
             "restart" => page.act(Action::Restart(hosts[0])),
+            "cut" => {
+                page.act_all(vec![
+                    Action::Cut(hosts[0], hosts[1]),
+                    Action::Cut(hosts[1], hosts[0]),
+                ]);
+            }
+            "free-disk" => page.act(Action::DiskFull(hosts[0], false)),
+            "wait" => page.stop_at(page.now().plus_ms(15_000)),
             "wall" => {
                 let others = page.run.picture.here().filter(|at| !hosts.contains(at)).collect();
                 page.act(Action::Partition(vec![others, hosts]));
@@ -123,9 +146,21 @@ mod tests {
     }
 
     #[test]
+    fn every_goal_has_a_way() {
+        let has_goal = |id: &&str| {
+            let page = at_lesson(id, None);
+            let last = page.lesson.player.as_ref().unwrap().lesson().screens.last().unwrap();
+            last.doors.iter().any(|door| !door.done.is_empty())
+        };
+        let english = TITLES.iter().filter(|(_, lang, _)| *lang == "en");
+        let with_goal: Vec<&str> = english.map(|(id, ..)| *id).filter(has_goal).collect();
+        assert_eq!(with_goal, WAYS.iter().map(|(id, _)| *id).collect::<Vec<_>>());
+    }
+
+    #[test]
     fn a_goal_is_not_reached_by_waiting_but_by_what_its_door_says() {
         let mut wrong = Vec::new();
-        for (id, way) in WAYS {
+        for &(id, way) in WAYS {
             let mut page = through_door(id);
             let is_early = is_done_after(&mut page, 8000);
             way.iter().for_each(|step| take(&mut page, step));
