@@ -17,12 +17,74 @@
 //!
 //! Because effects live outside, a clone of a `Node` is a complete snapshot of it.
 //!
-//! The protocol also runs without this crate's server, beside data of your own: [`cluster::Member`].
+//! # A cluster in virtual time
+//!
+//! A [`sim::Plan`] describes machines, network and applications. A [`sim::World`] runs it, the same way each time.
+//!
+//! ```
+//! use slotscope_core::{
+//!     sim::{Action, HostIdx, Plan, World},
+//!     time::Instant,
+//! };
+//!
+//! // Seed 7: three masters (hosts 0 to 2), each with one replica (hosts 3 to 5).
+//! let mut world = World::new(Plan::cluster(7, 3, 1))?;
+//! let is_master = |world: &World| world.snapshot(HostIdx(5)).unwrap().myself().master.is_none();
+//! world.seek(Instant::from_millis(8_000));
+//! assert!(!is_master(&world));
+//!
+//! world.act(Action::Kill(HostIdx(2)));
+//! world.seek(Instant::from_millis(40_000));
+//! assert!(is_master(&world));
+//! # Ok::<(), String>(())
+//! ```
+//!
+//! # The protocol beside your own data
+//!
+//! A [`cluster::Member`] is the cluster protocol without this crate's server. Your program implements
+//! [`cluster::Host`] and drives it like a node. `examples/own_map` joins a real Redis Cluster that way.
+//!
+//! ```
+//! use slotscope_core::{
+//!     cluster::{Host, Member, Place, Reach},
+//!     config::Config,
+//!     endpoint::Addr,
+//!     io::Outbox,
+//!     rng::{Rng, Seed},
+//!     slot::{Slot, key_slot},
+//!     time::{Instant, Now, UnixMillis},
+//! };
+//!
+//! /// A store without keys or replicas.
+//! struct Store(Config, Rng);
+//!
+//! impl Host for Store {
+//!     fn config(&self) -> &Config { &self.0 }
+//!     fn rng(&mut self) -> &mut Rng { &mut self.1 }
+//!     fn offset(&self) -> u64 { 0 }
+//!     fn silence_s(&self, _: Instant) -> Option<u64> { None }
+//!     fn has_master(&self) -> bool { false }
+//!     fn follow(&mut self, _: Now, _: &mut Outbox, _: Option<Addr>) {}
+//!     fn follow_nobody(&mut self, _: Now, _: &mut Outbox) {}
+//!     fn stand_still(&mut self, _: Option<Instant>) {}
+//!     fn drop_keys(&mut self, _: Now, _: &mut Outbox, _: Slot) {}
+//!     fn hear(&mut self, _: Now, _: &mut Outbox, _: Reach, _: &[u8], _: &[u8]) {}
+//! }
+//!
+//! let mut config = Config::default();
+//! config.set("cluster-enabled", &["yes"]).unwrap();
+//! let mut store = Store(config, Rng::new(Seed::from_u64(1)));
+//! let now = Now { mono: Instant::ZERO, wall: UnixMillis(1_700_000_000_000) };
+//! let member = Member::new(&mut store, now, &mut Outbox::new());
+//!
+//! // It has met nobody yet, so no slot has an owner.
+//! assert!(matches!(member.place(key_slot(b"fruit")), Place::Nowhere));
+//! ```
 //!
 //! # Reading order
 //!
 //! `types/slot/hash` → `cluster/bus` → `io` → `cluster/rules/failure` → `cluster/rules/vote` →
-//! `cluster/rules/claim` → `cluster/inbound` → `sim`. Map: `ARCHITECTURE.md` beside this crate.
+//! `cluster/rules/claim` → `cluster/inbound` → `sim`. The repository has a map in `docs/architecture.md`.
 
 #![no_std]
 #![warn(

@@ -79,6 +79,9 @@ const COMPUTING_NICENESS: u8 = 10;
 /// The lowest priority that there is.
 const LAST_NICENESS: u8 = 19;
 
+/// The commit whose public API `slotscope-core` has to keep.
+const LAST_RELEASE: &str = "2e9e6517";
+
 const STAGES: &[Stage] = &[
     Stage { name: "format", what: "cargo fmt", run: Run::First(format) },
     Stage { name: "program", what: "the program and all tests compile", run: Run::First(program) },
@@ -160,6 +163,11 @@ const STAGES: &[Stage] = &[
         name: "install",
         what: "only when named: the last commit, installed from its packages and from git",
         run: Run::Named(install::check),
+    },
+    Stage {
+        name: "semver",
+        what: "only when named: the public API of core, against the last release",
+        run: Run::Named(semver),
     },
     Stage {
         name: "workflows",
@@ -384,6 +392,18 @@ fn workflows() -> Result<()> {
     let bin = conda::install("workflow-checks", &packages, "install micromamba")?;
     run::run(run::command(bin.join("cargo-deny")).args(["check", "licenses", "bans", "sources"]))?;
     run::run(&mut run::command(bin.join("actionlint")))
+}
+
+fn semver() -> Result<()> {
+    if !run::is_there("cargo-semver-checks") {
+        bail!("please run this once, then try again: cargo install --locked cargo-semver-checks");
+    }
+    run::run(run::cargo().args(["semver-checks", "--package", "slotscope-core"]).args([
+        "--baseline-rev",
+        LAST_RELEASE,
+        "--release-type",
+        "minor",
+    ]))
 }
 
 fn purity() -> Result<()> {
