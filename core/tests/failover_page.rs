@@ -1,4 +1,4 @@
-//! Is what `FAILOVER.md` tells still so? Its lines are in the logs, and its functions in their files.
+//! Is what `docs/failover.md` tells still so? Its lines are in the logs, and its functions in their files.
 
 #![allow(clippy::unwrap_used, reason = "this file is a test")]
 
@@ -9,7 +9,7 @@ use slotscope_core::{
     time::Instant,
 };
 
-const PAGE: &str = include_str!("../FAILOVER.md");
+const PAGE: &str = include_str!("../../docs/failover.md");
 
 /// Names of nodes have 40 characters; the page shows four of them.
 fn shortened(line: &str) -> String {

@@ -12,6 +12,8 @@ mod commands;
 mod lang;
 mod platform;
 mod processes;
+#[cfg(test)]
+mod reference;
 mod server;
 mod shell;
 mod terminal;

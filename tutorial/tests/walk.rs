@@ -1,6 +1,6 @@
 //! The walk: every screen and every answer of every lesson, played without a browser.
 //!
-//! It holds the rules that keep a beginner from getting lost (`tutorial/README.md` lists them), and
+//! It holds the rules that keep a beginner from getting lost (`docs/writing-lessons.md` lists them), and
 //! compares each number in the prose with the run's. It names lesson, screen and sentence, and
 //! lists everything that it finds, not only the first.
 

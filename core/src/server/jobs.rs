@@ -62,7 +62,7 @@ pub(crate) struct Job {
     pub line: ExportLink,
     /// The target owned slots when it got the go-ahead.
     pub had_slots: bool,
-    /// See `atomic/doubt.rs`.
+    /// See `atomic/handoff_timeout.rs`.
     pub doubt: Option<HandoffTimeout>,
 }
 

@@ -9,7 +9,7 @@
 //! *Sometimes*: which paths a run has taken, by name of the reason.
 //! *Measured*: acknowledged writes lost. Each is assigned to a window that Redis Cluster documents:
 //! the master came back without its data, or another one took over before it had the write (or
-//! while the old one still acknowledged), or a person did it (see `deeds`). Any other loss is a bug of
+//! while the old one still acknowledged), or a person did it (see `operator_actions`). Any other loss is a bug of
 //! ours, and so is a loss by a restart with `appendfsync always`. Slots that move at once
 //! lose nothing unless a process ends or a replica takes over.
 

@@ -2,7 +2,7 @@
 //!
 //! A sentinel votes once in an epoch, and the vote is in its file before it leaves; an epoch has one leader;
 //! who leads has the votes of a majority of all sentinels, unless a person asked for the failover; the epochs
-//! in a file never fall. That one master is left in the end is looked at in `watched`.
+//! in a file never fall. That one master is left in the end is looked at in `sentinel_plan`.
 
 use alloc::{collections::BTreeMap, format};
 

@@ -144,7 +144,7 @@ fn complaints(files: &[File], declarations: &[Declaration]) -> Vec<String> {
 fn advice_that_can_lose_data_refers_to_the_catalogue() {
     let declared = declarations(&fs::read_to_string(root().join(DECLARATIONS)).unwrap());
     none_of(
-        "refer to a repair procedure (tutorial/README.md, \"Repair procedures\")",
+        "refer to a repair procedure (docs/writing-lessons.md, \"Repair procedures\")",
         &complaints(&files(""), &declared),
     );
 }

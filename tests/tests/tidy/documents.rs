@@ -73,22 +73,18 @@ fn paths_in_backticks_are_there() {
 /// Whoever differs from Redis says so in a comment, and the page of differences leads there.
 #[test]
 fn differences_are_on_their_page() {
-    let page = &files("core/DIFFERENCES.md")[0].text;
+    let page = &files("docs/differences.md")[0].text;
     let differs = |file: &File| {
         let mut said = places(&file.text, "Differs from Redis").into_iter();
         said.any(|at| !file.text[at..].starts_with("Differs from Redis: nothing"))
     };
     let mut all = files(".rs");
     all.retain(|file| !file.path.starts_with("tests/") && differs(file));
-    let link = |file: &File| {
-        file.path
-            .strip_prefix("core/")
-            .map_or_else(|| format!("(../{})", file.path), |path| format!("({path})"))
-    };
+    let link = |file: &File| format!("(../{})", file.path);
     let found: Vec<String> = all
         .iter()
         .filter(|file| !page.contains(&link(file)))
         .map(|file| file.path.clone())
         .collect();
-    none_of("core/DIFFERENCES.md does not lead to", &found);
+    none_of("docs/differences.md does not lead to", &found);
 }

@@ -1,4 +1,4 @@
-//! Drills: an alert, a terminal, and a cluster that nobody can see. `drills/README.md` says how one is written.
+//! Drills: an alert, a terminal, and a cluster that nobody can see. `docs/writing-drills.md` says how one is written.
 //!
 //! | file | what it answers |
 //! | --- | --- |

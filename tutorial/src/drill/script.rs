@@ -1,4 +1,4 @@
-//! `plan.txt` of a drill: its world, its faults, and what the judge asks for. `drills/README.md` lists the rows.
+//! `plan.txt` of a drill: its world, its faults, and what the judge asks for. `docs/writing-drills.md` lists the rows.
 
 use slotscope_core::{
     config,

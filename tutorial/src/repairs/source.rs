@@ -1,4 +1,4 @@
-//! How are the files of `tutorial/repairs` read? `tutorial/README.md` describes their format.
+//! How are the files of `tutorial/repairs` read? `docs/writing-lessons.md` describes their format.
 
 use std::{collections::BTreeMap, sync::LazyLock};
 

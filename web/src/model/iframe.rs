@@ -1,6 +1,6 @@
 //! The requests and events between this page and a class page (`web/class`) that embeds it.
 //!
-//! Each message has a type. How they travel, and from whom they are taken, is in `platform/held.rs`.
+//! Each message has a type. How they travel, and from whom they are taken, is in `platform/iframe.rs`.
 
 use slotscope_annex::drills::OWN;
 use slotscope_tutorial::{Press, StopContent};

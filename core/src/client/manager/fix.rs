@@ -1,7 +1,7 @@
 //! What was left open or lost? `--cluster fix` closes open slots and gives slots without an owner
 //! to a node.
 //!
-//! `open` closes a slot, `holes` fills gaps, `owners` looks for slots that several have; what they do
+//! `open_slots` closes a slot, `uncovered_slots` fills gaps, `owners` looks for slots that several have; what they do
 //! to a node stands here. While a master does not answer, nothing is done unless the person insists:
 //! it may have the slots, and their keys. If a slot cannot be closed, the other open ones stay as
 //! they are, too, and the gaps come next.

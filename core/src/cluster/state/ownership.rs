@@ -27,7 +27,7 @@ pub(crate) struct Ownership {
     pub offers: Vec<SlotHandoff>,
 }
 
-/// See `rules/offer.rs`.
+/// See `rules/slot_handoff.rs`.
 #[derive(Clone, Debug)]
 pub(crate) struct SlotHandoff {
     pub to: NodeId,

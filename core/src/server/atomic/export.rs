@@ -1,7 +1,7 @@
 //! What does the source do? It copies, pauses, gives its go-ahead, and waits for the target's claim.
 //!
 //! Up to the go-ahead anything may end the job, and nothing has changed then. After it, only news of the
-//! target does: see `doubt`.
+//! target does: see `handoff_timeout`.
 //!
 //! Differs from Redis: Valkey forks for the copy, and sends the writes made meanwhile after SNAPSHOT-EOF.
 //! Here the copy is made in small steps, and those writes come before it: so they do not lengthen the pause.

@@ -6,7 +6,7 @@
 //! its master's slots to clients that said READONLY. Everything else is MOVED to the owner.
 //!
 //! Spec: Redis Cluster specification, "Redirection and resharding".
-//! A slot that was offered to another master is refused while its fate is open (`atomic/doubt.rs`).
+//! A slot that was offered to another master is refused while its fate is open (`atomic/handoff_timeout.rs`).
 
 use core::fmt;
 

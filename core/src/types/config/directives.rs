@@ -2,7 +2,7 @@
 //!
 //! The rows drive the configuration file, the command line, `CONFIG GET`, `CONFIG SET` and the
 //! documentation. To add a directive: a field in [`Config`] with its default, and a row here.
-//! Directives that are only remembered are in `kept`.
+//! Directives that are only remembered are in `ignored_directives`.
 
 use alloc::{format, string::String, string::ToString as _, vec::Vec};
 

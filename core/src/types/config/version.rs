@@ -9,7 +9,7 @@ pub(super) const NAMES: &[&str] = &["slotscope", "redis-7.0", "redis-8", "valkey
 /// A server to behave like.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Version {
-    /// Redis 7.0, but for the differences that `DIFFERENCES.md` lists.
+    /// Redis 7.0, but for the differences that `docs/differences.md` lists.
     #[default]
     Slotscope,
     /// Redis 7.0, also where it is less kind than that.

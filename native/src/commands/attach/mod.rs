@@ -1,6 +1,6 @@
 //! `slotscope attach`: a living cluster on the stage of the page. It is only looked at.
 //!
-//! Any of its nodes will do to begin with (`ask.rs`); the others are found through it, and all of them are
+//! Any of its nodes will do to begin with (`client/node_query.rs`); the others are found through it, and all of them are
 //! asked, each about itself and about the others (`watch.rs`), and about slots that move at once (`moves.rs`).
 //! What has changed is told in a list (`events.rs`), and the page gets all of it from one address (`serve.rs`).
 

@@ -5,7 +5,7 @@
 //! paragraphs, and the moments become the stops of the world. What was meant for the page of that time, as
 //! `demo` or `teaches`, is left out.
 //!
-//! Whoever has such a lesson and wants more of it writes it anew: `tutorial/README.md`.
+//! Whoever has such a lesson and wants more of it writes it anew: `docs/writing-lessons.md`.
 
 use super::{Fault, Wrong, front, parse as parse_today, plan};
 use crate::{

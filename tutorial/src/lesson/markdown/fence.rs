@@ -1,4 +1,4 @@
-//! Fenced blocks with a type. `tutorial/README.md` lists the types and their rows.
+//! Fenced blocks with a type. `docs/writing-lessons.md` lists the types and their rows.
 
 use slotscope_core::sim::{Action, Plan};
 

@@ -4,7 +4,7 @@
 //! language. The Markdown is plain: front matter, `## Title {#id}` for each screen, paragraphs,
 //! and fenced blocks with a type (see `fence`). Terms are links, `[suspects](term:pfail)`, and so
 //! are numbers of the run, `[446](run:S:node(7005).offset)`. Raw HTML, lists, tables and images
-//! are refused: a screen holds one idea. `tutorial/README.md` shows how to write one.
+//! are refused: a screen holds one idea. `docs/writing-lessons.md` shows how to write one.
 
 mod body;
 mod compat;

@@ -1,7 +1,7 @@
 //! `plan.txt`: the worlds of a lesson and its clock, the same in all languages.
 //!
 //! First the main world, then other worlds (`scene`), then the screens in the order of the lesson.
-//! `tutorial/README.md` says what each row does.
+//! `docs/writing-lessons.md` says what each row does.
 
 use slotscope_core::{sim::Plan, time::Instant};
 

@@ -1,6 +1,6 @@
 //! `situations/<name>.txt`: words in each language, then the rows of a world as in `plan.txt`.
 //!
-//! `tutorial/README.md` says what `open`, `ends`, `about`, `without`, `compare` and `beside` mean.
+//! `docs/writing-lessons.md` says what `open`, `ends`, `about`, `without`, `compare` and `beside` mean.
 
 use std::{collections::BTreeSet, fs, path::Path};
 

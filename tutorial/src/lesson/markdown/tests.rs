@@ -121,7 +121,7 @@ fn chinese_lines_join_without_a_space() {
 /// Whoever copies the example of the README has a lesson.
 #[test]
 fn the_example_of_the_readme_is_a_lesson() {
-    let readme = include_str!("../../../README.md");
+    let readme = include_str!("../../../../docs/writing-lessons.md");
     let between = |from: &str, to: &str| {
         let (_, rest) = readme.split_once(from).expect("it begins");
         rest.split_once(to).expect("it ends").0.to_owned() + "\n"

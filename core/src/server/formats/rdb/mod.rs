@@ -11,7 +11,7 @@
 //! FF crc64                                end; 0 means "not computed"
 //! ```
 //!
-//! This module handles bytes and plain data ([`Object`]); `store/exchange` makes values of them.
+//! This module handles bytes and plain data ([`Object`]); `store/serialization` makes values of them.
 //! [`Loader`] takes bytes as they come and gives [`Item`]s, [`Writer`] takes keys and gives bytes,
 //! [`read_dump`] and [`dump()`] do the same for one value.
 //!

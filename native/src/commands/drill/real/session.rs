@@ -175,7 +175,7 @@ impl RealDrill {
             Action::Heal => held(&self.lines).mend(None),
             Action::App(plan) => app::start(self, plan.clone(), WorkloadOptions::default()),
             Action::AppWith(plan, habits) => app::start(self, plan.clone(), *habits),
-            // `fit` has sent such a drill to a world.
+            // `requirements` has sent such a drill to a world.
             other => bail!("{other:?}"),
         }
         self.stir();
