@@ -121,4 +121,7 @@ mod compat;
 #[expect(deprecated, reason = "whoever uses them is told")]
 pub use compat::{bus, command, resp, script, store_formats};
 pub use node::Node;
-pub use types::{config, digest, endpoint, epoch, id, order, rng, slot, time};
+pub use types::{config, endpoint, epoch, fnv, id, order, rng, slot, time};
+
+// Its name in earlier releases.
+pub use self::fnv as digest;

@@ -14,7 +14,7 @@ use std::{
 };
 
 use slotscope_tests::{paths, ports, server::ServerKind};
-use slotscope_tutorial::{CommandLine, Lesson, Proof, lesson::worksheet, load_dir};
+use slotscope_tutorial::{CommandLine, Lesson, VerifyCondition, lesson::worksheet, load_dir};
 use tempfile::TempDir;
 
 /// The ports of the texts.
@@ -74,7 +74,10 @@ fn a_new_cluster_is_no_finished_sheet() {
                 let call = format!("redis-cli --cluster call 127.0.0.1:7000 {ask}");
                 let command = format!("{call} | grep -c {line}");
                 let shows = nodes.to_string();
-                shell.types("start", &CommandLine { command, shows, proves: Proof::Nothing });
+                shell.types(
+                    "start",
+                    &CommandLine { command, shows, proves: VerifyCondition::Nothing },
+                );
             }
             let (shell, start) = (&shell, &start);
             let is_unfinished = |lesson: &Lesson| {

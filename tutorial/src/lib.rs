@@ -22,8 +22,8 @@ pub use lesson::clock::{Client, Clock, Highlight, Layer, Scene, Stretch};
 #[cfg(feature = "parse")]
 pub use lesson::markdown::{LessonError, Loaded, load_dir, load_each, load_situations};
 pub use lesson::model::{
-    ActionButton, Blank, Check, Choice, CommandLine, Entry, Lesson, LinkTarget, NextLink, Proof,
-    Quiz, Screen, Step, TimelineMoment, Viewpoint,
+    ActionButton, Blank, Check, Choice, CommandLine, Entry, Lesson, LinkTarget, NextLink, Quiz,
+    Screen, TimelineMoment, VerifyCondition, Viewpoint, WorksheetStep,
 };
 #[cfg(feature = "parse")]
 pub use lesson::player::holds;

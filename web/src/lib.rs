@@ -3,6 +3,8 @@
 //! Elm-shaped. `model`, `source`, `scene` and `i18n` are pure and tested on the host; only
 //! `platform`, `paint` and `view` need a browser and are compiled for wasm alone. No protocol
 //! rule lives here: the page shows what the core decided.
+//!
+//! This crate is part of the `slotscope` program and has no stable API.
 
 pub mod i18n;
 pub mod model;

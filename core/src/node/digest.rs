@@ -8,7 +8,7 @@ use crate::{
         nodes_conf::node_lines,
         state::{ClusterState, Condition, Outbound, Part},
     },
-    digest::Fnv,
+    fnv::Fnv,
     server::state::ServerState,
     time::{Instant, Now},
 };

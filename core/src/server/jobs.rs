@@ -6,7 +6,7 @@ use alloc::{collections::VecDeque, format, string::String, sync::Arc, vec::Vec};
 
 use crate::{
     cluster::log_wording,
-    digest::Fnv,
+    fnv::Fnv,
     id::{ClientId, LinkId, NodeId},
     server::store::{Keyspace, SlotExport},
     slot::{Slot, SlotSet},

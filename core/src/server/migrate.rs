@@ -10,8 +10,8 @@ use alloc::{
 };
 
 use crate::{
-    digest::Fnv,
     endpoint::Target,
+    fnv::Fnv,
     id::{ClientId, LinkId},
     server::store::Key,
     time::Instant,

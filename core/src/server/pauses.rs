@@ -12,7 +12,7 @@ use alloc::{
     vec::Vec,
 };
 
-use crate::{digest::Fnv, id::ClientId, server::store::Key, time::Instant};
+use crate::{fnv::Fnv, id::ClientId, server::store::Key, time::Instant};
 
 /// What a pause holds back; the later one is the stricter one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -6,7 +6,7 @@
 use alloc::{string::String, vec::Vec};
 
 use crate::{
-    digest::Fnv,
+    fnv::Fnv,
     id::ClientId,
     io::JobId,
     time::{Instant, UnixMillis},

@@ -30,7 +30,7 @@ pub trait ScriptEngine: fmt::Debug + Send + Sync {
     /// Runs a script to its end and writes exactly one reply.
     fn run(
         &mut self,
-        script: &Script<'_>,
+        script: &ScriptRun<'_>,
         host: &mut dyn ScriptHost,
         reply: &mut ReplyBuf,
     ) -> Ended;
@@ -82,7 +82,7 @@ pub enum WhileBusy {
 
 /// One run of a script.
 #[derive(Clone, Copy, Debug)]
-pub struct Script<'a> {
+pub struct ScriptRun<'a> {
     /// Its name.
     pub sha: &'a Sha,
     /// Its text without what stands behind `#!`, so that lines keep their numbers.
@@ -97,6 +97,9 @@ pub struct Script<'a> {
     /// on the bus while a script runs.
     pub patience_ms: Option<u64>,
 }
+
+// Its name in earlier releases.
+pub use self::ScriptRun as Script;
 
 /// How a run ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -173,7 +176,7 @@ pub(crate) struct ScriptFlags {
 /// A script that is known.
 #[derive(Clone, Debug)]
 pub(crate) struct Known {
-    /// See [`Script::body`].
+    /// See [`ScriptRun::body`].
     pub body: Arc<[u8]>,
     /// Its flags.
     pub promise: ScriptFlags,

@@ -12,13 +12,13 @@ use super::{
     HostIdx, Plan, What,
     check::Checks,
     digest::Digest,
-    history::Recorder,
     host::Host,
     net::Net,
     operator::Operator,
     queue::{Event, Queue},
     replicated_writes::Copies,
     terminal::Program,
+    time_travel::Recorder,
     workload::App,
 };
 use crate::{config::Config, id::NodeId, io::Outbox, time::Instant};

@@ -11,12 +11,12 @@ use super::{
     What,
     check::{Checks, Losses},
     digest::Digest,
-    history::{Checkpoints, Recorder, Watch},
     host::Host,
     image,
     net::Net,
     queue::{Event, Queue},
     terminal::{Program, Terminal},
+    time_travel::{Checkpoints, Recorder, Watch},
     turn::{State, Turn},
     workload::App,
 };

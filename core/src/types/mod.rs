@@ -2,9 +2,9 @@
 //! `crate::slot::Slot`.
 
 // Layer 0: numbers and names.
-pub mod digest;
 pub mod endpoint;
 pub mod epoch;
+pub mod fnv;
 pub mod id;
 pub mod order;
 pub mod rng;

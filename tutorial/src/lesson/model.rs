@@ -30,12 +30,12 @@ pub struct Lesson {
     /// What one has in front of oneself, one after the other.
     pub screens: Vec<Screen>,
     /// The same by hand, with real servers.
-    pub hands: Vec<Step>,
+    pub hands: Vec<WorksheetStep>,
 }
 
 /// A step with real servers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Step {
+pub struct WorksheetStep {
     /// What it is about.
     pub words: String,
     /// What is typed.
@@ -50,12 +50,12 @@ pub struct CommandLine {
     /// What is to be seen in its output; empty: nothing in particular.
     pub shows: String,
     /// What it tells whoever looks at the cluster later.
-    pub proves: Proof,
+    pub proves: VerifyCondition,
 }
 
 /// What `slotscope verify` makes of something that can be seen at the end of a sheet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Proof {
+pub enum VerifyCondition {
     /// It was so only then.
     Nothing,
     /// All is well: so it was before the sheet, too, so it proves no step.

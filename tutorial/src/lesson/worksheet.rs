@@ -2,14 +2,14 @@
 
 use crate::{
     Lang,
-    lesson::model::{CommandLine, Proof, Step},
+    lesson::model::{CommandLine, VerifyCondition, WorksheetStep},
     repairs,
 };
 
 /// Reads a whole sheet in one language; rows that make no sense are left out, as tests have seen to
 /// it that there are none.
 #[must_use]
-pub fn steps(text: &str, lang: &str) -> Vec<Step> {
+pub fn steps(text: &str, lang: &str) -> Vec<WorksheetStep> {
     let mut steps = Vec::new();
     for (row, lang) in rows(text, lang) {
         let _known = take(row, lang, &mut steps);
@@ -44,7 +44,7 @@ fn with_repairs(words: &str, lang: &str) -> String {
 ///
 /// # Errors
 /// What was expected in its place.
-pub fn take(row: &str, lang: &str, steps: &mut Vec<Step>) -> Result<(), &'static str> {
+pub fn take(row: &str, lang: &str, steps: &mut Vec<WorksheetStep>) -> Result<(), &'static str> {
     const EXPECTED: &str = "expected: en words | the same behind the id of another language | $ command | > what it shows | \
                             = what only this step leaves behind | & what is well again | \
                             ? how the step is known | with name";
@@ -54,7 +54,7 @@ pub fn take(row: &str, lang: &str, steps: &mut Vec<Step>) -> Result<(), &'static
     let rest = rest.to_owned();
     match key {
         _ if key == lang => {
-            steps.push(Step { words: with_repairs(&rest, lang), typed: Vec::new() });
+            steps.push(WorksheetStep { words: with_repairs(&rest, lang), typed: Vec::new() });
         }
         _ if Lang::of_id(key).is_some() => {}
         // For `slotscope verify` alone, which reads them itself.
@@ -64,7 +64,7 @@ pub fn take(row: &str, lang: &str, steps: &mut Vec<Step>) -> Result<(), &'static
             step.typed.push(CommandLine {
                 command: rest,
                 shows: String::new(),
-                proves: Proof::Nothing,
+                proves: VerifyCondition::Nothing,
             });
         }
         ">" | "=" | "&" => {
@@ -72,11 +72,11 @@ pub fn take(row: &str, lang: &str, steps: &mut Vec<Step>) -> Result<(), &'static
             let typed = typed.ok_or("a command comes before what it shows")?;
             typed.shows = rest;
             typed.proves = match key {
-                "=" => Proof::Deed,
-                "&" => Proof::Health,
-                _ => Proof::Nothing,
+                "=" => VerifyCondition::Deed,
+                "&" => VerifyCondition::Health,
+                _ => VerifyCondition::Nothing,
             };
-            if typed.proves != Proof::Nothing && question(&typed.command).is_none() {
+            if typed.proves != VerifyCondition::Nothing && question(&typed.command).is_none() {
                 return Err("only `redis-cli -p PORT` with a command that changes nothing can be \
                             asked again");
             }
@@ -159,7 +159,10 @@ mod tests {
     fn a_sheet_is_read_in_one_language() {
         let sheet = "en Ask it.\nzh 问一问。\n$ redis-cli -p 7002 ROLE\n= slave\n";
         let [step] = steps(sheet, "zh").try_into().unwrap();
-        assert_eq!((step.words.as_str(), step.typed[0].proves), ("问一问。", Proof::Deed));
+        assert_eq!(
+            (step.words.as_str(), step.typed[0].proves),
+            ("问一问。", VerifyCondition::Deed)
+        );
         assert!(take("= slave", "en", &mut Vec::new()).is_err());
         let mut steps = steps("en Shut it down.\n$ redis-cli -p 7002 SHUTDOWN\n", "en");
         assert!(take("= slave", "en", &mut steps).is_err());

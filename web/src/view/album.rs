@@ -8,7 +8,7 @@ use slotscope_core::{
 use slotscope_tutorial::{Check, Stop, plain, refusal_id};
 use yew::prelude::*;
 
-use super::{Screen, lesson::trouble, prose::spans};
+use super::{ViewContext, lesson::trouble, prose::spans};
 use crate::{
     model::{LessonMsg, Msg},
     t,
@@ -22,7 +22,7 @@ const SILENCE: &str = "not_voter";
 
 /// The album as far as it is filled; on the screen that asks for it, what is still missing; on the
 /// last one, all of it.
-pub(super) fn album(s: Screen<'_>, stop: &Stop) -> Option<Html> {
+pub(super) fn album(s: ViewContext<'_>, stop: &Stop) -> Option<Html> {
     let player = s.page.lesson.player.as_ref()?;
     let pictures: Vec<&Check> = player.lesson().album().collect();
     let is_found = |check: &Check| player.ticks().contains(&check.id);
@@ -57,7 +57,7 @@ pub(super) fn album(s: Screen<'_>, stop: &Stop) -> Option<Html> {
 }
 
 /// What came of the last press, if nobody said no: somebody took over, or nobody was asked.
-fn outcome(s: Screen<'_>, stop: &Stop) -> Option<Html> {
+fn outcome(s: ViewContext<'_>, stop: &Stop) -> Option<Html> {
     let past = s.run.sim.history().until(s.run.picture.now);
     let since = &past[past.partition_point(|record| record.at <= stop.from)..];
     let has_ordered = since.iter().any(|record| {
@@ -92,7 +92,7 @@ fn outcome(s: Screen<'_>, stop: &Stop) -> Option<Html> {
 }
 
 /// The next picture that is missing, and how one might come across it.
-fn riddle(s: Screen<'_>, stop: &Stop, n: u32, check: &Check) -> Html {
+fn riddle(s: ViewContext<'_>, stop: &Stop, n: u32, check: &Check) -> Html {
     let shown = 1 + s.page.lesson.hints_of(&check.id);
     html! {
         <div class="task" data-testid="check" data-check={check.id.clone()} data-met="false">
@@ -108,7 +108,7 @@ fn riddle(s: Screen<'_>, stop: &Stop, n: u32, check: &Check) -> Html {
 }
 
 /// What the voters have just said to whoever asked: each reason once, with its number.
-fn answers(s: Screen<'_>, stop: &Stop, knows_silence: bool) -> Vec<Html> {
+fn answers(s: ViewContext<'_>, stop: &Stop, knows_silence: bool) -> Vec<Html> {
     let page = s.page;
     let Some(player) = &page.lesson.player else { return Vec::new() };
     let pictures: Vec<&Check> = player.lesson().album().collect();

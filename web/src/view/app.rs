@@ -7,7 +7,7 @@ use slotscope_tutorial::{Entry, Press};
 use wasm_bindgen_futures::spawn_local;
 use yew::{html::Scope, prelude::*};
 
-use super::{Screen, drills, explain, files, keys, shell, terminal};
+use super::{ViewContext, drills, explain, files, keys, shell, terminal};
 use crate::{
     i18n::{Lang, Messages},
     model::{
@@ -248,8 +248,12 @@ impl Component for App {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let screen =
-            Screen { page: &self.page, run: &self.page.run, words: &self.words, link: ctx.link() };
+        let screen = ViewContext {
+            page: &self.page,
+            run: &self.page.run,
+            words: &self.words,
+            link: ctx.link(),
+        };
         shell::shell(screen, &self.canvas, &self.other)
     }
 

@@ -4,7 +4,7 @@
 use slotscope_core::sim::HostIdx;
 use yew::prelude::*;
 
-use super::{Screen, explain::state_line, node_card, sentence, stage, status};
+use super::{ViewContext, explain::state_line, node_card, sentence, stage, status};
 use crate::{
     i18n::seconds,
     model::{AttachState, Msg},
@@ -28,7 +28,7 @@ const REPLICATION: &[&str] = &[
 ];
 
 /// The screen.
-pub(super) fn attach(s: Screen<'_>, canvas: &NodeRef) -> Html {
+pub(super) fn attach(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
     let (w, attached) = (s.words, &s.page.attached);
     let state = match attached.bridge {
         AttachState::Asked => return Html::default(),
@@ -66,7 +66,7 @@ pub(super) fn attach(s: Screen<'_>, canvas: &NodeRef) -> Html {
 }
 
 /// Nobody looks at a cluster for this page: how somebody will.
-fn absent(s: Screen<'_>) -> Html {
+fn absent(s: ViewContext<'_>) -> Html {
     html! {
         <main class="map logs" data-testid="attach" data-state="absent">
             <h1 class="say">{ t!(s.words, "attach-title") }</h1>
@@ -77,14 +77,14 @@ fn absent(s: Screen<'_>) -> Html {
 }
 
 /// Whether the cluster is down, degraded or up.
-fn headline(s: Screen<'_>) -> Option<Html> {
+fn headline(s: ViewContext<'_>) -> Option<Html> {
     let report = &s.page.attached.living.report;
     let (_, text) = report.status.iter().find(|(lang, _)| lang == s.words.lang().id())?;
     Some(state_line(s, &report.state, text))
 }
 
 /// What is so, in one sentence.
-fn so(s: Screen<'_>, is_lost: bool) -> String {
+fn so(s: ViewContext<'_>, is_lost: bool) -> String {
     let (w, scene, attached) = (s.words, &s.run.scene, &s.page.attached);
     if is_lost {
         let age = (attached.age_ms(attached.living.report.now_ms) / 1000).max(1);
@@ -115,7 +115,7 @@ fn so(s: Screen<'_>, is_lost: bool) -> String {
 }
 
 /// What happened, newest last.
-fn news(s: Screen<'_>) -> Html {
+fn news(s: ViewContext<'_>) -> Html {
     let name = |id: &String| {
         let id = id.parse().ok();
         id.map(|id| s.run.picture.name(id)).unwrap_or_default()
@@ -142,7 +142,7 @@ fn news(s: Screen<'_>) -> Html {
 }
 
 /// All that a node said last, by the question that it answered.
-fn card(s: Screen<'_>, host: HostIdx) -> Html {
+fn card(s: ViewContext<'_>, host: HostIdx) -> Html {
     let (w, attached) = (s.words, &s.page.attached);
     let Some((heard, view)) = attached.living.said(usize::from(host.0)) else {
         return Html::default();

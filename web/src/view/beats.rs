@@ -4,7 +4,7 @@
 use slotscope_tutorial::{Screen as Step, Stop};
 use yew::prelude::*;
 
-use super::{Screen, prose::spans, terminal};
+use super::{ViewContext, prose::spans, terminal};
 use crate::{i18n::seconds, t};
 
 /// Commands, below the large line.
@@ -17,7 +17,7 @@ pub(super) fn command(step: &Step) -> Html {
 }
 
 /// What this model leaves out, on the last screen.
-pub(super) fn leaves_out(s: Screen<'_>, step: &Step, stop: &Stop) -> Html {
+pub(super) fn leaves_out(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     if step.leaves_out.is_empty() {
         return Html::default();
     }
@@ -25,7 +25,7 @@ pub(super) fn leaves_out(s: Screen<'_>, step: &Step, stop: &Stop) -> Html {
 }
 
 /// One row a moment: when it was, counted from the first, and a bar as long as what led to it.
-pub(super) fn beats(s: Screen<'_>, step: &Step, stop: &Stop) -> Html {
+pub(super) fn beats(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     let at = |ask: &String| stop.number(ask).and_then(|said| said.parse::<u32>().ok());
     let times: Vec<u32> = step.beats.iter().filter_map(|beat| at(&beat.ask)).collect();
     // A run in which one of them never came has another story.

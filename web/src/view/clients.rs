@@ -4,16 +4,16 @@ use yew::prelude::*;
 
 use slotscope_core::sim::Ledger;
 
-use super::Screen;
+use super::ViewContext;
 use crate::{i18n::seconds, t};
 
 /// One paragraph for each.
-pub(super) fn clients(s: Screen<'_>) -> Html {
+pub(super) fn clients(s: ViewContext<'_>) -> Html {
     let all = s.run.picture.ledgers.iter().enumerate().map(|(n, ledger)| one(s, n, ledger));
     html! { <section class="unseen" aria-label={t!(s.words, "clients")}>{ for all }</section> }
 }
 
-fn one(s: Screen<'_>, n: usize, ledger: &Ledger) -> Html {
+fn one(s: ViewContext<'_>, n: usize, ledger: &Ledger) -> Html {
     let w = s.words;
     let count = |id: &'static str, value: u64| {
         html! { <span data-testid={id} data-value={value.to_string()}>{ t!(w, id, n = value) }{ ", " }</span> }

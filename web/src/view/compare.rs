@@ -8,7 +8,7 @@ use slotscope_tutorial::Rule;
 use yew::prelude::*;
 
 use super::{
-    Screen,
+    ViewContext,
     lab_actions::promised,
     stage, status,
     timeline::{self, Apart},
@@ -25,14 +25,14 @@ use crate::{
 };
 
 /// The future on the stage and another one, in the order of their buttons.
-pub(super) fn compare(s: Screen<'_>, beside: &Run, canvas: &NodeRef, other: &NodeRef) -> Html {
-    let right = Screen { run: beside, ..s };
+pub(super) fn compare(s: ViewContext<'_>, beside: &Run, canvas: &NodeRef, other: &NodeRef) -> Html {
+    let right = ViewContext { run: beside, ..s };
     let apart = Apart::of([s.run, beside].into_iter().map(|run| (&run.branches.here, &run.sim)));
     let rule = s.run.situation.as_ref().and_then(|one| one.rule.as_ref()).filter(|_| apart.ruled);
     let promise = rule.and_then(|rule| {
         Invariant::ALL.into_iter().find(|one| Some(one.id()) == rule.promise.as_deref())
     });
-    let half = |of: Screen<'_>, class: &'static str, canvas: &NodeRef| {
+    let half = |of: ViewContext<'_>, class: &'static str, canvas: &NodeRef| {
         let name = timeline::name(of, &of.run.sim, &of.run.branches.here, apart);
         let judged = of.run.judge(promise.as_slice());
         html! {
@@ -73,7 +73,7 @@ pub(super) fn compare(s: Screen<'_>, beside: &Run, canvas: &NodeRef, other: &Nod
 
 /// A rule and the same run without it: the story on the left, what came of it on the right, as soon as
 /// there is something.
-fn experiment(s: Screen<'_>, right: Screen<'_>, rule: &Rule) -> Html {
+fn experiment(s: ViewContext<'_>, right: ViewContext<'_>, rule: &Rule) -> Html {
     let Some(one) = &s.run.situation else { return Html::default() };
     html! {
         <>
@@ -89,7 +89,7 @@ fn experiment(s: Screen<'_>, right: Screen<'_>, rule: &Rule) -> Html {
 }
 
 /// In what they differ.
-fn said(s: Screen<'_>, right: Screen<'_>, apart: Apart) -> String {
+fn said(s: ViewContext<'_>, right: ViewContext<'_>, apart: Apart) -> String {
     let w = s.words;
     if apart.sized {
         return t!(w, "compare-two");
@@ -101,14 +101,14 @@ fn said(s: Screen<'_>, right: Screen<'_>, apart: Apart) -> String {
 }
 
 /// What is first decided otherwise without the rule, if something is.
-fn without_rule(s: Screen<'_>, right: Screen<'_>) -> Option<String> {
+fn without_rule(s: ViewContext<'_>, right: ViewContext<'_>) -> Option<String> {
     let (w, now) = (s.words, s.run.now());
     // What led up to a ready situation is not its subject.
     let since = s.run.situation.as_ref().map_or(Instant::ZERO, |one| one.at);
     let both = (s.run.sim.history(), right.run.sim.history());
     let (a, b) = first_otherwise(both, since, now)?;
     let at = a.into_iter().chain(b).map(|record| record.at).min().unwrap_or_default();
-    let tell = |of: Screen<'_>, record: Option<&Record>| {
+    let tell = |of: ViewContext<'_>, record: Option<&Record>| {
         let what = match (record?, asked(of, record?)) {
             (_, Some(answer)) => answer,
             (record, None) => reason::record(w, &of.run.picture, record),
@@ -125,7 +125,7 @@ fn without_rule(s: Screen<'_>, right: Screen<'_>) -> Option<String> {
 }
 
 /// An answer, with the command that was answered.
-fn asked(s: Screen<'_>, record: &Record) -> Option<String> {
+fn asked(s: ViewContext<'_>, record: &Record) -> Option<String> {
     let What::Answer(text) = &record.what else { return None };
     let mut past = s.run.sim.history().until(record.at).iter().rev();
     let words = past.find_map(|one| match &one.what {
@@ -137,25 +137,25 @@ fn asked(s: Screen<'_>, record: &Record) -> Option<String> {
 }
 
 /// What happened at a mark.
-fn told(s: Screen<'_>, mark: Option<Mark>) -> Option<String> {
+fn told(s: ViewContext<'_>, mark: Option<Mark>) -> Option<String> {
     Some(reason::record(s.words, &s.run.picture, s.run.sim.history().item(mark?.seq)?))
 }
 
 /// What the applications have seen so far.
-pub(super) fn counts(s: Screen<'_>, judged: &Judgement) -> String {
+pub(super) fn counts(s: ViewContext<'_>, judged: &Judgement) -> String {
     let lasted = seconds(judged.outage_ms);
     t!(s.words, "compare-counts", errors = judged.errors, seconds = lasted, lost = judged.lost)
 }
 
 /// What was done in only one of them, or the first moment that only one of them has.
-fn difference(left: Screen<'_>, right: Screen<'_>) -> String {
+fn difference(left: ViewContext<'_>, right: ViewContext<'_>) -> String {
     let (a, b) = (left.run.sim.history(), right.run.sim.history());
     let now = left.run.now();
     let since = parting(&left.run.sim, &right.run.sim);
     let w = left.words;
     // The same deed a moment later is no difference that anybody asks about.
-    let lacks = |of: Screen<'_>, other: Screen<'_>| {
-        let done = |s: Screen<'_>| {
+    let lacks = |of: ViewContext<'_>, other: ViewContext<'_>| {
+        let done = |s: ViewContext<'_>| {
             let all = s.run.sim.world().journal().to_vec().into_iter();
             let upto = all.filter(move |one| one.at >= since && one.at <= now);
             upto.filter(|one| one.action.is_deed()).collect::<Vec<_>>()

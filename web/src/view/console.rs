@@ -3,7 +3,7 @@
 use slotscope_core::sim::{Action, Record, Terminal, What};
 use yew::prelude::*;
 
-use super::{Screen, app::Event, letter};
+use super::{ViewContext, app::Event, letter};
 use crate::{
     i18n::Messages,
     model::{ClockMsg, ConsoleError, ConsoleMsg, Msg, Tab, manager_line, spelt_out},
@@ -16,7 +16,7 @@ const LINES: usize = 200;
 const PIECES: [&str; 5] = ["GET", "SET", "CLUSTER", "{", "}"];
 
 /// What was typed and answered so far.
-pub(super) fn said(s: Screen<'_>) -> Html {
+pub(super) fn said(s: ViewContext<'_>) -> Html {
     let past = s.run.sim.history().until(s.run.picture.now);
     let records = past.iter().rev().filter(|record| is_said(record)).take(LINES);
     let mut records: Vec<&Record> = records.collect();
@@ -50,7 +50,7 @@ pub(super) fn said(s: Screen<'_>) -> Html {
 }
 
 /// Lines for those who do not know yet what to type.
-fn ready(s: Screen<'_>) -> Html {
+fn ready(s: ViewContext<'_>) -> Html {
     let port = s.page.console_node().map_or(7000, |host| s.run.picture.port(host));
     let lines = [
         ("--cluster check", format!("redis-cli --cluster check 127.0.0.1:{port}")),
@@ -96,7 +96,7 @@ fn output(text: &str) -> Html {
 }
 
 /// The line in which commands are typed, and what helps with it.
-pub(super) fn entry(s: Screen<'_>) -> Html {
+pub(super) fn entry(s: ViewContext<'_>) -> Html {
     let (page, w) = (s.page, s.words);
     let port = page.console_node().map_or(0, |host| s.run.picture.port(host));
     let prompt = match s.run.picture.terminal {
@@ -175,7 +175,7 @@ pub(super) fn entry(s: Screen<'_>) -> Html {
 }
 
 /// A line that was typed, or an answer with a word about it if it is an error.
-fn one(s: Screen<'_>, record: &Record) -> Option<Html> {
+fn one(s: ViewContext<'_>, record: &Record) -> Option<Html> {
     match &record.what {
         What::Did(Action::Command(host, words)) => {
             let port = s.run.picture.port(*host);
@@ -185,7 +185,7 @@ fn one(s: Screen<'_>, record: &Record) -> Option<Html> {
             Some(html! {
                 <button
                     key={record.seq.to_string()}
-                    class={classes!("console-typed", Screen::shard_class(shard))}
+                    class={classes!("console-typed", ViewContext::shard_class(shard))}
                     data-testid="console-typed"
                     data-node={port.to_string()}
                     title={record.at.to_string()}
@@ -261,7 +261,7 @@ pub(super) fn gloss(w: &Messages, answer: &str) -> Option<String> {
 }
 
 /// From the key that is being typed to its slot, and to the slot's owner.
-fn needle(s: Screen<'_>) -> Html {
+fn needle(s: ViewContext<'_>) -> Html {
     let Some(needle) = s.page.console.needle() else { return Html::default() };
     let slot = needle.slot.get();
     let segment =
@@ -279,7 +279,7 @@ fn needle(s: Screen<'_>) -> Html {
     }
 }
 
-fn trouble(s: Screen<'_>) -> Html {
+fn trouble(s: ViewContext<'_>) -> Html {
     let w = s.words;
     let text = match s.page.console.trouble {
         None => return Html::default(),

@@ -16,7 +16,7 @@ use yew::{
 };
 
 use super::{
-    Screen,
+    ViewContext,
     app::{App, Event},
     stage,
 };
@@ -114,7 +114,7 @@ pub(super) fn of_key(key: &KeyboardEvent) -> Option<&'static str> {
 }
 
 /// The screen.
-pub(super) fn drills(s: Screen<'_>, canvas: &NodeRef) -> Html {
+pub(super) fn drills(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
     let (drills, is_narrow) = (&s.page.drills, s.page.settings.narrow);
     let history = Rc::clone(&drills.typed);
     let onclick = s.link.callback(move |e: MouseEvent| {
@@ -165,7 +165,7 @@ pub(super) fn drills(s: Screen<'_>, canvas: &NodeRef) -> Html {
     }
 }
 
-fn element(s: Screen<'_>, node: &Node, canvas: &NodeRef) -> Html {
+fn element(s: ViewContext<'_>, node: &Node, canvas: &NodeRef) -> Html {
     let now = s.page.drills.bound_for().unwrap_or(s.run.now());
     let mut tag = match node.tag.as_str() {
         "" => return node.text.clone().into(),

@@ -2,11 +2,11 @@
 
 use yew::prelude::*;
 
-use super::{Screen, projector, sentence, stage, status, timeline};
+use super::{ViewContext, projector, sentence, stage, status, timeline};
 use crate::{model::Msg, t};
 
 /// The screen.
-pub(super) fn excerpt(s: Screen<'_>, canvas: &NodeRef) -> Html {
+pub(super) fn excerpt(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
     // Whoever clicks a server asks about it.
     let (lead, said) =
         status::of_selected(s).map_or_else(|| projector::says(s), |said| (None, said));

@@ -9,7 +9,7 @@ use slotscope_tutorial::{
 use yew::{html, html::Scope, prelude::*};
 
 use super::{
-    Screen,
+    ViewContext,
     app::{App, Event},
     repairs, sentence,
 };
@@ -57,7 +57,7 @@ impl WorkerState {
 }
 
 /// The room.
-pub(super) fn explain(s: Screen<'_>) -> Html {
+pub(super) fn explain(s: ViewContext<'_>) -> Html {
     let (pasted, w) = (&s.page.pasted_log, s.words);
     let said = &pasted.explained;
     let wrong = match pasted.failure.as_str() {
@@ -88,11 +88,11 @@ pub(super) fn explain(s: Screen<'_>) -> Html {
 }
 
 /// The first line of a diagnosis, here, in the Lab and for a running cluster.
-pub(super) fn state_line(s: Screen<'_>, state: &str, text: &str) -> Html {
+pub(super) fn state_line(s: ViewContext<'_>, state: &str, text: &str) -> Html {
     html! { <p class="cluster-state" role="status" data-testid="cluster-state" data-state={state.to_owned()}>{ sentence(s, text) }</p> }
 }
 
-fn field(s: Screen<'_>) -> Html {
+fn field(s: ViewContext<'_>) -> Html {
     let (pasted, w) = (&s.page.pasted_log, s.words);
     let oninput = s.link.callback(|e: InputEvent| {
         Event::Page(Msg::Log(LogMsg::Typed(platform::value_of_input(&e))))
@@ -106,7 +106,7 @@ fn field(s: Screen<'_>) -> Html {
 }
 
 /// The files, and how far reading has come.
-fn brought(s: Screen<'_>) -> Html {
+fn brought(s: ViewContext<'_>) -> Html {
     let (pasted, w) = (&s.page.pasted_log, s.words);
     let onchange = s.link.callback(|e: yew::Event| Event::Brought(UserFile::chosen(&e)));
     let file = |(name, kb): &(String, u32)| {
@@ -131,7 +131,7 @@ fn brought(s: Screen<'_>) -> Html {
     }
 }
 
-fn answer(s: Screen<'_>, answer: &Answer, class: &'static str) -> Html {
+fn answer(s: ViewContext<'_>, answer: &Answer, class: &'static str) -> Html {
     let candidate = |it: &Candidate| {
         html! { <li data-testid="log-candidate"><p>{ sentence(s, &it.cause) }</p><p>{ sentence(s, &it.check) }</p></li> }
     };
@@ -157,7 +157,7 @@ fn answer(s: Screen<'_>, answer: &Answer, class: &'static str) -> Html {
 }
 
 /// A repair procedure, folded.
-fn procedure(s: Screen<'_>, procedure: &Procedure) -> Html {
+fn procedure(s: ViewContext<'_>, procedure: &Procedure) -> Html {
     let text = |text: &String| html! { <p>{ sentence(s, text) }</p> };
     let other = |it: &Reference| html! { <p>{ repairs::link(&it.id, &it.title) }</p> };
     let mut steps_before = 0;
@@ -181,7 +181,7 @@ fn procedure(s: Screen<'_>, procedure: &Procedure) -> Html {
     }
 }
 
-fn timeline(s: Screen<'_>, said: &Explained) -> Option<Html> {
+fn timeline(s: ViewContext<'_>, said: &Explained) -> Option<Html> {
     let entry = |it: &TimelineEntry| {
         html! { <li><code>{ format!("{} {}", it.at, it.who) }</code><span>{ sentence(s, &it.text) }</span></li> }
     };
@@ -204,7 +204,7 @@ fn servers(said: &Explained) -> Option<Html> {
     })
 }
 
-fn group(s: Screen<'_>, group: &Group) -> Html {
+fn group(s: ViewContext<'_>, group: &Group) -> Html {
     let row = |row: &Row| {
         let (href, lesson) = lesson(s, &row.lesson).unzip();
         html! {
@@ -225,13 +225,13 @@ fn group(s: Screen<'_>, group: &Group) -> Html {
 }
 
 /// The address and the name of a lesson, if there is one.
-fn lesson(s: Screen<'_>, id: &str) -> Option<(String, String)> {
+fn lesson(s: ViewContext<'_>, id: &str) -> Option<(String, String)> {
     let href = Route::Lesson { id: id.into(), at: None }.fragment();
     (!id.is_empty()).then(|| (href, t!(s.words, "lesson-n", n = id.trim_start_matches('0'))))
 }
 
 /// In the Lab: what is known and what is guessed of a run that was rebuilt from logs.
-pub(super) fn facts(s: Screen<'_>) -> Option<Html> {
+pub(super) fn facts(s: ViewContext<'_>) -> Option<Html> {
     let w = s.words;
     let list = |is_known: bool, heading: String| {
         let facts = s.run.facts.iter().filter(|fact| fact.is_known == is_known);

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::Screen;
+use super::ViewContext;
 use crate::{
     i18n::{Messages, seconds},
     model::{Export, Msg, Page},
@@ -12,7 +12,7 @@ use crate::{
 };
 
 /// What there is, and what it is good for.
-pub(super) fn files(s: Screen<'_>) -> Html {
+pub(super) fn files(s: ViewContext<'_>) -> Html {
     let w = s.words;
     let (from, to) = s.page.drawn_span();
     let (from, to) = (seconds(from.as_millis()), seconds(to.as_millis()));

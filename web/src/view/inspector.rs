@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::{Screen, console, log, matrix, shell::tab_name, status, why, writes};
+use super::{ViewContext, console, log, matrix, shell::tab_name, status, why, writes};
 use crate::{
     model::{Msg, Tab},
     t,
@@ -18,7 +18,7 @@ const TABS: [(Tab, &str); 6] = [
 ];
 
 /// Those tabs that are needed, one of them open.
-pub(super) fn tabs(s: Screen<'_>, open: Tab, is_needed: &dyn Fn(Tab) -> bool) -> Html {
+pub(super) fn tabs(s: ViewContext<'_>, open: Tab, is_needed: &dyn Fn(Tab) -> bool) -> Html {
     let tab = |(tab, id): (Tab, &'static str)| {
         html! {
             <button
@@ -35,7 +35,7 @@ pub(super) fn tabs(s: Screen<'_>, open: Tab, is_needed: &dyn Fn(Tab) -> bool) ->
 }
 
 /// The tabs and what is open.
-pub(super) fn inspector(s: Screen<'_>) -> Html {
+pub(super) fn inspector(s: ViewContext<'_>) -> Html {
     let page = s.page;
     let is_needed = |tab: Tab| {
         let is_usual = matches!(tab, Tab::Node | Tab::Why) || tab == page.tab;

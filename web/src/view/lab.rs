@@ -4,13 +4,13 @@
 use yew::prelude::*;
 
 use super::{
-    Screen, clients, compare, console, embed, inspector, lab_actions, projector, stage, timeline,
-    twins, versions,
+    ViewContext, clients, compare, console, embed, inspector, lab_actions, projector, stage,
+    timeline, twins, versions,
 };
 use crate::{model::Tab, t};
 
 /// The lab.
-pub(super) fn lab(s: Screen<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
+pub(super) fn lab(s: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
     if let Some(twin) = s.run.twin() {
         return twins::twins(s, twin, canvas, other);
     }

@@ -6,7 +6,7 @@ use slotscope_core::{
 };
 use yew::prelude::*;
 
-use super::{Screen, app::Event, pasted_cluster};
+use super::{ViewContext, app::Event, pasted_cluster};
 use crate::{
     i18n::reason,
     model::{
@@ -40,7 +40,7 @@ impl LabAction {
 }
 
 /// The groups and the powers of the one that is open; or the sentence that waits for more.
-pub(super) fn powers(s: Screen<'_>) -> Html {
+pub(super) fn powers(s: ViewContext<'_>) -> Html {
     let page = s.page;
     if let Some(form) = &s.run.form {
         return if form.asks == FormKind::Own {
@@ -100,7 +100,7 @@ pub(super) fn powers(s: Screen<'_>) -> Html {
 }
 
 /// What a cluster promises, and whether it has kept it so far.
-fn promises(s: Screen<'_>) -> Html {
+fn promises(s: ViewContext<'_>) -> Html {
     let line = |promise: Invariant| {
         let broken = s.run.picture.broken.contains(&promise);
         let kept = if broken { InvariantState::No } else { InvariantState::Yes };
@@ -110,7 +110,7 @@ fn promises(s: Screen<'_>) -> Html {
 }
 
 /// A promise, and how it stands.
-pub(super) fn promised(s: Screen<'_>, promise: Invariant, kept: InvariantState) -> Html {
+pub(super) fn promised(s: ViewContext<'_>, promise: Invariant, kept: InvariantState) -> Html {
     let (w, what) = (s.words, reason::promise(s.words, promise));
     let text = match kept {
         InvariantState::Yes => t!(w, "promise-kept", what = what),
@@ -120,7 +120,7 @@ pub(super) fn promised(s: Screen<'_>, promise: Invariant, kept: InvariantState) 
     line(s, promise, kept, text)
 }
 
-fn line(s: Screen<'_>, promise: Invariant, kept: InvariantState, text: String) -> Html {
+fn line(s: ViewContext<'_>, promise: Invariant, kept: InvariantState, text: String) -> Html {
     let (state, sign) = match kept {
         InvariantState::Yes => ("kept", "✓"),
         InvariantState::No => ("broken", "✗"),
@@ -139,7 +139,7 @@ fn line(s: Screen<'_>, promise: Invariant, kept: InvariantState, text: String) -
 }
 
 /// A server that dies, stops, is cut off or changes its role.
-pub(super) fn of_server_basic(s: Screen<'_>) -> Html {
+pub(super) fn of_server_basic(s: ViewContext<'_>) -> Html {
     let list = of_server(s)
         .into_iter()
         .filter(|power| power.id != "action-follow" && power.id != "action-hand-over");
@@ -176,7 +176,7 @@ pub(super) fn of_server_basic(s: Screen<'_>) -> Html {
     }
 }
 
-fn of_server(s: Screen<'_>) -> Vec<LabAction> {
+fn of_server(s: ViewContext<'_>) -> Vec<LabAction> {
     let w = s.words;
     let machine = s.run.selected.and_then(|h| s.run.picture.hosts.get(usize::from(h.0)));
     let port = machine.map_or_else(String::new, |m| m.port.to_string());
@@ -228,7 +228,7 @@ fn of_server(s: Screen<'_>) -> Vec<LabAction> {
     usual.into_iter().chain(free_disk).collect()
 }
 
-fn of_cluster(s: Screen<'_>) -> Vec<LabAction> {
+fn of_cluster(s: ViewContext<'_>) -> Vec<LabAction> {
     let w = s.words;
     let stranger = s.run.selected.is_some_and(|host| is_stranger(&s.run.picture, host));
     let leave = if stranger {
@@ -263,7 +263,7 @@ fn of_cluster(s: Screen<'_>) -> Vec<LabAction> {
     ]
 }
 
-fn of_network(s: Screen<'_>) -> Vec<LabAction> {
+fn of_network(s: ViewContext<'_>) -> Vec<LabAction> {
     let (w, picture) = (s.words, &s.run.picture);
     let any = !picture.cuts.is_empty() || !picture.wall.is_empty() || s.page.is_slowed();
     vec![
@@ -276,7 +276,7 @@ fn of_network(s: Screen<'_>) -> Vec<LabAction> {
     ]
 }
 
-fn of_programs(s: Screen<'_>) -> Vec<LabAction> {
+fn of_programs(s: ViewContext<'_>) -> Vec<LabAction> {
     let any = s.run.picture.ledgers.iter().any(|ledger| !ledger.over);
     vec![
         LabAction::asks("action-program", t!(s.words, "program"), FormKind::Program, true),
@@ -294,7 +294,7 @@ fn of_programs(s: Screen<'_>) -> Vec<LabAction> {
 const SETTING_IDS: [&str; 6] =
     ["set-timeout", "set-coverage", "set-reads", "set-barrier", "set-validity", "set-no-failover"];
 
-fn of_settings(s: Screen<'_>) -> Vec<LabAction> {
+fn of_settings(s: ViewContext<'_>) -> Vec<LabAction> {
     let power = |(at, (name, _)): (usize, &(&str, _))| {
         let now = t!(s.words, "setting-now", value = s.page.setting(name), usual = usual(name));
         LabAction::asks(SETTING_IDS[at], format!("{name}\n{now}"), FormKind::Setting(at), true)
@@ -303,7 +303,7 @@ fn of_settings(s: Screen<'_>) -> Vec<LabAction> {
 }
 
 /// What the tool in the hand waits for.
-fn help(s: Screen<'_>) -> Html {
+fn help(s: ViewContext<'_>) -> Html {
     let w = s.words;
     let cancel = html! { <button class="main quiet" onclick={s.on(Msg::LetGo)}>{ t!(w, "cancel") }</button> };
     match &s.run.tool {
@@ -343,7 +343,7 @@ fn help(s: Screen<'_>) -> Html {
 const MARK: char = '\u{1}';
 
 /// A sentence with gaps, in the order of the language.
-fn sentence(s: Screen<'_>, form: &Form) -> Html {
+fn sentence(s: ViewContext<'_>, form: &Form) -> Html {
     let w = s.words;
     let gaps = form.gaps(s.page);
     let marks: Vec<(&'static str, crate::i18n::Arg)> = ["a", "b", "c", "d"]
@@ -391,7 +391,7 @@ fn sentence(s: Screen<'_>, form: &Form) -> Html {
     }
 }
 
-fn field(s: Screen<'_>, at: usize, gap: &FormField, value: &str) -> Html {
+fn field(s: ViewContext<'_>, at: usize, gap: &FormField, value: &str) -> Html {
     let filled = move |value: String| Event::Page(Msg::Form(FormMsg::Filled(at, value)));
     let options: Vec<(String, String)> = match gap {
         FormField::Number(least, most) => {

@@ -7,8 +7,8 @@ use slotscope_tutorial::{
 use yew::prelude::*;
 
 use super::{
-    Screen, album, app::Event, beats, console, lab_actions, prose::spans, sort, stage, terminal,
-    versions,
+    ViewContext, album, app::Event, beats, console, lab_actions, prose::spans, sort, stage,
+    terminal, versions,
 };
 use crate::{
     i18n::{reason, seconds},
@@ -29,7 +29,7 @@ const MANY: usize = 3;
 const FULL: usize = 170;
 
 /// Words and stage.
-pub(super) fn sheet(s: Screen<'_>, canvas: &NodeRef) -> Html {
+pub(super) fn sheet(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
     let lesson = &s.page.lesson;
     let Some((player, stop)) = lesson.player.as_ref().zip(lesson.stop()) else {
         return html! {
@@ -68,7 +68,7 @@ pub(super) fn sheet(s: Screen<'_>, canvas: &NodeRef) -> Html {
 }
 
 /// What goes otherwise on the reader's servers. Not beside a question: it might answer that.
-fn otherwise(s: Screen<'_>, step: &Step, stop: &Stop) -> Html {
+fn otherwise(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     let mut all = texts(step, stop.face);
     all.push(&step.leaves_out);
     versions::otherwise(s, &all)
@@ -95,7 +95,7 @@ const fn face_id(face: StopContent) -> &'static str {
 }
 
 /// What is so: one large line, and what leads to it. On the way to something else the old words are gone.
-fn told(s: Screen<'_>, step: &Step, stop: &Stop) -> Html {
+fn told(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     let say = |text: &Text| spans(s, stop, text);
     let lesson = &s.page.lesson;
     // Whoever types keeps the task in sight.
@@ -168,7 +168,7 @@ fn told(s: Screen<'_>, step: &Step, stop: &Stop) -> Html {
 }
 
 /// What came of the reader's own deeds: who took over last, and what was lost.
-fn news(s: Screen<'_>) -> Option<String> {
+fn news(s: ViewContext<'_>) -> Option<String> {
     let history = s.run.sim.history();
     let mut past = history.marks().iter().filter(|mark| mark.at <= s.run.now()).rev();
     let mark = past.find(|mark| mark.kind == MarkKind::Elected)?;
@@ -179,13 +179,19 @@ fn news(s: Screen<'_>) -> Option<String> {
 }
 
 /// Why the command that the reader has just tried failed.
-pub(super) fn trouble(s: Screen<'_>, stop: &Stop) -> Option<String> {
+pub(super) fn trouble(s: ViewContext<'_>, stop: &Stop) -> Option<String> {
     let answer = s.run.details.talks.last().filter(|_| !stop.done.is_empty())?.answer.as_ref()?;
     console::gloss(s.words, answer)
 }
 
 /// What was said, and what the run says.
-fn outcome(s: Screen<'_>, stop: &Stop, quiz: &Quiz, choice: usize, right: Option<usize>) -> Html {
+fn outcome(
+    s: ViewContext<'_>,
+    stop: &Stop,
+    quiz: &Quiz,
+    choice: usize,
+    right: Option<usize>,
+) -> Html {
     let w = s.words;
     let words = |at: usize| quiz.choices.get(at).map_or_else(String::new, |it| plain(&it.text));
     let right = right.unwrap_or(choice);
@@ -210,7 +216,7 @@ const fn is_task(check: &Check) -> bool {
 }
 
 /// Something to bring about, with help if it is wanted.
-fn task(s: Screen<'_>, stop: &Stop, check: &Check) -> Option<Html> {
+fn task(s: ViewContext<'_>, stop: &Stop, check: &Check) -> Option<Html> {
     if !is_task(check) {
         return None;
     }
@@ -237,7 +243,7 @@ fn task(s: Screen<'_>, stop: &Stop, check: &Check) -> Option<Html> {
 }
 
 /// How long the run still has to go well, or that it did not.
-fn progress(s: Screen<'_>, check: &Check) -> Option<Html> {
+fn progress(s: ViewContext<'_>, check: &Check) -> Option<Html> {
     let report = s.page.lesson.player.as_ref()?.report(&check.id)?;
     let text = if report.is_missed() {
         let lost: u64 = s.run.picture.ledgers.iter().map(|app| app.lost).sum();
@@ -251,7 +257,7 @@ fn progress(s: Screen<'_>, check: &Check) -> Option<Html> {
 }
 
 /// What can be done: the main button first, always in the same place.
-fn hand(s: Screen<'_>, step: &Step, stop: &Stop) -> Html {
+fn hand(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     let (lesson, w) = (&s.page.lesson, s.words);
     let press = |press: Press| Msg::Lesson(LessonMsg::Pressed(press));
     if lesson.motion.is_some() {
@@ -334,13 +340,13 @@ fn hand(s: Screen<'_>, step: &Step, stop: &Stop) -> Html {
 }
 
 /// The one strong button.
-fn main(s: Screen<'_>, class: impl Into<Classes>, label: String, msg: Msg) -> Html {
+fn main(s: ViewContext<'_>, class: impl Into<Classes>, label: String, msg: Msg) -> Html {
     html! {
         <button class={classes!("main", class.into())} key="main" data-testid="lesson-main" onclick={s.on(msg)}>{ label }</button>
     }
 }
 
-fn see_again(s: Screen<'_>, stop: &Stop) -> Html {
+fn see_again(s: ViewContext<'_>, stop: &Stop) -> Html {
     if stop.over_ms == 0 || s.page.settings.still {
         return Html::default();
     }
@@ -353,7 +359,7 @@ fn see_again(s: Screen<'_>, stop: &Stop) -> Html {
 }
 
 /// Waiting is shortened, and said.
-fn shortened(s: Screen<'_>, passes_ms: u64, lasts_ms: u64) -> Html {
+fn shortened(s: ViewContext<'_>, passes_ms: u64, lasts_ms: u64) -> Html {
     if passes_ms < SHORTENED * lasts_ms {
         return Html::default();
     }
@@ -362,17 +368,17 @@ fn shortened(s: Screen<'_>, passes_ms: u64, lasts_ms: u64) -> Html {
 }
 
 /// The server on the stage that these words name.
-fn server<'a>(s: Screen<'a>, text: &Text) -> Option<&'a NodeGlyph> {
+fn server<'a>(s: ViewContext<'a>, text: &Text) -> Option<&'a NodeGlyph> {
     s.run.scene.by_port(plain(text).parse().ok()?)
 }
 
 /// An answer; servers wear their shape and hue.
-fn answer(s: Screen<'_>, stop: &Stop, at: usize, text: &Text, servers: bool) -> Html {
+fn answer(s: ViewContext<'_>, stop: &Stop, at: usize, text: &Text, servers: bool) -> Html {
     let node = server(s, text).filter(|_| servers);
     let port = node.map(|node| node.port);
     let point = |port: Option<u16>| s.on(Msg::Lesson(LessonMsg::Pointed(port)));
     let glyph = node.map(|node| {
-        let class = classes!("glyph", node.role.id(), Screen::shard_class(node.shard));
+        let class = classes!("glyph", node.role.id(), ViewContext::shard_class(node.shard));
         html! {
             <svg {class} width="26" height="26" viewBox="-13 -13 26 26" aria-hidden="true">
                 if node.role == crate::scene::Role::Replica {
@@ -398,7 +404,7 @@ fn answer(s: Screen<'_>, stop: &Stop, at: usize, text: &Text, servers: bool) -> 
 }
 
 /// A button that does something, with what has to be filled in before.
-fn deed(s: Screen<'_>, at: usize, deed: &ActionButton, strong: bool, done: bool) -> Html {
+fn deed(s: ViewContext<'_>, at: usize, deed: &ActionButton, strong: bool, done: bool) -> Html {
     let state = &s.page.lesson;
     let value = |blank: usize| {
         let typed = state.fields.get(&(at, blank)).cloned();
@@ -479,7 +485,7 @@ fn deed(s: Screen<'_>, at: usize, deed: &ActionButton, strong: bool, done: bool)
 }
 
 /// The tools and the clock, where they are the reader's.
-fn by_hand(s: Screen<'_>) -> Html {
+fn by_hand(s: ViewContext<'_>) -> Html {
     let (w, playing) = (s.words, s.page.play.playing);
     html! {
         <>
@@ -496,7 +502,7 @@ fn by_hand(s: Screen<'_>) -> Html {
 }
 
 /// A way on.
-fn door(s: Screen<'_>, stop: &Stop, at: usize, door: &NextLink) -> Html {
+fn door(s: ViewContext<'_>, stop: &Stop, at: usize, door: &NextLink) -> Html {
     let w = s.words;
     let (to, where_to) = match &door.to {
         LinkTarget::Lesson(id) => {
@@ -522,7 +528,7 @@ fn door(s: Screen<'_>, stop: &Stop, at: usize, door: &NextLink) -> Html {
 }
 
 /// Back, and one bar a screen; a tick above what was achieved.
-fn foot(s: Screen<'_>, stop: &Stop) -> Html {
+fn foot(s: ViewContext<'_>, stop: &Stop) -> Html {
     let Some(player) = &s.page.lesson.player else { return Html::default() };
     let back = (stop.screen > 0).then(|| html! {
         <button data-testid="lesson-back" onclick={s.on(Msg::Lesson(LessonMsg::Back))}>{ t!(s.words, "back") }</button>

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use slotscope_core::sim::What;
 
-use super::Screen;
+use super::ViewContext;
 use crate::{
     model::{ClockMsg, Export, LogMsg, Msg},
     t,
@@ -14,7 +14,7 @@ use crate::{
 const LINES: usize = 200;
 
 /// The merged log.
-pub(super) fn log(s: Screen<'_>) -> Html {
+pub(super) fn log(s: ViewContext<'_>) -> Html {
     let w = s.words;
     let filter = |of: Option<slotscope_core::sim::HostIdx>, text: String| {
         html! {
@@ -39,7 +39,7 @@ pub(super) fn log(s: Screen<'_>) -> Html {
         Some(html! {
             <button
                 key={record.seq.to_string()}
-                class={classes!("log-line", Screen::shard_class(shard), here.then_some("here"))}
+                class={classes!("log-line", ViewContext::shard_class(shard), here.then_some("here"))}
                 data-testid="log-line"
                 data-node={port.to_string()}
                 data-time-us={record.at.as_micros().to_string()}

@@ -3,14 +3,14 @@
 use slotscope_tutorial::Entry;
 use yew::prelude::*;
 
-use super::{Screen, overlay, versions};
+use super::{ViewContext, overlay, versions};
 use crate::{
     model::{Msg, ProgressTransfer, Route, Status, next_lesson},
     platform, t,
 };
 
 /// The map.
-pub(super) fn map(s: Screen<'_>) -> Html {
+pub(super) fn map(s: ViewContext<'_>) -> Html {
     let (entries, w) = (&s.page.map, s.words);
     let mut parts: Vec<u8> = entries.iter().map(|(entry, _)| entry.part).collect();
     parts.dedup();
@@ -48,7 +48,7 @@ pub(super) fn map(s: Screen<'_>) -> Html {
 }
 
 /// Progress, to another browser and from one.
-fn transfer(s: Screen<'_>) -> Html {
+fn transfer(s: ViewContext<'_>) -> Html {
     let button = |id: &'static str, how: ProgressTransfer| {
         html! { <button data-testid={id} onclick={s.on(Msg::ProgressWanted(how))}>{ s.words.say(id, &[]) }</button> }
     };
@@ -66,7 +66,7 @@ fn number(entry: &Entry) -> String {
     entry.id.trim_start_matches('0').to_owned()
 }
 
-fn cell(s: Screen<'_>, entry: &Entry, status: Status) -> Html {
+fn cell(s: ViewContext<'_>, entry: &Entry, status: Status) -> Html {
     let w = s.words;
     let says = match status {
         Status::New => t!(w, "minutes", n = entry.minutes),

@@ -4,11 +4,11 @@ use yew::prelude::*;
 
 use slotscope_core::{node::Health, sim::HostIdx};
 
-use super::{Screen, stage::health_id};
+use super::{ViewContext, stage::health_id};
 use crate::{model::Msg, scene::id_of, t};
 
 /// Observers by observed.
-pub(super) fn matrix(s: Screen<'_>) -> Html {
+pub(super) fn matrix(s: ViewContext<'_>) -> Html {
     let w = s.words;
     let head = s.run.picture.hosts.iter().map(|h| html! { <th scope="col">{ h.port }</th> });
     let rows = s.run.picture.each().map(|observer| {
@@ -41,7 +41,7 @@ pub(super) fn matrix(s: Screen<'_>) -> Html {
     }
 }
 
-fn cell(s: Screen<'_>, observer: HostIdx, observed: HostIdx) -> Html {
+fn cell(s: ViewContext<'_>, observer: HostIdx, observed: HostIdx) -> Html {
     let picture = &s.run.picture;
     let peer = id_of(picture, observed)
         .and_then(|id| picture.view(observer).and_then(|view| view.peer(id)));

@@ -51,7 +51,7 @@ use crate::{
 
 /// What every part of the screen draws from.
 #[derive(Clone, Copy)]
-pub(crate) struct Screen<'a> {
+pub(crate) struct ViewContext<'a> {
     pub page: &'a Page,
     /// The run that is drawn: that of the page, or the one beside it.
     pub run: &'a Run,
@@ -59,7 +59,7 @@ pub(crate) struct Screen<'a> {
     pub link: &'a Scope<app::App>,
 }
 
-impl Screen<'_> {
+impl ViewContext<'_> {
     /// A callback that says `msg`, whatever the event was.
     pub fn on<E>(&self, msg: Msg) -> Callback<E> {
         let msg = match msg {
@@ -122,7 +122,7 @@ pub(crate) const fn kind_sign(kind: FlightKind) -> &'static str {
 }
 
 /// A sentence whose Chinese words stay whole.
-fn sentence(s: Screen<'_>, text: &str) -> Html {
+fn sentence(s: ViewContext<'_>, text: &str) -> Html {
     if s.page.settings.lang.script() != Script::Han {
         return html! { { text.to_owned() } };
     }

@@ -7,7 +7,7 @@ use slotscope_core::{
     sim::HostIdx,
 };
 
-use super::{Screen, status, why};
+use super::{ViewContext, status, why};
 use crate::{
     i18n::seconds,
     scene::{Role, id_of},
@@ -15,7 +15,7 @@ use crate::{
 };
 
 /// The card of a node.
-pub(super) fn node_card(s: Screen<'_>, host: HostIdx) -> Html {
+pub(super) fn node_card(s: ViewContext<'_>, host: HostIdx) -> Html {
     let w = s.words;
     let port = s.run.picture.port(host);
     let machine = s.run.picture.hosts.get(usize::from(host.0));
@@ -50,7 +50,7 @@ pub(super) fn node_card(s: Screen<'_>, host: HostIdx) -> Html {
     }
 }
 
-fn facts(s: Screen<'_>, view: &Snapshot) -> Html {
+fn facts(s: ViewContext<'_>, view: &Snapshot) -> Html {
     let (w, now) = (s.words, s.run.picture.now);
     let row = |term: String, value: String| {
         html! { <><dt>{ term }</dt><dd>{ value }</dd></> }
@@ -79,7 +79,7 @@ fn facts(s: Screen<'_>, view: &Snapshot) -> Html {
 }
 
 /// A row as `CLUSTER NODES` prints it; ages are told in seconds, since the stage has no wall.
-pub(super) fn line(s: Screen<'_>, view: &Snapshot, peer: &PeerView) -> Html {
+pub(super) fn line(s: ViewContext<'_>, view: &Snapshot, peer: &PeerView) -> Html {
     let w = s.words;
     let mut flags: Vec<&str> = Vec::new();
     if peer.id == view.id {

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::{Screen, app::Event, files, versions};
+use super::{ViewContext, app::Event, files, versions};
 use crate::{
     model::{Msg, Overlay},
     platform, t,
@@ -32,7 +32,7 @@ const KEYS: [(&str, &str); 19] = [
 ];
 
 /// What lies over the page, if anything.
-pub(super) fn overlay(s: Screen<'_>) -> Html {
+pub(super) fn overlay(s: ViewContext<'_>) -> Html {
     let (title, id, body) = match s.page.overlay {
         None => return Html::default(),
         Some(Overlay::Blank) => {
@@ -79,7 +79,7 @@ const SIGNS: [&str; 11] = [
     "lost", "broken",
 ];
 
-fn signs(s: Screen<'_>) -> Html {
+fn signs(s: ViewContext<'_>) -> Html {
     let rows = SIGNS.iter().map(|kind| {
         let text = s.words.say(&format!("sign-{kind}"), &[]);
         html! { <><dt><i class={classes!("mark", *kind)} /></dt><dd>{ text }</dd></> }
@@ -87,7 +87,7 @@ fn signs(s: Screen<'_>) -> Html {
     html! { <dl class="keys signs">{ for rows }</dl> }
 }
 
-fn keys(s: Screen<'_>) -> Html {
+fn keys(s: ViewContext<'_>) -> Html {
     let rows = KEYS.iter().map(|(key, message)| {
         html! { <><dt><kbd>{ *key }</kbd></dt><dd>{ s.words.say(message, &[]) }</dd></> }
     });
@@ -95,7 +95,7 @@ fn keys(s: Screen<'_>) -> Html {
 }
 
 /// Steps with real servers; a test has typed every line of them.
-fn hands(s: Screen<'_>) -> Html {
+fn hands(s: ViewContext<'_>) -> Html {
     let lesson = s.page.lesson.player.as_ref().map(slotscope_tutorial::Player::lesson);
     let steps = lesson.into_iter().flat_map(|lesson| &lesson.hands).map(|step| {
         let typed = step.typed.iter().map(|typed| {
@@ -112,7 +112,7 @@ fn hands(s: Screen<'_>) -> Html {
 }
 
 /// A button that opens a file which the page has saved; `id` is also the key of its words.
-pub(super) fn opener(s: Screen<'_>, id: &'static str, opened: fn(String) -> Msg) -> Html {
+pub(super) fn opener(s: ViewContext<'_>, id: &'static str, opened: fn(String) -> Msg) -> Html {
     let link = s.link.clone();
     let open = Callback::from(move |e: yew::Event| {
         let link = link.clone();
@@ -123,7 +123,7 @@ pub(super) fn opener(s: Screen<'_>, id: &'static str, opened: fn(String) -> Msg)
     }
 }
 
-fn run(s: Screen<'_>) -> Html {
+fn run(s: ViewContext<'_>) -> Html {
     let w = s.words;
     let world = s.run.sim.world();
     let plan = world.plan();

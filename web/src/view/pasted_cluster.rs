@@ -9,7 +9,7 @@ use slotscope_tutorial::{
 };
 use yew::prelude::*;
 
-use super::{Screen, app::Event, explain::state_line};
+use super::{ViewContext, app::Event, explain::state_line};
 use crate::{
     i18n::pasted_cluster::understood,
     model::{Form, FormMsg, Msg},
@@ -17,7 +17,7 @@ use crate::{
 };
 
 /// The form in place of the powers.
-pub(super) fn own(s: Screen<'_>, form: &Form) -> Html {
+pub(super) fn own(s: ViewContext<'_>, form: &Form) -> Html {
     let w = s.words;
     let text = form.values.first().cloned().unwrap_or_default();
     let said = (!text.trim().is_empty()).then(|| match understood(w, &text) {

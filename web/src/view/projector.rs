@@ -3,7 +3,7 @@
 use slotscope_core::sim::{Action, Record, What};
 use yew::prelude::*;
 
-use super::{Screen, sentence, stage, status, timeline};
+use super::{ViewContext, sentence, stage, status, timeline};
 use crate::{
     i18n::{reason, seconds},
     model::{ClockMsg, Msg, NextPress},
@@ -12,7 +12,7 @@ use crate::{
 };
 
 /// The screen.
-pub(super) fn wall(s: Screen<'_>, canvas: &NodeRef) -> Html {
+pub(super) fn wall(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
     let (lead, said) = says(s);
     html! {
         <>
@@ -30,7 +30,7 @@ pub(super) fn wall(s: Screen<'_>, canvas: &NodeRef) -> Html {
 }
 
 /// What the moment is about in one sentence, and a smaller one before it.
-pub(super) fn says(s: Screen<'_>) -> (Option<String>, String) {
+pub(super) fn says(s: ViewContext<'_>) -> (Option<String>, String) {
     let history = s.run.sim.history();
     let here = |mark: &Mark| mark.at == s.run.now() && mark.kind != MarkKind::Serving;
     let mark = history.news().into_iter().find(here);
@@ -50,7 +50,7 @@ pub(super) fn says(s: Screen<'_>) -> (Option<String>, String) {
 }
 
 /// A sentence for the last row, and a smaller one for what it leads to.
-fn tell(s: Screen<'_>, kind: MarkKind, record: &Record) -> (String, Option<String>) {
+fn tell(s: ViewContext<'_>, kind: MarkKind, record: &Record) -> (String, Option<String>) {
     let (w, picture) = (s.words, &s.run.picture);
     let id = match &record.what {
         What::Did(Action::Kill(_)) => "kill",
@@ -73,14 +73,14 @@ fn tell(s: Screen<'_>, kind: MarkKind, record: &Record) -> (String, Option<Strin
 }
 
 /// What an outage has cost, once it is over.
-fn summary(s: Screen<'_>) -> Option<String> {
+fn summary(s: ViewContext<'_>) -> Option<String> {
     let (first, last) = s.run.sim.history().outage(0, s.run.now())?;
     let lost: u64 = s.run.picture.ledgers.iter().map(|app| app.lost).sum();
     Some(t!(s.words, "wall-summary", seconds = seconds(last.ms_since(first)), lost = lost))
 }
 
 /// What the key that goes on does now.
-fn press(s: Screen<'_>) -> Html {
+fn press(s: ViewContext<'_>) -> Html {
     let (page, w) = (s.page, s.words);
     let port = |host| s.run.picture.port(host).to_string();
     let (text, breaks) = match &s.run.coming {

@@ -3,11 +3,11 @@
 use slotscope_tutorial::{Span, Stop, Text};
 use yew::prelude::*;
 
-use super::{Screen, versions};
+use super::{ViewContext, versions};
 use crate::{i18n::Script, platform};
 
 /// Running text. Chinese breaks after punctuation: each clause is one piece.
-pub(super) fn spans(s: Screen<'_>, stop: &Stop, text: &Text) -> Html {
+pub(super) fn spans(s: ViewContext<'_>, stop: &Stop, text: &Text) -> Html {
     if s.page.settings.lang.script() != Script::Han {
         return html! { <>{ for text.iter().map(|one| span(s, stop, one)) }</> };
     }
@@ -51,7 +51,7 @@ pub(super) fn close(event: MouseEvent) {
     }
 }
 
-fn span(s: Screen<'_>, stop: &Stop, span: &Span) -> Html {
+fn span(s: ViewContext<'_>, stop: &Stop, span: &Span) -> Html {
     match span {
         Span::Text { text } => html! { { text.clone() } },
         // A name is read at once; a long command has to break somewhere.

@@ -3,11 +3,11 @@
 use slotscope_tutorial::repairs::{self, Procedure, Step};
 use yew::prelude::*;
 
-use super::Screen;
+use super::ViewContext;
 use crate::{model::Route, t};
 
 /// The procedure with this ID; without one, or with an unknown one, the list.
-pub(super) fn repairs(s: Screen<'_>, id: Option<&str>) -> Html {
+pub(super) fn repairs(s: ViewContext<'_>, id: Option<&str>) -> Html {
     let (w, lang) = (s.words, s.page.settings.lang);
     if let Some(found) = id.and_then(|id| repairs::find(id, lang)) {
         return procedure(s, &found);
@@ -25,7 +25,7 @@ pub(super) fn repairs(s: Screen<'_>, id: Option<&str>) -> Html {
     }
 }
 
-fn procedure(s: Screen<'_>, procedure: &Procedure) -> Html {
+fn procedure(s: ViewContext<'_>, procedure: &Procedure) -> Html {
     let mut next = 1;
     let sections = procedure.sections.iter().map(|section| {
         let start = next.to_string();

@@ -4,8 +4,8 @@ use slotscope_tutorial::Layer;
 use yew::prelude::*;
 
 use super::{
-    Screen, app::Event, attach, drills, explain, lab, lesson, map, overlay, repairs, situations,
-    timeline,
+    ViewContext, app::Event, attach, drills, explain, lab, lesson, map, overlay, repairs,
+    situations, timeline,
 };
 use crate::{
     i18n::{Lang, reason, seconds},
@@ -14,7 +14,7 @@ use crate::{
 };
 
 /// The whole page.
-pub(super) fn shell(s: Screen<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
+pub(super) fn shell(s: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
     let page = s.page;
     let settings = &page.settings;
     let class = classes!(
@@ -83,7 +83,7 @@ pub(super) const fn tab_name(tab: Tab) -> &'static str {
     }
 }
 
-fn header(s: Screen<'_>) -> Html {
+fn header(s: ViewContext<'_>) -> Html {
     let (page, words) = (s.page, s.words);
     let place = |route: Route, text: String| {
         let (here, href) = (page.route.id() == route.id(), route.fragment());
@@ -140,7 +140,7 @@ fn header(s: Screen<'_>) -> Html {
 }
 
 /// Rare things.
-fn menu(s: Screen<'_>) -> Html {
+fn menu(s: ViewContext<'_>) -> Html {
     let (page, w) = (s.page, s.words);
     let theme = match page.settings.theme {
         Theme::Light => t!(w, "theme-to-dark"),
@@ -181,7 +181,7 @@ fn menu(s: Screen<'_>) -> Html {
     }
 }
 
-fn notice(s: Screen<'_>) -> Html {
+fn notice(s: ViewContext<'_>) -> Html {
     let Some(notice) = &s.page.notice else { return Html::default() };
     let w = s.words;
     let (kind, text) = match notice {
@@ -221,7 +221,7 @@ fn notice(s: Screen<'_>) -> Html {
 }
 
 /// What can be done about a notice.
-fn offer(s: Screen<'_>, notice: &Notice) -> Html {
+fn offer(s: ViewContext<'_>, notice: &Notice) -> Html {
     let w = s.words;
     let send = |what: ShareScope, text: String| {
         html! { <button class="offer" data-testid="notice-offer" onclick={s.on(Msg::Shared(what))}>{ text }</button> }
@@ -240,7 +240,7 @@ fn offer(s: Screen<'_>, notice: &Notice) -> Html {
 }
 
 /// One sentence for each interesting event, for screen readers.
-fn announcement(s: Screen<'_>) -> String {
+fn announcement(s: ViewContext<'_>) -> String {
     // A lesson tells by itself what matters.
     if !matches!(s.page.route, Route::Lab { .. }) {
         return String::new();

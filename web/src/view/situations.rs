@@ -4,11 +4,11 @@ use slotscope_core::config::Version;
 use slotscope_tutorial::Situation;
 use yew::prelude::*;
 
-use super::{Screen, versions};
+use super::{ViewContext, versions};
 use crate::{i18n::reason, model::Msg, source::sim::like_of, t};
 
 /// The shelf.
-pub(super) fn situations(s: Screen<'_>) -> Html {
+pub(super) fn situations(s: ViewContext<'_>) -> Html {
     // Whoever comes back goes on where they were.
     let chosen = s.run.situation.as_ref().map(|one| &one.id);
     let rule = |(at, one): (usize, &Situation)| {

@@ -4,21 +4,21 @@
 use slotscope_tutorial::{Press, Quiz, Screen as Step, Span, Text, plain};
 use yew::prelude::*;
 
-use super::Screen;
+use super::ViewContext;
 use crate::{
     model::{LessonMsg, Msg},
     t,
 };
 
 /// Why a fact does not belong where it was put.
-pub(super) fn why(s: Screen<'_>, quiz: &Quiz) -> Vec<Text> {
+pub(super) fn why(s: ViewContext<'_>, quiz: &Quiz) -> Vec<Text> {
     let wrong = quiz.choices.iter().find(|choice| !choice.right);
     let no = [Span::Emphasis { text: t!(s.words, "other-column") }];
     wrong.map(|choice| [&no[..], &choice.why].concat()).into_iter().collect()
 }
 
 /// Both columns, with the facts before the present one; none is present once all are sorted.
-pub(super) fn columns(s: Screen<'_>, step: &Step, at: Option<usize>) -> Html {
+pub(super) fn columns(s: ViewContext<'_>, step: &Step, at: Option<usize>) -> Html {
     let Some(first) = step.quizzes.first() else { return Html::default() };
     let sorted = |column: usize| {
         let is_here = move |fact: &&Quiz| fact.choices.get(column).is_some_and(|one| one.right);

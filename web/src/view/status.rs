@@ -4,7 +4,7 @@ use slotscope_core::sim::{HostIdx, What};
 use slotscope_tutorial::Situation;
 use yew::prelude::*;
 
-use super::{Screen, console, explain, node_card, prose, sentence, timeline, versions};
+use super::{ViewContext, console, explain, node_card, prose, sentence, timeline, versions};
 use crate::{
     i18n::{reason, seconds},
     model::{ClockMsg, Msg, STORY, is_stranger},
@@ -16,7 +16,7 @@ use crate::{
 const NEWS: usize = 5;
 
 /// The panel.
-pub(super) fn now(s: Screen<'_>) -> Html {
+pub(super) fn now(s: ViewContext<'_>) -> Html {
     let page = s.page;
     let selected = s.run.selected.and_then(|host| s.run.scene.node(host)).filter(|node| !node.gone);
     // When nobody is served, that is what matters, whatever is selected.
@@ -50,13 +50,13 @@ pub(super) fn now(s: Screen<'_>) -> Html {
 }
 
 /// Whether a ready situation stands as it opened: nothing has happened since.
-pub(super) fn opens(s: Screen<'_>) -> bool {
+pub(super) fn opens(s: ViewContext<'_>) -> bool {
     let page = s.page;
     s.run.situation.as_ref().is_some_and(|one| !page.play.playing && s.run.now() <= one.at)
 }
 
 /// What a ready situation is about. First what one sees and how to go on, then what to look at.
-fn situation(s: Screen<'_>, one: &Situation) -> Html {
+fn situation(s: ViewContext<'_>, one: &Situation) -> Html {
     let tells = opens(s) || one.watch.is_empty();
     html! {
         <>
@@ -75,7 +75,7 @@ fn situation(s: Screen<'_>, one: &Situation) -> Html {
 }
 
 /// The button that lets a ready situation go on.
-pub(super) fn begin(s: Screen<'_>) -> Html {
+pub(super) fn begin(s: ViewContext<'_>) -> Html {
     html! {
         <button class="main begin" data-testid="begin" onclick={s.on(Msg::Clock(ClockMsg::Play))}>
             { timeline::icon("M5 3v14l12-7z") }{ t!(s.words, "press-play") }
@@ -84,7 +84,7 @@ pub(super) fn begin(s: Screen<'_>) -> Html {
 }
 
 /// Whose disk is full.
-fn full_disks(s: Screen<'_>) -> Option<String> {
+fn full_disks(s: ViewContext<'_>) -> Option<String> {
     let full = s.run.picture.hosts.iter().filter(|machine| machine.disk_full && !machine.gone);
     let ports: Vec<String> = full.map(|machine| machine.port.to_string()).collect();
     (!ports.is_empty())
@@ -92,7 +92,7 @@ fn full_disks(s: Screen<'_>) -> Option<String> {
 }
 
 /// What a lesson sent its reader here for, and the way back.
-pub(super) fn lab_task(s: Screen<'_>) -> Option<Html> {
+pub(super) fn lab_task(s: ViewContext<'_>) -> Option<Html> {
     let lesson = &s.page.lesson;
     let lab_task = s.run.lab_task.as_ref()?;
     let (door, stop) = (lesson.screen()?.doors.get(lab_task.door)?, lesson.stop()?);
@@ -111,7 +111,7 @@ pub(super) fn lab_task(s: Screen<'_>) -> Option<Html> {
 }
 
 /// The way back to the lesson that the reader was in last.
-pub(super) fn back(s: Screen<'_>) -> Option<Html> {
+pub(super) fn back(s: ViewContext<'_>) -> Option<Html> {
     let id = &s.page.lesson.player.as_ref()?.lesson().id;
     (id != STORY).then(|| html! {
         <a class="link" href={format!("#/learn/{id}")}>{ t!(s.words, "back-to-lesson", n = id.trim_start_matches('0')) }</a>
@@ -119,7 +119,7 @@ pub(super) fn back(s: Screen<'_>) -> Option<Html> {
 }
 
 /// What the server said to what was done last, if it said no.
-fn refusal(s: Screen<'_>) -> Option<Html> {
+fn refusal(s: ViewContext<'_>) -> Option<Html> {
     let past = s.run.sim.history().until(s.run.now()).iter().rev();
     let answer =
         past.take_while(|r| !matches!(r.what, What::Did(_))).find_map(|r| match &r.what {
@@ -133,7 +133,7 @@ fn refusal(s: Screen<'_>) -> Option<Html> {
 }
 
 /// What led here, newest last; a press goes there.
-pub(super) fn news(s: Screen<'_>) -> Html {
+pub(super) fn news(s: ViewContext<'_>) -> Html {
     let (history, now) = (s.run.sim.history(), s.run.now());
     let news = history.news();
     let past = &news[..news.partition_point(|mark| mark.at <= now)];
@@ -153,7 +153,7 @@ pub(super) fn news(s: Screen<'_>) -> Html {
 }
 
 /// Slots of one owner, as a person says them.
-fn slots_of(s: Screen<'_>, host: HostIdx) -> String {
+fn slots_of(s: ViewContext<'_>, host: HostIdx) -> String {
     let owned: Vec<&Segment> =
         s.run.scene.ruler.iter().filter(|piece| piece.owner == Some(host)).collect();
     let count: u32 = owned.iter().map(|piece| piece.len()).sum();
@@ -164,13 +164,13 @@ fn slots_of(s: Screen<'_>, host: HostIdx) -> String {
 }
 
 /// About the server that was clicked.
-pub(super) fn of_selected(s: Screen<'_>) -> Option<String> {
+pub(super) fn of_selected(s: ViewContext<'_>) -> Option<String> {
     let node = s.run.selected.and_then(|host| s.run.scene.node(host));
     node.filter(|node| !node.gone).map(|node| of_node(s, node))
 }
 
 /// Who has taken the slots of a dead master.
-pub(super) fn heir<'a>(s: Screen<'a>, dead: &NodeGlyph) -> Option<&'a NodeGlyph> {
+pub(super) fn heir<'a>(s: ViewContext<'a>, dead: &NodeGlyph) -> Option<&'a NodeGlyph> {
     let was_master = !dead.up && !matches!(dead.role, Role::Voter | Role::Replica);
     let is_heir = |other: &&NodeGlyph| {
         other.role == Role::Voter && other.shard.is_some() && other.shard == dead.shard
@@ -178,7 +178,7 @@ pub(super) fn heir<'a>(s: Screen<'a>, dead: &NodeGlyph) -> Option<&'a NodeGlyph>
     s.run.scene.nodes.iter().find(is_heir).filter(|_| was_master)
 }
 
-fn of_node(s: Screen<'_>, node: &NodeGlyph) -> String {
+fn of_node(s: ViewContext<'_>, node: &NodeGlyph) -> String {
     let (w, picture) = (s.words, &s.run.picture);
     let port = node.port.to_string();
     let copies: Vec<String> = s
@@ -231,7 +231,7 @@ fn of_node(s: Screen<'_>, node: &NodeGlyph) -> String {
 }
 
 /// Why nobody is served comes first; then who is missing; else how it is built.
-pub(super) fn of_cluster(s: Screen<'_>) -> String {
+pub(super) fn of_cluster(s: ViewContext<'_>) -> String {
     let (w, scene) = (s.words, &s.run.scene);
     // Who belongs to no cluster serves nobody, and nobody misses it.
     let outside = |node: &NodeGlyph| {

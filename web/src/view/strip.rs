@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use slotscope_core::sim::FlightKind;
 
-use super::Screen;
+use super::ViewContext;
 use crate::{
     model::{ClockMsg, Msg},
     scene::strip::{self, Slant},
@@ -15,7 +15,7 @@ use crate::{
 const LABELS: usize = 10;
 
 /// The strip.
-pub(super) fn strip(s: Screen<'_>, from: u64, to: u64) -> Html {
+pub(super) fn strip(s: ViewContext<'_>, from: u64, to: u64) -> Html {
     let lanes = s.run.picture.hosts.len().max(1);
     let strip = strip::build(s.run.sim.history(), s.run.picture.now, lanes, (from, to));
     let step = 100.0 / f64::from(u32::try_from(lanes).unwrap_or(1));
@@ -76,8 +76,8 @@ pub(super) fn strip(s: Screen<'_>, from: u64, to: u64) -> Html {
     }
 }
 
-fn shard_of(s: Screen<'_>, lane: usize) -> String {
-    Screen::shard_class(s.run.scene.nodes.get(lane).and_then(|n| n.shard))
+fn shard_of(s: ViewContext<'_>, lane: usize) -> String {
+    ViewContext::shard_class(s.run.scene.nodes.get(lane).and_then(|n| n.shard))
 }
 
 const fn class_of(slant: &Slant) -> &'static str {

@@ -6,7 +6,7 @@ use slotscope_tutorial::{Layer, Player, Press, Screen as Step, Stop};
 use yew::{html, html::Scope, prelude::*};
 
 use super::{
-    Screen,
+    ViewContext,
     app::{App, Event},
     drills,
 };
@@ -59,7 +59,7 @@ fn entered(instead: Option<&str>) -> Option<Event> {
 }
 
 /// The line below the terminal, where one can be typed.
-pub(super) fn entry(s: Screen<'_>) -> Html {
+pub(super) fn entry(s: ViewContext<'_>) -> Html {
     let lesson = &s.page.lesson;
     let is_shown = s.page.staging.shows(&Layer::Shell) && !s.page.settings.on_wall();
     let is_here = |player: &&Player| {
@@ -95,7 +95,7 @@ pub(super) fn entry(s: Screen<'_>) -> Html {
 }
 
 /// The lines that were typed since the last button, with what they printed; `None` if a button led here.
-fn transcript(s: Screen<'_>) -> Option<Html> {
+fn transcript(s: ViewContext<'_>) -> Option<Html> {
     let lesson = &s.page.lesson;
     let (presses, to) =
         (lesson.player.as_ref()?.presses(), lesson.way_to().unwrap_or(lesson.shown));
@@ -114,7 +114,7 @@ fn row(line: &str, said: String) -> Html {
 
 /// The terminal of a stop, or of the one that is being gone to. Where there are tasks it is there
 /// before the first line: buttons do not move under a finger.
-pub(super) fn terminal(s: Screen<'_>, step: &Step, stop: &Stop) -> Html {
+pub(super) fn terminal(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     let next = s.page.lesson.next_stop();
     let stop = next.unwrap_or(stop);
     // On a wall there is room for one sentence and one button, and at the end for the doors. Only whoever
@@ -157,7 +157,7 @@ pub(super) fn whole(word: &str) -> Html {
 }
 
 /// At the end: all lines of the lesson, to take away.
-pub(super) fn copy(s: Screen<'_>, player: &Player) -> Html {
+pub(super) fn copy(s: ViewContext<'_>, player: &Player) -> Html {
     let lines = player.typed().len();
     if lines == 0 || !s.page.staging.shows(&Layer::Shell) {
         return Html::default();

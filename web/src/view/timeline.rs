@@ -7,7 +7,7 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{Screen, app::Event, strip, versions};
+use super::{ViewContext, app::Event, strip, versions};
 use crate::{
     i18n::{reason, seconds},
     model::{ClockMsg, FIXED, Msg, Overlay, QuickAction, Speed, TempoWhy},
@@ -27,7 +27,7 @@ const WIDE: u64 = 1000;
 const SIDE_BY_SIDE: u64 = 14;
 
 /// Start, back, play, step, next, speed; undo and redo.
-pub(super) fn transport(s: Screen<'_>) -> Html {
+pub(super) fn transport(s: ViewContext<'_>) -> Html {
     let (page, w) = (s.page, s.words);
     let button =
         |id: &'static str, path: &'static str, text: String, key: &'static str, msg: ClockMsg| {
@@ -79,7 +79,7 @@ pub(super) fn icon(path: &'static str) -> Html {
     }
 }
 
-fn speed(s: Screen<'_>) -> Html {
+fn speed(s: ViewContext<'_>) -> Html {
     let chosen = s.page.play.speed;
     let onchange = s.link.batch_callback(|e: yew::Event| {
         let speed = Speed::of_id(&platform::value_of(&e))?;
@@ -110,7 +110,7 @@ fn speed(s: Screen<'_>) -> Html {
 }
 
 /// What the automatic tempo does and why.
-fn tempo(s: Screen<'_>) -> String {
+fn tempo(s: ViewContext<'_>) -> String {
     let (tempo, w) = (s.page.play.tempo, s.words);
     let speed = match FIXED.iter().find(|f| (f.1 - tempo.speed).abs() < 0.001) {
         Some(("0.05", _)) => "1⁄20".to_string(),
@@ -131,7 +131,7 @@ fn tempo(s: Screen<'_>) -> String {
 }
 
 /// The futures of this run, each one click away.
-pub(super) fn futures(s: Screen<'_>) -> Html {
+pub(super) fn futures(s: ViewContext<'_>) -> Html {
     let mut all = s.run.branches.all(&s.run.sim);
     let beside = s.run.other().filter(|_| s.run.twin().is_none());
     all.extend(beside.map(|beside| (beside.branches.here.clone(), &beside.sim)));
@@ -196,7 +196,7 @@ impl Apart {
 }
 
 /// What makes a future another one.
-pub(super) fn name(s: Screen<'_>, sim: &Sim, origin: &Origin, apart: Apart) -> String {
+pub(super) fn name(s: ViewContext<'_>, sim: &Sim, origin: &Origin, apart: Apart) -> String {
     let what = what_of(s, sim, origin, apart);
     if !apart.versioned {
         return what;
@@ -205,7 +205,7 @@ pub(super) fn name(s: Screen<'_>, sim: &Sim, origin: &Origin, apart: Apart) -> S
 }
 
 /// The same but for its version.
-fn what_of(s: Screen<'_>, sim: &Sim, origin: &Origin, apart: Apart) -> String {
+fn what_of(s: ViewContext<'_>, sim: &Sim, origin: &Origin, apart: Apart) -> String {
     let Apart { sized, ruled, changed, .. } = apart;
     if changed && origin.parted == Instant::ZERO {
         return t!(s.words, "future-first");
@@ -240,7 +240,7 @@ fn what_of(s: Screen<'_>, sim: &Sim, origin: &Origin, apart: Apart) -> String {
 
 /// The line of time below the stage, as wide as the slots: writes, marks, the present. All that has
 /// to do with time has this one scale.
-pub(super) fn timeline(s: Screen<'_>) -> Html {
+pub(super) fn timeline(s: ViewContext<'_>) -> Html {
     let (page, w) = (s.page, s.words);
     let now = s.run.picture.now;
     let (from, to) = page.play.window(now, s.run.sim.end());
@@ -334,7 +334,12 @@ fn step(span: u64) -> u64 {
 }
 
 /// Marks on the line; of those that would cover each other the heaviest is not covered.
-fn marks(s: Screen<'_>, from: u64, to: u64, place: &dyn Fn(Instant) -> u64) -> Vec<(Mark, bool)> {
+fn marks(
+    s: ViewContext<'_>,
+    from: u64,
+    to: u64,
+    place: &dyn Fn(Instant) -> u64,
+) -> Vec<(Mark, bool)> {
     let within = |mark: &&Mark| (from..=to).contains(&mark.at.as_millis());
     let mut marks: Vec<(Mark, bool)> =
         s.run.sim.history().marks().iter().filter(within).map(|mark| (*mark, false)).collect();
@@ -366,7 +371,7 @@ fn forecast(
 }
 
 /// Writes of all programs: one tick for each, failed ones longer.
-fn writes(s: Screen<'_>, from: u64, to: u64, place: &dyn Fn(Instant) -> u64) -> Html {
+fn writes(s: ViewContext<'_>, from: u64, to: u64, place: &dyn Fn(Instant) -> u64) -> Html {
     let items = s.run.sim.history().items();
     let first = items.partition_point(|record| record.at.as_millis() < from);
     let last = items.partition_point(|record| record.at.as_millis() <= to);

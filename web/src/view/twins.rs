@@ -5,8 +5,8 @@ use slotscope_tutorial::Situation;
 use yew::prelude::*;
 
 use super::{
-    Screen, compare, console, inspector, lab_actions, log, matrix, shell::tab_name, stage, status,
-    timeline, versions,
+    ViewContext, compare, console, inspector, lab_actions, log, matrix, shell::tab_name, stage,
+    status, timeline, versions,
 };
 use crate::{
     model::{Msg, Run, Tab, VersionMsg},
@@ -17,7 +17,7 @@ use crate::{
 const TABS: [Tab; 4] = [Tab::Node, Tab::Log, Tab::Matrix, Tab::Console];
 
 /// The screen.
-pub(super) fn twins(s: Screen<'_>, twin: &Run, canvas: &NodeRef, other: &NodeRef) -> Html {
+pub(super) fn twins(s: ViewContext<'_>, twin: &Run, canvas: &NodeRef, other: &NodeRef) -> Html {
     let open = if TABS.contains(&s.page.tab) { s.page.tab } else { Tab::Node };
     let story = s.run.situation.as_ref().filter(|one| one.beside.is_some());
     html! {
@@ -35,7 +35,7 @@ pub(super) fn twins(s: Screen<'_>, twin: &Run, canvas: &NodeRef, other: &NodeRef
                     }
                     // One side lies below the other here, out of sight.
                     if s.page.settings.narrow && !status::opens(s) {
-                        { for [s, Screen { run: twin, ..s }].map(result) }
+                        { for [s, ViewContext { run: twin, ..s }].map(result) }
                     } else {
                         { versions::mine(s) }
                     }
@@ -43,7 +43,7 @@ pub(super) fn twins(s: Screen<'_>, twin: &Run, canvas: &NodeRef, other: &NodeRef
                 { inspector::tabs(s, open, &|tab| TABS.contains(&tab)) }
                 <div class="sides" id="reading" role="tabpanel">
                     { side(s, open, story, canvas, ("like", VersionMsg::Like)) }
-                    { side(Screen { run: twin, ..s }, open, story, other, ("like-beside", VersionMsg::Beside)) }
+                    { side(ViewContext { run: twin, ..s }, open, story, other, ("like-beside", VersionMsg::Beside)) }
                 </div>
                 <div class="hand">
                     { lab_actions::powers(s) }
@@ -58,7 +58,7 @@ pub(super) fn twins(s: Screen<'_>, twin: &Run, canvas: &NodeRef, other: &NodeRef
     }
 }
 
-fn result(s: Screen<'_>) -> Html {
+fn result(s: ViewContext<'_>) -> Html {
     html! {
         <p data-testid="side-result">
             <b>{ versions::name(s, s.run.like()) }</b>{ " " }{ compare::counts(s, &s.run.judge(&[])) }
@@ -67,7 +67,7 @@ fn result(s: Screen<'_>) -> Html {
 }
 
 fn side(
-    s: Screen<'_>,
+    s: ViewContext<'_>,
     open: Tab,
     story: Option<&Situation>,
     canvas: &NodeRef,

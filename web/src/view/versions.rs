@@ -6,14 +6,14 @@ use slotscope_core::config::Version;
 use slotscope_tutorial::{Span, Text, versions::LocalizedFact};
 use yew::prelude::*;
 
-use super::{Screen, prose};
+use super::{ViewContext, prose};
 use crate::{
     model::{Msg, Overlay, Route, VERSIONS, VersionMsg},
     t,
 };
 
 /// What a version is called.
-pub(super) fn name(s: Screen<'_>, version: Version) -> String {
+pub(super) fn name(s: ViewContext<'_>, version: Version) -> String {
     match version {
         Version::Slotscope => t!(s.words, "like-own"),
         Version::Redis7 => "Redis 7.0".into(),
@@ -24,7 +24,7 @@ pub(super) fn name(s: Screen<'_>, version: Version) -> String {
 
 /// A button for each version; that of `now` is pressed.
 pub(super) fn choice(
-    s: Screen<'_>,
+    s: ViewContext<'_>,
     id: &'static str,
     now: Option<Version>,
     chosen: &dyn Fn(Version) -> VersionMsg,
@@ -38,7 +38,7 @@ pub(super) fn choice(
 }
 
 /// "My servers are …"; a second press takes it back.
-pub(super) fn mine(s: Screen<'_>) -> Html {
+pub(super) fn mine(s: ViewContext<'_>) -> Html {
     let now = s.page.settings.servers;
     let chosen = |version| VersionMsg::Mine(Some(version).filter(|_| now != Some(version)));
     html! {
@@ -50,14 +50,14 @@ pub(super) fn mine(s: Screen<'_>) -> Html {
 }
 
 /// Says what the run behaves like, and leads to the card.
-pub(super) fn sign(s: Screen<'_>) -> Html {
+pub(super) fn sign(s: ViewContext<'_>) -> Html {
     let like = s.run.like();
     html! {
         <button class="like" data-testid="like-sign" data-version={like.name()} onclick={s.on(Msg::Overlaid(Some(Overlay::Versions)))}>{ behaves(s) }</button>
     }
 }
 
-fn behaves(s: Screen<'_>) -> String {
+fn behaves(s: ViewContext<'_>) -> String {
     match s.run.like() {
         Version::Slotscope => t!(s.words, "like-own"),
         like => t!(s.words, "like-sign", version = name(s, like)),
@@ -65,17 +65,17 @@ fn behaves(s: Screen<'_>) -> String {
 }
 
 /// The facts that were written into a text as these lines.
-pub(super) fn among<'a>(s: Screen<'a>, lines: &[String]) -> Vec<&'a LocalizedFact> {
+pub(super) fn among<'a>(s: ViewContext<'a>, lines: &[String]) -> Vec<&'a LocalizedFact> {
     s.page.by_version.iter().filter(|fact| fact.is_among(lines)).collect()
 }
 
 /// The facts that a decision of this id depends on.
-pub(super) fn of_card<'a>(s: Screen<'a>, id: &str) -> Vec<&'a LocalizedFact> {
+pub(super) fn of_card<'a>(s: ViewContext<'a>, id: &str) -> Vec<&'a LocalizedFact> {
     s.page.by_version.iter().filter(|fact| fact.cards.iter().any(|card| card == id)).collect()
 }
 
 /// What is so on each version; or, if `only_mine` and the reader has said which, on those servers.
-fn lines(s: Screen<'_>, fact: &LocalizedFact, only_mine: bool) -> Html {
+fn lines(s: ViewContext<'_>, fact: &LocalizedFact, only_mine: bool) -> Html {
     let mine = s.page.settings.servers.map(|version| fact.on(version));
     let line = |line: &String| match mine {
         Some(mine) if mine == line.as_str() => Some(yours(s, fact)),
@@ -86,7 +86,7 @@ fn lines(s: Screen<'_>, fact: &LocalizedFact, only_mine: bool) -> Html {
 }
 
 /// What holds for the reader's servers, marked as theirs.
-fn yours(s: Screen<'_>, fact: &LocalizedFact) -> Html {
+fn yours(s: ViewContext<'_>, fact: &LocalizedFact) -> Html {
     html! {
         if let Some(version) = s.page.settings.servers {
             <span class="on yours" data-testid="fact-yours" data-version={version.name()}>
@@ -97,7 +97,7 @@ fn yours(s: Screen<'_>, fact: &LocalizedFact) -> Html {
 }
 
 /// Facts that stand in the open: below a card or a story.
-pub(super) fn block(s: Screen<'_>, facts: &[&LocalizedFact]) -> Html {
+pub(super) fn block(s: ViewContext<'_>, facts: &[&LocalizedFact]) -> Html {
     html! {
         if !facts.is_empty() {
             <div class="versions" data-testid="by-version">
@@ -108,7 +108,7 @@ pub(super) fn block(s: Screen<'_>, facts: &[&LocalizedFact]) -> Html {
 }
 
 /// The note of a marked word: what the word means, if it is a term, and what is so where.
-pub(super) fn note(s: Screen<'_>, means: Option<&str>, facts: &[&LocalizedFact]) -> Html {
+pub(super) fn note(s: ViewContext<'_>, means: Option<&str>, facts: &[&LocalizedFact]) -> Html {
     html! {
         <span class="word-note">
             { for means.map(|text| html! { <span class="told-fact">{ text }</span> }) }
@@ -120,7 +120,7 @@ pub(super) fn note(s: Screen<'_>, means: Option<&str>, facts: &[&LocalizedFact])
 }
 
 /// A few marked words with these facts behind them, where there is no room for more.
-pub(super) fn word(s: Screen<'_>, facts: &[&LocalizedFact]) -> Html {
+pub(super) fn word(s: ViewContext<'_>, facts: &[&LocalizedFact]) -> Html {
     html! {
         if !facts.is_empty() {
             <span class="word fact" tabindex="0" onmousedown={prose::close} data-testid="fact">{ t!(s.words, "by-version") }{ note(s, None, facts) }</span>
@@ -129,7 +129,7 @@ pub(super) fn word(s: Screen<'_>, facts: &[&LocalizedFact]) -> Html {
 }
 
 /// Below the words of a lesson: what of them goes otherwise on the reader's servers.
-pub(super) fn otherwise(s: Screen<'_>, texts: &[&Text]) -> Html {
+pub(super) fn otherwise(s: ViewContext<'_>, texts: &[&Text]) -> Html {
     let Some(mine) = s.page.settings.servers else { return Html::default() };
     let spans = || texts.iter().flat_map(|text| text.iter());
     let differs = |fact: &&LocalizedFact| {
@@ -141,7 +141,7 @@ pub(super) fn otherwise(s: Screen<'_>, texts: &[&Text]) -> Html {
 }
 
 /// The card.
-pub(super) fn card(s: Screen<'_>) -> Html {
+pub(super) fn card(s: ViewContext<'_>) -> Html {
     let (w, like) = (s.words, s.run.like());
     let beside = |version: Version| {
         html! {

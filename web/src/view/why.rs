@@ -13,7 +13,7 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{Screen, app::Event, status, versions, writes};
+use super::{ViewContext, app::Event, status, versions, writes};
 use crate::{
     i18n::{reason, seconds},
     model::{Answer, ClockMsg, Msg, WhyQuestion},
@@ -25,7 +25,7 @@ use crate::{
 const TRY_MS: u64 = 500;
 
 /// What the Why tab shows.
-pub(super) fn why(s: Screen<'_>) -> Html {
+pub(super) fn why(s: ViewContext<'_>) -> Html {
     let situation = s.run.situation.as_ref();
     // The story of a ready situation belongs to the decision that it is about.
     let told =
@@ -44,7 +44,7 @@ pub(super) fn why(s: Screen<'_>) -> Html {
 }
 
 /// What of a story depends on the version, unless its card has said it.
-fn beside_card(s: Screen<'_>, one: &Situation) -> Html {
+fn beside_card(s: ViewContext<'_>, one: &Situation) -> Html {
     let mut facts = versions::among(s, &one.versions);
     let card = match s.run.asked {
         Some(WhyQuestion::Record(seq)) => {
@@ -56,7 +56,7 @@ fn beside_card(s: Screen<'_>, one: &Situation) -> Html {
     versions::block(s, &facts)
 }
 
-fn answer(s: Screen<'_>) -> Html {
+fn answer(s: ViewContext<'_>) -> Html {
     let (page, w) = (s.page, s.words);
     match s.run.asked {
         Some(WhyQuestion::Record(seq)) => match s.run.sim.history().item(seq) {
@@ -79,7 +79,7 @@ fn answer(s: Screen<'_>) -> Html {
     }
 }
 
-fn of_record(s: Screen<'_>, record: &Record) -> Html {
+fn of_record(s: ViewContext<'_>, record: &Record) -> Html {
     // A log line belongs to the decision that printed it, if one did.
     if let Some((record, decided)) = s.run.sim.history().decision(record.seq) {
         return card(s, record.host, decided, Some(record));
@@ -88,7 +88,7 @@ fn of_record(s: Screen<'_>, record: &Record) -> Html {
 }
 
 /// A record that is no decision: what happened, and when.
-fn plain(s: Screen<'_>, record: &Record) -> Html {
+fn plain(s: ViewContext<'_>, record: &Record) -> Html {
     html! {
         <article class="why-card plain" data-testid="happened">
             <header>
@@ -102,14 +102,19 @@ fn plain(s: Screen<'_>, record: &Record) -> Html {
 }
 
 /// The core calls machines by their place.
-fn with_ports(s: Screen<'_>, text: &str) -> String {
+fn with_ports(s: ViewContext<'_>, text: &str) -> String {
     // From the last: "node 1" stands in "node 12", too.
     s.run.picture.each().rev().fold(text.to_owned(), |text, host| {
         text.replace(&format!("node {}", host.0), &s.run.picture.port(host).to_string())
     })
 }
 
-fn card(s: Screen<'_>, who: Option<HostIdx>, decided: &Reason, record: Option<&Record>) -> Html {
+fn card(
+    s: ViewContext<'_>,
+    who: Option<HostIdx>,
+    decided: &Reason,
+    record: Option<&Record>,
+) -> Html {
     let w = s.words;
     let card = decided.card();
     let printed = record.and_then(|record| s.run.sim.history().printed(record));
@@ -173,7 +178,7 @@ fn card(s: Screen<'_>, who: Option<HostIdx>, decided: &Reason, record: Option<&R
     }
 }
 
-fn guard(s: Screen<'_>, g: &Guard) -> Html {
+fn guard(s: ViewContext<'_>, g: &Guard) -> Html {
     let w = s.words;
     let (state, sign) = match g.outcome {
         Outcome::Passed => ("held", "✓"),
@@ -222,7 +227,7 @@ const fn opposite(relation: Relation) -> Relation {
     }
 }
 
-fn facts(s: Screen<'_>, card: &Card) -> Html {
+fn facts(s: ViewContext<'_>, card: &Card) -> Html {
     let row = |fact: &Fact| {
         html! {
             <>
@@ -235,7 +240,7 @@ fn facts(s: Screen<'_>, card: &Card) -> Html {
 }
 
 /// The message whose arrival led to this.
-fn brought_by(s: Screen<'_>, record: &Record) -> Html {
+fn brought_by(s: ViewContext<'_>, record: &Record) -> Html {
     let w = s.words;
     let Some(hop) = record.cause.and_then(|seq| s.run.sim.history().arrival(seq)) else {
         return Html::default();
@@ -259,7 +264,7 @@ fn brought_by(s: Screen<'_>, record: &Record) -> Html {
 }
 
 /// What a reader of this card may wonder about.
-fn note(s: Screen<'_>, card: &Card, record: Option<&Record>) -> Option<Html> {
+fn note(s: ViewContext<'_>, card: &Card, record: Option<&Record>) -> Option<Html> {
     let key = reason::key("note", card.id);
     let name = |id: Option<_>| id.map(|id| s.run.picture.name(id)).unwrap_or_default();
     let other = match record.map(|record| &record.what) {
@@ -275,7 +280,7 @@ fn note(s: Screen<'_>, card: &Card, record: Option<&Record>) -> Option<Html> {
 }
 
 /// Who got the vote that this voter has given already.
-fn voted_for(s: Screen<'_>, refusal: &Record, refused: &VoteVerdict) -> Option<NodeId> {
+fn voted_for(s: ViewContext<'_>, refusal: &Record, refused: &VoteVerdict) -> Option<NodeId> {
     let mut past = s.run.sim.history().until(refusal.at).iter().rev();
     past.find_map(|record| match &record.what {
         What::Decided(Reason::Vote(vote))
@@ -290,7 +295,7 @@ fn voted_for(s: Screen<'_>, refusal: &Record, refused: &VoteVerdict) -> Option<N
 }
 
 /// The smallest change that would have led elsewhere: a run that can be opened, or at least words.
-fn change(s: Screen<'_>, card: &Card) -> Html {
+fn change(s: ViewContext<'_>, card: &Card) -> Html {
     let (w, turning) = (s.words, &s.run.turning);
     if let Some(turned) = turning.found().filter(|_| turning.is_about(card)) {
         return html! {
@@ -315,7 +320,7 @@ fn change(s: Screen<'_>, card: &Card) -> Html {
 }
 
 /// From when on all futures of this run end like that.
-pub(super) fn inevitable(s: Screen<'_>) -> Html {
+pub(super) fn inevitable(s: ViewContext<'_>) -> Html {
     let (w, forecast) = (s.words, &s.run.forecast);
     let Some(alone) = &forecast.alone else { return Html::default() };
     if forecast.looks() {
@@ -352,7 +357,7 @@ pub(super) fn inevitable(s: Screen<'_>) -> Html {
 }
 
 /// What was done at that moment.
-fn deed_at(s: Screen<'_>, at: Instant) -> Option<String> {
+fn deed_at(s: ViewContext<'_>, at: Instant) -> Option<String> {
     let past = s.run.sim.history().until(at).iter().rev();
     let mut near = past.take_while(|record| at.ms_since(record.at) <= 1);
     near.find_map(|record| match &record.what {
@@ -361,7 +366,7 @@ fn deed_at(s: Screen<'_>, at: Instant) -> Option<String> {
     })
 }
 
-fn otherwise(s: Screen<'_>, turned: &Counterfactual) -> String {
+fn otherwise(s: ViewContext<'_>, turned: &Counterfactual) -> String {
     let w = s.words;
     let did = |entry: &TimedAction| reason::act(w, &s.run.picture, &entry.action);
     match &turned.change {
@@ -375,7 +380,7 @@ fn otherwise(s: Screen<'_>, turned: &Counterfactual) -> String {
 }
 
 /// The last few decisions, to begin with.
-fn recent(s: Screen<'_>) -> Html {
+fn recent(s: ViewContext<'_>) -> Html {
     let w = s.words;
     let marks = s.run.sim.history().news();
     let upto = marks.partition_point(|m| m.at <= s.run.picture.now);
@@ -400,7 +405,7 @@ fn recent(s: Screen<'_>) -> Html {
 }
 
 /// Questions about what did not happen, for the selected node.
-pub(super) fn questions(s: Screen<'_>, host: HostIdx) -> Html {
+pub(super) fn questions(s: ViewContext<'_>, host: HostIdx) -> Html {
     let w = s.words;
     let port = s.run.picture.port(host).to_string();
     let button = |id: &'static str, at: HostIdx, why: Why, text: String| {

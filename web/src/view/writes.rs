@@ -3,7 +3,7 @@
 use slotscope_core::{sim::HostIdx, time::Instant};
 use yew::prelude::*;
 
-use super::{Screen, letter, why};
+use super::{ViewContext, letter, why};
 use crate::{
     i18n::{reason, seconds},
     model::{ClockMsg, Msg},
@@ -15,7 +15,7 @@ use crate::{
 const ROWS: usize = 30;
 
 /// The panel.
-pub(super) fn writes(s: Screen<'_>) -> Html {
+pub(super) fn writes(s: ViewContext<'_>) -> Html {
     let w = s.words;
     let writes = ledger::writes(s.run.sim.history(), s.run.now(), ROWS);
     if writes.is_empty() {
@@ -42,7 +42,7 @@ pub(super) fn writes(s: Screen<'_>) -> Html {
     }
 }
 
-fn row(s: Screen<'_>, write: &Write, several: bool) -> Html {
+fn row(s: ViewContext<'_>, write: &Write, several: bool) -> Html {
     let w = s.words;
     let owner = s.run.picture.letter(write.to);
     let port = |host| s.run.picture.port(host).to_string();
@@ -64,7 +64,7 @@ fn row(s: Screen<'_>, write: &Write, several: bool) -> Html {
     html! {
         <tr
             key={format!("{}-{}", write.app, write.number)}
-            class={classes!(write.fate.id(), Screen::shard_class(owner))}
+            class={classes!(write.fate.id(), ViewContext::shard_class(owner))}
             data-testid="write"
             data-write={write.number.to_string()}
             data-fate={write.fate.id()}
@@ -82,7 +82,7 @@ fn row(s: Screen<'_>, write: &Write, several: bool) -> Html {
 }
 
 /// In another future, where it is not lost yet: whether it is safe by now.
-fn rescue(s: Screen<'_>, app: u16, number: u64) -> Html {
+fn rescue(s: ViewContext<'_>, app: u16, number: u64) -> Html {
     let w = s.words;
     let all = ledger::writes(s.run.sim.history(), s.run.now(), usize::MAX);
     let Some(write) = all.into_iter().find(|write| (write.app, write.number) == (app, number))
@@ -110,7 +110,7 @@ fn rescue(s: Screen<'_>, app: u16, number: u64) -> Html {
 }
 
 /// The life of a lost write: where it could still have been saved, and where no longer.
-pub(super) fn why_lost(s: Screen<'_>, app: u16, number: u64) -> Html {
+pub(super) fn why_lost(s: ViewContext<'_>, app: u16, number: u64) -> Html {
     let w = s.words;
     let history = s.run.sim.history();
     // What was lost later is known, though the clock stands at the moment of the loss.

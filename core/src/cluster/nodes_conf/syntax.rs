@@ -26,9 +26,9 @@ use core::fmt::Write as _;
 
 use crate::{
     cluster::bus::{NodeFlags, is_hostname},
-    digest::Fnv,
     endpoint::Endpoint,
     epoch::Epoch,
+    fnv::Fnv,
     id::NodeId,
     slot::{Slot, SlotSet},
 };

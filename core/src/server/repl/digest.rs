@@ -1,7 +1,7 @@
 //! Replication in the digest of a node: everything that its behaviour depends on.
 
 use super::{Form, Phase, Repl, Transfer};
-use crate::{digest::Fnv, time::Instant};
+use crate::{fnv::Fnv, time::Instant};
 
 impl Repl {
     /// Takes the whole state in.

@@ -4,7 +4,7 @@
 
 use alloc::{collections::BTreeMap, sync::Arc, vec::Vec};
 
-use crate::{digest::Fnv, id::ClientId, time::Instant};
+use crate::{fnv::Fnv, id::ClientId, time::Instant};
 
 /// What a client waits for.
 #[derive(Clone, Debug)]

@@ -29,12 +29,12 @@ pub use disabled_guard::{DisabledGuard, GUARDS, MOVE_GUARDS, SENTINEL_GUARDS};
 pub use glob::matches;
 pub use level::Level;
 pub use parse::{FileError, quoted, words};
-pub use renamed::{Called, Renamed};
+pub use renamed::{Renamed, ResolvedCommand};
 pub use value::Shape;
 pub use version::{Version, VersionBehavior, Wording};
 
 // Names of earlier releases.
-pub use self::{DisabledGuard as Broken, VersionBehavior as Manners};
+pub use self::{DisabledGuard as Broken, ResolvedCommand as Called, VersionBehavior as Manners};
 
 /// How long a manual failover may take where no directive says so.
 const MANUAL_TIMEOUT_MS: u64 = 5000;

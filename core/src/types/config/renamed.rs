@@ -13,7 +13,7 @@ pub struct Renamed(Vec<(&'static str, String)>);
 
 /// What the first word of a request stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Called {
+pub enum ResolvedCommand {
     /// Whatever it stands for on any server.
     AsUsual,
     /// The command of this usual name.
@@ -31,12 +31,12 @@ impl Renamed {
 
     /// What `word` stands for; letter case does not matter.
     #[must_use]
-    pub fn called(&self, word: &[u8]) -> Called {
+    pub fn called(&self, word: &[u8]) -> ResolvedCommand {
         let is = |name: &str| !name.is_empty() && name.as_bytes().eq_ignore_ascii_case(word);
         match self.0.iter().find(|(_, name)| is(name)) {
-            Some((usual, _)) => Called::Instead(usual),
-            None if self.0.iter().any(|(usual, _)| is(usual)) => Called::Gone,
-            None => Called::AsUsual,
+            Some((usual, _)) => ResolvedCommand::Instead(usual),
+            None if self.0.iter().any(|(usual, _)| is(usual)) => ResolvedCommand::Gone,
+            None => ResolvedCommand::AsUsual,
         }
     }
 
@@ -49,9 +49,9 @@ impl Renamed {
     ) -> Option<&'a [&'w [u8]]> {
         let Some((first, rest)) = words.split_first() else { return Some(words) };
         match self.called(first) {
-            Called::AsUsual => Some(words),
-            Called::Gone => None,
-            Called::Instead(usual) => {
+            ResolvedCommand::AsUsual => Some(words),
+            ResolvedCommand::Gone => None,
+            ResolvedCommand::Instead(usual) => {
                 spare.push(usual.as_bytes());
                 spare.extend(rest);
                 Some(spare)

@@ -17,7 +17,7 @@ use std::{env, path::Path};
 use anyhow::Context as _;
 use clap::Args;
 use slotscope_tutorial::{
-    Step,
+    WorksheetStep,
     lesson::embedded::{SHEETS, TITLES},
 };
 
@@ -192,7 +192,7 @@ fn tell_setup(syntax: Syntax, lang: Lang) {
     }
 }
 
-fn tell_step(n: usize, step: &Step, syntax: Syntax) {
+fn tell_step(n: usize, step: &WorksheetStep, syntax: Syntax) {
     say(&format!("\n{n:>2}  {}", step.words));
     for typed in &step.typed {
         say(&format!("    $ {}", syntax.line(&typed.command)));
@@ -249,7 +249,7 @@ pub(crate) const HINT: &str =
 
 #[cfg(test)]
 mod tests {
-    use slotscope_tutorial::{Proof, lesson::worksheet};
+    use slotscope_tutorial::{VerifyCondition, lesson::worksheet};
 
     use super::*;
 
@@ -258,7 +258,9 @@ mod tests {
         assert!(SHEETS.len() >= 17, "{}", SHEETS.len());
         for sheet in Sheet::all() {
             let [en, zh] = ["en", "zh"].map(|lang| worksheet::steps(sheet.text, lang));
-            let stays = |step: &Step| step.typed.iter().any(|typed| typed.proves == Proof::Deed);
+            let stays = |step: &WorksheetStep| {
+                step.typed.iter().any(|typed| typed.proves == VerifyCondition::Deed)
+            };
             assert!(en.iter().any(stays), "lesson {}: nothing to verify", sheet.id);
             assert_eq!(en.len(), zh.len(), "lesson {}", sheet.id);
             assert!(en.iter().zip(&zh).all(|(en, zh)| en.words != zh.words), "lesson {}", sheet.id);

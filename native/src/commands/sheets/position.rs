@@ -8,7 +8,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use slotscope_tutorial::{CommandLine, Proof, Step, lesson::worksheet};
+use slotscope_tutorial::{CommandLine, VerifyCondition, WorksheetStep, lesson::worksheet};
 
 use super::{
     Sheet,
@@ -22,7 +22,7 @@ use crate::lang::Lang;
 #[derive(Debug)]
 pub(super) struct StudentSheet {
     pub ports: Ports,
-    pub steps: Vec<Step>,
+    pub steps: Vec<WorksheetStep>,
     marks: Vec<Vec<Condition>>,
 }
 
@@ -59,7 +59,7 @@ impl StudentSheet {
     }
 
     /// The step with this number.
-    pub(super) fn step(&self, n: usize) -> &Step {
+    pub(super) fn step(&self, n: usize) -> &WorksheetStep {
         &self.steps[n - 1]
     }
 
@@ -72,7 +72,8 @@ impl StudentSheet {
     pub(super) fn leaves_a_trace(&self, n: usize) -> bool {
         let typed = || self.step(n).typed.iter();
         let acts = typed().any(|typed| worksheet::question(&typed.command).is_none());
-        !self.marks[n - 1].is_empty() || acts && typed().any(|typed| typed.proves == Proof::Deed)
+        !self.marks[n - 1].is_empty()
+            || acts && typed().any(|typed| typed.proves == VerifyCondition::Deed)
     }
 
     /// What comes after a step, up to the first one that leaves a trace.
@@ -108,7 +109,7 @@ impl StudentSheet {
     }
 
     fn is_done(&self, n: usize, servers: &mut Servers) -> bool {
-        let is_there = |one: &Outcome<'_>| one.holds || one.typed.proves != Proof::Deed;
+        let is_there = |one: &Outcome<'_>| one.holds || one.typed.proves != VerifyCondition::Deed;
         self.marks[n - 1].iter().all(|mark| mark.holds(servers, self.ports))
             && self.outcomes(n..=n, servers).iter().all(is_there)
     }
@@ -121,7 +122,9 @@ impl StudentSheet {
     ) -> Vec<Outcome<'_>> {
         let mut all = Vec::new();
         for step in steps {
-            for typed in self.step(step).typed.iter().filter(|one| one.proves != Proof::Nothing) {
+            for typed in
+                self.step(step).typed.iter().filter(|one| one.proves != VerifyCondition::Nothing)
+            {
                 let Some(asked) = worksheet::question(&typed.command) else { continue };
                 let reply = match asked.follows {
                     true => servers.follow(asked.port, &asked.words),

@@ -9,7 +9,7 @@ use std::{
 
 use clap::Args;
 use jiff::Zoned;
-use slotscope_tutorial::Proof;
+use slotscope_tutorial::VerifyCondition;
 
 use super::{
     Sheet, Syntax,
@@ -164,7 +164,7 @@ fn tell_next(course: &StudentSheet, done: usize, lang: Lang) {
 fn tell_outcomes(course: &StudentSheet, servers: &mut Servers, lang: Lang) {
     for Outcome { step, typed, said, holds } in course.outcomes(1..=course.end(), servers) {
         // A cluster on which nobody has done anything is well, too: that earns no tick.
-        if holds && typed.proves == Proof::Health {
+        if holds && typed.proves == VerifyCondition::Health {
             continue;
         }
         let wanted = &typed.shows;

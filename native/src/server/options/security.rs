@@ -6,7 +6,7 @@
 
 use sha2::{Digest as _, Sha256};
 use slotscope_core::{
-    config::{Called, Config, Renamed},
+    config::{Config, Renamed, ResolvedCommand},
     server::command::names_like,
 };
 
@@ -46,9 +46,9 @@ pub(super) fn rename(renamed: &mut Renamed, values: &[&str]) -> Verdict {
         return refused("it takes a command and its new name, or \"\" for none");
     };
     let command = |name: &str| match renamed.called(name.as_bytes()) {
-        Called::Instead(usual) => Some(usual),
-        Called::Gone => None,
-        Called::AsUsual => (names_like(None, name).chain(["sentinel"]))
+        ResolvedCommand::Instead(usual) => Some(usual),
+        ResolvedCommand::Gone => None,
+        ResolvedCommand::AsUsual => (names_like(None, name).chain(["sentinel"]))
             .chain(LACKING.split_ascii_whitespace())
             .find(|known| known.eq_ignore_ascii_case(name)),
     };

@@ -1,6 +1,6 @@
 //! Configurations as people have them.
 
-use slotscope_core::config::Called;
+use slotscope_core::config::ResolvedCommand;
 
 use super::*;
 
@@ -84,7 +84,10 @@ fn saved(text: &str) -> Vec<Vec<u8>> {
 #[test]
 fn it_makes_no_difference_how_a_file_was_saved() {
     for bytes in saved(RENAMED) {
-        assert_eq!(by(read, &bytes).unwrap().config.renamed.called(b"flushall"), Called::Gone);
+        assert_eq!(
+            by(read, &bytes).unwrap().config.renamed.called(b"flushall"),
+            ResolvedCommand::Gone
+        );
     }
     let passed = "is passed over: it is a setting of newer servers, and Slotscope runs without it";
     for bytes in saved(NEWER) {
@@ -164,9 +167,12 @@ fn what_protects_is_in_force_or_told() {
 fn commands_can_swap_names_but_not_share_one() {
     let text = "rename-command GET x\nrename-command SET get\nrename-command x set\nrename-command XADD ''";
     let renamed = server(text).unwrap().config.renamed;
-    assert_eq!(renamed.called(b"GET"), Called::Instead("set"));
-    assert_eq!(renamed.called(b"set"), Called::Instead("get"));
-    assert_eq!((renamed.called(b"x"), renamed.called(b"")), (Called::AsUsual, Called::AsUsual));
+    assert_eq!(renamed.called(b"GET"), ResolvedCommand::Instead("set"));
+    assert_eq!(renamed.called(b"set"), ResolvedCommand::Instead("get"));
+    assert_eq!(
+        (renamed.called(b"x"), renamed.called(b"")),
+        (ResolvedCommand::AsUsual, ResolvedCommand::AsUsual)
+    );
     assert!(server("rename-command GET set").unwrap_err().contains("another command"));
 }
 

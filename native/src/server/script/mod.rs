@@ -37,7 +37,7 @@ use mlua::{
 };
 use slotscope_core::server::{
     resp::{Protocol, ReplyBuf},
-    script::{Ended, Script, ScriptEngine, ScriptHost, Sha},
+    script::{Ended, ScriptEngine, ScriptHost, ScriptRun, Sha},
 };
 
 use self::{failure::Raised, number::Random};
@@ -171,7 +171,7 @@ impl State {
     fn run(
         &self,
         function: &Function,
-        script: &Script<'_>,
+        script: &ScriptRun<'_>,
         host: &mut dyn ScriptHost,
     ) -> mlua::Result<(bool, Value)> {
         let (lua, globals) = (&self.lua, &self.globals);
@@ -304,7 +304,7 @@ impl ScriptEngine for Engine {
 
     fn run(
         &mut self,
-        script: &Script<'_>,
+        script: &ScriptRun<'_>,
         host: &mut dyn ScriptHost,
         reply: &mut ReplyBuf,
     ) -> Ended {

@@ -40,7 +40,7 @@ pub(crate) struct Line<'t> {
 
 /// One file on its way to becoming lines.
 #[derive(Debug, Default)]
-pub(crate) struct Lines {
+pub(crate) struct LineSplitter {
     encoding: Encoding,
     /// Bytes that cannot be decoded yet.
     waiting: Vec<u8>,
@@ -54,7 +54,7 @@ pub(crate) struct Lines {
     is_binary: bool,
 }
 
-impl Lines {
+impl LineSplitter {
     /// Why reading on is useless, if it is.
     pub(super) fn refusal(&self) -> Option<Refusal> {
         let compressed = (self.encoding == Encoding::Archive).then_some(Refusal::Compressed);

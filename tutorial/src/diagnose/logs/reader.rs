@@ -11,7 +11,7 @@ use super::{
     envelope::{self, Unwrapped},
     fields,
     findings::Analysis,
-    lines::{Line, Lines},
+    lines::{Line, LineSplitter},
     outage,
     render::Renderer,
     rule_set::Found,
@@ -42,7 +42,7 @@ const MENDED_BYTES: usize = 2000;
 /// Reads logs in pieces, with bounded memory.
 #[derive(Debug)]
 pub struct Reader<'b> {
-    lines: Lines,
+    lines: LineSplitter,
     sorter: Sorter<'b>,
     bytes: u64,
     /// Bytes of this file, up to the probe.
@@ -94,7 +94,7 @@ impl<'b> Reader<'b> {
             foreign: BTreeMap::new(),
             has_server: false,
         };
-        Self { lines: Lines::default(), sorter, bytes: 0, probed: 0, refusal: None }
+        Self { lines: LineSplitter::default(), sorter, bytes: 0, probed: 0, refusal: None }
     }
 
     /// What is fed from now on is another file: the log of the server `name`, unless its lines name others.
@@ -103,7 +103,7 @@ impl<'b> Reader<'b> {
         self.end_file();
         self.sorter.tally.begin_file();
         self.sorter.file = File { name: clean(name), ..File::default() };
-        (self.lines, self.probed) = (Lines::default(), 0);
+        (self.lines, self.probed) = (LineSplitter::default(), 0);
     }
 
     /// Reads the next piece, which may end anywhere.

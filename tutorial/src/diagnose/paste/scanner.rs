@@ -11,7 +11,7 @@ use crate::diagnose::logs::{
     Proof,
     clean::clean,
     envelope,
-    lines::{Line, Lines},
+    lines::{Line, LineSplitter},
     secrets,
 };
 
@@ -48,7 +48,7 @@ impl LineLocation<'_> {
 /// Reads pastes in pieces.
 #[derive(Debug, Default)]
 pub(super) struct Scanner {
-    lines: Lines,
+    lines: LineSplitter,
     file: File,
     errors: ErrorsParser,
     evidence: Evidence,

@@ -17,12 +17,12 @@ use std::path::Path;
 
 use super::{LessonError, Wrong, text};
 use crate::lesson::{
-    model::Step,
+    model::WorksheetStep,
     worksheet::{rows, take},
 };
 
 /// The steps of a lesson folder in one language; none without the file.
-pub(super) fn load(folder: &Path, lang: &str) -> Result<Vec<Step>, LessonError> {
+pub(super) fn load(folder: &Path, lang: &str) -> Result<Vec<WorksheetStep>, LessonError> {
     let file = folder.join("hands.txt");
     if !file.exists() {
         return Ok(Vec::new());

@@ -9,7 +9,7 @@ use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
 use super::{
-    Screen,
+    ViewContext,
     marks::{arc, rim},
 };
 use crate::{
@@ -22,7 +22,7 @@ use crate::{
 const INITIALS: usize = 4;
 
 /// Small texts below a server.
-pub(super) fn lines(s: Screen<'_>, n: &NodeGlyph) -> Vec<Html> {
+pub(super) fn lines(s: ViewContext<'_>, n: &NodeGlyph) -> Vec<Html> {
     let (picture, staging, w) = (&s.run.picture, &s.page.staging, s.words);
     let unit = |text: String| html! { <tspan class="unit">{ text }</tspan> };
     let mut lines = Vec::new();
@@ -82,7 +82,7 @@ pub(super) fn lines(s: Screen<'_>, n: &NodeGlyph) -> Vec<Html> {
 }
 
 /// Where the words speak of one server: whether another one knows it.
-pub(super) fn has_news(s: Screen<'_>, n: &NodeGlyph) -> bool {
+pub(super) fn has_news(s: ViewContext<'_>, n: &NodeGlyph) -> bool {
     let picture = &s.run.picture;
     let about = s.page.staging.news_of().and_then(|port| picture.by_port(port));
     let knows = |id| picture.view(n.host).is_some_and(|view| view.peer(id).is_some());
@@ -90,14 +90,14 @@ pub(super) fn has_news(s: Screen<'_>, n: &NodeGlyph) -> bool {
 }
 
 /// Whether nothing reaches a server of a lesson any more.
-pub(super) fn is_deaf(s: Screen<'_>, host: HostIdx) -> bool {
+pub(super) fn is_deaf(s: ViewContext<'_>, host: HostIdx) -> bool {
     let to_it = s.run.scene.cuts.iter().filter(|(_, to)| *to == host).count();
     s.page.staging.layers.is_some() && to_it > 1 && to_it + 1 == s.run.scene.nodes.len()
 }
 
 /// How long ago a server answered the one whose clocks these are. A full one is the node timeout;
 /// the notch is its half.
-pub(super) fn age(s: Screen<'_>, n: &NodeGlyph) -> Option<Html> {
+pub(super) fn age(s: ViewContext<'_>, n: &NodeGlyph) -> Option<Html> {
     let (picture, staging) = (&s.run.picture, &s.page.staging);
     let of = picture.by_port(staging.clocks_of()?)?;
     let view = picture.view(of).filter(|_| of != n.host)?;
@@ -115,20 +115,20 @@ pub(super) fn age(s: Screen<'_>, n: &NodeGlyph) -> Option<Html> {
 }
 
 /// Through the eyes of another server: what that one knows of this one, if anything.
-fn known<'p>(s: Screen<'p>, n: &NodeGlyph) -> Option<Option<&'p PeerView>> {
+fn known<'p>(s: ViewContext<'p>, n: &NodeGlyph) -> Option<Option<&'p PeerView>> {
     let picture = &s.run.picture;
     let view = picture.view(s.run.scene.eyes.filter(|eyes| *eyes != n.host)?)?;
     Some(id_of(picture, n.host).and_then(|id| view.peer(id)))
 }
 
 /// Whether the stage is seen through the eyes of a server that does not know this one.
-pub(super) fn is_unknown(s: Screen<'_>, n: &NodeGlyph) -> bool {
+pub(super) fn is_unknown(s: ViewContext<'_>, n: &NodeGlyph) -> bool {
     known(s, n) == Some(None)
 }
 
 /// What the server through whose eyes the lab is seen believes wrongly of another one, and how old its
 /// news is.
-pub(super) fn seen(s: Screen<'_>, n: &NodeGlyph) -> Option<Vec<Html>> {
+pub(super) fn seen(s: ViewContext<'_>, n: &NodeGlyph) -> Option<Vec<Html>> {
     let (picture, w) = (&s.run.picture, s.words);
     let unit = |text: String| html! { <tspan class="unit">{ text }</tspan> };
     // In a lesson its words say what is believed.

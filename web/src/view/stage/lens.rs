@@ -3,7 +3,7 @@
 use slotscope_core::sim::HostIdx;
 use yew::prelude::*;
 
-use super::{Screen, at, moves};
+use super::{ViewContext, at, moves};
 use crate::{
     scene::{NodeGlyph, layout::on_ruler},
     t,
@@ -25,7 +25,7 @@ const DESK: Size = Size { wide: 180.0, key: 40.0, over: 80.0, side: 16.0 };
 const PHONE: Size = Size { wide: 92.0, key: 20.0, over: 46.0, side: 6.0 };
 
 /// The slot with its keys.
-pub(super) fn lens(s: Screen<'_>, slot: u16) -> Html {
+pub(super) fn lens(s: ViewContext<'_>, slot: u16) -> Html {
     let scene = &s.run.scene;
     let (ruler_x, y, width, height) = scene.frame.ruler;
     let narrow = s.page.settings.narrow;
@@ -74,7 +74,7 @@ pub(super) fn lens(s: Screen<'_>, slot: u16) -> Html {
 }
 
 /// The owner, and who hands over or takes over.
-fn holders(s: Screen<'_>, slot: u16) -> Vec<HostIdx> {
+fn holders(s: ViewContext<'_>, slot: u16) -> Vec<HostIdx> {
     let picture = &s.run.picture;
     let owner = s.run.scene.ruler.iter().find(|piece| (piece.from..=piece.to).contains(&slot));
     let mut holders: Vec<HostIdx> = owner.and_then(|piece| piece.owner).into_iter().collect();
@@ -89,13 +89,13 @@ fn holders(s: Screen<'_>, slot: u16) -> Vec<HostIdx> {
     holders
 }
 
-fn keys_on(s: Screen<'_>, host: HostIdx) -> &[String] {
+fn keys_on(s: ViewContext<'_>, host: HostIdx) -> &[String] {
     let found = s.run.details.keys.iter().find(|(at, _)| *at == host);
     found.map_or(&[], |(_, keys)| keys)
 }
 
 fn part(
-    s: Screen<'_>,
+    s: ViewContext<'_>,
     node: &NodeGlyph,
     (keys, is_copy): (&[&String], bool),
     (from, to): (f64, f64),
@@ -120,7 +120,7 @@ fn part(
         }
     });
     html! {
-        <g class={classes!(Screen::shard_class(node.shard), is_copy.then_some("hidden-copy"))}>
+        <g class={classes!(ViewContext::shard_class(node.shard), is_copy.then_some("hidden-copy"))}>
             <rect class="lens-part" x={x.to_string()} y={from.to_string()} width={size.wide.to_string()} height={(to - from).to_string()} />
             <path class="link" d={format!("M{} {node_y:.1}H{:.1}", x + size.wide, node_x - node.place.r)} />
             { for keys }

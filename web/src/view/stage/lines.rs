@@ -4,7 +4,7 @@ use slotscope_core::{node::MasterLink, sim::HostIdx};
 use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
-use super::{Screen, at, beliefs, clear_point, middle};
+use super::{ViewContext, at, beliefs, clear_point, middle};
 use crate::{
     model::{Side, Tool},
     scene::{NodeGlyph, arc, id_of},
@@ -15,7 +15,7 @@ use crate::{
 const MESH_MAX: usize = 12;
 
 /// A line between any two that know each other.
-pub(super) fn bus(s: Screen<'_>, nodes: &[&NodeGlyph]) -> Vec<Html> {
+pub(super) fn bus(s: ViewContext<'_>, nodes: &[&NodeGlyph]) -> Vec<Html> {
     if nodes.len() > MESH_MAX {
         return Vec::new();
     }
@@ -48,7 +48,7 @@ fn line(class: &'static str, key: String, from: (f64, f64), to: (f64, f64)) -> H
 }
 
 /// From a master to its replica.
-pub(super) fn copy(s: Screen<'_>, node: &NodeGlyph) -> Option<Html> {
+pub(super) fn copy(s: ViewContext<'_>, node: &NodeGlyph) -> Option<Html> {
     let master = s.run.scene.node(node.master?)?;
     let side = |of: &NodeGlyph| s.run.scene.sides.get(usize::from(of.host.0));
     let class = match node.repl.map(|r| r.link) {
@@ -60,14 +60,14 @@ pub(super) fn copy(s: Screen<'_>, node: &NodeGlyph) -> Option<Html> {
     };
     let tone = s.page.staging.tone(Highlight::Node(node.port));
     Some(html! {
-        <g key={format!("link-{}", node.port)} class={classes!(Screen::shard_class(node.shard), tone)}>
+        <g key={format!("link-{}", node.port)} class={classes!(ViewContext::shard_class(node.shard), tone)}>
             { line(class, node.port.to_string(), at(s, master), at(s, node)) }
         </g>
     })
 }
 
 /// A direction in which nothing passes: its line, which lies below the servers, and the scissors above them.
-pub(super) fn cut(s: Screen<'_>, a: HostIdx, b: HostIdx) -> Option<(Html, Html)> {
+pub(super) fn cut(s: ViewContext<'_>, a: HostIdx, b: HostIdx) -> Option<(Html, Html)> {
     // Both directions at once: one mark.
     let both = s.run.scene.cuts.contains(&(b, a));
     if both && a > b {
@@ -113,7 +113,7 @@ pub(super) fn cut(s: Screen<'_>, a: HostIdx, b: HostIdx) -> Option<(Html, Html)>
 }
 
 /// A wall: a band round every side but the first. A room of a lesson stands before anything is cut.
-pub(super) fn fences(s: Screen<'_>) -> Html {
+pub(super) fn fences(s: ViewContext<'_>) -> Html {
     let (scene, staging) = (&s.run.scene, &s.page.staging);
     let chosen: Option<Vec<u8>> = match &s.run.tool {
         Tool::Wall(sides) => {
@@ -161,7 +161,7 @@ pub(super) fn fences(s: Screen<'_>) -> Html {
 }
 
 /// Through the middles of the servers of a room, and from there to its application.
-fn outline(s: Screen<'_>, mates: &[&NodeGlyph], with_app: bool) -> (String, Option<String>) {
+fn outline(s: ViewContext<'_>, mates: &[&NodeGlyph], with_app: bool) -> (String, Option<String>) {
     let mut servers = String::new();
     for (n, node) in mates.iter().enumerate() {
         let (x, y) = at(s, node);

@@ -6,7 +6,7 @@ use std::f64::consts::TAU;
 use slotscope_tutorial::{Highlight, Layer, Screen as Lesson};
 use yew::prelude::*;
 
-use super::{Screen, at, beliefs, clear_point, moves, programs, sentinels};
+use super::{ViewContext, at, beliefs, clear_point, moves, programs, sentinels};
 use crate::{
     model::{Route, is_stranger},
     scene::{
@@ -23,7 +23,7 @@ const TURN_MS: f64 = 2000.0;
 const WAIT_MIN_MS: u64 = 50;
 
 /// All marks of a server.
-pub(super) fn marks(s: Screen<'_>, n: &NodeGlyph, selected: bool) -> Html {
+pub(super) fn marks(s: ViewContext<'_>, n: &NodeGlyph, selected: bool) -> Html {
     let staging = &s.page.staging;
     // Only masters are counted out by masters; in a lesson the rings of replicas would mislead.
     let counts = staging.layers.is_none() || n.role != Role::Replica;
@@ -49,7 +49,7 @@ pub(super) fn marks(s: Screen<'_>, n: &NodeGlyph, selected: bool) -> Html {
 }
 
 /// Where a server ends, with the ring or the clock round it.
-pub(super) fn rim(s: Screen<'_>, n: &NodeGlyph) -> f64 {
+pub(super) fn rim(s: ViewContext<'_>, n: &NodeGlyph) -> f64 {
     let staging = &s.page.staging;
     let clocked = n.wait.is_some() && staging.shows(&Layer::Wait);
     let ringed = staging.ringed && staging.points.contains(&Highlight::Node(n.port));
@@ -130,7 +130,7 @@ fn clock(n: &NodeGlyph, wait: &Wait, frame: &Frame) -> Html {
 }
 
 /// How much of the data a replica has, compared with whoever of its shard has, or had, most.
-pub(super) fn share(s: Screen<'_>, n: &NodeGlyph) -> f64 {
+pub(super) fn share(s: ViewContext<'_>, n: &NodeGlyph) -> f64 {
     let reached = |n: &NodeGlyph| s.run.picture.hosts.get(usize::from(n.host.0)).map(|h| h.offset);
     let shard = s.run.scene.nodes.iter().filter(|mate| mate.shard == n.shard);
     // Where nobody has written, heartbeats alone are copied: whoever lacks some lacks no data.
@@ -152,7 +152,7 @@ pub(super) fn share(s: Screen<'_>, n: &NodeGlyph) -> f64 {
 }
 
 /// How much a replica has received, where the words speak of it and one of its shard lacks some.
-fn received(s: Screen<'_>, n: &NodeGlyph) -> Option<u64> {
+fn received(s: ViewContext<'_>, n: &NodeGlyph) -> Option<u64> {
     let (scene, staging) = (&s.run.scene, &s.page.staging);
     let lags =
         |mate: &NodeGlyph| mate.shard == n.shard && mate.repl.is_some() && share(s, mate) < 0.98;
@@ -173,7 +173,7 @@ fn received(s: Screen<'_>, n: &NodeGlyph) -> Option<u64> {
 }
 
 /// Small texts under a server, one below the other.
-fn below(s: Screen<'_>, n: &NodeGlyph, wait: Option<&Wait>) -> Html {
+fn below(s: ViewContext<'_>, n: &NodeGlyph, wait: Option<&Wait>) -> Html {
     let (page, staging, w) = (s.page, &s.page.staging, s.words);
     let mut lines: Vec<Html> = Vec::new();
     let number = |n: String, unit: String| {
@@ -274,7 +274,7 @@ fn below(s: Screen<'_>, n: &NodeGlyph, wait: Option<&Wait>) -> Html {
 }
 
 /// Whether a lesson has room for one more word below a server: scissors may lie there.
-fn has_room_below(s: Screen<'_>, n: &NodeGlyph) -> bool {
+fn has_room_below(s: ViewContext<'_>, n: &NodeGlyph) -> bool {
     let (scene, staging) = (&s.run.scene, &s.page.staging);
     (!staging.sparse || staging.shows(&Layer::Names))
         && scene.apart.is_none()
@@ -283,7 +283,7 @@ fn has_room_below(s: Screen<'_>, n: &NodeGlyph) -> bool {
 }
 
 /// Whether a word in the middle below a server would lie under another one.
-fn is_covered(s: Screen<'_>, n: &NodeGlyph, below: f64, text: &str) -> bool {
+fn is_covered(s: ViewContext<'_>, n: &NodeGlyph, below: f64, text: &str) -> bool {
     let letters = text.chars().map(|letter| if letter.is_ascii() { 0.21 } else { 0.38 });
     let half = letters.sum::<f64>() * s.run.scene.frame.text;
     s.run.scene.nodes.iter().any(|other| {
@@ -295,7 +295,7 @@ fn is_covered(s: Screen<'_>, n: &NodeGlyph, below: f64, text: &str) -> bool {
 }
 
 /// The version of its program: one more after each restart.
-fn version(s: Screen<'_>, n: &NodeGlyph) -> Option<Html> {
+fn version(s: ViewContext<'_>, n: &NodeGlyph) -> Option<Html> {
     let (_, restarts) = s.run.details.restarts.iter().find(|(host, _)| *host == n.host)?;
     let class = if *restarts > 0 { "number new" } else { "number" };
     Some(html! {
@@ -307,13 +307,13 @@ fn version(s: Screen<'_>, n: &NodeGlyph) -> Option<Html> {
 }
 
 /// How many keys it has, with their unit.
-fn keys(s: Screen<'_>, n: &NodeGlyph) -> Option<(String, String)> {
+fn keys(s: ViewContext<'_>, n: &NodeGlyph) -> Option<(String, String)> {
     let view = s.run.picture.view(n.host).filter(|_| n.up && s.page.staging.shows(&Layer::Keys))?;
     Some((view.keys.to_string(), t!(s.words, "keys-unit", n = view.keys)))
 }
 
 /// How its owner calls a server, if not by its port: a host, and its port on a line of its own.
-fn own_name(s: Screen<'_>, n: &NodeGlyph) -> Vec<String> {
+fn own_name(s: ViewContext<'_>, n: &NodeGlyph) -> Vec<String> {
     // Among many there is no room; the card of a server has it.
     let host = s.run.picture.hosts.get(usize::from(n.host.0));
     let host = host.filter(|_| !is_crowd(s.run.scene.nodes.len()));
@@ -322,7 +322,7 @@ fn own_name(s: Screen<'_>, n: &NodeGlyph) -> Vec<String> {
 }
 
 /// A process that is down. From outside of a living cluster nobody can tell that from other silence.
-pub(super) fn down(s: Screen<'_>) -> String {
+pub(super) fn down(s: ViewContext<'_>) -> String {
     match s.page.route {
         Route::Attach => t!(s.words, "caption-silent"),
         _ => t!(s.words, "caption-stopped"),
@@ -330,7 +330,7 @@ pub(super) fn down(s: Screen<'_>) -> String {
 }
 
 /// In the lab: what is the matter with a server, in a word.
-fn caption(s: Screen<'_>, n: &NodeGlyph) -> Option<String> {
+fn caption(s: ViewContext<'_>, n: &NodeGlyph) -> Option<String> {
     let (page, w) = (s.page, s.words);
     if !n.up {
         Some(down(s))
@@ -352,7 +352,7 @@ fn caption(s: Screen<'_>, n: &NodeGlyph) -> Option<String> {
 }
 
 /// Whether a server stands in the middle between two places.
-fn is_between(s: Screen<'_>, from: (f64, f64), to: (f64, f64)) -> bool {
+fn is_between(s: ViewContext<'_>, from: (f64, f64), to: (f64, f64)) -> bool {
     let middle = (f64::midpoint(from.0, to.0), f64::midpoint(from.1, to.1));
     s.run.scene.nodes.iter().any(|n| {
         let (x, y) = at(s, n);
@@ -361,7 +361,7 @@ fn is_between(s: Screen<'_>, from: (f64, f64), to: (f64, f64)) -> bool {
 }
 
 /// The answers to a replica that asked: a tick on the line from each voter.
-pub(super) fn votes(s: Screen<'_>, n: &NodeGlyph) -> Option<Html> {
+pub(super) fn votes(s: ViewContext<'_>, n: &NodeGlyph) -> Option<Html> {
     let tries = |screen: &Lesson| screen.checks.iter().any(|check| check.album);
     let again = s.page.lesson.screen().is_some_and(tries) && s.page.staging.layers.is_some();
     let is_new = |ballot: &&Ballot| !again || ballot.asked > s.page.staging.since;

@@ -17,7 +17,7 @@ use slotscope_core::config::DisabledGuard;
 use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
-use super::{Screen, app::Event};
+use super::{ViewContext, app::Event};
 use crate::{
     model::{Msg, Route},
     platform,
@@ -31,7 +31,7 @@ pub(super) use node::health_id;
 const MARK: f64 = 18.0;
 
 /// The stage with everything on it.
-pub(super) fn stage(s: Screen<'_>, canvas: &NodeRef) -> Html {
+pub(super) fn stage(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
     let (page, w) = (s.page, s.words);
     let staging = &page.staging;
     let (width, height) = s.run.scene.frame.size;
@@ -73,7 +73,7 @@ pub(super) fn stage(s: Screen<'_>, canvas: &NodeRef) -> Html {
 }
 
 /// Nothing is drawn that the lesson has not shown.
-fn is_shown(s: Screen<'_>, node: &NodeGlyph) -> bool {
+fn is_shown(s: ViewContext<'_>, node: &NodeGlyph) -> bool {
     let staging = &s.page.staging;
     staging.shows(&Layer::Nodes)
         && !node.gone
@@ -83,7 +83,7 @@ fn is_shown(s: Screen<'_>, node: &NodeGlyph) -> bool {
 }
 
 /// Where a node stands just now.
-fn at(s: Screen<'_>, node: &NodeGlyph) -> (f64, f64) {
+fn at(s: ViewContext<'_>, node: &NodeGlyph) -> (f64, f64) {
     if s.page.staging.shows(&Layer::Ports) {
         return (node.place.x, node.place.y);
     }
@@ -92,7 +92,7 @@ fn at(s: Screen<'_>, node: &NodeGlyph) -> (f64, f64) {
 }
 
 /// The middle of what is to be seen of a line between two servers.
-fn middle(s: Screen<'_>, a: &NodeGlyph, b: &NodeGlyph) -> (f64, f64) {
+fn middle(s: ViewContext<'_>, a: &NodeGlyph, b: &NodeGlyph) -> (f64, f64) {
     let ((x1, y1), (x2, y2)) = (at(s, a), at(s, b));
     let length = (x2 - x1).hypot(y2 - y1).max(1.0);
     let part = (a.place.r + (length - a.place.r - b.place.r) / 2.0) / length;
@@ -101,7 +101,12 @@ fn middle(s: Screen<'_>, a: &NodeGlyph, b: &NodeGlyph) -> (f64, f64) {
 
 /// A point on the way between two servers, near its middle, where a mark covers neither a server nor
 /// another mark. Between two that stand close there is only the middle.
-fn clear_point(s: Screen<'_>, a: &NodeGlyph, b: &NodeGlyph, taken: &[(f64, f64)]) -> (f64, f64) {
+fn clear_point(
+    s: ViewContext<'_>,
+    a: &NodeGlyph,
+    b: &NodeGlyph,
+    taken: &[(f64, f64)],
+) -> (f64, f64) {
     let (from, to) = (at(s, a), at(s, b));
     let point = |part: f64| (from.0 + (to.0 - from.0) * part, from.1 + (to.1 - from.1) * part);
     let is_clear = |(x, y): (f64, f64)| {
@@ -123,7 +128,7 @@ fn clear_point(s: Screen<'_>, a: &NodeGlyph, b: &NodeGlyph, taken: &[(f64, f64)]
         .unwrap_or_else(|| middle(s, a, b))
 }
 
-fn defs(s: Screen<'_>) -> Html {
+fn defs(s: ViewContext<'_>) -> Html {
     let half = s.run.scene.frame.replica;
     let side = (2.0 * half).to_string();
     let (wide, high) = s.run.scene.frame.size;
@@ -142,7 +147,7 @@ fn defs(s: Screen<'_>) -> Html {
 }
 
 /// Whose eyes: in the lab a choice, in a lesson a remark.
-fn eyes(s: Screen<'_>) -> Html {
+fn eyes(s: ViewContext<'_>) -> Html {
     let (picture, w) = (&s.run.picture, s.words);
     let name = |host| t!(w, "eyes-of", port = picture.port(host).to_string());
     let eyes = s.run.scene.eyes;
@@ -189,7 +194,7 @@ fn eyes(s: Screen<'_>) -> Html {
 }
 
 /// What is wrong with the cluster as a whole. Lessons and the lab say it in words of their own.
-fn banner(s: Screen<'_>) -> Html {
+fn banner(s: ViewContext<'_>) -> Html {
     let (page, w) = (s.page, s.words);
     if let (Some(broken), None) = (s.run.picture.violations.first(), &s.run.picture.without) {
         let text = t!(w, "violation", what = broken.as_str());

@@ -8,7 +8,7 @@ use slotscope_core::{
 use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
-use super::{Screen, programs::HALF};
+use super::{ViewContext, programs::HALF};
 use crate::{i18n::seconds, t};
 
 /// So much time fits into an application's row.
@@ -19,19 +19,19 @@ const SECONDS_FROM_MS: u64 = 2000;
 const TIP: f64 = 1.25;
 
 /// The moves of a server, as far as the eyes of the stage know them.
-fn of(s: Screen<'_>, host: HostIdx) -> &[MoveView] {
+fn of(s: ViewContext<'_>, host: HostIdx) -> &[MoveView] {
     let is_known = s.run.scene.eyes.is_none_or(|eyes| eyes == host);
     s.run.picture.view(host).filter(|_| is_known).map_or(&[], |view| &view.moves)
 }
 
 /// Whether a master gets a copy of this slot, which it shows to no client.
-pub(super) fn hides(s: Screen<'_>, host: HostIdx, slot: u16) -> bool {
+pub(super) fn hides(s: ViewContext<'_>, host: HostIdx, slot: u16) -> bool {
     let has = |one: &MoveView| one.slots.iter().any(|(a, b)| (a.get()..=b.get()).contains(&slot));
     of(s, host).iter().any(|one| !one.is_export && one.with.is_some() && has(one))
 }
 
 /// The words below a master: how far it has got, and whether its writes wait.
-pub(super) fn lines(s: Screen<'_>, host: HostIdx) -> impl Iterator<Item = Html> {
+pub(super) fn lines(s: ViewContext<'_>, host: HostIdx) -> impl Iterator<Item = Html> {
     let (w, moves) = (s.words, of(s, host));
     let furthest = moves.iter().filter(|one| one.with.is_some()).max_by_key(|one| one.stage);
     let step = furthest.and_then(|one| match (one.is_export, one.stage) {
@@ -49,7 +49,7 @@ pub(super) fn lines(s: Screen<'_>, host: HostIdx) -> impl Iterator<Item = Html> 
 }
 
 /// An application whose waits are the subject: each write is a bar from its sending to its answer.
-pub(super) fn waits(s: Screen<'_>, n: u16, x: f64, wide: f64) -> Html {
+pub(super) fn waits(s: ViewContext<'_>, n: u16, x: f64, wide: f64) -> Html {
     let (w, staging, now) = (s.words, &s.page.staging, s.run.picture.now);
     let Some(ledger) = s.run.picture.ledgers.get(usize::from(n)) else { return Html::default() };
     let middle = s.run.scene.frame_of(n).foot.0;

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::{
     super::{app::Event, letter},
-    Screen, at, beliefs, marks, sentinels,
+    ViewContext, at, beliefs, marks, sentinels,
 };
 use crate::{
     i18n,
@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// A server with its marks.
-pub(super) fn node(s: Screen<'_>, n: &NodeGlyph) -> Html {
+pub(super) fn node(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
     let (page, staging) = (s.page, &s.page.staging);
     let (x, y) = at(s, n);
     let selected = s.run.selected == Some(n.host);
@@ -31,7 +31,7 @@ pub(super) fn node(s: Screen<'_>, n: &NodeGlyph) -> Html {
     let class = classes!(
         "node",
         n.role.id(),
-        if owned { Screen::shard_class(n.shard) } else { "shard-none".into() },
+        if owned { ViewContext::shard_class(n.shard) } else { "shard-none".into() },
         // A stranger among strangers is a plain server; among owners it is the one without slots.
         (n.role == Role::Empty && n.up && s.run.scene.voters > 0 && owned).then_some("apart"),
         (!n.up).then_some("dead"),
@@ -106,7 +106,7 @@ pub(in super::super) const fn health_id(health: Health) -> &'static str {
 }
 
 /// A master is a disc, a replica a vessel filled with its data.
-fn body(s: Screen<'_>, n: &NodeGlyph) -> Html {
+fn body(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
     let r = n.place.r;
     if n.role == Role::Watcher {
         return sentinels::eye(n);
@@ -135,7 +135,7 @@ fn body(s: Screen<'_>, n: &NodeGlyph) -> Html {
 }
 
 /// What the words do not speak of is pale; where news spreads, whoever has not heard it.
-fn tone(s: Screen<'_>, n: &NodeGlyph) -> Option<&'static str> {
+fn tone(s: ViewContext<'_>, n: &NodeGlyph) -> Option<&'static str> {
     let staging = &s.page.staging;
     if staging.news_of().and_then(|port| s.run.picture.by_port(port)).is_none() {
         return staging.tone(Highlight::Node(n.port));
@@ -144,13 +144,13 @@ fn tone(s: Screen<'_>, n: &NodeGlyph) -> Option<&'static str> {
 }
 
 /// Whether the words ask about this master.
-fn is_subject(s: Screen<'_>, n: &NodeGlyph) -> bool {
+fn is_subject(s: ViewContext<'_>, n: &NodeGlyph) -> bool {
     let staging = &s.page.staging;
     n.role == Role::Voter && staging.ringed && staging.points.contains(&Highlight::Node(n.port))
 }
 
 /// The machine of a program: it lives on when the program dies, unless its power went with it.
-fn machine(s: Screen<'_>, n: &NodeGlyph) -> Html {
+fn machine(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
     // Without power nothing leaves the machine any more.
     let dark = !n.up && s.run.scene.cuts.iter().any(|(from, _)| *from == n.host);
     let half = n.place.r + 16.0;
@@ -163,7 +163,7 @@ fn machine(s: Screen<'_>, n: &NodeGlyph) -> Html {
     }
 }
 
-fn names(s: Screen<'_>, n: &NodeGlyph, owned: bool) -> Html {
+fn names(s: ViewContext<'_>, n: &NodeGlyph, owned: bool) -> Html {
     let size = s.run.scene.frame.text;
     let is_crowd = is_crowd(s.run.scene.nodes.len());
     let is_lettered = owned && !is_crowd && sentinels::is_lettered(s, n);
@@ -178,7 +178,7 @@ fn names(s: Screen<'_>, n: &NodeGlyph, owned: bool) -> Html {
 }
 
 /// Everything about a server in one sentence, for those who do not see the stage.
-pub(super) fn sentence(s: Screen<'_>, n: &NodeGlyph) -> String {
+pub(super) fn sentence(s: ViewContext<'_>, n: &NodeGlyph) -> String {
     let (w, page) = (s.words, s.page);
     let port = n.port.to_string();
     if !page.staging.shows(&Layer::Owners) {

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::{
     super::{app::Event, console},
-    Screen, at, moves, questions,
+    ViewContext, at, moves, questions,
 };
 use crate::{
     model::{Msg, Route, Tab},
@@ -28,7 +28,7 @@ const LINES_MAX: usize = 5;
 const ANSWER_MAX: usize = 60;
 
 /// Whatever stands at the foot.
-pub(super) fn programs(s: Screen<'_>) -> Html {
+pub(super) fn programs(s: ViewContext<'_>) -> Html {
     let staging = &s.page.staging;
     let lab = matches!(s.page.route, Route::Lab { .. });
     html! {
@@ -54,7 +54,7 @@ pub(super) fn programs(s: Screen<'_>) -> Html {
 }
 
 /// From the application to whoever may answer it.
-pub(super) fn wires(s: Screen<'_>, nodes: &[&NodeGlyph]) -> Html {
+pub(super) fn wires(s: ViewContext<'_>, nodes: &[&NodeGlyph]) -> Html {
     let programs = s.run.scene.programs.iter();
     // From the middles of two programs, the lines to the top server would run behind the two below it.
     let is_near = s.page.staging.layers.is_some() && s.page.staging.shows(&Layer::Waits);
@@ -90,7 +90,7 @@ pub(super) fn wires(s: Screen<'_>, nodes: &[&NodeGlyph]) -> Html {
 
 /// A program in the lab: its name, its own map of the slots, and what it met. Its writes stand on the
 /// line of time below.
-fn program(s: Screen<'_>, n: u16, x: f64, wide: f64) -> Html {
+fn program(s: ViewContext<'_>, n: u16, x: f64, wide: f64) -> Html {
     let (page, w) = (s.page, s.words);
     let Some(ledger) = s.run.picture.ledgers.get(usize::from(n)) else { return Html::default() };
     let (left, middle) = (x - wide / 2.0, s.run.scene.frame_of(n).foot.0);
@@ -103,7 +103,7 @@ fn program(s: Screen<'_>, n: u16, x: f64, wide: f64) -> Html {
     let notes = ledger.map.iter().map(|(from, to, owner)| {
         let at = in_x + on_ruler(u32::from(from.get()), in_wide);
         let long = on_ruler(u32::from(to.get()) - u32::from(from.get()) + 1, in_wide).max(1.0);
-        html! { <rect class={classes!("band", Screen::shard_class(s.run.picture.letter(*owner)))} x={at.to_string()} y={(middle + 9.0).to_string()} width={long.to_string()} height="5" /> }
+        html! { <rect class={classes!("band", ViewContext::shard_class(s.run.picture.letter(*owner)))} x={at.to_string()} y={(middle + 9.0).to_string()} width={long.to_string()} height="5" /> }
     });
     // What is worst is told.
     let (count, bad) = match (ledger.lost, ledger.errors) {
@@ -127,7 +127,7 @@ fn program(s: Screen<'_>, n: u16, x: f64, wide: f64) -> Html {
 }
 
 /// The application: a tick for each write, longer and red where it failed.
-fn application(s: Screen<'_>, n: u16, x: f64, wide: f64) -> Html {
+fn application(s: ViewContext<'_>, n: u16, x: f64, wide: f64) -> Html {
     let (page, w) = (s.page, s.words);
     let Some(ledger) = s.run.picture.ledgers.get(usize::from(n)) else { return Html::default() };
     let middle = s.run.scene.frame_of(n).foot.0;
@@ -212,13 +212,13 @@ fn application(s: Screen<'_>, n: u16, x: f64, wide: f64) -> Html {
 }
 
 /// The last line of what was typed: as low as the stage goes, so that many lines cover no server.
-fn typed_foot(s: Screen<'_>) -> f64 {
+fn typed_foot(s: ViewContext<'_>) -> f64 {
     let frame = &s.run.scene.frame;
     (frame.size.1 - frame.text * 0.4).min(frame.foot.0 + frame.text * 1.4)
 }
 
 /// What was typed at a server, and what it said; the last line stands at `foot`.
-fn typed(s: Screen<'_>, talks: &[&CommandExchange], foot: f64) -> Html {
+fn typed(s: ViewContext<'_>, talks: &[&CommandExchange], foot: f64) -> Html {
     let frame = s.run.scene.frame;
     let x = frame.centre.0.to_string();
     let row = frame.text * if s.page.settings.on_wall() { 0.8 } else { 1.12 };
@@ -260,7 +260,7 @@ fn typed(s: Screen<'_>, talks: &[&CommandExchange], foot: f64) -> Html {
 }
 
 /// A command as it would be typed; the names of nodes are long, so they are described.
-pub(super) fn line(s: Screen<'_>, talk: &CommandExchange) -> String {
+pub(super) fn line(s: ViewContext<'_>, talk: &CommandExchange) -> String {
     let word = |word: &String| {
         let host = word.strip_prefix("@n").and_then(|n| n.parse().ok());
         host.map_or_else(
@@ -278,7 +278,7 @@ pub(super) fn line(s: Screen<'_>, talk: &CommandExchange) -> String {
 }
 
 /// The beginning of an answer: what counts of an error stands in front.
-pub(super) fn short(s: Screen<'_>, answer: &str, most: usize) -> String {
+pub(super) fn short(s: ViewContext<'_>, answer: &str, most: usize) -> String {
     let sparse = s.page.staging.sparse;
     let most = if sparse { most.min(34) } else { most };
     if answer.lines().count() > 1 {
@@ -304,7 +304,7 @@ pub(super) fn short(s: Screen<'_>, answer: &str, most: usize) -> String {
 }
 
 /// The reader's client with what it knows, and its last questions.
-fn client(s: Screen<'_>, you: &ReaderClient) -> Html {
+fn client(s: ViewContext<'_>, you: &ReaderClient) -> Html {
     let (page, w) = (s.page, s.words);
     let frame = s.run.scene.frame;
     let talks = &s.run.details.talks;
@@ -325,7 +325,7 @@ fn client(s: Screen<'_>, you: &ReaderClient) -> Html {
         // A single slot is less than a hair: it stands out above and below.
         let (wide, out) = if span < 4.0 { (5.0, 4.0) } else { (span, 0.0) };
         let piece = html! {
-            <rect class={classes!("band", Screen::shard_class(shard), (out > 0.0).then_some("single"))} x={left.to_string()} y={(notes_y - out).to_string()} width={wide.to_string()} height={(12.0 + 2.0 * out).to_string()} />
+            <rect class={classes!("band", ViewContext::shard_class(shard), (out > 0.0).then_some("single"))} x={left.to_string()} y={(notes_y - out).to_string()} width={wide.to_string()} height={(12.0 + 2.0 * out).to_string()} />
         };
         (out > 0.0, piece)
     });
@@ -350,7 +350,7 @@ fn client(s: Screen<'_>, you: &ReaderClient) -> Html {
 }
 
 /// What the person who runs the cluster does stands apart from the program, under the slots.
-fn by_admin(s: Screen<'_>, talks: &[&CommandExchange]) -> Html {
+fn by_admin(s: ViewContext<'_>, talks: &[&CommandExchange]) -> Html {
     let frame = s.run.scene.frame;
     let (x, top) =
         (frame.ruler.0 + frame.ruler.2, frame.ruler.1 + frame.ruler.3 + frame.text * 2.0);

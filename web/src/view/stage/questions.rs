@@ -3,7 +3,7 @@
 
 use yew::prelude::*;
 
-use super::{Screen, at, marks, programs};
+use super::{ViewContext, at, marks, programs};
 use crate::{
     model::Motion,
     scene::{
@@ -16,7 +16,7 @@ use crate::{
 pub(super) type Client = (f64, f64, f64);
 
 /// The questions since the last press.
-pub(super) fn questions(s: Screen<'_>, talks: &[&CommandExchange], client: Client) -> Html {
+pub(super) fn questions(s: ViewContext<'_>, talks: &[&CommandExchange], client: Client) -> Html {
     let scene = &s.run.scene;
     // Whoever has died since has nothing to say any more.
     let asked = talks.iter().filter_map(|talk| Some((*talk, scene.node(talk.host)?)));
@@ -54,7 +54,7 @@ pub(super) fn questions(s: Screen<'_>, talks: &[&CommandExchange], client: Clien
 }
 
 /// Below a server and what is written there, so far from its middle.
-fn rim(s: Screen<'_>, node: &NodeGlyph, aside: f64) -> (f64, f64) {
+fn rim(s: ViewContext<'_>, node: &NodeGlyph, aside: f64) -> (f64, f64) {
     let ((x, y), text) = (at(s, node), s.run.scene.frame.text);
     let has_line = s.run.details.values.iter().any(|(host, _)| *host == node.host);
     (x + aside, y + marks::rim(s, node) + if has_line { text * 1.7 } else { 0.0 } + 8.0)
@@ -76,7 +76,7 @@ fn arrow(class: &'static str, from: (f64, f64), to: (f64, f64)) -> Html {
 
 /// Question and answer stand beside the server that was asked, several below one another.
 fn words(
-    s: Screen<'_>,
+    s: ViewContext<'_>,
     talk: &CommandExchange,
     node: &NodeGlyph,
     (left, top, wide): Client,
@@ -124,7 +124,7 @@ fn words(
 }
 
 /// Many questions: one way to each server, with their number.
-fn ways(s: Screen<'_>, asked: &[(&CommandExchange, &NodeGlyph)], top: f64) -> Html {
+fn ways(s: ViewContext<'_>, asked: &[(&CommandExchange, &NodeGlyph)], top: f64) -> Html {
     let mut nodes: Vec<(&NodeGlyph, usize)> = Vec::new();
     for (_, node) in asked {
         match nodes.iter_mut().find(|(known, _)| known.port == node.port) {

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::{
     super::{app::Event, letter},
-    Screen,
+    ViewContext,
 };
 use crate::{
     model::{Msg, Route},
@@ -22,7 +22,7 @@ const NARROW: u32 = 60;
 const NEEDLES_MAX: usize = 3;
 
 /// The ruler with its marks.
-pub(super) fn ruler(s: Screen<'_>) -> Html {
+pub(super) fn ruler(s: ViewContext<'_>) -> Html {
     let staging = &s.page.staging;
     let believers: Vec<u16> = staging.believers().collect();
     if !believers.is_empty() {
@@ -61,7 +61,7 @@ pub(super) fn ruler(s: Screen<'_>) -> Html {
 }
 
 /// Slots on their way stand out, in the colours of both sides.
-fn open_slots(s: Screen<'_>) -> Vec<Html> {
+fn open_slots(s: ViewContext<'_>) -> Vec<Html> {
     let picture = &s.run.picture;
     let (x, y, width, height) = s.run.scene.frame.ruler;
     let open = picture.here().filter_map(|host| Some((host, picture.view(host)?)));
@@ -73,7 +73,7 @@ fn open_slots(s: Screen<'_>) -> Vec<Html> {
             let at = x + on_ruler(u32::from(slot.get()), width);
             let half = |host: Option<_>, left: f64| {
                 let shard = host.and_then(|host| picture.letter(host));
-                html! { <rect class={classes!("band", Screen::shard_class(shard))} x={left.to_string()} y={(y - 6.0).to_string()} width="8" height={(height + 12.0).to_string()} /> }
+                html! { <rect class={classes!("band", ViewContext::shard_class(shard))} x={left.to_string()} y={(y - 6.0).to_string()} width="8" height={(height + 12.0).to_string()} /> }
             };
             html! {
                 <g key={slot.to_string()} class="open-slot" data-testid="open-slot" data-slot={slot.to_string()}>
@@ -85,7 +85,7 @@ fn open_slots(s: Screen<'_>) -> Vec<Html> {
 }
 
 /// The slots as one server believes them to be, in the nth row.
-fn believed(s: Screen<'_>, at: u32, port: u16) -> Option<Html> {
+fn believed(s: ViewContext<'_>, at: u32, port: u16) -> Option<Html> {
     let page = s.page;
     let believer =
         s.run.picture.by_port(port).filter(|host| s.run.picture.view(*host).is_some())?;
@@ -106,7 +106,7 @@ fn believed(s: Screen<'_>, at: u32, port: u16) -> Option<Html> {
     })
 }
 
-fn piece(s: Screen<'_>, segment: &Segment, place: (f64, f64, f64, f64)) -> Html {
+fn piece(s: ViewContext<'_>, segment: &Segment, place: (f64, f64, f64, f64)) -> Html {
     let (page, w) = (s.page, s.words);
     let (x, y, width, height) = place;
     let left = x + on_ruler(u32::from(segment.from), width);
@@ -145,7 +145,7 @@ fn piece(s: Screen<'_>, segment: &Segment, place: (f64, f64, f64, f64)) -> Html 
         Some(_) => {
             classes!(
                 "piece",
-                Screen::shard_class(segment.shard),
+                ViewContext::shard_class(segment.shard),
                 (!served || closed).then_some("orphaned")
             )
         }
@@ -205,12 +205,12 @@ fn piece(s: Screen<'_>, segment: &Segment, place: (f64, f64, f64, f64)) -> Html 
 }
 
 /// Whether a command with a key is being typed in the lab.
-fn types_a_key(s: Screen<'_>) -> bool {
+fn types_a_key(s: ViewContext<'_>) -> bool {
     matches!(s.page.route, Route::Lab { .. }) && s.page.console.needle().is_some()
 }
 
 /// Where the typed keys belong.
-fn needles(s: Screen<'_>) -> Html {
+fn needles(s: ViewContext<'_>) -> Html {
     let layers = s.page.staging.layers.iter().flatten();
     let mut keys: Vec<String> = layers
         .filter_map(|layer| match layer {
@@ -269,7 +269,7 @@ fn needles(s: Screen<'_>) -> Html {
 type Mark = (bool, u16, Vec<String>);
 
 /// From above to below, so that the line of one crosses the words of another as rarely as can be.
-fn in_rows(s: Screen<'_>, mut marks: Vec<Mark>, width: f64) -> Vec<Mark> {
+fn in_rows(s: ViewContext<'_>, mut marks: Vec<Mark>, width: f64) -> Vec<Mark> {
     marks.sort_by_key(|(turned, slot, _)| (*turned, if *turned { *slot } else { 16_384 - *slot }));
     let covers = |(turned, slot, keys): &Mark, other: &Mark| {
         let (at, line) = (on_ruler(u32::from(*slot), width), on_ruler(u32::from(other.1), width));
@@ -291,7 +291,7 @@ fn in_rows(s: Screen<'_>, mut marks: Vec<Mark>, width: f64) -> Vec<Mark> {
 }
 
 /// How much room the words of a mark take.
-fn wide(s: Screen<'_>, keys: &[String]) -> f64 {
+fn wide(s: ViewContext<'_>, keys: &[String]) -> f64 {
     let (sparse, size) = (s.page.staging.sparse, s.run.scene.frame.text);
     let said = if sparse { 1 } else { keys.len() };
     let letters = keys.iter().take(said).map(|key| key.chars().count() + 2).sum::<usize>();
@@ -300,7 +300,7 @@ fn wide(s: Screen<'_>, keys: &[String]) -> f64 {
 }
 
 /// On which side of their lines words stand.
-fn leaning(s: Screen<'_>, marks: BTreeMap<u16, Vec<String>>, width: f64) -> Vec<Mark> {
+fn leaning(s: ViewContext<'_>, marks: BTreeMap<u16, Vec<String>>, width: f64) -> Vec<Mark> {
     let sparse = s.page.staging.sparse;
     let said = |keys: &[String]| wide(s, keys);
     // Words stand on the side on which their owner has more room.

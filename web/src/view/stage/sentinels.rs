@@ -4,7 +4,7 @@ use slotscope_core::sim::Action;
 use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
-use super::Screen;
+use super::ViewContext;
 use crate::{
     scene::{NodeGlyph, Role, SentinelSide},
     t,
@@ -15,7 +15,7 @@ const WIDE: f64 = 2.0;
 
 /// Whether a server has the letter of its shard in it. Beside another system only where there is room; and
 /// whoever has all keys needs none.
-pub(super) fn is_lettered(s: Screen<'_>, n: &NodeGlyph) -> bool {
+pub(super) fn is_lettered(s: ViewContext<'_>, n: &NodeGlyph) -> bool {
     let scene = &s.run.scene;
     let host = s.run.picture.hosts.get(usize::from(n.host.0));
     let has_room = n.place.r > scene.frame.text * 1.5;
@@ -23,7 +23,7 @@ pub(super) fn is_lettered(s: Screen<'_>, n: &NodeGlyph) -> bool {
 }
 
 /// The names of both halves, and where the keys of the left one are: a ruler of one piece.
-pub(super) fn half(s: Screen<'_>, half: &SentinelSide) -> Html {
+pub(super) fn half(s: ViewContext<'_>, half: &SentinelSide) -> Html {
     let (page, w) = (s.page, s.words);
     let cluster = s.run.scene.frame.ruler;
     let (x, y, wide, high) = half.frame.ruler;
@@ -36,7 +36,7 @@ pub(super) fn half(s: Screen<'_>, half: &SentinelSide) -> Html {
     let port = master.map_or_else(String::new, |master| master.port.to_string());
     let class = classes!(
         "piece",
-        Screen::shard_class(master.and_then(|master| master.shard)),
+        ViewContext::shard_class(master.and_then(|master| master.shard)),
         (!served).then_some("orphaned")
     );
     html! {
@@ -62,7 +62,7 @@ pub(super) fn half(s: Screen<'_>, half: &SentinelSide) -> Html {
 
 /// From an application to the sentinel that it asks for its master: of those that it knows, the first one
 /// that runs.
-fn question(s: Screen<'_>, half: &SentinelSide, app: u16) -> Option<Html> {
+fn question(s: ViewContext<'_>, half: &SentinelSide, app: u16) -> Option<Html> {
     let (world, scene) = (s.run.sim.world(), &s.run.scene);
     let later = usize::from(app).checked_sub(world.plan().clients.len())?;
     let mut apps = world.journal().iter().filter_map(|entry| match &entry.action {

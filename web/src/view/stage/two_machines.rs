@@ -3,14 +3,14 @@
 use slotscope_tutorial::Layer;
 use yew::prelude::*;
 
-use super::Screen;
+use super::ViewContext;
 use crate::{
     scene::{TwoMachines, two_machines::Machine},
     t,
 };
 
 /// Both machines, each with its process and its operating system, as far as the lesson shows them.
-pub(super) fn machines(s: Screen<'_>, pair: &TwoMachines) -> Html {
+pub(super) fn machines(s: ViewContext<'_>, pair: &TwoMachines) -> Html {
     html! {
         if pair.has_machines && s.page.staging.shows(&Layer::Machines) {
             { machine(s, &pair.from) }{ machine(s, &pair.to) }
@@ -18,7 +18,7 @@ pub(super) fn machines(s: Screen<'_>, pair: &TwoMachines) -> Html {
     }
 }
 
-fn machine(s: Screen<'_>, machine: &Machine) -> Html {
+fn machine(s: ViewContext<'_>, machine: &Machine) -> Html {
     let (scene, w) = (&s.run.scene, s.words);
     let Some(node) = scene.node(machine.host) else { return Html::default() };
     let port = node.port.to_string();

@@ -22,7 +22,7 @@ use crate::server::{
     command::{Args, Call, Command, extra_rows::EXTRA_ROWS, statistics, table::flag},
     resp::parse_i64,
     rules::persistence,
-    script::{Ended, Known, Script, ScriptFlags, Sha},
+    script::{Ended, Known, ScriptFlags, ScriptRun, Sha},
     state::ServerState,
 };
 
@@ -136,7 +136,7 @@ pub(in crate::server::command) fn eval(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let limit_ms = ctx.state.config.busy_reply_threshold_ms;
     let config = &ctx.state.config;
     let patience_ms = config.cluster_enabled.then_some(config.cluster_node_timeout_ms);
-    let script = Script { sha: &sha, body: &known.body, keys, args, limit_ms, patience_ms };
+    let script = ScriptRun { sha: &sha, body: &known.body, keys, args, limit_ms, patience_ms };
     ctx.state.scripts.is_running = true;
     let database = ctx.state.store.number();
     let mut host = Host::new(ctx, call.cluster, client, call.slot, known.promise, only_reads);

@@ -8,7 +8,7 @@ use crate::{
     config::Config,
     server::{
         resp::{Protocol, ReplyBuf},
-        script::{Ended, Script, ScriptEngine, ScriptHost, Sha},
+        script::{Ended, ScriptEngine, ScriptHost, ScriptRun, Sha},
     },
 };
 
@@ -22,7 +22,7 @@ impl ScriptEngine for Lines {
 
     fn run(
         &mut self,
-        script: &Script<'_>,
+        script: &ScriptRun<'_>,
         host: &mut dyn ScriptHost,
         reply: &mut ReplyBuf,
     ) -> Ended {
