@@ -18,7 +18,7 @@ fn links_lead_somewhere() {
                 || (["term:", "fact:", "repair:", "run:", "seconds:", "stretch:", "last-", "<if:"]
                     .iter()
                     .any(|kind| path.starts_with(kind))
-                    && file.path.starts_with("tutorial/"));
+                    && ["tutorial/", "docs/writing-"].iter().any(|it| file.path.starts_with(it)));
             // Addresses inside code (`[x](y)` as an example) are rare and would be found here too.
             if !is_elsewhere && !folder.join(path).exists() {
                 found.push(format!("{}:{}: {target}", file.path, line_of(&file.text, at)));
