@@ -4,12 +4,12 @@ use std::ffi::OsString;
 
 use anyhow::Result;
 
-use crate::{nextest, packages, run};
+use crate::{packages, run};
 
 /// Hands over to the benchmark with the caller's own options.
 pub fn bench(options: &[OsString]) -> Result<()> {
     packages::ensure(packages::REDIS)?;
     let mut cargo = run::cargo();
-    cargo.args(["run", "--quiet", "--features", nextest::FEATURE, "--bin", "slotscope-bench"]);
+    cargo.args(["run", "--quiet", "--features", run::FEATURE, "--bin", "slotscope-bench"]);
     run::replace(cargo.arg("--").args(options))
 }

@@ -342,7 +342,7 @@ fn program() -> Result<()> {
 fn clippy() -> Result<()> {
     run::run(run::cargo().args(["clippy", "--quiet", "--workspace", "--all-targets"]).args([
         "--features",
-        nextest::FEATURE,
+        run::FEATURE,
         "--",
         "-D",
         "warnings",
@@ -372,8 +372,7 @@ fn docs() -> Result<()> {
     )?;
     // Only examples have this in their names. `--doc` leaves out the programs, and cargo then compiles every
     // library that uses a macro a second time.
-    let examples =
-        ["test", "--quiet", "--workspace", "--features", nextest::FEATURE, "--", "(line"];
+    let examples = ["test", "--quiet", "--workspace", "--features", run::FEATURE, "--", "(line"];
     let said = run::output(run::cargo().args(examples));
     let said = said.context("an example fails; see it with: cargo test --workspace --doc")?;
     let mut ran = said.lines().filter(|line| line.starts_with("test result:"));

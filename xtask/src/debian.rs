@@ -13,7 +13,7 @@ use std::{
 
 use anyhow::{Context as _, Result, bail};
 
-use crate::{embed, packages, run, wasm_std};
+use crate::{embed, packages, run};
 
 /// The name under which rustup knows Debian's compiler.
 pub const TOOLCHAIN: &str = "wasm";
@@ -35,7 +35,9 @@ pub fn is_current() -> bool {
 }
 
 /// Installs the packages, builds the library, makes it known to rustup.
-pub fn install() -> Result<()> {
+///
+/// `rustflags` are added when the library is compiled. `stale` is the folder of what was built with the old one.
+pub fn install(rustflags: &str, stale: &Path) -> Result<()> {
     if !packages::can_be_root() {
         bail!(
             "please run `rustup target add wasm32-unknown-unknown` once; the other way, by \
@@ -58,7 +60,9 @@ pub fn install() -> Result<()> {
     }
     let linker = linker()?;
     if !is_current() {
-        build()?;
+        build(rustflags)?;
+        // Cargo does not notice that the library is another one.
+        embed::remove(stale)?;
     }
     let bin = "/usr/lib/rustlib/x86_64-unknown-linux-gnu/bin";
     run::run(packages::as_root("mkdir").args(["-p", bin]))?;
@@ -100,7 +104,7 @@ fn linker() -> Result<PathBuf> {
     Ok(path)
 }
 
-fn build() -> Result<()> {
+fn build(rustflags: &str) -> Result<()> {
     run::say("building the wasm standard library from Debian's sources (half a minute, once)");
     let scratch = run::target().join("wasm-std");
     // `dist` embeds bitcode, so link-time optimisation can reach into the library.
@@ -114,7 +118,7 @@ fn build() -> Result<()> {
             .env_remove("RUSTUP_TOOLCHAIN")
             .env("RUSTC", RUSTC)
             .env("RUSTC_BOOTSTRAP", "1")
-            .env("RUSTFLAGS", format!("-Zforce-unstable-if-unmarked {}", wasm_std::nameless()))
+            .env("RUSTFLAGS", format!("-Zforce-unstable-if-unmarked {rustflags}"))
             .env("__CARGO_DEFAULT_LIB_METADATA", "std")
             .env("CARGO_PROFILE_DIST_DEBUG", "0"),
     )?;
@@ -140,8 +144,6 @@ fn build() -> Result<()> {
     }
     run::run(packages::as_root("mv").args([&fresh, LIBRARY]))?;
     run::run(packages::as_root("rm").args(["-rf", &old]))?;
-    // Cargo does not notice that the library is another one.
-    embed::remove(&wasm_std::folder())?;
     fs::remove_dir_all(&scratch).context("cannot remove the scratch folder")
 }
 

@@ -4,7 +4,7 @@ use std::ffi::OsString;
 
 use anyhow::Result;
 
-use crate::{nextest, packages, run};
+use crate::{packages, run};
 
 /// Hands over to the generator with the caller's own options.
 pub fn incidents(options: &[OsString]) -> Result<()> {
@@ -13,6 +13,6 @@ pub fn incidents(options: &[OsString]) -> Result<()> {
         packages::ensure(packages::NETWORK)?;
     }
     let mut cargo = run::cargo();
-    cargo.args(["run", "--quiet", "--features", nextest::FEATURE, "--bin", "slotscope-incidents"]);
+    cargo.args(["run", "--quiet", "--features", run::FEATURE, "--bin", "slotscope-incidents"]);
     run::replace(cargo.arg("--").args(options))
 }

@@ -8,22 +8,20 @@ use anyhow::{Context as _, Result};
 
 use crate::{conda, embed, run};
 
-/// What brings in the whole-system tests.
-pub const FEATURE: &str = "slotscope-tests/system";
 /// Its release.
 const VERSION: &str = "0.9.132";
 
 /// `cargo nextest run`, for the whole workspace; compiles what is not up to date.
 pub fn command() -> Result<Command> {
     let mut command = start("run")?;
-    command.args(["--workspace", "--features", FEATURE]);
+    command.args(["--workspace", "--features", run::FEATURE]);
     Ok(command)
 }
 
 /// Compiles all tests, and keeps the list of their programs for [`compiled`].
 pub fn compile() -> Result<()> {
     let mut list = start("list")?;
-    list.args(["--workspace", "--features", FEATURE, "--cargo-quiet"]);
+    list.args(["--workspace", "--features", run::FEATURE, "--cargo-quiet"]);
     let programs =
         run::output(list.args(["--list-type", "binaries-only", "--message-format", "json"]))?;
     let packages = run::output(run::cargo().args(["metadata", "--format-version", "1"]))?;

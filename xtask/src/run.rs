@@ -11,6 +11,9 @@ use std::{
 
 use anyhow::{Context as _, Result, bail};
 
+/// What brings in the whole-system tests.
+pub const FEATURE: &str = "slotscope-tests/system";
+
 /// The repository.
 pub fn root() -> PathBuf {
     let here = Path::new(env!("CARGO_MANIFEST_DIR"));
@@ -79,7 +82,7 @@ pub fn cargo() -> Command {
 /// A program of the workspace, built now for those who work on it. Cargo decides features for all packages
 /// together, so that programs and tests share what is compiled.
 pub fn built(program: &str) -> Result<Command> {
-    let features = ["--features", crate::nextest::FEATURE];
+    let features = ["--features", FEATURE];
     run(cargo().args(["build", "--quiet", "--workspace", "--bin", program]).args(features))?;
     Ok(command(target().join("debug").join(program)))
 }

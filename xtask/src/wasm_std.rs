@@ -79,7 +79,7 @@ pub fn ensure() -> Result<WasmToolchain> {
     if !packages::is_debian() {
         bail!("please run this once, then try again: rustup target add {TARGET}");
     }
-    debian::install()?;
+    debian::install(&nameless(), &folder())?;
     if !has_target(Some(debian::TOOLCHAIN)) {
         bail!("the wasm standard library is still not where rustc looks for it");
     }

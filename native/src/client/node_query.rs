@@ -4,7 +4,7 @@ use std::{fmt, io, time::Duration};
 
 use slotscope_core::client::{Value, remote_snapshot::RemoteSnapshot};
 
-use crate::{client::connection::Connection, commands::redis_cli::address::Address};
+use crate::client::{address::Address, connection::Connection};
 
 /// All that is ever sent, after a password.
 const QUESTIONS: [&[&str]; 4] =

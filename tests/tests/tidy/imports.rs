@@ -65,12 +65,13 @@ fn imports(folder: &str) -> Vec<Import> {
     all
 }
 
-/// The modules that lie on a circle, or lead to one.
+/// The imports that lie on a circle, or between two.
 fn circular(mut edges: BTreeSet<(&str, &str)>) -> BTreeSet<String> {
     loop {
         let importers: BTreeSet<&str> = edges.iter().map(|(from, _)| *from).collect();
+        let imported: BTreeSet<&str> = edges.iter().map(|(_, to)| *to).collect();
         let before = edges.len();
-        edges.retain(|(_, to)| importers.contains(to));
+        edges.retain(|(from, to)| imported.contains(from) && importers.contains(to));
         if edges.len() == before {
             return edges.iter().map(|(from, to)| format!("{from} -> {to}")).collect();
         }
@@ -80,7 +81,7 @@ fn circular(mut edges: BTreeSet<(&str, &str)>) -> BTreeSet<String> {
 #[test]
 fn a_circle_is_found_and_a_chain_is_not() {
     assert!(circular([("a", "b"), ("b", "c"), ("a", "c")].into()).is_empty());
-    let found = circular([("a", "b"), ("b", "a"), ("b", "c")].into());
+    let found = circular([("a", "b"), ("b", "a"), ("b", "c"), ("d", "a")].into());
     assert_eq!(Vec::from_iter(found), ["a -> b", "b -> a"]);
 }
 

@@ -24,10 +24,10 @@ use tokio::{runtime, signal, time};
 use self::watch::Watch;
 use crate::client::node_query::NoReply;
 use crate::{
+    client::address::{Address, read_uri},
     commands::{
         class,
         lab::{self, Assets},
-        redis_cli::address::{Address, read_uri},
     },
     terminal::say,
 };

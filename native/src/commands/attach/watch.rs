@@ -28,7 +28,7 @@ use super::{
     moves::{self, Move},
 };
 use crate::client::node_query::{self, NoReply};
-use crate::{client::connection::Connection, commands::redis_cli::address::Address};
+use crate::client::{address::Address, connection::Connection};
 
 /// A failover has steps that last half a second.
 pub(super) const EVERY: Duration = Duration::from_millis(500);

@@ -13,7 +13,8 @@ use slotscope_core::{
     endpoint::Addr,
 };
 
-use super::{address::Address, cluster::open};
+use super::cluster::open;
+use crate::client::address::Address;
 use crate::terminal::{complain, print_marked as print};
 
 /// A node, and where it is reached.

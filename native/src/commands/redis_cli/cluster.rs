@@ -10,7 +10,8 @@ use std::{
 
 use slotscope_core::{client::manager::Manager, endpoint::Addr};
 
-use super::{address::Address, backup};
+use super::backup;
+use crate::client::address::Address;
 use crate::{
     client::{cluster_manager, connection::Connection},
     terminal::{ask_secretly, complain},

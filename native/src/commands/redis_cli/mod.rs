@@ -3,7 +3,6 @@
 //! The tutorials type `redis-cli`, `valkey-cli`, `keydb-cli` and `redis-trib.rb`; called by one of these names,
 //! this program is it. What it prints is held against the original by `tests/tests/cli.rs`.
 
-pub(crate) mod address;
 mod backup;
 mod cluster;
 mod docs;

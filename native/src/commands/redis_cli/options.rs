@@ -2,10 +2,8 @@
 
 use std::{env, time::Duration};
 
-use super::{
-    address::{self, Address},
-    output::Notation,
-};
+use super::output::Notation;
+use crate::client::address::{self, Address};
 
 /// What was asked for.
 #[derive(Clone, Debug)]

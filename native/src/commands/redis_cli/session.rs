@@ -10,11 +10,11 @@ use slotscope_core::client::{
 };
 
 use super::{
-    address::Address,
     interrupt::Interrupt,
     options::{Options, Protocol},
     output::{Notation, Output},
 };
+use crate::client::address::Address;
 use crate::{
     client::connection::Connection,
     terminal::{complain, print, print_bytes},

@@ -6,10 +6,10 @@ use slotscope_core::{client::Value, id::NodeId, node::Snapshot, time::Instant};
 
 use crate::{
     client::{
+        address::Address,
         connection::Connection,
         node_query::{self, NoReply},
     },
-    commands::redis_cli::address::Address,
     processes::instance::Instance,
 };
 
