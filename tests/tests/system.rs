@@ -2,7 +2,7 @@
 //!
 //! One program, because linking thirty would take longer than running them. `cargo lab-test` sees to what
 //! these tests need, and runs them beside each other ([`tests/nextest.toml`](../nextest.toml) says
-//! which); a stage of it is a room here: `cargo lab-test browser`, or one test: `cargo lab-test --only manager::fix`.
+//! which); a stage of it is a module here: `cargo lab-test browser`, or one test: `cargo lab-test --only manager::fix`.
 
 mod atomic_migration;
 mod attach;

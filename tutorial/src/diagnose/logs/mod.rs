@@ -4,16 +4,16 @@
 //! [`RuleSet`]. A [`Reader`] is fed a log in pieces and ends with a [`Report`]:
 //!
 //! ```
-//! use slotscope_tutorial::logs::{Rule set, Reader, source};
+//! use slotscope_tutorial::diagnose::logs::{Reader, RuleSet, source};
 //!
 //! let edition = source::edition("en");
-//! let rule set = Rule set::read(&edition);
-//! let mut reader = Reader::new(&rule set);
+//! let rules = RuleSet::read(&edition);
+//! let mut reader = Reader::new(&rules);
 //! reader.feed(b"redis-4 | 1:S 21 May 2025 19:06:03.207 # Failover election")?;
 //! reader.feed(b" won: I'm the new master.\n")?;
 //! let report = reader.finish();
 //! assert_eq!((&*report.events[0].id, &*report.events[0].who), ("election.won", "redis-4"));
-//! # Ok::<(), slotscope_tutorial::logs::Refusal>(())
+//! # Ok::<(), slotscope_tutorial::diagnose::logs::Refusal>(())
 //! ```
 //!
 //! Bytes become `lines`; a line is made `clean`; its `envelope` is taken off, which tells the `time` and the

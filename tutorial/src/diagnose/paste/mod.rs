@@ -4,11 +4,11 @@
 //! `CLUSTER INFO`, `CLUSTER SHARDS`, `CLUSTER SLOTS`, `INFO` and client errors:
 //!
 //! ```
-//! use slotscope_tutorial::{Lang, logs, paste::Reader, status::State};
+//! use slotscope_tutorial::{Lang, diagnose::{logs, paste::Reader, status::State}};
 //!
 //! let edition = logs::source::edition("en");
-//! let rule set = logs::Book::read(&edition);
-//! let mut reader = Reader::new(&rule set, Lang::En);
+//! let rules = logs::RuleSet::read(&edition);
+//! let mut reader = Reader::new(&rules, Lang::En);
 //! reader.feed(b"(error) CLUSTERDOWN Hash slot not served\n").unwrap();
 //! let report = reader.finish().unwrap().report;
 //! assert_eq!(report.status.unwrap().state, State::Down);
