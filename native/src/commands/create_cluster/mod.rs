@@ -148,17 +148,17 @@ fn chosen(args: &ClusterArgs, ports: &[u16]) -> anyhow::Result<Vec<Instance>> {
     let places = in_folder(args);
     if places.is_empty() {
         let first = args.port.unwrap_or(7000);
+        let dir = args.dir.display();
         let strangers = survey::look_around(&[], first);
         if let Some(one) = strangers.iter().find(|seen| seen.said.is_some()) {
             let (port, watch) = (one.port, next(args, "watch"));
             bail!(worded!(
-                "the server on port {port} was not started by `create-cluster`, which can show it (`{watch}`) and \
-                 join it with others: a log, if it writes one, is where you started it, and `slotscope cli -p \
-                 {port} SHUTDOWN` ends it",
-                "端口 {port} 上的服务器不是 create-cluster 启动的。可以用 {watch} 看它，用 slotscope cli -p {port} SHUTDOWN 关闭它"
+                "there are no nodes in the folder {dir}, but a server answers on port {port}. If `create-cluster` \
+                 started it, go to the folder where you did that. `{watch}` shows it from here",
+                "文件夹 {dir} 里没有节点，但端口 {port} 上有服务器在响应。如果它是 create-cluster 启动的，请回到当时的目录。在这里可以用 {watch} 查看它"
             ));
         }
-        let (dir, start) = (args.dir.display(), next(args, "start"));
+        let start = next(args, "start");
         bail!(worded!(
             "there are no nodes in the folder {dir}: go to where you started them, or run `{start}` to make \
              new ones",

@@ -229,9 +229,9 @@ fn warn_of_taken_ports(sheet: &Sheet, ports: Ports, lang: Lang) {
     if let Some(line) = line {
         say(&lang.pick(
             format!(
-                "If it is somebody else's, these lines would stop it. Take other ports: {line}"
+                "If it is somebody else's, these lines could change its data or stop it. Take other ports: {line}"
             ),
-            format!("如果是别人的，下面的命令会把它关掉。请换一组端口：{line}"),
+            format!("如果是别人的，下面的命令可能会改动它的数据，或者把它关掉。请换一组端口：{line}"),
         ));
     }
 }
