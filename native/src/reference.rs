@@ -99,7 +99,9 @@ fn directives() {
     let defaults = Config::default();
     let row = |directive: &Directive| {
         let names: Vec<String> = directive.names().map(|name| format!("`{name}`")).collect();
-        let default = format!("{} {}", directive.print(&defaults), directive.unit);
+        let value = directive.print(&defaults);
+        let unit = if value.parse::<i64>().is_ok() { directive.unit } else { "" };
+        let default = format!("{value} {unit}");
         let is_live = if directive.change == Change::Runtime { "yes" } else { "no" };
         let (names, default, about) =
             (names.join(", "), cell(default.trim()), cell(directive.about));
