@@ -220,8 +220,8 @@ fn libraries_meet_no_error_that_is_ours() {
             if met["wrong"] != json!([]) {
                 bad.push(format!("{client}, {make}: wrong answers: {}", met["wrong"]));
             }
-            if met["operations"] == 0 {
-                bad.push(format!("{client}, {make}: no operation succeeded"));
+            if met["operations"].as_u64().unwrap() < 500 {
+                bad.push(format!("{client}, {make}: only {} operations", met["operations"]));
             }
             if met["lost"].as_u64().unwrap() > LOST_MAX {
                 bad.push(format!("{client}, {make}: {} writes lost", met["lost"]));
