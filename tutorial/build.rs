@@ -13,6 +13,8 @@ fn main() -> io::Result<()> {
     let (here, out) = (variable("CARGO_MANIFEST_DIR")?, variable("OUT_DIR")?);
     println!("cargo::rerun-if-changed=drills");
     println!("cargo::rerun-if-changed=lessons");
+    // `include_dir!` does not notice new files.
+    println!("cargo::rerun-if-changed=locales");
     fs::write(out.join("drills.rs"), drills(&here.join("drills"))?)?;
     fs::write(out.join("sheets.rs"), sheets(&here.join("lessons"))?)?;
     fs::write(out.join("titles.rs"), titles(&here.join("lessons"))?)

@@ -1,13 +1,13 @@
 //! Which languages are there? The one list of them, for the page, the bundler, a class and the terminal.
 //!
-//! A new language is a line in the list and a folder `web/words/<id>`. Whatever it does not say yet is said in
+//! A new language is a line in the list and a folder `web/locales/<id>`. Whatever it does not say yet is said in
 //! English: a message, a lesson, a situation, a step of a sheet, a speaker's note.
 
 /// Makes [`Lang`] of the list, so that no second one can fall behind.
 macro_rules! languages {
     ($($lang:ident: $id:literal, $tag:literal, $name:literal, $thousands:literal, $script:ident;)+) => {
         /// A language that a learner can read.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
         pub enum Lang {
             $(#[doc = $name] $lang,)+
         }

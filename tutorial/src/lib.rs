@@ -8,6 +8,7 @@ pub mod base64;
 pub mod diagnose;
 pub mod drill;
 pub mod glossary;
+pub mod i18n;
 mod lang;
 pub mod lesson;
 pub mod predicate;

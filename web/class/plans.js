@@ -1,6 +1,6 @@
 // What can be taught in ten, in 45 and in 90 minutes, and which drills can be played?
 //
-// Each row is a lesson, or a part of one, with its minutes; the words are in `web/words`. Pressing a row goes
+// Each row is a lesson, or a part of one, with its minutes; the words are in `web/locales`. Pressing a row goes
 // there. `docs/writing-lessons.md` says which lessons have notes for the speaker.
 
 import { player, prose } from "./drill-parts.js";

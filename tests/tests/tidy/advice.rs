@@ -172,7 +172,7 @@ fn the_guard_finds_advice_in_every_kind_of_text() {
         ("tutorial/lessons/90-x/hands.txt", "en Repair it.\n$ redis-cli --cluster fix :7000"),
         ("tutorial/situations/90-x.txt", "en story: Send REPLICAOF NO ONE."),
         ("tutorial/versions/facts.txt", "Redis | send CLUSTER FORGET | 不同"),
-        ("web/words/en/page.ftl", "tip = Try SETSLOT STABLE."),
+        ("web/locales/en/page.ftl", "tip = Try SETSLOT STABLE."),
         (
             "native/src/new.rs",
             "fn f() { say('\"', \"To keep them, type CLUSTER \\\n FAILOVER TAKEOVER\") }",
@@ -196,7 +196,7 @@ fn the_guard_accepts_known_references_in_both_languages() {
 
 #[test]
 fn a_declaration_covers_its_words_only_and_no_instruction_of_explain() {
-    let (words, declared) = ("web/words/en/page.ftl", "in web/\ndescribes got FORCE");
+    let (words, declared) = ("web/locales/en/page.ftl", "in web/\ndescribes got FORCE");
     assert_eq!(check(words, "a = It got FORCE.", declared), [""; 0]);
     assert!(check(words, "a = It got FORCE. Use TAKEOVER.", declared)[0].contains("`TAKEOVER`"));
     assert!(check(words, "a = Nothing.", declared)[0].contains("no text needs this"));

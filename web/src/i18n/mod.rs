@@ -1,4 +1,4 @@
-//! Every word that a person reads, from the message files in `web/words/<language>`.
+//! Every word that a person reads, from the message files in `web/locales/<language>`.
 //!
 //! Plural rules come from the library. The bundler fills up a language with the English messages that it
 //! lacks. A key that English lacks, too, is shown as itself, never as a blank page; the tests below make sure
@@ -17,7 +17,7 @@ pub use slotscope_tutorial::{Lang, Script};
 /// The messages of a language as they are written, for tests. The page fetches those of the one that is read.
 #[cfg(not(target_arch = "wasm32"))]
 fn file(lang: Lang) -> String {
-    let path = format!("{}/words/{}/page.ftl", env!("CARGO_MANIFEST_DIR"), lang.id());
+    let path = format!("{}/locales/{}/page.ftl", env!("CARGO_MANIFEST_DIR"), lang.id());
     std::fs::read_to_string(path).unwrap_or_default()
 }
 

@@ -113,7 +113,7 @@ fn gather(dir: &Path, into: &mut String) {
 /// A folder without its line would never be read, and a line without its folder would be English.
 #[test]
 fn the_list_of_languages_is_that_of_the_folders() {
-    let folders = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("words")).unwrap();
+    let folders = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("locales")).unwrap();
     let folders = folders.map(|folder| folder.unwrap().file_name().into_string().unwrap());
     assert_eq!(folders.collect::<BTreeSet<_>>(), Lang::ALL.map(|lang| lang.id().into()).into());
 }
@@ -175,7 +175,7 @@ fn the_classroom_speaks_both_languages() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("class");
     let read = |name: &str| fs::read_to_string(folder.join(name)).unwrap();
     let of = |lang: &str| -> Vec<(String, Vec<String>)> {
-        let text = read(&format!("../words/{lang}/class.json"));
+        let text = read(&format!("../locales/{lang}/class.json"));
         let lines =
             text.lines().filter_map(|line| line.trim().strip_prefix('"')?.split_once("\": \""));
         let values = |text: &str| {

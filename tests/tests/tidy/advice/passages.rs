@@ -41,7 +41,7 @@ pub fn of(file: &File) -> Vec<Passage> {
         // The rest of the core writes the replies and log lines of a server, word for word.
         let speaks = is_in(&["native/src/", "tutorial/src/", "web/", "core/src/client/"]);
         if speaks { messages(&file.text) } else { Vec::new() }
-    } else if !is_in(&["tutorial/", "web/words/"])
+    } else if !is_in(&["tutorial/", "web/locales/"])
         || is(&["/README.md", "/Cargo.toml", "/plan.txt", ".run", ".svg", "/screens.txt"])
     {
         Vec::new()
