@@ -43,10 +43,13 @@ fn drills(drills: &Path) -> io::Result<String> {
 /// The sheet of each lesson that has one: its number and its steps.
 fn sheets(lessons: &Path) -> io::Result<String> {
     let mut table = String::from("&[\n");
-    for folder in sorted(lessons)?.iter().filter(|folder| folder.join("hands.txt").is_file()) {
+    for folder in &sorted(lessons)? {
+        // The same order as in `src/lesson/markdown/worksheet.rs`.
+        let files = ["hands.txt", "worksheet.txt"].map(|name| folder.join(name));
+        let Some(file) = files.iter().find(|file| file.is_file()) else { continue };
         let id = number(folder);
         let mut text = String::new();
-        for row in fs::read_to_string(folder.join("hands.txt"))?.lines() {
+        for row in fs::read_to_string(file)?.lines() {
             // `with start` stands for the steps of `start.txt`.
             match row.strip_prefix("with ") {
                 Some(name) => text += &fs::read_to_string(lessons.join(format!("{name}.txt")))?,

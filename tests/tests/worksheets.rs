@@ -1,4 +1,4 @@
-//! The lessons by hand: every command of every `hands.txt`, typed into a shell with the real
+//! The lessons by hand: every command of every `worksheet.txt`, typed into a shell with the real
 //! `redis-cli`, against nodes of ours and against the reference. A learner who types them sees the
 //! same. After each step `slotscope verify` is asked for the next one.
 

@@ -1,75 +1,83 @@
-//! The words of the course in both languages.
+//! The terms of the course.
 //!
-//! The data is `glossary/words.txt`: one word a line, fields separated by `|`. Lessons name a word
-//! by its id, and the parser refuses an id that is not there.
+//! `glossary.toml` lists them, and `locales/<language>/glossary.ftl` has their text. Lessons refer
+//! to a term by its id, and the parser rejects an unknown id.
 
-/// A word of the course.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Word {
-    /// Its id: `pfail`.
-    pub id: &'static str,
-    /// In English.
-    pub en: &'static str,
-    /// In Chinese.
-    pub zh: &'static str,
-    /// Other names under which it is looked for, separated by commas.
-    pub aliases: &'static str,
-    /// One line in English.
-    pub line_en: &'static str,
-    /// One line in Chinese.
-    pub line_zh: &'static str,
+use std::sync::LazyLock;
+
+use serde::Deserialize;
+
+use crate::{
+    Lang,
+    i18n::{Catalog, LOCALES},
+};
+
+static MESSAGES: Catalog = Catalog::new(&LOCALES, "glossary");
+
+/// An entry of the glossary.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Term {
+    /// The id, such as `pfail`.
+    pub id: String,
+    #[serde(default)]
+    aliases: Vec<String>,
 }
 
-const WORDS: &str = include_str!("../glossary/words.txt");
+impl Term {
+    /// A definition in one line. It may link to version facts.
+    #[must_use]
+    pub fn definition(&self, lang: Lang) -> String {
+        MESSAGES.text(lang, &self.id)
+    }
 
-/// All words, in the order of the course.
-pub fn words() -> impl Iterator<Item = Word> {
-    WORDS.lines().filter(|line| !line.is_empty() && !line.starts_with('#')).filter_map(|line| {
-        let mut fields = line.split('|').map(str::trim);
-        Some(Word {
-            id: fields.next()?,
-            en: fields.next()?,
-            zh: fields.next()?,
-            aliases: fields.next()?,
-            line_en: fields.next()?,
-            line_zh: fields.next()?,
-        })
-    })
+    /// The name that the course uses, followed by its synonyms.
+    #[must_use]
+    pub fn names(&self, lang: Lang) -> Vec<String> {
+        let names = MESSAGES.text(lang, &format!("{}.names", self.id));
+        names.split('|').map(|name| name.trim().to_owned()).chain(self.aliases.clone()).collect()
+    }
 }
 
-/// The word with this id.
+#[derive(Deserialize)]
+struct Glossary {
+    terms: Vec<Term>,
+}
+
+/// All terms, in the order of the course.
 #[must_use]
-pub fn word(id: &str) -> Option<Word> {
-    words().find(|word| word.id == id)
+pub fn terms() -> &'static [Term] {
+    static GLOSSARY: LazyLock<Glossary> = LazyLock::new(|| {
+        toml::from_str(include_str!("../glossary.toml")).expect("a test parses glossary.toml")
+    });
+    &GLOSSARY.terms
+}
+
+/// The term with this id.
+#[must_use]
+pub fn term(id: &str) -> Option<&'static Term> {
+    terms().iter().find(|term| term.id == id)
 }
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeSet;
-
     use super::*;
 
     #[test]
-    fn every_line_is_a_complete_word_with_an_id_of_its_own() {
-        let lines = WORDS.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
-        for line in lines {
-            assert_eq!(line.split('|').count(), 6, "{line}");
+    fn every_term_has_a_unique_id_a_name_and_a_definition() {
+        let mut ids = Vec::new();
+        for Term { id, .. } in terms() {
+            assert!(id.bytes().all(|b| b.is_ascii_lowercase() || b == b'-'), "{id}");
+            ids.extend([id.clone(), format!("{id}.names")]);
         }
-        let mut ids = BTreeSet::new();
-        for word in words() {
-            assert!(ids.insert(word.id), "{} stands twice", word.id);
-            for field in [word.id, word.en, word.zh, word.line_en, word.line_zh] {
-                assert!(!field.is_empty(), "{word:?}");
-            }
-            assert!(word.id.bytes().all(|b| b.is_ascii_lowercase() || b == b'-'), "{}", word.id);
-        }
+        ids.sort();
+        assert_eq!(ids, MESSAGES.ids());
     }
 
     #[test]
-    fn words_of_cluster_and_sentinel_are_kept_apart() {
-        let pfail = word("pfail").unwrap();
-        assert_eq!(pfail.zh, "疑似下线");
-        assert!(pfail.aliases.contains("主观下线"));
-        assert_eq!(word("sdown-odown").unwrap().zh, "主观下线 / 客观下线");
+    fn cluster_and_sentinel_terms_have_different_names() {
+        let pfail = term("pfail").unwrap().names(Lang::Zh);
+        assert_eq!(pfail[..2], ["疑似下线", "主观下线"]);
+        assert_eq!(term("sdown-odown").unwrap().names(Lang::Zh), ["主观下线 / 客观下线"]);
     }
 }

@@ -29,8 +29,8 @@ pub use lesson::model::{
 #[cfg(feature = "parse")]
 pub use lesson::player::holds;
 pub use lesson::player::{
-    LineRequest, Player, Press, ReaderClient, RecordedPress, ScreenPresses, Stop, StopContent,
-    TypedLine, texts,
+    LineRequest, Player, PlayerError, Press, ReaderClient, RecordedPress, ScreenPresses, Stop,
+    StopContent, TypedLine, texts,
 };
 pub use lesson::runner::{CheckReport, CheckState, ClauseReport, Runner};
 pub use lesson::situation::{About, Rule, Situation};

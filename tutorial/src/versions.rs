@@ -1,21 +1,48 @@
-//! What is not the same on every server? Facts with the versions on which they are so.
+//! Facts that differ between versions of Redis and Valkey.
 //!
-//! The data is `versions/facts.txt`; its head says how a fact is written. Texts name a fact by its id,
-//! `[words](fact:forget)`, and the parser refuses an id that is not there.
+//! `versions/facts.toml` lists them, and `locales/<language>/facts.ftl` has their text. A text links
+//! to a fact by its id, as in `[text](fact:forget)`, and the parser rejects an unknown id.
 
-use core::fmt;
+use std::{collections::BTreeSet, fmt};
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, de};
 use slotscope_core::{config::Version as Like, explain::REASON_IDS};
+use toml::Spanned;
 
-const FACTS: &str = include_str!("../versions/facts.txt");
+use crate::{
+    Lang,
+    i18n::{Catalog, LOCALES},
+};
+
+static MESSAGES: Catalog = Catalog::new(&LOCALES, "facts");
+
+/// An error in `versions/facts.toml`, or in a link to a fact.
+#[derive(Debug, thiserror::Error)]
+pub enum FactError {
+    /// The TOML is malformed at this line.
+    #[error("versions/facts.toml:{0}: {message}", message = .1.message())]
+    Syntax(usize, Box<toml::de::Error>),
+    /// The fact at this line has the id of an earlier one.
+    #[error("versions/facts.toml:{0}: this fact is there already")]
+    DuplicateId(usize),
+    /// The fact at this line names a release twice.
+    #[error("versions/facts.toml:{0}: the fact has a case for this version already")]
+    DuplicateRelease(usize),
+    /// The fact at this line names an unknown decision in `cards`.
+    #[error("versions/facts.toml:{0}: no decision is called `{1}`")]
+    UnknownDecision(usize, String),
+    /// A case of the fact at this line has no text.
+    #[error("versions/facts.toml:{0}: locales/en/facts.ftl has no message `{1}`")]
+    MissingMessage(usize, String),
+    /// No fact has this id.
+    #[error("versions/facts.toml has no fact `{0}`")]
+    UnknownFact(String),
+}
 
 /// A program that runs clusters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Program {
-    /// Redis.
+enum Program {
     Redis,
-    /// Valkey.
     Valkey,
 }
 
@@ -30,7 +57,7 @@ impl fmt::Display for Program {
 
 /// A version: `7.2`, or `9`, which is 9.0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Version(pub u8, pub u8);
+struct Version(u8, u8);
 
 impl fmt::Display for Version {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -41,29 +68,57 @@ impl fmt::Display for Version {
     }
 }
 
-/// Where something begins to be so: at a version of a program, or `None`: at its first one.
-pub type Since = (Program, Option<Version>);
+/// A release of a program, such as `Valkey 9`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Release {
+    program: Program,
+    /// `None` is the program's first release.
+    version: Option<Version>,
+}
 
-/// What is so on some versions.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Row {
-    /// Since when; it ends at the next row of the same program.
-    pub since: Vec<Since>,
-    /// In English.
-    pub en: &'static str,
-    /// In Chinese.
-    pub zh: &'static str,
+impl Release {
+    fn parse(text: &str) -> Option<Self> {
+        let mut parts = text.split_whitespace();
+        let program = match parts.next()? {
+            "Redis" => Program::Redis,
+            "Valkey" => Program::Valkey,
+            _ => return None,
+        };
+        let Some(version) = parts.next() else { return Some(Self { program, version: None }) };
+        let (major, minor) = version.split_once('.').unwrap_or((version, "0"));
+        let version = Some(Version(major.parse().ok()?, minor.parse().ok()?));
+        parts.next().is_none().then_some(Self { program, version })
+    }
+
+    /// The real release that a value of `slotscope-like` was compared with.
+    const fn emulated_by(like: Like) -> Self {
+        let (program, version) = match like {
+            Like::Slotscope | Like::Redis7 => (Program::Redis, Version(7, 0)),
+            Like::Redis8 => (Program::Redis, Version(8, 8)),
+            Like::Valkey9 => (Program::Valkey, Version(9, 1)),
+        };
+        Self { program, version: Some(version) }
+    }
+}
+
+impl<'de> Deserialize<'de> for Release {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        Self::parse(&String::deserialize(deserializer)?)
+            .ok_or_else(|| de::Error::custom("a version expected, as `Redis 7.2` or `Valkey`"))
+    }
 }
 
 /// A fact that depends on the version.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct Fact {
-    /// Its id: `forget`.
-    pub id: &'static str,
-    /// What is so where, older versions first.
-    pub rows: Vec<Row>,
-    /// The ids of the decisions that depend on it: their cards show it.
-    pub cards: Vec<&'static str>,
+    /// The id, such as `forget`.
+    pub id: String,
+    /// The ids of the decisions whose Why cards show the fact.
+    #[serde(default)]
+    pub cards: Vec<String>,
+    /// For each behaviour, the releases that introduced it. Oldest first.
+    cases: Vec<Vec<Release>>,
 }
 
 /// A fact in one language, as the page fetches it.
@@ -94,186 +149,183 @@ impl LocalizedFact {
     }
 }
 
-/// The release that stands for a server to behave like: that with which it was compared.
-const fn release(like: Like) -> (Program, Version) {
-    match like {
-        Like::Slotscope | Like::Redis7 => (Program::Redis, Version(7, 0)),
-        Like::Redis8 => (Program::Redis, Version(8, 8)),
-        Like::Valkey9 => (Program::Valkey, Version(9, 1)),
-    }
-}
-
 impl Fact {
-    /// In one language.
+    /// The fact in the language with this id.
     #[must_use]
-    pub fn told(&self, lang: &str) -> LocalizedFact {
-        let place = |like: Like| {
-            let (program, version) = release(like);
-            let rows = self.rows.iter().enumerate();
-            let all = rows.flat_map(|(at, row)| row.since.iter().map(move |since| (*since, at)));
-            let begun = all.filter(|((of, since), _)| *of == program && *since <= Some(version));
-            begun.max().map_or(0, |(_, at)| at)
-        };
+    pub fn localize(&self, lang: &str) -> LocalizedFact {
         LocalizedFact {
-            id: self.id.into(),
+            id: self.id.clone(),
             lines: self.lines(lang),
-            cards: self.cards.iter().map(|id| (*id).into()).collect(),
-            places: Like::ALL.map(place).into(),
+            cards: self.cards.clone(),
+            places: Like::ALL.map(|like| self.case_index(Release::emulated_by(like))).into(),
         }
     }
 
-    /// One line for each row: `Redis before 7.2: …`.
+    /// One line for each case: `Redis before 7.2: …`.
     #[must_use]
     pub fn lines(&self, lang: &str) -> Vec<String> {
-        let line = |row: &Row| {
-            let on = row.since.iter().map(|since| self.range(*since, lang));
-            let on: Vec<String> = on.collect();
-            match lang {
-                "zh" => format!("{}：{}", on.join("、"), row.zh),
-                _ => format!("{}: {}", on.join(", "), row.en),
-            }
+        let lang = Lang::of_id(lang).unwrap_or_default();
+        let line = |case: &Vec<Release>| {
+            let versions = self.format_versions(case, lang);
+            let text = MESSAGES.text(lang, &self.message_id(case));
+            MESSAGES.format(lang, "line", &[("versions", &versions), ("text", &text)])
         };
-        self.rows.iter().map(line).collect()
+        self.cases.iter().map(line).collect()
     }
 
-    /// From where to where: `Redis before 7.2`.
-    fn range(&self, (program, from): Since, lang: &str) -> String {
-        let all = self.rows.iter().flat_map(|row| &row.since);
-        let later = all.filter(|(of, since)| *of == program && *since > from);
-        let to = later.filter_map(|(_, since)| *since).min();
-        match (lang, from, to) {
-            ("zh", None, None) => format!("{program} 各版本"),
-            (_, None, None) => format!("{program} (all versions)"),
-            ("zh", None, Some(to)) => format!("{program} {to} 之前"),
-            ("zh", Some(from), None) => format!("{program} {from} 起"),
-            ("zh", Some(from), Some(to)) => format!("{program} {from} 起、{to} 之前"),
-            (_, None, Some(to)) => format!("{program} before {to}"),
-            (_, Some(from), None) => format!("{program} since {from}"),
-            (_, Some(from), Some(to)) => format!("{program} since {from}, before {to}"),
-        }
+    /// The index of the case that applies to a release.
+    fn case_index(&self, release: Release) -> usize {
+        (self.cases.iter().enumerate())
+            .flat_map(|(index, case)| case.iter().map(move |since| (*since, index)))
+            .filter(|(since, _)| since.program == release.program && *since <= release)
+            .max()
+            .map_or(0, |(_, index)| index)
+    }
+
+    /// The Fluent id of a case, such as `forget.redis-7-2`.
+    fn message_id(&self, case: &[Release]) -> String {
+        let attribute = case.first().map(|Release { program, version }| match version {
+            Some(version) => format!("{program}-{version}"),
+            None => program.to_string(),
+        });
+        format!("{}.{}", self.id, attribute.unwrap_or_default().to_lowercase().replace('.', "-"))
+    }
+
+    /// The versions that a case applies to: `Redis before 7.2, Valkey before 9`.
+    fn format_versions(&self, case: &[Release], lang: Lang) -> String {
+        let range = |since: &Release| {
+            let to = (self.cases.iter().flatten())
+                .filter(|later| later.program == since.program && *later > since)
+                .filter_map(|later| later.version)
+                .min();
+            let id = match (since.version, to) {
+                (None, None) => "versions-all",
+                (None, Some(_)) => "versions-before",
+                (Some(_), None) => "versions-since",
+                (Some(_), Some(_)) => "versions-between",
+            };
+            let [from, to] =
+                [since.version, to].map(|end| end.map(|v| v.to_string()).unwrap_or_default());
+            MESSAGES.format(lang, id, &[("program", &since.program), ("from", &from), ("to", &to)])
+        };
+        let join = |list: String, next: String| {
+            MESSAGES.format(lang, "version-list", &[("list", &list), ("next", &next)])
+        };
+        case.iter().map(range).reduce(join).unwrap_or_default()
     }
 }
 
 /// All facts, in the order of their file.
 ///
 /// # Errors
-/// The first line of it that cannot be read.
-pub fn facts() -> Result<Vec<Fact>, String> {
-    read(FACTS)
+/// The first error in the file.
+pub fn facts() -> Result<Vec<Fact>, FactError> {
+    parse(include_str!("../versions/facts.toml"))
 }
 
 /// The fact with this id.
 ///
 /// # Errors
-/// There is none, or the file cannot be read.
-pub fn fact(id: &str) -> Result<Fact, String> {
+/// There is no such fact, or the file has an error.
+pub fn fact(id: &str) -> Result<Fact, FactError> {
     let found = facts()?.into_iter().find(|fact| fact.id == id);
-    found.ok_or_else(|| format!("versions/facts.txt has no fact `{id}`"))
+    found.ok_or_else(|| FactError::UnknownFact(id.into()))
 }
 
-fn read(text: &'static str) -> Result<Vec<Fact>, String> {
+fn parse(text: &str) -> Result<Vec<Fact>, FactError> {
+    #[derive(Deserialize)]
+    #[serde(deny_unknown_fields)]
+    struct File {
+        fact: Vec<Spanned<Fact>>,
+    }
+
+    let line_at = |offset| 1 + text.bytes().take(offset).filter(|byte| *byte == b'\n').count();
+    let file: File = toml::from_str(text).map_err(|error| {
+        FactError::Syntax(line_at(error.span().unwrap_or_default().start), Box::new(error))
+    })?;
     let mut facts: Vec<Fact> = Vec::new();
-    let rows = (1..).zip(text.lines()).filter(|(_, row)| !row.is_empty() && !row.starts_with('#'));
-    for (line, row) in rows {
-        let wrong = |what: &str| format!("versions/facts.txt:{line}: {what}");
-        let fields: Vec<&str> = row.split('|').map(str::trim).collect();
-        match (fields.as_slice(), facts.last_mut()) {
-            ([row], Some(fact)) if row.starts_with("cards ") => {
-                fact.cards.extend(row.split_whitespace().skip(1));
-                if let Some(id) = fact.cards.iter().find(|id| !REASON_IDS.contains(id)) {
-                    return Err(wrong(&format!("no decision is called `{id}`")));
-                }
-            }
-            ([id], _) => {
-                if facts.iter().any(|fact| fact.id == *id) {
-                    return Err(wrong("this fact is there already"));
-                }
-                facts.push(Fact { id, rows: Vec::new(), cards: Vec::new() });
-            }
-            ([on, en, zh], Some(fact)) if !en.is_empty() && !zh.is_empty() => {
-                let since: Option<Vec<Since>> = on.split(',').map(since).collect();
-                let since =
-                    since.ok_or_else(|| wrong("versions expected, as `Redis 7.2, Valkey`"))?;
-                if since.iter().any(|one| fact.rows.iter().any(|row| row.since.contains(one))) {
-                    return Err(wrong("the fact has a row for this version already"));
-                }
-                fact.rows.push(Row { since, en, zh });
-            }
-            _ => return Err(wrong("an id, or `versions | in English | in Chinese` expected")),
+    for entry in file.fact {
+        let (line, fact) = (line_at(entry.span().start), entry.into_inner());
+        if facts.iter().any(|earlier| earlier.id == fact.id) {
+            return Err(FactError::DuplicateId(line));
         }
+        if let Some(id) = fact.cards.iter().find(|id| !REASON_IDS.contains(&id.as_str())) {
+            return Err(FactError::UnknownDecision(line, id.clone()));
+        }
+        let mut releases = BTreeSet::new();
+        for case in &fact.cases {
+            if !case.iter().all(|release| releases.insert(*release)) {
+                return Err(FactError::DuplicateRelease(line));
+            }
+            let id = fact.message_id(case);
+            if !MESSAGES.contains(&id) {
+                return Err(FactError::MissingMessage(line, id));
+            }
+        }
+        facts.push(fact);
     }
     Ok(facts)
-}
-
-/// `Valkey 9`
-fn since(text: &str) -> Option<Since> {
-    let mut words = text.split_whitespace();
-    let program = match words.next()? {
-        "Redis" => Program::Redis,
-        "Valkey" => Program::Valkey,
-        _ => return None,
-    };
-    let Some(version) = words.next() else { return Some((program, None)) };
-    let (major, minor) = version.split_once('.').unwrap_or((version, "0"));
-    let version = Version(major.parse().ok()?, minor.parse().ok()?);
-    words.next().is_none().then_some((program, Some(version)))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
+    fn with_cases(cases: &str) -> Fact {
+        toml::from_str(&format!("id = 'moves'\ncases = [{cases}]")).unwrap()
+    }
+
     #[test]
-    fn every_fact_says_what_is_so_on_every_version() {
+    fn every_fact_covers_every_version() {
         let facts = facts().unwrap();
         assert!(facts.len() > 3);
         for fact in facts {
             assert!(fact.id.bytes().all(|b| b.is_ascii_lowercase() || b == b'-'), "{}", fact.id);
-            assert!(fact.rows.len() > 1, "`{}` is the same everywhere", fact.id);
+            assert!(fact.lines("en").len() > 1, "`{}` is the same everywhere", fact.id);
             for program in [Program::Redis, Program::Valkey] {
-                let has_first = fact.rows.iter().any(|row| row.since.contains(&(program, None)));
+                let has_first = fact.cases.concat().contains(&Release { program, version: None });
                 assert!(has_first, "`{}` does not say what the first {program} does", fact.id);
             }
         }
     }
 
     #[test]
-    fn a_row_holds_until_the_next_one_of_its_program() {
-        let text =
-            "moves\nRedis, Valkey | a | 甲\nRedis 7.2 | b | 乙\nRedis 8.4, Valkey 9 | c | 丙\n";
-        let fact = &read(text).unwrap()[0];
-        let english = [
-            "Redis before 7.2, Valkey before 9: a",
-            "Redis since 7.2, before 8.4: b",
-            "Redis since 8.4, Valkey since 9: c",
-        ];
-        assert_eq!(fact.lines("en"), english);
-        assert_eq!(fact.lines("zh")[1], "Redis 7.2 起、8.4 之前：乙");
+    fn a_case_applies_until_the_next_one_of_its_program() {
+        let moves = with_cases("['Redis', 'Valkey'], ['Redis 7.2'], ['Redis 8.4', 'Valkey 9']");
+        let versions = |case: usize, lang| moves.format_versions(&moves.cases[case], lang);
+        assert_eq!(versions(0, Lang::En), "Redis before 7.2, Valkey before 9");
+        assert_eq!(versions(1, Lang::En), "Redis since 7.2, before 8.4");
+        assert_eq!(versions(2, Lang::En), "Redis since 8.4, Valkey since 9");
+        assert_eq!(versions(1, Lang::Zh), "Redis 7.2 起、8.4 之前");
     }
 
     #[test]
-    fn servers_get_the_last_row_that_has_begun_for_them() {
-        let text = "moves\nRedis, Valkey | a | 甲\nRedis 7.2, Valkey 9.1 | b | 乙\n\
-                    Redis 8.4 | c | 丙\nRedis 9, Valkey 9.2 | d | 丁\n";
-        let told = read(text).unwrap()[0].told("en");
-        assert_eq!(
-            Like::ALL.map(|like| told.on(like).rsplit(' ').next().unwrap()),
-            ["a", "a", "c", "b"]
+    fn a_server_gets_the_latest_case_up_to_its_version() {
+        let moves = with_cases(
+            "['Redis', 'Valkey'], ['Redis 7.2', 'Valkey 9.1'], ['Redis 8.4'], ['Redis 9', 'Valkey 9.2']",
         );
+        assert_eq!(
+            Like::ALL.map(|like| moves.case_index(Release::emulated_by(like))),
+            [0, 0, 2, 1]
+        );
+        let forget = fact("forget").unwrap().localize("zh");
+        assert!(forget.on(Like::Redis8).starts_with("Redis 7.2 起、Valkey 各版本：只在"));
     }
 
     #[test]
-    fn a_mistake_is_told_with_its_line() {
-        for (text, line) in [
-            ("a\nRedis | only English\n", 2),
-            ("a\nRedis | b | 乙\nRedis | c | 丙\n", 3),
-            ("a\nredis seven | b | 乙\n", 2),
-            ("Redis | b | 乙\n", 1),
-            ("a\n\na\n", 3),
-            ("a\ncards vote.granted vote.sold\n", 2),
+    fn an_error_has_its_line_and_cause() {
+        for (rest, line, cause) in [
+            ("cases = [['Redis 3']]", 2, "no message `forget.redis-3`"),
+            ("cases = [['Redis'], ['Redis']]", 2, "this version already"),
+            ("cases = [['redis seven']]", 4, "a version expected"),
+            ("cases = []\n[[fact]]\ncases = []", 5, "missing field `id`"),
+            ("cases = []\n[[fact]]\nid = 'forget'\ncases = []", 5, "there already"),
+            ("cases = []\ncards = ['vote.granted', 'vote.sold']", 2, "`vote.sold`"),
         ] {
-            let said = read(text).unwrap_err();
-            assert!(said.starts_with(&format!("versions/facts.txt:{line}: ")), "{said}");
+            let error =
+                parse(&format!("\n[[fact]]\nid = 'forget'\n{rest}")).unwrap_err().to_string();
+            assert!(error.starts_with(&format!("versions/facts.toml:{line}: ")), "{error}");
+            assert!(error.contains(cause), "{error}");
         }
     }
 }

@@ -1,8 +1,8 @@
 //! The rows of a `plan.txt` that make a world: the same for lessons, situations and drills.
 
-use slotscope_core::sim::{ClientPlan, NetPlan, NodePlan, Plan, Runs};
+use slotscope_core::sim::{ClientPlan, NetPlan, NodePlan, Plan, Runs, syntax::parse_slot_ranges};
 
-use crate::action::{self, micros, range};
+use crate::action::{self, micros};
 
 /// A world before its first row.
 pub(crate) const fn empty() -> Plan {
@@ -29,7 +29,7 @@ pub(crate) fn read(plan: &mut Plan, words: &[&str]) -> Option<()> {
             plan.nodes = made.nodes;
         }
         ["node", port, "slots", ranges] => {
-            let slots = ranges.split(',').map(range).collect::<Option<_>>()?;
+            let slots = parse_slot_ranges(ranges)?;
             let port = port.parse().ok()?;
             plan.nodes.push(NodePlan { port, slots, master: None, runs: Runs::Member });
         }

@@ -2,6 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "what helpers cannot do ends the test")]
 
+mod bilingual;
 mod earlier;
 
 use std::{
@@ -13,8 +14,10 @@ use std::{
 
 use serde_json::{Value, json};
 use slotscope_tutorial::{
-    Lesson, Player, Press, Screen, Span, StopContent, Text, lesson::compat, load_dir, plain, texts,
-    versions,
+    Lang, Lesson, Player, Press, Screen, Span, StopContent, Text,
+    i18n::{Catalog, LOCALES},
+    lesson::compat,
+    load_dir, plain, texts, versions,
 };
 
 fn lessons() -> Vec<(String, Lesson)> {
@@ -198,9 +201,12 @@ fn pairs() -> Vec<(String, [String; 2])> {
         let text = read(&file);
         pairs.push((file.display().to_string(), [rows(&text, "en"), rows(&text, "zh")]));
     }
-    for word in slotscope_tutorial::glossary::words() {
-        let lines = [word.line_en.to_owned(), word.line_zh.to_owned()];
-        pairs.push((format!("the word `{}`", word.id), lines));
+    for name in ["situations", "glossary"] {
+        let catalog = Catalog::new(&LOCALES, name);
+        for id in catalog.ids() {
+            let texts = [Lang::En, Lang::Zh].map(|lang| catalog.text(lang, &id));
+            pairs.push((format!("{name}.ftl: {id}"), texts));
+        }
     }
     pairs
 }
@@ -208,7 +214,8 @@ fn pairs() -> Vec<(String, [String; 2])> {
 /// Whoever corrects what is so on a version finds every place that says it, in both languages.
 #[test]
 fn facts_are_known_used_and_told_in_both_languages() {
-    let known: Vec<&str> = versions::facts().unwrap().iter().map(|fact| fact.id).collect();
+    let facts = versions::facts().unwrap();
+    let known: Vec<&str> = facts.iter().map(|fact| fact.id.as_str()).collect();
     let (mut wrong, mut used) = (Vec::new(), BTreeSet::new());
     for (place, texts) in pairs() {
         let [english, chinese] = texts.each_ref().map(|text| {
@@ -223,10 +230,10 @@ fn facts_are_known_used_and_told_in_both_languages() {
         wrong.extend(strange.map(|id| format!("{place}: there is no fact `{id}`")));
         used.extend(english.into_iter().map(str::to_owned));
     }
-    let on_cards = versions::facts().unwrap().into_iter().filter(|fact| !fact.cards.is_empty());
+    let on_cards = facts.iter().filter(|fact| !fact.cards.is_empty());
     used.extend(on_cards.map(|fact| fact.id.to_owned()));
     let idle = known.iter().filter(|id| !used.contains(**id));
-    wrong.extend(idle.map(|id| format!("versions/facts.txt: no text uses the fact `{id}`")));
+    wrong.extend(idle.map(|id| format!("versions/facts.toml: no text uses the fact `{id}`")));
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
@@ -236,9 +243,9 @@ fn every_screen_that_was_released_has_a_successor() {
     let mut wrong = Vec::new();
     for (_, lesson) in lessons().into_iter().filter(|(lang, _)| lang == "en") {
         for old in compat::screens(&lesson.id) {
-            let Some(at) = lesson.place(old.screen) else {
-                let what = format!("lesson {}: the screen `{}` is gone", lesson.id, old.screen);
-                wrong.push(format!("{what}. Which one has its idea? It says `was {}`", old.screen));
+            let Some(at) = lesson.place(&old.id) else {
+                let what = format!("lesson {}: the screen `{}` is gone", lesson.id, old.id);
+                wrong.push(format!("{what}. Which one has its idea? It says `was {}`", old.id));
                 continue;
             };
             let gone = old.checks.iter().filter(|id| lesson.check_of(id).is_none());
@@ -246,7 +253,7 @@ fn every_screen_that_was_released_has_a_successor() {
                 wrong.extend(gone.map(|id| {
                     format!(
                         "lesson {} #{}: the task `{id}` is gone. Which one says `was: {id}`?",
-                        lesson.id, old.screen
+                        lesson.id, old.id
                     )
                 }));
             }

@@ -33,6 +33,7 @@ mod sentinel_check;
 mod sentinel_plan;
 mod settled;
 mod sweep;
+pub mod syntax;
 mod terminal;
 mod time_travel;
 mod turn;

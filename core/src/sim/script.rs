@@ -1,4 +1,4 @@
-//! Scenario files: what is done to a world, and what must be seen of it.
+//! Scenario files: directives that act on a world, and the trace that they must produce.
 //!
 //! ```text
 //! # A comment.
@@ -13,24 +13,26 @@
 //! 12.345 n0 marks n1 failed because failure.quorum reports=1 own=1 needed=2
 //! ```
 //!
-//! A block is directives, a line `----`, and the expected trace up to an empty line. [`play`] runs
-//! the directives and gives the file back with the trace as it really was, so a test compares two
-//! texts, and an update is a copy.
+//! A block consists of directives, a line `----`, and the expected trace up to an empty line.
+//! [`play`] runs the directives and returns the file with the actual trace. A test compares the two
+//! texts, and updating a scenario means copying the result.
 //!
-//! Directives: `world` (masters, replicas, fresh, seed, timeout, clients, latency, jitter), `config
-//! <directive> <value>`, `node 6379 single`, `node 6380 copies n0` (servers outside of a cluster; with
-//! `masters=0` there are only those) and `sentinel 26379 watches n0 quorum 2` (between `world` and the
-//! first other one), `show <mark> …` (only decisions
-//! whose mark begins so; a whole mark also tells what is too common otherwise; `log` adds log
-//! lines; `all`), `kill restart freeze thaw n1`, `cut join n1 n2`, `partition n0,n3 n1,n2`, `heal`,
-//! `latency n0 n1 <us>`, `disk-full n1`, `disk-free n1`, `clock n1 <ms>`, `tell n1 <command>` (a
-//! word `@n2` is the name of that node, `""` the empty word), `move 5061 n1`, `fix`, `leave n4 5000
-//! replica` (or `master`), `add 7006`, `remove n6`, `loss n0 n1 <of 1000>`, `app every=<us>
-//! keys=100 wait=1 tag=cart`, `app every=<us> knows=n3,n4` (sentinels, or one server), `app-ends 1`, `manage <words behind --cluster>`, `type <answer>`,
-//! `interrupt`, `create replicas=1`, `run 10s`, `run until=<condition> limit=30s`, `settled`,
-//! `ledger`, `view n0`, `why n0 <question>`. Conditions: `settled`, `serving`, `down`, `master:n4`,
-//! `replica:n1`, `failed:n1`, `fine:n1`, `gone:n1`, `mark:<mark>` (a decision with that mark was
-//! taken in this block).
+//! A directive is an action (see [`super::syntax`]), or one of these:
+//!
+//! | directive | effect |
+//! | --- | --- |
+//! | `world` | begins a world; its options are masters, replicas, fresh, seed, timeout, clients, latency and jitter |
+//! | `config <directive> <value>` | configures every server |
+//! | `node 6379 single`, `node 6380 copies n0` | adds a standalone server; with `masters=0` there is no cluster |
+//! | `sentinel 26379 watches n0 quorum 2` | adds a sentinel |
+//! | `show <mark> …` | traces only decisions whose mark has this prefix, or `all`; a complete mark also shows frequent decisions; `log` adds log lines |
+//! | `manage <arguments of --cluster>`, `create replicas=1` | runs the cluster manager |
+//! | `run 10s`, `run until=<condition> limit=30s` | advances time |
+//! | `settled`, `ledger`, `view n0`, `why n0 <question>` | prints state |
+//!
+//! `config`, `node` and `sentinel` come directly after `world`. The conditions are `settled`,
+//! `serving`, `down`, `master:n4`, `replica:n1`, `failed:n1`, `fine:n1`, `gone:n1`, and
+//! `mark:<mark>` (a decision with that mark was taken in this block).
 
 use alloc::{
     collections::BTreeSet,
@@ -40,58 +42,84 @@ use alloc::{
 };
 
 use super::{
-    Action, AppPlan, ClientPlan, Detail, HostIdx, NodePlan, Plan, Runs, Terminal, World,
-    check::name, record::What,
+    Action, Detail, HostIdx, NodePlan, Plan, Runs, Terminal, World,
+    check::name,
+    record::What,
+    syntax::{ParseActionError, option, parse_actions, parse_host_index, parse_number},
 };
 use crate::{
     explain::Why,
     node::{Health, Snapshot},
-    slot::Slot,
     time::Instant,
 };
 
-/// Time between two looks at a condition.
-const LOOK_MS: u64 = 10;
-/// A waiting `run` without a limit of its own.
-const LIMIT_MS: u64 = 60_000;
+/// How often a condition is checked.
+const POLL_MS: u64 = 10;
+/// The default `limit` of `run until=…`.
+const DEFAULT_LIMIT_MS: u64 = 60_000;
+
+/// Why a directive cannot be run.
+#[derive(Debug, thiserror::Error)]
+enum ScriptError {
+    #[error(transparent)]
+    Syntax(#[from] ParseActionError),
+    #[error("{0}")]
+    InvalidPlan(String),
+    #[error("'{0}' is no duration")]
+    InvalidDuration(String),
+    #[error("'{0}' is no condition")]
+    UnknownCondition(String),
+    #[error("the world has begun already")]
+    WorldStarted,
+    #[error("there is no world yet")]
+    NoWorld,
+    #[error("run how long?")]
+    MissingDuration,
+    #[error("nobody knows that machine")]
+    UnknownPeer,
+    #[error("not a question")]
+    UnknownQuestion,
+    #[error("a node is single or copies another one; a sentinel watches one")]
+    InvalidStandalone,
+}
 
 /// A script being played.
 #[derive(Debug, Default)]
-struct Stage {
+struct Interpreter {
     plan: Option<Plan>,
     world: Option<World>,
-    /// Records before this are reported.
-    told: u64,
+    /// The sequence number of the first record that is not in the trace yet.
+    first_untraced: u64,
     show: Vec<String>,
     lines: Vec<String>,
-    /// Directives beyond those of the script.
+    /// Extra configuration directives for every node.
     extra: Vec<(String, String)>,
 }
 
-/// Plays a script and gives it back with the trace as it was.
+/// Runs a script and returns it with the actual trace.
 ///
 /// # Errors
-/// A directive that cannot be read or carried out, with its line number.
+/// A directive cannot be parsed or run. The message has its line number.
 pub fn play(script: &str) -> Result<String, String> {
     play_with(script, &[])
 }
 
-/// As [`play`], with further directives for every node: to run it without a guard.
+/// Like [`play`], with extra configuration for every node, for example to disable a guard.
 ///
 /// # Errors
 /// As [`play`].
 pub fn play_with(script: &str, extra: &[(&str, &str)]) -> Result<String, String> {
     let extra = extra.iter().map(|(a, b)| ((*a).into(), (*b).into())).collect();
-    let mut stage = Stage { extra, ..Stage::default() };
+    let mut interpreter = Interpreter { extra, ..Interpreter::default() };
     let mut text = String::new();
     let mut lines = script.lines().enumerate();
     while let Some((n, line)) = lines.next() {
         text.push_str(line);
         text.push('\n');
         if line == "----" {
-            stage.report();
-            for told in stage.lines.drain(..) {
-                text.push_str(&told);
+            interpreter.flush_trace();
+            for traced in interpreter.lines.drain(..) {
+                text.push_str(&traced);
                 text.push('\n');
             }
             // What was expected ends with an empty line, or with the file.
@@ -99,52 +127,36 @@ pub fn play_with(script: &str, extra: &[(&str, &str)]) -> Result<String, String>
                 text.push('\n');
             }
         } else if !line.is_empty() && !line.starts_with('#') {
-            stage.directive(line).map_err(|why| format!("line {}: {line}: {why}", n + 1))?;
+            interpreter
+                .execute(line)
+                .map_err(|error| format!("line {}: {line}: {error}", n + 1))?;
         }
     }
     Ok(text)
 }
 
-fn milliseconds(text: &str) -> Result<u64, String> {
+fn parse_millis(text: &str) -> Result<u64, ScriptError> {
     let (number, factor) = match (text.strip_suffix("ms"), text.strip_suffix('s')) {
         (Some(number), _) => (number, 1),
         (None, Some(number)) => (number, 1000),
         (None, None) => (text, 1),
     };
-    number.parse::<u64>().map(|n| n * factor).map_err(|_| format!("'{text}' is no duration"))
+    number.parse::<u64>().map(|n| n * factor).map_err(|_| ScriptError::InvalidDuration(text.into()))
 }
 
-fn number<N: core::str::FromStr>(text: &str) -> Result<N, String> {
-    text.parse().map_err(|_| format!("'{text}' is not a number that fits"))
-}
-
-fn host(text: &str) -> Result<HostIdx, String> {
-    let n = text.strip_prefix('n').ok_or_else(|| format!("'{text}' is no machine"))?;
-    number(n).map(HostIdx)
-}
-
-/// `n0,n3`
-fn group(text: &&str) -> Result<Vec<HostIdx>, String> {
-    text.split(',').map(host).collect()
-}
-
-fn option<'a>(words: &[&'a str], name: &str) -> Option<&'a str> {
-    words.iter().find_map(|word| word.strip_prefix(name)?.strip_prefix('='))
-}
-
-impl Stage {
-    fn directive(&mut self, line: &str) -> Result<(), String> {
-        let words: Vec<&str> = line.split_whitespace().collect();
-        match words.as_slice() {
-            ["world", options @ ..] => self.build(options),
+impl Interpreter {
+    fn execute(&mut self, line: &str) -> Result<(), ScriptError> {
+        let args: Vec<&str> = line.split_whitespace().collect();
+        match args.as_slice() {
+            ["world", options @ ..] => self.plan_world(options),
             ["config", directive, value @ ..] => {
-                let plan = self.plan.as_mut().ok_or("the world has begun already")?;
+                let plan = self.plan.as_mut().ok_or(ScriptError::WorldStarted)?;
                 plan.config.push(((*directive).into(), value.join(" ")));
                 Ok(())
             }
-            [what @ ("node" | "sentinel"), rest @ ..] => {
-                let plan = self.plan.as_mut().ok_or("the world has begun already")?;
-                plan.nodes.push(beside(what, rest)?);
+            [kind @ ("node" | "sentinel"), rest @ ..] => {
+                let plan = self.plan.as_mut().ok_or(ScriptError::WorldStarted)?;
+                plan.nodes.push(parse_standalone(kind, rest)?);
                 Ok(())
             }
             ["show", marks @ ..] => {
@@ -153,37 +165,42 @@ impl Stage {
             }
             ["run", options @ ..] => self.run(options),
             ["settled"] => {
-                let wrong = self.world()?.unsettled();
-                self.report();
-                let good = wrong.is_empty();
-                self.lines.extend(if good { alloc::vec!["settled".to_string()] } else { wrong });
+                let problems = self.world()?.unsettled();
+                self.flush_trace();
+                let is_settled = problems.is_empty();
+                self.lines.extend(if is_settled {
+                    alloc::vec!["settled".to_string()]
+                } else {
+                    problems
+                });
                 Ok(())
             }
             ["ledger"] => self.ledger(),
-            ["view", of] => self.view(host(of)?),
-            ["why", of, question @ ..] => self.why(host(of)?, question),
-            ["manage", words @ ..] => self.manage(words.iter().map(ToString::to_string).collect()),
+            ["view", target] => self.view(parse_host_index(target)?),
+            ["why", target, question @ ..] => self.why(parse_host_index(target)?, question),
+            ["manage", args @ ..] => self.manage(args.iter().map(ToString::to_string).collect()),
             ["create", options @ ..] => {
-                self.create(option(options, "replicas").map_or(Ok(0), number)?)
+                self.create(option(options, "replicas").map_or(Ok(0), parse_number)?)
             }
             _ => {
-                let action = action(&words)?;
                 let world = self.world()?;
-                if action.hosts().iter().any(|host| usize::from(host.0) >= world.hosts().len()) {
-                    return Err("there is no such machine".into());
+                let ports: Vec<u16> = world.hosts().iter().map(|host| host.port).collect();
+                for action in parse_actions(&args, &ports)? {
+                    world.act(action);
                 }
-                world.act(action);
                 Ok(())
             }
         }
     }
 
-    fn build(&mut self, options: &[&str]) -> Result<(), String> {
-        let get = |name: &str, usual: u32| option(options, name).map_or(Ok(usual), number);
-        let small = |name: &str, usual: u16| option(options, name).map_or(Ok(usual), number);
-        let seed = option(options, "seed").map_or(Ok(1), number)?;
-        let fresh = small("fresh", 0)?;
-        let (masters, replicas) = (small("masters", 3)?, small("replicas", 1)?);
+    fn plan_world(&mut self, options: &[&str]) -> Result<(), ScriptError> {
+        let get_u32 =
+            |name: &str, default: u32| option(options, name).map_or(Ok(default), parse_number);
+        let get_u16 =
+            |name: &str, default: u16| option(options, name).map_or(Ok(default), parse_number);
+        let seed = option(options, "seed").map_or(Ok(1), parse_number)?;
+        let fresh = get_u16("fresh", 0)?;
+        let (masters, replicas) = (get_u16("masters", 3)?, get_u16("replicas", 1)?);
         let mut plan = Plan::cluster(
             seed,
             if fresh > 0 { fresh } else { masters },
@@ -195,13 +212,13 @@ impl Stage {
                 node.slots.clear();
             }
         }
-        let timeout = get("timeout", 5000)?.to_string();
+        let timeout = get_u32("timeout", 5000)?.to_string();
         plan.config = alloc::vec![("cluster-node-timeout".into(), timeout)];
-        plan.net.latency_us = get("latency", 1000)?;
-        plan.net.jitter_us = get("jitter", 500)?;
-        plan.clients.truncate(usize::from(small("clients", 1)?));
+        plan.net.latency_us = get_u32("latency", 1000)?;
+        plan.net.jitter_us = get_u32("jitter", 500)?;
+        plan.clients.truncate(usize::from(get_u16("clients", 1)?));
         if masters == 0 && fresh == 0 {
-            // Room for servers outside of a cluster.
+            // No cluster: `node` directives add standalone servers.
             plan.nodes.clear();
             plan.clients.clear();
         }
@@ -213,57 +230,57 @@ impl Stage {
         Ok(())
     }
 
-    fn world(&mut self) -> Result<&mut World, String> {
+    fn world(&mut self) -> Result<&mut World, ScriptError> {
         if let Some(plan) = self.plan.take() {
-            self.world = Some(World::new(plan)?);
+            self.world = Some(World::new(plan).map_err(ScriptError::InvalidPlan)?);
         }
-        self.world.as_mut().ok_or_else(|| "there is no world yet".into())
+        self.world.as_mut().ok_or(ScriptError::NoWorld)
     }
 
-    fn run(&mut self, options: &[&str]) -> Result<(), String> {
+    fn run(&mut self, options: &[&str]) -> Result<(), ScriptError> {
         let from = self.world()?.now();
         let Some(condition) = option(options, "until") else {
-            let [time] = options else { return Err("run how long?".into()) };
-            let until = from.plus_ms(milliseconds(time)?);
-            self.go_to(until)?;
+            let [time] = options else { return Err(ScriptError::MissingDuration) };
+            let until = from.plus_ms(parse_millis(time)?);
+            self.advance_to(until)?;
             return Ok(());
         };
-        let limit = option(options, "limit").map_or(Ok(LIMIT_MS), milliseconds)?;
+        let limit = option(options, "limit").map_or(Ok(DEFAULT_LIMIT_MS), parse_millis)?;
         let end = from.plus_ms(limit);
-        let block = self.told;
+        let block = self.first_untraced;
         loop {
             let world = self.world()?;
-            if holds(world, condition, block)? {
+            if is_met(world, condition, block)? {
                 return Ok(());
             }
             if world.now() >= end {
-                self.report();
+                self.flush_trace();
                 self.lines.push(format!("LIMIT {condition} did not come within {limit} ms"));
                 return Ok(());
             }
-            let next = world.now().plus_ms(LOOK_MS);
-            self.go_to(next)?;
+            let next = world.now().plus_ms(POLL_MS);
+            self.advance_to(next)?;
         }
     }
 
-    fn go_to(&mut self, until: Instant) -> Result<(), String> {
-        // Told as it goes: records are kept for a while only.
+    fn advance_to(&mut self, until: Instant) -> Result<(), ScriptError> {
+        // The world drops old records, so trace them after each second.
         while self.world()?.now() < until {
             let world = self.world()?;
             let step = world.now().plus_ms(1000).min(until);
             world.seek(step);
-            self.report();
+            self.flush_trace();
         }
         Ok(())
     }
 
-    /// Turns what happened into lines.
-    fn report(&mut self) {
+    /// Appends the new records to the trace.
+    fn flush_trace(&mut self) {
         let Some(world) = &self.world else { return };
         let log = self.show.iter().any(|mark| mark == "log");
         let detail = if log { Detail::Log } else { Detail::Changes };
         let marks: Vec<&String> = self.show.iter().filter(|mark| *mark != "log").collect();
-        for record in world.records(self.told) {
+        for record in world.records(self.first_untraced) {
             if let What::Decided(reason) = &record.what
                 && !marks.is_empty()
                 && !marks
@@ -281,10 +298,10 @@ impl Stage {
             }
             self.lines.extend(world.line(record, detail));
         }
-        self.told = world.next_seq();
+        self.first_untraced = world.next_seq();
     }
 
-    fn ledger(&mut self) -> Result<(), String> {
+    fn ledger(&mut self) -> Result<(), ScriptError> {
         let world = self.world()?;
         let mut lines = Vec::new();
         for (n, ledger) in (0..).map_while(|n| Some((n, world.ledger(n)?))) {
@@ -292,33 +309,33 @@ impl Stage {
             let (acked, errors, lost) = (ledger.acked, ledger.errors, ledger.lost);
             lines.push(format!("client {n}: acked={acked} errors={errors} lost={lost} {state}"));
         }
-        self.report();
+        self.flush_trace();
         self.lines.extend(lines);
         Ok(())
     }
 
-    fn view(&mut self, of: HostIdx) -> Result<(), String> {
+    fn view(&mut self, target: HostIdx) -> Result<(), ScriptError> {
         let world = self.world()?;
         let mut lines = Vec::new();
-        match world.snapshot(of) {
-            Some(snapshot) => lines.extend(view_lines(world, of, &snapshot)),
-            None => match world.sentinel(of) {
-                Some(view) => lines.extend(world.sentinel_lines(of, &view)),
-                None => lines.push(format!("n{} does not run", of.0)),
+        match world.snapshot(target) {
+            Some(snapshot) => lines.extend(view_lines(world, target, &snapshot)),
+            None => match world.sentinel(target) {
+                Some(view) => lines.extend(world.sentinel_lines(target, &view)),
+                None => lines.push(format!("n{} does not run", target.0)),
             },
         }
-        self.report();
+        self.flush_trace();
         self.lines.extend(lines);
         Ok(())
     }
 
-    fn why(&mut self, of: HostIdx, question: &[&str]) -> Result<(), String> {
+    fn why(&mut self, target: HostIdx, question: &[&str]) -> Result<(), ScriptError> {
         let world = self.world()?;
         let question = match question {
             ["not-elected"] => Why::NotElected,
             ["serving"] => Why::Serving,
             ["not-failed", about] => {
-                let about = host(about)?;
+                let about = parse_host_index(about)?;
                 let ids = (0_u16..).take(world.hosts().len()).filter_map(|n| {
                     let snapshot = world.snapshot(HostIdx(n))?;
                     snapshot
@@ -327,150 +344,96 @@ impl Stage {
                         .map(|peer| peer.id)
                         .find(|id| world.host_of(*id) == Some(about))
                 });
-                Why::NotFailed(ids.into_iter().next().ok_or("nobody knows that machine")?)
+                Why::NotFailed(ids.into_iter().next().ok_or(ScriptError::UnknownPeer)?)
             }
-            _ => return Err("not a question".into()),
+            _ => return Err(ScriptError::UnknownQuestion),
         };
-        let answer = world.why(of, question);
+        let answer = world.why(target, question);
         let line = answer.map_or_else(|| "no answer".into(), |reason| world.answer(&reason));
-        self.report();
-        self.lines.push(format!("n{} {line}", of.0));
+        self.flush_trace();
+        self.lines.push(format!("n{} {line}", target.0));
         Ok(())
     }
 
     /// Makes a cluster of all machines, as `redis-cli --cluster create` does.
-    fn create(&mut self, replicas: usize) -> Result<(), String> {
-        let mut words = alloc::vec!["create".to_string()];
-        words.extend(self.world()?.hosts().iter().map(|host| format!("127.0.0.1:{}", host.port)));
-        words.extend(["--cluster-yes", "--cluster-replicas"].map(Into::into));
-        words.push(replicas.to_string());
-        self.manage(words)
+    fn create(&mut self, replicas: usize) -> Result<(), ScriptError> {
+        let mut args = alloc::vec!["create".to_string()];
+        args.extend(self.world()?.hosts().iter().map(|host| format!("127.0.0.1:{}", host.port)));
+        args.extend(["--cluster-yes", "--cluster-replicas"].map(Into::into));
+        args.push(replicas.to_string());
+        self.manage(args)
     }
 
-    /// Runs the cluster manager to its end, or to a question.
-    fn manage(&mut self, words: Vec<String>) -> Result<(), String> {
-        self.world()?.act(Action::Manage(words));
-        let limit = self.world()?.now().plus_ms(10 * LIMIT_MS);
+    /// Runs the cluster manager until it exits or asks a question.
+    fn manage(&mut self, args: Vec<String>) -> Result<(), ScriptError> {
+        self.world()?.act(Action::Manage(args));
+        let limit = self.world()?.now().plus_ms(10 * DEFAULT_LIMIT_MS);
         while self.world()?.terminal() == Terminal::Busy && self.world()?.now() < limit {
-            let next = self.world()?.now().plus_ms(LOOK_MS);
-            self.go_to(next)?;
+            let next = self.world()?.now().plus_ms(POLL_MS);
+            self.advance_to(next)?;
         }
-        self.report();
+        self.flush_trace();
         Ok(())
     }
 }
 
-/// A machine outside of the cluster.
-fn beside(what: &str, words: &[&str]) -> Result<NodePlan, String> {
-    let (port, master, runs) = match (what, words) {
+/// Parses a standalone server or a sentinel.
+fn parse_standalone(kind: &str, args: &[&str]) -> Result<NodePlan, ScriptError> {
+    let (port, master, runs) = match (kind, args) {
         ("node", [port, "single"]) => (port, None, Runs::Single),
-        ("node", [port, "copies", master]) => (port, Some(host(master)?), Runs::Single),
-        ("sentinel", [port, "watches", master, "quorum", quorum]) => {
-            (port, Some(host(master)?), Runs::Sentinel { quorum: number(quorum)? })
-        }
-        _ => return Err("a node is single or copies another one; a sentinel watches one".into()),
+        ("node", [port, "copies", master]) => (port, Some(parse_host_index(master)?), Runs::Single),
+        ("sentinel", [port, "watches", master, "quorum", quorum]) => (
+            port,
+            Some(parse_host_index(master)?),
+            Runs::Sentinel { quorum: parse_number(quorum)? },
+        ),
+        _ => return Err(ScriptError::InvalidStandalone),
     };
-    Ok(NodePlan { port: number(port)?, slots: Vec::new(), master, runs })
+    Ok(NodePlan { port: parse_number(port)?, slots: Vec::new(), master, runs })
 }
 
-fn action(words: &[&str]) -> Result<Action, String> {
-    Ok(match words {
-        ["kill", of] => Action::Kill(host(of)?),
-        ["restart", of] => Action::Restart(host(of)?),
-        ["freeze", of] => Action::Freeze(host(of)?),
-        ["thaw", of] => Action::Thaw(host(of)?),
-        ["cut", from, to] => Action::Cut(host(from)?, host(to)?),
-        ["join", from, to] => Action::Join(host(from)?, host(to)?),
-        ["partition", groups @ ..] => {
-            Action::Partition(groups.iter().map(group).collect::<Result<Vec<_>, _>>()?)
-        }
-        ["heal"] => Action::Heal,
-        ["latency", a, b, us] => Action::Latency(host(a)?, host(b)?, number(us)?),
-        ["disk-full", of] => Action::DiskFull(host(of)?, true),
-        ["disk-free", of] => Action::DiskFull(host(of)?, false),
-        ["clock", of, ms] => Action::ClockStep(host(of)?, number(ms)?),
-        ["move", slot, to] => {
-            let slot = Slot::new(number(slot)?).ok_or("there is no such slot")?;
-            Action::Move(slot, host(to)?)
-        }
-        ["fix"] => Action::Fix,
-        ["leave", of, ms, "replica"] => Action::Leave(host(of)?, number(ms)?, true),
-        ["leave", of, ms, "master"] => Action::Leave(host(of)?, number(ms)?, false),
-        ["add", port] => Action::Add(number(port)?),
-        ["remove", of] => Action::Remove(host(of)?),
-        ["loss", a, b, permille] => Action::Loss(host(a)?, host(b)?, number(permille)?),
-        ["app", options @ ..] => {
-            let get = |name: &str, usual: u32| option(options, name).map_or(Ok(usual), number);
-            let client = ClientPlan {
-                every_us: get("every", 100_000)?,
-                keys: get("keys", 100)?,
-                timeout_ms: 1000,
-            };
-            let wait = option(options, "wait").map_or(Ok(0), number)?;
-            let app = AppPlan { client, wait, tag: option(options, "tag").map(Into::into) };
-            let habits = super::WorkloadOptions {
-                pairs: option(options, "pairs").is_some(),
-                trusts: option(options, "trusts").is_some(),
-                beside: option(options, "beside").map(host).transpose()?,
-                shares: option(options, "shares").map(number).transpose()?,
-            };
-            match option(options, "knows") {
-                Some(knows) => Action::PlainApp(app, group(&knows)?),
-                None if habits == super::WorkloadOptions::default() => Action::App(app),
-                None => Action::AppWith(app, habits),
-            }
-        }
-        ["app-ends", app] => Action::AppEnds(number(app)?),
-        ["type", words @ ..] => Action::Type(words.join(" ")),
-        ["interrupt"] => Action::Interrupt,
-        ["tell", of, command @ ..] => {
-            let word = |word: &&str| if *word == "\"\"" { String::new() } else { (*word).into() };
-            Action::Command(host(of)?, command.iter().map(word).collect())
-        }
-        _ => return Err("not a directive".into()),
-    })
-}
-
-/// Whether all running machines say the same about one.
-fn all_say(world: &World, about: HostIdx, says: impl Fn(Health) -> bool) -> bool {
+/// Whether every other running node knows `about`, with a health that `accepts` allows.
+fn all_peers_see(world: &World, about: HostIdx, accepts: impl Fn(Health) -> bool) -> bool {
     let others = (0_u16..).take(world.hosts().len()).map(HostIdx).filter(|host| *host != about);
-    let mut heard = others.filter_map(|host| world.snapshot(host)).peekable();
-    heard.peek().is_some()
-        && heard.all(|snapshot| {
+    let mut views = others.filter_map(|host| world.snapshot(host)).peekable();
+    views.peek().is_some()
+        && views.all(|snapshot| {
             let peer = snapshot.peers.iter().find(|peer| world.host_of(peer.id) == Some(about));
-            peer.is_some_and(|peer| says(peer.health))
+            peer.is_some_and(|peer| accepts(peer.health))
         })
 }
 
-fn holds(world: &World, condition: &str, block: u64) -> Result<bool, String> {
-    let (what, of) = condition.split_once(':').unwrap_or((condition, ""));
+fn is_met(world: &World, condition: &str, block: u64) -> Result<bool, ScriptError> {
+    let (kind, target) = condition.split_once(':').unwrap_or((condition, ""));
     let serving = |ok: bool| {
         let running =
             (0_u16..).take(world.hosts().len()).filter_map(|n| world.snapshot(HostIdx(n)));
         running.into_iter().all(|snapshot| snapshot.serving.ok == ok)
     };
-    let replica = |of: &str| {
-        let snapshot = world.snapshot(host(of)?);
-        Ok::<_, String>(snapshot.map(|snapshot| snapshot.myself().is_replica))
+    let replica = |target: &str| {
+        let snapshot = world.snapshot(parse_host_index(target)?);
+        Ok::<_, ScriptError>(snapshot.map(|snapshot| snapshot.myself().is_replica))
     };
-    Ok(match what {
+    Ok(match kind {
         "settled" => world.unsettled().is_empty(),
         "serving" => serving(true),
         "down" => serving(false),
-        "master" => replica(of)? == Some(false),
-        "replica" => replica(of)? == Some(true),
-        "failed" => all_say(world, host(of)?, |health| health == Health::Fail),
-        "fine" => all_say(world, host(of)?, |health| health == Health::Ok),
-        "gone" => world.snapshot(host(of)?).is_none(),
+        "master" => replica(target)? == Some(false),
+        "replica" => replica(target)? == Some(true),
+        "failed" => {
+            all_peers_see(world, parse_host_index(target)?, |health| health == Health::Fail)
+        }
+        "fine" => all_peers_see(world, parse_host_index(target)?, |health| health == Health::Ok),
+        "gone" => world.snapshot(parse_host_index(target)?).is_none(),
         "mark" => world
             .records(block)
             .iter()
-            .any(|record| matches!(&record.what, What::Decided(reason) if name(reason) == of)),
-        _ => return Err(format!("'{condition}' is no condition")),
+            .any(|record| matches!(&record.what, What::Decided(reason) if name(reason) == target)),
+        _ => return Err(ScriptError::UnknownCondition(condition.into())),
     })
 }
 
-fn view_lines(world: &World, of: HostIdx, snapshot: &Snapshot) -> Vec<String> {
+fn view_lines(world: &World, target: HostIdx, snapshot: &Snapshot) -> Vec<String> {
     let label = |id| world.host_of(id).map_or_else(|| "?".into(), |host| format!("n{}", host.0));
     let mut sorted: BTreeSet<(String, String)> = BTreeSet::new();
     for peer in &snapshot.peers {
@@ -490,7 +453,7 @@ fn view_lines(world: &World, of: HostIdx, snapshot: &Snapshot) -> Vec<String> {
         sorted.insert((label(peer.id), line.trim_end().into()));
     }
     let state = if snapshot.serving.ok { "ok" } else { "fail" };
-    let head = format!("n{} says: {state} epoch={}", of.0, snapshot.current_epoch);
-    let lines = sorted.into_iter().map(|(who, line)| format!("  {who} {line}"));
+    let head = format!("n{} says: {state} epoch={}", target.0, snapshot.current_epoch);
+    let lines = sorted.into_iter().map(|(node, line)| format!("  {node} {line}"));
     core::iter::once(head).chain(lines).collect()
 }

@@ -341,7 +341,9 @@ impl Script {
     }
 
     fn actions(&self, words: &[&str]) -> Result<Vec<Action>, String> {
-        match action::parse(&words.join(" "), &self.plan, &Filled::new())? {
+        match action::parse(&words.join(" "), &self.plan, &Filled::new())
+            .map_err(|error| error.to_string())?
+        {
             Act::World(actions) => Ok(actions),
             Act::Move(..) | Act::Say { .. } | Act::Wait(_) | Act::BeginAgain => {
                 Err("move, say, wait and begin-again are for lessons".into())

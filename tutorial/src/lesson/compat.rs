@@ -3,81 +3,65 @@
 //! The first release kept a reader's way by the places of buttons and answers alone. `versions/screens.txt`
 //! remembers the lessons of that time, so that such a way can be told screen by screen ([`ScreenPresses`]).
 
+use std::{collections::BTreeMap, sync::LazyLock};
+
+use serde::Deserialize;
+
 use crate::lesson::player::{Press, RecordedPress, ScreenPresses};
 
-const SCREENS: &str = include_str!("../../versions/screens.txt");
+/// The screens of the first release, by lesson id.
+static SCREENS: LazyLock<BTreeMap<String, Vec<ReleasedScreen>>> = LazyLock::new(|| {
+    toml::from_str(include_str!("../../versions/screens.toml")).expect("a test parses screens.toml")
+});
 
-/// A screen of a released lesson.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Released {
-    /// Its id.
-    pub screen: &'static str,
-    /// What could be ticked there.
-    pub checks: Vec<&'static str>,
+/// A screen as it was in the first release.
+#[derive(Debug, Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct ReleasedScreen {
+    /// The id that the screen had.
+    pub id: String,
+    /// The ids of its checks.
+    pub checks: Vec<String>,
     /// The buttons that led to the next screen.
-    leads: Vec<usize>,
-    /// The right answer of each question.
-    right: Vec<usize>,
-    /// A fact in the right column makes room for the next.
-    sorts: bool,
+    next_buttons: Vec<usize>,
+    /// The right answer of each quiz.
+    right_answers: Vec<usize>,
+    /// A right answer opened the next quiz.
+    is_sort: bool,
     /// Any answer led to the next screen.
     is_guess: bool,
 }
 
-/// The screens of a released lesson, in their order; none if there was no such lesson.
+/// The screens of a lesson in the first release, in order. Empty if the lesson is newer.
 #[must_use]
-pub fn screens(lesson: &str) -> Vec<Released> {
-    let rows = SCREENS.lines().filter(|row| !row.starts_with('#'));
-    let of_lesson = rows.skip_while(|row| row.strip_prefix("lesson ") != Some(lesson)).skip(1);
-    of_lesson.take_while(|row| !row.starts_with("lesson ")).filter_map(read).collect()
-}
-
-fn read(row: &'static str) -> Option<Released> {
-    let mut words = row.split_whitespace();
-    let mut screen = Released { screen: words.next()?, ..Released::default() };
-    while let Some(key) = words.next() {
-        if key == "guess" {
-            screen.is_guess = true;
-            continue;
-        }
-        let values = words.next()?.split(',');
-        if key == "checks" {
-            screen.checks = values.collect();
-            continue;
-        }
-        let places = values.map(|place| place.parse().ok()).collect::<Option<Vec<usize>>>()?;
-        match key {
-            "leads" => screen.leads = places,
-            "right" | "sort" => (screen.right, screen.sorts) = (places, key == "sort"),
-            _ => return None,
-        }
-    }
-    Some(screen)
+pub fn screens(lesson: &str) -> &'static [ReleasedScreen] {
+    SCREENS.get(lesson).map_or(&[], Vec::as_slice)
 }
 
 /// These presses, screen by screen. What comes after the end of the released lesson is left out.
 #[must_use]
 pub fn way(lesson: &str, presses: &[Press]) -> Vec<ScreenPresses> {
     let screens = screens(lesson);
-    let leg = |at: usize| screens.get(at).map(|screen| ScreenPresses::at(screen.screen));
+    let leg = |at: usize| screens.get(at).map(|screen| ScreenPresses::at(&screen.id));
     let mut way: Vec<ScreenPresses> = leg(0).into_iter().collect();
     // The question that is open.
     let mut quiz = 0;
     for press in presses {
         let Some(at) = way.len().checked_sub(1) else { break };
         let Some((screen, here)) = screens.get(at).zip(way.last_mut()) else { break };
-        let is_right = matches!(press, Press::Answer(at) if screen.right.get(quiz) == Some(at));
+        let is_right =
+            matches!(press, Press::Answer(at) if screen.right_answers.get(quiz) == Some(at));
         here.made.push(RecordedPress { press: press.clone(), is_right });
         let leaves = match press {
             Press::On => true,
-            Press::Deed(at, _) => screen.leads.contains(at),
+            Press::Deed(at, _) => screen.next_buttons.contains(at),
             Press::Answer(_) => screen.is_guess,
             Press::Again | Press::Line(_) => false,
         };
         if leaves {
             quiz = 0;
             way.extend(leg(way.len()));
-        } else if *press == Press::Again || (screen.sorts && is_right) {
+        } else if *press == Press::Again || (screen.is_sort && is_right) {
             quiz += 1;
         }
     }
@@ -90,10 +74,8 @@ mod tests {
 
     #[test]
     fn every_row_of_the_table_can_be_read() {
-        let rows = SCREENS.lines().filter(|row| !row.starts_with('#'));
-        let (lessons, screens): (Vec<_>, Vec<_>) = rows.partition(|row| row.starts_with("lesson "));
-        assert_eq!(lessons.len(), 19);
-        assert!(screens.iter().all(|row| read(row).is_some()), "{screens:?}");
+        assert_eq!(SCREENS.len(), 19);
+        assert!(SCREENS.values().flatten().all(|screen| !screen.id.is_empty()));
     }
 
     #[test]

@@ -1,87 +1,128 @@
-//! A lab sheet for real servers: what to type and what to expect. `markdown/worksheet.rs` describes its rows.
+//! Worksheets: the steps of a lesson for real servers.
+//!
+//! ```text
+//! step moved-redirect
+//! $ redis-cli -p 7000 SET foo bar
+//! > MOVED 12182
+//! ```
+//!
+//! | row | meaning |
+//! | --- | --- |
+//! | `step id` | begins a step; its text is this message of `locales/<language>/worksheets.ftl` |
+//! | `en text` | begins a step with inline text; rows for other languages may follow |
+//! | `$ command` | a line to type; a test runs each one against Slotscope and Redis |
+//! | `> output` | part of the command's output |
+//! | `= output` | output that lasts to the end of the sheet, and that no new cluster has: it proves the step to `slotscope verify` |
+//! | `& output` | output that lasts to the end and proves nothing: `verify` only reports its absence |
+//! | `? condition` | hidden; `verify` finds the next step with it (`native/src/commands/sheets/conditions.rs`) |
+//! | `with start` | includes `lessons/start.txt` |
 
 use crate::{
     Lang,
+    i18n::{Catalog, LOCALES},
     lesson::model::{CommandLine, VerifyCondition, WorksheetStep},
     repairs,
 };
 
-/// Reads a whole sheet in one language; rows that make no sense are left out, as tests have seen to
-/// it that there are none.
+static MESSAGES: Catalog = Catalog::new(&LOCALES, "worksheets");
+
+/// Why a row of a worksheet cannot be parsed.
+#[derive(Debug, PartialEq, Eq, thiserror::Error)]
+pub(crate) enum WorksheetError {
+    #[error(
+        "expected: step id | en words | the same behind the id of another language | $ command | \
+         > what it shows | = what only this step leaves behind | & what is well again | \
+         ? how the step is known | with name"
+    )]
+    UnknownRow,
+    #[error("locales/en/worksheets.ftl has no message `{0}`")]
+    MissingMessage(String),
+    #[error("words come before their command")]
+    CommandWithoutStep,
+    #[error("a command comes before what it shows")]
+    OutputWithoutCommand,
+    #[error("only `redis-cli -p PORT` with a command that changes nothing can be asked again")]
+    NotReadOnly,
+}
+
+/// Parses a worksheet whose `with` rows are already expanded. Malformed rows are skipped: they are
+/// reported when the lesson is loaded.
 #[must_use]
 pub fn steps(text: &str, lang: &str) -> Vec<WorksheetStep> {
     let mut steps = Vec::new();
     for (row, lang) in rows(text, lang) {
-        let _known = take(row, lang, &mut steps);
+        let _skipped = parse_row(row, lang, &mut steps);
     }
     steps
 }
 
-/// Each row with the language in which it is to be read: `lang`, and English where a step has no words in it.
-pub(crate) fn rows<'a>(text: &'a str, lang: &'a str) -> Vec<(&'a str, &'a str)> {
-    let lang_of = |row: &str| row.split_once(' ').and_then(|(key, _)| Lang::of_id(key));
-    let all: Vec<&str> = text.lines().collect();
+/// Each row with the language to parse it in: `lang`, or English for inline text that lacks `lang`.
+pub(crate) fn rows<'a>(text: &'a str, lang: &str) -> Vec<(&'a str, Lang)> {
+    let lang = Lang::of_id(lang).unwrap_or_default();
+    let row_lang = |row: &str| row.split_once(' ').and_then(|(key, _)| Lang::of_id(key));
+    let lines: Vec<&str> = text.lines().collect();
     let mut rows = Vec::new();
-    for together in all.chunk_by(|a, b| lang_of(a).is_some() && lang_of(b).is_some()) {
-        let has_own = together.iter().any(|row| lang_of(row).map(Lang::id) == Some(lang));
-        let lang = if has_own { lang } else { Lang::FIRST.id() };
-        rows.extend(together.iter().map(|row| (*row, lang)));
+    for group in lines.chunk_by(|a, b| row_lang(a).is_some() && row_lang(b).is_some()) {
+        let is_untranslated = group.iter().all(|row| row_lang(row).is_some_and(|own| own != lang));
+        let lang = if is_untranslated { Lang::FIRST } else { lang };
+        rows.extend(group.iter().map(|row| (*row, lang)));
     }
     rows
 }
 
-/// A sheet is typed in a terminal, so a marker becomes the command that prints its procedure.
-fn with_repairs(words: &str, lang: &str) -> String {
-    let (open, close) = if lang == "zh" { ("（", "）") } else { (" (", ")") };
-    let named = repairs::markers(words).fold(words.to_owned(), |words, id| {
+/// A terminal has no links, so each `[repair:ID]` gets the command that prints the procedure.
+fn resolve_repairs(text: &str, lang: Lang) -> String {
+    let text = repairs::markers(text).fold(text.to_owned(), |text, id| {
         let marker = format!("[repair:{id}]");
-        words.replace(&marker, &format!("{marker}{open}slotscope repairs {id}{close}"))
+        let reference =
+            MESSAGES.format(lang, "repair-reference", &[("title", &marker), ("id", &id)]);
+        text.replace(&marker, &reference)
     });
-    repairs::resolve(&named, Lang::of_id(lang).unwrap_or_default()).text
+    repairs::resolve(&text, lang).text
 }
 
-/// Reads one row.
-///
-/// # Errors
-/// What was expected in its place.
-pub fn take(row: &str, lang: &str, steps: &mut Vec<WorksheetStep>) -> Result<(), &'static str> {
-    const EXPECTED: &str = "expected: en words | the same behind the id of another language | $ command | > what it shows | \
-                            = what only this step leaves behind | & what is well again | \
-                            ? how the step is known | with name";
+/// Parses one row, and adds it to `steps`.
+pub(crate) fn parse_row(
+    row: &str,
+    lang: Lang,
+    steps: &mut Vec<WorksheetStep>,
+) -> Result<(), WorksheetError> {
     let Some((key, rest)) = row.split_once(' ') else {
-        return if row.is_empty() { Ok(()) } else { Err(EXPECTED) };
+        return if row.is_empty() { Ok(()) } else { Err(WorksheetError::UnknownRow) };
     };
-    let rest = rest.to_owned();
+    let new_step =
+        |text: &str| WorksheetStep { words: resolve_repairs(text, lang), typed: Vec::new() };
     match key {
-        _ if key == lang => {
-            steps.push(WorksheetStep { words: with_repairs(&rest, lang), typed: Vec::new() });
+        "step" => {
+            let text = MESSAGES.try_format(lang, rest.trim(), &[]);
+            steps.push(new_step(&text.ok_or_else(|| WorksheetError::MissingMessage(rest.into()))?));
         }
+        _ if key == lang.id() => steps.push(new_step(rest)),
         _ if Lang::of_id(key).is_some() => {}
-        // For `slotscope verify` alone, which reads them itself.
+        // `slotscope verify` parses these rows itself.
         "?" => {}
         "$" => {
-            let step = steps.last_mut().ok_or("words come before their command")?;
+            let step = steps.last_mut().ok_or(WorksheetError::CommandWithoutStep)?;
             step.typed.push(CommandLine {
-                command: rest,
+                command: rest.into(),
                 shows: String::new(),
                 proves: VerifyCondition::Nothing,
             });
         }
         ">" | "=" | "&" => {
-            let typed = steps.last_mut().and_then(|step| step.typed.last_mut());
-            let typed = typed.ok_or("a command comes before what it shows")?;
-            typed.shows = rest;
-            typed.proves = match key {
+            let line = steps.last_mut().and_then(|step| step.typed.last_mut());
+            let line = line.ok_or(WorksheetError::OutputWithoutCommand)?;
+            line.shows = rest.into();
+            line.proves = match key {
                 "=" => VerifyCondition::Deed,
                 "&" => VerifyCondition::Health,
                 _ => VerifyCondition::Nothing,
             };
-            if typed.proves != VerifyCondition::Nothing && question(&typed.command).is_none() {
-                return Err("only `redis-cli -p PORT` with a command that changes nothing can be \
-                            asked again");
+            if line.proves != VerifyCondition::Nothing && question(&line.command).is_none() {
+                return Err(WorksheetError::NotReadOnly);
             }
         }
-        _ => return Err(EXPECTED),
+        _ => return Err(WorksheetError::UnknownRow),
     }
     Ok(())
 }
@@ -156,6 +197,15 @@ mod tests {
     }
 
     #[test]
+    fn a_step_row_takes_its_text_from_the_catalog() {
+        let text = |lang| steps("step sentinel-stop\n", lang).remove(0).words;
+        assert_eq!([text("en"), text("tlh")], ["Stop them all."; 2]);
+        assert_ne!(text("zh"), text("en"));
+        let unknown = parse_row("step nothing", Lang::En, &mut Vec::new());
+        assert_eq!(unknown, Err(WorksheetError::MissingMessage("nothing".into())));
+    }
+
+    #[test]
     fn a_sheet_is_read_in_one_language() {
         let sheet = "en Ask it.\nzh 问一问。\n$ redis-cli -p 7002 ROLE\n= slave\n";
         let [step] = steps(sheet, "zh").try_into().unwrap();
@@ -163,8 +213,8 @@ mod tests {
             (step.words.as_str(), step.typed[0].proves),
             ("问一问。", VerifyCondition::Deed)
         );
-        assert!(take("= slave", "en", &mut Vec::new()).is_err());
+        assert!(parse_row("= slave", Lang::En, &mut Vec::new()).is_err());
         let mut steps = steps("en Shut it down.\n$ redis-cli -p 7002 SHUTDOWN\n", "en");
-        assert!(take("= slave", "en", &mut steps).is_err());
+        assert!(parse_row("= slave", Lang::En, &mut steps).is_err());
     }
 }

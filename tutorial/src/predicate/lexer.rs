@@ -1,6 +1,6 @@
 //! Characters to tokens.
 
-use super::PredicateError;
+use super::error::{Cause, PredicateError};
 
 /// A token with the column where it starts and the byte range that it covers.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,7 +34,7 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token>, PredicateError> {
     while let Some(first) = text[at..].chars().next() {
         let from = at;
         let column = text[..at].chars().count() + 1;
-        let fail = |what: &str| PredicateError { what: what.into(), column, text: text.into() };
+        let fail = |cause| PredicateError { cause, column, text: text.into() };
         if first.is_whitespace() {
             at += first.len_utf8();
             continue;
@@ -46,18 +46,18 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token>, PredicateError> {
             Kind::Name(text[from..at].into())
         } else if first.is_ascii_digit() {
             let digits = run(|c| c.is_ascii_digit());
-            let number = rest[..digits].parse().map_err(|_| fail("this number is too large"))?;
+            let number = rest[..digits].parse().map_err(|_| fail(Cause::NumberTooLarge))?;
             let unit = rest[digits..].find(|c: char| !c.is_ascii_alphabetic());
             let unit = &rest[digits..][..unit.unwrap_or(rest.len() - digits)];
             at += digits + unit.len();
-            in_unit(number, unit).ok_or_else(|| fail("a number stands alone, or with s or ms"))?
+            in_unit(number, unit).ok_or_else(|| fail(Cause::UnknownUnit))?
         } else if first == '"' {
-            let len = rest[1..].find('"').ok_or_else(|| fail("this text has no end"))?;
+            let len = rest[1..].find('"').ok_or_else(|| fail(Cause::UnterminatedString))?;
             at += len + 2;
             Kind::Text(rest[1..=len].into())
         } else {
             let sign = SIGNS.into_iter().find(|sign| rest.starts_with(sign));
-            let sign = sign.ok_or_else(|| fail("this sign has no meaning"))?;
+            let sign = sign.ok_or_else(|| fail(Cause::UnknownSymbol))?;
             at += sign.len();
             Kind::Sign(sign)
         };

@@ -20,6 +20,7 @@
 //! their fields are listed in `schema`; nothing ever compares whole states.
 
 mod ast;
+mod error;
 mod eval;
 mod event_log;
 mod facts;
@@ -37,6 +38,7 @@ use slotscope_core::time::Instant;
 
 pub(crate) use ast::{Mode, Pattern};
 pub use ast::{Predicate, Source};
+pub use error::PredicateError;
 pub(crate) use eval::{Env, Evaluation, Scope};
 pub(crate) use event_log::{EventLog, is_there};
 pub use facts::Facts;
@@ -51,16 +53,4 @@ impl Predicate {
         let scope = Scope { facts, events: &[], from: Instant::ZERO, until: Instant::NEVER };
         scope.solve(&self.expr, &Env::default()).holds()
     }
-}
-
-/// A predicate cannot be read.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{what} at column {column} of `{text}`")]
-pub struct PredicateError {
-    /// What is wrong.
-    pub what: String,
-    /// Where, counted in characters from 1.
-    pub column: usize,
-    /// The predicate.
-    pub text: String,
 }

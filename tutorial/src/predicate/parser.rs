@@ -2,8 +2,8 @@
 //! lesson fails when it is built and not in front of a learner.
 
 use super::{
-    PredicateError,
     ast::{Expr, Mode, Op, Pattern, Predicate, Source, Term},
+    error::{Cause, PredicateError},
     lexer::{Kind, Token, tokens},
     schema::{EVENTS, fields_of},
 };
@@ -52,13 +52,13 @@ impl<'a> Parser<'a> {
         Ok(Self { text, tokens: tokens(text)?, at: 0, depth: 0, source: Source::Trace })
     }
 
-    pub(super) fn fail(&self, what: impl Into<String>) -> PredicateError {
+    pub(super) fn fail(&self, cause: Cause) -> PredicateError {
         let column = self.tokens.get(self.at).map_or(self.text.chars().count() + 1, |t| t.column);
-        PredicateError { what: what.into(), column, text: self.text.into() }
+        PredicateError { cause, column, text: self.text.into() }
     }
 
     fn end(&self) -> Result<(), PredicateError> {
-        if self.at == self.tokens.len() { Ok(()) } else { Err(self.fail("nothing more expected")) }
+        if self.at == self.tokens.len() { Ok(()) } else { Err(self.fail(Cause::TrailingInput)) }
     }
 
     fn peek(&self) -> Option<&Kind> {
@@ -83,8 +83,8 @@ impl<'a> Parser<'a> {
         found
     }
 
-    pub(super) fn want(&mut self, sign: &str) -> Result<(), PredicateError> {
-        if self.eat(sign) { Ok(()) } else { Err(self.fail(format!("`{sign}` expected"))) }
+    pub(super) fn want(&mut self, sign: &'static str) -> Result<(), PredicateError> {
+        if self.eat(sign) { Ok(()) } else { Err(self.fail(Cause::ExpectedSymbol(sign))) }
     }
 
     pub(super) fn name(&mut self) -> Result<String, PredicateError> {
@@ -93,7 +93,7 @@ impl<'a> Parser<'a> {
             self.at += 1;
             return Ok(name);
         }
-        Err(self.fail("a name expected"))
+        Err(self.fail(Cause::ExpectedName))
     }
 
     /// One of `known`.
@@ -104,7 +104,7 @@ impl<'a> Parser<'a> {
         let name = self.name()?;
         known.iter().find(|field| **field == name).copied().ok_or_else(|| {
             self.at -= 1;
-            self.fail(format!("unknown field; known are {}", known.join(", ")))
+            self.fail(Cause::UnknownField { known })
         })
     }
 
@@ -117,7 +117,7 @@ impl<'a> Parser<'a> {
             "A" => Source::Actions,
             _ => {
                 self.at -= 1;
-                return Err(self.fail("a clause begins with S:, T:, L: or A:"));
+                return Err(self.fail(Cause::ExpectedSource));
             }
         };
         self.want(":")?;
@@ -152,11 +152,7 @@ impl<'a> Parser<'a> {
             (ModeWord::Never, None, for_ms) => {
                 Ok(Mode::Never { since, for_ms: for_ms.unwrap_or(0) })
             }
-            _ => Err(self.fail(
-                "this mode does not fit: now | eventually [within d] [since e] | \
-                 always [since e] | stable p for d | never [for d] [since e]; \
-                 always and stable go with S: and L:",
-            )),
+            _ => Err(self.fail(Cause::InvalidMode)),
         }
     }
 
@@ -173,13 +169,13 @@ impl<'a> Parser<'a> {
             self.at += 1;
             return Ok(ms);
         }
-        Err(self.fail("a time expected, as 30s or 500ms"))
+        Err(self.fail(Cause::ExpectedDuration))
     }
 
     fn expr(&mut self) -> Result<Expr, PredicateError> {
         self.depth += 1;
         if self.depth > DEPTH_MAX {
-            return Err(self.fail("nested too deeply"));
+            return Err(self.fail(Cause::TooDeep));
         }
         let mut any = vec![self.all()?];
         while self.eat("|") || self.eat_word("or") {
@@ -201,7 +197,7 @@ impl<'a> Parser<'a> {
         if self.eat("!") || self.eat_word("not") {
             self.depth += 1;
             if self.depth > DEPTH_MAX {
-                return Err(self.fail("nested too deeply"));
+                return Err(self.fail(Cause::TooDeep));
             }
             let inner = self.unit()?;
             self.depth -= 1;
@@ -221,7 +217,7 @@ impl<'a> Parser<'a> {
     fn of_state(&mut self) -> Result<Expr, PredicateError> {
         if self.eat_word("for") {
             if !self.eat_word("all") {
-                return Err(self.fail("`for all n: …` expected"));
+                return Err(self.fail(Cause::ExpectedForAll));
             }
             let mut names = vec![self.variable()?];
             while self.eat(",") {
@@ -254,7 +250,7 @@ impl<'a> Parser<'a> {
         let from = self.at - 1;
         self.want("(")?;
         let Some(Kind::Text(words)) = self.next() else {
-            return Err(self.fail("the command in quotation marks expected"));
+            return Err(self.fail(Cause::ExpectedCommand));
         };
         self.want(")")?;
         let mut fields = vec![("text", Op::Has, Term::Text(words))];
@@ -294,7 +290,7 @@ impl<'a> Parser<'a> {
         let name = self.name()?;
         as_variable(&name).ok_or_else(|| {
             self.at -= 1;
-            self.fail("a variable expected: one lower-case letter")
+            self.fail(Cause::ExpectedVariable)
         })
     }
 
@@ -304,7 +300,7 @@ impl<'a> Parser<'a> {
             self.at += 1;
             return Ok(n);
         }
-        Err(self.fail("a number expected"))
+        Err(self.fail(Cause::ExpectedNumber))
     }
 
     pub(super) fn term(&mut self) -> Result<Term, PredicateError> {
@@ -329,7 +325,7 @@ impl<'a> Parser<'a> {
                 self.at += 1;
                 self.named(&name)
             }
-            Some(Kind::Sign(_)) | None => Err(self.fail("a value expected")),
+            Some(Kind::Sign(_)) | None => Err(self.fail(Cause::ExpectedValue)),
         }
     }
 
@@ -350,7 +346,7 @@ impl<'a> Parser<'a> {
         let n = self.int()?;
         u16::try_from(n).ok().filter(|n| *n < slotscope_core::slot::SLOTS).ok_or_else(|| {
             self.at -= 1;
-            self.fail("a slot is below 16384")
+            self.fail(Cause::SlotOutOfRange)
         })
     }
 
@@ -388,7 +384,7 @@ impl<'a> Parser<'a> {
         let Some((name, known)) = fields_of(&name) else {
             self.at -= 1;
             let names: Vec<&str> = EVENTS.iter().map(|(name, _)| *name).collect();
-            return Err(self.fail(format!("unknown event; known are {}", names.join(", "))));
+            return Err(self.fail(Cause::UnknownEvent { known: names }));
         };
         let mut fields = Vec::new();
         if self.eat("{") && !self.eat("}") {
@@ -422,7 +418,7 @@ impl<'a> Parser<'a> {
             Some(Kind::Sign(sign)) if signs.iter().any(|(known, _)| known == sign));
         if !is_named {
             let first = known.first().copied();
-            let first = first.ok_or_else(|| self.fail("this event has no fields"))?;
+            let first = first.ok_or_else(|| self.fail(Cause::EventWithoutFields))?;
             return Ok(condition_on(first, Op::Eq, self.term()?));
         }
         let field = self.field(known)?;

@@ -212,13 +212,13 @@ fn a_mistake_is_named_with_its_column() {
         ("L: 99999999999999999999 == lost", 4, "too large"),
     ] {
         let error = Predicate::parse(text).expect_err(text);
-        assert!(error.what.contains(what), "{error}");
+        assert!(error.cause.to_string().contains(what), "{error}");
         assert_eq!(error.column, column, "{error}");
     }
     let deep = format!("S: {}voters == 3", "(".repeat(10_000));
-    assert!(Predicate::parse(&deep).unwrap_err().what.contains("deeply"));
+    assert!(Predicate::parse(&deep).unwrap_err().cause.to_string().contains("deeply"));
     let deep = format!("S: {}voters == 3", "!".repeat(10_000));
-    assert!(Predicate::parse(&deep).unwrap_err().what.contains("deeply"));
+    assert!(Predicate::parse(&deep).unwrap_err().cause.to_string().contains("deeply"));
 }
 
 /// A lesson can ask for each of them.

@@ -271,8 +271,8 @@ impl Page {
         let progress = read.flatten().unwrap_or_default();
         let mut player = match Player::follow(&lesson, &progress.way) {
             Ok(player) => player,
-            Err(words) => {
-                self.notice = Some(Notice::Core(words));
+            Err(error) => {
+                self.notice = Some(Notice::Core(error.to_string()));
                 return Vec::new();
             }
         };
@@ -320,8 +320,8 @@ impl Page {
         if player.screen(player.last()).clock.runs {
             player.catch_up(now);
         }
-        if let Err(words) = player.press(press) {
-            self.notice = Some(Notice::Core(words));
+        if let Err(error) = player.press(press) {
+            self.notice = Some(Notice::Core(error.to_string()));
             return Vec::new();
         }
         let stop = player.stops().len() - 1;
@@ -544,7 +544,7 @@ impl Page {
                         // As in the lesson, a scene waits for who comes to it.
                         self.play.playing = false;
                     }
-                    Some(Err(words)) => self.notice = Some(Notice::Core(words)),
+                    Some(Err(error)) => self.notice = Some(Notice::Core(error.to_string())),
                     // The present run goes on.
                     None => {}
                 }

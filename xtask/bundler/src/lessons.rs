@@ -55,9 +55,9 @@ pub fn write(lessons: &Path, langs: &[&str], dist: &Path) -> Result<usize> {
 /// Writes what depends on the version into `to`, a file for each language.
 pub fn write_facts(langs: &[&str], to: &Path) -> Result<()> {
     fs::create_dir_all(to)?;
-    let facts = versions::facts().map_err(anyhow::Error::msg)?;
+    let facts = versions::facts()?;
     for lang in langs {
-        let told: Vec<_> = facts.iter().map(|fact| fact.told(lang)).collect();
+        let told: Vec<_> = facts.iter().map(|fact| fact.localize(lang)).collect();
         fs::write(to.join(lang), postcard::to_allocvec(&told)?)
             .with_context(|| format!("cannot write facts/{lang}"))?;
     }

@@ -107,7 +107,7 @@ impl Condition {
 pub(super) fn rows(text: &str) -> Vec<Vec<&str>> {
     let mut steps: Vec<Vec<&str>> = Vec::new();
     for row in text.lines() {
-        if row.starts_with("en ") {
+        if row.starts_with("step ") || row.starts_with("en ") {
             steps.push(Vec::new());
         } else if let (Some(mark), Some(step)) = (row.strip_prefix("? "), steps.last_mut()) {
             step.push(mark);

@@ -55,7 +55,15 @@ impl StudentSheet {
         let text = ports.moved(sheet.text);
         let read = |rows: Vec<&str>| rows.into_iter().filter_map(Condition::read).collect();
         let marks = conditions::rows(&text).into_iter().map(read).collect();
-        Self { ports, steps: worksheet::steps(&text, lang.tag()), marks }
+        let mut steps = worksheet::steps(sheet.text, lang.tag());
+        for step in &mut steps {
+            step.words = ports.moved(&step.words);
+            for line in &mut step.typed {
+                line.command = ports.moved(&line.command);
+                line.shows = ports.moved(&line.shows);
+            }
+        }
+        Self { ports, steps, marks }
     }
 
     /// The step with this number.

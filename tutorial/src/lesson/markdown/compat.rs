@@ -7,14 +7,19 @@
 //!
 //! Whoever has such a lesson and wants more of it writes it anew: `docs/writing-lessons.md`.
 
-use super::{Fault, Wrong, front, parse as parse_today, plan};
+use super::{Cause, Fault, Wrong, front, parse as parse_today, plan};
 use crate::{
+    Lang,
+    action::Until,
     glossary,
+    i18n::{Catalog, LOCALES},
     lesson::{
         model::Lesson,
-        player::{Player, Press, StopContent},
+        player::{Player, PlayerError, Press, StopContent},
     },
 };
+
+static MESSAGES: Catalog = Catalog::new(&LOCALES, "lesson");
 
 /// Lessons of that time are in the last part of the course.
 const PART: &str = "part: 4";
@@ -110,7 +115,7 @@ impl Writer {
             }
         }
         if let Some(open) = fence {
-            return Err(Wrong::at(open.line, "this block has no end: a line of ```"));
+            return Err(Wrong::at(open.line, Cause::UnterminatedBlock));
         }
         self.doors(lang.trim());
         Ok(())
@@ -242,11 +247,8 @@ impl Writer {
 
     /// Ways on from the last screen.
     fn doors(&mut self, lang: &str) {
-        let (map, lab) = if lang == "zh" {
-            ("看看其他课程", "到实验室里继续")
-        } else {
-            ("Choose another lesson", "Go on in the lab")
-        };
+        let lang = Lang::of_id(lang).unwrap_or_default();
+        let [map, lab] = ["link-to-map", "link-to-lab"].map(|id| MESSAGES.text(lang, id));
         let line = self.lines.last().copied().unwrap_or_default();
         for row in ["", "```doors", "to: map", &format!("label: {map}")] {
             self.put(line, row);
@@ -276,7 +278,7 @@ impl Writer {
 /// A predicate, if it can still be asked.
 fn predicate(line: usize, text: &str) -> Result<String, Wrong> {
     if let Some((name, what)) = GONE.iter().find(|(name, _)| text.contains(name)) {
-        return Err(Wrong::at(line, format!("`{name}` is gone: {what}")));
+        return Err(Wrong::at(line, Cause::RemovedField { name, advice: what }));
     }
     super::predicate(text).map_err(|what| Wrong::at(line, what))
 }
@@ -288,7 +290,7 @@ fn with_known_terms(text: &str) -> String {
     while let Some((before, after)) = rest.split_once("](term:") {
         let (id, behind) = after.split_once(')').unwrap_or((after, ""));
         match before.rsplit_once('[') {
-            Some((before, words)) if glossary::word(id).is_none() => {
+            Some((before, words)) if glossary::term(id).is_none() => {
                 done.push_str(&format!("{before}{words}"));
             }
             _ => done.push_str(&format!("{before}](term:{id})")),
@@ -300,13 +302,13 @@ fn with_known_terms(text: &str) -> String {
 
 /// Plays the lesson as a reader would, and lets go of stops that never come: what they name may have
 /// happened on the way to an earlier one.
-fn with_its_stops(mut lesson: Lesson) -> Result<Lesson, String> {
+fn with_its_stops(mut lesson: Lesson) -> Result<Lesson, PlayerError> {
     let mut player = Player::open(lesson.clone().into())?;
     for screen in 1..lesson.screens.len() {
         let before = player.clone();
         go_on(&mut player)?;
         if !player.last().found {
-            lesson.screens[screen].clock.stretch.until = plan::until(MEANWHILE).ok();
+            lesson.screens[screen].clock.stretch.until = Until::parse(MEANWHILE).ok();
             player = before;
             player.translate(lesson.clone().into());
             go_on(&mut player)?;
@@ -316,7 +318,7 @@ fn with_its_stops(mut lesson: Lesson) -> Result<Lesson, String> {
 }
 
 /// Does what there is to do, and turns the page.
-fn go_on(player: &mut Player) -> Result<(), String> {
+fn go_on(player: &mut Player) -> Result<(), PlayerError> {
     if let StopContent::Asked(_) = player.last().face {
         player.press(&Press::Answer(0))?;
     }

@@ -3,7 +3,7 @@
 use slotscope_core::sim::{Action, Plan};
 
 use super::{
-    Wrong, inline,
+    Cause, Wrong, inline,
     order::NEXT,
     plan::check_act,
     rows::{Row, rows, stretch_row},
@@ -47,10 +47,7 @@ pub(super) fn parse(
         "do" => screen.deeds.push(deed(&rows()?, first, plan)?),
         "doors" => screen.doors.extend(doors(&rows()?, first)?),
         _ => {
-            let what = format!(
-                "unknown type of block `{kind}`; known are command, times, gate, sort, do, \
-                 doors, check, album, while, leaves-out"
-            );
+            let what = Cause::UnknownBlockType(kind.into());
             return Err(Wrong::at(first, what));
         }
     }
@@ -72,19 +69,16 @@ fn beats(rows: &[Row<'_>], first: usize) -> Result<Vec<TimelineMoment>, Wrong> {
         match (row.key, beats.last_mut()) {
             ("at", _) => {
                 let ask = format!("T:after({})", row.value);
-                Query::parse(&ask).map_err(|error| row.wrong(error.to_string()))?;
+                Query::parse(&ask).map_err(|error| row.wrong(error))?;
                 beats.push(TimelineMoment { ask, text: Text::new() });
             }
             ("what", Some(beat)) => beat.text = row.text()?,
-            ("what", None) => return Err(row.wrong("this belongs to the `at` above it")),
+            ("what", None) => return Err(row.wrong(Cause::RowWithoutAt)),
             _ => return Err(row.unknown("at, what")),
         }
     }
     if beats.len() < 2 || beats.iter().any(|beat| beat.text.is_empty()) {
-        return Err(Wrong::at(
-            first,
-            "a line of time has two moments or more, each with its words",
-        ));
+        return Err(Wrong::at(first, Cause::IncompleteTimeline));
     }
     Ok(beats)
 }
@@ -104,7 +98,7 @@ fn quiz(rows: &[Row<'_>], first: usize, plan: &Plan) -> Result<Quiz, Wrong> {
             }
             "holds" | "why" => {
                 let Some(choice) = quiz.choices.last_mut() else {
-                    return Err(row.wrong("this belongs to the choice above it"));
+                    return Err(row.wrong(Cause::RowWithoutChoice));
                 };
                 if row.key == "why" {
                     choice.why = row.text()?;
@@ -123,7 +117,7 @@ fn quiz(rows: &[Row<'_>], first: usize, plan: &Plan) -> Result<Quiz, Wrong> {
                 quiz.eyes = Some(match row.value {
                     "all" => Viewpoint::All,
                     port => {
-                        let port = port.parse().map_err(|_| row.wrong("a port or `all` expected"));
+                        let port = port.parse().map_err(|_| row.wrong(Cause::InvalidViewpoint));
                         Viewpoint::Node(port?)
                     }
                 });
@@ -131,13 +125,12 @@ fn quiz(rows: &[Row<'_>], first: usize, plan: &Plan) -> Result<Quiz, Wrong> {
             "show" => {
                 let layers = row.value.split_whitespace().map(Layer::read).collect();
                 let layers: Option<Vec<Layer>> = layers;
-                quiz.show = layers.ok_or_else(|| row.wrong("there is no such layer"))?;
+                quiz.show = layers.ok_or_else(|| row.wrong(Cause::UnknownQuizLayer))?;
             }
             "point" => {
                 let points: Option<Vec<Highlight>> =
                     row.value.split_whitespace().map(Highlight::read).collect();
-                quiz.point =
-                    points.ok_or_else(|| row.wrong("ports, ruler, app or you expected"))?;
+                quiz.point = points.ok_or_else(|| row.wrong(Cause::InvalidHighlight))?;
             }
             _ => {
                 let known = stretch_row(&mut quiz.stretch, row.key, row.value);
@@ -148,19 +141,17 @@ fn quiz(rows: &[Row<'_>], first: usize, plan: &Plan) -> Result<Quiz, Wrong> {
         }
     }
     if quiz.id.is_empty() || quiz.question.is_empty() || quiz.choices.len() < 2 {
-        return Err(Wrong::at(first, "a gate has an id, a question and at least two choices"));
+        return Err(Wrong::at(first, Cause::IncompleteQuiz));
     }
     if quiz.rule.is_empty() {
         if quiz.choices.iter().all(|choice| !choice.why.is_empty()) {
             return Ok(quiz);
         }
-        let what = "a gate has a `rule`, the one idea, said afterwards; a guess about the whole \
-                    lesson has a `why` for every choice instead";
+        let what = Cause::QuizWithoutRule;
         return Err(Wrong::at(first, what));
     }
     if quiz.choices.iter().filter(|choice| choice.right).count() != 1 {
-        let what = "one answer is `right:`, the one for which the rule is written; with `holds:` \
-                    the run is asked";
+        let what = Cause::NotOneRightChoice;
         return Err(Wrong::at(first, what));
     }
     Ok(quiz)
@@ -189,7 +180,7 @@ fn sort(rows: &[Row<'_>], first: usize, lang: &str) -> Result<Vec<Quiz>, Wrong> 
                 facts.push(Quiz { id, question, choices, sorts: true, ..Quiz::default() });
             }
             "why" => {
-                let fact = facts.last_mut().ok_or_else(|| row.wrong("this belongs to a fact"))?;
+                let fact = facts.last_mut().ok_or_else(|| row.wrong(Cause::RowWithoutFact))?;
                 let why = row.text()?;
                 let wrong = fact.choices.iter_mut().filter(|choice| !choice.right);
                 wrong.for_each(|choice| choice.why.clone_from(&why));
@@ -200,7 +191,7 @@ fn sort(rows: &[Row<'_>], first: usize, lang: &str) -> Result<Vec<Quiz>, Wrong> 
     }
     let is_told = |fact: &Quiz| fact.choices.iter().any(|choice| !choice.why.is_empty());
     if id.is_empty() || columns.len() != 2 || rule.is_empty() || !facts.iter().all(is_told) {
-        let what = "a sort has an id, `columns: one | other`, facts with a `why` each, and a rule";
+        let what = Cause::IncompleteSort;
         return Err(Wrong::at(first, what));
     }
     facts.iter_mut().for_each(|fact| fact.rule.clone_from(&rule));
@@ -224,7 +215,7 @@ fn check(rows: &[Row<'_>], first: usize) -> Result<Check, Wrong> {
         }
     }
     if check.id.is_empty() || check.words.is_empty() {
-        return Err(Wrong::at(first, "a check has an id and words"));
+        return Err(Wrong::at(first, Cause::IncompleteCheck));
     }
     Ok(check)
 }
@@ -240,7 +231,7 @@ fn album(rows: &[Row<'_>]) -> Result<Vec<Check>, Wrong> {
             all.push(Check { id, optional: true, album: true, clauses, ..Check::default() });
             continue;
         }
-        let last = all.last_mut().ok_or_else(|| row.wrong("this belongs to the `reason` above"))?;
+        let last = all.last_mut().ok_or_else(|| row.wrong(Cause::RowWithoutReason))?;
         match row.key {
             "says" => last.words = row.text()?,
             "hint" => last.hints.push(row.text()?),
@@ -269,7 +260,7 @@ fn deed(rows: &[Row<'_>], first: usize, plan: &Plan) -> Result<ActionButton, Wro
         }
     }
     if deed.label.is_empty() {
-        return Err(Wrong::at(first, "a do block has a label"));
+        return Err(Wrong::at(first, Cause::ButtonWithoutLabel));
     }
     if stretch.until.is_some() || deed.acts.iter().any(|act| act == BEGIN_AGAIN) {
         deed.task = Some(stretch);
@@ -281,7 +272,7 @@ fn deed(rows: &[Row<'_>], first: usize, plan: &Plan) -> Result<ActionButton, Wro
             crate::action::parse(line, plan, &filled).map_err(|what| Wrong::at(first, what))?;
         let is_open = |action: &Action| matches!(action, Action::Command(_, words) if words.iter().any(|word| word.starts_with('<')));
         if matches!(act, Act::World(actions) if actions.iter().any(is_open)) {
-            return Err(Wrong::at(first, format!("`{line}` has a blank that no `blank:` fills")));
+            return Err(Wrong::at(first, Cause::UndeclaredPlaceholder(line.clone())));
         }
     }
     Ok(deed)
@@ -299,7 +290,7 @@ fn blank(row: &Row<'_>) -> Result<Blank, Wrong> {
     let name = words.next().unwrap_or_default();
     let values: Vec<String> = words.collect();
     if values.len() < 2 {
-        return Err(row.wrong("expected: `name = value` for a field, `name a b c` for buttons"));
+        return Err(row.wrong(Cause::InvalidBlank));
     }
     Ok(Blank { name, values, picks: true })
 }
@@ -319,8 +310,7 @@ fn doors(rows: &[Row<'_>], first: usize) -> Result<Vec<NextLink>, Wrong> {
                     ["lab", scene] => LinkTarget::Lab(Some((*scene).to_owned())),
                     ["situation", id] => LinkTarget::Situation((*id).to_owned()),
                     _ => {
-                        let known = "next | lesson 04 | map | lab | lab scene | situation name";
-                        return Err(row.wrong(format!("expected: {known}")));
+                        return Err(row.wrong(Cause::InvalidLinkTarget));
                     }
                 };
                 let (done, learned) = (Vec::new(), Text::new());
@@ -331,18 +321,16 @@ fn doors(rows: &[Row<'_>], first: usize) -> Result<Vec<NextLink>, Wrong> {
                     door.opens = Some(row.value.to_owned());
                 }
                 _ => {
-                    return Err(row.wrong(
-                        "`opens: commands`, `move`, `network` or `all`, below a `to: lab`",
-                    ));
+                    return Err(row.wrong(Cause::InvalidOpens));
                 }
             },
             "label" => match doors.last_mut() {
                 Some(door) => door.label = row.text()?,
-                None => return Err(row.wrong("a `label` belongs to the `to` above it")),
+                None => return Err(row.wrong(Cause::RowWithoutLink)),
             },
             "done" | "learned" => {
                 let door = doors.last_mut().filter(|door| matches!(door.to, LinkTarget::Lab(_)));
-                let door = door.ok_or_else(|| row.wrong("it belongs to the `to: lab` above it"))?;
+                let door = door.ok_or_else(|| row.wrong(Cause::RowWithoutLabLink))?;
                 if row.key == "learned" {
                     door.learned = row.text()?;
                 } else {
@@ -353,10 +341,10 @@ fn doors(rows: &[Row<'_>], first: usize) -> Result<Vec<NextLink>, Wrong> {
         }
     }
     if doors.iter().any(|door| door.label.is_empty()) {
-        return Err(Wrong::at(first, "every door has a label"));
+        return Err(Wrong::at(first, Cause::LinkWithoutLabel));
     }
     if doors.iter().any(|door| door.done.is_empty() != door.learned.is_empty()) {
-        return Err(Wrong::at(first, "`done` and `learned` come together"));
+        return Err(Wrong::at(first, Cause::IncompleteLabGoal));
     }
     Ok(doors)
 }

@@ -1,11 +1,11 @@
 //! Front matter: `key: value` between two lines of `---`.
 
-use super::Wrong;
+use super::{Cause, Wrong};
 use crate::lesson::model::Lesson;
 
 /// The front matter, the rest, and the line on which the rest begins.
 pub(super) fn split(text: &str) -> Result<(&str, &str, usize), Wrong> {
-    let no_front = || Wrong::at(1, "a lesson begins with front matter between lines of ---");
+    let no_front = || Wrong::at(1, Cause::NoFrontMatter);
     let rest = text.strip_prefix("---\n").ok_or_else(no_front)?;
     let (front, body) = rest.split_once("\n---\n").ok_or_else(no_front)?;
     Ok((front, body, front.lines().count() + 3))
@@ -27,7 +27,7 @@ pub(super) fn parse(front: &str) -> Result<Lesson, Wrong> {
     };
     for (line, text) in (2..).zip(front.lines()) {
         let pair = text.split_once(':').map(|(key, value)| (key.trim(), value.trim()));
-        let (key, value) = pair.ok_or_else(|| Wrong::at(line, "`key: value` expected"))?;
+        let (key, value) = pair.ok_or_else(|| Wrong::at(line, Cause::ExpectedKeyValue))?;
         match key {
             "id" => lesson.id = value.into(),
             "lang" => lesson.lang = value.into(),
@@ -35,16 +35,16 @@ pub(super) fn parse(front: &str) -> Result<Lesson, Wrong> {
             "can" => lesson.can = value.into(),
             "after" => lesson.after = Some(value.into()),
             "part" => {
-                let part = value.parse().map_err(|_| "a number from 1 to 4 expected");
+                let part = value.parse().map_err(|_| Cause::InvalidPart);
                 lesson.part = part.map_err(|what| Wrong::at(line, what))?;
             }
             "minutes" => {
-                let minutes = value.parse().map_err(|_| "a number of minutes expected");
+                let minutes = value.parse().map_err(|_| Cause::InvalidMinutes);
                 lesson.minutes = minutes.map_err(|what| Wrong::at(line, what))?;
             }
             _ => {
                 let known = "id, lang, title, part, after, minutes, can";
-                let what = format!("unknown key `{key}`; known are {known}");
+                let what = Cause::UnknownKey { key: key.into(), known };
                 return Err(Wrong::at(line, what));
             }
         }
@@ -57,7 +57,7 @@ pub(super) fn parse(front: &str) -> Result<Lesson, Wrong> {
         ("can", lesson.can.is_empty()),
     ] {
         if missing {
-            return Err(Wrong::at(1, format!("`{key}` is missing")));
+            return Err(Wrong::at(1, Cause::MissingKey(key)));
         }
     }
     Ok(lesson)

@@ -3,8 +3,9 @@
 
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
+use super::Cause;
 use crate::{
-    glossary,
+    Lang, glossary,
     predicate::Query,
     repairs,
     text::{Span, Text, plain},
@@ -12,7 +13,7 @@ use crate::{
 };
 
 /// Reads text that stands on one line, as in a fenced block.
-pub(super) fn parse(text: &str, lang: &str) -> Result<Text, String> {
+pub(super) fn parse(text: &str, lang: &str) -> Result<Text, Cause> {
     let mut spans = Spans::new(lang);
     for event in Parser::new_ext(text, Options::empty()) {
         match event {
@@ -24,7 +25,7 @@ pub(super) fn parse(text: &str, lang: &str) -> Result<Text, String> {
 }
 
 /// Reads a sentence that stands beside a lesson: plain words, in which only links mean something.
-pub(super) fn linked(text: &str, lang: &str) -> Result<Text, String> {
+pub(super) fn linked(text: &str, lang: &str) -> Result<Text, Cause> {
     // `7003.` would begin a list.
     if text.contains("](") { parse(text, lang) } else { Ok(vec![Span::Text { text: text.into() }]) }
 }
@@ -49,7 +50,7 @@ impl Spans {
         Self { lang: lang.into(), done: Text::new(), open: None }
     }
 
-    pub(super) fn take(&mut self, event: Event<'_>) -> Result<(), String> {
+    pub(super) fn take(&mut self, event: Event<'_>) -> Result<(), Cause> {
         match event {
             Event::Text(words) => self.words(&words),
             Event::SoftBreak | Event::HardBreak => self.words("\n"),
@@ -60,7 +61,7 @@ impl Spans {
                 {
                     open.push_str(&words);
                 }
-                Some(_) => return Err("code cannot stand inside of emphasis or a link".into()),
+                Some(_) => return Err(Cause::NestedCode),
             },
             Event::Start(Tag::Emphasis | Tag::Strong) => self.open(Open::Emphasis)?,
             Event::Start(Tag::Link { dest_url, .. }) => {
@@ -70,8 +71,8 @@ impl Spans {
                 let Some((kind, text)) = self.open.take() else { return Ok(()) };
                 self.done.push(closed(kind, &text, &self.lang)?);
             }
-            Event::Html(_) | Event::InlineHtml(_) => return Err("raw HTML is not allowed".into()),
-            other => return Err(format!("this cannot stand in running text: {other:?}")),
+            Event::Html(_) | Event::InlineHtml(_) => return Err(Cause::RawHtml),
+            other => return Err(Cause::UnsupportedInline(format!("{other:?}"))),
         }
         Ok(())
     }
@@ -95,32 +96,32 @@ impl Spans {
         }
     }
 
-    fn open(&mut self, kind: Open) -> Result<(), String> {
+    fn open(&mut self, kind: Open) -> Result<(), Cause> {
         if self.open.is_some() {
-            return Err("emphasis and links do not nest".into());
+            return Err(Cause::NestedSpan);
         }
         self.open = Some((kind, String::new()));
         Ok(())
     }
 }
 
-fn closed(kind: Open, text: &str, lang: &str) -> Result<Span, String> {
+fn closed(kind: Open, text: &str, lang: &str) -> Result<Span, Cause> {
     let text = unwrapped(text);
     let to = match kind {
         Open::Emphasis => return Ok(Span::Emphasis { text }),
         Open::Link(to) => to,
     };
     if let Some(id) = to.strip_prefix("term:") {
-        let word = glossary::word(id).ok_or_else(|| format!("the glossary has no word `{id}`"))?;
-        let line = if lang == "zh" { word.line_zh } else { word.line_en };
-        return Ok(Span::Term { id: id.into(), text, line: explained(line, lang)? });
+        let term = glossary::term(id).ok_or_else(|| Cause::UnknownTerm(id.into()))?;
+        let line = term.definition(Lang::of_id(lang).unwrap_or_default());
+        return Ok(Span::Term { id: id.into(), text, line: explained(&line, lang)? });
     }
     if let Some(id) = to.strip_prefix("fact:") {
         return Ok(Span::Fact { id: id.into(), text, lines: versions::fact(id)?.lines(lang) });
     }
     if let Some(id) = to.strip_prefix("repair:") {
         if repairs::ids().all(|known| known != id) {
-            return Err(format!("there is no repair procedure `{id}`"));
+            return Err(Cause::UnknownRepair(id.into()));
         }
         return Ok(Span::Link { text, to: format!("#/repairs/{id}") });
     }
@@ -138,12 +139,12 @@ fn closed(kind: Open, text: &str, lang: &str) -> Result<Span, String> {
         _ if first.starts_with("last-") => format!("{first} {rest}"),
         _ => return Ok(Span::Link { text, to }),
     };
-    Query::parse(&ask).map_err(|error| error.to_string())?;
+    Query::parse(&ask)?;
     Ok(Span::Run { text, ask })
 }
 
 /// A line of the glossary; what depends on the version stands below it.
-fn explained(line: &str, lang: &str) -> Result<String, String> {
+fn explained(line: &str, lang: &str) -> Result<String, Cause> {
     let text = linked(line, lang)?;
     let facts = text.iter().filter_map(|span| match span {
         Span::Fact { lines, .. } => Some(lines),

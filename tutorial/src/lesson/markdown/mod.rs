@@ -8,6 +8,7 @@
 
 mod body;
 mod compat;
+mod error;
 mod fence;
 mod front;
 mod inline;
@@ -22,8 +23,12 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use self::plan::Script;
+pub use self::error::LessonError;
 pub use self::situation::{Written, load_situations};
+use self::{
+    error::{Cause, Fault, Wrong},
+    plan::Script,
+};
 use crate::{
     lesson::{
         model::{Lesson, LinkTarget},
@@ -31,35 +36,6 @@ use crate::{
     },
     predicate::Predicate,
 };
-
-/// A lesson file cannot be read.
-#[derive(Debug, thiserror::Error)]
-#[error("{}:{line}: {what}", .file.display())]
-pub struct LessonError {
-    /// The file.
-    pub file: PathBuf,
-    /// Its line, from 1; 0 when the file as a whole is meant.
-    pub line: usize,
-    /// What is wrong.
-    pub what: String,
-}
-
-/// What is wrong, at a line of the text that is being read.
-#[derive(Debug)]
-struct Wrong {
-    line: usize,
-    what: String,
-}
-
-impl Wrong {
-    fn at(line: usize, what: impl Into<String>) -> Self {
-        Self { line, what: what.into() }
-    }
-
-    fn within(self, file: &Path) -> LessonError {
-        LessonError { file: file.into(), line: self.line, what: self.what }
-    }
-}
 
 /// Reads every language of every lesson under `lessons`, in the order of the course and of languages.
 ///
@@ -92,8 +68,7 @@ pub fn load_each(lessons: &Path) -> Result<Loaded, LessonError> {
         if let Some((id, _)) = name(first).split_once('-')
             && name(second).starts_with(&format!("{id}-"))
         {
-            let what =
-                format!("number {id} is taken by {}: give one of them a free number", name(first));
+            let what = Cause::DuplicateNumber { id: id.into(), folder: name(first) };
             return Err(Wrong::at(0, what).within(second));
         }
     }
@@ -147,26 +122,13 @@ fn load(folder: &Path) -> Result<Vec<(String, Lesson)>, LessonError> {
         })?;
         let id = folder.file_name().and_then(|name| name.to_str()).unwrap_or_default();
         if lesson.lang != lang || !id.starts_with(&format!("{}-", lesson.id)) {
-            let what = "id and lang must be those of the folder and the file name";
+            let what = Cause::NameMismatch;
             return Err(Wrong::at(0, what).within(&file));
         }
         lesson.hands = worksheet::load(folder, lang)?;
         found.push((lang.to_owned(), lesson));
     }
     Ok(found)
-}
-
-/// In which of the two files the mistake is.
-#[derive(Debug)]
-enum Fault {
-    Words(Wrong),
-    Plan(Wrong),
-}
-
-impl From<Wrong> for Fault {
-    fn from(wrong: Wrong) -> Self {
-        Self::Words(wrong)
-    }
 }
 
 /// Reads one lesson in one language.
@@ -176,23 +138,23 @@ fn parse(text: &str, script: &Script) -> Result<Lesson, Fault> {
     let plan = &plan::everybody(&script.scenes);
     let mut clocks = script.clocks.iter();
     for (mut screen, line) in body::parse(body, first_line, (plan, &lesson.lang))? {
-        let (id, clock, at) = clocks.next().ok_or_else(|| {
-            Wrong::at(line, format!("plan.txt has no row `screen {}`", screen.id))
-        })?;
+        let (id, clock, at) = clocks
+            .next()
+            .ok_or_else(|| Wrong::at(line, Cause::ScreenNotInPlan(screen.id.clone())))?;
         if *id != screen.id {
-            let what = format!("here the lesson has the screen `{}`, not `{id}`", screen.id);
+            let what = Cause::ScreenOrder { lesson: screen.id, plan: id.clone() };
             return Err(Fault::Plan(Wrong::at(*at, what)));
         }
         screen.clock = clock.clone();
         for name in screen.quizzes.iter().filter_map(|quiz| quiz.scene.as_ref()) {
             if script.scenes.iter().all(|scene| scene.name != *name) {
-                return Err(Wrong::at(line, format!("plan.txt has no scene `{name}`")).into());
+                return Err(Wrong::at(line, Cause::SceneNotInPlan(name.clone())).into());
             }
         }
         lesson.screens.push(screen);
     }
     if let Some((id, _, at)) = clocks.next() {
-        return Err(Fault::Plan(Wrong::at(*at, format!("the lesson has no screen `{id}`"))));
+        return Err(Fault::Plan(Wrong::at(*at, Cause::ScreenNotInLesson(id.clone()))));
     }
     lesson.scenes.clone_from(&script.scenes);
     Player::open(lesson.clone().into()).map_err(|what| Fault::Plan(Wrong::at(0, what)))?;
@@ -200,20 +162,20 @@ fn parse(text: &str, script: &Script) -> Result<Lesson, Fault> {
 }
 
 /// Reads a predicate that is asked at one moment.
-fn predicate(text: &str) -> Result<String, String> {
-    let read = Predicate::parse(text).map_err(|error| error.to_string())?;
+fn predicate(text: &str) -> Result<String, Cause> {
+    let read = Predicate::parse(text)?;
     Ok(read.text().into())
 }
 
 fn text(file: &Path) -> Result<String, LessonError> {
-    fs::read_to_string(file).map_err(|error| Wrong::at(0, error.to_string()).within(file))
+    fs::read_to_string(file).map_err(|error| Wrong::at(0, error).within(file))
 }
 
 fn sorted(folder: &Path) -> Result<Vec<PathBuf>, LessonError> {
     let list = || -> std::io::Result<Vec<PathBuf>> {
         fs::read_dir(folder)?.map(|entry| Ok(entry?.path())).collect()
     };
-    let mut paths = list().map_err(|error| Wrong::at(0, error.to_string()).within(folder))?;
+    let mut paths = list().map_err(|error| Wrong::at(0, error).within(folder))?;
     paths.sort();
     Ok(paths)
 }

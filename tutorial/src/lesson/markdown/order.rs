@@ -3,13 +3,14 @@
 //! By their numbers, unless one says `after: 04`: then it stands behind that lesson, whatever its own number
 //! is. So a lesson can come between two others, and every link to a number stays what it was.
 
+use super::Cause;
 use crate::lesson::model::{Lesson, LinkTarget};
 
 /// Stands for the number of the next lesson until it is known.
 pub(super) const NEXT: &str = "next";
 
 /// Puts the lessons of all languages into the order of the course, and leads each to its next.
-pub(super) fn put(lessons: &mut [(String, Lesson)]) -> Result<(), String> {
+pub(super) fn put(lessons: &mut [(String, Lesson)]) -> Result<(), Cause> {
     let order = order(lessons.iter().map(|(_, lesson)| (&*lesson.id, lesson.after.as_deref())))?;
     lessons.sort_by_key(|(_, lesson)| order.iter().position(|id| *id == lesson.id));
     for (_, lesson) in lessons {
@@ -19,8 +20,7 @@ pub(super) fn put(lessons: &mut [(String, Lesson)]) -> Result<(), String> {
             if let LinkTarget::Lesson(id) = &mut door.to
                 && id == NEXT
             {
-                let last =
-                    || format!("no lesson stands behind {}: `to: next` leads nowhere", lesson.id);
+                let last = || Cause::NoNextLesson(lesson.id.clone());
                 id.clone_from(next.ok_or_else(last)?);
             }
         }
@@ -31,7 +31,7 @@ pub(super) fn put(lessons: &mut [(String, Lesson)]) -> Result<(), String> {
 /// Numbers in the order of the course, from each lesson's own and the one that it stands behind.
 fn order<'a>(
     lessons: impl Iterator<Item = (&'a str, Option<&'a str>)>,
-) -> Result<Vec<String>, String> {
+) -> Result<Vec<String>, Cause> {
     let mut lessons: Vec<_> = lessons.collect();
     lessons.sort_unstable();
     lessons.dedup();
@@ -47,10 +47,10 @@ fn order<'a>(
         order.insert(behind, id.to_owned());
     }
     match rest.first() {
-        Some((id, after)) => Err(format!(
-            "lesson {id} stands after {}, which has no place",
-            after.unwrap_or_default()
-        )),
+        Some((id, after)) => Err(Cause::UnknownPredecessor {
+            id: (*id).into(),
+            after: after.unwrap_or_default().into(),
+        }),
         None => Ok(order),
     }
 }
@@ -69,7 +69,7 @@ mod tests {
             ("21", Some("19")),
         ];
         assert_eq!(order(lessons.into_iter()).unwrap(), ["04", "19", "21", "20", "05"]);
-        let lost = order([("04", None), ("19", Some("44"))].into_iter()).unwrap_err();
+        let lost = order([("04", None), ("19", Some("44"))].into_iter()).unwrap_err().to_string();
         assert!(lost.contains("19") && lost.contains("44"), "{lost}");
     }
 }

@@ -5,7 +5,7 @@
 
 use slotscope_core::{sim::Plan, time::Instant};
 
-use super::{Wrong, rows::stretch_row};
+use super::{Cause, Wrong, rows::stretch_row};
 use crate::{
     action::{self, Act, Filled, Until, micros},
     lesson::clock::{Client, Clock, Highlight, Layer, Scene},
@@ -35,7 +35,7 @@ pub(super) fn parse(text: &str) -> Result<Script, Wrong> {
         script.row(text, &words, line).map_err(|what| Wrong::at(line, what))?;
     }
     if script.scenes[0].plan.nodes.is_empty() {
-        return Err(Wrong::at(0, "a plan has nodes: `node 7000 slots 0-16383`"));
+        return Err(Wrong::at(0, Cause::NoNodes));
     }
     Ok(script)
 }
@@ -49,23 +49,14 @@ fn empty_scene() -> Scene {
 /// When the applications of a plan begin.
 const APPS_START_MS: u64 = 3000;
 
-const OF_WORLD: &str = "expected: seed n | config directive value | latency time | jitter time | \
-     node port slots a-b | node port replicates port | node port alone | node port single | \
-     node port copies port | sentinel port watches port quorum n | cluster masters replicas | client every time keys n \
-     timeout time [knows ports] | you port [map] | at time action | open time or predicate | scene name [alone] [test] | \
-     screen id";
-const OF_SCREEN: &str = "expected: in scene | do action | until time or predicate | plus time | \
-     over time | show layers | hide layers | point ports, ruler, app or you | eyes port | free | was screens | \
-     runs | screen id";
-
 impl Script {
-    fn row(&mut self, text: &str, words: &[&str], line: usize) -> Result<(), String> {
+    fn row(&mut self, text: &str, words: &[&str], line: usize) -> Result<(), Cause> {
         match words {
             ["scene", name, kinds @ ..]
                 if kinds.iter().all(|kind| ["alone", "test"].contains(kind)) =>
             {
                 if self.scenes.iter().any(|scene| scene.name == *name) {
-                    return Err(format!("scene `{name}` stands twice"));
+                    return Err(Cause::DuplicateScene((*name).into()));
                 }
                 let name = (*name).to_owned();
                 let is_test = kinds.contains(&"test");
@@ -82,7 +73,7 @@ impl Script {
             }
             ["screen", id] => {
                 if self.clocks.iter().any(|(known, ..)| known == id) {
-                    return Err(format!("screen `{id}` stands twice"));
+                    return Err(Cause::DuplicateScreen((*id).into()));
                 }
                 self.clocks.push(((*id).to_owned(), Clock::default(), line));
                 Ok(())
@@ -98,11 +89,11 @@ impl Script {
         }
     }
 
-    fn of_world(&mut self, words: &[&str], rest: &str) -> Result<(), String> {
+    fn of_world(&mut self, words: &[&str], rest: &str) -> Result<(), Cause> {
         let Some(scene) = self.scenes.last_mut() else { return Ok(()) };
         match words {
             ["at", time, ..] => {
-                let at = micros(time).ok_or("a time expected, as 5s or 7500ms")?;
+                let at = micros(time).ok_or(Cause::InvalidTime)?;
                 let line = rest[time.len()..].trim();
                 check_act(line, &scene.plan)?;
                 put(&mut scene.before, Instant::from_micros(u64::from(at)), line.into());
@@ -118,28 +109,29 @@ impl Script {
                 Ok(())
             }
             ["open", ..] => {
-                scene.open = until(rest)?;
+                scene.open = Until::parse(rest)?;
                 Ok(())
             }
             ["you", port, map @ ..] if matches!(map, [] | ["map"]) => {
-                let knows = port.parse().map_err(|_| OF_WORLD)?;
+                let knows = port.parse().map_err(|_| Cause::InvalidSceneRow)?;
                 scene.you = Some(Client { knows, map: !map.is_empty() });
                 Ok(())
             }
-            _ => world_rows::read(&mut scene.plan, words).ok_or_else(|| OF_WORLD.to_owned()),
+            _ => world_rows::read(&mut scene.plan, words).ok_or(Cause::InvalidSceneRow),
         }
     }
 
-    fn of_screen(&mut self, words: &[&str], rest: &str) -> Result<(), String> {
+    fn of_screen(&mut self, words: &[&str], rest: &str) -> Result<(), Cause> {
         let Some((_, clock, _)) = self.clocks.last_mut() else { return Ok(()) };
-        let layers = || -> Result<Vec<Layer>, String> {
-            let read = |text: &&str| Layer::read(text).ok_or_else(|| format!("no layer `{text}`"));
+        let layers = || -> Result<Vec<Layer>, Cause> {
+            let read =
+                |text: &&str| Layer::read(text).ok_or_else(|| Cause::UnknownLayer((*text).into()));
             words[1..].iter().map(read).collect()
         };
         match words {
             ["in", name] => {
                 if self.scenes.iter().all(|scene| scene.name != *name) {
-                    return Err(format!("there is no scene `{name}`"));
+                    return Err(Cause::UnknownScene((*name).into()));
                 }
                 clock.scene = Some((*name).to_owned());
             }
@@ -155,13 +147,13 @@ impl Script {
             ["point", points @ ..] if !points.is_empty() => {
                 let points: Option<Vec<Highlight>> =
                     points.iter().map(|p| Highlight::read(p)).collect();
-                clock.point = points.ok_or("ports, ruler, app or you expected")?;
+                clock.point = points.ok_or(Cause::InvalidHighlight)?;
             }
-            ["eyes", port] => clock.eyes = Some(port.parse().map_err(|_| "a port expected")?),
+            ["eyes", port] => clock.eyes = Some(port.parse().map_err(|_| Cause::InvalidPort)?),
             ["free"] => clock.free = true,
             ["runs"] => clock.runs = true,
             [key, ..] if stretch_row(&mut clock.stretch, key, rest)? => {}
-            _ => return Err(OF_SCREEN.into()),
+            _ => return Err(Cause::InvalidScreenRow),
         }
         Ok(())
     }
@@ -184,15 +176,7 @@ pub(super) fn everybody(scenes: &[Scene]) -> Plan {
     all
 }
 
-/// A length of time, or a predicate.
-pub(super) fn until(text: &str) -> Result<Until, String> {
-    if let Some(us) = micros(text) {
-        return Ok(Until::Passed(u64::from(us / 1000)));
-    }
-    super::predicate(text).map(Until::Holds)
-}
-
 /// An action must be one of this plan.
-pub(super) fn check_act(line: &str, plan: &Plan) -> Result<Act, String> {
-    action::parse(line, plan, &Filled::new())
+pub(super) fn check_act(line: &str, plan: &Plan) -> Result<Act, Cause> {
+    Ok(action::parse(line, plan, &Filled::new())?)
 }

@@ -1,8 +1,11 @@
-//! `situations/<name>.txt`: words in each language, then the rows of a world as in `plan.txt`.
+//! Parses `situations/<name>.txt`, which has the rows of a world as in `plan.txt`.
+//!
+//! The text is the message `situation-<name>` of `locales/<language>/situations.ftl`, unless the file
+//! has inline text in rows such as `en title: …`.
 //!
 //! `docs/writing-lessons.md` says what `open`, `ends`, `about`, `without`, `compare` and `beside` mean.
 
-use std::{collections::BTreeSet, fs, path::Path};
+use std::{collections::BTreeSet, path::Path};
 
 use slotscope_core::{
     config::{GUARDS, Version},
@@ -11,10 +14,11 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{LessonError, Wrong, inline, plan};
+use super::{Cause, LessonError, Wrong, inline, plan};
 use crate::{
     Lang,
     action::micros,
+    i18n::{Catalog, LOCALES},
     lesson::{
         player,
         situation::{About, Rule, Situation},
@@ -22,6 +26,8 @@ use crate::{
     predicate::Predicate,
     text::{Span, Text, plain},
 };
+
+static MESSAGES: Catalog = Catalog::new(&LOCALES, "situations");
 
 /// A situation in all its languages, with how it ends by itself.
 #[derive(Debug)]
@@ -43,19 +49,20 @@ pub fn load_situations(folder: &Path) -> Result<Vec<Written>, LessonError> {
         .into_iter()
         .filter(|file| file.extension().is_some_and(|e| e == "txt"))
         .map(|file| {
-            let text = fs::read_to_string(&file)
-                .map_err(|error| Wrong::at(0, error.to_string()).within(&file))?;
+            let text = super::text(&file)?;
             let id = file.file_stem().and_then(|name| name.to_str()).unwrap_or_default();
             read(id, &text).map_err(|wrong| wrong.within(&file))
         })
         .collect()
 }
 
+/// A language id, the name of a field such as `title`, and its text.
+type TextField<'a> = (&'a str, &'a str, Text);
+
 /// What a file says beside the rows of its world.
 #[derive(Default)]
 struct Rows<'a> {
-    /// The language, what they are, and the words.
-    words: Vec<(&'a str, &'a str, Text)>,
+    words: Vec<TextField<'a>>,
     ends: Option<(Instant, Option<String>)>,
     about: Option<(usize, &'a str)>,
     rule: Option<Rule>,
@@ -68,9 +75,9 @@ struct Rows<'a> {
 fn rows(text: &str) -> Result<Rows<'_>, Wrong> {
     let mut rows = Rows::default();
     for (line, row) in (1..).zip(text.lines()) {
-        let wrong = |what: String| Wrong::at(line, what);
+        let wrong = |what: Cause| Wrong::at(line, what);
         let predicate = |what: &str| {
-            Predicate::parse(what).map(|_| what.to_owned()).map_err(|why| wrong(why.to_string()))
+            Predicate::parse(what).map(|_| what.to_owned()).map_err(|why| wrong(why.into()))
         };
         let word = row.split_once(": ").and_then(|(key, value)| {
             let (lang, what) = key.split_once(' ')?;
@@ -90,7 +97,7 @@ fn rows(text: &str) -> Result<Rows<'_>, Wrong> {
             rows.beside = Some((line, predicate(rest)?));
         } else if let Some(rest) = row.strip_prefix("ends ") {
             let (time, what) = rest.split_once(' ').map_or((rest, None), |(a, b)| (a, Some(b)));
-            let us = micros(time).ok_or_else(|| wrong("`ends 60s <predicate>`".into()))?;
+            let us = micros(time).ok_or_else(|| wrong(Cause::InvalidEnds))?;
             let what = what.map(predicate).transpose()?;
             rows.ends = Some((Instant::from_micros(u64::from(us)), what));
         } else {
@@ -99,9 +106,9 @@ fn rows(text: &str) -> Result<Rows<'_>, Wrong> {
         rows.world.push('\n');
     }
     match (&rows.beside, rows.other) {
-        (Some((line, _)), None) => Err(Wrong::at(*line, "`beside` needs a row `compare`")),
+        (Some((line, _)), None) => Err(Wrong::at(*line, Cause::BesideWithoutCompare)),
         (_, Some(_)) if rows.about.is_some() || rows.rule.is_some() => {
-            Err(Wrong::at(0, "`compare` goes with neither `about` nor `without`"))
+            Err(Wrong::at(0, Cause::CompareConflict))
         }
         _ => Ok(rows),
     }
@@ -109,12 +116,15 @@ fn rows(text: &str) -> Result<Rows<'_>, Wrong> {
 
 fn read(id: &str, text: &str) -> Result<Written, Wrong> {
     let Rows { words, ends, about, rule, other, beside, world } = rows(text)?;
+    let is_inline = !words.is_empty();
+    let words =
+        if is_inline { words } else { catalog_text(id).map_err(|cause| Wrong::at(0, cause))? };
     let script = plan::parse(&world)?;
     let world = player::open(&script.scenes[0]).map_err(|what| Wrong::at(0, what))?;
     let about = about.map(|(line, row)| {
         find(&world, row).ok_or_else(|| {
             let said = noes(&world);
-            Wrong::at(line, format!("nobody decides `{row}`; there is {said:?}"))
+            Wrong::at(line, Cause::UnknownDecision { row: row.into(), known: said })
         })
     });
     let (at, about) = match about.transpose()? {
@@ -123,9 +133,14 @@ fn read(id: &str, text: &str) -> Result<Written, Wrong> {
     };
     let say = |lang: &str, what: &str| {
         let found = words.iter().find(|(l, w, _)| (*l, *w) == (lang, what));
-        found
-            .map(|(.., text)| plain(text))
-            .ok_or_else(|| Wrong::at(0, format!("no `{lang} {what}:`")))
+        found.map(|(.., text)| plain(text)).ok_or_else(|| {
+            let cause = if is_inline {
+                Cause::MissingText { lang: lang.into(), field: what.into() }
+            } else {
+                Cause::MissingMessage(message_id(id, what))
+            };
+            Wrong::at(0, cause)
+        })
     };
     let versions = |lang: &str| {
         let spans = words.iter().filter(|(of, ..)| *of == lang).flat_map(|(.., text)| text);
@@ -139,7 +154,7 @@ fn read(id: &str, text: &str) -> Result<Written, Wrong> {
         Some(_) => Ok(say(lang, what).unwrap_or_default()),
         None => say(lang, what),
     };
-    let ends = ends.ok_or_else(|| Wrong::at(0, "`ends 60s <predicate>` is missing"))?;
+    let ends = ends.ok_or_else(|| Wrong::at(0, Cause::MissingEnds))?;
     let of = |lang: &str| {
         let situation = Situation {
             id: id.to_owned(),
@@ -168,21 +183,37 @@ fn read(id: &str, text: &str) -> Result<Written, Wrong> {
     })
 }
 
+fn message_id(situation: &str, field: &str) -> String {
+    format!("situation-{situation}.{field}")
+}
+
+/// The text of a situation in every language.
+fn catalog_text(id: &str) -> Result<Vec<TextField<'static>>, Cause> {
+    let mut fields = Vec::new();
+    for lang in Lang::ALL {
+        for field in ["title", "story", "watch", "question"] {
+            if let Some(text) = MESSAGES.try_format(lang, &message_id(id, field), &[]) {
+                fields.push((lang.id(), field, inline::linked(&text, lang.id())?));
+            }
+        }
+    }
+    Ok(fields)
+}
+
 /// The version on the left, and the one on the right.
-fn read_versions(row: &str) -> Result<(Version, Version), String> {
+fn read_versions(row: &str) -> Result<(Version, Version), Cause> {
     match row.split_whitespace().map(Version::named).collect::<Vec<_>>()[..] {
         [Some(own), Some(other)] if own != other => Ok((own, other)),
-        _ => Err(format!("two different ones of {}", Version::ALL.map(Version::name).join(", "))),
+        _ => Err(Cause::InvalidVersions),
     }
 }
 
 /// A guard, and perhaps a promise.
-fn read_rule(row: &str) -> Result<Rule, String> {
+fn read_rule(row: &str) -> Result<Rule, Cause> {
     let (guard, promise) = row.split_once(' ').map_or((row, None), |(a, b)| (a, Some(b)));
     let known = promise.is_none_or(|id| Invariant::ALL.iter().any(|promise| promise.id() == id));
     if !GUARDS.contains(&guard) || !known {
-        let promises = Invariant::ALL.map(Invariant::id).join(", ");
-        return Err(format!("a rule of {GUARDS:?}, and perhaps one of {promises}"));
+        return Err(Cause::InvalidGuard);
     }
     Ok(Rule { guard: guard.into(), promise: promise.map(Into::into) })
 }
@@ -227,10 +258,10 @@ fn noes(world: &World) -> BTreeSet<String> {
 mod tests {
     use super::*;
 
-    fn with(rows: &str) -> Result<Written, String> {
+    fn with(rows: &str) -> Result<Written, LessonError> {
         let words = "en title: a\nen story: b\nen watch: c\nen question: d\n";
         let text = format!("{words}{rows}\nseed 1\ncluster 3 0\nopen 1s\nends 2s\n");
-        read("test", &text).map_err(|wrong| wrong.within(Path::new("test.txt")).to_string())
+        read("test", &text).map_err(|wrong| wrong.within(Path::new("test.txt")))
     }
 
     #[test]
@@ -243,6 +274,12 @@ mod tests {
     }
 
     #[test]
+    fn a_situation_without_text_names_the_missing_message() {
+        let error = read("90-new", "cluster 3 0\nends 2s\n").unwrap_err().cause.to_string();
+        assert_eq!(error, "locales/en/situations.ftl has no message `situation-90-new.title`");
+    }
+
+    #[test]
     fn what_cannot_be_compared_is_refused_with_its_cause() {
         for (rows, cause) in [
             ("compare redis-8", "two different ones of"),
@@ -251,7 +288,7 @@ mod tests {
             ("beside L: lost == 0", "needs a row `compare`"),
             ("compare redis-8 valkey-9\nwithout no-quorum", "neither"),
         ] {
-            let said = with(rows).unwrap_err();
+            let said = with(rows).unwrap_err().to_string();
             assert!(said.contains(cause), "{said}");
         }
     }

@@ -19,10 +19,10 @@ fn read(body: &str) -> Result<Lesson, (usize, String)> {
 }
 
 fn read_with(body: &str, clock: &str) -> Result<Lesson, (usize, String)> {
-    let script =
-        plan::parse(&format!("{WORLD}{clock}")).map_err(|wrong| (wrong.line, wrong.what))?;
+    let script = plan::parse(&format!("{WORLD}{clock}"))
+        .map_err(|wrong| (wrong.line, wrong.cause.to_string()))?;
     parse(&format!("{FRONT}{body}"), &script).map_err(|fault| match fault {
-        Fault::Words(wrong) | Fault::Plan(wrong) => (wrong.line, wrong.what),
+        Fault::Words(wrong) | Fault::Plan(wrong) => (wrong.line, wrong.cause.to_string()),
     })
 }
 
@@ -141,7 +141,7 @@ fn a_plan_may_have_sentinels_beside_a_cluster() {
         client every 100ms keys 100 timeout 1000ms\n\
         client every 100ms keys 100 timeout 1000ms knows 26379,26380\n\
         at 1s command 6380 PING\nat 8s kill 6379\nopen 16s\nscene other\nopen 1s\n";
-    let script = plan::parse(text).map_err(|wrong| wrong.what).unwrap();
+    let script = plan::parse(text).unwrap();
     assert_eq!(script.scenes[1].before.len(), 1, "the application is there, too");
     let scene = &script.scenes[0];
     let mut world = World::new(scene.plan.clone()).unwrap();

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-use super::{Player, Press, StopContent};
+use super::{Player, PlayerError, Press, StopContent};
 use crate::lesson::model::{Blank, Lesson};
 
 /// Sorting has the longest screens: so many presses lead through any of them.
@@ -67,7 +67,7 @@ impl Player {
     ///
     /// # Errors
     /// As [`Player::open`].
-    pub fn follow(lesson: &Rc<Lesson>, way: &[ScreenPresses]) -> Result<Self, String> {
+    pub fn follow(lesson: &Rc<Lesson>, way: &[ScreenPresses]) -> Result<Self, PlayerError> {
         let mut player = Self::open(Rc::clone(lesson))?;
         let place = |leg: &ScreenPresses| lesson.place(&leg.screen);
         let Some(goal) = way.iter().rev().find_map(place) else { return Ok(player) };

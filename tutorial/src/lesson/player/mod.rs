@@ -5,6 +5,7 @@
 //! the next stop, and the page then shows the way there at its own speed. Equal presses make equal
 //! runs, so a list of presses is all that has to be kept of a reader's way.
 
+mod error;
 mod history;
 mod run;
 mod stage;
@@ -17,6 +18,7 @@ use serde::{Deserialize, Serialize};
 use slotscope_core::{sim::World, time::Instant};
 
 pub use self::{
+    error::PlayerError,
     history::{RecordedPress, ScreenPresses},
     run::ReaderClient,
     text::texts,
@@ -132,13 +134,13 @@ pub struct Player {
 /// # Errors
 /// It cannot be read.
 #[cfg(feature = "parse")]
-pub fn holds(what: &str, world: &World) -> Result<bool, String> {
+pub fn holds(what: &str, world: &World) -> Result<bool, PlayerError> {
     run::holds(what, world)
 }
 
 /// The world of a scene at its opening.
 #[cfg(feature = "parse")]
-pub(crate) fn open(scene: &Scene) -> Result<World, String> {
+pub(crate) fn open(scene: &Scene) -> Result<World, PlayerError> {
     Run::open(0, scene).map(|run| run.world)
 }
 
@@ -147,14 +149,14 @@ impl Player {
     ///
     /// # Errors
     /// The world of the lesson does not start. Lessons that were built here always do.
-    pub fn open(lesson: Rc<Lesson>) -> Result<Self, String> {
-        let scene = lesson.scenes.first().ok_or("a lesson has a world")?;
+    pub fn open(lesson: Rc<Lesson>) -> Result<Self, PlayerError> {
+        let scene = lesson.scenes.first().ok_or(PlayerError::NoScenes)?;
         let mut runs = vec![Run::open(0, scene)?];
-        let first = lesson.screens.first().ok_or("a lesson has screens")?;
+        let first = lesson.screens.first().ok_or(PlayerError::NoScreens)?;
         if let Some(at) = first.clock.scene.as_deref().and_then(|name| lesson.scene(Some(name))) {
             runs.push(Run::open(at, &lesson.scenes[at])?);
         }
-        let runner = Runner::new(lesson.checks()).map_err(|error| error.to_string())?;
+        let runner = Runner::new(lesson.checks())?;
         let run = runs.len() - 1;
         let at = runs[run].world.now();
         let face = opening_face(first);
@@ -190,7 +192,7 @@ impl Player {
     ///
     /// # Errors
     /// As [`Player::open`].
-    pub fn replay(lesson: Rc<Lesson>, presses: &[Press]) -> Result<Self, String> {
+    pub fn replay(lesson: Rc<Lesson>, presses: &[Press]) -> Result<Self, PlayerError> {
         let mut player = Self::open(lesson)?;
         for press in presses {
             if player.press(press).is_err() {
@@ -274,8 +276,9 @@ impl Player {
     ///
     /// # Errors
     /// It does not open.
-    pub fn scene(&self, name: &str) -> Result<World, String> {
-        let at = self.lesson.scene(Some(name)).ok_or_else(|| format!("no scene `{name}`"))?;
+    pub fn scene(&self, name: &str) -> Result<World, PlayerError> {
+        let at =
+            self.lesson.scene(Some(name)).ok_or_else(|| PlayerError::UnknownScene(name.into()))?;
         Run::open(at, &self.lesson.scenes[at]).map(|run| run.world)
     }
 
@@ -314,13 +317,13 @@ impl Player {
     ///
     /// # Errors
     /// It does not fit the present stop.
-    pub fn press(&mut self, press: &Press) -> Result<(), String> {
+    pub fn press(&mut self, press: &Press) -> Result<(), PlayerError> {
         match press {
             Press::Answer(choice) => self.answer(*choice)?,
             Press::Again => self.again()?,
             Press::Deed(at, filled) => {
                 let deeds = &self.screen(self.last()).deeds;
-                let deed = deeds.get(*at).cloned().ok_or("no such button")?;
+                let deed = deeds.get(*at).cloned().ok_or(PlayerError::UnknownButton)?;
                 match &deed.task {
                     Some(stretch) => self.task(*at, &deed.acts, filled, stretch)?,
                     None => self.on(&deed.acts, filled)?,
@@ -334,12 +337,12 @@ impl Player {
         Ok(())
     }
 
-    fn answer(&mut self, choice: usize) -> Result<(), String> {
+    fn answer(&mut self, choice: usize) -> Result<(), PlayerError> {
         let mut stop = self.last().clone();
-        let StopContent::Asked(at) = stop.face else { return Err("no question is open".into()) };
+        let StopContent::Asked(at) = stop.face else { return Err(PlayerError::NoOpenQuiz) };
         let quiz = self.screen(&stop).quizzes.get(at).cloned().unwrap_or_default();
         if choice >= quiz.choices.len() {
-            return Err("no such answer".into());
+            return Err(PlayerError::UnknownChoice);
         }
         stop.typed.clear();
         if quiz.rule.is_empty() {
@@ -405,7 +408,12 @@ impl Player {
     }
 
     /// The one answer that the run agrees with.
-    fn right(&self, quiz: &Quiz, run: usize, outcome: &Outcome) -> Result<Option<usize>, String> {
+    fn right(
+        &self,
+        quiz: &Quiz,
+        run: usize,
+        outcome: &Outcome,
+    ) -> Result<Option<usize>, PlayerError> {
         let mut right = Vec::new();
         for (at, choice) in quiz.choices.iter().enumerate() {
             let holds = match &choice.holds {
@@ -420,12 +428,12 @@ impl Player {
     }
 
     /// A second situation of the same idea, on a run of its own.
-    fn again(&mut self) -> Result<(), String> {
+    fn again(&mut self) -> Result<(), PlayerError> {
         let mut stop = self.last().clone();
         let asked = matches!(stop.face, StopContent::Answered { quiz: 0, choice, right }
             if right.is_some_and(|right| right != choice));
         let quiz = self.screen(&stop).quizzes.get(1).filter(|_| asked);
-        let scene = quiz.ok_or("no second question is due")?.scene.clone();
+        let scene = quiz.ok_or(PlayerError::NoFollowUpQuiz)?.scene.clone();
         let run = match scene.and_then(|name| self.lesson.scene(Some(&name))) {
             Some(at) => Run::open(at, &self.lesson.scenes[at])?,
             None => self.runs[stop.run].clone(),
@@ -447,7 +455,7 @@ impl Player {
         acts: &[String],
         filled: &Filled,
         stretch: &Stretch,
-    ) -> Result<(), String> {
+    ) -> Result<(), PlayerError> {
         let mut stop = self.last().clone();
         stop.typed.clear();
         stop.run = stop.home;
@@ -473,21 +481,24 @@ impl Player {
         Ok(())
     }
 
-    fn on(&mut self, acts: &[String], filled: &Filled) -> Result<(), String> {
+    fn on(&mut self, acts: &[String], filled: &Filled) -> Result<(), PlayerError> {
         if matches!(self.last().face, StopContent::Asked(_)) {
-            return Err("a question is open".into());
+            return Err(PlayerError::QuizOpen);
         }
         self.leave(acts, filled)
     }
 
     /// To the next screen.
-    fn leave(&mut self, acts: &[String], filled: &Filled) -> Result<(), String> {
+    fn leave(&mut self, acts: &[String], filled: &Filled) -> Result<(), PlayerError> {
         let before = self.last().clone();
         let screen = before.screen + 1;
-        let next = self.lesson.screens.get(screen).ok_or("this was the last screen")?;
+        let next = self.lesson.screens.get(screen).ok_or(PlayerError::LastScreen)?;
         let clock = next.clock.clone();
         let face = opening_face(next);
-        let wanted = self.lesson.scene(clock.scene.as_deref()).ok_or("no such scene")?;
+        let wanted = self
+            .lesson
+            .scene(clock.scene.as_deref())
+            .ok_or_else(|| PlayerError::UnknownScene(clock.scene.clone().unwrap_or_default()))?;
         let run = if self.runs[before.home].scene == wanted {
             before.home
         } else if wanted == 0 {
@@ -526,7 +537,7 @@ impl Player {
         acts: &[String],
         filled: &Filled,
         stretch: &Stretch,
-    ) -> Result<Outcome, String> {
+    ) -> Result<Outcome, PlayerError> {
         // What goes wrong half way leaves nothing behind.
         let mut run = self.runs[stop.run].clone();
         let outcome = run.press(acts, filled, stretch)?;

@@ -12,6 +12,7 @@ use slotscope_core::{
     time::Instant,
 };
 
+use super::PlayerError;
 use crate::{
     action::{self, Act, Filled, Until},
     lesson::clock::{Client, Scene, Stretch},
@@ -86,8 +87,8 @@ pub(super) struct Outcome {
 
 impl Run {
     /// The scene at its opening.
-    pub(super) fn open(at: usize, scene: &Scene) -> Result<Self, String> {
-        let world = World::new(scene.plan.clone())?;
+    pub(super) fn open(at: usize, scene: &Scene) -> Result<Self, PlayerError> {
+        let world = World::new(scene.plan.clone()).map_err(PlayerError::InvalidPlan)?;
         let you = scene.you.map(|client| ReaderClient::new(client, scene));
         let mut run = Self { scene: at, world, you, learned: Vec::new(), is_copy: false };
         for (at, line) in &scene.before {
@@ -101,7 +102,7 @@ impl Run {
             }
             Until::Holds(what) => run.find(what, 0)?,
         };
-        if found { Ok(run) } else { Err(format!("the scene `{}` does not open", scene.name)) }
+        if found { Ok(run) } else { Err(PlayerError::SceneTimeout(scene.name.clone())) }
     }
 
     /// Does these things, then goes on to the end of the stretch.
@@ -110,7 +111,7 @@ impl Run {
         acts: &[String],
         filled: &Filled,
         stretch: &Stretch,
-    ) -> Result<Outcome, String> {
+    ) -> Result<Outcome, PlayerError> {
         let from = self.world.now();
         self.learned.clear();
         self.world.seek(from.plus_ms(BREATH_MS));
@@ -133,25 +134,20 @@ impl Run {
     }
 
     /// Whether a predicate holds now. Of events it sees those since the press.
-    pub(super) fn holds(&self, what: &str, outcome: &Outcome) -> Result<bool, String> {
+    pub(super) fn holds(&self, what: &str, outcome: &Outcome) -> Result<bool, PlayerError> {
         Ok(Witness::new(what, outcome.since)?.holds(&self.world))
     }
 
-    fn perform(&mut self, line: &str, filled: &Filled, since: u64) -> Result<(), String> {
+    fn perform(&mut self, line: &str, filled: &Filled, since: u64) -> Result<(), PlayerError> {
         match action::parse(line, self.world.plan(), filled)? {
-            Act::World(actions) => actions.into_iter().for_each(|action| self.world.act(action)),
-            Act::Move(ranges, to) => {
-                for slot in Slot::all() {
-                    if ranges.iter().any(|(a, b)| (*a..=*b).contains(&slot)) {
-                        self.world.act(Action::Move(slot, to));
-                    }
-                }
+            Act::World(actions) | Act::Move(actions) => {
+                actions.into_iter().for_each(|action| self.world.act(action));
             }
             Act::Say { follows, words } => self.say(follows, &words),
             Act::Wait(Until::Passed(ms)) => self.world.seek(self.world.now().plus_ms(ms)),
             Act::Wait(Until::Holds(what)) => {
                 if !self.find(&what, since)? {
-                    return Err(format!("this never comes: {what}"));
+                    return Err(PlayerError::WaitTimeout(what));
                 }
             }
             // The player has opened a fresh run for it.
@@ -190,7 +186,7 @@ impl Run {
     }
 
     /// Runs to the first instant at which this holds.
-    fn find(&mut self, what: &str, since: u64) -> Result<bool, String> {
+    fn find(&mut self, what: &str, since: u64) -> Result<bool, PlayerError> {
         let mut witness = Witness::new(what, since)?;
         Ok(self.run_to(|world| witness.holds(world)))
     }
@@ -222,7 +218,7 @@ impl Run {
 }
 
 /// Whether a predicate holds of a run as it stands.
-pub(super) fn holds(what: &str, world: &World) -> Result<bool, String> {
+pub(super) fn holds(what: &str, world: &World) -> Result<bool, PlayerError> {
     Ok(Witness::new(what, 0)?.holds(world))
 }
 
@@ -235,8 +231,8 @@ struct Witness {
 }
 
 impl Witness {
-    fn new(what: &str, since: u64) -> Result<Self, String> {
-        let predicate = Predicate::parse(what).map_err(|error| error.to_string())?;
+    fn new(what: &str, since: u64) -> Result<Self, PlayerError> {
+        let predicate = Predicate::parse(what)?;
         let seen = EventLog::new(predicate.names().collect(), since);
         Ok(Self { predicate, seen, last: false, looked: false })
     }

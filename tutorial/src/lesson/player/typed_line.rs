@@ -6,7 +6,7 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{Player, StopContent, run::BREATH_MS};
+use super::{Player, PlayerError, StopContent, run::BREATH_MS};
 use crate::Lang;
 
 /// A line that takes time is on the screen for so long: the next one waits for nobody.
@@ -69,9 +69,9 @@ impl Player {
         LineRequest { line: line.into(), lang: lang.id().into(), is_first, plan, journal, at }
     }
 
-    pub(super) fn key_in(&mut self, keyed: &TypedLine) -> Result<(), String> {
+    pub(super) fn key_in(&mut self, keyed: &TypedLine) -> Result<(), PlayerError> {
         if !self.takes_lines() || keyed.lasts_us / 1000 > TypedLine::LASTS_MAX_MS {
-            return Err("no such line can be typed here".into());
+            return Err(PlayerError::LineRejected);
         }
         let mut stop = self.last().clone();
         let world = &mut self.runs[stop.home].world;
