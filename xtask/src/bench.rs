@@ -1,4 +1,4 @@
-//! `cargo lab-bench`: the real server is there, then the benchmark of `tests/bench` takes over.
+//! `cargo lab-bench`: installs Redis, then runs the benchmark in `tests/bench`.
 
 use std::ffi::OsString;
 
@@ -6,7 +6,7 @@ use anyhow::Result;
 
 use crate::{packages, run};
 
-/// Hands over to the benchmark with the caller's own options.
+/// Runs the benchmark with the caller's options.
 pub fn bench(options: &[OsString]) -> Result<()> {
     packages::ensure(packages::REDIS)?;
     let mut cargo = run::cargo();

@@ -274,8 +274,8 @@ fn start_beside(names: &[&str], niceness: u8) -> JoinHandle<Result<()>> {
     let mut command = run::yielding(command.arg("test").args(names), niceness);
     thread::spawn(move || {
         let Output { status, stdout, stderr } = command.output().context("cannot start nice")?;
-        let shown = if status.success() { stdout } else { [stdout, stderr].concat() };
-        println!("beside the tests:\n{}", String::from_utf8_lossy(&shown));
+        let command_line = if status.success() { stdout } else { [stdout, stderr].concat() };
+        println!("beside the tests:\n{}", String::from_utf8_lossy(&command_line));
         if status.success() { Ok(()) } else { bail!("what ran beside the tests failed, see above") }
     })
 }
@@ -394,7 +394,7 @@ fn workflows() -> Result<()> {
 }
 
 fn semver() -> Result<()> {
-    if !run::is_there("cargo-semver-checks") {
+    if !run::is_on_path("cargo-semver-checks") {
         bail!("please run this once, then try again: cargo install --locked cargo-semver-checks");
     }
     run::run(run::cargo().args(["semver-checks", "--package", "slotscope-core"]).args([

@@ -1,4 +1,4 @@
-//! Tools from conda-forge. Each set is installed once, into the folder of what cargo builds.
+//! Tools from conda-forge. Each set is installed once, into cargo's target folder.
 
 use std::{fs, path::PathBuf};
 
@@ -9,15 +9,16 @@ use crate::{embed, run};
 /// Any of these installs a package in the same way.
 const INSTALLERS: [&str; 3] = ["micromamba", "mamba", "conda"];
 /// Written last: an interrupted installation is repeated.
-const MARK: &str = ".installed";
+const MARKER_FILE: &str = ".installed";
 
-/// The folder with the programs. `arguments` are packages and options; `otherwise` is the way without conda.
-pub fn install(name: &str, arguments: &[&str], otherwise: &str) -> Result<PathBuf> {
+/// Installs the packages in `arguments` and returns their `bin` folder. Without conda, the error
+/// suggests the command `fallback`.
+pub fn install(name: &str, arguments: &[&str], fallback: &str) -> Result<PathBuf> {
     let folder = run::target().join("tools").join(name);
-    if !folder.join(MARK).exists() {
-        let installer = INSTALLERS.into_iter().find(|name| run::is_there(name));
+    if !folder.join(MARKER_FILE).exists() {
+        let installer = INSTALLERS.into_iter().find(|name| run::is_on_path(name));
         let installer = installer
-            .with_context(|| format!("please run this once, then try again: {otherwise}"))?;
+            .with_context(|| format!("please run this once, then try again: {fallback}"))?;
         run::say(&format!("installing {name} from conda-forge"));
         embed::remove(&folder)?;
         run::run(
@@ -27,7 +28,7 @@ pub fn install(name: &str, arguments: &[&str], otherwise: &str) -> Result<PathBu
                 .arg(&folder)
                 .args(arguments),
         )?;
-        fs::write(folder.join(MARK), "")?;
+        fs::write(folder.join(MARKER_FILE), "")?;
     }
     Ok(folder.join("bin"))
 }

@@ -12,7 +12,7 @@ use anyhow::{Context as _, Result};
 use crate::{conda, packages, run};
 
 const LINTED: [&str; 2] = ["aarch64-apple-darwin", "x86_64-pc-windows-msvc"];
-/// The one that MinGW can link here.
+/// The Windows target that MinGW can link on Linux.
 const WINE_TARGET: &str = "x86_64-pc-windows-gnu";
 /// conda-forge has both standard libraries for this release.
 const RUST: &str = "1.96.0";
@@ -38,8 +38,8 @@ fn conda_cargo() -> Result<Command> {
     let packages: Vec<String> = packages.map(|name| format!("{name}={RUST}")).collect();
     let arguments: Vec<&str> =
         ["--no-deps"].into_iter().chain(packages.iter().map(String::as_str)).collect();
-    let otherwise = format!("rustup target add {}", LINTED.join(" "));
-    let bin = conda::install(&format!("rust-{RUST}"), &arguments, &otherwise)?;
+    let fallback = format!("rustup target add {}", LINTED.join(" "));
+    let bin = conda::install(&format!("rust-{RUST}"), &arguments, &fallback)?;
     let mut cargo = run::command(bin.join("cargo"));
     let others = env::var_os("PATH").unwrap_or_default();
     // Unless its own folder is on the PATH, cargo looks there first, and finds rustup's clippy.

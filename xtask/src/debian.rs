@@ -1,10 +1,9 @@
-//! How does a Debian machine get a wasm standard library without rustup's help?
+//! Builds the wasm standard library on Debian, for machines where rustup cannot download it.
 //!
-//! Debian packages a current compiler together with the very library source that belongs to it
-//! (`rustc-web`, `rust-web-src`). From these the library is built once, which takes about half a
-//! minute, and installed beside the compiler as an ordinary target; rustup then knows Debian's
-//! compiler as the toolchain `wasm`. The version of the package is noted beside the library,
-//! because a library of another compiler cannot be used (E0514): a new package means a new build.
+//! Debian packages a current compiler with its library source (`rustc-web`, `rust-web-src`). We
+//! build the library once and install it beside that compiler, which rustup then knows as the
+//! toolchain `wasm`. The package version is recorded with the library: another compiler cannot use
+//! it (E0514), so a new package needs a new build.
 
 use std::{
     fs,
@@ -21,16 +20,16 @@ pub const TOOLCHAIN: &str = "wasm";
 const PACKAGES: [&str; 5] =
     ["rustc-web", "cargo-web", "rust-web-src", "rust-web-clippy", "rustfmt-web"];
 /// The oldest compiler that builds the workspace.
-const NEEDED: &str = env!("CARGO_PKG_RUST_VERSION");
+const MIN_RUST_VERSION: &str = env!("CARGO_PKG_RUST_VERSION");
 const RUSTC: &str = "/usr/bin/rustc";
 const SOURCE: &str = "/usr/lib/rustlib/src/rust";
 const LIBRARY: &str = "/usr/lib/rustlib/wasm32-unknown-unknown";
-/// Inside [`LIBRARY`]: the package version that it was built by.
-const NOTE: &str = "built-by";
+/// A file in [`LIBRARY`] with the package version that built it.
+const VERSION_FILE: &str = "built-by";
 
 /// Whether the library is there and belongs to the installed compiler.
 pub fn is_current() -> bool {
-    let noted = fs::read_to_string(Path::new(LIBRARY).join(NOTE)).ok();
+    let noted = fs::read_to_string(Path::new(LIBRARY).join(VERSION_FILE)).ok();
     noted.is_some() && noted == package_version()
 }
 
@@ -44,16 +43,16 @@ pub fn install(rustflags: &str, stale: &Path) -> Result<()> {
              Debian's packages, needs root or sudo"
         );
     }
-    packages::ask_before(&format!(
+    packages::confirm_root(&format!(
         "apt-get install {}, then a copy of the wasm standard library into {LIBRARY}",
         PACKAGES.join(" ")
     ))?;
-    if package_version().is_none() || !Path::new(SOURCE).exists() || is_old(release()) {
+    if package_version().is_none() || !Path::new(SOURCE).exists() || is_old(rustc_version()) {
         packages::install(&PACKAGES)?;
     }
-    if let Some((major, minor)) = release().filter(|found| is_old(Some(*found))) {
+    if let Some((major, minor)) = rustc_version().filter(|found| is_old(Some(*found))) {
         bail!(
-            "Debian's rustc-web is {major}.{minor}, and {NEEDED} or newer is needed; please run \
+            "Debian's rustc-web is {major}.{minor}, and {MIN_RUST_VERSION} or newer is needed; please run \
              `rustup target add wasm32-unknown-unknown` once, or bring the list of packages up to \
              date with `apt-get update`, then try again"
         );
@@ -61,20 +60,20 @@ pub fn install(rustflags: &str, stale: &Path) -> Result<()> {
     let linker = linker()?;
     if !is_current() {
         build(rustflags)?;
-        // Cargo does not notice that the library is another one.
+        // Cargo does not notice that the standard library has changed.
         embed::remove(stale)?;
     }
     let bin = "/usr/lib/rustlib/x86_64-unknown-linux-gnu/bin";
     run::run(packages::as_root("mkdir").args(["-p", bin]))?;
     run::run(packages::as_root("ln").arg("-sf").arg(linker).arg(format!("{bin}/rust-lld")))?;
-    if !run::is_there("rustup") {
+    if !run::is_on_path("rustup") {
         bail!("please install Rust by rustup: the toolchains are chosen through it");
     }
     run::run(run::command("rustup").args(["toolchain", "link", TOOLCHAIN, "/usr"]))
 }
 
-/// What `major.minor` Debian's compiler is of.
-fn release() -> Option<(u32, u32)> {
+/// The major and minor version of Debian's compiler.
+fn rustc_version() -> Option<(u32, u32)> {
     let version = run::quiet(run::command(RUSTC).arg("-vV"))?;
     major_minor(version.lines().find_map(|line| line.strip_prefix("release: "))?)
 }
@@ -84,9 +83,9 @@ fn major_minor(version: &str) -> Option<(u32, u32)> {
     Some((numbers.next()?.ok()?, numbers.next()?.ok()?))
 }
 
-/// Whether the workspace says that this compiler is too old for it.
+/// Whether the compiler is missing, or older than the workspace's `rust-version`.
 fn is_old(found: Option<(u32, u32)>) -> bool {
-    found < major_minor(NEEDED)
+    found < major_minor(MIN_RUST_VERSION)
 }
 
 /// The linker must understand the compiler's LLVM, so it has the same version.
@@ -122,8 +121,7 @@ fn build(rustflags: &str) -> Result<()> {
             .env("__CARGO_DEFAULT_LIB_METADATA", "std")
             .env("CARGO_PROFILE_DIST_DEBUG", "0"),
     )?;
-    // Made complete beside the old one and then put in its place, so that a build that runs at
-    // the same time never sees half of it.
+    // Swap in a complete folder, so that a concurrent build never sees half a library.
     let (fresh, old) = (format!("{LIBRARY}.new"), format!("{LIBRARY}.old"));
     run::run(packages::as_root("rm").args(["-rf", &fresh, &old]))?;
     run::run(packages::as_root("mkdir").arg("-p").arg(format!("{fresh}/lib")))?;
@@ -136,9 +134,9 @@ fn build(rustflags: &str) -> Result<()> {
         }
     }
     run::run(copy.arg(format!("{fresh}/lib/")))?;
-    let note = scratch.join(NOTE);
+    let note = scratch.join(VERSION_FILE);
     fs::write(&note, package_version().context("rustc-web is not installed")?)?;
-    run::run(packages::as_root("cp").arg(&note).arg(format!("{fresh}/{NOTE}")))?;
+    run::run(packages::as_root("cp").arg(&note).arg(format!("{fresh}/{VERSION_FILE}")))?;
     if Path::new(LIBRARY).exists() {
         run::run(packages::as_root("mv").args([LIBRARY, &old]))?;
     }
@@ -147,7 +145,8 @@ fn build(rustflags: &str) -> Result<()> {
     fs::remove_dir_all(&scratch).context("cannot remove the scratch folder")
 }
 
-/// The version, and that its places of panics name nobody's folders: a library from before does.
+/// The package version. The suffix marks a library built with remapped paths, so that one without
+/// them is rebuilt.
 fn package_version() -> Option<String> {
     let mut query = run::command("dpkg-query");
     run::quiet(query.args(["-W", "-f=${db:Status-Abbrev} ${Version}", "rustc-web"])).and_then(
@@ -162,7 +161,7 @@ mod tests {
     #[test]
     fn a_compiler_older_than_the_workspace_asks_for_is_replaced() {
         assert!(is_old(None) && is_old(major_minor("1.85.0")));
-        assert!(!is_old(major_minor(NEEDED)) && !is_old(major_minor("2.0.0")));
+        assert!(!is_old(major_minor(MIN_RUST_VERSION)) && !is_old(major_minor("2.0.0")));
         assert_eq!(major_minor("1.96.0-nightly"), Some((1, 96)));
     }
 }

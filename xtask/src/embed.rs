@@ -1,8 +1,7 @@
-//! The page that the program brings along: who puts it into `native/page`, and is it today's?
+//! Keeps `native/page`, the built page that the program embeds, up to date.
 //!
-//! It lies in the repository ready-made, so that whoever only wants to learn compiles one program and no
-//! WebAssembly, also by `cargo install`. `cargo lab-build` renews it when a source of it has changed, and a
-//! test fails when somebody has forgotten that.
+//! The page is committed so that `cargo install` needs no WebAssembly tools. `cargo lab-build`
+//! replaces it when its sources have changed, and a test fails if that was forgotten.
 
 use std::{
     fs,
@@ -13,29 +12,29 @@ use anyhow::{Context as _, Result};
 
 use crate::{run, source};
 
-/// Beside a page: the digest of its sources.
-pub const NOTE: &str = "made-from";
+/// The file with the digest of the page's sources.
+pub const DIGEST_FILE: &str = "made-from";
 
 fn folder() -> PathBuf {
     run::root().join("native/page")
 }
 
-/// Whether the page in the program was made from what is there now.
+/// Whether the embedded page was built from the current sources.
 pub fn is_current() -> Result<bool> {
     let digest = source::digest(&run::root())?;
-    Ok(fs::read_to_string(folder().join(NOTE)).is_ok_and(|note| note.trim() == digest))
+    Ok(fs::read_to_string(folder().join(DIGEST_FILE)).is_ok_and(|note| note.trim() == digest))
 }
 
-/// Takes over a packed bundle, if the page that is there belongs to another source. The same source gives
-/// the same page, but for what another compiler makes of it: it stays.
+/// Replaces the embedded page with `dist`, unless it is current. A different compiler alone is no
+/// reason to commit a new page.
 pub fn renew(dist: &Path) -> Result<()> {
     if is_current()? {
         return Ok(());
     }
     let (page, fresh) = (folder(), folder().with_extension("new"));
     remove(&fresh)?;
-    take(dist, &fresh)?;
-    fs::write(fresh.join(NOTE), source::digest(&run::root())? + "\n")?;
+    copy_gzipped(dist, &fresh)?;
+    fs::write(fresh.join(DIGEST_FILE), source::digest(&run::root())? + "\n")?;
     for name in [".gitattributes", "README.md"] {
         fs::copy(page.join(name), fresh.join(name)).with_context(|| format!("no {name}"))?;
     }
@@ -45,14 +44,14 @@ pub fn renew(dist: &Path) -> Result<()> {
     Ok(())
 }
 
-/// One form of each file: the one that all browsers take, and over plain http, too.
-fn take(from: &Path, to: &Path) -> Result<()> {
+/// Copies one encoding of each file: gzip, which browsers also accept over plain HTTP.
+fn copy_gzipped(from: &Path, to: &Path) -> Result<()> {
     fs::create_dir_all(to).with_context(|| format!("cannot make {}", to.display()))?;
     for entry in fs::read_dir(from).with_context(|| format!("cannot list {}", from.display()))? {
         let (path, name) = entry.map(|entry| (entry.path(), entry.file_name()))?;
         let name = name.to_string_lossy();
         if path.is_dir() {
-            take(&path, &to.join(&*name))?;
+            copy_gzipped(&path, &to.join(&*name))?;
         } else if !name.starts_with('.')
             && !name.ends_with(".br")
             && !from.join(format!("{name}.gz")).exists()

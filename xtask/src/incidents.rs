@@ -1,4 +1,4 @@
-//! `cargo lab-incidents`: the real server and the network tools are there, then `tests/incidents` takes over.
+//! `cargo lab-incidents`: installs Redis and the network tools, then runs `tests/incidents`.
 
 use std::ffi::OsString;
 
@@ -6,7 +6,7 @@ use anyhow::Result;
 
 use crate::{packages, run};
 
-/// Hands over to the generator with the caller's own options.
+/// Runs the generator with the caller's options.
 pub fn incidents(options: &[OsString]) -> Result<()> {
     if options.first().is_some_and(|command| command == "stage") {
         packages::ensure(packages::REDIS)?;

@@ -1,4 +1,4 @@
-//! Does the program work as people install it: from its packages, and from a git URL?
+//! Tests the program as people install it: from its packages, and from a git URL.
 
 use std::{env, fs, path::Path, process::Command};
 

@@ -1,4 +1,4 @@
-//! `cargo lab`: the program is built, and serves the page.
+//! `cargo lab`: builds the program and serves the page.
 
 use std::ffi::OsString;
 
@@ -6,8 +6,8 @@ use anyhow::Result;
 
 use crate::{build, embed, run};
 
-/// Hands over to `slotscope lab` with the caller's own options. The page comes with the program; only who has
-/// changed it builds it anew, and it is then served from its folder.
+/// Runs `slotscope lab` with the caller's options. If the embedded page is out of date, a new one
+/// is built and served from `web/dist`.
 pub fn lab(options: &[OsString]) -> Result<()> {
     let mut lab = run::command(run::target().join("release/slotscope"));
     lab.arg("lab");

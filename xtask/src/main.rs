@@ -1,9 +1,5 @@
-//! What stands behind `cargo lab`, `cargo lab-build`, `cargo lab-test`, `cargo lab-bench`,
-//! `cargo lab-incidents`, `cargo lab-release` and `cargo lab-help`.
-//!
-//! One small program that needs nothing but cargo: it finds or builds the wasm standard library,
-//! turns `web/` into `web/dist`, starts the lab on it, and runs the checks of the repository in
-//! the order in which CI runs them. It knows tools, not protocols.
+//! The repository's development commands: `cargo lab`, `cargo lab-build`, `cargo lab-test` and the
+//! others in `cargo lab-help`.
 
 mod bench;
 mod build;
@@ -80,9 +76,8 @@ fn dispatch() -> Result<()> {
                 Some(flavour) => build::offer(flavour),
                 None => build::probe(),
             },
-            // What follows belongs to `slotscope lab`, unread.
+            // These commands parse their own options.
             "lab" => lab::lab(&std::env::args_os().skip(2).collect::<Vec<_>>()),
-            // What follows belongs to the benchmark, unread.
             "bench" => bench::bench(&std::env::args_os().skip(2).collect::<Vec<_>>()),
             "incidents" => incidents::incidents(&std::env::args_os().skip(2).collect::<Vec<_>>()),
             "release" => release::release(),

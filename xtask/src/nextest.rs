@@ -56,7 +56,7 @@ fn start(action: &str) -> Result<Command> {
 }
 
 fn program() -> Result<PathBuf> {
-    if run::is_there("cargo-nextest") {
+    if run::is_on_path("cargo-nextest") {
         return Ok("cargo-nextest".into());
     }
     let (name, package) = (format!("cargo-nextest-{VERSION}"), format!("cargo-nextest={VERSION}"));

@@ -1,8 +1,8 @@
-//! How do programs that are no crates get onto the machine?
+//! Installs the system packages that tests need.
 //!
-//! On Debian by apt-get, as root or through a sudo that asks nothing; who sits at the terminal is
-//! asked first. Anywhere else, and without those rights, the answer is one sentence that says what to
-//! install. A test whose peer is missing fails: it is never skipped.
+//! On Debian this runs apt-get, as root or through passwordless sudo, and asks first if there is a
+//! terminal. Otherwise the error says what to install. Tests are never skipped for a missing
+//! program.
 
 use std::{
     io::{self, IsTerminal as _},
@@ -16,104 +16,103 @@ use crate::run;
 
 /// A program, and the Debian package that brings it.
 #[derive(Clone, Copy, Debug)]
-pub struct Need {
-    /// What is looked for: a program on the path, or a file.
+pub struct Requirement {
+    /// A program on the path, or the absolute path of a file.
     pub program: &'static str,
     /// Its package.
     pub package: &'static str,
 }
 
 /// A real peer, and the real tools that talk to it.
-pub const REDIS: &[Need] = &[
-    Need { program: "redis-server", package: "redis-server" },
-    Need { program: "redis-cli", package: "redis-tools" },
-    Need { program: "redis-benchmark", package: "redis-tools" },
+pub const REDIS: &[Requirement] = &[
+    Requirement { program: "redis-server", package: "redis-server" },
+    Requirement { program: "redis-cli", package: "redis-tools" },
+    Requirement { program: "redis-benchmark", package: "redis-tools" },
 ];
 
-/// What sets up a network namespace, and drops packets in it.
-pub const NETWORK: &[Need] = &[
-    Need { program: "/usr/sbin/ip", package: "iproute2" },
-    Need { program: "/usr/sbin/nft", package: "nftables" },
+/// Tools to set up a network namespace and drop packets in it.
+pub const NETWORK: &[Requirement] = &[
+    Requirement { program: "/usr/sbin/ip", package: "iproute2" },
+    Requirement { program: "/usr/sbin/nft", package: "nftables" },
 ];
 
 /// The languages of the client libraries, with their package managers.
-pub const CLIENTS: &[Need] = &[
-    Need { program: "python3", package: "python3" },
-    Need { program: "pip3", package: "python3-pip" },
-    Need { program: "node", package: "nodejs" },
-    Need { program: "npm", package: "npm" },
+pub const CLIENTS: &[Requirement] = &[
+    Requirement { program: "python3", package: "python3" },
+    Requirement { program: "pip3", package: "python3-pip" },
+    Requirement { program: "node", package: "nodejs" },
+    Requirement { program: "npm", package: "npm" },
 ];
 
-/// What builds the program for Windows, and runs it.
-pub const WINE: &[Need] = &[
-    Need { program: "x86_64-w64-mingw32-gcc", package: "gcc-mingw-w64-x86-64-win32" },
-    Need { program: "wine", package: "wine" },
-    Need { program: "/usr/lib/wine/wine64", package: "wine64" },
+/// A cross compiler for Windows, and Wine.
+pub const WINE: &[Requirement] = &[
+    Requirement { program: "x86_64-w64-mingw32-gcc", package: "gcc-mingw-w64-x86-64-win32" },
+    Requirement { program: "wine", package: "wine" },
+    Requirement { program: "/usr/lib/wine/wine64", package: "wine64" },
 ];
 
-/// A browser, its driver, and letters for Chinese.
-pub const BROWSER: &[Need] = &[
-    Need { program: "chromium", package: "chromium" },
-    Need {
+/// A browser, its driver, and a Chinese font.
+pub const BROWSER: &[Requirement] = &[
+    Requirement { program: "chromium", package: "chromium" },
+    Requirement {
         program: "/usr/lib/chromium/chromium-headless-shell",
         package: "chromium-headless-shell",
     },
-    Need { program: "chromedriver", package: "chromium-driver" },
-    Need {
+    Requirement { program: "chromedriver", package: "chromium-driver" },
+    Requirement {
         program: "/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc",
         package: "fonts-noto-cjk",
     },
-    // The audit of accessibility comes from there.
-    Need { program: "npm", package: "npm" },
+    // For axe-core, the accessibility audit.
+    Requirement { program: "npm", package: "npm" },
 ];
 
-/// Sees to it that all of `needs` are there.
-pub fn ensure(needs: &[Need]) -> Result<()> {
+/// Installs the packages that are missing.
+pub fn ensure(needs: &[Requirement]) -> Result<()> {
     let missing: Vec<&str> =
-        needs.iter().filter(|need| !is_met(need)).map(|need| need.package).collect();
+        needs.iter().filter(|need| !is_installed(need)).map(|need| need.package).collect();
     if missing.is_empty() { Ok(()) } else { install(&missing) }
 }
 
-fn is_met(need: &Need) -> bool {
+fn is_installed(need: &Requirement) -> bool {
     if need.program.starts_with('/') {
         // Only Debian's place for it is known; elsewhere the system has its own fonts and browser.
         !is_debian() || std::path::Path::new(need.program).exists()
     } else {
-        run::is_there(need.program)
+        run::is_on_path(need.program)
     }
 }
 
 /// Installs Debian packages, or says what to do.
 pub fn install(packages: &[&str]) -> Result<()> {
     let list = packages.join(" ");
-    if !is_debian() || !run::is_there("apt-get") {
+    if !is_debian() || !run::is_on_path("apt-get") {
         bail!("please install what these Debian packages contain, then run this again: {list}");
     }
     if !can_be_root() {
         bail!("please run this once, then try again: sudo apt-get install {list}");
     }
-    ask_before(&format!("apt-get install {list}"))?;
+    confirm_root(&format!("apt-get install {list}"))?;
     run::say(&format!("installing by apt-get: {list}"));
-    // A new machine's list of packages is as old as its image: what it names may be gone, or be
-    // years behind (its `rustc-web` was, by eleven versions). Where no list can be had, the one
-    // that is there has to do.
+    // The package index of a fresh image can be years old. If it cannot be updated, try with the
+    // old one.
     if run::run(as_root("apt-get").args(["update", "-qq"])).is_err() {
         run::say("apt-get cannot update its list of packages; going on with the one it has");
     }
     apt_install(packages)
 }
 
-/// Before the first thing that is done with root's rights: a person at the terminal may say no.
-pub fn ask_before(what: &str) -> Result<()> {
+/// Asks for confirmation before the first command that runs as root, if there is a terminal.
+pub fn confirm_root(what: &str) -> Result<()> {
     static AGREED: AtomicBool = AtomicBool::new(false);
-    let is_person = io::stdin().is_terminal() && io::stderr().is_terminal();
-    if !is_person || AGREED.swap(true, Ordering::Relaxed) {
+    let is_interactive = io::stdin().is_terminal() && io::stderr().is_terminal();
+    if !is_interactive || AGREED.swap(true, Ordering::Relaxed) {
         return Ok(());
     }
     eprint!("To go on, this runs as root: {what}\nShall it? [Y/n] ");
     let mut answer = String::new();
     let length = io::stdin().read_line(&mut answer)?;
-    // Nothing at all is the end of the input, not the Enter key.
+    // Zero bytes is end of input, not the Enter key.
     let is_yes = length > 0 && !answer.trim_start().to_lowercase().starts_with('n');
     if is_yes { Ok(()) } else { bail!("nothing was installed, as you wished") }
 }
@@ -139,7 +138,7 @@ pub fn is_debian() -> bool {
         .is_ok_and(|text| text.lines().any(|line| line == "ID=debian"))
 }
 
-/// Whether [`as_root`] will work without asking anybody.
+/// Whether [`as_root`] works without a password.
 pub fn can_be_root() -> bool {
     is_root() || run::quiet(Command::new("sudo").args(["-n", "true"])).is_some()
 }

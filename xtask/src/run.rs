@@ -1,7 +1,7 @@
-//! How is another program started, and what does the person in front see of it?
+//! Runs other programs.
 //!
-//! Everything here runs in the foreground and inherits the terminal, except where its output is
-//! the answer. Paths come from where this crate lies, so the commands work from any folder.
+//! They inherit the terminal unless their output is needed. Paths are relative to this crate, so
+//! the commands work from any folder.
 
 use std::{
     ffi::OsStr,
@@ -11,7 +11,7 @@ use std::{
 
 use anyhow::{Context as _, Result, bail};
 
-/// What brings in the whole-system tests.
+/// The feature that enables the system tests.
 pub const FEATURE: &str = "slotscope-tests/system";
 
 /// The repository.
@@ -34,7 +34,7 @@ pub fn cargo_home() -> PathBuf {
     named.or_else(|| Some(std::env::home_dir()?.join(".cargo"))).unwrap_or_default()
 }
 
-/// A line for the person who waits.
+/// Prints a progress message.
 pub fn say(line: &str) {
     eprintln!("\x1b[1mslotscope\x1b[0m {line}");
 }
@@ -79,8 +79,8 @@ pub fn cargo() -> Command {
     command("cargo")
 }
 
-/// A program of the workspace, built now for those who work on it. Cargo decides features for all packages
-/// together, so that programs and tests share what is compiled.
+/// Builds a program of the workspace and returns the command that runs it. `--workspace` selects
+/// the same features as the tests, so that libraries are compiled once.
 pub fn built(program: &str) -> Result<Command> {
     let features = ["--features", FEATURE];
     run(cargo().args(["build", "--quiet", "--workspace", "--bin", program]).args(features))?;
@@ -94,55 +94,56 @@ pub fn host() -> Result<String> {
     Ok(host.context("rustc does not name its host")?.to_owned())
 }
 
-/// Runs it to its end; an unsuccessful end is an error that names the command.
+/// Runs a command. If it fails, the error names it.
 pub fn run(command: &mut Command) -> Result<()> {
-    let status = command.status().with_context(|| format!("cannot start {}", shown(command)))?;
+    let status =
+        command.status().with_context(|| format!("cannot start {}", command_line(command)))?;
     if !status.success() {
-        bail!("{status} from {}", shown(command));
+        bail!("{status} from {}", command_line(command));
     }
     Ok(())
 }
 
-/// Becomes that program where the system can do that, so that Ctrl-C reaches it alone and its
-/// status is ours.
+/// Replaces this process with the command where the system allows that, so that it gets Ctrl-C and
+/// sets the exit status.
 pub fn replace(command: &mut Command) -> Result<()> {
     #[cfg(unix)]
     {
         use std::os::unix::process::CommandExt as _;
         let error = command.exec();
-        Err(error).with_context(|| format!("cannot start {}", shown(command)))
+        Err(error).with_context(|| format!("cannot start {}", command_line(command)))
     }
     #[cfg(not(unix))]
     run(command)
 }
 
-/// Runs it and returns what it printed; its errors go to the terminal.
+/// Runs a command and returns its standard output.
 pub fn output(command: &mut Command) -> Result<String> {
     let output = command
         .stderr(Stdio::inherit())
         .output()
-        .with_context(|| format!("cannot start {}", shown(command)))?;
+        .with_context(|| format!("cannot start {}", command_line(command)))?;
     if !output.status.success() {
-        bail!("{} from {}", output.status, shown(command));
+        bail!("{} from {}", output.status, command_line(command));
     }
     Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-/// Runs it silently; `None` when it cannot start or ends unsuccessfully.
+/// Runs a command silently. Returns `None` if it cannot start or fails.
 pub fn quiet(command: &mut Command) -> Option<String> {
     let output = command.stdin(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
 
 /// Whether a program of that name can be found.
-pub fn is_there(program: &str) -> bool {
+pub fn is_on_path(program: &str) -> bool {
     let file = format!("{program}{}", std::env::consts::EXE_SUFFIX);
     std::env::var_os("PATH")
         .is_some_and(|path| std::env::split_paths(&path).any(|dir| dir.join(&file).is_file()))
 }
 
 /// The command as one would type it.
-pub fn shown(command: &Command) -> String {
+pub fn command_line(command: &Command) -> String {
     let words = std::iter::once(command.get_program()).chain(command.get_args());
     words.map(|word| word.to_string_lossy().into_owned()).collect::<Vec<_>>().join(" ")
 }

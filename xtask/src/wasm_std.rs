@@ -1,8 +1,7 @@
-//! Where does the standard library for wasm come from?
+//! Finds or installs the standard library for wasm.
 //!
-//! The usual way is rustup. Where rustup may not download (`RUSTUP_AUTO_INSTALL=0`) or cannot, a
-//! Debian machine builds it once from Debian's own sources, see [`crate::debian`]. The question
-//! "is it there?" is put to rustc, which knows the folder.
+//! The usual way is rustup. Where rustup cannot download, or must not (`RUSTUP_AUTO_INSTALL=0`), a
+//! Debian machine builds it from source: see [`crate::debian`].
 
 use std::{
     env, fs,
@@ -17,7 +16,7 @@ use crate::{debian, packages, run};
 /// What the page is compiled for.
 pub const TARGET: &str = "wasm32-unknown-unknown";
 
-/// Who builds wasm on this machine.
+/// The toolchain that builds wasm on this machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WasmToolchain {
     /// The toolchain that builds everything else.
@@ -27,8 +26,8 @@ pub enum WasmToolchain {
 }
 
 impl WasmToolchain {
-    /// `cargo` with the right toolchain, and a target folder of its own: the two toolchains
-    /// would otherwise wait for each other's locks and forget each other's answers.
+    /// `cargo` of this toolchain. It has its own target folder, so that two toolchains neither
+    /// share a lock nor invalidate each other's cache.
     pub fn cargo(self) -> Command {
         let mut command = run::cargo();
         command.env("CARGO_TARGET_DIR", folder());
@@ -44,18 +43,19 @@ pub fn folder() -> PathBuf {
     run::target().join("web")
 }
 
-/// The places of panics in libraries are in the module as text, with the folders of whoever built it. The
-/// page lies in the repository, so they get a name that is the same everywhere.
+/// Flags that remove the builder's home folder from panic locations, because the module is
+/// committed.
 pub fn nameless() -> String {
     let libraries = run::cargo_home().join("registry/src");
     if !libraries.exists() {
-        // It comes with the first download. Without a network the build itself says what is missing.
+        // The first download creates the folder. Without a network, the build reports the error.
         drop(run::run(run::cargo().args(["fetch", "--quiet", "--locked"])));
     }
     let registries = fs::read_dir(&libraries).into_iter().flatten().flatten();
-    let mut places: Vec<PathBuf> = registries.map(|entry| entry.path()).collect();
-    places.sort();
-    let renamed = places.iter().map(|place| format!("--remap-path-prefix={}=lib", place.display()));
+    let mut folders: Vec<PathBuf> = registries.map(|entry| entry.path()).collect();
+    folders.sort();
+    let renamed =
+        folders.iter().map(|folder| format!("--remap-path-prefix={}=lib", folder.display()));
     renamed.collect::<Vec<_>>().join(" ")
 }
 
@@ -68,7 +68,7 @@ pub fn ensure() -> Result<WasmToolchain> {
         return Ok(WasmToolchain::Debian);
     }
     let may_download = env::var_os("RUSTUP_AUTO_INSTALL").is_none_or(|value| value != "0");
-    if may_download && run::is_there("rustup") {
+    if may_download && run::is_on_path("rustup") {
         run::say("adding the wasm standard library: rustup target add wasm32-unknown-unknown");
         if run::run(run::command("rustup").args(["target", "add", TARGET])).is_ok()
             && has_target(None)
