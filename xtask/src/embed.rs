@@ -4,11 +4,12 @@
 //! replaces it when its sources have changed, and a test fails if that was forgotten.
 
 use std::{
+    collections::{BTreeMap, BTreeSet},
     fs,
     path::{Path, PathBuf},
 };
 
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, ensure};
 
 use crate::{run, source};
 
@@ -42,6 +43,39 @@ pub fn renew(dist: &Path) -> Result<()> {
     fs::rename(&fresh, &page).context("cannot put the new page into the program's folder")?;
     run::say("native/page is renewed: the next build of the program has this page; commit it");
     Ok(())
+}
+
+/// Checks that the embedded page has the same assets as the new build in `dist`.
+///
+/// The module and its bindings depend on the compiler, so only their presence is checked.
+pub fn compare(dist: &Path) -> Result<()> {
+    let rebuilt = run::target().join("rebuilt-page");
+    remove(&rebuilt)?;
+    copy_gzipped(dist, &rebuilt)?;
+    let (old, new) = (assets(&folder())?, assets(&rebuilt)?);
+    let different: BTreeSet<_> =
+        old.keys().chain(new.keys()).filter(|name| old.get(*name) != new.get(*name)).collect();
+    ensure!(different.is_empty(), "native/page differs from a new build in {different:?}");
+    Ok(())
+}
+
+/// The contents of the files in a page's `build-<digest>` folder.
+fn assets(page: &Path) -> Result<BTreeMap<PathBuf, Vec<u8>>> {
+    let build = (fs::read_dir(page)?.flatten())
+        .find(|entry| entry.file_name().to_string_lossy().starts_with("build-"))
+        .with_context(|| format!("{} has no build folder", page.display()))?
+        .path();
+    let (mut assets, mut pending) = (BTreeMap::new(), vec![build.clone()]);
+    while let Some(path) = pending.pop() {
+        if path.is_dir() {
+            pending.extend(fs::read_dir(&path)?.flatten().map(|entry| entry.path()));
+            continue;
+        }
+        let name = path.strip_prefix(&build)?;
+        let is_compiled = name.to_string_lossy().starts_with("slotscope-web");
+        assets.insert(name.to_owned(), if is_compiled { Vec::new() } else { fs::read(&path)? });
+    }
+    Ok(assets)
 }
 
 /// Copies one encoding of each file: gzip, which browsers also accept over plain HTTP.

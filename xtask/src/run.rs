@@ -66,14 +66,6 @@ pub fn command(program: impl AsRef<OsStr>) -> Command {
     command
 }
 
-/// The same command at a lower priority: `niceness` is from 1 to 19, the lowest.
-pub fn yielding(other: &Command, niceness: u8) -> Command {
-    let mut nice = command("nice");
-    nice.args(["-n", &niceness.to_string()]).arg(other.get_program()).args(other.get_args());
-    nice.envs(other.get_envs().filter_map(|(name, value)| Some((name, value?))));
-    nice
-}
-
 /// `cargo`, by name and not by path, so that rustup can choose the toolchain.
 pub fn cargo() -> Command {
     command("cargo")
