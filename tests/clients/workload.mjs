@@ -165,6 +165,7 @@ lines.on("close", () => { isOver = true; });
 await first;
 for (let n = 1; !isOver; n += 1) {
   await turn(n);
+  console.log(work.operations);
   if (n % 25 === 0) {
     await heard(false);
     await heard(true);

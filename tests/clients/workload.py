@@ -1,7 +1,8 @@
 """The workload of redis-py's cluster client.
 
 Usage: workload.py <port>...   Reads the names of phases from its input, one a line, and works in
-each until the next; at the end of its input it looks at what is there and prints one line of JSON.
+each until the next, printing its count of operations. At the end of its input it checks the data
+and prints one line of JSON.
 """
 
 import json
@@ -176,6 +177,7 @@ def main():
     while not is_over.is_set():
         n += 1
         work.turn(n)
+        print(work.operations, flush=True)
         if n % 25 == 0:
             work.heard(False)
             work.heard(True)

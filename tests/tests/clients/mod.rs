@@ -17,7 +17,7 @@ use std::{
     process::{Child, Command, Stdio},
     sync::{
         Arc, Mutex,
-        atomic::{AtomicBool, Ordering},
+        atomic::{AtomicBool, AtomicU64, Ordering},
     },
     thread::{self, JoinHandle},
     time::{Duration, Instant},
@@ -39,6 +39,8 @@ const NODE_TIMEOUT_MS: u32 = 2000;
 const PATIENCE: Duration = Duration::from_secs(60);
 /// How long each library works undisturbed.
 const STEADY: Duration = Duration::from_secs(2);
+/// A library that does nothing meets no error, so each has to complete this many operations.
+const OPERATIONS_MIN: u64 = 500;
 /// Writes that a kill may cost each library: those of the replication lag.
 const LOST_MAX: u64 = 20;
 /// What an outage is made of in any library: a connection that is gone, an answer that does not
@@ -57,8 +59,17 @@ const OUTAGE: [&str; 9] = [
 
 /// A library at work.
 enum Worker {
-    Script { child: Child, output: JoinHandle<String> },
-    Crate { phase: Arc<Mutex<String>>, is_over: Arc<AtomicBool>, thread: JoinHandle<Value> },
+    Script {
+        child: Child,
+        output: JoinHandle<String>,
+        operations: Arc<AtomicU64>,
+    },
+    Crate {
+        phase: Arc<Mutex<String>>,
+        is_over: Arc<AtomicBool>,
+        thread: JoinHandle<Value>,
+        operations: Arc<AtomicU64>,
+    },
 }
 
 impl Worker {
@@ -74,9 +85,25 @@ impl Worker {
             .spawn()
             .unwrap_or_else(|error| panic!("cannot start {program}: {error}"));
         let output = BufReader::new(child.stdout.take().unwrap());
-        let output =
-            thread::spawn(move || output.lines().map_while(Result::ok).last().unwrap_or_default());
-        Self::Script { child, output }
+        let operations = Arc::new(AtomicU64::new(0));
+        let progress = Arc::clone(&operations);
+        let output = thread::spawn(move || {
+            let mut report = String::new();
+            for line in output.lines().map_while(Result::ok) {
+                match line.parse() {
+                    Ok(count) => progress.store(count, Ordering::Relaxed),
+                    Err(_) => report = line,
+                }
+            }
+            report
+        });
+        Self::Script { child, output, operations }
+    }
+
+    /// How many operations have succeeded so far.
+    fn operations(&self) -> u64 {
+        let (Self::Script { operations, .. } | Self::Crate { operations, .. }) = self;
+        operations.load(Ordering::Relaxed)
     }
 
     fn enter(&mut self, phase: &str) {
@@ -91,7 +118,7 @@ impl Worker {
 
     fn finish(self) -> Value {
         match self {
-            Self::Script { mut child, output } => {
+            Self::Script { mut child, output, .. } => {
                 drop(child.stdin.take());
                 let status = wait_for("the client ends", PATIENCE, || child.try_wait().unwrap());
                 wait_for("its output ends", PATIENCE, || output.is_finished().then_some(()));
@@ -194,6 +221,9 @@ fn work(make: ServerKind, libraries: &Libraries) -> Met {
     cluster.await_agreement(PATIENCE);
     enter(&mut workers, "after");
     rest(STEADY);
+    wait_for("each library completes enough operations", PATIENCE, || {
+        workers.iter().all(|worker| worker.operations() >= OPERATIONS_MIN).then_some(())
+    });
     let met = workers.into_iter().map(Worker::finish);
     met.map(|met| (met["client"].as_str().unwrap().to_owned(), met)).collect()
 }
@@ -219,9 +249,6 @@ fn libraries_meet_no_error_that_is_ours() {
         for (make, met) in [("ours", met), ("theirs", &theirs[client])] {
             if met["wrong"] != json!([]) {
                 bad.push(format!("{client}, {make}: wrong answers: {}", met["wrong"]));
-            }
-            if met["operations"].as_u64().unwrap() < 500 {
-                bad.push(format!("{client}, {make}: only {} operations", met["operations"]));
             }
             if met["lost"].as_u64().unwrap() > LOST_MAX {
                 bad.push(format!("{client}, {make}: {} writes lost", met["lost"]));
@@ -271,6 +298,8 @@ fn with_the_crate(cluster: &Cluster) -> Worker {
     let ports: Vec<u16> = cluster.servers.iter().map(|server| server.port).collect();
     let phase = Arc::new(Mutex::new("start".to_owned()));
     let is_over = Arc::new(AtomicBool::new(false));
+    let operations = Arc::new(AtomicU64::new(0));
+    let progress = Arc::clone(&operations);
     let (current, over) = (Arc::clone(&phase), Arc::clone(&is_over));
     let thread = thread::spawn(move || {
         let addresses: Vec<String> =
@@ -289,13 +318,14 @@ fn with_the_crate(cluster: &Cluster) -> Worker {
         while !over.load(Ordering::Relaxed) {
             n += 1;
             app.turn(n);
+            progress.store(app.operations, Ordering::Relaxed);
             if n.is_multiple_of(25) {
                 app.step("pub/sub", |_| heard(ports[usize::try_from(n).unwrap() / 25 % 6]));
             }
         }
         app.finish()
     });
-    Worker::Crate { phase, is_over, thread }
+    Worker::Crate { phase, is_over, thread, operations }
 }
 
 /// Publishes and hears, through two plain connections to one node.
