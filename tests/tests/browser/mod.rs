@@ -18,6 +18,7 @@ mod logs;
 mod onward;
 mod own;
 mod powers;
+mod releases;
 mod repairs;
 mod screens;
 mod versions;
