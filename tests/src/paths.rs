@@ -125,7 +125,8 @@ pub fn probe_wasm() -> &'static Path {
 }
 
 /// `cargo` in the repository, without what the outer cargo told this test about its own package.
-fn cargo() -> Command {
+#[must_use]
+pub fn cargo() -> Command {
     let mut command = Command::new("cargo");
     command.current_dir(root());
     for (name, _) in std::env::vars() {

@@ -21,6 +21,7 @@ mod powers;
 mod releases;
 mod repairs;
 mod screens;
+mod third_language;
 mod versions;
 mod why;
 
