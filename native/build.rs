@@ -14,6 +14,8 @@ const OTHERS: [&str; 3] = [".gitattributes", "README.md", "made-from"];
 
 fn main() -> Result<(), String> {
     println!("cargo::rerun-if-changed=build.rs");
+    // `include_dir!` does not notice new files by itself.
+    println!("cargo::rerun-if-changed=locales");
     let variable = |name: &str| env::var(name).map_err(|error| format!("{name}: {error}"));
     let (here, out) = (variable("CARGO_MANIFEST_DIR")?, variable("OUT_DIR")?);
     // In a package, the rest of the repository is not there.

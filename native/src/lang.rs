@@ -6,13 +6,19 @@
 use std::{cell::Cell, env, sync::LazyLock};
 
 use clap::{ValueEnum, builder::PossibleValue};
-use slotscope_tutorial::Lang as Listed;
+use include_dir::{Dir, include_dir};
+use slotscope_tutorial::{self as tutorial, i18n::Catalog};
 
 use crate::platform;
 
+static LOCALES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/locales");
+
+/// The messages in `locales/<language>/cli/*.ftl`. Use them through [`t!`].
+pub(crate) static MESSAGES: Catalog = Catalog::new(&LOCALES, "cli");
+
 /// A language, as `--lang` takes it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Lang(Listed);
+pub(crate) struct Lang(tutorial::Lang);
 
 thread_local! {
     /// Commands share many sentences, and only some commands speak both languages throughout: these say so.
@@ -27,9 +33,35 @@ macro_rules! worded {
 }
 pub(crate) use worded;
 
+/// Formats a translated message: `t!("id", name = value)` in the current language, or
+/// `t!(lang, "id", name = value)` in the given one. A bare `name` is short for `name = name`.
+///
+/// The id must be a literal, so that tests can check every call against the catalog.
+macro_rules! t {
+    (@value $name:ident) => { $name };
+    (@value $name:ident $value:expr) => { $value };
+    ($id:literal $($args:tt)*) => {
+        $crate::lang::t!($crate::lang::Lang::spoken(), $id $($args)*)
+    };
+    ($lang:expr, $id:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {
+        $crate::lang::MESSAGES.format(
+            $lang.into(),
+            $id,
+            &[$((stringify!($name), &$crate::lang::t!(@value $name $($value)?))),*],
+        )
+    };
+}
+pub(crate) use t;
+
+impl From<Lang> for tutorial::Lang {
+    fn from(lang: Lang) -> Self {
+        lang.0
+    }
+}
+
 impl ValueEnum for Lang {
     fn value_variants<'a>() -> &'a [Self] {
-        static ALL: LazyLock<Vec<Lang>> = LazyLock::new(|| Listed::ALL.map(Lang).into());
+        static ALL: LazyLock<Vec<Lang>> = LazyLock::new(|| tutorial::Lang::ALL.map(Lang).into());
         &ALL
     }
 
@@ -40,8 +72,8 @@ impl ValueEnum for Lang {
 
 #[expect(non_upper_case_globals, reason = "named as in the list")]
 impl Lang {
-    pub(crate) const En: Self = Self(Listed::En);
-    pub(crate) const Zh: Self = Self(Listed::Zh);
+    pub(crate) const En: Self = Self(tutorial::Lang::En);
+    pub(crate) const Zh: Self = Self(tutorial::Lang::Zh);
 
     /// What the terminal is set to, or else the desktop; English if that is not in the list.
     pub(crate) fn here() -> Self {
@@ -52,11 +84,11 @@ impl Lang {
 
     /// That of a tag such as `zh_CN.UTF-8`; English if it is not in the list.
     pub(crate) fn of(tag: &str) -> Self {
-        Self(Listed::of_tag(tag).unwrap_or_default())
+        Self(tutorial::Lang::of_tag(tag).unwrap_or_default())
     }
 
     /// As the course has it.
-    pub(crate) const fn listed(self) -> Listed {
+    pub(crate) const fn listed(self) -> tutorial::Lang {
         self.0
     }
 
@@ -80,3 +112,6 @@ impl Lang {
         if self == Self::Zh { zh } else { en }
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -30,7 +30,7 @@ use self::{
         lab::{self, LabArgs},
         redis_cli, repairs, sheets, sim,
     },
-    lang::Lang,
+    lang::{Lang, t},
 };
 
 /// Keys are many small allocations. This allocator puts no header before each, and is equally fast on every system.
@@ -125,9 +125,7 @@ fn main() -> ExitCode {
 /// After a double-click the window would close before anybody has read the error.
 fn keep_window_open() {
     if env::args_os().len() == 1 && platform::terminal::has_own_window() {
-        terminal::complain(
-            Lang::here().pick("Press Enter to close this window.", "按回车键关闭窗口。"),
-        );
+        terminal::complain(&t!(Lang::here(), "press-enter-to-close"));
         drop(io::stdin().read_line(&mut String::new()));
     }
 }

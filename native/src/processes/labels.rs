@@ -2,7 +2,7 @@
 
 use slotscope_core::client::news::{Look, Presence, Role};
 
-use crate::lang::{Lang, worded};
+use crate::lang::{Lang, t, worded};
 
 /// A server or a sentinel, by its port.
 pub(crate) type Row = Look<u16>;
@@ -26,7 +26,7 @@ pub(crate) fn role(row: &Row) -> String {
         None => UNKNOWN.into(),
         Some(Role::Master) => worded!("master", "主节点"),
         Some(Role::Replica(None)) => worded!("replica of ?", "副本（主节点不明）"),
-        Some(Role::Replica(Some(master))) => worded!("replica of {master}", "{master} 的副本"),
+        Some(Role::Replica(Some(master))) => t!("role-replica", master),
         Some(Role::Sentinel(None)) => worded!("sentinel", "哨兵"),
         Some(Role::Sentinel(Some(master))) => {
             worded!("sentinel: the master is {master}", "哨兵：主节点是 {master}")
@@ -51,7 +51,7 @@ pub(crate) fn changed(port: u16, is: &str, was: &str) -> String {
 
 /// `7000, 7001`
 pub(crate) fn listed(ports: impl IntoIterator<Item = u16>) -> String {
-    joined(ports, Lang::spoken().pick(", ", "、"))
+    joined(ports, &t!("list-separator"))
 }
 
 /// Ports with these words between them.
