@@ -1,5 +1,5 @@
-//! Compiles the folders of `drills` and the sheets of `lessons` into the library, so that a new drill or lesson is a
-//! new folder and nothing else.
+//! Embeds the drills, and the worksheets and titles of the lessons, so that adding a drill or a
+//! lesson needs no change of code.
 
 use std::{
     env,

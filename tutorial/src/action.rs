@@ -22,26 +22,26 @@ use slotscope_core::{
 
 use crate::predicate::{Predicate, PredicateError};
 
-/// What an action line asks for.
+/// A parsed action line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Act {
-    /// Actions of the world, all at once.
+    /// Simulator actions that happen at the same instant.
     World(Vec<Action>),
-    /// Slots go to a server, one after the other.
+    /// Slot migrations, which run one after the other. Drills cannot use these.
     Move(Vec<Action>),
     /// The reader's client sends a command, and may follow redirections.
     Say { follows: bool, words: Vec<String> },
-    /// The next one waits for this.
+    /// Delays the next line.
     Wait(Until),
-    /// The scene opens anew.
+    /// Resets the scene to its opening.
     BeginAgain,
 }
 
-/// How far a stretch goes.
+/// How long the world runs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Until {
-    /// For so many milliseconds.
+    /// For this many milliseconds.
     Passed(u64),
     /// Up to the first instant at which this predicate holds.
     Holds(String),
@@ -57,18 +57,18 @@ impl Until {
     }
 }
 
-/// What the reader filled in, by name.
+/// The reader's input for each placeholder: name and value.
 pub type Filled = Vec<(String, String)>;
 
-/// A line with what the reader has filled in.
+/// Replaces each `<name>` with the reader's input.
 #[must_use]
-pub(crate) fn fill(line: &str, filled: &Filled) -> String {
-    let put =
+pub(crate) fn fill(line: &str, inputs: &Filled) -> String {
+    let replace =
         |line: String, (name, value): &(String, String)| line.replace(&format!("<{name}>"), value);
-    filled.iter().fold(line.to_owned(), put)
+    inputs.iter().fold(line.to_owned(), replace)
 }
 
-/// The line that opens the scene anew.
+/// The line that resets the scene.
 pub(crate) const BEGIN_AGAIN: &str = "begin-again";
 
 const EXPECTED: &str = "an action of the plan's nodes expected: kill, restart, freeze, thaw, deafen, \
@@ -95,13 +95,13 @@ pub enum ActionError {
 }
 
 /// Parses a line. An input is always one argument, even if it contains spaces.
-pub(crate) fn parse(line: &str, plan: &Plan, filled: &Filled) -> Result<Act, ActionError> {
+pub(crate) fn parse(line: &str, plan: &Plan, inputs: &Filled) -> Result<Act, ActionError> {
     if let Some(condition) = line.strip_prefix("wait ") {
         return Ok(Act::Wait(Until::parse(condition)?));
     }
     let mut owned = config::words(line).map_err(ActionError::Quoting)?;
     for arg in &mut owned {
-        *arg = fill(arg, filled);
+        *arg = fill(arg, inputs);
     }
     let args: Vec<&str> = owned.iter().map(String::as_str).collect();
     let ports: Vec<u16> = plan.nodes.iter().map(|node| node.port).collect();
@@ -119,10 +119,10 @@ pub(crate) fn parse(line: &str, plan: &Plan, filled: &Filled) -> Result<Act, Act
     }
 }
 
-/// The machine of a port.
+/// The host with this port.
 pub(crate) fn host(plan: &Plan, port: u16) -> Option<HostIdx> {
-    let at = plan.nodes.iter().position(|node| node.port == port)?;
-    u16::try_from(at).ok().map(HostIdx)
+    let index = plan.nodes.iter().position(|node| node.port == port)?;
+    u16::try_from(index).ok().map(HostIdx)
 }
 
 #[cfg(test)]
@@ -131,30 +131,30 @@ mod tests {
 
     use super::*;
 
-    fn read(line: &str) -> Result<Act, ActionError> {
-        let filled =
+    fn parse_line(line: &str) -> Result<Act, ActionError> {
+        let inputs =
             vec![("key".to_owned(), "a b".to_owned()), ("by".to_owned(), "7001".to_owned())];
-        parse(line, &Plan::cluster(1, 3, 0), &filled)
+        parse(line, &Plan::cluster(1, 3, 0), &inputs)
     }
 
     #[test]
     fn lines_are_actions() {
         let world = |actions: &[Action]| Ok(Act::World(actions.to_vec()));
-        assert_eq!(read("kill 7002"), world(&[Action::Kill(HostIdx(2))]));
+        assert_eq!(parse_line("kill 7002"), world(&[Action::Kill(HostIdx(2))]));
         let (zero, one, two) = (HostIdx(0), HostIdx(1), HostIdx(2));
-        let wall = Action::Partition(vec![vec![zero, one], vec![two]]);
-        assert_eq!(read("wall 7000,7001 7002"), world(&[wall]));
+        let partition = Action::Partition(vec![vec![zero, one], vec![two]]);
+        assert_eq!(parse_line("wall 7000,7001 7002"), world(&[partition]));
         let both = [Action::Cut(zero, two), Action::Cut(two, zero)];
-        assert_eq!(read("cut-line 7000 7002"), world(&both));
+        assert_eq!(parse_line("cut-line 7000 7002"), world(&both));
         let deaf = [Action::Cut(zero, two), Action::Cut(one, two)];
-        assert_eq!(read("deafen 7002"), world(&deaf));
-        assert!(matches!(read("command all PING"), Ok(Act::World(all)) if all.len() == 3));
+        assert_eq!(parse_line("deafen 7002"), world(&deaf));
+        assert!(matches!(parse_line("command all PING"), Ok(Act::World(all)) if all.len() == 3));
         let moves = (5..=9).map(|slot| Action::Move(Slot::new(slot).unwrap(), zero)).collect();
-        assert_eq!(read("move 5-9 7000"), Ok(Act::Move(moves)));
-        assert!(matches!(read("say -c GET foo"), Ok(Act::Say { follows: true, .. })));
-        assert!(matches!(read("wait T: saw Fail{7002}"), Ok(Act::Wait(_))));
-        for wrong in ["kill", "kill 7009", "wall", "move 9-5 7000", "wait T: saw Fial", "say"] {
-            assert!(read(wrong).is_err(), "{wrong}");
+        assert_eq!(parse_line("move 5-9 7000"), Ok(Act::Move(moves)));
+        assert!(matches!(parse_line("say -c GET foo"), Ok(Act::Say { follows: true, .. })));
+        assert!(matches!(parse_line("wait T: saw Fail{7002}"), Ok(Act::Wait(_))));
+        for malformed in ["kill", "kill 7009", "wall", "move 9-5 7000", "wait T: saw Fial", "say"] {
+            assert!(parse_line(malformed).is_err(), "{malformed}");
         }
     }
 
@@ -171,7 +171,7 @@ mod tests {
             (&format!("{app} tag b beside 7001"), "app every=20000 keys=5 tag=b beside=n1"),
             (&format!("{app} knows 7000,7001"), "app every=20000 keys=5 knows=n0,n1"),
         ] {
-            assert_eq!(read(lesson).unwrap(), read(scenario).unwrap(), "{lesson}");
+            assert_eq!(parse_line(lesson).unwrap(), parse_line(scenario).unwrap(), "{lesson}");
         }
     }
 
@@ -186,16 +186,16 @@ mod tests {
             ("app evry 20ms", ParseActionError::UnknownAction),
             ("", ParseActionError::UnknownAction),
         ] {
-            assert_eq!(read(line), Err(ActionError::Syntax(cause)), "{line}");
+            assert_eq!(parse_line(line), Err(ActionError::Syntax(cause)), "{line}");
         }
-        assert_eq!(read("add 7006"), Err(ActionError::Unsupported));
+        assert_eq!(parse_line("add 7006"), Err(ActionError::Unsupported));
     }
 
     #[test]
-    fn what_was_filled_in_stays_one_word() {
+    fn an_input_with_spaces_stays_one_argument() {
         let words = vec!["SET".to_owned(), "a b".to_owned(), "1".to_owned()];
         assert_eq!(
-            read("command <by> SET <key> 1"),
+            parse_line("command <by> SET <key> 1"),
             Ok(Act::World(vec![Action::Command(HostIdx(1), words)]))
         );
     }

@@ -19,13 +19,13 @@ mod world_rows;
 
 pub use action::Until;
 pub use lang::{Lang, Script};
-pub use lesson::clock::{Client, Clock, Highlight, Layer, Scene, Stretch};
 #[cfg(feature = "parse")]
 pub use lesson::markdown::{LessonError, Loaded, load_dir, load_each, load_situations};
 pub use lesson::model::{
     ActionButton, Blank, Check, Choice, CommandLine, Entry, Lesson, LinkTarget, NextLink, Quiz,
     Screen, TimelineMoment, VerifyCondition, Viewpoint, WorksheetStep,
 };
+pub use lesson::plan::{Client, Clock, Highlight, Layer, Scene, Stretch};
 #[cfg(feature = "parse")]
 pub use lesson::player::holds;
 pub use lesson::player::{

@@ -1,66 +1,65 @@
-//! Running text: words, commands, terms of the glossary, facts that depend on the version, and numbers
-//! that the run fills in.
+//! Formatted text: plain text, code, glossary terms, version facts, links, and values from the run.
 
 use serde::{Deserialize, Serialize};
 
-/// Running text.
+/// A paragraph or a label.
 pub type Text = Vec<Span>;
 
-/// A stretch of running text.
+/// A part of a [`Text`] with one format.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Span {
-    /// Plain.
+    /// Plain text.
     Text {
-        /// The words.
+        /// The visible text.
         text: String,
     },
-    /// A command, a flag, an answer: set in the code face, never translated.
+    /// A command, flag or reply. It is shown in monospace, and never translated.
     Code {
-        /// The words.
+        /// The visible text.
         text: String,
     },
-    /// Stressed. Chinese has no italics: shown by weight.
+    /// Emphasised text. It is shown in bold, because Chinese has no italics.
     Emphasis {
-        /// The words.
+        /// The visible text.
         text: String,
     },
-    /// A word of the glossary, where the lesson introduces it.
+    /// A glossary term, at the place where the lesson introduces it.
     Term {
         /// Its id in the glossary.
         id: String,
-        /// The words as they stand in the sentence.
+        /// The visible text.
         text: String,
-        /// What it means, in one line of the lesson's language.
+        /// The definition, in the lesson's language.
         line: String,
     },
-    /// Something that is not so on every server.
+    /// A statement that depends on the server version.
     Fact {
-        /// Its id in `versions/facts.txt`.
+        /// Its id in `versions/facts.toml`.
         id: String,
-        /// The words as they stand in the sentence.
+        /// The visible text.
         text: String,
-        /// What is so on which versions, a line for each, in the lesson's language.
+        /// One line for each range of versions, in the lesson's language.
         lines: Vec<String>,
     },
     /// A link to another page.
     Link {
-        /// The words.
+        /// The visible text.
         text: String,
-        /// Where to.
+        /// The URL.
         to: String,
     },
     /// A number that this reader's run fills in.
     Run {
-        /// The number as the walk's run has it; shown where there is no run.
+        /// The value in the walk test's run. It is shown when there is no run.
         text: String,
-        /// What to ask of the run, see [`crate::predicate::Query`]. Behind `if:` stand conditions
-        /// instead: then `text` is a sentence, and the run blanks it unless it is the first that fits.
+        /// A [`crate::predicate::Query`], or `if:` and a list of conditions. With `if:`, `text` is
+        /// a sentence that is shown only if it is the first on its screen whose conditions hold.
         ask: String,
     },
 }
 
 impl Span {
-    /// Its words, without what they are marked as.
+    /// The visible text, without formatting.
     #[must_use]
     pub fn words(&self) -> &str {
         match self {
@@ -75,7 +74,7 @@ impl Span {
     }
 }
 
-/// The words of a text, one after the other.
+/// The visible text, without formatting.
 #[must_use]
 pub fn plain(text: &Text) -> String {
     text.iter().map(Span::words).collect()

@@ -130,19 +130,19 @@ pub struct LocalizedFact {
     pub lines: Vec<String>,
     /// See [`Fact::cards`].
     pub cards: Vec<String>,
-    /// Which line holds for each of [`Like::ALL`].
-    places: Vec<usize>,
+    /// For each of [`Like::ALL`], the index of the line that applies.
+    line_by_version: Vec<usize>,
 }
 
 impl LocalizedFact {
-    /// The line that holds for these servers.
+    /// The line that applies to this version.
     #[must_use]
     pub fn on(&self, like: Like) -> &str {
-        let line = self.places.get(like as usize).and_then(|at| self.lines.get(*at));
+        let line = self.line_by_version.get(like as usize).and_then(|index| self.lines.get(*index));
         line.map_or("", String::as_str)
     }
 
-    /// Whether it was written into a text that has these lines.
+    /// Whether `lines` includes all lines of this fact.
     #[must_use]
     pub fn is_among(&self, lines: &[String]) -> bool {
         self.lines.iter().all(|line| lines.contains(line))
@@ -157,7 +157,9 @@ impl Fact {
             id: self.id.clone(),
             lines: self.lines(lang),
             cards: self.cards.clone(),
-            places: Like::ALL.map(|like| self.case_index(Release::emulated_by(like))).into(),
+            line_by_version: Like::ALL
+                .map(|like| self.case_index(Release::emulated_by(like)))
+                .into(),
         }
     }
 

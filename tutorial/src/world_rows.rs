@@ -1,10 +1,10 @@
-//! The rows of a `plan.txt` that make a world: the same for lessons, situations and drills.
+//! The rows of `plan.txt` that describe a world. Lessons, situations and drills share them.
 
 use slotscope_core::sim::{ClientPlan, NetPlan, NodePlan, Plan, Runs, syntax::parse_slot_ranges};
 
 use crate::action::{self, micros};
 
-/// A world before its first row.
+/// The plan that the rows start from.
 pub(crate) const fn empty() -> Plan {
     Plan {
         seed: 0,
@@ -15,9 +15,9 @@ pub(crate) const fn empty() -> Plan {
     }
 }
 
-/// Adds what a row says; `None` if it is none of these.
-pub(crate) fn read(plan: &mut Plan, words: &[&str]) -> Option<()> {
-    match words {
+/// Applies a row to the plan. Returns `None` if the row is unknown or malformed.
+pub(crate) fn read(plan: &mut Plan, args: &[&str]) -> Option<()> {
+    match args {
         ["seed", n] => plan.seed = n.parse().ok()?,
         ["config", directive, value @ ..] if !value.is_empty() => {
             plan.config.push(((*directive).into(), value.join(" ")));
@@ -25,16 +25,16 @@ pub(crate) fn read(plan: &mut Plan, words: &[&str]) -> Option<()> {
         ["latency", time] => plan.net.latency_us = micros(time)?,
         ["jitter", time] => plan.net.jitter_us = micros(time)?,
         ["cluster", masters, replicas] => {
-            let made = Plan::cluster(0, masters.parse().ok()?, replicas.parse().ok()?);
-            plan.nodes = made.nodes;
+            let cluster = Plan::cluster(0, masters.parse().ok()?, replicas.parse().ok()?);
+            plan.nodes = cluster.nodes;
         }
         ["node", port, "slots", ranges] => {
             let slots = parse_slot_ranges(ranges)?;
             let port = port.parse().ok()?;
             plan.nodes.push(NodePlan { port, slots, master: None, runs: Runs::Member });
         }
-        ["node", port, "replicates", of] => {
-            let master = Some(action::host(plan, of.parse().ok()?)?);
+        ["node", port, "replicates", master_port] => {
+            let master = Some(action::host(plan, master_port.parse().ok()?)?);
             let port = port.parse().ok()?;
             plan.nodes.push(NodePlan { port, slots: Vec::new(), master, runs: Runs::Member });
         }
@@ -47,13 +47,13 @@ pub(crate) fn read(plan: &mut Plan, words: &[&str]) -> Option<()> {
             let (port, slots) = (port.parse().ok()?, Vec::new());
             plan.nodes.push(NodePlan { port, slots, master: None, runs: Runs::Single });
         }
-        ["node", port, "copies", of] => {
-            let master = Some(action::host(plan, of.parse().ok()?)?);
+        ["node", port, "copies", master_port] => {
+            let master = Some(action::host(plan, master_port.parse().ok()?)?);
             let (port, slots) = (port.parse().ok()?, Vec::new());
             plan.nodes.push(NodePlan { port, slots, master, runs: Runs::Single });
         }
-        ["sentinel", port, "watches", of, "quorum", quorum] => {
-            let master = Some(action::host(plan, of.parse().ok()?)?);
+        ["sentinel", port, "watches", master_port, "quorum", quorum] => {
+            let master = Some(action::host(plan, master_port.parse().ok()?)?);
             let (port, slots) = (port.parse().ok()?, Vec::new());
             let runs = Runs::Sentinel { quorum: quorum.parse().ok()? };
             plan.nodes.push(NodePlan { port, slots, master, runs });

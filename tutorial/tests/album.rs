@@ -1,5 +1,5 @@
-//! A lesson may have an album of refusals, and each of them can be provoked. The lesson beside this test
-//! has one; the course has a ready situation for each refusal instead (`reasons.rs`).
+//! Every vote refusal in an `album` block can be triggered. The test has its own lesson, because
+//! the course shows refusals as ready situations (`reasons.rs`).
 
 #![expect(clippy::unwrap_used, reason = "what helpers cannot do ends the test")]
 
@@ -7,23 +7,23 @@ use std::{path::Path, rc::Rc};
 
 use slotscope_tutorial::{Lesson, Player, Press, StopContent, load_dir};
 
-/// Buttons of the workbench, in their order.
-const ASK: usize = 0;
-const DEAF: usize = 1;
+/// The indexes of the buttons on the album's screen.
+const REQUEST_VOTES: usize = 0;
+const DEAFEN: usize = 1;
 const MOVE: usize = 2;
 const FORGET: usize = 3;
-const ANEW: usize = 4;
+const RESET: usize = 4;
 
-fn ask(port: &str) -> Press {
-    Press::Deed(ASK, vec![("node".into(), port.into())])
+fn request_votes(port: &str) -> Press {
+    Press::Deed(REQUEST_VOTES, vec![("node".into(), port.into())])
 }
 
 fn press(button: usize) -> Press {
     Press::Deed(button, Vec::new())
 }
 
-/// The lesson with an album, with right answers up to the screen that asks for it.
-fn at_the_bench() -> Player {
+/// Plays the lesson with right answers up to the album's screen.
+fn open_album_screen() -> Player {
     let lessons = load_dir(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/album")).unwrap();
     let mut lessons = lessons.into_iter().map(|(_, lesson)| lesson);
     let lesson: Lesson = lessons.find(|lesson| lesson.album().next().is_some()).unwrap();
@@ -49,21 +49,29 @@ fn at_the_bench() -> Player {
 
 #[test]
 fn each_refusal_can_be_provoked() {
-    let mut player = at_the_bench();
+    let mut player = open_album_screen();
     let met = |player: &Player| -> Vec<String> {
         let found = player.lesson().album().filter(|check| player.ticks().contains(&check.id));
         found.map(|check| check.id.clone()).collect()
     };
     assert_eq!(met(&player), ["not_voter", "already_voted", "master_up", "too_soon"]);
     let tries = [
-        ("epoch_behind", vec![press(DEAF), ask("7005"), ask("7004"), ask("7003")]),
-        ("not_replica", vec![ask("7005"), ask("7002")]),
-        ("master_unknown", vec![press(FORGET), ask("7005")]),
-        ("stale_claim", vec![press(DEAF), press(MOVE), ask("7003")]),
+        (
+            "epoch_behind",
+            vec![
+                press(DEAFEN),
+                request_votes("7005"),
+                request_votes("7004"),
+                request_votes("7003"),
+            ],
+        ),
+        ("not_replica", vec![request_votes("7005"), request_votes("7002")]),
+        ("master_unknown", vec![press(FORGET), request_votes("7005")]),
+        ("stale_claim", vec![press(DEAFEN), press(MOVE), request_votes("7003")]),
     ];
     for (reason, presses) in tries {
         assert!(!met(&player).iter().any(|id| id == reason), "{reason} was met before");
-        player.press(&press(ANEW)).unwrap();
+        player.press(&press(RESET)).unwrap();
         presses.iter().for_each(|press| player.press(press).unwrap());
         assert!(met(&player).iter().any(|id| id == reason), "{reason}: {:?}", met(&player));
     }

@@ -1,4 +1,5 @@
-//! Every lesson in every language: the same but for its words, and words that can be read.
+//! Checks across all lessons: translations match, text follows the style rules, and saved progress
+//! survives changes.
 
 #![expect(clippy::unwrap_used, reason = "what helpers cannot do ends the test")]
 
@@ -16,7 +17,7 @@ use serde_json::{Value, json};
 use slotscope_tutorial::{
     Lang, Lesson, Player, Press, Screen, Span, StopContent, Text,
     i18n::{Catalog, LOCALES},
-    lesson::compat,
+    lesson::{compat, embedded::SHEETS},
     load_dir, plain, texts, versions,
 };
 
@@ -30,26 +31,47 @@ fn a_number_that_is_taken_is_an_error() {
     for name in ["17-example", "17-outage"] {
         fs::create_dir_all(folder.join(name)).unwrap();
     }
-    let wrong = slotscope_tutorial::load_each(&folder).unwrap_err().to_string();
+    let error = slotscope_tutorial::load_each(&folder).unwrap_err().to_string();
     assert!(
-        wrong.contains("17-outage") && wrong.contains("number 17 is taken by 17-example"),
-        "{wrong}"
+        error.contains("17-outage") && error.contains("number 17 is taken by 17-example"),
+        "{error}"
     );
 }
 
-/// A lesson without its words: of running text only the terms and the numbers of the run stay.
+/// Also fails for a message that no file uses, such as that of a situation with inline text.
+#[test]
+fn worksheets_and_situations_use_exactly_the_messages_of_their_catalogs() {
+    let rows = SHEETS.iter().flat_map(|(_, text)| text.lines());
+    let steps = rows.filter_map(|row| row.strip_prefix("step "));
+    let used: BTreeSet<&str> = steps.chain(["repair-reference"]).collect();
+    assert_eq!(Vec::from_iter(used), Catalog::new(&LOCALES, "worksheets").ids());
+
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("situations");
+    for id in Catalog::new(&LOCALES, "situations").ids() {
+        let (name, _) = id.strip_prefix("situation-").unwrap().split_once('.').unwrap();
+        let text = fs::read_to_string(folder.join(format!("{name}.txt"))).expect(&id);
+        assert!(!text.contains("en story: "), "{id} is hidden by inline text");
+    }
+}
+
+/// A lesson without its text. Only the terms, facts and queries of each text remain.
 fn shape(lesson: &Value) -> Value {
     match lesson {
         Value::Array(spans) if !spans.is_empty() && is_text(lesson) => {
-            let inner = spans.iter().filter_map(|span| span.as_object()?.values().next());
-            let marks = inner.filter_map(|span| span.get("ask").or_else(|| span.get("id")));
-            let mut marks: Vec<String> = marks.map(Value::to_string).collect();
+            let text: Text = serde_json::from_value(lesson.clone()).unwrap();
+            let marks = text.into_iter().filter_map(|span| match span {
+                Span::Run { ask: id, .. } | Span::Term { id, .. } | Span::Fact { id, .. } => {
+                    Some(id)
+                }
+                _ => None,
+            });
+            let mut marks: Vec<String> = marks.collect();
             marks.sort();
             json!({ "words": marks })
         }
         Value::Array(all) => all.iter().map(shape).collect(),
         Value::Object(all) => {
-            let words = ["lang", "title", "can", "hands"];
+            let words = ["lang", "title"];
             let rest = all.iter().filter(|(key, _)| !words.contains(&key.as_str()));
             rest.map(|(key, value)| (key.clone(), shape(value))).collect()
         }
@@ -62,7 +84,7 @@ fn is_text(value: &Value) -> bool {
 }
 
 #[test]
-fn all_languages_of_a_lesson_are_the_same_but_for_their_words() {
+fn translations_differ_only_in_their_text() {
     let mut all: BTreeMap<String, BTreeMap<String, Lesson>> = BTreeMap::new();
     for (lang, lesson) in lessons() {
         all.entry(lesson.id.clone()).or_default().insert(lang, lesson);
@@ -70,7 +92,11 @@ fn all_languages_of_a_lesson_are_the_same_but_for_their_words() {
     assert!(all.len() >= 8, "{:?}", all.keys());
     for (id, languages) in all {
         assert!(["en", "zh"].iter().all(|lang| languages.contains_key(*lang)), "lesson {id}");
-        let of = |lang: &str| shape(&serde_json::to_value(&languages[lang]).unwrap());
+        let of = |lang: &str| {
+            let lesson =
+                Lesson { can: String::new(), hands: Vec::new(), ..languages[lang].clone() };
+            shape(&serde_json::to_value(lesson).unwrap())
+        };
         let screens = |shape: &Value| shape["screens"].as_array().unwrap().clone();
         let english = of("en");
         for (lang, other) in languages.keys().map(|lang| (lang, of(lang))) {
@@ -100,8 +126,8 @@ fn all_languages_of_a_screen_name_the_same_servers() {
     }
 }
 
-/// Marks between Chinese characters are those of Chinese: `，` and not `,`. A blank stands between
-/// Chinese and Latin words, and none beside a mark.
+/// Chinese text uses full-width punctuation (`，`, not `,`), with a space between Chinese and Latin
+/// words and none next to punctuation.
 #[test]
 fn chinese_has_its_own_punctuation() {
     let is_mark = |c: char| "，。：；？！「」（）、".contains(c);
@@ -113,13 +139,13 @@ fn chinese_has_its_own_punctuation() {
             let letters: Vec<char> = text.chars().collect();
             for pair in letters.windows(2) {
                 let (one, next) = (pair[0], pair[1]);
-                let wrong = (is_han(one) && ",:;?!()\"'".contains(next))
+                let is_wrong = (is_han(one) && ",:;?!()\"'".contains(next))
                     || (is_han(one) && next.is_ascii_alphanumeric())
                     || (one.is_ascii_alphanumeric() && is_han(next))
                     || (is_mark(one) && next == ' ')
                     || (one == ' ' && is_mark(next))
                     || "“”‘’".contains(next);
-                if wrong {
+                if is_wrong {
                     found.push(format!("{}: `{one}{next}` in {text}", lesson.id));
                 }
             }
@@ -128,9 +154,9 @@ fn chinese_has_its_own_punctuation() {
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
-/// Words that the course decided against, because they hide who does what.
+/// The course avoids these words, because they hide who does what.
 #[test]
-fn chinese_keeps_to_its_words() {
+fn chinese_avoids_banned_words() {
     let banned = ["所有者", "主张", "要票", "拒票", "大多数", "舞台", "账本", "死"];
     let mut found = Vec::new();
     for (_, lesson) in lessons().into_iter().filter(|(lang, _)| lang == "zh") {
@@ -145,7 +171,7 @@ fn chinese_keeps_to_its_words() {
 
 /// A word is introduced once in a lesson.
 #[test]
-fn a_new_word_is_new_once() {
+fn a_term_is_introduced_once() {
     for (lang, lesson) in lessons() {
         let mut seen = Vec::new();
         for span in lesson.screens.iter().flat_map(all_texts).flatten() {
@@ -164,7 +190,7 @@ fn all_texts(screen: &Screen) -> Vec<&Text> {
         all.extend(quiz.choices.iter().flat_map(|choice| [&choice.text, &choice.why]));
     }
     all.push(&screen.meanwhile);
-    all.extend(screen.deeds.iter().map(|deed| &deed.meanwhile));
+    all.extend(screen.deeds.iter().map(|button| &button.meanwhile));
     all.extend(screen.checks.iter().flat_map(|check| &check.hints));
     all
 }
@@ -175,82 +201,83 @@ fn facts_in(text: &str) -> Vec<&str> {
     links.filter_map(|rest| rest.split(')').next()).collect()
 }
 
-/// Texts that name facts, each as one of a pair: its place, and what English and Chinese say there.
-fn pairs() -> Vec<(String, [String; 2])> {
+/// Every text that may link to facts: its location, and its English and Chinese version.
+fn translation_pairs() -> Vec<(String, [String; 2])> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let read = |path: &Path| fs::read_to_string(path).unwrap();
     let list = |folder: &str| {
         let entries = fs::read_dir(root.join(folder)).unwrap();
         entries.map(|entry| entry.unwrap().path()).collect::<Vec<_>>()
     };
-    let mut pairs = Vec::new();
-    // In notes and situations a row says its language, and so do the fields of the glossary.
+    let mut translation_pairs = Vec::new();
+    // A row of inline text begins with its language.
     let rows = |text: &str, lang: &str| {
         let of = |row: &&str| row.split_whitespace().take(2).any(|word| word == lang);
         text.lines().filter(of).collect::<Vec<_>>().join("\n")
     };
     for folder in list("lessons").into_iter().filter(|path| path.is_dir()) {
         let of = |lang: &str| read(&folder.join(format!("lesson.{lang}.md")));
-        pairs.push((folder.display().to_string(), [of("en"), of("zh")]));
+        translation_pairs.push((folder.display().to_string(), [of("en"), of("zh")]));
         if let Ok(notes) = fs::read_to_string(folder.join("notes.txt")) {
             let place = format!("{}/notes.txt", folder.display());
-            pairs.push((place, [rows(&notes, "en"), rows(&notes, "zh")]));
+            translation_pairs.push((place, [rows(&notes, "en"), rows(&notes, "zh")]));
         }
     }
     for file in list("situations") {
         let text = read(&file);
-        pairs.push((file.display().to_string(), [rows(&text, "en"), rows(&text, "zh")]));
+        translation_pairs
+            .push((file.display().to_string(), [rows(&text, "en"), rows(&text, "zh")]));
     }
     for name in ["situations", "glossary"] {
         let catalog = Catalog::new(&LOCALES, name);
         for id in catalog.ids() {
             let texts = [Lang::En, Lang::Zh].map(|lang| catalog.text(lang, &id));
-            pairs.push((format!("{name}.ftl: {id}"), texts));
+            translation_pairs.push((format!("{name}.ftl: {id}"), texts));
         }
     }
-    pairs
+    translation_pairs
 }
 
-/// Whoever corrects what is so on a version finds every place that says it, in both languages.
+/// An author who corrects a fact must be able to find every text that states it, in both languages.
 #[test]
-fn facts_are_known_used_and_told_in_both_languages() {
+fn facts_exist_and_are_linked_in_both_languages() {
     let facts = versions::facts().unwrap();
     let known: Vec<&str> = facts.iter().map(|fact| fact.id.as_str()).collect();
-    let (mut wrong, mut used) = (Vec::new(), BTreeSet::new());
-    for (place, texts) in pairs() {
+    let (mut problems, mut used) = (Vec::new(), BTreeSet::new());
+    for (place, texts) in translation_pairs() {
         let [english, chinese] = texts.each_ref().map(|text| {
             let mut ids = facts_in(text);
             ids.sort_unstable();
             ids
         });
         if english != chinese {
-            wrong.push(format!("{place}: English names {english:?}, Chinese {chinese:?}"));
+            problems.push(format!("{place}: English names {english:?}, Chinese {chinese:?}"));
         }
-        let strange = english.iter().filter(|id| !known.contains(id));
-        wrong.extend(strange.map(|id| format!("{place}: there is no fact `{id}`")));
+        let unknown = english.iter().filter(|id| !known.contains(id));
+        problems.extend(unknown.map(|id| format!("{place}: there is no fact `{id}`")));
         used.extend(english.into_iter().map(str::to_owned));
     }
     let on_cards = facts.iter().filter(|fact| !fact.cards.is_empty());
     used.extend(on_cards.map(|fact| fact.id.to_owned()));
-    let idle = known.iter().filter(|id| !used.contains(**id));
-    wrong.extend(idle.map(|id| format!("versions/facts.toml: no text uses the fact `{id}`")));
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    let unused = known.iter().filter(|id| !used.contains(**id));
+    problems.extend(unused.map(|id| format!("versions/facts.toml: no text uses the fact `{id}`")));
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
-/// Whoever once stood on a screen comes back to its idea, and keeps the ticks.
+/// Saved progress must resume on the matching screen, with its ticks.
 #[test]
 fn every_screen_that_was_released_has_a_successor() {
-    let mut wrong = Vec::new();
+    let mut problems = Vec::new();
     for (_, lesson) in lessons().into_iter().filter(|(lang, _)| lang == "en") {
         for old in compat::screens(&lesson.id) {
             let Some(at) = lesson.place(&old.id) else {
                 let what = format!("lesson {}: the screen `{}` is gone", lesson.id, old.id);
-                wrong.push(format!("{what}. Which one has its idea? It says `was {}`", old.id));
+                problems.push(format!("{what}. Which one has its idea? It says `was {}`", old.id));
                 continue;
             };
             let gone = old.checks.iter().filter(|id| lesson.check_of(id).is_none());
             if !lesson.screens[at].checks.is_empty() {
-                wrong.extend(gone.map(|id| {
+                problems.extend(gone.map(|id| {
                     format!(
                         "lesson {} #{}: the task `{id}` is gone. Which one says `was: {id}`?",
                         lesson.id, old.id
@@ -259,23 +286,29 @@ fn every_screen_that_was_released_has_a_successor() {
             }
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
-/// A screen came, one was renamed, and the answers of a question changed their places.
+/// One screen is added, one is renamed, and the choices of a quiz are reordered.
 #[test]
-fn a_reader_finds_an_idea_that_has_moved() {
+fn progress_survives_changes_to_a_lesson() {
     let (_, lesson) = lessons().into_iter().find(|(_, lesson)| lesson.id == "09").unwrap();
     let mut reader = Player::open(Rc::new(lesson.clone())).unwrap();
-    let deed = Press::Deed(0, Vec::new());
-    for press in
-        [&deed, &deed, &Press::On, &Press::Answer(1), &Press::Again, &Press::Answer(1), &Press::On]
-    {
+    let button = Press::Deed(0, Vec::new());
+    for press in [
+        &button,
+        &button,
+        &Press::On,
+        &Press::Answer(1),
+        &Press::Again,
+        &Press::Answer(1),
+        &Press::On,
+    ] {
         reader.press(press).unwrap();
     }
-    let way = reader.way();
-    assert_eq!(way.last().unwrap().screen, "votes");
-    let unchanged = Player::follow(&Rc::new(lesson.clone()), &way).unwrap();
+    let history = reader.way();
+    assert_eq!(history.last().unwrap().screen, "votes");
+    let unchanged = Player::follow(&Rc::new(lesson.clone()), &history).unwrap();
     assert_eq!((unchanged.presses(), unchanged.stops()), (reader.presses(), reader.stops()));
 
     let mut changed = lesson;
@@ -286,25 +319,25 @@ fn a_reader_finds_an_idea_that_has_moved() {
     changed.screens[first].quizzes[0].choices.reverse();
     let new = Screen { id: "new".into(), title: "New".into(), ..Screen::default() };
     changed.screens.insert(first, new);
-    let back = Player::follow(&Rc::new(changed), &way).unwrap();
-    assert_eq!(back.screen(back.last()).id, "ballot");
-    // Who was wrong is still told so.
+    let restored = Player::follow(&Rc::new(changed), &history).unwrap();
+    assert_eq!(restored.screen(restored.last()).id, "ballot");
+    // Wrong answers stay wrong.
     let answered = |player: &Player| {
-        let faces = player.stops().iter().map(|stop| stop.face);
-        faces.filter(|face| matches!(face, StopContent::Answered { .. })).collect::<Vec<_>>()
+        let contents = player.stops().iter().map(|stop| stop.face);
+        contents.filter(|face| matches!(face, StopContent::Answered { .. })).collect::<Vec<_>>()
     };
     let is_right = |face: &StopContent| matches!(face, StopContent::Answered { choice, right, .. } if Some(*choice) == *right);
-    let told = |player: &Player| answered(player).iter().map(is_right).collect::<Vec<_>>();
-    assert_eq!(told(&back), told(&reader));
+    let results = |player: &Player| answered(player).iter().map(is_right).collect::<Vec<_>>();
+    assert_eq!(results(&restored), results(&reader));
 }
 
-/// While the world moves, the words of the last stop are gone: they would speak of what is no longer so.
+/// While the world runs, the previous stop's text is out of date, so a caption replaces it.
 #[test]
-fn the_way_has_words_of_its_own() {
+fn a_transition_has_its_own_caption() {
     let (_, lesson) = lessons().into_iter().find(|(_, lesson)| lesson.id == "09").unwrap();
     let mut changed = lesson.clone();
     changed.screens[1].meanwhile = vec![Span::Text { text: "Silence.".into() }];
-    let said = |lesson: Lesson| {
+    let captions = |lesson: Lesson| {
         let mut reader = Player::open(Rc::new(lesson)).unwrap();
         for press in [Press::Deed(0, Vec::new()), Press::On, Press::On, Press::Answer(0)] {
             reader.press(&press).unwrap();
@@ -313,7 +346,7 @@ fn the_way_has_words_of_its_own() {
     };
     let (screens, question) = (&lesson.screens, &lesson.screens[3].quizzes[0].question);
     let button = |screen: usize| plain(&screens[screen].deeds[0].label);
-    let way = [button(0), button(1), screens[3].title.clone(), plain(question)];
-    assert_eq!(said(lesson.clone()), way);
-    assert_eq!(said(changed)[0], "Silence.");
+    let expected = [button(0), button(1), screens[3].title.clone(), plain(question)];
+    assert_eq!(captions(lesson.clone()), expected);
+    assert_eq!(captions(changed)[0], "Silence.");
 }

@@ -1,5 +1,5 @@
-//! Each "no" and each "not yet" that a node can say is met in some lesson or ready situation, and
-//! each of those that a situation is about can be turned.
+//! Every refusal or delay that a node can report occurs in a lesson or situation, and each one that
+//! a situation demonstrates has a counterfactual.
 
 #![cfg(feature = "parse")]
 #![allow(clippy::unwrap_used, reason = "this file is a test")]
@@ -13,8 +13,8 @@ use slotscope_core::{
 };
 use slotscope_tutorial::{About, Player, Press, StopContent, load_dir, load_situations};
 
-/// How the ids of refusals begin.
-const NO: &[&str] = &[
+/// The id prefixes of refusals and delays.
+const REFUSAL_PREFIXES: &[&str] = &[
     "claim.stale",
     "election.waits.",
     "failure.not-",
@@ -25,10 +25,10 @@ const NO: &[&str] = &[
     "vote.refused.",
 ];
 /// A replica without a master comes from a `nodes.conf` that was written by hand.
-const BY_HAND: &str = "election.waits.no-master";
-/// Nothing turns these: nobody says the opposite of "forgotten for a minute", and a healthy master does not
-/// count as down unless somebody breaks it.
-const STAYS: [&str; 2] = ["25-heard-by-one", "26-forgotten-for-a-minute"];
+const NEEDS_EDITED_CONFIG: &str = "election.waits.no-master";
+/// These have no counterfactual: no decision is the opposite of a FORGET ban, and a healthy master
+/// is only marked as failed if something breaks it.
+const WITHOUT_COUNTERFACTUAL: [&str; 2] = ["25-heard-by-one", "26-forgotten-for-a-minute"];
 
 type Ids = BTreeSet<&'static str>;
 
@@ -43,8 +43,8 @@ fn questions(view: &Snapshot) -> Vec<Why> {
     [Why::NotElected, Why::Serving].into_iter().chain(about).collect()
 }
 
-/// What was decided so far, and what each node answers now.
-fn hear(world: &World, seen: &mut Ids) {
+/// Collects the ids of all decisions so far, and of each node's current answers.
+fn collect_reasons(world: &World, seen: &mut Ids) {
     for record in world.records(0) {
         if let What::Decided(reason) = &record.what {
             seen.insert(reason.card().id);
@@ -57,13 +57,13 @@ fn hear(world: &World, seen: &mut Ids) {
     }
 }
 
-/// The main way through a lesson: first answers, last picks.
+/// Plays a lesson with the first choice of each quiz and the last value of each input.
 fn walk(mut player: Player, seen: &mut Ids) {
     loop {
         let screen = player.screen(player.last()).clone();
-        let deed = screen.deeds.iter().position(|deed| deed.task.is_none());
-        let next = match (player.last().face, deed) {
-            // A fact that stood in the wrong column belongs to the other one.
+        let button = screen.deeds.iter().position(|button| button.task.is_none());
+        let next = match (player.last().face, button) {
+            // After the wrong column, pick the other one.
             (StopContent::Asked(_), _) => Press::Answer(usize::from(player.last().missed)),
             (_, None) => Press::On,
             (_, Some(at)) => {
@@ -71,7 +71,7 @@ fn walk(mut player: Player, seen: &mut Ids) {
                 let fill = |name: &String, values: &[String]| {
                     (name.clone(), values.last().cloned().unwrap_or_default())
                 };
-                Press::Deed(at, blanks.map(|blank| fill(&blank.name, &blank.values)).collect())
+                Press::Deed(at, blanks.map(|input| fill(&input.name, &input.values)).collect())
             }
         };
         if player.last().screen + 1 == player.lesson().screens.len() || player.press(&next).is_err()
@@ -82,57 +82,63 @@ fn walk(mut player: Player, seen: &mut Ids) {
     for stop in player.stops() {
         let mut world = player.world(stop);
         world.seek(stop.at);
-        hear(&world, seen);
+        collect_reasons(&world, seen);
     }
 }
 
 #[test]
-fn each_no_and_each_not_yet_can_be_met() {
+fn every_refusal_occurs_in_a_lesson_or_situation() {
     let mut seen = Ids::new();
     for (lang, lesson) in load_dir(&folder("lessons")).unwrap() {
         if lang == "en" {
             walk(Player::open(Rc::new(lesson)).unwrap(), &mut seen);
         }
     }
-    for one in load_situations(&folder("situations")).unwrap() {
-        let (_, situation) = &one.langs[0];
+    for loaded in load_situations(&folder("situations")).unwrap() {
+        let (_, situation) = &loaded.langs[0];
         let (plan, journal) = (situation.plan.clone(), &situation.journal);
         let mut world = World::replay(plan, journal, situation.at).unwrap();
-        while world.now() < one.ends.0 {
-            hear(&world, &mut seen);
+        while world.now() < loaded.ends.0 {
+            collect_reasons(&world, &mut seen);
             world.seek(world.now().plus_ms(1000));
         }
     }
-    let is_no = |id: &&&str| NO.iter().any(|no| id.starts_with(no)) && **id != BY_HAND;
+    let is_refusal = |id: &&&str| {
+        REFUSAL_PREFIXES.iter().any(|refusal| id.starts_with(refusal))
+            && **id != NEEDS_EDITED_CONFIG
+    };
     let missing: Vec<&&str> =
-        REASON_IDS.iter().filter(is_no).filter(|id| !seen.contains(**id)).collect();
+        REASON_IDS.iter().filter(is_refusal).filter(|id| !seen.contains(**id)).collect();
     assert!(missing.is_empty(), "nowhere to be met: {missing:?}");
 }
 
-/// What does not work: machines, and ways between them.
-fn broken(world: &World) -> BTreeSet<String> {
+/// The hosts and links that are faulty.
+fn faults(world: &World) -> BTreeSet<String> {
     let machines =
         world.hosts().into_iter().filter(|host| !host.up || host.frozen || host.disk_full);
-    let (walls, cuts) = world.walls();
-    let ways = cuts.iter().map(|cut| format!("{cut:?}"));
-    let walls = walls.iter().map(|wall| format!("{wall:?}"));
-    machines.map(|host| host.port.to_string()).chain(ways).chain(walls).collect()
+    let (partitions, cuts) = world.walls();
+    let links = cuts.iter().map(|cut| format!("{cut:?}"));
+    let partitions = partitions.iter().map(|partition| format!("{partition:?}"));
+    machines.map(|host| host.port.to_string()).chain(links).chain(partitions).collect()
 }
 
-/// Whatever is asked of whom in a ready situation: no change that is tried breaks what works.
+/// No candidate of a counterfactual search adds a fault, for any question to any node in any
+/// situation.
 #[test]
-fn no_advice_breaks_what_works() {
-    let (mut tried, mut wrong) = (0, Vec::new());
-    for one in load_situations(&folder("situations")).unwrap() {
-        let (_, situation) = &one.langs[0];
+fn no_counterfactual_adds_a_fault() {
+    let (mut tried, mut problems) = (0, Vec::new());
+    for loaded in load_situations(&folder("situations")).unwrap() {
+        let (_, situation) = &loaded.langs[0];
         let (plan, journal) = (situation.plan.clone(), &situation.journal);
         let world = World::replay(plan, journal, situation.at).unwrap();
-        let before = broken(&world);
+        let before = faults(&world);
         let mut changes: Vec<Change> = Vec::new();
         for host in (0_u16..).zip(world.hosts()).map(|(n, _)| HostIdx(n)) {
             let asked = world.snapshot(host).map(|view| questions(&view)).unwrap_or_default();
             let answers = asked.into_iter().filter_map(|why| world.why(host, why));
-            for search in answers.filter_map(|no| Search::new(&world, host, &no, situation.at)) {
+            for search in
+                answers.filter_map(|refusal| Search::new(&world, host, &refusal, situation.at))
+            {
                 let new = search.ahead().iter().filter(|change| !changes.contains(change));
                 let new: Vec<Change> = new.cloned().collect();
                 changes.extend(new);
@@ -143,22 +149,22 @@ fn no_advice_breaks_what_works() {
             other.change(&change);
             other.seek(situation.at.plus_ms(1));
             tried += 1;
-            if !broken(&other).is_subset(&before) {
-                wrong.push(format!("{}: {change:?}", situation.id));
+            if !faults(&other).is_subset(&before) {
+                problems.push(format!("{}: {change:?}", situation.id));
             }
         }
     }
     println!("{tried} changes");
     assert!(tried > 100, "only {tried}");
-    assert!(wrong.is_empty(), "{wrong:#?}");
+    assert!(problems.is_empty(), "{problems:#?}");
 }
 
-/// The change that the page offers beside a card does turn the decision.
+/// The change that the page offers next to a card really reverses the decision.
 #[test]
-fn what_a_situation_is_about_can_be_turned() {
-    let (mut refusals, mut wrong) = (0, Vec::new());
-    for one in load_situations(&folder("situations")).unwrap() {
-        let (_, situation) = &one.langs[0];
+fn each_demonstrated_decision_has_a_counterfactual() {
+    let (mut refusals, mut problems) = (0, Vec::new());
+    for loaded in load_situations(&folder("situations")).unwrap() {
+        let (_, situation) = &loaded.langs[0];
         let Some(about) = situation.about else { continue };
         let (plan, journal) = (situation.plan.clone(), &situation.journal);
         let world = World::replay(plan, journal, situation.at).unwrap();
@@ -178,10 +184,10 @@ fn what_a_situation_is_about_can_be_turned() {
         }
         let found = search.as_ref().and_then(Search::found);
         println!("{}: {id}: {:?}", situation.id, found.map(|found| (&found.change, found.at)));
-        if found.is_none() != STAYS.contains(&situation.id.as_str()) {
-            wrong.push(situation.id.clone());
+        if found.is_none() != WITHOUT_COUNTERFACTUAL.contains(&situation.id.as_str()) {
+            problems.push(situation.id.clone());
         }
     }
     assert_eq!(refusals, 9, "each refusal of a vote has its situation");
-    assert!(wrong.is_empty(), "{wrong:?}");
+    assert!(problems.is_empty(), "{problems:?}");
 }

@@ -1,4 +1,4 @@
-//! Each rule of the core has a situation that shows what it is for.
+//! Each guard of the core has a situation that shows its purpose.
 
 #![cfg(feature = "parse")]
 #![allow(clippy::unwrap_used, reason = "this file is a test")]
@@ -12,46 +12,47 @@ use slotscope_core::{
 };
 use slotscope_tutorial::{Situation, load_situations};
 
-/// The situation at its end; without the rule that it is for, if told so.
+/// Runs a situation to its end, optionally with a guard disabled.
 fn play(situation: &Situation, ends: Instant, without: Option<&str>) -> World {
     let mut plan = situation.plan.clone();
     plan.config.extend(without.map(|guard| ("slotscope-break".into(), guard.into())));
     World::replay(plan, &situation.journal, ends).unwrap()
 }
 
-/// What somebody decided or answered; messages come and go.
-fn decided(world: &World) -> impl Iterator<Item = &Record> {
-    let told = |what: &What| matches!(what, What::Decided(_) | What::Answer(_));
-    world.records(0).iter().filter(move |record| told(&record.what))
+/// The decisions and replies of a run, without its messages.
+fn decisions(world: &World) -> impl Iterator<Item = &Record> {
+    let is_relevant = |what: &What| matches!(what, What::Decided(_) | What::Answer(_));
+    world.records(0).iter().filter(move |record| is_relevant(&record.what))
 }
 
 #[test]
-fn each_rule_has_a_situation_that_goes_otherwise_without_it() {
-    let (mut seen, mut broken, mut wrong) = (BTreeSet::new(), 0, Vec::new());
-    for one in load_situations(&Path::new(env!("CARGO_MANIFEST_DIR")).join("situations")).unwrap() {
-        let (_, situation) = &one.langs[0];
+fn each_guard_has_a_situation_that_differs_without_it() {
+    let (mut seen, mut broken, mut problems) = (BTreeSet::new(), 0, Vec::new());
+    for item in load_situations(&Path::new(env!("CARGO_MANIFEST_DIR")).join("situations")).unwrap()
+    {
+        let (_, situation) = &item.langs[0];
         let Some(rule) = &situation.rule else { continue };
-        let ends = one.ends.0;
+        let ends = item.ends.0;
         let (with, without) =
             (play(situation, ends, None), play(situation, ends, Some(&rule.guard)));
         let same = |(a, b): &(&Record, &Record)| (a.at, a.host, &a.what) == (b.at, b.host, &b.what);
-        let differs = decided(&with).zip(decided(&without)).find(|pair| !same(pair));
-        let promise =
-            Invariant::ALL.into_iter().find(|one| Some(one.id()) == rule.promise.as_deref());
-        let kept = promise.map(|promise| (with.keeps(promise), without.keeps(promise)));
+        let differs = decisions(&with).zip(decisions(&without)).find(|pair| !same(pair));
+        let invariant =
+            Invariant::ALL.into_iter().find(|item| Some(item.id()) == rule.promise.as_deref());
+        let states = invariant.map(|invariant| (with.keeps(invariant), without.keeps(invariant)));
         let first = differs.as_ref().map(|(a, b)| (a.at, &a.what, &b.what));
-        println!("{} {}: {kept:?} {first:?}", situation.id, rule.guard);
+        println!("{} {}: {states:?} {first:?}", situation.id, rule.guard);
         if differs.is_none()
-            || kept.is_some_and(|kept| kept != (InvariantState::Yes, InvariantState::No))
+            || states.is_some_and(|states| states != (InvariantState::Yes, InvariantState::No))
         {
-            wrong.push(situation.id.clone());
+            problems.push(situation.id.clone());
         }
-        broken += u32::from(promise.is_some());
+        broken += u32::from(invariant.is_some());
         seen.insert(rule.guard.clone());
     }
     let missing: Vec<&&str> =
         GUARDS.iter().filter(|guard| **guard != "nothing" && !seen.contains(**guard)).collect();
     assert!(missing.is_empty(), "no situation for {missing:?}");
-    assert!(wrong.is_empty(), "{wrong:?}");
+    assert!(problems.is_empty(), "{problems:?}");
     assert!(broken >= 8, "only {broken} break a promise");
 }

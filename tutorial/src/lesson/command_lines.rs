@@ -1,28 +1,29 @@
 //! The shell commands that would do what a lesson's button does.
 //!
-//! Commands are typed at a server; what happens to machines and cables is not typed at all. Where
-//! one line of a tool stands for many commands, the lesson says it.
+//! Only `command` actions on ports have an equivalent: faults of machines and links are not typed.
+//! If one call of a tool replaces many commands, the lesson gives that line itself.
 
 use crate::action::{Filled, fill};
 
-/// The lines for these actions.
+/// The shell commands for these action lines.
 #[must_use]
-pub(crate) fn lines(acts: &[String], filled: &Filled) -> Vec<String> {
-    acts.iter().filter_map(|act| line(act, filled)).collect()
+pub(crate) fn lines(actions: &[String], inputs: &Filled) -> Vec<String> {
+    actions.iter().filter_map(|action| line(action, inputs)).collect()
 }
 
-fn line(act: &str, filled: &Filled) -> Option<String> {
-    let (to, words) = act.strip_prefix("command ")?.split_once(' ')?;
-    let id = |word: &str| match word.strip_prefix('@') {
+fn line(action: &str, inputs: &Filled) -> Option<String> {
+    let (to, args) = action.strip_prefix("command ")?.split_once(' ')?;
+    let expand_node_id = |word: &str| match word.strip_prefix('@') {
         Some(port) => format!("$(redis-cli -p {port} CLUSTER MYID)"),
         None => word.to_owned(),
     };
-    let words = words.split(' ').map(id).collect::<Vec<_>>().join(" ");
+    let args = args.split(' ').map(expand_node_id).collect::<Vec<_>>().join(" ");
     let line = match to {
-        "all" => format!("redis-cli --cluster call 127.0.0.1:7000 {words}"),
-        port => format!("redis-cli -p {port} {words}"),
+        "all" => format!("redis-cli --cluster call 127.0.0.1:7000 {args}"),
+        index if index.starts_with('n') => return None,
+        port => format!("redis-cli -p {port} {args}"),
     };
-    Some(fill(&line, filled))
+    Some(fill(&line, inputs))
 }
 
 #[cfg(test)]
@@ -30,11 +31,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_deed_is_what_one_would_type() {
-        let acts = ["kill 7000", "command 7005 CLUSTER REPLICATE @7001", "command all PING <word>"];
-        let filled = vec![("word".to_owned(), "hello".to_owned())];
+    fn command_actions_become_redis_cli_lines() {
+        let actions =
+            ["kill 7000", "command 7005 CLUSTER REPLICATE @7001", "command all PING <word>"];
+        let inputs = vec![("word".to_owned(), "hello".to_owned())];
         assert_eq!(
-            lines(&acts.map(str::to_owned), &filled),
+            lines(&actions.map(str::to_owned), &inputs),
             [
                 "redis-cli -p 7005 CLUSTER REPLICATE $(redis-cli -p 7001 CLUSTER MYID)",
                 "redis-cli --cluster call 127.0.0.1:7000 PING hello",

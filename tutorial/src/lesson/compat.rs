@@ -1,7 +1,8 @@
 //! Reads progress that was saved for a lesson of an earlier release.
 //!
-//! The first release kept a reader's way by the places of buttons and answers alone. `versions/screens.txt`
-//! remembers the lessons of that time, so that such a way can be told screen by screen ([`ScreenPresses`]).
+//! The first release saved progress as a flat list of button and answer indexes.
+//! `versions/screens.toml` describes the lessons of that release, so that such a list can be
+//! grouped by screen ([`ScreenPresses`]).
 
 use std::{collections::BTreeMap, sync::LazyLock};
 
@@ -38,34 +39,34 @@ pub fn screens(lesson: &str) -> &'static [ReleasedScreen] {
     SCREENS.get(lesson).map_or(&[], Vec::as_slice)
 }
 
-/// These presses, screen by screen. What comes after the end of the released lesson is left out.
+/// Groups presses by screen. Presses never lead past the last screen of the released lesson.
 #[must_use]
 pub fn way(lesson: &str, presses: &[Press]) -> Vec<ScreenPresses> {
     let screens = screens(lesson);
-    let leg = |at: usize| screens.get(at).map(|screen| ScreenPresses::at(&screen.id));
-    let mut way: Vec<ScreenPresses> = leg(0).into_iter().collect();
-    // The question that is open.
+    let entry = |index: usize| screens.get(index).map(|screen| ScreenPresses::at(&screen.id));
+    let mut history: Vec<ScreenPresses> = entry(0).into_iter().collect();
+    // The index of the open quiz.
     let mut quiz = 0;
     for press in presses {
-        let Some(at) = way.len().checked_sub(1) else { break };
-        let Some((screen, here)) = screens.get(at).zip(way.last_mut()) else { break };
+        let Some(index) = history.len().checked_sub(1) else { break };
+        let Some((screen, current)) = screens.get(index).zip(history.last_mut()) else { break };
         let is_right =
-            matches!(press, Press::Answer(at) if screen.right_answers.get(quiz) == Some(at));
-        here.made.push(RecordedPress { press: press.clone(), is_right });
+            matches!(press, Press::Answer(index) if screen.right_answers.get(quiz) == Some(index));
+        current.made.push(RecordedPress { press: press.clone(), is_right });
         let leaves = match press {
             Press::On => true,
-            Press::Deed(at, _) => screen.next_buttons.contains(at),
+            Press::Deed(index, _) => screen.next_buttons.contains(index),
             Press::Answer(_) => screen.is_guess,
             Press::Again | Press::Line(_) => false,
         };
         if leaves {
             quiz = 0;
-            way.extend(leg(way.len()));
+            history.extend(entry(history.len()));
         } else if *press == Press::Again || (screen.is_sort && is_right) {
             quiz += 1;
         }
     }
-    way
+    history
 }
 
 #[cfg(test)]
@@ -73,26 +74,26 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_row_of_the_table_can_be_read() {
+    fn the_table_parses() {
         assert_eq!(SCREENS.len(), 19);
         assert!(SCREENS.values().flatten().all(|screen| !screen.id.is_empty()));
     }
 
     #[test]
-    fn presses_are_told_screen_by_screen() {
-        let deed = Press::Deed(0, Vec::new());
-        // To the question of lesson 9, wrong, and right in the second situation.
+    fn presses_are_grouped_by_screen() {
+        let button = Press::Deed(0, Vec::new());
+        // Go to the quiz of lesson 9, answer it wrongly, and answer the second quiz correctly.
         let presses =
-            [deed.clone(), deed, Press::On, Press::Answer(1), Press::Again, Press::Answer(1)];
-        let way = way("09", &presses);
-        let screens: Vec<&str> = way.iter().map(|leg| leg.screen.as_str()).collect();
+            [button.clone(), button, Press::On, Press::Answer(1), Press::Again, Press::Answer(1)];
+        let history = way("09", &presses);
+        let screens: Vec<&str> = history.iter().map(|entry| entry.screen.as_str()).collect();
         assert_eq!(screens, ["spares", "unnoticed", "agree", "first"]);
-        let right: Vec<bool> = way[3].made.iter().map(|made| made.is_right).collect();
+        let right: Vec<bool> = history[3].made.iter().map(|recorded| recorded.is_right).collect();
         assert_eq!(right, [false, false, true]);
     }
 
     #[test]
-    fn a_lesson_that_was_not_there_has_no_way() {
+    fn an_unreleased_lesson_has_no_history() {
         assert_eq!(way("99", &[Press::On]), []);
     }
 }

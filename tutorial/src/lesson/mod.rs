@@ -5,13 +5,13 @@
 //! [`crate::Player`] runs the world from stop to stop, and predicates over the run answer each question. The page and
 //! the test that plays every screen use the same player.
 
-pub(crate) mod clock;
 mod command_lines;
 pub mod compat;
 pub mod embedded;
 #[cfg(feature = "parse")]
 pub mod markdown;
 pub(crate) mod model;
+pub(crate) mod plan;
 pub(crate) mod player;
 pub(crate) mod runner;
 pub(crate) mod situation;

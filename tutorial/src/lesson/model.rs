@@ -1,14 +1,14 @@
-//! What is a lesson?
+//! The data model of a lesson.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{
     action::BEGIN_AGAIN,
-    lesson::clock::{Clock, Highlight, Layer, Scene, Stretch},
+    lesson::plan::{Clock, Highlight, Layer, Scene, Stretch},
     text::Text,
 };
 
-/// One lesson in one language. Everything but the words is the same in all languages.
+/// One lesson in one language. Only the text differs between languages.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Lesson {
     /// Two digits: `09`. `00` is the start story.
@@ -19,26 +19,26 @@ pub struct Lesson {
     pub title: String,
     /// The part of the course, from 1; 0 for the start story.
     pub part: u8,
-    /// On the map it stands behind this lesson; `None`: at the place of its number.
+    /// The lesson that this one follows on the course map. `None`: it is sorted by its number.
     pub after: Option<String>,
     /// How long a learner takes.
     pub minutes: u16,
-    /// What one can say afterwards, in one sentence.
+    /// The learning goal, in one sentence.
     pub can: String,
     /// Its worlds; the first is the main run.
     pub scenes: Vec<Scene>,
-    /// What one has in front of oneself, one after the other.
+    /// Its screens, in order.
     pub screens: Vec<Screen>,
-    /// The same by hand, with real servers.
+    /// The steps that repeat the lesson on real servers.
     pub hands: Vec<WorksheetStep>,
 }
 
-/// A step with real servers.
+/// A step of a worksheet.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WorksheetStep {
-    /// What it is about.
+    /// The instruction.
     pub words: String,
-    /// What is typed.
+    /// The commands to type.
     pub typed: Vec<CommandLine>,
 }
 
@@ -47,58 +47,61 @@ pub struct WorksheetStep {
 pub struct CommandLine {
     /// The line.
     pub command: String,
-    /// What is to be seen in its output; empty: nothing in particular.
+    /// Text that the output must contain; may be empty.
     pub shows: String,
-    /// What it tells whoever looks at the cluster later.
+    /// How `slotscope verify` uses the output.
     pub proves: VerifyCondition,
 }
 
-/// What `slotscope verify` makes of something that can be seen at the end of a sheet.
+/// The meaning of a command's expected output for `slotscope verify`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum VerifyCondition {
-    /// It was so only then.
+    /// The output is temporary, and is not checked.
     Nothing,
-    /// All is well: so it was before the sheet, too, so it proves no step.
+    /// The output shows that the cluster is healthy. A new cluster has it too, so it proves no
+    /// step.
     Health,
-    /// Somebody did what the step says: a new cluster does not look like this.
+    /// The output proves that the step was done: a new cluster does not have it.
     Deed,
 }
 
-/// One idea, read while the world stands.
+/// One idea, which is read while the world is paused.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Screen {
     /// Unique in the lesson, the same in all languages.
     pub id: String,
-    /// Its name, for lists and for those who hear the page.
+    /// The title, for lists and screen readers.
     pub title: String,
-    /// How the world gets here.
+    /// The screen's rows in `plan.txt`.
     pub clock: Clock,
-    /// The words. The last paragraph is the large line, unless a question is asked.
+    /// The paragraphs. The last one is shown large, unless a quiz is open.
     pub told: Vec<Text>,
-    /// What is said while the world moves to this screen. Without it: what was pressed, or the title.
+    /// The caption while the world runs to this screen. If empty, the button's label or the title
+    /// is used.
     pub meanwhile: Text,
     /// Commands to show, one a line.
     pub command: Vec<String>,
-    /// What happened one after the other, with the time that each part took.
+    /// A timeline of the run's events.
     pub beats: Vec<TimelineMoment>,
-    /// A question; a second one is asked only after a wrong answer to the first. Or facts to sort.
+    /// A quiz and an optional second one, which follows a wrong answer; or the facts of a `sort`
+    /// block.
     pub quizzes: Vec<Quiz>,
     /// Buttons.
     pub deeds: Vec<ActionButton>,
     /// Where to go from here; on the last screen only.
     pub doors: Vec<NextLink>,
-    /// What can be achieved here.
+    /// The tasks of this screen.
     pub checks: Vec<Check>,
-    /// What this model leaves out; on the last screen.
+    /// The simplifications of the lesson's model; on the last screen only.
     pub leaves_out: Text,
 }
 
-/// A moment on the line of time at the end of a story.
+/// An event on a screen's timeline.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TimelineMoment {
-    /// What to ask of the run for its time in milliseconds, see [`crate::predicate::Query`].
+    /// A [`crate::predicate::Query`] for the event's time in milliseconds.
     pub ask: String,
-    /// What happened then.
+    /// The description of the event.
     pub text: Text,
 }
 
@@ -107,45 +110,45 @@ pub struct TimelineMoment {
 pub struct Quiz {
     /// Unique in the lesson, the same in all languages.
     pub id: String,
-    /// What leads to the question, if it is the second one.
+    /// The introduction of a second quiz.
     pub lead: Text,
     /// The question.
     pub question: Text,
     /// The answers to choose from.
     pub choices: Vec<Choice>,
-    /// Done when the answer is given; see [`crate::action`].
+    /// Action lines that run after the reader answers; see [`crate::action`].
     pub acts: Vec<String>,
-    /// What one would type for them, where that is not what the actions say.
+    /// The equivalent shell commands, if they cannot be derived from the actions.
     pub lines: Vec<String>,
-    /// The stretch that decides.
+    /// The segment that decides which choice is right.
     pub stretch: Stretch,
-    /// What is said while it is shown. Without it the question stands there.
+    /// The caption during that segment. If empty, the question is used.
     pub meanwhile: Text,
-    /// Layers that come with the outcome and stay.
+    /// Layers that are shown from the result on.
     pub show: Vec<Layer>,
-    /// What the outcome speaks of; empty: what the screen speaks of.
+    /// The highlights of the result. If empty, those of the screen are used.
     pub point: Vec<Highlight>,
-    /// Through whose eyes the outcome is seen, if not through those of the question.
+    /// The viewpoint of the result, if it differs from the screen's.
     pub eyes: Option<Viewpoint>,
-    /// The one idea, said to everybody afterwards. Without it the question is a guess about the
-    /// whole lesson: the next screen follows, and the last one comes back to it.
+    /// The explanation that follows any answer. If empty, the quiz is a guess about the whole
+    /// lesson: the next screen follows directly, and the last screen comments on the guess.
     pub rule: Text,
-    /// The scene in which it plays. `None`: here, and for a second question on a copy of it.
+    /// The scene of the quiz. `None`: the current run, or a copy of it for a second quiz.
     pub scene: Option<String>,
-    /// It plays on a copy: the run of the reader stays where it was.
+    /// The quiz plays on a copy, and leaves the reader's run unchanged.
     pub on_copy: bool,
-    /// One of several facts that are sorted into two columns. The next one is asked as soon as this one
-    /// stands in the right one.
+    /// The quiz is one of several facts to sort into two columns. A right answer opens the next
+    /// one.
     pub sorts: bool,
 }
 
-/// Through whose eyes the stage is seen.
+/// Whose view of the cluster the stage shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Viewpoint {
-    /// As it is.
+    /// The actual state.
     All,
-    /// As the server with this port believes.
+    /// The view of the server with this port.
     Node(u16),
 }
 
@@ -154,69 +157,71 @@ pub enum Viewpoint {
 pub struct Choice {
     /// The answer.
     pub text: Text,
-    /// It is right if this predicate holds at the end of the stretch; the run decides.
+    /// The choice is right if this predicate holds at the end of the segment.
     pub holds: Option<String>,
-    /// The rule of the question is written for this answer. Without `holds` it is right whatever
-    /// the run does; otherwise the walk compares.
+    /// The quiz's explanation is written for this choice. Without a predicate, the choice is always
+    /// right. With one, the walk test checks that the run agrees.
     pub right: bool,
-    /// What to say to somebody who chose it, if it is wrong; of a guess, on the last screen.
+    /// Feedback if this choice is wrong. For a guess, the comment on the last screen.
     pub why: Text,
 }
 
 /// A button that does something to the world.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ActionButton {
-    /// What the button says.
+    /// The label.
     pub label: Text,
-    /// What it does, in order; see [`crate::action`].
+    /// The action lines, in order; see [`crate::action`].
     pub acts: Vec<String>,
-    /// What one would type for it, where that is not what the actions say.
+    /// The equivalent shell commands, if they cannot be derived from the actions.
     pub lines: Vec<String>,
-    /// What is said while it happens. Without it: what the button says.
+    /// The caption while the actions run. If empty, the label is used.
     pub meanwhile: Text,
-    /// What the reader fills in first.
+    /// The inputs that the reader fills in first.
     pub blanks: Vec<Blank>,
-    /// With a stretch of its own it stays on its screen; without, it leads to the next.
+    /// A button with its own segment stays on its screen. Any other button leads to the next
+    /// screen.
     pub task: Option<Stretch>,
 }
 
 impl ActionButton {
-    /// Whether it breaks something: then the button warns.
+    /// Whether the button kills a server. Such a button is styled as a warning.
     #[must_use]
     pub fn breaks(&self) -> bool {
-        self.acts.iter().any(|act| act.starts_with("kill"))
+        self.acts.iter().any(|action| action.starts_with("kill"))
     }
 
-    /// Whether it takes back what was done: then it is not the strong button.
+    /// Whether the button resets the scene. Such a button is never the main one.
     #[must_use]
     pub fn begins_again(&self) -> bool {
-        self.acts.iter().any(|act| act == BEGIN_AGAIN)
+        self.acts.iter().any(|action| action == BEGIN_AGAIN)
     }
 }
 
-/// Something that the reader fills in: `<name>` stands for it in the actions.
+/// An input of a button. Its value replaces `<name>` in the action lines.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Blank {
     /// Its name.
     pub name: String,
-    /// What can be chosen; or what stands in the field, and then what the walk puts there.
+    /// The options to pick from. For a text field: the default, then the value that the walk test
+    /// enters.
     pub values: Vec<String>,
-    /// Buttons instead of a field.
+    /// The values are shown as buttons, not as a text field.
     pub picks: bool,
 }
 
-/// A way on, at the end of a lesson.
+/// A link on the last screen of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NextLink {
-    /// Where to.
+    /// The target.
     pub to: LinkTarget,
-    /// What it says.
+    /// The label.
     pub label: Text,
-    /// What is open in the lab: `commands`, `move`, `network`, or `all`.
+    /// The extra tools that the Lab shows: `commands`, `move`, `network`, or `all`.
     pub opens: Option<String>,
-    /// What the lab looks like once its task is done; all of these hold.
+    /// The goal in the Lab: predicates that must all hold.
     pub done: Vec<String>,
-    /// What is said then.
+    /// The message when that goal is reached.
     pub learned: Text,
 }
 
@@ -228,34 +233,35 @@ pub enum LinkTarget {
     Lesson(String),
     /// To the course map.
     Map,
-    /// To the lab, where the present run goes on, or where this scene of the lesson opens.
+    /// To the Lab, with the current run or with this scene of the lesson.
     Lab(Option<String>),
     /// To the lab with the ready situation of this name.
     Situation(String),
 }
 
-/// Something to be achieved. Achieved once, it stays.
+/// A task. Once it is met, it stays ticked.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Check {
     /// Unique in the lesson, the same in all languages.
     pub id: String,
-    /// Checks that are gone, and were the same task: whoever has met them has met this one.
+    /// Earlier ids of this check. A tick saved under one of them counts for this check.
     pub was: Vec<String>,
-    /// In one sentence.
+    /// The task, in one sentence.
     pub words: Text,
     /// Not needed to pass the lesson.
     pub optional: bool,
-    /// It is a picture of the album: one of several things to come across, wherever that happens.
+    /// The check is part of an `album` block: a collection of events that count on any screen.
     pub album: bool,
-    /// All of these must hold, with the same meaning of their variables. None: to get here is all.
+    /// Predicates that must all hold, with the same variable bindings. If empty, reaching the
+    /// screen is enough.
     pub clauses: Vec<String>,
     /// Help, from vague to exact.
     pub hints: Vec<Text>,
 }
 
 impl Screen {
-    /// Its id, then those of the screens whose place it took.
-    fn names(&self) -> Vec<String> {
+    /// The screen's id, then the ids of the screens that it replaces.
+    fn ids(&self) -> Vec<String> {
         core::iter::once(&self.id).chain(&self.clock.was).cloned().collect()
     }
 }
@@ -266,31 +272,31 @@ impl Lesson {
         self.screens.iter().flat_map(|screen| &screen.checks)
     }
 
-    /// The pictures of the album, in their order.
+    /// The checks of `album` blocks, in order.
     pub fn album(&self) -> impl Iterator<Item = &Check> {
         self.checks().filter(|check| check.album)
     }
 
-    /// The place of a screen, or of the one that took its place.
+    /// The index of a screen, or of its replacement.
     #[must_use]
     pub fn place(&self, screen: &str) -> Option<usize> {
-        place(&self.screens.iter().map(Screen::names).collect::<Vec<_>>(), screen)
+        place(&self.screens.iter().map(Screen::ids).collect::<Vec<_>>(), screen)
     }
 
-    /// The check that is met by whoever once met this one.
+    /// The check with this current or earlier id.
     #[must_use]
     pub fn check_of(&self, id: &str) -> Option<&Check> {
         let known = self.checks().find(|check| check.id == id);
         known.or_else(|| self.checks().find(|check| check.was.iter().any(|was| was == id)))
     }
 
-    /// The place of a scene; the main run has no name.
+    /// The index of a scene. The main run has no name.
     #[must_use]
     pub fn scene(&self, name: Option<&str>) -> Option<usize> {
         self.scenes.iter().position(|scene| scene.name == name.unwrap_or_default())
     }
 
-    /// What the course map says of it.
+    /// The lesson's entry on the course map.
     #[must_use]
     pub fn entry(&self) -> Entry {
         Entry {
@@ -299,7 +305,7 @@ impl Lesson {
             title: self.title.clone(),
             minutes: self.minutes,
             can: self.can.clone(),
-            screens: self.screens.iter().map(Screen::names).collect(),
+            screens: self.screens.iter().map(Screen::ids).collect(),
         }
     }
 }
@@ -315,22 +321,22 @@ pub struct Entry {
     pub title: String,
     /// How long a learner takes.
     pub minutes: u16,
-    /// What one can say afterwards.
+    /// The learning goal.
     pub can: String,
-    /// Its screens: the id of each, then those of screens whose place it took.
+    /// For each screen, its id and then the ids of the screens that it replaces.
     pub screens: Vec<Vec<String>>,
 }
 
 impl Entry {
-    /// The place of a screen, or of the one that took its place.
+    /// The index of a screen, or of its replacement.
     #[must_use]
     pub fn place(&self, screen: &str) -> Option<usize> {
         place(&self.screens, screen)
     }
 }
 
-/// A screen that is there goes before one that took its name over.
+/// A current id takes precedence over an earlier one.
 fn place(screens: &[Vec<String>], screen: &str) -> Option<usize> {
-    let named = screens.iter().position(|names| names.first().is_some_and(|id| id == screen));
-    named.or_else(|| screens.iter().position(|names| names.iter().any(|id| id == screen)))
+    let current = screens.iter().position(|ids| ids.first().is_some_and(|id| id == screen));
+    current.or_else(|| screens.iter().position(|ids| ids.iter().any(|id| id == screen)))
 }

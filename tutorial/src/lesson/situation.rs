@@ -1,4 +1,4 @@
-//! A ready situation: a run that stands at a telling moment, with what to watch for.
+//! A ready situation: a prepared run that opens at an instructive moment.
 
 use serde::{Deserialize, Serialize};
 use slotscope_core::{
@@ -12,46 +12,46 @@ use slotscope_core::{
 pub struct Situation {
     /// The name of its file.
     pub id: String,
-    /// What it is, in a few words.
+    /// A short title.
     pub title: String,
-    /// How it came to this.
+    /// The events so far.
     pub story: String,
-    /// What to look at when time goes on.
+    /// What to watch when the run continues.
     pub watch: String,
-    /// What to ask oneself before that.
+    /// A question to consider before the run continues.
     pub question: String,
-    /// What of it depends on the version: what is so where, a line for each.
+    /// The lines of the version facts that the text links to.
     pub versions: Vec<String>,
     /// The world.
     pub plan: Plan,
-    /// What was done to it, and what will be.
+    /// All actions, both before and after the opening.
     pub journal: Vec<TimedAction>,
     /// The moment at which it opens.
     pub at: Instant,
-    /// The moment at which its story is told.
+    /// The moment at which the outcome is clear.
     pub ends: Instant,
-    /// The decision that it is about.
+    /// The decision that the situation demonstrates.
     pub about: Option<About>,
-    /// The rule that it is there for.
+    /// The guard that the situation demonstrates.
     pub rule: Option<Rule>,
-    /// The version under which it is played once more, beside that of its plan, as `slotscope-like` names it.
+    /// A second version to run side by side with the plan's, as a value of `slotscope-like`.
     pub beside: Option<String>,
 }
 
-/// A rule that can be taken out.
+/// A guard that a situation disables for comparison.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Rule {
-    /// What `slotscope-break` calls it.
+    /// The guard's name in `slotscope-break`.
     pub guard: String,
-    /// The id of the promise that is broken without it, if one is.
+    /// The id of the invariant that is violated without the guard, if any.
     pub promise: Option<String>,
 }
 
-/// A "no" or a "not yet" that a situation is about.
+/// The refusal or delay that a situation demonstrates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum About {
-    /// The record of the run that holds it.
+    /// The decision in the record with this sequence number.
     Decided(u64),
-    /// What this machine answers to a question.
+    /// This host's answer to a question.
     Asked(HostIdx, Why),
 }

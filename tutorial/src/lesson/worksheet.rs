@@ -127,40 +127,42 @@ pub(crate) fn parse_row(
     Ok(())
 }
 
-/// A line that asks a server and changes nothing.
+/// A `redis-cli` line that changes nothing on the server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question<'a> {
-    /// Whom.
+    /// The server's port.
     pub port: u16,
     /// Whether redirections are followed.
     pub follows: bool,
-    /// The command.
+    /// The command and its arguments.
     pub words: Vec<&'a str>,
 }
 
 /// Commands that can be sent at any time.
-const ASKS: [&str; 5] = ["DBSIZE", "EXISTS", "GET", "INFO", "ROLE"];
-/// What CLUSTER may be asked for. The slot of a key is no question to a cluster: each gives the same answer.
-const CLUSTER_ASKS: [&str; 3] = ["INFO", "NODES", "SLOTS"];
+const READ_ONLY_COMMANDS: [&str; 5] = ["DBSIZE", "EXISTS", "GET", "INFO", "ROLE"];
+/// Allowed subcommands of CLUSTER. KEYSLOT is left out: its reply says nothing about a cluster's
+/// state.
+const READ_ONLY_CLUSTER_COMMANDS: [&str; 3] = ["INFO", "NODES", "SLOTS"];
 
-/// Reads `redis-cli -p 7002 ROLE`; `None` for everything that needs a shell or changes something.
+/// Parses a line such as `redis-cli -p 7002 ROLE`. Returns `None` if the line needs a shell or may
+/// change data.
 #[must_use]
 pub fn question(line: &str) -> Option<Question<'_>> {
-    let mut words = line.split(' ').skip_while(|word| *word != "redis-cli").skip(1).peekable();
+    let mut words = line.split(' ').skip_while(|arg| *arg != "redis-cli").skip(1).peekable();
     let follows = words.next_if_eq(&"-c").is_some();
     words.next_if_eq(&"-p")?;
     let port = words.next()?.parse().ok()?;
     // PowerShell needs quotes around a word with braces.
-    let words: Vec<&str> = words.map(|word| word.trim_matches('"')).collect();
-    let asks = match words.as_slice() {
-        ["CLUSTER", what, ..] => CLUSTER_ASKS.contains(what),
-        ["CONFIG", what, ..] => *what == "GET",
-        [name, ..] => ASKS.contains(name),
+    let words: Vec<&str> = words.map(|arg| arg.trim_matches('"')).collect();
+    let is_read_only = match words.as_slice() {
+        ["CLUSTER", subcommand, ..] => READ_ONLY_CLUSTER_COMMANDS.contains(subcommand),
+        ["CONFIG", subcommand, ..] => *subcommand == "GET",
+        [name, ..] => READ_ONLY_COMMANDS.contains(name),
         [] => false,
     };
     let is_plain =
         line.starts_with("redis-cli ") && !line.contains(['|', ';', '$', '&', '>', '\'']);
-    (asks && is_plain).then_some(Question { port, follows, words })
+    (is_read_only && is_plain).then_some(Question { port, follows, words })
 }
 
 #[cfg(test)]
@@ -168,10 +170,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_plain_questions_can_be_asked_again() {
+    fn only_plain_read_only_lines_can_be_repeated() {
         let role = Question { port: 7002, follows: false, words: vec!["ROLE"] };
         assert_eq!(question("redis-cli -p 7002 ROLE"), Some(role));
-        assert!(question("redis-cli -c -p 7000 GET foo").is_some_and(|asked| asked.follows));
+        assert!(question("redis-cli -c -p 7000 GET foo").is_some_and(|command| command.follows));
         for line in [
             "redis-cli -p 7002 SET foo bar",
             "redis-cli -p 7002 CLUSTER FAILOVER",
@@ -187,13 +189,13 @@ mod tests {
     }
 
     #[test]
-    fn a_step_that_is_not_translated_is_said_in_english() {
+    fn untranslated_inline_text_falls_back_to_english() {
         let sheet =
             "en Ask it.\nzh 问一问。\n$ redis-cli ROLE\nen Stop it.\n$ redis-cli SHUTDOWN\n";
-        let words =
+        let texts =
             |lang| steps(sheet, lang).into_iter().map(|step| step.words).collect::<Vec<_>>();
-        assert_eq!(words("zh"), ["问一问。", "Stop it."]);
-        assert_eq!(words("eo"), ["Ask it.", "Stop it."]);
+        assert_eq!(texts("zh"), ["问一问。", "Stop it."]);
+        assert_eq!(texts("eo"), ["Ask it.", "Stop it."]);
     }
 
     #[test]

@@ -1,8 +1,8 @@
-//! What a clause means, as data.
+//! The syntax tree of a predicate.
 
 use super::PredicateError;
 
-/// One clause of a check, read and checked against the schema.
+/// One clause of a check, parsed and validated against the schema.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Predicate {
     pub(crate) text: String,
@@ -12,11 +12,10 @@ pub struct Predicate {
 }
 
 impl Predicate {
-    /// Reads one clause.
+    /// Parses one clause.
     ///
     /// # Errors
-    /// Where and why it cannot be read: bad grammar, or an event, field or path that does not
-    /// exist.
+    /// The syntax is wrong, or an event, field or path does not exist.
     pub fn parse(text: &str) -> Result<Self, PredicateError> {
         super::parser::parse(text)
     }
@@ -27,7 +26,7 @@ impl Predicate {
         &self.text
     }
 
-    /// Where it looks.
+    /// The data that the clause examines.
     #[must_use]
     pub fn source(&self) -> Source {
         self.source
@@ -47,41 +46,41 @@ impl Predicate {
     }
 }
 
-/// What a clause looks at.
+/// The data that a clause examines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Source {
-    /// What nodes believe now.
+    /// `S:` the current state of each node.
     State,
-    /// What happened.
+    /// `T:` the events so far.
     Trace,
-    /// What applications were promised.
+    /// `L:` the applications' counts of writes and errors.
     Ledger,
-    /// What the learner did.
+    /// `A:` the learner's actions.
     Actions,
 }
 
-/// When it must hold.
+/// When an expression must hold.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Mode {
     /// At this moment (of a trace: so far).
     Now,
-    /// At some moment, at the latest so long after `since` (or the start).
+    /// At some moment within `within_ms` after `since` (or the start).
     Eventually { within_ms: Option<u64>, since: Option<Pattern> },
     /// At every moment from `since` (or the start) on.
     Always { since: Option<Pattern> },
-    /// For so long, up to now, without a break.
+    /// Throughout the last `for_ms`.
     Stable { for_ms: u64 },
-    /// At no moment from `since` (or the start) on, and that for so long.
+    /// At no moment from `since` (or the start) on. Met once `for_ms` have passed.
     Never { since: Option<Pattern>, for_ms: u64 },
 }
 
-/// What must hold.
+/// A boolean expression.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Expr {
     And(Vec<Self>),
     Or(Vec<Self>),
     Not(Box<Self>),
-    /// For every running node, in place of each variable.
+    /// Holds with each variable bound to every running node.
     ForAll(Vec<char>, Box<Self>),
     Compare(Term, Op, Term),
     /// These events, one after the other.
@@ -110,7 +109,7 @@ pub(crate) enum Op {
     Ge,
     /// The left contains the right.
     Has,
-    /// The left lies in the right.
+    /// The right contains the left.
     In,
 }
 
@@ -129,7 +128,7 @@ impl Op {
     }
 }
 
-/// Something with a value.
+/// An operand.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Term {
     Int(i64),
@@ -144,9 +143,9 @@ pub(crate) enum Term {
     Path(Path),
     Count(Pattern),
     Distinct(Pattern, &'static str),
-    /// A field of the first event that fits.
+    /// A field of the first matching event.
     First(Pattern, &'static str),
-    /// How long after the beginning of the span the first event that fits came.
+    /// The time from the start of the span to the first matching event.
     After(Pattern),
 }
 
@@ -170,7 +169,7 @@ impl Term {
     }
 }
 
-/// A place in the state.
+/// A path to a value in the state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Path {
     Cluster(&'static str),
@@ -183,7 +182,7 @@ pub(crate) enum Path {
     ReplicasOk(Box<Term>),
     Voters,
     Ledger(&'static str),
-    /// Of one application.
+    /// A ledger field of one application.
     App(Box<Term>, &'static str),
 }
 

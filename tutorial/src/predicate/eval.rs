@@ -1,4 +1,5 @@
-//! Does an expression hold, for which meanings of its variables, and what was seen instead?
+//! Evaluates expressions: finds the variable bindings for which they hold, and describes
+//! mismatches.
 
 use slotscope_core::time::Instant;
 
@@ -10,10 +11,10 @@ use super::{
     value::Value,
 };
 
-/// How many meanings of the variables are followed at once.
+/// The most sets of bindings that are tracked at once.
 const ENVS_MAX: usize = 64;
 
-/// What the variables mean.
+/// A set of variable bindings.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Env(Vec<(char, Value)>);
 
@@ -29,7 +30,7 @@ impl Env {
     }
 }
 
-/// What an expression is asked of.
+/// The data that an expression is evaluated against.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Scope<'a> {
     /// The state now.
@@ -42,16 +43,16 @@ pub(crate) struct Scope<'a> {
     pub(crate) until: Instant,
 }
 
-/// What came of it.
+/// The result of evaluating an expression.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Evaluation {
-    /// The meanings for which it holds; none: it does not hold.
+    /// The bindings for which the expression holds. Empty if it does not hold.
     pub(crate) envs: Vec<Env>,
-    /// The value seen.
+    /// The actual value.
     pub(crate) seen: String,
-    /// The value wanted.
+    /// The expected value.
     pub(crate) wanted: String,
-    /// The last event that fits.
+    /// The last matching event.
     pub(crate) nearest: Option<Moment>,
 }
 
@@ -62,16 +63,17 @@ impl Evaluation {
 }
 
 impl Scope<'_> {
-    pub(crate) fn solve(&self, expr: &Expr, env: &Env) -> Evaluation {
+    pub(crate) fn eval(&self, expr: &Expr, env: &Env) -> Evaluation {
         match expr {
             Expr::And(all) => self.and(all, env),
             Expr::Or(any) => {
-                let tried: Vec<Evaluation> = any.iter().map(|expr| self.solve(expr, env)).collect();
-                let chosen = tried.iter().position(Evaluation::holds).unwrap_or(0);
-                tried.into_iter().nth(chosen).unwrap_or_default()
+                let results: Vec<Evaluation> =
+                    any.iter().map(|expr| self.eval(expr, env)).collect();
+                let chosen = results.iter().position(Evaluation::holds).unwrap_or(0);
+                results.into_iter().nth(chosen).unwrap_or_default()
             }
             Expr::Not(inner) => {
-                let inner = self.solve(inner, env);
+                let inner = self.eval(inner, env);
                 let envs = if inner.holds() { Vec::new() } else { vec![env.clone()] };
                 let wanted = format!("not {}", inner.wanted);
                 Evaluation { envs, wanted, ..inner }
@@ -85,13 +87,14 @@ impl Scope<'_> {
     fn and(&self, all: &[Expr], env: &Env) -> Evaluation {
         let mut so_far = Evaluation { envs: vec![env.clone()], ..Evaluation::default() };
         for expr in all {
-            let tried: Vec<Evaluation> =
-                so_far.envs.iter().map(|env| self.solve(expr, env)).collect();
-            let mut envs: Vec<Env> = tried.iter().flat_map(|one| one.envs.clone()).collect();
+            let results: Vec<Evaluation> =
+                so_far.envs.iter().map(|env| self.eval(expr, env)).collect();
+            let mut envs: Vec<Env> =
+                results.iter().flat_map(|result| result.envs.clone()).collect();
             envs.truncate(ENVS_MAX);
-            let chosen = tried.iter().position(Evaluation::holds).unwrap_or(0);
-            let Some(one) = tried.into_iter().nth(chosen) else { break };
-            so_far = Evaluation { nearest: one.nearest.or(so_far.nearest), envs, ..one };
+            let chosen = results.iter().position(Evaluation::holds).unwrap_or(0);
+            let Some(result) = results.into_iter().nth(chosen) else { break };
+            so_far = Evaluation { nearest: result.nearest.or(so_far.nearest), envs, ..result };
             if !so_far.holds() {
                 break;
             }
@@ -99,24 +102,24 @@ impl Scope<'_> {
         so_far
     }
 
-    /// The first node for which it does not hold is the one to show.
+    /// On failure, reports the first node for which `inner` does not hold.
     fn for_all(&self, names: &[char], inner: &Expr, env: &Env) -> Evaluation {
-        let Some((name, rest)) = names.split_first() else { return self.solve(inner, env) };
+        let Some((name, rest)) = names.split_first() else { return self.eval(inner, env) };
         let mut last = Evaluation { envs: vec![env.clone()], ..Evaluation::default() };
         for port in self.facts.running() {
-            let one = self.for_all(rest, inner, &env.with(*name, Value::port(Some(port))));
-            if !one.holds() {
-                let seen = format!("{name} = {port}: {}", one.seen);
-                return Evaluation { seen, envs: Vec::new(), ..one };
+            let result = self.for_all(rest, inner, &env.with(*name, Value::port(Some(port))));
+            if !result.holds() {
+                let seen = format!("{name} = {port}: {}", result.seen);
+                return Evaluation { seen, envs: Vec::new(), ..result };
             }
-            last = Evaluation { envs: vec![env.clone()], ..one };
+            last = Evaluation { envs: vec![env.clone()], ..result };
         }
         last
     }
 
     fn compare(&self, left: &Term, op: Op, right: &Term, env: &Env) -> Evaluation {
         let (seen, nearest) = self.value(left, env);
-        // A variable that nothing bound yet means nothing.
+        // An unbound variable is `Unknown`, so every comparison with it is false.
         let holds = if let (Op::In, Term::Between(low, high)) = (op, right) {
             seen.holds(Op::Ge, &Value::Int(*low)) && seen.holds(Op::Le, &Value::Int(*high))
         } else {
@@ -144,17 +147,17 @@ impl Scope<'_> {
             },
             Term::Path(path) => self.path(path, env),
             Term::Count(pattern) => {
-                let found: Vec<&Event> = self.fitting(pattern, env).collect();
+                let found: Vec<&Event> = self.matching_events(pattern, env).collect();
                 let count = Value::count(u64::try_from(found.len()).unwrap_or(u64::MAX));
                 return (count, found.last().map(|event| moment(event)));
             }
             Term::First(pattern, field) => {
-                let first = self.fitting(pattern, env).next();
+                let first = self.matching_events(pattern, env).next();
                 let value = first.map_or(Value::Unknown, |event| event.field(field).clone());
                 return (value, first.map(moment));
             }
             Term::After(pattern) => {
-                let first = self.fitting(pattern, env).next();
+                let first = self.matching_events(pattern, env).next();
                 let after = |event: &Event| event.at.ms_since(self.from);
                 let ms = |event| Value::Ms(i64::try_from(after(event)).unwrap_or(i64::MAX));
                 return (first.map_or(Value::Unknown, ms), first.map(moment));
@@ -162,7 +165,7 @@ impl Scope<'_> {
             Term::Distinct(pattern, field) => {
                 let mut values: Vec<&Value> = Vec::new();
                 let mut last = None;
-                for event in self.fitting(pattern, env) {
+                for event in self.matching_events(pattern, env) {
                     if !values.contains(&event.field(field)) {
                         values.push(event.field(field));
                         last = Some(moment(event));
@@ -183,57 +186,63 @@ impl Scope<'_> {
 
     fn path(&self, path: &Path, env: &Env) -> Value {
         let facts = self.facts;
-        let of = |term: &Term, get: &dyn Fn(u16) -> Value| {
+        let with_port = |term: &Term, get: &dyn Fn(u16) -> Value| {
             self.port(term, env).map_or(Value::Unknown, get)
         };
         match path {
             Path::Cluster(field) => facts.cluster(field),
-            Path::Node(node, field) => of(node, &|node| facts.node(node, field)),
-            Path::Of(by, peer, field) => {
-                of(by, &|by| of(peer, &|peer| facts.view_of(by, peer, field)))
-            }
-            Path::Knows(by, peer) => of(by, &|by| of(peer, &|peer| facts.knows(by, peer))),
-            Path::Owner(by, slot) => match self.value(slot, env).0 {
-                Value::Int(slot) => of(by, &|by| facts.owner(by, slot)),
+            Path::Node(node, field) => with_port(node, &|node| facts.node(node, field)),
+            Path::Of(observer, peer, field) => with_port(observer, &|observer| {
+                with_port(peer, &|peer| facts.view_of(observer, peer, field))
+            }),
+            Path::Knows(observer, peer) => with_port(observer, &|observer| {
+                with_port(peer, &|peer| facts.knows(observer, peer))
+            }),
+            Path::Owner(observer, slot) => match self.value(slot, env).0 {
+                Value::Int(slot) => with_port(observer, &|observer| facts.owner(observer, slot)),
                 _ => Value::Unknown,
             },
-            Path::Slots(node) => of(node, &|node| facts.node(node, "slots")),
-            Path::SlotCount(node) => match of(node, &|node| facts.node(node, "slots")) {
+            Path::Slots(node) => with_port(node, &|node| facts.node(node, "slots")),
+            Path::SlotCount(node) => match with_port(node, &|node| facts.node(node, "slots")) {
                 Value::Slots(ranges) => {
                     Value::count(ranges.iter().map(|(from, to)| u64::from(to - from) + 1).sum())
                 }
                 _ => Value::Unknown,
             },
-            Path::ReplicasOk(node) => of(node, &|node| Value::count(facts.replicas_ok(node))),
+            Path::ReplicasOk(node) => {
+                with_port(node, &|node| Value::count(facts.replicas_ok(node)))
+            }
             Path::Voters => Value::count(facts.voters()),
             Path::Ledger(field) => facts.ledger(None, field),
-            Path::App(app, field) => of(app, &|app| facts.ledger(Some(usize::from(app)), field)),
+            Path::App(app, field) => {
+                with_port(app, &|app| facts.ledger(Some(usize::from(app)), field))
+            }
         }
     }
 
-    /// The first event that fits.
+    /// The first matching event.
     pub(crate) fn first(&self, pattern: &Pattern, env: &Env) -> Option<Moment> {
-        self.fitting(pattern, env).next().map(moment)
+        self.matching_events(pattern, env).next().map(moment)
     }
 
-    /// Events that fit, not asking what free variables would mean.
-    fn fitting<'a>(
+    /// The matching events. New bindings are discarded.
+    fn matching_events<'a>(
         &'a self,
         pattern: &'a Pattern,
         env: &'a Env,
     ) -> impl Iterator<Item = &'a Event> {
-        self.spanned(0).filter(move |event| self.fits(pattern, event, env).is_some())
+        self.events_in_span(0).filter(move |event| self.match_event(pattern, event, env).is_some())
     }
 
-    fn spanned(&self, after: u64) -> impl Iterator<Item = &Event> {
+    fn events_in_span(&self, after: u64) -> impl Iterator<Item = &Event> {
         // `after` is a sequence number plus one, so that 0 means "from the beginning".
         let first = self.events.partition_point(|event| event.seq < after);
         let span = self.events[first..].iter().take_while(|event| event.at <= self.until);
         span.filter(|event| self.from <= event.at)
     }
 
-    /// The meanings of the variables with which `event` fits.
-    fn fits(&self, pattern: &Pattern, event: &Event, env: &Env) -> Option<Env> {
+    /// If `event` matches, returns `env` with any new bindings.
+    fn match_event(&self, pattern: &Pattern, event: &Event, env: &Env) -> Option<Env> {
         if event.name != pattern.name {
             return None;
         }
@@ -254,16 +263,16 @@ impl Scope<'_> {
         Some(env)
     }
 
-    /// Events one after the other. Of equal meanings only the earliest event is followed: what
-    /// comes after it can only be more.
+    /// Matches events in sequence. For each set of bindings, only the earliest match is kept: it
+    /// leaves the most events for the rest of the chain.
     fn chain(&self, chain: &[Pattern], env: &Env) -> Evaluation {
         let mut ends: Vec<(Env, Option<&Event>)> = vec![(env.clone(), None)];
-        for (at, pattern) in chain.iter().enumerate() {
+        for (index, pattern) in chain.iter().enumerate() {
             let mut next: Vec<(Env, Option<&Event>)> = Vec::new();
             for (env, last) in &ends {
                 let binds = pattern.variables().any(|name| env.get(name).is_none());
-                for event in self.spanned(last.map_or(0, |last| last.seq + 1)) {
-                    let Some(env) = self.fits(pattern, event, env) else { continue };
+                for event in self.events_in_span(last.map_or(0, |last| last.seq + 1)) {
+                    let Some(env) = self.match_event(pattern, event, env) else { continue };
                     if next.iter().all(|(known, _)| *known != env) {
                         next.push((env, Some(event)));
                     }
@@ -273,7 +282,7 @@ impl Scope<'_> {
                 }
             }
             if next.is_empty() {
-                return missed(chain, at, ends.first().and_then(|(_, last)| *last));
+                return chain_mismatch(chain, index, ends.first().and_then(|(_, last)| *last));
             }
             ends = next;
         }
@@ -287,9 +296,9 @@ impl Scope<'_> {
     }
 }
 
-/// A chain that broke off at pattern `at`, after the event `last`.
-fn missed(chain: &[Pattern], at: usize, last: Option<&Event>) -> Evaluation {
-    let wanted = chain[at].text.clone();
+/// The result of a chain whose pattern `index` has no match after the event `last`.
+fn chain_mismatch(chain: &[Pattern], index: usize, last: Option<&Event>) -> Evaluation {
+    let wanted = chain[index].text.clone();
     let seen = match last {
         Some(event) => format!("{event} at {}, then none", event.at),
         None => "none".into(),

@@ -1,10 +1,10 @@
-//! The events of a run that somebody asks for, read as they come.
+//! Collects selected events of a run incrementally.
 
 use slotscope_core::sim::{HostIdx, Record, What, World};
 
 use super::{Event, Ports};
 
-/// Events of some names since one record of the run.
+/// The events with certain names, from a given record on.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct EventLog {
     names: Vec<&'static str>,
@@ -21,7 +21,7 @@ impl EventLog {
         Self { names, events: Vec::new(), next: from }
     }
 
-    /// Takes in what is new; true if there was anything.
+    /// Reads the new records. Returns true if there were any.
     pub(crate) fn read(&mut self, world: &World) -> bool {
         let fresh = world.records(self.next);
         let Some(last) = fresh.last() else { return false };
@@ -35,11 +35,11 @@ impl EventLog {
         true
     }
 
-    /// Forgets what did not happen in `world`; the last event that is left.
+    /// Drops the events that a rewind or fork has undone. Returns the last remaining event.
     pub(crate) fn reconcile(&mut self, world: &World) -> Option<&Event> {
         with_ports(world, |ports| {
             let happened = |event: &Event| match world.records(event.seq).first() {
-                // Records so old that they are not kept cannot be compared; they did happen.
+                // The world drops old records. Their events cannot be compared, and are kept.
                 Some(record) => {
                     record.seq != event.seq || ports.event(record).as_ref() == Some(event)
                 }
@@ -53,7 +53,7 @@ impl EventLog {
         self.events.last()
     }
 
-    /// What was seen, ascending.
+    /// The collected events, oldest first.
     pub(crate) fn events(&self) -> &[Event] {
         &self.events
     }
@@ -62,15 +62,14 @@ impl EventLog {
 fn with_ports<R>(world: &World, then: impl FnOnce(Ports<'_>) -> R) -> R {
     let host = |host: HostIdx| port_of(world, host);
     let id = |id| port_of(world, world.host_of(id)?);
-    then(Ports { of_host: &host, of_id: &id })
+    then(Ports { host_port: &host, node_port: &id })
 }
 
 fn port_of(world: &World, host: HostIdx) -> Option<u16> {
     world.plan().nodes.get(usize::from(host.0)).map(|node| node.port)
 }
 
-/// Most records are messages, log lines and what applications see: those are made into events
-/// only when somebody asks for them.
+/// Most records are messages and log lines, so they are converted only if a predicate names them.
 fn may_matter(names: &[&str], what: &What) -> bool {
     match what {
         What::Sent(_) => names.contains(&"Message"),
@@ -87,8 +86,9 @@ fn may_matter(names: &[&str], what: &What) -> bool {
     }
 }
 
-/// The last record, to notice another way that the run took.
-pub(crate) fn is_there(world: &World, tail: &Record) -> bool {
+/// Whether `tail` is still part of the world's history. A record too old to compare counts as
+/// present.
+pub(crate) fn is_in_history(world: &World, tail: &Record) -> bool {
     match world.records(tail.seq).first() {
         Some(record) => record.seq != tail.seq || record == tail,
         None => false,

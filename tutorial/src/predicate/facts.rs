@@ -1,4 +1,5 @@
-//! The state that predicates look at: every node's own view, and what only the god view has.
+//! The state that predicates examine: each node's own view, and facts that only the simulator
+//! knows.
 
 use slotscope_core::{
     id::NodeId,
@@ -18,7 +19,7 @@ pub struct Facts {
     pub now: Instant,
     pub(crate) nodes: Vec<NodeFacts>,
     pub(crate) ledgers: Vec<Ledger>,
-    names: Vec<(NodeId, u16)>,
+    ports_by_id: Vec<(NodeId, u16)>,
 }
 
 /// One machine.
@@ -34,7 +35,7 @@ pub(crate) struct NodeFacts {
 }
 
 impl Facts {
-    /// What holds in `world` now.
+    /// Captures the current state of `world`.
     #[must_use]
     pub fn of(world: &World) -> Self {
         let mut facts = Self { now: world.now(), ..Self::default() };
@@ -54,12 +55,12 @@ impl Facts {
         ids.sort_unstable();
         ids.dedup();
         let port = |id| facts.nodes.get(usize::from(world.host_of(id)?.0)).map(|node| node.port);
-        facts.names = ids.into_iter().filter_map(|id| Some((id, port(id)?))).collect();
+        facts.ports_by_id = ids.into_iter().filter_map(|id| Some((id, port(id)?))).collect();
         facts.ledgers = (0..world.apps()).filter_map(|n| world.ledger(n)).cloned().collect();
         facts
     }
 
-    /// The ports of the nodes that run: those of the cluster, where there is one.
+    /// The ports of the running nodes. If the world has a cluster, standalone servers are left out.
     pub(crate) fn running(&self) -> impl Iterator<Item = u16> {
         let has_cluster = self.nodes.iter().any(|node| node.is_node);
         let all = self.nodes.iter().filter(move |node| node.is_node || !has_cluster);
@@ -74,18 +75,21 @@ impl Facts {
     }
 
     fn view(&self, port: u16) -> Option<&Snapshot> {
-        self.views().find(|(of, _)| *of == port).map(|(_, snapshot)| snapshot)
+        self.views().find(|(known, _)| *known == port).map(|(_, snapshot)| snapshot)
     }
 
     fn port(&self, id: NodeId) -> Option<u16> {
-        self.names.iter().find(|(name, _)| *name == id).map(|(_, port)| *port)
+        self.ports_by_id.iter().find(|(name, _)| *name == id).map(|(_, port)| *port)
     }
 
-    fn peer(&self, by: u16, of: u16) -> Option<&PeerView> {
-        self.view(by)?.peers.iter().find(|peer| !peer.handshake && self.port(peer.id) == Some(of))
+    fn peer(&self, observer: u16, subject: u16) -> Option<&PeerView> {
+        self.view(observer)?
+            .peers
+            .iter()
+            .find(|peer| !peer.handshake && self.port(peer.id) == Some(subject))
     }
 
-    /// A field of `node(port)`: what it says of itself, and whether it runs.
+    /// A field of `node(port)`: the node's view of itself, or the state of its process.
     pub(crate) fn node(&self, port: u16, field: &str) -> Value {
         let Some(node) = self.nodes.iter().find(|node| node.port == port) else {
             return Value::Unknown;
@@ -97,7 +101,7 @@ impl Facts {
             _ => {}
         }
         if let Some(view) = &node.sentinel {
-            return of_sentinel(view, field);
+            return sentinel_field(view, field);
         }
         let Some(view) = self.view(port) else {
             return if field == "role" { Value::Word("down") } else { Value::Unknown };
@@ -109,23 +113,25 @@ impl Facts {
             "state" => Value::Word(if view.serving.ok { "ok" } else { "fail" }),
             "offset" => Value::count(view.repl.offset),
             "keys" => Value::count(view.keys),
-            "move" => Value::Word(view.moves.first().map_or("none", |one| move_word(one.stage))),
+            "move" => Value::Word(
+                view.moves.first().map_or("none", |migration| move_stage_name(migration.stage)),
+            ),
             "link" => Value::Word(match view.repl.link {
                 MasterLink::None => "none",
                 MasterLink::Syncing => "syncing",
                 MasterLink::Up => "up",
                 MasterLink::Down(_) => "down",
             }),
-            _ => view.peers.first().map_or(Value::Unknown, |own| self.of_peer(own, field)),
+            _ => view.peers.first().map_or(Value::Unknown, |own| self.peer_field(own, field)),
         }
     }
 
-    /// A field of `view(by).of(of)`.
-    pub(crate) fn view_of(&self, by: u16, of: u16, field: &str) -> Value {
-        self.peer(by, of).map_or(Value::Unknown, |peer| self.of_peer(peer, field))
+    /// A field of `view(observer).of(subject)`.
+    pub(crate) fn view_of(&self, observer: u16, subject: u16, field: &str) -> Value {
+        self.peer(observer, subject).map_or(Value::Unknown, |peer| self.peer_field(peer, field))
     }
 
-    fn of_peer(&self, peer: &PeerView, field: &str) -> Value {
+    fn peer_field(&self, peer: &PeerView, field: &str) -> Value {
         let master = peer.master.and_then(|id| self.port(id));
         match field {
             "role" if peer.is_replica => Value::Replica(master),
@@ -142,7 +148,7 @@ impl Facts {
             "offset" => Value::count(peer.offset),
             "reports" => Value::count(u64::try_from(peer.reporters.len()).unwrap_or(u64::MAX)),
             "link" => Value::Word(if peer.linked { "up" } else { "down" }),
-            // How long ago it answered, or was heard to answer somebody else.
+            // The time since the peer's last pong, received directly or reported by gossip.
             "age" => peer.pong_received.map_or(Value::Unknown, |at| {
                 Value::Ms(i64::try_from(self.now.ms_since(at)).unwrap_or(i64::MAX))
             }),
@@ -150,19 +156,19 @@ impl Facts {
         }
     }
 
-    /// `view(by).knows(of)`
-    pub(crate) fn knows(&self, by: u16, of: u16) -> Value {
-        Value::Word(if self.peer(by, of).is_some() { "yes" } else { "no" })
+    /// `view(observer).knows(subject)`
+    pub(crate) fn knows(&self, observer: u16, subject: u16) -> Value {
+        Value::Word(if self.peer(observer, subject).is_some() { "yes" } else { "no" })
     }
 
-    /// `view(by).owner(slot)`
-    pub(crate) fn owner(&self, by: u16, slot: i64) -> Value {
+    /// `view(observer).owner(slot)`
+    pub(crate) fn owner(&self, observer: u16, slot: i64) -> Value {
         let slot = u16::try_from(slot).ok().and_then(Slot::new);
-        let owner = self.view(by).zip(slot).and_then(|(view, slot)| view.owner(slot));
+        let owner = self.view(observer).zip(slot).and_then(|(view, slot)| view.owner(slot));
         Value::port(owner.and_then(|peer| self.port(peer.id)))
     }
 
-    /// Voters in their own eyes: running masters that own slots.
+    /// The number of running nodes that consider themselves masters with slots.
     pub(crate) fn voters(&self) -> u64 {
         let voters = self.views().filter(|(_, view)| {
             view.peers.first().is_some_and(|own| !own.is_replica && !own.slots.is_empty())
@@ -180,7 +186,7 @@ impl Facts {
         u64::try_from(self.views().filter(|(_, view)| follow(view)).count()).unwrap_or(u64::MAX)
     }
 
-    /// A field of `cluster`: what no single node knows.
+    /// A field of `cluster`, which combines the views of all nodes.
     pub(crate) fn cluster(&self, field: &str) -> Value {
         let masters: Vec<(&Snapshot, &PeerView)> = self
             .views()
@@ -199,21 +205,21 @@ impl Facts {
             }
             "size" => Value::count(self.voters()),
             "open" => {
-                let marks = |(_, view): (u16, &Snapshot)| {
+                let open_slots = |(_, view): (u16, &Snapshot)| {
                     view.migrating.iter().chain(&view.importing).map(|(slot, _)| *slot).collect()
                 };
                 let mut open: Vec<Slot> =
-                    self.views().flat_map(|view| -> Vec<Slot> { marks(view) }).collect();
+                    self.views().flat_map(|view| -> Vec<Slot> { open_slots(view) }).collect();
                 open.sort_unstable();
                 open.dedup();
                 Value::count(u64::try_from(open.len()).unwrap_or(u64::MAX))
             }
             "lag" => {
-                let lack = |(_, view): (u16, &Snapshot)| {
+                let lag = |(_, view): (u16, &Snapshot)| {
                     let master = view.peers.first()?.master.and_then(|id| self.port(id))?;
                     Some(self.view(master)?.repl.offset.saturating_sub(view.repl.offset))
                 };
-                Value::count(self.views().filter_map(lack).max().unwrap_or(0))
+                Value::count(self.views().filter_map(lag).max().unwrap_or(0))
             }
             "epoch" => {
                 let highest = self.views().map(|(_, view)| view.current_epoch.0).max();
@@ -236,7 +242,7 @@ impl Facts {
             Some(app) => self.ledgers.get(app..=app).unwrap_or_default(),
             None => &self.ledgers,
         };
-        let sum = |of: fn(&Ledger) -> u64| Value::count(ledgers.iter().map(of).sum());
+        let sum = |counter: fn(&Ledger) -> u64| Value::count(ledgers.iter().map(counter).sum());
         match field {
             "sent" => sum(|ledger| ledger.sent),
             "acked" => sum(|ledger| ledger.acked),
@@ -258,14 +264,13 @@ impl Facts {
                 let slowest = ledgers.iter().map(|ledger| ledger.slowest_ms).max();
                 Value::Ms(i64::try_from(slowest.unwrap_or(0)).unwrap_or(i64::MAX))
             }
-            // The applications of the world do not compare their reads yet.
             _ => Value::Unknown,
         }
     }
 }
 
-/// How far slots that move at once have got, on either side.
-const fn move_word(stage: MoveStage) -> &'static str {
+/// The stage of an atomic slot migration, on the source or the target.
+const fn move_stage_name(stage: MoveStage) -> &'static str {
     match stage {
         MoveStage::Connecting | MoveStage::Establishing | MoveStage::WaitingForAck => "starting",
         MoveStage::Snapshotting
@@ -282,8 +287,8 @@ const fn move_word(stage: MoveStage) -> &'static str {
     }
 }
 
-/// What a sentinel says: whom it takes for the master, and how that one is.
-fn of_sentinel(view: &SentinelView, field: &str) -> Value {
+/// A field of `node(port)` for a sentinel: its view of the master that it monitors.
+fn sentinel_field(view: &SentinelView, field: &str) -> Value {
     let Some(master) = view.masters.first() else { return Value::Unknown };
     match field {
         "role" => Value::Word("sentinel"),

@@ -15,9 +15,9 @@
 //! modes    now p | eventually p within 30s | always p since kill{7002} | stable p for 5s | never p
 //! ```
 //!
-//! Nodes are named by their client port. One lower-case letter is a variable: the trace binds it
-//! where it first stands, and it means the same in all later clauses of the check. Events and
-//! their fields are listed in `schema`; nothing ever compares whole states.
+//! Nodes are named by their client port. A single lower-case letter is a variable: its first use in
+//! an event pattern binds it for all later clauses of the check. `schema` lists the events and
+//! their fields. Whole states are never compared.
 
 mod ast;
 mod error;
@@ -40,10 +40,10 @@ pub(crate) use ast::{Mode, Pattern};
 pub use ast::{Predicate, Source};
 pub use error::PredicateError;
 pub(crate) use eval::{Env, Evaluation, Scope};
-pub(crate) use event_log::{EventLog, is_there};
+pub(crate) use event_log::{EventLog, is_in_history};
 pub use facts::Facts;
 pub use query::Query;
-pub use schema::{EVENTS, fields_of};
+pub use schema::{EVENTS, event_schema};
 pub use trace::{Event, Moment, Ports, refusal_id};
 pub use value::Value;
 
@@ -51,6 +51,6 @@ impl Predicate {
     /// Whether a predicate of the state or the ledger holds at one moment.
     pub(crate) fn holds_in(&self, facts: &Facts) -> bool {
         let scope = Scope { facts, events: &[], from: Instant::ZERO, until: Instant::NEVER };
-        scope.solve(&self.expr, &Env::default()).holds()
+        scope.eval(&self.expr, &Env::default()).holds()
     }
 }

@@ -1,4 +1,4 @@
-//! Places in the state: how they are written.
+//! Parses paths into the state, such as `node(7000).role`.
 
 use super::{
     PredicateError,
@@ -8,7 +8,8 @@ use super::{
 };
 
 impl Parser<'_> {
-    /// The place that begins with `name` (already read); `None` if it begins none.
+    /// Parses the rest of a path that begins with `name`. Returns `None` if no path begins that
+    /// way.
     pub(super) fn path(
         &mut self,
         name: &str,
@@ -16,7 +17,7 @@ impl Parser<'_> {
     ) -> Result<Option<Path>, PredicateError> {
         if ledger && name == "app" {
             let app = self.argument()?;
-            self.want(".")?;
+            self.expect_symbol(".")?;
             return Ok(Some(Path::App(app, self.field(LEDGER)?)));
         }
         if ledger {
@@ -27,12 +28,12 @@ impl Parser<'_> {
         }
         Ok(Some(match name {
             "cluster" => {
-                self.want(".")?;
+                self.expect_symbol(".")?;
                 Path::Cluster(self.field(CLUSTER)?)
             }
             "node" => {
                 let node = self.argument()?;
-                self.want(".")?;
+                self.expect_symbol(".")?;
                 Path::Node(node, self.field(NODE)?)
             }
             "view" => self.view()?,
@@ -53,26 +54,26 @@ impl Parser<'_> {
 
     /// `view(a).of(b).role`, `view(a).knows(b)`, `view(a).owner(10923)`
     fn view(&mut self) -> Result<Path, PredicateError> {
-        let by = self.argument()?;
-        self.want(".")?;
+        let observer = self.argument()?;
+        self.expect_symbol(".")?;
         match self.field(&["of", "knows", "owner"])? {
-            "knows" => Ok(Path::Knows(by, self.argument()?)),
-            "owner" => Ok(Path::Owner(by, self.argument()?)),
+            "knows" => Ok(Path::Knows(observer, self.argument()?)),
+            "owner" => Ok(Path::Owner(observer, self.argument()?)),
             _ => {
-                let of = self.argument()?;
+                let subject = self.argument()?;
                 // `view(a).of(b) == fail` asks for the health.
                 if !self.eat(".") {
-                    return Ok(Path::Of(by, of, "health"));
+                    return Ok(Path::Of(observer, subject, "health"));
                 }
-                Ok(Path::Of(by, of, self.field(VIEW)?))
+                Ok(Path::Of(observer, subject, self.field(VIEW)?))
             }
         }
     }
 
     fn argument(&mut self) -> Result<Box<Term>, PredicateError> {
-        self.want("(")?;
+        self.expect_symbol("(")?;
         let term = self.term()?;
-        self.want(")")?;
+        self.expect_symbol(")")?;
         Ok(Box::new(term))
     }
 }

@@ -1,7 +1,9 @@
-//! One value of a run, for the words on a screen: `S:node(7005).offset`,
-//! `T:first(ElectionDelayed{node:7005}.delay_ms)`, `L:errors`. `seconds L:outage` is in seconds, and
-//! `stretch T:count(Message{kind:ping})` looks only at what came since the last press, and
-//! `last-30s …` only at the last thirty seconds; `since-kill …` at what came since the first kill.
+//! Queries for a single value of a run, for the text on a screen: `S:node(7005).offset`,
+//! `T:first(ElectionDelayed{node:7005}.delay_ms)`, `L:errors`.
+//!
+//! The prefix `seconds` converts the value to seconds. Other prefixes limit the events: `stretch`
+//! to those since the last press, `last-30s` to the last thirty seconds, and `since-kill` to those
+//! since the first kill.
 
 use slotscope_core::{sim::World, time::Instant};
 
@@ -10,70 +12,71 @@ use super::{
     event_log::EventLog, parser::parse_value,
 };
 
-/// What to ask of a run.
+/// A query for one value of a run.
 #[derive(Clone, Debug)]
 pub struct Query {
     source: Source,
     term: Term,
     in_seconds: bool,
-    span: Span,
+    window: Window,
 }
 
 /// Which events a query looks at.
 #[derive(Clone, Copy, Debug)]
-enum Span {
+enum Window {
     All,
     /// Since the last press.
-    Stretch,
+    SincePress,
     /// The last milliseconds before the stop.
     Last(u64),
     /// Since a server was killed for the first time.
-    Kill,
+    SinceKill,
 }
 
 impl Query {
-    /// Reads a query.
+    /// Parses a query.
     ///
     /// # Errors
-    /// Where and why it cannot be read.
+    /// The query is malformed.
     pub fn parse(text: &str) -> Result<Self, PredicateError> {
-        let (in_seconds, rest) = begins(text, "seconds ");
-        let (of_stretch, rest) = begins(rest, "stretch ");
-        let lately = rest.strip_prefix("last-").and_then(|rest| rest.split_once("s "));
-        let lately = lately.and_then(|(n, rest)| Some((n.parse::<u64>().ok()?, rest)));
-        let (since_kill, rest) = begins(rest, "since-kill ");
-        let (span, rest) = match lately {
-            Some((seconds, rest)) => (Span::Last(seconds * 1000), rest),
-            None if of_stretch => (Span::Stretch, rest),
-            None if since_kill => (Span::Kill, rest),
-            None => (Span::All, rest),
+        let (in_seconds, rest) = strip_keyword(text, "seconds ");
+        let (since_press, rest) = strip_keyword(rest, "stretch ");
+        let recent = rest.strip_prefix("last-").and_then(|rest| rest.split_once("s "));
+        let recent = recent.and_then(|(n, rest)| Some((n.parse::<u64>().ok()?, rest)));
+        let (since_kill, rest) = strip_keyword(rest, "since-kill ");
+        let (window, rest) = match recent {
+            Some((seconds, rest)) => (Window::Last(seconds * 1000), rest),
+            None if since_press => (Window::SincePress, rest),
+            None if since_kill => (Window::SinceKill, rest),
+            None => (Window::All, rest),
         };
         let (source, term) = parse_value(rest)?;
-        Ok(Self { source, term, in_seconds, span })
+        Ok(Self { source, term, in_seconds, window })
     }
 
-    /// The number as it stands in a sentence, at a stop that was left for at `pressed`.
+    /// Evaluates the query and formats its value. `pressed` is the time of the last press.
     #[must_use]
     pub fn of(&self, world: &World, pressed: Instant) -> String {
         let names = self.term.pattern().map(|pattern| pattern.name).into_iter();
-        let names = names.chain(matches!(self.span, Span::Kill).then_some("kill")).collect();
-        let mut seen = EventLog::new(names, 0);
-        seen.read(world);
-        let of_state = matches!(self.source, Source::State | Source::Ledger);
-        let facts = if of_state { Facts::of(world) } else { Facts::default() };
-        let events: &[Event] = seen.events();
-        let from = match self.span {
-            Span::All => Instant::ZERO,
-            Span::Stretch => pressed.plus_ms(1),
-            Span::Last(ms) => Instant::from_millis(world.now().as_millis().saturating_sub(ms)),
-            Span::Kill => events
+        let names =
+            names.chain(matches!(self.window, Window::SinceKill).then_some("kill")).collect();
+        let mut log = EventLog::new(names, 0);
+        log.read(world);
+        let needs_state = matches!(self.source, Source::State | Source::Ledger);
+        let facts = if needs_state { Facts::of(world) } else { Facts::default() };
+        let events: &[Event] = log.events();
+        let from = match self.window {
+            Window::All => Instant::ZERO,
+            Window::SincePress => pressed.plus_ms(1),
+            Window::Last(ms) => Instant::from_millis(world.now().as_millis().saturating_sub(ms)),
+            Window::SinceKill => events
                 .iter()
                 .find(|event| event.name == "kill")
                 .map_or(Instant::ZERO, |kill| kill.at),
         };
         let scope = Scope { facts: &facts, events, from, until: Instant::NEVER };
         match scope.value(&self.term, &Env::default()).0 {
-            // Whole seconds are enough to read, and never none.
+            // Round to whole seconds, but never down to 0.
             Value::Ms(ms) | Value::Int(ms) if self.in_seconds => {
                 ((ms + 500) / 1000).max(1).to_string()
             }
@@ -84,12 +87,12 @@ impl Query {
 }
 
 /// Whether `text` begins with `word`, and what is left of it.
-fn begins<'a>(text: &'a str, word: &str) -> (bool, &'a str) {
+fn strip_keyword<'a>(text: &'a str, word: &str) -> (bool, &'a str) {
     text.strip_prefix(word).map_or((false, text), |rest| (true, rest))
 }
 
 impl Predicate {
-    /// Names of the events that it asks for.
+    /// The names of the events that the predicate refers to.
     pub(crate) fn names(&self) -> impl Iterator<Item = &'static str> {
         self.patterns().into_iter().map(|pattern| pattern.name)
     }

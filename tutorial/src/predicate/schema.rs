@@ -37,15 +37,15 @@ pub const EVENTS: &[(&str, &[&str])] = &[
     ("UpdateHeard", &["node", "from", "about", "epoch"]),
     ("Demoted", &["node", "of", "epoch", "followed"]),
     ("RoleHeard", &["about", "node", "master"]),
-    // Acquaintance and replication.
+    // Node discovery and replication.
     ("Learned", &["about", "node", "from"]),
     ("StillBanned", &["about", "node", "left_ms"]),
     ("HandshakeDone", &["about", "node"]),
     ("HandshakeExpired", &["node", "port", "age_ms"]),
     ("Synced", &["replica", "node", "how"]),
-    // Sentinels: `step` is one of the words of `SentinelStep`, as `odown` or `vote`.
+    // Sentinels: `step` is the name of a `SentinelStep`, such as `odown` or `vote`.
     ("Sentinel", &["step", "about", "node", "epoch", "have", "needed", "leader"]),
-    // What servers told clients.
+    // Redirections and errors that servers sent to clients.
     ("Moved", &["slot", "node", "to"]),
     ("Ask", &["slot", "node", "to"]),
     ("TryAgain", &["slot", "node"]),
@@ -85,7 +85,7 @@ pub const EVENTS: &[(&str, &[&str])] = &[
 
 /// The event of this name and its fields.
 #[must_use]
-pub fn fields_of(name: &str) -> Option<(&'static str, &'static [&'static str])> {
+pub fn event_schema(name: &str) -> Option<(&'static str, &'static [&'static str])> {
     EVENTS.iter().find(|(known, _)| *known == name).copied()
 }
 

@@ -1,4 +1,4 @@
-//! Does every predicate mean what the head of this folder says?
+//! Tests of the predicate parser and evaluator.
 
 use slotscope_core::{
     epoch::Epoch,
@@ -18,8 +18,8 @@ fn id(n: u16) -> NodeId {
 /// Events of made-up records: node *n* has the ID and the machine *n*, and the port 7000 + *n*.
 fn events(happened: &[(u64, Option<u16>, What)]) -> Vec<Event> {
     let host = |host: HostIdx| Some(7000 + host.0);
-    let of_id = |name: NodeId| (0..7).find(|n| id(*n) == name).map(|n| 7000 + n);
-    let ports = Ports { of_host: &host, of_id: &of_id };
+    let node_port = |name: NodeId| (0..7).find(|n| id(*n) == name).map(|n| 7000 + n);
+    let ports = Ports { host_port: &host, node_port: &node_port };
     let record = |(seq, (at, host, what)): (u64, &(u64, Option<u16>, What))| Record {
         seq,
         at: Instant::from_millis(*at),
@@ -30,16 +30,16 @@ fn events(happened: &[(u64, Option<u16>, What)]) -> Vec<Event> {
     (0..).zip(happened).map(record).filter_map(|record| ports.event(&record)).collect()
 }
 
-fn asked(epoch: u64) -> What {
+fn votes_requested(epoch: u64) -> What {
     What::Decided(Reason::VotesAsked { epoch: Epoch(epoch), master: id(2) })
 }
 
-fn counted(from: u16, have: u32, epoch: u64) -> What {
+fn vote_counted(from: u16, have: u32, epoch: u64) -> What {
     let from = id(from);
     What::Decided(Reason::VoteCounted { from, have, needed: 2, epoch: Epoch(epoch) })
 }
 
-fn story() -> Vec<Event> {
+fn failover_events() -> Vec<Event> {
     let fail = FailVerdict {
         about: id(2),
         pfail_here: true,
@@ -76,11 +76,11 @@ fn story() -> Vec<Event> {
         (1_000, None, What::Did(Action::Kill(HostIdx(2)))),
         (6_500, Some(0), What::Decided(Reason::Fail(fail))),
         (6_600, Some(6), What::Decided(Reason::ElectionDelayed(delay))),
-        (7_200, Some(5), asked(8)),
-        (7_203, Some(5), counted(0, 1, 8)),
-        (7_210, Some(6), asked(9)),
+        (7_200, Some(5), votes_requested(8)),
+        (7_203, Some(5), vote_counted(0, 1, 8)),
+        (7_210, Some(6), votes_requested(9)),
         (7_211, Some(0), What::Decided(Reason::Vote(refused))),
-        (7_212, Some(5), counted(1, 2, 8)),
+        (7_212, Some(5), vote_counted(1, 2, 8)),
         (7_300, None, What::Client { client: 0, event: ClientEvent::Acked { write: 118 } }),
         (7_400, Some(0), What::Decided(Reason::Moved { slot, to: id(5) })),
         (
@@ -91,42 +91,42 @@ fn story() -> Vec<Event> {
     ])
 }
 
-fn ask(text: &str, env: &Env) -> Evaluation {
-    let (facts, events) = (Facts::default(), story());
+fn evaluate(text: &str, env: &Env) -> Evaluation {
+    let (facts, events) = (Facts::default(), failover_events());
     let predicate = Predicate::parse(text).unwrap();
     let scope =
         Scope { facts: &facts, events: &events, from: Instant::ZERO, until: Instant::NEVER };
-    scope.solve(&predicate.expr, env)
+    scope.eval(&predicate.expr, env)
 }
 
 #[track_caller]
 fn holds(text: &str) {
-    assert!(ask(text, &Env::default()).holds(), "{text}");
+    assert!(evaluate(text, &Env::default()).holds(), "{text}");
 }
 
 #[track_caller]
-fn fails(text: &str, seen: &str, wanted: &str) {
-    let outlook = ask(text, &Env::default());
-    assert!(!outlook.holds(), "{text}");
-    assert_eq!((outlook.seen.as_str(), outlook.wanted.as_str()), (seen, wanted), "{text}");
+fn assert_fails(text: &str, seen: &str, wanted: &str) {
+    let evaluation = evaluate(text, &Env::default());
+    assert!(!evaluation.holds(), "{text}");
+    assert_eq!((evaluation.seen.as_str(), evaluation.wanted.as_str()), (seen, wanted), "{text}");
 }
 
 #[test]
-fn a_trace_is_asked_for_events_in_their_order() {
+fn a_chain_matches_events_in_order() {
     holds("T: saw Fail{7002} before AuthRequest{epoch:8} before AuthAck{count>=2}");
     holds("T: Fail{about:7002} < AuthRequest{from:7005}");
     holds("T: Fail{count>=2, needed:2} & !Fail{about:7001}");
     holds("T: AuthRequest{from:7004} | AuthRequest{from:7006}");
-    fails(
+    assert_fails(
         "T: saw AuthRequest{epoch:8} before Fail{7002}",
         "AuthRequest{from:7005, epoch:8, master:7002} at 7.200, then none",
         "Fail{7002}",
     );
-    fails("T: saw Elected{}", "none", "Elected{}");
+    assert_fails("T: saw Elected{}", "none", "Elected{}");
 }
 
 #[test]
-fn events_are_counted_and_told_apart() {
+fn events_are_counted_and_filtered() {
     holds("T: count(Moved{slot:12182}) == 1");
     holds("T: count(AuthRequest) in 1..2");
     holds("T: distinct(AuthRequest.from) >= 2");
@@ -134,26 +134,30 @@ fn events_are_counted_and_told_apart() {
     holds("T: ElectionDelayed{node:7006, rank:1, delay_ms>=1500ms}");
     holds("A: count(kill) <= 1 & count(kill{7002}) == 1");
     holds("A: used(\"CLUSTER FAILOVER\") on 7005");
-    fails("A: used(\"CLUSTER FAILOVER\") on 7006", "none", "used(\"CLUSTER FAILOVER\") on 7006");
-    fails("A: count(kill) == 0", "1", "== 0");
+    assert_fails(
+        "A: used(\"CLUSTER FAILOVER\") on 7006",
+        "none",
+        "used(\"CLUSTER FAILOVER\") on 7006",
+    );
+    assert_fails("A: count(kill) == 0", "1", "== 0");
 }
 
 #[test]
-fn a_variable_means_the_same_wherever_it_stands() {
-    // 7006 asked after 7005 did, but its epoch got no votes: only one meaning is left.
-    let outlook = ask(
+fn a_variable_keeps_its_binding() {
+    // 7006 also requested votes, but got none, so only one set of bindings is left.
+    let evaluation = evaluate(
         "T: saw AuthRequest{from:w, epoch:e} before AuthAck{to:w, epoch:e, count>=2}",
         &Env::default(),
     );
-    assert_eq!(outlook.envs.len(), 1);
-    assert!(ask("T: AuthAck{to:w, epoch:e}", &outlook.envs[0]).holds());
-    assert!(!ask("T: Refused{to:w}", &outlook.envs[0]).holds());
-    assert_eq!(outlook.nearest.map(|nearest| nearest.at), Some(Instant::from_millis(7_212)));
+    assert_eq!(evaluation.envs.len(), 1);
+    assert!(evaluate("T: AuthAck{to:w, epoch:e}", &evaluation.envs[0]).holds());
+    assert!(!evaluate("T: Refused{to:w}", &evaluation.envs[0]).holds());
+    assert_eq!(evaluation.nearest.map(|nearest| nearest.at), Some(Instant::from_millis(7_212)));
 }
 
 #[test]
 fn a_span_of_time_limits_what_counts() {
-    let (facts, events) = (Facts::default(), story());
+    let (facts, events) = (Facts::default(), failover_events());
     let predicate =
         Predicate::parse("T: eventually AuthAck{count>=2} within 6s since kill{7002}").unwrap();
     let until = |ms| Scope {
@@ -162,8 +166,8 @@ fn a_span_of_time_limits_what_counts() {
         from: Instant::from_millis(1_000),
         until: Instant::from_millis(ms),
     };
-    assert!(!until(7_000).solve(&predicate.expr, &Env::default()).holds());
-    assert!(until(7_212).solve(&predicate.expr, &Env::default()).holds());
+    assert!(!until(7_000).eval(&predicate.expr, &Env::default()).holds());
+    assert!(until(7_212).eval(&predicate.expr, &Env::default()).holds());
 }
 
 #[test]
@@ -187,14 +191,14 @@ fn the_predicates_of_the_course_can_be_read() {
         "L: lost == 0 & errors <= 600",
         "A: count(restart) == 6",
     ] {
-        let read = Predicate::parse(text).unwrap_or_else(|error| panic!("{error}"));
-        assert_eq!(read.text(), text);
+        let parsed = Predicate::parse(text).unwrap_or_else(|error| panic!("{error}"));
+        assert_eq!(parsed.text(), text);
     }
 }
 
 #[test]
-fn a_mistake_is_named_with_its_column() {
-    for (text, column, what) in [
+fn an_error_has_its_column_and_cause() {
+    for (text, column, cause) in [
         ("covered == 1", 1, "begins with S:"),
         ("S: cluster.coverd == 1", 12, "unknown field"),
         ("T: Fial{7002}", 4, "unknown event"),
@@ -212,7 +216,7 @@ fn a_mistake_is_named_with_its_column() {
         ("L: 99999999999999999999 == lost", 4, "too large"),
     ] {
         let error = Predicate::parse(text).expect_err(text);
-        assert!(error.cause.to_string().contains(what), "{error}");
+        assert!(error.cause.to_string().contains(cause), "{error}");
         assert_eq!(error.column, column, "{error}");
     }
     let deep = format!("S: {}voters == 3", "(".repeat(10_000));
@@ -221,13 +225,13 @@ fn a_mistake_is_named_with_its_column() {
     assert!(Predicate::parse(&deep).unwrap_err().cause.to_string().contains("deeply"));
 }
 
-/// A lesson can ask for each of them.
+/// Lessons can refer to these actions in predicates.
 #[test]
-fn deeds_of_random_faults_are_events_too() {
-    let deeds = [Action::Fix, Action::Leave(HostIdx(4), 5_000, true)].map(What::Did);
-    let happened: Vec<_> = deeds.into_iter().map(|deed| (1_000, None, deed)).collect();
-    let told: Vec<String> = events(&happened).iter().map(ToString::to_string).collect();
-    assert_eq!(told, ["fix{}", "leave{node:7004, away_ms:5s, role:replica}"]);
+fn actions_of_random_faults_are_events_too() {
+    let actions = [Action::Fix, Action::Leave(HostIdx(4), 5_000, true)].map(What::Did);
+    let happened: Vec<_> = actions.into_iter().map(|action| (1_000, None, action)).collect();
+    let printed: Vec<String> = events(&happened).iter().map(ToString::to_string).collect();
+    assert_eq!(printed, ["fix{}", "leave{node:7004, away_ms:5s, role:replica}"]);
 }
 
 #[test]

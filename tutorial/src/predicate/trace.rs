@@ -1,4 +1,4 @@
-//! Records of a world to events of the language.
+//! Converts the records of a world into the events that predicates match.
 
 use core::fmt;
 
@@ -13,18 +13,18 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{schema::fields_of, value::Value};
+use super::{schema::event_schema, value::Value};
 
 /// A moment of the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Moment {
-    /// The record.
+    /// The sequence number of the record.
     pub seq: u64,
     /// World time.
     pub at: Instant,
 }
 
-/// Something that happened, in the words of the language.
+/// An event that predicates can match.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
     /// The record it was made from.
@@ -56,13 +56,13 @@ impl fmt::Display for Event {
     }
 }
 
-/// How nodes are named: by the port of their machine.
+/// Resolves hosts and node IDs to ports, which is how predicates name nodes.
 #[derive(Clone, Copy)]
 pub struct Ports<'a> {
     /// The port of a machine.
-    pub of_host: &'a dyn Fn(HostIdx) -> Option<u16>,
-    /// The port of the node with a name.
-    pub of_id: &'a dyn Fn(NodeId) -> Option<u16>,
+    pub host_port: &'a dyn Fn(HostIdx) -> Option<u16>,
+    /// The port of the node with this ID.
+    pub node_port: &'a dyn Fn(NodeId) -> Option<u16>,
 }
 
 impl fmt::Debug for Ports<'_> {
@@ -71,25 +71,25 @@ impl fmt::Debug for Ports<'_> {
     }
 }
 
-type Named = (&'static str, Vec<Value>);
+type RawEvent = (&'static str, Vec<Value>);
 
 impl Ports<'_> {
-    /// The event that a record stands for, if it stands for one.
+    /// Converts a record into an event, if the schema has one for it.
     #[must_use]
     pub fn event(&self, record: &Record) -> Option<Event> {
-        let here = record.host.map_or(Value::Unknown, |host| self.host(host));
+        let node = record.host.map_or(Value::Unknown, |host| self.host(host));
         let (name, values) = match &record.what {
-            What::Decided(reason) => self.decided(here, reason),
+            What::Decided(reason) => self.decision(node, reason),
             What::Client { client, event } => self.client(Value::Int(i64::from(*client)), event),
             What::Did(action) => self.action(action),
-            What::Process { up: true } => ("Up", vec![here]),
-            What::Process { up: false } => ("Down", vec![here]),
-            What::Log { line, .. } => ("Log", vec![Value::Text(line.clone()), here]),
+            What::Process { up: true } => ("Up", vec![node]),
+            What::Process { up: false } => ("Down", vec![node]),
+            What::Log { line, .. } => ("Log", vec![Value::Text(line.clone()), node]),
             What::Sent(flight) => {
                 let kind = Value::Word(kind(flight.kind));
                 ("Message", vec![kind, self.host(flight.from), self.host(flight.to)])
             }
-            What::Answer(text) => ("Answer", vec![Value::Text(text.clone()), here]),
+            What::Answer(text) => ("Answer", vec![Value::Text(text.clone()), node]),
             What::Violation(_, text) => ("Violation", vec![Value::Text(text.clone())]),
             What::Arrived { .. } | What::Lost { .. } | What::Printed(_) | What::Ended { .. } => {
                 return None;
@@ -98,7 +98,7 @@ impl Ports<'_> {
         if name.is_empty() {
             return None;
         }
-        let known = fields_of(name);
+        let known = event_schema(name);
         debug_assert!(known.is_some(), "lessons cannot ask for {name}");
         let (name, fields) = known?;
         debug_assert_eq!(fields.len(), values.len(), "{name}");
@@ -107,38 +107,38 @@ impl Ports<'_> {
     }
 
     fn host(&self, host: HostIdx) -> Value {
-        Value::port((self.of_host)(host))
+        Value::port((self.host_port)(host))
     }
 
     fn id(&self, id: NodeId) -> Value {
-        Value::port((self.of_id)(id))
+        Value::port((self.node_port)(id))
     }
 
-    fn decided(&self, here: Value, reason: &Reason) -> Named {
+    fn decision(&self, node: Value, reason: &Reason) -> RawEvent {
         let n = |n: u32| Value::Int(i64::from(n));
         let ms = |ms: u64| Value::Ms(i64::try_from(ms).unwrap_or(i64::MAX));
         match reason {
             Reason::Suspected { about, silent_ms, limit_ms } => {
-                ("Suspected", vec![self.id(*about), here, ms(*silent_ms), ms(*limit_ms)])
+                ("Suspected", vec![self.id(*about), node, ms(*silent_ms), ms(*limit_ms)])
             }
             Reason::NotSuspected { about, silent_ms, limit_ms, .. } => {
-                ("NotSuspected", vec![self.id(*about), here, ms(*silent_ms), ms(*limit_ms)])
+                ("NotSuspected", vec![self.id(*about), node, ms(*silent_ms), ms(*limit_ms)])
             }
-            Reason::Trusted { about } => ("Trusted", vec![self.id(*about), here]),
+            Reason::Trusted { about } => ("Trusted", vec![self.id(*about), node]),
             Reason::Reported { by, about } => {
-                ("Reported", vec![self.id(*about), self.id(*by), here])
+                ("Reported", vec![self.id(*about), self.id(*by), node])
             }
             Reason::ReportWithdrawn { by, about } => {
-                ("Withdrawn", vec![self.id(*about), self.id(*by), here])
+                ("Withdrawn", vec![self.id(*about), self.id(*by), node])
             }
-            Reason::Fail(verdict) => self.fail(here, verdict),
+            Reason::Fail(verdict) => self.fail(node, verdict),
             Reason::FailHeard { from, about } => {
-                ("FailHeard", vec![self.id(*about), self.id(*from), here])
+                ("FailHeard", vec![self.id(*about), self.id(*from), node])
             }
-            Reason::Forgive(verdict) => self.forgive(here, verdict),
+            Reason::Forgive(verdict) => self.forgive(node, verdict),
             Reason::Serving(v) => {
                 let state = Value::Word(if v.ok { "ok" } else { "fail" });
-                ("ClusterState", vec![here, state, n(v.reachable), n(v.needed), n(v.uncovered)])
+                ("ClusterState", vec![node, state, n(v.reachable), n(v.needed), n(v.uncovered)])
             }
             Reason::ElectionDelayed(_)
             | Reason::RankWorse { .. }
@@ -147,10 +147,10 @@ impl Ports<'_> {
             | Reason::Vote(_)
             | Reason::VoteCounted { .. }
             | Reason::Elected { .. }
-            | Reason::Manual(_) => self.election(here, reason),
+            | Reason::Manual(_) => self.election(node, reason),
             Reason::Migration(v) => {
                 let moves = Value::Word(if v.refused.is_none() { "yes" } else { "no" });
-                ("Migration", vec![here, self.id(v.to), moves, ms(v.orphaned_ms)])
+                ("Migration", vec![node, self.id(v.to), moves, ms(v.orphaned_ms)])
             }
             Reason::EpochAdopted { .. }
             | Reason::EpochBumped { .. }
@@ -159,17 +159,17 @@ impl Ports<'_> {
             | Reason::UpdateSent { .. }
             | Reason::UpdateHeard { .. }
             | Reason::Demoted(_)
-            | Reason::RoleHeard { .. } => self.claim(here, reason),
+            | Reason::RoleHeard { .. } => self.claim(node, reason),
             Reason::Learned { about, from } => {
                 let from = from.map_or(Value::Unknown, |from| self.id(from));
-                ("Learned", vec![self.id(*about), here, from])
+                ("Learned", vec![self.id(*about), node, from])
             }
             Reason::StillBanned { about, left_ms } => {
-                ("StillBanned", vec![self.id(*about), here, ms(*left_ms)])
+                ("StillBanned", vec![self.id(*about), node, ms(*left_ms)])
             }
-            Reason::HandshakeDone { about } => ("HandshakeDone", vec![self.id(*about), here]),
+            Reason::HandshakeDone { about } => ("HandshakeDone", vec![self.id(*about), node]),
             Reason::HandshakeExpired { at, age_ms } => {
-                ("HandshakeExpired", vec![here, Value::port(at.map(|at| at.port)), ms(*age_ms)])
+                ("HandshakeExpired", vec![node, Value::port(at.map(|at| at.port)), ms(*age_ms)])
             }
             Reason::Synced { replica_port, how } => {
                 let how = match how {
@@ -178,142 +178,144 @@ impl Ports<'_> {
                     | Resync::FullOtherHistory
                     | Resync::FullOutsideBacklog { .. } => "full",
                 };
-                ("Synced", vec![Value::port(Some(*replica_port)), here, Value::Word(how)])
+                ("Synced", vec![Value::port(Some(*replica_port)), node, Value::Word(how)])
             }
             Reason::Moved { slot, to } => {
-                ("Moved", vec![Value::Int(i64::from(slot.get())), here, self.id(*to)])
+                ("Moved", vec![Value::Int(i64::from(slot.get())), node, self.id(*to)])
             }
             Reason::Ask { slot, to } => {
-                ("Ask", vec![Value::Int(i64::from(slot.get())), here, self.id(*to)])
+                ("Ask", vec![Value::Int(i64::from(slot.get())), node, self.id(*to)])
             }
             Reason::TryAgain { slot } => {
-                ("TryAgain", vec![Value::Int(i64::from(slot.get())), here])
+                ("TryAgain", vec![Value::Int(i64::from(slot.get())), node])
             }
             Reason::ClusterDown { slot, .. } => {
-                ("ClusterDown", vec![Value::Int(i64::from(slot.get())), here])
+                ("ClusterDown", vec![Value::Int(i64::from(slot.get())), node])
             }
             Reason::CrossSlot { first, other } => {
                 let slot = |slot: u16| Value::Int(i64::from(slot));
-                ("CrossSlot", vec![slot(first.get()), slot(other.get()), here])
+                ("CrossSlot", vec![slot(first.get()), slot(other.get()), node])
             }
-            Reason::Sentinel(verdict) => self.sentinel(here, verdict),
+            Reason::Sentinel(verdict) => self.sentinel(node, verdict),
         }
     }
 
-    /// Its step as lessons call it: `sentinel.gives-up` is `gives_up`.
-    fn sentinel(&self, here: Value, verdict: &SentinelVerdict) -> Named {
+    /// The step is spelled as in lessons: `sentinel.gives-up` becomes `gives_up`.
+    fn sentinel(&self, node: Value, verdict: &SentinelVerdict) -> RawEvent {
         let step = verdict.step.id().trim_start_matches("sentinel.").replace('-', "_");
         let (about, epoch) = (Value::port(Some(verdict.about.port)), Value::count(verdict.epoch.0));
         let (have, needed) = (Value::count(verdict.have), Value::count(verdict.needed));
         let leader = verdict.leader.map_or(Value::Unknown, |leader| self.id(leader));
-        ("Sentinel", vec![Value::Text(step), about, here, epoch, have, needed, leader])
+        ("Sentinel", vec![Value::Text(step), about, node, epoch, have, needed, leader])
     }
 
-    fn fail(&self, here: Value, verdict: &FailVerdict) -> Named {
+    fn fail(&self, node: Value, verdict: &FailVerdict) -> RawEvent {
         let count = u64::try_from(verdict.reporters.len()).unwrap_or(u64::MAX);
         let count = Value::count(count.saturating_add(u64::from(verdict.own)));
         let needed = Value::Int(i64::from(verdict.needed));
         let name = if verdict.failed { "Fail" } else { "NotFail" };
-        (name, vec![self.id(verdict.about), here, count, needed])
+        (name, vec![self.id(verdict.about), node, count, needed])
     }
 
-    fn forgive(&self, here: Value, verdict: &ForgiveVerdict) -> Named {
+    fn forgive(&self, node: Value, verdict: &ForgiveVerdict) -> RawEvent {
         let age = Value::Ms(i64::try_from(verdict.failed_ms).unwrap_or(i64::MAX));
         let about = self.id(verdict.about);
         let why = match verdict.back {
-            None => return ("NotForgiven", vec![about, here, age]),
+            None => return ("NotForgiven", vec![about, node, age]),
             Some(Back::Replica) => "replica",
             Some(Back::Slotless) => "slotless",
             Some(Back::NobodyServed) => "nobody_served",
         };
-        ("Forgiven", vec![about, here, Value::Word(why), age])
+        ("Forgiven", vec![about, node, Value::Word(why), age])
     }
 
-    fn election(&self, here: Value, reason: &Reason) -> Named {
+    fn election(&self, node: Value, reason: &Reason) -> RawEvent {
         let n = |n: u32| Value::Int(i64::from(n));
         let ms = |ms: u64| Value::Ms(i64::try_from(ms).unwrap_or(i64::MAX));
         match reason {
             Reason::ElectionDelayed(d) => {
                 let offset = Value::count(d.offset);
                 let delay = ms(d.total_ms());
-                ("ElectionDelayed", vec![here, n(d.rank), delay, ms(d.random_ms), offset])
+                ("ElectionDelayed", vec![node, n(d.rank), delay, ms(d.random_ms), offset])
             }
             Reason::RankWorse { rank, added_ms } => {
-                ("RankWorse", vec![here, n(*rank), ms(*added_ms)])
+                ("RankWorse", vec![node, n(*rank), ms(*added_ms)])
             }
-            Reason::ElectionWaits(why) => ("ElectionWaits", vec![here, Value::Word(waits(why))]),
+            Reason::ElectionWaits(why) => {
+                ("ElectionWaits", vec![node, Value::Word(election_wait_name(why))])
+            }
             Reason::VotesAsked { epoch, master } => {
-                ("AuthRequest", vec![here, Value::count(epoch.0), self.id(*master)])
+                ("AuthRequest", vec![node, Value::count(epoch.0), self.id(*master)])
             }
             Reason::Vote(verdict) => {
                 let candidate = self.id(verdict.candidate);
                 let epoch = Value::count(verdict.request_epoch.0);
                 match &verdict.refused {
-                    None => ("Granted", vec![candidate, here, epoch]),
+                    None => ("Granted", vec![candidate, node, epoch]),
                     Some(why) => {
-                        ("Refused", vec![candidate, here, epoch, Value::Word(refusal_id(why))])
+                        ("Refused", vec![candidate, node, epoch, Value::Word(refusal_id(why))])
                     }
                 }
             }
             Reason::VoteCounted { from, have, needed, epoch } => {
                 let epoch = Value::count(epoch.0);
-                ("AuthAck", vec![here, self.id(*from), epoch, n(*have), n(*needed)])
+                ("AuthAck", vec![node, self.id(*from), epoch, n(*have), n(*needed)])
             }
             Reason::Manual(verdict) => {
-                let step = Value::Word(manual(verdict.step));
+                let step = Value::Word(manual_step_name(verdict.step));
                 let needed = verdict.needed.map_or(Value::Unknown, Value::count);
                 (
                     "Manual",
-                    vec![here, self.id(verdict.with), step, Value::count(verdict.mine), needed],
+                    vec![node, self.id(verdict.with), step, Value::count(verdict.mine), needed],
                 )
             }
             Reason::Elected { epoch, votes, needed, replaced, slots, .. } => {
                 let (epoch, replaced) = (Value::count(epoch.0), self.id(*replaced));
-                ("Elected", vec![here, epoch, n(*votes), n(*needed), replaced, n(*slots)])
+                ("Elected", vec![node, epoch, n(*votes), n(*needed), replaced, n(*slots)])
             }
             _ => ("", Vec::new()),
         }
     }
 
-    fn claim(&self, here: Value, reason: &Reason) -> Named {
+    fn claim(&self, node: Value, reason: &Reason) -> RawEvent {
         let epoch = |n: slotscope_core::epoch::Epoch| Value::count(n.0);
         match reason {
             Reason::EpochAdopted { from, old, new } => {
-                ("EpochAdopted", vec![here, self.id(*from), epoch(*old), epoch(*new)])
+                ("EpochAdopted", vec![node, self.id(*from), epoch(*old), epoch(*new)])
             }
             Reason::EpochBumped { old, new } => {
-                ("EpochBumped", vec![here, epoch(*old), epoch(*new)])
+                ("EpochBumped", vec![node, epoch(*old), epoch(*new)])
             }
             Reason::EpochCollision { with, shared, new } => {
                 let new = new.map_or(Value::Unknown, epoch);
-                ("EpochCollision", vec![here, self.id(*with), epoch(*shared), new])
+                ("EpochCollision", vec![node, self.id(*with), epoch(*shared), new])
             }
             Reason::Claim(verdict) => {
                 let ClaimVerdict { claimant, epoch: claimed, won, stale } = verdict;
                 let won = won.iter().map(|(from, to, ..)| u64::from(to.get() - from.get()) + 1);
                 let stale = Value::Word(if stale.is_some() { "yes" } else { "no" });
                 let (claimant, won) = (self.id(*claimant), Value::count(won.sum()));
-                ("Claim", vec![here, claimant, epoch(*claimed), won, stale])
+                ("Claim", vec![node, claimant, epoch(*claimed), won, stale])
             }
-            Reason::UpdateSent { to, about, epoch: of } => {
-                ("Update", vec![self.id(*to), here, self.id(*about), epoch(*of)])
+            Reason::UpdateSent { to, about, epoch: claimed_epoch } => {
+                ("Update", vec![self.id(*to), node, self.id(*about), epoch(*claimed_epoch)])
             }
-            Reason::UpdateHeard { from, about, epoch: of } => {
-                ("UpdateHeard", vec![here, self.id(*from), self.id(*about), epoch(*of)])
+            Reason::UpdateHeard { from, about, epoch: claimed_epoch } => {
+                ("UpdateHeard", vec![node, self.id(*from), self.id(*about), epoch(*claimed_epoch)])
             }
             Reason::Demoted(demotion) => {
                 let followed = Value::Word(if demotion.followed { "yes" } else { "no" });
-                ("Demoted", vec![here, self.id(demotion.of), epoch(demotion.epoch), followed])
+                ("Demoted", vec![node, self.id(demotion.of), epoch(demotion.epoch), followed])
             }
             Reason::RoleHeard { about, master } => {
                 let master = master.map_or(Value::Unknown, |master| self.id(master));
-                ("RoleHeard", vec![self.id(*about), here, master])
+                ("RoleHeard", vec![self.id(*about), node, master])
             }
             _ => ("", Vec::new()),
         }
     }
 
-    fn client(&self, client: Value, event: &ClientEvent) -> Named {
+    fn client(&self, client: Value, event: &ClientEvent) -> RawEvent {
         match event {
             ClientEvent::Sent { write, slot, to, .. } => {
                 let slot = Value::Int(i64::from(slot.get()));
@@ -334,7 +336,7 @@ impl Ports<'_> {
         }
     }
 
-    fn action(&self, action: &Action) -> Named {
+    fn action(&self, action: &Action) -> RawEvent {
         match action {
             Action::Kill(host) => ("kill", vec![self.host(*host)]),
             Action::Restart(host) => ("restart", vec![self.host(*host)]),
@@ -360,15 +362,15 @@ impl Ports<'_> {
                 let role = Value::Word(if *follows { "replica" } else { "master" });
                 ("leave", vec![self.host(*host), Value::Ms(i64::from(*away_ms)), role])
             }
-            Action::Command(host, words) => {
-                // People type commands in small letters, too. Keys stay as they are.
-                let mut words = words.clone();
-                let is_cluster = words.first().is_some_and(|it| it.eq_ignore_ascii_case("cluster"));
-                words
-                    .iter_mut()
+            Action::Command(host, args) => {
+                // Command names are case-insensitive, but keys are not.
+                let mut args = args.clone();
+                let is_cluster =
+                    args.first().is_some_and(|arg| arg.eq_ignore_ascii_case("cluster"));
+                args.iter_mut()
                     .take(1 + usize::from(is_cluster))
-                    .for_each(|it| it.make_ascii_uppercase());
-                ("command", vec![Value::Text(words.join(" ")), self.host(*host)])
+                    .for_each(|arg| arg.make_ascii_uppercase());
+                ("command", vec![Value::Text(args.join(" ")), self.host(*host)])
             }
             // No lesson asks for these yet.
             Action::Add(_)
@@ -402,7 +404,7 @@ fn kind(kind: FlightKind) -> &'static str {
     }
 }
 
-fn waits(why: &ElectionWait) -> &'static str {
+fn election_wait_name(why: &ElectionWait) -> &'static str {
     match why {
         ElectionWait::DataAge { .. } => "data_age",
         ElectionWait::Delay { .. } => "delay",
@@ -418,7 +420,7 @@ fn waits(why: &ElectionWait) -> &'static str {
     }
 }
 
-const fn manual(step: ManualStep) -> &'static str {
+const fn manual_step_name(step: ManualStep) -> &'static str {
     match step {
         ManualStep::Asked(ManualMode::Default) => "asked",
         ManualStep::Asked(ManualMode::Force) => "forced",
@@ -430,7 +432,7 @@ const fn manual(step: ManualStep) -> &'static str {
     }
 }
 
-/// How lessons call the reason for a refused vote.
+/// The name that predicates use for the reason of a refused vote.
 #[must_use]
 pub fn refusal_id(why: &VoteRefusal) -> &'static str {
     match why {

@@ -4,18 +4,18 @@ use core::fmt;
 
 use super::ast::Op;
 
-/// A value of a field or a place in the state.
+/// The value of an event field or a state path.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Value {
-    /// Not known, not there, not recorded. Compares as false with everything.
+    /// A missing value. Every comparison with it is false.
     Unknown,
-    /// A number; a node stands as its port.
+    /// A number, or a node's port.
     Int(i64),
     /// Milliseconds.
     Ms(i64),
-    /// One of a few words.
+    /// A keyword, such as a role.
     Word(&'static str),
-    /// Several of a few words.
+    /// A set of keywords, such as flags.
     Words(Vec<&'static str>),
     /// Free text.
     Text(String),
@@ -50,7 +50,7 @@ impl Value {
         }
     }
 
-    fn same(&self, other: &Self) -> bool {
+    fn equals(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Unknown, _) | (_, Self::Unknown) => false,
             (Self::Word(a), Self::Text(b)) | (Self::Text(b), Self::Word(a)) => {
@@ -65,11 +65,11 @@ impl Value {
         }
     }
 
-    /// Free text contains, sets include.
+    /// A substring test for text, and a subset test for sets.
     fn has(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Words(all), Self::Text(word)) => {
-                all.iter().any(|one| one.eq_ignore_ascii_case(word))
+                all.iter().any(|member| member.eq_ignore_ascii_case(word))
             }
             (Self::Slots(all), Self::Slots(some)) => some
                 .iter()
@@ -88,8 +88,8 @@ impl Value {
         let known = *self != Self::Unknown && *other != Self::Unknown;
         let order = || self.number().zip(other.number()).map(|(a, b)| a.cmp(&b));
         match op {
-            Op::Eq => self.same(other),
-            Op::Ne => known && !self.same(other),
+            Op::Eq => self.equals(other),
+            Op::Ne => known && !self.equals(other),
             Op::Lt => order().is_some_and(core::cmp::Ordering::is_lt),
             Op::Le => order().is_some_and(core::cmp::Ordering::is_le),
             Op::Gt => order().is_some_and(core::cmp::Ordering::is_gt),

@@ -1,4 +1,4 @@
-//! Lessons of the first release, as they were: are they read, and played to their end?
+//! Unchanged lessons of the first release load, and play to their end.
 
 use std::{fs, path::Path};
 
@@ -22,8 +22,8 @@ fn a_lesson_of_the_first_release_is_read_and_played() {
                 let right = StopContent::Answered { quiz: 0, choice: 1, right: Some(1) };
                 assert_eq!(player.last().face, right, "the second answer was the right one");
             }
-            for deed in 0..player.screen(player.last()).deeds.len() {
-                player.press(&Press::Deed(deed, Vec::new())).unwrap();
+            for button in 0..player.screen(player.last()).deeds.len() {
+                player.press(&Press::Deed(button, Vec::new())).unwrap();
             }
             player.press(&Press::On).unwrap();
             assert!(player.last().found, "{:?}", player.screen(player.last()).id);
@@ -35,7 +35,7 @@ fn a_lesson_of_the_first_release_is_read_and_played() {
 }
 
 #[test]
-fn a_lesson_with_a_mistake_leaves_the_others_alone() {
+fn an_invalid_lesson_does_not_keep_others_from_loading() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("lessons");
     let copy = |name: &str, from: &str, to: &str| {
         let lesson = folder.join(name);
@@ -49,6 +49,6 @@ fn a_lesson_with_a_mistake_leaves_the_others_alone() {
     copy("10-gone", "clause: A: count(kill) == 1", "clause: L: stale_reads == 0");
     let loaded = load_each(&folder).unwrap();
     assert_eq!(loaded.lessons.len(), 1);
-    let told = loaded.refused[0].to_string();
-    assert!(told.contains("10-gone/lesson.en.md:281: `stale_reads` is gone"), "{told}");
+    let message = loaded.refused[0].to_string();
+    assert!(message.contains("10-gone/lesson.en.md:281: `stale_reads` is gone"), "{message}");
 }

@@ -1,4 +1,5 @@
-//! Does the terminal beside a task take what lessons print, and does a typed line do what it did in the shell?
+//! The terminal next to a task accepts the commands that lessons print, and typed lines affect the
+//! lesson's run.
 
 use std::{collections::BTreeSet, path::Path, rc::Rc};
 
@@ -20,12 +21,12 @@ fn at(id: &str, screen: &str) -> Player {
 }
 
 fn typed(player: &mut Player, shell: &mut Practice, line: &str) -> LineResult {
-    let echo = shell.obey(player.attempt(line, Lang::En, false)).unwrap();
-    player.press(&Press::Line(echo.keyed.clone())).unwrap();
-    echo
+    let result = shell.obey(player.attempt(line, Lang::En, false)).unwrap();
+    player.press(&Press::Line(result.keyed.clone())).unwrap();
+    result
 }
 
-/// Each button of this stop, or one answer; the one that leads on is last.
+/// The right answer, or each button of this stop. The press that leaves the screen is last.
 fn presses(player: &Player) -> Vec<Press> {
     let screen = player.screen(player.last());
     if let StopContent::Asked(quiz) = player.last().face {
@@ -42,8 +43,8 @@ fn presses(player: &Player) -> Vec<Press> {
 }
 
 #[test]
-fn every_line_that_a_lesson_prints_is_taken() {
-    let (mut wrong, mut seen) = (Vec::new(), BTreeSet::new());
+fn every_line_that_a_lesson_prints_is_accepted() {
+    let (mut problems, mut seen) = (Vec::new(), BTreeSet::new());
     for lesson in lessons() {
         let mut player = Player::open(Rc::clone(&lesson)).unwrap();
         while player.last().screen + 1 < lesson.screens.len() {
@@ -56,26 +57,33 @@ fn every_line_that_a_lesson_prints_is_taken() {
                 lines.extend(player.last().typed.clone());
             }
             for line in lines.into_iter().filter(|line| seen.insert(line.clone())) {
-                let echo = Practice::default().obey(before.attempt(&line, Lang::En, true)).unwrap();
-                // The shell turns a line away before it reaches the world; these are the world's own answers.
+                let result =
+                    Practice::default().obey(before.attempt(&line, Lang::En, true)).unwrap();
+                // These errors come from the simulated cluster, so the shell did accept the line.
                 let is_answered = ["Could not connect", "is already running"]
                     .iter()
-                    .any(|it| echo.said.contains(it));
-                let has_run = !echo.keyed.actions.is_empty() || echo.keyed.lasts_us > 0;
-                let is_strange = [
+                    .any(|it| result.said.contains(it));
+                let has_run = !result.keyed.actions.is_empty() || result.keyed.lasts_us > 0;
+                let rejections = [
                     "unknown command",
                     "Unknown --cluster",
                     "Unrecognized",
                     "not found",
                     "There is no",
                 ];
-                if !(has_run || is_answered) || is_strange.iter().any(|it| echo.said.contains(it)) {
-                    wrong.push(format!("{} {line}: {}", lesson.id, echo.said));
+                if !(has_run || is_answered) || rejections.iter().any(|it| result.said.contains(it))
+                {
+                    problems.push(format!("{} {line}: {}", lesson.id, result.said));
                 }
             }
         }
     }
-    assert!(wrong.is_empty() && seen.len() > 50, "{} lines\n{}", seen.len(), wrong.join("\n"));
+    assert!(
+        problems.is_empty() && seen.len() > 50,
+        "{} lines\n{}",
+        seen.len(),
+        problems.join("\n")
+    );
 }
 
 #[test]
@@ -92,10 +100,10 @@ fn a_replica_is_added_by_hand_and_the_check_sees_it() {
 }
 
 #[test]
-fn a_look_takes_no_time_and_what_is_refused_does_nothing() {
+fn a_query_takes_no_time_and_a_rejected_line_does_nothing() {
     let (mut player, mut shell) = (at("12", "turn"), Practice::default());
-    let look = typed(&mut player, &mut shell, "redis-cli -p 7000 CLUSTER INFO | grep state");
-    assert_eq!((look.said.as_str(), look.keyed.lasts_us), ("cluster_state:ok", 0));
+    let query = typed(&mut player, &mut shell, "redis-cli -p 7000 CLUSTER INFO | grep state");
+    assert_eq!((query.said.as_str(), query.keyed.lasts_us), ("cluster_state:ok", 0));
     let long = format!("redis-cli -p 7000 SET a {}", "x".repeat(500));
     for (line, why) in
         [("kill -9 7001; sleep 999", "at most 180 s"), (&long, "500"), ("kill -9", "by its port")]

@@ -1,9 +1,8 @@
-//! How do lessons get into the bundle?
+//! Writes lessons, situations and version facts into the page's bundle.
 //!
-//! Each language of each lesson is parsed now, so a mistake in a lesson fails the build with its
-//! file and line, and the page needs no Markdown. The page fetches `lessons/<id>.<lang>` when a
-//! lesson is opened, and `lessons/map.<lang>` for the course map.
-//! What is not written in a language yet lies there in English.
+//! Lessons are parsed at build time, so errors are reported with file and line, and the page needs
+//! no Markdown parser. The page fetches `lessons/<id>.<lang>` when a lesson is opened, and
+//! `lessons/map.<lang>` for the course map. A missing translation is written in English.
 
 use std::{fs, path::Path};
 
@@ -18,16 +17,16 @@ pub fn write(lessons: &Path, langs: &[&str], dist: &Path) -> Result<usize> {
         fs::write(folder.join(name), bytes).with_context(|| format!("cannot write {name}"))
     };
     let loaded = slotscope_tutorial::load_each(lessons).context("the lessons cannot be read")?;
-    for wrong in &loaded.refused {
-        eprintln!("left out: {wrong}");
+    for error in &loaded.refused {
+        eprintln!("left out: {error}");
     }
     let situations = slotscope_tutorial::load_situations(&lessons.with_file_name("situations"))
         .context("a situation cannot be read")?;
     let mut files = 0;
     for lang in langs {
         let mut map: Vec<Entry> = Vec::new();
-        for written in loaded.lessons.chunk_by(|(_, a), (_, b)| a.id == b.id) {
-            let Some(lesson) = said_in(written, lang) else { continue };
+        for translations in loaded.lessons.chunk_by(|(_, a), (_, b)| a.id == b.id) {
+            let Some(lesson) = pick_translation(translations, lang) else { continue };
             write(&format!("{}.{lang}", lesson.id), postcard::to_allocvec(lesson)?)?;
             files += 1;
             // The start story is not a lesson of the course.
@@ -36,8 +35,8 @@ pub fn write(lessons: &Path, langs: &[&str], dist: &Path) -> Result<usize> {
             }
         }
         write(&format!("map.{lang}"), postcard::to_allocvec(&map)?)?;
-        let shelf: Vec<_> = situations.iter().filter_map(|one| said_in(&one.langs, lang)).collect();
-        write(&format!("situations.{lang}"), postcard::to_allocvec(&shelf)?)?;
+        let localized: Vec<_> = situations.iter().filter_map(|situation| pick_translation(&situation.langs, lang)).collect();
+        write(&format!("situations.{lang}"), postcard::to_allocvec(&localized)?)?;
         files += 2;
     }
     for entry in fs::read_dir(lessons)? {
@@ -52,22 +51,22 @@ pub fn write(lessons: &Path, langs: &[&str], dist: &Path) -> Result<usize> {
     Ok(files)
 }
 
-/// Writes what depends on the version into `to`, a file for each language.
+/// Writes the version facts into `to`, one file for each language.
 pub fn write_facts(langs: &[&str], to: &Path) -> Result<()> {
     fs::create_dir_all(to)?;
     let facts = versions::facts()?;
     for lang in langs {
-        let told: Vec<_> = facts.iter().map(|fact| fact.localize(lang)).collect();
-        fs::write(to.join(lang), postcard::to_allocvec(&told)?)
+        let localized: Vec<_> = facts.iter().map(|fact| fact.localize(lang)).collect();
+        fs::write(to.join(lang), postcard::to_allocvec(&localized)?)
             .with_context(|| format!("cannot write facts/{lang}"))?;
     }
     Ok(())
 }
 
-/// Of one thing in several languages the one for a reader of `lang`.
-fn said_in<'a, T>(written: &'a [(String, T)], lang: &str) -> Option<&'a T> {
-    let of = |lang: &str| written.iter().find(|(of, _)| of == lang);
-    of(lang).or_else(|| of(Lang::FIRST.id())).map(|(_, one)| one)
+/// The translation for `lang`, or else the English one.
+fn pick_translation<'a, T>(translations: &'a [(String, T)], lang: &str) -> Option<&'a T> {
+    let of = |lang: &str| translations.iter().find(|(of, _)| of == lang);
+    of(lang).or_else(|| of(Lang::FIRST.id())).map(|(_, item)| item)
 }
 
 /// What a speaker says to a lesson lies beside it, and goes to the classroom as it is.

@@ -1,96 +1,100 @@
-//! On which ports is a sheet done? On those of its text, or on eight others in a row: then several people can share
-//! one machine.
+//! Maps the ports in a sheet's text to eight other consecutive ports, so that several students can
+//! share a machine.
 
 use std::{fs, ops::Range, path::Path};
 
 use super::Sheet;
 use crate::processes::login::USUAL_FOLDER;
 
-/// So many ports a sheet needs at most.
+/// The most ports that a sheet needs.
 pub(super) const COUNT: u16 = 8;
-/// Distance of the bus port.
+/// The offset from a client port to its bus port.
 pub(super) const BUS_OFFSET: u16 = 10_000;
-/// Where a first port may lie: lower ones are the system's, and the last bus port has to exist.
+/// The valid first ports. Lower ones are privileged, and higher ones leave no room for the last bus
+/// port.
 pub(super) const FIRST: Range<i64> = 1024..55_529;
 
-/// Where the clusters of the texts begin.
+/// The first port of a cluster in the sheets.
 const CLUSTER: u16 = 7000;
-/// Where three watched servers begin, and their three sentinels: the ports that Redis has by itself.
-const WATCHED: u16 = 6379;
+/// The first ports of the three monitored servers and of their three sentinels: the defaults of
+/// Redis.
+const MONITORED: u16 = 6379;
 const SENTINELS: u16 = 26_379;
-/// In a row of eight the sentinels begin here.
-const SENTINELS_AT: u16 = 4;
+/// The offset of the sentinels within a student's eight ports.
+const SENTINEL_OFFSET: u16 = 4;
 
-/// The ports of one person.
+/// The ports of one student.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Ports {
-    /// The first one in the text.
-    told: u16,
-    /// The first one on this machine.
+    /// The first port in the sheet's text.
+    original: u16,
+    /// The first port on this machine.
     pub first: u16,
 }
 
 impl Ports {
-    /// From `first` on; without it, as in the text.
-    pub(super) fn of(sheet: &Sheet, first: Option<u16>) -> Self {
-        let told = if sheet.has_sentinels() { WATCHED } else { CLUSTER };
-        Self { told, first: first.unwrap_or(told) }
+    /// Ports that begin at `first`, or else as in the sheet's text.
+    pub(super) fn new(sheet: &Sheet, first: Option<u16>) -> Self {
+        let original = if sheet.has_sentinels() { MONITORED } else { CLUSTER };
+        Self { original, first: first.unwrap_or(original) }
     }
 
-    /// Those of the servers whose files are in this folder.
+    /// Detects the ports from the server files in a folder.
     pub(super) fn in_folder(sheet: &Sheet, folder: &Path) -> Option<Self> {
-        let lowest = |folder: &Path, end: &str| {
-            let names = fs::read_dir(folder).ok()?.flatten().filter(|one| {
-                // A folder `2024` with somebody's photos is no server's.
-                !end.is_empty() || one.path().join("nodes.conf").exists()
+        let lowest = |folder: &Path, suffix: &str| {
+            let names = fs::read_dir(folder).ok()?.flatten().filter(|entry| {
+                // A folder such as `2024` may have nothing to do with a server.
+                !suffix.is_empty() || entry.path().join("nodes.conf").exists()
             });
-            let ports =
-                names.filter_map(|one| one.file_name().to_str()?.strip_suffix(end)?.parse().ok());
+            let ports = names
+                .filter_map(|entry| entry.file_name().to_str()?.strip_suffix(suffix)?.parse().ok());
             ports.min()
         };
         let first: u16 = if sheet.has_sentinels() {
             let port: u16 = lowest(folder, ".conf")?;
-            if port == SENTINELS { WATCHED } else { port.checked_sub(SENTINELS_AT)? }
+            if port == SENTINELS { MONITORED } else { port.checked_sub(SENTINEL_OFFSET)? }
         } else {
             lowest(folder, "").or_else(|| lowest(&folder.join(USUAL_FOLDER), ""))?
         };
-        FIRST.contains(&first.into()).then(|| Self::of(sheet, Some(first)))
+        FIRST.contains(&first.into()).then(|| Self::new(sheet, Some(first)))
     }
 
-    /// What commands need to find them: ` --port 7100`, or nothing.
+    /// The option that selects these ports, such as ` --port 7100`. Empty for the default ports.
     pub(super) fn option(self) -> String {
-        if self.first == self.told { String::new() } else { format!(" --port {}", self.first) }
+        if self.first == self.original { String::new() } else { format!(" --port {}", self.first) }
     }
 
-    /// All on which the sheet may start something.
+    /// All ports that the sheet may use.
     pub(super) fn all(self) -> Vec<u16> {
-        let told: Vec<u16> = match self.told {
-            WATCHED => (WATCHED..WATCHED + 3).chain(SENTINELS..SENTINELS + 3).collect(),
+        let original: Vec<u16> = match self.original {
+            MONITORED => (MONITORED..MONITORED + 3).chain(SENTINELS..SENTINELS + 3).collect(),
             first => (first..first + COUNT).collect(),
         };
-        told.into_iter().map(|port| self.port(port)).collect()
+        original.into_iter().map(|port| self.port(port)).collect()
     }
 
-    /// What stands here for a number of the text, be it a port or not.
-    pub(super) fn port(self, told: u16) -> u16 {
-        let from = |start: u16, count: u16| told.checked_sub(start).filter(|at| *at < count);
-        let distance = match self.told {
-            _ if self.first == self.told => None,
-            WATCHED => from(WATCHED, 3).or_else(|| Some(from(SENTINELS, 3)? + SENTINELS_AT)),
+    /// Maps a number from the sheet's text. Numbers that are not its ports stay unchanged.
+    pub(super) fn port(self, original: u16) -> u16 {
+        let from = |start: u16, count: u16| original.checked_sub(start).filter(|at| *at < count);
+        let offset = match self.original {
+            _ if self.first == self.original => None,
+            MONITORED => from(MONITORED, 3).or_else(|| Some(from(SENTINELS, 3)? + SENTINEL_OFFSET)),
             start => {
                 from(start, COUNT).or_else(|| Some(from(start + BUS_OFFSET, COUNT)? + BUS_OFFSET))
             }
         };
-        distance.map_or(told, |distance| self.first.saturating_add(distance))
+        offset.map_or(original, |offset| self.first.saturating_add(offset))
     }
 
-    /// A text with these ports.
-    pub(super) fn moved(self, text: &str) -> String {
+    /// Maps every port in a text.
+    pub(super) fn remap(self, text: &str) -> String {
         let mut out = String::new();
         for part in text.split_inclusive(|c: char| !c.is_ascii_digit()) {
             let number = part.trim_end_matches(|c: char| !c.is_ascii_digit());
-            match number.parse().ok().filter(|told| self.port(*told) != *told) {
-                Some(told) => out.push_str(&part.replacen(number, &self.port(told).to_string(), 1)),
+            match number.parse().ok().filter(|original| self.port(*original) != *original) {
+                Some(original) => {
+                    out.push_str(&part.replacen(number, &self.port(original).to_string(), 1));
+                }
                 None => out.push_str(part),
             }
         }
@@ -103,26 +107,26 @@ mod tests {
     use super::*;
 
     fn ports(lesson: &str, first: u16) -> Ports {
-        Ports::of(&Sheet::of(lesson).unwrap(), Some(first))
+        Ports::new(&Sheet::find(lesson).unwrap(), Some(first))
     }
 
     #[test]
     fn ports_are_moved_once() {
-        let moved = |first, text| ports("09", first).moved(text);
-        assert_eq!(moved(7000, "redis-cli -p 7001 ROLE"), "redis-cli -p 7001 ROLE");
-        assert_eq!(moved(7001, "127.0.0.1:7000@17000 7002"), "127.0.0.1:7001@17001 7003");
-        assert_eq!(moved(30001, "杀掉 7002。5000 007 70000"), "杀掉 30003。5000 007 70000");
+        let remap = |first, text| ports("09", first).remap(text);
+        assert_eq!(remap(7000, "redis-cli -p 7001 ROLE"), "redis-cli -p 7001 ROLE");
+        assert_eq!(remap(7001, "127.0.0.1:7000@17000 7002"), "127.0.0.1:7001@17001 7003");
+        assert_eq!(remap(30001, "杀掉 7002。5000 007 70000"), "杀掉 30003。5000 007 70000");
         assert_eq!(
-            ports("18", 7100).moved("6379 6381 26379.conf 7000"),
+            ports("18", 7100).remap("6379 6381 26379.conf 7000"),
             "7100 7102 7104.conf 7000"
         );
         assert_eq!(ports("18", 6379).all(), [6379, 6380, 6381, 26379, 26380, 26381]);
     }
 
     #[test]
-    fn a_folder_tells_its_ports() {
+    fn ports_are_detected_from_a_folder() {
         let folder = tempfile::tempdir().unwrap();
-        let first = |lesson| Ports::in_folder(&Sheet::of(lesson).unwrap(), folder.path());
+        let first = |lesson| Ports::in_folder(&Sheet::find(lesson).unwrap(), folder.path());
         fs::create_dir(folder.path().join("2024")).unwrap();
         assert_eq!((first("09"), first("18")), (None, None));
         for port in ["7101", "7100"] {

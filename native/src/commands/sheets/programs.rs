@@ -1,4 +1,4 @@
-//! By which names are the programs of a sheet run on this machine?
+//! Chooses the server and client programs for a sheet from those that are installed.
 
 use std::process::Command;
 
@@ -17,8 +17,8 @@ pub(super) enum Programs {
 }
 
 impl Programs {
-    pub(super) fn here() -> Self {
-        Self::of(|name| {
+    pub(super) fn detect() -> Self {
+        Self::choose(|name| {
             let Some(program) = find_program(name) else { return false };
             name.ends_with("-cli")
                 || Command::new(program).arg("--version").output().is_ok_and(|output| {
@@ -27,9 +27,10 @@ impl Programs {
         })
     }
 
-    fn of(is_usable: impl Fn(&str) -> bool) -> Self {
-        let has =
-            |make: &str| ["server", "cli"].iter().all(|kind| is_usable(&format!("{make}-{kind}")));
+    fn choose(is_usable: impl Fn(&str) -> bool) -> Self {
+        let has = |family: &str| {
+            ["server", "cli"].iter().all(|kind| is_usable(&format!("{family}-{kind}")))
+        };
         match () {
             () if has("redis") => Self::Redis,
             () if has("valkey") => Self::Valkey,
@@ -60,21 +61,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_installed_programs_are_typed() {
+    fn lines_use_the_installed_programs() {
         let line = "start --program redis-server; redis-server a; redis-cli -p $(redis-cli)";
-        assert_eq!(Programs::of(|_| true).line(line), line);
+        assert_eq!(Programs::choose(|_| true).line(line), line);
         assert_eq!(
-            Programs::of(|name| name.starts_with("valkey-")).line(line),
+            Programs::choose(|name| name.starts_with("valkey-")).line(line),
             "start --program valkey-server; valkey-server a; valkey-cli -p $(valkey-cli)"
         );
         assert_eq!(
-            Programs::of(|name| name.ends_with("-cli")).line(line),
+            Programs::choose(|name| name.ends_with("-cli")).line(line),
             "start; slotscope server a; slotscope cli -p $(slotscope cli)"
         );
     }
 
     #[test]
-    fn a_server_tells_its_version() {
+    fn the_major_version_is_parsed() {
         assert_eq!(major_version("Redis server v=5.0.14.1 sha=ec77f72d:0"), Some(5));
         assert_eq!(major_version("Valkey server v=10.0.0 sha=0"), Some(10));
         assert_eq!(major_version("not found"), None);

@@ -1,5 +1,5 @@
-//! `slotscope progress 09 ada=7100 bo=7200`: who of a lab room has come how far? One row for each student of this
-//! machine. It asks their servers what `verify` asks, and changes nothing.
+//! `slotscope progress 09 ada=7100 bo=7200`: a table with the position of each student on this
+//! machine. It sends the same read-only commands as `verify`.
 
 use std::{
     fs,
@@ -17,7 +17,7 @@ use super::{
     position::{self, Position, StudentSheet},
     servers::{Servers, State},
 };
-use crate::lang::Lang;
+use crate::lang::{Lang, t};
 use crate::{
     processes::{labels::UNKNOWN, watch::watch},
     terminal::{columns, print, shortened},
@@ -32,12 +32,12 @@ Examples:
 It only asks the servers; nothing is changed. The last step of a sheet stops them. After that, a folder
 still tells that `slotscope verify` saw the sheet finished there; a port does not.";
 
-/// A whole room is asked: more often would be felt on its machine.
-const EVERY: Duration = Duration::from_secs(2);
-/// Columns for the words of a step.
-const WORDS_MAX: usize = 56;
-/// Each has a thread for each port while they are looked at.
-const AT_ONCE: usize = 16;
+/// Each poll queries every student's servers, so a shorter interval would load the shared machine.
+const POLL_INTERVAL: Duration = Duration::from_secs(2);
+/// The width of a step's text, in columns.
+const STEP_WIDTH: usize = 56;
+/// How many students are polled in parallel. Each needs one thread per port.
+const PARALLEL_POLLS: usize = 16;
 
 #[derive(Args, Clone, Debug)]
 pub(crate) struct ProgressArgs {
@@ -64,15 +64,15 @@ enum StudentLocation {
 #[derive(Debug, PartialEq, Eq)]
 struct Student {
     name: String,
-    desk: StudentLocation,
+    location: StudentLocation,
 }
 
-/// What one look has found of a student.
+/// A student's row in the table.
 #[derive(Clone, Debug, Default)]
 struct Row {
     ports: Option<Ports>,
-    stand: Option<Position>,
-    /// In the words of the table.
+    position: Option<Position>,
+    /// This and the following fields are the text of the cells.
     done: String,
     servers: String,
     next: String,
@@ -82,125 +82,121 @@ struct Row {
 pub(crate) fn run(args: &ProgressArgs) -> anyhow::Result<()> {
     let lang = args.lang.unwrap_or_else(Lang::here);
     lang.speak();
-    let sheet = &Sheet::of(&args.lesson)?;
-    let students = args.students.iter().map(|word| Student::read(word));
+    let sheet = &Sheet::find(&args.lesson)?;
+    let students = args.students.iter().map(|arg| Student::parse(arg));
     let students = students.collect::<anyhow::Result<Vec<_>>>()?;
-    let mut rows = look_at_all(&students, sheet, lang);
+    let mut rows = poll_all(&students, sheet, lang);
     if !args.watch {
         print(&table(&students, &rows, None, lang));
         return Ok(());
     }
-    let (mut looked, mut since) = (Instant::now(), vec![Instant::now(); rows.len()]);
+    let (mut polled_at, mut since) = (Instant::now(), vec![Instant::now(); rows.len()]);
     watch("", || {
         let mut changes = Vec::new();
-        if looked.elapsed() >= EVERY {
-            let all = look_at_all(&students, sheet, lang).into_iter().zip(&students);
-            for ((is, student), (was, since)) in all.zip(rows.iter_mut().zip(&mut since)) {
-                let is = is.after(was, lang);
-                if is.done != was.done {
-                    changes.push(format!("{}: {}", student.name, is.done));
+        if polled_at.elapsed() >= POLL_INTERVAL {
+            let all = poll_all(&students, sheet, lang).into_iter().zip(&students);
+            for ((current, student), (previous, since)) in all.zip(rows.iter_mut().zip(&mut since))
+            {
+                let current = current.keep_finished(previous, lang);
+                if current.done != previous.done {
+                    changes.push(format!("{}: {}", student.name, current.done));
                     *since = Instant::now();
                 }
-                *was = is;
+                *previous = current;
             }
-            looked = Instant::now();
+            polled_at = Instant::now();
         }
         (table(&students, &rows, Some(&since), lang), changes)
     })
 }
 
 impl Student {
-    fn read(word: &str) -> anyhow::Result<Self> {
-        let named = word.split_once('=').filter(|_| fs::metadata(word).is_err());
-        let (name, desk) = named.unwrap_or((word, word));
-        let desk = match desk.parse::<i64>() {
-            Ok(port) => {
-                let port = u16::try_from(port).ok().filter(|_| FIRST.contains(&port));
-                let (from, to) = (FIRST.start, FIRST.end - 1);
-                StudentLocation::Port(port.with_context(|| {
-                    format!("{word}: a first port lies between {from} and {to}")
-                })?)
-            }
-            Err(_) if fs::metadata(desk).is_ok_and(|it| !it.is_dir()) => {
-                bail!("{word}: that is a file. Name a student's first port or folder")
-            }
-            // It may be made later: the table says so until then.
-            Err(_) => StudentLocation::Folder(desk.into()),
-        };
-        Ok(Self { name: name.into(), desk })
+    fn parse(arg: &str) -> anyhow::Result<Self> {
+        let named = arg.split_once('=').filter(|_| fs::metadata(arg).is_err());
+        let (name, location) = named.unwrap_or((arg, arg));
+        let location =
+            match location.parse::<i64>() {
+                Ok(port) => {
+                    let port = u16::try_from(port).ok().filter(|_| FIRST.contains(&port));
+                    let (from, to) = (FIRST.start, FIRST.end - 1);
+                    StudentLocation::Port(port.with_context(|| {
+                        format!("{arg}: a first port lies between {from} and {to}")
+                    })?)
+                }
+                Err(_) if fs::metadata(location).is_ok_and(|it| !it.is_dir()) => {
+                    bail!("{arg}: that is a file. Name a student's first port or folder")
+                }
+                // The folder may be created later. Until then, the table reports it as unreadable.
+                Err(_) => StudentLocation::Folder(location.into()),
+            };
+        Ok(Self { name: name.into(), location })
     }
 
-    fn look(&self, sheet: &Sheet, lang: Lang) -> Row {
-        let (ports, has_note) = match &self.desk {
-            StudentLocation::Port(port) => (Some(Ports::of(sheet, Some(*port))), false),
+    fn poll(&self, sheet: &Sheet, lang: Lang) -> Row {
+        let (ports, has_marker) = match &self.location {
+            StudentLocation::Port(port) => (Some(Ports::new(sheet, Some(*port))), false),
             StudentLocation::Folder(folder) => {
                 if let Err(error) = fs::read_dir(folder) {
-                    let done = lang.pick("folder not readable", "读不了文件夹").into();
+                    let done = t!(lang, "progress-folder-unreadable");
                     return Row { done, next: error.to_string(), ..Row::default() };
                 }
-                (Ports::in_folder(sheet, folder), position::note(sheet, folder).exists())
+                (Ports::in_folder(sheet, folder), position::marker_file(sheet, folder).exists())
             }
         };
-        // Whatever runs there now is for another sheet.
-        if has_note {
+        // The sheet is finished, so any running servers belong to another sheet.
+        if has_marker {
             return Row { ports, ..Row::stopped(lang) };
         }
-        let nobody = Row::nobody(lang);
-        let Some(ports) = ports else { return nobody };
-        let (course, mut servers) = (StudentSheet::new(sheet, ports, lang), Servers::look(ports));
-        let (stand, all) = (course.stand(&mut servers), course.steps.len());
-        let forgotten = match stand {
-            Position::After(done) => course.forgotten(done, &servers).first().copied(),
-            Position::Nobody | Position::Lacks(_) | Position::Finished => None,
-        };
-        let (done, next) = match stand {
-            Position::Nobody => return Row { ports: Some(ports), ..nobody },
-            Position::After(done) if forgotten.is_some() => {
-                (lang.pick("off the sheet", "偏离了步骤").into(), done + 1)
-            }
+        let no_servers = Row::no_servers(lang);
+        let Some(ports) = ports else { return no_servers };
+        let (student_sheet, mut servers) =
+            (StudentSheet::new(sheet, ports, lang), Servers::connect(ports));
+        let (position, total) = (student_sheet.position(&mut servers), student_sheet.steps.len());
+        let unexpectedly_frozen = match position {
             Position::After(done) => {
-                (lang.pick(format!("{done} of {all}"), format!("{done} / {all}")), done + 1)
+                student_sheet.unexpectedly_frozen(done, &servers).first().copied()
             }
-            Position::Lacks(n) => {
-                (lang.pick(format!("all but step {n}"), format!("只差第 {n} 步")), n)
-            }
-            Position::Finished => (lang.pick("finished", "已完成").into(), all),
+            Position::NoServers | Position::MissingResult(_) | Position::Finished => None,
         };
-        let [running, frozen] = [State::Runs, State::Frozen].map(|state| servers.that(state).len());
+        let (done, next) = match position {
+            Position::NoServers => return Row { ports: Some(ports), ..no_servers },
+            Position::After(done) if unexpectedly_frozen.is_some() => {
+                (t!(lang, "progress-off-sheet"), done + 1)
+            }
+            Position::After(done) => (t!(lang, "progress-steps-done", done, total), done + 1),
+            Position::MissingResult(n) => (t!(lang, "progress-all-but-one", n), n),
+            Position::Finished => (t!(lang, "progress-finished"), total),
+        };
+        let [running, frozen] =
+            [State::Running, State::Frozen].map(|state| servers.ports_in_state(state).len());
         let servers = match frozen {
             0 => running.to_string(),
-            _ => lang.pick(
-                format!("{running} running, {frozen} frozen"),
-                format!("{running} 台运行，{frozen} 台冻结"),
-            ),
+            _ => t!(lang, "progress-running-and-frozen", running, frozen),
         };
-        let next = match forgotten {
-            Some(port) => lang.pick(
-                format!("unfreeze {port}, then begin again"),
-                format!("让 {port} 继续运行，再从头开始"),
-            ),
-            None => format!("{next}. {}", shortened(&course.step(next).words, WORDS_MAX)),
+        let next = match unexpectedly_frozen {
+            Some(port) => t!(lang, "progress-unfreeze", port),
+            None => format!("{next}. {}", shortened(&student_sheet.step(next).words, STEP_WIDTH)),
         };
-        Row { ports: Some(ports), stand: Some(stand), done, servers, next }
+        Row { ports: Some(ports), position: Some(position), done, servers, next }
     }
 }
 
 impl Row {
-    fn nobody(lang: Lang) -> Self {
-        let done = lang.pick("no server found", "没找到服务器").into();
-        Self { stand: Some(Position::Nobody), done, ..Self::default() }
+    fn no_servers(lang: Lang) -> Self {
+        let done = t!(lang, "progress-no-servers");
+        Self { position: Some(Position::NoServers), done, ..Self::default() }
     }
 
     /// The sheet was finished, and its servers are gone.
     fn stopped(lang: Lang) -> Self {
-        let done = lang.pick("finished", "已完成").into();
-        Self { stand: Some(Position::Finished), done, ..Self::default() }
+        let done = t!(lang, "progress-finished");
+        Self { position: Some(Position::Finished), done, ..Self::default() }
     }
 
-    /// Servers that stop at the end of a sheet do not take back that it was finished.
-    fn after(self, was: &Self, lang: Lang) -> Self {
-        match (was.stand, self.stand) {
-            (Some(Position::Finished), Some(Position::Nobody)) => {
+    /// A finished sheet stays finished when its servers stop.
+    fn keep_finished(self, previous: &Self, lang: Lang) -> Self {
+        match (previous.position, self.position) {
+            (Some(Position::Finished), Some(Position::NoServers)) => {
                 Self { ports: self.ports, ..Self::stopped(lang) }
             }
             _ => self,
@@ -208,24 +204,28 @@ impl Row {
     }
 }
 
-fn look_at_all(students: &[Student], sheet: &Sheet, lang: Lang) -> Vec<Row> {
-    let look = |some: &[Student]| {
+fn poll_all(students: &[Student], sheet: &Sheet, lang: Lang) -> Vec<Row> {
+    let poll = |batch: &[Student]| {
         thread::scope(|scope| {
-            let looks: Vec<_> =
-                some.iter().map(|one| scope.spawn(move || one.look(sheet, lang))).collect();
-            looks.into_iter().map(|look| look.join().unwrap_or_default()).collect::<Vec<_>>()
+            let threads: Vec<_> =
+                batch.iter().map(|one| scope.spawn(move || one.poll(sheet, lang))).collect();
+            threads.into_iter().map(|thread| thread.join().unwrap_or_default()).collect::<Vec<_>>()
         })
     };
-    students.chunks(AT_ONCE).flat_map(look).collect()
+    students.chunks(PARALLEL_POLLS).flat_map(poll).collect()
 }
 
-/// With `since`, it tells how long each has been where they are.
+/// With `since`, the table also shows how long each student has been on the current step.
 fn table(students: &[Student], rows: &[Row], since: Option<&[Instant]>, lang: Lang) -> String {
-    let title = lang.pick(
-        ["student", "port", "steps done", "minutes", "servers", "next step"],
-        ["学生", "端口", "进度", "分钟", "服务器", "下一步"],
-    );
-    let mut lines = vec![title.map(String::from).to_vec()];
+    let title = [
+        t!(lang, "progress-column-student"),
+        t!(lang, "progress-column-port"),
+        t!(lang, "progress-column-done"),
+        t!(lang, "progress-column-minutes"),
+        t!(lang, "progress-column-servers"),
+        t!(lang, "progress-column-next"),
+    ];
+    let mut lines = vec![title.to_vec()];
     for (at, (student, row)) in students.iter().zip(rows).enumerate() {
         let minutes =
             since.and_then(|since| since.get(at)).map(|since| since.elapsed().as_secs() / 60);
@@ -242,25 +242,20 @@ fn table(students: &[Student], rows: &[Row], since: Option<&[Instant]>, lang: La
     if since.is_none() {
         lines.iter_mut().for_each(|line| drop(line.remove(3)));
     }
-    columns(&lines) + &clashes(students, rows, lang).concat()
+    columns(&lines) + &overlap_warnings(students, rows, lang).concat()
 }
 
-/// Two who were given the same ports work on the same servers.
-fn clashes(students: &[Student], rows: &[Row], lang: Lang) -> Vec<String> {
+/// Warnings about overlapping ports: those students would work on the same servers.
+fn overlap_warnings(students: &[Student], rows: &[Row], lang: Lang) -> Vec<String> {
     let all =
         students.iter().zip(rows).filter_map(|(one, row)| Some((row.ports?.first, &one.name)));
     let mut all: Vec<(u16, &String)> = all.collect();
     all.sort();
     let pairs = all.iter().zip(all.iter().skip(1));
-    let clash = |((_, one), (_, other)): (&(u16, &String), &(u16, &String))| {
-        lang.pick(
-            format!(
-                "The ports of {one} and {other} overlap: each student needs {COUNT} in a row.\n"
-            ),
-            format!("{one} 和 {other} 的端口有重叠：每个学生要用连续的 {COUNT} 个。\n"),
-        )
+    let warning = |((_, one), (_, other)): (&(u16, &String), &(u16, &String))| {
+        format!("{}\n", t!(lang, "progress-ports-overlap", one, other, count = COUNT))
     };
-    pairs.filter(|((one, _), (other, _))| other - one < COUNT).map(clash).collect()
+    pairs.filter(|((one, _), (other, _))| other - one < COUNT).map(warning).collect()
 }
 
 #[cfg(test)]
@@ -269,7 +264,7 @@ mod tests {
 
     #[test]
     fn students_are_named_by_port_or_folder() {
-        let read = |word| Student::read(word).map(|one| (one.name, one.desk)).ok();
+        let read = |arg| Student::parse(arg).map(|one| (one.name, one.location)).ok();
         assert_eq!(read("7100"), Some(("7100".into(), StudentLocation::Port(7100))));
         assert_eq!(read("小明=7100"), Some(("小明".into(), StudentLocation::Port(7100))));
         assert_eq!(
@@ -280,12 +275,15 @@ mod tests {
     }
 
     #[test]
-    fn the_table_remembers_who_has_finished_and_tells_of_shared_ports() {
-        let (sheet, lang) = (&Sheet::of("09").unwrap(), Lang::En);
-        let students = ["小明=7100", "bo=7104"].map(|word| Student::read(word).unwrap());
-        let gone = |port| Row { ports: Some(Ports::of(sheet, Some(port))), ..Row::nobody(lang) };
-        let rows =
-            [gone(7100).after(&Row::stopped(lang), lang), gone(7104).after(&gone(7104), lang)];
+    fn the_table_keeps_finished_students_and_warns_of_shared_ports() {
+        let (sheet, lang) = (&Sheet::find("09").unwrap(), Lang::En);
+        let students = ["小明=7100", "bo=7104"].map(|arg| Student::parse(arg).unwrap());
+        let gone =
+            |port| Row { ports: Some(Ports::new(sheet, Some(port))), ..Row::no_servers(lang) };
+        let rows = [
+            gone(7100).keep_finished(&Row::stopped(lang), lang),
+            gone(7104).keep_finished(&gone(7104), lang),
+        ];
         assert_eq!(
             table(&students, &rows, None, lang),
             "student  port  steps done       servers  next step\n\

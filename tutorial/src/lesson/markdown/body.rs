@@ -1,91 +1,97 @@
-//! The body of a lesson: screens, their words and their blocks.
+//! Parses the body of a lesson into screens, with their paragraphs and fenced blocks.
 
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 use slotscope_core::sim::Plan;
 
-use super::{Cause, Wrong, fence, inline::Spans};
+use super::{Cause, LineError, fence, inline::SpanBuilder};
 use crate::{lesson::model::Screen, text::Span};
 
-/// Reads the body, whose first line is line `first_line` of its file. Each screen comes with its
-/// line.
+/// Parses a body that begins at `first_line` of its file. Returns each screen with its line number.
 pub(super) fn parse(
     body: &str,
     first_line: usize,
     (plan, lang): (&Plan, &str),
-) -> Result<Vec<(Screen, usize)>, Wrong> {
-    let mut reader =
-        Reader { screens: Vec::new(), spans: Spans::new(lang), open: Open::Nothing, plan, lang };
+) -> Result<Vec<(Screen, usize)>, LineError> {
+    let mut parser = BodyParser {
+        screens: Vec::new(),
+        spans: SpanBuilder::new(lang),
+        open: OpenBlock::Nothing,
+        plan,
+        lang,
+    };
     let line_of = |byte: usize| first_line + body[..byte].matches('\n').count();
     let options = Options::ENABLE_HEADING_ATTRIBUTES;
     for (event, range) in Parser::new_ext(body, options).into_offset_iter() {
         let line = line_of(range.start);
-        reader.take(event, line)?;
+        parser.push_event(event, line)?;
     }
-    if reader.screens.is_empty() {
-        return Err(Wrong::at(first_line, Cause::NoScreens));
+    if parser.screens.is_empty() {
+        return Err(LineError::at(first_line, Cause::NoScreens));
     }
-    Ok(reader.screens)
+    Ok(parser.screens)
 }
 
-struct Reader<'a> {
+struct BodyParser<'a> {
     screens: Vec<(Screen, usize)>,
-    spans: Spans,
-    open: Open,
+    spans: SpanBuilder,
+    open: OpenBlock,
     plan: &'a Plan,
     lang: &'a str,
 }
 
 /// The block that is open.
-enum Open {
+enum OpenBlock {
     Nothing,
     Heading { id: String, line: usize },
     Paragraph,
     Fence { kind: String, line: usize, text: String },
 }
 
-impl Reader<'_> {
-    fn take(&mut self, event: Event<'_>, line: usize) -> Result<(), Wrong> {
-        let here = |cause: Cause| Wrong::at(line, cause);
+impl BodyParser<'_> {
+    fn push_event(&mut self, event: Event<'_>, line: usize) -> Result<(), LineError> {
+        let here = |cause: Cause| LineError::at(line, cause);
         match (&mut self.open, event) {
-            (Open::Nothing, Event::Start(tag)) => self.open = open(&tag, line).map_err(here)?,
-            (Open::Heading { id, line }, Event::End(TagEnd::Heading(_))) => {
+            (OpenBlock::Nothing, Event::Start(tag)) => {
+                self.open = open(&tag, line).map_err(here)?;
+            }
+            (OpenBlock::Heading { id, line }, Event::End(TagEnd::Heading(_))) => {
                 let (id, line) = (core::mem::take(id), *line);
-                self.begin(id, line).map_err(here)?;
+                self.begin_screen(id, line).map_err(here)?;
             }
-            (Open::Paragraph, Event::End(TagEnd::Paragraph)) => {
-                let told = self.spans.take_all();
-                self.screen().map_err(here)?.told.push(told);
-                self.open = Open::Nothing;
+            (OpenBlock::Paragraph, Event::End(TagEnd::Paragraph)) => {
+                let paragraph = self.spans.finish();
+                self.screen().map_err(here)?.told.push(paragraph);
+                self.open = OpenBlock::Nothing;
             }
-            (Open::Fence { kind, line, text }, Event::End(TagEnd::CodeBlock)) => {
+            (OpenBlock::Fence { kind, line, text }, Event::End(TagEnd::CodeBlock)) => {
                 let (kind, line, text) = (core::mem::take(kind), *line, core::mem::take(text));
-                self.open = Open::Nothing;
+                self.open = OpenBlock::Nothing;
                 let context = (self.plan, self.lang);
                 fence::parse(&kind, line + 1, &text, context, self.screen().map_err(here)?)?;
             }
-            (Open::Fence { text, .. }, Event::Text(more)) => text.push_str(&more),
-            (Open::Heading { .. } | Open::Paragraph, event) => {
-                self.spans.take(event).map_err(here)?;
+            (OpenBlock::Fence { text, .. }, Event::Text(more)) => text.push_str(&more),
+            (OpenBlock::Heading { .. } | OpenBlock::Paragraph, event) => {
+                self.spans.push_event(event).map_err(here)?;
             }
             (_, Event::Html(_) | Event::InlineHtml(_)) => {
                 return Err(here(Cause::RawHtml));
             }
-            (Open::Nothing | Open::Fence { .. }, event) => {
+            (OpenBlock::Nothing | OpenBlock::Fence { .. }, event) => {
                 return Err(here(Cause::UnsupportedElement(format!("{event:?}"))));
             }
         }
         Ok(())
     }
 
-    fn begin(&mut self, id: String, line: usize) -> Result<(), Cause> {
+    fn begin_screen(&mut self, id: String, line: usize) -> Result<(), Cause> {
         if self.screens.iter().any(|(screen, _)| screen.id == id) {
             return Err(Cause::DuplicateScreen(id));
         }
-        let title = match self.spans.take_all().as_slice() {
+        let title = match self.spans.finish().as_slice() {
             [Span::Text { text }] => text.clone(),
             _ => return Err(Cause::FormattedTitle),
         };
-        self.open = Open::Nothing;
+        self.open = OpenBlock::Nothing;
         self.screens.push((Screen { id, title, ..Screen::default() }, line));
         Ok(())
     }
@@ -96,15 +102,15 @@ impl Reader<'_> {
     }
 }
 
-fn open(tag: &Tag<'_>, line: usize) -> Result<Open, Cause> {
+fn open(tag: &Tag<'_>, line: usize) -> Result<OpenBlock, Cause> {
     match tag {
         Tag::Heading { level: HeadingLevel::H2, id: Some(id), .. } => {
-            Ok(Open::Heading { id: id.to_string(), line })
+            Ok(OpenBlock::Heading { id: id.to_string(), line })
         }
         Tag::Heading { .. } => Err(Cause::InvalidHeading),
-        Tag::Paragraph => Ok(Open::Paragraph),
+        Tag::Paragraph => Ok(OpenBlock::Paragraph),
         Tag::CodeBlock(CodeBlockKind::Fenced(kind)) => {
-            Ok(Open::Fence { kind: kind.to_string(), line, text: String::new() })
+            Ok(OpenBlock::Fence { kind: kind.to_string(), line, text: String::new() })
         }
         Tag::HtmlBlock => Err(Cause::RawHtml),
         Tag::List(_) | Tag::Table(_) => Err(Cause::ListOrTable),

@@ -23,37 +23,37 @@ use crate::{
 #[error("{}:{}: {}", .file.display(), .error.line, .error.cause)]
 pub struct LessonError {
     file: PathBuf,
-    error: Wrong,
+    error: LineError,
 }
 
 /// An error at a line of the text that is being parsed.
 #[derive(Debug)]
-pub(super) struct Wrong {
+pub(super) struct LineError {
     /// Counted from 1. Line 0 means the file as a whole.
     pub(super) line: usize,
     pub(super) cause: Box<Cause>,
 }
 
-impl Wrong {
+impl LineError {
     pub(super) fn at(line: usize, cause: impl Into<Cause>) -> Self {
         Self { line, cause: Box::new(cause.into()) }
     }
 
-    pub(super) fn within(self, file: &Path) -> LessonError {
+    pub(super) fn in_file(self, file: &Path) -> LessonError {
         LessonError { file: file.into(), error: self }
     }
 }
 
 /// An error in one of the two sources of a lesson: its Markdown, or its `plan.txt`.
 #[derive(Debug)]
-pub(super) enum Fault {
-    Words(Wrong),
-    Plan(Wrong),
+pub(super) enum SourceError {
+    Markdown(LineError),
+    Plan(LineError),
 }
 
-impl From<Wrong> for Fault {
-    fn from(error: Wrong) -> Self {
-        Self::Words(error)
+impl From<LineError> for SourceError {
+    fn from(error: LineError) -> Self {
+        Self::Markdown(error)
     }
 }
 

@@ -3,87 +3,88 @@
 use slotscope_core::sim::{Action, Plan};
 
 use super::{
-    Cause, Wrong, inline,
+    Cause, LineError, inline,
     order::NEXT,
-    plan::check_act,
-    rows::{Row, rows, stretch_row},
+    plan::validate_action,
+    rows::{Row, parse_segment_row, rows},
 };
 use crate::{
     action::{Act, BEGIN_AGAIN},
     lesson::{
-        clock::{Highlight, Layer, Stretch},
         model::{
             ActionButton, Blank, Check, Choice, LinkTarget, NextLink, Quiz, Screen, TimelineMoment,
             Viewpoint,
         },
+        plan::{Highlight, Layer, Stretch},
     },
     predicate::Query,
     text::Text,
 };
 
-/// Puts the content of a fence of type `kind`, whose first line is line `first` of its file, into
-/// `screen`.
+/// Parses a fenced block of type `kind` into `screen`. Its content begins at line `first_line` of
+/// the file.
 pub(super) fn parse(
     kind: &str,
-    first: usize,
+    first_line: usize,
     text: &str,
     (plan, lang): (&Plan, &str),
     screen: &mut Screen,
-) -> Result<(), Wrong> {
-    let rows = || rows(first, text, lang);
+) -> Result<(), LineError> {
+    let rows = || rows(first_line, text, lang);
     match kind {
         "command" => screen.command.extend(text.lines().map(str::to_owned)),
         "leaves-out" | "while" => {
-            let words = inline::parse(text.trim(), lang).map_err(|what| Wrong::at(first, what))?;
-            let place =
+            let spans = inline::parse(text.trim(), lang)
+                .map_err(|cause| LineError::at(first_line, cause))?;
+            let field =
                 if kind == "while" { &mut screen.meanwhile } else { &mut screen.leaves_out };
-            *place = words;
+            *field = spans;
         }
-        "times" => screen.beats.extend(beats(&rows()?, first)?),
-        "gate" => screen.quizzes.push(quiz(&rows()?, first, plan)?),
-        "sort" => screen.quizzes.extend(sort(&rows()?, first, lang)?),
-        "check" => screen.checks.push(check(&rows()?, first)?),
-        "album" => screen.checks.extend(album(&rows()?)?),
-        "do" => screen.deeds.push(deed(&rows()?, first, plan)?),
-        "doors" => screen.doors.extend(doors(&rows()?, first)?),
+        "times" => screen.beats.extend(parse_timeline(&rows()?, first_line)?),
+        "gate" => screen.quizzes.push(parse_quiz(&rows()?, first_line, plan)?),
+        "sort" => screen.quizzes.extend(parse_sort(&rows()?, first_line, lang)?),
+        "check" => screen.checks.push(parse_check(&rows()?, first_line)?),
+        "album" => screen.checks.extend(parse_album(&rows()?)?),
+        "do" => screen.deeds.push(parse_button(&rows()?, first_line, plan)?),
+        "doors" => screen.doors.extend(parse_links(&rows()?, first_line)?),
         _ => {
-            let what = Cause::UnknownBlockType(kind.into());
-            return Err(Wrong::at(first, what));
+            let cause = Cause::UnknownBlockType(kind.into());
+            return Err(LineError::at(first_line, cause));
         }
     }
     Ok(())
 }
 
-fn action(row: &Row<'_>, plan: &Plan) -> Result<String, Wrong> {
-    // A blank may stand for a port: what it can be is tried once the blanks are known.
+fn parse_action(row: &Row<'_>, plan: &Plan) -> Result<String, LineError> {
+    // A placeholder may be a port, so such a line is validated later, when the inputs are known.
     if !row.value.contains('<') {
-        check_act(row.value, plan).map_err(|what| row.wrong(what))?;
+        validate_action(row.value, plan).map_err(|cause| row.error(cause))?;
     }
     Ok(row.value.into())
 }
 
-/// Moments of the run: each is an event and what is said of it.
-fn beats(rows: &[Row<'_>], first: usize) -> Result<Vec<TimelineMoment>, Wrong> {
-    let mut beats: Vec<TimelineMoment> = Vec::new();
+/// Parses a `times` block: events, each with a description.
+fn parse_timeline(rows: &[Row<'_>], first_line: usize) -> Result<Vec<TimelineMoment>, LineError> {
+    let mut moments: Vec<TimelineMoment> = Vec::new();
     for row in rows {
-        match (row.key, beats.last_mut()) {
+        match (row.key, moments.last_mut()) {
             ("at", _) => {
                 let ask = format!("T:after({})", row.value);
-                Query::parse(&ask).map_err(|error| row.wrong(error))?;
-                beats.push(TimelineMoment { ask, text: Text::new() });
+                Query::parse(&ask).map_err(|error| row.error(error))?;
+                moments.push(TimelineMoment { ask, text: Text::new() });
             }
-            ("what", Some(beat)) => beat.text = row.text()?,
-            ("what", None) => return Err(row.wrong(Cause::RowWithoutAt)),
-            _ => return Err(row.unknown("at, what")),
+            ("what", Some(moment)) => moment.text = row.text()?,
+            ("what", None) => return Err(row.error(Cause::RowWithoutAt)),
+            _ => return Err(row.unknown_key("at, what")),
         }
     }
-    if beats.len() < 2 || beats.iter().any(|beat| beat.text.is_empty()) {
-        return Err(Wrong::at(first, Cause::IncompleteTimeline));
+    if moments.len() < 2 || moments.iter().any(|moment| moment.text.is_empty()) {
+        return Err(LineError::at(first_line, Cause::IncompleteTimeline));
     }
-    Ok(beats)
+    Ok(moments)
 }
 
-fn quiz(rows: &[Row<'_>], first: usize, plan: &Plan) -> Result<Quiz, Wrong> {
+fn parse_quiz(rows: &[Row<'_>], first_line: usize, plan: &Plan) -> Result<Quiz, LineError> {
     const KNOWN: &str = "id, lead, question, choice, right, holds, why, action, line, until, plus, over, \
                          while, show, point, eyes, in, rule";
     let mut quiz = Quiz::default();
@@ -98,16 +99,17 @@ fn quiz(rows: &[Row<'_>], first: usize, plan: &Plan) -> Result<Quiz, Wrong> {
             }
             "holds" | "why" => {
                 let Some(choice) = quiz.choices.last_mut() else {
-                    return Err(row.wrong(Cause::RowWithoutChoice));
+                    return Err(row.error(Cause::RowWithoutChoice));
                 };
                 if row.key == "why" {
                     choice.why = row.text()?;
                 } else {
-                    let holds = super::predicate(row.value).map_err(|what| row.wrong(what))?;
+                    let holds =
+                        super::validate_predicate(row.value).map_err(|cause| row.error(cause))?;
                     choice.holds = Some(holds);
                 }
             }
-            "action" => quiz.acts.push(action(row, plan)?),
+            "action" => quiz.acts.push(parse_action(row, plan)?),
             "line" => quiz.lines.push(row.value.into()),
             "rule" => quiz.rule = row.text()?,
             "while" => quiz.meanwhile = row.text()?,
@@ -117,48 +119,48 @@ fn quiz(rows: &[Row<'_>], first: usize, plan: &Plan) -> Result<Quiz, Wrong> {
                 quiz.eyes = Some(match row.value {
                     "all" => Viewpoint::All,
                     port => {
-                        let port = port.parse().map_err(|_| row.wrong(Cause::InvalidViewpoint));
+                        let port = port.parse().map_err(|_| row.error(Cause::InvalidViewpoint));
                         Viewpoint::Node(port?)
                     }
                 });
             }
             "show" => {
-                let layers = row.value.split_whitespace().map(Layer::read).collect();
+                let layers = row.value.split_whitespace().map(Layer::parse).collect();
                 let layers: Option<Vec<Layer>> = layers;
-                quiz.show = layers.ok_or_else(|| row.wrong(Cause::UnknownQuizLayer))?;
+                quiz.show = layers.ok_or_else(|| row.error(Cause::UnknownQuizLayer))?;
             }
             "point" => {
                 let points: Option<Vec<Highlight>> =
-                    row.value.split_whitespace().map(Highlight::read).collect();
-                quiz.point = points.ok_or_else(|| row.wrong(Cause::InvalidHighlight))?;
+                    row.value.split_whitespace().map(Highlight::parse).collect();
+                quiz.point = points.ok_or_else(|| row.error(Cause::InvalidHighlight))?;
             }
             _ => {
-                let known = stretch_row(&mut quiz.stretch, row.key, row.value);
-                if !known.map_err(|what| row.wrong(what))? {
-                    return Err(row.unknown(KNOWN));
+                let known = parse_segment_row(&mut quiz.stretch, row.key, row.value);
+                if !known.map_err(|cause| row.error(cause))? {
+                    return Err(row.unknown_key(KNOWN));
                 }
             }
         }
     }
     if quiz.id.is_empty() || quiz.question.is_empty() || quiz.choices.len() < 2 {
-        return Err(Wrong::at(first, Cause::IncompleteQuiz));
+        return Err(LineError::at(first_line, Cause::IncompleteQuiz));
     }
     if quiz.rule.is_empty() {
         if quiz.choices.iter().all(|choice| !choice.why.is_empty()) {
             return Ok(quiz);
         }
-        let what = Cause::QuizWithoutRule;
-        return Err(Wrong::at(first, what));
+        let cause = Cause::QuizWithoutRule;
+        return Err(LineError::at(first_line, cause));
     }
     if quiz.choices.iter().filter(|choice| choice.right).count() != 1 {
-        let what = Cause::NotOneRightChoice;
-        return Err(Wrong::at(first, what));
+        let cause = Cause::NotOneRightChoice;
+        return Err(LineError::at(first_line, cause));
     }
     Ok(quiz)
 }
 
-/// Facts to sort into two columns: a question each, with the columns as answers.
-fn sort(rows: &[Row<'_>], first: usize, lang: &str) -> Result<Vec<Quiz>, Wrong> {
+/// Parses a `sort` block. Each fact becomes a quiz whose choices are the two columns.
+fn parse_sort(rows: &[Row<'_>], first_line: usize, lang: &str) -> Result<Vec<Quiz>, LineError> {
     let (mut id, mut columns, mut rule) = ("", Vec::new(), Text::new());
     let mut facts: Vec<Quiz> = Vec::new();
     for row in rows {
@@ -166,7 +168,7 @@ fn sort(rows: &[Row<'_>], first: usize, lang: &str) -> Result<Vec<Quiz>, Wrong> 
             "id" => id = row.value,
             "columns" => {
                 let names = row.value.split('|').map(|name| inline::parse(name.trim(), lang));
-                columns = names.collect::<Result<_, _>>().map_err(|what| row.wrong(what))?;
+                columns = names.collect::<Result<_, _>>().map_err(|cause| row.error(cause))?;
             }
             "first" | "second" => {
                 let (question, at) = (row.text()?, usize::from(row.key == "second"));
@@ -180,25 +182,25 @@ fn sort(rows: &[Row<'_>], first: usize, lang: &str) -> Result<Vec<Quiz>, Wrong> 
                 facts.push(Quiz { id, question, choices, sorts: true, ..Quiz::default() });
             }
             "why" => {
-                let fact = facts.last_mut().ok_or_else(|| row.wrong(Cause::RowWithoutFact))?;
+                let fact = facts.last_mut().ok_or_else(|| row.error(Cause::RowWithoutFact))?;
                 let why = row.text()?;
-                let wrong = fact.choices.iter_mut().filter(|choice| !choice.right);
-                wrong.for_each(|choice| choice.why.clone_from(&why));
+                let others = fact.choices.iter_mut().filter(|choice| !choice.right);
+                others.for_each(|choice| choice.why.clone_from(&why));
             }
             "rule" => rule = row.text()?,
-            _ => return Err(row.unknown("id, columns, first, second, why, rule")),
+            _ => return Err(row.unknown_key("id, columns, first, second, why, rule")),
         }
     }
-    let is_told = |fact: &Quiz| fact.choices.iter().any(|choice| !choice.why.is_empty());
-    if id.is_empty() || columns.len() != 2 || rule.is_empty() || !facts.iter().all(is_told) {
-        let what = Cause::IncompleteSort;
-        return Err(Wrong::at(first, what));
+    let has_feedback = |fact: &Quiz| fact.choices.iter().any(|choice| !choice.why.is_empty());
+    if id.is_empty() || columns.len() != 2 || rule.is_empty() || !facts.iter().all(has_feedback) {
+        let cause = Cause::IncompleteSort;
+        return Err(LineError::at(first_line, cause));
     }
     facts.iter_mut().for_each(|fact| fact.rule.clone_from(&rule));
     Ok(facts)
 }
 
-fn check(rows: &[Row<'_>], first: usize) -> Result<Check, Wrong> {
+fn parse_check(rows: &[Row<'_>], first_line: usize) -> Result<Check, LineError> {
     let mut check = Check::default();
     for row in rows {
         match row.key {
@@ -207,102 +209,111 @@ fn check(rows: &[Row<'_>], first: usize) -> Result<Check, Wrong> {
             "words" => check.words = row.text()?,
             "optional" => check.optional = row.value == "yes",
             "clause" => {
-                let clause = super::predicate(row.value).map_err(|what| row.wrong(what))?;
+                let clause =
+                    super::validate_predicate(row.value).map_err(|cause| row.error(cause))?;
                 check.clauses.push(clause);
             }
             "hint" => check.hints.push(row.text()?),
-            _ => return Err(row.unknown("id, was, words, optional, clause, hint")),
+            _ => return Err(row.unknown_key("id, was, words, optional, clause, hint")),
         }
     }
     if check.id.is_empty() || check.words.is_empty() {
-        return Err(Wrong::at(first, Cause::IncompleteCheck));
+        return Err(LineError::at(first_line, Cause::IncompleteCheck));
     }
     Ok(check)
 }
 
-/// Each refusal of a vote is a picture; all runs of the lesson fill the album.
-fn album(rows: &[Row<'_>]) -> Result<Vec<Check>, Wrong> {
+/// Parses an `album` block. Each reason to refuse a vote becomes a check that any run of the lesson
+/// can meet.
+fn parse_album(rows: &[Row<'_>]) -> Result<Vec<Check>, LineError> {
     let mut all: Vec<Check> = Vec::new();
     for row in rows {
         if row.key == "reason" {
             let clause = format!("T: saw Refused{{reason:{}}}", row.value);
-            let clauses = vec![super::predicate(&clause).map_err(|what| row.wrong(what))?];
+            let clauses =
+                vec![super::validate_predicate(&clause).map_err(|cause| row.error(cause))?];
             let id = row.value.into();
             all.push(Check { id, optional: true, album: true, clauses, ..Check::default() });
             continue;
         }
-        let last = all.last_mut().ok_or_else(|| row.wrong(Cause::RowWithoutReason))?;
+        let last = all.last_mut().ok_or_else(|| row.error(Cause::RowWithoutReason))?;
         match row.key {
             "says" => last.words = row.text()?,
             "hint" => last.hints.push(row.text()?),
-            _ => return Err(row.unknown("reason, says, hint")),
+            _ => return Err(row.unknown_key("reason, says, hint")),
         }
     }
     Ok(all)
 }
 
-fn deed(rows: &[Row<'_>], first: usize, plan: &Plan) -> Result<ActionButton, Wrong> {
-    let mut deed = ActionButton::default();
+fn parse_button(
+    rows: &[Row<'_>],
+    first_line: usize,
+    plan: &Plan,
+) -> Result<ActionButton, LineError> {
+    let mut button = ActionButton::default();
     let mut stretch = Stretch::default();
     for row in rows {
         match row.key {
-            "label" => deed.label = row.text()?,
-            "while" => deed.meanwhile = row.text()?,
-            "action" => deed.acts.push(action(row, plan)?),
-            "line" => deed.lines.push(row.value.into()),
-            "blank" => deed.blanks.push(blank(row)?),
+            "label" => button.label = row.text()?,
+            "while" => button.meanwhile = row.text()?,
+            "action" => button.acts.push(parse_action(row, plan)?),
+            "line" => button.lines.push(row.value.into()),
+            "blank" => button.blanks.push(parse_input(row)?),
             _ => {
-                let known = stretch_row(&mut stretch, row.key, row.value);
-                if !known.map_err(|what| row.wrong(what))? {
-                    return Err(row.unknown("label, action, line, blank, while, until, plus, over"));
+                let known = parse_segment_row(&mut stretch, row.key, row.value);
+                if !known.map_err(|cause| row.error(cause))? {
+                    return Err(
+                        row.unknown_key("label, action, line, blank, while, until, plus, over")
+                    );
                 }
             }
         }
     }
-    if deed.label.is_empty() {
-        return Err(Wrong::at(first, Cause::ButtonWithoutLabel));
+    if button.label.is_empty() {
+        return Err(LineError::at(first_line, Cause::ButtonWithoutLabel));
     }
-    if stretch.until.is_some() || deed.acts.iter().any(|act| act == BEGIN_AGAIN) {
-        deed.task = Some(stretch);
+    if stretch.until.is_some() || button.acts.iter().any(|act| act == BEGIN_AGAIN) {
+        button.task = Some(stretch);
     }
-    let value = |blank: &Blank| (blank.name.clone(), blank.values[0].clone());
-    let filled = deed.blanks.iter().map(value).collect();
-    for line in &deed.acts {
-        let act =
-            crate::action::parse(line, plan, &filled).map_err(|what| Wrong::at(first, what))?;
-        let is_open = |action: &Action| matches!(action, Action::Command(_, words) if words.iter().any(|word| word.starts_with('<')));
-        if matches!(act, Act::World(actions) if actions.iter().any(is_open)) {
-            return Err(Wrong::at(first, Cause::UndeclaredPlaceholder(line.clone())));
+    let value = |input: &Blank| (input.name.clone(), input.values[0].clone());
+    let inputs = button.blanks.iter().map(value).collect();
+    for line in &button.acts {
+        let act = crate::action::parse(line, plan, &inputs)
+            .map_err(|cause| LineError::at(first_line, cause))?;
+        let has_placeholder = |action: &Action| matches!(action, Action::Command(_, args) if args.iter().any(|arg| arg.starts_with('<')));
+        if matches!(act, Act::World(actions) if actions.iter().any(has_placeholder)) {
+            return Err(LineError::at(first_line, Cause::UndeclaredPlaceholder(line.clone())));
         }
     }
-    Ok(deed)
+    Ok(button)
 }
 
-/// `key = shoe` is a field, `key = shoe | {shoe}:1` also says what the walk puts there, and
-/// `by 7000 7001` are buttons.
-fn blank(row: &Row<'_>) -> Result<Blank, Wrong> {
+/// `key = shoe` is a text field, `key = shoe | {shoe}:1` adds the value that the walk test enters,
+/// and `by 7000 7001` is a row of buttons.
+fn parse_input(row: &Row<'_>) -> Result<Blank, LineError> {
     if let Some((name, value)) = row.value.split_once('=') {
         let values = value.split('|').map(|value| value.trim().to_owned()).collect();
         let name = name.trim().into();
         return Ok(Blank { name, values, picks: false });
     }
-    let mut words = row.value.split_whitespace().map(str::to_owned);
-    let name = words.next().unwrap_or_default();
-    let values: Vec<String> = words.collect();
+    let mut parts = row.value.split_whitespace().map(str::to_owned);
+    let name = parts.next().unwrap_or_default();
+    let values: Vec<String> = parts.collect();
     if values.len() < 2 {
-        return Err(row.wrong(Cause::InvalidBlank));
+        return Err(row.error(Cause::InvalidBlank));
     }
     Ok(Blank { name, values, picks: true })
 }
 
-fn doors(rows: &[Row<'_>], first: usize) -> Result<Vec<NextLink>, Wrong> {
-    let mut doors: Vec<NextLink> = Vec::new();
+fn parse_links(rows: &[Row<'_>], first_line: usize) -> Result<Vec<NextLink>, LineError> {
+    let mut links: Vec<NextLink> = Vec::new();
     for row in rows {
         match row.key {
             "to" => {
-                let words: Vec<&str> = row.value.split_whitespace().collect();
-                let to = match words.as_slice() {
-                    // It gets its number when all lessons are there.
+                let args: Vec<&str> = row.value.split_whitespace().collect();
+                let to = match args.as_slice() {
+                    // Resolved after all lessons are loaded.
                     ["next"] => LinkTarget::Lesson(NEXT.to_owned()),
                     ["lesson", id] => LinkTarget::Lesson((*id).to_owned()),
                     ["map"] => LinkTarget::Map,
@@ -310,41 +321,43 @@ fn doors(rows: &[Row<'_>], first: usize) -> Result<Vec<NextLink>, Wrong> {
                     ["lab", scene] => LinkTarget::Lab(Some((*scene).to_owned())),
                     ["situation", id] => LinkTarget::Situation((*id).to_owned()),
                     _ => {
-                        return Err(row.wrong(Cause::InvalidLinkTarget));
+                        return Err(row.error(Cause::InvalidLinkTarget));
                     }
                 };
                 let (done, learned) = (Vec::new(), Text::new());
-                doors.push(NextLink { to, label: Text::new(), opens: None, done, learned });
+                links.push(NextLink { to, label: Text::new(), opens: None, done, learned });
             }
-            "opens" => match doors.last_mut() {
-                Some(door) if ["commands", "move", "network", "all"].contains(&row.value) => {
-                    door.opens = Some(row.value.to_owned());
+            "opens" => match links.last_mut() {
+                Some(link) if ["commands", "move", "network", "all"].contains(&row.value) => {
+                    link.opens = Some(row.value.to_owned());
                 }
                 _ => {
-                    return Err(row.wrong(Cause::InvalidOpens));
+                    return Err(row.error(Cause::InvalidOpens));
                 }
             },
-            "label" => match doors.last_mut() {
-                Some(door) => door.label = row.text()?,
-                None => return Err(row.wrong(Cause::RowWithoutLink)),
+            "label" => match links.last_mut() {
+                Some(link) => link.label = row.text()?,
+                None => return Err(row.error(Cause::RowWithoutLink)),
             },
             "done" | "learned" => {
-                let door = doors.last_mut().filter(|door| matches!(door.to, LinkTarget::Lab(_)));
-                let door = door.ok_or_else(|| row.wrong(Cause::RowWithoutLabLink))?;
+                let link = links.last_mut().filter(|link| matches!(link.to, LinkTarget::Lab(_)));
+                let link = link.ok_or_else(|| row.error(Cause::RowWithoutLabLink))?;
                 if row.key == "learned" {
-                    door.learned = row.text()?;
+                    link.learned = row.text()?;
                 } else {
-                    door.done.push(super::predicate(row.value).map_err(|what| row.wrong(what))?);
+                    link.done.push(
+                        super::validate_predicate(row.value).map_err(|cause| row.error(cause))?,
+                    );
                 }
             }
-            _ => return Err(row.unknown("to, opens, label, done, learned")),
+            _ => return Err(row.unknown_key("to, opens, label, done, learned")),
         }
     }
-    if doors.iter().any(|door| door.label.is_empty()) {
-        return Err(Wrong::at(first, Cause::LinkWithoutLabel));
+    if links.iter().any(|link| link.label.is_empty()) {
+        return Err(LineError::at(first_line, Cause::LinkWithoutLabel));
     }
-    if doors.iter().any(|door| door.done.is_empty() != door.learned.is_empty()) {
-        return Err(Wrong::at(first, Cause::IncompleteLabGoal));
+    if links.iter().any(|link| link.done.is_empty() != link.learned.is_empty()) {
+        return Err(LineError::at(first_line, Cause::IncompleteLabGoal));
     }
-    Ok(doors)
+    Ok(links)
 }

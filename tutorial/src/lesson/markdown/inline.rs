@@ -1,5 +1,4 @@
-//! Running text: plain words, code, emphasis, terms of the glossary, facts that depend on the version,
-//! numbers of the run, links.
+//! Parses inline Markdown into [`Span`]s.
 
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
@@ -12,64 +11,64 @@ use crate::{
     versions,
 };
 
-/// Reads text that stands on one line, as in a fenced block.
+/// Parses a single line, such as a row of a fenced block.
 pub(super) fn parse(text: &str, lang: &str) -> Result<Text, Cause> {
-    let mut spans = Spans::new(lang);
+    let mut spans = SpanBuilder::new(lang);
     for event in Parser::new_ext(text, Options::empty()) {
         match event {
             Event::Start(Tag::Paragraph) | Event::End(TagEnd::Paragraph) => {}
-            other => spans.take(other)?,
+            other => spans.push_event(other)?,
         }
     }
-    Ok(spans.take_all())
+    Ok(spans.finish())
 }
 
-/// Reads a sentence that stands beside a lesson: plain words, in which only links mean something.
-pub(super) fn linked(text: &str, lang: &str) -> Result<Text, Cause> {
+/// Parses text from outside a lesson. It is treated as Markdown only if it contains a link.
+pub(super) fn parse_if_linked(text: &str, lang: &str) -> Result<Text, Cause> {
     // `7003.` would begin a list.
     if text.contains("](") { parse(text, lang) } else { Ok(vec![Span::Text { text: text.into() }]) }
 }
 
 /// Collects spans from the events inside a paragraph, an item or a cell.
 #[derive(Debug)]
-pub(super) struct Spans {
+pub(super) struct SpanBuilder {
     lang: String,
-    done: Text,
-    /// What kind of span is open, with its words so far.
-    open: Option<(Open, String)>,
+    finished: Text,
+    /// The open span, with its text so far.
+    open: Option<(OpenSpan, String)>,
 }
 
 #[derive(Debug)]
-enum Open {
+enum OpenSpan {
     Emphasis,
     Link(String),
 }
 
-impl Spans {
+impl SpanBuilder {
     pub(super) fn new(lang: &str) -> Self {
-        Self { lang: lang.into(), done: Text::new(), open: None }
+        Self { lang: lang.into(), finished: Text::new(), open: None }
     }
 
-    pub(super) fn take(&mut self, event: Event<'_>) -> Result<(), Cause> {
+    pub(super) fn push_event(&mut self, event: Event<'_>) -> Result<(), Cause> {
         match event {
-            Event::Text(words) => self.words(&words),
-            Event::SoftBreak | Event::HardBreak => self.words("\n"),
-            Event::Code(words) => match &mut self.open {
-                None => self.done.push(Span::Code { text: words.into_string() }),
-                Some((Open::Link(to), open))
+            Event::Text(content) => self.push_text(&content),
+            Event::SoftBreak | Event::HardBreak => self.push_text("\n"),
+            Event::Code(content) => match &mut self.open {
+                None => self.finished.push(Span::Code { text: content.into_string() }),
+                Some((OpenSpan::Link(to), open))
                     if to.starts_with("term:") || to.starts_with("fact:") =>
                 {
-                    open.push_str(&words);
+                    open.push_str(&content);
                 }
                 Some(_) => return Err(Cause::NestedCode),
             },
-            Event::Start(Tag::Emphasis | Tag::Strong) => self.open(Open::Emphasis)?,
+            Event::Start(Tag::Emphasis | Tag::Strong) => self.open(OpenSpan::Emphasis)?,
             Event::Start(Tag::Link { dest_url, .. }) => {
-                self.open(Open::Link(dest_url.into_string()))?;
+                self.open(OpenSpan::Link(dest_url.into_string()))?;
             }
             Event::End(TagEnd::Emphasis | TagEnd::Strong | TagEnd::Link) => {
                 let Some((kind, text)) = self.open.take() else { return Ok(()) };
-                self.done.push(closed(kind, &text, &self.lang)?);
+                self.finished.push(finish_span(kind, &text, &self.lang)?);
             }
             Event::Html(_) | Event::InlineHtml(_) => return Err(Cause::RawHtml),
             other => return Err(Cause::UnsupportedInline(format!("{other:?}"))),
@@ -77,26 +76,26 @@ impl Spans {
         Ok(())
     }
 
-    /// The spans so far; it is empty afterwards.
-    pub(super) fn take_all(&mut self) -> Text {
-        let mut done = core::mem::take(&mut self.done);
-        for span in &mut done {
+    /// Takes the collected spans, and leaves the builder empty.
+    pub(super) fn finish(&mut self) -> Text {
+        let mut finished = core::mem::take(&mut self.finished);
+        for span in &mut finished {
             if let Span::Text { text } = span {
-                *text = unwrapped(text);
+                *text = join_lines(text);
             }
         }
-        done
+        finished
     }
 
-    fn words(&mut self, words: &str) {
-        match (&mut self.open, self.done.last_mut()) {
-            (Some((_, open)), _) => open.push_str(words),
-            (None, Some(Span::Text { text })) => text.push_str(words),
-            (None, _) => self.done.push(Span::Text { text: words.into() }),
+    fn push_text(&mut self, content: &str) {
+        match (&mut self.open, self.finished.last_mut()) {
+            (Some((_, open)), _) => open.push_str(content),
+            (None, Some(Span::Text { text })) => text.push_str(content),
+            (None, _) => self.finished.push(Span::Text { text: content.into() }),
         }
     }
 
-    fn open(&mut self, kind: Open) -> Result<(), Cause> {
+    fn open(&mut self, kind: OpenSpan) -> Result<(), Cause> {
         if self.open.is_some() {
             return Err(Cause::NestedSpan);
         }
@@ -105,16 +104,16 @@ impl Spans {
     }
 }
 
-fn closed(kind: Open, text: &str, lang: &str) -> Result<Span, Cause> {
-    let text = unwrapped(text);
+fn finish_span(kind: OpenSpan, text: &str, lang: &str) -> Result<Span, Cause> {
+    let text = join_lines(text);
     let to = match kind {
-        Open::Emphasis => return Ok(Span::Emphasis { text }),
-        Open::Link(to) => to,
+        OpenSpan::Emphasis => return Ok(Span::Emphasis { text }),
+        OpenSpan::Link(to) => to,
     };
     if let Some(id) = to.strip_prefix("term:") {
         let term = glossary::term(id).ok_or_else(|| Cause::UnknownTerm(id.into()))?;
         let line = term.definition(Lang::of_id(lang).unwrap_or_default());
-        return Ok(Span::Term { id: id.into(), text, line: explained(&line, lang)? });
+        return Ok(Span::Term { id: id.into(), text, line: expand_definition(&line, lang)? });
     }
     if let Some(id) = to.strip_prefix("fact:") {
         return Ok(Span::Fact { id: id.into(), text, lines: versions::fact(id)?.lines(lang) });
@@ -128,7 +127,8 @@ fn closed(kind: Open, text: &str, lang: &str) -> Result<Span, Cause> {
     let (first, rest) = to.split_once(':').unwrap_or((&to, ""));
     let ask = match first {
         "if" => {
-            rest.split(';').try_for_each(|one| super::predicate(one.trim()).map(drop))?;
+            rest.split(';')
+                .try_for_each(|condition| super::validate_predicate(condition.trim()).map(drop))?;
             return Ok(Span::Run { text, ask: to });
         }
         "run" => rest.to_owned(),
@@ -143,9 +143,10 @@ fn closed(kind: Open, text: &str, lang: &str) -> Result<Span, Cause> {
     Ok(Span::Run { text, ask })
 }
 
-/// A line of the glossary; what depends on the version stands below it.
-fn explained(line: &str, lang: &str) -> Result<String, Cause> {
-    let text = linked(line, lang)?;
+/// A glossary definition as plain text, followed by the lines of the version facts that it links
+/// to.
+fn expand_definition(line: &str, lang: &str) -> Result<String, Cause> {
+    let text = parse_if_linked(line, lang)?;
     let facts = text.iter().filter_map(|span| match span {
         Span::Fact { lines, .. } => Some(lines),
         _ => None,
@@ -156,12 +157,12 @@ fn explained(line: &str, lang: &str) -> Result<String, Cause> {
 }
 
 /// Line breaks become spaces, but not between two Chinese characters.
-fn unwrapped(text: &str) -> String {
+fn join_lines(text: &str) -> String {
     let mut lines = text.split('\n');
     let mut joined = lines.next().unwrap_or_default().to_owned();
     for line in lines {
-        let wide = |c: Option<char>| c.is_some_and(|c| u32::from(c) >= 0x2E80);
-        if !(wide(joined.chars().last()) && wide(line.chars().next())) {
+        let is_wide = |c: Option<char>| c.is_some_and(|c| u32::from(c) >= 0x2E80);
+        if !(is_wide(joined.chars().last()) && is_wide(line.chars().next())) {
             joined.push(' ');
         }
         joined.push_str(line);

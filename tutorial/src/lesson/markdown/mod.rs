@@ -1,4 +1,4 @@
-//! Text files to lessons: how a lesson is written.
+//! Parses the source files of lessons and situations.
 //!
 //! A lesson is a folder `NN-name` with `plan.txt` (see `plan`) and `lesson.<lang>.md` for each
 //! language. The Markdown is plain: front matter, `## Title {#id}` for each screen, paragraphs,
@@ -10,7 +10,7 @@ mod body;
 mod compat;
 mod error;
 mod fence;
-mod front;
+mod front_matter;
 mod inline;
 mod order;
 mod plan;
@@ -24,10 +24,10 @@ use std::{
 };
 
 pub use self::error::LessonError;
-pub use self::situation::{Written, load_situations};
+pub use self::situation::{LoadedSituation, load_situations};
 use self::{
-    error::{Cause, Fault, Wrong},
-    plan::Script,
+    error::{Cause, LineError, SourceError},
+    plan::LessonPlan,
 };
 use crate::{
     lesson::{
@@ -46,58 +46,58 @@ pub fn load_dir(lessons: &Path) -> Result<Vec<(String, Lesson)>, LessonError> {
     refused.into_iter().next().map_or(Ok(lessons), Err)
 }
 
-/// What was found in a folder of lessons.
+/// The result of loading a folder of lessons.
 #[derive(Debug)]
 pub struct Loaded {
-    /// Each language of each lesson that can be read, in the order of folders and languages.
+    /// Each valid lesson with its language id, sorted by course order and then by language.
     pub lessons: Vec<(String, Lesson)>,
-    /// Why the other lessons cannot: the first mistake of each.
+    /// The first error of each invalid lesson.
     pub refused: Vec<LessonError>,
 }
 
-/// The same, but a lesson with a mistake does not keep the others from being read.
+/// Like [`load_dir`], but an invalid lesson does not keep the others from loading.
 ///
 /// # Errors
 /// The folder itself cannot be read, or two lessons have one number: one would replace the other.
 pub fn load_each(lessons: &Path) -> Result<Loaded, LessonError> {
     let mut loaded = Loaded { lessons: Vec::new(), refused: Vec::new() };
-    let folders: Vec<_> = sorted(lessons)?.into_iter().filter(|path| path.is_dir()).collect();
+    let folders: Vec<_> = list_sorted(lessons)?.into_iter().filter(|path| path.is_dir()).collect();
     let name =
         |folder: &Path| folder.file_name().unwrap_or_default().to_string_lossy().into_owned();
     for (first, second) in folders.iter().zip(folders.iter().skip(1)) {
         if let Some((id, _)) = name(first).split_once('-')
             && name(second).starts_with(&format!("{id}-"))
         {
-            let what = Cause::DuplicateNumber { id: id.into(), folder: name(first) };
-            return Err(Wrong::at(0, what).within(second));
+            let cause = Cause::DuplicateNumber { id: id.into(), folder: name(first) };
+            return Err(LineError::at(0, cause).in_file(second));
         }
     }
     for folder in folders {
         match load(&folder) {
             Ok(languages) => loaded.lessons.extend(languages),
-            Err(wrong) => loaded.refused.push(wrong),
+            Err(error) => loaded.refused.push(error),
         }
     }
-    put_in_order(&mut loaded, lessons);
+    sort_lessons(&mut loaded, lessons);
     Ok(loaded)
 }
 
-/// Puts the lessons into the order of the course. Those that stood behind one that cannot be read stand at
-/// their own number, and what led to it leads to the map.
-fn put_in_order(loaded: &mut Loaded, folder: &Path) {
+/// Sorts the lessons into course order. A lesson whose predecessor failed to load is sorted by its
+/// number, and an unresolved `to: next` leads to the map.
+fn sort_lessons(loaded: &mut Loaded, folder: &Path) {
     let ids: Vec<String> = loaded.lessons.iter().map(|(_, lesson)| lesson.id.clone()).collect();
-    let is_whole = loaded.refused.is_empty();
+    let all_loaded = loaded.refused.is_empty();
     for (_, lesson) in &mut loaded.lessons {
-        lesson.after = lesson.after.take().filter(|after| is_whole || ids.contains(after));
+        lesson.after = lesson.after.take().filter(|after| all_loaded || ids.contains(after));
     }
-    let Err(what) = order::put(&mut loaded.lessons) else { return };
-    if is_whole {
-        loaded.refused.push(Wrong::at(0, what).within(folder));
+    let Err(cause) = order::sort(&mut loaded.lessons) else { return };
+    if all_loaded {
+        loaded.refused.push(LineError::at(0, cause).in_file(folder));
     }
     let screens = loaded.lessons.iter_mut().flat_map(|(_, lesson)| &mut lesson.screens);
-    for door in screens.flat_map(|screen| &mut screen.doors) {
-        if door.to == LinkTarget::Lesson(order::NEXT.into()) {
-            door.to = LinkTarget::Map;
+    for link in screens.flat_map(|screen| &mut screen.doors) {
+        if link.to == LinkTarget::Lesson(order::NEXT.into()) {
+            link.to = LinkTarget::Map;
         }
     }
 }
@@ -106,24 +106,27 @@ fn put_in_order(loaded: &mut Loaded, folder: &Path) {
 fn load(folder: &Path) -> Result<Vec<(String, Lesson)>, LessonError> {
     let mut found = Vec::new();
     let plan_file = folder.join("plan.txt");
-    let plan = text(&plan_file)?;
-    let script = plan::parse(&plan).map_err(|wrong| wrong.within(&plan_file))?;
-    for file in sorted(folder)? {
+    let plan = read_file(&plan_file)?;
+    let lesson_plan = plan::parse(&plan).map_err(|error| error.in_file(&plan_file))?;
+    for file in list_sorted(folder)? {
         let name = file.file_name().and_then(|name| name.to_str()).unwrap_or_default();
         let Some(lang) = name.strip_prefix("lesson.").and_then(|n| n.strip_suffix(".md")) else {
             continue;
         };
-        let text = text(&file)?;
-        let read =
-            if compat::is_one(&text) { compat::parse(&text, &plan) } else { parse(&text, &script) };
-        let mut lesson = read.map_err(|wrong| match wrong {
-            Fault::Words(wrong) => wrong.within(&file),
-            Fault::Plan(wrong) => wrong.within(&plan_file),
+        let text = read_file(&file)?;
+        let parsed = if compat::is_first_release_format(&text) {
+            compat::parse(&text, &plan)
+        } else {
+            parse(&text, &lesson_plan)
+        };
+        let mut lesson = parsed.map_err(|error| match error {
+            SourceError::Markdown(error) => error.in_file(&file),
+            SourceError::Plan(error) => error.in_file(&plan_file),
         })?;
         let id = folder.file_name().and_then(|name| name.to_str()).unwrap_or_default();
         if lesson.lang != lang || !id.starts_with(&format!("{}-", lesson.id)) {
-            let what = Cause::NameMismatch;
-            return Err(Wrong::at(0, what).within(&file));
+            let cause = Cause::NameMismatch;
+            return Err(LineError::at(0, cause).in_file(&file));
         }
         lesson.hands = worksheet::load(folder, lang)?;
         found.push((lang.to_owned(), lesson));
@@ -132,50 +135,51 @@ fn load(folder: &Path) -> Result<Vec<(String, Lesson)>, LessonError> {
 }
 
 /// Reads one lesson in one language.
-fn parse(text: &str, script: &Script) -> Result<Lesson, Fault> {
-    let (front, body, first_line) = front::split(text)?;
-    let mut lesson = front::parse(front)?;
-    let plan = &plan::everybody(&script.scenes);
-    let mut clocks = script.clocks.iter();
+fn parse(text: &str, lesson_plan: &LessonPlan) -> Result<Lesson, SourceError> {
+    let (front, body, first_line) = front_matter::split(text)?;
+    let mut lesson = front_matter::parse(front)?;
+    let plan = &plan::merge_scenes(&lesson_plan.scenes);
+    let mut screen_plans = lesson_plan.screen_plans.iter();
     for (mut screen, line) in body::parse(body, first_line, (plan, &lesson.lang))? {
-        let (id, clock, at) = clocks
+        let (id, clock, at) = screen_plans
             .next()
-            .ok_or_else(|| Wrong::at(line, Cause::ScreenNotInPlan(screen.id.clone())))?;
+            .ok_or_else(|| LineError::at(line, Cause::ScreenNotInPlan(screen.id.clone())))?;
         if *id != screen.id {
-            let what = Cause::ScreenOrder { lesson: screen.id, plan: id.clone() };
-            return Err(Fault::Plan(Wrong::at(*at, what)));
+            let cause = Cause::ScreenOrder { lesson: screen.id, plan: id.clone() };
+            return Err(SourceError::Plan(LineError::at(*at, cause)));
         }
         screen.clock = clock.clone();
         for name in screen.quizzes.iter().filter_map(|quiz| quiz.scene.as_ref()) {
-            if script.scenes.iter().all(|scene| scene.name != *name) {
-                return Err(Wrong::at(line, Cause::SceneNotInPlan(name.clone())).into());
+            if lesson_plan.scenes.iter().all(|scene| scene.name != *name) {
+                return Err(LineError::at(line, Cause::SceneNotInPlan(name.clone())).into());
             }
         }
         lesson.screens.push(screen);
     }
-    if let Some((id, _, at)) = clocks.next() {
-        return Err(Fault::Plan(Wrong::at(*at, Cause::ScreenNotInLesson(id.clone()))));
+    if let Some((id, _, at)) = screen_plans.next() {
+        return Err(SourceError::Plan(LineError::at(*at, Cause::ScreenNotInLesson(id.clone()))));
     }
-    lesson.scenes.clone_from(&script.scenes);
-    Player::open(lesson.clone().into()).map_err(|what| Fault::Plan(Wrong::at(0, what)))?;
+    lesson.scenes.clone_from(&lesson_plan.scenes);
+    Player::open(lesson.clone().into())
+        .map_err(|cause| SourceError::Plan(LineError::at(0, cause)))?;
     Ok(lesson)
 }
 
-/// Reads a predicate that is asked at one moment.
-fn predicate(text: &str) -> Result<String, Cause> {
-    let read = Predicate::parse(text)?;
-    Ok(read.text().into())
+/// Validates a predicate, and returns its trimmed text.
+fn validate_predicate(text: &str) -> Result<String, Cause> {
+    let parsed = Predicate::parse(text)?;
+    Ok(parsed.text().into())
 }
 
-fn text(file: &Path) -> Result<String, LessonError> {
-    fs::read_to_string(file).map_err(|error| Wrong::at(0, error).within(file))
+fn read_file(file: &Path) -> Result<String, LessonError> {
+    fs::read_to_string(file).map_err(|error| LineError::at(0, error).in_file(file))
 }
 
-fn sorted(folder: &Path) -> Result<Vec<PathBuf>, LessonError> {
+fn list_sorted(folder: &Path) -> Result<Vec<PathBuf>, LessonError> {
     let list = || -> std::io::Result<Vec<PathBuf>> {
         fs::read_dir(folder)?.map(|entry| Ok(entry?.path())).collect()
     };
-    let mut paths = list().map_err(|error| Wrong::at(0, error).within(folder))?;
+    let mut paths = list().map_err(|error| LineError::at(0, error).in_file(folder))?;
     paths.sort();
     Ok(paths)
 }

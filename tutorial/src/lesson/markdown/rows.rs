@@ -1,9 +1,9 @@
-//! `key: value` rows of a fenced block, and what some blocks share.
+//! The `key: value` rows of a fenced block.
 
-use super::{Cause, Wrong, inline};
+use super::{Cause, LineError, inline};
 use crate::{
     action::{Until, micros},
-    lesson::clock::Stretch,
+    lesson::plan::Stretch,
     text::Text,
 };
 
@@ -16,34 +16,42 @@ pub(super) struct Row<'a> {
 }
 
 impl Row<'_> {
-    pub(super) fn text(&self) -> Result<Text, Wrong> {
+    pub(super) fn text(&self) -> Result<Text, LineError> {
         if self.value.is_empty() {
-            return Err(self.wrong(Cause::EmptyText));
+            return Err(self.error(Cause::EmptyText));
         }
-        inline::parse(self.value, self.lang).map_err(|what| self.wrong(what))
+        inline::parse(self.value, self.lang).map_err(|cause| self.error(cause))
     }
 
-    pub(super) fn wrong(&self, what: impl Into<Cause>) -> Wrong {
-        Wrong::at(self.line, what)
+    pub(super) fn error(&self, cause: impl Into<Cause>) -> LineError {
+        LineError::at(self.line, cause)
     }
 
-    pub(super) fn unknown(&self, known: &'static str) -> Wrong {
-        self.wrong(Cause::UnknownKey { key: self.key.into(), known })
+    pub(super) fn unknown_key(&self, known: &'static str) -> LineError {
+        self.error(Cause::UnknownKey { key: self.key.into(), known })
     }
 }
 
-pub(super) fn rows<'a>(first: usize, text: &'a str, lang: &'a str) -> Result<Vec<Row<'a>>, Wrong> {
+pub(super) fn rows<'a>(
+    first: usize,
+    text: &'a str,
+    lang: &'a str,
+) -> Result<Vec<Row<'a>>, LineError> {
     let mut rows = Vec::new();
     for (line, text) in (first..).zip(text.lines()).filter(|(_, text)| !text.trim().is_empty()) {
         let pair = text.split_once(':');
-        let (key, value) = pair.ok_or_else(|| Wrong::at(line, Cause::ExpectedKeyValue))?;
+        let (key, value) = pair.ok_or_else(|| LineError::at(line, Cause::ExpectedKeyValue))?;
         rows.push(Row { line, key: key.trim(), value: value.trim(), lang });
     }
     Ok(rows)
 }
 
-/// A row about a stretch; false if it is none.
-pub(super) fn stretch_row(stretch: &mut Stretch, key: &str, value: &str) -> Result<bool, Cause> {
+/// Applies an `until`, `plus` or `over` row. Returns false for any other key.
+pub(super) fn parse_segment_row(
+    stretch: &mut Stretch,
+    key: &str,
+    value: &str,
+) -> Result<bool, Cause> {
     let ms = || {
         let us = micros(value).ok_or(Cause::InvalidDuration)?;
         Ok::<u64, Cause>(u64::from(us / 1000))

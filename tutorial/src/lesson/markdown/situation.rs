@@ -14,7 +14,7 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{Cause, LessonError, Wrong, inline, plan};
+use super::{Cause, LessonError, LineError, inline, plan};
 use crate::{
     Lang,
     action::micros,
@@ -29,14 +29,14 @@ use crate::{
 
 static MESSAGES: Catalog = Catalog::new(&LOCALES, "situations");
 
-/// A situation in all its languages, with how it ends by itself.
+/// A situation in all its languages, with its expected outcome.
 #[derive(Debug)]
-pub struct Written {
-    /// Each language in which it is written, by its id; English first.
+pub struct LoadedSituation {
+    /// The situation by language id, English first.
     pub langs: Vec<(String, Situation)>,
-    /// A moment, and what holds then, if that was written down.
+    /// The end time, and optionally a predicate that holds then.
     pub ends: (Instant, Option<String>),
-    /// What holds at that moment under the version beside it, if that was written down.
+    /// A predicate that holds at the end time under the compared version.
     pub beside: Option<String>,
 }
 
@@ -44,14 +44,14 @@ pub struct Written {
 ///
 /// # Errors
 /// The first file that cannot be read, with its line.
-pub fn load_situations(folder: &Path) -> Result<Vec<Written>, LessonError> {
-    super::sorted(folder)?
+pub fn load_situations(folder: &Path) -> Result<Vec<LoadedSituation>, LessonError> {
+    super::list_sorted(folder)?
         .into_iter()
         .filter(|file| file.extension().is_some_and(|e| e == "txt"))
         .map(|file| {
-            let text = super::text(&file)?;
+            let text = super::read_file(&file)?;
             let id = file.file_stem().and_then(|name| name.to_str()).unwrap_or_default();
-            read(id, &text).map_err(|wrong| wrong.within(&file))
+            parse(id, &text).map_err(|error| error.in_file(&file))
         })
         .collect()
 }
@@ -59,109 +59,119 @@ pub fn load_situations(folder: &Path) -> Result<Vec<Written>, LessonError> {
 /// A language id, the name of a field such as `title`, and its text.
 type TextField<'a> = (&'a str, &'a str, Text);
 
-/// What a file says beside the rows of its world.
+/// The rows of a situation file, by kind.
 #[derive(Default)]
 struct Rows<'a> {
-    words: Vec<TextField<'a>>,
+    texts: Vec<TextField<'a>>,
     ends: Option<(Instant, Option<String>)>,
     about: Option<(usize, &'a str)>,
     rule: Option<Rule>,
     other: Option<Version>,
     beside: Option<(usize, String)>,
-    /// The rest. Other rows are blanked out, so that lines keep their numbers.
+    /// The rows for the plan parser. Other rows are left empty, to keep the line numbers.
     world: String,
 }
 
-fn rows(text: &str) -> Result<Rows<'_>, Wrong> {
+fn parse_rows(text: &str) -> Result<Rows<'_>, LineError> {
     let mut rows = Rows::default();
     for (line, row) in (1..).zip(text.lines()) {
-        let wrong = |what: Cause| Wrong::at(line, what);
-        let predicate = |what: &str| {
-            Predicate::parse(what).map(|_| what.to_owned()).map_err(|why| wrong(why.into()))
+        let error_here = |content: Cause| LineError::at(line, content);
+        let predicate = |content: &str| {
+            Predicate::parse(content)
+                .map(|_| content.to_owned())
+                .map_err(|error| error_here(error.into()))
         };
-        let word = row.split_once(": ").and_then(|(key, value)| {
-            let (lang, what) = key.split_once(' ')?;
-            Lang::of_id(lang).map(|_| (lang, what, value.trim()))
+        let inline_text = row.split_once(": ").and_then(|(key, value)| {
+            let (lang, content) = key.split_once(' ')?;
+            Lang::of_id(lang).map(|_| (lang, content, value.trim()))
         });
-        if let Some((lang, what, value)) = word {
-            rows.words.push((lang, what, inline::linked(value, lang).map_err(wrong)?));
+        if let Some((lang, content, value)) = inline_text {
+            rows.texts.push((
+                lang,
+                content,
+                inline::parse_if_linked(value, lang).map_err(error_here)?,
+            ));
         } else if let Some(rest) = row.strip_prefix("about ") {
             rows.about = Some((line, rest));
         } else if let Some(rest) = row.strip_prefix("without ") {
-            rows.rule = Some(read_rule(rest).map_err(wrong)?);
+            rows.rule = Some(parse_guard(rest).map_err(error_here)?);
         } else if let Some(rest) = row.strip_prefix("compare ") {
-            let (own, other) = read_versions(rest).map_err(wrong)?;
+            let (own, other) = parse_versions(rest).map_err(error_here)?;
             rows.world.extend(["config slotscope-like ", own.name()]);
             rows.other = Some(other);
         } else if let Some(rest) = row.strip_prefix("beside ") {
             rows.beside = Some((line, predicate(rest)?));
         } else if let Some(rest) = row.strip_prefix("ends ") {
-            let (time, what) = rest.split_once(' ').map_or((rest, None), |(a, b)| (a, Some(b)));
-            let us = micros(time).ok_or_else(|| wrong(Cause::InvalidEnds))?;
-            let what = what.map(predicate).transpose()?;
-            rows.ends = Some((Instant::from_micros(u64::from(us)), what));
+            let (time, content) = rest.split_once(' ').map_or((rest, None), |(a, b)| (a, Some(b)));
+            let us = micros(time).ok_or_else(|| error_here(Cause::InvalidEnds))?;
+            let content = content.map(predicate).transpose()?;
+            rows.ends = Some((Instant::from_micros(u64::from(us)), content));
         } else {
             rows.world.push_str(row);
         }
         rows.world.push('\n');
     }
     match (&rows.beside, rows.other) {
-        (Some((line, _)), None) => Err(Wrong::at(*line, Cause::BesideWithoutCompare)),
+        (Some((line, _)), None) => Err(LineError::at(*line, Cause::BesideWithoutCompare)),
         (_, Some(_)) if rows.about.is_some() || rows.rule.is_some() => {
-            Err(Wrong::at(0, Cause::CompareConflict))
+            Err(LineError::at(0, Cause::CompareConflict))
         }
         _ => Ok(rows),
     }
 }
 
-fn read(id: &str, text: &str) -> Result<Written, Wrong> {
-    let Rows { words, ends, about, rule, other, beside, world } = rows(text)?;
-    let is_inline = !words.is_empty();
-    let words =
-        if is_inline { words } else { catalog_text(id).map_err(|cause| Wrong::at(0, cause))? };
-    let script = plan::parse(&world)?;
-    let world = player::open(&script.scenes[0]).map_err(|what| Wrong::at(0, what))?;
+fn parse(id: &str, text: &str) -> Result<LoadedSituation, LineError> {
+    let Rows { texts, ends, about, rule, other, beside, world } = parse_rows(text)?;
+    let is_inline = !texts.is_empty();
+    let texts = if is_inline {
+        texts
+    } else {
+        catalog_text(id).map_err(|cause| LineError::at(0, cause))?
+    };
+    let lesson_plan = plan::parse(&world)?;
+    let world = player::open(&lesson_plan.scenes[0]).map_err(|item| LineError::at(0, item))?;
     let about = about.map(|(line, row)| {
-        find(&world, row).ok_or_else(|| {
-            let said = noes(&world);
-            Wrong::at(line, Cause::UnknownDecision { row: row.into(), known: said })
+        find_decision(&world, row).ok_or_else(|| {
+            let refused = refusals(&world);
+            LineError::at(line, Cause::UnknownDecision { row: row.into(), known: refused })
         })
     });
     let (at, about) = match about.transpose()? {
         Some((at, about)) => (at, Some(about)),
         None => (world.now(), None),
     };
-    let say = |lang: &str, what: &str| {
-        let found = words.iter().find(|(l, w, _)| (*l, *w) == (lang, what));
+    let required = |lang: &str, item: &str| {
+        let found = texts.iter().find(|(l, w, _)| (*l, *w) == (lang, item));
         found.map(|(.., text)| plain(text)).ok_or_else(|| {
             let cause = if is_inline {
-                Cause::MissingText { lang: lang.into(), field: what.into() }
+                Cause::MissingText { lang: lang.into(), field: item.into() }
             } else {
-                Cause::MissingMessage(message_id(id, what))
+                Cause::MissingMessage(message_id(id, item))
             };
-            Wrong::at(0, cause)
+            LineError::at(0, cause)
         })
     };
     let versions = |lang: &str| {
-        let spans = words.iter().filter(|(of, ..)| *of == lang).flat_map(|(.., text)| text);
+        let spans =
+            texts.iter().filter(|(for_lang, ..)| *for_lang == lang).flat_map(|(.., text)| text);
         let lines = spans.filter_map(|span| match span {
             Span::Fact { lines, .. } => Some(lines.clone()),
             _ => None,
         });
         lines.flatten().collect()
     };
-    let head = |lang: &str, what: &str| match &rule {
-        Some(_) => Ok(say(lang, what).unwrap_or_default()),
-        None => say(lang, what),
+    let heading = |lang: &str, item: &str| match &rule {
+        Some(_) => Ok(required(lang, item).unwrap_or_default()),
+        None => required(lang, item),
     };
-    let ends = ends.ok_or_else(|| Wrong::at(0, Cause::MissingEnds))?;
-    let of = |lang: &str| {
+    let ends = ends.ok_or_else(|| LineError::at(0, Cause::MissingEnds))?;
+    let for_lang = |lang: &str| {
         let situation = Situation {
             id: id.to_owned(),
-            title: head(lang, "title")?,
-            story: say(lang, "story")?,
-            watch: head(lang, "watch")?,
-            question: say(lang, "question")?,
+            title: heading(lang, "title")?,
+            story: required(lang, "story")?,
+            watch: heading(lang, "watch")?,
+            question: required(lang, "question")?,
             versions: versions(lang),
             plan: world.plan().clone(),
             journal: world.journal().to_vec(),
@@ -171,15 +181,16 @@ fn read(id: &str, text: &str) -> Result<Written, Wrong> {
             rule: rule.clone(),
             beside: other.map(|version| version.name().into()),
         };
-        Ok::<_, Wrong>((lang.to_owned(), situation))
+        Ok::<_, LineError>((lang.to_owned(), situation))
     };
-    // A language that has begun a situation has to finish it.
-    let is_written = |id: &&str| *id == Lang::FIRST.id() || words.iter().any(|(of, ..)| of == id);
-    let langs = Lang::ALL.map(Lang::id).into_iter().filter(is_written).map(of);
-    Ok(Written {
+    // A language with any inline text has to have all fields.
+    let is_written =
+        |id: &&str| *id == Lang::FIRST.id() || texts.iter().any(|(for_lang, ..)| for_lang == id);
+    let langs = Lang::ALL.map(Lang::id).into_iter().filter(is_written).map(for_lang);
+    Ok(LoadedSituation {
         langs: langs.collect::<Result<_, _>>()?,
         ends,
-        beside: beside.map(|(_, what)| what),
+        beside: beside.map(|(_, item)| item),
     })
 }
 
@@ -193,23 +204,23 @@ fn catalog_text(id: &str) -> Result<Vec<TextField<'static>>, Cause> {
     for lang in Lang::ALL {
         for field in ["title", "story", "watch", "question"] {
             if let Some(text) = MESSAGES.try_format(lang, &message_id(id, field), &[]) {
-                fields.push((lang.id(), field, inline::linked(&text, lang.id())?));
+                fields.push((lang.id(), field, inline::parse_if_linked(&text, lang.id())?));
             }
         }
     }
     Ok(fields)
 }
 
-/// The version on the left, and the one on the right.
-fn read_versions(row: &str) -> Result<(Version, Version), Cause> {
+/// Parses a `compare` row: the left and the right version.
+fn parse_versions(row: &str) -> Result<(Version, Version), Cause> {
     match row.split_whitespace().map(Version::named).collect::<Vec<_>>()[..] {
         [Some(own), Some(other)] if own != other => Ok((own, other)),
         _ => Err(Cause::InvalidVersions),
     }
 }
 
-/// A guard, and perhaps a promise.
-fn read_rule(row: &str) -> Result<Rule, Cause> {
+/// Parses a `without` row: a guard, and optionally an invariant.
+fn parse_guard(row: &str) -> Result<Rule, Cause> {
     let (guard, promise) = row.split_once(' ').map_or((row, None), |(a, b)| (a, Some(b)));
     let known = promise.is_none_or(|id| Invariant::ALL.iter().any(|promise| promise.id() == id));
     if !GUARDS.contains(&guard) || !known {
@@ -218,69 +229,71 @@ fn read_rule(row: &str) -> Result<Rule, Cause> {
     Ok(Rule { guard: guard.into(), promise: promise.map(Into::into) })
 }
 
-/// The decision of this id at this port, with its moment.
-fn find(world: &World, row: &str) -> Option<(Instant, About)> {
-    let mut words = row.split_whitespace();
-    let id = words.next()?;
+/// Finds the decision that an `about` row names, and its time.
+fn find_decision(world: &World, row: &str) -> Option<(Instant, About)> {
+    let mut args = row.split_whitespace();
+    let id = args.next()?;
     let mut host = || {
-        let port = words.next()?.parse::<u16>().ok()?;
-        (0..).zip(world.hosts()).find(|(_, one)| one.port == port).map(|(n, _)| HostIdx(n))
+        let port = args.next()?.parse::<u16>().ok()?;
+        (0..).zip(world.hosts()).find(|(_, item)| item.port == port).map(|(n, _)| HostIdx(n))
     };
-    let (who, of) = (host()?, host());
+    let (decider, subject) = (host()?, host());
     let decided = world.records(0).iter().rev().find(|record| {
-        let is_meant = |reason: &Reason| reason.card().id == id;
-        record.host == Some(who) && matches!(&record.what, What::Decided(one) if is_meant(one))
+        let has_id = |reason: &Reason| reason.card().id == id;
+        record.host == Some(decider) && matches!(&record.what, What::Decided(item) if has_id(item))
     });
     if let Some(record) = decided {
         return Some((record.at, About::Decided(record.seq)));
     }
-    let view = world.snapshot(who)?;
+    let view = world.snapshot(decider)?;
     let mut peers = view.peers.iter().map(|peer| peer.id);
-    let third = of.and_then(|of| peers.find(|peer| world.host_of(*peer) == Some(of)));
+    let third =
+        subject.and_then(|subject| peers.find(|peer| world.host_of(*peer) == Some(subject)));
     let questions = third.map(Why::NotFailed).into_iter().chain([Why::NotElected, Why::Serving]);
-    let is_meant = |why: &Why| world.why(who, *why).is_some_and(|answer| answer.card().id == id);
-    Some((world.now(), About::Asked(who, questions.into_iter().find(is_meant)?)))
+    let has_id = |why: &Why| world.why(decider, *why).is_some_and(|answer| answer.card().id == id);
+    Some((world.now(), About::Asked(decider, questions.into_iter().find(has_id)?)))
 }
 
-/// What was refused to whom up to now, for who writes a situation.
-fn noes(world: &World) -> BTreeSet<String> {
+/// The id and port of every refusal so far, to suggest to the author.
+fn refusals(world: &World) -> BTreeSet<String> {
     let all = world.records(0).iter().filter_map(|record| match &record.what {
         What::Decided(reason) => {
             Some((world.hosts()[usize::from(record.host?.0)].port, reason.card()))
         }
         _ => None,
     });
-    let noes = all.filter(|(_, card)| card.guards.iter().any(|one| one.outcome == Outcome::Failed));
-    noes.map(|(port, card)| format!("{} {port}", card.id)).collect()
+    let failed =
+        all.filter(|(_, card)| card.guards.iter().any(|guard| guard.outcome == Outcome::Failed));
+    failed.map(|(port, card)| format!("{} {port}", card.id)).collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn with(rows: &str) -> Result<Written, LessonError> {
-        let words = "en title: a\nen story: b\nen watch: c\nen question: d\n";
-        let text = format!("{words}{rows}\nseed 1\ncluster 3 0\nopen 1s\nends 2s\n");
-        read("test", &text).map_err(|wrong| wrong.within(Path::new("test.txt")))
+    fn parse_with(rows: &str) -> Result<LoadedSituation, LessonError> {
+        let texts = "en title: a\nen story: b\nen watch: c\nen question: d\n";
+        let text = format!("{texts}{rows}\nseed 1\ncluster 3 0\nopen 1s\nends 2s\n");
+        parse("test", &text).map_err(|error| error.in_file(Path::new("test.txt")))
     }
 
     #[test]
-    fn of_two_versions_the_first_is_that_of_the_plan() {
-        let written = with("compare redis-8 valkey-9\nbeside L: lost == 0").unwrap();
-        let one = &written.langs[0].1;
-        assert!(one.plan.config.contains(&("slotscope-like".into(), "redis-8".into())));
-        assert_eq!(one.beside.as_deref(), Some("valkey-9"));
-        assert_eq!(written.beside.as_deref(), Some("L: lost == 0"));
+    fn the_plan_uses_the_first_compared_version() {
+        let loaded = parse_with("compare redis-8 valkey-9\nbeside L: lost == 0").unwrap();
+        let situation = &loaded.langs[0].1;
+        assert!(situation.plan.config.contains(&("slotscope-like".into(), "redis-8".into())));
+        assert_eq!(situation.beside.as_deref(), Some("valkey-9"));
+        assert_eq!(loaded.beside.as_deref(), Some("L: lost == 0"));
     }
 
     #[test]
     fn a_situation_without_text_names_the_missing_message() {
-        let error = read("90-new", "cluster 3 0\nends 2s\n").unwrap_err().cause.to_string();
+        let error = parse("90-new", "cluster 3 0\nends 2s\n").unwrap_err().cause.to_string();
         assert_eq!(error, "locales/en/situations.ftl has no message `situation-90-new.title`");
     }
 
     #[test]
-    fn what_cannot_be_compared_is_refused_with_its_cause() {
+    fn an_invalid_comparison_is_rejected_with_its_cause() {
         for (rows, cause) in [
             ("compare redis-8", "two different ones of"),
             ("compare redis-8 redis-8", "two different ones of"),
@@ -288,8 +301,8 @@ mod tests {
             ("beside L: lost == 0", "needs a row `compare`"),
             ("compare redis-8 valkey-9\nwithout no-quorum", "neither"),
         ] {
-            let said = with(rows).unwrap_err().to_string();
-            assert!(said.contains(cause), "{said}");
+            let message = parse_with(rows).unwrap_err().to_string();
+            assert!(message.contains(cause), "{message}");
         }
     }
 }

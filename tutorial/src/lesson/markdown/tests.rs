@@ -1,4 +1,4 @@
-//! Does Markdown become the screens that it should, and is a mistake told with its line?
+//! Tests of the lesson parser: its output, and the line and cause of its errors.
 
 use slotscope_core::{sim::World, time::Instant};
 
@@ -14,27 +14,29 @@ const FRONT: &str = "---\nid: 01\nlang: en\ntitle: T\nminutes: 5\ncan: to know\n
 const WORLD: &str = "seed 1\nnode 7000 slots 0-16383\nnode 7001 replicates 7000\nopen 2s\n";
 
 /// A lesson of one screen, `#one`, whose body begins on line 10.
-fn read(body: &str) -> Result<Lesson, (usize, String)> {
-    read_with(&format!("## One {{#one}}\n\n{body}"), "screen one\n")
+fn parse_screen(body: &str) -> Result<Lesson, (usize, String)> {
+    parse_lesson(&format!("## One {{#one}}\n\n{body}"), "screen one\n")
 }
 
-fn read_with(body: &str, clock: &str) -> Result<Lesson, (usize, String)> {
-    let script = plan::parse(&format!("{WORLD}{clock}"))
-        .map_err(|wrong| (wrong.line, wrong.cause.to_string()))?;
-    parse(&format!("{FRONT}{body}"), &script).map_err(|fault| match fault {
-        Fault::Words(wrong) | Fault::Plan(wrong) => (wrong.line, wrong.cause.to_string()),
+fn parse_lesson(body: &str, clock: &str) -> Result<Lesson, (usize, String)> {
+    let lesson_plan = plan::parse(&format!("{WORLD}{clock}"))
+        .map_err(|error| (error.line, error.cause.to_string()))?;
+    parse(&format!("{FRONT}{body}"), &lesson_plan).map_err(|source_error| match source_error {
+        SourceError::Markdown(error) | SourceError::Plan(error) => {
+            (error.line, error.cause.to_string())
+        }
     })
 }
 
 #[track_caller]
-fn refuses(body: &str, line: usize, what: &str) {
-    let (at, said) = read(body).expect_err("it should be refused");
-    assert!(said.contains(what), "{said}");
-    assert_eq!(at, line, "{said}");
+fn assert_rejected(body: &str, line: usize, cause: &str) {
+    let (at, message) = parse_screen(body).expect_err("it should be refused");
+    assert!(message.contains(cause), "{message}");
+    assert_eq!(at, line, "{message}");
 }
 
 #[test]
-fn a_screen_has_words_buttons_and_doors() {
+fn a_screen_has_text_buttons_and_links() {
     let body = "One [suspects](term:pfail) `7000`, *twice*, at \
         [12](run:S:node(7000).offset).\n\nAnd so on.\n\n\
         ```command\nredis-cli -p 7000 PING\n```\n\n\
@@ -43,14 +45,14 @@ fn a_screen_has_words_buttons_and_doors() {
         ```check\nid: dead\nwords: 7001 is down.\nclause: T: saw kill{node:7001}\nhint: Press.\n```\n\n\
         ```doors\nto: lesson 02\nlabel: Next\nto: lab\nlabel: Play\n```\n\n\
         ```leaves-out\nDisks.\n```\n";
-    let lesson = read(body).unwrap();
+    let lesson = parse_screen(body).unwrap();
     let screen = &lesson.screens[0];
     assert_eq!(screen.told.len(), 2);
-    let said = &screen.told[0];
-    assert!(matches!(&said[1], Span::Term { id, line, .. } if id == "pfail" && !line.is_empty()));
-    assert!(matches!(&said[3], Span::Code { text } if text == "7000"));
-    assert!(matches!(&said[5], Span::Emphasis { text } if text == "twice"));
-    assert!(matches!(&said[7], Span::Run { ask, .. } if ask == "S:node(7000).offset"));
+    let spans = &screen.told[0];
+    assert!(matches!(&spans[1], Span::Term { id, line, .. } if id == "pfail" && !line.is_empty()));
+    assert!(matches!(&spans[3], Span::Code { text } if text == "7000"));
+    assert!(matches!(&spans[5], Span::Emphasis { text } if text == "twice"));
+    assert!(matches!(&spans[7], Span::Run { ask, .. } if ask == "S:node(7000).offset"));
     assert_eq!(screen.command, ["redis-cli -p 7000 PING"]);
     assert!(screen.deeds[0].breaks() && screen.deeds[0].task.is_none());
     assert!(screen.deeds[1].task.is_some() && screen.deeds[1].blanks[0].values == ["shoe", "hat"]);
@@ -61,39 +63,51 @@ fn a_screen_has_words_buttons_and_doors() {
 }
 
 #[test]
-fn mistakes_are_named_with_their_line() {
-    refuses("<b>x</b>\n", 10, "raw HTML");
-    refuses("<div>\n</div>\n", 10, "raw HTML");
-    refuses("![p](p.png)\n", 10, "cannot stand");
-    refuses("- a\n- b\n", 10, "needs no list");
-    refuses("[x](term:nothing)\n", 10, "no word `nothing`");
-    refuses("[x](run:S:node(7000).ofset)\n", 10, "ofset");
-    refuses("```chek\nid: a\n```\n", 11, "unknown type");
-    refuses("```do\nlabel: x\naction: kil 7000\n```\n", 12, "an action of the plan's nodes");
-    refuses("```do\nlabel: x\naction: kill 7009\n```\n", 12, "an action of the plan's nodes");
-    refuses("```do\nlabel: x\naction: command 7000 GET <key>\n```\n", 11, "no `blank:` fills");
-    refuses("```check\nid: a\nwords: w\nclause: L: lost ==\n```\n", 13, "column");
-    refuses("```doors\nto: lessn 02\n```\n", 11, "lesson 04 | map");
-    refuses("### Deep\n", 10, "only heading");
-    let (line, what) = read_with("words\n", "screen one\n").unwrap_err();
-    assert_eq!((line, what.contains("a screen begins with")), (8, true), "{what}");
+fn errors_have_their_line_and_cause() {
+    assert_rejected("<b>x</b>\n", 10, "raw HTML");
+    assert_rejected("<div>\n</div>\n", 10, "raw HTML");
+    assert_rejected("![p](p.png)\n", 10, "cannot stand");
+    assert_rejected("- a\n- b\n", 10, "needs no list");
+    assert_rejected("[x](term:nothing)\n", 10, "no word `nothing`");
+    assert_rejected("[x](run:S:node(7000).ofset)\n", 10, "ofset");
+    assert_rejected("```chek\nid: a\n```\n", 11, "unknown type");
+    assert_rejected(
+        "```do\nlabel: x\naction: kil 7000\n```\n",
+        12,
+        "an action of the plan's nodes",
+    );
+    assert_rejected(
+        "```do\nlabel: x\naction: kill 7009\n```\n",
+        12,
+        "an action of the plan's nodes",
+    );
+    assert_rejected(
+        "```do\nlabel: x\naction: command 7000 GET <key>\n```\n",
+        11,
+        "no `blank:` fills",
+    );
+    assert_rejected("```check\nid: a\nwords: w\nclause: L: lost ==\n```\n", 13, "column");
+    assert_rejected("```doors\nto: lessn 02\n```\n", 11, "lesson 04 | map");
+    assert_rejected("### Deep\n", 10, "only heading");
+    let (line, cause) = parse_lesson("words\n", "screen one\n").unwrap_err();
+    assert_eq!((line, cause.contains("a screen begins with")), (8, true), "{cause}");
 }
 
 #[test]
-fn words_and_clock_have_the_same_screens() {
+fn markdown_and_plan_must_have_the_same_screens() {
     let two = "## One {#one}\n\na\n\n## Two {#two}\n\nb\n";
-    let lesson = read_with(two, "screen one\nscreen two\nuntil 3s\nover 1s\n").unwrap();
+    let lesson = parse_lesson(two, "screen one\nscreen two\nuntil 3s\nover 1s\n").unwrap();
     assert_eq!(lesson.screens[1].clock.stretch.over_ms, 1000);
-    for (clock, line, what) in [
+    for (clock, line, cause) in [
         ("screen one\n", 12, "no row `screen two`"),
         ("screen one\nscreen three\n", 6, "here the lesson has the screen `two`"),
         ("screen one\nscreen two\nscreen three\n", 7, "the lesson has no screen `three`"),
         ("screen one\nuntl 3s\n", 6, "expected: in scene"),
         ("screen one\nuntil T: saw Fial\n", 6, "Fial"),
     ] {
-        let (at, said) = read_with(two, clock).unwrap_err();
-        assert!(said.contains(what), "{said}");
-        assert_eq!(at, line, "{said}");
+        let (at, message) = parse_lesson(two, clock).unwrap_err();
+        assert!(message.contains(cause), "{message}");
+        assert_eq!(at, line, "{message}");
     }
 }
 
@@ -101,37 +115,38 @@ fn words_and_clock_have_the_same_screens() {
 fn a_quiz_is_answered_by_the_run_or_by_its_author() {
     let quiz = |rows: &str| format!("```gate\nid: g\nquestion: q?\n{rows}```\n");
     let answers = "right: a\nholds: T: saw kill{node:7001}\nchoice: b\n";
-    assert!(read(&quiz(&format!("{answers}rule: So.\n"))).is_ok());
-    assert!(read(&quiz("right: a\nchoice: b\nrule: So.\n")).is_ok());
-    refuses(&quiz("choice: a\nchoice: b\nrule: So.\n"), 11, "one answer is `right:`");
-    refuses(&quiz(answers), 11, "a gate has a `rule`");
-    refuses(&quiz("right: a\nrule: So.\n"), 11, "at least two choices");
+    assert!(parse_screen(&quiz(&format!("{answers}rule: So.\n"))).is_ok());
+    assert!(parse_screen(&quiz("right: a\nchoice: b\nrule: So.\n")).is_ok());
+    assert_rejected(&quiz("choice: a\nchoice: b\nrule: So.\n"), 11, "one answer is `right:`");
+    assert_rejected(&quiz(answers), 11, "a gate has a `rule`");
+    assert_rejected(&quiz("right: a\nrule: So.\n"), 11, "at least two choices");
     // A guess about the whole lesson: the last screen comes back to it.
-    assert!(read(&quiz("choice: a\nwhy: yes\nchoice: b\nwhy: no\n")).is_ok());
+    assert!(parse_screen(&quiz("choice: a\nwhy: yes\nchoice: b\nwhy: no\n")).is_ok());
 }
 
 #[test]
 fn chinese_lines_join_without_a_space() {
-    let lesson = read("它没有\n回答 `PING`\nfor\nlong\n").unwrap();
-    let said = &lesson.screens[0].told[0];
-    assert_eq!(said[0], Span::Text { text: "它没有回答 ".into() });
-    assert_eq!(said[2], Span::Text { text: " for long".into() });
+    let lesson = parse_screen("它没有\n回答 `PING`\nfor\nlong\n").unwrap();
+    let spans = &lesson.screens[0].told[0];
+    assert_eq!(spans[0], Span::Text { text: "它没有回答 ".into() });
+    assert_eq!(spans[2], Span::Text { text: " for long".into() });
 }
 
-/// Whoever copies the example of the README has a lesson.
+/// Authors copy this example, so it has to parse.
 #[test]
-fn the_example_of_the_readme_is_a_lesson() {
-    let readme = include_str!("../../../../docs/writing-lessons.md");
+fn the_example_in_the_guide_parses() {
+    let guide = include_str!("../../../../docs/writing-lessons.md");
     let between = |from: &str, to: &str| {
-        let (_, rest) = readme.split_once(from).expect("it begins");
+        let (_, rest) = guide.split_once(from).expect("it begins");
         rest.split_once(to).expect("it ends").0.to_owned() + "\n"
     };
-    let script = plan::parse(&between("```text\n", "\n```")).expect("the plan is good");
-    let lesson = parse(&between("````markdown\n", "\n````"), &script).expect("so are the words");
+    let lesson_plan = plan::parse(&between("```text\n", "\n```")).expect("the plan is good");
+    let lesson =
+        parse(&between("````markdown\n", "\n````"), &lesson_plan).expect("so are the words");
     assert_eq!(lesson.screens.len(), 3);
 }
 
-/// A cluster and sentinels in one world, and what lessons may ask of both.
+/// Predicates can query a cluster and sentinels in the same world.
 #[test]
 fn a_plan_may_have_sentinels_beside_a_cluster() {
     let text = "seed 10\ncluster 3 1\nconfig cluster-node-timeout 5000\nnode 6379 single\n\
@@ -141,13 +156,13 @@ fn a_plan_may_have_sentinels_beside_a_cluster() {
         client every 100ms keys 100 timeout 1000ms\n\
         client every 100ms keys 100 timeout 1000ms knows 26379,26380\n\
         at 1s command 6380 PING\nat 8s kill 6379\nopen 16s\nscene other\nopen 1s\n";
-    let script = plan::parse(text).unwrap();
-    assert_eq!(script.scenes[1].before.len(), 1, "the application is there, too");
-    let scene = &script.scenes[0];
+    let lesson_plan = plan::parse(text).unwrap();
+    assert_eq!(lesson_plan.scenes[1].before.len(), 1, "the application is there, too");
+    let scene = &lesson_plan.scenes[0];
     let mut world = World::new(scene.plan.clone()).unwrap();
     for (at, line) in &scene.before {
         world.seek(*at);
-        let act = plan::check_act(line, &scene.plan).unwrap();
+        let act = plan::validate_action(line, &scene.plan).unwrap();
         let Act::World(actions) = act else { panic!("{act:?}") };
         actions.into_iter().for_each(|action| world.act(action));
     }
@@ -166,19 +181,19 @@ fn a_plan_may_have_sentinels_beside_a_cluster() {
 
 #[test]
 fn a_link_leads_to_a_repair_procedure() {
-    let lesson = read("First [check](repair:takeover).\n").unwrap();
+    let lesson = parse_screen("First [check](repair:takeover).\n").unwrap();
     let link = Span::Link { text: "check".into(), to: "#/repairs/takeover".into() };
     assert_eq!(lesson.screens[0].told[0][1], link);
-    refuses("First [check](repair:none).\n", 10, "no repair procedure `none`");
+    assert_rejected("First [check](repair:none).\n", 10, "no repair procedure `none`");
 }
 
 #[test]
-fn what_depends_on_the_version_is_said_for_each() {
-    let lesson = read("Tell [`all` of them](fact:forget).\n").unwrap();
+fn a_fact_link_has_a_line_for_each_version() {
+    let lesson = parse_screen("Tell [`all` of them](fact:forget).\n").unwrap();
     let Span::Fact { id, text, lines } = &lesson.screens[0].told[0][1] else {
         panic!("{:?}", lesson.screens[0].told)
     };
     assert_eq!((id.as_str(), text.as_str()), ("forget", "all of them"));
     assert!(lines[0].starts_with("Redis before 7.2: "), "{lines:?}");
-    refuses("Tell [all](fact:none).\n", 10, "no fact `none`");
+    assert_rejected("Tell [all](fact:none).\n", 10, "no fact `none`");
 }

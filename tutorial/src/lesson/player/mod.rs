@@ -1,9 +1,9 @@
 //! Plays a lesson: the reader presses something, the run answers, and a new stop is reached.
 //!
-//! The page and the walk (the test that plays all lessons) use this same player, so what the walk
-//! has seen is what a reader gets. Nothing here waits or draws: a press runs the world ahead to
-//! the next stop, and the page then shows the way there at its own speed. Equal presses make equal
-//! runs, so a list of presses is all that has to be kept of a reader's way.
+//! The page and the walk (the test that plays all lessons) use the same player, so the test sees
+//! what a reader sees. The player never waits or draws: a press runs the world to the next stop,
+//! and the page then animates that segment at its own speed. Runs are deterministic, so the list of
+//! presses is all that has to be saved.
 
 mod error;
 mod history;
@@ -26,31 +26,34 @@ pub use self::{
 };
 use self::{
     run::{Outcome, Run},
-    text::asked,
+    text::queries,
 };
 use crate::{
     action::{BEGIN_AGAIN, Filled},
     lesson::{
-        clock::{Scene, Stretch},
         command_lines,
         model::{Lesson, Quiz, Screen},
+        plan::{Scene, Stretch},
         runner::{CheckReport, CheckState, Runner},
     },
     predicate::Query,
     text::Text,
 };
 
-/// What a reader pressed.
+/// An input from the reader. The serialised names are part of saved progress.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Press {
-    /// An answer of the question.
+    /// Picks a choice of the open quiz.
     Answer(usize),
-    /// On to the second question, after a wrong answer.
+    /// Opens the second quiz after a wrong answer.
+    #[serde(rename = "again")]
     Again,
-    /// A button of the screen, with what was filled in.
+    /// Presses an action button, with the values of its inputs.
+    #[serde(rename = "deed")]
     Deed(usize, Filled),
-    /// On to the next screen, where no button does something.
+    /// Goes to the next screen without an action.
+    #[serde(rename = "on")]
     On,
     /// A line that was typed beside a task.
     Line(TypedLine),
@@ -59,60 +62,60 @@ pub enum Press {
 /// What a stop shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StopContent {
-    /// The words of the screen.
+    /// The text of the screen.
     Told,
-    /// A question: the first or the second of the screen.
+    /// The quiz with this index.
     Asked(usize),
-    /// What came of an answer.
+    /// The result of a quiz.
     Answered {
-        /// Which question.
+        /// The index of the quiz.
         quiz: usize,
         /// The answer that was given.
         choice: usize,
-        /// The answer that the run gave; `None` if it was not exactly one.
+        /// The choice that the run confirmed. `None` unless there is exactly one.
         right: Option<usize>,
     },
 }
 
-/// An instant at which the world stands, and what is said there.
+/// An instant at which the world is paused, and the content that is shown there.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Stop {
-    /// Which screen.
+    /// The index of the screen.
     pub screen: usize,
-    /// What it shows.
+    /// The content that is shown.
     pub face: StopContent,
-    /// Which run is on the stage.
+    /// The index of the run on the stage.
     pub run: usize,
-    /// The run of the screen itself: a second question may play elsewhere.
-    home: usize,
-    /// When it was pressed.
+    /// The index of the screen's own run. A quiz may play on another one.
+    screen_run: usize,
+    /// The time of the press that led here.
     pub from: Instant,
-    /// Where the world stands.
+    /// The time at which the world is paused.
     pub at: Instant,
-    /// How long the way there lasts on the screen; 0: the picture just changes.
+    /// How long the animation to this stop lasts; 0 for none.
     pub over_ms: u64,
     /// The condition of the stop was met.
     pub found: bool,
-    /// What the reader's client knows.
+    /// The state of the reader's client.
     pub you: Option<ReaderClient>,
-    /// What that client knew after each of its questions on the way here, and when it asked.
+    /// The time of each request of that client since the press, and its state after the reply.
     pub learned: Vec<(Instant, ReaderClient)>,
     /// The fact was put into the wrong column just now.
     pub missed: bool,
-    /// Tasks of this screen that were done.
+    /// The indexes of this screen's buttons that are ticked.
     pub done: Vec<usize>,
-    /// What one would have typed in a terminal to get here from the stop before.
+    /// The shell commands that are equivalent to the press.
     pub typed: Vec<String>,
-    /// The numbers in the words, as the run had them here.
-    numbers: Vec<(String, String)>,
+    /// Each query in the text, with its value at this stop.
+    values: Vec<(String, String)>,
 }
 
 impl Stop {
-    /// What the run says to a number in the text.
+    /// The value of a query in the text.
     #[must_use]
-    pub fn number(&self, ask: &str) -> Option<&str> {
-        let found = self.numbers.iter().find(|(asked, _)| asked == ask);
-        found.map(|(_, said)| said.as_str())
+    pub fn number(&self, query: &str) -> Option<&str> {
+        let found = self.values.iter().find(|(known, _)| known == query);
+        found.map(|(_, value)| value.as_str())
     }
 }
 
@@ -129,13 +132,13 @@ pub struct Player {
     guess: Option<(usize, usize)>,
 }
 
-/// Whether a predicate holds of a run as it stands.
+/// Whether a predicate holds in the world's current state.
 ///
 /// # Errors
-/// It cannot be read.
+/// The predicate is malformed.
 #[cfg(feature = "parse")]
-pub fn holds(what: &str, world: &World) -> Result<bool, PlayerError> {
-    run::holds(what, world)
+pub fn holds(predicate: &str, world: &World) -> Result<bool, PlayerError> {
+    run::holds(predicate, world)
 }
 
 /// The world of a scene at its opening.
@@ -145,10 +148,10 @@ pub(crate) fn open(scene: &Scene) -> Result<World, PlayerError> {
 }
 
 impl Player {
-    /// A lesson at its first screen.
+    /// Opens a lesson at its first screen.
     ///
     /// # Errors
-    /// The world of the lesson does not start. Lessons that were built here always do.
+    /// The lesson's world does not start. The parser rejects such lessons.
     pub fn open(lesson: Rc<Lesson>) -> Result<Self, PlayerError> {
         let scene = lesson.scenes.first().ok_or(PlayerError::NoScenes)?;
         let mut runs = vec![Run::open(0, scene)?];
@@ -159,7 +162,7 @@ impl Player {
         let runner = Runner::new(lesson.checks())?;
         let run = runs.len() - 1;
         let at = runs[run].world.now();
-        let face = opening_face(first);
+        let face = initial_content(first);
         let mut player = Self {
             lesson,
             runs,
@@ -169,11 +172,11 @@ impl Player {
             ticks: BTreeSet::new(),
             guess: None,
         };
-        player.stand(Stop {
+        player.push_stop(Stop {
             screen: 0,
             face,
             run,
-            home: run,
+            screen_run: run,
             from: at,
             at,
             over_ms: 0,
@@ -183,12 +186,12 @@ impl Player {
             missed: false,
             done: Vec::new(),
             typed: Vec::new(),
-            numbers: Vec::new(),
+            values: Vec::new(),
         });
         Ok(player)
     }
 
-    /// A lesson with these presses made again, as far as they fit: the lesson may have changed.
+    /// Opens a lesson and replays presses up to the first that fails: the lesson may have changed.
     ///
     /// # Errors
     /// As [`Player::open`].
@@ -208,7 +211,7 @@ impl Player {
         &self.lesson
     }
 
-    /// The same lesson in another language.
+    /// Switches to a translation of the same lesson.
     pub fn translate(&mut self, lesson: Rc<Lesson>) {
         self.lesson = lesson;
     }
@@ -225,25 +228,25 @@ impl Player {
         &self.stops[self.stops.len() - 1]
     }
 
-    /// What was pressed so far.
+    /// All presses so far.
     #[must_use]
     pub fn presses(&self) -> &[Press] {
         &self.presses
     }
 
-    /// How a check fares on this run, clause by clause.
+    /// The state of a check and of its clauses in the current run.
     #[must_use]
     pub fn report(&self, check: &str) -> Option<&CheckReport> {
         self.runner.checks().iter().find(|report| report.id == check)
     }
 
-    /// Ids of the checks that were met. Nothing takes one back.
+    /// The ids of the checks that were met. The set only grows.
     #[must_use]
     pub const fn ticks(&self) -> &BTreeSet<String> {
         &self.ticks
     }
 
-    /// Puts in what was achieved at another time.
+    /// Adds ticks from saved progress.
     pub fn remember(&mut self, ticks: impl IntoIterator<Item = String>) {
         self.ticks.extend(ticks);
     }
@@ -260,29 +263,29 @@ impl Player {
         &self.lesson.scenes[self.runs[stop.run].scene]
     }
 
-    /// Whether a stop shows a cluster to try things in, not the reader's own.
+    /// Whether a stop shows a test cluster rather than the reader's own.
     #[must_use]
     pub fn is_test(&self, stop: &Stop) -> bool {
         self.scene_of(stop).is_test || self.runs[stop.run].is_copy
     }
 
-    /// The world of a stop. Its journal leads up to where its run stands now.
+    /// A fork of the stop's world. Its journal extends to the latest stop of that run.
     #[must_use]
     pub fn world(&self, stop: &Stop) -> World {
         self.runs[stop.run].world.fork()
     }
 
-    /// The scene of the lesson that this door opens, at its opening.
+    /// Opens the scene with this name, for a link to the Lab.
     ///
     /// # Errors
-    /// It does not open.
+    /// The scene does not exist or does not open.
     pub fn scene(&self, name: &str) -> Result<World, PlayerError> {
-        let at =
+        let index =
             self.lesson.scene(Some(name)).ok_or_else(|| PlayerError::UnknownScene(name.into()))?;
-        Run::open(at, &self.lesson.scenes[at]).map(|run| run.world)
+        Run::open(index, &self.lesson.scenes[index]).map(|run| run.world)
     }
 
-    /// What the last screen says to the guess that was made about the whole lesson.
+    /// On the last screen, the comment on the reader's guess about the whole lesson.
     #[must_use]
     pub fn verdict(&self, stop: &Stop) -> Option<&Text> {
         let (screen, choice) =
@@ -290,7 +293,7 @@ impl Player {
         Some(&self.lesson.screens[screen].quizzes.first()?.choices.get(choice)?.why)
     }
 
-    /// Lets the main run go on to this instant: for screens on which the world runs.
+    /// Advances the current run to `at`, for screens on which the world keeps running.
     pub fn catch_up(&mut self, at: Instant) {
         let Some(stop) = self.stops.last_mut() else { return };
         let run = &mut self.runs[stop.run];
@@ -298,40 +301,41 @@ impl Player {
         stop.at = run.world.now();
     }
 
-    /// Looks at a run that the reader leads by hand: what is achieved there counts, too.
+    /// Evaluates the checks on a world, such as one that the reader controls. Returns true if a new
+    /// check is met.
     pub fn observe(&mut self, world: &World) -> bool {
         let before = self.ticks.len();
         self.runner.observe(world);
         let met = self.runner.checks().iter().filter(|check| check.state == CheckState::Met);
-        // An earlier screen may show a cluster in which all is well: that solves no task that is still to come.
-        // Only an album fills on the way.
-        let to_come = self.lesson.screens.iter().skip(self.last().screen + 1);
-        let to_come: Vec<_> = to_come.flat_map(|screen| &screen.checks).collect();
+        // A healthy cluster on an earlier screen must not solve a later task. Only album checks can
+        // be met early.
+        let upcoming = self.lesson.screens.iter().skip(self.last().screen + 1);
+        let upcoming: Vec<_> = upcoming.flat_map(|screen| &screen.checks).collect();
         let met =
-            met.filter(|check| to_come.iter().all(|later| later.album || later.id != check.id));
+            met.filter(|check| upcoming.iter().all(|later| later.album || later.id != check.id));
         self.ticks.extend(met.map(|check| check.id.clone()));
         self.ticks.len() > before
     }
 
-    /// Something was pressed: the world runs to the next stop.
+    /// Applies a press, and runs the world to the next stop.
     ///
     /// # Errors
-    /// It does not fit the present stop.
+    /// The press is not valid at the current stop.
     pub fn press(&mut self, press: &Press) -> Result<(), PlayerError> {
         match press {
             Press::Answer(choice) => self.answer(*choice)?,
-            Press::Again => self.again()?,
-            Press::Deed(at, filled) => {
-                let deeds = &self.screen(self.last()).deeds;
-                let deed = deeds.get(*at).cloned().ok_or(PlayerError::UnknownButton)?;
-                match &deed.task {
-                    Some(stretch) => self.task(*at, &deed.acts, filled, stretch)?,
-                    None => self.on(&deed.acts, filled)?,
+            Press::Again => self.open_second_quiz()?,
+            Press::Deed(index, inputs) => {
+                let buttons = &self.screen(self.last()).deeds;
+                let button = buttons.get(*index).cloned().ok_or(PlayerError::UnknownButton)?;
+                match &button.task {
+                    Some(stretch) => self.run_task(*index, &button.acts, inputs, stretch)?,
+                    None => self.advance(&button.acts, inputs)?,
                 }
-                self.note_typed(&deed.lines, &deed.acts, filled);
+                self.record_commands(&button.lines, &button.acts, inputs);
             }
-            Press::On => self.on(&[], &Filled::new())?,
-            Press::Line(keyed) => self.key_in(keyed)?,
+            Press::On => self.advance(&[], &Filled::new())?,
+            Press::Line(typed_line) => self.apply_typed_line(typed_line)?,
         }
         self.presses.push(press.clone());
         Ok(())
@@ -339,65 +343,66 @@ impl Player {
 
     fn answer(&mut self, choice: usize) -> Result<(), PlayerError> {
         let mut stop = self.last().clone();
-        let StopContent::Asked(at) = stop.face else { return Err(PlayerError::NoOpenQuiz) };
-        let quiz = self.screen(&stop).quizzes.get(at).cloned().unwrap_or_default();
+        let StopContent::Asked(index) = stop.face else { return Err(PlayerError::NoOpenQuiz) };
+        let quiz = self.screen(&stop).quizzes.get(index).cloned().unwrap_or_default();
         if choice >= quiz.choices.len() {
             return Err(PlayerError::UnknownChoice);
         }
         stop.typed.clear();
         if quiz.rule.is_empty() {
             self.guess = Some((stop.screen, choice));
-            return self.leave(&[], &Filled::new());
+            return self.enter_next_screen(&[], &Filled::new());
         }
         if quiz.sorts {
-            self.sort(stop, (at, choice), &quiz);
+            self.sort_fact(stop, (index, choice), &quiz);
             return Ok(());
         }
         if quiz.on_copy {
             self.runs.push(Run { is_copy: true, ..self.runs[stop.run].clone() });
             stop.run = self.runs.len() - 1;
         }
-        let outcome = self.go(&mut stop, &quiz.acts, &Filled::new(), &quiz.stretch)?;
-        let right = self.right(&quiz, stop.run, &outcome)?;
-        stop.face = StopContent::Answered { quiz: at, choice, right };
-        self.stand(stop);
-        self.note_typed(&quiz.lines, &quiz.acts, &Filled::new());
+        let outcome = self.run_segment(&mut stop, &quiz.acts, &Filled::new(), &quiz.stretch)?;
+        let right = self.right_choice(&quiz, stop.run, &outcome)?;
+        stop.face = StopContent::Answered { quiz: index, choice, right };
+        self.push_stop(stop);
+        self.record_commands(&quiz.lines, &quiz.acts, &Filled::new());
         Ok(())
     }
 
-    /// A fact in the right column makes room for the next one; in the wrong one it is told why.
-    fn sort(&mut self, mut stop: Stop, (at, choice): (usize, usize), quiz: &Quiz) {
-        let is_last = at + 1 == self.screen(&stop).quizzes.len();
+    /// Sorts a fact. The right column opens the next fact, and the wrong column shows the feedback.
+    fn sort_fact(&mut self, mut stop: Stop, (index, choice): (usize, usize), quiz: &Quiz) {
+        let is_last = index + 1 == self.screen(&stop).quizzes.len();
         stop.missed = !quiz.choices[choice].right;
         stop.face = match (stop.missed, is_last) {
-            (true, _) => StopContent::Asked(at),
-            (false, false) => StopContent::Asked(at + 1),
-            (false, true) => StopContent::Answered { quiz: at, choice, right: Some(choice) },
+            (true, _) => StopContent::Asked(index),
+            (false, false) => StopContent::Asked(index + 1),
+            (false, true) => StopContent::Answered { quiz: index, choice, right: Some(choice) },
         };
         (stop.from, stop.over_ms) = (stop.at, 0);
-        self.stand(stop);
+        self.push_stop(stop);
     }
 
-    /// All that one would have typed in a terminal so far.
+    /// The shell commands that are equivalent to all presses so far.
     #[must_use]
     pub fn typed(&self) -> Vec<&str> {
         self.stops.iter().flat_map(|stop| &stop.typed).map(String::as_str).collect()
     }
 
-    /// Notes what one would have typed: what the lesson says, or what follows from the actions.
-    fn note_typed(&mut self, lines: &[String], acts: &[String], filled: &Filled) {
+    /// Stores the shell commands of the last press: `lines`, or else those derived from the
+    /// actions.
+    fn record_commands(&mut self, lines: &[String], actions: &[String], inputs: &Filled) {
         let lines = if lines.is_empty() {
-            command_lines::lines(acts, filled)
+            command_lines::lines(actions, inputs)
         } else {
-            lines.iter().map(|line| crate::action::fill(line, filled)).collect()
+            lines.iter().map(|line| crate::action::fill(line, inputs)).collect()
         };
         if let Some(stop) = self.stops.last_mut() {
             stop.typed = lines;
         }
     }
 
-    /// The same outcome for somebody who gave another answer: the run does not depend on it. The
-    /// walk tries all answers with this.
+    /// Replaces the last answer without running again, since the run does not depend on the answer.
+    /// The walk test tries all choices this way.
     pub fn instead(&mut self, other: usize) {
         if let Some(Press::Answer(choice)) = self.presses.last_mut()
             && let Some(Stop { face: StopContent::Answered { choice: shown, .. }, .. }) =
@@ -407,35 +412,35 @@ impl Player {
         }
     }
 
-    /// The one answer that the run agrees with.
-    fn right(
+    /// The choice that the run confirms, if there is exactly one.
+    fn right_choice(
         &self,
         quiz: &Quiz,
         run: usize,
         outcome: &Outcome,
     ) -> Result<Option<usize>, PlayerError> {
         let mut right = Vec::new();
-        for (at, choice) in quiz.choices.iter().enumerate() {
+        for (index, choice) in quiz.choices.iter().enumerate() {
             let holds = match &choice.holds {
-                Some(what) => self.runs[run].holds(what, outcome)?,
+                Some(predicate) => self.runs[run].holds(predicate, outcome)?,
                 None => choice.right,
             };
             if holds {
-                right.push(at);
+                right.push(index);
             }
         }
         Ok(if right.len() == 1 { right.pop() } else { None })
     }
 
-    /// A second situation of the same idea, on a run of its own.
-    fn again(&mut self) -> Result<(), PlayerError> {
+    /// Opens the second quiz, on a run of its own.
+    fn open_second_quiz(&mut self) -> Result<(), PlayerError> {
         let mut stop = self.last().clone();
-        let asked = matches!(stop.face, StopContent::Answered { quiz: 0, choice, right }
+        let was_wrong = matches!(stop.face, StopContent::Answered { quiz: 0, choice, right }
             if right.is_some_and(|right| right != choice));
-        let quiz = self.screen(&stop).quizzes.get(1).filter(|_| asked);
+        let quiz = self.screen(&stop).quizzes.get(1).filter(|_| was_wrong);
         let scene = quiz.ok_or(PlayerError::NoFollowUpQuiz)?.scene.clone();
         let run = match scene.and_then(|name| self.lesson.scene(Some(&name))) {
-            Some(at) => Run::open(at, &self.lesson.scenes[at])?,
+            Some(index) => Run::open(index, &self.lesson.scenes[index])?,
             None => self.runs[stop.run].clone(),
         };
         self.runs.push(run);
@@ -445,102 +450,107 @@ impl Player {
         stop.at = self.runs[stop.run].world.now();
         stop.from = stop.at;
         stop.over_ms = 0;
-        self.stand(stop);
+        self.push_stop(stop);
         Ok(())
     }
 
-    fn task(
+    fn run_task(
         &mut self,
-        at: usize,
-        acts: &[String],
-        filled: &Filled,
+        button: usize,
+        actions: &[String],
+        inputs: &Filled,
         stretch: &Stretch,
     ) -> Result<(), PlayerError> {
         let mut stop = self.last().clone();
         stop.typed.clear();
-        stop.run = stop.home;
-        if acts.iter().any(|act| act == BEGIN_AGAIN) {
-            let scene = self.runs[stop.home].scene;
+        stop.run = stop.screen_run;
+        if actions.iter().any(|action| action == BEGIN_AGAIN) {
+            let scene = self.runs[stop.screen_run].scene;
             self.runs.push(Run::open(scene, &self.lesson.scenes[scene])?);
             stop.run = self.runs.len() - 1;
-            stop.home = stop.run;
+            stop.screen_run = stop.run;
             stop.at = self.runs[stop.run].world.now();
             (stop.from, stop.over_ms) = (stop.at, 0);
             stop.done.clear();
-            self.stand(stop);
+            self.push_stop(stop);
             return Ok(());
         }
-        let outcome = self.go(&mut stop, acts, filled, stretch)?;
-        // Where the reader looks for a way, a tick on a rejected command would say that it was a step.
-        let is_refused = self.screen(&stop).checks.iter().any(|one| one.optional && !one.album)
-            && self.runs[stop.run].holds(r#"T: saw Answer{text:"ERR"}"#, &outcome)?;
-        if !is_refused && !stop.done.contains(&at) {
-            stop.done.push(at);
+        let outcome = self.run_segment(&mut stop, actions, inputs, stretch)?;
+        // In an open-ended task, a tick on a rejected command would wrongly suggest progress.
+        let is_refused =
+            self.screen(&stop).checks.iter().any(|check| check.optional && !check.album)
+                && self.runs[stop.run].holds(r#"T: saw Answer{text:"ERR"}"#, &outcome)?;
+        if !is_refused && !stop.done.contains(&button) {
+            stop.done.push(button);
         }
-        self.stand(stop);
+        self.push_stop(stop);
         Ok(())
     }
 
-    fn on(&mut self, acts: &[String], filled: &Filled) -> Result<(), PlayerError> {
+    fn advance(&mut self, actions: &[String], inputs: &Filled) -> Result<(), PlayerError> {
         if matches!(self.last().face, StopContent::Asked(_)) {
             return Err(PlayerError::QuizOpen);
         }
-        self.leave(acts, filled)
+        self.enter_next_screen(actions, inputs)
     }
 
-    /// To the next screen.
-    fn leave(&mut self, acts: &[String], filled: &Filled) -> Result<(), PlayerError> {
+    /// Goes to the next screen.
+    fn enter_next_screen(
+        &mut self,
+        actions: &[String],
+        inputs: &Filled,
+    ) -> Result<(), PlayerError> {
         let before = self.last().clone();
         let screen = before.screen + 1;
         let next = self.lesson.screens.get(screen).ok_or(PlayerError::LastScreen)?;
         let clock = next.clock.clone();
-        let face = opening_face(next);
-        let wanted = self
+        let face = initial_content(next);
+        let scene = self
             .lesson
             .scene(clock.scene.as_deref())
             .ok_or_else(|| PlayerError::UnknownScene(clock.scene.clone().unwrap_or_default()))?;
-        let run = if self.runs[before.home].scene == wanted {
-            before.home
-        } else if wanted == 0 {
+        let run = if self.runs[before.screen_run].scene == scene {
+            before.screen_run
+        } else if scene == 0 {
             0
         } else {
-            self.runs.push(Run::open(wanted, &self.lesson.scenes[wanted])?);
+            self.runs.push(Run::open(scene, &self.lesson.scenes[scene])?);
             self.runs.len() - 1
         };
         let mut stop = Stop {
             screen,
             face,
             run,
-            home: run,
+            screen_run: run,
             missed: false,
             done: Vec::new(),
             typed: Vec::new(),
             ..before
         };
-        let acts: Vec<String> = acts.iter().chain(&clock.acts).cloned().collect();
-        if acts.is_empty() && clock.stretch.until.is_none() {
+        let actions: Vec<String> = actions.iter().chain(&clock.acts).cloned().collect();
+        if actions.is_empty() && clock.stretch.until.is_none() {
             stop.at = self.runs[run].world.now();
             stop.from = stop.at;
             stop.over_ms = 0;
             stop.found = true;
         } else {
-            self.go(&mut stop, &acts, filled, &clock.stretch)?;
+            self.run_segment(&mut stop, &actions, inputs, &clock.stretch)?;
         }
-        self.stand(stop);
+        self.push_stop(stop);
         Ok(())
     }
 
-    /// Plays a stretch in the run of `stop`.
-    fn go(
+    /// Runs a segment in the run of `stop`.
+    fn run_segment(
         &mut self,
         stop: &mut Stop,
-        acts: &[String],
-        filled: &Filled,
+        actions: &[String],
+        inputs: &Filled,
         stretch: &Stretch,
     ) -> Result<Outcome, PlayerError> {
-        // What goes wrong half way leaves nothing behind.
+        // Work on a clone, so that an error leaves the run unchanged.
         let mut run = self.runs[stop.run].clone();
-        let outcome = run.press(acts, filled, stretch)?;
+        let outcome = run.press(actions, inputs, stretch)?;
         self.runs[stop.run] = run;
         stop.from = outcome.from;
         stop.at = self.runs[stop.run].world.now();
@@ -550,18 +560,18 @@ impl Player {
         Ok(outcome)
     }
 
-    fn stand(&mut self, mut stop: Stop) {
+    fn push_stop(&mut self, mut stop: Stop) {
         let screen = &self.lesson.screens[stop.screen];
         let run = &self.runs[stop.run];
         stop.you.clone_from(&run.you);
-        stop.numbers = asked(screen, stop.face)
+        stop.values = queries(screen, stop.face)
             .into_iter()
-            .filter_map(|ask| {
-                let said = Query::parse(&ask).ok()?.of(&run.world, stop.from);
-                Some((ask, said))
+            .filter_map(|query| {
+                let value = Query::parse(&query).ok()?.of(&run.world, stop.from);
+                Some((query, value))
             })
             .collect();
-        text::blank(screen, &run.world, &mut stop.numbers);
+        text::hide_unmet_sentences(screen, &run.world, &mut stop.values);
         if !matches!(stop.face, StopContent::Asked(_)) {
             let reached = screen.checks.iter().filter(|check| check.clauses.is_empty());
             self.ticks.extend(reached.map(|check| check.id.clone()));
@@ -572,6 +582,6 @@ impl Player {
     }
 }
 
-fn opening_face(screen: &Screen) -> StopContent {
+fn initial_content(screen: &Screen) -> StopContent {
     if screen.quizzes.is_empty() { StopContent::Told } else { StopContent::Asked(0) }
 }

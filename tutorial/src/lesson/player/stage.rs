@@ -4,21 +4,22 @@ use super::{Player, Stop, StopContent};
 use crate::{Highlight, Layer, Viewpoint};
 
 impl Player {
-    /// What the stage shows at a stop.
+    /// The layers that are visible at a stop.
     #[must_use]
     pub fn layers(&self, stop: &Stop) -> Vec<&Layer> {
         let mut layers: Vec<&Layer> = Vec::new();
-        for (at, screen) in self.lesson.screens.iter().enumerate().take(stop.screen + 1) {
+        for (index, screen) in self.lesson.screens.iter().enumerate().take(stop.screen + 1) {
             layers.extend(&screen.clock.show);
             layers.retain(|layer| !screen.clock.hide.contains(layer));
-            // What a second question shows comes with it: it is a situation of its own.
+            // A second quiz is a new situation, so its layers appear with the question, not with
+            // the result.
             let answered = match stop.face {
                 StopContent::Answered { quiz, .. } => quiz + 1,
                 StopContent::Told | StopContent::Asked(0) => 0,
                 StopContent::Asked(quiz) => quiz + 1,
             };
-            let told = if at < stop.screen { screen.quizzes.len().min(1) } else { answered };
-            for quiz in screen.quizzes.iter().take(told) {
+            let visible = if index < stop.screen { screen.quizzes.len().min(1) } else { answered };
+            for quiz in screen.quizzes.iter().take(visible) {
                 layers.retain(|layer| !quiz.show.iter().any(|new| new.replaces(layer)));
                 layers.extend(&quiz.show);
             }
@@ -26,7 +27,7 @@ impl Player {
         layers
     }
 
-    /// What the words of a stop speak of.
+    /// The highlights at a stop.
     #[must_use]
     pub fn points(&self, stop: &Stop) -> &[Highlight] {
         let screen = self.screen(stop);
@@ -41,7 +42,7 @@ impl Player {
         }
     }
 
-    /// Through whose eyes a stop is seen: a port.
+    /// The port of the server whose view is shown at a stop.
     #[must_use]
     pub fn eyes(&self, stop: &Stop) -> Option<u16> {
         let screen = self.screen(stop);

@@ -12,58 +12,63 @@ use crate::{
 };
 
 impl Player {
-    /// What is said while the world moves to this stop: never what was said before it, and nothing that is
-    /// only so at its end.
+    /// The caption while the world runs to a stop. It is neither the previous stop's text, which is
+    /// out of date, nor this stop's text, which is not true yet.
     #[must_use]
     pub fn meanwhile(&self, stop: usize) -> Text {
         let Some(to) = self.stops.get(stop) else { return Text::new() };
-        let from = stop.checked_sub(1).and_then(|at| self.stops.get(at).zip(self.presses.get(at)));
+        let from = stop
+            .checked_sub(1)
+            .and_then(|index| self.stops.get(index).zip(self.presses.get(index)));
         let screen = self.screen(to);
-        let told = |text: &Text| Some(text.clone()).filter(|text| !text.is_empty());
-        // A press on the same screen is not the way to it.
+        let non_empty = |text: &Text| Some(text.clone()).filter(|text| !text.is_empty());
+        // The screen's caption only applies when the screen is entered.
         let of_way = from.is_none_or(|(from, _)| from.screen != to.screen);
-        let of_way = told(&screen.meanwhile).filter(|_| of_way);
-        let said = from.and_then(|(from, press)| match (press, to.face) {
-            (Press::Deed(at, filled), _) => {
-                let deed = self.screen(from).deeds.get(*at)?;
-                told(&deed.meanwhile)
+        let of_way = non_empty(&screen.meanwhile).filter(|_| of_way);
+        let caption = from.and_then(|(from, press)| match (press, to.face) {
+            (Press::Deed(index, inputs), _) => {
+                let button = self.screen(from).deeds.get(*index)?;
+                non_empty(&button.meanwhile)
                     .or_else(|| of_way.clone())
-                    .or_else(|| Some(named(deed, filled)))
+                    .or_else(|| Some(label_with_inputs(button, inputs)))
             }
             (Press::Answer(_), StopContent::Answered { quiz, .. }) => {
                 let quiz = screen.quizzes.get(quiz)?;
-                told(&quiz.meanwhile).or_else(|| told(&quiz.question))
+                non_empty(&quiz.meanwhile).or_else(|| non_empty(&quiz.question))
             }
-            // A button that only leads on has a name, too: "Let time pass".
+            // A button without actions also has a label, such as "Let time pass".
             (Press::On, _) => of_way.clone().or_else(|| {
-                let deeds = &self.screen(from).deeds;
-                deeds.iter().find(|deed| deed.task.is_none()).map(|deed| deed.label.clone())
+                let buttons = &self.screen(from).deeds;
+                buttons
+                    .iter()
+                    .find(|button| button.task.is_none())
+                    .map(|button| button.label.clone())
             }),
             (Press::Answer(_) | Press::Again | Press::Line(_), _) => of_way.clone(),
         });
-        said.unwrap_or_else(|| vec![Span::Text { text: screen.title.clone() }])
+        caption.unwrap_or_else(|| vec![Span::Text { text: screen.title.clone() }])
     }
 }
 
-/// What a button said, with what was picked.
-fn named(deed: &ActionButton, filled: &Filled) -> Text {
-    let mut said = deed.label.clone();
-    if deed.blanks.iter().any(|blank| blank.picks) {
-        said.extend(filled.iter().map(|(_, pick)| Span::Text { text: format!(" {pick}") }));
+/// A button's label, followed by the picked values.
+fn label_with_inputs(button: &ActionButton, inputs: &Filled) -> Text {
+    let mut label = button.label.clone();
+    if button.blanks.iter().any(|input| input.picks) {
+        label.extend(inputs.iter().map(|(_, pick)| Span::Text { text: format!(" {pick}") }));
     }
-    said
+    label
 }
 
-/// What can be read at a stop of this kind.
+/// All text that a screen shows with this content.
 #[must_use]
-pub fn texts(screen: &Screen, face: StopContent) -> Vec<&Text> {
+pub fn texts(screen: &Screen, content: StopContent) -> Vec<&Text> {
     let mut all: Vec<&Text> = Vec::new();
-    match face {
-        StopContent::Asked(at) => {
-            if at == 0 {
+    match content {
+        StopContent::Asked(index) => {
+            if index == 0 {
                 all.extend(&screen.told);
             }
-            if let Some(quiz) = screen.quizzes.get(at) {
+            if let Some(quiz) = screen.quizzes.get(index) {
                 all.extend([&quiz.lead, &quiz.question]);
                 all.extend(quiz.choices.iter().map(|choice| &choice.text));
             }
@@ -78,41 +83,45 @@ pub fn texts(screen: &Screen, face: StopContent) -> Vec<&Text> {
         }
         StopContent::Told => all.extend(&screen.told),
     }
-    all.extend(screen.beats.iter().map(|beat| &beat.text));
+    all.extend(screen.beats.iter().map(|moment| &moment.text));
     let tasks = screen.checks.iter().filter(|check| !check.clauses.is_empty() && !check.album);
     all.extend(tasks.map(|check| &check.words));
-    all.extend(screen.deeds.iter().map(|deed| &deed.label));
-    all.extend(screen.doors.iter().map(|door| &door.label));
+    all.extend(screen.deeds.iter().map(|button| &button.label));
+    all.extend(screen.doors.iter().map(|link| &link.label));
     all.push(&screen.leaves_out);
     all
 }
 
-/// What the words at a stop ask of the run.
-pub(super) fn asked(screen: &Screen, face: StopContent) -> BTreeSet<String> {
-    let spans = texts(screen, face).into_iter().flatten();
-    let asks = spans.filter_map(|span| match span {
+/// The queries in the text of a stop.
+pub(super) fn queries(screen: &Screen, content: StopContent) -> BTreeSet<String> {
+    let spans = texts(screen, content).into_iter().flatten();
+    let inline = spans.filter_map(|span| match span {
         Span::Run { ask, .. } => Some(ask.clone()),
         _ => None,
     });
-    // Not collected: that would bring a sort of its own.
-    let mut all = BTreeSet::new();
-    all.extend(asks);
-    if !matches!(face, StopContent::Asked(_)) {
-        all.extend(screen.beats.iter().map(|beat| beat.ask.clone()));
+    let mut all: BTreeSet<String> = inline.collect();
+    if !matches!(content, StopContent::Asked(_)) {
+        all.extend(screen.beats.iter().map(|moment| moment.ask.clone()));
     }
     all
 }
 
-/// Blanks the sentences with an `if:`, but for the first one whose conditions all hold.
-pub(super) fn blank(screen: &Screen, world: &World, numbers: &mut Vec<(String, String)>) {
-    let mut is_said = false;
+/// Hides all `if:` sentences except the first whose conditions all hold.
+pub(super) fn hide_unmet_sentences(
+    screen: &Screen,
+    world: &World,
+    values: &mut Vec<(String, String)>,
+) {
+    let mut has_match = false;
     for span in screen.told.iter().flatten() {
         let Span::Run { ask, .. } = span else { continue };
         let Some(all) = ask.strip_prefix("if:") else { continue };
-        if !is_said && all.split(';').all(|one| matches!(holds(one.trim(), world), Ok(true))) {
-            is_said = true;
+        if !has_match
+            && all.split(';').all(|condition| matches!(holds(condition.trim(), world), Ok(true)))
+        {
+            has_match = true;
         } else {
-            numbers.push((ask.clone(), String::new()));
+            values.push((ask.clone(), String::new()));
         }
     }
 }

@@ -6,88 +6,90 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{Player, PlayerError, StopContent, run::BREATH_MS};
+use super::{Player, PlayerError, StopContent, run::PRESS_GAP_MS};
 use crate::Lang;
 
-/// A line that takes time is on the screen for so long: the next one waits for nobody.
-const OVER_MS: u64 = 800;
+/// The animation of a line that takes simulated time. It is short, so the reader can keep typing.
+const ANIMATION_MS: u64 = 800;
 
 /// A line, and the run that it is typed into.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LineRequest {
-    /// What was typed.
+    /// The typed line.
     pub line: String,
     /// The id of the reader's language.
     pub lang: String,
-    /// Whether the shell begins anew: without variables, and outside of `redis-cli`.
+    /// Whether to start a new shell: without variables, and outside of `redis-cli`.
     pub is_first: bool,
     /// The world.
     pub plan: Plan,
-    /// All that was done to it.
+    /// All actions so far.
     pub journal: Vec<TimedAction>,
     /// The moment of the line; nothing in the journal is later.
     pub at: Instant,
 }
 
-/// A typed line, with all that is needed to do it again.
+/// A typed line, with everything needed to replay it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TypedLine {
-    /// What was typed.
+    /// The typed line.
     pub line: String,
-    /// What it did, each so many microseconds after it began.
+    /// The actions that the line caused, each with its offset in microseconds.
     pub actions: Vec<(u64, Action)>,
     /// How long it took.
+    #[serde(rename = "lasts_us")]
     pub lasts_us: u64,
 }
 
 impl TypedLine {
-    /// No line takes longer: it is played again each time that its lesson opens.
+    /// The longest that a line may take, because it is replayed whenever its lesson opens.
     pub const LASTS_MAX_MS: u64 = 180_000;
 }
 
 impl Player {
-    /// Whether a line can be typed at the present stop: beside tasks, in a run that the lesson leads.
+    /// Whether the current stop accepts typed lines: it has task buttons, no open quiz, and is not
+    /// in free play.
     #[must_use]
     pub fn takes_lines(&self) -> bool {
         let screen = self.screen(self.last());
-        let has_tasks = screen.deeds.iter().any(|deed| deed.task.is_some());
+        let has_tasks = screen.deeds.iter().any(|button| button.task.is_some());
         has_tasks && !screen.clock.free && !matches!(self.last().face, StopContent::Asked(_))
     }
 
-    /// Tells the run of this screen from any other: a shell lasts as long as that stays.
+    /// Identifies the current screen and run. A shell session ends when this value changes.
     #[must_use]
     pub fn bench(&self) -> (usize, usize) {
-        (self.last().screen, self.last().home)
+        (self.last().screen, self.last().screen_run)
     }
 
-    /// What a shell needs to run this line at the present stop.
+    /// The request that runs this line at the current stop.
     #[must_use]
     pub fn attempt(&self, line: &str, lang: Lang, is_first: bool) -> LineRequest {
-        let world = &self.runs[self.last().home].world;
+        let world = &self.runs[self.last().screen_run].world;
         let (plan, journal) = (world.plan().clone(), world.journal().to_vec());
-        let at = world.now().plus_ms(BREATH_MS);
+        let at = world.now().plus_ms(PRESS_GAP_MS);
         LineRequest { line: line.into(), lang: lang.id().into(), is_first, plan, journal, at }
     }
 
-    pub(super) fn key_in(&mut self, keyed: &TypedLine) -> Result<(), PlayerError> {
-        if !self.takes_lines() || keyed.lasts_us / 1000 > TypedLine::LASTS_MAX_MS {
+    pub(super) fn apply_typed_line(&mut self, typed_line: &TypedLine) -> Result<(), PlayerError> {
+        if !self.takes_lines() || typed_line.lasts_us / 1000 > TypedLine::LASTS_MAX_MS {
             return Err(PlayerError::LineRejected);
         }
         let mut stop = self.last().clone();
-        let world = &mut self.runs[stop.home].world;
+        let world = &mut self.runs[stop.screen_run].world;
         stop.from = world.now();
-        let began = stop.from.plus_ms(BREATH_MS).as_micros();
-        let after = |us: u64| Instant::from_micros(began + us.min(keyed.lasts_us));
-        for (us, action) in &keyed.actions {
+        let start = stop.from.plus_ms(PRESS_GAP_MS).as_micros();
+        let after = |us: u64| Instant::from_micros(start + us.min(typed_line.lasts_us));
+        for (us, action) in &typed_line.actions {
             world.seek(after(*us).max(world.now()));
             world.act(action.clone());
         }
-        world.seek(after(keyed.lasts_us));
-        (stop.run, stop.at, stop.found) = (stop.home, world.now(), true);
-        stop.over_ms = if keyed.lasts_us == 0 { 0 } else { OVER_MS };
+        world.seek(after(typed_line.lasts_us));
+        (stop.run, stop.at, stop.found) = (stop.screen_run, world.now(), true);
+        stop.over_ms = if typed_line.lasts_us == 0 { 0 } else { ANIMATION_MS };
         stop.learned.clear();
-        stop.typed = vec![keyed.line.clone()];
-        self.stand(stop);
+        stop.typed = vec![typed_line.line.clone()];
+        self.push_stop(stop);
         Ok(())
     }
 }

@@ -1,4 +1,4 @@
-//! One clause over time: its mode on top of its expression.
+//! Evaluates one clause over time, by applying its mode to the results of its expression.
 
 use slotscope_core::time::Instant;
 
@@ -10,14 +10,14 @@ use crate::predicate::{
     Env, Evaluation, Event, Facts, Mode, Moment, Pattern, Predicate, Scope, Source,
 };
 
-/// A clause that is being watched.
+/// A clause, with its results so far.
 #[derive(Clone, Debug)]
-pub(super) struct Tracked {
+pub(super) struct TrackedClause {
     pub(super) predicate: Predicate,
     history: History,
 }
 
-impl Tracked {
+impl TrackedClause {
     pub(super) fn new(predicate: Predicate) -> Self {
         Self { predicate, history: History::default() }
     }
@@ -26,24 +26,25 @@ impl Tracked {
         self.history.rewind(at);
     }
 
-    /// Judges the clause for every meaning in `envs` and leaves in it those for which it holds.
+    /// Evaluates the clause for each set of bindings in `envs`, and keeps the sets for which it
+    /// holds.
     pub(super) fn judge(
         &mut self,
         facts: &Facts,
         events: &[Event],
         envs: &mut Vec<Env>,
     ) -> ClauseReport {
-        let none = [Env::default()];
-        let asked: &[Env] = if envs.is_empty() { &none } else { envs };
-        let (span, started) = self.span(facts, events, &asked[0]);
+        let unbound = [Env::default()];
+        let candidates: &[Env] = if envs.is_empty() { &unbound } else { envs };
+        let (span, started) = self.span(facts, events, &candidates[0]);
         let scope = Scope { facts, events, from: span.0, until: span.1 };
-        let tried: Vec<Evaluation> =
-            asked.iter().map(|env| scope.solve(&self.predicate.expr, env)).collect();
-        let found: Vec<Env> = tried.iter().flat_map(|one| one.envs.clone()).collect();
-        let chosen = tried.iter().position(Evaluation::holds).unwrap_or(0);
-        let outlook = tried.into_iter().nth(chosen).unwrap_or_default();
-        let holds = outlook.holds();
-        self.history.note(facts.now, holds);
+        let results: Vec<Evaluation> =
+            candidates.iter().map(|env| scope.eval(&self.predicate.expr, env)).collect();
+        let found: Vec<Env> = results.iter().flat_map(|result| result.envs.clone()).collect();
+        let chosen = results.iter().position(Evaluation::holds).unwrap_or(0);
+        let evaluation = results.into_iter().nth(chosen).unwrap_or_default();
+        let holds = evaluation.holds();
+        self.history.record(facts.now, holds);
         let state = self.state(facts.now, span, started, holds);
         let left_ms = match &self.predicate.mode {
             Mode::Never { for_ms, .. } if started && state == CheckState::NotYet => {
@@ -52,17 +53,17 @@ impl Tracked {
             _ => None,
         };
         match (state, holds) {
-            // True once, or true because it did not happen: the meanings stay as they were.
-            (CheckState::Met, false) => envs.clone_from(&asked.to_vec()),
+            // Met by an earlier result or by an absent event, so there are no new bindings.
+            (CheckState::Met, false) => envs.clone_from(&candidates.to_vec()),
             (CheckState::Met, true) => *envs = found,
             (CheckState::NotYet | CheckState::Failed, _) => envs.clear(),
         }
         ClauseReport {
             state,
             predicate: self.predicate.text().into(),
-            seen: outlook.seen,
-            wanted: outlook.wanted,
-            nearest: outlook.nearest,
+            seen: evaluation.seen,
+            wanted: evaluation.wanted,
+            nearest: evaluation.nearest,
             left_ms,
         }
     }
@@ -96,13 +97,13 @@ impl Tracked {
         started: bool,
         holds: bool,
     ) -> CheckState {
-        let of_state = matches!(self.predicate.source(), Source::State | Source::Ledger);
+        let needs_state = matches!(self.predicate.source(), Source::State | Source::Ledger);
         let met = |met: bool| if met { CheckState::Met } else { CheckState::NotYet };
         match &self.predicate.mode {
             Mode::Now => met(holds),
             _ if !started => CheckState::NotYet,
             Mode::Eventually { .. } => {
-                let once = if of_state { self.history.was(true, from, until) } else { holds };
+                let once = if needs_state { self.history.was(true, from, until) } else { holds };
                 if !once && now > until { CheckState::Failed } else { met(once) }
             }
             Mode::Always { .. } if self.history.was(false, from, until) => CheckState::Failed,
@@ -111,7 +112,7 @@ impl Tracked {
                 met(self.history.since().is_some_and(|since| now.ms_since(since) >= *for_ms))
             }
             Mode::Never { for_ms, .. } => {
-                let once = if of_state { self.history.was(true, from, until) } else { holds };
+                let once = if needs_state { self.history.was(true, from, until) } else { holds };
                 if once { CheckState::Failed } else { met(now.ms_since(from) >= *for_ms) }
             }
         }

@@ -1,9 +1,8 @@
-//! Are the checks of a lesson met?
+//! Tracks the checks of a lesson during a run.
 //!
-//! The runner follows one run: it reads new records as they come and keeps the few events that
-//! the lesson's predicates name. When the run goes back in time, or takes another way, it drops
-//! what no longer happened and reads on from there. What was achieved is kept elsewhere, by
-//! [`crate::Player`]: looking back takes nothing away from a learner.
+//! The runner reads new records incrementally, and keeps only the events that the lesson's
+//! predicates name. When the run rewinds or forks, the runner drops the undone events and continues
+//! from there. Ticks are kept by [`crate::Player`], so rewinding never removes one.
 
 mod clause;
 mod history;
@@ -16,69 +15,70 @@ use slotscope_core::{
     time::Instant,
 };
 
-use self::clause::Tracked;
+use self::clause::TrackedClause;
 pub use self::report::{CheckReport, CheckState, ClauseReport};
 use crate::{
     lesson::model::Check,
-    predicate::{Env, EventLog, Facts, Predicate, PredicateError, Source, is_there},
+    predicate::{Env, EventLog, Facts, Predicate, PredicateError, Source, is_in_history},
 };
 
-/// Watches one run of a lesson.
+/// Evaluates checks against one run.
 #[derive(Clone, Debug)]
 pub struct Runner {
-    checks: Vec<Watch>,
+    checks: Vec<TrackedCheck>,
     reports: Vec<CheckReport>,
-    of_state: bool,
-    seen: EventLog,
+    needs_state: bool,
+    log: EventLog,
     facts: Facts,
-    /// The last record read, to notice another way that the run took.
-    tail: Option<Record>,
+    /// The last record read, to detect a fork.
+    last_record: Option<Record>,
     now: Instant,
 }
 
 #[derive(Clone, Debug)]
-struct Watch {
+struct TrackedCheck {
     optional: bool,
-    clauses: Vec<Tracked>,
+    clauses: Vec<TrackedClause>,
 }
 
 impl Runner {
-    /// A runner for those of `checks` that have clauses; it has seen nothing yet.
+    /// A runner for the checks that have clauses.
     ///
     /// # Errors
-    /// A predicate cannot be read. Lessons that were parsed here never have one.
+    /// A predicate is malformed. The lesson parser rejects such lessons.
     pub fn new<'a>(checks: impl Iterator<Item = &'a Check>) -> Result<Self, PredicateError> {
         let mut reports = Vec::new();
-        let mut watches = Vec::new();
+        let mut tracked_checks = Vec::new();
         for check in checks.filter(|check| !check.clauses.is_empty()) {
-            let read = |clause: &String| Predicate::parse(clause).map(Tracked::new);
-            let clauses = check.clauses.iter().map(read).collect::<Result<_, _>>()?;
-            watches.push(Watch { optional: check.optional, clauses });
+            let track = |clause: &String| Predicate::parse(clause).map(TrackedClause::new);
+            let clauses = check.clauses.iter().map(track).collect::<Result<_, _>>()?;
+            tracked_checks.push(TrackedCheck { optional: check.optional, clauses });
             reports.push(CheckReport::unseen(check));
         }
-        let predicates = || watches.iter().flat_map(|w| &w.clauses).map(|c| &c.predicate);
+        let predicates = || tracked_checks.iter().flat_map(|w| &w.clauses).map(|c| &c.predicate);
         let names = predicates().flat_map(Predicate::names).collect();
-        let of_state = predicates().any(|p| matches!(p.source(), Source::State | Source::Ledger));
+        let needs_state =
+            predicates().any(|p| matches!(p.source(), Source::State | Source::Ledger));
         Ok(Self {
             reports,
-            of_state,
-            seen: EventLog::new(names, 0),
+            needs_state,
+            log: EventLog::new(names, 0),
             facts: Facts::default(),
-            tail: None,
+            last_record: None,
             now: Instant::ZERO,
-            checks: watches,
+            checks: tracked_checks,
         })
     }
 
-    /// Looks at what is new in `world` since the last call. Cheap when nothing is; sees by itself
-    /// when the world went back in time or took another way.
+    /// Reads the new records of `world`, and evaluates the checks. Detects rewinds and forks, and
+    /// is cheap if nothing has changed.
     pub fn observe(&mut self, world: &World) {
         let rewound = self.reconcile(world);
-        let fresh = self.seen.read(world);
-        if rewound || fresh || self.tail.is_none() {
+        let fresh = self.log.read(world);
+        if rewound || fresh || self.last_record.is_none() {
             let last = world.next_seq().checked_sub(1);
-            self.tail = last.and_then(|last| world.records(last).first().cloned());
-            if self.of_state {
+            self.last_record = last.and_then(|last| world.records(last).first().cloned());
+            if self.needs_state {
                 self.facts = Facts::of(world);
             }
         } else if world.now() == self.now {
@@ -96,18 +96,18 @@ impl Runner {
         &self.reports
     }
 
-    /// Drops what no longer happened; true if there was such a thing.
+    /// Drops undone events. Returns true if the world has rewound or forked.
     fn reconcile(&mut self, world: &World) -> bool {
-        let Some(tail) = &self.tail else { return false };
-        if world.now() >= self.now && is_there(world, tail) {
+        let Some(last_record) = &self.last_record else { return false };
+        if world.now() >= self.now && is_in_history(world, last_record) {
             return false;
         }
-        // A way that parted from ours did so after the last event that both have.
-        let parted = self.seen.reconcile(world).map_or(Instant::ZERO, |last| last.at);
-        self.tail = None;
-        let until = if world.now() < self.now { world.now() } else { parted };
-        for (watch, report) in self.checks.iter_mut().zip(&mut self.reports) {
-            watch.clauses.iter_mut().for_each(|clause| clause.rewind(until));
+        // A fork can only be later than the last event that both runs share.
+        let forked_at = self.log.reconcile(world).map_or(Instant::ZERO, |last| last.at);
+        self.last_record = None;
+        let until = if world.now() < self.now { world.now() } else { forked_at };
+        for (tracked, report) in self.checks.iter_mut().zip(&mut self.reports) {
+            tracked.clauses.iter_mut().for_each(|clause| clause.rewind(until));
             report.met_at = report.met_at.filter(|met_at| *met_at <= until);
             if report.state == CheckState::Failed {
                 report.state = CheckState::NotYet;
@@ -117,19 +117,19 @@ impl Runner {
     }
 
     fn judge(&mut self) {
-        for (watch, report) in self.checks.iter_mut().zip(&mut self.reports) {
-            // What held once on this run stays met, and what cannot hold any more stays failed.
+        for (tracked, report) in self.checks.iter_mut().zip(&mut self.reports) {
+            // Met and failed are final on this run.
             if report.met_at.is_some() || report.state == CheckState::Failed {
                 continue;
             }
             let mut envs = vec![Env::default()];
             report.clauses.clear();
-            for clause in &mut watch.clauses {
-                report.clauses.push(clause.judge(&self.facts, self.seen.events(), &mut envs));
+            for clause in &mut tracked.clauses {
+                report.clauses.push(clause.judge(&self.facts, self.log.events(), &mut envs));
             }
             let any = |state| report.clauses.iter().any(|clause| clause.state == state);
-            // To miss what was not asked for is no failure.
-            report.state = if any(CheckState::Failed) && !watch.optional {
+            // An optional check never fails.
+            report.state = if any(CheckState::Failed) && !tracked.optional {
                 CheckState::Failed
             } else if any(CheckState::NotYet) || any(CheckState::Failed) {
                 CheckState::NotYet

@@ -1,46 +1,46 @@
-//! What a runner tells.
+//! The results of checks and their clauses.
 
 use serde::{Deserialize, Serialize};
 use slotscope_core::time::Instant;
 
 use crate::predicate::Moment;
 
-/// Where a check or a clause stands.
+/// The state of a check or a clause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CheckState {
     /// It holds (and a check that held once on this run stays met).
     Met,
-    /// Not so far; it still can be.
+    /// It is not met, but still can be.
     NotYet,
-    /// It cannot be met on this run any more: go back, or start again. (An optional check that
-    /// was missed stays open; its clause tells.)
+    /// It can no longer be met without a rewind or reset. An optional check stays `NotYet`, and
+    /// only its clause fails.
     Failed,
 }
 
-/// How one clause fares.
+/// The result of one clause.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClauseReport {
-    /// Where it stands.
+    /// Its state.
     pub state: CheckState,
-    /// The predicate as the lesson has it.
+    /// The source text of the predicate.
     pub predicate: String,
-    /// The value seen.
+    /// The actual value.
     pub seen: String,
-    /// The value wanted.
+    /// The expected value.
     pub wanted: String,
-    /// The nearest event: the last one that fits, or that came closest.
+    /// The last matching event, or the end of the longest partial match.
     pub nearest: Option<Moment>,
-    /// How long it still has to hold, once that time runs.
+    /// For a `never … for` clause whose period has begun, the remaining time.
     pub left_ms: Option<u64>,
 }
 
-/// How one check fares.
+/// The result of one check.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CheckReport {
     /// Its id.
     pub id: String,
-    /// Where it stands.
+    /// Its state.
     pub state: CheckState,
     /// When it was met first on this run.
     pub met_at: Option<Instant>,
@@ -49,14 +49,13 @@ pub struct CheckReport {
 }
 
 impl CheckReport {
-    /// Whether something went wrong on this run that nothing can make good. An optional check stays open
-    /// all the same; its clauses tell.
+    /// Whether a clause has failed for the rest of this run. This also works for optional checks.
     #[must_use]
     pub fn is_missed(&self) -> bool {
         self.clauses.iter().any(|clause| clause.state == CheckState::Failed)
     }
 
-    /// A check before anything was looked at.
+    /// The report before the first evaluation.
     pub(super) fn unseen(check: &crate::lesson::model::Check) -> Self {
         Self { id: check.id.clone(), state: CheckState::NotYet, met_at: None, clauses: Vec::new() }
     }

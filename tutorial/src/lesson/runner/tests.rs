@@ -2,7 +2,7 @@
 
 use slotscope_core::{sim::Ledger, time::Instant};
 
-use super::{CheckState, clause::Tracked};
+use super::{CheckState, clause::TrackedClause};
 use crate::predicate::{Env, Event, Facts, Predicate, Value};
 
 fn facts(at_ms: u64, lost: u64) -> Facts {
@@ -17,13 +17,13 @@ fn kill(at_ms: u64) -> Event {
     Event { seq: at_ms, at: Instant::from_millis(at_ms), name: "kill", fields }
 }
 
-/// Looks at each moment in turn: (time in ms, writes lost); says how the clause fares at each.
-fn over(text: &str, events: &[Event], moments: &[(u64, u64)]) -> String {
-    let mut tracked = Tracked::new(Predicate::parse(text).unwrap());
-    look(&mut tracked, events, moments)
+/// Evaluates a clause at each (time in ms, lost writes). Returns one character for each state.
+fn states_over_time(text: &str, events: &[Event], moments: &[(u64, u64)]) -> String {
+    let mut tracked = TrackedClause::new(Predicate::parse(text).unwrap());
+    evaluate(&mut tracked, events, moments)
 }
 
-fn look(tracked: &mut Tracked, events: &[Event], moments: &[(u64, u64)]) -> String {
+fn evaluate(tracked: &mut TrackedClause, events: &[Event], moments: &[(u64, u64)]) -> String {
     let states = moments.iter().map(|(at, lost)| {
         let facts = facts(*at, *lost);
         let so_far: Vec<Event> = events.iter().filter(|e| e.at <= facts.now).cloned().collect();
@@ -39,7 +39,7 @@ fn look(tracked: &mut Tracked, events: &[Event], moments: &[(u64, u64)]) -> Stri
 #[test]
 fn modes_of_state() {
     let moments = [(0, 0), (1_000, 1), (2_000, 0), (4_000, 0), (9_000, 0)];
-    for (text, fared) in [
+    for (text, expected) in [
         ("L: lost == 0", "M.MMM"),
         ("L: eventually lost == 1", ".MMMM"),
         ("L: eventually lost == 1 within 500ms", ".FFFF"),
@@ -49,14 +49,14 @@ fn modes_of_state() {
         ("L: never lost == 2 for 3s", "...MM"),
         ("L: never lost == 1", "MFFFF"),
     ] {
-        assert_eq!(over(text, &[], &moments), fared, "{text}");
+        assert_eq!(states_over_time(text, &[], &moments), expected, "{text}");
     }
 }
 
 #[test]
 fn modes_since_an_event() {
     let moments = [(0, 1), (1_000, 0), (2_000, 0), (4_000, 0), (9_000, 1)];
-    for (text, fared) in [
+    for (text, expected) in [
         ("L: always lost == 0 since kill{7002}", "..MMF"),
         ("L: eventually lost == 1 since kill{7002}", "....M"),
         ("L: eventually lost == 1 within 3s since kill", "....F"),
@@ -65,14 +65,14 @@ fn modes_since_an_event() {
         ("T: eventually kill within 1s", "..FFF"),
         ("A: count(kill) == 1", "..MMM"),
     ] {
-        assert_eq!(over(text, &[kill(2_000)], &moments), fared, "{text}");
+        assert_eq!(states_over_time(text, &[kill(2_000)], &moments), expected, "{text}");
     }
 }
 
 #[test]
-fn what_is_taken_back_did_not_happen() {
-    let mut tracked = Tracked::new(Predicate::parse("L: always lost == 0").unwrap());
-    assert_eq!(look(&mut tracked, &[], &[(0, 0), (1_000, 1), (2_000, 0)]), "MFF");
+fn a_rewind_drops_later_results() {
+    let mut tracked = TrackedClause::new(Predicate::parse("L: always lost == 0").unwrap());
+    assert_eq!(evaluate(&mut tracked, &[], &[(0, 0), (1_000, 1), (2_000, 0)]), "MFF");
     tracked.rewind(Instant::from_millis(500));
-    assert_eq!(look(&mut tracked, &[], &[(500, 0), (1_000, 0)]), "MM");
+    assert_eq!(evaluate(&mut tracked, &[], &[(500, 0), (1_000, 0)]), "MM");
 }

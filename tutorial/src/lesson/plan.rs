@@ -1,8 +1,8 @@
-//! When does the world run, and when does it stand? The part of a lesson that is the same in all
-//! languages, from its `plan.txt`.
+//! The language-independent part of a lesson, from `plan.txt`: its scenes, how far the world runs
+//! before each screen, and what the stage shows.
 //!
-//! The world runs from stop to stop. A stop is a condition or a length of time; words are read
-//! while the world stands.
+//! The world runs from stop to stop. A stop is reached when a condition holds or a time has passed.
+//! The world is paused while the reader reads.
 
 use serde::{Deserialize, Serialize};
 use slotscope_core::{sim::Plan, time::Instant};
@@ -14,35 +14,35 @@ use crate::action::Until;
 pub struct Scene {
     /// Its name; empty for the main run.
     pub name: String,
-    /// A cluster to try things in, beside the reader's own: the stage says so.
+    /// The stage labels the scene as a test cluster, separate from the reader's own.
     pub is_test: bool,
     /// The machines, the network, the applications.
     pub plan: Plan,
-    /// What is done on the way to the opening, each at its time; see [`crate::action`].
+    /// Timed action lines that run before the scene opens; see [`crate::action`].
     pub before: Vec<(Instant, String)>,
-    /// Where the world opens, standing. What lies before is not shown.
+    /// When the scene opens, paused. Earlier events are not shown.
     pub open: Until,
     /// The reader's own client, if there is one.
     pub you: Option<Client>,
 }
 
-/// What the reader's own client knows when the scene opens.
+/// The initial state of the reader's client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Client {
-    /// The port of the server whose address it has.
+    /// The port of the server that the client connects to first.
     pub knows: u16,
-    /// It has the whole slot map, too.
+    /// Whether the client starts with the whole slot map.
     pub map: bool,
 }
 
-/// A stretch of the run: how far it goes, and how long it lasts on the screen.
+/// The part of a run between two stops.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stretch {
-    /// Where it ends. `None`: as soon as every command has its answer.
+    /// When the segment ends. `None`: as soon as every command has its reply.
     pub until: Option<Until>,
-    /// It goes on for so many milliseconds more, to catch a message on its way.
+    /// Extra simulated time after `until`, for example to stop while a message is in flight.
     pub plus_ms: u64,
-    /// How long it lasts on the screen.
+    /// How long the animation lasts.
     pub over_ms: u64,
 }
 
@@ -52,110 +52,110 @@ impl Default for Stretch {
     }
 }
 
-/// The clock part of a screen.
+/// The rows of `plan.txt` for one screen.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Clock {
-    /// Screens that are gone, and whose idea this one has taken over: whoever stood there comes here.
+    /// The ids of removed screens that this one replaces. Progress saved on them resumes here.
     pub was: Vec<String>,
-    /// The stretch that leads to this screen.
+    /// The segment that leads to this screen.
     pub stretch: Stretch,
-    /// The scene in which it plays; `None`: the main run goes on.
+    /// The scene of the screen. `None`: the main run continues.
     pub scene: Option<String>,
-    /// What the world does at the beginning of the stretch; see [`crate::action`].
+    /// Action lines that run at the start of the segment; see [`crate::action`].
     pub acts: Vec<String>,
-    /// Layers that come with the words and stay.
+    /// Layers that are shown from this screen on.
     pub show: Vec<Layer>,
-    /// Layers that go.
+    /// Layers that are hidden from this screen on.
     pub hide: Vec<Layer>,
-    /// What the words speak of: it gets a ring, and the rest pales.
+    /// The subjects of the text. They get a ring, and everything else is dimmed.
     pub point: Vec<Highlight>,
-    /// Through whose eyes: a port.
+    /// The port of the server whose view of the cluster is shown.
     pub eyes: Option<u16>,
-    /// The reader has the tools and the clock.
+    /// The reader can use the Lab's tools and control time.
     pub free: bool,
     /// The world runs while the reader reads. For the start story only.
     pub runs: bool,
 }
 
-/// Something that the stage can show. Nothing is drawn that the lesson has not shown.
+/// A layer of the stage, named after its keyword in `plan.txt`. All layers start hidden.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Layer {
     /// The servers.
     Nodes,
-    /// Lines between them, and heartbeats.
+    /// The bus links and heartbeats.
     Bus,
     /// Two port numbers at each server, and a padlock on a closed one.
     Ports,
-    /// Whom each server knows.
+    /// The nodes that each server knows.
     Names,
-    /// The 16,384 slots.
+    /// A bar with the 16384 slots.
     Ruler,
-    /// Where the keys that were typed belong.
+    /// A marker on the slots of the keys that were typed.
     Needle,
-    /// Where this key belongs, though nobody typed it.
+    /// A marker on the slot of this key, even if it was not typed.
     Key(String),
-    /// Whose slots are whose.
+    /// The owner of each slot.
     Owners,
-    /// Replicas, their lines, how much they have.
+    /// Replicas, with their links and replication offsets.
     Copies,
-    /// What a key holds on each server.
+    /// The value of this key on each server.
     Values(String),
-    /// The reader's own client, its slot map, its questions.
+    /// The reader's client, with its slot map and its requests.
     You,
     /// One slot, enlarged.
     Lens(u16),
     /// The application and its writes.
     App,
-    /// Writes that were promised and are gone.
+    /// Acknowledged writes that were lost.
     Lost,
-    /// The machine around each program, with its operating system: it may go on when its program dies.
+    /// The machine and operating system around each process, which may outlive the process.
     Machines,
-    /// These two servers alone, far apart, so that there is room for what is on its way from the first
-    /// to the second.
+    /// Only these two servers, far apart, to make room for the messages from the first to the
+    /// second.
     Between(u16, u16),
-    /// Who suspects whom.
+    /// Failure reports about a server.
     Halo,
-    /// How long a replica waits before it asks.
+    /// A replica's election delay.
     Wait,
     /// Votes.
     Ballot,
     /// This server is not drawn yet.
     Absent(u16),
-    /// How long ago each server answered this one. Of the heartbeats only its own are drawn.
+    /// The time since each server last replied to this one. Other servers' heartbeats are hidden.
     Age(u16),
-    /// Whom each server suspects.
+    /// The nodes that each server suspects.
     Suspects,
-    /// Who has heard of this server: the others pale.
+    /// Dims the servers that do not know this one.
     Knows(u16),
     /// The wall clock of each machine.
     Clocks,
-    /// The number of the claim to each piece of the slots.
+    /// The config epoch of each slot range.
     Flags,
-    /// The highest number that each server has heard of.
+    /// The current epoch of each server.
     Rounds,
-    /// The first letters of each server's name.
+    /// The first characters of each node ID.
     Initials,
     /// How many keys each server has.
     Keys,
     /// The version of the program on each server: 1, and one more after each restart.
     Version,
-    /// What the reader's deeds would be in a terminal.
+    /// The shell commands that match the reader's actions.
     Shell,
-    /// Who refuses clients.
+    /// A mark on servers that are not serving clients.
     Lids,
-    /// These servers stand in one room, with the application if it is shown.
+    /// A frame around these servers, and around the application if it is shown.
     Room(Vec<u16>),
-    /// The slots as this server believes them to be, on a ruler of their own.
+    /// A second slot bar, with this server's view of the owners.
     Believes(u16),
-    /// There will be so many masters: the stage has room for them from the beginning.
+    /// Reserves space for this many masters from the start.
     Seats(u8),
     /// Every application, and how long each of its writes took.
     Waits,
 }
 
 impl Layer {
-    /// Of keys, and of rooms, one is enough: the new one stands in the place of the old.
+    /// Only one `Key` and one `Room` are shown at a time: a new one replaces the old one.
     pub(crate) const fn replaces(&self, old: &Self) -> bool {
         matches!((self, old), (Self::Key(_), Self::Key(_)) | (Self::Room(_), Self::Room(_)))
     }
@@ -163,7 +163,7 @@ impl Layer {
     /// Reads `nodes`, `values:foo`, `key:foo`, `lens:866`, `absent:7003`, `knows:7030`, `believes:7002`,
     /// `room:7000,7001`, `between:7002,7005`.
     #[must_use]
-    pub fn read(text: &str) -> Option<Self> {
+    pub fn parse(text: &str) -> Option<Self> {
         let plain = [
             ("nodes", Self::Nodes),
             ("bus", Self::Bus),
@@ -214,7 +214,7 @@ impl Layer {
     }
 }
 
-/// Something on the stage that the words speak of.
+/// A part of the stage that the text refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Highlight {
@@ -231,7 +231,7 @@ pub enum Highlight {
 impl Highlight {
     /// Reads `7002`, `ruler`, `app`, `you`.
     #[must_use]
-    pub fn read(text: &str) -> Option<Self> {
+    pub fn parse(text: &str) -> Option<Self> {
         match text {
             "ruler" => Some(Self::Ruler),
             "app" => Some(Self::App),

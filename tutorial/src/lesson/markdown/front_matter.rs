@@ -1,18 +1,18 @@
 //! Front matter: `key: value` between two lines of `---`.
 
-use super::{Cause, Wrong};
+use super::{Cause, LineError};
 use crate::lesson::model::Lesson;
 
 /// The front matter, the rest, and the line on which the rest begins.
-pub(super) fn split(text: &str) -> Result<(&str, &str, usize), Wrong> {
-    let no_front = || Wrong::at(1, Cause::NoFrontMatter);
+pub(super) fn split(text: &str) -> Result<(&str, &str, usize), LineError> {
+    let no_front = || LineError::at(1, Cause::NoFrontMatter);
     let rest = text.strip_prefix("---\n").ok_or_else(no_front)?;
     let (front, body) = rest.split_once("\n---\n").ok_or_else(no_front)?;
     Ok((front, body, front.lines().count() + 3))
 }
 
-/// A lesson that has its name, and no screens yet.
-pub(super) fn parse(front: &str) -> Result<Lesson, Wrong> {
+/// Parses the front matter into a lesson without scenes or screens.
+pub(super) fn parse(front: &str) -> Result<Lesson, LineError> {
     let mut lesson = Lesson {
         id: String::new(),
         lang: String::new(),
@@ -27,7 +27,7 @@ pub(super) fn parse(front: &str) -> Result<Lesson, Wrong> {
     };
     for (line, text) in (2..).zip(front.lines()) {
         let pair = text.split_once(':').map(|(key, value)| (key.trim(), value.trim()));
-        let (key, value) = pair.ok_or_else(|| Wrong::at(line, Cause::ExpectedKeyValue))?;
+        let (key, value) = pair.ok_or_else(|| LineError::at(line, Cause::ExpectedKeyValue))?;
         match key {
             "id" => lesson.id = value.into(),
             "lang" => lesson.lang = value.into(),
@@ -36,16 +36,16 @@ pub(super) fn parse(front: &str) -> Result<Lesson, Wrong> {
             "after" => lesson.after = Some(value.into()),
             "part" => {
                 let part = value.parse().map_err(|_| Cause::InvalidPart);
-                lesson.part = part.map_err(|what| Wrong::at(line, what))?;
+                lesson.part = part.map_err(|cause| LineError::at(line, cause))?;
             }
             "minutes" => {
                 let minutes = value.parse().map_err(|_| Cause::InvalidMinutes);
-                lesson.minutes = minutes.map_err(|what| Wrong::at(line, what))?;
+                lesson.minutes = minutes.map_err(|cause| LineError::at(line, cause))?;
             }
             _ => {
                 let known = "id, lang, title, part, after, minutes, can";
-                let what = Cause::UnknownKey { key: key.into(), known };
-                return Err(Wrong::at(line, what));
+                let cause = Cause::UnknownKey { key: key.into(), known };
+                return Err(LineError::at(line, cause));
             }
         }
     }
@@ -57,7 +57,7 @@ pub(super) fn parse(front: &str) -> Result<Lesson, Wrong> {
         ("can", lesson.can.is_empty()),
     ] {
         if missing {
-            return Err(Wrong::at(1, Cause::MissingKey(key)));
+            return Err(LineError::at(1, Cause::MissingKey(key)));
         }
     }
     Ok(lesson)
