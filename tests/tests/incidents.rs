@@ -8,7 +8,10 @@ use slotscope_tests::{
     incidents::judge::{Judged, Table, Verdict, judge_all, summary},
     paths,
 };
-use slotscope_tutorial::diagnose::logs::{Answer, Certainty, Reader, Report, RuleSet, source};
+use slotscope_tutorial::{
+    Lang,
+    diagnose::logs::{Answer, Certainty, Reader, Report},
+};
 
 #[test]
 fn no_frozen_incident_gets_a_wrong_cause_or_a_wrong_state() {
@@ -34,8 +37,8 @@ fn frozen() -> Vec<(Judged, Vec<String>)> {
     judge_all(&folder, &Table::load().unwrap()).unwrap().into_iter().map(with_logs).collect()
 }
 
-fn answer_ids(book: &RuleSet<'_>, log: &str) -> Vec<String> {
-    let mut reader = Reader::new(book);
+fn answer_ids(log: &str) -> Vec<String> {
+    let mut reader = Reader::new(Lang::En);
     reader.feed(log.as_bytes()).unwrap();
     let report = reader.finish();
     report.answer.into_iter().chain(report.also).map(|answer| answer.id).collect()
@@ -43,21 +46,17 @@ fn answer_ids(book: &RuleSet<'_>, log: &str) -> Vec<String> {
 
 #[test]
 fn logs_that_are_joined_without_names_get_the_same_answer() {
-    let edition = source::edition("en");
-    let book = RuleSet::read(&edition);
     for (judged, logs) in frozen() {
         let expected = judged.report.answer.unwrap().id;
-        assert_eq!(answer_ids(&book, &logs.concat())[0], expected, "{}", judged.name);
+        assert_eq!(answer_ids(&logs.concat())[0], expected, "{}", judged.name);
     }
 }
 
 #[test]
 fn one_log_alone_invents_no_loss_and_denies_no_failover() {
-    let edition = source::edition("en");
-    let book = RuleSet::read(&edition);
     for (judged, logs) in frozen() {
         let has_failed_over = judged.report.answer.unwrap().id.starts_with("failover/");
-        for id in logs.iter().flat_map(|log| answer_ids(&book, log)) {
+        for id in logs.iter().flat_map(|log| answer_ids(log)) {
             assert!(judged.truth.keys_lost > 0 || !id.starts_with("data-loss"), "{}", judged.name);
             let denies = ["no-failover", "master.returned"].iter().any(|it| id.starts_with(it));
             assert!(!(has_failed_over && denies), "{}: {id}", judged.name);

@@ -8,42 +8,35 @@
 
 use std::{collections::BTreeSet, fs, path::Path};
 
-use slotscope_core::{
-    explain::REASON_IDS,
-    sim::{What, World},
-};
+use slotscope_core::sim::{What, World};
 use slotscope_tutorial::{
-    diagnose::logs::{LineGroup, RuleSet, Weight, source},
+    Lang,
+    diagnose::logs::{LineGroup, Weight, explain_lines},
     load_situations,
 };
-
-/// Words that the lessons do without, too.
-const BANNED: [&str; 8] = ["所有者", "主张", "要票", "拒票", "大多数", "舞台", "账本", "死"];
 
 fn here(path: &str) -> std::path::PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(path)
 }
 
 /// What a single line means.
-fn line(book: &RuleSet<'_>, line: &str) -> LineGroup {
-    let mut told = book.explain(line);
+fn line(lang: Lang, line: &str) -> LineGroup {
+    let mut told = explain_lines(line, lang);
     assert_eq!(told.len(), 1, "{line}");
     told.remove(0)
 }
 
 #[test]
 fn every_line_is_explained_in_both_languages() {
-    let editions = ["en", "zh"].map(source::edition);
-    let books = [("en", RuleSet::read(&editions[0])), ("zh", RuleSet::read(&editions[1]))];
     let (mut lines, mut wrong) = (0, Vec::new());
     for file in fs::read_dir(here("tests/logs")).unwrap() {
         let path = file.unwrap().path();
         for text in fs::read_to_string(&path).unwrap().lines() {
             lines += 1;
-            for (lang, book) in &books {
-                let told = line(book, text);
+            for lang in Lang::ALL {
+                let told = line(lang, text);
                 if told.weight == Weight::Unknown || told.words.is_empty() {
-                    wrong.push(format!("{lang} {}: {text}", path.file_stem().unwrap().display()));
+                    wrong.push(format!("{lang:?} {}: {text}", path.file_stem().unwrap().display()));
                 }
             }
         }
@@ -52,52 +45,9 @@ fn every_line_is_explained_in_both_languages() {
     assert!(wrong.is_empty(), "not explained:\n{}", wrong.join("\n"));
 }
 
-#[test]
-fn entries_are_complete_and_none_hides_another() {
-    let editions = ["en", "zh"].map(source::edition);
-    let books = editions.each_ref().map(|edition| RuleSet::read(edition));
-    let lessons: BTreeSet<String> = fs::read_dir(here("lessons"))
-        .unwrap()
-        .map(|entry| entry.unwrap().file_name().to_string_lossy().chars().take(2).collect())
-        .collect();
-    let mut hidden = Vec::new();
-    for entry in source::entries() {
-        let langs: Vec<&str> = entry.words.iter().map(|(lang, _)| *lang).collect();
-        assert!(langs.starts_with(&["en", "zh"]), "{entry:?}");
-        assert!(entry.lesson.is_empty() || lessons.contains(entry.lesson), "{entry:?}");
-        assert!(entry.rule.is_empty() || REASON_IDS.contains(&entry.rule), "{entry:?}");
-        for (_, words) in &entry.words {
-            assert_eq!(BANNED.iter().find(|word| words.contains(**word)), None, "{words}");
-            let gaps = || words.split(['{', '}']).skip(1).step_by(2);
-            for form in &entry.forms {
-                let missing = gaps().find(|gap| !form.contains(&format!("{{{gap}}}")));
-                assert_eq!(missing, None, "{form}");
-            }
-        }
-        for form in &entry.forms {
-            // With gaps that hold no word of any other form.
-            let text = form.split(['{', '}']).enumerate();
-            let text: String =
-                text.map(|(at, piece)| if at % 2 == 1 { "7" } else { piece }).collect();
-            for (book, (_, words)) in books.iter().zip(&entry.words) {
-                let told = line(book, &text);
-                let filled = words.split(['{', '}']).enumerate();
-                let filled: String =
-                    filled.map(|(at, piece)| if at % 2 == 1 { "7" } else { piece }).collect();
-                if told.words != filled {
-                    hidden.push(format!("{form}: {}", told.words));
-                }
-            }
-        }
-    }
-    assert!(hidden.is_empty(), "another entry takes these:\n{}", hidden.join("\n"));
-}
-
 /// What the core decides, its Why card and its line of the log belong together.
 #[test]
 fn a_line_leads_to_the_decision_that_wrote_it() {
-    let edition = source::edition("en");
-    let book = RuleSet::read(&edition);
     let mut seen = BTreeSet::new();
     for one in load_situations(&here("situations")).unwrap() {
         let (_, situation) = &one.langs[0];
@@ -111,7 +61,7 @@ fn a_line_leads_to_the_decision_that_wrote_it() {
                 "election.waits.too-soon" => "election.waits.expired",
                 id => id,
             };
-            assert_eq!(line(&book, &text).rule, id, "{text}");
+            assert_eq!(line(Lang::En, &text).rule, id, "{text}");
             seen.insert(id);
         }
     }
@@ -121,8 +71,6 @@ fn a_line_leads_to_the_decision_that_wrote_it() {
 /// Whoever adds a line to the log of our servers says here, too, what it means.
 #[test]
 fn lines_that_our_servers_write_are_known() {
-    let edition = source::edition("en");
-    let book = RuleSet::read(&edition);
     let mut sources = Vec::new();
     for room in ["cluster", "node", "sentinel", "server"] {
         gather(&here("../core/src").join(room), &mut sources);
@@ -140,7 +88,7 @@ fn lines_that_our_servers_write_are_known() {
                     continue;
                 }
                 lines += 1;
-                let told = line(&book, &written);
+                let told = line(Lang::En, &written);
                 if told.weight == Weight::Unknown {
                     unknown.push(written);
                 }

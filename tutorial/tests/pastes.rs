@@ -12,7 +12,7 @@ use slotscope_core::client::remote_snapshot::RemoteSnapshot;
 use slotscope_tutorial::{
     Lang,
     diagnose::{
-        logs::{Answer, Certainty, RuleSet, source},
+        logs::{Answer, Certainty},
         paste::{self, Explanation, LiveNode, LiveStatus, NODES_LIMIT, Reader},
         status::State::{self, Degraded, Down, Unknown, Up},
     },
@@ -44,10 +44,8 @@ fn outputs(version: &str) -> BTreeMap<String, String> {
     sections(version).into_iter().collect()
 }
 
-fn read_files(files: &[(&str, &[u8])], lang: Lang) -> Result<Explanation, String> {
-    let edition = source::edition(lang.id());
-    let book = RuleSet::read(&edition);
-    let mut reader = Reader::new(&book, lang);
+fn read_files(files: &[(&str, &[u8])], lang: Lang) -> Result<Explanation, paste::ReadError> {
+    let mut reader = Reader::new(lang);
     for (name, bytes) in files {
         reader.begin(name);
         // `finish` repeats a refusal.
@@ -225,7 +223,7 @@ fn an_excerpt_is_not_taken_for_missing_slots() {
     let failed = case("cluster-is-down");
     assert_verdict(failed.lines().next().unwrap(), Down, "nodes.not-replaced");
     let damaged = ring.replacen(" 2 connected", "", 1);
-    let why = read_files(&[("", damaged.as_bytes())], Lang::En).unwrap_err();
+    let why = read_files(&[("", damaged.as_bytes())], Lang::En).unwrap_err().to_string();
     assert!(why.starts_with("Line 2 cannot be read"), "{why}");
 }
 
@@ -247,11 +245,9 @@ fn what_a_log_or_a_tool_quotes_is_left_to_the_log_reader() {
         outputs("redis-7.0")["up info raw"],
         case("ring")
     );
-    let edition = source::edition("en");
-    let book = RuleSet::read(&edition);
     let bare = "redis | Error condition on socket for SYNC: Connection refused\n".repeat(2);
     for text in [LOG, &bare, &crash, &case("check-unreachable")] {
-        let mut reader = slotscope_tutorial::diagnose::logs::Reader::new(&book);
+        let mut reader = slotscope_tutorial::diagnose::logs::Reader::new(Lang::En);
         reader.feed(text.as_bytes()).unwrap();
         assert_eq!(read(text), Explanation { report: reader.finish(), ..Explanation::default() });
     }
@@ -285,7 +281,7 @@ fn the_innermost_cause_of_a_client_error_leads_and_no_password_is_repeated() {
 fn other_text_gets_one_sentence_that_lists_what_can_be_read() {
     let database = "org.postgresql.util.PSQLException: no\nCaused by: java.net.ConnectException: Connection refused\n";
     for text in ["It was late.\n", database, "role: admin\nslots 1 2 nodes\n"] {
-        let why = read_files(&[("", text.as_bytes())], Lang::En).unwrap_err();
+        let why = read_files(&[("", text.as_bytes())], Lang::En).unwrap_err().to_string();
         assert!(why.contains("CLUSTER SHARDS") && why.contains("Lettuce"), "{why}");
     }
 }
@@ -324,7 +320,7 @@ fn a_cluster_of_any_real_size_gets_its_state_and_a_short_table() {
         assert_eq!(explanation.report.groups.len(), 2, "the log beside it is read too");
     }
     let too_large = large_cluster(NODES_LIMIT + 2);
-    let why = read_files(&[("", too_large.as_bytes())], Lang::En).unwrap_err();
+    let why = read_files(&[("", too_large.as_bytes())], Lang::En).unwrap_err().to_string();
     assert!(why.contains("more than 50000 nodes"), "{why}");
 }
 

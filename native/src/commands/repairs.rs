@@ -4,6 +4,7 @@ use anyhow::anyhow;
 use clap::Args;
 use slotscope_tutorial::repairs;
 
+use super::explain::MESSAGES;
 use crate::{lang::Lang, terminal};
 
 pub(crate) const EXAMPLES: &str = "\
@@ -39,9 +40,11 @@ fn text(id: Option<&str>, lang: Lang) -> anyhow::Result<String> {
     };
     let procedure = repairs::find(id, lang.listed()).ok_or_else(|| {
         let known = Vec::from_iter(repairs::ids()).join(", ");
-        anyhow!(lang.pick(
-            format!("there is no repair procedure {id:?}: choose one of {known}"),
-            format!("没有名为 {id:?} 的修复步骤，可选的有：{known}"),
+        let id = format!("{id:?}");
+        anyhow!(MESSAGES.format(
+            lang.listed(),
+            "repairs-unknown-id",
+            &[("id", &id), ("known", &known)]
         ))
     })?;
     Ok(procedure.to_text())

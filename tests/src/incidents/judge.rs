@@ -5,9 +5,12 @@
 use std::{collections::BTreeMap, fmt::Write as _, fs, path::Path};
 
 use anyhow::{Context as _, Result, bail, ensure};
-use slotscope_tutorial::diagnose::{
-    logs::{Certainty, Reader, Report, RuleSet, source},
-    status::State,
+use slotscope_tutorial::{
+    Lang,
+    diagnose::{
+        logs::{Certainty, Reader, Report},
+        status::State,
+    },
 };
 
 use super::{TRUTH_FILE, Truth, entries};
@@ -133,12 +136,10 @@ impl Judged {
 /// # Errors
 /// If a file cannot be read, or there is no incident.
 pub fn judge_all(folder: &Path, table: &Table) -> Result<Vec<Judged>> {
-    let edition = source::edition("en");
-    let book = RuleSet::read(&edition);
     let mut all = Vec::new();
     for incident in entries(folder)?.iter().filter(|path| path.join(TRUTH_FILE).exists()) {
         let truth = Truth::read(incident)?;
-        let report = explain(incident, &book)?;
+        let report = explain(incident)?;
         let verdict = table.verdict(&truth.kind, truth.keys_lost, &report);
         let name = incident.file_name().unwrap().to_string_lossy().into_owned();
         all.push(Judged { name, truth, report, verdict });
@@ -148,11 +149,11 @@ pub fn judge_all(folder: &Path, table: &Table) -> Result<Vec<Judged>> {
 }
 
 /// What `slotscope explain *.log` does.
-fn explain(incident: &Path, book: &RuleSet<'_>) -> Result<Report> {
+fn explain(incident: &Path) -> Result<Report> {
     let mut logs = entries(incident)?;
     logs.retain(|path| path.extension().is_some_and(|extension| extension == "log"));
     ensure!(!logs.is_empty(), "{} has no log", incident.display());
-    let mut reader = Reader::new(book);
+    let mut reader = Reader::new(Lang::En);
     for log in logs {
         reader.begin(&log.file_stem().unwrap().to_string_lossy());
         let bytes = fs::read(&log).with_context(|| format!("cannot read {}", log.display()))?;

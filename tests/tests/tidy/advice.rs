@@ -103,6 +103,7 @@ fn complaints(files: &[File], declarations: &[Declaration]) -> Vec<String> {
     // How many more times English refers to a procedure than Chinese, in a file and its translation.
     let mut surplus: BTreeMap<(String, String), i32> = BTreeMap::new();
     for file in files {
+        let english_path = file.path.replace(".zh.", ".en.").replace("/zh/", "/en/");
         for Passage { line, kind, mut text } in passages::of(file) {
             let place = format!("{}:{line}", file.path);
             let ids: Vec<String> = REFERENCE.captures_iter(&text).map(|it| it[1].into()).collect();
@@ -112,9 +113,8 @@ fn complaints(files: &[File], declarations: &[Declaration]) -> Vec<String> {
                 }
                 // Some of the program's messages are in English only.
                 if !file.path.ends_with(".rs") {
-                    let both = file.path.replace(".zh.", ".en.").replace("/zh/", "/en/");
                     let is_chinese = text.contains(passages::is_han);
-                    *surplus.entry((both, id.clone())).or_default() +=
+                    *surplus.entry((english_path.clone(), id.clone())).or_default() +=
                         if is_chinese { -1 } else { 1 };
                 }
             }
@@ -122,7 +122,7 @@ fn complaints(files: &[File], declarations: &[Declaration]) -> Vec<String> {
                 continue;
             }
             let applies =
-                |it: &&Declaration| kind != Kind::Instruction && file.path.starts_with(&it.path);
+                |it: &&Declaration| kind != Kind::Instruction && english_path.starts_with(&it.path);
             for declaration in declarations.iter().filter(applies) {
                 if text.contains(&declaration.words) {
                     text = text.replace(&declaration.words, "_");
@@ -144,7 +144,7 @@ fn complaints(files: &[File], declarations: &[Declaration]) -> Vec<String> {
 fn advice_that_can_lose_data_refers_to_the_catalogue() {
     let declared = declarations(&fs::read_to_string(root().join(DECLARATIONS)).unwrap());
     none_of(
-        "refer to a repair procedure (docs/writing-lessons.md, \"Repair procedures\")",
+        "refer to a repair procedure (docs/writing-diagnoses.md, \"Repair procedures\")",
         &complaints(&files(""), &declared),
     );
 }
@@ -155,16 +155,20 @@ fn check(path: &str, text: &str, declared: &str) -> Vec<String> {
 
 #[test]
 fn the_guard_finds_advice_in_every_kind_of_text() {
-    let answers = "tutorial/logs/answers/new.txt";
+    let answers = "tutorial/locales/en/log-rules/new.ftl";
     let advice = [
-        (answers, "  do en If it is gone for good, send CLUSTER FORGET."),
-        (answers, "  do zh 请去掉 masterauth。"),
-        (answers, "  do en Free some space, then restart it."),
-        (answers, "  do zh 腾出空间，然后重启。"),
-        (answers, "  do en Delete nodes.conf."),
-        (answers, "  why en It is stuck. Run CLUSTER RESET."),
-        ("tutorial/logs/slots.txt", "A line\n  en \"redis-cli --cluster fix\" finishes it."),
-        ("tutorial/own/words.txt", "ghosts en CLUSTER FORGET removes them."),
+        (answers, "  .advice = If it is gone for good, send CLUSTER FORGET."),
+        (answers, "  .advice = 请去掉 masterauth。"),
+        (answers, "  .advice = Free some space, then restart it."),
+        (answers, "  .advice = 腾出空间，然后重启。"),
+        (answers, "  .advice = Delete nodes.conf."),
+        (answers, "  .why = It is stuck. Run CLUSTER RESET."),
+        (
+            "tutorial/locales/en/log-lines/slots.ftl",
+            "line = \"redis-cli --cluster fix\" finishes it.",
+        ),
+        ("tutorial/locales/en/diagnose/new.ftl", "old-ids = CLUSTER FORGET removes them."),
+        ("native/locales/en/new.ftl", "a = { $n ->\n  *[other] Restart them.\n}"),
         ("tutorial/new/kind.toml", "advice = \"Type cluster failover force\""),
         ("tutorial/drills/90-x/drill.en.md", "## Hints {#hints}\n\n- Look.\n- Use FORCE."),
         ("tutorial/lessons/90-x/lesson.zh.md", "## 一 {#a}\n\n用 TAKEOVER。"),
@@ -185,13 +189,12 @@ fn the_guard_finds_advice_in_every_kind_of_text() {
 
 #[test]
 fn the_guard_accepts_known_references_in_both_languages() {
-    let path = "tutorial/logs/answers/new.txt";
-    let both =
-        "  do en Restart it: [repair:restart-server].\n  do zh 请重启：[repair:restart-server]。";
+    let path = "tutorial/locales/en/log-rules/new.ftl";
+    let both = "  .advice = Restart it: [repair:restart-server].\n  .advice = 请重启：[repair:restart-server]。";
     assert_eq!(check(path, both, ""), [""; 0]);
     assert!(check(path, &both.replace("restart-server", "reboot"), "")[0].contains("no procedure"));
     assert!(check(path, both.lines().next().unwrap(), "")[0].contains("one language lacks"));
-    assert_eq!(check(path, "  why en Somebody sent SENTINEL FAILOVER.", ""), [""; 0]);
+    assert_eq!(check(path, "  .why = Somebody sent SENTINEL FAILOVER.", ""), [""; 0]);
 }
 
 #[test]
@@ -201,6 +204,7 @@ fn a_declaration_covers_its_words_only_and_no_instruction_of_explain() {
     assert!(check(words, "a = It got FORCE. Use TAKEOVER.", declared)[0].contains("`TAKEOVER`"));
     assert!(check(words, "a = Nothing.", declared)[0].contains("no text needs this"));
     let declared = &declared.replace("web/", "tutorial/");
-    let found = check("tutorial/logs/answers/new.txt", "  do en It got FORCE.", declared);
+    let found =
+        check("tutorial/locales/en/log-rules/new.ftl", "  .advice = It got FORCE.", declared);
     assert!(found[0].contains("`FORCE`"), "{found:?}");
 }

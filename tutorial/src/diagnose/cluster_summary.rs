@@ -1,6 +1,6 @@
 //! The sentences about a pasted `CLUSTER NODES`, for both the page and the terminal.
 //!
-//! The core's `copied` finds the cluster, and what there is to say; `own/words.txt` has the words.
+//! The core parses the text and returns remarks or an error. This module translates them.
 
 use slotscope_core::{
     cluster::nodes_conf::{
@@ -10,64 +10,60 @@ use slotscope_core::{
     node::Health,
 };
 
-use crate::Lang;
+use super::messages::MESSAGES;
+use crate::{Lang, i18n::Args};
 
-const WORDS: &str = include_str!("../../own/words.txt");
-
-/// The text with this id, in English if the language lacks it; `{n}`, `{line}` and `{who}` are filled in.
-#[must_use]
-pub fn say(lang: Lang, id: &str, n: usize, line: usize, who: &str) -> String {
-    let find = |lang: Lang| {
-        let head = format!("{id} {} ", lang.id());
-        WORDS.lines().find_map(|row| row.strip_prefix(&head))
-    };
-    let text = find(lang).or_else(|| find(Lang::FIRST)).unwrap_or(id);
-    text.replace("{n}", &n.to_string()).replace("{line}", &line.to_string()).replace("{who}", who)
-}
-
-/// What was chosen, left out or missed; then which masters nobody could replace. A sentence or two each.
+/// Describes each remark, then warns about masters that have no working replica.
 #[must_use]
 pub fn remarks(lang: Lang, nodes: &[NodeLine], remarks: &[Remark]) -> Vec<String> {
-    let works = |node: &&NodeLine| Health::of(node) == Health::Ok;
-    let has_replica =
-        |master: &NodeLine| nodes.iter().filter(works).any(|node| node.master == Some(master.id));
-    let alone: Vec<&NodeLine> =
-        nodes.iter().filter(works).filter(|node| node.has_slots() && !has_replica(node)).collect();
-    // Of a part nobody knows.
-    let is_part = remarks
+    let healthy = || nodes.iter().filter(|node| Health::of(node) == Health::Ok);
+    let has_replica = |master: &NodeLine| healthy().any(|node| node.master == Some(master.id));
+    let unprotected: Vec<&NodeLine> =
+        healthy().filter(|node| node.has_slots() && !has_replica(node)).collect();
+    // In a partial output, the replicas may be on the missing lines.
+    let is_partial = remarks
         .iter()
-        .any(|one| matches!(one, Remark::NoMyself | Remark::Headless(_) | Remark::Uncovered(_)));
-    let risk = alone.first().filter(|_| !is_part).map(|first| match alone.len() {
-        1 => say(lang, "alone", 0, 0, &name(first)),
-        n => say(lang, "all-alone", n, 0, &name(first)),
+        .any(|it| matches!(it, Remark::NoMyself | Remark::Headless(_) | Remark::Uncovered(_)));
+    let warning = unprotected.first().filter(|_| !is_partial).map(|first| {
+        let id = if unprotected.len() == 1 { "summary-no-replica" } else { "summary-no-replicas" };
+        MESSAGES.format(lang, id, &[("n", &unprotected.len()), ("who", &name(first))])
     });
-    remarks.iter().map(|one| remark(lang, one)).chain(risk).collect()
+    remarks.iter().map(|remark| describe_remark(lang, remark)).chain(warning).collect()
 }
 
-fn remark(lang: Lang, remark: &Remark) -> String {
-    let (id, n, line, who) = match remark {
+fn describe_remark(lang: Lang, remark: &Remark) -> String {
+    let format = |id, args: &Args<'_>| MESSAGES.format(lang, id, args);
+    match remark {
         Remark::Several { answers, line, whose: Some(who) } => {
-            ("view-of", *answers, *line, who.as_str())
+            format("summary-view-of", &[("n", answers), ("line", line), ("who", who)])
         }
-        Remark::Several { answers, line, whose: None } => ("view-at", *answers, *line, ""),
-        Remark::Differs { line, about } => ("differs", 0, *line, about.as_str()),
-        Remark::Ghosts(n) => ("ghosts", *n, 0, ""),
-        Remark::Handshakes(n) => ("handshakes", *n, 0, ""),
-        Remark::Masterless(who) => ("masterless", 0, 0, who.as_str()),
-        Remark::Headless(line) => ("headless", 0, *line, ""),
-        Remark::NoMyself => ("no-myself", 0, 0, ""),
-        Remark::Uncovered(n) => ("uncovered", usize::from(*n), 0, ""),
-    };
-    say(lang, id, n, line, who)
+        Remark::Several { answers, line, whose: None } => {
+            format("summary-view-at", &[("n", answers), ("line", line)])
+        }
+        Remark::Differs { line, about } => {
+            format("summary-differs", &[("line", line), ("who", about)])
+        }
+        Remark::Ghosts(n) => format("summary-old-ids", &[("n", n)]),
+        Remark::Handshakes(n) => format("summary-handshakes", &[("n", n)]),
+        Remark::Masterless(who) => format("summary-unknown-master", &[("who", who)]),
+        Remark::Headless(line) => format("summary-truncated-node", &[("line", line)]),
+        Remark::NoMyself => format("summary-no-myself", &[]),
+        Remark::Uncovered(n) => format("summary-uncovered", &[("n", n)]),
+    }
 }
 
-/// Why no cluster was made, and what to paste instead.
+/// Explains why the text could not be parsed, and what to paste instead.
 #[must_use]
-pub fn trouble(lang: Lang, trouble: &Trouble) -> String {
-    match trouble {
-        Trouble::Line(ImageError { line, what }) => say(lang, "wrong", 0, *line, what),
-        Trouble::NoMaster { line, replica } => say(lang, "no-master", 0, *line, replica),
-        Trouble::TooMuch => say(lang, "too-much", NODES_MAX, 0, ""),
+pub fn trouble(lang: Lang, error: &Trouble) -> String {
+    let format = |id, args: &Args<'_>| MESSAGES.format(lang, id, args);
+    match error {
+        Trouble::Line(ImageError { line, what }) => {
+            format("summary-unreadable-line", &[("line", line), ("error", what)])
+        }
+        Trouble::NoMaster { line, replica } => {
+            format("summary-no-master", &[("line", line), ("who", replica)])
+        }
+        Trouble::TooMuch => format("summary-too-large", &[("n", &NODES_MAX)]),
     }
 }
 
@@ -76,15 +72,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_text_is_there_in_chinese_with_the_same_gaps() {
-        let ids = WORDS.lines().filter_map(|row| row.split_once(" en ")).map(|(id, _)| id);
-        for id in ids {
-            let [en, zh] = [Lang::En, Lang::Zh].map(|lang| say(lang, id, 111, 222, "333"));
-            assert_ne!(en, zh, "{id}");
-            assert!(
-                ["111", "222", "333"].iter().all(|gap| en.contains(gap) == zh.contains(gap)),
-                "{id}"
-            );
+    fn every_summary_message_is_translated() {
+        let is_summary = |id: &&String| id.starts_with("summary") || id.starts_with("table");
+        for id in MESSAGES.ids().iter().filter(is_summary) {
+            assert_ne!(MESSAGES.text(Lang::En, id), MESSAGES.text(Lang::Zh, id));
         }
     }
 }

@@ -5,5 +5,8 @@
 pub mod cluster_summary;
 pub mod incident;
 pub mod logs;
+mod messages;
 pub mod paste;
 pub mod status;
+
+pub use messages::Label;

@@ -2,16 +2,23 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::messages::MESSAGES;
+use crate::Lang;
+
 /// How a cluster is doing, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum State {
     /// Some slot is not served.
+    #[serde(alias = "down")]
     Down,
     /// All slots are served, but a server or a replication link is missing.
+    #[serde(alias = "degraded")]
     Degraded,
     /// Nothing is wrong.
+    #[serde(alias = "up")]
     Up,
     /// The text does not show it.
+    #[serde(alias = "unknown")]
     Unknown,
 }
 
@@ -25,6 +32,17 @@ impl State {
             Self::Up => "up",
             Self::Unknown => "unknown",
         }
+    }
+
+    /// The word that a status line begins with.
+    pub(super) fn text(self, lang: Lang) -> String {
+        let id = match self {
+            Self::Down => "state-down",
+            Self::Degraded => "state-degraded",
+            Self::Up => "state-up",
+            Self::Unknown => "state-unknown",
+        };
+        MESSAGES.text(lang, id)
     }
 }
 

@@ -130,7 +130,7 @@ pub fn ids() -> impl Iterator<Item = &'static str> {
 /// The procedure with this ID.
 #[must_use]
 pub fn find(id: &str, lang: Lang) -> Option<Procedure> {
-    source::catalogue().procedure(id, lang)
+    source::procedure(id, lang)
 }
 
 /// All procedures.
@@ -153,7 +153,7 @@ pub fn resolve(text: &str, lang: Lang) -> Resolved {
     for piece in pieces {
         let known = piece
             .split_once(']')
-            .and_then(|(id, rest)| Some((id, source::catalogue().quoted_title(id, lang)?, rest)));
+            .and_then(|(id, rest)| Some((id, source::quoted_title(id, lang)?, rest)));
         let Some((id, title, rest)) = known else {
             resolved.text.extend([MARKER, piece]);
             continue;

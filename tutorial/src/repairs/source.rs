@@ -1,11 +1,16 @@
-//! How are the files of `tutorial/repairs` read? `docs/writing-lessons.md` describes their format.
+//! Builds procedures from their steps in `tutorial/repairs` and their messages in `tutorial/locales`.
+//!
+//! `docs/writing-diagnoses.md` describes the files.
 
-use std::{collections::BTreeMap, sync::LazyLock};
+use std::sync::LazyLock;
 
-use serde::Deserialize;
+use serde::{Deserialize, de::DeserializeOwned};
 
 use super::{Check, Expect, Procedure, Reference, Section, Step, resolve};
-use crate::Lang;
+use crate::{
+    Lang,
+    i18n::{Catalog, LOCALES},
+};
 
 macro_rules! files {
     ($($id:literal,)+) => {
@@ -30,49 +35,19 @@ pub(super) const FILES: &[(&str, &str)] = files![
     "sentinel-failover",
 ];
 
-/// All files, read.
-pub(super) struct Catalogue {
-    common: Common,
-    procedures: BTreeMap<&'static str, ProcedureFile>,
-}
-
-/// One value for each language, by its id.
-#[derive(Deserialize)]
-struct Translated<T = String>(BTreeMap<String, T>);
+pub(super) static MESSAGES: Catalog = Catalog::new(&LOCALES, "repairs");
+static COMMON: LazyLock<CommonFile> =
+    LazyLock::new(|| parse(include_str!("../../repairs/common.toml")));
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Common {
-    labels: Translated<Labels>,
+struct CommonFile {
     step: Vec<StepEntry>,
-}
-
-/// The words around a procedure. `{}` is a gap.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Labels {
-    check: String,
-    repair: String,
-    verify: String,
-    loss: String,
-    see_also: String,
-    servers: String,
-    expect: String,
-    wait: String,
-    otherwise: String,
-    or: String,
-    lacks: String,
-    nothing: String,
-    quoted: String,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct ProcedureFile {
-    title: Translated,
-    when: Translated,
-    names: Translated,
-    loss: Translated,
     check: Vec<StepEntry>,
     repair: Vec<StepEntry>,
     verify: Vec<StepEntry>,
@@ -81,10 +56,9 @@ struct ProcedureFile {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct StepEntry {
-    /// With `use`, the step of `common.toml`; `text`, `each` and `otherwise` replace what that one says.
+    /// With `use`, a step of `common.toml`. A procedure can override its `each` and its messages.
     #[serde(alias = "use")]
     id: String,
-    text: Option<Translated>,
     #[serde(default)]
     optional: bool,
     each: Option<String>,
@@ -93,77 +67,75 @@ struct StepEntry {
     expect: Option<Expect>,
     #[serde(default)]
     wait: bool,
-    otherwise: Option<Translated>,
 }
 
-impl<T> Translated<T> {
-    fn in_lang(&self, lang: Lang) -> &T {
-        let found = self.0.get(lang.id()).or_else(|| self.0.get(Lang::FIRST.id()));
-        found.expect("the unit tests read every text of the catalogue")
-    }
+/// The title in quotation marks, for use in a sentence.
+pub(super) fn quoted_title(id: &str, lang: Lang) -> Option<String> {
+    Some(MESSAGES.format(lang, "quoted-title", &[("title", &title(id, lang)?)]))
 }
 
-impl Catalogue {
-    /// The title as it stands in a sentence.
-    pub(super) fn quoted_title(&self, id: &str, lang: Lang) -> Option<String> {
-        let title = self.procedures.get(id)?.title.in_lang(lang);
-        Some(self.common.labels.in_lang(lang).quoted.replace("{}", title))
-    }
+pub(super) fn procedure(id: &str, lang: Lang) -> Option<Procedure> {
+    let file: ProcedureFile = parse(FILES.iter().find(|(known, _)| *known == id)?.1);
+    let mut builder = Builder { id, lang, see_also: Vec::new() };
+    let when = builder.text(&format!("{id}.when"))?;
+    let sections = [
+        ("heading-check", file.check),
+        ("heading-repair", file.repair),
+        ("heading-verify", file.verify),
+    ]
+    .map(|(heading, steps)| Section {
+        heading: MESSAGES.text(lang, heading),
+        steps: steps.iter().map(|entry| builder.step(entry)).collect(),
+    });
+    let placeholders = MESSAGES.text(lang, &format!("{id}.placeholders"));
+    Some(Procedure {
+        id: id.to_owned(),
+        title: title(id, lang)?,
+        when,
+        placeholders: MESSAGES.format(lang, "placeholders", &[("placeholders", &placeholders)]),
+        sections: sections.into(),
+        loss_heading: MESSAGES.text(lang, "heading-loss"),
+        loss: builder.text(&format!("{id}.loss"))?,
+        see_also_heading: MESSAGES.text(lang, "heading-see-also"),
+        see_also: builder.see_also,
+    })
+}
 
-    pub(super) fn procedure(&self, id: &str, lang: Lang) -> Option<Procedure> {
-        let (file, labels) = (self.procedures.get(id)?, self.common.labels.in_lang(lang));
-        let mut see_also: Vec<Reference> = Vec::new();
-        let mut say = |text: &Translated| {
-            let resolved = resolve(text.in_lang(lang), lang);
-            for id in resolved.ids {
-                if see_also.iter().all(|named| named.id != id) {
-                    let title = self.procedures[id.as_str()].title.in_lang(lang).clone();
-                    see_also.push(Reference { id, title });
-                }
+/// Translates one procedure, and collects the other procedures that it refers to.
+struct Builder<'a> {
+    id: &'a str,
+    lang: Lang,
+    see_also: Vec<Reference>,
+}
+
+impl Builder<'_> {
+    fn text(&mut self, message: &str) -> Option<String> {
+        let resolved = resolve(&MESSAGES.try_format(self.lang, message, &[])?, self.lang);
+        for id in resolved.ids {
+            if self.see_also.iter().all(|listed| listed.id != id) {
+                let title = title(&id, self.lang)?;
+                self.see_also.push(Reference { id, title });
             }
-            resolved.text
-        };
-        let when = say(&file.when);
-        let sections = [
-            (&labels.check, &file.check),
-            (&labels.repair, &file.repair),
-            (&labels.verify, &file.verify),
-        ]
-        .map(|(heading, steps)| Section {
-            heading: heading.clone(),
-            steps: steps.iter().map(|entry| self.step(entry, lang, &mut say)).collect(),
-        });
-        let loss = say(&file.loss);
-        Some(Procedure {
-            id: id.to_owned(),
-            title: file.title.in_lang(lang).clone(),
-            when,
-            placeholders: sentences(&labels.servers, file.names.in_lang(lang), lang),
-            sections: sections.into(),
-            loss_heading: labels.loss.clone(),
-            loss,
-            see_also_heading: labels.see_also.clone(),
-            see_also,
-        })
+        }
+        Some(resolved.text)
     }
 
-    fn step(
-        &self,
-        entry: &StepEntry,
-        lang: Lang,
-        say: &mut impl FnMut(&Translated) -> String,
-    ) -> Step {
-        let labels = self.common.labels.in_lang(lang);
-        let shared = self.common.step.iter().find(|shared| shared.id == entry.id);
-        let base = shared.filter(|_| entry.run.is_empty()).unwrap_or(entry);
-        let text = entry.text.as_ref().or(base.text.as_ref()).map(&mut *say).unwrap_or_default();
-        let otherwise = entry.otherwise.as_ref().or(base.otherwise.as_ref());
+    fn step(&mut self, entry: &StepEntry) -> Step {
+        let lang = self.lang;
+        let common = COMMON.step.iter().find(|step| step.id == entry.id && entry.run.is_empty());
+        let base = common.unwrap_or(entry);
+        let mut attribute = |name: &str| {
+            self.text(&format!("{}--{}.{name}", self.id, entry.id))
+                .or_else(|| self.text(&format!("common--{}.{name}", common?.id)))
+        };
+        let text = attribute("text").unwrap_or_default();
+        let message = if base.wait { "check-wait" } else { "check-expect" };
         let check = base.expect.clone().map(|expect| Check {
-            text: if base.wait { &labels.wait } else { &labels.expect }
-                .replace("{}", &labels.condition(&expect)),
+            text: MESSAGES.format(lang, message, &[("condition", &describe(&expect, lang))]),
             expect,
             is_awaited: base.wait,
-            otherwise: otherwise.map(|text| sentences(&labels.otherwise, &say(text), lang)),
+            otherwise: attribute("otherwise")
+                .map(|advice| MESSAGES.format(lang, "check-otherwise", &[("advice", &advice)])),
         });
         Step {
             id: entry.id.clone(),
@@ -176,38 +148,26 @@ impl Catalogue {
     }
 }
 
-impl Labels {
-    fn condition(&self, expect: &Expect) -> String {
-        match expect {
-            Expect::Shows(words) => words.join(&self.or),
-            Expect::Lacks(words) => self.lacks.replace("{}", &words.join(&self.or)),
-            Expect::Nothing => self.nothing.clone(),
-            Expect::AtLeast(first, second) => format!("{first} >= {second}"),
-            Expect::Above(first, second) => format!("{first} > {second}"),
-            Expect::Equal(first, second) => format!("{first} = {second}"),
+fn title(id: &str, lang: Lang) -> Option<String> {
+    MESSAGES.try_format(lang, &format!("{id}.title"), &[])
+}
+
+fn describe(expect: &Expect, lang: Lang) -> String {
+    let join =
+        |list, item| MESSAGES.format(lang, "condition-or", &[("list", &list), ("item", &item)]);
+    let any_of = |texts: &[String]| texts.iter().cloned().reduce(join).unwrap_or_default();
+    match expect {
+        Expect::Shows(texts) => any_of(texts),
+        Expect::Lacks(texts) => {
+            MESSAGES.format(lang, "condition-lacks", &[("list", &any_of(texts))])
         }
+        Expect::Nothing => MESSAGES.text(lang, "condition-nothing"),
+        Expect::AtLeast(first, second) => format!("{first} >= {second}"),
+        Expect::Above(first, second) => format!("{first} > {second}"),
+        Expect::Equal(first, second) => format!("{first} = {second}"),
     }
 }
 
-/// The catalogue, which is read at its first use.
-pub(super) fn catalogue() -> &'static Catalogue {
-    static CATALOGUE: LazyLock<Catalogue> = LazyLock::new(|| {
-        const READ: &str = "the unit tests read every file of the catalogue";
-        Catalogue {
-            common: toml::from_str(include_str!("../../repairs/common.toml")).expect(READ),
-            procedures: FILES
-                .iter()
-                .map(|&(id, text)| (id, toml::from_str(text).expect(READ)))
-                .collect(),
-        }
-    });
-    &CATALOGUE
-}
-
-/// Two sentences in a row.
-fn sentences(first: &str, second: &str, lang: Lang) -> String {
-    match lang.script() {
-        crate::Script::Spaced => format!("{first} {second}"),
-        crate::Script::Han => format!("{first}{second}"),
-    }
+fn parse<T: DeserializeOwned>(text: &str) -> T {
+    toml::from_str(text).expect("the unit tests parse every embedded file")
 }

@@ -41,6 +41,20 @@ fn every_procedure_is_complete_and_translated() {
     }
 }
 
+/// A misspelled ID would silently drop a warning, or show that of the common step.
+#[test]
+fn every_message_is_shown_by_some_procedure() {
+    let procedures = all(Lang::En);
+    assert_eq!(procedures.len(), ids().count());
+    let printed: String = procedures.iter().map(Procedure::to_text).collect();
+    // Every procedure that uses a common step may override its text.
+    let is_default_text = |id: &str| id.starts_with("common--") && id.ends_with("text");
+    for id in source::MESSAGES.ids().iter().filter(|id| id.contains('.') && !is_default_text(id)) {
+        let text = resolve(&source::MESSAGES.text(Lang::En, id), Lang::En).text;
+        assert!(printed.contains(&text), "{id}");
+    }
+}
+
 #[test]
 fn every_placeholder_is_explained() {
     let placeholder = Regex::new("<([a-z-]+?)(-ip|-port|-id)?>").unwrap();

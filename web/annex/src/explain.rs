@@ -6,9 +6,10 @@ use serde::{Deserialize, Serialize};
 use slotscope_tutorial::{
     Lang,
     diagnose::{
+        Label,
         incident::{Incident, Replay},
-        logs::{self, Candidate, LineGroup, Proof, RuleSet, TimelineEntry, Weight, source},
-        paste::{Explanation, Reader},
+        logs::{self, Candidate, LineGroup, Proof, TimelineEntry, Weight},
+        paste::{Explanation, ReadError, Reader},
         status::Status,
     },
     repairs::{self, Procedure},
@@ -102,25 +103,23 @@ pub struct Row {
 
 /// Reads the files.
 pub(crate) fn explain(lang: &str, files: &mut dyn Files) -> Explained {
-    let edition = source::edition(lang);
-    let book = RuleSet::read(&edition);
-    let listed = Lang::of_tag(lang).unwrap_or_default();
-    let Explanation { report, notes, servers, .. } = match read(&book, listed, files) {
+    let lang = Lang::of_tag(lang).unwrap_or_default();
+    let Explanation { report, notes, servers, .. } = match read(lang, files) {
         Ok(explanation) => explanation,
-        Err(refusal) => return Explained { refusal, ..Explained::default() },
+        Err(error) => return Explained { refusal: error.message(lang), ..Explained::default() },
     };
     let mut shown: Vec<String> = Vec::new();
     let all = report.answer.iter().chain(&report.also);
-    let mut answers: Vec<Answer> = all.map(|one| answer(&book, listed, one, &mut shown)).collect();
+    let mut answers: Vec<Answer> = all.map(|one| answer(lang, one, &mut shown)).collect();
     if let (Some(first), Some(outage)) = (answers.first_mut(), &report.outage) {
-        first.sentences.push(sentence(&book, "outage", outage));
+        first.sentences.push(sentence(lang, Label::Outage, outage));
     }
     let group = |weight: Weight| {
         let all = report.groups.iter().chain(&report.unknown);
         let told: Vec<&LineGroup> = all.filter(|told| told.weight == weight).collect();
         let unlisted = if weight == Weight::Unknown { report.unknown_left_out } else { 0 };
         (!told.is_empty()).then(|| Group {
-            heading: format!("{} · {}", book.heading(weight), told.len()),
+            heading: format!("{} · {}", weight.heading(lang), told.len()),
             rows: told.iter().copied().take(SHOWN).map(row).collect(),
             left_out: told.iter().skip(SHOWN).map(|it| u64::from(it.times)).sum::<u64>() + unlisted,
         })
@@ -130,18 +129,18 @@ pub(crate) fn explain(lang: &str, files: &mut dyn Files) -> Explained {
         status: report.status.clone(),
         answers,
         timeline: report.timeline.clone(),
-        timeline_heading: book.phrase("timeline").into(),
+        timeline_heading: Label::Timeline.text(lang),
         notes,
         servers,
-        also: book.phrase("also").into(),
+        also: Label::Also.text(lang),
         replay: Incident::of(&report).map(|incident| incident.replay(lang)),
         groups: Weight::ALL.into_iter().filter_map(group).collect(),
         lines: report.lines,
     }
 }
 
-fn read(book: &RuleSet<'_>, lang: Lang, files: &mut dyn Files) -> Result<Explanation, String> {
-    let mut reader = Reader::new(book, lang);
+fn read(lang: Lang, files: &mut dyn Files) -> Result<Explanation, ReadError> {
+    let mut reader = Reader::new(lang);
     let mut names: Vec<String> = Vec::new();
     let is_alone = files.left() == 1;
     'files: while let Some(name) = files.next_file() {
@@ -162,24 +161,21 @@ fn read(book: &RuleSet<'_>, lang: Lang, files: &mut dyn Files) -> Result<Explana
 }
 
 /// `shown` has the IDs of the procedures that are on the page already.
-fn answer(
-    book: &RuleSet<'_>,
-    lang: Lang,
-    answer: &logs::Answer,
-    shown: &mut Vec<String>,
-) -> Answer {
-    let label = book.phrase("label").replace("{label}", book.phrase("check"));
-    let blank = if label.is_ascii() { " " } else { "" };
+fn answer(lang: Lang, answer: &logs::Answer, shown: &mut Vec<String>) -> Answer {
+    let label = Label::Check.prefix(lang);
     let labelled = |it: &Candidate| Candidate {
         cause: it.cause.clone(),
-        check: format!("{label}{blank}{}", it.check),
+        check: format!("{label}{}", it.check),
     };
     let why = Sentence {
         candidates: answer.candidates.iter().map(labelled).collect(),
-        ..sentence(book, answer.certainty.label(), &answer.why)
+        ..sentence(lang, answer.certainty.label(), &answer.why)
     };
-    let mut sentences =
-        vec![sentence(book, "what", &answer.what), why, sentence(book, "next", &answer.next)];
+    let mut sentences = vec![
+        sentence(lang, Label::What, &answer.what),
+        why,
+        sentence(lang, Label::Advice, &answer.next),
+    ];
     sentences.retain(|it| !it.text.is_empty() || !it.candidates.is_empty());
     let new: Vec<String> =
         answer.repairs.iter().filter(|id| !shown.contains(id)).cloned().collect();
@@ -188,10 +184,10 @@ fn answer(
     Answer { id: answer.id.clone(), sentences, procedures, lesson: answer.lesson.clone() }
 }
 
-fn sentence(book: &RuleSet<'_>, label: &str, sentence: &logs::Sentence) -> Sentence {
+fn sentence(lang: Lang, label: Label, sentence: &logs::Sentence) -> Sentence {
     let quoted = |proof: &Proof| joined(&[&proof.at, &proof.who, &proof.line]);
     Sentence {
-        label: book.phrase(label).into(),
+        label: label.text(lang),
         text: sentence.text.clone(),
         proof: sentence.proof.iter().map(quoted).collect(),
         candidates: Vec::new(),

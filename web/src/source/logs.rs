@@ -47,7 +47,10 @@ pub fn files(history: &History, picture: &Picture) -> BTreeMap<u16, String> {
 #[cfg(test)]
 mod tests {
     use slotscope_core::{sim::HostIdx, time::Instant};
-    use slotscope_tutorial::diagnose::logs::{RuleSet, Weight, source};
+    use slotscope_tutorial::{
+        Lang,
+        diagnose::logs::{Weight, explain_lines},
+    };
 
     use super::*;
     use crate::source::sim::{Sim, lab_plan};
@@ -62,10 +65,8 @@ mod tests {
         let picture = sim.picture();
         let files = files(sim.history(), &picture);
         assert!(files.keys().copied().eq(7000..=7005));
-        let edition = source::edition("en");
-        let book = RuleSet::read(&edition);
         for (port, log) in &files {
-            let told = book.explain(log);
+            let told = explain_lines(log, Lang::En);
             assert!(told.iter().all(|told| told.weight != Weight::Unknown), "{port}: {log}");
         }
         let (first, other) = (&files[&7000], &files[&7001]);

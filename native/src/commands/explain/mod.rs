@@ -14,9 +14,12 @@ use std::{
 
 use anyhow::{Context as _, anyhow, bail};
 use clap::Args;
-use slotscope_tutorial::diagnose::{
-    logs::{LIMIT_BYTES, Refusal, RuleSet, source},
-    paste::Reader,
+use slotscope_tutorial::{
+    diagnose::{
+        logs::{LIMIT_BYTES, Refusal},
+        paste::Reader,
+    },
+    i18n::{Catalog, LOCALES},
 };
 
 use self::printer::Printer;
@@ -24,6 +27,8 @@ use crate::{
     lang::Lang,
     terminal::{complain, print_raw},
 };
+
+pub(super) static MESSAGES: Catalog = Catalog::new(&LOCALES, "explain");
 
 /// Bytes that are read at once.
 const PIECE: usize = 64 * 1024;
@@ -62,39 +67,33 @@ is 0 whatever the state is, and 1 if nothing could be read.";
 /// Explains files, or standard input.
 pub(crate) fn run(args: &ExplainArgs) -> anyhow::Result<()> {
     let lang = args.lang.unwrap_or_else(Lang::here);
-    let edition = source::edition(lang.tag());
-    let book = RuleSet::read(&edition);
     // A file that cannot be asked for its size says so when it is opened.
     let sizes = args.files.iter().filter_map(|file| fs::metadata(file).ok()).map(|it| it.len());
     if sizes.fold(0, u64::saturating_add) > LIMIT_BYTES {
-        bail!("{}", book.refusal(Refusal::TooLarge));
+        bail!("{}", Refusal::TooLarge.message(lang.listed()));
     }
-    let mut reader = Reader::new(&book, listed(lang));
+    let mut reader = Reader::new(lang.listed());
     for (file, name) in args.files.iter().zip(names(&args.files)) {
         reader.begin(&name);
         let fed = File::open(file).and_then(|file| feed(&mut reader, file));
         if let Err(refusal) = fed.with_context(|| format!("cannot read {}", file.display()))? {
-            bail!("{}: {}", file.display(), book.refusal(refusal));
+            bail!("{}: {}", file.display(), refusal.message(lang.listed()));
         }
     }
     if args.files.is_empty() {
         if stdin().is_terminal() {
-            complain(book.phrase("paste"));
+            complain(&MESSAGES.text(lang.listed(), "explain-prompt"));
         }
         // `finish` repeats a refusal.
         let _refused = feed(&mut reader, stdin().lock()).context("cannot read what comes in")?;
     }
-    let explanation = reader.finish().map_err(|why| anyhow!(why))?;
+    let explanation = reader.finish().map_err(|error| anyhow!(error.message(lang.listed())))?;
     let in_colour = stdout().is_terminal() && std::env::var_os("NO_COLOR").is_none();
-    print_raw(&Printer { book: &book, lang, in_colour }.explanation(&explanation));
+    print_raw(&Printer { lang, in_colour }.explanation(&explanation));
     Ok(())
 }
 
-fn listed(lang: Lang) -> slotscope_tutorial::Lang {
-    slotscope_tutorial::Lang::of_tag(lang.tag()).unwrap_or_default()
-}
-
-fn feed(reader: &mut Reader<'_>, mut from: impl Read) -> io::Result<Result<(), Refusal>> {
+fn feed(reader: &mut Reader, mut from: impl Read) -> io::Result<Result<(), Refusal>> {
     let mut piece = vec![0; PIECE];
     loop {
         match from.read(&mut piece) {

@@ -3,19 +3,19 @@
 //! The top is what somebody on call needs: the state, the first answer and its first repair procedure. The timeline,
 //! further answers, the servers and the list of log messages follow.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, fmt::Display};
 
 use slotscope_tutorial::{
     diagnose::{
-        cluster_summary,
-        logs::{Answer, LineGroup, Report, RuleSet, Sentence, Weight},
+        Label,
+        logs::{Answer, LineGroup, Report, Sentence, Weight},
         paste::Explanation,
         status::State,
     },
     repairs,
 };
 
-use super::listed;
+use super::MESSAGES;
 use crate::{
     commands::sheets::title,
     lang::Lang,
@@ -27,13 +27,12 @@ const SHOWN: usize = 300;
 /// Servers that are named beside a line.
 const NAMED: usize = 6;
 
-pub(super) struct Printer<'a> {
-    pub book: &'a RuleSet<'a>,
+pub(super) struct Printer {
     pub lang: Lang,
     pub in_colour: bool,
 }
 
-impl Printer<'_> {
+impl Printer {
     /// All that is printed.
     pub fn explanation(&self, explanation: &Explanation) -> String {
         let report = &explanation.report;
@@ -42,10 +41,10 @@ impl Printer<'_> {
             let code = if status.state == State::Down { "1;31" } else { "1" };
             blocks.push(format!("{}\n", self.paint(code, &status.text)));
         }
-        let outage = report.outage.as_ref().map(|outage| self.sentence("outage", outage, ""));
+        let outage = report.outage.as_ref().map(|outage| self.sentence(Label::Outage, outage, ""));
         let first = report.answer.as_ref().map(|answer| self.answer(answer));
         blocks.push(first.into_iter().chain(outage).collect());
-        let procedure = |id: &String| repairs::find(id, listed(self.lang));
+        let procedure = |id: &String| repairs::find(id, self.lang.listed());
         let titles = |ids: &[String]| {
             let named = ids.iter().filter_map(procedure);
             named
@@ -64,7 +63,7 @@ impl Printer<'_> {
         }
         blocks.push(self.timeline(report));
         if !report.also.is_empty() {
-            blocks.push(format!("{}\n", self.paint("1", self.book.phrase("also"))));
+            blocks.push(format!("{}\n", self.paint("1", &Label::Also.text(self.lang.listed()))));
         }
         for answer in &report.also {
             blocks.push(self.answer(answer) + &titles(&answer.repairs));
@@ -73,7 +72,7 @@ impl Printer<'_> {
         let rows: Vec<Vec<String>> = explanation.servers.iter().map(|row| row.to_vec()).collect();
         blocks.push(columns(&rows));
         if explanation.fits_lab {
-            blocks.push(cluster_summary::say(listed(self.lang), "lab", 0, 0, "") + "\n");
+            blocks.push(self.text("explain-lab-hint") + "\n");
         }
         if report.lines > 0 || report.answer.is_none() {
             blocks.push(self.messages(report));
@@ -84,35 +83,35 @@ impl Printer<'_> {
     }
 
     fn answer(&self, answer: &Answer) -> String {
-        let mut text = self.sentence("what", &answer.what, "");
+        let mut text = self.sentence(Label::What, &answer.what, "");
         text += &self.sentence(answer.certainty.label(), &answer.why, "");
         for (number, candidate) in (1..).zip(&answer.candidates) {
             text += &format!("{number:>3}. {}\n", escaped(&candidate.cause));
-            text += &format!("     {}{}\n", self.label("check"), escaped(&candidate.check));
+            text += &format!(
+                "     {}{}\n",
+                Label::Check.prefix(self.lang.listed()),
+                escaped(&candidate.check)
+            );
         }
-        text + &self.sentence("next", &answer.next, &answer.lesson)
+        text + &self.sentence(Label::Advice, &answer.next, &answer.lesson)
     }
 
     /// A labelled sentence with the lines that show it; nothing if it is empty.
-    fn sentence(&self, label: &str, sentence: &Sentence, lesson: &str) -> String {
+    fn sentence(&self, label: Label, sentence: &Sentence, lesson: &str) -> String {
         if sentence.text.is_empty() {
             return String::new();
         }
-        let (label, words) = (self.paint("1", &self.label(label)), escaped(&sentence.text));
+        let (label, words) =
+            (self.paint("1", &label.prefix(self.lang.listed())), escaped(&sentence.text));
         let mut text = format!("{label}{words}{}\n", self.taught(lesson));
         for proof in &sentence.proof {
-            let place = self.counted("line", proof.number);
+            let place = self.with_number("explain-line-number", proof.number);
             let parts = [&proof.who, &place, &proof.at].map(String::as_str);
             let from: Vec<&str> = parts.into_iter().filter(|part| !part.is_empty()).collect();
             let quote = format!("    [{}] {}", from.join(", "), cut(&proof.line));
             text += &format!("{}\n", self.paint("2", &quote));
         }
         text
-    }
-
-    fn label(&self, phrase: &str) -> String {
-        let label = self.book.phrase("label").replace("{label}", self.book.phrase(phrase));
-        if label.is_ascii() { label + " " } else { label }
     }
 
     fn timeline(&self, report: &Report) -> String {
@@ -126,21 +125,32 @@ impl Printer<'_> {
             cells.chain([entry.text.clone()]).collect()
         });
         let table = columns(&rows.collect::<Vec<Vec<String>>>());
-        format!("{}\n{}", self.paint("1", self.book.phrase("timeline")), escaped(&table))
+        format!(
+            "{}\n{}",
+            self.paint("1", &Label::Timeline.text(self.lang.listed())),
+            escaped(&table)
+        )
     }
 
     /// Each message of the logs once.
     fn messages(&self, report: &Report) -> String {
-        let mut text = String::new();
-        let said = (report.groups.len() + report.unknown.len()) as u64;
-        let summary =
-            self.book.phrase("summary").replace("{said}", &self.counted("messages", said));
-        let summary = summary.replace("{lines}", &self.counted("lines", report.lines));
-        text += &summary.replace("{unknown}", &self.counted("lines", report.unknown_lines));
+        let messages = report.groups.len() + report.unknown.len();
+        let mut text = MESSAGES.format(
+            self.lang.listed(),
+            "explain-summary",
+            &[
+                ("lines", &self.with_number("explain-line-count", report.lines)),
+                ("messages", &self.with_number("explain-message-count", messages)),
+                ("unknown", &self.with_number("explain-line-count", report.unknown_lines)),
+            ],
+        );
         text.push('\n');
-        for (phrase, n) in [("cut", report.cut_lines), ("left-out", report.unknown_left_out)] {
+        for (phrase, n) in [
+            ("explain-truncated-lines", report.cut_lines),
+            ("explain-unlisted-lines", report.unknown_left_out),
+        ] {
             if n > 0 {
-                text += &format!("{}\n", self.counted(phrase, n));
+                text += &format!("{}\n", self.with_number(phrase, n));
             }
         }
         // Several logs in one row tell a story: it stays in its order, and says who speaks.
@@ -163,7 +173,8 @@ impl Printer<'_> {
             let group: String =
                 listed.clone().filter(|it| it.weight == weight).map(|it| self.told(it)).collect();
             if !group.is_empty() {
-                text += &format!("\n{}\n{group}", self.paint("1", self.book.heading(weight)));
+                text +=
+                    &format!("\n{}\n{group}", self.paint("1", &weight.heading(self.lang.listed())));
             }
         }
         text
@@ -179,22 +190,28 @@ impl Printer<'_> {
             return line;
         }
         let words = self.paint(if told.weight == Weight::Bad { "31" } else { "0" }, &told.words);
-        let mixed =
-            if told.is_mixed { format!(" {}", self.book.phrase("mixed")) } else { String::new() };
+        let mixed = if told.is_mixed {
+            format!(" {}", self.text("explain-mixed-group"))
+        } else {
+            String::new()
+        };
         format!("\n{line}  {words}{mixed}{}\n", self.taught(&told.lesson))
     }
 
-    /// Words with a number in them; some have a form of their own for one.
-    fn counted(&self, phrase: &str, n: u64) -> String {
-        let one = if n == 1 { self.book.phrase(&format!("{phrase}-one")) } else { "" };
-        if one.is_empty() { self.book.phrase(phrase) } else { one }.replace("{n}", &n.to_string())
+    fn text(&self, id: &str) -> String {
+        MESSAGES.text(self.lang.listed(), id)
+    }
+
+    /// A message whose only variable is `n`.
+    fn with_number(&self, id: &str, n: impl Display) -> String {
+        MESSAGES.format(self.lang.listed(), id, &[("n", &n)])
     }
 
     /// Where one learns more.
     fn taught(&self, lesson: &str) -> String {
         match lesson.trim_start_matches('0') {
             "" => String::new(),
-            number => format!(" → {}", self.book.phrase("lesson").replace("{n}", number)),
+            number => format!(" → {}", self.with_number("explain-lesson", number)),
         }
     }
 
@@ -206,7 +223,7 @@ impl Printer<'_> {
         if ids.is_empty() {
             return String::new();
         }
-        let mut text = format!("{}\n", self.book.phrase("lessons"));
+        let mut text = format!("{}\n", self.text("explain-lessons"));
         for id in ids {
             text += &format!("  {:>2}  {}\n", id.trim_start_matches('0'), title(id, self.lang));
         }
@@ -229,9 +246,8 @@ fn cut(line: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use clap::ValueEnum as _;
     use slotscope_tutorial::diagnose::{
-        logs::{Candidate, Certainty, TimelineEntry, source},
+        logs::{Candidate, Certainty, TimelineEntry},
         paste::Reader,
         status::Status,
     };
@@ -245,18 +261,15 @@ mod tests {
 1058:S 23 Nov 08:35:10.174 # \x1b[2J\x07Nobody knows this
 ";
 
-    fn explained(log: &str, tag: &str, in_colour: bool) -> String {
-        let edition = source::edition(tag);
-        let book = RuleSet::read(&edition);
-        let lang = Lang::from_str(tag, false).unwrap();
-        let mut reader = Reader::new(&book, listed(lang));
+    fn explained(log: &str, lang: Lang, in_colour: bool) -> String {
+        let mut reader = Reader::new(lang.listed());
         reader.feed(log.as_bytes()).unwrap();
-        Printer { book: &book, lang, in_colour }.explanation(&reader.finish().unwrap())
+        Printer { lang, in_colour }.explanation(&reader.finish().unwrap())
     }
 
     #[test]
     fn the_answer_comes_first_and_then_what_matters_most() {
-        let text = explained(LOG, "en", false);
+        let text = explained(LOG, Lang::En, false);
         let order = [
             "What happened: The replica stopped serving clients",
             "[line 3, 08:35:09.174] Cluster state changed: fail",
@@ -275,7 +288,7 @@ mod tests {
         // Only the state may come before the answer.
         assert!(text[..places[0]].trim_end().lines().count() <= 1, "{text}");
         assert!(!text.contains('\x1b') && !text.contains('\x07'));
-        let text = explained(LOG, "zh", true);
+        let text = explained(LOG, Lang::Zh, true);
         assert!(text.contains("从节点停止了服务") && text.contains("\x1b[31m"), "{text}");
     }
 
@@ -300,11 +313,10 @@ mod tests {
             also: vec![answer("Second.", &["start-server", "forget-node"])],
             ..Report::default()
         };
-        let edition = source::edition("en");
-        let printer = Printer { book: &RuleSet::read(&edition), lang: Lang::En, in_colour: false };
+        let printer = Printer { lang: Lang::En, in_colour: false };
         let text = printer.explanation(&Explanation { report, ..Explanation::default() });
         let [start, forget] = ["start-server", "forget-node"]
-            .map(|id| repairs::find(id, listed(Lang::En)).unwrap().to_text());
+            .map(|id| repairs::find(id, Lang::En.listed()).unwrap().to_text());
         let order = [
             "DOWN now: no master.\n",
             "What happened: First.",
@@ -325,8 +337,11 @@ mod tests {
 
     #[test]
     fn a_pasted_cluster_has_its_state_first_and_its_servers_last() {
-        let text =
-            explained(include_str!("../../../../core/tests/copied-nodes/ghost.txt"), "en", false);
+        let text = explained(
+            include_str!("../../../../core/tests/copied-nodes/ghost.txt"),
+            Lang::En,
+            false,
+        );
         assert!(text.starts_with("DEGRADED now, as 10.0.0.1:7000 sees it: "), "{text}");
         let rows = "10.0.0.1:7000  master  0-5460\n10.0.0.4:7000  replica of 10.0.0.1:7000\n";
         assert!(text.contains(rows) && text.contains("`slotscope lab`"), "{text}");
@@ -342,7 +357,7 @@ mod tests {
 08:35:10.100 7004 # Cluster state changed: ok
 08:35:10.200 7004 # Nobody knows this
 ";
-        let text = explained(ROW, "en", false);
+        let text = explained(ROW, Lang::En, false);
         let said: Vec<&str> = text.lines().filter(|line| line.starts_with("08:")).collect();
         assert_eq!(said.len(), 4, "{text}");
         assert!(said[1].starts_with("08:35:09.180 7000  "), "{text}");
@@ -351,6 +366,6 @@ mod tests {
 
     #[test]
     fn an_empty_log_says_nothing() {
-        assert_eq!(explained("\n\n", "en", false).lines().count(), 1);
+        assert_eq!(explained("\n\n", Lang::En, false).lines().count(), 1);
     }
 }

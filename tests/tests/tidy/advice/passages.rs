@@ -35,12 +35,17 @@ pub fn of(file: &File) -> Vec<Passage> {
     let path = file.path.as_str();
     let is_in = |folders: &[&str]| folders.iter().any(|folder| path.starts_with(folder));
     let is = |ends: &[&str]| ends.iter().any(|end| path.ends_with(end));
-    if is_test_file(path) || is_in(&["tutorial/repairs/"]) {
+    if is_test_file(path) || is_in(&["tutorial/repairs/"]) || catalog(path) == Some("repairs") {
         Vec::new()
     } else if is(&[".rs"]) {
         // The rest of the core writes the replies and log lines of a server, word for word.
         let speaks = is_in(&["native/src/", "tutorial/src/", "web/", "core/src/client/"]);
         if speaks { messages(&file.text) } else { Vec::new() }
+    } else if is(&[".ftl"]) {
+        fluent(&file.text, catalog(path))
+    } else if is(&[".toml"]) && is_in(&["tutorial/logs/", "tutorial/pastes/"]) {
+        // These hold only patterns and conditions.
+        Vec::new()
     } else if !is_in(&["tutorial/", "web/locales/"])
         || is(&["/README.md", "/Cargo.toml", "/plan.txt", ".run", ".svg", "/screens.txt"])
     {
@@ -51,10 +56,34 @@ pub fn of(file: &File) -> Vec<Passage> {
         sheet(&file.text)
     } else {
         // In these, the rows without a language are patterns, or plans for the simulator.
-        let has_code =
-            is(&[".txt"]) && is_in(&["tutorial/logs/", "tutorial/pastes/", "tutorial/situations/"]);
+        let has_code = is(&[".txt"]) && is_in(&["tutorial/situations/"]);
         rows(&file.text, has_code)
     }
+}
+
+/// `pastes`, for `tutorial/locales/en/pastes/nodes.ftl`.
+fn catalog(path: &str) -> Option<&str> {
+    path.strip_prefix("tutorial/locales/")?.split(['/', '.']).nth(1)
+}
+
+/// Each line of each message, attribute and variant.
+fn fluent(text: &str, catalog: Option<&str>) -> Vec<Passage> {
+    static PREFIX: LazyLock<Regex> =
+        LazyLock::new(|| Regex::new(r"^(?:([\w-]+| +\.[\w-]+) *=| +\*?\[[\w-]+\])? *").unwrap());
+    let (mut passages, mut kind) = (Vec::new(), Kind::Text);
+    for (line, row) in (1..).zip(text.lines()).filter(|(_, row)| !row.starts_with('#')) {
+        let prefix = PREFIX.captures(row).unwrap();
+        if let (Some(name), Some("log-rules" | "pastes")) = (prefix.get(1), catalog) {
+            kind = match name.as_str().trim() {
+                ".advice" | ".check" => Kind::Instruction,
+                name if name.starts_with("advice-") => Kind::Instruction,
+                ".what" | ".why" => Kind::Report,
+                _ => Kind::Text,
+            };
+        }
+        passages.push(Passage { line, kind, text: row[prefix[0].len()..].to_owned() });
+    }
+    passages
 }
 
 fn rows(text: &str, has_code: bool) -> Vec<Passage> {
@@ -66,7 +95,6 @@ fn rows(text: &str, has_code: bool) -> Vec<Passage> {
             return None;
         }
         let kind = match prefix.as_ref().and_then(|it| it.get(1)).map(|key| key.as_str()) {
-            Some("do") if has_code => Kind::Instruction,
             Some("what" | "why") => Kind::Report,
             _ => Kind::Text,
         };

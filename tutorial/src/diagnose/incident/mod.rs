@@ -12,7 +12,6 @@
 mod clues;
 mod episode;
 mod faults;
-mod messages;
 mod names;
 mod replay;
 mod roles;

@@ -9,8 +9,8 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{Fault, Incident, Kind, Provenance, Server, messages::say};
-use crate::Situation;
+use super::{Fault, Incident, Kind, Provenance, Server};
+use crate::{Lang, Situation, diagnose::messages::MESSAGES, i18n::Args};
 
 /// The run opens here: the servers have met, and the application is writing.
 const OPENS_MS: u64 = 5000;
@@ -44,13 +44,13 @@ pub struct Fact {
 impl Incident {
     /// The situation and its facts, in the language with this tag.
     #[must_use]
-    pub fn replay(&self, lang: &str) -> Replay {
+    pub fn replay(&self, lang: Lang) -> Replay {
         let teller = Narrator { incident: self, lang, ports: ports(&self.servers) };
         let journal = self.journal();
         let last = journal.last().map_or(Instant::ZERO, |entry| entry.at);
         let situation = Situation {
             id: "incident".into(),
-            title: teller.say("title", &[]),
+            title: teller.format("incident-title", &[]),
             story: teller.story(),
             watch: String::new(),
             question: teller.advice(),
@@ -103,13 +103,13 @@ impl Incident {
 /// An incident, its reader's language, and the ports of its servers on the stage.
 struct Narrator<'a> {
     incident: &'a Incident,
-    lang: &'a str,
+    lang: Lang,
     ports: Vec<u16>,
 }
 
 impl Narrator<'_> {
-    fn say(&self, name: &str, values: &[(&str, &str)]) -> String {
-        say(self.lang, name, values)
+    fn format(&self, id: &str, args: &Args<'_>) -> String {
+        MESSAGES.format(self.lang, id, args)
     }
 
     fn port(&self, place: usize) -> String {
@@ -154,7 +154,7 @@ impl Narrator<'_> {
     fn label(&self, place: usize) -> String {
         let server = &self.incident.servers[place];
         if server.name.is_empty() {
-            return self.say("label-guessed", &[]);
+            return self.format("incident-guessed-label", &[]);
         }
         if server.port == Some(self.ports[place]) && server.name.contains(&self.port(place)) {
             return String::new();
@@ -168,10 +168,11 @@ impl Narrator<'_> {
         let Some(first) = faults.first() else { return String::new() };
         let at_once =
             faults.iter().filter(|fault| fault.kind == first.kind && fault.after_ms < 1000);
-        let ports: Vec<String> = at_once.map(|fault| self.port(fault.server)).collect();
-        let name = format!("story-{}", kind_name(first.kind));
-        let who = ports.join(&self.say("list", &[]).replace('_', " "));
-        self.say(&name, &[("who", &who), ("seconds", &seconds(FAULT_MS))])
+        let ports = at_once.map(|fault| self.port(fault.server));
+        let join = |list, item| self.format("list-comma", &[("list", &list), ("item", &item)]);
+        let who = ports.reduce(join).unwrap_or_default();
+        let name = format!("{}.story", fault_message(first.kind));
+        self.format(&name, &[("who", &who), ("seconds", &seconds(FAULT_MS))])
     }
 
     /// What to try with the tools of the Lab.
@@ -186,31 +187,41 @@ impl Narrator<'_> {
         };
         let bare = struck.iter().find(|fault| heir(fault.server).is_none());
         let (name, place) = match (struck.first(), bare) {
-            (None, _) => ("try-anything", 0),
-            (_, Some(fault)) => ("try-replica", fault.server),
-            _ if struck.len() * 2 >= self.masters() => ("try-majority", 0),
+            (None, _) => ("incident-try-anything", 0),
+            (_, Some(fault)) => ("incident-try-replica", fault.server),
+            _ if struck.len() * 2 >= self.masters() => ("incident-try-majority", 0),
             (Some(fault), None) => match fault.kind {
-                Kind::Stopped => ("try-hand-over", heir(fault.server).unwrap_or_default()),
-                Kind::Froze | Kind::CutOff if fault.back_ms.is_some() => ("try-longer", 0),
-                Kind::Died | Kind::Froze | Kind::CutOff | Kind::Asked(_) => ("try-shorter", 0),
+                Kind::Stopped => {
+                    ("incident-try-manual-failover", heir(fault.server).unwrap_or_default())
+                }
+                Kind::Froze | Kind::CutOff if fault.back_ms.is_some() => {
+                    ("incident-try-longer-timeout", 0)
+                }
+                Kind::Died | Kind::Froze | Kind::CutOff | Kind::Asked(_) => {
+                    ("incident-try-shorter-timeout", 0)
+                }
             },
         };
-        self.say(name, &[("who", &self.port(place))])
+        self.format(name, &[("who", &self.port(place))])
     }
 
     /// Who is who.
     fn cast(&self) -> Vec<Fact> {
         let fact = |(place, server): (usize, &Server)| {
-            let role = if server.master.is_some() { "replica" } else { "master" };
-            let name = match (server.name.is_empty(), server.is_placed) {
-                (true, false) => format!("{role}-added"),
-                (true, true) => format!("{role}-nameless"),
-                (false, _) if server.name == self.port(place) => format!("{role}-same"),
-                (false, _) => format!("{role}-named"),
+            let message =
+                if server.master.is_some() { "incident-replica" } else { "incident-master" };
+            let attribute = match (server.name.is_empty(), server.is_placed) {
+                (true, false) => "added",
+                (true, true) => "unnamed",
+                (false, _) if server.name == self.port(place) => "same-name",
+                (false, _) => "named",
             };
             let (who, master) = (self.port(place), self.port(server.master.unwrap_or(place)));
-            let values = [("who", &*who), ("name", &server.name), ("master", &master)];
-            Fact { is_known: server.is_placed, text: self.say(&name, &values) }
+            let args: &Args<'_> = &[("who", &who), ("name", &server.name), ("master", &master)];
+            Fact {
+                is_known: server.is_placed,
+                text: self.format(&format!("{message}.{attribute}"), args),
+            }
         };
         self.incident.servers.iter().enumerate().map(fact).collect()
     }
@@ -219,14 +230,17 @@ impl Narrator<'_> {
     fn course(&self) -> Vec<Fact> {
         let incident = self.incident;
         let mut facts = Vec::new();
-        let mut tell = |is_known: bool, name: &str, values: &[(&str, &str)]| {
-            facts.push(Fact { is_known, text: self.say(name, values) });
+        let mut tell = |is_known: bool, name: &str, args: &Args<'_>| {
+            facts.push(Fact { is_known, text: self.format(name, args) });
         };
         let time = |shown: &str| if shown.is_empty() { "?".to_owned() } else { shown.to_owned() };
         for fault in &incident.faults {
             let (who, is_known) = (self.port(fault.server), fault.sure == Provenance::Known);
-            let name =
-                format!("{}{}", kind_name(fault.kind), if is_known { "" } else { "-guessed" });
+            let name = format!(
+                "{}.{}",
+                fault_message(fault.kind),
+                if is_known { "known" } else { "guessed" }
+            );
             let how = match fault.kind {
                 Kind::Asked(Some(how)) => format!("CLUSTER FAILOVER {how}"),
                 _ => "CLUSTER FAILOVER".into(),
@@ -239,29 +253,35 @@ impl Narrator<'_> {
             if let Some(ms) = fault.back_ms {
                 // Its return is in the logs; how long it was away only if its end is, too.
                 let is_timed = is_known && incident.noticed_ms.is_some();
-                tell(is_timed, "back", &[("who", &who), ("seconds", &seconds(ms))]);
+                tell(is_timed, "incident-returned", &[("who", &who), ("seconds", &seconds(ms))]);
             }
         }
         for (place, shown) in &incident.winners {
             let is_known = incident.servers[*place].is_placed;
-            tell(is_known, "won", &[("who", &self.port(*place)), ("time", &time(shown))]);
+            tell(
+                is_known,
+                "incident-promoted",
+                &[("who", &self.port(*place)), ("time", &time(shown))],
+            );
             let master = incident.servers[*place].master;
             let rivals = incident.servers.iter().filter(|server| server.master == master).count();
             if rivals > 1 && !incident.faults.iter().any(|fault| fault.server == *place) {
-                tell(false, "rivals", &[("who", &self.port(*place))]);
+                tell(false, "incident-other-may-win", &[("who", &self.port(*place))]);
             }
         }
         if incident.winners.is_empty() {
-            tell(true, "nobody-won", &[]);
+            tell(true, "incident-no-promotion", &[]);
         }
-        let timeout = incident.timeout_ms.to_string();
+        let timeout = incident.timeout_ms;
         match incident.noticed_ms {
-            Some(ms) => tell(false, "timeout", &[("ms", &timeout), ("seconds", &seconds(ms))]),
-            None => tell(false, "timeout-default", &[("ms", &timeout)]),
+            Some(ms) => {
+                tell(false, "incident-timeout", &[("ms", &timeout), ("seconds", &seconds(ms))]);
+            }
+            None => tell(false, "incident-timeout-default", &[("ms", &timeout)]),
         }
-        tell(false, "rest", &[("masters", &self.masters().to_string())]);
+        tell(false, "incident-assumptions", &[("masters", &self.masters())]);
         if incident.others > 0 {
-            tell(true, "others", &[("n", &incident.others.to_string())]);
+            tell(true, "incident-more-in-logs", &[("n", &incident.others)]);
         }
         facts
     }
@@ -289,12 +309,12 @@ fn seconds(ms: u64) -> String {
     }
 }
 
-const fn kind_name(kind: Kind) -> &'static str {
+const fn fault_message(kind: Kind) -> &'static str {
     match kind {
-        Kind::Died => "died",
-        Kind::Stopped => "stopped",
-        Kind::CutOff => "cut-off",
-        Kind::Froze => "froze",
-        Kind::Asked(_) => "asked",
+        Kind::Died => "incident-killed",
+        Kind::Stopped => "incident-shutdown",
+        Kind::CutOff => "incident-isolated",
+        Kind::Froze => "incident-frozen",
+        Kind::Asked(_) => "incident-manual-failover",
     }
 }

@@ -8,7 +8,7 @@ use slotscope_core::{
 };
 
 use super::*;
-use crate::diagnose::logs::{Reader, RuleSet, source};
+use crate::{Lang, diagnose::logs::Reader};
 
 /// The logs of a folder of `tests/data/incidents`, with their names.
 fn logs(folder: &str) -> Vec<(String, String)> {
@@ -22,9 +22,7 @@ fn logs(folder: &str) -> Vec<(String, String)> {
 }
 
 fn found(logs: &[(String, String)]) -> Option<Incident> {
-    let edition = source::edition("en");
-    let rule_set = RuleSet::read(&edition);
-    let mut reader = Reader::new(&rule_set);
+    let mut reader = Reader::new(Lang::En);
     for (name, log) in logs {
         reader.begin(name);
         reader.feed(log.as_bytes()).unwrap();
@@ -60,7 +58,7 @@ fn sketch(incident: &Incident) -> String {
 
 /// The places of the replicas that are masters when the replay is over.
 fn promoted(incident: &Incident) -> Vec<usize> {
-    let situation = incident.replay("en").situation;
+    let situation = incident.replay(Lang::En).situation;
     let mut world = World::replay(situation.plan, &situation.journal, Instant::ZERO).unwrap();
     world.seek(situation.ends);
     let has_risen = |place: &usize| {
@@ -131,7 +129,7 @@ fn a_master_that_complains_while_it_is_missed_was_cut_off() {
     .unwrap();
     assert_eq!(sketch(&incident), "_ _ _? _<0 _<1? _<2? | 0 CutOff back | [3] 15000");
     assert_eq!(promoted(&incident), [3]);
-    let facts = incident.replay("en").facts;
+    let facts = incident.replay(Lang::En).facts;
     assert!(facts.contains(&Fact { is_known: true, text: "7000 is redis-0, a master.".into() }));
 }
 
@@ -177,7 +175,7 @@ fn any_part_of_the_logs_gives_a_cluster_that_starts_or_none() {
                 (name, log.lines().step_by(step).collect::<Vec<_>>().join("\n"))
             };
             let thinned: Vec<_> = logs(folder).into_iter().map(thin).collect();
-            let Some(replay) = found(&thinned).map(|one| one.replay("zh")) else { continue };
+            let Some(replay) = found(&thinned).map(|one| one.replay(Lang::Zh)) else { continue };
             World::replay(replay.situation.plan, &replay.situation.journal, Instant::ZERO).unwrap();
             assert!(
                 replay.facts.iter().all(|fact| fact.text.ends_with('。')),

@@ -8,12 +8,12 @@ use std::cmp::Reverse;
 use super::{
     Answer, Certainty, Event, LineGroup, Proof, Report, Sentence, Weight,
     findings::{Analysis, Finding, Severity},
-    render::{Renderer, joined_tightly},
-    rule_set::Importance,
-    rules::{Match, Rules, give_reason},
+    render::{Renderer, join_sentences},
+    rule_set::{Importance, RULE_SET},
+    rules::{Match, Rules},
     timeline::{Episode, Kind, Line, Timeline, has_id},
 };
-use crate::diagnose::status::State;
+use crate::diagnose::{messages::MESSAGES, status::State};
 
 /// Answers in a report, with the first.
 const ANSWERS: usize = 3;
@@ -57,10 +57,10 @@ pub(super) fn find(
     report: &Report,
     alarm: Option<&LineGroup>,
 ) -> Vec<Answer> {
-    let (rule_set, timeline) = (renderer.rule_set, renderer.timeline);
+    let timeline = renderer.timeline;
     let rules = Rules::new(renderer, &analysis.explained);
     let (quiet, loud): (Vec<_>, Vec<_>) =
-        rule_set.cases.iter().partition(|case| case.family() == "quiet");
+        RULE_SET.rules.iter().partition(|case| case.family() == "quiet");
     let matches = |cases, may_have_ended| {
         rules.matches(cases, may_have_ended).into_iter().map(|it| Entry::of_match(timeline, it))
     };
@@ -84,7 +84,7 @@ pub(super) fn find(
             told.weight == Weight::Bad && !is_harmless(told, report) && !is_explained(told)
         })
     };
-    let has_reason = |told: &&LineGroup| rule_set.reason(&told.line).is_some();
+    let has_reason = |told: &&LineGroup| RULE_SET.system_error(&told.line).is_some();
     let bad = errors().rfind(has_reason).or_else(|| errors().next_back());
     if bad.is_none() && alarm.is_none() && entries.iter().all(|it| it.rank == Rank::Usual) {
         match analysis.no_failure() {
@@ -104,9 +104,9 @@ pub(super) fn find(
         first.certainty == Certainty::Undecided && first.id.contains('/') && !is_calm
     };
     if let Some((first, alarm)) = answers.first_mut().filter(has_no_cause).zip(alarm) {
-        first.why.text = joined_tightly(&[&first.why.text, rule_set.phrase("but")].join(" "));
+        first.why.text = join_sentences(&first.why.text, &renderer.text("answer-unknown-error"));
         first.why.proof.push(proof(alarm));
-        is_told = rule_set.reason(&alarm.line).is_none();
+        is_told = RULE_SET.system_error(&alarm.line).is_none();
     }
     let matters = alarm.is_some_and(|alarm| is_calm || has_reason(&alarm));
     if !is_told && answers.len() < ANSWERS && matters {
@@ -142,13 +142,13 @@ impl Entry {
             let last = syncs.rfind(|it| timeline.server(it.first()) == timeline.server(anchor));
             last.and_then(Episode::success).is_some_and(|line| line > anchor)
         };
-        let rank = match (case.gravity, case.family()) {
+        let rank = match (case.importance, case.family()) {
             (Importance::Lasting, _) => Rank::Lasting,
-            (Importance::Grave, "start" | "crash" | "save") => Rank::Broken,
-            (Importance::Grave, "copy" | "resync") if has_synced() => Rank::Recovered,
-            (Importance::Grave, _) => Rank::Ongoing,
-            (Importance::Lesser, _) => Rank::Nuisance,
-            (Importance::Usual, _) => Rank::Usual,
+            (Importance::Major, "start" | "crash" | "save") => Rank::Broken,
+            (Importance::Major, "copy" | "resync") if has_synced() => Rank::Recovered,
+            (Importance::Major, _) => Rank::Ongoing,
+            (Importance::Minor, _) => Rank::Nuisance,
+            (Importance::Routine, _) => Rank::Usual,
         };
         Self { answer, rank, first, last: anchor }
     }
@@ -181,13 +181,9 @@ fn in_order(timeline: &Timeline<'_>, mut entries: Vec<Entry>) -> Vec<Answer> {
     if let [first, second, ..] = &mut entries[..]
         && (first.rank, second.rank) == (Rank::DataLoss, Rank::Down)
     {
-        let next = [&*second.answer.next.text, &first.answer.next.text].join(" ");
-        first.answer.next.text = joined_tightly(&next);
+        first.answer.next.text = join_sentences(&second.answer.next.text, &first.answer.next.text);
         let own = std::mem::replace(&mut first.answer.repairs, second.answer.repairs.clone());
-        first
-            .answer
-            .repairs
-            .extend(own.into_iter().filter(|id| !second.answer.repairs.contains(id)));
+        first.answer.add_repairs(own);
     }
     entries.dedup_by(|a, b| a.answer.id == b.answer.id && a.rank >= Rank::Over);
     entries.into_iter().map(|it| it.answer).collect()
@@ -230,34 +226,36 @@ fn without_diagnosis(
     bad: Option<&LineGroup>,
     alarm: Option<&LineGroup>,
 ) -> Answer {
-    let rule_set = renderer.rule_set;
     // With nothing else to tell, the line of a start script counts as much as a server's.
-    let alarm =
-        alarm.or_else(|| report.unknown.iter().rfind(|it| rule_set.reason(&it.line).is_some()));
-    let (id, told) = match (bad, report.unknown.last()) {
-        (Some(bad), _) => ("other", Some(bad)),
-        (None, _) if alarm.is_some() => ("alarming", alarm),
-        (None, Some(unknown)) if report.groups.is_empty() => ("unknown", Some(unknown)),
-        (None, _) => ("routine", weightiest(report)),
+    let alarm = alarm
+        .or_else(|| report.unknown.iter().rfind(|it| RULE_SET.system_error(&it.line).is_some()));
+    let (message, told) = match (bad, report.unknown.last()) {
+        (Some(bad), _) => ("fallback-other", Some(bad)),
+        (None, _) if alarm.is_some() => ("fallback-alarming", alarm),
+        (None, Some(unknown)) if report.groups.is_empty() => ("fallback-unknown", Some(unknown)),
+        (None, _) => ("fallback-routine", weightiest(report)),
     };
-    let sentence = |part: &str| Sentence {
-        text: rule_set.phrase(&format!("{id}-{part}")).into(),
+    let id = message.trim_start_matches("fallback-");
+    let sentence = |attribute: &str| Sentence {
+        text: MESSAGES
+            .try_format(renderer.lang, &format!("{message}.{attribute}"), &[])
+            .unwrap_or_default(),
         proof: Vec::new(),
     };
-    let (mut what, why, next) = (sentence("what"), sentence("why"), sentence("next"));
+    let (mut what, why, next) = (sentence("what"), sentence("why"), sentence("advice"));
     if let Some(told) = told {
-        what.text = joined_tightly([&*what.text, &told.words].join(" ").trim_end());
+        what.text = join_sentences(&what.text, &told.words);
         what.proof.push(proof(told));
     }
     let lesson = told.map(|told| told.lesson.clone()).unwrap_or_default();
     let mut answer = Answer { id: id.into(), what, why, next, lesson, ..Answer::default() };
     let line = told.filter(|_| id != "routine").map_or("", |told| &told.line);
-    if let Some(reason) = rule_set.reason(line) {
-        answer.id = format!("{id}/{}", reason.id);
-        give_reason(renderer, &mut answer, reason);
-    } else if let Some(topic) = rule_set.topic(line).filter(|_| id != "unknown") {
-        (answer.id, answer.why.text) = (format!("{id}/{}", topic.id), topic.why.into());
-        renderer.advise(&mut answer, topic.next);
+    if let Some(reason) = RULE_SET.system_error(line) {
+        answer.id = format!("{id}/{reason}");
+        renderer.apply_system_error(&mut answer, reason);
+    } else if let Some(topic) = RULE_SET.topic(line).filter(|_| id != "unknown") {
+        answer.id = format!("{id}/{topic}");
+        renderer.apply_topic(&mut answer, topic);
     }
     answer
 }

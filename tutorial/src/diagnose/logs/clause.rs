@@ -1,15 +1,20 @@
 //! Does a log have the lines that a diagnosis asks for?
 //!
-//! A clause is one condition, as [`super::source`] describes it: `before failure.failed anyone as down`.
+//! A clause is one condition, as `docs/writing-diagnoses.md` describes it: `before failure.failed anyone as down`.
 //! It is held against the events of a log, around the line that the diagnosis begins with: its anchor.
 //! Unless it says so, it takes no evidence from another run of the anchor's server, or from an episode that
 //! had succeeded before the anchor.
 
-use core::net::Ipv4Addr;
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    net::Ipv4Addr,
+    num::ParseIntError,
+};
+
+use serde::Deserialize;
 
 use super::{
-    Event, template,
+    Event, pattern,
     timeline::{Timeline, matches_id},
 };
 
@@ -51,37 +56,38 @@ enum Scope {
 }
 
 /// One condition.
-#[derive(Debug)]
-pub(super) struct Clause<'a> {
+#[derive(Debug, Deserialize)]
+#[serde(try_from = "String")]
+pub(super) struct Clause {
     pub(super) side: Side,
     pub(super) need: Need,
     /// With `*` at its end, an id stands for all that begin so.
-    pub(super) ids: Vec<&'a str>,
+    pub(super) ids: Vec<String>,
     /// The ids of the anchors that it is for, written as `ids`; it finds nothing around others.
-    anchors: &'a str,
-    pub(super) tests: Vec<Test<'a>>,
+    anchors: String,
+    pub(super) tests: Vec<Test>,
     pub(super) is_anyone: bool,
     scope: Scope,
     within_s: Option<i64>,
     /// The least time between it and the anchor.
     pub(super) apart_s: Option<i64>,
     /// The label of a line that it has to stand above in the text.
-    above: Option<&'a str>,
+    above: Option<String>,
     pub(super) times: usize,
     pub(super) servers: usize,
     /// Its lines have to be about at least this many different servers.
     pub(super) subjects: usize,
-    pub(super) label: &'a str,
+    pub(super) label: String,
 }
 
 /// `why~refused|reset`, `who!=own.who`
 #[derive(Debug)]
-pub(super) struct Test<'a> {
-    pub(super) gap: &'a str,
+pub(super) struct Test {
+    pub(super) gap: String,
     pub(super) is_negated: bool,
     /// Whether `wanted` names a value of another line, rather than pieces of text.
     pub(super) is_reference: bool,
-    pub(super) wanted: &'a str,
+    pub(super) wanted: String,
 }
 
 /// The events of a log, and where each id is among them.
@@ -111,69 +117,86 @@ impl<'e> Log<'e> {
     }
 }
 
-impl<'a> Clause<'a> {
-    pub(super) fn read(text: &'a str) -> Option<Self> {
-        let (text, label) = text.split_once(" as ").unwrap_or((text, ""));
+/// Why the text of a clause cannot be parsed.
+#[derive(Debug, PartialEq, Eq, thiserror::Error)]
+pub(super) enum ParseClauseError {
+    #[error("unknown verb `{0}`")]
+    UnknownVerb(String),
+    #[error("expected event IDs after the verb")]
+    MissingIds,
+    #[error("unknown option `{0}`")]
+    UnknownOption(String),
+    #[error("expected a number: {0}")]
+    Number(#[from] ParseIntError),
+}
+
+impl TryFrom<String> for Clause {
+    type Error = ParseClauseError;
+
+    fn try_from(text: String) -> Result<Self, Self::Error> {
+        let (text, label) = text.split_once(" as ").unwrap_or((&text, ""));
         let mut words = text.split(' ');
-        let verb = words.next()?;
+        let verb = words.next().unwrap_or_default();
         let (need, side) = match verb.split_once('-') {
             Some(("no", side)) => (Need::MustNot, side),
             Some(("show", side)) => (Need::May, side),
-            Some(_) => return None,
             None if verb == "until" => (Need::Ends, "after"),
-            None => (Need::Must, verb),
+            _ => (Need::Must, verb),
         };
         let side = match side {
             "see" | "is" => Side::Here,
             "before" => Side::Before,
             "after" => Side::After,
             "near" => Side::Near,
-            _ => return None,
+            _ => return Err(ParseClauseError::UnknownVerb(verb.into())),
         };
-        let ids = words.next()?.split('|').collect();
-        // Whether trouble has ended is asked of the whole rest of the log.
-        let within_s =
-            (matches!(need, Need::Must | Need::May) || side != Side::After).then_some(NEAR_S);
-        let tests = Vec::new();
+        let ids = words.next().ok_or(ParseClauseError::MissingIds)?;
+        // The end of a problem may be anywhere in the rest of the log.
+        let is_bounded = matches!(need, Need::Must | Need::May) || side != Side::After;
         let mut clause = Self {
             side,
             need,
-            ids,
-            anchors: "*",
-            tests,
+            ids: ids.split('|').map(String::from).collect(),
+            anchors: "*".into(),
+            tests: Vec::new(),
             is_anyone: false,
             scope: Scope::Current,
-            within_s,
+            within_s: is_bounded.then_some(NEAR_S),
             apart_s: None,
             above: None,
             times: 1,
             servers: 1,
             subjects: 1,
-            label,
+            label: label.into(),
         };
-        for word in words {
-            match word.split_once(['=', '~']) {
-                None if word == "anyone" => clause.is_anyone = true,
-                None if word == "finished" => clause.scope = Scope::Finished,
-                None if word == "restarts" => clause.scope = Scope::Restarts,
-                None if word == "ever" => clause.within_s = None,
-                None => return None,
-                Some(("within", seconds)) => clause.within_s = Some(seconds.parse().ok()?),
-                Some(("apart", seconds)) => clause.apart_s = Some(seconds.parse().ok()?),
-                Some(("subjects", subjects)) => clause.subjects = subjects.parse().ok()?,
-                Some(("for", anchors)) => clause.anchors = anchors,
-                Some(("above", label)) => clause.above = Some(label),
-                Some(("times", times)) => clause.times = times.parse().ok()?,
-                Some(("servers", servers)) => clause.servers = servers.parse().ok()?,
-                Some((gap, wanted)) => clause.tests.push(Test {
-                    gap: gap.trim_end_matches('!'),
-                    is_negated: gap.ends_with('!'),
-                    is_reference: word.as_bytes().get(gap.len()) == Some(&b'='),
-                    wanted,
-                }),
-            }
+        words.try_for_each(|word| clause.parse_option(word))?;
+        Ok(clause)
+    }
+}
+
+impl Clause {
+    fn parse_option(&mut self, word: &str) -> Result<(), ParseClauseError> {
+        match word.split_once(['=', '~']) {
+            None if word == "anyone" => self.is_anyone = true,
+            None if word == "finished" => self.scope = Scope::Finished,
+            None if word == "restarts" => self.scope = Scope::Restarts,
+            None if word == "ever" => self.within_s = None,
+            None => return Err(ParseClauseError::UnknownOption(word.into())),
+            Some(("within", seconds)) => self.within_s = Some(seconds.parse()?),
+            Some(("apart", seconds)) => self.apart_s = Some(seconds.parse()?),
+            Some(("subjects", subjects)) => self.subjects = subjects.parse()?,
+            Some(("for", anchors)) => self.anchors = anchors.into(),
+            Some(("above", label)) => self.above = Some(label.into()),
+            Some(("times", times)) => self.times = times.parse()?,
+            Some(("servers", servers)) => self.servers = servers.parse()?,
+            Some((gap, wanted)) => self.tests.push(Test {
+                gap: gap.trim_end_matches('!').into(),
+                is_negated: gap.ends_with('!'),
+                is_reference: word.as_bytes().get(gap.len()) == Some(&b'='),
+                wanted: wanted.into(),
+            }),
         }
-        Some(clause)
+        Ok(())
     }
 
     pub(super) fn names(&self, id: &str) -> bool {
@@ -236,26 +259,26 @@ impl<'a> Clause<'a> {
     }
 
     fn passes(&self, event: &Event, log: &Log<'_>, bound: &Bound<'_>) -> bool {
-        let below = self.above.and_then(|label| log.labelled(bound, label));
+        let below = self.above.as_ref().and_then(|label| log.labelled(bound, label));
         if below.is_some_and(|below| below.number <= event.number) {
             return false;
         }
         self.tests.iter().all(|test| {
-            let stamp = match test.gap {
+            let stamp = match test.gap.as_str() {
                 "role" => event.role.map(String::from),
                 "process" => event.pid.map(|pid| pid.to_string()),
                 _ => None,
             };
-            let value = match test.gap {
+            let value = match test.gap.as_str() {
                 "line" => Some(event.line.as_str()),
                 "role" | "process" => stamp.as_deref(),
                 gap => event.value(gap),
             };
             let holds = value.is_some_and(|value| {
                 if test.is_reference {
-                    let (label, gap) = test.wanted.split_once('.').unwrap_or(("", test.wanted));
+                    let (label, gap) = test.wanted.split_once('.').unwrap_or(("", &test.wanted));
                     let other = log.labelled(bound, label).and_then(|other| other.value(gap));
-                    other.map(template::short) == Some(template::short(value))
+                    other.map(pattern::short) == Some(pattern::short(value))
                 } else {
                     let value = value.to_ascii_lowercase().replace(' ', "_");
                     test.wanted.split('|').any(|piece| match piece {
@@ -291,7 +314,7 @@ pub(super) fn are_of_one(a: &Event, b: &Event) -> bool {
 
 /// The server that a line is about.
 pub(super) fn subject(event: &Event) -> &str {
-    event.value("who").map_or("", template::short)
+    event.value("who").map_or("", pattern::short)
 }
 
 /// What tells the writer of a line from others: its name, or else its number or its process.

@@ -1,14 +1,11 @@
-//! What does a server's log say?
+//! Diagnoses the logs of Redis and Valkey servers.
 //!
-//! The knowledge is data: `tutorial/logs/`, of which [`source`] says how it is written. It is read into a
-//! [`RuleSet`]. A [`Reader`] is fed a log in pieces and ends with a [`Report`]:
+//! A [`Reader`] is fed a log in chunks, and returns a [`Report`]:
 //!
 //! ```
-//! use slotscope_tutorial::diagnose::logs::{Reader, RuleSet, source};
+//! use slotscope_tutorial::{Lang, diagnose::logs::Reader};
 //!
-//! let edition = source::edition("en");
-//! let rules = RuleSet::read(&edition);
-//! let mut reader = Reader::new(&rules);
+//! let mut reader = Reader::new(Lang::En);
 //! reader.feed(b"redis-4 | 1:S 21 May 2025 19:06:03.207 # Failover election")?;
 //! reader.feed(b" won: I'm the new master.\n")?;
 //! let report = reader.finish();
@@ -16,14 +13,18 @@
 //! # Ok::<(), slotscope_tutorial::diagnose::logs::Refusal>(())
 //! ```
 //!
-//! Bytes become `lines`; a line is made `clean`; its `envelope` is taken off, which tells the `time` and the
-//! `speaker`; `secrets` are hidden; the rest is looked up (`rule_set`, `template`, `skeleton`) and counted (`tally`,
-//! `writers`). At the end the lines become each server's `timeline`. The `findings` about that, and the `rules`
-//! with their `clause`s, give each `answer`; `status`, `outage` and `summary` say the rest, and `render` has what
-//! they share.
+//! | step | modules |
+//! | --- | --- |
+//! | split bytes into lines, and remove formatting and passwords | `lines`, `clean`, `secrets` |
+//! | separate the message from its prefix | `envelope`, `fields`, `time`, `server_name` |
+//! | find the kind of the message | `line_kinds`, `pattern`, `skeleton` |
+//! | count messages, and keep a bounded number of events | `tally`, `writers` |
+//! | group events into servers, processes and episodes | `timeline` |
+//! | diagnose, with code and with rules | `findings`; `rule_set`, `clause`, `matcher` |
+//! | write the report | `answer`, `status`, `outage`, `summary`, `render` |
 //!
-//! Nothing here knows a screen. Whatever a log holds costs time in proportion to its length, and no more
-//! memory than the limits in `lines` and `tally` allow.
+//! Patterns and rules are data in `tutorial/logs`. Time is linear in the length of the input, and
+//! memory is bounded by the limits in `lines` and `tally`.
 
 mod answer;
 mod clause;
@@ -31,8 +32,10 @@ pub(crate) mod clean;
 pub(crate) mod envelope;
 mod fields;
 mod findings;
+mod line_kinds;
 pub(crate) mod lines;
 mod outage;
+mod pattern;
 mod reader;
 mod render;
 mod report;
@@ -40,22 +43,19 @@ mod rule_set;
 mod rules;
 pub(crate) mod secrets;
 mod skeleton;
-pub mod source;
 mod speaker;
 mod status;
 mod summary;
 mod tally;
-mod template;
 mod time;
 mod timeline;
 mod writers;
 
-pub use reader::{LIMIT_BYTES, Reader};
+pub use reader::{LIMIT_BYTES, Reader, explain_lines};
 pub use report::{
     Answer, Candidate, Certainty, Event, LineGroup, Proof, Refusal, Report, Sentence,
     TimelineEntry, Weight,
 };
-pub use rule_set::RuleSet;
 
 #[cfg(test)]
 mod tests;

@@ -6,7 +6,7 @@
 use super::{
     Sentence,
     findings::{Absence, Analysis, failed_saves, has_served, outages},
-    render::Renderer,
+    render::{Renderer, fix_spacing},
     timeline::{Line, Node, Outcome, Timeline},
 };
 
@@ -37,18 +37,13 @@ pub(super) fn longest(renderer: &Renderer<'_>, analysis: &Analysis<'_>) -> Optio
         None => "outage-open",
     };
     let duration = renderer.duration(ms);
-    let values =
-        [("from", at(outage.from)), ("to", at(outage.to.unwrap_or(last))), ("duration", &duration)];
-    let mut parts = vec![renderer.phrase(phrase, &values)];
-    parts.extend(outage.began_earlier.then(|| renderer.phrase("outage-earlier", &[])));
-    parts.extend(
-        (all.len() > 1).then(|| renderer.phrase("outage-others", &[("n", &all.len().to_string())])),
-    );
+    let (from, to) = (at(outage.from), at(outage.to.unwrap_or(last)));
+    let mut parts =
+        vec![renderer.format(phrase, &[("from", &from), ("to", &to), ("duration", &duration)])];
+    parts.extend(outage.began_earlier.then(|| renderer.text("outage-earlier")));
+    parts.extend((all.len() > 1).then(|| renderer.format("outage-others", &[("n", &all.len())])));
     let lines: Vec<Line> = [outage.from].into_iter().chain(outage.to).collect();
-    Some(Sentence {
-        text: super::render::joined_tightly(&parts.join(" ")),
-        proof: renderer.quotes(&lines),
-    })
+    Some(Sentence { text: fix_spacing(&parts.join(" ")), proof: renderer.quotes(&lines) })
 }
 
 fn merged(timeline: &Timeline<'_>, analysis: &Analysis<'_>) -> Vec<Outage> {

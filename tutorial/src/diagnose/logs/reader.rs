@@ -6,15 +6,15 @@
 use std::collections::BTreeMap;
 
 use super::{
-    LineGroup, Refusal, Report, RuleSet, answer,
+    LineGroup, Refusal, Report, answer,
     clean::clean,
     envelope::{self, Unwrapped},
     fields,
     findings::Analysis,
+    line_kinds::{LINE_INDEX, LineMatch},
     lines::{Line, LineSplitter},
     outage,
     render::Renderer,
-    rule_set::Found,
     secrets,
     speaker::{self, Heading},
     status, summary,
@@ -22,6 +22,7 @@ use super::{
     time,
     timeline::Timeline,
 };
+use crate::Lang;
 
 /// The most that is read, of all files together. More would take minutes, and the hour around the trouble
 /// says the same.
@@ -41,9 +42,10 @@ const MENDED_BYTES: usize = 2000;
 
 /// Reads logs in pieces, with bounded memory.
 #[derive(Debug)]
-pub struct Reader<'b> {
+pub struct Reader {
     lines: LineSplitter,
-    sorter: Sorter<'b>,
+    sorter: Sorter,
+    lang: Lang,
     bytes: u64,
     /// Bytes of this file, up to the probe.
     probed: usize,
@@ -52,8 +54,7 @@ pub struct Reader<'b> {
 
 /// Takes lines apart, and hands them to the tally.
 #[derive(Debug)]
-struct Sorter<'b> {
-    rule_set: &'b RuleSet<'b>,
+struct Sorter {
     tally: Tally,
     file: File,
     /// A line of a server that is not known as it is, or that a window may have broken.
@@ -80,13 +81,12 @@ struct File {
     timed_lines: u64,
 }
 
-impl<'b> Reader<'b> {
+impl Reader {
     /// A reader that has read nothing.
     #[must_use]
-    pub fn new(rule_set: &'b RuleSet<'b>) -> Self {
+    pub fn new(lang: Lang) -> Self {
         let sorter = Sorter {
-            rule_set,
-            tally: Tally::default(),
+            tally: Tally::new(lang),
             file: File::default(),
             waiting: None,
             seam: None,
@@ -94,7 +94,7 @@ impl<'b> Reader<'b> {
             foreign: BTreeMap::new(),
             has_server: false,
         };
-        Self { lines: LineSplitter::default(), sorter, bytes: 0, probed: 0, refusal: None }
+        Self { lines: LineSplitter::default(), sorter, lang, bytes: 0, probed: 0, refusal: None }
     }
 
     /// What is fed from now on is another file: the log of the server `name`, unless its lines name others.
@@ -138,7 +138,7 @@ impl<'b> Reader<'b> {
             return Report { refusal: Some(refusal), ..Report::default() };
         }
         let timeline = Timeline::new(&report.events);
-        let renderer = Renderer::new(self.sorter.rule_set, &timeline);
+        let renderer = Renderer::new(self.lang, &timeline);
         let analysis = Analysis::new(&renderer);
         let mut answers = answer::find(&renderer, &analysis, &report, alarm.as_ref()).into_iter();
         let status = (report.lines > 0).then(|| status::at_the_end(&renderer, &analysis));
@@ -151,14 +151,6 @@ impl<'b> Reader<'b> {
             also: answers.collect(),
             ..report
         }
-    }
-
-    /// The list alone, of any text.
-    pub(super) fn list(rule_set: &'b RuleSet<'b>, log: &str) -> Vec<LineGroup> {
-        let mut reader = Self::new(rule_set);
-        reader.lines.feed(log.as_bytes(), &mut |line| reader.sorter.line(line));
-        reader.end_file();
-        reader.sorter.tally.list()
     }
 
     fn read(&mut self, bytes: &[u8]) -> Result<(), Refusal> {
@@ -176,7 +168,16 @@ impl<'b> Reader<'b> {
     }
 }
 
-impl<'b> Sorter<'b> {
+/// Explains each distinct line of any text, in the order of first occurrence. A [`Reader`] also diagnoses.
+#[must_use]
+pub fn explain_lines(log: &str, lang: Lang) -> Vec<LineGroup> {
+    let mut reader = Reader::new(lang);
+    reader.lines.feed(log.as_bytes(), &mut |line| reader.sorter.line(line));
+    reader.end_file();
+    reader.sorter.tally.list()
+}
+
+impl Sorter {
     fn line(&mut self, line: Line<'_>) {
         if line.is_cut {
             self.tally.count_cut();
@@ -225,7 +226,7 @@ impl<'b> Sorter<'b> {
             let framed = Unwrapped { text: shown.as_deref().unwrap_or(framed.text), ..framed };
             let said = LogMessage { is_stamped: true, ..self.said(framed, outer) };
             self.seam = seam(&line).filter(|_| behind.is_empty());
-            match self.rule_set.look_up(&said.text).filter(|_| self.seam.is_none()) {
+            match LINE_INDEX.find(&said.text).filter(|_| self.seam.is_none()) {
                 Some(found) => self.count(&said, Some(&found)),
                 None => self.waiting = Some(said).filter(|said| !said.text.is_empty()),
             }
@@ -253,16 +254,16 @@ impl<'b> Sorter<'b> {
         let shown = secrets::hidden(line);
         let line = shown.as_deref().unwrap_or(line);
         let said = self.said(envelope::unstamped(line), outer);
-        if let Some(found) = self.rule_set.look_up(&said.text) {
+        if let Some(found) = LINE_INDEX.find(&said.text) {
             return self.count(&said, Some(&found));
         }
         for (prefix, text) in envelope::beginnings(line) {
-            if let Some(found) = self.rule_set.look_up_loosely(text) {
+            if let Some(found) = LINE_INDEX.find_loose(text) {
                 let said = self.said(Unwrapped { prefix, text, ..Unwrapped::default() }, outer);
                 return self.count(&said, Some(&found));
             }
         }
-        if let Some(found) = self.rule_set.look_up_letters(&said.text) {
+        if let Some(found) = LINE_INDEX.find_by_letters(&said.text) {
             return self.count(&said, Some(&found));
         }
         let is_plain = said.time.is_none() || line.ends_with("<==");
@@ -280,9 +281,8 @@ impl<'b> Sorter<'b> {
     /// Whether `line` is the second half of the line that waits; then both are counted as one.
     fn completes(&mut self, line: &str) -> bool {
         let Some(first) = &mut self.waiting else { return false };
-        let rule_set = self.rule_set;
         // A gap at the end of a form takes any text, so here the look of the second half has to decide.
-        if rule_set.look_up(&first.text).is_some() {
+        if LINE_INDEX.find(&first.text).is_some() {
             let is_rest = line.starts_with(|c: char| c.is_ascii_lowercase() || c.is_ascii_digit())
                 && envelope::unstamped(line).prefix.is_empty()
                 && time::within(line).is_none()
@@ -290,7 +290,7 @@ impl<'b> Sorter<'b> {
             let Some(blank) = self.seam.filter(|_| is_rest) else { return false };
             let whole = format!("{}{blank}{line}", first.text);
             let whole = secrets::hidden(&whole).unwrap_or(whole);
-            let is_whole = rule_set.look_up(&whole).is_some() && rule_set.look_up(line).is_none();
+            let is_whole = LINE_INDEX.find(&whole).is_some() && LINE_INDEX.find(line).is_none();
             if is_whole {
                 (first.text, self.seam) = (whole, seam(line));
             }
@@ -298,7 +298,7 @@ impl<'b> Sorter<'b> {
         }
         let halves = [" ", ""].map(|blank| format!("{}{blank}{line}", first.text));
         let mut wholes = halves.into_iter().map(|whole| secrets::hidden(&whole).unwrap_or(whole));
-        let Some(text) = wholes.find(|whole| rule_set.look_up(whole).is_some()) else {
+        let Some(text) = wholes.find(|whole| LINE_INDEX.find(whole).is_some()) else {
             return false;
         };
         (first.text, self.seam) = (text, seam(line));
@@ -307,25 +307,25 @@ impl<'b> Sorter<'b> {
 
     fn flush(&mut self) {
         if let Some(said) = self.waiting.take() {
-            let (rule_set, text) = (self.rule_set, said.text.as_str());
-            let found = rule_set
-                .look_up(text)
-                .or_else(|| rule_set.look_up_loosely(text))
-                .or_else(|| rule_set.look_up_letters(text))
+            let text = said.text.as_str();
+            let found = LINE_INDEX
+                .find(text)
+                .or_else(|| LINE_INDEX.find_loose(text))
+                .or_else(|| LINE_INDEX.find_by_letters(text))
                 .or_else(|| {
-                    rule_set.look_up(envelope::untagged(text)?).filter(|found| found.is_telling)
+                    LINE_INDEX.find(envelope::untagged(text)?).filter(|found| found.is_distinctive)
                 })
-                .or_else(|| rule_set.look_up_stump(text))
+                .or_else(|| LINE_INDEX.find_truncated(text))
                 // `systemctl status` leaves out the middle of a long line.
                 .or_else(|| {
-                    rule_set.look_up_stump(text.split_once("...").or(text.split_once('…'))?.0)
+                    LINE_INDEX.find_truncated(text.split_once("...").or(text.split_once('…'))?.0)
                 });
             self.count(&said, found.as_ref());
         }
     }
 
-    fn count(&mut self, said: &LogMessage, found: Option<&Found<'b, '_>>) {
-        self.file.has_server |= said.is_stamped || found.is_some_and(|found| found.is_telling);
+    fn count(&mut self, said: &LogMessage, found: Option<&LineMatch<'_>>) {
+        self.file.has_server |= said.is_stamped || found.is_some_and(|found| found.is_distinctive);
         self.has_server |= self.file.has_server;
         self.file.timed_lines += u64::from(said.time.is_some());
         self.tally.add(said, found);

@@ -5,12 +5,18 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::diagnose::status::Status;
+use crate::{
+    Lang,
+    diagnose::{
+        messages::{Label, MESSAGES},
+        status::Status,
+    },
+};
 
 /// All that a log says.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
-    /// Why the input was not read. Then nothing else is here; [`super::RuleSet::refusal`] has the sentence.
+    /// Why the input was not read. Then nothing else is here; [`Refusal::message`] has the sentence.
     pub refusal: Option<Refusal>,
     /// The state at the last line. Only an empty or refused log has none.
     pub status: Option<Status>,
@@ -61,6 +67,20 @@ pub enum Refusal {
     NotALog,
 }
 
+impl Refusal {
+    /// One sentence that says why the input was rejected, and what to do.
+    #[must_use]
+    pub fn message(self, lang: Lang) -> String {
+        let id = match self {
+            Self::TooLarge => "refusal-too-large",
+            Self::Compressed => "refusal-compressed",
+            Self::NotText => "refusal-not-text",
+            Self::NotALog => "refusal-not-a-log",
+        };
+        MESSAGES.text(lang, id)
+    }
+}
+
 /// Three sentences for somebody who has no time for the list.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answer {
@@ -82,25 +102,39 @@ pub struct Answer {
     pub lesson: String,
 }
 
+impl Answer {
+    /// Appends the procedures that are not listed yet.
+    pub(crate) fn add_repairs(&mut self, ids: Vec<String>) {
+        for id in ids {
+            if !self.repairs.contains(&id) {
+                self.repairs.push(id);
+            }
+        }
+    }
+}
+
 /// How well a log supports a cause.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Certainty {
     /// The quoted lines show it.
+    #[serde(alias = "shown")]
     Shown,
     /// It is the usual reason for these lines, but they do not prove it.
+    #[serde(alias = "likely")]
     Likely,
     /// The lines do not show why.
     #[default]
+    #[serde(alias = "undecided")]
     Undecided,
 }
 
 impl Certainty {
-    /// The name of the phrase that stands before such a cause.
+    /// The label for such a cause.
     #[must_use]
-    pub const fn label(self) -> &'static str {
+    pub const fn label(self) -> Label {
         match self {
-            Self::Shown | Self::Undecided => "why",
-            Self::Likely => "why-likely",
+            Self::Shown | Self::Undecided => Label::Why,
+            Self::Likely => Label::LikelyCause,
         }
     }
 }
@@ -189,10 +223,13 @@ impl Event {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Weight {
     /// Something is wrong.
+    #[serde(alias = "problem")]
     Bad,
     /// Somebody has another role, another state, other slots.
+    #[serde(alias = "change")]
     New,
     /// A step on the way, or routine.
+    #[serde(alias = "routine")]
     Step,
     /// Nobody here knows this line.
     Unknown,
@@ -202,14 +239,16 @@ impl Weight {
     /// What matters most comes first.
     pub const ALL: [Self; 4] = [Self::Bad, Self::New, Self::Step, Self::Unknown];
 
-    pub(super) fn of(word: &str) -> Option<Self> {
-        match word {
-            "bad" => Some(Self::Bad),
-            "new" => Some(Self::New),
-            "step" => Some(Self::Step),
-            "unknown" => Some(Self::Unknown),
-            _ => None,
-        }
+    /// The heading above the lines of this weight.
+    #[must_use]
+    pub fn heading(self, lang: Lang) -> String {
+        let id = match self {
+            Self::Bad => "heading-problem",
+            Self::New => "heading-change",
+            Self::Step => "heading-routine",
+            Self::Unknown => "heading-unknown",
+        };
+        MESSAGES.text(lang, id)
     }
 }
 

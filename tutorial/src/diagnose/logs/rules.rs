@@ -6,10 +6,10 @@
 use std::collections::BTreeSet;
 
 use super::{
-    Answer, Certainty, Event, Sentence,
+    Answer, Event, Sentence,
     clause::{Bound, Clause, Log, Need, Side, speaker, subject},
-    render::{Renderer, joined_tightly},
-    rule_set::{Case, Reason},
+    render::Renderer,
+    rule_set::{RULE_MESSAGES, RULE_SET, Rule},
     timeline::Line,
 };
 
@@ -32,7 +32,7 @@ pub(super) struct Rules<'a> {
 /// A case that holds.
 #[derive(Debug)]
 pub(super) struct Match<'a> {
-    pub(super) case: &'a Case<'a>,
+    pub(super) case: &'a Rule,
     pub(super) answer: Answer,
     /// The line that it begins with, and the first that it could begin with.
     pub(super) anchor: Line,
@@ -58,7 +58,7 @@ impl<'a> Rules<'a> {
     }
 
     /// The cases that hold; none of them begins with a kind of line that an earlier one has quoted.
-    pub(super) fn matches(&self, cases: &[&'a Case<'a>], may_have_ended: bool) -> Vec<Match<'a>> {
+    pub(super) fn matches(&self, cases: &[&'a Rule], may_have_ended: bool) -> Vec<Match<'a>> {
         let (mut matches, mut families, mut quoted) =
             (Vec::new(), BTreeSet::new(), BTreeSet::new());
         let (renderer, log) = (self.renderer, &self.log);
@@ -84,50 +84,47 @@ impl<'a> Rules<'a> {
     }
 }
 
-/// Makes the reason that a line quotes the cause of an answer.
-pub(super) fn give_reason(renderer: &Renderer<'_>, answer: &mut Answer, reason: &Reason<'_>) {
-    answer.why.text = joined_tightly(&[renderer.rule_set.phrase("reason"), reason.why].join(" "));
-    (answer.certainty, answer.candidates) = (Certainty::Shown, Vec::new());
-    renderer.advise(answer, reason.next);
-}
-
 impl<'a> Trial<'a> {
     /// The answer, and the lines that it quotes.
-    fn run(mut self, case: &'a Case<'a>) -> Option<(Answer, Vec<Line>)> {
-        let (renderer, rule_set) = (self.renderer, self.renderer.rule_set);
+    fn run(mut self, case: &'a Rule) -> Option<(Answer, Vec<Line>)> {
+        let renderer = self.renderer;
         let shown = self.holds(&case.clauses)?;
-        let mut text = renderer.text(case.what, &|gap| self.value(gap))?;
+        let id = format!("{}.what", case.message());
+        let mut text = renderer.sentence(&RULE_MESSAGES, &id, &|gap| self.value(gap))?;
         // Whatever had not ended was found in the first round.
         if self.may_have_ended {
-            text = renderer.phrase("ended", &[("what", &text)]);
+            text = renderer.format("answer-ended", &[("what", &text)]);
         }
         let what = Sentence { text, proof: renderer.quotes(&shown) };
         case.causes.iter().find_map(|cause| {
             let mut trial = self.clone();
             let mut because = trial.holds(&cause.clauses)?;
             because.retain(|line| !shown.contains(line));
-            let mut answer = renderer.cause(cause, cause.next, &|gap| trial.value(gap))?;
+            let message = case.cause_message(cause);
+            let mut answer =
+                renderer.cause(cause, &message, Vec::new(), &|gap| trial.value(gap))?;
             answer.why.proof = renderer.quotes(&because);
-            let only_quotes = matches!(cause.id, "system" | "said");
-            if let Some(reason) = rule_set.reason(&answer.why.text).filter(|_| only_quotes) {
-                answer.why.text = joined_tightly(&[&answer.why.text, reason.why].join(" "));
+            let only_quotes = matches!(cause.id.as_str(), "system" | "said");
+            if let Some(reason) = RULE_SET.system_error(&answer.why.text).filter(|_| only_quotes) {
+                answer.why.text = renderer.explain_system_error(&answer.why.text, reason);
             }
             // The first line may say itself what no cause has asked it for.
-            let own = rule_set.reason(&self.log.events[self.anchor].line);
+            let own = RULE_SET.system_error(&self.log.events[self.anchor].line);
             if let Some(reason) = own.filter(|_| cause.id == "not-shown") {
-                give_reason(renderer, &mut answer, reason);
+                renderer.apply_system_error(&mut answer, reason);
             }
             if self.may_have_ended {
-                answer.next.text = renderer.phrase("if-again", &[("next", &answer.next.text)]);
+                answer.next.text =
+                    renderer.format("answer-if-again", &[("advice", &answer.next.text)]);
             }
-            let (id, lesson) = (format!("{}/{}", case.id, cause.id), case.lesson.into());
+            let (id, lesson) = (format!("{}/{}", case.id, cause.id), case.lesson.clone());
             let answer = Answer { id, what: what.clone(), lesson, ..answer };
             Some((answer, [shown.clone(), because].concat()))
         })
     }
 
     /// The lines that show it, if all clauses hold.
-    fn holds(&mut self, clauses: &'a [Clause<'a>]) -> Option<Vec<usize>> {
+    fn holds(&mut self, clauses: &'a [Clause]) -> Option<Vec<usize>> {
         let mut shown = BTreeSet::new();
         for clause in clauses {
             let mut found = clause.found(self.log, self.anchor, &self.bound);
@@ -135,7 +132,7 @@ impl<'a> Trial<'a> {
                 (Need::Must, None) | (Need::MustNot, Some(_)) => return None,
                 (Need::Ends, Some(_)) if !self.may_have_ended => return None,
                 (Need::Must | Need::May, Some(&nearest)) if !clause.label.is_empty() => {
-                    self.bound.push((clause.label, nearest));
+                    self.bound.push((&clause.label, nearest));
                 }
                 (Need::Must | Need::May | Need::MustNot | Need::Ends, _) => {}
             }
@@ -161,7 +158,7 @@ impl<'a> Trial<'a> {
             } else {
                 renderer.writer(line).or_else(|| Some(format!("pid {}", events[line].pid?)))
             };
-            name.unwrap_or_else(|| renderer.rule_set.phrase("server").into())
+            name.unwrap_or_else(|| renderer.text("unnamed-server"))
         };
         self.crowd = found.iter().copied().collect::<BTreeSet<_>>().into_iter().map(name).collect();
     }
@@ -171,14 +168,14 @@ impl<'a> Trial<'a> {
         if gap == "all" {
             return (self.crowd.len() > 1).then(|| renderer.list(self.crowd.clone()));
         }
-        let (label, gap) = gap.split_once('.').unwrap_or(("", gap));
+        let (label, gap) = gap.split_once('-').unwrap_or(("", gap));
         let line = self.bound.iter().find(|(name, _)| *name == label)?.1;
         let event = &self.log.events[line];
         match gap {
-            "I" if !label.is_empty() && event.role == Some('M') => {
-                renderer.writer(line).or_else(|| Some(renderer.rule_set.phrase("master").into()))
+            "writer" if !label.is_empty() && event.role == Some('M') => {
+                renderer.writer(line).or_else(|| Some(renderer.text("unnamed-master")))
             }
-            "I" => Some(renderer.writer_or_role(line)),
+            "writer" => Some(renderer.writer_or_role(line)),
             "span" => Some(renderer.duration(renderer.timeline.elapsed_ms(self.anchor, line)?)),
             _ => event.value(gap).filter(|it| !it.is_empty()).map(|it| renderer.value(it)),
         }

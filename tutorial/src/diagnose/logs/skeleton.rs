@@ -3,7 +3,7 @@
 //! People type lines off a screen, web pages swallow `<->`, and versions move a comma. As a last resort a
 //! line and a form are compared by their letters and digits alone.
 
-use super::template::{Gaps, Template};
+use super::pattern::{Captures, Pattern};
 
 /// With fewer letters than this, different lines begin to look alike.
 const LETTERS: usize = 16;
@@ -23,7 +23,7 @@ pub(super) struct Skeleton<'f> {
 }
 
 impl Letters {
-    pub(super) fn of(line: &str) -> Self {
+    pub(super) fn new(line: &str) -> Self {
         let (mut text, mut places) = (String::new(), Vec::new());
         for (at, byte) in line.bytes().enumerate() {
             // The sign before an event of a sentinel says whether it begins or ends.
@@ -38,9 +38,9 @@ impl Letters {
 
 impl<'f> Skeleton<'f> {
     /// Nothing if only signs part two gaps of the form, or if it has too few letters.
-    pub(super) fn of(form: &Template<'f>) -> Option<Self> {
-        let head = Letters::of(form.head).text;
-        let piece = |text: &str| Letters::of(text.trim_start_matches(['+', '-'])).text;
+    pub(super) fn new(form: &Pattern<'f>) -> Option<Self> {
+        let head = Letters::new(form.head).text;
+        let piece = |text: &str| Letters::new(text.trim_start_matches(['+', '-'])).text;
         let rest: Vec<_> = form.rest.iter().map(|(gap, text)| (*gap, piece(text))).collect();
         let letters = head.len() + rest.iter().map(|(_, text)| text.len()).sum::<usize>();
         let are_parted = rest.iter().rev().skip(1).all(|(_, text)| !text.is_empty());
@@ -48,7 +48,11 @@ impl<'f> Skeleton<'f> {
     }
 
     /// The gaps of `line`, if its letters are those of the form from end to end.
-    pub(super) fn fit<'t>(&self, line: &'t str, letters: &Letters) -> Option<Gaps<'f, 't>> {
+    pub(super) fn captures<'t>(
+        &self,
+        line: &'t str,
+        letters: &Letters,
+    ) -> Option<Captures<'f, 't>> {
         let mut rest = letters.text.strip_prefix(&self.head)?;
         let mut gaps = Vec::new();
         for (at, (gap, piece)) in self.rest.iter().enumerate() {

@@ -4,7 +4,7 @@
 //! levels and signs (`redis-4 |`, `[pod/redis-0/redis]`, `May 21 19:06:01 host1 redis[88]:`), or it stands
 //! above the lines: `==> 7001.log <==`, `$ kubectl logs redis-0`, `Log of replica 2:`.
 
-use super::{secrets, template::clipped, time};
+use super::{pattern::clipped, secrets, time};
 
 /// Longer names are cut.
 const NAME_BYTES: usize = 64;

@@ -11,13 +11,14 @@ pub(super) fn at_the_end(renderer: &Renderer<'_>, analysis: &Analysis<'_>) -> St
     let timeline = renderer.timeline;
     let is_cluster = timeline.processes.iter().any(|it| is_member(timeline, it));
     let (state, reason) = if is_cluster { of_cluster(analysis) } else { of_servers(timeline) };
-    let word = renderer.rule_set.phrase(state.id());
+
     let at = timeline.events.iter().rev().map(|event| event.at.as_str()).find(|at| !at.is_empty());
-    let reason = renderer.rule_set.phrase(reason);
-    let values = [("state", word), ("at", at.unwrap_or_default()), ("reason", reason)];
+    let id = if at.is_some() { "status-line-at" } else { "status-line" };
+    let (word, at, reason) =
+        (state.text(renderer.lang), at.unwrap_or_default(), renderer.text(reason));
     Status {
         state,
-        text: renderer.phrase(if at.is_some() { "status-at" } else { "status" }, &values),
+        text: renderer.format(id, &[("state", &word), ("at", &at), ("reason", &reason)]),
     }
 }
 
@@ -38,29 +39,29 @@ fn of_cluster(analysis: &Analysis<'_>) -> (State, &'static str) {
     let has_all_logs = timeline.servers.len() >= 3;
     let is_alone = open.len() == 1 && present.len() >= 3 && away().next().is_none();
     if is_alone && !has_finding(State::Down) {
-        (State::Unknown, "state-one-not-serving")
+        (State::Unknown, "status-one-not-serving")
     } else if last_open.is_some() && last_open > last_ok {
-        (State::Down, "state-not-serving")
+        (State::Down, "status-not-serving")
     } else if present.is_empty() && !has_all_logs {
-        (State::Unknown, "state-stopped")
+        (State::Unknown, "status-stopped")
     } else if has_finding(State::Down)
         || away().any(|it| it.is_master == Some(true) && it.successor.is_none())
     {
-        (State::Down, "state-no-master")
+        (State::Down, "status-no-master")
     } else if present.iter().any(|it| rejects_writes(timeline, it)) {
-        (State::Down, "state-no-writes")
+        (State::Down, "status-no-writes")
     } else if away().next().is_some() || last_open.is_some() {
-        (State::Degraded, "state-server-missing")
+        (State::Degraded, "status-server-missing")
     } else if present.iter().any(|it| has_no_link(timeline, it)) {
-        (State::Degraded, "state-no-link")
+        (State::Degraded, "status-no-link")
     } else if present.iter().any(|it| cannot_save(timeline, it)) {
-        (State::Degraded, "state-cannot-save")
+        (State::Degraded, "status-cannot-save")
     } else if has_finding(State::Degraded) {
-        (State::Degraded, "state-server-missing")
+        (State::Degraded, "status-server-missing")
     } else if has_finding(State::Unknown) || last_ok.is_none() {
-        (State::Unknown, "state-unknown")
+        (State::Unknown, "status-unknown")
     } else {
-        (State::Up, if has_all_logs { "state-up" } else { "state-up-here" })
+        (State::Up, if has_all_logs { "status-up" } else { "status-up-here" })
     }
 }
 
@@ -76,23 +77,23 @@ fn of_servers(timeline: &Timeline<'_>) -> (State, &'static str) {
     };
     let is_new_node = |it: &&&Process| timeline.lines(it, "myself.new").next().is_some();
     if !sentinels.is_empty() && sentinels.iter().all(misses_master) {
-        (State::Down, "state-sentinel-master")
+        (State::Down, "status-sentinel-master")
     } else if !all.is_empty() && all.iter().all(|it| it.end != End::NotLogged) {
-        (State::Down, "state-not-running")
+        (State::Down, "status-not-running")
     } else if running().any(|it| rejects_writes(timeline, it)) {
-        (State::Down, "state-no-writes")
+        (State::Down, "status-no-writes")
     } else if running().any(|it| has_no_link(timeline, it)) {
-        (State::Degraded, "state-no-link")
+        (State::Degraded, "status-no-link")
     } else if running().any(|it| cannot_save(timeline, it)) {
-        (State::Degraded, "state-cannot-save")
+        (State::Degraded, "status-cannot-save")
     } else if all.iter().any(|it| it.end != End::NotLogged) {
-        (State::Degraded, "state-not-running")
+        (State::Degraded, "status-not-running")
     } else if running().next().is_some()
         && running().all(|it| it.ready.is_some() && !is_new_node(&it))
     {
-        (State::Up, "state-running")
+        (State::Up, "status-running")
     } else {
-        (State::Unknown, "state-unknown")
+        (State::Unknown, "status-unknown")
     }
 }
 

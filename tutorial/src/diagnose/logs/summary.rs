@@ -8,6 +8,7 @@ use super::{
     render::Renderer,
     timeline::{End, Episode, Kind, Line, Loaded, Outcome, Process, Timeline},
 };
+use crate::diagnose::messages::MESSAGES;
 
 /// So many of the latest entries are kept.
 const ENTRIES: usize = 40;
@@ -42,7 +43,7 @@ pub(super) fn of(renderer: &Renderer<'_>) -> Vec<TimelineEntry> {
     let mut all: Vec<(Line, String)> = Vec::new();
     for process in &timeline.processes {
         all.extend(start(renderer, process));
-        all.extend(end(process).map(|(line, phrase)| (line, renderer.phrase(phrase, &[]))));
+        all.extend(end(process).map(|(line, phrase)| (line, renderer.text(phrase))));
     }
     all.extend(timeline.episodes.iter().filter_map(|it| episode(renderer, it)));
     all.extend((0..timeline.events.len()).filter_map(|line| single(renderer, line)));
@@ -80,12 +81,12 @@ impl Entry {
             first_lines.filter_map(|it| renderer.writer(it.first())).collect();
         names.sort();
         let who = match self.servers.len() {
-            n @ 3.. => renderer.phrase("servers", &[("n", &n.to_string())]),
+            n @ 3.. => renderer.format("list-count", &[("n", &n)]),
             _ => names.join(", "),
         };
-        let values = [("text", self.text.as_str()), ("until", &timeline.events[self.last].at)];
+        let until = &timeline.events[self.last].at;
         let text = if self.times > 2 {
-            renderer.phrase("entry-repeated", &values)
+            renderer.format("entry-repeated", &[("text", &self.text), ("until", until)])
         } else {
             self.text.clone()
         };
@@ -106,7 +107,7 @@ fn start(renderer: &Renderer<'_>, process: &Process) -> Option<(Line, String)> {
         Loaded::AppendOnlyFile(_) => "entry-start-aof",
         Loaded::Unknown => "entry-start",
     };
-    Some((process.ready.filter(|_| !is_first).or(process.start)?, renderer.phrase(phrase, &[])))
+    Some((process.ready.filter(|_| !is_first).or(process.start)?, renderer.text(phrase)))
 }
 
 fn end(process: &Process) -> Option<(Line, &'static str)> {
@@ -138,14 +139,14 @@ fn episode(renderer: &Renderer<'_>, episode: &Episode) -> Option<(Line, String)>
         (Kind::Migration, Outcome::Succeeded(_)) => "entry-moved",
         (Kind::Migration, Outcome::Failed(_)) => "entry-not-moved",
         (Kind::Outage, _) if has("sentinel.*") => {
-            return Some((episode.first(), renderer.phrase("entry-sdown", &[])));
+            return Some((episode.first(), renderer.text("entry-sdown")));
         }
         (Kind::Outage, _) if has_served(timeline, episode.first()) => {
-            return Some((episode.first(), renderer.phrase("entry-down", &[])));
+            return Some((episode.first(), renderer.text("entry-down")));
         }
         _ => return None,
     };
-    Some((episode.last(), renderer.phrase(phrase, &[])))
+    Some((episode.last(), renderer.text(phrase)))
 }
 
 fn single(renderer: &Renderer<'_>, line: Line) -> Option<(Line, String)> {
@@ -158,5 +159,5 @@ fn single(renderer: &Renderer<'_>, line: Line) -> Option<(Line, String)> {
     let phrase =
         listed.or(is_import.then_some("entry-moved")).or(is_recovery.then_some("entry-up"))?;
     let value = |gap: &str| timeline.value(line, gap).map(|value| renderer.value(value));
-    Some((line, renderer.text(renderer.rule_set.phrase(phrase), &value)?))
+    Some((line, renderer.sentence(&MESSAGES, phrase, &value)?))
 }

@@ -8,11 +8,12 @@ use std::collections::{BTreeMap, VecDeque};
 
 use super::{
     Event, LineGroup, Report, Weight,
-    rule_set::Found,
-    template::{self, clipped},
+    line_kinds::{EXPLANATIONS, LineMatch},
+    pattern::{self, clipped},
     time::{Calendar, Time},
     writers::Writers,
 };
+use crate::{Lang, diagnose::messages::format_with};
 
 /// Bytes that are kept of a line, and of a value in it.
 const LINE_BYTES: usize = 600;
@@ -79,6 +80,7 @@ type Author = (usize, u32);
 
 #[derive(Debug, Default)]
 pub(super) struct Tally {
+    lang: Lang,
     report: Report,
     told: Vec<LineGroup>,
     /// Places in `told`, by the place of the kind and what tells its messages apart.
@@ -98,6 +100,10 @@ pub(super) struct Tally {
 }
 
 impl Tally {
+    pub(super) fn new(lang: Lang) -> Self {
+        Self { lang, ..Self::default() }
+    }
+
     pub(super) fn count_cut(&mut self) {
         self.report.cut_lines += 1;
     }
@@ -106,7 +112,7 @@ impl Tally {
         self.writers.begin_file();
     }
 
-    pub(super) fn add(&mut self, said: &LogMessage, found: Option<&Found<'_, '_>>) {
+    pub(super) fn add(&mut self, said: &LogMessage, found: Option<&LineMatch<'_>>) {
         self.report.lines += 1;
         // The line of another program tells neither the name of a server nor its time.
         let is_servers = said.is_stamped || found.is_some();
@@ -124,7 +130,7 @@ impl Tally {
                 told.who.push(said.who.clone());
             }
         }
-        let id = found.map_or("", |found| found.kind.id);
+        let id = found.map_or("", |found| found.kind.event_id());
         let writer = server.map_or(0, |server| self.writers.of(server, said, time_ms, id));
         if let Some(found) = found.filter(|_| !id.is_empty()) {
             self.track(said, found, (server.unwrap_or(SERVERS), writer), time_ms);
@@ -171,28 +177,30 @@ impl Tally {
         Some(*place)
     }
 
-    fn known(&mut self, said: &LogMessage, found: &Found<'_, '_>) -> usize {
+    fn known(&mut self, said: &LogMessage, found: &LineMatch<'_>) -> usize {
         let kind = found.kind;
         let value = |name: &str| {
-            let (_, value) = found.gaps.iter().find(|(gap, _)| *gap == name)?;
-            Some(clipped(template::short(value), VALUE_BYTES))
+            let (_, value) = found.captures.iter().find(|(gap, _)| *gap == name)?;
+            Some(clipped(pattern::short(value), VALUE_BYTES))
         };
-        let words = template::fill(kind.words, value).unwrap_or_default();
-        let mut key = [if said.is_story { &said.who } else { "" }, &words].concat().into_bytes();
+        // Equal values give equal explanations, so only the first line of a group is formatted.
+        let values: Option<Vec<String>> = kind.variables().iter().copied().map(value).collect();
+        let values = values.map(|values| values.join("\n") + "\n").unwrap_or_default();
+        let mut key = [if said.is_story { &said.who } else { "" }, &values].concat().into_bytes();
         // Errors that are explained alike may still name different causes.
         if kind.weight == Weight::Bad {
             key.extend(shape(&said.text));
         }
-        let places = self.places.entry(Some(found.place)).or_default();
+        let places = self.places.entry(Some(found.index)).or_default();
         let limit = if said.is_story { STORY_VARIANTS } else { VARIANTS };
         let is_mixed = places.len() >= limit && !places.contains_key(&key);
         *places.entry(if is_mixed { Vec::new() } else { key }).or_insert_with(|| {
-            let (lesson, rule) = (kind.lesson.into(), kind.rule.into());
+            let explanation = format_with(&EXPLANATIONS, self.lang, &kind.message, &value);
             self.told.push(LineGroup {
                 weight: kind.weight,
-                words,
-                lesson,
-                rule,
+                words: explanation.unwrap_or_default().text,
+                lesson: kind.lesson.clone(),
+                rule: kind.decision.clone(),
                 is_mixed,
                 ..told(said)
             });
@@ -224,14 +232,14 @@ impl Tally {
     fn track(
         &mut self,
         said: &LogMessage,
-        found: &Found<'_, '_>,
+        found: &LineMatch<'_>,
         by: Author,
         time_ms: Option<i64>,
     ) {
         let values =
-            found.gaps.iter().map(|(gap, value)| ((*gap).into(), clipped(value, VALUE_BYTES)));
+            found.captures.iter().map(|(gap, value)| ((*gap).into(), clipped(value, VALUE_BYTES)));
         let event = Event {
-            id: found.kind.id.into(),
+            id: found.kind.event_id().into(),
             who: said.who.clone(),
             pid: said.pid,
             writer: by.1,
@@ -243,9 +251,9 @@ impl Tally {
             values: values.collect(),
             is_after_gap: false,
         };
-        let has_room = self.tracks.len() < TRACKS || self.tracks.contains_key(&(found.place, by));
+        let has_room = self.tracks.len() < TRACKS || self.tracks.contains_key(&(found.index, by));
         let track =
-            self.tracks.entry((found.place, if has_room { by } else { (SERVERS, 0) })).or_default();
+            self.tracks.entry((found.index, if has_room { by } else { (SERVERS, 0) })).or_default();
         if track.len() >= FIRST_EVENTS + LAST_EVENTS {
             track.remove(FIRST_EVENTS);
             track[FIRST_EVENTS].2.is_after_gap = true;

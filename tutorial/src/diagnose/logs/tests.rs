@@ -1,16 +1,28 @@
 //! Forms, the list, and whether every diagnosis can be reached.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, fs};
+
+use slotscope_core::explain::REASON_IDS;
 
 use super::{
-    clause::{Clause, Need, Side},
+    clause::{Clause, Need, ParseClauseError, Side},
+    line_kinds::{EXPLANATIONS, LINE_KINDS},
+    rule_set::{RULE_MESSAGES, RULE_SET},
     *,
 };
+use crate::{Lang, diagnose::messages::format_with};
 
 const ID: &str = "fea781a76cf0dc84b047bdee3f82112be362d483";
 
 fn told(log: &str) -> Vec<LineGroup> {
-    RuleSet::read(&source::edition("en")).explain(log)
+    explain_lines(log, Lang::En)
+}
+
+/// A line that matches `pattern`, with these values in its placeholders.
+fn example_line(pattern: &str, value: impl Fn(&str) -> String) -> String {
+    let pattern = pattern::Pattern::new(pattern);
+    let rest = pattern.rest.iter().map(|(name, literal)| value(name) + literal);
+    pattern.head.to_owned() + &rest.collect::<String>()
 }
 
 #[test]
@@ -34,7 +46,7 @@ fn what_stands_in_front_of_a_line_does_not_matter() {
 
 #[test]
 fn gaps_hold_what_stands_there() {
-    let fit = |form, text| template::Template::new(form).fit(text);
+    let fit = |form, text| pattern::Pattern::new(form).captures(text);
     assert_eq!(fit("a {x} b {y}", "a 1 b 2 b 3"), Some(vec![("x", "1"), ("y", "2 b 3")]));
     assert_eq!(fit("{x} of {y}.", "3 of 4."), Some(vec![("x", "3"), ("y", "4")]));
     assert_eq!(fit("all", "all"), Some(vec![]));
@@ -42,11 +54,7 @@ fn gaps_hold_what_stands_there() {
     for (form, text) in [("all", "all of it"), ("a{x}a", "a"), ("{x} of {y}.", "3 of 4")] {
         assert_eq!(fit(form, text), None, "{form}: {text}");
     }
-    let value = |gap: &str| Some(if gap == "who" { template::short(ID) } else { "who" }.to_owned());
-    assert_eq!(
-        template::fill("{who} is {x}, says who?", value).unwrap(),
-        "fea781a7 is who, says who?"
-    );
+    assert_eq!(pattern::short(ID), "fea781a7");
 }
 
 #[test]
@@ -63,55 +71,101 @@ fn lines_that_say_the_same_are_one_and_unknown_ones_stay_as_they_are() {
 }
 
 #[test]
-fn diagnoses_are_complete_in_both_languages() {
-    let ids: Vec<&str> = source::entries().map(|entry| entry.id).collect();
-    let gaps = |words: &str| {
-        words.split(['{', '}']).skip(1).step_by(2).map(String::from).collect::<BTreeSet<_>>()
-    };
-    let blocks = source::blocks();
-    for (at, block) in blocks.iter().enumerate() {
-        let parts: &[&str] = match block.sort {
-            "case" | "finding" => &["what"],
-            "because" | "reason" | "topic" | "candidate" => &["why", "do"],
-            "cause" if block.words.len() > 2 => &["why", "do"],
-            "cause" => &["why"],
-            "advice" => &["do"],
-            "phrase" => &["say"],
-            other => panic!("`{other}` begins no block"),
-        };
-        let (_, gravity) = block.about.split_once(' ').unwrap_or_default();
-        assert!(block.sort != "case" || rule_set::Importance::of(gravity).is_some(), "{block:?}");
-        for part in parts {
-            let of = |lang| {
-                block.words.iter().find(|it| (it.0, it.1) == (*part, lang)).map(|it| gaps(it.2))
-            };
-            assert!(of("en").is_some() && of("en") == of("zh"), "{block:?}");
-        }
-        let is_cause = matches!(block.sort, "because" | "cause") && block.id != "not-shown";
-        assert!(!is_cause || ["shown", "likely", "undecided"].contains(&block.about), "{block:?}");
-        let (lists, clauses): (Vec<&str>, Vec<&str>) =
-            block.clauses.iter().partition(|row| row.starts_with("candidates "));
-        for id in lists.iter().flat_map(|row| row.split(' ').skip(1)) {
-            let is_it = |other: &source::Block| (other.sort, other.id) == ("candidate", id);
-            assert!(blocks.iter().any(is_it), "no candidate is called `{id}`");
-        }
-        for text in &clauses {
-            let clause = Clause::read(text).unwrap_or_else(|| panic!("`{text}` is no clause"));
-            for own in &clause.ids {
-                let names = |id: &&str| timeline::matches_id(own, id);
-                assert!(ids.iter().any(names), "no line is called `{own}`");
+fn line_kinds_are_complete_and_none_hides_another() {
+    /// Words that the lessons avoid, too.
+    const BANNED: [&str; 8] = ["所有者", "主张", "要票", "拒票", "大多数", "舞台", "账本", "死"];
+    let mut messages = Vec::from_iter(LINE_KINDS.iter().map(|kind| kind.message.as_str()));
+    messages.sort_unstable();
+    assert_eq!(messages, EXPLANATIONS.ids());
+    let lessons: BTreeSet<String> = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/lessons"))
+        .unwrap()
+        .map(|entry| entry.unwrap().file_name().to_string_lossy().chars().take(2).collect())
+        .collect();
+    for kind in LINE_KINDS.iter() {
+        assert!(kind.lesson.is_empty() || lessons.contains(&kind.lesson), "{kind:?}");
+        assert!(kind.decision.is_empty() || REASON_IDS.contains(&&*kind.decision), "{kind:?}");
+        for lang in Lang::ALL {
+            // A number is not a word of any other pattern.
+            let expected = format_with(&EXPLANATIONS, lang, &kind.message, &|_| Some("7".into()));
+            let expected = expected.unwrap().text;
+            assert_eq!(BANNED.iter().find(|word| expected.contains(**word)), None, "{expected}");
+            for pattern in &kind.patterns {
+                for name in kind.variables() {
+                    assert!(pattern.contains(&format!("{{{name}}}")), "{pattern} lacks {name}");
+                }
+                let groups = explain_lines(&example_line(pattern, |_| "7".into()), lang);
+                let explanations = Vec::from_iter(groups.iter().map(|group| &group.words));
+                assert_eq!(explanations, [&expected], "another kind matches {pattern}");
             }
         }
-        let is_last = blocks.get(at + 1).is_none_or(|next| next.sort != "because");
-        let always_holds = clauses.iter().all(|clause| clause.starts_with("show-"));
-        assert!(block.sort != "because" || !is_last || always_holds, "{block:?} may not hold");
     }
 }
 
+#[test]
+fn the_rules_use_exactly_the_messages_of_the_catalog() {
+    let mut used = BTreeSet::new();
+    let mut add = |message: String, attributes: &[&str]| {
+        for attribute in attributes {
+            assert!(used.insert(format!("{message}.{attribute}")), "{message} is used twice");
+        }
+    };
+    let mut candidates = BTreeSet::new();
+    for rule in &RULE_SET.rules {
+        add(rule.message(), &["what"]);
+        for cause in &rule.causes {
+            add(rule.cause_message(cause), &["why", "advice"]);
+            candidates.extend(&cause.candidates);
+        }
+    }
+    for finding in &RULE_SET.findings {
+        add(finding.message(), &["what"]);
+    }
+    for cause in &RULE_SET.finding_causes {
+        let has_advice = RULE_MESSAGES.contains(&format!("cause-{}.advice", cause.id));
+        add(format!("cause-{}", cause.id), if has_advice { &["why", "advice"] } else { &["why"] });
+        candidates.extend(&cause.candidates);
+    }
+    for id in candidates {
+        add(format!("candidate-{id}"), &["why", "check"]);
+    }
+    for (prefix, rules) in [("system-error", &RULE_SET.system_errors), ("topic", &RULE_SET.topics)]
+    {
+        for rule in rules {
+            add(format!("{prefix}-{}", rule.id), &["why", "advice"]);
+        }
+    }
+    // Code chooses the advice of a finding. The integration tests reach all of it.
+    let defined = RULE_MESSAGES.ids().into_iter().filter(|id| !id.starts_with("advice-")).collect();
+    assert_eq!(Vec::from_iter(used.symmetric_difference(&defined)), [""; 0]);
+}
+
+#[test]
+fn clauses_name_known_events_and_the_last_cause_always_holds() {
+    for rule in &RULE_SET.rules {
+        let clauses = rule.causes.iter().flat_map(|cause| &cause.clauses).chain(&rule.clauses);
+        for id in clauses.flat_map(|clause| &clause.ids) {
+            let is_known = LINE_KINDS.iter().any(|kind| timeline::matches_id(id, kind.event_id()));
+            assert!(is_known, "{}: there is no event `{id}`", rule.id);
+        }
+        let last = rule.causes.last().unwrap();
+        assert!(last.clauses.iter().all(|clause| clause.need == Need::May), "{}", rule.id);
+    }
+}
+
+#[test]
+fn a_malformed_clause_is_rejected() {
+    let error = |text: &str| Clause::try_from(text.to_owned()).unwrap_err();
+    assert_eq!(error("not-after a"), ParseClauseError::UnknownVerb("not-after".into()));
+    assert_eq!(error("see"), ParseClauseError::MissingIds);
+    assert_eq!(error("near a anybody"), ParseClauseError::UnknownOption("anybody".into()));
+    assert!(matches!(error("near a within=1s"), ParseClauseError::Number(_)));
+}
+
 /// A line that passes the tests of these clauses, in each form that it may have.
-fn lines_for(clauses: &[&Clause<'_>]) -> Vec<String> {
-    let entries =
-        source::entries().filter(|entry| clauses.iter().all(|clause| clause.names(entry.id)));
+fn lines_for(clauses: &[&Clause]) -> Vec<String> {
+    let entries = LINE_KINDS
+        .iter()
+        .filter(|entry| clauses.iter().all(|clause| clause.names(entry.event_id())));
     let tests = || clauses.iter().flat_map(|clause| &clause.tests);
     let value = |gap: &str| {
         let wanted = tests().filter_map(|test| match (test.is_reference, test.is_negated) {
@@ -127,23 +181,21 @@ fn lines_for(clauses: &[&Clause<'_>]) -> Vec<String> {
             _ => None,
         });
         let wanted = wanted.collect::<Vec<_>>().join(" ");
-        Some(if wanted.is_empty() {
+        if wanted.is_empty() {
             if ["n", "offset"].contains(&gap) { "0" } else { "7" }.into()
         } else {
             wanted
-        })
+        }
     };
-    entries.flat_map(|entry| entry.forms).filter_map(|form| template::fill(form, value)).collect()
+    entries.flat_map(|entry| &entry.patterns).map(|form| example_line(form, value)).collect()
 }
 
 /// Each cause is the answer to some log that has just the lines that it asks for.
 #[test]
 fn no_diagnosis_hides_another() {
-    let edition = source::edition("en");
-    let rule_set = RuleSet::read(&edition);
     let mut hidden = Vec::new();
     for (case, cause) in
-        rule_set.cases.iter().flat_map(|case| case.causes.iter().map(move |it| (case, it)))
+        RULE_SET.rules.iter().flat_map(|case| case.causes.iter().map(move |it| (case, it)))
     {
         let needed =
             || case.clauses.iter().chain(&cause.clauses).filter(|it| it.need == Need::Must);
@@ -164,13 +216,13 @@ fn no_diagnosis_hides_another() {
         };
         let id = format!("{}/{}", case.id, cause.id);
         let role = needed().flat_map(|it| &it.tests).find(|test| test.gap == "role");
-        let role = role.map_or("m", |test| test.wanted).to_uppercase();
+        let role = role.map_or("m", |test| &test.wanted).to_uppercase();
         let is_reached = (0..8).any(|variant| {
             anchors.iter().any(|anchor| {
                 let lines =
                     [around(false, variant), vec![(7, 0, anchor.clone())], around(true, variant)]
                         .concat();
-                let mut reader = Reader::new(&rule_set);
+                let mut reader = Reader::new(Lang::En);
                 for (pid, apart_s, line) in lines {
                     let (minute, second) = ((1800 + apart_s) / 60, (1800 + apart_s) % 60);
                     let stamp = format!("{pid}:{role} 21 May 2025 19:{minute:02}:{second:02}.458");

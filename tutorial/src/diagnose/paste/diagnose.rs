@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use slotscope_core::cluster::bus::NodeFlags;
 
 use super::{
-    rules::Finding,
+    rules::{Finding, Flag},
     view::{Command, Server, View, list, merged, ranges, slot_count},
 };
 
@@ -20,7 +20,7 @@ const PROOF_MAX: usize = 3;
 pub(super) fn diagnose(view: &View) -> Vec<Finding> {
     let mut findings = unserved(view);
     // What a server that hears no majority says about replicas only repeats that.
-    if !findings.first().is_some_and(|first| first.rule.has_flag("isolated")) {
+    if !findings.first().is_some_and(|first| first.rule.has_flag(Flag::Isolated)) {
         findings.extend(degraded(view));
     }
     let open = view.servers.iter().find(|server| !server.open_slots.is_empty());

@@ -8,7 +8,7 @@
 use std::{collections::BTreeMap, sync::LazyLock};
 
 use super::{
-    rules::{Finding, RULES},
+    rules::{Finding, Flag, RULES},
     scanner::{LineLocation, quote},
 };
 
@@ -27,7 +27,7 @@ type Index = Vec<Vec<(usize, &'static str)>>;
 static INDEX: LazyLock<Index> = LazyLock::new(|| {
     let mut index: Index = vec![Vec::new(); 1 << 14];
     for (position, rule) in RULES.iter().enumerate() {
-        for text in &rule.texts {
+        for text in &rule.patterns {
             if let [a, b, ..] = text.as_bytes() {
                 index[key(*a, *b)].push((position, text));
             }
@@ -71,15 +71,17 @@ impl ErrorsParser {
             if self.found.contains_key(&hit.rule) {
                 continue;
             }
-            let mut finding =
-                Finding { proof: vec![place.proof_around(line, hit.at)], ..Finding::of(rule) };
+            let mut finding = Finding {
+                proof: vec![place.proof_around(line, hit.at)],
+                ..Finding::from_rule(rule)
+            };
             // A value may lie in the part of the line that is hidden as a secret.
             let shown = finding.proof.first().map_or("", |proof| proof.line.as_str());
             let visible =
                 |value| if shown.contains(value) { quote(value, 80) } else { "…".into() };
             let values = hit.values.iter().map(|(name, value)| (*name, visible(*value))).collect();
             finding.values = values;
-            if rule.has_flag("generic") {
+            if rule.has_flag(Flag::Generic) {
                 self.pending.insert(hit.rule, (place.number, finding));
             } else {
                 self.found.insert(hit.rule, finding);
@@ -115,9 +117,9 @@ pub(super) fn nest(errors: Vec<Finding>) -> Vec<Finding> {
             let (a, b) = error.proof.first().zip(other.proof.first())?;
             (a.who == b.who).then(|| a.number.abs_diff(b.number))
         };
-        if error.rule.has_flag("wrapper") {
+        if error.rule.has_flag(Flag::Wrapper) {
             let is_cause = |other: &&mut Finding| {
-                !other.rule.has_flag("wrapper")
+                !other.rule.has_flag(Flag::Wrapper)
                     && distance(other).is_some_and(|it| it <= TRACE_LINES)
             };
             if let Some(cause) = kept.iter_mut().find(is_cause) {

@@ -9,12 +9,15 @@ use slotscope_core::cluster::nodes_conf::copied::Trouble;
 
 use super::{
     diagnose::diagnose,
-    rules::{Finding, phrase},
+    rules::{Finding, Flag},
     view::{Command, View},
 };
 use crate::{
     Lang,
-    diagnose::status::{State, Status},
+    diagnose::{
+        messages::MESSAGES,
+        status::{State, Status},
+    },
 };
 
 /// All that the scanner has found.
@@ -45,7 +48,7 @@ impl Evidence {
         let mut diagnosed: Vec<(&View, Vec<Finding>)> =
             latest.map(|view| (view, diagnose(view))).collect();
         diagnosed.reverse();
-        let is_isolated = |finding: &Finding| finding.rule.has_flag("isolated");
+        let is_isolated = |finding: &Finding| finding.rule.has_flag(Flag::Isolated);
         let has_majority = diagnosed.iter().any(|(view, findings)| {
             view.command == Command::Nodes && !view.is_partial && !findings.iter().any(is_isolated)
         });
@@ -67,11 +70,11 @@ impl Evidence {
         let first_view_state =
             findings.iter().find(|it| it.value("command").is_some()).map(Finding::state);
         findings.retain(|it| {
-            let is_repeated = it.rule.has_flag("summary")
+            let is_repeated = it.rule.has_flag(Flag::Summary)
                 && first_view_state.is_some_and(|state| state <= it.state());
             !is_repeated
-                && (told.is_empty() || !it.rule.has_flag("fine"))
-                && told.insert(it.rule.id)
+                && (told.is_empty() || !it.rule.has_flag(Flag::Healthy))
+                && told.insert(&it.rule.id)
         });
         (findings, shown)
     }
@@ -81,23 +84,22 @@ impl Evidence {
 pub(super) fn status_of(finding: &Finding, lang: Lang) -> Status {
     let state = finding.state();
     let frame = match finding {
-        _ if state == State::Unknown => "first-line-unknown",
-        _ if !finding.rule.texts.is_empty() => "first-line-error",
-        _ if finding.seen_by.is_empty() => "first-line",
-        _ => "first-line-of",
+        _ if state == State::Unknown => "paste-status-unknown",
+        _ if !finding.rule.patterns.is_empty() => "paste-status-error",
+        _ if finding.seen_by.is_empty() => "paste-status",
+        _ => "paste-status-seen-by",
     };
-    let reason = finding.reason(lang).unwrap_or_else(|| phrase(lang, "error-alone", &[]));
-    let values = [
-        ("state", phrase(lang, state.id(), &[])),
-        ("who", finding.seen_by.clone()),
-        ("reason", reason),
-    ];
-    let mut text = phrase(lang, frame, &values);
+    let reason = finding.reason(lang).unwrap_or_else(|| MESSAGES.text(lang, "paste-error-alone"));
+    let mut text = MESSAGES.format(
+        lang,
+        frame,
+        &[("state", &state.text(lang)), ("who", &finding.seen_by), ("reason", &reason)],
+    );
     if let (State::Down, Some(own), Some(all)) =
         (state, finding.value("n"), finding.value("unserved"))
         && own != all
     {
-        text = phrase(lang, "in-all", &[("line", text), ("n", all.into())]);
+        text = MESSAGES.format(lang, "paste-in-all", &[("line", &text), ("n", &all)]);
     }
     Status { state, text }
 }

@@ -8,7 +8,7 @@ use super::{
     diagnose::diagnose,
     evidence::{Evidence, status_of},
     info::InfoParser,
-    rules::Finding,
+    rules::{Finding, Flag},
     scanner::LineLocation,
     view::{NODES_LIMIT, Server, View, list},
 };
@@ -52,7 +52,7 @@ impl LiveStatus {
                 lines_read += view.servers.len();
                 names.extend(view.servers.iter().map(|it| (it.id.clone(), it.name.clone())));
                 // The `cluster_state` of a node that is cut off says nothing about the others.
-                if !diagnose(&view).iter().any(|it| it.rule.has_flag("isolated")) {
+                if !diagnose(&view).iter().any(|it| it.rule.has_flag(Flag::Isolated)) {
                     info = &node.told.info;
                 }
                 evidence.views.push(view);

@@ -4,11 +4,9 @@
 //! `CLUSTER INFO`, `CLUSTER SHARDS`, `CLUSTER SLOTS`, `INFO` and client errors:
 //!
 //! ```
-//! use slotscope_tutorial::{Lang, diagnose::{logs, paste::Reader, status::State}};
+//! use slotscope_tutorial::{Lang, diagnose::{paste::Reader, status::State}};
 //!
-//! let edition = logs::source::edition("en");
-//! let rules = logs::RuleSet::read(&edition);
-//! let mut reader = Reader::new(&rules, Lang::En);
+//! let mut reader = Reader::new(Lang::En);
 //! reader.feed(b"(error) CLUSTERDOWN Hash slot not served\n").unwrap();
 //! let report = reader.finish().unwrap().report;
 //! assert_eq!(report.status.unwrap().state, State::Down);
@@ -31,5 +29,5 @@ mod scanner;
 mod view;
 
 pub use live::{LiveNode, LiveStatus};
-pub use reader::{Explanation, Reader, status};
+pub use reader::{Explanation, ReadError, Reader, status};
 pub use view::NODES_LIMIT;

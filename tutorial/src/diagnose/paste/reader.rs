@@ -3,12 +3,15 @@
 //! A pasted state is the present, so it decides the first line; then comes the log; an error alone comes last.
 //! The answers are in the same order, except that the log's answer leads while the cluster is not down.
 
-use slotscope_core::{cluster::nodes_conf::copied::NODES_MAX, slot::SLOTS};
+use slotscope_core::{
+    cluster::nodes_conf::copied::{NODES_MAX, Trouble},
+    slot::SLOTS,
+};
 
 use super::{
     errors::{is_client_error, nest},
     evidence::{Evidence, status_of},
-    rules::{Finding, phrase},
+    rules::{Finding, Flag},
     scanner::{Scanner, quote},
     view::{Command, NODES_LIMIT, View, slot_count},
 };
@@ -16,9 +19,11 @@ use crate::{
     Lang,
     diagnose::{
         cluster_summary,
-        logs::{self, Answer, LIMIT_BYTES, Refusal, Report, RuleSet, Weight},
+        logs::{self, Answer, LIMIT_BYTES, Refusal, Report, Weight},
+        messages::MESSAGES,
         status::{State, Status},
     },
+    i18n::Args,
 };
 
 /// A long output of `CLUSTER NODES` is withheld from the log reader after so many bytes. It would otherwise
@@ -44,24 +49,49 @@ pub struct Explanation {
     pub fits_lab: bool,
 }
 
+/// Why a paste, or a part of it, cannot be read.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.message(Lang::FIRST))]
+pub enum ReadError {
+    /// The input as a whole is rejected.
+    Refused(Refusal),
+    /// An output of `CLUSTER NODES` cannot be parsed.
+    DamagedNodes(Trouble),
+    /// The outputs list more than [`NODES_LIMIT`] nodes.
+    TooManyNodes,
+}
+
+impl ReadError {
+    /// Says what is wrong, and what to paste instead.
+    #[must_use]
+    pub fn message(&self, lang: Lang) -> String {
+        match self {
+            Self::Refused(refusal) => refusal.message(lang),
+            Self::DamagedNodes(error) => quote(&cluster_summary::trouble(lang, error), 400),
+            Self::TooManyNodes => {
+                MESSAGES.format(lang, "paste-too-many-nodes", &[("n", &NODES_LIMIT)])
+            }
+        }
+    }
+}
+
 /// Reads any paste in pieces, in linear time.
 #[derive(Debug)]
-pub struct Reader<'b> {
-    rule_set: &'b RuleSet<'b>,
+pub struct Reader {
     lang: Lang,
-    logs: logs::Reader<'b>,
+    logs: logs::Reader,
     scanner: Scanner,
     bytes: u64,
     file_bytes: u64,
     refusal: Option<Refusal>,
 }
 
-impl<'b> Reader<'b> {
+impl Reader {
     /// A reader that has read nothing. The rule set is that of the same language.
     #[must_use]
-    pub fn new(rule_set: &'b RuleSet<'b>, lang: Lang) -> Self {
-        let (logs, scanner) = (logs::Reader::new(rule_set), Scanner::default());
-        Self { rule_set, lang, logs, scanner, bytes: 0, file_bytes: 0, refusal: None }
+    pub fn new(lang: Lang) -> Self {
+        let (logs, scanner) = (logs::Reader::new(lang), Scanner::default());
+        Self { lang, logs, scanner, bytes: 0, file_bytes: 0, refusal: None }
     }
 
     /// What is fed from now on is another file, from the server `name`. A single file needs no name.
@@ -105,23 +135,24 @@ impl<'b> Reader<'b> {
     ///
     /// # Errors
     /// One sentence: why nothing could be read.
-    pub fn finish(self) -> Result<Explanation, String> {
-        let (rule_set, lang) = (self.rule_set, self.lang);
+    pub fn finish(self) -> Result<Explanation, ReadError> {
+        let lang = self.lang;
         let mut log = self.logs.finish();
         let final_refusal = log.refusal.filter(|refusal| *refusal != Refusal::NotALog);
         if let Some(refusal) = self.refusal.or(final_refusal) {
-            return Err(rule_set.refusal(refusal).into());
+            return Err(ReadError::Refused(refusal));
         }
         let mut evidence = self.scanner.finish();
         let errors = client_errors(std::mem::take(&mut evidence.errors), &log);
         let (state, view) = evidence.state();
-        let mut notes = problems(&evidence, lang);
+        let mut skipped = read_errors(&evidence);
+        let mut notes: Vec<String> = skipped.iter().map(|error| error.message(lang)).collect();
         if state.is_empty() && errors.is_empty() {
             let has_log = log.refusal.is_none() && (evidence.has_log || notes.is_empty());
             if has_log {
                 return Ok(Explanation { report: log, notes, ..Explanation::default() });
             }
-            return Err(notes.pop().unwrap_or_else(|| rule_set.refusal(Refusal::NotALog).into()));
+            return Err(skipped.pop().unwrap_or(ReadError::Refused(Refusal::NotALog)));
         }
         let mut own_lines = log.groups.iter().filter(|told| !is_client_error(&told.line));
         let has_news = own_lines.any(|told| matches!(told.weight, Weight::Bad | Weight::New));
@@ -130,7 +161,7 @@ impl<'b> Reader<'b> {
         }
         let was_worse = log.status.as_ref().is_some_and(|status| status.state < State::Up);
         if was_worse && state.first().is_some_and(|first| first.state() == State::Up) {
-            notes.push(phrase(lang, "log-is-older", &[]));
+            notes.push(MESSAGES.text(lang, "paste-log-is-older"));
         }
         let mut explanation = Explanation {
             report: merge(log, has_news, &state, &errors, lang),
@@ -141,7 +172,7 @@ impl<'b> Reader<'b> {
             explanation.describe(view, evidence.views.len(), lang);
             explanation
                 .notes
-                .extend(evidence.has_saved_file.then(|| phrase(lang, "saved-file", &[])));
+                .extend(evidence.has_saved_file.then(|| MESSAGES.text(lang, "paste-saved-file")));
         }
         Ok(explanation)
     }
@@ -151,23 +182,23 @@ impl Explanation {
     fn describe(&mut self, view: &View, outputs: usize, lang: Lang) {
         let replicas = view.servers.iter().filter(|server| server.is_replica()).count();
         let owned = usize::from(SLOTS) - slot_count(&view.unowned());
-        let values = [
-            ("command", view.command.name().to_owned()),
-            ("masters", (view.servers.len() - replicas).to_string()),
-            ("replicas", replicas.to_string()),
-            ("slots", owned.to_string()),
+        let args: &Args<'_> = &[
+            ("command", &view.command.name()),
+            ("masters", &(view.servers.len() - replicas)),
+            ("replicas", &replicas),
+            ("slots", &owned),
         ];
-        self.notes.push(phrase(lang, "found", &values));
+        self.notes.push(MESSAGES.format(lang, "paste-found", args));
         if outputs > 1 {
-            self.notes.push(phrase(lang, "several", &[("n", outputs.to_string())]));
+            self.notes.push(MESSAGES.format(lang, "paste-several", &[("n", &outputs)]));
         }
         if view.is_partial {
-            self.notes.push(phrase(lang, "partial", &[]));
+            self.notes.push(MESSAGES.text(lang, "paste-partial"));
         }
         let left_out;
         (self.servers, left_out) = view.table(lang);
         if left_out > 0 {
-            self.notes.push(phrase(lang, "left-out", &[("n", left_out.to_string())]));
+            self.notes.push(MESSAGES.format(lang, "paste-left-out", &[("n", &left_out)]));
         }
         self.fits_lab =
             view.command == Command::Nodes && !view.is_partial && view.servers.len() <= NODES_MAX;
@@ -185,12 +216,10 @@ pub fn status(text: &str, lang: Lang) -> Option<Status> {
     state.first().or(worst_error).map(|finding| status_of(finding, lang))
 }
 
-/// Why outputs were not read.
-fn problems(evidence: &Evidence, lang: Lang) -> Vec<String> {
-    let trouble =
-        evidence.trouble.as_ref().map(|it| quote(&cluster_summary::trouble(lang, it), 400));
-    let limit = || phrase(lang, "too-many-nodes", &[("n", NODES_LIMIT.to_string())]);
-    trouble.into_iter().chain(evidence.is_over_limit.then(limit)).collect()
+/// The reasons why outputs were skipped.
+fn read_errors(evidence: &Evidence) -> Vec<ReadError> {
+    let damaged = evidence.trouble.clone().map(ReadError::DamagedNodes);
+    damaged.into_iter().chain(evidence.is_over_limit.then_some(ReadError::TooManyNodes)).collect()
 }
 
 /// The errors without those that a known line of a server or a tool only quotes.
@@ -235,7 +264,7 @@ fn merge(
     let words =
         |findings: &[Finding]| findings.iter().map(|it| it.answer(lang)).collect::<Vec<_>>();
     let is_down = state.first().is_some_and(|first| first.state() == State::Down);
-    let is_fine = state.first().is_some_and(|first| first.rule.has_flag("fine"));
+    let is_fine = state.first().is_some_and(|first| first.rule.has_flag(Flag::Healthy));
     let state = if is_fine && (has_news || !errors.is_empty()) { &[] } else { state };
     let order = match (has_news, is_down) {
         (true, true) => [words(state), of_log, words(errors)],

@@ -14,7 +14,7 @@ use slotscope_core::{
 use super::scanner::quote;
 use crate::{
     Lang,
-    diagnose::{cluster_summary, logs::Proof},
+    diagnose::{logs::Proof, messages::MESSAGES},
 };
 
 /// The most nodes that are read, in all outputs together: 16384 masters with two replicas each fit.
@@ -165,20 +165,22 @@ impl View {
             (master.slots.is_empty(), master.slots.first(), &master.id, server.is_replica())
         });
         listed.truncate(ROWS_MAX);
-        let say = |id: &str, who: &str| cluster_summary::say(lang, id, 0, 0, who);
+        let text = |id| MESSAGES.text(lang, id);
+        let replica_of =
+            |master: &str| MESSAGES.format(lang, "table-replica", &[("master", &master)]);
         let row = |server: &&Server| {
             let mut words = vec![match master_of(server) {
-                Some(master) => say("replica", &master.name),
-                None if server.is_replica() => say("replica", "?"),
-                None if server.is(NodeFlags::HANDSHAKE) => say("handshake", ""),
-                None => say("master", ""),
+                Some(master) => replica_of(&master.name),
+                None if server.is_replica() => replica_of("?"),
+                None if server.is(NodeFlags::HANDSHAKE) => text("table-handshake"),
+                None => text("table-master"),
             }];
             let marks = [
-                (NodeFlags::FAIL, "fail"),
-                (NodeFlags::PFAIL, "pfail"),
-                (NodeFlags::NOADDR, "noaddr"),
+                (NodeFlags::FAIL, "table-fail"),
+                (NodeFlags::PFAIL, "table-pfail"),
+                (NodeFlags::NOADDR, "table-noaddr"),
             ];
-            words.extend(marks.iter().filter(|it| server.is(it.0)).map(|it| say(it.1, "")));
+            words.extend(marks.iter().filter(|it| server.is(it.0)).map(|it| text(it.1)));
             words.extend((!server.slots.is_empty()).then(|| ranges(&server.slots)));
             [server.name.clone(), words.join("  ")]
         };

@@ -184,7 +184,7 @@ fn alone(analysis: &Analysis<'_>, absence: &Absence<'_>) -> Vec<Finding> {
             let lost = lost_writes(timeline, won);
             let finding = finding.quote([won]).quote(lost).advise(lost.map(|_| "writes-lost"));
             let name = if successor == Node::Unnamed {
-                analysis.renderer.rule_set.phrase("a-replica").into()
+                analysis.renderer.text("unnamed-successor")
             } else {
                 analysis.name(successor)
             };

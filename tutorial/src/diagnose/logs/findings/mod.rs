@@ -22,6 +22,7 @@ pub(super) use absence::Absence;
 use super::{
     Answer, Sentence,
     render::Renderer,
+    rule_set::{RULE_MESSAGES, RULE_SET},
     timeline::{End, Episode, Kind, Line, Node, Outcome, Process, Timeline},
 };
 use crate::diagnose::status::State;
@@ -126,31 +127,38 @@ impl Finding {
         (lines().min().unwrap_or_default(), lines().max().unwrap_or_default())
     }
 
+    /// The finding in words, or `None` if a message or a value is missing.
     pub(super) fn answer(&self, renderer: &Renderer<'_>) -> Option<Answer> {
-        let rule_set = renderer.rule_set;
-        // `{master:who}` is the name with its role.
-        let value = |gap: &str| {
-            let (role, gap) =
-                gap.split_once(':').map_or((None, gap), |(role, gap)| (Some(role), gap));
-            let Some((_, name)) = self.values.iter().find(|it| it.0 == gap) else {
-                // Other gaps are those of the lines that show the cause.
-                let value =
-                    self.cause.proof.iter().find_map(|&it| renderer.timeline.value(it, gap));
-                return value.map(|value| renderer.value(value));
-            };
-            Some(role.map_or_else(|| name.clone(), |role| renderer.with_role(role, name)))
-        };
-        let (text, cause) = (rule_set.text("finding", self.id)?, rule_set.cause(self.cause.id)?);
-        let advice = self.advice.iter().map(|id| Some(rule_set.text("advice", id)?.next));
-        let mut next = advice.collect::<Option<Vec<_>>>()?;
-        next.extend((!cause.next.is_empty()).then_some(cause.next));
-        let mut answer = renderer.cause(cause, &next.join(" "), &value)?;
-        let mut because = self.cause.proof.clone();
-        because.retain(|line| !self.proof.contains(line));
-        answer.why.proof = renderer.quotes(&because);
-        let (words, proof) = (renderer.text(text.statement, &value)?, renderer.quotes(&self.proof));
-        let (id, what) = (format!("{}/{}", self.id, cause.id), Sentence { text: words, proof });
-        Some(Answer { id, what, lesson: text.lesson.into(), ..answer })
+        let kind = RULE_SET.findings.iter().find(|it| it.id == self.id)?;
+        let cause = RULE_SET.finding_causes.iter().find(|it| it.id == self.cause.id)?;
+        let value = |variable: &str| self.value(renderer, variable);
+        let advice = self.advice.iter().map(|id| format!("advice-{id}")).collect();
+        let mut answer = renderer.cause(cause, &format!("cause-{}", cause.id), advice, &value)?;
+        let mut cause_lines = self.cause.proof.clone();
+        cause_lines.retain(|line| !self.proof.contains(line));
+        answer.why.proof = renderer.quotes(&cause_lines);
+        let text =
+            renderer.sentence(&RULE_MESSAGES, &format!("{}.what", kind.message()), &value)?;
+        Some(Answer {
+            id: format!("{}/{}", kind.id, cause.id),
+            what: Sentence { text, proof: renderer.quotes(&self.proof) },
+            lesson: kind.lesson.clone(),
+            ..answer
+        })
+    }
+
+    /// The value of a variable: one that was set with [`Self::with`], or else a capture of the cause's lines.
+    /// `who-as-master` is `who` with that role in front.
+    fn value(&self, renderer: &Renderer<'_>, variable: &str) -> Option<String> {
+        if let Some((variable, role)) = variable.split_once("-as-") {
+            return Some(renderer.with_role(role, &self.value(renderer, variable)?));
+        }
+        if let Some((_, value)) = self.values.iter().find(|(name, _)| *name == variable) {
+            return Some(value.clone());
+        }
+        let captured =
+            self.cause.proof.iter().find_map(|&it| renderer.timeline.value(it, variable));
+        captured.map(|value| renderer.value(value))
     }
 }
 
@@ -177,10 +185,10 @@ impl<'t> Analysis<'t> {
             Node::Logged(server) => {
                 let first = self.timeline.processes_of(server).next().map(Process::first);
                 let name = first.and_then(|line| self.renderer.writer(line));
-                name.unwrap_or_else(|| self.renderer.rule_set.phrase("server").into())
+                name.unwrap_or_else(|| self.renderer.text("unnamed-server"))
             }
             Node::Id(name) | Node::Address(name) => self.renderer.value(name),
-            Node::Unnamed => self.renderer.rule_set.phrase("master").into(),
+            Node::Unnamed => self.renderer.text("unnamed-master"),
         }
     }
 

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use super::{Episode, Kind, Line, Process, Timeline};
-use crate::diagnose::logs::template;
+use crate::diagnose::logs::pattern;
 
 /// Two lines that answer each other are at most so far apart, also on two clocks.
 const ANSWER_MS: i64 = 1000;
@@ -129,13 +129,12 @@ impl<'e> Directory<'e> {
             "sync.full.other-history" => {
                 let own = timeline.events[line].line.split_once("my replication IDs are '");
                 self.histories
-                    .extend(own.and_then(|it| template::node_id(it.1)).map(|id| (id, server)));
+                    .extend(own.and_then(|it| pattern::node_id(it.1)).map(|id| (id, server)));
                 return;
             }
             _ => return,
         };
-        if let Some((id, writer)) =
-            timeline.value(line, gap).and_then(template::node_id).zip(writer)
+        if let Some((id, writer)) = timeline.value(line, gap).and_then(pattern::node_id).zip(writer)
         {
             let entry = (writer, timeline.server(writer));
             // A server's own word counts for more than a coincidence.
@@ -150,7 +149,7 @@ impl<'e> Directory<'e> {
     fn learn_addresses(&mut self, timeline: &Timeline<'e>, line: Line) {
         let process = timeline.process(line);
         let subject =
-            timeline.value(line, "who").and_then(template::node_id).map(|id| self.with_id(id));
+            timeline.value(line, "who").and_then(pattern::node_id).map(|id| self.with_id(id));
         let found = match timeline.events[line].id.as_str() {
             "myself.address" => {
                 let port = timeline.lines(process, "server.listening").next();

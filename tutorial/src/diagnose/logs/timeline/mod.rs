@@ -14,7 +14,7 @@ pub(super) use directory::{Directory, Node, only};
 pub(super) use episode::{Episode, Kind, Outcome};
 pub(super) use process::{End, Loaded, Process, Server};
 
-use super::{Event, template};
+use super::{Event, pattern};
 
 /// The index of an event. Events are in the order of time.
 pub(super) type Line = usize;
@@ -88,7 +88,7 @@ impl<'e> Timeline<'e> {
 
     /// The node ID that a line is about; in a shortened excerpt, whatever is in its place.
     pub(super) fn subject(&self, line: Line) -> Option<&'e str> {
-        self.value(line, "who").map(|who| template::node_id(who).unwrap_or(who))
+        self.value(line, "who").map(|who| pattern::node_id(who).unwrap_or(who))
     }
 
     pub(super) fn process(&self, line: Line) -> &Process {

@@ -1,0 +1,36 @@
+### What to do about a finding. The choice depends on whether the problem is over.
+
+advice-over = This part is over, and needs no action.
+advice-back-empty = It came back without any data. Compare DBSIZE in its shard with what you expect, and set appendonly yes on a lasting volume.
+advice-start = Bring { $who } back with [repair:start-server].
+advice-reach = See whether { $who } is running. If it is, restore its network or let it resume, and leave its process alone. If it is not, follow [repair:start-server].
+advice-no-replica-now = It will become a replica of the new master, which has one replica fewer until then.
+advice-back-as-replica = Nothing needs repair: { $who } is back, as a replica.
+advice-writes-lost = A server of this shard had writes that { $new } never received. They are lost, and only the application can repeat them.
+advice-late = An earlier election had failed, which made the outage longer.
+advice-common = Look for what these servers have in common: a machine, a zone, a network or a deployment.
+advice-check-all = See with CLUSTER NODES which of them are still away, and bring back those that are stopped with [repair:start-server].
+advice-check-keys = This is over. Compare DBSIZE on each master with what you expect: a server without persistence comes back empty.
+advice-start-all = Bring each stopped server back with [repair:start-server].
+advice-restore-majority = Bring these masters back with [repair:start-server], or restore their network if they are running. If they cannot come back, or their files have less than their replicas, follow [repair:takeover].
+advice-start-shard = Bring the servers of this shard back with [repair:start-server], or restore their network if they are running. Do not give their slots to other servers: the keys would be left behind.
+advice-start-or-force = Bring { $who } back with [repair:start-server], which first compares its files with the replica. If it cannot come back, or its files have less, follow [repair:force-failover].
+advice-start-or-votes = Open the bus ports (port + 10000) between all servers and wait: the replica asks again after four times cluster-node-timeout. Or bring { $who } back with [repair:start-server].
+advice-start-or-takeover = Bring the missing masters back with [repair:start-server]. Only if a majority is gone for good, follow [repair:takeover].
+advice-replace-old-id = Do not empty or stop { $who }, and do not remove the old ID yet. First let the replica take the slots with [repair:force-failover], then follow [repair:rejoin-node].
+advice-check-old-id = Run CLUSTER NODES on another server. If the old ID still owns slots, first follow [repair:force-failover]. Only then follow [repair:rejoin-node].
+advice-rejoin = Add it as a replica with [repair:rejoin-node], then follow [repair:forget-node] for its old ID.
+advice-forget-old-id = It has joined the cluster since. If CLUSTER NODES still lists its old ID, follow [repair:forget-node].
+advice-meet = Follow [repair:meet-nodes]. No failover is needed. Afterwards the cluster may take half a minute to recover.
+advice-check-swap = They have found each other since. If CLUSTER NODES on one of them still shows noaddr, follow [repair:meet-nodes].
+advice-repoint = Name its master again with [repair:repair-replication]. Introducing the servers again does not help.
+advice-open-bus = Open the bus port (port + 10000) between all servers. The cluster then recovers by itself; promoting replicas does not help.
+advice-meet-or-open = If the addresses have changed, follow [repair:meet-nodes]. Otherwise restore the network, including the bus port (port + 10000).
+advice-check-links = Check that INFO replication shows master_link_status:up on every replica; if one is down, follow [repair:repair-replication].
+advice-restore = Check with DBSIZE what is left. If another replica or a backup has the keys, copy its files now, then follow [repair:repair-files]. To prevent it, set appendonly yes on a lasting volume.
+advice-keep-last-copy = Do not repair the replica's link, and leave both processes alone. Follow [repair:keep-last-copy] now.
+advice-save-old-master = Copy the old master's files now, before it runs again: it will replace its data with the new master's. Then compare DBSIZE, and put the files in place with [repair:repair-files].
+advice-after-merge = Stop the applications' writes, and copy every server's files and your backups now. Then build the two clusters again on separate addresses, and restore the lost shards with [repair:repair-files].
+advice-loop = Follow [repair:repair-replication]: it compares the data first, and then removes the cause on the master.
+advice-loop-over = The last sync succeeded. If the link breaks again, follow [repair:repair-replication].
+advice-close-slot = If no reshard is running and "redis-cli --cluster check" lists the slot as open, follow [repair:close-slot].

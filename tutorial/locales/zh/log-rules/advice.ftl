@@ -1,0 +1,36 @@
+### What to do about a finding. The choice depends on whether the problem is over.
+
+advice-over = 这件事已经结束，不需要处理。
+advice-back-empty = 它回来时没有任何数据。请把这个分片的 DBSIZE 和预期对比，并在持久卷上设置 appendonly yes。
+advice-start = 请按[repair:start-server]恢复 { $who }。
+advice-reach = 请确认 { $who } 是否在运行。在运行的话，恢复它的网络或让它继续运行，不要动它的进程。没在运行的话，请按[repair:start-server]操作。
+advice-no-replica-now = 它回来后会成为新主节点的从节点；在那之前，新主节点少一个从节点。
+advice-back-as-replica = 不需要修复：{ $who } 已经作为从节点回来了。
+advice-writes-lost = 这个分片里有节点带着 { $new } 没有收到的写入。这些写入已经丢失，只能由应用重做。
+advice-late = 之前有一轮选举失败，所以中断的时间更长。
+advice-common = 请查找这些节点的共同点：同一台机器、同一个可用区、同一段网络，或者同一次发布。
+advice-check-all = 请用 CLUSTER NODES 看哪些节点还没回来，没在运行的按[repair:start-server]恢复。
+advice-check-keys = 问题已经结束。请把每个主节点的 DBSIZE 和预期对比：没有持久化的节点重启后是空的。
+advice-start-all = 请按[repair:start-server]逐个恢复已停止的节点。
+advice-restore-majority = 请按[repair:start-server]恢复这些主节点；它们在运行的话，请恢复网络。它们回不来，或者文件里的数据比从节点少的话，请按[repair:takeover]操作。
+advice-start-shard = 请按[repair:start-server]恢复这个分片的节点；它们在运行的话，请恢复网络。不要把它们的槽分给其他节点，否则键会留在原处。
+advice-start-or-force = 请按[repair:start-server]恢复 { $who }，这个步骤会先比较它的文件和从节点的数据。它回不来，或者文件里的数据更少的话，请按[repair:force-failover]操作。
+advice-start-or-votes = 请开放所有节点之间的总线端口（端口加 10000），然后等待：四倍 cluster-node-timeout 之后从节点会再试。也可以按[repair:start-server]恢复 { $who }。
+advice-start-or-takeover = 请按[repair:start-server]恢复缺少的主节点。确实凑不齐多数派，才按[repair:takeover]操作。
+advice-replace-old-id = 不要清空或停止 { $who }，也先不要移除旧 ID。先按[repair:force-failover]让从节点接管这些槽，再按[repair:rejoin-node]操作。
+advice-check-old-id = 请在另一个节点上执行 CLUSTER NODES。旧 ID 仍持有槽的话，先按[repair:force-failover]操作，之后才按[repair:rejoin-node]操作。
+advice-rejoin = 请按[repair:rejoin-node]把它加为从节点，再按[repair:forget-node]处理它的旧 ID。
+advice-forget-old-id = 它后来已经加入集群。CLUSTER NODES 里还有它的旧 ID 的话，请按[repair:forget-node]操作。
+advice-meet = 请按[repair:meet-nodes]操作，不需要故障转移。之后集群可能需要半分钟才能恢复。
+advice-check-swap = 它们后来已经互相找到。如果其中一个的 CLUSTER NODES 里仍有 noaddr，请按[repair:meet-nodes]操作。
+advice-repoint = 请按[repair:repair-replication]重新指定它的主节点。再让节点互相认识一次没有用。
+advice-open-bus = 请开放所有节点之间的总线端口（端口加 10000）。之后集群会自己恢复；提升从节点没有用。
+advice-meet-or-open = 地址变了的话，请按[repair:meet-nodes]操作。否则请恢复网络，包括总线端口（端口加 10000）。
+advice-check-links = 请确认每个从节点的 INFO replication 都显示 master_link_status:up；有链路断开的话，请按[repair:repair-replication]操作。
+advice-restore = 请用 DBSIZE 看还剩多少键。其他从节点或备份里还有这些键的话，请马上复制它的文件，再按[repair:repair-files]操作。要避免再次发生，请在持久卷上设置 appendonly yes。
+advice-keep-last-copy = 不要修复从节点的链路，也不要动这两个进程。请马上按[repair:keep-last-copy]操作。
+advice-save-old-master = 请马上复制旧主节点的文件，赶在它再次运行之前：它会用新主节点的数据覆盖自己的数据。然后比较 DBSIZE，按[repair:repair-files]恢复这些文件。
+advice-after-merge = 请停止应用的写入，马上复制每个节点的文件和现有备份。然后在互不重叠的地址上重建两个集群，按[repair:repair-files]恢复丢失的分片。
+advice-loop = 请按[repair:repair-replication]操作：先比较两边的数据，再到主节点上消除原因。
+advice-loop-over = 最后一次同步成功了。链路再断开的话，请按[repair:repair-replication]操作。
+advice-close-slot = 如果没有正在进行的重新分片，而 redis-cli --cluster check 显示这个槽未关闭，请按[repair:close-slot]操作。
