@@ -25,14 +25,6 @@ thread_local! {
     static SPOKEN: Cell<Lang> = const { Cell::new(Lang::En) };
 }
 
-/// As `format!`, in the language that the command speaks: `worded!("{port} runs", "{port} 运行中")`.
-macro_rules! worded {
-    ($en:literal, $zh:literal $(,)?) => {
-        $crate::lang::Lang::spoken().pick(format!($en), format!($zh))
-    };
-}
-pub(crate) use worded;
-
 /// Formats a translated message: `t!("id", name = value)` in the current language, or
 /// `t!(lang, "id", name = value)` in the given one. A bare `name` is short for `name = name`.
 ///

@@ -2,7 +2,7 @@
 
 use slotscope_core::client::news::{Look, Presence, Role};
 
-use crate::lang::{Lang, t, worded};
+use crate::lang::t;
 
 /// A server or a sentinel, by its port.
 pub(crate) type Row = Look<u16>;
@@ -10,43 +10,38 @@ pub(crate) type Row = Look<u16>;
 /// Stands where nobody knows.
 pub(crate) const UNKNOWN: &str = "–";
 
-pub(crate) fn process(row: &Row) -> &'static str {
-    let (en, zh) = match row.presence {
-        Presence::Runs => ("runs", "运行中"),
-        Presence::Loads => ("loading", "加载中"),
-        Presence::Silent => ("no answer", "没有回答"),
-        Presence::Paused => ("paused", "卡住"),
-        Presence::Down => ("down", "停了"),
-    };
-    Lang::spoken().pick(en, zh)
+pub(crate) fn process(row: &Row) -> String {
+    match row.presence {
+        Presence::Runs => t!("state-running"),
+        Presence::Loads => t!("state-loading"),
+        Presence::Silent => t!("state-no-answer"),
+        Presence::Paused => t!("state-paused"),
+        Presence::Down => t!("state-down"),
+    }
 }
 
 pub(crate) fn role(row: &Row) -> String {
     match row.role {
         None => UNKNOWN.into(),
-        Some(Role::Master) => worded!("master", "主节点"),
-        Some(Role::Replica(None)) => worded!("replica of ?", "副本（主节点不明）"),
+        Some(Role::Master) => t!("role-master"),
+        Some(Role::Replica(None)) => t!("role-replica-of-unknown"),
         Some(Role::Replica(Some(master))) => t!("role-replica", master),
-        Some(Role::Sentinel(None)) => worded!("sentinel", "哨兵"),
+        Some(Role::Sentinel(None)) => t!("role-sentinel"),
         Some(Role::Sentinel(Some(master))) => {
-            worded!("sentinel: the master is {master}", "哨兵：主节点是 {master}")
+            t!("role-sentinel-of", master)
         }
     }
 }
 
 /// The role, and whether a replica misses its master.
 pub(crate) fn role_and_link(row: &Row) -> String {
-    role(row)
-        + if row.lacks_link {
-            Lang::spoken().pick(", no link to it", "，链路断开")
-        } else {
-            ""
-        }
+    let role = role(row);
+    if row.lacks_link { t!("role-without-link", role) } else { role }
 }
 
 /// That a role is another one now.
 pub(crate) fn changed(port: u16, is: &str, was: &str) -> String {
-    worded!("{port} is {is} (was: {was})", "{port} 的角色：{was} → {is}")
+    t!("role-changed", port, new = is, old = was)
 }
 
 /// `7000, 7001`

@@ -18,7 +18,7 @@ use anyhow::{anyhow, bail};
 use self::instance::{Instance, Stopped, control};
 pub(crate) use self::start::{Configure, Failures, can_run, start, taken_by};
 use crate::{
-    lang::worded,
+    lang::t,
     platform::{self, process},
     terminal::say,
 };
@@ -49,7 +49,7 @@ pub(crate) fn end(places: &[Instance]) -> anyhow::Result<(Vec<Instance>, Failure
         match place.stop()? {
             Stopped::Yes => {
                 let port = place.port;
-                say(&worded!("{port}: stopped", "{port}：已关闭"));
+                say(&t!("process-stopped", port));
             }
             Stopped::WasGone => {}
             Stopped::Refuses => {
@@ -76,8 +76,8 @@ pub(crate) fn kill(places: &[Instance]) -> anyhow::Result<()> {
     for place in places {
         let port = place.port;
         say(&match place.kill()? {
-            true => worded!("{port}: killed", "{port}：已杀掉"),
-            false => worded!("{port}: was not running", "{port}：本来就没有运行"),
+            true => t!("process-killed", port),
+            false => t!("process-not-running", port),
         });
     }
     Ok(())
@@ -108,9 +108,9 @@ pub(crate) fn stop(places: &[Instance]) -> anyhow::Result<()> {
     for place in places {
         let port = place.port;
         match place.stop() {
-            Ok(Stopped::Yes) => say(&worded!("{port}: stopped", "{port}：已关闭")),
+            Ok(Stopped::Yes) => say(&t!("process-stopped", port)),
             Ok(Stopped::WasGone) => match place.stranger() {
-                None => say(&worded!("{port}: was not running", "{port}：本来就没有运行")),
+                None => say(&t!("process-not-running", port)),
                 Some(who) => say(&format!(
                     "{0}: was not running. On port {0} is {who}, which stays.",
                     place.port

@@ -15,7 +15,7 @@ use super::{
     ownership::Process,
 };
 use crate::{
-    lang::worded,
+    lang::t,
     platform::{
         net::{is_airplay_port, is_free},
         process::{Pid, find_program},
@@ -101,7 +101,7 @@ async fn start_all(
     for (place, child) in started {
         let port = place.port;
         match wait_for(place, child).await {
-            Ok(pid) => say(&worded!("{port}: ready, pid {pid}", "{port}：已就绪，pid {pid}")),
+            Ok(pid) => say(&t!("process-ready", port, pid)),
             Err(why) => {
                 failures.add(place, &format!("{why:#}"));
                 drop(child.kill());
@@ -129,13 +129,13 @@ fn told(place: &Instance, why: &str) -> String {
 async fn begin(place: &Instance, configure: Configure<'_>) -> anyhow::Result<Option<Child>> {
     let port = place.port;
     if let Some(pid) = survivor(place).await {
-        say(&worded!("{port}: runs already, pid {pid}", "{port}：已在运行，pid {pid}"));
+        say(&t!("process-already-running", port, pid));
         return Ok(None);
     }
     await_port(place).await?;
     configure(place)?;
     let folder = place.folder.display();
-    say(&worded!("{port}: starting in {folder}", "{port}：正在 {folder} 里启动"));
+    say(&t!("process-starting", port, folder));
     place.start().map(Some)
 }
 

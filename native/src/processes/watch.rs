@@ -10,7 +10,7 @@ use std::{
 use jiff::Zoned;
 
 use crate::{
-    lang::Lang,
+    lang::t,
     platform,
     terminal::{print, width},
 };
@@ -19,11 +19,8 @@ const EVERY: Duration = Duration::from_millis(500);
 /// Two empty lines.
 const LINES_BETWEEN: usize = 2;
 
-fn last_line() -> &'static str {
-    Lang::spoken().pick(
-        "Ctrl-C stops watching; the servers keep running.",
-        "按 Ctrl-C 退出，服务器继续运行。",
-    )
+fn last_line() -> String {
+    t!("watch-footer")
 }
 
 /// Lines and columns of the terminal; of one that does not tell, what most have.
@@ -38,7 +35,8 @@ fn height(text: &str, columns: usize) -> usize {
 
 /// Forgets what is oldest until the rest fits: the table must not leave the screen at its top.
 fn fit(changes: &mut VecDeque<String>, table: &str, words: &str, (lines, columns): (usize, usize)) {
-    let taken = [table, words, last_line()].iter().map(|text| height(text, columns)).sum::<usize>();
+    let taken =
+        [table, words, &last_line()].iter().map(|text| height(text, columns)).sum::<usize>();
     let room = lines.saturating_sub(taken + LINES_BETWEEN);
     while changes.iter().map(|change| height(change, columns)).sum::<usize>() > room {
         changes.pop_front();

@@ -15,7 +15,7 @@ use super::{
 };
 use crate::{
     client::connection::here,
-    lang::worded,
+    lang::t,
     platform::net::is_free,
     processes::{
         self,
@@ -40,7 +40,7 @@ pub(super) fn add(args: &ClusterArgs, options: &AddArgs) -> anyhow::Result<()> {
         None => add_shard(&mut members, options)?,
     }
     let status = next(&ClusterArgs { nodes: None, ..args.clone() }, "status");
-    say(&worded!("Next: {status}", "下一步：{status}"));
+    say(&t!("cluster-next-step", status));
     Ok(())
 }
 
@@ -48,16 +48,10 @@ fn master_at(members: &Members<'_>, port: u16) -> anyhow::Result<NodeLine> {
     let line = members.at(port)?;
     if let Some(master) = members.lines.iter().find(|master| Some(master.id) == line.master) {
         let master = master.endpoint.port;
-        bail!(worded!(
-            "{port} is a replica itself, and only a master can have one: `--of {master}`",
-            "{port} 自己就是副本，只有主节点才能有副本：请用 --of {master}"
-        ));
+        bail!(t!("cluster-add-not-a-master", port, master));
     }
     if members.silent().any(|silent| silent == port) {
-        bail!(worded!(
-            "{port} does not answer, so a new replica could not copy it",
-            "{port} 没有回答，新副本没法复制它"
-        ));
+        bail!(t!("cluster-add-master-unreachable", port));
     }
     Ok(line)
 }
@@ -84,15 +78,12 @@ fn add_shard(members: &mut Members<'_>, options: &AddArgs) -> anyhow::Result<()>
         add_replica(members, &place, &master, options.program.as_ref())?;
     }
     if slots > 0 {
-        say(&worded!(
-            "Moving {slots} slots to {port}, with their keys.",
-            "正在把 {slots} 个槽连同键迁到 {port}。"
-        ));
+        say(&t!("cluster-moving-slots", count = slots, to = port));
         members.move_slots(slots, "all", &master)?;
     }
     let slots =
         members.at(port)?.slots.iter().map(|(from, to)| to.get() - from.get() + 1).sum::<u16>();
-    say(&worded!("{port} is a master with {slots} slots.", "{port} 是主节点，有 {slots} 个槽。"));
+    say(&t!("cluster-add-master-done", port, slots));
     Ok(())
 }
 
@@ -108,21 +99,17 @@ pub(super) fn add_replica(
     members.order(port, &["CLUSTER", "MEET", "127.0.0.1", &of.to_string()])?;
     await_known(members, port)?;
     members.order(port, &["CLUSTER", "REPLICATE", &master.id.to_string()])?;
-    let what = worded!("{port} has not copied {of} yet", "{port} 还没有复制完 {of}");
+    let what = t!("cluster-add-sync-pending", port, master = of);
     members.until(&what, |members| {
         members.running().any(|(line, said)| line.endpoint.port == port && said.has_link)
     })?;
-    say(&worded!(
-        "{port} is a replica of {of}, and has its keys.",
-        "{port} 是 {of} 的副本，数据已收齐。"
-    ));
+    say(&t!("cluster-add-replica-done", port, master = of));
     Ok(())
 }
 
 /// Until it knows all that run, and all of them know it.
 fn await_known(members: &mut Members<'_>, port: u16) -> anyhow::Result<()> {
-    let what =
-        worded!("{port} and the others do not find each other", "{port} 和其他服务器没能互相认识");
+    let what = t!("cluster-add-meet-pending", port);
     members.until(&what, |members| {
         let all = members.running();
         let Some((new, its)) = all.clone().find(|(line, _)| line.endpoint.port == port) else {
@@ -145,7 +132,7 @@ fn free_place(members: &Members<'_>) -> anyhow::Result<Instance> {
     };
     let ports = last.saturating_add(1)..=u16::MAX - BUS_DISTANCE;
     let place = ports.map(|port| Instance::new(&members.args.dir, port)).find(can_be_taken);
-    place.with_context(|| worded!("no port above {last} is free", "{last} 以上没有空闲的端口"))
+    place.with_context(|| t!("cluster-add-no-free-port", last))
 }
 
 /// Runs a server that is configured like the others, unless the command line says otherwise.

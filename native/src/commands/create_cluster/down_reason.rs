@@ -9,7 +9,7 @@ use super::{
     row::{Row, follows},
     survey::NodeStatus,
 };
-use crate::{lang::worded, processes::labels::joined};
+use crate::{lang::t, processes::labels::joined};
 
 /// A line for each master that is missed, and that no replica will replace by itself.
 pub(super) fn missing(all: &[NodeStatus], rows: &[Row]) -> Vec<String> {
@@ -21,13 +21,9 @@ pub(super) fn missing(all: &[NodeStatus], rows: &[Row]) -> Vec<String> {
     let (here, gone): (Vec<&Row>, Vec<&Row>) = masters.iter().partition(|row| is_here(row));
     let needed = masters.len() / 2 + 1;
     if !gone.is_empty() && here.len() < needed {
-        let ports = joined(gone.iter().map(|row| row.who), &worded!(" or ", " 或 "));
+        let ports = joined(gone.iter().map(|row| row.who), &t!("cluster-or-separator"));
         let (here, all) = (here.len(), masters.len());
-        return vec![worded!(
-            "Masters that answer: {here} of {all}, and a replica needs the votes of {needed} to take over. \
-             {ports} has to come back.",
-            "{all} 个主节点里只有 {here} 个回答，而副本要 {needed} 票才能接替。{ports} 必须回来。"
-        )];
+        return vec![t!("cluster-no-majority", answering = here, total = all, needed, ports)];
     }
     gone.into_iter().filter_map(|master| missed(master, all, rows)).collect()
 }
@@ -49,16 +45,10 @@ fn missed(master: &Row, all: &[NodeStatus], rows: &[Row]) -> Option<String> {
         said.is_some_and(|said| said.never_linked)
     };
     match replicas.first() {
-        None => Some(worded!(
-            "{port} is gone, and it has no running replica. Restart {port} to get its keys back.",
-            "{port} 不在了，也没有运行中的副本。重启 {port}，才能取回它的键。"
-        )),
-        Some(replica) if replicas.iter().all(is_stale) => Some(worded!(
-            "{replica} does not take over for {port}: it has not reached it since its own start, so \
-             its copy may be old. {port} has to come back, unless you tell {replica} to take over \
-             (slotscope repairs force-failover).",
-            "{replica} 不会接替 {port}：它启动以后还没连上过 {port}，数据可能太旧。要么让 {port} 回来，要么命令 {replica} 接替（slotscope repairs force-failover）。"
-        )),
+        None => Some(t!("cluster-master-without-replica", port)),
+        Some(replica) if replicas.iter().all(is_stale) => {
+            Some(t!("cluster-stale-replica", replica, port))
+        }
         // The election is on its way.
         Some(_) => None,
     }

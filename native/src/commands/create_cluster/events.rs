@@ -12,7 +12,7 @@ use super::{
     survey::NodeStatus,
 };
 use crate::{
-    lang::worded,
+    lang::t,
     processes::labels::{changed, joined},
 };
 
@@ -43,22 +43,14 @@ impl EventLog {
         let line = |news| match news {
             news::News::Node { change, was, is } => self.about(change, &was, &is),
             news::News::Moved { from, to, slots } => Some(match slots.as_slice() {
-                [slot] => worded!(
-                    "slot {slot} went from {from} to {to}",
-                    "{slot} 号槽从 {from} 转给了 {to}"
-                ),
+                [slot] => t!("cluster-event-slot-moved", slot, from, to),
                 slots => {
                     let count = slots.len();
-                    worded!(
-                        "{count} slots went from {from} to {to}",
-                        "{count} 个槽从 {from} 转给了 {to}"
-                    )
+                    t!("cluster-event-slots-moved", count, from, to)
                 }
             }),
             news::News::Closed => Some(why_all_refuse(rows)),
-            news::News::Opened => {
-                Some(worded!("the cluster answers its clients again", "集群恢复服务"))
-            }
+            news::News::Opened => Some(t!("cluster-event-up")),
         };
         found.into_iter().filter_map(line).collect()
     }
@@ -70,30 +62,22 @@ impl EventLog {
             Change::Joined | Change::Left | Change::Slots => None,
             Change::Presence => Some(format!("{port} {}", row::process(is))),
             Change::Took | Change::Role => {
-                let why = match (was.role, is.role) {
+                let change = changed(port, &row::role(is), &row::role(was));
+                Some(match (was.role, is.role) {
                     (Some(Role::Master), Some(Role::Replica(Some(master))))
                         if self.served.contains(&port) =>
                     {
-                        worded!(
-                            ": {master} has the newer claim, and keeps the slots unless you type \
-                         `slotscope cli -p {port} CLUSTER FAILOVER`",
-                            "。{master} 的配置纪元更大，槽仍归它，除非你运行 slotscope cli -p {port} CLUSTER FAILOVER"
-                        )
+                        t!("cluster-event-demoted", change, master, port)
                     }
-                    _ => String::new(),
-                };
-                Some(changed(port, &row::role(is), &row::role(was)) + &why)
+                    _ => change,
+                })
             }
-            Change::Link if is.lacks_link => {
-                Some(worded!("{port} has no link to its master", "{port} 和主节点的链路断了"))
-            }
-            Change::Link => Some(worded!("{port} has a link to its master", "{port} 连上了主节点")),
+            Change::Link if is.lacks_link => Some(t!("cluster-event-link-down", port)),
+            Change::Link => Some(t!("cluster-event-link-up", port)),
             Change::Suspected | Change::Failed | Change::Forgiven | Change::Opinion => {
                 // That one more was asked is no news while all of them trust it.
                 let says = row::opinion(is);
-                (says != row::opinion(was)).then(|| {
-                    worded!("the others say of {port}: {says}", "其他节点看 {port}：{says}")
-                })
+                (says != row::opinion(was)).then(|| t!("cluster-event-health", port, health = says))
             }
         }
     }
@@ -109,25 +93,14 @@ fn why_all_refuse(rows: &[Row]) -> String {
         .map(|row| row.who)
         .collect();
     if gone.is_empty() {
-        return worded!(
-            "CLUSTERDOWN: the cluster refuses all keys",
-            "CLUSTERDOWN：集群停止服务，拒绝所有的键"
-        );
+        return t!("cluster-event-down");
     }
     let lacks_majority = gone.len() * 2 >= masters.count();
-    let gone = joined(gone, &worded!(" and ", " 和 "));
+    let gone = joined(gone, &t!("cluster-and-separator"));
     if lacks_majority {
-        return worded!(
-            "CLUSTERDOWN: without {gone} there is no majority. Those who are left refuse all keys: the \
-             others might serve them elsewhere",
-            "CLUSTERDOWN：少了 {gone}，主节点不过半。剩下的节点拒绝所有的键：另一边也许还在提供服务"
-        );
+        return t!("cluster-event-down-no-majority", ports = gone);
     }
-    worded!(
-        "CLUSTERDOWN: nobody has the slots of {gone}, so all keys are refused, not only those \
-         (setting cluster-require-full-coverage: with `no`, the rest goes on)",
-        "CLUSTERDOWN：{gone} 的槽没有节点负责，所以集群拒绝所有的键，不只是这些槽里的（把 cluster-require-full-coverage 设为 no，其余的槽就照常服务）"
-    )
+    t!("cluster-event-down-uncovered", ports = gone)
 }
 
 #[cfg(test)]

@@ -22,7 +22,7 @@ use super::{
 };
 use crate::{
     client::{cluster_manager, connection::here},
-    lang::worded,
+    lang::t,
     processes::{
         instance::{Instance, LOOK_AGAIN},
         labels::listed,
@@ -63,10 +63,7 @@ impl<'a> Members<'a> {
         let best = members.min_by_key(|(place, said)| (!knows(said), Some(place.port) == about));
         let Some((entry, _)) = best else {
             let status = next(args, "status");
-            bail!(worded!(
-                "no cluster is running in this folder, so nothing was changed. `{status}` shows what is missing",
-                "这个文件夹里没有正在运行的集群，什么都没有改。{status} 会显示缺什么"
-            ));
+            bail!(t!("cluster-not-running", status));
         };
         Self::of(args, entry.clone())
     }
@@ -74,8 +71,7 @@ impl<'a> Members<'a> {
     fn of(args: &'a ClusterArgs, entry: Instance) -> anyhow::Result<Self> {
         let port = entry.port;
         let said = survey(std::slice::from_ref(&entry)).pop().and_then(|seen| seen.said);
-        let mut lines =
-            said.with_context(|| worded!("{port} does not answer", "{port} 没有回答"))?.lines;
+        let mut lines = said.with_context(|| t!("cluster-node-unreachable", port))?.lines;
         lines.retain(|line| !line.is(NodeFlags::HANDSHAKE) && line.endpoint.port != 0);
         lines.sort_by_key(|line| line.endpoint.port);
         let places: Vec<Instance> =
@@ -110,10 +106,7 @@ impl<'a> Members<'a> {
             }
             if begun.elapsed() > PATIENCE {
                 let status = next(self.args, "status");
-                bail!(worded!(
-                    "{what}. `{status}` shows how they are now",
-                    "{what}。{status} 会显示现在的情况"
-                ));
+                bail!(t!("cluster-wait-timed-out", problem = what, status));
             }
             thread::sleep(LOOK_AGAIN * 4);
         }
@@ -123,10 +116,7 @@ impl<'a> Members<'a> {
     pub(super) fn at(&self, port: u16) -> anyhow::Result<NodeLine> {
         self.lines.iter().find(|line| line.endpoint.port == port).cloned().ok_or_else(|| {
             let all = listed(self.lines.iter().map(|line| line.endpoint.port));
-            anyhow!(worded!(
-                "the cluster has no server on port {port}, but on {all}",
-                "集群里没有端口为 {port} 的服务器，只有 {all}"
-            ))
+            anyhow!(t!("cluster-unknown-port", port, ports = all))
         })
     }
 
@@ -157,18 +147,14 @@ impl<'a> Members<'a> {
     /// The master with the fewest replicas.
     pub(super) fn neediest(&self) -> anyhow::Result<NodeLine> {
         let master = self.owners().min_by_key(|line| self.replicas_of(line.id).len());
-        master.cloned().with_context(|| worded!("no master answers", "没有主节点回答"))
+        master.cloned().with_context(|| t!("cluster-no-master-answers"))
     }
 
     /// Slots move only while everybody can hear of it.
     pub(super) fn need_all(&self) -> anyhow::Result<()> {
         let Some(port) = self.silent().next() else { return Ok(()) };
         let [restart, replace] = ["restart", "replace"].map(|action| next(self.args, action));
-        bail!(worded!(
-            "{port} does not answer, and slots move only while all servers do. First run `{restart} {port}`, \
-             or `{replace} {port}` if its machine is gone",
-            "{port} 没有回答，而迁槽需要所有服务器都在。请先运行 {restart} {port}；如果它的机器没有了，就运行 {replace} {port}"
-        ))
+        bail!(t!("cluster-all-nodes-needed", port, restart, replace))
     }
 
     /// Sends one of them a command, and shows it: that is what a person would have typed.
@@ -201,8 +187,7 @@ impl<'a> Members<'a> {
 
     /// The cluster manager refuses to begin before all have the same table.
     pub(super) fn agree(&mut self) -> anyhow::Result<()> {
-        let what =
-            worded!("the servers do not agree on who owns the slots", "各服务器对槽的归属说法不一");
+        let what = t!("cluster-slots-disagree");
         self.until(&what, |members| {
             let knows = |said: &NodeReply, line: &NodeLine| {
                 let is_same = |own: &NodeLine| {
@@ -237,7 +222,7 @@ impl<'a> Members<'a> {
                 if text.starts_with("Moving slot ") {
                     moved += 1;
                     if moved % TOLD_EVERY == 0 {
-                        say(&worded!("{moved} slots so far", "已迁 {moved} 个槽"));
+                        say(&t!("cluster-reshard-progress", moved));
                     }
                 }
                 let is_trouble =
@@ -250,9 +235,6 @@ impl<'a> Members<'a> {
         }
         let (last, status) = (ended.last_words.trim(), next(self.args, "status"));
         let told = if troubles.contains(last) { troubles } else { format!("{troubles}{last}\n") };
-        bail!(worded!(
-            "that failed:\n{told}`{status}` shows how they are now",
-            "没有成功：\n{told}{status} 会显示现在的情况"
-        ))
+        bail!(t!("cluster-manager-failed", output = told, status))
     }
 }

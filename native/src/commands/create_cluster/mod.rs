@@ -30,7 +30,7 @@ use self::{
     survey::State,
 };
 use crate::{
-    lang::worded,
+    lang::t,
     processes::{
         self,
         instance::Instance,
@@ -97,7 +97,7 @@ pub(crate) fn run(args: &ClusterArgs) -> anyhow::Result<()> {
 
 fn watch_all(args: &ClusterArgs, mut places: Vec<Instance>, first: u16) -> ! {
     let mut news = EventLog::default();
-    watch(table::words(), || {
+    watch(&table::words(), || {
         // Nodes are added and removed meanwhile. Those of a folder that was cleaned may come again.
         let now = in_folder(args);
         if !now.is_empty() {
@@ -152,18 +152,10 @@ fn chosen(args: &ClusterArgs, ports: &[u16]) -> anyhow::Result<Vec<Instance>> {
         let strangers = survey::look_around(&[], first);
         if let Some(one) = strangers.iter().find(|seen| seen.said.is_some()) {
             let (port, watch) = (one.port, next(args, "watch"));
-            bail!(worded!(
-                "there are no nodes in the folder {dir}, but a server answers on port {port}. If `create-cluster` \
-                 started it, go to the folder where you did that. `{watch}` shows it from here",
-                "文件夹 {dir} 里没有节点，但端口 {port} 上有服务器在响应。如果它是 create-cluster 启动的，请回到当时的目录。在这里可以用 {watch} 查看它"
-            ));
+            bail!(t!("cluster-wrong-folder", dir, port, watch));
         }
         let start = next(args, "start");
-        bail!(worded!(
-            "there are no nodes in the folder {dir}: go to where you started them, or run `{start}` to make \
-             new ones",
-            "文件夹 {dir} 里没有节点。请回到启动它们的地方，或者运行 {start} 新建一组"
-        ));
+        bail!(t!("cluster-empty-folder", dir, start));
     }
     processes::with_ports(places, ports)
 }

@@ -17,7 +17,7 @@ use super::{
     survey::State,
 };
 use crate::{
-    lang::worded,
+    lang::t,
     platform::net::is_free,
     processes::{self, instance::Instance, labels::listed},
     terminal::say,
@@ -29,10 +29,7 @@ pub(super) fn remove(args: &ClusterArgs, port: u16) -> anyhow::Result<()> {
     let (line, place) = (members.at(port)?, Instance::new(&args.dir, port));
     let answers = !members.silent().any(|silent| silent == port);
     if answers && place.pid().is_none() {
-        bail!(worded!(
-            "{port} was not started in this folder, so it stays. `slotscope cli --cluster del-node` takes any server out; for one that is gone, see slotscope repairs forget-node",
-            "{port} 不是在这个文件夹里启动的，所以没有动它。任何服务器都可以用 slotscope cli --cluster del-node 撤掉；已经不在的，见 slotscope repairs forget-node"
-        ));
+        bail!(t!("cluster-remove-foreign-node", port));
     }
     let replicas = members.replicas_of(line.id);
     if answers && line.has_slots() {
@@ -41,27 +38,18 @@ pub(super) fn remove(args: &ClusterArgs, port: u16) -> anyhow::Result<()> {
         await_heir(&mut members, &line)?;
     }
     if members.entry.port == port {
-        bail!(worded!(
-            "{port} is the last server of this folder that runs",
-            "{port} 是这个文件夹里最后一台运行中的服务器"
-        ));
+        bail!(t!("cluster-remove-last-node", port));
     }
     processes::stop(std::slice::from_ref(&place))?;
     forget(&mut members, &line)?;
     clean(&place)?;
-    say(&worded!(
-        "{port} has left the cluster, and its files are removed.",
-        "{port} 已离开集群，它的文件也删掉了。"
-    ));
+    say(&t!("cluster-remove-done", port));
     for replica in replicas
         .into_iter()
         .filter(|replica| members.at(*replica).is_ok_and(|one| one.is_replica()))
     {
         let remove = next(args, "remove");
-        say(&worded!(
-            "Its replica {replica} copies another master now. To take it out, too: {remove} {replica}",
-            "它的副本 {replica} 已改跟别的主节点。要把它也撤掉，请运行 {remove} {replica}"
-        ));
+        say(&t!("cluster-remove-replica-moved", replica, remove));
     }
     Ok(())
 }
@@ -78,38 +66,26 @@ pub(super) fn replace(
         || place.pid().is_some()
     {
         let kill = next(args, "kill");
-        bail!(worded!(
-            "{port} is still running, and `replace` is for a server whose machine is gone. `{kill} {port}` plays that",
-            "{port} 还在运行，而 replace 用于机器已经没有了的情况。可以先用 {kill} {port} 模拟"
-        ));
+        bail!(t!("cluster-replace-still-running", port, kill));
     }
     if !is_free(port) || !is_free(port.saturating_add(BUS_DISTANCE)) {
         let [remove, add] = ["remove", "add"].map(|action| next(args, action));
-        bail!(worded!(
-            "another program has the port of {port} now. `{remove} {port}`, then `{add} --of` and a master take another one",
-            "{port} 的端口已被别的程序占用。请先运行 {remove} {port}，再用 {add} --of 加一个副本"
-        ));
+        bail!(t!("cluster-replace-port-taken", port, remove, add));
     }
     // A program that is not there would show only when the old server is forgotten.
     if let Some(program) = program.filter(|program| !processes::can_run(program)) {
-        bail!(worded!(
-            "there is no program {program}, so nothing was changed",
-            "找不到程序 {program}，什么都没有改"
-        ));
+        bail!(t!("cluster-replace-no-program", program));
     }
     let program = program.cloned().or_else(|| place.program());
     await_heir(&mut members, &line)?;
     forget(&mut members, &line)?;
     clean(&place)?;
-    say(&worded!(
-        "The old {port} is forgotten, and its files are removed. A new, empty server takes its port.",
-        "集群已忘掉原来的 {port}，它的文件也删掉了。一台空的新服务器接着用这个端口。"
-    ));
+    say(&t!("cluster-replace-forgotten", port));
     let own = members.owners().find(|master| Some(master.id) == line.master).cloned();
     let master = own.map_or_else(|| members.neediest(), Ok)?;
     add_replica(&mut members, &place, &master, program.as_ref())?;
     let status = next(args, "status");
-    say(&worded!("Next: {status}", "下一步：{status}"));
+    say(&t!("cluster-next-step", status));
     Ok(())
 }
 
@@ -122,26 +98,17 @@ fn give_slots_away(members: &mut Members<'_>, line: &NodeLine) -> anyhow::Result
     if others.len() < MASTERS_MIN {
         let add = next(members.args, "add");
         let way = members.replicas_of(line.id).first().map_or_else(
-            || worded!("First run `{add}`", "请先运行 {add}"),
-            |replica| worded!(
-                "First let its replica take over: `slotscope cli -p {replica} CLUSTER FAILOVER`",
-                "请先让它的副本接替：slotscope cli -p {replica} CLUSTER FAILOVER"
-            ),
+            || t!("cluster-remove-add-first", add),
+            |replica| t!("cluster-remove-failover-first", replica),
         );
-        bail!(worded!(
-            "without {port} fewer than three masters would be left, too few to vote when one fails. {way}",
-            "撤掉 {port} 以后主节点不到三个，再停一个就凑不够票了。{way}"
-        ));
+        bail!(t!("cluster-remove-too-few-masters", port, advice = way));
     }
     let mut left: usize =
         line.slots.iter().map(|(from, to)| usize::from(to.get() - from.get()) + 1).sum();
     for (given, other) in others.iter().enumerate() {
         let (count, to) = (left / (others.len() - given), other.endpoint.port);
         if count > 0 {
-            say(&worded!(
-                "Moving {count} slots to {to}, with their keys.",
-                "正在把 {count} 个槽连同键迁到 {to}。"
-            ));
+            say(&t!("cluster-moving-slots", count, to));
             let moved = members.move_slots(count, &line.id.to_string(), other);
             // With the last slot its replicas leave, too. Valkey 9.1 then misses them, and answers NOREPLICAS
             // to an order that is not needed any more.
@@ -176,16 +143,13 @@ fn await_heir(members: &mut Members<'_>, line: &NodeLine) -> anyhow::Result<()> 
     }
     let obstacles = |members: &Members<'_>| missing(&members.seen, &rows(&members.seen));
     if obstacles(members).is_empty() {
-        say(&worded!("Waiting until a replica has taken over.", "正在等副本接替。"));
-        let what = worded!("no replica has taken over", "没有副本接替");
+        say(&t!("cluster-remove-awaiting-failover"));
+        let what = t!("cluster-remove-no-failover");
         members.until(&what, |members| !depends(members) || !obstacles(members).is_empty())?;
     }
     if depends(members) {
         let why = obstacles(members).join("\n");
-        bail!(worded!(
-            "no running master has the keys of {port}, so nothing was changed.\n{why}",
-            "{port} 的键不在任何运行中的主节点上，所以什么都没有改。\n{why}"
-        ));
+        bail!(t!("cluster-remove-only-copy", port, reasons = why));
     }
     Ok(())
 }
@@ -210,10 +174,7 @@ fn forget(members: &mut Members<'_>, line: &NodeLine) -> anyhow::Result<()> {
     let absent = listed(members.silent().filter(|silent| *silent != port));
     if !absent.is_empty() {
         let call = next(members.args, "call");
-        say(&worded!(
-            "Not told, because they do not answer: {absent}. If one of them comes back, run: {call} CLUSTER FORGET {id}",
-            "{absent} 没有回答，所以没通知到。如果它回来了，请运行 {call} CLUSTER FORGET {id}"
-        ));
+        say(&t!("cluster-remove-forget-incomplete", ports = absent, call, id));
     }
     members.look_again()
 }
@@ -223,10 +184,7 @@ fn clean(place: &Instance) -> anyhow::Result<()> {
     if place.folder.exists() {
         let (kept, folder) = (place.clean()?.join(", "), place.folder.display());
         if !kept.is_empty() {
-            say(&worded!(
-                "Not from a server, so it stays in {folder}: {kept}",
-                "{folder} 里还留着不属于服务器的文件：{kept}"
-            ));
+            say(&t!("cluster-remove-files-kept", folder, files = kept));
         }
     }
     Ok(())

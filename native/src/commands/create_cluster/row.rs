@@ -11,7 +11,7 @@ use super::{
     survey::{NodeReply, NodeStatus, State},
     unjoined::newcomers,
 };
-use crate::lang::worded;
+use crate::lang::t;
 pub(super) use crate::processes::labels::{Row, UNKNOWN, process, role, role_and_link};
 
 /// A row for each node.
@@ -79,19 +79,13 @@ pub(super) fn opinion(row: &Row) -> String {
     let Opinion { asked, known, suspected, failed, .. } = row.opinion;
     match (failed, suspected) {
         _ if asked == 0 => UNKNOWN.into(),
-        _ if known == 0 => worded!("unknown", "不认识"),
+        _ if known == 0 => t!("health-unknown"),
         (0, 0) if known < asked => {
-            worded!("known to {known} of {asked}", "{asked} 个里有 {known} 个认识它")
+            t!("health-partly-known", known, asked)
         }
-        (0, 0) => worded!("ok", "正常"),
-        (0, _) => worded!(
-            "PFAIL: {suspected} of {asked} suspect it",
-            "疑似下线 PFAIL：{asked} 个里有 {suspected} 个怀疑"
-        ),
-        (_, _) => worded!(
-            "FAIL: {failed} of {asked} know it",
-            "已下线 FAIL：{asked} 个里有 {failed} 个知道"
-        ),
+        (0, 0) => t!("health-ok"),
+        (0, _) => t!("cluster-health-pfail", suspected, asked),
+        (_, _) => t!("cluster-health-fail", failed, asked),
     }
 }
 

@@ -22,9 +22,6 @@ const SHEET_PORTS: u16 = 8;
 /// the picture older.
 const STRANGER_PATIENCE: Duration = Duration::from_secs(1);
 
-/// One of the two files that a node may be unable to write.
-pub(super) const SNAPSHOT: &str = "snapshot";
-
 /// What one node says.
 #[derive(Clone, Debug, Default)]
 pub(super) struct NodeReply {
@@ -149,8 +146,8 @@ fn ask(mut node: Connection) -> Result<NodeReply, State> {
         has_link: is("master_link_status", "up"),
         never_linked: is("master_link_down_since_seconds", "-1"),
         unwritable: match () {
-            () if is("aof_last_write_status", "err") => Some("append only file"),
-            () if is("rdb_last_bgsave_status", "err") => Some(SNAPSHOT),
+            () if is("aof_last_write_status", "err") => Some("aof"),
+            () if is("rdb_last_bgsave_status", "err") => Some("rdb"),
             () => None,
         },
         is_locked,

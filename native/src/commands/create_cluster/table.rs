@@ -11,43 +11,37 @@ use slotscope_core::{
 use super::{
     down_reason::missing,
     row::{self, Row, UNKNOWN, rows},
-    survey::{NodeReply, NodeStatus, SNAPSHOT, State},
+    survey::{NodeReply, NodeStatus, State},
     unjoined::{invitation, newcomers},
 };
 use crate::{
-    lang::{Lang, worded},
+    lang::t,
     processes::{labels::listed, login::PASSWORD},
     terminal::columns,
 };
 
 /// For who meets these words here first.
-pub(super) fn words() -> &'static str {
-    Lang::spoken().pick(WORDS, WORDS_ZH)
+pub(super) fn words() -> String {
+    t!("cluster-legend") + "\n"
 }
-
-const WORDS: &str = "\
-slots  A key's name says in which of the 16384 slots it is (slotscope sheet 2)
-epoch  If two nodes claim the same slots, the higher number wins. A node that takes over
-       slots gets a new one: six new nodes have used 1 to 6 (slotscope sheet 11)
-";
-const WORDS_ZH: &str = "\
-槽    一共 16384 个。键进哪个槽，只看名字（slotscope sheet 2）
-纪元  两个节点声称同一个槽归自己时，纪元大的算数。节点接替时会得到新的纪元：
-      六个新节点用掉了 1 到 6（slotscope sheet 11）
-";
 
 /// The table that `status` and `watch` show.
 pub(super) fn table(all: &[NodeStatus]) -> String {
-    let title = Lang::spoken().pick(
-        ["node", "process", "role", "slots", "epoch", "keys", "the others say"],
-        ["节点", "进程", "角色", "槽", "纪元", "键数", "其他节点的看法"],
-    );
-    let mut lines = vec![title.map(str::to_owned).to_vec()];
+    let title = vec![
+        t!("cluster-column-node"),
+        t!("column-process"),
+        t!("column-role"),
+        t!("cluster-column-slots"),
+        t!("cluster-column-epoch"),
+        t!("column-keys"),
+        t!("cluster-column-health"),
+    ];
+    let mut lines = vec![title];
     lines.extend(rows(all).iter().zip(all).map(|(row, seen)| {
         let keys = seen.said.as_ref().and_then(|said| said.keys);
         vec![
             row.who.to_string(),
-            row::process(row).into(),
+            row::process(row),
             row::role_and_link(row),
             row::slots(row),
             row.role.map_or_else(|| UNKNOWN.into(), |_| row.epoch.to_string()),
@@ -63,13 +57,10 @@ fn summary(all: &[NodeStatus]) -> String {
     let said: Vec<&NodeReply> = all.iter().filter_map(|seen| seen.said.as_ref()).collect();
     let locked = locked(all);
     if said.is_empty() {
-        return locked.unwrap_or_else(|| worded!("No node answers.", "没有节点回答。")) + "\n";
+        return locked.unwrap_or_else(|| t!("cluster-no-node-answers")) + "\n";
     }
     if said.iter().all(|said| said.lines.len() < 2) && all.len() > 1 && locked.is_none() {
-        return worded!(
-            "They do not know each other yet: `slotscope create-cluster create`\n",
-            "它们还互不相识。请运行 slotscope create-cluster create\n"
-        );
+        return t!("cluster-not-created") + "\n";
     }
     let rows = rows(all);
     let missing = missing(all, &rows);
@@ -84,30 +75,17 @@ fn summary(all: &[NodeStatus]) -> String {
         .map(|seen| seen.port)
         .collect();
     if refusing.len() + new.len() == said.len() {
-        lines.push(worded!(
-            "All nodes say: the cluster is down. They refuse all keys.",
-            "所有节点都已停止服务，拒绝所有的键。"
-        ));
+        lines.push(t!("cluster-down"));
     } else if !refusing.is_empty() {
         let refusing = listed(refusing);
-        lines.push(worded!(
-            "These refuse all keys for now: {refusing}. A node does so while it reaches at most half of the \
-             masters or misses a slot's, and a master for some seconds after it is back.",
-            "{refusing} 暂时拒绝所有的键。节点联系得上的主节点不过半，或者有的槽没有节点负责，就会这样；主节点刚回来的几秒也是。"
-        ));
+        lines.push(t!("cluster-partly-down", ports = refusing));
     } else if lines.is_empty() {
         // Each node is asked a moment after the other: a slot that moves between is with neither.
         let owners = owners(&rows);
         let between = Slot::all().find(|slot| owners.len() == 16383 && !owners.contains_key(slot));
         lines.push(match between {
-            Some(slot) => worded!(
-                "The cluster is ok. Slot {slot} is changing hands right now.",
-                "集群正常。{slot} 号槽正在交接。"
-            ),
-            None => worded!(
-                "The cluster is ok: every slot has a master that answers.",
-                "集群正常：每个槽都有主节点负责，而且都有回答。"
-            ),
+            Some(slot) => t!("cluster-ok-slot-moving", slot),
+            None => t!("cluster-ok"),
         });
     }
     lines.extend(missing);
@@ -115,12 +93,8 @@ fn summary(all: &[NodeStatus]) -> String {
     lines.extend(rejected(all).into_iter().map(rejection));
     let alone = alone(&rows);
     if !alone.is_empty() {
-        let one = if alone.len() == 1 { "it fails" } else { "one of them fails" };
-        let alone = listed(alone);
-        lines.push(worded!(
-            "No running replica for {alone}: if {one}, nobody can take over.",
-            "{alone} 没有运行中的副本：一旦停了，没有节点能接替。"
-        ));
+        let (count, ports) = (alone.len(), listed(alone));
+        lines.push(t!("cluster-no-replica", ports, count));
     }
     let own = said.iter().filter_map(|said| said.itself());
     let open: BTreeSet<Slot> = own
@@ -131,11 +105,7 @@ fn summary(all: &[NodeStatus]) -> String {
         (open.first(), rows.iter().find(|row| row.presence == Presence::Runs))
     {
         let port = row.who;
-        lines.push(worded!(
-            "Slot {slot} is half moved. If nobody is moving it any more, run `slotscope cli --cluster fix \
-             127.0.0.1:{port}`. By hand: slotscope repairs close-slot",
-            "{slot} 号槽迁到一半。如果迁移已经中断，请运行 slotscope cli --cluster fix 127.0.0.1:{port}。手动的做法见 slotscope repairs close-slot"
-        ));
+        lines.push(t!("cluster-open-slot", slot, port));
     }
     lines.extend(invitation(all));
     lines.join("\n") + "\n"
@@ -145,26 +115,13 @@ fn summary(all: &[NodeStatus]) -> String {
 fn locked(all: &[NodeStatus]) -> Option<String> {
     let locked = all.iter().filter(|seen| seen.state == State::Locked);
     let ports = listed(locked.map(|seen| seen.port));
-    (!ports.is_empty()).then(|| {
-        worded!(
-            "A password is needed to ask {ports}: set the variable {PASSWORD}, or write `requirepass` into the \
-             redis.conf of its folder.",
-            "{ports} 需要密码。请设置环境变量 {PASSWORD}，或者把 requirepass 写进它文件夹里的 redis.conf。"
-        )
-    })
+    (!ports.is_empty()).then(|| t!("cluster-password-needed", ports, variable = PASSWORD))
 }
 
 /// Those who cannot write to their disk.
 fn unwritable(all: &[NodeStatus]) -> Vec<String> {
     let failing = all.iter().filter_map(|seen| Some((seen.port, seen.said.as_ref()?.unwritable?)));
-    let line = |(port, what): (u16, &str)| {
-        let file = if what == SNAPSHOT { "快照" } else { " AOF 文件" };
-        worded!(
-            "{port} cannot write its {what}, so it rejects writes (MISCONF). Is the disk full? Make room, and it \
-             goes on by itself; its log says why.",
-            "{port} 写不了{file}，所以拒绝写入（MISCONF）。是不是磁盘满了？腾出空间，它就会自己恢复；原因见它的日志。"
-        )
-    };
+    let line = |(port, file): (u16, &str)| t!("cluster-disk-error", port, file);
     failing.map(line).collect()
 }
 
@@ -180,12 +137,7 @@ pub(super) fn rejected(all: &[NodeStatus]) -> Vec<(u16, u16)> {
 
 /// What helps one of them.
 pub(super) fn rejection((replica, master): (u16, u16)) -> String {
-    worded!(
-        "{replica} cannot copy {master}, which wants a password. If {master} has all the keys (slotscope repairs \
-         repair-replication): `slotscope cli -p {replica} CONFIG SET masterauth` and the password of {master}. \
-         Write the same into its redis.conf.",
-        "{replica} 复制不了 {master}，因为 {master} 要密码。先确认 {master} 上的键都在（slotscope repairs repair-replication），再运行 slotscope cli -p {replica} CONFIG SET masterauth，后面加上 {master} 的密码，再写进 {replica} 的 redis.conf。"
-    )
+    t!("cluster-masterauth-missing", replica, master)
 }
 
 /// One that does not answer, as long as nothing has come of it: first nobody has noticed, then its slots
@@ -195,24 +147,16 @@ fn silent(row: &Row, may_be_replaced: bool) -> Option<String> {
     let how = match row.presence {
         Presence::Runs => return None,
         Presence::Loads => {
-            return Some(worded!("{port} is still reading its data.", "{port} 还在加载数据。"));
+            return Some(t!("cluster-node-loading", port));
         }
-        Presence::Silent => worded!("does not answer", "没有回答"),
-        Presence::Paused | Presence::Down => worded!("is {process}", "{process}"),
+        Presence::Silent => t!("cluster-node-no-answer"),
+        Presence::Paused | Presence::Down => t!("cluster-node-state", process),
     };
     if row::is_trusted(row) {
-        return Some(worded!(
-            "{port} {how}, and the others have not noticed yet.",
-            "{port} {how}，其他节点还没发现。"
-        ));
+        return Some(t!("cluster-failure-unnoticed", port, state = how));
     }
     let is_missed = may_be_replaced && row.is_owner();
-    is_missed.then(|| {
-        worded!(
-            "{port} {how}, and no replica has taken over its slots yet.",
-            "{port} {how}，还没有副本接替它。"
-        )
-    })
+    is_missed.then(|| t!("cluster-failover-pending", port, state = how))
 }
 
 /// Two that both claim a slot: one was cut off and has not heard of its successor. Its claim has the
@@ -232,19 +176,12 @@ fn rivals(said: &[&NodeReply]) -> Option<String> {
         .filter(|(old, new)| old.config_epoch < new.config_epoch)
         .find(|(old, new)| old.slots.iter().any(|slots| new.slots.contains(slots)))?;
     let costs = if accepts(old.endpoint.port) {
-        worded!("what it accepts now will be forgotten", "它现在接受的写入都会丢失")
+        t!("cluster-stale-master-accepts")
     } else {
-        worded!(
-            "it has noticed, and accepts nothing more. What it accepted since the cut will be forgotten, and \
-         applications that still ask it get errors",
-            "它已经发现，不再接受写入。断开以来接受的写入都会丢失，还在找它的应用会收到错误"
-        )
+        t!("cluster-stale-master-rejects")
     };
     let (old, new) = (old.endpoint.port, new.endpoint.port);
-    Some(worded!(
-        "{old} and {new} claim the same slots. {old} has the older claim: {costs}.",
-        "{old} 和 {new} 都声称同一段槽归自己。{old} 的配置纪元较小：{costs}。"
-    ))
+    Some(t!("cluster-slot-conflict", old, new, consequence = costs))
 }
 
 /// Masters with slots that run, and no replica of which does.
@@ -261,6 +198,7 @@ mod tests {
     use slotscope_core::cluster::nodes_conf::syntax::answer;
 
     use super::*;
+    use crate::lang::Lang;
 
     #[test]
     fn a_master_that_was_cut_off_is_named() {
@@ -345,7 +283,7 @@ mod tests {
             said(&format!("{itself} 0 0 1 connected 0-16383\n{other} 0 0 1 connected"), 1)
         };
         let master = NodeReply {
-            unwritable: Some("append only file"),
+            unwritable: Some("aof"),
             is_locked: true,
             ..lines("aa 127.0.0.1:7000@1 myself,master -", "bb 127.0.0.1:7001@1 slave aa")
         };

@@ -4,7 +4,7 @@
 use slotscope_core::cluster::nodes_conf::syntax::NodeLine;
 
 use super::survey::{NodeReply, NodeStatus};
-use crate::{lang::worded, processes::labels::listed};
+use crate::{lang::t, processes::labels::listed};
 
 /// Whether it knows nobody and has nothing to lose.
 pub(super) fn is_new(said: &NodeReply) -> bool {
@@ -29,12 +29,7 @@ pub(super) fn invitation(all: &[NodeStatus]) -> Option<String> {
     let is_member = |seen: &&NodeStatus| seen.said.is_some() && !new.contains(&seen.port);
     let member = all.iter().find(is_member)?.port;
     let ports = listed(new.iter().copied());
-    Some(worded!(
-        "Not in the cluster yet: {ports}. `slotscope cli --cluster add-node 127.0.0.1:{first} 127.0.0.1:{member}` \
-         adds {first} as a master without slots; with `--cluster-slave` behind it, as a replica.",
-        "还没加入集群：{ports}。运行 slotscope cli --cluster add-node 127.0.0.1:{first} 127.0.0.1:{member}，\
-         {first} 就成为没有槽的主节点；后面加上 --cluster-slave，则成为副本。"
-    ))
+    Some(t!("cluster-unjoined-nodes", ports, first, member))
 }
 
 #[cfg(test)]

@@ -18,7 +18,7 @@ use self::{
     survey::survey,
 };
 use crate::{
-    lang::worded,
+    lang::t,
     processes::{
         self,
         instance::Instance,
@@ -81,11 +81,7 @@ fn chosen(args: &SentinelsArgs, ports: &[u16]) -> anyhow::Result<Vec<Instance>> 
     let places = Instance::all(&args.dir).unwrap_or_default();
     if places.is_empty() {
         let (dir, start) = (args.dir.display(), next(args, "start"));
-        bail!(worded!(
-            "there are no servers in the folder {dir}: go to where you started them, or `{start}` makes new \
-             ones",
-            "文件夹 {dir} 里没有服务器。请回到启动它们的地方，或者运行 {start} 新建一组"
-        ));
+        bail!(t!("sentinels-empty-folder", dir, start));
     }
     processes::with_ports(places, ports)
 }

@@ -9,7 +9,7 @@ use slotscope_core::{
 
 use super::survey::{InstanceStatus, Reply, Sentinel};
 use crate::{
-    lang::{Lang, worded},
+    lang::t,
     processes::{
         instance::Kind,
         labels::{self, Row, UNKNOWN},
@@ -20,11 +20,14 @@ use crate::{
 
 /// The table that `status` and `watch` show.
 pub(super) fn table(all: &[InstanceStatus]) -> String {
-    let title = Lang::spoken().pick(
-        ["port", "process", "role", "keys", "the sentinels say"],
-        ["端口", "进程", "角色", "键数", "哨兵的看法"],
-    );
-    let mut lines = vec![title.map(str::to_owned).to_vec()];
+    let title = vec![
+        t!("sentinels-column-port"),
+        t!("column-process"),
+        t!("column-role"),
+        t!("column-keys"),
+        t!("sentinels-column-health"),
+    ];
+    let mut lines = vec![title];
     lines.extend(rows(all).iter().zip(all).map(|(row, seen)| {
         let keys = match &seen.said {
             Some(Reply::Server(server)) => server.keys.to_string(),
@@ -32,7 +35,7 @@ pub(super) fn table(all: &[InstanceStatus]) -> String {
         };
         vec![
             row.who.to_string(),
-            labels::process(row).into(),
+            labels::process(row),
             labels::role_and_link(row),
             keys,
             opinion(row),
@@ -110,21 +113,18 @@ fn health(flags: &str) -> Health {
 
 /// What the sentinels think of somebody, with their words for it.
 fn opinion(row: &Row) -> String {
-    let Opinion { asked: all, known, suspected, failed, .. } = row.opinion;
+    let Opinion { asked, known, suspected, failed, .. } = row.opinion;
     match (failed, suspected) {
-        _ if all == 0 => UNKNOWN.into(),
-        _ if known == 0 => worded!("unknown", "不认识"),
-        (0, 0) if known < all => {
-            worded!("known to {known} of {all}", "{all} 个里有 {known} 个认识它")
+        _ if asked == 0 => UNKNOWN.into(),
+        _ if known == 0 => t!("health-unknown"),
+        (0, 0) if known < asked => {
+            t!("health-partly-known", known, asked)
         }
-        (0, 0) => worded!("ok", "正常"),
-        (0, down) => worded!(
-            "SDOWN: {down} of {all} consider it down",
-            "主观下线 SDOWN：{all} 个里有 {down} 个这样认为"
-        ),
+        (0, 0) => t!("health-ok"),
+        (0, down) => t!("sentinels-health-sdown", down, asked),
         // Each was asked a moment after the other, so a number of them would be of no moment.
         (_, _) => {
-            worded!("ODOWN: enough of them consider it down", "客观下线 ODOWN：同意的哨兵够数了")
+            t!("sentinels-health-odown")
         }
     }
 }
@@ -137,34 +137,18 @@ fn summary(all: &[InstanceStatus]) -> String {
     let runs = |port: u16| rows.iter().any(|row| row.who == port && row.presence == Presence::Runs);
     let mut lines = Vec::new();
     match named.iter().collect::<Vec<_>>().as_slice() {
-        [] => lines.push(worded!(
-            "No sentinel answers, so nobody would replace the master. Start one again.",
-            "没有哨兵回答，主节点停了也不会有副本接替。请重启哨兵。"
-        )),
+        [] => lines.push(t!("sentinels-none-answers")),
         [master] if runs(**master) => {
-            lines.push(worded!(
-                "Applications that ask a sentinel are sent to {master}.",
-                "应用问哨兵，得到的地址是 {master}。"
-            ));
+            lines.push(t!("sentinels-master-address", master));
         }
-        [master] => lines.push(worded!(
-            "Applications that ask a sentinel are still sent to {master}, which does not answer.",
-            "应用问哨兵，得到的地址仍是 {master}，可是它没有回答。"
-        )),
-        _ => lines.push(worded!(
-            "The sentinels do not name the same master.",
-            "谁是主节点，哨兵的说法不一。"
-        )),
+        [master] => lines.push(t!("sentinels-master-unreachable", master)),
+        _ => lines.push(t!("sentinels-disagree")),
     }
     let count = all.iter().filter(|seen| seen.kind == Kind::Sentinel).count();
     let majority = count / 2 + 1;
     if !sentinels.is_empty() && sentinels.len() < majority {
         let here = sentinels.len();
-        lines.push(worded!(
-            "{here} of {count} sentinels answer: a failover needs the votes of {majority}, so there will be \
-             none.",
-            "{count} 个哨兵里只有 {here} 个回答。故障转移要 {majority} 票，所以不会发生。"
-        ));
+        lines.push(t!("sentinels-no-majority", answering = here, count, majority));
     }
     // While it lasts, the new master is one before the sentinels name it.
     let is_failover = sentinels
@@ -177,24 +161,14 @@ fn summary(all: &[InstanceStatus]) -> String {
         lines.extend(strays.map(|row| {
             let port = row.who;
             if is_failover {
-                return worded!(
-                    "{port} is the new master: in a moment the sentinels send applications there.",
-                    "{port} 是新的主节点：哨兵马上会让应用去找它。"
-                );
+                return t!("sentinels-new-master", port);
             }
-            worded!(
-                "{port} still thinks it is a master. Whatever it accepts now will be lost: soon a \
-                 sentinel makes it a replica.",
-                "{port} 还以为自己是主节点。它现在接受的写入都会丢失：哨兵很快会把它改成副本。"
-            )
+            t!("sentinels-stale-master", port)
         }));
     }
     let replicas = rows.iter().filter(|row| matches!(row.role, Some(Role::Replica(_))));
     if replicas.count() == 0 && !named.is_empty() {
-        lines.push(worded!(
-            "No replica is running, so nobody could take over.",
-            "没有运行中的副本，所以没有服务器能接替。"
-        ));
+        lines.push(t!("sentinels-no-replica"));
     }
     lines.join("\n") + "\n"
 }
@@ -211,8 +185,7 @@ pub(super) fn told(news: &News<u16>) -> Option<String> {
         }
         Change::Suspected | Change::Failed | Change::Forgiven | Change::Opinion => {
             let says = opinion(is);
-            (says != opinion(was))
-                .then(|| worded!("the sentinels say of {port}: {says}", "哨兵看 {port}：{says}"))
+            (says != opinion(was)).then(|| t!("sentinels-event-health", port, health = says))
         }
     }
 }
@@ -220,6 +193,7 @@ pub(super) fn told(news: &News<u16>) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::{super::survey::Server, *};
+    use crate::lang::Lang;
 
     fn seen(port: u16, said: Option<Reply>) -> InstanceStatus {
         let kind = if port > 20_000 { Kind::Sentinel } else { Kind::Server };
