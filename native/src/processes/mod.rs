@@ -3,6 +3,7 @@
 //!
 //! `create_cluster` and `create_sentinels` say which ones, and show what became of them.
 
+pub(crate) mod action;
 pub(crate) mod instance;
 pub(crate) mod labels;
 pub(crate) mod login;

@@ -33,6 +33,7 @@ use crate::{
     lang::t,
     processes::{
         self,
+        action::{ProcessAction, Targets},
         instance::Instance,
         login::USUAL_FOLDER,
         logs::{logs, trouble_begins},
@@ -47,51 +48,59 @@ const NODES: u16 = 6;
 
 /// Does what the command line says.
 pub(crate) fn run(args: &ClusterArgs) -> anyhow::Result<()> {
-    let all = || chosen(args, &[]);
     match &args.action {
         Action::Start(options) => start::start(args, options),
         Action::Create => join::create(args, &to_join(args)?),
-        Action::Status => {
+        Action::Cut { ports } => {
+            let running = running(chosen(args, &[])?);
+            trouble_begins(&args.dir);
+            partition::cut(&running, ports)
+        }
+        Action::Heal => partition::heal(&running(chosen(args, &[])?)),
+        Action::Add(options) => add::add(args, options),
+        Action::Remove { node } => remove::remove(args, *node),
+        Action::Replace { node, program } => remove::replace(args, *node, program.as_ref()),
+        Action::Process(action) => run_process_action(args, action),
+    }
+}
+
+fn run_process_action(args: &ClusterArgs, action: &ProcessAction) -> anyhow::Result<()> {
+    let all = || chosen(args, &[]);
+    match action {
+        ProcessAction::Status => {
             let (places, first) = to_look_at(args)?;
             print(&table::table(&survey::look_around(&places, first)));
             print(&format!("\n{}", table::words()));
             Ok(())
         }
-        Action::Watch => {
+        ProcessAction::Watch => {
             let (places, first) = to_look_at(args)?;
             watch_all(args, places, first)
         }
-        Action::Logs { ports, what } => logs(&args.dir, &chosen(args, ports)?, *what, names),
-        Action::Call { words } => processes::call(&all()?, words),
-        Action::Kill { ports } => {
+        ProcessAction::Logs { ports, options } => {
+            logs(&args.dir, &chosen(args, ports)?, *options, names)
+        }
+        ProcessAction::Call { command } => processes::call(&all()?, command),
+        ProcessAction::Kill(Targets { ports }) => {
             let chosen = chosen(args, ports)?;
             trouble_begins(&args.dir);
             processes::kill(&chosen)
         }
-        Action::Pause { ports } => {
+        ProcessAction::Pause(Targets { ports }) => {
             let chosen = chosen(args, ports)?;
             trouble_begins(&args.dir);
             processes::pause(&chosen, &next(args, "resume"))
         }
-        Action::Resume { ports } => processes::resume(&chosen(args, ports)?),
-        Action::Restart { ports, program } => {
+        ProcessAction::Resume(Targets { ports }) => processes::resume(&chosen(args, ports)?),
+        ProcessAction::Restart { targets: Targets { ports }, program } => {
             let (ended, left) = processes::end(&chosen(args, ports)?)?;
             let options = StartArgs { program: program.clone(), ..StartArgs::default() };
             let mut failures = start::run(args, &ended, &options)?;
             failures.join(left);
             failures.none()
         }
-        Action::Cut { ports } => {
-            let running = running(all()?);
-            trouble_begins(&args.dir);
-            partition::cut(&running, ports)
-        }
-        Action::Heal => partition::heal(&running(all()?)),
-        Action::Add(options) => add::add(args, options),
-        Action::Remove { node } => remove::remove(args, *node),
-        Action::Replace { node, program } => remove::replace(args, *node, program.as_ref()),
-        Action::Stop => processes::stop(&with_their_cluster(args, all()?)),
-        Action::Clean => processes::clean(&args.dir, &all()?),
+        ProcessAction::Stop => processes::stop(&with_their_cluster(args, all()?)),
+        ProcessAction::Clean => processes::clean(&args.dir, &all()?),
     }
 }
 

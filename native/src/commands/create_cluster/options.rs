@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::{Args, Subcommand};
 use slotscope_core::config::Version;
 
-use crate::processes::{login::USUAL_FOLDER, logs::LogArgs};
+use crate::processes::{action::ProcessAction, login::USUAL_FOLDER};
 
 pub(crate) const EXAMPLES: &str = "\
 Examples:
@@ -56,51 +56,8 @@ pub(crate) enum Action {
     Start(StartArgs),
     /// Join the running processes into a cluster. Can be repeated if it was interrupted.
     Create,
-    /// Show every node: its role, its slots, its keys, and what the others think of it.
-    Status,
-    /// The same, live, until Ctrl-C.
-    Watch,
-    /// Show the logs of all nodes in order of time, with ports beside the node IDs.
-    Logs {
-        /// Only these nodes.
-        #[arg(value_name = "PORT")]
-        ports: Vec<u16>,
-        #[command(flatten)]
-        what: LogArgs,
-    },
-    /// Ask every running node the same: `call CLUSTER INFO`.
-    Call {
-        /// The command.
-        #[arg(required = true, trailing_var_arg = true, allow_hyphen_values = true)]
-        words: Vec<String>,
-    },
-    /// Kill nodes without warning (SIGKILL).
-    Kill {
-        /// Which nodes.
-        #[arg(value_name = "PORT", required = true)]
-        ports: Vec<u16>,
-    },
-    /// Freeze nodes: they keep their connections, but answer nobody.
-    Pause {
-        /// Which nodes.
-        #[arg(value_name = "PORT", required = true)]
-        ports: Vec<u16>,
-    },
-    /// Let frozen nodes go on.
-    Resume {
-        /// Which nodes.
-        #[arg(value_name = "PORT", required = true)]
-        ports: Vec<u16>,
-    },
-    /// Restart nodes: shut them down cleanly if they are running, then start them.
-    Restart {
-        /// Which nodes.
-        #[arg(value_name = "PORT", required = true)]
-        ports: Vec<u16>,
-        /// With another program from now on: redis-server, valkey-server, a path.
-        #[arg(long, value_name = "PROGRAM")]
-        program: Option<String>,
-    },
+    #[command(flatten)]
+    Process(ProcessAction),
     /// Cut links between nodes: they keep running and serve clients, but cannot hear each other.
     Cut {
         /// One node, and those that it cannot reach any more [default: all].
@@ -127,19 +84,16 @@ pub(crate) enum Action {
         #[arg(long, value_name = "PROGRAM")]
         program: Option<String>,
     },
-    /// End the processes; their files stay.
-    Stop,
-    /// Remove the files of stopped nodes.
-    Clean,
 }
 
 impl Action {
     /// Whether it has its words in Chinese, too.
     pub(crate) const fn is_translated(&self) -> bool {
-        matches!(
-            self,
-            Self::Status | Self::Watch | Self::Add(_) | Self::Remove { .. } | Self::Replace { .. }
-        )
+        match self {
+            Self::Process(action) => action.is_translated(),
+            Self::Add(_) | Self::Remove { .. } | Self::Replace { .. } => true,
+            Self::Start(_) | Self::Create | Self::Cut { .. } | Self::Heal => false,
+        }
     }
 }
 

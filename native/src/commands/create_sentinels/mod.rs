@@ -21,6 +21,7 @@ use crate::{
     lang::t,
     processes::{
         self,
+        action::{ProcessAction, Targets},
         instance::Instance,
         logs::{logs, trouble_begins},
         watch::watch,
@@ -34,17 +35,25 @@ const MASTER: &str = "mymaster";
 
 /// Does what the command line says.
 pub(crate) fn run(args: &SentinelsArgs) -> anyhow::Result<()> {
-    let all = || chosen(args, &[]);
     match &args.action {
         Action::Start(options) => start::start(args, options),
-        Action::Status => {
+        Action::Process(action) => run_process_action(args, action),
+    }
+}
+
+fn run_process_action(args: &SentinelsArgs, action: &ProcessAction) -> anyhow::Result<()> {
+    let all = || chosen(args, &[]);
+    match action {
+        ProcessAction::Status => {
             print(&table::table(&survey(&all()?)));
             Ok(())
         }
-        Action::Watch => watch_all(&all()?),
-        Action::Logs { ports, what } => logs(&args.dir, &chosen(args, ports)?, *what, name),
-        Action::Call { words } => processes::call(&all()?, words),
-        Action::Kill { ports } => {
+        ProcessAction::Watch => watch_all(&all()?),
+        ProcessAction::Logs { ports, options } => {
+            logs(&args.dir, &chosen(args, ports)?, *options, name)
+        }
+        ProcessAction::Call { command } => processes::call(&all()?, command),
+        ProcessAction::Kill(Targets { ports }) => {
             let chosen = chosen(args, ports)?;
             trouble_begins(&args.dir);
             processes::kill(&chosen)?;
@@ -53,17 +62,19 @@ pub(crate) fn run(args: &SentinelsArgs) -> anyhow::Result<()> {
             say(&format!("Next: {}, then {restart}", next(args, "watch")));
             Ok(())
         }
-        Action::Pause { ports } => {
+        ProcessAction::Pause(Targets { ports }) => {
             let chosen = chosen(args, ports)?;
             trouble_begins(&args.dir);
             processes::pause(&chosen, &next(args, "resume"))
         }
-        Action::Resume { ports } => processes::resume(&chosen(args, ports)?),
-        Action::Restart { ports, program } => processes::restart(&chosen(args, ports)?, &|place| {
-            place.configure(place.kind(), "", &[], program.as_ref())
-        }),
-        Action::Stop => processes::stop(&all()?),
-        Action::Clean => processes::clean(&args.dir, &all()?),
+        ProcessAction::Resume(Targets { ports }) => processes::resume(&chosen(args, ports)?),
+        ProcessAction::Restart { targets: Targets { ports }, program } => {
+            processes::restart(&chosen(args, ports)?, &|place| {
+                place.configure(place.kind(), "", &[], program.as_ref())
+            })
+        }
+        ProcessAction::Stop => processes::stop(&all()?),
+        ProcessAction::Clean => processes::clean(&args.dir, &all()?),
     }
 }
 

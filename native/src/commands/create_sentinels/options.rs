@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 
-use crate::processes::logs::LogArgs;
+use crate::processes::action::ProcessAction;
 
 /// The folder, unless another one is named.
 pub(super) const FOLDER: &str = "slotscope-sentinels";
@@ -39,61 +39,17 @@ pub(crate) struct SentinelsArgs {
 pub(crate) enum Action {
     /// Run a master, its replicas and the sentinels that watch them.
     Start(StartArgs),
-    /// Show everybody: their roles, their keys, and what the sentinels think of them.
-    Status,
-    /// The same, live, until Ctrl-C.
-    Watch,
-    /// Show all logs in order of time, with ports beside the IDs.
-    Logs {
-        /// Only these.
-        #[arg(value_name = "PORT")]
-        ports: Vec<u16>,
-        #[command(flatten)]
-        what: LogArgs,
-    },
-    /// Ask everybody who runs the same: `call ROLE`.
-    Call {
-        /// The command.
-        #[arg(required = true, trailing_var_arg = true, allow_hyphen_values = true)]
-        words: Vec<String>,
-    },
-    /// Kill servers or sentinels without warning (SIGKILL).
-    Kill {
-        /// Which ones.
-        #[arg(value_name = "PORT", required = true)]
-        ports: Vec<u16>,
-    },
-    /// Freeze servers or sentinels: they keep their connections and answer nobody.
-    Pause {
-        /// Which ones.
-        #[arg(value_name = "PORT", required = true)]
-        ports: Vec<u16>,
-    },
-    /// Let frozen ones go on.
-    Resume {
-        /// Which ones.
-        #[arg(value_name = "PORT", required = true)]
-        ports: Vec<u16>,
-    },
-    /// End servers or sentinels in good order if they run, and start them again.
-    Restart {
-        /// Which ones.
-        #[arg(value_name = "PORT", required = true)]
-        ports: Vec<u16>,
-        /// With another program from now on: redis-server, valkey-server, a path.
-        #[arg(long, value_name = "PROGRAM")]
-        program: Option<String>,
-    },
-    /// End the processes; their files stay.
-    Stop,
-    /// Remove the files of those that are stopped.
-    Clean,
+    #[command(flatten)]
+    Process(ProcessAction),
 }
 
 impl Action {
     /// Whether it has its words in Chinese, too.
     pub(crate) const fn is_translated(&self) -> bool {
-        matches!(self, Self::Status | Self::Watch)
+        match self {
+            Self::Process(action) => action.is_translated(),
+            Self::Start(_) => false,
+        }
     }
 }
 
