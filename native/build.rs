@@ -9,24 +9,26 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use anyhow::Context as _;
+
 /// What lies beside the page and is not served.
 const OTHERS: [&str; 3] = [".gitattributes", "README.md", "made-from"];
 
-fn main() -> Result<(), String> {
+fn main() -> anyhow::Result<()> {
     println!("cargo::rerun-if-changed=build.rs");
     // `include_dir!` does not notice new files by itself.
     println!("cargo::rerun-if-changed=locales");
-    let variable = |name: &str| env::var(name).map_err(|error| format!("{name}: {error}"));
+    let variable = |name: &str| env::var(name).with_context(|| name.to_owned());
     let (here, out) = (variable("CARGO_MANIFEST_DIR")?, variable("OUT_DIR")?);
     // In a package, the rest of the repository is not there.
     let repository = Some(Path::new(&here).join("..")).filter(|root| source::is_repository(root));
     commit::tell(repository.as_deref(), &variable("CARGO_PKG_VERSION")?);
     if let Some(root) = &repository {
-        tell_source(root).map_err(|error| format!("the page's source: {error}"))?;
+        tell_source(root).context("the page's source")?;
     }
     println!("cargo::rerun-if-changed=page");
     let (page, mut files) = (Path::new(&here).join("page"), Vec::new());
-    list(&page, &page, &mut files).map_err(|error| format!("{}: {error}", page.display()))?;
+    list(&page, &page, &mut files).with_context(|| page.display().to_string())?;
     files.retain(|(name, _)| !OTHERS.contains(&name.as_str()));
     files.sort();
     let mut table = String::from("&[\n");
@@ -35,8 +37,7 @@ fn main() -> Result<(), String> {
         let _infallible = writeln!(table, "    ({name:?}, include_bytes!({path:?})),");
     }
     table.push_str("]\n");
-    fs::write(Path::new(&out).join("bundle.rs"), table)
-        .map_err(|error| format!("the table of embedded files: {error}"))
+    fs::write(Path::new(&out).join("bundle.rs"), table).context("the table of embedded files")
 }
 
 /// `SLOTSCOPE_SOURCE`: what a page was made from if it belongs to this program.

@@ -1,5 +1,7 @@
 //! Where is the server, and who asks? Host, port, database, user and password.
 
+use anyhow::{Context as _, anyhow, bail};
+
 /// Where to connect, and as whom.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Address {
@@ -36,12 +38,12 @@ impl std::fmt::Display for Address {
 }
 
 /// Reads `redis://user:password@host:port/database`; what it leaves out stays as it is.
-pub(crate) fn read_uri(uri: &str, to: &mut Address) -> Result<(), String> {
+pub(crate) fn read_uri(uri: &str, to: &mut Address) -> anyhow::Result<()> {
     if uri.starts_with("rediss://") {
-        return Err("slotscope cli does not speak TLS: use redis:// instead of rediss://".into());
+        bail!("slotscope cli does not speak TLS: use redis:// instead of rediss://");
     }
     let Some(mut rest) = uri.strip_prefix("redis://") else {
-        return Err("Invalid URI scheme\nIt looks like this: redis://127.0.0.1:7000".into());
+        bail!("Invalid URI scheme\nIt looks like this: redis://127.0.0.1:7000");
     };
     if let Some((who, after)) = rest.split_once('@') {
         let (user, pass) = match who.split_once(':') {
@@ -63,24 +65,24 @@ pub(crate) fn read_uri(uri: &str, to: &mut Address) -> Result<(), String> {
         to.host = host.into();
     }
     if !port.is_empty() {
-        to.port = port.parse().map_err(|_| format!("'{port}' is no port"))?;
+        to.port = port.parse().map_err(|_| anyhow!("'{port}' is no port"))?;
     }
     if !db.is_empty() {
-        to.db = db.parse().map_err(|_| format!("'{db}' is no number of a database"))?;
+        to.db = db.parse().map_err(|_| anyhow!("'{db}' is no number of a database"))?;
     }
     Ok(())
 }
 
 /// `%40` is `@`.
-fn decoded(text: &str) -> Result<String, String> {
+fn decoded(text: &str) -> anyhow::Result<String> {
     let mut parts = text.split('%');
     let mut bytes = parts.next().unwrap_or_default().as_bytes().to_vec();
     for part in parts {
         let code = part.get(..2).and_then(|digits| u8::from_str_radix(digits, 16).ok());
-        bytes.push(code.ok_or("Illegal character in URI encoding")?);
+        bytes.push(code.context("Illegal character in URI encoding")?);
         bytes.extend_from_slice(part.get(2..).unwrap_or_default().as_bytes());
     }
-    String::from_utf8(bytes).map_err(|_| "Illegal character in URI encoding".into())
+    String::from_utf8(bytes).map_err(|_| anyhow!("Illegal character in URI encoding"))
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! Asks one node about itself and its peers, with four read-only commands on a reused connection.
 
-use std::{fmt, io, time::Duration};
+use std::{io, time::Duration};
 
 use slotscope_core::client::{Value, remote_snapshot::RemoteSnapshot};
 
@@ -13,15 +13,19 @@ const QUESTIONS: [&[&str]; 4] =
 const PATIENCE: Duration = Duration::from_secs(1);
 
 /// Why there is no answer.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum NoReply {
     /// Nothing listens there.
+    #[error("nothing listens there")]
     Nobody,
     /// Something does, and says nothing: it is frozen, or the way there is cut.
+    #[error("no answer within a second")]
     Late,
     /// It refuses the question, in its own words.
+    #[error("{0}")]
     Refuses(String),
     /// Whatever else the network can do.
+    #[error("{0}")]
     Other(String),
 }
 
@@ -32,16 +36,6 @@ impl NoReply {
             Self::Nobody => "nobody",
             Self::Late => "late",
             Self::Refuses(why) | Self::Other(why) => why,
-        }
-    }
-}
-
-impl fmt::Display for NoReply {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Nobody => f.write_str("nothing listens there"),
-            Self::Late => f.write_str("no answer within a second"),
-            Self::Refuses(why) | Self::Other(why) => f.write_str(why),
         }
     }
 }

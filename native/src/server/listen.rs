@@ -7,6 +7,7 @@ use std::{
     time::Duration,
 };
 
+use anyhow::{anyhow, bail};
 use slotscope_core::{
     config::Config,
     endpoint::Addr,
@@ -31,7 +32,7 @@ const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
 /// Binds `port` on each address of `bind`.
 ///
 /// The error is the line for the log.
-pub(super) fn bind(config: &Config, port: u16) -> Result<Vec<TcpListener>, String> {
+pub(super) fn bind(config: &Config, port: u16) -> anyhow::Result<Vec<TcpListener>> {
     let mut listeners = Vec::new();
     for named in &config.bind {
         let (name, optional) = match named.strip_prefix('-') {
@@ -44,10 +45,10 @@ pub(super) fn bind(config: &Config, port: u16) -> Result<Vec<TcpListener>, Strin
             // Such as `-::1` where there is no IPv6. A port in use is never meant by it.
             Err(error) if optional && error.kind() != io::ErrorKind::AddrInUse => {}
             Err(error) => {
-                return Err(format!(
+                bail!(
                     "Could not create server TCP listening socket {name}:{port}: bind: {}",
                     error_text(&error)
-                ));
+                );
             }
         }
     }
@@ -146,9 +147,9 @@ fn welcome(driver: &Rc<Driver>, stream: TcpStream, peer: SocketAddr) {
 /// Binds the unix socket at `path`, replacing what an earlier process left there.
 ///
 /// The error is the line for the log.
-pub(super) fn bind_unix(path: &str, permissions: &str) -> Result<UnixListener, String> {
+pub(super) fn bind_unix(path: &str, permissions: &str) -> anyhow::Result<UnixListener> {
     net::bind_unix(path, u32::from_str_radix(permissions, 8).unwrap_or(0))
-        .map_err(|error| format!("Failed opening Unix socket: bind: {}", error_text(&error)))
+        .map_err(|error| anyhow!("Failed opening Unix socket: bind: {}", error_text(&error)))
 }
 
 /// Accepts clients of this machine, forever.
@@ -226,7 +227,7 @@ mod tests {
         let taken = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
         let port = taken.local_addr().unwrap().port();
         assert_eq!(
-            bind(&config, port).unwrap_err(),
+            bind(&config, port).unwrap_err().to_string(),
             format!(
                 "Could not create server TCP listening socket 127.0.0.1:{port}: bind: Address \
                  already in use"

@@ -26,6 +26,7 @@ use std::{
     time::Duration,
 };
 
+use anyhow::{Context as _, anyhow, bail};
 use slotscope_core::{
     Node,
     config::Config,
@@ -128,11 +129,11 @@ pub(crate) fn run(args: &[String]) -> ExitCode {
     let options = match read.and_then(check) {
         Ok(options) => options,
         Err(error) if is_sentinel => {
-            complain(&error);
+            complain(&format!("{error:#}"));
             return ExitCode::FAILURE;
         }
         Err(error) => {
-            complain(&format!("*** Slotscope cannot start: {error}"));
+            complain(&format!("*** Slotscope cannot start: {error:#}"));
             return ExitCode::FAILURE;
         }
     };
@@ -160,25 +161,25 @@ pub(crate) fn run(args: &[String]) -> ExitCode {
     let ended = tasks.block_on(&runtime, serve(options, Rc::clone(&log)));
     match ended {
         Ok(code) => code,
-        Err(line) => {
-            log.warning(&line);
+        Err(error) => {
+            log.warning(&format!("{error:#}"));
             ExitCode::FAILURE
         }
     }
 }
 
 /// Checks across several directives.
-fn check(options: Options) -> Result<Options, String> {
+fn check(options: Options) -> anyhow::Result<Options> {
     let config = &options.config;
     if config.cluster_enabled && config.replicaof.is_some() {
-        return Err("replicaof directive not allowed in cluster mode".into());
+        bail!("replicaof directive not allowed in cluster mode");
     }
     Ok(options)
 }
 
 /// From the first line of the log to the last. An error is the line for the log; the process
 /// ends with status 1 then.
-async fn serve(options: Options, log: Rc<Log>) -> Result<ExitCode, String> {
+async fn serve(options: Options, log: Rc<Log>) -> anyhow::Result<ExitCode> {
     let Options { mut config, file, piped: _, sentinel, notes } = options;
     log.set_level(config.loglevel);
     let started_in = env::current_dir().unwrap_or_default();
@@ -194,7 +195,7 @@ async fn serve(options: Options, log: Rc<Log>) -> Result<ExitCode, String> {
         Some(listen::bind_unix(&socket, &config.unixsocketperm)?)
     };
     if data.is_empty() && near.is_none() {
-        return Err("Configured to not listen anywhere, exiting.".into());
+        bail!("Configured to not listen anywhere, exiting.");
     }
     let clock = Clock::new();
     let mut out = Outbox::new();
@@ -242,7 +243,7 @@ async fn serve(options: Options, log: Rc<Log>) -> Result<ExitCode, String> {
         // The most important line comes last, where scripts look for it.
         let last = lines.pop().unwrap_or_default();
         lines.iter().for_each(|line| log.warning(line));
-        last
+        anyhow!(last)
     })?);
     driver.carry_out();
     // Peers connect and timers run only from here on: both change what a node does with its data.
@@ -269,17 +270,16 @@ async fn serve(options: Options, log: Rc<Log>) -> Result<ExitCode, String> {
 }
 
 /// Enters the working directory and opens the log file.
-fn enter(config: &mut Config, log: &Log) -> Result<(), String> {
+fn enter(config: &mut Config, log: &Log) -> anyhow::Result<()> {
     let dir = config.dir.clone();
-    env::set_current_dir(&dir).map_err(|error| format!("Can't chdir to '{dir}': {error}"))?;
+    env::set_current_dir(&dir).with_context(|| format!("Can't chdir to '{dir}'"))?;
     // CONFIG GET dir answers where the server is, whatever it was called.
     if let Ok(here) = env::current_dir() {
         config.dir = here.display().to_string();
     }
     if !config.logfile.is_empty() {
         let path = config.logfile.clone();
-        log.open(Path::new(&path))
-            .map_err(|error| format!("Can't open the log file '{path}': {error}"))?;
+        log.open(Path::new(&path)).with_context(|| format!("Can't open the log file '{path}'"))?;
     }
     Ok(())
 }
@@ -328,7 +328,7 @@ fn introduce(config: &Config, is_sentinel: bool, log: &Log) {
 }
 
 /// Sockets on `port`; none for port 0.
-fn listen_on(config: &Config, port: u16, what: &str) -> Result<Vec<TcpListener>, String> {
+fn listen_on(config: &Config, port: u16, what: &str) -> anyhow::Result<Vec<TcpListener>> {
     if port == 0 {
         return Ok(Vec::new());
     }
@@ -338,24 +338,23 @@ fn listen_on(config: &Config, port: u16, what: &str) -> Result<Vec<TcpListener>,
         } else {
             ""
         };
-        format!("{error}. Failed listening on port {port} ({what}), aborting.{hint}")
+        anyhow!("{error}. Failed listening on port {port} ({what}), aborting.{hint}")
     })?;
     if listeners.is_empty() && what == "cluster" {
-        return Err("No bind address is configured, but it is required for the Cluster bus.".into());
+        bail!("No bind address is configured, but it is required for the Cluster bus.");
     }
     Ok(listeners)
 }
 
 /// The bus port of a cluster node.
-fn bus_port(config: &Config) -> Result<Option<u16>, String> {
+fn bus_port(config: &Config) -> anyhow::Result<Option<u16>> {
     if !config.cluster_enabled {
         return Ok(None);
     }
-    config.bus_port().map(Some).ok_or_else(|| {
+    config.bus_port().map(Some).context(
         "Redis port number too high. Cluster communication port is 10,000 port numbers higher \
-         than your Redis port. Your Redis port number must be 55535 or less."
-            .into()
-    })
+         than your Redis port. Your Redis port number must be 55535 or less.",
+    )
 }
 
 /// The node, from its file if it has one; the file stays locked as long as it lives.
@@ -365,11 +364,11 @@ fn wake(
     clock: &Clock,
     out: &mut Outbox,
     log: &Log,
-) -> Result<(Node, Option<NodesFile>), String> {
-    let seed = clock::seed().map_err(|error| format!("No randomness to be had: {error}"))?;
+) -> anyhow::Result<(Node, Option<NodesFile>)> {
+    let seed = clock::seed().context("No randomness to be had")?;
     if let Some(start) = sentinel {
         let node = Node::sentinel(config, start, seed, clock.now());
-        return Ok((node.map_err(|refused| refused.to_string())?, None));
+        return Ok((node.map_err(anyhow::Error::msg)?, None));
     }
     if !config.cluster_enabled {
         return Ok((Node::new(config, seed, clock.now(), out), None));
@@ -378,19 +377,19 @@ fn wake(
     bus_port(&config)?;
     let name = config.cluster_config_file.clone();
     let (disk, text) = NodesFile::open(Path::new(&name)).map_err(|error| match error {
-        OpenError::Taken => format!(
+        OpenError::Taken => anyhow!(
             "Sorry, the cluster configuration file {name} is already used by a different Redis \
              Cluster node. Please make sure that different nodes use different cluster \
              configuration files."
         ),
-        OpenError::Io(error) => format!("Can't open the cluster config file {name}: {error}"),
+        OpenError::Io(error) => anyhow!("Can't open the cluster config file {name}: {error}"),
     })?;
     let node = match text {
         None => Node::new(config, seed, clock.now(), out),
         Some(bytes) => {
             let corrupted = |what: &str| {
                 log.warning(&format!("The cluster config file {name} cannot be read: {what}"));
-                String::from("Unrecoverable error: corrupted cluster config file.")
+                anyhow!("Unrecoverable error: corrupted cluster config file.")
             };
             let text = String::from_utf8(bytes).map_err(|error| {
                 let good = error.as_bytes().get(..error.utf8_error().valid_up_to());

@@ -18,6 +18,7 @@ pub(super) mod text;
 
 use std::{fs, io};
 
+use anyhow::{anyhow, bail};
 use slotscope_core::{config::Config, sentinel};
 
 use self::reading::Reading;
@@ -40,7 +41,7 @@ pub(super) struct Options {
 
 /// Reads `args` (without the program's name) and the files that they name: first the file, then
 /// standard input if the first or last word is `-`, then the directives of the command line.
-pub(super) fn read(args: &[String]) -> Result<Options, String> {
+pub(super) fn read(args: &[String]) -> anyhow::Result<Options> {
     let input = || text::read("standard input", io::stdin()).map(Some);
     let (args, piped) = match (args.split_first(), args.split_last()) {
         (Some((first, rest)), _) if first == "-" => (rest, input()?),
@@ -64,23 +65,23 @@ pub(super) fn read(args: &[String]) -> Result<Options, String> {
 }
 
 /// The same for a sentinel: its file has lines of its own, and it has to be there to be written to.
-pub(super) fn read_sentinel(args: &[String]) -> Result<Options, String> {
+pub(super) fn read_sentinel(args: &[String]) -> anyhow::Result<Options> {
     let Some((file, directives)) = args.split_first().filter(|(file, _)| !file.starts_with("--"))
     else {
-        return Err("Sentinel needs config file on disk to save state. Exiting...".into());
+        bail!("Sentinel needs config file on disk to save state. Exiting...");
     };
     let opened = fs::File::open(file).map_err(|error| {
-        format!("Fatal error, can't open config file '{file}': {}", error_text(&error))
+        anyhow!("Fatal error, can't open config file '{file}': {}", error_text(&error))
     })?;
     let text = sentinel_lines::in_our_words(&text::read(file, opened)?);
     fs::OpenOptions::new().append(true).open(file).map_err(|error| {
-        format!("Sentinel config file {file} is not writable: {}. Exiting...", error_text(&error))
+        anyhow!("Sentinel config file {file} is not writable: {}. Exiting...", error_text(&error))
     })?;
     let mut config = Config::default();
     // It listens elsewhere than a server, to everybody, and has nothing to save.
     let usual = [("port", "26379"), ("protected-mode", "no"), ("save", ""), ("appendonly", "no")];
     for (name, value) in usual {
-        config.set(name, &[value]).map_err(|error| error.to_string())?;
+        config.set(name, &[value])?;
     }
     let mut reading = Reading::new(config);
     reading.text(file, &sentinel::Start::split(&text).1)?;
@@ -91,7 +92,7 @@ pub(super) fn read_sentinel(args: &[String]) -> Result<Options, String> {
             let file = Some(file.clone());
             Ok(Options { config, file, piped: None, sentinel: Some(start), notes })
         }
-        (Err(common), Err(own)) => Err(format!("{common}\n{own}")),
+        (Err(common), Err(own)) => Err(anyhow!("{common:#}\n{own:#}")),
         (Err(one), Ok(_)) | (Ok(_), Err(one)) => Err(one),
     }
 }

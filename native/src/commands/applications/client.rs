@@ -7,6 +7,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use anyhow::bail;
 use slotscope_core::{
     client::{
         Value,
@@ -35,18 +36,39 @@ const AWAY: Duration = Duration::from_millis(1500);
 /// So long the cluster may say "not now": a master does for two seconds after it is back. redis-py tries for 7 s.
 const NOT_NOW: Duration = Duration::from_secs(5);
 
-/// Why a command failed, and for how long a library would try again.
-#[derive(Debug)]
-struct CommandError {
-    words: String,
-    passes_within: Duration,
+/// Why a command failed.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum CommandError {
+    /// An error reply.
+    #[error("{0}")]
+    Rejected(String),
+    #[error("{to} does not answer: {error}")]
+    Unreachable { to: Addr, error: io::Error },
+    #[error("nobody has slot {0}")]
+    UnassignedSlot(u16),
+    #[error("the nodes keep redirecting to each other")]
+    TooManyRedirects,
+    /// No known node returned a slot map.
+    #[error(transparent)]
+    NoSlotMap(anyhow::Error),
 }
 
-impl From<String> for CommandError {
-    fn from(words: String) -> Self {
-        let passes =
-            ["CLUSTERDOWN", "TRYAGAIN", "LOADING"].iter().any(|code| words.starts_with(code));
-        Self { words, passes_within: if passes { NOT_NOW } else { Duration::ZERO } }
+impl CommandError {
+    /// How long a client library would keep retrying.
+    fn retry_window(&self) -> Duration {
+        const TRANSIENT: [&str; 3] = ["CLUSTERDOWN", "TRYAGAIN", "LOADING"];
+        match self {
+            Self::Rejected(reply) if TRANSIENT.iter().any(|code| reply.starts_with(code)) => {
+                NOT_NOW
+            }
+            // A timeout is not retried: a frozen node would execute every attempt when it resumes.
+            Self::Unreachable { error, .. } if error.kind() != io::ErrorKind::TimedOut => AWAY,
+            Self::Rejected(_)
+            | Self::Unreachable { .. }
+            | Self::UnassignedSlot(_)
+            | Self::TooManyRedirects
+            | Self::NoSlotMap(_) => Duration::ZERO,
+        }
     }
 }
 
@@ -79,35 +101,28 @@ impl Client {
         Self { patience: LIBRARY_PATIENCE, ..Self::new(known) }
     }
 
-    /// Sends a command whose second word is its key.
-    ///
-    /// # Errors
-    /// What a person would want to read: who did not answer, or what the cluster said.
-    pub(super) fn ask(&mut self, words: &[&str]) -> Result<Value, String> {
-        self.try_once(words).map_err(|trouble| trouble.words)
-    }
-
     /// The same with the tries of a client library, by which a clean restart costs no error. As with a library, a
     /// write whose reply was lost may be done twice.
-    pub(super) fn insist(&mut self, words: &[&str]) -> Result<Value, String> {
+    pub(super) fn insist(&mut self, words: &[&str]) -> Result<Value, CommandError> {
         let mut first_failure = None;
         // Once it has given up, the outage is counted in errors, and not spent waiting.
         let is_outage = self.gave_up.is_some_and(|at| at.elapsed() < AWAY);
         loop {
-            let trouble = match self.try_once(words) {
+            let trouble = match self.ask(words) {
                 Ok(value) => return Ok(value),
                 Err(trouble) => trouble,
             };
             let tried_for = first_failure.get_or_insert_with(Instant::now).elapsed();
-            if is_outage || tried_for >= trouble.passes_within {
+            if is_outage || tried_for >= trouble.retry_window() {
                 self.gave_up = Some(Instant::now());
-                return Err(trouble.words);
+                return Err(trouble);
             }
             thread::sleep(PAUSE);
         }
     }
 
-    fn try_once(&mut self, words: &[&str]) -> Result<Value, CommandError> {
+    /// Sends a command once, following redirections. Its first argument must be the key.
+    pub(super) fn ask(&mut self, words: &[&str]) -> Result<Value, CommandError> {
         let answer = self.follow(words);
         if answer.is_err() {
             // Whatever it was, slots may have other owners now.
@@ -119,22 +134,18 @@ impl Client {
     fn follow(&mut self, words: &[&str]) -> Result<Value, CommandError> {
         let slot = key_slot(words.get(1).copied().unwrap_or_default().as_bytes());
         if self.map.ranges().is_empty() {
-            self.look()?;
+            self.look().map_err(CommandError::NoSlotMap)?;
         }
-        let mut to =
-            self.map.owner(slot).ok_or_else(|| format!("nobody has slot {}", slot.get()))?;
+        let mut to = self.map.owner(slot).ok_or(CommandError::UnassignedSlot(slot.get()))?;
         let mut asking = false;
         for _ in 0..HOPS_MAX {
             let reply = self.ask_node(to, asking, words).map_err(|error| {
                 self.open.remove(&to);
-                // One that is frozen has had its time, and would do each try when it goes on.
-                let is_frozen = error.kind() == io::ErrorKind::TimedOut;
-                let passes_within = if is_frozen { Duration::ZERO } else { AWAY };
-                CommandError { words: format!("{to} does not answer: {error}"), passes_within }
+                CommandError::Unreachable { to, error }
             })?;
             let Some(elsewhere) = redirection(&reply, to) else {
                 return match reply.as_error() {
-                    Some(error) => Err(error.to_owned().into()),
+                    Some(error) => Err(CommandError::Rejected(error.to_owned())),
                     None => Ok(reply),
                 };
             };
@@ -143,7 +154,7 @@ impl Client {
             }
             (to, asking) = (elsewhere.to, elsewhere.asking);
         }
-        Err("the nodes keep redirecting to each other".to_owned().into())
+        Err(CommandError::TooManyRedirects)
     }
 
     fn ask_node(&mut self, to: Addr, asking: bool, words: &[&str]) -> io::Result<Value> {
@@ -160,7 +171,7 @@ impl Client {
     }
 
     /// Asks the nodes it knows, until one answers, who owns what.
-    fn look(&mut self) -> Result<(), String> {
+    fn look(&mut self) -> anyhow::Result<()> {
         let mut troubles = Vec::new();
         for at in self.known.clone() {
             let trouble = match self.ask_node(at, false, &["CLUSTER", "SLOTS"]) {
@@ -192,7 +203,7 @@ impl Client {
             troubles.push(trouble);
         }
         // The first is the one that the person named.
-        Err(troubles.into_iter().next().unwrap_or_else(|| "no node is known".into()))
+        bail!(troubles.into_iter().next().unwrap_or_else(|| "no node is known".into()))
     }
 }
 
@@ -232,13 +243,19 @@ mod tests {
     #[test]
     fn a_restart_costs_no_error() {
         let mut client = client_of(&["", "-LOADING a\r\n", "-CLUSTERDOWN b\r\n", ":1\r\n"]);
-        assert_eq!(client.insist(&["INCR", "a"]), Ok(Value::Integer(1)));
+        assert_eq!(client.insist(&["INCR", "a"]).unwrap(), Value::Integer(1));
     }
 
     #[test]
     fn what_does_not_pass_is_an_error() {
         let mut client = client_of(&["-OOM no room\r\n", ":1\r\n"]);
-        assert_eq!(client.insist(&["INCR", "a"]), Err("OOM no room".into()));
-        assert!(client_of(&[]).insist(&["INCR", "a"]).unwrap_err().contains("does not answer"));
+        assert_eq!(client.insist(&["INCR", "a"]).unwrap_err().to_string(), "OOM no room");
+        assert!(
+            client_of(&[])
+                .insist(&["INCR", "a"])
+                .unwrap_err()
+                .to_string()
+                .contains("does not answer")
+        );
     }
 }

@@ -30,7 +30,7 @@ pub(crate) fn run(entry: &SeedNode) -> anyhow::Result<()> {
     }
 }
 
-fn write_and_read(cluster: &mut Client, n: u64) -> Result<String, String> {
+fn write_and_read(cluster: &mut Client, n: u64) -> anyhow::Result<String> {
     let (key, value) = (format!("foo{n}"), n.to_string());
     cluster.ask(&["SET", &key, &value])?;
     let read = cluster.ask(&["GET", &key])?;

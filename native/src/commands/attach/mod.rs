@@ -128,7 +128,7 @@ fn address(args: &AttachArgs) -> anyhow::Result<Address> {
     let text = args.node.as_str();
     let mut to = Address::default();
     if text.contains("://") {
-        read_uri(text, &mut to).map_err(|why| anyhow!("{why}"))?;
+        read_uri(text, &mut to)?;
     } else {
         let (host, port) = match text.rsplit_once(':') {
             // An IPv6 address without a port has colons of its own.

@@ -90,10 +90,11 @@ impl Watch {
         through: Address,
         node: Connection,
         told: RemoteSnapshot,
-    ) -> Result<Arc<Self>, String> {
+    ) -> anyhow::Result<Arc<Self>> {
         let wall = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default();
         let began_ms = u64::try_from(wall.as_millis()).unwrap_or(0);
-        let id = told.snapshot(time::Instant::from_millis(began_ms))?.id;
+        let id =
+            told.snapshot(time::Instant::from_millis(began_ms)).map_err(anyhow::Error::msg)?.id;
         let watch = Arc::new(Self {
             through,
             first: id,
@@ -101,7 +102,7 @@ impl Watch {
             began_ms,
             seen: Mutex::new((vec![WatchedNode::new(id)], EventLog::default())),
         });
-        watch.hear(id, told).map_err(|silence| silence.to_string())?;
+        watch.hear(id, told)?;
         watch.follow(id, Some(node));
         Ok(watch)
     }

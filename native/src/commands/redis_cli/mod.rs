@@ -21,6 +21,7 @@ use std::{
     process::ExitCode,
 };
 
+use anyhow::{anyhow, bail};
 use slotscope_core::client::split_line;
 
 use self::{
@@ -114,7 +115,7 @@ fn once(options: &Options, mut session: Session) -> Result<(), Failed> {
         return scan::run(&mut session, options);
     }
     let command = command(options).map_err(|why| {
-        complain(&why);
+        complain(&format!("{why:#}"));
         Failed
     })?;
     if docs::is_help(&command) {
@@ -134,7 +135,7 @@ fn version() -> String {
 }
 
 /// The command to send: as typed, from a script, with a word from standard input.
-fn command(options: &Options) -> Result<Vec<Vec<u8>>, String> {
+fn command(options: &Options) -> anyhow::Result<Vec<Vec<u8>>> {
     let mut words = Vec::new();
     for word in &options.command {
         words.push(if options.quoted_words { unquoted(word)? } else { word.clone().into_bytes() });
@@ -144,7 +145,7 @@ fn command(options: &Options) -> Result<Vec<Vec<u8>>, String> {
         Input::Last => words.push(from_input()?),
         Input::Instead(tag) => match words.iter_mut().find(|word| *word == tag.as_bytes()) {
             Some(word) => *word = from_input()?,
-            None => return Err("Using -X option but stdin tag not match.".into()),
+            None => bail!("Using -X option but stdin tag not match."),
         },
     }
     match &options.script {
@@ -153,27 +154,27 @@ fn command(options: &Options) -> Result<Vec<Vec<u8>>, String> {
     }
 }
 
-fn from_input() -> Result<Vec<u8>, String> {
+fn from_input() -> anyhow::Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    io::stdin().lock().read_to_end(&mut bytes).map_err(|error| error.to_string())?;
+    io::stdin().lock().read_to_end(&mut bytes)?;
     Ok(bytes)
 }
 
 /// `"a\x00b"` is three bytes; a word without quotes is what it is.
-fn unquoted(word: &str) -> Result<Vec<u8>, String> {
+fn unquoted(word: &str) -> anyhow::Result<Vec<u8>> {
     if !word.starts_with(['"', '\'']) {
         return Ok(word.into());
     }
     match split_line(word.as_bytes()).as_deref() {
         Some([whole]) => Ok(whole.clone()),
-        Some(_) | None => Err("Invalid quoted string".into()),
+        Some(_) | None => Err(anyhow!("Invalid quoted string")),
     }
 }
 
 /// `--eval FILE key1 key2 , argument1`
-fn script(file: &str, mut words: Vec<Vec<u8>>) -> Result<Vec<Vec<u8>>, String> {
+fn script(file: &str, mut words: Vec<Vec<u8>>) -> anyhow::Result<Vec<Vec<u8>>> {
     let text = fs::read(file)
-        .map_err(|error| format!("Can't open file '{file}': {}", session::words_of(&error)))?;
+        .map_err(|error| anyhow!("Can't open file '{file}': {}", session::words_of(&error)))?;
     let comma = words.iter().position(|word| word == b",");
     if let Some(at) = comma {
         words.remove(at);
@@ -201,7 +202,9 @@ mod tests {
         assert_eq!(command("a b , c , d"), "2 a b c , d");
         assert_eq!(command("a b"), "2 a b");
         assert_eq!(command(", c"), "0 c");
-        assert!(script("no such file", Vec::new()).unwrap_err().contains("No such file"));
+        assert!(
+            script("no such file", Vec::new()).unwrap_err().to_string().contains("No such file")
+        );
     }
 
     #[test]

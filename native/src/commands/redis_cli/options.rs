@@ -207,7 +207,8 @@ impl Options {
             "-n" => self.address.db = value.parse().map_err(|_| wrong())?,
             "-a" | "--pass" => self.address.pass = Some(value.into()),
             "--user" => self.address.user = Some(value.into()),
-            "-u" => address::read_uri(value, &mut self.address).map_err(EarlyExit::Wrong)?,
+            "-u" => address::read_uri(value, &mut self.address)
+                .map_err(|error| EarlyExit::Wrong(error.to_string()))?,
             "-r" => {
                 let times: i64 = value.parse().map_err(|_| wrong())?;
                 // Less than nothing means for ever, and this is longer than anybody waits.

@@ -1,5 +1,6 @@
 //! The command line of `slotscope sim`.
 
+use anyhow::{anyhow, bail};
 use clap::Args;
 use slotscope_core::config::Version;
 
@@ -34,29 +35,29 @@ pub(crate) struct SimArgs {
     pub like: Option<String>,
 }
 
-fn seed_range(text: &str) -> Result<(u64, u64), String> {
+fn seed_range(text: &str) -> anyhow::Result<(u64, u64)> {
     let (from, to) = text.split_once("..").unwrap_or((text, text));
     let number = |text: &str| {
         text.trim_start_matches('=').parse::<u64>().map_err(|_| {
-            format!("'{text}' is not a seed: use a number, such as 42, or a range, such as 1..100")
+            anyhow!("'{text}' is not a seed: use a number, such as 42, or a range, such as 1..100")
         })
     };
     let (from, to) = (number(from)?, number(to)?);
-    if from <= to { Ok((from, to)) } else { Err("the range is empty".into()) }
+    if from <= to { Ok((from, to)) } else { Err(anyhow!("the range is empty")) }
 }
 
-fn duration_ms(text: &str) -> Result<u64, String> {
+fn duration_ms(text: &str) -> anyhow::Result<u64> {
     let digits = text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
     let factor = match &text[digits.len()..] {
         "ms" => 1,
         "s" | "" => 1000,
         "m" => 60_000,
         "h" => 3_600_000,
-        other => return Err(format!("'{other}' is not a unit of time: use ms, s, m or h")),
+        other => bail!("'{other}' is not a unit of time: use ms, s, m or h"),
     };
     let number: u64 =
-        digits.parse().map_err(|_| format!("'{text}' is not a time: use a form such as 60s"))?;
-    number.checked_mul(factor).ok_or_else(|| format!("'{text}' is too long"))
+        digits.parse().map_err(|_| anyhow!("'{text}' is not a time: use a form such as 60s"))?;
+    number.checked_mul(factor).ok_or_else(|| anyhow!("'{text}' is too long"))
 }
 
 #[cfg(test)]
@@ -65,13 +66,13 @@ mod tests {
 
     #[test]
     fn seeds_and_times() {
-        assert_eq!(seed_range("1..1000"), Ok((1, 1000)));
-        assert_eq!(seed_range("7"), Ok((7, 7)));
-        assert_eq!(seed_range("1..=3"), Ok((1, 3)));
+        assert_eq!(seed_range("1..1000").unwrap(), (1, 1000));
+        assert_eq!(seed_range("7").unwrap(), (7, 7));
+        assert_eq!(seed_range("1..=3").unwrap(), (1, 3));
         assert!(seed_range("3..1").is_err() && seed_range("a..b").is_err());
-        assert_eq!(duration_ms("60s"), Ok(60_000));
-        assert_eq!(duration_ms("250ms"), Ok(250));
-        assert_eq!(duration_ms("2m"), Ok(120_000));
+        assert_eq!(duration_ms("60s").unwrap(), 60_000);
+        assert_eq!(duration_ms("250ms").unwrap(), 250);
+        assert_eq!(duration_ms("2m").unwrap(), 120_000);
         assert!(duration_ms("2 weeks").is_err() && duration_ms("s").is_err());
     }
 }

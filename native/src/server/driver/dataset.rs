@@ -45,8 +45,8 @@ impl Driver {
             let name = self.config(|config| config.dbfilename.clone());
             match Files::save_now(dataset, &name) {
                 Ok(()) => self.log.notice("DB saved on disk"),
-                Err(line) => {
-                    self.log.warning(&line);
+                Err(error) => {
+                    self.log.warning(&error.to_string());
                     self.queue_reply(client, b"-ERR\r\n");
                     return;
                 }
@@ -114,6 +114,7 @@ impl Driver {
             }
             Report::Saved(job, result) => {
                 self.files.ended(job);
+                let result = result.map_err(|error| error.to_string());
                 match &result {
                     Ok(()) => self.log.notice("DB saved on disk"),
                     Err(line) => self.log.warning(line),
@@ -125,6 +126,7 @@ impl Driver {
             }
             Report::Rewritten(job, result) => {
                 self.files.ended(job);
+                let result = result.map_err(|error| error.to_string());
                 let result = result.as_ref().map(|bytes| *bytes).map_err(String::as_str);
                 disk(DiskReport::Rewritten { job, result });
             }

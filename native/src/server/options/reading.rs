@@ -5,6 +5,7 @@
 
 use std::{fs, path::Path};
 
+use anyhow::bail;
 use slotscope_core::config::{Config, ConfigError, find, matches, words};
 
 use super::{
@@ -63,13 +64,13 @@ impl Reading {
     }
 
     /// Goes through the text of a file. The error is for a text that is something else altogether.
-    pub(super) fn text(&mut self, file: &str, text: &str) -> Result<(), String> {
+    pub(super) fn text(&mut self, file: &str, text: &str) -> anyhow::Result<()> {
         let lines = || {
             let numbered = (1_usize..).zip(text.lines().map(str::trim));
             numbered.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'))
         };
         if let Some(what) = mistakes::other_kind(lines().map(|(_, line)| line)) {
-            return Err(format!("{file} {what}"));
+            bail!("{file} {what}");
         }
         for (number, line) in lines() {
             let place = format!("{file}, line {number}");
@@ -90,14 +91,14 @@ impl Reading {
     }
 
     /// The directives in force and the lines for the log, or all that was refused.
-    pub(super) fn finish(mut self) -> Result<(Config, Vec<String>), String> {
+    pub(super) fn finish(mut self) -> anyhow::Result<(Config, Vec<String>)> {
         if let Some((place, user)) = self.default_user.take() {
             let verdict = user.apply(&mut self.config);
             self.keep(&place, verdict);
         }
         match self.refusals.as_slice() {
             [] => Ok((self.config, self.notes)),
-            [one] => Err(one.clone()),
+            [one] => bail!("{one}"),
             all => {
                 let mut text = format!("{} lines of the configuration are wrong.", all.len());
                 for refusal in all.iter().take(LISTED_MAX) {
@@ -106,7 +107,7 @@ impl Reading {
                 if all.len() > LISTED_MAX {
                     text.push_str(&format!("\n  and {} more", all.len() - LISTED_MAX));
                 }
-                Err(text)
+                bail!(text)
             }
         }
     }
@@ -181,7 +182,7 @@ impl Reading {
             let read = text::of_file(&path).and_then(|text| self.text(&path, &text));
             self.depth -= 1;
             if let Err(why) = read {
-                return Verdict::Refused(why);
+                return Verdict::Refused(format!("{why:#}"));
             }
         }
         Verdict::Taken

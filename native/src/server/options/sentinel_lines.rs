@@ -2,6 +2,7 @@
 
 use std::{cell::RefCell, collections::HashMap, net::ToSocketAddrs as _, path::Path};
 
+use anyhow::anyhow;
 use slotscope_core::sentinel::{Refused, Start};
 
 use super::{foreign, reading::LISTED_MAX};
@@ -32,7 +33,7 @@ pub(super) fn in_our_words(text: &str) -> String {
 }
 
 /// What the sentinel starts with. Its scripts run in `dir`, and their paths begin there.
-pub(super) fn start(text: &str, dir: &str) -> Result<Start, String> {
+pub(super) fn start(text: &str, dir: &str) -> anyhow::Result<Start> {
     // The text is read again for each wrong line; a name server is asked once.
     let addresses = RefCell::new(HashMap::new());
     let find = |host: &str| {
@@ -58,7 +59,7 @@ pub(super) fn start(text: &str, dir: &str) -> Result<Start, String> {
     wrong.sort_by_key(|refused| refused.line);
     let told: Vec<String> =
         wrong.into_iter().map(|refused| discreet(refused).to_string()).collect();
-    Err(format!("\n*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***\n{}", told.join("\n\n")))
+    Err(anyhow!("\n*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***\n{}", told.join("\n\n")))
 }
 
 /// The text with that line empty. If it named a master, so are the other lines about that master:

@@ -29,7 +29,7 @@ fn the_command_line_wins_over_the_file() {
 
 #[test]
 fn errors_say_where() {
-    let refused = |words: &[&str]| read(&args(words)).unwrap_err();
+    let refused = |words: &[&str]| read(&args(words)).unwrap_err().to_string();
     assert_eq!(refused(&["--foo", "1"]), "on the command line: unknown directive 'foo'");
     assert!(refused(&["/nonexistent.conf"]).starts_with("/nonexistent.conf"));
     let dir = tempfile::tempdir().unwrap();
@@ -48,17 +48,18 @@ const RENAMED: &str = include_str!("../../../../tests/data/configurations/c01-re
 const NEWER: &str = include_str!("../../../../tests/data/configurations/c02-newer-default.conf");
 
 /// What a reader makes of a file with these bytes; messages call it `a.conf`.
-fn by(reader: fn(&[String]) -> Result<Options, String>, bytes: &[u8]) -> Result<Options, String> {
+fn by(reader: fn(&[String]) -> anyhow::Result<Options>, bytes: &[u8]) -> anyhow::Result<Options> {
     let dir = tempfile::tempdir().unwrap();
     let path = dir.path().join("a.conf").display().to_string();
     fs::write(&path, bytes).unwrap();
     let short = |text: &String| text.replace(&path, "a.conf");
-    let mut options = reader(std::slice::from_ref(&path)).map_err(|error| short(&error))?;
+    let mut options = reader(std::slice::from_ref(&path))
+        .map_err(|error| anyhow!(short(&format!("{error:#}"))))?;
     options.notes = options.notes.iter().map(short).collect();
     Ok(options)
 }
 
-fn server(text: &str) -> Result<Options, String> {
+fn server(text: &str) -> anyhow::Result<Options> {
     by(read, text.as_bytes())
 }
 
@@ -101,7 +102,7 @@ fn it_makes_no_difference_how_a_file_was_saved() {
     }
     for bytes in saved("port 5000\nsentinel monitor m 127.0.0.1 1 1\nsentinel parallel-syncs x 1\n")
     {
-        let refused = by(read_sentinel, &bytes).unwrap_err();
+        let refused = by(read_sentinel, &bytes).unwrap_err().to_string();
         assert!(refused.contains("at line 3\n") && refused.contains("No such master"), "{refused}");
     }
 }
@@ -110,7 +111,7 @@ fn it_makes_no_difference_how_a_file_was_saved() {
 fn all_wrong_lines_are_told_at_once() {
     let text = "prot 7000\nserver-threads 2\nappendonly yes # safe\nport=1\nactive-replica yes\n\
                 set-max-listpack-entrys 1\ntimeout {{ .Values.timeout }}\nrename-command FLUSHAL \"\"\n";
-    let refused = server(text).unwrap_err();
+    let refused = server(text).unwrap_err().to_string();
     let wanted = [
         "7 lines",
         "line 1: unknown directive 'prot': did you mean 'port'?",
@@ -131,7 +132,7 @@ fn all_wrong_lines_are_told_at_once() {
 fn a_sentinel_tells_each_mistake_once() {
     let text = "prot 1\nsentinel monitor m 127.0.0.1 1 0\nsentinel parallel-syncs m 1\n\
                 sentinel monitor n 127.0.0.1 2 1\nsentinel failover-timeout n 0\n";
-    let refused = by(read_sentinel, text.as_bytes()).unwrap_err();
+    let refused = by(read_sentinel, text.as_bytes()).unwrap_err().to_string();
     let told: Vec<u32> = (1..=5).filter(|n| refused.contains(&format!("line {n}"))).collect();
     assert_eq!(told, [1, 2, 5], "{refused}");
 }
@@ -173,7 +174,7 @@ fn commands_can_swap_names_but_not_share_one() {
         (renamed.called(b"x"), renamed.called(b"")),
         (ResolvedCommand::AsUsual, ResolvedCommand::AsUsual)
     );
-    assert!(server("rename-command GET set").unwrap_err().contains("another command"));
+    assert!(server("rename-command GET set").unwrap_err().to_string().contains("another command"));
 }
 
 #[test]
@@ -194,11 +195,17 @@ fn no_message_has_a_password() {
         "sentinel sentinel-pass=sesame",
     ] {
         for reader in [read, read_sentinel] {
-            let said = by(reader, text.as_bytes()).map_or_else(|why| why, |ok| ok.notes.concat());
+            let said = by(reader, text.as_bytes())
+                .map_or_else(|why| why.to_string(), |ok| ok.notes.concat());
             assert!(said.contains("line") && !said.contains("sesame"), "{text}: {said}");
         }
     }
-    assert!(!read(&args(&["--requirepass", "sesame", "street"])).unwrap_err().contains("sesame"));
+    assert!(
+        !read(&args(&["--requirepass", "sesame", "street"]))
+            .unwrap_err()
+            .to_string()
+            .contains("sesame")
+    );
 }
 
 #[test]
@@ -219,11 +226,11 @@ fn other_files_get_one_sentence() {
         ),
     ] {
         for reader in [read, read_sentinel] {
-            let said = by(reader, bytes).unwrap_err();
+            let said = by(reader, bytes).unwrap_err().to_string();
             assert!(said.starts_with(what) && !said.contains('\n'), "{said}");
         }
     }
-    assert!(text::read("zeros", io::repeat(0)).unwrap_err().contains("16 MB"));
+    assert!(text::read("zeros", io::repeat(0)).unwrap_err().to_string().contains("16 MB"));
 }
 
 #[test]

@@ -2,26 +2,25 @@
 
 use std::{borrow::Cow, fs::File, io::Read};
 
+use anyhow::{Context as _, anyhow, bail};
+
 /// The longest configuration. Valkey's own, with all its comments, has a hundredth of it.
 const BYTES_MAX: u64 = 16 << 20;
 
 /// The text of the file at `path`, or one sentence that says why it has none.
-pub(super) fn of_file(path: &str) -> Result<String, String> {
-    read(path, File::open(path).map_err(|error| format!("{path}: cannot be read: {error}"))?)
+pub(super) fn of_file(path: &str) -> anyhow::Result<String> {
+    read(path, File::open(path).with_context(|| format!("{path}: cannot be read"))?)
 }
 
 /// The same for anything that can be read; messages call it `name`.
-pub(super) fn read(name: &str, source: impl Read) -> Result<String, String> {
+pub(super) fn read(name: &str, source: impl Read) -> anyhow::Result<String> {
     let mut bytes = Vec::new();
     let mut limited = source.take(BYTES_MAX);
-    limited.read_to_end(&mut bytes).map_err(|error| format!("{name}: cannot be read: {error}"))?;
+    limited.read_to_end(&mut bytes).with_context(|| format!("{name}: cannot be read"))?;
     if limited.limit() == 0 {
-        return Err(format!(
-            "{name} is not a configuration: it has {} MB or more",
-            BYTES_MAX >> 20
-        ));
+        bail!("{name} is not a configuration: it has {} MB or more", BYTES_MAX >> 20);
     }
-    decode(&bytes).ok_or_else(|| format!("{name} is not a configuration: it is not text"))
+    decode(&bytes).ok_or_else(|| anyhow!("{name} is not a configuration: it is not text"))
 }
 
 /// UTF-8 or UTF-16 as text with `\n` between its lines; `None` for what is not text.

@@ -19,6 +19,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use anyhow::anyhow;
 use slotscope_core::{
     config::Fsync,
     io::{Dataset, DatasetForm, JobId, Level},
@@ -318,7 +319,7 @@ impl Appender {
 
     fn rewrite(&mut self, job: JobId, dataset: Dataset, appends: bool, cancel: Arc<AtomicBool>) {
         if let Err(error) = self.begin_rewrite(appends) {
-            self.report(Report::Rewritten(job, Err(error_text(&error))));
+            self.report(Report::Rewritten(job, Err(anyhow!(error_text(&error)))));
             return;
         }
         let pid = std::process::id();
@@ -339,7 +340,7 @@ impl Appender {
             }
         });
         if let Err(error) = started {
-            self.report(Report::Rewritten(job, Err(error_text(&error))));
+            self.report(Report::Rewritten(job, Err(anyhow!(error_text(&error)))));
         }
     }
 
@@ -373,7 +374,7 @@ impl Appender {
             Ok(bytes) => bytes,
             Err(Failed::Cancelled) => return,
             Err(Failed::Io(_, error)) => {
-                self.report(Report::Rewritten(job, Err(error_text(&error))));
+                self.report(Report::Rewritten(job, Err(anyhow!(error_text(&error)))));
                 return;
             }
         };
@@ -396,7 +397,7 @@ impl Appender {
             }
             Err(error) => {
                 drop(fs::remove_file(&temp));
-                self.report(Report::Rewritten(job, Err(error_text(&error))));
+                self.report(Report::Rewritten(job, Err(anyhow!(error_text(&error)))));
             }
         }
     }

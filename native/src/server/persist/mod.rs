@@ -24,6 +24,7 @@ use std::{
     thread,
 };
 
+use anyhow::anyhow;
 use slotscope_core::{
     config::{Config, Fsync},
     id::ClientId,
@@ -57,11 +58,11 @@ pub(super) enum Report {
     /// It works again.
     Works,
     /// A snapshot is in its place, or why not.
-    Saved(JobId, Result<(), String>),
+    Saved(JobId, anyhow::Result<()>),
     /// A new base is in force, and its bytes; or why not.
-    Rewritten(JobId, Result<u64, String>),
+    Rewritten(JobId, anyhow::Result<u64>),
     /// The configuration file was written, or why not.
-    Configured(ClientId, Result<(), String>),
+    Configured(ClientId, anyhow::Result<()>),
     /// A line for the log.
     Line(Level, String),
 }
@@ -264,7 +265,7 @@ impl Files {
             drop(reports.send(Report::Saved(job, result)));
         });
         if let Err(error) = started {
-            self.tell(Report::Saved(job, Err(error_text(&error))));
+            self.tell(Report::Saved(job, Err(anyhow!(error_text(&error)))));
             return None;
         }
         background.then(|| format!("Background saving started by pid {pid}"))
@@ -308,17 +309,17 @@ impl Files {
     pub(super) fn rewrite_config(&self, client: ClientId, config: &Config) {
         let Some(path) = self.config_file.clone() else {
             let text = "The server is running without a config file";
-            return self.tell(Report::Configured(client, Err(text.into())));
+            return self.tell(Report::Configured(client, Err(anyhow!(text))));
         };
         let (config, reports) = (config.clone(), self.reports.clone());
         let started = thread::Builder::new().name("config".into()).spawn(move || {
             let written = rewrite::rewrite(&path, &config);
             let result =
-                written.map_err(|error| format!("Rewriting config file: {}", error_text(&error)));
+                written.map_err(|error| anyhow!("Rewriting config file: {}", error_text(&error)));
             drop(reports.send(Report::Configured(client, result)));
         });
         if let Err(error) = started {
-            self.tell(Report::Configured(client, Err(error_text(&error))));
+            self.tell(Report::Configured(client, Err(anyhow!(error_text(&error)))));
         }
     }
 
@@ -343,7 +344,7 @@ impl Files {
     }
 
     /// Writes the snapshot here and now (`DEBUG RELOAD`).
-    pub(super) fn save_now(dataset: &Dataset, dbfilename: &str) -> Result<(), String> {
+    pub(super) fn save_now(dataset: &Dataset, dbfilename: &str) -> anyhow::Result<()> {
         let temp = PathBuf::from(format!("temp-{}-reload.rdb", std::process::id()));
         let cancel = AtomicBool::new(false);
         match snapshot::replace(dataset, &temp, Path::new(dbfilename), &cancel) {
@@ -354,15 +355,15 @@ impl Files {
 }
 
 /// As Redis words it.
-fn save_error(doing: &str, error: &str, temp: &Path) -> String {
+fn save_error(doing: &str, error: &str, temp: &Path) -> anyhow::Error {
     let here = std::env::current_dir().unwrap_or_default();
     match doing {
-        "open" => format!(
+        "open" => anyhow!(
             "Failed opening the temp RDB file {} (in server root dir {}) for saving: {error}",
             temp.display(),
             here.display()
         ),
-        _ => format!("Write error saving DB on disk({doing}): {error}"),
+        _ => anyhow!("Write error saving DB on disk({doing}): {error}"),
     }
 }
 

@@ -31,6 +31,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use anyhow::anyhow;
 use mlua::{
     ChunkMode, FromLuaMulti, Function, HookTriggers, IntoLuaMulti, Lua, MultiValue, Table, Value,
     VmState,
@@ -98,12 +99,12 @@ impl Engine {
     }
 
     /// Does something with the interpreter of this thread.
-    fn with<T>(use_it: impl FnOnce(&mut State) -> T) -> Result<T, String> {
+    fn with<T>(use_it: impl FnOnce(&mut State) -> T) -> anyhow::Result<T> {
         INTERPRETER.with(|place| {
-            let mut place = place.try_borrow_mut().map_err(|error| error.to_string())?;
+            let mut place = place.try_borrow_mut()?;
             match &mut *place {
                 Some(state) => Ok(use_it(state)),
-                None => Err("this thread has no interpreter".into()),
+                None => Err(anyhow!("this thread has no interpreter")),
             }
         })
     }
@@ -152,19 +153,19 @@ impl State {
         })
     }
 
-    fn compiled(&mut self, sha: &Sha, body: &[u8]) -> Result<Function, String> {
+    fn compiled(&mut self, sha: &Sha, body: &[u8]) -> anyhow::Result<Function> {
         let name = sha.as_bytes();
-        let name = self.lua.create_string(name).map_err(|error| error.to_string())?;
+        let name = self.lua.create_string(name).map_err(|error| anyhow!("{error}"))?;
         if let Ok(Some(known)) = self.known.raw_get::<Option<Function>>(&name) {
             return Ok(known);
         }
         let chunk = self.lua.load(body).set_name("@user_script").set_mode(ChunkMode::Text);
         let chunk = chunk.set_environment(self.globals.shown.clone());
         let function = chunk.into_function().map_err(|error| match error {
-            mlua::Error::SyntaxError { message, .. } => message,
-            other => other.to_string(),
+            mlua::Error::SyntaxError { message, .. } => anyhow!(message),
+            other => anyhow!("{other}"),
         })?;
-        self.known.raw_set(name, &function).map_err(|error| error.to_string())?;
+        self.known.raw_set(name, &function).map_err(|error| anyhow!("{error}"))?;
         Ok(function)
     }
 
@@ -299,7 +300,9 @@ fn function<R: IntoLuaMulti + 'static>(
 
 impl ScriptEngine for Engine {
     fn check(&mut self, sha: &Sha, body: &[u8]) -> Result<(), String> {
-        Self::with(|state| state.compiled(sha, body).map(|_| ()))?
+        Self::with(|state| state.compiled(sha, body).map(drop))
+            .flatten()
+            .map_err(|error| error.to_string())
     }
 
     fn run(
@@ -317,7 +320,7 @@ impl ScriptEngine for Engine {
                         Ok(convert::to_reply(&value, state.run.protocol.get(), reply))
                     }
                     Ok((false, value)) => Ok(failure::to_reply(&value, Some(script.sha), reply)),
-                    Err(error) => Err(error.to_string()),
+                    Err(error) => Err(anyhow!("{error}")),
                 }
             })
         };
@@ -328,10 +331,10 @@ impl ScriptEngine for Engine {
             // Its partial reply is useless.
             reply.truncate(mark);
             self.forget();
-            Ok(Err("too many values at once".into()))
+            Ok(Err(anyhow!("too many values at once")))
         });
-        ended.flatten().unwrap_or_else(|text| {
-            convert::error(reply, &[b"ERR Error running script: ", text.as_bytes()]);
+        ended.flatten().unwrap_or_else(|error| {
+            convert::error(reply, &[b"ERR Error running script: ", error.to_string().as_bytes()]);
             Ended::Plainly
         })
     }
