@@ -1,6 +1,6 @@
-//! Writes what is compiled into the program: its version, and the files of the web bundle.
+//! Generates the program's version, and the table of embedded web files.
 //!
-//! The page lies ready-made in `page`: `cargo lab-build` puts it there.
+//! `cargo lab-build` puts the built page in `page`.
 
 use std::{
     env,
@@ -11,25 +11,26 @@ use std::{
 
 use anyhow::Context as _;
 
-/// What lies beside the page and is not served.
-const OTHERS: [&str; 3] = [".gitattributes", "README.md", "made-from"];
+/// Files in `page` that are not served.
+const NOT_SERVED: [&str; 3] = [".gitattributes", "README.md", "made-from"];
 
 fn main() -> anyhow::Result<()> {
     println!("cargo::rerun-if-changed=build.rs");
     // `include_dir!` does not notice new files by itself.
     println!("cargo::rerun-if-changed=locales");
     let variable = |name: &str| env::var(name).with_context(|| name.to_owned());
-    let (here, out) = (variable("CARGO_MANIFEST_DIR")?, variable("OUT_DIR")?);
+    let (manifest_dir, out) = (variable("CARGO_MANIFEST_DIR")?, variable("OUT_DIR")?);
     // In a package, the rest of the repository is not there.
-    let repository = Some(Path::new(&here).join("..")).filter(|root| source::is_repository(root));
-    commit::tell(repository.as_deref(), &variable("CARGO_PKG_VERSION")?);
+    let repository =
+        Some(Path::new(&manifest_dir).join("..")).filter(|root| source::is_repository(root));
+    commit::emit_version(repository.as_deref(), &variable("CARGO_PKG_VERSION")?);
     if let Some(root) = &repository {
-        tell_source(root).context("the page's source")?;
+        emit_source_digest(root).context("the page's source")?;
     }
     println!("cargo::rerun-if-changed=page");
-    let (page, mut files) = (Path::new(&here).join("page"), Vec::new());
+    let (page, mut files) = (Path::new(&manifest_dir).join("page"), Vec::new());
     list(&page, &page, &mut files).with_context(|| page.display().to_string())?;
-    files.retain(|(name, _)| !OTHERS.contains(&name.as_str()));
+    files.retain(|(name, _)| !NOT_SERVED.contains(&name.as_str()));
     files.sort();
     let mut table = String::from("&[\n");
     for (name, path) in files {
@@ -40,8 +41,9 @@ fn main() -> anyhow::Result<()> {
     fs::write(Path::new(&out).join("bundle.rs"), table).context("the table of embedded files")
 }
 
-/// `SLOTSCOPE_SOURCE`: what a page was made from if it belongs to this program.
-fn tell_source(root: &Path) -> io::Result<()> {
+/// Sets `SLOTSCOPE_SOURCE` to the digest of the page's sources, to detect a page from another
+/// version.
+fn emit_source_digest(root: &Path) -> io::Result<()> {
     for name in source::files(root)? {
         println!("cargo::rerun-if-changed={}", root.join(name).display());
     }

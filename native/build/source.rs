@@ -1,14 +1,13 @@
-//! Is that page made from this very source?
+//! A digest of the page's sources.
 //!
-//! Everything that a page is made from has one digest, kept beside each page that is made. So the page that
-//! lies in the repository for the program can be held against the source without
-//! building anything, and nobody builds what is there. `cargo lab` has this file as a module, too.
+//! The digest is stored with each built page. It shows without a build whether the committed page
+//! is up to date, and lets builds be skipped. `xtask` includes this file too.
 
 use std::{fs, io, path::Path};
 
 use crc::{CRC_64_XZ, Crc};
 
-/// Files and folders that go in. `Cargo.lock` stands for the libraries.
+/// The files and folders that the page is built from. `Cargo.lock` covers the dependencies.
 const SOURCES: [&str; 11] = [
     "Cargo.lock",
     "Cargo.toml",
@@ -18,15 +17,15 @@ const SOURCES: [&str; 11] = [
     "xtask/bundler",
     "tutorial",
     "web",
-    // What decides how the module is compiled.
+    // These set the compiler options.
     "xtask/src/build.rs",
     "xtask/src/debian.rs",
     "xtask/src/wasm_std.rs",
 ];
-/// What lies among them and changes nothing: tests, documents, what was made before.
-const OTHERS: [&str; 5] = ["tests", "tests.rs", "dist", "dist.new", "target"];
+/// Tests and build output, which do not affect the page.
+const IGNORED: [&str; 5] = ["tests", "tests.rs", "dist", "dist.new", "target"];
 
-/// Whether all of them are in this folder.
+/// Whether `root` contains all the sources.
 pub(crate) fn is_repository(root: &Path) -> bool {
     SOURCES.iter().all(|name| root.join(name).exists())
 }
@@ -44,13 +43,14 @@ pub(crate) fn files(root: &Path) -> io::Result<Vec<String>> {
     Ok(files)
 }
 
-/// Stands for all of them, on every machine alike. It is there to notice what was forgotten, so a checksum does.
+/// The digest, which is the same on every machine. It guards only against accidents, so a checksum
+/// is enough.
 pub(crate) fn digest(root: &Path) -> io::Result<String> {
-    let kind = Crc::<u64>::new(&CRC_64_XZ);
-    let mut sum = kind.digest();
+    let crc = Crc::<u64>::new(&CRC_64_XZ);
+    let mut sum = crc.digest();
     for name in files(root)? {
-        let named = |error| io::Error::other(format!("cannot read {name}: {error}"));
-        let bytes = fs::read(root.join(&name)).map_err(named)?;
+        let with_name = |error| io::Error::other(format!("cannot read {name}: {error}"));
+        let bytes = fs::read(root.join(&name)).map_err(with_name)?;
         sum.update(name.as_bytes());
         // Some systems check out text with other line ends.
         bytes.split(|byte| *byte == b'\r').for_each(|part| sum.update(part));
@@ -67,9 +67,9 @@ fn list(root: &Path, name: &str, files: &mut Vec<String>) -> io::Result<()> {
     for entry in fs::read_dir(&path)? {
         let entry = entry?.file_name();
         let entry = entry.to_string_lossy();
-        let is_other = OTHERS.contains(&&*entry)
+        let is_ignored = IGNORED.contains(&&*entry)
             || entry.ends_with(".md") && !name.contains("lessons") && !name.contains("drills/");
-        if !is_other && !entry.starts_with('.') {
+        if !is_ignored && !entry.starts_with('.') {
             list(root, &format!("{name}/{entry}"), files)?;
         }
     }

@@ -92,7 +92,7 @@ pub(crate) enum Command {
     /// Start a master, its replicas and the sentinels that watch them: the other way to fail over.
     #[command(after_help = create_sentinels::EXAMPLES)]
     CreateSentinels(WithLang<SentinelsArgs>),
-    /// Say what of a damaged append only file or snapshot can be saved, and save it.
+    /// Check a damaged append only file or snapshot, and recover its readable data.
     #[command(after_help = check::EXAMPLES)]
     Check(CheckArgs),
     /// Write numbers to the cluster, ten per second, until Ctrl-C: the tutorials' example.rb.
@@ -120,14 +120,14 @@ pub(crate) enum Command {
         slotscope sheet 09\n  slotscope sheet 09 --lang zh\n  \
         slotscope sheet 09 --port 7100    on ports 7100 to 7107: each student of a machine takes their own")]
     Sheet(SheetArgs),
-    /// Check how far your servers are on a lesson's sheet, and name the next step.
+    /// Check your progress on a lab sheet, and show the next step.
     #[command(
         after_help = "Examples:\n  slotscope verify 09\n  slotscope verify 09 --port 30001\n\n\
         Exit status: 0 the sheet is finished, 1 a step is left. In the folder of a finished sheet it leaves\n\
         a small file, so that `slotscope progress` knows that when the servers are gone."
     )]
     Verify(VerifyArgs),
-    /// For the teacher: one table of how far each student of this machine is on a sheet.
+    /// For teachers: show the progress of all students on this machine on a lab sheet.
     #[command(after_help = progress::EXAMPLES)]
     Progress(ProgressArgs),
     /// Run the cluster in virtual time, with random faults, and check its invariants.
@@ -137,7 +137,7 @@ pub(crate) enum Command {
         Exit status: 0 all seeds held, 2 an invariant broke, 3 a cluster did not come to rest \
         after all was repaired, 1 anything else.")]
     Sim(SimArgs),
-    /// Print a script with which your shell completes these commands and options.
+    /// Print a shell completion script.
     #[command(after_help = generate::COMPLETIONS_EXAMPLES)]
     Completions(CompletionsArgs),
     /// Print the man page.
@@ -145,13 +145,13 @@ pub(crate) enum Command {
     Man(ManArgs),
 }
 
-/// A command of which some actions speak Chinese, too.
+/// Adds `--lang` to a command that has some translated subcommands.
 #[derive(Args, Debug)]
 pub(crate) struct WithLang<A: Args> {
     #[command(flatten)]
     pub args: A,
-    /// Language of `status` and `watch`, and of a cluster's `add`, `remove` and `replace` [default: that of this
-    /// terminal].
+    /// Language of `status` and `watch`, and of a cluster's `add`, `remove` and `replace` [default:
+    /// the terminal's language].
     #[arg(long, global = true)]
     pub lang: Option<Lang>,
 }
@@ -164,14 +164,14 @@ pub(crate) struct ServerArgs {
         allow_hyphen_values = true,
         value_name = "FILE | --DIRECTIVE VALUE"
     )]
-    pub words: Vec<String>,
+    pub argv: Vec<String>,
 }
 
 #[derive(Args, Debug)]
 pub(crate) struct CliArgs {
     /// Options, then a command; without one there is a prompt.
     #[arg(trailing_var_arg = true, allow_hyphen_values = true, value_name = "OPTION | COMMAND")]
-    pub words: Vec<String>,
+    pub argv: Vec<String>,
 }
 
 #[cfg(test)]
@@ -186,32 +186,32 @@ mod tests {
     }
 
     #[test]
-    fn a_server_takes_the_words_of_redis_server() {
-        let words = |line: &[&str]| match Cli::try_parse_from(line).unwrap().command {
-            Some(Command::Server(args)) => args.words,
+    fn server_accepts_redis_server_arguments() {
+        let argv = |line: &[&str]| match Cli::try_parse_from(line).unwrap().command {
+            Some(Command::Server(args)) => args.argv,
             other => panic!("{other:?}"),
         };
         assert_eq!(
-            words(&["slotscope", "server", "a.conf", "--port", "7000", "--save", ""]),
+            argv(&["slotscope", "server", "a.conf", "--port", "7000", "--save", ""]),
             ["a.conf", "--port", "7000", "--save", ""]
         );
-        assert_eq!(words(&["slotscope", "server", "--port", "1"]), ["--port", "1"]);
+        assert_eq!(argv(&["slotscope", "server", "--port", "1"]), ["--port", "1"]);
         let help = Cli::try_parse_from(["slotscope", "server", "--help"]).unwrap_err();
         assert_eq!(help.kind(), clap::error::ErrorKind::DisplayHelp);
     }
 
     #[test]
-    fn a_client_takes_the_words_of_redis_cli() {
-        let words = |line: &[&str]| match Cli::try_parse_from(line).unwrap().command {
-            Some(Command::Cli(args)) => args.words,
+    fn cli_accepts_redis_cli_arguments() {
+        let argv = |line: &[&str]| match Cli::try_parse_from(line).unwrap().command {
+            Some(Command::Cli(args)) => args.argv,
             other => panic!("{other:?}"),
         };
         for line in
             [["-h", "x", "-a", "-c"], ["--help", "-V", "--", "-p"], ["GET", "--", "a", "-h"]]
         {
-            assert_eq!(words(&[&["slotscope", "cli"], line.as_slice()].concat()), line);
+            assert_eq!(argv(&[&["slotscope", "cli"], line.as_slice()].concat()), line);
         }
-        assert!(words(&["slotscope", "cli"]).is_empty());
+        assert!(argv(&["slotscope", "cli"]).is_empty());
     }
 
     #[test]
@@ -222,15 +222,15 @@ mod tests {
         }
     }
 
-    /// Also those that no test types, since they would open a page.
+    /// Includes command lines that no other test runs, because they would open a browser.
     #[test]
-    fn lines_of_earlier_releases_are_understood() {
+    fn command_lines_of_earlier_releases_still_parse() {
         let rows = include_str!("../../tests/data/earlier-lines.txt").lines();
         let lines =
             rows.filter_map(|row| row.split_once(" slotscope").filter(|(how, _)| *how != ">"));
         for line in lines.flat_map(|(_, line)| line.split(" | slotscope")) {
-            let words = ["slotscope"].into_iter().chain(line.split_whitespace());
-            if let Err(error) = Cli::try_parse_from(words) {
+            let argv = ["slotscope"].into_iter().chain(line.split_whitespace());
+            if let Err(error) = Cli::try_parse_from(argv) {
                 panic!("slotscope{line}: {error}");
             }
         }

@@ -1,7 +1,4 @@
-//! In which language does the terminal speak?
-//!
-//! In any of the course's list. What stands in files follows it; the few sentences of the program itself
-//! are written in English and Chinese.
+//! The language of terminal output, and the [`t!`] macro for translated messages.
 
 use std::{cell::Cell, env, sync::LazyLock};
 
@@ -21,8 +18,9 @@ pub(crate) static MESSAGES: Catalog = Catalog::new(&LOCALES, "cli");
 pub(crate) struct Lang(tutorial::Lang);
 
 thread_local! {
-    /// Commands share many sentences, and only some commands speak both languages throughout: these say so.
-    static SPOKEN: Cell<Lang> = const { Cell::new(Lang::En) };
+    /// English until a command opts in. Commands share messages, and a partly translated command
+    /// would mix languages.
+    static CURRENT: Cell<Lang> = const { Cell::new(Lang::En) };
 }
 
 /// Formats a translated message: `t!("id", name = value)` in the current language, or
@@ -33,7 +31,7 @@ macro_rules! t {
     (@value $name:ident) => { $name };
     (@value $name:ident $value:expr) => { $value };
     ($id:literal $($args:tt)*) => {
-        $crate::lang::t!($crate::lang::Lang::spoken(), $id $($args)*)
+        $crate::lang::t!($crate::lang::Lang::current(), $id $($args)*)
     };
     ($lang:expr, $id:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {
         $crate::lang::MESSAGES.format(
@@ -67,34 +65,35 @@ impl Lang {
     pub(crate) const En: Self = Self(tutorial::Lang::En);
     pub(crate) const Zh: Self = Self(tutorial::Lang::Zh);
 
-    /// What the terminal is set to, or else the desktop; English if that is not in the list.
+    /// The language of the terminal, or else of the desktop. Falls back to English.
     pub(crate) fn here() -> Self {
-        let set = ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter();
-        let said = set.filter_map(|name| env::var(name).ok()).find(|value| !value.is_empty());
-        Self::of(&said.or_else(platform::system_language).unwrap_or_default())
+        let variables = ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter();
+        let locale =
+            variables.filter_map(|name| env::var(name).ok()).find(|value| !value.is_empty());
+        Self::of(&locale.or_else(platform::system_language).unwrap_or_default())
     }
 
-    /// That of a tag such as `zh_CN.UTF-8`; English if it is not in the list.
+    /// The language of a tag such as `zh_CN.UTF-8`. Falls back to English.
     pub(crate) fn of(tag: &str) -> Self {
         Self(tutorial::Lang::of_tag(tag).unwrap_or_default())
     }
 
-    /// As the course has it.
+    /// The same language as the tutorial crate's type.
     pub(crate) const fn listed(self) -> tutorial::Lang {
         self.0
     }
 
-    /// From now on the command speaks this one.
+    /// Makes this the language of [`t!`] on this thread.
     pub(crate) fn speak(self) {
-        SPOKEN.set(self);
+        CURRENT.set(self);
     }
 
-    /// The one that it speaks; English unless it has chosen.
-    pub(crate) fn spoken() -> Self {
-        SPOKEN.get()
+    /// The language of [`t!`] on this thread.
+    pub(crate) fn current() -> Self {
+        CURRENT.get()
     }
 
-    /// As the names and rows of files have it.
+    /// The id that file names use, such as `en`.
     pub(crate) const fn tag(self) -> &'static str {
         self.0.id()
     }

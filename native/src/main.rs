@@ -3,7 +3,7 @@
 // Some helpers serve only drills on real processes, which Windows does not have.
 #![cfg_attr(
     windows,
-    allow(dead_code, unused_imports, reason = "the other systems find what nobody uses")
+    allow(dead_code, unused_imports, reason = "builds for other systems detect unused code")
 )]
 
 mod cli;
@@ -39,37 +39,37 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> ExitCode {
     platform::init();
-    let words: Vec<String> = match env::args_os().map(std::ffi::OsString::into_string).collect() {
-        Ok(words) => words,
-        Err(word) => {
+    let argv: Vec<String> = match env::args_os().map(std::ffi::OsString::into_string).collect() {
+        Ok(argv) => argv,
+        Err(arg) => {
             terminal::complain(&format!(
                 "slotscope: the command line is no UTF-8 text: {}",
-                word.display()
+                arg.display()
             ));
             return ExitCode::FAILURE;
         }
     };
-    let name = called(words.first().map_or("", String::as_str));
-    if let Some(code) = name.and_then(|name| drill::tool(name, &words[1..])) {
+    let name = invoked_name(argv.first().map_or("", String::as_str));
+    if let Some(code) = name.and_then(|name| drill::tool(name, &argv[1..])) {
         return code;
     }
     match name {
         Some("redis-server" | "valkey-server" | "keydb-server") => {
-            return server::run(words.get(1..).unwrap_or(&[]));
+            return server::run(argv.get(1..).unwrap_or(&[]));
         }
         Some("redis-sentinel" | "valkey-sentinel" | "keydb-sentinel") => {
-            return sentinel(words.get(1..).unwrap_or(&[]));
+            return run_sentinel(argv.get(1..).unwrap_or(&[]));
         }
         Some("redis-cli" | "valkey-cli" | "keydb-cli") => {
-            return redis_cli::run(words.get(1..).unwrap_or(&[]));
+            return redis_cli::run(argv.get(1..).unwrap_or(&[]));
         }
-        Some("redis-trib") => return redis_cli::run_trib(words.get(1..).unwrap_or(&[])),
+        Some("redis-trib") => return redis_cli::run_trib(argv.get(1..).unwrap_or(&[])),
         Some(_) | None => {}
     }
-    let ended = match Cli::parse_from(words).command {
-        Some(Command::Server(args)) => return server::run(&args.words),
-        Some(Command::Sentinel(args)) => return sentinel(&args.words),
-        Some(Command::Cli(args)) => return redis_cli::run(&args.words),
+    let result = match Cli::parse_from(argv).command {
+        Some(Command::Server(args)) => return server::run(&args.argv),
+        Some(Command::Sentinel(args)) => return run_sentinel(&args.argv),
+        Some(Command::Cli(args)) => return redis_cli::run(&args.argv),
         None => lab::run(&LabArgs::default()),
         Some(Command::Lab(args)) => lab::run(&args),
         Some(Command::Class(args)) => class::run(&args),
@@ -86,8 +86,8 @@ fn main() -> ExitCode {
             }
             create_sentinels::run(&args)
         }
-        Some(Command::Example(entry)) => applications::example(&entry),
-        Some(Command::ConsistencyTest(entry)) => applications::consistency_test(&entry),
+        Some(Command::Example(seed)) => applications::example(&seed),
+        Some(Command::ConsistencyTest(seed)) => applications::consistency_test(&seed),
         Some(Command::Drill(args)) => drill::run(&args),
         Some(Command::Explain(args)) => explain::run(&args),
         Some(Command::Repairs(args)) => repairs::run(&args),
@@ -112,7 +112,7 @@ fn main() -> ExitCode {
             Err(error) => Err(error),
         },
     };
-    match ended {
+    match result {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             terminal::complain(&format!("slotscope: {error:#}"));
@@ -122,7 +122,7 @@ fn main() -> ExitCode {
     }
 }
 
-/// After a double-click the window would close before anybody has read the error.
+/// After a double-click, the window would close before the user can read the error.
 fn keep_window_open() {
     if env::args_os().len() == 1 && platform::terminal::has_own_window() {
         terminal::complain(&t!(Lang::here(), "press-enter-to-close"));
@@ -130,11 +130,12 @@ fn keep_window_open() {
     }
 }
 
-fn sentinel(words: &[String]) -> ExitCode {
-    server::run(&[words, &[server::SENTINEL.to_owned()]].concat())
+fn run_sentinel(argv: &[String]) -> ExitCode {
+    server::run(&[argv, &[server::SENTINEL.to_owned()]].concat())
 }
 
-/// The name by which the program was called: the texts of the tutorials can be typed as they stand.
-fn called(program: &str) -> Option<&str> {
+/// The name that the program was invoked by. Aliases such as `redis-cli` let tutorials work
+/// unchanged.
+fn invoked_name(program: &str) -> Option<&str> {
     Path::new(program).file_stem().and_then(|name| name.to_str())
 }

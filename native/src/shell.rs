@@ -1,4 +1,4 @@
-//! Lines for a person to type, in the syntax of their shell.
+//! Command lines for the user to type, in the syntax of their shell.
 //!
 //! Sheets are written for a POSIX shell, and use only the few constructs that [`Shell::translate`] knows.
 
@@ -21,19 +21,23 @@ pub(crate) enum Shell {
 }
 
 impl Shell {
-    /// The one that this program was started from, or else the usual one of this system.
+    /// The shell that started this program, or else the system's default.
     pub(crate) fn here() -> Self {
-        let of = |name: &str| match name {
+        let from_name = |name: &str| match name {
             "sh" | "bash" | "zsh" | "fish" => Some(Self::Sh),
             "powershell" | "pwsh" => Some(Self::Pwsh),
             "cmd" => Some(Self::Cmd),
             _ => None,
         };
         let parent = platform::process::parent_name();
-        parent.as_deref().and_then(of).or_else(|| of(platform::USUAL_SHELL)).unwrap_or(Self::Sh)
+        parent
+            .as_deref()
+            .and_then(from_name)
+            .or_else(|| from_name(platform::DEFAULT_SHELL))
+            .unwrap_or(Self::Sh)
     }
 
-    /// A path as one word.
+    /// Quotes a path as one argument.
     pub(crate) fn quote(self, path: &Path) -> String {
         let text = path.display().to_string();
         let is_plain =
@@ -58,7 +62,7 @@ impl Shell {
         format!("{verb} {} {}", self.quote(from), self.quote(to))
     }
 
-    /// The line after which this terminal finds the programs of a folder.
+    /// The line that adds a folder to `PATH`.
     pub(crate) fn add_to_path(self, folder: &Path) -> String {
         match self {
             Self::Sh => format!("export PATH={}:\"$PATH\"", self.quote(folder)),
@@ -82,7 +86,7 @@ impl Shell {
 }
 
 fn for_powershell(line: &str) -> String {
-    if let Some((lines, target)) = printed_lines(line) {
+    if let Some((lines, target)) = split_printf(line) {
         // `>` would write UTF-16 in Windows PowerShell.
         return format!("'{}' {}", lines.join("', '"), target.replacen("> ", "| Set-Content ", 1));
     }
@@ -96,7 +100,7 @@ fn for_powershell(line: &str) -> String {
 }
 
 fn for_cmd(line: &str) -> String {
-    if let Some((lines, target)) = printed_lines(line) {
+    if let Some((lines, target)) = split_printf(line) {
         return format!("(echo {}) {target}", lines.join("& echo "));
     }
     if let Some((command, word)) = line.split_once(" | grep ") {
@@ -122,7 +126,7 @@ fn with_for_loops(line: &str) -> String {
 }
 
 /// Splits `printf 'A\nB\n' | rest` into the lines and `| rest`.
-fn printed_lines(line: &str) -> Option<(Vec<&str>, &str)> {
+fn split_printf(line: &str) -> Option<(Vec<&str>, &str)> {
     let (text, target) = line.strip_prefix("printf '")?.split_once("' ")?;
     Some((text.split_terminator(r"\n").collect(), target))
 }

@@ -1,8 +1,8 @@
-//! Where is the server, and who asks? Host, port, database, user and password.
+//! Connection parameters: host, port, database, user and password.
 
 use anyhow::{Context as _, anyhow, bail};
 
-/// Where to connect, and as whom.
+/// A server's address and credentials.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Address {
     pub host: String,
@@ -19,8 +19,8 @@ impl Default for Address {
 }
 
 impl Address {
-    /// What a client says first, if it has a password.
-    pub(crate) fn sign_in(&self) -> Option<Vec<&str>> {
+    /// The AUTH command, if there is a password.
+    pub(crate) fn auth_command(&self) -> Option<Vec<&str>> {
         let pass = self.pass.as_deref()?;
         Some(["AUTH"].into_iter().chain(self.user.as_deref()).chain([pass]).collect())
     }
@@ -37,29 +37,29 @@ impl std::fmt::Display for Address {
     }
 }
 
-/// Reads `redis://user:password@host:port/database`; what it leaves out stays as it is.
-pub(crate) fn read_uri(uri: &str, to: &mut Address) -> anyhow::Result<()> {
+/// Parses `redis://user:password@host:port/database` into `to`. Missing parts keep their values.
+pub(crate) fn parse_uri(uri: &str, to: &mut Address) -> anyhow::Result<()> {
     if uri.starts_with("rediss://") {
         bail!("slotscope cli does not speak TLS: use redis:// instead of rediss://");
     }
     let Some(mut rest) = uri.strip_prefix("redis://") else {
         bail!("Invalid URI scheme\nIt looks like this: redis://127.0.0.1:7000");
     };
-    if let Some((who, after)) = rest.split_once('@') {
-        let (user, pass) = match who.split_once(':') {
+    if let Some((userinfo, after)) = rest.split_once('@') {
+        let (user, pass) = match userinfo.split_once(':') {
             Some((user, pass)) => (Some(user), pass),
-            None => (None, who),
+            None => (None, userinfo),
         };
         if let Some(user) = user.filter(|user| !user.is_empty()) {
-            to.user = Some(decoded(user)?);
+            to.user = Some(percent_decode(user)?);
         }
-        to.pass = Some(decoded(pass)?);
+        to.pass = Some(percent_decode(pass)?);
         rest = after;
     }
-    let (place, db) = rest.split_once('/').unwrap_or((rest, ""));
-    let (host, port) = match place.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
+    let (authority, db) = rest.split_once('/').unwrap_or((rest, ""));
+    let (host, port) = match authority.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
         Some((host, port)) => (host, port.trim_start_matches(':')),
-        None => place.split_once(':').unwrap_or((place, "")),
+        None => authority.split_once(':').unwrap_or((authority, "")),
     };
     if !host.is_empty() {
         to.host = host.into();
@@ -73,8 +73,8 @@ pub(crate) fn read_uri(uri: &str, to: &mut Address) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// `%40` is `@`.
-fn decoded(text: &str) -> anyhow::Result<String> {
+/// Decodes percent escapes: `%40` is `@`.
+fn percent_decode(text: &str) -> anyhow::Result<String> {
     let mut parts = text.split('%');
     let mut bytes = parts.next().unwrap_or_default().as_bytes().to_vec();
     for part in parts {
@@ -90,19 +90,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_uri_says_only_what_it_says() {
+    fn missing_parts_of_a_uri_keep_their_defaults() {
         let read = |uri: &str| {
             let mut address = Address::default();
-            read_uri(uri, &mut address).map(|()| address)
+            parse_uri(uri, &mut address).map(|()| address)
         };
         let all = read("redis://me:p%40ss@host:7000/3").unwrap();
         assert_eq!((all.to_string().as_str(), all.db), ("host:7000", 3));
-        assert_eq!(all.sign_in().unwrap(), ["AUTH", "me", "p@ss"]);
+        assert_eq!(all.auth_command().unwrap(), ["AUTH", "me", "p@ss"]);
         assert_eq!(read("redis://").unwrap(), Address::default());
-        assert_eq!(read("redis://:x@").unwrap().sign_in().unwrap(), ["AUTH", "x"]);
+        assert_eq!(read("redis://:x@").unwrap().auth_command().unwrap(), ["AUTH", "x"]);
         assert_eq!(read("redis://h").unwrap().host, "h");
-        for no in ["http://h", "redis://h:x", "redis://%4@h", "redis://h/x", "rediss://h"] {
-            assert!(read(no).is_err(), "{no}");
+        for invalid in ["http://h", "redis://h:x", "redis://%4@h", "redis://h/x", "rediss://h"] {
+            assert!(read(invalid).is_err(), "{invalid}");
         }
     }
 }

@@ -23,33 +23,33 @@ use crate::{
 #[derive(Debug)]
 pub(crate) struct ManagerOutcome {
     pub good: bool,
-    /// What it printed last.
-    pub last_words: String,
+    /// The last text that the manager printed.
+    pub last_output: String,
 }
 
-/// Runs the manager to its end. `answer` gives the person's line after a question; `None` ends it,
-/// as the end of the input does.
+/// Runs the manager to completion. `read_line` returns the user's answer to a question, or `None`
+/// to abort.
 pub(crate) fn run(
     manager: Manager,
     open: impl Fn(Addr) -> io::Result<Connection>,
-    answer: impl FnMut() -> Option<String>,
+    read_line: impl FnMut() -> Option<String>,
 ) -> ManagerOutcome {
-    run_telling(manager, open, answer, print_marked)
+    run_with_output(manager, open, read_line, print_marked)
 }
 
-/// The same, and `tell` gets what it would print.
-pub(crate) fn run_telling(
+/// Like [`run`], but passes the output to `output` instead of printing it.
+pub(crate) fn run_with_output(
     mut manager: Manager,
     open: impl Fn(Addr) -> io::Result<Connection>,
-    mut answer: impl FnMut() -> Option<String>,
-    mut tell: impl FnMut(&str),
+    mut read_line: impl FnMut() -> Option<String>,
+    mut output: impl FnMut(&str),
 ) -> ManagerOutcome {
     let mut connections: BTreeMap<Addr, Connection> = BTreeMap::new();
-    let mut last_words = String::new();
-    let mut heard = Answer::Done;
+    let mut last_output = String::new();
+    let mut answer = Answer::Done;
     loop {
-        heard = match manager.next(heard) {
-            Step::Send { to, command } => match ask(&mut connections, to, &open, &command) {
+        answer = match manager.next(answer) {
+            Step::Send { to, command } => match request(&mut connections, to, &open, &command) {
                 Ok(reply) => Answer::Reply(reply),
                 Err(_) => {
                     connections.remove(&to);
@@ -61,24 +61,24 @@ pub(crate) fn run_telling(
                 Answer::Done
             }
             Step::Say(text) => {
-                tell(&text);
-                last_words = text;
+                output(&text);
+                last_output = text;
                 Answer::Done
             }
             Step::Ask(text) => {
                 print(&text);
-                let Some(line) = answer() else {
-                    return ManagerOutcome { good: false, last_words };
+                let Some(line) = read_line() else {
+                    return ManagerOutcome { good: false, last_output };
                 };
                 Answer::Line(line)
             }
-            Step::End { good } => return ManagerOutcome { good, last_words },
+            Step::End { good } => return ManagerOutcome { good, last_output },
         }
     }
 }
 
-/// Asks a node, over the connection that is open or a new one.
-fn ask(
+/// Sends a command to a node, reusing its connection if there is one.
+fn request(
     connections: &mut BTreeMap<Addr, Connection>,
     to: Addr,
     open: &impl Fn(Addr) -> io::Result<Connection>,
@@ -86,7 +86,7 @@ fn ask(
 ) -> io::Result<Value> {
     let node = match connections.entry(to) {
         Entry::Occupied(node) => node.into_mut(),
-        Entry::Vacant(place) => place.insert(open(to)?),
+        Entry::Vacant(entry) => entry.insert(open(to)?),
     };
     node.ask(command)
 }

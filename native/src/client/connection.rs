@@ -14,27 +14,28 @@ use slotscope_core::{
 
 use crate::platform;
 
-/// How long a healthy server on this machine may take for anything asked here.
-const PATIENCE: Duration = Duration::from_secs(10);
+/// The default timeout: enough for any command that the program sends to a healthy local server.
+const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// A port of this machine.
+/// The loopback address with this port.
 pub(crate) const fn here(port: u16) -> Addr {
     Addr { ip: IpAddr::V4(Ipv4Addr::LOCALHOST), port }
 }
 
-/// Has a say in all conversations of a program: the `redis-cli` of a drill speaks to the drill's servers alone.
+/// Restricts all connections of the process. A drill's `redis-cli` may reach only the drill's
+/// servers.
 pub(crate) trait ConnectionFilter: Send + Sync {
-    /// Asked before a connection is made.
+    /// Called before connecting.
     fn admits(&self, to: Addr) -> io::Result<()>;
-    /// Asked before a command is sent.
+    /// Called before a command is sent.
     fn passes(&self, to: Addr, command: &[&[u8]]) -> io::Result<()>;
 }
 
-static FENCE: OnceLock<Box<dyn ConnectionFilter>> = OnceLock::new();
+static FILTER: OnceLock<Box<dyn ConnectionFilter>> = OnceLock::new();
 
-/// From now on, until the program ends.
-pub(crate) fn fence_in(fence: impl ConnectionFilter + 'static) {
-    FENCE.get_or_init(|| Box::new(fence));
+/// Installs the filter for the rest of the process's life.
+pub(crate) fn fence_in(filter: impl ConnectionFilter + 'static) {
+    FILTER.get_or_init(|| Box::new(filter));
 }
 
 /// An open connection.
@@ -45,42 +46,41 @@ pub(crate) struct Connection {
 }
 
 impl Connection {
-    /// Connects.
+    /// Connects with the default timeout.
     pub(crate) fn open(to: Addr) -> io::Result<Self> {
-        Self::reach((to.ip, to.port).into(), PATIENCE)
+        Self::connect((to.ip, to.port).into(), DEFAULT_TIMEOUT)
     }
 
     /// Connects to a host by its name or address.
     pub(crate) fn open_by_name(host: &str, port: u16) -> io::Result<Self> {
-        Self::open_within(host, port, PATIENCE)
+        Self::open_within(host, port, DEFAULT_TIMEOUT)
     }
 
-    /// The same with another limit, for connecting and for each part of a reply.
-    pub(crate) fn open_within(host: &str, port: u16, limit: Duration) -> io::Result<Self> {
-        let mut last = io::Error::new(io::ErrorKind::NotFound, "this name has no address");
+    /// Connects to a host, with `timeout` for connecting and for each read and write.
+    pub(crate) fn open_within(host: &str, port: u16, timeout: Duration) -> io::Result<Self> {
+        let mut last_error = io::Error::new(io::ErrorKind::NotFound, "this name has no address");
         for to in (host, port).to_socket_addrs()? {
-            match Self::reach(to, limit) {
+            match Self::connect(to, timeout) {
                 Ok(open) => return Ok(open),
-                Err(error) => last = error,
+                Err(error) => last_error = error,
             }
         }
-        Err(last)
+        Err(last_error)
     }
 
-    fn reach(to: SocketAddr, limit: Duration) -> io::Result<Self> {
-        if let Some(fence) = FENCE.get() {
-            fence.admits(Addr { ip: to.ip(), port: to.port() })?;
+    fn connect(to: SocketAddr, timeout: Duration) -> io::Result<Self> {
+        if let Some(filter) = FILTER.get() {
+            filter.admits(Addr { ip: to.ip(), port: to.port() })?;
         }
-        let stream = platform::net::connect(to, limit)?;
-        stream.set_write_timeout(Some(limit))?;
+        let stream = platform::net::connect(to, timeout)?;
+        stream.set_write_timeout(Some(timeout))?;
         stream.set_nodelay(true)?;
-        Self { stream, unread: Vec::new() }.waiting(Some(limit))
+        Self { stream, unread: Vec::new() }.waiting(Some(timeout))
     }
 
-    /// Waits so long for each part of a reply; `None`: as long as it takes, for commands that
-    /// block and for messages that may never come.
-    pub(crate) fn waiting(self, limit: Option<Duration>) -> io::Result<Self> {
-        self.stream.set_read_timeout(limit)?;
+    /// Sets the read timeout. Use `None` for blocking commands and subscriptions.
+    pub(crate) fn waiting(self, timeout: Option<Duration>) -> io::Result<Self> {
+        self.stream.set_read_timeout(timeout)?;
         Ok(self)
     }
 
@@ -90,31 +90,31 @@ impl Connection {
         Ok(Addr { ip: peer.ip(), port: peer.port() })
     }
 
-    /// A second hold on the connection: whoever shuts it down ends the wait for a reply.
+    /// A second handle to the socket. Shutting it down interrupts a blocked read.
     pub(crate) fn hold(&self) -> io::Result<TcpStream> {
         self.stream.try_clone()
     }
 
     /// Sends a command and waits for its reply.
-    pub(crate) fn ask<W: AsRef<[u8]>>(&mut self, words: &[W]) -> io::Result<Value> {
-        self.say(words)?;
+    pub(crate) fn ask<W: AsRef<[u8]>>(&mut self, args: &[W]) -> io::Result<Value> {
+        self.say(args)?;
         self.hear()
     }
 
     /// Sends a command.
-    pub(crate) fn say<W: AsRef<[u8]>>(&mut self, words: &[W]) -> io::Result<()> {
-        if let Some(fence) = FENCE.get() {
-            fence.passes(self.peer()?, &words.iter().map(AsRef::as_ref).collect::<Vec<_>>())?;
+    pub(crate) fn say<W: AsRef<[u8]>>(&mut self, args: &[W]) -> io::Result<()> {
+        if let Some(filter) = FILTER.get() {
+            filter.passes(self.peer()?, &args.iter().map(AsRef::as_ref).collect::<Vec<_>>())?;
         }
-        self.stream.write_all(&encode_command(words))
+        self.stream.write_all(&encode_command(args))
     }
 
     /// Waits for the next reply.
     pub(crate) fn hear(&mut self) -> io::Result<Value> {
-        let mut piece = [0; 16 << 10];
-        let mut arrival = ReplyProgress { at: 0, due: 1 };
+        let mut chunk = [0; 16 << 10];
+        let mut progress = ReplyProgress { offset: 0, remaining: 1 };
         loop {
-            if arrival.is_whole(&self.unread) {
+            if progress.is_complete(&self.unread) {
                 return match Value::parse(&self.unread) {
                     Ok((value, used)) => {
                         self.unread.drain(..used);
@@ -125,7 +125,7 @@ impl Connection {
                     }
                 };
             }
-            let n = match self.stream.read(&mut piece) {
+            let n = match self.stream.read(&mut chunk) {
                 Ok(0) => return Err(io::ErrorKind::UnexpectedEof.into()),
                 Ok(n) => n,
                 Err(error) if error.kind() == io::ErrorKind::WouldBlock => {
@@ -134,43 +134,43 @@ impl Connection {
                 Err(error) if error.kind() == io::ErrorKind::Interrupted => 0,
                 Err(error) => return Err(error),
             };
-            self.unread.extend_from_slice(piece.get(..n).unwrap_or(&[]));
+            self.unread.extend_from_slice(chunk.get(..n).unwrap_or(&[]));
         }
     }
 }
 
-/// How much of a reply is there. It remembers where it was: a list of a million keys comes in a
-/// thousand pieces, and to begin again with each of them would take minutes.
+/// Incrementally checks whether a reply is complete. A list of a million keys arrives in a thousand
+/// chunks, and parsing from the start each time would take minutes.
 #[derive(Debug)]
 struct ReplyProgress {
-    at: usize,
+    offset: usize,
     /// Values still to come.
-    due: usize,
+    remaining: usize,
 }
 
 impl ReplyProgress {
-    /// True, too, for bytes that are no reply: whoever reads them says so.
-    fn is_whole(&mut self, bytes: &[u8]) -> bool {
-        while self.due > 0 {
-            let Some(rest) = bytes.get(self.at..) else { return false };
+    /// Also true for malformed input, which the parser then reports.
+    fn is_complete(&mut self, bytes: &[u8]) -> bool {
+        while self.remaining > 0 {
+            let Some(rest) = bytes.get(self.offset..) else { return false };
             let Some(end) = rest.iter().position(|byte| *byte == b'\n') else { return false };
             let line = rest.get(1..end).unwrap_or_default().trim_ascii_end();
             // A null has the length -1: nothing follows.
             let len = str::from_utf8(line).ok().and_then(|text| text.parse().ok()).unwrap_or(0);
-            self.at += end + 1;
-            self.due -= 1;
+            self.offset += end + 1;
+            self.remaining -= 1;
             match rest.first() {
-                Some(b'*' | b'~' | b'>') => self.due = self.due.saturating_add(len),
+                Some(b'*' | b'~' | b'>') => self.remaining = self.remaining.saturating_add(len),
                 Some(b'%' | b'|') => {
-                    self.due = self.due.saturating_add(len.saturating_mul(2));
+                    self.remaining = self.remaining.saturating_add(len.saturating_mul(2));
                 }
                 Some(b'$' | b'=' | b'!') if line != b"-1" => {
-                    self.at = self.at.saturating_add(len).saturating_add(2);
+                    self.offset = self.offset.saturating_add(len).saturating_add(2);
                 }
                 _ => {}
             }
         }
-        self.at <= bytes.len()
+        self.offset <= bytes.len()
     }
 }
 
@@ -179,7 +179,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_reply_is_whole_with_its_last_byte() {
+    fn a_reply_is_complete_with_its_last_byte() {
         let replies: [&[u8]; 6] = [
             b"+OK\r\n",
             b"$-1\r\n",
@@ -189,12 +189,12 @@ mod tests {
             b"*0\r\n",
         ];
         for reply in replies {
-            let mut arrival = ReplyProgress { at: 0, due: 1 };
+            let mut progress = ReplyProgress { offset: 0, remaining: 1 };
             for end in 0..reply.len() {
-                assert!(!arrival.is_whole(&reply[..end]), "{end} of {}", reply.escape_ascii());
+                assert!(!progress.is_complete(&reply[..end]), "{end} of {}", reply.escape_ascii());
             }
-            assert!(arrival.is_whole(reply), "{}", reply.escape_ascii());
-            assert_eq!(Value::parse(reply).unwrap().1, arrival.at);
+            assert!(progress.is_complete(reply), "{}", reply.escape_ascii());
+            assert_eq!(Value::parse(reply).unwrap().1, progress.offset);
         }
     }
 }

@@ -6,36 +6,36 @@ use slotscope_core::client::{Value, remote_snapshot::RemoteSnapshot};
 
 use crate::client::{address::Address, connection::Connection};
 
-/// All that is ever sent, after a password.
-const QUESTIONS: [&[&str]; 4] =
+/// The only commands that are sent, apart from AUTH.
+const COMMANDS: [&[&str]; 4] =
     [&["CLUSTER", "NODES"], &["CLUSTER", "INFO"], &["INFO", "replication"], &["TIME"]];
-/// A node that runs answers within milliseconds; a frozen one is seen to be silent this soon.
-const PATIENCE: Duration = Duration::from_secs(1);
+/// A running node answers within milliseconds. A short timeout detects a frozen one quickly.
+const TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Why there is no answer.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum NoReply {
-    /// Nothing listens there.
+    /// The connection was refused or closed.
     #[error("nothing listens there")]
     Nobody,
-    /// Something does, and says nothing: it is frozen, or the way there is cut.
+    /// The node is frozen or unreachable.
     #[error("no answer within a second")]
     Late,
-    /// It refuses the question, in its own words.
+    /// An error reply.
     #[error("{0}")]
     Refuses(String),
-    /// Whatever else the network can do.
+    /// Any other failure.
     #[error("{0}")]
     Other(String),
 }
 
 impl NoReply {
-    /// Its name for the page; the words of a server stay as they are.
+    /// The id that the page translates, or the error text itself.
     pub(crate) fn id(&self) -> &str {
         match self {
             Self::Nobody => "nobody",
             Self::Late => "late",
-            Self::Refuses(why) | Self::Other(why) => why,
+            Self::Refuses(reason) | Self::Other(reason) => reason,
         }
     }
 }
@@ -53,37 +53,38 @@ impl From<io::Error> for NoReply {
     }
 }
 
-/// Connects, and says who asks.
+/// Connects and authenticates.
 pub(crate) fn open(to: &Address) -> Result<Connection, NoReply> {
-    let mut node = Connection::open_within(&to.host, to.port, PATIENCE)?;
-    if let Some(words) = to.sign_in() {
-        let answer = node.ask(&words)?;
-        // A server without a password needs none, and says so here.
-        if let Some(why) = answer.as_error().filter(|why| !why.contains("AUTH")) {
-            return Err(NoReply::Refuses(why.to_owned()));
+    let mut node = Connection::open_within(&to.host, to.port, TIMEOUT)?;
+    if let Some(command) = to.auth_command() {
+        let reply = node.ask(&command)?;
+        // A server without a password rejects AUTH, which is harmless.
+        if let Some(reason) = reply.as_error().filter(|reason| !reason.contains("AUTH")) {
+            return Err(NoReply::Refuses(reason.to_owned()));
         }
     }
     Ok(node)
 }
 
-/// One turn: all questions at once, then their answers.
+/// Sends all commands in one pipeline, and collects the replies.
 pub(crate) fn ask(node: &mut Connection) -> Result<RemoteSnapshot, NoReply> {
-    for words in QUESTIONS {
-        node.say(words)?;
+    for command in COMMANDS {
+        node.say(command)?;
     }
-    let mut answers = Vec::with_capacity(QUESTIONS.len());
-    for _ in QUESTIONS {
-        // Who refuses everybody says so once, and hangs up.
-        let answer = node.hear()?;
-        if let Some(why) = answer.as_error() {
-            return Err(NoReply::Refuses(why.to_owned()));
+    let mut replies = Vec::with_capacity(COMMANDS.len());
+    for _ in COMMANDS {
+        // A server that rejects the connection sends one error and closes it.
+        let reply = node.hear()?;
+        if let Some(reason) = reply.as_error() {
+            return Err(NoReply::Refuses(reason.to_owned()));
         }
-        answers.push(answer);
+        replies.push(reply);
     }
-    let text = |at: usize| answers.get(at).and_then(Value::as_str).unwrap_or_default().to_owned();
-    let time = answers.last().and_then(Value::as_array).unwrap_or_default();
+    let text =
+        |index: usize| replies.get(index).and_then(Value::as_str).unwrap_or_default().to_owned();
+    let time = replies.last().and_then(Value::as_array).unwrap_or_default();
     let number =
-        |at: usize| time.get(at).and_then(|n| n.as_str()?.parse::<u64>().ok()).unwrap_or(0);
+        |index: usize| time.get(index).and_then(|n| n.as_str()?.parse::<u64>().ok()).unwrap_or(0);
     Ok(RemoteSnapshot {
         nodes: text(0),
         info: text(1),

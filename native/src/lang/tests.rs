@@ -83,3 +83,16 @@ fn messages_are_in_the_current_language_unless_the_call_names_one() {
     assert_eq!(t!("list-separator"), "、");
     assert_eq!(t!(Lang::En, "list-separator"), ", ");
 }
+
+#[test]
+fn selectors_and_line_breaks_add_no_whitespace() {
+    assert_eq!(
+        t!("cluster-manager-failed", output = "[ERR] a\n", status = "b"),
+        "that failed:\n[ERR] a\n`b` shows how they are now"
+    );
+    for (file, start) in [("rdb", "7000 写不了快照，"), ("aof", "7000 写不了 AOF 文件，")]
+    {
+        let text = t!(Lang::Zh, "cluster-disk-error", port = 7000, file);
+        assert!(text.starts_with(start), "{text}");
+    }
+}

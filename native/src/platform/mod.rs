@@ -1,6 +1,7 @@
 //! Everything that differs between Linux, macOS and Windows. The rest of the program is portable code.
 //!
-//! The one exception is `drill::real`, which runs the person's own Unix shell and is not built for Windows.
+//! The one exception is `drill::real`, which runs the user's Unix shell and is not built for
+//! Windows.
 
 pub(crate) mod fs;
 pub(crate) mod net;
@@ -10,8 +11,8 @@ pub(crate) mod terminal;
 
 use std::io::{self, ErrorKind};
 
-/// What a terminal runs, unless the person has chosen otherwise.
-pub(crate) const USUAL_SHELL: &str = if cfg!(windows) { "powershell" } else { "sh" };
+/// The system's default shell.
+pub(crate) const DEFAULT_SHELL: &str = if cfg!(windows) { "powershell" } else { "sh" };
 
 /// Prepares the process. Call it before anything is printed or started.
 pub(crate) fn init() {
@@ -20,7 +21,8 @@ pub(crate) fn init() {
 
 /// The reason of an error as Redis prints it on Linux, without Rust's ` (os error 98)`.
 ///
-/// Windows has its own wording, in the user's language. Sheets, scripts and `slotscope explain` know these.
+/// Windows has its own, localised wording, but sheets, scripts and `slotscope explain` expect these
+/// texts.
 pub(crate) fn error_text(error: &io::Error) -> String {
     let known = match error.kind() {
         _ if cfg!(unix) || error.raw_os_error().is_none() => None,
@@ -50,12 +52,12 @@ pub(crate) fn disable_huge_pages() {
     let _ = rustix::thread::disable_transparent_huge_pages(true);
 }
 
-/// The language of the desktop, such as `zh-CN`. On Linux the environment alone says it.
+/// The language of the desktop, such as `zh-CN`. On Linux, only the environment is used.
 pub(crate) fn system_language() -> Option<String> {
     if cfg!(any(windows, target_os = "macos")) { sys_locale::get_locale() } else { None }
 }
 
-/// Opens the address in the person's browser; false if there is none.
+/// Opens the URL in the user's browser. Returns false if there is none.
 pub(crate) fn open_browser(url: &str) -> bool {
     let is_set = |name: &str| std::env::var_os(name).is_some_and(|value| !value.is_empty());
     // Without a desktop, xdg-open would start a text browser in this terminal.
@@ -69,7 +71,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn errors_have_the_same_words_on_every_system() {
+    fn error_texts_are_the_same_on_every_system() {
         let folder = tempfile::tempdir().unwrap();
         let missing = std::fs::read(folder.path().join("missing")).unwrap_err();
         assert_eq!(error_text(&missing), "No such file or directory");

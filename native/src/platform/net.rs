@@ -12,7 +12,7 @@ use tokio::net::tcp;
 
 pub(crate) use self::system::{UnixListener, UnixStream, bind_unix};
 
-/// On this machine a connection is accepted or refused at once.
+/// A loopback connection is accepted or refused immediately.
 const LOOPBACK_TIMEOUT: Duration = Duration::from_millis(500);
 /// AirPlay Receiver listens on these, and is switched on in a new Mac.
 const AIRPLAY_PORTS: [u16; 2] = [5000, 7000];
@@ -20,7 +20,7 @@ const AIRPLAY_PORTS: [u16; 2] = [5000, 7000];
 /// A TCP socket for this address, ready to be bound as a listener.
 pub(crate) fn listener_socket(address: SocketAddr) -> io::Result<Socket> {
     let socket = Socket::new(Domain::for_address(address), Type::STREAM, Some(Protocol::TCP))?;
-    // A restarted node must not wait for its old connections to be forgotten. Windows never makes it wait,
+    // Lets a restarted node bind despite connections in `TIME_WAIT`. Windows allows that anyway,
     // and there the option would let two servers share a port.
     socket.set_reuse_address(cfg!(unix))?;
     Ok(socket)
@@ -31,25 +31,26 @@ pub(crate) fn connect(to: SocketAddr, timeout: Duration) -> io::Result<TcpStream
     system::connect(to, timeout)
 }
 
-/// Whether nobody has this port on this machine.
+/// Whether this loopback port is unused.
 pub(crate) fn is_free(port: u16) -> bool {
     let address = SocketAddr::from((Ipv4Addr::LOCALHOST, port));
     let can_bind = TcpListener::bind(address).is_ok();
-    // macOS and Windows allow that beside a program that listens on all addresses, as AirPlay does.
+    // On macOS and Windows the bind succeeds even if another program, such as AirPlay, listens on
+    // all addresses.
     can_bind && (cfg!(target_os = "linux") || connect(address, LOOPBACK_TIMEOUT).is_err())
 }
 
-/// Whether it is most likely AirPlay that has this port, if no server does.
+/// Whether AirPlay is the likely owner of this port.
 pub(crate) fn is_airplay_port(port: u16) -> bool {
     cfg!(target_os = "macos") && AIRPLAY_PORTS.contains(&port)
 }
 
-/// The writing half of a socket of either kind.
+/// The write half of a TCP or Unix socket.
 pub(crate) trait Writer {
-    /// Writes what the socket takes now.
+    /// Writes without blocking.
     fn try_write(&self, bytes: &[u8]) -> io::Result<usize>;
 
-    /// Resolves when it takes more.
+    /// Resolves when the socket is writable.
     fn writable(&self) -> impl Future<Output = io::Result<()>>;
 }
 

@@ -8,7 +8,7 @@ use tokio::signal::unix::{self, SignalKind};
 #[cfg(windows)]
 use tokio::signal::windows;
 
-/// While it lives, SIGTERM and Ctrl-C do not end the process, but arrive here.
+/// Receives SIGTERM and Ctrl-C, which then no longer end the process.
 #[cfg(unix)]
 #[derive(Debug)]
 pub(crate) struct ShutdownSignals {
@@ -33,7 +33,7 @@ impl ShutdownSignals {
     }
 }
 
-/// While it lives, Ctrl-C arrives here. Ctrl-Break and closing the window count as SIGTERM.
+/// Receives Ctrl-C. Ctrl-Break and closing the window count as SIGTERM.
 #[cfg(windows)]
 #[derive(Debug)]
 pub(crate) struct ShutdownSignals {

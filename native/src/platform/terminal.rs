@@ -10,7 +10,7 @@ use terminal_size::{Height, Width};
 pub(crate) use self::system::has_own_window;
 pub(super) use self::system::init;
 
-/// Lines and columns, if standard output is a terminal that tells them.
+/// Lines and columns, if standard output is a terminal that reports them.
 pub(crate) fn size() -> Option<(usize, usize)> {
     let (Width(columns), Height(lines)) = terminal_size::terminal_size_of(io::stdout())?;
     Some((lines.into(), columns.into()))
@@ -22,7 +22,7 @@ pub(crate) fn has_colors() -> bool {
     is_capable && io::stdout().is_terminal()
 }
 
-/// Reads a line from standard input. At a terminal, what is typed does not show.
+/// Reads a line from standard input, without echo on a terminal.
 pub(crate) fn read_password() -> io::Result<String> {
     if io::stdin().is_terminal() {
         return system::read_hidden();
@@ -38,7 +38,7 @@ mod system {
 
     pub(in crate::platform) const fn init() {}
 
-    /// A terminal window stays open here when its program ends.
+    /// On Unix, a terminal window stays open when the program ends.
     pub(crate) const fn has_own_window() -> bool {
         false
     }

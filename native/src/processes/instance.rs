@@ -15,7 +15,7 @@ use std::{
 use anyhow::{Context as _, bail};
 use slotscope_core::config::words;
 
-use super::{login::Login, ownership::Data};
+use super::{login::Login, ownership::DataSource};
 use crate::{
     platform::{
         self,
@@ -25,63 +25,61 @@ use crate::{
     server::{SENTINEL, replace_file},
 };
 
-/// How often a condition outside of this program is looked at again.
+/// How often to poll for a condition in another process.
 pub(crate) const LOOK_AGAIN: Duration = Duration::from_millis(50);
-/// After this time a server that was asked to end should have done so.
-const STOP_PATIENCE: Duration = Duration::from_secs(15);
+/// How long a server may take to shut down.
+const STOP_TIMEOUT: Duration = Duration::from_secs(15);
 
 const SERVER_CONF: &str = "redis.conf";
-/// Whoever has this file is a sentinel.
+/// An instance with this file is a sentinel.
 const SENTINEL_CONF: &str = "sentinel.conf";
-/// The name of each one's log in its folder.
+/// The name of the log file.
 pub(crate) const LOG: &str = "node.log";
 /// The name of the file with the process ID.
 pub(crate) const PID: &str = "node.pid";
 /// The directive that says which server Slotscope behaves like.
-pub(crate) const LIKE: &str = "slotscope-like";
-/// Names the program that runs here, unless it is this one.
-const PROGRAM: &str = "program";
-/// What a process says before it has a log.
-const SAID: &str = "node.out";
-/// What a cluster node remembers of the others.
-const NODES: &str = "nodes.conf";
-/// An append only file that an earlier release has not continued is kept under this name.
-const OLD_LOG: &str = "appendonlydir.old";
+pub(crate) const LIKE_DIRECTIVE: &str = "slotscope-like";
+/// The file that names the program to run. It is absent for Slotscope itself.
+const PROGRAM_FILE: &str = "program";
+/// Captures standard error, for failures that happen before the log is open.
+const STDERR_FILE: &str = "node.out";
+/// The default `cluster-config-file`.
+const NODES_CONF: &str = "nodes.conf";
+/// An AOF directory that is older than the snapshot is archived under this name.
+const ARCHIVED_AOF: &str = "appendonlydir.old";
 
-/// What runs in a place.
+/// The kind of process that runs in an instance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {
-    /// It has data.
     Server,
-    /// It watches servers.
     Sentinel,
 }
 
-/// One place: `<dir>/<port>`.
+/// A server or sentinel in `<dir>/<port>`, running or not.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Instance {
-    /// Its port for clients.
+    /// The client port.
     pub port: u16,
-    /// Its folder.
+    /// The working directory of the process.
     pub folder: PathBuf,
 }
 
-/// How an order to stop ended.
+/// The outcome of [`Instance::stop`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Stopped {
     Yes,
     WasGone,
-    /// It cannot write its data to disk, and nowhere else is all of it.
+    /// The server is still running: it cannot save a snapshot, and has no AOF.
     Refuses,
 }
 
 impl Instance {
-    /// The place of whoever listens on `port`.
+    /// The instance for `port` under `dir`.
     pub(crate) fn new(dir: &Path, port: u16) -> Self {
         Self { port, folder: dir.join(port.to_string()) }
     }
 
-    /// The place with this folder; its port is 0 if the name tells none.
+    /// The instance in this folder. The port is 0 if the folder's name is not a port.
     pub(crate) fn at(folder: &Path) -> Self {
         // `.` has no name of its own.
         let folder = platform::fs::canonicalize(folder).unwrap_or_else(|_| folder.into());
@@ -89,76 +87,75 @@ impl Instance {
         Self { port: name.and_then(|name| name.parse().ok()).unwrap_or(0), folder }
     }
 
-    /// All places under `dir`, by port: folders that are named by a number, and hold what a server leaves
-    /// or nothing. A folder `2024` with somebody's photos is none.
+    /// All instances under `dir`, sorted by port: folders with a numeric name that are empty or
+    /// contain server files. A folder `2024` that only holds photos is not an instance.
     pub(crate) fn all(dir: &Path) -> io::Result<Vec<Self>> {
-        let mut places = Vec::new();
+        let mut instances = Vec::new();
         for entry in fs::read_dir(dir)? {
             let entry = entry?;
             let port = entry.file_name().to_str().and_then(|name| name.parse().ok());
             if let Some(port) = port.filter(|port: &u16| *port > 0)
                 && entry.path().is_dir()
             {
-                let place = Self { port, folder: entry.path() };
-                let (own, others) = place.files();
+                let instance = Self { port, folder: entry.path() };
+                let (own, others) = instance.files();
                 if !own.is_empty() || others.is_empty() {
-                    places.push(place);
+                    instances.push(instance);
                 }
             }
         }
-        places.sort();
-        Ok(places)
+        instances.sort();
+        Ok(instances)
     }
 
-    /// What runs here.
     pub(crate) fn kind(&self) -> Kind {
         let is_sentinel = self.folder.join(SENTINEL_CONF).exists();
         if is_sentinel { Kind::Sentinel } else { Kind::Server }
     }
 
-    /// How its server is spoken to.
+    /// The address and passwords for connecting to this instance.
     pub(crate) fn door(&self) -> Login {
         Login::of(self)
     }
 
-    /// The log.
+    /// The path of the log file.
     pub(crate) fn log(&self) -> PathBuf {
         self.folder.join(LOG)
     }
 
-    /// What a node has written about its cluster.
+    /// The path of `nodes.conf`.
     pub(crate) fn nodes_conf(&self) -> PathBuf {
-        self.folder.join(NODES)
+        self.folder.join(NODES_CONF)
     }
 
-    /// The snapshot, should there be one.
+    /// The path of the RDB file, which may not exist.
     pub(crate) fn snapshot(&self) -> PathBuf {
-        self.named("dbfilename", "dump.rdb")
+        self.configured_path("dbfilename", "dump.rdb")
     }
 
-    /// The list of the append only files, should there be some.
+    /// The path of the AOF manifest, which may not exist.
     pub(crate) fn manifest(&self) -> PathBuf {
         let stem = self.directive("appendfilename").unwrap_or_else(|| "appendonly.aof".into());
-        self.named("appenddirname", "appendonlydir").join(format!("{stem}.manifest"))
+        self.configured_path("appenddirname", "appendonlydir").join(format!("{stem}.manifest"))
     }
 
-    /// The append only file of servers before 7.0.
-    pub(crate) fn old_log(&self) -> PathBuf {
-        self.named("appendfilename", "appendonly.aof")
+    /// The path of the single-file AOF of Redis before 7.0.
+    pub(crate) fn legacy_aof(&self) -> PathBuf {
+        self.configured_path("appendfilename", "appendonly.aof")
     }
 
-    fn named(&self, directive: &str, usual: &str) -> PathBuf {
-        self.folder.join(self.directive(directive).unwrap_or_else(|| usual.into()))
+    fn configured_path(&self, directive: &str, default: &str) -> PathBuf {
+        self.folder.join(self.directive(directive).unwrap_or_else(|| default.into()))
     }
 
-    /// The file that it is configured by, if that says anything.
+    /// The text of the configuration file, unless it is missing or has no directives.
     pub(crate) fn conf(&self) -> Option<String> {
-        let text = fs::read_to_string(self.folder.join(conf_of(self.kind()))).ok()?;
+        let text = fs::read_to_string(self.folder.join(config_file_name(self.kind()))).ok()?;
         let is_directive = |line: &str| !line.trim().is_empty() && !line.trim().starts_with('#');
         text.lines().any(is_directive).then_some(text)
     }
 
-    /// The value of a directive in its file. The last line counts.
+    /// The value of a directive in the configuration file. The last occurrence wins.
     pub(crate) fn directive(&self, name: &str) -> Option<String> {
         self.conf()?.lines().rev().find_map(|line| {
             let words = words(line).ok()?;
@@ -167,70 +164,78 @@ impl Instance {
         })
     }
 
-    /// Writes down what is started here: `usual` for a place that has no configuration yet, and in each the
-    /// directives of `changes` that have a value, and another program if one is named.
+    /// Writes the configuration: the existing file, or else `default`, with those `changes` that
+    /// have a value. Also records `program`, if given.
     pub(crate) fn configure(
         &self,
         kind: Kind,
-        usual: &str,
+        default: &str,
         changes: &[(&str, Option<String>)],
         program: Option<&String>,
     ) -> anyhow::Result<()> {
-        super::make_folder(&self.folder)?;
+        super::create_folder(&self.folder)?;
         let write = |name: &str, text: &str| {
             let file = self.folder.join(name);
             if fs::read_to_string(&file).is_ok_and(|old| old == text) {
                 return Ok(());
             }
-            // Whole or not at all: on a full disk the old one stays.
+            // Replace atomically, so that the old file survives a full disk.
             replace_file(&file, text).with_context(|| format!("cannot write {}", file.display()))
         };
         if let Some(program) = program {
-            write(PROGRAM, &absolute(program)?)?;
+            write(PROGRAM_FILE, &resolve_program(program)?)?;
         }
-        let text = self.conf().unwrap_or_else(|| usual.into());
+        let text = self.conf().unwrap_or_else(|| default.into());
         if text.is_empty() {
-            bail!("{} has no {}, which says how it is run", self.folder.display(), conf_of(kind));
+            bail!(
+                "{} has no {}, which says how it is run",
+                self.folder.display(),
+                config_file_name(kind)
+            );
         }
         let text = changes
             .iter()
             .fold(text, |text, (name, value)| with_directive(&text, name, value.as_deref()));
         if self.program().is_some() && kind == Kind::Server {
             // Other programs do not start with a directive that they do not know.
-            let theirs = text.split_inclusive('\n').filter(|line| !line.starts_with(LIKE));
-            return write(conf_of(kind), &theirs.collect::<String>());
+            let portable =
+                text.split_inclusive('\n').filter(|line| !line.starts_with(LIKE_DIRECTIVE));
+            return write(config_file_name(kind), &portable.collect::<String>());
         }
-        write(conf_of(kind), &text)
+        write(config_file_name(kind), &text)
     }
 
-    /// Puts the append only file aside, because what is newer is in the snapshot: a log that lies in its place
-    /// is in force.
-    pub(crate) fn put_log_aside(&self) -> anyhow::Result<()> {
-        let names =
-            (1..).map(|n| if n == 1 { OLD_LOG.to_owned() } else { format!("{OLD_LOG}.{n}") });
+    /// Renames a stale AOF directory. Otherwise the server would load it instead of the newer
+    /// snapshot.
+    pub(crate) fn archive_aof(&self) -> anyhow::Result<()> {
+        let names = (1..)
+            .map(|n| if n == 1 { ARCHIVED_AOF.to_owned() } else { format!("{ARCHIVED_AOF}.{n}") });
         let free = names.map(|name| self.folder.join(name)).find(|path| !path.exists());
         let manifest = self.manifest();
         let (Some(log), Some(free)) = (manifest.parent(), free) else { return Ok(()) };
         rename(log, &free).with_context(|| format!("cannot rename {}", log.display()))
     }
 
-    /// The program that runs here, unless it is this one.
+    /// The program to run, or `None` for Slotscope itself.
     pub(crate) fn program(&self) -> Option<String> {
-        fs::read_to_string(self.folder.join(PROGRAM)).ok().map(|program| program.trim().to_owned())
+        fs::read_to_string(self.folder.join(PROGRAM_FILE))
+            .ok()
+            .map(|program| program.trim().to_owned())
     }
 
-    /// What `appendonly` has to be while it starts, if that is not what its file says: it must read the file that
-    /// has its keys, and then goes on as it was told. With `appendonly yes` and a snapshot alone, other programs
-    /// begin empty and write over it; with `no`, everybody begins without what only the log has.
-    fn reads_first(&self) -> Option<&'static str> {
+    /// A temporary value of `appendonly`, if one is needed to load the file that holds the keys.
+    ///
+    /// With `appendonly yes` and only a snapshot, other servers start empty and overwrite the
+    /// snapshot. With `no`, every server ignores the AOF.
+    fn appendonly_override(&self) -> Option<&'static str> {
         match (self.directive("appendonly").as_deref(), self.data()) {
-            (Some("yes"), Data::Snapshot) if self.program().is_some() => Some("no"),
-            (Some("no"), Data::Log) => Some("yes"),
+            (Some("yes"), DataSource::Snapshot) if self.program().is_some() => Some("no"),
+            (Some("no"), DataSource::Aof) => Some("yes"),
             _ => None,
         }
     }
 
-    /// Starts it as it is configured.
+    /// Spawns the process with the existing configuration.
     pub(crate) fn start(&self) -> anyhow::Result<Child> {
         let program = self.program();
         let kind = self.kind();
@@ -243,19 +248,20 @@ impl Instance {
                 command
             }
         };
-        command.arg(conf_of(kind));
+        command.arg(config_file_name(kind));
         if kind == Kind::Sentinel {
             command.arg(SENTINEL);
         }
-        let said = File::create(self.folder.join(SAID)).map_or_else(|_| Stdio::null(), Stdio::from);
+        let stderr =
+            File::create(self.folder.join(STDERR_FILE)).map_or_else(|_| Stdio::null(), Stdio::from);
         command
-            // The file names the port, too: here it is for those who look at the list of processes.
+            // The file has the port too. Repeating it makes it visible in `ps`.
             .args(["--port", &self.port.to_string()])
             .current_dir(&self.folder)
             .stdin(Stdio::null())
             .stdout(Stdio::null())
-            .stderr(said);
-        if let Some(other) = self.reads_first() {
+            .stderr(stderr);
+        if let Some(other) = self.appendonly_override() {
             command.args(["--appendonly", other]);
         }
         process::detach(&mut command).spawn().with_context(|| match program {
@@ -264,55 +270,55 @@ impl Instance {
         })
     }
 
-    /// It answers for the first time since its start.
-    pub(super) fn has_started(&self) -> anyhow::Result<()> {
-        drop(fs::remove_file(self.folder.join(SAID)));
-        let Some(other) = self.reads_first() else { return Ok(()) };
+    /// Call this when the server first answers: it undoes [`Self::appendonly_override`].
+    pub(super) fn finish_startup(&self) -> anyhow::Result<()> {
+        drop(fs::remove_file(self.folder.join(STDERR_FILE)));
+        let Some(appendonly) = self.appendonly_override() else { return Ok(()) };
         let mut server = self.door().open()?;
-        let mut order = |words: &[&str]| match server.ask(words)?.as_error() {
-            Some(error) => bail!("{}: {error}", words.join(" ")),
+        let mut execute = |args: &[&str]| match server.ask(args)?.as_error() {
+            Some(error) => bail!("{}: {error}", args.join(" ")),
             None => Ok(()),
         };
-        if other == "no" {
-            return order(&["CONFIG", "SET", "appendonly", "yes"]);
+        if appendonly == "no" {
+            return execute(&["CONFIG", "SET", "appendonly", "yes"]);
         }
-        order(&["SAVE"])?;
-        order(&["CONFIG", "SET", "appendonly", "no"])?;
-        self.put_log_aside()
+        execute(&["SAVE"])?;
+        execute(&["CONFIG", "SET", "appendonly", "no"])?;
+        self.archive_aof()
     }
 
-    /// What a process that has not come up said last: on its way out, or in its log.
-    pub(super) fn last_words(&self) -> String {
+    /// Why the process failed to start: its standard error, or else its last log line.
+    pub(super) fn startup_error(&self) -> String {
         let text = |path: PathBuf| {
             let bytes = fs::read(path).unwrap_or_default();
             String::from_utf8_lossy(&bytes).trim_end().to_owned()
         };
-        let said = text(self.folder.join(SAID));
-        if !said.is_empty() {
-            return said;
+        let stderr = text(self.folder.join(STDERR_FILE));
+        if !stderr.is_empty() {
+            return stderr;
         }
         let log = text(self.log());
         let line = log.lines().next_back().unwrap_or("Its log is empty.");
-        // `12981:M 22 Dec 2026 10:55:08.165 # `: who reads this knows when and who.
+        // Strip the prefix `12981:M 22 Dec 2026 10:55:08.165 # `.
         let line = line.split_once(" # ").map_or(line, |(_, line)| line);
         format!("{line} (see {})", self.log().display())
     }
 
-    /// Ends the process that runs here. It gets the time that it needs to write its data to disk.
+    /// Shuts the process down, and waits for as long as it is saving.
     pub(crate) fn stop(&self) -> anyhow::Result<Stopped> {
         let Some(pid) = self.pid() else { return Ok(Stopped::WasGone) };
         let has_signal = control(pid, process::terminate)?;
-        // One that is frozen hears it when it goes on.
+        // A paused process handles the signal only after it resumes.
         control(pid, process::resume)?;
         if !has_signal && self.stranger().is_none() {
-            // A server that obeys sends no reply. One that does not is dealt with below.
+            // A successful SHUTDOWN has no reply. The loop below handles a failed one.
             drop(self.door().open().and_then(|mut server| server.ask(&["SHUTDOWN"])));
         }
-        while !wait_for_end(pid) {
+        while !wait_for_exit(pid) {
             if self.is_saving() {
                 continue;
             }
-            if self.kind() == Kind::Server && self.data() != Data::Log {
+            if self.kind() == Kind::Server && self.data() != DataSource::Aof {
                 return Ok(Stopped::Refuses);
             }
             control(pid, process::kill)?;
@@ -327,21 +333,21 @@ impl Instance {
             .any(|name| name.starts_with("temp-") && name.ends_with(".rdb"))
     }
 
-    /// Ends it at once; false when none runs here.
+    /// Kills the process. Returns false if it was not running.
     pub(crate) fn kill(&self) -> anyhow::Result<bool> {
         let Some(pid) = self.pid() else { return Ok(false) };
         control(pid, process::kill)?;
-        wait_for_end(pid);
+        wait_for_exit(pid);
         Ok(true)
     }
 
-    /// Whether some process holds the file that a node of a cluster locks, wherever that process is.
+    /// Whether any process holds the lock on `nodes.conf`.
     pub(crate) fn is_locked(&self) -> bool {
-        is_locked(&self.named("cluster-config-file", NODES))
+        is_locked(&self.configured_path("cluster-config-file", NODES_CONF))
     }
 
-    /// Removes what a server has left here, and the folder if nothing else is in it; the names of what
-    /// stays.
+    /// Removes the server's files, and the folder if it is then empty. Returns the names of the
+    /// files that remain.
     pub(crate) fn clean(&self) -> anyhow::Result<Vec<String>> {
         let (own, others) = self.files();
         for name in own {
@@ -357,26 +363,28 @@ impl Instance {
         Ok(others)
     }
 
-    /// The names of what is in the folder: what a server leaves, and the rest.
+    /// The file names in the folder: the server's own, and all others.
     fn files(&self) -> (Vec<String>, Vec<String>) {
         let mut own: BTreeSet<String> =
-            [SERVER_CONF, SENTINEL_CONF, NODES, LOG, PID, PROGRAM, SAID].map(str::to_owned).into();
-        for (directive, usual) in [
+            [SERVER_CONF, SENTINEL_CONF, NODES_CONF, LOG, PID, PROGRAM_FILE, STDERR_FILE]
+                .map(str::to_owned)
+                .into();
+        for (directive, default) in [
             ("dbfilename", "dump.rdb"),
             ("appenddirname", "appendonlydir"),
             ("appendfilename", "appendonly.aof"),
-            ("cluster-config-file", NODES),
+            ("cluster-config-file", NODES_CONF),
             ("logfile", LOG),
             ("pidfile", PID),
             ("unixsocket", "redis.sock"),
         ] {
-            own.insert(usual.into());
+            own.insert(default.into());
             own.extend(self.directive(directive));
         }
-        // Half-written files, and those that were replaced.
+        // Temporary files, and old versions of replaced files.
         let is_left_over = |name: &str| {
             name.starts_with("temp-")
-                || name.starts_with(OLD_LOG)
+                || name.starts_with(ARCHIVED_AOF)
                 || ["nodes.conf.old", "nodes.conf.lock"].contains(&name)
                 || name.starts_with(SERVER_CONF) && name.ends_with(".new")
         };
@@ -386,22 +394,22 @@ impl Instance {
     }
 }
 
-/// Gives a process one of the orders of [`process`].
-pub(crate) fn control<T>(pid: Pid, order: fn(Pid) -> io::Result<T>) -> anyhow::Result<T> {
-    order(pid).with_context(|| format!("cannot signal the process {pid}"))
+/// Calls a function of [`process`] such as `kill`, and adds context to its error.
+pub(crate) fn control<T>(pid: Pid, signal: fn(Pid) -> io::Result<T>) -> anyhow::Result<T> {
+    signal(pid).with_context(|| format!("cannot signal the process {pid}"))
 }
 
-const fn conf_of(kind: Kind) -> &'static str {
+const fn config_file_name(kind: Kind) -> &'static str {
     match kind {
         Kind::Server => SERVER_CONF,
         Kind::Sentinel => SENTINEL_CONF,
     }
 }
 
-fn wait_for_end(pid: Pid) -> bool {
-    let asked = Instant::now();
+fn wait_for_exit(pid: Pid) -> bool {
+    let started_at = Instant::now();
     while process::is_alive(pid) {
-        if asked.elapsed() > STOP_PATIENCE {
+        if started_at.elapsed() > STOP_TIMEOUT {
             return false;
         }
         thread::sleep(LOOK_AGAIN);
@@ -409,8 +417,8 @@ fn wait_for_end(pid: Pid) -> bool {
     true
 }
 
-/// A path is made independent of the folder that it was typed in; a name stays one.
-fn absolute(program: &str) -> anyhow::Result<String> {
+/// Makes a program's path absolute. A bare name is returned unchanged.
+fn resolve_program(program: &str) -> anyhow::Result<String> {
     if !process::is_path(program) {
         return Ok(program.into());
     }
@@ -418,7 +426,7 @@ fn absolute(program: &str) -> anyhow::Result<String> {
     Ok(path.display().to_string())
 }
 
-/// The file's text with another value for one directive, whose name may have several words.
+/// Sets a directive in the text of a configuration. `name` may consist of several words.
 fn with_directive(text: &str, name: &str, value: Option<&str>) -> String {
     let Some(value) = value else { return text.into() };
     let count = name.split(' ').count();
@@ -434,64 +442,70 @@ mod tests {
     use super::{super::ownership::Process, *};
 
     #[test]
-    fn a_pid_of_somebody_else_is_not_ours() {
+    fn a_foreign_pid_is_ignored() {
         let dir = tempfile::tempdir().unwrap();
-        let place = Instance::new(dir.path(), 7000);
-        assert_eq!(place.process(), Process::Gone, "no pid file");
-        fs::create_dir(&place.folder).unwrap();
+        let instance = Instance::new(dir.path(), 7000);
+        assert_eq!(instance.process(), Process::Gone, "no pid file");
+        fs::create_dir(&instance.folder).unwrap();
         for text in ["", "nonsense", "-4", &std::process::id().to_string()] {
-            fs::write(place.folder.join(PID), text).unwrap();
-            assert_eq!(place.process(), Process::Gone, "{text}");
+            fs::write(instance.folder.join(PID), text).unwrap();
+            assert_eq!(instance.process(), Process::Gone, "{text}");
         }
-        assert!(place.stop().unwrap() == Stopped::WasGone && !place.kill().unwrap());
+        assert!(instance.stop().unwrap() == Stopped::WasGone && !instance.kill().unwrap());
         fs::write(dir.path().join("notes.txt"), "").unwrap();
         fs::create_dir(dir.path().join("other")).unwrap();
-        assert_eq!(Instance::all(dir.path()).unwrap(), std::slice::from_ref(&place));
-        assert!(place.clean().unwrap().is_empty());
-        assert!(!place.folder.exists());
+        assert_eq!(Instance::all(dir.path()).unwrap(), std::slice::from_ref(&instance));
+        assert!(instance.clean().unwrap().is_empty());
+        assert!(!instance.folder.exists());
     }
 
     #[test]
-    fn only_what_a_server_leaves_is_removed() {
+    fn clean_removes_only_server_files() {
         let dir = tempfile::tempdir().unwrap();
         let photos = dir.path().join("2024");
         fs::create_dir(&photos).unwrap();
         fs::write(photos.join("sea.jpg"), "").unwrap();
-        let place = Instance::new(dir.path(), 7000);
-        fs::create_dir_all(place.folder.join("appendonlydir")).unwrap();
-        fs::write(place.folder.join(SERVER_CONF), "dbfilename mine.rdb\n").unwrap();
+        let instance = Instance::new(dir.path(), 7000);
+        fs::create_dir_all(instance.folder.join("appendonlydir")).unwrap();
+        fs::write(instance.folder.join(SERVER_CONF), "dbfilename mine.rdb\n").unwrap();
         for name in ["mine.rdb", "temp-3.rdb", "nodes.conf.old", "dump.rdb.monday"] {
-            fs::write(place.folder.join(name), "").unwrap();
+            fs::write(instance.folder.join(name), "").unwrap();
         }
-        assert_eq!(Instance::all(dir.path()).unwrap(), std::slice::from_ref(&place));
-        assert_eq!(place.clean().unwrap(), ["dump.rdb.monday"]);
-        assert!(place.folder.join("dump.rdb.monday").exists() && photos.join("sea.jpg").exists());
+        assert_eq!(Instance::all(dir.path()).unwrap(), std::slice::from_ref(&instance));
+        assert_eq!(instance.clean().unwrap(), ["dump.rdb.monday"]);
+        assert!(
+            instance.folder.join("dump.rdb.monday").exists() && photos.join("sea.jpg").exists()
+        );
     }
 
     #[test]
-    fn what_was_asked_for_is_kept_in_the_file() {
+    fn changed_directives_persist() {
         let dir = tempfile::tempdir().unwrap();
-        let place = Instance::new(dir.path(), 7000);
+        let instance = Instance::new(dir.path(), 7000);
         let configure = |ms: Option<&str>| {
             let changes = [("sentinel failover-timeout m", ms.map(str::to_owned)), ("port", None)];
-            let usual = "port 7000\nsentinel failover-timeout m 1\nsentinel failover-timeout n 2\n";
-            place.configure(Kind::Sentinel, usual, &changes, None).unwrap();
-            place.conf().unwrap()
+            let default =
+                "port 7000\nsentinel failover-timeout m 1\nsentinel failover-timeout n 2\n";
+            instance.configure(Kind::Sentinel, default, &changes, None).unwrap();
+            instance.conf().unwrap()
         };
         assert!(configure(None).contains("failover-timeout m 1\n"));
         let changed = "port 7000\nsentinel failover-timeout n 2\nsentinel failover-timeout m 9\n";
         assert_eq!(configure(Some("9")), changed);
         assert_eq!(configure(None), changed, "what is not asked for stays");
-        assert_eq!(place.kind(), Kind::Sentinel);
+        assert_eq!(instance.kind(), Kind::Sentinel);
     }
 
     #[test]
-    fn an_empty_configuration_is_none() {
+    fn an_empty_configuration_counts_as_missing() {
         let dir = tempfile::tempdir().unwrap();
-        let place = Instance::new(dir.path(), 7000);
-        assert!(place.configure(Kind::Server, "", &[], None).is_err(), "never run it without one");
-        fs::write(place.folder.join(SERVER_CONF), "# left by a restart\n").unwrap();
-        place.configure(Kind::Server, "requirepass \"a b\"\n", &[], None).unwrap();
-        assert_eq!(place.directive("requirepass").as_deref(), Some("a b"));
+        let instance = Instance::new(dir.path(), 7000);
+        assert!(
+            instance.configure(Kind::Server, "", &[], None).is_err(),
+            "never run it without one"
+        );
+        fs::write(instance.folder.join(SERVER_CONF), "# left by a restart\n").unwrap();
+        instance.configure(Kind::Server, "requirepass \"a b\"\n", &[], None).unwrap();
+        assert_eq!(instance.directive("requirepass").as_deref(), Some("a b"));
     }
 }

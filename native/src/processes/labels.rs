@@ -7,10 +7,10 @@ use crate::lang::t;
 /// A server or a sentinel, by its port.
 pub(crate) type Row = Look<u16>;
 
-/// Stands where nobody knows.
+/// The cell for an unknown value.
 pub(crate) const UNKNOWN: &str = "–";
 
-pub(crate) fn process(row: &Row) -> String {
+pub(crate) fn state(row: &Row) -> String {
     match row.presence {
         Presence::Runs => t!("state-running"),
         Presence::Loads => t!("state-loading"),
@@ -33,23 +33,23 @@ pub(crate) fn role(row: &Row) -> String {
     }
 }
 
-/// The role, and whether a replica misses its master.
+/// The role, with a note if the replication link is down.
 pub(crate) fn role_and_link(row: &Row) -> String {
     let role = role(row);
     if row.lacks_link { t!("role-without-link", role) } else { role }
 }
 
-/// That a role is another one now.
-pub(crate) fn changed(port: u16, is: &str, was: &str) -> String {
-    t!("role-changed", port, new = is, old = was)
+/// The message for a role change.
+pub(crate) fn role_change(port: u16, new: &str, old: &str) -> String {
+    t!("role-changed", port, new, old)
 }
 
 /// `7000, 7001`
-pub(crate) fn listed(ports: impl IntoIterator<Item = u16>) -> String {
-    joined(ports, &t!("list-separator"))
+pub(crate) fn list_ports(ports: impl IntoIterator<Item = u16>) -> String {
+    join_ports(ports, &t!("list-separator"))
 }
 
-/// Ports with these words between them.
-pub(crate) fn joined(ports: impl IntoIterator<Item = u16>, between: &str) -> String {
-    ports.into_iter().map(|port| port.to_string()).collect::<Vec<_>>().join(between)
+/// Joins ports with a separator.
+pub(crate) fn join_ports(ports: impl IntoIterator<Item = u16>, separator: &str) -> String {
+    ports.into_iter().map(|port| port.to_string()).collect::<Vec<_>>().join(separator)
 }

@@ -10,62 +10,62 @@ use crate::{
     platform::process::Pid,
 };
 
-/// Holds a password for all servers.
-pub(crate) const PASSWORD: &str = "REDISCLI_AUTH";
-/// So long a server may take to say who it is: one that is frozen never does.
-const PATIENCE: Duration = Duration::from_secs(1);
-/// Where `create-cluster` keeps its servers, unless another folder is named.
+/// The environment variable with a password for all servers.
+pub(crate) const PASSWORD_VAR: &str = "REDISCLI_AUTH";
+/// The timeout for a probe. A frozen server accepts connections, but never replies.
+const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
+/// The default folder of `create-cluster`.
 pub(crate) const USUAL_FOLDER: &str = "slotscope-cluster";
 
-/// A server's port, and the passwords that may open it.
+/// A server's address, and the passwords to try.
 #[derive(Clone, Debug)]
 pub(crate) struct Login {
-    at: Addr,
+    addr: Addr,
     passwords: Vec<String>,
 }
 
-/// What a server says of itself when somebody knocks.
+/// The result of probing a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Greeting {
-    /// It answers, and this is its pid, unless it wants a password first.
+    /// The server answers. Its pid is unknown if it requires a password.
     Ready(Option<Pid>),
-    /// It is reading its data.
+    /// The server is loading its dataset.
     Loads,
-    /// Nobody answers.
+    /// The connection failed or timed out.
     Silence,
 }
 
 impl Login {
-    /// The door of a server that has a place.
-    pub(crate) fn of(place: &Instance) -> Self {
-        let own = place.directive("requirepass").filter(|password| !password.is_empty());
+    /// The login for an instance, with the password from its configuration.
+    pub(crate) fn of(instance: &Instance) -> Self {
+        let own = instance.directive("requirepass").filter(|password| !password.is_empty());
         Self {
-            at: here(place.port),
-            passwords: own.into_iter().chain(from_environment()).collect(),
+            addr: here(instance.port),
+            passwords: own.into_iter().chain(password_from_env()).collect(),
         }
     }
 
-    /// The door of any other one. On this machine it may be one of the usual folder.
-    pub(crate) fn at(at: Addr) -> Self {
-        if at.ip.is_loopback() {
-            return Self { at, ..Self::of(&Instance::new(Path::new(USUAL_FOLDER), at.port)) };
+    /// The login for any address. For a loopback address, the default folder may have the password.
+    pub(crate) fn at(addr: Addr) -> Self {
+        if addr.ip.is_loopback() {
+            return Self { addr, ..Self::of(&Instance::new(Path::new(USUAL_FOLDER), addr.port)) };
         }
-        Self { at, passwords: from_environment().into_iter().collect() }
+        Self { addr, passwords: password_from_env().into_iter().collect() }
     }
 
-    /// Enters.
+    /// Connects and authenticates.
     pub(crate) fn open(&self) -> io::Result<Connection> {
-        self.sign_in(Connection::open(self.at)?)
+        self.authenticate(Connection::open(self.addr)?)
     }
 
-    /// The same for who cannot wait: so long each reply may take.
-    pub(crate) fn open_within(&self, limit: Duration) -> io::Result<Connection> {
-        self.sign_in(Connection::open(self.at)?.waiting(Some(limit))?)
+    /// Like [`Self::open`], with a timeout for each reply.
+    pub(crate) fn open_within(&self, timeout: Duration) -> io::Result<Connection> {
+        self.authenticate(Connection::open(self.addr)?.waiting(Some(timeout))?)
     }
 
-    /// Tries what it has. Whether one was right shows with the first command: a server without a password
-    /// refuses them all, and answers.
-    fn sign_in(&self, mut server: Connection) -> io::Result<Connection> {
+    /// Tries each password. It is not an error if all fail: a server without a password rejects
+    /// AUTH, but serves commands.
+    fn authenticate(&self, mut server: Connection) -> io::Result<Connection> {
         for password in &self.passwords {
             if server.ask(&["AUTH", password.as_str()])?.as_error().is_none() {
                 break;
@@ -74,9 +74,9 @@ impl Login {
         Ok(server)
     }
 
-    /// Knocks.
+    /// Checks whether the server is ready.
     pub(crate) fn knock(&self) -> Greeting {
-        let info = self.open_within(PATIENCE).and_then(|mut server| server.ask(&["INFO"]));
+        let info = self.open_within(PROBE_TIMEOUT).and_then(|mut server| server.ask(&["INFO"]));
         match info {
             Err(_) => Greeting::Silence,
             Ok(info) if is_loading(&info) => Greeting::Loads,
@@ -86,9 +86,9 @@ impl Login {
         }
     }
 
-    /// The pid and the working folder of who answers here, as far as it tells them.
-    pub(super) fn who(&self) -> Option<(Option<Pid>, Option<String>)> {
-        let mut server = self.open_within(PATIENCE).ok()?;
+    /// The server's pid and working directory, as far as it reports them.
+    pub(super) fn identify(&self) -> Option<(Option<Pid>, Option<String>)> {
+        let mut server = self.open_within(PROBE_TIMEOUT).ok()?;
         let info = server.ask(&["INFO", "server"]).ok()?;
         let dir = server.ask(&["CONFIG", "GET", "dir"]).ok()?;
         let dir = dir.as_array().and_then(|pair| pair.get(1)?.as_str().map(str::to_owned));
@@ -96,11 +96,11 @@ impl Login {
     }
 }
 
-fn from_environment() -> Option<String> {
-    env::var(PASSWORD).ok().filter(|password| !password.is_empty())
+fn password_from_env() -> Option<String> {
+    env::var(PASSWORD_VAR).ok().filter(|password| !password.is_empty())
 }
 
-/// Whether a server refuses something until it has read its data, or says in INFO that it reads.
+/// Whether the reply is a LOADING error, or INFO with `loading:1`.
 pub(crate) fn is_loading(reply: &Value) -> bool {
     reply.as_error().is_some_and(|error| error.starts_with("LOADING"))
         || field(reply, "loading") == Some("1")

@@ -1,7 +1,7 @@
-//! Processes of this machine for a class to break, each with a folder of its own: how they are started
-//! and ended, and what befalls them in between.
+//! Local server and sentinel processes, each in its own folder: starting, stopping, pausing and
+//! killing them.
 //!
-//! `create_cluster` and `create_sentinels` say which ones, and show what became of them.
+//! `create_cluster` and `create_sentinels` decide which processes exist, and show their state.
 
 pub(crate) mod action;
 pub(crate) mod instance;
@@ -17,15 +17,15 @@ use std::{fs, path::Path};
 use anyhow::{anyhow, bail};
 
 use self::instance::{Instance, Stopped, control};
-pub(crate) use self::start::{Configure, Failures, can_run, start, taken_by};
+pub(crate) use self::start::{Configure, Failures, can_run, describe_port_owner, start};
 use crate::{
     lang::t,
     platform::{self, process},
     terminal::say,
 };
 
-/// Makes the folder for servers' files, unless it is there.
-pub(crate) fn make_folder(folder: &Path) -> anyhow::Result<()> {
+/// Creates a folder for server files, if it does not exist.
+pub(crate) fn create_folder(folder: &Path) -> anyhow::Result<()> {
     fs::create_dir_all(folder).map_err(|error| {
         anyhow!(
             "cannot make the folder {}: go to a folder that you can write to, or name one with --dir ({})",
@@ -35,48 +35,50 @@ pub(crate) fn make_folder(folder: &Path) -> anyhow::Result<()> {
     })
 }
 
-/// Ends processes in good order if they run, and starts them again.
-pub(crate) fn restart(places: &[Instance], configure: Configure<'_>) -> anyhow::Result<()> {
-    let (ended, left) = end(places)?;
-    let mut failures = start(&ended, configure)?;
-    failures.join(left);
-    failures.none()
+/// Shuts down the running instances, then starts all of them.
+pub(crate) fn restart(instances: &[Instance], configure: Configure<'_>) -> anyhow::Result<()> {
+    let (stopped, still_running) = stop_for_restart(instances)?;
+    let mut failures = start(&stopped, configure)?;
+    failures.join(still_running);
+    failures.into_result()
 }
 
-/// Ends those that run, before they start again: who is down now, and who stays as it is because it cannot end.
-pub(crate) fn end(places: &[Instance]) -> anyhow::Result<(Vec<Instance>, Failures)> {
-    let (mut ended, mut left) = (Vec::new(), Failures::default());
-    for place in places {
-        match place.stop()? {
+/// Stops instances before a restart. Returns the stopped ones, and those that refused to stop.
+pub(crate) fn stop_for_restart(
+    instances: &[Instance],
+) -> anyhow::Result<(Vec<Instance>, Failures)> {
+    let (mut stopped, mut still_running) = (Vec::new(), Failures::default());
+    for instance in instances {
+        match instance.stop()? {
             Stopped::Yes => {
-                let port = place.port;
+                let port = instance.port;
                 say(&t!("process-stopped", port));
             }
             Stopped::WasGone => {}
             Stopped::Refuses => {
-                left.add(place, &refuses(place));
+                still_running.add(instance, &save_failed_message(instance));
                 continue;
             }
         }
-        ended.push(place.clone());
+        stopped.push(instance.clone());
     }
-    Ok((ended, left))
+    Ok((stopped, still_running))
 }
 
-/// A server does not end before its data is on disk, and this is better so.
-fn refuses(place: &Instance) -> String {
+/// The message for a server that does not shut down because it cannot save.
+fn save_failed_message(instance: &Instance) -> String {
     format!(
         "It still runs, because it cannot write its data to disk ({1} says why): ending it would lose what is \
          only in its memory. Make room and try again. `kill {0}` ends it all the same.",
-        place.port,
-        place.log().display()
+        instance.port,
+        instance.log().display()
     )
 }
 
-pub(crate) fn kill(places: &[Instance]) -> anyhow::Result<()> {
-    for place in places {
-        let port = place.port;
-        say(&match place.kill()? {
+pub(crate) fn kill(instances: &[Instance]) -> anyhow::Result<()> {
+    for instance in instances {
+        let port = instance.port;
+        say(&match instance.kill()? {
             true => t!("process-killed", port),
             false => t!("process-not-running", port),
         });
@@ -84,103 +86,111 @@ pub(crate) fn kill(places: &[Instance]) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Freezes processes; `resume` is the command that lets one go on, without its port.
-pub(crate) fn pause(places: &[Instance], resume: &str) -> anyhow::Result<()> {
-    for place in places {
-        let Some(pid) = place.pid() else { bail!("{} is not running", place.port) };
+/// Freezes processes. `resume` is the command line to suggest for unfreezing, without the port.
+pub(crate) fn pause(instances: &[Instance], resume: &str) -> anyhow::Result<()> {
+    for instance in instances {
+        let Some(pid) = instance.pid() else { bail!("{} is not running", instance.port) };
         control(pid, process::pause)?;
-        say(&format!("{0}: paused; `{resume} {0}` lets it go on", place.port));
+        say(&format!("{0}: paused; `{resume} {0}` lets it go on", instance.port));
     }
     Ok(())
 }
 
-pub(crate) fn resume(places: &[Instance]) -> anyhow::Result<()> {
-    for place in places {
-        let Some(pid) = place.pid() else { bail!("{} is not running", place.port) };
+pub(crate) fn resume(instances: &[Instance]) -> anyhow::Result<()> {
+    for instance in instances {
+        let Some(pid) = instance.pid() else { bail!("{} is not running", instance.port) };
         control(pid, process::resume)?;
-        say(&format!("{}: goes on", place.port));
+        say(&format!("{}: goes on", instance.port));
     }
     Ok(())
 }
 
-/// Ends them in good order. One that fails does not keep the others from ending.
-pub(crate) fn stop(places: &[Instance]) -> anyhow::Result<()> {
-    let mut left = Vec::new();
-    for place in places {
-        let port = place.port;
-        match place.stop() {
+/// Shuts the instances down. A failure does not prevent the others from stopping.
+pub(crate) fn stop(instances: &[Instance]) -> anyhow::Result<()> {
+    let mut still_running = Vec::new();
+    for instance in instances {
+        let port = instance.port;
+        match instance.stop() {
             Ok(Stopped::Yes) => say(&t!("process-stopped", port)),
-            Ok(Stopped::WasGone) => match place.stranger() {
+            Ok(Stopped::WasGone) => match instance.stranger() {
                 None => say(&t!("process-not-running", port)),
-                Some(who) => say(&format!(
-                    "{0}: was not running. On port {0} is {who}, which stays.",
-                    place.port
+                Some(foreign) => say(&format!(
+                    "{0}: was not running. On port {0} is {foreign}, which stays.",
+                    instance.port
                 )),
             },
             Ok(Stopped::Refuses) => {
-                say(&format!("{}: {}", place.port, refuses(place)));
-                left.push(place.port.to_string());
+                say(&format!("{}: {}", instance.port, save_failed_message(instance)));
+                still_running.push(instance.port.to_string());
             }
             Err(error) => {
-                say(&format!("{}: {error:#}", place.port));
-                left.push(place.port.to_string());
+                say(&format!("{}: {error:#}", instance.port));
+                still_running.push(instance.port.to_string());
             }
         }
     }
-    if left.is_empty() { Ok(()) } else { bail!("still running: {}", left.join(", ")) }
+    if still_running.is_empty() {
+        Ok(())
+    } else {
+        bail!("still running: {}", still_running.join(", "))
+    }
 }
 
-/// Removes the files of `places`, and their folder if nothing else is in it. As long as one of them is in use,
-/// all of them stay: a server that is down belongs to those that run.
-pub(crate) fn clean(dir: &Path, places: &[Instance]) -> anyhow::Result<()> {
-    let user = |place: &Instance| match place.pid() {
-        Some(pid) => Some(format!("{} (pid {pid})", place.port)),
-        None => place.is_locked().then(|| place.port.to_string()),
+/// Removes the instances' files, and `dir` if it is then empty. Removes nothing while any instance
+/// is running, because the stopped ones are still part of its cluster.
+pub(crate) fn clean(dir: &Path, instances: &[Instance]) -> anyhow::Result<()> {
+    let describe_if_in_use = |instance: &Instance| match instance.pid() {
+        Some(pid) => Some(format!("{} (pid {pid})", instance.port)),
+        None => instance.is_locked().then(|| instance.port.to_string()),
     };
-    let used: Vec<String> = places.iter().filter_map(user).collect();
+    let used: Vec<String> = instances.iter().filter_map(describe_if_in_use).collect();
     if !used.is_empty() {
         bail!(
             "nothing was removed, because these still run: {}. `stop` ends them",
             used.join(", ")
         );
     }
-    for place in places {
-        let kept = place.clean()?;
+    for instance in instances {
+        let kept = instance.clean()?;
         let kept = if kept.is_empty() {
             String::new()
         } else {
             format!("; not from a server, so it stays: {}", kept.join(", "))
         };
-        say(&format!("{}: files removed{kept}", place.port));
+        say(&format!("{}: files removed{kept}", instance.port));
     }
-    logs::trouble_is_forgotten(dir);
+    logs::clear_fault_time(dir);
     drop(fs::remove_dir(dir));
     Ok(())
 }
 
-/// Asks everybody who runs the same.
-pub(crate) fn call(places: &[Instance], words: &[String]) -> anyhow::Result<()> {
-    let running: Vec<&Instance> = places.iter().filter(|place| place.pid().is_some()).collect();
+/// Sends a command to every running instance, and prints the replies.
+pub(crate) fn call(instances: &[Instance], command: &[String]) -> anyhow::Result<()> {
+    let running: Vec<&Instance> =
+        instances.iter().filter(|instance| instance.pid().is_some()).collect();
     if running.is_empty() {
         bail!("none of them is running");
     }
-    for place in running {
-        let reply = place.door().open().and_then(|mut one| one.ask(words));
+    for instance in running {
+        let reply = instance.door().open().and_then(|mut connection| connection.ask(command));
         let text = reply.map_or_else(|error| error.to_string(), |reply| reply.to_text());
-        // An answer of several lines begins on one of its own.
-        let gap = if text.trim_end().contains('\n') { '\n' } else { ' ' };
-        say(&format!("{}:{gap}{}", place.port, text.trim_end()));
+        // A multi-line reply starts on its own line.
+        let separator = if text.trim_end().contains('\n') { '\n' } else { ' ' };
+        say(&format!("{}:{separator}{}", instance.port, text.trim_end()));
     }
     Ok(())
 }
 
-/// Those of `places` that have one of these ports; all of them without any.
-pub(crate) fn with_ports(places: Vec<Instance>, ports: &[u16]) -> anyhow::Result<Vec<Instance>> {
-    let known = |port: &&u16| places.iter().any(|place| place.port == **port);
-    if let Some(stranger) = ports.iter().find(|port| !known(port)) {
-        let all: Vec<String> = places.iter().map(|place| place.port.to_string()).collect();
-        bail!("there is none on port {stranger}, but on {}", all.join(", "));
+/// Selects the instances with these ports, or all if `ports` is empty.
+pub(crate) fn select_by_port(
+    instances: Vec<Instance>,
+    ports: &[u16],
+) -> anyhow::Result<Vec<Instance>> {
+    let known = |port: &&u16| instances.iter().any(|instance| instance.port == **port);
+    if let Some(unknown) = ports.iter().find(|port| !known(port)) {
+        let all: Vec<String> = instances.iter().map(|instance| instance.port.to_string()).collect();
+        bail!("there is none on port {unknown}, but on {}", all.join(", "));
     }
-    let is_meant = |place: &Instance| ports.is_empty() || ports.contains(&place.port);
-    Ok(places.into_iter().filter(is_meant).collect())
+    let is_selected = |instance: &Instance| ports.is_empty() || ports.contains(&instance.port);
+    Ok(instances.into_iter().filter(is_selected).collect())
 }

@@ -1,11 +1,11 @@
 //! Decides whether a folder, port or process is ours. Every subcommand asks before it starts, stops or removes
 //! anything.
 //!
-//! A server belongs to the folder that it works in: that is where it writes, whoever started it and whatever
-//! its command line says. Its pid file is the quick way to it; where that is missing or old, all processes
-//! are looked at, and in the end whoever listens at the port is asked.
+//! A server belongs to its working directory, because it writes there, regardless of who started it
+//! and how. The pid file is tried first. If that is missing or stale, all processes are searched,
+//! and finally the server on the port is asked.
 //!
-//! A folder is read by what is in it, not by who made it: releases before `redis.conf` left a snapshot alone.
+//! A folder is judged by its contents: early releases wrote a snapshot, but no `redis.conf`.
 
 use std::{fs, path::Path, time::SystemTime};
 
@@ -15,7 +15,7 @@ use crate::platform::{
     process::{self, Pid},
 };
 
-/// What a process is doing.
+/// The state of an instance's process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Process {
     Runs(Pid),
@@ -24,7 +24,7 @@ pub(crate) enum Process {
     Gone,
 }
 
-/// Somebody who listens at a place's port and works elsewhere.
+/// A server that listens on an instance's port, but has another working directory.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ForeignProcess {
     pid: Option<Pid>,
@@ -41,71 +41,73 @@ impl std::fmt::Display for ForeignProcess {
     }
 }
 
-/// Where the keys of a folder are.
+/// Which file holds an instance's newest data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Data {
+pub(crate) enum DataSource {
     /// Nothing was ever written.
     Nothing,
-    /// In a snapshot: what came after it is lost if the server is killed.
+    /// The RDB file. Later writes are lost if the server is killed.
     Snapshot,
-    /// In an append only file, which has every change.
-    Log,
-    /// In a snapshot again: the last server that ran here kept no append only file, as those of the first
-    /// release. The one that lies here is older.
-    SnapshotAfterLog,
+    /// The AOF, which has every write.
+    Aof,
+    /// The RDB file, although there is an AOF: the last server ran without it, as the first release
+    /// did.
+    SnapshotWithStaleAof,
 }
 
 impl Instance {
-    /// The process that works here, if one does.
+    /// The state of the process that runs in this folder.
     pub(crate) fn process(&self) -> Process {
         let Some(pid) = self.pid() else { return Process::Gone };
         if process::is_paused(pid) { Process::Paused(pid) } else { Process::Runs(pid) }
     }
 
-    /// The pid of what runs here or is paused.
+    /// The pid of the running or paused process.
     pub(crate) fn pid(&self) -> Option<Pid> {
-        let noted = self.noted_pid().filter(|pid| works_in(*pid, self));
-        noted.or_else(|| at_work_in(&self.folder)).or_else(|| {
-            let (pid, dir) = self.door().who()?;
+        let recorded = self.read_pid_file().filter(|pid| belongs_to(*pid, self));
+        recorded.or_else(|| find_server_in(&self.folder)).or_else(|| {
+            let (pid, dir) = self.door().identify()?;
             is_same(Path::new(&dir?), &self.folder).then_some(pid?)
         })
     }
 
-    /// Who has the port, if that is somebody who works elsewhere.
+    /// The server on this port, if it runs in another folder.
     pub(crate) fn stranger(&self) -> Option<ForeignProcess> {
-        let (pid, dir) = self.door().who()?;
+        let (pid, dir) = self.door().identify()?;
         let is_own = dir.as_deref().is_some_and(|dir| is_same(Path::new(dir), &self.folder));
         (!is_own).then_some(ForeignProcess { pid, dir })
     }
 
-    /// Whether its last server was killed: one that ends in good order takes its pid file with it.
+    /// Whether the last server was killed. A clean shutdown removes the pid file.
     pub(crate) fn was_killed(&self) -> bool {
-        self.noted_pid().is_some() && self.pid().is_none()
+        self.read_pid_file().is_some() && self.pid().is_none()
     }
 
-    fn noted_pid(&self) -> Option<Pid> {
+    fn read_pid_file(&self) -> Option<Pid> {
         let name = self.directive("pidfile").unwrap_or_else(|| PID.into());
         let text = fs::read_to_string(self.folder.join(name)).ok()?;
         text.trim().parse().ok()
     }
 
-    /// Where its keys are.
-    pub(crate) fn data(&self) -> Data {
-        let has_log = self.manifest().is_file() || self.old_log().is_file();
+    /// Which file holds the newest data.
+    pub(crate) fn data(&self) -> DataSource {
+        let has_aof = self.manifest().is_file() || self.legacy_aof().is_file();
         let snapshot = fs::metadata(self.snapshot()).ok().filter(|file| file.len() > 0);
-        match (has_log, snapshot) {
-            (false, None) => Data::Nothing,
-            (false, Some(_)) => Data::Snapshot,
-            (true, Some(snapshot)) if self.was_run_without_log() && self.is_newer(&snapshot) => {
-                Data::SnapshotAfterLog
+        match (has_aof, snapshot) {
+            (false, None) => DataSource::Nothing,
+            (false, Some(_)) => DataSource::Snapshot,
+            (true, Some(snapshot))
+                if self.last_ran_without_aof() && self.is_newer_than_aof(&snapshot) =>
+            {
+                DataSource::SnapshotWithStaleAof
             }
-            (true, _) => Data::Log,
+            (true, _) => DataSource::Aof,
         }
     }
 
-    /// Whether its last server came up and kept no append only file. Every make says at its start which one it
-    /// opens.
-    fn was_run_without_log(&self) -> bool {
+    /// Whether the last server started without an AOF. Every implementation logs the AOF that it
+    /// opens at startup.
+    fn last_ran_without_aof(&self) -> bool {
         let log = fs::read(self.log()).unwrap_or_default();
         let log = String::from_utf8_lossy(&log);
         let last = log.rfind("just started").and_then(|at| log.get(at..));
@@ -114,61 +116,61 @@ impl Instance {
         })
     }
 
-    fn is_newer(&self, snapshot: &fs::Metadata) -> bool {
-        let written = |file: &fs::Metadata| file.modified().unwrap_or(SystemTime::UNIX_EPOCH);
+    fn is_newer_than_aof(&self, snapshot: &fs::Metadata) -> bool {
+        let modified = |file: &fs::Metadata| file.modified().unwrap_or(SystemTime::UNIX_EPOCH);
         let files = self.manifest().parent().and_then(|dir| fs::read_dir(dir).ok());
         let files = files.into_iter().flatten().filter_map(|file| file.ok()?.metadata().ok());
-        files.map(|file| written(&file)).max().is_none_or(|last| last <= written(snapshot))
+        files.map(|file| modified(&file)).max().is_none_or(|last| last <= modified(snapshot))
     }
 }
 
-/// Whether this process is the server of that place. After a reboot a pid may belong to any process.
-fn works_in(pid: Pid, place: &Instance) -> bool {
+/// Whether this process is the instance's server. After a reboot, any process may have the pid.
+fn belongs_to(pid: Pid, instance: &Instance) -> bool {
     let Some(process) = process::find(pid) else { return false };
-    let words = &process.command_line;
-    let (is_server, names_port) = (is_server(words), names_port(place.port, words));
+    let args = &process.command_line;
+    let (is_server, mentions_port) = (is_server(args), mentions_port(instance.port, args));
     match &process.working_directory {
         // `--program` may be a link with any name.
-        Some(directory) => is_same(directory, &place.folder) && (is_server || names_port),
-        None => is_server && names_port,
+        Some(directory) => is_same(directory, &instance.folder) && (is_server || mentions_port),
+        None => is_server && mentions_port,
     }
 }
 
-/// Any server that works in this folder.
-fn at_work_in(folder: &Path) -> Option<Pid> {
+/// Finds a server whose working directory is `folder`.
+fn find_server_in(folder: &Path) -> Option<Pid> {
     let mut servers = process::all().into_iter().filter(|process| is_server(&process.command_line));
     let is_here = |directory: &Path| is_same(directory, folder);
     Some(servers.find(|server| server.working_directory.as_deref().is_some_and(is_here))?.pid)
 }
 
 /// `slotscope server …`, or `redis-server …`, which also is what Redis calls itself once it runs.
-fn is_server(words: &[String]) -> bool {
-    let program = words
+fn is_server(args: &[String]) -> bool {
+    let program = args
         .first()
         .and_then(|word| word.rsplit(std::path::is_separator).next())
         .unwrap_or_default();
     ["-server", "-sentinel"].iter().any(|kind| program.contains(kind))
-        || words.get(1).is_some_and(|word| ["server", "sentinel"].contains(&word.as_str()))
+        || args.get(1).is_some_and(|word| ["server", "sentinel"].contains(&word.as_str()))
 }
 
 /// `slotscope server redis.conf --port 7000`, or `redis-server 127.0.0.1:7000 [cluster]`.
-fn names_port(port: u16, words: &[String]) -> bool {
+fn mentions_port(port: u16, args: &[String]) -> bool {
     let named = format!(":{port} ");
-    words.windows(2).any(|pair| pair[0] == "--port" && pair[1].parse() == Ok(port))
-        || words.iter().any(|word| format!("{word} ").contains(&named))
+    args.windows(2).any(|pair| pair[0] == "--port" && pair[1].parse() == Ok(port))
+        || args.iter().any(|word| format!("{word} ").contains(&named))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn words(line: &[&str]) -> Vec<String> {
+    fn args(line: &[&str]) -> Vec<String> {
         line.iter().map(|word| (*word).to_owned()).collect()
     }
 
     #[test]
     fn servers_are_known_by_their_command_line() {
-        let on_7000 = |line: &[&str]| is_server(&words(line)) && names_port(7000, &words(line));
+        let on_7000 = |line: &[&str]| is_server(&args(line)) && mentions_port(7000, &args(line));
         assert!(on_7000(&["/bin/slotscope", "server", "redis.conf", "--port", "7000"]));
         assert!(on_7000(&["redis-server 127.0.0.1:7000 [cluster]"]));
         assert!(on_7000(&["/opt/valkey-server *:7000"]));
@@ -176,32 +178,36 @@ mod tests {
         assert!(!on_7000(&["redis-server 127.0.0.1:17000 [cluster]"]));
         assert!(!on_7000(&["redis-server 127.0.0.1:70001 [cluster]"]));
         assert!(!on_7000(&["vi", "--port", "7000"]));
-        assert!(!is_server(&words(&["bash", "-c", "cd server"])));
-        assert!(is_server(&words(&["slotscope", "server", "redis.conf", "--daemonize", "yes"])));
+        assert!(!is_server(&args(&["bash", "-c", "cd server"])));
+        assert!(is_server(&args(&["slotscope", "server", "redis.conf", "--daemonize", "yes"])));
     }
 
     #[test]
-    fn a_folder_is_read_by_what_is_in_it() {
+    fn the_newest_data_file_is_detected() {
         let dir = tempfile::tempdir().unwrap();
-        let place = Instance::new(dir.path(), 7000);
+        let instance = Instance::new(dir.path(), 7000);
         let write = |name: &str, text: &str| {
-            let path = place.folder.join(name);
+            let path = instance.folder.join(name);
             fs::create_dir_all(path.parent().unwrap()).unwrap();
             fs::write(path, text).unwrap();
         };
-        assert_eq!(place.data(), Data::Nothing);
+        assert_eq!(instance.data(), DataSource::Nothing);
         write("dump.rdb", "REDIS");
-        assert_eq!(place.data(), Data::Snapshot);
+        assert_eq!(instance.data(), DataSource::Snapshot);
         write("appendonlydir/appendonly.aof.manifest", "x");
-        assert_eq!(place.data(), Data::Log);
+        assert_eq!(instance.data(), DataSource::Aof);
         write("redis.conf", "port 7000\n");
         write("dump.rdb", "REDIS, later");
         let ready = "* Ready to accept connections\n";
         let with = format!("# just started\n* Opening AOF incr file a on server start\n{ready}");
         let without = format!("# just started\n{ready}");
         write("node.log", &format!("{with}{without}"));
-        assert_eq!(place.data(), Data::SnapshotAfterLog, "the last one knew no append only file");
+        assert_eq!(
+            instance.data(),
+            DataSource::SnapshotWithStaleAof,
+            "the last one knew no append only file"
+        );
         write("node.log", &format!("{without}{with}"));
-        assert_eq!(place.data(), Data::Log);
+        assert_eq!(instance.data(), DataSource::Aof);
     }
 }

@@ -1,5 +1,5 @@
-//! Runs processes that do not run yet. One that fails is told with its reason, and the others go on: they may
-//! hold the rest of a cluster's keys.
+//! Starts instances that are not running. A failure is reported and the others still start, because
+//! they may hold the rest of a cluster's keys.
 
 use std::{
     process::Child,
@@ -24,38 +24,37 @@ use crate::{
     terminal::say,
 };
 
-/// What does not answer within this time has failed, unless it is reading its data.
-const START_PATIENCE: Duration = Duration::from_secs(30);
-/// A port still taken after this time is used by others.
-const PORT_PATIENCE: Duration = Duration::from_secs(2);
+/// A process that does not answer within this time has failed, unless it is loading.
+const START_TIMEOUT: Duration = Duration::from_secs(30);
+/// How long to wait for a port to be released.
+const PORT_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// Writes a place's files before its process starts.
+/// Writes an instance's files before its process starts.
 pub(crate) type Configure<'a> = &'a dyn Fn(&Instance) -> anyhow::Result<()>;
 
-/// Those that did not start. Each was told with its reason.
+/// The ports of instances that did not start. The reasons have been printed.
 #[derive(Debug, Default)]
 #[must_use]
 pub(crate) struct Failures(Vec<u16>);
 
 impl Failures {
-    /// Tells one.
-    pub(crate) fn add(&mut self, place: &Instance, why: &str) {
-        self.0.push(place.port);
-        say(&told(place, why));
+    /// Records a failure and prints its reason.
+    pub(crate) fn add(&mut self, instance: &Instance, reason: &str) {
+        self.0.push(instance.port);
+        say(&failure_message(instance, reason));
     }
 
-    /// Their ports.
     pub(crate) fn ports(&self) -> &[u16] {
         &self.0
     }
 
-    /// Takes the others' over.
+    /// Adds the failures of another attempt.
     pub(crate) fn join(&mut self, others: Self) {
         self.0.extend(others.0);
     }
 
-    /// An error with all of them, if there are any.
-    pub(crate) fn none(self) -> anyhow::Result<()> {
+    /// An error that lists the ports, if there are any.
+    pub(crate) fn into_result(self) -> anyhow::Result<()> {
         if self.0.is_empty() {
             return Ok(());
         }
@@ -64,18 +63,18 @@ impl Failures {
     }
 }
 
-/// Runs what does not run yet. If the person stops it, those that this call began are ended; those that ran
-/// before stay.
-pub(crate) fn start(places: &[Instance], configure: Configure<'_>) -> anyhow::Result<Failures> {
+/// Starts the instances that are not running. Ctrl-C kills only the processes that this call
+/// spawned.
+pub(crate) fn start(instances: &[Instance], configure: Configure<'_>) -> anyhow::Result<Failures> {
     let runtime = runtime::Builder::new_current_thread().enable_all().build()?;
     let mut started = Vec::new();
-    let ended = runtime.block_on(async {
+    let outcome = runtime.block_on(async {
         tokio::select! {
-            failures = start_all(places, configure, &mut started) => Some(failures),
+            failures = start_all(instances, configure, &mut started) => Some(failures),
             _ = signal::ctrl_c() => None,
         }
     });
-    if let Some(failures) = ended {
+    if let Some(failures) = outcome {
         return Ok(failures);
     }
     for (_, child) in &mut started {
@@ -86,24 +85,24 @@ pub(crate) fn start(places: &[Instance], configure: Configure<'_>) -> anyhow::Re
 }
 
 async fn start_all(
-    places: &[Instance],
+    instances: &[Instance],
     configure: Configure<'_>,
     started: &mut Vec<(Instance, Child)>,
 ) -> Failures {
     let mut failures = Failures::default();
-    for place in places {
-        match begin(place, configure).await {
-            Ok(Some(child)) => started.push((place.clone(), child)),
+    for instance in instances {
+        match spawn_if_stopped(instance, configure).await {
+            Ok(Some(child)) => started.push((instance.clone(), child)),
             Ok(None) => {}
-            Err(why) => failures.add(place, &format!("{why:#}")),
+            Err(reason) => failures.add(instance, &format!("{reason:#}")),
         }
     }
-    for (place, child) in started {
-        let port = place.port;
-        match wait_for(place, child).await {
+    for (instance, child) in started {
+        let port = instance.port;
+        match wait_until_ready(instance, child).await {
             Ok(pid) => say(&t!("process-ready", port, pid)),
-            Err(why) => {
-                failures.add(place, &format!("{why:#}"));
+            Err(reason) => {
+                failures.add(instance, &format!("{reason:#}"));
                 drop(child.kill());
                 drop(child.wait());
             }
@@ -112,44 +111,48 @@ async fn start_all(
     failures
 }
 
-/// Why one did not start, and what helps if its files are the reason.
-fn told(place: &Instance, why: &str) -> String {
-    let (port, folder) = (place.port, Shell::here().quote(&place.folder));
+/// The message for a failed start, with advice if a data file is damaged.
+fn failure_message(instance: &Instance, reason: &str) -> String {
+    let (port, folder) = (instance.port, Shell::here().quote(&instance.folder));
     let is_damaged =
-        ["append only file", "AOF", "RDB", "rdb file"].iter().any(|word| why.contains(word));
+        ["append only file", "AOF", "RDB", "rdb file"].iter().any(|word| reason.contains(word));
     if !is_damaged {
-        return format!("{port}: did not start. {why}");
+        return format!("{port}: did not start. {reason}");
     }
-    // Its log names the one file; here all of them are meant, by a shorter name.
-    let why = why.split_once(" What can be saved of it: ").map_or(why, |(why, _)| why);
-    format!("{port}: did not start. {why}\n       What can be saved: slotscope check {folder}")
+    // The log suggests checking one file. Suggest the whole folder instead.
+    let reason =
+        reason.split_once(" What can be saved of it: ").map_or(reason, |(reason, _)| reason);
+    format!("{port}: did not start. {reason}\n       What can be saved: slotscope check {folder}")
 }
 
-/// Starts one, unless it runs.
-async fn begin(place: &Instance, configure: Configure<'_>) -> anyhow::Result<Option<Child>> {
-    let port = place.port;
-    if let Some(pid) = survivor(place).await {
+/// Spawns the process, unless it is running already.
+async fn spawn_if_stopped(
+    instance: &Instance,
+    configure: Configure<'_>,
+) -> anyhow::Result<Option<Child>> {
+    let port = instance.port;
+    if let Some(pid) = live_pid(instance).await {
         say(&t!("process-already-running", port, pid));
         return Ok(None);
     }
-    await_port(place).await?;
-    configure(place)?;
-    let folder = place.folder.display();
+    await_port(instance).await?;
+    configure(instance)?;
+    let folder = instance.folder.display();
     say(&t!("process-starting", port, folder));
-    place.start().map(Some)
+    instance.start().map(Some)
 }
 
-/// The pid of what runs here. One that was killed a moment ago still looks alive, but it
-/// does not answer any more.
-async fn survivor(place: &Instance) -> Option<Pid> {
-    let begun = Instant::now();
+/// The pid of the instance's process. A process that was just killed still looks alive, so this
+/// waits until it answers or disappears.
+async fn live_pid(instance: &Instance) -> Option<Pid> {
+    let started_at = Instant::now();
     loop {
-        let pid = match place.process() {
+        let pid = match instance.process() {
             Process::Gone => return None,
             Process::Paused(pid) => return Some(pid),
             Process::Runs(pid) => pid,
         };
-        if place.door().knock() != Greeting::Silence || begun.elapsed() > START_PATIENCE {
+        if instance.door().knock() != Greeting::Silence || started_at.elapsed() > START_TIMEOUT {
             return Some(pid);
         }
         time::sleep(LOOK_AGAIN).await;
@@ -161,23 +164,23 @@ pub(crate) fn can_run(program: &str) -> bool {
     find_program(program).is_some()
 }
 
-/// One that was killed a moment ago still holds its port.
-async fn await_port(place: &Instance) -> anyhow::Result<()> {
-    let begun = Instant::now();
-    while !is_free(place.port) {
-        if begun.elapsed() > PORT_PATIENCE {
-            bail!("Port {} is taken by {}.", place.port, taken_by(place));
+/// Waits for the port, which a process that was just killed may still hold.
+async fn await_port(instance: &Instance) -> anyhow::Result<()> {
+    let started_at = Instant::now();
+    while !is_free(instance.port) {
+        if started_at.elapsed() > PORT_TIMEOUT {
+            bail!("Port {} is taken by {}.", instance.port, describe_port_owner(instance));
         }
         time::sleep(LOOK_AGAIN).await;
     }
     Ok(())
 }
 
-/// Who has a place's port, as far as it says.
-pub(crate) fn taken_by(place: &Instance) -> String {
-    match place.stranger() {
-        Some(stranger) => stranger.to_string(),
-        None if is_airplay_port(place.port) => {
+/// Describes the process that occupies an instance's port.
+pub(crate) fn describe_port_owner(instance: &Instance) -> String {
+    match instance.stranger() {
+        Some(foreign) => foreign.to_string(),
+        None if is_airplay_port(instance.port) => {
             "another program, on a Mac usually AirPlay Receiver (a switch in System Settings)"
                 .into()
         }
@@ -185,36 +188,38 @@ pub(crate) fn taken_by(place: &Instance) -> String {
     }
 }
 
-/// Waits until the process answers, and gives its pid; if it ends instead, fails with what it said last.
-async fn wait_for(place: &Instance, child: &mut Child) -> anyhow::Result<Pid> {
-    let mut begun = Instant::now();
-    let mut is_told = false;
+/// Waits until the process answers, and returns its pid. If it exits instead, the error has its
+/// last output.
+async fn wait_until_ready(instance: &Instance, child: &mut Child) -> anyhow::Result<Pid> {
+    let mut started_at = Instant::now();
+    let mut is_reported = false;
     loop {
         if let Some(status) = child.try_wait()? {
-            // With `daemonize yes` in its file another process goes on.
-            if !status.success() || place.pid().is_none() {
-                bail!("{}", place.last_words());
+            // With `daemonize yes`, the child exits and another process continues.
+            if !status.success() || instance.pid().is_none() {
+                bail!("{}", instance.startup_error());
             }
         }
-        match place.door().knock() {
-            Greeting::Ready(own) => {
+        match instance.door().knock() {
+            Greeting::Ready(reported) => {
                 // Our own process must be the one that answers.
-                let pid = place.pid().filter(|pid| own.is_none_or(|own| own == *pid));
+                let pid =
+                    instance.pid().filter(|pid| reported.is_none_or(|reported| reported == *pid));
                 if let Some(pid) = pid {
-                    place.has_started()?;
+                    instance.finish_startup()?;
                     return Ok(pid);
                 }
             }
             Greeting::Loads => {
-                begun = Instant::now();
-                if !std::mem::replace(&mut is_told, true) {
-                    say(&format!("{}: is reading its data", place.port));
+                started_at = Instant::now();
+                if !std::mem::replace(&mut is_reported, true) {
+                    say(&format!("{}: is reading its data", instance.port));
                 }
             }
             Greeting::Silence => {}
         }
-        if begun.elapsed() > START_PATIENCE {
-            bail!("It does not answer: {}", place.last_words());
+        if started_at.elapsed() > START_TIMEOUT {
+            bail!("It does not answer: {}", instance.startup_error());
         }
         time::sleep(LOOK_AGAIN).await;
     }

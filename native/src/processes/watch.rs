@@ -1,4 +1,4 @@
-//! A table, live, with what changed below it.
+//! Redraws a status table periodically, with a list of changes below it.
 
 use std::{
     collections::VecDeque,
@@ -15,55 +15,59 @@ use crate::{
     terminal::{print, width},
 };
 
-const EVERY: Duration = Duration::from_millis(500);
+const REFRESH_INTERVAL: Duration = Duration::from_millis(500);
 /// Two empty lines.
 const LINES_BETWEEN: usize = 2;
 
-fn last_line() -> String {
+fn footer() -> String {
     t!("watch-footer")
 }
 
-/// Lines and columns of the terminal; of one that does not tell, what most have.
+/// The terminal's lines and columns, or the usual size if it reports none.
 fn terminal() -> (usize, usize) {
     platform::terminal::size().unwrap_or((24, 80))
 }
 
-/// How many lines of the terminal a text takes: long ones take several.
+/// The number of terminal lines that a text takes after wrapping.
 fn height(text: &str, columns: usize) -> usize {
     text.lines().map(|line| width(line).div_ceil(columns).max(1)).sum()
 }
 
-/// Forgets what is oldest until the rest fits: the table must not leave the screen at its top.
-fn fit(changes: &mut VecDeque<String>, table: &str, words: &str, (lines, columns): (usize, usize)) {
-    let taken =
-        [table, words, &last_line()].iter().map(|text| height(text, columns)).sum::<usize>();
-    let room = lines.saturating_sub(taken + LINES_BETWEEN);
-    while changes.iter().map(|change| height(change, columns)).sum::<usize>() > room {
+/// Drops the oldest changes until the rest fits, so that the table does not scroll off the screen.
+fn fit(
+    changes: &mut VecDeque<String>,
+    table: &str,
+    legend: &str,
+    (lines, columns): (usize, usize),
+) {
+    let taken = [table, legend, &footer()].iter().map(|text| height(text, columns)).sum::<usize>();
+    let available = lines.saturating_sub(taken + LINES_BETWEEN);
+    while changes.iter().map(|change| height(change, columns)).sum::<usize>() > available {
         changes.pop_front();
     }
 }
 
-/// Shows the table until Ctrl-C. Into a file or a pipe goes only what changes. `look` makes the table,
-/// and tells what is different since its last call. `words` explains what stands in the table.
-pub(crate) fn watch(words: &str, mut look: impl FnMut() -> (String, Vec<String>)) -> ! {
+/// Shows the table until Ctrl-C. `poll` returns the table and the changes since its last call. A
+/// file or pipe gets the table once, then only the changes.
+pub(crate) fn watch(legend: &str, mut poll: impl FnMut() -> (String, Vec<String>)) -> ! {
     let is_screen = stdout().is_terminal();
     let mut is_first = true;
     let mut changes: VecDeque<String> = VecDeque::new();
     loop {
-        let (table, new) = look();
+        let (table, new) = poll();
         let time = Zoned::now().strftime("%H:%M:%S").to_string();
-        let new = new.into_iter().map(|what| format!("{time}  {what}\n"));
+        let new = new.into_iter().map(|change| format!("{time}  {change}\n"));
         let new: Vec<String> = new.collect();
         if is_screen {
             changes.extend(new);
             let size = terminal();
-            // Whoever has read the legend needs the story more.
-            let is_tight = height(&table, size.1) + height(words, size.1) + 8 > size.0;
-            let words = if is_tight && !changes.is_empty() { "" } else { words };
-            fit(&mut changes, &table, words, size);
-            let news: String = changes.iter().map(String::as_str).collect();
-            // From the upper left corner, over what stood there, and nothing below it.
-            let text = format!("{table}\n{news}\n{words}{}", last_line());
+            // On a small terminal, the changes matter more than the legend.
+            let is_tight = height(&table, size.1) + height(legend, size.1) + 8 > size.0;
+            let legend = if is_tight && !changes.is_empty() { "" } else { legend };
+            fit(&mut changes, &table, legend, size);
+            let history: String = changes.iter().map(String::as_str).collect();
+            // Overwrite from the top left corner, and clear everything below.
+            let text = format!("{table}\n{history}\n{legend}{}", footer());
             let text = crate::terminal::escaped(&text).replace('\n', "\x1b[K\n");
             crate::terminal::print_raw(&format!("\x1b[H{text}\x1b[J"));
         } else if is_first {
@@ -72,7 +76,7 @@ pub(crate) fn watch(words: &str, mut look: impl FnMut() -> (String, Vec<String>)
             print(&new.concat());
         }
         is_first = false;
-        thread::sleep(EVERY);
+        thread::sleep(REFRESH_INTERVAL);
     }
 }
 

@@ -1,9 +1,8 @@
-//! Answers for clients while a script runs for too long and the loop stands still.
+//! Answers clients while a slow script blocks the event loop.
 //!
-//! The script has the only thread, so no task gets a turn. Requests are read ahead in the clients'
-//! sockets: one that can be answered now is taken out and answered, and everything else stays for
-//! the connection's own task. Only connections whose task waits for a request are touched, so that
-//! replies keep the order of requests. What is answered is decided in core, by [`WhileBusy`].
+//! The script occupies the only thread, so no task runs. This module peeks into the clients'
+//! sockets, and consumes only the requests that can be answered now. It touches only idle
+//! connections, so replies stay in request order. The core decides the replies, see [`WhileBusy`].
 //!
 //! Spec: Redis 7.0 documentation, `EVAL`, "Scripts with longer execution times".
 //! Differs from Redis: new connections wait, and so do those through a unix socket.
@@ -26,8 +25,8 @@ use tokio::net::tcp::OwnedWriteHalf;
 
 use super::outbound::Outbound;
 
-/// How much of a client's input is looked at: longer requests wait.
-const LOOK_BYTES: usize = 16 << 10;
+/// How much input to peek at. Longer requests wait until the script ends.
+const PEEK_BYTES: usize = 16 << 10;
 
 /// A connection of the data port.
 struct BusyConnection {
@@ -37,40 +36,43 @@ struct BusyConnection {
 
 thread_local! {
     /// The connections of this thread's node.
-    static LINES: RefCell<BTreeMap<ClientId, BusyConnection>> = const { RefCell::new(BTreeMap::new()) };
+    static CONNECTIONS: RefCell<BTreeMap<ClientId, BusyConnection>> = const { RefCell::new(BTreeMap::new()) };
 }
 
 /// Adds a client.
-pub(super) fn note(id: ClientId, socket: Rc<OwnedWriteHalf>, out: Rc<Outbound>) {
-    LINES.with(|lines| lines.borrow_mut().insert(id, BusyConnection { socket, out }));
+pub(super) fn register(id: ClientId, socket: Rc<OwnedWriteHalf>, out: Rc<Outbound>) {
+    CONNECTIONS
+        .with(|connections| connections.borrow_mut().insert(id, BusyConnection { socket, out }));
 }
 
-/// Removes it.
-pub(super) fn forget(id: ClientId) {
-    LINES.with(|lines| lines.borrow_mut().remove(&id));
+/// Removes a client.
+pub(super) fn unregister(id: ClientId) {
+    CONNECTIONS.with(|connections| connections.borrow_mut().remove(&id));
 }
 
-/// Answers what can be answered now; true if a client has ended the script.
+/// Answers the requests that can be answered now. Returns true if a client killed the script.
 pub(super) fn answer(judge: &mut dyn FnMut(ClientId, &[&[u8]]) -> WhileBusy) -> bool {
-    LINES.with(|lines| {
-        let lines = lines.borrow();
-        lines.iter().fold(false, |is_killed, (id, line)| line.answer(*id, judge) || is_killed)
+    CONNECTIONS.with(|connections| {
+        let connections = connections.borrow();
+        connections
+            .iter()
+            .fold(false, |is_killed, (id, connection)| connection.answer(*id, judge) || is_killed)
     })
 }
 
 impl BusyConnection {
     fn answer(&self, id: ClientId, judge: &mut dyn FnMut(ClientId, &[&[u8]]) -> WhileBusy) -> bool {
         let out = &self.out;
-        let is_busy = out.waiting() > 0 || out.is_blocked.get() || out.has_unread.get();
-        if is_busy || out.is_ending() {
+        let is_busy = out.pending() > 0 || out.is_blocked.get() || out.has_unread.get();
+        if is_busy || out.is_closing() {
             return false;
         }
         let Ok(socket) = self.duplicate() else { return false };
-        let mut room = [0; LOOK_BYTES];
-        let Ok(len) = socket.peek(&mut room) else { return false };
-        let (mut taken, mut replies, mut is_killed) = (0, Vec::new(), false);
+        let mut buffer = [0; PEEK_BYTES];
+        let Ok(len) = socket.peek(&mut buffer) else { return false };
+        let (mut consumed, mut replies, mut is_killed) = (0, Vec::new(), false);
         let mut parser = Parser::default();
-        while let Ok(Some(request)) = parser.next(room.get(taken..len).unwrap_or_default()) {
+        while let Ok(Some(request)) = parser.next(buffer.get(consumed..len).unwrap_or_default()) {
             let answer =
                 if request.is_empty() { WhileBusy::Later } else { judge(id, &request.args()) };
             match answer {
@@ -82,26 +84,27 @@ impl BusyConnection {
                 }
                 WhileBusy::Exit => process::exit(0),
             }
-            taken += request.consumed;
+            consumed += request.consumed;
         }
-        if taken > 0 {
-            self.exchange(&socket, &mut room[..taken], &replies);
+        if consumed > 0 {
+            self.consume_and_reply(&socket, &mut buffer[..consumed], &replies);
         }
         is_killed
     }
 
-    /// A second handle that asks the system. Tokio's own asks only when its loop has seen an event.
+    /// A second handle that reads directly. Tokio's handle reads only after the event loop has seen
+    /// readiness.
     fn duplicate(&self) -> io::Result<TcpStream> {
         let socket = SockRef::from((*self.socket).as_ref()).try_clone()?;
         socket.set_nonblocking(true)?;
         Ok(socket.into())
     }
 
-    /// Takes out what was answered, and answers.
-    fn exchange(&self, mut socket: &TcpStream, taken: &mut [u8], replies: &[u8]) {
-        let mut left = taken.len();
+    /// Consumes the answered requests, and sends the replies.
+    fn consume_and_reply(&self, mut socket: &TcpStream, consumed: &mut [u8], replies: &[u8]) {
+        let mut left = consumed.len();
         while left > 0 {
-            match socket.read(&mut taken[..left]) {
+            match socket.read(&mut consumed[..left]) {
                 Ok(0) | Err(_) => break,
                 Ok(n) => left -= n,
             }

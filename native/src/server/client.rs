@@ -16,33 +16,33 @@ use tokio::{
 use super::{
     busy,
     driver::{Close, Driver},
-    outbound::{End, Outbound},
+    outbound::{CloseMode, Outbound},
 };
 use crate::platform::net::{UnixStream, Writer};
 
-/// The least room before each read: Redis's own size, a batch of small commands.
+/// The minimum buffer space for a read. As in Redis, it fits a batch of small commands.
 const READ_BYTES: usize = 16 << 10;
-/// The most room made at once for an announced value: the length may be wrong.
+/// The most space to reserve at once for an announced value, whose length may be false.
 const READ_AHEAD_BYTES: usize = 1 << 20;
-/// After this many bytes a busy client lets the others in.
-const TURN_BYTES: usize = 128 << 10;
-/// A reading buffer larger than this is given back once it is empty.
+/// A busy connection yields after this many bytes.
+const YIELD_BYTES: usize = 128 << 10;
+/// A read buffer larger than this is freed once it is empty.
 const KEEP_BYTES: usize = 256 << 10;
 
 /// Serves a client until one side ends it.
 pub(super) async fn serve(driver: Rc<Driver>, stream: TcpStream, id: ClientId, out: Rc<Outbound>) {
     let (read, write) = stream.into_split();
     let write = Rc::new(write);
-    busy::note(id, Rc::clone(&write), Rc::clone(&out));
-    attend(driver, read, Rc::clone(&write), id, out).await;
-    busy::forget(id);
+    busy::register(id, Rc::clone(&write), Rc::clone(&out));
+    run_connection(driver, read, Rc::clone(&write), id, out).await;
+    busy::unregister(id);
     if let Some(write) = Rc::into_inner(write) {
         // The other half closes the socket, without a separate shutdown of each direction.
         write.forget();
     }
 }
 
-/// The same on a unix socket.
+/// Serves a client of the Unix socket.
 pub(super) async fn serve_unix(
     driver: Rc<Driver>,
     mut stream: UnixStream,
@@ -50,10 +50,10 @@ pub(super) async fn serve_unix(
     out: Rc<Outbound>,
 ) {
     let (read, write) = stream.split();
-    attend(driver, read, write, id, out).await;
+    run_connection(driver, read, write, id, out).await;
 }
 
-async fn attend(
+async fn run_connection(
     driver: Rc<Driver>,
     read: impl AsyncRead + Unpin,
     write: impl Writer,
@@ -67,26 +67,26 @@ async fn attend(
         bytes: Vec::new(),
         parser: Parser::default(),
         reply: ReplyBuf::new(),
-        turn: 0,
-        noted: 0,
+        read_since_yield: 0,
+        reported_pending: 0,
     };
     // How the connection ended does not matter: the client is gone.
     drop(connection.run(read, write).await);
-    driver.client_gone(id);
+    driver.remove_client(id);
 }
 
 struct Connection<'a> {
     driver: &'a Rc<Driver>,
     id: ClientId,
     out: &'a Outbound,
-    /// Read and not yet run.
+    /// Input that has not been executed yet.
     bytes: Vec<u8>,
     parser: Parser,
     reply: ReplyBuf,
-    /// Bytes read since others had a chance.
-    turn: usize,
-    /// Waiting bytes, as last reported.
-    noted: usize,
+    /// Bytes read since the task last yielded.
+    read_since_yield: usize,
+    /// The size of the output buffer, as last reported to the node.
+    reported_pending: usize,
 }
 
 impl Connection<'_> {
@@ -94,51 +94,52 @@ impl Connection<'_> {
         loop {
             self.out.has_unread.set(!self.bytes.is_empty());
             self.out.write_to(&write)?;
-            if self.out.is_over() {
+            if self.out.is_closed() {
                 return Ok(());
             }
             let backlog = self.driver.config(|config| config.client_query_buffer_limit);
-            let waiting = self.out.waiting();
-            if waiting != self.noted {
-                self.noted = waiting;
-                self.driver.note_waiting(self.id, waiting as u64);
+            let pending = self.out.pending();
+            if pending != self.reported_pending {
+                self.reported_pending = pending;
+                self.driver.note_waiting(self.id, pending as u64);
             }
-            // Replies to requests that are not read yet would only pile up further.
+            // Backpressure: stop reading while too much input or output is buffered.
             let unread = self.bytes.len() as u64;
-            let held = self.out.is_blocked.get() && unread >= READ_AHEAD_BYTES as u64;
-            let listens = !self.out.is_ending() && !held && (waiting as u64) < backlog;
+            let is_input_full = self.out.is_blocked.get() && unread >= READ_AHEAD_BYTES as u64;
+            let should_read =
+                !self.out.is_closing() && !is_input_full && (pending as u64) < backlog;
             let ahead = self.parser.needs().saturating_sub(self.bytes.len());
             self.bytes.reserve(ahead.clamp(READ_BYTES, READ_AHEAD_BYTES));
             // In this order: a new request is the most frequent case.
             tokio::select! {
                 biased;
-                n = read.read_buf(&mut self.bytes), if listens => {
+                n = read.read_buf(&mut self.bytes), if should_read => {
                     let n = n?;
                     if n == 0 {
                         return Ok(());
                     }
-                    self.turn += n;
+                    self.read_since_yield += n;
                     self.out.has_unread.set(true);
-                    self.batches().await;
-                    if self.turn > TURN_BYTES {
-                        self.turn = 0;
+                    self.run_batches().await;
+                    if self.read_since_yield > YIELD_BYTES {
+                        self.read_since_yield = 0;
                         self.out.write_to(&write)?;
                         task::yield_now().await;
                     }
                 }
-                ready = write.writable(), if waiting > 0 => ready?,
+                ready = write.writable(), if pending > 0 => ready?,
                 // A blocked client may have got its answer.
-                () = self.out.changed() => self.batches().await,
-                () = self.out.overdue(), if self.out.is_ending() => return Ok(()),
+                () = self.out.changed() => self.run_batches().await,
+                () = self.out.close_timed_out(), if self.out.is_closing() => return Ok(()),
             }
         }
     }
 
-    /// Runs what has come, unless the client is blocked.
-    async fn batches(&mut self) {
-        while !self.bytes.is_empty() && !self.out.is_ending() && !self.out.is_blocked.get() {
+    /// Executes the buffered requests, unless the client is blocked.
+    async fn run_batches(&mut self) {
+        while !self.bytes.is_empty() && !self.out.is_closing() && !self.out.is_blocked.get() {
             let before = self.bytes.len();
-            self.batch().await;
+            self.run_batch().await;
             if self.bytes.len() == before {
                 return;
             }
@@ -146,45 +147,45 @@ impl Connection<'_> {
     }
 
     /// Runs one batch.
-    async fn batch(&mut self) {
+    async fn run_batch(&mut self) {
         let (bulk_max, buffer_max) =
             self.driver.config(|c| (c.proto_max_bulk_len, c.client_query_buffer_limit));
         self.parser.set_limits(Limits { bulk_max, ..Limits::DEFAULT });
-        self.parser.set_stranger(self.driver.is_stranger(self.id));
+        self.parser.set_stranger(self.driver.needs_auth(self.id));
         let batch = self.driver.run_batch(self.id, &mut self.parser, &self.bytes, &mut self.reply);
         if let Some(wait) = batch.wait {
-            // The protocol in which this client is answered stays with its buffer.
+            // Clone rather than take, because the buffer also stores the client's RESP version.
             let replies = self.reply.clone();
             // The driver outlives its connections, so this fails only when the process ends.
-            drop(self.driver.carry_out_with(wait, Some((self.id, replies))).await);
+            drop(self.driver.apply_effects_then_reply(wait, Some((self.id, replies))).await);
         } else {
-            // The replies come before what the same commands push: a replica's stream begins
-            // behind the answer to its PSYNC.
+            // Replies go before the commands' effects: the replication stream must follow the reply
+            // to PSYNC.
             self.out.append(self.reply.as_bytes());
-            self.driver.carry_out();
+            self.driver.apply_effects();
         }
         self.reply.clear();
-        self.forget(batch.consumed);
+        self.consume(batch.consumed);
         match batch.closes {
             None => {}
-            Some(Close::Asked) => self.out.finish(End::Flushed),
+            Some(Close::Requested) => self.out.close(CloseMode::Flushed),
             Some(Close::Protocol(error)) => {
                 let line = format!("{error} from client: id={}", self.id.0);
                 self.driver.log(Level::Verbose, &line);
-                self.out.finish(End::Flushed);
+                self.out.close(CloseMode::Flushed);
             }
         }
         if self.bytes.len() as u64 > buffer_max {
             let line =
                 format!("Closing client that reached max query buffer length: id={}", self.id.0);
             self.driver.log(Level::Warning, &line);
-            self.out.finish(End::Now);
+            self.out.close(CloseMode::Now);
         }
         self.driver.check_output(self.id, self.out);
     }
 
-    /// Drops bytes that are done with.
-    fn forget(&mut self, consumed: usize) {
+    /// Drops executed requests from the input buffer.
+    fn consume(&mut self, consumed: usize) {
         if consumed < self.bytes.len() {
             self.bytes.drain(..consumed);
         } else {

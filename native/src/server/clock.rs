@@ -1,4 +1,4 @@
-//! Both clocks of the operating system, read once per turn; and the seed of a node.
+//! The monotonic and wall clocks, and the random seed of a node.
 
 use std::{
     cell::Cell,
@@ -10,7 +10,7 @@ use slotscope_core::{
     time::{self, Now, UnixMillis},
 };
 
-/// The clocks may drift apart by this much before the wall clock is used again.
+/// The drift between the clocks at which the wall-clock offset is measured again.
 const DRIFT_US: u64 = 2000;
 
 /// The clocks of one process. Monotonic time counts from its start.
@@ -21,7 +21,8 @@ const DRIFT_US: u64 = 2000;
 #[derive(Clone, Debug)]
 pub(super) struct Clock {
     origin: Instant,
-    /// Wall time when monotonic time was 0, in whole ms as µs: both turn at once.
+    /// The wall time at monotonic time 0. It is a whole number of milliseconds, so that both clocks
+    /// tick together.
     wall_origin_us: Cell<u64>,
 }
 
@@ -33,15 +34,16 @@ impl Clock {
 
     /// Reads both clocks.
     pub(super) fn now(&self) -> Now {
-        let since = || u64::try_from(self.origin.elapsed().as_micros()).unwrap_or(u64::MAX);
-        let mono = since();
-        // A wall clock before 1970 is a machine without a battery: 0 is as good as any.
+        let elapsed_us = || u64::try_from(self.origin.elapsed().as_micros()).unwrap_or(u64::MAX);
+        let mono = elapsed_us();
+        // A wall clock before 1970 is unset anyway, so 0 will do.
         let wall = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_micros();
         let wall = u64::try_from(wall).unwrap_or(u64::MAX);
         let differs = wall.abs_diff(self.wall_origin_us.get().saturating_add(mono)) > DRIFT_US;
-        // On a busy machine the process may have waited between the reads: then they prove nothing.
-        let waited = || self.wall_origin_us.get() > 0 && since() - mono > DRIFT_US / 2;
-        if differs && !waited() {
+        // If the process was descheduled between the two reads, their difference means nothing.
+        let was_descheduled =
+            || self.wall_origin_us.get() > 0 && elapsed_us() - mono > DRIFT_US / 2;
+        if differs && !was_descheduled() {
             self.wall_origin_us.set(wall.saturating_sub(mono) / 1000 * 1000);
         }
         Now {
@@ -59,7 +61,7 @@ impl Clock {
     }
 }
 
-/// Sixteen bytes of entropy: names and election delays must differ between nodes.
+/// Sixteen bytes of entropy, because node IDs and election delays must differ between nodes.
 pub(super) fn seed() -> Result<Seed, getrandom::Error> {
     let mut bytes = [0; 16];
     getrandom::fill(&mut bytes)?;
@@ -71,11 +73,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_happened_once_has_one_wall_time() {
+    fn an_instant_keeps_its_wall_time() {
         let clock = Clock::new();
         let then = clock.now();
-        let begun = Instant::now();
-        while begun.elapsed().as_millis() < 20 {
+        let started_at = Instant::now();
+        while started_at.elapsed().as_millis() < 20 {
             assert_eq!(clock.now().wall_at(then.mono), then.wall);
         }
     }

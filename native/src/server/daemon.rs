@@ -1,8 +1,8 @@
-//! `daemonize yes`: the server goes on in the background, without the terminal.
+//! `daemonize yes`: runs the server in the background, detached from the terminal.
 //!
-//! A process cannot be split safely once it runs, so the program is started a second time with the
-//! same words; that one leaves the terminal's session. As in Redis, the shell is free again at
-//! once, and the log says whether the start went well.
+//! Forking a running process is unsafe, so the program starts itself again with the same arguments,
+//! and the child leaves the terminal's session. As in Redis, the shell returns immediately, and
+//! only the log shows whether the start succeeded.
 
 use std::{
     env,
@@ -13,27 +13,27 @@ use std::{
 use crate::platform::process::{daemonize, set_name};
 
 /// Set for the process in the background.
-const MARK: &str = "SLOTSCOPE_IN_BACKGROUND";
+const BACKGROUND_VAR: &str = "SLOTSCOPE_IN_BACKGROUND";
 
 /// Whether this is the process in the background.
 pub(super) fn is_background() -> bool {
-    env::var_os(MARK).is_some()
+    env::var_os(BACKGROUND_VAR).is_some()
 }
 
-/// Starts the program again in the background, with what standard input said.
+/// Starts the background process, and forwards the configuration that was read from standard input.
 pub(super) fn start_background(piped: Option<&str>) -> io::Result<()> {
-    let mut words = env::args_os();
-    let name = words.next().unwrap_or_default();
+    let mut args = env::args_os();
+    let name = args.next().unwrap_or_default();
     let mut command = Command::new(env::current_exe()?);
     let mut child = daemonize(set_name(&mut command, name))
-        .args(words)
-        .env(MARK, "yes")
+        .args(args)
+        .env(BACKGROUND_VAR, "yes")
         .stdin(if piped.is_some() { Stdio::piped() } else { Stdio::null() })
         .stdout(Stdio::null())
         .stderr(Stdio::null())
         .spawn()?;
-    if let (Some(mut to), Some(text)) = (child.stdin.take(), piped) {
-        to.write_all(text.as_bytes())?;
+    if let (Some(mut stdin), Some(text)) = (child.stdin.take(), piped) {
+        stdin.write_all(text.as_bytes())?;
     }
     Ok(())
 }

@@ -1,14 +1,14 @@
-//! `nodes.conf` on a real disk: one process holds it, and it is replaced whole or not at all.
+//! `nodes.conf` on disk: locked by one process, and replaced atomically.
 //!
-//! Two files take turns. A new image is written to `nodes.conf.old`, and then the two exchange
-//! their names, in one step. A full disk or the end of the process leaves `nodes.conf` as it was,
-//! which writing in place (as Redis 7.0 does) cannot promise; and no file has to be made and
-//! deleted for each slot that changes hands, which takes ten times as long.
+//! A new image is written to `nodes.conf.old`, and then the two files swap names atomically. A full
+//! disk or a crash leaves `nodes.conf` intact, which writing in place (as Redis 7.0 does) cannot
+//! guarantee. It also avoids creating and deleting a file for each migrated slot, which takes ten
+//! times as long.
 //!
-//! An image that holds a promise (an epoch, a vote) is synced before it gets the name, and the
-//! folder after it. So is the next image, whatever it holds: the file it is written to may still
-//! lack the promise on the disk. From then on both files hold it, and the operating system may
-//! write the others when it likes: whatever a power failure leaves is no older than the promise.
+//! An image that must be durable (a new epoch, a vote) is synced before the swap, and the directory
+//! after it. The next image is synced too, because the other file may still lack that change on
+//! disk. Later images need no sync: after a power failure, either file is at least as new as the
+//! last durable image.
 //!
 //! Where the system cannot exchange names (Windows), each image is synced and then renamed.
 
@@ -27,26 +27,26 @@ use crate::platform::fs::{FileLock, rename, start_writeback, sync_parent};
 pub(super) struct NodesFile {
     path: PathBuf,
     lock: FileLock,
-    /// What the next image is written to, once there was one.
+    /// The file that receives the next image, once it exists.
     spare: Option<File>,
-    /// The spare file may lack the last promise on the disk.
+    /// On disk, the spare file may be older than the last durable image.
     is_spare_behind: bool,
 }
 
 /// Why `nodes.conf` is unusable.
 #[derive(Debug)]
 pub(super) enum OpenError {
-    /// Another process holds it.
-    Taken,
-    /// It cannot be opened or read.
+    /// Another process holds the lock.
+    Locked,
+    /// The file cannot be opened or read.
     Io(io::Error),
 }
 
 impl NodesFile {
-    /// Opens (or makes) and locks the file; gives its text, `None` for a new or empty one.
+    /// Opens or creates the file, and locks it. Also returns its contents, unless it is empty.
     pub(super) fn open(path: &Path) -> Result<(Self, Option<Vec<u8>>), OpenError> {
         let lock = FileLock::acquire(path).map_err(|error| match error {
-            TryLockError::WouldBlock => OpenError::Taken,
+            TryLockError::WouldBlock => OpenError::Locked,
             TryLockError::Error(error) => OpenError::Io(error),
         })?;
         let text = fs::read(path).map_err(OpenError::Io)?;
@@ -54,34 +54,34 @@ impl NodesFile {
         Ok((Self { path: path.to_owned(), lock, spare: None, is_spare_behind: true }, text))
     }
 
-    /// Replaces the file by `text`. What is not synced takes some microseconds.
+    /// Replaces the file's contents. Without a sync this takes microseconds.
     pub(super) fn replace(&mut self, text: &str, durability: Durability) -> io::Result<()> {
-        let beside = self.beside();
-        let is_promise = durability == Durability::Synced;
-        let sync = self.waits_for(durability);
-        let written = write(self.spare.take(), &beside, text, sync)
-            .and_then(|fresh| self.lock.replace(fresh, &beside, &self.path));
+        let spare_path = self.spare_path();
+        let must_be_durable = durability == Durability::Synced;
+        let sync = self.needs_sync(durability);
+        let written = write(self.spare.take(), &spare_path, text, sync)
+            .and_then(|temp| self.lock.replace(temp, &spare_path, &self.path));
         match written {
             Ok(old) => {
-                self.is_spare_behind = is_promise || old.is_none();
+                self.is_spare_behind = must_be_durable || old.is_none();
                 self.spare = old;
-                if is_promise { sync_parent(&self.path) } else { Ok(()) }
+                if must_be_durable { sync_parent(&self.path) } else { Ok(()) }
             }
             Err(error) => {
-                // What is left of the attempt would only fill the disk further.
-                drop(fs::remove_file(&beside));
+                // A partial file would only waste disk space.
+                drop(fs::remove_file(&spare_path));
                 self.is_spare_behind = true;
                 Err(error)
             }
         }
     }
 
-    /// Whether replacing the file waits for the disk.
-    pub(super) fn waits_for(&self, durability: Durability) -> bool {
+    /// Whether [`Self::replace`] would block on a sync.
+    pub(super) fn needs_sync(&self, durability: Durability) -> bool {
         durability == Durability::Synced || self.is_spare_behind
     }
 
-    fn beside(&self) -> PathBuf {
+    fn spare_path(&self) -> PathBuf {
         let mut name = self.path.file_name().unwrap_or_default().to_owned();
         name.push(".old");
         self.path.with_file_name(name)
@@ -91,21 +91,21 @@ impl NodesFile {
 impl Drop for NodesFile {
     fn drop(&mut self) {
         if self.spare.is_some() {
-            drop(fs::remove_file(self.beside()));
+            drop(fs::remove_file(self.spare_path()));
         }
     }
 }
 
-/// Replaces any other file by `text`, whole or not at all.
+/// Atomically and durably replaces the contents of any other file.
 pub(crate) fn rewrite(path: &Path, text: &str) -> io::Result<()> {
     let mut name = path.file_name().unwrap_or_default().to_owned();
     name.push(format!(".{}", std::process::id()));
-    let fresh = path.with_file_name(name);
-    let mut file = File::create(&fresh)?;
+    let temp = path.with_file_name(name);
+    let mut file = File::create(&temp)?;
     let written = file.write_all(text.as_bytes()).and_then(|()| file.sync_all());
     drop(file);
-    if let Err(error) = written.and_then(|()| rename(&fresh, path)) {
-        drop(fs::remove_file(&fresh));
+    if let Err(error) = written.and_then(|()| rename(&temp, path)) {
+        drop(fs::remove_file(&temp));
         return Err(error);
     }
     sync_parent(path)
@@ -141,10 +141,10 @@ mod tests {
         use Durability::{Synced, Written};
         let images =
             [("one\n", Synced), ("two, longer\n", Written), ("3\n", Written), ("4\n", Synced)];
-        for (image, how) in images {
-            file.replace(image, how).unwrap();
+        for (image, durability) in images {
+            file.replace(image, durability).unwrap();
             assert_eq!(fs::read_to_string(&path).unwrap(), image);
-            assert!(matches!(NodesFile::open(&path), Err(OpenError::Taken)));
+            assert!(matches!(NodesFile::open(&path), Err(OpenError::Locked)));
         }
         drop(file);
         assert_eq!(fs::read_dir(dir.path()).unwrap().count(), 1, "nothing is left beside it");
@@ -159,9 +159,9 @@ mod tests {
         fs::write(&path, "old\n").unwrap();
         let (mut file, _) = NodesFile::open(&path).unwrap();
         // A folder where the new file should be written: the write must fail.
-        fs::create_dir(file.beside()).unwrap();
+        fs::create_dir(file.spare_path()).unwrap();
         assert!(file.replace("new\n", Durability::Written).is_err());
         assert_eq!(fs::read_to_string(&path).unwrap(), "old\n");
-        assert!(matches!(NodesFile::open(&path), Err(OpenError::Taken)));
+        assert!(matches!(NodesFile::open(&path), Err(OpenError::Locked)));
     }
 }

@@ -1,10 +1,11 @@
-//! The loop around a node: inputs go in, effects come out and are carried out in order.
+//! The event loop around a node: it feeds in inputs, and applies the effects in order.
 //!
 //! This is the only file that matches [`Effect`], without a wildcard arm, so that a new effect
 //! cannot be forgotten. The node is borrowed only inside one synchronous call, never across an
 //! await.
 //!
-//! What leaves after what is decided by the core's [`Queue`]; here files are written, and it is told so.
+//! The core's [`Queue`] decides the order of effects. The driver writes the files, and reports each
+//! completed write to the queue.
 
 mod clients;
 mod dataset;
@@ -42,13 +43,13 @@ use super::{
     disk::{self, NodesFile},
     link,
     log::{Log, MASTER, REPLICA},
-    outbound::{End, Outbound},
-    persist::Files,
-    programs::{self, Programs},
+    outbound::{CloseMode, Outbound},
+    persist::Persistence,
+    sentinel_scripts::{self, SentinelScripts},
 };
 
-/// The longest queue of a bus or replication link when `cluster-link-sendbuf-limit` is 0. A frame
-/// has some kilobytes: a peer that is so far behind does better with a new link.
+/// The send buffer limit of a bus or replication link when `cluster-link-sendbuf-limit` is 0. A
+/// frame is a few kilobytes, so a peer this far behind is better off reconnecting.
 const LINK_QUEUE_BYTES: u64 = 64 << 20;
 
 /// A node with its sockets, its file and its clocks.
@@ -59,28 +60,28 @@ pub(super) struct Driver {
     pub(super) clock: Clock,
     pub(super) log: Rc<Log>,
     queue: RefCell<Queue<Replies>>,
-    /// `None` while a helper thread has it, and without cluster mode.
+    /// `None` while a helper thread writes the file, and outside cluster mode.
     disk: RefCell<Option<NodesFile>>,
-    /// The configuration file of a sentinel, in which it remembers things.
+    /// The configuration file in which a sentinel saves its state.
     sentinel_file: Option<PathBuf>,
-    /// The last change of that file could not be written.
-    unsaved: Cell<bool>,
+    /// Whether the last write of `sentinel_file` failed.
+    has_save_failed: Cell<bool>,
     /// The warnings about unsupported settings that are in the log already and still apply.
     unsupported: RefCell<Vec<String>>,
     /// Scripts of a sentinel.
-    pub(super) programs: Programs,
+    pub(super) sentinel_scripts: SentinelScripts,
     /// The dataset on disk.
-    pub(super) files: Files,
+    pub(super) persistence: Persistence,
     links: RefCell<BTreeMap<LinkId, Link>>,
-    /// Links that broke while effects were carried out; the node is told afterwards.
-    lost: RefCell<Vec<(LinkId, DownReason)>>,
+    /// Links that broke while effects were applied. The node is notified afterwards.
+    broken_links: RefCell<Vec<(LinkId, DownReason)>>,
     clients: RefCell<BTreeMap<ClientId, Client>>,
     accepted: Cell<u64>,
     connected: Cell<u64>,
-    armed: Cell<time::Instant>,
+    timer_deadline: Cell<time::Instant>,
     rearm: Notify,
-    /// For connections over a cable that is cut, or mended.
-    cables: Notify,
+    /// Wakes links when `slotscope-cut` may have changed.
+    partition_change: Notify,
     exit: RefCell<Option<Exit>>,
     exiting: Notify,
 }
@@ -88,10 +89,9 @@ pub(super) struct Driver {
 /// The bus port is the client port plus this.
 const BUS_OFFSET: u16 = 10_000;
 
-/// The answer of a command that has done what it should.
 const OK: &[u8] = b"+OK\r\n";
 
-/// Replies that wait in the queue, and the task that waits for them to leave.
+/// Replies that are held in the queue, and a signal for when they are released.
 #[derive(Debug)]
 struct Replies {
     to: Option<(ClientId, ReplyBuf)>,
@@ -101,7 +101,6 @@ struct Replies {
 #[derive(Debug)]
 struct Link {
     out: Rc<Outbound>,
-    /// What it is for.
     purpose: Purpose,
     task: Option<task::AbortHandle>,
 }
@@ -112,10 +111,10 @@ struct Client {
     name: String,
 }
 
-/// What became of a batch of requests. Effects have not been carried out yet.
+/// The result of executing a batch of requests, before its effects are applied.
 #[derive(Debug)]
 pub(super) struct Batch {
-    /// Bytes that are done with.
+    /// The number of input bytes that were executed.
     pub consumed: usize,
     /// What the replies wait for.
     pub wait: Option<Wait>,
@@ -126,14 +125,14 @@ pub(super) struct Batch {
 /// Why a batch ends its connection.
 #[derive(Debug)]
 pub(super) enum Close {
-    /// A command said so.
-    Asked,
+    /// A command such as QUIT.
+    Requested,
     /// The client broke the protocol.
     Protocol(ProtocolError),
 }
 
 impl Driver {
-    /// Puts a node to work; `out` holds what it asked for so far.
+    /// Wraps a node. `out` holds the effects that it has produced so far.
     pub(super) fn new(
         node: Node,
         out: Outbox,
@@ -141,7 +140,7 @@ impl Driver {
         log: Rc<Log>,
         disk: Option<NodesFile>,
         sentinel_file: Option<PathBuf>,
-        files: Files,
+        persistence: Persistence,
     ) -> Rc<Self> {
         log.set_role(node.role_letter());
         let driver = Rc::new(Self {
@@ -153,46 +152,46 @@ impl Driver {
             queue: RefCell::default(),
             disk: RefCell::new(disk),
             sentinel_file,
-            unsaved: Cell::new(false),
-            programs: Programs::default(),
-            files,
+            has_save_failed: Cell::new(false),
+            sentinel_scripts: SentinelScripts::default(),
+            persistence,
             links: RefCell::default(),
-            lost: RefCell::default(),
+            broken_links: RefCell::default(),
             clients: RefCell::default(),
             accepted: Cell::new(0),
             connected: Cell::new(0),
-            armed: Cell::new(time::Instant::NEVER),
+            timer_deadline: Cell::new(time::Instant::NEVER),
             rearm: Notify::new(),
-            cables: Notify::new(),
+            partition_change: Notify::new(),
             exit: RefCell::new(None),
             exiting: Notify::new(),
         });
-        driver.follow_config();
+        driver.apply_config();
         driver
     }
 
-    /// One thing happened.
+    /// Passes an input to the node, and applies the effects.
     pub(super) fn handle(self: &Rc<Self>, input: Input<'_>) {
         self.node.borrow_mut().handle(self.clock.now(), input, &mut self.out.borrow_mut());
-        self.carry_out();
+        self.apply_effects();
     }
 
     /// How long to wait before the node gets more input (`key-load-delay`).
-    pub(super) fn pause(&self) -> Duration {
+    pub(super) fn take_delay(&self) -> Duration {
         Duration::from_micros(self.out.borrow_mut().take_sleep())
     }
 
-    /// Reads something of the configuration in force.
+    /// Reads from the current configuration.
     pub(super) fn config<T>(&self, read: impl FnOnce(&Config) -> T) -> T {
         read(self.node.borrow().config())
     }
 
-    /// Carries out what the node has asked for, as far as no write to the disk is under way.
-    pub(super) fn carry_out(self: &Rc<Self>) {
+    /// Applies the node's effects, except those that wait for a disk write.
+    pub(super) fn apply_effects(self: &Rc<Self>) {
         loop {
             self.queue.borrow_mut().take(&mut self.out.borrow_mut());
             self.run_queue();
-            let Some((link, why)) = self.lost.borrow_mut().pop() else { break };
+            let Some((link, why)) = self.broken_links.borrow_mut().pop() else { break };
             let input = Input::LinkDown { link, why };
             self.node.borrow_mut().handle(self.clock.now(), input, &mut self.out.borrow_mut());
         }
@@ -200,25 +199,26 @@ impl Driver {
             task::spawn_blocking(move || drop(garbage));
         }
         let wake = self.node.borrow().next_wake();
-        if wake < self.armed.get() {
-            self.armed.set(wake);
+        if wake < self.timer_deadline.get() {
+            self.timer_deadline.set(wake);
             self.rearm.notify_one();
         }
     }
 
-    /// Carries out what the node has asked for; the replies leave when they may. Resolves then.
-    pub(super) fn carry_out_with(
+    /// Applies the node's effects, and holds replies until `wait` is satisfied. The receiver
+    /// resolves when they are released.
+    pub(super) fn apply_effects_then_reply(
         self: &Rc<Self>,
         wait: Wait,
         to: Option<(ClientId, ReplyBuf)>,
     ) -> oneshot::Receiver<()> {
-        let (done, left) = oneshot::channel();
+        let (done, released) = oneshot::channel();
         self.queue.borrow_mut().take_with(&mut self.out.borrow_mut(), wait, Replies { to, done });
-        self.carry_out();
-        left
+        self.apply_effects();
+        released
     }
 
-    /// Does what may be done now.
+    /// Processes all queue entries that are ready.
     fn run_queue(self: &Rc<Self>) {
         if self.queue.borrow().is_empty() {
             return;
@@ -226,14 +226,14 @@ impl Driver {
         let now = self.clock.now().mono;
         loop {
             let Some(order) = self.queue.borrow_mut().next_order(now) else { break };
-            self.order(order);
+            self.start_disk_operation(order);
         }
-        // Before anything that was answered leaves.
-        self.files.write_through();
+        // Write the AOF before any reply is sent.
+        self.persistence.write_through();
         loop {
             let Some(next) = self.queue.borrow_mut().next(now) else { return };
             match next {
-                Leaving::Effect(effect) => self.carry(effect),
+                Leaving::Effect(effect) => self.apply(effect),
                 Leaving::Replies(replies) => self.release(replies),
             }
         }
@@ -241,7 +241,7 @@ impl Driver {
 
     fn release(&self, Replies { to, done }: Replies) {
         if let Some((client, mut reply)) = to {
-            if self.unsaved.get() && reply.as_bytes().ends_with(OK) {
+            if self.has_save_failed.get() && reply.as_bytes().ends_with(OK) {
                 reply.truncate(reply.as_bytes().len() - OK.len());
                 reply.error("ERR Failed to save config file. Check server logs.");
             }
@@ -249,11 +249,11 @@ impl Driver {
                 client.out.push(reply.as_bytes());
             }
         }
-        // The connection may be gone meanwhile: then nobody waits.
-        let _nobody_waits = done.send(());
+        // The connection may have closed meanwhile.
+        let _closed = done.send(());
     }
 
-    fn carry(self: &Rc<Self>, effect: Effect) {
+    fn apply(self: &Rc<Self>, effect: Effect) {
         match effect {
             Effect::Persist { image, durability } => self.persist(image, durability),
             Effect::Dial { link, to, purpose } => {
@@ -276,24 +276,24 @@ impl Driver {
                     task.abort();
                 }
             }
-            Effect::Reply { client, bytes } => self.feed(client, &bytes),
+            Effect::Reply { client, bytes } => self.send_reply(client, &bytes),
             Effect::Snapshot { client, head, dataset, framing } => {
                 self.send_snapshot(client, snapshot::SnapshotReply { head, dataset, framing });
             }
             Effect::Push { client, bytes } => self.push(client, &bytes),
             Effect::CloseClient { client } => {
                 if let Some(client) = self.clients.borrow_mut().remove(&client) {
-                    client.out.finish(End::Flushed);
+                    client.out.close(CloseMode::Flushed);
                 }
             }
             Effect::Resume { client } => self.resume(client),
-            Effect::Disk(order) => self.order(order),
-            Effect::Script(order) => programs::obey(self, order),
+            Effect::Disk(order) => self.start_disk_operation(order),
+            Effect::Script(order) => sentinel_scripts::handle_order(self, order),
             Effect::Log { level, line } => self.log.line(level, &line),
             Effect::Notice(notice) => match notice {
                 Notice::BecameMaster { .. } => self.log.set_role(MASTER),
                 Notice::BecameReplica { .. } => self.log.set_role(REPLICA),
-                Notice::ConfigChanged => self.follow_config(),
+                Notice::ConfigChanged => self.apply_config(),
             },
             Effect::Exit(exit) => {
                 *self.exit.borrow_mut() = Some(exit);
@@ -302,16 +302,17 @@ impl Driver {
         }
     }
 
-    /// Writes `nodes.conf`; the queue goes on when that is done. If the file must be synced, a
-    /// helper thread waits for the disk.
+    /// Writes `nodes.conf`, which unblocks the queue. A write that needs a sync runs on a helper
+    /// thread.
     fn persist(self: &Rc<Self>, image: Image, durability: Durability) {
         if let Some(path) = &self.sentinel_file {
             let written = disk::rewrite(path, &image.0);
-            self.unsaved.set(written.is_err());
+            self.has_save_failed.set(written.is_err());
             self.queue.borrow_mut().persisted();
             return match written {
                 Ok(()) => self.log.notice("Sentinel new configuration saved on disk"),
-                // It goes on, and votes, as in Redis. After a restart it may vote again in the same epoch.
+                // As in Redis, the sentinel keeps running and voting. After a restart it may vote
+                // again in the same epoch.
                 Err(error) => self.log.warning(&format!(
                     "WARNING: Sentinel was not able to save the new configuration on disk!!!: {error}"
                 )),
@@ -320,7 +321,7 @@ impl Driver {
         let Some(mut disk) = self.disk.borrow_mut().take() else {
             return self.queue.borrow_mut().persisted();
         };
-        if !disk.waits_for(durability) {
+        if !disk.needs_sync(durability) {
             return match disk.replace(&image.0, durability) {
                 Ok(()) => self.persisted(disk),
                 Err(error) => self.persist_failed(&error.to_string()),
@@ -335,7 +336,7 @@ impl Driver {
             match written.await {
                 Ok((disk, Ok(()))) => {
                     driver.persisted(disk);
-                    driver.carry_out();
+                    driver.apply_effects();
                 }
                 Ok((_, Err(error))) => driver.persist_failed(&error.to_string()),
                 Err(error) => driver.persist_failed(&error.to_string()),
@@ -348,7 +349,7 @@ impl Driver {
         self.queue.borrow_mut().persisted();
     }
 
-    /// The queue stays closed, so nothing that depended on the file ever leaves.
+    /// Exits. The queue stays blocked, so no effect that depends on the file is applied.
     fn persist_failed(&self, error: &str) {
         self.log.warning(&format!("Could not write the cluster config file: {error}"));
         self.log.warning("Fatal: can't update cluster config file.");
@@ -356,10 +357,10 @@ impl Driver {
         self.exiting.notify_one();
     }
 
-    fn follow_config(&self) {
-        self.follow_level(self.config(|config| config.loglevel));
+    fn apply_config(&self) {
+        self.set_log_level(self.config(|config| config.loglevel));
         self.config(|config| {
-            self.files.follow_config(config);
+            self.persistence.apply_config(config);
             self.queue.borrow_mut().follow(config);
         });
         let unsupported = self.config(Config::unsupported);
@@ -367,31 +368,32 @@ impl Driver {
         for line in unsupported.iter().filter(|line| !logged.contains(line)) {
             self.log.warning(line);
         }
-        self.cables.notify_waiters();
+        self.partition_change.notify_waiters();
     }
 
-    /// Resolves when a cable may have been cut or mended.
-    pub(super) async fn cables_changed(&self) {
-        self.cables.notified().await;
+    /// Resolves when `slotscope-cut` may have changed.
+    pub(super) async fn partition_changed(&self) {
+        self.partition_change.notified().await;
     }
 
-    /// Resolves when no cable to this node is cut. Nothing is lost meanwhile: it waits.
-    pub(super) async fn reaches(&self, port: u16) {
+    /// Resolves when `slotscope-cut` does not block this port. Traffic is delayed meanwhile, not
+    /// dropped.
+    pub(super) async fn wait_until_reachable(&self, port: u16) {
         let bus = port.checked_sub(BUS_OFFSET);
         while self.config(|config| config.cut.iter().any(|cut| *cut == port || Some(*cut) == bus)) {
-            self.cables_changed().await;
+            self.partition_changed().await;
         }
     }
 
-    fn follow_level(&self, level: Level) {
+    fn set_log_level(&self, level: Level) {
         self.log.set_level(level);
         self.out.borrow_mut().set_level(level);
     }
 
     // Commands.
 
-    /// Runs the whole requests at the front of `bytes`, up to one whose answer has to wait, and
-    /// ends the batch.
+    /// Executes the complete requests at the start of `bytes`, up to the first whose reply has to
+    /// wait.
     pub(super) fn run_batch(
         &self,
         id: ClientId,
@@ -403,7 +405,7 @@ impl Driver {
         let mut node = self.node.borrow_mut();
         let mut out = self.out.borrow_mut();
         let mut batch = Batch { consumed: 0, wait: None, closes: None };
-        let mut promises = false;
+        let mut needs_persist = false;
         let mut since = Instant::now();
         while batch.closes.is_none() {
             match parser.next(bytes.get(batch.consumed..).unwrap_or(&[])) {
@@ -425,9 +427,9 @@ impl Driver {
                     node.took(now, id, &request.args(), u64::try_from(us).unwrap_or(u64::MAX));
                     match outcome {
                         Outcome::Done | Outcome::Silent => {}
-                        // What follows would be answered, or push bytes, before this reply.
+                        // Later commands would reply, or push data, ahead of this reply.
                         Outcome::AfterPersist => {
-                            promises = true;
+                            needs_persist = true;
                             break;
                         }
                         outcome @ (Outcome::Blocked | Outcome::Postponed) => {
@@ -439,7 +441,7 @@ impl Driver {
                             }
                             break;
                         }
-                        Outcome::Close => batch.closes = Some(Close::Asked),
+                        Outcome::Close => batch.closes = Some(Close::Requested),
                     }
                 }
                 Err(error) => {
@@ -449,22 +451,22 @@ impl Driver {
             }
         }
         node.settle(now, &mut out);
-        batch.wait = self.queue.borrow().judge(now.mono, &mut out, promises);
+        batch.wait = self.queue.borrow().judge(now.mono, &mut out, needs_persist);
         let level = node.config().loglevel;
         drop((node, out));
-        self.follow_level(level);
+        self.set_log_level(level);
         batch
     }
 
     // Links.
 
-    /// An incoming link on the bus port.
-    pub(super) fn accepted_link(&self) -> LinkId {
+    /// Allocates the id for an incoming bus link.
+    pub(super) fn next_accepted_link(&self) -> LinkId {
         self.accepted.set(self.accepted.get() + 1);
         LinkId::accepted(self.accepted.get())
     }
 
-    /// Registers a link and starts its task, which `start` makes.
+    /// Registers a link, and spawns the future that `start` returns.
     pub(super) fn add_link<F>(
         self: &Rc<Self>,
         id: LinkId,
@@ -486,7 +488,7 @@ impl Driver {
         self.links.borrow().contains_key(&id)
     }
 
-    /// A link's task ends: the node is told, unless it hung up itself.
+    /// Reports a closed link to the node, unless the node closed it.
     pub(super) fn link_down(self: &Rc<Self>, id: LinkId, why: DownReason) {
         if self.links.borrow_mut().remove(&id).is_some() {
             self.handle(Input::LinkDown { link: id, why });
@@ -498,10 +500,10 @@ impl Driver {
         let Some(link) = links.get(&id) else { return };
         link.out.push(bytes);
         if link.purpose == Purpose::Migration {
-            // The node keeps these in bounds itself: one command's keys, or what `note_unsent` allows.
+            // The node bounds this buffer itself: one command's keys, or what `note_unsent` allows.
             return;
         }
-        let queued = link.out.waiting() as u64;
+        let queued = link.out.pending() as u64;
         let limit = match self.config(|config| config.cluster_link_sendbuf_limit) {
             0 => LINK_QUEUE_BYTES,
             limit => limit,
@@ -510,17 +512,17 @@ impl Driver {
             if let Some(Link { task: Some(task), .. }) = links.remove(&id) {
                 task.abort();
             }
-            self.lost.borrow_mut().push((id, DownReason::Overflow { queued }));
+            self.broken_links.borrow_mut().push((id, DownReason::Overflow { queued }));
         }
     }
 
-    // Time and the end.
+    // Timers and shutdown.
 
     /// Wakes the node at its deadlines, forever.
-    pub(super) async fn keep_time(self: Rc<Self>) {
+    pub(super) async fn run_timers(self: Rc<Self>) {
         loop {
             let wake = self.node.borrow().next_wake();
-            self.armed.set(wake);
+            self.timer_deadline.set(wake);
             match self.clock.instant(wake) {
                 None => self.rearm.notified().await,
                 Some(at) => tokio::select! {
@@ -531,29 +533,29 @@ impl Driver {
         }
     }
 
-    /// Asks for a clean end, behind everything that the node asked for before.
+    /// Requests a clean shutdown, after all pending effects.
     pub(super) fn shut_down(self: &Rc<Self>, signal: Signal) {
         self.handle(Input::Terminate(signal));
     }
 
-    /// Asks for an end at once.
-    pub(super) fn insist(&self) {
+    /// Requests an immediate exit.
+    pub(super) fn exit_now(&self) {
         *self.exit.borrow_mut() = Some(Exit::Fatal);
         self.exiting.notify_one();
     }
 
-    /// Resolves when the process is to end.
+    /// Resolves when the process should exit.
     pub(super) async fn exit(&self) -> Exit {
         loop {
-            let asked = self.exit.borrow_mut().take();
-            match asked {
+            let requested = self.exit.borrow_mut().take();
+            match requested {
                 Some(exit) => return exit,
                 None => self.exiting.notified().await,
             }
         }
     }
 
-    /// Resolves when every client has got what was queued for it.
+    /// Resolves when all clients' output buffers are empty.
     pub(super) async fn flush(&self) {
         let outs: Vec<_> = self.clients.borrow().values().map(|c| Rc::clone(&c.out)).collect();
         for out in outs {
@@ -561,7 +563,7 @@ impl Driver {
         }
     }
 
-    /// A line of the driver's own.
+    /// Writes a log line.
     pub(super) fn log(&self, level: Level, line: &str) {
         self.log.line(level, line);
     }

@@ -1,4 +1,4 @@
-//! Links of the cluster bus and of replication: dial, cut frames, send.
+//! Cluster bus and replication links: connecting, framing and sending.
 
 use std::{io, net::SocketAddr, rc::Rc, sync::Arc, time::Duration};
 
@@ -16,13 +16,13 @@ use tokio::{
 
 use super::{driver::Driver, listen, outbound::Outbound};
 
-/// The least room before each read; a heartbeat has some 3 KiB.
+/// The minimum buffer space for a read. A heartbeat is about 3 KiB.
 const READ_BYTES: usize = 16 << 10;
-/// No attempt to connect takes longer, however long the node timeout is: Redis drops a link that
-/// did not answer for half of it anyway.
+/// The upper limit of the connect timeout. Redis drops a link that is silent for half the node
+/// timeout anyway.
 const DIAL_MAX: Duration = Duration::from_secs(60);
 
-/// Looks a name up and connects to the first address that it has.
+/// Resolves a host name, and connects to the first address that answers.
 pub(super) async fn dial_host(
     driver: Rc<Driver>,
     id: LinkId,
@@ -38,7 +38,7 @@ pub(super) async fn dial_host(
     }
 }
 
-/// Looks a name up for a sentinel.
+/// Resolves a host name for a sentinel.
 pub(super) async fn resolve(driver: Rc<Driver>, host: Arc<str>) {
     let found = net::lookup_host((&*host, 0)).await.ok();
     let ip = found.and_then(|mut all| all.next()).map(|found| found.ip().to_canonical());
@@ -56,7 +56,7 @@ pub(super) async fn dial(
     connect(driver, id, &[SocketAddr::new(to.ip, to.port)], purpose, out).await;
 }
 
-/// The same with the first of several addresses that answers.
+/// Connects to the first target that answers, and serves the link.
 async fn connect(
     driver: Rc<Driver>,
     id: LinkId,
@@ -64,12 +64,12 @@ async fn connect(
     purpose: Purpose,
     out: Rc<Outbound>,
 ) {
-    let patience = driver.config(|config| match purpose {
+    let timeout = driver.config(|config| match purpose {
         Purpose::Bus => Duration::from_millis(config.cluster_node_timeout_ms.max(100)),
         Purpose::Replication => Duration::from_secs(config.repl_timeout_s),
         // The node hangs up when its command's timeout is over.
         Purpose::Migration => DIAL_MAX,
-        // A sentinel dials again each second, and gives up what does not answer.
+        // A sentinel redials every second, and closes unresponsive links itself.
         Purpose::Watch => DIAL_MAX,
     });
     let to = targets.first().map_or(0, SocketAddr::port);
@@ -78,26 +78,26 @@ async fn connect(
         .config(|config| config.value("bind-source-addr"))
         .filter(|source| !source.is_empty() && purpose != Purpose::Migration);
     let connecting = async {
-        driver.reaches(to).await;
+        driver.wait_until_reachable(to).await;
         match source {
             Some(source) => connect_from(&source, targets).await,
             None => TcpStream::connect(targets).await,
         }
     };
-    let connected = time::timeout(patience.min(DIAL_MAX), connecting).await;
+    let connected = time::timeout(timeout.min(DIAL_MAX), connecting).await;
     let stream = match connected {
         Err(_) => return driver.link_down(id, DownReason::Unreachable),
-        Ok(Err(error)) => return driver.link_down(id, reason(&error)),
+        Ok(Err(error)) => return driver.link_down(id, down_reason(&error)),
         Ok(Ok(stream)) => stream,
     };
     let local = match stream.local_addr() {
-        // A port of the dynamic range that nobody listens on may be dialled *from* itself: TCP
-        // then connects the socket to itself.
+        // If a closed port is in the ephemeral range, the system may pick it as the source port
+        // too, and TCP connects the socket to itself.
         Ok(local) if targets.contains(&local) => return driver.link_down(id, DownReason::Refused),
         Ok(local) => local.ip().to_canonical(),
-        Err(error) => return driver.link_down(id, reason(&error)),
+        Err(error) => return driver.link_down(id, down_reason(&error)),
     };
-    listen::tune(&stream, driver.config(|config| config.tcp_keepalive_s));
+    listen::set_socket_options(&stream, driver.config(|config| config.tcp_keepalive_s));
     driver.handle(Input::LinkUp { link: id, local });
     serve(driver, id, (stream, to), purpose, out).await;
 }
@@ -129,8 +129,8 @@ fn bound_socket(source: SocketAddr) -> io::Result<TcpSocket> {
     Ok(socket)
 }
 
-/// Serves a connected link until one side ends it. `to` is the port that was dialled; 0 if the
-/// other side did.
+/// Serves a connected link until one side closes it. `to` is the dialled port, or 0 for an incoming
+/// link.
 pub(super) async fn serve(
     driver: Rc<Driver>,
     id: LinkId,
@@ -141,14 +141,14 @@ pub(super) async fn serve(
     let (mut read, write) = stream.split();
     let mut bytes = Vec::new();
     let why = loop {
-        driver.reaches(to).await;
+        driver.wait_until_reachable(to).await;
         if let Err(error) = out.write_to(&write) {
-            break reason(&error);
+            break down_reason(&error);
         }
         if purpose == Purpose::Migration
-            && driver.node.borrow_mut().note_unsent(id, out.waiting() as u64)
+            && driver.node.borrow_mut().note_unsent(id, out.pending() as u64)
         {
-            // Clients come first, between any two pieces of a copy.
+            // Let clients run between the chunks of a migration.
             task::yield_now().await;
             driver.handle(Input::Wake);
         }
@@ -156,19 +156,19 @@ pub(super) async fn serve(
         tokio::select! {
             n = read.read_buf(&mut bytes) => match n {
                 Ok(0) => break DownReason::Closed,
-                Ok(_) => if let Err(why) = take(&driver, id, purpose, &mut bytes) {
+                Ok(_) => if let Err(why) = deliver(&driver, id, purpose, &mut bytes) {
                     break why;
                 },
-                Err(error) => break reason(&error),
+                Err(error) => break down_reason(&error),
             },
             ready = writable(&write, &out) => if let Err(error) = ready {
-                break reason(&error);
+                break down_reason(&error);
             },
             () = out.changed() => {}
-            () = driver.cables_changed() => {}
+            () = driver.partition_changed() => {}
         }
         if purpose == Purpose::Replication {
-            let pause = driver.pause();
+            let pause = driver.take_delay();
             if !pause.is_zero() {
                 time::sleep(pause).await;
             }
@@ -179,8 +179,8 @@ pub(super) async fn serve(
     driver.link_down(id, why);
 }
 
-/// Hands over what has come; keeps the beginning of a frame that is not whole yet.
-fn take(
+/// Passes received data to the node, and keeps an incomplete frame in the buffer.
+fn deliver(
     driver: &Rc<Driver>,
     id: LinkId,
     purpose: Purpose,
@@ -193,34 +193,34 @@ fn take(
         }
         Purpose::Bus => {
             let limit = driver.config(|config| config.bus_frame_limit);
-            let mut at = 0;
+            let mut offset = 0;
             // The node may hang up in the middle: the rest is ignored.
             while driver.has_link(id) {
-                let rest = bytes.get(at..).unwrap_or(&[]);
+                let rest = bytes.get(offset..).unwrap_or(&[]);
                 match bus::cut(rest, limit) {
                     Ok(None) => break,
                     Ok(Some(len)) => {
                         driver.handle(Input::Frame { link: id, bytes: &rest[..len] });
-                        at += len;
+                        offset += len;
                     }
-                    // The node says so in the log.
+                    // The node logs this.
                     Err(_) => return Err(DownReason::Garbage),
                 }
             }
-            bytes.drain(..at);
+            bytes.drain(..offset);
         }
     }
     Ok(())
 }
 
 async fn writable(write: &WriteHalf<'_>, out: &Outbound) -> io::Result<()> {
-    if out.waiting() == 0 {
+    if out.pending() == 0 {
         return std::future::pending().await;
     }
     write.writable().await
 }
 
-fn reason(error: &io::Error) -> DownReason {
+fn down_reason(error: &io::Error) -> DownReason {
     match error.kind() {
         io::ErrorKind::ConnectionRefused => DownReason::Refused,
         io::ErrorKind::ConnectionReset

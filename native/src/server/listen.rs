@@ -1,4 +1,4 @@
-//! Listening sockets: where they are bound, who is let in.
+//! Binds listening sockets, and accepts or rejects connections.
 
 use std::{
     io::{self, Write as _},
@@ -42,7 +42,7 @@ pub(super) fn bind(config: &Config, port: u16) -> anyhow::Result<Vec<TcpListener
         let bound = resolve(name, port).and_then(|address| bind_one(address, config.tcp_backlog));
         match bound {
             Ok(listener) => listeners.push(listener),
-            // Such as `-::1` where there is no IPv6. A port in use is never meant by it.
+            // For example `-::1` without IPv6. A port in use is still an error.
             Err(error) if optional && error.kind() != io::ErrorKind::AddrInUse => {}
             Err(error) => {
                 bail!(
@@ -77,9 +77,9 @@ fn bind_one(address: SocketAddr, backlog: u32) -> io::Result<TcpListener> {
     TcpListener::from_std(socket.into())
 }
 
-/// No delay for small packets; a sign of life from a silent peer after `keepalive_s`.
-pub(super) fn tune(stream: &TcpStream, keepalive_s: u64) {
-    // A peer that is gone already makes these fail; the next read tells.
+/// Sets `TCP_NODELAY` and TCP keepalive.
+pub(super) fn set_socket_options(stream: &TcpStream, keepalive_s: u64) {
+    // These calls fail if the peer is gone, which the next read detects.
     drop(stream.set_nodelay(true));
     if keepalive_s > 0 {
         let after = Duration::from_secs(keepalive_s);
@@ -90,23 +90,23 @@ pub(super) fn tune(stream: &TcpStream, keepalive_s: u64) {
 }
 
 /// Accepts clients, forever.
-pub(super) async fn clients(driver: Rc<Driver>, listener: TcpListener) {
+pub(super) async fn accept_clients(driver: Rc<Driver>, listener: TcpListener) {
     loop {
         match listener.accept().await {
-            Ok((stream, peer)) => welcome(&driver, stream, peer),
-            Err(error) => pause(&driver, &error).await,
+            Ok((stream, peer)) => admit_client(&driver, stream, peer),
+            Err(error) => back_off(&driver, &error).await,
         }
     }
 }
 
 /// Accepts nodes on the bus port, forever.
-pub(super) async fn nodes(driver: Rc<Driver>, listener: TcpListener) {
+pub(super) async fn accept_bus_links(driver: Rc<Driver>, listener: TcpListener) {
     loop {
         match listener.accept().await {
             Ok((stream, peer)) => {
                 let Ok(local) = stream.local_addr() else { continue };
-                tune(&stream, driver.config(|config| config.tcp_keepalive_s));
-                let id = driver.accepted_link();
+                set_socket_options(&stream, driver.config(|config| config.tcp_keepalive_s));
+                let id = driver.next_accepted_link();
                 driver.add_link(id, Purpose::Bus, |out| {
                     link::serve(Rc::clone(&driver), id, (stream, 0), Purpose::Bus, out)
                 });
@@ -116,26 +116,26 @@ pub(super) async fn nodes(driver: Rc<Driver>, listener: TcpListener) {
                     local: local.ip().to_canonical(),
                 });
             }
-            Err(error) => pause(&driver, &error).await,
+            Err(error) => back_off(&driver, &error).await,
         }
     }
 }
 
-async fn pause(driver: &Driver, error: &io::Error) {
+async fn back_off(driver: &Driver, error: &io::Error) {
     driver.log(Level::Warning, &format!("Error accepting a connection: {}", error_text(error)));
     time::sleep(ACCEPT_PAUSE).await;
 }
 
-fn welcome(driver: &Rc<Driver>, stream: TcpStream, peer: SocketAddr) {
+fn admit_client(driver: &Rc<Driver>, stream: TcpStream, peer: SocketAddr) {
     let refusal = driver.config(|config| refusal(config, driver.connections(), Some(peer.ip())));
     if let Some(refusal) = refusal {
         // Best effort: the client may not even read it.
         if let Ok(mut stream) = stream.into_std() {
             drop(stream.write_all(refusal.as_bytes()));
         }
-        return driver.rejected();
+        return driver.count_rejected();
     }
-    tune(&stream, driver.config(|config| config.tcp_keepalive_s));
+    set_socket_options(&stream, driver.config(|config| config.tcp_keepalive_s));
     let addr = |at: SocketAddr| Addr { ip: at.ip().to_canonical(), port: at.port() };
     let local = stream.local_addr().ok().map(addr);
     let remote = addr(peer);
@@ -152,13 +152,13 @@ pub(super) fn bind_unix(path: &str, permissions: &str) -> anyhow::Result<UnixLis
         .map_err(|error| anyhow!("Failed opening Unix socket: bind: {}", error_text(&error)))
 }
 
-/// Accepts clients of this machine, forever.
-pub(super) async fn neighbours(driver: Rc<Driver>, listener: UnixListener) {
+/// Accepts clients on the Unix socket, forever.
+pub(super) async fn accept_unix_clients(driver: Rc<Driver>, listener: UnixListener) {
     loop {
         let stream = match listener.accept().await {
             Ok((stream, _)) => stream,
             Err(error) => {
-                pause(&driver, &error).await;
+                back_off(&driver, &error).await;
                 continue;
             }
         };
@@ -167,7 +167,7 @@ pub(super) async fn neighbours(driver: Rc<Driver>, listener: UnixListener) {
             if let Ok(mut stream) = stream.into_std() {
                 drop(stream.write_all(refusal.as_bytes()));
             }
-            driver.rejected();
+            driver.count_rejected();
             continue;
         }
         let path = driver.config(|config| config.unixsocket.clone());
@@ -177,7 +177,7 @@ pub(super) async fn neighbours(driver: Rc<Driver>, listener: UnixListener) {
     }
 }
 
-/// Why a client is not let in, as an error reply; `peer` is `None` for a unix socket.
+/// The error reply for a client that must be rejected. `peer` is `None` for a Unix socket.
 fn refusal(config: &Config, connections: usize, peer: Option<IpAddr>) -> Option<&'static str> {
     if connections >= usize::try_from(config.maxclients).unwrap_or(usize::MAX) {
         return Some(if config.cluster_enabled {
@@ -186,9 +186,9 @@ fn refusal(config: &Config, connections: usize, peer: Option<IpAddr>) -> Option<
             "-ERR max number of clients reached\r\n"
         });
     }
-    let is_near = peer.is_none_or(|peer| peer.to_canonical().is_loopback());
-    let open = config.protected_mode && config.requirepass.is_empty();
-    (open && !is_near).then_some(
+    let is_local = peer.is_none_or(|peer| peer.to_canonical().is_loopback());
+    let is_protected = config.protected_mode && config.requirepass.is_empty();
+    (is_protected && !is_local).then_some(
         "-DENIED Redis is running in protected mode because protected mode is enabled and no \
          password is set for the default user. Only clients on this machine are served then. To \
          serve others, set a password with requirepass (from this machine: CONFIG SET requirepass \
@@ -202,22 +202,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn strangers_need_a_password() {
+    fn remote_clients_need_a_password() {
         let mut config = Config::default();
-        let here = IpAddr::from([127, 0, 0, 1]);
-        let there = IpAddr::from([10, 0, 0, 7]);
-        assert_eq!(refusal(&config, 0, Some(here)), None);
+        let local = IpAddr::from([127, 0, 0, 1]);
+        let remote = IpAddr::from([10, 0, 0, 7]);
+        assert_eq!(refusal(&config, 0, Some(local)), None);
         assert_eq!(refusal(&config, 0, "::ffff:127.0.0.1".parse().ok()), None);
-        assert!(refusal(&config, 0, Some(there)).is_some_and(|text| text.starts_with("-DENIED ")));
+        assert!(refusal(&config, 0, Some(remote)).is_some_and(|text| text.starts_with("-DENIED ")));
         config.requirepass = "secret".into();
-        assert_eq!(refusal(&config, 0, Some(there)), None);
+        assert_eq!(refusal(&config, 0, Some(remote)), None);
         config.requirepass.clear();
         config.protected_mode = false;
-        assert_eq!(refusal(&config, 0, Some(there)), None);
+        assert_eq!(refusal(&config, 0, Some(remote)), None);
         config.maxclients = 3;
-        assert_eq!(refusal(&config, 2, Some(here)), None);
+        assert_eq!(refusal(&config, 2, Some(local)), None);
         let full = Some("-ERR max number of clients reached\r\n");
-        assert_eq!(refusal(&config, 3, Some(here)), full);
+        assert_eq!(refusal(&config, 3, Some(local)), full);
         assert_eq!(refusal(&config, 3, None), full, "a unix socket is no exception");
     }
 

@@ -10,7 +10,7 @@ use std::{
 use jiff::{Zoned, fmt::strtime};
 use slotscope_core::io::Level;
 
-/// Where log lines go, and who they say is speaking.
+/// The log's destination and level, and the role letter for its lines.
 #[derive(Debug)]
 pub(super) struct Log {
     file: RefCell<Option<File>>,
@@ -51,7 +51,7 @@ impl Log {
             return;
         }
         let line = format(std::process::id(), self.role.get(), &Zoned::now(), level, text);
-        // One write a line: lines of several processes in one file stay whole.
+        // One write per line, so that processes that share a file do not interleave.
         let written = match &mut *self.file.borrow_mut() {
             Some(file) => file.write_all(line.as_bytes()),
             None => io::stdout().lock().write_all(line.as_bytes()),
@@ -79,7 +79,7 @@ pub(super) const REPLICA: char = 'S';
 
 fn format(pid: u32, role: char, at: &Zoned, level: Level, text: &str) -> String {
     let mark = level.mark();
-    // A peer's words may be part of the text; a line of the log stays one line.
+    // The text may quote a peer, and must stay on one line.
     let text = text.replace(['\r', '\n'], " ");
     match strtime::format("%d %b %Y %H:%M:%S%.3f", at) {
         Ok(time) => format!("{pid}:{role} {time} {mark} {text}\n"),

@@ -1,7 +1,7 @@
-//! `slotscope server`: one node on real sockets, until it is told to stop.
+//! `slotscope server`: runs one node on real sockets and files.
 //!
-//! [`driver`] is the loop around the node; [`listen`], [`client`] and [`link`] feed it from
-//! sockets, [`disk`] keeps `nodes.conf`, [`outbound`] is the way out of a socket.
+//! [`driver`] is the event loop around the node. [`listen`], [`client`] and [`link`] feed it from
+//! sockets, [`outbound`] buffers output, [`disk`] writes `nodes.conf`, and [`persist`] the dataset.
 
 mod busy;
 mod client;
@@ -15,8 +15,8 @@ mod log;
 mod options;
 mod outbound;
 mod persist;
-mod programs;
 mod script;
+mod sentinel_scripts;
 
 use std::{
     env, fs, panic,
@@ -41,7 +41,7 @@ use self::{
     driver::Driver,
     log::{Log, MASTER},
     options::Options,
-    persist::{Files, LoadError},
+    persist::{LoadError, Persistence},
 };
 pub(crate) use self::{
     disk::rewrite as replace_file,
@@ -56,16 +56,16 @@ use crate::{
     terminal::{complain, say},
 };
 
-/// The word that makes a server a sentinel.
+/// The flag that makes a server a sentinel.
 pub(crate) const SENTINEL: &str = "--sentinel";
 
-/// File descriptors beside those of clients: listeners, links to peers, files.
+/// File descriptors in addition to `maxclients`: listeners, links and files.
 const RESERVED_FILES: u64 = 4096;
 
-/// Time to send what is queued for clients when the process ends.
-const LAST_WORDS: Duration = Duration::from_millis(100);
+/// How long to flush client output at shutdown.
+const FINAL_FLUSH_TIMEOUT: Duration = Duration::from_millis(100);
 
-/// In the form in which scripts look for the version of Redis.
+/// The version in the format of `redis-server --version`, which scripts parse.
 fn version() -> String {
     format!(
         "Redis server v=7.0.15 sha={} malloc=mimalloc bits={} build=slotscope-{}",
@@ -91,23 +91,23 @@ Examples:
 
 This is Slotscope, called by the name of redis-server; `slotscope --help` shows the rest of it.";
 
-/// A panic is a bug of ours: the process ends at once, before it sends or writes anything wrong.
-/// One panic of the script library is no bug, see [`script::is_lack_of_room`].
-fn end_with_a_panic() {
+/// Aborts on any panic, before a bug can send or write anything wrong. The exception is
+/// [`script::is_stack_exhausted`], which is not a bug.
+fn abort_on_panic() {
     let report = panic::take_hook();
     panic::set_hook(Box::new(move |info| {
-        if !script::is_lack_of_room(info.payload()) {
+        if !script::is_stack_exhausted(info.payload()) {
             report(info);
             process::abort();
         }
     }));
 }
 
-/// Runs a server, or a sentinel, with the words of its command line.
+/// Runs a server or sentinel with these command-line arguments.
 pub(crate) fn run(args: &[String]) -> ExitCode {
-    let words: Vec<&String> = args.iter().filter(|word| *word != SENTINEL).collect();
-    if let [word] = *words {
-        let text = match word.as_str() {
+    let other_args: Vec<&String> = args.iter().filter(|arg| *arg != SENTINEL).collect();
+    if let [arg] = *other_args {
+        let text = match arg.as_str() {
             "-v" | "--version" => Some(version()),
             "-h" | "--help" => Some(USAGE.to_owned()),
             _ => None,
@@ -117,16 +117,16 @@ pub(crate) fn run(args: &[String]) -> ExitCode {
             return ExitCode::SUCCESS;
         }
     }
-    end_with_a_panic();
+    abort_on_panic();
     platform::disable_huge_pages();
-    let is_sentinel = args.iter().any(|word| word == SENTINEL);
-    let read = if is_sentinel {
-        let others = args.iter().filter(|word| *word != SENTINEL).cloned();
-        options::read_sentinel(&others.collect::<Vec<_>>())
+    let is_sentinel = args.iter().any(|arg| arg == SENTINEL);
+    let parsed = if is_sentinel {
+        let others = args.iter().filter(|arg| *arg != SENTINEL).cloned();
+        options::parse_sentinel(&others.collect::<Vec<_>>())
     } else {
-        options::read(args)
+        options::parse(args)
     };
-    let options = match read.and_then(check) {
+    let options = match parsed.and_then(validate) {
         Ok(options) => options,
         Err(error) if is_sentinel => {
             complain(&format!("{error:#}"));
@@ -158,8 +158,8 @@ pub(crate) fn run(args: &[String]) -> ExitCode {
         }
     };
     let tasks = task::LocalSet::new();
-    let ended = tasks.block_on(&runtime, serve(options, Rc::clone(&log)));
-    match ended {
+    let result = tasks.block_on(&runtime, serve(options, Rc::clone(&log)));
+    match result {
         Ok(code) => code,
         Err(error) => {
             log.warning(&format!("{error:#}"));
@@ -168,8 +168,8 @@ pub(crate) fn run(args: &[String]) -> ExitCode {
     }
 }
 
-/// Checks across several directives.
-fn check(options: Options) -> anyhow::Result<Options> {
+/// Checks constraints that involve several directives.
+fn validate(options: Options) -> anyhow::Result<Options> {
     let config = &options.config;
     if config.cluster_enabled && config.replicaof.is_some() {
         bail!("replicaof directive not allowed in cluster mode");
@@ -177,30 +177,29 @@ fn check(options: Options) -> anyhow::Result<Options> {
     Ok(options)
 }
 
-/// From the first line of the log to the last. An error is the line for the log; the process
-/// ends with status 1 then.
+/// Runs the server from startup to shutdown. The caller logs an error, and exits with status 1.
 async fn serve(options: Options, log: Rc<Log>) -> anyhow::Result<ExitCode> {
     let Options { mut config, file, piped: _, sentinel, notes } = options;
     log.set_level(config.loglevel);
     let started_in = env::current_dir().unwrap_or_default();
-    enter(&mut config, &log)?;
-    greet(&config, file.as_deref(), &notes, &log);
+    enter_working_dir(&mut config, &log)?;
+    log_startup(&config, file.as_deref(), &notes, &log);
     log.set_role(MASTER);
 
     let data = listen_on(&config, config.port, "TCP")?;
     let socket = config.unixsocket.clone();
-    let near = if socket.is_empty() {
+    let unix_listener = if socket.is_empty() {
         None
     } else {
         Some(listen::bind_unix(&socket, &config.unixsocketperm)?)
     };
-    if data.is_empty() && near.is_none() {
+    if data.is_empty() && unix_listener.is_none() {
         bail!("Configured to not listen anywhere, exiting.");
     }
     let clock = Clock::new();
     let mut out = Outbox::new();
     out.set_level(config.loglevel);
-    let (mut node, disk) = wake(config.clone(), sentinel.as_ref(), &clock, &mut out, &log)?;
+    let (mut node, disk) = create_node(config.clone(), sentinel.as_ref(), &clock, &mut out, &log)?;
     let bus = match bus_port(&config)? {
         Some(port) => listen_on(&config, port, "cluster")?,
         None => Vec::new(),
@@ -213,45 +212,47 @@ async fn serve(options: Options, log: Rc<Log>) -> anyhow::Result<ExitCode> {
         Err(error) => log.warning(&format!("no interpreter for scripts: {error}")),
     }
     let sentinel_file = file.clone().filter(|_| sentinel.is_some());
-    let files = Files::new(node.config(), file);
-    let driver = Driver::new(node, out, clock, Rc::clone(&log), disk, sentinel_file, files);
-    task::spawn_local(Rc::clone(&driver).hear_files());
+    let persistence = Persistence::new(node.config(), file);
+    let driver = Driver::new(node, out, clock, Rc::clone(&log), disk, sentinel_file, persistence);
+    task::spawn_local(Rc::clone(&driver).run_persistence());
     // A node that cannot write its first nodes.conf must stay silent.
     tokio::select! {
         biased;
-        _ = driver.carry_out_with(Wait::File, None) => {}
-        exit = driver.exit() => return Ok(leave(&driver, exit).await),
+        _ = driver.apply_effects_then_reply(Wait::File, None) => {}
+        exit = driver.exit() => return Ok(finish(&driver, exit).await),
     }
-    introduce(&config, sentinel.is_some(), &log);
+    log_mode(&config, sentinel.is_some(), &log);
     if sentinel.is_none() {
         log.warning("Server initialized");
     }
     write_pidfile(&config, &log);
     let mut accepting = Vec::new();
     for listener in data {
-        accepting.push(task::spawn_local(listen::clients(Rc::clone(&driver), listener)));
+        accepting.push(task::spawn_local(listen::accept_clients(Rc::clone(&driver), listener)));
     }
-    if let Some(listener) = near {
-        accepting.push(task::spawn_local(listen::neighbours(Rc::clone(&driver), listener)));
+    if let Some(listener) = unix_listener {
+        accepting
+            .push(task::spawn_local(listen::accept_unix_clients(Rc::clone(&driver), listener)));
     }
-    task::spawn_local(obey_signals(Rc::clone(&driver)));
+    task::spawn_local(handle_signals(Rc::clone(&driver)));
     let start = tokio::select! {
-        start = persist::at_start(&driver, sentinel.is_none()) => start,
-        exit = driver.exit() => return Ok(leave(&driver, exit).await),
+        start = persist::load_at_startup(&driver, sentinel.is_none()) => start,
+        exit = driver.exit() => return Ok(finish(&driver, exit).await),
     };
-    driver.files.start(start.map_err(|LoadError(mut lines)| {
+    driver.persistence.start(start.map_err(|LoadError(mut lines)| {
         // The most important line comes last, where scripts look for it.
         let last = lines.pop().unwrap_or_default();
         lines.iter().for_each(|line| log.warning(line));
         anyhow!(last)
     })?);
-    driver.carry_out();
-    // Peers connect and timers run only from here on: both change what a node does with its data.
-    task::spawn_local(Rc::clone(&driver).keep_time());
+    driver.apply_effects();
+    // Start timers and the bus only after loading, because both can change the node's role and
+    // data.
+    task::spawn_local(Rc::clone(&driver).run_timers());
     for listener in bus {
-        accepting.push(task::spawn_local(listen::nodes(Rc::clone(&driver), listener)));
+        accepting.push(task::spawn_local(listen::accept_bus_links(Rc::clone(&driver), listener)));
     }
-    task::spawn_local(Rc::clone(&driver).look_after());
+    task::spawn_local(Rc::clone(&driver).run_client_checks());
     if sentinel.is_none() {
         log.notice("Ready to accept connections");
     }
@@ -266,16 +267,16 @@ async fn serve(options: Options, log: Rc<Log>) -> anyhow::Result<ExitCode> {
     if !socket.is_empty() && exit != Exit::Crash {
         drop(fs::remove_file(&socket));
     }
-    Ok(leave(&driver, exit).await)
+    Ok(finish(&driver, exit).await)
 }
 
 /// Enters the working directory and opens the log file.
-fn enter(config: &mut Config, log: &Log) -> anyhow::Result<()> {
+fn enter_working_dir(config: &mut Config, log: &Log) -> anyhow::Result<()> {
     let dir = config.dir.clone();
     env::set_current_dir(&dir).with_context(|| format!("Can't chdir to '{dir}'"))?;
-    // CONFIG GET dir answers where the server is, whatever it was called.
-    if let Ok(here) = env::current_dir() {
-        config.dir = here.display().to_string();
+    // CONFIG GET dir returns the absolute path.
+    if let Ok(cwd) = env::current_dir() {
+        config.dir = cwd.display().to_string();
     }
     if !config.logfile.is_empty() {
         let path = config.logfile.clone();
@@ -284,7 +285,7 @@ fn enter(config: &mut Config, log: &Log) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn greet(config: &Config, file: Option<&str>, notes: &[String], log: &Log) {
+fn log_startup(config: &Config, file: Option<&str>, notes: &[String], log: &Log) {
     log.warning("oO0OoO0OoO0Oo Slotscope is starting oO0OoO0OoO0Oo");
     log.warning(&format!(
         "Slotscope version={}, speaking Redis 7.0.15, bits={}, pid={}, just started",
@@ -313,8 +314,8 @@ fn greet(config: &Config, file: Option<&str>, notes: &[String], log: &Log) {
     }
 }
 
-/// What it is, and where.
-fn introduce(config: &Config, is_sentinel: bool, log: &Log) {
+/// Logs the mode and port.
+fn log_mode(config: &Config, is_sentinel: bool, log: &Log) {
     let mode = match config.cluster_enabled {
         _ if is_sentinel => "sentinel",
         true => "cluster",
@@ -322,13 +323,13 @@ fn introduce(config: &Config, is_sentinel: bool, log: &Log) {
     };
     log.notice(&format!("Running mode={mode}, port={}.", config.port));
     if config.always_show_logo {
-        // What stands beside the logo of Redis: scripts that start a server wait for this word.
+        // Redis prints the PID beside its logo, and startup scripts wait for that word.
         log.notice(&format!("Slotscope PID: {}", process::id()));
     }
 }
 
 /// Sockets on `port`; none for port 0.
-fn listen_on(config: &Config, port: u16, what: &str) -> anyhow::Result<Vec<TcpListener>> {
+fn listen_on(config: &Config, port: u16, kind: &str) -> anyhow::Result<Vec<TcpListener>> {
     if port == 0 {
         return Ok(Vec::new());
     }
@@ -338,9 +339,9 @@ fn listen_on(config: &Config, port: u16, what: &str) -> anyhow::Result<Vec<TcpLi
         } else {
             ""
         };
-        anyhow!("{error}. Failed listening on port {port} ({what}), aborting.{hint}")
+        anyhow!("{error}. Failed listening on port {port} ({kind}), aborting.{hint}")
     })?;
-    if listeners.is_empty() && what == "cluster" {
+    if listeners.is_empty() && kind == "cluster" {
         bail!("No bind address is configured, but it is required for the Cluster bus.");
     }
     Ok(listeners)
@@ -357,8 +358,9 @@ fn bus_port(config: &Config) -> anyhow::Result<Option<u16>> {
     )
 }
 
-/// The node, from its file if it has one; the file stays locked as long as it lives.
-fn wake(
+/// Creates the node, restoring it from `nodes.conf` if that exists. The returned file holds the
+/// lock.
+fn create_node(
     config: Config,
     sentinel: Option<&sentinel::Start>,
     clock: &Clock,
@@ -373,11 +375,11 @@ fn wake(
     if !config.cluster_enabled {
         return Ok((Node::new(config, seed, clock.now(), out), None));
     }
-    // Before the file is touched: a node that cannot listen leaves nothing behind.
+    // Check before creating the file, so that a node that cannot listen leaves nothing behind.
     bus_port(&config)?;
     let name = config.cluster_config_file.clone();
     let (disk, text) = NodesFile::open(Path::new(&name)).map_err(|error| match error {
-        OpenError::Taken => anyhow!(
+        OpenError::Locked => anyhow!(
             "Sorry, the cluster configuration file {name} is already used by a different Redis \
              Cluster node. Please make sure that different nodes use different cluster \
              configuration files."
@@ -387,13 +389,13 @@ fn wake(
     let node = match text {
         None => Node::new(config, seed, clock.now(), out),
         Some(bytes) => {
-            let corrupted = |what: &str| {
-                log.warning(&format!("The cluster config file {name} cannot be read: {what}"));
+            let corrupted = |reason: &str| {
+                log.warning(&format!("The cluster config file {name} cannot be read: {reason}"));
                 anyhow!("Unrecoverable error: corrupted cluster config file.")
             };
             let text = String::from_utf8(bytes).map_err(|error| {
-                let good = error.as_bytes().get(..error.utf8_error().valid_up_to());
-                let line = good.unwrap_or(&[]).split(|byte| *byte == b'\n').count();
+                let valid = error.as_bytes().get(..error.utf8_error().valid_up_to());
+                let line = valid.unwrap_or(&[]).split(|byte| *byte == b'\n').count();
                 corrupted(&format!("line {line}: not UTF-8 text"))
             })?;
             Node::restore(&text, config, seed, clock.now(), out)
@@ -412,18 +414,18 @@ fn write_pidfile(config: &Config, log: &Log) {
     }
 }
 
-async fn obey_signals(driver: Rc<Driver>) {
-    // Without handlers the signals end the process the hard way, which is safe.
+async fn handle_signals(driver: Rc<Driver>) {
+    // Without handlers, signals kill the process, which is safe.
     let Ok(mut signals) = ShutdownSignals::listen() else { return };
     let mut interrupted = false;
     loop {
         let signal = signals.next().await;
         let line = match signal {
             Signal::Term => "Received SIGTERM scheduling shutdown...",
-            // A second Ctrl-C means it.
+            // A second Ctrl-C forces the exit.
             Signal::Int if std::mem::replace(&mut interrupted, true) => {
                 driver.log(Level::Warning, "You insist... exiting now.");
-                return driver.insist();
+                return driver.exit_now();
             }
             Signal::Int => "Received SIGINT scheduling shutdown...",
         };
@@ -432,14 +434,14 @@ async fn obey_signals(driver: Rc<Driver>) {
     }
 }
 
-/// The end of the process, as it was asked for.
-async fn leave(driver: &Rc<Driver>, exit: Exit) -> ExitCode {
+/// Finishes the shutdown, and returns the exit code.
+async fn finish(driver: &Rc<Driver>, exit: Exit) -> ExitCode {
     match exit {
         Exit::Shutdown => {
             let pidfile = driver.config(|config| config.pidfile.clone());
             // Replicas were waited for earlier.
-            drop(time::timeout(LAST_WORDS, driver.flush()).await);
-            driver.files.flush().await;
+            drop(time::timeout(FINAL_FLUSH_TIMEOUT, driver.flush()).await);
+            driver.persistence.flush().await;
             if !pidfile.is_empty() {
                 driver.log(Level::Notice, "Removing the pid file.");
                 drop(fs::remove_file(&pidfile));
@@ -447,7 +449,7 @@ async fn leave(driver: &Rc<Driver>, exit: Exit) -> ExitCode {
             driver.log(Level::Warning, "Slotscope is now ready to exit, bye bye...");
             ExitCode::SUCCESS
         }
-        // As by a signal: no file is closed, no peer is told.
+        // Like a fatal signal: no file is flushed, and no peer is notified.
         Exit::Crash => process::abort(),
         Exit::Fatal => ExitCode::FAILURE,
     }

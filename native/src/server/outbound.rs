@@ -1,7 +1,7 @@
-//! Bytes that wait to be sent on one connection.
+//! The output buffer of a connection.
 //!
-//! The only way out of a socket: all senders append here, and the connection's own task writes. So
-//! order is kept, and one write carries all that gathered in a turn.
+//! All senders append here, and only the connection's task writes to the socket. This preserves
+//! order, and batches many replies into one write.
 
 use std::{
     cell::{Cell, RefCell},
@@ -15,48 +15,47 @@ use tokio::sync::Notify;
 
 use crate::platform::net::Writer;
 
-/// A buffer larger than this is given back once it is empty.
+/// A buffer larger than this is freed once it is empty.
 const KEEP_BYTES: usize = 64 << 10;
 
-/// While more than this waits, no further piece of a snapshot is added.
-const ROOM_BYTES: usize = 256 << 10;
+/// A snapshot pauses while more than this is buffered.
+const LOW_WATER_BYTES: usize = 256 << 10;
 
-/// The most time that a closing connection gets for what waits: a client that never reads would
-/// stay forever.
-const ENDING: Duration = Duration::from_secs(10);
+/// How long a closing connection may take to flush. A client that never reads would stay forever.
+const CLOSE_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// How a connection is to end.
+/// How to close a connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum End {
-    /// When what waits has been sent.
+pub(super) enum CloseMode {
+    /// After the buffer is sent.
     Flushed,
-    /// Now; what waits is dropped.
+    /// Immediately, discarding the buffer.
     Now,
 }
 
-/// The waiting bytes of one connection.
+/// The unsent bytes of one connection.
 #[derive(Debug, Default)]
 pub(super) struct Outbound {
     bytes: RefCell<Vec<u8>>,
     /// How many bytes at the front are sent already.
     sent: Cell<usize>,
-    end: Cell<Option<End>>,
-    /// When it must have ended.
-    ends_by: Cell<Option<Instant>>,
-    /// Something changed since the connection's task looked last.
+    close_mode: Cell<Option<CloseMode>>,
+    /// The deadline for flushing after a close request.
+    close_deadline: Cell<Option<Instant>>,
+    /// Whether the connection's task has a pending wake-up.
     has_changed: Cell<bool>,
-    /// How to wake that task. A plain field and no `Notify`: that would be registered with and
-    /// taken off again for each request.
+    /// The waker of that task. A `Notify` would have to be registered again for each request.
     waker: RefCell<Option<Waker>>,
     drained: Notify,
-    /// For whoever sends a snapshot as the connection takes it.
-    room: Notify,
+    /// Wakes the task that streams a snapshot.
+    has_capacity: Notify,
     soft_since: Cell<Option<Instant>>,
-    /// How much of what waits is a snapshot, which no limit counts; `None` before there was one.
+    /// The buffered bytes that belong to a snapshot, and are exempt from limits. `None` before the
+    /// first snapshot.
     snapshot: Cell<Option<usize>>,
-    /// The client's last command is answered later; requests behind it wait.
+    /// The client's last command has no reply yet, so its later requests wait.
     pub(super) is_blocked: Cell<bool>,
-    /// It has sent something that is not answered yet.
+    /// The connection has buffered input that is not answered yet.
     pub(super) has_unread: Cell<bool>,
 }
 
@@ -69,28 +68,28 @@ impl Outbound {
         }
     }
 
-    /// Appends what a replica gets first: however large its snapshot is, it is not slow for that.
-    /// True the first time only; later it is a client like others.
+    /// Appends a replica's initial payload, which is exempt from limits. Only the first call does
+    /// so: later ones return false.
     pub(super) fn push_snapshot(&self, bytes: &[u8]) -> bool {
         if self.snapshot.get().is_some() {
             return false;
         }
-        self.snapshot.set(Some(self.waiting() + bytes.len()));
+        self.snapshot.set(Some(self.pending() + bytes.len()));
         self.push(bytes);
         true
     }
 
-    /// Appends a piece of a snapshot, which no limit counts.
-    pub(super) fn push_piece(&self, bytes: &[u8]) {
-        let before = self.snapshot.get().unwrap_or_else(|| self.waiting());
+    /// Appends a chunk of a snapshot, which is exempt from limits.
+    pub(super) fn push_snapshot_chunk(&self, bytes: &[u8]) {
+        let before = self.snapshot.get().unwrap_or_else(|| self.pending());
         self.snapshot.set(Some(before + bytes.len()));
         self.push(bytes);
     }
 
-    /// Resolves when not much waits, or nothing will be sent any more. One task waits at a time.
-    pub(super) async fn has_room(&self) {
-        while self.waiting() > ROOM_BYTES && !self.is_ending() {
-            self.room.notified().await;
+    /// Resolves when the buffer is low or the connection is closing. Only one task may wait.
+    pub(super) async fn wait_for_capacity(&self) {
+        while self.pending() > LOW_WATER_BYTES && !self.is_closing() {
+            self.has_capacity.notified().await;
         }
     }
 
@@ -99,47 +98,49 @@ impl Outbound {
         self.bytes.borrow_mut().extend_from_slice(bytes);
     }
 
-    /// Resolves when nothing waits, or nothing will be sent any more.
+    /// Resolves when the buffer is empty or discarded.
     pub(super) async fn drained(&self) {
-        while self.waiting() > 0 && self.end.get() != Some(End::Now) {
+        while self.pending() > 0 && self.close_mode.get() != Some(CloseMode::Now) {
             self.drained.notified().await;
         }
     }
 
     /// Bytes not yet sent.
-    pub(super) fn waiting(&self) -> usize {
+    pub(super) fn pending(&self) -> usize {
         self.bytes.borrow().len() - self.sent.get()
     }
 
-    /// Asks the connection to end; [`End::Now`] wins.
-    pub(super) fn finish(&self, end: End) {
-        if self.end.get() != Some(End::Now) {
-            self.end.set(Some(end));
-            self.ends_by.set(self.ends_by.get().or_else(|| Instant::now().checked_add(ENDING)));
+    /// Requests a close. [`CloseMode::Now`] overrides a flushing close.
+    pub(super) fn close(&self, close_mode: CloseMode) {
+        if self.close_mode.get() != Some(CloseMode::Now) {
+            self.close_mode.set(Some(close_mode));
+            self.close_deadline.set(
+                self.close_deadline.get().or_else(|| Instant::now().checked_add(CLOSE_TIMEOUT)),
+            );
         }
         self.wake();
         self.drained.notify_one();
-        self.room.notify_one();
+        self.has_capacity.notify_one();
     }
 
     /// Whether the connection's task has nothing more to do.
-    pub(super) fn is_over(&self) -> bool {
-        match self.end.get() {
+    pub(super) fn is_closed(&self) -> bool {
+        match self.close_mode.get() {
             None => false,
-            Some(End::Flushed) => self.waiting() == 0,
-            Some(End::Now) => true,
+            Some(CloseMode::Flushed) => self.pending() == 0,
+            Some(CloseMode::Now) => true,
         }
     }
 
-    /// Whether the end has been asked for: no more requests are read.
-    pub(super) fn is_ending(&self) -> bool {
-        self.end.get().is_some()
+    /// Whether a close was requested. No more requests are read then.
+    pub(super) fn is_closing(&self) -> bool {
+        self.close_mode.get().is_some()
     }
 
-    /// Resolves when the connection has taken too long to end.
-    pub(super) async fn overdue(&self) {
-        match self.ends_by.get() {
-            Some(by) => tokio::time::sleep_until(by.into()).await,
+    /// Resolves when the deadline for closing has passed.
+    pub(super) async fn close_timed_out(&self) {
+        match self.close_deadline.get() {
+            Some(deadline) => tokio::time::sleep_until(deadline.into()).await,
             None => future::pending().await,
         }
     }
@@ -152,7 +153,7 @@ impl Outbound {
         }
     }
 
-    /// Resolves when something was appended or the end was asked for. One task waits at a time.
+    /// Resolves after an append or a close request. Only one task may wait.
     pub(super) async fn changed(&self) {
         future::poll_fn(|context| {
             if self.has_changed.replace(false) {
@@ -167,9 +168,9 @@ impl Outbound {
         .await;
     }
 
-    /// Writes as much as the socket takes; nothing if what waits is to be dropped.
+    /// Writes as much as the socket accepts, unless the buffer is to be discarded.
     pub(super) fn write_to(&self, stream: &impl Writer) -> io::Result<()> {
-        if self.end.get() == Some(End::Now) {
+        if self.close_mode.get() == Some(CloseMode::Now) {
             return Ok(());
         }
         let mut bytes = self.bytes.borrow_mut();
@@ -186,8 +187,8 @@ impl Outbound {
                 Err(error) => return Err(error),
             }
         }
-        if bytes.len() - sent <= ROOM_BYTES {
-            self.room.notify_one();
+        if bytes.len() - sent <= LOW_WATER_BYTES {
+            self.has_capacity.notify_one();
         }
         if sent == bytes.len() {
             sent = 0;
@@ -205,14 +206,14 @@ impl Outbound {
         Ok(())
     }
 
-    /// Whether more waits than `limit` allows (now, or for too long).
+    /// Whether the buffer is above the hard limit, or has been above the soft limit for too long.
     pub(super) fn exceeds(&self, limit: BufferLimit) -> bool {
         let snapshot = self.snapshot.get().unwrap_or(0);
-        let waiting = self.waiting().saturating_sub(snapshot) as u64;
-        if limit.hard != 0 && waiting > limit.hard {
+        let pending = self.pending().saturating_sub(snapshot) as u64;
+        if limit.hard != 0 && pending > limit.hard {
             return true;
         }
-        if limit.soft == 0 || waiting <= limit.soft {
+        if limit.soft == 0 || pending <= limit.soft {
             self.soft_since.set(None);
             return false;
         }
@@ -252,13 +253,13 @@ mod tests {
     }
 
     #[test]
-    fn the_harsher_end_wins() {
+    fn an_immediate_close_overrides_a_flushing_one() {
         let out = Outbound::default();
         out.push(b"x");
-        out.finish(End::Flushed);
-        assert!(out.is_ending() && !out.is_over());
-        out.finish(End::Now);
-        out.finish(End::Flushed);
-        assert!(out.is_over());
+        out.close(CloseMode::Flushed);
+        assert!(out.is_closing() && !out.is_closed());
+        out.close(CloseMode::Now);
+        out.close(CloseMode::Flushed);
+        assert!(out.is_closed());
     }
 }

@@ -1,5 +1,5 @@
-//! Does the program work on this system? These tests need nothing but the program itself, and run on Linux, macOS
-//! and Windows. `SLOTSCOPE_PROGRAM` names another copy to test, such as an installed one.
+//! Smoke tests that need only the program itself, and run on Linux, macOS and Windows.
+//! `SLOTSCOPE_PROGRAM` selects another copy to test, such as an installed one.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 

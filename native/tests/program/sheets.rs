@@ -1,6 +1,7 @@
-//! A sheet, typed line by line as it is printed, into this system's shell and without Redis.
+//! Types a printed lab sheet into this system's shell, line by line, without Redis installed.
 //!
-//! `SLOTSCOPE_SHEETS=04,18` names other sheets than 09, and `SLOTSCOPE_SHELL=pwsh` a PowerShell to type them into.
+//! `SLOTSCOPE_SHEETS=04,18` selects sheets other than 09, and `SLOTSCOPE_SHELL=pwsh` selects
+//! PowerShell.
 
 use std::{
     env::{self, consts::EXE_EXTENSION},

@@ -13,9 +13,10 @@ use std::{
 
 use tempfile::TempDir;
 
-/// Only something that hangs takes so long.
+/// Long enough that only a hang reaches it.
 const DEADLINE: Duration = Duration::from_secs(120);
-/// Each workspace takes a block of these. The whole-system tests do not get so high, and outgoing connections begin higher.
+/// Each workspace reserves a block of these ports. They are above those of the system tests, and
+/// below the ephemeral range.
 const PORTS: Range<u16> = 20_000..20_900;
 const BLOCK: u16 = 10;
 
@@ -25,12 +26,13 @@ pub fn program() -> PathBuf {
         .into()
 }
 
-/// An empty folder whose name has a space and Chinese letters, and nine ports. Its servers end with it.
+/// Nine ports, and an empty folder whose name has a space and Chinese characters. Dropping it stops
+/// its servers.
 pub struct Workspace {
     /// The first of its ports.
     pub port: u16,
     folder: TempDir,
-    /// Keeps other tests, also of other processes, from this block.
+    /// Reserves the block against other tests, also in other processes.
     _reservation: TcpListener,
 }
 
@@ -72,12 +74,12 @@ impl Workspace {
         output(&mut self.command(line), input)
     }
 
-    /// Waits until `slotscope LINE` prints this.
-    pub fn wait_for(&self, line: &str, wanted: &str) -> String {
-        wait_for(line, wanted, || self.try_run(line).1)
+    /// Repeats `slotscope LINE` until it prints `expected`.
+    pub fn wait_for(&self, line: &str, expected: &str) -> String {
+        wait_for(line, expected, || self.try_run(line).1)
     }
 
-    /// Starts a command that goes on running.
+    /// Starts a command in the background.
     pub fn spawn(&self, line: &str) -> Background {
         let log = self.path().join(format!("{}.out", line.split(' ').next().unwrap()));
         let file = fs::File::create(&log).unwrap();
@@ -106,9 +108,9 @@ impl Background {
         String::from_utf8_lossy(&fs::read(&self.log).unwrap()).into_owned()
     }
 
-    /// Waits until it has printed this, and returns all that it printed.
-    pub fn wait_for(&self, wanted: &str) -> String {
-        wait_for("a command in the background", wanted, || self.printed())
+    /// Waits until the output contains `expected`, and returns all of it.
+    pub fn wait_for(&self, expected: &str) -> String {
+        wait_for("a command in the background", expected, || self.printed())
     }
 }
 
@@ -118,27 +120,27 @@ impl Drop for Background {
     }
 }
 
-/// Whether it succeeded, and what it printed on both streams.
+/// Runs a command. Returns whether it succeeded, and its output on both streams.
 pub fn output(command: &mut Command, input: &str) -> (bool, String) {
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().unwrap();
     let (mut stdin, input) = (child.stdin.take().unwrap(), input.to_owned());
-    // It may end without reading.
+    // The command may exit without reading its input.
     thread::spawn(move || drop(stdin.write_all(input.as_bytes())));
     let output = child.wait_with_output().unwrap();
     let printed = [output.stdout, output.stderr].concat();
     (output.status.success(), String::from_utf8_lossy(&printed).into_owned())
 }
 
-/// Looks until the text contains `wanted`, and returns it.
-pub fn wait_for(what: &str, wanted: &str, mut look: impl FnMut() -> String) -> String {
-    let began = Instant::now();
+/// Polls until the text contains `expected`, and returns it.
+pub fn wait_for(description: &str, expected: &str, mut poll: impl FnMut() -> String) -> String {
+    let started_at = Instant::now();
     loop {
-        let text = look();
-        if text.contains(wanted) {
+        let text = poll();
+        if text.contains(expected) {
             return text;
         }
-        assert!(began.elapsed() < DEADLINE, "{what}: no `{wanted}` in\n{text}");
+        assert!(started_at.elapsed() < DEADLINE, "{description}: no `{expected}` in\n{text}");
         thread::sleep(Duration::from_millis(200));
     }
 }

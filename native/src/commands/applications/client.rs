@@ -1,5 +1,5 @@
-//! A client of a cluster, as libraries have one: it keeps a map of the slots, asks the owner of a
-//! key, and follows redirections. One node that answers is enough to find the others.
+//! A minimal cluster client: it keeps a slot map, sends each command to the key's owner, and
+//! follows redirections. One reachable node is enough to discover the others.
 
 use std::{
     collections::{BTreeMap, btree_map::Entry},
@@ -19,22 +19,23 @@ use slotscope_core::{
 
 use crate::{
     client::connection::Connection,
-    processes::login::{Login, PASSWORD},
+    processes::login::{Login, PASSWORD_VAR},
 };
 
 /// A node that does not answer within this time counts as an error, as in most applications.
-const PATIENCE: Duration = Duration::from_millis(500);
-/// Libraries wait for longer, and a master that shuts down needs that: it holds writes back until its replica
-/// has confirmed the last one, which that does once a second.
-const LIBRARY_PATIENCE: Duration = Duration::from_secs(2);
+const TIMEOUT: Duration = Duration::from_millis(500);
+/// Client libraries wait longer, which a clean shutdown needs: the master pauses writes until its
+/// replica acknowledges the last one, and replicas do that once a second.
+const LIBRARY_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// Between two tries of a command; what ioredis waits.
-const PAUSE: Duration = Duration::from_millis(100);
-/// So long a node may be away: enough for a restart, and less than the node timeout of `create-cluster`, so that
-/// a failover shows as errors. ioredis tries for 1.6 s.
-const AWAY: Duration = Duration::from_millis(1500);
-/// So long the cluster may say "not now": a master does for two seconds after it is back. redis-py tries for 7 s.
-const NOT_NOW: Duration = Duration::from_secs(5);
+/// The delay between attempts, as in ioredis.
+const RETRY_DELAY: Duration = Duration::from_millis(100);
+/// How long to retry an unreachable node: enough for a restart, but less than the node timeout of
+/// `create-cluster`, so that a failover shows as errors. ioredis tries for 1.6 s.
+const RECONNECT_WINDOW: Duration = Duration::from_millis(1500);
+/// How long to retry transient errors, which a master returns for two seconds after a restart.
+/// redis-py tries for 7 s.
+const TRANSIENT_ERROR_WINDOW: Duration = Duration::from_secs(5);
 
 /// Why a command failed.
 #[derive(Debug, thiserror::Error)]
@@ -59,10 +60,12 @@ impl CommandError {
         const TRANSIENT: [&str; 3] = ["CLUSTERDOWN", "TRYAGAIN", "LOADING"];
         match self {
             Self::Rejected(reply) if TRANSIENT.iter().any(|code| reply.starts_with(code)) => {
-                NOT_NOW
+                TRANSIENT_ERROR_WINDOW
             }
             // A timeout is not retried: a frozen node would execute every attempt when it resumes.
-            Self::Unreachable { error, .. } if error.kind() != io::ErrorKind::TimedOut => AWAY,
+            Self::Unreachable { error, .. } if error.kind() != io::ErrorKind::TimedOut => {
+                RECONNECT_WINDOW
+            }
             Self::Rejected(_)
             | Self::Unreachable { .. }
             | Self::UnassignedSlot(_)
@@ -75,14 +78,14 @@ impl CommandError {
 /// Connections to the nodes of a cluster.
 #[derive(Debug)]
 pub(super) struct Client {
-    /// The nodes it was told about, and those it has heard of.
+    /// The seed nodes, and those discovered since.
     known: Vec<Addr>,
     map: SlotMap,
-    open: BTreeMap<Addr, Connection>,
-    /// For each reply.
-    patience: Duration,
-    /// When a command failed last, for all its tries.
-    gave_up: Option<Instant>,
+    connections: BTreeMap<Addr, Connection>,
+    /// The timeout for each reply.
+    timeout: Duration,
+    /// When a command last failed after all its retries.
+    gave_up_at: Option<Instant>,
 }
 
 impl Client {
@@ -90,91 +93,91 @@ impl Client {
         Self {
             known,
             map: SlotMap::new(),
-            open: BTreeMap::new(),
-            patience: PATIENCE,
-            gave_up: None,
+            connections: BTreeMap::new(),
+            timeout: TIMEOUT,
+            gave_up_at: None,
         }
     }
 
-    /// One that waits for a reply as long as a clean shutdown needs; for [`Self::insist`].
-    pub(super) fn patient(known: Vec<Addr>) -> Self {
-        Self { patience: LIBRARY_PATIENCE, ..Self::new(known) }
+    /// A client whose timeout outlasts a clean shutdown, for [`Self::execute_with_retries`].
+    pub(super) fn with_library_timeout(known: Vec<Addr>) -> Self {
+        Self { timeout: LIBRARY_TIMEOUT, ..Self::new(known) }
     }
 
-    /// The same with the tries of a client library, by which a clean restart costs no error. As with a library, a
-    /// write whose reply was lost may be done twice.
-    pub(super) fn insist(&mut self, words: &[&str]) -> Result<Value, CommandError> {
+    /// Sends a command and retries like a client library, so that a clean restart causes no error.
+    /// A write whose reply was lost may be executed twice.
+    pub(super) fn execute_with_retries(&mut self, command: &[&str]) -> Result<Value, CommandError> {
         let mut first_failure = None;
-        // Once it has given up, the outage is counted in errors, and not spent waiting.
-        let is_outage = self.gave_up.is_some_and(|at| at.elapsed() < AWAY);
+        // During an outage, fail fast, so that it shows in the error count.
+        let is_outage = self.gave_up_at.is_some_and(|at| at.elapsed() < RECONNECT_WINDOW);
         loop {
-            let trouble = match self.ask(words) {
+            let failure = match self.ask(command) {
                 Ok(value) => return Ok(value),
-                Err(trouble) => trouble,
+                Err(failure) => failure,
             };
             let tried_for = first_failure.get_or_insert_with(Instant::now).elapsed();
-            if is_outage || tried_for >= trouble.retry_window() {
-                self.gave_up = Some(Instant::now());
-                return Err(trouble);
+            if is_outage || tried_for >= failure.retry_window() {
+                self.gave_up_at = Some(Instant::now());
+                return Err(failure);
             }
-            thread::sleep(PAUSE);
+            thread::sleep(RETRY_DELAY);
         }
     }
 
     /// Sends a command once, following redirections. Its first argument must be the key.
-    pub(super) fn ask(&mut self, words: &[&str]) -> Result<Value, CommandError> {
-        let answer = self.follow(words);
-        if answer.is_err() {
-            // Whatever it was, slots may have other owners now.
+    pub(super) fn ask(&mut self, command: &[&str]) -> Result<Value, CommandError> {
+        let result = self.route(command);
+        if result.is_err() {
+            // After any error, the slot map may be stale.
             self.map = SlotMap::new();
         }
-        answer
+        result
     }
 
-    fn follow(&mut self, words: &[&str]) -> Result<Value, CommandError> {
-        let slot = key_slot(words.get(1).copied().unwrap_or_default().as_bytes());
+    fn route(&mut self, command: &[&str]) -> Result<Value, CommandError> {
+        let slot = key_slot(command.get(1).copied().unwrap_or_default().as_bytes());
         if self.map.ranges().is_empty() {
-            self.look().map_err(CommandError::NoSlotMap)?;
+            self.refresh_slots().map_err(CommandError::NoSlotMap)?;
         }
         let mut to = self.map.owner(slot).ok_or(CommandError::UnassignedSlot(slot.get()))?;
         let mut asking = false;
         for _ in 0..HOPS_MAX {
-            let reply = self.ask_node(to, asking, words).map_err(|error| {
-                self.open.remove(&to);
+            let reply = self.send_to(to, asking, command).map_err(|error| {
+                self.connections.remove(&to);
                 CommandError::Unreachable { to, error }
             })?;
-            let Some(elsewhere) = redirection(&reply, to) else {
+            let Some(redirect) = redirection(&reply, to) else {
                 return match reply.as_error() {
                     Some(error) => Err(CommandError::Rejected(error.to_owned())),
                     None => Ok(reply),
                 };
             };
-            if !elsewhere.asking {
-                self.map.correct(elsewhere.slot, elsewhere.to);
+            if !redirect.asking {
+                self.map.correct(redirect.slot, redirect.to);
             }
-            (to, asking) = (elsewhere.to, elsewhere.asking);
+            (to, asking) = (redirect.to, redirect.asking);
         }
         Err(CommandError::TooManyRedirects)
     }
 
-    fn ask_node(&mut self, to: Addr, asking: bool, words: &[&str]) -> io::Result<Value> {
-        let node = match self.open.entry(to) {
+    fn send_to(&mut self, to: Addr, asking: bool, command: &[&str]) -> io::Result<Value> {
+        let node = match self.connections.entry(to) {
             Entry::Occupied(node) => node.into_mut(),
-            Entry::Vacant(place) => {
-                place.insert(Login::at(to).open()?.waiting(Some(self.patience))?)
+            Entry::Vacant(entry) => {
+                entry.insert(Login::at(to).open()?.waiting(Some(self.timeout))?)
             }
         };
         if asking {
             node.ask(&["ASKING"])?;
         }
-        node.ask(words)
+        node.ask(command)
     }
 
-    /// Asks the nodes it knows, until one answers, who owns what.
-    fn look(&mut self) -> anyhow::Result<()> {
-        let mut troubles = Vec::new();
+    /// Fetches the slot map from the first known node that has one.
+    fn refresh_slots(&mut self) -> anyhow::Result<()> {
+        let mut failures = Vec::new();
         for at in self.known.clone() {
-            let trouble = match self.ask_node(at, false, &["CLUSTER", "SLOTS"]) {
+            let failure = match self.send_to(at, false, &["CLUSTER", "SLOTS"]) {
                 Ok(reply) => match SlotMap::from_reply(&reply, at) {
                     Some(map) if !map.ranges().is_empty() => {
                         let owners = map.ranges().iter().map(|(.., owner)| *owner);
@@ -188,7 +191,7 @@ impl Client {
                         "{at} is in no cluster yet: `slotscope create-cluster create` makes one"
                     ),
                     None if reply.as_error().is_some_and(|error| error.starts_with("NOAUTH")) => {
-                        format!("{at} wants a password: set the variable {PASSWORD}")
+                        format!("{at} wants a password: set the variable {PASSWORD_VAR}")
                     }
                     None => format!(
                         "{at} is no node of a cluster, which this application needs ({})",
@@ -196,14 +199,14 @@ impl Client {
                     ),
                 },
                 Err(error) => {
-                    self.open.remove(&at);
+                    self.connections.remove(&at);
                     format!("{at} does not answer: {error}")
                 }
             };
-            troubles.push(trouble);
+            failures.push(failure);
         }
-        // The first is the one that the person named.
-        bail!(troubles.into_iter().next().unwrap_or_else(|| "no node is known".into()))
+        // Report the error of the node that the user named.
+        bail!(failures.into_iter().next().unwrap_or_else(|| "no node is known".into()))
     }
 }
 
@@ -217,8 +220,9 @@ mod tests {
     use super::*;
     use crate::client::connection::here;
 
-    /// A client of a node that owns all slots and gives these replies; for an empty one it hangs up.
-    fn client_of(replies: &'static [&'static str]) -> Client {
+    /// A client of a mock node that owns all slots and sends these replies. An empty reply closes
+    /// the connection.
+    fn mock_client(replies: &'static [&'static str]) -> Client {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let port = listener.local_addr().unwrap().port();
         let slots = format!("*1\r\n*3\r\n:0\r\n:16383\r\n*2\r\n$9\r\n127.0.0.1\r\n:{port}\r\n");
@@ -227,8 +231,8 @@ mod tests {
             for mut stream in listener.incoming().flatten() {
                 while let Ok(n @ 1..) = stream.read(&mut request) {
                     let reply = match String::from_utf8_lossy(&request[..n]) {
-                        words if words.contains("SLOTS") => slots.as_str(),
-                        words if words.contains("AUTH") => "+OK\r\n",
+                        command if command.contains("SLOTS") => slots.as_str(),
+                        command if command.contains("AUTH") => "+OK\r\n",
                         _ => replies.next().unwrap_or(&""),
                     };
                     if reply.is_empty() || stream.write_all(reply.as_bytes()).is_err() {
@@ -237,22 +241,25 @@ mod tests {
                 }
             }
         });
-        Client::patient(vec![here(port)])
+        Client::with_library_timeout(vec![here(port)])
     }
 
     #[test]
     fn a_restart_costs_no_error() {
-        let mut client = client_of(&["", "-LOADING a\r\n", "-CLUSTERDOWN b\r\n", ":1\r\n"]);
-        assert_eq!(client.insist(&["INCR", "a"]).unwrap(), Value::Integer(1));
+        let mut client = mock_client(&["", "-LOADING a\r\n", "-CLUSTERDOWN b\r\n", ":1\r\n"]);
+        assert_eq!(client.execute_with_retries(&["INCR", "a"]).unwrap(), Value::Integer(1));
     }
 
     #[test]
-    fn what_does_not_pass_is_an_error() {
-        let mut client = client_of(&["-OOM no room\r\n", ":1\r\n"]);
-        assert_eq!(client.insist(&["INCR", "a"]).unwrap_err().to_string(), "OOM no room");
+    fn a_lasting_failure_is_an_error() {
+        let mut client = mock_client(&["-OOM no room\r\n", ":1\r\n"]);
+        assert_eq!(
+            client.execute_with_retries(&["INCR", "a"]).unwrap_err().to_string(),
+            "OOM no room"
+        );
         assert!(
-            client_of(&[])
-                .insist(&["INCR", "a"])
+            mock_client(&[])
+                .execute_with_retries(&["INCR", "a"])
                 .unwrap_err()
                 .to_string()
                 .contains("does not answer")

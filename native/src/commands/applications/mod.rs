@@ -16,24 +16,24 @@ pub(crate) use self::{
 };
 use crate::terminal::say;
 
-/// After an error the cluster gets this time to change its mind.
-const AFTER_ERROR: Duration = Duration::from_millis(100);
-/// The same error is not said again before this time has passed.
-const SAID_AGAIN: Duration = Duration::from_secs(1);
+/// The pause after an error, which gives the cluster time to recover.
+const ERROR_PAUSE: Duration = Duration::from_millis(100);
+/// The same error is printed at most once in this time.
+const REPEAT_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Says errors, and then lets a moment pass.
+/// Prints errors with a rate limit, and pauses after each.
 #[derive(Debug, Default)]
-struct Errors {
-    /// What was said, and when. There are few: kinds of trouble times nodes.
-    said: BTreeMap<String, Instant>,
+struct ErrorReporter {
+    /// When each message was last printed. The size is bounded by error kinds times nodes.
+    printed_at: BTreeMap<String, Instant>,
 }
 
-impl Errors {
-    fn say(&mut self, line: String) {
-        if self.said.get(&line).is_none_or(|at| at.elapsed() > SAID_AGAIN) {
+impl ErrorReporter {
+    fn report(&mut self, line: String) {
+        if self.printed_at.get(&line).is_none_or(|at| at.elapsed() > REPEAT_INTERVAL) {
             say(&line);
-            self.said.insert(line, Instant::now());
+            self.printed_at.insert(line, Instant::now());
         }
-        thread::sleep(AFTER_ERROR);
+        thread::sleep(ERROR_PAUSE);
     }
 }

@@ -1,4 +1,4 @@
-//! Where the applications find the cluster.
+//! The seed node argument of the example applications.
 
 use std::net::{IpAddr, Ipv4Addr};
 
@@ -12,24 +12,24 @@ const PORT: u16 = 7000;
 pub(crate) struct SeedNode {
     /// Any node of the cluster: `127.0.0.1 7000`, `127.0.0.1:7000` or `7000` [default: 7000].
     #[arg(value_name = "HOST PORT", num_args = 0..=2)]
-    at: Vec<String>,
+    address: Vec<String>,
 }
 
 impl SeedNode {
-    /// The node, and its neighbour in case it is down: the others are found out.
+    /// The given node, and the next port in case it is down.
     pub(super) fn nodes(&self) -> anyhow::Result<Vec<Addr>> {
-        let text = self.at.join(":");
+        let text = self.address.join(":");
         let (host, port) = match text.rsplit_once(':') {
             Some((host, port)) => (host, port),
             None if text.contains('.') => (text.as_str(), ""),
             None => ("", text.as_str()),
         };
-        let wrong = || format!("`{text}` is no address such as 127.0.0.1:7000");
+        let invalid = || format!("`{text}` is no address such as 127.0.0.1:7000");
         let ip = match host {
             "" | "localhost" => IpAddr::V4(Ipv4Addr::LOCALHOST),
-            host => host.parse().with_context(wrong)?,
+            host => host.parse().with_context(invalid)?,
         };
-        let port = if port.is_empty() { PORT } else { port.parse().with_context(wrong)? };
+        let port = if port.is_empty() { PORT } else { port.parse().with_context(invalid)? };
         Ok([port, port.saturating_add(1)].map(|port| Addr { ip, port }).to_vec())
     }
 }
@@ -39,10 +39,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_node_is_named_as_people_do() {
-        let first = |words: &[&str]| {
-            let at = words.iter().map(ToString::to_string).collect();
-            SeedNode { at }.nodes().map(|nodes| nodes[0].to_string()).ok()
+    fn common_address_forms_are_accepted() {
+        let first = |args: &[&str]| {
+            let address = args.iter().map(ToString::to_string).collect();
+            SeedNode { address }.nodes().map(|nodes| nodes[0].to_string()).ok()
         };
         assert_eq!(first(&[]).as_deref(), Some("127.0.0.1:7000"));
         assert_eq!(first(&["7003"]).as_deref(), Some("127.0.0.1:7003"));

@@ -1,6 +1,6 @@
-//! The list of events that `attach` keeps for the page, as `client::news` of the core finds them.
+//! The list of events that `attach` keeps for the page. The core's `client::news` detects them.
 //!
-//! The page puts each piece into words.
+//! The page translates each event into a sentence.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -11,47 +11,48 @@ use slotscope_core::{
     node::PeerView,
 };
 
-use super::{moves::Move, watch::WatchedNode};
+use super::{moves::Migration, watch::WatchedNode};
 
-/// As many as a reader scrolls through.
-const NEWS_MAX: usize = 200;
-/// While slots are on their way each look sees a few more: they are told together.
-const TOGETHER_MS: u64 = 5000;
+/// The length of the list: about as much as a reader scrolls through.
+const EVENTS_MAX: usize = 200;
+/// Repeated events within this time are merged. During a reshard, every poll sees a few more slots
+/// move.
+const MERGE_WINDOW_MS: u64 = 5000;
 
-/// Kinds of news, in the order in which one leads to the next.
+/// Kinds of events, in causal order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum EventKind {
-    /// A node came to the cluster.
+    /// A node joined the cluster.
     Joined,
-    /// It does not answer any more.
+    /// A node stopped answering.
     Silent,
-    /// Masters suspect it (PFAIL).
+    /// Masters suspect a node (PFAIL).
     Suspected,
     /// A majority has agreed (FAIL).
     Failed,
-    /// The cluster refuses clients.
+    /// The cluster stopped serving clients.
     Closed,
-    /// A replica has the slots of its master.
+    /// A replica took over its master's slots.
     Took,
-    /// A master began to move slots at once.
-    MoveBegan,
-    /// The other one has them.
-    MoveDone,
-    /// The move has failed.
-    MoveFailed,
-    /// Somebody has ended it.
-    MoveCancelled,
-    /// A master has another number of slots.
+    /// A master started an atomic slot migration.
+    MigrationStarted,
+    /// The migration succeeded.
+    MigrationDone,
+    /// The migration failed.
+    MigrationFailed,
+    /// An operator cancelled the migration.
+    MigrationCancelled,
+    /// A master's number of slots changed.
     Slots,
-    /// Clients are served again.
+    /// The cluster serves clients again.
     Opened,
-    /// It answers again.
-    Answers,
-    /// It copies another master.
-    Follows,
-    /// Nobody holds it for down any more.
+    /// A node answers again.
+    Reachable,
+    /// A node replicates another master.
+    MasterChanged,
+    /// A node is no longer considered down.
     Forgiven,
-    /// Nobody names it any more.
+    /// No other node lists the node any more.
     Left,
 }
 
@@ -64,149 +65,159 @@ impl EventKind {
             Self::Failed => "failed",
             Self::Closed => "closed",
             Self::Took => "took",
-            Self::MoveBegan => "move-began",
-            Self::MoveDone => "move-done",
-            Self::MoveFailed => "move-failed",
-            Self::MoveCancelled => "move-cancelled",
+            Self::MigrationStarted => "move-began",
+            Self::MigrationDone => "move-done",
+            Self::MigrationFailed => "move-failed",
+            Self::MigrationCancelled => "move-cancelled",
             Self::Slots => "slots",
             Self::Opened => "opened",
-            Self::Answers => "answers",
-            Self::Follows => "follows",
+            Self::Reachable => "answers",
+            Self::MasterChanged => "follows",
             Self::Forgiven => "forgiven",
             Self::Left => "left",
         }
     }
 }
 
-/// One piece.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct ClusterEvent {
     at_ms: u64,
-    what: EventKind,
-    /// About whom; nobody, where it is about the whole cluster.
+    kind: EventKind,
+    /// `None` for events about the whole cluster.
     who: Option<NodeId>,
-    /// Its master, the one that it replaced, or the one that it gives slots.
-    of: Option<NodeId>,
-    /// Who says so.
-    by: Vec<NodeId>,
+    /// The node's master, the master that it replaced, or the target of its migration.
+    related: Option<NodeId>,
+    /// The masters that suspect the node.
+    reporters: Vec<NodeId>,
     /// A config epoch, or a number of slots.
     n: u64,
 }
 
-/// What was seen, and what came of it.
+/// Detects and stores events.
 #[derive(Debug, Default)]
 pub(super) struct EventLog {
     finder: Finder<NodeId>,
-    /// The moves that each master told at the last look.
-    moves: BTreeMap<NodeId, Vec<Move>>,
-    pieces: VecDeque<ClusterEvent>,
+    /// Each master's migrations at the last poll.
+    moves: BTreeMap<NodeId, Vec<Migration>>,
+    events: VecDeque<ClusterEvent>,
 }
 
 impl EventLog {
-    /// What is different now.
-    pub(super) fn look(&mut self, seen: &[WatchedNode], now_ms: u64) {
-        let found = self.finder.look(seen.iter().map(|one| look(one, seen, now_ms)).collect());
-        let mut new: Vec<ClusterEvent> = found.iter().filter_map(for_the_page).collect();
-        let told = seen.iter().filter_map(|one| Some((one.id, one.moves.clone()?))).collect();
-        let before = std::mem::replace(&mut self.moves, told);
+    /// Adds the events since the last poll.
+    pub(super) fn update(&mut self, nodes: &[WatchedNode], now_ms: u64) {
+        let found =
+            self.finder.look(nodes.iter().map(|node| observe(node, nodes, now_ms)).collect());
+        let mut new: Vec<ClusterEvent> = found.iter().filter_map(to_event).collect();
+        let current =
+            nodes.iter().filter_map(|node| Some((node.id, node.moves.clone()?))).collect();
+        let before = std::mem::replace(&mut self.moves, current);
         for (who, moves) in &self.moves {
-            new.extend(of_moves(*who, before.get(who).map(Vec::as_slice), moves));
+            new.extend(migration_events(*who, before.get(who).map(Vec::as_slice), moves));
         }
-        new.sort_by_key(|piece| piece.what);
-        for piece in new {
-            self.add(ClusterEvent { at_ms: now_ms, ..piece });
+        new.sort_by_key(|event| event.kind);
+        for event in new {
+            self.add(ClusterEvent { at_ms: now_ms, ..event });
         }
     }
 
-    /// What goes on is one piece of news.
+    /// Adds an event, or merges it into the previous one that it continues.
     fn add(&mut self, new: ClusterEvent) {
-        let of_it = |old: &&mut ClusterEvent| old.who == new.who;
-        match (new.what, self.pieces.iter_mut().rev().find(of_it)) {
+        let is_same_node = |old: &&mut ClusterEvent| old.who == new.who;
+        match (new.kind, self.events.iter_mut().rev().find(is_same_node)) {
             (EventKind::Suspected, Some(old))
-                if old.what == EventKind::Suspected
-                    && new.at_ms.saturating_sub(old.at_ms) < TOGETHER_MS =>
+                if old.kind == EventKind::Suspected
+                    && new.at_ms.saturating_sub(old.at_ms) < MERGE_WINDOW_MS =>
             {
-                old.by = new.by;
+                old.reporters = new.reporters;
             }
             (EventKind::Slots, Some(old))
-                if old.what == EventKind::Slots
-                    && new.at_ms.saturating_sub(old.at_ms) < TOGETHER_MS =>
+                if old.kind == EventKind::Slots
+                    && new.at_ms.saturating_sub(old.at_ms) < MERGE_WINDOW_MS =>
             {
                 old.n = new.n;
             }
-            _ => self.pieces.push_back(new),
+            _ => self.events.push_back(new),
         }
-        let more = self.pieces.len().saturating_sub(NEWS_MAX);
-        self.pieces.drain(..more);
+        let excess = self.events.len().saturating_sub(EVENTS_MAX);
+        self.events.drain(..excess);
     }
 
-    pub(super) fn told(&self) -> Value {
-        let told = |piece: &ClusterEvent| {
+    pub(super) fn to_json(&self) -> Value {
+        let event_json = |event: &ClusterEvent| {
             json!({
-                "at_ms": piece.at_ms,
-                "what": piece.what.id(),
-                "who": piece.who.map(|id| id.to_string()).unwrap_or_default(),
-                "of": piece.of.map(|id| id.to_string()).unwrap_or_default(),
-                "by": piece.by.iter().map(ToString::to_string).collect::<Vec<String>>(),
-                "n": piece.n,
+                "at_ms": event.at_ms,
+                "what": event.kind.id(),
+                "who": event.who.map(|id| id.to_string()).unwrap_or_default(),
+                "of": event.related.map(|id| id.to_string()).unwrap_or_default(),
+                "by": event.reporters.iter().map(ToString::to_string).collect::<Vec<String>>(),
+                "n": event.n,
             })
         };
-        self.pieces.iter().map(told).collect()
+        self.events.iter().map(event_json).collect()
     }
 }
 
-const fn piece(what: EventKind, who: Option<NodeId>) -> ClusterEvent {
-    ClusterEvent { at_ms: 0, what, who, of: None, by: Vec::new(), n: 0 }
+const fn new_event(kind: EventKind, who: Option<NodeId>) -> ClusterEvent {
+    ClusterEvent { at_ms: 0, kind, who, related: None, reporters: Vec::new(), n: 0 }
 }
 
-/// What has become of the slots that a master gives away. Moves that were over at the first look are no news.
-fn of_moves(who: NodeId, before: Option<&[Move]>, now: &[Move]) -> Vec<ClusterEvent> {
-    let news = |job: &Move| {
+/// The events of a master's outgoing migrations. Those that ended before the first poll are
+/// skipped.
+fn migration_events(
+    who: NodeId,
+    before: Option<&[Migration]>,
+    now: &[Migration],
+) -> Vec<ClusterEvent> {
+    let to_event = |job: &Migration| {
         let was = before.and_then(|jobs| jobs.iter().find(|old| old.name == job.name));
-        let what = match job.state.as_str() {
-            _ if was.is_some_and(|was| was.is_over() == job.is_over()) => return None,
-            _ if before.is_none() && job.is_over() => return None,
-            "success" => EventKind::MoveDone,
-            "failed" => EventKind::MoveFailed,
-            "cancelled" => EventKind::MoveCancelled,
-            _ => EventKind::MoveBegan,
+        let kind = match job.state.as_str() {
+            _ if was.is_some_and(|was| was.is_finished() == job.is_finished()) => return None,
+            _ if before.is_none() && job.is_finished() => return None,
+            "success" => EventKind::MigrationDone,
+            "failed" => EventKind::MigrationFailed,
+            "cancelled" => EventKind::MigrationCancelled,
+            _ => EventKind::MigrationStarted,
         };
-        Some(ClusterEvent { of: Some(job.with), n: job.count(), ..piece(what, Some(who)) })
+        Some(ClusterEvent {
+            related: Some(job.peer),
+            n: job.slot_count(),
+            ..new_event(kind, Some(who))
+        })
     };
-    now.iter().rev().filter(|job| job.is_export).filter_map(news).collect()
+    now.iter().rev().filter(|job| job.is_export).filter_map(to_event).collect()
 }
 
-/// What a node said last of itself, and what the others say of its health.
-fn look(one: &WatchedNode, seen: &[WatchedNode], now_ms: u64) -> Look<NodeId> {
-    let me = one.view().and_then(|view| view.peer(one.id));
-    let others = seen.iter().filter(|other| other.id != one.id && other.answers(now_ms));
-    let votes = |me: &PeerView| !me.is_replica && !me.slots.is_empty();
+/// Combines a node's last report with the other nodes' view of its health.
+fn observe(node: &WatchedNode, nodes: &[WatchedNode], now_ms: u64) -> Look<NodeId> {
+    let me = node.view().and_then(|view| view.peer(node.id));
+    let others = nodes.iter().filter(|other| other.id != node.id && other.is_answering(now_ms));
+    let is_voter = |me: &PeerView| !me.is_replica && !me.slots.is_empty();
     let opinions = others
         .filter_map(WatchedNode::view)
-        .map(|view| (view.id, votes(view.myself()), view.peer(one.id).map(|peer| peer.health)));
-    let answers = one.answers(now_ms);
+        .map(|view| (view.id, is_voter(view.myself()), view.peer(node.id).map(|peer| peer.health)));
+    let is_answering = node.is_answering(now_ms);
     Look {
-        who: one.id,
-        presence: if answers { Presence::Runs } else { Presence::Silent },
+        who: node.id,
+        presence: if is_answering { Presence::Runs } else { Presence::Silent },
         role: me.map(|me| if me.is_replica { Role::Replica(me.master) } else { Role::Master }),
-        // The picture shows links.
+        // The page draws links, so they need no events.
         lacks_link: false,
         epoch: me.map(|me| me.config_epoch).unwrap_or_default(),
         slots: me.map(|me| me.slots.clone()).unwrap_or_default(),
-        serves: one.view().filter(|_| answers).map(|view| view.serving.ok),
+        serves: node.view().filter(|_| is_answering).map(|view| view.serving.ok),
         opinion: Opinion::of(opinions),
     }
 }
 
-/// The page has a sentence for most kinds; the rest it shows in its picture.
-fn for_the_page(news: &news::News<NodeId>) -> Option<ClusterEvent> {
+/// Converts a change into an event, unless the page shows it only in the picture.
+fn to_event(news: &news::News<NodeId>) -> Option<ClusterEvent> {
     let (change, was, is) = match news {
         news::News::Node { change, was, is } => (*change, was, is),
-        news::News::Closed => return Some(piece(EventKind::Closed, None)),
-        news::News::Opened => return Some(piece(EventKind::Opened, None)),
+        news::News::Closed => return Some(new_event(EventKind::Closed, None)),
+        news::News::Opened => return Some(new_event(EventKind::Opened, None)),
         news::News::Moved { .. } => return None,
     };
-    let about = |what| piece(what, Some(is.who));
+    let about = |kind| new_event(kind, Some(is.who));
     let master = |look: &Look<NodeId>| match look.role? {
         Role::Replica(master) => master,
         Role::Master | Role::Sentinel(_) => None,
@@ -214,18 +225,22 @@ fn for_the_page(news: &news::News<NodeId>) -> Option<ClusterEvent> {
     Some(match change {
         Change::Joined => about(EventKind::Joined),
         Change::Left => about(EventKind::Left),
-        // Who has never answered has not come back.
+        // A node's first answer is not a recovery.
         Change::Presence if was.role.is_none() => return None,
-        Change::Presence if is.presence == Presence::Runs => about(EventKind::Answers),
+        Change::Presence if is.presence == Presence::Runs => about(EventKind::Reachable),
         Change::Presence => about(EventKind::Silent),
-        Change::Took => ClusterEvent { of: master(was), n: is.epoch.0, ..about(EventKind::Took) },
-        Change::Role => ClusterEvent { of: Some(master(is)?), ..about(EventKind::Follows) },
+        Change::Took => {
+            ClusterEvent { related: master(was), n: is.epoch.0, ..about(EventKind::Took) }
+        }
+        Change::Role => {
+            ClusterEvent { related: Some(master(is)?), ..about(EventKind::MasterChanged) }
+        }
         Change::Slots => ClusterEvent { n: is.slot_count().into(), ..about(EventKind::Slots) },
         Change::Suspected => {
-            let mut by = [&was.opinion.doubters[..], &is.opinion.doubters].concat();
-            by.sort();
-            by.dedup();
-            ClusterEvent { by, ..about(EventKind::Suspected) }
+            let mut reporters = [&was.opinion.doubters[..], &is.opinion.doubters].concat();
+            reporters.sort();
+            reporters.dedup();
+            ClusterEvent { reporters, ..about(EventKind::Suspected) }
         }
         Change::Failed => about(EventKind::Failed),
         Change::Forgiven => about(EventKind::Forgiven),
@@ -242,40 +257,47 @@ mod tests {
     }
 
     #[test]
-    fn a_move_is_told_when_it_begins_and_when_it_ends() {
-        let job = |name: &str, state: &str| Move {
+    fn a_migration_is_reported_when_it_starts_and_ends() {
+        let job = |name: &str, state: &str| Migration {
             name: name.into(),
-            with: id(2),
+            peer: id(2),
             is_export: true,
             slots: vec![(0, 9), (20, 20)],
             state: state.into(),
         };
-        let told = |before: Option<&[Move]>, now: &[Move]| -> Vec<(EventKind, u64)> {
-            of_moves(id(1), before, now).iter().map(|piece| (piece.what, piece.n)).collect()
+        let events = |before: Option<&[Migration]>, now: &[Migration]| -> Vec<(EventKind, u64)> {
+            migration_events(id(1), before, now).iter().map(|event| (event.kind, event.n)).collect()
         };
         let first = [job("b", "snapshotting"), job("a", "success")];
-        assert_eq!(told(None, &first), [(EventKind::MoveBegan, 11)]);
-        assert_eq!(told(Some(&first), &[job("b", "failover-paused"), job("a", "success")]), []);
-        // One began and ended between two looks; of another one this master is the target.
-        let import = Move { is_export: false, ..job("d", "success") };
+        assert_eq!(events(None, &first), [(EventKind::MigrationStarted, 11)]);
+        assert_eq!(events(Some(&first), &[job("b", "failover-paused"), job("a", "success")]), []);
+        // "c" started and ended between two polls. This master is the target of "d".
+        let import = Migration { is_export: false, ..job("d", "success") };
         let last = [import, job("c", "success"), job("b", "failed"), job("a", "success")];
         assert_eq!(
-            told(Some(&first), &last),
-            [(EventKind::MoveFailed, 11), (EventKind::MoveDone, 11)]
+            events(Some(&first), &last),
+            [(EventKind::MigrationFailed, 11), (EventKind::MigrationDone, 11)]
         );
     }
 
     #[test]
-    fn what_goes_on_is_told_once() {
-        let mut news = EventLog::default();
+    fn repeated_events_are_merged() {
+        let mut log = EventLog::default();
         for n in [5000, 4000, 3000] {
-            news.add(ClusterEvent { n, at_ms: 9000 - n, ..piece(EventKind::Slots, Some(id(1))) });
+            log.add(ClusterEvent {
+                n,
+                at_ms: 9000 - n,
+                ..new_event(EventKind::Slots, Some(id(1)))
+            });
         }
-        assert_eq!(news.pieces.len(), 1);
-        assert_eq!(news.pieces[0].n, 3000);
+        assert_eq!(log.events.len(), 1);
+        assert_eq!(log.events[0].n, 3000);
         for voters in [vec![id(2)], vec![id(2), id(3)]] {
-            news.add(ClusterEvent { by: voters, ..piece(EventKind::Suspected, Some(id(1))) });
+            log.add(ClusterEvent {
+                reporters: voters,
+                ..new_event(EventKind::Suspected, Some(id(1)))
+            });
         }
-        assert_eq!((news.pieces.len(), news.pieces[1].by.len()), (2, 2));
+        assert_eq!((log.events.len(), log.events[1].reporters.len()), (2, 2));
     }
 }

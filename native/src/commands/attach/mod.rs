@@ -1,8 +1,9 @@
-//! `slotscope attach`: a living cluster on the stage of the page. It is only looked at.
+//! `slotscope attach`: shows a running cluster in the page, read-only.
 //!
-//! Any of its nodes will do to begin with (`client/node_query.rs`); the others are found through it, and all of them are
-//! asked, each about itself and about the others (`watch.rs`), and about slots that move at once (`moves.rs`).
-//! What has changed is told in a list (`events.rs`), and the page gets all of it from one address (`serve.rs`).
+//! Any node can be the seed (`client/node_query.rs`). The others are discovered through it, and all
+//! are polled for their view of the cluster (`watch.rs`) and for atomic slot migrations
+//! (`moves.rs`). Changes become events (`events.rs`), and the page fetches everything from one URL
+//! (`serve.rs`).
 
 mod events;
 mod moves;
@@ -21,10 +22,10 @@ use clap::Args;
 use slotscope_tutorial::{Lang, diagnose::paste::LiveStatus};
 use tokio::{runtime, signal, time};
 
-use self::watch::Watch;
+use self::watch::ClusterWatcher;
 use crate::client::node_query::NoReply;
 use crate::{
-    client::address::{Address, read_uri},
+    client::address::{Address, parse_uri},
     commands::{
         class,
         lab::{self, Assets},
@@ -44,10 +45,11 @@ Nothing is ever changed: all that is sent is CLUSTER NODES, CLUSTER INFO, INFO r
 second to each node, and CLUSTER GETSLOTMIGRATIONS (Valkey 9) to each master until it refuses that. A user
 needs: +cluster|nodes +cluster|info +info +time; +cluster|getslotmigrations is optional. Ctrl-C ends it.";
 
-/// Beside the ports of `slotscope lab` and `slotscope class`.
+/// Next to the ports of `slotscope lab` and `slotscope class`.
 const PORT: u16 = 7381;
-/// The first line waits so long for all nodes: one second to connect, and one for the answer.
-const FIRST_LOOK: Duration = Duration::from_secs(2);
+/// How long the first status line waits for all nodes: one second to connect, and one for the
+/// reply.
+const FIRST_POLL_TIMEOUT: Duration = Duration::from_secs(2);
 
 #[derive(Args, Clone, Debug)]
 pub(crate) struct AttachArgs {
@@ -63,7 +65,8 @@ pub(crate) struct AttachArgs {
     /// Port of this machine for the page [default: 7381, or a free one if that is taken].
     #[arg(long)]
     pub port: Option<u16>,
-    /// Show the page to others, too, at this address of this machine; 0.0.0.0 for all of them.
+    /// Also serve the page on this address of this machine, for other people; 0.0.0.0 means all
+    /// addresses.
     #[arg(long, value_name = "ADDRESS", default_value_t = IpAddr::from(Ipv4Addr::LOCALHOST))]
     pub bind: IpAddr,
     /// Do not open the browser.
@@ -77,13 +80,15 @@ pub(crate) struct AttachArgs {
 /// Shows the cluster until Ctrl-C.
 pub(crate) fn run(args: &AttachArgs) -> anyhow::Result<()> {
     let assets = Assets::open(args.dist.as_ref())?;
-    let through = address(args)?;
-    let at = through.to_string();
-    let (node, told) = crate::client::node_query::open(&through)
-        .and_then(|mut node| crate::client::node_query::ask(&mut node).map(|told| (node, told)))
-        .map_err(|silence| anyhow!("{}", advice(&at, &silence)))?;
-    let watch = Watch::begin(through, node, told).map_err(|why| {
-        anyhow!("{at} says something about its cluster that cannot be read: {why}")
+    let seed = seed_address(args)?;
+    let addr = seed.to_string();
+    let (node, snapshot) = crate::client::node_query::open(&seed)
+        .and_then(|mut node| {
+            crate::client::node_query::ask(&mut node).map(|snapshot| (node, snapshot))
+        })
+        .map_err(|failure| anyhow!("{}", advice(&addr, &failure)))?;
+    let watch = ClusterWatcher::start(seed, node, snapshot).map_err(|reason| {
+        anyhow!("{addr} says something about its cluster that cannot be read: {reason}")
     })?;
     let runtime = runtime::Builder::new_current_thread()
         .enable_all()
@@ -91,20 +96,20 @@ pub(crate) fn run(args: &AttachArgs) -> anyhow::Result<()> {
         .context("cannot start the page's server")?;
     runtime.block_on(async {
         let (listeners, port) = class::listen(args.bind, args.port, PORT).await?;
-        let here = IpAddr::from(Ipv4Addr::LOCALHOST);
-        let url = |at| format!("http://{}/#/attach", SocketAddr::new(at, port));
+        let localhost = IpAddr::from(Ipv4Addr::LOCALHOST);
+        let url = |addr| format!("http://{}/#/attach", SocketAddr::new(addr, port));
         let status = first_status(&watch).await;
         say(&status.status(Lang::En).text);
-        say(&format!("The cluster of {at}: {}", url(here)));
+        say(&format!("The cluster of {addr}: {}", url(localhost)));
         if !args.bind.is_loopback() && !args.bind.is_unspecified() {
             say(&format!("For others: {}", url(args.bind)));
         }
         say("Slotscope only watches and changes nothing. Ctrl-C stops watching; the cluster keeps running.");
         if !args.no_open {
-            lab::open_browser(&url(here));
+            lab::open_browser(&url(localhost));
         }
         tokio::select! {
-            ended = serve::serve(listeners, assets, watch, status) => ended.context("the page's server failed"),
+            result = serve::serve(listeners, assets, watch, status) => result.context("the page's server failed"),
             stopped = signal::ctrl_c() => {
                 stopped.context("cannot listen for Ctrl-C")?;
                 say("");
@@ -115,20 +120,20 @@ pub(crate) fn run(args: &AttachArgs) -> anyhow::Result<()> {
 }
 
 /// The state once every node has been asked: a broken replication link shows only on its replica.
-async fn first_status(watch: &Watch) -> LiveStatus {
-    let began = Instant::now();
-    while !watch.has_asked_all() && began.elapsed() < FIRST_LOOK {
+async fn first_status(watch: &ClusterWatcher) -> LiveStatus {
+    let started_at = Instant::now();
+    while !watch.has_polled_all() && started_at.elapsed() < FIRST_POLL_TIMEOUT {
         time::sleep(Duration::from_millis(10)).await;
     }
     watch.status()
 }
 
-/// Who is asked first: `127.0.0.1:7000`, `[::1]:7000`, `7000`, or as `redis-cli -u` takes it.
-fn address(args: &AttachArgs) -> anyhow::Result<Address> {
+/// Parses the seed node: `127.0.0.1:7000`, `[::1]:7000`, `7000`, or a URI as for `redis-cli -u`.
+fn seed_address(args: &AttachArgs) -> anyhow::Result<Address> {
     let text = args.node.as_str();
     let mut to = Address::default();
     if text.contains("://") {
-        read_uri(text, &mut to)?;
+        parse_uri(text, &mut to)?;
     } else {
         let (host, port) = match text.rsplit_once(':') {
             // An IPv6 address without a port has colons of its own.
@@ -141,8 +146,9 @@ fn address(args: &AttachArgs) -> anyhow::Result<Address> {
             to.host = host.trim_matches(['[', ']']).to_owned();
         }
         if let Some(port) = port {
-            let wrong = || format!("`{text}` is not an address: use a form such as 127.0.0.1:7000");
-            to.port = port.parse().with_context(wrong)?;
+            let invalid =
+                || format!("`{text}` is not an address: use a form such as 127.0.0.1:7000");
+            to.port = port.parse().with_context(invalid)?;
         }
     }
     to.user = args.user.clone().or(to.user);
@@ -153,30 +159,30 @@ fn address(args: &AttachArgs) -> anyhow::Result<Address> {
     Ok(to)
 }
 
-/// What to do where nothing can be shown.
-fn advice(at: &str, silence: &NoReply) -> String {
-    match silence {
+/// The error message, with advice, for a seed node that cannot be queried.
+fn advice(addr: &str, failure: &NoReply) -> String {
+    match failure {
         NoReply::Nobody => format!(
-            "no server listens at {at}. `slotscope create-cluster start` makes a cluster to look at"
+            "no server listens at {addr}. `slotscope create-cluster start` makes a cluster to look at"
         ),
         NoReply::Late => {
-            format!("{at} does not answer. Check the address, and whether the server is frozen.")
+            format!("{addr} does not answer. Check the address, and whether the server is frozen.")
         }
-        NoReply::Refuses(why) if why.contains("cluster support disabled") => format!(
-            "{at} is a server without a cluster (cluster-enabled no), and only clusters can be shown"
+        NoReply::Refuses(reason) if reason.contains("cluster support disabled") => format!(
+            "{addr} is a server without a cluster (cluster-enabled no), and only clusters can be shown"
         ),
-        NoReply::Refuses(why) if why.starts_with("NOAUTH") => {
-            format!("{at} wants a password: -a PASSWORD, or REDISCLI_AUTH in the environment")
+        NoReply::Refuses(reason) if reason.starts_with("NOAUTH") => {
+            format!("{addr} wants a password: -a PASSWORD, or REDISCLI_AUTH in the environment")
         }
-        NoReply::Refuses(why) if why.starts_with("WRONGPASS") => {
-            format!("{at} refuses this password, or there is no such user")
+        NoReply::Refuses(reason) if reason.starts_with("WRONGPASS") => {
+            format!("{addr} refuses this password, or there is no such user")
         }
-        NoReply::Refuses(why) if why.starts_with("NOPERM") => format!(
+        NoReply::Refuses(reason) if reason.starts_with("NOPERM") => format!(
             "this user may not look at the cluster; it needs +cluster|nodes +cluster|info +info +time. \
-             {at} says: {why}"
+             {addr} says: {reason}"
         ),
-        NoReply::Refuses(why) => format!("{at} cannot be looked at. It says: {why}"),
-        NoReply::Other(why) => format!("cannot ask {at}: {why}"),
+        NoReply::Refuses(reason) => format!("{addr} cannot be looked at. It says: {reason}"),
+        NoReply::Other(reason) => format!("cannot ask {addr}: {reason}"),
     }
 }
 
@@ -193,10 +199,10 @@ mod tests {
     }
 
     #[test]
-    fn a_node_is_named_as_people_do() {
-        let read = |words: &str| {
-            let line = Line::parse_from(["attach"].into_iter().chain(words.split_whitespace()));
-            address(&line.args).map(|to| to.to_string()).map_err(|error| error.to_string())
+    fn common_address_forms_are_accepted() {
+        let read = |input: &str| {
+            let line = Line::parse_from(["attach"].into_iter().chain(input.split_whitespace()));
+            seed_address(&line.args).map(|to| to.to_string()).map_err(|error| error.to_string())
         };
         let good = [
             ("", "127.0.0.1:7000"),
@@ -207,8 +213,8 @@ mod tests {
             ("::1", "[::1]:6379"),
             ("redis://me:secret@10.0.0.5:7003", "10.0.0.5:7003"),
         ];
-        for (words, at) in good {
-            assert_eq!(read(words).as_deref(), Ok(at), "{words}");
+        for (input, addr) in good {
+            assert_eq!(read(input).as_deref(), Ok(addr), "{input}");
         }
         assert!(read("127.0.0.1:70000").unwrap_err().contains("not an address"));
         assert!(read("rediss://x").unwrap_err().contains("TLS"));

@@ -1,4 +1,4 @@
-//! Which slots are moving at once? Valkey 9 tells it in `CLUSTER GETSLOTMIGRATIONS`, and nowhere else.
+//! Atomic slot migrations, which Valkey 9 reports only in `CLUSTER GETSLOTMIGRATIONS`.
 
 use serde_json::json;
 use slotscope_core::{client::Value, id::NodeId};
@@ -6,24 +6,25 @@ use slotscope_core::{client::Value, id::NodeId};
 use crate::client::connection::Connection;
 use crate::client::node_query::NoReply;
 
-/// A node keeps a thousand jobs that have ended, newest first; so many do not end between two looks.
+/// A node keeps a thousand finished jobs, newest first. Fewer than this many finish between two
+/// polls.
 const JOBS_MAX: usize = 100;
 
-/// One job, as one of its two masters tells it.
+/// A migration job, as its source or target reports it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Move {
+pub(super) struct Migration {
     pub name: String,
     /// The other master.
-    pub with: NodeId,
+    pub peer: NodeId,
     pub is_export: bool,
     pub slots: Vec<(u16, u16)>,
-    /// In the server's own word.
+    /// The state as the server names it.
     pub state: String,
 }
 
-impl Move {
-    /// `None` for what a replica has heard from its master: that names no node.
-    fn read(job: &Value) -> Option<Self> {
+impl Migration {
+    /// Returns `None` for a job that a replica tracks for its master, which names no node.
+    fn parse(job: &Value) -> Option<Self> {
         let field = |name: &str| job.field(name);
         let range = |text: &str| {
             let (first, last) = text.split_once('-')?;
@@ -32,26 +33,25 @@ impl Move {
         let is_export = field("operation")? == "EXPORT";
         Some(Self {
             name: field("name")?.into(),
-            with: field(if is_export { "target_node" } else { "source_node" })?.parse().ok()?,
+            peer: field(if is_export { "target_node" } else { "source_node" })?.parse().ok()?,
             is_export,
             slots: field("slot_ranges")?.split(' ').map(range).collect::<Option<_>>()?,
             state: field("state")?.into(),
         })
     }
 
-    pub(super) fn is_over(&self) -> bool {
+    pub(super) fn is_finished(&self) -> bool {
         matches!(self.state.as_str(), "success" | "failed" | "cancelled")
     }
 
-    pub(super) fn count(&self) -> u64 {
+    pub(super) fn slot_count(&self) -> u64 {
         self.slots.iter().map(|(first, last)| u64::from(last - first) + 1).sum()
     }
 
-    /// For the page.
-    pub(super) fn told(&self) -> serde_json::Value {
+    pub(super) fn to_json(&self) -> serde_json::Value {
         let slots = self.slots.iter().map(|(first, last)| json!({ "first": first, "last": last }));
         json!({
-            "with": self.with.as_str(),
+            "with": self.peer.as_str(),
             "is_export": self.is_export,
             "slots": slots.collect::<Vec<_>>(),
             "state": self.state,
@@ -59,12 +59,14 @@ impl Move {
     }
 }
 
-/// The jobs of a node, newest first; `None` if it does not know the question, or the user may not ask it.
-pub(super) fn ask(node: &mut Connection) -> Result<Option<Vec<Move>>, NoReply> {
-    let answer = node.ask(&["CLUSTER", "GETSLOTMIGRATIONS"])?;
-    let read = |jobs: &[Value]| {
-        let all = jobs.iter().filter_map(Move::read).enumerate();
-        all.filter(|(at, job)| *at < JOBS_MAX || !job.is_over()).map(|(_, job)| job).collect()
+/// Fetches a node's jobs, newest first. `None` if the command is unknown or not permitted.
+pub(super) fn fetch(node: &mut Connection) -> Result<Option<Vec<Migration>>, NoReply> {
+    let reply = node.ask(&["CLUSTER", "GETSLOTMIGRATIONS"])?;
+    let parse = |jobs: &[Value]| {
+        let all = jobs.iter().filter_map(Migration::parse).enumerate();
+        all.filter(|(index, job)| *index < JOBS_MAX || !job.is_finished())
+            .map(|(_, job)| job)
+            .collect()
     };
-    Ok(answer.as_array().map(read))
+    Ok(reply.as_array().map(parse))
 }

@@ -1,4 +1,4 @@
-//! The page of the lab, and beside it one address with the newest state of the cluster.
+//! Serves the page, and the cluster's latest state at `/attach.json`.
 
 use std::{io, sync::Arc, time::Duration};
 
@@ -16,7 +16,7 @@ use tokio::{
     time::{interval, timeout},
 };
 
-use super::watch::{EVERY, Watch};
+use super::watch::{ClusterWatcher, POLL_INTERVAL};
 use crate::{
     commands::{
         class::connection_limits::LimitedListener,
@@ -28,66 +28,72 @@ use crate::{
     terminal::say,
 };
 
-/// Whoever waits for the next look is answered after so long in any case.
-const PATIENCE: Duration = Duration::from_secs(5);
+/// The longest wait of a long poll.
+const LONG_POLL_TIMEOUT: Duration = Duration::from_secs(5);
 
 #[derive(Clone, Debug)]
 struct SharedState {
     assets: Assets,
-    watch: Arc<Watch>,
-    /// How often the cluster was looked at, and its state at the last look.
-    turn: watch::Receiver<(u64, LiveStatus)>,
+    watch: Arc<ClusterWatcher>,
+    /// The number of polls so far, and the latest status.
+    revision: watch::Receiver<(u64, LiveStatus)>,
 }
 
-/// Looks at the cluster and serves what is seen, forever. The terminal gets a line whenever the state changes
-/// from `status`, which it has already.
+/// Polls the cluster and serves the result, forever. Prints a line whenever the state changes.
+/// `status` has been printed already.
 pub(super) async fn serve(
     listeners: Vec<TcpListener>,
     assets: Assets,
-    watch: Arc<Watch>,
+    watch: Arc<ClusterWatcher>,
     status: LiveStatus,
 ) -> io::Result<()> {
-    let (told, turn) = watch::channel((0, status));
-    let bridge = SharedState { assets, watch: Arc::clone(&watch), turn };
-    let mut doors = JoinSet::new();
+    let (sender, revision) = watch::channel((0, status));
+    let shared = SharedState { assets, watch: Arc::clone(&watch), revision };
+    let mut servers = JoinSet::new();
     for listener in listeners {
-        let router = Router::new().fallback(answer).with_state(bridge.clone());
-        doors
+        let router = Router::new().fallback(handle_request).with_state(shared.clone());
+        servers
             .spawn(async move { axum::serve(LimitedListener::new(listener, false), router).await });
     }
-    let mut ticks = interval(EVERY);
+    let mut ticks = interval(POLL_INTERVAL);
     loop {
         tokio::select! {
-            ended = doors.join_next() => return match ended {
-                Some(ended) => ended.map_err(io::Error::other)?,
+            result = servers.join_next() => return match result {
+                Some(result) => result.map_err(io::Error::other)?,
                 None => Ok(()),
             },
             _ = ticks.tick() => {
-                watch.look();
-                let (turn, before) = (told.borrow().0, told.borrow().1.state());
+                watch.update();
+                let (revision, before) = (sender.borrow().0, sender.borrow().1.state());
                 let status = watch.status();
                 if status.state() != before {
                     say(&status.status(Lang::En).text);
                 }
-                told.send_replace((turn + 1, status));
+                sender.send_replace((revision + 1, status));
             }
         }
     }
 }
 
-async fn answer(State(mut bridge): State<SharedState>, request: Request) -> Response {
+async fn handle_request(State(mut shared): State<SharedState>, request: Request) -> Response {
     let (method, uri, headers) = (request.method(), request.uri(), request.headers());
     guarded(if !is_ours(headers) {
         plain(StatusCode::FORBIDDEN, "This page answers to addresses of this machine only.\n")
     } else if uri.path() != "/attach.json" {
-        file(&bridge.assets, method, uri.path(), headers)
+        file(&shared.assets, method, uri.path(), headers)
     } else if *method != Method::GET {
         plain(StatusCode::METHOD_NOT_ALLOWED, "This page only shows the cluster.\n")
     } else {
-        // `?since=7`: as soon as there is something newer.
+        // With `?since=7`, wait for a revision other than 7.
         let since = uri.query().and_then(|query| query.strip_prefix("since=")?.parse().ok());
-        drop(timeout(PATIENCE, bridge.turn.wait_for(|(turn, _)| Some(*turn) != since)).await);
-        let (turn, status) = bridge.turn.borrow().clone();
-        json_of(StatusCode::OK, &bridge.watch.told(turn, &status))
+        drop(
+            timeout(
+                LONG_POLL_TIMEOUT,
+                shared.revision.wait_for(|(revision, _)| Some(*revision) != since),
+            )
+            .await,
+        );
+        let (revision, status) = shared.revision.borrow().clone();
+        json_of(StatusCode::OK, &shared.watch.to_json(revision, &status))
     })
 }

@@ -1,8 +1,8 @@
-//! Who belongs to the cluster, and what did each of them say last?
+//! Tracks the members of the cluster, and each one's latest reply.
 //!
-//! Each node has a thread that asks it twice a second. Whoever is named by one that answers is asked, too;
-//! whoever nobody names any more is let go. So it does not matter which node was asked first, or whether it
-//! still runs.
+//! A thread for each node polls it twice a second. Nodes that a reply lists are added, and nodes
+//! that no reply lists are dropped. So it does not matter which node was the seed, or whether it is
+//! still running.
 
 use std::{
     sync::{Arc, Mutex, MutexGuard, PoisonError},
@@ -25,291 +25,305 @@ use slotscope_tutorial::{
 
 use super::{
     events::EventLog,
-    moves::{self, Move},
+    moves::{self, Migration},
 };
 use crate::client::node_query::{self, NoReply};
 use crate::client::{address::Address, connection::Connection};
 
 /// A failover has steps that last half a second.
-pub(super) const EVERY: Duration = Duration::from_millis(500);
-/// An answer that is older than this is no present any more, whatever keeps the next one.
+pub(super) const POLL_INTERVAL: Duration = Duration::from_millis(500);
+/// A reply older than this is stale, even if the next poll has not failed yet.
 const FRESH_MS: u64 = 3000;
-/// The stage draws no more, and each of them is a thread.
+/// The page cannot draw more nodes, and each needs a thread.
 const NODES_MAX: usize = 200;
 
 /// A node of the cluster.
 #[derive(Clone, Debug)]
 pub(super) struct WatchedNode {
     pub id: NodeId,
-    /// Its last answer, when it came, and what it believed then.
-    pub said: Option<(RemoteSnapshot, u64, Snapshot)>,
-    /// Why there was no answer to the last question.
-    pub silence: Option<NoReply>,
-    /// Its moves of slots at once, also those that are over; `None` unless it has told them.
-    pub moves: Option<Vec<Move>>,
+    /// The last reply, its time, and the view of the cluster parsed from it.
+    pub last_reply: Option<(RemoteSnapshot, u64, Snapshot)>,
+    /// Why the last poll failed.
+    pub failure: Option<NoReply>,
+    /// Its atomic slot migrations, including finished ones. `None` if it does not report them.
+    pub moves: Option<Vec<Migration>>,
 }
 
 impl WatchedNode {
     const fn new(id: NodeId) -> Self {
-        Self { id, said: None, silence: None, moves: None }
+        Self { id, last_reply: None, failure: None, moves: None }
     }
 
-    /// Whether what it said last is the present.
-    pub(super) fn answers(&self, now_ms: u64) -> bool {
+    /// Whether the last poll succeeded and is recent.
+    pub(super) fn is_answering(&self, now_ms: u64) -> bool {
         let is_fresh = |(_, at_ms, _): &(RemoteSnapshot, u64, Snapshot)| {
             now_ms.saturating_sub(*at_ms) < FRESH_MS
         };
-        self.silence.is_none() && self.said.as_ref().is_some_and(is_fresh)
+        self.failure.is_none() && self.last_reply.as_ref().is_some_and(is_fresh)
     }
 
     pub(super) fn view(&self) -> Option<&Snapshot> {
-        self.said.as_ref().map(|(_, _, view)| view)
+        self.last_reply.as_ref().map(|(_, _, view)| view)
     }
 }
 
-/// Without address and slots, only a name is left of it.
-const fn is_there(peer: &PeerView) -> bool {
+/// False for a leftover entry that has neither an address nor slots.
+const fn is_member(peer: &PeerView) -> bool {
     !peer.noaddr || !peer.slots.is_empty()
 }
 
 /// The cluster, as far as it is known.
 #[derive(Debug)]
-pub(super) struct Watch {
-    /// Where somebody was asked first, and who that was. The others are asked with the same password.
-    through: Address,
-    first: NodeId,
-    began: Instant,
-    /// By the wall clock, so that times mean something to a reader.
-    began_ms: u64,
-    seen: Mutex<(Vec<WatchedNode>, EventLog)>,
+pub(super) struct ClusterWatcher {
+    /// The address of the first node. Its credentials are used for all nodes.
+    seed: Address,
+    seed_id: NodeId,
+    started_at: Instant,
+    /// Wall-clock time, because the page displays it.
+    started_ms: u64,
+    watched: Mutex<(Vec<WatchedNode>, EventLog)>,
 }
 
-impl Watch {
-    /// Begins with a node that has answered.
-    pub(super) fn begin(
-        through: Address,
+impl ClusterWatcher {
+    /// Starts polling, given the seed node's first reply.
+    pub(super) fn start(
+        seed: Address,
         node: Connection,
-        told: RemoteSnapshot,
+        snapshot: RemoteSnapshot,
     ) -> anyhow::Result<Arc<Self>> {
         let wall = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default();
-        let began_ms = u64::try_from(wall.as_millis()).unwrap_or(0);
-        let id =
-            told.snapshot(time::Instant::from_millis(began_ms)).map_err(anyhow::Error::msg)?.id;
+        let started_ms = u64::try_from(wall.as_millis()).unwrap_or(0);
+        let id = snapshot
+            .snapshot(time::Instant::from_millis(started_ms))
+            .map_err(anyhow::Error::msg)?
+            .id;
         let watch = Arc::new(Self {
-            through,
-            first: id,
-            began: Instant::now(),
-            began_ms,
-            seen: Mutex::new((vec![WatchedNode::new(id)], EventLog::default())),
+            seed,
+            seed_id: id,
+            started_at: Instant::now(),
+            started_ms,
+            watched: Mutex::new((vec![WatchedNode::new(id)], EventLog::default())),
         });
-        watch.hear(id, told)?;
-        watch.follow(id, Some(node));
+        watch.record_reply(id, snapshot)?;
+        watch.spawn_poller(id, Some(node));
         Ok(watch)
     }
 
     pub(super) fn now_ms(&self) -> u64 {
-        let passed = u64::try_from(self.began.elapsed().as_millis()).unwrap_or(u64::MAX);
-        self.began_ms.saturating_add(passed)
+        let passed = u64::try_from(self.started_at.elapsed().as_millis()).unwrap_or(u64::MAX);
+        self.started_ms.saturating_add(passed)
     }
 
-    fn seen(&self) -> MutexGuard<'_, (Vec<WatchedNode>, EventLog)> {
-        self.seen.lock().unwrap_or_else(PoisonError::into_inner)
+    fn lock(&self) -> MutexGuard<'_, (Vec<WatchedNode>, EventLog)> {
+        self.watched.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Asks a node again and again, for as long as it belongs to the cluster.
-    fn follow(self: &Arc<Self>, id: NodeId, mut node: Option<Connection>) {
+    /// Spawns a thread that polls a node for as long as it is a member.
+    fn spawn_poller(self: &Arc<Self>, id: NodeId, mut node: Option<Connection>) {
         let watch = Arc::clone(self);
         thread::spawn(move || {
-            // A refusal counts as an error on the server, so it is got once for each connection.
-            let mut tells_moves = true;
-            while watch.seen().0.iter().any(|seen| seen.id == id) {
-                let began = Instant::now();
-                let turn = watch.turn(id, &mut node).and_then(|()| {
-                    if let Some(open) = node.as_mut().filter(|_| tells_moves) {
-                        tells_moves = watch.ask_moves(id, open)?;
+            // A rejected command counts in the server's error statistics, so it is not repeated on
+            // a connection.
+            let mut reports_migrations = true;
+            while watch.lock().0.iter().any(|watched| watched.id == id) {
+                let started_at = Instant::now();
+                let result = watch.poll(id, &mut node).and_then(|()| {
+                    if let Some(open) = node.as_mut().filter(|_| reports_migrations) {
+                        reports_migrations = watch.poll_migrations(id, open)?;
                     }
                     Ok(())
                 });
-                if let Err(silence) = turn {
-                    (node, tells_moves) = (None, true);
-                    if let Some(seen) = watch.seen().0.iter_mut().find(|seen| seen.id == id) {
-                        seen.silence = Some(silence);
+                if let Err(failure) = result {
+                    (node, reports_migrations) = (None, true);
+                    if let Some(watched) =
+                        watch.lock().0.iter_mut().find(|watched| watched.id == id)
+                    {
+                        watched.failure = Some(failure);
                     }
                 }
-                thread::sleep(EVERY.saturating_sub(began.elapsed()));
+                thread::sleep(POLL_INTERVAL.saturating_sub(started_at.elapsed()));
             }
         });
     }
 
-    /// Asks once more; without a connection, at each address under which the others know it.
-    fn turn(self: &Arc<Self>, id: NodeId, node: &mut Option<Connection>) -> Result<(), NoReply> {
+    /// Polls a node once. Without a connection, tries each of its known addresses.
+    fn poll(self: &Arc<Self>, id: NodeId, node: &mut Option<Connection>) -> Result<(), NoReply> {
         if let Some(open) = node {
-            return self.hear(id, node_query::ask(open)?);
+            return self.record_reply(id, node_query::ask(open)?);
         }
-        let mut why = None;
-        for (host, port) in self.doors(id) {
-            let to = Address { host, port, ..self.through.clone() };
-            let heard = node_query::open(&to).and_then(|mut open| {
-                let told = node_query::ask(&mut open)?;
-                self.hear(id, told)?;
+        let mut reason = None;
+        for (host, port) in self.addresses(id) {
+            let to = Address { host, port, ..self.seed.clone() };
+            let result = node_query::open(&to).and_then(|mut open| {
+                let snapshot = node_query::ask(&mut open)?;
+                self.record_reply(id, snapshot)?;
                 Ok(open)
             });
-            match heard {
+            match result {
                 Ok(open) => {
                     *node = Some(open);
                     return Ok(());
                 }
-                Err(silence) => why = why.or(Some(silence)),
+                Err(failure) => reason = reason.or(Some(failure)),
             }
         }
-        Err(why.unwrap_or_else(|| NoReply::Other("nobody knows its address".into())))
+        Err(reason.unwrap_or_else(|| NoReply::Other("nobody knows its address".into())))
     }
 
-    /// Asks a master for its moves of slots at once; false if it does not tell them.
-    fn ask_moves(&self, id: NodeId, node: &mut Connection) -> Result<bool, NoReply> {
+    /// Fetches a master's migrations. Returns false if it rejects the command.
+    fn poll_migrations(&self, id: NodeId, node: &mut Connection) -> Result<bool, NoReply> {
         let is_master = |view: &Snapshot| view.id == id && !view.myself().is_replica;
-        let asks = self.seen().0.iter().filter_map(WatchedNode::view).any(is_master);
-        let moves = if asks { moves::ask(node)? } else { None };
-        let tells = !asks || moves.is_some();
-        if let Some(seen) = self.seen().0.iter_mut().find(|seen| seen.id == id) {
-            seen.moves = moves;
+        let should_fetch = self.lock().0.iter().filter_map(WatchedNode::view).any(is_master);
+        let moves = if should_fetch { moves::fetch(node)? } else { None };
+        let is_supported = !should_fetch || moves.is_some();
+        if let Some(watched) = self.lock().0.iter_mut().find(|watched| watched.id == id) {
+            watched.moves = moves;
         }
-        Ok(tells)
+        Ok(is_supported)
     }
 
-    /// The newest address first. From outside of the cluster's network only the one may work that was typed.
-    fn doors(&self, id: NodeId) -> Vec<(String, u16)> {
-        let seen = self.seen();
-        let mut said: Vec<&(RemoteSnapshot, u64, Snapshot)> =
-            seen.0.iter().filter_map(|seen| seen.said.as_ref()).collect();
-        said.sort_by_key(|(_, at_ms, _)| std::cmp::Reverse(*at_ms));
-        let lines = said.into_iter().flat_map(|(told, ..)| answer(&told.nodes));
-        let mut doors: Vec<(String, u16)> = Vec::new();
+    /// A node's addresses, most recently reported first. From outside the cluster's network, only
+    /// the seed address may work.
+    fn addresses(&self, id: NodeId) -> Vec<(String, u16)> {
+        let watched = self.lock();
+        let mut last_reply: Vec<&(RemoteSnapshot, u64, Snapshot)> =
+            watched.0.iter().filter_map(|watched| watched.last_reply.as_ref()).collect();
+        last_reply.sort_by_key(|(_, at_ms, _)| std::cmp::Reverse(*at_ms));
+        let lines = last_reply.into_iter().flat_map(|(snapshot, ..)| answer(&snapshot.nodes));
+        let mut addresses: Vec<(String, u16)> = Vec::new();
         for line in lines.filter(|line| line.id == id) {
             let at = line.endpoint;
             let host = Some(at.hostname).filter(|name| !name.is_empty());
             let hosts = at.ip.map(|ip| ip.to_string()).into_iter().chain(host);
-            for door in hosts.map(|host| (host, at.port)) {
-                if !doors.contains(&door) {
-                    doors.push(door);
+            for address in hosts.map(|host| (host, at.port)) {
+                if !addresses.contains(&address) {
+                    addresses.push(address);
                 }
             }
         }
-        if id == self.first || doors.is_empty() {
-            doors.push((self.through.host.clone(), self.through.port));
+        if id == self.seed_id || addresses.is_empty() {
+            addresses.push((self.seed.host.clone(), self.seed.port));
         }
-        doors
+        addresses
     }
 
-    /// Takes in what was said at the address of `id`.
-    fn hear(self: &Arc<Self>, id: NodeId, told: RemoteSnapshot) -> Result<(), NoReply> {
+    /// Records a reply that came from the address of `id`.
+    fn record_reply(self: &Arc<Self>, id: NodeId, snapshot: RemoteSnapshot) -> Result<(), NoReply> {
         let now_ms = self.now_ms();
-        let view = told.snapshot(time::Instant::from_millis(now_ms)).map_err(NoReply::Other)?;
-        let speaker = view.id;
-        let named = view.peers.iter().filter(|peer| !peer.handshake && is_there(peer));
-        let named: Vec<NodeId> = named.map(|peer| peer.id).chain([speaker]).collect();
-        let mut seen = self.seen();
-        // It was let go of while it was asked.
-        if !seen.0.iter().any(|seen| seen.id == id) {
+        let view = snapshot.snapshot(time::Instant::from_millis(now_ms)).map_err(NoReply::Other)?;
+        let responder = view.id;
+        let named = view.peers.iter().filter(|peer| !peer.handshake && is_member(peer));
+        let named: Vec<NodeId> = named.map(|peer| peer.id).chain([responder]).collect();
+        let mut watched = self.lock();
+        // The node was dropped during the poll.
+        if !watched.0.iter().any(|watched| watched.id == id) {
             return Ok(());
         }
-        // The address has another owner, perhaps of another cluster: that one is looked at only when this
-        // cluster is silent.
-        if speaker != id && seen.0.iter().any(|seen| seen.answers(now_ms)) {
-            return Err(NoReply::Other(format!("at its address answers {speaker}")));
+        // Another node has the address now, perhaps of another cluster. Follow it only if no known
+        // node answers.
+        if responder != id && watched.0.iter().any(|watched| watched.is_answering(now_ms)) {
+            return Err(NoReply::Other(format!("at its address answers {responder}")));
         }
         let mut new = Vec::new();
         for id in named {
-            if seen.0.len() < NODES_MAX && !seen.0.iter().any(|seen| seen.id == id) {
-                seen.0.push(WatchedNode::new(id));
+            if watched.0.len() < NODES_MAX && !watched.0.iter().any(|watched| watched.id == id) {
+                watched.0.push(WatchedNode::new(id));
                 new.push(id);
             }
         }
-        if let Some(seen) = seen.0.iter_mut().find(|seen| seen.id == speaker) {
-            (seen.said, seen.silence) = (Some((told, now_ms, view)), None);
+        if let Some(watched) = watched.0.iter_mut().find(|watched| watched.id == responder) {
+            (watched.last_reply, watched.failure) = (Some((snapshot, now_ms, view)), None);
         }
-        drop(seen);
+        drop(watched);
         for id in new {
-            self.follow(id, None);
+            self.spawn_poller(id, None);
         }
-        if speaker == id {
+        if responder == id {
             return Ok(());
         }
-        Err(NoReply::Other(format!("at its address answers {speaker}")))
+        Err(NoReply::Other(format!("at its address answers {responder}")))
     }
 
-    /// Lets go of those whom nobody names any more, and looks for what has changed.
-    pub(super) fn look(&self) {
+    /// Drops nodes that no other node lists, and records events.
+    pub(super) fn update(&self) {
         let now_ms = self.now_ms();
-        let mut guard = self.seen();
-        let (seen, news) = &mut *guard;
-        let names = |of: &WatchedNode, by: &WatchedNode| {
-            let view = by.view().filter(|_| by.id != of.id && by.answers(now_ms));
-            view.map(|view| view.peer(of.id).is_some_and(is_there))
+        let mut guard = self.lock();
+        let (watched, events) = &mut *guard;
+        let lists = |node: &WatchedNode, observer: &WatchedNode| {
+            let view =
+                observer.view().filter(|_| observer.id != node.id && observer.is_answering(now_ms));
+            view.map(|view| view.peer(node.id).is_some_and(is_member))
         };
-        let left = |of: &WatchedNode| {
-            let mut others = seen.iter().filter_map(|by| names(of, by)).peekable();
+        let left = |node: &WatchedNode| {
+            let mut others = watched.iter().filter_map(|observer| lists(node, observer)).peekable();
             others.peek().is_some() && !others.any(|named| named)
         };
-        let left: Vec<NodeId> = seen.iter().filter(|of| left(of)).map(|of| of.id).collect();
-        // Where nobody knows anybody, each of them is a cluster of its own.
-        if left.len() < seen.len() {
-            seen.retain(|seen| !left.contains(&seen.id));
+        let left: Vec<NodeId> =
+            watched.iter().filter(|node| left(node)).map(|node| node.id).collect();
+        // If no node knows any other, keep them all.
+        if left.len() < watched.len() {
+            watched.retain(|watched| !left.contains(&watched.id));
         }
-        news.look(seen, now_ms);
+        events.update(watched, now_ms);
     }
 
-    /// Whether every node that is known has answered or failed to.
-    pub(super) fn has_asked_all(&self) -> bool {
-        self.seen().0.iter().all(|seen| seen.said.is_some() || seen.silence.is_some())
+    /// Whether every known node has been polled at least once.
+    pub(super) fn has_polled_all(&self) -> bool {
+        self.lock()
+            .0
+            .iter()
+            .all(|watched| watched.last_reply.is_some() || watched.failure.is_some())
     }
 
     /// Whether the cluster is down, degraded or up.
     pub(super) fn status(&self) -> LiveStatus {
         let now_ms = self.now_ms();
-        let said =
-            |it: &WatchedNode| Some((it.id, it.said.as_ref()?.0.clone(), it.answers(now_ms)));
-        // Copied, so that the threads that ask need not wait for the verdict.
-        let answers: Vec<(NodeId, RemoteSnapshot, bool)> =
-            self.seen().0.iter().filter_map(said).collect();
-        let nodes = answers.iter().map(|(id, told, answers)| LiveNode {
+        let last_reply = |it: &WatchedNode| {
+            Some((it.id, it.last_reply.as_ref()?.0.clone(), it.is_answering(now_ms)))
+        };
+        // Copy the replies, so that the polling threads do not wait for the diagnosis.
+        let replies: Vec<(NodeId, RemoteSnapshot, bool)> =
+            self.lock().0.iter().filter_map(last_reply).collect();
+        let nodes = replies.iter().map(|(id, snapshot, is_answering)| LiveNode {
             id: id.as_str(),
-            told,
-            is_answering: *answers,
+            told: snapshot,
+            is_answering: *is_answering,
         });
         LiveStatus::of(&nodes.collect::<Vec<_>>())
     }
 
-    /// All of it, for the page.
-    pub(super) fn told(&self, turn: u64, status: &LiveStatus) -> Value {
+    /// The complete state, for the page.
+    pub(super) fn to_json(&self, revision: u64, status: &LiveStatus) -> Value {
         let line = |lang: Lang| json!({ "lang": lang.id(), "text": status.status(lang).text });
         let now_ms = self.now_ms();
-        let guard = self.seen();
-        let (seen, news) = &*guard;
-        let node = |seen: &WatchedNode| {
-            let (told, at_ms) =
-                seen.said.clone().map_or_else(Default::default, |(told, at, _)| (told, at));
-            let moves = seen.moves.iter().flatten().filter(|job| !job.is_over());
+        let guard = self.lock();
+        let (watched, events) = &*guard;
+        let node = |watched: &WatchedNode| {
+            let (snapshot, at_ms) = watched
+                .last_reply
+                .clone()
+                .map_or_else(Default::default, |(snapshot, at, _)| (snapshot, at));
+            let moves = watched.moves.iter().flatten().filter(|job| !job.is_finished());
             json!({
-                "id": seen.id.as_str(),
-                "answers": seen.answers(now_ms),
-                "silence": seen.silence.as_ref().map_or("", NoReply::id),
+                "id": watched.id.as_str(),
+                "answers": watched.is_answering(now_ms),
+                "silence": watched.failure.as_ref().map_or("", NoReply::id),
                 "at_ms": at_ms,
-                "time_ms": told.time_ms,
-                "nodes": told.nodes,
-                "info": told.info,
-                "replication": told.replication,
-                "moves": moves.map(Move::told).collect::<Vec<Value>>(),
+                "time_ms": snapshot.time_ms,
+                "nodes": snapshot.nodes,
+                "info": snapshot.info,
+                "replication": snapshot.replication,
+                "moves": moves.map(Migration::to_json).collect::<Vec<Value>>(),
             })
         };
         json!({
-            "turn": turn,
+            "turn": revision,
             "state": status.state().id(),
             "status": Lang::ALL.map(line),
             "now_ms": now_ms,
-            "through": self.through.to_string(),
-            "nodes": seen.iter().map(node).collect::<Vec<Value>>(),
-            "news": news.told(),
+            "through": self.seed.to_string(),
+            "nodes": watched.iter().map(node).collect::<Vec<Value>>(),
+            "news": events.to_json(),
         })
     }
 }

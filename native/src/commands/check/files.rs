@@ -1,5 +1,5 @@
-//! Which files does a person mean, and in which order are they read? A path may lead to a server's folder, to
-//! that of its append only files, to their manifest, or to one file.
+//! Resolves a path to the data files to read, in order. The path may be a server's folder, an AOF
+//! directory, a manifest, or a single file.
 
 use std::{
     fs::{self, File},
@@ -12,38 +12,39 @@ use slotscope_core::server::formats::manifest::Manifest;
 
 use crate::processes::instance::Instance;
 
-/// What to read.
+/// The files to check.
 #[derive(Debug, Default)]
 pub(super) struct Files {
-    /// In this order.
+    /// In loading order.
     pub paths: Vec<PathBuf>,
-    /// What was wrong before the first of them was opened.
+    /// Problems with the manifest.
     pub notes: Vec<String>,
-    /// The server's folder, if the path led there.
+    /// The instance, if the path was a server's folder.
     pub server: Option<Instance>,
 }
 
-/// Finds them.
+/// Finds the data files at `path`.
 pub(super) fn find(path: &Path) -> anyhow::Result<Files> {
-    let is_there = fs::metadata(path).with_context(|| format!("cannot read {}", path.display()))?;
-    if !is_there.is_dir() {
+    let metadata = fs::metadata(path).with_context(|| format!("cannot read {}", path.display()))?;
+    if !metadata.is_dir() {
         return match path.extension() {
-            Some(kind) if kind == "manifest" => listed(path),
+            Some(kind) if kind == "manifest" => from_manifest(path),
             Some(_) | None => Ok(Files { paths: vec![path.into()], ..Files::default() }),
         };
     }
     if let Some(manifest) = entries(path)?.into_iter().find(|path| ends_with(path, ".manifest")) {
-        return listed(&manifest);
+        return from_manifest(&manifest);
     }
     if entries(path)?.iter().any(|path| ends_with(path, ".aof")) {
-        return Ok(guessed(path)?.noted("its manifest is gone: read in the order of their names"));
+        return Ok(from_file_names(path)?
+            .with_note("its manifest is gone: read in the order of their names"));
     }
-    let place = Instance { folder: path.into(), ..Instance::at(path) };
-    let log = place.manifest();
-    let log = log.parent().filter(|folder| folder.is_dir()).map(Path::to_owned);
-    let files = match log {
+    let instance = Instance { folder: path.into(), ..Instance::at(path) };
+    let aof = instance.manifest();
+    let aof = aof.parent().filter(|folder| folder.is_dir()).map(Path::to_owned);
+    let files = match aof {
         Some(folder) => find(&folder)?,
-        None => [place.old_log(), place.snapshot()]
+        None => [instance.legacy_aof(), instance.snapshot()]
             .into_iter()
             .find(|path| path.is_file())
             .map(|path| Files { paths: vec![path], ..Files::default() })
@@ -51,18 +52,18 @@ pub(super) fn find(path: &Path) -> anyhow::Result<Files> {
                 format!("{} has no append only file and no snapshot", path.display())
             })?,
     };
-    Ok(Files { server: Some(place), ..files })
+    Ok(Files { server: Some(instance), ..files })
 }
 
 impl Files {
-    fn noted(mut self, note: &str) -> Self {
+    fn with_note(mut self, note: &str) -> Self {
         self.notes.push(note.into());
         self
     }
 }
 
-/// Those that a manifest names.
-fn listed(path: &Path) -> anyhow::Result<Files> {
+/// The files that a manifest lists.
+fn from_manifest(path: &Path) -> anyhow::Result<Files> {
     let bytes = fs::read(path).with_context(|| format!("cannot read {}", path.display()))?;
     let folder = path.parent().unwrap_or(Path::new(""));
     match Manifest::parse(&String::from_utf8_lossy(&bytes)) {
@@ -70,15 +71,15 @@ fn listed(path: &Path) -> anyhow::Result<Files> {
             let paths = manifest.files().map(|file| folder.join(&file.name)).collect();
             Ok(Files { paths, ..Files::default() })
         }
-        Err(wrong) => Ok(guessed(folder)?.noted(&format!(
-            "the manifest is damaged in line {} ({wrong}): read in the order of their names",
-            wrong.line
+        Err(error) => Ok(from_file_names(folder)?.with_note(&format!(
+            "the manifest is damaged in line {} ({error}): read in the order of their names",
+            error.line
         ))),
     }
 }
 
-/// Without a manifest: the newest base, and all increments, by their numbers.
-fn guessed(folder: &Path) -> anyhow::Result<Files> {
+/// Guesses the files without a manifest: the newest base, then all increments by sequence number.
+fn from_file_names(folder: &Path) -> anyhow::Result<Files> {
     let number = |path: &Path, kind: &str| -> Option<u64> {
         let name = path.file_name()?.to_str()?.strip_suffix(kind)?;
         name.rsplit('.').next()?.parse().ok()
@@ -108,11 +109,11 @@ fn ends_with(path: &Path, end: &str) -> bool {
     name.ends_with(end) && !name.starts_with("temp-")
 }
 
-/// Whether a file begins as a snapshot does.
+/// Whether a file starts with the RDB magic.
 pub(super) fn is_snapshot(path: &Path) -> io::Result<bool> {
     let mut head = Vec::new();
     File::open(path)?.take(5).read_to_end(&mut head)?;
-    // What Valkey 9 writes begins with its own name.
+    // Valkey 9 has its own magic.
     Ok(matches!(head.as_slice(), b"REDIS" | b"VALKE"))
 }
 

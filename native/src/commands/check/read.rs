@@ -1,5 +1,4 @@
-//! How much of each file can be read? All of it goes into a node that nobody else sees, as at a start. Where a
-//! server would end, this goes on behind the damage.
+//! Loads data files into a private node, as a server does at startup, but continues after damage.
 
 use std::{
     collections::BTreeMap,
@@ -20,24 +19,24 @@ use slotscope_core::{
 
 use super::files::is_snapshot;
 
-/// More than anybody uses: a file may come from any server.
+/// A generous limit, because the file may come from any server.
 const DATABASES: u32 = 1024;
-/// So many places of damage are named; others are counted.
-const PLACES_MAX: usize = 5;
+/// The number of damaged spots that are listed. The rest are only counted.
+const DAMAGE_LISTED_MAX: usize = 5;
 
-/// What became of one file.
+/// The result of reading one file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Report {
     pub path: PathBuf,
     pub bytes: u64,
-    /// Commands that were read, in a file that has some.
+    /// The number of AOF commands that were read.
     pub commands: u64,
     /// What is wrong, and where.
     pub damage: Vec<String>,
-    /// Bytes that belong to no whole command.
+    /// The number of unreadable bytes.
     pub lost: u64,
-    /// It ends within a command, as after a power failure: a server forgives that.
-    pub is_cut: bool,
+    /// The file ends within a command, as after a power failure. A server tolerates that.
+    pub is_truncated: bool,
 }
 
 /// Reads files, one after the other.
@@ -46,7 +45,7 @@ pub(super) struct Reader {
     node: Node,
     now: Now,
     out: Outbox,
-    /// Commands that are not known here, and how often each was met.
+    /// Unsupported commands, with their counts.
     pub unknown: BTreeMap<String, u64>,
 }
 
@@ -57,7 +56,7 @@ impl Reader {
         let now = Now { mono: Instant::from_micros(0), wall };
         let config = Config { databases: DATABASES, ..Config::default() };
         let mut out = Outbox::new();
-        // It meets nobody who could mistake it for another one.
+        // The node has no peers, so its ID need not be unique.
         let node = Node::new(config, Seed::from_u64(0), now, &mut out);
         Self { node, now, out, unknown: BTreeMap::new() }
     }
@@ -67,7 +66,7 @@ impl Reader {
         self.node.keys()
     }
 
-    /// All that was read.
+    /// All data read so far.
     pub(super) fn dataset(&mut self) -> Dataset {
         self.node.dataset(self.now, &mut self.out)
     }
@@ -84,17 +83,17 @@ impl Reader {
             }
         };
         report.bytes = bytes.len() as u64;
-        let from = if is_snapshot { self.snapshot(&bytes, &mut report) } else { Some(0) };
+        let from = if is_snapshot { self.load_snapshot(&bytes, &mut report) } else { Some(0) };
         if let Some(from) = from {
-            self.commands(&bytes, from, &mut report);
+            self.replay_commands(&bytes, from, &mut report);
         }
         self.out.drain().for_each(drop);
         report
     }
 
-    /// Reads a snapshot, and gives the place behind its end: commands may follow.
-    fn snapshot(&mut self, bytes: &[u8], report: &mut Report) -> Option<usize> {
-        // Whether a key has expired is decided by who loads what is saved.
+    /// Loads a snapshot, and returns the offset of its end, where commands may follow.
+    fn load_snapshot(&mut self, bytes: &[u8], report: &mut Report) -> Option<usize> {
+        // Keep expired keys. The server that loads the result expires them.
         let mut load = RdbLoad::new(RdbPart::AofBase);
         match self.node.load_rdb(self.now, &mut load, bytes, true, &mut self.out) {
             Ok(_) => Some(bytes.len() - load.rest().len()),
@@ -107,58 +106,59 @@ impl Reader {
         }
     }
 
-    fn commands(&mut self, bytes: &[u8], from: usize, report: &mut Report) {
+    fn replay_commands(&mut self, bytes: &[u8], from: usize, report: &mut Report) {
         let mut at = from;
         let mut replay = Replay::behind(at as u64);
         while let Some(rest) = bytes.get(at..).filter(|rest| !rest.is_empty()) {
             let replayed = self.node.replay(self.now, rest, &mut replay, &mut self.out);
             let what = match replayed {
                 Ok(used) if at + used == bytes.len() => {
-                    report.commands += whole(rest).0;
+                    report.commands += count_complete(rest).0;
                     break;
                 }
                 Ok(_) => "a command without its end",
                 Err(ReplayError::Malformed { what, .. }) => what,
-                Err(ReplayError::Unknown { at: wrong, name }) => {
-                    let wrong = usize::try_from(wrong).unwrap_or(bytes.len());
-                    report.commands += whole(bytes.get(at..wrong).unwrap_or_default()).0;
+                Err(ReplayError::Unknown { at: unknown_at, name }) => {
+                    let unknown_at = usize::try_from(unknown_at).unwrap_or(bytes.len());
+                    report.commands +=
+                        count_complete(bytes.get(at..unknown_at).unwrap_or_default()).0;
                     *self.unknown.entry(name.to_uppercase()).or_default() += 1;
-                    let next = bytes.get(wrong..).and_then(|rest| aof::next(rest).ok()?);
-                    at = next.map_or(bytes.len(), |(_, length)| wrong + length);
+                    let next = bytes.get(unknown_at..).and_then(|rest| aof::next(rest).ok()?);
+                    at = next.map_or(bytes.len(), |(_, length)| unknown_at + length);
                     replay.skip_to(at as u64);
                     continue;
                 }
             };
-            let (commands, length) = whole(rest);
+            let (commands, length) = count_complete(rest);
             report.commands += commands;
-            let wrong_at = at + length;
-            let rest = bytes.get(wrong_at..).unwrap_or_default();
+            let damage_at = at + length;
+            let rest = bytes.get(damage_at..).unwrap_or_default();
             let Some(gap) = aof::next_whole(rest) else {
                 report.lost += rest.len() as u64;
-                report.is_cut = matches!(aof::next(rest), Ok(None));
-                report.damage.push(format!("byte {wrong_at}: {what}"));
+                report.is_truncated = matches!(aof::next(rest), Ok(None));
+                report.damage.push(format!("byte {damage_at}: {what}"));
                 break;
             };
             report.lost += gap as u64;
             report
                 .damage
-                .push(format!("byte {wrong_at}: {what}; it goes on at byte {}", wrong_at + gap));
-            at = wrong_at + gap;
+                .push(format!("byte {damage_at}: {what}; it goes on at byte {}", damage_at + gap));
+            at = damage_at + gap;
             replay.skip_to(at as u64);
         }
         if replay.is_open() {
             report.damage.push("a transaction (MULTI) has no end, so none of it counts".into());
         }
-        let more = report.damage.len().saturating_sub(PLACES_MAX);
+        let more = report.damage.len().saturating_sub(DAMAGE_LISTED_MAX);
         if more > 0 {
-            report.damage.truncate(PLACES_MAX);
+            report.damage.truncate(DAMAGE_LISTED_MAX);
             report.damage.push(format!("and {more} more"));
         }
     }
 }
 
-/// How many whole commands stand at the front of these bytes, and how long they are.
-fn whole(bytes: &[u8]) -> (u64, usize) {
+/// The number and total length of the complete commands at the start of `bytes`.
+fn count_complete(bytes: &[u8]) -> (u64, usize) {
     let (mut count, mut at) = (0, 0);
     while let Some(Ok(Some((item, length)))) = bytes.get(at..).map(aof::next) {
         count += u64::from(matches!(item, AofItem::Command(_)));
@@ -185,18 +185,18 @@ mod tests {
     }
 
     #[test]
-    fn what_is_behind_damage_is_saved_too() {
+    fn commands_after_damage_are_recovered() {
         let (reader, report) = read(&[set("a"), b"*3\r\n?garbage\r\n".to_vec(), set("b")].concat());
         assert_eq!((reader.keys(), report.commands, report.lost), (2, 2, 14));
         assert!(report.damage[0].ends_with("it goes on at byte 41"), "{report:?}");
-        assert!(!report.is_cut);
+        assert!(!report.is_truncated);
     }
 
     #[test]
-    fn a_cut_end_is_told_from_damage() {
+    fn truncation_is_distinguished_from_damage() {
         let whole = [set("a"), set("b")].concat();
         let (reader, report) = read(&whole[..whole.len() - 4]);
-        assert_eq!((reader.keys(), report.is_cut, report.damage.len()), (1, true, 1));
+        assert_eq!((reader.keys(), report.is_truncated, report.damage.len()), (1, true, 1));
         let (reader, report) = read(&whole);
         assert_eq!((reader.keys(), report.damage.len(), report.lost), (2, 0, 0));
     }

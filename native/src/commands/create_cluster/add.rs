@@ -6,12 +6,12 @@ use anyhow::{Context as _, bail};
 use slotscope_core::{cluster::nodes_conf::syntax::NodeLine, config::quoted, slot::SLOTS};
 
 use super::{
+    command_line,
     members::Members,
-    next,
     options::{AddArgs, ClusterArgs, StartArgs},
-    start::{BUS_DISTANCE, configure},
+    start::{BUS_PORT_OFFSET, configure},
     survey::survey,
-    unjoined::is_new,
+    unjoined::is_blank,
 };
 use crate::{
     client::connection::here,
@@ -19,14 +19,14 @@ use crate::{
     platform::net::is_free,
     processes::{
         self,
-        instance::{Instance, Kind, LIKE},
+        instance::{Instance, Kind, LIKE_DIRECTIVE},
     },
     terminal::say,
 };
 
-/// What a newcomer takes over from the file of a member. The rest may name that member's own files.
+/// The directives that a new node copies from a member. Others may name that member's own files.
 const INHERITED: [&str; 5] =
-    ["cluster-node-timeout", "appendonly", "requirepass", "masterauth", LIKE];
+    ["cluster-node-timeout", "appendonly", "requirepass", "masterauth", LIKE_DIRECTIVE];
 
 pub(super) fn add(args: &ClusterArgs, options: &AddArgs) -> anyhow::Result<()> {
     let mut members = Members::find(args, options.of)?;
@@ -34,12 +34,12 @@ pub(super) fn add(args: &ClusterArgs, options: &AddArgs) -> anyhow::Result<()> {
     match options.of {
         Some(port) => {
             let master = master_at(&members, port)?;
-            let place = free_place(&members)?;
-            add_replica(&mut members, &place, &master, program)?;
+            let instance = next_free_instance(&members)?;
+            add_replica(&mut members, &instance, &master, program)?;
         }
         None => add_shard(&mut members, options)?,
     }
-    let status = next(&ClusterArgs { nodes: None, ..args.clone() }, "status");
+    let status = command_line(&ClusterArgs { nodes: None, ..args.clone() }, "status");
     say(&t!("cluster-next-step", status));
     Ok(())
 }
@@ -50,32 +50,32 @@ fn master_at(members: &Members<'_>, port: u16) -> anyhow::Result<NodeLine> {
         let master = master.endpoint.port;
         bail!(t!("cluster-add-not-a-master", port, master));
     }
-    if members.silent().any(|silent| silent == port) {
+    if members.unreachable_ports().any(|silent| silent == port) {
         bail!(t!("cluster-add-master-unreachable", port));
     }
     Ok(line)
 }
 
 fn add_shard(members: &mut Members<'_>, options: &AddArgs) -> anyhow::Result<()> {
-    members.need_all()?;
-    members.agree()?;
+    members.require_all_reachable()?;
+    members.wait_for_agreement()?;
     let entry = here(members.entry.port);
-    // A slot that is half moved stops all that follows: better before a server is started.
-    members.manage(&format!("check {entry}"))?;
+    // An open slot would block resharding, so check before starting a server.
+    members.run_manager(&format!("check {entry}"))?;
     let has_replicas = members.lines.iter().any(NodeLine::is_replica);
     let replicas = members.args.replicas.unwrap_or(has_replicas.into());
     let share = usize::from(SLOTS) / (members.owners().count() + 1);
     let slots = options.slots.map_or(share, usize::from);
-    let place = free_place(members)?;
-    let port = place.port;
-    start(members, &place, options.program.as_ref())?;
-    members.manage(&format!("add-node {} {entry}", here(port)))?;
-    await_known(members, port)?;
+    let instance = next_free_instance(members)?;
+    let port = instance.port;
+    start(members, &instance, options.program.as_ref())?;
+    members.run_manager(&format!("add-node {} {entry}", here(port)))?;
+    wait_until_known(members, port)?;
     let master = members.at(port)?;
-    // Replicas first: slots that arrive have a copy from the beginning.
+    // Add replicas first, so that incoming slots are replicated from the start.
     for _ in 0..replicas {
-        let place = free_place(members)?;
-        add_replica(members, &place, &master, options.program.as_ref())?;
+        let instance = next_free_instance(members)?;
+        add_replica(members, &instance, &master, options.program.as_ref())?;
     }
     if slots > 0 {
         say(&t!("cluster-moving-slots", count = slots, to = port));
@@ -87,72 +87,79 @@ fn add_shard(members: &mut Members<'_>, options: &AddArgs) -> anyhow::Result<()>
     Ok(())
 }
 
-/// Starts an empty server there, and waits until it has a copy of `master`.
+/// Starts an empty server, and waits until it has synced with `master`.
 pub(super) fn add_replica(
     members: &mut Members<'_>,
-    place: &Instance,
+    instance: &Instance,
     master: &NodeLine,
     program: Option<&String>,
 ) -> anyhow::Result<()> {
-    let (port, of) = (place.port, master.endpoint.port);
-    start(members, place, program)?;
-    members.order(port, &["CLUSTER", "MEET", "127.0.0.1", &of.to_string()])?;
-    await_known(members, port)?;
-    members.order(port, &["CLUSTER", "REPLICATE", &master.id.to_string()])?;
-    let what = t!("cluster-add-sync-pending", port, master = of);
-    members.until(&what, |members| {
-        members.running().any(|(line, said)| line.endpoint.port == port && said.has_link)
+    let (port, master_port) = (instance.port, master.endpoint.port);
+    start(members, instance, program)?;
+    members.execute(port, &["CLUSTER", "MEET", "127.0.0.1", &master_port.to_string()])?;
+    wait_until_known(members, port)?;
+    members.execute(port, &["CLUSTER", "REPLICATE", &master.id.to_string()])?;
+    let timeout_message = t!("cluster-add-sync-pending", port, master = master_port);
+    members.wait_until(&timeout_message, |members| {
+        members.running().any(|(line, reply)| line.endpoint.port == port && reply.has_link)
     })?;
-    say(&t!("cluster-add-replica-done", port, master = of));
+    say(&t!("cluster-add-replica-done", port, master = master_port));
     Ok(())
 }
 
-/// Until it knows all that run, and all of them know it.
-fn await_known(members: &mut Members<'_>, port: u16) -> anyhow::Result<()> {
-    let what = t!("cluster-add-meet-pending", port);
-    members.until(&what, |members| {
+/// Waits until the node and all running members know each other.
+fn wait_until_known(members: &mut Members<'_>, port: u16) -> anyhow::Result<()> {
+    let timeout_message = t!("cluster-add-meet-pending", port);
+    members.wait_until(&timeout_message, |members| {
         let all = members.running();
-        let Some((new, its)) = all.clone().find(|(line, _)| line.endpoint.port == port) else {
+        let Some((new, new_reply)) = all.clone().find(|(line, _)| line.endpoint.port == port)
+        else {
             return false;
         };
         let has =
             |lines: &[NodeLine], line: &NodeLine| lines.iter().any(|known| known.id == line.id);
-        all.clone().all(|(line, said)| has(&said.lines, new) && has(&its.lines, line))
+        all.clone().all(|(line, reply)| has(&reply.lines, new) && has(&new_reply.lines, line))
     })
 }
 
-/// The first place behind the members that is nobody's, or whose server waits to be let in.
-fn free_place(members: &Members<'_>) -> anyhow::Result<Instance> {
+/// The first instance above the members' ports that is unused, or runs an empty, unjoined node.
+fn next_free_instance(members: &Members<'_>) -> anyhow::Result<Instance> {
     let last = members.lines.iter().map(|line| line.endpoint.port).max().unwrap_or(0);
-    let can_be_taken = |place: &Instance| match place.folder.exists() {
-        true => {
-            survey(slice::from_ref(place)).iter().any(|seen| seen.said.as_ref().is_some_and(is_new))
-        }
-        false => is_free(place.port) && is_free(place.port + BUS_DISTANCE),
+    let is_available = |instance: &Instance| match instance.folder.exists() {
+        true => survey(slice::from_ref(instance))
+            .iter()
+            .any(|node| node.reply.as_ref().is_some_and(is_blank)),
+        false => is_free(instance.port) && is_free(instance.port + BUS_PORT_OFFSET),
     };
-    let ports = last.saturating_add(1)..=u16::MAX - BUS_DISTANCE;
-    let place = ports.map(|port| Instance::new(&members.args.dir, port)).find(can_be_taken);
-    place.with_context(|| t!("cluster-add-no-free-port", last))
+    let ports = last.saturating_add(1)..=u16::MAX - BUS_PORT_OFFSET;
+    let instance = ports.map(|port| Instance::new(&members.args.dir, port)).find(is_available);
+    instance.with_context(|| t!("cluster-add-no-free-port", last))
 }
 
 /// Runs a server that is configured like the others, unless the command line says otherwise.
-fn start(members: &Members<'_>, place: &Instance, program: Option<&String>) -> anyhow::Result<()> {
-    let like = &members.entry;
-    let inherited = INHERITED.map(|name| (name, like.directive(name).as_deref().map(quoted)));
-    let options =
-        StartArgs { program: program.cloned().or_else(|| like.program()), ..StartArgs::default() };
-    let is_made_here = !place.folder.exists();
-    let write = |place: &Instance| {
-        let as_the_others = ClusterArgs { node_timeout: None, ..members.args.clone() };
-        configure(&as_the_others, place, &options)?;
-        place.configure(Kind::Server, "", &inherited, None)?;
-        configure(members.args, place, &options)
+fn start(
+    members: &Members<'_>,
+    instance: &Instance,
+    program: Option<&String>,
+) -> anyhow::Result<()> {
+    let template = &members.entry;
+    let inherited = INHERITED.map(|name| (name, template.directive(name).as_deref().map(quoted)));
+    let options = StartArgs {
+        program: program.cloned().or_else(|| template.program()),
+        ..StartArgs::default()
     };
-    let started =
-        processes::start(slice::from_ref(place), &write).and_then(processes::Failures::none);
-    if started.is_err() && is_made_here {
-        // A later `start` would try it again, and `status` would miss it.
-        drop(place.clean());
+    let is_new_folder = !instance.folder.exists();
+    let write = |instance: &Instance| {
+        let inherited_args = ClusterArgs { node_timeout: None, ..members.args.clone() };
+        configure(&inherited_args, instance, &options)?;
+        instance.configure(Kind::Server, "", &inherited, None)?;
+        configure(members.args, instance, &options)
+    };
+    let started = processes::start(slice::from_ref(instance), &write)
+        .and_then(processes::Failures::into_result);
+    if started.is_err() && is_new_folder {
+        // Otherwise `start` would retry the node, and `status` would show it as down.
+        drop(instance.clean());
     }
     started
 }

@@ -1,4 +1,4 @@
-//! Makes a cluster of the nodes that run. The steps are those of `redis-cli --cluster create`.
+//! Joins the running nodes into a cluster, with the steps of `redis-cli --cluster create`.
 
 use std::time::{Duration, Instant};
 
@@ -10,13 +10,13 @@ use slotscope_core::{
 };
 
 use super::{
-    down_reason::missing,
-    next,
+    command_line,
+    down_reason::failover_blockers,
     options::ClusterArgs,
     row::rows,
-    survey::{NodeReply, NodeStatus, State, look_around},
-    table::{rejected, rejection},
-    unjoined::{invitation, is_new, newcomers},
+    survey::{NodeReply, NodeStatus, State, survey_with_foreign},
+    table::{masterauth_advice, missing_masterauth},
+    unjoined::{is_blank, join_advice, unjoined_ports},
 };
 use crate::{
     client::{cluster_manager, connection::here},
@@ -28,108 +28,114 @@ use crate::{
     terminal::say,
 };
 
-/// How long replicas may take to copy masters without keys; Redis lets five seconds pass first.
-const COPY_PATIENCE: Duration = Duration::from_secs(30);
+/// How long replicas may take to sync with empty masters. Redis delays a sync by five seconds.
+const SYNC_TIMEOUT: Duration = Duration::from_secs(30);
 /// How long nodes may take to forget each other.
-const FORGET_PATIENCE: Duration = Duration::from_secs(10);
+const RESET_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// A replica for each of three masters.
-const WITH_REPLICAS: usize = 6;
-/// Who waits longer than this wants to know for what.
-const SILENCE: Duration = Duration::from_secs(3);
+/// The smallest cluster that gets replicas by default: one for each of three masters.
+const MIN_NODES_FOR_REPLICAS: usize = 6;
+/// After this time, tell the user what the command is waiting for.
+const PROGRESS_DELAY: Duration = Duration::from_secs(3);
 
-pub(super) fn create(args: &ClusterArgs, places: &[Instance]) -> anyhow::Result<()> {
-    let seen = look_around(places, 0);
-    let all = said(args, &seen)?;
-    let usual = u16::from(places.len() >= WITH_REPLICAS);
-    let replicas = args.replicas.unwrap_or(usual);
+pub(super) fn create(args: &ClusterArgs, instances: &[Instance]) -> anyhow::Result<()> {
+    let statuses = survey_with_foreign(instances, 0);
+    let all = require_replies(args, &statuses)?;
+    let default = u16::from(instances.len() >= MIN_NODES_FOR_REPLICAS);
+    let replicas = args.replicas.unwrap_or(default);
     let (new, members): (Vec<&NodeReply>, Vec<&NodeReply>) =
-        all.iter().partition(|said| is_new(said));
+        all.iter().partition(|reply| is_blank(reply));
     let ports: Vec<u16> =
-        members.iter().filter_map(|said| said.itself()).map(|line| line.endpoint.port).collect();
-    let is_whole =
-        |said: &&NodeReply| said.is_ok && ports.iter().all(|port| knows(&said.lines, *port));
-    let itself = || members.iter().filter_map(|said| said.itself());
-    // Interrupted after the slots were shared out: masters that should have become replicas.
+        members.iter().filter_map(|reply| reply.myself()).map(|line| line.endpoint.port).collect();
+    let is_complete =
+        |reply: &&NodeReply| reply.is_ok && ports.iter().all(|port| knows(&reply.lines, *port));
+    let myself = || members.iter().filter_map(|reply| reply.myself());
+    // A run that was interrupted after assigning slots leaves masters that should be replicas.
     let lacks_replicas =
-        replicas > 0 && itself().any(|line| !line.is_replica() && !line.has_slots());
-    if !members.is_empty() && members.iter().all(is_whole) && !lacks_replicas {
+        replicas > 0 && myself().any(|line| !line.is_replica() && !line.has_slots());
+    if !members.is_empty() && members.iter().all(is_complete) && !lacks_replicas {
         if new.is_empty() {
-            say(&format!("These nodes already form a cluster. Next: {}", next(args, "status")));
+            say(&format!(
+                "These nodes already form a cluster. Next: {}",
+                command_line(args, "status")
+            ));
             return Ok(());
         }
-        // Some of an interrupted `create` are whole for a moment, too: those have no keys.
-        if members.iter().any(|said| said.keys != Some(0)) || members.len() >= WITH_REPLICAS {
+        // Part of an interrupted `create` can look complete too, but has no keys.
+        if members.iter().any(|reply| reply.keys != Some(0))
+            || members.len() >= MIN_NODES_FOR_REPLICAS
+        {
             say("The others already form a cluster, and stay as they are.");
-            invitation(&seen).iter().for_each(|line| say(line));
+            join_advice(&statuses).iter().for_each(|line| say(line));
             return Ok(());
         }
     }
-    if all.iter().any(is_begun) {
-        // Before any of them is reset: the first ones would be gone when the one with keys refuses.
-        if all.iter().any(|said| said.keys.is_none_or(|keys| keys > 0)) {
+    if all.iter().any(has_cluster_state) {
+        // Check before resetting any node: a node with keys would refuse after others were reset.
+        if all.iter().any(|reply| reply.keys.is_none_or(|keys| keys > 0)) {
             bail!(
                 "the cluster is incomplete and already contains keys, so nothing was changed. `{}` shows \
                  what is missing",
-                next(args, "status")
+                command_line(args, "status")
             );
         }
-        forget(args, places)?;
+        reset_nodes(args, instances)?;
     }
-    let nodes: Vec<Addr> = places.iter().map(|place| here(place.port)).collect();
+    let nodes: Vec<Addr> = instances.iter().map(|instance| here(instance.port)).collect();
     let manager = Manager::create(nodes, usize::from(replicas), Pairs::InOrder);
     // Running the command means yes.
-    let ended = cluster_manager::run(manager, |at| door(places, at).open(), || Some("yes".into()));
-    if !ended.good {
-        bail!("{}", ended.last_words.lines().last().unwrap_or("the cluster was not made"));
+    let outcome =
+        cluster_manager::run(manager, |at| login_for(instances, at).open(), || Some("yes".into()));
+    if !outcome.good {
+        bail!("{}", outcome.last_output.lines().last().unwrap_or("the cluster was not made"));
     }
-    await_all(args, places);
+    wait_until_ready(args, instances);
     if replicas > 0 {
         say(
             "The warning is for real clusters: there, each replica (or slave) belongs on its own machine.",
         );
     }
-    say(&format!("Next: {}", next(args, "watch")));
+    say(&format!("Next: {}", command_line(args, "watch")));
     say(sheets::HINT);
     Ok(())
 }
 
-/// The door of a node, with the password of its folder.
-fn door(places: &[Instance], at: Addr) -> Login {
-    let place = places.iter().find(|place| here(place.port) == at);
-    place.map_or_else(|| Login::at(at), Instance::door)
+/// The login for a node, with the password from its folder.
+fn login_for(instances: &[Instance], at: Addr) -> Login {
+    let instance = instances.iter().find(|instance| here(instance.port) == at);
+    instance.map_or_else(|| Login::at(at), Instance::door)
 }
 
-/// For two seconds new masters still answer CLUSTERDOWN. And who kills one of them before its
-/// replica has a copy finds nobody to take over: a bad first lesson.
-pub(super) fn await_all(args: &ClusterArgs, places: &[Instance]) {
-    let begun = Instant::now();
-    let lacks_copy =
-        |said: &NodeReply| said.itself().is_some_and(NodeLine::is_replica) && !said.has_link;
-    let is_ready = |said: &NodeReply| said.is_ok && !lacks_copy(said);
-    let waits = |seen: &NodeStatus| match &seen.said {
-        Some(said) => !is_ready(said),
-        None => seen.state == State::Loads,
+/// Waits until the cluster is usable. New masters answer CLUSTERDOWN for two seconds, and a replica
+/// cannot take over before its first sync.
+pub(super) fn wait_until_ready(args: &ClusterArgs, instances: &[Instance]) {
+    let started_at = Instant::now();
+    let is_unsynced =
+        |reply: &NodeReply| reply.myself().is_some_and(NodeLine::is_replica) && !reply.has_link;
+    let is_ready = |reply: &NodeReply| reply.is_ok && !is_unsynced(reply);
+    let is_pending = |node: &NodeStatus| match &node.reply {
+        Some(reply) => !is_ready(reply),
+        None => node.state == State::Loading,
     };
-    let mut is_told = false;
-    while begun.elapsed() < COPY_PATIENCE {
-        let seen = look_around(places, 0);
-        let in_vain = missing(&seen, &rows(&seen));
-        if !in_vain.is_empty() {
-            in_vain.iter().for_each(|line| say(line));
+    let mut is_reported = false;
+    while started_at.elapsed() < SYNC_TIMEOUT {
+        let statuses = survey_with_foreign(instances, 0);
+        let blockers = failover_blockers(&statuses, &rows(&statuses));
+        if !blockers.is_empty() {
+            blockers.iter().for_each(|line| say(line));
             return;
         }
-        // These wait for a person.
-        let (rejected, new) = (rejected(&seen), newcomers(&seen));
-        let is_left =
-            |port: u16| new.contains(&port) || rejected.iter().any(|(one, _)| *one == port);
-        let waiting = seen.iter().filter(|seen| waits(seen) && !is_left(seen.port));
-        let waiting: Vec<String> = waiting.map(|seen| seen.port.to_string()).collect();
+        // These nodes need action from the user, so waiting for them is pointless.
+        let (rejected, new) = (missing_masterauth(&statuses), unjoined_ports(&statuses));
+        let needs_user =
+            |port: u16| new.contains(&port) || rejected.iter().any(|(replica, _)| *replica == port);
+        let waiting = statuses.iter().filter(|node| is_pending(node) && !needs_user(node.port));
+        let waiting: Vec<String> = waiting.map(|node| node.port.to_string()).collect();
         if waiting.is_empty() {
-            rejected.into_iter().for_each(|pair| say(&rejection(pair)));
+            rejected.into_iter().for_each(|pair| say(&masterauth_advice(pair)));
             return;
         }
-        if begun.elapsed() > SILENCE && !std::mem::replace(&mut is_told, true) {
+        if started_at.elapsed() > PROGRESS_DELAY && !std::mem::replace(&mut is_reported, true) {
             say(&format!(
                 "Waiting for {}: masters begin to serve two seconds after they are back, and replicas copy their \
                  master first.",
@@ -138,20 +144,26 @@ pub(super) fn await_all(args: &ClusterArgs, places: &[Instance]) {
         }
         std::thread::sleep(LOOK_AGAIN);
     }
-    say(&format!("Some of them are not ready yet: `{}` tells why.", next(args, "status")));
+    say(&format!("Some of them are not ready yet: `{}` tells why.", command_line(args, "status")));
 }
 
-/// What all nodes say; an error where one does not answer.
-fn said(args: &ClusterArgs, all: &[NodeStatus]) -> anyhow::Result<Vec<NodeReply>> {
-    let answer = |seen: &NodeStatus| {
-        seen.said.clone().with_context(|| match seen.state {
-            State::Locked => format!("{} wants a password: set REDISCLI_AUTH", seen.port),
-            State::Loads => {
-                format!("{} is still reading its data: try again in a moment", seen.port)
+/// The replies of all nodes. Fails if a node does not answer.
+fn require_replies(args: &ClusterArgs, all: &[NodeStatus]) -> anyhow::Result<Vec<NodeReply>> {
+    let answer = |node: &NodeStatus| {
+        node.reply.clone().with_context(|| match node.state {
+            State::NeedsPassword => format!("{} wants a password: set REDISCLI_AUTH", node.port),
+            State::Loading => {
+                format!("{} is still reading its data: try again in a moment", node.port)
             }
-            State::Paused => format!("{0} is paused: `{1} {0}`", seen.port, next(args, "resume")),
-            State::Runs | State::NoAnswer | State::Down => {
-                format!("the node on port {} does not answer: `{}`", seen.port, next(args, "start"))
+            State::Paused => {
+                format!("{0} is paused: `{1} {0}`", node.port, command_line(args, "resume"))
+            }
+            State::Running | State::NoAnswer | State::Down => {
+                format!(
+                    "the node on port {} does not answer: `{}`",
+                    node.port,
+                    command_line(args, "start")
+                )
             }
         })
     };
@@ -162,29 +174,29 @@ fn knows(lines: &[NodeLine], port: u16) -> bool {
     lines.iter().any(|line| line.endpoint.port == port && !line.is(NodeFlags::HANDSHAKE))
 }
 
-/// Knows others, or has slots of its own.
-fn is_begun(said: &NodeReply) -> bool {
-    said.lines.len() > 1 || said.itself().is_some_and(NodeLine::has_slots)
+/// Whether the node knows other nodes or owns slots.
+fn has_cluster_state(reply: &NodeReply) -> bool {
+    reply.lines.len() > 1 || reply.myself().is_some_and(NodeLine::has_slots)
 }
 
-/// An earlier `create` was interrupted: its nodes have slots, or know some of the others. As long as
-/// there are no keys, nothing is lost by starting afresh.
-fn forget(args: &ClusterArgs, places: &[Instance]) -> anyhow::Result<()> {
+/// Resets the nodes after an interrupted `create`. They have no keys, so nothing is lost.
+fn reset_nodes(args: &ClusterArgs, instances: &[Instance]) -> anyhow::Result<()> {
     say("An earlier attempt left an incomplete cluster without keys. Resetting the nodes.");
-    let begun = Instant::now();
+    let started_at = Instant::now();
     loop {
-        for place in places {
-            let mut node = place.door().open()?;
+        for instance in instances {
+            let mut node = instance.door().open()?;
             let reply = node.ask(&["CLUSTER", "RESET", "HARD"])?;
             if let Some(error) = reply.as_error() {
-                bail!("the node on port {} does not start afresh: {error}", place.port);
+                bail!("the node on port {} does not start afresh: {error}", instance.port);
             }
         }
-        // A greeting that was on its way may have introduced two of them again.
-        if !said(args, &look_around(places, 0))?.iter().any(is_begun) {
+        // A MEET that was in flight may have introduced two nodes again.
+        if !require_replies(args, &survey_with_foreign(instances, 0))?.iter().any(has_cluster_state)
+        {
             return Ok(());
         }
-        if begun.elapsed() > FORGET_PATIENCE {
+        if started_at.elapsed() > RESET_TIMEOUT {
             bail!("the nodes do not forget each other: another node may still greet them");
         }
         std::thread::sleep(LOOK_AGAIN);

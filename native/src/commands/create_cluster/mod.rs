@@ -1,7 +1,7 @@
 //! `slotscope create-cluster`: a whole cluster on this machine, as processes, for a class to break.
 //!
-//! The steps that make a cluster of empty nodes are `core`'s (`client::manager`); here are the
-//! processes, their files, and the words on the terminal.
+//! The core's `client::manager` joins empty nodes into a cluster. This module handles the
+//! processes, their files and the terminal output.
 
 mod add;
 mod down_reason;
@@ -36,27 +36,27 @@ use crate::{
         action::{ProcessAction, Targets},
         instance::Instance,
         login::USUAL_FOLDER,
-        logs::{logs, trouble_begins},
+        logs::{logs, record_fault_time},
         watch::watch,
     },
     shell::Shell,
     terminal::print,
 };
 
-/// So many there are, unless another number is asked for.
-const NODES: u16 = 6;
+/// The default number of nodes.
+const DEFAULT_NODES: u16 = 6;
 
-/// Does what the command line says.
+/// Runs the subcommand.
 pub(crate) fn run(args: &ClusterArgs) -> anyhow::Result<()> {
     match &args.action {
         Action::Start(options) => start::start(args, options),
-        Action::Create => join::create(args, &to_join(args)?),
+        Action::Create => join::create(args, &instances_to_join(args)?),
         Action::Cut { ports } => {
-            let running = running(chosen(args, &[])?);
-            trouble_begins(&args.dir);
+            let running = running(select_instances(args, &[])?);
+            record_fault_time(&args.dir);
             partition::cut(&running, ports)
         }
-        Action::Heal => partition::heal(&running(chosen(args, &[])?)),
+        Action::Heal => partition::heal(&running(select_instances(args, &[])?)),
         Action::Add(options) => add::add(args, options),
         Action::Remove { node } => remove::remove(args, *node),
         Action::Replace { node, program } => remove::replace(args, *node, program.as_ref()),
@@ -65,67 +65,70 @@ pub(crate) fn run(args: &ClusterArgs) -> anyhow::Result<()> {
 }
 
 fn run_process_action(args: &ClusterArgs, action: &ProcessAction) -> anyhow::Result<()> {
-    let all = || chosen(args, &[]);
+    let all = || select_instances(args, &[]);
     match action {
         ProcessAction::Status => {
-            let (places, first) = to_look_at(args)?;
-            print(&table::table(&survey::look_around(&places, first)));
-            print(&format!("\n{}", table::words()));
+            let (instances, first) = instances_to_show(args)?;
+            print(&table::table(&survey::survey_with_foreign(&instances, first)));
+            print(&format!("\n{}", table::legend()));
             Ok(())
         }
         ProcessAction::Watch => {
-            let (places, first) = to_look_at(args)?;
-            watch_all(args, places, first)
+            let (instances, first) = instances_to_show(args)?;
+            watch_all(args, instances, first)
         }
         ProcessAction::Logs { ports, options } => {
-            logs(&args.dir, &chosen(args, ports)?, *options, names)
+            logs(&args.dir, &select_instances(args, ports)?, *options, node_ids)
         }
         ProcessAction::Call { command } => processes::call(&all()?, command),
         ProcessAction::Kill(Targets { ports }) => {
-            let chosen = chosen(args, ports)?;
-            trouble_begins(&args.dir);
-            processes::kill(&chosen)
+            let selected = select_instances(args, ports)?;
+            record_fault_time(&args.dir);
+            processes::kill(&selected)
         }
         ProcessAction::Pause(Targets { ports }) => {
-            let chosen = chosen(args, ports)?;
-            trouble_begins(&args.dir);
-            processes::pause(&chosen, &next(args, "resume"))
+            let selected = select_instances(args, ports)?;
+            record_fault_time(&args.dir);
+            processes::pause(&selected, &command_line(args, "resume"))
         }
-        ProcessAction::Resume(Targets { ports }) => processes::resume(&chosen(args, ports)?),
+        ProcessAction::Resume(Targets { ports }) => {
+            processes::resume(&select_instances(args, ports)?)
+        }
         ProcessAction::Restart { targets: Targets { ports }, program } => {
-            let (ended, left) = processes::end(&chosen(args, ports)?)?;
+            let (stopped, still_running) =
+                processes::stop_for_restart(&select_instances(args, ports)?)?;
             let options = StartArgs { program: program.clone(), ..StartArgs::default() };
-            let mut failures = start::run(args, &ended, &options)?;
-            failures.join(left);
-            failures.none()
+            let mut failures = start::run(args, &stopped, &options)?;
+            failures.join(still_running);
+            failures.into_result()
         }
-        ProcessAction::Stop => processes::stop(&with_their_cluster(args, all()?)),
+        ProcessAction::Stop => processes::stop(&expand_to_cluster(args, all()?)),
         ProcessAction::Clean => processes::clean(&args.dir, &all()?),
     }
 }
 
-fn watch_all(args: &ClusterArgs, mut places: Vec<Instance>, first: u16) -> ! {
-    let mut news = EventLog::default();
-    watch(&table::words(), || {
-        // Nodes are added and removed meanwhile. Those of a folder that was cleaned may come again.
+fn watch_all(args: &ClusterArgs, mut instances: Vec<Instance>, first: u16) -> ! {
+    let mut events = EventLog::default();
+    watch(&table::legend(), || {
+        // Nodes may be added or removed. If the folder was cleaned, keep watching the old ports.
         let now = in_folder(args);
         if !now.is_empty() {
-            places = now;
+            instances = now;
         }
-        let all = survey::look_around(&places, first);
-        let changes = news.since(&all, &row::rows(&all));
+        let all = survey::survey_with_foreign(&instances, first);
+        let changes = events.update(&all, &row::rows(&all));
         (table::table(&all), changes)
     })
 }
 
-/// Ports by node ID: those in a node's own file.
-fn names(place: &Instance) -> Vec<(String, u16)> {
-    let text = fs::read_to_string(place.nodes_conf()).unwrap_or_default();
+/// The node IDs and ports in an instance's `nodes.conf`.
+fn node_ids(instance: &Instance) -> Vec<(String, u16)> {
+    let text = fs::read_to_string(instance.nodes_conf()).unwrap_or_default();
     answer(&text).map(|line| (line.id.to_string(), line.endpoint.port)).collect()
 }
 
 /// The command line for another action on the same nodes.
-fn next(args: &ClusterArgs, action: &str) -> String {
+fn command_line(args: &ClusterArgs, action: &str) -> String {
     let mut line = format!("slotscope create-cluster {action}");
     if args.dir.as_os_str() != USUAL_FOLDER {
         line.push_str(&format!(" --dir {}", Shell::here().quote(&args.dir)));
@@ -141,88 +144,93 @@ fn next(args: &ClusterArgs, action: &str) -> String {
     line
 }
 
-/// All nodes of the folder that the options speak of.
+/// The nodes of the folder that `--port` and `--nodes` select.
 fn in_folder(args: &ClusterArgs) -> Vec<Instance> {
     let from = args.port.unwrap_or(0);
     Instance::all(&args.dir)
         .unwrap_or_default()
         .into_iter()
-        .filter(|place| place.port >= from)
+        .filter(|instance| instance.port >= from)
         .take(args.nodes.map_or(usize::MAX, usize::from))
         .collect()
 }
 
-/// The nodes with these ports; without any, all of them.
-fn chosen(args: &ClusterArgs, ports: &[u16]) -> anyhow::Result<Vec<Instance>> {
-    let places = in_folder(args);
-    if places.is_empty() {
+/// The nodes with these ports, or all if `ports` is empty.
+fn select_instances(args: &ClusterArgs, ports: &[u16]) -> anyhow::Result<Vec<Instance>> {
+    let instances = in_folder(args);
+    if instances.is_empty() {
         let first = args.port.unwrap_or(7000);
         let dir = args.dir.display();
-        let strangers = survey::look_around(&[], first);
-        if let Some(one) = strangers.iter().find(|seen| seen.said.is_some()) {
-            let (port, watch) = (one.port, next(args, "watch"));
+        let foreign = survey::survey_with_foreign(&[], first);
+        if let Some(one) = foreign.iter().find(|node| node.reply.is_some()) {
+            let (port, watch) = (one.port, command_line(args, "watch"));
             bail!(t!("cluster-wrong-folder", dir, port, watch));
         }
-        let start = next(args, "start");
+        let start = command_line(args, "start");
         bail!(t!("cluster-empty-folder", dir, start));
     }
-    processes::with_ports(places, ports)
+    processes::select_by_port(instances, ports)
 }
 
-fn running(mut places: Vec<Instance>) -> Vec<Instance> {
-    places.retain(|place| place.pid().is_some());
-    places
+fn running(mut instances: Vec<Instance>) -> Vec<Instance> {
+    instances.retain(|instance| instance.pid().is_some());
+    instances
 }
 
-/// Who stops a part of a cluster by its port alone means the cluster. With `--nodes` it is that part.
-fn with_their_cluster(args: &ClusterArgs, chosen: Vec<Instance>) -> Vec<Instance> {
+/// Extends a selection by `--port` alone to the whole cluster. With `--nodes` the selection is
+/// exact.
+fn expand_to_cluster(args: &ClusterArgs, selected: Vec<Instance>) -> Vec<Instance> {
     if args.port.is_none() || args.nodes.is_some() {
-        return chosen;
+        return selected;
     }
-    let known = |place: &Instance| -> Vec<u16> {
-        names(place).into_iter().map(|(_, port)| port).filter(|port| *port != place.port).collect()
+    let known = |instance: &Instance| -> Vec<u16> {
+        node_ids(instance)
+            .into_iter()
+            .map(|(_, port)| port)
+            .filter(|port| *port != instance.port)
+            .collect()
     };
-    let mates: Vec<u16> = chosen.iter().flat_map(known).collect();
-    let is_anybody_alone = chosen.iter().any(|place| known(place).is_empty());
+    let peers: Vec<u16> = selected.iter().flat_map(known).collect();
+    let has_unjoined = selected.iter().any(|instance| known(instance).is_empty());
     let all = Instance::all(&args.dir).unwrap_or_default();
-    let is_meant = |place: &Instance| {
-        chosen.contains(place)
-            || mates.contains(&place.port)
-            || is_anybody_alone && known(place).is_empty()
+    let is_selected = |instance: &Instance| {
+        selected.contains(instance)
+            || peers.contains(&instance.port)
+            || has_unjoined && known(instance).is_empty()
     };
-    all.into_iter().filter(is_meant).collect()
+    all.into_iter().filter(is_selected).collect()
 }
 
-/// The nodes that become a cluster: those of the folder, or servers that somebody started by hand.
-fn to_join(args: &ClusterArgs) -> anyhow::Result<Vec<Instance>> {
-    let missing = match chosen(args, &[]) {
-        Ok(places) => return Ok(places),
+/// The nodes for `create`: those of the folder, or else servers that were started by hand.
+fn instances_to_join(args: &ClusterArgs) -> anyhow::Result<Vec<Instance>> {
+    let not_found = match select_instances(args, &[]) {
+        Ok(instances) => return Ok(instances),
         Err(error) => error,
     };
     let first = args.port.unwrap_or(7000);
-    let count = args.nodes.unwrap_or(NODES);
+    let count = args.nodes.unwrap_or(DEFAULT_NODES);
     let ports = first..first.saturating_add(count);
-    let places: Vec<Instance> = ports.map(|port| Instance::new(&args.dir, port)).collect();
-    let is_there = |place: &&Instance| {
-        survey::look_around(slice::from_ref(*place), first)
+    let instances: Vec<Instance> = ports.map(|port| Instance::new(&args.dir, port)).collect();
+    let is_listening = |instance: &&Instance| {
+        survey::survey_with_foreign(slice::from_ref(*instance), first)
             .iter()
-            .all(|seen| seen.state != State::Down)
+            .all(|node| node.state != State::Down)
     };
-    let there: Vec<Instance> = places.iter().take_while(is_there).cloned().collect();
-    match there.len() {
-        0 => Err(missing),
-        _ if args.nodes.is_some() => Ok(places),
-        _ => Ok(there),
+    let listening: Vec<Instance> = instances.iter().take_while(is_listening).cloned().collect();
+    match listening.len() {
+        0 => Err(not_found),
+        _ if args.nodes.is_some() => Ok(instances),
+        _ => Ok(listening),
     }
 }
 
-/// The nodes of the folder, for who only looks. Without any, the servers that somebody started by hand
-/// will do, as the sheets have it: the port of the first one.
-fn to_look_at(args: &ClusterArgs) -> anyhow::Result<(Vec<Instance>, u16)> {
+/// The nodes for `status` and `watch`, and the first port. If the folder has none, servers that
+/// were started by hand, as on the lab sheets, are found from that port.
+fn instances_to_show(args: &ClusterArgs) -> anyhow::Result<(Vec<Instance>, u16)> {
     let first = args.port.unwrap_or(7000);
-    match chosen(args, &[]) {
-        Ok(places) => Ok((places, first)),
-        Err(_) if !survey::look_around(&[], first).is_empty() => Ok((Vec::new(), first)),
+    match select_instances(args, &[]) {
+        Ok(instances) => Ok((instances, first)),
+        Err(_) if !survey::survey_with_foreign(&[], first).is_empty() => Ok((Vec::new(), first)),
         Err(error) => Err(error),
     }
 }

@@ -32,7 +32,7 @@ Passwords are read from there, or from the variable REDISCLI_AUTH.";
 pub(crate) struct ClusterArgs {
     #[command(subcommand)]
     pub action: Action,
-    /// Where the nodes keep their files, a folder each.
+    /// The folder that holds a subfolder for each node.
     #[arg(long, value_name = "DIR", default_value = USUAL_FOLDER, global = true)]
     pub dir: PathBuf,
     /// Port of the first node; the others follow [default: 7000, or all nodes of the folder].
@@ -52,15 +52,15 @@ pub(crate) struct ClusterArgs {
 
 #[derive(Clone, Debug, Subcommand)]
 pub(crate) enum Action {
-    /// Run the processes.
+    /// Start the nodes.
     Start(StartArgs),
     /// Join the running processes into a cluster. Can be repeated if it was interrupted.
     Create,
     #[command(flatten)]
     Process(ProcessAction),
-    /// Cut links between nodes: they keep running and serve clients, but cannot hear each other.
+    /// Cut links between nodes: they keep running and serve clients, but cannot reach each other.
     Cut {
-        /// One node, and those that it cannot reach any more [default: all].
+        /// A node, then the nodes to cut it off from [default: all].
         #[arg(value_name = "PORT", required = true)]
         ports: Vec<u16>,
     },
@@ -68,26 +68,28 @@ pub(crate) enum Action {
     Heal,
     /// Add a shard: a master, its replica, and its share of the slots. With --of, add one replica.
     Add(AddArgs),
-    /// Take a node out for good, and remove its files. A master gives its slots to the others first.
+    /// Remove a node from the cluster, and delete its files. A master gives its slots to the others
+    /// first.
     Remove {
-        /// Which node.
+        /// The port of the node.
         #[arg(value_name = "PORT")]
         node: u16,
     },
     /// Replace a node whose machine is gone: the others forget it, its files are removed, and an empty one joins
     /// as a replica on the same port.
     Replace {
-        /// Which node.
+        /// The port of the node.
         #[arg(value_name = "PORT")]
         node: u16,
-        /// What the new one runs: redis-server, valkey-server, a path [default: what the old one ran].
+        /// The program for the new node: redis-server, valkey-server or a path [default: the old
+        /// node's].
         #[arg(long, value_name = "PROGRAM")]
         program: Option<String>,
     },
 }
 
 impl Action {
-    /// Whether it has its words in Chinese, too.
+    /// Whether all output of this subcommand is translated.
     pub(crate) const fn is_translated(&self) -> bool {
         match self {
             Self::Process(action) => action.is_translated(),
@@ -97,24 +99,24 @@ impl Action {
     }
 }
 
-/// Who is added.
+/// The options of `add`.
 #[derive(Args, Clone, Debug)]
 pub(crate) struct AddArgs {
-    /// Only a replica, of the master on this port.
+    /// Add only a replica, for the master on this port.
     #[arg(long, value_name = "PORT")]
     pub of: Option<u16>,
     /// About how many slots the new master gets [default: an equal share].
     #[arg(long, conflicts_with = "of", value_parser = clap::value_parser!(u16).range(0..=8192))]
     pub slots: Option<u16>,
-    /// What to run: redis-server, valkey-server, a path [default: what the first node runs].
+    /// The program to run: redis-server, valkey-server or a path [default: the first node's].
     #[arg(long, value_name = "PROGRAM")]
     pub program: Option<String>,
 }
 
-/// What a node is started with. It is kept in the node's folder: a later start needs none of it.
+/// The options of `start`. They are saved in each node's folder, and apply to later starts too.
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct StartArgs {
-    /// What to run in place of Slotscope: redis-server, valkey-server, a path.
+    /// Run this program instead of Slotscope: redis-server, valkey-server or a path.
     #[arg(long, value_name = "PROGRAM")]
     pub program: Option<String>,
     /// The server that Slotscope behaves like, where versions differ.

@@ -1,5 +1,5 @@
-//! Partitions a cluster, and heals it. Each node is told its side with `slotscope-cut`, so this needs no
-//! privileges, and clients still reach all nodes.
+//! Partitions a cluster, and heals it. The directive `slotscope-cut` blocks links inside each node,
+//! so this needs no privileges, and clients still reach all nodes.
 
 use std::collections::BTreeSet;
 
@@ -18,9 +18,9 @@ pub(super) fn cut(nodes: &[Instance], ports: &[u16]) -> anyhow::Result<()> {
         );
     };
     let running: Vec<u16> = nodes.iter().map(|node| node.port).collect();
-    if let Some(stranger) = ports.iter().find(|port| !running.contains(port)) {
+    if let Some(unknown) = ports.iter().find(|port| !running.contains(port)) {
         let known: Vec<String> = running.iter().map(u16::to_string).collect();
-        bail!("no node is running on port {stranger}; there are {}", known.join(", "));
+        bail!("no node is running on port {unknown}; there are {}", known.join(", "));
     }
     let others = if others.is_empty() { &running } else { others };
     let others: BTreeSet<u16> = others.iter().copied().filter(|port| port != first).collect();
@@ -29,9 +29,9 @@ pub(super) fn cut(nodes: &[Instance], ports: &[u16]) -> anyhow::Result<()> {
     }
     for node in nodes {
         if node.port == *first {
-            add(node, &others)?;
+            block_ports(node, &others)?;
         } else if others.contains(&node.port) {
-            add(node, &BTreeSet::from([*first]))?;
+            block_ports(node, &BTreeSet::from([*first]))?;
         }
     }
     let names: Vec<String> = others.iter().map(u16::to_string).collect();
@@ -40,19 +40,19 @@ pub(super) fn cut(nodes: &[Instance], ports: &[u16]) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Mends all cables.
+/// Restores all links.
 pub(super) fn heal(nodes: &[Instance]) -> anyhow::Result<()> {
     for node in nodes {
-        set(&mut open(node)?, "")?;
+        set_blocked_ports(&mut open(node)?, "")?;
     }
     say("All links work again.");
     Ok(())
 }
 
-/// A node cannot reach these any more, nor those that it could not reach before.
-fn add(node: &Instance, others: &BTreeSet<u16>) -> anyhow::Result<()> {
-    let mut conversation = open(node)?;
-    let reply = conversation.ask(&["CONFIG", "GET", DIRECTIVE])?;
+/// Adds ports to those that a node cannot reach.
+fn block_ports(node: &Instance, others: &BTreeSet<u16>) -> anyhow::Result<()> {
+    let mut connection = open(node)?;
+    let reply = connection.ask(&["CONFIG", "GET", DIRECTIVE])?;
     let before = match &reply {
         Value::Array(pair) => pair.get(1).and_then(Value::as_str).unwrap_or_default(),
         _ => "",
@@ -60,14 +60,14 @@ fn add(node: &Instance, others: &BTreeSet<u16>) -> anyhow::Result<()> {
     let before = before.split_whitespace().filter_map(|port| port.parse().ok());
     let all: BTreeSet<u16> = before.chain(others.iter().copied()).collect();
     let all: Vec<String> = all.iter().map(u16::to_string).collect();
-    set(&mut conversation, &all.join(" "))
+    set_blocked_ports(&mut connection, &all.join(" "))
 }
 
 fn open(node: &Instance) -> anyhow::Result<Connection> {
     node.door().open().with_context(|| format!("{} does not answer", node.port))
 }
 
-fn set(node: &mut Connection, ports: &str) -> anyhow::Result<()> {
+fn set_blocked_ports(node: &mut Connection, ports: &str) -> anyhow::Result<()> {
     let reply = node.ask(&["CONFIG", "SET", DIRECTIVE, ports])?;
     if let Some(error) = reply.as_error() {
         bail!("{error}");

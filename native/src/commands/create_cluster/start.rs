@@ -5,62 +5,68 @@ use std::slice;
 use anyhow::{Context as _, bail};
 
 use super::{
-    join::await_all,
-    newer_replica, next,
+    command_line,
+    join::wait_until_ready,
+    newer_replica,
     options::{ClusterArgs, StartArgs},
-    survey::{NodeStatus, look_around, survey},
-    unjoined::invitation,
+    survey::{NodeStatus, survey, survey_with_foreign},
+    unjoined::join_advice,
 };
 use crate::{
     platform::net,
     processes::{
         self, Failures,
-        instance::{Instance, Kind, LIKE, LOG, PID},
-        ownership::Data,
+        instance::{Instance, Kind, LIKE_DIRECTIVE, LOG, PID},
+        ownership::DataSource,
     },
     terminal::say,
 };
 
-/// The cluster bus listens so much higher.
-pub(super) const BUS_DISTANCE: u16 = 10_000;
-/// Fewer masters make no cluster.
+/// The bus port is the client port plus this.
+pub(super) const BUS_PORT_OFFSET: u16 = 10_000;
+/// The minimum number of masters in a cluster.
 pub(super) const MASTERS_MIN: usize = 3;
 
 pub(super) fn start(args: &ClusterArgs, options: &StartArgs) -> anyhow::Result<()> {
-    processes::make_folder(&args.dir)?;
-    let kept = Instance::all(&args.dir)?;
-    let places = to_start(args, &kept)?;
-    let new: Vec<&Instance> = places.iter().filter(|place| !kept.contains(place)).collect();
-    need_free_ports(&new)?;
-    let is_old = |place: &&Instance| place.conf().is_none() && place.data() == Data::Snapshot;
-    if places.iter().filter(is_old).any(|place| place.pid().is_none()) {
+    processes::create_folder(&args.dir)?;
+    let existing = Instance::all(&args.dir)?;
+    let instances = instances_to_start(args, &existing)?;
+    let new: Vec<&Instance> =
+        instances.iter().filter(|instance| !existing.contains(instance)).collect();
+    require_free_ports(&new)?;
+    let is_old =
+        |instance: &&Instance| instance.conf().is_none() && instance.data() == DataSource::Snapshot;
+    if instances.iter().filter(is_old).any(|instance| instance.pid().is_none()) {
         say(
             "An earlier release made these servers. They keep their keys, and get a redis.conf and an append \
              only file.",
         );
     }
-    // All of them before the first one runs: whoever interrupts this has six nodes, not three.
-    for place in new {
-        configure(args, place, options)?;
+    // Configure all nodes first, so that an interrupted start leaves the full set.
+    for instance in new {
+        configure(args, instance, options)?;
     }
-    let failures = run(args, &places, options)?;
-    let all = survey(&places);
+    let failures = run(args, &instances, options)?;
+    let all = survey(&instances);
     let is_member =
-        |seen: &&NodeStatus| seen.said.as_ref().is_some_and(|said| said.lines.len() > 1);
+        |node: &&NodeStatus| node.reply.as_ref().is_some_and(|reply| reply.lines.len() > 1);
     let members = all.iter().filter(is_member).count();
     if members > 0 {
-        // Those that do not run, too: without one of them the others may have to wait for a person.
-        await_all(args, &Instance::all(&args.dir)?);
-        invitation(&all).iter().for_each(|line| say(line));
+        // Include stopped nodes: the others may be unable to recover without one of them.
+        wait_until_ready(args, &Instance::all(&args.dir)?);
+        join_advice(&all).iter().for_each(|line| say(line));
     }
     if !failures.ports().is_empty() {
-        // The replica may be one that this did not start.
-        let all = look_around(&Instance::all(&args.dir)?, 0);
-        let copies = failures.ports().iter().filter_map(|port| newer_replica::copy_of(*port, &all));
-        copies.for_each(|line| say(&line));
+        // The replica may have been running before this command.
+        let all = survey_with_foreign(&Instance::all(&args.dir)?, 0);
+        let advice =
+            failures.ports().iter().filter_map(|port| newer_replica::recovery_advice(*port, &all));
+        advice.for_each(|line| say(&line));
     }
-    let others = kept.iter().filter(|place| !places.contains(place) && place.pid().is_none());
-    let others: Vec<String> = others.map(|place| place.port.to_string()).collect();
+    let others = existing
+        .iter()
+        .filter(|instance| !instances.contains(instance) && instance.pid().is_none());
+    let others: Vec<String> = others.map(|instance| instance.port.to_string()).collect();
     if !others.is_empty() {
         say(&format!(
             "Not started: {}. `slotscope create-cluster start` without `--port` and `--nodes` starts all of \
@@ -68,57 +74,65 @@ pub(super) fn start(args: &ClusterArgs, options: &StartArgs) -> anyhow::Result<(
             others.join(", ")
         ));
     }
-    failures.none()?;
-    let next_step = match places.len() {
-        _ if members > 0 => next(&ClusterArgs { nodes: None, ..args.clone() }, "status"),
+    failures.into_result()?;
+    let next_step = match instances.len() {
+        _ if members > 0 => command_line(&ClusterArgs { nodes: None, ..args.clone() }, "status"),
         few if few < MASTERS_MIN => {
-            format!("{}, because a cluster needs three masters", next_with(args, "start", 3))
+            format!(
+                "{}, because a cluster needs three masters",
+                command_line_with_nodes(args, "start", 3)
+            )
         }
-        _ => next(args, "create"),
+        _ => command_line(args, "create"),
     };
     say(&format!("Next: {next_step}"));
     Ok(())
 }
 
-/// Runs these nodes. One whose replica has newer data comes last: the replica needs the votes of the others.
+/// Starts these nodes. A master whose replica has newer data comes last, because the replica needs
+/// the other masters' votes.
 pub(super) fn run(
     args: &ClusterArgs,
-    places: &[Instance],
+    instances: &[Instance],
     options: &StartArgs,
 ) -> anyhow::Result<Failures> {
-    let write = |place: &Instance| configure(args, place, options);
-    let heirs = places.iter().map(|place| (place, newer_replica::of(args, place)));
-    let (late, soon): (Vec<_>, Vec<_>) = heirs.partition(|(_, heir)| heir.is_some());
-    let soon: Vec<Instance> = soon.into_iter().map(|(place, _)| place.clone()).collect();
-    let mut failures = processes::start(&soon, &write)?;
-    for (place, heir) in late {
-        match heir.map_or(Ok(()), |heir| heir.takes_over(place)) {
-            Ok(()) => failures.join(processes::start(slice::from_ref(place), &write)?),
-            Err(why) => failures.add(place, &format!("{why:#}")),
+    let write = |instance: &Instance| configure(args, instance, options);
+    let with_replicas =
+        instances.iter().map(|instance| (instance, newer_replica::find(args, instance)));
+    let (deferred, immediate): (Vec<_>, Vec<_>) =
+        with_replicas.partition(|(_, replica)| replica.is_some());
+    let immediate: Vec<Instance> =
+        immediate.into_iter().map(|(instance, _)| instance.clone()).collect();
+    let mut failures = processes::start(&immediate, &write)?;
+    for (instance, replica) in deferred {
+        match replica.map_or(Ok(()), |replica| replica.wait_for_promotion(instance)) {
+            Ok(()) => failures.join(processes::start(slice::from_ref(instance), &write)?),
+            Err(reason) => failures.add(instance, &format!("{reason:#}")),
         }
     }
     Ok(failures)
 }
 
-fn next_with(args: &ClusterArgs, action: &str, nodes: u16) -> String {
-    next(&ClusterArgs { nodes: Some(nodes), ..args.clone() }, action)
+fn command_line_with_nodes(args: &ClusterArgs, action: &str, nodes: u16) -> String {
+    command_line(&ClusterArgs { nodes: Some(nodes), ..args.clone() }, action)
 }
 
-/// The nodes that the folder has; without any, or as many as are asked for, new ones.
-fn to_start(args: &ClusterArgs, kept: &[Instance]) -> anyhow::Result<Vec<Instance>> {
-    let first = args.port.or(kept.first().map(|place| place.port)).unwrap_or(7000);
+/// The nodes to start: the folder's, or consecutive ports if it has none or `--nodes` is given.
+fn instances_to_start(args: &ClusterArgs, existing: &[Instance]) -> anyhow::Result<Vec<Instance>> {
+    let first = args.port.or(existing.first().map(|instance| instance.port)).unwrap_or(7000);
     if args.nodes.is_none() {
-        if args.port.is_none() && !kept.is_empty() {
-            return Ok(kept.to_vec());
+        if args.port.is_none() && !existing.is_empty() {
+            return Ok(existing.to_vec());
         }
-        let from = kept.iter().skip_while(|place| place.port != first);
-        let row = from.zip(first..).take_while(|(place, port)| place.port == *port);
-        let row: Vec<Instance> = row.map(|(place, _)| place.clone()).collect();
-        if !row.is_empty() {
-            return Ok(row);
+        let from = existing.iter().skip_while(|instance| instance.port != first);
+        let consecutive = from.zip(first..).take_while(|(instance, port)| instance.port == *port);
+        let consecutive: Vec<Instance> =
+            consecutive.map(|(instance, _)| instance.clone()).collect();
+        if !consecutive.is_empty() {
+            return Ok(consecutive);
         }
     }
-    let nodes = args.nodes.unwrap_or(super::NODES);
+    let nodes = args.nodes.unwrap_or(super::DEFAULT_NODES);
     let last = first.checked_add(nodes - 1).filter(|last| *last <= 55_535);
     let last = last.with_context(|| {
         format!(
@@ -129,53 +143,52 @@ fn to_start(args: &ClusterArgs, kept: &[Instance]) -> anyhow::Result<Vec<Instanc
     Ok((first..=last).map(|port| Instance::new(&args.dir, port)).collect())
 }
 
-/// New servers need ports that nobody has. Looked at before the first one starts, so that nothing has to be
-/// taken back.
-fn need_free_ports(new: &[&Instance]) -> anyhow::Result<()> {
-    let is_free = |port: u16| net::is_free(port) && net::is_free(port + BUS_DISTANCE);
-    let Some(taken) = new.iter().find(|place| !is_free(place.port)) else { return Ok(()) };
+/// Checks the ports of all new nodes before any starts, so that nothing has to be undone.
+fn require_free_ports(new: &[&Instance]) -> anyhow::Result<()> {
+    let is_free = |port: u16| net::is_free(port) && net::is_free(port + BUS_PORT_OFFSET);
+    let Some(taken) = new.iter().find(|instance| !is_free(instance.port)) else { return Ok(()) };
     let port = taken.port;
-    let who = if net::is_free(port) {
-        format!("its bus port {} is taken by another program", port + BUS_DISTANCE)
+    let occupant = if net::is_free(port) {
+        format!("its bus port {} is taken by another program", port + BUS_PORT_OFFSET)
     } else {
-        format!("it is taken by {}", processes::taken_by(taken))
+        format!("it is taken by {}", processes::describe_port_owner(taken))
     };
     let count = u16::try_from(new.len()).unwrap_or(u16::MAX);
     let all_free = |first: &u16| (*first..first.saturating_add(count)).all(is_free);
-    let elsewhere = (7100..45_000).step_by(100).find(all_free);
-    let elsewhere = elsewhere.map_or_else(String::new, |first| format!(": `--port {first}`"));
+    let suggestion = (7100..45_000).step_by(100).find(all_free);
+    let suggestion = suggestion.map_or_else(String::new, |first| format!(": `--port {first}`"));
     bail!(
-        "port {port} is not free: {who}. End it, or take other ports{elsewhere}. Nothing was started"
+        "port {port} is not free: {occupant}. End it, or take other ports{suggestion}. Nothing was started"
     );
 }
 
-/// Writes down what a node is started with: all of it where nothing is written yet, else what was asked for.
-/// Folders of the first releases have keys and no configuration.
+/// Writes a node's configuration: the defaults if it has none, plus the given options. Folders of
+/// early releases have keys but no configuration.
 pub(super) fn configure(
     args: &ClusterArgs,
-    place: &Instance,
+    instance: &Instance,
     options: &StartArgs,
 ) -> anyhow::Result<()> {
-    let usual = format!(
+    let default = format!(
         "port {}\nbind 127.0.0.1\ncluster-enabled yes\ncluster-config-file nodes.conf\n\
          cluster-node-timeout 2000\nappendonly yes\nrepl-diskless-sync-delay 0\nlogfile {LOG}\npidfile {PID}\n",
-        place.port
+        instance.port
     );
     let changes = [
         ("cluster-node-timeout", args.node_timeout.map(|ms| ms.to_string())),
         ("appendonly", options.appendonly.clone()),
-        (LIKE, options.like.clone()),
+        (LIKE_DIRECTIVE, options.like.clone()),
     ];
-    if let (Some(_), Some(program)) = (&options.like, place.program()) {
-        bail!("{} runs {program}, and `--like` is only for Slotscope", place.port);
+    if let (Some(_), Some(program)) = (&options.like, instance.program()) {
+        bail!("{} runs {program}, and `--like` is only for Slotscope", instance.port);
     }
-    if place.data() == Data::SnapshotAfterLog {
-        place.put_log_aside()?;
+    if instance.data() == DataSource::SnapshotWithStaleAof {
+        instance.archive_aof()?;
         say(&format!(
             "{}: the last server here kept no append only file (an earlier release keeps none), so its snapshot is \
              newer. The old file is kept beside it.",
-            place.port
+            instance.port
         ));
     }
-    place.configure(Kind::Server, &usual, &changes, options.program.as_ref())
+    instance.configure(Kind::Server, &default, &changes, options.program.as_ref())
 }

@@ -1,4 +1,4 @@
-//! Who is who in the cluster, asked of all its nodes at once: each about itself, and about the others.
+//! Queries every node for its own state and its view of the others.
 
 use std::{collections::BTreeSet, io, time::Duration};
 
@@ -16,13 +16,13 @@ use crate::{
     },
 };
 
-/// Servers of a sheet have these many ports at most, from its first one on.
+/// A lab sheet uses at most this many consecutive ports.
 const SHEET_PORTS: u16 = 8;
-/// So long a server that others started may take to answer. It may be frozen, and each that is makes
-/// the picture older.
-const STRANGER_PATIENCE: Duration = Duration::from_secs(1);
+/// The timeout for a server that was started by hand. It may be frozen, and each timeout delays the
+/// table.
+const FOREIGN_TIMEOUT: Duration = Duration::from_secs(1);
 
-/// What one node says.
+/// The state that a node reports.
 #[derive(Clone, Debug, Default)]
 pub(super) struct NodeReply {
     pub lines: Vec<NodeLine>,
@@ -30,104 +30,104 @@ pub(super) struct NodeReply {
     pub keys: Option<i64>,
     /// Whether a replica has a connection to its master.
     pub has_link: bool,
-    /// Whether a replica has had none since its start: its copy may be of any age.
+    /// Whether a replica has had no link since it started, so that its data may be of any age.
     pub never_linked: bool,
-    /// What it cannot write to its disk: it accepts no writes as long as that is so.
+    /// The file that the node cannot write, `aof` or `rdb`. The node rejects writes meanwhile.
     pub unwritable: Option<&'static str>,
-    /// It has to name a password before it is answered.
-    pub is_locked: bool,
-    /// It names one to its master (`masterauth`).
-    pub has_key: bool,
+    /// Whether `requirepass` is set.
+    pub has_requirepass: bool,
+    /// Whether `masterauth` is set.
+    pub has_masterauth: bool,
 }
 
-/// What can be seen of a node from outside.
+/// A node's state as seen from outside.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum State {
-    Runs,
-    /// It is reading its data.
-    Loads,
-    /// It wants a password that nobody here knows.
-    Locked,
+    Running,
+    /// Loading its dataset.
+    Loading,
+    /// None of the known passwords works.
+    NeedsPassword,
     NoAnswer,
     /// Frozen by a signal.
     Paused,
     Down,
 }
 
-/// A node, and what it says if it answers.
+/// A node's state, and its reply if it answers.
 #[derive(Clone, Debug)]
 pub(super) struct NodeStatus {
     pub port: u16,
     pub state: State,
-    pub said: Option<NodeReply>,
+    pub reply: Option<NodeReply>,
 }
 
 impl NodeReply {
     /// The node's line about itself.
-    pub(super) fn itself(&self) -> Option<&NodeLine> {
+    pub(super) fn myself(&self) -> Option<&NodeLine> {
         self.lines.iter().find(|line| line.is_myself())
     }
 }
 
-/// Asks all nodes that run in these places.
-pub(super) fn survey(places: &[Instance]) -> Vec<NodeStatus> {
-    let look = |place: &Instance| match place.process() {
-        Process::Runs(_) => seen(place.port, place.door().open()),
-        // It would keep us waiting.
-        Process::Paused(_) => NodeStatus { port: place.port, state: State::Paused, said: None },
-        Process::Gone => NodeStatus { port: place.port, state: State::Down, said: None },
+/// Queries the instances whose processes are running.
+pub(super) fn survey(instances: &[Instance]) -> Vec<NodeStatus> {
+    let check = |instance: &Instance| match instance.process() {
+        Process::Runs(_) => node_status(instance.port, instance.door().open()),
+        // Querying a paused process would block.
+        Process::Paused(_) => NodeStatus { port: instance.port, state: State::Paused, reply: None },
+        Process::Gone => NodeStatus { port: instance.port, state: State::Down, reply: None },
     };
-    places.iter().map(look).collect()
+    instances.iter().map(check).collect()
 }
 
-/// Asks whoever answers, for those who only look: where no process of ours runs, a sheet may have
-/// started a server of its own. Without any places, those are looked for from port `first` on.
-pub(super) fn look_around(places: &[Instance], first: u16) -> Vec<NodeStatus> {
-    if places.is_empty() {
+/// Like [`survey`], but also queries servers that were started by hand, as on a lab sheet. If
+/// `instances` is empty, scans the ports from `first`.
+pub(super) fn survey_with_foreign(instances: &[Instance], first: u16) -> Vec<NodeStatus> {
+    if instances.is_empty() {
         let ports = first..first.saturating_add(SHEET_PORTS);
-        let mut all: Vec<NodeStatus> =
-            ports.map(|port| stranger(port, &Login::at(here(port)))).collect();
-        let said = all.iter().filter_map(|seen| seen.said.as_ref());
+        let mut nodes: Vec<NodeStatus> =
+            ports.map(|port| foreign_status(port, &Login::at(here(port)))).collect();
+        let replies = nodes.iter().filter_map(|node| node.reply.as_ref());
         let known: BTreeSet<u16> =
-            said.flat_map(|said| &said.lines).map(|line| line.endpoint.port).collect();
-        // Nobody has ever started the others.
-        all.retain(|seen| seen.state != State::Down || known.contains(&seen.port));
-        return all;
+            replies.flat_map(|reply| &reply.lines).map(|line| line.endpoint.port).collect();
+        // Drop ports that are closed and that no node knows.
+        nodes.retain(|node| node.state != State::Down || known.contains(&node.port));
+        return nodes;
     }
-    let ours = survey(places).into_iter().zip(places);
-    let look = |(seen, place): (NodeStatus, &Instance)| match seen.state {
-        State::Down => stranger(seen.port, &place.door()),
-        _ => seen,
+    let managed = survey(instances).into_iter().zip(instances);
+    let check = |(node, instance): (NodeStatus, &Instance)| match node.state {
+        State::Down => foreign_status(node.port, &instance.door()),
+        _ => node,
     };
-    ours.map(look).collect()
+    managed.map(check).collect()
 }
 
-/// A server whose process we know nothing of.
-fn stranger(port: u16, door: &Login) -> NodeStatus {
-    match door.open_within(STRANGER_PATIENCE) {
-        Ok(node) => seen(port, Ok(node)),
-        Err(error) if error.kind() == io::ErrorKind::TimedOut => seen(port, Err(error)),
-        Err(_) => NodeStatus { port, state: State::Down, said: None },
+/// Queries a server whose process is unknown.
+fn foreign_status(port: u16, login: &Login) -> NodeStatus {
+    match login.open_within(FOREIGN_TIMEOUT) {
+        Ok(node) => node_status(port, Ok(node)),
+        Err(error) if error.kind() == io::ErrorKind::TimedOut => node_status(port, Err(error)),
+        Err(_) => NodeStatus { port, state: State::Down, reply: None },
     }
 }
 
-fn seen(port: u16, node: io::Result<Connection>) -> NodeStatus {
-    match node.map_err(|_| State::NoAnswer).and_then(ask) {
-        Ok(said) => NodeStatus { port, state: State::Runs, said: Some(said) },
-        Err(state) => NodeStatus { port, state, said: None },
+fn node_status(port: u16, node: io::Result<Connection>) -> NodeStatus {
+    match node.map_err(|_| State::NoAnswer).and_then(query) {
+        Ok(reply) => NodeStatus { port, state: State::Running, reply: Some(reply) },
+        Err(state) => NodeStatus { port, state, reply: None },
     }
 }
 
-/// What a node says; or why it says nothing.
-fn ask(mut node: Connection) -> Result<NodeReply, State> {
-    let mut ask = |words: &[&str]| match node.ask(words) {
+/// Queries a node. The error is the state that prevents a reply.
+fn query(mut node: Connection) -> Result<NodeReply, State> {
+    let mut ask = |command: &[&str]| match node.ask(command) {
         Err(_) => Err(State::NoAnswer),
-        Ok(reply) if is_loading(&reply) => Err(State::Loads),
-        Ok(reply) if wants_password(&reply) => Err(State::Locked),
+        Ok(reply) if is_loading(&reply) => Err(State::Loading),
+        Ok(reply) if wants_password(&reply) => Err(State::NeedsPassword),
         Ok(reply) if reply.as_error().is_some() => Err(State::NoAnswer),
         Ok(reply) => Ok(reply),
     };
-    // While it loads, this is all that it answers.
+    // INFO comes first, because it works while the node is loading.
     let info = ask(&["INFO"])?;
     let nodes = ask(&["CLUSTER", "NODES"])?;
     let state = ask(&["CLUSTER", "INFO"])?;
@@ -137,7 +137,7 @@ fn ask(mut node: Connection) -> Result<NodeReply, State> {
         let value = reply.as_ref().and_then(|reply| reply.as_array()?.get(1)?.as_str());
         value.is_some_and(|value| !value.is_empty())
     };
-    let (is_locked, has_key) = (is_set("requirepass"), is_set("masterauth"));
+    let (has_requirepass, has_masterauth) = (is_set("requirepass"), is_set("masterauth"));
     let is = |name: &str, value: &str| field(&info, name) == Some(value);
     Ok(NodeReply {
         lines: answer(nodes.as_str().unwrap_or_default()).collect(),
@@ -150,8 +150,8 @@ fn ask(mut node: Connection) -> Result<NodeReply, State> {
             () if is("rdb_last_bgsave_status", "err") => Some("rdb"),
             () => None,
         },
-        is_locked,
-        has_key,
+        has_requirepass,
+        has_masterauth,
     })
 }
 

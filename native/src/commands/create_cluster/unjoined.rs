@@ -4,31 +4,31 @@
 use slotscope_core::cluster::nodes_conf::syntax::NodeLine;
 
 use super::survey::{NodeReply, NodeStatus};
-use crate::{lang::t, processes::labels::listed};
+use crate::{lang::t, processes::labels::list_ports};
 
-/// Whether it knows nobody and has nothing to lose.
-pub(super) fn is_new(said: &NodeReply) -> bool {
-    let has_slots = said.itself().is_some_and(NodeLine::has_slots);
-    said.lines.len() < 2 && !has_slots && said.keys == Some(0)
+/// Whether the node has no peers, slots or keys.
+pub(super) fn is_blank(reply: &NodeReply) -> bool {
+    let has_slots = reply.myself().is_some_and(NodeLine::has_slots);
+    reply.lines.len() < 2 && !has_slots && reply.keys == Some(0)
 }
 
-/// Those who are new, if the others are a cluster.
-pub(super) fn newcomers(all: &[NodeStatus]) -> Vec<u16> {
-    let said = all.iter().filter_map(|seen| Some((seen.port, seen.said.as_ref()?)));
-    let (new, members): (Vec<_>, Vec<_>) = said.partition(|(_, said)| is_new(said));
-    if members.iter().any(|(_, said)| said.lines.len() > 1) {
+/// The ports of empty nodes, if the other nodes form a cluster.
+pub(super) fn unjoined_ports(nodes: &[NodeStatus]) -> Vec<u16> {
+    let replies = nodes.iter().filter_map(|node| Some((node.port, node.reply.as_ref()?)));
+    let (new, members): (Vec<_>, Vec<_>) = replies.partition(|(_, reply)| is_blank(reply));
+    if members.iter().any(|(_, reply)| reply.lines.len() > 1) {
         return new.into_iter().map(|(port, _)| port).collect();
     }
     Vec::new()
 }
 
-/// What to type so that they become members: a line, or none.
-pub(super) fn invitation(all: &[NodeStatus]) -> Option<String> {
-    let new = newcomers(all);
+/// Advice on adding the unjoined nodes, if there are any.
+pub(super) fn join_advice(nodes: &[NodeStatus]) -> Option<String> {
+    let new = unjoined_ports(nodes);
     let first = new.first()?;
-    let is_member = |seen: &&NodeStatus| seen.said.is_some() && !new.contains(&seen.port);
-    let member = all.iter().find(is_member)?.port;
-    let ports = listed(new.iter().copied());
+    let is_member = |node: &&NodeStatus| node.reply.is_some() && !new.contains(&node.port);
+    let member = nodes.iter().find(is_member)?.port;
+    let ports = list_ports(new.iter().copied());
     Some(t!("cluster-unjoined-nodes", ports, first, member))
 }
 
@@ -39,22 +39,22 @@ mod tests {
     use super::{super::survey::State, *};
 
     #[test]
-    fn only_beside_a_cluster_is_somebody_new() {
-        let seen = |port: u16, lines: &str| {
+    fn nodes_are_unjoined_only_beside_a_cluster() {
+        let node = |port: u16, lines: &str| {
             let lines = answer(lines).collect();
-            let said = Some(NodeReply { lines, keys: Some(0), ..NodeReply::default() });
-            NodeStatus { port, state: State::Runs, said }
+            let reply = Some(NodeReply { lines, keys: Some(0), ..NodeReply::default() });
+            NodeStatus { port, state: State::Running, reply }
         };
         let alone = |port: u16| {
-            seen(port, &format!("{port} 127.0.0.1:{port}@1 myself,master - 0 0 0 connected"))
+            node(port, &format!("{port} 127.0.0.1:{port}@1 myself,master - 0 0 0 connected"))
         };
-        assert_eq!(invitation(&[alone(7000), alone(7001)]), None);
-        let member = seen(
+        assert_eq!(join_advice(&[alone(7000), alone(7001)]), None);
+        let member = node(
             7000,
             "a 127.0.0.1:7000@1 myself,master - 0 0 1 connected 0-16383\nb 127.0.0.1:7001@1 slave a 0 0 1 connected",
         );
-        let told = invitation(&[member, alone(7006), alone(7007)]).unwrap();
-        assert!(told.starts_with("Not in the cluster yet: 7006, 7007."), "{told}");
-        assert!(told.contains("add-node 127.0.0.1:7006 127.0.0.1:7000"), "{told}");
+        let advice = join_advice(&[member, alone(7006), alone(7007)]).unwrap();
+        assert!(advice.starts_with("Not in the cluster yet: 7006, 7007."), "{advice}");
+        assert!(advice.contains("add-node 127.0.0.1:7006 127.0.0.1:7000"), "{advice}");
     }
 }

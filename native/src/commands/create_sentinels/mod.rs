@@ -1,8 +1,8 @@
 //! `slotscope create-sentinels`: a master, its replicas and the sentinels that watch them, as processes
 //! of this machine, for a class to break.
 //!
-//! The other way to fail over. Processes and their files are those of `create-cluster`
-//! (`crate::processes`); here is who there is, and what is shown of them.
+//! Process handling is shared with `create-cluster`, in `crate::processes`. This module defines the
+//! topology and the status table.
 
 mod options;
 mod start;
@@ -14,7 +14,7 @@ use slotscope_core::client::news::Finder;
 
 pub(crate) use self::options::{EXAMPLES, SentinelsArgs};
 use self::{
-    options::{Action, FOLDER},
+    options::{Action, DEFAULT_DIR},
     survey::survey,
 };
 use crate::{
@@ -23,17 +23,17 @@ use crate::{
         self,
         action::{ProcessAction, Targets},
         instance::Instance,
-        logs::{logs, trouble_begins},
+        logs::{logs, record_fault_time},
         watch::watch,
     },
     shell::Shell,
     terminal::{print, say},
 };
 
-/// What the sentinels call the master.
-const MASTER: &str = "mymaster";
+/// The name under which the sentinels monitor the master.
+const MASTER_NAME: &str = "mymaster";
 
-/// Does what the command line says.
+/// Runs the subcommand.
 pub(crate) fn run(args: &SentinelsArgs) -> anyhow::Result<()> {
     match &args.action {
         Action::Start(options) => start::start(args, options),
@@ -42,7 +42,7 @@ pub(crate) fn run(args: &SentinelsArgs) -> anyhow::Result<()> {
 }
 
 fn run_process_action(args: &SentinelsArgs, action: &ProcessAction) -> anyhow::Result<()> {
-    let all = || chosen(args, &[]);
+    let all = || select_instances(args, &[]);
     match action {
         ProcessAction::Status => {
             print(&table::table(&survey(&all()?)));
@@ -50,27 +50,29 @@ fn run_process_action(args: &SentinelsArgs, action: &ProcessAction) -> anyhow::R
         }
         ProcessAction::Watch => watch_all(&all()?),
         ProcessAction::Logs { ports, options } => {
-            logs(&args.dir, &chosen(args, ports)?, *options, name)
+            logs(&args.dir, &select_instances(args, ports)?, *options, sentinel_id)
         }
         ProcessAction::Call { command } => processes::call(&all()?, command),
         ProcessAction::Kill(Targets { ports }) => {
-            let chosen = chosen(args, ports)?;
-            trouble_begins(&args.dir);
-            processes::kill(&chosen)?;
+            let selected = select_instances(args, ports)?;
+            record_fault_time(&args.dir);
+            processes::kill(&selected)?;
             let ports: Vec<String> = ports.iter().map(u16::to_string).collect();
-            let restart = next(args, &format!("restart {}", ports.join(" ")));
-            say(&format!("Next: {}, then {restart}", next(args, "watch")));
+            let restart = command_line(args, &format!("restart {}", ports.join(" ")));
+            say(&format!("Next: {}, then {restart}", command_line(args, "watch")));
             Ok(())
         }
         ProcessAction::Pause(Targets { ports }) => {
-            let chosen = chosen(args, ports)?;
-            trouble_begins(&args.dir);
-            processes::pause(&chosen, &next(args, "resume"))
+            let selected = select_instances(args, ports)?;
+            record_fault_time(&args.dir);
+            processes::pause(&selected, &command_line(args, "resume"))
         }
-        ProcessAction::Resume(Targets { ports }) => processes::resume(&chosen(args, ports)?),
+        ProcessAction::Resume(Targets { ports }) => {
+            processes::resume(&select_instances(args, ports)?)
+        }
         ProcessAction::Restart { targets: Targets { ports }, program } => {
-            processes::restart(&chosen(args, ports)?, &|place| {
-                place.configure(place.kind(), "", &[], program.as_ref())
+            processes::restart(&select_instances(args, ports)?, &|instance| {
+                instance.configure(instance.kind(), "", &[], program.as_ref())
             })
         }
         ProcessAction::Stop => processes::stop(&all()?),
@@ -79,36 +81,37 @@ fn run_process_action(args: &SentinelsArgs, action: &ProcessAction) -> anyhow::R
 }
 
 /// The command line for another action on the same processes.
-fn next(args: &SentinelsArgs, action: &str) -> String {
+fn command_line(args: &SentinelsArgs, action: &str) -> String {
     let mut line = format!("slotscope create-sentinels {action}");
-    if args.dir.as_os_str() != FOLDER {
+    if args.dir.as_os_str() != DEFAULT_DIR {
         line.push_str(&format!(" --dir {}", Shell::here().quote(&args.dir)));
     }
     line
 }
 
-/// Those with these ports; without any, everybody in the folder.
-fn chosen(args: &SentinelsArgs, ports: &[u16]) -> anyhow::Result<Vec<Instance>> {
-    let places = Instance::all(&args.dir).unwrap_or_default();
-    if places.is_empty() {
-        let (dir, start) = (args.dir.display(), next(args, "start"));
+/// The instances with these ports, or all if `ports` is empty.
+fn select_instances(args: &SentinelsArgs, ports: &[u16]) -> anyhow::Result<Vec<Instance>> {
+    let instances = Instance::all(&args.dir).unwrap_or_default();
+    if instances.is_empty() {
+        let (dir, start) = (args.dir.display(), command_line(args, "start"));
         bail!(t!("sentinels-empty-folder", dir, start));
     }
-    processes::with_ports(places, ports)
+    processes::select_by_port(instances, ports)
 }
 
-fn watch_all(places: &[Instance]) -> ! {
+fn watch_all(instances: &[Instance]) -> ! {
     let mut finder = Finder::default();
     watch("", || {
-        let all = survey(places);
-        let changes = finder.look(table::rows(&all)).iter().filter_map(table::told).collect();
+        let all = survey(instances);
+        let changes =
+            finder.look(table::rows(&all)).iter().filter_map(table::describe_change).collect();
         (table::table(&all), changes)
     })
 }
 
 /// A sentinel's ID and its port.
-fn name(place: &Instance) -> Vec<(String, u16)> {
-    let text = place.conf().unwrap_or_default();
+fn sentinel_id(instance: &Instance) -> Vec<(String, u16)> {
+    let text = instance.conf().unwrap_or_default();
     let id = text.lines().find_map(|line| line.strip_prefix("sentinel myid "));
-    id.map(|id| (id.trim().to_owned(), place.port)).into_iter().collect()
+    id.map(|id| (id.trim().to_owned(), instance.port)).into_iter().collect()
 }

@@ -6,8 +6,8 @@ use clap::{Args, Subcommand};
 
 use crate::processes::action::ProcessAction;
 
-/// The folder, unless another one is named.
-pub(super) const FOLDER: &str = "slotscope-sentinels";
+/// The default folder.
+pub(super) const DEFAULT_DIR: &str = "slotscope-sentinels";
 
 pub(crate) const EXAMPLES: &str = "\
 Examples:
@@ -16,35 +16,35 @@ Examples:
   slotscope create-sentinels watch                who is the master, and what the sentinels think
   slotscope create-sentinels kill 6379            and who is the master now?
   slotscope create-sentinels restart 6379
-  slotscope create-sentinels logs                 what each of them said about it, in one row
-  slotscope create-sentinels stop                 the files stay: `start` goes on with them
+  slotscope create-sentinels logs                 all logs, merged by time
+  slotscope create-sentinels stop                 keeps the files, so `start` continues with the same data
   slotscope create-sentinels clean                removes the files
 
   slotscope cli -p 26379 SENTINEL GET-MASTER-ADDR-BY-NAME mymaster     what an application asks
   slotscope create-sentinels start --port 6400 --down-after 1000
   slotscope create-sentinels start --program redis-server              the same with real Redis
 
-Everybody has a folder of its own, with its configuration, its log and its data.";
+Every process has its own folder, with its configuration, its log and its data.";
 
 #[derive(Args, Clone, Debug)]
 pub(crate) struct SentinelsArgs {
     #[command(subcommand)]
     pub action: Action,
-    /// Where all of them keep their files, a folder each.
-    #[arg(long, value_name = "DIR", default_value = FOLDER, global = true)]
+    /// The folder that holds a subfolder for each process.
+    #[arg(long, value_name = "DIR", default_value = DEFAULT_DIR, global = true)]
     pub dir: PathBuf,
 }
 
 #[derive(Clone, Debug, Subcommand)]
 pub(crate) enum Action {
-    /// Run a master, its replicas and the sentinels that watch them.
+    /// Start a master, its replicas and the sentinels that monitor them.
     Start(StartArgs),
     #[command(flatten)]
     Process(ProcessAction),
 }
 
 impl Action {
-    /// Whether it has its words in Chinese, too.
+    /// Whether all output of this subcommand is translated.
     pub(crate) const fn is_translated(&self) -> bool {
         match self {
             Self::Process(action) => action.is_translated(),
@@ -53,8 +53,7 @@ impl Action {
     }
 }
 
-/// How many there are, where, and what they are started with. All of it is kept in their folders: a
-/// later start needs none of it.
+/// The options of `start`. They are saved in each instance's folder, and apply to later starts too.
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct StartArgs {
     /// Port of the master; the replicas follow, and the sentinels begin 20000 higher [default: 6379].
@@ -72,14 +71,14 @@ pub(crate) struct StartArgs {
     /// down-after-milliseconds: how long a server may be silent before it counts as down [default: 5000].
     #[arg(long, value_name = "MS", value_parser = clap::value_parser!(u32).range(1..))]
     pub down_after: Option<u32>,
-    /// What to run in place of Slotscope: redis-server, valkey-server, a path.
+    /// Run this program instead of Slotscope: redis-server, valkey-server or a path.
     #[arg(long, value_name = "PROGRAM")]
     pub program: Option<String>,
 }
 
 impl StartArgs {
-    /// Whether it says who there is to be, which is settled for a folder that has some.
-    pub(super) fn is_about_new_ones(&self) -> bool {
+    /// Whether an option sets the topology, which cannot change for an existing folder.
+    pub(super) fn sets_topology(&self) -> bool {
         [self.port, self.replicas, self.sentinels, self.quorum].iter().any(Option::is_some)
     }
 }

@@ -1,11 +1,11 @@
-//! Starts everybody: the servers first, and the sentinels once there is something to watch.
+//! Starts the servers, then the sentinels.
 
 use std::time::{Duration, Instant};
 
 use anyhow::bail;
 
 use super::{
-    MASTER, next,
+    MASTER_NAME, command_line,
     options::{SentinelsArgs, StartArgs},
     survey::{InstanceStatus, Reply, survey},
 };
@@ -17,57 +17,62 @@ use crate::{
     terminal::say,
 };
 
-/// Sentinels listen so much higher than the servers: 26379 and 6379.
-const DISTANCE: u16 = 20_000;
-/// Sentinels say hello every two seconds; a replica without data is in step within one.
-const PATIENCE: Duration = Duration::from_secs(30);
+/// The distance from server ports to sentinel ports: 6379 and 26379.
+const SENTINEL_PORT_OFFSET: u16 = 20_000;
+/// Ample: sentinels publish a hello every two seconds, and an empty replica syncs within one.
+const READY_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Who is new, and with what they begin.
+/// The settings for new instances.
 struct Plan {
     master: u16,
     quorum: u16,
 }
 
 pub(super) fn start(args: &SentinelsArgs, options: &StartArgs) -> anyhow::Result<()> {
-    processes::make_folder(&args.dir)?;
-    let kept = Instance::all(&args.dir)?;
-    if !kept.is_empty() && options.is_about_new_ones() {
+    processes::create_folder(&args.dir)?;
+    let existing = Instance::all(&args.dir)?;
+    if !existing.is_empty() && options.sets_topology() {
         bail!(
             "the folder {} has servers and sentinels already: `{}` runs those; new ones need another \
              folder (`--dir`), or `{}` first",
             args.dir.display(),
-            next(args, "start"),
-            next(args, "clean")
+            command_line(args, "start"),
+            command_line(args, "clean")
         );
     }
     let master = options.port.unwrap_or(6379);
     let sentinels = options.sentinels.unwrap_or(3);
     let plan = Plan { master, quorum: options.quorum.unwrap_or(sentinels / 2 + 1) };
-    let (watched, watching): (Vec<Instance>, Vec<Instance>) = if kept.is_empty() {
-        let place = |port| Instance::new(&args.dir, port);
+    let (servers, monitors): (Vec<Instance>, Vec<Instance>) = if existing.is_empty() {
+        let instance = |port| Instance::new(&args.dir, port);
         let last = master + options.replicas.unwrap_or(2);
-        let first = master + DISTANCE;
-        ((master..=last).map(place).collect(), (first..first + sentinels).map(place).collect())
+        let first = master + SENTINEL_PORT_OFFSET;
+        (
+            (master..=last).map(instance).collect(),
+            (first..first + sentinels).map(instance).collect(),
+        )
     } else {
-        kept.into_iter().partition(|place| place.kind() == Kind::Server)
+        existing.into_iter().partition(|instance| instance.kind() == Kind::Server)
     };
-    processes::start(&watched, &|place| server(place, &plan, options))?.none()?;
-    // A sentinel that finds the replicas at its first look shows the whole picture at once.
-    wait_until(&watched, |all| all.iter().all(is_in_step));
-    processes::start(&watching, &|place| sentinel(place, &plan, options))?.none()?;
-    let all = [watched, watching].concat();
-    if !wait_until(&all, |seen| seen.iter().all(|one| knows_all(one, all.len()))) {
-        say(&format!("They do not all know each other yet: {}", next(args, "status")));
+    processes::start(&servers, &|instance| configure_server(instance, &plan, options))?
+        .into_result()?;
+    // Wait for the replicas, so that a sentinel discovers them with its first INFO.
+    wait_until(&servers, |all| all.iter().all(is_synced));
+    processes::start(&monitors, &|instance| configure_sentinel(instance, &plan, options))?
+        .into_result()?;
+    let all = [servers, monitors].concat();
+    if !wait_until(&all, |statuses| statuses.iter().all(|one| knows_all(one, all.len()))) {
+        say(&format!("They do not all know each other yet: {}", command_line(args, "status")));
     }
-    say(&format!("Next: {}", next(args, "watch")));
+    say(&format!("Next: {}", command_line(args, "watch")));
     Ok(())
 }
 
-/// Whether it came to be within the time that it may take.
-fn wait_until(places: &[Instance], is_so: impl Fn(&[InstanceStatus]) -> bool) -> bool {
-    let begun = Instant::now();
-    while !is_so(&survey(places)) {
-        if begun.elapsed() > PATIENCE {
+/// Polls until `condition` holds. Returns false on timeout.
+fn wait_until(instances: &[Instance], condition: impl Fn(&[InstanceStatus]) -> bool) -> bool {
+    let started_at = Instant::now();
+    while !condition(&survey(instances)) {
+        if started_at.elapsed() > READY_TIMEOUT {
             return false;
         }
         std::thread::sleep(LOOK_AGAIN);
@@ -75,40 +80,41 @@ fn wait_until(places: &[Instance], is_so: impl Fn(&[InstanceStatus]) -> bool) ->
     true
 }
 
-fn is_in_step(seen: &InstanceStatus) -> bool {
-    match &seen.said {
+fn is_synced(node: &InstanceStatus) -> bool {
+    match &node.reply {
         Some(Reply::Server(server)) => server.master.is_none() || server.has_link,
         Some(Reply::Sentinel(_)) | None => true,
     }
 }
 
-/// Servers know nobody; a sentinel that is frozen or dead knows nobody either, and is not waited for.
-fn knows_all(seen: &InstanceStatus, count: usize) -> bool {
-    match &seen.said {
+/// Whether a sentinel has discovered all other instances. True for servers and unreachable
+/// sentinels, which are not waited for.
+fn knows_all(node: &InstanceStatus, count: usize) -> bool {
+    match &node.reply {
         Some(Reply::Sentinel(sentinel)) => sentinel.flags.len() + 1 >= count,
         Some(Reply::Server(_)) | None => true,
     }
 }
 
-fn server(place: &Instance, plan: &Plan, options: &StartArgs) -> anyhow::Result<()> {
-    let mut usual = format!(
+fn configure_server(instance: &Instance, plan: &Plan, options: &StartArgs) -> anyhow::Result<()> {
+    let mut default = format!(
         "port {}\nbind 127.0.0.1\nappendonly yes\nrepl-diskless-sync-delay 0\nlogfile {LOG}\npidfile {PID}\n",
-        place.port
+        instance.port
     );
-    if place.port != plan.master {
-        usual.push_str(&format!("replicaof 127.0.0.1 {}\n", plan.master));
+    if instance.port != plan.master {
+        default.push_str(&format!("replicaof 127.0.0.1 {}\n", plan.master));
     }
-    place.configure(Kind::Server, &usual, &[], options.program.as_ref())
+    instance.configure(Kind::Server, &default, &[], options.program.as_ref())
 }
 
-fn sentinel(place: &Instance, plan: &Plan, options: &StartArgs) -> anyhow::Result<()> {
-    let usual = format!(
+fn configure_sentinel(instance: &Instance, plan: &Plan, options: &StartArgs) -> anyhow::Result<()> {
+    let default = format!(
         "port {}\nbind 127.0.0.1\nlogfile {LOG}\npidfile {PID}\n\
-         sentinel monitor {MASTER} 127.0.0.1 {} {}\nsentinel down-after-milliseconds {MASTER} 5000\n\
-         sentinel failover-timeout {MASTER} 10000\n",
-        place.port, plan.master, plan.quorum
+         sentinel monitor {MASTER_NAME} 127.0.0.1 {} {}\nsentinel down-after-milliseconds {MASTER_NAME} 5000\n\
+         sentinel failover-timeout {MASTER_NAME} 10000\n",
+        instance.port, plan.master, plan.quorum
     );
-    let name = format!("sentinel down-after-milliseconds {MASTER}");
+    let name = format!("sentinel down-after-milliseconds {MASTER_NAME}");
     let changes = [(name.as_str(), options.down_after.map(|ms| ms.to_string()))];
-    place.configure(Kind::Sentinel, &usual, &changes, options.program.as_ref())
+    instance.configure(Kind::Sentinel, &default, &changes, options.program.as_ref())
 }

@@ -1,5 +1,5 @@
-//! `--cluster backup HOST:PORT FOLDER`: a snapshot of each master, as a replica would get it, and a file
-//! that says who had which slots.
+//! `--cluster backup HOST:PORT FOLDER`: saves a snapshot of each master, and a file with the slot
+//! assignment.
 
 use std::{
     fs::{self, File},
@@ -17,22 +17,22 @@ use super::cluster::open;
 use crate::client::address::Address;
 use crate::terminal::{complain, print_marked as print};
 
-/// A node, and where it is reached.
+/// A node and its address.
 #[derive(Debug)]
 struct Node {
     line: NodeLine,
-    at: Addr,
+    addr: Addr,
 }
 
 impl Node {
-    /// The nodes of an answer that have an address; `entry` is the one that was asked.
-    fn all(text: &str, entry: Addr) -> Vec<Self> {
-        let at =
+    /// Parses the CLUSTER NODES reply of `entry`, skipping nodes without an address.
+    fn parse_all(text: &str, entry: Addr) -> Vec<Self> {
+        let addr =
             |line: &NodeLine| if line.is_myself() { Some(entry) } else { line.endpoint.data() };
-        answer(text).filter_map(|line| Some(Self { at: at(&line)?, line })).collect()
+        answer(text).filter_map(|line| Some(Self { addr: addr(&line)?, line })).collect()
     }
 
-    fn as_json(&self) -> String {
+    fn to_json(&self) -> String {
         let NodeLine { id, slots, config_epoch, .. } = &self.line;
         let count: u16 = slots.iter().map(|(a, b)| b.get() - a.get() + 1).sum();
         let slots: Vec<String> = slots.iter().map(|(a, b)| format!("[{a},{b}]")).collect();
@@ -43,30 +43,30 @@ impl Node {
              \"replicate\": {master},\n    \"slots\": [{}],\n    \"slots_count\": {count},\n    \
              \"flags\": \"{flags}\",\n    \"current_epoch\": {}\n  }}",
             id,
-            self.at.ip,
-            self.at.port,
+            self.addr.ip,
+            self.addr.port,
             slots.join(","),
             config_epoch
         )
     }
 }
 
-/// Saves what belongs to the cluster of `entry`, after it was checked.
-pub(super) fn save(entry: Addr, who: &Address, folder: &str) -> anyhow::Result<()> {
-    let reply = open(entry, who)?.ask(&["CLUSTER", "NODES"])?;
+/// Backs up the cluster of `entry`, which the caller has checked.
+pub(super) fn save(entry: Addr, credentials: &Address, folder: &str) -> anyhow::Result<()> {
+    let reply = open(entry, credentials)?.ask(&["CLUSTER", "NODES"])?;
     let text = reply.as_str().unwrap_or_default();
-    let mut nodes = Node::all(text, entry);
-    // The one that was named comes first.
-    nodes.sort_by_key(|node| node.at != entry);
+    let mut nodes = Node::parse_all(text, entry);
+    // The entry node comes first.
+    nodes.sort_by_key(|node| node.addr != entry);
     for node in nodes.iter().filter(|node| !node.line.is_replica()) {
-        print(&format!(">>> Node {} -> Saving RDB...\n", node.at));
+        print(&format!(">>> Node {} -> Saving RDB...\n", node.addr));
         let file =
-            format!("{folder}/redis-node-{}-{}-{}.rdb", node.at.ip, node.at.port, node.line.id);
-        fetch(node.at, who, Path::new(&file))?;
+            format!("{folder}/redis-node-{}-{}-{}.rdb", node.addr.ip, node.addr.port, node.line.id);
+        fetch(node.addr, credentials, Path::new(&file))?;
     }
     let file = format!("{folder}/nodes.json");
     print(&format!("Saving cluster configuration to: {file}\n"));
-    let all: Vec<String> = nodes.iter().map(Node::as_json).collect();
+    let all: Vec<String> = nodes.iter().map(Node::to_json).collect();
     fs::write(&file, format!("[\n{}\n]", all.join(",\n")))
         .with_context(|| format!("Could not save {file}"))?;
     print(&format!("[OK] Backup created into: {folder}\n"));
@@ -74,30 +74,30 @@ pub(super) fn save(entry: Addr, who: &Address, folder: &str) -> anyhow::Result<(
 }
 
 /// Asks a master for a snapshot, as a replica does.
-fn fetch(from: Addr, who: &Address, file: &Path) -> anyhow::Result<()> {
-    let node = open(from, who)?;
+fn fetch(from: Addr, credentials: &Address, file: &Path) -> anyhow::Result<()> {
+    let node = open(from, credentials)?;
     let mut stream = node.hold()?;
     stream.write_all(b"SYNC\r\n")?;
     let mut out =
         File::create(file).with_context(|| format!("Error opening '{}'", file.display()))?;
-    let bytes = payload(&mut BufReader::new(stream), &mut out)?;
+    let bytes = copy_payload(&mut BufReader::new(stream), &mut out)?;
     complain(&format!("{bytes} bytes from {from} are in '{}'", file.display()));
     Ok(())
 }
 
 /// Copies a snapshot: `$LENGTH`, or `$EOF:MARK` and everything up to the mark.
-fn payload(from: &mut impl BufRead, to: &mut impl io::Write) -> anyhow::Result<u64> {
+fn copy_payload(from: &mut impl BufRead, to: &mut impl io::Write) -> anyhow::Result<u64> {
     let head = loop {
         let mut line = String::new();
         ensure!(from.read_line(&mut line)? > 0, "the master hung up");
-        // Empty lines say: still at it.
+        // Empty lines are keepalives while the master prepares the snapshot.
         if !line.trim().is_empty() {
             break line;
         }
     };
     let head = head.trim_end();
     if let Some(mark) = head.strip_prefix("$EOF:") {
-        return until(from, mark.as_bytes(), to);
+        return copy_until_mark(from, mark.as_bytes(), to);
     }
     let Some(length) = head.strip_prefix('$').and_then(|text| text.parse().ok()) else {
         bail!("{}", head.trim_start_matches('-'));
@@ -107,23 +107,27 @@ fn payload(from: &mut impl BufRead, to: &mut impl io::Write) -> anyhow::Result<u
     Ok(copied)
 }
 
-fn until(from: &mut impl BufRead, mark: &[u8], to: &mut impl io::Write) -> anyhow::Result<u64> {
-    let (mut held, mut copied) = (Vec::new(), 0_u64);
+fn copy_until_mark(
+    from: &mut impl BufRead,
+    mark: &[u8],
+    to: &mut impl io::Write,
+) -> anyhow::Result<u64> {
+    let (mut buffer, mut copied) = (Vec::new(), 0_u64);
     loop {
-        let piece = from.fill_buf()?;
-        ensure!(!piece.is_empty(), "the master hung up");
-        let read = piece.len();
-        held.extend_from_slice(piece);
+        let chunk = from.fill_buf()?;
+        ensure!(!chunk.is_empty(), "the master hung up");
+        let read = chunk.len();
+        buffer.extend_from_slice(chunk);
         from.consume(read);
-        let end = held.windows(mark.len()).position(|window| window == mark);
-        // The mark may have come in part only.
-        let whole = end.unwrap_or_else(|| held.len().saturating_sub(mark.len()));
-        to.write_all(held.get(..whole).unwrap_or_default())?;
-        copied += whole as u64;
+        let end = buffer.windows(mark.len()).position(|window| window == mark);
+        // Hold back the tail, which may be the start of the mark.
+        let safe_len = end.unwrap_or_else(|| buffer.len().saturating_sub(mark.len()));
+        to.write_all(buffer.get(..safe_len).unwrap_or_default())?;
+        copied += safe_len as u64;
         if end.is_some() {
             return Ok(copied);
         }
-        held.drain(..whole);
+        buffer.drain(..safe_len);
     }
 }
 
@@ -133,16 +137,16 @@ mod tests {
 
     #[test]
     fn a_snapshot_comes_in_two_forms() {
-        let copied = |bytes: &[u8], piece: usize| {
+        let copied = |bytes: &[u8], chunk: usize| {
             let mut out = Vec::new();
-            payload(&mut BufReader::with_capacity(piece, bytes), &mut out).map(|_| out).ok()
+            copy_payload(&mut BufReader::with_capacity(chunk, bytes), &mut out).map(|_| out).ok()
         };
-        for piece in [1, 7, 64] {
-            assert_eq!(copied(b"\n\n$5\r\nREDIS*1\r\n", piece).as_deref(), Some(&b"REDIS"[..]));
+        for chunk in [1, 7, 64] {
+            assert_eq!(copied(b"\n\n$5\r\nREDIS*1\r\n", chunk).as_deref(), Some(&b"REDIS"[..]));
             let marked = b"$EOF:0123456789\r\nRED0123IS0123456789*1\r\n";
-            assert_eq!(copied(marked, piece).as_deref(), Some(&b"RED0123IS"[..]));
-            assert_eq!(copied(b"$9\r\nREDIS", piece), None);
-            assert_eq!(copied(b"-NOAUTH Authentication required.\r\n", piece), None);
+            assert_eq!(copied(marked, chunk).as_deref(), Some(&b"RED0123IS"[..]));
+            assert_eq!(copied(b"$9\r\nREDIS", chunk), None);
+            assert_eq!(copied(b"-NOAUTH Authentication required.\r\n", chunk), None);
         }
     }
 
@@ -150,9 +154,9 @@ mod tests {
     fn a_node_is_written_as_json() {
         let entry = Addr { ip: [10, 0, 0, 1].into(), port: 7000 };
         let line = "aa 127.0.0.1:7000@17000 myself,master - 0 0 3 connected 0-5 9 [7->-bb]";
-        let json = Node::all(line, entry)[0].as_json();
+        let json = Node::parse_all(line, entry)[0].to_json();
         assert!(json.contains("\"host\": \"10.0.0.1\"") && json.contains("\"replicate\": null"));
         assert!(json.contains("\"slots\": [[0,5],[9,9]],\n    \"slots_count\": 7"), "{json}");
-        assert!(Node::all("vars currentEpoch 1", entry).is_empty());
+        assert!(Node::parse_all("vars currentEpoch 1", entry).is_empty());
     }
 }

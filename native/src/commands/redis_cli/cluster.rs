@@ -1,5 +1,4 @@
-//! What does `--cluster` do? The cluster manager of `core` decides; here are its connections, and
-//! the answers to its questions.
+//! `--cluster`: provides connections and user input to the core's cluster manager.
 
 use std::{
     env, io,
@@ -14,115 +13,116 @@ use super::backup;
 use crate::client::address::Address;
 use crate::{
     client::{cluster_manager, connection::Connection},
-    terminal::{ask_secretly, complain},
+    terminal::{complain, prompt_password},
 };
 
-/// A server may be busy for so long with the keys that it sends to another one.
-const PATIENCE: Duration = Duration::from_secs(70);
+/// The reply timeout. A server may be busy this long with MIGRATE.
+const REPLY_TIMEOUT: Duration = Duration::from_secs(70);
 
-/// Runs a subcommand. All servers are asked as the same user.
-pub(super) fn run(words: &[String], who: &Address) -> ExitCode {
-    let named = with_password(with_addresses(words));
-    let mut words: Vec<&str> = named.iter().map(String::as_str).collect();
+/// Runs a subcommand, with the same credentials for all servers.
+pub(super) fn run(args: &[String], credentials: &Address) -> ExitCode {
+    let resolved = expand_askpass(resolve_hosts(args));
+    let mut args: Vec<&str> = resolved.iter().map(String::as_str).collect();
     if env::var("REDISCLI_CLUSTER_YES").is_ok_and(|yes| yes == "1") {
-        words.push("--cluster-yes");
+        args.push("--cluster-yes");
     }
-    // A backup is a check of the cluster, and then files, of which the manager knows nothing.
-    let backup = match words.as_slice() {
+    // The manager does only the check of a backup. The files are written here.
+    let backup = match args.as_slice() {
         ["backup", entry, folder] => entry.parse().ok().map(|at: SocketAddr| (at, *folder)),
         _ => None,
     };
     let backup = backup.map(|(at, folder)| (Addr { ip: at.ip(), port: at.port() }, folder));
     let manager = match backup {
         Some((entry, _)) => Ok(Manager::check(entry)),
-        None if words.first() == Some(&"backup") => {
+        None if args.first() == Some(&"backup") => {
             Err("[ERR] Wrong number of arguments for specified --cluster sub command".into())
         }
-        None => Manager::new(&words),
+        None => Manager::new(&args),
     };
     let manager = match manager {
         Ok(manager) => manager,
-        Err(why) => {
-            complain(&why);
+        Err(error) => {
+            complain(&error);
             return ExitCode::FAILURE;
         }
     };
-    let manager = match &who.pass {
-        Some(pass) => manager.signed_in(who.user.as_deref(), pass),
+    let manager = match &credentials.pass {
+        Some(pass) => manager.signed_in(credentials.user.as_deref(), pass),
         None => manager,
     };
-    let stranger = manager.signs_in_at();
-    let open_as_told = |to| {
-        // Its password is another one, and the manager says it.
-        if stranger == Some(to) { patient(to) } else { open(to, who) }
+    let import_source = manager.signs_in_at();
+    let open_node = |to| {
+        // The source of an import has its own password, which the manager sends.
+        if import_source == Some(to) { connect(to) } else { open(to, credentials) }
     };
-    let ended = cluster_manager::run(manager, open_as_told, answer);
-    if let Some((entry, folder)) = backup.filter(|_| ended.good)
-        && let Err(error) = backup::save(entry, who, folder)
+    let outcome = cluster_manager::run(manager, open_node, read_answer);
+    if let Some((entry, folder)) = backup.filter(|_| outcome.good)
+        && let Err(error) = backup::save(entry, credentials, folder)
     {
         complain(&format!("{error:#}"));
         return ExitCode::FAILURE;
     }
-    if ended.good { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+    if outcome.good { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-/// The manager knows servers by address: `db:7000` becomes `10.0.0.2:7000`.
-fn with_addresses(words: &[String]) -> Vec<String> {
-    // What follows the server of a `call` is a command for all.
-    let nodes = if words.first().is_some_and(|name| name == "call") { 2 } else { words.len() };
-    let (first, rest) = words.split_at(nodes.min(words.len()));
-    let mut named: Vec<String> = Vec::new();
-    for word in first {
-        let is_secret = named
+/// Resolves host names, because the manager needs addresses: `db:7000` becomes `10.0.0.2:7000`.
+fn resolve_hosts(args: &[String]) -> Vec<String> {
+    // The arguments after the node of `call` are the command, and stay unchanged.
+    let nodes = if args.first().is_some_and(|name| name == "call") { 2 } else { args.len() };
+    let (first, rest) = args.split_at(nodes.min(args.len()));
+    let mut resolved: Vec<String> = Vec::new();
+    for arg in first {
+        let is_secret = resolved
             .last()
             .is_some_and(|last| ["--cluster-from-user", "--cluster-from-pass"].contains(&&**last));
-        let known = if is_secret { None } else { addressed(word) };
-        named.push(known.unwrap_or_else(|| word.clone()));
+        let known = if is_secret { None } else { resolve_host(arg) };
+        resolved.push(known.unwrap_or_else(|| arg.clone()));
     }
-    named.extend_from_slice(rest);
-    named
+    resolved.extend_from_slice(rest);
+    resolved
 }
 
-/// `--cluster-from-askpass` becomes the password that the person types.
-fn with_password(words: Vec<String>) -> Vec<String> {
-    let asks = |word: &&String| *word == "--cluster-from-askpass";
-    if words.first().is_none_or(|name| name != "import") || !words.iter().any(|word| asks(&word)) {
-        return words;
+/// Replaces `--cluster-from-askpass` with a password from a prompt.
+fn expand_askpass(args: Vec<String>) -> Vec<String> {
+    let is_askpass = |arg: &&String| *arg == "--cluster-from-askpass";
+    if args.first().is_none_or(|name| name != "import") || !args.iter().any(|arg| is_askpass(&arg))
+    {
+        return args;
     }
-    let mut told: Vec<String> = words.into_iter().filter(|word| !asks(&word)).collect();
-    told.push("--cluster-from-pass".into());
-    told.push(ask_secretly("Please input import source node password: "));
-    told
+    let mut expanded: Vec<String> = args.into_iter().filter(|arg| !is_askpass(&arg)).collect();
+    expanded.push("--cluster-from-pass".into());
+    expanded.push(prompt_password("Please input import source node password: "));
+    expanded
 }
 
-fn addressed(word: &str) -> Option<String> {
-    let (host, port) = word.rsplit_once(':')?;
+fn resolve_host(arg: &str) -> Option<String> {
+    let (host, port) = arg.rsplit_once(':')?;
     port.parse::<u16>().ok()?;
     if host.is_empty() || host.parse::<IpAddr>().is_ok() {
         return None;
     }
-    let found: Vec<SocketAddr> = word.to_socket_addrs().ok()?.collect();
-    // A name of this machine has two; servers mostly listen at the older kind.
+    let found: Vec<SocketAddr> = arg.to_socket_addrs().ok()?.collect();
+    // Prefer IPv4: `localhost` has both kinds of address, and most servers listen on IPv4.
     found.iter().find(|addr| addr.is_ipv4()).or(found.first()).map(ToString::to_string)
 }
 
-fn patient(to: Addr) -> io::Result<Connection> {
-    Connection::open(to)?.waiting(Some(PATIENCE))
+fn connect(to: Addr) -> io::Result<Connection> {
+    Connection::open(to)?.waiting(Some(REPLY_TIMEOUT))
 }
 
-pub(super) fn open(to: Addr, who: &Address) -> io::Result<Connection> {
-    let mut node = patient(to)?;
-    if let Some(words) = who.sign_in()
-        && let Some(why) = node.ask(&words)?.as_error()
+pub(super) fn open(to: Addr, credentials: &Address) -> io::Result<Connection> {
+    let mut node = connect(to)?;
+    if let Some(args) = credentials.auth_command()
+        && let Some(error) = node.ask(&args)?.as_error()
     {
-        // What it answers without a password decides whether this matters.
-        complain(&format!("AUTH failed: {why}"));
+        // Continue: the server may not need a password.
+        complain(&format!("AUTH failed: {error}"));
     }
     Ok(node)
 }
 
-/// The next line that the person types; none at the end of the input.
-fn answer() -> Option<String> {
+/// Reads a line from the user. `None` at the end of the input.
+fn read_answer() -> Option<String> {
     let mut line = String::new();
     let read = io::stdin().read_line(&mut line).ok()?;
     (read > 0).then_some(line)
@@ -134,14 +134,14 @@ mod tests {
 
     #[test]
     fn servers_can_be_named() {
-        let words = |line: &str| {
-            let words: Vec<String> = line.split(' ').map(Into::into).collect();
-            with_addresses(&words).join(" ")
+        let args = |line: &str| {
+            let args: Vec<String> = line.split(' ').map(Into::into).collect();
+            resolve_hosts(&args).join(" ")
         };
-        assert_eq!(words("check localhost:7000"), "check 127.0.0.1:7000");
-        assert_eq!(words("call localhost:1 get localhost:1"), "call 127.0.0.1:1 get localhost:1");
+        assert_eq!(args("check localhost:7000"), "check 127.0.0.1:7000");
+        assert_eq!(args("call localhost:1 get localhost:1"), "call 127.0.0.1:1 get localhost:1");
         for same in ["check 127.0.0.1:7000", "check 7000", "reshard --cluster-from a"] {
-            assert_eq!(words(same), same);
+            assert_eq!(args(same), same);
         }
     }
 }

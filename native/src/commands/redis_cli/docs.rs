@@ -1,12 +1,11 @@
-//! Which commands are there, and what do they do? The server tells: `help` prints it, and Tab
-//! completes with it.
+//! Command documentation from the server, for `help` and tab completion.
 
 use slotscope_core::client::Value;
 
 use super::session::Session;
 use crate::terminal::print;
 
-/// What the server says of its commands, in the order of their names.
+/// The server's commands, sorted by name.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Docs(Vec<Entry>);
 
@@ -33,36 +32,34 @@ Type a command, or:
 
 /// `help` and `?` are answered here, not by the server.
 pub(super) fn is_help(command: &[Vec<u8>]) -> bool {
-    command
-        .first()
-        .is_some_and(|word| word.eq_ignore_ascii_case(b"help") || word.as_slice() == b"?")
+    command.first().is_some_and(|arg| arg.eq_ignore_ascii_case(b"help") || arg.as_slice() == b"?")
 }
 
-/// Prints what was asked for; without a topic, how to ask.
-pub(super) fn answer(command: &[Vec<u8>], session: &mut Session) {
+/// Prints the help for a topic, or the usage of `help`.
+pub(super) fn print_help(command: &[Vec<u8>], session: &mut Session) {
     let topic: Vec<String> =
-        command.iter().skip(1).map(|word| String::from_utf8_lossy(word).to_uppercase()).collect();
+        command.iter().skip(1).map(|arg| String::from_utf8_lossy(arg).to_uppercase()).collect();
     if topic.is_empty() {
         return print(HELP);
     }
     if session.is_connected() || session.connect().is_ok() {
         let is_colored = session.is_on_terminal();
-        crate::terminal::print_raw(&Docs::load(session).about(&topic, is_colored));
+        crate::terminal::print_raw(&Docs::load(session).help_text(&topic, is_colored));
     }
 }
 
 impl Docs {
-    /// Asks the server; empty if it does not answer.
+    /// Fetches the documentation. It is empty if the server does not answer.
     pub(super) fn load(session: &mut Session) -> Self {
-        let ask = |session: &mut Session, words: &[&str]| {
-            let words: Vec<String> = words.iter().map(ToString::to_string).collect();
-            session.ask(&words).ok().filter(|reply| reply.as_error().is_none())
+        let ask = |session: &mut Session, args: &[&str]| {
+            let args: Vec<String> = args.iter().map(ToString::to_string).collect();
+            session.ask(&args).ok().filter(|reply| reply.as_error().is_none())
         };
         let mut entries = Vec::new();
         if let Some(docs) = ask(session, &["COMMAND", "DOCS"]) {
-            read(&docs, &mut entries);
+            add_entries(&docs, &mut entries);
         } else if let Some(list) = ask(session, &["COMMAND"]) {
-            // Before version 7 a server knows no more than the names.
+            // Servers before version 7 report only the names.
             let commands = list.as_array().unwrap_or_default().iter();
             let names = commands.filter_map(|command| command.as_array()?.first()?.as_str());
             entries
@@ -76,14 +73,14 @@ impl Docs {
         self.0.is_empty()
     }
 
-    /// The whole lines that `line` may become.
+    /// The completions of `line`, each as a full line.
     pub(super) fn completions(&self, line: &str) -> Vec<String> {
-        let begins = |name: &str, with: &str| {
-            name.get(..with.len()).is_some_and(|start| start.eq_ignore_ascii_case(with))
+        let has_prefix = |name: &str, prefix: &str| {
+            name.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix))
         };
         let names = self.0.iter().map(|entry| entry.name.clone());
-        if !begins(line, "help ") {
-            return names.filter(|name| begins(name, line)).collect();
+        if !has_prefix(line, "help ") {
+            return names.filter(|name| has_prefix(name, line)).collect();
         }
         let (help, topic) = line.split_at(5);
         let mut groups: Vec<String> =
@@ -91,13 +88,13 @@ impl Docs {
         groups.sort();
         groups.dedup();
         let topics =
-            groups.into_iter().chain(names).filter(|name| begins(name, topic.trim_start()));
+            groups.into_iter().chain(names).filter(|name| has_prefix(name, topic.trim_start()));
         topics.map(|name| format!("{help}{name}")).collect()
     }
 
-    fn about(&self, topic: &[String], is_colored: bool) -> String {
-        let group = topic.first().and_then(|word| word.strip_prefix('@'));
-        let is_meant = |entry: &&Entry| match group {
+    fn help_text(&self, topic: &[String], is_colored: bool) -> String {
+        let group = topic.first().and_then(|arg| arg.strip_prefix('@'));
+        let is_match = |entry: &&Entry| match group {
             Some(group) => entry.group.eq_ignore_ascii_case(group),
             None => {
                 let name: Vec<&str> = entry.name.split(' ').collect();
@@ -108,18 +105,18 @@ impl Docs {
             if is_colored { format!("\x1b[{color}m{text}\x1b[0m") } else { text.to_owned() }
         };
         let mut text = String::new();
-        for entry in self.0.iter().filter(is_meant) {
+        for entry in self.0.iter().filter(is_match) {
             let (name, arguments) = (paint("1", &entry.name), paint("90", &entry.arguments));
             text.push_str(&format!("\n  {name} {arguments}\n"));
-            let mut fact = |name: &str, value: &str| {
+            let mut field = |name: &str, value: &str| {
                 if !value.is_empty() {
                     text.push_str(&format!("  {} {value}\n", paint("33", name)));
                 }
             };
-            fact("summary:", &entry.summary);
-            fact("since:", &entry.since);
+            field("summary:", &entry.summary);
+            field("since:", &entry.since);
             if group.is_none() {
-                fact("group:", &entry.group);
+                field("group:", &entry.group);
             }
         }
         text.push('\n');
@@ -134,17 +131,17 @@ fn pairs(map: &Value) -> impl Iterator<Item = (&str, &Value)> {
 }
 
 /// Reads commands and, below them, their subcommands.
-fn read(docs: &Value, to: &mut Vec<Entry>) {
-    for (name, facts) in pairs(docs) {
+fn add_entries(docs: &Value, to: &mut Vec<Entry>) {
+    for (name, fields) in pairs(docs) {
         let mut entry = Entry { name: name.to_uppercase().replace('|', " "), ..Entry::default() };
-        for (fact, value) in pairs(facts) {
+        for (field, value) in pairs(fields) {
             let text = || value.as_str().unwrap_or_default().to_owned();
-            match fact {
+            match field {
                 "summary" => entry.summary = text(),
                 "since" => entry.since = text(),
                 "group" => entry.group = text(),
-                "arguments" => entry.arguments = all(value, " "),
-                "subcommands" => read(value, to),
+                "arguments" => entry.arguments = format_arguments(value, " "),
+                "subcommands" => add_entries(value, to),
                 _ => {}
             }
         }
@@ -152,34 +149,34 @@ fn read(docs: &Value, to: &mut Vec<Entry>) {
     }
 }
 
-fn all(arguments: &Value, by: &str) -> String {
+fn format_arguments(arguments: &Value, separator: &str) -> String {
     let arguments = arguments.as_array().unwrap_or_default().iter();
-    arguments.map(argument).collect::<Vec<_>>().join(by)
+    arguments.map(format_argument).collect::<Vec<_>>().join(separator)
 }
 
 /// `[EX seconds|PX milliseconds]`, `key [key ...]`
-fn argument(about: &Value) -> String {
-    let fact = |name: &str| pairs(about).find(|(fact, _)| *fact == name).map(|(_, value)| value);
-    let text = |name: &str| fact(name).and_then(Value::as_str).unwrap_or_default();
-    let flags = fact("flags").and_then(Value::as_array).unwrap_or_default();
-    let is = |flag: &str| flags.iter().any(|set| set.as_str() == Some(flag));
+fn format_argument(spec: &Value) -> String {
+    let field = |name: &str| pairs(spec).find(|(field, _)| *field == name).map(|(_, value)| value);
+    let text = |name: &str| field(name).and_then(Value::as_str).unwrap_or_default();
+    let flags = field("flags").and_then(Value::as_array).unwrap_or_default();
+    let has_flag = |flag: &str| flags.iter().any(|set| set.as_str() == Some(flag));
     let value = match text("type") {
         "pure-token" => String::new(),
-        "oneof" => fact("arguments").map(|parts| all(parts, "|")).unwrap_or_default(),
-        "block" => fact("arguments").map(|parts| all(parts, " ")).unwrap_or_default(),
+        "oneof" => field("arguments").map(|parts| format_arguments(parts, "|")).unwrap_or_default(),
+        "block" => field("arguments").map(|parts| format_arguments(parts, " ")).unwrap_or_default(),
         _ => text("name").to_owned(),
     };
     let token = match text("token") {
-        "" if fact("token").is_some() => "\"\"",
+        "" if field("token").is_some() => "\"\"",
         token => token,
     };
     let space = if token.is_empty() || value.is_empty() { "" } else { " " };
-    let mut whole = format!("{token}{space}{value}");
-    if is("multiple") {
-        let again = if is("multiple_token") { whole.clone() } else { value };
-        whole.push_str(&format!(" [{again} ...]"));
+    let mut syntax = format!("{token}{space}{value}");
+    if has_flag("multiple") {
+        let repetition = if has_flag("multiple_token") { syntax.clone() } else { value };
+        syntax.push_str(&format!(" [{repetition} ...]"));
     }
-    if is("optional") { format!("[{whole}]") } else { whole }
+    if has_flag("optional") { format!("[{syntax}]") } else { syntax }
 }
 
 #[cfg(test)]
@@ -188,7 +185,7 @@ mod tests {
 
     fn docs() -> Docs {
         let text = |text: &str| Value::Bulk(text.into());
-        let facts = |group: &str, more: Vec<Value>| {
+        let fields = |group: &str, more: Vec<Value>| {
             Value::Array([vec![text("group"), text(group)], more].concat())
         };
         let key = vec![text("name"), text("key"), text("type"), text("key")];
@@ -196,18 +193,18 @@ mod tests {
         let arguments = Value::Array(vec![Value::Array([key, many].concat())]);
         let list = Value::Map(vec![
             text("del"),
-            facts("generic", vec![text("arguments"), arguments]),
+            fields("generic", vec![text("arguments"), arguments]),
             text("config"),
-            facts(
+            fields(
                 "server",
                 vec![
                     text("subcommands"),
-                    Value::Map(vec![text("config|get"), facts("server", Vec::new())]),
+                    Value::Map(vec![text("config|get"), fields("server", Vec::new())]),
                 ],
             ),
         ]);
         let mut entries = Vec::new();
-        read(&list, &mut entries);
+        add_entries(&list, &mut entries);
         entries.sort_by(|a, b| a.name.cmp(&b.name));
         Docs(entries)
     }
@@ -225,10 +222,10 @@ mod tests {
     fn help_is_found_by_command_and_by_group() {
         let docs = docs();
         assert_eq!(
-            docs.about(&["DEL".into()], false),
+            docs.help_text(&["DEL".into()], false),
             "\n  DEL key [key ...]\n  group: generic\n\n"
         );
-        assert_eq!(docs.about(&["@SERVER".into()], false), "\n  CONFIG \n\n  CONFIG GET \n\n");
-        assert_eq!(docs.about(&["NOSUCH".into()], false), "\n");
+        assert_eq!(docs.help_text(&["@SERVER".into()], false), "\n  CONFIG \n\n  CONFIG GET \n\n");
+        assert_eq!(docs.help_text(&["NOSUCH".into()], false), "\n");
     }
 }

@@ -1,5 +1,4 @@
-//! What happens at the prompt? A line is read and obeyed, until there are no more. Without a
-//! terminal the lines come from a file, and there is no prompt.
+//! The read-eval-print loop. If standard input is not a terminal, there is no prompt.
 
 use std::{
     io::{self, BufRead as _, IsTerminal as _},
@@ -25,21 +24,21 @@ use super::{
 };
 use crate::terminal::print;
 
-/// A command that takes so long is told its time.
+/// A command that takes this long has its duration printed.
 const SLOW: Duration = Duration::from_millis(500);
 
-/// Obeys lines to their end.
+/// Executes lines until the input ends.
 pub(super) fn run(mut session: Session) -> ExitCode {
-    // What went wrong was said, and the next command tries again.
+    // A failure has been printed, and the next command reconnects.
     drop(session.connect());
-    if io::stdin().is_terminal() { at_terminal(session) } else { from_lines(session) }
+    if io::stdin().is_terminal() { run_prompt(session) } else { run_piped(session) }
 }
 
-fn from_lines(mut session: Session) -> ExitCode {
+fn run_piped(mut session: Session) -> ExitCode {
     let mut input = io::stdin().lock();
     let mut line = Vec::new();
     while input.read_until(b'\n', &mut line).is_ok_and(|read| read > 0) {
-        if obey(split_line(&line), &mut session) == Then::Quit {
+        if execute_line(split_line(&line), &mut session) == Flow::Quit {
             break;
         }
         line.clear();
@@ -47,13 +46,13 @@ fn from_lines(mut session: Session) -> ExitCode {
     ExitCode::SUCCESS
 }
 
-fn at_terminal(mut session: Session) -> ExitCode {
-    session.interrupt.begin();
+fn run_prompt(mut session: Session) -> ExitCode {
+    session.interrupt.install();
     let mut history = History::load();
-    // A text with several commands that is pasted shall run line by line.
+    // Pasted commands should run line by line.
     let config = Config::builder().bracketed_paste(false).build();
     let Ok(mut editor) = Editor::with_history(config, MemHistory::new()) else {
-        return from_lines(session);
+        return run_piped(session);
     };
     for line in history.lines() {
         drop(editor.history_mut().add(line));
@@ -68,92 +67,92 @@ fn at_terminal(mut session: Session) -> ExitCode {
                 return ExitCode::FAILURE;
             }
         };
-        let words = split_line(line.as_bytes());
-        let is_kept = match &words {
-            Some(words) => {
-                let (times, command) = repeated(words);
+        let args = split_line(line.as_bytes());
+        let should_save = match &args {
+            Some(args) => {
+                let (times, command) = split_repeat_count(args);
                 times.is_some() && !command.is_empty() && !has_secret(command)
             }
             None => true,
         };
-        if is_kept {
+        if should_save {
             history.add(&line);
             drop(editor.history_mut().add(&line));
         }
-        if obey(words, &mut session) == Then::Quit {
+        if execute_line(args, &mut session) == Flow::Quit {
             return ExitCode::SUCCESS;
         }
         if let Some(tab) = editor.helper_mut()
             && tab.0.is_empty()
         {
-            // The server was not there at first.
+            // The server was unreachable earlier.
             tab.0 = Docs::load(&mut session);
         }
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Then {
-    GoOn,
+enum Flow {
+    Continue,
     Quit,
 }
 
-/// Does what a line says; `None` is one whose quotes do not match.
-fn obey(words: Option<Vec<Vec<u8>>>, session: &mut Session) -> Then {
-    let Some(words) = words else {
+/// Executes a line. `None` stands for a line with unbalanced quotes.
+fn execute_line(args: Option<Vec<Vec<u8>>>, session: &mut Session) -> Flow {
+    let Some(args) = args else {
         print("Invalid argument(s)\n");
-        return Then::GoOn;
+        return Flow::Continue;
     };
     let lower: Vec<String> =
-        words.iter().map(|word| String::from_utf8_lossy(word).to_lowercase()).collect();
+        args.iter().map(|arg| String::from_utf8_lossy(arg).to_lowercase()).collect();
     let lower: Vec<&str> = lower.iter().map(String::as_str).collect();
     match lower.as_slice() {
         [] => {}
-        ["quit" | "exit", ..] => return Then::Quit,
+        ["quit" | "exit", ..] => return Flow::Quit,
         ["clear"] => crate::terminal::print_raw("\x1b[H\x1b[2J"),
         ["connect", host, port] => {
             session.address.host = (*host).to_owned();
-            // What is no port is one where nobody answers.
+            // An invalid port becomes 0, so that connecting fails.
             session.address.port = port.parse().unwrap_or(0);
             drop(session.connect());
         }
-        [word, ..] if word.starts_with(':') => {
+        [arg, ..] if arg.starts_with(':') => {
             print("slotscope cli has no preferences: there is nothing to set.\n");
         }
         [..] => {
-            let (times, command) = repeated(&words);
+            let (times, command) = split_repeat_count(&args);
             let Some(times) = times else {
                 print("Invalid redis-cli repeat command option value.\n");
-                return Then::GoOn;
+                return Flow::Continue;
             };
             if docs::is_help(command) {
-                docs::answer(command, session);
-                return Then::GoOn;
+                docs::print_help(command, session);
+                return Flow::Continue;
             }
-            let begun = Instant::now();
-            // What went wrong was said.
+            let started_at = Instant::now();
+            // A failure has been printed already.
             drop(session.run(command, times));
-            let taken = begun.elapsed();
-            if taken >= SLOW && session.is_on_terminal() {
-                print(&format!("({:.2}s)\n", taken.as_secs_f64()));
+            let elapsed = started_at.elapsed();
+            if elapsed >= SLOW && session.is_on_terminal() {
+                print(&format!("({:.2}s)\n", elapsed.as_secs_f64()));
             }
         }
     }
-    Then::GoOn
+    Flow::Continue
 }
 
-/// `5 INCR a` is INCR a, five times; `None` for a number of times that cannot be.
-fn repeated(words: &[Vec<u8>]) -> (Option<u64>, &[Vec<u8>]) {
-    if let [first, command @ ..] = words
+/// Splits off a repeat count, as in `5 INCR a`. The count is `None` if it is not positive.
+fn split_repeat_count(args: &[Vec<u8>]) -> (Option<u64>, &[Vec<u8>]) {
+    if let [first, command @ ..] = args
         && !command.is_empty()
         && let Some(times) = str::from_utf8(first).ok().and_then(|text| text.parse::<i64>().ok())
     {
         return (u64::try_from(times).ok().filter(|times| *times > 0), command);
     }
-    (Some(1), words)
+    (Some(1), args)
 }
 
-/// What Tab does.
+/// Completes command names and help topics.
 struct TabCompleter(Docs);
 
 impl Completer for TabCompleter {
@@ -186,8 +185,8 @@ mod tests {
     #[test]
     fn a_number_in_front_repeats() {
         let read = |line: &str| {
-            let words = split_line(line.as_bytes()).unwrap();
-            let (times, command) = repeated(&words);
+            let args = split_line(line.as_bytes()).unwrap();
+            let (times, command) = split_repeat_count(&args);
             (times, command.len())
         };
         assert_eq!(read("5 INCR a"), (Some(5), 2));

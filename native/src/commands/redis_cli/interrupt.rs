@@ -1,4 +1,5 @@
-//! What does Ctrl-C end? The program; but while messages are read at the prompt, only the reading.
+//! Ctrl-C handling. It exits the program, except during SUBSCRIBE or MONITOR at the prompt, where
+//! it ends only that command.
 
 use std::{
     net::{Shutdown, TcpStream},
@@ -12,57 +13,56 @@ use std::{
 
 use tokio::{runtime, signal};
 
-/// The watch over Ctrl-C. Without [`Interrupt::begin`] the system does what it always does: it ends
-/// the program.
+/// The Ctrl-C handler. Before [`Interrupt::install`], Ctrl-C has its default effect.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Interrupt {
-    /// The connection whose reading ends with it.
-    ends: Arc<Mutex<Option<TcpStream>>>,
-    has_come: Arc<AtomicBool>,
+    /// The connection that Ctrl-C shuts down.
+    target: Arc<Mutex<Option<TcpStream>>>,
+    was_triggered: Arc<AtomicBool>,
 }
 
-/// While it lives, Ctrl-C ends the reading.
+/// While this guard lives, Ctrl-C interrupts the read instead of exiting.
 #[derive(Debug)]
-pub(super) struct Watch(Interrupt);
+pub(super) struct InterruptGuard(Interrupt);
 
 impl Interrupt {
-    /// Takes Ctrl-C over.
-    pub(super) fn begin(&self) {
-        let own = self.clone();
+    /// Installs the handler.
+    pub(super) fn install(&self) {
+        let handler = self.clone();
         thread::spawn(move || {
             let Ok(runtime) = runtime::Builder::new_current_thread().enable_all().build() else {
                 return;
             };
             while runtime.block_on(signal::ctrl_c()).is_ok() {
-                let held = own.ends.lock().ok().and_then(|mut held| held.take());
-                let Some(stream) = held else { process::exit(1) };
-                own.has_come.store(true, Ordering::Release);
+                let target = handler.target.lock().ok().and_then(|mut target| target.take());
+                let Some(stream) = target else { process::exit(1) };
+                handler.was_triggered.store(true, Ordering::Release);
                 drop(stream.shutdown(Shutdown::Both));
             }
         });
     }
 
-    /// From now on it ends the reading from this connection.
-    pub(super) fn ends(&self, reading: Option<TcpStream>) -> Watch {
-        self.has_come.store(false, Ordering::Release);
-        self.hold(reading);
-        Watch(self.clone())
+    /// Makes Ctrl-C shut down this connection, until the guard is dropped.
+    pub(super) fn watch(&self, stream: Option<TcpStream>) -> InterruptGuard {
+        self.was_triggered.store(false, Ordering::Release);
+        self.set_target(stream);
+        InterruptGuard(self.clone())
     }
 
-    /// Whether it has ended the reading.
-    pub(super) fn has_come(&self) -> bool {
-        self.has_come.load(Ordering::Acquire)
+    /// Whether Ctrl-C has interrupted the read.
+    pub(super) fn was_triggered(&self) -> bool {
+        self.was_triggered.load(Ordering::Acquire)
     }
 
-    fn hold(&self, reading: Option<TcpStream>) {
-        if let Ok(mut held) = self.ends.lock() {
-            *held = reading;
+    fn set_target(&self, stream: Option<TcpStream>) {
+        if let Ok(mut target) = self.target.lock() {
+            *target = stream;
         }
     }
 }
 
-impl Drop for Watch {
+impl Drop for InterruptGuard {
     fn drop(&mut self) {
-        self.0.hold(None);
+        self.0.set_target(None);
     }
 }

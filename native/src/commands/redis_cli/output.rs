@@ -1,10 +1,10 @@
-//! How is a reply printed? For a person on a terminal, and as plain values for a program.
+//! Formats replies for a terminal, or as raw values, CSV or JSON.
 
 use slotscope_core::client::{Value, quoted};
 
-/// The ways to write a reply down.
+/// The output formats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Notation {
+pub(super) enum Format {
     /// `"bar"`, `(integer) 1`, `(nil)`
     Terminal,
     /// The values alone.
@@ -16,28 +16,28 @@ pub(super) enum Notation {
 /// How replies are printed in this run.
 #[derive(Clone, Debug)]
 pub(super) struct Output {
-    pub notation: Notation,
+    pub format: Format,
     /// Between the parts of a raw reply.
-    pub between: String,
+    pub delimiter: String,
     /// After a raw reply.
-    pub after: String,
+    pub terminator: String,
 }
 
 impl Output {
-    /// The reply to `command`, with the line end that belongs to it.
+    /// Formats the reply to `command`, including its terminator.
     pub(super) fn reply(&self, reply: &Value, command: &[Vec<u8>]) -> Vec<u8> {
         let mut text = Vec::new();
-        if is_page(command) {
+        if is_text_report(command) {
             self.raw(reply, &mut text);
             return text;
         }
-        match self.notation {
-            Notation::Terminal => text.extend_from_slice(reply.to_quoted_text().as_bytes()),
-            Notation::Csv => csv(reply, &mut text),
-            Notation::Json => json(reply, &mut text),
-            Notation::Raw => {
+        match self.format {
+            Format::Terminal => text.extend_from_slice(reply.to_quoted_text().as_bytes()),
+            Format::Csv => csv(reply, &mut text),
+            Format::Json => json(reply, &mut text),
+            Format::Raw => {
                 self.raw(reply, &mut text);
-                text.extend_from_slice(self.after.as_bytes());
+                text.extend_from_slice(self.terminator.as_bytes());
                 return text;
             }
         }
@@ -48,8 +48,8 @@ impl Output {
     fn raw(&self, value: &Value, text: &mut Vec<u8>) {
         match value {
             Value::Null => {}
-            Value::Error(why) => {
-                text.extend_from_slice(why.as_bytes());
+            Value::Error(error) => {
+                text.extend_from_slice(error.as_bytes());
                 text.push(b'\n');
             }
             Value::Status(line) | Value::Double(line) | Value::Number(line) => {
@@ -60,27 +60,29 @@ impl Output {
             Value::Boolean(false) => text.extend_from_slice(b"(false)"),
             Value::Integer(n) => text.extend_from_slice(n.to_string().as_bytes()),
             Value::Array(items) | Value::Set(items) | Value::Push(items) => {
-                separated(items, self.between.as_bytes(), text, |item, text| self.raw(item, text));
+                write_separated(items, self.delimiter.as_bytes(), text, |item, text| {
+                    self.raw(item, text);
+                });
             }
             Value::Map(items) => {
                 let pairs: Vec<&[Value]> = items.chunks(2).collect();
-                separated(&pairs, self.between.as_bytes(), text, |pair, text| {
-                    separated(pair, b" ", text, |item, text| self.raw(item, text));
+                write_separated(&pairs, self.delimiter.as_bytes(), text, |pair, text| {
+                    write_separated(pair, b" ", text, |item, text| self.raw(item, text));
                 });
             }
         }
     }
 }
 
-fn separated<T>(
+fn write_separated<T>(
     items: &[T],
-    by: &[u8],
+    separator: &[u8],
     text: &mut Vec<u8>,
     mut write: impl FnMut(&T, &mut Vec<u8>),
 ) {
     for (n, item) in items.iter().enumerate() {
         if n > 0 {
-            text.extend_from_slice(by);
+            text.extend_from_slice(separator);
         }
         write(item, text);
     }
@@ -89,19 +91,19 @@ fn separated<T>(
 fn csv(value: &Value, text: &mut Vec<u8>) {
     match value {
         Value::Null => text.extend_from_slice(b"NULL"),
-        Value::Error(why) => {
+        Value::Error(error) => {
             text.extend_from_slice(b"ERROR,");
-            text.extend_from_slice(quoted(why.as_bytes()).as_bytes());
+            text.extend_from_slice(quoted(error.as_bytes()).as_bytes());
         }
         Value::Status(line) => text.extend_from_slice(quoted(line.as_bytes()).as_bytes()),
         Value::Bulk(bytes) | Value::Verbatim(bytes) => {
             text.extend_from_slice(quoted(bytes).as_bytes());
         }
-        Value::Boolean(yes) => text.extend_from_slice(yes.to_string().as_bytes()),
+        Value::Boolean(flag) => text.extend_from_slice(flag.to_string().as_bytes()),
         Value::Integer(n) => text.extend_from_slice(n.to_string().as_bytes()),
         Value::Double(n) | Value::Number(n) => text.extend_from_slice(n.as_bytes()),
         Value::Array(items) | Value::Set(items) | Value::Push(items) | Value::Map(items) => {
-            separated(items, b",", text, csv);
+            write_separated(items, b",", text, csv);
         }
     }
 }
@@ -109,24 +111,24 @@ fn csv(value: &Value, text: &mut Vec<u8>) {
 fn json(value: &Value, text: &mut Vec<u8>) {
     match value {
         Value::Null => text.extend_from_slice(b"null"),
-        Value::Error(why) => {
+        Value::Error(error) => {
             text.extend_from_slice(b"error:");
-            json_string(why.as_bytes(), text);
+            json_string(error.as_bytes(), text);
         }
         Value::Status(line) => json_string(line.as_bytes(), text),
         Value::Bulk(bytes) | Value::Verbatim(bytes) => json_string(bytes, text),
-        Value::Boolean(yes) => text.extend_from_slice(yes.to_string().as_bytes()),
+        Value::Boolean(flag) => text.extend_from_slice(flag.to_string().as_bytes()),
         Value::Integer(n) => text.extend_from_slice(n.to_string().as_bytes()),
         Value::Double(n) | Value::Number(n) => text.extend_from_slice(n.as_bytes()),
         Value::Array(items) | Value::Set(items) | Value::Push(items) => {
             text.push(b'[');
-            separated(items, b",", text, json);
+            write_separated(items, b",", text, json);
             text.push(b']');
         }
         Value::Map(items) => {
             let pairs: Vec<&[Value]> = items.chunks(2).collect();
             text.push(b'{');
-            separated(&pairs, b",", text, |pair, text| {
+            write_separated(&pairs, b",", text, |pair, text| {
                 if let [key, value] = pair {
                     json_key(key, text);
                     text.push(b':');
@@ -148,7 +150,7 @@ fn json_key(key: &Value, text: &mut Vec<u8>) {
     }
 }
 
-/// Bytes that are no UTF-8 stay as they are: there is no other way to write them.
+/// Writes a JSON string. Invalid UTF-8 passes through, because JSON cannot escape it.
 fn json_string(bytes: &[u8], text: &mut Vec<u8>) {
     text.push(b'"');
     for byte in bytes {
@@ -166,12 +168,12 @@ fn json_string(bytes: &[u8], text: &mut Vec<u8>) {
     text.push(b'"');
 }
 
-/// Commands whose reply is a page to be read, not a value: it is printed as it stands.
-fn is_page(command: &[Vec<u8>]) -> bool {
-    let words: Vec<String> =
-        command.iter().take(2).map(|word| String::from_utf8_lossy(word).to_lowercase()).collect();
-    let words: Vec<&str> = words.iter().map(String::as_str).collect();
-    match words.as_slice() {
+/// Whether the command's reply is a text report, which is always printed raw.
+fn is_text_report(command: &[Vec<u8>]) -> bool {
+    let args: Vec<String> =
+        command.iter().take(2).map(|arg| String::from_utf8_lossy(arg).to_lowercase()).collect();
+    let args: Vec<&str> = args.iter().map(String::as_str).collect();
+    match args.as_slice() {
         ["info" | "lolwut", ..] => true,
         ["memory", "malloc-stats" | "doctor"]
         | ["client", "list" | "info"]
@@ -186,13 +188,13 @@ fn is_page(command: &[Vec<u8>]) -> bool {
 mod tests {
     use super::*;
 
-    fn shown(notation: Notation, reply: &Value) -> String {
-        let output = Output { notation, between: "|".into(), after: "$".into() };
+    fn render(format: Format, reply: &Value) -> String {
+        let output = Output { format, delimiter: "|".into(), terminator: "$".into() };
         String::from_utf8(output.reply(reply, &[b"GET".to_vec()])).unwrap()
     }
 
     #[test]
-    fn each_notation_shows_all_kinds() {
+    fn each_format_handles_all_types() {
         let bulk = |text: &str| Value::Bulk(text.into());
         let reply = Value::Array(vec![
             bulk("a\"\n"),
@@ -206,33 +208,33 @@ mod tests {
             ]),
             Value::Error("ERR x".into()),
         ]);
-        assert_eq!(shown(Notation::Raw, &reply), "a\"\n||-1|k (true)|l 1.5|ERR x\n$");
+        assert_eq!(render(Format::Raw, &reply), "a\"\n||-1|k (true)|l 1.5|ERR x\n$");
         assert_eq!(
-            shown(Notation::Csv, &reply),
+            render(Format::Csv, &reply),
             "\"a\\\"\\n\",NULL,-1,\"k\",true,\"l\",1.5,ERROR,\"ERR x\"\n"
         );
         assert_eq!(
-            shown(Notation::Json, &reply),
+            render(Format::Json, &reply),
             "[\"a\\\"\\n\",null,-1,{\"k\":true,\"l\":1.5},error:\"ERR x\"]\n"
         );
-        assert_eq!(shown(Notation::Terminal, &Value::Integer(1)), "(integer) 1\n");
+        assert_eq!(render(Format::Terminal, &Value::Integer(1)), "(integer) 1\n");
     }
 
     #[test]
-    fn any_text_comes_back_from_its_json() {
+    fn json_strings_round_trip() {
         let text: String = ('\0'..='~').chain(['键']).collect();
-        let json = shown(Notation::Json, &Value::Bulk(text.as_str().into()));
+        let json = render(Format::Json, &Value::Bulk(text.as_str().into()));
         assert_eq!(serde_json::from_str::<String>(&json).unwrap(), text);
     }
 
     #[test]
-    fn pages_are_printed_as_they_stand() {
-        let words = |line: &str| -> Vec<Vec<u8>> { line.split(' ').map(Into::into).collect() };
-        for page in ["INFO", "info server", "cluster nodes", "CLIENT LIST ID 1"] {
-            assert!(is_page(&words(page)), "{page}");
+    fn text_reports_are_printed_raw() {
+        let args = |line: &str| -> Vec<Vec<u8>> { line.split(' ').map(Into::into).collect() };
+        for report in ["INFO", "info server", "cluster nodes", "CLIENT LIST ID 1"] {
+            assert!(is_text_report(&args(report)), "{report}");
         }
         for value in ["GET info", "cluster slots", "client", "config get x"] {
-            assert!(!is_page(&words(value)), "{value}");
+            assert!(!is_text_report(&args(value)), "{value}");
         }
     }
 }

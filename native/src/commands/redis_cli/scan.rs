@@ -1,5 +1,4 @@
-//! Which keys are there? All of them, or those that fit a pattern, asked for a few at a time, so
-//! that the server stays free for others.
+//! `--scan`: lists keys incrementally, so that the server is not blocked.
 
 use std::thread;
 
@@ -11,16 +10,16 @@ use super::{
 };
 use crate::terminal::{complain, print_bytes};
 
-/// Prints the names of the keys, one a line.
+/// Prints one key per line.
 pub(super) fn run(session: &mut Session, options: &Options) -> Result<(), Failed> {
     session.connect()?;
     let mut cursor = "0".to_owned();
     loop {
-        let mut words = vec!["SCAN".to_owned(), cursor];
+        let mut args = vec!["SCAN".to_owned(), cursor];
         if let Some(pattern) = &options.pattern {
-            words.extend(["MATCH".to_owned(), pattern.clone()]);
+            args.extend(["MATCH".to_owned(), pattern.clone()]);
         }
-        let reply = session.ask(&words)?;
+        let reply = session.ask(&args)?;
         let Some([next, keys]) = reply.as_array() else {
             complain(&format!("ERROR: {}", reply.as_str().unwrap_or_default()));
             return Err(Failed);
@@ -40,6 +39,6 @@ pub(super) fn run(session: &mut Session, options: &Options) -> Result<(), Failed
         if cursor == "0" {
             return Ok(());
         }
-        thread::sleep(options.pause);
+        thread::sleep(options.interval);
     }
 }

@@ -1,6 +1,5 @@
-//! What does a client know between two commands? Where it is connected, which database it has
-//! chosen, and whether a transaction is open. It follows redirections, and connects anew when the
-//! server was away.
+//! The client's state between commands: the connection, the selected database, and any open
+//! transaction. A session follows redirections, and reconnects when needed.
 
 use std::{io, mem, thread, time::Duration};
 
@@ -12,7 +11,7 @@ use slotscope_core::client::{
 use super::{
     interrupt::Interrupt,
     options::{Options, Protocol},
-    output::{Notation, Output},
+    output::{Format, Output},
 };
 use crate::client::address::Address;
 use crate::{
@@ -20,68 +19,68 @@ use crate::{
     terminal::{complain, print, print_bytes},
 };
 
-/// A command was not done. Why has been said already.
+/// A command failed, and the reason has been printed.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Failed;
 
-/// Who reads along.
+/// How the client was invoked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Reader {
-    /// One command, and its exit status.
-    Program,
-    /// A person types, or a file with what a person would type.
-    Person,
+pub(super) enum Mode {
+    /// With a command on the command line.
+    OneShot,
+    /// Reading commands from the prompt or a pipe.
+    Interactive,
 }
 
 /// A client of one server at a time.
 #[derive(Debug)]
 pub(super) struct Session {
-    /// Where to connect to next; after a redirection another place than at first.
+    /// The server to connect to. Redirections change it.
     pub address: Address,
     pub interrupt: Interrupt,
-    link: Option<Connection>,
-    /// The database that the server has chosen for us.
+    connection: Option<Connection>,
+    /// The database that is selected on the connection.
     db: u32,
-    /// Inside MULTI: the database before it.
+    /// Inside MULTI: the database that was selected before it.
     transaction: Option<u32>,
     protocol: Protocol,
     output: Output,
-    reader: Reader,
+    mode: Mode,
     shows_pushes: bool,
-    follows: bool,
-    errors_end: bool,
-    pause: Duration,
+    follows_redirects: bool,
+    exits_on_error: bool,
+    interval: Duration,
 }
 
-/// What came of sending a command once.
+/// The result of sending a command once.
 enum Outcome {
     Done,
-    Elsewhere(Redirect),
+    Redirected(Redirect),
 }
 
 impl Session {
     /// Not connected yet.
-    pub(super) fn new(options: &Options, output: Output, reader: Reader) -> Self {
-        let is_shown = output.notation == Notation::Terminal;
+    pub(super) fn new(options: &Options, output: Output, mode: Mode) -> Self {
+        let is_shown = output.format == Format::Terminal;
         Self {
             address: options.address.clone(),
             interrupt: Interrupt::default(),
-            link: None,
+            connection: None,
             db: 0,
             transaction: None,
             protocol: options.protocol,
             output,
-            reader,
+            mode,
             shows_pushes: options.shows_pushes.unwrap_or(is_shown),
-            follows: options.follows,
-            errors_end: options.errors_end,
-            pause: options.pause,
+            follows_redirects: options.follows_redirects,
+            exits_on_error: options.exits_on_error,
+            interval: options.interval,
         }
     }
 
     /// `127.0.0.1:7000[1](TX)> `
     pub(super) fn prompt(&self) -> String {
-        if self.link.is_none() {
+        if self.connection.is_none() {
             return "not connected> ".into();
         }
         let db = if self.db == 0 { String::new() } else { format!("[{}]", self.db) };
@@ -91,102 +90,102 @@ impl Session {
 
     /// Whether there is a server to talk to, as far as we know.
     pub(super) fn is_connected(&self) -> bool {
-        self.link.is_some()
+        self.connection.is_some()
     }
 
-    /// Whether replies are printed for a person's eyes.
+    /// Whether replies are formatted for a terminal.
     pub(super) fn is_on_terminal(&self) -> bool {
-        self.output.notation == Notation::Terminal
+        self.output.format == Format::Terminal
     }
 
-    /// Connects anew. A server that refuses the password or the database says so, and stays
-    /// connected: the next command shows what is allowed without.
+    /// Opens a new connection. If AUTH or SELECT fails, the error is printed and the connection
+    /// stays open.
     pub(super) fn connect(&mut self) -> Result<(), Failed> {
-        self.link = None;
+        self.connection = None;
         (self.db, self.transaction) = (0, None);
-        let link = Connection::open_by_name(&self.address.host, self.address.port)
-            .and_then(|link| link.waiting(None));
-        match link {
-            Ok(link) => self.link = Some(link),
+        let connection = Connection::open_by_name(&self.address.host, self.address.port)
+            .and_then(|connection| connection.waiting(None));
+        match connection {
+            Ok(connection) => self.connection = Some(connection),
             Err(error) => {
                 let to = &self.address;
-                complain(&format!("Could not connect to Redis at {to}: {}", words_of(&error)));
+                complain(&format!("Could not connect to Redis at {to}: {}", io_error_text(&error)));
                 return Err(Failed);
             }
         }
-        // A refusal was said, and it is no reason to hang up.
-        drop(self.greet());
-        if self.link.is_some() { Ok(()) } else { Err(Failed) }
+        // An error has been printed, and is no reason to disconnect.
+        drop(self.handshake());
+        if self.connection.is_some() { Ok(()) } else { Err(Failed) }
     }
 
-    fn greet(&mut self) -> Result<(), Failed> {
-        if let Some(words) = self.address.sign_in().map(owned) {
-            self.order(&words, "AUTH")?;
+    fn handshake(&mut self) -> Result<(), Failed> {
+        if let Some(args) = self.address.auth_command().map(owned) {
+            self.expect_ok(&args, "AUTH")?;
         }
-        self.choose_db()?;
+        self.select_db()?;
         match self.protocol {
             Protocol::Resp2 => Ok(()),
-            Protocol::Resp3 | Protocol::Resp3IfKnown => {
-                self.order(&owned(vec!["HELLO", "3"]), "HELLO 3")
+            Protocol::Resp3 | Protocol::Resp3IfSupported => {
+                self.expect_ok(&owned(vec!["HELLO", "3"]), "HELLO 3")
             }
         }
     }
 
-    fn choose_db(&mut self) -> Result<(), Failed> {
+    fn select_db(&mut self) -> Result<(), Failed> {
         let wanted = self.address.db;
         if wanted != self.db {
             let number = wanted.to_string();
-            self.order(&owned(vec!["SELECT", &number]), &format!("SELECT {number}"))?;
+            self.expect_ok(&owned(vec!["SELECT", &number]), &format!("SELECT {number}"))?;
             self.db = wanted;
         }
         Ok(())
     }
 
-    /// Asks for something that nobody typed.
-    pub(super) fn ask(&mut self, words: &[String]) -> Result<Value, Failed> {
-        let link = self.link.as_mut().ok_or(Failed)?;
-        link.ask(words).map_err(|_| {
+    /// Sends an internal command, and returns the reply without printing it.
+    pub(super) fn ask(&mut self, args: &[String]) -> Result<Value, Failed> {
+        let connection = self.connection.as_mut().ok_or(Failed)?;
+        connection.ask(args).map_err(|_| {
             complain("\nI/O error");
-            self.link = None;
+            self.connection = None;
             Failed
         })
     }
 
-    fn order(&mut self, words: &[String], name: &str) -> Result<(), Failed> {
-        match self.ask(words)?.as_error() {
+    fn expect_ok(&mut self, args: &[String], name: &str) -> Result<(), Failed> {
+        match self.ask(args)?.as_error() {
             None => Ok(()),
-            Some(why) => {
-                complain(&format!("{name} failed: {why}"));
+            Some(error) => {
+                complain(&format!("{name} failed: {error}"));
                 Err(Failed)
             }
         }
     }
 
-    /// Sends a command so many times and prints each reply.
+    /// Sends a command `times` times, and prints each reply.
     pub(super) fn run(&mut self, command: &[Vec<u8>], times: u64) -> Result<(), Failed> {
         let (mut left, mut is_asking) = (times, false);
         while left > 0 {
-            if self.link.is_none() {
+            if self.connection.is_none() {
                 self.connect()?;
             }
             if mem::take(&mut is_asking) {
-                self.order(&owned(vec!["ASKING"]), "ASKING")?;
+                self.expect_ok(&owned(vec!["ASKING"]), "ASKING")?;
             }
             match self.exchange(command)? {
                 Outcome::Done => {
                     left -= 1;
-                    thread::sleep(self.pause);
+                    thread::sleep(self.interval);
                 }
-                Outcome::Elsewhere(redirect) => {
+                Outcome::Redirected(redirect) => {
                     self.address.host = redirect.to.ip.to_string();
                     self.address.port = redirect.to.port;
-                    if self.reader == Reader::Person {
+                    if self.mode == Mode::Interactive {
                         print(&format!(
                             "-> Redirected to slot [{}] located at {}\n",
                             redirect.slot, self.address
                         ));
                     }
-                    self.link = None;
+                    self.connection = None;
                     is_asking = redirect.asking;
                 }
             }
@@ -195,68 +194,68 @@ impl Session {
     }
 
     fn exchange(&mut self, command: &[Vec<u8>]) -> Result<Outcome, Failed> {
-        let name = command.first().map(|word| String::from_utf8_lossy(word).to_lowercase());
+        let name = command.first().map(|arg| String::from_utf8_lossy(arg).to_lowercase());
         let name = name.unwrap_or_default();
-        let link = self.link.as_mut().ok_or(Failed)?;
-        if let Err(error) = link.say(command) {
-            return self.lost(&error);
+        let connection = self.connection.as_mut().ok_or(Failed)?;
+        if let Err(error) = connection.say(command) {
+            return self.fail_connection(&error);
         }
-        let listens = matches!(name.as_str(), "subscribe" | "psubscribe" | "ssubscribe");
-        if listens && self.output.notation != Notation::Raw {
+        let is_subscribe = matches!(name.as_str(), "subscribe" | "psubscribe" | "ssubscribe");
+        if is_subscribe && self.output.format != Format::Raw {
             print("Reading messages... (press Ctrl-C to quit)\n");
         }
-        if listens || name == "monitor" {
-            return self.listen(command);
+        if is_subscribe || name == "monitor" {
+            return self.print_messages(command);
         }
         let reply = match self.reply() {
             Ok(reply) => reply,
-            // It does what it was told, and so it has no time to answer.
+            // A successful SHUTDOWN has no reply.
             Err(_) if name == "shutdown" => {
-                self.link = None;
+                self.connection = None;
                 return Ok(Outcome::Done);
             }
-            Err(error) => return self.lost(&error),
+            Err(error) => return self.fail_connection(&error),
         };
-        if let Some(redirect) = self.redirected(&reply) {
-            return Ok(Outcome::Elsewhere(redirect));
+        if let Some(redirect) = self.redirect_in(&reply) {
+            return Ok(Outcome::Redirected(redirect));
         }
         self.show(&reply, command)?;
-        self.note(&name, command, &reply);
+        self.track_state(&name, command, &reply);
         Ok(Outcome::Done)
     }
 
-    /// Prints what comes, until Ctrl-C or an error.
-    fn listen(&mut self, command: &[Vec<u8>]) -> Result<Outcome, Failed> {
-        let hold = self.link.as_ref().and_then(|link| link.hold().ok());
-        let _watch = self.interrupt.ends(hold);
+    /// Prints incoming messages until Ctrl-C or an error.
+    fn print_messages(&mut self, command: &[Vec<u8>]) -> Result<Outcome, Failed> {
+        let stream = self.connection.as_ref().and_then(|connection| connection.hold().ok());
+        let _guard = self.interrupt.watch(stream);
         loop {
-            let Some(link) = self.link.as_mut() else { return Err(Failed) };
-            match link.hear() {
+            let Some(connection) = self.connection.as_mut() else { return Err(Failed) };
+            match connection.hear() {
                 Ok(reply) => {
-                    if let Some(redirect) = self.redirected(&reply) {
-                        return Ok(Outcome::Elsewhere(redirect));
+                    if let Some(redirect) = self.redirect_in(&reply) {
+                        return Ok(Outcome::Redirected(redirect));
                     }
                     self.show(&reply, command)?;
                     if reply.as_error().is_some() {
                         return Ok(Outcome::Done);
                     }
                 }
-                Err(_) if self.interrupt.has_come() => {
+                Err(_) if self.interrupt.was_triggered() => {
                     self.connect()?;
                     return Ok(Outcome::Done);
                 }
-                Err(error) => return self.lost(&error),
+                Err(error) => return self.fail_connection(&error),
             }
         }
     }
 
-    /// The next reply. What the server says unasked in between is shown, or left out.
+    /// Reads the next reply. Push messages before it are printed or skipped.
     fn reply(&mut self) -> io::Result<Value> {
         loop {
-            let link = self.link.as_mut().ok_or(io::ErrorKind::NotConnected)?;
-            match link.hear()? {
+            let connection = self.connection.as_mut().ok_or(io::ErrorKind::NotConnected)?;
+            match connection.hear()? {
                 Value::Push(items) if self.shows_pushes => {
-                    crate::terminal::print_raw(&pushed(items));
+                    crate::terminal::print_raw(&format_push(items));
                 }
                 Value::Push(_) => {}
                 reply => return Ok(reply),
@@ -264,44 +263,44 @@ impl Session {
         }
     }
 
-    fn redirected(&self, reply: &Value) -> Option<Redirect> {
-        let from = self.link.as_ref()?.peer().ok()?;
-        redirection(reply, from).filter(|_| self.follows)
+    fn redirect_in(&self, reply: &Value) -> Option<Redirect> {
+        let from = self.connection.as_ref()?.peer().ok()?;
+        redirection(reply, from).filter(|_| self.follows_redirects)
     }
 
     fn show(&self, reply: &Value, command: &[Vec<u8>]) -> Result<(), Failed> {
-        if let Some(why) = reply.as_error().filter(|_| self.errors_end)
-            && self.reader == Reader::Program
+        if let Some(error) = reply.as_error().filter(|_| self.exits_on_error)
+            && self.mode == Mode::OneShot
         {
-            complain(why);
+            complain(error);
             return Err(Failed);
         }
-        // Whoever read it may be gone (`| head`): then nothing is left to do.
+        // A closed pipe (`| head`) ends a one-shot command.
         let printed = print_bytes(&self.output.reply(reply, command));
-        if printed.is_err() && self.reader == Reader::Program { Err(Failed) } else { Ok(()) }
+        if printed.is_err() && self.mode == Mode::OneShot { Err(Failed) } else { Ok(()) }
     }
 
-    fn lost<T>(&mut self, error: &io::Error) -> Result<T, Failed> {
-        self.link = None;
-        complain(&format!("Error: {}", words_of(error)));
+    fn fail_connection<T>(&mut self, error: &io::Error) -> Result<T, Failed> {
+        self.connection = None;
+        complain(&format!("Error: {}", io_error_text(error)));
         Err(Failed)
     }
 
-    /// Keeps in mind what the prompt shows, and what is to be chosen again after a lost connection.
-    fn note(&mut self, name: &str, command: &[Vec<u8>], reply: &Value) {
-        let is_good = reply.as_error().is_none();
+    /// Tracks the state that the prompt shows, and that a reconnect restores.
+    fn track_state(&mut self, name: &str, command: &[Vec<u8>], reply: &Value) {
+        let is_ok = reply.as_error().is_none();
         match (name, command) {
-            ("select", [_, db]) if is_good => {
+            ("select", [_, db]) if is_ok => {
                 let db = str::from_utf8(db).ok().and_then(|text| text.parse().ok());
                 self.db = db.unwrap_or(self.db);
                 self.address.db = self.db;
             }
-            // What was refused before the password may be allowed now.
-            ("auth", [_, _] | [_, _, _]) => drop(self.choose_db()),
-            ("multi", [_]) if is_good => self.transaction = Some(self.db),
-            ("discard", [_]) if is_good => self.leave_transaction(false),
-            ("exec", [_]) => self.leave_transaction(is_good && *reply != Value::Null),
-            ("reset", [_]) if is_good => {
+            // A SELECT that failed before AUTH may succeed now.
+            ("auth", [_, _] | [_, _, _]) => drop(self.select_db()),
+            ("multi", [_]) if is_ok => self.transaction = Some(self.db),
+            ("discard", [_]) if is_ok => self.leave_transaction(false),
+            ("exec", [_]) => self.leave_transaction(is_ok && *reply != Value::Null),
+            ("reset", [_]) if is_ok => {
                 (self.db, self.address.db, self.transaction) = (0, 0, None);
                 self.protocol = Protocol::Resp2;
             }
@@ -309,7 +308,7 @@ impl Session {
         }
     }
 
-    /// A SELECT inside it counts only if it was executed.
+    /// A SELECT inside the transaction counts only if it was executed.
     fn leave_transaction(&mut self, is_done: bool) {
         if let Some(before) = self.transaction.take()
             && !is_done
@@ -319,12 +318,12 @@ impl Session {
     }
 }
 
-fn owned(words: Vec<&str>) -> Vec<String> {
-    words.into_iter().map(Into::into).collect()
+fn owned(args: Vec<&str>) -> Vec<String> {
+    args.into_iter().map(Into::into).collect()
 }
 
-/// `-> invalidate: 'a'` for the news that a tracked key has changed; all else as a reply.
-fn pushed(items: Vec<Value>) -> String {
+/// Formats a push message: `-> invalidate: 'a'` for an invalidation, otherwise like a reply.
+fn format_push(items: Vec<Value>) -> String {
     if let [kind, Value::Array(keys)] = items.as_slice()
         && kind.as_str() == Some("invalidate")
     {
@@ -335,8 +334,8 @@ fn pushed(items: Vec<Value>) -> String {
     Value::Push(items).to_quoted_text() + "\n"
 }
 
-/// What went wrong, in the system's words and without its number.
-pub(super) fn words_of(error: &io::Error) -> String {
+/// The text of an I/O error, as `redis-cli` prints it.
+pub(super) fn io_error_text(error: &io::Error) -> String {
     if error.kind() == io::ErrorKind::UnexpectedEof {
         return "Server closed the connection".into();
     }

@@ -1,21 +1,21 @@
-//! How did one say it before there was `--cluster`? `redis-trib.rb` took the same subcommands, with
-//! shorter options.
+//! Compatibility with `redis-trib.rb`, the predecessor of `--cluster`. It has the same subcommands,
+//! with shorter options.
 
-/// The words of `redis-trib.rb` as those of `redis-cli`.
-pub(super) fn translated(words: &[String]) -> Vec<String> {
+/// Converts the arguments of `redis-trib.rb` to those of `redis-cli`.
+pub(super) fn to_cli_args(args: &[String]) -> Vec<String> {
     let mut line = vec!["--cluster".to_owned()];
-    let mut words = words.iter();
-    line.push(words.next().cloned().unwrap_or_else(|| "help".into()));
-    while let Some(word) = words.next() {
-        match word.strip_prefix("--") {
+    let mut args = args.iter();
+    line.push(args.next().cloned().unwrap_or_else(|| "help".into()));
+    while let Some(arg) = args.next() {
+        match arg.strip_prefix("--") {
             // Weights are always taken as they are given.
             Some("auto-weights") => {}
             Some("password") => {
                 line.extend(["--no-auth-warning", "-a"].map(Into::into));
-                line.extend(words.next().cloned());
+                line.extend(args.next().cloned());
             }
             Some(option) => line.push(format!("--cluster-{option}")),
-            None => line.push(word.clone()),
+            None => line.push(arg.clone()),
         }
     }
     line
@@ -28,8 +28,8 @@ mod tests {
     #[test]
     fn lines_of_the_tutorials_mean_the_same() {
         let line = |text: &str| {
-            let words: Vec<String> = text.split_whitespace().map(Into::into).collect();
-            translated(&words).join(" ")
+            let args: Vec<String> = text.split_whitespace().map(Into::into).collect();
+            to_cli_args(&args).join(" ")
         };
         assert_eq!(
             line("create --replicas 1 127.0.0.1:7000 127.0.0.1:7001"),

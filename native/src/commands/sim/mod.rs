@@ -1,4 +1,4 @@
-//! `slotscope sim`: seeds of random faults, headless, and the replay of one of them.
+//! `slotscope sim`: runs the simulator with random faults for many seeds, or replays one.
 
 mod options;
 
@@ -22,20 +22,20 @@ use slotscope_core::{
 pub(crate) use self::options::SimArgs;
 use crate::terminal::{complain, say};
 
-/// An invariant broke: something happened that must never happen.
-const BROKEN: u8 = 2;
-/// Everything was repaired, and the cluster did not come to rest in time.
-const RESTLESS: u8 = 3;
-/// More seeds that break an invariant would tell nothing new; the rest is not run.
-const BROKEN_MAX: usize = 3;
-/// How much of a failing run is shown: the end, where it went wrong.
+/// The exit code for a violated invariant.
+const EXIT_VIOLATION: u8 = 2;
+/// The exit code for a cluster that did not converge after all faults were repaired.
+const EXIT_NOT_CONVERGED: u8 = 3;
+/// Stop after this many seeds with violations. More would add nothing.
+const VIOLATIONS_MAX: usize = 3;
+/// The number of final log lines shown for a failed run.
 const LINES_SHOWN: usize = 40;
-/// World time between two looks at what was recorded.
-const LOOK_MS: u64 = 1000;
-/// Events between two looks at the time; any number does.
+/// The virtual time between reads of the records.
+const STEP_MS: u64 = 1000;
+/// The number of events for each call of `run_until`. Any number works.
 const BUDGET: u32 = 100_000;
 
-/// Does what the command line says.
+/// Runs the seeds that the options select.
 pub(crate) fn run(args: &SimArgs) -> anyhow::Result<ExitCode> {
     if let Some(rule) = &args.broken {
         let mut config = config::Config::default();
@@ -43,28 +43,28 @@ pub(crate) fn run(args: &SimArgs) -> anyhow::Result<ExitCode> {
             bail!("there is no way to break '{rule}': {error}");
         }
     }
-    let kind = Kind {
+    let variant = Variant {
         sentinel: args.sentinel,
         moves: args.moves,
         broken: args.broken.as_deref(),
         like: args.like.as_deref(),
     };
     match args.seed {
-        Some(seed) => one(seed, kind, args),
-        None => many(args.seeds, kind, args.jobs),
+        Some(seed) => run_one(seed, variant, args),
+        None => run_range(args.seeds, variant, args.jobs),
     }
 }
 
-/// Which worlds are run.
+/// The kind of simulation.
 #[derive(Clone, Copy, Debug, Default)]
-struct Kind<'a> {
+struct Variant<'a> {
     /// A master that sentinels watch, instead of a cluster.
     sentinel: bool,
     /// Slots move all the time.
     moves: bool,
-    /// Without this rule.
+    /// The rule to disable.
     broken: Option<&'a str>,
-    /// Like this version.
+    /// The server version to emulate.
     like: Option<&'a str>,
 }
 
@@ -72,42 +72,42 @@ struct Kind<'a> {
 const BREAK: &str = "slotscope-break";
 
 /// The plan and the faults of a seed, with the broken rule in it.
-fn seed_run(seed: u64, kind: Kind<'_>) -> (Plan, Vec<TimedAction>) {
-    let (mut plan, actions) = match (kind.sentinel, kind.moves) {
+fn seed_run(seed: u64, variant: Variant<'_>) -> (Plan, Vec<TimedAction>) {
+    let (mut plan, actions) = match (variant.sentinel, variant.moves) {
         (true, _) => sim::watched_seed_run(seed),
         (false, true) => sim::moving_seed_run(seed),
         (false, false) => sim::seed_run(seed),
     };
-    if let Some(rule) = kind.broken {
+    if let Some(rule) = variant.broken {
         plan.config.push((BREAK.into(), rule.into()));
     }
-    if let Some(version) = kind.like {
+    if let Some(version) = variant.like {
         plan.config.push(("slotscope-like".into(), version.into()));
     }
     (plan, actions)
 }
 
-fn sweep(seed: u64, kind: Kind<'_>) -> SeedReport {
-    let (plan, actions) = seed_run(seed, kind);
+fn sweep(seed: u64, variant: Variant<'_>) -> SeedReport {
+    let (plan, actions) = seed_run(seed, variant);
     sim::sweep(seed, plan, &actions)
 }
 
-/// What has been found so far, over all jobs.
+/// The totals of all jobs.
 #[derive(Default)]
-struct Tally {
+struct Totals {
     done: u64,
     acked: u64,
     lost: u64,
     rest_ms_max: u64,
-    /// Promotions for which nobody was asked.
+    /// Promotions that reused the votes of an earlier election.
     old_votes: u32,
     failed: Vec<SeedReport>,
 }
 
-fn many((from, to): (u64, u64), kind: Kind<'_>, jobs: u16) -> anyhow::Result<ExitCode> {
-    let begun = Instant::now();
+fn run_range((from, to): (u64, u64), variant: Variant<'_>, jobs: u16) -> anyhow::Result<ExitCode> {
+    let started_at = Instant::now();
     let next = AtomicU64::new(from);
-    let tally = Mutex::new(Tally::default());
+    let totals = Mutex::new(Totals::default());
     let total = to - from + 1;
     thread::scope(|scope| {
         for _ in 0..jobs {
@@ -118,10 +118,12 @@ fn many((from, to): (u64, u64), kind: Kind<'_>, jobs: u16) -> anyhow::Result<Exi
                     if seed > to || seed < from {
                         return;
                     }
-                    let report = sweep(seed, kind);
-                    let mut tally = tally.lock().unwrap_or_else(PoisonError::into_inner);
-                    take(&mut tally, report, total, begun);
-                    if tally.failed.iter().filter(|report| breaks(report)).count() >= BROKEN_MAX {
+                    let report = sweep(seed, variant);
+                    let mut totals = totals.lock().unwrap_or_else(PoisonError::into_inner);
+                    add_report(&mut totals, report, total, started_at);
+                    if totals.failed.iter().filter(|report| has_violation(report)).count()
+                        >= VIOLATIONS_MAX
+                    {
                         next.store(to.saturating_add(1), Ordering::Relaxed);
                         return;
                     }
@@ -129,61 +131,61 @@ fn many((from, to): (u64, u64), kind: Kind<'_>, jobs: u16) -> anyhow::Result<Exi
             });
         }
     });
-    let mut tally = tally.into_inner().unwrap_or_else(PoisonError::into_inner);
-    // The worst first: whoever replays only one seed replays that.
-    tally.failed.sort_by_key(|report| (!breaks(report), report.seed));
-    for report in &tally.failed {
-        show_failure(report, kind);
+    let mut totals = totals.into_inner().unwrap_or_else(PoisonError::into_inner);
+    // Violations come first, because users tend to replay the first seed.
+    totals.failed.sort_by_key(|report| (!has_violation(report), report.seed));
+    for report in &totals.failed {
+        show_failure(report, variant);
     }
-    if let Some(first) = tally.failed.first() {
-        show_end(first, kind)?;
+    if let Some(first) = totals.failed.first() {
+        show_last_lines(first, variant)?;
     }
     say(&format!(
         "{} of {total} seeds run in {:.1} s: {} failed; {} writes acknowledged, {} of them lost \
          in the windows that Redis Cluster documents; {:.1} s to rest at most",
-        tally.done,
-        begun.elapsed().as_secs_f32(),
-        tally.failed.len(),
-        tally.acked,
-        tally.lost,
-        Duration::from_millis(tally.rest_ms_max).as_secs_f32()
+        totals.done,
+        started_at.elapsed().as_secs_f32(),
+        totals.failed.len(),
+        totals.acked,
+        totals.lost,
+        Duration::from_millis(totals.rest_ms_max).as_secs_f32()
     ));
-    if tally.old_votes > 0 {
+    if totals.old_votes > 0 {
         say(&format!(
             "Promotions with the votes of an earlier election: {}. Redis does that, so they fail no seed.",
-            tally.old_votes
+            totals.old_votes
         ));
     }
-    Ok(verdict(&tally.failed))
+    Ok(exit_code(&totals.failed))
 }
 
-fn take(tally: &mut Tally, report: SeedReport, total: u64, begun: Instant) {
-    tally.done += 1;
-    tally.acked += report.acked;
-    tally.lost += report.lost;
+fn add_report(totals: &mut Totals, report: SeedReport, total: u64, started_at: Instant) {
+    totals.done += 1;
+    totals.acked += report.acked;
+    totals.lost += report.lost;
     let repeated = report.seen.iter().find(|(mark, _)| mark == "promote.old-votes");
-    tally.old_votes += repeated.map_or(0, |(_, times)| *times);
-    tally.rest_ms_max = tally.rest_ms_max.max(report.rest_ms);
+    totals.old_votes += repeated.map_or(0, |(_, times)| *times);
+    totals.rest_ms_max = totals.rest_ms_max.max(report.rest_ms);
     if !report.is_good() {
-        tally.failed.push(report);
+        totals.failed.push(report);
     }
-    // Twenty lines for any number of seeds.
+    // About twenty progress lines, for any number of seeds.
     let step = (total / 20).max(1);
-    if tally.done.is_multiple_of(step) || tally.done == total {
+    if totals.done.is_multiple_of(step) || totals.done == total {
         complain(&format!(
             "{:>6} of {total} seeds, {} failed, {:.1} s",
-            tally.done,
-            tally.failed.len(),
-            begun.elapsed().as_secs_f32()
+            totals.done,
+            totals.failed.len(),
+            started_at.elapsed().as_secs_f32()
         ));
     }
 }
 
-fn one(seed: u64, kind: Kind<'_>, args: &SimArgs) -> anyhow::Result<ExitCode> {
-    let report = sweep(seed, kind);
+fn run_one(seed: u64, variant: Variant<'_>, args: &SimArgs) -> anyhow::Result<ExitCode> {
+    let report = sweep(seed, variant);
     if args.trace || args.until.is_some() {
         let until = args.until.map_or(report.ended_at, time::Instant::from_millis);
-        let world = play(seed, kind, until, |line| {
+        let world = replay(seed, variant, until, |line| {
             if args.trace {
                 say(line);
             }
@@ -205,30 +207,30 @@ fn one(seed: u64, kind: Kind<'_>, args: &SimArgs) -> anyhow::Result<ExitCode> {
         ));
         return Ok(ExitCode::SUCCESS);
     }
-    show_failure(&report, kind);
-    Ok(verdict(&[report]))
+    show_failure(&report, variant);
+    Ok(exit_code(&[report]))
 }
 
-/// Plays a seed again with everything recorded; each line goes to `tell`.
-fn play(
+/// Replays a seed with full recording, and passes each log line to `on_line`.
+fn replay(
     seed: u64,
-    kind: Kind<'_>,
+    variant: Variant<'_>,
     until: time::Instant,
-    mut tell: impl FnMut(&str),
+    mut on_line: impl FnMut(&str),
 ) -> anyhow::Result<World> {
-    let (plan, actions) = seed_run(seed, kind);
+    let (plan, actions) = seed_run(seed, variant);
     let mut world = World::watched(plan, Watch::Full).map_err(anyhow::Error::msg)?;
     world.expect(&actions);
     let mut seq = 0;
     while world.now() < until {
-        let look = world.now().plus_ms(LOOK_MS).min(until);
+        let step_end = world.now().plus_ms(STEP_MS).min(until);
         let mut ended = RunEnd::Budget;
         while ended == RunEnd::Budget {
-            ended = world.run_until(look, BUDGET);
+            ended = world.run_until(step_end, BUDGET);
         }
         for record in world.records(seq) {
             if let Some(line) = world.line(record, Detail::Log) {
-                tell(&line);
+                on_line(&line);
             }
         }
         seq = world.next_seq();
@@ -239,18 +241,18 @@ fn play(
     Ok(world)
 }
 
-fn show_failure(report: &SeedReport, kind: Kind<'_>) {
+fn show_failure(report: &SeedReport, variant: Variant<'_>) {
     say(&format!("seed {} FAILED at {}:", report.seed, report.ended_at));
     for failure in &report.failures {
         say(&format!("  {failure}"));
     }
-    say(&format!("replay: slotscope sim {}", replay(report.seed, kind)));
+    say(&format!("replay: slotscope sim {}", replay_args(report.seed, variant)));
 }
 
 /// The last lines of a failed run.
-fn show_end(report: &SeedReport, kind: Kind<'_>) -> anyhow::Result<()> {
+fn show_last_lines(report: &SeedReport, variant: Variant<'_>) -> anyhow::Result<()> {
     let mut lines = std::collections::VecDeque::new();
-    play(report.seed, kind, report.ended_at, |line| {
+    replay(report.seed, variant, report.ended_at, |line| {
         if lines.len() == LINES_SHOWN {
             lines.pop_front();
         }
@@ -263,12 +265,12 @@ fn show_end(report: &SeedReport, kind: Kind<'_>) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// The words after `slotscope sim` that show a seed again.
-fn replay(seed: u64, kind: Kind<'_>) -> String {
-    let sentinel = if kind.sentinel { " --sentinel" } else { "" };
-    let moves = if kind.moves { " --moves" } else { "" };
-    let broken = kind.broken.map(|rule| format!(" --break {rule}"));
-    let like = kind.like.map(|version| format!(" --like {version}"));
+/// The arguments of `slotscope sim` that replay a seed.
+fn replay_args(seed: u64, variant: Variant<'_>) -> String {
+    let sentinel = if variant.sentinel { " --sentinel" } else { "" };
+    let moves = if variant.moves { " --moves" } else { "" };
+    let broken = variant.broken.map(|rule| format!(" --break {rule}"));
+    let like = variant.like.map(|version| format!(" --like {version}"));
     format!(
         "--seed {seed}{sentinel}{moves}{}{}",
         broken.unwrap_or_default(),
@@ -276,19 +278,19 @@ fn replay(seed: u64, kind: Kind<'_>) -> String {
     )
 }
 
-/// What is worse counts: a thing that must never happen before one that only takes too long.
-fn verdict(failed: &[SeedReport]) -> ExitCode {
-    if failed.iter().any(breaks) {
-        ExitCode::from(BROKEN)
+/// The exit code. A violation takes precedence over slow convergence.
+fn exit_code(failed: &[SeedReport]) -> ExitCode {
+    if failed.iter().any(has_violation) {
+        ExitCode::from(EXIT_VIOLATION)
     } else if failed.is_empty() {
         ExitCode::SUCCESS
     } else {
-        ExitCode::from(RESTLESS)
+        ExitCode::from(EXIT_NOT_CONVERGED)
     }
 }
 
-/// Whether an invariant broke, rather than rest not coming in time.
-fn breaks(report: &SeedReport) -> bool {
+/// Whether an invariant was violated, as opposed to slow convergence.
+fn has_violation(report: &SeedReport) -> bool {
     report.failures.iter().any(|failure| !failure.contains("after the last repair"))
 }
 
@@ -297,16 +299,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_replay_is_a_command_that_is_understood() {
+    fn the_replay_command_parses() {
         use clap::Parser as _;
 
         for (sentinel, broken, like) in
             [(false, None, None), (true, Some("no-last-vote-epoch"), Some("valkey-9"))]
         {
-            let words = replay(42, Kind { sentinel, moves: !sentinel, broken, like });
-            let line = ["slotscope", "sim"].into_iter().chain(words.split(' '));
+            let arguments = replay_args(42, Variant { sentinel, moves: !sentinel, broken, like });
+            let line = ["slotscope", "sim"].into_iter().chain(arguments.split(' '));
             let parsed = crate::cli::Cli::try_parse_from(line).unwrap();
-            let Some(crate::cli::Command::Sim(args)) = parsed.command else { panic!("{words}") };
+            let Some(crate::cli::Command::Sim(args)) = parsed.command else {
+                panic!("{arguments}")
+            };
             assert_eq!((args.seed, args.sentinel, args.moves), (Some(42), sentinel, !sentinel));
             assert_eq!((args.broken.as_deref(), args.like.as_deref()), (broken, like));
         }
@@ -316,12 +320,12 @@ mod tests {
     fn a_seed_gives_the_same_run_when_it_is_watched() {
         let until = time::Instant::from_millis(3000);
         let mut lines = 0;
-        let watched = play(1, Kind::default(), until, |_| lines += 1).unwrap();
-        let (plan, actions) = seed_run(1, Kind::default());
-        let mut alone = World::watched(plan, Watch::Nobody).unwrap();
-        alone.expect(&actions);
-        while alone.run_until(until, BUDGET) == RunEnd::Budget {}
-        assert_eq!(watched.digest(), alone.digest());
+        let watched = replay(1, Variant::default(), until, |_| lines += 1).unwrap();
+        let (plan, actions) = seed_run(1, Variant::default());
+        let mut unwatched = World::watched(plan, Watch::Nobody).unwrap();
+        unwatched.expect(&actions);
+        while unwatched.run_until(until, BUDGET) == RunEnd::Budget {}
+        assert_eq!(watched.digest(), unwatched.digest());
         assert!(lines > 0);
     }
 

@@ -6,13 +6,13 @@ use slotscope_core::config::Version;
 
 #[derive(Args, Clone, Debug)]
 pub(crate) struct SimArgs {
-    /// Seeds to run: one number, or a range whose ends are both run.
+    /// Seeds to run: one number, or an inclusive range.
     #[arg(long, value_name = "FROM..TO", default_value = "1..100", value_parser = seed_range)]
     pub seeds: (u64, u64),
-    /// Seeds that run at the same time.
+    /// How many seeds to run in parallel.
     #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u16).range(1..=256))]
     pub jobs: u16,
-    /// One seed alone.
+    /// Run only this seed.
     #[arg(long, conflicts_with = "seeds")]
     pub seed: Option<u64>,
     /// Virtual time at which a single seed ends: 60s, 1500ms, 2m.
@@ -27,7 +27,7 @@ pub(crate) struct SimArgs {
     /// A master with two replicas and the sentinels that watch it, instead of a cluster.
     #[arg(long)]
     pub sentinel: bool,
-    /// Slots move all the time, key by key and at once, and faults are aimed at the moves.
+    /// Migrate slots continuously, key by key and atomically, and aim the faults at the migrations.
     #[arg(long, conflicts_with = "sentinel")]
     pub moves: bool,
     /// The server that all nodes behave like.

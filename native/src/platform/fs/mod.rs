@@ -12,13 +12,13 @@ use std::{
 
 pub(crate) use self::system::*;
 
-/// Makes it durable that `path` was created or renamed.
+/// Syncs the parent directory, which makes the creation or renaming of `path` durable.
 pub(crate) fn sync_parent(path: &Path) -> io::Result<()> {
     let parent = path.parent().filter(|parent| !parent.as_os_str().is_empty());
     sync_directory(parent.unwrap_or(Path::new(".")))
 }
 
-/// Cuts a file of [`open_for_append`] back to this length. The next write follows there.
+/// Truncates a file from [`open_for_append`], and moves the write position to its new end.
 pub(crate) fn truncate(file: &mut File, length: u64) -> io::Result<()> {
     file.set_len(length)?;
     file.seek(SeekFrom::End(0)).map(drop)
@@ -58,7 +58,7 @@ mod tests {
     }
 
     #[test]
-    fn an_append_can_be_taken_back_and_the_open_file_renamed() {
+    fn an_open_file_can_be_truncated_and_renamed() {
         let folder = tempfile::tempdir().unwrap();
         let [old, new] = ["old.aof", "new.aof"].map(|name| folder.path().join(name));
         fs::write(&old, "one ").unwrap();

@@ -7,7 +7,7 @@ use std::{
     path::Path,
 };
 
-/// Keeps other servers from a file, also while it is replaced.
+/// An exclusive lock on a file, which survives replacing the file.
 ///
 /// It is `flock` on the file itself, as in Redis, so that a `redis-server` is kept out too.
 #[derive(Debug)]
@@ -30,15 +30,15 @@ impl FileLock {
         }
     }
 
-    /// Gives the file `new`, which is at `from`, the locked name `to`. If the system can exchange two names,
-    /// the old file is at `from` afterwards, and is returned.
+    /// Renames `new` from `from` to the locked path `to`. If the system can swap two names, the old
+    /// file ends up at `from`, and is returned.
     pub(crate) fn replace(
         &mut self,
         new: File,
         from: &Path,
         to: &Path,
     ) -> io::Result<Option<File>> {
-        // Before it has the name: that always leads to a locked file.
+        // Lock before renaming, so that the path never refers to an unlocked file.
         new.try_lock()?;
         let is_exchanged = exchange(from, to);
         if !is_exchanged {
@@ -49,7 +49,7 @@ impl FileLock {
     }
 }
 
-/// Not every file system can do it.
+/// Swaps two names atomically. Not every file system supports this.
 #[cfg(any(target_os = "linux", target_os = "macos"))]
 fn exchange(one: &Path, other: &Path) -> bool {
     use rustix::fs::{CWD, RenameFlags, renameat_with};
@@ -62,12 +62,12 @@ const fn exchange(_: &Path, _: &Path) -> bool {
     false
 }
 
-/// Whether some process has a [`FileLock`] on it.
+/// Whether any process holds a [`FileLock`] on the file.
 pub(crate) fn is_locked(path: &Path) -> bool {
     File::open(path).is_ok_and(|file| matches!(file.try_lock(), Err(TryLockError::WouldBlock)))
 }
 
-/// Renames a file, and replaces what had the name.
+/// Renames a file, replacing the target.
 pub(crate) fn rename(from: impl AsRef<Path>, to: impl AsRef<Path>) -> io::Result<()> {
     fs::rename(from, to)
 }

@@ -18,7 +18,7 @@ use windows_sys::Win32::{
 const RENAME_TRIES: u32 = 50;
 const RENAME_PAUSE: Duration = Duration::from_millis(20);
 
-/// Keeps other servers from a file, also while it is replaced.
+/// An exclusive lock on a file, which survives replacing the file.
 ///
 /// It is a second file, `NAME.lock`, that nobody else can open. The system deletes it when the process ends.
 #[derive(Debug)]
@@ -42,7 +42,7 @@ impl FileLock {
         Ok(Self { _file: lock })
     }
 
-    /// Gives the file `new`, which is at `from`, the locked name `to`. The old file is never kept.
+    /// Renames `new` from `from` to the locked path `to`. The old file is never kept.
     pub(crate) fn replace(
         &mut self,
         new: File,
@@ -54,13 +54,13 @@ impl FileLock {
     }
 }
 
-/// Whether some process has a [`FileLock`] on it.
+/// Whether any process holds a [`FileLock`] on the file.
 pub(crate) fn is_locked(path: &Path) -> bool {
     File::open(path.with_added_extension("lock"))
         .is_err_and(|error| has_code(&error, ERROR_SHARING_VIOLATION))
 }
 
-/// Renames a file, and replaces what had the name.
+/// Renames a file, replacing the target.
 pub(crate) fn rename(from: impl AsRef<Path>, to: impl AsRef<Path>) -> io::Result<()> {
     let is_open_elsewhere = |error: &io::Error| {
         has_code(error, ERROR_SHARING_VIOLATION) || has_code(error, ERROR_ACCESS_DENIED)
@@ -78,7 +78,7 @@ fn has_code(error: &io::Error, code: u32) -> bool {
     error.raw_os_error() == Some(code.cast_signed())
 }
 
-/// NTFS can sync a directory. Other file systems refuse, and there is no other way, so that is no error.
+/// Only NTFS can sync a directory. There is no alternative elsewhere, so failures are ignored.
 pub(super) fn sync_directory(path: &Path) -> io::Result<()> {
     let opened = File::options().write(true).custom_flags(FILE_FLAG_BACKUP_SEMANTICS).open(path);
     drop(opened.and_then(|directory| directory.sync_all()));

@@ -40,7 +40,7 @@ impl fmt::Display for Pid {
     }
 }
 
-/// What the system tells about a running process.
+/// Details of a running process.
 #[derive(Clone, Debug)]
 pub(crate) struct Info {
     pub pid: Pid,
@@ -64,8 +64,8 @@ fn list(which: ProcessesToUpdate<'_>) -> Vec<Info> {
     let details =
         ProcessRefreshKind::nothing().with_cmd(UpdateKind::Always).with_cwd(UpdateKind::Always);
     let info = |process: &sysinfo::Process| {
-        let words = process.cmd().iter().map(|word| word.to_string_lossy().into_owned());
-        let command_line: Vec<String> = words.collect();
+        let args = process.cmd().iter().map(|arg| arg.to_string_lossy().into_owned());
+        let command_line: Vec<String> = args.collect();
         let pid = Pid::new(process.pid().as_u32()).filter(|_| !command_line.is_empty())?;
         let directory = process.cwd().filter(|path| !path.as_os_str().is_empty());
         Some(Info { pid, command_line, working_directory: directory.map(Path::to_owned) })
@@ -101,8 +101,8 @@ pub(crate) fn is_path(program: &str) -> bool {
 
 /// Finds a program as a shell does, by its name or path.
 ///
-/// Links are not resolved: Redis acts by the name that it is called by, and Debian's `redis-server` is a link
-/// to `redis-check-rdb`.
+/// Links are not resolved: Redis chooses its mode by its program name, and Debian's `redis-server`
+/// is a link to `redis-check-rdb`.
 pub(crate) fn find_program(program: &str) -> Option<PathBuf> {
     path::absolute(which::which(program).ok()?).ok()
 }

@@ -25,12 +25,12 @@ fn status(pid: Pid) -> Option<ProcessStatus> {
     inspect(sysinfo::Pid::from_u32(pid.0.get()), sysinfo::Process::status)
 }
 
-/// Ends it at once. As for all orders here, it is no error if the process has ended already.
+/// Kills the process. Like all signals here, this succeeds if the process has exited already.
 pub(crate) fn kill(pid: Pid) -> io::Result<()> {
     send(pid, Signal::KILL)
 }
 
-/// Asks it to shut down. Returns whether the system has such a request.
+/// Requests a clean shutdown. Returns whether the system supports that.
 pub(crate) fn terminate(pid: Pid) -> io::Result<bool> {
     send(pid, Signal::TERM).map(|()| true)
 }
@@ -68,7 +68,7 @@ fn ignore_ended(sent: Result<(), Errno>) -> io::Result<()> {
     }
 }
 
-/// Keeps a later Ctrl-C at this terminal from the child.
+/// Shields the child from Ctrl-C in this terminal.
 pub(crate) fn detach(command: &mut Command) -> &mut Command {
     command.process_group(0)
 }
@@ -84,7 +84,7 @@ pub(crate) fn leave_terminal() {
     let _ = rustix::process::setsid();
 }
 
-/// Sets the name by which the child believes it was called.
+/// Sets the child's `argv[0]`.
 pub(crate) fn set_name(command: &mut Command, name: impl AsRef<OsStr>) -> &mut Command {
     command.arg0(name)
 }

@@ -37,7 +37,7 @@ use super::Pid;
 /// What `SuspendThread` and `ResumeThread` return when they fail.
 const FAILED: u32 = u32::MAX;
 
-/// It counts as alive until the system has closed its files.
+/// A process counts as alive until the system has closed its files.
 pub(crate) fn is_alive(pid: Pid) -> bool {
     open_process(pid, PROCESS_SYNCHRONIZE).is_ok_and(|process| {
         // SAFETY: the handle is open.
@@ -49,7 +49,7 @@ pub(crate) fn is_paused(pid: Pid) -> bool {
     threads(pid).is_ok_and(|threads| threads.first().is_some_and(is_suspended))
 }
 
-/// Ends it at once. As for all orders here, it is no error if the process has ended already.
+/// Kills the process. Like all operations here, this succeeds if the process has exited already.
 pub(crate) fn kill(pid: Pid) -> io::Result<()> {
     let process = match open_process(pid, PROCESS_TERMINATE) {
         Ok(process) => process,
@@ -60,7 +60,7 @@ pub(crate) fn kill(pid: Pid) -> io::Result<()> {
     Ok(())
 }
 
-/// Asks it to shut down. Returns whether the system has such a request.
+/// Requests a clean shutdown. Returns whether the system supports that.
 pub(crate) const fn terminate(_: Pid) -> io::Result<bool> {
     Ok(false)
 }
@@ -88,7 +88,7 @@ fn open_process(pid: Pid, access: u32) -> io::Result<OwnedHandle> {
     handle.try_into().map_err(|_| io::Error::last_os_error())
 }
 
-/// Its threads, the main one first.
+/// The threads of a process, the main one first.
 fn threads(pid: Pid) -> io::Result<Vec<OwnedHandle>> {
     // SAFETY: the call returns the invalid handle or a new one, which nobody else closes.
     let snapshot =
@@ -134,7 +134,7 @@ fn size<T>() -> u32 {
     u32::try_from(size_of::<T>()).expect("the structures of this API are small")
 }
 
-/// Keeps a later Ctrl-C at this terminal from the child, and the closing of its window, too.
+/// Shields the child from Ctrl-C in this terminal, and from the closing of its window.
 pub(crate) fn detach(command: &mut Command) -> &mut Command {
     command.creation_flags(DETACHED_PROCESS | CREATE_NEW_PROCESS_GROUP)
 }

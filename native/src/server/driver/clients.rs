@@ -1,5 +1,4 @@
-//! The driver's side of clients: registering, feeding and closing them, and checks for slow or
-//! silent ones.
+//! The driver's handling of clients: registration, output, and checks for slow or idle connections.
 
 use std::{rc::Rc, time::Duration};
 
@@ -10,15 +9,15 @@ use slotscope_core::{
 };
 
 use super::{
-    super::outbound::{End, Outbound},
+    super::outbound::{CloseMode, Outbound},
     Client, Driver,
 };
 
-/// Less than this waits in a buffer that Redis does not count either.
+/// Output up to this size is exempt from limits, like Redis's static reply buffer.
 const UNCOUNTED_BYTES: usize = 16 << 10;
 
 /// How often connections are checked, as in Redis.
-const LOOK: Duration = Duration::from_secs(1);
+const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 
 impl Driver {
     /// How many connections `maxclients` counts: clients, and links of the bus.
@@ -28,8 +27,8 @@ impl Driver {
         self.clients.borrow().len() + bus
     }
 
-    /// A client was not let in.
-    pub(in crate::server) fn rejected(&self) {
+    /// Counts a rejected connection.
+    pub(in crate::server) fn count_rejected(&self) {
         self.node.borrow_mut().note_rejected();
     }
 
@@ -43,21 +42,21 @@ impl Driver {
         (id, out)
     }
 
-    /// A client's connection ended: the node is told, unless it closed it itself.
-    pub(in crate::server) fn client_gone(self: &Rc<Self>, id: ClientId) {
+    /// Reports a closed connection to the node, unless the node closed it.
+    pub(in crate::server) fn remove_client(self: &Rc<Self>, id: ClientId) {
         let gone = self.clients.borrow_mut().remove(&id);
         if let Some(client) = gone {
-            // Tasks that work for it have to stop.
-            client.out.finish(End::Now);
+            // Stops tasks that still write to this client.
+            client.out.close(CloseMode::Now);
             self.handle(Input::ClientGone { client: id });
         }
     }
 
-    pub(super) fn feed(&self, id: ClientId, bytes: &[u8]) {
+    pub(super) fn send_reply(&self, id: ClientId, bytes: &[u8]) {
         if let Some(client) = self.clients.borrow().get(&id) {
             client.out.is_blocked.set(false);
-            // A replica's first bytes are its snapshot, or what it missed: never few, and made for
-            // it at once. Redis keeps them apart from the buffer that has a limit, too.
+            // A replica's first payload is a snapshot or its backlog, which is large and queued all
+            // at once. Redis exempts it from the buffer limit too.
             let is_first = bytes.len() > UNCOUNTED_BYTES
                 && self.class(id) == Some(ClientClass::Replica)
                 && client.out.push_snapshot(bytes);
@@ -72,7 +71,7 @@ impl Driver {
         self.node.borrow().client(self.clock.now(), id).map(|client| client.class)
     }
 
-    /// Offers a client's postponed request again.
+    /// Retries a client's postponed request.
     pub(super) fn resume(&self, id: ClientId) {
         if let Some(client) = self.clients.borrow().get(&id) {
             client.out.is_blocked.set(false);
@@ -80,7 +79,7 @@ impl Driver {
         }
     }
 
-    /// A message that answers nothing.
+    /// Sends an out-of-band message.
     pub(super) fn push(&self, id: ClientId, bytes: &[u8]) {
         if let Some(client) = self.clients.borrow().get(&id) {
             client.out.push(bytes);
@@ -90,7 +89,7 @@ impl Driver {
 
     /// Closes a client that reads too slowly for its class.
     pub(in crate::server) fn check_output(&self, id: ClientId, out: &Outbound) {
-        if out.waiting() <= UNCOUNTED_BYTES || out.is_ending() {
+        if out.pending() <= UNCOUNTED_BYTES || out.is_closing() {
             return;
         }
         let node = self.node.borrow();
@@ -110,35 +109,35 @@ impl Driver {
              buffer limits.",
             id.0,
             clients.get(&id).map_or("", |client| client.name.as_str()),
-            out.waiting()
+            out.pending()
         ));
-        out.finish(End::Now);
+        out.close(CloseMode::Now);
     }
 
     /// Whether a client still has to authenticate.
-    pub(in crate::server) fn is_stranger(&self, id: ClientId) -> bool {
+    pub(in crate::server) fn needs_auth(&self, id: ClientId) -> bool {
         let node = self.node.borrow();
         !node.config().requirepass.is_empty()
             && node.client(self.clock.now(), id).is_some_and(|client| !client.is_trusted)
     }
 
-    /// Notes what waits to go to a client.
+    /// Reports the size of a client's output buffer to the node.
     pub(in crate::server) fn note_waiting(&self, id: ClientId, bytes: u64) {
         self.node.borrow_mut().note_waiting(id, bytes);
     }
 
     /// Checks connections once a second, forever: ends those that were idle or slow for too long.
-    pub(in crate::server) async fn look_after(self: Rc<Self>) {
-        let mut every = tokio::time::interval(LOOK);
+    pub(in crate::server) async fn run_client_checks(self: Rc<Self>) {
+        let mut interval = tokio::time::interval(CHECK_INTERVAL);
         loop {
-            every.tick().await;
+            interval.tick().await;
             let all: Vec<_> =
                 self.clients.borrow().iter().map(|(id, c)| (*id, Rc::clone(&c.out))).collect();
             for (id, out) in all {
                 self.check_output(id, &out);
-                if !out.is_ending() && self.is_idle(id) {
+                if !out.is_closing() && self.is_idle(id) {
                     self.log.line(Level::Verbose, "Closing idle client");
-                    out.finish(End::Now);
+                    out.close(CloseMode::Now);
                 }
             }
         }

@@ -1,7 +1,8 @@
-//! What does the driver do for the dataset on disk, and for those who wait for it?
+//! The driver's handling of persistence: disk requests from the node, and reports from the helper
+//! threads.
 //!
-//! Appends, snapshots and rewrites are ordered at once and keep an order of their own; the queue is told
-//! which appends are durable.
+//! Appends, snapshots and rewrites start immediately, and are ordered among themselves. The queue
+//! is notified when appends are durable.
 
 use std::rc::Rc;
 
@@ -11,39 +12,41 @@ use slotscope_core::{
 };
 
 use super::{
-    super::persist::{self, Files, Report},
+    super::persist::{self, Persistence, Report},
     Driver,
 };
 
 impl Driver {
-    /// Orders something for the dataset on disk.
-    pub(super) fn order(self: &Rc<Self>, order: DiskOrder) {
+    /// Starts a disk operation.
+    pub(super) fn start_disk_operation(self: &Rc<Self>, order: DiskOrder) {
         match order {
-            DiskOrder::Append { bytes } => self.files.append(self.queue.borrow().appended(), bytes),
+            DiskOrder::Append { bytes } => {
+                self.persistence.append(self.queue.borrow().appended(), bytes);
+            }
             DiskOrder::SaveRdb { job, dataset, background } => {
                 let name = self.config(|config| config.dbfilename.clone());
-                if let Some(line) = self.files.save(job, dataset, background, &name) {
+                if let Some(line) = self.persistence.save(job, dataset, background, &name) {
                     self.queue.borrow_mut().push(Effect::Log { level: Level::Notice, line });
                 }
             }
             DiskOrder::RewriteAof { job, dataset, appends } => {
-                self.files.rewrite(job, dataset, appends);
+                self.persistence.rewrite(job, dataset, appends);
             }
-            DiskOrder::CancelJob { job } => self.files.cancel(job),
-            DiskOrder::CloseAof => self.files.close(),
+            DiskOrder::CancelJob { job } => self.persistence.cancel(job),
+            DiskOrder::CloseAof => self.persistence.close(),
             DiskOrder::RewriteConfig { client } => {
-                self.config(|config| self.files.rewrite_config(client, config));
+                self.config(|config| self.persistence.rewrite_config(client, config));
             }
             DiskOrder::Reload { client, from } => self.reload(client, &from),
         }
     }
 
-    /// Loads everything again and blocks all else: that is what `DEBUG` asks for.
+    /// Reloads the dataset synchronously, for `DEBUG RELOAD` and `DEBUG LOADAOF`.
     fn reload(self: &Rc<Self>, client: ClientId, from: &ReloadFrom) {
-        self.files.flush_now();
+        self.persistence.flush_now();
         if let ReloadFrom::Rdb(Some(dataset)) = from {
             let name = self.config(|config| config.dbfilename.clone());
-            match Files::save_now(dataset, &name) {
+            match Persistence::save_now(dataset, &name) {
                 Ok(()) => self.log.notice("DB saved on disk"),
                 Err(error) => {
                     self.log.warning(&error.to_string());
@@ -52,10 +55,10 @@ impl Driver {
                 }
             }
         }
-        let from_log = persist::reloads_log(from);
-        match persist::reload(self, from_log) {
+        let from_aof = persist::reloads_aof(from);
+        match persist::reload(self, from_aof) {
             Ok(()) => {
-                self.log.warning(if from_log {
+                self.log.warning(if from_aof {
                     "Append Only File loaded by DEBUG LOADAOF"
                 } else {
                     "DB reloaded by DEBUG RELOAD"
@@ -77,43 +80,45 @@ impl Driver {
         self.queue.borrow_mut().push(effect);
     }
 
-    /// Handles reports of helper threads, and hands over what clients wrote, forever.
-    pub(in super::super) async fn hear_files(self: Rc<Self>) {
-        let Some(mut reports) = self.files.listen() else { return };
+    /// Handles reports from the helper threads, and submits buffered AOF writes, forever.
+    pub(in super::super) async fn run_persistence(self: Rc<Self>) {
+        let Some(mut reports) = self.persistence.take_reports() else { return };
         loop {
             tokio::select! {
                 biased;
-                // It runs after the clients that are ready now: their writes go together.
-                () = self.files.gathers() => self.files.hand_over(),
+                // This runs after all ready clients, so their writes form one batch.
+                () = self.persistence.has_buffered() => self.persistence.submit_buffered(),
                 report = reports.recv() => match report {
-                    Some(report) => self.heard(report),
+                    Some(report) => self.handle_report(report),
                     None => return,
                 },
             }
         }
     }
 
-    fn heard(self: &Rc<Self>, report: Report) {
+    fn handle_report(self: &Rc<Self>, report: Report) {
         let disk = |report| self.handle(Input::Disk(report));
         match report {
             Report::Synced(ticket) => {
-                // What had to wait for the sync.
-                self.files.write_through();
+                // Write the appends that were held back during the sync.
+                self.persistence.write_through();
                 self.queue.borrow_mut().synced(ticket);
                 self.run_queue();
             }
-            Report::Offer(direct, seen) => self.files.offered(direct, seen),
+            Report::Offer(direct, requests_seen) => {
+                self.persistence.accept_offer(direct, requests_seen);
+            }
             Report::Failed(error) => {
-                self.files.write_through();
+                self.persistence.write_through();
                 self.queue.borrow_mut().set_failing(true);
                 disk(DiskReport::Appending(Err(&error)));
             }
-            Report::Works => {
+            Report::Recovered => {
                 self.queue.borrow_mut().set_failing(false);
                 disk(DiskReport::Appending(Ok(())));
             }
             Report::Saved(job, result) => {
-                self.files.ended(job);
+                self.persistence.finish_job(job);
                 let result = result.map_err(|error| error.to_string());
                 match &result {
                     Ok(()) => self.log.notice("DB saved on disk"),
@@ -125,19 +130,19 @@ impl Driver {
                 });
             }
             Report::Rewritten(job, result) => {
-                self.files.ended(job);
+                self.persistence.finish_job(job);
                 let result = result.map_err(|error| error.to_string());
                 let result = result.as_ref().map(|bytes| *bytes).map_err(String::as_str);
                 disk(DiskReport::Rewritten { job, result });
             }
-            Report::Configured(client, result) => {
+            Report::ConfigRewritten(client, result) => {
                 let reply = match result {
                     Ok(()) => {
                         self.log.warning("CONFIG REWRITE executed with success.");
                         "+OK\r\n".to_owned()
                     }
                     Err(error) => {
-                        if self.files.has_config_file() {
+                        if self.persistence.has_config_file() {
                             self.log.warning(&format!("CONFIG REWRITE failed: {error}"));
                         }
                         format!("-ERR {error}\r\n")

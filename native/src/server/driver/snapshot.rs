@@ -1,5 +1,5 @@
-//! How a replica gets the whole dataset: made on a helper thread, sent piece by piece as the
-//! connection takes it, so that neither the loop nor the memory has to hold it.
+//! Sends a full snapshot to a replica. A helper thread serialises it in chunks as fast as the
+//! connection accepts them, so it neither blocks the event loop nor has to fit in memory.
 
 use std::{rc::Rc, time::Duration};
 
@@ -10,14 +10,14 @@ use slotscope_core::{
 use tokio::{sync::mpsc, task};
 
 use super::{
-    super::{outbound::Outbound, persist::linger},
+    super::{outbound::Outbound, persist::sleep_unless_cancelled},
     Driver,
 };
 
-/// Pieces made ahead of what was sent.
-const AHEAD: usize = 4;
+/// How many chunks are serialised ahead of the socket.
+const CHUNKS_AHEAD: usize = 4;
 
-/// What a client gets for an answer: bytes before, a dataset, and how its end is marked.
+/// A reply that consists of a header and a framed snapshot.
 #[derive(Debug)]
 pub(super) struct SnapshotReply {
     pub head: Vec<u8>,
@@ -27,56 +27,57 @@ pub(super) struct SnapshotReply {
 
 impl Driver {
     /// Begins to send a snapshot; the node is notified when the connection has all of it.
-    pub(super) fn send_snapshot(self: &Rc<Self>, client: ClientId, gift: SnapshotReply) {
+    pub(super) fn send_snapshot(self: &Rc<Self>, client: ClientId, reply: SnapshotReply) {
         let clients = self.clients.borrow();
         let Some(out) = clients.get(&client).map(|client| Rc::clone(&client.out)) else { return };
         let driver = Rc::clone(self);
         task::spawn_local(async move {
-            if give(&out, gift).await {
+            if stream_snapshot(&out, reply).await {
                 driver.handle(Input::SnapshotSent { client });
             }
         });
     }
 }
 
-/// False if the connection ended before.
-async fn give(out: &Outbound, gift: SnapshotReply) -> bool {
-    let SnapshotReply { head, dataset, framing } = gift;
-    let (made, mut pieces) = mpsc::channel(AHEAD);
+/// Returns false if the snapshot was not queued completely.
+async fn stream_snapshot(out: &Outbound, reply: SnapshotReply) -> bool {
+    let SnapshotReply { head, dataset, framing } = reply;
+    let (sender, mut chunks) = mpsc::channel(CHUNKS_AHEAD);
     let delay = Duration::from_micros(u64::try_from(dataset.delay).unwrap_or(0));
-    let maker = task::spawn_blocking(move || {
-        dataset.write(&mut |piece| {
-            linger(delay, || !made.is_closed()) && made.blocking_send(piece.to_vec()).is_ok()
+    let serializer = task::spawn_blocking(move || {
+        dataset.write(&mut |chunk| {
+            sleep_unless_cancelled(delay, || !sender.is_closed())
+                && sender.blocking_send(chunk.to_vec()).is_ok()
         })
     });
-    out.push_piece(&head);
+    out.push_snapshot_chunk(&head);
     match &framing {
         Framing::Marked(_) => {
-            out.push_piece(framing.opening(0).as_bytes());
-            while let Some(piece) = pieces.recv().await {
-                out.push_piece(&piece);
-                out.has_room().await;
-                if out.is_ending() {
+            out.push_snapshot_chunk(framing.opening(0).as_bytes());
+            while let Some(chunk) = chunks.recv().await {
+                out.push_snapshot_chunk(&chunk);
+                out.wait_for_capacity().await;
+                if out.is_closing() {
                     return false;
                 }
             }
         }
         Framing::Sized => {
-            let mut whole = Vec::new();
-            while let Some(piece) = pieces.recv().await {
-                whole.extend_from_slice(&piece);
-                if out.is_ending() {
+            let mut payload = Vec::new();
+            while let Some(chunk) = chunks.recv().await {
+                payload.extend_from_slice(&chunk);
+                if out.is_closing() {
                     return false;
                 }
             }
-            out.push_piece(framing.opening(whole.len()).as_bytes());
-            out.push_piece(&whole);
+            out.push_snapshot_chunk(framing.opening(payload.len()).as_bytes());
+            out.push_snapshot_chunk(&payload);
         }
     }
-    // A thread that broke off has not made all of it, and the client must not take it for whole.
-    let is_whole = maker.await.unwrap_or(false);
-    if is_whole {
-        out.push_piece(framing.closing().as_bytes());
+    // Without the closing mark, the client cannot mistake an aborted snapshot for a complete one.
+    let is_complete = serializer.await.unwrap_or(false);
+    if is_complete {
+        out.push_snapshot_chunk(framing.closing().as_bytes());
     }
-    is_whole
+    is_complete
 }

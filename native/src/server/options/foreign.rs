@@ -1,11 +1,11 @@
-//! Directives that Slotscope lacks and other servers have: whose they are, and what follows.
+//! Directives that other servers have and Slotscope lacks.
 //!
-//! Only names in these tables are passed over, so a typo is still refused. They are those that
-//! Redis 8.8 and Valkey 9.1 answer to `CONFIG GET *`, and those of KeyDB 6.3.
+//! Only the names in these tables are ignored, so a typo is still rejected. They come from `CONFIG
+//! GET *` of Redis 8.8 and Valkey 9.1, and from KeyDB 6.3.
 
 use slotscope_core::config::{Config, Level};
 
-use super::reading::Verdict;
+use super::parser::Verdict;
 
 const NEWER: &str = "newer servers";
 const REDIS: &str = "Redis 8";
@@ -13,15 +13,16 @@ const VALKEY: &str = "Valkey";
 const KEYDB: &str = "KeyDB";
 const OLDER: &str = "older servers";
 
-/// Lines that are read before any table is asked.
+/// Directives that the parser handles itself.
 const SPECIAL: [&str; 5] = ["include", "loadmodule", "rename-command", "sentinel", "user"];
 
-/// Valkey's names for what Slotscope has, each with ours.
-fn same() -> impl Iterator<Item = (&'static str, &'static str)> {
+/// Pairs of a Valkey name and the Redis name of the same directive.
+fn valkey_aliases() -> impl Iterator<Item = (&'static str, &'static str)> {
     include_str!("valkey.txt").lines().filter_map(|line| line.split_once(' '))
 }
 
-/// Whose they are, and names that tune speed, memory or reports, or something that Slotscope lacks.
+/// Directives that are safe to ignore, by origin: they tune speed, memory, reporting, or a feature
+/// that Slotscope lacks.
 const TUNING: [(&str, &str); 5] = [
     (
         NEWER,
@@ -67,9 +68,9 @@ const TUNING: [(&str, &str); 5] = [
     ),
 ];
 
-/// Those whose absence somebody will notice: name, whose it is, and what holds here instead.
+/// Directives whose absence is visible: the name, its origin, and what Slotscope does instead.
 #[rustfmt::skip]
-const NOTICED: [(&str, &str, &str); 11] = [
+const USER_VISIBLE: [(&str, &str, &str); 11] = [
     ("hide-user-data-from-log", NEWER, "names of keys may appear in this log"),
     ("tls-auth-clients-user", NEWER, "there is no TLS, and no certificate is checked"),
     ("tls-allowlist", KEYDB, "there is no TLS, and no certificate is checked"),
@@ -83,8 +84,8 @@ const NOTICED: [(&str, &str, &str); 11] = [
     ("unixsocketgroup", VALKEY, "the socket belongs to the group of this process"),
 ];
 
-/// KeyDB's that make another kind of server, unless they say `no`: started without, it would have
-/// other data than its owner expects.
+/// KeyDB directives that are rejected unless they are `no`. Ignoring them would leave the server
+/// with different data than its owner expects.
 const ESSENTIAL: [(&str, &str); 4] = [
     ("active-replica", "replicas that accept writes and send them back"),
     ("multi-master", "replicas of several masters"),
@@ -92,61 +93,63 @@ const ESSENTIAL: [(&str, &str); 4] = [
     ("db-s3-object", "snapshots in S3"),
 ];
 
-/// How the settings of the modules that come with Redis 8 begin; those of others have a dot.
+/// The prefixes of settings for the modules bundled with Redis 8. Other modules' settings contain a
+/// dot.
 const MODULE_SETTINGS: [&str; 4] = ["search-", "ts-", "bf-", "cf-"];
 
 /// All names that are known here.
 pub(super) fn names() -> impl Iterator<Item = &'static str> {
     let tuning = TUNING.iter().flat_map(|(_, names)| names.split_ascii_whitespace());
     (SPECIAL.into_iter().chain(tuning))
-        .chain(same().map(|(name, _)| name))
-        .chain(NOTICED.map(|(name, ..)| name))
+        .chain(valkey_aliases().map(|(name, _)| name))
+        .chain(USER_VISIBLE.map(|(name, ..)| name))
         .chain(ESSENTIAL.map(|(name, _)| name))
 }
 
 /// What Redis 7.0 calls the directive.
 pub(crate) fn our_name(name: &str) -> &str {
-    same().find(|(theirs, _)| *theirs == name).map_or(name, |(_, ours)| ours)
+    valkey_aliases().find(|(valkey, _)| *valkey == name).map_or(name, |(_, redis)| redis)
 }
 
 /// What Valkey calls a directive in the files that it writes, if not as Redis does.
 pub(crate) fn valkey_name(name: &str) -> Option<&'static str> {
-    same().find(|(_, ours)| *ours == name).map(|(theirs, _)| theirs)
+    valkey_aliases().find(|(_, redis)| *redis == name).map(|(valkey, _)| valkey)
 }
 
-/// What becomes of a directive that Slotscope lacks; `None` if nobody has it.
+/// The verdict on a directive that Slotscope lacks, or `None` if no known server has it.
 pub(super) fn directive(name: &str, values: &[&str], has_module: bool) -> Option<Verdict> {
-    let passed = |whose: &str, instead: &str| {
-        Some(Verdict::Noted(format!(
-            "'{name}' is passed over: it is a setting of {whose}, and {instead}"
+    let ignore = |origin: &str, instead: &str| {
+        Some(Verdict::Warning(format!(
+            "'{name}' is passed over: it is a setting of {origin}, and {instead}"
         )))
     };
     let without = "Slotscope runs without it";
     let has = |names: &str| names.split_ascii_whitespace().any(|known| known == name);
-    if let Some((whose, _)) = TUNING.iter().find(|(_, names)| has(names)) {
-        return passed(whose, without);
+    if let Some((origin, _)) = TUNING.iter().find(|(_, names)| has(names)) {
+        return ignore(origin, without);
     }
-    if let Some((_, whose, instead)) = NOTICED.iter().find(|(known, ..)| *known == name) {
-        return passed(whose, instead);
+    if let Some((_, origin, instead)) = USER_VISIBLE.iter().find(|(known, ..)| *known == name) {
+        return ignore(origin, instead);
     }
-    if let Some((_, what)) = ESSENTIAL.iter().find(|(known, _)| *known == name) {
+    if let Some((_, feature)) = ESSENTIAL.iter().find(|(known, _)| *known == name) {
         return match values {
-            [no] if no.eq_ignore_ascii_case("no") => passed(KEYDB, without),
+            [no] if no.eq_ignore_ascii_case("no") => ignore(KEYDB, without),
             _ => Some(Verdict::Refused(format!(
-                "'{name}' asks for {what}, which KeyDB has and Slotscope does not: take the line \
+                "'{name}' asks for {feature}, which KeyDB has and Slotscope does not: take the line \
                  out to run a plain server"
             ))),
         };
     }
     let is_name = name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
-    let is_modules = name.contains('.') || MODULE_SETTINGS.iter().any(|s| name.starts_with(s));
-    if has_module && is_name && is_modules && !values.is_empty() {
-        return passed("a module", "Slotscope loads none");
+    let is_module_setting =
+        name.contains('.') || MODULE_SETTINGS.iter().any(|s| name.starts_with(s));
+    if has_module && is_name && is_module_setting && !values.is_empty() {
+        return ignore("a module", "Slotscope loads none");
     }
     None
 }
 
-/// What becomes of a value that only newer servers have; `None` if it is not one of those.
+/// The verdict on a value that only newer servers accept, or `None` for any other value.
 pub(super) fn value(config: &mut Config, name: &str, values: &[&str]) -> Option<Verdict> {
     let [value] = values else { return None };
     let value = value.to_ascii_lowercase();
@@ -161,17 +164,17 @@ pub(super) fn value(config: &mut Config, name: &str, values: &[&str]) -> Option<
         ("maxmemory-policy", "volatile-lrm" | "allkeys-lrm") => "Slotscope evicts no keys",
         _ => return None,
     };
-    Some(Verdict::Noted(format!(
+    Some(Verdict::Warning(format!(
         "'{name} {value}' is passed over: it is from {NEWER}, and {instead}"
     )))
 }
 
-/// What becomes of `loadmodule`. Its arguments may hold a password, so only the file is named.
+/// The verdict on `loadmodule`. Its arguments may hold a password, so only the file is named.
 pub(super) fn module(values: &[&str]) -> Verdict {
     let Some(path) = values.first() else {
         return Verdict::Refused("'loadmodule' takes the file of a module".into());
     };
-    Verdict::Noted(format!(
+    Verdict::Warning(format!(
         "'loadmodule {path}' is passed over: Slotscope loads no modules, so the commands, data types \
          and checks of this one are missing"
     ))

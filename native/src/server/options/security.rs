@@ -1,8 +1,8 @@
 //! Lines that protect a server: renamed commands, users, TLS.
 //!
-//! None of them is passed over without a word. Renamed commands and the password of the default user
-//! are in force; a limit on that user is refused, since without it every client could do more than
-//! the file allows.
+//! None of them is ignored silently. Renamed commands and the default user's password take effect.
+//! A restriction of that user is rejected, because ignoring it would let clients do more than the
+//! file allows.
 
 use sha2::{Digest as _, Sha256};
 use slotscope_core::{
@@ -10,11 +10,11 @@ use slotscope_core::{
     server::command::names_like,
 };
 
-use super::reading::Verdict;
+use super::parser::Verdict;
 
-/// Commands of Redis 8.8 and Valkey 9.1 that Slotscope lacks. With them a typo can be told from a
-/// command that needs no hiding.
-const LACKING: &str = "\
+/// Commands of Redis 8.8 and Valkey 9.1 that Slotscope lacks. Renaming one is harmless, whereas a
+/// typo is an error.
+const UNSUPPORTED_COMMANDS: &str = "\
     arcount ardel ardelrange arget argetrange argrep arinfo arinsert arlastitems arlen armget armset \
     arnext arop arring arscan arseek arset clusterscan commandlog delex delifeq digest fcall fcall_ro \
     geoadd geodist geohash geopos georadius georadius_ro georadiusbymember georadiusbymember_ro \
@@ -24,8 +24,8 @@ const LACKING: &str = "\
     xautoclaim xcfgset xclaim xdel xdelex xgroup xidmprecord xinfo xlen xnack xpending xrange xread \
     xreadgroup xrevrange xsetid xtrim";
 
-/// Rules of a user that take nothing away.
-const OPEN_RULES: [&str; 11] = [
+/// ACL rules that restrict nothing.
+const PERMISSIVE_RULES: [&str; 11] = [
     "on",
     "~*",
     "%rw~*",
@@ -39,42 +39,42 @@ const OPEN_RULES: [&str; 11] = [
     "skip-sanitize-payload",
 ];
 
-/// Takes `rename-command`. The new name is as secret as a password.
+/// Applies `rename-command`. The new name is as secret as a password.
 pub(super) fn rename(renamed: &mut Renamed, values: &[&str]) -> Verdict {
-    let refused = |why: &str| Verdict::Refused(format!("'rename-command': {why}"));
+    let reject = |reason: &str| Verdict::Refused(format!("'rename-command': {reason}"));
     let [old, new] = values else {
-        return refused("it takes a command and its new name, or \"\" for none");
+        return reject("it takes a command and its new name, or \"\" for none");
     };
     let command = |name: &str| match renamed.called(name.as_bytes()) {
-        ResolvedCommand::Instead(usual) => Some(usual),
+        ResolvedCommand::Instead(original) => Some(original),
         ResolvedCommand::Gone => None,
         ResolvedCommand::AsUsual => (names_like(None, name).chain(["sentinel"]))
-            .chain(LACKING.split_ascii_whitespace())
+            .chain(UNSUPPORTED_COMMANDS.split_ascii_whitespace())
             .find(|known| known.eq_ignore_ascii_case(name)),
     };
-    let Some(usual) = command(old) else {
-        return refused("there is no such command, or an earlier line has renamed it");
+    let Some(original) = command(old) else {
+        return reject("there is no such command, or an earlier line has renamed it");
     };
-    if command(new).is_some_and(|other| other != usual) {
-        return refused("another command has the new name already");
+    if command(new).is_some_and(|other| other != original) {
+        return reject("another command has the new name already");
     }
-    renamed.set(usual, new);
-    Verdict::Taken
+    renamed.set(original, new);
+    Verdict::Accepted
 }
 
-/// What becomes of a user beside the default one.
+/// The verdict on a user other than `default`.
 pub(super) fn other_user(values: &[&str]) -> Verdict {
     if values.is_empty() {
         return Verdict::Refused("'user' takes a name and its rules".into());
     }
-    Verdict::Noted(
+    Verdict::Warning(
         "'user' is passed over: Slotscope has the default user only, so this one cannot log in"
             .into(),
     )
 }
 
-/// What the log says of a directive that was taken, if it asks for a protection that is missing.
-pub(super) fn unprotected(config: &Config, name: &str) -> Verdict {
+/// Warns if an accepted directive asks for a protection that Slotscope lacks.
+pub(super) fn warn_if_unenforced(config: &Config, name: &str) -> Verdict {
     let value = || config.value(name).unwrap_or_default();
     let missing = match name {
         "tls-port" if value() != "0" => "Slotscope has no TLS, and does not listen on this port",
@@ -83,23 +83,23 @@ pub(super) fn unprotected(config: &Config, name: &str) -> Verdict {
         "aclfile" if !value().is_empty() => {
             "its users and their limits do NOT apply; only 'requirepass' keeps clients out"
         }
-        _ => return Verdict::Taken,
+        _ => return Verdict::Accepted,
     };
-    Verdict::Noted(format!("'{name}' is passed over: {missing}"))
+    Verdict::Warning(format!("'{name}' is passed over: {missing}"))
 }
 
-/// What `user default` asks for. Servers and sentinels write this line themselves.
+/// The rules of `user default`. Servers and sentinels write this line themselves.
 #[derive(Debug)]
 pub(super) struct DefaultUser {
     is_limited: bool,
-    /// Its passwords, as far as the line spells them out.
+    /// Plain-text passwords.
     passwords: Vec<String>,
-    /// The SHA-256 of the others.
+    /// SHA-256 hashes of passwords.
     hashes: Vec<String>,
 }
 
 impl DefaultUser {
-    /// Reads the words behind its name.
+    /// Parses the rules that follow the user name.
     pub(super) fn read(rules: &[&str]) -> Self {
         let has = |names: &[&str]| {
             rules.iter().any(|rule| names.iter().any(|name| name.eq_ignore_ascii_case(rule)))
@@ -114,7 +114,7 @@ impl DefaultUser {
                 user.passwords.push(password.into());
             } else if let Some(hash) = lower.strip_prefix('#') {
                 user.hashes.push(hash.into());
-            } else if lower != "nopass" && !OPEN_RULES.contains(&lower.as_str()) {
+            } else if lower != "nopass" && !PERMISSIVE_RULES.contains(&lower.as_str()) {
                 user.is_limited = true;
             }
         }
@@ -122,11 +122,11 @@ impl DefaultUser {
         user
     }
 
-    /// Puts its password in force, or says why that cannot be done.
+    /// Applies the user's password, or rejects rules that cannot be enforced.
     pub(super) fn apply(self, config: &mut Config) -> Verdict {
-        let refused = |why: &str| Verdict::Refused(format!("'user default' {why}"));
+        let reject = |reason: &str| Verdict::Refused(format!("'user default' {reason}"));
         if self.is_limited {
-            return refused(
+            return reject(
                 "limits what clients may do, and Slotscope cannot enforce that: take the line out, \
                  and protect the server with 'requirepass' and 'rename-command'",
             );
@@ -138,17 +138,17 @@ impl DefaultUser {
                 Some(password) => config.requirepass.clone_from(password),
                 None if self.hashes.is_empty() => {}
                 None => {
-                    return refused(
+                    return reject(
                         "has only the hash of a password: add that password with 'requirepass'",
                     );
                 }
             }
         }
         if self.passwords.len() + self.hashes.len() > 1 {
-            return Verdict::Noted(
+            return Verdict::Warning(
                 "'user default' has several passwords: only one works here".into(),
             );
         }
-        Verdict::Taken
+        Verdict::Accepted
     }
 }

@@ -1,4 +1,4 @@
-//! Configurations as people have them.
+//! Tests with realistic configuration files.
 
 use slotscope_core::config::ResolvedCommand;
 
@@ -17,7 +17,7 @@ fn the_command_line_wins_over_the_file() {
     fs::write(&more, "cluster-enabled yes\ntimeout 9\n").unwrap();
     let named = path.display().to_string();
     let options =
-        read(&args(&[&named, "--port", "7001", "--save", "", "--bind", "127.0.0.1", "::1"]))
+        parse(&args(&[&named, "--port", "7001", "--save", "", "--bind", "127.0.0.1", "::1"]))
             .unwrap();
     assert_eq!(options.config.port, 7001);
     assert_eq!(options.config.timeout_s, 3);
@@ -29,7 +29,7 @@ fn the_command_line_wins_over_the_file() {
 
 #[test]
 fn errors_say_where() {
-    let refused = |words: &[&str]| read(&args(words)).unwrap_err().to_string();
+    let refused = |words: &[&str]| parse(&args(words)).unwrap_err().to_string();
     assert_eq!(refused(&["--foo", "1"]), "on the command line: unknown directive 'foo'");
     assert!(refused(&["/nonexistent.conf"]).starts_with("/nonexistent.conf"));
     let dir = tempfile::tempdir().unwrap();
@@ -47,8 +47,11 @@ fn errors_say_where() {
 const RENAMED: &str = include_str!("../../../../tests/data/configurations/c01-rename-command.conf");
 const NEWER: &str = include_str!("../../../../tests/data/configurations/c02-newer-default.conf");
 
-/// What a reader makes of a file with these bytes; messages call it `a.conf`.
-fn by(reader: fn(&[String]) -> anyhow::Result<Options>, bytes: &[u8]) -> anyhow::Result<Options> {
+/// Parses a file with these bytes. Messages call it `a.conf`.
+fn parse_with(
+    reader: fn(&[String]) -> anyhow::Result<Options>,
+    bytes: &[u8],
+) -> anyhow::Result<Options> {
     let dir = tempfile::tempdir().unwrap();
     let path = dir.path().join("a.conf").display().to_string();
     fs::write(&path, bytes).unwrap();
@@ -60,11 +63,11 @@ fn by(reader: fn(&[String]) -> anyhow::Result<Options>, bytes: &[u8]) -> anyhow:
 }
 
 fn server(text: &str) -> anyhow::Result<Options> {
-    by(read, text.as_bytes())
+    parse_with(parse, text.as_bytes())
 }
 
 /// The text as editors, Windows and web pages save it.
-fn saved(text: &str) -> Vec<Vec<u8>> {
+fn encodings(text: &str) -> Vec<Vec<u8>> {
     let wide = |text: &str, unit: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(unit).collect();
     let windows = format!("\u{feff}{}", text.replace('\n', "\r\n"));
     vec![
@@ -84,35 +87,36 @@ fn saved(text: &str) -> Vec<Vec<u8>> {
 
 #[test]
 fn it_makes_no_difference_how_a_file_was_saved() {
-    for bytes in saved(RENAMED) {
+    for bytes in encodings(RENAMED) {
         assert_eq!(
-            by(read, &bytes).unwrap().config.renamed.called(b"flushall"),
+            parse_with(parse, &bytes).unwrap().config.renamed.called(b"flushall"),
             ResolvedCommand::Gone
         );
     }
-    let passed = "is passed over: it is a setting of newer servers, and Slotscope runs without it";
-    for bytes in saved(NEWER) {
+    let ignored = "is passed over: it is a setting of newer servers, and Slotscope runs without it";
+    for bytes in encodings(NEWER) {
         assert_eq!(
-            by(read, &bytes).unwrap().notes,
+            parse_with(parse, &bytes).unwrap().notes,
             [
-                format!("a.conf, line 1: 'locale-collate' {passed}"),
-                format!("a.conf, line 2: 'set-max-listpack-entries' {passed}"),
+                format!("a.conf, line 1: 'locale-collate' {ignored}"),
+                format!("a.conf, line 2: 'set-max-listpack-entries' {ignored}"),
             ]
         );
     }
-    for bytes in saved("port 5000\nsentinel monitor m 127.0.0.1 1 1\nsentinel parallel-syncs x 1\n")
+    for bytes in
+        encodings("port 5000\nsentinel monitor m 127.0.0.1 1 1\nsentinel parallel-syncs x 1\n")
     {
-        let refused = by(read_sentinel, &bytes).unwrap_err().to_string();
+        let refused = parse_with(parse_sentinel, &bytes).unwrap_err().to_string();
         assert!(refused.contains("at line 3\n") && refused.contains("No such master"), "{refused}");
     }
 }
 
 #[test]
-fn all_wrong_lines_are_told_at_once() {
+fn all_errors_are_reported_together() {
     let text = "prot 7000\nserver-threads 2\nappendonly yes # safe\nport=1\nactive-replica yes\n\
                 set-max-listpack-entrys 1\ntimeout {{ .Values.timeout }}\nrename-command FLUSHAL \"\"\n";
     let refused = server(text).unwrap_err().to_string();
-    let wanted = [
+    let expected = [
         "7 lines",
         "line 1: unknown directive 'prot': did you mean 'port'?",
         "line 3: 'appendonly': wrong number of arguments (a comment needs a line of its own)",
@@ -122,23 +126,23 @@ fn all_wrong_lines_are_told_at_once() {
         "line 7: 'timeout': wrong number of arguments (a placeholder",
         "line 8: 'rename-command': there is no such command",
     ];
-    assert_eq!(refused.lines().count(), wanted.len(), "{refused}");
-    for (line, wanted) in refused.lines().zip(wanted) {
-        assert!(line.contains(wanted), "{line}");
+    assert_eq!(refused.lines().count(), expected.len(), "{refused}");
+    for (line, expected) in refused.lines().zip(expected) {
+        assert!(line.contains(expected), "{line}");
     }
 }
 
 #[test]
-fn a_sentinel_tells_each_mistake_once() {
+fn a_sentinel_reports_each_error_once() {
     let text = "prot 1\nsentinel monitor m 127.0.0.1 1 0\nsentinel parallel-syncs m 1\n\
                 sentinel monitor n 127.0.0.1 2 1\nsentinel failover-timeout n 0\n";
-    let refused = by(read_sentinel, text.as_bytes()).unwrap_err().to_string();
-    let told: Vec<u32> = (1..=5).filter(|n| refused.contains(&format!("line {n}"))).collect();
-    assert_eq!(told, [1, 2, 5], "{refused}");
+    let refused = parse_with(parse_sentinel, text.as_bytes()).unwrap_err().to_string();
+    let reported: Vec<u32> = (1..=5).filter(|n| refused.contains(&format!("line {n}"))).collect();
+    assert_eq!(reported, [1, 2, 5], "{refused}");
 }
 
 #[test]
-fn what_protects_is_in_force_or_told() {
+fn security_directives_are_enforced_or_reported() {
     for line in [
         "tls-port 6380",
         "tls-cluster yes",
@@ -194,14 +198,14 @@ fn no_message_has_a_password() {
         "sentinel auth-pas m sesame",
         "sentinel sentinel-pass=sesame",
     ] {
-        for reader in [read, read_sentinel] {
-            let said = by(reader, text.as_bytes())
-                .map_or_else(|why| why.to_string(), |ok| ok.notes.concat());
-            assert!(said.contains("line") && !said.contains("sesame"), "{text}: {said}");
+        for reader in [parse, parse_sentinel] {
+            let message = parse_with(reader, text.as_bytes())
+                .map_or_else(|reason| reason.to_string(), |ok| ok.notes.concat());
+            assert!(message.contains("line") && !message.contains("sesame"), "{text}: {message}");
         }
     }
     assert!(
-        !read(&args(&["--requirepass", "sesame", "street"]))
+        !parse(&args(&["--requirepass", "sesame", "street"]))
             .unwrap_err()
             .to_string()
             .contains("sesame")
@@ -214,7 +218,7 @@ fn other_files_get_one_sentence() {
         "It was late, and the ship\nlay in the harbour. Nobody\nsave the cook was awake.\n\nThe \
                  cook's cat\nwas not.\n"
             .repeat(2000);
-    for (bytes, what) in [
+    for (bytes, expected) in [
         (novel.as_bytes(), "a.conf is not a configuration: its lines"),
         (
             b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\x01\0\x08",
@@ -225,9 +229,9 @@ fn other_files_get_one_sentence() {
             "a.conf is a Kubernetes manifest",
         ),
     ] {
-        for reader in [read, read_sentinel] {
-            let said = by(reader, bytes).unwrap_err().to_string();
-            assert!(said.starts_with(what) && !said.contains('\n'), "{said}");
+        for reader in [parse, parse_sentinel] {
+            let message = parse_with(reader, bytes).unwrap_err().to_string();
+            assert!(message.starts_with(expected) && !message.contains('\n'), "{message}");
         }
     }
     assert!(text::read("zeros", io::repeat(0)).unwrap_err().to_string().contains("16 MB"));
@@ -246,7 +250,7 @@ fn a_pattern_includes_files_in_the_order_of_their_names() {
 }
 
 #[test]
-fn no_foreign_name_is_ours_or_stands_twice() {
+fn foreign_names_are_unique_and_unsupported() {
     let mut seen = std::collections::HashSet::new();
     for name in foreign::names() {
         assert!(seen.insert(name) && slotscope_core::config::find(name).is_none(), "{name}");
@@ -256,6 +260,6 @@ fn no_foreign_name_is_ours_or_stands_twice() {
 #[test]
 fn a_sentinel_starts_from_the_file_that_valkey_has_written() {
     let file = include_bytes!("../../../../tests/data/configurations/valkey-sentinel.conf");
-    let options = by(read_sentinel, file).unwrap();
+    let options = parse_with(parse_sentinel, file).unwrap();
     assert_eq!((options.config.port, options.notes.len()), (26_380, 0));
 }

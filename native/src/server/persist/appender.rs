@@ -1,10 +1,9 @@
-//! The thread that appends: everything that changes the append only files happens here, one thing
-//! after the other, so that no two of them can interfere. Only plain appends are done by the loop,
-//! while it has the file ([`super::direct`]).
+//! The AOF thread. All changes to the append only files happen here in sequence, so they cannot
+//! interfere. The event loop does only plain appends, while it holds the file ([`super::direct`]).
 //!
-//! What has gathered while it was busy is written and synced at once: with `appendfsync always`
-//! the writes of all clients share one sync. A write that fails is taken back and tried again; what
-//! came later waits behind it.
+//! Appends that queue up while the thread is busy are written and synced together, so with
+//! `appendfsync always` many clients share one sync. A failed write is truncated away and retried,
+//! and later appends wait for it.
 
 use std::{
     fs::{self, File},
@@ -28,35 +27,34 @@ use tokio::sync::mpsc::UnboundedSender;
 
 use super::{
     Report,
-    direct::{Direct, Shared},
-    folder::{Folder, Open},
+    direct::{DirectWriter, SyncState},
+    folder::{AofDir, OpenIncrement},
     snapshot::{self, Failed},
 };
 use crate::platform::{error_text, fs::truncate};
 
-/// What it is asked for.
+/// A request to the thread.
 #[derive(Debug)]
-pub(super) enum Order {
+pub(super) enum Request {
     /// Append whole commands.
     Append { ticket: u64, bytes: Vec<u8> },
-    /// Another `appendfsync`; whether the sync once a second rests while a snapshot or a rewrite is
-    /// being written; whether files stay that are not in force any more.
-    Policy { fsync: Fsync, rests: bool, keeps_history: bool },
-    /// Begin a new base.
+    /// New values of `appendfsync`, `no-appendfsync-on-rewrite` and `aof-disable-auto-gc`.
+    Policy { fsync: Fsync, no_sync_on_rewrite: bool, keeps_history: bool },
+    /// Start an AOF rewrite.
     Rewrite { job: JobId, dataset: Dataset, appends: bool, cancel: Arc<AtomicBool> },
-    /// The new base is written, or not.
+    /// The rewrite thread has finished.
     BaseWritten(Base),
     /// Write out, sync and close.
     Close,
-    /// Write out and sync, then say so.
+    /// Write out and sync, then signal the sender.
     Flush(Sender<()>),
-    /// The loop has begun to write: a sync will be due.
+    /// The event loop has appended directly, so a sync will be due.
     Dirty,
-    /// The loop gives the file back; so far it is good.
-    GiveBack(u64),
+    /// The event loop returns the file, with its valid length.
+    ReturnFile(u64),
 }
 
-/// A new base.
+/// The result of writing a new base file.
 #[derive(Debug)]
 pub(super) struct Base {
     job: JobId,
@@ -69,80 +67,80 @@ pub(super) struct Base {
 /// The state of the thread.
 #[derive(Debug)]
 pub(super) struct Appender {
-    pub folder: Folder,
+    pub folder: AofDir,
     pub policy: Fsync,
-    rests: bool,
+    no_sync_on_rewrite: bool,
     /// How many snapshots and rewrites are being written.
-    busy: Arc<AtomicUsize>,
-    /// What is appended to, and how far it is good.
+    active_jobs: Arc<AtomicUsize>,
+    /// The current increment file, and its valid length.
     pub open: Option<(File, u64)>,
     /// `open` is the temporary increment of a first rewrite.
     temporary: bool,
-    /// Not written yet.
+    /// Appends that are not written yet.
     pending: Vec<u8>,
-    /// The number of the last of them.
+    /// The sequence number of the last append.
     ticket: u64,
-    /// Written here and not synced.
+    /// Whether this thread has written since the last sync.
     unsynced: bool,
-    /// It is not the loop that appends.
-    owns: bool,
-    /// How many orders of the loop were obeyed.
-    seen: u64,
-    shared: Arc<Shared>,
+    /// False while the event loop appends directly.
+    owns_file: bool,
+    /// The number of requests received from the event loop.
+    requests_seen: u64,
+    shared: Arc<SyncState>,
     synced_at: Instant,
     failing: bool,
-    orders: Sender<Order>,
+    requests: Sender<Request>,
     reports: UnboundedSender<Report>,
 }
 
 /// How long after a failed write the next one is tried.
-const RETRY: Duration = Duration::from_secs(1);
+const RETRY_DELAY: Duration = Duration::from_secs(1);
 /// `appendfsync everysec`.
 const SYNC_EVERY: Duration = Duration::from_secs(1);
-/// Nothing is due: any time will do.
-const IDLE: Duration = Duration::from_secs(3600);
+/// The timeout when nothing is due. Any long time works.
+const IDLE_TIMEOUT: Duration = Duration::from_secs(3600);
 
 impl Appender {
     /// Appends to `open`, in this folder.
     pub(super) fn new(
-        folder: Folder,
+        folder: AofDir,
         policy: Fsync,
         open: Option<(File, u64)>,
-        busy: Arc<AtomicUsize>,
-        shared: Arc<Shared>,
-        orders: Sender<Order>,
+        active_jobs: Arc<AtomicUsize>,
+        shared: Arc<SyncState>,
+        requests: Sender<Request>,
         reports: UnboundedSender<Report>,
     ) -> Self {
         Self {
             folder,
             policy,
-            rests: false,
-            busy,
+            no_sync_on_rewrite: false,
+            active_jobs,
             open,
             temporary: false,
             pending: Vec::new(),
             ticket: 0,
             unsynced: false,
-            owns: true,
-            seen: 0,
+            owns_file: true,
+            requests_seen: 0,
             shared,
             synced_at: Instant::now(),
             failing: false,
-            orders,
+            requests,
             reports,
         }
     }
 
-    /// Runs until no more orders can come.
-    pub(super) fn run(mut self, orders: &Receiver<Order>) {
+    /// Runs until the channel closes.
+    pub(super) fn run(mut self, requests: &Receiver<Request>) {
         loop {
-            match orders.recv_timeout(self.patience()) {
-                Ok(order) => self.obey(order),
+            match requests.recv_timeout(self.next_timeout()) {
+                Ok(request) => self.handle(request),
                 Err(RecvTimeoutError::Timeout) => {}
                 Err(RecvTimeoutError::Disconnected) => return,
             }
-            while let Ok(order) = orders.try_recv() {
-                self.obey(order);
+            while let Ok(request) = requests.try_recv() {
+                self.handle(request);
             }
             self.write();
             self.sync_if_due();
@@ -150,40 +148,44 @@ impl Appender {
         }
     }
 
-    /// Lets the loop write, if there is nothing left to do before it.
+    /// Offers the file to the event loop for direct writes, if nothing is pending.
     fn offer(&mut self) {
-        if !self.owns || self.policy == Fsync::Always || self.failing || !self.pending.is_empty() {
+        if !self.owns_file
+            || self.policy == Fsync::Always
+            || self.failing
+            || !self.pending.is_empty()
+        {
             return;
         }
-        let Some((file, good)) = &self.open else { return };
-        // Without another handle things stay as they are.
+        let Some((file, valid_len)) = &self.open else { return };
+        // If the handle cannot be cloned, this thread keeps writing.
         let Ok(file) = file.try_clone() else { return };
-        let direct = Direct::new(file, *good);
-        self.owns = false;
-        self.report(Report::Offer(direct, self.seen));
+        let direct = DirectWriter::new(file, *valid_len);
+        self.owns_file = false;
+        self.report(Report::Offer(direct, self.requests_seen));
     }
 
     fn is_unsynced(&self) -> bool {
         self.unsynced || self.shared.is_dirty()
     }
 
-    fn patience(&self) -> Duration {
+    fn next_timeout(&self) -> Duration {
         if self.failing {
-            RETRY
+            RETRY_DELAY
         } else if self.is_unsynced() && self.policy != Fsync::No {
             SYNC_EVERY.saturating_sub(self.synced_at.elapsed())
         } else {
-            IDLE
+            IDLE_TIMEOUT
         }
     }
 
-    fn obey(&mut self, order: Order) {
-        let is_own = matches!(order, Order::BaseWritten(_));
-        self.seen += u64::from(!is_own);
-        // The loop gives the file back before any order but `Dirty`.
-        self.owns |= !is_own && !matches!(order, Order::Dirty);
-        match order {
-            Order::Append { ticket, bytes } => {
+    fn handle(&mut self, request: Request) {
+        let is_internal = matches!(request, Request::BaseWritten(_));
+        self.requests_seen += u64::from(!is_internal);
+        // The event loop returns the file before any request except `Dirty`.
+        self.owns_file |= !is_internal && !matches!(request, Request::Dirty);
+        match request {
+            Request::Append { ticket, bytes } => {
                 if self.pending.is_empty() {
                     self.pending = bytes;
                 } else {
@@ -191,31 +193,31 @@ impl Appender {
                 }
                 self.ticket = ticket;
             }
-            Order::Dirty => {}
-            Order::GiveBack(good) => {
+            Request::Dirty => {}
+            Request::ReturnFile(valid_len) => {
                 if let Some((_, length)) = &mut self.open {
-                    *length = good;
+                    *length = valid_len;
                 }
             }
-            Order::Policy { fsync, rests, keeps_history } => {
-                (self.policy, self.rests) = (fsync, rests);
+            Request::Policy { fsync, no_sync_on_rewrite, keeps_history } => {
+                (self.policy, self.no_sync_on_rewrite) = (fsync, no_sync_on_rewrite);
                 self.folder.keeps_history = keeps_history;
                 for line in self.folder.delete_history() {
-                    self.say(Level::Notice, line);
+                    self.log(Level::Notice, line);
                 }
             }
-            Order::Rewrite { job, dataset, appends, cancel } => {
+            Request::Rewrite { job, dataset, appends, cancel } => {
                 self.rewrite(job, dataset, appends, cancel);
             }
-            Order::BaseWritten(base) => self.base_written(base),
-            Order::Close => {
+            Request::BaseWritten(base) => self.finish_rewrite(base),
+            Request::Close => {
                 self.write();
                 self.sync();
                 self.open = None;
                 if std::mem::take(&mut self.temporary) {
                     let name = self.folder.temp_increment();
                     drop(fs::remove_file(self.folder.file(&name)));
-                    self.say(
+                    self.log(
                         Level::Notice,
                         format!("Removing the temp incr aof file {name} in the background"),
                     );
@@ -224,7 +226,7 @@ impl Appender {
                 self.failing = false;
                 self.report(Report::Synced(self.ticket));
             }
-            Order::Flush(done) => {
+            Request::Flush(done) => {
                 self.write();
                 self.sync();
                 let _ = done.send(());
@@ -232,42 +234,42 @@ impl Appender {
         }
     }
 
-    /// Writes what is pending. What cannot be written whole is taken back.
+    /// Writes the pending appends. A partial write is truncated away.
     fn write(&mut self) {
         if self.pending.is_empty() {
             return;
         }
-        let Some((file, good)) = &mut self.open else {
-            // It was closed: nobody waits for what came behind that.
+        let Some((file, valid_len)) = &mut self.open else {
+            // The AOF was closed, so later appends are dropped and release their replies.
             self.pending.clear();
             self.report(Report::Synced(self.ticket));
             return;
         };
         match file.write_all(&self.pending) {
             Ok(()) => {
-                *good += self.pending.len() as u64;
+                *valid_len += self.pending.len() as u64;
                 self.pending.clear();
                 // Frees the memory of a burst.
                 self.pending.shrink_to(1 << 20);
                 self.unsynced = true;
                 if std::mem::take(&mut self.failing) {
-                    self.report(Report::Works);
+                    self.report(Report::Recovered);
                 }
                 if self.policy == Fsync::No {
                     self.report(Report::Synced(self.ticket));
                 }
             }
             Err(error) => {
-                let taken_back = truncate(file, *good);
-                if let Err(error) = taken_back {
+                let truncated = truncate(file, *valid_len);
+                if let Err(error) = truncated {
                     let line = format!(
                         "Could not remove short write from the append-only file.  Redis may \
                          refuse to load the AOF the next time it starts.  ftruncate: {}",
                         error_text(&error)
                     );
-                    self.say(Level::Warning, line);
+                    self.log(Level::Warning, line);
                 }
-                self.failed(&error);
+                self.report_failure(&error);
             }
         }
     }
@@ -276,8 +278,9 @@ impl Appender {
         let due = match self.policy {
             Fsync::Always => true,
             Fsync::EverySecond => {
-                let rests = self.rests && self.busy.load(Ordering::Relaxed) > 0;
-                self.synced_at.elapsed() >= SYNC_EVERY && !rests
+                let no_sync_on_rewrite =
+                    self.no_sync_on_rewrite && self.active_jobs.load(Ordering::Relaxed) > 0;
+                self.synced_at.elapsed() >= SYNC_EVERY && !no_sync_on_rewrite
             }
             Fsync::No => false,
         };
@@ -296,7 +299,7 @@ impl Appender {
             Ok(()) => {
                 self.unsynced = false;
                 if self.pending.is_empty() && std::mem::take(&mut self.failing) {
-                    self.report(Report::Works);
+                    self.report(Report::Recovered);
                 }
                 if self.pending.is_empty() {
                     self.report(Report::Synced(self.ticket));
@@ -304,12 +307,12 @@ impl Appender {
             }
             Err(error) => {
                 self.unsynced = true;
-                self.failed(&error);
+                self.report_failure(&error);
             }
         }
     }
 
-    fn failed(&mut self, error: &io::Error) {
+    fn report_failure(&mut self, error: &io::Error) {
         if !std::mem::replace(&mut self.failing, true) {
             self.report(Report::Failed(error_text(error)));
         }
@@ -324,19 +327,19 @@ impl Appender {
         }
         let pid = std::process::id();
         let line = format!("Background append only file rewriting started by pid {pid}");
-        self.say(Level::Notice, line);
-        let orders = self.orders.clone();
+        self.log(Level::Notice, line);
+        let requests = self.requests.clone();
         let temp = format!("temp-rewriteaof-bg-{pid}-{}.aof", job.0);
         let form = dataset.form;
         let started = thread::Builder::new().name("aof rewrite".into()).spawn({
-            let busy = Arc::clone(&self.busy);
+            let active_jobs = Arc::clone(&self.active_jobs);
             move || {
-                busy.fetch_add(1, Ordering::Relaxed);
+                active_jobs.fetch_add(1, Ordering::Relaxed);
                 let result = snapshot::write(&dataset, Path::new(&temp), &cancel);
                 drop(dataset);
-                busy.fetch_sub(1, Ordering::Relaxed);
+                active_jobs.fetch_sub(1, Ordering::Relaxed);
                 let base = Base { job, temp, form, cancel, result };
-                drop(orders.send(Order::BaseWritten(base)));
+                drop(requests.send(Request::BaseWritten(base)));
             }
         });
         if let Err(error) = started {
@@ -344,9 +347,9 @@ impl Appender {
         }
     }
 
-    /// What is appended from here on goes into a new file.
+    /// Switches later appends to a new increment file.
     fn begin_rewrite(&mut self, appends: bool) -> io::Result<()> {
-        self.folder.make()?;
+        self.folder.create()?;
         if !appends {
             return Ok(());
         }
@@ -359,14 +362,14 @@ impl Appender {
         let (file, name) = self.folder.new_increment(temporary)?;
         self.open = Some((file, 0));
         self.temporary = temporary;
-        self.say(Level::Notice, format!("Creating AOF incr file {name} on background rewrite"));
+        self.log(Level::Notice, format!("Creating AOF incr file {name} on background rewrite"));
         Ok(())
     }
 
-    fn base_written(&mut self, base: Base) {
+    fn finish_rewrite(&mut self, base: Base) {
         let Base { job, temp, form, cancel, result } = base;
         let bytes = match result {
-            // Given up after its last byte: what is appended now may be another history.
+            // Cancelled after it was written. Current appends may belong to a different dataset.
             Ok(_) if cancel.load(Ordering::Relaxed) => {
                 drop(fs::remove_file(&temp));
                 return;
@@ -378,20 +381,20 @@ impl Appender {
                 return;
             }
         };
-        self.say(Level::Notice, format!("Successfully created the temporary AOF base file {temp}"));
-        self.say(Level::Notice, "Background AOF rewrite terminated with success".into());
+        self.log(Level::Notice, format!("Successfully created the temporary AOF base file {temp}"));
+        self.log(Level::Notice, "Background AOF rewrite terminated with success".into());
         self.write();
         self.sync();
         let open = match (&self.open, self.temporary) {
-            (None, _) => Open::Nothing,
-            (Some(_), true) => Open::Temporary,
-            (Some(_), false) => Open::Listed,
+            (None, _) => OpenIncrement::Nothing,
+            (Some(_), true) => OpenIncrement::Temporary,
+            (Some(_), false) => OpenIncrement::Listed,
         };
         match self.folder.finish_rewrite(&temp, form, open) {
             Ok(lines) => {
                 self.temporary = false;
                 for line in lines {
-                    self.say(Level::Notice, line);
+                    self.log(Level::Notice, line);
                 }
                 self.report(Report::Rewritten(job, Ok(bytes)));
             }
@@ -402,12 +405,12 @@ impl Appender {
         }
     }
 
-    fn say(&self, level: Level, line: String) {
+    fn log(&self, level: Level, line: String) {
         self.report(Report::Line(level, line));
     }
 
     fn report(&self, report: Report) {
-        // The loop has ended: nobody listens, and nothing depends on it.
+        // Sending fails only after the event loop has ended.
         drop(self.reports.send(report));
     }
 }

@@ -1,14 +1,12 @@
-//! Writing to the append only file from the loop itself, before a reply leaves.
+//! Appends to the AOF from the event loop itself, before replies are sent.
 //!
-//! With `appendfsync everysec` or `no` what was answered must survive the death of the process, so
-//! the operating system must have it by then. A write to a file is a copy of memory; only a sync
-//! waits for the disk, and that stays with the thread ([`super::appender`]). As in Redis, nothing
-//! is written while the thread syncs: some file systems would block the loop until it is done. What
-//! gathers meanwhile is written right after.
+//! With `appendfsync everysec` or `no`, an acknowledged write must survive a process crash, so the
+//! operating system must have it before the reply. A write only copies memory. The sync, which
+//! waits for the disk, stays on the AOF thread ([`super::appender`]). As in Redis, writes are
+//! postponed during a sync, because some file systems would block them.
 //!
-//! The loop and the thread never write in turns: the thread *offers* the file when it has nothing
-//! to write, and the loop *gives it back* before it asks for something that changes files, or when
-//! a write fails; the thread knows how to try again.
+//! Only one side writes at a time. The thread *offers* the file when it is idle. The loop *returns*
+//! it before any request that changes files, and after a failed write, which the thread retries.
 
 use std::{
     fs::File,
@@ -18,20 +16,20 @@ use std::{
 
 use crate::platform::fs::truncate;
 
-/// What the loop and the thread share without waking each other.
+/// State that the event loop and the AOF thread share without messages.
 #[derive(Debug, Default)]
-pub(super) struct Shared {
-    /// The thread syncs at this moment.
+pub(super) struct SyncState {
+    /// Whether a sync is in progress.
     pub syncing: AtomicBool,
-    /// The loop has written something that is not synced; it is the thread that clears it.
+    /// Set by the loop after a write, and cleared by the thread before a sync.
     dirty: AtomicBool,
     /// The number of the last append that the loop has written.
     written: AtomicU64,
 }
 
-impl Shared {
-    /// The loop has written up to `ticket`; true if the thread has to be told.
-    pub(super) fn wrote(&self, ticket: u64) -> bool {
+impl SyncState {
+    /// Records a direct write up to `ticket`. Returns true if the thread must be notified.
+    pub(super) fn record_write(&self, ticket: u64) -> bool {
         self.written.store(ticket, Ordering::Release);
         !self.dirty.swap(true, Ordering::AcqRel)
     }
@@ -41,43 +39,43 @@ impl Shared {
         self.dirty.load(Ordering::Acquire)
     }
 
-    /// A sync begins: up to which append it covers what the loop wrote.
+    /// Marks the start of a sync, and returns the last ticket that it covers.
     pub(super) fn begin_sync(&self) -> u64 {
         self.syncing.store(true, Ordering::Release);
         self.dirty.store(false, Ordering::Release);
         self.written.load(Ordering::Acquire)
     }
 
-    /// It has ended.
+    /// Marks the end of a sync.
     pub(super) fn end_sync(&self) {
         self.syncing.store(false, Ordering::Release);
     }
 }
 
-/// The file, while the loop has it.
+/// The increment file, while the event loop holds it.
 #[derive(Debug)]
-pub(in crate::server) struct Direct {
+pub(in crate::server) struct DirectWriter {
     file: File,
-    /// How far it is good.
-    pub good: u64,
+    /// The length up to the last complete command.
+    pub valid_len: u64,
 }
 
-impl Direct {
+impl DirectWriter {
     /// Takes the file over.
-    pub(super) const fn new(file: File, good: u64) -> Self {
-        Self { file, good }
+    pub(super) const fn new(file: File, valid_len: u64) -> Self {
+        Self { file, valid_len }
     }
 
-    /// Appends whole commands; what cannot be written whole is taken back.
+    /// Appends complete commands. A partial write is truncated away.
     pub(super) fn write(&mut self, bytes: &[u8]) -> io::Result<()> {
         match self.file.write_all(bytes) {
             Ok(()) => {
-                self.good += bytes.len() as u64;
+                self.valid_len += bytes.len() as u64;
                 Ok(())
             }
             Err(error) => {
-                // The thread tries the same again, and says so if it cannot either.
-                drop(truncate(&mut self.file, self.good));
+                // The thread retries the write, and reports a failure to truncate.
+                drop(truncate(&mut self.file, self.valid_len));
                 Err(error)
             }
         }

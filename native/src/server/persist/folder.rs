@@ -1,8 +1,7 @@
-//! The folder of the append only files: its manifest, its files, and how they change so that a
-//! crash at any point leaves a log that can be loaded.
+//! The AOF directory and its manifest. A crash at any point leaves files that can be loaded.
 //!
-//! A file is whole and synced before the manifest names it, the manifest is replaced by renaming,
-//! and what it no longer names is deleted last.
+//! A file is complete and synced before the manifest lists it, the manifest is replaced by a
+//! rename, and obsolete files are deleted last.
 
 use std::{
     fs::{self, File},
@@ -17,47 +16,51 @@ use crate::platform::{
     fs::{open_for_append, rename, sync_parent},
 };
 
-/// The folder and what its manifest says.
+/// The AOF directory.
 #[derive(Debug)]
-pub(super) struct Folder {
-    /// Where it is.
+pub(super) struct AofDir {
+    /// `appenddirname`.
     pub path: PathBuf,
     /// `appendfilename`.
     pub stem: String,
-    /// What is in force, as it stands on disk.
+    /// The manifest as it is on disk.
     pub manifest: Manifest,
-    /// Files that are no longer in force are kept (`aof-disable-auto-gc`).
+    /// Whether obsolete files are kept (`aof-disable-auto-gc`).
     pub keeps_history: bool,
 }
 
-/// Why the folder cannot be used: one line for the log each.
+/// Why the manifest cannot be read, as log lines.
 #[derive(Debug)]
-pub(super) struct Unusable(pub Vec<String>);
+pub(super) struct ManifestError(pub Vec<String>);
 
-impl Folder {
+impl AofDir {
     /// Reads the manifest, if there is one. Nothing is made or changed.
-    pub(super) fn open(config: &Config) -> Result<Self, Unusable> {
+    pub(super) fn open(config: &Config) -> Result<Self, ManifestError> {
         let path = PathBuf::from(&config.appenddirname);
         let stem = config.appendfilename.clone();
         let keeps_history = keeps_history(config);
         let mut folder = Self { path, stem, manifest: Manifest::default(), keeps_history };
-        let named = folder.manifest_path();
-        let text = match fs::read(&named) {
+        let manifest_path = folder.manifest_path();
+        let text = match fs::read(&manifest_path) {
             Ok(bytes) => bytes,
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(folder),
             Err(error) => {
-                return Err(Unusable(vec![format!(
+                return Err(ManifestError(vec![format!(
                     "Fatal error: can't open the AOF manifest file {} for reading: {}",
-                    named.display(),
+                    manifest_path.display(),
                     error_text(&error)
                 )]));
             }
         };
         let text = String::from_utf8_lossy(&text);
         folder.manifest = Manifest::parse(&text).map_err(|error| {
-            Unusable(vec![
+            ManifestError(vec![
                 "*** FATAL AOF MANIFEST FILE ERROR ***".into(),
-                format!("Reading the manifest file {}, at line {}", named.display(), error.line),
+                format!(
+                    "Reading the manifest file {}, at line {}",
+                    manifest_path.display(),
+                    error.line
+                ),
                 format!(">>> '{}'", error.text),
                 error.what.into(),
             ])
@@ -74,14 +77,14 @@ impl Folder {
         self.path.join(name)
     }
 
-    /// The file that a log goes into until its first rewrite has ended.
+    /// The name of the increment that is used until the first rewrite finishes.
     pub(super) fn temp_increment(&self) -> String {
         format!("temp-{}.incr", self.stem)
     }
 
-    /// An increment with data that no manifest names is the rest of a log whose manifest was lost: it is the
-    /// error. (A base alone is what a crash leaves before the first manifest.)
-    pub(super) fn has_no_strays(&self) -> Result<(), PathBuf> {
+    /// Fails with the path of a non-empty increment, which means that the manifest was lost. A base
+    /// alone is fine: a crash before the first manifest leaves one.
+    pub(super) fn check_no_orphans(&self) -> Result<(), PathBuf> {
         let increment = format!("{}.", self.stem);
         let is_stray = |path: &PathBuf| {
             let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
@@ -92,39 +95,39 @@ impl Folder {
         files.filter_map(|file| Some(file.ok()?.path())).find(is_stray).map_or(Ok(()), Err)
     }
 
-    /// Makes the folder, unless it is there.
-    pub(super) fn make(&self) -> io::Result<()> {
+    /// Creates the directory, if it does not exist.
+    pub(super) fn create(&self) -> io::Result<()> {
         match fs::create_dir(&self.path) {
             Err(error) if error.kind() == io::ErrorKind::AlreadyExists => Ok(()),
-            made => made.and_then(|()| sync_parent(&self.path)),
+            created => created.and_then(|()| sync_parent(&self.path)),
         }
     }
 
-    /// Puts another manifest in force, durably.
+    /// Replaces the manifest, durably.
     pub(super) fn adopt(&mut self, manifest: Manifest) -> io::Result<()> {
-        let named = self.manifest_path();
+        let manifest_path = self.manifest_path();
         let temp = self.path.join(format!("temp-{}.manifest", self.stem));
         let written = File::create(&temp).and_then(|mut file| {
             file.write_all(manifest.print().as_bytes())?;
             file.sync_all()
         });
-        let placed = written.and_then(|()| rename(&temp, &named));
-        if placed.is_err() {
+        let renamed = written.and_then(|()| rename(&temp, &manifest_path));
+        if renamed.is_err() {
             drop(fs::remove_file(&temp));
         }
-        placed?;
+        renamed?;
         self.manifest = manifest;
-        sync_parent(&named)
+        sync_parent(&manifest_path)
     }
 
-    /// A log from before 7.0 in the working directory becomes the base; returns its name, if there
-    /// is one. Safe to repeat after a crash in the middle.
+    /// Makes a pre-7.0 AOF in the working directory the base, and returns its name. Safe to repeat
+    /// after a crash.
     pub(super) fn migrate(&mut self) -> io::Result<Option<String>> {
         let old = PathBuf::from(&self.stem);
         if !old.is_file() {
             return Ok(None);
         }
-        let half_done = match &self.manifest.base {
+        let needs_migration = match &self.manifest.base {
             None => self.manifest.increments.is_empty(),
             Some(base) => {
                 self.manifest.increments.is_empty()
@@ -132,10 +135,10 @@ impl Folder {
                     && !self.file(&base.name).exists()
             }
         };
-        if !half_done {
+        if !needs_migration {
             return Ok(None);
         }
-        self.make()?;
+        self.create()?;
         let mut manifest = Manifest::default();
         manifest.adopt(&self.stem);
         self.adopt(manifest)?;
@@ -145,8 +148,7 @@ impl Folder {
         Ok(Some(self.stem.clone()))
     }
 
-    /// Makes an empty file for what is appended from here on; in the manifest unless it is the
-    /// temporary one of a first rewrite.
+    /// Creates an empty increment, and adds it to the manifest unless it is `temporary`.
     pub(super) fn new_increment(&mut self, temporary: bool) -> io::Result<(File, String)> {
         if temporary {
             let name = self.temp_increment();
@@ -159,7 +161,7 @@ impl Folder {
         Ok((file, name))
     }
 
-    /// Opens the newest increment to go on with it: the file, its length, its name.
+    /// Opens the newest increment for appending. Returns the file, its length and its name.
     pub(super) fn last_increment(&self) -> io::Result<Option<(File, u64, String)>> {
         let Some(last) = self.manifest.increments.last() else { return Ok(None) };
         let file = open_for_append(&self.file(&last.name))?;
@@ -167,22 +169,23 @@ impl Folder {
         Ok(Some((file, length, last.name.clone())))
     }
 
-    /// A finished base takes its place: `temp` becomes the base, everything older history, and a
-    /// temporary increment a real one. The lines for the log.
+    /// Makes `temp` the base, marks older files as history, and makes a temporary increment
+    /// permanent. Returns log lines.
     pub(super) fn finish_rewrite(
         &mut self,
         temp: &str,
         form: DatasetForm,
-        open: Open,
+        open: OpenIncrement,
     ) -> io::Result<Vec<String>> {
         let mut lines = Vec::new();
         let mut manifest = self.manifest.clone();
         let is_rdb = form == DatasetForm::Rdb;
-        let base = manifest.replace_base(&self.stem, is_rdb, open == Open::Listed).name.clone();
+        let base =
+            manifest.replace_base(&self.stem, is_rdb, open == OpenIncrement::Listed).name.clone();
         rename(temp, self.file(&base))?;
         lines.push(format!("Successfully renamed the temporary AOF base file {temp} into {base}"));
         let mut increment = None;
-        if open == Open::Temporary {
+        if open == OpenIncrement::Temporary {
             let name = manifest.add_increment(&self.stem).name.clone();
             let from = self.temp_increment();
             rename(self.file(&from), self.file(&name))?;
@@ -192,7 +195,7 @@ impl Folder {
             increment = Some((from, name));
         }
         if let Err(error) = self.adopt(manifest) {
-            // The old files are still in force: what is open goes on as it was.
+            // The old manifest still applies, so undo the renames.
             drop(fs::remove_file(self.file(&base)));
             if let Some((from, name)) = increment {
                 drop(rename(self.file(&name), self.file(&from)));
@@ -203,8 +206,7 @@ impl Folder {
         Ok(lines)
     }
 
-    /// Deletes what is not in force any more; the lines for the log. What cannot be deleted is
-    /// tried again at the next start.
+    /// Deletes obsolete files, and returns log lines. Failures are retried at the next start.
     pub(super) fn delete_history(&mut self) -> Vec<String> {
         if self.manifest.history.is_empty() || self.keeps_history {
             return Vec::new();
@@ -222,21 +224,21 @@ impl Folder {
         lines
     }
 
-    /// Bytes of all files in force.
+    /// The total size of the base and increments.
     pub(super) fn bytes(&self) -> u64 {
         let length = |name: &str| fs::metadata(self.file(name)).map_or(0, |found| found.len());
         self.manifest.files().map(|file| length(&file.name)).sum()
     }
 }
 
-/// What is appended to while a rewrite ends.
+/// The increment that is open when a rewrite finishes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Open {
-    /// Nothing.
+pub(super) enum OpenIncrement {
+    /// The AOF is off.
     Nothing,
     /// The newest increment of the manifest.
     Listed,
-    /// The temporary one.
+    /// The temporary increment of a first rewrite.
     Temporary,
 }
 

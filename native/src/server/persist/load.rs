@@ -1,14 +1,14 @@
-//! Reading the dataset from disk, while clients have to wait.
+//! Loads the dataset from disk.
 //!
-//! It is read in slices: between two of them the loop serves clients, and the node replies that it
-//! is loading. What is read within the first moment is there before clients get in.
+//! Files are read in chunks. Between chunks the event loop runs, and clients get LOADING errors. A
+//! small dataset is loaded before any client is accepted.
 //!
-//! Differs from Redis: with `appendonly yes` and no append only file, Redis 7.0 begins empty, and writes that
-//! over the snapshot when it ends. Here the snapshot is loaded, and the new log begins with it.
+//! Differs from Redis: with `appendonly yes` and no AOF, Redis 7.0 starts empty, and overwrites the
+//! snapshot at shutdown. Slotscope loads the snapshot, and makes it the base of the new AOF.
 //!
-//! Nothing is changed before everything is read, with one exception that a crash explains: the last
-//! file of a log may end in the middle of a command, and is cut there if `aof-load-truncated`
-//! allows it. Damage ends the start with file and offset.
+//! No file changes before everything is read, with one exception: after a crash, the last AOF file
+//! may end within a command, and is truncated if `aof-load-truncated` allows it. Other damage
+//! aborts the start, with the file and offset.
 
 use std::{
     fs::{self, File, OpenOptions},
@@ -31,7 +31,7 @@ use tokio::{task, time};
 
 use super::{
     super::driver::Driver,
-    folder::{Folder, Unusable},
+    folder::{AofDir, ManifestError},
     snapshot::{self, Failed},
 };
 use crate::{
@@ -40,25 +40,25 @@ use crate::{
 };
 
 /// The most that is read at once.
-const PIECE: usize = 256 << 10;
-/// No client is accepted before: most datasets are small, so their clients need not wait.
-const FIRST_TURN: Duration = Duration::from_millis(50);
-/// After that, others run this often.
-const TURN: Duration = Duration::from_millis(5);
+const CHUNK_BYTES: usize = 256 << 10;
+/// Loading does not yield before this time, so clients of a small dataset never see LOADING.
+const FIRST_YIELD: Duration = Duration::from_millis(50);
+/// After that, loading yields this often.
+const YIELD_INTERVAL: Duration = Duration::from_millis(5);
 
-/// What the start found: where the log is, and what is appended to.
+/// The AOF directory after loading, and the increment to append to.
 #[derive(Debug)]
-pub(crate) struct Start {
-    pub(super) folder: Folder,
+pub(crate) struct LoadedAof {
+    pub(super) folder: AofDir,
     pub(super) open: Option<(File, u64)>,
 }
 
-/// Why the start ends: lines for the log, the last of them says that it does.
+/// Why loading failed, as log lines. The last one is the fatal message.
 #[derive(Debug)]
 pub(crate) struct LoadError(pub Vec<String>);
 
-impl From<Unusable> for LoadError {
-    fn from(Unusable(lines): Unusable) -> Self {
+impl From<ManifestError> for LoadError {
+    fn from(ManifestError(lines): ManifestError) -> Self {
         Self(lines)
     }
 }
@@ -67,19 +67,22 @@ fn fatal(line: String) -> LoadError {
     LoadError(vec![line])
 }
 
-/// Loads the dataset of a node that has just been made, and opens its log.
-pub(crate) async fn at_start(driver: &Rc<Driver>, has_data: bool) -> Result<Start, LoadError> {
+/// Loads the dataset of a new node, and opens its AOF.
+pub(crate) async fn load_at_startup(
+    driver: &Rc<Driver>,
+    has_data: bool,
+) -> Result<LoadedAof, LoadError> {
     let config = driver.config(Config::clone);
-    let mut loading = Loading { driver, turn: Some(Instant::now() + FIRST_TURN), keys: 0 };
-    let mut folder = Folder::open(&config)?;
+    let mut loader = Loader { driver, yield_at: Some(Instant::now() + FIRST_YIELD), keys: 0 };
+    let mut folder = AofDir::open(&config)?;
     if !has_data {
-        return Ok(Start { folder, open: None });
+        return Ok(LoadedAof { folder, open: None });
     }
     if !config.appendonly {
-        loading.begin(fs::metadata(&config.dbfilename).map_or(0, |file| file.len()));
-        loading.snapshot(&config).await?;
-        loading.end(Loaded::WithoutAof);
-        return Ok(Start { folder, open: None });
+        loader.begin(fs::metadata(&config.dbfilename).map_or(0, |file| file.len()));
+        loader.load_snapshot(&config).await?;
+        loader.end(Loaded::WithoutAof);
+        return Ok(LoadedAof { folder, open: None });
     }
     if let Some(name) = folder.migrate().map_err(|error| {
         fatal(format!(
@@ -95,66 +98,66 @@ pub(crate) async fn at_start(driver: &Rc<Driver>, has_data: bool) -> Result<Star
         ));
     }
     if folder.manifest.is_empty() {
-        // The snapshot is all that there is: a server that kept no log has left it.
-        folder.has_no_strays().map_err(|stray| lost_manifest(&folder, &stray))?;
-        loading.begin(fs::metadata(&config.dbfilename).map_or(0, |file| file.len()));
+        // There may be a snapshot from a server that ran without an AOF.
+        folder.check_no_orphans().map_err(|stray| lost_manifest(&folder, &stray))?;
+        loader.begin(fs::metadata(&config.dbfilename).map_or(0, |file| file.len()));
         if Path::new(&config.dbfilename).is_file() {
             driver.log.notice(&format!(
                 "There is no append only file yet, but the snapshot {}: its keys are loaded, and the append only \
                  file begins with them.",
                 config.dbfilename
             ));
-            loading.snapshot(&config).await?;
+            loader.load_snapshot(&config).await?;
         }
     } else {
-        loading.begin(folder.bytes());
-        loading.log_files(&folder, &config).await?;
+        loader.begin(folder.bytes());
+        loader.load_aof(&folder, &config).await?;
     }
-    let open = loading.open(&mut folder)?;
+    let open = loader.open(&mut folder)?;
     for line in folder.delete_history() {
         driver.log.notice(&line);
     }
-    loading.end(Loaded::Aof(folder.bytes()));
-    Ok(Start { folder, open: Some(open) })
+    loader.end(Loaded::Aof(folder.bytes()));
+    Ok(LoadedAof { folder, open: Some(open) })
 }
 
-/// Reloads everything (`DEBUG RELOAD`, `DEBUG LOADAOF`), at once. On an error the dataset is
+/// Reloads synchronously (`DEBUG RELOAD`, `DEBUG LOADAOF`). After an error the dataset is
 /// incomplete.
-pub(crate) fn reload(driver: &Rc<Driver>, from_log: bool) -> Result<(), LoadError> {
+pub(crate) fn reload(driver: &Rc<Driver>, from_aof: bool) -> Result<(), LoadError> {
     let config = driver.config(Config::clone);
-    // Files that are only read must not become those that are appended to.
-    let logs = driver.node.borrow().logs();
+    // Loading an AOF must not turn appending on.
+    let has_aof = driver.node.borrow().logs();
     driver.node.borrow_mut().unload();
-    let mut loading = Loading { driver, turn: None, keys: 0 };
-    let loaded = if from_log {
-        let folder = Folder::open(&config)?;
-        at_once(loading.log_files(&folder, &config))?;
-        if logs { Loaded::Aof(folder.bytes()) } else { Loaded::WithoutAof }
+    let mut loader = Loader { driver, yield_at: None, keys: 0 };
+    let loaded = if from_aof {
+        let folder = AofDir::open(&config)?;
+        run_now(loader.load_aof(&folder, &config))?;
+        if has_aof { Loaded::Aof(folder.bytes()) } else { Loaded::WithoutAof }
     } else {
-        at_once(loading.snapshot(&config))?;
+        run_now(loader.load_snapshot(&config))?;
         Loaded::WithoutAof
     };
-    loading.end(loaded);
+    loader.end(loaded);
     Ok(())
 }
 
-/// Runs what never pauses.
-fn at_once<T>(future: impl Future<Output = Result<T, LoadError>>) -> Result<T, LoadError> {
+/// Runs a future that never yields.
+fn run_now<T>(future: impl Future<Output = Result<T, LoadError>>) -> Result<T, LoadError> {
     match pin!(future).poll(&mut Context::from_waker(Waker::noop())) {
         Poll::Ready(result) => result,
         Poll::Pending => Err(fatal("Loading was interrupted.".into())),
     }
 }
 
-struct Loading<'a> {
+struct Loader<'a> {
     driver: &'a Rc<Driver>,
-    /// When others run next; `None` if not before the end.
-    turn: Option<Instant>,
-    /// Keys loaded when they last had.
+    /// When to yield next. `None` means never.
+    yield_at: Option<Instant>,
+    /// The key count at the last `key-load-delay` pause.
     keys: u64,
 }
 
-impl Loading<'_> {
+impl Loader<'_> {
     fn begin(&self, total: u64) {
         let driver = self.driver;
         driver.node.borrow_mut().loading(driver.clock.now(), total);
@@ -166,25 +169,25 @@ impl Loading<'_> {
         driver.node.borrow_mut().loaded(now, loaded, &mut out);
     }
 
-    /// Something was read; from time to time others run.
-    async fn pause(&mut self, read: usize) {
+    /// Records progress, and yields if it is time.
+    async fn advance(&mut self, read: usize) {
         self.driver.node.borrow_mut().note_loaded(read as u64);
-        let Some(turn) = self.turn else { return };
+        let Some(yield_at) = self.yield_at else { return };
         let delay = self.delay();
-        if delay.is_zero() && Instant::now() < turn {
+        if delay.is_zero() && Instant::now() < yield_at {
             return;
         }
-        self.driver.carry_out();
+        self.driver.apply_effects();
         if delay.is_zero() {
             task::yield_now().await;
         } else {
             time::sleep(delay).await;
         }
-        self.turn = Some(Instant::now() + TURN);
+        self.yield_at = Some(Instant::now() + YIELD_INTERVAL);
     }
 
-    /// `key-load-delay` makes loading slow, so that tests have time to look: microseconds for each
-    /// key, or one for so many keys if it is negative.
+    /// The pause for `key-load-delay`, a test setting: N microseconds per key, or one per N keys if
+    /// negative.
     fn delay(&mut self) -> Duration {
         let delay = self.driver.config(|config| config.key_load_delay_us);
         if delay == 0 {
@@ -196,7 +199,7 @@ impl Loading<'_> {
         Duration::from_micros(if delay > 0 { keys.saturating_mul(each) } else { keys / each })
     }
 
-    /// Log lines of the node go out as they come; other effects wait for the loop.
+    /// Writes the node's log lines now. Other effects wait for the event loop.
     fn flush_lines(&self) {
         let mut out = self.driver.out.borrow_mut();
         let waiting: Vec<Effect> = out.drain().collect();
@@ -208,7 +211,7 @@ impl Loading<'_> {
         }
     }
 
-    async fn snapshot(&mut self, config: &Config) -> Result<(), LoadError> {
+    async fn load_snapshot(&mut self, config: &Config) -> Result<(), LoadError> {
         let started = Instant::now();
         let name = &config.dbfilename;
         let file = match File::open(name) {
@@ -221,39 +224,39 @@ impl Loading<'_> {
                 )));
             }
         };
-        self.rdb(name, file, RdbPart::File).await?;
+        self.read_rdb(name, file, RdbPart::File).await?;
         self.driver.log.notice(&format!("DB loaded from disk: {}", seconds(started)));
         Ok(())
     }
 
-    /// Reads a snapshot; what was read beyond its end, and the file.
-    async fn rdb(
+    /// Loads RDB data. Returns the loader, which holds any bytes read past the end, and the file.
+    async fn read_rdb(
         &mut self,
         name: &str,
         mut file: File,
         part: RdbPart,
     ) -> Result<(RdbLoad, File), LoadError> {
         let mut load = RdbLoad::new(part);
-        let mut piece = vec![0; piece_size(self.driver)];
+        let mut chunk = vec![0; chunk_size(self.driver)];
         loop {
-            let n = file.read(&mut piece).map_err(|error| {
+            let n = file.read(&mut chunk).map_err(|error| {
                 fatal(format!(
                     "Fatal error loading the DB: {name}: {}. Exiting.",
                     error_text(&error)
                 ))
             })?;
             let driver = self.driver;
-            let ended = driver.node.borrow_mut().load_rdb(
+            let is_done = driver.node.borrow_mut().load_rdb(
                 driver.clock.now(),
                 &mut load,
-                &piece[..n],
+                &chunk[..n],
                 n == 0,
                 &mut driver.out.borrow_mut(),
             );
             self.flush_lines();
-            match ended {
+            match is_done {
                 Ok(true) => return Ok((load, file)),
-                Ok(false) => self.pause(n).await,
+                Ok(false) => self.advance(n).await,
                 Err(error) => {
                     return Err(LoadError(vec![
                         format!("RDB '{name}' at offset {}: {error}", load.position()),
@@ -264,8 +267,8 @@ impl Loading<'_> {
         }
     }
 
-    /// Base and increments, in order.
-    async fn log_files(&mut self, folder: &Folder, config: &Config) -> Result<(), LoadError> {
+    /// Loads the base and the increments, in order.
+    async fn load_aof(&mut self, folder: &AofDir, config: &Config) -> Result<(), LoadError> {
         if folder.manifest.is_empty() {
             return Ok(());
         }
@@ -273,22 +276,22 @@ impl Loading<'_> {
         let count = folder.manifest.files().count();
         let base = folder.manifest.base.as_ref();
         for (at, file) in folder.manifest.files().enumerate() {
-            let began = Instant::now();
+            let file_started = Instant::now();
             let (name, is_base) = (&file.name, base == Some(file));
-            self.log_file(&folder.file(name), name, at + 1 == count, is_base, config).await?;
+            self.load_aof_file(&folder.file(name), name, at + 1 == count, is_base, config).await?;
             if fs::metadata(folder.file(name)).is_ok_and(|found| found.len() == 0) {
                 continue;
             }
             let kind = if is_base { "base" } else { "incr" };
             self.driver
                 .log
-                .notice(&format!("DB loaded from {kind} file {name}: {}", seconds(began)));
+                .notice(&format!("DB loaded from {kind} file {name}: {}", seconds(file_started)));
         }
         self.driver.log.notice(&format!("DB loaded from append only file: {}", seconds(started)));
         Ok(())
     }
 
-    async fn log_file(
+    async fn load_aof_file(
         &mut self,
         path: &Path,
         name: &str,
@@ -312,7 +315,7 @@ impl Loading<'_> {
                 "Reading RDB base file on AOF loading..."
             });
             let (load, rest) =
-                self.rdb(name, file, RdbPart::AofBase).await.map_err(|mut error| {
+                self.read_rdb(name, file, RdbPart::AofBase).await.map_err(|mut error| {
                     let what = if old || !is_base { "preamble of the AOF" } else { "base" };
                     error.0.insert(
                         1,
@@ -324,7 +327,7 @@ impl Loading<'_> {
             bytes.extend_from_slice(load.rest());
             replay = Replay::behind(load.position());
         }
-        let mut piece = vec![0; piece_size(self.driver)];
+        let mut chunk = vec![0; chunk_size(self.driver)];
         loop {
             let driver = self.driver;
             let replayed = driver.node.borrow_mut().replay(
@@ -336,7 +339,7 @@ impl Loading<'_> {
             self.flush_lines();
             let used = replayed.map_err(|error| bad_format(path, name, &error))?;
             bytes.drain(..used);
-            let n = file.read(&mut piece).map_err(|error| {
+            let n = file.read(&mut chunk).map_err(|error| {
                 fatal(format!(
                     "Unrecoverable error reading the append only file {name}: {}",
                     error_text(&error)
@@ -345,8 +348,8 @@ impl Loading<'_> {
             if n == 0 {
                 break;
             }
-            bytes.extend_from_slice(&piece[..n]);
-            self.pause(n).await;
+            bytes.extend_from_slice(&chunk[..n]);
+            self.advance(n).await;
         }
         if bytes.is_empty() && !replay.is_open() {
             return Ok(());
@@ -357,7 +360,8 @@ impl Loading<'_> {
                 .warning(&format!("Revert incomplete MULTI/EXEC transaction in AOF file {name}"));
         }
         if let Some(next) = aof::next_whole(&bytes) {
-            // A length that claims too much looks like the end of the file. Cutting here would lose the rest.
+            // A corrupt length looks like a truncated file, but truncating here would lose the
+            // later commands.
             return Err(fatal(format!(
                 "Bad file format reading the append only file {name}: a command at offset {} is damaged, and there \
                  are whole ones {next} bytes behind it. Nothing was changed. {}",
@@ -365,14 +369,20 @@ impl Loading<'_> {
                 advice(path)
             )));
         }
-        self.cut(path, name, replay.good, is_last && config.aof_load_truncated)
+        self.truncate_tail(path, name, replay.good, is_last && config.aof_load_truncated)
     }
 
-    /// The file ends in the middle of something.
-    fn cut(&mut self, path: &Path, name: &str, good: u64, may_cut: bool) -> Result<(), LoadError> {
-        if !may_cut {
+    /// Handles a file that ends within a command or transaction.
+    fn truncate_tail(
+        &mut self,
+        path: &Path,
+        name: &str,
+        valid_len: u64,
+        may_truncate: bool,
+    ) -> Result<(), LoadError> {
+        if !may_truncate {
             return Err(fatal(format!(
-                "Unexpected end of file reading the append only file {name} at offset {good}. With the \
+                "Unexpected end of file reading the append only file {name} at offset {valid_len}. With the \
                  directive 'aof-load-truncated yes' the server starts without that last command. {}",
                 advice(path)
             )));
@@ -380,12 +390,14 @@ impl Loading<'_> {
         self.driver
             .log
             .warning(&format!("!!! Warning: short read while loading the AOF file {name}!!!"));
-        self.driver.log.warning(&format!("!!! Truncating the AOF {name} at offset {good} !!!"));
+        self.driver
+            .log
+            .warning(&format!("!!! Truncating the AOF {name} at offset {valid_len} !!!"));
         OpenOptions::new()
             .write(true)
             .open(path)
             .and_then(|file| {
-                file.set_len(good)?;
+                file.set_len(valid_len)?;
                 file.sync_all()
             })
             .map_err(|error| {
@@ -397,32 +409,32 @@ impl Loading<'_> {
         Ok(())
     }
 
-    /// Opens what is appended to; a log that has no file yet gets its first base and increment.
-    fn open(&mut self, folder: &mut Folder) -> Result<(File, u64), LoadError> {
-        let broken =
+    /// Opens the increment for appending. A new AOF first gets a base.
+    fn open(&mut self, folder: &mut AofDir) -> Result<(File, u64), LoadError> {
+        let io_error =
             |what: &str, error: &io::Error| fatal(format!("{what}: {}", error_text(error)));
-        folder.make().map_err(|error| {
+        folder.create().map_err(|error| {
             let dir = folder.path.display();
-            broken(&format!("Can't open or create append-only dir {dir}"), &error)
+            io_error(&format!("Can't open or create append-only dir {dir}"), &error)
         })?;
         if folder.manifest.is_empty() {
-            self.first_base(folder)?;
+            self.write_first_base(folder)?;
         }
         if let Some((file, length, name)) = folder
             .last_increment()
-            .map_err(|error| broken("Can't open the append-only file", &error))?
+            .map_err(|error| io_error("Can't open the append-only file", &error))?
         {
             self.driver.log.notice(&format!("Opening AOF incr file {name} on server start"));
             return Ok((file, length));
         }
         let (file, name) = folder
             .new_increment(false)
-            .map_err(|error| broken("Can't open the append-only file", &error))?;
+            .map_err(|error| io_error("Can't open the append-only file", &error))?;
         self.driver.log.notice(&format!("Creating AOF incr file {name} on server start"));
         Ok((file, 0))
     }
 
-    fn first_base(&mut self, folder: &mut Folder) -> Result<(), LoadError> {
+    fn write_first_base(&mut self, folder: &mut AofDir) -> Result<(), LoadError> {
         let driver = self.driver;
         let (now, mut out) = (driver.clock.now(), driver.out.borrow_mut());
         let dataset = driver.node.borrow_mut().base(now, &mut out);
@@ -447,26 +459,26 @@ impl Loading<'_> {
     }
 }
 
-/// Tests want smaller ones, so that something happens between them.
-fn piece_size(driver: &Driver) -> usize {
+/// The read size. Tests lower it, so that they can act during loading.
+fn chunk_size(driver: &Driver) -> usize {
     let bytes = driver.config(|config| config.loading_piece_bytes);
-    usize::try_from(bytes).unwrap_or(PIECE).clamp(1 << 10, PIECE)
+    usize::try_from(bytes).unwrap_or(CHUNK_BYTES).clamp(1 << 10, CHUNK_BYTES)
 }
 
 fn starts_as_rdb(path: &Path) -> bool {
     let mut head = Vec::new();
     let read = File::open(path).and_then(|file| file.take(5).read_to_end(&mut head));
-    // What Valkey 9 writes begins with its own name.
+    // Valkey 9 has its own magic.
     read.is_ok() && matches!(head.as_slice(), b"REDIS" | b"VALKE")
 }
 
-/// What helps with a damaged file. The command can be typed in any folder.
+/// Advice for a damaged file. The path is absolute, so the command works in any folder.
 fn advice(path: &Path) -> String {
     let path = platform::fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
     format!("What can be saved of it: slotscope check {}", Shell::here().quote(&path))
 }
 
-fn lost_manifest(folder: &Folder, stray: &Path) -> LoadError {
+fn lost_manifest(folder: &AofDir, stray: &Path) -> LoadError {
     fatal(format!(
         "The append only file {} has data, and the manifest that should name it is gone: a new one would write \
          over it. {}",

@@ -1,9 +1,8 @@
-//! The dataset on a real disk: helper threads do what the node asks for, and report to the loop.
+//! RDB and AOF persistence. Helper threads do the disk work, and report to the event loop.
 //!
-//! [`Files`] is the loop's side. It appends while it may ([`direct`]), hands orders to the thread
-//! that does everything else with the append only files ([`appender`]) and starts threads that
-//! write snapshots ([`snapshot`]); what they report comes back through one channel. Who has to wait
-//! for them is decided by the core's queue.
+//! [`Persistence`] is the event loop's side. It appends directly when it can ([`direct`]), sends
+//! other AOF work to a thread ([`appender`]), and spawns threads for snapshots ([`snapshot`]). All
+//! reports come back through one channel. The core's queue decides which replies wait for them.
 
 mod appender;
 mod direct;
@@ -36,209 +35,210 @@ use tokio::sync::{
 };
 
 use self::{
-    appender::{Appender, Order},
-    direct::{Direct, Shared},
+    appender::{Appender, Request},
+    direct::{DirectWriter, SyncState},
     folder::keeps_history,
     snapshot::Failed,
 };
 use crate::platform::error_text;
 
-pub(super) use load::{LoadError, Start, at_start, reload};
-pub(super) use snapshot::linger;
+pub(super) use load::{LoadError, LoadedAof, load_at_startup, reload};
+pub(super) use snapshot::sleep_unless_cancelled;
 
-/// What a thread tells the loop.
+/// A message from a helper thread to the event loop.
 #[derive(Debug)]
 pub(super) enum Report {
     /// Appends up to this number are as durable as `appendfsync` asks for.
     Synced(u64),
-    /// The loop may append by itself, if it has given no more orders than these.
-    Offer(Direct, u64),
+    /// The loop may append directly, if it has sent exactly this many requests.
+    Offer(DirectWriter, u64),
     /// Appending fails.
     Failed(String),
-    /// It works again.
-    Works,
-    /// A snapshot is in its place, or why not.
+    /// Appending works again.
+    Recovered,
+    /// A snapshot has finished.
     Saved(JobId, anyhow::Result<()>),
-    /// A new base is in force, and its bytes; or why not.
+    /// An AOF rewrite has finished, with the size of the new base.
     Rewritten(JobId, anyhow::Result<u64>),
-    /// The configuration file was written, or why not.
-    Configured(ClientId, anyhow::Result<()>),
+    /// `CONFIG REWRITE` has finished.
+    ConfigRewritten(ClientId, anyhow::Result<()>),
     /// A line for the log.
     Line(Level, String),
 }
 
-/// The loop's side of all that.
+/// The event loop's handle to the helper threads.
 #[derive(Debug)]
-pub(super) struct Files {
-    orders: mpsc::Sender<Order>,
-    /// The other end, until the thread starts.
-    taken: RefCell<Option<mpsc::Receiver<Order>>>,
+pub(super) struct Persistence {
+    requests: mpsc::Sender<Request>,
+    /// The receiving end, until the AOF thread starts.
+    request_receiver: RefCell<Option<mpsc::Receiver<Request>>>,
     reports: UnboundedSender<Report>,
-    listener: RefCell<Option<UnboundedReceiver<Report>>>,
+    report_receiver: RefCell<Option<UnboundedReceiver<Report>>>,
     policy: Cell<Fsync>,
-    /// `CONFIG REWRITE` writes it.
+    /// The file for `CONFIG REWRITE`.
     config_file: Option<PathBuf>,
-    cancels: RefCell<BTreeMap<JobId, Arc<AtomicBool>>>,
-    busy: Arc<AtomicUsize>,
-    /// The file, while the loop appends by itself.
-    direct: RefCell<Option<Direct>>,
-    shared: Arc<Shared>,
-    /// Appended since the thread was told last: what clients write in one round of the loop goes
-    /// to it as one order, since waking a thread costs as much as a request.
-    gathered: RefCell<Vec<u8>>,
-    gathers: Notify,
+    cancel_flags: RefCell<BTreeMap<JobId, Arc<AtomicBool>>>,
+    active_jobs: Arc<AtomicUsize>,
+    /// The increment file, while the loop appends directly.
+    direct: RefCell<Option<DirectWriter>>,
+    shared: Arc<SyncState>,
+    /// Appends that are not submitted yet. They are batched for each round of the loop, because
+    /// waking a thread costs as much as a request.
+    buffered: RefCell<Vec<u8>>,
+    has_buffered: Notify,
     /// The number of the last append.
-    given: Cell<u64>,
-    /// Orders given to the thread.
-    sent: Cell<u64>,
+    last_ticket: Cell<u64>,
+    /// The number of requests sent to the AOF thread.
+    requests_sent: Cell<u64>,
 }
 
-impl Files {
-    /// Takes orders for a thread that does not run yet.
+impl Persistence {
+    /// Requests are queued until [`Self::start`].
     pub(super) fn new(config: &Config, config_file: Option<PathBuf>) -> Self {
-        let (orders, taken) = mpsc::channel();
-        let (reports, listener) = unbounded_channel();
+        let (requests, request_receiver) = mpsc::channel();
+        let (reports, report_receiver) = unbounded_channel();
         let files = Self {
-            orders,
-            taken: RefCell::new(Some(taken)),
+            requests,
+            request_receiver: RefCell::new(Some(request_receiver)),
             reports,
-            listener: RefCell::new(Some(listener)),
+            report_receiver: RefCell::new(Some(report_receiver)),
             policy: Cell::new(config.appendfsync),
             config_file,
-            cancels: RefCell::default(),
-            busy: Arc::new(AtomicUsize::new(0)),
+            cancel_flags: RefCell::default(),
+            active_jobs: Arc::new(AtomicUsize::new(0)),
             direct: RefCell::default(),
             shared: Arc::default(),
-            gathered: RefCell::default(),
-            gathers: Notify::new(),
-            given: Cell::new(0),
-            sent: Cell::new(0),
+            buffered: RefCell::default(),
+            has_buffered: Notify::new(),
+            last_ticket: Cell::new(0),
+            requests_sent: Cell::new(0),
         };
-        files.follow_config(config);
+        files.apply_config(config);
         files
     }
 
-    /// Starts the thread that appends, now that it is known to what; once.
-    pub(super) fn start(&self, start: Start) {
-        let Some(taken) = self.taken.borrow_mut().take() else { return };
+    /// Starts the AOF thread, after loading. Later calls do nothing.
+    pub(super) fn start(&self, start: LoadedAof) {
+        let Some(request_receiver) = self.request_receiver.borrow_mut().take() else { return };
         let appender = Appender::new(
             start.folder,
             self.policy.get(),
             start.open,
-            Arc::clone(&self.busy),
+            Arc::clone(&self.active_jobs),
             Arc::clone(&self.shared),
-            self.orders.clone(),
+            self.requests.clone(),
             self.reports.clone(),
         );
         let thread = thread::Builder::new().name("aof".into());
-        if let Err(error) = thread.spawn(move || appender.run(&taken)) {
-            self.tell(Report::Failed(error_text(&error)));
+        if let Err(error) = thread.spawn(move || appender.run(&request_receiver)) {
+            self.report(Report::Failed(error_text(&error)));
         }
     }
 
-    fn runs(&self) -> bool {
-        self.taken.borrow().is_none()
+    fn is_started(&self) -> bool {
+        self.request_receiver.borrow().is_none()
     }
 
-    /// The receiver of the reports; once.
-    pub(super) fn listen(&self) -> Option<UnboundedReceiver<Report>> {
-        self.listener.borrow_mut().take()
+    /// Takes the receiver of the reports. Later calls return `None`.
+    pub(super) fn take_reports(&self) -> Option<UnboundedReceiver<Report>> {
+        self.report_receiver.borrow_mut().take()
     }
 
-    /// `appendfsync` may have changed.
-    pub(super) fn follow_config(&self, config: &Config) {
+    /// Passes the current AOF settings to the thread.
+    pub(super) fn apply_config(&self, config: &Config) {
         self.policy.set(config.appendfsync);
-        self.order(Order::Policy {
+        self.request(Request::Policy {
             fsync: config.appendfsync,
-            rests: config.no_appendfsync_on_rewrite,
+            no_sync_on_rewrite: config.no_appendfsync_on_rewrite,
             keeps_history: keeps_history(config),
         });
     }
 
-    fn order(&self, order: Order) {
-        // What changes files, or says that all is written, comes behind what was appended so far.
-        self.give_back();
-        self.hand_over();
-        self.send(order);
+    fn request(&self, request: Request) {
+        // Earlier appends must reach the thread before this request.
+        self.return_file();
+        self.submit_buffered();
+        self.send(request);
     }
 
-    fn give_back(&self) {
+    fn return_file(&self) {
         if let Some(direct) = self.direct.borrow_mut().take() {
-            self.send(Order::GiveBack(direct.good));
+            self.send(Request::ReturnFile(direct.valid_len));
         }
     }
 
-    fn send(&self, order: Order) {
-        self.sent.set(self.sent.get() + 1);
+    fn send(&self, request: Request) {
+        self.requests_sent.set(self.requests_sent.get() + 1);
         // The thread is gone only when it could not be started, which was reported.
-        drop(self.orders.send(order));
+        drop(self.requests.send(request));
     }
 
-    fn tell(&self, report: Report) {
+    fn report(&self, report: Report) {
         drop(self.reports.send(report));
     }
 
-    // What the node asks for.
+    // Requests from the node.
 
-    /// Bytes for the append only file; [`Report::Synced`] names them by this number.
+    /// Buffers an append. [`Report::Synced`] refers to it by `ticket`.
     pub(super) fn append(&self, ticket: u64, bytes: Vec<u8>) {
-        self.given.set(ticket);
-        let mut gathered = self.gathered.borrow_mut();
-        if gathered.is_empty() {
-            *gathered = bytes;
-            self.gathers.notify_one();
+        self.last_ticket.set(ticket);
+        let mut buffered = self.buffered.borrow_mut();
+        if buffered.is_empty() {
+            *buffered = bytes;
+            self.has_buffered.notify_one();
         } else {
-            gathered.extend_from_slice(&bytes);
+            buffered.extend_from_slice(&bytes);
         }
     }
 
-    /// Resolves when something was appended that is still to be handed over.
-    pub(super) async fn gathers(&self) {
-        self.gathers.notified().await;
+    /// Resolves when there are buffered appends.
+    pub(super) async fn has_buffered(&self) {
+        self.has_buffered.notified().await;
     }
 
-    /// The thread has nothing to write: from here on the loop may.
-    pub(super) fn offered(&self, direct: Direct, seen: u64) {
-        if seen == self.sent.get() && self.policy.get() != Fsync::Always {
+    /// Accepts the file for direct writes, unless the offer is outdated.
+    pub(super) fn accept_offer(&self, direct: DirectWriter, requests_seen: u64) {
+        if requests_seen == self.requests_sent.get() && self.policy.get() != Fsync::Always {
             *self.direct.borrow_mut() = Some(direct);
         }
     }
 
-    /// Writes what was appended, if the loop has the file and nobody syncs it.
+    /// Writes the buffered appends, if the loop holds the file and no sync is in progress.
     pub(super) fn write_through(&self) {
         let mut direct = self.direct.borrow_mut();
-        let mut gathered = self.gathered.borrow_mut();
-        let Some(file) = direct.as_mut().filter(|_| !gathered.is_empty()) else { return };
+        let mut buffered = self.buffered.borrow_mut();
+        let Some(file) = direct.as_mut().filter(|_| !buffered.is_empty()) else { return };
         if self.shared.syncing.load(Ordering::Acquire) {
             return;
         }
-        if file.write(&gathered).is_err() {
-            // The thread meets the same error, tells of it, and tries again.
-            drop((direct, gathered));
-            self.give_back();
-            return self.hand_over();
+        if file.write(&buffered).is_err() {
+            // The thread will hit the same error, report it, and retry.
+            drop((direct, buffered));
+            self.return_file();
+            return self.submit_buffered();
         }
-        gathered.clear();
+        buffered.clear();
         // Frees the memory of a burst.
-        gathered.shrink_to(1 << 20);
-        if self.shared.wrote(self.given.get()) {
-            self.send(Order::Dirty);
+        buffered.shrink_to(1 << 20);
+        if self.shared.record_write(self.last_ticket.get()) {
+            self.send(Request::Dirty);
         }
     }
 
-    /// Writes what was appended, or hands it to the thread.
-    pub(super) fn hand_over(&self) {
+    /// Writes the buffered appends, or sends them to the thread.
+    pub(super) fn submit_buffered(&self) {
         if self.direct.borrow().is_some() {
             return self.write_through();
         }
-        let bytes = self.gathered.take();
+        let bytes = self.buffered.take();
         if bytes.is_empty() {
             return;
         }
-        self.send(Order::Append { ticket: self.given.get(), bytes });
+        self.send(Request::Append { ticket: self.last_ticket.get(), bytes });
     }
 
-    /// A snapshot, on a thread of its own; the line for the log if it is one of Redis's children.
+    /// Saves a snapshot on a new thread. For a background save, returns the line that Redis logs
+    /// when it forks.
     pub(super) fn save(
         &self,
         job: JobId,
@@ -247,57 +247,59 @@ impl Files {
         dbfilename: &str,
     ) -> Option<String> {
         let pid = std::process::id();
-        let cancel = self.cancel_of(job);
+        let cancel = self.register_job(job);
         let temp = PathBuf::from(format!("temp-{pid}-{}.rdb", job.0));
         let path = PathBuf::from(dbfilename);
-        let (reports, busy) = (self.reports.clone(), Arc::clone(&self.busy));
+        let (reports, active_jobs) = (self.reports.clone(), Arc::clone(&self.active_jobs));
         let started = thread::Builder::new().name("snapshot".into()).spawn(move || {
-            busy.fetch_add(1, Ordering::Relaxed);
+            active_jobs.fetch_add(1, Ordering::Relaxed);
             let result = snapshot::replace(&dataset, &temp, &path, &cancel);
-            // What only the snapshot held is freed here, not in the loop.
+            // Free the data that only the snapshot holds here, off the event loop.
             drop(dataset);
-            busy.fetch_sub(1, Ordering::Relaxed);
+            active_jobs.fetch_sub(1, Ordering::Relaxed);
             let result = match result {
                 Err(Failed::Cancelled) => return,
-                Err(Failed::Io(doing, error)) => Err(save_error(doing, &error_text(&error), &temp)),
+                Err(Failed::Io(operation, error)) => {
+                    Err(save_error(operation, &error_text(&error), &temp))
+                }
                 Ok(()) => Ok(()),
             };
             drop(reports.send(Report::Saved(job, result)));
         });
         if let Err(error) = started {
-            self.tell(Report::Saved(job, Err(anyhow!(error_text(&error)))));
+            self.report(Report::Saved(job, Err(anyhow!(error_text(&error)))));
             return None;
         }
         background.then(|| format!("Background saving started by pid {pid}"))
     }
 
-    /// A new base.
+    /// Starts an AOF rewrite.
     pub(super) fn rewrite(&self, job: JobId, dataset: Dataset, appends: bool) {
-        let cancel = self.cancel_of(job);
-        self.order(Order::Rewrite { job, dataset, appends, cancel });
+        let cancel = self.register_job(job);
+        self.request(Request::Rewrite { job, dataset, appends, cancel });
     }
 
-    fn cancel_of(&self, job: JobId) -> Arc<AtomicBool> {
+    fn register_job(&self, job: JobId) -> Arc<AtomicBool> {
         let cancel = Arc::new(AtomicBool::new(false));
-        self.cancels.borrow_mut().insert(job, Arc::clone(&cancel));
+        self.cancel_flags.borrow_mut().insert(job, Arc::clone(&cancel));
         cancel
     }
 
-    /// Gives a job up.
+    /// Cancels a snapshot or rewrite.
     pub(super) fn cancel(&self, job: JobId) {
-        if let Some(cancel) = self.cancels.borrow_mut().remove(&job) {
+        if let Some(cancel) = self.cancel_flags.borrow_mut().remove(&job) {
             cancel.store(true, Ordering::Relaxed);
         }
     }
 
-    /// A job has ended.
-    pub(super) fn ended(&self, job: JobId) {
-        self.cancels.borrow_mut().remove(&job);
+    /// Forgets a finished job.
+    pub(super) fn finish_job(&self, job: JobId) {
+        self.cancel_flags.borrow_mut().remove(&job);
     }
 
-    /// Nothing is appended any more.
+    /// Closes the AOF.
     pub(super) fn close(&self) {
-        self.order(Order::Close);
+        self.request(Request::Close);
     }
 
     /// Whether there is a configuration file.
@@ -309,65 +311,67 @@ impl Files {
     pub(super) fn rewrite_config(&self, client: ClientId, config: &Config) {
         let Some(path) = self.config_file.clone() else {
             let text = "The server is running without a config file";
-            return self.tell(Report::Configured(client, Err(anyhow!(text))));
+            return self.report(Report::ConfigRewritten(client, Err(anyhow!(text))));
         };
         let (config, reports) = (config.clone(), self.reports.clone());
         let started = thread::Builder::new().name("config".into()).spawn(move || {
             let written = rewrite::rewrite(&path, &config);
             let result =
                 written.map_err(|error| anyhow!("Rewriting config file: {}", error_text(&error)));
-            drop(reports.send(Report::Configured(client, result)));
+            drop(reports.send(Report::ConfigRewritten(client, result)));
         });
         if let Err(error) = started {
-            self.tell(Report::Configured(client, Err(anyhow!(error_text(&error)))));
+            self.report(Report::ConfigRewritten(client, Err(anyhow!(error_text(&error)))));
         }
     }
 
     /// Writes out and syncs everything that was appended; blocks, so only `DEBUG` uses it.
     pub(super) fn flush_now(&self) {
-        if !self.runs() {
+        if !self.is_started() {
             return;
         }
         let (done, wait) = mpsc::channel();
-        self.order(Order::Flush(done));
+        self.request(Request::Flush(done));
         let _ = wait.recv();
     }
 
-    /// The same, without holding the loop.
+    /// Like [`Self::flush_now`], without blocking the event loop.
     pub(super) async fn flush(&self) {
-        if !self.runs() {
+        if !self.is_started() {
             return;
         }
         let (done, wait) = mpsc::channel();
-        self.order(Order::Flush(done));
+        self.request(Request::Flush(done));
         drop(tokio::task::spawn_blocking(move || wait.recv()).await);
     }
 
-    /// Writes the snapshot here and now (`DEBUG RELOAD`).
+    /// Saves a snapshot synchronously (`DEBUG RELOAD`).
     pub(super) fn save_now(dataset: &Dataset, dbfilename: &str) -> anyhow::Result<()> {
         let temp = PathBuf::from(format!("temp-{}-reload.rdb", std::process::id()));
         let cancel = AtomicBool::new(false);
         match snapshot::replace(dataset, &temp, Path::new(dbfilename), &cancel) {
             Ok(()) | Err(Failed::Cancelled) => Ok(()),
-            Err(Failed::Io(doing, error)) => Err(save_error(doing, &error_text(&error), &temp)),
+            Err(Failed::Io(operation, error)) => {
+                Err(save_error(operation, &error_text(&error), &temp))
+            }
         }
     }
 }
 
-/// As Redis words it.
-fn save_error(doing: &str, error: &str, temp: &Path) -> anyhow::Error {
-    let here = std::env::current_dir().unwrap_or_default();
-    match doing {
+/// The error for a failed save, in Redis's wording.
+fn save_error(operation: &str, error: &str, temp: &Path) -> anyhow::Error {
+    let cwd = std::env::current_dir().unwrap_or_default();
+    match operation {
         "open" => anyhow!(
             "Failed opening the temp RDB file {} (in server root dir {}) for saving: {error}",
             temp.display(),
-            here.display()
+            cwd.display()
         ),
-        _ => anyhow!("Write error saving DB on disk({doing}): {error}"),
+        _ => anyhow!("Write error saving DB on disk({operation}): {error}"),
     }
 }
 
-/// The file that a reload begins with, for the log.
-pub(super) const fn reloads_log(from: &ReloadFrom) -> bool {
+/// Whether a reload reads the AOF.
+pub(super) const fn reloads_aof(from: &ReloadFrom) -> bool {
     matches!(from, ReloadFrom::Aof)
 }

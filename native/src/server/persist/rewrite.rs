@@ -1,4 +1,4 @@
-//! The configuration file, replaced whole or not at all.
+//! `CONFIG REWRITE`: replaces the configuration file atomically.
 
 use std::{
     fs::{self, File},
@@ -11,7 +11,7 @@ use slotscope_core::config::Config;
 use super::super::options::text;
 use crate::platform::fs::{rename, sync_parent};
 
-/// Brings the file up to date with the directives in force.
+/// Updates the file to match the current configuration.
 pub(super) fn rewrite(path: &Path, config: &Config) -> io::Result<()> {
     let old = match fs::read(path) {
         Ok(bytes) => text::decode(&bytes).ok_or(io::ErrorKind::InvalidData)?,
@@ -24,15 +24,15 @@ pub(super) fn rewrite(path: &Path, config: &Config) -> io::Result<()> {
     let written = File::create(&temp).and_then(|mut file| {
         file.write_all(config.rewrite(&old).as_bytes())?;
         // The new file keeps the permissions.
-        if let Ok(was) = fs::metadata(path) {
-            file.set_permissions(was.permissions())?;
+        if let Ok(metadata) = fs::metadata(path) {
+            file.set_permissions(metadata.permissions())?;
         }
         file.sync_all()
     });
-    let placed = written.and_then(|()| rename(&temp, path));
-    if placed.is_err() {
+    let renamed = written.and_then(|()| rename(&temp, path));
+    if renamed.is_err() {
         drop(fs::remove_file(&temp));
     }
-    placed?;
+    renamed?;
     sync_parent(path)
 }

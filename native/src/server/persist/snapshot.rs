@@ -1,7 +1,7 @@
-//! A dataset as a file: written beside the old one, synced, and only then given its name.
+//! Writes a dataset to a temporary file, syncs it, and renames it.
 //!
-//! A crash or a full disk leaves what was there before. It runs on a helper thread and looks at a
-//! flag from time to time, so that a cancelled snapshot ends soon.
+//! A crash or a full disk leaves the old file intact. The code runs on a helper thread, and checks
+//! a cancellation flag between chunks.
 
 use std::{
     fs::{self, File},
@@ -16,27 +16,27 @@ use slotscope_core::io::Dataset;
 
 use crate::platform::fs::{rename, sync_parent};
 
-/// Bytes between two syncs, so that the last sync does not have to write everything at once while
-/// others wait for theirs (Redis: `rdb-save-incremental-fsync`).
+/// Sync after this many bytes, so that one large final sync does not delay others (Redis:
+/// `rdb-save-incremental-fsync`).
 const SYNC_BYTES: usize = 4 << 20;
 
 /// How often a waiting snapshot checks if it was cancelled.
-const LOOK: Duration = Duration::from_millis(10);
+const CANCEL_POLL_INTERVAL: Duration = Duration::from_millis(10);
 
 /// Why a snapshot was not written.
 #[derive(Debug)]
 pub(super) enum Failed {
-    /// It is no longer needed.
+    /// The node cancelled the job.
     Cancelled,
-    /// The disk; and what was being done.
+    /// The operation that failed, and its error.
     Io(&'static str, io::Error),
 }
 
-/// Writes `dataset` to `temp`, durably; how many bytes it has. On failure nothing is left.
+/// Writes `dataset` to `temp` durably, and returns its size. Removes the file on failure.
 pub(super) fn write(dataset: &Dataset, temp: &Path, cancel: &AtomicBool) -> Result<u64, Failed> {
     let written = write_file(dataset, temp, cancel);
     if written.is_err() {
-        // What is left of the attempt would only fill the disk further.
+        // A partial file would only waste disk space.
         drop(fs::remove_file(temp));
     }
     written
@@ -46,14 +46,14 @@ fn write_file(dataset: &Dataset, temp: &Path, cancel: &AtomicBool) -> Result<u64
     let mut file = File::create(temp).map_err(|error| Failed::Io("open", error))?;
     let (mut bytes, mut unsynced, mut failed) = (0, 0, None);
     let delay = Duration::from_micros(u64::try_from(dataset.delay).unwrap_or(0));
-    dataset.write(&mut |piece| {
-        if !linger(delay, || !cancel.load(Ordering::Relaxed)) {
+    dataset.write(&mut |chunk| {
+        if !sleep_unless_cancelled(delay, || !cancel.load(Ordering::Relaxed)) {
             failed = Some(Failed::Cancelled);
             return false;
         }
-        bytes += piece.len() as u64;
-        unsynced += piece.len();
-        let mut result = file.write_all(piece);
+        bytes += chunk.len() as u64;
+        unsynced += chunk.len();
+        let mut result = file.write_all(chunk);
         if unsynced >= SYNC_BYTES && result.is_ok() {
             unsynced = 0;
             result = file.sync_data();
@@ -73,15 +73,18 @@ fn write_file(dataset: &Dataset, temp: &Path, cancel: &AtomicBool) -> Result<u64
     Ok(bytes)
 }
 
-/// Waits, for tests only (`rdb-key-save-delay`); false if the snapshot is no longer needed.
-pub(in crate::server) fn linger(delay: Duration, is_wanted: impl Fn() -> bool) -> bool {
+/// Sleeps for `rdb-key-save-delay`, a test setting. Returns false if the snapshot is cancelled.
+pub(in crate::server) fn sleep_unless_cancelled(
+    delay: Duration,
+    is_wanted: impl Fn() -> bool,
+) -> bool {
     let until = Instant::now() + delay;
     loop {
         if !is_wanted() {
             return false;
         }
         match until.checked_duration_since(Instant::now()) {
-            Some(left) if !delay.is_zero() => thread::sleep(left.min(LOOK)),
+            Some(left) if !delay.is_zero() => thread::sleep(left.min(CANCEL_POLL_INTERVAL)),
             _ => return true,
         }
     }

@@ -1,4 +1,4 @@
-//! The table `redis`: what a script says to its server.
+//! The `redis` table, through which scripts call the server.
 //!
 //! Spec: Redis 7.0 documentation, "Redis Lua API reference", "The redis object".
 
@@ -14,43 +14,43 @@ use slotscope_core::{
 };
 
 use super::{
-    HostRequest, Run, convert,
-    failure::{Counted, Raised, first},
+    HostRequest, RunState, convert,
+    failure::{Counted, ScriptError, first_arg},
     function, number,
 };
 
-/// The version of Redis that scripts are told.
+/// The Redis version that scripts see.
 const VERSION: (&str, u32) = ("7.0.15", 0x0007_000F);
 
 /// The node, for as long as a script runs.
 pub(super) type Host<'h> = RefCell<&'h mut dyn ScriptHost>;
 
 /// One argument of a command.
-enum Word<'v> {
+enum Arg<'v> {
     Text(BorrowedBytes<'v>),
     Number(String),
 }
 
-/// The arguments of a command, or why there are none.
-fn words(args: &MultiValue) -> Result<Vec<Word<'_>>, &'static str> {
+/// Converts Lua values to command arguments. The error is the reply text.
+fn command_args(args: &MultiValue) -> Result<Vec<Arg<'_>>, &'static str> {
     if args.is_empty() {
         return Err("ERR Please specify at least one argument for this redis lib call");
     }
     args.iter()
         .map(|arg| match arg {
-            Value::String(text) => Some(Word::Text(text.as_bytes())),
-            other => number::as_argument(other).map(Word::Number),
+            Value::String(text) => Some(Arg::Text(text.as_bytes())),
+            other => number::as_argument(other).map(Arg::Number),
         })
         .collect::<Option<_>>()
         .ok_or("ERR Lua redis lib command arguments must be strings or integers")
 }
 
-fn slices<'w>(words: &'w [Word<'_>]) -> Vec<&'w [u8]> {
-    words
+fn slices<'w>(command: &'w [Arg<'_>]) -> Vec<&'w [u8]> {
+    command
         .iter()
-        .map(|word| match word {
-            Word::Text(bytes) => bytes,
-            Word::Number(text) => text.as_bytes(),
+        .map(|arg| match arg {
+            Arg::Text(bytes) => bytes,
+            Arg::Number(text) => text.as_bytes(),
         })
         .collect()
 }
@@ -58,56 +58,57 @@ fn slices<'w>(words: &'w [Word<'_>]) -> Vec<&'w [u8]> {
 /// `redis.call(command, arg...)`, and `redis.pcall`, which returns an error instead of raising it.
 pub(super) fn call(
     lua: &Lua,
-    run: &Rc<Run>,
+    run: &Rc<RunState>,
     host: &Host<'_>,
     args: &MultiValue,
     raises: bool,
 ) -> mlua::Result<Value> {
-    let problem = match words(args) {
-        Err(text) => Raised::Command(text.into(), Counted::No),
-        Ok(words) => {
+    let error = match command_args(args) {
+        Err(text) => ScriptError::Command(text.into(), Counted::No),
+        Ok(command) => {
             let mut host = host.try_borrow_mut().map_err(|_| {
-                Raised::command("ERR redis.call is not for functions that a command runs")
+                ScriptError::command("ERR redis.call is not for functions that a command runs")
             })?;
-            let answer = match host.call(&slices(&words), run.protocol.get()) {
-                Err(text) => Err(Raised::Command(text.into_bytes(), Counted::Yes)),
+            let result = match host.call(&slices(&command), run.protocol.get()) {
+                Err(text) => Err(ScriptError::Command(text.into_bytes(), Counted::Yes)),
                 Ok(reply) => match reply.strip_prefix(b"-") {
                     Some(text) if raises => {
-                        Err(Raised::Command(convert::coded(text), Counted::Yes))
+                        Err(ScriptError::Command(convert::with_error_code(text), Counted::Yes))
                     }
                     _ => Ok(convert::to_lua(lua, reply)?),
                 },
             };
-            match answer {
+            match result {
                 Ok(value) => return Ok(value),
-                Err(problem) => problem,
+                Err(error) => error,
             }
         }
     };
-    if raises { Err(mlua::Error::external(problem)) } else { problem.to_lua(lua) }
+    if raises { Err(mlua::Error::external(error)) } else { error.to_lua(lua) }
 }
 
 /// `redis.acl_check_cmd(command, arg...)`
-pub(super) fn may(host: &Host<'_>, args: &MultiValue) -> mlua::Result<bool> {
-    let words = words(args).map_err(Raised::command)?;
-    let answer = host.borrow_mut().may(&slices(&words));
-    answer.ok_or_else(|| Raised::command("ERR Invalid command passed to redis.acl_check_cmd()"))
+pub(super) fn acl_check_cmd(host: &Host<'_>, args: &MultiValue) -> mlua::Result<bool> {
+    let command = command_args(args).map_err(ScriptError::command)?;
+    let result = host.borrow_mut().may(&slices(&command));
+    result
+        .ok_or_else(|| ScriptError::command("ERR Invalid command passed to redis.acl_check_cmd()"))
 }
 
 /// `redis.log(level, text...)`
 pub(super) fn log(lua: &Lua, host: &Host<'_>, args: &MultiValue) -> mlua::Result<()> {
     if args.len() < 2 {
-        return Err(Raised::command("ERR redis.log() requires two arguments or more."));
+        return Err(ScriptError::command("ERR redis.log() requires two arguments or more."));
     }
-    let Some(level) = number::coerced(&first(args)) else {
-        return Err(Raised::command("ERR First argument must be a number (log level)."));
+    let Some(level) = number::coerce(&first_arg(args)) else {
+        return Err(ScriptError::command("ERR First argument must be a number (log level)."));
     };
-    let level = match number::truncated(level) {
+    let level = match number::truncate(level) {
         0 => Level::Debug,
         1 => Level::Verbose,
         2 => Level::Notice,
         3 => Level::Warning,
-        _ => return Err(Raised::command("ERR Invalid debug level.")),
+        _ => return Err(ScriptError::command("ERR Invalid debug level.")),
     };
     let mut line = Vec::new();
     for (at, arg) in args.iter().skip(1).enumerate() {
@@ -123,8 +124,8 @@ pub(super) fn log(lua: &Lua, host: &Host<'_>, args: &MultiValue) -> mlua::Result
     Ok(())
 }
 
-/// The fields that stay from run to run.
-pub(super) fn table(lua: &Lua, run: &Rc<Run>) -> mlua::Result<Table> {
+/// Builds the table with the fields that are the same for every run.
+pub(super) fn table(lua: &Lua, run: &Rc<RunState>) -> mlua::Result<Table> {
     let redis = lua.create_table()?;
     for (name, value) in [
         ("LOG_DEBUG", 0),
@@ -144,11 +145,12 @@ pub(super) fn table(lua: &Lua, run: &Rc<Run>) -> mlua::Result<Table> {
     redis.raw_set("error_reply", function(lua, error_reply)?)?;
     redis.raw_set("status_reply", function(lua, status_reply)?)?;
     redis.raw_set("sha1hex", function(lua, sha1hex)?)?;
-    for (name, errand) in [("log", HostRequest::Log), ("acl_check_cmd", HostRequest::May)] {
+    for (name, request) in [("log", HostRequest::Log), ("acl_check_cmd", HostRequest::AclCheck)] {
         let run = Rc::clone(run);
-        let asked =
-            lua.create_function(move |_, args: MultiValue| run.ask::<MultiValue>(errand, args))?;
-        redis.raw_set(name, asked)?;
+        let forward = lua.create_function(move |_, args: MultiValue| {
+            run.call_host::<MultiValue>(request, args)
+        })?;
+        redis.raw_set(name, forward)?;
     }
     redis.raw_set("set_repl", function(lua, set_repl)?)?;
     redis.raw_set("replicate_commands", lua.create_function(|_, _: MultiValue| Ok(true))?)?;
@@ -159,12 +161,12 @@ pub(super) fn table(lua: &Lua, run: &Rc<Run>) -> mlua::Result<Table> {
         "setresp",
         lua.create_function(move |_, args: MultiValue| {
             if args.len() != 1 {
-                return Err(Raised::command("ERR redis.setresp() requires one argument."));
+                return Err(ScriptError::command("ERR redis.setresp() requires one argument."));
             }
-            match number::truncated(number::coerced(&first(&args)).unwrap_or(0.0)) {
+            match number::truncate(number::coerce(&first_arg(&args)).unwrap_or(0.0)) {
                 2 => run.protocol.set(Protocol::Resp2),
                 3 => run.protocol.set(Protocol::Resp3),
-                _ => return Err(Raised::command("ERR RESP version must be 2 or 3.")),
+                _ => return Err(ScriptError::command("ERR RESP version must be 2 or 3.")),
             }
             Ok(())
         })?,
@@ -172,8 +174,8 @@ pub(super) fn table(lua: &Lua, run: &Rc<Run>) -> mlua::Result<Table> {
     Ok(redis)
 }
 
-/// The one argument of a function that wants one text.
-fn sole_text(args: &MultiValue) -> Option<mlua::String> {
+/// The argument of a function that takes exactly one string.
+fn single_string(args: &MultiValue) -> Option<mlua::String> {
     match (args.len(), args.front()) {
         (1, Some(Value::String(text))) => Some(text.clone()),
         _ => None,
@@ -183,20 +185,20 @@ fn sole_text(args: &MultiValue) -> Option<mlua::String> {
 const WRONG_ARGUMENTS: &str = "ERR wrong number or type of arguments";
 
 fn error_reply(lua: &Lua, args: &MultiValue) -> mlua::Result<Value> {
-    let raised = match sole_text(args) {
+    let raised = match single_string(args) {
         Some(text) => {
             let bytes = text.as_bytes();
             let bytes = bytes.strip_prefix(b"-").unwrap_or(&bytes);
-            Raised::Command(convert::coded(bytes), Counted::No)
+            ScriptError::Command(convert::with_error_code(bytes), Counted::No)
         }
-        None => Raised::Command(WRONG_ARGUMENTS.into(), Counted::No),
+        None => ScriptError::Command(WRONG_ARGUMENTS.into(), Counted::No),
     };
     raised.to_lua(lua)
 }
 
 fn status_reply(lua: &Lua, args: &MultiValue) -> mlua::Result<Value> {
-    let Some(text) = sole_text(args) else {
-        return Raised::Command(WRONG_ARGUMENTS.into(), Counted::No).to_lua(lua);
+    let Some(text) = single_string(args) else {
+        return ScriptError::Command(WRONG_ARGUMENTS.into(), Counted::No).to_lua(lua);
     };
     let table = lua.create_table()?;
     table.raw_set("ok", text)?;
@@ -205,9 +207,9 @@ fn status_reply(lua: &Lua, args: &MultiValue) -> mlua::Result<Value> {
 
 fn sha1hex(lua: &Lua, args: &MultiValue) -> mlua::Result<String> {
     if args.len() != 1 {
-        return Err(Raised::command("ERR wrong number of arguments"));
+        return Err(ScriptError::command("ERR wrong number of arguments"));
     }
-    let text = match first(args) {
+    let text = match first_arg(args) {
         value @ (Value::String(_) | Value::Integer(_) | Value::Number(_)) => {
             lua.coerce_string(value)?
         }
@@ -218,11 +220,11 @@ fn sha1hex(lua: &Lua, args: &MultiValue) -> mlua::Result<String> {
 
 fn set_repl(_: &Lua, args: &MultiValue) -> mlua::Result<()> {
     if args.len() != 1 {
-        return Err(Raised::command("ERR redis.set_repl() requires two arguments."));
+        return Err(ScriptError::command("ERR redis.set_repl() requires two arguments."));
     }
-    let flags = number::truncated(number::coerced(&first(args)).unwrap_or(0.0));
+    let flags = number::truncate(number::coerce(&first_arg(args)).unwrap_or(0.0));
     if !(0..=3).contains(&flags) {
-        return Err(Raised::command(
+        return Err(ScriptError::command(
             "ERR Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.",
         ));
     }

@@ -1,4 +1,4 @@
-//! From replies to values of Lua, and from what a script returns to a reply.
+//! Converts replies to Lua values, and a script's result to a reply.
 //!
 //! Spec: Redis 7.0 documentation, "Redis Lua API reference", "Data type conversion".
 
@@ -9,16 +9,15 @@ use slotscope_core::server::{
 };
 
 use super::{
-    failure::{self, Counted, Raised},
+    failure::{self, Counted, ScriptError},
     number,
 };
 
-/// Tables within tables that a script may return: deeper ones, or one that holds itself, would end
-/// the process. Redis has room for some thousands.
+/// The nesting limit for returned tables. A deeper or cyclic table would overflow the stack. Redis
+/// allows a few thousand levels.
 const DEPTH_MAX: usize = 1000;
 
-/// The value that a reply in RESP is to a script; these are replies of this server, so they are
-/// whole.
+/// Converts a RESP reply to a Lua value. The reply comes from this server, so it is well-formed.
 pub(super) fn to_lua(lua: &Lua, bytes: &[u8]) -> mlua::Result<Value> {
     Reader { lua, rest: bytes }.value()
 }
@@ -47,7 +46,7 @@ impl<'b> Reader<'_, 'b> {
     }
 
     /// A table with one field.
-    fn wrapped(&self, name: &str, value: impl mlua::IntoLua) -> mlua::Result<Value> {
+    fn wrap(&self, name: &str, value: impl mlua::IntoLua) -> mlua::Result<Value> {
         let table = self.lua.create_table()?;
         table.raw_set(name, value)?;
         Ok(Value::Table(table))
@@ -55,16 +54,16 @@ impl<'b> Reader<'_, 'b> {
 
     fn value(&mut self) -> mlua::Result<Value> {
         let line = self.line();
-        let Some((mark, text)) = line.split_first() else { return Ok(Value::Nil) };
-        let len = || number::whole(text).and_then(|len| usize::try_from(len).ok());
-        match mark {
+        let Some((type_byte, text)) = line.split_first() else { return Ok(Value::Nil) };
+        let len = || number::parse_integer(text).and_then(|len| usize::try_from(len).ok());
+        match type_byte {
             b'+' => {
                 let text = self.string(text)?;
-                self.wrapped("ok", text)
+                self.wrap("ok", text)
             }
-            b'-' => Raised::Command(coded(text), Counted::Yes).to_lua(self.lua),
+            b'-' => ScriptError::Command(with_error_code(text), Counted::Yes).to_lua(self.lua),
             #[expect(clippy::cast_precision_loss, reason = "Lua has doubles only")]
-            b':' => Ok(Value::Number(number::whole(text).unwrap_or(0) as f64)),
+            b':' => Ok(Value::Number(number::parse_integer(text).unwrap_or(0) as f64)),
             b'$' => match len() {
                 Some(len) => {
                     let bytes = self.bulk(len);
@@ -79,11 +78,11 @@ impl<'b> Reader<'_, 'b> {
             b'#' => Ok(Value::Boolean(text == b"t")),
             b',' => {
                 let value = String::from_utf8_lossy(text).parse::<f64>().unwrap_or(0.0);
-                self.wrapped("double", value)
+                self.wrap("double", value)
             }
             b'(' => {
                 let digits = self.string(text)?;
-                self.wrapped("big_number", digits)
+                self.wrap("big_number", digits)
             }
             b'|' => {
                 // Scripts do not see attributes, only the values they describe.
@@ -101,9 +100,9 @@ impl<'b> Reader<'_, 'b> {
 
     fn array(&mut self, len: usize) -> mlua::Result<Value> {
         let table = self.lua.create_table_with_capacity(len, 0)?;
-        for at in 1..=len {
+        for index in 1..=len {
             let value = self.value()?;
-            table.raw_set(at, value)?;
+            table.raw_set(index, value)?;
         }
         Ok(Value::Table(table))
     }
@@ -115,7 +114,7 @@ impl<'b> Reader<'_, 'b> {
             let value = self.value()?;
             table.raw_set(key, value)?;
         }
-        self.wrapped("map", table)
+        self.wrap("map", table)
     }
 
     fn set(&mut self, len: usize) -> mlua::Result<Value> {
@@ -123,7 +122,7 @@ impl<'b> Reader<'_, 'b> {
         for _ in 0..len {
             table.raw_set(self.value()?, true)?;
         }
-        self.wrapped("set", table)
+        self.wrap("set", table)
     }
 
     fn verbatim(&mut self, len: usize) -> mlua::Result<Value> {
@@ -132,17 +131,17 @@ impl<'b> Reader<'_, 'b> {
         let table = self.lua.create_table()?;
         table.raw_set("format", self.string(format)?)?;
         table.raw_set("string", self.string(text.get(1..).unwrap_or_default())?)?;
-        self.wrapped("verbatim_string", table)
+        self.wrap("verbatim_string", table)
     }
 }
 
-/// An error with a code, and `ERR` where it has none.
-pub(super) fn coded(text: &[u8]) -> Vec<u8> {
+/// Prefixes `ERR` to an error that has no code.
+pub(super) fn with_error_code(text: &[u8]) -> Vec<u8> {
     let text = text.trim_ascii_end();
     if text.contains(&b' ') { text.to_vec() } else { [b"ERR ", text].concat() }
 }
 
-/// Writes what a script has returned.
+/// Writes a script's return value as a reply.
 pub(super) fn to_reply(value: &Value, protocol: Protocol, reply: &mut ReplyBuf) -> Ended {
     let mut writer = Writer { protocol, reply, ended: Ended::Plainly };
     writer.value(value, 0);
@@ -163,7 +162,7 @@ impl Writer<'_> {
         match value {
             Value::String(text) => self.reply.bulk(&text.as_bytes()),
             Value::Integer(n) => self.reply.integer(*n),
-            Value::Number(n) => self.reply.integer(number::truncated(*n)),
+            Value::Number(n) => self.reply.integer(number::truncate(*n)),
             Value::Boolean(value) if self.protocol == Protocol::Resp3 => self.reply.boolean(*value),
             Value::Boolean(true) => self.reply.integer(1),
             Value::Table(table) => self.table(table, depth),
@@ -183,7 +182,7 @@ impl Writer<'_> {
         if let Value::String(text) = field("ok") {
             return line(self.reply, b'+', &[&text.as_bytes()]);
         }
-        if let Some(value) = number::of(&field("double")) {
+        if let Some(value) = number::as_number(&field("double")) {
             return self.reply.double(value);
         }
         if let Value::String(digits) = field("big_number") {
@@ -216,12 +215,12 @@ impl Writer<'_> {
             }
             return;
         }
-        // One value at a time: Lua lends only some thousands at once.
-        let value = |at: usize| table.raw_get::<Value>(at).unwrap_or_default();
-        let len = (1..).take_while(|at| !value(*at).is_nil()).count();
+        // Fetch one value at a time: Rust can hold only a few thousand Lua references.
+        let value = |index: usize| table.raw_get::<Value>(index).unwrap_or_default();
+        let len = (1..).take_while(|index| !value(*index).is_nil()).count();
         self.reply.array(len);
-        for at in 1..=len {
-            self.value(&value(at), depth + 1);
+        for index in 1..=len {
+            self.value(&value(index), depth + 1);
         }
     }
 }
@@ -231,13 +230,13 @@ pub(super) fn error(reply: &mut ReplyBuf, parts: &[&[u8]]) {
     line(reply, b'-', parts);
 }
 
-fn line(reply: &mut ReplyBuf, mark: u8, parts: &[&[u8]]) {
-    reply.raw(&[mark]);
+fn line(reply: &mut ReplyBuf, type_byte: u8, parts: &[&[u8]]) {
+    reply.raw(&[type_byte]);
     reply.raw(&on_one_line(parts));
     reply.raw(b"\r\n");
 }
 
-/// Texts without the ends of lines, which would let a client read a second reply.
+/// Joins the parts and replaces line breaks, which could otherwise inject a second reply.
 fn on_one_line(parts: &[&[u8]]) -> Vec<u8> {
     let mut bytes = parts.concat();
     for byte in &mut bytes {

@@ -1,9 +1,9 @@
-//! What goes wrong in a script: how it is raised from Rust, and what the client reads of it.
+//! Script errors: raising them from Rust, and converting them to replies.
 //!
-//! To Lua an error of a command is a table with the field `err`, and an error of a library is a
-//! text that begins with the place. A function in Rust can raise neither by itself, so it raises a
-//! [`Raised`], and each Lua function that sees errors (`pcall`, `xpcall`, `coroutine.resume`, the
-//! handler) gets what it stands for.
+//! In Lua, a command error is a table with the field `err`, and a library error is a string that
+//! starts with a source location. A Rust function can raise neither directly, so it raises a
+//! [`ScriptError`]. Every function that catches errors (`pcall`, `xpcall`, `coroutine.resume`, the
+//! message handler) converts it to the Lua form.
 
 use std::{error::Error, fmt};
 
@@ -15,57 +15,57 @@ use slotscope_core::server::{
 
 use super::convert;
 
-/// Our own chunks, hidden from scripts.
-pub(super) const OWN: &str = "=redis";
+/// The chunk name of the prelude, which error locations skip.
+pub(super) const PRELUDE_CHUNK: &str = "=redis";
 
 /// An error on its way from Rust to Lua.
 #[derive(Clone, Debug)]
-pub(super) enum Raised {
-    /// A table with `err`; the second says whether the server has counted it already.
+pub(super) enum ScriptError {
+    /// Becomes a table with `err`.
     Command(Vec<u8>, Counted),
-    /// A text.
+    /// Becomes a string.
     Text(Vec<u8>),
 }
 
 /// Whether an error is in the statistics already.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Counted {
-    /// It came from a command.
+    /// The server counted it when the command failed.
     Yes,
-    /// It came from here.
+    /// The script API raised it.
     No,
 }
 
-impl fmt::Display for Raised {
+impl fmt::Display for ScriptError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (Self::Command(text, _) | Self::Text(text)) = self;
         f.write_str(&String::from_utf8_lossy(text))
     }
 }
 
-impl Error for Raised {}
+impl Error for ScriptError {}
 
-impl Raised {
+impl ScriptError {
     /// An error of the table `redis`: a table with `err`.
     pub(super) fn command(text: &str) -> mlua::Error {
         mlua::Error::external(Self::Command(text.as_bytes().to_vec(), Counted::No))
     }
 
-    /// A text after the place of the running function's caller.
-    pub(super) fn here(lua: &Lua, text: impl AsRef<[u8]>) -> mlua::Error {
-        let mut whole = place(lua, 1).into_bytes();
-        whole.extend_from_slice(text.as_ref());
-        mlua::Error::external(Self::Text(whole))
+    /// A string error, prefixed with the caller's source location.
+    pub(super) fn at_caller(lua: &Lua, text: impl AsRef<[u8]>) -> mlua::Error {
+        let mut message = location(lua, 1).into_bytes();
+        message.extend_from_slice(text.as_ref());
+        mlua::Error::external(Self::Text(message))
     }
 
-    /// A text without a place.
-    pub(super) fn nowhere(text: &str) -> mlua::Error {
+    /// A string error without a location.
+    pub(super) fn without_location(text: &str) -> mlua::Error {
         mlua::Error::external(Self::Text(text.as_bytes().to_vec()))
     }
 
-    /// A function was given what it cannot take.
-    pub(super) fn argument(lua: &Lua, at: usize, name: &str, why: &str) -> mlua::Error {
-        Self::here(lua, format!("bad argument #{at} to '{name}' ({why})"))
+    /// Lua's standard "bad argument" error.
+    pub(super) fn argument(lua: &Lua, at: usize, name: &str, reason: &str) -> mlua::Error {
+        Self::at_caller(lua, format!("bad argument #{at} to '{name}' ({reason})"))
     }
 
     /// A client sent SCRIPT KILL.
@@ -73,9 +73,9 @@ impl Raised {
         Self::command("ERR Script killed by user with SCRIPT KILL...")
     }
 
-    fn in_error(error: &mlua::Error) -> Self {
+    fn from_mlua(error: &mlua::Error) -> Self {
         match error {
-            mlua::Error::CallbackError { cause, .. } => Self::in_error(cause),
+            mlua::Error::CallbackError { cause, .. } => Self::from_mlua(cause),
             other => match other.downcast_ref::<Self>() {
                 Some(raised) => raised.clone(),
                 None => Self::Text(other.to_string().into_bytes()),
@@ -83,7 +83,7 @@ impl Raised {
         }
     }
 
-    /// What it stands for in Lua.
+    /// The Lua form of the error.
     pub(super) fn to_lua(&self, lua: &Lua) -> mlua::Result<Value> {
         match self {
             Self::Text(text) => lua.create_string(text).map(Value::String),
@@ -100,7 +100,7 @@ impl Raised {
 }
 
 /// `short_src:line:` of a level of the stack, as `luaL_where` writes it.
-fn place(lua: &Lua, level: usize) -> String {
+fn location(lua: &Lua, level: usize) -> String {
     lua.inspect_stack(level, |at| {
         let source = at.source().short_src.map(String::from).unwrap_or_default();
         at.current_line().map(|line| format!("{source}:{line}: "))
@@ -109,18 +109,18 @@ fn place(lua: &Lua, level: usize) -> String {
     .unwrap_or_default()
 }
 
-/// An error as Lua is to see it: what was raised in Rust is translated.
-pub(super) fn seen(lua: &Lua, error: Value) -> mlua::Result<Value> {
+/// Converts an error that Rust raised to its Lua form. Other values pass through.
+pub(super) fn to_lua_error(lua: &Lua, error: Value) -> mlua::Result<Value> {
     match error {
-        Value::Error(error) => Raised::in_error(&error).to_lua(lua),
+        Value::Error(error) => ScriptError::from_mlua(&error).to_lua(lua),
         other => Ok(other),
     }
 }
 
-/// The same for `pcall`, which hands out the text of an error of a command, as it did before Redis
-/// had tables for them.
-pub(super) fn plain(lua: &Lua, error: Value) -> mlua::Result<Value> {
-    match seen(lua, error)? {
+/// Like [`to_lua_error`], but unwraps `err`: `pcall` returns command errors as strings, as it did
+/// before Redis used tables.
+pub(super) fn to_pcall_error(lua: &Lua, error: Value) -> mlua::Result<Value> {
+    match to_lua_error(lua, error)? {
         Value::Table(table) => match table.raw_get::<Value>("err")? {
             text @ (Value::String(_) | Value::Integer(_) | Value::Number(_)) => Ok(text),
             _ => Ok(Value::Table(table)),
@@ -129,29 +129,29 @@ pub(super) fn plain(lua: &Lua, error: Value) -> mlua::Result<Value> {
     }
 }
 
-/// Notes in an error where it happened; the script ends with it.
-pub(super) fn handle(lua: &Lua, error: Value) -> mlua::Result<Value> {
+/// The message handler: adds the source and line to an uncaught error.
+pub(super) fn add_location(lua: &Lua, error: Value) -> mlua::Result<Value> {
     let mut level = 1;
-    let look = |level| {
+    let frame_at = |level| {
         lua.inspect_stack(level, |at| {
             let source = at.source();
             let name = source.source.map(String::from).unwrap_or_default();
             (source.what == "C", name, at.current_line())
         })
     };
-    let mut found = look(level);
-    // Skips a function not written in Lua, and our own.
-    while let Some((is_foreign, name, _)) = &found
-        && (*is_foreign && level == 1 || name == OWN)
+    let mut found = frame_at(level);
+    // Skip the native function that raised the error, and the prelude.
+    while let Some((is_native, name, _)) = &found
+        && (*is_native && level == 1 || name == PRELUDE_CHUNK)
     {
         level += 1;
-        found = look(level);
+        found = frame_at(level);
     }
-    let table = match seen(lua, error)? {
+    let table = match to_lua_error(lua, error)? {
         Value::Table(table) => table,
         other => {
             let mut text = b"ERR ".to_vec();
-            text.extend_from_slice(&shown(lua, other)?);
+            text.extend_from_slice(&to_string_bytes(lua, other)?);
             let table = lua.create_table()?;
             table.raw_set("err", lua.create_string(text)?)?;
             table
@@ -165,7 +165,7 @@ pub(super) fn handle(lua: &Lua, error: Value) -> mlua::Result<Value> {
 }
 
 /// `tostring`
-fn shown(lua: &Lua, value: Value) -> mlua::Result<Vec<u8>> {
+fn to_string_bytes(lua: &Lua, value: Value) -> mlua::Result<Vec<u8>> {
     match value {
         Value::Nil => Ok(b"nil".to_vec()),
         Value::Boolean(value) => Ok(value.to_string().into_bytes()),
@@ -176,40 +176,43 @@ fn shown(lua: &Lua, value: Value) -> mlua::Result<Vec<u8>> {
     }
 }
 
-/// Writes the error that ended a script, or that it returned; `sha` says which one has ended.
+/// Writes an error table as a reply. `sha` is given if the script raised the error, rather than
+/// returned it.
 pub(super) fn to_reply(value: &Value, sha: Option<&Sha>, reply: &mut ReplyBuf) -> Ended {
     let Value::Table(table) = value else {
         convert::error(reply, &[b"ERR Error running script: execution failure"]);
         return Ended::Plainly;
     };
     let text = field(table, "err").unwrap_or_else(|| b"ERR unknown error".to_vec());
-    let place = match (sha, field(table, "source"), field(table, "line")) {
+    let location = match (sha, field(table, "source"), field(table, "line")) {
         (Some(sha), Some(source), Some(line)) => {
-            let mut place = format!(" script: {sha}, on ").into_bytes();
-            place.extend_from_slice(&source);
-            place.push(b':');
-            place.extend_from_slice(&line);
-            place.push(b'.');
-            place
+            let mut location = format!(" script: {sha}, on ").into_bytes();
+            location.extend_from_slice(&source);
+            location.push(b':');
+            location.extend_from_slice(&line);
+            location.push(b'.');
+            location
         }
         _ => Vec::new(),
     };
-    convert::error(reply, &[&text, &place]);
+    convert::error(reply, &[&text, &location]);
     match table.raw_get::<Value>("ignore_error_stats_update") {
         Ok(Value::Boolean(true)) => Ended::WithCountedError,
         _ => Ended::Plainly,
     }
 }
 
-/// A field that is a text or a number.
+/// A string or number field, as bytes.
 fn field(table: &Table, name: &str) -> Option<Vec<u8>> {
     match table.raw_get::<Value>(name).ok()? {
         Value::String(text) => Some(text.as_bytes().to_vec()),
-        number => super::number::of(&number).map(|n| super::number::general(n, 14).into_bytes()),
+        number => {
+            super::number::as_number(&number).map(|n| super::number::format_g(n, 14).into_bytes())
+        }
     }
 }
 
-/// The first of the arguments of a function.
-pub(super) fn first(args: &MultiValue) -> Value {
+/// The first argument, or nil.
+pub(super) fn first_arg(args: &MultiValue) -> Value {
     args.front().cloned().unwrap_or_default()
 }

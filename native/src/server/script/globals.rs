@@ -1,8 +1,8 @@
-//! The environment of scripts: what they find, and that they cannot change it.
+//! The read-only global environment of scripts.
 //!
-//! A script sees an empty table in front of the real one, which answers for it and refuses what is
-//! written to it; the same holds for each library. So a script leaves nothing behind, and two
-//! scripts can share data only through keys.
+//! A script sees an empty proxy table, which forwards reads to the real table and rejects writes.
+//! Each library has such a proxy too. So a script leaves no state behind, and scripts can share
+//! data only through keys.
 //!
 //! Spec: Redis 7.0 documentation, "Redis Lua API reference", "Sandbox context and runtime
 //! libraries".
@@ -12,15 +12,15 @@ use std::rc::Rc;
 use mlua::{Function, Lua, LuaOptions, MultiValue, StdLib, Table, Value};
 
 use super::{
-    Run, api, bits,
-    failure::{self, Raised, first},
+    RunState, api, bits,
+    failure::{self, ScriptError, first_arg},
     function, json, msgpack,
     number::{self, Random},
     structs,
 };
 
-/// Functions of Lua that scripts get as they are; what can open files or print is not among them.
-const PLAIN: [&str; 12] = [
+/// Lua built-ins that scripts get unchanged. None of them can open files or print.
+const BUILTINS: [&str; 12] = [
     "assert",
     "error",
     "gcinfo",
@@ -34,52 +34,52 @@ const PLAIN: [&str; 12] = [
     "tonumber",
     "tostring",
 ];
-const REST: [&str; 3] = ["type", "unpack", "_VERSION"];
+const MORE_BUILTINS: [&str; 3] = ["type", "unpack", "_VERSION"];
 
-/// What scripts find.
+/// The sandbox.
 #[derive(Debug)]
 pub(super) struct Globals {
-    /// What they see: empty.
-    pub shown: Table,
-    /// What answers for it.
+    /// The proxy that scripts see as `_G`.
+    pub env: Table,
+    /// The table behind that proxy.
     pub real: Table,
-    /// What is empty in front of something else.
-    fronts: Vec<Table>,
-    /// What answers for `redis`.
+    /// All proxy tables, which must stay empty.
+    proxies: Vec<Table>,
+    /// The table behind the `redis` proxy.
     pub redis: Table,
-    /// `xpcall` as Lua has it.
-    pub guarded_call: Function,
-    /// What notes where an error happened.
+    /// Lua's original `xpcall`.
+    pub xpcall: Function,
+    /// The message handler, which records an error's location.
     pub handler: Function,
 }
 
-/// Lua with those of its libraries that are harmless.
+/// Creates an interpreter with only the safe standard libraries.
 pub(super) fn interpreter() -> mlua::Result<Lua> {
     let libraries = StdLib::STRING | StdLib::TABLE | StdLib::MATH;
-    // This keeps `pcall` and `xpcall` as Lua has them: others would stand between an error and its
-    // place. A panic ends the process, but for one: see `super::is_lack_of_room`.
+    // This option keeps Lua's own `pcall` and `xpcall`. mlua's replacements would add a stack frame
+    // and change error locations. Panics still abort, except for `super::is_stack_exhausted`.
     Lua::new_with(libraries, LuaOptions::new().catch_rust_panics(true))
 }
 
 impl Globals {
-    pub(super) fn new(lua: &Lua, run: &Rc<Run>) -> mlua::Result<Self> {
-        let given = lua.globals();
-        let guard = Rc::new(Guard::new(lua)?);
-        let shown = lua.create_table()?;
+    pub(super) fn new(lua: &Lua, run: &Rc<RunState>) -> mlua::Result<Self> {
+        let builtins = lua.globals();
+        let guard = Rc::new(ReadOnlyGuard::new(lua)?);
+        let env = lua.create_table()?;
         let real = lua.create_table()?;
-        for name in PLAIN.into_iter().chain(REST) {
-            real.raw_set(name, given.raw_get::<Value>(name)?)?;
+        for name in BUILTINS.into_iter().chain(MORE_BUILTINS) {
+            real.raw_set(name, builtins.raw_get::<Value>(name)?)?;
         }
-        let coroutine: Table = given.raw_get("coroutine")?;
-        narrow(lua, &given, &real, &coroutine, &shown)?;
-        let math: Table = given.raw_get("math")?;
-        draw_as_redis_does(lua, &math, run)?;
+        let coroutine: Table = builtins.raw_get("coroutine")?;
+        install_prelude(lua, &builtins, &real, &coroutine, &env)?;
+        let math: Table = builtins.raw_get("math")?;
+        install_random(lua, &math, run)?;
         let redis = api::table(lua, run)?;
-        let mut fronts = vec![shown.clone(), guard.sealed.clone()];
+        let mut proxies = vec![env.clone(), guard.sealed.clone()];
         for (name, library) in [
             ("redis", redis.clone()),
-            ("string", given.raw_get("string")?),
-            ("table", given.raw_get("table")?),
+            ("string", builtins.raw_get("string")?),
+            ("table", builtins.raw_get("table")?),
             ("math", math),
             ("coroutine", coroutine),
             ("bit", bits::table(lua)?),
@@ -87,66 +87,70 @@ impl Globals {
             ("cmsgpack", msgpack::table(lua)?),
             ("struct", structs::table(lua)?),
         ] {
-            let front = lua.create_table()?;
-            guard.put_before(lua, &front, &library)?;
-            real.raw_set(name, &front)?;
-            fronts.push(front);
+            let proxy = lua.create_table()?;
+            guard.make_proxy(lua, &proxy, &library)?;
+            real.raw_set(name, &proxy)?;
+            proxies.push(proxy);
         }
-        real.raw_set("_G", &shown)?;
+        real.raw_set("_G", &env)?;
         let missing = lua.create_table()?;
         missing.raw_set("__index", function(lua, refuse_missing)?)?;
         real.set_metatable(Some(missing))?;
-        guard.put_before(lua, &shown, &real)?;
-        guard.keep_from(lua, &real)?;
-        // Texts share one metatable, which would outlive a script that changes it.
-        if let Some(of_texts) = lua.type_metatable::<mlua::String>() {
-            of_texts.raw_set("__metatable", &guard.sealed)?;
+        guard.make_proxy(lua, &env, &real)?;
+        guard.install_setters(lua, &real)?;
+        // All strings share one metatable, so a change to it would outlive the script.
+        if let Some(string_metatable) = lua.type_metatable::<mlua::String>() {
+            string_metatable.raw_set("__metatable", &guard.sealed)?;
         }
-        lua.set_globals(shown.clone())?;
-        let handler = lua.create_function(|lua, error: Value| failure::handle(lua, error))?;
-        Ok(Self { shown, real, fronts, redis, guarded_call: given.raw_get("xpcall")?, handler })
+        lua.set_globals(env.clone())?;
+        let handler = lua.create_function(|lua, error: Value| failure::add_location(lua, error))?;
+        Ok(Self { env, real, proxies, redis, xpcall: builtins.raw_get("xpcall")?, handler })
     }
 }
 
 impl Globals {
-    /// A script has ended. `table.insert` ignores the guard, so it can fill a table that must stay
-    /// empty.
-    pub(super) fn tidy(&self) -> mlua::Result<()> {
-        self.fronts.iter().filter(|front| !front.is_empty()).try_for_each(Table::clear)
+    /// Empties the proxies after a run. `table.insert` bypasses metatables, so it can write to
+    /// them.
+    pub(super) fn clear_proxies(&self) -> mlua::Result<()> {
+        self.proxies.iter().filter(|proxy| !proxy.is_empty()).try_for_each(Table::clear)
     }
 }
 
-/// Puts functions in the place of those that would show too much or take too much.
-fn narrow(
+/// Installs the prelude's restricted versions of built-in functions.
+fn install_prelude(
     lua: &Lua,
-    given: &Table,
+    builtins: &Table,
     real: &Table,
     coroutine: &Table,
-    shown: &Table,
+    env: &Table,
 ) -> mlua::Result<()> {
-    let (text, table): (Table, Table) = (given.raw_get("string")?, given.raw_get("table")?);
+    let (text, table): (Table, Table) = (builtins.raw_get("string")?, builtins.raw_get("table")?);
     let originals: [Value; 10] = [
-        given.raw_get("pcall")?,
-        given.raw_get("xpcall")?,
+        builtins.raw_get("pcall")?,
+        builtins.raw_get("xpcall")?,
         coroutine.raw_get("resume")?,
-        given.raw_get("loadstring")?,
-        Value::Function(lua.create_function(|lua, error: Value| failure::plain(lua, error))?),
-        Value::Function(lua.create_function(|lua, error: Value| failure::seen(lua, error))?),
+        builtins.raw_get("loadstring")?,
+        Value::Function(
+            lua.create_function(|lua, error: Value| failure::to_pcall_error(lua, error))?,
+        ),
+        Value::Function(
+            lua.create_function(|lua, error: Value| failure::to_lua_error(lua, error))?,
+        ),
         text.raw_get("byte")?,
         table.raw_get("concat")?,
-        given.raw_get("type")?,
-        given.raw_get("collectgarbage")?,
+        builtins.raw_get("type")?,
+        builtins.raw_get("collectgarbage")?,
     ];
-    let chunk = lua.load(include_str!("prelude.lua")).set_name(failure::OWN);
-    let chunk = chunk.set_environment(shown.clone());
-    let made: Table = chunk.call(MultiValue::from_iter(originals))?;
+    let chunk = lua.load(include_str!("prelude.lua")).set_name(failure::PRELUDE_CHUNK);
+    let chunk = chunk.set_environment(env.clone());
+    let replacements: Table = chunk.call(MultiValue::from_iter(originals))?;
     for name in ["pcall", "xpcall", "loadstring", "load", "collectgarbage"] {
-        real.raw_set(name, made.raw_get::<Value>(name)?)?;
+        real.raw_set(name, replacements.raw_get::<Value>(name)?)?;
     }
-    coroutine.raw_set("resume", made.raw_get::<Value>("resume")?)
+    coroutine.raw_set("resume", replacements.raw_get::<Value>("resume")?)
 }
 
-/// Reading a global that is not there is an error: mostly a typing error.
+/// Reading an undefined global is an error, because it is usually a typo.
 fn refuse_missing(lua: &Lua, args: &MultiValue) -> mlua::Result<Value> {
     let name = match args.get(1) {
         Some(name @ (Value::String(_) | Value::Integer(_) | Value::Number(_))) => {
@@ -159,9 +163,9 @@ fn refuse_missing(lua: &Lua, args: &MultiValue) -> mlua::Result<Value> {
             let mut text = b"Script attempted to access nonexistent global variable '".to_vec();
             text.extend_from_slice(&name.as_bytes());
             text.push(b'\'');
-            Raised::here(lua, text)
+            ScriptError::at_caller(lua, text)
         }
-        None => Raised::here(
+        None => ScriptError::at_caller(
             lua,
             "Second argument to luaProtectedTableError must be a string or number",
         ),
@@ -170,55 +174,55 @@ fn refuse_missing(lua: &Lua, args: &MultiValue) -> mlua::Result<Value> {
 
 const READ_ONLY: &str = "Attempt to modify a readonly table";
 
-/// Keeps tables as they are.
-struct Guard {
-    /// What refuses to be written.
+/// Makes tables read-only.
+struct ReadOnlyGuard {
+    /// The `__newindex` function, which raises an error.
     refuse: Function,
-    /// What is shown for the metatable of a table that cannot be changed: one of the same kind.
+    /// The read-only table that `getmetatable` returns for a protected table.
     sealed: Table,
-    /// The tables, as keys: they live as long as the interpreter.
-    kept: Table,
+    /// The set of protected tables. They live as long as the interpreter.
+    protected: Table,
 }
 
-impl Guard {
+impl ReadOnlyGuard {
     fn new(lua: &Lua) -> mlua::Result<Self> {
         let refuse = lua.create_function(|lua, _: MultiValue| -> mlua::Result<()> {
-            Err(Raised::here(lua, READ_ONLY))
+            Err(ScriptError::at_caller(lua, READ_ONLY))
         })?;
-        let guard = Self { refuse, sealed: lua.create_table()?, kept: lua.create_table()? };
-        let nothing = lua.create_table()?;
-        guard.put_before(lua, &guard.sealed, &nothing)?;
+        let guard = Self { refuse, sealed: lua.create_table()?, protected: lua.create_table()? };
+        let empty = lua.create_table()?;
+        guard.make_proxy(lua, &guard.sealed, &empty)?;
         Ok(guard)
     }
 
-    /// Lets `front`, which is empty, show what is in `real` and refuse to be changed.
-    fn put_before(&self, lua: &Lua, front: &Table, real: &Table) -> mlua::Result<()> {
+    /// Makes the empty table `proxy` a read-only view of `real`.
+    fn make_proxy(&self, lua: &Lua, proxy: &Table, real: &Table) -> mlua::Result<()> {
         let metatable = lua.create_table()?;
         metatable.raw_set("__index", real)?;
         metatable.raw_set("__newindex", &self.refuse)?;
         metatable.raw_set("__metatable", &self.sealed)?;
-        front.set_metatable(Some(metatable))?;
-        self.kept.raw_set(front, true)
+        proxy.set_metatable(Some(metatable))?;
+        self.protected.raw_set(proxy, true)
     }
 
-    /// Functions that would get around it.
-    fn keep_from(self: &Rc<Self>, lua: &Lua, real: &Table) -> mlua::Result<()> {
+    /// Replaces `rawset` and `setmetatable`, which would bypass the protection.
+    fn install_setters(self: &Rc<Self>, lua: &Lua, real: &Table) -> mlua::Result<()> {
         let guard = Rc::clone(self);
         let rawset = lua.create_function(move |lua, args: MultiValue| {
             let mut args = args.into_iter();
             let (table, key, value) = (args.next(), args.next(), args.next());
             let Some(Value::Table(table)) = table else {
                 let got = table.map_or("no value", |value| value.type_name());
-                let why = format!("table expected, got {got}");
-                return Err(Raised::argument(lua, 1, "rawset", &why));
+                let reason = format!("table expected, got {got}");
+                return Err(ScriptError::argument(lua, 1, "rawset", &reason));
             };
             guard.check(&table)?;
             let key = key.unwrap_or_default();
-            // Lua's own error would not come through here whole.
+            // Check here, because mlua would alter Lua's own error message.
             match &key {
-                Value::Nil => return Err(Raised::nowhere("table index is nil")),
+                Value::Nil => return Err(ScriptError::without_location("table index is nil")),
                 Value::Number(n) if n.is_nan() => {
-                    return Err(Raised::nowhere("table index is NaN"));
+                    return Err(ScriptError::without_location("table index is NaN"));
                 }
                 _ => table.raw_set(key, value.unwrap_or_default())?,
             }
@@ -231,21 +235,21 @@ impl Guard {
             let (table, metatable) = (args.next(), args.next());
             let Some(Value::Table(table)) = table else {
                 let got = table.map_or("no value", |value| value.type_name());
-                let why = format!("table expected, got {got}");
-                return Err(Raised::argument(lua, 1, "setmetatable", &why));
+                let reason = format!("table expected, got {got}");
+                return Err(ScriptError::argument(lua, 1, "setmetatable", &reason));
             };
             let metatable = match metatable {
                 Some(Value::Nil) => None,
                 Some(Value::Table(metatable)) => Some(metatable),
                 _ => {
-                    let why = "nil or table expected";
-                    return Err(Raised::argument(lua, 2, "setmetatable", why));
+                    let reason = "nil or table expected";
+                    return Err(ScriptError::argument(lua, 2, "setmetatable", reason));
                 }
             };
             guard.check(&table)?;
             let old = table.metatable();
             if old.is_some_and(|old| old.contains_key("__metatable").unwrap_or(true)) {
-                return Err(Raised::here(lua, "cannot change a protected metatable"));
+                return Err(ScriptError::at_caller(lua, "cannot change a protected metatable"));
             }
             table.set_metatable(metatable)?;
             Ok(table)
@@ -254,20 +258,20 @@ impl Guard {
     }
 
     fn check(&self, table: &Table) -> mlua::Result<()> {
-        match self.kept.raw_get::<Value>(table)? {
+        match self.protected.raw_get::<Value>(table)? {
             Value::Nil => Ok(()),
-            _ => Err(Raised::nowhere(READ_ONLY)),
+            _ => Err(ScriptError::without_location(READ_ONLY)),
         }
     }
 }
 
-/// `math.random` and `math.randomseed` with numbers that are the same everywhere.
-fn draw_as_redis_does(lua: &Lua, math: &Table, run: &Rc<Run>) -> mlua::Result<()> {
-    let limit = |lua: &Lua, args: &MultiValue, at: usize, name: &str| {
-        let value = args.get(at).cloned().unwrap_or_default();
-        number::coerced(&value).map(f64::trunc).ok_or_else(|| {
-            let got = if args.len() > at { value.type_name() } else { "no value" };
-            Raised::argument(lua, at + 1, name, &format!("number expected, got {got}"))
+/// Installs `math.random` and `math.randomseed`, with Redis's portable generator.
+fn install_random(lua: &Lua, math: &Table, run: &Rc<RunState>) -> mlua::Result<()> {
+    let limit = |lua: &Lua, args: &MultiValue, index: usize, name: &str| {
+        let value = args.get(index).cloned().unwrap_or_default();
+        number::coerce(&value).map(f64::trunc).ok_or_else(|| {
+            let got = if args.len() > index { value.type_name() } else { "no value" };
+            ScriptError::argument(lua, index + 1, name, &format!("number expected, got {got}"))
         })
     };
     let drawn = Rc::clone(run);
@@ -279,32 +283,32 @@ fn draw_as_redis_does(lua: &Lua, math: &Table, run: &Rc<Run>) -> mlua::Result<()
         match args.len() {
             0 => Ok(drawn),
             1 => {
-                let most = limit(lua, &args, 0, "random")?;
-                if most < 1.0 {
-                    return Err(Raised::argument(lua, 1, "random", "interval is empty"));
+                let max = limit(lua, &args, 0, "random")?;
+                if max < 1.0 {
+                    return Err(ScriptError::argument(lua, 1, "random", "interval is empty"));
                 }
-                Ok((drawn * most).floor() + 1.0)
+                Ok((drawn * max).floor() + 1.0)
             }
             2 => {
-                let least = limit(lua, &args, 0, "random")?;
-                let most = limit(lua, &args, 1, "random")?;
-                if least > most {
-                    return Err(Raised::argument(lua, 2, "random", "interval is empty"));
+                let min = limit(lua, &args, 0, "random")?;
+                let max = limit(lua, &args, 1, "random")?;
+                if min > max {
+                    return Err(ScriptError::argument(lua, 2, "random", "interval is empty"));
                 }
-                Ok((drawn * (most - least + 1.0)).floor() + least)
+                Ok((drawn * (max - min + 1.0)).floor() + min)
             }
-            _ => Err(Raised::here(lua, "wrong number of arguments")),
+            _ => Err(ScriptError::at_caller(lua, "wrong number of arguments")),
         }
     })?;
     math.raw_set("random", random)?;
     let seeded = Rc::clone(run);
     let seed = lua.create_function(move |lua, args: MultiValue| {
-        let value = number::coerced(&first(&args));
+        let value = number::coerce(&first_arg(&args));
         let value = value.ok_or_else(|| {
-            let why = format!("number expected, got {}", first(&args).type_name());
-            Raised::argument(lua, 1, "randomseed", &why)
+            let reason = format!("number expected, got {}", first_arg(&args).type_name());
+            ScriptError::argument(lua, 1, "randomseed", &reason)
         })?;
-        seeded.random.set(Random::seeded(number::truncated(value)));
+        seeded.random.set(Random::from_seed(number::truncate(value)));
         Ok(())
     })?;
     math.raw_set("randomseed", seed)

@@ -1,8 +1,8 @@
 //! The library `cjson`: JSON from tables and back.
 //!
-//! A table whose keys are all whole numbers from 1 on is an array, every other one is an object,
-//! and so is an empty one. `null` is a value of its own. Texts are bytes and go through as they
-//! are, which is why no library for JSON does this: theirs are UTF-8.
+//! A non-empty table whose keys are all positive integers is an array. Any other table is an
+//! object. `null` is a distinct value. Strings are arbitrary bytes, which rules out the usual JSON
+//! crates: they require UTF-8.
 //!
 //! Spec: Lua CJSON 2.1.0 manual; RFC 8259.
 
@@ -14,36 +14,36 @@ use std::{cell::Cell, rc::Rc};
 use mlua::{Lua, MultiValue, Table, Value};
 
 use super::{
-    failure::Raised,
-    number::{coerced, truncated},
+    failure::ScriptError,
+    number::{coerce, truncate},
 };
 
-/// Tables within tables at most, whatever a script says: each level takes some of what Lua lends at
-/// once, and of the stack.
+/// The nesting limit, whatever a script configures. Each level uses Lua references and stack.
 const DEPTH_MAX: i64 = 1000;
 
-/// What scripts may set; it stays set, as in Redis, until SCRIPT FLUSH.
+/// Settings that scripts can change. As in Redis, they persist until SCRIPT FLUSH.
 #[derive(Clone, Copy, Debug)]
 struct Settings {
-    /// Arrays with many holes become objects instead of an error.
+    /// Encode excessively sparse arrays as objects, instead of failing.
     converts_sparse: bool,
-    /// Many holes: the length is more than this many times the elements; 0 is never.
+    /// An array is excessively sparse if its length exceeds its element count times this. 0
+    /// disables the check.
     sparse_ratio: i64,
-    /// But not up to this length.
+    /// Arrays up to this length are never excessively sparse.
     sparse_safe: i64,
-    /// Tables within tables.
+    /// The nesting limit for encoding.
     encode_depth: i64,
-    /// The same in JSON.
+    /// The nesting limit for decoding.
     decode_depth: i64,
-    /// What is not a number is written.
+    /// How to encode NaN and infinity.
     encode_invalid: Invalid,
-    /// Hexadecimal numbers, infinities and what is not a number are read.
+    /// Whether to accept hexadecimal numbers, infinity and NaN.
     decodes_invalid: bool,
     /// Significant digits.
     precision: i64,
 }
 
-/// What happens to numbers that JSON lacks.
+/// How to encode numbers that JSON cannot represent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Invalid {
     Refused,
@@ -73,19 +73,19 @@ pub(super) fn table(lua: &Lua) -> mlua::Result<Table> {
     json.raw_set("_NAME", "cjson")?;
     json.raw_set("_VERSION", "2.1.0")?;
     json.raw_set("null", Value::NULL)?;
-    let used = Rc::clone(&settings);
+    let shared = Rc::clone(&settings);
     let encode = lua.create_function(move |lua, args: MultiValue| {
         if args.len() != 1 {
-            return Err(Raised::argument(lua, 1, "encode", "expected 1 argument"));
+            return Err(ScriptError::argument(lua, 1, "encode", "expected 1 argument"));
         }
-        let text = encode::encode(lua, &args[0], used.get())?;
+        let text = encode::encode(lua, &args[0], shared.get())?;
         lua.create_string(text)
     })?;
     json.raw_set("encode", encode)?;
-    let used = Rc::clone(&settings);
+    let shared = Rc::clone(&settings);
     let decode = lua.create_function(move |lua, args: MultiValue| {
         if args.len() != 1 {
-            return Err(Raised::argument(lua, 1, "decode", "expected 1 argument"));
+            return Err(ScriptError::argument(lua, 1, "decode", "expected 1 argument"));
         }
         let text = match &args[0] {
             value @ (Value::String(_) | Value::Integer(_) | Value::Number(_)) => {
@@ -94,10 +94,10 @@ pub(super) fn table(lua: &Lua) -> mlua::Result<Table> {
             _ => None,
         };
         let Some(text) = text else {
-            let why = format!("string expected, got {}", args[0].type_name());
-            return Err(Raised::argument(lua, 1, "decode", &why));
+            let reason = format!("string expected, got {}", args[0].type_name());
+            return Err(ScriptError::argument(lua, 1, "decode", &reason));
         };
-        decode::decode(lua, &text.as_bytes(), used.get())
+        decode::decode(lua, &text.as_bytes(), shared.get())
     })?;
     json.raw_set("decode", decode)?;
     json.raw_set("new", lua.create_function(|lua, _: MultiValue| table(lua))?)?;
@@ -106,81 +106,85 @@ pub(super) fn table(lua: &Lua) -> mlua::Result<Table> {
 }
 
 fn add_settings(lua: &Lua, json: &Table, settings: &Rc<Cell<Settings>>) -> mlua::Result<()> {
-    number(lua, json, settings, "encode_max_depth", i64::from(i32::MAX), |m| &mut m.encode_depth)?;
-    number(lua, json, settings, "decode_max_depth", i64::from(i32::MAX), |m| &mut m.decode_depth)?;
-    number(lua, json, settings, "encode_number_precision", 14, |m| &mut m.precision)?;
+    add_integer_setting(lua, json, settings, "encode_max_depth", i64::from(i32::MAX), |m| {
+        &mut m.encode_depth
+    })?;
+    add_integer_setting(lua, json, settings, "decode_max_depth", i64::from(i32::MAX), |m| {
+        &mut m.decode_depth
+    })?;
+    add_integer_setting(lua, json, settings, "encode_number_precision", 14, |m| &mut m.precision)?;
     json.raw_set(
         "encode_keep_buffer",
         lua.create_function(|_, args: MultiValue| {
             Ok(args.front().is_none_or(|value| *value != Value::Boolean(false)))
         })?,
     )?;
-    let used = Rc::clone(settings);
+    let shared = Rc::clone(settings);
     json.raw_set(
         "encode_invalid_numbers",
         lua.create_function(move |_, args: MultiValue| {
-            let mut set = used.get();
+            let mut current = shared.get();
             match args.front() {
-                Some(Value::Boolean(false)) => set.encode_invalid = Invalid::Refused,
-                Some(Value::Boolean(true)) => set.encode_invalid = Invalid::Written,
-                Some(Value::String(_)) => set.encode_invalid = Invalid::Null,
+                Some(Value::Boolean(false)) => current.encode_invalid = Invalid::Refused,
+                Some(Value::Boolean(true)) => current.encode_invalid = Invalid::Written,
+                Some(Value::String(_)) => current.encode_invalid = Invalid::Null,
                 _ => {}
             }
-            used.set(set);
-            Ok(set.encode_invalid != Invalid::Refused)
+            shared.set(current);
+            Ok(current.encode_invalid != Invalid::Refused)
         })?,
     )?;
-    let used = Rc::clone(settings);
+    let shared = Rc::clone(settings);
     json.raw_set(
         "decode_invalid_numbers",
         lua.create_function(move |_, args: MultiValue| {
-            let mut set = used.get();
+            let mut current = shared.get();
             if let Some(Value::Boolean(value)) = args.front() {
-                set.decodes_invalid = *value;
+                current.decodes_invalid = *value;
             }
-            used.set(set);
-            Ok(set.decodes_invalid)
+            shared.set(current);
+            Ok(current.decodes_invalid)
         })?,
     )?;
-    let used = Rc::clone(settings);
+    let shared = Rc::clone(settings);
     json.raw_set(
         "encode_sparse_array",
         lua.create_function(move |_, args: MultiValue| {
-            let mut set = used.get();
+            let mut current = shared.get();
             if let Some(Value::Boolean(value)) = args.front() {
-                set.converts_sparse = *value;
+                current.converts_sparse = *value;
             }
-            let at = |at: usize| args.get(at).and_then(coerced).map(truncated);
-            set.sparse_ratio = at(1).unwrap_or(set.sparse_ratio);
-            set.sparse_safe = at(2).unwrap_or(set.sparse_safe);
-            used.set(set);
-            Ok((set.converts_sparse, set.sparse_ratio, set.sparse_safe))
+            let at = |at: usize| args.get(at).and_then(coerce).map(truncate);
+            current.sparse_ratio = at(1).unwrap_or(current.sparse_ratio);
+            current.sparse_safe = at(2).unwrap_or(current.sparse_safe);
+            shared.set(current);
+            Ok((current.converts_sparse, current.sparse_ratio, current.sparse_safe))
         })?,
     )
 }
 
-/// A function that sets a number from 1 on and tells it.
-fn number(
+/// Adds a function that sets and returns an integer setting in `1..=max`.
+fn add_integer_setting(
     lua: &Lua,
     json: &Table,
     settings: &Rc<Cell<Settings>>,
     name: &'static str,
-    most: i64,
-    place: fn(&mut Settings) -> &mut i64,
+    max: i64,
+    field: fn(&mut Settings) -> &mut i64,
 ) -> mlua::Result<()> {
-    let used = Rc::clone(settings);
+    let shared = Rc::clone(settings);
     let function = lua.create_function(move |lua, args: MultiValue| {
-        let mut set = used.get();
+        let mut current = shared.get();
         if let Some(value) = args.front().filter(|value| !value.is_nil()) {
-            let value = coerced(value).map_or(0, truncated);
-            if !(1..=most).contains(&value) {
-                let why = format!("expected integer between 1 and {most}");
-                return Err(Raised::argument(lua, 1, name, &why));
+            let value = coerce(value).map_or(0, truncate);
+            if !(1..=max).contains(&value) {
+                let reason = format!("expected integer between 1 and {max}");
+                return Err(ScriptError::argument(lua, 1, name, &reason));
             }
-            *place(&mut set) = value;
-            used.set(set);
+            *field(&mut current) = value;
+            shared.set(current);
         }
-        Ok(*place(&mut set))
+        Ok(*field(&mut current))
     })?;
     json.raw_set(name, function)
 }

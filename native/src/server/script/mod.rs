@@ -1,17 +1,16 @@
-//! Scripts in Lua 5.1, as Redis 7.0 runs them: the interpreter that the node is lent.
+//! The node's script engine: Lua 5.1, as in Redis 7.0.
 //!
-//! What a script may do to the server is decided in core, through [`ScriptHost`]; here is what it
-//! finds around itself: `globals` makes the environment that it cannot change, `api` the table
-//! `redis`, `convert` goes from RESP to Lua and back, `failure` says where something went wrong.
-//! `json`, `msgpack`, `structs` and `bits` are the libraries that Redis adds to those of Lua.
+//! The core decides what a script may do to the server, through [`ScriptHost`]. This module is the
+//! Lua side: `globals` builds the sandbox, `api` the `redis` table, `convert` translates between
+//! RESP and Lua, and `failure` handles errors. `json`, `msgpack`, `structs` and `bits` are the
+//! libraries that Redis adds.
 //!
-//! Each run gets functions of its own for whatever reaches the server. They end with the run, so
-//! that nothing that a script has kept can touch the node later.
+//! The functions that reach the server are scoped to one run, so a script cannot keep them and use
+//! the node later.
 //!
 //! Spec: Redis 7.0 documentation, "Redis Lua API reference"; Lua 5.1 Reference Manual.
-//! Differs from Redis: tables that cannot be changed are empty ones in front of others, so `pairs`
-//! and `rawget` find nothing in them. `redis.set_repl` is accepted and changes nothing: what a
-//! script writes always reaches the replicas.
+//! Differs from Redis: read-only tables are empty proxies, so `pairs` and `rawget` find nothing in
+//! them. `redis.set_repl` is accepted but has no effect: a script's writes are always replicated.
 
 mod api;
 mod bits;
@@ -41,18 +40,17 @@ use slotscope_core::server::{
     script::{Ended, ScriptEngine, ScriptHost, ScriptRun, Sha},
 };
 
-use self::{failure::Raised, number::Random};
+use self::{failure::ScriptError, number::Random};
 use super::{Log, busy};
 
-/// Instructions between two looks at the clock, as many as in Redis.
-const LOOK_EVERY: u32 = 100_000;
-/// Time between two rounds of answers to others: short enough for them, and long enough that a
-/// thousand cost the script little.
-const ANSWER_EVERY: Duration = Duration::from_millis(5);
+/// The number of instructions between timeout checks, as in Redis.
+const HOOK_INSTRUCTIONS: u32 = 100_000;
+/// How often a slow script pauses to answer other clients: responsive, yet cheap even with a
+/// thousand of them.
+const BUSY_REPLY_INTERVAL: Duration = Duration::from_millis(5);
 
 thread_local! {
-    /// The interpreter of the thread that drives the node. It cannot leave that thread, and a node
-    /// can, in principle: so the node is lent a handle.
+    /// The interpreter is not `Send`, but a node is. So it lives here, and the node gets a handle.
     static INTERPRETER: RefCell<Option<State>> = const { RefCell::new(None) };
 }
 
@@ -64,26 +62,27 @@ pub(super) struct Engine;
 #[derive(Debug)]
 struct State {
     lua: Lua,
-    /// Compiled scripts by their SHA-1. A table of Lua, which may have any number of them.
-    known: Table,
+    /// Compiled scripts by SHA-1. A Lua table, because Rust can hold only a limited number of
+    /// references.
+    cache: Table,
     globals: globals::Globals,
-    run: Rc<Run>,
+    run: Rc<RunState>,
 }
 
-/// What concerns the run that is under way.
+/// The state of the current run.
 #[derive(Debug)]
-struct Run {
+struct RunState {
     /// For messages about a slow script, which must not wait for its end.
     log: Rc<Log>,
-    /// The syntax of replies that the script has asked for.
+    /// The RESP version that the script selected.
     protocol: Cell<Protocol>,
-    /// When others are to be answered next, because it runs for too long.
+    /// When to answer other clients next, if the script is still running.
     busy_at: Cell<Option<Instant>>,
-    /// It is to end.
+    /// Set by SCRIPT KILL.
     is_killed: Cell<bool>,
     /// See [`HostRequest`].
-    errands: RefCell<Option<Function>>,
-    /// What `math.random` draws from; it goes on from run to run.
+    dispatcher: RefCell<Option<Function>>,
+    /// The generator of `math.random`. Its state persists across runs.
     random: Cell<Random>,
 }
 
@@ -94,16 +93,16 @@ impl Engine {
     /// There is not enough memory for one.
     pub(super) fn new(log: Rc<Log>) -> mlua::Result<Self> {
         let state = State::new(log)?;
-        INTERPRETER.with(|place| place.replace(Some(state)));
+        INTERPRETER.with(|slot| slot.replace(Some(state)));
         Ok(Self)
     }
 
-    /// Does something with the interpreter of this thread.
-    fn with<T>(use_it: impl FnOnce(&mut State) -> T) -> anyhow::Result<T> {
-        INTERPRETER.with(|place| {
-            let mut place = place.try_borrow_mut()?;
-            match &mut *place {
-                Some(state) => Ok(use_it(state)),
+    /// Calls `f` with this thread's interpreter.
+    fn with<T>(f: impl FnOnce(&mut State) -> T) -> anyhow::Result<T> {
+        INTERPRETER.with(|slot| {
+            let mut slot = slot.try_borrow_mut()?;
+            match &mut *slot {
+                Some(state) => Ok(f(state)),
                 None => Err(anyhow!("this thread has no interpreter")),
             }
         })
@@ -112,60 +111,64 @@ impl Engine {
 
 impl State {
     fn new(log: Rc<Log>) -> mlua::Result<Self> {
-        let run = Rc::new(Run {
+        let run = Rc::new(RunState {
             log,
             protocol: Cell::default(),
             busy_at: Cell::default(),
             is_killed: Cell::default(),
-            errands: RefCell::default(),
+            dispatcher: RefCell::default(),
             random: Cell::default(),
         });
         let lua = globals::interpreter()?;
         let globals = globals::Globals::new(&lua, &run)?;
-        let known = lua.create_table()?;
-        let state = Self { lua, known, globals, run };
-        state.watch(HookTriggers::new().every_nth_instruction(LOOK_EVERY))?;
+        let cache = lua.create_table()?;
+        let state = Self { lua, cache, globals, run };
+        state.install_hook(HookTriggers::new().every_nth_instruction(HOOK_INSTRUCTIONS))?;
         Ok(state)
     }
 
-    /// Looks at the clock now and then, and answers for others once it is time. A script that must
-    /// end gets an error at every line: it may have caught the first one.
-    fn watch(&self, when: HookTriggers) -> mlua::Result<()> {
+    /// Installs the hook that checks the time limit and answers other clients. A killed script gets
+    /// an error on every line, because it may catch the first.
+    fn install_hook(&self, when: HookTriggers) -> mlua::Result<()> {
         let run = Rc::clone(&self.run);
         self.lua.set_global_hook(when, move |lua, _| {
             if run.is_killed.get() {
-                return Err(Raised::killed());
+                return Err(ScriptError::killed());
             }
             let now = Instant::now();
             if run.busy_at.get().is_none_or(|at| now < at) {
                 return Ok(VmState::Continue);
             }
-            run.busy_at.set(Some(now + ANSWER_EVERY));
-            if !run.ask::<bool>(HostRequest::Answer, MultiValue::new())? {
+            run.busy_at.set(Some(now + BUSY_REPLY_INTERVAL));
+            if !run.call_host::<bool>(HostRequest::AnswerClients, MultiValue::new())? {
                 return Ok(VmState::Continue);
             }
             run.is_killed.set(true);
-            let again = Rc::clone(&run);
+            let killed_run = Rc::clone(&run);
             lua.set_global_hook(HookTriggers::EVERY_LINE, move |_, _| {
-                if again.is_killed.get() { Err(Raised::killed()) } else { Ok(VmState::Continue) }
+                if killed_run.is_killed.get() {
+                    Err(ScriptError::killed())
+                } else {
+                    Ok(VmState::Continue)
+                }
             })?;
-            Err(Raised::killed())
+            Err(ScriptError::killed())
         })
     }
 
-    fn compiled(&mut self, sha: &Sha, body: &[u8]) -> anyhow::Result<Function> {
+    fn compile(&mut self, sha: &Sha, body: &[u8]) -> anyhow::Result<Function> {
         let name = sha.as_bytes();
         let name = self.lua.create_string(name).map_err(|error| anyhow!("{error}"))?;
-        if let Ok(Some(known)) = self.known.raw_get::<Option<Function>>(&name) {
-            return Ok(known);
+        if let Ok(Some(cache)) = self.cache.raw_get::<Option<Function>>(&name) {
+            return Ok(cache);
         }
         let chunk = self.lua.load(body).set_name("@user_script").set_mode(ChunkMode::Text);
-        let chunk = chunk.set_environment(self.globals.shown.clone());
+        let chunk = chunk.set_environment(self.globals.env.clone());
         let function = chunk.into_function().map_err(|error| match error {
             mlua::Error::SyntaxError { message, .. } => anyhow!(message),
             other => anyhow!("{other}"),
         })?;
-        self.known.raw_set(name, &function).map_err(|error| anyhow!("{error}"))?;
+        self.cache.raw_set(name, &function).map_err(|error| anyhow!("{error}"))?;
         Ok(function)
     }
 
@@ -176,10 +179,10 @@ impl State {
         host: &mut dyn ScriptHost,
     ) -> mlua::Result<(bool, Value)> {
         let (lua, globals) = (&self.lua, &self.globals);
-        let list = |words: &[&[u8]]| -> mlua::Result<Table> {
-            let table = lua.create_table_with_capacity(words.len(), 0)?;
-            for word in words {
-                table.raw_push(lua.create_string(word)?)?;
+        let list = |args: &[&[u8]]| -> mlua::Result<Table> {
+            let table = lua.create_table_with_capacity(args.len(), 0)?;
+            for arg in args {
+                table.raw_push(lua.create_string(arg)?)?;
             }
             Ok(table)
         };
@@ -191,20 +194,20 @@ impl State {
         self.run.is_killed.set(false);
         self.run.protocol.set(Protocol::Resp2);
         let (host, is_slow) = (RefCell::new(host), Cell::new(false));
-        let ended = lua.scope(|scope| {
+        let result = lua.scope(|scope| {
             let (host, run, is_slow) = (&host, &self.run, &is_slow);
             for (name, raises) in [("call", true), ("pcall", false)] {
-                let call = scope.create_function(move |lua: &Lua, words: MultiValue| {
-                    api::call(lua, run, host, &words, raises)
+                let call = scope.create_function(move |lua: &Lua, args: MultiValue| {
+                    api::call(lua, run, host, &args, raises)
                 })?;
                 globals.redis.raw_set(name, call)?;
             }
-            let errands = scope.create_function(move |lua: &Lua, mut words: MultiValue| {
-                let errand = words.pop_front();
-                match HostRequest::of(errand.as_ref()) {
-                    HostRequest::Log => api::log(lua, host, &words).map(|()| Value::Nil),
-                    HostRequest::May => api::may(host, &words).map(Value::Boolean),
-                    HostRequest::Answer => {
+            let dispatcher = scope.create_function(move |lua: &Lua, mut args: MultiValue| {
+                let request = args.pop_front();
+                match HostRequest::from_lua(request.as_ref()) {
+                    HostRequest::Log => api::log(lua, host, &args).map(|()| Value::Nil),
+                    HostRequest::AclCheck => api::acl_check_cmd(host, &args).map(Value::Boolean),
+                    HostRequest::AnswerClients => {
                         let mut host = host.borrow_mut();
                         if !is_slow.replace(true) {
                             let ms = started.elapsed().as_millis();
@@ -223,7 +226,7 @@ impl State {
                                 run.log.warning(&line);
                             }
                         }
-                        let is_killed = busy::answer(&mut |id, words| host.while_busy(id, words));
+                        let is_killed = busy::answer(&mut |id, args| host.while_busy(id, args));
                         if is_killed {
                             run.log.warning("Lua script killed by user with SCRIPT KILL.");
                         }
@@ -231,66 +234,71 @@ impl State {
                     }
                 }
             })?;
-            run.errands.replace(Some(errands));
-            globals.guarded_call.call::<(bool, Value)>((function, &globals.handler))
+            run.dispatcher.replace(Some(dispatcher));
+            globals.xpcall.call::<(bool, Value)>((function, &globals.handler))
         });
-        globals.tidy()?;
-        self.run.errands.replace(None);
+        globals.clear_proxies()?;
+        self.run.dispatcher.replace(None);
         self.run.busy_at.set(None);
         if self.run.is_killed.replace(false) {
-            self.watch(HookTriggers::new().every_nth_instruction(LOOK_EVERY))?;
+            self.install_hook(HookTriggers::new().every_nth_instruction(HOOK_INSTRUCTIONS))?;
         }
-        ended
+        result
     }
 }
 
-impl Run {
-    /// Lets the function of this run that has the server do something.
-    fn ask<T: FromLuaMulti>(&self, errand: HostRequest, mut words: MultiValue) -> mlua::Result<T> {
-        let errands = self.errands.borrow().clone();
-        let errands = errands.ok_or_else(|| Raised::command("ERR no script is running"))?;
-        words.push_front(Value::Integer(errand.number()));
-        errands.call(words)
+impl RunState {
+    /// Sends a request to the current run's host.
+    fn call_host<T: FromLuaMulti>(
+        &self,
+        request: HostRequest,
+        mut args: MultiValue,
+    ) -> mlua::Result<T> {
+        let dispatcher = self.dispatcher.borrow().clone();
+        let dispatcher =
+            dispatcher.ok_or_else(|| ScriptError::command("ERR no script is running"))?;
+        args.push_front(Value::Integer(request.number()));
+        dispatcher.call(args)
     }
 }
 
-/// What a script asks its server for now and then: one function does all of it, because each costs
-/// something at the beginning of every run.
+/// Infrequent calls to the host. They share one Lua function, because each scoped function adds to
+/// the cost of every run.
 #[derive(Clone, Copy, Debug)]
 enum HostRequest {
     Log,
-    May,
-    Answer,
+    AclCheck,
+    AnswerClients,
 }
 
 impl HostRequest {
     const fn number(self) -> i64 {
         match self {
             Self::Log => 0,
-            Self::May => 1,
-            Self::Answer => 2,
+            Self::AclCheck => 1,
+            Self::AnswerClients => 2,
         }
     }
 
-    fn of(value: Option<&Value>) -> Self {
+    fn from_lua(value: Option<&Value>) -> Self {
         match value {
             Some(Value::Integer(0)) => Self::Log,
-            Some(Value::Integer(1)) => Self::May,
-            _ => Self::Answer,
+            Some(Value::Integer(1)) => Self::AclCheck,
+            _ => Self::AnswerClients,
         }
     }
 }
 
-/// Whether a panic says that a script has handed more values over at once (8,000) than Lua 5.1 can
-/// lend. That is a matter of the script, found before anything was done with them; the library
-/// knows no other way to say so.
-pub(super) fn is_lack_of_room(problem: &(dyn Any + Send)) -> bool {
-    let text = problem.downcast_ref::<String>().map(String::as_str);
-    let text = text.or_else(|| problem.downcast_ref::<&str>().copied());
+/// Whether a panic is mlua's report that a script passed more values at once (8,000) than Lua 5.1
+/// can reference. This is the script's fault, and happens before the values are used. mlua has no
+/// error value for it.
+pub(super) fn is_stack_exhausted(payload: &(dyn Any + Send)) -> bool {
+    let text = payload.downcast_ref::<String>().map(String::as_str);
+    let text = text.or_else(|| payload.downcast_ref::<&str>().copied());
     text.is_some_and(|text| text.contains("out of auxiliary stack space"))
 }
 
-/// A function of Lua that takes whatever it is given.
+/// Wraps a variadic Rust function for Lua.
 fn function<R: IntoLuaMulti + 'static>(
     lua: &Lua,
     body: fn(&Lua, &MultiValue) -> mlua::Result<R>,
@@ -300,7 +308,7 @@ fn function<R: IntoLuaMulti + 'static>(
 
 impl ScriptEngine for Engine {
     fn check(&mut self, sha: &Sha, body: &[u8]) -> Result<(), String> {
-        Self::with(|state| state.compiled(sha, body).map(drop))
+        Self::with(|state| state.compile(sha, body).map(drop))
             .flatten()
             .map_err(|error| error.to_string())
     }
@@ -311,10 +319,10 @@ impl ScriptEngine for Engine {
         host: &mut dyn ScriptHost,
         reply: &mut ReplyBuf,
     ) -> Ended {
-        let mark = reply.len();
+        let reply_start = reply.len();
         let mut run = || {
             Self::with(|state| {
-                let function = state.compiled(script.sha, script.body)?;
+                let function = state.compile(script.sha, script.body)?;
                 match state.run(&function, script, host) {
                     Ok((true, value)) => {
                         Ok(convert::to_reply(&value, state.run.protocol.get(), reply))
@@ -324,26 +332,26 @@ impl ScriptEngine for Engine {
                 }
             })
         };
-        let ended = panic::catch_unwind(AssertUnwindSafe(&mut run)).unwrap_or_else(|problem| {
-            if !is_lack_of_room(&*problem) {
-                panic::resume_unwind(problem);
+        let result = panic::catch_unwind(AssertUnwindSafe(&mut run)).unwrap_or_else(|payload| {
+            if !is_stack_exhausted(&*payload) {
+                panic::resume_unwind(payload);
             }
             // Its partial reply is useless.
-            reply.truncate(mark);
+            reply.truncate(reply_start);
             self.forget();
             Ok(Err(anyhow!("too many values at once")))
         });
-        ended.flatten().unwrap_or_else(|error| {
+        result.flatten().unwrap_or_else(|error| {
             convert::error(reply, &[b"ERR Error running script: ", error.to_string().as_bytes()]);
             Ended::Plainly
         })
     }
 
     fn forget(&mut self) {
-        // Without memory for a new one the old one stays, and works.
+        // If there is no memory for a new interpreter, keep the old one.
         let fresh = Self::with(|state| State::new(Rc::clone(&state.run.log)));
         if let Ok(Ok(state)) = fresh {
-            INTERPRETER.with(|place| place.replace(Some(state)));
+            INTERPRETER.with(|slot| slot.replace(Some(state)));
         }
     }
 

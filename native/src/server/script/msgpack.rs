@@ -6,17 +6,17 @@
 use mlua::{Lua, MultiValue, Table, Value};
 
 use super::{
-    failure::Raised,
+    failure::ScriptError,
     function,
-    number::{coerced, of, truncated},
+    number::{as_number, coerce, truncate},
 };
 
-/// Tables within tables that are written.
+/// The nesting limit for packing.
 const DEPTH_MAX: usize = 16;
-/// The same when read: bytes could nest deeper than there is stack.
+/// The nesting limit for unpacking, which protects the stack.
 const READ_DEPTH_MAX: usize = 1000;
 
-/// Values that are read at once: Lua takes no more than some thousands.
+/// The most values that one call returns. Lua's limit is a few thousand.
 const RESULTS_MAX: usize = 7000;
 
 /// The library.
@@ -34,39 +34,39 @@ pub(super) fn table(lua: &Lua) -> mlua::Result<Table> {
     library.raw_set(
         "unpack_one",
         lua.create_function(|lua, args: MultiValue| {
-            let offset = optional(lua, &args, 1, "unpack_one")?;
+            let offset = optional_integer(lua, &args, 1, "unpack_one")?;
             unpack(lua, &args, "unpack_one", 1, offset)
         })?,
     )?;
     library.raw_set(
         "unpack_limit",
         lua.create_function(|lua, args: MultiValue| {
-            let limit = args.get(1).and_then(coerced).map(truncated).ok_or_else(|| {
+            let limit = args.get(1).and_then(coerce).map(truncate).ok_or_else(|| {
                 let got = args.get(1).map_or("no value", Value::type_name);
-                let why = format!("number expected, got {got}");
-                Raised::argument(lua, 2, "unpack_limit", &why)
+                let reason = format!("number expected, got {got}");
+                ScriptError::argument(lua, 2, "unpack_limit", &reason)
             })?;
-            let offset = optional(lua, &args, 2, "unpack_limit")?;
+            let offset = optional_integer(lua, &args, 2, "unpack_limit")?;
             unpack(lua, &args, "unpack_limit", limit, offset)
         })?,
     )?;
     Ok(library)
 }
 
-/// A number that may be left out.
-fn optional(lua: &Lua, args: &MultiValue, at: usize, name: &str) -> mlua::Result<i64> {
-    match args.get(at) {
+/// An optional integer argument, 0 by default.
+fn optional_integer(lua: &Lua, args: &MultiValue, index: usize, name: &str) -> mlua::Result<i64> {
+    match args.get(index) {
         None | Some(Value::Nil) => Ok(0),
-        Some(value) => coerced(value).map(truncated).ok_or_else(|| {
-            let why = format!("number expected, got {}", value.type_name());
-            Raised::argument(lua, at + 1, name, &why)
+        Some(value) => coerce(value).map(truncate).ok_or_else(|| {
+            let reason = format!("number expected, got {}", value.type_name());
+            ScriptError::argument(lua, index + 1, name, &reason)
         }),
     }
 }
 
 fn pack(lua: &Lua, args: &MultiValue) -> mlua::Result<mlua::String> {
     if args.is_empty() {
-        return Err(Raised::argument(lua, 0, "pack", "MessagePack pack needs input."));
+        return Err(ScriptError::argument(lua, 0, "pack", "MessagePack pack needs input."));
     }
     let mut bytes = Vec::new();
     for value in args {
@@ -75,73 +75,74 @@ fn pack(lua: &Lua, args: &MultiValue) -> mlua::Result<mlua::String> {
     lua.create_string(bytes)
 }
 
-fn write(to: &mut Vec<u8>, value: &Value, depth: usize) -> mlua::Result<()> {
+fn write(out: &mut Vec<u8>, value: &Value, depth: usize) -> mlua::Result<()> {
     match value {
-        Value::Boolean(value) => to.push(if *value { 0xC3 } else { 0xC2 }),
-        Value::Integer(n) => integer(to, *n),
-        Value::Number(n) => double(to, *n),
+        Value::Boolean(value) => out.push(if *value { 0xC3 } else { 0xC2 }),
+        Value::Integer(n) => write_integer(out, *n),
+        Value::Number(n) => write_double(out, *n),
         Value::String(text) => {
             let bytes = text.as_bytes();
-            head(to, bytes.len(), (0xA0, 32), Some(0xD9), (0xDA, 0xDB));
-            to.extend_from_slice(&bytes);
+            write_header(out, bytes.len(), (0xA0, 32), Some(0xD9), (0xDA, 0xDB));
+            out.extend_from_slice(&bytes);
         }
-        Value::Table(table) if depth < DEPTH_MAX => write_table(to, table, depth)?,
-        _ => to.push(0xC0),
+        Value::Table(table) if depth < DEPTH_MAX => write_table(out, table, depth)?,
+        _ => out.push(0xC0),
     }
     Ok(())
 }
 
-fn write_table(to: &mut Vec<u8>, table: &Table, depth: usize) -> mlua::Result<()> {
-    let (mut count, mut most, mut is_array) = (0_usize, 0.0_f64, true);
+fn write_table(out: &mut Vec<u8>, table: &Table, depth: usize) -> mlua::Result<()> {
+    let (mut count, mut max, mut is_array) = (0_usize, 0.0_f64, true);
     for pair in table.pairs::<Value, Value>() {
         let (key, _) = pair?;
         count += 1;
-        match of(&key) {
-            Some(key) if key > 0.0 && key.fract() == 0.0 => most = most.max(key),
+        match as_number(&key) {
+            Some(key) if key > 0.0 && key.fract() == 0.0 => max = max.max(key),
             _ => is_array = false,
         }
     }
-    if is_array && usize::try_from(truncated(most)) == Ok(count) {
-        head(to, count, (0x90, 16), None, (0xDC, 0xDD));
-        for at in 1..=count {
-            write(to, &table.raw_get(at)?, depth + 1)?;
+    if is_array && usize::try_from(truncate(max)) == Ok(count) {
+        write_header(out, count, (0x90, 16), None, (0xDC, 0xDD));
+        for index in 1..=count {
+            write(out, &table.raw_get(index)?, depth + 1)?;
         }
         return Ok(());
     }
-    head(to, count, (0x80, 16), None, (0xDE, 0xDF));
+    write_header(out, count, (0x80, 16), None, (0xDE, 0xDF));
     for pair in table.pairs::<Value, Value>() {
         let (key, value) = pair?;
-        write(to, &key, depth + 1)?;
-        write(to, &value, depth + 1)?;
+        write(out, &key, depth + 1)?;
+        write(out, &value, depth + 1)?;
     }
     Ok(())
 }
 
-/// A length: within the first byte, or in one, two or four bytes behind another.
-fn head(
-    to: &mut Vec<u8>,
+/// Writes a type marker and length: in one byte if it fits, else with a length of one, two or four
+/// bytes.
+fn write_header(
+    out: &mut Vec<u8>,
     len: usize,
     (first, end): (u8, u8),
     one: Option<u8>,
     (two, four): (u8, u8),
 ) {
     match (u8::try_from(len), u16::try_from(len)) {
-        (Ok(len), _) if len < end => to.push(first | len),
-        (Ok(len), _) if let Some(one) = one => to.extend_from_slice(&[one, len]),
+        (Ok(len), _) if len < end => out.push(first | len),
+        (Ok(len), _) if let Some(one) = one => out.extend_from_slice(&[one, len]),
         (_, Ok(len)) => {
-            to.push(two);
-            to.extend_from_slice(&len.to_be_bytes());
+            out.push(two);
+            out.extend_from_slice(&len.to_be_bytes());
         }
         _ => {
-            to.push(four);
-            to.extend_from_slice(&u32::try_from(len).unwrap_or(u32::MAX).to_be_bytes());
+            out.push(four);
+            out.extend_from_slice(&u32::try_from(len).unwrap_or(u32::MAX).to_be_bytes());
         }
     }
 }
 
-fn integer(to: &mut Vec<u8>, n: i64) {
+fn write_integer(out: &mut Vec<u8>, n: i64) {
     let all = n.to_be_bytes();
-    let (mark, len) = match n {
+    let (marker, len) = match n {
         0..=127 => (None, 1),
         128..=0xFF => (Some(0xCC), 1),
         0x100..=0xFFFF => (Some(0xCD), 2),
@@ -153,25 +154,25 @@ fn integer(to: &mut Vec<u8>, n: i64) {
         -2_147_483_648..-32_768 => (Some(0xD2), 4),
         _ => (Some(0xD3), 8),
     };
-    to.extend(mark);
-    to.extend_from_slice(&all[all.len() - len..]);
+    out.extend(marker);
+    out.extend_from_slice(&all[all.len() - len..]);
 }
 
-fn double(to: &mut Vec<u8>, n: f64) {
+fn write_double(out: &mut Vec<u8>, n: f64) {
     #[expect(clippy::cast_possible_truncation, reason = "whether it loses something is asked next")]
     let short = n as f32;
     #[expect(clippy::float_cmp, reason = "exactly the same or not")]
     if f64::from(short) == n {
-        to.push(0xCA);
-        to.extend_from_slice(&short.to_be_bytes());
+        out.push(0xCA);
+        out.extend_from_slice(&short.to_be_bytes());
     } else {
-        to.push(0xCB);
-        to.extend_from_slice(&n.to_be_bytes());
+        out.push(0xCB);
+        out.extend_from_slice(&n.to_be_bytes());
     }
 }
 
-/// Up to `limit` values from `offset` on, behind the offset of the next one (-1 at the end); all of
-/// them, and no offset, if neither is given.
+/// Returns the next offset (-1 at the end), then up to `limit` values from `offset`. If both are 0,
+/// returns all values and no offset.
 fn unpack(
     lua: &Lua,
     args: &MultiValue,
@@ -187,31 +188,31 @@ fn unpack(
     };
     let Some(text) = text else {
         let got = args.front().map_or("no value", Value::type_name);
-        return Err(Raised::argument(lua, 1, name, &format!("string expected, got {got}")));
+        return Err(ScriptError::argument(lua, 1, name, &format!("string expected, got {got}")));
     };
     let bytes = text.as_bytes();
     let len = bytes.len();
-    let (Ok(start), Ok(most)) = (usize::try_from(offset), usize::try_from(limit)) else {
+    let (Ok(start), Ok(max)) = (usize::try_from(offset), usize::try_from(limit)) else {
         let text = format!("Invalid request to unpack with offset of {offset} and limit of {len}.");
-        return Err(Raised::here(lua, text));
+        return Err(ScriptError::at_caller(lua, text));
     };
     let Some(rest) = bytes.get(start..) else {
         let text = format!("Start offset {offset} greater than input length {len}.");
-        return Err(Raised::here(lua, text));
+        return Err(ScriptError::at_caller(lua, text));
     };
-    let takes_all = most == 0 && start == 0;
+    let takes_all = max == 0 && start == 0;
     let mut reader = Reader { lua, rest };
     let mut values = MultiValue::new();
-    while !reader.rest.is_empty() && (takes_all || values.len() < most) {
+    while !reader.rest.is_empty() && (takes_all || values.len() < max) {
         if values.len() >= RESULTS_MAX {
             let text = "stack overflow (too many return values at once; use unpack_one or \
                         unpack_limit instead.)";
-            return Err(Raised::here(lua, text));
+            return Err(ScriptError::at_caller(lua, text));
         }
-        values.push_back(reader.value(0).map_err(|stop| match stop {
-            Stop::Short => Raised::here(lua, "Missing bytes in input."),
-            Stop::Wrong => Raised::here(lua, "Bad data format in input."),
-            Stop::Lua(error) => error,
+        values.push_back(reader.value(0).map_err(|cause| match cause {
+            UnpackError::Truncated => ScriptError::at_caller(lua, "Missing bytes in input."),
+            UnpackError::Malformed => ScriptError::at_caller(lua, "Bad data format in input."),
+            UnpackError::Lua(error) => error,
         })?);
     }
     if !takes_all {
@@ -223,13 +224,13 @@ fn unpack(
 }
 
 /// Why reading stopped.
-enum Stop {
-    Short,
-    Wrong,
+enum UnpackError {
+    Truncated,
+    Malformed,
     Lua(mlua::Error),
 }
 
-impl From<mlua::Error> for Stop {
+impl From<mlua::Error> for UnpackError {
     fn from(error: mlua::Error) -> Self {
         Self::Lua(error)
     }
@@ -241,31 +242,31 @@ struct Reader<'l, 'b> {
 }
 
 impl<'b> Reader<'_, 'b> {
-    fn take(&mut self, len: usize) -> Result<&'b [u8], Stop> {
-        let (bytes, rest) = self.rest.split_at_checked(len).ok_or(Stop::Short)?;
+    fn take(&mut self, len: usize) -> Result<&'b [u8], UnpackError> {
+        let (bytes, rest) = self.rest.split_at_checked(len).ok_or(UnpackError::Truncated)?;
         self.rest = rest;
         Ok(bytes)
     }
 
-    fn bytes<const N: usize>(&mut self) -> Result<[u8; N], Stop> {
-        let (bytes, rest) = self.rest.split_first_chunk::<N>().ok_or(Stop::Short)?;
+    fn bytes<const N: usize>(&mut self) -> Result<[u8; N], UnpackError> {
+        let (bytes, rest) = self.rest.split_first_chunk::<N>().ok_or(UnpackError::Truncated)?;
         self.rest = rest;
         Ok(*bytes)
     }
 
-    fn len<const N: usize>(&mut self) -> Result<usize, Stop> {
+    fn len<const N: usize>(&mut self) -> Result<usize, UnpackError> {
         Ok(self.bytes::<N>()?.iter().fold(0, |len, byte| len << 8 | usize::from(*byte)))
     }
 
-    fn value(&mut self, depth: usize) -> Result<Value, Stop> {
-        let [mark] = self.bytes::<1>()?;
+    fn value(&mut self, depth: usize) -> Result<Value, UnpackError> {
+        let [marker] = self.bytes::<1>()?;
         #[expect(clippy::cast_precision_loss, reason = "Lua has doubles only")]
         let large = |n: i128| Value::Number(n as f64);
-        Ok(match mark {
-            0..=0x7F => Value::Integer(mark.into()),
-            0xE0.. => Value::Integer(mark.cast_signed().into()),
+        Ok(match marker {
+            0..=0x7F => Value::Integer(marker.into()),
+            0xE0.. => Value::Integer(marker.cast_signed().into()),
             0xC0 => Value::Nil,
-            0xC2 | 0xC3 => Value::Boolean(mark == 0xC3),
+            0xC2 | 0xC3 => Value::Boolean(marker == 0xC3),
             0xCC => Value::Integer(u8::from_be_bytes(self.bytes()?).into()),
             0xCD => Value::Integer(u16::from_be_bytes(self.bytes()?).into()),
             0xCE => Value::Integer(u32::from_be_bytes(self.bytes()?).into()),
@@ -276,46 +277,46 @@ impl<'b> Reader<'_, 'b> {
             0xD3 => large(i64::from_be_bytes(self.bytes()?).into()),
             0xCA => Value::Number(f32::from_be_bytes(self.bytes()?).into()),
             0xCB => Value::Number(f64::from_be_bytes(self.bytes()?)),
-            0xA0..=0xBF => self.string(usize::from(mark & 31))?,
+            0xA0..=0xBF => self.string(usize::from(marker & 31))?,
             0xD9 | 0xC4 => self.len::<1>().and_then(|len| self.string(len))?,
             0xDA | 0xC5 => self.len::<2>().and_then(|len| self.string(len))?,
             0xDB | 0xC6 => self.len::<4>().and_then(|len| self.string(len))?,
-            0x90..=0x9F => self.array(usize::from(mark & 15), depth)?,
+            0x90..=0x9F => self.array(usize::from(marker & 15), depth)?,
             0xDC => self.len::<2>().and_then(|len| self.array(len, depth))?,
             0xDD => self.len::<4>().and_then(|len| self.array(len, depth))?,
-            0x80..=0x8F => self.map(usize::from(mark & 15), depth)?,
+            0x80..=0x8F => self.map(usize::from(marker & 15), depth)?,
             0xDE => self.len::<2>().and_then(|len| self.map(len, depth))?,
             0xDF => self.len::<4>().and_then(|len| self.map(len, depth))?,
-            0xC1 | 0xC7..=0xC9 | 0xD4..=0xD8 => return Err(Stop::Wrong),
+            0xC1 | 0xC7..=0xC9 | 0xD4..=0xD8 => return Err(UnpackError::Malformed),
         })
     }
 
-    fn string(&mut self, len: usize) -> Result<Value, Stop> {
+    fn string(&mut self, len: usize) -> Result<Value, UnpackError> {
         let bytes = self.take(len)?;
         Ok(Value::String(self.lua.create_string(bytes)?))
     }
 
-    fn array(&mut self, len: usize, depth: usize) -> Result<Value, Stop> {
+    fn array(&mut self, len: usize, depth: usize) -> Result<Value, UnpackError> {
         if depth > READ_DEPTH_MAX {
-            return Err(Stop::Wrong);
+            return Err(UnpackError::Malformed);
         }
         let table = self.lua.create_table()?;
-        for at in 1..=len {
-            table.raw_set(at, self.value(depth + 1)?)?;
+        for index in 1..=len {
+            table.raw_set(index, self.value(depth + 1)?)?;
         }
         Ok(Value::Table(table))
     }
 
-    fn map(&mut self, len: usize, depth: usize) -> Result<Value, Stop> {
+    fn map(&mut self, len: usize, depth: usize) -> Result<Value, UnpackError> {
         if depth > READ_DEPTH_MAX {
-            return Err(Stop::Wrong);
+            return Err(UnpackError::Malformed);
         }
         let table = self.lua.create_table()?;
         for _ in 0..len {
             let key = self.value(depth + 1)?;
             let value = self.value(depth + 1)?;
             if key.is_nil() || matches!(key, Value::Number(key) if key.is_nan()) {
-                return Err(Stop::Wrong);
+                return Err(UnpackError::Malformed);
             }
             table.raw_set(key, value)?;
         }

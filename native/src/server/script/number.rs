@@ -1,10 +1,9 @@
-//! Numbers of Lua: as text in the ways of C, cut to integers, and drawn.
+//! Lua numbers: C-style formatting, integer conversion, and the random generator.
 
 use slotscope_core::server::resp::parse_i64;
 
-/// `%.<digits>g` of C: so many significant digits, without zeros at the end, with an exponent where
-/// that is shorter.
-pub(super) fn general(value: f64, digits: usize) -> String {
+/// Formats like C's `%.<digits>g`.
+pub(super) fn format_g(value: f64, digits: usize) -> String {
     if value.is_nan() {
         return if value.is_sign_negative() { "-nan".into() } else { "nan".into() };
     }
@@ -18,13 +17,13 @@ pub(super) fn general(value: f64, digits: usize) -> String {
     let last = i64::try_from(digits).unwrap_or(i64::MAX);
     if exponent < -4 || exponent >= last {
         let sign = if exponent < 0 { '-' } else { '+' };
-        return format!("{}e{sign}{:02}", trimmed(mantissa), exponent.unsigned_abs());
+        return format!("{}e{sign}{:02}", trim_zeros(mantissa), exponent.unsigned_abs());
     }
     let places = usize::try_from(last - 1 - exponent).unwrap_or(0);
-    trimmed(&format!("{value:.places$}")).into()
+    trim_zeros(&format!("{value:.places$}")).into()
 }
 
-fn trimmed(text: &str) -> &str {
+fn trim_zeros(text: &str) -> &str {
     if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.') } else { text }
 }
 
@@ -34,12 +33,12 @@ pub(super) fn as_argument(value: &mlua::Value) -> Option<String> {
         mlua::Value::Integer(n) if n.unsigned_abs() < 100_000_000_000_000_000 => {
             Some(n.to_string())
         }
-        _ => of(value).map(|value| general(value, 17)),
+        _ => as_number(value).map(|value| format_g(value, 17)),
     }
 }
 
-/// The number that a value is.
-pub(super) fn of(value: &mlua::Value) -> Option<f64> {
+/// The value, if it is a number.
+pub(super) fn as_number(value: &mlua::Value) -> Option<f64> {
     match value {
         #[expect(clippy::cast_precision_loss, reason = "it was a double in Lua, exactly this one")]
         mlua::Value::Integer(n) => Some(*n as f64),
@@ -48,8 +47,8 @@ pub(super) fn of(value: &mlua::Value) -> Option<f64> {
     }
 }
 
-/// The number that a value is or spells, as `lua_tonumber` takes it.
-pub(super) fn coerced(value: &mlua::Value) -> Option<f64> {
+/// Converts a number or numeric string, like `lua_tonumber`.
+pub(super) fn coerce(value: &mlua::Value) -> Option<f64> {
     match value {
         mlua::Value::String(text) => {
             let text = text.to_string_lossy();
@@ -63,12 +62,12 @@ pub(super) fn coerced(value: &mlua::Value) -> Option<f64> {
                 None => text.parse().ok(),
             }
         }
-        other => of(other),
+        other => as_number(other),
     }
 }
 
-/// Without its fraction; what no `i64` can hold becomes the least one, as on x86.
-pub(super) fn truncated(value: f64) -> i64 {
+/// Truncates towards zero. Out-of-range values become `i64::MIN`, as on x86.
+pub(super) fn truncate(value: f64) -> i64 {
     const EDGE: f64 = 9_223_372_036_854_775_808.0;
     if !(-EDGE..EDGE).contains(&value) {
         return i64::MIN;
@@ -78,18 +77,18 @@ pub(super) fn truncated(value: f64) -> i64 {
     whole
 }
 
-/// Its lowest 32 bits, as the library `bit` takes numbers.
+/// The lowest 32 bits, as the `bit` library converts numbers.
 pub(super) fn low_bits(value: f64) -> u32 {
-    let rest = truncated(value.round_ties_even().rem_euclid(4_294_967_296.0));
+    let rest = truncate(value.round_ties_even().rem_euclid(4_294_967_296.0));
     u32::try_from(rest).unwrap_or(0)
 }
 
-/// An integer in text.
-pub(super) fn whole(text: &[u8]) -> Option<i64> {
+/// Parses a decimal integer.
+pub(super) fn parse_integer(text: &[u8]) -> Option<i64> {
     parse_i64(text)
 }
 
-/// What `math.random` draws from: the `drand48` generator, whose numbers are the same everywhere.
+/// The `drand48` generator behind `math.random`. It gives the same sequence on every platform.
 ///
 /// Spec: POSIX, `drand48`. Redis puts it in place of the C library's `rand`.
 #[derive(Clone, Copy, Debug)]
@@ -102,16 +101,16 @@ impl Default for Random {
 }
 
 impl Random {
-    /// The greatest number drawn, and one more.
+    /// The exclusive upper bound that `math.random` reduces the output to.
     pub(super) const END: u64 = 0x7FFF_FFFF;
 
-    /// Begins anew.
-    pub(super) fn seeded(seed: i64) -> Self {
+    /// Like `srand48`.
+    pub(super) fn from_seed(seed: i64) -> Self {
         let low = u64::try_from(seed.rem_euclid(1 << 32)).unwrap_or(0);
         Self(low << 16 | 0x330E)
     }
 
-    /// The next of it, and a number of 31 bits.
+    /// Returns the next state, and 31 random bits.
     pub(super) const fn next(self) -> (Self, u64) {
         let state = self.0.wrapping_mul(0x5_DEEC_E66D).wrapping_add(0xB) & 0xFFFF_FFFF_FFFF;
         (Self(state), state >> 17)
@@ -124,7 +123,7 @@ mod tests {
 
     #[test]
     fn numbers_are_written_as_c_writes_them() {
-        for (value, digits, wanted) in [
+        for (value, digits, expected) in [
             (0.0, 17, "0"),
             (3.0, 17, "3"),
             (0.1, 17, "0.10000000000000001"),
@@ -138,16 +137,16 @@ mod tests {
             (99_999_999_999_999.9, 14, "1e+14"),
             (f64::INFINITY, 17, "inf"),
         ] {
-            assert_eq!(general(value, digits), wanted);
+            assert_eq!(format_g(value, digits), expected);
         }
     }
 
     #[test]
-    fn what_is_too_large_becomes_the_least() {
-        assert_eq!(truncated(3.99), 3);
-        assert_eq!(truncated(-3.99), -3);
-        assert_eq!(truncated(1e300), i64::MIN);
-        assert_eq!(truncated(f64::NAN), i64::MIN);
+    fn out_of_range_values_become_the_minimum() {
+        assert_eq!(truncate(3.99), 3);
+        assert_eq!(truncate(-3.99), -3);
+        assert_eq!(truncate(1e300), i64::MIN);
+        assert_eq!(truncate(f64::NAN), i64::MIN);
         assert_eq!(low_bits(-1.0), u32::MAX);
         assert_eq!(low_bits(4_294_967_296.0), 0);
     }

@@ -1,15 +1,15 @@
--- Functions of Lua that have to know what is raised in Rust, or have to be narrower than they are.
--- They are called with the originals and give back what stands in their place.
-local pcall, xpcall, resume, loadstring, plain, seen, byte, concat, type, collect = ...
+-- Wrappers for Lua built-ins that must convert errors raised in Rust, or must be restricted.
+-- This chunk receives the originals, and returns their replacements.
+local pcall, xpcall, resume, loadstring, to_pcall_error, to_lua_error, byte, concat, type, collect = ...
 
-local function settled(ok, problem, ...)
-  if ok then return ok, problem, ... end
-  return false, plain(problem)
+local function pcall_result(ok, err, ...)
+  if ok then return ok, err, ... end
+  return false, to_pcall_error(err)
 end
 
-local function resumed(ok, problem, ...)
-  if ok then return ok, problem, ... end
-  return false, seen(problem)
+local function resume_result(ok, err, ...)
+  if ok then return ok, err, ... end
+  return false, to_lua_error(err)
 end
 
 -- Compiled code is not accepted: it could be made to read and write any memory.
@@ -27,11 +27,11 @@ return {
     if what == 'collect' or what == 'count' or what == 'step' then return collect(what, ...) end
     return 0
   end,
-  pcall = function(...) return settled(pcall(...)) end,
+  pcall = function(...) return pcall_result(pcall(...)) end,
   xpcall = function(body, handler)
-    return xpcall(body, function(problem) return handler(seen(problem)) end)
+    return xpcall(body, function(err) return handler(to_lua_error(err)) end)
   end,
-  resume = function(...) return resumed(resume(...)) end,
+  resume = function(...) return resume_result(resume(...)) end,
   loadstring = source,
   load = function(read, name)
     local parts = {}

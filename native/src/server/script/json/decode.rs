@@ -1,28 +1,32 @@
-//! From JSON to values.
+//! The JSON decoder.
 
 use mlua::{Lua, Value};
 
 use super::Settings;
-use crate::server::script::failure::Raised;
+use crate::server::script::failure::ScriptError;
 
-/// The value of a text.
+/// Decodes a JSON document.
 pub(super) fn decode(lua: &Lua, text: &[u8], settings: Settings) -> mlua::Result<Value> {
     if text.len() >= 2 && (text[0] == 0 || text[1] == 0) {
-        return Err(Raised::here(lua, "JSON parser does not support UTF-16 or UTF-32"));
+        return Err(ScriptError::at_caller(lua, "JSON parser does not support UTF-16 or UTF-32"));
     }
     let mut decoder = Decoder { lua, settings, text, at: 0, depth: 0 };
     let token = decoder.token()?;
     let value = decoder.value(token)?;
     let end = decoder.token()?;
-    if matches!(end.kind, Kind::End) { Ok(value) } else { Err(decoder.expected("the end", &end)) }
+    if matches!(end.kind, TokenKind::End) {
+        Ok(value)
+    } else {
+        Err(decoder.expected("the end", &end))
+    }
 }
 
 struct Token {
     at: usize,
-    kind: Kind,
+    kind: TokenKind,
 }
 
-enum Kind {
+enum TokenKind {
     ObjectBegin,
     ObjectEnd,
     ArrayBegin,
@@ -34,11 +38,11 @@ enum Kind {
     Colon,
     Comma,
     End,
-    Wrong(&'static str),
+    Invalid(&'static str),
 }
 
-impl Kind {
-    /// As messages name it.
+impl TokenKind {
+    /// The name that error messages use.
     const fn name(&self) -> &'static str {
         match self {
             Self::ObjectBegin => "T_OBJ_BEGIN",
@@ -52,7 +56,7 @@ impl Kind {
             Self::Colon => "T_COLON",
             Self::Comma => "T_COMMA",
             Self::End => "T_END",
-            Self::Wrong(why) => why,
+            Self::Invalid(reason) => reason,
         }
     }
 }
@@ -68,7 +72,10 @@ struct Decoder<'l, 't> {
 impl Decoder<'_, '_> {
     fn expected(&self, what: &str, found: &Token) -> mlua::Error {
         let (name, at) = (found.kind.name(), found.at + 1);
-        Raised::here(self.lua, format!("Expected {what} but found {name} at character {at}"))
+        ScriptError::at_caller(
+            self.lua,
+            format!("Expected {what} but found {name} at character {at}"),
+        )
     }
 
     fn peek(&self, ahead: usize) -> u8 {
@@ -77,12 +84,12 @@ impl Decoder<'_, '_> {
 
     fn value(&mut self, token: Token) -> mlua::Result<Value> {
         match token.kind {
-            Kind::Text(text) => self.lua.create_string(text).map(Value::String),
-            Kind::Number(value) => Ok(Value::Number(value)),
-            Kind::Boolean(value) => Ok(Value::Boolean(value)),
-            Kind::Null => Ok(Value::NULL),
-            Kind::ObjectBegin => self.object(),
-            Kind::ArrayBegin => self.array(),
+            TokenKind::Text(text) => self.lua.create_string(text).map(Value::String),
+            TokenKind::Number(value) => Ok(Value::Number(value)),
+            TokenKind::Boolean(value) => Ok(Value::Boolean(value)),
+            TokenKind::Null => Ok(Value::NULL),
+            TokenKind::ObjectBegin => self.object(),
+            TokenKind::ArrayBegin => self.array(),
             _ => Err(self.expected("value", &token)),
         }
     }
@@ -94,29 +101,29 @@ impl Decoder<'_, '_> {
         }
         let (depth, at) = (self.depth, self.at);
         let text = format!("Found too many nested data structures ({depth}) at character {at}");
-        Err(Raised::here(self.lua, text))
+        Err(ScriptError::at_caller(self.lua, text))
     }
 
     fn object(&mut self) -> mlua::Result<Value> {
         self.descend()?;
         let table = self.lua.create_table()?;
         let mut token = self.token()?;
-        if !matches!(token.kind, Kind::ObjectEnd) {
+        if !matches!(token.kind, TokenKind::ObjectEnd) {
             loop {
-                let Kind::Text(key) = token.kind else {
+                let TokenKind::Text(key) = token.kind else {
                     return Err(self.expected("object key string", &token));
                 };
                 let key = self.lua.create_string(key)?;
                 token = self.token()?;
-                if !matches!(token.kind, Kind::Colon) {
+                if !matches!(token.kind, TokenKind::Colon) {
                     return Err(self.expected("colon", &token));
                 }
                 token = self.token()?;
                 table.raw_set(key, self.value(token)?)?;
                 token = self.token()?;
                 match token.kind {
-                    Kind::ObjectEnd => break,
-                    Kind::Comma => token = self.token()?,
+                    TokenKind::ObjectEnd => break,
+                    TokenKind::Comma => token = self.token()?,
                     _ => return Err(self.expected("comma or object end", &token)),
                 }
             }
@@ -129,13 +136,13 @@ impl Decoder<'_, '_> {
         self.descend()?;
         let table = self.lua.create_table()?;
         let mut token = self.token()?;
-        if !matches!(token.kind, Kind::ArrayEnd) {
+        if !matches!(token.kind, TokenKind::ArrayEnd) {
             for at in 1.. {
                 table.raw_set(at, self.value(token)?)?;
                 token = self.token()?;
                 match token.kind {
-                    Kind::ArrayEnd => break,
-                    Kind::Comma => token = self.token()?,
+                    TokenKind::ArrayEnd => break,
+                    TokenKind::Comma => token = self.token()?,
                     _ => return Err(self.expected("comma or array end", &token)),
                 }
             }
@@ -150,34 +157,36 @@ impl Decoder<'_, '_> {
         }
         let at = self.at;
         if at >= self.text.len() {
-            return Ok(Token { at, kind: Kind::End });
+            return Ok(Token { at, kind: TokenKind::End });
         }
         let one = |kind| (1, kind);
         let (len, kind) = match self.peek(0) {
-            b'{' => one(Kind::ObjectBegin),
-            b'}' => one(Kind::ObjectEnd),
-            b'[' => one(Kind::ArrayBegin),
-            b']' => one(Kind::ArrayEnd),
-            b',' => one(Kind::Comma),
-            b':' => one(Kind::Colon),
+            b'{' => one(TokenKind::ObjectBegin),
+            b'}' => one(TokenKind::ObjectEnd),
+            b'[' => one(TokenKind::ArrayBegin),
+            b']' => one(TokenKind::ArrayEnd),
+            b',' => one(TokenKind::Comma),
+            b':' => one(TokenKind::Colon),
             b'"' => return Ok(self.string()),
             b'-' | b'0'..=b'9' => return Ok(self.number()),
-            // A zero byte ends the text for a reader in C.
-            0 => one(Kind::End),
-            _ => self.word(),
+            // A zero byte ends the input, as in the C library.
+            0 => one(TokenKind::End),
+            _ => self.keyword(),
         };
-        if let (0, Kind::Number(_)) = (len, &kind) {
+        if let (0, TokenKind::Number(_)) = (len, &kind) {
             return Ok(self.number());
         }
         self.at += len;
         Ok(Token { at, kind })
     }
 
-    fn word(&self) -> (usize, Kind) {
+    fn keyword(&self) -> (usize, TokenKind) {
         let rest = self.text.get(self.at..).unwrap_or_default();
-        for (word, kind) in
-            [("true", Kind::Boolean(true)), ("false", Kind::Boolean(false)), ("null", Kind::Null)]
-        {
+        for (word, kind) in [
+            ("true", TokenKind::Boolean(true)),
+            ("false", TokenKind::Boolean(false)),
+            ("null", TokenKind::Null),
+        ] {
             if rest.starts_with(word.as_bytes()) {
                 return (word.len(), kind);
             }
@@ -186,15 +195,15 @@ impl Decoder<'_, '_> {
             rest.get(..3).is_some_and(|head| head.eq_ignore_ascii_case(word.as_bytes()))
         });
         if self.settings.decodes_invalid && is_number {
-            return (0, Kind::Number(0.0));
+            return (0, TokenKind::Number(0.0));
         }
-        (0, Kind::Wrong("invalid token"))
+        (0, TokenKind::Invalid("invalid token"))
     }
 
-    /// A number as `strtod` reads it, unless it is told to keep to JSON.
+    /// Reads a number like `strtod`, or strictly if `decode_invalid_numbers` is off.
     fn number(&mut self) -> Token {
         let at = self.at;
-        let wrong = Token { at, kind: Kind::Wrong("invalid number") };
+        let invalid = Token { at, kind: TokenKind::Invalid("invalid number") };
         let rest = self.text.get(at..).unwrap_or_default();
         let (sign, unsigned) = match rest.strip_prefix(b"-") {
             Some(unsigned) => (-1.0, unsigned),
@@ -206,7 +215,7 @@ impl Decoder<'_, '_> {
             unsigned.first() == Some(&b'0') && unsigned.get(1).is_some_and(u8::is_ascii_digit);
         let is_word = unsigned.first().is_some_and(u8::is_ascii_alphabetic);
         if !self.settings.decodes_invalid && (is_hex || has_zeros || is_word) {
-            return wrong;
+            return invalid;
         }
         let (len, value) = if is_hex {
             let digits = unsigned.get(2..).unwrap_or_default();
@@ -231,21 +240,21 @@ impl Decoder<'_, '_> {
             (len, text.parse().unwrap_or(0.0))
         };
         if len == 0 {
-            return wrong;
+            return invalid;
         }
         self.at += rest.len() - unsigned.len() + len;
-        Token { at, kind: Kind::Number(sign * value) }
+        Token { at, kind: TokenKind::Number(sign * value) }
     }
 
     fn string(&mut self) -> Token {
         let at = self.at;
-        let wrong = |at, why| Token { at, kind: Kind::Wrong(why) };
+        let invalid = |at, reason| Token { at, kind: TokenKind::Invalid(reason) };
         self.at += 1;
         let mut text = Vec::new();
         loop {
             match self.peek(0) {
                 0 if self.at >= self.text.len() => {
-                    return wrong(self.at, "unexpected end of string");
+                    return invalid(self.at, "unexpected end of string");
                 }
                 b'"' => break,
                 b'\\' => {
@@ -263,13 +272,13 @@ impl Decoder<'_, '_> {
                         self.at += 2;
                     } else if self.peek(1) == b'u' {
                         let Some((code, len)) = self.escape() else {
-                            return wrong(self.at, "invalid unicode escape code");
+                            return invalid(self.at, "invalid unicode escape code");
                         };
-                        let mut room = [0; 4];
-                        text.extend_from_slice(code.encode_utf8(&mut room).as_bytes());
+                        let mut buffer = [0; 4];
+                        text.extend_from_slice(code.encode_utf8(&mut buffer).as_bytes());
                         self.at += len;
                     } else {
-                        return wrong(self.at, "invalid escape code");
+                        return invalid(self.at, "invalid escape code");
                     }
                 }
                 byte => {
@@ -279,10 +288,10 @@ impl Decoder<'_, '_> {
             }
         }
         self.at += 1;
-        Token { at, kind: Kind::Text(text) }
+        Token { at, kind: TokenKind::Text(text) }
     }
 
-    /// `\uXXXX`, or two of them that make one character; how many bytes they take.
+    /// Decodes `\uXXXX` or a surrogate pair. Also returns the number of bytes consumed.
     fn escape(&self) -> Option<(char, usize)> {
         let unit = |ahead: usize| {
             let digits = self.text.get(self.at + ahead..self.at + ahead + 4)?;
@@ -305,7 +314,7 @@ impl Decoder<'_, '_> {
     }
 }
 
-/// How many bytes of a text are a decimal number.
+/// The length of the decimal number at the start of `text`.
 fn decimal_len(text: &[u8]) -> usize {
     let digits = |from: usize| {
         text.get(from..).unwrap_or_default().iter().take_while(|b| b.is_ascii_digit()).count()

@@ -1,14 +1,14 @@
-//! From values to JSON.
+//! The JSON encoder.
 
 use mlua::{Lua, Table, Value};
 
 use super::{Invalid, Settings};
 use crate::server::script::{
-    failure::Raised,
-    number::{general, of, truncated},
+    failure::ScriptError,
+    number::{as_number, format_g, truncate},
 };
 
-/// The text of a value.
+/// Encodes a value as JSON.
 pub(super) fn encode(lua: &Lua, value: &Value, settings: Settings) -> mlua::Result<Vec<u8>> {
     let mut encoder = Encoder { lua, settings, text: Vec::new() };
     encoder.value(value, 0)?;
@@ -22,8 +22,8 @@ struct Encoder<'l> {
 }
 
 impl Encoder<'_> {
-    fn refused(&self, what: &str, why: &str) -> mlua::Error {
-        Raised::here(self.lua, format!("Cannot serialise {what}: {why}"))
+    fn error(&self, type_name: &str, reason: &str) -> mlua::Error {
+        ScriptError::at_caller(self.lua, format!("Cannot serialise {type_name}: {reason}"))
     }
 
     fn value(&mut self, value: &Value, depth: i64) -> mlua::Result<()> {
@@ -32,11 +32,11 @@ impl Encoder<'_> {
             Value::Boolean(true) => self.text.extend_from_slice(b"true"),
             Value::Boolean(false) => self.text.extend_from_slice(b"false"),
             Value::String(text) => self.string(&text.as_bytes()),
-            Value::Integer(_) | Value::Number(_) => self.number(of(value).unwrap_or(0.0))?,
+            Value::Integer(_) | Value::Number(_) => self.number(as_number(value).unwrap_or(0.0))?,
             Value::Table(table) => self.table(table, depth + 1)?,
             other if *other == Value::NULL => self.text.extend_from_slice(b"null"),
             other => {
-                return Err(self.refused(kind(other), "type not supported"));
+                return Err(self.error(lua_type(other), "type not supported"));
             }
         }
         Ok(())
@@ -46,7 +46,7 @@ impl Encoder<'_> {
         if !value.is_finite() {
             match self.settings.encode_invalid {
                 Invalid::Refused => {
-                    return Err(self.refused("number", "must not be NaN or Inf"));
+                    return Err(self.error("number", "must not be NaN or Inf"));
                 }
                 Invalid::Null => {
                     self.text.extend_from_slice(b"null");
@@ -60,7 +60,7 @@ impl Encoder<'_> {
             }
         }
         let digits = usize::try_from(self.settings.precision).unwrap_or(14);
-        self.text.extend_from_slice(general(value, digits).as_bytes());
+        self.text.extend_from_slice(format_g(value, digits).as_bytes());
         Ok(())
     }
 
@@ -86,7 +86,7 @@ impl Encoder<'_> {
     fn table(&mut self, table: &Table, depth: i64) -> mlua::Result<()> {
         if depth > self.settings.encode_depth.min(super::DEPTH_MAX) {
             let text = format!("Cannot serialise, excessive nesting ({depth})");
-            return Err(Raised::here(self.lua, text));
+            return Err(ScriptError::at_caller(self.lua, text));
         }
         match self.array_len(table)? {
             Some(len) if len > 0 => {
@@ -116,11 +116,11 @@ impl Encoder<'_> {
                 Value::String(text) => self.string(&text.as_bytes()),
                 Value::Integer(_) | Value::Number(_) => {
                     self.text.push(b'"');
-                    self.number(of(&key).unwrap_or(0.0))?;
+                    self.number(as_number(&key).unwrap_or(0.0))?;
                     self.text.push(b'"');
                 }
                 other => {
-                    return Err(self.refused(kind(other), "table key must be a number or string"));
+                    return Err(self.error(lua_type(other), "table key must be a number or string"));
                 }
             }
             self.text.push(b':');
@@ -130,32 +130,33 @@ impl Encoder<'_> {
         Ok(())
     }
 
-    /// How long the array is that a table is, if it is one.
+    /// The table's length, if it is an array.
     fn array_len(&self, table: &Table) -> mlua::Result<Option<i64>> {
-        let (mut most, mut count) = (0_i64, 0_i64);
+        let (mut max_key, mut count) = (0_i64, 0_i64);
         for pair in table.pairs::<Value, Value>() {
             let (key, _) = pair?;
-            match of(&key) {
+            match as_number(&key) {
                 Some(key) if key >= 1.0 && key.fract() == 0.0 => {
-                    most = most.max(truncated(key));
+                    max_key = max_key.max(truncate(key));
                     count += 1;
                 }
                 _ => return Ok(None),
             }
         }
         let Settings { sparse_ratio, sparse_safe, converts_sparse, .. } = self.settings;
-        if sparse_ratio > 0 && most > count.saturating_mul(sparse_ratio) && most > sparse_safe {
+        if sparse_ratio > 0 && max_key > count.saturating_mul(sparse_ratio) && max_key > sparse_safe
+        {
             if converts_sparse {
                 return Ok(None);
             }
-            return Err(self.refused("table", "excessively sparse array"));
+            return Err(self.error("table", "excessively sparse array"));
         }
-        Ok(Some(most))
+        Ok(Some(max_key))
     }
 }
 
-/// What Lua calls the kind of a value.
-fn kind(value: &Value) -> &'static str {
+/// Lua's name for the type of a value.
+fn lua_type(value: &Value) -> &'static str {
     match value {
         Value::LightUserData(_) | Value::UserData(_) | Value::Error(_) => "userdata",
         other => other.type_name(),

@@ -1,7 +1,7 @@
-//! The lines of a configuration, one after the other: each is taken, passed over or refused.
+//! Parses a configuration line by line. Each line is accepted, ignored with a warning, or rejected.
 //!
-//! Reading goes on behind a refused line, so that one start tells all that has to be changed. No
-//! message quotes a value, since any of them may be a password.
+//! Parsing continues after an error, so that one start reports all of them. No message quotes a
+//! value, because it may be a password.
 
 use std::{fs, path::Path};
 
@@ -9,100 +9,101 @@ use anyhow::bail;
 use slotscope_core::config::{Config, ConfigError, find, matches, words};
 
 use super::{
-    foreign, mistakes,
+    diagnostics, foreign,
     security::{self, DefaultUser},
     text,
 };
 
 /// How deep `include` may nest; a file that includes itself must end somewhere.
 const INCLUDE_DEPTH_MAX: u32 = 16;
-/// How many files may be included: those that include each other twice would double at each depth.
+/// The total number of includes. Files that include each other twice would grow exponentially.
 const INCLUDES_MAX: u32 = 1000;
-/// So many refused lines are listed; the rest is counted.
+/// The number of errors that are listed. The rest are only counted.
 pub(super) const LISTED_MAX: usize = 40;
 
-/// What becomes of a line.
+/// The result of parsing a line.
 #[derive(Debug)]
 pub(super) enum Verdict {
-    /// It is in force, or asks for what holds anyway.
-    Taken,
-    /// The server starts, and its log has these words.
-    Noted(String),
+    /// The line is applied, or matches what the server does anyway.
+    Accepted,
+    /// The server starts, and logs this warning.
+    Warning(String),
     /// The server does not start, for this reason.
     Refused(String),
 }
 
-/// A configuration while it is read.
+/// The state of parsing, across files.
 #[derive(Debug)]
-pub(super) struct Reading {
+pub(super) struct ConfigParser {
     /// The directives so far.
     pub config: Config,
     notes: Vec<String>,
-    refusals: Vec<String>,
-    /// What `user default` asks for, and where: it is judged at the end, beside `requirepass`.
+    errors: Vec<String>,
+    /// The location and rules of `user default`. They are checked at the end, against
+    /// `requirepass`.
     default_user: Option<(String, DefaultUser)>,
     has_module: bool,
-    /// The line before was refused and had to do with a password, so this one may be the rest of it.
-    is_behind_secret: bool,
+    /// The previous line was rejected and may hold a password, which may continue on this line.
+    follows_secret: bool,
     depth: u32,
     includes: u32,
 }
 
-impl Reading {
+impl ConfigParser {
     /// Begins with the defaults in `config`.
     pub(super) const fn new(config: Config) -> Self {
         Self {
             config,
             notes: Vec::new(),
-            refusals: Vec::new(),
+            errors: Vec::new(),
             default_user: None,
             has_module: false,
-            is_behind_secret: false,
+            follows_secret: false,
             depth: 0,
             includes: 0,
         }
     }
 
-    /// Goes through the text of a file. The error is for a text that is something else altogether.
-    pub(super) fn text(&mut self, file: &str, text: &str) -> anyhow::Result<()> {
+    /// Parses a file's text. Fails only if it is not a configuration at all.
+    pub(super) fn parse_file(&mut self, file: &str, text: &str) -> anyhow::Result<()> {
         let lines = || {
             let numbered = (1_usize..).zip(text.lines().map(str::trim));
             numbered.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'))
         };
-        if let Some(what) = mistakes::other_kind(lines().map(|(_, line)| line)) {
+        if let Some(what) = diagnostics::detect_other_format(lines().map(|(_, line)| line)) {
             bail!("{file} {what}");
         }
         for (number, line) in lines() {
-            let place = format!("{file}, line {number}");
+            let location = format!("{file}, line {number}");
             if line.contains(char::REPLACEMENT_CHARACTER) {
-                self.keep(&place, Verdict::Refused("save the file as UTF-8".into()));
+                self.record(&location, Verdict::Refused("save the file as UTF-8".into()));
             } else {
-                self.line(&place, line);
+                self.parse_line(&location, line);
             }
         }
         Ok(())
     }
 
-    /// Goes through the directives of the command line.
-    pub(super) fn command_line(&mut self, lines: &[String]) {
+    /// Parses the directives from the command line.
+    pub(super) fn parse_command_line(&mut self, lines: &[String]) {
         for line in lines {
-            self.line("on the command line", line.trim());
+            self.parse_line("on the command line", line.trim());
         }
     }
 
-    /// The directives in force and the lines for the log, or all that was refused.
+    /// Returns the configuration and its warnings, or an error that lists the rejected lines.
     pub(super) fn finish(mut self) -> anyhow::Result<(Config, Vec<String>)> {
-        if let Some((place, user)) = self.default_user.take() {
+        if let Some((location, user)) = self.default_user.take() {
             let verdict = user.apply(&mut self.config);
-            self.keep(&place, verdict);
+            self.record(&location, verdict);
         }
-        match self.refusals.as_slice() {
+        match self.errors.as_slice() {
             [] => Ok((self.config, self.notes)),
-            [one] => bail!("{one}"),
+            [only] => bail!("{only}"),
             all => {
                 let mut text = format!("{} lines of the configuration are wrong.", all.len());
-                for refusal in all.iter().take(LISTED_MAX) {
-                    text.push_str(&format!("\n  {refusal}"));
+                for error in all.iter().take(LISTED_MAX) {
+                    text.push_str(&format!("\n  {error}"));
                 }
                 if all.len() > LISTED_MAX {
                     text.push_str(&format!("\n  and {} more", all.len() - LISTED_MAX));
@@ -112,35 +113,36 @@ impl Reading {
         }
     }
 
-    fn keep(&mut self, place: &str, verdict: Verdict) {
+    fn record(&mut self, location: &str, verdict: Verdict) {
         match verdict {
-            Verdict::Taken => {}
-            Verdict::Noted(what) => self.notes.push(format!("{place}: {what}")),
-            Verdict::Refused(why) => self.refusals.push(format!("{place}: {why}")),
+            Verdict::Accepted => {}
+            Verdict::Warning(what) => self.notes.push(format!("{location}: {what}")),
+            Verdict::Refused(reason) => self.errors.push(format!("{location}: {reason}")),
         }
     }
 
-    fn line(&mut self, place: &str, line: &str) {
+    fn parse_line(&mut self, location: &str, line: &str) {
         let verdict = match words(line).as_deref() {
-            Ok([]) => Verdict::Taken,
+            Ok([]) => Verdict::Accepted,
             Ok([name, values @ ..]) => {
                 let values: Vec<&str> = values.iter().map(String::as_str).collect();
-                self.directive(place, &name.to_ascii_lowercase(), &values)
+                self.directive(location, &name.to_ascii_lowercase(), &values)
             }
             Err(what) => Verdict::Refused((*what).into()),
         };
-        self.is_behind_secret = mistakes::is_secret(line) && matches!(verdict, Verdict::Refused(_));
-        self.keep(place, verdict);
+        self.follows_secret =
+            diagnostics::is_secret(line) && matches!(verdict, Verdict::Refused(_));
+        self.record(location, verdict);
     }
 
-    fn directive(&mut self, place: &str, name: &str, values: &[&str]) -> Verdict {
+    fn directive(&mut self, location: &str, name: &str, values: &[&str]) -> Verdict {
         match (name, values) {
             ("include", [pattern]) => self.include(pattern),
             ("include", _) => Verdict::Refused("'include' takes one file name".into()),
             ("rename-command", _) => security::rename(&mut self.config.renamed, values),
             ("user", ["default", rules @ ..]) => {
-                self.default_user = Some((place.into(), DefaultUser::read(rules)));
-                Verdict::Taken
+                self.default_user = Some((location.into(), DefaultUser::read(rules)));
+                Verdict::Accepted
             }
             ("user", _) => security::other_user(values),
             ("loadmodule", _) => {
@@ -152,40 +154,41 @@ impl Reading {
                  with --sentinel"
                     .into(),
             ),
-            _ => self.setting(name, values),
+            _ => self.apply_setting(name, values),
         }
     }
 
-    fn setting(&mut self, name: &str, values: &[&str]) -> Verdict {
+    fn apply_setting(&mut self, name: &str, values: &[&str]) -> Verdict {
         match self.config.set(foreign::our_name(name), values) {
-            Ok(()) => security::unprotected(&self.config, name),
+            Ok(()) => security::warn_if_unenforced(&self.config, name),
             Err(ConfigError::Value { what, .. }) => foreign::value(&mut self.config, name, values)
                 .unwrap_or_else(|| {
-                    Verdict::Refused(format!("'{name}': {what}{}", mistakes::hint(values)))
+                    Verdict::Refused(format!("'{name}': {what}{}", diagnostics::hint(values)))
                 }),
-            // Looking for the name that was meant takes time: not for lines that are only counted.
+            // Finding a suggestion is slow, so skip it for errors that are only counted.
             Err(_) => foreign::directive(name, values, self.has_module).unwrap_or_else(|| {
-                let is_listed = self.refusals.len() < LISTED_MAX;
-                let why = is_listed.then(|| mistakes::unknown(name, values, self.is_behind_secret));
-                Verdict::Refused(why.unwrap_or_default())
+                let is_listed = self.errors.len() < LISTED_MAX;
+                let reason = is_listed
+                    .then(|| diagnostics::unknown_directive(name, values, self.follows_secret));
+                Verdict::Refused(reason.unwrap_or_default())
             }),
         }
     }
 
     fn include(&mut self, pattern: &str) -> Verdict {
-        for path in files(pattern) {
+        for path in expand_glob(pattern) {
             self.includes += 1;
             if self.depth >= INCLUDE_DEPTH_MAX || self.includes > INCLUDES_MAX {
                 return Verdict::Refused(format!("files include each other too deeply: {path}"));
             }
             self.depth += 1;
-            let read = text::of_file(&path).and_then(|text| self.text(&path, &text));
+            let read = text::read_file(&path).and_then(|text| self.parse_file(&path, &text));
             self.depth -= 1;
-            if let Err(why) = read {
-                return Verdict::Refused(format!("{why:#}"));
+            if let Err(reason) = read {
+                return Verdict::Refused(format!("{reason:#}"));
             }
         }
-        Verdict::Taken
+        Verdict::Accepted
     }
 }
 
@@ -194,8 +197,8 @@ pub(super) fn is_directive(name: &str) -> bool {
     find(name).is_some() || foreign::names().any(|known| known == name)
 }
 
-/// The files that an `include` names. The last part of its path may be a pattern, which may fit none.
-fn files(pattern: &str) -> Vec<String> {
+/// The files of an `include`. The last path component may be a glob, which may match nothing.
+fn expand_glob(pattern: &str) -> Vec<String> {
     let (folder, name) = pattern.split_at(pattern.rfind('/').map_or(0, |at| at + 1));
     if !name.contains(['*', '?', '[']) || folder.contains('*') || Path::new(pattern).exists() {
         return vec![pattern.into()];

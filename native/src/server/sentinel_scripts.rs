@@ -1,6 +1,7 @@
-//! Programs that a sentinel has run: its notification and reconfiguration scripts.
+//! Runs a sentinel's notification and reconfiguration scripts.
 //!
-//! Each has a task that waits for its end, and kills it on request. Nothing waits for them when the sentinel ends.
+//! Each script has a task that waits for it to exit, and kills it on request. The sentinel does not
+//! wait for scripts when it shuts down.
 
 use std::{
     cell::RefCell,
@@ -19,12 +20,12 @@ use crate::platform::{
     process::{exit_signal, set_name},
 };
 
-/// Those that run, each with the way to have it killed.
+/// The running scripts, each with a channel to kill it.
 #[derive(Debug, Default)]
-pub(super) struct Programs(RefCell<BTreeMap<ScriptId, oneshot::Sender<()>>>);
+pub(super) struct SentinelScripts(RefCell<BTreeMap<ScriptId, oneshot::Sender<()>>>);
 
-/// Carries out what the sentinel wants.
-pub(super) fn obey(driver: &Rc<Driver>, order: ScriptOrder) {
+/// Runs, checks or kills a script, as the sentinel requests.
+pub(super) fn handle_order(driver: &Rc<Driver>, order: ScriptOrder) {
     match order {
         ScriptOrder::Run { id, words } => {
             task::spawn_local(run(Rc::clone(driver), id, words));
@@ -37,26 +38,26 @@ pub(super) fn obey(driver: &Rc<Driver>, order: ScriptOrder) {
             });
         }
         ScriptOrder::Kill { id } => {
-            if let Some(kill) = driver.programs.0.borrow_mut().remove(&id) {
-                // An error means that it has ended by itself.
+            if let Some(kill) = driver.sentinel_scripts.0.borrow_mut().remove(&id) {
+                // An error means that the script has exited already.
                 let _ = kill.send(());
             }
         }
     }
 }
 
-async fn run(driver: Rc<Driver>, id: ScriptId, words: Vec<String>) {
-    let tell = |report| driver.handle(Input::Script { id, report });
-    let Some((program, words)) = words.split_first() else { return tell(ScriptReport::NOT_RUN) };
-    // A name alone is a file of the working directory, too, and no command to be looked for.
+async fn run(driver: Rc<Driver>, id: ScriptId, argv: Vec<String>) {
+    let notify = |report| driver.handle(Input::Script { id, report });
+    let Some((program, argv)) = argv.split_first() else { return notify(ScriptReport::NOT_RUN) };
+    // A bare name refers to the working directory, and is not looked up in `PATH`.
     let mut command = Command::new(Path::new(".").join(program));
-    set_name(&mut command, program).args(words).stdin(Stdio::null());
+    set_name(&mut command, program).args(argv).stdin(Stdio::null());
     let Ok(mut child) = tokio::process::Command::from(command).spawn() else {
-        return tell(ScriptReport::NOT_RUN);
+        return notify(ScriptReport::NOT_RUN);
     };
     let (kill, killed) = oneshot::channel();
-    driver.programs.0.borrow_mut().insert(id, kill);
-    tell(ScriptReport::Started { pid: child.id().unwrap_or_default() });
+    driver.sentinel_scripts.0.borrow_mut().insert(id, kill);
+    notify(ScriptReport::Started { pid: child.id().unwrap_or_default() });
     let status = tokio::select! {
         status = child.wait() => status,
         Ok(()) = killed => {
@@ -64,8 +65,8 @@ async fn run(driver: Rc<Driver>, id: ScriptId, words: Vec<String>) {
             child.wait().await
         }
     };
-    driver.programs.0.borrow_mut().remove(&id);
-    tell(status.map_or(ScriptReport::NOT_RUN, |status| ScriptReport::Ended {
+    driver.sentinel_scripts.0.borrow_mut().remove(&id);
+    notify(status.map_or(ScriptReport::NOT_RUN, |status| ScriptReport::Ended {
         code: status.code().unwrap_or(0),
         signal: exit_signal(status).unwrap_or(0),
     }));
