@@ -4,8 +4,10 @@ use anyhow::anyhow;
 use clap::Args;
 use slotscope_tutorial::repairs;
 
-use super::explain::MESSAGES;
-use crate::{lang::Lang, terminal};
+use crate::{
+    lang::{Lang, t},
+    terminal,
+};
 
 pub(crate) const EXAMPLES: &str = "\
 Examples:
@@ -36,16 +38,11 @@ fn text(id: Option<&str>, lang: Lang) -> anyhow::Result<String> {
             let repairs::Procedure { id, title, when, .. } = procedure;
             format!("slotscope repairs {id:<19} {title}\n  {when}\n")
         };
-        return Ok(Vec::from_iter(repairs::all(lang.listed()).into_iter().map(entry)).join("\n"));
+        return Ok(Vec::from_iter(repairs::all(lang.into()).into_iter().map(entry)).join("\n"));
     };
-    let procedure = repairs::find(id, lang.listed()).ok_or_else(|| {
+    let procedure = repairs::find(id, lang.into()).ok_or_else(|| {
         let known = Vec::from_iter(repairs::ids()).join(", ");
-        let id = format!("{id:?}");
-        anyhow!(MESSAGES.format(
-            lang.listed(),
-            "repairs-unknown-id",
-            &[("id", &id), ("known", &known)]
-        ))
+        anyhow!(t!(lang, "repairs-unknown-id", id = format!("{id:?}"), known))
     })?;
     Ok(procedure.to_text())
 }

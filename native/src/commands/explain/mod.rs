@@ -14,21 +14,16 @@ use std::{
 
 use anyhow::{Context as _, anyhow, bail};
 use clap::Args;
-use slotscope_tutorial::{
-    diagnose::{
-        logs::{LIMIT_BYTES, Refusal},
-        paste::Reader,
-    },
-    i18n::{Catalog, LOCALES},
+use slotscope_tutorial::diagnose::{
+    logs::{LIMIT_BYTES, Refusal},
+    paste::Reader,
 };
 
 use self::printer::Printer;
 use crate::{
-    lang::Lang,
+    lang::{Lang, t},
     terminal::{complain, print_raw},
 };
-
-pub(super) static MESSAGES: Catalog = Catalog::new(&LOCALES, "explain");
 
 /// Bytes that are read at once.
 const PIECE: usize = 64 * 1024;
@@ -70,24 +65,24 @@ pub(crate) fn run(args: &ExplainArgs) -> anyhow::Result<()> {
     // A file that cannot be asked for its size says so when it is opened.
     let sizes = args.files.iter().filter_map(|file| fs::metadata(file).ok()).map(|it| it.len());
     if sizes.fold(0, u64::saturating_add) > LIMIT_BYTES {
-        bail!("{}", Refusal::TooLarge.message(lang.listed()));
+        bail!("{}", Refusal::TooLarge.message(lang.into()));
     }
-    let mut reader = Reader::new(lang.listed());
+    let mut reader = Reader::new(lang.into());
     for (file, name) in args.files.iter().zip(names(&args.files)) {
         reader.begin(&name);
         let fed = File::open(file).and_then(|file| feed(&mut reader, file));
         if let Err(refusal) = fed.with_context(|| format!("cannot read {}", file.display()))? {
-            bail!("{}: {}", file.display(), refusal.message(lang.listed()));
+            bail!("{}: {}", file.display(), refusal.message(lang.into()));
         }
     }
     if args.files.is_empty() {
         if stdin().is_terminal() {
-            complain(&MESSAGES.text(lang.listed(), "explain-prompt"));
+            complain(&t!(lang, "explain-prompt"));
         }
         // `finish` repeats a refusal.
         let _refused = feed(&mut reader, stdin().lock()).context("cannot read what comes in")?;
     }
-    let explanation = reader.finish().map_err(|error| anyhow!(error.message(lang.listed())))?;
+    let explanation = reader.finish().map_err(|error| anyhow!(error.message(lang.into())))?;
     let in_colour = stdout().is_terminal() && std::env::var_os("NO_COLOR").is_none();
     print_raw(&Printer { lang, in_colour }.explanation(&explanation));
     Ok(())

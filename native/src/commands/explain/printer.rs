@@ -3,7 +3,7 @@
 //! The top is what somebody on call needs: the state, the first answer and its first repair procedure. The timeline,
 //! further answers, the servers and the list of log messages follow.
 
-use std::{collections::BTreeSet, fmt::Display};
+use std::collections::BTreeSet;
 
 use slotscope_tutorial::{
     diagnose::{
@@ -15,10 +15,9 @@ use slotscope_tutorial::{
     repairs,
 };
 
-use super::MESSAGES;
 use crate::{
     commands::sheets::title,
-    lang::Lang,
+    lang::{Lang, t},
     terminal::{columns, escaped},
 };
 
@@ -44,7 +43,7 @@ impl Printer {
         let outage = report.outage.as_ref().map(|outage| self.sentence(Label::Outage, outage, ""));
         let first = report.answer.as_ref().map(|answer| self.answer(answer));
         blocks.push(first.into_iter().chain(outage).collect());
-        let procedure = |id: &String| repairs::find(id, self.lang.listed());
+        let procedure = |id: &String| repairs::find(id, self.lang.into());
         let titles = |ids: &[String]| {
             let named = ids.iter().filter_map(procedure);
             named
@@ -63,7 +62,7 @@ impl Printer {
         }
         blocks.push(self.timeline(report));
         if !report.also.is_empty() {
-            blocks.push(format!("{}\n", self.paint("1", &Label::Also.text(self.lang.listed()))));
+            blocks.push(format!("{}\n", self.paint("1", &Label::Also.text(self.lang.into()))));
         }
         for answer in &report.also {
             blocks.push(self.answer(answer) + &titles(&answer.repairs));
@@ -72,7 +71,7 @@ impl Printer {
         let rows: Vec<Vec<String>> = explanation.servers.iter().map(|row| row.to_vec()).collect();
         blocks.push(columns(&rows));
         if explanation.fits_lab {
-            blocks.push(self.text("explain-lab-hint") + "\n");
+            blocks.push(t!(self.lang, "explain-lab-hint") + "\n");
         }
         if report.lines > 0 || report.answer.is_none() {
             blocks.push(self.messages(report));
@@ -89,7 +88,7 @@ impl Printer {
             text += &format!("{number:>3}. {}\n", escaped(&candidate.cause));
             text += &format!(
                 "     {}{}\n",
-                Label::Check.prefix(self.lang.listed()),
+                Label::Check.prefix(self.lang.into()),
                 escaped(&candidate.check)
             );
         }
@@ -102,10 +101,10 @@ impl Printer {
             return String::new();
         }
         let (label, words) =
-            (self.paint("1", &label.prefix(self.lang.listed())), escaped(&sentence.text));
+            (self.paint("1", &label.prefix(self.lang.into())), escaped(&sentence.text));
         let mut text = format!("{label}{words}{}\n", self.taught(lesson));
         for proof in &sentence.proof {
-            let place = self.with_number("explain-line-number", proof.number);
+            let place = t!(self.lang, "explain-line-number", n = proof.number);
             let parts = [&proof.who, &place, &proof.at].map(String::as_str);
             let from: Vec<&str> = parts.into_iter().filter(|part| !part.is_empty()).collect();
             let quote = format!("    [{}] {}", from.join(", "), cut(&proof.line));
@@ -125,34 +124,24 @@ impl Printer {
             cells.chain([entry.text.clone()]).collect()
         });
         let table = columns(&rows.collect::<Vec<Vec<String>>>());
-        format!(
-            "{}\n{}",
-            self.paint("1", &Label::Timeline.text(self.lang.listed())),
-            escaped(&table)
-        )
+        format!("{}\n{}", self.paint("1", &Label::Timeline.text(self.lang.into())), escaped(&table))
     }
 
     /// Each message of the logs once.
     fn messages(&self, report: &Report) -> String {
-        let messages = report.groups.len() + report.unknown.len();
-        let mut text = MESSAGES.format(
-            self.lang.listed(),
-            "explain-summary",
-            &[
-                ("lines", &self.with_number("explain-line-count", report.lines)),
-                ("messages", &self.with_number("explain-message-count", messages)),
-                ("unknown", &self.with_number("explain-line-count", report.unknown_lines)),
-            ],
-        );
-        text.push('\n');
-        for (phrase, n) in [
-            ("explain-truncated-lines", report.cut_lines),
-            ("explain-unlisted-lines", report.unknown_left_out),
-        ] {
-            if n > 0 {
-                text += &format!("{}\n", self.with_number(phrase, n));
-            }
+        let lang = self.lang;
+        let lines = t!(lang, "explain-line-count", n = report.lines);
+        let messages =
+            t!(lang, "explain-message-count", n = report.groups.len() + report.unknown.len());
+        let unknown = t!(lang, "explain-line-count", n = report.unknown_lines);
+        let mut summary = vec![t!(lang, "explain-summary", lines, messages, unknown)];
+        if report.cut_lines > 0 {
+            summary.push(t!(lang, "explain-truncated-lines", n = report.cut_lines));
         }
+        if report.unknown_left_out > 0 {
+            summary.push(t!(lang, "explain-unlisted-lines", n = report.unknown_left_out));
+        }
+        let mut text = summary.join("\n") + "\n";
         // Several logs in one row tell a story: it stays in its order, and says who speaks.
         let is_story =
             !report.groups.is_empty() && report.groups.iter().all(|told| told.at.contains(' '));
@@ -174,7 +163,7 @@ impl Printer {
                 listed.clone().filter(|it| it.weight == weight).map(|it| self.told(it)).collect();
             if !group.is_empty() {
                 text +=
-                    &format!("\n{}\n{group}", self.paint("1", &weight.heading(self.lang.listed())));
+                    &format!("\n{}\n{group}", self.paint("1", &weight.heading(self.lang.into())));
             }
         }
         text
@@ -191,27 +180,18 @@ impl Printer {
         }
         let words = self.paint(if told.weight == Weight::Bad { "31" } else { "0" }, &told.words);
         let mixed = if told.is_mixed {
-            format!(" {}", self.text("explain-mixed-group"))
+            format!(" {}", t!(self.lang, "explain-mixed-group"))
         } else {
             String::new()
         };
         format!("\n{line}  {words}{mixed}{}\n", self.taught(&told.lesson))
     }
 
-    fn text(&self, id: &str) -> String {
-        MESSAGES.text(self.lang.listed(), id)
-    }
-
-    /// A message whose only variable is `n`.
-    fn with_number(&self, id: &str, n: impl Display) -> String {
-        MESSAGES.format(self.lang.listed(), id, &[("n", &n)])
-    }
-
     /// Where one learns more.
     fn taught(&self, lesson: &str) -> String {
         match lesson.trim_start_matches('0') {
             "" => String::new(),
-            number => format!(" → {}", self.with_number("explain-lesson", number)),
+            number => format!(" → {}", t!(self.lang, "explain-lesson", n = number)),
         }
     }
 
@@ -223,7 +203,7 @@ impl Printer {
         if ids.is_empty() {
             return String::new();
         }
-        let mut text = format!("{}\n", self.text("explain-lessons"));
+        let mut text = format!("{}\n", t!(self.lang, "explain-lessons"));
         for id in ids {
             text += &format!("  {:>2}  {}\n", id.trim_start_matches('0'), title(id, self.lang));
         }
@@ -262,7 +242,7 @@ mod tests {
 ";
 
     fn explained(log: &str, lang: Lang, in_colour: bool) -> String {
-        let mut reader = Reader::new(lang.listed());
+        let mut reader = Reader::new(lang.into());
         reader.feed(log.as_bytes()).unwrap();
         Printer { lang, in_colour }.explanation(&reader.finish().unwrap())
     }
@@ -316,7 +296,7 @@ mod tests {
         let printer = Printer { lang: Lang::En, in_colour: false };
         let text = printer.explanation(&Explanation { report, ..Explanation::default() });
         let [start, forget] = ["start-server", "forget-node"]
-            .map(|id| repairs::find(id, Lang::En.listed()).unwrap().to_text());
+            .map(|id| repairs::find(id, Lang::En.into()).unwrap().to_text());
         let order = [
             "DOWN now: no master.\n",
             "What happened: First.",
