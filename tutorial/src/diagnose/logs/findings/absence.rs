@@ -21,23 +21,23 @@ const STANDS: &str = "election.delayed|election.first-in-line|election.waits.dat
 /// A time in which a server did not take part.
 #[derive(Clone, Debug)]
 pub(in crate::diagnose::logs) struct Absence<'t> {
-    pub(in crate::diagnose::logs) node: Node<'t>,
+    pub node: Node<'t>,
     /// What it was running, if its log is here.
     pub(super) process: Option<&'t Process>,
     /// Whether that process ended or was reset, rather than fell silent.
     pub(super) has_ended: bool,
     /// The first line that tells of it.
-    pub(in crate::diagnose::logs) first: Line,
+    pub first: Line,
     /// The moment at which it stopped answering, if a line shows that.
-    pub(in crate::diagnose::logs) began: Option<Line>,
+    pub began: Option<Line>,
     /// A replica finds its port closed.
     pub(super) refused: Option<Line>,
     /// The first FAIL.
-    pub(in crate::diagnose::logs) declared: Option<Line>,
-    pub(in crate::diagnose::logs) back: Option<Line>,
-    pub(in crate::diagnose::logs) successor: Option<(Node<'t>, Line)>,
+    pub declared: Option<Line>,
+    pub back: Option<Line>,
+    pub successor: Option<(Node<'t>, Line)>,
     /// Nothing, if no line tells.
-    pub(in crate::diagnose::logs) is_master: Option<bool>,
+    pub is_master: Option<bool>,
     /// The latest process of each server that was following it.
     pub(super) replicas: Vec<&'t Process>,
     /// Whether a finding has told of it.
@@ -62,12 +62,12 @@ impl<'t> Absence<'t> {
         }
     }
 
-    pub(in crate::diagnose::logs) fn covers(&self, line: Line) -> bool {
+    pub fn covers(&self, line: Line) -> bool {
         self.first <= line && self.back.is_none_or(|back| line <= back)
     }
 
     /// Where its slots had a master again.
-    pub(in crate::diagnose::logs) fn relieved(&self) -> Option<Line> {
+    pub fn relieved(&self) -> Option<Line> {
         self.successor.map(|(_, line)| line).or(self.back)
     }
 }

@@ -1,19 +1,16 @@
 //! Do running servers fail to find each other: have addresses changed, or is the bus blocked?
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::{
-    Analysis, Cause, Finding, SETTLE_MS, Severity,
+    Analysis, Cause, Finding, Severity,
     absence::{ANSWER_MS, NOTICE_MS},
-    has_no_link, has_served, is_member, outages,
+    has_no_link, is_member, partition,
 };
 use crate::diagnose::{
-    logs::timeline::{End, Episode, Kind, Line, Node, Process, Timeline},
+    logs::timeline::{End, Kind, Line, Node, Process, Timeline},
     status::State,
 };
-
-/// Servers notice within this time of each other that they are alone.
-const TOGETHER_MS: i64 = 10_000;
 
 /// A server is seen at another address.
 struct Move<'t> {
@@ -26,9 +23,16 @@ struct Move<'t> {
 
 pub(super) fn find(analysis: &mut Analysis<'_>) {
     let moves = moves(analysis);
-    let is_told = find_swap(analysis, &moves) || find_apart(analysis, &moves);
-    if !is_told {
+    if find_swap(analysis, &moves) {
+        return;
+    }
+    let move_lines: Vec<Line> = moves.iter().map(|it| it.line).collect();
+    let partition = partition::find(analysis, &move_lines);
+    // While the masters cannot reach each other, a broken replication link is only a symptom.
+    if partition != Some(State::Down) {
         find_stale_replica(analysis, &moves);
+    }
+    if partition.is_none() {
         find_move(analysis, &moves);
     }
 }
@@ -155,97 +159,6 @@ fn after_swap(timeline: &Timeline<'_>, swapped: &[&Move<'_>]) -> State {
     } else {
         State::Unknown
     }
-}
-
-/// Most masters stop serving although they are running, and nobody has been marked FAIL.
-fn find_apart<'t>(analysis: &mut Analysis<'t>, moves: &[Move<'t>]) -> bool {
-    let timeline = analysis.timeline;
-    let is_unexplained = |episode: &&Episode| {
-        let line = episode.first();
-        let is_away = |it: &super::Absence<'_>| {
-            it.is_master != Some(false)
-                && it.successor.is_none_or(|(_, won)| won > line)
-                && it.back.is_none_or(|back| {
-                    back > line
-                        || it.declared.is_some()
-                            && timeline.ms(line) < timeline.ms(back) + ANSWER_MS
-                })
-                && timeline.ms(it.first) <= timeline.ms(line)
-        };
-        let is_uncovered = episode
-            .find(timeline, "serving.uncovered")
-            .is_some_and(|it| timeline.ms(it) - timeline.ms(line) < ANSWER_MS);
-        timeline.is(line, "serving.*")
-            && !is_uncovered
-            && !analysis.explained.contains(&line)
-            && has_served(timeline, line)
-            && !analysis.absences.iter().any(is_away)
-    };
-    let all: Vec<&Episode> = outages(timeline).filter(is_unexplained).collect();
-    let is_master = |line: Line| timeline.events[line].role == Some('M');
-    let Some(last) = all.iter().rfind(|it| is_master(it.first())) else { return false };
-    let ms = timeline.ms(last.first());
-    let together = all.iter().filter(|it| (timeline.ms(it.first()) - ms).abs() <= TOGETHER_MS);
-    let together: Vec<_> = together.collect();
-    let masters: Vec<Line> =
-        together.iter().map(|it| it.first()).filter(|&it| is_master(it)).collect();
-    let nodes: BTreeSet<_> =
-        masters.iter().map(|&line| Node::Logged(timeline.server(line))).collect();
-    let first = together[0].first();
-    let processes: Vec<_> =
-        (0..timeline.servers.len()).filter_map(|it| timeline.process_at(it, first)).collect();
-    let logged = processes
-        .iter()
-        .filter(|it| is_member(timeline, it) && timeline.role(it, first) == Some('M'));
-    if nodes.len() < 2 || nodes.len() * 2 <= logged.count() {
-        return false;
-    }
-    let is_recent = |start: &Line| timeline.ms(first) - timeline.ms(*start) <= NOTICE_MS;
-    let loaded = |line: Line| {
-        timeline.lines(timeline.process(line), "myself.loaded").next().filter(is_recent)
-    };
-    let restarts: Vec<Line> = masters.iter().filter_map(|&line| loaded(line)).collect();
-    let since = restarts.iter().copied().min().unwrap_or(first);
-    let unreachable = timeline
-        .during(
-            timeline.ms(first) - ANSWER_MS..=ms + TOGETHER_MS,
-            "replica.unreachable|replica.no-answer|replica.no-address",
-        )
-        .next();
-    let moved = moves.iter().find(|it| it.line > since).map(|it| it.line);
-    let is_restart = restarts.len() == masters.len();
-    let (cause, advice) = match (is_restart, unreachable, moved) {
-        (true, _, Some(line)) => (Cause::new("moved-all", [since, line]), "meet"),
-        (true, Some(line), None) => (Cause::new("old-addresses", [since, line]), "meet"),
-        (true, None, None) => (Cause::new("apart", [since]), "meet-or-open"),
-        (false, None, _) if processes.iter().any(|it| timeline.role(it, first) == Some('S')) => {
-            (Cause::new("bus-blocked", []), "open-bus")
-        }
-        (false, ..) => (Cause::new("apart", unreachable), "meet-or-open"),
-    };
-    let ends: Option<Vec<Line>> =
-        masters.iter().map(|&line| timeline.episode(line)?.success()).collect();
-    let end = ends.and_then(|ends| ends.into_iter().max());
-    let finding =
-        Finding::new("apart", masters[0], cause).quote(masters.iter().copied().take(3)).quote(end);
-    let finding = finding.with("all", analysis.names(nodes));
-    analysis.findings.push(match end {
-        Some(_) => finding.advise(["over", "check-links"]),
-        None => finding.advise([advice]).state(State::Down),
-    });
-    let from = if is_restart { timeline.ms(since) - NOTICE_MS } else { timeline.ms(first) };
-    let from = analysis
-        .absences
-        .iter()
-        .find(|it| is_restart && timeline.ms(it.first) >= from && it.back >= Some(since))
-        .map_or(since, |it| it.first.min(since));
-    let until = end.map_or(i64::MAX, |line| timeline.ms(line) + SETTLE_MS);
-    analysis.tell_absences(&(timeline.ms(from)..=until), &[]);
-    analysis.explain(from, end);
-    if end.is_some() {
-        find_stale_replica(analysis, moves);
-    }
-    true
 }
 
 /// A replica keeps dialling the address that its master had before a restart.

@@ -4,7 +4,9 @@
 //! master, takes the same from its replicas with their next full sync. Keys that a process loads when it
 //! starts say nothing about any sync.
 
-use super::{Analysis, Cause, Finding, Severity, absence::promotions, has_no_link};
+use super::{
+    Analysis, Cause, Finding, PING_BYTES, SAME_EVENT_MS, Severity, absence::promotions, has_no_link,
+};
 use crate::diagnose::{
     logs::timeline::{End, Episode, Kind, Line, Loaded, Node, Process, Timeline},
     status::State,
@@ -12,8 +14,7 @@ use crate::diagnose::{
 
 /// So many of the latest processes and syncs are looked at.
 const LATEST: usize = 200;
-/// A master pings its replicas every ten seconds by default, which moves the offset by so many bytes.
-const PING_BYTES: i64 = 14;
+/// The default interval at which a master pings its replicas.
 const PING_MS: i64 = 10_000;
 
 pub(super) fn find(analysis: &mut Analysis<'_>) {
@@ -21,7 +22,7 @@ pub(super) fn find(analysis: &mut Analysis<'_>) {
     let recent = timeline.processes.iter().rev().take(LATEST);
     let restarts = recent.filter(|it| it.first() >= timeline.complete_from);
     let mut findings: Vec<Finding> =
-        restarts.filter_map(|it| master_with_less(analysis, it)).collect();
+        restarts.filter_map(|it| LossyRestart::detect(timeline, it)?.finding(analysis)).collect();
     let syncs = timeline.episodes.iter().rev().filter(|it| it.kind == Kind::Sync).take(LATEST);
     let is_new = |sync: &&Episode| !findings.iter().any(|it| it.proof.contains(&sync.last()));
     let emptied = syncs.filter(is_new).find_map(|sync| emptied_replica(analysis, sync));
@@ -32,78 +33,142 @@ pub(super) fn find(analysis: &mut Analysis<'_>) {
     analysis.findings.extend(findings.into_iter().map(|it| it.severity(Severity::DataLoss)));
 }
 
-/// A master has restarted without its data, or with an old snapshot, and has stayed the master.
-fn master_with_less(analysis: &Analysis<'_>, master: &Process) -> Option<Finding> {
-    let timeline = analysis.timeline;
-    let (ready, before) = (master.ready?, timeline.previous(master));
-    let last = before.map(Process::last);
-    let is_unsaved = |before: &Process| match before.end {
-        End::Shutdown(stop) => !timeline.lines(before, "save.done").any(|line| line > stop),
+/// A master that has restarted without its data, or with an old snapshot.
+struct LossyRestart<'t> {
+    timeline: &'t Timeline<'t>,
+    /// The process after the restart.
+    master: &'t Process,
+    /// The process before the restart, if the log has it.
+    previous: Option<&'t Process>,
+    ready: Line,
+    cause: Cause,
+    /// The line at which the master became a replica, if it did.
+    demoted: Option<Line>,
+    replicas: Vec<&'t Process>,
+}
+
+impl<'t> LossyRestart<'t> {
+    fn detect(timeline: &'t Timeline<'t>, master: &'t Process) -> Option<Self> {
+        let (ready, previous) = (master.ready?, timeline.previous(master));
+        let cause = match master.loaded {
+            Loaded::Nothing => empty_start(timeline, master)?,
+            Loaded::Snapshot(line) => {
+                let unsaved = previous.filter(|it| ended_without_saving(timeline, it))?;
+                Cause::new("old-snapshot", [unsaved.last(), line])
+            }
+            Loaded::AppendOnlyFile(_) | Loaded::Unknown => return None,
+        };
+        let was_master = match previous {
+            Some(previous) => timeline.role(previous, previous.last()) == Some('M'),
+            // Without earlier lines, only the nodes.conf shows that the server has run before.
+            None => timeline.lines(master, "myself.loaded").next().is_some(),
+        };
+        let mut demotions =
+            timeline.lines(master, "follow.slots-lost|role.told-replica|replica.connecting");
+        was_master.then(|| Self {
+            timeline,
+            master,
+            previous,
+            ready,
+            cause,
+            demoted: demotions.next(),
+            replicas: replicas_of(timeline, master),
+        })
+    }
+
+    /// Reports the replica that has lost its data as well, or that still holds the last copy.
+    fn finding(&self, analysis: &Analysis<'_>) -> Option<Finding> {
+        let finding = if self.replicas.is_empty() {
+            self.loss_in_master_log()
+        } else if let Some(sync) = self.replicas.iter().find_map(|it| self.received_sync(it)) {
+            self.loss_in_replica_log(analysis, sync)
+        } else {
+            self.last_copy(analysis)
+        };
+        Some(finding?.with("who", analysis.name(Node::Logged(self.master.server))))
+    }
+
+    /// The master has sent a full sync to a replica whose own log is missing.
+    fn loss_in_master_log(&self) -> Option<Finding> {
+        let (timeline, sync) = (self.timeline, self.served_sync()?);
+        let replica = timeline.value(sync.first(), "who")?;
+        let had_replica = self
+            .previous
+            .is_some_and(|it| timeline.lines(it, "master.synced|sync.partial").next().is_some());
+        let had_history =
+            sync.find(timeline, "sync.full.other-history|sync.full.lost-writes").is_some();
+        (had_replica || had_history).then(|| self.loss(sync).with("replica", replica))
+    }
+
+    fn loss_in_replica_log(&self, analysis: &Analysis<'_>, sync: &Episode) -> Option<Finding> {
+        let timeline = self.timeline;
+        // A partial resync has none of these lines, and proves that nothing was missing.
+        let loaded = sync
+            .find(timeline, "load.keys")
+            .or_else(|| sync.find(timeline, "replica.loading|replica.full-sync"))?;
+        had_writes(timeline, sync)
+            .then(|| self.loss(sync).quote([loaded]).with("replica", analysis.writer(sync.last())))
+    }
+
+    fn loss(&self, sync: &Episode) -> Finding {
+        Finding::new("data-loss", sync.last(), self.cause.clone()).advise(["restore"])
+    }
+
+    /// A replica with data has not reconnected yet, and will lose that data when it does.
+    fn last_copy(&self, analysis: &Analysis<'_>) -> Option<Finding> {
+        let timeline = self.timeline;
+        let replica = self
+            .replicas
+            .iter()
+            .find(|it| it.end == End::NotLogged && has_no_link(timeline, it))?;
+        let has_data = timeline.episodes_of(replica, Kind::Sync).any(|it| it.success().is_some());
+        let is_running = timeline.next(self.master).is_none() && self.master.end == End::NotLogged;
+        let is_replaced = promotions(timeline).any(|won| {
+            Some(won) > self.previous.map(Process::last)
+                && self.replicas.iter().any(|it| it.server == timeline.server(won))
+        });
+        (is_running && has_data && !is_replaced && self.demoted.is_none()).then(|| {
+            Finding::new("last-copy", self.ready, self.cause.clone())
+                .with("replica", analysis.writer(replica.last()))
+                .quote([replica.last()])
+                .advise(["keep-last-copy"])
+                .state(State::Degraded)
+        })
+    }
+
+    /// The first full sync that the master completed, in its own log.
+    fn served_sync(&self) -> Option<&'t Episode> {
+        self.timeline.episodes_of(self.master, Kind::ServeSync).find(|sync| {
+            sync.find(self.timeline, "master.synced").is_some_and(|line| self.is_master_at(line))
+        })
+    }
+
+    /// A replica's first successful sync after the restart, if this master was its source.
+    fn received_sync(&self, replica: &Process) -> Option<&'t Episode> {
+        let timeline = self.timeline;
+        let sync = timeline
+            .processes_of(replica.server)
+            .filter(|process| process.first() >= replica.first())
+            .flat_map(|process| timeline.episodes_of(process, Kind::Sync))
+            .find(|sync| sync.last() > self.ready && sync.success().is_some())?;
+        let is_from_master = match timeline.directory.source(timeline, sync) {
+            Some(server) => server == self.master.server,
+            None => self.served_sync().is_some(),
+        };
+        (is_from_master && self.is_master_at(sync.first())).then_some(sync)
+    }
+
+    fn is_master_at(&self, line: Line) -> bool {
+        self.demoted.is_none_or(|demoted| line < demoted)
+    }
+}
+
+fn ended_without_saving(timeline: &Timeline<'_>, process: &Process) -> bool {
+    match process.end {
+        End::Shutdown(stop) => !timeline.lines(process, "save.done").any(|line| line > stop),
         End::Crash(_) | End::Fatal(_) | End::Killed(_) => true,
         End::NotLogged => false,
-    };
-    let cause = match master.loaded {
-        Loaded::Nothing => empty_start(timeline, master)?,
-        Loaded::Snapshot(line) if before.is_some_and(is_unsaved) => {
-            Cause::new("old-snapshot", last.into_iter().chain([line]))
-        }
-        Loaded::Snapshot(_) | Loaded::AppendOnlyFile(_) | Loaded::Unknown => return None,
-    };
-    // Without its earlier lines, only its nodes.conf shows that it has run before.
-    let was_master = before.map_or_else(
-        || timeline.lines(master, "myself.loaded").next().is_some(),
-        |before| timeline.role(before, before.last()) == Some('M'),
-    );
-    if !was_master {
-        return None;
     }
-    let demoted =
-        timeline.lines(master, "follow.slots-lost|role.told-replica|replica.connecting").next();
-    let served = timeline.episodes_of(master, Kind::ServeSync).find(|it| {
-        it.find(timeline, "master.synced").is_some_and(|line| demoted.is_none_or(|at| line < at))
-    });
-    let name = analysis.name(Node::Logged(master.server));
-    let replicas = replicas_of(timeline, master);
-    let copied = replicas.iter().find_map(|replica| {
-        let later =
-            timeline.processes_of(replica.server).filter(|it| it.first() >= replica.first());
-        let syncs = later.flat_map(|it| timeline.episodes_of(it, Kind::Sync));
-        let sync = syncs.filter(|it| it.last() > ready).find(|it| it.success().is_some())?;
-        let source = timeline.directory.source(timeline, sync);
-        let is_from_it = source.map_or(served.is_some(), |it| it == master.server);
-        (is_from_it && demoted.is_none_or(|at| sync.first() < at)).then_some(sync)
-    });
-    if let Some(sync) = copied {
-        // A partial resync proves that nothing was missing.
-        let loaded = sync.find(timeline, "load.keys|replica.loading|replica.full-sync")?;
-        let finding = Finding::new("data-loss", sync.last(), cause)
-            .quote(sync.find(timeline, "load.keys").or(Some(loaded)));
-        let finding = finding.with("who", name).with("replica", analysis.writer(sync.last()));
-        return had_writes(timeline, sync).then(|| finding.advise(["restore"]));
-    }
-    let is_replaced = replicas.iter().any(|replica| {
-        promotions(timeline).any(|won| Some(won) > last && timeline.server(won) == replica.server)
-    });
-    if let Some(sync) = served.filter(|_| replicas.is_empty()) {
-        let replica = timeline.value(sync.first(), "who")?;
-        let had_replica = before
-            .is_some_and(|it| timeline.lines(it, "master.synced|sync.partial").next().is_some());
-        let is_old = sync.find(timeline, "sync.full.other-history|sync.full.lost-writes").is_some();
-        let finding = Finding::new("data-loss", sync.last(), cause)
-            .with("who", name)
-            .with("replica", replica);
-        return (had_replica || is_old).then(|| finding.advise(["restore"]));
-    }
-    let is_current = timeline.next(master).is_none() && master.end == End::NotLogged;
-    let last_copy =
-        replicas.iter().find(|it| it.end == End::NotLogged && has_no_link(timeline, it))?;
-    let has_data = timeline.episodes_of(last_copy, Kind::Sync).any(|it| it.success().is_some());
-    (is_current && has_data && !is_replaced && demoted.is_none()).then(|| {
-        let finding = Finding::new("last-copy", ready, cause).with("who", name);
-        let finding =
-            finding.with("replica", analysis.writer(last_copy.last())).quote([last_copy.last()]);
-        finding.advise(["keep-last-copy"]).state(State::Degraded)
-    })
 }
 
 /// Why a process has no data, if it has loaded none.
@@ -136,8 +201,9 @@ fn emptied_replica(analysis: &Analysis<'_>, sync: &Episode) -> Option<Finding> {
     let changes: Vec<Line> = changes.filter(|&line| line < sync.first()).collect();
     let lost = changes.last().copied().filter(|&line| timeline.is(line, "replica.link-lost"))?;
     let ms = timeline.ms(lost);
-    let is_redirected =
-        changes.iter().any(|&it| ms - timeline.ms(it) < 1000 && !timeline.is(it, "replica.*"));
+    let is_redirected = changes
+        .iter()
+        .any(|&it| ms - timeline.ms(it) < SAME_EVENT_MS && !timeline.is(it, "replica.*"));
     if is_redirected
         || sync.find(timeline, "replica.full-sync").is_none()
         || !had_writes(timeline, sync)
@@ -178,7 +244,8 @@ fn had_writes(timeline: &Timeline<'_>, sync: &Episode) -> bool {
             (number(earlier, "load.keys", "n")?, number(earlier, "replica.full-sync", "offset")?);
         let moved = number(sync, "replica.asking", "offset")?.checked_sub(from)?.checked_sub(1)?;
         let pings = timeline.elapsed_ms(earlier.first(), sync.first())? / PING_MS + 1;
-        Some(keys == 0 && moved % PING_BYTES == 0 && moved / PING_BYTES <= pings)
+        let ping_bytes = i64::from(PING_BYTES);
+        Some(keys == 0 && moved % ping_bytes == 0 && moved / ping_bytes <= pings)
     });
     was_empty != Some(true)
 }

@@ -5,13 +5,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Analysis, Cause, Finding, Severity, absence::WON, has_served};
+use super::{Analysis, Cause, Finding, SAME_EVENT_MS, Severity, absence::WON, has_served};
 use crate::diagnose::logs::timeline::{Episode, Line, Node, Timeline};
 
 /// Two clusters have sorted out their claims after this time.
 const MERGE_MS: i64 = 30_000;
 /// A reshard seldom takes longer.
 const RESHARD_MS: i64 = 3_600_000;
+/// A master steps down within this time of a request for a manual failover, which times out after five seconds.
+const MANUAL_FAILOVER_MS: i64 = 15_000;
+/// An outage that begins this shortly before the first demotion belongs to the merge.
+const MERGE_LEAD_MS: i64 = 3000;
 const YIELDS: &str = "follow.slots-lost|slot.last-gone";
 const MOVES: &str = "slot.migrating|slot.importing|slot.job-begun|slot.job-done";
 
@@ -46,7 +50,7 @@ pub(super) fn find_merge(analysis: &mut Analysis<'_>) {
     let finding = Finding::new("merged", first, cause).quote(together.iter().copied().take(4));
     let finding = finding.with("all", analysis.names(nodes)).advise(["after-merge"]);
     analysis.findings.push(finding.severity(Severity::DataLoss));
-    let from = timeline.during(timeline.ms(first) - MERGE_MS / 10..=ms, "serving.fail").next();
+    let from = timeline.during(timeline.ms(first) - MERGE_LEAD_MS..=ms, "serving.fail").next();
     analysis.explain(from.map_or(first, |it| it.min(first)), Some(last));
 }
 
@@ -57,47 +61,9 @@ pub(super) fn find(analysis: &mut Analysis<'_>) {
     let lines: Vec<Line> = demotions(analysis).filter(is_unexplained).collect();
     let by_master = lines.iter().rfind(|&&line| !is_replica(timeline, line));
     let Some(&line) = by_master.or(lines.last()) else { return };
-    let (process, ms) = (timeline.process(line), timeline.ms(line));
-    let own = |ids, within: i64| {
-        timeline.lines(process, ids).rfind(|&it| it < line && ms - timeline.ms(it) <= within)
-    };
+    let (ms, cause) = (timeline.ms(line), find_cause(timeline, line));
+    let severity = if cause.id == "planned" { Severity::Routine } else { Severity::Incident };
     let winner = timeline.subject(line).map(|id| timeline.directory.with_id(id));
-    let imported = timeline.during(ms - RESHARD_MS..=ms + 1000, "epoch.bumped").rfind(|&it| {
-        timeline.value(it, "slot").is_some() && Some(Node::Logged(timeline.server(it))) == winner
-    });
-    let moved = last_move(timeline, line);
-    let was_alone = |&start: &Line| {
-        let end = timeline.episode(start).and_then(Episode::success);
-        !is_replica(timeline, line)
-            && ms - timeline.ms(start) > 1000
-            && end.is_none_or(|end| timeline.ms(end) >= ms - 1000)
-            && own("failure.failed|failure.heard", ms - timeline.ms(start) + 1000).is_none()
-            && new_master(timeline, line) == NewMaster::Unknown
-    };
-    let (cause, severity) = if let Some(asked) = own("manual.requested", 15_000) {
-        (Cause::new("planned", [asked]), Severity::Routine)
-    } else if let Some(moved) = moved {
-        (
-            Cause::new("last-slot", [moved].into_iter().chain(own("slot.moved", 1000))),
-            Severity::Incident,
-        )
-    } else if let Some(start) =
-        own("myself.loaded", MERGE_MS).filter(|_| !has_served(timeline, line))
-    {
-        (Cause::new("replaced-meanwhile", [start]), Severity::Incident)
-    } else if let Some(alone) = own("serving.minority|serving.fail", RESHARD_MS).filter(was_alone) {
-        (Cause::new("replaced-cut-off", [alone]), Severity::Incident)
-    } else if let Some(late) = own("vote.refused.master-up", 1000)
-        .filter(|&it| timeline.subject(it) == timeline.subject(line))
-    {
-        (Cause::new("replaced-paused", [late]), Severity::Incident)
-    } else if let Some(imported) = imported {
-        (Cause::new("last-slot-likely", [imported]), Severity::Incident)
-    } else if new_master(timeline, line) == NewMaster::Old {
-        (Cause::new("no-election-held", []), Severity::Incident)
-    } else {
-        (Cause::new("newer-claim", []), Severity::Incident)
-    };
     let from = cause.proof.iter().copied().filter(|&it| ms - timeline.ms(it) <= MERGE_MS).min();
     let finding =
         Finding::new(if is_replica(timeline, line) { "repointed" } else { "demoted" }, line, cause)
@@ -105,6 +71,63 @@ pub(super) fn find(analysis: &mut Analysis<'_>) {
     let finding = finding.with("new", winner.map(|it| analysis.name(it)).unwrap_or_default());
     analysis.findings.push(finding.severity(severity));
     analysis.explain(from.map_or(line, |it| it.min(line)), Some(line));
+}
+
+/// The cause of the demotion at `line`. The strongest evidence is tried first.
+fn find_cause(timeline: &Timeline<'_>, line: Line) -> Cause {
+    let recent = |ids, within_ms| preceding(timeline, line, ids, within_ms);
+    if let Some(request) = recent("manual.requested", MANUAL_FAILOVER_MS) {
+        Cause::new("planned", [request])
+    } else if let Some(moved) = last_move(timeline, line) {
+        Cause::new("last-slot", [moved].into_iter().chain(recent("slot.moved", SAME_EVENT_MS)))
+    } else if let Some(start) = recent("myself.loaded", MERGE_MS)
+        && !has_served(timeline, line)
+    {
+        Cause::new("replaced-meanwhile", [start])
+    } else if let Some(start) = isolation_start(timeline, line) {
+        Cause::new("replaced-cut-off", [start])
+    } else if let Some(late) = recent("vote.refused.master-up", SAME_EVENT_MS)
+        && timeline.subject(late) == timeline.subject(line)
+    {
+        Cause::new("replaced-paused", [late])
+    } else if let Some(import) = last_import(timeline, line) {
+        Cause::new("last-slot-likely", [import])
+    } else if new_master(timeline, line) == NewMaster::Old {
+        Cause::new("no-election-held", [])
+    } else {
+        Cause::new("newer-claim", [])
+    }
+}
+
+/// The same process's latest line with one of these IDs, at most `within_ms` before `line`.
+fn preceding(timeline: &Timeline<'_>, line: Line, ids: &str, within_ms: i64) -> Option<Line> {
+    timeline
+        .lines(timeline.process(line), ids)
+        .rfind(|&it| it < line && timeline.ms(line) - timeline.ms(it) <= within_ms)
+}
+
+/// The start of an outage without a FAIL that lasted until the demotion: the master was isolated.
+fn isolation_start(timeline: &Timeline<'_>, line: Line) -> Option<Line> {
+    let start = preceding(timeline, line, "serving.minority|serving.fail", RESHARD_MS)?;
+    let end = timeline.episode(start).and_then(Episode::success);
+    let duration_ms = timeline.ms(line) - timeline.ms(start);
+    let fail =
+        preceding(timeline, line, "failure.failed|failure.heard", duration_ms + SAME_EVENT_MS);
+    let was_isolated = !is_replica(timeline, line)
+        && duration_ms > SAME_EVENT_MS
+        && end.is_none_or(|end| timeline.ms(end) >= timeline.ms(line) - SAME_EVENT_MS)
+        && fail.is_none()
+        && new_master(timeline, line) == NewMaster::Unknown;
+    was_isolated.then_some(start)
+}
+
+/// The line at which the new master last bumped its epoch after importing a slot.
+fn last_import(timeline: &Timeline<'_>, line: Line) -> Option<Line> {
+    let winner = timeline.directory.logged(timeline.subject(line)?)?;
+    let ms = timeline.ms(line);
+    timeline
+        .during(ms - RESHARD_MS..=ms + SAME_EVENT_MS, "epoch.bumped")
+        .rfind(|&it| timeline.value(it, "slot").is_some() && timeline.server(it) == winner)
 }
 
 /// The line at which a master that has just lost its last slot was told to move one, or the new owner to take it.
@@ -152,8 +175,9 @@ fn new_master(timeline: &Timeline<'_>, line: Line) -> NewMaster {
         let old = timeline.directory.master_of(timeline, timeline.process(won), won);
         old == own || !matches!(old, Some(Node::Logged(_)))
     };
-    if won.any(|it| Some(it) > since && timeline.ms(it) <= timeline.ms(line) + 1000 && replaces(it))
-    {
+    if won.any(|it| {
+        Some(it) > since && timeline.ms(it) <= timeline.ms(line) + SAME_EVENT_MS && replaces(it)
+    }) {
         NewMaster::Promoted
     } else if timeline
         .process_at(server, line)

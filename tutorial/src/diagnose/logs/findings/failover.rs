@@ -1,7 +1,7 @@
 //! Which servers were away, and did a replica take over?
 
 use super::{
-    Absence, Analysis, Cause, Finding, Severity,
+    Absence, Analysis, Cause, Finding, PING_BYTES, Severity,
     absence::{ANSWER_MS, NOTICE_MS, promotions},
     cause, no_failover, outages,
 };
@@ -14,6 +14,8 @@ use crate::diagnose::{
 const TOGETHER_MS: i64 = 10_000;
 /// So many of the latest failovers without a failure are told.
 const LATEST: usize = 20;
+/// An election that starts within this time of a failed one is its retry.
+const RETRY_MS: i64 = 60_000;
 
 pub(super) fn find(analysis: &mut Analysis<'_>) {
     find_whole_restart(analysis);
@@ -74,29 +76,12 @@ fn groups<'t>(analysis: &Analysis<'t>) -> Vec<Vec<Absence<'t>>> {
 /// All servers were down together: none of them wrote anything between the first one's return and its own.
 fn find_whole_restart(analysis: &mut Analysis<'_>) {
     let timeline = analysis.timeline;
-    let ended = || analysis.absences.iter().filter(|it| it.has_ended && !it.is_told);
-    let servers = || (0..timeline.servers.len()).filter(|&it| !timeline.servers[it].is_sentinel);
-    let around = |master: &Absence<'_>| {
-        let distance =
-            |it: &&Absence<'_>| (timeline.ms(it.first) - timeline.ms(master.first)).abs();
-        let of_server = |server| {
-            ended().find(|it| {
-                it.node == Node::Logged(server)
-                    && it.back.is_none_or(|back| {
-                        timeline.ms(back) + ANSWER_MS > timeline.ms(master.first)
-                    })
-            })
-        };
-        let all: Vec<&Absence<'_>> = servers().map(of_server).collect::<Option<_>>()?;
-        let first_back =
-            all.iter().filter_map(|it| it.back).min().map_or(i64::MAX, |it| timeline.ms(it));
-        let has_stopped = |it: &&Absence<'_>| {
-            let last = it.process.map_or(it.first, Process::last);
-            timeline.ms(it.first.min(last)) - ANSWER_MS <= first_back && distance(it) <= NOTICE_MS
-        };
-        (all.len() >= 3 && all.iter().all(has_stopped)).then_some(all)
-    };
-    let Some(all) = ended().rev().filter(|it| it.is_master == Some(true)).find_map(around) else {
+    let is_master = |it: &&Absence<'_>| it.is_master == Some(true);
+    let Some(all) = ended(analysis)
+        .rev()
+        .filter(is_master)
+        .find_map(|master| all_stopped_with(analysis, master))
+    else {
         return;
     };
     let firsts: Vec<Line> = all.iter().map(|it| it.first).collect();
@@ -119,6 +104,36 @@ fn find_whole_restart(analysis: &mut Analysis<'_>) {
     analysis.tell_absences(&(timeline.ms(from)..=until), &[]);
     analysis.absences.iter_mut().for_each(|it| it.is_told |= firsts.contains(&it.first));
     analysis.explain(from, back);
+}
+
+/// The unreported absences in which a process ended.
+fn ended<'a, 't>(analysis: &'a Analysis<'t>) -> impl DoubleEndedIterator<Item = &'a Absence<'t>> {
+    analysis.absences.iter().filter(|it| it.has_ended && !it.is_told)
+}
+
+/// The absence of each server, if all of them (at least three) were down together with `master`.
+fn all_stopped_with<'a, 't>(
+    analysis: &'a Analysis<'t>,
+    master: &Absence<'_>,
+) -> Option<Vec<&'a Absence<'t>>> {
+    let timeline = analysis.timeline;
+    let ms = timeline.ms(master.first);
+    let absence_of = |server| {
+        ended(analysis).find(|it| {
+            it.node == Node::Logged(server)
+                && it.back.is_none_or(|back| timeline.ms(back) + ANSWER_MS > ms)
+        })
+    };
+    let servers = (0..timeline.servers.len()).filter(|&it| !timeline.servers[it].is_sentinel);
+    let all: Vec<&Absence<'_>> = servers.map(absence_of).collect::<Option<_>>()?;
+    let first_back =
+        all.iter().filter_map(|it| it.back).min().map_or(i64::MAX, |it| timeline.ms(it));
+    let has_stopped = |it: &&Absence<'_>| {
+        let last = it.process.map_or(it.first, Process::last);
+        timeline.ms(it.first.min(last)) - ANSWER_MS <= first_back
+            && (timeline.ms(it.first) - ms).abs() <= NOTICE_MS
+    };
+    (all.len() >= 3 && all.iter().all(has_stopped)).then_some(all)
 }
 
 /// Several masters were away at once, or several servers of which the lines do not tell the roles.
@@ -265,14 +280,13 @@ fn find_promotions(analysis: &mut Analysis<'_>) {
 
 /// The new master finds that a server had writes beyond the point at which it took over.
 fn lost_writes(timeline: &Timeline<'_>, won: Line) -> Option<Line> {
-    /// The old master's pings to its replicas count, too, with 14 bytes each.
-    const PING_BYTES: u64 = 14;
+    // A difference that is a whole number of pings does not prove a write.
     let number =
         |line: Line, gap| timeline.value(line, gap)?.trim_end_matches('.').parse::<u64>().ok();
     let mut lines = timeline.lines(timeline.process(won), "sync.full.lost-writes");
     lines.find(|&line| line > won).filter(|&line| {
         let ahead = number(line, "asked").zip(number(line, "end"));
-        ahead.is_some_and(|(asked, end)| asked.saturating_sub(end) % PING_BYTES != 0)
+        ahead.is_some_and(|(asked, end)| asked.saturating_sub(end) % u64::from(PING_BYTES) != 0)
     })
 }
 
@@ -282,6 +296,6 @@ fn was_late(timeline: &Timeline<'_>, won: Line) -> bool {
     let earlier = elections.find(|it| it.last() < won);
     let first = timeline.episode(won).map_or(won, Episode::first);
     earlier.and_then(Episode::failure).is_some_and(|line| {
-        timeline.is(line, "election.*") && timeline.ms(first) - timeline.ms(line) <= 40 * ANSWER_MS
+        timeline.is(line, "election.*") && timeline.ms(first) - timeline.ms(line) <= RETRY_MS
     })
 }

@@ -13,6 +13,7 @@ mod demotion;
 mod failover;
 mod new_id;
 mod no_failover;
+mod partition;
 mod replication;
 
 use std::{collections::BTreeSet, ops::RangeInclusive};
@@ -36,6 +37,10 @@ const CONSEQUENCES: &str = "failure.*|serving.*|vote.*|election.*|follow.*|claim
     |shard.diverges|aof.created|aof.truncated|slot.moved|slot.last-gone";
 /// Consequences follow within this time: the servers agree, and replicas sync.
 const SETTLE_MS: i64 = 10_000;
+/// The lines of one event are at most this far apart, even in the logs of different servers.
+const SAME_EVENT_MS: i64 = 1000;
+/// Each ping from a master to its replicas advances the replication offset by this many bytes.
+const PING_BYTES: u32 = 14;
 
 /// How much a finding matters, most first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -245,8 +250,10 @@ impl<'t> Analysis<'t> {
             })
         });
         let until = absence.back.map_or(ms + SETTLE_MS, |_| end);
-        let peers = timeline
-            .during(ms - 1000..=until, "master.link-lost|master.replica-silent|sync.full.*");
+        let peers = timeline.during(
+            ms - SAME_EVENT_MS..=until,
+            "master.link-lost|master.replica-silent|sync.full.*",
+        );
         let peers = peers.filter(|&line| {
             let replica = timeline.value(line, "who").map(|it| timeline.directory.at(it, line));
             replica.is_none_or(|it| it == absence.node || it.logged().is_none())

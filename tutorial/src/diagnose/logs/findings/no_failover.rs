@@ -1,5 +1,7 @@
 //! Why did no replica take over from a master that was marked FAIL?
 
+use std::ops::RangeInclusive;
+
 use super::{Absence, Analysis, Cause, Finding, absence::ANSWER_MS};
 use crate::diagnose::{
     logs::timeline::{End, Kind, Line, Node, Process, Timeline},
@@ -90,24 +92,7 @@ fn reason(
         return Some(Cause::new(id, never_synced.into_iter().chain([line])));
     }
     if let Some(asked) = own("election.votes-asked").next() {
-        let failed = own("election.waits.expired|election.hopeless").next();
-        let waits = failed.or(own("election.count|election.waits.votes").next_back())?;
-        let answers = |ids| timeline.during(timeline.ms(asked)..=timeline.ms(end), ids);
-        let refused =
-            answers("vote.refused.*").find(|&it| Node::Logged(timeline.server(it)) != absence.node);
-        let voters: Vec<usize> = answers("vote.*").map(|line| timeline.server(line)).collect();
-        // A master that logs the FAIL is running.
-        let ms = timeline.ms(noticed);
-        let mute =
-            timeline.during(ms..=ms + ANSWER_MS, "failure.failed|failure.heard").find(|&it| {
-                timeline.events[it].role == Some('M') && !voters.contains(&timeline.server(it))
-            });
-        let is_over = failed.is_some() || timeline.ms(end) - timeline.ms(asked) > STANDS_MS;
-        return is_over.then(|| match (refused, mute) {
-            (Some(refused), _) => Cause::new("votes-refused", [asked, refused]),
-            (None, Some(_)) => Cause::new("votes-blocked", [asked, waits]),
-            (None, None) => Cause::new("no-votes", [asked, waits]),
-        });
+        return election_failure(timeline, absence, replica, asked, noticed..=end);
     }
     if own("election.*").next().is_some() || timeline.ms(end) - timeline.ms(noticed) < STANDS_MS {
         return None;
@@ -127,4 +112,33 @@ fn reason(
         .is_some_and(|(lost, began)| timeline.ms(began) - timeline.ms(lost) > STANDS_MS);
     let is_behind = was_behind || lost.is_some() && absence.began.is_none();
     Some(Cause::new(if is_behind { "no-election-behind" } else { "no-election" }, [heard]))
+}
+
+/// Why a replica that asked for votes at `asked` did not win during `period`.
+fn election_failure(
+    timeline: &Timeline<'_>,
+    absence: &Absence<'_>,
+    replica: &Process,
+    asked: Line,
+    period: RangeInclusive<Line>,
+) -> Option<Cause> {
+    let (noticed, end) = (*period.start(), *period.end());
+    let own = |ids| timeline.lines(replica, ids).filter(|line| period.contains(line));
+    let failed = own("election.waits.expired|election.hopeless").next();
+    let waits = failed.or(own("election.count|election.waits.votes").next_back())?;
+    let answers = |ids| timeline.during(timeline.ms(asked)..=timeline.ms(end), ids);
+    let refused =
+        answers("vote.refused.*").find(|&it| Node::Logged(timeline.server(it)) != absence.node);
+    let voters: Vec<usize> = answers("vote.*").map(|line| timeline.server(line)).collect();
+    // A master that logs the FAIL is running.
+    let ms = timeline.ms(noticed);
+    let mute = timeline.during(ms..=ms + ANSWER_MS, "failure.failed|failure.heard").find(|&it| {
+        timeline.events[it].role == Some('M') && !voters.contains(&timeline.server(it))
+    });
+    let is_over = failed.is_some() || timeline.ms(end) - timeline.ms(asked) > STANDS_MS;
+    is_over.then(|| match (refused, mute) {
+        (Some(refused), _) => Cause::new("votes-refused", [asked, refused]),
+        (None, Some(_)) => Cause::new("votes-blocked", [asked, waits]),
+        (None, None) => Cause::new("no-votes", [asked, waits]),
+    })
 }

@@ -21,7 +21,8 @@ pub(super) fn find(analysis: &mut Analysis<'_>) {
     find_open_slot(analysis);
 }
 
-fn find_loop(analysis: &mut Analysis<'_>) {
+/// The latest series of at least [`LOOP`] full syncs of one replica.
+fn latest_loop<'t>(analysis: &Analysis<'t>) -> Option<Vec<&'t Episode>> {
     let timeline = analysis.timeline;
     let mut runs: BTreeMap<(Line, Option<&str>), Vec<&Episode>> = BTreeMap::new();
     for sync in &timeline.episodes {
@@ -56,11 +57,12 @@ fn find_loop(analysis: &mut Analysis<'_>) {
         }
         run.push(sync);
     }
-    let Some(run) =
-        runs.into_values().filter(|it| it.len() >= LOOP).max_by_key(|it| it[it.len() - 1].last())
-    else {
-        return;
-    };
+    runs.into_values().filter(|it| it.len() >= LOOP).max_by_key(|it| it[it.len() - 1].last())
+}
+
+fn find_loop(analysis: &mut Analysis<'_>) {
+    let timeline = analysis.timeline;
+    let Some(run) = latest_loop(analysis) else { return };
     let (first, last) = (run[0], run[run.len() - 1]);
     if run.iter().any(|it| it.find(timeline, OWN_REASON).is_some()) {
         return;

@@ -24,7 +24,7 @@ pub(in crate::diagnose::logs) enum Node<'e> {
 
 impl Node<'_> {
     /// The server, if its own log is here.
-    pub(in crate::diagnose::logs) const fn logged(self) -> Option<usize> {
+    pub const fn logged(self) -> Option<usize> {
         if let Self::Logged(server) = self { Some(server) } else { None }
     }
 }
@@ -56,46 +56,42 @@ impl<'e> Directory<'e> {
     }
 
     /// A line that the server with this node ID wrote.
-    pub(in crate::diagnose::logs) fn line_by(&self, id: &str) -> Option<Line> {
+    pub fn line_by(&self, id: &str) -> Option<Line> {
         self.ids.get(id).map(|&(line, _)| line)
     }
 
-    pub(in crate::diagnose::logs) fn with_id(&self, id: &'e str) -> Node<'e> {
+    pub fn with_id(&self, id: &'e str) -> Node<'e> {
         self.ids.get(id).map_or(Node::Id(id), |&(_, server)| Node::Logged(server))
     }
 
     /// The server whose log is here, if it has this node ID.
-    pub(in crate::diagnose::logs) fn logged(&self, id: &str) -> Option<usize> {
+    pub fn logged(&self, id: &str) -> Option<usize> {
         self.ids.get(id).map(|&(_, server)| server)
     }
 
-    pub(in crate::diagnose::logs) fn has_id(&self, server: usize) -> bool {
+    pub fn has_id(&self, server: usize) -> bool {
         self.ids.values().any(|&(_, own)| own == server)
     }
 
     /// The server that was last seen at an address before this line.
-    pub(in crate::diagnose::logs) fn seen_at(&self, address: &str, line: Line) -> Option<Node<'e>> {
+    pub fn seen_at(&self, address: &str, line: Line) -> Option<Node<'e>> {
         Some(*self.addresses.get(address)?.range(..line).next_back()?.1)
     }
 
     /// The same, or else the first that was seen there later.
-    pub(in crate::diagnose::logs) fn at(&self, address: &'e str, line: Line) -> Node<'e> {
+    pub fn at(&self, address: &'e str, line: Line) -> Node<'e> {
         let later = || self.addresses.get(address)?.values().next().copied();
         self.seen_at(address, line + 1).or_else(later).unwrap_or(Node::Address(address))
     }
 
     /// The server that answered a sync, as its replication ID proves.
-    pub(in crate::diagnose::logs) fn source(
-        &self,
-        timeline: &Timeline<'e>,
-        sync: &Episode,
-    ) -> Option<usize> {
+    pub fn source(&self, timeline: &Timeline<'e>, sync: &Episode) -> Option<usize> {
         let named = sync.find(timeline, "replica.full-sync|history.followed");
         self.histories.get(timeline.value(named?, "id")?).copied()
     }
 
     /// The master that a replica was following at this line.
-    pub(in crate::diagnose::logs) fn master_of(
+    pub fn master_of(
         &self,
         timeline: &Timeline<'e>,
         replica: &Process,

@@ -38,10 +38,10 @@ pub(in crate::diagnose::logs) enum Outcome {
 /// Something with a start and an outcome.
 #[derive(Debug)]
 pub(in crate::diagnose::logs) struct Episode {
-    pub(in crate::diagnose::logs) kind: Kind,
+    pub kind: Kind,
     /// Never empty.
-    pub(in crate::diagnose::logs) lines: Vec<Line>,
-    pub(in crate::diagnose::logs) outcome: Outcome,
+    pub lines: Vec<Line>,
+    pub outcome: Outcome,
 }
 
 /// The IDs of the lines of one kind of episode.
@@ -133,30 +133,26 @@ const PATTERNS: [Pattern; 7] = [
 const REPEAT_MS: i64 = 1000;
 
 impl Episode {
-    pub(in crate::diagnose::logs) fn first(&self) -> Line {
+    pub fn first(&self) -> Line {
         self.lines[0]
     }
 
-    pub(in crate::diagnose::logs) fn last(&self) -> Line {
+    pub fn last(&self) -> Line {
         self.lines[self.lines.len() - 1]
     }
 
     /// Its first line with one of these IDs.
-    pub(in crate::diagnose::logs) fn find(
-        &self,
-        timeline: &Timeline<'_>,
-        ids: &str,
-    ) -> Option<Line> {
+    pub fn find(&self, timeline: &Timeline<'_>, ids: &str) -> Option<Line> {
         self.lines.iter().copied().find(|&line| timeline.is(line, ids))
     }
 
     /// The line that reports its success.
-    pub(in crate::diagnose::logs) fn success(&self) -> Option<Line> {
+    pub fn success(&self) -> Option<Line> {
         if let Outcome::Succeeded(line) = self.outcome { Some(line) } else { None }
     }
 
     /// The line that reports its failure.
-    pub(in crate::diagnose::logs) fn failure(&self) -> Option<Line> {
+    pub fn failure(&self) -> Option<Line> {
         if let Outcome::Failed(line) = self.outcome { Some(line) } else { None }
     }
 }

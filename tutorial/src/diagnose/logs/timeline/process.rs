@@ -24,22 +24,22 @@ const CRASH: &str = "crash.report|crash.signal|crash.check|crash.memory|crash.wi
 /// One server, across its restarts.
 #[derive(Debug, Default)]
 pub(in crate::diagnose::logs) struct Server {
-    pub(in crate::diagnose::logs) processes: Vec<usize>,
-    pub(in crate::diagnose::logs) is_sentinel: bool,
+    pub processes: Vec<usize>,
+    pub is_sentinel: bool,
 }
 
 /// One run of a server.
 #[derive(Debug, Default)]
 pub(in crate::diagnose::logs) struct Process {
-    pub(in crate::diagnose::logs) server: usize,
+    pub server: usize,
     /// Never empty.
-    pub(in crate::diagnose::logs) lines: Vec<Line>,
+    pub lines: Vec<Line>,
     /// The line that announces it, if the log has its start.
-    pub(in crate::diagnose::logs) start: Option<Line>,
+    pub start: Option<Line>,
     /// Where it begins to accept connections.
-    pub(in crate::diagnose::logs) ready: Option<Line>,
-    pub(in crate::diagnose::logs) loaded: Loaded,
-    pub(in crate::diagnose::logs) end: End,
+    pub ready: Option<Line>,
+    pub loaded: Loaded,
+    pub end: End,
     pid: Option<u32>,
     is_running: bool,
     steps_seen: [bool; START_STEPS.len()],
@@ -72,16 +72,16 @@ pub(in crate::diagnose::logs) enum End {
 }
 
 impl Process {
-    pub(in crate::diagnose::logs) fn first(&self) -> Line {
+    pub fn first(&self) -> Line {
         self.lines[0]
     }
 
-    pub(in crate::diagnose::logs) fn last(&self) -> Line {
+    pub fn last(&self) -> Line {
         self.lines[self.lines.len() - 1]
     }
 
     /// Whether it gave up before it accepted connections.
-    pub(in crate::diagnose::logs) fn never_ran(&self) -> bool {
+    pub fn never_ran(&self) -> bool {
         self.start.is_some() && self.ready.is_none() && matches!(self.end, End::Fatal(_))
     }
 
