@@ -1,4 +1,4 @@
-//! Any paste gets the right first line and the right answer.
+//! Tests the status line and the answer for each kind of paste.
 //!
 //! `pastes/redis-7.0.txt` and its two siblings hold what those servers and their `redis-cli` printed for one
 //! cluster of six: before it was created (`fresh`), healthy (`up`), after a failover (`replaced`), with that
@@ -33,7 +33,7 @@ fn case(name: &str) -> String {
     file(&format!("cases/{name}"))
 }
 
-/// The texts of a file, each with the heading behind its `===`.
+/// The sections of a file, each with the heading after its `===`.
 fn sections(name: &str) -> Vec<(String, String)> {
     let text = file(name);
     let parts = text.split("=== ").filter_map(|part| part.split_once('\n'));
@@ -72,9 +72,9 @@ fn assert_verdict(text: &str, state: State, id: &str) {
     let (status, answer) = (report.status.unwrap(), report.answer.unwrap());
     assert_eq!((status.state, answer.id.as_str()), (state, id), "{}\n{text}", status.text);
     assert!(status.text.starts_with(&state.id().to_uppercase()), "{}", status.text);
-    let said =
+    let output =
         format!("{} {} {} {}", status.text, answer.what.text, answer.why.text, answer.next.text);
-    assert!(!said.replace("{user:7}", "").contains('{'), "a gap is not filled: {said}");
+    assert!(!output.replace("{user:7}", "").contains('{'), "a variable has no value: {output}");
 }
 
 #[test]
@@ -108,7 +108,7 @@ fn each_case_gets_its_state_and_its_answer_in_both_languages() {
 }
 
 #[test]
-fn an_outage_is_told_with_its_slots_its_causes_and_its_repair() {
+fn an_outage_is_reported_with_its_slots_causes_and_repair() {
     let line = "DOWN now, as 192.0.2.1:7000 sees it: 5461 slots have no running master.";
     assert_eq!(first_line(&case("dead-shard")), line);
     assert!(first_line(&case("no-address")).contains("5462 slots"));
@@ -180,10 +180,10 @@ fn prompts_fences_line_ends_and_encodings_change_nothing() {
         let text = text.replace("\r\n", "\n").replace('\n', "\r\n");
         let wide: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
         for bytes in [text.as_bytes(), &wide] {
-            let dressed = read_files(&[("", bytes)], Lang::En).unwrap();
-            assert_eq!(dressed.servers, plain.servers, "{name}");
+            let decorated = read_files(&[("", bytes)], Lang::En).unwrap();
+            assert_eq!(decorated.servers, plain.servers, "{name}");
             let what = |it: &Explanation| it.report.answer.clone().unwrap().what.text;
-            assert_eq!(what(&dressed), what(&plain), "{name}");
+            assert_eq!(what(&decorated), what(&plain), "{name}");
         }
     }
     let quoted = format!("{:?}", outputs["dead info raw"]);
@@ -203,7 +203,7 @@ fn a_slot_map_with_a_hole_is_down_and_a_repeated_one_is_not_doubled() {
 }
 
 #[test]
-fn of_several_outputs_the_present_and_the_majority_decide() {
+fn the_latest_output_and_the_majority_decide() {
     let outputs = outputs("redis-8.8");
     let both = |a: &str, b: &str| format!("{}\n{}", outputs[a], outputs[b]);
     assert_verdict(&both("up nodes raw", "dead nodes raw"), Down, "nodes.dead-shard");
@@ -269,8 +269,8 @@ fn the_innermost_cause_of_a_client_error_leads_and_no_password_is_repeated() {
         let explanation = read(&text);
         assert_eq!(explanation.report.answer.as_ref().unwrap().id, id, "{text}");
         assert_eq!((explanation.report.also.len(), explanation.report.lines), (0, 0), "{text}");
-        let said = format!("{explanation:?}");
-        assert!(!said.contains("hunter2") && !said.contains("app:1234"), "{said}");
+        let output = format!("{explanation:?}");
+        assert!(!output.contains("hunter2") && !output.contains("app:1234"), "{output}");
     }
     let moved = answer("(error) MOVED 12182 10.0.0.3:6379");
     assert!(moved.what.text.contains("slot 12182") && moved.what.text.contains("10.0.0.3:6379."));
@@ -289,8 +289,8 @@ fn other_text_gets_one_sentence_that_lists_what_can_be_read() {
 #[test]
 fn control_characters_of_a_paste_are_not_repeated() {
     let text = case("cluster-is-down").replace("192.0.2.1:", "ho\x07st\u{9b}:");
-    let said = format!("{:?}", read(&text));
-    assert!(said.contains("host:6379") && !said.contains("\\u{"), "{said}");
+    let output = format!("{:?}", read(&text));
+    assert!(output.contains("host:6379") && !output.contains("\\u{"), "{output}");
 }
 
 /// A cluster in which each master has a replica, and the first master has failed.
@@ -327,12 +327,12 @@ fn a_cluster_of_any_real_size_gets_its_state_and_a_short_table() {
 #[test]
 fn a_running_cluster_is_judged_by_all_its_nodes() {
     let outputs = outputs("redis-7.0");
-    let told = |nodes: &str, replication: &str| RemoteSnapshot {
+    let snapshot = |nodes: &str, replication: &str| RemoteSnapshot {
         nodes: outputs[nodes].clone(),
         replication: outputs[replication].clone(),
         ..RemoteSnapshot::default()
     };
-    let healthy = told("up nodes raw", "up replication raw");
+    let healthy = snapshot("up nodes raw", "up replication raw");
     let id = &healthy.nodes[..40];
     let state = |nodes: &[(&RemoteSnapshot, bool)]| {
         let nodes = nodes.iter().map(|&(told, is_answering)| LiveNode { id, told, is_answering });
@@ -340,10 +340,10 @@ fn a_running_cluster_is_judged_by_all_its_nodes() {
     };
     assert_eq!(state(&[(&healthy, true)]), Up);
     assert_eq!(state(&[(&healthy, true), (&healthy, false)]), Degraded);
-    assert_eq!(state(&[(&told("up nodes raw", "nolink replication raw"), true)]), Degraded);
-    assert_eq!(state(&[(&told("dead nodes raw", "up replication raw"), true)]), Down);
+    assert_eq!(state(&[(&snapshot("up nodes raw", "nolink replication raw"), true)]), Degraded);
+    assert_eq!(state(&[(&snapshot("dead nodes raw", "up replication raw"), true)]), Down);
     assert_eq!(state(&[(&healthy, false)]), Unknown);
     // The link of every replica counts, however many views are read.
-    let unlinked = told("up nodes raw", "nolink replication raw");
+    let unlinked = snapshot("up nodes raw", "nolink replication raw");
     assert_eq!(state(&[vec![(&healthy, true); 400], vec![(&unlinked, true)]].concat()), Degraded);
 }

@@ -1,4 +1,4 @@
-//! Explains what people bring from real clusters: logs, the output of commands, and errors of clients.
+//! Diagnoses real clusters from their logs, command output and client errors.
 //!
 //! `paste` takes any text and hands its log lines to `logs`. `incident` turns the result into a run for the Lab.
 

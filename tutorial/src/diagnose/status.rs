@@ -1,4 +1,4 @@
-//! Is the cluster down, degraded or up? The first line of every diagnosis.
+//! The status line that begins every diagnosis: down, degraded or up.
 
 use serde::{Deserialize, Serialize};
 
@@ -46,7 +46,7 @@ impl State {
     }
 }
 
-/// A state, and the line that tells it.
+/// A state with its status line.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Status {
     /// The state.

@@ -1,4 +1,4 @@
-//! How is a cluster repaired without losing data? The one catalogue of repair procedures.
+//! The catalogue of procedures that repair a cluster without losing data.
 //!
 //! Each procedure is a file in `tutorial/repairs`: when it applies, what to check first, the commands, how to see
 //! that they worked, and what can be lost. A text that recommends something that can drop data does not spell it
@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::Lang;
 
-/// What a marker begins with; the ID and `]` follow.
+/// The start of a marker; the ID and `]` follow.
 const MARKER: &str = "[repair:";
 
 /// A repair procedure in one language. Markers in its sentences are resolved.
@@ -22,9 +22,9 @@ const MARKER: &str = "[repair:";
 pub struct Procedure {
     /// As in markers, routes and `slotscope repairs ID`.
     pub id: String,
-    /// What it does.
+    /// A short name for the repair.
     pub title: String,
-    /// When it applies.
+    /// The situation in which the procedure applies.
     pub when: String,
     /// What the placeholders in its commands stand for.
     pub placeholders: String,
@@ -36,7 +36,7 @@ pub struct Procedure {
     pub loss: String,
     /// The heading of [`Procedure::see_also`].
     pub see_also_heading: String,
-    /// The other procedures that it names.
+    /// The other procedures that this one refers to.
     pub see_also: Vec<Reference>,
 }
 
@@ -58,7 +58,7 @@ pub struct Step {
     pub text: String,
     /// Whether the text begins with a condition, without which the step is skipped.
     pub is_optional: bool,
-    /// The placeholder for each of whose values the step is repeated.
+    /// The step is repeated for each value of this placeholder.
     pub each: Option<String>,
     /// Lines for a shell. `<name>` is a placeholder; `# <name>` at the end gives the answer that name.
     pub commands: Vec<String>,
@@ -66,7 +66,7 @@ pub struct Step {
     pub check: Option<Check>,
 }
 
-/// The condition for going on after a step.
+/// The condition for continuing after a step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Check {
     /// The condition.

@@ -1,4 +1,4 @@
-//! Is every procedure complete in every language, and are markers resolved?
+//! Tests that every procedure is complete and translated, and that markers are resolved.
 
 use std::{collections::BTreeSet, fs};
 
@@ -99,7 +99,7 @@ fn other_text_stays_as_it_is() {
 }
 
 #[test]
-fn a_check_is_printed_with_its_command_and_its_way_out() {
+fn a_check_is_printed_with_its_command_and_its_fallback() {
     let text = find("repair-replication", Lang::En).unwrap().to_text();
     let expected = "       redis-cli <replica> DBSIZE  # <replica-keys>\n     \
         Expect: <master-keys> >= <replica-keys>\n     \
@@ -109,7 +109,7 @@ fn a_check_is_printed_with_its_command_and_its_way_out() {
 }
 
 #[test]
-fn a_procedure_survives_the_way_to_the_page() {
+fn a_procedure_round_trips_through_postcard() {
     for procedure in all(Lang::Zh) {
         let bytes = postcard::to_allocvec(&procedure).unwrap();
         assert_eq!(postcard::from_bytes::<Procedure>(&bytes).unwrap(), procedure);

@@ -1,4 +1,4 @@
-//! What does a procedure look like in a terminal?
+//! Formats a procedure for a terminal.
 
 use super::{Procedure, Step};
 

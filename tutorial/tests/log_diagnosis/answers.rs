@@ -1,10 +1,10 @@
-//! The answer is the one that the log's owner was looking for, however the log was saved.
+//! Tests that sample logs get the right answer, however they were saved.
 
 use slotscope_tutorial::{Lang, diagnose::logs::Reader};
 
-use super::{answer_id, in_pieces, read, sample, sentences};
+use super::{answer_id, read, read_chunks, sample, sentences};
 
-/// A file, its diagnosis, what has to be said, and what once was and must not be.
+/// A file, its answer ID, texts that the report must contain, and one that it must not.
 const SAMPLES: [(&str, &str, &[&str], &str); 15] = [
     ("l01", "serving.down/not-shown", &["redis-1 stopped serving clients"], "redis-1 -"),
     ("l02", "serving.down/not-shown", &["host1 stopped serving clients"], "[88]"),
@@ -33,7 +33,7 @@ fn utf16(text: &str, unit: fn(u16) -> [u8; 2]) -> Vec<u8> {
 }
 
 /// A text as people, Windows and spreadsheets save it.
-fn saved_again(text: &str) -> Vec<(&'static str, Vec<u8>)> {
+fn reencodings(text: &str) -> Vec<(&'static str, Vec<u8>)> {
     let each = |change: &dyn Fn(&str) -> String| {
         text.lines().map(|line| change(line) + "\n").collect::<String>()
     };
@@ -70,14 +70,15 @@ fn saved_again(text: &str) -> Vec<(&'static str, Vec<u8>)> {
 #[test]
 fn each_sample_gets_its_answer_however_it_was_saved() {
     let mut wrong = Vec::new();
-    for (number, id, said, not_said) in SAMPLES {
+    for (number, id, texts, forbidden) in SAMPLES {
         let bytes = sample(number);
         let saved =
-            str::from_utf8(&bytes).map_or_else(|_| vec![("as it is", bytes.clone())], saved_again);
+            str::from_utf8(&bytes).map_or_else(|_| vec![("as it is", bytes.clone())], reencodings);
         for (how, bytes) in saved {
             let report = read(bytes);
             let text = sentences(&report);
-            let is_right = said.iter().all(|part| text.contains(part)) && !text.contains(not_said);
+            let is_right =
+                texts.iter().all(|part| text.contains(part)) && !text.contains(forbidden);
             if !is_right || answer_id(&report) != id || report.unknown_lines > 0 {
                 wrong.push(format!(
                     "{number}, {how}: {}\n{text}{:?}",
@@ -94,25 +95,26 @@ fn each_sample_gets_its_answer_however_it_was_saved() {
 fn the_diagnosis_is_the_same_in_every_language() {
     for (number, id, ..) in SAMPLES {
         let bytes = sample(number);
-        let report = in_pieces(Lang::Zh, [&bytes[..]]);
+        let report = read_chunks(Lang::Zh, [&bytes[..]]);
         assert_eq!(answer_id(&report), id);
         assert!(sentences(&report).lines().all(|line| !line.is_ascii()), "{report:?}");
         for lang in Lang::ALL {
-            assert_eq!(answer_id(&in_pieces(lang, [&bytes[..]])), id);
+            assert_eq!(answer_id(&read_chunks(lang, [&bytes[..]])), id);
         }
     }
 }
 
 #[test]
 fn repeats_are_counted_and_their_writers_named() {
-    let times =
-        |number| read(sample(number)).groups.into_iter().map(|told| (told.times, told.who)).next();
+    let times = |number| {
+        read(sample(number)).groups.into_iter().map(|group| (group.times, group.who)).next()
+    };
     assert_eq!(times("l03"), Some((2, vec![])));
     assert_eq!(times("l04"), Some((2, vec!["redis-4".into(), "redis-5".into()])));
 }
 
 #[test]
-fn files_are_servers_whose_lines_are_put_in_the_order_of_time() {
+fn files_are_merged_in_chronological_order() {
     let id = "1f".repeat(20);
     let logs = [
         (
@@ -155,7 +157,7 @@ fn files_are_servers_whose_lines_are_put_in_the_order_of_time() {
 }
 
 #[test]
-fn a_cause_is_named_only_if_it_is_near_and_trouble_that_ended_is_called_so() {
+fn a_cause_must_be_recent_and_an_ended_problem_is_marked() {
     let failed = "1:M 21 May 2025 19:06:01.000 # Background saving error\n";
     let cause = |time| {
         format!(
@@ -170,7 +172,7 @@ fn a_cause_is_named_only_if_it_is_near_and_trouble_that_ended_is_called_so() {
     assert!(!sentences(&read(format!("a | {failed}b | {saved}"))).contains("this ended"));
 }
 
-/// Redis 7.0 goes on with MISCONF after a rewrite of its append only file.
+/// Redis 7.0 still replies MISCONF after a rewrite of its append only file.
 #[test]
 fn a_rewrite_ends_the_failure_of_a_rewrite_and_not_that_of_a_snapshot() {
     let has_ended = |failure: &str| {

@@ -5,7 +5,7 @@ use super::{answer_id, read, sentences};
 const STAMP: &str = "7:S 21 May 2025 19:06:01.458 #";
 
 #[test]
-fn a_master_without_a_password_is_no_secret() {
+fn the_no_password_error_is_not_redacted() {
     let refused = |why: &str| read(format!("{STAMP} Unable to AUTH to MASTER: -ERR {why}"));
     let report = refused("Client sent AUTH, but no password is set");
     assert_eq!(answer_id(&report), "copy.password/needless");
@@ -29,7 +29,7 @@ fn a_replica_that_is_cut_off_is_known_by_the_end_of_the_line() {
 }
 
 #[test]
-fn a_refused_setting_is_told_with_its_own_reason() {
+fn a_rejected_setting_is_reported_with_its_reason() {
     for (row, reason, cause) in [
         ("sentinel parallel-syncs shop 1", "No such master with specified name.", "unknown-master"),
         ("sentinel monitor shop 10.0.0.1 6379 0", "Quorum must be 1 or greater.", "reason"),
@@ -51,14 +51,14 @@ fn a_stack_trace_of_macos_names_its_module() {
         ))
     };
     assert_eq!(answer_id(&crashed("rdbLoadRio")), "crash.module/loading");
-    // What a client has sent is in no file, and the next start is safe.
+    // Data from a client's RESTORE is not in any file, so the next start is safe.
     let sent = crashed("restoreCommand");
     assert_eq!(answer_id(&sent), "crash.module/suspect");
     assert!(sentences(&sent).contains("code of shapes"));
 }
 
 #[test]
-fn a_missing_module_is_no_damaged_file() {
+fn a_missing_module_is_not_a_damaged_file() {
     let report = read(format!(
         "{STAMP} Internal error in RDB reading offset 0, function at rdb.c:9 -> The RDB file \
          contains module data I can't load: no matching module type 'shapes-01'"
@@ -67,7 +67,7 @@ fn a_missing_module_is_no_damaged_file() {
 }
 
 #[test]
-fn a_server_that_follows_its_own_address_is_told_so() {
+fn a_server_that_replicates_itself_is_reported() {
     let following = |master: &str| {
         read(format!(
             "{STAMP} REPLICAOF {master}:6379 enabled (user request from 'id=5 addr=10.0.0.9:50000 \

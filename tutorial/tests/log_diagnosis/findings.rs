@@ -10,7 +10,7 @@ use slotscope_tutorial::{
 
 const SCENARIOS: &str = include_str!("findings.txt");
 
-/// Rows that stand for several.
+/// Rows that expand to several rows.
 const PRELUDES: [(&str, &str); 3] = [
     (
         "cluster",
@@ -25,7 +25,7 @@ const PRELUDES: [(&str, &str); 3] = [
     ("looping", "cluster\nd S 100 breaks a\nd S 110 breaks a\nd S 120 breaks a"),
 ];
 
-/// The lines that an abbreviation stands for.
+/// Expands an abbreviation to log lines.
 fn expand(server: &str, second: u32, text: &str) -> String {
     let words: Vec<&str> = text.splitn(3, ' ').collect();
     // Each sync has a replication ID of its own.
@@ -134,7 +134,7 @@ fn each_log_gets_its_finding_its_state_and_its_outage() {
         assert_eq!(report.unknown, [], "{expected}");
         let mut words = expected.splitn(3, ' ');
         let (id, state, outage) = (words.next().unwrap(), words.next().unwrap(), words.next());
-        // A crash, a failed start or a failed save is told first, with its details.
+        // Skip a crash, a failed start or a failed save, which is reported before the finding.
         let mut answers = report.answer.iter().chain(&report.also).map(|it| it.id.as_str());
         let first =
             answers.find(|id| !["crash.", "start.", "save."].iter().any(|it| id.starts_with(it)));

@@ -1,7 +1,6 @@
-//! `slotscope explain`: is this cluster down, what is wrong, and what helps?
+//! `slotscope explain`: diagnoses logs, command output and client errors.
 //!
-//! The tutorial crate does the reading and has the words. Here files are handed to its reader piece by piece,
-//! and `printer` prints the result.
+//! This module streams the files to the tutorial crate's reader, and `printer` formats the result.
 
 mod printer;
 
@@ -25,8 +24,8 @@ use crate::{
     terminal::{complain, print_raw},
 };
 
-/// Bytes that are read at once.
-const PIECE: usize = 64 * 1024;
+/// The size of the read buffer.
+const CHUNK_BYTES: usize = 64 * 1024;
 
 #[derive(Args, Clone, Debug)]
 pub(crate) struct ExplainArgs {
@@ -62,7 +61,7 @@ is 0 whatever the state is, and 1 if nothing could be read.";
 /// Explains files, or standard input.
 pub(crate) fn run(args: &ExplainArgs) -> anyhow::Result<()> {
     let lang = args.lang.unwrap_or_else(Lang::here);
-    // A file that cannot be asked for its size says so when it is opened.
+    // A file without metadata is reported below, when opening it fails.
     let sizes = args.files.iter().filter_map(|file| fs::metadata(file).ok()).map(|it| it.len());
     if sizes.fold(0, u64::saturating_add) > LIMIT_BYTES {
         bail!("{}", Refusal::TooLarge.message(lang.into()));
@@ -89,12 +88,12 @@ pub(crate) fn run(args: &ExplainArgs) -> anyhow::Result<()> {
 }
 
 fn feed(reader: &mut Reader, mut from: impl Read) -> io::Result<Result<(), Refusal>> {
-    let mut piece = vec![0; PIECE];
+    let mut chunk = vec![0; CHUNK_BYTES];
     loop {
-        match from.read(&mut piece) {
+        match from.read(&mut chunk) {
             Ok(0) => return Ok(Ok(())),
             Ok(len) => {
-                if let Err(refusal) = reader.feed(&piece[..len]) {
+                if let Err(refusal) = reader.feed(&chunk[..len]) {
                     return Ok(Err(refusal));
                 }
             }
@@ -104,8 +103,8 @@ fn feed(reader: &mut Reader, mut from: impl Read) -> io::Result<Result<(), Refus
     }
 }
 
-/// What the server of each file is called: by what tells the paths apart. A single one needs no name, and
-/// `redis.log.1` is the same server as `redis.log`.
+/// Names the server of each file by the part in which the paths differ. A single server needs no
+/// name, and `redis.log.1` is the same server as `redis.log`.
 fn names(files: &[PathBuf]) -> Vec<String> {
     let text =
         |part: Option<&std::ffi::OsStr>| part.unwrap_or_default().to_string_lossy().into_owned();
@@ -119,14 +118,15 @@ fn names(files: &[PathBuf]) -> Vec<String> {
     if count == 1 {
         return vec![String::new(); files.len()];
     }
-    let ways: [&dyn Fn(&PathBuf) -> String; 2] =
+    let strategies: [&dyn Fn(&PathBuf) -> String; 2] =
         [&|path| text(path.file_name()), &|path| text(path.parent().and_then(Path::file_name))];
-    let mut ways = ways.into_iter().map(|way| servers.iter().map(way).collect::<Vec<_>>());
-    let tells_apart = |names: &Vec<String>| {
+    let mut strategies =
+        strategies.into_iter().map(|strategy| servers.iter().map(strategy).collect::<Vec<_>>());
+    let is_distinct = |names: &Vec<String>| {
         names.iter().filter(|name| !name.is_empty()).collect::<BTreeSet<_>>().len() == count
     };
     let whole = |path: &PathBuf| path.display().to_string().replace(MAIN_SEPARATOR, "/");
-    ways.find(tells_apart).unwrap_or_else(|| servers.iter().map(whole).collect())
+    strategies.find(is_distinct).unwrap_or_else(|| servers.iter().map(whole).collect())
 }
 
 #[cfg(test)]
@@ -134,7 +134,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn servers_are_called_by_what_tells_their_files_apart() {
+    fn servers_are_named_by_the_distinct_part_of_their_paths() {
         let names = |files: &str| names(&files.split(' ').map(PathBuf::from).collect::<Vec<_>>());
         assert_eq!(names("logs/a.log logs/b.txt"), ["a", "b"]);
         assert_eq!(names("x/7000/redis.log x/7001/redis.log"), ["7000", "7001"]);

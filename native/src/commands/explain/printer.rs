@@ -1,4 +1,4 @@
-//! What does an explanation look like in a terminal?
+//! Formats an explanation for a terminal.
 //!
 //! The top is what somebody on call needs: the state, the first answer and its first repair procedure. The timeline,
 //! further answers, the servers and the list of log messages follow.
@@ -21,10 +21,10 @@ use crate::{
     terminal::{columns, escaped},
 };
 
-/// A line that nobody reads to its end is cut here.
-const SHOWN: usize = 300;
-/// Servers that are named beside a line.
-const NAMED: usize = 6;
+/// Longer log lines are truncated.
+const LINE_CHARS: usize = 300;
+/// The most servers that are named next to a line.
+const NAMED_MAX: usize = 6;
 
 pub(super) struct Printer {
     pub lang: Lang,
@@ -32,7 +32,7 @@ pub(super) struct Printer {
 }
 
 impl Printer {
-    /// All that is printed.
+    /// The complete output.
     pub fn explanation(&self, explanation: &Explanation) -> String {
         let report = &explanation.report;
         let mut blocks: Vec<String> = Vec::new();
@@ -50,7 +50,8 @@ impl Printer {
                 .map(|it| format!("    {} (slotscope repairs {})\n", it.title, it.id))
                 .collect::<String>()
         };
-        // The first is the one to begin with; later ones are needed afterwards, or only if it fails.
+        // Only the first procedure is printed in full. The others are needed later, or only if it
+        // fails.
         let ids = report.answer.as_ref().map_or(&[][..], |answer| &answer.repairs);
         if ids.len() > 1 {
             blocks.push(titles(ids));
@@ -102,12 +103,12 @@ impl Printer {
         }
         let (label, words) =
             (self.paint("1", &label.prefix(self.lang.into())), escaped(&sentence.text));
-        let mut text = format!("{label}{words}{}\n", self.taught(lesson));
+        let mut text = format!("{label}{words}{}\n", self.lesson_link(lesson));
         for proof in &sentence.proof {
-            let place = t!(self.lang, "explain-line-number", n = proof.number);
-            let parts = [&proof.who, &place, &proof.at].map(String::as_str);
+            let location = t!(self.lang, "explain-line-number", n = proof.number);
+            let parts = [&proof.who, &location, &proof.at].map(String::as_str);
             let from: Vec<&str> = parts.into_iter().filter(|part| !part.is_empty()).collect();
-            let quote = format!("    [{}] {}", from.join(", "), cut(&proof.line));
+            let quote = format!("    [{}] {}", from.join(", "), truncate(&proof.line));
             text += &format!("{}\n", self.paint("2", &quote));
         }
         text
@@ -127,7 +128,7 @@ impl Printer {
         format!("{}\n{}", self.paint("1", &Label::Timeline.text(self.lang.into())), escaped(&table))
     }
 
-    /// Each message of the logs once.
+    /// Lists each distinct log message.
     fn messages(&self, report: &Report) -> String {
         let lang = self.lang;
         let lines = t!(lang, "explain-line-count", n = report.lines);
@@ -142,53 +143,54 @@ impl Printer {
             summary.push(t!(lang, "explain-unlisted-lines", n = report.unknown_left_out));
         }
         let mut text = summary.join("\n") + "\n";
-        // Several logs in one row tell a story: it stays in its order, and says who speaks.
-        let is_story =
-            !report.groups.is_empty() && report.groups.iter().all(|told| told.at.contains(' '));
-        if is_story {
+        // The merged output of `create-cluster logs` stays in chronological order.
+        let is_merged =
+            !report.groups.is_empty() && report.groups.iter().all(|group| group.at.contains(' '));
+        if is_merged {
             text.push('\n');
-            for told in &report.groups {
-                let code = match told.weight {
+            for group in &report.groups {
+                let code = match group.weight {
                     Weight::Bad => "31",
                     Weight::New => "1",
                     Weight::Step | Weight::Unknown => "0",
                 };
-                let words = self.paint(code, &format!("{}{}", times(told), told.words));
-                text += &format!("{}  {words}{}\n", told.at, self.taught(&told.lesson));
+                let words = self.paint(code, &format!("{}{}", times(group), group.words));
+                text += &format!("{}  {words}{}\n", group.at, self.lesson_link(&group.lesson));
             }
         }
-        let listed = report.groups.iter().filter(|_| !is_story).chain(&report.unknown);
+        let listed = report.groups.iter().filter(|_| !is_merged).chain(&report.unknown);
         for weight in Weight::ALL {
-            let group: String =
-                listed.clone().filter(|it| it.weight == weight).map(|it| self.told(it)).collect();
-            if !group.is_empty() {
+            let section: String =
+                listed.clone().filter(|it| it.weight == weight).map(|it| self.group(it)).collect();
+            if !section.is_empty() {
                 text +=
-                    &format!("\n{}\n{group}", self.paint("1", &weight.heading(self.lang.into())));
+                    &format!("\n{}\n{section}", self.paint("1", &weight.heading(self.lang.into())));
             }
         }
         text
     }
 
-    fn told(&self, told: &LineGroup) -> String {
-        let at = if told.at.is_empty() { String::new() } else { format!("{} ", told.at) };
-        let mut names: Vec<&str> = told.who.iter().take(NAMED).map(String::as_str).collect();
-        names.extend((told.who.len() > NAMED).then_some("…"));
+    fn group(&self, group: &LineGroup) -> String {
+        let at = if group.at.is_empty() { String::new() } else { format!("{} ", group.at) };
+        let mut names: Vec<&str> = group.who.iter().take(NAMED_MAX).map(String::as_str).collect();
+        names.extend((group.who.len() > NAMED_MAX).then_some("…"));
         let who = if names.is_empty() { String::new() } else { format!("[{}] ", names.join(", ")) };
-        let line = format!("  {at}{}{who}{}\n", times(told), self.paint("2", &cut(&told.line)));
-        if told.words.is_empty() {
+        let line =
+            format!("  {at}{}{who}{}\n", times(group), self.paint("2", &truncate(&group.line)));
+        if group.words.is_empty() {
             return line;
         }
-        let words = self.paint(if told.weight == Weight::Bad { "31" } else { "0" }, &told.words);
-        let mixed = if told.is_mixed {
+        let words = self.paint(if group.weight == Weight::Bad { "31" } else { "0" }, &group.words);
+        let mixed = if group.is_mixed {
             format!(" {}", t!(self.lang, "explain-mixed-group"))
         } else {
             String::new()
         };
-        format!("\n{line}  {words}{mixed}{}\n", self.taught(&told.lesson))
+        format!("\n{line}  {words}{mixed}{}\n", self.lesson_link(&group.lesson))
     }
 
-    /// Where one learns more.
-    fn taught(&self, lesson: &str) -> String {
+    /// A pointer to the lesson, or an empty string if there is none.
+    fn lesson_link(&self, lesson: &str) -> String {
         match lesson.trim_start_matches('0') {
             "" => String::new(),
             number => format!(" → {}", t!(self.lang, "explain-lesson", n = number)),
@@ -198,7 +200,7 @@ impl Printer {
     /// The lessons that teach what the log is about.
     fn lessons(&self, report: &Report) -> String {
         let answers = report.answer.iter().chain(&report.also).map(|answer| &answer.lesson);
-        let all = report.groups.iter().map(|told| &told.lesson).chain(answers);
+        let all = report.groups.iter().map(|group| &group.lesson).chain(answers);
         let ids: BTreeSet<&String> = all.filter(|id| !id.is_empty()).collect();
         if ids.is_empty() {
             return String::new();
@@ -216,12 +218,12 @@ impl Printer {
     }
 }
 
-fn times(told: &LineGroup) -> String {
-    if told.times > 1 { format!("{}× ", told.times) } else { String::new() }
+fn times(group: &LineGroup) -> String {
+    if group.times > 1 { format!("{}× ", group.times) } else { String::new() }
 }
 
-fn cut(line: &str) -> String {
-    line.chars().take(SHOWN).chain(line.chars().nth(SHOWN).map(|_| '…')).collect()
+fn truncate(line: &str) -> String {
+    line.chars().take(LINE_CHARS).chain(line.chars().nth(LINE_CHARS).map(|_| '…')).collect()
 }
 
 #[cfg(test)]
@@ -241,7 +243,7 @@ mod tests {
 1058:S 23 Nov 08:35:10.174 # \x1b[2J\x07Nobody knows this
 ";
 
-    fn explained(log: &str, lang: Lang, in_colour: bool) -> String {
+    fn explain(log: &str, lang: Lang, in_colour: bool) -> String {
         let mut reader = Reader::new(lang.into());
         reader.feed(log.as_bytes()).unwrap();
         Printer { lang, in_colour }.explanation(&reader.finish().unwrap())
@@ -249,7 +251,7 @@ mod tests {
 
     #[test]
     fn the_answer_comes_first_and_then_what_matters_most() {
-        let text = explained(LOG, Lang::En, false);
+        let text = explain(LOG, Lang::En, false);
         let order = [
             "What happened: The replica stopped serving clients",
             "[line 3, 08:35:09.174] Cluster state changed: fail",
@@ -262,13 +264,13 @@ mod tests {
             "08:35:10.174 Nobody knows this",
             "One server goes silent",
         ];
-        let places =
+        let positions =
             order.map(|part| text.find(part).unwrap_or_else(|| panic!("no `{part}` in\n{text}")));
-        assert!(places.is_sorted(), "{text}");
+        assert!(positions.is_sorted(), "{text}");
         // Only the state may come before the answer.
-        assert!(text[..places[0]].trim_end().lines().count() <= 1, "{text}");
+        assert!(text[..positions[0]].trim_end().lines().count() <= 1, "{text}");
         assert!(!text.contains('\x1b') && !text.contains('\x07'));
-        let text = explained(LOG, Lang::Zh, true);
+        let text = explain(LOG, Lang::Zh, true);
         assert!(text.contains("从节点停止了服务") && text.contains("\x1b[31m"), "{text}");
     }
 
@@ -308,20 +310,17 @@ mod tests {
             "Timeline\n  08:00  a  Started.\n",
             "What happened: Second.",
         ];
-        let places =
+        let positions =
             order.map(|part| text.find(part).unwrap_or_else(|| panic!("no `{part}` in\n{text}")));
-        assert!(places[0] == 0 && places.is_sorted(), "{text}");
+        assert!(positions[0] == 0 && positions.is_sorted(), "{text}");
         assert_eq!((text.matches(&start).count(), text.matches(&forget).count()), (1, 0));
-        assert!(text[places[8]..].contains("(slotscope repairs forget-node)"), "{text}");
+        assert!(text[positions[8]..].contains("(slotscope repairs forget-node)"), "{text}");
     }
 
     #[test]
     fn a_pasted_cluster_has_its_state_first_and_its_servers_last() {
-        let text = explained(
-            include_str!("../../../../core/tests/copied-nodes/ghost.txt"),
-            Lang::En,
-            false,
-        );
+        let text =
+            explain(include_str!("../../../../core/tests/copied-nodes/ghost.txt"), Lang::En, false);
         assert!(text.starts_with("DEGRADED now, as 10.0.0.1:7000 sees it: "), "{text}");
         let rows = "10.0.0.1:7000  master  0-5460\n10.0.0.4:7000  replica of 10.0.0.1:7000\n";
         assert!(text.contains(rows) && text.contains("`slotscope lab`"), "{text}");
@@ -329,7 +328,7 @@ mod tests {
     }
 
     #[test]
-    fn logs_in_one_row_tell_a_story() {
+    fn merged_logs_are_listed_in_chronological_order() {
         const ROW: &str = "\
 08:35:09.174 7004 # Cluster state changed: fail
 08:35:09.180 7000 # Cluster state changed: fail
@@ -337,15 +336,15 @@ mod tests {
 08:35:10.100 7004 # Cluster state changed: ok
 08:35:10.200 7004 # Nobody knows this
 ";
-        let text = explained(ROW, Lang::En, false);
-        let said: Vec<&str> = text.lines().filter(|line| line.starts_with("08:")).collect();
-        assert_eq!(said.len(), 4, "{text}");
-        assert!(said[1].starts_with("08:35:09.180 7000  "), "{text}");
-        assert!(said[2].contains("waits 612 ms") && text.contains("Nobody knows this"), "{text}");
+        let text = explain(ROW, Lang::En, false);
+        let listed: Vec<&str> = text.lines().filter(|line| line.starts_with("08:")).collect();
+        assert_eq!(listed.len(), 4, "{text}");
+        assert!(listed[1].starts_with("08:35:09.180 7000  "), "{text}");
+        assert!(listed[2].contains("waits 612 ms") && text.contains("Nobody knows this"), "{text}");
     }
 
     #[test]
     fn an_empty_log_says_nothing() {
-        assert_eq!(explained("\n\n", Lang::En, false).lines().count(), 1);
+        assert_eq!(explain("\n\n", Lang::En, false).lines().count(), 1);
     }
 }

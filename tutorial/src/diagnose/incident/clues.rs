@@ -1,76 +1,75 @@
-//! Which lines say something about who was who, and about a failover?
+//! Extracts the events that show roles and failovers.
 
 use std::collections::BTreeMap;
 
 use super::names::{Names, ServerName};
 use crate::diagnose::logs::{Event, Report};
 
-/// Time that falls by more than this between two lines of a text has the beginning of another log
-/// between them.
-const SEAM_MS: i64 = 1000;
+/// If time jumps back by more than this, another server's log has begun in the same text.
+const TIME_JUMP_MS: i64 = 1000;
 
-/// A line, as far as it matters here.
+/// An event that matters for a replay.
 #[derive(Clone, Debug)]
 pub(super) struct Clue {
     /// Its time, or that of the line before.
     pub ms: i64,
-    /// Its time of day, or nothing.
-    pub shown: String,
-    /// Who wrote it.
-    pub by: ServerName,
+    /// The time of day, or empty.
+    pub time_of_day: String,
+    /// The server that wrote the line.
+    pub writer: ServerName,
     /// `M` or `S`, if the line says so.
     pub role: Option<char>,
-    pub sign: Sign,
+    pub observation: Observation,
 }
 
-/// What a server says.
+/// The meaning of a clue. "The writer" is the server that logged it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Sign {
-    /// Its process begins.
+pub(super) enum Observation {
+    /// The writer is starting.
     Started,
-    /// It was told to end.
-    Stops,
-    /// It connects to this master.
+    /// The writer is shutting down.
+    Stopping,
+    /// The writer connects to this master.
     Follows(ServerName),
-    /// This replica connects to it.
+    /// This replica has synced with the writer.
     Serves(ServerName),
     /// The first is a replica of the second.
-    Pair(ServerName, ServerName),
-    /// The link to its master has closed.
-    Lost,
-    /// Nobody listens at its master's port.
+    ReplicaOf(ServerName, ServerName),
+    /// The writer has lost the link to its master.
+    LinkLost,
+    /// The writer's master refuses connections.
     Refused,
-    /// This server counts as down.
+    /// This server is marked FAIL.
     Failed(ServerName),
     /// This server answers again.
     Back(ServerName),
-    /// It serves no clients.
+    /// The writer stops serving clients.
     Down,
-    /// It serves clients.
+    /// The writer serves clients.
     Up,
-    /// It would like to replace its master.
-    Stands,
-    /// It asks for votes in this epoch.
-    Asks(u64),
-    /// It needs so many votes.
-    Needs(u16),
-    /// It votes for this replica in this epoch.
+    /// The writer is a candidate to replace its master.
+    Candidate,
+    /// The writer asks for votes in this epoch.
+    RequestsVotes(u64),
+    /// The writer needs this many votes.
+    NeedsVotes(u16),
+    /// The writer votes for this replica in this epoch.
     Votes(ServerName, u64),
-    /// It does not vote for this replica.
+    /// The writer does not vote for this replica.
     Denies(ServerName),
-    /// It is a master now, perhaps with the name of its old one.
+    /// The writer is a master now. The line may name the old master.
     Won(Option<ServerName>),
     /// This server is a master now.
-    Rose(ServerName),
-    /// It follows this server from now on, which has taken the slots of its shard.
-    Yields(ServerName),
-    /// It was sent `CLUSTER FAILOVER`.
-    Told(Option<&'static str>),
-    /// This replica of it was sent `CLUSTER FAILOVER`.
-    Paused(ServerName),
+    Promoted(ServerName),
+    /// The writer now follows this server, which has taken the slots of its shard.
+    Reconfigured(ServerName),
+    /// The writer received `CLUSTER FAILOVER`, with this option.
+    ManualFailover(Option<&'static str>),
+    /// This replica of the writer received `CLUSTER FAILOVER`.
+    FailoverRequested(ServerName),
 }
 
-/// The clues in the order of time, and all that they name.
+/// The clues in chronological order, and the servers that they name.
 pub(super) fn read(report: &Report) -> (Vec<Clue>, Names) {
     let (mut clues, mut names, mut ms) = (Vec::new(), Names::default(), 0);
     let parts = parts(report);
@@ -79,20 +78,26 @@ pub(super) fn read(report: &Report) -> (Vec<Clue>, Names) {
         let own = parts.get(event.who.as_str());
         let part = own.and_then(|own| own.get(&event.number)).copied().unwrap_or_default();
         let is_shared = own.and_then(|own| own.values().next_back()).is_some_and(|last| *last > 0);
-        let by = if event.who.is_empty() || is_shared {
-            names.unnamed(&event.who, part, event.pid)
+        let writer = if event.who.is_empty() || is_shared {
+            names.unnamed_writer(&event.who, part, event.pid)
         } else {
-            names.speaker(&event.who)
+            names.named_writer(&event.who)
         };
-        if let Some(sign) = sign(event, by, &mut names) {
-            clues.push(Clue { ms, shown: event.at.clone(), by, role: event.role, sign });
+        if let Some(observation) = observation(event, writer, &mut names) {
+            clues.push(Clue {
+                ms,
+                time_of_day: event.at.clone(),
+                writer,
+                role: event.role,
+                observation,
+            });
         }
     }
     (clues, names)
 }
 
-/// Which of several logs in one text or file each line belongs to, by the name of that and the line's
-/// number. In containers every server is process 1, so only the time tells.
+/// Numbers the logs that are concatenated in one file. Maps file name and line number to the log's
+/// number. In containers every server has PID 1, so only a jump in time shows the boundary.
 fn parts(report: &Report) -> BTreeMap<&str, BTreeMap<u64, u32>> {
     let mut times: BTreeMap<&str, BTreeMap<u64, Option<i64>>> = BTreeMap::new();
     for event in &report.events {
@@ -102,8 +107,11 @@ fn parts(report: &Report) -> BTreeMap<&str, BTreeMap<u64, u32>> {
         let (mut part, mut latest) = (0, None);
         let mut part_at = |ms: Option<i64>| {
             let step = ms.zip(latest).map_or(0, |(ms, was): (i64, i64)| ms.saturating_sub(was));
-            part +=
-                u32::from(if report.is_newest_first { step > SEAM_MS } else { step < -SEAM_MS });
+            part += u32::from(if report.is_newest_first {
+                step > TIME_JUMP_MS
+            } else {
+                step < -TIME_JUMP_MS
+            });
             latest = ms.or(latest);
             part
         };
@@ -112,49 +120,50 @@ fn parts(report: &Report) -> BTreeMap<&str, BTreeMap<u64, u32>> {
     times.into_iter().map(|(who, times)| (who, split(times))).collect()
 }
 
-/// What the event says; what it says of its writer's names goes to `names`.
-fn sign(event: &Event, by: ServerName, names: &mut Names) -> Option<Sign> {
+/// Classifies an event, and records in `names` what it shows about identities.
+fn observation(event: &Event, writer: ServerName, names: &mut Names) -> Option<Observation> {
     let epoch = || event.value("epoch").and_then(|epoch| epoch.parse().ok());
-    // A server that is only mentioned has its ID beside its address, too.
-    let mut named = |gap: &str| names.mentioned(event.value(gap)?);
+    // Register every mentioned server, because the line may pair its ID with its address.
+    let mut named = |capture: &str| names.parse(event.value(capture)?);
     let (who, _) = (named("who"), named("by"));
     Some(match event.id.as_str() {
-        "server.starting" => Sign::Started,
-        "stop.signal" | "stop.asked" | "stop.done" => Sign::Stops,
+        "server.starting" => Observation::Started,
+        "stop.signal" | "stop.asked" | "stop.done" => Observation::Stopping,
         "myself.new" | "myself.loaded" => {
-            names.join(by, who?);
-            Sign::Started
+            names.merge(writer, who?);
+            Observation::Started
         }
         "server.listening" => {
-            names.listens(by, event.value("port")?.parse().ok()?);
-            Sign::Started
+            names.set_port(writer, event.value("port")?.parse().ok()?);
+            Observation::Started
         }
         "myself.address" => {
-            names.lives(by, event.value("ip")?);
+            names.set_ip(writer, event.value("ip")?);
             return None;
         }
-        "replica.connecting" => Sign::Follows(named("addr")?),
-        "master.synced" => Sign::Serves(who?),
-        "role.replica" => Sign::Pair(who?, named("of")?),
-        "replica.link-lost" => Sign::Lost,
-        "replica.unreachable" if event.line.contains("refused") => Sign::Refused,
-        "failure.failed" | "failure.heard" => Sign::Failed(who?),
-        "serving.fail" | "serving.uncovered" | "serving.minority" => Sign::Down,
-        "serving.ok" => Sign::Up,
-        "election.votes-asked" => Sign::Asks(epoch()?),
-        "election.won" | "election.old-master" | "election.epoch-set" => Sign::Won(who),
-        "vote.granted" => Sign::Votes(who?, epoch()?),
-        "role.master" | "claim.failed-over" => Sign::Rose(who?),
-        "follow.slots-lost" => Sign::Yields(who?),
-        "manual.asked.default" => Sign::Told(None),
-        "manual.asked.force" => Sign::Told(Some("FORCE")),
-        "manual.asked.takeover" => Sign::Told(Some("TAKEOVER")),
-        "manual.requested" => Sign::Paused(who?),
-        id if id.starts_with("failure.forgiven") => Sign::Back(who?),
-        id if id.starts_with("vote.refused") => Sign::Denies(who?),
-        id if id.starts_with("election.") => {
-            event.value("needed").and_then(|n| n.parse().ok()).map_or(Sign::Stands, Sign::Needs)
-        }
+        "replica.connecting" => Observation::Follows(named("addr")?),
+        "master.synced" => Observation::Serves(who?),
+        "role.replica" => Observation::ReplicaOf(who?, named("of")?),
+        "replica.link-lost" => Observation::LinkLost,
+        "replica.unreachable" if event.line.contains("refused") => Observation::Refused,
+        "failure.failed" | "failure.heard" => Observation::Failed(who?),
+        "serving.fail" | "serving.uncovered" | "serving.minority" => Observation::Down,
+        "serving.ok" => Observation::Up,
+        "election.votes-asked" => Observation::RequestsVotes(epoch()?),
+        "election.won" | "election.old-master" | "election.epoch-set" => Observation::Won(who),
+        "vote.granted" => Observation::Votes(who?, epoch()?),
+        "role.master" | "claim.failed-over" => Observation::Promoted(who?),
+        "follow.slots-lost" => Observation::Reconfigured(who?),
+        "manual.asked.default" => Observation::ManualFailover(None),
+        "manual.asked.force" => Observation::ManualFailover(Some("FORCE")),
+        "manual.asked.takeover" => Observation::ManualFailover(Some("TAKEOVER")),
+        "manual.requested" => Observation::FailoverRequested(who?),
+        id if id.starts_with("failure.forgiven") => Observation::Back(who?),
+        id if id.starts_with("vote.refused") => Observation::Denies(who?),
+        id if id.starts_with("election.") => event
+            .value("needed")
+            .and_then(|n| n.parse().ok())
+            .map_or(Observation::Candidate, Observation::NeedsVotes),
         _ => return None,
     })
 }

@@ -1,74 +1,82 @@
-//! Which stretch of the logs is the incident?
+//! Chooses the period of the logs to replay.
 //!
-//! Logs of months have many. Trouble belongs together while no quiet minute lies in it. People ask about
-//! the latest, and about a failure rather than the manual failover that put things back afterwards.
+//! A long log has many incidents, separated by at least a quiet minute. Users ask about the latest
+//! one, and about a failure rather than the manual failover that restored the roles afterwards.
 
-use super::clues::{Clue, Sign};
+use super::clues::{Clue, Observation};
 
-/// So long a quiet ends an incident. A replica asks for votes again within it, with the default timeout.
+/// This much time without a clue ends an incident. With the default timeout, a replica retries its
+/// election sooner.
 const QUIET_MS: i64 = 65_000;
-/// So much of an incident is replayed.
+/// The maximum duration of a replay.
 const LONGEST_MS: i64 = 300_000;
-/// A shutdown comes before the first line of the others that tells of it.
+/// A shutdown can precede the first reaction of other servers by this long.
 const LEAD_MS: i64 = 65_000;
-/// So many clues are looked at on each side of its beginning, since some are compared with all others.
+/// The most clues on each side of the incident's start. Some steps take quadratic time.
 const CLUES_MAX: usize = 1500;
 
 /// One incident.
 #[derive(Debug)]
 pub(super) struct Episode<'a> {
-    /// What came before its first sign.
+    /// The clues before the incident.
     pub before: &'a [Clue],
-    /// The end of that, in which its cause may lie.
+    /// The end of `before`, which may contain the cause.
     pub lead: &'a [Clue],
-    /// From its first sign on.
+    /// The clues of the incident itself.
     pub clues: &'a [Clue],
-    /// How many others there are.
+    /// The number of other incidents.
     pub others: usize,
 }
 
-/// How surely a stretch is what its reader asks about.
+/// How likely a period is to be the one that the user asks about, least first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Grade {
+enum Relevance {
     /// A link has closed, which happens outside of clusters, too.
-    Hiccup,
-    /// A replica waits or a cluster is down, and nothing comes of it.
+    LinkLoss,
+    /// A replica waits or the cluster is down, without a failover.
     Stuck,
     Failover,
     Failure,
 }
 
 pub(super) fn choose(clues: &[Clue]) -> Option<Episode<'_>> {
-    // Each with its grade, its first clue and the time of its last.
-    let mut stretches: Vec<(Grade, usize, i64)> = Vec::new();
+    // Each period's relevance, the index of its first clue, and the time of its last.
+    let mut periods: Vec<(Relevance, usize, i64)> = Vec::new();
     for (at, clue) in clues.iter().enumerate() {
-        let grade = match clue.sign {
-            Sign::Failed(_) => Grade::Failure,
-            Sign::Won(_) | Sign::Votes(..) | Sign::Told(_) | Sign::Paused(_) => Grade::Failover,
-            Sign::Stands | Sign::Asks(_) | Sign::Needs(_) | Sign::Down => Grade::Stuck,
-            Sign::Lost | Sign::Refused => Grade::Hiccup,
+        let relevance = match clue.observation {
+            Observation::Failed(_) => Relevance::Failure,
+            Observation::Won(_)
+            | Observation::Votes(..)
+            | Observation::ManualFailover(_)
+            | Observation::FailoverRequested(_) => Relevance::Failover,
+            Observation::Candidate
+            | Observation::RequestsVotes(_)
+            | Observation::NeedsVotes(_)
+            | Observation::Down => Relevance::Stuck,
+            Observation::LinkLost | Observation::Refused => Relevance::LinkLoss,
             _ => continue,
         };
-        match stretches.last_mut().filter(|(.., last)| clue.ms - last <= QUIET_MS) {
-            Some(stretch) => *stretch = (stretch.0.max(grade), stretch.1, clue.ms),
-            // A cluster is down while it is being made, too.
-            None if clue.sign == Sign::Down => {}
-            None => stretches.push((grade, at, clue.ms)),
+        match periods.last_mut().filter(|(.., last)| clue.ms - last <= QUIET_MS) {
+            Some(period) => *period = (period.0.max(relevance), period.1, clue.ms),
+            // A cluster is also down while it is being created.
+            None if clue.observation == Observation::Down => {}
+            None => periods.push((relevance, at, clue.ms)),
         }
     }
-    let &(grade, first, last_ms) = stretches.iter().max().filter(|one| one.0 > Grade::Hiccup)?;
+    let &(relevance, first, last_ms) =
+        periods.iter().max().filter(|one| one.0 > Relevance::LinkLoss)?;
     let (before, rest) = clues.split_at(first);
     let first_ms = rest.first()?.ms;
-    // The server may come back long after all is quiet, but not after the next trouble has begun.
-    let next = stretches.iter().find(|one| one.0 > Grade::Stuck && clues[one.1].ms > last_ms);
+    // Include a late return of the server, but stop at the next incident.
+    let next = periods.iter().find(|one| one.0 > Relevance::Stuck && clues[one.1].ms > last_ms);
     let end = next.map_or(rest.len(), |next| next.1 - first).min(CLUES_MAX);
     let len = rest.iter().take(end).take_while(|clue| clue.ms - first_ms <= LONGEST_MS).count();
     let before = &before[before.len().saturating_sub(CLUES_MAX)..];
-    let failovers = stretches.iter().filter(|one| one.0 > Grade::Stuck).count();
+    let failovers = periods.iter().filter(|one| one.0 > Relevance::Stuck).count();
     Some(Episode {
         before,
         lead: &before[before.partition_point(|clue| clue.ms < first_ms - LEAD_MS)..],
         clues: &rest[..len],
-        others: failovers - usize::from(grade > Grade::Stuck),
+        others: failovers - usize::from(relevance > Relevance::Stuck),
     })
 }

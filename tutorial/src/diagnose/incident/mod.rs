@@ -1,13 +1,13 @@
-//! What happened to a cluster, as its logs tell it, and how can that be seen?
+//! Rebuilds an incident from its logs, so that the Lab can replay it.
 //!
-//! The events of a [`Report`] become `clues`. Logs call one server by a file's name, a node ID and an
-//! address, and `names` finds out which of them are the same. Of all trouble in the logs one `episode`
-//! is chosen; `roles` says who followed whom before it, and `faults` what was done to whom. `topology`
-//! fills up what no log mentions to a whole cluster: that is the [`Incident`]. `replay` makes a
-//! situation for the Lab of it, and the sentences that tell what is known and what is guessed.
+//! The events of a [`Report`] become `clues`. `names` works out which file names, node IDs and
+//! addresses belong to the same server. One `episode` is chosen; `roles` finds the masters and
+//! replicas before it, and `faults` what happened to them. `topology` adds the servers that no log
+//! mentions, which gives the [`Incident`]. `replay` turns that into a situation for the Lab, with a
+//! list of known and guessed facts.
 //!
-//! Nothing is invented silently: whatever no line shows is [`Provenance::Guessed`]. The clocks of the servers
-//! are taken to agree.
+//! Anything that the logs do not show is marked [`Provenance::Guessed`]. The servers' clocks are
+//! assumed to agree.
 
 mod clues;
 mod episode;
@@ -33,11 +33,11 @@ pub enum Provenance {
 /// A cluster, and what happened to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Incident {
-    /// The masters, then the replicas, as they were before.
+    /// The masters, then the replicas, with their roles before the incident.
     pub servers: Vec<Server>,
-    /// What was done to them, in the order of time; never empty.
+    /// In chronological order; never empty.
     pub faults: Vec<Fault>,
-    /// Which servers became masters, by their places, each with the time of day of that.
+    /// The index of each promoted server, with the time of day of its promotion.
     pub winners: Vec<(usize, String)>,
     /// How long after a server's end the others agreed that it was down, if both are in the logs.
     pub noticed_ms: Option<u64>,
@@ -50,48 +50,48 @@ pub struct Incident {
 /// A member of the cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Server {
-    /// What the logs call it: a name, an address or the beginning of its ID. Empty if they don't.
+    /// The name in the logs, an address or an abbreviated node ID. Empty if there is none.
     pub name: String,
     /// Its node ID.
     pub id: Option<String>,
-    /// The port of its clients.
+    /// The client port.
     pub port: Option<u16>,
-    /// The place of its master.
+    /// The index of its master.
     pub master: Option<usize>,
     /// Whether the logs show its role and, for a replica, its master.
-    pub is_placed: bool,
+    pub is_role_known: bool,
 }
 
-/// Something that was done to a server.
+/// A failure of a server, or a manual failover.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault {
-    /// The place of the server.
+    /// The index of the server.
     pub server: usize,
-    /// What it was.
+    /// What happened to the server.
     pub kind: Kind,
     /// Whether the logs show that it was this kind.
-    pub sure: Provenance,
-    /// So long after the first fault.
+    pub provenance: Provenance,
+    /// The time since the first fault.
     pub after_ms: u64,
-    /// The time of day of the first line that tells of it, or nothing.
-    pub shown: String,
-    /// So much later the server was back.
+    /// The time of day of the first line about the fault, or empty.
+    pub time_of_day: String,
+    /// The time from the fault until the server returned.
     pub back_ms: Option<u64>,
 }
 
-/// What can be done to a server.
+/// The kinds of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Its process ended without a word.
-    Died,
-    /// It was shut down.
-    Stopped,
-    /// It was running, and could not reach the others.
-    CutOff,
-    /// It did nothing for a while.
-    Froze,
-    /// It was sent `CLUSTER FAILOVER`, with `FORCE`, `TAKEOVER` or nothing behind it.
-    Asked(Option<&'static str>),
+    /// The process ended without logging a shutdown.
+    Killed,
+    /// The server was shut down.
+    Shutdown,
+    /// The server was running, but could not reach the others.
+    Isolated,
+    /// The process was paused.
+    Frozen,
+    /// The server received `CLUSTER FAILOVER`, optionally with `FORCE` or `TAKEOVER`.
+    ManualFailover(Option<&'static str>),
 }
 
 impl Incident {
@@ -100,11 +100,11 @@ impl Incident {
     #[must_use]
     pub fn of(report: &Report) -> Option<Self> {
         let (clues, mut names) = clues::read(report);
-        names.recognise(&clues);
+        names.merge_aliases(&clues);
         let episode = episode::choose(&clues)?;
         let roles = roles::before(&episode, &mut names);
-        let struck = faults::find(&episode, &roles, &names);
-        topology::seat(&episode, &roles, &names, &struck)
+        let pending = faults::find(&episode, &roles, &names);
+        topology::complete(&episode, &roles, &names, &pending)
     }
 }
 

@@ -1,4 +1,4 @@
-//! How does an incident stand on the stage, and what is its reader told about it?
+//! Turns an incident into a situation for the Lab, and describes it.
 
 use serde::{Deserialize, Serialize};
 use slotscope_core::{
@@ -12,15 +12,15 @@ use slotscope_core::{
 use super::{Fault, Incident, Kind, Provenance, Server};
 use crate::{Lang, Situation, diagnose::messages::MESSAGES, i18n::Args};
 
-/// The run opens here: the servers have met, and the application is writing.
+/// The replay opens at this time, when the servers have met and the application is writing.
 const OPENS_MS: u64 = 5000;
-/// The first fault falls here, so that something that the reader does before has time to work.
+/// The time of the first fault. It leaves time for a change by the user to take effect.
 const FAULT_MS: u64 = 10_000;
-/// Bus ports are 10000 above.
+/// The bus port is 10000 higher, and must be valid too.
 const PORT_MAX: u16 = 55_535;
-/// The ports of servers whose own cannot be used begin here.
+/// The first port for servers whose real port cannot be used.
 const FIRST_PORT: u16 = 7000;
-/// So many characters of a name have room below its server.
+/// This many characters of a name fit below a server in the picture.
 const LABEL_CHARS: usize = 21;
 
 /// An incident for the Lab, in one language.
@@ -28,7 +28,7 @@ const LABEL_CHARS: usize = 21;
 pub struct Replay {
     /// The cluster, with the faults planned.
     pub situation: Situation,
-    /// Who is who, and what happened.
+    /// The servers, and what happened to them.
     pub facts: Vec<Fact>,
 }
 
@@ -37,25 +37,25 @@ pub struct Replay {
 pub struct Fact {
     /// Whether the logs show it; otherwise it is guessed.
     pub is_known: bool,
-    /// The words.
+    /// The translated sentence.
     pub text: String,
 }
 
 impl Incident {
-    /// The situation and its facts, in the language with this tag.
+    /// The situation and its facts, in `lang`.
     #[must_use]
     pub fn replay(&self, lang: Lang) -> Replay {
-        let teller = Narrator { incident: self, lang, ports: ports(&self.servers) };
+        let narrator = Narrator { incident: self, lang, ports: ports(&self.servers) };
         let journal = self.journal();
         let last = journal.last().map_or(Instant::ZERO, |entry| entry.at);
         let situation = Situation {
             id: "incident".into(),
-            title: teller.format("incident-title", &[]),
-            story: teller.story(),
+            title: narrator.format("incident-title", &[]),
+            story: narrator.story(),
             watch: String::new(),
-            question: teller.advice(),
+            question: narrator.advice(),
             versions: Vec::new(),
-            plan: teller.plan(),
+            plan: narrator.plan(),
             journal,
             at: Instant::from_millis(OPENS_MS),
             ends: last.plus_ms(3 * self.timeout_ms),
@@ -63,7 +63,7 @@ impl Incident {
             rule: None,
             beside: None,
         };
-        Replay { situation, facts: [teller.cast(), teller.course()].concat() }
+        Replay { situation, facts: [narrator.server_facts(), narrator.event_facts()].concat() }
     }
 
     fn journal(&self) -> Vec<TimedAction> {
@@ -71,28 +71,33 @@ impl Incident {
         for fault in &self.faults {
             let (at, who) = (Instant::from_millis(FAULT_MS + fault.after_ms), host(fault.server));
             let others = || (0..self.servers.len()).map(host).filter(|other| *other != who);
-            let both_ways = |deed: fn(HostIdx, HostIdx) -> Action| {
-                others().flat_map(|other| [deed(who, other), deed(other, who)]).collect()
+            let both_ways = |link_action: fn(HostIdx, HostIdx) -> Action| {
+                others()
+                    .flat_map(|other| [link_action(who, other), link_action(other, who)])
+                    .collect()
             };
             let is_only_cut =
-                self.faults.iter().filter(|one| one.kind == Kind::CutOff).count() == 1;
-            let (does, undoes): (Vec<Action>, Vec<Action>) = match fault.kind {
-                Kind::Died | Kind::Stopped => (vec![Action::Kill(who)], vec![Action::Restart(who)]),
-                Kind::Froze => (vec![Action::Freeze(who)], vec![Action::Thaw(who)]),
-                Kind::CutOff if is_only_cut => (
+                self.faults.iter().filter(|one| one.kind == Kind::Isolated).count() == 1;
+            let (inject, recover): (Vec<Action>, Vec<Action>) = match fault.kind {
+                Kind::Killed | Kind::Shutdown => {
+                    (vec![Action::Kill(who)], vec![Action::Restart(who)])
+                }
+                Kind::Frozen => (vec![Action::Freeze(who)], vec![Action::Thaw(who)]),
+                Kind::Isolated if is_only_cut => (
                     vec![Action::Partition(vec![others().collect(), vec![who]])],
                     vec![Action::Heal],
                 ),
-                // There is one wall, and these have their own times.
-                Kind::CutOff => (both_ways(Action::Cut), both_ways(Action::Join)),
-                Kind::Asked(how) => {
-                    let words = ["CLUSTER", "FAILOVER"].into_iter().chain(how).map(Into::into);
-                    (vec![Action::Command(who, words.collect())], Vec::new())
+                // There can be only one partition, so servers that are isolated at different times
+                // have their links cut.
+                Kind::Isolated => (both_ways(Action::Cut), both_ways(Action::Join)),
+                Kind::ManualFailover(option) => {
+                    let args = ["CLUSTER", "FAILOVER"].into_iter().chain(option).map(Into::into);
+                    (vec![Action::Command(who, args.collect())], Vec::new())
                 }
             };
-            journal.extend(does.into_iter().map(|action| TimedAction { at, action }));
+            journal.extend(inject.into_iter().map(|action| TimedAction { at, action }));
             if let Some(at) = fault.back_ms.map(|ms| at.plus_ms(ms)) {
-                journal.extend(undoes.into_iter().map(|action| TimedAction { at, action }));
+                journal.extend(recover.into_iter().map(|action| TimedAction { at, action }));
             }
         }
         journal.sort_by_key(|entry| entry.at);
@@ -100,7 +105,7 @@ impl Incident {
     }
 }
 
-/// An incident, its reader's language, and the ports of its servers on the stage.
+/// An incident, with the language and the simulated ports in which it is described.
 struct Narrator<'a> {
     incident: &'a Incident,
     lang: Lang,
@@ -112,8 +117,8 @@ impl Narrator<'_> {
         MESSAGES.format(self.lang, id, args)
     }
 
-    fn port(&self, place: usize) -> String {
-        self.ports[place].to_string()
+    fn port(&self, index: usize) -> String {
+        self.ports[index].to_string()
     }
 
     fn masters(&self) -> usize {
@@ -122,19 +127,19 @@ impl Narrator<'_> {
 
     fn plan(&self) -> Plan {
         let mut plan = Plan::cluster(1, host(self.masters()).0, 0);
-        let node = |(place, server): (usize, &Server)| {
+        let node = |(index, server): (usize, &Server)| {
             let id = server.id.as_ref().and_then(|id| NodeId::from_bytes(id.as_bytes())?.packed());
-            let shard = host(server.master.unwrap_or(place)).0;
+            let shard = host(server.master.unwrap_or(index)).0;
             let known = Known {
-                id: id.unwrap_or([u8::try_from(place + 1).unwrap_or_default(); 20]),
+                id: id.unwrap_or([u8::try_from(index + 1).unwrap_or_default(); 20]),
                 flags: if server.master.is_some() { NodeFlags::REPLICA } else { NodeFlags::MASTER },
                 epoch: Epoch(u64::from(shard) + 1),
-                name: self.label(place),
+                name: self.label(index),
                 ..Known::default()
             };
             NodePlan {
-                port: self.ports[place],
-                slots: plan.nodes.get(place).map(|master| master.slots.clone()).unwrap_or_default(),
+                port: self.ports[index],
+                slots: plan.nodes.get(index).map(|master| master.slots.clone()).unwrap_or_default(),
                 master: server.master.map(host),
                 runs: Runs::Known(Box::new(known)),
             }
@@ -150,13 +155,13 @@ impl Narrator<'_> {
         plan
     }
 
-    /// What stands below a server: what the logs call it, unless its port says as much.
-    fn label(&self, place: usize) -> String {
-        let server = &self.incident.servers[place];
+    /// The label below a server: its name in the logs, unless the port already identifies it.
+    fn label(&self, index: usize) -> String {
+        let server = &self.incident.servers[index];
         if server.name.is_empty() {
             return self.format("incident-guessed-label", &[]);
         }
-        if server.port == Some(self.ports[place]) && server.name.contains(&self.port(place)) {
+        if server.port == Some(self.ports[index]) && server.name.contains(&self.port(index)) {
             return String::new();
         }
         // Names of pods differ at their ends.
@@ -175,113 +180,121 @@ impl Narrator<'_> {
         self.format(&name, &[("who", &who), ("seconds", &seconds(FAULT_MS))])
     }
 
-    /// What to try with the tools of the Lab.
+    /// Suggests an experiment in the Lab.
     fn advice(&self) -> String {
         let Incident { servers, faults, .. } = self.incident;
-        let failures = || faults.iter().filter(|fault| !matches!(fault.kind, Kind::Asked(_)));
-        let is_struck = |place: usize| failures().any(|fault| fault.server == place);
-        let struck: Vec<&Fault> =
+        let failures =
+            || faults.iter().filter(|fault| !matches!(fault.kind, Kind::ManualFailover(_)));
+        let has_failed = |index: usize| failures().any(|fault| fault.server == index);
+        let failed_masters: Vec<&Fault> =
             failures().filter(|it| servers[it.server].master.is_none()).collect();
-        let heir = |master: usize| {
-            (0..servers.len()).find(|at| servers[*at].master == Some(master) && !is_struck(*at))
+        let successor = |master: usize| {
+            (0..servers.len()).find(|at| servers[*at].master == Some(master) && !has_failed(*at))
         };
-        let bare = struck.iter().find(|fault| heir(fault.server).is_none());
-        let (name, place) = match (struck.first(), bare) {
+        let unprotected = failed_masters.iter().find(|fault| successor(fault.server).is_none());
+        let (name, index) = match (failed_masters.first(), unprotected) {
             (None, _) => ("incident-try-anything", 0),
             (_, Some(fault)) => ("incident-try-replica", fault.server),
-            _ if struck.len() * 2 >= self.masters() => ("incident-try-majority", 0),
+            _ if failed_masters.len() * 2 >= self.masters() => ("incident-try-majority", 0),
             (Some(fault), None) => match fault.kind {
-                Kind::Stopped => {
-                    ("incident-try-manual-failover", heir(fault.server).unwrap_or_default())
+                Kind::Shutdown => {
+                    ("incident-try-manual-failover", successor(fault.server).unwrap_or_default())
                 }
-                Kind::Froze | Kind::CutOff if fault.back_ms.is_some() => {
+                Kind::Frozen | Kind::Isolated if fault.back_ms.is_some() => {
                     ("incident-try-longer-timeout", 0)
                 }
-                Kind::Died | Kind::Froze | Kind::CutOff | Kind::Asked(_) => {
+                Kind::Killed | Kind::Frozen | Kind::Isolated | Kind::ManualFailover(_) => {
                     ("incident-try-shorter-timeout", 0)
                 }
             },
         };
-        self.format(name, &[("who", &self.port(place))])
+        self.format(name, &[("who", &self.port(index))])
     }
 
-    /// Who is who.
-    fn cast(&self) -> Vec<Fact> {
-        let fact = |(place, server): (usize, &Server)| {
+    /// One fact for each server.
+    fn server_facts(&self) -> Vec<Fact> {
+        let fact = |(index, server): (usize, &Server)| {
             let message =
                 if server.master.is_some() { "incident-replica" } else { "incident-master" };
-            let attribute = match (server.name.is_empty(), server.is_placed) {
+            let attribute = match (server.name.is_empty(), server.is_role_known) {
                 (true, false) => "added",
                 (true, true) => "unnamed",
-                (false, _) if server.name == self.port(place) => "same-name",
+                (false, _) if server.name == self.port(index) => "same-name",
                 (false, _) => "named",
             };
-            let (who, master) = (self.port(place), self.port(server.master.unwrap_or(place)));
+            let (who, master) = (self.port(index), self.port(server.master.unwrap_or(index)));
             let args: &Args<'_> = &[("who", &who), ("name", &server.name), ("master", &master)];
             Fact {
-                is_known: server.is_placed,
+                is_known: server.is_role_known,
                 text: self.format(&format!("{message}.{attribute}"), args),
             }
         };
         self.incident.servers.iter().enumerate().map(fact).collect()
     }
 
-    /// What happened, and what the stage assumes.
-    fn course(&self) -> Vec<Fact> {
+    /// Facts about what happened, and about the assumptions of the replay.
+    fn event_facts(&self) -> Vec<Fact> {
         let incident = self.incident;
         let mut facts = Vec::new();
-        let mut tell = |is_known: bool, name: &str, args: &Args<'_>| {
+        let mut add_fact = |is_known: bool, name: &str, args: &Args<'_>| {
             facts.push(Fact { is_known, text: self.format(name, args) });
         };
-        let time = |shown: &str| if shown.is_empty() { "?".to_owned() } else { shown.to_owned() };
+        let time = |time_of_day: &str| {
+            if time_of_day.is_empty() { "?".to_owned() } else { time_of_day.to_owned() }
+        };
         for fault in &incident.faults {
-            let (who, is_known) = (self.port(fault.server), fault.sure == Provenance::Known);
+            let (who, is_known) = (self.port(fault.server), fault.provenance == Provenance::Known);
             let name = format!(
                 "{}.{}",
                 fault_message(fault.kind),
                 if is_known { "known" } else { "guessed" }
             );
-            let how = match fault.kind {
-                Kind::Asked(Some(how)) => format!("CLUSTER FAILOVER {how}"),
+            let option = match fault.kind {
+                Kind::ManualFailover(Some(option)) => format!("CLUSTER FAILOVER {option}"),
                 _ => "CLUSTER FAILOVER".into(),
             };
-            tell(
+            add_fact(
                 is_known,
                 &name,
-                &[("who", &who), ("time", &time(&fault.shown)), ("command", &how)],
+                &[("who", &who), ("time", &time(&fault.time_of_day)), ("command", &option)],
             );
             if let Some(ms) = fault.back_ms {
-                // Its return is in the logs; how long it was away only if its end is, too.
+                // The logs show the return. The duration is known only if they also show the
+                // failure.
                 let is_timed = is_known && incident.noticed_ms.is_some();
-                tell(is_timed, "incident-returned", &[("who", &who), ("seconds", &seconds(ms))]);
+                add_fact(
+                    is_timed,
+                    "incident-returned",
+                    &[("who", &who), ("seconds", &seconds(ms))],
+                );
             }
         }
-        for (place, shown) in &incident.winners {
-            let is_known = incident.servers[*place].is_placed;
-            tell(
+        for (index, time_of_day) in &incident.winners {
+            let is_known = incident.servers[*index].is_role_known;
+            add_fact(
                 is_known,
                 "incident-promoted",
-                &[("who", &self.port(*place)), ("time", &time(shown))],
+                &[("who", &self.port(*index)), ("time", &time(time_of_day))],
             );
-            let master = incident.servers[*place].master;
+            let master = incident.servers[*index].master;
             let rivals = incident.servers.iter().filter(|server| server.master == master).count();
-            if rivals > 1 && !incident.faults.iter().any(|fault| fault.server == *place) {
-                tell(false, "incident-other-may-win", &[("who", &self.port(*place))]);
+            if rivals > 1 && !incident.faults.iter().any(|fault| fault.server == *index) {
+                add_fact(false, "incident-other-may-win", &[("who", &self.port(*index))]);
             }
         }
         if incident.winners.is_empty() {
-            tell(true, "incident-no-promotion", &[]);
+            add_fact(true, "incident-no-promotion", &[]);
         }
         let timeout = incident.timeout_ms;
         match incident.noticed_ms {
             Some(ms) => {
-                tell(false, "incident-timeout", &[("ms", &timeout), ("seconds", &seconds(ms))]);
+                add_fact(false, "incident-timeout", &[("ms", &timeout), ("seconds", &seconds(ms))]);
             }
-            None => tell(false, "incident-timeout-default", &[("ms", &timeout)]),
+            None => add_fact(false, "incident-timeout-default", &[("ms", &timeout)]),
         }
-        tell(false, "incident-assumptions", &[("masters", &self.masters())]);
+        add_fact(false, "incident-assumptions", &[("masters", &self.masters())]);
         if incident.others > 0 {
-            tell(true, "incident-more-in-logs", &[("n", &incident.others)]);
+            add_fact(true, "incident-more-in-logs", &[("n", &incident.others)]);
         }
         facts
     }
@@ -297,8 +310,8 @@ fn ports(servers: &[Server]) -> Vec<u16> {
     servers.iter().filter_map(port).collect()
 }
 
-fn host(place: usize) -> HostIdx {
-    HostIdx(u16::try_from(place).unwrap_or(u16::MAX))
+fn host(index: usize) -> HostIdx {
+    HostIdx(u16::try_from(index).unwrap_or(u16::MAX))
 }
 
 /// With one decimal, unless that is 0.
@@ -311,10 +324,10 @@ fn seconds(ms: u64) -> String {
 
 const fn fault_message(kind: Kind) -> &'static str {
     match kind {
-        Kind::Died => "incident-killed",
-        Kind::Stopped => "incident-shutdown",
-        Kind::CutOff => "incident-isolated",
-        Kind::Froze => "incident-frozen",
-        Kind::Asked(_) => "incident-manual-failover",
+        Kind::Killed => "incident-killed",
+        Kind::Shutdown => "incident-shutdown",
+        Kind::Isolated => "incident-isolated",
+        Kind::Frozen => "incident-frozen",
+        Kind::ManualFailover(_) => "incident-manual-failover",
     }
 }

@@ -1,26 +1,26 @@
-//! What happened, why, and what is to be done?
+//! Chooses and orders the answers of a report: what happened, why, and what to do.
 //!
-//! Two sources answer: the `findings` about the timeline, and the `rules` for what single messages say. Here
-//! they are put in one order. If neither has anything, the weightiest line speaks for itself.
+//! Answers come from `findings` about the timeline, and from the rules that `matcher` finds. If
+//! there are none, the most important line is explained instead.
 
 use std::cmp::Reverse;
 
 use super::{
     Answer, Certainty, Event, LineGroup, Proof, Report, Sentence, Weight,
     findings::{Analysis, Finding, Severity},
+    matcher::{Match, Matcher},
     render::{Renderer, join_sentences},
     rule_set::{Importance, RULE_SET},
-    rules::{Match, Rules},
     timeline::{Episode, Kind, Line, Timeline, has_id},
 };
 use crate::diagnose::{messages::MESSAGES, status::State};
 
-/// Answers in a report, with the first.
-const ANSWERS: usize = 3;
-/// Trouble that began so long after the last line of other trouble is no consequence of it.
+/// The most answers in a report.
+const ANSWERS_MAX: usize = 3;
+/// A problem that begins this long after the last line of another is not a consequence of it.
 const UNRELATED_MS: i64 = 3_600_000;
 
-/// What comes first.
+/// The priority of an answer, highest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Rank {
     /// A break-in.
@@ -29,20 +29,20 @@ enum Rank {
     /// A server does not start, has crashed or cannot save, which explains much else.
     Broken,
     Down,
-    /// Other trouble that has not ended.
+    /// Any other problem that has not ended.
     Ongoing,
     /// A failure that is over.
     Over,
     /// A replication link that broke and works again.
     Recovered,
-    Nuisance,
-    /// It was over long before other trouble began.
+    Minor,
+    /// A problem that ended long before another one began.
     Old,
     Routine,
-    Usual,
+    Trivial,
 }
 
-/// An answer, and what decides its place.
+/// An answer with its sort keys.
 struct Entry {
     answer: Answer,
     rank: Rank,
@@ -50,73 +50,80 @@ struct Entry {
     last: Line,
 }
 
-/// The answer, then what else there is to say.
+/// The main answer, followed by the secondary ones.
 pub(super) fn find(
     renderer: &Renderer<'_>,
     analysis: &Analysis<'_>,
     report: &Report,
-    alarm: Option<&LineGroup>,
+    unknown_error: Option<&LineGroup>,
 ) -> Vec<Answer> {
     let timeline = renderer.timeline;
-    let rules = Rules::new(renderer, &analysis.explained);
-    let (quiet, loud): (Vec<_>, Vec<_>) =
-        RULE_SET.rules.iter().partition(|case| case.family() == "quiet");
-    let matches = |cases, may_have_ended| {
-        rules.matches(cases, may_have_ended).into_iter().map(|it| Entry::of_match(timeline, it))
+    let matcher = Matcher::new(renderer, &analysis.explained);
+    let (quiet, problems): (Vec<_>, Vec<_>) =
+        RULE_SET.rules.iter().partition(|rule| rule.family() == "quiet");
+    let matches = |rules, may_have_ended| {
+        matcher.matches(rules, may_have_ended).into_iter().map(|it| Entry::from_match(timeline, it))
     };
     let mut entries: Vec<Entry> =
-        analysis.findings.iter().filter_map(|it| Entry::of_finding(renderer, it)).collect();
-    // Of what is over, the latest is told first.
+        analysis.findings.iter().filter_map(|it| Entry::from_finding(renderer, it)).collect();
+    // Among problems that are over, the latest comes first.
     entries.sort_by_key(|it| (it.rank, Reverse((it.rank >= Rank::Over).then_some(it.first))));
-    entries.extend(matches(&loud, false));
+    entries.extend(matches(&problems, false));
     if entries.iter().all(|it| it.rank > Rank::Over) {
         let ended =
-            matches(&loud, true).find(|it| it.rank <= Rank::Recovered || entries.is_empty());
+            matches(&problems, true).find(|it| it.rank <= Rank::Recovered || entries.is_empty());
         entries.extend(ended.map(|it| Entry { rank: it.rank.max(Rank::Over), ..it }));
     }
-    let is_calm = entries.iter().all(|it| it.rank >= Rank::Routine);
-    // An error that no diagnosis covers may be the very trouble.
+    let is_routine = entries.iter().all(|it| it.rank >= Rank::Routine);
+    // An error that no diagnosis covers may be the actual problem.
     let errors = || {
-        let is_explained = |told: &LineGroup| {
-            analysis.explained.iter().any(|&it| timeline.events[it].line == told.line)
+        let is_explained = |group: &LineGroup| {
+            analysis.explained.iter().any(|&it| timeline.events[it].line == group.line)
         };
-        report.groups.iter().filter(move |told| {
-            told.weight == Weight::Bad && !is_harmless(told, report) && !is_explained(told)
+        report.groups.iter().filter(move |group| {
+            group.weight == Weight::Bad && !is_harmless(group, report) && !is_explained(group)
         })
     };
-    let has_reason = |told: &&LineGroup| RULE_SET.system_error(&told.line).is_some();
-    let bad = errors().rfind(has_reason).or_else(|| errors().next_back());
-    if bad.is_none() && alarm.is_none() && entries.iter().all(|it| it.rank == Rank::Usual) {
+    let has_system_error = |group: &&LineGroup| RULE_SET.system_error(&group.line).is_some();
+    let known_error = errors().rfind(has_system_error).or_else(|| errors().next_back());
+    if known_error.is_none()
+        && unknown_error.is_none()
+        && entries.iter().all(|it| it.rank == Rank::Trivial)
+    {
         match analysis.no_failure() {
-            Some(finding) => entries.extend(Entry::of_finding(renderer, &finding)),
+            Some(finding) => entries.extend(Entry::from_finding(renderer, &finding)),
             None if entries.is_empty() => entries.extend(matches(&quiet, false)),
             None => {}
         }
     }
-    let mut answers = in_order(timeline, entries);
-    answers.truncate(ANSWERS);
+    let mut answers = sort_by_rank(timeline, entries);
+    answers.truncate(ANSWERS_MAX);
     if answers.is_empty() && report.lines > 0 {
-        answers.push(without_diagnosis(renderer, report, bad, alarm));
+        answers.push(fallback_answer(renderer, report, known_error, unknown_error));
     }
-    // No diagnosis can have used a line that is not known, however plain its reason is.
-    let mut is_told = answers.first().is_some_and(|first| first.id.starts_with("alarming"));
+    // No diagnosis takes unknown lines into account, so one that looks like an error is pointed
+    // out.
+    let mut is_reported = answers.first().is_some_and(|first| first.id.starts_with("alarming"));
     let has_no_cause = |first: &&mut Answer| {
-        first.certainty == Certainty::Undecided && first.id.contains('/') && !is_calm
+        first.certainty == Certainty::Undecided && first.id.contains('/') && !is_routine
     };
-    if let Some((first, alarm)) = answers.first_mut().filter(has_no_cause).zip(alarm) {
+    if let Some((first, unknown_error)) =
+        answers.first_mut().filter(has_no_cause).zip(unknown_error)
+    {
         first.why.text = join_sentences(&first.why.text, &renderer.text("answer-unknown-error"));
-        first.why.proof.push(proof(alarm));
-        is_told = RULE_SET.system_error(&alarm.line).is_none();
+        first.why.proof.push(proof(unknown_error));
+        is_reported = RULE_SET.system_error(&unknown_error.line).is_none();
     }
-    let matters = alarm.is_some_and(|alarm| is_calm || has_reason(&alarm));
-    if !is_told && answers.len() < ANSWERS && matters {
-        answers.push(without_diagnosis(renderer, report, None, alarm));
+    let matters =
+        unknown_error.is_some_and(|unknown_error| is_routine || has_system_error(&unknown_error));
+    if !is_reported && answers.len() < ANSWERS_MAX && matters {
+        answers.push(fallback_answer(renderer, report, None, unknown_error));
     }
     answers
 }
 
 impl Entry {
-    fn of_finding(renderer: &Renderer<'_>, finding: &Finding) -> Option<Self> {
+    fn from_finding(renderer: &Renderer<'_>, finding: &Finding) -> Option<Self> {
         let rank = match (finding.severity, finding.state) {
             (Severity::DataLoss, _) => Rank::DataLoss,
             (_, State::Down) => Rank::Down,
@@ -124,7 +131,7 @@ impl Entry {
             (Severity::Incident, State::Up) => Rank::Over,
             (Severity::Minor, State::Up) => Rank::Recovered,
             (Severity::Routine, State::Up) => Rank::Routine,
-            (Severity::Trivial, State::Up) => Rank::Usual,
+            (Severity::Trivial, State::Up) => Rank::Trivial,
         };
         let (first, last) = finding.span();
         let answer = finding.answer(renderer);
@@ -132,8 +139,8 @@ impl Entry {
         Some(Self { answer: answer?, rank, first, last })
     }
 
-    fn of_match(timeline: &Timeline<'_>, found: Match<'_>) -> Self {
-        let Match { case, answer, anchor, first } = found;
+    fn from_match(timeline: &Timeline<'_>, found: Match<'_>) -> Self {
+        let Match { rule, answer, anchor, first } = found;
         let has_synced = || {
             let mut syncs = timeline
                 .episodes
@@ -142,22 +149,23 @@ impl Entry {
             let last = syncs.rfind(|it| timeline.server(it.first()) == timeline.server(anchor));
             last.and_then(Episode::success).is_some_and(|line| line > anchor)
         };
-        let rank = match (case.importance, case.family()) {
+        let rank = match (rule.importance, rule.family()) {
             (Importance::Lasting, _) => Rank::Lasting,
             (Importance::Major, "start" | "crash" | "save") => Rank::Broken,
             (Importance::Major, "copy" | "resync") if has_synced() => Rank::Recovered,
             (Importance::Major, _) => Rank::Ongoing,
-            (Importance::Minor, _) => Rank::Nuisance,
-            (Importance::Routine, _) => Rank::Usual,
+            (Importance::Minor, _) => Rank::Minor,
+            (Importance::Routine, _) => Rank::Trivial,
         };
         Self { answer, rank, first, last: anchor }
     }
 }
 
-/// The answers, what the reader came for first. Within a rank they keep their order, which has causes before
-/// their consequences; of several that are alike, one is enough.
-fn in_order(timeline: &Timeline<'_>, mut entries: Vec<Entry>) -> Vec<Answer> {
-    // The clocks of different servers may be hours apart, so the server's own log has to go on that long.
+/// Sorts the answers by rank, and drops repeats. The sort is stable, so causes stay before their
+/// consequences.
+fn sort_by_rank(timeline: &Timeline<'_>, mut entries: Vec<Entry>) -> Vec<Answer> {
+    // The clocks of different servers may be hours apart, so the server's own log must span the
+    // interval.
     let is_old = |own: &Entry| {
         let server = timeline.processes_of(timeline.server(own.last));
         let logged_until = server.map(|it| timeline.ms(it.last())).max().unwrap_or_default();
@@ -173,11 +181,11 @@ fn in_order(timeline: &Timeline<'_>, mut entries: Vec<Entry>) -> Vec<Answer> {
         entry.rank = entry.rank.max(Rank::Old);
     }
     entries.sort_by_key(|it| it.rank);
-    // Beside a failure, the timeline is the place for routine.
+    // If there is a failure, routine events appear only in the timeline.
     if entries.first().is_some_and(|it| it.rank <= Rank::Over) {
         entries.retain(|it| it.rank < Rank::Routine);
     }
-    // What is lost comes first, but an outage cannot wait for the restore.
+    // Data loss is reported first, but the advice for the outage is more urgent than a restore.
     if let [first, second, ..] = &mut entries[..]
         && (first.rank, second.rank) == (Rank::DataLoss, Rank::Down)
     {
@@ -190,10 +198,10 @@ fn in_order(timeline: &Timeline<'_>, mut entries: Vec<Entry>) -> Vec<Answer> {
 }
 
 /// Whether a line only warns of a setting of the machine, or of a server that a script did not reach yet.
-fn is_harmless(told: &LineGroup, report: &Report) -> bool {
-    let is_mild = |event: &Event| has_id(event, "advice.*|cli.unreachable|app.unreachable");
-    // A server goes on without an address that is optional.
-    let is_passed = |event: &Event| {
+fn is_harmless(group: &LineGroup, report: &Report) -> bool {
+    let is_warning = |event: &Event| has_id(event, "advice.*|cli.unreachable|app.unreachable");
+    // A server keeps running if it cannot bind an optional address.
+    let is_optional_address = |event: &Event| {
         event.id == "port.error"
             && report.events.iter().any(|it| {
                 it.id == "server.ready"
@@ -205,35 +213,35 @@ fn is_harmless(told: &LineGroup, report: &Report) -> bool {
     report
         .events
         .iter()
-        .any(|event| event.line == told.line && (is_mild(event) || is_passed(event)))
+        .any(|event| event.line == group.line && (is_warning(event) || is_optional_address(event)))
 }
 
-/// The latest of the known lines that matter most.
-fn weightiest(report: &Report) -> Option<&LineGroup> {
-    let of = |weight| report.groups.iter().rfind(|told| told.weight == weight);
-    [Weight::Bad, Weight::New, Weight::Step].into_iter().find_map(of)
+/// The latest known line of the highest weight.
+fn most_important_line(report: &Report) -> Option<&LineGroup> {
+    let latest = |weight| report.groups.iter().rfind(|group| group.weight == weight);
+    [Weight::Bad, Weight::New, Weight::Step].into_iter().find_map(latest)
 }
 
-fn proof(told: &LineGroup) -> Proof {
-    let who = told.who.first().cloned().unwrap_or_default();
-    Proof { who, at: told.at.clone(), number: told.number, line: told.line.clone() }
+fn proof(group: &LineGroup) -> Proof {
+    let who = group.who.first().cloned().unwrap_or_default();
+    Proof { who, at: group.at.clone(), number: group.number, line: group.line.clone() }
 }
 
-/// The weightiest line speaks for itself.
-fn without_diagnosis(
+/// An answer that only explains the most important line.
+fn fallback_answer(
     renderer: &Renderer<'_>,
     report: &Report,
-    bad: Option<&LineGroup>,
-    alarm: Option<&LineGroup>,
+    known_error: Option<&LineGroup>,
+    unknown_error: Option<&LineGroup>,
 ) -> Answer {
-    // With nothing else to tell, the line of a start script counts as much as a server's.
-    let alarm = alarm
+    // Without a diagnosis, an error of a startup script counts as much as a server's.
+    let unknown_error = unknown_error
         .or_else(|| report.unknown.iter().rfind(|it| RULE_SET.system_error(&it.line).is_some()));
-    let (message, told) = match (bad, report.unknown.last()) {
-        (Some(bad), _) => ("fallback-other", Some(bad)),
-        (None, _) if alarm.is_some() => ("fallback-alarming", alarm),
+    let (message, group) = match (known_error, report.unknown.last()) {
+        (Some(known_error), _) => ("fallback-other", Some(known_error)),
+        (None, _) if unknown_error.is_some() => ("fallback-alarming", unknown_error),
         (None, Some(unknown)) if report.groups.is_empty() => ("fallback-unknown", Some(unknown)),
-        (None, _) => ("fallback-routine", weightiest(report)),
+        (None, _) => ("fallback-routine", most_important_line(report)),
     };
     let id = message.trim_start_matches("fallback-");
     let sentence = |attribute: &str| Sentence {
@@ -243,16 +251,16 @@ fn without_diagnosis(
         proof: Vec::new(),
     };
     let (mut what, why, next) = (sentence("what"), sentence("why"), sentence("advice"));
-    if let Some(told) = told {
-        what.text = join_sentences(&what.text, &told.words);
-        what.proof.push(proof(told));
+    if let Some(group) = group {
+        what.text = join_sentences(&what.text, &group.words);
+        what.proof.push(proof(group));
     }
-    let lesson = told.map(|told| told.lesson.clone()).unwrap_or_default();
+    let lesson = group.map(|group| group.lesson.clone()).unwrap_or_default();
     let mut answer = Answer { id: id.into(), what, why, next, lesson, ..Answer::default() };
-    let line = told.filter(|_| id != "routine").map_or("", |told| &told.line);
-    if let Some(reason) = RULE_SET.system_error(line) {
-        answer.id = format!("{id}/{reason}");
-        renderer.apply_system_error(&mut answer, reason);
+    let line = group.filter(|_| id != "routine").map_or("", |group| &group.line);
+    if let Some(system_error) = RULE_SET.system_error(line) {
+        answer.id = format!("{id}/{system_error}");
+        renderer.apply_system_error(&mut answer, system_error);
     } else if let Some(topic) = RULE_SET.topic(line).filter(|_| id != "unknown") {
         answer.id = format!("{id}/{topic}");
         renderer.apply_topic(&mut answer, topic);

@@ -1,9 +1,9 @@
-//! Does a log have the lines that a diagnosis asks for?
+//! Parses and evaluates the conditions of rules.
 //!
-//! A clause is one condition, as `docs/writing-diagnoses.md` describes it: `before failure.failed anyone as down`.
-//! It is held against the events of a log, around the line that the diagnosis begins with: its anchor.
-//! Unless it says so, it takes no evidence from another run of the anchor's server, or from an episode that
-//! had succeeded before the anchor.
+//! A clause is one condition, such as `before failure.failed anyone as down`;
+//! `docs/writing-diagnoses.md` has the syntax. It searches the events around the *anchor*, the line
+//! that triggered the rule. By default it ignores other runs of the anchor's server, and episodes
+//! that succeeded before the anchor.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -19,39 +19,39 @@ use super::{
 };
 
 /// Lines further apart than this belong to different incidents, unless a clause says otherwise.
-const NEAR_S: i64 = 600;
-/// No server needs a terabyte in one piece.
-const HUGE: u128 = 1 << 40;
+const DEFAULT_WITHIN_S: i64 = 600;
+/// No server needs to allocate a terabyte at once.
+const HUGE_BYTES: u128 = 1 << 40;
 
-/// Where a clause looks, from the anchor.
+/// Where a clause searches, relative to the anchor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Side {
     /// At the anchor itself.
-    Here,
+    Anchor,
     Before,
     After,
     Near,
 }
 
-/// What follows from a line that is there.
+/// Whether a matching line has to exist.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Need {
-    Must,
-    MustNot,
-    /// It is quoted if it is there.
-    May,
-    /// It ends the trouble, which is then told only if there is nothing else to tell.
-    Ends,
+pub(super) enum Presence {
+    Required,
+    Forbidden,
+    /// The line is quoted if it exists.
+    Optional,
+    /// The line ends the problem, which is then reported only if there is nothing else to report.
+    EndsProblem,
 }
 
 /// Which lines of the anchor's server count as evidence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Scope {
-    /// Those of the same process, but not of episodes that had succeeded.
+    /// The lines of the same process, except those of episodes that have already succeeded.
     Current,
-    /// All of the same process.
+    /// All lines of the same process.
     Finished,
-    /// All.
+    /// The lines of all its processes.
     Restarts,
 }
 
@@ -60,22 +60,22 @@ enum Scope {
 #[serde(try_from = "String")]
 pub(super) struct Clause {
     pub(super) side: Side,
-    pub(super) need: Need,
-    /// With `*` at its end, an id stands for all that begin so.
+    pub(super) presence: Presence,
+    /// Event IDs. A trailing `*` matches any suffix.
     pub(super) ids: Vec<String>,
-    /// The ids of the anchors that it is for, written as `ids`; it finds nothing around others.
+    /// The clause finds lines only around anchors with these IDs (`a|b.*`).
     anchors: String,
     pub(super) tests: Vec<Test>,
-    pub(super) is_anyone: bool,
+    pub(super) is_any_server: bool,
     scope: Scope,
     within_s: Option<i64>,
-    /// The least time between it and the anchor.
+    /// The minimum time between a matching line and the anchor.
     pub(super) apart_s: Option<i64>,
-    /// The label of a line that it has to stand above in the text.
+    /// A matching line must be higher up in the text than the line with this label.
     above: Option<String>,
     pub(super) times: usize,
     pub(super) servers: usize,
-    /// Its lines have to be about at least this many different servers.
+    /// The matching lines must be about at least this many different servers.
     pub(super) subjects: usize,
     pub(super) label: String,
 }
@@ -83,37 +83,37 @@ pub(super) struct Clause {
 /// `why~refused|reset`, `who!=own.who`
 #[derive(Debug)]
 pub(super) struct Test {
-    pub(super) gap: String,
+    pub(super) capture: String,
     pub(super) is_negated: bool,
-    /// Whether `wanted` names a value of another line, rather than pieces of text.
+    /// Whether `expected` names a capture of another line, rather than listing substrings.
     pub(super) is_reference: bool,
-    pub(super) wanted: String,
+    pub(super) expected: String,
 }
 
-/// The events of a log, and where each id is among them.
+/// The events of a log, indexed by ID.
 #[derive(Debug)]
-pub(super) struct Log<'e> {
+pub(super) struct EventIndex<'e> {
     pub(super) events: &'e [Event],
     pub(super) timeline: &'e Timeline<'e>,
-    places: BTreeMap<&'e str, Vec<usize>>,
+    lines: BTreeMap<&'e str, Vec<usize>>,
 }
 
-/// The places of the lines that clauses have found, by their labels.
-pub(super) type Bound<'a> = Vec<(&'a str, usize)>;
+/// The lines that earlier clauses have found, with their labels.
+pub(super) type Bindings<'a> = Vec<(&'a str, usize)>;
 
-impl<'e> Log<'e> {
+impl<'e> EventIndex<'e> {
     pub(super) fn new(timeline: &'e Timeline<'e>) -> Self {
         let events = timeline.events;
-        let mut places: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-        for (place, event) in events.iter().enumerate() {
-            places.entry(&event.id).or_default().push(place);
+        let mut lines: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+        for (line, event) in events.iter().enumerate() {
+            lines.entry(&event.id).or_default().push(line);
         }
-        Self { events, timeline, places }
+        Self { events, timeline, lines }
     }
 
     /// The line with this label.
-    pub(super) fn labelled(&self, bound: &Bound<'_>, label: &str) -> Option<&'e Event> {
-        self.events.get(bound.iter().find(|(name, _)| *name == label)?.1)
+    pub(super) fn labelled(&self, bindings: &Bindings<'_>, label: &str) -> Option<&'e Event> {
+        self.events.get(bindings.iter().find(|(name, _)| *name == label)?.1)
     }
 }
 
@@ -137,14 +137,14 @@ impl TryFrom<String> for Clause {
         let (text, label) = text.split_once(" as ").unwrap_or((&text, ""));
         let mut words = text.split(' ');
         let verb = words.next().unwrap_or_default();
-        let (need, side) = match verb.split_once('-') {
-            Some(("no", side)) => (Need::MustNot, side),
-            Some(("show", side)) => (Need::May, side),
-            None if verb == "until" => (Need::Ends, "after"),
-            _ => (Need::Must, verb),
+        let (presence, side) = match verb.split_once('-') {
+            Some(("no", side)) => (Presence::Forbidden, side),
+            Some(("show", side)) => (Presence::Optional, side),
+            None if verb == "until" => (Presence::EndsProblem, "after"),
+            _ => (Presence::Required, verb),
         };
         let side = match side {
-            "see" | "is" => Side::Here,
+            "see" | "is" => Side::Anchor,
             "before" => Side::Before,
             "after" => Side::After,
             "near" => Side::Near,
@@ -152,16 +152,17 @@ impl TryFrom<String> for Clause {
         };
         let ids = words.next().ok_or(ParseClauseError::MissingIds)?;
         // The end of a problem may be anywhere in the rest of the log.
-        let is_bounded = matches!(need, Need::Must | Need::May) || side != Side::After;
+        let is_bounded =
+            matches!(presence, Presence::Required | Presence::Optional) || side != Side::After;
         let mut clause = Self {
             side,
-            need,
+            presence,
             ids: ids.split('|').map(String::from).collect(),
             anchors: "*".into(),
             tests: Vec::new(),
-            is_anyone: false,
+            is_any_server: false,
             scope: Scope::Current,
-            within_s: is_bounded.then_some(NEAR_S),
+            within_s: is_bounded.then_some(DEFAULT_WITHIN_S),
             apart_s: None,
             above: None,
             times: 1,
@@ -177,7 +178,7 @@ impl TryFrom<String> for Clause {
 impl Clause {
     fn parse_option(&mut self, word: &str) -> Result<(), ParseClauseError> {
         match word.split_once(['=', '~']) {
-            None if word == "anyone" => self.is_anyone = true,
+            None if word == "anyone" => self.is_any_server = true,
             None if word == "finished" => self.scope = Scope::Finished,
             None if word == "restarts" => self.scope = Scope::Restarts,
             None if word == "ever" => self.within_s = None,
@@ -189,104 +190,115 @@ impl Clause {
             Some(("above", label)) => self.above = Some(label.into()),
             Some(("times", times)) => self.times = times.parse()?,
             Some(("servers", servers)) => self.servers = servers.parse()?,
-            Some((gap, wanted)) => self.tests.push(Test {
-                gap: gap.trim_end_matches('!').into(),
-                is_negated: gap.ends_with('!'),
-                is_reference: word.as_bytes().get(gap.len()) == Some(&b'='),
-                wanted: wanted.into(),
+            Some((capture, expected)) => self.tests.push(Test {
+                capture: capture.trim_end_matches('!').into(),
+                is_negated: capture.ends_with('!'),
+                is_reference: word.as_bytes().get(capture.len()) == Some(&b'='),
+                expected: expected.into(),
             }),
         }
         Ok(())
     }
 
-    pub(super) fn names(&self, id: &str) -> bool {
-        self.ids.iter().any(|own| matches_id(own, id))
+    pub(super) fn matches_event(&self, id: &str) -> bool {
+        self.ids.iter().any(|id_pattern| matches_id(id_pattern, id))
     }
 
-    /// The places of all lines of its ids that pass its tests, in the order of time.
-    pub(super) fn candidates(&self, log: &Log<'_>, bound: &Bound<'_>) -> Vec<usize> {
-        let lists = log.places.iter().filter(|(id, _)| self.names(id));
-        let mut places: Vec<usize> = lists.flat_map(|(_, places)| places).copied().collect();
-        places.retain(|&place| log.events.get(place).is_some_and(|it| self.passes(it, log, bound)));
-        places.sort_unstable();
-        places
+    /// All lines that match the IDs and pass the tests, in chronological order.
+    pub(super) fn candidates(&self, log: &EventIndex<'_>, bindings: &Bindings<'_>) -> Vec<usize> {
+        let lists = log.lines.iter().filter(|(id, _)| self.matches_event(id));
+        let mut lines: Vec<usize> = lists.flat_map(|(_, lines)| lines).copied().collect();
+        lines.retain(|&line| log.events.get(line).is_some_and(|it| self.passes(it, log, bindings)));
+        lines.sort_unstable();
+        lines
     }
 
-    /// The lines that it finds around an anchor, the nearest first; none if they are too few.
-    pub(super) fn found(&self, log: &Log<'_>, anchor: usize, bound: &Bound<'_>) -> Vec<usize> {
-        let is_meant = |it: &&Event| self.anchors.split('|').any(|own| matches_id(own, &it.id));
-        let Some(first) = log.events.get(anchor).filter(is_meant) else { return Vec::new() };
-        if self.side == Side::Here {
-            let is_it = self.names(&first.id) && self.passes(first, log, bound);
-            return is_it.then_some(anchor).into_iter().collect();
+    /// The matching lines around an anchor, nearest first. Empty if there are too few.
+    pub(super) fn find_around(
+        &self,
+        log: &EventIndex<'_>,
+        anchor: usize,
+        bindings: &Bindings<'_>,
+    ) -> Vec<usize> {
+        let applies =
+            |it: &&Event| self.anchors.split('|').any(|id_pattern| matches_id(id_pattern, &it.id));
+        let Some(first) = log.events.get(anchor).filter(applies) else { return Vec::new() };
+        if self.side == Side::Anchor {
+            let is_match = self.matches_event(&first.id) && self.passes(first, log, bindings);
+            return is_match.then_some(anchor).into_iter().collect();
         }
-        let mut places = self.candidates(log, bound);
-        places.retain(|&place| {
-            let Some(event) = log.events.get(place) else { return false };
+        let mut lines = self.candidates(log, bindings);
+        lines.retain(|&line| {
+            let Some(event) = log.events.get(line) else { return false };
             let is_on_side = match self.side {
-                Side::Before => place < anchor,
-                Side::After => place > anchor,
-                Side::Near | Side::Here => true,
+                Side::Before => line < anchor,
+                Side::After => line > anchor,
+                Side::Near | Side::Anchor => true,
             };
             let apart = event.time_ms.zip(first.time_ms).map(|(a, b)| (a - b).abs() / 1000);
             let is_near = apart.zip(self.within_s).is_none_or(|(apart, limit)| apart <= limit);
             let is_far = self.apart_s.is_none_or(|least| apart.is_some_and(|apart| apart >= least));
-            let is_by = self.is_anyone || are_of_one(event, first);
+            let is_right_server = self.is_any_server || may_be_same_server(event, first);
             is_on_side
                 && is_near
                 && is_far
-                && is_by
-                && self.is_in_scope(log.timeline, place, anchor)
+                && is_right_server
+                && self.is_in_scope(log.timeline, line, anchor)
         });
-        places.sort_by_key(|place| place.abs_diff(anchor));
-        let events = || places.iter().filter_map(|&place| log.events.get(place));
-        let is_enough = places.len() >= self.times
-            && events().map(speaker).collect::<BTreeSet<_>>().len() >= self.servers
+        lines.sort_by_key(|line| line.abs_diff(anchor));
+        let events = || lines.iter().filter_map(|&line| log.events.get(line));
+        let is_enough = lines.len() >= self.times
+            && events().map(writer_key).collect::<BTreeSet<_>>().len() >= self.servers
             && events().map(subject).collect::<BTreeSet<_>>().len() >= self.subjects;
-        if is_enough { places } else { Vec::new() }
+        if is_enough { lines } else { Vec::new() }
     }
 
-    /// What ends trouble or rules a diagnosis out may come after a restart.
+    /// A line that ends a problem or rules out a diagnosis counts even after a restart.
     fn is_in_scope(&self, timeline: &Timeline<'_>, line: usize, anchor: usize) -> bool {
         let is_other_run = timeline.server(line) == timeline.server(anchor)
-            && !timeline.are_of_one_process(line, anchor);
-        match (self.need, self.scope) {
+            && !timeline.is_same_process(line, anchor);
+        match (self.presence, self.scope) {
             (_, Scope::Restarts) => true,
-            (Need::MustNot | Need::Ends, _) if self.side == Side::After => true,
-            (Need::MustNot | Need::Ends, _) | (_, Scope::Finished) => !is_other_run,
+            (Presence::Forbidden | Presence::EndsProblem, _) if self.side == Side::After => true,
+            (Presence::Forbidden | Presence::EndsProblem, _) | (_, Scope::Finished) => {
+                !is_other_run
+            }
             (_, Scope::Current) => !is_other_run && !timeline.had_finished(line, anchor),
         }
     }
 
-    fn passes(&self, event: &Event, log: &Log<'_>, bound: &Bound<'_>) -> bool {
-        let below = self.above.as_ref().and_then(|label| log.labelled(bound, label));
+    fn passes(&self, event: &Event, log: &EventIndex<'_>, bindings: &Bindings<'_>) -> bool {
+        let below = self.above.as_ref().and_then(|label| log.labelled(bindings, label));
         if below.is_some_and(|below| below.number <= event.number) {
             return false;
         }
         self.tests.iter().all(|test| {
-            let stamp = match test.gap.as_str() {
+            let stamp = match test.capture.as_str() {
                 "role" => event.role.map(String::from),
                 "process" => event.pid.map(|pid| pid.to_string()),
                 _ => None,
             };
-            let value = match test.gap.as_str() {
+            let value = match test.capture.as_str() {
                 "line" => Some(event.line.as_str()),
                 "role" | "process" => stamp.as_deref(),
-                gap => event.value(gap),
+                capture => event.value(capture),
             };
             let holds = value.is_some_and(|value| {
                 if test.is_reference {
-                    let (label, gap) = test.wanted.split_once('.').unwrap_or(("", &test.wanted));
-                    let other = log.labelled(bound, label).and_then(|other| other.value(gap));
-                    other.map(pattern::short) == Some(pattern::short(value))
+                    let (label, capture) =
+                        test.expected.split_once('.').unwrap_or(("", &test.expected));
+                    let other =
+                        log.labelled(bindings, label).and_then(|other| other.value(capture));
+                    other.map(pattern::abbreviate) == Some(pattern::abbreviate(value))
                 } else {
                     let value = value.to_ascii_lowercase().replace(' ', "_");
-                    test.wanted.split('|').any(|piece| match piece {
+                    test.expected.split('|').any(|alternative| match alternative {
                         "@public" => is_public(&value),
-                        "@huge" => value.parse().is_ok_and(|bytes: u128| bytes >= HUGE),
-                        _ => piece
-                            .strip_prefix('^')
-                            .map_or_else(|| value.contains(piece), |head| value.starts_with(head)),
+                        "@huge" => value.parse().is_ok_and(|bytes: u128| bytes >= HUGE_BYTES),
+                        _ => alternative.strip_prefix('^').map_or_else(
+                            || value.contains(alternative),
+                            |head| value.starts_with(head),
+                        ),
                     })
                 }
             });
@@ -295,10 +307,10 @@ impl Clause {
     }
 }
 
-/// Whether `ip:port` is on the internet, rather than in somebody's own network.
+/// Whether `ip:port` is a public internet address.
 fn is_public(addr: &str) -> bool {
     let ip = addr.split(':').next().and_then(|ip| ip.parse::<Ipv4Addr>().ok());
-    // Container networks take all of 172 and of 100 as if they were private.
+    // Container networks use all of 172/8 and 100/8 as if they were private.
     ip.is_some_and(|ip| {
         !matches!(
             ip.octets(),
@@ -307,18 +319,18 @@ fn is_public(addr: &str) -> bool {
     })
 }
 
-/// Whether nothing says that two servers wrote these lines.
-pub(super) fn are_of_one(a: &Event, b: &Event) -> bool {
+/// Whether both lines may come from the same server.
+pub(super) fn may_be_same_server(a: &Event, b: &Event) -> bool {
     a.who == b.who && (a.writer == b.writer || a.writer == 0 || b.writer == 0)
 }
 
 /// The server that a line is about.
 pub(super) fn subject(event: &Event) -> &str {
-    event.value("who").map_or("", pattern::short)
+    event.value("who").map_or("", pattern::abbreviate)
 }
 
-/// What tells the writer of a line from others: its name, or else its number or its process.
-pub(super) fn speaker(event: &Event) -> (&str, u32, Option<u32>) {
+/// Identifies the writer of a line by its name, or else by its number or its PID.
+pub(super) fn writer_key(event: &Event) -> (&str, u32, Option<u32>) {
     match (event.who.as_str(), event.writer) {
         ("", 0) => ("", 0, event.pid),
         ("", writer) => ("", writer, None),

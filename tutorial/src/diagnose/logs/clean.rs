@@ -1,9 +1,9 @@
-//! What did a line look like before terminals, web pages and editors had it?
+//! Undoes the changes that terminals, web pages and editors make to a line.
 //!
-//! Colours, bold marks and the escapes of Markdown and HTML go; curly quotes become straight; any run of
-//! blanks becomes one; control characters never get further than this file.
+//! Colours, bold markers, Markdown and HTML escapes and control characters are removed. Curly
+//! quotes become straight, and a run of whitespace becomes one space.
 
-/// How the escape character is spelled by those who cannot show it.
+/// How programs print the escape character as text.
 const ESCAPES: [&str; 9] =
     ["←", "^[", "\\e", "\\033", "\\x1b", "\\u001b", "#033", "ESC", "\u{241b}"];
 const ENTITIES: [(&str, char); 8] = [
@@ -16,10 +16,10 @@ const ENTITIES: [(&str, char); 8] = [
     ("&nbsp;", ' '),
     ("<br>", ' '),
 ];
-/// Tags of HTML that people put around lines.
+/// HTML tags that people put around lines.
 const TAGS: [&str; 6] = ["code>", "pre>", "strong>", "em>", "p>", "details>"];
-/// No sequence for a colour is longer.
-const SEQUENCE: usize = 24;
+/// The maximum length of a colour sequence.
+const SEQUENCE_BYTES: usize = 24;
 
 pub(crate) fn clean(line: &str) -> String {
     // A spreadsheet puts a whole line into one cell, and doubles the quotes in it.
@@ -31,22 +31,22 @@ pub(crate) fn clean(line: &str) -> String {
     let mut out = String::with_capacity(line.len());
     let mut rest = line;
     loop {
-        let (plain, odd) = rest.split_at(plain_len(rest.as_bytes()));
+        let (plain, special) = rest.split_at(plain_len(rest.as_bytes()));
         out.push_str(if out.is_empty() || out.ends_with(' ') { plain.trim_start() } else { plain });
-        let Some(next) = odd.chars().next() else { break };
-        let (taken, put) = replace(odd, next, &mut out);
-        match put {
+        let Some(next) = special.chars().next() else { break };
+        let (consumed, replacement) = replace(special, next, &mut out);
+        match replacement {
             Some(' ') if out.is_empty() || out.ends_with(' ') => {}
             Some(c) => out.push(c),
             None => {}
         }
-        rest = odd.get(taken..).unwrap_or_default();
+        rest = special.get(consumed..).unwrap_or_default();
     }
     out.truncate(out.trim_end().len());
     out
 }
 
-/// How many bytes at the beginning stay as they are.
+/// The length of the prefix that needs no change.
 fn plain_len(bytes: &[u8]) -> usize {
     let (mut at, mut before) = (0, 0);
     while at < bytes.len() {
@@ -60,19 +60,21 @@ fn plain_len(bytes: &[u8]) -> usize {
     at
 }
 
-/// How many bytes of `odd` go, and what comes in their place.
-fn replace(odd: &str, next: char, out: &mut String) -> (usize, Option<char>) {
-    let bytes = odd.as_bytes();
-    let put = match next {
-        '\x1b' => return (1 + bytes.get(1..).and_then(sequence).unwrap_or(0), None),
-        '[' => match sequence(bytes).filter(|&len| len > 2 && bytes.get(len - 1) == Some(&b'm')) {
-            Some(len) => {
-                let before = ESCAPES.iter().find_map(|escape| out.strip_suffix(escape));
-                out.truncate(before.unwrap_or(out).len());
-                return (len, None);
+/// Returns the number of bytes of `special` to consume, and their replacement.
+fn replace(special: &str, next: char, out: &mut String) -> (usize, Option<char>) {
+    let bytes = special.as_bytes();
+    let replacement = match next {
+        '\x1b' => return (1 + bytes.get(1..).and_then(sequence_len).unwrap_or(0), None),
+        '[' => {
+            match sequence_len(bytes).filter(|&len| len > 2 && bytes.get(len - 1) == Some(&b'm')) {
+                Some(len) => {
+                    let before = ESCAPES.iter().find_map(|escape| out.strip_suffix(escape));
+                    out.truncate(before.unwrap_or(out).len());
+                    return (len, None);
+                }
+                None => Some('['),
             }
-            None => Some('['),
-        },
+        }
         '\\' if bytes.get(1).is_some_and(|b| b"*#_<>[]-+.()!|".contains(b)) => None,
         '*' => match bytes.iter().take(4).take_while(|&&b| b == b'*').count() {
             2 => return (2, None),
@@ -81,8 +83,8 @@ fn replace(odd: &str, next: char, out: &mut String) -> (usize, Option<char>) {
                 return (stars, None);
             }
         },
-        '<' if let Some(len) = tag(odd) => return (len, None),
-        '&' | '<' => match ENTITIES.iter().find(|(name, _)| odd.starts_with(name)) {
+        '<' if let Some(len) = tag_len(special) => return (len, None),
+        '&' | '<' => match ENTITIES.iter().find(|(name, _)| special.starts_with(name)) {
             Some((name, c)) => return (name.len(), Some(*c)),
             None => Some(next),
         },
@@ -102,19 +104,20 @@ fn replace(odd: &str, next: char, out: &mut String) -> (usize, Option<char>) {
         _ if next.is_control() => None,
         _ => Some(next),
     };
-    (next.len_utf8(), put)
+    (next.len_utf8(), replacement)
 }
 
-/// The length of `[1;31m` and its kin.
-fn sequence(bytes: &[u8]) -> Option<usize> {
+/// The length of an ANSI sequence such as `[1;31m`.
+fn sequence_len(bytes: &[u8]) -> Option<usize> {
     let inner = bytes.strip_prefix(b"[")?;
-    let end = inner.iter().take(SEQUENCE).position(|b| !matches!(b, b'0'..=b'9' | b';' | b'?'))?;
+    let end =
+        inner.iter().take(SEQUENCE_BYTES).position(|b| !matches!(b, b'0'..=b'9' | b';' | b'?'))?;
     inner.get(end)?.is_ascii_alphabetic().then_some(end + 2)
 }
 
-/// The length of the tag that `odd` begins with.
-fn tag(odd: &str) -> Option<usize> {
-    let name = odd.strip_prefix("</").or_else(|| odd.strip_prefix('<'))?;
-    let behind = TAGS.iter().find_map(|tag| name.strip_prefix(tag))?;
-    Some(odd.len() - behind.len())
+/// The length of the tag that `special` begins with.
+fn tag_len(special: &str) -> Option<usize> {
+    let name = special.strip_prefix("</").or_else(|| special.strip_prefix('<'))?;
+    let after = TAGS.iter().find_map(|tag_len| name.strip_prefix(tag_len))?;
+    Some(special.len() - after.len())
 }

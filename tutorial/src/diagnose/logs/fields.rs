@@ -1,14 +1,15 @@
-//! What does a record of JSON or logfmt hold?
+//! Extracts a log line from a JSON or logfmt record.
 //!
-//! Docker, journald, collectors of logs and Valkey itself wrap a line in a record with named fields. They
-//! are looked for by name, not parsed: people paste records that are cut, indented or behind a prefix.
+//! Docker, journald, log collectors and Valkey itself wrap a line in a record with named fields.
+//! The fields are searched for by name instead of parsed, because pasted records may be truncated,
+//! indented or prefixed.
 
 use super::time::{self, Time};
 
-const MESSAGES: [&str; 8] =
+const MESSAGE_FIELDS: [&str; 8] =
     ["log", "message", "MESSAGE", "msg", "line", "textPayload", "_raw", "body"];
-/// What tells servers apart best comes first.
-const SPEAKERS: [&str; 10] = [
+/// The fields that name a server, the most specific first.
+const SERVER_FIELDS: [&str; 10] = [
     "pod_name",
     "pod",
     "container_name",
@@ -20,7 +21,7 @@ const SPEAKERS: [&str; 10] = [
     "instance",
     "service",
 ];
-const TIMES: [&str; 4] = ["timestamp", "time", "@timestamp", "ts"];
+const TIME_FIELDS: [&str; 4] = ["timestamp", "time", "@timestamp", "ts"];
 
 /// A line in a record.
 #[derive(Debug)]
@@ -38,7 +39,7 @@ pub(super) fn record(line: &str) -> Option<Record> {
         return None;
     }
     let any = |names: &[&str]| names.iter().find_map(|name| field(line, name));
-    let message = any(&MESSAGES)?;
+    let message = any(&MESSAGE_FIELDS)?;
     let role = field(line, "role").and_then(|role| match role.as_bytes() {
         [b'm' | b'p', ..] => Some('M'),
         [b's', b'e', ..] => Some('X'),
@@ -46,40 +47,40 @@ pub(super) fn record(line: &str) -> Option<Record> {
         [b'R', ..] => Some('C'),
         _ => None,
     });
-    let time = any(&TIMES).and_then(|text| time::within(&text));
+    let time = any(&TIME_FIELDS).and_then(|text| time::find(&text));
     let pid = any(&["pid", "_PID"]).and_then(|pid| pid.parse().ok());
-    Some(Record { message, who: any(&SPEAKERS), time, pid, role })
+    Some(Record { message, who: any(&SERVER_FIELDS), time, pid, role })
 }
 
-/// The value behind `"name":` or `name=`, unless that is another record.
+/// The value after `"name":` or `name=`, unless that is another record.
 fn field(line: &str, name: &str) -> Option<String> {
     if !line.contains(name) {
         return None;
     }
     line.match_indices(name).find_map(|(at, _)| {
-        let behind = line.get(at + name.len()..)?;
+        let after = line.get(at + name.len()..)?;
         let value = match line.get(..at)?.bytes().next_back() {
             Some(b'"' | b'.') => {
-                behind.strip_prefix('"')?.trim_start().strip_prefix(':')?.trim_start()
+                after.strip_prefix('"')?.trim_start().strip_prefix(':')?.trim_start()
             }
-            Some(b' ') | None => behind.strip_prefix('=')?,
+            Some(b' ') | None => after.strip_prefix('=')?,
             Some(_) => return None,
         };
         match value.strip_prefix('"') {
-            Some(quoted) => Some(unescaped(quoted)),
+            Some(quoted) => Some(unescape(quoted)),
             None if value.starts_with(['{', '[']) => None,
             None => value.split([' ', ',', '}']).next().map(String::from),
         }
     })
 }
 
-/// A string up to its closing quote.
-fn unescaped(mut rest: &str) -> String {
+/// Unescapes a string up to its closing quote.
+fn unescape(mut rest: &str) -> String {
     let mut out = String::new();
     while let Some(at) = rest.bytes().position(|b| b == b'"' || b == b'\\') {
-        let (plain, odd) = rest.split_at(at);
+        let (plain, special) = rest.split_at(at);
         out.push_str(plain);
-        let mut chars = odd.chars();
+        let mut chars = special.chars();
         let (Some('\\'), Some(escaped)) = (chars.next(), chars.next()) else { return out };
         rest = chars.as_str();
         let code = rest.get(..4).and_then(|hex| u32::from_str_radix(hex, 16).ok());

@@ -1,21 +1,24 @@
-//! Where does a line end, in bytes that come in pieces?
+//! Decodes a stream of bytes and splits it into lines.
 //!
-//! The first bytes tell UTF-16, with or without its mark, from everything else, which is taken for UTF-8. A
-//! line ends with LF, CR or both. Zero bytes are dropped: they are holes that a rotation left, or ASCII in
-//! UTF-16 that was appended to another file. Where the pieces were cut makes no difference.
+//! UTF-16 is detected from the first bytes, with or without a byte order mark. Everything else is
+//! read as UTF-8. A line ends with LF, CR or both. Zero bytes are dropped: they are holes from log
+//! rotation, or UTF-16 that was appended to another file. Chunk boundaries do not affect the
+//! result.
 
 use super::Refusal;
 
-/// Of a longer line only so much is read. Servers cut their own lines at 1 KB; this leaves room for a few
-/// hundred of them whose line ends were lost.
+/// Longer lines are truncated. Servers limit their own lines to 1 KB, so a few hundred typical ones
+/// fit if their line breaks were lost.
 const LINE_BYTES: usize = 64 * 1024;
-/// So many bytes tell the encoding, also behind a title in Chinese.
-const SNIFFED: usize = 256;
-/// Binary data has a control character in about every tenth byte. Text with more than one in so many is none.
+/// Enough bytes to detect the encoding, even after a title in Chinese.
+const SNIFF_BYTES: usize = 256;
+/// Input is binary if more than one in this many bytes is a control character. Random data has
+/// about one in ten.
 const CONTROL_RATIO: usize = 25;
-/// So many are forgiven: a log may quote a client's bytes, or have a damaged block.
+/// This many control characters are always allowed: a log may quote a client's bytes, or have a
+/// damaged block.
 const CONTROL_MIN: usize = 64;
-/// How archives begin: gzip, zip, xz, zstd, bzip2.
+/// The magic numbers of gzip, zip, xz, zstd and bzip2.
 const ARCHIVES: [&[u8]; 5] =
     [b"\x1f\x8b", b"PK\x03\x04", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd", b"BZh9"];
 
@@ -29,7 +32,7 @@ enum Encoding {
     Archive,
 }
 
-/// A line without its end.
+/// A line without its line break.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Line<'t> {
     pub(crate) text: &'t str,
@@ -38,62 +41,62 @@ pub(crate) struct Line<'t> {
     pub(crate) is_cut: bool,
 }
 
-/// One file on its way to becoming lines.
+/// Splits one file into lines.
 #[derive(Debug, Default)]
 pub(crate) struct LineSplitter {
     encoding: Encoding,
     /// Bytes that cannot be decoded yet.
-    waiting: Vec<u8>,
+    undecoded: Vec<u8>,
     line: Vec<u8>,
-    ended: u64,
+    line_count: u64,
     is_after_cr: bool,
     is_skipping: bool,
-    /// How many bytes were decoded, and how many of them no text has.
+    /// The number of decoded bytes, and of control characters among them.
     bytes: usize,
     controls: usize,
     is_binary: bool,
 }
 
 impl LineSplitter {
-    /// Why reading on is useless, if it is.
+    /// The reason to reject the file, if any.
     pub(super) fn refusal(&self) -> Option<Refusal> {
         let compressed = (self.encoding == Encoding::Archive).then_some(Refusal::Compressed);
         compressed.or(self.is_binary.then_some(Refusal::NotText))
     }
 
-    pub(crate) fn feed(&mut self, bytes: &[u8], each: &mut dyn FnMut(Line<'_>)) {
-        for piece in bytes.chunks(LINE_BYTES) {
-            self.waiting.extend_from_slice(piece);
-            if self.encoding != Encoding::NotYetKnown || self.waiting.len() >= SNIFFED {
-                self.decode(each);
+    pub(crate) fn feed(&mut self, bytes: &[u8], on_line: &mut dyn FnMut(Line<'_>)) {
+        for chunk in bytes.chunks(LINE_BYTES) {
+            self.undecoded.extend_from_slice(chunk);
+            if self.encoding != Encoding::NotYetKnown || self.undecoded.len() >= SNIFF_BYTES {
+                self.decode(on_line);
             }
         }
     }
 
-    pub(crate) fn finish(&mut self, each: &mut dyn FnMut(Line<'_>)) {
-        self.decode(each);
-        self.split(b"\n", each);
+    pub(crate) fn finish(&mut self, on_line: &mut dyn FnMut(Line<'_>)) {
+        self.decode(on_line);
+        self.split(b"\n", on_line);
     }
 
-    fn decode(&mut self, each: &mut dyn FnMut(Line<'_>)) {
-        let bytes = core::mem::take(&mut self.waiting);
+    fn decode(&mut self, on_line: &mut dyn FnMut(Line<'_>)) {
+        let bytes = core::mem::take(&mut self.undecoded);
         if self.encoding == Encoding::NotYetKnown {
-            self.encoding = sniff(bytes.get(..SNIFFED).unwrap_or(&bytes));
+            self.encoding = sniff(bytes.get(..SNIFF_BYTES).unwrap_or(&bytes));
         }
         let unit = match self.encoding {
             Encoding::NotYetKnown | Encoding::Archive => return,
-            Encoding::Utf8 => return self.split(&bytes, each),
+            Encoding::Utf8 => return self.split(&bytes, on_line),
             Encoding::Utf16Le => u16::from_le_bytes,
             Encoding::Utf16Be => u16::from_be_bytes,
         };
         let mut units: Vec<u16> = bytes.as_chunks().0.iter().map(|pair| unit(*pair)).collect();
-        // The first half of a pair waits for the second.
+        // Keep a high surrogate until its low surrogate arrives.
         units.pop_if(|last| (0xd800..0xdc00).contains(last));
-        self.waiting = bytes.get(units.len() * 2..).unwrap_or_default().to_vec();
-        self.split(String::from_utf16_lossy(&units).as_bytes(), each);
+        self.undecoded = bytes.get(units.len() * 2..).unwrap_or_default().to_vec();
+        self.split(String::from_utf16_lossy(&units).as_bytes(), on_line);
     }
 
-    fn split(&mut self, mut bytes: &[u8], each: &mut dyn FnMut(Line<'_>)) {
+    fn split(&mut self, mut bytes: &[u8], on_line: &mut dyn FnMut(Line<'_>)) {
         while !bytes.is_empty() && !self.is_binary {
             let mut end = 0;
             while end < bytes.len() && !matches!(bytes[end], b'\n' | b'\r' | 0) {
@@ -105,32 +108,32 @@ impl LineSplitter {
                 end += 1;
             }
             self.bytes += end;
-            let (piece, rest) = bytes.split_at(end);
-            self.is_after_cr &= piece.is_empty();
+            let (chunk, rest) = bytes.split_at(end);
+            self.is_after_cr &= chunk.is_empty();
             if !self.is_skipping {
-                let room = LINE_BYTES - self.line.len();
-                self.line.extend_from_slice(piece.get(..room).unwrap_or(piece));
-                self.is_skipping = piece.len() > room;
+                let capacity = LINE_BYTES - self.line.len();
+                self.line.extend_from_slice(chunk.get(..capacity).unwrap_or(chunk));
+                self.is_skipping = chunk.len() > capacity;
                 if self.is_skipping {
-                    self.hand_over(each);
+                    self.emit(on_line);
                 }
             }
-            let Some((&sign, rest)) = rest.split_first() else { return };
-            if sign != 0 {
-                if !(sign == b'\n' && self.is_after_cr) {
-                    self.hand_over(each);
-                    self.ended += 1;
+            let Some((&terminator, rest)) = rest.split_first() else { return };
+            if terminator != 0 {
+                if !(terminator == b'\n' && self.is_after_cr) {
+                    self.emit(on_line);
+                    self.line_count += 1;
                 }
-                (self.is_after_cr, self.is_skipping) = (sign == b'\r', false);
+                (self.is_after_cr, self.is_skipping) = (terminator == b'\r', false);
             }
             bytes = rest;
         }
     }
 
-    fn hand_over(&mut self, each: &mut dyn FnMut(Line<'_>)) {
+    fn emit(&mut self, on_line: &mut dyn FnMut(Line<'_>)) {
         if !self.line.is_empty() {
             let text = String::from_utf8_lossy(&self.line);
-            each(Line { text: &text, number: self.ended + 1, is_cut: self.is_skipping });
+            on_line(Line { text: &text, number: self.line_count + 1, is_cut: self.is_skipping });
             self.line.clear();
         }
     }

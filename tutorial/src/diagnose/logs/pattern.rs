@@ -1,134 +1,135 @@
 //! Matches a log line against a pattern, and captures its placeholders.
 //!
-//! A form is a line with names in braces where lines of its kind differ: `Cluster state changed: {state}`.
-//! Each piece of text between two gaps is looked for from where the last one ended, and never again, so
-//! a line costs its length, whatever is in it.
+//! A pattern is a line with placeholders in braces: `Cluster state changed: {state}`. Matching
+//! never backtracks, so it takes linear time on any input.
 
-/// Characters of a node's ID.
-const ID: usize = 40;
-/// So many of them are enough to know it again.
-const ID_SHOWN: usize = 8;
-/// A form with less text of its own also fits sentences that no server wrote.
-const TELLING: usize = 14;
-/// What is left of a line that was cut short has to be so long, to be no other line.
-const STUMP: usize = 32;
-/// The same behind a server's stamp.
-const STAMPED_STUMP: usize = 20;
-/// What stands in a gap that was cut off.
-const CUT: &str = "…";
+/// The length of a node ID.
+const ID_LEN: usize = 40;
+/// This prefix of a node ID is enough to recognise it.
+const SHORT_ID_LEN: usize = 8;
+/// A pattern with less literal text also matches sentences that no server wrote.
+const DISTINCTIVE_LEN: usize = 14;
+/// A truncated line must be this long to be unambiguous.
+const TRUNCATED_LEN_MIN: usize = 32;
+/// The same limit for a line that has a server's stamp.
+const STAMPED_TRUNCATED_LEN_MIN: usize = 20;
+/// The value of a placeholder that was truncated.
+const ELLIPSIS: &str = "…";
 
-/// What stands in the gaps, by their names.
+/// The name and the value of each placeholder.
 pub(super) type Captures<'f, 't> = Vec<(&'f str, &'t str)>;
 
-/// A form, taken apart.
+/// A parsed pattern.
 #[derive(Debug)]
 pub(super) struct Pattern<'f> {
-    /// The text before the first gap.
+    /// The literal text before the first placeholder.
     pub(super) head: &'f str,
-    /// Each gap, with the text behind it.
+    /// Each placeholder's name, with the literal text after it.
     pub(super) rest: Vec<(&'f str, &'f str)>,
-    /// Whether it has so much text that it can be believed anywhere.
+    /// Whether there is enough literal text to trust a match in any context.
     pub(super) is_distinctive: bool,
 }
 
 impl<'f> Pattern<'f> {
-    pub(super) fn new(form: &'f str) -> Self {
-        let mut pieces = form.split(['{', '}']);
-        let head = pieces.next().unwrap_or_default();
-        let rest: Vec<_> = core::iter::from_fn(|| pieces.next().zip(pieces.next())).collect();
-        let text = head.len() + rest.iter().map(|(_, piece)| piece.len()).sum::<usize>();
-        Self { head, rest, is_distinctive: text >= TELLING }
+    pub(super) fn new(pattern: &'f str) -> Self {
+        let mut parts = pattern.split(['{', '}']);
+        let head = parts.next().unwrap_or_default();
+        let rest: Vec<_> = core::iter::from_fn(|| parts.next().zip(parts.next())).collect();
+        let text = head.len() + rest.iter().map(|(_, literal)| literal.len()).sum::<usize>();
+        Self { head, rest, is_distinctive: text >= DISTINCTIVE_LEN }
     }
 
-    /// Its gaps, if `text` has this form from end to end.
+    /// The captures, if the pattern matches all of `text`.
     pub(super) fn captures<'t>(&self, text: &'t str) -> Option<Captures<'f, 't>> {
         let rest = text.strip_prefix(self.head)?;
         let Some(((name, last), before)) = self.rest.split_last() else {
             return rest.is_empty().then(Vec::new);
         };
-        let (mut gaps, rest) = walk(before, rest.strip_suffix(last)?)?;
-        gaps.push((name, rest));
-        Some(gaps)
+        let (mut captures, rest) = capture_all(before, rest.strip_suffix(last)?)?;
+        captures.push((name, rest));
+        Some(captures)
     }
 
-    /// The same for a line that has lost its full stop, or has a remark or another column behind it.
+    /// Like [`Self::captures`], but allows a missing full stop, and a remark or another column at
+    /// the end.
     pub(super) fn captures_loose<'t>(&self, text: &'t str) -> Option<Captures<'f, 't>> {
-        let bare = |piece: &'f str| piece.trim_end_matches(['.', '!', ' ']);
+        let trim = |literal: &'f str| literal.trim_end_matches(['.', '!', ' ']);
         let ends = |rest: &str| !rest.starts_with(char::is_alphanumeric);
         let Some(((name, last), before)) = self.rest.split_last() else {
-            return ends(text.strip_prefix(bare(self.head))?).then(Vec::new);
+            return ends(text.strip_prefix(trim(self.head))?).then(Vec::new);
         };
-        let (mut gaps, rest) = walk(before, text.strip_prefix(self.head)?)?;
-        let end = if bare(last).is_empty() { rest.len() } else { rest.find(bare(last))? };
-        gaps.push((name, rest.get(..end)?));
-        Some(gaps)
+        let (mut captures, rest) = capture_all(before, text.strip_prefix(self.head)?)?;
+        let end = if trim(last).is_empty() { rest.len() } else { rest.find(trim(last))? };
+        captures.push((name, rest.get(..end)?));
+        Some(captures)
     }
 
-    /// Whether `text` is the beginning of this form, which a narrow window has cut.
+    /// Whether `text` is the start of this pattern, as cut off by a narrow terminal.
     pub(super) fn begins_with(&self, text: &str) -> bool {
-        let stump = text.trim_end_matches(['.', '…', '>', ' ']);
-        stump.len() >= STUMP && self.head.starts_with(stump)
+        let prefix = text.trim_end_matches(['.', '…', '>', ' ']);
+        prefix.len() >= TRUNCATED_LEN_MIN && self.head.starts_with(prefix)
     }
 
-    /// Its gaps, and how much of its own text is there, if `text` is this form cut short.
+    /// Matches a truncated line. Returns the length of the matched literal text, and the captures.
     pub(super) fn captures_truncated<'t>(
         &self,
         text: &'t str,
     ) -> Option<(usize, Captures<'f, 't>)> {
         let text = text.trim_end_matches(['.', '…', ' ']);
-        let is_in_head = text.len() >= STAMPED_STUMP && self.head.starts_with(text);
+        let is_in_head = text.len() >= STAMPED_TRUNCATED_LEN_MIN && self.head.starts_with(text);
         let mut rest = if is_in_head { "" } else { text.strip_prefix(self.head)? };
-        let (mut own, mut gaps) = (text.len() - rest.len(), Vec::new());
-        for (name, piece) in &self.rest {
-            if let Some((value, behind)) = rest.split_once(piece).filter(|_| !piece.is_empty()) {
-                gaps.push((*name, value));
-                (own, rest) = (own + piece.len(), behind);
+        let (mut matched_len, mut captures) = (text.len() - rest.len(), Vec::new());
+        for (name, literal) in &self.rest {
+            if let Some((value, after)) = rest.split_once(literal).filter(|_| !literal.is_empty()) {
+                captures.push((*name, value));
+                (matched_len, rest) = (matched_len + literal.len(), after);
                 continue;
             }
-            // Several words before the cut could be any sentence that begins alike.
-            let (value, begun) = rest.split_at(rest.find(' ').unwrap_or(rest.len()));
-            if !piece.starts_with(begun) {
+            // The last capture must be one word, or any sentence with the same start would match.
+            let (value, partial) = rest.split_at(rest.find(' ').unwrap_or(rest.len()));
+            if !literal.starts_with(partial) {
                 return None;
             }
-            gaps.push((*name, if begun.is_empty() { CUT } else { value }));
-            (own, rest) = (own + begun.len(), "");
+            captures.push((*name, if partial.is_empty() { ELLIPSIS } else { value }));
+            (matched_len, rest) = (matched_len + partial.len(), "");
         }
-        (rest.is_empty() && own >= TELLING).then_some((own, gaps))
+        (rest.is_empty() && matched_len >= DISTINCTIVE_LEN).then_some((matched_len, captures))
     }
 }
 
-/// The gaps before each of these pieces, and what is left behind the last.
-fn walk<'f, 't>(
-    pieces: &[(&'f str, &str)],
+/// Captures the text before each literal, and returns the remainder after the last one.
+fn capture_all<'f, 't>(
+    parts: &[(&'f str, &str)],
     mut rest: &'t str,
 ) -> Option<(Captures<'f, 't>, &'t str)> {
-    let mut gaps = Vec::new();
-    for (name, piece) in pieces {
-        // Saying no is much quicker than finding where.
-        if !rest.contains(piece) {
+    let mut captures = Vec::new();
+    for (name, literal) in parts {
+        // `contains` rejects a line much faster than `split_once` does.
+        if !rest.contains(literal) {
             return None;
         }
-        let (value, behind) = rest.split_once(piece)?;
-        gaps.push((*name, value));
-        rest = behind;
+        let (value, after) = rest.split_once(literal)?;
+        captures.push((*name, value));
+        rest = after;
     }
-    Some((gaps, rest))
+    Some((captures, rest))
 }
 
 /// The node ID that a value begins with.
 pub(super) fn node_id(value: &str) -> Option<&str> {
-    value.get(..ID).filter(|id| id.bytes().all(|b| b.is_ascii_hexdigit()))
+    value.get(..ID_LEN).filter(|id| id.bytes().all(|b| b.is_ascii_hexdigit()))
 }
 
-/// A value for reading: of an ID its beginning, and not what newer servers put behind it.
-pub(super) fn short(value: &str) -> &str {
+/// Shortens a value for display: a node ID is abbreviated, without the name that newer servers
+/// append.
+pub(super) fn abbreviate(value: &str) -> &str {
     // A whole line of nodes.conf begins with an ID, too.
     let id = node_id(value).filter(|_| !value.contains('@'));
-    id.and_then(|id| id.get(..ID_SHOWN)).unwrap_or_else(|| value.trim_end_matches(['.', ',']))
+    id.and_then(|id| id.get(..SHORT_ID_LEN)).unwrap_or_else(|| value.trim_end_matches(['.', ',']))
 }
 
-/// At most so many bytes of a text, and a sign if there were more.
-pub(super) fn clipped(text: &str, limit: usize) -> String {
+/// Truncates a text to `limit` bytes, and marks the cut with an ellipsis.
+pub(super) fn truncate(text: &str, limit: usize) -> String {
     match text.get(..text.floor_char_boundary(limit)) {
         Some(head) if head.len() < text.len() => format!("{head}…"),
         _ => text.to_owned(),

@@ -73,7 +73,7 @@ impl<'a> Renderer<'a> {
     /// A captured value for display. A node ID becomes the name of its server, if that is known.
     pub(super) fn value(&self, value: &str) -> String {
         let line = pattern::node_id(value).and_then(|id| self.timeline.directory.line_by(id));
-        line.and_then(|line| self.writer(line)).unwrap_or_else(|| pattern::short(value).into())
+        line.and_then(|line| self.writer(line)).unwrap_or_else(|| pattern::abbreviate(value).into())
     }
 
     /// `redis-4 and redis-5`

@@ -1,7 +1,7 @@
-//! What is known of a log once it has been read?
+//! The result of reading a log.
 //!
-//! Plain data in the language of the rule set, small whatever the size of the log. No text in it has a control
-//! character, or something that looks like a password.
+//! A report is plain, translated data of bounded size. Its text never contains a control character,
+//! or anything that looks like a password.
 
 use serde::{Deserialize, Serialize};
 
@@ -13,28 +13,29 @@ use crate::{
     },
 };
 
-/// All that a log says.
+/// The diagnosis of a log.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
-    /// Why the input was not read. Then nothing else is here; [`Refusal::message`] has the sentence.
+    /// Why the input was rejected. If this is set, the other fields are empty.
     pub refusal: Option<Refusal>,
     /// The state at the last line. Only an empty or refused log has none.
     pub status: Option<Status>,
     /// How long clients were not served, if the log shows an outage.
     pub outage: Option<Sentence>,
-    /// Starts, stops, failovers, syncs and slot moves, in the order of time.
+    /// Starts, stops, failovers, syncs and slot moves, in chronological order.
     pub timeline: Vec<TimelineEntry>,
     /// What happened, why, and what to do. Only an empty or refused log has none.
     pub answer: Option<Answer>,
-    /// A few other things that happened in the same log, what matters most first.
+    /// A few other things that happened in the same log, the most important first.
     pub also: Vec<Answer>,
-    /// Known lines, each message once, in the order in which the log has them first.
+    /// The known lines, grouped by message, in the order of first occurrence.
     pub groups: Vec<LineGroup>,
-    /// The same for lines that nobody here knows. Lines that differ only in numbers are one.
+    /// The unknown lines. Lines that differ only in numbers are one group.
     pub unknown: Vec<LineGroup>,
-    /// Lines that have an id, in the order of time. Of each id and server the first and the last ones.
+    /// The lines that have an event ID, in chronological order. Only the first and the last ones
+    /// are kept for each ID and server.
     pub events: Vec<Event>,
-    /// The servers that the log names as speakers, in the order in which they speak first.
+    /// The names of the servers that wrote the log, in the order of first occurrence.
     pub servers: Vec<String>,
     /// How many lines were read, without empty ones.
     pub lines: u64,
@@ -50,7 +51,7 @@ pub struct Report {
     pub is_newest_first: bool,
 }
 
-/// Why an input is not read.
+/// Why an input is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum Refusal {
     /// It is larger than [`super::LIMIT_BYTES`].
@@ -62,7 +63,7 @@ pub enum Refusal {
     /// It is a picture, a snapshot or other binary data.
     #[error("this is not text")]
     NotText,
-    /// No line of a server is in it: a novel, or the log of another program.
+    /// It contains no line of a server.
     #[error("this is not the log of a server")]
     NotALog,
 }
@@ -81,10 +82,10 @@ impl Refusal {
     }
 }
 
-/// Three sentences for somebody who has no time for the list.
+/// One diagnosis: what happened, why, and what to do.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answer {
-    /// The diagnosis and its cause, as `tutorial/logs/answers` names them: `failover/manual`.
+    /// The IDs of the rule or finding and of its cause: `failover/signal`.
     pub id: String,
     /// What happened.
     pub what: Sentence,
@@ -98,7 +99,7 @@ pub struct Answer {
     pub next: Sentence,
     /// The IDs of the repair procedures that `next` refers to.
     pub repairs: Vec<String>,
-    /// The lesson that teaches it: two digits, or nothing.
+    /// The number of the related lesson: two digits, or empty.
     pub lesson: String,
 }
 
@@ -144,25 +145,25 @@ impl Certainty {
 pub struct Candidate {
     /// The cause.
     pub cause: String,
-    /// The command that tells it from the others, and what that prints.
+    /// A command that distinguishes this cause from the others, and its expected output.
     pub check: String,
 }
 
 /// One thing that happened to one server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TimelineEntry {
-    /// Its time of day, or nothing.
+    /// The time of day, or empty.
     pub at: String,
-    /// The server; nothing if the log has only one, without a name.
+    /// The server; empty if the log has only one, without a name.
     pub who: String,
     /// What happened, with its outcome.
     pub text: String,
 }
 
-/// Something that is said about a log.
+/// A statement about a log, with its evidence.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sentence {
-    /// The words.
+    /// The translated text.
     pub text: String,
     /// The lines that show it.
     pub proof: Vec<Proof>,
@@ -171,72 +172,71 @@ pub struct Sentence {
 /// A line that is quoted.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Proof {
-    /// Who wrote it; nothing if the log does not say.
+    /// The server that wrote the line, or empty.
     pub who: String,
-    /// Its time of day, or nothing.
+    /// The time of day, or empty.
     pub at: String,
-    /// Its number in its file, from 1.
+    /// The line number in its file, from 1.
     pub number: u64,
-    /// What it says, without its frame.
+    /// The message, without prefix and stamp.
     pub line: String,
 }
 
 /// A line that a diagnosis, or a replay, can build on.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Event {
-    /// The id of its entry; for a decision of the core mostly that of the decision: `election.won`.
+    /// The event ID of the line's kind, such as `election.won`.
     pub id: String,
-    /// Who wrote it; nothing if the log does not say.
+    /// The server that wrote the line, or empty.
     pub who: String,
-    /// The process that wrote it: tells servers apart that have no name.
+    /// The PID, which distinguishes servers that have no name.
     pub pid: Option<u32>,
-    /// The same number for all lines of one server, also where several share a name or have none; 0 if the
-    /// line does not tell.
+    /// A number for the server, distinct even if several share a name or have none; 0 if unknown.
     pub writer: u32,
     /// `M` master, `S` replica, `X` sentinel, `C` a child that saves, or a server that is starting.
     pub role: Option<char>,
     /// Milliseconds since 1970 on the writer's clock, without regard to zones. A missing day or year is
     /// that of the lines before; if they have none either, it is in 2000.
     pub time_ms: Option<i64>,
-    /// Its time of day as the log has it, or nothing.
+    /// The time of day as it was logged, or empty.
     pub at: String,
-    /// Its number in its file, from 1.
+    /// The line number in its file, from 1.
     pub number: u64,
-    /// What it says, without its frame.
+    /// The message, without prefix and stamp.
     pub line: String,
-    /// What stands in the gaps of its form, by their names. Node IDs are whole, and newer servers put a
-    /// name or an address behind them: `1f1f…1f (10.0.0.1:7000)`.
+    /// The captures of the pattern, by name. Node IDs are complete, and newer servers append a name
+    /// or an address: `1f1f…1f (10.0.0.1:7000)`.
     pub values: Vec<(String, String)>,
     /// Whether earlier lines of its kind, by the same server, were left out just before it.
     pub is_after_gap: bool,
 }
 
 impl Event {
-    /// What stands in a gap.
+    /// The capture with this name.
     #[must_use]
-    pub fn value(&self, gap: &str) -> Option<&str> {
-        self.values.iter().find(|(name, _)| name == gap).map(|(_, value)| value.as_str())
+    pub fn value(&self, capture: &str) -> Option<&str> {
+        self.values.iter().find(|(name, _)| name == capture).map(|(_, value)| value.as_str())
     }
 }
 
-/// How much a line matters to somebody who wants to know what happened.
+/// The importance of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Weight {
     /// Something is wrong.
     #[serde(alias = "problem")]
     Bad,
-    /// Somebody has another role, another state, other slots.
+    /// A role, a state or the owner of slots has changed.
     #[serde(alias = "change")]
     New,
-    /// A step on the way, or routine.
+    /// An intermediate step, or normal operation.
     #[serde(alias = "routine")]
     Step,
-    /// Nobody here knows this line.
+    /// No pattern matches the line.
     Unknown,
 }
 
 impl Weight {
-    /// What matters most comes first.
+    /// All weights, the most important first.
     pub const ALL: [Self; 4] = [Self::Bad, Self::New, Self::Step, Self::Unknown];
 
     /// The heading above the lines of this weight.
@@ -252,30 +252,30 @@ impl Weight {
     }
 }
 
-/// Lines of a log that say the same.
+/// Log lines with the same meaning.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LineGroup {
     /// How much they matter.
     pub weight: Weight,
-    /// When the first was written, as it says itself; and by whom, if `create-cluster logs` has put several
-    /// logs in one row: `08:35:09.174 7004`.
+    /// The time of the first line. In the merged output of `create-cluster logs`, the port follows:
+    /// `08:35:09.174 7004`.
     pub at: String,
-    /// What the first says.
+    /// The message of the first line.
     pub line: String,
-    /// What that means; nothing if nobody here knows.
+    /// The explanation; empty for an unknown line.
     pub words: String,
-    /// How many there are.
+    /// The number of lines.
     pub times: u32,
-    /// The lesson that teaches it: two digits, or nothing.
+    /// The number of the related lesson: two digits, or empty.
     pub lesson: String,
-    /// The decision of the core that it tells of, as [`slotscope_core::explain::REASON_IDS`] has it,
-    /// or nothing.
+    /// The decision of the core that logs such a line, from
+    /// [`slotscope_core::explain::REASON_IDS`], or empty.
     pub rule: String,
-    /// The number of the first in its file, from 1.
+    /// The number of the first line in its file, from 1.
     pub number: u64,
     /// The servers that wrote them, as far as the log names them.
     pub who: Vec<String>,
-    /// Whether it stands for all further lines of its kind, whatever their names and numbers, because
-    /// there were too many different ones.
+    /// Whether the group also counts lines of its kind with other values, because there were too
+    /// many variants.
     pub is_mixed: bool,
 }

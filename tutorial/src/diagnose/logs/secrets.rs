@@ -1,10 +1,10 @@
-//! From where on might a line hold a password?
+//! Redacts passwords.
 //!
-//! Logs quote lines of configuration files, commands and environments. Nobody can tell where a password
-//! ends, so everything behind the word that announces one is hidden.
+//! Logs quote configuration files, commands and environment variables. The end of a password cannot
+//! be detected, so everything after the keyword that introduces it is hidden.
 
 const HIDDEN: &str = "(hidden)";
-/// Whatever follows a word with one of these in it is secret.
+/// Everything after a word that contains one of these is secret.
 const DIRECTIVES: [&str; 8] = [
     "requirepas",
     "masterauth",
@@ -15,12 +15,12 @@ const DIRECTIVES: [&str; 8] = [
     "--pass",
     "--auth",
 ];
-/// Names that end so are secret when `=` or `:` follows.
+/// A name with one of these suffixes introduces a secret if `=` or `:` follows.
 const NAMES: [&str; 8] = ["password", "passwd", "pass", "pwd", "secret", "token", "auth", "密码"];
-/// What servers themselves say behind the word AUTH.
+/// Words that follow AUTH in the servers' own messages.
 const AFTER_AUTH: [&str; 6] = ["to", "<password>", "failed", "called", "command", "and"];
 /// How a server before Redis 6.0 says that it has no password.
-const NEEDLESS: &str = "auth, but no password is set";
+const NO_PASSWORD_SET: &str = "auth, but no password is set";
 /// Lines that quote what clients sent.
 const QUOTING: [&str; 3] = ["args beginning with:", "Latest backlog is:", "argv["];
 /// A line without any of these needs no closer look.
@@ -28,7 +28,7 @@ const HINTS: [&str; 11] =
     ["pas", "auth", "pwd", "secret", "token", "密码", "://", "-a ", "user ", "arg", "backlog is"];
 
 /// The line with its secret hidden, if it has one.
-pub(crate) fn hidden(line: &str) -> Option<String> {
+pub(crate) fn redact(line: &str) -> Option<String> {
     let lower = line.to_ascii_lowercase();
     if !HINTS.iter().any(|hint| lower.contains(hint)) {
         return None;
@@ -37,34 +37,35 @@ pub(crate) fn hidden(line: &str) -> Option<String> {
         let at = line.find(words)?;
         Some(at + line.get(at..)?.find(':')? + 1)
     });
-    let from = quoted.chain(announced(line, &lower)).min()?;
+    let from = quoted.chain(secret_start(line, &lower)).min()?;
     let (shown, secret) = line.split_at_checked(from)?;
     secret.contains(char::is_alphanumeric).then(|| format!("{} {HIDDEN}", shown.trim_end()))
 }
 
-/// Where the first word that announces a secret ends.
-fn announced(line: &str, lower: &str) -> Option<usize> {
+/// The offset at which the first secret begins.
+fn secret_start(line: &str, lower: &str) -> Option<usize> {
     let (is_command, is_acl) = (lower.contains("-cli"), lower.contains("user "));
     let mut at = 0;
     for word in lower.split(' ') {
         let end = at + word.len();
-        let mut behind = lower.get(end..)?.split(' ').skip(1);
-        let next = behind.next().unwrap_or_default();
+        let mut after = lower.get(end..)?.split(' ').skip(1);
+        let next = after.next().unwrap_or_default();
         let bare = word.trim_matches(|c: char| !c.is_alphanumeric());
-        if let Some(inside) = inside(word, next) {
-            return Some(at + inside);
+        if let Some(secret_in_word) = secret_in_word(word, next) {
+            return Some(at + secret_in_word);
         }
         if is_acl && word.len() > 3 && word.starts_with(['>', '#']) && !bare.is_empty() {
             return Some(at);
         }
         let is_auth = bare == "auth"
             && !AFTER_AUTH.contains(&next)
-            && !lower.get(at..)?.starts_with(NEEDLESS)
+            && !lower.get(at..)?.starts_with(NO_PASSWORD_SET)
             && (line.get(at..end)?.contains("AUTH") || !lower.get(..at)?.ends_with("failover "));
-        let value = if next == "is" { behind.next().unwrap_or_default() } else { next };
-        let is_odd = value.contains(|c: char| c.is_ascii_digit() || "\"'!@#$%".contains(c));
-        let is_told = bare.ends_with("password") && is_odd && !value.contains("-a'");
-        if is_auth || is_told || is_command && word == "-a" {
+        let value = if next == "is" { after.next().unwrap_or_default() } else { next };
+        let looks_like_secret =
+            value.contains(|c: char| c.is_ascii_digit() || "\"'!@#$%".contains(c));
+        let is_password = bare.ends_with("password") && looks_like_secret && !value.contains("-a'");
+        if is_auth || is_password || is_command && word == "-a" {
             return Some(end);
         }
         at = end + 1;
@@ -72,13 +73,13 @@ fn announced(line: &str, lower: &str) -> Option<usize> {
     None
 }
 
-/// Where a secret begins within a word, or right behind it.
-fn inside(word: &str, next: &str) -> Option<usize> {
-    // Nearly every word is let go here, which is much quicker than finding places.
-    let has_sign = word.bytes().any(|b| b == b'=' || b == b':')
+/// The offset in `word` at which a secret begins. It may be the end of the word.
+fn secret_in_word(word: &str, next: &str) -> Option<usize> {
+    // A fast rejection, which applies to nearly every word.
+    let has_separator = word.bytes().any(|b| b == b'=' || b == b':')
         || !word.is_ascii()
         || next.starts_with(['=', ':', '：']);
-    if !has_sign && !word.contains("pas") && !word.contains("auth") {
+    if !has_separator && !word.contains("pas") && !word.contains("auth") {
         return None;
     }
     let directives = DIRECTIVES.iter().filter(|name| word.contains(**name)).filter_map(|name| {
@@ -91,9 +92,9 @@ fn inside(word: &str, next: &str) -> Option<usize> {
         .flat_map(|name| word.match_indices(name))
         .filter_map(|(at, name)| {
             let end = at + name.len();
-            let behind = word.get(end..)?.trim_start_matches(['"', '\'', '\\']);
-            let sign = if behind.is_empty() { next } else { behind };
-            sign.starts_with(['=', ':', '：']).then_some(end)
+            let after = word.get(end..)?.trim_start_matches(['"', '\'', '\\']);
+            let separator = if after.is_empty() { next } else { after };
+            separator.starts_with(['=', ':', '：']).then_some(end)
         });
     let address = word.find("://").map(|at| at + 3).filter(|&at| word.rfind('@') > Some(at));
     directives.chain(names).chain(address).min()

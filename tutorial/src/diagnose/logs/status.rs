@@ -1,4 +1,4 @@
-//! Is the cluster down, degraded or up at the last line of its logs?
+//! Decides whether the cluster is down, degraded or up at the end of its logs.
 
 use super::{
     findings::{Analysis, failed_saves, has_no_link, is_member, outages},
@@ -7,10 +7,11 @@ use super::{
 };
 use crate::diagnose::status::{State, Status};
 
-pub(super) fn at_the_end(renderer: &Renderer<'_>, analysis: &Analysis<'_>) -> Status {
+pub(super) fn at_end(renderer: &Renderer<'_>, analysis: &Analysis<'_>) -> Status {
     let timeline = renderer.timeline;
     let is_cluster = timeline.processes.iter().any(|it| is_member(timeline, it));
-    let (state, reason) = if is_cluster { of_cluster(analysis) } else { of_servers(timeline) };
+    let (state, reason) =
+        if is_cluster { cluster_state(analysis) } else { standalone_state(timeline) };
 
     let at = timeline.events.iter().rev().map(|event| event.at.as_str()).find(|at| !at.is_empty());
     let id = if at.is_some() { "status-line-at" } else { "status-line" };
@@ -22,8 +23,8 @@ pub(super) fn at_the_end(renderer: &Renderer<'_>, analysis: &Analysis<'_>) -> St
     }
 }
 
-/// The state, and the phrase that says why.
-fn of_cluster(analysis: &Analysis<'_>) -> (State, &'static str) {
+/// The state, and the ID of the message that gives the reason.
+fn cluster_state(analysis: &Analysis<'_>) -> (State, &'static str) {
     let timeline = analysis.timeline;
     let away = || analysis.absences.iter().filter(|it| it.back.is_none());
     let is_present = |process: &&Process| {
@@ -66,7 +67,7 @@ fn of_cluster(analysis: &Analysis<'_>) -> (State, &'static str) {
 }
 
 /// The same for servers that are not in a cluster, or whose lines do not say so.
-fn of_servers(timeline: &Timeline<'_>) -> (State, &'static str) {
+fn standalone_state(timeline: &Timeline<'_>) -> (State, &'static str) {
     let last = |server| timeline.processes_of(server).next_back();
     let all: Vec<&Process> = (0..timeline.servers.len()).filter_map(last).collect();
     let (sentinels, servers): (Vec<&Process>, Vec<_>) =

@@ -1,4 +1,5 @@
-//! The timeline for reading: starts, stops, failovers, syncs, failed saves and slot moves, with their outcomes.
+//! The timeline that a report shows: starts, stops, failovers, syncs, failed saves and slot moves,
+//! with their outcomes.
 
 use std::collections::BTreeSet;
 
@@ -10,14 +11,14 @@ use super::{
 };
 use crate::diagnose::messages::MESSAGES;
 
-/// So many of the latest entries are kept.
-const ENTRIES: usize = 40;
-/// What a server does again within this time is one entry.
+/// Only this many of the latest entries are kept.
+const ENTRIES_MAX: usize = 40;
+/// Repeats by one server within this time become one entry.
 const REPEAT_MS: i64 = 3000;
-/// So is what several servers do within this time.
+/// Equal events of several servers within this time become one entry.
 const TOGETHER_MS: i64 = 1000;
 
-/// Lines that are entries by themselves, with their phrases.
+/// Events that are entries by themselves, with their messages.
 const LINES: [(&str, &str); 8] = [
     ("failure.failed|failure.heard", "entry-failed"),
     ("failure.forgiven.*", "entry-cleared"),
@@ -29,7 +30,7 @@ const LINES: [(&str, &str); 8] = [
     ("sentinel.switched", "entry-switched"),
 ];
 
-/// An entry before repeats are counted.
+/// An entry with its repeats.
 struct Entry {
     line: Line,
     last: Line,
@@ -38,20 +39,20 @@ struct Entry {
     times: usize,
 }
 
-pub(super) fn of(renderer: &Renderer<'_>) -> Vec<TimelineEntry> {
+pub(super) fn build(renderer: &Renderer<'_>) -> Vec<TimelineEntry> {
     let timeline = renderer.timeline;
     let mut all: Vec<(Line, String)> = Vec::new();
     for process in &timeline.processes {
         all.extend(start(renderer, process));
-        all.extend(end(process).map(|(line, phrase)| (line, renderer.text(phrase))));
+        all.extend(end(process).map(|(line, message_id)| (line, renderer.text(message_id))));
     }
     all.extend(timeline.episodes.iter().filter_map(|it| episode(renderer, it)));
-    all.extend((0..timeline.events.len()).filter_map(|line| single(renderer, line)));
+    all.extend((0..timeline.events.len()).filter_map(|line| line_entry(renderer, line)));
     all.sort_by_key(|(line, _)| *line);
     let mut entries: Vec<Entry> = Vec::new();
     for (line, text) in all {
         let server = timeline.server(line);
-        let mut recent = entries.iter_mut().rev().take(ENTRIES);
+        let mut recent = entries.iter_mut().rev().take(ENTRIES_MAX);
         let is_repeat = |it: &&mut Entry| {
             let (since, limit) = if it.servers.contains(&server) {
                 (it.last, REPEAT_MS)
@@ -67,14 +68,14 @@ pub(super) fn of(renderer: &Renderer<'_>) -> Vec<TimelineEntry> {
             entries.push(Entry { line, last: line, servers: [server].into(), text, times: 1 });
         }
     }
-    let latest = entries.split_off(entries.len().saturating_sub(ENTRIES));
-    let shown: Vec<_> = latest.into_iter().map(|entry| entry.shown(renderer)).collect();
-    // One entry is no more than the answer says.
+    let latest = entries.split_off(entries.len().saturating_sub(ENTRIES_MAX));
+    let shown: Vec<_> = latest.into_iter().map(|entry| entry.render(renderer)).collect();
+    // A single entry would add nothing to the answer.
     if shown.len() > 1 { shown } else { Vec::new() }
 }
 
 impl Entry {
-    fn shown(self, renderer: &Renderer<'_>) -> TimelineEntry {
+    fn render(self, renderer: &Renderer<'_>) -> TimelineEntry {
         let timeline = renderer.timeline;
         let first_lines = self.servers.iter().filter_map(|&it| timeline.processes_of(it).next());
         let mut names: Vec<String> =
@@ -98,7 +99,7 @@ fn start(renderer: &Renderer<'_>, process: &Process) -> Option<(Line, String)> {
     let timeline = renderer.timeline;
     let is_first = timeline.previous(process).is_none();
     let is_new = timeline.lines(process, "myself.new").next().is_some();
-    let phrase = match process.loaded {
+    let message_id = match process.loaded {
         _ if process.never_ran() => "entry-no-start",
         _ if is_first => "entry-start",
         _ if is_new => "entry-start-new",
@@ -107,7 +108,7 @@ fn start(renderer: &Renderer<'_>, process: &Process) -> Option<(Line, String)> {
         Loaded::AppendOnlyFile(_) => "entry-start-aof",
         Loaded::Unknown => "entry-start",
     };
-    Some((process.ready.filter(|_| !is_first).or(process.start)?, renderer.text(phrase)))
+    Some((process.ready.filter(|_| !is_first).or(process.start)?, renderer.text(message_id)))
 }
 
 fn end(process: &Process) -> Option<(Line, &'static str)> {
@@ -122,7 +123,7 @@ fn end(process: &Process) -> Option<(Line, &'static str)> {
 fn episode(renderer: &Renderer<'_>, episode: &Episode) -> Option<(Line, String)> {
     let timeline = renderer.timeline;
     let has = |ids| episode.find(timeline, ids).is_some();
-    let phrase = match (episode.kind, episode.outcome) {
+    let message_id = match (episode.kind, episode.outcome) {
         (Kind::Sync, Outcome::Succeeded(_)) if has("replica.resumed") => "entry-partial-sync",
         (Kind::Sync, Outcome::Succeeded(_)) => "entry-full-sync",
         (Kind::Sync, Outcome::Failed(_)) if has("replica.full-sync") => "entry-sync-broke",
@@ -146,18 +147,18 @@ fn episode(renderer: &Renderer<'_>, episode: &Episode) -> Option<(Line, String)>
         }
         _ => return None,
     };
-    Some((episode.last(), renderer.text(phrase)))
+    Some((episode.last(), renderer.text(message_id)))
 }
 
-fn single(renderer: &Renderer<'_>, line: Line) -> Option<(Line, String)> {
+fn line_entry(renderer: &Renderer<'_>, line: Line) -> Option<(Line, String)> {
     let timeline: &Timeline<'_> = renderer.timeline;
     // Redis logs a key-by-key move only here.
     let is_import = timeline.is(line, "epoch.bumped") && timeline.value(line, "slot").is_some();
     let is_recovery = timeline.is(line, "serving.ok")
         && timeline.episode(line).is_some_and(|it| timeline.is(it.first(), "serving.fail"));
     let listed = LINES.iter().find(|(ids, _)| timeline.is(line, ids)).map(|it| it.1);
-    let phrase =
+    let message_id =
         listed.or(is_import.then_some("entry-moved")).or(is_recovery.then_some("entry-up"))?;
-    let value = |gap: &str| timeline.value(line, gap).map(|value| renderer.value(value));
-    Some((line, renderer.sentence(&MESSAGES, phrase, &value)?))
+    let value = |capture: &str| timeline.value(line, capture).map(|value| renderer.value(value));
+    Some((line, renderer.sentence(&MESSAGES, message_id, &value)?))
 }

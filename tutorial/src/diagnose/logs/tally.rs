@@ -1,38 +1,39 @@
-//! What is kept of lines that have been read?
+//! Counts lines and keeps a bounded selection of them.
 //!
-//! Little, and never more than the limits here allow: each message once with its count, and of each id and
-//! server the first few and the latest lines. How trouble began and how it ended is in those; the thousand
-//! repeats in between say nothing new.
+//! Each distinct message is kept once, with its count. For each event ID and server, a *track*
+//! keeps the first few and the latest lines. They show how a problem began and ended; the repeats
+//! in between add nothing.
 
 use std::collections::{BTreeMap, VecDeque};
 
 use super::{
     Event, LineGroup, Report, Weight,
     line_kinds::{EXPLANATIONS, LineMatch},
-    pattern::{self, clipped},
+    pattern::{self, truncate},
     time::{Calendar, Time},
     writers::Writers,
 };
 use crate::{Lang, diagnose::messages::format_with};
 
-/// Bytes that are kept of a line, and of a value in it.
+/// Stored lines and captures are truncated to these lengths.
 const LINE_BYTES: usize = 600;
 const VALUE_BYTES: usize = 160;
-/// Different messages of one kind that are listed; further ones are counted as one.
-const VARIANTS: usize = 12;
-/// The same where each line is a step of a story.
-const STORY_VARIANTS: usize = 100;
-/// Different unknown lines that are listed, of servers and of others: the second must not crowd out the first.
-const UNKNOWN: usize = 200;
-/// Servers that are told apart by name.
-const SERVERS: usize = 256;
-/// Pairs of id and server that have events of their own; further servers share theirs.
-const TRACKS: usize = 1000;
+/// The most groups for one kind of line. Further variants share one group.
+const VARIANTS_MAX: usize = 12;
+/// The same limit for the merged output of `create-cluster logs`, which is listed step by step.
+const MERGED_VARIANTS_MAX: usize = 100;
+/// The most groups of unknown lines. It applies separately to servers and to other programs, so
+/// that the latter cannot crowd out the former.
+const UNKNOWN_MAX: usize = 200;
+/// The most servers that are distinguished by name.
+const SERVERS_MAX: usize = 256;
+/// The most tracks. Beyond that, servers share one track for each kind of line.
+const TRACKS_MAX: usize = 1000;
 /// Events that are kept at the beginning of a track, and at its end.
 const FIRST_EVENTS: usize = 10;
 const LAST_EVENTS: usize = 200;
-/// Words by which a line that is not known sounds like a failure.
-const ALARMS: [&str; 23] = [
+/// Words that make an unknown line look like an error.
+const ERROR_WORDS: [&str; 23] = [
     "abort",
     "corrupt",
     "invalid",
@@ -58,7 +59,7 @@ const ALARMS: [&str; 23] = [
     "no such file",
 ];
 
-/// A line without its frame, and what the frame said.
+/// A message, with the fields of its prefix and stamp.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LogMessage {
     pub(super) who: String,
@@ -67,36 +68,37 @@ pub(super) struct LogMessage {
     pub(super) time: Option<Time>,
     pub(super) number: u64,
     pub(super) text: String,
-    /// Whether a server's stamp was on it.
+    /// Whether the line had a server's stamp.
     pub(super) is_stamped: bool,
-    /// Whether it is from logs that `create-cluster logs` has put in one row.
-    pub(super) is_story: bool,
+    /// Whether the line is from the merged output of `create-cluster logs`.
+    pub(super) is_merged: bool,
 }
 
-/// An event, with its time or that of the line before it, and its place in the input.
-type Placed = (i64, u64, Event);
-/// The place of a server's name, and its number as a writer.
+/// An event, after its sort keys: its time (or that of the previous line) and its position in the
+/// input.
+type OrderedEvent = (i64, u64, Event);
+/// The index of a server's name, and its writer number.
 type Author = (usize, u32);
 
 #[derive(Debug, Default)]
 pub(super) struct Tally {
     lang: Lang,
     report: Report,
-    told: Vec<LineGroup>,
-    /// Places in `told`, by the place of the kind and what tells its messages apart.
-    places: BTreeMap<Option<usize>, BTreeMap<Vec<u8>, usize>>,
+    groups: Vec<LineGroup>,
+    /// Indexes into `groups`, by the index of the line's kind and the key of its variant.
+    group_indexes: BTreeMap<Option<usize>, BTreeMap<Vec<u8>, usize>>,
     /// How many unknown lines are listed: without a stamp, and with one.
     unknown: [usize; 2],
-    /// Each server's place in the report, and the time of its latest line.
+    /// Each server's index in the report, and the time of its latest line.
     servers: BTreeMap<String, (usize, Option<i64>)>,
-    tracks: BTreeMap<(usize, Author), VecDeque<Placed>>,
+    tracks: BTreeMap<(usize, Author), VecDeque<OrderedEvent>>,
     writers: Writers,
     calendar: Calendar,
     latest_ms: i64,
-    /// How often a server's next line was later, less how often it was earlier.
-    forwards: i64,
-    /// The place in `told` of the latest unknown line of a server that sounds like a failure.
-    alarm: Option<usize>,
+    /// The number of steps forward in time between a server's lines, minus the steps backward.
+    direction: i64,
+    /// The index in `groups` of the latest unknown server line that looks like an error.
+    unknown_error: Option<usize>,
 }
 
 impl Tally {
@@ -112,148 +114,157 @@ impl Tally {
         self.writers.begin_file();
     }
 
-    pub(super) fn add(&mut self, said: &LogMessage, found: Option<&LineMatch<'_>>) {
+    pub(super) fn add(&mut self, message: &LogMessage, found: Option<&LineMatch<'_>>) {
         self.report.lines += 1;
-        // The line of another program tells neither the name of a server nor its time.
-        let is_servers = said.is_stamped || found.is_some();
-        let time_ms = said.time.as_ref().filter(|_| is_servers).map(|time| self.calendar.ms(time));
+        // Names and times in the lines of other programs are ignored.
+        let is_from_server = message.is_stamped || found.is_some();
+        let time_ms =
+            message.time.as_ref().filter(|_| is_from_server).map(|time| self.calendar.ms(time));
         self.latest_ms = time_ms.unwrap_or(self.latest_ms);
-        let server = is_servers.then(|| self.server(&said.who, time_ms));
-        let place = match found {
-            Some(found) => Some(self.known(said, found)),
-            None => self.unknown(said),
+        let server = is_from_server.then(|| self.server(&message.who, time_ms));
+        let index = match found {
+            Some(found) => Some(self.known_group(message, found)),
+            None => self.unknown_group(message),
         };
         let server = server.flatten();
-        if let Some(told) = place.and_then(|place| self.told.get_mut(place)) {
-            told.times = told.times.saturating_add(1);
-            if server.is_some() && !said.who.is_empty() && !told.who.contains(&said.who) {
-                told.who.push(said.who.clone());
+        if let Some(group) = index.and_then(|index| self.groups.get_mut(index)) {
+            group.times = group.times.saturating_add(1);
+            if server.is_some() && !message.who.is_empty() && !group.who.contains(&message.who) {
+                group.who.push(message.who.clone());
             }
         }
         let id = found.map_or("", |found| found.kind.event_id());
-        let writer = server.map_or(0, |server| self.writers.of(server, said, time_ms, id));
+        let writer = server.map_or(0, |server| self.writers.identify(server, message, time_ms, id));
         if let Some(found) = found.filter(|_| !id.is_empty()) {
-            self.track(said, found, (server.unwrap_or(SERVERS), writer), time_ms);
+            self.track(message, found, (server.unwrap_or(SERVERS_MAX), writer), time_ms);
         }
     }
 
-    /// An unknown line that forbids saying that nothing has failed.
-    pub(super) fn alarm(&self) -> Option<LineGroup> {
-        self.told.get(self.alarm?).cloned()
+    /// The latest unknown line that looks like an error. With one, the report cannot say that
+    /// nothing failed.
+    pub(super) fn unknown_error(&self) -> Option<LineGroup> {
+        self.groups.get(self.unknown_error?).cloned()
     }
 
-    /// Everything once, known or not.
-    pub(super) fn list(self) -> Vec<LineGroup> {
-        self.told
+    /// All groups, known and unknown.
+    pub(super) fn into_groups(self) -> Vec<LineGroup> {
+        self.groups
     }
 
-    /// All of a report but its answers.
-    pub(super) fn report(self) -> Report {
-        let is_newest_first = self.forwards < 0;
-        let mut events: Vec<Placed> = self.tracks.into_values().flatten().collect();
-        events.sort_by_key(|&(ms, place, _)| (ms, if is_newest_first { !place } else { place }));
+    /// A report without its diagnosis.
+    pub(super) fn into_report(self) -> Report {
+        let is_newest_first = self.direction < 0;
+        let mut events: Vec<OrderedEvent> = self.tracks.into_values().flatten().collect();
+        events.sort_by_key(|&(ms, index, _)| (ms, if is_newest_first { !index } else { index }));
         let mut events: Vec<Event> = events.into_iter().map(|(_, _, event)| event).collect();
-        // Writers are told apart by a clock that runs forwards.
+        // Writer numbers are valid only if the log is in chronological order.
         if is_newest_first {
             events.iter_mut().for_each(|event| event.writer = 0);
         }
         let (unknown, groups) =
-            self.told.into_iter().partition(|told| told.weight == Weight::Unknown);
+            self.groups.into_iter().partition(|group| group.weight == Weight::Unknown);
         let mut report = Report { groups, unknown, events, is_newest_first, ..self.report };
         report.servers.retain(|name| !name.is_empty());
         report
     }
 
     fn server(&mut self, who: &str, time_ms: Option<i64>) -> Option<usize> {
-        if !self.servers.contains_key(who) && self.servers.len() < SERVERS {
+        if !self.servers.contains_key(who) && self.servers.len() < SERVERS_MAX {
             self.servers.insert(who.to_owned(), (self.servers.len(), None));
             self.report.servers.push(who.to_owned());
         }
-        let (place, latest) = self.servers.get_mut(who)?;
+        let (index, latest) = self.servers.get_mut(who)?;
         if let Some((now, before)) = time_ms.zip(*latest) {
-            self.forwards += (now - before).signum();
+            self.direction += (now - before).signum();
         }
         *latest = time_ms.or(*latest);
-        Some(*place)
+        Some(*index)
     }
 
-    fn known(&mut self, said: &LogMessage, found: &LineMatch<'_>) -> usize {
+    fn known_group(&mut self, message: &LogMessage, found: &LineMatch<'_>) -> usize {
         let kind = found.kind;
         let value = |name: &str| {
-            let (_, value) = found.captures.iter().find(|(gap, _)| *gap == name)?;
-            Some(clipped(pattern::short(value), VALUE_BYTES))
+            let (_, value) = found.captures.iter().find(|(capture, _)| *capture == name)?;
+            Some(truncate(pattern::abbreviate(value), VALUE_BYTES))
         };
         // Equal values give equal explanations, so only the first line of a group is formatted.
         let values: Option<Vec<String>> = kind.variables().iter().copied().map(value).collect();
         let values = values.map(|values| values.join("\n") + "\n").unwrap_or_default();
-        let mut key = [if said.is_story { &said.who } else { "" }, &values].concat().into_bytes();
+        let mut key =
+            [if message.is_merged { &message.who } else { "" }, &values].concat().into_bytes();
         // Errors that are explained alike may still name different causes.
         if kind.weight == Weight::Bad {
-            key.extend(shape(&said.text));
+            key.extend(shape(&message.text));
         }
-        let places = self.places.entry(Some(found.index)).or_default();
-        let limit = if said.is_story { STORY_VARIANTS } else { VARIANTS };
-        let is_mixed = places.len() >= limit && !places.contains_key(&key);
-        *places.entry(if is_mixed { Vec::new() } else { key }).or_insert_with(|| {
+        let group_indexes = self.group_indexes.entry(Some(found.index)).or_default();
+        let limit = if message.is_merged { MERGED_VARIANTS_MAX } else { VARIANTS_MAX };
+        let is_mixed = group_indexes.len() >= limit && !group_indexes.contains_key(&key);
+        *group_indexes.entry(if is_mixed { Vec::new() } else { key }).or_insert_with(|| {
             let explanation = format_with(&EXPLANATIONS, self.lang, &kind.message, &value);
-            self.told.push(LineGroup {
+            self.groups.push(LineGroup {
                 weight: kind.weight,
                 words: explanation.unwrap_or_default().text,
                 lesson: kind.lesson.clone(),
                 rule: kind.decision.clone(),
                 is_mixed,
-                ..told(said)
+                ..new_group(message)
             });
-            self.told.len() - 1
+            self.groups.len() - 1
         })
     }
 
-    fn unknown(&mut self, said: &LogMessage) -> Option<usize> {
+    fn unknown_group(&mut self, message: &LogMessage) -> Option<usize> {
         self.report.unknown_lines += 1;
-        let (places, key) = (self.places.entry(None).or_default(), shape(&said.text));
-        if let Some(place) = places.get(&key) {
-            return Some(*place);
+        let (group_indexes, key) =
+            (self.group_indexes.entry(None).or_default(), shape(&message.text));
+        if let Some(index) = group_indexes.get(&key) {
+            return Some(*index);
         }
-        let listed = &mut self.unknown[usize::from(said.is_stamped)];
-        if *listed >= UNKNOWN {
+        let listed = &mut self.unknown[usize::from(message.is_stamped)];
+        if *listed >= UNKNOWN_MAX {
             self.report.unknown_left_out += 1;
             return None;
         }
         *listed += 1;
-        places.insert(key, self.told.len());
-        let text = said.text.to_ascii_lowercase();
-        if said.is_stamped && ALARMS.iter().any(|word| text.contains(word)) {
-            self.alarm = Some(self.told.len());
+        group_indexes.insert(key, self.groups.len());
+        let text = message.text.to_ascii_lowercase();
+        if message.is_stamped && ERROR_WORDS.iter().any(|word| text.contains(word)) {
+            self.unknown_error = Some(self.groups.len());
         }
-        self.told.push(told(said));
-        Some(self.told.len() - 1)
+        self.groups.push(new_group(message));
+        Some(self.groups.len() - 1)
     }
 
     fn track(
         &mut self,
-        said: &LogMessage,
+        message: &LogMessage,
         found: &LineMatch<'_>,
-        by: Author,
+        author: Author,
         time_ms: Option<i64>,
     ) {
-        let values =
-            found.captures.iter().map(|(gap, value)| ((*gap).into(), clipped(value, VALUE_BYTES)));
+        let values = found
+            .captures
+            .iter()
+            .map(|(capture, value)| ((*capture).into(), truncate(value, VALUE_BYTES)));
         let event = Event {
             id: found.kind.event_id().into(),
-            who: said.who.clone(),
-            pid: said.pid,
-            writer: by.1,
-            role: said.role,
+            who: message.who.clone(),
+            pid: message.pid,
+            writer: author.1,
+            role: message.role,
             time_ms,
-            at: said.time.as_ref().map(|time| time.shown.clone()).unwrap_or_default(),
-            number: said.number,
-            line: clipped(&said.text, LINE_BYTES),
+            at: message.time.as_ref().map(|time| time.time_of_day.clone()).unwrap_or_default(),
+            number: message.number,
+            line: truncate(&message.text, LINE_BYTES),
             values: values.collect(),
             is_after_gap: false,
         };
-        let has_room = self.tracks.len() < TRACKS || self.tracks.contains_key(&(found.index, by));
-        let track =
-            self.tracks.entry((found.index, if has_room { by } else { (SERVERS, 0) })).or_default();
+        let has_capacity =
+            self.tracks.len() < TRACKS_MAX || self.tracks.contains_key(&(found.index, author));
+        let track = self
+            .tracks
+            .entry((found.index, if has_capacity { author } else { (SERVERS_MAX, 0) }))
+            .or_default();
         if track.len() >= FIRST_EVENTS + LAST_EVENTS {
             track.remove(FIRST_EVENTS);
             track[FIRST_EVENTS].2.is_after_gap = true;
@@ -263,24 +274,24 @@ impl Tally {
     }
 }
 
-/// A line that has not been counted yet, and is not known.
-fn told(said: &LogMessage) -> LineGroup {
-    let time = said.time.as_ref().map_or("", |time| &time.shown);
+/// An empty group for an unknown line.
+fn new_group(message: &LogMessage) -> LineGroup {
+    let time = message.time.as_ref().map_or("", |time| &time.time_of_day);
     LineGroup {
         weight: Weight::Unknown,
-        at: if said.is_story { format!("{time} {}", said.who) } else { time.into() },
-        line: clipped(&said.text, LINE_BYTES),
+        at: if message.is_merged { format!("{time} {}", message.who) } else { time.into() },
+        line: truncate(&message.text, LINE_BYTES),
         words: String::new(),
         times: 0,
         lesson: String::new(),
         rule: String::new(),
-        number: said.number,
+        number: message.number,
         who: Vec::new(),
         is_mixed: false,
     }
 }
 
-/// A line without its numbers and IDs.
+/// The line with each number and ID replaced by `0`.
 pub(super) fn shape(text: &str) -> Vec<u8> {
     let bytes = text.as_bytes();
     let bytes = bytes.get(..LINE_BYTES).unwrap_or(bytes);

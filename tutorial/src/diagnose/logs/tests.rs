@@ -1,11 +1,12 @@
-//! Forms, the list, and whether every diagnosis can be reached.
+//! Tests of patterns and grouping, and that the data files are complete and every rule is
+//! reachable.
 
 use std::{collections::BTreeSet, fs};
 
 use slotscope_core::explain::REASON_IDS;
 
 use super::{
-    clause::{Clause, Need, ParseClauseError, Side},
+    clause::{Clause, ParseClauseError, Presence, Side},
     line_kinds::{EXPLANATIONS, LINE_KINDS},
     rule_set::{RULE_MESSAGES, RULE_SET},
     *,
@@ -14,7 +15,7 @@ use crate::{Lang, diagnose::messages::format_with};
 
 const ID: &str = "fea781a76cf0dc84b047bdee3f82112be362d483";
 
-fn told(log: &str) -> Vec<LineGroup> {
+fn explain(log: &str) -> Vec<LineGroup> {
     explain_lines(log, Lang::En)
 }
 
@@ -26,7 +27,7 @@ fn example_line(pattern: &str, value: impl Fn(&str) -> String) -> String {
 }
 
 #[test]
-fn what_stands_in_front_of_a_line_does_not_matter() {
+fn any_prefix_is_ignored() {
     let heads = [
         ("1058:S 23 Nov 08:35:10.091 # ", "08:35:10.091"),
         ("7941:M 20 Nov 2026 03:05:27.317 * ", "03:05:27.317"),
@@ -36,7 +37,7 @@ fn what_stands_in_front_of_a_line_does_not_matter() {
         ("", ""),
     ];
     for (head, at) in heads {
-        let all = told(&format!("{head}Starting a failover election for epoch 13.\r\n"));
+        let all = explain(&format!("{head}Starting a failover election for epoch 13.\r\n"));
         assert_eq!((all.len(), all[0].weight), (1, Weight::New), "{head}");
         assert_eq!(all[0].at, at);
         assert_eq!(all[0].rule, "election.votes-asked");
@@ -45,27 +46,27 @@ fn what_stands_in_front_of_a_line_does_not_matter() {
 }
 
 #[test]
-fn gaps_hold_what_stands_there() {
-    let fit = |form, text| pattern::Pattern::new(form).captures(text);
+fn placeholders_capture_the_text_between_literals() {
+    let fit = |pattern, text| pattern::Pattern::new(pattern).captures(text);
     assert_eq!(fit("a {x} b {y}", "a 1 b 2 b 3"), Some(vec![("x", "1"), ("y", "2 b 3")]));
     assert_eq!(fit("{x} of {y}.", "3 of 4."), Some(vec![("x", "3"), ("y", "4")]));
     assert_eq!(fit("all", "all"), Some(vec![]));
     assert_eq!(fit("a {x}a", "a a"), Some(vec![("x", "")]));
-    for (form, text) in [("all", "all of it"), ("a{x}a", "a"), ("{x} of {y}.", "3 of 4")] {
-        assert_eq!(fit(form, text), None, "{form}: {text}");
+    for (pattern, text) in [("all", "all of it"), ("a{x}a", "a"), ("{x} of {y}.", "3 of 4")] {
+        assert_eq!(fit(pattern, text), None, "{pattern}: {text}");
     }
-    assert_eq!(pattern::short(ID), "fea781a7");
+    assert_eq!(pattern::abbreviate(ID), "fea781a7");
 }
 
 #[test]
-fn lines_that_say_the_same_are_one_and_unknown_ones_stay_as_they_are() {
-    let all = told(
+fn equivalent_lines_are_grouped_and_unknown_lines_are_kept() {
+    let all = explain(
         "1:S 23 Nov 08:34:51.240 * MASTER <-> SLAVE sync started\n\
          1:S 23 Nov 08:34:52.240 * MASTER <-> REPLICA sync started\n\n\
          1:S 23 Nov 08:34:53.240 # Nobody ever wrote this\n\
          1:S 23 Nov 08:34:54.240 # Nobody ever wrote this\n",
     );
-    let seen: Vec<_> = all.iter().map(|told| (told.line.as_str(), told.times)).collect();
+    let seen: Vec<_> = all.iter().map(|group| (group.line.as_str(), group.times)).collect();
     assert_eq!(seen, [("MASTER <-> SLAVE sync started", 2), ("Nobody ever wrote this", 2)]);
     assert_eq!((all[1].weight, all[1].words.as_str()), (Weight::Unknown, ""));
 }
@@ -148,7 +149,11 @@ fn clauses_name_known_events_and_the_last_cause_always_holds() {
             assert!(is_known, "{}: there is no event `{id}`", rule.id);
         }
         let last = rule.causes.last().unwrap();
-        assert!(last.clauses.iter().all(|clause| clause.need == Need::May), "{}", rule.id);
+        assert!(
+            last.clauses.iter().all(|clause| clause.presence == Presence::Optional),
+            "{}",
+            rule.id
+        );
     }
 }
 
@@ -161,48 +166,50 @@ fn a_malformed_clause_is_rejected() {
     assert!(matches!(error("near a within=1s"), ParseClauseError::Number(_)));
 }
 
-/// A line that passes the tests of these clauses, in each form that it may have.
+/// One line for each pattern that these clauses match, with values that pass their tests.
 fn lines_for(clauses: &[&Clause]) -> Vec<String> {
     let entries = LINE_KINDS
         .iter()
-        .filter(|entry| clauses.iter().all(|clause| clause.names(entry.event_id())));
+        .filter(|entry| clauses.iter().all(|clause| clause.matches_event(entry.event_id())));
     let tests = || clauses.iter().flat_map(|clause| &clause.tests);
-    let value = |gap: &str| {
-        let wanted = tests().filter_map(|test| match (test.is_reference, test.is_negated) {
-            (true, true) if test.gap == gap => Some("8".to_owned()),
+    let value = |capture: &str| {
+        let expected = tests().filter_map(|test| match (test.is_reference, test.is_negated) {
+            (true, true) if test.capture == capture => Some("8".to_owned()),
             (false, false)
-                if test.gap == gap
-                    || test.gap == "line" && ["why", "more", "dir", "addr"].contains(&gap) =>
+                if test.capture == capture
+                    || test.capture == "line"
+                        && ["why", "more", "dir", "addr"].contains(&capture) =>
             {
                 let piece =
-                    test.wanted.split('|').next()?.trim_start_matches('^').replace('_', " ");
+                    test.expected.split('|').next()?.trim_start_matches('^').replace('_', " ");
                 Some(piece.replace("@public", "203.0.113.7").replace("@huge", "9000000000000"))
             }
             _ => None,
         });
-        let wanted = wanted.collect::<Vec<_>>().join(" ");
-        if wanted.is_empty() {
-            if ["n", "offset"].contains(&gap) { "0" } else { "7" }.into()
+        let expected = expected.collect::<Vec<_>>().join(" ");
+        if expected.is_empty() {
+            if ["n", "offset"].contains(&capture) { "0" } else { "7" }.into()
         } else {
-            wanted
+            expected
         }
     };
-    entries.flat_map(|entry| &entry.patterns).map(|form| example_line(form, value)).collect()
+    entries.flat_map(|entry| &entry.patterns).map(|pattern| example_line(pattern, value)).collect()
 }
 
-/// Each cause is the answer to some log that has just the lines that it asks for.
+/// Each cause must be the answer for a log with just the lines that its clauses require.
 #[test]
 fn no_diagnosis_hides_another() {
     let mut hidden = Vec::new();
-    for (case, cause) in
-        RULE_SET.rules.iter().flat_map(|case| case.causes.iter().map(move |it| (case, it)))
+    for (rule, cause) in
+        RULE_SET.rules.iter().flat_map(|rule| rule.causes.iter().map(move |it| (rule, it)))
     {
-        let needed =
-            || case.clauses.iter().chain(&cause.clauses).filter(|it| it.need == Need::Must);
-        let anchors = lines_for(&needed().filter(|it| it.side == Side::Here).collect::<Vec<_>>());
+        let needed = || {
+            rule.clauses.iter().chain(&cause.clauses).filter(|it| it.presence == Presence::Required)
+        };
+        let anchors = lines_for(&needed().filter(|it| it.side == Side::Anchor).collect::<Vec<_>>());
         let around = |is_after: bool, variant: usize| {
-            let clauses =
-                needed().filter(|it| it.side != Side::Here && (it.side == Side::After) == is_after);
+            let clauses = needed()
+                .filter(|it| it.side != Side::Anchor && (it.side == Side::After) == is_after);
             let lines = clauses.flat_map(|clause| {
                 let lines = lines_for(&[clause]);
                 let line = lines[variant % lines.len()].clone();
@@ -214,9 +221,9 @@ fn no_diagnosis_hides_another() {
             });
             lines.collect::<Vec<_>>()
         };
-        let id = format!("{}/{}", case.id, cause.id);
-        let role = needed().flat_map(|it| &it.tests).find(|test| test.gap == "role");
-        let role = role.map_or("m", |test| &test.wanted).to_uppercase();
+        let id = format!("{}/{}", rule.id, cause.id);
+        let role = needed().flat_map(|it| &it.tests).find(|test| test.capture == "role");
+        let role = role.map_or("m", |test| &test.expected).to_uppercase();
         let is_reached = (0..8).any(|variant| {
             anchors.iter().any(|anchor| {
                 let lines =

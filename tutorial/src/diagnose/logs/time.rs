@@ -1,29 +1,30 @@
-//! When was a line written?
+//! Parses timestamps.
 //!
-//! Servers write `21 May 2025 19:06:01.458`, before Redis 5.0 without the year; Valkey also ISO 8601 or
-//! milliseconds since 1970; syslog `May 21 19:06:01`. Zones are not read: a time is what its clock showed.
+//! Servers write `21 May 2025 19:06:01.458`, without the year before Redis 5.0. Valkey can also
+//! write ISO 8601 or Unix milliseconds, and syslog writes `May 21 19:06:01`. Time zones are
+//! ignored.
 
 const MONTHS: [&str; 12] =
     ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 const DAY_MS: i64 = 86_400_000;
 /// A leap year, so that every day of a log without years exists.
-const SOME_YEAR: i64 = 2000;
+const DEFAULT_YEAR: i64 = 2000;
 /// Digits of the milliseconds since 1970, until the year 2286.
 const EPOCH_DIGITS: usize = 13;
 
-/// A time, as far as a line tells it.
+/// A timestamp, which may lack its date.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Time {
     year: Option<i64>,
     /// Month and day, from 1.
     day: Option<(i64, i64)>,
-    /// Since midnight; since 1970 if that is the year.
+    /// Milliseconds since midnight, or since 1970 for a Unix timestamp.
     ms: i64,
-    /// The time of day, for reading.
-    pub(super) shown: String,
+    /// The time of day, for display.
+    pub(super) time_of_day: String,
 }
 
-/// Gives times without a year or a day those of the lines before.
+/// Fills in a missing year or day from earlier lines.
 #[derive(Debug, Default)]
 pub(super) struct Calendar {
     year: Option<i64>,
@@ -32,7 +33,7 @@ pub(super) struct Calendar {
 
 impl Calendar {
     pub(super) fn ms(&mut self, time: &Time) -> i64 {
-        let year = self.year.unwrap_or(SOME_YEAR);
+        let year = self.year.unwrap_or(DEFAULT_YEAR);
         let year = time.year.unwrap_or(match (self.day, time.day) {
             (Some((12, _)), Some((1, _))) => year + 1,
             (Some((1, _)), Some((12, _))) => year - 1,
@@ -48,12 +49,12 @@ impl Calendar {
 }
 
 /// The time that `text` begins with, and what follows it.
-pub(super) fn leading(text: &str) -> Option<(Time, &str)> {
+pub(super) fn parse_prefix(text: &str) -> Option<(Time, &str)> {
     let (mut time, mut rest) = (Time::default(), text);
     // A day, a month and a year may come before the clock.
     let mut day = None;
     for _ in 0..4 {
-        let (word, behind) = first_word(rest);
+        let (word, after) = first_word(rest);
         let (date, clock) = match word.as_bytes().get(10) {
             Some(b'T') => (word.get(..10)?, word.get(11..)?),
             _ => (word, word),
@@ -61,12 +62,12 @@ pub(super) fn leading(text: &str) -> Option<(Time, &str)> {
         if let Some((year, month, day)) = numeric_date(date) {
             (time.year, time.day) = (Some(year), Some((month, day)));
         }
-        if let Some((ms, shown)) = clock_of(clock) {
-            return Some((Time { ms, shown: shown.into(), ..time }, behind));
+        if let Some((ms, time_of_day)) = parse_clock(clock) {
+            return Some((Time { ms, time_of_day: time_of_day.into(), ..time }, after));
         }
         let word = word.trim_end_matches(',');
         match (number(word), word.len()) {
-            (Some(ms), EPOCH_DIGITS) => return Some((since_1970(ms), behind)),
+            (Some(ms), EPOCH_DIGITS) => return Some((from_unix_ms(ms), after)),
             (Some(year), 4) => time.year = Some(year),
             (Some(number), 1 | 2) if day.is_none() => {
                 day = Some(number);
@@ -75,20 +76,20 @@ pub(super) fn leading(text: &str) -> Option<(Time, &str)> {
             (Some(_), _) => return None,
             (None, _) => match month(word) {
                 Some(month) => time.day = Some((month, day.unwrap_or(1))),
-                // A month in another language stands behind its day.
+                // A word after the day may be a month in another language.
                 None if time.day.is_some() || day.is_some() => {}
                 None => return None,
             },
         }
-        rest = behind;
+        rest = after;
     }
     None
 }
 
-/// The first time in the words of a frame.
-pub(super) fn within(mut text: &str) -> Option<Time> {
+/// The first timestamp anywhere in `text`.
+pub(super) fn find(mut text: &str) -> Option<Time> {
     while !text.is_empty() {
-        if let Some((time, _)) = leading(text.trim_start_matches(['[', '"', '('])) {
+        if let Some((time, _)) = parse_prefix(text.trim_start_matches(['[', '"', '('])) {
             return Some(time);
         }
         text = first_word(text).1;
@@ -101,7 +102,7 @@ pub(super) fn month(word: &str) -> Option<i64> {
     i64::try_from(at + 1).ok()
 }
 
-/// A word, and what is behind its blank.
+/// Splits `text` at its first space.
 pub(super) fn first_word(text: &str) -> (&str, &str) {
     let (bytes, mut end) = (text.as_bytes(), 0);
     while end < bytes.len() && bytes[end] != b' ' {
@@ -110,8 +111,8 @@ pub(super) fn first_word(text: &str) -> (&str, &str) {
     (text.get(..end).unwrap_or_default(), text.get(end + 1..).unwrap_or_default())
 }
 
-/// `19:06:01.458`, whatever follows it; `1:05` is how the lab counts its minutes.
-pub(super) fn clock_of(word: &str) -> Option<(i64, &str)> {
+/// Parses `19:06:01.458` with any suffix, or the Lab's minutes and seconds: `1:05`.
+pub(super) fn parse_clock(word: &str) -> Option<(i64, &str)> {
     let bytes = word.as_bytes();
     let (first, len) = digits(bytes, 2);
     if len == 0 || bytes.get(len) != Some(&b':') {
@@ -132,7 +133,7 @@ pub(super) fn clock_of(word: &str) -> Option<(i64, &str)> {
     Some((seconds * 1000 + ms, word.get(..end + len + usize::from(len > 0))?))
 }
 
-/// The number of at most `limit` digits at the beginning, and how many they are.
+/// Parses at most `limit` leading digits. Returns their value and their count.
 fn digits(bytes: &[u8], limit: usize) -> (i64, usize) {
     let (mut number, mut len) = (0, 0);
     while len < limit && len < bytes.len() && bytes[len].is_ascii_digit() {
@@ -153,8 +154,8 @@ fn numeric_date(word: &str) -> Option<(i64, i64, i64)> {
     Some((number(word.get(..4)?)?, number(word.get(5..7)?)?, number(word.get(8..)?)?))
 }
 
-fn since_1970(ms: i64) -> Time {
+fn from_unix_ms(ms: i64) -> Time {
     let s = ms % DAY_MS / 1000;
-    let shown = format!("{:02}:{:02}:{:02}.{:03}", s / 3600, s / 60 % 60, s % 60, ms % 1000);
-    Time { year: Some(1970), day: Some((1, 1)), ms, shown }
+    let time_of_day = format!("{:02}:{:02}:{:02}.{:03}", s / 3600, s / 60 % 60, s % 60, ms % 1000);
+    Time { year: Some(1970), day: Some((1, 1)), ms, time_of_day }
 }

@@ -1,8 +1,9 @@
-//! Which lines are of one server, where no name tells?
+//! Assigns lines to servers when names are missing or ambiguous.
 //!
-//! `cat *.log` has no names, and a machine or a pod is one name for a server and its sentinel. The stamp
-//! still tells them apart: by the process, by the role, and, since in containers every server is process 1,
-//! by a clock that jumps back. A process that starts after another has ended is the same server.
+//! `cat *.log` has no names, and a server and its sentinel share the name of their machine or pod.
+//! The stamp still distinguishes them by PID and role. In containers every server has PID 1, so a
+//! jump back in time also starts another server. A process that starts after another has ended
+//! belongs to the same server.
 
 use super::tally::LogMessage;
 
@@ -10,9 +11,9 @@ use super::tally::LogMessage;
 const JITTER_MS: i64 = 2000;
 /// Containers count their processes from 1, so numbers below this repeat from server to server.
 pub(super) const COMMON_PIDS: u32 = 100;
-/// Processes that are remembered under one name.
-const PROCESSES: usize = 64;
-/// How the ids of lines begin that a process writes while it starts.
+/// The most processes that are remembered for one name.
+const PROCESSES_MAX: usize = 64;
+/// The prefixes of the event IDs that a process logs at startup.
 const STARTS: [&str; 7] =
     ["server.", "advice.", "port.", "start.", "myself.new", "myself.loaded", "nodes-conf."];
 
@@ -26,7 +27,7 @@ struct Process {
     span: Option<(i64, i64)>,
 }
 
-/// The processes under each name; the one that spoke last is the last.
+/// The processes for each name, the most recently active last.
 #[derive(Debug, Default)]
 pub(super) struct Writers {
     names: Vec<Vec<Process>>,
@@ -34,7 +35,7 @@ pub(super) struct Writers {
 }
 
 impl Process {
-    /// Whether its lines have run forwards, and beyond this time.
+    /// Whether the process has logged in chronological order, and is already past `ms`.
     fn is_past(&self, ms: Option<i64>) -> bool {
         let is_past = |((first, latest), ms)| first < latest && ms < latest - JITTER_MS;
         self.span.zip(ms).is_some_and(is_past)
@@ -47,25 +48,32 @@ impl Writers {
         self.names.iter_mut().flatten().for_each(|process| process.span = None);
     }
 
-    /// The number for [`super::Event::writer`]. `name` is the place of the server's name, `id` that of the line.
-    pub(super) fn of(&mut self, name: usize, said: &LogMessage, ms: Option<i64>, id: &str) -> u32 {
+    /// The number for [`super::Event::writer`]. `name` is the index of the server's name, and `id`
+    /// is the event ID.
+    pub(super) fn identify(
+        &mut self,
+        name: usize,
+        message: &LogMessage,
+        ms: Option<i64>,
+        id: &str,
+    ) -> u32 {
         if self.names.len() <= name {
             self.names.resize_with(name + 1, Vec::new);
         }
-        let Some((known, pid)) = self.names.get_mut(name).zip(said.pid) else { return 0 };
-        let is_sentinel = match said.role {
+        let Some((known, pid)) = self.names.get_mut(name).zip(message.pid) else { return 0 };
+        let is_sentinel = match message.role {
             Some('C') if !STARTS.iter().any(|start| id.starts_with(start)) => {
                 let parent = known.iter().rfind(|it| !it.is_sentinel);
                 return parent.filter(|it| !it.is_past(ms)).map_or(0, |it| it.writer);
             }
             Some(role) => role == 'X',
-            // A signal handler names no role, and before Redis 3.0 nobody does.
+            // Signal handlers log no role, and neither do servers before Redis 3.0.
             None => {
                 let mut own = known.iter().rev().filter(|it| it.pid == pid);
                 let latest = own.next();
-                let is_clear =
+                let is_unambiguous =
                     own.all(|it| Some(it.is_sentinel) == latest.map(|it| it.is_sentinel));
-                return latest.filter(|_| is_clear).map_or(0, |it| it.writer);
+                return latest.filter(|_| is_unambiguous).map_or(0, |it| it.writer);
             }
         };
         let own = known.iter().rposition(|it| it.pid == pid && it.is_sentinel == is_sentinel);
@@ -85,7 +93,7 @@ impl Writers {
                 process.writer = known.remove(at).writer;
             }
         }
-        if known.len() == PROCESSES {
+        if known.len() == PROCESSES_MAX {
             known.remove(0);
         }
         let writer = process.writer;

@@ -1,4 +1,4 @@
-//! What is wrong in one server's view of the cluster?
+//! Finds the problems in one server's view of the cluster.
 //!
 //! DOWN: a slot has no owner, or its owner is marked `fail`, `fail?` or `noaddr`. DEGRADED: another server is so
 //! marked, or a master is `disconnected` or has no replica that could take over. Otherwise UP, but only by
@@ -10,23 +10,23 @@ use slotscope_core::cluster::bus::NodeFlags;
 
 use super::{
     rules::{Finding, Flag},
-    view::{Command, Server, View, list, merged, ranges, slot_count},
+    view::{Command, Server, View, list, merge_slots, ranges, slot_count},
 };
 
-/// Lines that are quoted for one finding.
+/// The most lines that are quoted for one finding.
 const PROOF_MAX: usize = 3;
 
-/// All findings of a view, the gravest first. There is always one.
+/// All findings of a view, the most severe first. Never empty.
 pub(super) fn diagnose(view: &View) -> Vec<Finding> {
     let mut findings = unserved(view);
-    // What a server that hears no majority says about replicas only repeats that.
+    // An isolated server also sees the replicas as failed, which adds no information.
     if !findings.first().is_some_and(|first| first.rule.has_flag(Flag::Isolated)) {
         findings.extend(degraded(view));
     }
     let open = view.servers.iter().find(|server| !server.open_slots.is_empty());
     if let Some(server) = open.filter(|_| !view.is_partial) {
         let slots = list(server.open_slots.iter().map(ToString::to_string));
-        findings.push(about("nodes.open-slot", &[server]).with("open", &slots));
+        findings.push(finding_about("nodes.open-slot", &[server]).with("open", &slots));
     }
     if findings.is_empty() {
         findings.push(Finding::new(match view.command {
@@ -39,9 +39,9 @@ pub(super) fn diagnose(view: &View) -> Vec<Finding> {
     let joining: Vec<&Server> =
         view.servers.iter().filter(|server| server.is(NodeFlags::HANDSHAKE)).collect();
     if !joining.is_empty() && !view.is_partial {
-        findings.push(about("nodes.handshake", &joining));
+        findings.push(finding_about("nodes.handshake", &joining));
     }
-    let marked = merged(view.servers.iter().filter(|server| server.is_marked()));
+    let marked = merge_slots(view.servers.iter().filter(|server| server.is_marked()));
     let unowned = if view.is_partial { 0 } else { slot_count(&view.unowned()) };
     let total = slot_count(&marked) + unowned;
     let complete = |finding: Finding| Finding {
@@ -51,7 +51,7 @@ pub(super) fn diagnose(view: &View) -> Vec<Finding> {
     findings.into_iter().map(complete).collect()
 }
 
-/// Why slots are not served.
+/// Findings about slots that are not served.
 fn unserved(view: &View) -> Vec<Finding> {
     let owners: Vec<&Server> = view.servers.iter().filter(|it| !it.slots.is_empty()).collect();
     if owners.is_empty() && !view.is_partial {
@@ -67,11 +67,11 @@ fn unserved(view: &View) -> Vec<Finding> {
             .servers
             .iter()
             .filter(|server| !server.is(NodeFlags::MYSELF) && !server.is(NodeFlags::HANDSHAKE));
-        let hears_nobody = view.myself().is_some()
+        let is_isolated = view.myself().is_some()
             && silent.iter().any(|server| server.is(NodeFlags::PFAIL))
             && peers.all(Server::is_marked);
-        let id = if hears_nobody { "nodes.hears-nobody" } else { "nodes.no-majority" };
-        let finding = about(id, &silent).with("silent", &silent.len());
+        let id = if is_isolated { "nodes.hears-nobody" } else { "nodes.no-majority" };
+        let finding = finding_about(id, &silent).with("silent", &silent.len());
         findings.push(finding.with("masters", &owners.len()));
     } else {
         let protected = protected(view);
@@ -84,10 +84,13 @@ fn unserved(view: &View) -> Vec<Finding> {
             _ => Some("nodes.dead-shard"),
         };
         for id in ["nodes.dead-shard", "nodes.not-replaced", "nodes.suspected"] {
-            findings.extend(group(id, silent.iter().copied().filter(|it| id_of(it) == Some(id))));
+            findings.extend(finding_if_any(
+                id,
+                silent.iter().copied().filter(|it| id_of(it) == Some(id)),
+            ));
         }
     }
-    findings.extend(group(
+    findings.extend(finding_if_any(
         "nodes.no-address",
         owners.into_iter().filter(|it| it.is(NodeFlags::NOADDR)),
     ));
@@ -105,7 +108,7 @@ fn unserved(view: &View) -> Vec<Finding> {
     findings
 }
 
-/// What is missing although slots are served.
+/// Findings about missing servers and links, where slots are still served.
 fn degraded(view: &View) -> Vec<Finding> {
     let protected = protected(view);
     // The replicas of a dead shard are part of that finding.
@@ -122,10 +125,13 @@ fn degraded(view: &View) -> Vec<Finding> {
     let working = view.servers.iter().filter(|it| !it.slots.is_empty() && !it.is_marked());
     let addressed = others.clone().filter(|server| !server.is(NodeFlags::NOADDR));
     let mut findings: Vec<Finding> = [
-        group("nodes.disconnected", working.clone().filter(|server| !server.is_connected)),
-        group("nodes.replica-failed", addressed.clone().filter(|server| server.is_replica())),
-        group("nodes.old-master", addressed.filter(|server| !server.is_replica())),
-        group("nodes.old-id", others.filter(|server| server.is(NodeFlags::NOADDR))),
+        finding_if_any("nodes.disconnected", working.clone().filter(|server| !server.is_connected)),
+        finding_if_any(
+            "nodes.replica-failed",
+            addressed.clone().filter(|server| server.is_replica()),
+        ),
+        finding_if_any("nodes.old-master", addressed.filter(|server| !server.is_replica())),
+        finding_if_any("nodes.old-id", others.filter(|server| server.is(NodeFlags::NOADDR))),
     ]
     .into_iter()
     .flatten()
@@ -133,7 +139,7 @@ fn degraded(view: &View) -> Vec<Finding> {
     // With nothing failed, the other commands cannot rule out that the cluster is down.
     if !view.is_partial && (view.command == Command::Nodes || !findings.is_empty()) {
         let alone = working.filter(|server| !protected.contains(server.id.as_str()));
-        findings.extend(group("nodes.no-replica", alone));
+        findings.extend(finding_if_any("nodes.no-replica", alone));
     }
     findings
 }
@@ -144,13 +150,13 @@ fn protected(view: &View) -> BTreeSet<&str> {
     usable.filter_map(|server| server.master.as_deref()).collect()
 }
 
-fn group<'a>(id: &str, servers: impl Iterator<Item = &'a Server>) -> Option<Finding> {
+fn finding_if_any<'a>(id: &str, servers: impl Iterator<Item = &'a Server>) -> Option<Finding> {
     let servers: Vec<&Server> = servers.collect();
-    (!servers.is_empty()).then(|| about(id, &servers))
+    (!servers.is_empty()).then(|| finding_about(id, &servers))
 }
 
-fn about(id: &str, servers: &[&Server]) -> Finding {
-    let slots = merged(servers.iter().copied());
+fn finding_about(id: &str, servers: &[&Server]) -> Finding {
+    let slots = merge_slots(servers.iter().copied());
     let proof = servers.iter().filter_map(|server| server.proof.clone()).take(PROOF_MAX).collect();
     Finding { proof, ..Finding::new(id) }
         .with("who", &list(servers.iter().map(|server| server.name.clone())))

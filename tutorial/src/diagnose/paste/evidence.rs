@@ -1,7 +1,8 @@
-//! Which of the findings in a paste decides the first line?
+//! Ranks the findings of a paste, and makes the status line from the first.
 //!
-//! The worst one, with two exceptions. Of two outputs of `CLUSTER NODES` from one server, the later one is the
-//! present. And a server that is cut off or alone does not outvote one that still hears a majority.
+//! The worst finding decides, with two exceptions. If one server gave two outputs of `CLUSTER
+//! NODES`, the later one counts. And an isolated server does not outvote one that still reaches a
+//! majority.
 
 use std::collections::BTreeSet;
 
@@ -20,7 +21,7 @@ use crate::{
     },
 };
 
-/// All that the scanner has found.
+/// The results of the scanner.
 #[derive(Debug, Default)]
 pub(super) struct Evidence {
     pub views: Vec<View>,
@@ -28,7 +29,7 @@ pub(super) struct Evidence {
     pub fields: Vec<Finding>,
     pub errors: Vec<Finding>,
     /// Why an output of `CLUSTER NODES` could not be read.
-    pub trouble: Option<Trouble>,
+    pub nodes_error: Option<Trouble>,
     pub is_over_limit: bool,
     /// Whether a view comes from a nodes.conf.
     pub has_saved_file: bool,
@@ -37,14 +38,15 @@ pub(super) struct Evidence {
 }
 
 impl Evidence {
-    /// The findings about the state, the deciding one first, and the view that the gravest of them come from.
+    /// The findings about the state, the deciding one first, and the view with the most severe
+    /// finding.
     pub fn state(&self) -> (Vec<Finding>, Option<&View>) {
-        let mut speakers = BTreeSet::new();
+        let mut seen_servers = BTreeSet::new();
         let latest = self
             .views
             .iter()
             .rev()
-            .filter(|view| view.myself().is_none_or(|it| speakers.insert(&it.id)));
+            .filter(|view| view.myself().is_none_or(|it| seen_servers.insert(&it.id)));
         let mut diagnosed: Vec<(&View, Vec<Finding>)> =
             latest.map(|view| (view, diagnose(view))).collect();
         diagnosed.reverse();
@@ -57,33 +59,33 @@ impl Evidence {
             (findings.first().map(|it| (outvoted(it), it.state())), view.command != Command::Nodes)
         });
         let shown = diagnosed.first().map(|(view, _)| *view);
-        let of_views = diagnosed.into_iter().flat_map(|(_, findings)| findings);
-        let mut findings: Vec<Finding> = of_views.chain(self.fields.iter().cloned()).collect();
+        let from_views = diagnosed.into_iter().flat_map(|(_, findings)| findings);
+        let mut findings: Vec<Finding> = from_views.chain(self.fields.iter().cloned()).collect();
         if let Some(isolated) = findings.iter().find(|it| outvoted(it)) {
             let who = if isolated.seen_by.is_empty() { "CLUSTER INFO" } else { &isolated.seen_by };
             findings.push(Finding::new("views.disagree").with("who", who));
         }
         findings.sort_by_key(|finding| (outvoted(finding), finding.state()));
-        // That one output shows nothing wrong is not worth saying beside one that does, and a count of
+        // A healthy output is not worth mentioning next to an unhealthy one, and a count from
         // `CLUSTER INFO` adds nothing to the names in `CLUSTER NODES`.
-        let mut told = BTreeSet::new();
+        let mut reported = BTreeSet::new();
         let first_view_state =
             findings.iter().find(|it| it.value("command").is_some()).map(Finding::state);
         findings.retain(|it| {
             let is_repeated = it.rule.has_flag(Flag::Summary)
                 && first_view_state.is_some_and(|state| state <= it.state());
             !is_repeated
-                && (told.is_empty() || !it.rule.has_flag(Flag::Healthy))
-                && told.insert(&it.rule.id)
+                && (reported.is_empty() || !it.rule.has_flag(Flag::Healthy))
+                && reported.insert(&it.rule.id)
         });
         (findings, shown)
     }
 }
 
-/// The first line for a finding.
-pub(super) fn status_of(finding: &Finding, lang: Lang) -> Status {
+/// The status line for a finding.
+pub(super) fn status_line(finding: &Finding, lang: Lang) -> Status {
     let state = finding.state();
-    let frame = match finding {
+    let message = match finding {
         _ if state == State::Unknown => "paste-status-unknown",
         _ if !finding.rule.patterns.is_empty() => "paste-status-error",
         _ if finding.seen_by.is_empty() => "paste-status",
@@ -92,7 +94,7 @@ pub(super) fn status_of(finding: &Finding, lang: Lang) -> Status {
     let reason = finding.reason(lang).unwrap_or_else(|| MESSAGES.text(lang, "paste-error-alone"));
     let mut text = MESSAGES.format(
         lang,
-        frame,
+        message,
         &[("state", &state.text(lang)), ("who", &finding.seen_by), ("reason", &reason)],
     );
     if let (State::Down, Some(own), Some(all)) =

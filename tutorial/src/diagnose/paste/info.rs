@@ -1,7 +1,7 @@
-//! What do `CLUSTER INFO` and `INFO` show?
+//! Parses and diagnoses `CLUSTER INFO` and `INFO`.
 //!
-//! Both are lines of `field:value`, and people often paste only a few of them. An output ends where a field
-//! comes again.
+//! Both are lines of `field:value`, and people often paste only a few of them. A repeated field
+//! starts a new output.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use slotscope_core::slot::SLOTS;
 
 use super::{
     rules::Finding,
-    scanner::{LineLocation, quote},
+    scanner::{LineLocation, sanitize},
 };
 use crate::diagnose::logs::Proof;
 
@@ -39,7 +39,7 @@ const SERVER_FIELDS: [&str; 13] = [
     "cluster_enabled",
     "redis_version",
 ];
-/// A replica acknowledges once a second. After so many seconds without that, something holds it up.
+/// A replica acknowledges once a second, so a longer lag means that something is delaying it.
 const LAG_MAX_S: u64 = 10;
 
 /// Collects the outputs of one file, and keeps only their findings.
@@ -58,7 +58,7 @@ struct Output {
 
 impl InfoParser {
     /// Reads a cleaned line.
-    pub fn line(&mut self, line: &str, place: LineLocation<'_>) {
+    pub fn line(&mut self, line: &str, location: LineLocation<'_>) {
         let unquoted =
             line.replace("\\r", " ").replace("\\n", " ").replace(['"', '\'', '`', '{', '}'], "");
         let mut words = unquoted.split(' ').peekable();
@@ -66,7 +66,7 @@ impl InfoParser {
             let Some((name, value)) = word.split_once(':') else { continue };
             // Client libraries print a map: `'cluster_state': 'ok',`.
             let value = if value.is_empty() { words.peek().copied().unwrap_or("") } else { value };
-            self.field(name, value.trim_end_matches(','), place);
+            self.field(name, value.trim_end_matches(','), location);
         }
     }
 
@@ -82,7 +82,7 @@ impl InfoParser {
         self.findings
     }
 
-    fn field(&mut self, name: &str, value: &str, place: LineLocation<'_>) {
+    fn field(&mut self, name: &str, value: &str, location: LineLocation<'_>) {
         let (output, field) = if let Some(field) = CLUSTER_FIELDS.iter().find(|it| **it == name) {
             if self.cluster.fields.contains_key(field) {
                 self.end_cluster_info();
@@ -99,9 +99,11 @@ impl InfoParser {
             return;
         };
         if output.fields.is_empty() {
-            place.server.clone_into(&mut output.seen_by);
+            location.server.clone_into(&mut output.seen_by);
         }
-        output.fields.insert(field, (quote(value, 80), place.proof(&format!("{name}:{value}"))));
+        output
+            .fields
+            .insert(field, (sanitize(value, 80), location.proof(&format!("{name}:{value}"))));
     }
 
     fn end_cluster_info(&mut self) {
@@ -124,7 +126,8 @@ impl InfoParser {
     }
 }
 
-/// What a master's line about a replica shows: `slave0:ip=10.0.0.4,port=6379,state=online,offset=7,lag=0`.
+/// Classifies a master's line about a replica:
+/// `slave0:ip=10.0.0.4,port=6379,state=online,offset=7,lag=0`.
 fn replica_field(name: &str, value: &str) -> Option<&'static str> {
     name.strip_prefix("slave")?.parse::<u32>().ok()?;
     let part = |key: &str| value.split(',').find_map(|pair| pair.strip_prefix(key));
@@ -145,7 +148,7 @@ impl Output {
         self.text(field)?.parse().ok()
     }
 
-    /// A finding that quotes those of these fields that are there.
+    /// A finding that quotes these fields, as far as they are present.
     fn finding(&self, id: &str, fields: &[&str]) -> Finding {
         let quoted = fields.iter().filter_map(|field| self.fields.get(field));
         let proof = quoted.map(|(_, proof)| proof.clone()).collect();

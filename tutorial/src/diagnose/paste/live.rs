@@ -1,4 +1,4 @@
-//! The first line for a running cluster, of which every node has been asked.
+//! The status line for a running cluster, from the replies of all its nodes.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +6,7 @@ use slotscope_core::{client::remote_snapshot::RemoteSnapshot, cluster::nodes_con
 
 use super::{
     diagnose::diagnose,
-    evidence::{Evidence, status_of},
+    evidence::{Evidence, status_line},
     info::InfoParser,
     rules::{Finding, Flag},
     scanner::LineLocation,
@@ -17,12 +17,13 @@ use crate::{
     diagnose::status::{State, Status},
 };
 
-/// The views of n nodes have n² lines, and are judged twice a second. So only as many are read as have this
-/// many lines together, which is all of them up to 40 nodes; but enough for one that is cut off to be outvoted.
+/// The views of n nodes have n² lines, and are diagnosed twice a second. Views are therefore read
+/// only up to this many lines in total, which covers 40 nodes. At least [`VIEWS_MIN`] are read, so
+/// that an isolated node is outvoted.
 const LINES_MAX: usize = 1600;
 const VIEWS_MIN: usize = 3;
 
-/// What a node said last.
+/// The latest replies of a node.
 #[derive(Clone, Copy, Debug)]
 pub struct LiveNode<'a> {
     /// Its node ID.
@@ -33,12 +34,12 @@ pub struct LiveNode<'a> {
     pub is_answering: bool,
 }
 
-/// The state of a running cluster, in no language yet.
+/// The state of a running cluster, not yet translated.
 #[derive(Clone, Debug)]
 pub struct LiveStatus(Finding);
 
 impl LiveStatus {
-    /// Judges by the same rules as for a paste of all these answers.
+    /// Applies the same rules as for a paste of all these replies.
     #[must_use]
     pub fn of(nodes: &[LiveNode<'_>]) -> Self {
         let mut evidence = Evidence::default();
@@ -48,7 +49,7 @@ impl LiveStatus {
             let mut info = "";
             if evidence.views.len() < VIEWS_MIN || lines_read < LINES_MAX {
                 let lines = syntax::answer(&node.told.nodes).take(NODES_LIMIT);
-                let view = View::of_nodes(lines.map(|line| Server::of(&line)).collect());
+                let view = View::from_nodes(lines.map(|line| Server::from_line(&line)).collect());
                 lines_read += view.servers.len();
                 names.extend(view.servers.iter().map(|it| (it.id.clone(), it.name.clone())));
                 // The `cluster_state` of a node that is cut off says nothing about the others.
@@ -83,9 +84,9 @@ impl LiveStatus {
         self.0.state()
     }
 
-    /// The line.
+    /// The status line.
     #[must_use]
     pub fn status(&self, lang: Lang) -> Status {
-        status_of(&self.0, lang)
+        status_line(&self.0, lang)
     }
 }

@@ -1,4 +1,4 @@
-//! What does a paste say: is the cluster down, degraded or up, and what is wrong?
+//! Diagnoses any pasted text: whether the cluster is down, degraded or up, and what is wrong.
 //!
 //! Every front end reads through here. A [`Reader`] takes any mix of server logs, `CLUSTER NODES`,
 //! `CLUSTER INFO`, `CLUSTER SHARDS`, `CLUSTER SLOTS`, `INFO` and client errors:
@@ -12,9 +12,10 @@
 //! assert_eq!(report.status.unwrap().state, State::Down);
 //! ```
 //!
-//! Logs are left to [`crate::diagnose::logs`]. The `scanner` hands every other line to the parsers: `nodes` and `replies`
-//! build a `view` of the cluster, `info` collects fields, `errors` matches error texts. `diagnose` and `info`
-//! turn that into findings, `evidence` ranks them, and `rules` has their words (`tutorial/pastes/*.txt`).
+//! Logs go to [`crate::diagnose::logs`]. The `scanner` passes every other line to the parsers:
+//! `nodes` and `replies` build a `view` of the cluster, `info` collects fields, and `errors`
+//! matches error texts. `diagnose` and `info` turn the results into findings, `evidence` ranks
+//! them, and `rules` translates them.
 
 mod diagnose;
 mod errors;

@@ -1,7 +1,8 @@
-//! How do logs, the state of a cluster and errors of clients become one report?
+//! Combines logs, cluster state and client errors into one report.
 //!
-//! A pasted state is the present, so it decides the first line; then comes the log; an error alone comes last.
-//! The answers are in the same order, except that the log's answer leads while the cluster is not down.
+//! Pasted state describes the present, so it decides the status line. The log comes next, and a
+//! client error last. Answers have the same order, except that the log's answer is first if the
+//! cluster is not down.
 
 use slotscope_core::{
     cluster::nodes_conf::copied::{NODES_MAX, Trouble},
@@ -9,10 +10,10 @@ use slotscope_core::{
 };
 
 use super::{
-    errors::{is_client_error, nest},
-    evidence::{Evidence, status_of},
+    errors::{attach_wrappers, is_client_error},
+    evidence::{Evidence, status_line},
     rules::{Finding, Flag},
-    scanner::{Scanner, quote},
+    scanner::{Scanner, sanitize},
     view::{Command, NODES_LIMIT, View, slot_count},
 };
 use crate::{
@@ -26,20 +27,21 @@ use crate::{
     i18n::Args,
 };
 
-/// A long output of `CLUSTER NODES` is withheld from the log reader after so many bytes. It would otherwise
-/// refuse the file, and the logs beside it too.
+/// A long output of `CLUSTER NODES` is withheld from the log reader after this many bytes. That
+/// reader would otherwise reject the whole input, including any logs.
 const STATE_BYTES: u64 = 128 * 1024;
-/// Text that is no log is searched so far for a first error or output.
+/// In text that is not a log, the first error or output must come within this many bytes.
 const SEARCH_BYTES: u64 = 8 << 20;
 /// Input is split so that both limits are noticed in time.
-const PIECE_BYTES: usize = 32 * 1024;
-/// Further errors that are explained beside the first.
+const CHUNK_BYTES: usize = 32 * 1024;
+/// The most errors that are explained in addition to the first.
 const ERRORS_MAX: usize = 4;
 
-/// All that a paste says.
+/// The diagnosis of a paste.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Explanation {
-    /// The first line and the answers. The rest is about logs, and empty if there are none.
+    /// The status line and the answers. The other fields describe logs, and are empty if there are
+    /// none.
     pub report: Report,
     /// What was read besides logs, and what was left out.
     pub notes: Vec<String>,
@@ -67,7 +69,7 @@ impl ReadError {
     pub fn message(&self, lang: Lang) -> String {
         match self {
             Self::Refused(refusal) => refusal.message(lang),
-            Self::DamagedNodes(error) => quote(&cluster_summary::trouble(lang, error), 400),
+            Self::DamagedNodes(error) => sanitize(&cluster_summary::trouble(lang, error), 400),
             Self::TooManyNodes => {
                 MESSAGES.format(lang, "paste-too-many-nodes", &[("n", &NODES_LIMIT)])
             }
@@ -75,7 +77,7 @@ impl ReadError {
     }
 }
 
-/// Reads any paste in pieces, in linear time.
+/// Reads any paste in chunks, in linear time.
 #[derive(Debug)]
 pub struct Reader {
     lang: Lang,
@@ -87,54 +89,54 @@ pub struct Reader {
 }
 
 impl Reader {
-    /// A reader that has read nothing. The rule set is that of the same language.
+    /// Creates a reader that reports in `lang`.
     #[must_use]
     pub fn new(lang: Lang) -> Self {
         let (logs, scanner) = (logs::Reader::new(lang), Scanner::default());
         Self { lang, logs, scanner, bytes: 0, file_bytes: 0, refusal: None }
     }
 
-    /// What is fed from now on is another file, from the server `name`. A single file needs no name.
+    /// Starts another file, from the server `name`. A single file needs no name.
     pub fn begin(&mut self, name: &str) {
         self.logs.begin(name);
         self.scanner.begin(name);
         self.file_bytes = 0;
     }
 
-    /// Reads the next piece, which may end anywhere.
+    /// Reads the next chunk, which may end anywhere.
     ///
     /// # Errors
-    /// When it is clear that reading on is useless. [`Reader::finish`] then says the same.
+    /// If the input is rejected. [`Reader::finish`] then returns the same refusal.
     pub fn feed(&mut self, bytes: &[u8]) -> Result<(), Refusal> {
-        for piece in bytes.chunks(PIECE_BYTES) {
+        for chunk in bytes.chunks(CHUNK_BYTES) {
             if self.refusal.is_none() {
-                self.refusal = self.read(piece).err();
+                self.refusal = self.read(chunk).err();
             }
         }
         self.refusal.map_or(Ok(()), Err)
     }
 
-    fn read(&mut self, piece: &[u8]) -> Result<(), Refusal> {
-        self.bytes += piece.len() as u64;
-        self.file_bytes += piece.len() as u64;
+    fn read(&mut self, chunk: &[u8]) -> Result<(), Refusal> {
+        self.bytes += chunk.len() as u64;
+        self.file_bytes += chunk.len() as u64;
         if self.bytes > LIMIT_BYTES {
             return Err(Refusal::TooLarge);
         }
-        self.scanner.feed(piece);
+        self.scanner.feed(chunk);
         if self.file_bytes > STATE_BYTES && self.scanner.is_state_only() {
             return Ok(());
         }
-        let may_come = self.file_bytes < SEARCH_BYTES && !self.scanner.is_binary();
-        match self.logs.feed(piece) {
-            Err(Refusal::NotALog) if may_come || self.scanner.has_any() => Ok(()),
+        let may_follow = self.file_bytes < SEARCH_BYTES && !self.scanner.is_binary();
+        match self.logs.feed(chunk) {
+            Err(Refusal::NotALog) if may_follow || self.scanner.has_any() => Ok(()),
             fed => fed,
         }
     }
 
-    /// All that the paste says.
+    /// Diagnoses everything that was read.
     ///
     /// # Errors
-    /// One sentence: why nothing could be read.
+    /// If no part of the input could be read.
     pub fn finish(self) -> Result<Explanation, ReadError> {
         let lang = self.lang;
         let mut log = self.logs.finish();
@@ -154,9 +156,10 @@ impl Reader {
             }
             return Err(skipped.pop().unwrap_or(ReadError::Refused(Refusal::NotALog)));
         }
-        let mut own_lines = log.groups.iter().filter(|told| !is_client_error(&told.line));
-        let has_news = own_lines.any(|told| matches!(told.weight, Weight::Bad | Weight::New));
-        if log.refusal.is_some() || !evidence.has_log && !has_news {
+        let mut own_lines = log.groups.iter().filter(|group| !is_client_error(&group.line));
+        let has_log_events =
+            own_lines.any(|group| matches!(group.weight, Weight::Bad | Weight::New));
+        if log.refusal.is_some() || !evidence.has_log && !has_log_events {
             log = Report::default();
         }
         let was_worse = log.status.as_ref().is_some_and(|status| status.state < State::Up);
@@ -164,7 +167,7 @@ impl Reader {
             notes.push(MESSAGES.text(lang, "paste-log-is-older"));
         }
         let mut explanation = Explanation {
-            report: merge(log, has_news, &state, &errors, lang),
+            report: merge(log, has_log_events, &state, &errors, lang),
             notes,
             ..Explanation::default()
         };
@@ -205,7 +208,7 @@ impl Explanation {
     }
 }
 
-/// The first line for a text that is already in memory, without regard to logs in it.
+/// The status line for a text that is already in memory. Logs in the text are ignored.
 #[must_use]
 pub fn status(text: &str, lang: Lang) -> Option<Status> {
     let mut scanner = Scanner::default();
@@ -213,63 +216,69 @@ pub fn status(text: &str, lang: Lang) -> Option<Status> {
     let evidence = scanner.finish();
     let state = evidence.state().0;
     let worst_error = evidence.errors.iter().min_by_key(|error| error.state());
-    state.first().or(worst_error).map(|finding| status_of(finding, lang))
+    state.first().or(worst_error).map(|finding| status_line(finding, lang))
 }
 
 /// The reasons why outputs were skipped.
 fn read_errors(evidence: &Evidence) -> Vec<ReadError> {
-    let damaged = evidence.trouble.clone().map(ReadError::DamagedNodes);
+    let damaged = evidence.nodes_error.clone().map(ReadError::DamagedNodes);
     damaged.into_iter().chain(evidence.is_over_limit.then_some(ReadError::TooManyNodes)).collect()
 }
 
-/// The errors without those that a known line of a server or a tool only quotes.
+/// Drops the errors that are only quoted by a known line of a server or a tool.
 fn client_errors(mut errors: Vec<Finding>, log: &Report) -> Vec<Finding> {
     errors.retain(|error| {
         // The log reader keeps only the first line of a kind, and may have cut or hidden its end.
-        let is_same = |told: &&logs::LineGroup| {
-            let first_word = told.line.split(' ').next().unwrap_or_default();
+        let is_same = |group: &&logs::LineGroup| {
+            let first_word = group.line.split(' ').next().unwrap_or_default();
             error.proof.iter().any(|it| {
-                it.line.contains(&told.line)
-                    || it.number == told.number && it.line.contains(first_word)
+                it.line.contains(&group.line)
+                    || it.number == group.number && it.line.contains(first_word)
             })
         };
-        log.groups.iter().filter(is_same).all(|told| is_client_error(&told.line))
+        log.groups.iter().filter(is_same).all(|group| is_client_error(&group.line))
     });
-    let mut errors = nest(errors);
+    let mut errors = attach_wrappers(errors);
     errors.truncate(1 + ERRORS_MAX);
     errors
 }
 
 fn merge(
     mut log: Report,
-    has_news: bool,
+    has_log_events: bool,
     state: &[Finding],
     errors: &[Finding],
     lang: Lang,
 ) -> Report {
     let worst_error = errors.iter().min_by_key(|error| error.state());
-    let [of_state, of_error] =
-        [state.first(), worst_error].map(|it| it.map(|it| status_of(it, lang)));
+    let [from_state, from_error] =
+        [state.first(), worst_error].map(|it| it.map(|it| status_line(it, lang)));
     // A quiet log does not refute an error that proves an outage.
-    let [second, third] =
-        if has_news { [log.status.take(), of_error] } else { [of_error, log.status.take()] };
-    log.status =
-        [of_state, second, third].into_iter().flatten().min_by_key(|it| it.state == State::Unknown);
+    let [second, third] = if has_log_events {
+        [log.status.take(), from_error]
+    } else {
+        [from_error, log.status.take()]
+    };
+    log.status = [from_state, second, third]
+        .into_iter()
+        .flatten()
+        .min_by_key(|it| it.state == State::Unknown);
     let is_about_errors = |answer: &Answer| {
         let proof = &answer.what.proof;
         !errors.is_empty() && !proof.is_empty() && proof.iter().all(|it| is_client_error(&it.line))
     };
-    let mut of_log: Vec<Answer> = log.answer.take().into_iter().chain(log.also.drain(..)).collect();
-    of_log.retain(|answer| !is_about_errors(answer));
-    let words =
+    let mut from_log: Vec<Answer> =
+        log.answer.take().into_iter().chain(log.also.drain(..)).collect();
+    from_log.retain(|answer| !is_about_errors(answer));
+    let to_answers =
         |findings: &[Finding]| findings.iter().map(|it| it.answer(lang)).collect::<Vec<_>>();
     let is_down = state.first().is_some_and(|first| first.state() == State::Down);
     let is_fine = state.first().is_some_and(|first| first.rule.has_flag(Flag::Healthy));
-    let state = if is_fine && (has_news || !errors.is_empty()) { &[] } else { state };
-    let order = match (has_news, is_down) {
-        (true, true) => [words(state), of_log, words(errors)],
-        (true, false) => [of_log, words(state), words(errors)],
-        (false, _) => [words(state), words(errors), of_log],
+    let state = if is_fine && (has_log_events || !errors.is_empty()) { &[] } else { state };
+    let order = match (has_log_events, is_down) {
+        (true, true) => [to_answers(state), from_log, to_answers(errors)],
+        (true, false) => [from_log, to_answers(state), to_answers(errors)],
+        (false, _) => [to_answers(state), to_answers(errors), from_log],
     };
     let mut answers = order.into_iter().flatten();
     Report { answer: answers.next(), also: answers.collect(), ..log }

@@ -1,7 +1,8 @@
-//! Which answers to `CLUSTER SHARDS` and `CLUSTER SLOTS` does a file hold?
+//! Finds and parses outputs of `CLUSTER SHARDS` and `CLUSTER SLOTS`.
 //!
-//! `redis-cli` prints nested replies in many ways: numbered, raw, as RESP3 maps, JSON or CSV. Raw output has no
-//! nesting left, so all of them are read as a flat row of values, in which the order alone tells the structure.
+//! `redis-cli` prints nested replies in many ways: numbered, raw, as RESP3 maps, JSON or CSV. Raw
+//! output has no nesting left, so every format is read as a flat sequence of values, and the
+//! structure is inferred from their order.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -26,7 +27,7 @@ const FIELDS: [&str; 9] = [
 ];
 /// A line of raw output has at most a field and a node ID, or a host name, which is not needed.
 const BARE_BYTES: usize = 80;
-/// What is printed around values.
+/// Tokens that clients print around values.
 const DECORATION: [&str; 10] =
     ["(integer)", "(empty", "array)", "hash)", "(nil)", "=>", "null", "NULL", ">", "b"];
 
@@ -36,7 +37,7 @@ pub(super) struct RepliesParser {
     views: Vec<View>,
     /// Where each node is in the last view.
     index: BTreeMap<String, usize>,
-    /// The numbers since the word `slots`, while nothing else has come.
+    /// The numbers that directly follow the word `slots`.
     numbers: Option<Vec<u16>>,
     shard: Option<Shard>,
     /// The masters of the last view whose shards were printed without their slots.
@@ -190,8 +191,9 @@ impl RepliesParser {
         }
     }
 
-    /// Gives the slots that no shard lists to the shard that was printed without any. If there are several, a
-    /// failed one gets them all: which of its slots are meant is a guess, but not that some are down.
+    /// Assigns the slots that no shard lists to the shard that was printed without any. If there
+    /// are several such shards, a failed one gets them all: the exact slots are then a guess, but
+    /// some are certainly down.
     fn end_view(&mut self) {
         let owners = std::mem::take(&mut self.hidden_owners);
         let Some(view) = self.views.last_mut() else { return };

@@ -1,7 +1,7 @@
-//! Which lines of a paste go to which parser?
+//! Passes the lines of a paste to the parsers.
 //!
-//! All but those of a server's log. That excludes crash reports too: the `INFO` and `CLUSTER NODES` in them show
-//! the moment of the crash, not the present.
+//! Lines of a server's log are skipped. So are crash reports: the `INFO` and `CLUSTER NODES` in
+//! them show the moment of the crash, not the present.
 
 use super::{
     errors::ErrorsParser, evidence::Evidence, info::InfoParser, nodes::NodesParser,
@@ -31,21 +31,24 @@ pub(super) struct LineLocation<'a> {
 
 impl LineLocation<'_> {
     pub fn proof(&self, line: &str) -> Proof {
-        let line = quote(line, QUOTED_CHARS);
+        let line = sanitize(line, QUOTED_CHARS);
         Proof { who: self.file.into(), at: String::new(), number: self.number, line }
     }
 
-    /// Quotes the part of a line in which byte `at` lies.
+    /// Quotes the part of a line around byte `at`.
     pub fn proof_around(&self, line: &str, at: usize) -> Proof {
-        // Secrets go first: the word that announces one may lie in the part that is cut off.
-        let line = quote(line, usize::MAX);
+        // Redact first, because the keyword before a secret may be in the part that is cut off.
+        let line = sanitize(line, usize::MAX);
         let from = line.floor_char_boundary(at.min(line.len()).saturating_sub(LEAD_BYTES));
         let ellipsis = if from > 0 { "…" } else { "" };
-        Proof { line: cut(&format!("{ellipsis}{}", &line[from..]), QUOTED_CHARS), ..self.proof("") }
+        Proof {
+            line: truncate(&format!("{ellipsis}{}", &line[from..]), QUOTED_CHARS),
+            ..self.proof("")
+        }
     }
 }
 
-/// Reads pastes in pieces.
+/// Reads pastes in chunks.
 #[derive(Debug, Default)]
 pub(super) struct Scanner {
     lines: LineSplitter,
@@ -72,11 +75,11 @@ struct File {
 }
 
 impl Scanner {
-    /// What is fed from now on is another file.
+    /// Starts another file.
     pub fn begin(&mut self, name: &str) {
         let earlier_nodes = self.end_file();
         self.errors.begin_file();
-        self.file = File { name: quote(name, 80), earlier_nodes, ..File::default() };
+        self.file = File { name: sanitize(name, 80), earlier_nodes, ..File::default() };
     }
 
     pub fn feed(&mut self, bytes: &[u8]) {
@@ -88,7 +91,7 @@ impl Scanner {
         !self.file.has_log && self.file.has_state()
     }
 
-    /// Whether this file has had anything that is read here.
+    /// Whether any cluster state or error has been found.
     pub fn has_any(&self) -> bool {
         self.file.has_state() || self.errors.has_any()
     }
@@ -120,7 +123,9 @@ impl Scanner {
                 servers.for_each(|server| server.is_connected |= is_saved_file);
                 views.extend(found);
             }
-            Err(trouble) => evidence.trouble = evidence.trouble.take().or(Some(trouble)),
+            Err(nodes_error) => {
+                evidence.nodes_error = evidence.nodes_error.take().or(Some(nodes_error));
+            }
         }
         if count > NODES_LIMIT {
             // The output in which the limit was reached is incomplete.
@@ -147,31 +152,32 @@ impl File {
         }
         self.garbled_lines += u64::from(line.text.contains(char::REPLACEMENT_CHARACTER));
         let text = clean(line.text);
-        if self.is_in_crash_report || envelope::stamped(&text).is_some_and(|it| it.0.pid.is_some())
+        if self.is_in_crash_report
+            || envelope::parse_stamped(&text).is_some_and(|it| it.0.pid.is_some())
         {
             self.has_log = true;
             return;
         }
         if let Some(address) = prompt(&text) {
-            self.prompt = Some(quote(address, 80));
+            self.prompt = Some(sanitize(address, 80));
         }
         let is_below_limit = self.node_count() <= NODES_LIMIT;
         let server = self.prompt.as_deref().unwrap_or(&self.name);
-        let place = LineLocation { file: &self.name, number: line.number, server };
-        // An empty reply says something only right behind its command.
+        let location = LineLocation { file: &self.name, number: line.number, server };
+        // An empty reply is meaningful only directly after its command.
         if self.has_asked_slots && text.starts_with("(empty") && self.empty_slots.is_none() {
-            let (proof, seen_by) = (vec![place.proof(&text)], server.to_owned());
+            let (proof, seen_by) = (vec![location.proof(&text)], server.to_owned());
             self.empty_slots = Some(Finding { proof, seen_by, ..Finding::new("slots.empty") });
         }
         self.has_asked_slots = text.ends_with("cluster slots") || text.ends_with("CLUSTER SLOTS");
         self.nodes.keep(line.text, line.number);
-        if is_below_limit && !self.nodes.line(&text, place) {
+        if is_below_limit && !self.nodes.line(&text, location) {
             self.replies.line(&text, line.is_cut, server);
         }
         if text.contains('_') || ["role", "slave", "loading"].iter().any(|it| text.contains(it)) {
-            self.info.line(&text, place);
+            self.info.line(&text, location);
         }
-        errors.line(&text, place);
+        errors.line(&text, location);
     }
 
     const fn node_count(&self) -> usize {
@@ -183,7 +189,7 @@ impl File {
     }
 }
 
-/// A quick test for `1234:M 21 May`, which spares nearly all lines of a long log any other work.
+/// A fast test for `1234:M 21 May`, which lets nearly all lines of a long log skip the other work.
 fn has_usual_stamp(line: &str) -> bool {
     let digits = line.bytes().take_while(u8::is_ascii_digit).count();
     digits > 0
@@ -203,24 +209,24 @@ pub(super) fn is_node_id(word: &str) -> bool {
     word.len() == 40 && word.bytes().all(|byte| byte.is_ascii_hexdigit())
 }
 
-/// The user's text as it may be shown: without control characters and passwords, and not longer than this.
-pub(super) fn quote(text: &str, chars_max: usize) -> String {
+/// Makes the user's text safe to show: removes control characters and passwords, and truncates it.
+pub(super) fn sanitize(text: &str, chars_max: usize) -> String {
     let text = clean(text);
-    let text = secrets::hidden(&text).unwrap_or(text);
-    // `user:password@host` has no word that announces it. `10.0.0.1:7000@17000` is a node's address.
+    let text = secrets::redact(&text).unwrap_or(text);
+    // `user:password@host` has no keyword before it. `10.0.0.1:7000@17000` is a node's address.
     let hide = |word: &str| match word.rsplit_once('@') {
         Some((login, host)) if login.contains(':') && !is_bus_port(host) => {
             format!("(hidden)@{host}")
         }
         _ => word.to_owned(),
     };
-    cut(&text.split(' ').map(hide).collect::<Vec<_>>().join(" "), chars_max)
+    truncate(&text.split(' ').map(hide).collect::<Vec<_>>().join(" "), chars_max)
 }
 
 fn is_bus_port(after_at: &str) -> bool {
     after_at.split([',', '\'']).next().is_some_and(|port| port.parse::<u16>().is_ok())
 }
 
-fn cut(text: &str, chars_max: usize) -> String {
+fn truncate(text: &str, chars_max: usize) -> String {
     text.chars().take(chars_max).chain(text.chars().nth(chars_max).map(|_| '…')).collect()
 }

@@ -11,7 +11,7 @@ use slotscope_core::{
     slot::SLOTS,
 };
 
-use super::scanner::quote;
+use super::scanner::sanitize;
 use crate::{
     Lang,
     diagnose::{logs::Proof, messages::MESSAGES},
@@ -19,7 +19,7 @@ use crate::{
 
 /// The most nodes that are read, in all outputs together: 16384 masters with two replicas each fit.
 pub const NODES_LIMIT: usize = 50_000;
-/// A longer table is not read by anybody. Then only servers with a problem are listed, up to this many.
+/// The most rows in the table. For a larger cluster, only servers with a problem are listed.
 const ROWS_MAX: usize = 40;
 /// Longer lists of servers or slot ranges are cut.
 const LISTED_MAX: usize = 4;
@@ -64,7 +64,7 @@ impl Server {
     pub fn new(id: &str, name: &str, flags: NodeFlags) -> Self {
         Self {
             id: id.into(),
-            name: quote(name, 80),
+            name: sanitize(name, 80),
             flags,
             master: None,
             is_connected: true,
@@ -74,7 +74,7 @@ impl Server {
         }
     }
 
-    pub fn of(line: &NodeLine) -> Self {
+    pub fn from_line(line: &NodeLine) -> Self {
         // A line can have both `fail` and `fail?`; the stronger one counts.
         let flags = match Health::of(line) {
             Health::Fail => line.flags.without(NodeFlags::PFAIL),
@@ -104,7 +104,7 @@ impl Server {
     }
 }
 
-/// One output.
+/// The cluster according to one output.
 #[derive(Clone, Debug)]
 pub(super) struct View {
     pub command: Command,
@@ -121,7 +121,7 @@ impl View {
     }
 
     /// The view in an answer to `CLUSTER NODES`.
-    pub fn of_nodes(servers: Vec<Server>) -> Self {
+    pub fn from_nodes(servers: Vec<Server>) -> Self {
         let mut view = Self { servers, ..Self::new(Command::Nodes, String::new()) };
         let by_id = view.by_id();
         let mut masters = view.servers.iter().filter_map(|server| server.master.as_deref());
@@ -145,7 +145,7 @@ impl View {
     /// The slots that no server of the view owns.
     pub fn unowned(&self) -> Vec<Range> {
         let (mut gaps, mut next) = (Vec::new(), 0);
-        for (first, last) in merged(self.servers.iter()) {
+        for (first, last) in merge_slots(self.servers.iter()) {
             gaps.extend((first > next).then(|| (next, first - 1)));
             next = last + 1;
         }
@@ -189,17 +189,17 @@ impl View {
 }
 
 /// The slots of these servers as ascending ranges that do not touch.
-pub(super) fn merged<'a>(servers: impl Iterator<Item = &'a Server>) -> Vec<Range> {
+pub(super) fn merge_slots<'a>(servers: impl Iterator<Item = &'a Server>) -> Vec<Range> {
     let mut all: Vec<Range> = servers.flat_map(|server| server.slots.iter().copied()).collect();
     all.sort_unstable();
-    let mut merged: Vec<Range> = Vec::new();
+    let mut ranges: Vec<Range> = Vec::new();
     for (first, last) in all {
-        match merged.last_mut() {
+        match ranges.last_mut() {
             Some((_, end)) if first <= *end + 1 => *end = last.max(*end),
-            _ => merged.push((first, last)),
+            _ => ranges.push((first, last)),
         }
     }
-    merged
+    ranges
 }
 
 pub(super) fn slot_count(ranges: &[Range]) -> usize {

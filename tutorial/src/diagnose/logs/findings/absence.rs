@@ -1,47 +1,49 @@
-//! When was a server of a cluster away, and who took its place?
+//! Finds when a cluster node was unavailable, and which node replaced it.
 //!
-//! Three things show it: its process ended or was reset, the others marked it FAIL, or it fell silent while a replica or
-//! the rest of the cluster missed it. What they show of one server at one time is one absence.
+//! There are three kinds of evidence: its process ended or was reset, other nodes marked it FAIL,
+//! or it stopped logging while its peers could not reach it. All evidence about one server at one
+//! time is merged into one absence.
 
 use super::{has_served, is_member, outages};
-use crate::diagnose::logs::timeline::{End, Episode, Line, Node, Process, Timeline, only};
+use crate::diagnose::logs::timeline::{End, Episode, Line, Node, Process, Timeline, exactly_one};
 
-/// So many of the latest absences of each origin are looked at.
-const LATEST: usize = 60;
-/// No usual cluster-node-timeout is longer.
-pub(super) const NOTICE_MS: i64 = 120_000;
-/// What one server does in answer to another follows within this time.
-pub(super) const ANSWER_MS: i64 = 1500;
-/// A replica stands for election within this time of a FAIL.
+/// Only this many of the latest absences are examined for each kind of evidence.
+const RECENT_MAX: usize = 60;
+/// An upper bound for common values of cluster-node-timeout.
+pub(super) const DETECTION_MS: i64 = 120_000;
+/// One server reacts to another within this time.
+pub(super) const REACTION_MS: i64 = 1500;
+/// A replica starts its election within this time of a FAIL.
 const ELECTION_MS: i64 = 15_000;
-pub(super) const WON: &str = "election.won|manual.asked.takeover";
+pub(super) const PROMOTION: &str = "election.won|manual.asked.takeover";
 const FAIL: &str = "failure.failed|failure.heard";
-const STANDS: &str = "election.delayed|election.first-in-line|election.waits.data-age|election.won";
+const CANDIDACY: &str =
+    "election.delayed|election.first-in-line|election.waits.data-age|election.won";
 
-/// A time in which a server did not take part.
+/// A period in which a server was unavailable.
 #[derive(Clone, Debug)]
 pub(in crate::diagnose::logs) struct Absence<'t> {
     pub node: Node<'t>,
-    /// What it was running, if its log is here.
+    /// The server's process, if its log is present.
     pub(super) process: Option<&'t Process>,
     /// Whether that process ended or was reset, rather than fell silent.
     pub(super) has_ended: bool,
-    /// The first line that tells of it.
+    /// The first line that shows the absence.
     pub first: Line,
-    /// The moment at which it stopped answering, if a line shows that.
+    /// The moment at which the server stopped answering, if a line shows that.
     pub began: Option<Line>,
-    /// A replica finds its port closed.
+    /// The line at which a replica finds the server's port closed.
     pub(super) refused: Option<Line>,
     /// The first FAIL.
-    pub declared: Option<Line>,
+    pub marked_fail: Option<Line>,
     pub back: Option<Line>,
     pub successor: Option<(Node<'t>, Line)>,
-    /// Nothing, if no line tells.
+    /// `None` if no line shows the role.
     pub is_master: Option<bool>,
-    /// The latest process of each server that was following it.
+    /// The latest process of each of the server's replicas.
     pub(super) replicas: Vec<&'t Process>,
-    /// Whether a finding has told of it.
-    pub(super) is_told: bool,
+    /// Whether a finding already covers this absence.
+    pub(super) is_reported: bool,
 }
 
 impl<'t> Absence<'t> {
@@ -53,12 +55,12 @@ impl<'t> Absence<'t> {
             first,
             began: None,
             refused: None,
-            declared: None,
+            marked_fail: None,
             back: None,
             successor: None,
             is_master: None,
             replicas: Vec::new(),
-            is_told: false,
+            is_reported: false,
         }
     }
 
@@ -66,8 +68,8 @@ impl<'t> Absence<'t> {
         self.first <= line && self.back.is_none_or(|back| line <= back)
     }
 
-    /// Where its slots had a master again.
-    pub fn relieved(&self) -> Option<Line> {
+    /// The line from which the server's slots had a master again.
+    pub fn recovery_line(&self) -> Option<Line> {
         self.successor.map(|(_, line)| line).or(self.back)
     }
 }
@@ -76,14 +78,14 @@ impl<'t> Absence<'t> {
 pub(super) fn find<'t>(timeline: &'t Timeline<'t>) -> Vec<Absence<'t>> {
     let mut absences = ended_processes(timeline);
     absences.extend(resets(timeline));
-    for (id, declared, cleared) in fail_marks(timeline) {
-        add_fail_mark(timeline, &mut absences, id, declared, cleared);
+    for (id, marked_fail, cleared) in fail_marks(timeline) {
+        add_fail_mark(timeline, &mut absences, id, marked_fail, cleared);
     }
-    add_missed_masters(timeline, &mut absences);
+    add_unreachable_masters(timeline, &mut absences);
     add_silent_masters(timeline, &mut absences);
     for absence in &mut absences {
         add_replicas(timeline, absence);
-        add_witnesses(timeline, absence);
+        add_link_loss(timeline, absence);
     }
     let mut taken = Vec::new();
     for absence in &mut absences {
@@ -99,7 +101,7 @@ pub(super) fn find<'t>(timeline: &'t Timeline<'t>) -> Vec<Absence<'t>> {
 pub(in crate::diagnose::logs) fn promotions<'t>(
     timeline: &'t Timeline<'t>,
 ) -> impl Iterator<Item = Line> {
-    timeline.all(WON)
+    timeline.all(PROMOTION)
 }
 
 /// The line at which a process got a node ID that its predecessor did not have.
@@ -110,14 +112,14 @@ pub(super) fn new_identity(timeline: &Timeline<'_>, process: &Process) -> Option
 }
 
 fn ended_processes<'t>(timeline: &'t Timeline<'t>) -> Vec<Absence<'t>> {
-    // What is left of a rotated log may have no line about the cluster.
+    // The remainder of a rotated log may have no line about the cluster.
     let is_cluster = timeline.processes.iter().any(|it| is_member(timeline, it));
-    let is_rest =
+    let is_rotated =
         |it: &Process| is_cluster && it.start.is_none() && !timeline.servers[it.server].is_sentinel;
     let ended = timeline
         .processes
         .iter()
-        .filter(|it| !it.never_ran() && (is_member(timeline, it) || is_rest(it)));
+        .filter(|it| !it.never_ran() && (is_member(timeline, it) || is_rotated(it)));
     let absences = ended.rev().filter_map(|process| {
         let (first, began) = match process.end {
             End::NotLogged => return None,
@@ -131,7 +133,7 @@ fn ended_processes<'t>(timeline: &'t Timeline<'t>) -> Vec<Absence<'t>> {
             next.and_then(|next| next.ready.or(is_member(timeline, next).then(|| next.last())));
         Some(Absence { has_ended: true, began, back, ..absence })
     });
-    absences.filter(|it| it.first >= timeline.complete_from).take(LATEST).collect()
+    absences.filter(|it| it.first >= timeline.complete_from).take(RECENT_MAX).collect()
 }
 
 /// A member that is reset keeps running, but has left the cluster. After a FORGET that is on purpose.
@@ -140,9 +142,9 @@ fn resets<'t>(timeline: &'t Timeline<'t>) -> Vec<Absence<'t>> {
     for line in timeline.all("cluster.reset").filter(|&line| has_served(timeline, line)) {
         let (process, ms) = (timeline.process(line), timeline.ms(line));
         let node = Node::Logged(process.server);
-        let is_removed = timeline.during(ms - NOTICE_MS..=ms, "cluster.forget").next().is_some();
+        let is_removed = timeline.during(ms - DETECTION_MS..=ms, "cluster.forget").next().is_some();
         let is_away =
-            absences.iter().rev().take(LATEST).any(|it| it.node == node && it.covers(line));
+            absences.iter().rev().take(RECENT_MAX).any(|it| it.node == node && it.covers(line));
         if !is_removed && !is_away {
             let later = timeline.processes_of(process.server);
             let back = later.flat_map(|it| timeline.lines(it, "serving.ok")).find(|&it| it > line);
@@ -161,15 +163,15 @@ fn resets<'t>(timeline: &'t Timeline<'t>) -> Vec<Absence<'t>> {
             });
         }
     }
-    absences.split_off(absences.len().saturating_sub(LATEST))
+    absences.split_off(absences.len().saturating_sub(RECENT_MAX))
 }
 
-/// Each node ID that was marked FAIL, with the first such line and the first that takes it back.
+/// Each node ID that was marked FAIL, with the lines that first set and first clear the flag.
 fn fail_marks<'t>(timeline: &'t Timeline<'t>) -> Vec<(&'t str, Line, Option<Line>)> {
     let mut marks: Vec<(&str, Line, Option<Line>)> = Vec::new();
     for line in timeline.all("failure.failed|failure.heard|failure.forgiven.*") {
         let Some(id) = timeline.subject(line) else { continue };
-        let latest = marks.iter_mut().rev().take(LATEST).find(|mark| mark.0 == id);
+        let latest = marks.iter_mut().rev().take(RECENT_MAX).find(|mark| mark.0 == id);
         let is_open = |mark: &&mut (_, _, Option<Line>)| mark.2.is_none();
         match (timeline.is(line, FAIL), latest.filter(is_open)) {
             (true, None) => marks.push((id, line, None)),
@@ -177,78 +179,81 @@ fn fail_marks<'t>(timeline: &'t Timeline<'t>) -> Vec<(&'t str, Line, Option<Line
             (true, Some(_)) | (false, None) => {}
         }
     }
-    marks.split_off(marks.len().saturating_sub(LATEST))
+    marks.split_off(marks.len().saturating_sub(RECENT_MAX))
 }
 
 fn add_fail_mark<'t>(
     timeline: &'t Timeline<'t>,
     absences: &mut Vec<Absence<'t>>,
     id: &'t str,
-    declared: Line,
+    marked_fail: Line,
     cleared: Option<Line>,
 ) {
-    let node = identify(timeline, absences, id, declared, cleared);
+    let node = identify(timeline, absences, id, marked_fail, cleared);
     let is_same = |absence: &&mut Absence<'_>| {
         let Some(process) = absence.process.filter(|_| absence.node == node) else { return false };
         // A master that has just started may be marked before its first answer arrives.
-        let is_away =
-            absence.back.is_none_or(|back| timeline.ms(declared) <= timeline.ms(back) + ANSWER_MS);
+        let is_away = absence
+            .back
+            .is_none_or(|back| timeline.ms(marked_fail) <= timeline.ms(back) + REACTION_MS);
         absence.has_ended
-            && absence.declared.is_none()
-            && absence.began.unwrap_or(process.last()) < declared
+            && absence.marked_fail.is_none()
+            && absence.began.unwrap_or(process.last()) < marked_fail
             && is_away
     };
     if let Some(absence) = absences.iter_mut().find(is_same) {
-        (absence.declared, absence.first) = (Some(declared), absence.first.min(declared));
+        (absence.marked_fail, absence.first) = (Some(marked_fail), absence.first.min(marked_fail));
         return;
     }
-    let process = node.logged().and_then(|server| timeline.process_at(server, declared));
-    let yields =
-        process.and_then(|it| timeline.lines(it, "follow.slots-lost").find(|&at| at > declared));
-    let back = cleared.into_iter().chain(yields).min();
+    let process = node.logged().and_then(|server| timeline.process_at(server, marked_fail));
+    let demotion =
+        process.and_then(|it| timeline.lines(it, "follow.slots-lost").find(|&at| at > marked_fail));
+    let back = cleared.into_iter().chain(demotion).min();
     absences.push(Absence {
-        declared: Some(declared),
+        marked_fail: Some(marked_fail),
         back,
-        ..Absence::new(node, process, declared)
+        ..Absence::new(node, process, marked_fail)
     });
 }
 
-/// The server that a FAIL is about. A log that was rotated does not have its own ID; then it is the master of
-/// the replica that stands for election, or the only such server that has just ended or later steps down.
+/// Identifies the server that a FAIL is about. A rotated log lacks its server's node ID. In that
+/// case this is the master of the replica that starts an election, or the only server without a
+/// known ID that has just ended or is later demoted.
 fn identify<'t>(
     timeline: &'t Timeline<'t>,
     absences: &[Absence<'t>],
     id: &'t str,
-    declared: Line,
+    marked_fail: Line,
     cleared: Option<Line>,
 ) -> Node<'t> {
-    let (node, ms) = (timeline.directory.with_id(id), timeline.ms(declared));
+    let (node, ms) = (timeline.directory.with_id(id), timeline.ms(marked_fail));
     let mut marks = timeline.during(ms - ELECTION_MS..=ms + ELECTION_MS, FAIL);
     if matches!(node, Node::Logged(_)) || marks.any(|line| timeline.subject(line) != Some(id)) {
         return node;
     }
     let masters = timeline
-        .during(ms..=ms + ELECTION_MS, STANDS)
+        .during(ms..=ms + ELECTION_MS, CANDIDACY)
         .filter_map(|line| timeline.directory.master_of(timeline, timeline.process(line), line));
     let ended = absences.iter().filter(|it| {
-        let process = it.process.filter(|own| own.last() < declared);
-        let is_near = |line: Line| (timeline.ms(line) - ms).abs() <= NOTICE_MS;
-        process.is_some() && is_near(it.first) && it.back.is_none_or(|back| back > declared)
+        let process = it.process.filter(|own| own.last() < marked_fail);
+        let is_near = |line: Line| (timeline.ms(line) - ms).abs() <= DETECTION_MS;
+        process.is_some() && is_near(it.first) && it.back.is_none_or(|back| back > marked_fail)
     });
-    let until = cleared.map_or(ms + NOTICE_MS, |line| timeline.ms(line) + ANSWER_MS);
+    let until = cleared.map_or(ms + DETECTION_MS, |line| timeline.ms(line) + REACTION_MS);
     let demoted = timeline.during(ms..=until, "follow.slots-lost");
     let demoted = demoted.filter(|&line| timeline.events[line].role == Some('M'));
     let is_unknown =
         |node: &Node<'_>| matches!(*node, Node::Logged(it) if !timeline.directory.has_id(it));
     let guess = masters.into_iter().find(is_unknown);
-    let guess = guess.or_else(|| only(ended.map(|it| it.node).filter(is_unknown)));
+    let guess = guess.or_else(|| exactly_one(ended.map(|it| it.node).filter(is_unknown)));
     let demoted = demoted.map(|line| Node::Logged(timeline.server(line)));
-    guess.or_else(|| only(demoted.filter(is_unknown))).unwrap_or(node)
+    guess.or_else(|| exactly_one(demoted.filter(is_unknown))).unwrap_or(node)
 }
 
-/// A replica finds its master's port closed, or calls its own data too old, and no FAIL is among the lines.
-fn add_missed_masters<'t>(timeline: &'t Timeline<'t>, absences: &mut Vec<Absence<'t>>) {
-    let signs = timeline.all("replica.link-lost|election.waits.data-age").rev().take(LATEST);
+/// Adds masters without a FAIL whose replica finds their port closed, or reports that its own data
+/// is too old.
+fn add_unreachable_masters<'t>(timeline: &'t Timeline<'t>, absences: &mut Vec<Absence<'t>>) {
+    let signs = timeline.all("replica.link-lost|election.waits.data-age").rev().take(RECENT_MAX);
     for line in signs.collect::<Vec<_>>().into_iter().rev() {
         let replica = timeline.process(line);
         let is_sign = !timeline.is(line, "replica.link-lost") || refusal(timeline, line).is_some();
@@ -260,7 +265,7 @@ fn add_missed_masters<'t>(timeline: &'t Timeline<'t>, absences: &mut Vec<Absence
             .find(|&it| it > line);
         let is_known = absences.iter().any(|it| {
             let is_comparable = it.node.logged().is_some() && node.logged().is_some();
-            (it.node == node || !is_comparable && it.declared.is_some())
+            (it.node == node || !is_comparable && it.marked_fail.is_some())
                 && it.back.is_none_or(|back| back > line)
                 && synced.is_none_or(|end| it.first < end)
         });
@@ -275,19 +280,19 @@ fn add_missed_masters<'t>(timeline: &'t Timeline<'t>, absences: &mut Vec<Absence
     }
 }
 
-/// Without a majority nobody is marked FAIL. The servers that are left stop serving; a master that does not
-/// log the same is not running.
+/// Adds masters that stopped logging. Without a majority no node is marked FAIL, but the remaining
+/// servers log that they stop serving. A master that does not log this is not running.
 fn add_silent_masters<'t>(timeline: &'t Timeline<'t>, absences: &mut Vec<Absence<'t>>) {
     let is_unexplained = |line: Line| {
         let is_marked = |it: &Absence<'_>| {
-            it.declared.is_some_and(|mark| timeline.ms(mark) <= timeline.ms(line) + NOTICE_MS)
+            it.marked_fail.is_some_and(|mark| timeline.ms(mark) <= timeline.ms(line) + DETECTION_MS)
                 && it.back.is_none_or(|back| back > line)
                 && (it.first <= line || it.node == Node::Logged(timeline.server(line)))
         };
         !absences.iter().any(is_marked)
     };
     let latest: Vec<_> = outages(timeline).collect();
-    let latest = latest.iter().rev().take(LATEST).filter(|it| is_unexplained(it.first()));
+    let latest = latest.iter().rev().take(RECENT_MAX).filter(|it| is_unexplained(it.first()));
     let latest: Vec<_> = latest.collect();
     let Some(last) = latest.first() else { return };
     let together = latest.iter().filter(|it| it.success().is_none_or(|end| end > last.first()));
@@ -299,10 +304,11 @@ fn add_silent_masters<'t>(timeline: &'t Timeline<'t>, absences: &mut Vec<Absence
     for server in 0..timeline.servers.len() {
         let Some(process) = timeline.process_at(server, first) else { continue };
         let (node, ms) = (Node::Logged(server), timeline.ms(first));
-        let next = process.lines.iter().copied().find(|&line| timeline.ms(line) >= ms - ANSWER_MS);
+        let next =
+            process.lines.iter().copied().find(|&line| timeline.ms(line) >= ms - REACTION_MS);
         let is_silent = next.is_none_or(|line| {
             end.is_some_and(|end| timeline.ms(line) >= timeline.ms(end) - ELECTION_MS)
-                && timeline.ms(line) > timeline.ms(last.first()) + ANSWER_MS
+                && timeline.ms(line) > timeline.ms(last.first()) + REACTION_MS
         });
         let is_known =
             absences.iter().any(|it| it.node == node && it.back.is_none_or(|at| at > first));
@@ -317,16 +323,16 @@ fn add_silent_masters<'t>(timeline: &'t Timeline<'t>, absences: &mut Vec<Absence
 /// The line at which a replica finds the port closed, right after it has lost its link.
 fn refusal(timeline: &Timeline<'_>, lost: Line) -> Option<Line> {
     let ms = timeline.ms(lost);
-    timeline.during(ms..=ms + 2 * ANSWER_MS, "replica.unreachable").find(|&line| {
+    timeline.during(ms..=ms + 2 * REACTION_MS, "replica.unreachable").find(|&line| {
         line > lost
-            && timeline.are_of_one_process(line, lost)
+            && timeline.is_same_process(line, lost)
             && timeline.events[line].line.contains("refused")
     })
 }
 
-/// Finds the servers that were following it.
+/// Finds the replicas of the absent server.
 fn add_replicas<'t>(timeline: &'t Timeline<'t>, absence: &mut Absence<'t>) {
-    let moment = absence.declared.unwrap_or(absence.first);
+    let moment = absence.marked_fail.unwrap_or(absence.first);
     let ms = timeline.ms(moment);
     for server in (0..timeline.servers.len()).filter(|&it| Node::Logged(it) != absence.node) {
         let Some(process) = timeline.process_at(server, moment) else { continue };
@@ -335,41 +341,41 @@ fn add_replicas<'t>(timeline: &'t Timeline<'t>, absence: &mut Absence<'t>) {
         let last =
             absence.process.and_then(|it| it.lines.iter().copied().rfind(|&line| line < moment));
         let has_taken_over = || {
-            timeline.lines(process, WON).any(|it| {
+            timeline.lines(process, PROMOTION).any(|it| {
                 last.is_some_and(|last| last < it)
                     && it < moment
-                    && ms - timeline.ms(it) <= NOTICE_MS
+                    && ms - timeline.ms(it) <= DETECTION_MS
             })
         };
         let follows = master == Some(absence.node)
             && (timeline.role(process, moment) == Some('S') || has_taken_over());
-        // Where the names do not match, a replica shows by its election whose replica it is.
-        let stands = || {
+        // If the names do not match, a replica's election shows which master it had.
+        let is_candidate = || {
             let is_near = |line: &Line| (timeline.ms(*line) - ms).abs() <= ELECTION_MS;
-            let id = absence.declared.and_then(|line| timeline.subject(line));
+            let id = absence.marked_fail.and_then(|line| timeline.subject(line));
             !matches!((master, absence.node), (Some(Node::Logged(_)), Node::Logged(_)))
                 && id.is_some()
                 && timeline
                     .lines(process, FAIL)
                     .filter(is_near)
                     .all(|it| timeline.subject(it) == id)
-                && timeline.lines(process, STANDS).any(|it| it >= moment && is_near(&it))
+                && timeline.lines(process, CANDIDACY).any(|it| it >= moment && is_near(&it))
         };
-        if (follows || stands()) && !absence.replicas.iter().any(|it| it.server == server) {
+        if (follows || is_candidate()) && !absence.replicas.iter().any(|it| it.server == server) {
             absence.replicas.push(process);
         }
     }
 }
 
-/// Finds the moment at which one of its replicas, or its master, lost the connection to it.
-fn add_witnesses(timeline: &Timeline<'_>, absence: &mut Absence<'_>) {
+/// Finds the moment at which a replica or the master of the absent server lost its connection.
+fn add_link_loss(timeline: &Timeline<'_>, absence: &mut Absence<'_>) {
     let directory = &timeline.directory;
-    let moment = absence.declared.unwrap_or(absence.first);
+    let moment = absence.marked_fail.unwrap_or(absence.first);
     let ms = timeline.ms(moment);
-    // Whatever it logged itself, it logged while it was still there.
+    // The server was still available when it wrote its last line.
     let own = absence.process.and_then(|it| it.lines.iter().copied().rfind(|&line| line < moment));
     let own = absence.began.filter(|_| absence.has_ended).or(own).map(|line| timeline.ms(line));
-    let since = own.unwrap_or(ms - NOTICE_MS);
+    let since = own.unwrap_or(ms - DETECTION_MS);
     let master = absence.process.and_then(|it| directory.master_of(timeline, it, moment));
     let is_by_replica = |line: Line| {
         absence.replicas.iter().any(|it| it.server == timeline.server(line))
@@ -391,30 +397,30 @@ fn add_witnesses(timeline: &Timeline<'_>, absence: &mut Absence<'_>) {
     let refused =
         lines("replica.unreachable").find(|&line| is_by_replica(line) && is_refusal(line));
     absence.refused = refused.or_else(|| refusal(timeline, lost?));
-    // A link that had broken earlier does not date its end.
+    // A link that broke earlier does not show when the server ended.
     let lost =
         lost.filter(|&it| refused.is_none_or(|refused| refusal(timeline, it) == Some(refused)));
-    let witness =
+    let link_loss =
         lost.or(refused).or_else(|| lines("master.link-lost").rfind(|&line| is_by_master(line)));
-    absence.began = absence.began.or(witness);
+    absence.began = absence.began.or(link_loss);
     let is_by_replica =
         |line: &Line| absence.replicas.iter().any(|it| it.server == timeline.server(*line));
-    let witness = witness.or_else(|| lines(WON).find(is_by_replica));
-    absence.first = absence.first.min(witness.unwrap_or(Line::MAX));
+    let link_loss = link_loss.or_else(|| lines(PROMOTION).find(is_by_replica));
+    absence.first = absence.first.min(link_loss.unwrap_or(Line::MAX));
 }
 
-/// The replica that took its slots: by that replica's log, by a vote, by its own log, or because the slots
-/// were served again while it was still away.
+/// The replica that took over. The evidence is that replica's log, a vote, the old master's log, or
+/// the slots being served again during the absence.
 fn successor<'t>(
     timeline: &'t Timeline<'t>,
     absence: &Absence<'t>,
     taken: &[Line],
 ) -> Option<(Node<'t>, Line)> {
-    let until = absence.back.map_or(i64::MAX, |back| timeline.ms(back) + ANSWER_MS);
+    let until = absence.back.map_or(i64::MAX, |back| timeline.ms(back) + REACTION_MS);
     let window = timeline.ms(absence.first)..=until;
     let is_replica =
         |line: Line| absence.replicas.iter().any(|it| it.server == timeline.server(line));
-    let mut wins = timeline.during(window.clone(), WON);
+    let mut wins = timeline.during(window.clone(), PROMOTION);
     if let Some(line) = wins.find(|line| !taken.contains(line) && is_replica(*line)) {
         return Some((Node::Logged(timeline.server(line)), line));
     }
@@ -425,32 +431,34 @@ fn successor<'t>(
     let voted = served.and_then(|ok| {
         let ms = timeline.ms(ok);
         let vote = timeline
-            .during(ms - 2 * ANSWER_MS..=ms, "vote.granted")
+            .during(ms - 2 * REACTION_MS..=ms, "vote.granted")
             .rfind(|&it| it > absence.first);
         named(vote?)
     });
-    let yields = absence.back.and_then(|back| {
+    let demotion = absence.back.and_then(|back| {
         let ms = timeline.ms(back);
-        let mut lines = timeline.during(ms - ANSWER_MS..=ms + ELECTION_MS, "follow.slots-lost");
+        let mut lines = timeline.during(ms - REACTION_MS..=ms + ELECTION_MS, "follow.slots-lost");
         let line = lines.find(|&it| Node::Logged(timeline.server(it)) == absence.node)?;
-        // It may also have come back as the master, and handed over later.
+        // The server may also have returned as the master, and handed over later.
         let has_served = timeline
             .lines(timeline.process(line), "serving.ok|manual.requested")
             .any(|it| back < it && it < line);
         (timeline.events[line].role != Some('S') && !has_served).then_some(line)
     });
-    let name = voted.or_else(|| named(yields?)).unwrap_or(Node::Unnamed);
-    Some((name, served.or(yields)?))
+    let name = voted.or_else(|| named(demotion?)).unwrap_or(Node::Unnamed);
+    Some((name, served.or(demotion)?))
 }
 
-/// The outage that follows from its FAIL: a server stops serving in the very turn in which it learns of that.
+/// The outage that the FAIL caused. A server stops serving as soon as it learns of the FAIL.
 fn outage_of<'t>(timeline: &'t Timeline<'t>, absence: &Absence<'_>) -> Option<&'t Episode> {
-    let declared = absence.declared?;
-    let ms = timeline.ms(declared);
-    let mut stops = timeline.during(ms..=ms + ANSWER_MS, "serving.fail");
+    let marked_fail = absence.marked_fail?;
+    let ms = timeline.ms(marked_fail);
+    let mut stops = timeline.during(ms..=ms + REACTION_MS, "serving.fail");
     timeline.episode(stops.find(|&line| {
         let mark = timeline.lines(timeline.process(line), FAIL).rfind(|&it| it < line);
-        mark.is_some_and(|it| it >= declared && timeline.subject(it) == timeline.subject(declared))
+        mark.is_some_and(|it| {
+            it >= marked_fail && timeline.subject(it) == timeline.subject(marked_fail)
+        })
     })?)
 }
 
@@ -458,8 +466,9 @@ fn was_master(timeline: &Timeline<'_>, absence: &Absence<'_>) -> Option<bool> {
     if let Some(known) = absence.successor.map(|_| true).or(absence.is_master) {
         return Some(known);
     }
-    if let Some(role) =
-        absence.process.and_then(|it| timeline.role(it, absence.declared.unwrap_or(absence.first)))
+    if let Some(role) = absence
+        .process
+        .and_then(|it| timeline.role(it, absence.marked_fail.unwrap_or(absence.first)))
     {
         return Some(role == 'M');
     }

@@ -1,10 +1,10 @@
-//! Do running servers fail to find each other: have addresses changed, or is the bus blocked?
+//! Findings about servers whose addresses have changed.
 
 use std::collections::BTreeMap;
 
 use super::{
     Analysis, Cause, Finding, Severity,
-    absence::{ANSWER_MS, NOTICE_MS},
+    absence::{DETECTION_MS, REACTION_MS},
     has_no_link, is_member, partition,
 };
 use crate::diagnose::{
@@ -42,7 +42,8 @@ fn moves<'t>(analysis: &Analysis<'t>) -> Vec<Move<'t>> {
     let timeline = analysis.timeline;
     let Some(last) = timeline.all("bus.address-changed").next_back() else { return Vec::new() };
     let mut first: BTreeMap<Node<'_>, Move<'_>> = BTreeMap::new();
-    for line in timeline.during(timeline.ms(last) - NOTICE_MS..=i64::MAX, "bus.address-changed") {
+    for line in timeline.during(timeline.ms(last) - DETECTION_MS..=i64::MAX, "bus.address-changed")
+    {
         let Some((id, address)) = timeline.subject(line).zip(timeline.value(line, "addr")) else {
             continue;
         };
@@ -74,16 +75,16 @@ fn last_failure<'t>(timeline: &'t Timeline<'t>, replica: &'t Process) -> Option<
     is_last.then_some((failure, timeline.value(sync.first(), "addr")?))
 }
 
-/// A server has the address that another one had, and that one has moved too.
+/// Reports servers that have swapped addresses. Returns whether there is such a finding.
 fn find_swap<'t>(analysis: &mut Analysis<'t>, moves: &[Move<'t>]) -> bool {
     let timeline = analysis.timeline;
     let since = moves.iter().map(|it| it.left).min().unwrap_or_default();
-    let took = |own: &&Move<'_>| {
+    let took_other_address = |own: &&Move<'_>| {
         let before = timeline.directory.seen_at(own.address, since);
         moves.iter().any(|other| other.node != own.node && Some(other.node) == before)
-            || calls_itself(timeline, own.node)
+            || connects_to_itself(timeline, own.node)
     };
-    let swapped: Vec<&Move<'_>> = moves.iter().filter(took).collect();
+    let swapped: Vec<&Move<'_>> = moves.iter().filter(took_other_address).collect();
     let follows_itself = running(timeline).find_map(|replica| {
         let (failure, address) = last_failure(timeline, replica)?;
         let own = moves
@@ -111,35 +112,35 @@ fn find_swap<'t>(analysis: &mut Analysis<'t>, moves: &[Move<'t>]) -> bool {
             } else {
                 nodes.clone()
             };
-            finding.with("all", analysis.names(names)).state(after_swap(timeline, &swapped))
+            finding.with("all", analysis.names(names)).state(state_after_swap(timeline, &swapped))
         }
         (None, None) => return false,
     };
     let (is_over, is_known) = (finding.state == State::Up, finding.state != State::Unknown);
     analysis.findings.push(finding.advise([if is_over { "check-swap" } else { "meet" }]));
     let last = moves.last().map_or(since, |it| it.line);
-    analysis.tell_absences(&(timeline.ms(since)..=timeline.ms(last) + NOTICE_MS), &nodes);
-    let settling = timeline.ms(last)..=timeline.ms(last) + NOTICE_MS;
+    analysis.mark_reported(&(timeline.ms(since)..=timeline.ms(last) + DETECTION_MS), &nodes);
+    let settling = timeline.ms(last)..=timeline.ms(last) + DETECTION_MS;
     let end = timeline.during(settling, "bus.address-changed|serving.ok").next_back();
-    analysis.explain(since, end.filter(|_| is_over || !is_known));
+    analysis.mark_explained(since, end.filter(|_| is_over || !is_known));
     true
 }
 
 /// Whether a server that has just started dials another one, and reaches itself.
-fn calls_itself(timeline: &Timeline<'_>, node: Node<'_>) -> bool {
+fn connects_to_itself(timeline: &Timeline<'_>, node: Node<'_>) -> bool {
     let process = node.logged().and_then(|server| timeline.process_at(server, Line::MAX));
     process.and_then(|it| Some((it, it.start?))).is_some_and(|(process, start)| {
         timeline.lines(process, "bus.address-changed").any(|line| {
-            timeline.ms(line) - timeline.ms(process.ready.unwrap_or(start)) <= 2 * ANSWER_MS
+            timeline.ms(line) - timeline.ms(process.ready.unwrap_or(start)) <= 2 * REACTION_MS
                 && timeline.subject(line).and_then(|id| timeline.directory.logged(id))
                     == node.logged()
         })
     })
 }
 
-/// On Redis, two servers that have swapped can end up without an address for each other, which no line says.
-/// They have one if each has logged the other's.
-fn after_swap(timeline: &Timeline<'_>, swapped: &[&Move<'_>]) -> State {
+/// The state after a swap. On Redis the two servers can end up without an address for each other,
+/// and log nothing about it. They are connected if each has logged the other's address.
+fn state_after_swap(timeline: &Timeline<'_>, swapped: &[&Move<'_>]) -> State {
     let process =
         |it: &Move<'_>| it.node.logged().and_then(|server| timeline.process_at(server, Line::MAX));
     let processes = swapped.iter().map(|it| process(it)).collect::<Option<Vec<_>>>();
@@ -168,7 +169,7 @@ fn find_stale_replica(analysis: &mut Analysis<'_>, moves: &[Move<'_>]) {
         let (failure, address) = last_failure(timeline, replica)?;
         let master = timeline.directory.seen_at(address, failure)?;
         let moved = moves.iter().find(|it| it.node == master && it.address != address)?;
-        let is_late = timeline.ms(failure) > timeline.ms(moved.line) + 2 * ANSWER_MS;
+        let is_late = timeline.ms(failure) > timeline.ms(moved.line) + 2 * REACTION_MS;
         is_late.then_some((failure, address, moved))
     });
     if let Some((failure, address, moved)) = stale {

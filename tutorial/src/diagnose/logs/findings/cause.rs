@@ -1,29 +1,30 @@
-//! Why was a server away?
+//! Determines why a server was unavailable.
 //!
-//! Its own log tells most: how its process ended, or what the same process wrote meanwhile. A server that is
-//! cut off notices it and says so; one that is paused writes nothing until it is back.
+//! The best evidence is the server's own log: how its process ended, or what the process wrote
+//! meanwhile. An isolated server logs that it is isolated; a paused one writes nothing until it
+//! resumes.
 
 use super::{
     Absence, Cause,
-    absence::{ANSWER_MS, NOTICE_MS},
+    absence::{DETECTION_MS, REACTION_MS},
 };
 use crate::diagnose::logs::timeline::{End, Kind, Line, Outcome, Process, Timeline};
 
 /// A server that comes back writes its first line within this time of the others noticing it.
-const WAKE_MS: i64 = 10_000;
+const RESUME_MS: i64 = 10_000;
 
-pub(super) fn of(timeline: &Timeline<'_>, absence: &Absence<'_>) -> Cause {
-    let witnesses = absence.began.into_iter().chain(absence.refused);
+pub(super) fn find(timeline: &Timeline<'_>, absence: &Absence<'_>) -> Cause {
+    let evidence = absence.began.into_iter().chain(absence.refused);
     let own = absence.process.and_then(|process| {
         if absence.has_ended {
-            failed_start(timeline, absence, process).or_else(|| ending(timeline, process))
+            failed_start(timeline, absence, process).or_else(|| exit_cause(timeline, process))
         } else {
-            silence(timeline, absence, process)
+            silence_cause(timeline, absence, process)
         }
     });
     own.unwrap_or_else(|| match absence.refused {
-        Some(_) => Cause::new("not-listening", witnesses),
-        None => Cause::new("silent", absence.declared),
+        Some(_) => Cause::new("not-listening", evidence),
+        None => Cause::new("silent", absence.marked_fail),
     })
 }
 
@@ -32,7 +33,7 @@ pub(super) fn is_stopped(cause: &Cause) -> bool {
     !matches!(cause.id, "silent" | "cut-off" | "script" | "disk" | "fork" | "paused")
 }
 
-/// What kept it away was that it could not start again.
+/// The cause, if the server stayed away because it failed to start again.
 fn failed_start(
     timeline: &Timeline<'_>,
     absence: &Absence<'_>,
@@ -51,7 +52,7 @@ fn failed_start(
     Some(Cause::new(id, [absence.first, detail.unwrap_or(error)]))
 }
 
-fn ending(timeline: &Timeline<'_>, process: &Process) -> Option<Cause> {
+fn exit_cause(timeline: &Timeline<'_>, process: &Process) -> Option<Cause> {
     Some(match process.end {
         End::NotLogged => return None,
         End::Shutdown(line) => match timeline.lines(process, "stop.signal").next_back() {
@@ -67,10 +68,14 @@ fn ending(timeline: &Timeline<'_>, process: &Process) -> Option<Cause> {
     })
 }
 
-/// The process logged no end before the others missed it.
-fn silence(timeline: &Timeline<'_>, absence: &Absence<'_>, process: &Process) -> Option<Cause> {
-    let noticed = absence.declared.unwrap_or(absence.first);
-    let since = timeline.ms(noticed) - NOTICE_MS;
+/// The cause, if the process logged no end before its peers lost contact.
+fn silence_cause(
+    timeline: &Timeline<'_>,
+    absence: &Absence<'_>,
+    process: &Process,
+) -> Option<Cause> {
+    let noticed = absence.marked_fail.unwrap_or(absence.first);
+    let since = timeline.ms(noticed) - DETECTION_MS;
     let until = absence.back.map_or(i64::MAX, |back| timeline.ms(back));
     let own = |ids| {
         timeline.lines(process, ids).filter(move |&it| (since..until).contains(&timeline.ms(it)))
@@ -81,26 +86,27 @@ fn silence(timeline: &Timeline<'_>, absence: &Absence<'_>, process: &Process) ->
     if let Some(line) = script {
         return Some(Cause::new("script", [line]));
     }
-    let is_alone = |&line: &Line| {
+    let is_isolated = |&line: &Line| {
         let outage = timeline.episode(line);
-        timeline.ms(line) < until.saturating_sub(ANSWER_MS)
+        timeline.ms(line) < until.saturating_sub(REACTION_MS)
             && outage.is_none_or(|it| it.success().is_none_or(|end| end > noticed))
     };
-    if let Some(line) = own("serving.fail|serving.minority").find(is_alone) {
-        return Some(Cause::new("cut-off", [line].into_iter().chain(absence.declared)));
+    if let Some(line) = own("serving.fail|serving.minority").find(is_isolated) {
+        return Some(Cause::new("cut-off", [line].into_iter().chain(absence.marked_fail)));
     }
-    let Some(wakes) = process.lines.iter().copied().find(|&line| line > noticed) else {
-        // Its log may just be older than the others; a connection that closes shows that it ended then.
+    let Some(resumed) = process.lines.iter().copied().find(|&line| line > noticed) else {
+        // This log may just have been copied before the others. A closed connection proves that the
+        // process ended.
         let lines = [process.last()].into_iter().chain(absence.began).chain(absence.refused);
         let is_closed = absence.refused.is_some()
             || absence.began.is_some_and(|line| timeline.is(line, "master.link-lost"));
         let is_whole = absence.back.is_none() && process.end == End::NotLogged;
         return (is_closed && is_whole).then(|| Cause::new("gone", lines));
     };
-    if absence.refused.is_some() || (timeline.ms(wakes) - until).saturating_abs() > WAKE_MS {
+    if absence.refused.is_some() || (timeline.ms(resumed) - until).saturating_abs() > RESUME_MS {
         return None;
     }
-    let lines = last_before.into_iter().chain([wakes]);
+    let lines = last_before.into_iter().chain([resumed]);
     let is_forking = last_before.and_then(|line| timeline.episode(line)).is_some_and(|episode| {
         matches!(episode.kind, Kind::ServeSync | Kind::Save | Kind::Rewrite)
             && !matches!(episode.outcome, Outcome::Succeeded(end) | Outcome::Failed(end) if end < noticed)

@@ -1,8 +1,7 @@
-//! Did a server lose keys, or is it about to?
+//! Findings about keys that are lost, or are about to be.
 //!
-//! A replica copies whatever its master has. So a master that restarts with less than it had, and is still the
-//! master, takes the same from its replicas with their next full sync. Keys that a process loads when it
-//! starts say nothing about any sync.
+//! If a master restarts with less data and stays the master, its replicas lose the same data in
+//! their next full sync. The keys that a process loads at startup say nothing about any sync.
 
 use super::{
     Analysis, Cause, Finding, PING_BYTES, SAME_EVENT_MS, Severity, absence::promotions, has_no_link,
@@ -12,22 +11,23 @@ use crate::diagnose::{
     status::State,
 };
 
-/// So many of the latest processes and syncs are looked at.
-const LATEST: usize = 200;
+/// Only this many of the latest processes and syncs are examined.
+const RECENT_MAX: usize = 200;
 /// The default interval at which a master pings its replicas.
 const PING_MS: i64 = 10_000;
 
 pub(super) fn find(analysis: &mut Analysis<'_>) {
     let timeline = analysis.timeline;
-    let recent = timeline.processes.iter().rev().take(LATEST);
+    let recent = timeline.processes.iter().rev().take(RECENT_MAX);
     let restarts = recent.filter(|it| it.first() >= timeline.complete_from);
     let mut findings: Vec<Finding> =
         restarts.filter_map(|it| LossyRestart::detect(timeline, it)?.finding(analysis)).collect();
-    let syncs = timeline.episodes.iter().rev().filter(|it| it.kind == Kind::Sync).take(LATEST);
+    let syncs = timeline.episodes.iter().rev().filter(|it| it.kind == Kind::Sync).take(RECENT_MAX);
     let is_new = |sync: &&Episode| !findings.iter().any(|it| it.proof.contains(&sync.last()));
-    let emptied = syncs.filter(is_new).find_map(|sync| emptied_replica(analysis, sync));
+    let emptied = syncs.filter(is_new).find_map(|sync| find_emptied_replica(analysis, sync));
     findings.extend(emptied);
-    findings.extend(promotions(timeline).filter_map(|won| empty_winner(analysis, won)).last());
+    findings
+        .extend(promotions(timeline).filter_map(|won| find_empty_promotion(analysis, won)).last());
     // Servers that lose their data together have one cause.
     findings.dedup_by_key(|it| it.id);
     analysis.findings.extend(findings.into_iter().map(|it| it.severity(Severity::DataLoss)));
@@ -193,7 +193,7 @@ fn replicas_of<'t>(timeline: &'t Timeline<'t>, master: &Process) -> Vec<&'t Proc
 
 /// A replica has reconnected to the same address and has copied an empty server. Either it got no keys, or
 /// that server's log begins with an empty start.
-fn emptied_replica(analysis: &Analysis<'_>, sync: &Episode) -> Option<Finding> {
+fn find_emptied_replica(analysis: &Analysis<'_>, sync: &Episode) -> Option<Finding> {
     let timeline = analysis.timeline;
     let keys = sync.find(timeline, "load.keys")?;
     let replica = timeline.process(keys);
@@ -236,8 +236,8 @@ fn had_writes(timeline: &Timeline<'_>, sync: &Episode) -> bool {
     let earlier = timeline
         .episodes_of(replica, Kind::Sync)
         .rfind(|it| it.last() < sync.first() && it.find(timeline, "replica.full-sync").is_some());
-    let number = |episode: &Episode, ids, gap| {
-        timeline.value(episode.find(timeline, ids)?, gap)?.parse::<i64>().ok()
+    let number = |episode: &Episode, ids, capture| {
+        timeline.value(episode.find(timeline, ids)?, capture)?.parse::<i64>().ok()
     };
     let was_empty = earlier.and_then(|earlier| {
         let (keys, from) =
@@ -251,7 +251,7 @@ fn had_writes(timeline: &Timeline<'_>, sync: &Episode) -> bool {
 }
 
 /// A replica has taken over before it had any data.
-fn empty_winner(analysis: &Analysis<'_>, won: Line) -> Option<Finding> {
+fn find_empty_promotion(analysis: &Analysis<'_>, won: Line) -> Option<Finding> {
     let timeline = analysis.timeline;
     let replica = timeline.process(won);
     let syncs = || timeline.episodes_of(replica, Kind::Sync).filter(|it| it.first() < won);

@@ -1,11 +1,11 @@
-//! Why did a master give up its slots, if nobody had marked it FAIL?
+//! Findings about a master that gave up its slots without being marked FAIL.
 //!
-//! One line stands for three things: its replica has taken over, its last slot was moved, or it has met a
-//! master of another cluster that claims the same slots.
+//! The same log line has three possible causes: its replica took over, its last slot was migrated,
+//! or it met a master of another cluster that claims the same slots.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Analysis, Cause, Finding, SAME_EVENT_MS, Severity, absence::WON, has_served};
+use super::{Analysis, Cause, Finding, SAME_EVENT_MS, Severity, absence::PROMOTION, has_served};
 use crate::diagnose::logs::timeline::{Episode, Line, Node, Timeline};
 
 /// Two clusters have sorted out their claims after this time.
@@ -16,10 +16,10 @@ const RESHARD_MS: i64 = 3_600_000;
 const MANUAL_FAILOVER_MS: i64 = 15_000;
 /// An outage that begins this shortly before the first demotion belongs to the merge.
 const MERGE_LEAD_MS: i64 = 3000;
-const YIELDS: &str = "follow.slots-lost|slot.last-gone";
+const DEMOTION: &str = "follow.slots-lost|slot.last-gone";
 const MOVES: &str = "slot.migrating|slot.importing|slot.job-begun|slot.job-done";
 
-/// Two clusters have become one.
+/// Reports two clusters that were merged.
 pub(super) fn find_merge(analysis: &mut Analysis<'_>) {
     let timeline = analysis.timeline;
     let unexplained: Vec<Line> = demotions(analysis)
@@ -40,7 +40,7 @@ pub(super) fn find_merge(analysis: &mut Analysis<'_>) {
         .during(before, "meet.introduced|meet.done")
         .find(|&line| has_served(timeline, line));
     let is_moving = |&line: &Line| last_move(timeline, line).is_some();
-    let cause = match (created_apart(timeline, first), met) {
+    let cause = match (duplicate_initial_epoch(timeline, first), met) {
         (_, None) | (None, _) if together.iter().all(is_moving) => return,
         (Some(lines), _) => Cause::new("two-clusters", lines.into_iter().chain(met)),
         (None, Some(line)) if winners.len() > 1 || nodes.len() > 1 => Cause::new("met", [line]),
@@ -51,7 +51,7 @@ pub(super) fn find_merge(analysis: &mut Analysis<'_>) {
     let finding = finding.with("all", analysis.names(nodes)).advise(["after-merge"]);
     analysis.findings.push(finding.severity(Severity::DataLoss));
     let from = timeline.during(timeline.ms(first) - MERGE_LEAD_MS..=ms, "serving.fail").next();
-    analysis.explain(from.map_or(first, |it| it.min(first)), Some(last));
+    analysis.mark_explained(from.map_or(first, |it| it.min(first)), Some(last));
 }
 
 /// The latest master that stepped down for a reason that no other finding has.
@@ -70,7 +70,7 @@ pub(super) fn find(analysis: &mut Analysis<'_>) {
             .with("who", analysis.writer(line));
     let finding = finding.with("new", winner.map(|it| analysis.name(it)).unwrap_or_default());
     analysis.findings.push(finding.severity(severity));
-    analysis.explain(from.map_or(line, |it| it.min(line)), Some(line));
+    analysis.mark_explained(from.map_or(line, |it| it.min(line)), Some(line));
 }
 
 /// The cause of the demotion at `line`. The strongest evidence is tried first.
@@ -137,7 +137,7 @@ fn last_move(timeline: &Timeline<'_>, line: Line) -> Option<Line> {
     let moves = timeline.during(ms - MERGE_MS..=ms, MOVES);
     moves.into_iter().rfind(|&it| {
         let other = timeline.subject(it).map(|id| timeline.directory.with_id(id));
-        if timeline.are_of_one_process(it, line) {
+        if timeline.is_same_process(it, line) {
             !timeline.is(it, "slot.importing") && (other.is_none() || other == winner)
         } else {
             Some(Node::Logged(timeline.server(it))) == winner
@@ -149,9 +149,9 @@ fn last_move(timeline: &Timeline<'_>, line: Line) -> Option<Line> {
 /// What the logs show of the master that has the slots now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum NewMaster {
-    /// It won an election.
+    /// That master won an election.
     Promoted,
-    /// It was a master all along.
+    /// That master was a master all along.
     Old,
     Unknown,
 }
@@ -168,9 +168,10 @@ fn new_master(timeline: &Timeline<'_>, line: Line) -> NewMaster {
         Some(Node::Logged(timeline.server(line)))
     };
     // An election counts if it was in this shard, and this server has not been the winner since.
-    let since = timeline.processes_of(timeline.server(line)).flat_map(|it| timeline.lines(it, WON));
+    let since =
+        timeline.processes_of(timeline.server(line)).flat_map(|it| timeline.lines(it, PROMOTION));
     let since = since.into_iter().rfind(|&it| it < line);
-    let mut won = timeline.processes_of(server).flat_map(|it| timeline.lines(it, WON));
+    let mut won = timeline.processes_of(server).flat_map(|it| timeline.lines(it, PROMOTION));
     let replaces = |won: Line| {
         let old = timeline.directory.master_of(timeline, timeline.process(won), won);
         old == own || !matches!(old, Some(Node::Logged(_)))
@@ -191,10 +192,10 @@ fn new_master(timeline: &Timeline<'_>, line: Line) -> NewMaster {
 
 /// The lines at which a master gives up its last slot, and that no failover or absence explains.
 fn demotions<'a>(analysis: &'a Analysis<'_>) -> impl DoubleEndedIterator<Item = Line> + 'a {
-    /// So many of the latest are looked at.
-    const LATEST: usize = 100;
+    /// Only this many of the latest demotions are examined.
+    const RECENT_MAX: usize = 100;
     let timeline = analysis.timeline;
-    let lines: Vec<Line> = timeline.all(YIELDS).rev().take(LATEST).collect();
+    let lines: Vec<Line> = timeline.all(DEMOTION).rev().take(RECENT_MAX).collect();
     lines.into_iter().rev().filter(move |&line| {
         let node = Node::Logged(timeline.server(line));
         let was_replaced = analysis.absences.iter().any(|it| {
@@ -208,7 +209,7 @@ fn demotions<'a>(analysis: &'a Analysis<'_>) -> impl DoubleEndedIterator<Item = 
 }
 
 /// `--cluster create` numbers its servers from 1, so one number on two servers means two clusters.
-fn created_apart(timeline: &Timeline<'_>, before: Line) -> Option<[Line; 2]> {
+fn duplicate_initial_epoch(timeline: &Timeline<'_>, before: Line) -> Option<[Line; 2]> {
     let mut latest = BTreeMap::new();
     for line in (0..before).filter(|&line| timeline.is(line, "meet.numbered")) {
         latest.insert(timeline.server(line), line);

@@ -1,8 +1,8 @@
-//! Which servers were away, and did a replica take over?
+//! Findings about servers that were unavailable, and about failovers.
 
 use super::{
     Absence, Analysis, Cause, Finding, PING_BYTES, Severity,
-    absence::{ANSWER_MS, NOTICE_MS, promotions},
+    absence::{DETECTION_MS, REACTION_MS, promotions},
     cause, no_failover, outages,
 };
 use crate::diagnose::{
@@ -10,10 +10,10 @@ use crate::diagnose::{
     status::State,
 };
 
-/// Servers that go away within this time of each other, while the first is away, go together.
+/// Overlapping absences that begin within this time are reported together.
 const TOGETHER_MS: i64 = 10_000;
-/// So many of the latest failovers without a failure are told.
-const LATEST: usize = 20;
+/// Only this many of the latest failovers without a failure are reported.
+const RECENT_MAX: usize = 20;
 /// An election that starts within this time of a failed one is its retry.
 const RETRY_MS: i64 = 60_000;
 
@@ -22,22 +22,26 @@ pub(super) fn find(analysis: &mut Analysis<'_>) {
     for group in groups(analysis).into_iter().rev() {
         let (masters, others): (Vec<_>, Vec<_>) =
             group.iter().cloned().partition(|it| it.is_master == Some(true));
-        let findings = match together(analysis, &group, &masters) {
+        let findings = match group_finding(analysis, &group, &masters) {
             Some(finding) => vec![finding],
-            None => masters.iter().chain(&others).flat_map(|it| alone(analysis, it)).collect(),
+            None => masters
+                .iter()
+                .chain(&others)
+                .flat_map(|it| absence_findings(analysis, it))
+                .collect(),
         };
         analysis.findings.extend(findings);
         for absence in &masters {
-            analysis.explain(absence.first, absence.relieved());
+            analysis.mark_explained(absence.first, absence.recovery_line());
         }
     }
     for absence in analysis.absences.clone() {
-        analysis.explain_absence(&absence);
+        analysis.mark_absence_explained(&absence);
         if let Some(back) = absence.back.filter(|_| absence.is_master == Some(true)) {
-            analysis.explain(back, Some(back));
+            analysis.mark_explained(back, Some(back));
         }
     }
-    // That includes the shutdowns that are too long ago to be told.
+    // Shutdowns that are too old to be reported count as explained, too.
     let timeline = analysis.timeline;
     let has_absence = |it: &&Process| {
         analysis.absences.iter().any(|own| own.has_ended && own.node == Node::Logged(it.server))
@@ -53,13 +57,13 @@ pub(super) fn find(analysis: &mut Analysis<'_>) {
     find_promotions(analysis);
 }
 
-/// The absences that no finding has told yet, those that began together in one group.
+/// Groups the unreported absences that began together.
 fn groups<'t>(analysis: &Analysis<'t>) -> Vec<Vec<Absence<'t>>> {
     let timeline = analysis.timeline;
     let mut groups: Vec<Vec<Absence<'_>>> = Vec::new();
-    for absence in analysis.absences.iter().filter(|it| !it.is_told) {
+    for absence in analysis.absences.iter().filter(|it| !it.is_reported) {
         let joins = |other: &Absence<'_>| {
-            let noticed = other.declared.unwrap_or(other.first);
+            let noticed = other.marked_fail.unwrap_or(other.first);
             other.node != absence.node
                 && other.covers(absence.first)
                 && other.successor.is_none_or(|(_, line)| absence.first < line)
@@ -73,7 +77,7 @@ fn groups<'t>(analysis: &Analysis<'t>) -> Vec<Vec<Absence<'t>>> {
     groups
 }
 
-/// All servers were down together: none of them wrote anything between the first one's return and its own.
+/// Reports that all servers were down at once: each had stopped before the first one returned.
 fn find_whole_restart(analysis: &mut Analysis<'_>) {
     let timeline = analysis.timeline;
     let is_master = |it: &&Absence<'_>| it.is_master == Some(true);
@@ -88,7 +92,7 @@ fn find_whole_restart(analysis: &mut Analysis<'_>) {
     let Some(first) = all.iter().min_by_key(|it| it.first) else { return };
     let away: Vec<_> = all.iter().filter(|it| it.back.is_none()).collect();
     let back = all.iter().filter_map(|it| it.back).max().filter(|_| away.is_empty());
-    let finding = Finding::new("restart.all", first.first, cause::of(timeline, first));
+    let finding = Finding::new("restart.all", first.first, cause::find(timeline, first));
     let finding = finding.with("who", analysis.name(first.node)).with("n", all.len().to_string());
     let finding = if away.is_empty() {
         finding.quote(back).advise(["check-keys"])
@@ -101,14 +105,14 @@ fn find_whole_restart(analysis: &mut Analysis<'_>) {
     let from = first.first;
     let until = back.map_or(i64::MAX, |line| timeline.ms(line));
     analysis.findings.push(finding);
-    analysis.tell_absences(&(timeline.ms(from)..=until), &[]);
-    analysis.absences.iter_mut().for_each(|it| it.is_told |= firsts.contains(&it.first));
-    analysis.explain(from, back);
+    analysis.mark_reported(&(timeline.ms(from)..=until), &[]);
+    analysis.absences.iter_mut().for_each(|it| it.is_reported |= firsts.contains(&it.first));
+    analysis.mark_explained(from, back);
 }
 
 /// The unreported absences in which a process ended.
 fn ended<'a, 't>(analysis: &'a Analysis<'t>) -> impl DoubleEndedIterator<Item = &'a Absence<'t>> {
-    analysis.absences.iter().filter(|it| it.has_ended && !it.is_told)
+    analysis.absences.iter().filter(|it| it.has_ended && !it.is_reported)
 }
 
 /// The absence of each server, if all of them (at least three) were down together with `master`.
@@ -121,7 +125,7 @@ fn all_stopped_with<'a, 't>(
     let absence_of = |server| {
         ended(analysis).find(|it| {
             it.node == Node::Logged(server)
-                && it.back.is_none_or(|back| timeline.ms(back) + ANSWER_MS > ms)
+                && it.back.is_none_or(|back| timeline.ms(back) + REACTION_MS > ms)
         })
     };
     let servers = (0..timeline.servers.len()).filter(|&it| !timeline.servers[it].is_sentinel);
@@ -130,14 +134,14 @@ fn all_stopped_with<'a, 't>(
         all.iter().filter_map(|it| it.back).min().map_or(i64::MAX, |it| timeline.ms(it));
     let has_stopped = |it: &&Absence<'_>| {
         let last = it.process.map_or(it.first, Process::last);
-        timeline.ms(it.first.min(last)) - ANSWER_MS <= first_back
-            && (timeline.ms(it.first) - ms).abs() <= NOTICE_MS
+        timeline.ms(it.first.min(last)) - REACTION_MS <= first_back
+            && (timeline.ms(it.first) - ms).abs() <= DETECTION_MS
     };
     (all.len() >= 3 && all.iter().all(has_stopped)).then_some(all)
 }
 
-/// Several masters were away at once, or several servers of which the lines do not tell the roles.
-fn together(
+/// One finding for several masters, or several servers of unknown role, that were away at once.
+fn group_finding(
     analysis: &Analysis<'_>,
     group: &[Absence<'_>],
     masters: &[Absence<'_>],
@@ -145,12 +149,12 @@ fn together(
     let timeline = analysis.timeline;
     let unknown: Vec<_> = group.iter().filter(|it| it.is_master.is_none()).cloned().collect();
     let several = [masters, &unknown].into_iter().find(|it| it.len() > 1)?;
-    let stuck = several.iter().any(|it| it.relieved().is_none());
+    let stuck = several.iter().any(|it| it.recovery_line().is_none());
     let first = &several[0];
-    let is_unmarked = several.iter().all(|it| it.declared.is_none() && it.successor.is_none());
+    let is_unmarked = several.iter().all(|it| it.marked_fail.is_none() && it.successor.is_none());
     let outage = outages(timeline).map(Episode::first).find(|&line| first.covers(line));
-    let marks = several.iter().filter_map(|it| it.declared);
-    let finding = Finding::new("several", first.first, cause::of(timeline, first));
+    let marks = several.iter().filter_map(|it| it.marked_fail);
+    let finding = Finding::new("several", first.first, cause::find(timeline, first));
     let finding = finding.with("who", analysis.name(first.node));
     let finding = finding.with("all", analysis.names(several.iter().map(|it| it.node)));
     match (outage.filter(|_| is_unmarked), stuck) {
@@ -161,7 +165,7 @@ fn together(
         (Some(line), false) => Some(
             Finding { id: "majority-lost", ..finding }.quote([line]).advise(["over", "common"]),
         ),
-        // Each has its own reason why nobody took over.
+        // Reported separately, because each shard has its own reason for not failing over.
         (None, true) if first.is_master == Some(true) => None,
         (None, _) => {
             let is_back = several.iter().all(|it| it.back.is_some());
@@ -179,14 +183,14 @@ fn together(
     }
 }
 
-/// What there is to say about one absence.
-fn alone(analysis: &Analysis<'_>, absence: &Absence<'_>) -> Vec<Finding> {
+/// The findings about one absence.
+fn absence_findings(analysis: &Analysis<'_>, absence: &Absence<'_>) -> Vec<Finding> {
     let timeline = analysis.timeline;
-    let cause = cause::of(timeline, absence);
+    let cause = cause::find(timeline, absence);
     let (is_stopped, is_planned) =
         (cause::is_stopped(&cause), matches!(cause.id, "signal" | "shutdown"));
     let bring_back = if is_stopped { "start" } else { "reach" };
-    let noticed = absence.declared.unwrap_or(absence.first);
+    let noticed = absence.marked_fail.unwrap_or(absence.first);
     let finding =
         |id| Finding::new(id, noticed, cause.clone()).with("who", analysis.name(absence.node));
     let away = |id| finding(id).advise([bring_back]).state(State::Degraded);
@@ -237,7 +241,7 @@ fn find_promotions(analysis: &mut Analysis<'_>) {
     let lines = promotions(timeline).filter(|it| !has_absence(it));
     let mut lines: Vec<Line> = lines.collect();
     let mut unexplained = Vec::new();
-    for won in lines.split_off(lines.len().saturating_sub(LATEST)) {
+    for won in lines.split_off(lines.len().saturating_sub(RECENT_MAX)) {
         let first = timeline.episode(won).map_or(won, Episode::first);
         let finding = |id| {
             Finding::new("failover.manual", won, Cause::new(id, [first]))
@@ -254,11 +258,11 @@ fn find_promotions(analysis: &mut Analysis<'_>) {
             }
         };
         analysis.findings.push(finding.advise(lost.map(|_| "writes-lost")));
-        analysis.explain(first, Some(won));
+        analysis.mark_explained(first, Some(won));
     }
     for won in promotions(timeline) {
         let asked = timeline.episode(won).map_or(won, Episode::first);
-        let ms = timeline.ms(asked) - ANSWER_MS..=timeline.ms(won);
+        let ms = timeline.ms(asked) - REACTION_MS..=timeline.ms(won);
         analysis.explained.extend(timeline.during(ms, "manual.asked.*|manual.requested"));
     }
     if let Some(&last) = unexplained.last() {
@@ -274,15 +278,16 @@ fn find_promotions(analysis: &mut Analysis<'_>) {
         analysis
             .findings
             .push(finding.quote(unexplained.iter().rev().take(3).copied()).with("new", name));
-        analysis.explain(first, Some(last));
+        analysis.mark_explained(first, Some(last));
     }
 }
 
 /// The new master finds that a server had writes beyond the point at which it took over.
 fn lost_writes(timeline: &Timeline<'_>, won: Line) -> Option<Line> {
     // A difference that is a whole number of pings does not prove a write.
-    let number =
-        |line: Line, gap| timeline.value(line, gap)?.trim_end_matches('.').parse::<u64>().ok();
+    let number = |line: Line, capture| {
+        timeline.value(line, capture)?.trim_end_matches('.').parse::<u64>().ok()
+    };
     let mut lines = timeline.lines(timeline.process(won), "sync.full.lost-writes");
     lines.find(|&line| line > won).filter(|&line| {
         let ahead = number(line, "asked").zip(number(line, "end"));

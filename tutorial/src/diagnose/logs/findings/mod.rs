@@ -1,9 +1,9 @@
-//! What happened to the cluster as a whole?
+//! Detects incidents that span several servers, or several runs of one.
 //!
-//! Findings are about the [`Timeline`]: about processes and episodes, not about lines that are near each
-//! other. `absence` finds when a server was away, and `cause` why. The other files each look for one kind of
-//! incident, causes before consequences; what one has accounted for, later ones and the rules leave alone.
-//! The words are in `tutorial/logs/findings`.
+//! Findings are based on the processes and episodes of the [`Timeline`], not on lines that happen
+//! to be close. `absence` finds when a server was unavailable, and `cause` why. Each other module
+//! detects one kind of incident. They run causes first, and later modules and the rules skip the
+//! lines that are already explained. The IDs refer to `tutorial/logs/rules/findings.toml`.
 
 mod absence;
 mod addresses;
@@ -28,7 +28,7 @@ use super::{
 };
 use crate::diagnose::status::State;
 
-/// What any failure or failover makes servers write.
+/// The events that accompany any failure or failover.
 const CONSEQUENCES: &str = "failure.*|serving.*|vote.*|election.*|follow.*|claim.*|role.replica\
     |role.master|stop.signal|stop.asked|stop.done|server.starting|manual.on-shutdown\
     |replica.link-lost|replica.connecting|replica.unreachable|replica.no-answer\
@@ -57,14 +57,14 @@ pub(super) enum Severity {
     Trivial,
 }
 
-/// A cause in `tutorial/logs/findings/causes.txt`, and the lines that show it.
+/// The ID of a cause in the rule set, and the lines that show it.
 #[derive(Clone, Debug)]
 pub(super) struct Cause {
     id: &'static str,
     proof: Vec<Line>,
 }
 
-/// Something that happened, in terms of the words that tell it.
+/// An incident, with the IDs and values of its messages.
 #[derive(Clone, Debug)]
 pub(super) struct Finding {
     id: &'static str,
@@ -74,7 +74,7 @@ pub(super) struct Finding {
     values: Vec<(&'static str, String)>,
     advice: Vec<&'static str>,
     pub(super) severity: Severity,
-    /// What it leaves of the cluster at the end of the log.
+    /// The state in which the incident leaves the cluster at the end of the log.
     pub(super) state: State,
 }
 
@@ -108,8 +108,8 @@ impl Finding {
         self
     }
 
-    fn with(mut self, gap: &'static str, value: impl Into<String>) -> Self {
-        self.values.push((gap, value.into()));
+    fn with(mut self, variable: &'static str, value: impl Into<String>) -> Self {
+        self.values.push((variable, value.into()));
         self
     }
 
@@ -126,7 +126,7 @@ impl Finding {
         Self { state, ..self }
     }
 
-    /// Its first and its last line.
+    /// The first and the last quoted line.
     pub(super) fn span(&self) -> (Line, Line) {
         let lines = || self.proof.iter().copied();
         (lines().min().unwrap_or_default(), lines().max().unwrap_or_default())
@@ -173,7 +173,7 @@ impl<'t> Analysis<'t> {
         let (absences, findings) = (absence::find(timeline), Vec::new());
         let mut analysis =
             Self { renderer, timeline, absences, findings, explained: BTreeSet::new() };
-        analysis.explain_starts();
+        analysis.mark_startups_explained();
         data_loss::find(&mut analysis);
         demotion::find_merge(&mut analysis);
         new_id::find(&mut analysis);
@@ -184,7 +184,7 @@ impl<'t> Analysis<'t> {
         analysis
     }
 
-    /// What a server is called.
+    /// The display name of a server.
     pub(super) fn name(&self, node: Node<'_>) -> String {
         match node {
             Node::Logged(server) => {
@@ -208,12 +208,12 @@ impl<'t> Analysis<'t> {
         self.renderer.list(names)
     }
 
-    /// Marks the usual consequences between these lines, and a little after, as explained. Without an end,
-    /// all to the end of the log.
-    fn explain(&mut self, from: Line, to: Option<Line>) {
+    /// Marks the usual consequences from `from` until shortly after `to` as explained. Without
+    /// `to`, this applies to the rest of the log.
+    fn mark_explained(&mut self, from: Line, to: Option<Line>) {
         let timeline = self.timeline;
         let end = to.map_or(i64::MAX, |to| timeline.ms(to).saturating_add(SETTLE_MS));
-        // What begins later and lasts to the end is trouble of its own.
+        // A problem that begins later and lasts to the end of the log is a separate one.
         let is_lasting = |line: Line| {
             let is_open = timeline.episode(line).is_some_and(|it| {
                 it.outcome == Outcome::Open && it.kind == Kind::Outage && Some(it.first()) > to
@@ -226,8 +226,9 @@ impl<'t> Analysis<'t> {
         self.explained.extend(lines.filter(|&line| !is_lasting(line)));
     }
 
-    /// Marks what a server and its peers write while it is away, or has only just come back.
-    fn explain_absence(&mut self, absence: &Absence<'_>) {
+    /// Marks as explained the lines that a server and its peers write during an absence and just
+    /// after it.
+    fn mark_absence_explained(&mut self, absence: &Absence<'_>) {
         let timeline = self.timeline;
         let end = absence.back.map_or(i64::MAX, |back| timeline.ms(back).saturating_add(SETTLE_MS));
         let ms = timeline.ms(absence.first);
@@ -246,7 +247,7 @@ impl<'t> Analysis<'t> {
         let about = timeline.during(ms - SETTLE_MS..=end, "failure.*").filter(|&line| {
             timeline.subject(line).is_some_and(|id| {
                 timeline.directory.with_id(id) == absence.node
-                    || absence.declared.and_then(|it| timeline.subject(it)) == Some(id)
+                    || absence.marked_fail.and_then(|it| timeline.subject(it)) == Some(id)
             })
         });
         let until = absence.back.map_or(ms + SETTLE_MS, |_| end);
@@ -261,8 +262,9 @@ impl<'t> Analysis<'t> {
         self.explained.extend(own.chain(earlier).chain(about).chain(peers));
     }
 
-    /// Marks what belongs to a start. A new node has no slots at first, and its replicas begin with a full sync.
-    fn explain_starts(&mut self) {
+    /// Marks normal startup lines as explained. A new node has no slots at first, and its replicas
+    /// begin with a full sync.
+    fn mark_startups_explained(&mut self) {
         let timeline = self.timeline;
         for process in &timeline.processes {
             // Valkey reports a damaged nodes.conf with a whole bug report.
@@ -291,11 +293,12 @@ impl<'t> Analysis<'t> {
         Some(finding.severity(Severity::Routine))
     }
 
-    /// Marks the absences as told that begin in this time, and are over or are those of these servers.
-    fn tell_absences(&mut self, ms: &RangeInclusive<i64>, nodes: &[Node<'_>]) {
+    /// Marks absences that begin in this period as reported, if they are over or concern one of
+    /// `nodes`.
+    fn mark_reported(&mut self, ms: &RangeInclusive<i64>, nodes: &[Node<'_>]) {
         for absence in &mut self.absences {
             let is_part = absence.back.is_some() || nodes.contains(&absence.node);
-            absence.is_told |= is_part && ms.contains(&self.timeline.ms(absence.first));
+            absence.is_reported |= is_part && ms.contains(&self.timeline.ms(absence.first));
         }
     }
 }
@@ -306,7 +309,8 @@ pub(super) fn is_member(timeline: &Timeline<'_>, process: &Process) -> bool {
     has("myself.loaded|serving.ok|serving.fail|failure.*|election.*|vote.*|follow.*|manual.*")
 }
 
-/// The times in which a server did not serve clients. A new node that waits for its slots has none.
+/// The periods in which a server did not serve clients, except while a new node waits for its
+/// slots.
 pub(super) fn outages<'t>(timeline: &'t Timeline<'t>) -> impl Iterator<Item = &'t Episode> {
     timeline.episodes.iter().filter(|episode| {
         let process = timeline.process(episode.first());
@@ -317,8 +321,9 @@ pub(super) fn outages<'t>(timeline: &'t Timeline<'t>) -> impl Iterator<Item = &'
     })
 }
 
-/// The times in which a master rejected writes because it could not save. A failed snapshot has that effect
-/// only where snapshots are configured, as they are by default; one that was made for a replica does not show it.
+/// The periods in which a master rejected writes because it could not save. A failed snapshot has
+/// that effect only if snapshots are configured, which is the default. A snapshot for a replica
+/// does not prove that they are.
 pub(super) fn failed_saves(
     timeline: &Timeline<'_>,
     process: &Process,

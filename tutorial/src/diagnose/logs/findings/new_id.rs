@@ -1,8 +1,9 @@
-//! Has a server lost its place in the cluster, by starting without its `nodes.conf` or by a reset?
+//! Findings about a server that lost its identity, by starting without its `nodes.conf` or by a
+//! reset.
 
 use super::{
     Analysis, Cause, Finding,
-    absence::{WON, new_identity},
+    absence::{PROMOTION, new_identity},
     is_member,
 };
 use crate::diagnose::{logs::timeline::Node, status::State};
@@ -18,7 +19,7 @@ pub(super) fn find(analysis: &mut Analysis<'_>) {
         };
         let all = timeline.processes_of(process.server);
         let joined = all.flat_map(|it| timeline.lines(it, "serving.ok")).find(|&it| it > line);
-        // Nobody marks the old ID FAIL on Redis, so only a person can end this.
+        // On Redis the old ID is never marked FAIL, so an operator has to intervene.
         let is_master = absence.is_master == Some(true);
         let (advice, state) = match (is_master && absence.successor.is_none(), joined) {
             (true, _) if absence.replicas.is_empty() => ("check-old-id", State::Unknown),
@@ -36,9 +37,9 @@ pub(super) fn find(analysis: &mut Analysis<'_>) {
         let finding = Finding::new(id, line, cause).advise([advice]);
         let finding = finding.quote(absence.successor.map(|(_, won)| won));
         analysis.findings.push(finding.with("who", analysis.name(absence.node)).state(state));
-        analysis.absences[index].is_told = true;
+        analysis.absences[index].is_reported = true;
         analysis.absences[index].back = joined.filter(|_| state == State::Up);
-        analysis.explain(
+        analysis.mark_explained(
             absence.first,
             absence.successor.map(|it| it.1.max(line)).or((!is_master).then_some(line)),
         );
@@ -49,17 +50,17 @@ pub(super) fn find(analysis: &mut Analysis<'_>) {
 /// The old log was lost with the volume: a new node starts, and another ID answers at a member's address.
 fn find_without_old_log(analysis: &mut Analysis<'_>) {
     let timeline = analysis.timeline;
-    let strangers = timeline.processes.iter().filter(|it| {
+    let new_nodes = timeline.processes.iter().filter(|it| {
         timeline.previous(it).is_none() && !is_member(timeline, it) && timeline.next(it).is_none()
     });
-    for stranger in strangers {
-        let Some(line) = timeline.lines(stranger, "myself.new").next() else { continue };
-        // Only members that know the address connect to a server that nobody has introduced.
-        let is_met = timeline.lines(stranger, "meet.*").next().is_some();
-        let called = timeline.lines(stranger, "master.asked").next();
+    for new_node in new_nodes {
+        let Some(line) = timeline.lines(new_node, "myself.new").next() else { continue };
+        // Without a MEET, only members that already know the address connect to a new node.
+        let is_met = timeline.lines(new_node, "meet.*").next().is_some();
+        let called = timeline.lines(new_node, "master.asked").next();
         let other_id = timeline.all("bus.other-id").find(|&it| it > line);
         let Some(proof) = called.or(other_id).filter(|_| !is_met) else { continue };
-        let won = timeline.all(WON).find(|&it| it > line);
+        let won = timeline.all(PROMOTION).find(|&it| it > line);
         let is_down = called.is_some() && won.is_none();
         let (id, advice, state) = if is_down {
             ("new-id.master", "replace-old-id", State::Down)
@@ -67,13 +68,13 @@ fn find_without_old_log(analysis: &mut Analysis<'_>) {
             ("new-id", "rejoin", State::Degraded)
         };
         let finding = Finding::new(id, line, Cause::new("no-nodes-conf", [proof])).advise([advice]);
-        let name = analysis.name(Node::Logged(stranger.server));
+        let name = analysis.name(Node::Logged(new_node.server));
         analysis.findings.push(finding.with("who", name).state(state));
         for absence in
             analysis.absences.iter_mut().filter(|it| it.process.is_none() && it.first <= proof)
         {
-            absence.is_told |= absence.back.is_none_or(|back| back > line);
+            absence.is_reported |= absence.back.is_none_or(|back| back > line);
         }
-        analysis.explain(line, won);
+        analysis.mark_explained(line, won);
     }
 }

@@ -1,15 +1,15 @@
-//! Why did no replica take over from a master that was marked FAIL?
+//! Determines why no replica took over from a master that was marked FAIL.
 
 use std::ops::RangeInclusive;
 
-use super::{Absence, Analysis, Cause, Finding, absence::ANSWER_MS};
+use super::{Absence, Analysis, Cause, Finding, absence::REACTION_MS};
 use crate::diagnose::{
     logs::timeline::{End, Kind, Line, Node, Process, Timeline},
     status::State,
 };
 
-/// A replica that may take over has begun its election after this time.
-const STANDS_MS: i64 = 3000;
+/// An eligible replica starts its election within this time.
+const ELECTION_START_MS: i64 = 3000;
 
 pub(super) fn find(analysis: &Analysis<'_>, absence: &Absence<'_>) -> Option<Finding> {
     let timeline = analysis.timeline;
@@ -17,15 +17,16 @@ pub(super) fn find(analysis: &Analysis<'_>, absence: &Absence<'_>) -> Option<Fin
         timeline.lines(replica, "election.waits.data-age").any(|line| absence.covers(line))
     };
     let noticed =
-        absence.declared.or(absence.replicas.iter().any(too_old).then_some(absence.first))?;
-    let by_hand = absence.successor.and_then(|(_, won)| timeline.episode(won)).is_some_and(|it| {
-        timeline.is(it.first(), "manual.asked.*")
-            && timeline.ms(it.first()) - timeline.ms(noticed) > STANDS_MS
-    });
-    if absence.is_master != Some(true) || absence.successor.is_some() && !by_hand {
+        absence.marked_fail.or(absence.replicas.iter().any(too_old).then_some(absence.first))?;
+    let is_manual =
+        absence.successor.and_then(|(_, won)| timeline.episode(won)).is_some_and(|it| {
+            timeline.is(it.first(), "manual.asked.*")
+                && timeline.ms(it.first()) - timeline.ms(noticed) > ELECTION_START_MS
+        });
+    if absence.is_master != Some(true) || absence.successor.is_some() && !is_manual {
         return None;
     }
-    let end = absence.relieved().unwrap_or(timeline.events.len() - 1);
+    let end = absence.recovery_line().unwrap_or(timeline.events.len() - 1);
     let running =
         absence.replicas.iter().filter_map(|it| running_process(analysis, it, noticed, end));
     let running: Vec<&Process> = running.collect();
@@ -36,15 +37,15 @@ pub(super) fn find(analysis: &Analysis<'_>, absence: &Absence<'_>) -> Option<Fin
         (None, Some(replica)) if running.is_empty() => {
             let node = Node::Logged(replica.server);
             let own = analysis.absences.iter().rfind(|it| it.node == node && it.first <= end);
-            let proof = own.map_or(replica.last(), |it| it.declared.unwrap_or(it.first));
+            let proof = own.map_or(replica.last(), |it| it.marked_fail.unwrap_or(it.first));
             (Cause::new("replica-down", [proof]), analysis.name(node))
         }
-        (None, None) if absence.relieved().is_none() && absence.process.is_some() => {
+        (None, None) if absence.recovery_line().is_none() && absence.process.is_some() => {
             (Cause::new("no-replica", []), String::new())
         }
         (None, _) => return None,
     };
-    let advice = match (absence.relieved(), cause.id) {
+    let advice = match (absence.recovery_line(), cause.id) {
         (Some(_), _) => "over",
         (None, "replica-down" | "no-replica") => "start-shard",
         (None, "votes-blocked" | "votes-refused") => "start-or-votes",
@@ -53,10 +54,10 @@ pub(super) fn find(analysis: &Analysis<'_>, absence: &Absence<'_>) -> Option<Fin
     };
     let finding = Finding::new("no-failover", noticed, cause).advise([advice]);
     let finding = finding.with("who", analysis.name(absence.node)).with("replica", replica);
-    Some(finding.state(if absence.relieved().is_some() { State::Up } else { State::Down }))
+    Some(finding.state(if absence.recovery_line().is_some() { State::Up } else { State::Down }))
 }
 
-/// The process with which a replica took part while its master was away, if it did.
+/// The replica's process, if it was available while its master was away.
 fn running_process<'t>(
     analysis: &Analysis<'t>,
     replica: &Process,
@@ -69,13 +70,13 @@ fn running_process<'t>(
     let is_away = |it: &Absence<'_>| {
         it.node == node
             && it.first <= end
-            && it.back.is_none_or(|back| timeline.ms(back) + STANDS_MS > timeline.ms(end))
+            && it.back.is_none_or(|back| timeline.ms(back) + ELECTION_START_MS > timeline.ms(end))
     };
     let had_ended = process.end != End::NotLogged && process.last() < noticed;
     (!had_ended && !analysis.absences.iter().any(is_away)).then_some(process)
 }
 
-/// What kept a running replica from taking over; nothing if the log ends before it could.
+/// Why a running replica did not take over. `None` if the log ends too early to know.
 fn reason(
     timeline: &Timeline<'_>,
     absence: &Absence<'_>,
@@ -94,14 +95,16 @@ fn reason(
     if let Some(asked) = own("election.votes-asked").next() {
         return election_failure(timeline, absence, replica, asked, noticed..=end);
     }
-    if own("election.*").next().is_some() || timeline.ms(end) - timeline.ms(noticed) < STANDS_MS {
+    if own("election.*").next().is_some()
+        || timeline.ms(end) - timeline.ms(noticed) < ELECTION_START_MS
+    {
         return None;
     }
     // Redis says that the data is too old only some seconds after it has decided so.
     if let Some(start) = never_synced {
         return Some(Cause::new("never-synced-likely", [start]));
     }
-    let heard = own("failure.failed|failure.heard").next()?;
+    let fail_line = own("failure.failed|failure.heard").next()?;
     let lost = timeline.lines(replica, "replica.link-lost|replica.synced|replica.resumed");
     let lost = lost
         .into_iter()
@@ -109,9 +112,9 @@ fn reason(
         .filter(|&it| timeline.is(it, "replica.link-lost"));
     let was_behind = lost
         .zip(absence.began)
-        .is_some_and(|(lost, began)| timeline.ms(began) - timeline.ms(lost) > STANDS_MS);
+        .is_some_and(|(lost, began)| timeline.ms(began) - timeline.ms(lost) > ELECTION_START_MS);
     let is_behind = was_behind || lost.is_some() && absence.began.is_none();
-    Some(Cause::new(if is_behind { "no-election-behind" } else { "no-election" }, [heard]))
+    Some(Cause::new(if is_behind { "no-election-behind" } else { "no-election" }, [fail_line]))
 }
 
 /// Why a replica that asked for votes at `asked` did not win during `period`.
@@ -132,11 +135,12 @@ fn election_failure(
     let voters: Vec<usize> = answers("vote.*").map(|line| timeline.server(line)).collect();
     // A master that logs the FAIL is running.
     let ms = timeline.ms(noticed);
-    let mute = timeline.during(ms..=ms + ANSWER_MS, "failure.failed|failure.heard").find(|&it| {
-        timeline.events[it].role == Some('M') && !voters.contains(&timeline.server(it))
-    });
-    let is_over = failed.is_some() || timeline.ms(end) - timeline.ms(asked) > STANDS_MS;
-    is_over.then(|| match (refused, mute) {
+    let non_voter =
+        timeline.during(ms..=ms + REACTION_MS, "failure.failed|failure.heard").find(|&it| {
+            timeline.events[it].role == Some('M') && !voters.contains(&timeline.server(it))
+        });
+    let is_over = failed.is_some() || timeline.ms(end) - timeline.ms(asked) > ELECTION_START_MS;
+    is_over.then(|| match (refused, non_voter) {
         (Some(refused), _) => Cause::new("votes-refused", [asked, refused]),
         (None, Some(_)) => Cause::new("votes-blocked", [asked, waits]),
         (None, None) => Cause::new("no-votes", [asked, waits]),

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use super::{
     Absence, Analysis, Cause, Finding, SETTLE_MS,
-    absence::{ANSWER_MS, NOTICE_MS},
+    absence::{DETECTION_MS, REACTION_MS},
     has_served, is_member, outages,
 };
 use crate::diagnose::{
@@ -49,8 +49,8 @@ pub(super) fn find(analysis: &mut Analysis<'_>, moves: &[Line]) -> Option<State>
 
     let from = partition.start_with_shutdown(&analysis.absences);
     let until = end.map_or(i64::MAX, |line| timeline.ms(line) + SETTLE_MS);
-    analysis.tell_absences(&(timeline.ms(from)..=until), &[]);
-    analysis.explain(from, end);
+    analysis.mark_reported(&(timeline.ms(from)..=until), &[]);
+    analysis.mark_explained(from, end);
     Some(state)
 }
 
@@ -68,7 +68,7 @@ impl<'t> Partition<'t> {
         let restarts = masters
             .iter()
             .filter_map(|&line| timeline.lines(timeline.process(line), "myself.loaded").next())
-            .filter(|&start| timeline.ms(first) - timeline.ms(start) <= NOTICE_MS)
+            .filter(|&start| timeline.ms(first) - timeline.ms(start) <= DETECTION_MS)
             .collect();
         let partition = Self { timeline, first, masters, restarts };
 
@@ -80,7 +80,7 @@ impl<'t> Partition<'t> {
     fn cause_and_advice(&self, moves: &[Line]) -> (Cause, &'static str) {
         let (timeline, start) = (self.timeline, self.start());
         let last = self.masters[self.masters.len() - 1];
-        let period = timeline.ms(self.first) - ANSWER_MS..=timeline.ms(last) + TOGETHER_MS;
+        let period = timeline.ms(self.first) - REACTION_MS..=timeline.ms(last) + TOGETHER_MS;
         let unreachable = timeline
             .during(period, "replica.unreachable|replica.no-answer|replica.no-address")
             .next();
@@ -110,7 +110,7 @@ impl<'t> Partition<'t> {
     fn start_with_shutdown(&self, absences: &[Absence<'_>]) -> Line {
         let (timeline, start) = (self.timeline, self.start());
         let shutdown = absences.iter().find(|it| {
-            timeline.ms(it.first) >= timeline.ms(start) - NOTICE_MS && it.back >= Some(start)
+            timeline.ms(it.first) >= timeline.ms(start) - DETECTION_MS && it.back >= Some(start)
         });
         shutdown.filter(|_| self.follows_restart()).map_or(start, |it| it.first.min(start))
     }
@@ -142,12 +142,12 @@ fn is_unexplained(analysis: &Analysis<'_>, outage: &Episode) -> bool {
             && timeline.ms(it.first) <= ms
             && it.successor.is_none_or(|(_, won)| won > line)
             && it.back.is_none_or(|back| {
-                back > line || it.declared.is_some() && ms < timeline.ms(back) + ANSWER_MS
+                back > line || it.marked_fail.is_some() && ms < timeline.ms(back) + REACTION_MS
             })
     };
     let is_uncovered = outage
         .find(timeline, "serving.uncovered")
-        .is_some_and(|it| timeline.ms(it) - ms < ANSWER_MS);
+        .is_some_and(|it| timeline.ms(it) - ms < REACTION_MS);
     timeline.is(line, "serving.*")
         && !is_uncovered
         && !analysis.explained.contains(&line)

@@ -1,4 +1,4 @@
-//! Does a replica copy everything again and again? Is a slot left half moved?
+//! Findings about repeated full syncs, and about unfinished slot migrations.
 
 use std::collections::BTreeMap;
 
@@ -8,12 +8,12 @@ use crate::diagnose::{
     status::State,
 };
 
-/// So many full syncs in a row are a loop.
-const LOOP: usize = 3;
-/// The next one begins within this time, however much data there is.
-const AGAIN_MS: i64 = 600_000;
-/// These say themselves why a sync failed.
-const OWN_REASON: &str =
+/// This many full syncs in a row are a loop.
+const LOOP_SYNCS_MIN: usize = 3;
+/// The next sync of a loop begins within this time, however much data there is.
+const LOOP_INTERVAL_MS: i64 = 600_000;
+/// Events that state why a sync failed. The rules explain these.
+const EXPLICIT_FAILURES: &str =
     "replica.load-failed|replica.store-failed|replica.rejected|replica.aborted";
 
 pub(super) fn find(analysis: &mut Analysis<'_>) {
@@ -21,7 +21,7 @@ pub(super) fn find(analysis: &mut Analysis<'_>) {
     find_open_slot(analysis);
 }
 
-/// The latest series of at least [`LOOP`] full syncs of one replica.
+/// The latest series of at least [`LOOP_SYNCS_MIN`] full syncs of one replica.
 fn latest_loop<'t>(analysis: &Analysis<'t>) -> Option<Vec<&'t Episode>> {
     let timeline = analysis.timeline;
     let mut runs: BTreeMap<(Line, Option<&str>), Vec<&Episode>> = BTreeMap::new();
@@ -30,7 +30,7 @@ fn latest_loop<'t>(analysis: &Analysis<'t>) -> Option<Vec<&'t Episode>> {
         let replica = match sync.kind {
             Kind::Sync if sync.find(timeline, "replica.full-sync").is_some() => None,
             Kind::ServeSync if sync.find(timeline, "master.sending").is_some() => {
-                // The replica's own log is the better witness.
+                // Prefer the replica's own log, if it is present.
                 let address = timeline.value(sync.first(), "who");
                 let node = address.map(|it| timeline.directory.at(it, sync.first()));
                 if node.is_none_or(|it| it.logged().is_some()) {
@@ -45,26 +45,28 @@ fn latest_loop<'t>(analysis: &Analysis<'t>) -> Option<Vec<&'t Episode>> {
             let between = timeline.ms(last.last())..=timeline.ms(sync.first());
             let mut changes =
                 timeline.during(between.clone(), "follow.*|role.told-*|migration.moves");
-            between.end() - between.start() <= AGAIN_MS
-                && !changes.any(|line| timeline.are_of_one_process(line, sync.first()))
+            between.end() - between.start() <= LOOP_INTERVAL_MS
+                && !changes.any(|line| timeline.is_same_process(line, sync.first()))
         });
         if !is_next
             || analysis.explained.contains(&sync.first())
                 && sync.success().is_some()
-                && run.len() < LOOP - 1
+                && run.len() < LOOP_SYNCS_MIN - 1
         {
             run.clear();
         }
         run.push(sync);
     }
-    runs.into_values().filter(|it| it.len() >= LOOP).max_by_key(|it| it[it.len() - 1].last())
+    runs.into_values()
+        .filter(|it| it.len() >= LOOP_SYNCS_MIN)
+        .max_by_key(|it| it[it.len() - 1].last())
 }
 
 fn find_loop(analysis: &mut Analysis<'_>) {
     let timeline = analysis.timeline;
     let Some(run) = latest_loop(analysis) else { return };
     let (first, last) = (run[0], run[run.len() - 1]);
-    if run.iter().any(|it| it.find(timeline, OWN_REASON).is_some()) {
+    if run.iter().any(|it| it.find(timeline, EXPLICIT_FAILURES).is_some()) {
         return;
     }
     let is_over = match last.kind {
@@ -78,7 +80,7 @@ fn find_loop(analysis: &mut Analysis<'_>) {
     let starts = run
         .iter()
         .rev()
-        .take(LOOP)
+        .take(LOOP_SYNCS_MIN)
         .filter_map(|it| it.find(timeline, "replica.full-sync|master.sending"));
     let finding =
         Finding::new("sync-loop", last.last(), loop_cause(timeline, first.first(), last.last()));
@@ -86,11 +88,11 @@ fn find_loop(analysis: &mut Analysis<'_>) {
     let (advice, state) =
         if is_over { ("loop-over", State::Up) } else { ("loop", State::Degraded) };
     analysis.findings.push(finding.advise([advice]).state(state));
-    analysis.explain(first.first(), is_over.then(|| last.last()));
+    analysis.mark_explained(first.first(), is_over.then(|| last.last()));
     let ids = "client.buffer|replica.copy-timeout";
     analysis.explained.extend(
         timeline
-            .during(timeline.ms(first.first()) - AGAIN_MS..=i64::MAX, ids)
+            .during(timeline.ms(first.first()) - LOOP_INTERVAL_MS..=i64::MAX, ids)
             .filter(|&it| !timeline.is(it, "client.buffer") || is_replica_buffer(timeline, it)),
     );
 }
@@ -121,7 +123,7 @@ fn loop_cause(timeline: &Timeline<'_>, first: Line, last: Line) -> Cause {
         .unwrap_or_else(|| Cause::new("loop-unexplained", []))
 }
 
-/// Valkey logs when a slot is marked as moving, and when the mark goes.
+/// Valkey logs when a slot is marked as migrating, and when the mark is removed.
 fn find_open_slot(analysis: &mut Analysis<'_>) {
     let timeline = analysis.timeline;
     let mut closed: BTreeMap<&str, Line> = BTreeMap::new();

@@ -1,24 +1,25 @@
-//! Which server has this node ID, or this address?
+//! Maps node IDs and addresses to servers.
 //!
-//! The bus speaks of node IDs, replication of addresses, and the reader knows a server by its log. An address
-//! can pass from one server to another, so each is kept with the line that shows it.
+//! The cluster bus uses node IDs, replication uses addresses, and the user knows a server by its
+//! log. An address can pass from one server to another, so each is stored with the line that shows
+//! it.
 
 use std::collections::BTreeMap;
 
 use super::{Episode, Kind, Line, Process, Timeline};
 use crate::diagnose::logs::pattern;
 
-/// Two lines that answer each other are at most so far apart, also on two clocks.
-const ANSWER_MS: i64 = 1000;
+/// The maximum time between a request and its reply in two logs, including clock skew.
+const REPLY_MS: i64 = 1000;
 
 /// A server, by the best name that the logs have for it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::diagnose::logs) enum Node<'e> {
-    /// Its own log is here.
+    /// The index of a server whose own log is present.
     Logged(usize),
     Id(&'e str),
     Address(&'e str),
-    /// The lines show that it exists, and no more.
+    /// The lines show only that the server exists.
     Unnamed,
 }
 
@@ -35,7 +36,7 @@ pub(in crate::diagnose::logs) struct Directory<'e> {
     /// For a node ID, a line that its server wrote, and that server.
     ids: BTreeMap<&'e str, (Line, usize)>,
     /// For a replication ID, the master that made it.
-    histories: BTreeMap<&'e str, usize>,
+    replication_ids: BTreeMap<&'e str, usize>,
     addresses: BTreeMap<String, BTreeMap<Line, Node<'e>>>,
 }
 
@@ -78,7 +79,7 @@ impl<'e> Directory<'e> {
         Some(*self.addresses.get(address)?.range(..line).next_back()?.1)
     }
 
-    /// The same, or else the first that was seen there later.
+    /// The server at an address at this line, or else the first one that was seen there later.
     pub fn at(&self, address: &'e str, line: Line) -> Node<'e> {
         let later = || self.addresses.get(address)?.values().next().copied();
         self.seen_at(address, line + 1).or_else(later).unwrap_or(Node::Address(address))
@@ -87,7 +88,7 @@ impl<'e> Directory<'e> {
     /// The server that answered a sync, as its replication ID proves.
     pub fn source(&self, timeline: &Timeline<'e>, sync: &Episode) -> Option<usize> {
         let named = sync.find(timeline, "replica.full-sync|history.followed");
-        self.histories.get(timeline.value(named?, "id")?).copied()
+        self.replication_ids.get(timeline.value(named?, "id")?).copied()
     }
 
     /// The master that a replica was following at this line.
@@ -99,41 +100,45 @@ impl<'e> Directory<'e> {
     ) -> Option<Node<'e>> {
         let attempts = || timeline.lines(replica, "replica.connecting");
         // A log that was rotated names the master only when the replica reconnects.
-        let dialled = attempts().rfind(|&it| it <= line).or_else(|| attempts().next())?;
-        let source = timeline.episode(dialled).and_then(|sync| self.source(timeline, sync));
+        let connects = attempts().rfind(|&it| it <= line).or_else(|| attempts().next())?;
+        let source = timeline.episode(connects).and_then(|sync| self.source(timeline, sync));
         source
             .map(Node::Logged)
-            .or_else(|| Some(self.at(timeline.value(dialled, "addr")?, dialled)))
+            .or_else(|| Some(self.at(timeline.value(connects, "addr")?, connects)))
     }
 
     fn learn_ids(&mut self, timeline: &Timeline<'e>, line: Line) {
         let server = timeline.server(line);
-        let near = timeline.ms(line) - ANSWER_MS..=timeline.ms(line) + ANSWER_MS;
-        let same = |gap: &'static str| {
-            move |other: &Line| timeline.value(*other, gap) == timeline.value(line, gap)
+        let near = timeline.ms(line) - REPLY_MS..=timeline.ms(line) + REPLY_MS;
+        let same = |capture: &'static str| {
+            move |other: &Line| timeline.value(*other, capture) == timeline.value(line, capture)
         };
-        let (gap, writer) = match timeline.events[line].id.as_str() {
+        let (capture, writer) = match timeline.events[line].id.as_str() {
             "myself.new" | "myself.loaded" => ("who", Some(line)),
-            "vote.granted" => {
-                ("who", only(timeline.during(near, "election.votes-asked").filter(same("epoch"))))
+            "vote.granted" => (
+                "who",
+                exactly_one(timeline.during(near, "election.votes-asked").filter(same("epoch"))),
+            ),
+            "manual.requested" => {
+                ("who", exactly_one(timeline.during(near, "manual.asked.default")))
             }
-            "manual.requested" => ("who", only(timeline.during(near, "manual.asked.default"))),
             "history.created" | "history.renamed" => {
-                self.histories.extend(timeline.value(line, "new").map(|id| (id, server)));
+                self.replication_ids.extend(timeline.value(line, "new").map(|id| (id, server)));
                 return;
             }
             "sync.full.other-history" => {
                 let own = timeline.events[line].line.split_once("my replication IDs are '");
-                self.histories
+                self.replication_ids
                     .extend(own.and_then(|it| pattern::node_id(it.1)).map(|id| (id, server)));
                 return;
             }
             _ => return,
         };
-        if let Some((id, writer)) = timeline.value(line, gap).and_then(pattern::node_id).zip(writer)
+        if let Some((id, writer)) =
+            timeline.value(line, capture).and_then(pattern::node_id).zip(writer)
         {
             let entry = (writer, timeline.server(writer));
-            // A server's own word counts for more than a coincidence.
+            // A server's own statement overrides an inference from timing.
             if writer == line {
                 self.ids.insert(id, entry);
             } else {
@@ -154,18 +159,18 @@ impl<'e> Directory<'e> {
                 address.map(|(ip, port)| (format!("{ip}:{port}"), Node::Logged(process.server)))
             }
             "bus.address-changed" => timeline.value(line, "addr").map(String::from).zip(subject),
-            // It names its new master by the ID, and then connects to its address.
+            // A demoted server logs the ID of its new master, and then connects to that master's
+            // address.
             "follow.slots-lost" => {
-                let soon = timeline.ms(line)..=timeline.ms(line) + ANSWER_MS;
-                let mut dialled = timeline.during(soon, "replica.connecting");
-                let dialled =
-                    dialled.find(|&it| it > line && timeline.are_of_one_process(it, line));
-                dialled.and_then(|it| timeline.value(it, "addr")).map(String::from).zip(subject)
+                let soon = timeline.ms(line)..=timeline.ms(line) + REPLY_MS;
+                let mut connects = timeline.during(soon, "replica.connecting");
+                let connects = connects.find(|&it| it > line && timeline.is_same_process(it, line));
+                connects.and_then(|it| timeline.value(it, "addr")).map(String::from).zip(subject)
             }
-            // Valkey writes the address behind the ID.
+            // Valkey writes the address after the ID.
             "meet.done" | "failure.failed" | "failure.heard" | "vote.granted" => {
-                let behind = timeline.value(line, "who").and_then(|who| who.split_once(" ("));
-                let address = behind.map(|it| it.1.trim_end_matches([')', '.']));
+                let after = timeline.value(line, "who").and_then(|who| who.split_once(" ("));
+                let address = after.map(|it| it.1.trim_end_matches([')', '.']));
                 address.filter(|it| it.contains(':')).map(String::from).zip(subject)
             }
             _ => None,
@@ -177,11 +182,11 @@ impl<'e> Directory<'e> {
 
     /// Servers of one machine differ in their ports, which they log or have in the names of their files.
     fn learn_ports(&mut self, timeline: &Timeline<'e>) {
-        let mut dialled: BTreeMap<&str, BTreeMap<&str, Line>> = BTreeMap::new();
+        let mut connects: BTreeMap<&str, BTreeMap<&str, Line>> = BTreeMap::new();
         for line in (0..timeline.events.len()).filter(|&it| timeline.is(it, "replica.connecting")) {
             let address = timeline.value(line, "addr").unwrap_or_default();
             let port = address.rsplit(':').next().unwrap_or_default();
-            dialled.entry(port).or_default().entry(address).or_insert(line);
+            connects.entry(port).or_default().entry(address).or_insert(line);
         }
         let mut listeners: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
         for server in 0..timeline.servers.len() {
@@ -194,7 +199,7 @@ impl<'e> Directory<'e> {
         }
         // One log alone does not show that its port is different from the others'.
         for (port, servers) in listeners.iter().filter(|_| listeners.len() > 1) {
-            let address = dialled.get(port).and_then(|it| only(it.keys()));
+            let address = connects.get(port).and_then(|it| exactly_one(it.keys()));
             if let (Some(address), &[server]) = (address, servers.as_slice()) {
                 let seen = self.addresses.entry((*address).into()).or_default();
                 seen.entry(0).or_insert(Node::Logged(server));
@@ -210,12 +215,13 @@ impl<'e> Directory<'e> {
             seen.insert(sync.first(), Node::Logged(master));
         }
         let Some(asked) = sync.find(timeline, "replica.asking|replica.no-history") else { return };
-        let near = timeline.ms(asked) - ANSWER_MS..=timeline.ms(asked) + ANSWER_MS;
-        let heard =
+        let near = timeline.ms(asked) - REPLY_MS..=timeline.ms(asked) + REPLY_MS;
+        let requests =
             timeline.during(near, "master.asked").filter(|&it| timeline.server(it) == master);
-        let mut heard: Vec<&str> = heard.filter_map(|line| timeline.value(line, "who")).collect();
-        heard.dedup();
-        if let [address] = heard[..] {
+        let mut requests: Vec<&str> =
+            requests.filter_map(|line| timeline.value(line, "who")).collect();
+        requests.dedup();
+        if let [address] = requests[..] {
             let seen = self.addresses.entry(address.into()).or_default();
             seen.insert(asked, Node::Logged(timeline.server(asked)));
         }
@@ -223,6 +229,6 @@ impl<'e> Directory<'e> {
 }
 
 /// The item, if there is exactly one.
-pub(in crate::diagnose::logs) fn only<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
+pub(in crate::diagnose::logs) fn exactly_one<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
     items.next().filter(|_| items.next().is_none())
 }

@@ -1,13 +1,13 @@
-//! Which lines tell of one sync, election, save, migration or outage, and how did it end?
+//! Groups lines into episodes: one sync, election, save, migration or outage, with its outcome.
 //!
-//! An episode lies within one process. Excerpts lack lines, so any step may be its first, and a missing end
-//! is never taken for a failure.
+//! An episode belongs to one process. Excerpts lack lines, so an episode can begin with any step,
+//! and a missing end never counts as a failure.
 
 use std::collections::BTreeMap;
 
 use super::{End, Line, Process, Timeline};
 
-/// What an episode is.
+/// The kinds of episode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::diagnose::logs) enum Kind {
     /// A replica connects to its master and gets its data.
@@ -35,7 +35,7 @@ pub(in crate::diagnose::logs) enum Outcome {
     Unknown,
 }
 
-/// Something with a start and an outcome.
+/// The lines of one operation, and its outcome.
 #[derive(Debug)]
 pub(in crate::diagnose::logs) struct Episode {
     pub kind: Kind,
@@ -47,15 +47,15 @@ pub(in crate::diagnose::logs) struct Episode {
 /// The IDs of the lines of one kind of episode.
 struct Pattern {
     kind: Kind,
-    /// These always begin a new one.
+    /// Events that always begin a new episode.
     starts: &'static str,
-    /// These begin one if none is open.
+    /// Events that begin an episode if none is open.
     steps: &'static str,
-    /// These belong to one only if it is open.
+    /// Events that only join an open episode.
     details: &'static str,
     successes: &'static str,
     failures: &'static str,
-    /// The gap that tells several apart that are open together.
+    /// The capture that distinguishes concurrent episodes.
     key: &'static str,
 }
 
@@ -181,7 +181,7 @@ impl Pattern {
                 continue;
             };
             let own_key = timeline.value(line, self.key);
-            // A line that names nothing belongs to the episode that began last.
+            // A line without the key belongs to the episode that began last.
             let newest = || open.iter().max_by_key(|(_, index)| **index).map(|(key, _)| *key);
             let key =
                 if own_key.is_some() || is(self.starts) { own_key } else { newest().flatten() };
@@ -231,7 +231,8 @@ impl Pattern {
             && timeline.ms(line) - timeline.ms(last.last()) <= REPEAT_MS
     }
 
-    /// Every server logs "ok" when it starts, and hears of slots that others have moved.
+    /// A success alone is not an outage or a migration: every server logs "ok" at startup, and logs
+    /// slots that others have moved.
     fn can_begin_with(&self, outcome: Outcome) -> bool {
         !matches!((self.kind, outcome), (Kind::Outage | Kind::Migration, Outcome::Succeeded(_)))
     }

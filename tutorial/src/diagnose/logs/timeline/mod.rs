@@ -1,8 +1,7 @@
-//! What did each server go through?
+//! The history of each server in a log.
 //!
-//! The events of a log are sorted into servers, each server's into the lifetimes of its processes
-//! (`process`), and each lifetime's into episodes with a start and an outcome (`episode`). `directory`
-//! knows which node IDs and addresses belong to which server. Nothing here explains anything.
+//! Events are grouped by server, then by `process`, then by `episode`. `directory` maps node IDs
+//! and addresses to servers. This module only structures the log, and diagnoses nothing.
 
 mod directory;
 mod episode;
@@ -10,16 +9,17 @@ mod process;
 
 use std::ops::RangeInclusive;
 
-pub(super) use directory::{Directory, Node, only};
+pub(super) use directory::{Directory, Node, exactly_one};
 pub(super) use episode::{Episode, Kind, Outcome};
 pub(super) use process::{End, Loaded, Process, Server};
 
 use super::{Event, pattern};
 
-/// The index of an event. Events are in the order of time.
+/// The index of an event. Events are in chronological order.
 pub(super) type Line = usize;
 
-/// Lines whose absence means something. Before the last gap among them, nothing is concluded.
+/// Events whose absence is evidence. No conclusions are drawn from before the last point at which
+/// one of them was dropped.
 const OUTCOMES: &str = "server.starting|server.ready|stop.*|load.done|myself.loaded|serving.ok\
                         |failure.forgiven.*|election.won|follow.slots-lost";
 
@@ -82,8 +82,8 @@ impl<'e> Timeline<'e> {
         has_id(&self.events[line], ids)
     }
 
-    pub(super) fn value(&self, line: Line, gap: &str) -> Option<&'e str> {
-        self.events[line].value(gap)
+    pub(super) fn value(&self, line: Line, capture: &str) -> Option<&'e str> {
+        self.events[line].value(capture)
     }
 
     /// The node ID that a line is about; in a shortened excerpt, whatever is in its place.
@@ -99,7 +99,7 @@ impl<'e> Timeline<'e> {
         self.process(line).server
     }
 
-    pub(super) fn are_of_one_process(&self, a: Line, b: Line) -> bool {
+    pub(super) fn is_same_process(&self, a: Line, b: Line) -> bool {
         self.process_of[a] == self.process_of[b]
     }
 
@@ -162,12 +162,13 @@ impl<'e> Timeline<'e> {
         (first..end).filter(move |&line| self.is(line, ids))
     }
 
-    /// The lines with one of these IDs that conclusions may rest on.
+    /// The lines with one of these IDs, in the complete part of the log.
     pub(super) fn all<'t>(&'t self, ids: &'t str) -> impl DoubleEndedIterator<Item = Line> {
         (self.complete_from..self.events.len()).filter(move |&line| self.is(line, ids))
     }
 
-    /// `M` or `S`: what a process was at its last line up to this one, or else at its next.
+    /// The role (`M` or `S`) that a process last logged up to this line, or else the next one that
+    /// it logs.
     pub(super) fn role(&self, process: &Process, line: Line) -> Option<char> {
         let until = process.lines.partition_point(|&own| own <= line);
         let (before, after) = process.lines.split_at(until);
@@ -190,7 +191,7 @@ pub(super) fn has_id(event: &Event, ids: &str) -> bool {
     ids.split('|').any(|pattern| matches_id(pattern, &event.id))
 }
 
-/// Whether `pattern`, an ID or the beginning of IDs with a `*`, means this one.
+/// Whether `id` matches `pattern`, which is an ID, or a prefix followed by `*`.
 pub(super) fn matches_id(pattern: &str, id: &str) -> bool {
     pattern.strip_suffix('*').map_or(pattern == id, |head| id.starts_with(head))
 }

@@ -1,13 +1,14 @@
-//! Which lines come from one run of one server, and how did that run begin and end?
+//! Groups lines by server and process, and finds how each process began and ended.
 //!
-//! Containers give every run the same process number, so a new run is recognised by its start-up lines.
+//! Containers give every run the same PID, so a new run is recognised by its startup lines.
 
 use std::collections::BTreeMap;
 
 use super::{Line, has_id};
 use crate::diagnose::logs::{Event, writers::COMMON_PIDS};
 
-/// What a process writes once, when it starts. Each entry is one step, whichever of its lines is there.
+/// The steps of a startup, each of which is logged once. Any of an entry's events counts as that
+/// step.
 const START_STEPS: [&str; 4] = [
     "server.starting",
     "myself.new|myself.loaded",
@@ -34,9 +35,9 @@ pub(in crate::diagnose::logs) struct Process {
     pub server: usize,
     /// Never empty.
     pub lines: Vec<Line>,
-    /// The line that announces it, if the log has its start.
+    /// The startup line, if the log has it.
     pub start: Option<Line>,
-    /// Where it begins to accept connections.
+    /// The line at which the process begins to accept connections.
     pub ready: Option<Line>,
     pub loaded: Loaded,
     pub end: End,
@@ -59,15 +60,15 @@ pub(in crate::diagnose::logs) enum Loaded {
 /// How a process ended.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(in crate::diagnose::logs) enum End {
-    /// No line says that it has.
+    /// No line shows an end.
     #[default]
     NotLogged,
-    /// With the line at which it begins to shut down. A signal is logged without a time, so that is not it.
+    /// The first line of the shutdown. The line about a signal is not used, because it has no time.
     Shutdown(Line),
     Crash(Line),
-    /// It gave up, with this error.
+    /// The process exited with this error.
     Fatal(Line),
-    /// It logged no end, and this line is the start of the next process.
+    /// The process logged no end. The line is the start of the next process.
     Killed(Line),
 }
 
@@ -80,20 +81,20 @@ impl Process {
         self.lines[self.lines.len() - 1]
     }
 
-    /// Whether it gave up before it accepted connections.
+    /// Whether the process exited with an error before it accepted connections.
     pub fn never_ran(&self) -> bool {
         self.start.is_some() && self.ready.is_none() && matches!(self.end, End::Fatal(_))
     }
 
     fn is_restarted_by(&self, event: &Event) -> bool {
         let is_other_pid = own_pid(event).zip(self.pid).is_some_and(|(new, old)| new != old);
-        // A server that goes into the background gets a new number while it starts.
+        // A server that daemonizes gets a new PID during startup.
         is_other_pid && (self.is_running || self.steps_seen[1] || self.steps_seen[2])
             || match start_step(event) {
-                // There are several pieces of advice.
+                // One startup can log several warnings.
                 Some(3) => self.is_running,
                 Some(step) => self.is_running || self.steps_seen[step],
-                // Until it runs, a server writes with the role of a child.
+                // During startup, a server logs with the role of a child.
                 None => self.is_running && event.role == Some('C') && has_id(event, "server.*"),
             }
     }
@@ -117,7 +118,8 @@ impl Process {
         match before_ready().filter(|&line| events[line].id == "load.done").last() {
             Some(line) if events[line].line.contains("from disk") => Loaded::Snapshot(line),
             Some(line) => Loaded::AppendOnlyFile(line),
-            // In an excerpt the line may just be missing: the one before it has to be there.
+            // An excerpt may just lack the line about loading, so the preceding line must be
+            // present.
             None if self.steps_seen[0]
                 && before_ready().any(|line| events[line].id == "server.prepared")
                 && !before_ready().any(|line| has_id(&events[line], "load.*")) =>
@@ -164,7 +166,7 @@ pub(super) fn split(events: &[Event]) -> (Vec<Server>, Vec<Process>, Vec<usize>)
     for (line, event) in events.iter().enumerate() {
         let name = event.who.as_str();
         let same_pid = event.pid.and_then(|pid| by_pid.get(&(name, pid))).copied();
-        // A process goes on when a second one has failed to start in the same folder.
+        // A process continues after a second one has failed to start in the same folder.
         let continued = same_pid
             .filter(|_| event.pid >= Some(COMMON_PIDS) && start_step(event).is_none())
             .filter(|_| event.writer == 0 || !name.is_empty());
@@ -228,7 +230,7 @@ fn start_step(event: &Event) -> Option<usize> {
     START_STEPS.iter().position(|ids| has_id(event, ids))
 }
 
-/// The number of the server's own process; children and signal handlers have no role of their own.
+/// The PID of the server's main process. `None` for lines of children and signal handlers.
 fn own_pid(event: &Event) -> Option<u32> {
     event.pid.filter(|_| matches!(event.role, Some('M' | 'S' | 'X')))
 }

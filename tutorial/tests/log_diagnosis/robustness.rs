@@ -1,18 +1,19 @@
-//! Any bytes, in any pieces: no panic, no secret, no report that grows with the log.
+//! Tests with arbitrary bytes and chunk sizes: no panic, no leaked secret, and a report of bounded
+//! size.
 
 use slotscope_tutorial::{
     Lang,
     diagnose::logs::{Reader, Refusal},
 };
 
-use super::{in_pieces, read, sample};
+use super::{read, read_chunks, sample};
 
 const STAMP: &str = "1:M 21 May 2025 19:06:01.458 #";
 
-/// Numbers that a seed decides.
-struct Dice(u64);
+/// A seeded random number generator.
+struct Rng(u64);
 
-impl Dice {
+impl Rng {
     fn below(&mut self, limit: usize) -> usize {
         self.0 =
             self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
@@ -20,41 +21,45 @@ impl Dice {
     }
 }
 
-/// Parts of real logs, signs that the reader looks for, and any bytes, in any order.
-fn mixture(dice: &mut Dice, samples: &[Vec<u8>]) -> Vec<u8> {
-    let signs = "\n~\r~\r\n~\0~ ~\x1b[~m~**~\\~\"~{\"log\":\"~\\u00~:M ~] 1~[~é~中~😀~İ~ | ~==> ~ <==~pass=~AUTH ~://~@~99:99~\
+/// A random mix of parts of real logs, tokens that the reader looks for, and arbitrary bytes.
+fn mixture(rng: &mut Rng, samples: &[Vec<u8>]) -> Vec<u8> {
+    let tokens = "\n~\r~\r\n~\0~ ~\x1b[~m~**~\\~\"~{\"log\":\"~\\u00~:M ~] 1~[~é~中~😀~İ~ | ~==> ~ <==~pass=~AUTH ~://~@~99:99~\
                  :signal-handler (~9999999999999 ~0000-00-00T~&lt;~`~'~kubectl logs ~.log~：";
-    let signs: Vec<&str> = signs.split('~').collect();
+    let tokens: Vec<&str> = tokens.split('~').collect();
     let mut bytes = Vec::new();
-    for _ in 0..dice.below(60) {
-        let sample = &samples[dice.below(samples.len())];
-        match dice.below(8) {
-            0 => bytes.push(u8::try_from(dice.below(256)).unwrap()),
+    for _ in 0..rng.below(60) {
+        let sample = &samples[rng.below(samples.len())];
+        match rng.below(8) {
+            0 => bytes.push(u8::try_from(rng.below(256)).unwrap()),
             1 => bytes.extend(sample),
             2 | 3 => {
-                bytes.extend(sample.iter().skip(dice.below(sample.len())).take(dice.below(90)));
+                bytes.extend(sample.iter().skip(rng.below(sample.len())).take(rng.below(90)));
             }
-            _ => bytes.extend(signs[dice.below(signs.len())].bytes()),
+            _ => bytes.extend(tokens[rng.below(tokens.len())].bytes()),
         }
     }
-    if dice.below(4) == 0 {
+    if rng.below(4) == 0 {
         bytes = String::from_utf8_lossy(&bytes).encode_utf16().flat_map(u16::to_le_bytes).collect();
     }
     bytes
 }
 
 #[test]
-fn no_bytes_panic_and_cutting_them_into_pieces_changes_nothing() {
+fn arbitrary_bytes_never_panic_and_chunking_changes_nothing() {
     let samples: Vec<Vec<u8>> = (1..=15).map(|n| sample(&format!("l{n:02}"))).collect();
     let mut answered = 0;
     for seed in 0..800 {
-        let mut dice = Dice(seed);
-        let bytes = mixture(&mut dice, &samples);
+        let mut rng = Rng(seed);
+        let bytes = mixture(&mut rng, &samples);
         let whole = read(&bytes);
-        let size = if seed % 4 == 0 { 1 } else { 2 + dice.below(300) };
-        assert_eq!(in_pieces(Lang::En, bytes.chunks(size)), whole, "seed {seed}");
-        let mut texts =
-            whole.groups.iter().chain(&whole.unknown).map(|told| &told.line).chain(&whole.servers);
+        let size = if seed % 4 == 0 { 1 } else { 2 + rng.below(300) };
+        assert_eq!(read_chunks(Lang::En, bytes.chunks(size)), whole, "seed {seed}");
+        let mut texts = whole
+            .groups
+            .iter()
+            .chain(&whole.unknown)
+            .map(|group| &group.line)
+            .chain(&whole.servers);
         assert!(texts.all(|text| !text.contains(char::is_control)), "seed {seed}");
         answered += usize::from(whole.answer.is_some());
     }
@@ -62,19 +67,19 @@ fn no_bytes_panic_and_cutting_them_into_pieces_changes_nothing() {
 }
 
 #[test]
-fn what_is_not_a_log_is_refused_before_its_end() {
+fn other_input_is_rejected_early() {
     let novel = "Accepted by all, she walked at 10:30 to the river, and the master said nothing.\n";
-    let mut dice = Dice(1);
-    let picture: Vec<u8> = (0..9000).map(|_| u8::try_from(dice.below(256)).unwrap()).collect();
+    let mut rng = Rng(1);
+    let picture: Vec<u8> = (0..9000).map(|_| u8::try_from(rng.below(256)).unwrap()).collect();
     let inputs: [(&[u8], _); 4] = [
         (novel.as_bytes(), Refusal::NotALog),
         (&picture, Refusal::NotText),
         (&[0; 512], Refusal::NotALog),
         (b"\x1f\x8b\x08 packed", Refusal::Compressed),
     ];
-    for (piece, refusal) in inputs {
+    for (chunk, refusal) in inputs {
         let mut reader = Reader::new(Lang::En);
-        let fed = (0..300_000 / piece.len()).try_for_each(|_| reader.feed(piece));
+        let fed = (0..300_000 / chunk.len()).try_for_each(|_| reader.feed(chunk));
         assert_eq!((fed, reader.finish().refusal), (Err(refusal), Some(refusal)));
         assert!(!refusal.message(Lang::En).is_empty());
     }
@@ -120,11 +125,11 @@ fn an_endless_line_is_cut_and_the_next_one_read() {
     let report = read(&log);
     assert_eq!((report.cut_lines, report.events[0].number), (1, 2));
     assert!(report.unknown[0].line.len() < 1000);
-    assert_eq!(in_pieces(Lang::En, log.as_bytes().chunks(4099)), report);
+    assert_eq!(read_chunks(Lang::En, log.as_bytes().chunks(4099)), report);
 }
 
 #[test]
-fn what_looks_like_a_password_is_not_in_the_report() {
+fn passwords_are_redacted() {
     let lines = [
         ">>> 'requirepass hunter2'",
         ">>> 'requirepas \"two hunter2\"'",

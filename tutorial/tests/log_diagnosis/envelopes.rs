@@ -1,4 +1,4 @@
-//! What stands around a line is taken off, and says who spoke and when.
+//! Tests that prefixes and stamps are removed, and give the server's name and the time.
 
 use super::read;
 
@@ -7,8 +7,8 @@ const STAMP: &str = "1:M 21 May 2025 19:06:01.458 #";
 const STAMP_MS: i64 = 1_747_854_361_458;
 
 #[test]
-fn a_frame_is_taken_off_and_names_the_server() {
-    let frames = [
+fn an_envelope_is_removed_and_names_the_server() {
+    let envelopes = [
         ("redis-4  | LINE", "redis-4"),
         ("\x1b[36mredis_1  |\x1b[0m LINE", "redis_1"),
         ("^[[36mredis_1  |^[[0m 2025-05-21T19:06:01.458370054Z LINE", "redis_1"),
@@ -43,19 +43,19 @@ fn a_frame_is_taken_off_and_names_the_server() {
         ("The error message:\nLINE", ""),
         ("and then I saw this in the log: LINE", ""),
     ];
-    for (frame, who) in frames {
-        let report = read(frame.replace("LINE", &format!("{STAMP} {TEXT}")));
+    for (envelope, who) in envelopes {
+        let report = read(envelope.replace("LINE", &format!("{STAMP} {TEXT}")));
         let seen: Vec<_> = report
             .events
             .iter()
             .map(|it| (&*it.who, it.value("epoch"), it.time_ms, it.role))
             .collect();
-        assert_eq!(seen, [(who, Some("7"), Some(STAMP_MS), Some('M'))], "{frame}");
+        assert_eq!(seen, [(who, Some("7"), Some(STAMP_MS), Some('M'))], "{envelope}");
     }
 }
 
 #[test]
-fn stamps_of_all_ages_tell_the_time() {
+fn timestamps_of_all_versions_are_parsed() {
     let in_2000 = Some(958_935_961_458);
     let stamps = [
         ("[88] 21 May 19:06:01.458 * TEXT", in_2000),
@@ -102,7 +102,7 @@ fn damaged_lines_are_still_known() {
 }
 
 #[test]
-fn lines_of_one_millisecond_are_turned_round_with_the_log() {
+fn a_reversed_log_also_reverses_lines_with_equal_times() {
     let report = read(
         "1:S 21 May 2025 19:06:02.000 # Cluster state changed: ok\n\
          1:S 21 May 2025 19:06:02.000 # Failover election won: I'm the new master.\n\

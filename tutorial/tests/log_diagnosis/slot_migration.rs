@@ -1,4 +1,4 @@
-//! Jobs that move whole slots, as Valkey 9.1 and Redis 8.8 log them.
+//! Tests with atomic slot migrations, as Valkey 9.1 and Redis 8.8 log them.
 
 use super::{answer_id, read, sample, sentences};
 
@@ -21,7 +21,7 @@ const MOVES: [(&str, [&str; 3]); 14] = [
 ];
 
 #[test]
-fn each_side_says_what_it_can_know_and_both_say_why() {
+fn a_migration_is_diagnosed_from_either_log_and_from_both() {
     for (number, expected) in MOVES {
         let both = String::from_utf8(sample(number)).unwrap();
         let (source, target) = both.split_once("==> target.log <==").unwrap();

@@ -1,8 +1,8 @@
-//! Which lines belong together, and which of several things is the answer.
+//! Tests of how lines are correlated, and how answers are ranked.
 
 use super::{answer_id, read, sentences};
 
-/// Each line is its process, its time of day and its words.
+/// Builds a log from each line's PID and role, time of day and message.
 fn log(lines: &[(&str, &str, &str)]) -> String {
     lines
         .iter()
@@ -60,7 +60,7 @@ fn a_sentinel_that_starts_does_not_mean_that_the_server_beside_it_did() {
 }
 
 #[test]
-fn a_nuisance_comes_before_what_happens_to_every_server() {
+fn a_minor_problem_outranks_a_routine_event() {
     let copied = "Partial resynchronization not accepted: Replication ID mismatch (7)";
     let report = read(log(&[("1:M", "10:00:00", copied), ("1:M", "10:00:01", NO_TLS)]));
     assert_eq!(answer_id(&report), "clients.rejected/plain");
@@ -68,7 +68,7 @@ fn a_nuisance_comes_before_what_happens_to_every_server() {
 }
 
 #[test]
-fn old_trouble_gives_way_to_new_trouble_but_not_to_its_consequence() {
+fn a_new_problem_outranks_an_old_one_unless_it_is_a_consequence() {
     let refused = "Error condition on socket for SYNC: Connection refused";
     let first = |began: &str| {
         let lines = [
@@ -85,7 +85,7 @@ fn old_trouble_gives_way_to_new_trouble_but_not_to_its_consequence() {
 }
 
 #[test]
-fn a_line_that_was_cut_or_has_a_tag_is_known_and_one_that_only_begins_alike_is_not() {
+fn truncated_and_tagged_lines_match_but_similar_lines_do_not() {
     let id = |text: &str| {
         let report = read(log(&[("1:S", "10:00:00", text)]));
         report.events.first().map(|event| event.id.clone()).unwrap_or_default()
@@ -113,7 +113,7 @@ fn a_stack_trace_names_a_suspect_but_not_a_thread_that_only_waits() {
 }
 
 #[test]
-fn an_error_that_nobody_knows_gets_the_advice_of_its_topic() {
+fn an_unknown_error_gets_the_advice_of_its_topic() {
     let report = read(log(&[("1:M", "10:00:00", "Failed to polish the TLS session")]));
     assert_eq!(answer_id(&report), "alarming/tls");
 }
@@ -139,7 +139,7 @@ fn servers_that_fail_together_are_one_event_and_one_that_fails_twice_is_not() {
 }
 
 #[test]
-fn how_long_it_took_can_be_the_answer() {
+fn a_slow_load_is_reported_with_its_duration() {
     let loaded = |at: &str| {
         read(log(&[
             ("1:S", "10:00:00", "MASTER <-> REPLICA sync: Loading DB in memory"),
@@ -151,7 +151,7 @@ fn how_long_it_took_can_be_the_answer() {
 }
 
 #[test]
-fn a_size_that_nobody_can_need_is_damage_and_no_lack_of_memory() {
+fn an_absurd_allocation_means_corruption() {
     let asked =
         |n: &str| log(&[("1:M", "10:00:00", &format!("Out Of Memory allocating {n} bytes!"))]);
     assert_eq!(answer_id(&read(asked("18446744073709551615"))), "crash.absurd/length");
@@ -159,7 +159,7 @@ fn a_size_that_nobody_can_need_is_damage_and_no_lack_of_memory() {
 }
 
 #[test]
-fn a_cause_is_not_called_absent_without_a_word_on_an_unknown_error() {
+fn an_undecided_cause_points_to_an_unknown_error() {
     let unknown = "Failed to polish the snapshot";
     let report = read(log(&[("1:M", "10:00:00", unknown), ("1:M", "10:00:00", SAVE_FAILED)]));
     let why = report.answer.unwrap().why;
@@ -179,7 +179,7 @@ fn a_line_that_systemctl_has_shortened_still_gives_its_cause_in_any_language() {
 }
 
 #[test]
-fn a_crash_of_the_process_that_saves_is_none_of_the_server() {
+fn a_crash_of_the_saving_child_is_not_a_server_crash() {
     let crashed = |pid: u32| {
         let begun = "[41] 17 Mar 13:42:24.408 * Background saving started by pid 52";
         read(format!("{begun}\n[{pid}] 17 Mar 13:42:28.996 # Redis 2.8.4 crashed by signal: 11"))

@@ -24,7 +24,7 @@ fn keys_that_are_loaded_at_a_restart_are_not_those_of_an_earlier_sync() {
 }
 
 #[test]
-fn a_sync_that_has_succeeded_is_no_cause() {
+fn a_successful_sync_is_not_a_cause() {
     let answer = answer("u02");
     assert_eq!((&*answer.id, answer.certainty), ("demoted/newer-claim", Certainty::Undecided));
     assert_eq!(answer.why.proof, []);
@@ -40,7 +40,7 @@ fn a_sync_that_has_succeeded_is_not_called_broken() {
 }
 
 #[test]
-fn a_value_that_is_no_node_id_names_no_server() {
+fn only_node_ids_are_replaced_with_server_names() {
     let log = String::from_utf8(sample("u04")).unwrap();
     let outside_a_cluster: String =
         log.lines().filter(|it| !it.contains("Node conf")).flat_map(|it| [it, "\n"]).collect();
@@ -82,13 +82,13 @@ fn advice_that_can_cost_data_names_the_procedure_that_checks_first() {
 }
 
 #[test]
-fn warnings_of_every_start_are_not_among_what_went_wrong() {
+fn startup_warnings_are_routine() {
     let report = read("1:M 21 May 2025 19:06:01.458 # WARNING overcommit_memory is set to 0!");
     assert_eq!(report.groups[0].weight, Weight::Step);
 }
 
 #[test]
-fn a_bug_report_about_a_damaged_nodes_conf_is_no_bug() {
+fn a_damaged_nodes_conf_is_not_reported_as_a_bug() {
     let stamp = "70:M 21 May 2025 19:06:01.458 #";
     let report = read(format!(
         "{stamp} oO0OoO0OoO0Oo Valkey is starting oO0OoO0OoO0Oo\n\

@@ -1,4 +1,4 @@
-//! Where one word, address or line break decides what the answer is.
+//! Tests in which one word, address or line break decides the answer.
 
 use super::{answer_id, read, sentences};
 
@@ -7,7 +7,7 @@ fn stamped(lines: &[&str]) -> String {
 }
 
 #[test]
-fn only_a_master_on_the_internet_suggests_a_stranger() {
+fn only_a_public_master_address_suggests_an_attack() {
     let answer = |ip: &str| {
         let connecting = format!("Connecting to MASTER {ip}:6379");
         let refused = "Error condition on socket for SYNC: Connection refused";
@@ -31,13 +31,13 @@ fn an_unknown_error_of_a_server_is_not_called_routine() {
 }
 
 #[test]
-fn a_line_that_a_window_broke_in_its_reason_is_whole_again() {
+fn a_wrapped_line_is_rejoined() {
     let log = stamped(&["Write error saving DB on disk: No space left on device"]);
     let (first, rest) = log.split_at(80);
     let report = read(format!("{first}\n{rest}"));
     assert_eq!(report.unknown_lines, 0);
     assert!(report.groups[0].line.ends_with("left on device"), "{report:?}");
-    // What follows a full line need not belong to it.
+    // The line after a full-width line is not always its continuation.
     let report = read(format!("{first}\nweb-1 | listening\n"));
     assert_eq!(report.unknown_lines, 1);
 }
@@ -53,7 +53,7 @@ fn only_the_units_of_servers_are_diagnosed() {
 }
 
 #[test]
-fn one_failover_that_three_sentinels_tell_is_not_three() {
+fn a_failover_logged_by_three_sentinels_counts_once() {
     let there = "+switch-master shop 10.0.0.1 6379 10.0.0.2 6379";
     let back = "+switch-master shop 10.0.0.2 6379 10.0.0.1 6379";
     assert_eq!(answer_id(&read(stamped(&[there; 3]))), "watch.switched/not-shown");
@@ -61,7 +61,7 @@ fn one_failover_that_three_sentinels_tell_is_not_three() {
 }
 
 #[test]
-fn the_reason_of_the_system_is_explained_in_any_line() {
+fn a_system_error_is_explained_in_any_line() {
     let ready = "Ready to accept connections";
     let unknown = "Polishing the keys: No space left on device";
     let report = read(stamped(&[ready, unknown]));
@@ -71,7 +71,7 @@ fn the_reason_of_the_system_is_explained_in_any_line() {
     let report =
         read(stamped(&[known, "Over client maxmemory after evicting all evictable clients"]));
     assert_eq!(answer_id(&report), "other/read-only");
-    // Beside a diagnosis it is told, but not as its cause.
+    // Next to a diagnosis the error is reported, but not as the cause.
     let report = read(stamped(&[unknown, "Background saving error"]));
     assert_eq!(answer_id(&report), "save.failing/not-shown");
     assert_eq!(report.also[0].id, "alarming/disk-full");
@@ -87,7 +87,7 @@ fn the_steps_of_a_tool_are_not_a_refused_configuration() {
 }
 
 #[test]
-fn a_script_that_asks_too_early_is_no_trouble() {
+fn a_script_that_connects_too_early_is_not_a_problem() {
     let asked = "Could not connect to Redis at shop:26379: Connection refused\n";
     assert_eq!(answer_id(&read(asked)), "reach/system");
     let started = [asked, &stamped(&["Ready to accept connections"])].concat();
@@ -95,13 +95,13 @@ fn a_script_that_asks_too_early_is_no_trouble() {
 }
 
 #[test]
-fn a_reason_in_the_first_line_is_not_called_missing() {
+fn a_system_error_in_the_anchor_is_the_cause() {
     let text = sentences(&read("MISCONF Errors writing to the AOF file: No space left on device"));
     assert!(text.contains("is full") && !text.contains("do not show"), "{text}");
 }
 
 #[test]
-fn odd_frames_of_signals_and_scripts_are_taken_off() {
+fn unusual_prefixes_of_signals_and_scripts_are_removed() {
     let log = "[71 | signal handler] (1385145181) Received SIGTERM, scheduling shutdown...\n\
         [71] 23 Nov 00:03:01.996 # User requested shutdown...\n";
     assert_eq!(answer_id(&read(log)), "stop/signal");
@@ -111,7 +111,7 @@ fn odd_frames_of_signals_and_scripts_are_taken_off() {
 }
 
 #[test]
-fn an_address_that_the_server_did_without_is_no_failure() {
+fn an_optional_bind_address_is_not_a_failure() {
     let refused =
         "Could not create server TCP listening socket ::1:6379: bind: Address not available";
     assert_eq!(answer_id(&read(stamped(&[refused]))), "start.port/ipv6");
@@ -120,7 +120,7 @@ fn an_address_that_the_server_did_without_is_no_failure() {
 }
 
 #[test]
-fn without_a_failure_the_line_that_matters_most_is_told() {
+fn without_a_failure_the_most_important_line_is_explained() {
     let log = stamped(&["Reconfiguring node abc as master for shard 7", "Pinging node 7"]);
     let answer = read(log).answer.unwrap();
     assert!(answer.id == "routine" && answer.what.text.contains("abc is a master"), "{answer:?}");
