@@ -9,8 +9,8 @@
 use std::{path::Path, process::Command};
 
 /// The sources of the program.
-const SOURCES: [&str; 5] =
-    ["core/src", "native/src", "tutorial/src", "tutorial/logs", "Cargo.lock"];
+const SOURCES: [&str; 6] =
+    ["core/src", "native/src", "tutorial/src", "tutorial/locales", "tutorial/logs", "Cargo.lock"];
 
 /// Sets both variables. `version` is the package's version.
 pub(crate) fn emit_version(root: Option<&Path>, version: &str) {

@@ -1,7 +1,7 @@
-//! Is anything that can lose data recommended outside the catalogue of repair procedures?
+//! Checks that only the repair procedures recommend actions that can lose data.
 //!
 //! A passage that names such an action must refer to a procedure, or `tests/data/not-advice.txt` must quote the
-//! words and say why they are no advice. `advice/passages.rs` finds the passages. The actions are found by
+//! words and say why they are not advice. `advice/passages.rs` finds the passages. The actions are found by
 //! patterns, so a new way to say "restart it" needs a new pattern.
 
 #[path = "advice/passages.rs"]
@@ -10,7 +10,7 @@ mod passages;
 use std::{collections::BTreeMap, fs, sync::LazyLock};
 
 use regex_lite::Regex;
-use slotscope_tutorial::repairs;
+use slotscope_tutorial::{Lang, repairs};
 
 use self::passages::{Kind, Passage};
 use super::{File, files, none_of, root};
@@ -96,23 +96,34 @@ fn action(text: &str, kind: Kind) -> Option<&str> {
     found.map(|found| found.as_str())
 }
 
+/// The language that a path names, and the path of the English original.
+fn split_language(path: &str) -> (Lang, String) {
+    let translation = Lang::ALL.into_iter().find_map(|lang| {
+        let id = lang.id();
+        let english = path.replace(&format!(".{id}."), ".en.").replace(&format!("/{id}/"), "/en/");
+        (english != path).then_some((lang, english))
+    });
+    translation.unwrap_or_else(|| (Lang::En, path.to_owned()))
+}
+
 /// Everything that is wrong with these files.
-fn complaints(files: &[File], declarations: &[Declaration]) -> Vec<String> {
+fn violations(files: &[File], declarations: &[Declaration]) -> Vec<String> {
     let mut found = Vec::new();
     let mut unused: Vec<&Declaration> = declarations.iter().collect();
     // How many more times English refers to a procedure than Chinese, in a file and its translation.
     let mut surplus: BTreeMap<(String, String), i32> = BTreeMap::new();
     for file in files {
-        let english_path = file.path.replace(".zh.", ".en.").replace("/zh/", "/en/");
-        for Passage { line, kind, mut text } in passages::of(file) {
-            let place = format!("{}:{line}", file.path);
+        let (lang, english_path) = split_language(&file.path);
+        // Messages in the code are in English only, and other translations may be incomplete.
+        let is_paired = !file.path.ends_with(".rs") && [Lang::En, Lang::Zh].contains(&lang);
+        for Passage { line, kind, mut text } in passages::extract(file, files) {
+            let location = format!("{}:{line}", file.path);
             let ids: Vec<String> = REFERENCE.captures_iter(&text).map(|it| it[1].into()).collect();
             for id in &ids {
                 if repairs::ids().all(|known| known != id) {
-                    found.push(format!("{place}: there is no procedure `{id}`"));
+                    found.push(format!("{location}: there is no procedure `{id}`"));
                 }
-                // Some of the program's messages are in English only.
-                if !file.path.ends_with(".rs") {
+                if is_paired {
                     let is_chinese = text.contains(passages::is_han);
                     *surplus.entry((english_path.clone(), id.clone())).or_default() +=
                         if is_chinese { -1 } else { 1 };
@@ -130,7 +141,7 @@ fn complaints(files: &[File], declarations: &[Declaration]) -> Vec<String> {
                 }
             }
             found.extend(
-                action(&text, kind).map(|action| format!("{place}: `{action}` in: {text}")),
+                action(&text, kind).map(|action| format!("{location}: `{action}` in: {text}")),
             );
         }
     }
@@ -145,12 +156,12 @@ fn advice_that_can_lose_data_refers_to_the_catalogue() {
     let declared = declarations(&fs::read_to_string(root().join(DECLARATIONS)).unwrap());
     none_of(
         "refer to a repair procedure (docs/writing-diagnoses.md, \"Repair procedures\")",
-        &complaints(&files(""), &declared),
+        &violations(&files(""), &declared),
     );
 }
 
 fn check(path: &str, text: &str, declared: &str) -> Vec<String> {
-    complaints(&[File { path: path.into(), text: text.into() }], &declarations(declared))
+    violations(&[File { path: path.into(), text: text.into() }], &declarations(declared))
 }
 
 #[test]
@@ -175,7 +186,8 @@ fn the_guard_finds_advice_in_every_kind_of_text() {
         ("tutorial/lessons/90-x/lesson.en.md", "```gate\nrule: Always use FORCE.\n```"),
         ("tutorial/lessons/90-x/hands.txt", "en Repair it.\n$ redis-cli --cluster fix :7000"),
         ("tutorial/situations/90-x.txt", "en story: Send REPLICAOF NO ONE."),
-        ("tutorial/versions/facts.txt", "Redis | send CLUSTER FORGET | 不同"),
+        ("tutorial/locales/en/facts.ftl", "fact =\n  .redis = send CLUSTER FORGET"),
+        ("tutorial/lessons/90-x/notes.en.txt", "say Restart it."),
         ("web/locales/en/page.ftl", "tip = Try SETSLOT STABLE."),
         (
             "native/src/new.rs",
@@ -185,6 +197,25 @@ fn the_guard_finds_advice_in_every_kind_of_text() {
     for (path, text) in advice {
         assert_eq!(check(path, text, "").len(), 1, "{path}: {text}");
     }
+}
+
+#[test]
+fn a_worksheet_command_needs_a_reference_in_the_text_of_its_own_step() {
+    let files = [
+        (
+            "tutorial/lessons/90-x/worksheet.txt",
+            "step a\n$ CLUSTER FORGET\nstep b\n$ CLUSTER RESET",
+        ),
+        (
+            "tutorial/locales/en/worksheets.ftl",
+            "a = [repair:forget-node]\nb = Type:\nc = Use FORCE.",
+        ),
+        ("tutorial/locales/zh/worksheets.ftl", "a = 见[repair:forget-node]\nb = 输入："),
+    ];
+    let found =
+        violations(&files.map(|(path, text)| File { path: path.into(), text: text.into() }), &[]);
+    let actions = Vec::from_iter(found.iter().filter_map(|it| it.split('`').nth(1)));
+    assert_eq!(actions, ["CLUSTER RESET", "CLUSTER RESET", "FORCE"]);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Which texts does a learner read? A file of an unknown kind under `tutorial/` is read line by line.
+//! Extracts the text that users read. A file of an unknown kind under `tutorial/` is read line by line.
 
 use std::sync::LazyLock;
 
@@ -6,20 +6,24 @@ use regex_lite::Regex;
 
 use crate::{File, is_test_file, line_of};
 
+/// The texts of the worksheets' steps, in the languages whose wording the guard knows.
+const STEP_TEXTS: [&str; 2] =
+    ["tutorial/locales/en/worksheets.ftl", "tutorial/locales/zh/worksheets.ftl"];
+
 /// What a passage is for, as far as its file's format says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// A `do` sentence of `explain`. It cannot be declared to be no advice.
+    /// An `.advice` or `.check` of `explain`. No declaration can exempt it.
     Instruction,
-    /// What happened, or why: `what` and `why` of `explain`, a drill's alert and cause. It may name a command.
+    /// What happened, or why: `.what` and `.why` of `explain`, a drill's alert and cause. It may name a command.
     Report,
-    /// A step of a sheet with its commands. It starts and stops throw-away servers all the time.
+    /// A step of a worksheet with its commands. Worksheets start and stop throw-away servers all the time.
     LabStep,
     /// Anything else.
     Text,
 }
 
-/// A sentence, paragraph, message or step: a reference counts for the passage in which it stands.
+/// A sentence, paragraph, message or step. A reference covers only the passage that contains it.
 pub struct Passage {
     pub line: usize,
     pub kind: Kind,
@@ -30,8 +34,8 @@ pub fn is_han(letter: char) -> bool {
     ('\u{4e00}'..='\u{9fff}').contains(&letter)
 }
 
-/// The passages of a file; none if no learner reads it.
-pub fn of(file: &File) -> Vec<Passage> {
+/// The passages of `file`, which is one of `all`. Empty if no user reads the file.
+pub fn extract(file: &File, all: &[File]) -> Vec<Passage> {
     let path = file.path.as_str();
     let is_in = |folders: &[&str]| folders.iter().any(|folder| path.starts_with(folder));
     let is = |ends: &[&str]| ends.iter().any(|end| path.ends_with(end));
@@ -39,23 +43,35 @@ pub fn of(file: &File) -> Vec<Passage> {
         Vec::new()
     } else if is(&[".rs"]) {
         // The rest of the core writes the replies and log lines of a server, word for word.
-        let speaks = is_in(&["native/src/", "tutorial/src/", "web/", "core/src/client/"]);
-        if speaks { messages(&file.text) } else { Vec::new() }
+        let has_messages = is_in(&["native/src/", "tutorial/src/", "web/", "core/src/client/"]);
+        if has_messages { string_literals(&file.text) } else { Vec::new() }
+    } else if STEP_TEXTS.contains(&path) {
+        // The text of a step is checked together with its commands.
+        let sheets = all.iter().filter(|file| is_worksheet(&file.path));
+        let steps: Vec<&str> = sheets
+            .flat_map(|file| file.text.lines())
+            .filter_map(|row| row.strip_prefix("step "))
+            .collect();
+        fluent(file)
+            .into_iter()
+            .filter(|(id, _)| !steps.contains(id))
+            .map(|(_, passage)| passage)
+            .collect()
     } else if is(&[".ftl"]) {
-        fluent(&file.text, catalog(path))
+        fluent(file).into_iter().map(|(_, passage)| passage).collect()
     } else if is(&[".toml"]) && is_in(&["tutorial/logs/", "tutorial/pastes/"]) {
         // These hold only patterns and conditions.
         Vec::new()
     } else if !is_in(&["tutorial/", "web/locales/"])
-        || is(&["/README.md", "/Cargo.toml", "/plan.txt", ".run", ".svg", "/screens.txt"])
+        || is(&["/README.md", "/Cargo.toml", "/plan.txt", ".run", ".svg", "/screens.toml"])
     {
         Vec::new()
     } else if is(&[".md"]) {
         markdown(&file.text)
-    } else if is(&["/hands.txt", "lessons/start.txt", "lessons/stop.txt"]) {
-        sheet(&file.text)
+    } else if is_worksheet(path) {
+        worksheet(&file.text, all)
     } else {
-        // In these, the rows without a language are patterns, or plans for the simulator.
+        // In a situation, the rows without a language are the plan for the simulator.
         let has_code = is(&[".txt"]) && is_in(&["tutorial/situations/"]);
         rows(&file.text, has_code)
     }
@@ -66,29 +82,44 @@ fn catalog(path: &str) -> Option<&str> {
     path.strip_prefix("tutorial/locales/")?.split(['/', '.']).nth(1)
 }
 
-/// Each line of each message, attribute and variant.
-fn fluent(text: &str, catalog: Option<&str>) -> Vec<Passage> {
-    static PREFIX: LazyLock<Regex> =
-        LazyLock::new(|| Regex::new(r"^(?:([\w-]+| +\.[\w-]+) *=| +\*?\[[\w-]+\])? *").unwrap());
-    let (mut passages, mut kind) = (Vec::new(), Kind::Text);
-    for (line, row) in (1..).zip(text.lines()).filter(|(_, row)| !row.starts_with('#')) {
+fn is_worksheet(path: &str) -> bool {
+    ["/worksheet.txt", "/hands.txt", "lessons/start.txt", "lessons/stop.txt"]
+        .iter()
+        .any(|end| path.ends_with(end))
+}
+
+/// Each line of each message, attribute and variant, with the ID of its message.
+fn fluent(file: &File) -> Vec<(&str, Passage)> {
+    static PREFIX: LazyLock<Regex> = LazyLock::new(|| {
+        Regex::new(r"^(?:([\w-]+) *=| +\.([\w-]+) *=| +\*?\[[\w-]+\])? *").unwrap()
+    });
+    let is_diagnosis = matches!(catalog(&file.path), Some("log-rules" | "pastes"));
+    let (mut passages, mut id, mut attribute) = (Vec::new(), "", "");
+    for (line, row) in (1..).zip(file.text.lines()).filter(|(_, row)| !row.starts_with('#')) {
         let prefix = PREFIX.captures(row).unwrap();
-        if let (Some(name), Some("log-rules" | "pastes")) = (prefix.get(1), catalog) {
-            kind = match name.as_str().trim() {
-                ".advice" | ".check" => Kind::Instruction,
-                name if name.starts_with("advice-") => Kind::Instruction,
-                ".what" | ".why" => Kind::Report,
-                _ => Kind::Text,
-            };
+        if let Some(name) = prefix.get(1) {
+            (id, attribute) = (name.as_str(), "");
+        } else if let Some(name) = prefix.get(2) {
+            attribute = name.as_str();
         }
-        passages.push(Passage { line, kind, text: row[prefix[0].len()..].to_owned() });
+        let kind = match attribute {
+            _ if !is_diagnosis => Kind::Text,
+            "advice" | "check" => Kind::Instruction,
+            "" if id.starts_with("advice-") => Kind::Instruction,
+            "what" | "why" => Kind::Report,
+            _ => Kind::Text,
+        };
+        // A glossary term keeps its key, so that a declaration can exempt the bare term alone.
+        let text = if attribute == "names" { row.trim() } else { &row[prefix[0].len()..] };
+        passages.push((id, Passage { line, kind, text: text.to_owned() }));
     }
     passages
 }
 
 fn rows(text: &str, has_code: bool) -> Vec<Passage> {
-    static PREFIX: LazyLock<Regex> =
-        LazyLock::new(|| Regex::new(r"^(?:(\S+) )?(?:en|zh) |^[\w-]+ = ").unwrap());
+    static PREFIX: LazyLock<Regex> = LazyLock::new(|| {
+        Regex::new(r"^(?:(\S+) )?(?:en|zh) |^[\w-]+ = |^(?:say|do|ask) ").unwrap()
+    });
     let passage = |(line, row): (usize, &str)| {
         let prefix = PREFIX.captures(row.trim());
         if row.starts_with('#') || has_code && prefix.is_none() {
@@ -134,14 +165,25 @@ fn markdown(text: &str) -> Vec<Passage> {
 }
 
 /// Each step in each language, with its commands.
-fn sheet(text: &str) -> Vec<Passage> {
+fn worksheet(text: &str, files: &[File]) -> Vec<Passage> {
+    let catalogs: Vec<_> =
+        files.iter().filter(|file| STEP_TEXTS.contains(&&*file.path)).map(fluent).collect();
     let mut all: Vec<Passage> = Vec::new();
     let mut step = 0;
     for (line, row) in (1..).zip(text.lines()) {
         match row.split_once(' ') {
-            Some((lang @ ("en" | "zh"), words)) => {
+            Some((lang @ ("en" | "zh"), text)) => {
                 step = if lang == "en" { all.len() } else { step };
-                all.push(Passage { line, kind: Kind::LabStep, text: words.to_owned() });
+                all.push(Passage { line, kind: Kind::LabStep, text: text.to_owned() });
+            }
+            Some(("step", id)) => {
+                step = all.len();
+                for catalog in &catalogs {
+                    let lines = catalog.iter().filter(|(message, _)| *message == id);
+                    let text =
+                        Vec::from_iter(lines.map(|(_, passage)| passage.text.as_str())).join(" ");
+                    all.push(Passage { line, kind: Kind::LabStep, text });
+                }
             }
             Some(("$", command)) => {
                 for passage in &mut all[step..] {
@@ -155,7 +197,7 @@ fn sheet(text: &str) -> Vec<Passage> {
 }
 
 /// The string literals of a program that are sentences.
-fn messages(source: &str) -> Vec<Passage> {
+fn string_literals(source: &str) -> Vec<Passage> {
     static TOKEN: LazyLock<Regex> = LazyLock::new(|| {
         Regex::new(r##"//[^\n]*|'\\?"'|(?s:r#".*?"#)|"(?s:[^"\\]|\\.)*""##).unwrap()
     });
