@@ -1,6 +1,6 @@
 //! The page: a picture of what each node of a cluster believes, and why.
 //!
-//! Elm-shaped. `model`, `source`, `scene` and `i18n` are pure and tested on the host; only
+//! Elm-shaped. `model`, `source`, `scene`, `worker` and `i18n` are pure and tested on the host; only
 //! `platform`, `paint` and `view` need a browser and are compiled for wasm alone. No protocol
 //! rule lives here: the page shows what the core decided.
 //!
@@ -10,6 +10,7 @@ pub mod i18n;
 pub mod model;
 pub mod scene;
 pub mod source;
+pub mod worker;
 
 #[cfg(target_arch = "wasm32")]
 mod paint;

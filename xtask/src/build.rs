@@ -6,7 +6,7 @@
 
 use std::{fs, path::PathBuf, time::Instant};
 
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Result};
 
 use crate::{embed, run, source, wasm_std};
 
@@ -33,15 +33,14 @@ pub fn build(flavour: Flavour) -> Result<PathBuf> {
     }
     let toolchain = wasm_std::ensure()?;
     run::say("compiling the page to wasm");
-    let packages = ["slotscope-web", "slotscope-annex", "slotscope-drills"];
-    let modules = compile(toolchain, packages, flavour)?;
+    let module = compile(toolchain, "slotscope-web", flavour)?;
     embed::remove(&fresh)?;
     run::say("binding and packing");
     let mut bundler = run::built("slotscope-bundler")?;
     if flavour == Flavour::Dev {
         bundler.arg("--dev");
     }
-    run::run(bundler.args(modules).arg(&fresh))?;
+    run::run(bundler.arg(module).arg(&fresh))?;
     fs::write(fresh.join(NOTE), &made_from)?;
     embed::remove(&dist)?;
     fs::rename(&fresh, &dist).context("cannot put the new bundle into its place")?;
@@ -57,36 +56,30 @@ pub fn offer(flavour: Flavour) -> Result<()> {
 
 /// Builds the core as wasm without any page, for the tests, and prints where it is.
 pub fn probe() -> Result<()> {
-    let [wasm] = compile(wasm_std::ensure()?, ["slotscope-probe"], Flavour::Release)?;
+    let wasm = compile(wasm_std::ensure()?, "slotscope-probe", Flavour::Release)?;
     println!("{}", wasm.display());
     Ok(())
 }
 
-/// Where cargo puts the modules. Built in one go, they share what they are made of.
-fn compile<const N: usize>(
-    toolchain: wasm_std::WasmToolchain,
-    packages: [&str; N],
-    flavour: Flavour,
-) -> Result<[PathBuf; N]> {
+/// Compiles a package to WebAssembly, and returns the path of the module.
+fn compile(toolchain: wasm_std::WasmToolchain, package: &str, flavour: Flavour) -> Result<PathBuf> {
     let profile = match flavour {
         Flavour::Release => "wasm",
         Flavour::Dev => "wasm-dev",
     };
     let mut cargo = toolchain.cargo();
-    cargo.args(["build", "--quiet"]).args(packages.iter().flat_map(|name| ["--package", name]));
+    cargo.args(["build", "--quiet", "--package", package]);
     cargo.args(["--target", wasm_std::TARGET, "--profile", profile]);
     if flavour == Flavour::Release {
         cargo.env("RUSTFLAGS", wasm_std::nameless());
     }
-    run::run(&mut cargo).with_context(|| format!("{} does not compile", packages.join(" or ")))?;
+    run::run(&mut cargo).with_context(|| format!("{package} does not compile"))?;
     let folder = wasm_std::folder().join(wasm_std::TARGET).join(profile);
-    // A library's name has no hyphens, a program keeps its own. Who has both offers the library.
-    let modules = packages.map(|package| {
-        let library = folder.join(package.replace('-', "_")).with_extension("wasm");
-        if library.exists() { library } else { folder.join(package).with_extension("wasm") }
-    });
-    match modules.iter().find(|path| !path.exists()) {
-        Some(path) => bail!("there is no {}; it needs a binary or a cdylib", path.display()),
-        None => Ok(modules),
-    }
+    // Cargo replaces hyphens in the name of a library, but not of a binary. The library is preferred.
+    let paths =
+        [&package.replace('-', "_"), package].map(|name| folder.join(name).with_extension("wasm"));
+    paths
+        .into_iter()
+        .find(|path| path.exists())
+        .with_context(|| format!("{package} has neither a binary nor a cdylib"))
 }

@@ -242,10 +242,6 @@ fn clippy() -> Result<()> {
 fn clippy_web() -> Result<()> {
     let toolchain = wasm_std::ensure()?;
     run::run(toolchain.cargo().args(["clippy", "--quiet", "--package", "slotscope-web"]).args([
-        "--package",
-        "slotscope-annex",
-        "--package",
-        "slotscope-drills",
         "--target",
         wasm_std::TARGET,
         "--",

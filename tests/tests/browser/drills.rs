@@ -1,6 +1,6 @@
 //! Drills in the page: the worker, the terminal under real keys and fingers, the address, and how it all looks.
 //!
-//! What a wish changes is tested without a browser, in `web/src/model/drills/tests.rs`.
+//! The effects of commands are tested without a browser, in `web/src/model/drills/tests.rs`.
 
 use std::time::Duration;
 
@@ -22,11 +22,15 @@ const ENTER: char = '\u{e007}';
 const CONTROL: char = '\u{e009}';
 const UP: char = '\u{e013}';
 
-/// Asks the worker as a page of a class does.
-const CALL: &str = "const [call, args, answer] = arguments;
-    const worker = new Worker(document.querySelector('[data-files]').dataset.files + 'drills/worker.js');
-    worker.onmessage = ({ data }) => answer(data);
-    worker.postMessage({ id: 7, call, args });";
+/// Makes the next worker load a script that does not exist.
+const BREAK_NEXT_LOAD: &str = "const Real = Worker;
+    window.Worker = function (url) { window.Worker = Real; return new Real(url + '.missing'); };";
+/// Corrupts the next job, so that the module throws an exception.
+const BREAK_NEXT_JOB: &str = "const post = Worker.prototype.postMessage;
+    Worker.prototype.postMessage = function () {
+        Worker.prototype.postMessage = post;
+        this.postMessage([new Uint8Array([99]), []]);
+    };";
 
 async fn await_face(page: &Page, face: &str) {
     page.await_within(&format!("[data-face={face}][data-busy=false]"), PATIENCE).await;
@@ -98,6 +102,10 @@ fn a_trap_is_played_by_keyboard_alone_priced_sent_and_tried_again() {
         let harm = with("drill-price", &[("data-harm", "true")]);
         let price = page.text(&harm).await.unwrap();
         assert!(price.contains(FORCE) && price.contains("writes lost"), "{price}");
+        assert_eq!(
+            page.attr(&id("drill-procedure"), "href").await.unwrap(),
+            "#/repairs/start-server"
+        );
         let node = |role| with("node", &[("data-node", "7005"), ("data-role", role)]);
         page.await_there(&node("replica")).await;
         inspect(&page, "the debrief", &mut found).await;
@@ -142,8 +150,9 @@ fn a_drill_is_tapped_together_on_a_phone_in_chinese() {
         page.run(&audit, vec![]).await;
         await_face(&page, "incident").await;
         assert!(page.text(&id("drill-alert")).await.unwrap().chars().any(is_han));
-        for wish in ["tap start", "tap 7003", "rub", "tap 7002"] {
-            page.click(&format!("[data-wish='{wish}']")).await;
+        let word = |word| with("drill-tap", &[("data-word", word)]);
+        for key in [word("start"), word("7003"), id("drill-rub"), word("7002")] {
+            page.click(&key).await;
         }
         page.click(&id("drill-send")).await;
         await_entries(&page, 1).await;
@@ -166,19 +175,40 @@ fn a_drill_is_tapped_together_on_a_phone_in_chinese() {
     });
 }
 
-/// Each drill of the shelf is closed at once, and its debrief is read.
+#[test]
+fn a_worker_that_fails_to_load_or_crashes_is_reported_and_replaced() {
+    let lab = Lab::start();
+    let url = lab.url("en", "learn");
+    browser::drive("drill-failure", &DESK, |page| async move {
+        open(&page, &url, "en").await;
+        page.run(BREAK_NEXT_LOAD, vec![]).await;
+        go(&page, "#/drills/08").await;
+        page.await_within(&id("drill-failure"), PATIENCE).await;
+        page.click(&format!("{} button", id("drill-failure"))).await;
+        await_face(&page, "incident").await;
+        page.enter(&id("drill-line"), "app").await;
+        await_entries(&page, 1).await;
+
+        page.run(BREAK_NEXT_JOB, vec![]).await;
+        page.enter(&id("drill-line"), "map").await;
+        page.await_within(&id("drill-failure"), PATIENCE).await;
+        page.enter(&id("drill-line"), "jobs").await;
+        await_entries(&page, 2).await;
+        assert_eq!(page.count(&id("drill-failure")).await, 0);
+    });
+}
+
+/// Finishes each drill without a repair, and reads its debrief.
 fn every_drill_is_judged(name: &'static str, lang: &'static str) {
     let lab = Lab::start();
     let url = lab.url(lang, "drills");
     browser::drive(name, &DESK, |page| async move {
         open(&page, &url, lang).await;
         await_face(&page, "shelf").await;
-        let shelf = page.run_async(CALL, vec![json!("shelf"), json!([lang])]).await.unwrap();
-        let shelf = shelf["value"].as_array().unwrap();
-        let drills = slotscope_tutorial::drill::Folder::shelf().len();
-        assert_eq!((shelf.len(), page.count(&id("drill-cell")).await), (drills, drills));
-        for drill in shelf {
-            let number = drill["drill"].as_str().unwrap();
+        let drills = slotscope_tutorial::drill::Folder::shelf();
+        assert_eq!(page.count(&id("drill-cell")).await, drills.len());
+        for drill in drills {
+            let number = drill.number();
             let face = |face| with("drill", &[("data-drill", number), ("data-face", face)]);
             go(&page, &format!("#/drills/{number}")).await;
             page.await_within(&face("incident"), PATIENCE).await;

@@ -37,9 +37,9 @@ const PASTE_MUCH: &str = "const clipboardData = new DataTransfer();
     const event = new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true });
     return document.querySelector(arguments[0]).dispatchEvent(event);";
 
-/// What the page itself has fetched of the annex, and all that it has stored.
+/// How often the page has fetched the worker's script, and everything that it has stored.
 const TRACES: &str = "const names = performance.getEntriesByType('resource').map((one) => one.name);
-    return [names.filter((name) => name.includes('/annex/')).length, JSON.stringify(localStorage)];";
+    return [names.filter((name) => name.includes('/job-worker.js')).length, JSON.stringify(localStorage)];";
 
 /// Has a short log explained, wherever the reader is.
 pub(super) async fn can_explain(page: &Page) {
@@ -180,7 +180,7 @@ fn a_long_log_stays_out_of_the_page_and_nothing_of_it_is_kept() {
         open(&page, &url, "en").await;
         page.await_there(&id("log")).await;
         let before = page.run(TRACES, vec![]).await;
-        assert_eq!(before[0], 0, "the annex is fetched before anybody needs it");
+        assert_eq!(before[0], 0, "the worker starts before it has a job");
         let reaches_field = page.run(PASTE_MUCH, vec![json!(id("log")), json!(LOG), json!(10_000)]);
         assert_eq!(reaches_field.await, false);
         page.await_within(&with("told", &[("data-times", "20000")]), PATIENCE).await;

@@ -7,8 +7,7 @@ use std::{
 
 use super::{files, is_test_file, module_name, none_of, root, syntax};
 
-const CRATES: [&str; 8] =
-    ["core", "native", "tutorial", "web", "web/annex", "web/drills", "xtask", "xtask/bundler"];
+const CRATES: [&str; 6] = ["core", "native", "tutorial", "web", "xtask", "xtask/bundler"];
 
 /// A reference in shipped code.
 struct Import {

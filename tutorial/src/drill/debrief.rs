@@ -34,7 +34,7 @@ pub struct Debrief {
 }
 
 /// The moment from which on something was lost.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct TurningPoint {
     /// When.
     pub at: Instant,

@@ -18,7 +18,7 @@ use crate::base64;
 const VERSION: char = '1';
 
 /// One thing that the person on call does.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Step {
     /// Types a line.
     Line(String),

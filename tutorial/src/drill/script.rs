@@ -72,7 +72,7 @@ pub struct Fault {
 }
 
 /// A computer, a rack or a hall.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Machine {
     /// One word.
     pub name: String,

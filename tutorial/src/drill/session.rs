@@ -23,7 +23,7 @@ const TYPED_MAX: usize = 30_000;
 const LINE_MAX: usize = 2000;
 
 /// A step, and what came of it.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Entry {
     /// What was done.
     pub step: Step,

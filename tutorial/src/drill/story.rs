@@ -35,7 +35,7 @@ pub struct Story {
 }
 
 /// A procedure of the catalogue in [`crate::repairs`].
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Procedure {
     /// As in `slotscope repairs ID`.
     pub id: String,

@@ -18,7 +18,7 @@ const READ_MS: u64 = 2000;
 const LOOK_MS: u64 = 10;
 
 /// What the stage needs to show a run.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Scene {
     /// The world.
     pub plan: Plan,

@@ -2,10 +2,10 @@
 //!
 //! Each message has a type. How they travel, and from whom they are taken, is in `platform/iframe.rs`.
 
-use slotscope_annex::drills::OWN;
 use slotscope_tutorial::{Press, StopContent};
 
 use super::{Cmd, DrillMsg, Page, Route, ShareScope};
+use crate::worker::drill::{Command, PASTED_OUTAGE_ID};
 
 /// What the holder asks for.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,7 +44,7 @@ impl Page {
 
     pub(super) fn wished(&mut self, wish: FrameRequest) -> Vec<Cmd> {
         match wish {
-            FrameRequest::Line(line) => self.in_drill(DrillMsg::Wished(format!("line {line}"))),
+            FrameRequest::Line(line) => self.in_drill(DrillMsg::Command(Command::Line(line))),
             FrameRequest::Run if self.is_own_drill() => vec![Cmd::Tell(FrameEvent::Private)],
             FrameRequest::Run if matches!(self.route, Route::Drills { .. }) => {
                 vec![Cmd::Tell(FrameEvent::Run(self.route.fragment()))]
@@ -66,7 +66,7 @@ impl Page {
 
     /// Whether the address may hold what somebody has pasted of their own cluster.
     fn is_own_drill(&self) -> bool {
-        matches!(&self.route, Route::Drills { id: Some(id), .. } if id == OWN)
+        matches!(&self.route, Route::Drills { id: Some(id), .. } if id == PASTED_OUTAGE_ID)
     }
 
     /// Whether a question with such an answer is on the screen.

@@ -1,16 +1,22 @@
 //! Logs that their reader does not understand: what was brought, and what it says.
 //!
-//! The annex reads them, beside the page; they never leave the browser, and nothing of them is stored.
+//! The worker reads them, beside the page; they never leave the browser, and nothing of them is stored.
 //! Files are known here by name and size only.
 
 use core::fmt::Write as _;
 use std::rc::Rc;
 
-use slotscope_annex::{Request, explain::Explained};
 use slotscope_core::sim::What;
 
 use super::{Cmd, Notice, Page, Route, Tab};
-use crate::{i18n::Lang, source::sim::Sim};
+use crate::{
+    i18n::Lang,
+    source::sim::Sim,
+    worker::{
+        WorkerError,
+        explain::{ExplainLogs, Explained},
+    },
+};
 
 /// A longer text is not put into the field: a browser lays out all of it, and stands still meanwhile.
 pub const FIELD_CHARS: usize = 100_000;
@@ -26,11 +32,11 @@ pub struct Pasted {
     pub cleared: u32,
     /// What they say.
     pub explained: Explained,
-    /// Why the annex gave no reply, in the browser's words; else empty.
-    pub failure: String,
+    /// Why the worker gave no reply, in the browser's words; else empty.
+    pub failure: Option<WorkerError>,
     /// Whether a reply is awaited.
     pub is_reading: bool,
-    /// The language in which the annex was asked about these very logs.
+    /// The language in which the worker was asked about these very logs.
     asked: Option<Lang>,
 }
 
@@ -45,8 +51,8 @@ pub enum LogMsg {
     Cleared,
     /// The log of this run is to be explained.
     OwnAsked,
-    /// The reply of the annex, or why there is none.
-    Replied(Result<Vec<u8>, String>),
+    /// The reply of the worker, or why there is none.
+    Replied(Box<Result<Explained, WorkerError>>),
     /// The failover in the logs is to be seen.
     Staged,
 }
@@ -58,27 +64,26 @@ impl Pasted {
         self.files.is_empty() && self.log.trim().is_empty()
     }
 
-    /// What the annex is to be asked, unless it has been asked that already.
-    pub fn request(&mut self, lang: Lang) -> Option<Vec<u8>> {
+    /// What the worker is to be asked, unless it has been asked that already.
+    pub fn request(&mut self, lang: Lang) -> Option<ExplainLogs> {
         if self.is_empty() || self.asked.replace(lang) == Some(lang) {
             return None;
         }
         self.is_reading = true;
-        postcard::to_allocvec(&Request::Explain { lang: lang.id().into() }).ok()
+        Some(ExplainLogs { lang })
     }
 
     fn clear(&mut self) {
         *self = Self { cleared: self.cleared + 1, ..Self::default() };
     }
 
-    fn hear(&mut self, reply: Result<Vec<u8>, String>) {
-        let read = reply.and_then(|bytes| postcard::from_bytes(&bytes).map_err(|e| e.to_string()));
+    fn hear(&mut self, read: Result<Explained, WorkerError>) {
         // Without a reply it is tried again when the reader comes back.
         self.asked = self.asked.filter(|_| read.is_ok());
         self.is_reading = false;
         (self.explained, self.failure) = match read {
-            Ok(explained) => (explained, String::new()),
-            Err(words) => (Explained::default(), words),
+            Ok(explained) => (explained, None),
+            Err(error) => (Explained::default(), Some(error)),
         };
     }
 }
@@ -93,7 +98,7 @@ impl Page {
             LogMsg::OwnAsked => return self.explain_own_log(),
             LogMsg::Staged => return self.stage_incident(),
             LogMsg::Replied(reply) => {
-                pasted.hear(reply);
+                pasted.hear(*reply);
                 return Vec::new();
             }
         }
@@ -150,29 +155,13 @@ impl Page {
 
 #[cfg(test)]
 mod tests {
-    use slotscope_annex::{Files, serve};
     use slotscope_core::sim::{Action, HostIdx};
 
     use super::*;
-    use crate::model::{Msg, Settings};
-
-    /// A text, as the one file of a job.
-    struct Field(Option<String>, Option<Vec<u8>>);
-
-    impl Files for Field {
-        fn left(&self) -> usize {
-            usize::from(self.0.is_some())
-        }
-
-        fn next_file(&mut self) -> Option<String> {
-            self.1 = Some(self.0.take()?.into_bytes());
-            Some(String::new())
-        }
-
-        fn next_piece(&mut self) -> Option<Vec<u8>> {
-            self.1.take()
-        }
-    }
+    use crate::{
+        model::{Msg, Settings},
+        worker::WorkerState,
+    };
 
     /// A page that has explained the log of a replica whose master was killed.
     fn explained() -> Page {
@@ -180,8 +169,8 @@ mod tests {
         let mut page = Page::new(Settings::default(), 7).unwrap();
         assert_eq!(page.update(Msg::Log(LogMsg::Typed(log.into()))), [Cmd::Explain(Lang::En)]);
         let request = page.pasted_log.request(Lang::En).unwrap();
-        let reply = serve(&request, &mut Field(Some(log.into()), None)).unwrap();
-        page.update(Msg::Log(LogMsg::Replied(Ok(reply))));
+        let reply = WorkerState::default().run_with_files(request, vec![("", log.into())]).unwrap();
+        page.update(Msg::Log(LogMsg::Replied(Box::new(Ok(reply)))));
         page
     }
 
@@ -190,10 +179,10 @@ mod tests {
         let mut page = explained();
         assert_eq!(page.pasted_log.request(Lang::En), None);
         assert!(page.pasted_log.request(Lang::Zh).is_some());
-        page.update(Msg::Log(LogMsg::Replied(Err("no network".into()))));
+        page.update(Msg::Log(LogMsg::Replied(Box::new(Err(WorkerError::Load)))));
         assert!(page.pasted_log.request(Lang::Zh).is_some());
         page.update(Msg::Log(LogMsg::Typed(" ".into())));
-        assert!(!page.pasted_log.is_reading && page.pasted_log.failure.is_empty());
+        assert!(!page.pasted_log.is_reading && page.pasted_log.failure.is_none());
     }
 
     #[test]

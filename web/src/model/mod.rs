@@ -18,6 +18,7 @@ mod iframe;
 mod lab_actions;
 mod lab_task;
 mod lesson;
+mod line_history;
 mod log;
 mod motion;
 mod msg;
@@ -40,13 +41,14 @@ pub use attach::{AttachState, Attached};
 pub use clicker::NextPress;
 pub use console::{Console, ConsoleError, KeyLocation};
 pub use counterfactual::CounterfactualSearch;
-pub use drills::{DRILLS_KEY, DrillMsg, Drills, Typed};
+pub use drills::{DRILLS_KEY, DrillMsg, Drills, OutageForm, OutageMsg};
 pub use files::Export;
 pub use forecast::Forecast;
 pub use iframe::{FrameEvent, FrameRequest};
 pub use lab_actions::{Form, FormField, FormKind, Group, SETTINGS, is_stranger, usual};
 pub use lab_task::LabTask;
 pub use lesson::{LessonState, STORY};
+pub use line_history::{HistoryCursor, Recall};
 pub use log::{FIELD_CHARS, LogMsg, Pasted};
 pub use motion::Motion;
 pub use msg::{ClockMsg, Cmd, ConsoleMsg, FormMsg, LessonMsg, Msg};
@@ -184,6 +186,13 @@ pub enum Notice {
     },
     /// The world refused to start.
     Core(String),
+}
+
+impl Notice {
+    /// Reports an unexpected error.
+    pub fn error(error: impl std::fmt::Display) -> Self {
+        Self::Core(error.to_string())
+    }
 }
 
 /// The page: its reader, its screens, and the run on its stage.

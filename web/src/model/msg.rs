@@ -1,13 +1,13 @@
 //! What can happen to the page, and what it asks of the world outside.
 
 use slotscope_core::{explain::Why, sim::HostIdx, time::Instant};
-use slotscope_tutorial::{Entry, Lesson, Press, Situation, versions::LocalizedFact};
+use slotscope_tutorial::{Entry, Lesson, LineRequest, Press, Situation, versions::LocalizedFact};
 
 use super::{
     DrillMsg, Export, FormKind, FrameEvent, FrameRequest, Group, LogMsg, Notice, Overlay,
     ProgressTransfer, QuickAction, Route, ShareScope, Speed, Status, Tab, TypingMsg, VersionMsg,
 };
-use crate::{i18n::Lang, source::report::Report};
+use crate::{i18n::Lang, source::report::Report, worker::drill::Focus};
 
 /// Something that happened.
 #[derive(Clone, Debug)]
@@ -250,9 +250,9 @@ pub enum Cmd {
     /// Put it in the place of the one that is there: the page is there already.
     Readdress(String),
     /// Bring the newest part of a drill into sight, and give the focus to the element with this id.
-    ShowDrill(Option<String>),
+    ShowDrill(Option<Focus>),
     /// Have the shell run a line of a lesson: a packed `Attempt`.
-    Obey(Vec<u8>),
+    RunLine(Box<LineRequest>),
     /// Save this text under this name.
     Save(String, String),
     /// Make this file and save it.

@@ -5,7 +5,8 @@
 
 use slotscope_tutorial::{Player, Press, drill::LineResult};
 
-use super::{Cmd, Page};
+use super::{Cmd, HistoryCursor, Page, Recall};
+use crate::worker::WorkerError;
 
 /// Something about that terminal.
 #[derive(Clone, Debug)]
@@ -13,14 +14,14 @@ pub enum TypingMsg {
     /// A line is done.
     Entered(String),
     /// The worker has answered, or failed.
-    Replied(Result<Vec<u8>, String>),
+    Replied(Result<LineResult, WorkerError>),
 }
 
 /// What the page holds of it.
 #[derive(Debug, Default)]
 pub struct Typing {
     /// The browser's words for why the last line has no answer.
-    pub failure: Option<String>,
+    pub failure: Option<WorkerError>,
     /// What was printed, by the stop that its line led to.
     said: Vec<(usize, String)>,
     /// The last prompt, and the run to which it belongs.
@@ -29,8 +30,7 @@ pub struct Typing {
     asked: Option<usize>,
     /// Lines that were typed meanwhile, oldest first.
     waiting: Vec<String>,
-    /// So many steps back in the typed lines the terminal's line is.
-    recalled: usize,
+    cursor: HistoryCursor,
 }
 
 impl Typing {
@@ -69,18 +69,16 @@ impl Typing {
 
 impl Page {
     /// The line before or after the one that was recalled last, those of buttons too.
-    pub fn recall_line(&mut self, is_earlier: bool) -> String {
+    pub fn recall_line(&mut self, direction: Recall) -> String {
         let typed = self.lesson.player.as_ref().map(Player::typed).unwrap_or_default();
-        let back = &mut self.lesson.typing.recalled;
-        *back = if is_earlier { *back + 1 } else { back.saturating_sub(1) }.min(typed.len());
-        typed.get(typed.len() - *back).copied().unwrap_or_default().into()
+        self.lesson.typing.cursor.recall(&typed, direction)
     }
 
     pub(super) fn in_terminal(&mut self, msg: TypingMsg) -> Vec<Cmd> {
         let mut cmds = Vec::new();
         match msg {
             TypingMsg::Entered(line) => self.lesson.typing.waiting.push(line),
-            TypingMsg::Replied(bytes) => cmds = self.take_echo(bytes),
+            TypingMsg::Replied(response) => cmds = self.take_echo(response),
         }
         while !self.lesson.typing.is_busy() && !self.lesson.typing.waiting.is_empty() {
             let line = self.lesson.typing.waiting.remove(0);
@@ -104,12 +102,13 @@ impl Page {
             player.catch_up(now);
         }
         let attempt = player.attempt(line, self.settings.lang, prompt.is_none());
-        (typing.asked, typing.failure, typing.recalled) = (Some(player.stops().len()), None, 0);
+        (typing.asked, typing.failure) = (Some(player.stops().len()), None);
+        typing.cursor = HistoryCursor::default();
         self.play.playing = false;
-        postcard::to_allocvec(&attempt).ok().map(Cmd::Obey)
+        Some(Cmd::RunLine(Box::new(attempt)))
     }
 
-    fn take_echo(&mut self, bytes: Result<Vec<u8>, String>) -> Vec<Cmd> {
+    fn take_echo(&mut self, response: Result<LineResult, WorkerError>) -> Vec<Cmd> {
         let typing = &mut self.lesson.typing;
         let (asked, player) = (typing.asked.take(), self.lesson.player.as_ref());
         // What was pressed meanwhile has made it a line for another moment.
@@ -117,7 +116,7 @@ impl Page {
             typing.prompt = None;
             return Vec::new();
         };
-        match bytes.and_then(|bytes| postcard::from_bytes(&bytes).map_err(|e| e.to_string())) {
+        match response {
             Ok(LineResult { keyed, said, prompt }) => {
                 typing.said.push((player.stops().len(), said));
                 typing.prompt = Some((player.bench(), prompt));
@@ -135,13 +134,12 @@ impl Page {
 
 #[cfg(test)]
 mod tests {
-    use slotscope_tutorial::drill::Practice;
-
     use super::*;
     use crate::model::{
         LessonMsg, Msg,
         tests::{at_lesson, press},
     };
+    use crate::worker::WorkerState;
 
     fn at_task() -> Page {
         let mut page = at_lesson("05", None);
@@ -154,11 +152,10 @@ mod tests {
     }
 
     /// Plays the worker until it has nothing to do.
-    fn serve(page: &mut Page, shell: &mut Practice, mut cmds: Vec<Cmd>) {
-        while let Some(Cmd::Obey(bytes)) = cmds.pop() {
-            let echo = shell.obey(postcard::from_bytes(&bytes).unwrap()).unwrap();
-            cmds = page
-                .update(Msg::Typing(TypingMsg::Replied(Ok(postcard::to_allocvec(&echo).unwrap()))));
+    fn serve(page: &mut Page, shell: &mut WorkerState, mut cmds: Vec<Cmd>) {
+        while let Some(Cmd::RunLine(job)) = cmds.pop() {
+            let result = shell.run(*job).unwrap();
+            cmds = page.update(Msg::Typing(TypingMsg::Replied(Ok(result))));
         }
         page.update(Msg::Lesson(LessonMsg::Skipped));
     }
@@ -169,7 +166,7 @@ mod tests {
 
     #[test]
     fn a_task_is_done_by_lines_typed_ahead_and_opens_again_without_a_shell() {
-        let (mut page, mut shell) = (at_task(), Practice::default());
+        let (mut page, mut shell) = (at_task(), WorkerState::default());
         let first = enter(&mut page, "TO=$(redis-cli -p 7002 CLUSTER MYID)");
         for line in [
             "redis-cli -p 7002 CLUSTER SETSLOT 866 IMPORTING $(redis-cli -p 7000 CLUSTER MYID)",
@@ -184,25 +181,25 @@ mod tests {
         let cmds = enter(&mut page, last);
         serve(&mut page, &mut shell, cmds);
         assert!(is_met(&page));
-        assert_eq!(page.recall_line(true), last);
+        assert_eq!(page.recall_line(Recall::Earlier), last);
         let again = at_lesson("05", Some(page.lesson.progress().written()));
         assert_eq!((again.now(), again.run.picture.digest), (page.now(), page.run.picture.digest));
     }
 
     #[test]
     fn after_each_line_the_arrow_begins_at_the_latest_again() {
-        let (mut page, mut shell) = (at_task(), Practice::default());
+        let (mut page, mut shell) = (at_task(), WorkerState::default());
         for port in 7000..7003 {
             let line = format!("redis-cli -p {port} DBSIZE");
             let cmds = enter(&mut page, &line);
             serve(&mut page, &mut shell, cmds);
-            assert_eq!(page.recall_line(true), line);
+            assert_eq!(page.recall_line(Recall::Earlier), line);
         }
     }
 
     #[test]
     fn a_late_answer_or_a_failure_changes_nothing() {
-        let (mut page, mut shell) = (at_task(), Practice::default());
+        let (mut page, mut shell) = (at_task(), WorkerState::default());
         let late = enter(&mut page, "kill -9 7000");
         press(&mut page, Press::On);
         let way = page.lesson.progress();
@@ -210,8 +207,8 @@ mod tests {
         assert_eq!(page.lesson.progress(), way);
         let mut page = at_task();
         enter(&mut page, "kill -9 7000");
-        assert_eq!(page.update(Msg::Typing(TypingMsg::Replied(Err("gone".into())))), []);
-        assert_eq!(page.lesson.typing.failure.as_deref(), Some("gone"));
-        assert!(matches!(enter(&mut page, "help")[..], [Cmd::Obey(_)]));
+        assert_eq!(page.update(Msg::Typing(TypingMsg::Replied(Err(WorkerError::Load)))), []);
+        assert_eq!(page.lesson.typing.failure, Some(WorkerError::Load));
+        assert!(matches!(enter(&mut page, "help")[..], [Cmd::RunLine(_)]));
     }
 }

@@ -42,8 +42,12 @@ impl Page {
         if self.route == Route::Attach {
             return self.attached.pass(screen_ms, since_look_ms);
         }
-        if let Some(at) = self.drills.bound_for() {
-            return self.stride_to(at, has_time);
+        if self.drills.seek_target().is_some() {
+            let has_arrived = self.drills.continue_seek(&mut self.run.sim, has_time);
+            if has_arrived {
+                self.jumped();
+            }
+            return has_arrived;
         }
         if self.run.turning.look_on(&mut has_time) {
             return true;
@@ -372,7 +376,7 @@ impl Page {
         if matches!(self.route, Route::Drills { .. }) {
             self.play = Playback { clock_us: self.play.clock_us, ..Playback::default() };
         }
-        self.drills.went(&route);
+        self.drills.on_navigate(&route);
         self.lesson.typing.leave();
         self.route = route.clone();
         let mut cmds = Vec::from_iter(route.needs(self.settings.lang));

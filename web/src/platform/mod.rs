@@ -1,23 +1,25 @@
 //! The browser: clock, address, storage, clipboard, network, focus. Together with `paint` the
 //! only place that names `web_sys`.
 
-mod annex;
 mod attached;
-mod drills;
 mod frame;
 mod iframe;
 mod line_breaks;
 mod panic;
 mod svg_export;
+mod text_input;
+mod user_file;
+mod worker;
 
-pub use annex::{Job, UserFile};
 pub use attached::attached;
-pub use drills::{DrillWorker, Line, attribute_at, months, readdress};
 pub use frame::every_frame;
 pub use iframe::{is_held, on_wish, tell};
 pub use line_breaks::phrased;
 pub use panic::show_panics;
 pub use svg_export::stage_svg;
+pub use text_input::TextInput;
+pub use user_file::UserFile;
+pub use worker::Worker;
 
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_net::http::Request;
@@ -349,5 +351,25 @@ pub fn key_is_taken(event: &KeyboardEvent) -> bool {
         "SELECT" | "TEXTAREA" => true,
         "BUTTON" | "A" | "SUMMARY" => key == " " || key == "Enter",
         _ => false,
+    }
+}
+
+/// An attribute of the event's target, or of its closest ancestor that has the attribute.
+pub fn attribute_at(event: &yew::Event, name: &str) -> Option<String> {
+    let target: Element = event.target()?.unchecked_into();
+    target.closest(&format!("[{name}]")).ok()??.get_attribute(name)
+}
+
+/// Today's year and month (from 1), in local time.
+pub fn year_month() -> (u16, u8) {
+    let today = js_sys::Date::new_0();
+    (today.get_full_year().try_into().unwrap_or(0), (today.get_month() + 1).try_into().unwrap_or(1))
+}
+
+/// Replaces the URL's fragment, without a history entry or a `hashchange` event.
+pub fn replace_fragment(fragment: &str) {
+    if let Some(history) = window().and_then(|window| window.history().ok()) {
+        // A sandboxed frame may not change its URL. The page works without that.
+        history.replace_state_with_url(&JsValue::NULL, "", Some(fragment)).unwrap_or(());
     }
 }

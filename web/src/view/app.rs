@@ -7,17 +7,19 @@ use slotscope_tutorial::{Entry, Press};
 use wasm_bindgen_futures::spawn_local;
 use yew::{html::Scope, prelude::*};
 
-use super::{ViewContext, drills, explain, files, keys, shell, terminal};
+use super::{ViewContext, drills, explain, files, keys, line_input, shell};
 use crate::{
     i18n::{Lang, Messages},
     model::{
         ClockMsg, Cmd, DRILLS_KEY, DrillMsg, FrameEvent, LessonMsg, LogMsg, Msg, Notice, Page,
-        Progress, ProgressTransfer, Query, Route, Run, SERVERS_KEY, Settings, Status, Tab, Theme,
-        WhyQuestion, kept_version,
+        Progress, ProgressTransfer, Query, Recall, Route, Run, SERVERS_KEY, Settings, Status, Tab,
+        Theme, TypingMsg, WhyQuestion, kept_version,
     },
-    paint, platform,
+    paint,
+    platform::{self, Worker},
     scene::message_animations,
     t,
+    worker::drill::{Environment, Focus},
 };
 
 /// World time may take so much of a frame; more of one in which nothing moves.
@@ -45,10 +47,8 @@ pub(crate) enum Event {
     Spoke(Lang, String),
     /// The reader has brought logs as files.
     Brought(Vec<platform::UserFile>),
-    /// Something was done to the screen of a drill: the wish that it means, if any.
-    InDrill(Option<String>),
     /// An arrow key in the line beside a task.
-    Recalls { is_earlier: bool },
+    RecallLine(Recall),
 }
 
 /// What the page opens with: the messages of the reader's language.
@@ -77,9 +77,12 @@ pub(crate) struct App {
     /// What waits to be written, by key, with its value. A newer one takes the place of an older.
     keeping: BTreeMap<String, (String, Timeout)>,
     notice: Option<Timeout>,
-    logs: explain::WorkerState,
-    drills: drills::WorkerState,
-    terminal: terminal::WorkerState,
+    logs: explain::LogReader,
+    drill_worker: Worker,
+    /// The argument of a [`Cmd::ShowDrill`] that waits for the next render.
+    drill_reveal: Option<Option<Focus>>,
+    /// Runs the shell of a lesson's terminal.
+    shell_worker: Worker,
     /// The ready situations are on the screen.
     on_shelf: bool,
     /// The repair procedure on the screen: another one begins at its top.
@@ -181,9 +184,10 @@ impl Component for App {
             has_card: false,
             keeping: BTreeMap::new(),
             notice: None,
-            logs: explain::WorkerState::default(),
-            drills: drills::WorkerState::default(),
-            terminal: terminal::WorkerState::default(),
+            logs: explain::LogReader::default(),
+            drill_worker: Worker::default(),
+            drill_reveal: None,
+            shell_worker: Worker::default(),
             on_shelf: false,
             repair: None,
             place: None,
@@ -230,10 +234,8 @@ impl Component for App {
             Event::Page(msg) => self.say(ctx, msg),
             Event::Brought(files) if files.is_empty() => return false,
             Event::Brought(files) => self.bring(ctx, files),
-            Event::InDrill(None) => return false,
-            Event::InDrill(Some(wish)) => self.say(ctx, Msg::Drill(DrillMsg::Wished(wish))),
-            Event::Recalls { is_earlier } => {
-                terminal::recall(is_earlier, &mut self.page);
+            Event::RecallLine(direction) => {
+                line_input::replace_with(|_| self.page.recall_line(direction));
                 return false;
             }
             Event::Spoke(lang, text) => {
@@ -269,7 +271,9 @@ impl Component for App {
             settings.still,
             &self.words.say("title", &[]),
         );
-        self.drills.rendered(settings.narrow);
+        if let Some(focus) = self.drill_reveal.take() {
+            drills::reveal(focus, settings.narrow);
+        }
         let page = &self.page;
         let read = (page.lesson.shown, page.tab, page.run.asked, page.run.branches.here.id);
         if self.read != read {
@@ -356,7 +360,9 @@ impl App {
     fn say(&mut self, ctx: &Context<Self>, msg: Msg) {
         let told = self.page.notice.clone();
         let cmds = self.page.update(msg);
-        self.terminal.tidy(&self.page);
+        if !self.page.lesson.typing.has_shell() {
+            self.shell_worker.terminate();
+        }
         if self.page.notice != told {
             // The clock of the last notice does not take this one away.
             self.notice = None;
@@ -365,9 +371,7 @@ impl App {
             self.carry_out(ctx, cmd);
         }
         self.tell_place();
-        if let Some(request) = self.drills.due(&mut self.page) {
-            self.drills.ask(request, self.kept(DRILLS_KEY), ctx.link());
-        }
+        self.send_drill_job(ctx);
         let lang = self.page.settings.lang;
         if core::mem::replace(&mut self.asked, lang) != lang {
             fetch_facts(ctx, lang);
@@ -387,6 +391,23 @@ impl App {
         if let Some(place) = place.filter(|place| Some(place) != self.place.as_ref()) {
             self.place = Some(place.clone());
             platform::tell(&FrameEvent::Place(place));
+        }
+    }
+
+    fn send_drill_job(&mut self, ctx: &Context<Self>) {
+        if !matches!(self.page.route, Route::Drills { .. }) {
+            return self.drill_worker.terminate();
+        }
+        let progress = self.kept(DRILLS_KEY).unwrap_or_default();
+        let environment = || Environment {
+            progress,
+            base_url: platform::address_of(""),
+            year_month: platform::year_month(),
+        };
+        let Page { drills, route, settings, .. } = &mut self.page;
+        if let Some(job) = drills.next_job(route, settings.lang, environment) {
+            let respond = |result| Event::Page(Msg::Drill(DrillMsg::Response(Box::new(result))));
+            self.drill_worker.send(job, ctx.link().callback(respond));
         }
     }
 
@@ -428,9 +449,12 @@ impl App {
                 self.notice = Some(Timeout::new(NOTICE_MS, close));
             }
             Cmd::Address(fragment) => platform::go_to(&fragment),
-            Cmd::Readdress(fragment) => platform::readdress(&fragment),
-            Cmd::ShowDrill(focus) => self.drills.arrives(focus),
-            Cmd::Obey(attempt) => self.terminal.ask(&attempt, ctx.link()),
+            Cmd::Readdress(fragment) => platform::replace_fragment(&fragment),
+            Cmd::ShowDrill(focus) => self.drill_reveal = Some(focus),
+            Cmd::RunLine(job) => {
+                let respond = |result| Event::Page(Msg::Typing(TypingMsg::Replied(result)));
+                self.shell_worker.send(*job, ctx.link().callback(respond));
+            }
             Cmd::Save(name, text) => platform::save(&name, text.as_bytes()),
             Cmd::Make(what) => files::save(what, &self.page, &self.words),
             Cmd::Copy(text) => copy(ctx, &text),

@@ -1,7 +1,6 @@
 //! Logs, outputs and errors of real servers, explained: a field for them, the state, the answers with their repair
 //! procedures, the timeline, the servers, and the list of log messages.
 
-use slotscope_annex::explain::{Answer, Explained, Group, Row, Sentence};
 use slotscope_tutorial::{
     diagnose::logs::{Candidate, TimelineEntry},
     repairs::{Procedure, Reference},
@@ -16,18 +15,19 @@ use super::{
 use crate::{
     i18n::Lang,
     model::{FIELD_CHARS, LogMsg, Msg, Pasted, Route},
-    platform::{self, Job, UserFile},
+    platform::{self, UserFile, Worker},
     t,
+    worker::explain::{Answer, Explained, Group, Row, Sentence},
 };
 
 /// What of the logs only a browser can hold: the files that [`Pasted`] lists, and the job that reads them.
 #[derive(Debug, Default)]
-pub(super) struct WorkerState {
+pub(super) struct LogReader {
     files: Vec<UserFile>,
-    job: Option<Job>,
+    worker: Worker,
 }
 
-impl WorkerState {
+impl LogReader {
     /// Takes the files that it does not have yet, and returns their labels.
     pub(super) fn add(&mut self, pasted: &Pasted, mut files: Vec<UserFile>) -> Vec<(String, u32)> {
         self.files.truncate(pasted.files.len());
@@ -41,10 +41,13 @@ impl WorkerState {
     pub(super) fn explain(&mut self, pasted: &mut Pasted, lang: Lang, link: &Scope<App>) {
         self.files.truncate(pasted.files.len());
         if let Some(request) = pasted.request(lang) {
-            let then = link.callback(|reply| Event::Page(Msg::Log(LogMsg::Replied(reply))));
+            let then =
+                link.callback(|reply| Event::Page(Msg::Log(LogMsg::Replied(Box::new(reply)))));
             let field = Some(&pasted.log).filter(|log| !log.trim().is_empty());
             let field = field.and_then(|log| UserFile::text(log));
-            self.job = Job::start(&request, field.iter().chain(&self.files), &then);
+            let files: Vec<UserFile> = field.iter().chain(&self.files).cloned().collect();
+            self.worker.terminate();
+            self.worker.send_with_files(request, &files, then);
         } else if !pasted.is_reading {
             self.done();
         }
@@ -52,7 +55,7 @@ impl WorkerState {
 
     /// Ends the worker, and with it all that it holds of the logs.
     pub(super) fn done(&mut self) {
-        self.job = None;
+        self.worker.terminate();
     }
 }
 
@@ -60,9 +63,9 @@ impl WorkerState {
 pub(super) fn explain(s: ViewContext<'_>) -> Html {
     let (pasted, w) = (&s.page.pasted_log, s.words);
     let said = &pasted.explained;
-    let wrong = match pasted.failure.as_str() {
-        "" => said.refusal.clone(),
-        error => t!(w, "explain-failed", error = error),
+    let wrong = match &pasted.failure {
+        None => said.refusal.clone(),
+        Some(error) => t!(w, "explain-failed", error = error.to_string()),
     };
     // Files may be dropped anywhere; a text goes into the field as it always does.
     let ondrop = s.link.callback(|e: DragEvent| Event::Brought(UserFile::dropped(&e)));

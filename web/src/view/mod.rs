@@ -16,6 +16,7 @@ mod keys;
 mod lab;
 mod lab_actions;
 mod lesson;
+mod line_input;
 mod log;
 mod map;
 mod matrix;

@@ -92,15 +92,15 @@ fn header(s: ViewContext<'_>) -> Html {
     let lesson = page.lesson.player.as_ref().map(slotscope_tutorial::Player::lesson);
     let lesson = lesson.filter(|_| matches!(page.route, Route::Lesson { .. })).map(|lesson| {
         let number = t!(words, "lesson-n", n = lesson.id.trim_start_matches('0'));
-        ("#/learn", t!(words, "learn"), number, &lesson.title)
+        ("#/learn", t!(words, "learn"), number, lesson.title.clone())
     });
-    let drill = page.drills.shown.as_ref().filter(|shown| !shown.heading.is_empty());
-    let drill = drill.map(|it| ("#/drills", t!(words, "drills"), t!(words, "drills"), &it.heading));
+    let drill = drills::header_title(s)
+        .map(|name| ("#/drills", t!(words, "drills"), t!(words, "drills"), name));
     let title = lesson.or(drill).map(|(href, title, number, name)| {
         html! {
             <a class="lesson-name" {href} {title}>
                 <span class="lesson-number">{ number }</span>{ "\u{2002}" }
-                <span class="here">{ name.clone() }</span>
+                <span class="here">{ name }</span>
             </a>
         }
     });

@@ -1,62 +1,22 @@
 //! What the reader's deeds would be in a terminal: below the button that was pressed, with what the
 //! servers say. Beside a task it can be typed into.
 
-use slotscope_annex::drills::LINE;
 use slotscope_tutorial::{Layer, Player, Press, Screen as Step, Stop};
-use yew::{html, html::Scope, prelude::*};
+use yew::prelude::*;
 
 use super::{
     ViewContext,
-    app::{App, Event},
-    drills,
+    app::Event,
+    line_input::{self, INPUT_ID, TerminalKey},
 };
 use crate::{
-    model::{LessonMsg, Msg, Page, TypingMsg},
-    platform::{DrillWorker, Line},
+    model::{LessonMsg, Msg, TypingMsg},
     scene::CommandExchange,
     t,
 };
 
 /// Lines of an answer that find room.
 const ANSWER_LINES: usize = 3;
-
-/// The worker that has the shell, from the first line on.
-#[derive(Debug, Default)]
-pub(super) struct WorkerState(Option<DrillWorker>);
-
-impl WorkerState {
-    pub(super) fn ask(&mut self, attempt: &[u8], link: &Scope<App>) {
-        if self.0.is_none() {
-            let then = link.callback(|reply| Event::Page(Msg::Typing(TypingMsg::Replied(reply))));
-            self.0 = DrillWorker::start(&then);
-        }
-        if let Some(worker) = &self.0 {
-            worker.obey(attempt);
-        }
-    }
-
-    /// A worker that has failed, or whose lines nobody waits for any more, ends.
-    pub(super) fn tidy(&mut self, page: &Page) {
-        if !page.lesson.typing.has_shell() {
-            self.0 = None;
-        }
-    }
-}
-
-/// Puts the line before or after the one that was recalled last into the terminal.
-pub(super) fn recall(is_earlier: bool, page: &mut Page) {
-    if let Some(line) = Line::of(LINE) {
-        line.write(&page.recall_line(is_earlier));
-    }
-}
-
-/// Empties the line within the key's own event: a message may wait, and by then the next letters are there.
-fn entered(instead: Option<&str>) -> Option<Event> {
-    let line = Line::of(LINE)?;
-    let text = instead.map_or_else(|| line.text(), Into::into);
-    line.write("");
-    Some(Event::Page(Msg::Typing(TypingMsg::Entered(text))))
-}
 
 /// The line below the terminal, where one can be typed.
 pub(super) fn entry(s: ViewContext<'_>) -> Html {
@@ -68,28 +28,30 @@ pub(super) fn entry(s: ViewContext<'_>) -> Html {
     let Some(player) = lesson.player.as_ref().filter(is_here).filter(|_| is_shown) else {
         return Html::default();
     };
-    let onsubmit = s.link.callback(|e: SubmitEvent| {
-        e.prevent_default();
-        entered(None).unwrap_or(Event::InDrill(None))
+    let entered = |line| Event::Page(Msg::Typing(TypingMsg::Entered(line)));
+    let onsubmit = s.link.callback(move |event: SubmitEvent| {
+        event.prevent_default();
+        entered(line_input::take())
     });
-    let onkeydown = s.link.callback(|key: KeyboardEvent| {
-        let meant = drills::of_key(&key).inspect(|_| key.prevent_default());
-        let event = meant.and_then(|meant| match meant {
-            "interrupt" => entered(Some("^C")),
-            way => Some(Event::Recalls { is_earlier: way == "earlier" }),
-        });
-        event.unwrap_or(Event::InDrill(None))
+    let onkeydown = s.link.batch_callback(move |event: KeyboardEvent| {
+        line_input::intercept_key(&event).map(|key| match key {
+            TerminalKey::Recall(direction) => Event::RecallLine(direction),
+            TerminalKey::Interrupt => {
+                line_input::take();
+                entered("^C".into())
+            }
+        })
     });
     let typing = &lesson.typing;
     let invites = match &typing.failure {
-        Some(error) => t!(s.words, "terminal-failed", error = error.as_str()),
+        Some(error) => t!(s.words, "terminal-failed", error = error.to_string()),
         None => t!(s.words, "terminal-type"),
     };
     let prompt = if typing.is_busy() { "…" } else { typing.prompt(player).unwrap_or("$") };
     html! {
         <form class="console-entry typing" data-testid="terminal-entry" aria-busy={typing.is_busy().to_string()} {onkeydown} {onsubmit}>
-            <label for={LINE}>{ prompt }</label>
-            <input id={LINE} data-testid="terminal-line" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" aria-label={invites.clone()} placeholder={invites} />
+            <label for={INPUT_ID}>{ prompt }</label>
+            <input id={INPUT_ID} data-testid="terminal-line" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" aria-label={invites.clone()} placeholder={invites} />
         </form>
     }
 }

@@ -1,6 +1,6 @@
 //! How does a compiled page become the folder that a web server hands out?
 //!
-//! `slotscope-bundler [--dev] <page.wasm> <annex.wasm> <drills.wasm> <folder>`, in the repository: bind, copy,
+//! `slotscope-bundler [--dev] <page.wasm> <folder>`, in the repository: bind, copy,
 //! parse the lessons, pack. It is a program of its own because only who changes the page needs it: its libraries take
 //! longer to compile than the program that serves the page.
 
@@ -31,7 +31,7 @@ enum Flavour {
 }
 
 /// What of `web/` goes into the folder of the build as it is.
-const STATIC: [&str; 3] = ["manifest.json", "style", "images"];
+const STATIC: [&str; 4] = ["job-worker.js", "manifest.json", "style", "images"];
 
 fn main() -> ExitCode {
     match run() {
@@ -53,25 +53,19 @@ fn run() -> Result<()> {
             other => return Err(other.unexpected().into()),
         }
     }
-    let [page, annex, drills, folder] = paths.as_slice() else {
-        bail!("usage: slotscope-bundler [--dev] <page.wasm> <annex.wasm> <drills.wasm> <folder>");
+    let [page, folder] = paths.as_slice() else {
+        bail!("usage: slotscope-bundler [--dev] <page.wasm> <folder>");
     };
-    bundle(flavour, page, annex, drills, folder)
+    bundle(flavour, page, folder)
 }
 
 /// Makes `folder`, which must not exist.
-fn bundle(flavour: Flavour, page: &Path, annex: &Path, drills: &Path, folder: &Path) -> Result<()> {
+fn bundle(flavour: Flavour, page: &Path, folder: &Path) -> Result<()> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let (web, written) = (root.join("web"), root.join("tutorial/lessons"));
     let files = folder.join("files");
     fs::create_dir_all(&files).with_context(|| format!("cannot make {}", files.display()))?;
     bindgen::bind(page, &files, flavour)?;
-    bindgen::bind(annex, &files.join(pack::ANNEX), flavour)?;
-    copy(&web.join("annex/worker.js"), &files.join(pack::ANNEX).join("worker.js"))?;
-    bindgen::bind(drills, &files.join(pack::DRILLS), flavour)?;
-    for name in ["worker.js", "style.css"] {
-        copy(&web.join("drills").join(name), &files.join(pack::DRILLS).join(name))?;
-    }
     for name in STATIC {
         copy(&web.join(name), &files.join(name))?;
     }

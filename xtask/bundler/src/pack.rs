@@ -14,13 +14,9 @@ use brotli::enc::BrotliEncoderParams;
 
 /// The folder with what depends on the version, a file for each language.
 pub const FACTS: &str = "facts";
-/// The folder of the page's second module, which is fetched once somebody has a job for it.
-pub const ANNEX: &str = "annex";
-/// The folder of the drills: their module, with all their texts, and their styles.
-pub const DRILLS: &str = "drills";
 /// Fetched when the picture stands: what keeps the page for the next visit, and its signs on a home screen.
 /// The classroom has pages of its own.
-const LATER: [&str; 3] = ["worker.js", "images", "class"];
+const LATER: [&str; 5] = ["worker.js", "job-worker.js", "drills.css", "images", "class"];
 /// The build fails if the first load is larger, in bytes of brotli.
 const FIRST_LOAD_MAX: u64 = 2_000_000;
 
@@ -31,7 +27,7 @@ pub fn pack(dist: &Path) -> Result<()> {
     files.sort();
     println!("{:>10} {:>10} {:>10}", "raw", "gzip", "brotli");
     let (mut total, mut first_load, mut lesson, mut language) = ([0_u64; 3], 0, 0, 0);
-    let (mut annex, mut drills, mut facts) = (0, 0, 0);
+    let mut facts = 0;
     for path in &files {
         let bytes = fs::read(path).with_context(|| format!("cannot read {}", path.display()))?;
         let gzip = write(path, "gz", &gzip(&bytes)?)?;
@@ -43,11 +39,7 @@ pub fn pack(dist: &Path) -> Result<()> {
             *sum += size;
         }
         let is_in = |folder: &str| name.iter().any(|part| part == folder);
-        if is_in(ANNEX) {
-            annex += brotli;
-        } else if is_in(DRILLS) {
-            drills += brotli;
-        } else if is_in("lessons") {
+        if is_in("lessons") {
             lesson = lesson.max(brotli);
         } else if is_in("words") {
             language = language.max(brotli);
@@ -60,8 +52,6 @@ pub fn pack(dist: &Path) -> Result<()> {
     println!("{:>10} {:>10} {:>10}  in all", total[0], total[1], total[2]);
     first_load += lesson + language + facts;
     println!("{first_load:>32}  first load");
-    println!("{annex:>32}  annex");
-    println!("{drills:>32}  drills");
     ensure!(
         first_load <= FIRST_LOAD_MAX,
         "the first load is {first_load} bytes, over {FIRST_LOAD_MAX}"

@@ -31,7 +31,7 @@ const LINES_MAX: usize = 400;
 const TEXT_MAX: usize = 4 << 20;
 
 /// Who reads the next line.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Prompt {
     /// The shell.
     #[default]

@@ -1,27 +1,37 @@
-//! The page's end of a drill: wishes wait for the worker, one at a time, and its replies become the screen.
+//! The page's side of a drill: it queues commands for the worker, and holds the screen that comes back.
 //!
-//! The run is in the address, and all else is the worker's (`web/drills`). Only the stage is the page's own, and
-//! so are the wishes that move its clock or fill the clipboard: they do not wait for a price.
+//! The run itself is in the URL. The stage replays it in the page, so playback never waits for the worker.
 
-use std::{cell::RefCell, rc::Rc};
+mod outage_form;
 
-use slotscope_annex::drills::{DrillAddress, MORE, Reply, Request, Scene};
-use slotscope_core::{
-    sim::{Plan, TimedAction},
-    time::Instant,
-};
-use slotscope_tutorial::{Highlight, Layer};
+pub use outage_form::{OutageForm, OutageMsg};
+
+use std::{collections::VecDeque, ops::Range};
+
+use slotscope_core::time::Instant;
+use slotscope_tutorial::{Highlight, Layer, drill::Scene};
 
 use super::{Cmd, LessonState, Notice, Page, Route, Speed};
-use crate::{i18n::Lang, scene::Staging, source::sim::Sim};
+use crate::{
+    i18n::Lang,
+    scene::Staging,
+    source::sim::Sim,
+    worker::{
+        WorkerError,
+        drill::{
+            Action, Command, DrillAddress, DrillUpdate, Environment, PlayDrill, report::RunReport,
+            screen::Screen,
+        },
+    },
+};
 
-/// Under this key the browser keeps what was achieved.
+/// The storage key of the reader's results.
 pub const DRILLS_KEY: &str = "drills";
-/// A stretch that is longer than this is played faster.
-const SHORT_MS: u64 = 30_000;
-/// On its way to a moment the stage looks at the clock of the frame after so much of its own time.
-const STRIDE_MS: u64 = 500;
-/// The application has its strips below the stage, and heartbeats would hide what happened.
+/// A longer replay runs at a higher speed.
+const SHORT_REPLAY_MS: u64 = 30_000;
+/// While seeking, the frame budget is checked after this much simulated time.
+const SEEK_STEP_MS: u64 = 500;
+/// The application has its own chart below the stage, and heartbeats would hide what happened.
 const LAYERS: [Layer; 7] = [
     Layer::Nodes,
     Layer::Ruler,
@@ -32,231 +42,244 @@ const LAYERS: [Layer; 7] = [
     Layer::Ballot,
 ];
 
-/// Something about a drill.
+/// A message from a drill screen or from the worker.
 #[derive(Clone, Debug)]
 pub enum DrillMsg {
-    /// The reader wants something: a word, and what belongs to it.
-    Wished(String),
-    /// The worker has answered, or failed.
-    Replied(Result<Vec<u8>, String>),
+    /// Send a command to the run.
+    Command(Command),
+    /// Load the screen again after the worker has failed.
+    Retry,
+    /// Move the stage to this time, and pause.
+    Seek(Instant),
+    /// Play this part of the run on the stage.
+    Replay(Range<Instant>),
+    /// Pause the stage, or play it.
+    TogglePlay {
+        /// The end of the run.
+        end: Instant,
+    },
+    /// Copy the link to the run.
+    CopyLink,
+    /// Copy the post-mortem of the debrief.
+    CopyPostMortem,
+    /// The worker has answered or failed.
+    Response(Box<Result<DrillUpdate, WorkerError>>),
 }
 
-/// What the page holds of the drills.
+/// The state of the drill screens.
 #[derive(Debug, Default)]
 pub struct Drills {
-    /// The last reply; none before the first.
-    pub shown: Option<Reply>,
-    /// The browser's words for why the worker has failed; nothing is asked of a new one until somebody wishes.
-    pub failure: Option<String>,
-    /// Shared with the handlers of the terminal's keys, which cannot wait for a message.
-    pub typed: Rc<RefCell<Typed>>,
-    waiting: Vec<String>,
-    asked: Asked,
-    /// The language of the last request.
+    /// `None` until the worker's first response.
+    pub screen: Option<Screen>,
+    /// Why the worker failed. No job is sent until the reader acts again.
+    pub failure: Option<WorkerError>,
+    /// Each job needs the address that the one before it returns, so they are sent one at a time.
+    queue: VecDeque<Action>,
+    in_flight: Option<InFlight>,
+    /// The language of the last job.
     lang: Option<Lang>,
-    /// What is on the stage, without its world.
-    scene: Scene,
-    /// The reader has moved the stage's clock.
-    is_moved: bool,
-    bound_for: Option<Instant>,
+    staged: Option<StagedRun>,
+    /// Whether the reader has moved the clock of the stage.
+    has_seeked: bool,
+    seek_target: Option<Instant>,
 }
 
-/// The lines that were typed, for the arrow keys.
-#[derive(Debug, Default)]
-pub struct Typed {
-    lines: Vec<String>,
-    /// So many steps back in them the terminal's line is.
-    pub back: usize,
+/// The kind of job that the worker is running.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum InFlight {
+    /// The reader is waiting for it.
+    Foreground,
+    /// It computes more of the debrief.
+    Background,
+    /// The reader has left its address.
+    Stale,
 }
 
-impl Typed {
-    /// The line before or after the one that was recalled last; behind the newest there is an empty one.
-    pub fn recall(&mut self, is_earlier: bool) -> String {
-        let back = if is_earlier { self.back + 1 } else { self.back.saturating_sub(1) };
-        self.back = back.min(self.lines.len());
-        self.lines.get(self.lines.len() - self.back).cloned().unwrap_or_default()
-    }
-}
-
-/// What the worker is doing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-enum Asked {
-    #[default]
-    Nothing,
-    Wish,
-    Price,
-    /// Something for an address that has been left.
-    Outdated,
+/// The run on the stage, and the moment and servers that the worker has pointed out.
+#[derive(Debug, PartialEq, Eq)]
+struct StagedRun {
+    address: DrillAddress,
+    at: Instant,
+    highlighted_ports: Vec<u16>,
 }
 
 impl Drills {
-    /// Whether something that the reader wants has no answer yet.
+    /// Whether the reader is waiting for the worker.
     #[must_use]
     pub fn is_busy(&self) -> bool {
-        self.asked == Asked::Wish || !self.waiting.is_empty()
+        self.in_flight == Some(InFlight::Foreground) || !self.queue.is_empty()
     }
 
-    /// The moment to which the stage is on its way.
+    /// The time that the stage is seeking to.
     #[must_use]
-    pub const fn bound_for(&self) -> Option<Instant> {
-        self.bound_for
+    pub const fn seek_target(&self) -> Option<Instant> {
+        self.seek_target
+    }
+
+    /// The run on the screen.
+    #[must_use]
+    pub fn report(&self) -> Option<&RunReport> {
+        match self.screen.as_ref()? {
+            Screen::Incident(incident) => Some(&incident.report),
+            Screen::Debrief(debrief) => Some(&debrief.report),
+            Screen::List(_) | Screen::OutageForm => None,
+        }
+    }
+
+    /// Takes the job that is due, if there is one. Its result must come back as [`DrillMsg::Response`].
+    pub fn next_job(
+        &mut self,
+        route: &Route,
+        lang: Lang,
+        environment: impl FnOnce() -> Environment,
+    ) -> Option<PlayDrill> {
+        let Route::Drills { id, run } = route else { return None };
+        if self.in_flight.is_some() || self.failure.is_some() {
+            return None;
+        }
+        let (in_flight, action) = match (self.queue.pop_front(), &self.screen) {
+            (Some(action), _) => (InFlight::Foreground, action),
+            _ if self.lang != Some(lang) => (InFlight::Foreground, Action::Refresh),
+            (_, Some(Screen::Debrief(debrief))) if !debrief.is_complete => {
+                (InFlight::Background, Action::ContinueDebrief)
+            }
+            _ => return None,
+        };
+        (self.in_flight, self.lang) = (Some(in_flight), Some(lang));
+        let address = DrillAddress { id: id.clone(), run: run.clone() };
+        Some(PlayDrill { address, action, lang, environment: environment() })
     }
 
     pub(super) fn staging(&self) -> Staging {
-        let ringed = self.scene.ringed.iter().filter(|_| !self.is_moved);
+        let staged = self.staged.iter().filter(|_| !self.has_seeked);
+        let ports = staged.flat_map(|staged| &staged.highlighted_ports);
         Staging {
             layers: Some(LAYERS.into()),
-            points: ringed.map(|port| Highlight::Node(*port)).collect(),
+            points: ports.copied().map(Highlight::Node).collect(),
             ringed: true,
             since: Instant::NEVER,
             ..Staging::default()
         }
     }
 
-    /// The address has changed.
-    pub(super) fn went(&mut self, route: &Route) {
-        if !matches!(route, Route::Drills { .. }) {
-            *self = Self::default();
-            return;
-        }
-        if self.asked != Asked::Nothing {
-            self.asked = Asked::Outdated;
-        }
-        (self.waiting, self.failure) = (vec![String::new()], None);
-    }
-}
-
-impl Page {
-    /// What the worker is to be asked now, if anything. The browser's part of it is still to be filled in.
-    pub fn drill_request(&mut self) -> Option<Request> {
-        let (drills, lang) = (&mut self.drills, self.settings.lang);
-        let Route::Drills { id, run } = &self.route else { return None };
-        if drills.asked != Asked::Nothing || drills.failure.is_some() {
-            return None;
-        }
-        let (asked, wish) = if !drills.waiting.is_empty() {
-            (Asked::Wish, drills.waiting.remove(0))
-        } else if drills.lang != Some(lang) {
-            (Asked::Wish, String::new())
+    pub(super) fn on_navigate(&mut self, route: &Route) {
+        if matches!(route, Route::Drills { .. }) {
+            self.in_flight = self.in_flight.map(|_| InFlight::Stale);
+            self.queue.clear();
+            self.enqueue(Action::Refresh);
         } else {
-            drills.shown.as_ref().filter(|shown| shown.has_more)?;
-            (Asked::Price, MORE.into())
-        };
-        (drills.asked, drills.lang) = (asked, Some(lang));
-        let (place, staged) =
-            (DrillAddress { id: id.clone(), run: run.clone() }, drills.scene.name.clone());
-        Some(Request { place, wish, lang: lang.id().into(), staged, ..Request::default() })
-    }
-
-    pub(super) fn in_drill(&mut self, msg: DrillMsg) -> Vec<Cmd> {
-        match msg {
-            _ if !matches!(self.route, Route::Drills { .. }) => Vec::new(),
-            DrillMsg::Wished(wish) => self.wish_in_drill(wish),
-            DrillMsg::Replied(bytes) => {
-                let asked = core::mem::take(&mut self.drills.asked);
-                match bytes
-                    .and_then(|bytes| postcard::from_bytes(&bytes).map_err(|e| e.to_string()))
-                {
-                    Ok(reply) => self.take_reply(reply, asked),
-                    Err(words) => {
-                        (self.drills.failure, self.drills.waiting) = (Some(words), Vec::new());
-                        Vec::new()
-                    }
-                }
-            }
+            *self = Self::default();
         }
     }
 
-    fn wish_in_drill(&mut self, wish: String) -> Vec<Cmd> {
-        let (word, rest) = wish.split_once(' ').unwrap_or((&wish, ""));
-        let (first, last) = rest.split_once(' ').unwrap_or((rest, rest));
-        let now = self.drills.bound_for.unwrap_or(self.run.sim.now());
-        let [from, until] =
-            [first, last].map(|ms| Instant::from_millis(ms.parse::<u32>().unwrap_or(0).into()));
-        match word {
-            "link" => {
-                self.notice = Some(Notice::Copied { carried: 0, left_out: 0 });
-                return vec![Cmd::CopyLink(self.route.fragment()), Cmd::CloseNotice];
-            }
-            "copy" => {
-                self.notice = Some(Notice::TextCopied);
-                return vec![Cmd::Copy(rest.into()), Cmd::CloseNotice];
-            }
-            "seek" | "see" => self.play_stretch(from, until),
-            "play" if self.play.playing => self.play_stretch(now, now),
-            "play" if now < until => self.play_stretch(now, until),
-            "play" => self.play_stretch(Instant::ZERO, until),
-            _ => {
-                self.drills.failure = None;
-                self.drills.waiting.push(wish);
-            }
-        }
-        Vec::new()
-    }
-
-    fn play_stretch(&mut self, from: Instant, until: Instant) {
-        (self.drills.is_moved, self.drills.bound_for) = (true, Some(from));
-        self.dress_stage();
-        let speed = if until.ms_since(from) > SHORT_MS { "5" } else { "2" };
-        self.play.speed = Speed::of_id(speed).unwrap_or_default();
-        (self.play.playing, self.play.until) = (from < until, Some(until));
-    }
-
-    /// Brings the stage nearer to `at`, within one frame: ten minutes at once would hold up the page. True when it
-    /// is there.
-    pub(super) fn stride_to(&mut self, at: Instant, mut has_time: impl FnMut() -> bool) -> bool {
-        let sim = &mut self.run.sim;
-        loop {
-            sim.seek(at.min(sim.now().plus_ms(STRIDE_MS)));
-            if sim.now() >= at {
-                break;
+    /// Seeks for at most one frame, because ten simulated minutes at once would freeze the page. Returns true when
+    /// the target is reached.
+    pub(super) fn continue_seek(
+        &mut self,
+        sim: &mut Sim,
+        mut has_time: impl FnMut() -> bool,
+    ) -> bool {
+        while let Some(target) = self.seek_target {
+            sim.seek(target.min(sim.now().plus_ms(SEEK_STEP_MS)));
+            if sim.now() >= target {
+                self.seek_target = None;
             } else if !has_time() {
                 return false;
             }
         }
-        self.drills.bound_for = None;
-        self.jumped();
         true
     }
 
-    fn take_reply(&mut self, mut reply: Reply, asked: Asked) -> Vec<Cmd> {
-        let mut cmds =
-            Vec::from_iter(reply.keep.take().map(|text| Cmd::Remember(DRILLS_KEY.into(), text)));
-        if asked == Asked::Outdated {
-            return cmds;
+    fn enqueue(&mut self, action: Action) {
+        self.failure = None;
+        self.queue.push_back(action);
+    }
+
+    fn fail(&mut self, error: WorkerError) {
+        (self.failure, self.in_flight) = (Some(error), None);
+        self.queue.clear();
+    }
+}
+
+impl Page {
+    pub(super) fn in_drill(&mut self, msg: DrillMsg) -> Vec<Cmd> {
+        if !matches!(self.route, Route::Drills { .. }) {
+            return Vec::new();
         }
-        let DrillAddress { id, run } = reply.place.clone();
-        let route = Route::Drills { id, run };
+        let now = self.drills.seek_target.unwrap_or(self.run.sim.now());
+        match msg {
+            DrillMsg::Command(command) => self.drills.enqueue(Action::Command(command)),
+            DrillMsg::Retry => self.drills.enqueue(Action::Refresh),
+            DrillMsg::Seek(at) => self.replay_drill(at..at),
+            DrillMsg::Replay(range) => self.replay_drill(range),
+            DrillMsg::TogglePlay { .. } if self.play.playing => self.replay_drill(now..now),
+            DrillMsg::TogglePlay { end } if now < end => self.replay_drill(now..end),
+            DrillMsg::TogglePlay { end } => self.replay_drill(Instant::ZERO..end),
+            DrillMsg::CopyLink => {
+                self.notice = Some(Notice::Copied { carried: 0, left_out: 0 });
+                return vec![Cmd::CopyLink(self.route.fragment()), Cmd::CloseNotice];
+            }
+            DrillMsg::CopyPostMortem => {
+                if let Some(Screen::Debrief(debrief)) = &self.drills.screen {
+                    self.notice = Some(Notice::TextCopied);
+                    return vec![Cmd::Copy(debrief.post_mortem.clone()), Cmd::CloseNotice];
+                }
+            }
+            DrillMsg::Response(response) => match *response {
+                Ok(update) => return self.apply_drill_update(update),
+                Err(error) => self.drills.fail(error),
+            },
+        }
+        Vec::new()
+    }
+
+    fn replay_drill(&mut self, Range { start, end }: Range<Instant>) {
+        (self.drills.has_seeked, self.drills.seek_target) = (true, Some(start));
+        self.dress_stage();
+        let speed = if end.ms_since(start) > SHORT_REPLAY_MS { "5" } else { "2" };
+        self.play.speed = Speed::of_id(speed).unwrap_or_default();
+        (self.play.playing, self.play.until) = (start < end, Some(end));
+    }
+
+    fn apply_drill_update(&mut self, update: DrillUpdate) -> Vec<Cmd> {
+        let DrillUpdate { address, screen, focus, scene, progress } = update;
+        let mut cmds = Vec::from_iter(progress.map(|text| Cmd::Remember(DRILLS_KEY.into(), text)));
+        match self.drills.in_flight.take() {
+            Some(InFlight::Foreground) => cmds.push(Cmd::ShowDrill(focus)),
+            Some(InFlight::Background) => {}
+            Some(InFlight::Stale) | None => return cmds,
+        }
+        let route = Route::Drills { id: address.id.clone(), run: address.run.clone() };
         if route != self.route {
             cmds.push(Cmd::Readdress(route.fragment()));
             self.route = route;
         }
-        match reply.scene.take() {
-            Some(scene) => self.stage_scene(scene),
+        match scene {
+            Some(scene) => self.stage_drill(address, scene),
             None => self.play.playing = false,
         }
-        cmds.extend((asked == Asked::Wish).then(|| Cmd::ShowDrill(reply.focus.take())));
-        self.drills.typed.borrow_mut().lines = core::mem::take(&mut reply.typed);
-        self.drills.shown = Some(reply);
+        self.drills.screen = Some(screen);
         cmds
     }
 
-    fn stage_scene(&mut self, mut scene: Scene) {
-        let (at, world) = (Instant::from_micros(scene.at_us), core::mem::take(&mut scene.world));
-        if let Ok((plan, journal)) = postcard::from_bytes::<(Plan, Vec<TimedAction>)>(&world) {
-            match Sim::open(plan, &journal, Instant::ZERO) {
+    fn stage_drill(&mut self, address: DrillAddress, scene: Scene) {
+        let staged = StagedRun { address, at: scene.at, highlighted_ports: scene.ringed };
+        let previous = self.drills.staged.as_ref();
+        if previous.is_none_or(|previous| previous.address != staged.address) {
+            match Sim::open(scene.plan, &scene.journal, Instant::ZERO) {
                 Ok(sim) => {
                     self.change(sim);
                     self.run.is_from_drill = true;
                 }
-                Err(words) => self.notice = Some(Notice::Core(words)),
+                Err(error) => self.notice = Some(Notice::error(error)),
             }
-            (self.lesson, self.drills.is_moved) = (LessonState::default(), false);
-        } else if self.drills.is_moved || scene == self.drills.scene {
-            // A price may point at another moment, but the clock is the reader's by now.
+            (self.lesson, self.drills.has_seeked) = (LessonState::default(), false);
+        } else if self.drills.has_seeked || previous == Some(&staged) {
+            // A new price may point out another moment, but must not override the reader's choice.
             return;
         }
-        (self.drills.scene, self.drills.bound_for, self.play.playing) = (scene, Some(at), false);
+        (self.drills.seek_target, self.drills.staged) = (Some(staged.at), Some(staged));
+        self.play.playing = false;
         self.dress_stage();
     }
 }

@@ -1,91 +1,117 @@
-//! The page and the worker of the drills together, without a browser.
+//! Drills through the model and the worker together, without a browser.
 
-use slotscope_annex::drills::{Node, Request};
-use slotscope_drills::{Runs, WorkerState, report};
-use slotscope_tutorial::drill::{Opened, Recording, Step};
+use slotscope_tutorial::drill::{Folder, Messages, Opened, Recording, Step, Verdict};
 
+use super::*;
 use crate::{
-    i18n::Lang,
-    model::{Cmd, DrillMsg, FrameEvent, FrameRequest, Msg, Notice, Page, Route, Settings},
+    model::{FrameEvent, FrameRequest, HistoryCursor, Msg, Recall, Settings},
+    worker::{
+        WorkerState,
+        drill::{
+            report::{ListDrills, PreviewLine, ReportRun},
+            screen::{Debrief, DrillList, Incident},
+        },
+    },
 };
 
 const FORCE: &str = "redis-cli -p 7005 CLUSTER FAILOVER FORCE";
 const NODES: &str = include_str!("../../../../core/tests/cluster-nodes/redis-7.0-failed.txt");
 
-/// A page with its worker, and what its browser keeps.
-struct Tab {
+/// A page with its worker and its stored progress.
+struct BrowserTab {
     page: Page,
-    desk: WorkerState,
-    kept: String,
+    worker: WorkerState,
+    stored: String,
 }
 
-impl Tab {
-    fn at(fragment: &str) -> Self {
+impl BrowserTab {
+    fn open(fragment: &str) -> Self {
         let page = Page::new(Settings::default(), 42).unwrap();
-        let mut tab = Self { page, desk: WorkerState::default(), kept: String::new() };
-        tab.say(Msg::Went(fragment.into()));
+        let mut tab = Self { page, worker: WorkerState::default(), stored: String::new() };
+        tab.navigate(fragment.into());
         tab
     }
 
-    fn answer(&mut self, request: Request) {
-        let request = Request { kept: self.kept.clone(), months: 2026 * 12, ..request };
-        let reply = postcard::to_allocvec(&self.desk.serve(&request)).unwrap();
-        for cmd in self.page.update(Msg::Drill(DrillMsg::Replied(Ok(reply)))) {
+    fn next_job(&mut self) -> Option<PlayDrill> {
+        let environment = || Environment {
+            progress: self.stored.clone(),
+            base_url: String::new(),
+            year_month: (2026, 1),
+        };
+        self.page.drills.next_job(&self.page.route, self.page.settings.lang, environment)
+    }
+
+    fn respond(&mut self, job: PlayDrill) {
+        let update = self.worker.run(job).unwrap();
+        for cmd in self.page.update(Msg::Drill(DrillMsg::Response(Box::new(Ok(update))))) {
             if let Cmd::Remember(_, text) = cmd {
-                self.kept = text;
+                self.stored = text;
             }
         }
     }
 
-    /// Says something, and lets the worker answer all that follows, but for prices.
-    fn say(&mut self, msg: Msg) {
+    /// Sends a message, and runs the jobs that the reader would wait for.
+    fn send(&mut self, msg: Msg) {
         self.page.update(msg);
-        self.page.drill_request().into_iter().for_each(|request| self.answer(request));
+        self.next_job().into_iter().for_each(|job| self.respond(job));
         while self.page.drills.is_busy() {
-            let request = self.page.drill_request().unwrap();
-            self.answer(request);
+            let job = self.next_job().unwrap();
+            self.respond(job);
         }
-        self.settle();
+        self.finish_seek();
     }
 
-    /// Frames without any time to spare, until the stage is where it belongs.
-    fn settle(&mut self) {
-        while self.page.drills.bound_for().is_some() {
+    /// Runs frames that have no time budget until the stage has caught up.
+    fn finish_seek(&mut self) {
+        while self.page.drills.seek_target().is_some() {
             self.page.frame(0.0, 0.0, 0.0, || false);
         }
     }
 
-    fn wish(&mut self, wish: &str) {
-        self.say(Msg::Drill(DrillMsg::Wished(wish.into())));
+    fn navigate(&mut self, fragment: String) {
+        self.send(Msg::Went(fragment));
     }
 
-    fn price_all(&mut self) {
-        while let Some(request) = self.page.drill_request() {
-            self.answer(request);
+    fn command(&mut self, command: Command) {
+        self.send(Msg::Drill(DrillMsg::Command(command)));
+    }
+
+    fn enter(&mut self, line: &str) {
+        self.command(Command::Line(line.into()));
+    }
+
+    /// Enters a line from a class page, without running the worker.
+    fn queue_line(&mut self, line: &str) {
+        self.page.update(Msg::Wished(FrameRequest::Line(line.into())));
+    }
+
+    fn finish_after(&mut self, lines: &[&str]) {
+        lines.iter().for_each(|line| self.enter(line));
+        self.command(Command::Finish);
+    }
+
+    fn complete_debrief(&mut self) {
+        while let Some(job) = self.next_job() {
+            self.respond(job);
         }
-        self.settle();
+        self.finish_seek();
     }
 
-    fn all(&self, test_id: &str) -> Vec<&Node> {
-        let mut all = vec![&self.page.drills.shown.as_ref().unwrap().screen];
-        for at in 0.. {
-            let Some(node) = all.get(at) else { break };
-            all.extend(&node.children);
-        }
-        all.retain(|node| node.attribute("data-testid") == Some(test_id));
-        all
+    fn list(&self) -> &DrillList {
+        let Some(Screen::List(list)) = &self.page.drills.screen else { panic!("no list") };
+        list
     }
 
-    fn text(&self, test_id: &str) -> String {
-        self.all(test_id).into_iter().map(text).collect()
+    fn incident(&self) -> &Incident {
+        let Some(Screen::Incident(incident)) = &self.page.drills.screen else {
+            panic!("no incident")
+        };
+        incident
     }
 
-    fn attribute(&self, test_id: &str, name: &str) -> String {
-        self.all(test_id)[0].attribute(name).unwrap().into()
-    }
-
-    fn follow(&mut self, test_id: &str) {
-        self.say(Msg::Went(self.attribute(test_id, "href")));
+    fn debrief(&self) -> &Debrief {
+        let Some(Screen::Debrief(debrief)) = &self.page.drills.screen else { panic!("no debrief") };
+        debrief
     }
 
     fn recording(&self) -> Recording {
@@ -95,173 +121,183 @@ impl Tab {
     }
 }
 
-fn text(node: &Node) -> String {
-    node.text.clone() + &node.children.iter().map(text).collect::<String>()
-}
-
 fn line(text: &str) -> Step {
     Step::Line(text.into())
 }
 
-#[test]
-fn a_trap_gets_its_price_and_another_try_begins_before_it() {
-    let mut tab = Tab::at("#/drills/08");
-    assert!(!tab.page.route.fragment().contains("too-old"));
-    for wish in ["line app", &format!("line {FORCE}"), "line start 7002", "done"] {
-        tab.wish(wish);
-    }
-    assert_eq!(tab.attribute("drill", "data-left"), "2");
-    tab.price_all();
-    assert_eq!(tab.attribute("drill-price", "data-harm"), "true");
-    assert_eq!(tab.kept, "08 lost 1\n");
-
-    // The stage stands before the line, and plays the same run on from there.
-    let role =
-        |tab: &Tab| tab.page.run.scene.nodes.iter().find(|it| it.port == 7005).unwrap().master;
-    assert!(role(&tab).is_some());
-    tab.wish(&format!("seek {}", tab.page.now().as_millis() + 4000));
-    assert_eq!(role(&tab), None);
-
-    tab.follow("drill-again");
-    assert_eq!(tab.recording().steps, [line("app")]);
-    tab.wish("line start 7002");
-    tab.wish("done");
-    assert_eq!(tab.kept, "08 quiet 2\n");
-    tab.say(Msg::Went("#/drills".into()));
-    let played = tab.all("drill-cell").into_iter().filter(|it| text(it).contains("Quiet night"));
-    assert_eq!((played.count(), tab.all("drill-cell").len()), (1, 13));
+fn report_run(run: &str) -> ReportRun {
+    ReportRun { run: run.into(), lang: Lang::En }
 }
 
 #[test]
-fn lines_that_are_typed_ahead_wait_for_their_turn() {
-    let mut tab = Tab::at("#/drills/08");
-    tab.page.update(Msg::Wished(FrameRequest::Line("app".into())));
-    let first = tab.page.drill_request().unwrap();
-    tab.page.update(Msg::Wished(FrameRequest::Line("map".into())));
-    assert_eq!(tab.page.drill_request(), None);
-    tab.answer(first);
-    tab.wish("line clear");
+fn a_harmful_line_is_priced_and_a_retry_starts_before_it() {
+    let mut tab = BrowserTab::open("#/drills/08");
+    assert!(!tab.page.route.fragment().contains("too-old"));
+    tab.finish_after(&["app", FORCE, "start 7002"]);
+    assert_eq!(tab.debrief().prices_left, 2);
+    tab.complete_debrief();
+    assert!(tab.debrief().priced_lines[0].price.as_ref().unwrap().is_harm);
+    assert_eq!(tab.stored, "08 lost 1\n");
+
+    // The stage is paused just before the line, and continues the same run from there.
+    let master = |tab: &BrowserTab| {
+        tab.page.run.scene.nodes.iter().find(|node| node.port == 7005).unwrap().master
+    };
+    assert!(master(&tab).is_some());
+    tab.send(Msg::Drill(DrillMsg::Seek(tab.page.now().plus_ms(4000))));
+    assert_eq!(master(&tab), None);
+
+    tab.navigate(tab.debrief().links.retry.clone());
+    assert_eq!(tab.recording().steps, [line("app")]);
+    tab.finish_after(&["start 7002"]);
+    assert_eq!(tab.stored, "08 quiet 2\n");
+    tab.navigate("#/drills".into());
+    let verdicts: Vec<Verdict> = tab.list().drills.iter().filter_map(|drill| drill.best).collect();
+    assert_eq!((verdicts.len(), tab.list().drills.len()), (1, Folder::shelf().len()));
+    assert_eq!(verdicts[0].say(Messages(Lang::En)), "Quiet night");
+}
+
+#[test]
+fn lines_typed_ahead_are_queued_and_clear_keeps_the_history() {
+    let mut tab = BrowserTab::open("#/drills/08");
+    tab.queue_line("app");
+    let first = tab.next_job().unwrap();
+    tab.queue_line("map");
+    assert_eq!(tab.next_job(), None);
+    tab.respond(first);
+    tab.enter("clear");
     assert_eq!(tab.recording().steps, [line("app"), line("map")]);
-    assert!(tab.all("drill-entry").is_empty());
-    let recalled = [true, true, true, false, false]
-        .map(|back| tab.page.drills.typed.borrow_mut().recall(back));
+    assert!(tab.incident().visible_entries().is_empty());
+    let mut cursor = HistoryCursor::default();
+    let recalled =
+        [Recall::Earlier, Recall::Earlier, Recall::Earlier, Recall::Later, Recall::Later]
+            .map(|direction| cursor.recall(&tab.incident().history(), direction));
     assert_eq!(recalled, ["map", "app", "app", "map", ""]);
 }
 
 #[test]
-fn a_page_follows_the_place_of_another_in_its_own_language_and_keeps_nothing() {
-    let (mut front, mut student) = (Tab::at("#/drills/08"), Tab::at("#/drills/08"));
-    student.say(Msg::LangChosen(Lang::Zh));
-    for wish in ["line redis-cli -p 7005 DBSIZE", "hint", "done"] {
-        front.wish(wish);
-        student.say(Msg::Went(front.page.place().unwrap()));
-        assert_eq!(student.text("drill-said"), front.text("drill-said"));
-        assert_eq!(student.recording(), front.recording());
+fn a_student_follows_the_teacher_in_another_language_and_stores_nothing() {
+    let [mut teacher, mut student] = ["#/drills/08"; 2].map(BrowserTab::open);
+    student.send(Msg::LangChosen(Lang::Zh));
+    let last_line = |tab: &BrowserTab| tab.page.drills.report().unwrap().last_line.clone().unwrap();
+    for command in
+        [Command::Line("redis-cli -p 7005 DBSIZE".into()), Command::Hint, Command::Finish]
+    {
+        teacher.command(command);
+        student.navigate(teacher.page.place().unwrap());
+        assert_eq!(last_line(&student), last_line(&teacher));
+        assert_eq!(student.recording(), teacher.recording());
     }
-    assert_eq!(
-        (student.text("drill-verdict").as_str(), student.kept.as_str()),
-        ("告警还会再来", "")
-    );
+    assert_eq!(student.debrief().outcome.headline, "告警还会再来");
+    assert_eq!(student.stored, "");
 }
 
 #[test]
-fn the_answer_to_an_address_that_was_left_is_not_shown() {
-    let mut tab = Tab::at("#/drills/08");
-    tab.page.update(Msg::Wished(FrameRequest::Line("app".into())));
-    let late = tab.page.drill_request().unwrap();
+fn a_response_after_navigating_away_is_stored_but_not_shown() {
+    let mut tab = BrowserTab::open("#/drills/08");
+    tab.queue_line("app");
+    let late = tab.next_job().unwrap();
     tab.page.update(Msg::Went("#/drills".into()));
-    tab.answer(late);
+    tab.respond(late);
     assert_eq!(tab.page.route.fragment(), "#/drills");
-    tab.wish("");
-    tab.follow("drill-go-on");
+    tab.send(Msg::Drill(DrillMsg::Retry));
+    tab.navigate(tab.list().unfinished.clone().unwrap().fragment);
     assert_eq!(tab.recording().steps, [line("app")]);
 }
 
 #[test]
-fn the_stage_costs_once_and_tells_nothing_of_what_comes() {
-    let mut tab = Tab::at("#/drills/08");
-    for wish in ["stage", "back", "stage", "interrupt"] {
-        tab.wish(wish);
+fn the_stage_costs_time_once_and_does_not_reveal_the_future() {
+    let mut tab = BrowserTab::open("#/drills/08");
+    for command in
+        [Command::ShowStage, Command::ShowTerminal, Command::ShowStage, Command::Interrupt]
+    {
+        tab.command(command);
     }
     assert_eq!(tab.recording().steps, [Step::Stage]);
-    assert_eq!(slotscope_tutorial::drill::clock(tab.page.now()), tab.text("drill-clock"));
+    assert_eq!(tab.page.now().as_millis(), tab.incident().report.now_ms);
     assert_eq!(tab.page.run.sim.end(), tab.page.now());
     assert!(tab.page.staging.points.is_empty());
 }
 
 #[test]
-fn what_cannot_be_done_is_said_and_one_can_go_on() {
-    let mut tab = Tab::at("#/drills/08");
-    tab.wish("line app");
-    tab.wish(&format!("line {}", "x".repeat(3000)));
-    assert!(tab.text("drill-notice").contains("longer than"));
-    let whole = tab.page.route.fragment();
-    let links = [
-        ("#/drills/77", "does not have the drill “77”", "shelf"),
-        ("#/drills/08?run=2AAAA", "later version", "shelf"),
-        ("#/drills/08?run=what", "cannot be read", "shelf"),
-        (&whole[..whole.len() - 3], "could be read: 0", "incident"),
-    ];
-    for (link, sentence, face) in links {
-        tab.say(Msg::Went(link.into()));
-        assert!(tab.text("drill-notice").contains(sentence), "{link}");
-        let screen = &tab.page.drills.shown.as_ref().unwrap().screen;
-        assert_eq!(screen.attribute("data-face"), Some(face));
+fn bad_lines_bad_links_and_crashes_are_reported_and_the_drill_continues() {
+    let mut tab = BrowserTab::open("#/drills/08");
+    let error = |tab: &BrowserTab| tab.incident().error.as_ref().unwrap().to_string();
+    tab.enter("app");
+    tab.enter(&"x".repeat(3000));
+    assert!(error(&tab).contains("longer than"));
+    let complete = tab.page.route.fragment();
+    for (link, expected) in [
+        ("#/drills/77", "does not have the drill “77”"),
+        ("#/drills/08?run=2AAAA", "later version"),
+        ("#/drills/08?run=what", "cannot be read"),
+    ] {
+        tab.navigate(link.into());
+        assert!(tab.list().error.as_ref().unwrap().to_string().contains(expected), "{link}");
     }
+    tab.navigate(complete[..complete.len() - 3].into());
+    assert!(error(&tab).contains("could be read: 0"));
 
-    tab.wish("line app");
-    tab.page.update(Msg::Wished(FrameRequest::Line("map".into())));
-    tab.page.drill_request().unwrap();
-    tab.page.update(Msg::Drill(DrillMsg::Replied(Err("out of memory".into()))));
-    assert_eq!((tab.page.drill_request(), tab.page.drills.is_busy()), (None, false));
-    tab.desk = WorkerState::default();
-    tab.wish("line jobs");
-    assert_eq!(
-        (tab.recording().steps, tab.page.drills.failure),
-        (vec![line("app"), line("jobs")], None)
-    );
+    tab.enter("app");
+    tab.queue_line("map");
+    tab.next_job().unwrap();
+    let crash = WorkerError::Crashed("out of memory".into());
+    tab.page.update(Msg::Drill(DrillMsg::Response(Box::new(Err(crash)))));
+    assert_eq!((tab.next_job(), tab.page.drills.is_busy()), (None, false));
+    tab.worker = WorkerState::default();
+    tab.enter("jobs");
+    assert_eq!(tab.recording().steps, [line("app"), line("jobs")]);
+    assert_eq!(tab.page.drills.failure, None);
 }
 
 #[test]
-fn an_outage_of_one_s_own_is_played_but_neither_kept_nor_told() {
-    let mut tab = Tab::at("#/drills/own");
-    tab.wish("paste good morning");
-    assert_eq!((tab.all("drill-notice").len(), tab.all("own-died").len()), (1, 0));
-    tab.wish(&format!("paste {NODES}"));
-    assert!(tab.all("own-begin").is_empty());
-    let mut wishes = tab.all("own-died").into_iter().filter_map(|it| it.attribute("data-wish"));
-    let wish = wishes.find(|wish| !wish.is_empty()).unwrap().to_owned();
-    tab.wish(&wish);
-    tab.follow("own-begin");
-    tab.wish("line app");
-    tab.wish("done");
-    assert_eq!((tab.attribute("drill", "data-face").as_str(), tab.kept.as_str()), ("debrief", ""));
+fn a_pasted_outage_is_played_but_neither_stored_nor_shared_with_a_class() {
+    let mut tab = BrowserTab::open("#/drills/own");
+    assert_eq!(tab.page.drills.screen, Some(Screen::OutageForm));
+    let mut form = OutageForm::default();
+    form.update(OutageMsg::Pasted("good morning".into()));
+    assert!(form.servers(Lang::En).is_err());
+    form.update(OutageMsg::Pasted(NODES.into()));
+    assert_eq!(form.start_fragment(), None);
+    let (servers, _) = form.servers(Lang::En).unwrap();
+    form.update(OutageMsg::ServerToggled(
+        servers.iter().find(|server| !server.is_down).unwrap().port,
+    ));
+    tab.navigate(form.start_fragment().unwrap());
+    tab.finish_after(&["app"]);
+    assert_eq!((tab.debrief().report.drill.as_str(), tab.stored.as_str()), ("own", ""));
     assert_eq!(tab.page.place().unwrap(), "#/drills");
     assert_eq!(tab.page.update(Msg::Wished(FrameRequest::Run)), [Cmd::Tell(FrameEvent::Private)]);
 }
 
 #[test]
-fn a_class_is_told_of_a_run_and_may_peek_without_changing_it() {
-    let (mut tab, mut runs) = (Tab::at("#/drills/08"), Runs::default());
+fn a_class_gets_reports_and_a_preview_does_not_change_the_run() {
+    let (mut tab, mut worker) = (BrowserTab::open("#/drills/08"), WorkerState::default());
+    for lang in Lang::ALL {
+        assert_eq!(worker.run(ListDrills { lang }).unwrap().len(), Folder::shelf().len());
+    }
     let before = tab.page.route.fragment();
-    let peeked = report::peek(&mut runs, &before, FORCE, "en").unwrap();
-    assert!(report::run(&mut runs, &before, "en").unwrap()["last"].is_null());
-    tab.wish(&format!("line {FORCE}"));
-    let told = report::run(&mut runs, &tab.page.route.fragment(), "en").unwrap();
-    assert_eq!((&told["last"], peeked["output"].as_str()), (&peeked, Some("OK")));
-    let closed = report::run(&mut runs, told["closed"].as_str().unwrap(), "en").unwrap();
-    tab.wish("done");
-    assert_eq!(closed["verdict"]["words"], tab.text("drill-verdict"));
-    assert!(!closed["strip"]["lost"].as_array().unwrap().is_empty());
-    assert!(report::run(&mut runs, "what", "en").unwrap_err().contains("cannot be read"));
+    let preview = worker
+        .run(PreviewLine { run: before.clone(), line: FORCE.into(), lang: Lang::En })
+        .unwrap();
+    assert_eq!(preview.output, "OK");
+    assert_eq!(worker.run(report_run(&before)).unwrap().last_line, None);
+    tab.enter(FORCE);
+    let report = worker.run(report_run(&tab.page.route.fragment())).unwrap();
+    assert_eq!(report.last_line, Some(preview));
+    let finished = worker.run(report_run(&report.debrief_fragment)).unwrap();
+    tab.command(Command::Finish);
+    assert_eq!(finished.outcome.unwrap().headline, tab.debrief().outcome.headline);
+    assert!(!finished.timeline.lost_at_ms.is_empty());
+    assert!(worker.run(report_run("what")).unwrap_err().to_string().contains("cannot be read"));
 }
 
 #[test]
-fn a_debrief_links_to_its_procedures_and_the_lab_says_whose_cluster_it_shows() {
-    let mut tab = Tab::at("#/drills/08");
-    tab.wish("done");
-    assert_eq!(tab.attribute("drill-procedure", "href"), "#/repairs/start-server");
-    assert!(!tab.text("drill").contains("[repair:"));
+fn a_debrief_names_its_procedures_and_the_lab_notes_that_its_cluster_is_from_a_drill() {
+    let mut tab = BrowserTab::open("#/drills/08");
+    tab.command(Command::Finish);
+    assert_eq!(tab.debrief().procedures[0].id, "start-server");
+    assert!(!format!("{:?}", tab.debrief()).contains("[repair:"));
     for (fragment, notice) in [("#/learn", None), ("#/lab", Some(Notice::FromDrill))] {
         tab.page.update(Msg::Went(fragment.into()));
         assert_eq!(tab.page.notice, notice);
@@ -269,26 +305,27 @@ fn a_debrief_links_to_its_procedures_and_the_lab_says_whose_cluster_it_shows() {
 }
 
 #[test]
-fn the_page_and_a_class_call_a_gamble_one() {
-    let mut tab = Tab::at("#/drills/12");
+fn the_debrief_and_the_class_report_both_flag_a_gamble() {
+    let mut tab = BrowserTab::open("#/drills/12");
     for command in ["CLUSTER BUMPEPOCH", "CONFIG SET cluster-node-timeout 5000", "CONFIG REWRITE"] {
-        tab.wish(&format!("line redis-cli -p 7001 {command}"));
+        tab.enter(&format!("redis-cli -p 7001 {command}"));
     }
-    tab.wish("done");
-    tab.price_all();
-    assert_eq!(tab.text("drill-verdict"), "Quiet night, but it was a gamble");
-    assert!(tab.text("drill-remark").contains("of 12 runs"));
-    let told = report::run(&mut Runs::default(), &tab.page.route.fragment(), "en").unwrap();
-    assert_eq!(told["verdict"]["words"], tab.text("drill-verdict"));
+    tab.command(Command::Finish);
+    tab.complete_debrief();
+    assert_eq!(tab.debrief().outcome.headline, "Quiet night, but it was a gamble");
+    assert!(tab.debrief().remarks.concat().contains("of 12 runs"));
+    let report = WorkerState::default().run(report_run(&tab.page.route.fragment())).unwrap();
+    assert_eq!(report.outcome.unwrap().headline, tab.debrief().outcome.headline);
 }
 
 #[test]
-fn a_line_that_changed_nothing_is_listed_with_the_one_that_it_stands_in_for() {
-    let mut tab = Tab::at("#/drills/08");
-    for wish in ["line start 7002", "line start 7002", "done"] {
-        tab.wish(wish);
-    }
-    tab.price_all();
-    let prices = tab.all("drill-price").into_iter().map(text);
-    assert_eq!(prices.filter(|it| it.contains("together with the line at")).count(), 2);
+fn a_redundant_line_is_priced_together_with_the_line_that_it_repeats() {
+    let mut tab = BrowserTab::open("#/drills/08");
+    tab.finish_after(&["start 7002", "start 7002"]);
+    tab.complete_debrief();
+    let prices = tab.debrief().priced_lines.iter().flat_map(|line| &line.price);
+    let joint = prices.filter(|price| {
+        price.effects.iter().any(|(text, _)| text.contains("together with the line at"))
+    });
+    assert_eq!(joint.count(), 2);
 }

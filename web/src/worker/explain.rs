@@ -1,6 +1,4 @@
-//! Logs, outputs and errors, explained: all that the screen shows of them, in its words and its order.
-//!
-//! Whatever is put together here need not be in the page's first load.
+//! The job that explains logs, command output and client errors. Its result is translated and in display order.
 
 use serde::{Deserialize, Serialize};
 use slotscope_tutorial::{
@@ -15,12 +13,27 @@ use slotscope_tutorial::{
     repairs::{self, Procedure},
 };
 
-use crate::Files;
+use super::{Files, Job, JobResult, WorkerState};
 
 /// So many lines of a group are on the page: nobody reads more, and a browser has to keep up.
 const SHOWN: usize = 300;
 /// So many writers of a line are named.
 const NAMED: usize = 6;
+
+/// Explains the files that come with the job.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ExplainLogs {
+    /// The reader's language.
+    pub lang: Lang,
+}
+
+impl Job for ExplainLogs {
+    type Output = Explained;
+
+    fn run(self, _: &mut WorkerState, files: &mut dyn Files) -> JobResult<Self> {
+        Ok(explain(self.lang, files))
+    }
+}
 
 /// What logs say.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -102,8 +115,7 @@ pub struct Row {
 }
 
 /// Reads the files.
-pub(crate) fn explain(lang: &str, files: &mut dyn Files) -> Explained {
-    let lang = Lang::of_tag(lang).unwrap_or_default();
+fn explain(lang: Lang, files: &mut dyn Files) -> Explained {
     let Explanation { report, notes, servers, .. } = match read(lang, files) {
         Ok(explanation) => explanation,
         Err(error) => return Explained { refusal: error.message(lang), ..Explained::default() },
@@ -142,7 +154,7 @@ pub(crate) fn explain(lang: &str, files: &mut dyn Files) -> Explained {
 fn read(lang: Lang, files: &mut dyn Files) -> Result<Explanation, ReadError> {
     let mut reader = Reader::new(lang);
     let mut names: Vec<String> = Vec::new();
-    let is_alone = files.left() == 1;
+    let is_alone = files.remaining() == 1;
     'files: while let Some(name) = files.next_file() {
         // A name is there to tell servers apart.
         let name = if is_alone { String::new() } else { name };
@@ -151,8 +163,8 @@ fn read(lang: Lang, files: &mut dyn Files) -> Result<Explanation, ReadError> {
         let number = if before == 0 { String::new() } else { format!("#{}", before + 1) };
         reader.begin(format!("{} {number}", name.trim_end_matches(".log")).trim());
         names.push(name);
-        while let Some(piece) = files.next_piece() {
-            if reader.feed(&piece).is_err() {
+        while let Some(chunk) = files.next_chunk() {
+            if reader.feed(&chunk).is_err() {
                 break 'files;
             }
         }
@@ -216,31 +228,9 @@ fn joined(parts: &[&str]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Request, serve};
-
-    /// Files that come byte by byte.
-    struct Slowly(Vec<(&'static str, Vec<u8>)>, std::vec::IntoIter<u8>);
-
-    impl Files for Slowly {
-        fn left(&self) -> usize {
-            self.0.len()
-        }
-
-        fn next_file(&mut self) -> Option<String> {
-            let (name, bytes) = self.0.pop()?;
-            self.1 = bytes.into_iter();
-            Some(name.into())
-        }
-
-        fn next_piece(&mut self) -> Option<Vec<u8>> {
-            Some(vec![self.1.next()?])
-        }
-    }
 
     fn explained(files: Vec<(&'static str, Vec<u8>)>) -> Explained {
-        let request = postcard::to_allocvec(&Request::Explain { lang: "en".into() }).unwrap();
-        let reply = serve(&request, &mut Slowly(files, Vec::new().into_iter())).unwrap();
-        postcard::from_bytes(&reply).unwrap()
+        WorkerState::default().run_with_files(ExplainLogs { lang: Lang::En }, files).unwrap()
     }
 
     #[test]

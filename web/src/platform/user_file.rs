@@ -1,16 +1,15 @@
-//! Jobs for the annex, the page's second module, and the files that a reader brings for them.
+//! Files that the reader selects, drops or pastes.
 //!
 //! A file stays with the browser: the page holds a handle, and only the worker reads it. So a long text
 //! is never copied into the page, nor laid out in a field.
 
-use gloo_events::EventListener;
-use js_sys::{Array, Reflect, Uint8Array};
+use js_sys::{Array, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{ClipboardEvent, DragEvent, File, FileList, HtmlInputElement, Worker};
+use web_sys::{ClipboardEvent, DragEvent, File, FileList, HtmlInputElement};
 
 /// A file of the reader's, or a text that is treated as one.
 #[derive(Clone, Debug)]
-pub struct UserFile(File);
+pub struct UserFile(pub(super) File);
 
 impl UserFile {
     /// A text, as a file without a name.
@@ -76,57 +75,5 @@ impl UserFile {
     fn all(list: Option<FileList>) -> Vec<Self> {
         let each = |list: FileList| (0..).map_while(move |at| list.get(at));
         list.into_iter().flat_map(each).map(Self).collect()
-    }
-}
-
-/// A job under way. Dropped, it is given up, and its worker ends.
-#[derive(Debug)]
-pub struct Job {
-    worker: Worker,
-    _listeners: [EventListener; 2],
-}
-
-impl Job {
-    /// Hands a request and files to a new worker; `then` gets the reply, or the browser's words for why
-    /// there is none.
-    pub fn start<'a>(
-        request: &[u8],
-        files: impl Iterator<Item = &'a UserFile>,
-        then: &yew::Callback<Result<Vec<u8>, String>>,
-    ) -> Option<Self> {
-        let files: Array = files.map(|UserFile(file)| file).collect();
-        let path = "annex/worker.js";
-        let started = Worker::new(&super::file(path)).and_then(|worker| {
-            worker.post_message(&Array::of2(&Uint8Array::from(request), &files)).map(|()| worker)
-        });
-        let Ok(worker) = started else {
-            then.emit(Err(path.into()));
-            return None;
-        };
-        Some(Self { _listeners: listen(&worker, path, then), worker })
-    }
-}
-
-/// Tells `then` each reply of the worker at `path`, or the browser's words for why there is none.
-pub(super) fn listen(
-    worker: &Worker,
-    path: &'static str,
-    then: &yew::Callback<Result<Vec<u8>, String>>,
-) -> [EventListener; 2] {
-    ["message", "error"].map(|kind| {
-        let then = then.clone();
-        EventListener::new(worker, kind, move |event| {
-            let data = Reflect::get(event, &"data".into()).unwrap_or_default();
-            then.emit(match data.dyn_ref::<Uint8Array>() {
-                Some(reply) => Ok(reply.to_vec()),
-                None => Err(data.as_string().unwrap_or_else(|| path.into())),
-            });
-        })
-    })
-}
-
-impl Drop for Job {
-    fn drop(&mut self) {
-        self.worker.terminate();
     }
 }

@@ -1,0 +1,163 @@
+//! A run in progress: the alert and the buttons on the left, the terminal and the monitoring on the right.
+
+use slotscope_core::time::Instant;
+use slotscope_tutorial::drill::{HINT_MS, LINE_MS, Machine, Messages, STAGE_MS, Step, clock};
+use yew::prelude::*;
+
+use super::{
+    chart::{Axis, legend},
+    command_line::CommandLine,
+    parts::{error_notice, heading, prose, transcript},
+};
+use crate::worker::drill::{Command, report::RunReport, screen::Incident};
+
+/// The time axis grows in steps of this size, so that the chart does not shift with every line.
+const AXIS_STEP_MS: u64 = 60_000;
+
+pub(super) fn incident(
+    incident: &Incident,
+    stage: Option<Html>,
+    on_command: &Callback<Command>,
+    messages: Messages,
+) -> Html {
+    html! {
+        <>
+            { alert(incident, messages) }
+            <div class="desk">
+                { terminal(incident, on_command, messages) }
+                { stage.unwrap_or_default() }
+            </div>
+            { buttons(incident, on_command, messages) }
+            { monitoring(&incident.report, messages) }
+            <p class="wall-clock">
+                <b data-testid="drill-clock">{ clock(Instant::from_millis(incident.report.now_ms)) }</b>
+                <span>{ messages.count("page-clock-stands", LINE_MS / 1000) }</span>
+            </p>
+        </>
+    }
+}
+
+fn alert(incident: &Incident, messages: Messages) -> Html {
+    let story = &incident.report.story;
+    let time = clock(Instant::from_millis(incident.report.alert_at_ms));
+    let hints: Vec<_> = incident.entries.iter().filter(|entry| entry.step == Step::Hint).collect();
+    html! {
+        <div class="alert">
+            <section class="paged" tabindex="0" aria-label={messages.say("page-alert")}>
+                <p class="from">{ format!("{time}\u{2002}{}", story.from) }</p>
+                { heading(&story.alert, Some("drill-alert")) }
+                for text in &story.context { <p class="aside">{ prose(text) }</p> }
+            </section>
+            <div class="advices" role="log" tabindex={(!hints.is_empty()).then_some("0")} aria-label={messages.say("page-colleague")}>
+                for (index, hint) in hints.iter().enumerate() {
+                    <p key={index} class="advice" data-testid="drill-hint-said">
+                        <b>{ messages.say("page-colleague") }</b>
+                        { prose(&hint.said) }
+                    </p>
+                }
+            </div>
+        </div>
+    }
+}
+
+/// While the stage is open the terminal is only hidden, so that it keeps a half-typed line.
+fn terminal(incident: &Incident, on_command: &Callback<Command>, messages: Messages) -> Html {
+    let entries = incident.visible_entries();
+    let port = incident.report.ports.first().copied().unwrap_or_default();
+    html! {
+        <div class={classes!("tty", incident.shows_stage.then_some("away"))}>
+            { machines(incident, messages) }
+            <div class="blank-space">
+                if entries.is_empty() {
+                    <p class="welcome" data-testid="drill-welcome">{ prose(&messages.with("page-welcome", &[("port", &port)])) }</p>
+                }
+            </div>
+            { transcript(entries, messages) }
+            <div>{ for incident.error.as_ref().map(error_notice) }</div>
+            <CommandLine
+                prompt={incident.prompt}
+                history={incident.history()}
+                ports={incident.report.ports.clone()}
+                suggestions={incident.suggestions.clone()}
+                {on_command}
+                {messages}
+            />
+        </div>
+    }
+}
+
+fn machines(incident: &Incident, messages: Messages) -> Html {
+    let mut ports = incident.report.ports.clone();
+    ports.retain(|port| !incident.machines.iter().any(|machine| machine.ports.contains(port)));
+    let others = Machine { name: messages.say("page-servers"), ports };
+    html! {
+        <ul class="racks" data-testid="drill-machines">
+            for machine in incident.machines.iter().chain([&others]).filter(|machine| !machine.ports.is_empty()) {
+                <li>
+                    <span>{ format!("{} ", machine.name) }</span>
+                    <b>{ machine.ports.iter().map(u16::to_string).collect::<Vec<_>>().join(" ") }</b>
+                </li>
+            }
+        </ul>
+    }
+}
+
+fn buttons(incident: &Incident, on_command: &Callback<Command>, messages: Messages) -> Html {
+    let has_hints = incident.hints_left > 0;
+    let button = |test_id: &'static str, label_id: &str, command: Command, cost_ms: Option<u64>| {
+        let disabled = (command == Command::Hint).then(|| (!has_hints).to_string());
+        let onclick = on_command.reform(move |_| command.clone());
+        html! {
+            <button class="minor" type="button" data-testid={test_id} aria-disabled={disabled} {onclick}>
+                <span class="long">{ messages.say(label_id) }</span>
+                // A phone has room for only one word.
+                <span class="short">{ messages.say(&format!("{label_id}-short")) }</span>
+                if let Some(ms) = cost_ms { <small>{ messages.count("page-seconds", ms / 1000) }</small> }
+            </button>
+        }
+    };
+    let finish = on_command.reform(|_| Command::Finish);
+    let footnote = if incident.has_second_fault { "page-then-again" } else { "page-then-watched" };
+    html! {
+        <div class="choices">
+            { button("drill-wait", "page-wait-10", Command::SHORT_WAIT, None) }
+            { button("drill-wait-long", "page-wait-60", Command::LONG_WAIT, None) }
+            { button("drill-hint", "page-ask", Command::Hint, has_hints.then_some(HINT_MS)) }
+            if incident.shows_stage {
+                { button("drill-back", "page-back", Command::ShowTerminal, None) }
+            } else {
+                { button("drill-stage", "page-stage", Command::ShowStage, (!incident.is_stage_paid).then_some(STAGE_MS)) }
+            }
+            <button class="main" type="button" data-testid="drill-done" aria-describedby="drill-then" onclick={finish}>
+                { messages.say("page-done") }
+            </button>
+            <p class="small-print" id="drill-then">{ messages.say(footnote) }</p>
+        </div>
+    }
+}
+
+fn monitoring(report: &RunReport, messages: Messages) -> Html {
+    let is_failing = report.timeline.failed.iter().rev().take(3).any(|failed| *failed > 0);
+    let status = match report.errors {
+        0 if is_failing => messages.say("page-failing"),
+        0 => messages.say("page-no-errors"),
+        errors => messages.count("page-errors", errors),
+    };
+    let axis = Axis {
+        end_ms: (report.now_ms + AXIS_STEP_MS / 4).next_multiple_of(AXIS_STEP_MS),
+        alert_at_ms: report.alert_at_ms,
+    };
+    html! {
+        <div class="monitor">
+            <div class="monitor-head">
+                <p class={classes!("patient", is_failing.then_some("failing"))}>
+                    <b>{ messages.say("page-application") }</b>
+                    <span data-testid="drill-errors">{ status.clone() }</span>
+                </p>
+                { legend([], messages) }
+            </div>
+            { axis.chart(&report.timeline, status, Some(report.now_ms)) }
+            { axis.labels() }
+        </div>
+    }
+}

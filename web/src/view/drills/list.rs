@@ -1,0 +1,85 @@
+//! The list of drills, grouped by level.
+
+use std::collections::BTreeSet;
+
+use slotscope_tutorial::drill::{Messages, Verdict};
+use yew::prelude::*;
+
+use super::parts::{error_notice, heading, labelled, prose, short_number};
+use crate::worker::drill::{
+    PASTED_OUTAGE_ID,
+    report::DrillSummary,
+    screen::{DrillList, ListedDrill},
+};
+
+pub(super) fn list(list: &DrillList, messages: Messages) -> Html {
+    let levels: BTreeSet<u8> = list.drills.iter().map(|drill| drill.summary.level).collect();
+    html! {
+        <>
+            { for list.error.as_ref().map(error_notice) }
+            <div class="shelf-head">
+                { heading(&messages.say("page-shelf"), None) }
+                <p class="aside">{ messages.say("page-shelf-how") }</p>
+                if let Some(run) = &list.unfinished {
+                    <a class="main" data-testid="drill-go-on" href={run.fragment.clone()}>
+                        { messages.count("page-go-on", short_number(&run.number)) }
+                    </a>
+                }
+            </div>
+            <div class="doors">
+                if let Some(drill) = &list.monthly {
+                    <a class="door" data-testid="drill-month" href={drill.fragment.clone()}>
+                        <b>{ messages.with("page-month", &[("month", &drill.month)]) }</b>
+                        { prose(&labelled(&drill.from, &drill.alert, messages)) }
+                        <br />
+                        { messages.say("page-month-same") }
+                    </a>
+                }
+                <a class="door" data-testid="drill-own" href={format!("#/drills/{PASTED_OUTAGE_ID}")}>
+                    <b>{ messages.say("page-own") }</b>
+                    { messages.say("page-own-short") }
+                </a>
+            </div>
+            for level in levels {
+                <section class="level">
+                    <h2>{ messages.say(&format!("page-level-{level}")) }</h2>
+                    for drill in list.drills.iter().filter(|drill| drill.summary.level == level) {
+                        { card(drill, messages) }
+                    }
+                </section>
+            }
+        </>
+    }
+}
+
+fn card(ListedDrill { summary, best, fragment }: &ListedDrill, messages: Messages) -> Html {
+    html! {
+        <a
+            class="page"
+            href={fragment.clone()}
+            data-testid="drill-cell"
+            data-drill={summary.number.clone()}
+            data-verdict={best.map_or("", Verdict::id)}
+        >
+            <span class="from"><i>{ short_number(&summary.number) }</i>{ format!(" {}", summary.from) }</span>
+            <b>{ prose(&summary.alert) }</b>
+            <span class="needs">{ requirements(summary, messages) }</span>
+            if let Some(verdict) = best {
+                <span class="played"><strong>{ verdict.say(messages) }</strong>{ format!(" · {}", summary.title) }</span>
+            }
+        </a>
+    }
+}
+
+/// How long a drill takes, and the lessons that it builds on.
+fn requirements(summary: &DrillSummary, messages: Messages) -> String {
+    let minutes = messages.count("page-minutes", summary.minutes);
+    let lessons: BTreeSet<&str> = summary.lessons.iter().map(String::as_str).collect();
+    let id = match lessons.len() {
+        0 => return minutes,
+        1 => "page-after-one",
+        _ => "page-after",
+    };
+    let lessons = messages.enumerate(lessons.into_iter().map(short_number));
+    format!("{minutes} · {}", messages.with(id, &[("lessons", &lessons)]))
+}

@@ -1,0 +1,125 @@
+//! The drill screens. Their data comes from the worker, and their labels from the messages of the drills.
+
+mod chart;
+mod command_line;
+mod debrief;
+mod incident;
+mod list;
+mod outage_form;
+mod parts;
+
+use slotscope_tutorial::drill::Messages;
+use yew::prelude::*;
+
+use super::{ViewContext, app::Event, line_input::INPUT_ID, stage};
+use crate::{
+    model::{DrillMsg, Msg},
+    platform, t,
+    worker::drill::{Focus, PASTED_OUTAGE_ID, screen::Screen},
+};
+use debrief::DebriefView;
+use outage_form::OutageFormView;
+use parts::{HEADING_ID, short_number};
+
+/// The current drill screen.
+pub(super) fn drills(cx: ViewContext<'_>, canvas: &NodeRef) -> Html {
+    let drills = &cx.page.drills;
+    let is_narrow = cx.page.settings.narrow;
+    // After a mouse click on a button, typing continues in the terminal. Keyboard users keep their focus.
+    let onclick = move |event: MouseEvent| {
+        let is_button = platform::attribute_at(&event, "type").as_deref() == Some("button");
+        if is_button && event.detail() > 0 && !is_narrow {
+            platform::focus_id(INPUT_ID);
+        }
+    };
+    html! {
+        <div class={classes!("on-call", drills.seek_target().map(|_| "behind"))} {onclick}>
+            // These rules are not scoped, so they are loaded only while a drill screen is open.
+            <link rel="stylesheet" href={platform::file("style/drills.css")} />
+            if let Some(current) = &drills.screen {
+                { screen(cx, current, canvas) }
+            } else {
+                <main class="boot"><h1 class="say">{ t!(cx.words, "drills") }{ " …" }</h1></main>
+            }
+            if let Some(error) = &drills.failure {
+                <p class="notice" role="alert" data-testid="drill-failure">
+                    { t!(cx.words, "drills-failed", error = error.to_string()) }
+                    <button class="offer" type="button" onclick={cx.on(Msg::Drill(DrillMsg::Retry))}>
+                        { t!(cx.words, "drills-retry") }
+                    </button>
+                </p>
+            }
+        </div>
+    }
+}
+
+/// The name of the open drill, for the page header. Its title gives the cause away, so only the debrief shows it.
+pub(super) fn header_title(cx: ViewContext<'_>) -> Option<String> {
+    let report = cx.page.drills.report()?;
+    let number = short_number(&report.drill);
+    Some(if report.drill == PASTED_OUTAGE_ID {
+        Messages(cx.page.settings.lang).say("own-title")
+    } else if report.outcome.is_some() {
+        format!("{number}\u{2002}{}", report.story.title)
+    } else {
+        number
+    })
+}
+
+/// Scrolls to the newest output and moves the focus, once the worker's response has been rendered.
+pub(super) fn reveal(focus: Option<Focus>, is_narrow: bool) {
+    platform::scroll_to_end(".drill-log");
+    platform::scroll_to_end(".advices");
+    if let Some(focus) = focus {
+        // A phone's keyboard would cover the alert.
+        platform::focus_id(if focus == Focus::Input && !is_narrow { INPUT_ID } else { HEADING_ID });
+        platform::scroll_to_top("html");
+    }
+}
+
+fn screen(cx: ViewContext<'_>, screen: &Screen, canvas: &NodeRef) -> Html {
+    let drills = &cx.page.drills;
+    let messages = Messages(cx.page.settings.lang);
+    let send = cx.link.callback(|msg| Event::Page(Msg::Drill(msg)));
+    let stage = |is_large: bool| {
+        html! {
+            <div class={classes!("scene", is_large.then_some("full"))}>{ stage::stage(cx, canvas) }</div>
+        }
+    };
+    let (name, content) = match screen {
+        Screen::List(drills) => ("shelf", list::list(drills, messages)),
+        Screen::OutageForm => ("own", html! { <OutageFormView {messages} /> }),
+        Screen::Incident(incident) => {
+            let stage = incident.shows_stage.then(|| stage(incident.is_large_cluster));
+            (
+                "incident",
+                incident::incident(incident, stage, &send.reform(DrillMsg::Command), messages),
+            )
+        }
+        Screen::Debrief(debrief) => {
+            let now = drills.seek_target().unwrap_or(cx.run.now());
+            let (key, stage) = (debrief.report.fragment.as_str(), stage(debrief.is_large_cluster));
+            (
+                "debrief",
+                html! { <DebriefView {key} debrief={debrief.clone()} {stage} {now} {send} {messages} /> },
+            )
+        }
+    };
+    let debrief = if let Screen::Debrief(debrief) = screen { Some(debrief) } else { None };
+    html! {
+        <main
+            key={name}
+            id={format!("drills-{name}")}
+            class={format!("drills is-{name}")}
+            data-testid={if drills.report().is_some() { "drill" } else { "drills" }}
+            data-face={name}
+            data-busy={drills.is_busy().to_string()}
+            data-drill={drills.report().map(|report| report.drill.clone())}
+            data-verdict={debrief.map(|debrief| debrief.outcome.verdict.id())}
+            data-left={debrief.map(|debrief| debrief.prices_left.to_string())}
+        >
+            <p class="at-work" data-testid="drill-busy">{ messages.say("page-busy") }</p>
+            { content }
+        </main>
+    }
+}
