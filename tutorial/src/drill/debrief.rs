@@ -177,12 +177,14 @@ impl Debrief {
         let row = |id: &str, outcome: &Outcome| (words.say(id), outcome.findings.say(words));
         // Its numbers may be the best of all, until tonight.
         let idle = |outcome: &Outcome| {
-            let (name, numbers) = row("no-deed", outcome);
+            let (name, numbers) = row("doing-nothing", outcome);
             let is_hidden =
                 outcome.findings.failing.is_none() && outcome.judgement.verdict() == Verdict::Rings;
             (
                 name,
-                words.list([numbers].into_iter().chain(is_hidden.then(|| words.say("but-rings")))),
+                words.list(
+                    [numbers].into_iter().chain(is_hidden.then(|| words.say("but-alerts-again"))),
+                ),
             )
         };
         let rows = [

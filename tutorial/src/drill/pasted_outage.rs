@@ -108,10 +108,10 @@ pub fn drill(outage: &Outage, lang: Lang) -> Result<Drill, String> {
         }
         Step::Wait(_) | Step::Hint | Step::Stage => None,
     });
-    let mut way = vec![words.with("own-way", &[("lines", &words.list(typed))])];
+    let mut way = vec![words.with("own-repair", &[("lines", &words.list(typed))])];
     way.extend(checks(&drill.good, words));
     let died = words.enumerate(&drill.script.culprits);
-    let fate = words.say(if outage.is_for_good { "own-for-good" } else { "own-passing" });
+    let fate = words.say(if outage.is_for_good { "own-for-good" } else { "own-temporary" });
     let named = |node: &NodePlan| Some(format!("{} = {}", node.port, node.runs.own_name()?));
     let names = words.list(drill.script.plan.nodes.iter().filter_map(named));
     let names = (!names.is_empty()).then(|| words.with("own-names", &[("names", &names)]));
@@ -141,7 +141,7 @@ fn checks(good: &[Step], words: Messages) -> Option<String> {
         |text| good.iter().any(|step| matches!(step, Step::Line(it) if it.contains(text)));
     let used = procedures.iter().filter(|(text, _)| is_typed(*text));
     let markers = words.enumerate(used.map(|(_, id)| format!("[repair:{id}]")));
-    (!markers.is_empty()).then(|| words.with("own-way-checks", &[("procedures", &markers)]))
+    (!markers.is_empty()).then(|| words.with("own-repair-checks", &[("procedures", &markers)]))
 }
 
 /// The cluster in a paste.

@@ -3,6 +3,7 @@
 use slotscope_core::time::Instant;
 
 use super::{Flaw, Messages, Outcome, clock};
+use crate::i18n::Args;
 
 /// Any change moves messages by microseconds, and so an election by some writes: fewer errors than this are chance.
 const CHANCE_ERRORS: u64 = 5;
@@ -121,11 +122,11 @@ impl Price {
         ];
         let parts: Vec<_> = parts.into_iter().flatten().collect();
         if parts.is_empty() {
-            return vec![(words.say("no-price"), false)];
+            return vec![(words.say("no-effect"), false)];
         }
         let times = words.enumerate(self.stand_ins.iter().copied().map(clock));
-        let id = if self.stand_ins.len() == 1 { "priced-with" } else { "priced-with-several" };
-        let note = (!times.is_empty()).then(|| (words.with(id, &[("times", &times)]), false));
+        let args: &Args<'_> = &[("times", &times), ("n", &self.stand_ins.len())];
+        let note = (!times.is_empty()).then(|| (words.with("effect-shared-with", args), false));
         parts.into_iter().chain(note).collect()
     }
 }

@@ -125,7 +125,7 @@ impl DrillSession {
             || self.entries.len() >= STEPS_MAX
             || typed > TYPED_MAX
         {
-            return Err(words.say("shift-over"));
+            return Err(words.say("session-over"));
         }
         let before = self.desk.clone();
         let said = self.desk.take(&step);

@@ -105,7 +105,8 @@ pub(crate) fn run(args: &DrillArgs) -> Result<()> {
 }
 
 fn list(words: Messages) -> Result<()> {
-    let mut rows = vec![words.say("list-head").split('|').map(Into::into).collect()];
+    let headings = ["drill", "level", "minutes", "lessons", "runs-on", "alert"];
+    let mut rows = vec![headings.map(|name| words.say(&format!("list-head.{name}"))).to_vec()];
     for folder in Folder::shelf() {
         let Drill { script, story, .. } = Drill::read(&folder, &Variant::default(), words.0)?;
         let place = if real::lack(&script).is_none() { "list-real" } else { "list-simulated" };

@@ -50,8 +50,9 @@ impl Line<'_> {
             }
             _ => None,
         };
-        let text =
-            text.ok_or_else(|| self.words.with("no-text", &[("name", &path), ("port", &port)]))?;
+        let text = text.ok_or_else(|| {
+            self.words.with("unreadable-file", &[("name", &path), ("port", &port)])
+        })?;
         self.took = Took::Time;
         Ok(text)
     }
@@ -61,7 +62,7 @@ impl Line<'_> {
         let within = path.trim_start_matches("./").trim_start_matches("/data/");
         let (folder, rest) = within.split_once('/').unwrap_or((within, ""));
         let first = self.drill_world.drill.script.ports()[0];
-        let unknown = |_| self.words.with("no-text", &[("name", &path), ("port", &first)]);
+        let unknown = |_| self.words.with("unreadable-file", &[("name", &path), ("port", &first)]);
         Ok((self.port(folder).map_err(unknown)?, rest))
     }
 

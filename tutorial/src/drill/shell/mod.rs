@@ -182,7 +182,7 @@ impl Line<'_> {
         }
         if self.drill_world.left_ms() == 0 {
             self.commands = u32::MAX / 2;
-            return Err(self.words.say("shift-over"));
+            return Err(self.words.say("session-over"));
         }
         Ok(())
     }

@@ -64,7 +64,7 @@ fn watch(real_drill: &RealDrill, ms: u64) -> Vec<String> {
 
 fn again(real_drill: &Arc<RealDrill>, before: &BTreeSet<AckedWrite>) -> SecondFault {
     let (script, from) = (&real_drill.drill.script, real_drill.clock.now());
-    say(&real_drill.drill.words.say("real-again"));
+    say(&real_drill.drill.words.say("real-second-fault"));
     for (delay, aim) in &script.rules.again {
         real_drill.pass(from.plus_ms(*delay), &|| true);
         let kill = |ports: &[u16]| {

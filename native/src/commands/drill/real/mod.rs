@@ -57,7 +57,7 @@ pub(super) fn play(drill: Drill, args: &RealArgs, wants_post_mortem: bool) -> Re
     let door = shell::furnish(&servers, words)?;
     let (program, folder) =
         (args.program.as_deref().unwrap_or("slotscope server"), servers.folder.display());
-    say(&words.with("real-begins", &[("program", &program), ("folder", &folder)]));
+    say(&words.with("real-starting", &[("program", &program), ("folder", &folder)]));
 
     let real_drill = RealDrill::fall(drill, Arc::clone(&servers))?;
     let drill = &real_drill.drill;
@@ -66,7 +66,7 @@ pub(super) fn play(drill: Drill, args: &RealArgs, wants_post_mortem: bool) -> Re
     real_drill.went_as_planned()?;
     tools::serve(door, Arc::clone(&real_drill));
     tell_alert(drill);
-    say(&words.say("how-real"));
+    say(&format!("{}\n", words.say("how-real")));
     shell::run(&servers, words)?;
 
     let left_at = real_drill.close();

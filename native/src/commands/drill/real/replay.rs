@@ -48,7 +48,7 @@ pub(super) fn debrief(
     real: &Judgement,
 ) -> Result<Result<Debrief, String>> {
     let words = drill.words;
-    let too_long = || Ok(Err(words.say("real-unpriced-long")));
+    let too_long = || Ok(Err(words.say("replay-too-long")));
     if typed.len() > TYPED_MAX {
         return too_long();
     }
@@ -64,7 +64,7 @@ pub(super) fn debrief(
         let entry = after.entries().last();
         let said = entry.map(|entry| entry.said.to_ascii_lowercase()).unwrap_or_default();
         if one.may_change && UNKNOWN.iter().any(|refusal| said.contains(refusal)) {
-            return Ok(Err(words.with("real-unpriced-unknown", &[("line", &one.original)])));
+            return Ok(Err(words.with("replay-unknown-command", &[("line", &one.original)])));
         }
         // A line takes five seconds there. Looks that were quicker than that would make the deeds late.
         let next_at = typed.get(n + 1).map_or(Instant::NEVER, |next| next.at);
@@ -76,7 +76,7 @@ pub(super) fn debrief(
     wait_until(&mut session, left_at);
     let mut debrief = Debrief::of(session);
     if debrief.own.judgement.verdict_ignoring_time() != real.verdict_ignoring_time() {
-        return Ok(Err(words.say("real-unpriced-differs")));
+        return Ok(Err(words.say("replay-differs")));
     }
     debrief.finish();
     Ok(Ok(debrief))

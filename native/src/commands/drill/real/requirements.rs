@@ -25,7 +25,7 @@ const KEPT: [&str; 7] =
     ["bind", "port", "cluster-port", "dir", "logfile", "pidfile", "cluster-config-file"];
 
 const NETWORK: &str = "lacks-network";
-const WORLD: &str = "lacks-world";
+const WORLD: &str = "needs-simulator";
 
 /// What the drill needs and processes cannot give, as the id of a sentence.
 pub(in crate::commands::drill) fn lack(script: &Script) -> Option<&'static str> {

@@ -218,7 +218,11 @@ impl Servers {
             }
             if let Err(error) = fs::remove_dir_all(&self.folder) {
                 let folder = self.folder.display();
-                complain(&self.words.with("real-stays", &[("folder", &folder), ("why", &error)]));
+                complain(
+                    &self
+                        .words
+                        .with("real-cleanup-failed", &[("folder", &folder), ("why", &error)]),
+                );
             }
         }
         if let Some(mut janitor) = own.janitor.take() {

@@ -144,7 +144,7 @@ impl RealDrill {
     /// An alert whose cause could not be brought about would be a lie.
     pub(super) fn went_as_planned(&self) -> Result<()> {
         match &held(&self.state).failure {
-            Some(why) => bail!(self.drill.words.with("real-no-blow", &[("why", why)])),
+            Some(why) => bail!(self.drill.words.with("real-fault-failed", &[("why", why)])),
             None => Ok(()),
         }
     }

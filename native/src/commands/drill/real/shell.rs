@@ -65,7 +65,7 @@ pub(super) fn furnish(servers: &Servers, words: Messages) -> Result<UnixListener
         fs::write(hidden.join(".zshrc"), format!("{ZSH}{tools}{PROMPT}"))
     })?;
     // The path of a socket has room for about a hundred letters.
-    UnixListener::bind(hidden.join("door")).with_context(|| words.say("real-no-door"))
+    UnixListener::bind(hidden.join("door")).with_context(|| words.say("real-no-socket"))
 }
 
 /// Runs it until the person leaves it. Lines from a pipe are run, too.

@@ -181,7 +181,8 @@ impl RealDrill {
             return Err("Connection refused".into());
         }
         let (words, ports) = (self.drill.words, script.ports());
-        Err(words.with("real-stranger", &[("port", &ports[0]), ("ports", &words.list(&ports))]))
+        Err(words
+            .with("real-foreign-server", &[("port", &ports[0]), ("ports", &words.list(&ports))]))
     }
 
     /// The servers that words name: `7002`, `7002/`, `127.0.0.1:7002`.

@@ -1,0 +1,75 @@
+### The debrief and the post-mortem.
+
+only-time = Nothing that you typed did harm. The errors came from the time that passed.
+gamble = This was a gamble. Replayed with other node IDs and timing, the same lines end this well in { $won } of { $runs } runs. At worst they lose { $n } confirmed writes.
+gamble-causes = By cause behind this alert: { $odds }.
+gamble-this-cause = { $won } of { $runs } with yours
+gamble-other-cause = { $won } of { $runs } with another one
+with-hints =
+    { $n ->
+        [one] You asked a colleague once.
+       *[other] You asked a colleague { $n } times.
+    }
+with-stage = You looked at the picture of the cluster.
+you = You
+you-since = You, since the alert
+good-run = A good run
+doing-nothing = Doing nothing
+same-blow = A second blow, to test your repair
+no-errors = no failed writes
+n-errors =
+    { $n ->
+        [one] 1 failed write
+       *[other] { $n } failed writes
+    }
+errors-in = { $errors } in { $seconds } s
+errors-go-on = { $errors } so far, and they keep failing
+none-lost = none lost
+n-lost = { $n } lost
+n-stale =
+    { $n ->
+        [one] 1 outdated answer
+       *[other] { $n } outdated answers
+    }
+stays-down = writes keep failing
+but-alerts-again = but it will ring again
+errors-more = { $n } more errors
+errors-fewer = { $n } fewer errors
+lost-more =
+    { $n ->
+        [one] 1 write lost
+       *[other] { $n } writes lost
+    }
+lost-fewer =
+    { $n ->
+        [one] 1 write saved
+       *[other] { $n } writes saved
+    }
+wiped = destroyed the last copy of { $n } lost writes
+caused = Because of it: { $what }
+spared = Without it: { $what }
+no-effect = made no difference
+effect-shared-with =
+    { $n ->
+        [one] together with the line at { $times }, which can do the same job
+       *[other] together with the lines at { $times }, which can do the same job
+    }
+pair = { $name }: { $what }
+head-time = Timeline
+head-felt = What users felt
+head-cause = Cause
+head-repair = What helps
+head-procedures = Before you do this on real servers
+read-procedure = { $title }: `slotscope repairs { $id }`
+procedures-how = These procedures say what to check first, and what can be lost.
+head-prices = What each line did
+prices-how = Each price is the difference to your run without that line. Lines that need each other share the praise and the blame. Lines that can replace each other are left out together.
+waited = Waited { $n } s
+asked = Asked a colleague
+looked = Looked at the picture
+closed = Closed the alert
+
+# Between phrases.
+phrase-separator = { ", " }
+# Between names or numbers.
+name-separator = { ", " }

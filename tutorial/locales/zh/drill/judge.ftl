@@ -1,0 +1,29 @@
+### Verdicts and flaws.
+
+verdict-quiet = 一夜安稳
+verdict-holds = 服务正常，但有代价
+verdict-lost = 丢了本可保住的数据
+verdict-rings = 告警还会再来
+verdict-gamble = { $verdict }，但这是在赌
+flawless = 集群在提供服务，已确认的写入一次也没丢。
+loss-kept-down = 集群在提供服务，损失控制在 { $n } 条已确认的写入。
+flaw-failing = 写入还在失败：`{ $name }`
+flaw-uncovered = 有 { $n } 个槽没有正在运行的主节点。
+flaw-open = { $n } 号槽还停在迁移的半路上。
+flaw-not-restarted = 还没有重启：{ $ports }。
+flaw-differs = { $ports } 的 `{ $name }` 和其他服务器不一样。
+flaw-unwritten = 新的 `{ $name }` 没有写进 { $ports } 的配置文件，一重启就会变回旧值。
+flaw-unmet = 这个条件没有满足：{ $name }。
+flaw-again-down = 再来一次故障，过了 { $n } 秒集群仍然没有恢复。
+flaw-again-slow = 再来一次故障，集群要 { $n } 秒才能恢复。
+flaw-again-lost = 再来一次故障，会丢失 { $n } 条已确认的写入。
+flaw-lost = { $n } 条已确认的写入丢了，本来可以保住更多。
+flaw-no-replica = { $n } 没有正在复制数据的从节点。
+flaw-no-link = 从节点 { $n } 和主节点的链路不通。
+flaw-stopped = { $n } 可以启动，却没有运行。
+flaw-last-replica = { $replica } 没有运行，而它是 { $master } 最后一个从节点。{ $master } 这时宕机，就没有节点能接管。
+flaw-orphaned = { $port } 上遗留了 { $n } 个键：它们的槽不归 { $port }，客户端找不到这些键。
+flaw-job-stopped = 定时任务 `{ $name }` 停了，可它是不能少的。
+flaw-late = 你离开后又有 { $n } 次写入失败，之后才平静下来。
+flaw-slow = { $n } 次写入失败，其中很多本可以避免。
+flaw-unseen = 你没看就关了告警。这次没事，是运气。
