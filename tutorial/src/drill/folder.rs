@@ -14,28 +14,6 @@ pub struct Folder {
     pub files: Vec<(String, String)>,
 }
 
-/// What is wrong with a file of a drill.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{file}{}: {what}", if *.line == 0 { String::new() } else { format!(":{}", .line) })]
-pub struct FileError {
-    /// Folder and file.
-    pub file: String,
-    /// Counted from 1; 0 is the whole file.
-    pub line: usize,
-    /// What was expected.
-    pub what: String,
-}
-
-impl FileError {
-    pub(super) fn at(line: usize, what: impl Into<String>) -> Self {
-        Self { file: String::new(), line, what: what.into() }
-    }
-
-    pub(super) fn within(self, folder: &Folder, name: &str) -> Self {
-        Self { file: format!("{}/{name}", folder.id), ..self }
-    }
-}
-
 impl Folder {
     /// All drills of the course, easy ones first.
     #[must_use]

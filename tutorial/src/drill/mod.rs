@@ -18,6 +18,7 @@
 mod aftermath;
 mod commands;
 mod debrief;
+mod error;
 mod folder;
 mod judge;
 mod messages;
@@ -42,7 +43,8 @@ mod world;
 pub use aftermath::{AGAIN_MS, GRACE_MS, LONGER_MS, Outcome, SERVED_MS};
 pub use commands::is_read_only;
 pub use debrief::{Debrief, TurningPoint};
-pub use folder::{FileError, Folder, of_month};
+pub use error::{DrillError, FileError};
+pub use folder::{Folder, of_month};
 pub use judge::{ClientImpact, Findings, Flaw, Judgement, SecondFault, Server, Setting, Verdict};
 pub use messages::{Messages, clock};
 pub use monitoring::{Second, WriteTimeline};
@@ -62,6 +64,7 @@ pub use world::Scene;
 use std::sync::Arc;
 
 use crate::Lang;
+use error::ParseError;
 
 /// One drill with one cause, on its ports, in one language.
 #[derive(Clone, Debug)]
@@ -92,21 +95,21 @@ impl Drill {
         let file = |names: &[String]| {
             let found = names.iter().find_map(|name| Some((name.clone(), folder.file(name)?)));
             let last = names.last().map_or("", String::as_str);
-            found.ok_or_else(|| FileError::at(0, "this file is missing").within(folder, last))
+            found.ok_or_else(|| FileError::new(ParseError::MissingFile).in_file(folder, last))
         };
         let (name, plan) = file(&["plan.txt".into()])?;
-        let written = Script::read(plan, twist).map_err(|fault| fault.within(folder, &name))?;
+        let written = Script::read(plan, twist).map_err(|fault| fault.in_file(folder, &name))?;
         let ports = variant.ports(&written);
         let script =
-            Script::dealt(plan, twist, &ports).map_err(|fault| fault.within(folder, &name))?;
+            Script::dealt(plan, twist, &ports).map_err(|fault| fault.in_file(folder, &name))?;
         let (name, text) =
             file(&[lang, Lang::FIRST].map(|lang| format!("drill.{}.md", lang.id())))?;
         let story =
-            Story::read(&ports.apply(text), twist).map_err(|fault| fault.within(folder, &name))?;
+            Story::read(&ports.apply(text), twist).map_err(|fault| fault.in_file(folder, &name))?;
         let story = story.resolved(lang);
         let (name, text) = file(&[format!("good@{}.run", twist.unwrap_or("")), "good.run".into()])?;
         let good =
-            Step::read_all(&ports.apply(text)).map_err(|fault| fault.within(folder, &name))?;
+            Step::read_all(&ports.apply(text)).map_err(|fault| fault.in_file(folder, &name))?;
         let source = Source::Folder(folder.id.clone());
         let folder = Some(Arc::new(folder.clone()));
         Ok(Self {
@@ -124,11 +127,11 @@ impl Drill {
     ///
     /// # Errors
     /// A sentence for the reader: this version has no such drill, or the outage is none.
-    pub fn of_recording(recording: &Recording, lang: Lang) -> Result<Self, String> {
+    pub fn of_recording(recording: &Recording, lang: Lang) -> Result<Self, DrillError> {
         match &recording.source {
             Source::Own(outage) => pasted_outage::drill(outage, lang),
             Source::Folder(id) => {
-                let unknown = || Messages(lang).with("no-such-drill", &[("name", id)]);
+                let unknown = || DrillError::UnknownDrill(Messages(lang), id.clone());
                 let folder = Folder::named(id).ok_or_else(unknown)?;
                 Self::read(&folder, &recording.variant, lang).map_err(|_| unknown())
             }

@@ -12,8 +12,8 @@ use slotscope_core::{
 };
 
 use super::{
-    Debrief, Drill, DrillSession, Fault, Flaw, Machine, Messages, Requirement, Script, ServerNames,
-    Source, Step, Story, Variant, aftermath, script::SERVERS_MAX,
+    Debrief, Drill, DrillError, DrillSession, Fault, Flaw, Machine, Messages, Requirement, Script,
+    ServerNames, Source, Step, Story, Variant, aftermath, script::SERVERS_MAX,
 };
 use crate::{Lang, diagnose::cluster_summary};
 
@@ -56,7 +56,7 @@ pub struct Candidate {
 ///
 /// # Errors
 /// Why it is no cluster for a drill, as a sentence.
-pub fn servers(paste: &str, lang: Lang) -> Result<(Vec<Candidate>, Vec<String>), String> {
+pub fn servers(paste: &str, lang: Lang) -> Result<(Vec<Candidate>, Vec<String>), DrillError> {
     let Paste { nodes, remarks, .. } = read(paste, lang)?;
     let candidate = |node: &NodePlan| Candidate {
         port: node.port,
@@ -71,7 +71,7 @@ pub fn servers(paste: &str, lang: Lang) -> Result<(Vec<Candidate>, Vec<String>),
 ///
 /// # Errors
 /// As [`servers`].
-pub fn named(paste: &str, word: &str, lang: Lang) -> Result<Vec<u16>, String> {
+pub fn named(paste: &str, word: &str, lang: Lang) -> Result<Vec<u16>, DrillError> {
     Ok(ServerNames::find(&read(paste, lang)?.names, word))
 }
 
@@ -79,10 +79,10 @@ pub fn named(paste: &str, word: &str, lang: Lang) -> Result<Vec<u16>, String> {
 ///
 /// # Errors
 /// As [`servers`]; or nothing that ran has died.
-pub fn drill(outage: &Outage, lang: Lang) -> Result<Drill, String> {
+pub fn drill(outage: &Outage, lang: Lang) -> Result<Drill, DrillError> {
     let words = Messages(lang);
     let Paste { nodes, names, .. } = read(&outage.nodes, lang)?;
-    let script = script(outage, &nodes).ok_or_else(|| words.say("own-nothing-died"))?;
+    let script = script(outage, &nodes).ok_or(DrillError::NothingDied(words))?;
     let script = Script { names, ..script };
     let source = Source::Own(outage.clone());
     let (variant, story, good) = (Variant::default(), Story::default(), Vec::new());
@@ -151,14 +151,14 @@ struct Paste {
     remarks: Vec<String>,
 }
 
-fn read(paste: &str, lang: Lang) -> Result<Paste, String> {
+fn read(paste: &str, lang: Lang) -> Result<Paste, DrillError> {
     let words = Messages(lang);
     if paste.len() > PASTE_MAX {
-        return Err(words.count("own-too-many", SERVERS_MAX));
+        return Err(DrillError::PasteTooLarge(words));
     }
-    let found = copied::find(paste).map_err(|trouble| cluster_summary::trouble(lang, &trouble))?;
+    let found = copied::find(paste).map_err(|error| DrillError::InvalidPaste(lang, error))?;
     match found.nodes.len() {
-        0 => Err(words.say("own-no-nodes")),
+        0 => Err(DrillError::NoNodes(words)),
         1..=SERVERS_MAX => {
             let remarks = cluster_summary::remarks(lang, &found.nodes, &found.remarks);
             let nodes = sim::machines(found.nodes.clone());
@@ -169,7 +169,7 @@ fn read(paste: &str, lang: Lang) -> Result<Paste, String> {
             });
             Ok(Paste { names: names.collect(), nodes, remarks })
         }
-        _ => Err(words.count("own-too-many", SERVERS_MAX)),
+        _ => Err(DrillError::PasteTooLarge(words)),
     }
 }
 

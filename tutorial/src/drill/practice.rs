@@ -12,7 +12,8 @@ use slotscope_core::{
 };
 
 use super::{
-    Drill, Fault, Messages, Script, Source, Story, Variant, shell::Shell, world::DrillWorld,
+    Drill, DrillError, Fault, Messages, Script, Source, Story, Variant, shell::Shell,
+    world::DrillWorld,
 };
 use crate::{Lang, LineRequest, TypedLine};
 
@@ -41,7 +42,7 @@ impl Practice {
     ///
     /// # Errors
     /// The world does not start, in words.
-    pub fn obey(&mut self, attempt: LineRequest) -> Result<LineResult, String> {
+    pub fn obey(&mut self, attempt: LineRequest) -> Result<LineResult, DrillError> {
         let LineRequest { line, lang, is_first, plan, journal, at } = attempt;
         let words = Messages(Lang::of_id(&lang).unwrap_or(Lang::FIRST));
         let done = journal.len();

@@ -12,7 +12,7 @@
 
 use std::fmt::{self, Write as _};
 
-use super::{FileError, Variant, pasted_outage::Outage, script::ms};
+use super::{FileError, ParseError, Variant, pasted_outage::Outage, script::ms};
 use crate::base64;
 
 const VERSION: char = '1';
@@ -74,8 +74,9 @@ impl Step {
         let is_step = |(_, row): &(usize, &str)| {
             !row.is_empty() && !row.starts_with(['#', '>']) && !row.starts_with("expect ")
         };
-        let expected = "expected: $ line | wait time | hint | stage | > what is seen | expect …";
-        let read = |(line, row)| Self::read(row).ok_or_else(|| FileError::at(line, expected));
+        let read = |(line, row)| {
+            Self::read(row).ok_or_else(|| FileError::at(line, ParseError::InvalidStep))
+        };
         (1..).zip(text.lines().map(str::trim)).filter(is_step).map(read).collect()
     }
 

@@ -7,7 +7,7 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{FileError, ServerNames, variant::Ports};
+use super::{FileError, ParseError, ServerNames, variant::Ports};
 use crate::{
     action::{self, Act, Filled},
     predicate::{Predicate, Source},
@@ -134,12 +134,6 @@ pub enum FaultTarget {
     Fullest,
 }
 
-const EXPECTED: &str = "expected a row of a world (seed, config, latency, jitter, cluster, node, client) or one of: \
-     level n | minutes n | after lessons | explained in lesson | ports stay | machine name ports | at time action | open time | \
-     job name every time from time action | cron name words | away port until time | sync takes time | look at ports | settles time | \
-     quiet time | allow n errors | allow n lost | needs … | judge name: predicate | again time action | again none | twist name";
-const NEEDS: &str = "expected: needs no replicas | needs restarts | needs same directive | needs written directive | needs job name";
-
 impl Script {
     /// A script around this world, with what holds unless a row says otherwise.
     pub(super) fn of(plan: Plan) -> Self {
@@ -194,7 +188,7 @@ impl Script {
             }
         }
         script.faults.sort_by_key(|fault| fault.at);
-        script.is_whole(twist).map_err(|what| FileError::at(0, what))?;
+        script.is_whole(twist).map_err(FileError::new)?;
         Ok(script)
     }
 
@@ -218,21 +212,20 @@ impl Script {
         self.away.iter().any(|(one, until)| *one == port && now < *until)
     }
 
-    fn is_whole(&self, twist: Option<&str>) -> Result<(), String> {
+    fn is_whole(&self, twist: Option<&str>) -> Result<(), ParseError> {
         if let Some(name) = twist.filter(|name| self.twists.iter().all(|known| known != name)) {
-            let known = if self.twists.is_empty() { "none".into() } else { self.twists.join(", ") };
-            return Err(format!("there is no twist `{name}`; there are: {known}"));
+            return Err(ParseError::UnknownTwist { name: name.into(), known: self.twists.clone() });
         }
         if !(1..=SERVERS_MAX).contains(&self.plan.nodes.len()) {
-            return Err(format!("expected 1 to {SERVERS_MAX} servers, as in `cluster 3 1`"));
+            return Err(ParseError::ServerCount);
         }
         if !(1..=OPEN_MAX_MS).contains(&self.open.as_millis()) {
-            return Err("expected the moment of the alert, within ten minutes: `open 60s`".into());
+            return Err(ParseError::AlertTime);
         }
         Ok(())
     }
 
-    fn row(&mut self, words: &[&str]) -> Result<(), String> {
+    fn row(&mut self, words: &[&str]) -> Result<(), ParseError> {
         match *words {
             ["level", n] => self.level = number(n)?,
             ["minutes", n] => self.minutes = number(n)?,
@@ -249,7 +242,7 @@ impl Script {
             ["at", time, ref action @ ..] => self.plan_fault(moment(time)?, action, None)?,
             ["job", name, "every", every, "from", from, ref action @ ..] => {
                 let every = usize::try_from(ms(every)?).ok().filter(|every| *every >= 1000);
-                let every = every.ok_or("a job runs at most once a second")?;
+                let every = every.ok_or(ParseError::JobTooFrequent)?;
                 for at in (ms(from)?..END_MS).step_by(every) {
                     self.plan_fault(Instant::from_millis(at), action, Some(name))?;
                 }
@@ -266,16 +259,16 @@ impl Script {
             ["sync", "takes", time] => {
                 self.sync_ms = Some(ms(time)?)
                     .filter(|ms| *ms <= SYNC_MAX_MS)
-                    .ok_or("a sync takes at most 30s")?;
+                    .ok_or(ParseError::SyncTooLong)?;
             }
             ["needs", ref what @ ..] => self.need(what)?,
             ["settles" | "quiet" | "allow" | "judge" | "again", ..] => self.rule(words)?,
-            _ => world_rows::read(&mut self.plan, words).ok_or(EXPECTED)?,
+            _ => world_rows::read(&mut self.plan, words).ok_or(ParseError::UnknownRow)?,
         }
         Ok(())
     }
 
-    fn rule(&mut self, words: &[&str]) -> Result<(), String> {
+    fn rule(&mut self, words: &[&str]) -> Result<(), ParseError> {
         match *words {
             ["settles", time] => self.rules.settles = moment(time)?,
             ["quiet", time] => self.rules.quiet_ms = ms(time)?.min(OPEN_MAX_MS),
@@ -283,11 +276,10 @@ impl Script {
             ["allow", n, "lost"] => self.rules.lost_max = number(n)?,
             ["judge", ref rest @ ..] => {
                 let rest = rest.join(" ");
-                let (name, text) =
-                    rest.split_once(": ").ok_or("expected: judge name: predicate")?;
-                let predicate = Predicate::parse(text).map_err(|error| error.to_string())?;
+                let (name, text) = rest.split_once(": ").ok_or(ParseError::UnnamedCheck)?;
+                let predicate = Predicate::parse(text)?;
                 if !matches!(predicate.source(), Source::State | Source::Ledger) {
-                    return Err("expected a predicate of the state (S:) or the ledger (L:)".into());
+                    return Err(ParseError::PredicateSource);
                 }
                 self.rules.checks.retain(|(known, _)| known != name);
                 self.rules.checks.push((name.into(), predicate));
@@ -297,21 +289,25 @@ impl Script {
                 let aims = match *what {
                     ["kill", "fullest"] => vec![FaultTarget::Fullest],
                     ["kill", "owner", slot] => {
-                        vec![FaultTarget::Owner(Slot::new(number(slot)?).ok_or("expected a slot")?)]
+                        vec![FaultTarget::Owner(
+                            Slot::new(number(slot)?).ok_or(ParseError::InvalidSlot)?,
+                        )]
                     }
                     _ => self.actions(what)?.into_iter().map(FaultTarget::Does).collect(),
                 };
                 let delay = ms(time)?;
                 self.rules.again.extend(aims.into_iter().map(|aim| (delay, aim)));
             }
-            _ => return Err(EXPECTED.into()),
+            _ => return Err(ParseError::UnknownRow),
         }
         Ok(())
     }
 
-    fn need(&mut self, words: &[&str]) -> Result<(), String> {
+    fn need(&mut self, words: &[&str]) -> Result<(), ParseError> {
         let directive = |name: &str| {
-            config::find(name).map(|_| name.to_owned()).ok_or(format!("no directive `{name}`"))
+            config::find(name)
+                .map(|_| name.to_owned())
+                .ok_or_else(|| ParseError::UnknownDirective(name.into()))
         };
         let need = match *words {
             ["no", "replicas"] => {
@@ -322,7 +318,7 @@ impl Script {
             ["same", name] => Requirement::Same(directive(name)?),
             ["written", name] => Requirement::Written(directive(name)?),
             ["job", name] => Requirement::Job(name.into()),
-            _ => return Err(NEEDS.into()),
+            _ => return Err(ParseError::UnknownRequirement),
         };
         self.rules.needs.push(need);
         Ok(())
@@ -333,48 +329,45 @@ impl Script {
         at: Instant,
         action: &[&str],
         job: Option<&str>,
-    ) -> Result<(), String> {
+    ) -> Result<(), ParseError> {
         for action in self.actions(action)? {
             self.faults.push(Fault { at, action, job: job.map(Into::into) });
         }
         Ok(())
     }
 
-    fn actions(&self, words: &[&str]) -> Result<Vec<Action>, String> {
-        match action::parse(&words.join(" "), &self.plan, &Filled::new())
-            .map_err(|error| error.to_string())?
-        {
+    fn actions(&self, words: &[&str]) -> Result<Vec<Action>, ParseError> {
+        match action::parse(&words.join(" "), &self.plan, &Filled::new())? {
             Act::World(actions) => Ok(actions),
             Act::Move(..) | Act::Say { .. } | Act::Wait(_) | Act::BeginAgain => {
-                Err("move, say, wait and begin-again are for lessons".into())
+                Err(ParseError::LessonOnlyAction)
             }
         }
     }
 
-    fn servers(&self, ports: &[&str]) -> Result<Vec<u16>, String> {
+    fn servers(&self, ports: &[&str]) -> Result<Vec<u16>, ParseError> {
         ports.iter().map(|port| self.server(port)).collect()
     }
 
-    fn server(&self, port: &str) -> Result<u16, String> {
+    fn server(&self, port: &str) -> Result<u16, ParseError> {
         let known = port.parse().ok().filter(|port| self.host(*port).is_some());
-        known.ok_or_else(|| format!("expected the port of a server of this plan, not `{port}`"))
+        known.ok_or_else(|| ParseError::UnknownPort(port.into()))
     }
 }
 
-fn number<T: std::str::FromStr>(text: &str) -> Result<T, String> {
-    text.parse().map_err(|_| format!("expected a number, not `{text}`"))
+fn number<T: std::str::FromStr>(text: &str) -> Result<T, ParseError> {
+    text.parse().map_err(|_| ParseError::InvalidNumber(text.into()))
 }
 
-fn moment(text: &str) -> Result<Instant, String> {
+fn moment(text: &str) -> Result<Instant, ParseError> {
     ms(text).map(Instant::from_millis)
 }
 
 /// `5m`, `90s` or `100ms`
-pub(super) fn ms(text: &str) -> Result<u64, String> {
+pub(super) fn ms(text: &str) -> Result<u64, ParseError> {
     let minutes = text.strip_suffix('m').and_then(|n| n.parse::<u16>().ok());
     let ms = minutes
         .map(|n| u64::from(n) * 60_000)
         .or(action::micros(text).map(|us| u64::from(us / 1000)));
-    ms.filter(|ms| *ms <= END_MS)
-        .ok_or_else(|| format!("expected a time of up to an hour, as 90s or 5m, not `{text}`"))
+    ms.filter(|ms| *ms <= END_MS).ok_or_else(|| ParseError::InvalidTime(text.into()))
 }

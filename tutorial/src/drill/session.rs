@@ -5,7 +5,7 @@ use std::rc::Rc;
 use slotscope_core::time::Instant;
 
 use super::{
-    ClientImpact, Drill, Prompt, Recording, Scene, Step, WriteTimeline,
+    ClientImpact, Drill, DrillError, Prompt, Recording, Scene, Step, WriteTimeline,
     shell::{Shell, Took},
     world::DrillWorld,
 };
@@ -84,7 +84,7 @@ impl DrillSession {
     ///
     /// # Errors
     /// The world of the drill does not start, in words.
-    pub fn begin(drill: Rc<Drill>) -> Result<Self, String> {
+    pub fn begin(drill: Rc<Drill>) -> Result<Self, DrillError> {
         let mut drill_world = DrillWorld::start(drill)?;
         drill_world.forget_records();
         let desk = SessionState { drill_world, shell: Shell::default(), hints: 0 };
@@ -110,11 +110,11 @@ impl DrillSession {
     ///
     /// # Errors
     /// A sentence for the person: the line or the shift is too long. Nothing has happened.
-    pub fn take(&mut self, mut step: Step) -> Result<&Entry, String> {
+    pub fn take(&mut self, mut step: Step) -> Result<&Entry, DrillError> {
         let words = self.drill().words;
         if let Step::Line(line) = &mut step {
             if line.chars().count() > LINE_MAX {
-                return Err(words.count("line-too-long", LINE_MAX));
+                return Err(DrillError::LineTooLong(words, LINE_MAX));
             }
             // A recording has a step in each row.
             *line =
@@ -125,7 +125,7 @@ impl DrillSession {
             || self.entries.len() >= STEPS_MAX
             || typed > TYPED_MAX
         {
-            return Err(words.say("session-over"));
+            return Err(DrillError::SessionOver(words));
         }
         let before = self.desk.clone();
         let said = self.desk.take(&step);

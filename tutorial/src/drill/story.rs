@@ -4,7 +4,7 @@
 //! paragraphs or the items of a list, and backticks are their only markup: the page shows them as text.
 //! `[repair:ID]` stands for the title of a repair procedure.
 
-use super::{FileError, Messages};
+use super::{FileError, Messages, ParseError};
 use crate::{Lang, repairs};
 
 /// What a drill says.
@@ -51,7 +51,8 @@ impl Procedure {
     }
 }
 
-const SECTIONS: [&str; 7] = ["page", "hints", "away", "cause", "repair", "again", "notes"];
+pub(super) const SECTIONS: [&str; 7] =
+    ["page", "hints", "away", "cause", "repair", "again", "notes"];
 
 impl Story {
     /// Replaces each `[repair:ID]` with the title of that procedure, and lists the procedures.
@@ -88,31 +89,22 @@ impl Story {
         let mut goes_on = false;
         for (line, row) in (1..).zip(text.lines().map(str::trim)) {
             if let Some(id) = repairs::markers(row).find(|id| repairs::ids().all(|it| it != *id)) {
-                let known = repairs::ids().collect::<Vec<_>>().join(", ");
-                return Err(FileError::at(
-                    line,
-                    format!("no repair procedure `{id}`; there are: {known}"),
-                ));
+                return Err(FileError::at(line, ParseError::UnknownProcedure(id.into())));
             }
             if let Some(words) = row.strip_prefix("# ") {
                 title = Some(words);
             } else if row.starts_with("## ") {
                 let id = row.strip_suffix('}').and_then(|row| row.rsplit_once("{#"));
                 let is_known = |id: &&str| SECTIONS.contains(&id.split('@').next().unwrap_or(id));
-                let id = id.map(|(_, id)| id).filter(is_known).ok_or_else(|| {
-                    FileError::at(
-                        line,
-                        format!(
-                            "expected `## Words {{#id}}`, with one of: {}",
-                            SECTIONS.join(", ")
-                        ),
-                    )
-                })?;
+                let id = id
+                    .map(|(_, id)| id)
+                    .filter(is_known)
+                    .ok_or_else(|| FileError::at(line, ParseError::UnknownSection))?;
                 sections.push((id, Vec::new()));
             } else if !row.is_empty() {
-                let (_, parts) = sections.last_mut().ok_or_else(|| {
-                    FileError::at(line, "expected `# Title`, then `## The page {#page}`")
-                })?;
+                let (_, parts) = sections
+                    .last_mut()
+                    .ok_or_else(|| FileError::at(line, ParseError::TextOutsideSection))?;
                 match (row.strip_prefix("- "), parts.last_mut()) {
                     (None, Some(last)) if goes_on => *last = format!("{last} {row}"),
                     (item, _) => parts.push(item.unwrap_or(row).into()),
@@ -129,14 +121,9 @@ impl Story {
         let (from, alert) = page
             .first()
             .and_then(|first| first.split_once(": ").or_else(|| first.split_once('：')))
-            .ok_or_else(|| {
-                FileError::at(
-                    0,
-                    "expected a section {#page} that begins like `P1 shop: Writes fail.`",
-                )
-            })?;
+            .ok_or_else(|| FileError::new(ParseError::MissingAlert))?;
         Ok(Self {
-            title: title.ok_or_else(|| FileError::at(1, "expected `# Title`"))?.into(),
+            title: title.ok_or_else(|| FileError::at(1, ParseError::MissingTitle))?.into(),
             from: from.into(),
             alert: alert.into(),
             context: page[1..].to_vec(),

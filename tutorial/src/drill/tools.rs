@@ -3,7 +3,7 @@
 
 use slotscope_core::time::Instant;
 
-use super::{ClientImpact, Drill, script};
+use super::{ClientImpact, Drill, DrillError, script};
 
 /// `app` looks back so far.
 pub const APP_MS: u64 = 10_000;
@@ -30,13 +30,12 @@ impl Drill {
     ///
     /// # Errors
     /// A sentence that lists the servers.
-    pub fn port_in(&self, word: &str) -> Result<u16, String> {
+    pub fn port_in(&self, word: &str) -> Result<u16, DrillError> {
         let parts = word.split(|sign: char| !sign.is_ascii_digit());
         let mut numbers = parts.filter_map(|part| part.parse().ok());
-        numbers.find(|port| self.script.host(*port).is_some()).ok_or_else(|| {
-            let ports = self.words.enumerate(self.script.ports());
-            self.words.with("no-server", &[("name", &word), ("ports", &ports)])
-        })
+        numbers
+            .find(|port| self.script.host(*port).is_some())
+            .ok_or_else(|| DrillError::UnknownServer(self.words, word.into(), self.script.ports()))
     }
 
     /// What one hears of a machine that cannot be reached.
@@ -103,9 +102,9 @@ impl Drill {
     ///
     /// # Errors
     /// A sentence: there is no such job.
-    pub fn say_job_set(&self, name: &str, runs: bool) -> Result<String, String> {
+    pub fn say_job_set(&self, name: &str, runs: bool) -> Result<String, DrillError> {
         if self.script.jobs.iter().all(|job| job.name != name) {
-            return Err(self.words.with("no-such-job", &[("name", &name)]));
+            return Err(DrillError::UnknownJob(self.words, name.into()));
         }
         Ok(self
             .words

@@ -8,7 +8,7 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{Drill, is_read_only, monitoring::Monitoring};
+use super::{Drill, DrillError, is_read_only, monitoring::Monitoring};
 
 /// So long after the alert nothing more can be done: every price is another run of this length.
 const SESSION_MS: u64 = 1_800_000;
@@ -43,9 +43,10 @@ pub(super) struct DrillWorld {
 
 impl DrillWorld {
     /// The world at the moment of the alert.
-    pub(super) fn start(drill: Rc<Drill>) -> Result<Self, String> {
+    pub(super) fn start(drill: Rc<Drill>) -> Result<Self, DrillError> {
         let script = &drill.script;
-        let mut world = World::watched(script.plan.clone(), Watch::NoReasons)?;
+        let mut world = World::watched(script.plan.clone(), Watch::NoReasons)
+            .map_err(DrillError::InvalidPlan)?;
         let faults = script
             .faults
             .iter()

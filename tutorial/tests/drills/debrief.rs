@@ -124,6 +124,7 @@ fn an_own_outage_has_a_way_out_and_is_not_over_by_itself() {
     assert!(
         pasted_outage::servers("Call me Ishmael.", Lang::En)
             .unwrap_err()
+            .to_string()
             .starts_with("No node was found")
     );
 }

@@ -101,7 +101,13 @@ fn a_mistake_gets_its_reason_and_costs_nothing() {
         assert!(said.contains(reason), "{line}: {said}");
         assert_eq!(session.now(), open, "{line}");
     }
-    assert!(session.take(Step::Line("x".repeat(3000))).unwrap_err().contains("Nothing was run"));
+    assert!(
+        session
+            .take(Step::Line("x".repeat(3000)))
+            .unwrap_err()
+            .to_string()
+            .contains("Nothing was run")
+    );
     said(&mut session, "df");
     assert_eq!(session.now(), open.plus_ms(LINE_MS));
     said(&mut session, "redis-cli --cluster call 127.0.0.1:7000 DBSIZE");
@@ -144,7 +150,7 @@ fn a_stopped_job_finishes_its_pass_and_can_run_again() {
 #[test]
 fn a_session_ends_and_is_judged_all_the_same() {
     let mut session = typed("00", &["sleep 60m"]);
-    assert!(session.take(Step::Wait(1)).unwrap_err().contains("This shift is over"));
+    assert!(session.take(Step::Wait(1)).unwrap_err().to_string().contains("This shift is over"));
     assert_eq!(Debrief::of(session).own.findings.impact.errors, 0);
 }
 

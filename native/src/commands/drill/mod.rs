@@ -12,7 +12,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use anyhow::{Context as _, Result, anyhow, bail, ensure};
+use anyhow::{Context as _, Result, bail, ensure};
 use clap::Args;
 use slotscope_tutorial::drill::{
     Debrief, Drill, Folder, Messages, Source, Step, Variant, clock, of_month, pasted_outage,
@@ -183,7 +183,7 @@ fn read_text(file: &Path) -> Result<String> {
 
 fn own_outage(args: &DrillArgs, file: &Path, words: Messages) -> Result<Drill> {
     let nodes = read_text(file)?;
-    let (servers, remarks) = pasted_outage::servers(&nodes, words.0).map_err(|why| anyhow!(why))?;
+    let (servers, remarks) = pasted_outage::servers(&nodes, words.0)?;
     remarks.iter().for_each(|remark| say(remark));
     let called = |it: &pasted_outage::Candidate| {
         if it.name.is_empty() { it.port.to_string() } else { it.name.clone() }
@@ -191,7 +191,7 @@ fn own_outage(args: &DrillArgs, file: &Path, words: Messages) -> Result<Drill> {
     let known =
         || format!("--died takes: {}", servers.iter().map(called).collect::<Vec<_>>().join(","));
     let ports = |name: &String| {
-        let mut found = pasted_outage::named(&nodes, name, words.0).map_err(|why| anyhow!(why))?;
+        let mut found = pasted_outage::named(&nodes, name, words.0)?;
         if found.is_empty() {
             // Where each server has a port of its own, the host before it may be any.
             let is_meant = |it: &&pasted_outage::Candidate| {
@@ -212,11 +212,8 @@ fn own_outage(args: &DrillArgs, file: &Path, words: Messages) -> Result<Drill> {
         .map(ports)
         .collect::<Result<Vec<_>>>()?
         .concat();
-    pasted_outage::drill(
-        &pasted_outage::Outage { nodes, died, is_for_good: args.for_good },
-        words.0,
-    )
-    .map_err(|why| anyhow!(why))
+    let outage = pasted_outage::Outage { nodes, died, is_for_good: args.for_good };
+    Ok(pasted_outage::drill(&outage, words.0)?)
 }
 
 /// The alert, what other teams say, and where the servers stand.

@@ -5,7 +5,7 @@ use std::{
     rc::Rc,
 };
 
-use anyhow::{Result, anyhow};
+use anyhow::Result;
 use rustyline::{DefaultEditor, error::ReadlineError};
 use slotscope_tutorial::drill::{Debrief, Drill, DrillSession, Prompt, Step, clock};
 
@@ -14,7 +14,7 @@ use crate::terminal::{print, say};
 
 pub(super) fn play(drill: Drill, wants_post_mortem: bool) -> Result<()> {
     let words = drill.words;
-    let mut session = DrillSession::begin(Rc::new(drill)).map_err(|why| anyhow!(why))?;
+    let mut session = DrillSession::begin(Rc::new(drill))?;
     tell_alert(session.drill());
     say(&words.say("how-simulated"));
     let mut editor = io::stdin().is_terminal().then(DefaultEditor::new).transpose()?;
@@ -38,7 +38,7 @@ pub(super) fn play(drill: Drill, wants_post_mortem: bool) -> Result<()> {
                 say(&session.drill().say_hint(&hint));
             }
             Ok(entry) => entry.said.lines().for_each(say),
-            Err(why) => say(&why),
+            Err(why) => say(&why.to_string()),
         }
     }
     let mut debrief = Debrief::of(session);

@@ -34,7 +34,7 @@ too-many-commands = One line runs at most { $n } commands. The rest was left out
 earlier-lines = ({ $n } earlier lines are not shown. Use grep or head.)
 no-server = There is no server { $name }. The servers are { $ports }.
 away = The machine of { $n } does not answer: No route to host.
-cli-port = Say which server, for example: redis-cli -p { $n } CLUSTER NODES
+cli-port = Say which server, for example: redis-cli -p { $port } CLUSTER NODES
 cli-options = This redis-cli does not know { $name }. It knows -p PORT, -h HOST, -c, -a PASSWORD, -x, --raw, --scan, --pipe and --cluster.
 cli-prompt = You are in redis-cli: lines go to this server. Type exit to return to the shell.
 usage-start = Say which server: start { $port }, stop { $port } or restart { $port }.
@@ -85,6 +85,6 @@ practice-help =
     kill -9 { $n }, stop { $n }, start { $n }
     log { $n }, app, | grep, | tail, $( )
     Time stands still between lines. A change takes 1 s; sleep 5 lets more pass.
-practice-process = Name a server by its port: redis-server { $n }.conf, kill -9 { $n }. Other signals: -TERM, -STOP, -CONT.
+practice-process = Name a server by its port: redis-server { $port }.conf, kill -9 { $port }. Other signals: -TERM, -STOP, -CONT.
 practice-too-long = In a lesson, a line may take at most { $n } s. Nothing was changed.
 practice-time = (Time stands still now. sleep 10 lets the others notice.)

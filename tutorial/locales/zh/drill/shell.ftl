@@ -34,7 +34,7 @@ too-many-commands = 一行最多执行 { $n } 条命令，其余的没有执行�
 earlier-lines = （前面还有 { $n } 行没有显示，可以用 grep 或 head。）
 no-server = 没有 { $name } 这台服务器。现有的是 { $ports }。
 away = { $n } 所在的机器没有回应：No route to host。
-cli-port = 请指明服务器，例如：redis-cli -p { $n } CLUSTER NODES
+cli-port = 请指明服务器，例如：redis-cli -p { $port } CLUSTER NODES
 cli-options = 这里的 redis-cli 不支持 { $name }。可用的有 -p 端口、-h 主机、-c、-a 密码、-x、--raw、--scan、--pipe 和 --cluster。
 cli-prompt = 现在在 redis-cli 里，输入的命令会发给这台服务器。输入 exit 回到 shell。
 usage-start = 请指明服务器：start { $port }、stop { $port } 或 restart { $port }。
@@ -73,6 +73,6 @@ practice-help =
     kill -9 { $n }、stop { $n }、start { $n }
     log { $n }、app、| grep、| tail、$( )
     不输命令时，时间是停着的。每次改动过去 1 秒；要多等一会儿，用 sleep 5。
-practice-process = 请用端口指明服务器：redis-server { $n }.conf、kill -9 { $n }。其他信号：-TERM、-STOP、-CONT。
+practice-process = 请用端口指明服务器：redis-server { $port }.conf、kill -9 { $port }。其他信号：-TERM、-STOP、-CONT。
 practice-too-long = 在课程里，一行命令最多只能用 { $n } 秒。什么都没有改动。
 practice-time = （现在时间是停着的。输入 sleep 10，其他节点才会发现。）

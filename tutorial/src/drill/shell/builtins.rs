@@ -1,6 +1,6 @@
 //! What makes text, and what runs commands for each line of it: `echo`, `printf`, `seq`, `yes`, `read`, `xargs`.
 
-use super::{Line, Pipes, Printed, TEXT_MAX, syntax::COUNT_MAX};
+use super::{CommandError, Line, Pipes, Printed, TEXT_MAX, syntax::COUNT_MAX};
 
 pub(super) const NAMES: [&str; 7] = ["echo", "printf", "seq", "yes", "false", "read", "xargs"];
 
@@ -20,8 +20,7 @@ enum Batch<'a> {
 
 impl Line<'_> {
     pub(super) fn builtin(&mut self, name: &str, words: &[&str], pipes: Pipes<'_>) -> Printed {
-        let all_words = self.words;
-        let usage = |form: &str| all_words.with("usage-filter", &[("form", &form)]);
+        let usage = |form: &str| CommandError::UnsupportedForm(form.into());
         match name {
             "echo" => Ok(echo(words)),
             "printf" => printf(words).ok_or_else(|| usage("printf '%s %d %05d %b\\n' VALUE …")),
@@ -79,7 +78,9 @@ impl Line<'_> {
                 Ok(text) if all.len() < TEXT_MAX => all += &text,
                 Ok(_) => {}
                 // What the commands before have printed is not lost with the one that fails.
-                Err(complaint) if pipes.is_terminal => return Err(all + &complaint),
+                Err(complaint) if pipes.is_terminal => {
+                    return Err(CommandError::AfterOutput(all, Box::new(complaint)));
+                }
                 Err(complaint) => return Err(complaint),
             }
         }

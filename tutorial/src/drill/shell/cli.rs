@@ -8,7 +8,7 @@ use slotscope_core::{
     sim::{Action, HostIdx, Terminal},
 };
 
-use super::{Line, Pipes, Printed, Prompt, TEXT_MAX, Took};
+use super::{CommandError, Line, Pipes, Printed, Prompt, TEXT_MAX, Took, error::SyntaxError};
 
 /// After so long without an answer a person presses Ctrl-C: a command (`SHUTDOWN` waits ten seconds for
 /// replicas); the cluster manager.
@@ -95,17 +95,16 @@ impl Line<'_> {
                     options.is_raw = *option == "--raw" || options.is_raw && *option != "--no-raw";
                     rest
                 }
-                _ => return Err(self.words.with("cli-options", &[("name", option)])),
+                _ => return Err(CommandError::UnknownCliOption((*option).into())),
             };
         }
-        let first = self.drill_world.drill.script.ports()[0];
         let own = self.own_port(&format!("{}:{}", options.host, options.port.unwrap_or("6379")));
         let own = own.or_else(|| self.own_port(options.host).filter(|_| options.port.is_none()));
         let mut port = match (own, options.port) {
             (Some(port), _) => port,
             // All other servers answer at one address.
             (None, Some(port)) => self.port(port)?,
-            (None, None) => return Err(self.words.count("cli-port", first)),
+            (None, None) => return Err(CommandError::Usage("cli-port")),
         };
         let host = self.reach(port)?;
         if let Some(password) = options.password {
@@ -136,7 +135,7 @@ impl Line<'_> {
         for (n, words) in commands.iter().enumerate() {
             // The first one was counted as the program itself.
             if let Some(Err(complaint)) = (n > 0).then(|| self.count_command()) {
-                return Ok(text + &complaint);
+                return Ok(text + &complaint.message(&self.drill_world.drill));
             }
             let Some(words) = words else {
                 text += "Invalid argument(s)\n";
@@ -161,7 +160,8 @@ impl Line<'_> {
 
     /// A line at the prompt of `redis-cli`.
     pub(super) fn at_cli(&mut self, line: &str, mut port: u16, follows: bool) -> Printed {
-        let words = config::words(line).map_err(|_| self.words.say("open-quote"))?;
+        let words =
+            config::words(line).map_err(|_| CommandError::Syntax(SyntaxError::UnclosedQuote))?;
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
         let first = words.first().map(|word| word.to_ascii_lowercase());
         match first.as_deref() {
@@ -174,8 +174,8 @@ impl Line<'_> {
             Some(
                 "help" | "redis-cli" | "valkey-cli" | "log" | "app" | "map" | "df" | "jobs"
                 | "start" | "stop" | "restart",
-            ) => Err(self.words.say("cli-prompt")),
-            Some(_) if words.contains(&"|") => Err(self.words.say("cli-prompt")),
+            ) => Err(CommandError::InsideCli),
+            Some(_) if words.contains(&"|") => Err(CommandError::InsideCli),
             Some(_) => {
                 let reply = self.ask(&mut port, &words, follows)?;
                 self.shell.prompt = Prompt::Cli { port, follows };
@@ -229,19 +229,24 @@ impl Line<'_> {
     }
 
     /// The machine of a server that accepts a connection.
-    fn reach(&mut self, port: u16) -> Result<HostIdx, String> {
+    fn reach(&mut self, port: u16) -> Result<HostIdx, CommandError> {
         self.took = Took::Time;
         let script = &self.drill_world.drill.script;
-        let why = match script.host(port) {
+        let reason = match script.host(port) {
             Some(host) if self.drill_world.is_up(host) => return Ok(host),
             Some(_) if script.is_away(port, self.drill_world.now()) => "No route to host",
             Some(_) | None => "Connection refused",
         };
-        Err(format!("Could not connect to Redis at 127.0.0.1:{port}: {why}"))
+        Err(CommandError::Connect { port, reason })
     }
 
     /// Sends a command, and follows redirections if it is to; `port` is who answered.
-    fn ask(&mut self, port: &mut u16, words: &[&str], follows: bool) -> Result<Value, String> {
+    fn ask(
+        &mut self,
+        port: &mut u16,
+        words: &[&str],
+        follows: bool,
+    ) -> Result<Value, CommandError> {
         let mut hops = 0;
         loop {
             let host = self.reach(*port)?;

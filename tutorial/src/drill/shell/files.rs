@@ -5,7 +5,7 @@
 
 use slotscope_core::sim::{Action, HostIdx};
 
-use super::{Line, Printed, Took};
+use super::{CommandError, Line, Printed, Took};
 
 /// What lies in `old/` of a full disk.
 const OLD: [&str; 3] = ["dump-0001.rdb", "dump-0002.rdb", "dump-0003.rdb"];
@@ -23,7 +23,7 @@ impl Line<'_> {
             ("du", [] | ["." | "*"]) => {
                 ports.into_iter().filter_map(|port| self.du(port).ok()).collect()
             }
-            ("rm", []) => return Err(self.words.say("usage-rm")),
+            ("rm", []) => return Err(CommandError::Usage("usage-rm")),
             ("ls", _) => paths.iter().map(|path| self.ls(path)).collect::<Result<_, _>>()?,
             ("du", _) => {
                 paths.iter().map(|path| self.du(self.place(path)?.0)).collect::<Result<_, _>>()?
@@ -50,19 +50,17 @@ impl Line<'_> {
             }
             _ => None,
         };
-        let text = text.ok_or_else(|| {
-            self.words.with("unreadable-file", &[("name", &path), ("port", &port)])
-        })?;
+        let text = text.ok_or_else(|| CommandError::UnreadableFile { path: path.into(), port })?;
         self.took = Took::Time;
         Ok(text)
     }
 
     /// The server whose folder a path is in, and the rest of the path.
-    fn place<'a>(&self, path: &'a str) -> Result<(u16, &'a str), String> {
+    fn place<'a>(&self, path: &'a str) -> Result<(u16, &'a str), CommandError> {
         let within = path.trim_start_matches("./").trim_start_matches("/data/");
         let (folder, rest) = within.split_once('/').unwrap_or((within, ""));
         let first = self.drill_world.drill.script.ports()[0];
-        let unknown = |_| self.words.with("unreadable-file", &[("name", &path), ("port", &first)]);
+        let unknown = |_| CommandError::UnreadableFile { path: path.into(), port: first };
         Ok((self.port(folder).map_err(unknown)?, rest))
     }
 
@@ -108,17 +106,16 @@ impl Line<'_> {
     }
 
     fn rm(&mut self, path: &str) -> Printed {
-        let (port, rest) =
-            self.place(path).map_err(|_| self.words.with("rm-needed", &[("name", &path)]))?;
+        let (port, rest) = self.place(path).map_err(|_| CommandError::NotRemovable(path.into()))?;
         let host = self.machine(port)?;
         if !matches!(rest.split('/').next(), Some("old" | "old.log")) || rest.contains("..") {
-            return Err(self.words.with("rm-needed", &[("name", &path)]));
+            return Err(CommandError::NotRemovable(path.into()));
         }
         if !self.is_full(host) {
-            return Err(self.words.with("rm-nothing", &[("name", &path)]));
+            return Err(CommandError::NothingToRemove(path.into()));
         }
         if rest.ends_with(".rdb") && !rest.contains(['*', '?']) {
-            return Err(self.words.count("rm-one", port));
+            return Err(CommandError::FreesTooLittle(port));
         }
         self.drill_world.act(Action::DiskFull(host, false));
         Ok(self.words.count("removed", port))

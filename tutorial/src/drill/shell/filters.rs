@@ -2,7 +2,7 @@
 
 use regex_lite::RegexBuilder;
 
-use super::{Line, Printed, TEXT_MAX, builtins::unescaped};
+use super::{CommandError, Line, Printed, TEXT_MAX, builtins::unescaped};
 
 pub(super) const NAMES: [&str; 14] = [
     "cat", "less", "more", "grep", "egrep", "head", "tail", "wc", "sort", "uniq", "cut", "awk",
@@ -72,11 +72,10 @@ impl Line<'_> {
             "sed" => ("E", "e", "sed [-E] 's/pattern/text/g'"),
             _ => ("", "", "cat 7000/redis.conf"),
         };
-        let usage = self.words.with("usage-filter", &[("form", &form)]);
-        let mut arguments =
-            Arguments::read(words, switches, valued).ok_or_else(|| usage.clone())?;
+        let usage = || CommandError::UnsupportedForm(form.into());
+        let mut arguments = Arguments::read(words, switches, valued).ok_or_else(usage)?;
         if let ("tr", Some(text)) = (name, input) {
-            return translated(&arguments, text).ok_or(usage);
+            return translated(&arguments, text).ok_or_else(usage);
         }
         let takes_program =
             name == "awk" || (name == "sed" || name.ends_with("grep")) && !arguments.has('e');
@@ -85,9 +84,9 @@ impl Line<'_> {
             arguments.options.push(('e', program));
         }
         let text = match (arguments.words.as_slice(), input) {
-            _ if name == "tr" => return Err(self.words.with("needs-input", &[("name", &name)])),
+            _ if name == "tr" => return Err(CommandError::NeedsInput(name.into())),
             ([], Some(text)) => text.to_owned(),
-            ([], None) => return Err(self.words.with("needs-input", &[("name", &name)])),
+            ([], None) => return Err(CommandError::NeedsInput(name.into())),
             (paths, _) => paths
                 .iter()
                 .map(|path| self.text_of(path))
@@ -97,7 +96,7 @@ impl Line<'_> {
         if name == "egrep" {
             arguments.options.push(('E', ""));
         }
-        let kept = filtered(name, &arguments, text.lines().collect()).ok_or(usage)?;
+        let kept = filtered(name, &arguments, text.lines().collect()).ok_or_else(usage)?;
         self.is_good = !kept.is_empty() || !name.ends_with("grep");
         Ok(kept.into_iter().filter(|_| !arguments.has('q')).map(|line| line + "\n").collect())
     }

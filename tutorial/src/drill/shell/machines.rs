@@ -7,7 +7,7 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{Line, Printed, Took};
+use super::{CommandError, Line, Printed, Took};
 use crate::{
     TypedLine,
     drill::{APP_MS, ServerNames, clock, monitoring::Logged, sleep_ms},
@@ -50,13 +50,14 @@ impl Line<'_> {
                 let ports: Vec<u16> =
                     words.iter().map(|word| self.port(word)).collect::<Result<_, _>>()?;
                 self.took = Took::Time;
-                let said = ports
-                    .into_iter()
-                    .map(|port| self.service(name, port).unwrap_or_else(|why| why));
+                let said = ports.into_iter().map(|port| {
+                    self.service(name, port)
+                        .unwrap_or_else(|error| error.message(&self.drill_world.drill))
+                });
                 said.collect::<Vec<_>>().join("\n")
             }
             ("sleep" | "wait", [time]) => {
-                let ms = sleep_ms(time).ok_or_else(|| self.words.say("usage-sleep"))?;
+                let ms = sleep_ms(time).ok_or(CommandError::Usage("usage-sleep"))?;
                 // Beside a lesson, what is too long need not be played to its end to be refused.
                 let most = if self.shell.is_practice {
                     TypedLine::LASTS_MAX_MS + 1
@@ -66,10 +67,13 @@ impl Line<'_> {
                 self.drill_world.wait(ms.min(most));
                 return Ok(String::new());
             }
-            ("ping" | "jobs", _) => return Err(self.usage(name)),
-            ("sleep" | "wait", _) => return Err(self.usage("sleep")),
-            ("start" | "stop" | "restart" | "systemctl", _) => return Err(self.usage("start")),
-            _ => return Err(self.unknown(name)),
+            ("ping", _) => return Err(CommandError::Usage("usage-ping")),
+            ("jobs", _) => return Err(CommandError::Usage("usage-jobs")),
+            ("sleep" | "wait", _) => return Err(CommandError::Usage("usage-sleep")),
+            ("start" | "stop" | "restart" | "systemctl", _) => {
+                return Err(CommandError::Usage("usage-start"));
+            }
+            _ => return Err(CommandError::NotFound(name.into())),
         };
         self.took = Took::Time;
         Ok(printed)
@@ -80,32 +84,31 @@ impl Line<'_> {
         let (signals, named): (Vec<&str>, Vec<&str>) =
             words.iter().partition(|word| word.starts_with('-'));
         let port = named.iter().find_map(|word| self.port(word).ok());
-        let first = self.drill_world.drill.script.ports()[0];
-        let port = port.ok_or_else(|| self.words.count("practice-process", first))?;
+        let port = port.ok_or(CommandError::Usage("practice-process"))?;
         let host = self.machine(port)?;
         let action = match (name, signals.as_slice()) {
             ("kill", [] | ["-15" | "-TERM"]) => return self.service("stop", port),
             ("kill", ["-9" | "-KILL"]) => Action::Kill(host),
             ("kill", ["-STOP"]) => Action::Freeze(host),
             ("kill", ["-CONT"]) => Action::Thaw(host),
-            ("kill", _) => return Err(self.words.count("practice-process", first)),
+            ("kill", _) => return Err(CommandError::Usage("practice-process")),
             _ => return self.service("start", port),
         };
         if !self.drill_world.is_up(host) {
-            return Err(self.words.count("stopped-already", port));
+            return Err(CommandError::NotRunning(port));
         }
         self.drill_world.act(action);
         Ok(String::new())
     }
 
     /// The port that a word names: `7002`, `redis-7002`, `127.0.0.1:7002`.
-    pub(super) fn port(&self, word: &str) -> Result<u16, String> {
+    pub(super) fn port(&self, word: &str) -> Result<u16, CommandError> {
         if let Some(port) =
             word.parse().ok().filter(|it| self.drill_world.drill.script.host(*it).is_some())
         {
             return Ok(port);
         }
-        self.own_port(word).map_or_else(|| self.drill_world.drill.port_in(word), Ok)
+        self.own_port(word).map_or_else(|| Ok(self.drill_world.drill.port_in(word)?), Ok)
     }
 
     /// The port that stands for an address of somebody's own cluster.
@@ -119,11 +122,11 @@ impl Line<'_> {
     }
 
     /// The machine of a port, if it can be reached.
-    pub(super) fn machine(&self, port: u16) -> Result<HostIdx, String> {
+    pub(super) fn machine(&self, port: u16) -> Result<HostIdx, CommandError> {
         let drill = &self.drill_world.drill;
         let host =
             drill.script.host(port).filter(|_| !drill.script.is_away(port, self.drill_world.now()));
-        host.ok_or_else(|| drill.say_away(port))
+        host.ok_or(CommandError::Unreachable(port))
     }
 
     /// The logs of these servers, or of all. A replica without a master says the same three things every second,
@@ -157,14 +160,6 @@ impl Line<'_> {
             ),
         };
         folded.iter().map(shown).collect::<Vec<_>>().join("\n")
-    }
-
-    fn usage(&self, name: &str) -> String {
-        let ports = self.drill_world.drill.script.ports();
-        self.words.with(
-            &format!("usage-{name}"),
-            &[("port", &ports[0]), ("other", &ports[ports.len() - 1])],
-        )
     }
 
     fn app(&self) -> String {

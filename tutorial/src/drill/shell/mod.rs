@@ -6,6 +6,7 @@
 
 mod builtins;
 mod cli;
+mod error;
 mod files;
 mod filters;
 mod machines;
@@ -16,7 +17,8 @@ use std::{
     fmt,
 };
 
-use super::{Messages, world::DrillWorld};
+use super::{DrillError, Messages, world::DrillWorld};
+use error::CommandError;
 use syntax::{Part, Pipeline, Stage, Then, Word};
 
 /// Commands that one line may run, with all its loops: a few for each key of a drill.
@@ -87,7 +89,7 @@ struct Pipes<'a> {
 }
 
 /// What a command prints, or its complaint.
-type Printed = Result<String, String>;
+type Printed = Result<String, CommandError>;
 
 impl fmt::Display for Prompt {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -129,12 +131,13 @@ impl Shell {
         let printed = match prompt {
             Prompt::Shell => match syntax::read(&text) {
                 Ok(script) => Ok(line.script(&script, true)),
-                Err(id) => Err(words.say(id)),
+                Err(error) => Err(CommandError::Syntax(error)),
             },
             Prompt::Cli { port, follows } => line.at_cli(&text, port, follows),
             Prompt::Answer => line.answer(&text),
         };
-        line.shown += &printed.unwrap_or_else(|complaint| complaint);
+        line.shown +=
+            &printed.unwrap_or_else(|complaint| complaint.message(&line.drill_world.drill));
         let lines: Vec<&str> = line.shown.trim_end().lines().collect();
         let hidden = lines.len().saturating_sub(LINES_MAX);
         let note =
@@ -175,14 +178,14 @@ impl Line<'_> {
     }
 
     /// Counts a command, unless this line may run no more.
-    fn count_command(&mut self) -> Result<(), String> {
+    fn count_command(&mut self) -> Result<(), CommandError> {
         self.commands += 1;
         if self.commands > self.commands_max() {
-            return Err(self.words.count("too-many-commands", self.commands_max()));
+            return Err(CommandError::TooManyCommands { limit: self.commands_max() });
         }
         if self.drill_world.left_ms() == 0 {
             self.commands = u32::MAX / 2;
-            return Err(self.words.say("session-over"));
+            return Err(DrillError::SessionOver(self.words).into());
         }
         Ok(())
     }
@@ -194,7 +197,7 @@ impl Line<'_> {
                 Pipes { input: text.as_deref(), is_terminal: is_terminal && n + 1 == stages.len() };
             text = Some(self.stage(stage, pipes).unwrap_or_else(|complaint| {
                 self.is_good = false;
-                self.shown += &format!("{complaint}\n");
+                self.shown += &format!("{}\n", complaint.message(&self.drill_world.drill));
                 String::new()
             }));
             // Nobody could answer a question that a filter has swallowed.
@@ -304,7 +307,7 @@ impl Line<'_> {
             _ if builtins::NAMES.contains(&name.as_str()) => {
                 return self.builtin(&name, rest, pipes);
             }
-            "sed" if pipes.input.is_none() => Err(self.unknown(&name)),
+            "sed" if pipes.input.is_none() => Err(CommandError::NotFound(name)),
             "redis-cli" | "valkey-cli" | "keydb-cli" => self.cli(rest, pipes),
             "ls" | "du" | "rm" | "df" => self.files(&name, rest),
             _ if filters::NAMES.contains(&name.as_str()) => self.filter(&name, rest, pipes.input),
@@ -312,18 +315,6 @@ impl Line<'_> {
         }?;
         let is_ended = printed.is_empty() || printed.ends_with('\n');
         Ok(if is_ended || self.shell.prompt == Prompt::Answer { printed } else { printed + "\n" })
-    }
-
-    /// Why a word is no command, and what to type instead.
-    fn unknown(&self, name: &str) -> String {
-        let id = match name {
-            "ssh" | "cd" | "kubectl" | "docker" | "ps" | "top" | "uptime" => "one-terminal",
-            "vi" | "vim" | "nano" | "sed" => "no-editor",
-            "kill" | "pkill" | "redis-server" | "valkey-server" | "reboot" => "use-start",
-            "cluster" | "info" | "config" | "get" | "dbsize" | "role" => "is-for-server",
-            _ => "not-found",
-        };
-        self.words.with(id, &[("name", &name), ("port", &self.drill_world.drill.script.ports()[0])])
     }
 }
 

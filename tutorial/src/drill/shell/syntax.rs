@@ -3,14 +3,14 @@
 
 use std::{iter::Peekable, str::Chars};
 
-use super::builtins::unescaped;
+use super::{builtins::unescaped, error::SyntaxError};
 
 /// So deep `$( )` and loops may lie within each other.
 const DEPTH_MAX: u8 = 4;
 /// `{1..n}` and `seq` give at most so many numbers: one for each slot.
 pub(super) const COUNT_MAX: u32 = 16_384;
 
-type Read<T> = Result<T, &'static str>;
+type Read<T> = Result<T, SyntaxError>;
 pub(super) type Script = Vec<(Then, Pipeline)>;
 pub(super) type Pipeline = Vec<Stage>;
 
@@ -101,14 +101,14 @@ pub(super) fn counted(word: &str) -> Vec<String> {
 /// The statements up to the sign that ends them, or to the end of the line.
 fn within(signs: &mut Peekable<Chars<'_>>, end: Option<char>, depth: u8) -> Read<Script> {
     if depth > DEPTH_MAX {
-        return Err("too-deep");
+        return Err(SyntaxError::TooDeep);
     }
     let mut tokens = Vec::new();
     loop {
         let next = signs.peek().copied();
         let token = match next {
             _ if next == end => break,
-            None => return Err("open-bracket"),
+            None => return Err(SyntaxError::UnclosedBracket),
             Some('#') if end.is_none() => break,
             Some(' ' | '\t') => None,
             Some('>' | '&') if discards(signs) => {
@@ -125,7 +125,7 @@ fn within(signs: &mut Peekable<Chars<'_>>, end: Option<char>, depth: u8) -> Read
                         continue;
                     }
                     (_, true) => Some(Token::Then(Then::IfGood)),
-                    (_, false) => return Err("no-background"),
+                    (_, false) => return Err(SyntaxError::Background),
                 }
             }
             Some(_) => {
@@ -170,11 +170,11 @@ fn word(signs: &mut Peekable<Chars<'_>>, end: Option<char>, depth: u8) -> Read<O
             (Some(_), '\\') => {
                 word.push(signs.next_if(|next| "\"\\$`".contains(*next)).unwrap_or(sign));
             }
-            (None, '<' | '>') => return Err("no-redirection"),
+            (None, '<' | '>') => return Err(SyntaxError::Redirection),
             (_, '`') => word.parts.push(Part::Output(within(signs, Some('`'), depth + 1)?)),
             (None, '$') if signs.next_if_eq(&'\'').is_some() => {
                 let text: String = std::iter::from_fn(|| signs.next_if(|it| *it != '\'')).collect();
-                signs.next().ok_or("open-quote")?;
+                signs.next().ok_or(SyntaxError::UnclosedQuote)?;
                 word.is_quoted = true;
                 word.parts.push(Part::Text(unescaped(&text)));
             }
@@ -185,14 +185,14 @@ fn word(signs: &mut Peekable<Chars<'_>>, end: Option<char>, depth: u8) -> Read<O
                 let has_braces = signs.next_if_eq(&'{').is_some();
                 let name = std::iter::from_fn(|| signs.next_if(|next| is_name(*next))).collect();
                 if has_braces && signs.next() != Some('}') {
-                    return Err("open-bracket");
+                    return Err(SyntaxError::UnclosedBracket);
                 }
                 word.parts.push(Part::Variable(name));
             }
             _ => word.push(sign),
         }
     }
-    if quote.is_some() { Err("open-quote") } else { Ok(Some(word)) }
+    if quote.is_some() { Err(SyntaxError::UnclosedQuote) } else { Ok(Some(word)) }
 }
 
 type Tokens = Peekable<std::vec::IntoIter<Token>>;
@@ -200,7 +200,7 @@ type Tokens = Peekable<std::vec::IntoIter<Token>>;
 /// The pipelines up to a keyword of a loop, or up to the end.
 fn statements(tokens: &mut Tokens, depth: u8, end: Option<&str>) -> Read<Script> {
     if depth > DEPTH_MAX {
-        return Err("too-deep");
+        return Err(SyntaxError::TooDeep);
     }
     let (mut script, mut then) = (Script::new(), Then::Anyway);
     loop {
@@ -209,7 +209,7 @@ fn statements(tokens: &mut Tokens, depth: u8, end: Option<&str>) -> Read<Script>
         } else if end.is_some_and(|keyword| takes(tokens, keyword)) {
             return Ok(script);
         } else if tokens.peek().is_none() {
-            return if end.is_some() { Err("bad-loop") } else { Ok(script) };
+            return if end.is_some() { Err(SyntaxError::MalformedLoop) } else { Ok(script) };
         } else {
             script.push((then, pipeline(tokens, depth)?));
         }
@@ -232,21 +232,26 @@ fn stage(tokens: &mut Tokens, depth: u8) -> Read<Stage> {
     if takes(tokens, "for") {
         let head = words(tokens);
         tokens.next_if_eq(&Token::Then(Then::Anyway));
-        let [name, is_in, values @ ..] = head.as_slice() else { return Err("bad-loop") };
+        let [name, is_in, values @ ..] = head.as_slice() else {
+            return Err(SyntaxError::MalformedLoop);
+        };
         let name = name.plain().filter(|_| is_in.plain() == Some("in") && takes(tokens, "do"));
-        let name = name.ok_or("bad-loop")?.to_owned();
+        let name = name.ok_or(SyntaxError::MalformedLoop)?.to_owned();
         return Ok(Stage::For { name, values: values.to_vec(), body: body(tokens)? });
     }
     for (keyword, goes_on_if) in [("while", true), ("until", false)] {
         if takes(tokens, keyword) {
             let condition = statements(tokens, depth + 1, Some("do"))?;
             if condition.is_empty() {
-                return Err("bad-loop");
+                return Err(SyntaxError::MalformedLoop);
             }
             return Ok(Stage::While { condition, goes_on_if, body: body(tokens)? });
         }
     }
-    Some(words(tokens)).filter(|words| !words.is_empty()).map(Stage::Command).ok_or("empty-pipe")
+    Some(words(tokens))
+        .filter(|words| !words.is_empty())
+        .map(Stage::Command)
+        .ok_or(SyntaxError::EmptyPipe)
 }
 
 fn words(tokens: &mut Tokens) -> Vec<Word> {

@@ -12,6 +12,7 @@ use std::{
     time::{self, Duration},
 };
 
+use anyhow::{Error, Result, anyhow};
 use slotscope_core::{
     client::{
         Value,
@@ -98,7 +99,7 @@ impl App {
         let name = self.plan.key(key);
         let written = self.client.send(&self.habits.write(name.clone(), self.writes));
         let mut ledger = held(&real_drill.ledger);
-        ledger.writes.push((now(), written.as_ref().err().cloned()));
+        ledger.writes.push((now(), written.as_ref().err().map(Error::to_string)));
         if written.is_err() {
             return;
         }
@@ -139,12 +140,12 @@ impl Client {
         }
     }
 
-    fn send(&mut self, words: &[String]) -> Result<Value, String> {
+    fn send(&mut self, words: &[String]) -> Result<Value> {
         self.ask(&words.iter().map(String::as_str).collect::<Vec<_>>())
     }
 
     /// Sends a command whose second word is its key. The error is what an application would log.
-    pub(super) fn ask(&mut self, words: &[&str]) -> Result<Value, String> {
+    pub(super) fn ask(&mut self, words: &[&str]) -> Result<Value> {
         if self.is_stale {
             let seed = self.servers[self.seed];
             let reply = self.ask_server(seed, false, &["CLUSTER", "SLOTS"]).ok();
@@ -159,7 +160,7 @@ impl Client {
         answer
     }
 
-    fn follow(&mut self, words: &[&str]) -> Result<Value, String> {
+    fn follow(&mut self, words: &[&str]) -> Result<Value> {
         let owner = self.map.owner(key_slot(words[1].as_bytes()));
         if let Some(dead) = owner.filter(|it| self.trusts_map && !self.servers.contains(it)) {
             // Not tried: the port was free when the drill began, and whoever has it now is a stranger.
@@ -174,7 +175,7 @@ impl Client {
             let next = redirection(&reply, to)
                 .filter(|it| self.servers.contains(&it.to) && hops < HOPS_MAX);
             let Some(next) = next else {
-                return reply.as_error().map(str::to_owned).map_or(Ok(reply), Err);
+                return reply.as_error().map(|error| anyhow!("{error}")).map_or(Ok(reply), Err);
             };
             if !next.asking {
                 self.map.correct(next.slot, next.to);
@@ -205,14 +206,14 @@ impl Client {
         }
     }
 
-    fn told(&self, to: Addr, error: &io::Error) -> String {
+    fn told(&self, to: Addr, error: &io::Error) -> Error {
         match error.kind() {
             io::ErrorKind::TimedOut => {
-                format!("{to}: no answer within {} ms", self.patience.as_millis())
+                anyhow!("{to}: no answer within {} ms", self.patience.as_millis())
             }
-            io::ErrorKind::ConnectionRefused => format!("{to}: Connection refused"),
-            io::ErrorKind::UnexpectedEof => format!("{to}: Connection reset by peer"),
-            _ => format!("{to}: {error}"),
+            io::ErrorKind::ConnectionRefused => anyhow!("{to}: Connection refused"),
+            io::ErrorKind::UnexpectedEof => anyhow!("{to}: Connection reset by peer"),
+            _ => anyhow!("{to}: {error}"),
         }
     }
 }

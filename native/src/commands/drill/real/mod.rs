@@ -40,7 +40,7 @@ use slotscope_tutorial::drill::{Debrief, Drill, Findings, Flaw, Judgement, PostM
 
 pub(super) use self::requirements::lack;
 pub(crate) use self::wrapper::tool;
-use self::{servers::Servers, session::RealDrill};
+use self::{replay::Replay, servers::Servers, session::RealDrill};
 use super::{RealArgs, link, tell_alert, tell_prices, tell_verdict, tell_ways_on};
 use crate::terminal::{print, say};
 
@@ -80,14 +80,17 @@ pub(super) fn play(drill: Drill, args: &RealArgs, wants_post_mortem: bool) -> Re
 
     say(&format!("\n{}", words.say("real-removed")));
     let replay = replay::debrief(drill.clone(), &real_drill.typed(), left_at, &judgement)?;
-    report.simulation = match &replay {
-        Ok(debrief) => tell_replay(debrief),
-        Err(why) => {
-            say(why);
-            vec![why.clone()]
+    let link = match replay {
+        Replay::Faithful(debrief) => {
+            report.simulation = tell_replay(&debrief);
+            link(&debrief)
+        }
+        Replay::Unfaithful(reason) => {
+            say(&reason);
+            report.simulation = vec![reason];
+            None
         }
     };
-    let link = replay.ok().and_then(|debrief| link(&debrief));
     tell_ways_on(drill, link.as_deref());
     if wants_post_mortem {
         print(&format!("\n{}", report.markdown(link.as_deref())));

@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use anyhow::{Result, anyhow};
+use anyhow::Result;
 use slotscope_core::time::Instant;
 use slotscope_tutorial::drill::{Debrief, Drill, DrillSession, Judgement, LINE_MS, Prompt, Step};
 
@@ -30,6 +30,13 @@ pub(super) struct Typed {
     pub ended_well: bool,
 }
 
+/// The result of replaying a real run in the simulator.
+pub(super) enum Replay {
+    Faithful(Box<Debrief>),
+    /// The simulation does not match the real run. Holds the explanation for the user.
+    Unfaithful(String),
+}
+
 /// A word as a shell has to read it.
 pub(super) fn quoted(word: &str) -> String {
     let is_plain = |sign: char| sign.is_ascii_alphanumeric() || "-_.:/@".contains(sign);
@@ -46,13 +53,13 @@ pub(super) fn debrief(
     typed: &[Typed],
     left_at: Instant,
     real: &Judgement,
-) -> Result<Result<Debrief, String>> {
+) -> Result<Replay> {
     let words = drill.words;
-    let too_long = || Ok(Err(words.say("replay-too-long")));
+    let too_long = || Ok(Replay::Unfaithful(words.say("replay-too-long")));
     if typed.len() > TYPED_MAX {
         return too_long();
     }
-    let mut session = DrillSession::begin(Rc::new(drill)).map_err(|why| anyhow!(why))?;
+    let mut session = DrillSession::begin(Rc::new(drill))?;
     for (n, one) in typed.iter().enumerate() {
         wait_until(&mut session, one.at);
         let Some(after) = with_line(&session, one) else {
@@ -64,7 +71,9 @@ pub(super) fn debrief(
         let entry = after.entries().last();
         let said = entry.map(|entry| entry.said.to_ascii_lowercase()).unwrap_or_default();
         if one.may_change && UNKNOWN.iter().any(|refusal| said.contains(refusal)) {
-            return Ok(Err(words.with("replay-unknown-command", &[("line", &one.original)])));
+            return Ok(Replay::Unfaithful(
+                words.with("replay-unknown-command", &[("line", &one.original)]),
+            ));
         }
         // A line takes five seconds there. Looks that were quicker than that would make the deeds late.
         let next_at = typed.get(n + 1).map_or(Instant::NEVER, |next| next.at);
@@ -76,10 +85,10 @@ pub(super) fn debrief(
     wait_until(&mut session, left_at);
     let mut debrief = Debrief::of(session);
     if debrief.own.judgement.verdict_ignoring_time() != real.verdict_ignoring_time() {
-        return Ok(Err(words.say("replay-differs")));
+        return Ok(Replay::Unfaithful(words.say("replay-differs")));
     }
     debrief.finish();
-    Ok(Ok(debrief))
+    Ok(Replay::Faithful(Box::new(debrief)))
 }
 
 fn wait_until(session: &mut DrillSession, moment: Instant) {

@@ -8,6 +8,7 @@ use std::{
     thread,
 };
 
+use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use serde::{Deserialize, Serialize};
 use slotscope_core::sim::{HostIdx, World};
 use slotscope_tutorial::drill::{APP_MS, clock, sleep_ms};
@@ -38,8 +39,12 @@ pub(super) enum Request {
     EndedWell,
 }
 
-/// What a tool prints, or its complaint.
-pub(super) type Printed = Result<String, String>;
+/// The text that a tool prints: on stdout after a success, on stderr after a failure.
+#[derive(Debug, Deserialize, Serialize)]
+pub(super) enum Response {
+    Success(String),
+    Failure(String),
+}
 
 /// Answers from now on.
 pub(super) fn serve(door: UnixListener, real_drill: Arc<RealDrill>) {
@@ -63,7 +68,7 @@ fn answer(mut stream: &UnixStream, real_drill: &RealDrill) -> io::Result<()> {
     };
     stream.set_nonblocking(true)?;
     let printed = match serde_json::from_str(&line)? {
-        _ if !is_open() => Err(real_drill.drill.words.say("real-closed")),
+        _ if !is_open() => Err(anyhow!(real_drill.drill.words.say("real-closed"))),
         Request::Tool(words) => real_drill.tool(&words, &is_wanted),
         Request::Reach(host, port) => real_drill.reach(&host, port),
         Request::Cli(words) => {
@@ -80,11 +85,13 @@ fn answer(mut stream: &UnixStream, real_drill: &RealDrill) -> io::Result<()> {
         }
     };
     stream.set_nonblocking(false)?;
-    io::Write::write_all(&mut stream, &serde_json::to_vec(&printed)?)
+    let response =
+        printed.map_or_else(|error| Response::Failure(format!("{error:#}")), Response::Success);
+    io::Write::write_all(&mut stream, &serde_json::to_vec(&response)?)
 }
 
 impl RealDrill {
-    fn tool(&self, line: &[String], is_wanted: &dyn Fn() -> bool) -> Printed {
+    fn tool(&self, line: &[String], is_wanted: &dyn Fn() -> bool) -> Result<String> {
         let (words, at) = (self.drill.words, self.clock.now());
         let line: Vec<&str> = line.iter().map(String::as_str).collect();
         let printed = match line[..] {
@@ -94,7 +101,7 @@ impl RealDrill {
             ["hint", ..] => return Ok(self.hint()),
             ["wait", ref time @ ..] => {
                 let ms = time.first().filter(|_| time.len() == 1).and_then(|time| sleep_ms(time));
-                let ms = ms.ok_or_else(|| words.say("usage-wait"))?;
+                let ms = ms.with_context(|| words.say("usage-wait"))?;
                 self.pass(at.plus_ms(ms), is_wanted);
                 return Ok(String::new());
             }
@@ -107,22 +114,25 @@ impl RealDrill {
             ["map", ..] => self.drill.say_map(),
             ["jobs"] => self.drill.say_jobs(&held(&self.state).stopped_jobs),
             ["jobs", how @ ("stop" | "start"), job] => self.set_job(job, how == "start")?,
-            ["jobs", ..] => return Err(words.say("usage-jobs")),
+            ["jobs", ..] => bail!(words.say("usage-jobs")),
             ["start" | "stop" | "restart"] => {
-                return Err(words.with("usage-start", &[("port", &self.drill.script.ports()[0])]));
+                bail!(words.with("usage-start", &[("port", &self.drill.script.ports()[0])]));
             }
             [how @ ("start" | "stop" | "restart"), ref named @ ..] => {
                 let places = self.places(named)?;
                 self.note(&line);
-                let done: Vec<Printed> =
+                let done: Vec<Result<String>> =
                     places.iter().map(|place| self.service(how, place)).collect();
                 self.stir();
-                let said: Vec<&str> =
-                    done.iter().map(|(Ok(said) | Err(said))| said.as_str()).collect();
-                let said = said.join("\n");
-                return if done.iter().all(Result::is_ok) { Ok(said) } else { Err(said) };
+                let is_success = done.iter().all(Result::is_ok);
+                let lines = done
+                    .into_iter()
+                    .map(|result| result.unwrap_or_else(|error| format!("{error:#}")));
+                let said = lines.collect::<Vec<_>>().join("\n");
+                ensure!(is_success, said);
+                return Ok(said);
             }
-            [name, ..] => return Err(words.with("not-found", &[("name", &name)])),
+            [name, ..] => bail!(words.with("not-found", &[("name", &name)])),
         };
         self.note(&line);
         Ok(printed)
@@ -167,26 +177,30 @@ impl RealDrill {
     }
 
     /// The complaint is what stands behind "Could not connect".
-    fn reach(&self, host: &str, port: u16) -> Printed {
+    fn reach(&self, host: &str, port: u16) -> Result<String> {
         let script = &self.drill.script;
         let is_ours = script.host(port).is_some();
         if is_ours && (host == "localhost" || host.parse() == Ok(Ipv4Addr::LOCALHOST)) {
-            let is_away = script.is_away(port, self.clock.now());
-            return if is_away { Err("No route to host".into()) } else { Ok(String::new()) };
+            ensure!(!script.is_away(port, self.clock.now()), "No route to host");
+            return Ok(String::new());
         }
         // `localhost` has a second address, at which no server of a drill listens.
         if is_ours && host.parse() == Ok(Ipv6Addr::LOCALHOST)
             || requirements::dead_ports(script).contains(&port)
         {
-            return Err("Connection refused".into());
+            bail!("Connection refused");
         }
         let (words, ports) = (self.drill.words, script.ports());
-        Err(words
-            .with("real-foreign-server", &[("port", &ports[0]), ("ports", &words.list(&ports))]))
+        bail!(
+            words.with(
+                "real-foreign-server",
+                &[("port", &ports[0]), ("ports", &words.list(&ports))]
+            )
+        )
     }
 
     /// The servers that words name: `7002`, `7002/`, `127.0.0.1:7002`.
-    fn places(&self, named: &[&str]) -> Result<Vec<&Instance>, String> {
+    fn places(&self, named: &[&str]) -> Result<Vec<&Instance>> {
         let ports: Vec<u16> =
             named.iter().map(|word| self.drill.port_in(word)).collect::<Result<_, _>>()?;
         Ok(ports.into_iter().filter_map(|port| self.servers.place(port)).collect())
@@ -208,7 +222,7 @@ impl RealDrill {
         self.drill.say_app(ledger.confirmed(since), errors, ledger.impact(since))
     }
 
-    fn set_job(&self, name: &str, runs: bool) -> Printed {
+    fn set_job(&self, name: &str, runs: bool) -> Result<String> {
         let said = self.drill.say_job_set(name, runs)?;
         let stopped = &mut held(&self.state).stopped_jobs;
         stopped.retain(|known| known != name);
@@ -216,21 +230,21 @@ impl RealDrill {
         Ok(said)
     }
 
-    fn service(&self, how: &str, place: &Instance) -> Printed {
+    fn service(&self, how: &str, place: &Instance) -> Result<String> {
         let (words, port) = (self.drill.words, place.port);
         if self.drill.script.is_away(port, self.clock.now()) {
-            return Err(self.drill.say_away(port));
+            bail!(self.drill.say_away(port));
         }
         match (how, place.pid()) {
             ("start", Some(_)) => return Ok(words.count("runs-already", port)),
             ("stop", None) => return Ok(words.count("stopped-already", port)),
-            (_, Some(_)) => self.servers.stop(place).map_err(|why| format!("{why:#}"))?,
+            (_, Some(_)) => self.servers.stop(place)?,
             (_, None) => {}
         }
         if how == "stop" {
             return Ok(words.count("stopped", port));
         }
-        self.start(place).map_err(|why| format!("{why:#}"))?;
+        self.start(place)?;
         Ok(words.count("started", port))
     }
 }

@@ -12,13 +12,14 @@ use std::{
     sync::Mutex,
 };
 
+use anyhow::{Result, bail};
 use slotscope_core::endpoint::Addr;
 use slotscope_tutorial::drill::Messages;
 
 use super::{
     cleanup, held,
     shell::{CLIS, DOOR, TOOLS},
-    tools::{Printed, Request},
+    tools::{Request, Response},
 };
 use crate::{
     client::connection::{self, ConnectionFilter},
@@ -54,7 +55,7 @@ pub(crate) fn tool(name: &str, words: &[String]) -> Option<ExitCode> {
             ExitCode::SUCCESS
         }
         Err(complaint) => {
-            complain(&complaint);
+            complain(&complaint.to_string());
             ExitCode::FAILURE
         }
     })
@@ -114,11 +115,15 @@ pub(super) fn third_party(command: &[String]) -> Option<(&str, u16)> {
     Some((host, port.parse().ok()?))
 }
 
-fn ask(door: &Path, request: &Request) -> Printed {
+fn ask(door: &Path, request: &Request) -> Result<String> {
     let talk = || {
         let mut stream = UnixStream::connect(door)?;
         stream.write_all(format!("{}\n", serde_json::to_string(request)?).as_bytes())?;
         io::Result::Ok(serde_json::from_reader(io::BufReader::new(stream))?)
     };
-    talk().unwrap_or_else(|_| Err(Messages(Lang::here().listed()).say("real-closed")))
+    match talk() {
+        Ok(Response::Success(text)) => Ok(text),
+        Ok(Response::Failure(text)) => bail!(text),
+        Err(_) => bail!(Messages(Lang::here().listed()).say("real-closed")),
+    }
 }
