@@ -2,7 +2,6 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    fmt,
     rc::Rc,
 };
 
@@ -13,7 +12,7 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{ClientImpact, clock};
+use super::{ClientImpact, LogLine};
 
 /// A write that is missed for no longer than this was never lost.
 const MOMENT_MS: u64 = 200;
@@ -55,29 +54,11 @@ impl AckedWrite {
     }
 }
 
-/// A line of a server's log.
-#[derive(Clone, Debug)]
-pub(super) struct Logged {
-    pub at: Instant,
-    pub port: u16,
-    role: char,
-    mark: char,
-    pub text: Rc<str>,
-}
-
-impl fmt::Display for Logged {
-    /// As a server writes it, with its port in place of a process number, and without the date.
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { at, port, role, mark, text } = self;
-        write!(f, "{port}:{role} {}.{:03} {mark} {text}", clock(*at), at.as_millis() % 1000)
-    }
-}
-
 /// All that was seen of a run.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Monitoring {
     next: u64,
-    pub log: Vec<Logged>,
+    pub log: Vec<LogLine>,
     /// Each write: when it ended, and its error.
     writes: Vec<(Instant, Option<Rc<str>>)>,
     /// The key of each write, by application.
@@ -106,8 +87,8 @@ impl Monitoring {
                 (What::Log { level, role, line }, Some(host)) => {
                     let port =
                         world.plan().nodes.get(usize::from(host.0)).map_or(0, |node| node.port);
-                    let (role, mark) = (*role, level.mark());
-                    self.log.push(Logged { at, port, role, mark, text: line.as_str().into() });
+                    let text = format!("{} {line}", level.mark()).into();
+                    self.log.push(LogLine { at, port, role: *role, text });
                 }
                 (What::Process { up: true }, Some(host)) => self.starts.push((at, host)),
                 (What::Answer(text), _) => self.answer = Some(text.clone()),
@@ -173,7 +154,7 @@ impl Monitoring {
 
     /// The confirmed writes that are gone, oldest first: an application has missed it since that moment, or its
     /// slot is served without it now. One that was missed and is there again is not gone.
-    pub(super) fn gone(&self, world: &World, since: Instant) -> Vec<AckedWrite> {
+    pub(super) fn gone(&self, world: &World, since: Instant) -> BTreeSet<AckedWrite> {
         let hosts = (0..).map(HostIdx).take(world.plan().nodes.len());
         let views: Vec<_> = hosts.filter_map(|host| Some((host, world.snapshot(host)?))).collect();
         // All keys of an application may be in one slot: each slot is read once.
@@ -194,8 +175,6 @@ impl Monitoring {
                 .filter(|(at, one)| *at >= since && !is_back(one))
                 .map(|(_, one)| one),
         );
-        gone.sort();
-        gone.dedup();
         gone.into_iter().cloned().collect()
     }
 

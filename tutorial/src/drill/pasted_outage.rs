@@ -12,8 +12,8 @@ use slotscope_core::{
 };
 
 use super::{
-    Debrief, Drill, DrillError, DrillSession, Fault, Flaw, Machine, Messages, Requirement, Script,
-    ServerNames, Source, Step, Story, Variant, aftermath, script::SERVERS_MAX,
+    Debrief, Drill, DrillError, DrillSession, Fault, Flaw, Machine, Messages, ObservedCluster as _,
+    Requirement, Script, ServerNames, Source, Step, Story, Variant, aftermath, script::SERVERS_MAX,
 };
 use crate::{Lang, diagnose::cluster_summary};
 
@@ -218,11 +218,10 @@ fn repair(session: &mut DrillSession, outage: &Outage) -> Vec<Step> {
         type_in(session, format!("start {port}"));
     }
     let masters = script.plan.nodes.iter().filter(|node| !node.slots.is_empty()).count();
-    let voters =
-        aftermath::servers(&session.desk.drill_world).iter().filter(|it| it.is_master()).count();
+    let voters = session.desk.drill_world.servers().iter().filter(|it| it.is_master()).count();
     let how = if 2 * voters > masters { "FORCE" } else { "TAKEOVER" };
     for port in script.ports() {
-        let servers = aftermath::servers(&session.desk.drill_world);
+        let servers = session.desk.drill_world.servers();
         let views =
             || servers.iter().filter_map(|server| Some((server.port, server.view.as_ref()?)));
         let master =

@@ -1,20 +1,13 @@
 //! What somebody on call does beside `redis-cli`: `log`, `app`, `map`, `ping`, `jobs`; `start`, `stop`, `restart`.
 
-use std::collections::BTreeMap;
-
-use slotscope_core::{
-    sim::{Action, HostIdx},
-    time::Instant,
-};
+use slotscope_core::sim::{Action, HostIdx};
 
 use super::{CommandError, Line, Printed, Took};
 use crate::{
     TypedLine,
-    drill::{APP_MS, ServerNames, clock, monitoring::Logged, sleep_ms},
+    drill::{APP_MS, ServerNames, clock, fold_log, sleep_ms},
 };
 
-/// A line of a log that comes again within this time is a repetition.
-const REPEAT_MS: u64 = 6000;
 /// A server that has not ended so long after it was asked to is killed, as a service manager does it.
 const STOP_MS: u64 = 15_000;
 /// Between the end of a process and its next start; and until it can be seen whether that worked.
@@ -129,37 +122,11 @@ impl Line<'_> {
         host.ok_or(CommandError::Unreachable(port))
     }
 
-    /// The logs of these servers, or of all. A replica without a master says the same three things every second,
-    /// so such lines are folded, as a system log does it.
+    /// The logs of these servers, or of all servers if `ports` is empty.
     fn log(&self, ports: &[u16]) -> String {
-        let lines = self
-            .drill_world
-            .seen
-            .log
-            .iter()
-            .filter(|line| ports.is_empty() || ports.contains(&line.port));
-        let mut folded: Vec<(&Logged, u32, Instant)> = Vec::new();
-        let mut places = BTreeMap::new();
-        for line in lines {
-            let same: Option<&mut (_, u32, Instant)> =
-                places.get(&(line.port, &line.text)).and_then(|at: &usize| folded.get_mut(*at));
-            if let Some((_, more, last)) =
-                same.filter(|(.., last)| line.at.ms_since(*last) <= REPEAT_MS)
-            {
-                (*more, *last) = (*more + 1, line.at);
-            } else {
-                places.insert((line.port, &line.text), folded.len());
-                folded.push((line, 0, line.at));
-            }
-        }
-        let shown = |(line, more, last): &(&Logged, u32, Instant)| match more {
-            0 => line.to_string(),
-            _ => format!(
-                "{line} {}",
-                self.words.with("repeated", &[("n", more), ("time", &clock(*last))])
-            ),
-        };
-        folded.iter().map(shown).collect::<Vec<_>>().join("\n")
+        let lines = self.drill_world.seen.log.iter();
+        let lines = lines.filter(|line| ports.is_empty() || ports.contains(&line.port));
+        fold_log(lines, |at| at, self.words)
     }
 
     fn app(&self) -> String {

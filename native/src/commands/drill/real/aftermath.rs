@@ -1,20 +1,16 @@
-//! What the processes do by themselves after the alert is closed, and what a second fault does to them.
-//!
-//! The steps and their times are those of a world (`tutorial/src/drill/aftermath.rs`). There the fault hits a copy;
-//! here it hits the cluster itself, so everything else is looked at first.
+//! Lets the judge observe real processes after the alert is closed.
 
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use slotscope_core::{
     client::Value,
     config::{self, Config},
-    sim::{Action, WorkloadOptions},
+    sim::{Action, HostIdx, WorkloadOptions},
     slot::{Slot, key_slot},
     time::Instant,
 };
 use slotscope_tutorial::drill::{
-    AGAIN_MS, ClientImpact, FaultTarget, Findings, GRACE_MS, LONGER_MS, Machine, SERVED_MS,
-    SecondFault, Server, Setting,
+    ClientImpact, Findings, ObservedCluster, Server, Setting, observe,
 };
 
 use super::{app::Client, held, ledger::AckedWrite, session::RealDrill};
@@ -29,67 +25,66 @@ const PATIENCE: Duration = Duration::from_secs(2);
 /// A server that is silent is asked so often, a second each time: a job may have frozen it for a moment.
 const KNOCKS: usize = 15;
 
-/// Lets the quiet time pass, looks, and hits again.
-pub(super) fn try_out(real_drill: &Arc<RealDrill>) -> Findings {
-    let (rules, open) = (&real_drill.drill.script.rules, real_drill.drill.script.open);
-    real_drill.pass(real_drill.clock.now().max(rules.settles).plus_ms(GRACE_MS), &|| true);
-    let late = watch(real_drill, rules.quiet_ms);
-    let failing = if late.is_empty() { None } else { watch(real_drill, rules.quiet_ms).pop() };
-    let lost = gone(real_drill, open);
-    let impact = ClientImpact { lost: lost.len() as u64, ..held(&real_drill.ledger).impact(open) };
-    let mut servers = servers(real_drill);
-    for (server, place) in servers.iter_mut().zip(&real_drill.servers.places) {
-        server.orphaned_keys = orphaned_keys(real_drill, place, server).unwrap_or(0);
-    }
-    let again = (failing.is_none() && !rules.again.is_empty()).then(|| again(real_drill, &lost));
+/// Observes the cluster, which includes the second fault.
+pub(super) fn collect_findings(real_drill: &Arc<RealDrill>) -> Findings {
+    let (findings, _) = observe(&mut RealCluster(real_drill), &real_drill.drill.script);
     let state = held(&real_drill.state);
     Findings {
-        impact,
-        late_errors: late.len() as u64,
-        failing,
-        servers,
         stopped_jobs: state.stopped_jobs.clone(),
-        unmet: Vec::new(),
-        again,
         has_looked: !state.typed.is_empty(),
+        ..findings
     }
 }
 
-/// The errors of the time that comes now.
-fn watch(real_drill: &RealDrill, ms: u64) -> Vec<String> {
-    let from = real_drill.clock.now();
-    real_drill.pass(from.plus_ms(ms), &|| true);
-    held(&real_drill.ledger).errors(from).map(|(_, error)| error.to_owned()).collect()
-}
+struct RealCluster<'a>(&'a Arc<RealDrill>);
 
-fn again(real_drill: &Arc<RealDrill>, before: &BTreeSet<AckedWrite>) -> SecondFault {
-    let (script, from) = (&real_drill.drill.script, real_drill.clock.now());
-    say(&real_drill.drill.words.say("real-second-fault"));
-    for (delay, aim) in &script.rules.again {
-        real_drill.pass(from.plus_ms(*delay), &|| true);
-        let kill = |ports: &[u16]| {
-            ports.iter().filter_map(|it| script.host(*it)).map(Action::Kill).collect()
-        };
-        let actions: Vec<Action> = match aim {
-            FaultTarget::Does(action) => vec![action.clone()],
-            FaultTarget::Owner(slot) => kill(owner(&servers(real_drill), *slot).as_slice()),
-            FaultTarget::Fullest => kill(
-                Machine::fullest(&script.machines, &servers(real_drill))
-                    .map_or(&[], |it| &it.ports),
-            ),
-        };
-        // A server that does not come back, with a file that the person has edited, is a finding like any other.
-        actions
-            .iter()
-            .filter_map(|action| real_drill.act(action).err())
-            .for_each(|why| complain(&format!("{why:#}")));
+impl ObservedCluster for RealCluster<'_> {
+    type Write = AckedWrite;
+
+    fn now(&self) -> Instant {
+        self.0.clock.now()
     }
-    watch(real_drill, AGAIN_MS - SERVED_MS);
-    let is_served = (0..=LONGER_MS / SERVED_MS).any(|_| watch(real_drill, SERVED_MS).is_empty());
-    let lost = gone(real_drill, from).difference(before).count() as u64;
-    SecondFault {
-        impact: ClientImpact { lost, ..held(&real_drill.ledger).impact(from) },
-        is_served,
+
+    fn run_until(&mut self, until: Instant) {
+        self.0.pass(until, &|| true);
+    }
+
+    fn errors(&self, since: Instant) -> Vec<String> {
+        held(&self.0.ledger).errors(since).map(|(_, error)| error.to_owned()).collect()
+    }
+
+    fn impact(&self, since: Instant) -> ClientImpact {
+        held(&self.0.ledger).impact(since)
+    }
+
+    fn lost_writes(&self, since: Instant) -> BTreeSet<AckedWrite> {
+        gone(self.0, since)
+    }
+
+    fn servers(&self) -> Vec<Server> {
+        servers(self.0)
+    }
+
+    fn count_orphaned_keys(&self, servers: &mut [Server]) {
+        for (server, place) in servers.iter_mut().zip(&self.0.servers.places) {
+            server.orphaned_keys = orphaned_keys(self.0, place, server).unwrap_or(0);
+        }
+    }
+
+    fn slot_owner(&self, slot: Slot) -> Option<HostIdx> {
+        self.0.drill.script.host(owner(&self.servers(), slot)?)
+    }
+
+    fn prepare_second_fault(&self) -> Self {
+        say(&self.0.drill.words.say("real-second-fault"));
+        Self(self.0)
+    }
+
+    fn inject(&mut self, action: Action) {
+        // A server may fail to restart because the user edited its file. The drill is still judged.
+        if let Err(error) = self.0.act(&action) {
+            complain(&format!("{error:#}"));
+        }
     }
 }
 

@@ -71,7 +71,7 @@ pub(super) fn play(drill: Drill, args: &RealArgs, wants_post_mortem: bool) -> Re
 
     let left_at = real_drill.close();
     say(&format!("\n{}", words.say("real-watching")));
-    let findings = aftermath::try_out(&real_drill);
+    let findings = aftermath::collect_findings(&real_drill);
     real_drill.end();
     drop(owner);
     let judgement = Judgement::of(drill, &findings);

@@ -108,7 +108,7 @@ impl RealDrill {
             ["log", ref named @ ..] => {
                 let all = || self.servers.places.iter().collect();
                 let places = if named.is_empty() { all() } else { self.places(named)? };
-                logs::of(&places, &self.clock, words)
+                logs::merge(&places, &self.clock, words)
             }
             ["app", ..] => self.app(),
             ["map", ..] => self.drill.say_map(),
