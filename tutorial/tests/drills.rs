@@ -11,6 +11,8 @@ mod debrief;
 mod folders;
 #[path = "drills/judge.rs"]
 mod judge;
+#[path = "drills/messages.rs"]
+mod messages;
 #[path = "drills/shell.rs"]
 mod shell;
 
@@ -22,15 +24,14 @@ use slotscope_tutorial::{
 };
 
 /// The folder as it is on the disk now, with all of its runs.
-fn on_disk(id: &str) -> Folder {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("drills").join(id);
+fn on_disk(path: &Path) -> Folder {
     let read = |entry: std::io::Result<fs::DirEntry>| {
         let entry = entry.unwrap();
         (entry.file_name().into_string().unwrap(), fs::read_to_string(entry.path()).unwrap())
     };
     let mut files: Vec<_> = fs::read_dir(path).unwrap().map(read).collect();
     files.sort();
-    Folder { id: id.into(), files }
+    Folder { id: path.file_name().unwrap().to_str().unwrap().into(), files }
 }
 
 fn begin(folder: &Folder, variant: &Variant) -> DrillSession {
@@ -93,7 +94,7 @@ fn expect_row<'a>(
 }
 
 fn runs_end_as_written(id: &str) {
-    let folder = on_disk(id);
+    let folder = on_disk(&Path::new(env!("CARGO_MANIFEST_DIR")).join("drills").join(id));
     let mut wrong = Vec::new();
     for (name, text) in folder.files.iter().filter(|(name, _)| name.ends_with(".run")) {
         let twist =

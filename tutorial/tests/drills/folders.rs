@@ -1,13 +1,13 @@
 //! Is each folder whole in both languages, and is a fault in one told with file and line?
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, path::Path};
 
 use slotscope_tutorial::{
     Lang,
     drill::{Debrief, Drill, Flaw, Folder, Story, Variant, of_month},
 };
 
-use crate::begin;
+use crate::{begin, earlier_expectation, on_disk, play};
 
 #[test]
 fn each_cause_is_told_alike_in_both_languages() {
@@ -18,8 +18,8 @@ fn each_cause_is_told_alike_in_both_languages() {
         let first = Drill::read(&folder, &Variant::default(), Lang::En).unwrap();
         for twist in first.script.twists.iter().cloned().map(Some).chain([None]) {
             let variant = Variant { twist, ..Variant::default() };
-            let [en, zh] =
-                Lang::ALL.map(|lang| Drill::read(&folder, &variant, lang).unwrap().story);
+            let [en, zh] = [Lang::En, Lang::Zh]
+                .map(|lang| Drill::read(&folder, &variant, lang).unwrap().story);
             let name = format!("{} {:?}", folder.id, variant.twist);
             assert!(en.title != zh.title && en.hints.len() == 3, "{name}");
             let ids =
@@ -115,4 +115,27 @@ fn a_hint_and_a_post_mortem_tell_how_to_read_the_procedure_that_they_name() {
     assert!(!drill.say_hint(&drill.story.hints[0]).contains("slotscope repairs"));
     assert!(drill.say_hint(&drill.story.hints[2]).ends_with(line));
     assert!(debrief.post_mortem(None).contains(line));
+}
+
+/// The sample is a copy from that release: do not edit it.
+#[test]
+fn a_folder_of_release_2e9e6517_loads_and_its_runs_end_as_written() {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/drills/2e9e6517/01-password");
+    let (folder, variant) = (on_disk(&path), Variant::default());
+    let title = |lang| Drill::read(&folder, &variant, lang).unwrap().story.title;
+    assert_ne!(title(Lang::En), title(Lang::Zh));
+    for name in ["good.run", "half.run", "trap.run"] {
+        let (text, mut wrong) = (folder.file(name).unwrap(), Vec::new());
+        let (_, row) = earlier_expectation(&play(begin(&folder, &variant), text, &mut wrong));
+        assert_eq!(wrong, [""; 0], "{name}");
+        assert_eq!(text.lines().last(), Some(row.as_str()), "{name}");
+    }
+}
+
+#[test]
+fn an_untranslated_story_falls_back_to_english() {
+    let mut folder = Folder::named("01").unwrap();
+    folder.files.retain(|(name, _)| name != "drill.zh.md");
+    let title = |lang| Drill::read(&folder, &Variant::default(), lang).unwrap().story.title;
+    assert_eq!(title(Lang::Zh), title(Lang::En));
 }
