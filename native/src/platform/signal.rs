@@ -33,6 +33,39 @@ impl ShutdownSignals {
     }
 }
 
+/// A signal that would have ended the process.
+#[cfg(unix)]
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ExitSignal {
+    pub number: i32,
+    /// Whether a key sends it: Ctrl-C or Ctrl-\.
+    pub is_from_keyboard: bool,
+}
+
+/// From now on, SIGINT, SIGQUIT, SIGTERM and SIGHUP call `handler` on a background thread.
+#[cfg(unix)]
+pub(crate) fn on_exit_signal(
+    handler: impl Fn(ExitSignal) + Clone + Send + 'static,
+) -> io::Result<()> {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    for (kind, is_from_keyboard) in [
+        (SignalKind::interrupt(), true),
+        (SignalKind::quit(), true),
+        (SignalKind::terminate(), false),
+        (SignalKind::hangup(), false),
+    ] {
+        let mut signals = runtime.block_on(async { unix::signal(kind) })?;
+        let handler = handler.clone();
+        runtime.spawn(async move {
+            while signals.recv().await.is_some() {
+                handler(ExitSignal { number: kind.as_raw_value(), is_from_keyboard });
+            }
+        });
+    }
+    std::thread::spawn(move || runtime.block_on(std::future::pending::<()>()));
+    Ok(())
+}
+
 /// Receives Ctrl-C. Ctrl-Break and closing the window count as SIGTERM.
 #[cfg(windows)]
 #[derive(Debug)]

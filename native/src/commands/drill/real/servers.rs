@@ -6,9 +6,8 @@
 use std::{
     collections::BTreeMap,
     env,
-    fs::{self, DirBuilder, File},
+    fs::{self, File},
     io,
-    os::unix::fs::DirBuilderExt as _,
     path::{self, Path, PathBuf},
     process::{Child, Command, Stdio},
     sync::Mutex,
@@ -23,6 +22,7 @@ use slotscope_tutorial::drill::{Drill, Messages, Script};
 use super::{cleanup, held};
 use crate::{
     platform::{
+        fs::create_private_dir,
         net::is_free,
         process::{self, Pid},
     },
@@ -88,7 +88,7 @@ impl Servers {
         let owner = CleanupGuard(self);
         let write = || {
             let mut own = held(&self.own);
-            DirBuilder::new().mode(0o700).create(&self.folder)?;
+            create_private_dir(&self.folder)?;
             own.has_folder = true;
             own.janitor = Some(cleanup::hire(&self.folder)?);
             for (host, place) in (0..).map(HostIdx).zip(&self.places) {
