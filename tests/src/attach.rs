@@ -1,4 +1,4 @@
-//! `slotscope attach`, and the state that it tells the page.
+//! Runs `slotscope attach` and reads the state that it serves to the page.
 
 use std::{
     io::{Read as _, Write as _},
@@ -15,12 +15,12 @@ use crate::{
     process::{Process, wait_for},
 };
 
-/// A cluster that is looked at.
+/// A running `slotscope attach`.
 #[derive(Debug)]
 pub struct Attached {
     /// Its process.
     pub process: Process,
-    /// Where the page is.
+    /// The port of its web page.
     pub port: u16,
     _folder: TempDir,
 }
@@ -32,12 +32,12 @@ impl Attached {
         Self::with(node, ports::free(), &[])
     }
 
-    /// The same with a port for the page, and more words on the command line.
+    /// Attaches with a given port for the page, and extra arguments.
     #[must_use]
-    pub fn with(node: u16, port: u16, words: &[&str]) -> Self {
+    pub fn with(node: u16, port: u16, args: &[&str]) -> Self {
         let folder = TempDir::new().unwrap();
         let mut command = Command::new(paths::slotscope());
-        command.args(["attach", &format!("127.0.0.1:{node}"), "--no-open"]).args(words);
+        command.args(["attach", &format!("127.0.0.1:{node}"), "--no-open"]).args(args);
         command.args(["--port", &port.to_string(), "--dist"]).arg(paths::dist());
         let mut process = Process::spawn("attach", &mut command, folder.path());
         wait_for("the page is served", Duration::from_secs(20), || {
@@ -50,19 +50,19 @@ impl Attached {
     /// The newest state.
     #[must_use]
     pub fn state(&self) -> Value {
-        let answer = self.ask(&format!("127.0.0.1:{}", self.port), "/attach.json");
-        let (head, body) = answer.split_once("\r\n\r\n").unwrap();
+        let response = self.ask(&format!("127.0.0.1:{}", self.port), "/attach.json");
+        let (head, body) = response.split_once("\r\n\r\n").unwrap();
         assert!(head.starts_with("HTTP/1.1 200"), "{head}");
         serde_json::from_str(body).unwrap()
     }
 
-    /// What a request is answered, head and all. `host` is whom it says it means.
+    /// The whole response to a GET request with this `Host` header.
     #[must_use]
     pub fn ask(&self, host: &str, path: &str) -> String {
         let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, self.port)).unwrap();
         write!(stream, "GET {path} HTTP/1.1\r\nhost: {host}\r\nconnection: close\r\n\r\n").unwrap();
-        let mut answer = String::new();
-        stream.read_to_string(&mut answer).unwrap();
-        answer
+        let mut response = String::new();
+        stream.read_to_string(&mut response).unwrap();
+        response
     }
 }

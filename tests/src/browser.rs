@@ -1,7 +1,7 @@
-//! A real Chromium behind the local chromedriver, which is always closed again.
+//! Drives Chromium through chromedriver, and always closes it.
 //!
-//! Elements are found by `data-testid` and read by `data-*` attributes (`web/TESTIDS.md`), never
-//! by class or by words.
+//! Tests find elements by `data-testid` and read `data-*` attributes (`web/TESTIDS.md`), never
+//! classes or text.
 
 use std::{
     fs,
@@ -24,9 +24,9 @@ use crate::{
 /// How long a page may take for anything.
 pub const PATIENCE: Duration = Duration::from_secs(30);
 
-/// Debian's Chromium without its own windows and menus, which cost more than a short test. Elsewhere the whole
-/// browser does the same.
-const SHELL: &str = "/usr/lib/chromium/chromium-headless-shell";
+/// Debian's headless shell, which starts faster than the full browser. It is used where it is
+/// installed.
+const HEADLESS_SHELL: &str = "/usr/lib/chromium/chromium-headless-shell";
 
 /// One tab.
 #[derive(Clone, Debug)]
@@ -35,29 +35,29 @@ pub struct Page {
     downloads: PathBuf,
 }
 
-/// A window: its width and height, and whether it is that of a phone.
+/// A viewport: width, height, and whether it emulates a phone.
 #[derive(Clone, Copy, Debug)]
 pub struct Window(pub u16, pub u16, pub bool);
 
-/// A window on a desk.
+/// A desktop browser.
 pub const DESK: Window = Window(1440, 900, false);
 /// A phone.
 pub const PHONE: Window = Window(390, 844, true);
 
-/// WebDriver carries text; this is how bytes become text.
+/// Encodes bytes for WebDriver, which carries only text.
 #[must_use]
 pub fn base64(bytes: &[u8]) -> String {
     base64::Engine::encode(&base64::prelude::BASE64_STANDARD, bytes)
 }
 
-/// Opens a browser, gives its tab to `body`, and closes it whether `body` panics or not. When it
-/// does, the last picture is kept in `target/browser/<name>.png`.
+/// Opens a browser, runs `body` in its tab, and closes it. If `body` panics, a screenshot is saved
+/// as `target/browser/<name>.png`.
 pub fn drive<T: 'static, F: Future<Output = T> + 'static>(
     name: &str,
     window: &Window,
     body: impl FnOnce(Page) -> F,
 ) -> T {
-    drive_in(Some(Path::new(SHELL)).filter(|shell| shell.exists()), name, *window, body)
+    drive_in(Some(Path::new(HEADLESS_SHELL)).filter(|shell| shell.exists()), name, *window, body)
 }
 
 /// As [`drive`], in a browser that can save files.
@@ -152,7 +152,7 @@ impl Page {
             capabilities.insert("browserName".into(), "chrome-headless-shell".into());
         }
         capabilities.insert("goog:chromeOptions".into(), options);
-        // Small requests, one after the other: else each waits 40 ms for an acknowledgement.
+        // With Nagle's algorithm, each small request would wait 40 ms for an ACK.
         let mut connector = HttpConnector::new();
         connector.set_nodelay(true);
         let client = ClientBuilder::new(connector)
@@ -180,8 +180,8 @@ impl Page {
         self.client.refresh().await.unwrap();
     }
 
-    /// Clicks the element that `css` selects, when it is there and can be clicked. It is brought
-    /// into the middle first, as a reader does: at an edge a bar may lie above it.
+    /// Waits for the element and clicks it. It is scrolled to the centre first, because a fixed bar
+    /// can cover it at an edge.
     pub async fn click(&self, css: &str) {
         let script = "const e = document.querySelector(arguments[0]); \
                       if (e !== null) e.scrollIntoView({ block: 'center' });";
@@ -247,10 +247,10 @@ impl Page {
         self.find(css).await;
     }
 
-    /// Waits until `css` selects something, however long the story takes.
+    /// Waits until `css` selects something, with a custom deadline.
     pub async fn await_within(&self, css: &str, deadline: Duration) {
-        let look = async || (self.count(css).await > 0).then_some(());
-        self.poll_within(css, deadline, look).await;
+        let check = async || (self.count(css).await > 0).then_some(());
+        self.poll_within(css, deadline, check).await;
     }
 
     /// Runs JavaScript; `return` gives the answer.
@@ -266,9 +266,9 @@ impl Page {
         self.client.execute_async(script, arguments).await
     }
 
-    /// Looks until `look` returns something.
-    pub async fn poll<T>(&self, what: &str, look: impl AsyncFn() -> Option<T>) -> T {
-        self.poll_within(what, PATIENCE, look).await
+    /// Calls `check` until it returns a value.
+    pub async fn poll<T>(&self, what: &str, check: impl AsyncFn() -> Option<T>) -> T {
+        self.poll_within(what, PATIENCE, check).await
     }
 
     /// As [`Page::poll`] with another deadline.
@@ -276,11 +276,11 @@ impl Page {
         &self,
         what: &str,
         deadline: Duration,
-        look: impl AsyncFn() -> Option<T>,
+        check: impl AsyncFn() -> Option<T>,
     ) -> T {
         let until = Instant::now() + deadline;
         loop {
-            if let Some(found) = look().await {
+            if let Some(found) = check().await {
                 return found;
             }
             assert!(Instant::now() < until, "not within {deadline:?}: {what}");
@@ -288,7 +288,7 @@ impl Page {
         }
     }
 
-    /// Keeps a picture as `target/browser/<name>.png`.
+    /// Saves a screenshot as `target/browser/<name>.png`.
     pub async fn keep_picture(&self, name: &str) -> Option<PathBuf> {
         let path = paths::target().join("browser").join(format!("{name}.png"));
         let picture = self.client.screenshot().await.ok()?;

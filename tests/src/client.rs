@@ -1,5 +1,5 @@
-//! An application that writes all the time and remembers each promise, on an independent client
-//! library (the `redis` crate): one key a write, so a lost write stays lost.
+//! An application on the `redis` crate that keeps writing and records each acknowledgement. Every
+//! write has its own key, so a later write cannot hide a loss.
 
 use std::{
     collections::{HashMap, hash_map::Entry},
@@ -14,7 +14,7 @@ use std::{
 use redis::{Client, Connection, ErrorKind, RedisError, ServerErrorKind};
 use slotscope_core::slot::{SLOTS, key_slot};
 
-/// How long it waits for one answer.
+/// The timeout for one reply.
 const PATIENCE: Duration = Duration::from_secs(1);
 /// Redirections that it follows for one command.
 const REDIRECTIONS_MAX: u32 = 5;
@@ -24,14 +24,14 @@ const REDIRECTIONS_MAX: u32 = 5;
 pub struct Acked {
     /// Write *n* set key `write:<n>` to *n*.
     pub number: u64,
-    /// When the answer was there.
+    /// When the reply arrived.
     pub at: Instant,
 }
 
-/// What the application has seen.
+/// The results of all writes.
 #[derive(Debug, Default)]
 pub struct Ledger {
-    /// Promises, in order.
+    /// Acknowledged writes, in order.
     pub acked: Vec<Acked>,
     /// Commands that ended in an error.
     pub errors: u64,
@@ -49,11 +49,11 @@ impl Writer {
     #[must_use]
     pub fn start(ports: Vec<u16>) -> Self {
         let stop = Arc::new(AtomicBool::new(false));
-        let is_over = Arc::clone(&stop);
+        let should_stop = Arc::clone(&stop);
         let thread = thread::spawn(move || {
             let (mut app, mut ledger) = (App::new(ports), Ledger::default());
             for number in 0.. {
-                if is_over.load(Ordering::Relaxed) {
+                if should_stop.load(Ordering::Relaxed) {
                     break;
                 }
                 match app.set(&format!("write:{number}"), number) {
@@ -68,7 +68,7 @@ impl Writer {
         Self { stop, thread }
     }
 
-    /// Ends it; what it has seen.
+    /// Stops writing and returns the results.
     #[must_use]
     pub fn stop(self) -> Ledger {
         self.stop.store(true, Ordering::Relaxed);
@@ -81,31 +81,31 @@ impl Writer {
 pub struct App {
     ports: Vec<u16>,
     next: usize,
-    open: HashMap<u16, Open>,
-    /// Where each slot was last time; 0 for those never asked for.
-    homes: Vec<u16>,
+    open: HashMap<u16, PooledConnection>,
+    /// The last known owner's port for each slot, or 0.
+    slot_owners: Vec<u16>,
     asked: u16,
 }
 
-struct Open(Connection);
+struct PooledConnection(Connection);
 
-impl std::fmt::Debug for Open {
+impl std::fmt::Debug for PooledConnection {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str("Open")
     }
 }
 
 impl App {
-    /// Knows these nodes.
+    /// A client with these seed nodes.
     #[must_use]
     pub fn new(ports: Vec<u16>) -> Self {
-        Self { ports, next: 0, open: HashMap::new(), homes: vec![0; SLOTS.into()], asked: 0 }
+        Self { ports, next: 0, open: HashMap::new(), slot_owners: vec![0; SLOTS.into()], asked: 0 }
     }
 
     /// `SET key number`.
     ///
     /// # Errors
-    /// What the last node that was asked said.
+    /// The error of the last node that was tried.
     pub fn set(&mut self, key: &str, number: u64) -> Result<(), RedisError> {
         self.ask(key, redis::cmd("SET").arg(key).arg(number))
     }
@@ -113,7 +113,7 @@ impl App {
     /// `GET key`.
     ///
     /// # Errors
-    /// What the last node that was asked said.
+    /// The error of the last node that was tried.
     pub fn get(&mut self, key: &str) -> Result<Option<u64>, RedisError> {
         self.ask(key, redis::cmd("GET").arg(key))
     }
@@ -121,12 +121,12 @@ impl App {
     /// `INCR key`.
     ///
     /// # Errors
-    /// What the last node that was asked said.
+    /// The error of the last node that was tried.
     pub fn incr(&mut self, key: &str) -> Result<u64, RedisError> {
         self.ask(key, redis::cmd("INCR").arg(key))
     }
 
-    /// Who gave the last answer, or failed to.
+    /// The port that the last command was sent to.
     #[must_use]
     pub fn asked(&self) -> u16 {
         self.asked
@@ -138,19 +138,19 @@ impl App {
         cmd: &redis::Cmd,
     ) -> Result<T, RedisError> {
         let slot = key_slot(key.as_bytes()).index();
-        let mut port = self.homes[slot];
+        let mut port = self.slot_owners[slot];
         if port == 0 {
             port = self.ports[self.next % self.ports.len()];
         }
-        let (mut redirections, mut is_guest) = (0, false);
-        // A connection that was open from before may have been closed meanwhile (its node was
-        // started again): that is found out by using it, and is no outage.
+        let (mut redirections, mut needs_asking) = (0, false);
+        // A pooled connection may have been closed by a restart of its node. That is retried once,
+        // and does not count as an outage.
         let mut is_fresh = false;
         loop {
             is_fresh |= !self.open.contains_key(&port);
             self.asked = port;
             let answer = self.connection(port).and_then(|open| {
-                if is_guest {
+                if needs_asking {
                     redis::cmd("ASKING").exec(open)?;
                 }
                 cmd.query::<T>(open)
@@ -166,9 +166,9 @@ impl App {
                         RedisError::from((ErrorKind::Client, "a redirection without a port"))
                     })?;
                     is_fresh = false;
-                    is_guest = error.kind() == ErrorKind::Server(ServerErrorKind::Ask);
-                    if !is_guest {
-                        self.homes[slot] = port;
+                    needs_asking = error.kind() == ErrorKind::Server(ServerErrorKind::Ask);
+                    if !needs_asking {
+                        self.slot_owners[slot] = port;
                     }
                 }
                 _ if error.is_connection_dropped() && !is_fresh => {
@@ -177,7 +177,7 @@ impl App {
                 _ => {
                     // A broken connection is not used again; the next command asks another node.
                     self.open.remove(&port);
-                    self.homes.fill(0);
+                    self.slot_owners.fill(0);
                     self.next += 1;
                     return Err(error);
                 }
@@ -194,6 +194,6 @@ impl App {
         let connection = client.get_connection_with_timeout(PATIENCE)?;
         connection.set_read_timeout(Some(PATIENCE))?;
         connection.set_write_timeout(Some(PATIENCE))?;
-        Ok(&mut vacant.insert(Open(connection)).0)
+        Ok(&mut vacant.insert(PooledConnection(connection)).0)
     }
 }

@@ -1,4 +1,4 @@
-//! How do nodes become a cluster, and what does each of them believe about it?
+//! Starts a cluster of processes, and reads each node's view of it.
 
 use std::{path::Path, time::Duration};
 
@@ -11,7 +11,7 @@ use crate::{
     wire,
 };
 
-/// Nodes below one folder, which disappears with them.
+/// Servers in one temporary folder.
 #[derive(Debug)]
 pub struct Cluster {
     /// In the order in which they were started.
@@ -23,13 +23,13 @@ pub struct Cluster {
 /// A line of `CLUSTER NODES`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct NodeLine {
-    /// Its name.
+    /// The node ID.
     pub id: String,
     /// Its data port.
     pub port: u16,
     /// Flags, without `myself`.
     pub flags: Vec<String>,
-    /// Its master's name, for a replica.
+    /// The master's node ID, for a replica.
     pub master: Option<String>,
     /// Its config epoch.
     pub epoch: u64,
@@ -64,12 +64,12 @@ impl NodeLine {
 }
 
 impl Cluster {
-    /// Starts nodes of these makes that do not know each other yet.
+    /// Starts nodes of these kinds that do not know each other yet.
     #[must_use]
-    pub fn start(makes: &[ServerKind], node_timeout_ms: u32) -> Self {
+    pub fn start(kinds: &[ServerKind], node_timeout_ms: u32) -> Self {
         let folder = TempDir::new().unwrap();
-        let ports = ports::free_many(makes.len());
-        let servers = makes
+        let ports = ports::free_many(kinds.len());
+        let servers = kinds
             .iter()
             .zip(ports)
             .map(|(&make, port)| Server::cluster_member(make, port, folder.path(), node_timeout_ms))
@@ -77,8 +77,8 @@ impl Cluster {
         Self { servers, folder }
     }
 
-    /// Six nodes of one make, joined by the real `redis-cli --cluster create` as three masters
-    /// with a replica each. Returns also what it printed.
+    /// Creates three masters with a replica each, using the real `redis-cli --cluster create`. Also
+    /// returns its output.
     #[must_use]
     pub fn create(make: ServerKind, node_timeout_ms: u32) -> (Self, String) {
         let cluster = Self::start(&[make; 6], node_timeout_ms);
@@ -111,7 +111,7 @@ impl Cluster {
         self.servers.iter_mut().find(|server| server.port == port).unwrap()
     }
 
-    /// Those whose process runs.
+    /// The servers that are running.
     pub fn running(&mut self) -> impl Iterator<Item = &mut Server> {
         self.servers.iter_mut().filter_map(|server| {
             let runs = server.process().ended().is_none();
@@ -119,11 +119,12 @@ impl Cluster {
         })
     }
 
-    /// Waits until all running nodes say the same about everybody, see no failure and serve.
+    /// Waits until all running nodes have the same view, flag no failure, and report
+    /// `cluster_state:ok`.
     pub fn await_agreement(&mut self, deadline: Duration) {
         let count = self.servers.len();
         let mut last = String::new();
-        let look = || {
+        let check = || {
             let mut views = Vec::new();
             last.clear();
             for server in self.running() {
@@ -131,10 +132,10 @@ impl Cluster {
                 let state = wire::report(server.port, &["CLUSTER", "INFO"]);
                 let is_ok = state.contains("cluster_state:ok");
                 last.push_str(&format!("{} ok={is_ok}: {lines:#?}\n", server.port));
-                let is_calm = lines
+                let has_no_failure = lines
                     .iter()
                     .all(|line| line.flags.iter().all(|flag| flag == "master" || flag == "slave"));
-                if !is_ok || !is_calm || lines.len() != count {
+                if !is_ok || !has_no_failure || lines.len() != count {
                     return None;
                 }
                 views.push(lines);
@@ -142,11 +143,11 @@ impl Cluster {
             let ports: Vec<u16> = self.running().map(|server| server.port).collect();
             (views.windows(2).all(|pair| pair[0] == pair[1]) && are_linked(&ports)).then_some(())
         };
-        let mut look = look;
+        let mut check = check;
         let until = std::time::Instant::now() + deadline;
-        // Not simply `wait_for`: on failure the views themselves are what one wants to see.
+        // Not `wait_for`, because a failure should print the views.
         loop {
-            if look().is_some() {
+            if check().is_some() {
                 return;
             }
             if std::time::Instant::now() > until {
@@ -163,7 +164,7 @@ impl Cluster {
             let replica = self.at(port);
             let is_up = replica.info("master_link_status")? == "up";
             let master: u16 = replica.info("master_port")?.parse().ok()?;
-            // The master first: under load the other order never fits.
+            // Read the master's offset first: under load, it would otherwise always be ahead.
             let theirs: u64 = self.at(master).info("master_repl_offset")?.parse().ok()?;
             let mine: u64 = self.at(port).info("slave_repl_offset")?.parse().ok()?;
             (is_up && mine >= theirs).then_some(())
@@ -187,7 +188,7 @@ impl Cluster {
     }
 }
 
-/// What `server` says in `CLUSTER NODES`, in the order of names.
+/// The `CLUSTER NODES` of `server`, sorted by node ID.
 #[must_use]
 pub fn nodes(server: &Server) -> Vec<NodeLine> {
     let mut lines: Vec<NodeLine> = wire::report(server.port, &["CLUSTER", "NODES"])
@@ -206,16 +207,16 @@ pub fn are_linked(ports: &[u16]) -> bool {
     ports.iter().all(|port| has_links(&wire::report(*port, &["CLUSTER", "NODES"]), ports))
 }
 
-/// Links are no part of a [`NodeLine`]: those are compared between nodes, and each node has its own links.
+/// Link state is not part of [`NodeLine`], because it differs from node to node.
 fn has_links(view: &str, ports: &[u16]) -> bool {
     let is_linked = |line: &str| {
         let words: Vec<&str> = line.split(' ').collect();
         matches!(words[..], [_, _, _, _, "0", _, _, "connected", ..])
     };
     ports.iter().all(|port| {
-        let is_its = |line: &&str| NodeLine::parse(line).is_some_and(|node| node.port == *port);
-        let its: Vec<&str> = view.lines().filter(is_its).collect();
-        !its.is_empty() && its.into_iter().all(is_linked)
+        let has_port = |line: &&str| NodeLine::parse(line).is_some_and(|node| node.port == *port);
+        let lines: Vec<&str> = view.lines().filter(has_port).collect();
+        !lines.is_empty() && lines.into_iter().all(is_linked)
     })
 }
 
@@ -241,7 +242,6 @@ mod tests {
         assert_eq!(NodeLine::parse("ERR This instance has cluster support disabled"), None);
     }
 
-    /// Silence, a stranger, an open ping and a broken link are all no link.
     #[test]
     fn only_an_answered_link_counts() {
         let line = |ping, link| format!("a 127.0.0.1:7001@17001 master - {ping} 9 1 {link}\n");

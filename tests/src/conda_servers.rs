@@ -1,8 +1,7 @@
 //! Installs servers that are newer than Debian's, from conda-forge.
 //!
-//! From conda-forge, where they are built from their makers' sources. They are installed once, beside
-//! what cargo builds. The versions are fixed, so that a test fails for what changed here and not for
-//! what was published overnight.
+//! They are installed once, in cargo's target folder. Versions are pinned, so that a new release
+//! cannot break a test.
 
 use std::{io, path::PathBuf, process::Command};
 
@@ -23,28 +22,28 @@ pub fn valkey() -> PathBuf {
 /// Any of these installs the same package in the same way.
 const INSTALLERS: [&str; 3] = ["micromamba", "mamba", "conda"];
 
-/// The program of a package that has its name.
+/// Installs a package and returns the program of the same name.
 fn installed(package: &str, version: &str) -> PathBuf {
-    let (program, wanted) = (format!("bin/{package}"), format!("{package}={version}"));
+    let (program, spec) = (format!("bin/{package}"), format!("{package}={version}"));
     let folder = once::installed(&format!("servers/{package}-{version}"), &program, |folder| {
         for installer in INSTALLERS {
             let output = Command::new(installer)
                 .args(["create", "--yes", "--quiet", "--override-channels", "-c", "conda-forge"])
                 .arg("-p")
                 .arg(folder)
-                .arg(&wanted)
+                .arg(&spec)
                 .output();
             match output {
                 Err(error) if error.kind() == io::ErrorKind::NotFound => {}
                 Err(error) => panic!("{installer}: {error}"),
                 Ok(output) => {
-                    let told = String::from_utf8_lossy(&output.stderr);
-                    assert!(output.status.success(), "{wanted} cannot be installed: {told}");
+                    let stderr = String::from_utf8_lossy(&output.stderr);
+                    assert!(output.status.success(), "{spec} cannot be installed: {stderr}");
                     return;
                 }
             }
         }
-        panic!("{wanted} comes from conda-forge: install micromamba, and type this again");
+        panic!("{spec} comes from conda-forge: install micromamba, and type this again");
     });
     folder.join(program)
 }

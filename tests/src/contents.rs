@@ -1,7 +1,7 @@
-//! What does a node hold, and does another hold the same?
+//! Compares the data of two servers.
 //!
-//! Compared key by key and as values, not as bytes: two makes may keep one value in two encodings.
-//! Where both nodes compute `DEBUG DIGEST` alike, their answers must agree with that.
+//! Values are compared, not encodings, which differ between kinds of server. Where both compute
+//! `DEBUG DIGEST` in the same way, that is compared too.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -12,7 +12,7 @@ use crate::{
     server::{Server, ServerKind},
 };
 
-/// How far apart two clocks may read one expiry: the questions are asked one after the other.
+/// How much two servers may disagree about an expiry time.
 const EXPIRY_SLACK_MS: i64 = 5000;
 
 /// A key's value, in a form that does not depend on its encoding.
@@ -21,11 +21,11 @@ pub struct Contents {
     kind: String,
     /// Sorted where order means nothing.
     parts: Vec<String>,
-    /// When it ends, in Unix milliseconds; −1 for never.
-    ends_ms: i64,
+    /// The expiry time in Unix milliseconds, or −1.
+    expires_at_ms: i64,
 }
 
-/// Opens a connection that may read at a replica.
+/// Opens a connection that may read from a replica.
 #[must_use]
 pub fn reader(server: &Server) -> Connection {
     let client = Client::open(format!("redis://127.0.0.1:{}/", server.port)).unwrap();
@@ -38,36 +38,37 @@ pub fn reader(server: &Server) -> Connection {
 /// Everything that a node holds.
 #[must_use]
 pub fn contents(server: &Server) -> BTreeMap<String, Contents> {
-    let mut at = reader(server);
-    let mut names: Vec<String> = redis::cmd("KEYS").arg("*").query(&mut at).unwrap();
+    let mut connection = reader(server);
+    let mut names: Vec<String> = redis::cmd("KEYS").arg("*").query(&mut connection).unwrap();
     names.sort();
-    let kinds: Vec<String> = ask_all(&mut at, names.iter().map(|name| vec!["TYPE", name]));
+    let kinds: Vec<String> = ask_all(&mut connection, names.iter().map(|name| vec!["TYPE", name]));
     // A key may be gone meanwhile.
     let keys: Vec<_> = names.into_iter().zip(kinds).filter(|(_, kind)| kind != "none").collect();
-    let values = ask_all(&mut at, keys.iter().map(|(name, kind)| reading(name, kind)));
-    let ends = ask_all(&mut at, keys.iter().map(|(name, _)| vec!["PEXPIRETIME", name]));
+    let values = ask_all(&mut connection, keys.iter().map(|(name, kind)| read_command(name, kind)));
+    let ends = ask_all(&mut connection, keys.iter().map(|(name, _)| vec!["PEXPIRETIME", name]));
     let all = keys.into_iter().zip(values).zip(ends);
-    all.map(|(((name, kind), value), ends_ms)| (name, held(kind, value, ends_ms))).collect()
+    all.map(|(((name, kind), value), expires_at_ms)| (name, normalize(kind, value, expires_at_ms)))
+        .collect()
 }
 
-/// The answers to many commands, sent together: on a busy machine each way there and back takes a millisecond.
+/// Pipelines the commands, because round trips are slow on a busy machine.
 pub fn ask_all<'a, T: FromRedisValue>(
-    at: &mut Connection,
+    connection: &mut Connection,
     commands: impl Iterator<Item = Vec<&'a str>>,
 ) -> Vec<T> {
     let commands: Vec<_> = commands.collect();
     let ask = |some: &[Vec<&str>]| -> Vec<T> {
         let mut pipe = redis::pipe();
-        for words in some {
-            pipe.cmd(words[0]).arg(&words[1..]);
+        for args in some {
+            pipe.cmd(args[0]).arg(&args[1..]);
         }
-        pipe.query(at).unwrap()
+        pipe.query(connection).unwrap()
     };
     commands.chunks(500).flat_map(ask).collect()
 }
 
 /// The command that reads a whole key.
-fn reading<'a>(name: &'a str, kind: &str) -> Vec<&'a str> {
+fn read_command<'a>(name: &'a str, kind: &str) -> Vec<&'a str> {
     match kind {
         "string" => vec!["GET", name],
         "list" => vec!["LRANGE", name, "0", "-1"],
@@ -78,7 +79,7 @@ fn reading<'a>(name: &'a str, kind: &str) -> Vec<&'a str> {
     }
 }
 
-fn held(kind: String, value: Value, ends_ms: i64) -> Contents {
+fn normalize(kind: String, value: Value, expires_at_ms: i64) -> Contents {
     let mut parts = match value {
         Value::Array(values) => values.iter().map(|value| format!("{value:?}")).collect(),
         value => vec![format!("{value:?}")],
@@ -89,13 +90,12 @@ fn held(kind: String, value: Value, ends_ms: i64) -> Contents {
     if kind == "hash" || kind == "set" {
         parts.sort();
     }
-    Contents { kind, parts, ends_ms }
+    Contents { kind, parts, expires_at_ms }
 }
 
-/// Waits until the replica has its master's whole stream, then compares all that both hold.
-/// How many keys that were.
-pub fn assert_same(master: &Server, replica: &Server, patience: Duration) -> usize {
-    wait_for(&format!("{} has all of {}", replica.port, master.port), patience, || {
+/// Waits until the replica has caught up, then compares all keys. Returns their number.
+pub fn assert_same(master: &Server, replica: &Server, timeout: Duration) -> usize {
+    wait_for(&format!("{} has all of {}", replica.port, master.port), timeout, || {
         let is_up = replica.info("master_link_status")? == "up";
         let offset = |server: &Server| server.info("master_repl_offset");
         (is_up && offset(master)? == offset(replica)?).then_some(())
@@ -103,11 +103,16 @@ pub fn assert_same(master: &Server, replica: &Server, patience: Duration) -> usi
     let (theirs, ours) = (contents(master), contents(replica));
     let names: Vec<_> = theirs.keys().collect();
     assert_eq!(names, ours.keys().collect::<Vec<_>>(), "{} and {}", master.port, replica.port);
-    for (name, wanted) in &theirs {
-        let got = &ours[name];
-        assert_eq!((&wanted.kind, &wanted.parts), (&got.kind, &got.parts), "{name}");
-        let apart = (wanted.ends_ms - got.ends_ms).abs();
-        assert!(apart < EXPIRY_SLACK_MS, "{name} ends at {} and {}", wanted.ends_ms, got.ends_ms);
+    for (name, expected) in &theirs {
+        let actual = &ours[name];
+        assert_eq!((&expected.kind, &expected.parts), (&actual.kind, &actual.parts), "{name}");
+        let apart = (expected.expires_at_ms - actual.expires_at_ms).abs();
+        assert!(
+            apart < EXPIRY_SLACK_MS,
+            "{name} ends at {} and {}",
+            expected.expires_at_ms,
+            actual.expires_at_ms
+        );
     }
     // Since Redis 7.2 a large score goes into the digest as 1e+9, before that with all its zeros.
     if [master.make, replica.make]
@@ -117,8 +122,8 @@ pub fn assert_same(master: &Server, replica: &Server, patience: Duration) -> usi
         return theirs.len();
     }
     let digest = |server: &Server| server.cli(&["DEBUG", "DIGEST"]).trim().to_owned();
-    let (wanted, got) = (digest(master), digest(replica));
-    assert_eq!(wanted.len(), 40, "no digest: {wanted}");
-    assert_eq!(wanted, got, "DEBUG DIGEST of {} and {}", master.port, replica.port);
+    let (expected, actual) = (digest(master), digest(replica));
+    assert_eq!(expected.len(), 40, "no digest: {expected}");
+    assert_eq!(expected, actual, "DEBUG DIGEST of {} and {}", master.port, replica.port);
     theirs.len()
 }

@@ -1,9 +1,7 @@
-//! An application that counts, and so can tell whether the cluster forgot something.
+//! An application that increments counters, and so detects lost writes.
 //!
-//! It raises counters one by one and remembers each number that it was given. A counter never
-//! goes back by itself, so a number that was given out twice means that the first of the two
-//! writes is gone: lost is every acknowledged number that is not below the next one of the same
-//! counter. That is what `consistency-test.rb` of the tutorials looks for, with a time to each.
+//! A counter never decreases. If INCR returns the same number twice, the first of the two writes
+//! was lost. The tutorials' `consistency-test.rb` does the same, without recording times.
 
 use std::{
     collections::BTreeMap,
@@ -19,61 +17,61 @@ use jiff::Timestamp;
 
 use crate::client::App;
 
-/// Counters, so that every master has many of them.
+/// Enough counters that every master has many.
 const COUNTERS: u64 = 300;
 
-/// A number that a counter was raised to, as the cluster acknowledged it.
+/// An acknowledged INCR.
 #[derive(Clone, Copy, Debug)]
 pub struct Ack {
     /// Which counter: `key_<n>`.
     pub counter: u64,
-    /// To what.
+    /// The value that it returned.
     pub value: u64,
-    /// When the answer was there.
+    /// When the reply arrived.
     pub at: Instant,
 }
 
-/// What the application has seen.
+/// The results of all writes.
 #[derive(Debug, Default)]
 pub struct Tally {
     /// In order.
     pub acks: Vec<Ack>,
-    /// Writes that ended in an error: when by the logs' clock, which port, its words. Whether they
-    /// happened is not known.
+    /// Failed writes, each with the time of day, port and error. They may or may not have been
+    /// applied.
     pub errors: Vec<(Instant, String)>,
 }
 
-/// How long a bystander may be without an owner for slots that are handed over: a write to a busy
-/// disk.
-const MOMENT: Duration = Duration::from_millis(200);
+/// How long another node may know no owner of the slots during a manual failover: one write to a
+/// busy disk.
+const UNOWNED_MAX: Duration = Duration::from_millis(200);
 
 impl Tally {
-    /// Errors that a handover does not explain.
+    /// Errors that a manual failover does not explain.
     ///
-    /// It explains one kind, which clusters of `redis-server` 7.0 alone give too (seen in
-    /// 220 handovers): a bystander that hears of the old master's new role before it hears the
-    /// heir's claim knows no owner of the slots for a moment, and answers CLUSTERDOWN.
+    /// It explains one kind, which Redis 7.0 gives too (seen in 220 failovers). A node that learns
+    /// the old master's new role before the new master's claim briefly knows no owner of the slots,
+    /// and answers CLUSTERDOWN.
     #[must_use]
     pub fn beyond_a_handover(&self) -> Vec<&(Instant, String)> {
         let mut since: Option<(Instant, Instant)> = None;
         let is_beyond = |error: &&(Instant, String)| {
-            let (at, said) = *error;
+            let (at, message) = *error;
             let first =
-                since.filter(|(_, last)| *at - *last < MOMENT).map_or(*at, |(first, _)| first);
+                since.filter(|(_, last)| *at - *last < UNOWNED_MAX).map_or(*at, |(first, _)| first);
             since = Some((first, *at));
-            !said.ends_with("ClusterDown: The cluster is down") || *at - first > MOMENT
+            !message.ends_with("ClusterDown: The cluster is down") || *at - first > UNOWNED_MAX
         };
         self.errors.iter().filter(is_beyond).collect()
     }
 
-    /// Acknowledged numbers that were taken back, by a later answer or by `last`, the values at the
-    /// end.
+    /// Acknowledged writes that a later reply, or the final values in `last`, show to be lost.
     #[must_use]
     pub fn lost(&self, last: &BTreeMap<u64, u64>) -> Vec<Ack> {
         let mut next = last.clone();
         let mut lost: Vec<Ack> = Vec::new();
         for ack in self.acks.iter().rev() {
-            // A value at the end counts as reached, one that is given out later does not.
+            // A write is kept if its value is at most the final one, and below the next one that
+            // was returned.
             let limit = next.get(&ack.counter).copied().unwrap_or(0);
             if ack.value > limit {
                 lost.push(*ack);
@@ -90,10 +88,10 @@ impl Tally {
 #[derive(Debug)]
 pub struct Counting {
     ports: Vec<u16>,
-    is_over: Arc<AtomicBool>,
+    should_stop: Arc<AtomicBool>,
     acks: Arc<AtomicU64>,
     errors: Arc<AtomicU64>,
-    /// Held from the sending of a write until its answer is noted.
+    /// Locked while a write is in flight.
     writing: Arc<Mutex<()>>,
     thread: JoinHandle<Tally>,
 }
@@ -102,28 +100,29 @@ impl Counting {
     /// Starts counting in the cluster that these ports belong to, with a pause after each write.
     #[must_use]
     pub fn start(ports: Vec<u16>, pause: Duration) -> Self {
-        let is_over = Arc::new(AtomicBool::new(false));
+        let should_stop = Arc::new(AtomicBool::new(false));
         let (acks, errors) = (Arc::new(AtomicU64::new(0)), Arc::new(AtomicU64::new(0)));
-        let (over, given, failed) = (Arc::clone(&is_over), Arc::clone(&acks), Arc::clone(&errors));
+        let (over, acked, failed) =
+            (Arc::clone(&should_stop), Arc::clone(&acks), Arc::clone(&errors));
         let writing = Arc::new(Mutex::new(()));
         let (mut app, own) = (App::new(ports.clone()), Arc::clone(&writing));
         let thread = thread::spawn(move || {
             let mut tally = Tally::default();
-            for turn in 0_u64.. {
+            for round in 0_u64.. {
                 if over.load(Ordering::Relaxed) {
                     break;
                 }
                 // 7 shares no factor with 300: every counter comes, neighbours far apart.
-                let counter = turn * 7 % COUNTERS;
+                let counter = round * 7 % COUNTERS;
                 let write = own.lock().unwrap();
                 match app.incr(&name(counter)) {
                     Ok(value) => {
                         tally.acks.push(Ack { counter, value, at: Instant::now() });
-                        given.fetch_add(1, Ordering::Relaxed);
+                        acked.fetch_add(1, Ordering::Relaxed);
                     }
                     Err(error) => {
-                        let said = format!("{} {}: {error}", time_of_day(), app.asked());
-                        tally.errors.push((Instant::now(), said));
+                        let message = format!("{} {}: {error}", time_of_day(), app.asked());
+                        tally.errors.push((Instant::now(), message));
                         failed.fetch_add(1, Ordering::Relaxed);
                     }
                 }
@@ -132,13 +131,13 @@ impl Counting {
             }
             tally
         });
-        Self { ports, is_over, acks, errors, writing, thread }
+        Self { ports, should_stop, acks, errors, writing, thread }
     }
 
-    /// Does something while no write or answer is on its way.
-    pub fn between_writes<T>(&self, deed: impl FnOnce() -> T) -> T {
+    /// Runs `action` while no write is in flight.
+    pub fn between_writes<T>(&self, action: impl FnOnce() -> T) -> T {
         let _no_write = self.writing.lock().unwrap();
-        deed()
+        action()
     }
 
     /// Writes that were acknowledged so far.
@@ -153,10 +152,10 @@ impl Counting {
         self.errors.load(Ordering::Relaxed)
     }
 
-    /// Ends it; what it has seen, and what of it is lost by what the cluster says now.
+    /// Stops writing. Returns the results, and the writes that the cluster has lost.
     #[must_use]
     pub fn stop(self) -> (Tally, Vec<Ack>) {
-        self.is_over.store(true, Ordering::Relaxed);
+        self.should_stop.store(true, Ordering::Relaxed);
         let tally = self.thread.join().unwrap();
         let last = values(self.ports);
         let lost = tally.lost(&last);
@@ -170,7 +169,7 @@ impl Counting {
     }
 }
 
-/// Now, as the logs of both makes print it in UTC.
+/// The time in UTC, as server logs print it.
 fn time_of_day() -> String {
     Timestamp::now().strftime("%H:%M:%S%.3f").to_string()
 }
@@ -181,12 +180,12 @@ pub fn name(counter: u64) -> String {
     format!("key_{counter}")
 }
 
-/// What all counters say now.
+/// The current value of every counter.
 #[must_use]
 pub fn values(ports: Vec<u16>) -> BTreeMap<u64, u64> {
     let mut app = App::new(ports);
     let mut ask = |counter| {
-        // A node that has been away is asked again somewhere else.
+        // Each retry starts at another node.
         (0..10).find_map(|_| app.get(&name(counter)).ok())
     };
     (0..COUNTERS)
@@ -215,7 +214,8 @@ mod tests {
         let start = Instant::now();
         let beyond = |errors: &[(u64, &str)]| {
             let at = |ms: &u64| start + Duration::from_millis(*ms);
-            let errors = errors.iter().map(|(ms, said)| (at(ms), (*said).to_owned())).collect();
+            let errors =
+                errors.iter().map(|(ms, message)| (at(ms), (*message).to_owned())).collect();
             Tally { acks: Vec::new(), errors }.beyond_a_handover().len()
         };
         let down = "12:00:00.000 7000: ClusterDown: The cluster is down";

@@ -9,7 +9,7 @@ use tempfile::TempDir;
 
 use crate::{paths, ports, process::Process, server::redis_cli};
 
-/// Six nodes of a class.
+/// A cluster that `slotscope create-cluster` manages.
 #[derive(Debug)]
 pub struct Lab {
     folder: TempDir,
@@ -51,23 +51,23 @@ impl Lab {
         command
     }
 
-    /// Types an action; what it prints, errors included, and whether it ended well.
+    /// Runs an action. Returns whether it succeeded, and its output and errors.
     #[must_use]
     pub fn types(&self, line: &str) -> (bool, String) {
         let Output { status, stdout, stderr } = self.command(line).output().unwrap();
-        let said =
+        let output =
             String::from_utf8_lossy(&stdout).into_owned() + &String::from_utf8_lossy(&stderr);
-        (status.success(), said)
+        (status.success(), output)
     }
 
-    /// Types an action that has to end well; what it prints.
+    /// Runs an action that has to succeed, and returns its output.
     pub fn does(&self, line: &str) -> String {
-        let (good, said) = self.types(line);
-        assert!(good, "{line}: {said}");
-        said
+        let (is_success, output) = self.types(line);
+        assert!(is_success, "{line}: {output}");
+        output
     }
 
-    /// Starts an action that goes on until it is ended, or any other command of the program.
+    /// Starts a long-running command, with its log in this folder.
     #[must_use]
     pub fn runs(&self, name: &str, command: &mut Command) -> Process {
         Process::spawn(name, command, self.folder.path())
@@ -75,8 +75,8 @@ impl Lab {
 
     /// The answers of all nodes, joined.
     #[must_use]
-    pub fn ask_all(&self, words: &[&str]) -> String {
-        let ask = |port: u16| redis_cli(&[&["-p", &port.to_string()], words].concat());
+    pub fn ask_all(&self, args: &[&str]) -> String {
+        let ask = |port: u16| redis_cli(&[&["-p", &port.to_string()], args].concat());
         (self.port..self.port + 6).map(ask).collect()
     }
 }

@@ -1,12 +1,10 @@
-//! What do whole-system tests stand on?
+//! Support code for the system tests in `tests/tests`.
 //!
-//! Processes that never outlive their test ([`process`]), ports that nobody else has ([`ports`]),
-//! nodes of either make behind one type ([`server`]), clusters of them ([`cluster`]), a browser
-//! that is always closed ([`browser`]). The tests themselves are in `tests/tests`, one file for
-//! each promise of the project.
+//! It has processes that never outlive their test ([`process`]), free ports ([`ports`]), Slotscope,
+//! Redis and Valkey behind one type ([`server`]), clusters of them ([`cluster`]), and a browser
+//! ([`browser`]).
 //!
-//! Nothing sleeps for a fixed time: [`process::wait_for`] looks again and again until its
-//! condition holds or its deadline has passed, and then says what it waited for.
+//! Tests wait with [`process::wait_for`], which polls a condition until a deadline.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "this crate is tests, helpers included")]
 

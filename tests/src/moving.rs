@@ -1,5 +1,5 @@
-//! What do tests and benchmarks of moving slots need? Masters with keys in chosen slots, and a writer that
-//! notes every answer.
+//! Support for tests and benchmarks of slot migration: masters with keys in chosen slots, and a
+//! writer that records every reply.
 
 use std::{
     collections::BTreeMap,
@@ -38,15 +38,15 @@ pub fn key(slot: u16, name: impl std::fmt::Display) -> String {
     format!("{{{}}}:{name}", TAGS[&slot])
 }
 
-/// A node that knows nobody yet.
+/// Starts a node that has not joined a cluster.
 #[must_use]
-pub fn node(make: ServerKind, below: &Path, directives: &[&str]) -> Server {
-    let mut words = vec!["--cluster-enabled", "yes", "--enable-debug-command", "yes"];
-    words.extend(["--repl-diskless-sync-delay", "0"].iter().chain(directives));
-    Server::start(make, ports::free(), below, &words)
+pub fn node(make: ServerKind, parent: &Path, directives: &[&str]) -> Server {
+    let mut args = vec!["--cluster-enabled", "yes", "--enable-debug-command", "yes"];
+    args.extend(["--repl-diskless-sync-delay", "0"].iter().chain(directives));
+    Server::start(make, ports::free(), parent, &args)
 }
 
-/// Its name.
+/// The server's node ID.
 #[must_use]
 pub fn id(server: &Server) -> String {
     Wire::open(server.port).ask(&["CLUSTER", "MYID"])
@@ -102,7 +102,7 @@ pub fn fill(port: u16, slots: RangeInclusive<u16>, each: u32) {
     }
 }
 
-/// `CLUSTER MIGRATESLOTS`: the answer.
+/// Sends `CLUSTER MIGRATESLOTS` and returns the reply.
 #[must_use]
 pub fn order(from: &Server, to: &str, slots: &RangeInclusive<u16>) -> String {
     let (first, last) = (slots.start().to_string(), slots.end().to_string());
@@ -127,7 +127,7 @@ pub fn await_state(server: &Server, state: &str) -> String {
     })
 }
 
-/// Moves slots at once, and waits until that is done.
+/// Migrates slots atomically, and waits until that is done.
 pub fn at_once(from: &Server, to: &Server, slots: &RangeInclusive<u16>) {
     assert_eq!(order(from, &id(to), slots), "+OK");
     await_state(from, "success");
@@ -136,15 +136,16 @@ pub fn at_once(from: &Server, to: &Server, slots: &RangeInclusive<u16>) {
 /// What a [`Writer`] has seen.
 #[derive(Debug, Default)]
 pub struct WriterReport {
-    /// For each counter, how often it was raised with an answer.
+    /// The number of acknowledged increments of each counter.
     pub raised: BTreeMap<String, u64>,
-    /// How often each kind of refusal came, by its first word; `WRONG` for a counter that skipped or fell.
+    /// The number of errors, by error code. `WRONG` counts replies that skipped or repeated a
+    /// value.
     pub refusals: BTreeMap<String, u64>,
     /// The longest time from a write to its answer, with redirections.
     pub longest: Duration,
 }
 
-/// A client that raises a counter in each of some slots in turn, and follows redirections.
+/// A client that increments one counter in each of some slots, and follows redirections.
 #[derive(Debug)]
 pub struct Writer {
     stops: Arc<AtomicBool>,
@@ -152,7 +153,7 @@ pub struct Writer {
     thread: thread::JoinHandle<WriterReport>,
 }
 
-/// Between two writes: it leaves the processors to the servers.
+/// The pause between writes, which leaves processor time for the servers.
 const PACE: Duration = Duration::from_micros(500);
 
 impl Writer {
@@ -163,22 +164,23 @@ impl Writer {
         let keys: Vec<String> = slots.map(|slot| key(slot, name)).collect();
         let (stop, count) = (Arc::clone(&stops), Arc::clone(&tries));
         let thread = thread::spawn(move || {
-            let (mut seen, mut wires, mut port) = (WriterReport::default(), BTreeMap::new(), port);
+            let (mut report, mut wires, mut port) =
+                (WriterReport::default(), BTreeMap::new(), port);
             for key in keys.iter().cycle().take_while(|_| !stop.load(Ordering::Relaxed)) {
                 let since = Instant::now();
-                seen.raise(key, &mut port, &mut wires);
-                seen.longest = seen.longest.max(since.elapsed());
+                report.increment(key, &mut port, &mut wires);
+                report.longest = report.longest.max(since.elapsed());
                 count.fetch_add(1, Ordering::Relaxed);
                 thread::sleep(PACE);
             }
-            seen
+            report
         });
         let writer = Self { stops, tries, thread };
         writer.await_writes(10);
         writer
     }
 
-    /// Waits until it has had so many more answers.
+    /// Waits for `more` further replies.
     pub fn await_writes(&self, more: u64) {
         let wanted = self.tries.load(Ordering::Relaxed) + more;
         wait_for("the writer gets answers", PATIENCE, || {
@@ -187,7 +189,7 @@ impl Writer {
         });
     }
 
-    /// Ends it.
+    /// Stops writing and returns the results.
     #[must_use]
     pub fn stop(self) -> WriterReport {
         self.stops.store(true, Ordering::Relaxed);
@@ -196,11 +198,11 @@ impl Writer {
 }
 
 impl WriterReport {
-    fn raise(&mut self, key: &str, home: &mut u16, wires: &mut BTreeMap<u16, Wire>) {
-        let (mut port, mut is_asked) = (*home, false);
+    fn increment(&mut self, key: &str, owner: &mut u16, wires: &mut BTreeMap<u16, Wire>) {
+        let (mut port, mut needs_asking) = (*owner, false);
         loop {
             let wire = wires.entry(port).or_insert_with(|| Wire::open(port));
-            if is_asked {
+            if needs_asking {
                 wire.ask(&["ASKING"]);
             }
             let answer = wire.ask(&["INCR", key]);
@@ -212,21 +214,22 @@ impl WriterReport {
                 }
                 return;
             }
-            let word = answer[1..].split(' ').next().unwrap_or_default();
-            *self.refusals.entry(word.to_owned()).or_default() += 1;
-            let ("MOVED" | "ASK") = word else { return };
+            let code = answer[1..].split(' ').next().unwrap_or_default();
+            *self.refusals.entry(code.to_owned()).or_default() += 1;
+            let ("MOVED" | "ASK") = code else { return };
             port = answer.rsplit(':').next().unwrap().parse().unwrap();
-            is_asked = word == "ASK";
-            if !is_asked {
-                *home = port;
+            needs_asking = code == "ASK";
+            if !needs_asking {
+                *owner = port;
             }
         }
     }
 
-    /// The server at `port` holds every write that was answered, and the writer met no refusals but `allowed`.
+    /// Asserts that the server at `port` has every acknowledged write, and that only `allowed`
+    /// errors occurred.
     pub fn assert_kept(&self, port: u16, allowed: &[&str]) {
         assert!(
-            self.refusals.keys().all(|word| allowed.contains(&word.as_str())),
+            self.refusals.keys().all(|code| allowed.contains(&code.as_str())),
             "{:?}",
             self.refusals
         );

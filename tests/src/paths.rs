@@ -25,13 +25,12 @@ pub fn target() -> PathBuf {
 pub fn slotscope() -> &'static Path {
     SLOTSCOPE.get_or_init(|| {
         let named = std::env::var_os("SLOTSCOPE_PROGRAM");
-        named.map_or_else(|| built("slotscope"), PathBuf::from)
+        named.map_or_else(|| build_release("slotscope"), PathBuf::from)
     })
 }
 
-/// Takes another `slotscope` than the one built from here; counts only before it is first used.
+/// Selects another `slotscope` program. This has no effect after the first call of [`slotscope`].
 pub fn use_program(path: PathBuf) {
-    // It is set twice only if the caller says it twice: then the first one counts.
     drop(SLOTSCOPE.set(path));
 }
 
@@ -40,10 +39,10 @@ static SLOTSCOPE: OnceLock<PathBuf> = OnceLock::new();
 /// `slotscope-probe`, in release; built now if it is not up to date.
 pub fn probe() -> &'static Path {
     static PATH: OnceLock<PathBuf> = OnceLock::new();
-    PATH.get_or_init(|| built("slotscope-probe"))
+    PATH.get_or_init(|| build_release("slotscope-probe"))
 }
 
-fn built(program: &str) -> PathBuf {
+fn build_release(program: &str) -> PathBuf {
     // Always with `slotscope`, so that the core has the same features and is compiled once.
     let packages = ["-p", "slotscope", "-p", program];
     let status = cargo().args(["build", "--quiet", "--release"]).args(packages).status();
@@ -57,7 +56,7 @@ pub fn dist() -> &'static Path {
     static PATH: OnceLock<PathBuf> = OnceLock::new();
     PATH.get_or_init(|| {
         match std::env::var_os("SLOTSCOPE_PAGE") {
-            Some(page) if page == "embedded" => return unpacked(),
+            Some(page) if page == "embedded" => return unpack_embedded(),
             Some(folder) => return folder.into(),
             None => {}
         }
@@ -67,17 +66,17 @@ pub fn dist() -> &'static Path {
     })
 }
 
-/// Several tests may ask for it at the same time: each makes a whole one, and the first stays.
-fn unpacked() -> PathBuf {
+/// Unpacks the embedded page. Concurrent tests each unpack a copy, and the first rename wins.
+fn unpack_embedded() -> PathBuf {
     let page = root().join("native/page");
     let digest = fs::read_to_string(page.join("made-from")).unwrap();
     let folder = target().join("pages").join(digest.trim());
     if !folder.exists() {
-        let own = folder.with_extension(std::process::id().to_string());
-        unpack(&page, &own);
-        fs::write(own.join(".made-from"), &digest).unwrap();
-        if fs::rename(&own, &folder).is_err() {
-            fs::remove_dir_all(&own).unwrap();
+        let scratch = folder.with_extension(std::process::id().to_string());
+        unpack(&page, &scratch);
+        fs::write(scratch.join(".made-from"), &digest).unwrap();
+        if fs::rename(&scratch, &folder).is_err() {
+            fs::remove_dir_all(&scratch).unwrap();
         }
     }
     folder
@@ -124,7 +123,7 @@ pub fn probe_wasm() -> &'static Path {
     })
 }
 
-/// `cargo` in the repository, without what the outer cargo told this test about its own package.
+/// `cargo` in the repository, without the package variables that the outer cargo set.
 #[must_use]
 pub fn cargo() -> Command {
     let mut command = Command::new("cargo");

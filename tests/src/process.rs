@@ -1,4 +1,4 @@
-//! How is a process started so that it never outlives its test, and how is something awaited?
+//! Processes that never outlive their test, and waiting for conditions.
 
 use std::{
     fmt::Write as _,
@@ -55,12 +55,12 @@ impl Process {
             .unwrap_or_default()
     }
 
-    /// How it ended, if it has.
+    /// The exit status, if the process has exited.
     pub fn ended(&mut self) -> Option<ExitStatus> {
         self.child.try_wait().unwrap()
     }
 
-    /// `kill -9`, and gone when this returns.
+    /// Sends SIGKILL and waits for the exit.
     pub fn kill(&mut self) {
         // An error means that it has ended by itself.
         if self.child.kill().is_ok() {
@@ -75,7 +75,7 @@ impl Process {
         assert!(status.unwrap().success(), "cannot send {signal} to {}", self.name);
     }
 
-    /// Memory that it holds now, in bytes.
+    /// The resident memory in bytes.
     #[must_use]
     pub fn memory(&self) -> u64 {
         let status = fs::read_to_string(format!("/proc/{}/status", self.pid())).unwrap();
@@ -99,27 +99,26 @@ impl Drop for Process {
     }
 }
 
-/// Looks until `look` returns something, and returns it; panics when `deadline` has passed, with
-/// `what` in the message.
-pub fn wait_for<T>(what: &str, deadline: Duration, mut look: impl FnMut() -> Option<T>) -> T {
+/// Calls `check` until it returns a value. Panics with `what` after `deadline`.
+pub fn wait_for<T>(what: &str, deadline: Duration, mut check: impl FnMut() -> Option<T>) -> T {
     let until = Instant::now() + deadline;
     loop {
-        let began = Instant::now();
-        if let Some(found) = look() {
+        let start = Instant::now();
+        if let Some(found) = check() {
             return found;
         }
         assert!(!is_interrupted(), "interrupted while waiting: {what}");
         assert!(Instant::now() < until, "not within {deadline:?}: {what}");
-        // A look may start programs. Whoever only waits leaves most of the processor to the other tests.
+        // A check may start programs. Sleep in proportion, to leave processor time for other tests.
         let (least, most) = (Duration::from_millis(20), Duration::from_millis(300));
-        thread::sleep((began.elapsed() * 9).clamp(least, most));
+        thread::sleep((start.elapsed() * 9).clamp(least, most));
     }
 }
 
 /// Somebody pressed Ctrl-C.
 static INTERRUPTED: AtomicBool = AtomicBool::new(false);
 
-/// Makes every [`wait_for`] fail from now on, so that what was started is ended by its owners.
+/// Makes every [`wait_for`] panic from now on, so that running processes are dropped.
 pub fn interrupt() {
     INTERRUPTED.store(true, Ordering::Relaxed);
 }

@@ -24,10 +24,10 @@ impl Verbatim {
     }
 
     /// Sends a request and reads nothing.
-    pub fn say(&mut self, words: &[&str]) {
-        let mut request = format!("*{}\r\n", words.len());
-        for word in words {
-            request.push_str(&format!("${}\r\n{word}\r\n", word.len()));
+    pub fn say(&mut self, args: &[&str]) {
+        let mut request = format!("*{}\r\n", args.len());
+        for arg in args {
+            request.push_str(&format!("${}\r\n{arg}\r\n", arg.len()));
         }
         self.0.get_mut().write_all(request.as_bytes()).unwrap();
     }
@@ -46,7 +46,7 @@ impl Verbatim {
         bytes
     }
 
-    /// One value, nested ones in brackets behind their mark (none for a plain array).
+    /// Reads one value. Aggregates are in brackets, after their type byte (none for an array).
     pub fn value(&mut self) -> String {
         let line = self.line();
         let count = line.get(1..).and_then(|count| count.parse::<usize>().ok());
@@ -70,12 +70,12 @@ impl Verbatim {
     }
 
     /// A request and its reply.
-    pub fn ask(&mut self, words: &[&str]) -> String {
-        self.say(words);
+    pub fn ask(&mut self, args: &[&str]) -> String {
+        self.say(args);
         self.value()
     }
 
-    /// Becomes a replica; the stream follows.
+    /// Connects as a replica and skips the snapshot, so that the replication stream can be read.
     #[must_use]
     pub fn follow(server: &Server) -> Self {
         let mut wire = Self::to(server);
@@ -91,7 +91,7 @@ impl Verbatim {
         wire
     }
 
-    /// The commands of the stream up to the SET of `end`, without what is not data.
+    /// The write commands of the replication stream, up to the SET of `end`.
     pub fn stream_until_end(&mut self) -> Vec<String> {
         let mut commands = Vec::new();
         loop {
@@ -101,7 +101,7 @@ impl Verbatim {
             }
             let is_data = ["select", "ping", "replconf"]
                 .iter()
-                .all(|word| !command.to_ascii_lowercase().contains(word));
+                .all(|arg| !command.to_ascii_lowercase().contains(arg));
             if is_data {
                 commands.push(command);
             }

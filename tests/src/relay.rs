@@ -1,10 +1,9 @@
 //! A relay between nodes that tests can cut, without privileges.
 //!
-//! Every node announces two ports of a relay instead of its own, so all that nodes say to each
-//! other goes through here. Who is at the other end of a connection is told by its first bytes: a
-//! frame of the bus names its sender, a replica says on which port it listens, and a sentinel who it
-//! is. A cut holds what lies between the two sides, in both directions, and drops nothing: as a
-//! switch that is off does, and what was on its way arrives afterwards.
+//! Every node announces the relay's ports instead of its own, so all traffic between nodes passes
+//! through it. The first bytes of a connection identify the peer: a bus message has the sender's
+//! ID, a replica sends its listening port, and a sentinel its name. A partition delays traffic in
+//! both directions and drops none, so it arrives after the partition heals.
 //!
 //! Clients that use a node's own port do not pass the relay, so they can be on either side.
 
@@ -18,19 +17,19 @@ use std::{
 
 use crate::ports::BUS_OFFSET;
 
-/// Where the sender's name stands in a frame of the bus, and how long it is.
+/// The position of the sender's ID in a bus message.
 const SENDER: std::ops::Range<usize> = 40..80;
 
 /// The relay of all nodes.
 #[derive(Clone, Debug, Default)]
 pub struct Relay {
-    cut: Arc<(Mutex<Cut>, Condvar)>,
+    partition: Arc<(Mutex<Partition>, Condvar)>,
 }
 
-/// Who is on the smaller side: by the port that each listens on, and by the name that it says.
+/// The ports and IDs of the isolated nodes.
 #[derive(Debug, Default)]
-struct Cut {
-    aside: BTreeSet<String>,
+struct Partition {
+    isolated: BTreeSet<String>,
 }
 
 impl Relay {
@@ -38,41 +37,40 @@ impl Relay {
     pub fn relay(&self, announced: u16, port: u16) {
         for offset in [0, BUS_OFFSET] {
             let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, announced + offset)).unwrap();
-            let between = self.clone();
-            let home = port.to_string();
+            let relay = self.clone();
+            let target = port.to_string();
             thread::spawn(move || {
-                for stranger in listener.incoming().flatten() {
-                    let (between, home) = (between.clone(), home.clone());
-                    thread::spawn(move || between.carry(&stranger, port + offset, &home));
+                for peer in listener.incoming().flatten() {
+                    let (relay, target) = (relay.clone(), target.clone());
+                    thread::spawn(move || relay.forward(&peer, port + offset, &target));
                 }
             });
         }
     }
 
-    /// Cuts who listens on `port` and has this name off from all others, but for those who are cut
-    /// off already: these hear each other.
+    /// Isolates a node. Isolated nodes can still reach each other.
     pub fn isolate(&self, port: u16, id: &str) {
-        let aside = [port.to_string(), id.to_owned()];
-        self.cut.0.lock().unwrap().aside.extend(aside);
+        let isolated = [port.to_string(), id.to_owned()];
+        self.partition.0.lock().unwrap().isolated.extend(isolated);
     }
 
-    /// Joins everybody again.
+    /// Ends the partition.
     pub fn heal(&self) {
-        self.cut.0.lock().unwrap().aside.clear();
-        self.cut.1.notify_all();
+        self.partition.0.lock().unwrap().isolated.clear();
+        self.partition.1.notify_all();
     }
 
-    /// One connection, from its first byte to its last. Errors end it, as on any network.
-    fn carry(&self, stranger: &TcpStream, to: u16, home: &str) {
+    /// Forwards one connection until it closes or fails.
+    fn forward(&self, peer: &TcpStream, to: u16, target: &str) {
         let Ok(node) = TcpStream::connect((Ipv4Addr::LOCALHOST, to)) else { return };
-        drop((stranger.set_nodelay(true), node.set_nodelay(true)));
-        let guest = Arc::new(Mutex::new(None));
-        let sides = (stranger.try_clone(), node.try_clone());
+        drop((peer.set_nodelay(true), node.set_nodelay(true)));
+        let peer_name = Arc::new(Mutex::new(None));
+        let sides = (peer.try_clone(), node.try_clone());
         let (Ok(from), Ok(into)) = sides else { return };
-        let (between, here, known) = (self.clone(), home.to_owned(), Arc::clone(&guest));
-        let inward = thread::spawn(move || between.pump(from, into, &here, &known, true));
-        let (Ok(from), Ok(into)) = (node.try_clone(), stranger.try_clone()) else { return };
-        self.pump(from, into, home, &guest, false);
+        let (relay, here, known) = (self.clone(), target.to_owned(), Arc::clone(&peer_name));
+        let inward = thread::spawn(move || relay.pump(from, into, &here, &known, true));
+        let (Ok(from), Ok(into)) = (node.try_clone(), peer.try_clone()) else { return };
+        self.pump(from, into, target, &peer_name, false);
         drop(inward.join());
     }
 
@@ -80,16 +78,16 @@ impl Relay {
         &self,
         mut from: TcpStream,
         mut into: TcpStream,
-        home: &str,
-        guest: &Mutex<Option<String>>,
+        target: &str,
+        peer_name: &Mutex<Option<String>>,
         is_inward: bool,
     ) {
         let mut part = vec![0; 1 << 16];
         while let Ok(count @ 1..) = from.read(&mut part) {
-            if is_inward && guest.lock().unwrap().is_none() {
-                *guest.lock().unwrap() = name_of(&part[..count]);
+            if is_inward && peer_name.lock().unwrap().is_none() {
+                *peer_name.lock().unwrap() = identify(&part[..count]);
             }
-            self.pass(home, guest);
+            self.wait_until_connected(target, peer_name);
             if into.write_all(&part[..count]).is_err() {
                 break;
             }
@@ -97,24 +95,24 @@ impl Relay {
         drop((from.shutdown(Shutdown::Both), into.shutdown(Shutdown::Both)));
     }
 
-    /// Returns when nothing is cut between the two ends.
-    fn pass(&self, home: &str, guest: &Mutex<Option<String>>) {
-        let mut cut = self.cut.0.lock().unwrap();
+    /// Blocks while the two ends are on different sides.
+    fn wait_until_connected(&self, target: &str, peer_name: &Mutex<Option<String>>) {
+        let mut partition = self.partition.0.lock().unwrap();
         loop {
-            let stranger = guest.lock().unwrap().clone();
-            // A stranger without a name is a client, or is about to say its name.
-            let is_aside = |name: &str| cut.aside.contains(name);
-            if is_aside(home) == stranger.as_deref().is_some_and(is_aside) {
+            let peer = peer_name.lock().unwrap().clone();
+            // An unidentified peer is a client, or has not sent its name yet.
+            let is_isolated = |name: &str| partition.isolated.contains(name);
+            if is_isolated(target) == peer.as_deref().is_some_and(is_isolated) {
                 return;
             }
-            cut = self.cut.1.wait(cut).unwrap();
+            partition = self.partition.1.wait(partition).unwrap();
         }
     }
 }
 
-/// Who speaks, by what it says first (or, for a replica, soon). A sentinel gives its connections
-/// names: `sentinel-0123abcd-cmd`.
-fn name_of(bytes: &[u8]) -> Option<String> {
+/// Identifies a peer from the bytes that it sends. A sentinel names its connections like
+/// `sentinel-0123abcd-cmd`.
+fn identify(bytes: &[u8]) -> Option<String> {
     if bytes.starts_with(b"RCmb") {
         return Some(String::from_utf8_lossy(bytes.get(SENDER)?).into_owned());
     }

@@ -1,4 +1,4 @@
-//! Sentinels of either make, and the servers that they watch.
+//! Sentinel processes, and the servers that they monitor.
 
 use std::{
     fs,
@@ -16,12 +16,12 @@ use crate::{
 
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// What sentinels are told at their start.
+/// The configuration of a sentinel.
 #[derive(Clone, Debug)]
 pub struct MonitorConfig {
     /// The port of the master.
     pub master: u16,
-    /// So many have to agree that it is down.
+    /// How many sentinels have to agree that the master is down.
     pub quorum: u32,
     /// `down-after-milliseconds`.
     pub down_after_ms: u32,
@@ -32,7 +32,7 @@ pub struct MonitorConfig {
 /// A sentinel on loopback, with a folder of its own, that calls its master `master`. Killed when dropped.
 #[derive(Debug)]
 pub struct Sentinel {
-    /// Who made it.
+    /// Which program it is.
     pub make: ServerKind,
     /// Its port.
     pub port: u16,
@@ -45,11 +45,11 @@ pub struct Sentinel {
 impl Sentinel {
     /// Starts one.
     #[must_use]
-    pub fn start(make: ServerKind, below: &Path, watched: &MonitorConfig) -> Self {
+    pub fn start(make: ServerKind, parent: &Path, config: &MonitorConfig) -> Self {
         let port = ports::free();
-        let folder = below.join(format!("sentinel-{port}"));
+        let folder = parent.join(format!("sentinel-{port}"));
         fs::create_dir_all(&folder).unwrap();
-        let MonitorConfig { master, quorum, down_after_ms, more } = watched;
+        let MonitorConfig { master, quorum, down_after_ms, more } = config;
         let text = format!(
             "port {port}\nbind 127.0.0.1\nsentinel monitor master 127.0.0.1 {master} {quorum}\n\
              sentinel down-after-milliseconds master {down_after_ms}\n{}",
@@ -73,7 +73,7 @@ impl Sentinel {
     #[must_use]
     pub fn command(make: ServerKind, folder: &Path) -> Command {
         let mut command = Command::new(make.program());
-        // Each by the word that people use for it.
+        // Start each program in its usual way.
         command.args(match make {
             ServerKind::Slotscope => ["sentinel", "sentinel.conf"],
             ServerKind::Redis | ServerKind::Redis8 | ServerKind::Valkey => {
@@ -92,34 +92,34 @@ impl Sentinel {
 
     /// What it answers, as `redis-cli` prints it.
     #[must_use]
-    pub fn ask(&self, words: &[&str]) -> String {
-        redis_cli(&[&["-p", &self.port.to_string()], words].concat())
+    pub fn ask(&self, args: &[&str]) -> String {
+        redis_cli(&[&["-p", &self.port.to_string()], args].concat())
     }
 
-    /// The port of the master as clients are told it.
+    /// The master's port, as the sentinel reports it to clients.
     #[must_use]
     pub fn master(&self) -> Option<u16> {
-        let said = wire::report(self.port, &["SENTINEL", "get-master-addr-by-name", "master"]);
-        said.lines().last()?.parse().ok()
+        let output = wire::report(self.port, &["SENTINEL", "get-master-addr-by-name", "master"]);
+        output.lines().last()?.parse().ok()
     }
 
     /// A field of `SENTINEL MASTER`.
     #[must_use]
     pub fn field(&self, name: &str) -> Option<String> {
-        let said = wire::report(self.port, &["SENTINEL", "master", "master"]);
-        said.lines().skip_while(|line| *line != name).nth(1).map(str::to_owned)
+        let output = wire::report(self.port, &["SENTINEL", "master", "master"]);
+        output.lines().skip_while(|line| *line != name).nth(1).map(str::to_owned)
     }
 
-    /// Whether it finds all well: the master, `replicas` replicas that have a link to it, and `others`
-    /// other sentinels, all of them up and none of them in a role that it should not have.
+    /// Whether it sees the master, `replicas` connected replicas and `others` sentinels, all up and
+    /// in the right role.
     ///
-    /// A sentinel that still takes a replica for a master would soon order it back, even in the middle
-    /// of a failover.
+    /// A sentinel that still mistakes a replica for a master would reconfigure it, even during a
+    /// failover.
     #[must_use]
     pub fn is_content(&self, replicas: usize, others: usize) -> bool {
         let counts = |what: &str, wanted: &[[&str; 2]], count: usize| {
-            let said = wire::report(self.port, &["SENTINEL", what, "master"]);
-            let lines: Vec<&str> = said.lines().collect();
+            let output = wire::report(self.port, &["SENTINEL", what, "master"]);
+            let lines: Vec<&str> = output.lines().collect();
             let has = |pair: &[&str; 2]| lines.windows(2).filter(|two| *two == pair).count();
             wanted.iter().all(|pair| has(pair) == count)
         };
@@ -132,13 +132,15 @@ impl Sentinel {
             )
     }
 
-    /// The events that are in its log, each without what it is about. Replicas whose connections are
-    /// renewed may be down for a moment: that is left out.
+    /// The names of the events in its log. `sdown` of a replica is left out, because a reconnect
+    /// can cause it.
     #[must_use]
     pub fn events(&self) -> Vec<String> {
         let log = self.process.log();
-        let said = log.lines().filter_map(|line| line.split_once(" # ").or(line.split_once(" * ")));
-        said.map(|(_, event)| event)
+        let output =
+            log.lines().filter_map(|line| line.split_once(" # ").or(line.split_once(" * ")));
+        output
+            .map(|(_, event)| event)
             .filter(|event| event.starts_with(['+', '-']) && !event.contains("sdown slave"))
             .filter_map(|event| event.split(' ').next())
             .map(str::to_owned)
@@ -151,23 +153,23 @@ fn spawn(make: ServerKind, port: u16, folder: &Path) -> Process {
     Process::spawn(&name, &mut Sentinel::command(make, folder), folder)
 }
 
-/// A master, and its replicas in step with it. They are told by command whom they copy: whoever is
-/// killed comes back as a master, as the old master of a real failover does.
+/// Starts a master and its replicas. They are configured by command, so a killed server restarts as
+/// a master, like the old master after a real failover.
 #[must_use]
-pub fn servers(makes: &[ServerKind], below: &Path) -> Vec<Server> {
+pub fn servers(kinds: &[ServerKind], parent: &Path) -> Vec<Server> {
     let start = |make: &ServerKind| {
-        Server::start(*make, ports::free(), below, &["--repl-diskless-sync-delay", "0"])
+        Server::start(*make, ports::free(), parent, &["--repl-diskless-sync-delay", "0"])
     };
-    let all: Vec<Server> = makes.iter().map(start).collect();
+    let all: Vec<Server> = kinds.iter().map(start).collect();
     follow(&all, all[0].port);
     all
 }
 
-/// Has all but the first copy whoever listens on `port`, and waits until they do.
+/// Makes all servers but the first replicate `port`, and waits until their links are up.
 pub fn follow(all: &[Server], port: u16) {
     for replica in &all[1..] {
-        let said = replica.cli(&["REPLICAOF", "127.0.0.1", &port.to_string()]);
-        assert_eq!(said.trim(), "OK");
+        let output = replica.cli(&["REPLICAOF", "127.0.0.1", &port.to_string()]);
+        assert_eq!(output.trim(), "OK");
     }
     for replica in &all[1..] {
         wait_for("the replica is in step", PATIENCE, || {

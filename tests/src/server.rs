@@ -1,4 +1,4 @@
-//! A node of either make: `slotscope server` or `redis-server`, started with the same directives.
+//! A server process: Slotscope, Redis or Valkey, started with the same directives.
 
 use std::{
     fs,
@@ -15,7 +15,7 @@ use crate::{
     wire,
 };
 
-/// Who made it.
+/// Which program a server is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ServerKind {
     /// This project.
@@ -29,8 +29,8 @@ pub enum ServerKind {
 }
 
 impl ServerKind {
-    /// Who is under test: this project, unless `SLOTSCOPE_UNDER_TEST=redis` asks what the
-    /// reference does in its place. A test that fails there too asks for the wrong thing.
+    /// Slotscope, or Redis if `SLOTSCOPE_UNDER_TEST=redis`. A test that fails with Redis too
+    /// expects the wrong thing.
     #[must_use]
     pub fn under_test() -> Self {
         match std::env::var("SLOTSCOPE_UNDER_TEST").as_deref() {
@@ -54,7 +54,7 @@ impl ServerKind {
 /// A node on loopback, with a folder of its own. Killed when dropped.
 #[derive(Debug)]
 pub struct Server {
-    /// Who made it.
+    /// Which program it is.
     pub make: ServerKind,
     /// Its data port.
     pub port: u16,
@@ -67,8 +67,8 @@ pub struct Server {
 impl Server {
     /// Starts it and waits until it accepts connections. `directives` as on the command line:
     /// `["--cluster-node-timeout", "2000"]`.
-    pub fn start(make: ServerKind, port: u16, below: &Path, directives: &[&str]) -> Self {
-        let folder = below.join(port.to_string());
+    pub fn start(make: ServerKind, port: u16, parent: &Path, directives: &[&str]) -> Self {
+        let folder = parent.join(port.to_string());
         fs::create_dir_all(&folder).unwrap();
         let directives: Vec<String> = directives.iter().map(|&word| word.to_owned()).collect();
         let process = spawn(make, port, &folder, &directives);
@@ -77,16 +77,20 @@ impl Server {
         server
     }
 
-    /// A member of a cluster, with the time after which silence counts as failure.
-    pub fn cluster_member(make: ServerKind, port: u16, below: &Path, node_timeout_ms: u32) -> Self {
+    /// Starts a cluster node with this node timeout.
+    pub fn cluster_member(
+        make: ServerKind,
+        port: u16,
+        parent: &Path,
+        node_timeout_ms: u32,
+    ) -> Self {
         let timeout = node_timeout_ms.to_string();
-        let mut words = vec!["--cluster-enabled", "yes", "--cluster-node-timeout", &timeout];
+        let mut args = vec!["--cluster-enabled", "yes", "--cluster-node-timeout", &timeout];
         if make != ServerKind::Slotscope {
-            // It waits five seconds for more replicas before a snapshot, and tells nobody what
-            // its data add up to, unless it is told otherwise.
-            words.extend(["--repl-diskless-sync-delay", "0", "--enable-debug-command", "yes"]);
+            // By default, real servers delay a snapshot by five seconds and refuse `DEBUG DIGEST`.
+            args.extend(["--repl-diskless-sync-delay", "0", "--enable-debug-command", "yes"]);
         }
-        Self::start(make, port, below, &words)
+        Self::start(make, port, parent, &args)
     }
 
     /// Its process.
@@ -106,16 +110,16 @@ impl Server {
         self.await_port();
     }
 
-    /// `redis-cli -p <port> <words>`: what it prints.
+    /// The output of `redis-cli -p <port> <args>`.
     #[must_use]
-    pub fn cli(&self, words: &[&str]) -> String {
-        redis_cli(&[&["-p", &self.port.to_string()], words].concat())
+    pub fn cli(&self, args: &[&str]) -> String {
+        redis_cli(&[&["-p", &self.port.to_string()], args].concat())
     }
 
     /// As [`Server::cli`], following redirections.
     #[must_use]
-    pub fn cli_cluster(&self, words: &[&str]) -> String {
-        redis_cli(&[&["-c", "-p", &self.port.to_string()], words].concat())
+    pub fn cli_cluster(&self, args: &[&str]) -> String {
+        redis_cli(&[&["-c", "-p", &self.port.to_string()], args].concat())
     }
 
     /// Several lines in one connection of `redis-cli`: what it prints.
@@ -130,16 +134,16 @@ impl Server {
         self.script(&["-c"], lines)
     }
 
-    fn script(&self, words: &[&str], lines: &str) -> String {
+    fn script(&self, args: &[&str], lines: &str) -> String {
         let mut child = Command::new("redis-cli")
-            .args(words)
+            .args(args)
             .args(["-p", &self.port.to_string()])
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .spawn()
             .expect("redis-cli is installed");
         let (mut input, lines) = (child.stdin.take().unwrap(), lines.to_owned());
-        // Beside reading: what it prints may be more than a pipe holds.
+        // Write from another thread, because the output may fill its pipe.
         let writer = std::thread::spawn(move || input.write_all(lines.as_bytes()));
         let output = child.wait_with_output().unwrap();
         writer.join().unwrap().unwrap();
@@ -180,8 +184,8 @@ fn spawn(make: ServerKind, port: u16, folder: &Path, directives: &[String]) -> P
 
 /// The real `redis-cli`: what it prints, errors included.
 #[must_use]
-pub fn redis_cli(words: &[&str]) -> String {
-    let output = Command::new("redis-cli").args(words).output().expect("redis-cli is installed");
+pub fn redis_cli(args: &[&str]) -> String {
+    let output = Command::new("redis-cli").args(args).output().expect("redis-cli is installed");
     let mut text = String::from_utf8_lossy(&output.stdout).into_owned();
     text.push_str(&String::from_utf8_lossy(&output.stderr));
     text

@@ -1,23 +1,22 @@
-//! Which lines does a reader of the tutorials type, and what do they see?
+//! The commands of the public cluster tutorials, and their expected output.
 //!
-//! `tests/data/tutorials.txt` holds them; its head explains its form. A test types the rows by
-//! name, so that a line which is not in the table cannot be typed, and at its end asks which rows
-//! it has left out.
+//! The header of `tests/data/tutorials.txt` explains the format. Tests run rows by name, and check
+//! at the end that none was left out.
 
-/// One step of a text.
+/// One step of a tutorial.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// Which text.
+    /// The number of the tutorial.
     pub text: u8,
     /// First and last line in it.
     pub lines: (u32, u32),
     /// What the test calls it.
     pub step: String,
-    /// The commands as they stand there, without prompts.
+    /// The commands as printed, without prompts.
     pub commands: Vec<String>,
-    /// What is typed instead, if they cannot be typed as they stand.
+    /// A replacement for commands that cannot be typed as printed.
     pub instead: Option<String>,
-    /// What must be seen, in this order.
+    /// The expected output, in order.
     pub seen: Vec<String>,
     /// Why they are not typed.
     pub left_out: Option<String>,
@@ -28,15 +27,15 @@ pub struct Row {
 pub fn read(table: &str) -> Vec<Row> {
     let mut rows: Vec<Row> = Vec::new();
     for (number, line) in table.lines().enumerate() {
-        let place = format!("tutorials.txt:{}", number + 1);
+        let location = format!("tutorials.txt:{}", number + 1);
         if line.trim().is_empty() || line.starts_with('#') {
             continue;
         }
-        if let Some(head) = head(line) {
-            rows.push(head);
+        if let Some(header) = parse_header(line) {
+            rows.push(header);
             continue;
         }
-        let row = rows.last_mut().unwrap_or_else(|| panic!("{place}: a step comes first"));
+        let row = rows.last_mut().unwrap_or_else(|| panic!("{location}: a step comes first"));
         // No trimming at the end: a space may be part of what is seen.
         if let Some(command) = line.strip_prefix("    ") {
             row.commands.push(command.to_owned());
@@ -47,16 +46,16 @@ pub fn read(table: &str) -> Vec<Row> {
         } else if let Some(why) = line.strip_prefix("  ! ") {
             row.left_out = Some(why.to_owned());
         } else {
-            panic!("{place}: neither step nor command: {line}");
+            panic!("{location}: neither step nor command: {line}");
         }
     }
     rows
 }
 
 /// `2:168-170 folders`
-fn head(line: &str) -> Option<Row> {
-    let (place, step) = line.split_once(' ')?;
-    let (text, lines) = place.split_once(':')?;
+fn parse_header(line: &str) -> Option<Row> {
+    let (location, step) = line.split_once(' ')?;
+    let (text, lines) = location.split_once(':')?;
     let (first, last) = lines.split_once('-').unwrap_or((lines, lines));
     Some(Row {
         text: text.parse().ok()?,
@@ -69,7 +68,7 @@ fn head(line: &str) -> Option<Row> {
     })
 }
 
-/// Panics unless `parts` stand in `whole`, one after the other.
+/// Panics unless `whole` contains `parts` in this order.
 pub fn assert_seen(step: &str, whole: &str, parts: &[String]) {
     let mut rest = whole;
     for part in parts {

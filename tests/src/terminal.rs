@@ -1,9 +1,7 @@
-//! How does a person at a terminal look to a program?
+//! Runs a program in a pseudo-terminal.
 //!
-//! `redis-cli` behaves otherwise when a terminal is at its other end: it prompts, says where it was
-//! redirected to, and reads the answers to its questions one line at a time. So it gets a terminal,
-//! one without any tricks (`TERM=dumb`), and what it prints and what is typed stand in one
-//! transcript, as a reader of the tutorial would see them.
+//! In a terminal, `redis-cli` shows prompts and redirections, and reads answers line by line. With
+//! `TERM=dumb`, its input and output form one plain transcript.
 
 use std::{
     fs::File,
@@ -23,15 +21,15 @@ use crate::process::wait_for;
 pub struct Terminal {
     child: Child,
     keyboard: File,
-    shown: Arc<Mutex<Vec<u8>>>,
-    /// Up to here the transcript has been looked at.
+    transcript: Arc<Mutex<Vec<u8>>>,
+    /// How much of the transcript has been read.
     read: usize,
-    patience: Duration,
+    timeout: Duration,
 }
 
 impl Terminal {
-    /// Starts `command` at a terminal. Nothing that is waited for may take longer than `patience`.
-    pub fn open(command: &mut Command, patience: Duration) -> Self {
+    /// Starts `command` in a terminal. `timeout` limits each wait.
+    pub fn open(command: &mut Command, timeout: Duration) -> Self {
         let ours = openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY).unwrap();
         grantpt(&ours).unwrap();
         unlockpt(&ours).unwrap();
@@ -44,35 +42,34 @@ impl Terminal {
             .stderr(Stdio::from(theirs))
             .spawn()
             .unwrap_or_else(|error| panic!("cannot start {command:?}: {error}"));
-        let shown = Arc::new(Mutex::new(Vec::new()));
-        let screen = Arc::clone(&shown);
+        let transcript = Arc::new(Mutex::new(Vec::new()));
+        let screen = Arc::clone(&transcript);
         let mut reader = File::from(ours);
         let keyboard = reader.try_clone().unwrap();
-        // Ends with the program: reading from a terminal that nobody holds is an error.
+        // Reading fails when the program exits, which ends the thread.
         thread::spawn(move || {
             let mut part = [0; 4096];
             while let Ok(count @ 1..) = reader.read(&mut part) {
                 screen.lock().unwrap().extend_from_slice(&part[..count]);
             }
         });
-        Self { child, keyboard, shown, read: 0, patience }
+        Self { child, keyboard, transcript, read: 0, timeout }
     }
 
-    /// Waits until `words` are on the screen, after all that was waited for before; everything
-    /// from there up to and with them.
-    pub fn await_words(&mut self, words: &str) -> String {
-        let (shown, read, child) = (&self.shown, &mut self.read, &mut self.child);
-        wait_for(&format!("the terminal shows {words:?}"), self.patience, || {
+    /// Waits for `text` in the unread output, and returns the output up to its end.
+    pub fn await_words(&mut self, text: &str) -> String {
+        let (transcript, read, child) = (&self.transcript, &mut self.read, &mut self.child);
+        wait_for(&format!("the terminal shows {text:?}"), self.timeout, || {
             let has_ended = child.try_wait().unwrap().is_some();
-            let shown = shown.lock().unwrap();
-            let rest = String::from_utf8_lossy(&shown[*read..]).into_owned();
-            let Some(at) = rest.find(words) else {
-                assert!(!has_ended, "it ended without {words:?}, after:\n{rest}");
+            let transcript = transcript.lock().unwrap();
+            let rest = String::from_utf8_lossy(&transcript[*read..]).into_owned();
+            let Some(at) = rest.find(text) else {
+                assert!(!has_ended, "it ended without {text:?}, after:\n{rest}");
                 return None;
             };
-            // Letters that are no UTF-8 would make the two texts differ in length; there are none.
-            *read += at + words.len();
-            Some(rest[..at + words.len()].replace("\r\n", "\n"))
+            // The offsets agree because the output is valid UTF-8.
+            *read += at + text.len();
+            Some(rest[..at + text.len()].replace("\r\n", "\n"))
         })
     }
 
@@ -86,19 +83,19 @@ impl Terminal {
         self.keyboard.write_all(keys.as_bytes()).unwrap();
     }
 
-    /// Waits until the program has ended; all that it showed since the last look.
+    /// Waits for the exit. Returns the status and the unread output.
     pub fn await_end(mut self) -> (ExitStatus, String) {
         let child = &mut self.child;
-        let status = wait_for("the program ends", self.patience, || child.try_wait().unwrap());
+        let status = wait_for("the program ends", self.timeout, || child.try_wait().unwrap());
         // What it wrote last may still be on its way through the terminal.
         let mut len = usize::MAX;
-        wait_for("the screen is still", self.patience, || {
-            let now = self.shown.lock().unwrap().len();
+        wait_for("the screen is still", self.timeout, || {
+            let now = self.transcript.lock().unwrap().len();
             let is_still = now == std::mem::replace(&mut len, now);
             is_still.then_some(())
         });
-        let shown = self.shown.lock().unwrap();
-        (status, String::from_utf8_lossy(&shown[self.read..]).replace("\r\n", "\n"))
+        let transcript = self.transcript.lock().unwrap();
+        (status, String::from_utf8_lossy(&transcript[self.read..]).replace("\r\n", "\n"))
     }
 }
 

@@ -1,9 +1,8 @@
-//! A desk for the tutorials: their programs under their names, their ports, their folder.
+//! A shell in which the public cluster tutorials can be typed as printed.
 //!
-//! The texts use fixed ports and names of programs. Here the ports are free ones, and words are
-//! translated on the way in and back on the way out, so that a step is typed, and what it shows is
-//! read, as it stands in the text. `redis-server` and `keydb-server` are the node under test by
-//! another name; `redis-cli` is the real one, unless all programs are to be ours.
+//! The tutorials use fixed ports. Input and output are translated between those and free ports.
+//! `redis-server` and `keydb-server` are links to the server under test. `redis-cli` is the real
+//! one, unless the test asks for ours.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -31,10 +30,10 @@ use crate::{
 /// Long enough that only something that hangs reaches it.
 pub const PATIENCE: Duration = Duration::from_secs(300);
 
-/// One reader of one text.
+/// One run through the tutorials.
 #[derive(Debug)]
 pub struct TutorialShell {
-    /// Who makes the nodes.
+    /// Which program the nodes are.
     pub make: ServerKind,
     /// Nodes by the port that the text gives them.
     pub nodes: BTreeMap<u16, Process>,
@@ -68,7 +67,7 @@ impl TutorialShell {
         symlink(paths::slotscope(), bin.join("redis-trib.rb")).unwrap();
         let rows = table::read(include_str!("../data/tutorials.txt"));
         let rows = rows.into_iter().filter(|row| texts.contains(&row.text)).collect();
-        let ports = ports.iter().map(|&told| (told, ports::free())).collect();
+        let ports = ports.iter().map(|&printed| (printed, ports::free())).collect();
         Self {
             make,
             nodes: BTreeMap::new(),
@@ -81,7 +80,7 @@ impl TutorialShell {
         }
     }
 
-    /// `slotscope` stands for the clients, too: then it is the only program.
+    /// Uses `slotscope` as the client, too.
     #[must_use]
     pub fn with_our_client(self) -> Self {
         for name in ["redis-cli", "keydb-cli"] {
@@ -93,7 +92,7 @@ impl TutorialShell {
         self
     }
 
-    /// Whether it is for this text, too.
+    /// Whether this run includes that tutorial.
     #[must_use]
     pub fn reads(&self, text: u8) -> bool {
         self.rows.iter().any(|row| row.text == text)
@@ -118,7 +117,7 @@ impl TutorialShell {
             assert!(line.contains(placeholder), "no {placeholder} in {line}");
             line = line.replacen(placeholder, value, 1);
         }
-        self.to_ours(&line)
+        self.to_real_ports(&line)
     }
 
     /// Types a step into a shell and waits for its end; what it printed, in the text's ports.
@@ -128,15 +127,15 @@ impl TutorialShell {
 
     /// As [`TutorialShell::types`], with answers to what it may ask.
     pub fn types_and_answers(&self, step: &str, instead: &[(&str, &str)], answers: &str) -> String {
-        let shown = self.shell(&self.line(step, instead), answers);
-        table::assert_seen(step, &shown, &self.row(step).seen);
-        shown
+        let output = self.shell(&self.line(step, instead), answers);
+        table::assert_seen(step, &output, &self.row(step).seen);
+        output
     }
 
     /// Any line in a shell: what it printed, errors included, in the text's ports.
     #[must_use]
     pub fn shell(&self, line: &str, answers: &str) -> String {
-        self.shell_as_is(&self.to_ours(line), answers)
+        self.shell_as_is(&self.to_real_ports(line), answers)
     }
 
     /// As [`TutorialShell::shell`], with the numbers as they are.
@@ -151,7 +150,7 @@ impl TutorialShell {
         // It may end without having read them.
         drop(child.stdin.take().unwrap().write_all(answers.as_bytes()));
         let output = child.wait_with_output().unwrap();
-        self.to_told(&String::from_utf8_lossy(&output.stdout))
+        self.to_printed_ports(&String::from_utf8_lossy(&output.stdout))
     }
 
     /// A step at a terminal.
@@ -165,15 +164,15 @@ impl TutorialShell {
     /// Types a step at the prompt of an open session; what it answered, in the text's ports.
     pub fn says(&self, at: &mut Terminal, step: &str, instead: &[(&str, &str)]) -> String {
         at.say(&self.line(step, instead));
-        let shown = self.to_told(&await_prompt(at));
-        table::assert_seen(step, &shown, &self.row(step).seen);
-        shown
+        let output = self.to_printed_ports(&await_prompt(at));
+        table::assert_seen(step, &output, &self.row(step).seen);
+        output
     }
 
-    /// Starts what a step starts and goes on running, as the node at `port` of the text.
+    /// Runs a step that starts the node at the tutorial's `port`.
     pub fn starts(&mut self, step: &str, port: u16) {
         let row = self.row(step);
-        let line = self.to_ours(row.instead.as_ref().unwrap_or(row.commands.last().unwrap()));
+        let line = self.to_real_ports(row.instead.as_ref().unwrap_or(row.commands.last().unwrap()));
         let folder = self.folder.join(port.to_string());
         // The text goes into the folder of the node first.
         let place = if folder.is_dir() { folder } else { self.folder.clone() };
@@ -202,37 +201,37 @@ impl TutorialShell {
         });
     }
 
-    /// Waits until the node's log holds `words`; the log, in the text's ports.
+    /// Waits until the node's log contains `text`. Returns the log, with the tutorial's ports.
     #[must_use]
-    pub fn await_log(&self, port: u16, words: &str) -> String {
-        wait_for(&format!("the log of {port} says {words:?}"), PATIENCE, || {
-            let log = self.to_told(&self.nodes[&port].log());
-            log.contains(words).then_some(log)
+    pub fn await_log(&self, port: u16, text: &str) -> String {
+        wait_for(&format!("the log of {port} says {text:?}"), PATIENCE, || {
+            let log = self.to_printed_ports(&self.nodes[&port].log());
+            log.contains(text).then_some(log)
         })
     }
 
-    /// `redis-cli -p <port> <words>`.
+    /// The output of `redis-cli -p <port> <args>`.
     #[must_use]
-    pub fn cli(&self, port: u16, words: &[&str]) -> String {
-        let words: Vec<String> = words.iter().map(|word| self.to_ours(word)).collect();
+    pub fn cli(&self, port: u16, args: &[&str]) -> String {
+        let args: Vec<String> = args.iter().map(|word| self.to_real_ports(word)).collect();
         let mut command = Command::new("redis-cli");
-        command.args(["-p", &self.ours(port).to_string()]).args(words);
+        command.args(["-p", &self.ours(port).to_string()]).args(args);
         let output = command.output().expect("redis-cli is installed");
         let mut text = String::from_utf8_lossy(&output.stdout).into_owned();
         text.push_str(&String::from_utf8_lossy(&output.stderr));
-        self.to_told(&text)
+        self.to_printed_ports(&text)
     }
 
     /// As [`wire::report`], with the ports of the text.
     #[must_use]
-    pub fn report(&self, port: u16, words: &[&str]) -> String {
-        self.to_told(&wire::report(self.ours(port), words))
+    pub fn report(&self, port: u16, args: &[&str]) -> String {
+        self.to_printed_ports(&wire::report(self.ours(port), args))
     }
 
-    /// Our port for one of the text.
+    /// The real port for a port of the tutorial.
     #[must_use]
-    pub fn ours(&self, told: u16) -> u16 {
-        *self.ports.get(&told).unwrap_or(&told)
+    pub fn ours(&self, printed: u16) -> u16 {
+        *self.ports.get(&printed).unwrap_or(&printed)
     }
 
     /// All of our ports, in the order of the text's.
@@ -249,7 +248,7 @@ impl TutorialShell {
         assert!(open.is_empty(), "lines that nobody typed: {open:#?}");
     }
 
-    /// Where all of it is.
+    /// The temporary folder.
     #[must_use]
     pub fn below(&self) -> &Path {
         self.below.path()
@@ -264,14 +263,15 @@ impl TutorialShell {
         command
     }
 
-    fn to_ours(&self, text: &str) -> String {
+    fn to_real_ports(&self, text: &str) -> String {
         self.replace_numbers(text, |number| self.ports.get(&number).copied())
     }
 
-    fn to_told(&self, text: &str) -> String {
+    fn to_printed_ports(&self, text: &str) -> String {
         self.replace_numbers(text, |number| {
-            let of =
-                |port| self.ports.iter().find(|(_, ours)| **ours == port).map(|(told, _)| *told);
+            let of = |port| {
+                self.ports.iter().find(|(_, ours)| **ours == port).map(|(printed, _)| *printed)
+            };
             of(number).or_else(|| Some(of(number.checked_sub(BUS_OFFSET)?)? + BUS_OFFSET))
         })
     }
@@ -297,12 +297,12 @@ impl TutorialShell {
 
 /// Everything up to and with the next prompt of `redis-cli`: `127.0.0.1:7000> `.
 pub fn await_prompt(at: &mut Terminal) -> String {
-    let mut shown = String::new();
+    let mut output = String::new();
     loop {
-        shown.push_str(&at.await_words("> "));
-        let last = shown.rsplit('\n').next().unwrap_or_default();
+        output.push_str(&at.await_words("> "));
+        let last = output.rsplit('\n').next().unwrap_or_default();
         if last.starts_with("127.0.0.1:") {
-            return shown;
+            return output;
         }
     }
 }

@@ -1,16 +1,16 @@
-//! A connection without a library, so that what was answered is known to the byte.
+//! A minimal RESP client, for tests that must not depend on a client library.
 
 use std::{
     io::{self, Read as _, Write as _},
     net::{Ipv4Addr, TcpStream},
 };
 
-/// A connection without a library, so that what was answered is known to the byte.
+/// A connection to a server.
 #[derive(Debug)]
 pub struct Wire {
     stream: TcpStream,
-    said: Vec<u8>,
-    heard: Vec<u8>,
+    write_buffer: Vec<u8>,
+    read_buffer: Vec<u8>,
     at: usize,
 }
 
@@ -23,25 +23,23 @@ impl Wire {
         Self::of(stream)
     }
 
-    /// Goes on with a connection that the other side has made.
+    /// Wraps a connected stream.
     #[must_use]
     pub const fn of(stream: TcpStream) -> Self {
-        Self { stream, said: Vec::new(), heard: Vec::new(), at: 0 }
+        Self { stream, write_buffer: Vec::new(), read_buffer: Vec::new(), at: 0 }
     }
 
     /// Sends one command and waits for its answer.
-    pub fn ask(&mut self, words: &[&str]) -> String {
-        self.say(words);
-        self.send()
-            .and_then(|()| self.answer())
-            .unwrap_or_else(|error| panic!("{words:?}: {error}"))
+    pub fn ask(&mut self, args: &[&str]) -> String {
+        self.say(args);
+        self.send().and_then(|()| self.answer()).unwrap_or_else(|error| panic!("{args:?}: {error}"))
     }
 
     /// Adds a command to what is sent next.
-    pub fn say(&mut self, words: &[&str]) {
-        write!(self.said, "*{}\r\n", words.len()).unwrap();
-        for word in words {
-            write!(self.said, "${}\r\n{word}\r\n", word.len()).unwrap();
+    pub fn say(&mut self, args: &[&str]) {
+        write!(self.write_buffer, "*{}\r\n", args.len()).unwrap();
+        for arg in args {
+            write!(self.write_buffer, "${}\r\n{arg}\r\n", arg.len()).unwrap();
         }
     }
 
@@ -50,36 +48,37 @@ impl Wire {
     /// # Errors
     /// The connection is gone.
     pub fn send(&mut self) -> io::Result<()> {
-        let sent = self.stream.write_all(&self.said);
-        self.said.clear();
+        let sent = self.stream.write_all(&self.write_buffer);
+        self.write_buffer.clear();
         sent
     }
 
     fn line(&mut self) -> io::Result<String> {
         loop {
-            if let Some(end) = self.heard[self.at..].windows(2).position(|two| two == b"\r\n") {
-                let line = &self.heard[self.at..self.at + end];
+            if let Some(end) = self.read_buffer[self.at..].windows(2).position(|two| two == b"\r\n")
+            {
+                let line = &self.read_buffer[self.at..self.at + end];
                 let line = String::from_utf8_lossy(line).into_owned();
                 self.at += end + 2;
                 return Ok(line);
             }
-            self.more()?;
+            self.fill_buffer()?;
         }
     }
 
-    fn more(&mut self) -> io::Result<()> {
-        self.heard.drain(..self.at);
+    fn fill_buffer(&mut self) -> io::Result<()> {
+        self.read_buffer.drain(..self.at);
         self.at = 0;
         let mut piece = [0; 16 << 10];
         let n = self.stream.read(&mut piece)?;
         if n == 0 {
             return Err(io::ErrorKind::UnexpectedEof.into());
         }
-        self.heard.extend_from_slice(&piece[..n]);
+        self.read_buffer.extend_from_slice(&piece[..n]);
         Ok(())
     }
 
-    /// The next answer: a string as it is, other simple answers with their mark, an aggregate as
+    /// Reads a reply: a bulk string as it is, other simple types with their type byte, an array as
     /// lines.
     ///
     /// # Errors
@@ -90,10 +89,10 @@ impl Wire {
         match line.as_bytes()[0] {
             b'$' => {
                 let Ok(length) = usize::try_from(number()) else { return Ok("nil".into()) };
-                while self.heard.len() - self.at < length + 2 {
-                    self.more()?;
+                while self.read_buffer.len() - self.at < length + 2 {
+                    self.fill_buffer()?;
                 }
-                let text = String::from_utf8_lossy(&self.heard[self.at..self.at + length]);
+                let text = String::from_utf8_lossy(&self.read_buffer[self.at..self.at + length]);
                 let text = text.into_owned();
                 self.at += length + 2;
                 Ok(text)
@@ -111,14 +110,15 @@ impl Wire {
     }
 }
 
-/// One question on a connection of its own: the answer as [`Wire::answer`] gives it, empty if none comes.
+/// Sends one command on a new connection. Returns the reply as [`Wire::answer`] does, or an empty
+/// string.
 ///
-/// For waiting: `redis-cli` would say the same, but starting it costs more than all that a waiting test does.
+/// For polling, where starting `redis-cli` each time would be slow.
 #[must_use]
-pub fn report(port: u16, words: &[&str]) -> String {
+pub fn report(port: u16, args: &[&str]) -> String {
     let ask = || {
         let mut wire = Wire::of(TcpStream::connect((Ipv4Addr::LOCALHOST, port))?);
-        wire.say(words);
+        wire.say(args);
         wire.send()?;
         wire.answer()
     };

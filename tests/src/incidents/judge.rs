@@ -1,4 +1,4 @@
-//! Does `slotscope explain` name the true cause of an incident?
+//! Judges whether `slotscope explain` names the true cause of an incident.
 //!
 //! `tests/incidents/verdicts.txt` says which answers are right for each kind.
 
@@ -118,20 +118,20 @@ pub struct Judged {
 }
 
 impl Judged {
-    /// The state that the report tells.
+    /// The cluster state in the report.
     #[must_use]
     pub fn reported_state(&self) -> State {
         self.report.status.as_ref().map_or(State::Unknown, |status| status.state)
     }
 
-    /// Whether it tells another state than the servers did. To tell none is not wrong.
+    /// Whether the reported state differs from the true one. `Unknown` is not wrong.
     #[must_use]
     pub fn is_state_wrong(&self) -> bool {
         ![State::Unknown, self.truth.state].contains(&self.reported_state())
     }
 }
 
-/// Judges each incident in `folder`. Folders without a truth are no incidents.
+/// Judges each subfolder of `folder` that has a [`TRUTH_FILE`].
 ///
 /// # Errors
 /// If a file cannot be read, or there is no incident.

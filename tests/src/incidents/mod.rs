@@ -1,4 +1,4 @@
-//! What is known of an incident that was staged on real servers?
+//! The ground truth of incidents that were staged on real servers.
 //!
 //! An incident is a folder with one log for each server, and a [`Truth`]. `tests/incidents` stages them;
 //! [`judge`] compares the truth with what `slotscope explain` makes of the logs.
@@ -17,12 +17,12 @@ use slotscope_tutorial::diagnose::status::State;
 /// The file that makes a folder an incident.
 pub const TRUTH_FILE: &str = "truth.json";
 
-/// What was done to a cluster, and what came of it.
+/// What was done to a cluster, and its effects.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Truth {
     /// The kind of incident: `master-killed`.
     pub kind: String,
-    /// The servers' make and version: `valkey-9.1`.
+    /// The server and its version: `valkey-9.1`.
     pub version: String,
     /// The seed of all random choices.
     pub seed: u64,
@@ -58,7 +58,7 @@ pub struct Outage {
 }
 
 impl Truth {
-    /// Reads that of an incident.
+    /// Reads the truth from an incident's folder.
     ///
     /// # Errors
     /// If the folder has none, or a damaged one.
