@@ -1,4 +1,4 @@
-//! Processors: what a process has used of them, and who runs on which.
+//! Measures the CPU time of a process, and pins processes to cores.
 
 use std::{fs, process::Command, time::Duration};
 
@@ -24,7 +24,7 @@ pub fn used(pid: u32) -> Result<Duration> {
 pub struct Pins(bool);
 
 impl Pins {
-    /// Finds out.
+    /// Pins only if that is wanted and possible.
     pub fn new(wanted: bool) -> Self {
         let processors = std::thread::available_parallelism().map_or(1, usize::from);
         let has_taskset = Command::new("taskset").arg("--version").output().is_ok();

@@ -1,8 +1,8 @@
-//! How long are slots without a master? From `kill -9` to the first write that is accepted.
+//! Failover time: from `kill -9` of a master to the first accepted write.
 //!
-//! Two clusters of three masters and three replicas, one of each make, go through the same at the
-//! same time. In each run the master of the first slots is killed, its replica is asked for a
-//! write all the time, and the old master comes back as a replica.
+//! A Slotscope cluster and a real one run at the same time, each with three masters and three
+//! replicas. Each run kills the first master, retries a write on its replica, and restarts the old
+//! master.
 
 use std::{
     io::{BufRead as _, BufReader, Write as _},
@@ -21,7 +21,7 @@ use slotscope_tests::{
 
 use crate::{
     Options,
-    table::{self, Promise, Row, median},
+    table::{self, Row, Target, median},
 };
 
 /// How long anything may take that is not measured.
@@ -44,14 +44,14 @@ pub fn run(options: &Options) -> Result<()> {
         rows.push(Row { what: format!("{timeout_ms} ms"), ours, theirs, ratio: ours / theirs });
     }
     let title = format!("seconds from kill -9 to the first write, medians of {runs}");
-    table::print(&title, Promise::AtMost(1.05), 3, &rows);
+    table::print(&title, Target::AtMost(1.05), 3, &rows);
     Ok(())
 }
 
 fn joined(thread: thread::JoinHandle<Result<f64>>) -> Result<f64> {
     match thread.join() {
         Ok(outcome) => outcome,
-        // The sentence is printed already.
+        // The panic hook has printed the cause.
         Err(_) => bail!("failover could not be measured"),
     }
 }
@@ -70,9 +70,9 @@ fn runs_of(make: ServerKind, timeout_ms: u32, runs: usize) -> Result<f64> {
     let mut seconds = Vec::new();
     for run in 1..=runs {
         cluster.await_replica_in_sync(replica, PATIENCE);
-        // Nodes look around ten times a second: kills fall on all parts of such a period.
+        // Spread the kills over the nodes' cron period of 100 ms.
         thread::sleep(Duration::from_millis(u64::try_from(run * 37 % 100).unwrap_or(0)));
-        let mut asked = Asked::connect(replica)?;
+        let mut asked = WriteProbe::connect(replica)?;
         let started = Instant::now();
         cluster.at(master).kill();
         asked.until_accepted(&key)?;
@@ -93,13 +93,13 @@ fn key_in(slots: &[String]) -> Option<String> {
     (0..).map(|n| format!("key:{n}")).find(|key| range.contains(&key_slot(key.as_bytes()).get()))
 }
 
-/// The replica, asked for a write again and again.
-struct Asked {
+/// A connection that retries a write on the replica.
+struct WriteProbe {
     stream: TcpStream,
     answers: BufReader<TcpStream>,
 }
 
-impl Asked {
+impl WriteProbe {
     fn connect(port: u16) -> Result<Self> {
         let stream = TcpStream::connect((Ipv4Addr::LOCALHOST, port))?;
         stream.set_nodelay(true)?;

@@ -1,12 +1,10 @@
-//! `cargo lab-bench`: how fast, how frugal, how soon back? Beside real servers, in one run.
+//! `cargo lab-bench`: throughput, memory and failover time, beside real servers in one run.
 //!
-//! All servers run at the same time with the same directives and are asked in turn, several
-//! rounds, so that a busy moment of the machine falls on all. What is printed is the median of
-//! the rounds. [`speed`] asks by `redis-benchmark`, [`memory`] fills them, [`failover`] and [`sentinel`]
-//! kill, [`reshard`] moves slots. [`world`] has no peer: it measures virtual time.
+//! All servers run with the same directives and are measured in turn, for several rounds, so that
+//! load on the machine affects all of them. The median is printed. [`world`] has no peer: it
+//! measures the simulator.
 //!
-//! Nothing here knows what a good number is, except for the last column, which says what the
-//! project promises.
+//! The last column of each table is the project's target.
 
 #![allow(clippy::panic, reason = "what a shared helper cannot do ends the benchmark")]
 
@@ -87,29 +85,29 @@ fn main() -> ExitCode {
             print!("{HELP}");
             return ExitCode::SUCCESS;
         }
-        Err(error) => return complain(&format!("{error:#}; --help lists the options")),
+        Err(error) => return fail(&format!("{error:#}; --help lists the options")),
     };
     listen_for_ctrl_c();
-    // Helpers that tests share panic with a whole sentence: that sentence is the error.
+    // The test helpers panic with a complete message. Print it as the error.
     panic::set_hook(Box::new(|info| {
         if !process::is_interrupted() {
             let text = info.payload_as_str().unwrap_or("an unknown error");
-            complain(text);
+            fail(text);
         }
     }));
     let outcome = panic::catch_unwind(|| run(&options));
     match outcome {
         Ok(Ok(())) => ExitCode::SUCCESS,
         _ if process::is_interrupted() => {
-            complain("interrupted; all servers are stopped");
+            fail("interrupted; all servers are stopped");
             ExitCode::from(130)
         }
-        Ok(Err(error)) => complain(&format!("{error:#}")),
+        Ok(Err(error)) => fail(&format!("{error:#}")),
         Err(_) => ExitCode::FAILURE,
     }
 }
 
-fn complain(text: &str) -> ExitCode {
+fn fail(text: &str) -> ExitCode {
     eprintln!("slotscope-bench: {text}");
     ExitCode::FAILURE
 }

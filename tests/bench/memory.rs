@@ -9,7 +9,7 @@ use tempfile::TempDir;
 
 use crate::{
     Options, PEERS, fill,
-    table::{self, Promise, Row},
+    table::{self, Row, Target},
 };
 
 const SIZE: usize = 64;
@@ -28,7 +28,7 @@ pub fn run(options: &Options) -> Result<()> {
         });
     }
     let title = format!("bytes per key, {} values of {SIZE} bytes", options.memory_keys);
-    table::print(&title, Promise::AtMost(1.0), 1, &rows);
+    table::print(&title, Target::AtMost(1.0), 1, &rows);
     Ok(())
 }
 

@@ -1,4 +1,4 @@
-//! How fast do slots change hands, and who has to wait? Two masters of one make, under two writers.
+//! Speed of slot migration between two masters, and the pauses that two writers see.
 //!
 //! A thousand slots with 100,000 keys go to the other master and come back, at once and key by key; then
 //! the same with a hash of 50 MB among them. One writer writes to the moving slots, the other to a slot that
@@ -29,19 +29,19 @@ const FIELDS: u32 = 500_000;
 const AFTERWARDS: u64 = 300;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Way {
-    AtOnce,
+enum Method {
+    Atomic,
     KeyByKey,
 }
 
 /// The first two are compared.
-const RUNNERS: [(&str, ServerKind, Way); 6] = [
-    ("slotscope, at once", ServerKind::Slotscope, Way::AtOnce),
-    ("Valkey 9.1, at once", ServerKind::Valkey, Way::AtOnce),
-    ("Redis 8.8, at once", ServerKind::Redis8, Way::AtOnce),
-    ("slotscope, key by key", ServerKind::Slotscope, Way::KeyByKey),
-    ("Valkey 9.1, key by key", ServerKind::Valkey, Way::KeyByKey),
-    ("Redis 7.0, key by key", ServerKind::Redis, Way::KeyByKey),
+const RUNNERS: [(&str, ServerKind, Method); 6] = [
+    ("slotscope, at once", ServerKind::Slotscope, Method::Atomic),
+    ("Valkey 9.1, at once", ServerKind::Valkey, Method::Atomic),
+    ("Redis 8.8, at once", ServerKind::Redis8, Method::Atomic),
+    ("slotscope, key by key", ServerKind::Slotscope, Method::KeyByKey),
+    ("Valkey 9.1, key by key", ServerKind::Valkey, Method::KeyByKey),
+    ("Redis 7.0, key by key", ServerKind::Redis, Method::KeyByKey),
 ];
 
 /// Keys a second; the longest wait in ms of the writer to moving slots, and of the other one.
@@ -88,18 +88,18 @@ fn add_huge_key(server: &Server) {
 }
 
 /// One move, the `number`th of all.
-fn measure(from: &Server, to: &Server, way: Way, stays: u16, number: u32) -> Result<Figures> {
+fn measure(from: &Server, to: &Server, way: Method, stays: u16, number: u32) -> Result<Figures> {
     let name = format!("counter{number}");
     let writers = [495..=504, stays..=stays].map(|slots| Writer::start(from.port, slots, &name));
     let (source, target, last) = (id(from), id(to), key(*SLOTS.end(), 0));
     let mut wire = Wire::open(from.port);
     let since = Instant::now();
-    let said = match (way, from.make) {
-        (Way::AtOnce, ServerKind::Redis8) => {
+    let output = match (way, from.make) {
+        (Method::Atomic, ServerKind::Redis8) => {
             to.cli(&["CLUSTER", "MIGRATION", "IMPORT", "0", "999"])
         }
-        (Way::AtOnce, _) => moving::order(from, &target, &SLOTS),
-        (Way::KeyByKey, _) => {
+        (Method::Atomic, _) => moving::order(from, &target, &SLOTS),
+        (Method::KeyByKey, _) => {
             let at = format!("127.0.0.1:{}", from.port);
             let words =
                 ["--cluster", "reshard", &at, "--cluster-from", &source, "--cluster-to", &target];
@@ -107,8 +107,12 @@ fn measure(from: &Server, to: &Server, way: Way, stays: u16, number: u32) -> Res
         }
     };
     while !wire.ask(&["EXISTS", &last]).starts_with("-MOVED") {
-        if said.contains("ERR") || since.elapsed() > PATIENCE {
-            bail!("{:?} did not move the slots: {}", from.make, said.lines().last().unwrap_or(""));
+        if output.contains("ERR") || since.elapsed() > PATIENCE {
+            bail!(
+                "{:?} did not move the slots: {}",
+                from.make,
+                output.lines().last().unwrap_or("")
+            );
         }
         thread::sleep(Duration::from_millis(1));
     }

@@ -1,9 +1,8 @@
-//! How long do applications wait for sentinels? From `kill -9` of a master to `+switch-master`.
+//! Sentinel failover time: from `kill -9` of a master to `+switch-master`.
 //!
-//! Two committees of three sentinels, ours and real ones, go through the same at the same time. Both
-//! watch real servers, so that only the sentinels differ. `first` is when the first of the three says
-//! it, `last` when all have; between the two lies the time in which the leader looks after the other
-//! replicas.
+//! Three of our sentinels and three real ones run at the same time. Both groups monitor real
+//! servers. `first` is when one sentinel has published the event, and `last` when all have. In
+//! between, the leader reconfigures the other replicas.
 
 use std::{
     io::{BufRead as _, BufReader, Write as _},
@@ -21,7 +20,7 @@ use slotscope_tests::{
 
 use crate::{
     Options,
-    table::{self, Promise, Row, median},
+    table::{self, Row, Target, median},
 };
 
 /// Kills, unless the command line names another number.
@@ -46,7 +45,7 @@ pub fn run(options: &Options) -> Result<()> {
         }
     }
     let title = format!("seconds from kill -9 to +switch-master, medians of {runs}");
-    table::print(&title, Promise::AtMost(1.1), 3, &rows);
+    table::print(&title, Target::AtMost(1.1), 3, &rows);
     Ok(())
 }
 
@@ -59,7 +58,7 @@ struct Times {
 fn joined(thread: thread::JoinHandle<Result<Times>>) -> Result<Times> {
     match thread.join() {
         Ok(outcome) => outcome,
-        // The sentence is printed already.
+        // The panic hook has printed the cause.
         Err(_) => bail!("sentinels could not be measured"),
     }
 }
@@ -69,24 +68,24 @@ fn runs_of(make: ServerKind, down_after_ms: u32, runs: usize) -> Result<Times> {
     let mut servers = servers(&[ServerKind::Redis; 3], folder.path());
     let more = "sentinel failover-timeout master 10000\n".into();
     let watched = MonitorConfig { master: servers[0].port, quorum: 2, down_after_ms, more };
-    let committee = [make; 3].map(|make| Sentinel::start(make, folder.path(), &watched));
+    let sentinels = [make; 3].map(|make| Sentinel::start(make, folder.path(), &watched));
     let (mut firsts, mut lasts) = (Vec::new(), Vec::new());
     for run in 1..=runs {
         wait_for("all is well", PATIENCE, || {
-            committee.iter().all(|one| one.is_content(2, 2)).then_some(())
+            sentinels.iter().all(|one| one.is_content(2, 2)).then_some(())
         });
-        let master = committee[0].master().context("a sentinel names no master")?;
+        let master = sentinels[0].master().context("a sentinel names no master")?;
         let server = servers.iter_mut().find(|server| server.port == master);
         let server = server.context("the sentinels name a master that is none of ours")?;
-        let listening: Result<Vec<_>> = committee.iter().map(|one| listen(one.port)).collect();
-        // Sentinels look around ten times a second, and ping once: kills fall on all parts of it.
+        let listening: Result<Vec<_>> = sentinels.iter().map(|one| listen(one.port)).collect();
+        // Spread the kills over the sentinels' ping period of one second.
         thread::sleep(Duration::from_millis(u64::try_from(run * 370 % 1000).unwrap_or(0)));
         let started = Instant::now();
         server.kill();
-        let heard = listening?.into_iter().map(|one| thread::spawn(move || heard(one)));
-        let heard: Vec<_> = heard.collect();
+        let await_event = listening?.into_iter().map(|one| thread::spawn(move || await_event(one)));
+        let await_event: Vec<_> = await_event.collect();
         let mut seconds = Vec::new();
-        for one in heard {
+        for one in await_event {
             let Ok(at) = one.join() else { bail!("a listener ended") };
             seconds.push(at?.duration_since(started).as_secs_f64());
         }
@@ -117,7 +116,7 @@ fn listen(port: u16) -> Result<BufReader<TcpStream>> {
 }
 
 /// When the event came.
-fn heard(mut answers: BufReader<TcpStream>) -> Result<Instant> {
+fn await_event(mut answers: BufReader<TcpStream>) -> Result<Instant> {
     let mut line = String::new();
     answers.read_line(&mut line).context("no +switch-master came")?;
     Ok(Instant::now())

@@ -13,10 +13,10 @@ use crate::{
     Options, PEERS,
     cpu::{self, Pins},
     fill,
-    table::{self, Promise, Row, median},
+    table::{self, Row, Target, median},
 };
 
-const MAKES: [ServerKind; 3] = [ServerKind::Slotscope, PEERS[0], PEERS[1]];
+const KINDS: [ServerKind; 3] = [ServerKind::Slotscope, PEERS[0], PEERS[1]];
 const COMMANDS: [&str; 3] = ["GET", "SET", "INCR"];
 /// Requests under way on each connection; how many times as many requests are measured.
 const PIPELINES: [(u64, u64); 2] = [(1, 1), (16, 4)];
@@ -28,8 +28,8 @@ struct Sample {
     cpu_per_million: f64,
 }
 
-/// One of each of [`MAKES`].
-type Round = [Sample; MAKES.len()];
+/// One of each of [`KINDS`].
+type Round = [Sample; KINDS.len()];
 
 /// Measures and prints both tables for each number of keys: a hundred thousand fit into the cache of a
 /// processor, a million do not.
@@ -40,7 +40,7 @@ pub fn run(options: &Options) -> Result<()> {
 fn run_with(options: &Options, keys: u64) -> Result<()> {
     let folder = TempDir::new().context("no temporary folder")?;
     let pins = Pins::new(options.pin);
-    let mut servers = MAKES.map(|make| fill::sole_node(make, folder.path()));
+    let mut servers = KINDS.map(|make| fill::sole_node(make, folder.path()));
     let size = usize::try_from(options.size).context("such a size")?;
     for server in &mut servers {
         pins.server(server.process().pid())?;
@@ -61,28 +61,28 @@ fn run_with(options: &Options, keys: u64) -> Result<()> {
         for (cell, samples) in cells.iter().zip(&mut rounds) {
             let (depth, times, command) = *cell;
             let count = options.requests * times;
-            let mut taken: Round = [Sample { per_second: 0.0, cpu_per_million: 0.0 }; MAKES.len()];
+            let mut taken: Round = [Sample { per_second: 0.0, cpu_per_million: 0.0 }; KINDS.len()];
             // Who goes first changes from round to round.
-            for turn in 0..MAKES.len() {
-                let who = (turn + round) % MAKES.len();
+            for turn in 0..KINDS.len() {
+                let index = (turn + round) % KINDS.len();
                 let at = folder.path();
-                taken[who] =
-                    measure(&mut servers[who], pins, options, keys, (depth, count, command), at)?;
+                taken[index] =
+                    measure(&mut servers[index], pins, options, keys, (depth, count, command), at)?;
             }
             samples.push(taken);
             let rates = taken.map(|sample| sample.per_second.round());
             eprintln!(
-                "round {round} of {}: {command:<4} -P {depth:<2} {MAKES:?} {rates:?}",
+                "round {round} of {}: {command:<4} -P {depth:<2} {KINDS:?} {rates:?}",
                 options.rounds
             );
         }
     }
     let rows = |number: fn(Sample) -> f64| -> Vec<Row> {
         let line = |(cell, samples): (&(u64, u64, &str), &Vec<Round>)| {
-            let rate = |who: usize| median(samples.iter().map(|round| round[who].per_second));
+            let rate = |index: usize| median(samples.iter().map(|round| round[index].per_second));
             let peer = if rate(1) >= rate(2) { 1 } else { 2 };
             Row {
-                what: format!("{:<4} -P {:<2} to {:?}", cell.2, cell.0, MAKES[peer]),
+                what: format!("{:<4} -P {:<2} to {:?}", cell.2, cell.0, KINDS[peer]),
                 ours: median(samples.iter().map(|round| number(round[0]))),
                 theirs: median(samples.iter().map(|round| number(round[peer]))),
                 ratio: median(samples.iter().map(|round| number(round[0]) / number(round[peer]))),
@@ -91,9 +91,9 @@ fn run_with(options: &Options, keys: u64) -> Result<()> {
         cells.iter().zip(&rounds).map(line).collect()
     };
     let throughput = rows(|sample| sample.per_second);
-    table::print("requests per second", Promise::AtLeast(1.0), 0, &throughput);
+    table::print("requests per second", Target::AtLeast(1.0), 0, &throughput);
     let cpu = rows(|sample| sample.cpu_per_million);
-    table::print("CPU seconds per million requests", Promise::AtMost(1.0), 2, &cpu);
+    table::print("CPU seconds per million requests", Target::AtMost(1.0), 2, &cpu);
     Ok(())
 }
 

@@ -1,4 +1,4 @@
-//! Numbers of both servers side by side, with the promise.
+//! Prints our figures beside a peer's, with the target.
 
 /// One line: what was measured, ours, theirs, and the most or least that the ratio may be.
 #[derive(Clone, Debug)]
@@ -13,24 +13,24 @@ pub struct Row {
     pub ratio: f64,
 }
 
-/// What is promised of the ratio.
+/// The target for the ratio.
 #[derive(Clone, Copy, Debug)]
-pub enum Promise {
+pub enum Target {
     /// At least so much.
     AtLeast(f64),
     /// At most so much.
     AtMost(f64),
 }
 
-impl Promise {
-    fn is_kept(self, ratio: f64) -> bool {
+impl Target {
+    fn is_met(self, ratio: f64) -> bool {
         match self {
             Self::AtLeast(limit) => ratio >= limit,
             Self::AtMost(limit) => ratio <= limit,
         }
     }
 
-    fn words(self) -> String {
+    fn describe(self) -> String {
         match self {
             Self::AtLeast(limit) => format!("at least {limit:.2}"),
             Self::AtMost(limit) => format!("at most {limit:.2}"),
@@ -39,16 +39,16 @@ impl Promise {
 }
 
 /// Prints a table.
-pub fn print(title: &str, promise: Promise, decimals: usize, rows: &[Row]) {
-    println!("\n{title}; ratio promised: {}", promise.words());
+pub fn print(title: &str, target: Target, decimals: usize, rows: &[Row]) {
+    println!("\n{title}; ratio promised: {}", target.describe());
     println!("{:<24} {:>14} {:>14} {:>8}", "", "slotscope", "peer", "ratio");
     for Row { what, ours, theirs, ratio } in rows {
-        let mark = if promise.is_kept(*ratio) { "" } else { "  short" };
+        let mark = if target.is_met(*ratio) { "" } else { "  short" };
         println!("{what:<24} {ours:>14.decimals$} {theirs:>14.decimals$} {ratio:>8.3}{mark}");
     }
 }
 
-/// The middle of some numbers; of an even count the mean of the two in the middle.
+/// The median.
 pub fn median(numbers: impl IntoIterator<Item = f64>) -> f64 {
     let mut numbers: Vec<f64> = numbers.into_iter().collect();
     numbers.sort_by(f64::total_cmp);

@@ -1,5 +1,4 @@
-//! How fast is virtual time? Idle clusters of several sizes, natively and as wasm in Chromium, built
-//! as the page is.
+//! Speed of the simulator: idle clusters of several sizes, natively and as wasm in Chromium.
 //!
 //! What it costs to build a world is not counted: each is run for a short time and for a long one,
 //! and the difference is what counts.

@@ -1,5 +1,4 @@
-//! Does `slotscope attach` tell what the nodes of a living cluster say themselves, through a failover and a
-//! return? And does it only look?
+//! `slotscope attach` reports a running cluster correctly through a failover, and changes nothing.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -40,7 +39,7 @@ fn valkey_servers_are_shown_through_a_failover_and_a_return() {
 
 fn through_a_failover(make: ServerKind) {
     let (mut cluster, _) = Cluster::create(make, 1000);
-    // Whoever was asked first is the one that dies.
+    // Kill the node that `attach` was started with.
     let first = cluster.servers[0].port;
     let witness = cluster.servers[1].port;
     drop(cluster.at(witness).cli(&["CONFIG", "RESETSTAT"]));
@@ -50,12 +49,12 @@ fn through_a_failover(make: ServerKind) {
         let is_whole = listed(&all).iter().filter(|node| node["answers"] == true).count() == 6;
         is_whole.then(|| of(&all, first)["id"].as_str().unwrap().to_owned())
     });
-    agrees(&mut cluster, &attached);
+    await_same_view(&mut cluster, &attached);
     await_state(&attached, "up");
 
     cluster.at(first).kill();
     wait_for("its silence is told", PATIENCE, || told(&attached, "silent", &id).then_some(()));
-    let heir = wait_for("its replica takes over", PATIENCE, || {
+    let successor = wait_for("its replica takes over", PATIENCE, || {
         let state = attached.state();
         let took =
             state["news"].as_array().unwrap().iter().find(|piece| piece["what"] == "took")?;
@@ -63,7 +62,7 @@ fn through_a_failover(make: ServerKind) {
         Some(took["who"].as_str().unwrap().to_owned())
     });
     assert!(told(&attached, "failed", &id));
-    agrees(&mut cluster, &attached);
+    await_same_view(&mut cluster, &attached);
     await_state(&attached, "degraded");
     let last = attached.state();
     let gone = of(&last, first);
@@ -76,13 +75,13 @@ fn through_a_failover(make: ServerKind) {
         let follows = |piece: &Value| {
             piece["what"] == "follows"
                 && piece["who"] == id.as_str()
-                && piece["of"] == heir.as_str()
+                && piece["of"] == successor.as_str()
         };
         news.as_array().unwrap().iter().any(follows).then_some(())
     });
     assert!(told(&attached, "answers", &id));
-    agrees(&mut cluster, &attached);
-    only_looks(cluster.at(witness));
+    await_same_view(&mut cluster, &attached);
+    assert_read_only(cluster.at(witness));
 }
 
 /// Waits until the page is told this state, and it is the last one that the terminal has printed.
@@ -99,7 +98,7 @@ fn listed(state: &Value) -> &Vec<Value> {
     state["nodes"].as_array().unwrap()
 }
 
-/// What is told of the node at this port.
+/// The entry of the node at this port.
 fn of(state: &Value, port: u16) -> &Value {
     let is_it = |node: &&Value| {
         let nodes = node["nodes"].as_str().unwrap();
@@ -115,9 +114,8 @@ fn told(attached: &Attached, what: &str, who: &str) -> bool {
     news.iter().any(|piece| piece["what"] == what && piece["who"] == who)
 }
 
-/// Waits until all that is told of the running nodes is what each of them says itself: names, roles, flags,
-/// epochs, slots, and how far its stream has come.
-fn agrees(cluster: &mut Cluster, attached: &Attached) {
+/// Waits until the reported IDs, roles, flags, epochs, slots and offsets match what each node says.
+fn await_same_view(cluster: &mut Cluster, attached: &Attached) {
     let mut difference = String::new();
     let mut compare = || {
         let state = attached.state();
@@ -161,8 +159,8 @@ fn agrees(cluster: &mut Cluster, attached: &Attached) {
     }
 }
 
-/// A server counts what it was asked: nothing but questions.
-fn only_looks(server: &Server) {
+/// By its command statistics, the server got only read-only commands.
+fn assert_read_only(server: &Server) {
     let counts = server.cli(&["INFO", "commandstats"]);
     let names = counts.lines().filter_map(|line| line.strip_prefix("cmdstat_")?.split(':').next());
     let names: BTreeSet<&str> = names.collect();
@@ -183,9 +181,8 @@ fn only_looks(server: &Server) {
     assert!(others.is_empty(), "it was also sent {others:?}");
 }
 
-/// What a person reads who cannot be shown a cluster.
 #[test]
-fn what_cannot_be_shown_is_said_with_advice() {
+fn a_failure_to_attach_comes_with_advice() {
     let folder = tempfile::tempdir().unwrap();
     let say = |words: &[&str]| {
         let mut command = Command::new(paths::slotscope());
@@ -210,7 +207,7 @@ fn what_cannot_be_shown_is_said_with_advice() {
     assert_eq!(listed(&attached.state()).len(), 1);
     assert!(attached.process.log().starts_with("DOWN now"), "{}", attached.process.log());
     assert!(!attached.state().to_string().contains("secret"));
-    // A page that was made to point here is not served.
+    // A foreign `Host` header is refused, against DNS rebinding.
     assert!(attached.ask("evil.example", "/attach.json").starts_with("HTTP/1.1 403"));
     attached.process.signal("INT");
     let status = wait_for("Ctrl-C ends it", PATIENCE, || attached.process.ended());
@@ -228,7 +225,7 @@ fn terminal_escapes_in_a_reply_are_shown_as_text() {
     });
     let mut command = Command::new(paths::slotscope());
     command.args(["attach", &at, "--no-open", "--dist"]).arg(paths::dist());
-    let said =
+    let output =
         String::from_utf8(command.env_remove("REDISCLI_AUTH").output().unwrap().stderr).unwrap();
-    assert!(said.contains(r"It says: ERR \x1b[2J\x1b]0;title\x07no"), "{said:?}");
+    assert!(output.contains(r"It says: ERR \x1b[2J\x1b]0;title\x07no"), "{output:?}");
 }

@@ -1,4 +1,4 @@
-//! Does `slotscope cli` print what `redis-cli` prints?
+//! `slotscope cli` prints what `redis-cli` prints.
 //!
 //! Both are called `redis-cli`, each in a folder of its own, and a shell runs the same lines with
 //! one and with the other, into a pipe and at a terminal.
@@ -119,19 +119,19 @@ fn a_line_prints_what_it_prints_with_the_original() {
         server.restart();
         text
     };
-    let piped = [&theirs, &ours].map(|desk| run(&|port| desk.piped(&lines, port)));
+    let piped = [&theirs, &ours].map(|cli_folder| run(&|port| cli_folder.piped(&lines, port)));
     assert!(piped[0].matches("\n= 0").count() > 40, "{}", piped[0]);
     assert_same("into a pipe", &piped[0], &piped[1]);
-    let shown = [&theirs, &ours].map(|desk| run(&|port| desk.shown(&lines, port)));
+    let shown = [&theirs, &ours].map(|cli_folder| run(&|port| cli_folder.shown(&lines, port)));
     assert!(shown[0].contains("(integer) 1"), "{}", shown[0]);
     assert_same("at a terminal", &shown[0], &shown[1]);
 }
 
-/// A person at the prompt: what the terminal shows, from the first prompt to the last word.
-fn session(desk: &CliFolder, server: &mut Server) -> String {
+/// The transcript of an interactive session.
+fn session(cli_folder: &CliFolder, server: &mut Server) -> String {
     let port = server.port;
     // With a terminal of its own, so that Ctrl-C reaches it.
-    let mut command = desk.command("setsid", port);
+    let mut command = cli_folder.command("setsid", port);
     command.args(["--ctty", "redis-cli", "-p", &port.to_string()]);
     let mut terminal = Terminal::open(&mut command, PATIENCE);
     let here = format!("127.0.0.1:{port}");
@@ -179,10 +179,10 @@ fn a_session_looks_like_one_with_the_original() {
     let below = TempDir::new().unwrap();
     let mut server = Server::start(ServerKind::Redis, ports::free(), below.path(), &[]);
     let [theirs, ours] = [ServerKind::Redis, ServerKind::Slotscope].map(|make| {
-        let desk = CliFolder::new(make);
+        let cli_folder = CliFolder::new(make);
         server.restart();
-        let shown = session(&desk, &mut server);
-        (shown, fs::read_to_string(desk.history()).unwrap())
+        let shown = session(&cli_folder, &mut server);
+        (shown, fs::read_to_string(cli_folder.history()).unwrap())
     });
     assert!(theirs.0 == ours.0, "theirs:\n{}\nours:\n{}", theirs.0, ours.0);
     assert!(!ours.1.contains("secret") && ours.1.contains("GET a"));
@@ -190,8 +190,8 @@ fn a_session_looks_like_one_with_the_original() {
 }
 
 /// The plan of a reshard, asked for at a terminal and not carried out.
-fn questions(desk: &CliFolder, at: &str, names: &[String; 3]) -> String {
-    let mut command = desk.command("redis-cli", 0);
+fn questions(cli_folder: &CliFolder, at: &str, names: &[String; 3]) -> String {
+    let mut command = cli_folder.command("redis-cli", 0);
     let mut terminal = Terminal::open(command.args(["--cluster", "reshard", at]), PATIENCE);
     let mut shown = String::new();
     for (question, answer) in [
@@ -226,22 +226,22 @@ fn a_cluster_is_made_used_and_changed_as_with_the_original() {
         .map(|line| line.replace("$A", &names[0]).replace("$B", &names[1]).replace("$NEXT", &next))
         .collect();
     let lines: Vec<&str> = named.iter().map(String::as_str).collect();
-    let run = |desk: &CliFolder| {
+    let run = |cli_folder: &CliFolder| {
         // What the lines before have changed.
         for server in &cluster.servers {
             drop(server.cli(&["FLUSHALL"]));
         }
-        desk.piped(&lines, port)
+        cli_folder.piped(&lines, port)
     };
     let (expected, got) = (run(&theirs), run(&ours));
     assert!(expected.contains("-> Redirected to slot [12182]"), "{expected}");
     assert_same("into a pipe", &expected, &got);
 
     let at = &nodes[0];
-    let [expected, got] = [&theirs, &ours].map(|desk| questions(desk, at, &names));
+    let [expected, got] = [&theirs, &ours].map(|cli_folder| questions(cli_folder, at, &names));
     assert_eq!(expected, got);
 
-    // The old words mean the same; slots go there, back, and there again.
+    // The arguments of `redis-trib` mean the same.
     let old = |line: &str| {
         line.replace("redis-cli --cluster", "redis-trib.rb").replace("--cluster-", "--")
     };
@@ -271,13 +271,13 @@ fn a_cluster_is_made_used_and_changed_as_with_the_original() {
     assert_same("reshard", &expected, &ours.piped(&[&there], port));
 }
 
-/// With a terminal that can move its cursor there is more than in a file of lines.
+/// Line editing needs a terminal that can move its cursor.
 #[test]
-fn tab_completes_and_the_line_before_comes_back() {
+fn tab_completion_and_history_work() {
     let below = TempDir::new().unwrap();
     let server = Server::start(ServerKind::Slotscope, ports::free(), below.path(), &[]);
-    let desk = CliFolder::new(ServerKind::Slotscope);
-    let mut command = desk.command("env", server.port);
+    let cli_folder = CliFolder::new(ServerKind::Slotscope);
+    let mut command = cli_folder.command("env", server.port);
     command.args(["TERM=xterm", "redis-cli", "-p", &server.port.to_string()]);
     let mut terminal = Terminal::open(&mut command, PATIENCE);
     terminal.await_words("> ");
@@ -295,6 +295,6 @@ fn tab_completes_and_the_line_before_comes_back() {
     // Ctrl-D
     terminal.press("\x04");
     assert!(terminal.await_end().0.success());
-    let history = fs::read_to_string(desk.history()).unwrap();
+    let history = fs::read_to_string(cli_folder.history()).unwrap();
     assert_eq!(history, "ECHO one\nECHO onetwo\n");
 }

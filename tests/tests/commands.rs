@@ -1,4 +1,4 @@
-//! Does a node answer as `redis-server` 7.0 does, word for word, and feed its replicas the same?
+//! Replies and the replication stream are byte for byte those of Redis 7.0.
 //!
 //! Both get the same commands: those of `commands.txt`, then random ones from fixed seeds
 //! (`workload`), and at the end DEBUG DIGEST must be the same, on a replica of the other make too.
@@ -79,7 +79,7 @@ fn replies_are_the_same_word_for_word() {
     }
     let mut rng = Rng::new(Seed::from_u64(2));
     compare(&["FLUSHALL"]);
-    // Keys whose time has come are counted until somebody finds them: that must not be chance.
+    // Expired keys count until they are deleted, so active expiry would make replies random.
     compare(&["DEBUG", "SET-ACTIVE-EXPIRE", "0"]);
     for _ in 0..5000 {
         compare(&random(&mut rng));
@@ -192,7 +192,7 @@ fn every_data_command_does_the_same_in_a_cluster() {
 }
 
 #[test]
-fn a_replica_of_the_other_make_holds_the_same() {
+fn replicas_across_implementations_have_the_same_data() {
     for (make, other) in
         [(ServerKind::Redis, ServerKind::Slotscope), (ServerKind::Slotscope, ServerKind::Redis)]
     {
@@ -228,7 +228,7 @@ fn a_replica_of_the_other_make_holds_the_same() {
 }
 
 #[test]
-fn replicas_are_told_the_same() {
+fn the_replication_stream_is_the_same() {
     const SCRIPT: &str = "set a 1|set a 2 exat 99999999999|set a 3 pxat 99999999999123 xx get|\
         set a 3 get|set b 1 nx|set b 1 nx|setnx b 1|getset a w|getex a exat 99999999999|\
         getex a persist|getex a persist|getex a exat 5|getdel b|getdel b|append d x|incr n|\

@@ -1,5 +1,5 @@
-//! Can others put the protocol beside data of their own? The example of core does: it takes a slot with its keys
-//! from real servers, by the real `redis-cli`, and answers a real client for it.
+//! The core's example of a custom `Host` takes a slot from real servers, and serves it to a real
+//! client.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -52,8 +52,8 @@ fn a_map_of_ones_own_takes_a_slot_from_redis() {
         "1",
         "--cluster-yes",
     ];
-    let said = redis_cli(&[&["--cluster", "reshard", &theirs], &how[..]].concat());
-    assert!(said.contains("Moving slot 0") && !said.contains("ERR"), "{said}");
+    let output = redis_cli(&[&["--cluster", "reshard", &theirs], &how[..]].concat());
+    assert!(output.contains("Moving slot 0") && !output.contains("ERR"), "{output}");
 
     until("redis has given it up", &|| {
         redis.cli(&["GET", KEY]).trim() == format!("MOVED 0 127.0.0.1:{own}")

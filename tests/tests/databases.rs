@@ -1,5 +1,4 @@
-//! Databases other than 0, outside of a cluster: do they hold what those of `redis-server` 7.0
-//! hold, here, on a replica of the other make, and in files?
+//! Databases other than 0 hold the same as in Redis 7.0: on a server, on a replica and in files.
 //!
 //! Both get the same random commands, and DEBUG DIGEST, which counts the database of a key in, must
 //! be the same.
@@ -119,7 +118,7 @@ fn every_client_has_a_database_of_its_own_as_in_redis() {
 }
 
 #[test]
-fn who_waits_or_listens_does_so_in_one_database() {
+fn blocking_and_notifications_are_per_database() {
     let folder = tempfile::tempdir().unwrap();
     for make in [Redis, Slotscope] {
         let server = start(make, &folder, &["--notify-keyspace-events", "KEA"]);
@@ -151,7 +150,7 @@ fn who_waits_or_listens_does_so_in_one_database() {
 }
 
 #[test]
-fn a_replica_of_the_other_make_has_the_same_databases() {
+fn replicas_across_implementations_have_the_same_databases() {
     for (make, other) in [(Redis, Slotscope), (Slotscope, Redis)] {
         let folder = tempfile::tempdir().unwrap();
         let master = start(make, &folder, &[]);

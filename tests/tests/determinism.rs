@@ -1,5 +1,4 @@
-//! Is a run the same run everywhere? The same plan and journal give the same digest in debug (this
-//! test), in release (the probe) and as wasm (the probe in Chromium).
+//! The same plan and journal give the same digest in debug, in release, and as wasm in Chromium.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 

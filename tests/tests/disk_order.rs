@@ -1,5 +1,5 @@
-//! Does what waits for the disk wait on sockets, too? Each gate of the core's queue is taken out on purpose, and
-//! the fault must show; `core/tests/disk.rs` does the same in a world.
+//! Votes and replies wait for the disk on a real node. Each guard is disabled in turn, and the
+//! fault must show. `core/tests/disk.rs` does the same in the simulator.
 //!
 //! The disk is full, so nothing here depends on how quick it is.
 
@@ -14,7 +14,7 @@ use slotscope_tests::{
     wire::Wire,
 };
 
-use crate::persistence::{ask, cramped};
+use crate::persistence::{ask, start_with_size_limit};
 
 const PATIENCE: Duration = Duration::from_secs(60);
 
@@ -32,7 +32,7 @@ fn wins_with_a_vote_that_is_on_no_disk(guard: &str) -> bool {
         "--slotscope-break",
         guard,
     ];
-    let mut voter = cramped(port, own.path(), 1 << 20, &on);
+    let mut voter = start_with_size_limit(port, own.path(), 1 << 20, &on);
     let mut replica = Server::cluster_member(Slotscope, replica, other.path(), 15_000);
     assert_eq!(ask(port, &["CLUSTER", "ADDSLOTSRANGE", "0", "16383"]), "+OK");
     assert_eq!(ask(replica.port, &["CLUSTER", "MEET", "127.0.0.1", &port.to_string()]), "+OK");
@@ -83,7 +83,7 @@ fn confirms_a_write_that_is_on_no_disk(guard: &str) -> bool {
         "--slotscope-break",
         guard,
     ];
-    let mut server = cramped(port, folder.path(), 16, &on);
+    let mut server = start_with_size_limit(port, folder.path(), 16, &on);
     wait_for("it writes", PATIENCE, || (ask(port, &["SET", "small", "1"]) == "+OK").then_some(()));
     let mut wire = Wire::open(port);
     wire.say(&["SET", "large", &"x".repeat(20_000)]);

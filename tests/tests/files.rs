@@ -36,7 +36,7 @@ fn loaded(server: &Server) {
     });
 }
 
-/// Starts another make in the same folder.
+/// Starts another kind of server in the same folder.
 fn hand_over(server: &mut Server, to: ServerKind) {
     assert_eq!(server.cli(&["SHUTDOWN"]).trim(), "");
     wait_for("the process has ended", PATIENCE, || server.process().ended());
@@ -255,7 +255,7 @@ fn damage_stops_the_start_and_changes_nothing() {
     );
     fs::write(&increment, &good).unwrap();
 
-    // A tail, where that is not to be forgiven.
+    // A truncated file, where the configuration does not allow one.
     fs::write(&increment, &good[..good.len() - 3]).unwrap();
     let strict = ["--appendonly", "yes", "--aof-load-truncated", "no"];
     refuses(&mut server, &strict, &["Unexpected end of file reading the append only file"]);
@@ -320,7 +320,7 @@ fn a_cut_tail_is_cut_off_as_redis_does() {
 }
 
 #[test]
-fn a_single_file_of_the_time_before_is_taken_over() {
+fn a_single_file_aof_is_upgraded() {
     for with_snapshot in [false, true] {
         let mut after = Vec::new();
         for make in [Slotscope, Redis] {
@@ -361,7 +361,7 @@ fn a_single_file_of_the_time_before_is_taken_over() {
 }
 
 #[test]
-fn who_asks_while_it_loads_is_told_so() {
+fn clients_get_loading_errors_during_the_load() {
     for make in [Redis, Slotscope] {
         for log in ["no", "yes"] {
             let folder = TempDir::new().unwrap();
@@ -375,8 +375,8 @@ fn who_asks_while_it_loads_is_told_so() {
             assert_eq!(answers.lines().filter(|line| *line == "OK").count(), 500, "{answers}");
             if log == "yes" {
                 // The base is what is slow: each command of a log waits only in Redis 7.2.
-                let said = server.cli(&["BGREWRITEAOF"]);
-                assert!(said.starts_with("Background append only file rewriting"), "{said}");
+                let output = server.cli(&["BGREWRITEAOF"]);
+                assert!(output.starts_with("Background append only file rewriting"), "{output}");
                 wait_for("the log is rewritten", PATIENCE, || {
                     (server.info("aof_rewrite_in_progress")? == "0").then_some(())
                 });

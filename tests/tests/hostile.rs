@@ -1,7 +1,7 @@
-//! What do bytes from a stranger do to a node, and files from a careless hand?
+//! Malformed input on a node's ports, and damaged files.
 //!
-//! An error or a closed link, never an end of the process, never memory without bound. A file
-//! that cannot be understood is refused with its line and stays as it is.
+//! Bad bytes cause an error or a closed link, never a crash or unbounded memory. A bad file is
+//! refused with its line number and left unchanged.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -23,7 +23,7 @@ use slotscope_tests::{
 };
 use tempfile::TempDir;
 
-/// How much a node may grow by what strangers send: far below what is sent and promised.
+/// How much memory the input may cost: far less than its declared lengths.
 const GROWTH_MAX: u64 = 64 << 20;
 const NODE_TIMEOUT_MS: u32 = 2000;
 
@@ -36,8 +36,7 @@ fn connect(port: u16) -> TcpStream {
     stream
 }
 
-/// Sends all of it, then reads until the other side closes or falls silent. Errors are what a
-/// stranger deserves, so they end the conversation and nothing else.
+/// Sends the bytes, then reads until the peer closes or goes silent. I/O errors are expected.
 fn talk(port: u16, bytes: &[u8]) -> Vec<u8> {
     let mut stream = connect(port);
     let mut answer = Vec::new();
@@ -51,7 +50,7 @@ fn talk(port: u16, bytes: &[u8]) -> Vec<u8> {
 }
 
 /// The node answers, has not ended, and has not grown by more than is allowed.
-fn is_well(server: &mut Server, memory_before: u64) {
+fn assert_healthy(server: &mut Server, memory_before: u64) {
     assert_eq!(server.cli(&["PING"]).trim(), "PONG");
     assert_eq!(server.process().ended(), None);
     let memory = server.process().memory();
@@ -64,7 +63,7 @@ fn noise(rng: &mut Rng, len: usize) -> Vec<u8> {
     (0..len).map(|_| rng.byte()).collect()
 }
 
-/// Random bytes on both ports: hundreds of strangers.
+/// Random bytes on hundreds of connections.
 #[test]
 fn noise_on_both_ports() {
     let folder = TempDir::new().unwrap();
@@ -84,7 +83,7 @@ fn noise_on_both_ports() {
             drop(stream.write_all(&noise(&mut rng, len)));
         }
     }
-    is_well(&mut server, before);
+    assert_healthy(&mut server, before);
 }
 
 /// Requests that are wrong in one place each. The real server is asked the same at the same time,
@@ -120,12 +119,11 @@ fn malformed_requests_are_answered_as_redis_does() {
         let (mine, real) = (String::from_utf8_lossy(&mine), String::from_utf8_lossy(&real));
         assert_eq!(mine, real, "after {shown:?}");
     }
-    is_well(&mut ours, before);
+    assert_healthy(&mut ours, before);
 }
 
-/// A length that is promised is no memory that is spent.
 #[test]
-fn promises_cost_nothing() {
+fn declared_lengths_allocate_nothing() {
     let folder = TempDir::new().unwrap();
     let mut server = Server::cluster_member(
         ServerKind::Slotscope,
@@ -146,9 +144,9 @@ fn promises_cost_nothing() {
         drop(stream.write_all(b"RCmb\xff\xff\xff\xff\x00\x01"));
         open.push(stream);
     }
-    is_well(&mut server, before);
+    assert_healthy(&mut server, before);
     drop(open);
-    // And one that keeps its word for as long as it is listened to.
+    // One peer really sends that much, for as long as the node reads.
     let mut stream = connect(server.port + BUS_OFFSET);
     drop(stream.write_all(b"RCmb\xff\xff\xff\xff\x00\x01"));
     let block = vec![0; 1 << 20];
@@ -157,7 +155,7 @@ fn promises_cost_nothing() {
             break;
         }
     }
-    is_well(&mut server, before);
+    assert_healthy(&mut server, before);
 }
 
 /// Bus frames with a right beginning and a wrong rest: every header field in turn.
@@ -188,7 +186,7 @@ fn frames_with_a_broken_field() {
             drop(stream.write_all(&frame));
         }
     }
-    is_well(&mut server, before);
+    assert_healthy(&mut server, before);
     // Nobody was introduced by any of this.
     assert_eq!(server.cli(&["CLUSTER", "NODES"]).trim().lines().count(), 1);
 }
@@ -242,7 +240,7 @@ fn a_damaged_nodes_conf_is_refused_and_untouched() {
 
 /// Two nodes cannot have one `nodes.conf`, and two servers not one port: each says which.
 #[test]
-fn what_is_taken_is_named() {
+fn a_locked_file_or_busy_port_is_named() {
     let folder = TempDir::new().unwrap();
     let server = Server::cluster_member(
         ServerKind::Slotscope,

@@ -1,4 +1,4 @@
-//! Are incidents with a known cause explained rightly? Those of `tests/data/incidents` that have a truth.
+//! `explain` on the incidents of `tests/data/incidents`, whose causes are known.
 
 #![allow(clippy::unwrap_used, reason = "helpers of tests are tests")]
 

@@ -28,8 +28,8 @@ const SLOTS: &str = "60";
 /// Masters first, then the replica of each, of the other make.
 fn mixed(theirs: ServerKind) -> Cluster {
     let ours = ServerKind::under_test();
-    let makes = [ours, theirs, ours, theirs, ours, theirs];
-    let mut cluster = Cluster::start(&makes, NODE_TIMEOUT_MS);
+    let server_kinds = [ours, theirs, ours, theirs, ours, theirs];
+    let mut cluster = Cluster::start(&server_kinds, NODE_TIMEOUT_MS);
     let address: Vec<String> =
         cluster.servers.iter().map(|server| format!("127.0.0.1:{}", server.port)).collect();
     let printed =
@@ -48,12 +48,12 @@ fn mixed(theirs: ServerKind) -> Cluster {
         ]);
         assert!(printed.contains("[OK] New node added correctly."), "{printed}");
     }
-    is_clean(&mut cluster, "created");
+    assert_check_passes(&mut cluster, "created");
     cluster
 }
 
 /// `redis-cli --cluster check` finds nothing, from a node of either make.
-fn is_clean(cluster: &mut Cluster, step: &str) {
+fn assert_check_passes(cluster: &mut Cluster, step: &str) {
     cluster.await_agreement(PATIENCE);
     for n in 0..2 {
         let address = format!("127.0.0.1:{}", cluster.servers[n].port);
@@ -69,7 +69,7 @@ fn is_clean(cluster: &mut Cluster, step: &str) {
     }
 }
 
-/// Values of all five types, small and large, some with an end.
+/// Writes values of all five types, small and large, some with an expiry.
 fn fill(cluster: &Cluster) {
     let mut script = String::new();
     for n in 0..400_u32 {
@@ -90,8 +90,8 @@ fn fill(cluster: &Cluster) {
         writeln!(script, "SADD big:s member-{n}").unwrap();
         writeln!(script, "ZADD big:z {n}.25 member-{n}").unwrap();
     }
-    let said = cluster.servers[0].cli_script_cluster(&script);
-    let errors: Vec<&str> = said.lines().filter(|line| line.contains("ERR")).collect();
+    let output = cluster.servers[0].cli_script_cluster(&script);
+    let errors: Vec<&str> = output.lines().filter(|line| line.contains("ERR")).collect();
     assert!(errors.is_empty(), "{errors:?}");
 }
 
@@ -156,51 +156,52 @@ fn reshard(cluster: &mut Cluster, from: u16, to: u16) {
     });
     assert_eq!(moves.count().to_string(), SLOTS, "{step}:\n{printed}");
     assert!(!printed.contains("ERR"), "{step}:\n{printed}");
-    is_clean(cluster, &step);
+    assert_check_passes(cluster, &step);
     let (tally, lost) = app.stop();
     assert!(tally.errors.is_empty(), "{step}: {:?}", tally.errors);
     assert!(lost.is_empty(), "{step} lost {lost:?}");
     same_everywhere(cluster, &step);
 }
 
-/// Lost are only writes that were younger than the replication lag when their master died.
-fn only_the_lag(lost: &[Ack], killed_at: Instant, step: &str) {
+/// Only writes within the replication lag of the kill may be lost.
+fn assert_lost_within_lag(lost: &[Ack], killed_at: Instant, step: &str) {
     for ack in lost {
         let age = killed_at.checked_duration_since(ack.at);
         assert!(age.is_some_and(|age| age < LAG), "{step} lost {ack:?}, {age:?} before the kill");
     }
 }
 
-/// Kills a master; its replica, of the other make, takes over; the old one comes back behind it.
-fn fail_over(cluster: &mut Cluster, master: u16, heir: u16) {
-    let step = format!("{:?} succeeds {:?}", make(cluster, heir), make(cluster, master));
+/// Kills a master. Its replica, of the other implementation, takes over, and the old master returns
+/// as a replica.
+fn fail_over(cluster: &mut Cluster, master: u16, successor: u16) {
+    let step = format!("{:?} succeeds {:?}", make(cluster, successor), make(cluster, master));
     let app = app(cluster);
     let killed_at = Instant::now();
     cluster.at(master).kill();
-    cluster.await_promotion(heir, PATIENCE);
+    cluster.await_promotion(successor, PATIENCE);
     println!("{step}: after {:.2} s", killed_at.elapsed().as_secs_f32());
     let acks = app.acks();
     wait_for("the application goes on", PATIENCE, || (app.acks() > acks + 200).then_some(()));
     cluster.at(master).restart();
-    is_clean(cluster, &step);
-    let heir_id = line_of(cluster, heir).id;
+    assert_check_passes(cluster, &step);
+    let heir_id = line_of(cluster, successor).id;
     assert_eq!(line_of(cluster, master).master, Some(heir_id));
     let (tally, lost) = app.stop();
     assert!(!tally.errors.is_empty(), "{step}: nobody noticed");
-    only_the_lag(&lost, killed_at, &step);
+    assert_lost_within_lag(&lost, killed_at, &step);
     same_everywhere(cluster, &step);
 }
 
-/// The same by request: nothing is lost and nobody is refused, but for a moment by bystanders.
-fn hand_over(cluster: &mut Cluster, master: u16, heir: u16) {
-    let step = format!("{:?} is handed to {:?}", make(cluster, master), make(cluster, heir));
+/// A manual failover loses nothing. Other nodes may briefly answer CLUSTERDOWN.
+fn hand_over(cluster: &mut Cluster, master: u16, successor: u16) {
+    let step = format!("{:?} is handed to {:?}", make(cluster, master), make(cluster, successor));
     let app = app(cluster);
-    cluster.await_replica_in_sync(heir, PATIENCE);
+    cluster.await_replica_in_sync(successor, PATIENCE);
     let started = Instant::now();
-    assert_eq!(cluster.at(heir).cli(&["CLUSTER", "FAILOVER"]).trim(), "OK");
-    cluster.await_promotion(heir, PATIENCE);
+    assert_eq!(cluster.at(successor).cli(&["CLUSTER", "FAILOVER"]).trim(), "OK");
+    cluster.await_promotion(successor, PATIENCE);
     println!("{step}: within {:.2} s", started.elapsed().as_secs_f32());
-    is_clean(cluster, &step);
+    assert_check_passes(cluster, &step);
     let (tally, lost) = app.stop();
     assert!(tally.beyond_a_handover().is_empty(), "{step}: {:?}", tally.errors);
     assert!(lost.is_empty(), "{step} lost {lost:?}");
@@ -230,7 +231,7 @@ fn warm_up_theirs(cluster: &Cluster) {
 }
 
 /// What is published at any node is heard at every node.
-fn talk(cluster: &mut Cluster) {
+fn check_pubsub(cluster: &mut Cluster) {
     warm_up_theirs(cluster);
     let clients: Vec<Client> = cluster
         .servers
@@ -323,16 +324,16 @@ fn restart_all(cluster: &mut Cluster) {
     }
     cluster.servers.iter_mut().for_each(Server::kill);
     cluster.servers.iter_mut().for_each(Server::restart);
-    is_clean(cluster, "restarted");
+    assert_check_passes(cluster, "restarted");
     same_everywhere(cluster, "restarted");
     assert_eq!(keys(cluster), before, "keys after the restart");
 }
 
 /// Everything, in a cluster with three nodes of `theirs`.
-fn live_with(theirs: ServerKind) {
+fn run_with(theirs: ServerKind) {
     let mut cluster = mixed(theirs);
     same_shards(&mut cluster, "created");
-    talk(&mut cluster);
+    check_pubsub(&mut cluster);
     fill(&cluster);
     same_everywhere(&mut cluster, "filled");
     let port: Vec<u16> = cluster.servers.iter().map(|server| server.port).collect();
@@ -353,20 +354,20 @@ fn live_with(theirs: ServerKind) {
     same_shards(&mut cluster, "after all that");
     restart_all(&mut cluster);
     same_shards(&mut cluster, "restarted");
-    talk(&mut cluster);
+    check_pubsub(&mut cluster);
 }
 
 #[test]
 fn three_of_ours_and_three_of_redis_7() {
-    live_with(ServerKind::Redis);
+    run_with(ServerKind::Redis);
 }
 
 #[test]
 fn three_of_ours_and_three_of_redis_8() {
-    live_with(ServerKind::Redis8);
+    run_with(ServerKind::Redis8);
 }
 
 #[test]
 fn three_of_ours_and_three_of_valkey_9() {
-    live_with(ServerKind::Valkey);
+    run_with(ServerKind::Valkey);
 }

@@ -1,5 +1,5 @@
-//! A class with `slotscope create-cluster`: what it does in an hour, with our servers and with
-//! `redis-server`, and the two applications of the tutorials beside it.
+//! `slotscope create-cluster` with our servers and with `redis-server`, under the two example
+//! applications.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -21,15 +21,15 @@ const PATIENCE: Duration = Duration::from_secs(60);
 
 #[test]
 fn a_class_breaks_its_cluster() {
-    an_hour("");
+    typical_session("");
 }
 
 #[test]
 fn a_class_breaks_a_cluster_of_redis_servers() {
-    an_hour("--program redis-server");
+    typical_session("--program redis-server");
 }
 
-fn an_hour(program: &str) {
+fn typical_session(program: &str) {
     let lab = Lab::new();
     let (first, second) = (lab.port, lab.port + 1);
     assert!(lab.types("create").1.contains("create-cluster start"), "what comes first is said");
@@ -163,7 +163,7 @@ fn logs_are_in_order(lab: &Lab) {
 }
 
 #[test]
-fn a_port_that_others_have_is_named() {
+fn a_busy_port_is_named() {
     let lab = Lab::new();
     let _taken = TcpListener::bind(("127.0.0.1", lab.port + 2)).unwrap();
     let (good, said) = lab.types("start");
@@ -184,7 +184,7 @@ fn create_never_resets_a_cluster_with_keys() {
     assert_eq!(ask(lab.port + 3, &["CLUSTER", "RESET", "HARD"]).trim(), "OK");
     let ids = || lab.ask_all(&["CLUSTER", "MYID"]);
     let before = ids();
-    // It belongs to nobody, and a person has to say whose replica it shall be.
+    // The node is in no shard, and the user has to choose its master.
     let said = lab.does("create");
     assert!(said.contains("stay as they are") && said.contains("add-node"), "{said}");
     assert_eq!(ids(), before);
@@ -193,7 +193,7 @@ fn create_never_resets_a_cluster_with_keys() {
 
 /// Both servers of a pair are killed, and only the replica comes back: waiting does not help.
 #[test]
-fn who_has_to_come_back_is_said() {
+fn status_names_the_server_that_has_to_return() {
     let lab = Lab::new();
     lab.does("start");
     lab.does("create");
@@ -211,7 +211,7 @@ fn who_has_to_come_back_is_said() {
     });
 }
 
-/// The servers of a sheet have no folder of this program: whoever looks sees them all the same.
+/// `status` also shows servers that `create-cluster` did not start.
 #[test]
 fn servers_that_others_started_are_shown() {
     // It looks at eight ports.

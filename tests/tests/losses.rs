@@ -1,4 +1,4 @@
-//! Which acknowledged writes does a cluster lose, and does it say so beforehand?
+//! A cluster loses acknowledged writes only in the documented windows.
 //!
 //! Redis Cluster promises little, and in writing. Two windows are documented: writes that a master
 //! acknowledged just before it died and whose stream its replica had not yet (asynchronous
@@ -89,7 +89,7 @@ impl Event {
     }
 }
 
-/// Prints what became of the promises, and fails on a loss that nobody announced.
+/// Prints the lost writes, and fails if one is outside the documented windows.
 fn report(name: &str, event: Event, tally: &Tally, lost: &[Ack]) {
     let mut windows: BTreeMap<Window, usize> = BTreeMap::new();
     let mut unexplained = Vec::new();
@@ -159,11 +159,11 @@ impl Relayed {
         let printed = redis_cli(&words);
         assert!(printed.contains("[OK] All 16384 slots covered."), "{printed}");
         let relayed = Self { servers, announced, between, _folder: folder };
-        relayed.await_calm();
+        relayed.await_healthy();
         relayed
     }
 
-    fn await_calm(&self) {
+    fn await_healthy(&self) {
         wait_for("all agree, serve and follow", PATIENCE, || {
             let views: Vec<Vec<NodeLine>> = self.servers.iter().map(nodes).collect();
             let is_fine = |line: &NodeLine| line.flags == ["master"] || line.flags == ["slave"];
@@ -194,8 +194,8 @@ impl Relayed {
         app
     }
 
-    fn await_promotion(&self, heir: usize, among: &[usize]) {
-        let port = self.announced[heir];
+    fn await_promotion(&self, successor: usize, among: &[usize]) {
+        let port = self.announced[successor];
         wait_for("the replica is master", PATIENCE, || {
             let all = among.iter().all(|&n| {
                 let is_master = |line: &NodeLine| line.port == port && line.is("master");
@@ -206,11 +206,11 @@ impl Relayed {
     }
 }
 
-/// A kill: what its replica had not yet. A handover: nothing.
+/// A kill loses what was not replicated. A manual failover loses nothing.
 #[test]
 fn by_a_kill_and_by_a_handover() {
     let mut cluster = Relayed::create();
-    let (master, heir) = cluster.shard();
+    let (master, successor) = cluster.shard();
     let app = cluster.app();
     // An answer on its way would be dated after the death of the master that gave it.
     let killed_at = app.between_writes(|| {
@@ -219,11 +219,11 @@ fn by_a_kill_and_by_a_handover() {
         at
     });
     let others: Vec<usize> = (0..6).filter(|n| *n != master).collect();
-    cluster.await_promotion(heir, &others);
+    cluster.await_promotion(successor, &others);
     let acks = app.acks();
     wait_for("the application goes on", PATIENCE, || (app.acks() > acks + 500).then_some(()));
     cluster.servers[master].restart();
-    cluster.await_calm();
+    cluster.await_healthy();
     let (tally, lost) = app.stop();
     assert!(!tally.errors.is_empty(), "nobody noticed");
     report("kill", Event::Kill { at: killed_at }, &tally, &lost);
@@ -234,10 +234,10 @@ fn by_a_kill_and_by_a_handover() {
         (killed_at.elapsed() > NODE_TIMEOUT * 5).then_some(())
     });
     let app = cluster.app();
-    for heir in [master, heir] {
-        assert_eq!(cluster.servers[heir].cli(&["CLUSTER", "FAILOVER"]).trim(), "OK");
-        cluster.await_promotion(heir, &[0, 1, 2, 3, 4, 5]);
-        cluster.await_calm();
+    for successor in [master, successor] {
+        assert_eq!(cluster.servers[successor].cli(&["CLUSTER", "FAILOVER"]).trim(), "OK");
+        cluster.await_promotion(successor, &[0, 1, 2, 3, 4, 5]);
+        cluster.await_healthy();
         let acks = app.acks();
         wait_for("the application goes on", PATIENCE, || (app.acks() > acks + 500).then_some(()));
     }
@@ -251,7 +251,7 @@ fn by_a_kill_and_by_a_handover() {
 #[test]
 fn by_a_partition() {
     let cluster = Relayed::create();
-    let (master, heir) = cluster.shard();
+    let (master, successor) = cluster.shard();
     let majority = cluster.app();
     // This client is on the side of the master: it does not pass the relay, and writes only what
     // the master has.
@@ -261,13 +261,13 @@ fn by_a_partition() {
     let cut_at = Instant::now();
     cluster.between.isolate(cluster.servers[master].port, id.trim());
     let others: Vec<usize> = (0..6).filter(|n| *n != master).collect();
-    cluster.await_promotion(heir, &others);
+    cluster.await_promotion(successor, &others);
     wait_for("the minority's master refuses", PATIENCE, || minority.is_refused().then_some(()));
     let acks = majority.acks();
     wait_for("the majority goes on", PATIENCE, || (majority.acks() > acks + 500).then_some(()));
     let healed = Instant::now();
     cluster.between.heal();
-    cluster.await_calm();
+    cluster.await_healthy();
     let event = Event::Partition { at: cut_at, healed };
     let (tally, lost) = majority.stop();
     report("partition, majority's client", event, &tally, &lost);
@@ -276,7 +276,7 @@ fn by_a_partition() {
     assert!(!lost.is_empty(), "a partition without a loss is none: was anything cut?");
 }
 
-/// A client that only knows one node, and only writes what is at home there.
+/// A client that writes only to one node's slots.
 struct Minority {
     tag: String,
     is_over: Arc<AtomicBool>,
@@ -346,7 +346,7 @@ impl Minority {
     }
 }
 
-/// A word whose slot is at home at this node.
+/// A hash tag whose slot this node owns.
 fn tag_of(server: &Server) -> String {
     let mut words = (0..10_000).map(|n| format!("tag{n}"));
     let is_home = |tag: &String| {

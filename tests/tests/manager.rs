@@ -1,8 +1,7 @@
-//! Does our cluster manager say and do what `redis-cli --cluster` does?
+//! Our cluster manager prints and does the same as `redis-cli --cluster`.
 //!
-//! Both run over sockets against the same nodes of ours, one after the other, and their output is
-//! laid side by side. What the first one changed is put back before the second one's turn. What is broken,
-//! and how it is mended, is in `states`.
+//! Both run against the same nodes, one after the other, and their output is compared. Changes are
+//! undone in between. `states` covers `fix`.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -111,9 +110,9 @@ fn assert_same(what: &str, theirs: &str, ours: &str) {
     assert_eq!(lines(ours), lines(theirs), "{what}\ntheirs:\n{theirs}\nours:\n{ours}");
 }
 
-/// IDs and the order in which nodes are listed come by chance, and so does whom `create` has a
-/// replica follow in the end.
-fn without_chance(text: &str) -> Vec<String> {
+/// Removes what is random: node IDs, the order of nodes, and the masters that `create` assigns to
+/// replicas.
+fn normalize(text: &str) -> Vec<String> {
     let is_id = |word: &str| word.len() == 40 && word.bytes().all(|b| b.is_ascii_hexdigit());
     let word = |word: &str| if is_id(word) { "<id>".to_owned() } else { word.to_owned() };
     let line = |line: &str| line.split(' ').map(word).collect::<Vec<_>>().join(" ");
@@ -124,7 +123,7 @@ fn without_chance(text: &str) -> Vec<String> {
 }
 
 fn assert_alike(theirs: &str, ours: &str) {
-    let (a, b) = (without_chance(theirs), without_chance(ours));
+    let (a, b) = (normalize(theirs), normalize(ours));
     assert!(a == b, "theirs:\n{theirs}\nours:\n{ours}");
 }
 

@@ -1,4 +1,4 @@
-//! One node of ours among five of `redis-server` 7.0: do they take each other for the same kind?
+//! One Slotscope node in a cluster with five Redis 7.0 nodes.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -77,11 +77,11 @@ fn one_of_ours_among_five_of_theirs() {
 #[test]
 fn our_master_votes_for_a_real_replica() {
     let mut cluster = mixed();
-    let (dead, heir) = (cluster.servers[1].port, cluster.servers[4].port);
+    let (dead, successor) = (cluster.servers[1].port, cluster.servers[4].port);
     let votes_before = votes(&mut cluster);
     let started = Instant::now();
     cluster.at(dead).kill();
-    cluster.await_promotion(heir, PATIENCE);
+    cluster.await_promotion(successor, PATIENCE);
     println!("the real replica won after {:.2} s", started.elapsed().as_secs_f32());
     let votes = votes(&mut cluster);
     assert_eq!(votes, votes_before + 1, "two votes of three are needed, two masters are left");
@@ -89,7 +89,7 @@ fn our_master_votes_for_a_real_replica() {
     let ours = nodes(&cluster.servers[0]);
     let theirs = nodes(&cluster.servers[4]);
     let winner = |lines: &[slotscope_tests::cluster::NodeLine]| {
-        lines.iter().find(|line| line.port == heir).cloned()
+        lines.iter().find(|line| line.port == successor).cloned()
     };
     assert_eq!(winner(&ours), winner(&theirs));
     cluster.at(dead).restart();
@@ -103,11 +103,11 @@ fn our_master_is_replaced_by_a_real_replica() {
     let mut cluster = mixed();
     assert_eq!(cluster.servers[0].cli(&["SET", "bar", "before"]).trim(), "OK");
     assert_eq!(cluster.servers[0].cli(&["WAIT", "1", "2000"]).trim(), "1", "acknowledged");
-    let (ours, heir) = (cluster.servers[0].port, cluster.servers[3].port);
+    let (ours, successor) = (cluster.servers[0].port, cluster.servers[3].port);
     cluster.at(ours).kill();
-    cluster.await_promotion(heir, PATIENCE);
-    assert_eq!(cluster.at(heir).cli(&["GET", "bar"]).trim(), "before");
-    assert_eq!(cluster.at(heir).cli(&["SET", "bar", "after"]).trim(), "OK");
+    cluster.await_promotion(successor, PATIENCE);
+    assert_eq!(cluster.at(successor).cli(&["GET", "bar"]).trim(), "before");
+    assert_eq!(cluster.at(successor).cli(&["SET", "bar", "after"]).trim(), "OK");
     cluster.at(ours).restart();
     cluster.await_agreement(PATIENCE);
     cluster.await_replica_in_sync(ours, PATIENCE);

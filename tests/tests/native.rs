@@ -1,5 +1,5 @@
-//! The story over TCP, with the real `redis-cli`: a cluster is made, a master is killed, a replica
-//! takes over, the old master comes back.
+//! A failover over TCP, with the real `redis-cli`: create a cluster, kill a master, and bring it
+//! back.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -25,8 +25,7 @@ fn first_shard(cluster: &Cluster) -> (NodeLine, NodeLine) {
     (master.clone(), replica.clone())
 }
 
-/// `redis-cli --cluster create` and `check` are content, `-c` writes and reads through
-/// redirections, from whichever node one starts.
+/// `--cluster create` and `check` succeed, and `-c` follows redirections from any node.
 #[test]
 fn redis_cli_makes_and_uses_a_cluster() {
     let (mut cluster, printed) = Cluster::create(ServerKind::Slotscope, NODE_TIMEOUT_MS);

@@ -1,5 +1,4 @@
-//! What was promised is kept: `kill -9` at random moments under load, a full disk, and a loop that
-//! answers while the disk is busy.
+//! Durability under `kill -9` and a full disk, and responsiveness while the disk is busy.
 //!
 //! `SLOTSCOPE_RESTARTS=200` kills 200 times instead of 30.
 
@@ -34,10 +33,10 @@ const WRITERS: usize = 6;
 /// What `everysec` may lose.
 const WINDOW: Duration = Duration::from_secs(2);
 
-/// Pseudo-random numbers: moments differ from round to round, and need no more than that.
-struct Dice(u64);
+/// A simple generator for the times of kills.
+struct Random(u64);
 
-impl Dice {
+impl Random {
     fn below(&mut self, n: u64) -> u64 {
         self.0 =
             self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
@@ -123,7 +122,7 @@ fn found(port: u16, name: &str, upto: u64) -> u64 {
     last
 }
 
-struct Toll {
+struct Losses {
     acked: u64,
     lost: u64,
     oldest: Duration,
@@ -131,7 +130,7 @@ struct Toll {
 }
 
 /// Kills and restarts under load; what was acknowledged and lost.
-fn kill_again_and_again(policy: &str, restarts: usize) -> Toll {
+fn kill_again_and_again(policy: &str, restarts: usize) -> Losses {
     let folder = tempfile::tempdir().unwrap();
     let directives = [
         "--appendonly",
@@ -144,20 +143,21 @@ fn kill_again_and_again(policy: &str, restarts: usize) -> Toll {
         "50",
     ];
     let mut server = Server::start(Slotscope, ports::free(), folder.path(), &directives);
-    let mut dice = Dice(u64::from(std::process::id()) ^ 0x5107_5C0B);
-    let mut toll =
-        Toll { acked: 0, lost: 0, oldest: Duration::ZERO, slowest_start: Duration::ZERO };
+    let mut random = Random(u64::from(std::process::id()) ^ 0x5107_5C0B);
+    let mut losses =
+        Losses { acked: 0, lost: 0, oldest: Duration::ZERO, slowest_start: Duration::ZERO };
     for round in 0..restarts {
         let name = |n: usize| format!("{round}:{n}");
-        let writers: Vec<Writer> =
-            (0..WRITERS).map(|n| Writer::start(server.port, name(n), 1 + dice.below(20))).collect();
-        thread::sleep(Duration::from_millis(20 + dice.below(400)));
+        let writers: Vec<Writer> = (0..WRITERS)
+            .map(|n| Writer::start(server.port, name(n), 1 + random.below(20)))
+            .collect();
+        thread::sleep(Duration::from_millis(20 + random.below(400)));
         if round % 3 == 1 {
             // A rewrite of its own besides the automatic ones, so that kills fall into some.
             let mut person = Wire::open(server.port);
             person.say(&["BGREWRITEAOF"]);
             person.send().unwrap();
-            thread::sleep(Duration::from_millis(dice.below(30)));
+            thread::sleep(Duration::from_millis(random.below(30)));
         }
         server.kill();
         let killed = Instant::now();
@@ -166,16 +166,16 @@ fn kill_again_and_again(policy: &str, restarts: usize) -> Toll {
         wait_for("everything is loaded", PATIENCE, || {
             (server.info("loading")? == "0").then_some(())
         });
-        toll.slowest_start = toll.slowest_start.max(killed.elapsed());
+        losses.slowest_start = losses.slowest_start.max(killed.elapsed());
         for (n, ledger) in ledgers.iter().enumerate() {
             let promised = ledger.last().map_or(0, |(number, _)| *number);
             // Some that were not acknowledged may be there too.
             let kept = found(server.port, &name(n), promised + 40);
-            toll.acked += promised;
+            losses.acked += promised;
             for (number, at) in ledger.iter().filter(|(number, _)| *number > kept) {
-                toll.lost += 1;
+                losses.lost += 1;
                 let age = killed.checked_duration_since(*at).unwrap_or_default();
-                toll.oldest = toll.oldest.max(age);
+                losses.oldest = losses.oldest.max(age);
                 assert_ne!(policy, "always", "{number} of {} was acknowledged", name(n));
             }
         }
@@ -195,7 +195,7 @@ fn kill_again_and_again(policy: &str, restarts: usize) -> Toll {
     wait_for("Redis has all of it", PATIENCE, || {
         (server.cli(&["DBSIZE"]).trim() == "1000").then_some(())
     });
-    toll
+    losses
 }
 
 fn restarts() -> usize {
@@ -204,35 +204,35 @@ fn restarts() -> usize {
 
 #[test]
 fn kill_9_loses_nothing_that_was_acknowledged_with_always() {
-    let toll = kill_again_and_again("always", restarts());
+    let losses = kill_again_and_again("always", restarts());
     println!(
         "always: {} restarts, {} transactions acknowledged, {} lost; slowest restart {:.2?}",
         restarts(),
-        toll.acked,
-        toll.lost,
-        toll.slowest_start
+        losses.acked,
+        losses.lost,
+        losses.slowest_start
     );
-    assert!(toll.acked > restarts() as u64 * 10, "hardly anything was written");
+    assert!(losses.acked > restarts() as u64 * 10, "hardly anything was written");
 }
 
 #[test]
 fn kill_9_loses_two_seconds_at_most_with_everysec() {
-    let toll = kill_again_and_again("everysec", restarts());
+    let losses = kill_again_and_again("everysec", restarts());
     println!(
         "everysec: {} restarts, {} transactions acknowledged, {} lost, the oldest {:.2?} before \
          the kill; slowest restart {:.2?}",
         restarts(),
-        toll.acked,
-        toll.lost,
-        toll.oldest,
-        toll.slowest_start
+        losses.acked,
+        losses.lost,
+        losses.oldest,
+        losses.slowest_start
     );
-    assert!(toll.acked > restarts() as u64 * 10, "hardly anything was written");
-    assert!(toll.oldest <= WINDOW, "lost {:?} before the kill", toll.oldest);
+    assert!(losses.acked > restarts() as u64 * 10, "hardly anything was written");
+    assert!(losses.oldest <= WINDOW, "lost {:?} before the kill", losses.oldest);
 }
 
-/// A server whose files may not grow beyond some size: what a full disk does, without one.
-pub(crate) fn cramped(
+/// Starts a server with a file size limit, which simulates a full disk.
+pub(crate) fn start_with_size_limit(
     port: u16,
     folder: &std::path::Path,
     kilobytes: u32,
@@ -258,7 +258,7 @@ pub(crate) fn ask(port: u16, words: &[&str]) -> String {
 }
 
 /// Lets a running process write again.
-fn make_room(process: &Process) {
+fn lift_size_limit(process: &Process) {
     let status = Command::new("prlimit")
         .args(["--pid", &process.pid().to_string(), "--fsize=unlimited:"])
         .status();
@@ -271,7 +271,7 @@ fn a_full_disk_stops_writes_until_there_is_room() {
     let port = ports::free();
     // Units of `ulimit -f` are half a kilobyte or a whole one, as the shell pleases.
     let on = ["--appendonly", "yes", "--save", "", "--appendfsync", "everysec"];
-    let mut process = cramped(port, folder.path(), 64, &on);
+    let mut process = start_with_size_limit(port, folder.path(), 64, &on);
     let value = "x".repeat(1000);
     let mut refused = String::new();
     for n in 0..100_000 {
@@ -289,13 +289,13 @@ fn a_full_disk_stops_writes_until_there_is_room() {
     while refused_at.elapsed() < WINDOW + Duration::from_secs(1) {
         assert_eq!(ask(port, &["EXISTS", "key:0"]), ":1");
     }
-    make_room(&process);
+    lift_size_limit(&process);
     wait_for("the server can write again", PATIENCE, || {
         (ask(port, &["SET", "after", "1"]) == "+OK").then_some(())
     });
     assert!(process.log().contains("AOF write error looks solved, Redis can write again."));
     let keys = ask(port, &["DBSIZE"]);
-    // Everything that stands in memory, what was refused aside, is on disk by then.
+    // By then, every accepted write is on disk.
     thread::sleep(Duration::from_millis(1));
     ask(port, &["DEBUG", "LOADAOF"]);
     assert_eq!(ask(port, &["DBSIZE"]), keys);
@@ -324,7 +324,7 @@ fn a_full_disk_ends_a_server_that_promises_always() {
     let folder = tempfile::tempdir().unwrap();
     let port = ports::free();
     let on = ["--appendonly", "yes", "--save", "", "--appendfsync", "always"];
-    let mut process = cramped(port, folder.path(), 16, &on);
+    let mut process = start_with_size_limit(port, folder.path(), 16, &on);
     let (mut wire, mut acked) = (Wire::open(port), 0);
     let value = "x".repeat(1000);
     while process.ended().is_none() {
@@ -351,8 +351,12 @@ fn a_full_disk_ends_a_server_that_promises_always() {
 fn a_snapshot_that_fails_stops_writes_and_changes_no_file() {
     let folder = tempfile::tempdir().unwrap();
     let port = ports::free();
-    let mut process =
-        cramped(port, folder.path(), 16, &["--save", "3600 1", "--rdbcompression", "no"]);
+    let mut process = start_with_size_limit(
+        port,
+        folder.path(),
+        16,
+        &["--save", "3600 1", "--rdbcompression", "no"],
+    );
     ask(port, &["SET", "small", "1"]);
     assert_eq!(ask(port, &["SAVE"]), "+OK");
     let before = fs::read(folder.path().join("dump.rdb")).unwrap();
@@ -370,7 +374,7 @@ fn a_snapshot_that_fails_stops_writes_and_changes_no_file() {
     assert_eq!(fs::read(folder.path().join("dump.rdb")).unwrap(), before);
     let left = fs::read_dir(folder.path()).unwrap().count();
     assert_eq!(left, 2, "the snapshot and the log of the process");
-    make_room(&process);
+    lift_size_limit(&process);
     assert_eq!(ask(port, &["SAVE"]), "+OK");
     assert_eq!(ask(port, &["SET", "a", "1"]), "+OK");
     assert!(ask(port, &["CONFIG", "SET", "save", ""]).contains("OK"));

@@ -1,7 +1,6 @@
-//! Does the core ask the outside for nothing?
+//! The core does no I/O.
 //!
-//! A module that imports nothing cannot read a clock, draw a random number or open a file: the
-//! strongest proof that a build can give. How fast virtual time is, `cargo lab-bench world` says.
+//! A wasm module without imports cannot read a clock, get entropy or open a file.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 

@@ -1,4 +1,4 @@
-//! `rename-command`: do clients, transactions and scripts meet what they meet on `redis-server` 7.0?
+//! `rename-command` works for clients, transactions and scripts as in Redis 7.0.
 
 use slotscope_tests::{
     ports,

@@ -19,8 +19,7 @@ const KEYS: usize = 3000;
 
 fn pair(master: ServerKind, replica: ServerKind, below: &tempfile::TempDir) -> (Server, Server) {
     let ports = ports::free_many(2);
-    // Redis waits five seconds for more replicas before it starts a snapshot, and tells nobody
-    // what its data add up to.
+    // By default, Redis delays a snapshot by five seconds and refuses `DEBUG DIGEST`.
     let directives = |make| -> &[&str] {
         match make {
             Redis | Redis8 | Valkey => {
@@ -90,7 +89,7 @@ fn collections() -> String {
     script
 }
 
-/// Commands whose effect is not what they say: what replicas get is another command.
+/// Commands that are rewritten before they are replicated.
 const EFFECTS: &str = "SPOP small:SADD 2\nINCRBYFLOAT number:7 0.1\nHINCRBYFLOAT small:HSET field-1 \
                        0.25\nLPOP large:RPUSH 3\nLMOVE large:RPUSH small:RPUSH LEFT RIGHT\nZPOPMIN \
                        large:ZADD 5\nZINCRBY small:ZADD 0.1 member-1\nSINTERSTORE both large:SADD \
@@ -113,8 +112,8 @@ fn replicate(master: ServerKind, replica: ServerKind) {
         writeln!(script, "SET late:{n} x PX {}", 1_000_000 + n).unwrap();
     }
     assert_eq!(a.cli_script(&script).lines().filter(|line| *line == "OK").count(), 3 * KEYS);
-    let said = a.cli_script(&collections());
-    assert!(!said.contains("ERR") && said.lines().count() == 14, "{said}");
+    let output = a.cli_script(&collections());
+    assert!(!output.contains("ERR") && output.lines().count() == 14, "{output}");
 
     // Everything, then the stream.
     follow(&b, &a);
@@ -122,8 +121,8 @@ fn replicate(master: ServerKind, replica: ServerKind) {
     assert_eq!(number(&a, "sync_full"), 1);
     let ttl: u64 = b.cli(&["PTTL", "late:5"]).trim().parse().unwrap();
     assert!((900_000..1_000_006).contains(&ttl), "{ttl}");
-    let said = a.cli_script(EFFECTS);
-    assert!(!said.contains("ERR") && !said.contains("WRONGTYPE"), "{said}");
+    let output = a.cli_script(EFFECTS);
+    assert!(!output.contains("ERR") && !output.contains("WRONGTYPE"), "{output}");
     await_same(&a, &b);
     let written =
         a.cli_script("INCR number:0\nAPPEND text:1 more\nDEL text:2\nEXPIRE text:3 900\n");
@@ -133,7 +132,7 @@ fn replicate(master: ServerKind, replica: ServerKind) {
     assert_eq!(b.cli(&["GET", "number:0"]).trim(), "1");
     assert!(b.cli(&["SET", "x", "1"]).contains("READONLY"));
 
-    // A key that expires goes by the master's word.
+    // An expired key is deleted by the master's DEL.
     let keys = a.cli(&["DBSIZE"]);
     assert_eq!(a.cli(&["SET", "short", "1", "PX", "100"]).trim(), "OK");
     wait_for("the key is gone on both", PATIENCE, || (a.cli(&["DBSIZE"]) == keys).then_some(()));
@@ -179,8 +178,8 @@ fn a_snapshot_of_ours_is_read_by_the_reference() {
     assert_eq!(ours.cli_script("SET a 1\nSET b text\nSET c x EX 1000\n"), "OK\nOK\nOK\n");
     let theirs = folder.path().join("theirs");
     std::fs::create_dir(&theirs).unwrap();
-    let said = ours.cli(&["--rdb", theirs.join("dump.rdb").to_str().unwrap()]);
-    assert!(said.contains("Transfer finished with success"), "{said}");
+    let output = ours.cli(&["--rdb", theirs.join("dump.rdb").to_str().unwrap()]);
+    assert!(output.contains("Transfer finished with success"), "{output}");
     let dir = theirs.to_str().unwrap();
     let theirs = Server::start(Redis, ports::free(), folder.path(), &["--dir", dir]);
     assert_eq!(theirs.cli(&["DBSIZE"]).trim(), "3");
@@ -189,10 +188,10 @@ fn a_snapshot_of_ours_is_read_by_the_reference() {
     assert!((900..=1000).contains(&ttl), "{ttl}");
 }
 
-/// The master of either make goes on while a replica gets everything, and what it wrote meanwhile
-/// comes behind; in both forms of a snapshot. A replica that goes away in the middle leaves nothing.
+/// A master keeps serving during a full sync, and sends those writes afterwards, with both kinds of
+/// snapshot. A replica that disconnects midway leaves nothing behind.
 #[test]
-fn a_master_goes_on_while_a_replica_gets_everything() {
+fn a_master_keeps_serving_during_a_full_sync() {
     for (replica, diskless) in [(Redis, "yes"), (Redis, "no"), (Slotscope, "yes")] {
         let folder = tempfile::tempdir().unwrap();
         // Slow enough that there is time to look: 4 ms for each of 500 keys.

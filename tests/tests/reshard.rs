@@ -1,6 +1,5 @@
-//! Keys of all types change hands by `redis-cli --cluster reshard`: between a node of ours and a real
-//! one in both directions, and between two of ours. Is every key where it belongs afterwards, with
-//! the same value and the same time to live?
+//! `redis-cli --cluster reshard` moves keys of all types with their values and expiry: from ours to
+//! Redis, back, and between two of ours.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -32,8 +31,8 @@ const KEYS: usize = 600;
 const SLOTS: &str = "500";
 
 /// Three masters without replicas.
-fn three(makes: [ServerKind; 3]) -> Cluster {
-    let mut cluster = Cluster::start(&makes, NODE_TIMEOUT_MS);
+fn three(server_kinds: [ServerKind; 3]) -> Cluster {
+    let mut cluster = Cluster::start(&server_kinds, NODE_TIMEOUT_MS);
     let addresses: Vec<String> =
         cluster.servers.iter().map(|server| format!("127.0.0.1:{}", server.port)).collect();
     let addresses: Vec<&str> = addresses.iter().map(String::as_str).collect();
@@ -77,8 +76,8 @@ fn fill(cluster: &Cluster) -> Vec<String> {
     for (_, command) in &all {
         writeln!(script, "{command}").unwrap();
     }
-    let said = cluster.servers[0].cli_script_cluster(&script);
-    assert!(!said.contains("ERR"), "{}", said.lines().find(|l| l.contains("ERR")).unwrap());
+    let output = cluster.servers[0].cli_script_cluster(&script);
+    assert!(!output.contains("ERR"), "{}", output.lines().find(|l| l.contains("ERR")).unwrap());
     let held: usize = cluster.servers.iter().map(size).sum();
     assert_eq!(held, all.len());
     all.into_iter().map(|(name, _)| name).collect()
@@ -99,8 +98,8 @@ fn digests(cluster: &Cluster) -> BTreeMap<String, String> {
             writeln!(script, "DEBUG DIGEST-VALUE {name}").unwrap();
             writeln!(script, "PEXPIRETIME {name}").unwrap();
         }
-        let said = server.cli_script(&script);
-        let lines: Vec<&str> = said.lines().collect();
+        let output = server.cli_script(&script);
+        let lines: Vec<&str> = output.lines().collect();
         assert_eq!(lines.len(), 2 * names.len(), "{}", server.port);
         for (name, lines) in names.into_iter().zip(lines.chunks(2)) {
             assert_eq!(lines[0].len(), 40, "{name}: {lines:?}");
@@ -154,8 +153,8 @@ fn width(range: &str) -> usize {
     }
 }
 
-fn there_and_back(makes: [ServerKind; 3]) {
-    let mut cluster = three(makes);
+fn there_and_back(server_kinds: [ServerKind; 3]) {
+    let mut cluster = three(server_kinds);
     let names = fill(&cluster);
     let before = digests(&cluster);
     assert_eq!(before.len(), names.len());
@@ -221,14 +220,14 @@ fn writes_go_on_while_slots_move() {
     fill(&cluster);
     let stop = AtomicBool::new(false);
     let entry = cluster.servers[0].port;
-    let (rounds, said) = thread::scope(|scope| {
+    let (rounds, output) = thread::scope(|scope| {
         let writer = scope.spawn(|| {
-            let (mut rounds, mut said) = (0, String::new());
+            let (mut rounds, mut output) = (0, String::new());
             while !stop.load(Ordering::Relaxed) {
-                said.push_str(&script_at(entry, &counting("INCR")));
+                output.push_str(&script_at(entry, &counting("INCR")));
                 rounds += 1;
             }
-            (rounds, said)
+            (rounds, output)
         });
         // Whatever happens here, the writer has to end, or the test never would.
         let moved = catch_unwind(AssertUnwindSafe(|| {
@@ -242,15 +241,15 @@ fn writes_go_on_while_slots_move() {
         }
         written
     });
-    let errors: Vec<&str> = said
+    let errors: Vec<&str> = output
         .lines()
         .filter(|line| line.contains("ERR") || line.contains("DOWN") || line.contains("TRYAGAIN"))
         .collect();
     assert_eq!(errors, [""; 0]);
     assert!(rounds > 0);
-    let said = script_at(entry, &counting("GET"));
-    let right = said.lines().filter(|line| line.trim() == rounds.to_string()).count();
-    assert_eq!(right, COUNTERS, "after {rounds} rounds: {said}");
+    let output = script_at(entry, &counting("GET"));
+    let right = output.lines().filter(|line| line.trim() == rounds.to_string()).count();
+    assert_eq!(right, COUNTERS, "after {rounds} rounds: {output}");
 }
 
 /// Counters that are written while slots move.

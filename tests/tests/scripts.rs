@@ -1,7 +1,7 @@
-//! Do scripts do and answer what they do in `redis-server` 7.0, word for word?
+//! Lua scripts behave and reply as in Redis 7.0.
 //!
-//! Both get what `scripts.txt` says, in both versions of the protocol; then scripts in a cluster,
-//! where keys have places, and what a script writes is compared as replicas are told of it.
+//! Both servers run `scripts.txt` in RESP2 and RESP3. Further tests cover scripts in a cluster, and
+//! their replication.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -129,7 +129,7 @@ set ;; end ;; 1
 ";
 
 #[test]
-fn replicas_are_told_what_scripts_did() {
+fn scripts_replicate_their_effects() {
     let folder = tempfile::tempdir().unwrap();
     let told = |make| {
         let server =
@@ -197,8 +197,8 @@ fn a_slow_script_in_a_cluster_comes_with_a_warning() {
     });
 }
 
-/// Lua 5.1 lends some thousands of values at once, and a stack has an end: who asks for more gets an
-/// error, and the others their answers.
+/// Lua 5.1 limits the number of values and the depth of the stack. A script that exceeds them gets
+/// an error.
 #[test]
 fn no_script_ends_the_process() {
     const MANY: &str = "local t={} for i=1,7990 do t[i]='a'..i end ";
@@ -221,11 +221,11 @@ fn no_script_ends_the_process() {
     let ours = Server::start(ServerKind::Slotscope, ports::free(), folder.path(), &[]);
     let eval = |body: &str| ours.cli(&["EVAL", body, "0"]);
     for body in BODIES {
-        let said = eval(&format!("{MANY}{body}"));
-        assert!(said.starts_with("ERR "), "{body}: {said}");
+        let output = eval(&format!("{MANY}{body}"));
+        assert!(output.starts_with("ERR "), "{body}: {output}");
     }
     // These are no more than Redis gives, too.
-    let lines = |said: &str| said.lines().count();
+    let lines = |output: &str| output.lines().count();
     assert_eq!(lines(&eval("local t={} for i=1,9000 do t[i]='a' end return t")), 9000);
     assert_eq!(lines(&eval("local t={} for i=1,9000 do t['k'..i]=1 end return {map=t}")), 18000);
     assert_eq!(eval("for i=1,10000 do pcall(rawset,{},nil,1) end return 1").trim(), "1");

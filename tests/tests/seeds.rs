@@ -1,4 +1,4 @@
-//! Do the invariants hold under random faults, and would they notice a broken rule?
+//! The invariants hold under random faults, and catch a rule that is broken on purpose.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 

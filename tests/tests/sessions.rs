@@ -1,5 +1,4 @@
-//! Do several clients see of each other what they would see on `redis-server` 7.0? Transactions,
-//! watched keys, channels, waiting; and messages between nodes of both makes in one cluster.
+//! Several clients interact as on Redis 7.0: transactions, WATCH, pub/sub and blocking commands.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -21,7 +20,7 @@ use slotscope_tests::{
 
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// What clients say and hear, and what replicas are told meanwhile.
+/// Runs a script, and returns all replies and the replication stream.
 fn play(server: &Server, script: &str) -> Vec<String> {
     let mut clients: BTreeMap<&str, Verbatim> = BTreeMap::new();
     let (mut feed, mut told) = (Verbatim::follow(server), Vec::new());
@@ -120,7 +119,7 @@ fn mixed() -> Cluster {
 /// A message to a channel reaches listeners at every node, from a node of either make; a message to
 /// a channel of a shard reaches the master and the replica of that shard and nobody else.
 #[test]
-fn messages_cross_between_makes() {
+fn pubsub_works_across_implementations() {
     let cluster = mixed();
     let servers = &cluster.servers;
     let mut everywhere: Vec<Verbatim> = servers.iter().map(Verbatim::to).collect();
@@ -161,13 +160,14 @@ fn messages_cross_between_makes() {
         }
         // The slot leaves: its listeners are told, whatever the make.
         let slot = inside[0].cli(&["CLUSTER", "KEYSLOT", channel]).trim().to_owned();
-        let heir = servers[..3].iter().find(|s| inside.iter().all(|i| i.port != s.port)).unwrap();
-        let id = heir.cli(&["CLUSTER", "MYID"]).trim().to_owned();
+        let successor =
+            servers[..3].iter().find(|s| inside.iter().all(|i| i.port != s.port)).unwrap();
+        let id = successor.cli(&["CLUSTER", "MYID"]).trim().to_owned();
         let owner = servers[..3].iter().find(|s| inside.iter().any(|i| i.port == s.port)).unwrap();
         let owner_id = owner.cli(&["CLUSTER", "MYID"]).trim().to_owned();
-        let set = heir.cli(&["CLUSTER", "SETSLOT", &slot, "IMPORTING", &owner_id]);
+        let set = successor.cli(&["CLUSTER", "SETSLOT", &slot, "IMPORTING", &owner_id]);
         assert_eq!(set.trim(), "OK");
-        for server in [heir, owner] {
+        for server in [successor, owner] {
             let set = server.cli(&["CLUSTER", "SETSLOT", &slot, "NODE", &id]);
             assert_eq!(set.trim(), "OK");
         }
@@ -218,7 +218,7 @@ fn a_link_called_redis_server_is_one() {
     assert!(!socket.exists() && !dir.join("pid").exists());
 }
 
-/// Whoever is silent for longer than `timeout` is closed; who listens or waits is not.
+/// `timeout` closes idle clients, but not subscribers or blocked clients.
 #[test]
 fn silent_clients_are_closed_and_listeners_are_not() {
     let folder = tempfile::tempdir().unwrap();

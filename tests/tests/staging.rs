@@ -1,4 +1,4 @@
-//! Does `cargo lab-incidents` still stage an incident on real servers, and judge it?
+//! `cargo lab-incidents` stages an incident on real servers, and judges it.
 
 #![allow(clippy::unwrap_used, reason = "helpers of tests are tests")]
 

@@ -1,8 +1,8 @@
-//! Does it hold as a whole? Real processes, real peers, a real browser, many seeds.
+//! System tests: real processes, real servers, a real browser, and many seeds.
 //!
-//! One program, because linking thirty would take longer than running them. `cargo lab-test` sees to what
-//! these tests need, and runs them beside each other ([`tests/nextest.toml`](../nextest.toml) says
-//! which); a stage of it is a module here: `cargo lab-test browser`, or one test: `cargo lab-test --only manager::fix`.
+//! They are one binary, because linking thirty would take longer than running them. `cargo
+//! lab-test` installs what they need. Run one stage with `cargo lab-test browser`, or some tests
+//! with `cargo lab-test --only manager::`.
 
 mod atomic_migration;
 mod attach;

@@ -1,7 +1,6 @@
-//! Does the repository keep its own conventions, as far as a program can tell?
+//! Conventions that neither the compiler nor clippy checks.
 //!
-//! Runs first and needs nothing but the files. Each test lists everything that it finds at once,
-//! with file and line, so that one run is enough to repair it.
+//! Each test lists all its findings with file and line.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -62,7 +61,7 @@ fn line_of(text: &str, at: usize) -> usize {
     text[..at].matches('\n').count() + 1
 }
 
-/// Every place where `needle` stands as a whole word (as far as its ends are letters).
+/// The offsets at which `needle` occurs as a whole word.
 fn places(text: &str, needle: &str) -> Vec<usize> {
     let is_word = |c: char| c.is_alphanumeric() || c == '_';
     let (first, last) = (needle.chars().next().unwrap(), needle.chars().next_back().unwrap());
@@ -87,7 +86,7 @@ fn module_name(line: &str) -> Option<&str> {
     rest.strip_suffix(';')
 }
 
-/// A file that is longer than one sitting answers more than one question.
+/// A longer file has more than one job.
 #[test]
 fn files_are_short() {
     let found: Vec<String> = files(".rs")
@@ -99,7 +98,6 @@ fn files_are_short() {
     none_of("a file is too long", &found);
 }
 
-/// Each file begins by saying what question it answers.
 #[test]
 fn files_say_what_they_are_for() {
     let found: Vec<String> = files(".rs")

@@ -57,10 +57,10 @@ fn lessons_by_hand_on_the_reference() {
 }
 
 /// Lessons that are typed at the same time: mostly they wait, but each has its servers.
-const AT_ONCE: usize = 6;
+const CONCURRENCY: usize = 6;
 
-/// `slotscope verify` confirms nothing that nobody has done: not on six strangers, and not on the
-/// cluster with which most sheets begin.
+/// `slotscope verify` confirms no step that was not done, on six unjoined servers or on a new
+/// cluster.
 #[test]
 fn a_new_cluster_is_no_finished_sheet() {
     let start = fs::read_to_string(paths::root().join("tutorial/lessons/start.txt")).unwrap();
@@ -81,13 +81,13 @@ fn a_new_cluster_is_no_finished_sheet() {
             }
             let (shell, start) = (&shell, &start);
             let is_unfinished = |lesson: &Lesson| {
-                let (good, said) = shell.verify(&lesson.id);
-                assert!(!good, "{make:?}, lesson {} after {done} steps: {said}", lesson.id);
+                let (good, output) = shell.verify(&lesson.id);
+                assert!(!good, "{make:?}, lesson {} after {done} steps: {output}", lesson.id);
                 let begins = lesson.hands.iter().zip(start).take_while(|(own, all)| own == all);
                 if begins.count() == done {
                     assert!(
-                        next_steps(&said).0 <= done + 1,
-                        "{make:?}, lesson {}: {said}",
+                        next_steps(&output).0 <= done + 1,
+                        "{make:?}, lesson {}: {output}",
                         lesson.id
                     );
                 }
@@ -111,7 +111,7 @@ fn by_hand() -> Vec<Lesson> {
 
 /// All lessons, some of them at the same time.
 fn type_all(make: ServerKind) {
-    for lessons in by_hand().chunks(AT_ONCE) {
+    for lessons in by_hand().chunks(CONCURRENCY) {
         thread::scope(|scope| {
             for lesson in lessons {
                 scope.spawn(|| {
@@ -119,7 +119,7 @@ fn type_all(make: ServerKind) {
                     let (id, port) = (&lesson.id, shell.ports[0].to_string());
                     shell.has_its_sheet(lesson);
                     for (done, step) in lesson.hands.iter().enumerate() {
-                        shell.is_led_on(lesson, done);
+                        shell.assert_next_step(lesson, done);
                         if done == 2 {
                             shell.is_in_the_table(
                                 id,
@@ -185,7 +185,7 @@ impl Shell {
         }
         let mut last = String::new();
         let mut tries = 0;
-        let seen = is_seen(|| {
+        let seen = eventually(|| {
             // What changes something is typed once.
             if tries == 0 || !shows.is_empty() {
                 last = self.run(&command);
@@ -201,7 +201,7 @@ impl Shell {
         let file = self.folder.path().join("second-terminal.txt");
         let printed = || fs::read_to_string(&file).unwrap();
         let before = printed().lines().count();
-        assert!(is_seen(|| printed().lines().count() > before + 10), "{}", printed());
+        assert!(eventually(|| printed().lines().count() > before + 10), "{}", printed());
         self.run("kill $!");
         let is_fine = |line: &str| line.parse::<u64>().is_ok() || line.starts_with("-> Redirected");
         assert!(printed().lines().all(is_fine), "{}", printed());
@@ -217,31 +217,31 @@ impl Shell {
         }
     }
 
-    /// After so many steps `slotscope verify` names the next one, and is content only if that is the last.
-    fn is_led_on(&self, lesson: &Lesson, done: usize) {
+    /// After `done` steps, `slotscope verify` names the next one, or succeeds if that is the last.
+    fn assert_next_step(&self, lesson: &Lesson, done: usize) {
         let (id, is_end) = (&lesson.id, done + 1 == lesson.hands.len());
         let lines = lesson.hands[..done].last().into_iter().flat_map(|step| &step.typed);
         let has_changed =
             lines.flat_map(|typed| typed.command.split(' ')).any(|word| CHANGES.contains(&word));
-        let mut said = String::new();
-        let is_led = is_seen(|| {
+        let mut output = String::new();
+        let is_led = eventually(|| {
             let is_content;
-            (is_content, said) = self.verify(id);
-            assert!(is_end || !is_content, "lesson {id} after step {done}: {said}");
+            (is_content, output) = self.verify(id);
+            assert!(is_end || !is_content, "lesson {id} after step {done}: {output}");
             // A step that only looks may be named again.
-            let (first, last) = next_steps(&said);
+            let (first, last) = next_steps(&output);
             let is_named = first == done + 1 || !has_changed && first <= done && done < last;
             is_content == is_end
-                && (is_named || said.contains(&format!("continue with step {}.", done + 1)))
+                && (is_named || output.contains(&format!("continue with step {}.", done + 1)))
         });
-        assert!(is_led, "lesson {id} after step {done}: {said}");
+        assert!(is_led, "lesson {id} after step {done}: {output}");
     }
 
-    /// The teacher, who knows its port or its folder, reads this in the student's row.
-    fn is_in_the_table(&self, lesson: &str, desk: &str, words: &str) {
+    /// `slotscope progress` shows this text in the student's row.
+    fn is_in_the_table(&self, lesson: &str, student: &str, words: &str) {
         let mut table = String::new();
-        let is_there = is_seen(|| {
-            (_, table) = self.slotscope(&["progress", lesson, &format!("Ada={desk}")]);
+        let is_there = eventually(|| {
+            (_, table) = self.slotscope(&["progress", lesson, &format!("Ada={student}")]);
             table.lines().any(|row| row.starts_with("Ada") && row.contains(words))
         });
         assert!(is_there, "lesson {lesson}: no `{words}` in {table}");
@@ -249,12 +249,12 @@ impl Shell {
 
     /// With its servers gone, it says so.
     fn names_what_is_missing(&self, lesson: &str) {
-        let (good, said) = self.verify(lesson);
+        let (good, output) = self.verify(lesson);
         assert!(
-            !good && said.contains('✗') && said.contains("does not answer"),
-            "{lesson}: {said}"
+            !good && output.contains('✗') && output.contains("does not answer"),
+            "{lesson}: {output}"
         );
-        assert!(!said.contains('✓'), "lesson {lesson}: {said}");
+        assert!(!output.contains('✓'), "lesson {lesson}: {output}");
     }
 
     fn verify(&self, lesson: &str) -> (bool, String) {
@@ -309,15 +309,15 @@ impl Shell {
 }
 
 /// The first and the last of the steps that `slotscope verify` names: `Next: steps 3 to 4.`
-fn next_steps(said: &str) -> (usize, usize) {
-    let named = said.split_once("Next: step").and_then(|(_, rest)| rest.split(['.', ',']).next());
+fn next_steps(output: &str) -> (usize, usize) {
+    let named = output.split_once("Next: step").and_then(|(_, rest)| rest.split(['.', ',']).next());
     let mut numbers = named.unwrap_or_default().split(' ').filter_map(|word| word.parse().ok());
     let first = numbers.next().unwrap_or(0);
     (first, numbers.next().unwrap_or(first))
 }
 
-/// Looks until it is there, or not in time: the caller says what was missing.
-fn is_seen(mut look: impl FnMut() -> bool) -> bool {
+/// Polls until the deadline, and returns whether the condition held.
+fn eventually(mut look: impl FnMut() -> bool) -> bool {
     let until = std::time::Instant::now() + PATIENCE;
     while std::time::Instant::now() < until {
         if look() {

@@ -1,4 +1,4 @@
-//! What comes on the bus port: frames of a known node, of an unknown one, of nobody.
+//! Fuzzes the cluster bus with messages from known and unknown nodes.
 
 use std::net::{IpAddr, Ipv4Addr};
 
@@ -40,7 +40,7 @@ fn image(is_replica: bool) -> String {
         .replace("17004 slave", "17004 myself,slave")
 }
 
-/// Frames never end a node nor break what it must hold, whoever sends them and whenever.
+/// No message crashes a node or breaks its invariants.
 ///
 /// The first byte chooses the node, and whether each frame gets a right head: signature, version
 /// and length, which a fuzzer would take long to find by itself.
@@ -83,7 +83,7 @@ pub fn frames(bytes: &[u8]) {
         }
         rest = &rest[used..];
     }
-    // What it has been told can be written down and believed again.
+    // Its view must still be printable.
     let text = node.cluster_nodes(now(9000));
     assert!(text.lines().count() >= 6, "known nodes were forgotten:\n{text}");
     node.handle(now(60_000), Input::Wake, &mut out);

@@ -1,4 +1,4 @@
-//! Files: what a careless hand may have left in them.
+//! Fuzzes `nodes.conf` and `redis.conf`.
 
 use slotscope_core::{
     Node,
@@ -11,8 +11,8 @@ use slotscope_core::{
 
 use crate::requests::now;
 
-/// A `nodes.conf` is refused with its line, or makes a node that holds what it must, and whose own
-/// file is read again as the same.
+/// A `nodes.conf` is refused with a line number, or gives a consistent node whose own file can be
+/// read back.
 pub fn nodes_conf(bytes: &[u8]) {
     let Ok(text) = str::from_utf8(bytes) else { return };
     drop(syntax::parse(text));

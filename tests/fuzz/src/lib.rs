@@ -1,12 +1,11 @@
-//! What can bytes from a stranger do?
+//! Fuzz targets for every input that comes from outside.
 //!
-//! Each [`Target`] takes any bytes whatsoever and panics when something does not hold that must:
-//! that alone is a finding. `cargo lab-fuzz <target> <minutes>` lets libFuzzer look for such bytes;
-//! what it found interesting is kept in `corpus/<target>` and runs as an ordinary test, on any
-//! machine, without libFuzzer.
+//! Each [`Target`] takes arbitrary bytes and panics if a property does not hold. `cargo lab-fuzz
+//! <target> <minutes>` runs it under libFuzzer. Interesting inputs are kept in `corpus/<target>`,
+//! and run as an ordinary test.
 //!
-//! Formats with a checksum are tried both as they come and with the checksum mended, so that a
-//! fuzzer gets behind it.
+//! Formats with a checksum are also tried with the checksum corrected, so that the fuzzer reaches
+//! the code behind it.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "a panic is how a target reports")]
 
@@ -18,7 +17,7 @@ mod sentinel;
 mod snapshot;
 mod stream;
 
-/// A door that strangers can come through.
+/// One kind of untrusted input.
 #[derive(Clone, Copy, Debug)]
 pub struct Target {
     /// Its name, and its folder in `corpus`.

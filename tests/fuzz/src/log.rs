@@ -1,5 +1,4 @@
-//! The append only file: manifest, base and increments, as a crash or a careless hand may leave
-//! them.
+//! Fuzzes the append only file: manifest, base and increments.
 
 use slotscope_core::{
     Node,
@@ -16,8 +15,7 @@ fn node(out: &mut Outbox) -> Node {
     Node::new(Config::default(), Seed::from_u64(5), now(0), out)
 }
 
-/// A manifest is refused with its line, or says the same once it is written again, whatever
-/// rewrites it goes through.
+/// A manifest is refused with a line number, or survives writing and reading, also after rewrites.
 pub fn manifest(bytes: &[u8]) {
     let Ok(text) = str::from_utf8(bytes) else { return };
     match Manifest::parse(text) {
@@ -43,15 +41,15 @@ pub fn manifest(bytes: &[u8]) {
     }
 }
 
-/// What became of a file.
+/// The result of loading a file.
 #[derive(Debug, PartialEq, Eq)]
 struct Read {
-    /// Up to where it is good.
+    /// The length of its valid prefix.
     good: u64,
-    /// Whether something stands behind that.
+    /// Whether bytes follow that prefix.
     is_cut: bool,
     error: Option<ReplayError>,
-    /// What the keys are then; of no matter after an error.
+    /// The digest of the keys. It is meaningless after an error.
     digest: u64,
 }
 
@@ -96,9 +94,8 @@ fn read(node: &mut Node, file: &[u8], piece: usize, out: &mut Outbox) -> Option<
     Some(Read { good: replay.good, is_cut, error, digest })
 }
 
-/// A log says the same in one piece and in many; what is left of it after a crash is good up to
-/// where it says, and never worse than the whole; and what it makes can be written as a new base,
-/// in both forms, that makes the same.
+/// An AOF loads the same in one chunk or many. A truncated copy is valid up to the reported offset.
+/// The loaded data survives a rewrite in both formats.
 pub fn replay(bytes: &[u8]) {
     let [piece, high, low, file @ ..] = bytes else { return };
     let out = &mut Outbox::new();

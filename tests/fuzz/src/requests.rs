@@ -1,4 +1,4 @@
-//! What a client sends: requests, and what a node makes of them.
+//! Fuzzes the RESP parser and the commands.
 
 use slotscope_core::{
     Node,
@@ -68,8 +68,8 @@ pub fn now(ms: u64) -> Now {
     Now { mono: Instant::from_millis(10_000 + ms), wall: UnixMillis(1_700_000_000_000 + ms) }
 }
 
-/// Whatever a client asks for: an answer, never an end. Two clients, so that what one leaves
-/// behind (a watch, a pause, a subscription) meets the other.
+/// No command crashes a node. There are two clients, so that the watches, pauses and subscriptions
+/// of one affect the other.
 pub fn commands(bytes: &[u8]) {
     let Some((&kind, bytes)) = bytes.split_first() else { return };
     let mut out = Outbox::new();

@@ -1,5 +1,4 @@
-//! Sentinels: their configuration file, what servers say of themselves, and what strangers say of
-//! masters.
+//! Fuzzes a sentinel's configuration file, INFO replies and hello messages.
 //!
 //! After each of them the sentinel's own file has to be one that it can read again, and nobody may be
 //! replaced: the quorum is two, and there is only one.
@@ -72,7 +71,7 @@ impl Watcher {
         self.input(Input::Wake);
     }
 
-    /// What it remembers is what it can read.
+    /// The sentinel can read the file that it wrote.
     fn check_file(&self) {
         let Some(text) = &self.file else { return };
         if let Err(refused) = Start::split(text).0.check(|_| true) {
@@ -96,7 +95,7 @@ pub fn conf(bytes: &[u8]) {
     watcher.check_file();
 }
 
-/// Whatever stands in an answer to INFO, from the master and from its replica.
+/// Arbitrary replies to INFO, from the master and its replica.
 pub fn info(bytes: &[u8]) {
     let mut watcher = Watcher::new(&Start::split(CONF).0).unwrap();
     for (turn, part) in bytes.split(|byte| *byte == 0).take(8).enumerate() {
@@ -116,7 +115,7 @@ pub fn info(bytes: &[u8]) {
     watcher.check_file();
 }
 
-/// Whatever strangers publish: over the channel of a master, and as clients of the sentinel.
+/// Arbitrary hello messages, published on a master or sent by a client.
 pub fn hello(bytes: &[u8]) {
     let mut watcher = Watcher::new(&Start::split(CONF).0).unwrap();
     for part in bytes.split(|byte| *byte == b'\n').take(20) {

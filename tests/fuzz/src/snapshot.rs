@@ -1,4 +1,4 @@
-//! Snapshots and payloads: what comes from a disk, from a master, or by RESTORE.
+//! Fuzzes RDB snapshots and RESTORE payloads.
 
 use slotscope_core::server::formats::{
     crc64::crc64,
@@ -30,8 +30,7 @@ fn items(bytes: &[u8], piece: usize) -> (Vec<Item>, Option<RdbError>) {
     }
 }
 
-/// A snapshot says the same in one piece and in many, and holds no more than it brought: a length
-/// that is promised is no memory that is spent.
+/// A snapshot loads the same in one chunk or many, and a declared length allocates nothing.
 pub fn rdb(bytes: &[u8]) {
     let Some((&piece, bytes)) = bytes.split_first() else { return };
     let whole = items(bytes, bytes.len());

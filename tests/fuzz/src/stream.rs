@@ -1,4 +1,4 @@
-//! What a master sends: to a replica that has just asked, at each point of their conversation.
+//! Fuzzes what a master sends to a replica, at each stage of the handshake.
 
 use std::net::{IpAddr, Ipv4Addr};
 
@@ -17,7 +17,7 @@ const LOCAL: IpAddr = IpAddr::V4(Ipv4Addr::LOCALHOST);
 
 /// How the conversation goes up to where the fuzzer takes over. The snapshot is empty and its
 /// checksum not computed; a stream follows.
-const LEADS: [&[&str]; 5] = [
+const PREFIXES: [&[&str]; 5] = [
     &[],
     &["+PONG\r\n"],
     &["+PONG\r\n", "+OK\r\n+OK\r\n"],
@@ -31,18 +31,18 @@ const LEADS: [&[&str]; 5] = [
     ],
 ];
 
-/// A master's words never end a replica, wherever they are cut.
+/// No bytes from a master crash a replica, however they are split.
 pub fn from_master(bytes: &[u8]) {
     let Some((&kind, bytes)) = bytes.split_first() else { return };
     let mut out = Outbox::new();
     let mut node = Node::new(Config::default(), Seed::from_u64(6), now(0), &mut out);
     let client = ClientId(1);
     node.handle(now(1), Input::ClientUp { client, remote: None, local: None }, &mut out);
-    say(&mut node, &[b"REPLICAOF", b"127.0.0.1", b"7001"], &mut out);
+    execute(&mut node, &[b"REPLICAOF", b"127.0.0.1", b"7001"], &mut out);
     let link = dialled(&mut node, &mut out);
     let Some(link) = link else { panic!("a replica dials its master") };
     node.handle(now(2000), Input::LinkUp { link, local: LOCAL }, &mut out);
-    let lead = LEADS[usize::from(kind) % LEADS.len()];
+    let lead = PREFIXES[usize::from(kind) % PREFIXES.len()];
     for words in lead {
         // A byte that is no UTF-8 ends the snapshot.
         let words = words.replace('\u{0}', "");
@@ -61,11 +61,11 @@ pub fn from_master(bytes: &[u8]) {
         }
     }
     node.handle(now(90_000), Input::Wake, &mut out);
-    say(&mut node, &[b"REPLICAOF", b"NO", b"ONE"], &mut out);
-    say(&mut node, &[b"SET", b"a", b"1"], &mut out);
+    execute(&mut node, &[b"REPLICAOF", b"NO", b"ONE"], &mut out);
+    execute(&mut node, &[b"SET", b"a", b"1"], &mut out);
 }
 
-fn say(node: &mut Node, words: &[&[u8]], out: &mut Outbox) {
+fn execute(node: &mut Node, words: &[&[u8]], out: &mut Outbox) {
     let mut reply = ReplyBuf::default();
     node.execute(now(1999), ClientId(1), words, &mut reply, out);
     node.settle(now(1999), out);

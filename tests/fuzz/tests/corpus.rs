@@ -1,4 +1,4 @@
-//! Everything that fuzzing ever found interesting, once more.
+//! Runs every input of the committed corpus.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 

@@ -1,4 +1,4 @@
-//! Does the core do the same everywhere, and does it ask the outside for nothing?
+//! A fixed simulation that shows the core to be deterministic and free of I/O.
 //!
 //! One fixed story (a plan and a journal, both made from a seed) is run and its digest returned.
 //! The same function is called in a debug test, in a release program and, as wasm without any
@@ -14,8 +14,8 @@ pub const SECONDS: u64 = 120;
 
 /// Runs the story of `seed` and returns the digest at its end.
 ///
-/// Every kind of action that a person has is in it, so that each path that could depend on the
-/// machine is walked: kills, restarts, freezes, cuts, walls, full disks, clock steps, commands.
+/// It uses every kind of action, to cover each path that could depend on the machine: kills,
+/// restarts, freezes, cut links, partitions, full disks, clock steps and commands.
 #[must_use]
 pub fn story(seed: u64) -> u64 {
     let Ok(mut world) = World::new(Plan::cluster(seed, 3, 1)) else { return 0 };

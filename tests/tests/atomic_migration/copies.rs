@@ -1,4 +1,5 @@
-//! What do the target's replicas and files know of an import? Valkey is the source, and is told not to pause.
+//! A slot import as the target's replicas and files see it. Valkey is the source, and is configured
+//! not to pause.
 
 use slotscope_tests::{
     moving::{self, PATIENCE, await_state, id, key, node, order},
@@ -89,14 +90,14 @@ fn a_valkey_replica_of_our_target() {
 #[test]
 fn a_promoted_replica_deletes_what_had_arrived() {
     let (source, target, folder) = pair([Valkey, Slotscope], &[]);
-    let heir = replica(Slotscope, &target, &folder);
+    let successor = replica(Slotscope, &target, &folder);
     half_way(&source, &target);
-    await_keys(&heir, 10, 0);
-    assert_eq!(ask(&heir, "CLUSTER FAILOVER TAKEOVER"), "+OK");
-    for server in [&heir, &target, &source] {
+    await_keys(&successor, 10, 0);
+    assert_eq!(ask(&successor, "CLUSTER FAILOVER TAKEOVER"), "+OK");
+    for server in [&successor, &target, &source] {
         await_state(server, "failed");
     }
-    await_keys(&heir, 0, 0);
+    await_keys(&successor, 0, 0);
     await_keys(&target, 0, 0);
     await_keys(&source, 10, 100);
 }

@@ -1,5 +1,5 @@
-//! What if the other side dies, lies, is full or comes late? The rest of the failure table is played in
-//! virtual time: `core/tests/scenarios/at-once*.txt`.
+//! Atomic migration with a peer that dies, misbehaves, is full or is late.
+//! `core/tests/scenarios/at-once*.txt` simulates the other failures.
 
 use std::{
     io::{Read as _, Write as _},
@@ -25,33 +25,35 @@ use super::{ask, assert_whole, pair};
 /// A pause of four seconds.
 const SHORT: [&str; 2] = ["--cluster-manual-failover-timeout", "2000"];
 
-/// Two masters, and a third for a majority. The source reaches the target's data port only through `door`.
-struct Behind {
+/// Two masters, and a third for a majority. The source reaches the target's data port only through
+/// `proxy`.
+struct ProxiedCluster {
     source: Server,
     target: Server,
-    door: TcpListener,
+    proxy: TcpListener,
     _third: Server,
     _folder: TempDir,
 }
 
-fn behind_a_door(makes: [ServerKind; 2]) -> Behind {
+fn proxied_cluster(server_kinds: [ServerKind; 2]) -> ProxiedCluster {
     let (folder, port) = (TempDir::new().unwrap(), ports::free());
-    let door = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).unwrap();
+    let proxy = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).unwrap();
     let start = |make, more: &[&str]| {
         let like = if make == Slotscope { &["--slotscope-like", "valkey-9"][..] } else { &[] };
         node(make, folder.path(), &[like, &SHORT, more].concat())
     };
-    let source = start(makes[0], &[]);
-    let target = start(makes[1], &["--cluster-announce-port", &port.to_string()]);
+    let source = start(server_kinds[0], &[]);
+    let target = start(server_kinds[1], &["--cluster-announce-port", &port.to_string()]);
     let third = start(Slotscope, &[]);
     moving::join(&[&target, &source, &third]);
     // The target has greeted the others, so its announced port is known from the start.
-    Behind { source, target, door, _third: third, _folder: folder }
+    ProxiedCluster { source, target, proxy, _third: third, _folder: folder }
 }
 
-/// Relays all connections of a door. A go-ahead, and what follows it, waits for the returned lock.
-fn relay(door: &TcpListener, to: u16) -> Arc<Mutex<()>> {
-    let (door, gate) = (door.try_clone().unwrap(), Arc::new(Mutex::new(())));
+/// Forwards the proxy's connections. The go-ahead and everything after it wait for the returned
+/// lock.
+fn relay(proxy: &TcpListener, to: u16) -> Arc<Mutex<()>> {
+    let (proxy, gate) = (proxy.try_clone().unwrap(), Arc::new(Mutex::new(())));
     let pump = |mut from: TcpStream, mut into: TcpStream, gate: Arc<Mutex<()>>| {
         let mut part = vec![0; 1 << 16];
         while let Ok(count @ 1..) = from.read(&mut part) {
@@ -64,7 +66,7 @@ fn relay(door: &TcpListener, to: u16) -> Arc<Mutex<()>> {
     };
     let shared = Arc::clone(&gate);
     thread::spawn(move || {
-        for outer in door.incoming().flatten() {
+        for outer in proxy.incoming().flatten() {
             let Ok(inner) = TcpStream::connect((Ipv4Addr::LOCALHOST, to)) else { continue };
             for (from, into) in [(&outer, &inner), (&inner, &outer)] {
                 let (from, into) = (from.try_clone().unwrap(), into.try_clone().unwrap());
@@ -80,9 +82,9 @@ fn relay(door: &TcpListener, to: u16) -> Arc<Mutex<()>> {
 const SLOTS: std::ops::RangeInclusive<u16> = 16_000..=16_009;
 
 /// Valkey alone loses writes here. It is enough that one of the two is ours.
-fn a_late_go_ahead_loses_no_write(makes: [ServerKind; 2]) {
-    let Behind { source, target, door, .. } = &behind_a_door(makes);
-    let gate = relay(door, target.port);
+fn a_late_go_ahead_loses_no_write(server_kinds: [ServerKind; 2]) {
+    let ProxiedCluster { source, target, proxy, .. } = &proxied_cluster(server_kinds);
+    let gate = relay(proxy, target.port);
     let held = gate.lock();
     let writer = Writer::start(source.port, SLOTS, "counter");
     assert_eq!(order(source, &id(target), &SLOTS), "+OK");
@@ -91,7 +93,8 @@ fn a_late_go_ahead_loses_no_write(makes: [ServerKind; 2]) {
     assert_eq!(ask(source, &format!("SET {} 1", key(16_100, "other"))), "+OK");
     writer.await_writes(50);
     drop(held);
-    let (state, owner) = if makes[1] == Valkey { ("success", target) } else { ("failed", source) };
+    let (state, owner) =
+        if server_kinds[1] == Valkey { ("success", target) } else { ("failed", source) };
     await_state(target, state);
     await_state(source, state);
     writer.await_writes(50);
@@ -111,8 +114,8 @@ fn our_target_refuses_a_late_valkey() {
 
 #[test]
 fn the_source_keeps_the_slots_of_a_target_that_dies_after_the_go_ahead() {
-    let Behind { source, target, door, .. } = &mut behind_a_door([Slotscope, Valkey]);
-    let gate = relay(door, target.port);
+    let ProxiedCluster { source, target, proxy, .. } = &mut proxied_cluster([Slotscope, Valkey]);
+    let gate = relay(proxy, target.port);
     let _held = gate.lock();
     let writer = Writer::start(source.port, SLOTS, "counter");
     // The dead master's own slots are not what this is about.
@@ -128,7 +131,7 @@ fn the_source_keeps_the_slots_of_a_target_that_dies_after_the_go_ahead() {
 
 #[test]
 fn a_target_that_lies_ends_the_job_and_gets_no_slots() {
-    let Behind { source, target, door, .. } = &behind_a_door([Slotscope, Slotscope]);
+    let ProxiedCluster { source, target, proxy, .. } = &proxied_cluster([Slotscope, Slotscope]);
     let writer = Writer::start(source.port, SLOTS, "counter");
     let word = |word: &str| {
         format!("*3\r\n$7\r\nCLUSTER\r\n$9\r\nSYNCSLOTS\r\n${}\r\n{word}\r\n", word.len())
@@ -147,15 +150,15 @@ fn a_target_that_lies_ends_the_job_and_gets_no_slots() {
             order(source, &id(target), &(16_009..=16_010)),
             "-ERR I am already migrating slot 16009."
         );
-        let (mut stream, _) = door.accept().unwrap();
+        let (mut stream, _) = proxy.accept().unwrap();
         assert!(Wire::of(stream.try_clone().unwrap()).answer().unwrap().contains("ESTABLISH"));
         stream.write_all(lie.as_bytes()).unwrap();
-        let said = await_state(source, "failed");
-        assert!(said.contains(message), "{said}");
+        let output = await_state(source, "failed");
+        assert!(output.contains(message), "{output}");
     }
-    // One that asks for the pause and says no more holds writes up for as long as that lasts.
+    // A target that asks for the pause and then goes silent blocks writes until the pause ends.
     assert_eq!(order(source, &id(target), &SLOTS), "+OK");
-    let (mut stream, _) = door.accept().unwrap();
+    let (mut stream, _) = proxy.accept().unwrap();
     let mut wire = Wire::of(stream.try_clone().unwrap());
     wire.answer().unwrap();
     stream.write_all(b"+OK\r\n").unwrap();
@@ -221,14 +224,14 @@ fn a_forged_source_can_write_nothing_but_the_slots_it_offers() {
 
 #[test]
 fn a_full_target_ends_the_job_and_the_source_keeps_everything() {
-    for makes in [[Slotscope, Valkey], [Valkey, Slotscope]] {
-        let (source, target, _folder) = pair(makes, &[]);
+    for server_kinds in [[Slotscope, Valkey], [Valkey, Slotscope]] {
+        let (source, target, _folder) = pair(server_kinds, &[]);
         moving::fill(source.port, 0..=99, 400);
         let used: u64 = target.info("used_memory").unwrap().parse().unwrap();
         assert_eq!(ask(&target, &format!("CONFIG SET maxmemory {}", used + 1_000_000)), "+OK");
         assert_eq!(order(&source, &id(&target), &(0..=99)), "+OK");
         await_state(&source, "failed");
-        assert!(await_state(&target, "failed").contains("OOM"), "{makes:?}");
+        assert!(await_state(&target, "failed").contains("OOM"), "{server_kinds:?}");
         assert_eq!(
             [ask(&source, "DBSIZE"), ask(&target, "CLUSTER COUNTKEYSINSLOT 0")],
             [":40000", ":0"]

@@ -1,6 +1,6 @@
-//! Do slots move at once between our servers and Valkey 9.1, with all that is in them?
+//! Atomic slot migration between our servers and Valkey 9.1.
 //!
-//! `copies` asks replicas and files; `faults` has one side die, lie or come late.
+//! `copies` covers replicas and files, and `faults` covers failures.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -23,9 +23,9 @@ use slotscope_tests::{
 use tempfile::TempDir;
 
 /// Two masters that share the slots. The folder comes last, so that it outlives them.
-fn pair(makes: [ServerKind; 2], directives: &[&str]) -> (Server, Server, TempDir) {
+fn pair(server_kinds: [ServerKind; 2], directives: &[&str]) -> (Server, Server, TempDir) {
     let folder = TempDir::new().unwrap();
-    let [one, other] = makes.map(|make| node(make, folder.path(), directives));
+    let [one, other] = server_kinds.map(|make| node(make, folder.path(), directives));
     moving::join(&[&one, &other]);
     (one, other, folder)
 }
@@ -36,9 +36,10 @@ fn ask(server: &Server, line: &str) -> String {
 
 fn assert_whole(server: &Server) {
     wait_for("--cluster check finds nothing", PATIENCE, || {
-        let said = redis_cli(&["--cluster", "check", &format!("127.0.0.1:{}", server.port)]);
-        let is_fine = said.contains("All 16384 slots covered") && said.contains("All nodes agree");
-        (is_fine && !said.contains("WARNING") && !said.contains("ERR")).then_some(())
+        let output = redis_cli(&["--cluster", "check", &format!("127.0.0.1:{}", server.port)]);
+        let is_fine =
+            output.contains("All 16384 slots covered") && output.contains("All nodes agree");
+        (is_fine && !output.contains("WARNING") && !output.contains("ERR")).then_some(())
     });
 }
 
@@ -88,7 +89,7 @@ fn every_type_arrives_whole_with_its_expiry() {
 }
 
 #[test]
-fn orders_are_refused_in_the_words_of_valkey() {
+fn bad_requests_get_the_errors_of_valkey() {
     let folder = TempDir::new().unwrap();
     let [ours, valkey, other] =
         [Slotscope, Valkey, Slotscope].map(|make| node(make, folder.path(), &[]));
@@ -140,8 +141,8 @@ fn a_target_of_another_kind_ends_the_job_and_nothing_changes() {
     moving::fill(ours.port, 0..=9, 10);
     assert_eq!(order(&ours, &id(&redis), &(0..=9)), "+OK");
     assert!(await_state(&ours, "failed").contains("unknown subcommand 'SYNCSLOTS'"));
-    let (said, is_good) = reshard(&ours, &redis);
-    assert!(!is_good && said.contains("Both masters must be Valkey 9"), "{said}");
+    let (output, is_good) = reshard(&ours, &redis);
+    assert!(!is_good && output.contains("Both masters must be Valkey 9"), "{output}");
     assert_eq!(ask(&ours, "DBSIZE"), ":100");
     assert_whole(&ours);
 }
@@ -179,8 +180,8 @@ fn reshard(from: &Server, to: &Server) -> (String, bool) {
 fn both_command_line_tools_reshard_and_rebalance_at_once() {
     let (ours, valkey, _folder) = pair([Slotscope, Valkey], &[]);
     moving::fill(ours.port, 0..=29, 10);
-    let (said, is_good) = reshard(&ours, &valkey);
-    assert!(is_good && said.contains("Moving slot range 0-19 from 127.0.0.1"), "{said}");
+    let (output, is_good) = reshard(&ours, &valkey);
+    assert!(is_good && output.contains("Moving slot range 0-19 from 127.0.0.1"), "{output}");
     assert_eq!(ask(&valkey, "DBSIZE"), ":200");
     assert_whole(&ours);
     let at = format!("127.0.0.1:{}", ours.port);
@@ -198,8 +199,8 @@ fn both_command_line_tools_reshard_and_rebalance_at_once() {
     assert!(theirs.output().unwrap().status.success());
     assert_eq!(ask(&valkey, "DBSIZE"), ":250");
     assert_whole(&ours);
-    let (said, is_good) = manage(&["rebalance", &at]);
-    assert!(is_good && said.contains("Moving 7783 slots"), "{said}");
+    let (output, is_good) = manage(&["rebalance", &at]);
+    assert!(is_good && output.contains("Moving 7783 slots"), "{output}");
     assert_eq!(ask(&ours, "CLUSTER GETSLOTMIGRATIONS").lines().next(), Some("*3"));
     assert_eq!(
         (job(&ours).unwrap().0.as_str(), ask(&valkey, "DBSIZE").as_str()),

@@ -1,4 +1,5 @@
-//! Do the lines that the lesson "In your code" gives to copy keep writing, and are its errors the real ones?
+//! The code in the lesson "In your code" keeps writing through a failover, and the errors that it
+//! shows are real.
 //!
 //! The programs are taken from its last screen; only their ports are changed. Each prints a line for a
 //! write, and ends at the first error that its library lets through.
@@ -21,7 +22,7 @@ use super::{Libraries, NODE_TIMEOUT_MS, PATIENCE};
 
 /// The addresses of the lesson: the three masters.
 const PORTS: [&str; 3] = ["7000", "7001", "7002"];
-/// So many keys in a row, of `user:0` and on, lie on all three masters, with some to spare.
+/// Enough consecutive keys, from `user:0` on, to reach all three masters.
 const WRITES: usize = 12;
 /// Ends the lines that set the retries.
 const RETRIES: &str = "(1)";
@@ -31,20 +32,20 @@ fn the_lines_of_the_lesson_write_through_a_reshard_and_a_failover() {
     let (libraries, lesson) = (Libraries::install(), lesson());
     let project = rust_project(&lines(&lesson, "Rust"));
     let (mut cluster, _) = Cluster::create(ServerKind::under_test(), NODE_TIMEOUT_MS);
-    let desk = ProjectFolder::new(&cluster, &libraries);
+    let workspace = ProjectFolder::new(&cluster, &libraries);
     let (python, node) = (lines(&lesson, "Python"), lines(&lesson, "Node"));
     let mut patient = [
-        desk.rust(&project, &lines(&lesson, "Rust")),
-        desk.starts("app.py", &python),
-        desk.starts("app.mjs", &node),
+        workspace.rust(&project, &lines(&lesson, "Rust")),
+        workspace.spawn_script("app.py", &python),
+        workspace.spawn_script("app.mjs", &node),
     ];
     let defaults: Vec<&str> = node.lines().filter(|line| !line.ends_with(RETRIES)).collect();
-    let mut impatient = desk.starts("defaults.mjs", &defaults.join("\n"));
+    let mut impatient = workspace.spawn_script("defaults.mjs", &defaults.join("\n"));
     await_writes(&mut patient);
     await_writes(std::slice::from_mut(&mut impatient));
 
     // An eighth of all slots: the programs write few keys, and some of them are to move.
-    let [first, second, _] = desk.masters.clone();
+    let [first, second, _] = workspace.masters.clone();
     let address = format!("127.0.0.1:{}", first.port);
     let reshard = ["--cluster", "reshard", &address, "--cluster-yes", "--cluster-slots", "2000"];
     let between = ["--cluster-from", &second.id, "--cluster-to", &first.id];
@@ -56,11 +57,11 @@ fn the_lines_of_the_lesson_write_through_a_reshard_and_a_failover() {
 
     // The replica waits until the defaults have given up: on a slow machine they might last by chance.
     let all = nodes(&cluster.servers[0]);
-    let heir = all.iter().find(|line| line.master.as_ref() == Some(&first.id)).unwrap().port;
-    cluster.await_replica_in_sync(heir, PATIENCE);
+    let successor = all.iter().find(|line| line.master.as_ref() == Some(&first.id)).unwrap().port;
+    cluster.await_replica_in_sync(successor, PATIENCE);
     let holds_back = |cluster: &mut Cluster, value| {
         let words = ["CONFIG", "SET", "cluster-replica-no-failover", value];
-        assert_eq!(cluster.at(heir).cli(&words).trim(), "OK");
+        assert_eq!(cluster.at(successor).cli(&words).trim(), "OK");
     };
     holds_back(&mut cluster, "yes");
     cluster.at(first.port).kill();
@@ -72,13 +73,13 @@ fn the_lines_of_the_lesson_write_through_a_reshard_and_a_failover() {
     let announced = "Too many Cluster redirections";
     assert!(error.contains(announced), "{error}");
     assert!(plain(&screen(&lesson, "patience").told[0]).contains(announced));
-    cluster.await_promotion(heir, PATIENCE);
+    cluster.await_promotion(successor, PATIENCE);
     await_writes(&mut patient);
 
     // The first start address is dead now: with three of them a program starts, with that one alone not.
-    await_writes(&mut [desk.starts("again.py", &python)]);
+    await_writes(&mut [workspace.spawn_script("again.py", &python)]);
     let alone = python.replace(&PORTS.join(", "), "7000,");
-    let error = failure(&mut desk.starts("alone.py", &alone));
+    let error = failure(&mut workspace.spawn_script("alone.py", &alone));
     assert!(error.contains("cannot be connected"), "{error}");
 }
 
@@ -86,15 +87,15 @@ fn the_lines_of_the_lesson_write_through_a_reshard_and_a_failover() {
 fn the_first_mistakes_fail_with_the_words_of_the_lesson() {
     let (libraries, lesson) = (Libraries::install(), lesson());
     let (cluster, _) = Cluster::create(ServerKind::under_test(), NODE_TIMEOUT_MS);
-    let desk = ProjectFolder::new(&cluster, &libraries);
+    let workspace = ProjectFolder::new(&cluster, &libraries);
     let python = "from redis import Redis\nRedis(port=7000).set('foo', 3)";
     let node = "import { Redis } from 'ioredis'\nawait new Redis(7000).set('foo', 3)";
     // The name of each library stands above its error.
     let shown = &screen(&lesson, "plain").command;
     for (file, program, library) in [("app.py", python, "redis-py"), ("app.mjs", node, "ioredis")] {
         let announced = shown.iter().skip_while(|line| !line.starts_with(library)).nth(1).unwrap();
-        let error = failure(&mut desk.starts(file, program));
-        assert!(error.contains(&desk.translated(announced)), "no `{announced}` in {error}");
+        let error = failure(&mut workspace.spawn_script(file, program));
+        assert!(error.contains(&workspace.translated(announced)), "no `{announced}` in {error}");
     }
 
     // The names in the fields of the task, then those that solve it.
@@ -105,7 +106,7 @@ fn the_first_mistakes_fail_with_the_words_of_the_lesson() {
     };
     let connect = "import { Cluster } from 'ioredis'\nconst r = new Cluster([{ port: 7000 }])";
     let program = format!("{connect}\nconsole.log('tagged', {})\n{}", mset(1), mset(0));
-    let printed = failure(&mut desk.starts("keys.mjs", &program));
+    let printed = failure(&mut workspace.spawn_script("keys.mjs", &program));
     assert!(printed.contains("tagged OK") && printed.contains("CROSSSLOT"), "{printed}");
 }
 
@@ -199,7 +200,7 @@ impl ProjectFolder {
         parts.collect()
     }
 
-    fn starts(&self, file: &str, program: &str) -> Process {
+    fn spawn_script(&self, file: &str, program: &str) -> Process {
         fs::write(self.folder.join(file), self.translated(program)).unwrap();
         let is_python = Path::new(file).extension().is_some_and(|ending| ending == "py");
         let mut command = Command::new(if is_python { "python3" } else { "node" });

@@ -1,4 +1,4 @@
-//! Do the client libraries that people use get along with a cluster of ours as with a real one?
+//! Client libraries work with our cluster as they do with a real one.
 //!
 //! redis-py, ioredis and the `redis` crate each run the same kind of workload (all five types,
 //! transactions on one slot, pipelines, many keys over many slots, pub/sub) through a reshard, a
@@ -43,8 +43,7 @@ const STEADY: Duration = Duration::from_secs(2);
 const OPERATIONS_MIN: u64 = 500;
 /// Writes that a kill may cost each library: those of the replication lag.
 const LOST_MAX: u64 = 20;
-/// What an outage is made of in any library: a connection that is gone, an answer that does not
-/// come, a cluster that says it is down. Whether one meets each of them is a matter of the moment.
+/// Errors that any library can report during an outage. Which of them occur depends on timing.
 const OUTAGE: [&str; 9] = [
     "connection",
     "timeout",
@@ -57,7 +56,7 @@ const OUTAGE: [&str; 9] = [
     "client",
 ];
 
-/// A library at work.
+/// A library that is running the workload.
 enum Worker {
     Script {
         child: Child,
@@ -159,11 +158,11 @@ impl Libraries {
     }
 }
 
-/// What the libraries met, by library: phase, then kind of error, then how often.
-type Met = BTreeMap<String, Value>;
+/// The report of each library, with its errors by phase and kind.
+type Reports = BTreeMap<String, Value>;
 
-/// All three libraries at once, through everything.
-fn work(make: ServerKind, libraries: &Libraries) -> Met {
+/// Runs all three libraries through a reshard, a manual failover and a kill.
+fn work(make: ServerKind, libraries: &Libraries) -> Reports {
     let (mut cluster, _) = Cluster::create(make, NODE_TIMEOUT_MS);
     let ports: Vec<String> = cluster.servers.iter().map(|server| server.port.to_string()).collect();
     let mut workers = vec![
@@ -176,7 +175,7 @@ fn work(make: ServerKind, libraries: &Libraries) -> Met {
         workers.iter_mut().for_each(|worker| worker.enter(phase));
     };
     enter(&mut workers, "steady");
-    rest(STEADY);
+    work_for(STEADY);
 
     enter(&mut workers, "reshard");
     let lines = nodes(&cluster.servers[0]);
@@ -199,28 +198,28 @@ fn work(make: ServerKind, libraries: &Libraries) -> Met {
         // redis-cli refuses the next one while the news of this one is on its way.
         cluster.await_agreement(PATIENCE);
     }
-    rest(STEADY);
+    work_for(STEADY);
 
     let replica = |cluster: &Cluster, master: &str| {
         let lines = nodes(&cluster.servers[0]);
         lines.iter().find(|line| line.master.as_deref() == Some(master)).unwrap().port
     };
     enter(&mut workers, "handover");
-    let heir = replica(&cluster, &masters[0].id);
-    cluster.await_replica_in_sync(heir, PATIENCE);
-    assert_eq!(cluster.at(heir).cli(&["CLUSTER", "FAILOVER"]).trim(), "OK");
-    cluster.await_promotion(heir, PATIENCE);
-    rest(STEADY);
+    let successor = replica(&cluster, &masters[0].id);
+    cluster.await_replica_in_sync(successor, PATIENCE);
+    assert_eq!(cluster.at(successor).cli(&["CLUSTER", "FAILOVER"]).trim(), "OK");
+    cluster.await_promotion(successor, PATIENCE);
+    work_for(STEADY);
 
     enter(&mut workers, "kill");
-    let heir = replica(&cluster, &masters[1].id);
+    let successor = replica(&cluster, &masters[1].id);
     cluster.at(masters[1].port).kill();
-    cluster.await_promotion(heir, PATIENCE);
-    rest(STEADY);
+    cluster.await_promotion(successor, PATIENCE);
+    work_for(STEADY);
     cluster.at(masters[1].port).restart();
     cluster.await_agreement(PATIENCE);
     enter(&mut workers, "after");
-    rest(STEADY);
+    work_for(STEADY);
     wait_for("each library completes enough operations", PATIENCE, || {
         workers.iter().all(|worker| worker.operations() >= OPERATIONS_MIN).then_some(())
     });
@@ -229,7 +228,7 @@ fn work(make: ServerKind, libraries: &Libraries) -> Met {
 }
 
 /// Lets the libraries work for a while: here time itself is what is awaited.
-fn rest(time: Duration) {
+fn work_for(time: Duration) {
     let since = Instant::now();
     wait_for("the libraries work", PATIENCE, || (since.elapsed() > time).then_some(()));
 }
@@ -320,7 +319,7 @@ fn with_the_crate(cluster: &Cluster) -> Worker {
             app.turn(n);
             progress.store(app.operations, Ordering::Relaxed);
             if n.is_multiple_of(25) {
-                app.step("pub/sub", |_| heard(ports[usize::try_from(n).unwrap() / 25 % 6]));
+                app.step("pub/sub", |_| check_pubsub(ports[usize::try_from(n).unwrap() / 25 % 6]));
             }
         }
         app.finish()
@@ -328,16 +327,16 @@ fn with_the_crate(cluster: &Cluster) -> Worker {
     Worker::Crate { phase, is_over, thread, operations }
 }
 
-/// Publishes and hears, through two plain connections to one node.
-fn heard(port: u16) -> RedisResult<Option<String>> {
+/// Publishes and receives a message, with two plain connections to one node.
+fn check_pubsub(port: u16) -> RedisResult<Option<String>> {
     let client = redis::Client::open(format!("redis://127.0.0.1:{port}/"))?;
     let patience = Duration::from_secs(2);
     let mut listener = client.get_connection_with_timeout(patience)?;
     listener.set_read_timeout(Some(patience))?;
     let mut listener = listener.as_pubsub();
     listener.subscribe("news")?;
-    let mut speaker = client.get_connection_with_timeout(patience)?;
-    redis::cmd("PUBLISH").arg("news").arg("hello").exec(&mut speaker)?;
+    let mut publisher = client.get_connection_with_timeout(patience)?;
+    redis::cmd("PUBLISH").arg("news").arg("hello").exec(&mut publisher)?;
     let message: String = listener.get_message()?.get_payload()?;
     Ok((message != "hello").then_some(message))
 }

@@ -1,4 +1,4 @@
-//! Do client libraries find their master through our sentinels, also a new one?
+//! Client libraries find their master through our sentinels, also after a failover.
 
 use std::collections::BTreeMap;
 
@@ -34,11 +34,11 @@ fn libraries_follow_a_failover_of_sentinels() {
     let first = servers[0].port;
     let watched =
         MonitorConfig { master: first, quorum: 2, down_after_ms: 3000, more: String::new() };
-    let committee = [make; 3].map(|make| Sentinel::start(make, folder.path(), &watched));
-    let content = || committee.iter().all(|one| one.is_content(2, 2)).then_some(());
+    let sentinels = [make; 3].map(|make| Sentinel::start(make, folder.path(), &watched));
+    let content = || sentinels.iter().all(|one| one.is_content(2, 2)).then_some(());
     wait_for("all is well", PATIENCE, content);
 
-    let ports: Vec<String> = committee.iter().map(|one| one.port.to_string()).collect();
+    let ports: Vec<String> = sentinels.iter().map(|one| one.port.to_string()).collect();
     let mut workers = [("python3", "sentinel.py"), ("node", "sentinel.mjs")]
         .map(|(program, script)| Worker::script(program, script, &libraries.folder, &ports));
     let mut enter = |phase: &str| workers.iter_mut().for_each(|worker| worker.enter(phase));
@@ -49,15 +49,15 @@ fn libraries_follow_a_failover_of_sentinels() {
     await_work(&servers[0]);
     servers[0].kill();
     let master = wait_for("all sentinels name a new master", PATIENCE, || {
-        let named: Vec<Option<u16>> = committee.iter().map(Sentinel::master).collect();
+        let named: Vec<Option<u16>> = sentinels.iter().map(Sentinel::master).collect();
         named[0].filter(|port| *port != first && named.iter().all(|one| *one == Some(*port)))
     });
     servers[0].restart();
     wait_for("the old master copies the new one", PATIENCE, content);
-    let heir = servers.iter().find(|server| server.port == master).unwrap();
-    await_work(heir);
+    let successor = servers.iter().find(|server| server.port == master).unwrap();
+    await_work(successor);
     enter("after");
-    await_work(heir);
+    await_work(successor);
     for met in workers.map(Worker::finish) {
         println!("{met}");
         assert_eq!(met["master"], master, "{met}");

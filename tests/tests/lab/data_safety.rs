@@ -148,7 +148,7 @@ fn repaired(before: fn(&str)) -> Lab {
     let (good, _) = check(&[&folder, Path::new("--save"), &saved]);
     assert!(!good && fs::read(&saved).unwrap() == first, "never over a file that is there");
     before(&said);
-    // What it says to type works as it stands.
+    // The suggested commands work as printed.
     let lines: Vec<&str> = said.lines().filter_map(|line| line.strip_prefix("  ")).collect();
     let lines = lines.iter().skip_while(|line| !line.starts_with("mv ")).copied();
     let script = lines.collect::<Vec<_>>().join("\n");
@@ -160,7 +160,7 @@ fn repaired(before: fn(&str)) -> Lab {
     lab
 }
 
-/// The name of a password, set for one command.
+/// Runs a command with the password in the environment.
 fn with_password(lab: &Lab, line: &str) -> String {
     let output = lab.command(line).env("REDISCLI_AUTH", "secret").output().unwrap();
     String::from_utf8_lossy(&output.stdout).into_owned()
@@ -280,7 +280,7 @@ fn create_joins_servers_that_were_started_by_hand() {
     assert!(good && made.contains("All 16384 slots covered"), "{made}");
 }
 
-/// A server whose files may not grow is what a full disk does, without one.
+/// A file size limit simulates a full disk.
 #[test]
 fn a_full_disk_is_not_ok() {
     let lab = Lab::new();

@@ -24,8 +24,8 @@ fn ask(port: u16, words: &[&str]) -> String {
 }
 
 fn refuses(lab: &Lab, line: &str, why: &str) {
-    let (good, said) = lab.types(line);
-    assert!(!good && said.contains(why), "{line}: {said}");
+    let (good, output) = lab.types(line);
+    assert!(!good && output.contains(why), "{line}: {output}");
 }
 
 fn come_and_go(program: &str) {
@@ -83,10 +83,10 @@ fn come_and_go(program: &str) {
 
     // The only copies of these keys are in the files of two that are down.
     let its = ask(third, &["INFO", "replication"]);
-    let heir = its.lines().find_map(|line| line.strip_prefix("master_port:")).unwrap().trim();
-    lab.does(&format!("kill {third} {heir}"));
-    for line in [format!("replace {heir}"), format!("remove {third}")] {
+    let successor = its.lines().find_map(|line| line.strip_prefix("master_port:")).unwrap().trim();
+    lab.does(&format!("kill {third} {successor}"));
+    for line in [format!("replace {successor}"), format!("remove {third}")] {
         refuses(&lab, &line, "nothing was changed");
     }
-    assert!(lab.folder().join(heir).join("nodes.conf").exists());
+    assert!(lab.folder().join(successor).join("nodes.conf").exists());
 }

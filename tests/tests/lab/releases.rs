@@ -1,4 +1,4 @@
-//! What earlier releases stored opens whole: each folder of `tests/data/releases`, by every way to a server.
+//! The data folders of earlier releases open with all their keys, however the servers are started.
 //!
 //! A folder there is named by the commit of its release. It holds `keys.txt` (a master's port, its number of keys
 //! and their digest, a line each) and `slotscope-cluster` as that release left it. To add one, see
@@ -33,14 +33,14 @@ fn all() -> Vec<PathBuf> {
 }
 
 /// A folder of a release at ports that are free now, and the keys that must be found there.
-struct Kept {
+struct Sample {
     lab: Lab,
     /// Port, number of keys, digest.
     masters: Vec<(u16, String, String)>,
     name: String,
 }
 
-impl Kept {
+impl Sample {
     fn open(release: &Path) -> Self {
         let lab = Lab::new();
         let text = fs::read_to_string(release.join("keys.txt")).unwrap();
@@ -81,7 +81,7 @@ impl Kept {
     }
 
     /// The replicas have the same, and no master has become empty meanwhile.
-    fn is_whole(&self, how: &str) {
+    fn assert_complete(&self, how: &str) {
         let total: usize =
             self.masters.iter().map(|(_, keys, _)| keys.parse::<usize>().unwrap()).sum();
         wait_for(&format!("{}, {how}: both copies of all keys", self.name), PATIENCE, || {
@@ -113,45 +113,45 @@ fn copy(from: &Path, to: &Path, change: &dyn Fn(String) -> String) {
 
 /// Twice: the second start finds what this release has made of the folder.
 #[test]
-fn they_open_by_start() {
+fn old_folders_open_with_start() {
     for release in all() {
-        let kept = Kept::open(&release);
+        let sample = Sample::open(&release);
         for how in ["start", "started again"] {
-            assert!(kept.lab.does("start").contains("Next: slotscope create-cluster status"));
-            kept.is_whole(how);
-            let status = kept.lab.does("status");
+            assert!(sample.lab.does("start").contains("Next: slotscope create-cluster status"));
+            sample.assert_complete(how);
+            let status = sample.lab.does("status");
             assert!(status.contains("The cluster is ok"), "{status}");
-            kept.lab.does("stop");
+            sample.lab.does("stop");
         }
-        assert!(kept.lab.does("logs --all").contains("Slotscope is starting"));
-        kept.lab.does("clean");
-        assert!(!kept.lab.folder().exists(), "nothing is left");
+        assert!(sample.lab.does("logs --all").contains("Slotscope is starting"));
+        sample.lab.does("clean");
+        assert!(!sample.lab.folder().exists(), "nothing is left");
     }
 }
 
 /// One after the other, and the first ones while nobody else runs.
 #[test]
-fn they_open_by_restart() {
+fn old_folders_open_with_restart() {
     for release in all() {
-        let kept = Kept::open(&release);
-        for port in (kept.lab.port..kept.lab.port + NODES).rev() {
-            kept.lab.does(&format!("restart {port}"));
+        let sample = Sample::open(&release);
+        for port in (sample.lab.port..sample.lab.port + NODES).rev() {
+            sample.lab.does(&format!("restart {port}"));
         }
-        kept.is_whole("restart");
-        for port in kept.lab.port..kept.lab.port + NODES {
-            kept.lab.does(&format!("restart {port}"));
+        sample.assert_complete("restart");
+        for port in sample.lab.port..sample.lab.port + NODES {
+            sample.lab.does(&format!("restart {port}"));
         }
-        kept.is_whole("restarted while the others run");
+        sample.assert_complete("restarted while the others run");
     }
 }
 
 /// By hand, with `appendonly yes` also where only a snapshot is.
 #[test]
-fn they_open_by_server() {
+fn old_folders_open_with_server() {
     for release in all() {
-        let kept = Kept::open(&release);
+        let sample = Sample::open(&release);
         let run = |port: u16| {
-            let folder = kept.lab.folder().join(port.to_string());
+            let folder = sample.lab.folder().join(port.to_string());
             let conf = folder.join("redis.conf");
             if !conf.exists() {
                 let text =
@@ -160,12 +160,12 @@ fn they_open_by_server() {
             }
             let mut command = Command::new(paths::slotscope());
             command.args(["server", "redis.conf", "--save", "3600", "1"]).current_dir(&folder);
-            Process::spawn(&format!("server-{port}"), &mut command, kept.lab.folder())
+            Process::spawn(&format!("server-{port}"), &mut command, sample.lab.folder())
         };
         for how in ["server redis.conf", "the same again"] {
-            let ports = kept.lab.port..kept.lab.port + NODES;
+            let ports = sample.lab.port..sample.lab.port + NODES;
             let mut servers: Vec<Process> = ports.map(run).collect();
-            kept.is_whole(how);
+            sample.assert_complete(how);
             for server in &mut servers {
                 server.signal("TERM");
                 wait_for("it ends", PATIENCE, || server.ended());
@@ -179,8 +179,8 @@ fn fill(lab: &Lab) {
     let entry = lab.port.to_string();
     let types = |line: &str| {
         let words: Vec<&str> = line.split(' ').collect();
-        let said = redis_cli(&[&["-c", "-p", &entry], words.as_slice()].concat());
-        assert!(!said.contains("ERR") && !said.contains("DOWN"), "{line}: {said}");
+        let output = redis_cli(&[&["-c", "-p", &entry], words.as_slice()].concat());
+        assert!(!output.contains("ERR") && !output.contains("DOWN"), "{line}: {output}");
     };
     (1..=40).for_each(|n| types(&format!("SET fruit:{n} apple-{n}")));
     for line in [

@@ -41,11 +41,11 @@ fn anti_affinity_is_reported_as_by_redis_cli() {
         let mut words = vec!["create"];
         words.extend(addresses.iter().map(String::as_str).chain(["--cluster-replicas", replicas]));
         // Neither gets a "yes", so the nodes stay empty.
-        for (tool, said) in [("redis-cli", theirs(&words)), ("ours", ours(&words, &["no"]))] {
-            assert!(said.contains("Can I set the above configuration?"), "{said}");
+        for (tool, output) in [("redis-cli", theirs(&words)), ("ours", ours(&words, &["no"]))] {
+            assert!(output.contains("Can I set the above configuration?"), "{output}");
             let is_report = |line: &&str| line.contains("affinity") || line.contains("same host");
-            let report: Vec<&str> = said.lines().filter(is_report).collect();
-            assert_eq!(report, expected, "{tool}, hosts {hosts}:\n{said}");
+            let report: Vec<&str> = output.lines().filter(is_report).collect();
+            assert_eq!(report, expected, "{tool}, hosts {hosts}:\n{output}");
         }
     }
 }
@@ -64,14 +64,14 @@ fn an_interrupted_create_can_be_run_again() {
         let addresses: Vec<String> = cluster.servers.iter().map(at).collect();
         let mut words = vec!["create", "--cluster-replicas", "1", "--cluster-yes"];
         words.extend(addresses.iter().map(String::as_str));
-        let said = ours(&words, &[]);
-        assert!(said.ends_with("[OK] All 16384 slots covered.\n"), "{said}");
+        let output = ours(&words, &[]);
+        assert!(output.ends_with("[OK] All 16384 slots covered.\n"), "{output}");
         cluster.await_agreement(PATIENCE);
         let lines = nodes(&cluster.servers[0]);
         for (server, range) in cluster.servers.iter().zip(thirds) {
             let line = lines.iter().find(|line| line.port == server.port).unwrap();
-            assert_eq!(line.slots, [range.join("-")], "{said}");
+            assert_eq!(line.slots, [range.join("-")], "{output}");
         }
-        assert_eq!(lines.iter().filter(|line| line.is("slave")).count(), 3, "{said}");
+        assert_eq!(lines.iter().filter(|line| line.is("slave")).count(), 3, "{output}");
     }
 }

@@ -1,8 +1,8 @@
-//! Does `--cluster fix` decide as the original does, and keep what it keeps?
+//! Our `--cluster fix` decides as `redis-cli` does, and keeps the same keys.
 //!
-//! Two clusters of three masters, one of each make, are brought into the same broken states: ours is mended
-//! by our manager, the other one by `redis-cli`. What they say is laid side by side, and so is who has which
-//! keys, with which values, before and after. Each state has a slot of its own, so none has to be undone.
+//! Two clusters of three masters are put into the same broken states. Our manager repairs ours, and
+//! `redis-cli` the real one. Their output and keys are compared. Each state uses its own slot, so
+//! none has to be undone.
 
 mod real_servers;
 
@@ -73,7 +73,7 @@ const STATES: &[(&str, &str)] = &[
     ("nobody has it, open, a key twice with other values", "A:k=1 B:k=2 A- B- C- B<A"),
 ];
 
-/// Three masters, and what mends them.
+/// Three masters, and the tool that repairs them.
 struct Side {
     servers: Vec<Server>,
     ids: Vec<String>,
@@ -232,7 +232,7 @@ impl Side {
         order(server, &["CLUSTER", "SETSLOT", slot, "STABLE"]);
     }
 
-    fn bring_about(&self, state: &str, slot: &str, tag: &str) {
+    fn set_up(&self, state: &str, slot: &str, tag: &str) {
         for step in state.split(' ') {
             let (server, id) = self.at(&step[..1]);
             match step.split_at(1).1.split_at(1) {
@@ -271,7 +271,7 @@ fn theirs_with_yes(words: &[&str]) -> String {
         .stderr(Stdio::piped())
         .spawn()
         .expect("redis-cli is installed");
-    // Whoever asks nothing has ended meanwhile.
+    // The tool may have exited without asking.
     drop(child.stdin.take().unwrap().write_all(&b"yes\n".repeat(3)));
     let output = child.wait_with_output().unwrap();
     let said = [output.stdout, output.stderr].concat();
@@ -318,14 +318,14 @@ impl Differences {
 }
 
 #[test]
-fn what_is_broken_is_mended_as_by_redis_cli_and_no_key_is_lost() {
+fn fix_repairs_like_redis_cli_and_loses_no_key() {
     let mut sides = both([1, 2, 3]);
     let mut wrong = Differences::default();
     for (n, (what, state)) in STATES.iter().enumerate() {
         let slot = u16::try_from(100 + n).unwrap();
         let (tag, slot) = (tag(slot), slot.to_string());
         for side in &sides {
-            side.bring_about(state, &slot, &tag);
+            side.set_up(state, &slot, &tag);
         }
         wrong.run(&sides, what, "check", &slot);
         let said = wrong.run(&sides, what, "fix", &slot);
@@ -354,7 +354,7 @@ fn a_second_cluster_that_is_met_costs_the_keys_that_it_costs_in_redis() {
         let clusters = [(&first[make], "first"), (&second[make], "second")];
         for (side, key) in clusters {
             for (name, slot) in slots {
-                side.bring_about(&format!("{name}:{key}"), &slot.to_string(), &tag(slot));
+                side.set_up(&format!("{name}:{key}"), &slot.to_string(), &tag(slot));
             }
         }
         let stranger = second[make].servers[2].port.to_string();
@@ -392,7 +392,7 @@ fn reshards(sides: &[Side; 2], wrong: &mut Differences) {
     ] {
         let (tag, slot) = (tag(slot), slot.to_string());
         for side in sides {
-            side.bring_about(state, &slot, &tag);
+            side.set_up(state, &slot, &tag);
         }
         let said = wrong.run(sides, what, line, &slot);
         if said.iter().any(|line| line.contains("different values")) {
@@ -417,7 +417,7 @@ fn reshards(sides: &[Side; 2], wrong: &mut Differences) {
 fn one_master_is_gone(sides: &mut [Side; 2], wrong: &mut Differences) {
     let (tag, slot) = (tag(200), "200");
     for side in sides.iter_mut() {
-        side.bring_about("A:a B<A A>B", slot, &tag);
+        side.set_up("A:a B<A A>B", slot, &tag);
         side.servers[2].kill();
     }
     for line in ["check", "fix", "rebalance"] {

@@ -22,7 +22,7 @@ pub fn all_have_moved_and_a_master_is_empty(make: ServerKind) {
         servers.move_to(n, ports::free());
         servers.start(n);
     }
-    let foreign = servers.add_stranger();
+    let foreign = servers.add_unjoined();
     servers
         .follow("meet-nodes", &names)
         .each("server", &[0, foreign])
@@ -99,7 +99,7 @@ pub fn a_master_lost_its_node_id(make: ServerKind) {
 }
 
 /// An empty replica was promoted, and the server with the new ID has the only copy.
-pub fn a_stranger_has_the_only_copy(make: ServerKind) {
+pub fn an_unjoined_server_has_the_only_copy(make: ServerKind) {
     let names = [("server", 0), ("old", 0), ("master", 3), ("other", 1)];
     let mut servers = Servers::cluster(make, &[0]);
     failover::promote_empty_replica(&mut servers);
@@ -116,7 +116,7 @@ pub fn a_stranger_has_the_only_copy(make: ServerKind) {
 /// One dead master still owns slots. Another has none, but a replica.
 pub fn the_dead_still_own_slots_and_replicas(make: ServerKind) {
     let mut servers = Servers::cluster(make, &[0]);
-    let (spare, follower) = (servers.add_stranger(), servers.add_stranger());
+    let (spare, follower) = (servers.add_unjoined(), servers.add_unjoined());
     for n in [spare, follower] {
         servers.order(n, &format!("CLUSTER MEET 127.0.0.1 {}", servers.nodes[1].port));
     }

@@ -1,4 +1,4 @@
-//! Does each repair procedure keep its promise on real servers?
+//! Follows each repair procedure on real servers.
 //!
 //! A scenario puts real servers into the worst state that the procedure's trigger allows. Then the commands and
 //! checks of `tutorial/repairs` are run as they are written there (`operator.rs`). At the end the cluster must be
@@ -61,7 +61,7 @@ procedures! {
     keep_last_copy: replication::the_master_came_back_empty, replication::a_single_master_came_back_empty,
         members::all_have_moved_and_a_master_is_empty;
     meet_nodes: members::all_have_moved_and_a_master_is_empty, members::addresses_were_swapped;
-    rejoin_node: members::a_master_lost_its_node_id, members::a_stranger_has_the_only_copy;
+    rejoin_node: members::a_master_lost_its_node_id, members::an_unjoined_server_has_the_only_copy;
     forget_node: members::the_dead_still_own_slots_and_replicas;
     close_slot: slots::moves_were_abandoned;
     cover_slots: slots::the_owner_was_forgotten, slots::slots_were_dropped_or_lost;

@@ -125,7 +125,7 @@ pub fn repair_password(servers: &mut Servers, master: usize, replica: usize) {
 /// How many keys the snapshot in one of the operator's copies holds.
 pub fn keys_in_snapshot(servers: &Servers, copy: &str) -> usize {
     let check = format!("redis-check-rdb {}/dump.rdb", servers.notes[copy]);
-    let said = String::from_utf8(servers.shell(&check).output().unwrap().stdout).unwrap();
-    let count = said.lines().find_map(|line| line.strip_suffix(" keys read")?.rsplit(' ').next());
-    count.unwrap_or_else(|| panic!("{said}")).parse().unwrap()
+    let output = String::from_utf8(servers.shell(&check).output().unwrap().stdout).unwrap();
+    let count = output.lines().find_map(|line| line.strip_suffix(" keys read")?.rsplit(' ').next());
+    count.unwrap_or_else(|| panic!("{output}")).parse().unwrap()
 }

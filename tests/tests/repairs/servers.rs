@@ -104,7 +104,7 @@ impl Servers {
     }
 
     /// A running server in cluster mode that knows nobody.
-    pub fn add_stranger(&mut self) -> usize {
+    pub fn add_unjoined(&mut self) -> usize {
         let n = self.add(CLUSTER_MEMBER);
         self.start(n);
         self.nodes[n].id = self.ask(n, "CLUSTER MYID");

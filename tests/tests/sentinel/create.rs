@@ -1,5 +1,4 @@
-//! A class with `slotscope create-sentinels`: what it does in an hour, with our programs and with real
-//! ones.
+//! `slotscope create-sentinels`, with our servers and with real ones.
 
 use std::{
     net::{Ipv4Addr, TcpListener},
@@ -16,13 +15,13 @@ use tempfile::TempDir;
 const PATIENCE: Duration = Duration::from_secs(60);
 
 /// A folder with everything that the command starts. Stopped when dropped.
-struct Class {
+struct Deployment {
     folder: TempDir,
     /// Port of the first master.
     port: u16,
 }
 
-impl Class {
+impl Deployment {
     /// Each test looks from a port of its own: what seems free may be a server that another one has stopped.
     fn new(from: u16) -> Self {
         let is_free = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok();
@@ -40,27 +39,27 @@ impl Class {
         command
     }
 
-    fn types(&self, line: &str) -> (bool, String) {
+    fn try_run(&self, line: &str) -> (bool, String) {
         let Output { status, stdout, stderr } = self.command(line).output().unwrap();
-        let said = [stdout, stderr].map(|text| String::from_utf8_lossy(&text).into_owned());
-        (status.success(), said.concat())
+        let output = [stdout, stderr].map(|text| String::from_utf8_lossy(&text).into_owned());
+        (status.success(), output.concat())
     }
 
-    fn does(&self, line: &str) -> String {
-        let (good, said) = self.types(line);
-        assert!(good, "{line}: {said}");
-        said
+    fn run(&self, line: &str) -> String {
+        let (good, output) = self.try_run(line);
+        assert!(good, "{line}: {output}");
+        output
     }
 
     /// The row of one port in the table.
     fn row(&self, port: u16) -> String {
-        let shown = self.does("status");
+        let shown = self.run("status");
         let row = shown.lines().find(|line| line.starts_with(&port.to_string()));
         row.unwrap_or_else(|| panic!("{port} is missing: {shown}")).to_owned()
     }
 }
 
-impl Drop for Class {
+impl Drop for Deployment {
     fn drop(&mut self) {
         // Nothing was started if the test failed that early.
         drop(self.command("stop").output());
@@ -69,60 +68,63 @@ impl Drop for Class {
 
 #[test]
 fn a_class_watches_a_failover() {
-    an_hour(8000, "");
+    typical_session(8000, "");
 }
 
 #[test]
 fn a_class_watches_a_failover_of_real_servers() {
-    an_hour(8300, "--program redis-server");
+    typical_session(8300, "--program redis-server");
 }
 
-fn an_hour(from: u16, program: &str) {
-    let class = Class::new(from);
-    let (first, sentinel) = (class.port, class.port + 20_000);
-    let (good, said) = class.types("status");
-    assert!(!good && said.contains("create-sentinels start"), "what comes first is said: {said}");
-    // Long enough that a busy machine does not get the heir replaced, too.
-    let said = class.does(&format!("start --port {first} --down-after 5000 {program}"));
-    assert!(said.contains("Next: slotscope create-sentinels watch"), "{said}");
-    assert!(!said.contains("do not all know each other"), "{said}");
-    assert!(class.row(first).contains("master") && class.row(first).ends_with("ok"));
-    assert!(class.row(first + 1).contains(&format!("replica of {first}  ")));
-    assert!(class.row(sentinel).contains(&format!("sentinel: the master is {first}")));
-    let (good, said) = class.types("start --port 1");
-    assert!(!good && said.contains("clean"), "the folder has some already: {said}");
+fn typical_session(from: u16, program: &str) {
+    let deployment = Deployment::new(from);
+    let (first, sentinel) = (deployment.port, deployment.port + 20_000);
+    let (good, output) = deployment.try_run("status");
+    assert!(
+        !good && output.contains("create-sentinels start"),
+        "what comes first is said: {output}"
+    );
+    // Long enough that the new master is not replaced too, on a busy machine.
+    let output = deployment.run(&format!("start --port {first} --down-after 5000 {program}"));
+    assert!(output.contains("Next: slotscope create-sentinels watch"), "{output}");
+    assert!(!output.contains("do not all know each other"), "{output}");
+    assert!(deployment.row(first).contains("master") && deployment.row(first).ends_with("ok"));
+    assert!(deployment.row(first + 1).contains(&format!("replica of {first}  ")));
+    assert!(deployment.row(sentinel).contains(&format!("sentinel: the master is {first}")));
+    let (good, output) = deployment.try_run("start --port 1");
+    assert!(!good && output.contains("clean"), "the folder has some already: {output}");
 
-    let watch = Process::spawn("watch", &mut class.command("watch"), class.folder.path());
+    let watch = Process::spawn("watch", &mut deployment.command("watch"), deployment.folder.path());
     wait_for("a table", PATIENCE, || watch.log().contains("the sentinels say").then_some(()));
-    let said = class.does(&format!("kill {first}"));
-    assert!(said.contains(&format!("restart {first}")), "{said}");
+    let output = deployment.run(&format!("kill {first}"));
+    assert!(output.contains(&format!("restart {first}")), "{output}");
     let took_over = format!("is master (was: replica of {first}");
     wait_for("a replica takes over", PATIENCE, || watch.log().contains(&took_over).then_some(()));
-    let heir = [first + 1, first + 2]
+    let successor = [first + 1, first + 2]
         .into_iter()
         .find(|port| watch.log().contains(&format!("{port} is master")));
-    let heir = heir.unwrap();
+    let successor = successor.unwrap();
     wait_for("all sentinels name it", PATIENCE, || {
-        let named = format!("the master is {heir}  ");
-        (sentinel..sentinel + 3).all(|port| class.row(port).contains(&named)).then_some(())
+        let named = format!("the master is {successor}  ");
+        (sentinel..sentinel + 3).all(|port| deployment.row(port).contains(&named)).then_some(())
     });
-    class.does(&format!("restart {first}"));
+    deployment.run(&format!("restart {first}"));
     wait_for("the old master copies the new one", PATIENCE, || {
-        class.row(first).contains(&format!("replica of {heir}  ")).then_some(())
+        deployment.row(first).contains(&format!("replica of {successor}  ")).then_some(())
     });
-    let told = class.does("logs");
+    let told = deployment.run("logs");
     let place = |event: &str| told.find(event).unwrap_or_else(|| panic!("{event}: {told}"));
     assert!(place("+sdown master") < place("+odown master"));
     assert!(place("+elected-leader") < place("+switch-master"));
     let voted = told.lines().find(|line| line.contains("+vote-for-leader")).unwrap();
     assert!(voted.contains(&format!("({}", sentinel / 10)), "an ID has its port: {voted}");
 
-    class.does(&format!("kill {sentinel} {}", sentinel + 1));
-    assert!(class.does("status").contains("needs the votes of 2, so there will be none"));
-    class.does("stop");
-    assert!(class.does("start").contains("Next: "));
-    assert!(class.row(heir).contains("master"), "the files remember who it is");
-    class.does("stop");
-    class.does("clean");
-    assert!(!class.folder.path().join("all").exists());
+    deployment.run(&format!("kill {sentinel} {}", sentinel + 1));
+    assert!(deployment.run("status").contains("needs the votes of 2, so there will be none"));
+    deployment.run("stop");
+    assert!(deployment.run("start").contains("Next: "));
+    assert!(deployment.row(successor).contains("master"), "the files remember who it is");
+    deployment.run("stop");
+    deployment.run("clean");
+    assert!(!deployment.folder.path().join("all").exists());
 }

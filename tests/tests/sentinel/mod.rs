@@ -1,4 +1,4 @@
-//! Sentinels, ours and real ones, watch servers of both makes: does one master remain that all agree on?
+//! Our sentinels and real ones monitor both kinds of server, and agree on one master.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -27,7 +27,7 @@ const fn watched(master: u16, quorum: u32) -> MonitorConfig {
 
 /// The example of the notes: one sentinel, two replicas, the master is killed, and comes back as a
 /// replica. The events are those of the notes, in their order.
-fn notes(sentinel: ServerKind, makes: [ServerKind; 3]) {
+fn notes(sentinel: ServerKind, server_kinds: [ServerKind; 3]) {
     const EVENTS: [&str; 17] = [
         "+sdown",
         "+odown",
@@ -48,7 +48,7 @@ fn notes(sentinel: ServerKind, makes: [ServerKind; 3]) {
         "+switch-master",
     ];
     let folder = tempfile::tempdir().unwrap();
-    let mut servers = servers(&makes, folder.path());
+    let mut servers = servers(&server_kinds, folder.path());
     let watcher = Sentinel::start(sentinel, folder.path(), &watched(servers[0].port, 1));
     wait_for("the replica is known", PATIENCE, || {
         (watcher.field("num-slaves")? == "2").then_some(())

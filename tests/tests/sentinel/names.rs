@@ -1,5 +1,4 @@
-//! Servers that are known by name: do sentinels, ours and real ones, go on when an address behind a name
-//! changes, after they were started anew, and does a failover after both end well?
+//! Sentinel with host names: an address changes, the sentinels restart, and a failover follows.
 //!
 //! Every program has an `/etc/hosts` of its own, which is one file of the test.
 
@@ -18,8 +17,8 @@ use slotscope_tests::{
 
 use super::PATIENCE;
 
-/// The same command, for which names lead where `hosts` says.
-fn within(hosts: &Path, command: &Command) -> Command {
+/// Wraps a command so that it resolves names with the file `hosts`.
+fn with_hosts(hosts: &Path, command: &Command) -> Command {
     let mut inside = Command::new("unshare");
     inside.args(["--user", "--map-root-user", "--mount", "sh", "-c"]);
     inside.arg("mount --bind \"$0\" /etc/hosts && exec \"$@\"").arg(hosts);
@@ -42,10 +41,10 @@ impl Named {
         make: ServerKind,
         name: &'static str,
         port: u16,
-        town: &Deployment,
+        deployment: &Deployment,
         ip: &'static str,
     ) -> Self {
-        let folder = town.folder.join(name);
+        let folder = deployment.folder.join(name);
         fs::create_dir_all(&folder).unwrap();
         let mut command = Command::new(make.program());
         if make == ServerKind::Slotscope {
@@ -55,7 +54,7 @@ impl Named {
         command.args(["--port", &port_word, "--bind", ip, "--save", "", "--appendonly", "no"]);
         command.args(["--replica-announce-ip", name, "--repl-diskless-sync-delay", "0"]);
         command.current_dir(&folder);
-        let process = Process::spawn(name, &mut within(&town.hosts, &command), &folder);
+        let process = Process::spawn(name, &mut with_hosts(&deployment.hosts, &command), &folder);
         let server = Self { make, name, ip, port, process };
         wait_for("the server answers", PATIENCE, || {
             server.ask(&["PING"]).contains("PONG").then_some(())
@@ -67,24 +66,24 @@ impl Named {
         redis_cli(&[&["-h", self.ip, "-p", &self.port.to_string()], words].concat())
     }
 
-    /// Whom it copies; `None` for a master, and as long as there is no link.
+    /// Its master, or `None` if it is a master or its link is down.
     fn copies(&self) -> Option<String> {
-        let said = self.ask(&["INFO", "replication"]);
-        let field = |name: &str| said.lines().find_map(|line| line.strip_prefix(name));
+        let output = self.ask(&["INFO", "replication"]);
+        let field = |name: &str| output.lines().find_map(|line| line.strip_prefix(name));
         field("master_link_status:").filter(|status| status.trim() == "up")?;
         field("master_host:").map(|host| host.trim().to_owned())
     }
 }
 
-/// Where everybody is.
+/// The folder and the hosts file of a test.
 struct Deployment {
     folder: PathBuf,
     hosts: PathBuf,
 }
 
 impl Deployment {
-    /// Says where names lead. The file stays the same one: the programs have it in place of theirs.
-    fn lead(&self, master: &str) {
+    /// Writes the hosts file in place, because it is mounted into the running programs.
+    fn write_hosts(&self, master: &str) {
         let text = format!("127.0.0.1 localhost one two watcher\n{master} first\n");
         fs::write(&self.hosts, text).unwrap();
     }
@@ -106,11 +105,15 @@ impl Deployment {
 
     fn spawn(&self, make: ServerKind, folder: &Path) -> Process {
         let name = format!("{make:?}-sentinel").to_lowercase();
-        Process::spawn(&name, &mut within(&self.hosts, &Sentinel::command(make, folder)), folder)
+        Process::spawn(
+            &name,
+            &mut with_hosts(&self.hosts, &Sentinel::command(make, folder)),
+            folder,
+        )
     }
 
-    fn restart(&self, committee: &mut [Sentinel]) {
-        for one in committee {
+    fn restart(&self, sentinels: &mut [Sentinel]) {
+        for one in sentinels {
             one.process.kill();
             one.process = self.spawn(one.make, &one.folder);
         }
@@ -118,88 +121,90 @@ impl Deployment {
 }
 
 /// What all of them say of the master, if they say the same.
-fn named(committee: &[Sentinel]) -> Option<String> {
-    let said = |one: &Sentinel| one.ask(&["SENTINEL", "get-master-addr-by-name", "master"]);
-    let first = said(&committee[0]);
-    committee.iter().all(|one| said(one) == first).then_some(first)
+fn named(sentinels: &[Sentinel]) -> Option<String> {
+    let output = |one: &Sentinel| one.ask(&["SENTINEL", "get-master-addr-by-name", "master"]);
+    let first = output(&sentinels[0]);
+    sentinels.iter().all(|one| output(one) == first).then_some(first)
 }
 
 #[test]
 fn a_master_moves_behind_its_name_and_is_replaced_later() {
     let folder = tempfile::tempdir().unwrap();
-    let town = Deployment { folder: folder.path().into(), hosts: folder.path().join("hosts") };
-    town.lead("127.0.0.1");
+    let deployment =
+        Deployment { folder: folder.path().into(), hosts: folder.path().join("hosts") };
+    deployment.write_hosts("127.0.0.1");
     let (ours, theirs) = (ServerKind::Slotscope, ServerKind::Redis);
     let [first, one, two] = *ports::free_many(3) else { panic!("three ports") };
-    let mut master = Named::start(ours, "first", first, &town, "127.0.0.1");
+    let mut master = Named::start(ours, "first", first, &deployment, "127.0.0.1");
     let replicas = [(theirs, "one", one), (ours, "two", two)]
-        .map(|(make, name, port)| Named::start(make, name, port, &town, "127.0.0.1"));
+        .map(|(make, name, port)| Named::start(make, name, port, &deployment, "127.0.0.1"));
     let follow = |who: &Named| who.ask(&["REPLICAOF", "first", &first.to_string()]);
     assert!(replicas.iter().all(|replica| follow(replica).trim() == "OK"));
-    let mut committee = [ours, theirs, ours].map(|make| town.sentinel(make, first));
-    let at_rest = |committee: &[Sentinel], what: &str| {
-        wait_for(what, PATIENCE, || committee.iter().all(|one| one.is_content(2, 2)).then_some(()));
+    let mut sentinels = [ours, theirs, ours].map(|make| deployment.sentinel(make, first));
+    let at_rest = |sentinels: &[Sentinel], what: &str| {
+        wait_for(what, PATIENCE, || sentinels.iter().all(|one| one.is_content(2, 2)).then_some(()));
     };
-    at_rest(&committee, "all know all");
+    at_rest(&sentinels, "all know all");
     let address = format!("first\n{first}\n");
-    assert_eq!(named(&committee).as_deref(), Some(address.as_str()));
+    assert_eq!(named(&sentinels).as_deref(), Some(address.as_str()));
 
-    town.restart(&mut committee);
-    at_rest(&committee, "all know all after a new start");
+    deployment.restart(&mut sentinels);
+    at_rest(&sentinels, "all know all after a new start");
 
     master.process.kill();
-    town.lead("127.0.0.2");
-    let mut master = Named::start(master.make, master.name, first, &town, "127.0.0.2");
+    deployment.write_hosts("127.0.0.2");
+    let mut master = Named::start(master.make, master.name, first, &deployment, "127.0.0.2");
     wait_for("the replicas find it", PATIENCE, || {
         replicas.iter().all(|one| one.copies().as_deref() == Some("first")).then_some(())
     });
-    at_rest(&committee, "all find the master at its new address");
-    assert_eq!(named(&committee).as_deref(), Some(address.as_str()));
-    assert_eq!(committee[0].field("config-epoch").as_deref(), Some("0"), "nobody replaced it");
+    at_rest(&sentinels, "all find the master at its new address");
+    assert_eq!(named(&sentinels).as_deref(), Some(address.as_str()));
+    assert_eq!(sentinels[0].field("config-epoch").as_deref(), Some("0"), "nobody replaced it");
 
-    for one in &committee {
-        let said = one.ask(&["SENTINEL", "SET", "master", "down-after-milliseconds", "1000"]);
-        assert_eq!(said.trim(), "OK");
+    for one in &sentinels {
+        let output = one.ask(&["SENTINEL", "SET", "master", "down-after-milliseconds", "1000"]);
+        assert_eq!(output.trim(), "OK");
     }
     master.process.kill();
-    let heir = wait_for("a replica is the master, by its name", PATIENCE, || {
-        let said = named(&committee)?;
-        replicas.iter().find(|one| said == format!("{}\n{}\n", one.name, one.port))
+    let successor = wait_for("a replica is the master, by its name", PATIENCE, || {
+        let output = named(&sentinels)?;
+        replicas.iter().find(|one| output == format!("{}\n{}\n", one.name, one.port))
     });
-    let master = Named::start(master.make, master.name, first, &town, "127.0.0.2");
+    let master = Named::start(master.make, master.name, first, &deployment, "127.0.0.2");
     wait_for("the others copy it, the old master too", PATIENCE, || {
-        let others = replicas.iter().filter(|one| one.port != heir.port).chain([&master]);
+        let others = replicas.iter().filter(|one| one.port != successor.port).chain([&master]);
         let mut copied = others.map(Named::copies);
-        copied.all(|host| host.as_deref() == Some(heir.name)).then_some(())
+        copied.all(|host| host.as_deref() == Some(successor.name)).then_some(())
     });
-    town.restart(&mut committee);
-    at_rest(&committee, "the files remember who it is");
-    assert_eq!(named(&committee), Some(format!("{}\n{}\n", heir.name, heir.port)));
+    deployment.restart(&mut sentinels);
+    at_rest(&sentinels, "the files remember who it is");
+    assert_eq!(named(&sentinels), Some(format!("{}\n{}\n", successor.name, successor.port)));
 }
 
 /// Without `announce-hostnames` others are told addresses, and the file keeps the name all the same.
 #[test]
 fn a_name_in_the_file_outlives_what_is_written_to_it() {
     let folder = tempfile::tempdir().unwrap();
-    let town = Deployment { folder: folder.path().into(), hosts: folder.path().join("hosts") };
-    town.lead("127.0.0.1");
+    let deployment =
+        Deployment { folder: folder.path().into(), hosts: folder.path().join("hosts") };
+    deployment.write_hosts("127.0.0.1");
     let port = ports::free();
-    let mut master = Named::start(ServerKind::Redis, "first", port, &town, "127.0.0.1");
-    let mut committee = [town.sentinel(ServerKind::Slotscope, port)];
-    let is_told = |committee: &[Sentinel; 1], ip: &str| {
+    let mut master = Named::start(ServerKind::Redis, "first", port, &deployment, "127.0.0.1");
+    let mut sentinels = [deployment.sentinel(ServerKind::Slotscope, port)];
+    let is_told = |sentinels: &[Sentinel; 1], ip: &str| {
         wait_for("the address is told", PATIENCE, || {
-            let is_up = committee[0].field("flags")? == "master";
-            (is_up && named(committee)? == format!("{ip}\n{port}\n")).then_some(())
+            let is_up = sentinels[0].field("flags")? == "master";
+            (is_up && named(sentinels)? == format!("{ip}\n{port}\n")).then_some(())
         });
     };
     let set = ["SENTINEL", "CONFIG", "SET", "announce-hostnames", "no"];
     wait_for("it takes the order", PATIENCE, || {
-        (committee[0].ask(&set).trim() == "OK").then_some(())
+        (sentinels[0].ask(&set).trim() == "OK").then_some(())
     });
-    is_told(&committee, "127.0.0.1");
+    is_told(&sentinels, "127.0.0.1");
     master.process.kill();
-    town.lead("127.0.0.2");
-    let _moved = Named::start(ServerKind::Redis, "first", port, &town, "127.0.0.2");
-    town.restart(&mut committee);
-    is_told(&committee, "127.0.0.2");
+    deployment.write_hosts("127.0.0.2");
+    let _moved = Named::start(ServerKind::Redis, "first", port, &deployment, "127.0.0.2");
+    deployment.restart(&mut sentinels);
+    is_told(&sentinels, "127.0.0.2");
 }

@@ -1,4 +1,4 @@
-//! Trouble after trouble, drawn from a seed: does each end with one master that all agree on?
+//! Rounds of random faults, each of which must end with one agreed master.
 //!
 //! Three sentinels, one of them real, watch three servers, one of them real. A master is killed, is
 //! frozen, is cut off (alone, or together with a sentinel that goes on to believe in it), or is replaced
@@ -36,18 +36,18 @@ enum Fault {
 
 const ALL: [Fault; 4] = [Fault::Kill, Fault::Freeze, Fault::Cut, Fault::Order];
 
-/// Everybody, and the cables between them. What anybody knows of another is a port of the relay.
+/// All servers and sentinels. They know each other only by the relay's ports.
 struct Deployment {
-    between: Relay,
+    relay: Relay,
     servers: Vec<(u16, Server)>,
-    committee: Vec<Sentinel>,
+    sentinels: Vec<Sentinel>,
     rng: Rng,
 }
 
 impl Deployment {
     fn new(folder: &std::path::Path, rng: Rng) -> Self {
         let (ours, theirs) = (ServerKind::Slotscope, ServerKind::Redis);
-        let between = Relay::default();
+        let relay = Relay::default();
         let known = ports::free_many(3);
         let server = |(make, known): (ServerKind, u16)| {
             let port = ports::free();
@@ -60,14 +60,14 @@ impl Deployment {
                 "--replica-announce-ip",
                 "127.0.0.1",
             ];
-            between.relay(known, port);
+            relay.relay(known, port);
             (known, Server::start(make, port, folder, &words))
         };
         let servers: Vec<(u16, Server)> =
             [ours, theirs, ours].into_iter().zip(known.iter().copied()).map(server).collect();
         for (_, replica) in &servers[1..] {
-            let said = replica.cli(&["REPLICAOF", "127.0.0.1", &known[0].to_string()]);
-            assert_eq!(said.trim(), "OK");
+            let output = replica.cli(&["REPLICAOF", "127.0.0.1", &known[0].to_string()]);
+            assert_eq!(output.trim(), "OK");
         }
         let sentinel = |make: ServerKind| {
             let announced = ports::free();
@@ -82,9 +82,9 @@ impl Deployment {
                 ),
             };
             let sentinel = Sentinel::start(make, folder, &watched);
-            between.relay(announced, sentinel.port);
+            relay.relay(announced, sentinel.port);
             // An old master is told to copy the new one after ten seconds; here after two or three.
-            let said = sentinel.ask(&[
+            let output = sentinel.ask(&[
                 "SENTINEL",
                 "DEBUG",
                 "info-period",
@@ -92,23 +92,23 @@ impl Deployment {
                 "publish-period",
                 "500",
             ]);
-            assert_eq!(said.trim(), "OK");
+            assert_eq!(output.trim(), "OK");
             sentinel
         };
-        let committee = [ours, theirs, ours].map(sentinel).into_iter().collect();
-        Self { between, servers, committee, rng }
+        let sentinels = [ours, theirs, ours].map(sentinel).into_iter().collect();
+        Self { relay, servers, sentinels, rng }
     }
 
-    /// All know all, and nobody is in doubt about anybody.
-    fn await_rest(&self) {
+    /// Waits until every sentinel sees all servers and sentinels as healthy.
+    fn await_healthy(&self) {
         wait_for("everybody is content", PATIENCE, || {
-            self.committee.iter().all(|one| one.is_content(2, 2)).then_some(())
+            self.sentinels.iter().all(|one| one.is_content(2, 2)).then_some(())
         });
     }
 
     /// The master that these sentinels name, if they name the same one.
-    fn named_by(&self, committee: &[usize]) -> Option<u16> {
-        let mut named = committee.iter().map(|&place| self.committee[place].master());
+    fn named_by(&self, sentinels: &[usize]) -> Option<u16> {
+        let mut named = sentinels.iter().map(|&place| self.sentinels[place].master());
         let first = named.next()??;
         named.all(|one| one == Some(first)).then_some(first)
     }
@@ -127,59 +127,60 @@ impl Deployment {
     }
 
     /// One round: the trouble comes, ends, and leaves one master with two replicas.
-    fn play(&mut self, trouble: Fault, round: u64) {
-        self.await_rest();
-        let before = self.committee[0].master().unwrap();
+    fn play(&mut self, fault: Fault, round: u64) {
+        self.await_healthy();
+        let before = self.sentinels[0].master().unwrap();
         let place = self.servers.iter().position(|(known, _)| *known == before).unwrap();
         let key = format!("round:{round}");
         // Two replicas have it before anything happens.
-        let said = self.servers[place].1.cli_script(&format!("SET {key} {round}\nWAIT 2 10000\n"));
-        assert_eq!(said.split_whitespace().collect::<Vec<_>>(), ["OK", "2"]);
+        let output =
+            self.servers[place].1.cli_script(&format!("SET {key} {round}\nWAIT 2 10000\n"));
+        assert_eq!(output.split_whitespace().collect::<Vec<_>>(), ["OK", "2"]);
         let chosen = self.rng.index(3);
         let with_company = self.rng.chance(500);
-        println!("round {round}: {trouble:?} of {before}, sentinel {chosen}, {with_company}");
+        println!("round {round}: {fault:?} of {before}, sentinel {chosen}, {with_company}");
         let began = Instant::now();
         let old = &mut self.servers[place].1;
         let mut judges = vec![0, 1, 2];
-        match trouble {
+        match fault {
             Fault::Kill => old.kill(),
             Fault::Freeze => old.process().signal("STOP"),
             Fault::Cut => {
-                self.between.isolate(old.port, &before.to_string());
+                self.relay.isolate(old.port, &before.to_string());
                 if with_company {
-                    let one = &self.committee[chosen];
+                    let one = &self.sentinels[chosen];
                     let id = one.ask(&["SENTINEL", "MYID"]);
-                    self.between.isolate(one.port, &id[..8]);
+                    self.relay.isolate(one.port, &id[..8]);
                     judges.retain(|judge| *judge != chosen);
                 }
             }
             Fault::Order => {
-                let said = self.committee[chosen].ask(&["SENTINEL", "FAILOVER", "master"]);
-                assert_eq!(said.trim(), "OK");
+                let output = self.sentinels[chosen].ask(&["SENTINEL", "FAILOVER", "master"]);
+                assert_eq!(output.trim(), "OK");
             }
         }
         wait_for("a new master that all agree on who can", PATIENCE, || {
             self.named_by(&judges).filter(|port| *port != before)
         });
         let took = began.elapsed();
-        match trouble {
+        match fault {
             Fault::Kill => self.servers[place].1.restart(),
             Fault::Freeze => self.servers[place].1.process().signal("CONT"),
-            Fault::Cut => self.between.heal(),
+            Fault::Cut => self.relay.heal(),
             Fault::Order => {}
         }
         let after = wait_for("one master, and the others copy it", PATIENCE, || self.only_master());
         for (_, server) in &self.servers {
             assert_eq!(server.cli(&["GET", &key]).trim(), round.to_string(), "it was on all three");
         }
-        let epochs: Vec<_> = self.committee.iter().map(|one| one.field("config-epoch")).collect();
+        let epochs: Vec<_> = self.sentinels.iter().map(|one| one.field("config-epoch")).collect();
         assert!(epochs.iter().all(|epoch| *epoch == epochs[0]), "{epochs:?}");
         println!("round {round}: {after} after {:.1} s", took.as_secs_f32());
     }
 }
 
 #[test]
-fn rounds_of_trouble_end_with_one_master() {
+fn every_fault_ends_with_one_master() {
     let number = |name: &str| env::var(name).ok().map(|text| text.parse::<u64>().unwrap());
     let (seed, rounds) =
         (number("SLOTSCOPE_SEED").unwrap_or(1), number("SLOTSCOPE_ROUNDS").unwrap_or(ROUNDS));
@@ -194,7 +195,7 @@ fn rounds_of_trouble_end_with_one_master() {
         if left.is_empty() {
             left = ALL.to_vec();
         }
-        let trouble = left.swap_remove(town.rng.index(left.len()));
-        town.play(trouble, round);
+        let fault = left.swap_remove(town.rng.index(left.len()));
+        town.play(fault, round);
     }
 }

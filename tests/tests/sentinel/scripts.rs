@@ -1,4 +1,4 @@
-//! Scripts of a sentinel: are they told the same as by a real one, and what of those that fail?
+//! Sentinel's notification and reconfiguration scripts: their arguments, and their failures.
 
 use std::{
     collections::BTreeSet,
@@ -59,12 +59,12 @@ fn told(make: ServerKind) -> BTreeSet<String> {
     let lines = lines.map(|line| {
         line.replace(&old.to_string(), "OLD").replace(&new.to_string(), "NEW").replace(&id, "ID")
     });
-    // Whoever was a replica before may be down for a moment when its connections are renewed.
+    // A former replica may be down briefly while it reconnects.
     lines.filter(|line| !line.contains("sdown: slave")).collect()
 }
 
 #[test]
-fn scripts_hear_what_a_real_sentinel_tells_them() {
+fn scripts_get_the_same_arguments_as_from_redis() {
     let ours = told(ServerKind::Slotscope);
     assert_eq!(ours, told(ServerKind::Redis));
     assert!(ours.contains("7 master leader start 127.0.0.1 OLD 127.0.0.1 NEW"), "{ours:?}");
@@ -107,7 +107,7 @@ fn scripts_that_fail_are_tried_again() {
 
 /// Paths of scripts begin in the directory of the sentinel, at each start.
 #[test]
-fn scripts_stand_beside_the_log() {
+fn script_paths_are_relative_to_dir() {
     for (make, name) in [
         (ServerKind::Slotscope, "notify"),
         (ServerKind::Slotscope, "./notify"),
@@ -135,7 +135,7 @@ fn scripts_stand_beside_the_log() {
 
 /// What cannot be run is refused when it is set: the next start would end with it.
 #[test]
-fn scripts_are_looked_at_before_they_are_set() {
+fn scripts_are_validated_when_set() {
     let folder = tempfile::tempdir().unwrap();
     let good = script(folder.path(), "good", "exit 0").display().to_string();
     let answers = |make: ServerKind| {
@@ -160,7 +160,7 @@ fn scripts_are_looked_at_before_they_are_set() {
 
 /// A path that leads nowhere is refused with its line, and nobody changes paths from outside.
 #[test]
-fn scripts_are_the_business_of_the_file() {
+fn script_paths_come_only_from_the_file() {
     let folder = tempfile::tempdir().unwrap();
     let text = "sentinel monitor m 127.0.0.1 1 1\nsentinel notification-script m /nowhere\n";
     fs::write(folder.path().join("sentinel.conf"), text).unwrap();

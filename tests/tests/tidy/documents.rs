@@ -1,4 +1,4 @@
-//! Do the documents lead to what is there?
+//! Links and paths in the documents exist.
 
 use super::{File, files, line_of, listed, none_of, places, root};
 
@@ -70,7 +70,7 @@ fn paths_in_backticks_are_there() {
     none_of("a path leads nowhere", &found);
 }
 
-/// Whoever differs from Redis says so in a comment, and the page of differences leads there.
+/// `docs/differences.md` links to every file with a `Differs from Redis` comment.
 #[test]
 fn differences_are_on_their_page() {
     let page = &files("docs/differences.md")[0].text;

@@ -1,5 +1,5 @@
-//! Lines that the help and the README of earlier releases told people to type: does each still do what it
-//! did? They stand in `tests/data/earlier-lines.txt`.
+//! Commands from the help and README of earlier releases still work. They are in
+//! `tests/data/earlier-lines.txt`.
 
 use std::{
     fs,
@@ -23,7 +23,7 @@ struct Line<'a> {
     /// `$`, `$2`, `&` or `.`.
     how: &'a str,
     typed: &'a str,
-    says: Vec<&'a str>,
+    expected: Vec<&'a str>,
     answers: Vec<&'a str>,
 }
 
@@ -38,15 +38,15 @@ fn releases() -> Vec<(&'static str, Vec<Line<'static>>)> {
         }
         let lines = &mut all.last_mut().unwrap().1;
         match how {
-            ">" => lines.last_mut().unwrap().says.push(typed),
+            ">" => lines.last_mut().unwrap().expected.push(typed),
             "<" => lines.last_mut().unwrap().answers.push(typed),
-            _ => lines.push(Line { how, typed, says: Vec::new(), answers: Vec::new() }),
+            _ => lines.push(Line { how, typed, expected: Vec::new(), answers: Vec::new() }),
         }
     }
     all
 }
 
-/// Somebody who goes on as they are used to.
+/// Runs those commands in a folder.
 struct ReturningUser<'a> {
     folder: &'a Path,
     /// Ports of the lines, and those that are free here: each begins a row.
@@ -99,11 +99,12 @@ impl ReturningUser<'_> {
         shell
     }
 
-    fn types(&self, line: &Line<'_>) {
+    fn run(&self, line: &Line<'_>) {
         let typed = self.ours(line.typed);
-        let says: Vec<String> = line.says.iter().map(|text| self.with_ports(text)).collect();
+        let expected: Vec<String> =
+            line.expected.iter().map(|text| self.with_ports(text)).collect();
         if line.how == "&" {
-            return self.lets_run(&typed, &says);
+            return self.run_until_output(&typed, &expected);
         }
         let mut command = self.command(&typed);
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
@@ -116,13 +117,13 @@ impl ReturningUser<'_> {
         let said = String::from_utf8_lossy(&said);
         let status = line.how.trim_start_matches('$').parse().unwrap_or(0);
         assert_eq!(output.status.code(), Some(status), "{typed}: {said}");
-        for text in says {
+        for text in expected {
             assert!(said.contains(&text), "{typed} does not say `{text}`: {said}");
         }
     }
 
     /// One that runs until it is ended.
-    fn lets_run(&self, typed: &str, says: &[String]) {
+    fn run_until_output(&self, typed: &str, expected: &[String]) {
         let typed =
             typed.replacen("slotscope", &format!("exec {}", paths::slotscope().display()), 1);
         let name = format!("line-{}", fs::read_dir(self.folder).unwrap().count());
@@ -130,7 +131,7 @@ impl ReturningUser<'_> {
         wait_for(&typed, PATIENCE, || {
             assert_eq!(process.ended(), None, "{typed}: {}", process.log());
             let log = process.log();
-            (!log.is_empty() && says.iter().all(|text| log.contains(text))).then_some(())
+            (!log.is_empty() && expected.iter().all(|text| log.contains(text))).then_some(())
         });
         process.signal("TERM");
         wait_for("it ends", PATIENCE, || process.ended());
@@ -177,6 +178,6 @@ pub fn read(release: &str) {
     );
     file("redis.log", "1:M 01 Jan 2026 10:00:00.000 * Ready to accept connections\n");
     for line in lines.iter().filter(|line| line.how != ".") {
-        veteran.types(line);
+        veteran.run(line);
     }
 }

@@ -49,38 +49,40 @@ fn ask(port: u16, line: &str) -> String {
 }
 
 /// `--cluster import` from a running instance of either make.
-pub fn import(desk: &mut TutorialShell) {
-    for (part, make) in [desk.make, ServerKind::Redis].into_iter().enumerate() {
-        let below = desk.below().join(format!("source-{part}"));
+pub fn import(tutorial: &mut TutorialShell) {
+    for (part, make) in [tutorial.make, ServerKind::Redis].into_iter().enumerate() {
+        let below = tutorial.below().join(format!("source-{part}"));
         fs::create_dir(&below).unwrap();
-        let source = Server::start(make, desk.ours(6379), &below, &[]);
+        let source = Server::start(make, tutorial.ours(6379), &below, &[]);
         let values = fill(source.port, 100 + part);
-        desk.types("import", &[]);
+        tutorial.types("import", &[]);
         assert_eq!(source.cli(&["DBSIZE"]).trim(), "0", "keys stayed in the source");
         for (read, value) in values {
-            assert_eq!(ask(desk.ours(7000), &read), value, "{read}");
+            assert_eq!(ask(tutorial.ours(7000), &read), value, "{read}");
         }
     }
-    story::await_calm(desk, desk.nodes.len());
+    story::await_healthy(tutorial, tutorial.nodes.len());
 }
 
 /// Three old masters, whose files become those of three new nodes.
-pub fn move_in(desk: &mut TutorialShell) {
+pub fn move_in(tutorial: &mut TutorialShell) {
     // The cluster so far has played its part; the text creates one of N masters.
-    let kept = desk.nodes.keys().copied().collect::<Vec<_>>();
+    let kept = tutorial.nodes.keys().copied().collect::<Vec<_>>();
     for port in kept {
-        desk.nodes.remove(&port);
-        fs::remove_dir_all(desk.folder.join(port.to_string())).unwrap();
+        tutorial.nodes.remove(&port);
+        fs::remove_dir_all(tutorial.folder.join(port.to_string())).unwrap();
     }
     // One of ours, one of the reference, and one from before version 7: a single file.
     let mut values = BTreeMap::new();
-    let kept = desk.below().join("aof");
-    for (part, make) in [desk.make, ServerKind::Redis, ServerKind::Redis].into_iter().enumerate() {
-        let below = desk.below().join(format!("old-{part}"));
+    let kept = tutorial.below().join("aof");
+    for (part, make) in
+        [tutorial.make, ServerKind::Redis, ServerKind::Redis].into_iter().enumerate()
+    {
+        let below = tutorial.below().join(format!("old-{part}"));
         fs::create_dir(&below).unwrap();
         let old = Server::start(make, ports::free(), &below, &["--appendonly", "yes"]);
         values.extend(fill(old.port, part));
-        let row = desk.row("rewrite of the old instances");
+        let row = tutorial.row("rewrite of the old instances");
         let shown = old.cli(&[&row.commands[0]]);
         slotscope_tests::table::assert_seen(&row.step, &shown, &row.seen);
         wait_for("the file is written", PATIENCE, || {
@@ -99,40 +101,40 @@ pub fn move_in(desk: &mut TutorialShell) {
     // Three masters without replicas.
     let ports: [u16; 3] = [7000, 7001, 7002];
     for port in ports {
-        story::furnish(desk, port);
-        desk.starts("start", port);
+        story::prepare_folder(tutorial, port);
+        tutorial.starts("start", port);
     }
     let all = "127.0.0.1:7000 127.0.0.1:7001 127.0.0.1:7002";
-    let shown = desk.shell(&format!("redis-cli --cluster create {all} --cluster-yes"), "");
+    let shown = tutorial.shell(&format!("redis-cli --cluster create {all} --cluster-yes"), "");
     assert!(shown.contains("[OK] All 16384 slots covered."), "{shown}");
-    story::await_calm(desk, 3);
+    story::await_healthy(tutorial, 3);
     for (part, port) in ports.into_iter().enumerate() {
-        let node: &mut Process = desk.nodes.get_mut(&port).unwrap();
+        let node: &mut Process = tutorial.nodes.get_mut(&port).unwrap();
         node.signal("TERM");
         wait_for("it stops", PATIENCE, || node.ended());
-        let folder = desk.folder.join(port.to_string());
+        let folder = tutorial.folder.join(port.to_string());
         fs::remove_dir_all(folder.join("appendonlydir")).unwrap();
         let kept = kept.join(format!("aof-{part}"));
         copy(&kept, &folder);
     }
     for port in ports {
-        desk.starts_again(port);
+        tutorial.starts_again(port);
         drop(
-            desk.await_log(
+            tutorial.await_log(
                 port,
                 "but the slot is assigned to another node. Setting it to importing",
             ),
         );
     }
     wait_for("they serve", PATIENCE, || {
-        let is_ok = |port| desk.cli(port, &["CLUSTER", "INFO"]).contains("cluster_state:ok");
+        let is_ok = |port| tutorial.cli(port, &["CLUSTER", "INFO"]).contains("cluster_state:ok");
         ports.into_iter().all(is_ok).then_some(())
     });
-    desk.types("fix", &[]);
-    desk.types("check after the fix", &[]);
-    story::await_calm(desk, 3);
+    tutorial.types("fix", &[]);
+    tutorial.types("check after the fix", &[]);
+    story::await_healthy(tutorial, 3);
     for (read, value) in values {
-        assert_eq!(ask(desk.ours(7000), &read), value, "{read}");
+        assert_eq!(ask(tutorial.ours(7000), &read), value, "{read}");
     }
 }
 

@@ -28,106 +28,107 @@ pub fn read_with_ours_alone(texts: &[u8]) {
     follow(TutorialShell::new(ServerKind::under_test(), texts, &PORTS).with_our_client());
 }
 
-fn follow(mut desk: TutorialShell) {
-    create(&mut desk);
-    interact(&desk);
-    reshard(&desk);
-    fail_over(&mut desk);
-    manual_failover(&desk);
-    if desk.reads(0) {
-        manage(&desk);
+fn follow(mut tutorial: TutorialShell) {
+    create(&mut tutorial);
+    interact(&tutorial);
+    reshard(&tutorial);
+    fail_over(&mut tutorial);
+    manual_failover(&tutorial);
+    if tutorial.reads(0) {
+        manage(&tutorial);
     }
-    add_and_delete(&mut desk);
-    migrate_a_replica(&mut desk);
-    upgrade(&mut desk);
-    moving::import(&mut desk);
-    moving::move_in(&mut desk);
-    if desk.make == ServerKind::Slotscope {
-        create_cluster(&desk);
+    add_and_delete(&mut tutorial);
+    migrate_a_replica(&mut tutorial);
+    upgrade(&mut tutorial);
+    moving::import(&mut tutorial);
+    moving::move_in(&mut tutorial);
+    if tutorial.make == ServerKind::Slotscope {
+        create_cluster(&tutorial);
     } else {
         for step in ["start", "create", "stop"] {
-            drop(desk.row(&format!("create-cluster {step}")));
+            drop(tutorial.row(&format!("create-cluster {step}")));
         }
     }
-    desk.finish();
+    tutorial.finish();
 }
 
-fn is_keydb(desk: &TutorialShell) -> bool {
-    desk.row("session").text == 1
+fn is_keydb(tutorial: &TutorialShell) -> bool {
+    tutorial.row("session").text == 1
 }
 
-/// Its folder with its configuration.
-pub fn furnish(desk: &TutorialShell, port: u16) {
-    let name = if is_keydb(desk) { "keydb.conf" } else { "redis.conf" };
-    let mut config = format!("port {}\n{CONFIG}", desk.ours(port));
-    if desk.make == ServerKind::Redis {
+/// Creates a node's folder and configuration.
+pub fn prepare_folder(tutorial: &TutorialShell, port: u16) {
+    let name = if is_keydb(tutorial) { "keydb.conf" } else { "redis.conf" };
+    let mut config = format!("port {}\n{CONFIG}", tutorial.ours(port));
+    if tutorial.make == ServerKind::Redis {
         // The reference lets nobody crash it otherwise, and waits for more replicas at each sync.
         config.push_str("enable-debug-command yes\nrepl-diskless-sync-delay 0\n");
     }
-    let folder = desk.folder.join(port.to_string());
+    let folder = tutorial.folder.join(port.to_string());
     fs::create_dir_all(&folder).unwrap();
     fs::write(folder.join(name), config).unwrap();
 }
 
-fn create(desk: &mut TutorialShell) {
+fn create(tutorial: &mut TutorialShell) {
     // The folders are named by ports, and keep the names of the text.
-    assert_eq!(desk.shell_as_is(&desk.row("folders").commands.join(" && "), ""), "");
-    desk.folder = desk.folder.join("cluster-test");
+    assert_eq!(tutorial.shell_as_is(&tutorial.row("folders").commands.join(" && "), ""), "");
+    tutorial.folder = tutorial.folder.join("cluster-test");
     for name in ["keydb-server", "redis-server"] {
-        symlink(desk.below().join("bin").join(name), desk.folder.join(name)).unwrap();
+        symlink(tutorial.below().join("bin").join(name), tutorial.folder.join(name)).unwrap();
     }
     for port in 7000..=7005 {
-        furnish(desk, port);
-        desk.starts("start", port);
+        prepare_folder(tutorial, port);
+        tutorial.starts("start", port);
     }
-    if is_keydb(desk) {
-        // The older tool first; then all begins anew.
-        symlink(desk.below().join("bin/redis-trib.rb"), desk.folder.join("redis-trib.rb")).unwrap();
-        let shown = desk.types_and_answers("create with redis-trib", &[], "yes\n");
+    if is_keydb(tutorial) {
+        // First the older tool, then everything again with `redis-cli`.
+        symlink(tutorial.below().join("bin/redis-trib.rb"), tutorial.folder.join("redis-trib.rb"))
+            .unwrap();
+        let shown = tutorial.types_and_answers("create with redis-trib", &[], "yes\n");
         assert!(shown.contains("(type 'yes' to accept):"), "{shown}");
         for port in 7000..=7005 {
-            assert_eq!(desk.cli(port, &["CLUSTER", "RESET", "HARD"]).trim(), "OK");
+            assert_eq!(tutorial.cli(port, &["CLUSTER", "RESET", "HARD"]).trim(), "OK");
         }
     }
-    let shown = desk.types_and_answers("create", &[], "yes\n");
+    let shown = tutorial.types_and_answers("create", &[], "yes\n");
     assert!(shown.contains("Can I set the above configuration? (type 'yes' to accept):"));
-    await_calm(desk, 6);
+    await_healthy(tutorial, 6);
 }
 
 /// The nodes as `port` of the text sees them, with the text's ports.
-pub fn nodes(desk: &TutorialShell, port: u16) -> Vec<NodeLine> {
-    let shown = desk.report(port, &["CLUSTER", "NODES"]);
+pub fn nodes(tutorial: &TutorialShell, port: u16) -> Vec<NodeLine> {
+    let shown = tutorial.report(port, &["CLUSTER", "NODES"]);
     let mut lines: Vec<NodeLine> = shown.lines().filter_map(NodeLine::parse).collect();
     lines.sort();
     lines
 }
 
 /// Its line in the view of another.
-pub fn line_of(desk: &TutorialShell, from: u16, port: u16) -> NodeLine {
-    let lines = nodes(desk, from);
+pub fn line_of(tutorial: &TutorialShell, from: u16, port: u16) -> NodeLine {
+    let lines = nodes(tutorial, from);
     let line = lines.iter().find(|line| line.port == port).cloned();
     line.unwrap_or_else(|| panic!("{from} does not know {port}: {lines:#?}"))
 }
 
-fn id(desk: &TutorialShell, port: u16) -> String {
-    desk.cli(port, &["CLUSTER", "MYID"]).trim().to_owned()
+fn id(tutorial: &TutorialShell, port: u16) -> String {
+    tutorial.cli(port, &["CLUSTER", "MYID"]).trim().to_owned()
 }
 
 /// Waits until all nodes that run (there are `count`) agree, see no failure, serve, and every
 /// replica follows.
-pub fn await_calm(desk: &TutorialShell, count: usize) {
+pub fn await_healthy(tutorial: &TutorialShell, count: usize) {
     let mut views = Vec::new();
     let calm = |views: &mut Vec<Vec<NodeLine>>| {
-        *views = desk.nodes.keys().map(|port| nodes(desk, *port)).collect();
+        *views = tutorial.nodes.keys().map(|port| nodes(tutorial, *port)).collect();
         let is_fine = |line: &NodeLine| line.flags == ["master"] || line.flags == ["slave"];
         let agree = views.windows(2).all(|pair| pair[0] == pair[1]);
         let all = views.iter().all(|view| view.len() == count && view.iter().all(is_fine));
-        let serve = desk.nodes.keys().all(|port| {
-            let is_ok = desk.report(*port, &["CLUSTER", "INFO"]).contains("cluster_state:ok");
-            let role = desk.report(*port, &["INFO", "replication"]);
+        let serve = tutorial.nodes.keys().all(|port| {
+            let is_ok = tutorial.report(*port, &["CLUSTER", "INFO"]).contains("cluster_state:ok");
+            let role = tutorial.report(*port, &["INFO", "replication"]);
             is_ok && (role.contains("role:master") || role.contains("master_link_status:up"))
         });
-        let ports: Vec<u16> = desk.nodes.keys().map(|port| desk.ours(*port)).collect();
+        let ports: Vec<u16> = tutorial.nodes.keys().map(|port| tutorial.ours(*port)).collect();
         agree && all && serve && are_linked(&ports)
     };
     let until = std::time::Instant::now() + PATIENCE;
@@ -137,43 +138,43 @@ pub fn await_calm(desk: &TutorialShell, count: usize) {
     }
 }
 
-fn interact(desk: &TutorialShell) {
-    let mut session = desk.opens("session", &[]);
+fn interact(tutorial: &TutorialShell) {
+    let mut session = tutorial.opens("session", &[]);
     await_prompt(&mut session);
     for step in ["set foo", "set hello", "get foo", "get hello"] {
-        desk.says(&mut session, step, &[]);
+        tutorial.says(&mut session, step, &[]);
     }
     // The texts' applications; ours of `Counting` takes their place where times are asked for.
-    desk.types("example", &[]);
-    desk.types("consistency test", &[]);
+    tutorial.types("example", &[]);
+    tutorial.types("consistency test", &[]);
 }
 
 /// The application of the texts, by ours.
-fn count(desk: &TutorialShell) -> Counting {
-    let app = Counting::start(desk.all_ours()[1..7].to_vec(), Duration::from_millis(1));
+fn count(tutorial: &TutorialShell) -> Counting {
+    let app = Counting::start(tutorial.all_ours()[1..7].to_vec(), Duration::from_millis(1));
     wait_for("the application counts", PATIENCE, || (app.acks() > 1000).then_some(()));
     app
 }
 
-fn slots(desk: &TutorialShell, port: u16) -> u32 {
+fn slots(tutorial: &TutorialShell, port: u16) -> u32 {
     let width = |range: &String| {
         let (from, to) = range.split_once('-').unwrap_or((range, range));
         to.parse::<u32>().unwrap() - from.parse::<u32>().unwrap() + 1
     };
-    line_of(desk, port, port).slots.iter().map(width).sum()
+    line_of(tutorial, port, port).slots.iter().map(width).sum()
 }
 
-fn reshard(desk: &TutorialShell) {
-    if is_keydb(desk) {
-        let writes = desk.row("writes of the example").commands;
+fn reshard(tutorial: &TutorialShell) {
+    if is_keydb(tutorial) {
+        let writes = tutorial.row("writes of the example").commands;
         assert_eq!(writes[1], "SET foo1 1");
-        assert_eq!(desk.shell(&format!("keydb-cli -c -p 7000 {}", writes[1]), ""), "OK\n");
+        assert_eq!(tutorial.shell(&format!("keydb-cli -c -p 7000 {}", writes[1]), ""), "OK\n");
     }
-    let app = count(desk);
-    let target = desk.types("myself", &[]).split(' ').next().unwrap().to_owned();
-    assert_eq!(target, id(desk, 7000));
-    let mut dialogue = desk.opens("reshard", &[]);
-    let seen = desk.row("reshard").seen;
+    let app = count(tutorial);
+    let target = tutorial.types("myself", &[]).split(' ').next().unwrap().to_owned();
+    assert_eq!(target, id(tutorial, 7000));
+    let mut dialogue = tutorial.opens("reshard", &[]);
+    let seen = tutorial.row("reshard").seen;
     dialogue.await_words(&seen[0]);
     dialogue.say("1000");
     dialogue.await_words(&seen[1]);
@@ -188,68 +189,68 @@ fn reshard(desk: &TutorialShell) {
     // A dot for each key that was moved, behind its slot.
     let dots = |line: &str| line.starts_with("Moving slot ") && line.ends_with('.');
     assert!(shown.lines().any(dots), "no key was moved:\n{shown}");
-    assert_eq!(slots(desk, 7000), 6461);
+    assert_eq!(slots(tutorial, 7000), 6461);
 
-    let shown = desk.types("check", &[]);
+    let shown = tutorial.types("check", &[]);
     assert!(shown.contains("| 6461 slots | 1 slaves."), "{shown}");
 
-    let (from, to) = (id(desk, 7001), id(desk, 7002));
+    let (from, to) = (id(tutorial, 7001), id(tutorial, 7002));
     let subs = [
         ("<host>:<port>", "127.0.0.1:7000"),
         ("<node-id>", &*from),
         ("<node-id>", &*to),
         ("<number of slots>", "500"),
     ];
-    let before = slots(desk, 7002);
-    let shown = desk.types("reshard by script", &subs);
+    let before = slots(tutorial, 7002);
+    let shown = tutorial.types("reshard by script", &subs);
     assert_eq!(shown.lines().filter(|line| line.starts_with("Moving slot ")).count(), 500);
-    assert_eq!(slots(desk, 7002), before + 500);
+    assert_eq!(slots(tutorial, 7002), before + 500);
     // The option may also be said by the environment.
-    let line =
-        desk.line("reshard by script", &[subs[0], subs[1], subs[2], ("<number of slots>", "3")]);
+    let line = tutorial
+        .line("reshard by script", &[subs[0], subs[1], subs[2], ("<number of slots>", "3")]);
     let line = format!("REDISCLI_CLUSTER_YES=1 {}", line.replace(" --cluster-yes", ""));
-    assert!(desk.shell(&line, "").contains("Moving slot "));
-    assert_eq!(slots(desk, 7002), before + 503);
-    await_calm(desk, 6);
+    assert!(tutorial.shell(&line, "").contains("Moving slot "));
+    assert_eq!(slots(tutorial, 7002), before + 503);
+    await_healthy(tutorial, 6);
 
     let (tally, lost) = app.stop();
     assert!(tally.errors.is_empty(), "not unaffected: {:?}", tally.errors);
     assert!(lost.is_empty(), "lost: {lost:?}");
 }
 
-fn fail_over(desk: &mut TutorialShell) {
-    let app = count(desk);
+fn fail_over(tutorial: &mut TutorialShell) {
+    let app = count(tutorial);
     // A counter is reset behind the application's back; it notices.
-    let before = desk.shell("redis-cli -c -p 7000 get key_217", "");
-    let shown = desk.shell(&desk.line("reset a counter", &[]), "");
+    let before = tutorial.shell("redis-cli -c -p 7000 get key_217", "");
+    let shown = tutorial.shell(&tutorial.line("reset a counter", &[]), "");
     if !shown.starts_with("OK") {
         // In the text the counter was at home there; after another reshard it may not be.
         assert!(shown.starts_with("MOVED "), "{shown}");
-        let line = desk.line("reset a counter", &[]).replace("-h ", "-c -h ");
-        assert_eq!(desk.shell(&line, ""), "OK\n");
+        let line = tutorial.line("reset a counter", &[]).replace("-h ", "-c -h ");
+        assert_eq!(tutorial.shell(&line, ""), "OK\n");
     }
     println!("key_217 was reset from {}", before.trim());
 
-    let shown = desk.types("masters", &[]);
+    let shown = tutorial.types("masters", &[]);
     assert_eq!(shown.lines().count(), 3, "{shown}");
-    let heir = replica_of(desk, 7002);
+    let successor = replica_of(tutorial, 7002);
     // What a replica cannot have yet is not asked for.
     wait_for("the application has gone on", PATIENCE, || (app.acks() > 2000).then_some(()));
-    let shown = desk.types("segfault", &[]);
+    let shown = tutorial.types("segfault", &[]);
     assert_eq!(shown.trim(), "Error: Server closed the connection");
-    let promoted = || line_of(desk, 7000, heir).is("master").then_some(());
+    let promoted = || line_of(tutorial, 7000, successor).is("master").then_some(());
     wait_for("the replica is master", PATIENCE, promoted);
     wait_for("the writes go on", PATIENCE, || {
         let before = app.acks();
         std::thread::sleep(Duration::from_millis(200));
         (app.acks() > before + 50).then_some(())
     });
-    desk.starts_again(7002);
-    await_calm(desk, 6);
-    let shown = desk.types("nodes after the failover", &[]);
+    tutorial.starts_again(7002);
+    await_healthy(tutorial, 6);
+    let shown = tutorial.types("nodes after the failover", &[]);
     assert_eq!(shown.lines().count(), 6);
-    let old = line_of(desk, 7000, 7002);
-    assert_eq!(old.master, Some(id(desk, heir)), "{shown}");
+    let old = line_of(tutorial, 7000, 7002);
+    assert_eq!(old.master, Some(id(tutorial, successor)), "{shown}");
 
     let (tally, lost) = app.stop();
     assert!(!tally.errors.is_empty(), "nobody noticed the failure");
@@ -261,9 +262,9 @@ fn fail_over(desk: &mut TutorialShell) {
 }
 
 /// A replica of the master at `port`.
-pub fn replica_of(desk: &TutorialShell, port: u16) -> u16 {
-    let master = id(desk, port);
-    let lines = nodes(desk, port);
+pub fn replica_of(tutorial: &TutorialShell, port: u16) -> u16 {
+    let master = id(tutorial, port);
+    let lines = nodes(tutorial, port);
     let replica = lines.iter().find(|line| line.master.as_ref() == Some(&master));
     replica.unwrap_or_else(|| panic!("{port} has no replica: {lines:#?}")).port
 }
@@ -279,101 +280,101 @@ const SIX_LINES: [&str; 6] = [
 ];
 
 /// Has the replica at `port` take over, and waits until all know.
-fn take_over(desk: &TutorialShell, step: &str, port: u16) {
-    let row = desk.row(step);
+fn take_over(tutorial: &TutorialShell, step: &str, port: u16) {
+    let row = tutorial.row(step);
     let words: Vec<&str> = row.commands[0].split(' ').collect();
-    let from = desk.nodes[&port].log().len();
-    assert_eq!(desk.cli(port, &words), "OK\n");
+    let from = tutorial.nodes[&port].log().len();
+    assert_eq!(tutorial.cli(port, &words), "OK\n");
     wait_for("the log has the six lines", PATIENCE, || {
-        let log = desk.nodes[&port].log();
+        let log = tutorial.nodes[&port].log();
         let mut rest = &log[from..];
         for line in SIX_LINES {
             rest = &rest[rest.find(line)? + line.len()..];
         }
         Some(())
     });
-    await_calm(desk, desk.nodes.len());
-    assert!(line_of(desk, port, port).is("master"));
+    await_healthy(tutorial, tutorial.nodes.len());
+    assert!(line_of(tutorial, port, port).is("master"));
 }
 
-fn manual_failover(desk: &TutorialShell) {
-    let app = count(desk);
+fn manual_failover(tutorial: &TutorialShell) {
+    let app = count(tutorial);
     let master = 7000;
-    let replica = replica_of(desk, master);
-    take_over(desk, "manual failover", replica);
-    assert_eq!(line_of(desk, 7001, master).master, Some(id(desk, replica)));
+    let replica = replica_of(tutorial, master);
+    take_over(tutorial, "manual failover", replica);
+    assert_eq!(line_of(tutorial, 7001, master).master, Some(id(tutorial, replica)));
     // And back, so that the first node is a master again.
-    take_over(desk, "manual failover", master);
+    take_over(tutorial, "manual failover", master);
     let (tally, lost) = app.stop();
     assert!(lost.is_empty(), "a manual failover loses nothing: {lost:?}");
     assert!(tally.errors.is_empty(), "nobody is refused: {:?}", tally.errors);
 }
 
 /// What no text has: info, rebalance, call, set-timeout, backup.
-fn manage(desk: &TutorialShell) {
-    desk.types("info", &[]);
-    let shown = desk.types("rebalance", &[]);
+fn manage(tutorial: &TutorialShell) {
+    tutorial.types("info", &[]);
+    let shown = tutorial.types("rebalance", &[]);
     assert!(shown.contains("Moving "), "{shown}");
-    await_calm(desk, 6);
-    desk.types("rebalance again", &[]);
-    let shown = desk.types("call", &[]);
+    await_healthy(tutorial, 6);
+    tutorial.types("rebalance again", &[]);
+    let shown = tutorial.types("call", &[]);
     assert_eq!(shown.matches("cluster-node-timeout\n5000").count(), 6, "{shown}");
-    desk.types("set-timeout", &[]);
+    tutorial.types("set-timeout", &[]);
     for port in 7000..=7005 {
-        let file = desk.folder.join(port.to_string()).join("redis.conf");
+        let file = tutorial.folder.join(port.to_string()).join("redis.conf");
         let config = fs::read_to_string(file).unwrap();
         assert!(config.contains("cluster-node-timeout 4000"), "not rewritten:\n{config}");
     }
-    let back = desk.shell("redis-cli --cluster set-timeout 127.0.0.1:7000 5000", "");
+    let back = tutorial.shell("redis-cli --cluster set-timeout 127.0.0.1:7000 5000", "");
     assert!(back.contains("6 OK, 0 ERR."), "{back}");
 
-    fs::create_dir(desk.folder.join("kept")).unwrap();
-    desk.types("backup", &[]);
-    let files: Vec<_> = fs::read_dir(desk.folder.join("kept")).unwrap().flatten().collect();
+    fs::create_dir(tutorial.folder.join("kept")).unwrap();
+    tutorial.types("backup", &[]);
+    let files: Vec<_> = fs::read_dir(tutorial.folder.join("kept")).unwrap().flatten().collect();
     let snapshots: Vec<_> = files
         .iter()
         .filter(|file| file.path().extension().is_some_and(|end| end == "rdb"))
         .collect();
     assert_eq!(snapshots.len(), 3, "{files:?}");
     for snapshot in snapshots {
-        let shown = desk.shell(&format!("redis-check-rdb {}", snapshot.path().display()), "");
+        let shown = tutorial.shell(&format!("redis-check-rdb {}", snapshot.path().display()), "");
         assert!(shown.contains("RDB looks OK!"), "{shown}");
     }
-    assert!(desk.folder.join("kept/nodes.json").exists());
+    assert!(tutorial.folder.join("kept/nodes.json").exists());
 }
 
 /// Ends node 7006, removes its folder and starts it anew: another node at the same port.
-fn start_anew(desk: &mut TutorialShell) {
-    desk.nodes.remove(&7006);
-    let folder = desk.folder.join("7006");
+fn replace_node(tutorial: &mut TutorialShell) {
+    tutorial.nodes.remove(&7006);
+    let folder = tutorial.folder.join("7006");
     if folder.exists() {
         fs::remove_dir_all(&folder).unwrap();
     }
-    furnish(desk, 7006);
-    desk.starts("folder of a new node", 7006);
+    prepare_folder(tutorial, 7006);
+    tutorial.starts("folder of a new node", 7006);
 }
 
-fn delete(desk: &TutorialShell, port: u16) -> String {
-    let gone = id(desk, port);
-    desk.types("delete a node", &[("<node-id>", &gone)])
+fn delete(tutorial: &TutorialShell, port: u16) -> String {
+    let gone = id(tutorial, port);
+    tutorial.types("delete a node", &[("<node-id>", &gone)])
 }
 
-fn add_and_delete(desk: &mut TutorialShell) {
+fn add_and_delete(tutorial: &mut TutorialShell) {
     // As a master.
-    start_anew(desk);
-    desk.types("add a node", &[]);
-    await_calm(desk, 7);
+    replace_node(tutorial);
+    tutorial.types("add a node", &[]);
+    await_healthy(tutorial, 7);
     let mut session = slotscope_tests::terminal::Terminal::open(
-        std::process::Command::new("redis-cli").args(["-p", &desk.ours(7006).to_string()]),
+        std::process::Command::new("redis-cli").args(["-p", &tutorial.ours(7006).to_string()]),
         PATIENCE,
     );
     await_prompt(&mut session);
-    let shown = desk.says(&mut session, "nodes at the new node", &[]);
+    let shown = tutorial.says(&mut session, "nodes at the new node", &[]);
     assert_eq!(shown.lines().filter_map(NodeLine::parse).count(), 7, "{shown}");
-    assert_eq!(slots(desk, 7006), 0);
+    assert_eq!(slots(tutorial, 7006), 0);
     // It redirects as any node does, and gets slots as any node does.
-    assert!(desk.cli(7006, &["GET", "foo"]).starts_with("MOVED 12182 127.0.0.1:"));
-    let (old, new) = (id(desk, 7000), id(desk, 7006));
+    assert!(tutorial.cli(7006, &["GET", "foo"]).starts_with("MOVED 12182 127.0.0.1:"));
+    let (old, new) = (id(tutorial, 7000), id(tutorial, 7006));
     let reshard = |from: &str, to: &str| {
         let subs = [
             ("<host>:<port>", "127.0.0.1:7000"),
@@ -381,64 +382,64 @@ fn add_and_delete(desk: &mut TutorialShell) {
             ("<node-id>", to),
             ("<number of slots>", "100"),
         ];
-        desk.types("reshard by script", &subs);
-        await_calm(desk, 7);
+        tutorial.types("reshard by script", &subs);
+        await_healthy(tutorial, 7);
     };
     reshard(&old, &new);
-    assert_eq!(slots(desk, 7006), 100);
+    assert_eq!(slots(tutorial, 7006), 100);
     // A master with slots is not deleted; one without is.
-    let words = desk.line("delete a node", &[("<node-id>", &new)]);
-    let shown = desk.shell(&words, "");
+    let words = tutorial.line("delete a node", &[("<node-id>", &new)]);
+    let shown = tutorial.shell(&words, "");
     assert!(shown.contains("is not empty! Reshard data away and try again."), "{shown}");
     reshard(&new, &old);
-    delete(desk, 7006);
-    desk.nodes.remove(&7006);
-    await_calm(desk, 6);
+    delete(tutorial, 7006);
+    tutorial.nodes.remove(&7006);
+    await_healthy(tutorial, 6);
 
-    // As a replica of whoever has fewest.
-    start_anew(desk);
-    desk.types("add a replica of any master", &[]);
-    await_calm(desk, 7);
-    assert!(line_of(desk, 7000, 7006).is("slave"));
-    delete(desk, 7006);
-    desk.nodes.remove(&7006);
-    await_calm(desk, 6);
+    // As a replica of the master with the fewest.
+    replace_node(tutorial);
+    tutorial.types("add a replica of any master", &[]);
+    await_healthy(tutorial, 7);
+    assert!(line_of(tutorial, 7000, 7006).is("slave"));
+    delete(tutorial, 7006);
+    tutorial.nodes.remove(&7006);
+    await_healthy(tutorial, 6);
 
     // As a replica of a master that is named.
     const NAMED: &str = "3c3a0c74aae0b56170ccb03a76b60cfe7dc1912e";
-    start_anew(desk);
-    let master = masters(desk)[1];
-    let name = id(desk, master);
-    desk.types("add a replica of that master", &[(NAMED, &name)]);
-    await_calm(desk, 7);
-    assert_eq!(line_of(desk, 7000, 7006).master.as_ref(), Some(&name));
+    replace_node(tutorial);
+    let master = masters(tutorial)[1];
+    let name = id(tutorial, master);
+    tutorial.types("add a replica of that master", &[(NAMED, &name)]);
+    await_healthy(tutorial, 7);
+    assert_eq!(line_of(tutorial, 7000, 7006).master.as_ref(), Some(&name));
 
     // By hand: as a master first.
-    delete(desk, 7006);
-    desk.nodes.remove(&7006);
-    await_calm(desk, 6);
-    start_anew(desk);
-    desk.types("add a node", &[]);
-    await_calm(desk, 7);
+    delete(tutorial, 7006);
+    tutorial.nodes.remove(&7006);
+    await_healthy(tutorial, 6);
+    replace_node(tutorial);
+    tutorial.types("add a node", &[]);
+    await_healthy(tutorial, 7);
     let mut session = slotscope_tests::terminal::Terminal::open(
-        std::process::Command::new("redis-cli").args(["-p", &desk.ours(7006).to_string()]),
+        std::process::Command::new("redis-cli").args(["-p", &tutorial.ours(7006).to_string()]),
         PATIENCE,
     );
     await_prompt(&mut session);
-    desk.says(&mut session, "replicate", &[(NAMED, &name)]);
-    await_calm(desk, 7);
-    let shown = desk.types("replicas of that master", &[(NAMED, &name)]);
+    tutorial.says(&mut session, "replicate", &[(NAMED, &name)]);
+    await_healthy(tutorial, 7);
+    let shown = tutorial.types("replicas of that master", &[(NAMED, &name)]);
     assert_eq!(shown.lines().count(), 2, "{shown}");
     // And of another, without a word to anybody.
-    let other = id(desk, masters(desk)[2]);
-    desk.says(&mut session, "replicate another", &[("<master-node-id>", &other)]);
-    await_calm(desk, 7);
-    assert_eq!(line_of(desk, 7000, 7006).master, Some(other));
+    let other = id(tutorial, masters(tutorial)[2]);
+    tutorial.says(&mut session, "replicate another", &[("<master-node-id>", &other)]);
+    await_healthy(tutorial, 7);
+    assert_eq!(line_of(tutorial, 7000, 7006).master, Some(other));
 }
 
 /// Ports of the masters, in order.
-pub fn masters(desk: &TutorialShell) -> Vec<u16> {
-    let mut ports: Vec<u16> = nodes(desk, 7000)
+pub fn masters(tutorial: &TutorialShell) -> Vec<u16> {
+    let mut ports: Vec<u16> = nodes(tutorial, 7000)
         .iter()
         .filter(|line| line.is("master") && !line.slots.is_empty())
         .map(|line| line.port)
@@ -448,61 +449,61 @@ pub fn masters(desk: &TutorialShell) -> Vec<u16> {
 }
 
 /// 7006 is the second replica of one master; another master loses its only one.
-fn migrate_a_replica(desk: &mut TutorialShell) {
-    let rich = line_of(desk, 7000, 7006).master.unwrap();
-    let orphan = masters(desk).into_iter().find(|port| id(desk, *port) != rich).unwrap();
-    let lost = replica_of(desk, orphan);
-    let name = id(desk, orphan);
-    desk.nodes.get_mut(&lost).unwrap().kill();
+fn migrate_a_replica(tutorial: &mut TutorialShell) {
+    let rich = line_of(tutorial, 7000, 7006).master.unwrap();
+    let orphan = masters(tutorial).into_iter().find(|port| id(tutorial, *port) != rich).unwrap();
+    let lost = replica_of(tutorial, orphan);
+    let name = id(tutorial, orphan);
+    tutorial.nodes.get_mut(&lost).unwrap().kill();
     let moved = wait_for("a replica comes to the orphaned master", PATIENCE, || {
-        let lines = nodes(desk, orphan);
+        let lines = nodes(tutorial, orphan);
         let is_new = |line: &&NodeLine| {
             line.master.as_ref() == Some(&name) && line.port != lost && line.is("slave")
         };
         lines.iter().find(is_new).map(|line| line.port)
     });
-    drop(desk.await_log(moved, &format!("# Migrating to orphaned master {name}")));
-    desk.starts_again(lost);
-    await_calm(desk, 7);
+    drop(tutorial.await_log(moved, &format!("# Migrating to orphaned master {name}")));
+    tutorial.starts_again(lost);
+    await_healthy(tutorial, 7);
 }
 
-/// A new version under the feet of an application: replicas first, masters after a failover.
-fn upgrade(desk: &mut TutorialShell) {
-    let app = count(desk);
-    let restart = |desk: &mut TutorialShell, port: u16| {
-        desk.nodes[&port].signal("TERM");
-        let node = desk.nodes.get_mut(&port).unwrap();
+/// A rolling upgrade under load: replicas first, then masters after a failover.
+fn upgrade(tutorial: &mut TutorialShell) {
+    let app = count(tutorial);
+    let restart = |tutorial: &mut TutorialShell, port: u16| {
+        tutorial.nodes[&port].signal("TERM");
+        let node = tutorial.nodes.get_mut(&port).unwrap();
         wait_for("it stops", PATIENCE, || node.ended());
-        desk.starts_again(port);
-        await_calm(desk, 7);
+        tutorial.starts_again(port);
+        await_healthy(tutorial, 7);
     };
-    let masters = masters(desk);
-    let replica = replica_of(desk, masters[0]);
-    restart(desk, replica);
+    let masters = masters(tutorial);
+    let replica = replica_of(tutorial, masters[0]);
+    restart(tutorial, replica);
     let errors = app.errors();
-    take_over(desk, "upgrade: failover", replica);
-    assert!(line_of(desk, replica, masters[0]).is("slave"));
+    take_over(tutorial, "upgrade: failover", replica);
+    assert!(line_of(tutorial, replica, masters[0]).is("slave"));
     // Once round all counters, and the application knows where each of them is now.
     let acks = app.acks();
     wait_for("the application knows", PATIENCE, || (app.acks() > acks + 600).then_some(()));
-    restart(desk, masters[0]);
-    take_over(desk, "upgrade: failover", masters[0]);
+    restart(tutorial, masters[0]);
+    take_over(tutorial, "upgrade: failover", masters[0]);
     let is_unaffected = app.errors() == errors;
     let (tally, lost) = app.stop();
     assert!(is_unaffected, "an upgrade is no outage: {:?}", tally.errors);
     assert!(lost.is_empty(), "nothing is lost: {lost:?}");
-    drop(counting::values(desk.all_ours()[1..7].to_vec()));
+    drop(counting::values(tutorial.all_ours()[1..7].to_vec()));
 }
 
 /// The program that stands for the script of the same name.
-fn create_cluster(desk: &TutorialShell) {
+fn create_cluster(tutorial: &TutorialShell) {
     let port = slotscope_tests::ports::free_run(6);
     let port = port.to_string();
-    desk.types("create-cluster start", &[("30001", &port)]);
-    desk.types("create-cluster create", &[("30001", &port)]);
-    let shown = desk.shell(&format!("redis-cli --cluster check 127.0.0.1:{port}"), "");
+    tutorial.types("create-cluster start", &[("30001", &port)]);
+    tutorial.types("create-cluster create", &[("30001", &port)]);
+    let shown = tutorial.shell(&format!("redis-cli --cluster check 127.0.0.1:{port}"), "");
     assert!(shown.contains("[OK] All 16384 slots covered."), "{shown}");
-    desk.types("create-cluster stop", &[("30001", &port)]);
-    let shown = desk.shell(&format!("redis-cli -p {port} ping"), "");
+    tutorial.types("create-cluster stop", &[("30001", &port)]);
+    let shown = tutorial.shell(&format!("redis-cli -p {port} ping"), "");
     assert!(shown.contains("Connection refused"), "{shown}");
 }

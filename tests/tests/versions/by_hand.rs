@@ -1,4 +1,4 @@
-//! Failovers that somebody asks for: one after the other, with a time limit, and at a shutdown.
+//! Manual failovers: in a row, with a time limit, and at shutdown.
 
 use std::collections::BTreeSet;
 
@@ -101,13 +101,13 @@ fn the_time_limit_of_a_manual_failover() {
 fn time_limit(rig: &mut Rig) -> (Option<bool>, BTreeSet<String>) {
     let (patient, hasty) = (3, 4);
     let set = |n, ms| rig.ask(n, &format!("CONFIG SET cluster-manual-failover-timeout {ms}"));
-    let said = BTreeSet::from([
+    let output = BTreeSet::from([
         set(hasty, "0"),
         set(patient, LONG),
         rig.ask(hasty, "CONFIG GET cluster-manual-failover-timeout"),
     ]);
-    if !said.contains("+OK") {
-        return (None, said);
+    if !output.contains("+OK") {
+        return (None, output);
     }
     rig.timeout(LONG);
     rig.servers[0].process().signal("STOP");
@@ -118,43 +118,43 @@ fn time_limit(rig: &mut Rig) -> (Option<bool>, BTreeSet<String>) {
         rig.order(hasty, "CLUSTER FAILOVER");
         rig.logs(hasty, "Manual failover timed out", count);
     }
-    (Some(rig.lines(patient, "Manual failover timed out").is_empty()), said)
+    (Some(rig.lines(patient, "Manual failover timed out").is_empty()), output)
 }
 
 /// Row: "a master that shuts down".
 #[test]
-fn giving_the_place_away_at_a_shutdown() {
+fn failover_on_shutdown() {
     compare((3, &[Some(0), Some(0)]), shutdown, &[None, None, Some("kept".into())]);
 }
 
-/// What the last heir says about a key of the first master. Nobody ever suspects anybody.
+/// The last promoted node's reply for a key of the first master. No node is ever suspected.
 fn shutdown(rig: &mut Rig) -> (Option<String>, BTreeSet<String>) {
     let key = rig.write(0, &[3, 4]);
     rig.timeout(LONG);
-    let mut said = BTreeSet::from([
+    let mut output = BTreeSet::from([
         rig.ask(3, "CONFIG SET shutdown-on-sigterm failover"),
         rig.ask(4, "CONFIG SET shutdown-on-sigterm failover"),
         rig.ask(0, "SHUTDOWN FAILOVER"),
     ]);
-    if !said.contains("no answer") {
-        return (None, said);
+    if !output.contains("no answer") {
+        return (None, output);
     }
     let order = rig.logs(0, "Perform auto failover", 1);
-    let (heir, other) = if order.contains(&rig.ids[3]) { (3, 4) } else { (4, 3) };
-    rig.logs(heir, "Failover election won", 1);
+    let (successor, other) = if order.contains(&rig.ids[3]) { (3, 4) } else { (4, 3) };
+    rig.logs(successor, "Failover election won", 1);
     rig.until("the other replica follows", |rig| {
-        let info = rig.ask(heir, "INFO replication");
-        info.contains("state=online") && rig.has_flag(other, heir, "master")
+        let info = rig.ask(successor, "INFO replication");
+        info.contains("state=online") && rig.has_flag(other, successor, "master")
     });
     rig.until("the first master has ended", |rig| rig.running().len() == 4);
     rig.timeout(SHORT);
     rig.agree();
-    rig.write(heir, &[other]);
+    rig.write(successor, &[other]);
     rig.timeout(LONG);
-    rig.servers[heir].process().signal("TERM");
+    rig.servers[successor].process().signal("TERM");
     rig.logs(other, "Failover election won", 1);
     rig.until("both masters have ended", |rig| rig.running().len() == 3);
-    said.insert(shape(&order));
+    output.insert(shape(&order));
     rig.until("it serves", |rig| rig.ask(other, "CLUSTER INFO").contains("cluster_state:ok"));
-    (Some(rig.ask(other, &format!("GET {key}"))), said)
+    (Some(rig.ask(other, &format!("GET {key}"))), output)
 }

@@ -10,7 +10,7 @@ use super::rig::{LONG, Rig, compare};
 const NAME: &str = "b";
 
 #[derive(Debug, PartialEq)]
-struct Told {
+struct Replies {
     /// Who got `sunsubscribe`: the subscribers on the old master, on the promoted replica, and on a replica
     /// that was given another master.
     unsubscribed: [bool; 3],
@@ -23,7 +23,7 @@ struct Told {
 /// Rows: "shard subscribers on a replica", "blocked clients of a replaced master".
 #[test]
 fn subscribers_and_blocked_clients_in_a_failover() {
-    let redis = |newer| Told {
+    let redis = |newer| Replies {
         unsubscribed: [true, newer, newer],
         blpop:
             "-UNBLOCKED force unblock from blocking operation, instance state changed (master -> \
@@ -32,11 +32,11 @@ fn subscribers_and_blocked_clients_in_a_failover() {
         stays_connected: false,
     };
     let blpop = "-MOVED 3300 127.0.0.1:NEW".into();
-    let valkey = Told { unsubscribed: [true; 3], blpop, stays_connected: true };
-    compare((3, &[Some(0), Some(0)]), story, &[redis(false), redis(true), valkey]);
+    let valkey = Replies { unsubscribed: [true; 3], blpop, stays_connected: true };
+    compare((3, &[Some(0), Some(0)]), scenario, &[redis(false), redis(true), valkey]);
 }
 
-fn story(rig: &mut Rig) -> (Told, BTreeSet<String>) {
+fn scenario(rig: &mut Rig) -> (Replies, BTreeSet<String>) {
     let (master, promoted, moved) = (0, 3, 4);
     let subscribers = [master, promoted, moved].map(|n| {
         let mut wire = Wire::open(rig.servers[n].port);
@@ -62,5 +62,5 @@ fn story(rig: &mut Rig) -> (Told, BTreeSet<String>) {
         blocked.answer().unwrap().replace(&format!(":{}", rig.servers[promoted].port), ":NEW");
     blocked.say(&["PING"]);
     let stays_connected = blocked.send().and_then(|()| blocked.answer()).is_ok();
-    (Told { unsubscribed, blpop, stays_connected }, BTreeSet::new())
+    (Replies { unsubscribed, blpop, stays_connected }, BTreeSet::new())
 }

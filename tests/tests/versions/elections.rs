@@ -17,8 +17,8 @@ enum Delay {
     Longer,
 }
 
-/// Lets a replica stand; returns its first line about that.
-fn stand(rig: &mut Rig, n: usize) -> String {
+/// Allows a replica to start an election, and returns its first log line about it.
+fn allow_election(rig: &mut Rig, n: usize) -> String {
     rig.order(n, "CONFIG SET cluster-replica-no-failover no");
     rig.logs(n, "Start of election delayed", 1)
 }
@@ -60,10 +60,10 @@ fn two_failed(rig: &mut Rig) -> ((Delay, bool, Delay), BTreeSet<String>) {
     rig.until("both are FAIL everywhere", |rig| {
         (2..7).all(|n| rig.has_flag(n, 0, "fail") && rig.has_flag(n, 1, "fail"))
     });
-    let first = stand(rig, later);
+    let first = allow_election(rig, later);
     rig.logs(later, "Failover election won", 1);
     rig.agree();
-    let second = stand(rig, sooner);
+    let second = allow_election(rig, sooner);
     rig.logs(sooner, "Failover election won", 1);
 
     let mut words = BTreeSet::from([shape(&first)]);
@@ -92,11 +92,11 @@ fn tie(rig: &mut Rig) -> (bool, BTreeSet<String>) {
     rig.timeout(LONG);
     rig.order(smaller, "CONFIG SET cluster-replica-no-failover no");
     rig.order(larger, &format!("CONFIG SET cluster-node-timeout {SHORT}"));
-    rig.heard(smaller, larger);
+    rig.await_gossip(smaller, larger);
     rig.servers[smaller].kill();
     rig.servers[0].kill();
     rig.timeout(SHORT);
-    (stand(rig, larger).contains("(rank #1"), BTreeSet::new())
+    (allow_election(rig, larger).contains("(rank #1"), BTreeSet::new())
 }
 
 /// Rows: "a replica with an old epoch", "a voter that has just started".
@@ -119,10 +119,10 @@ fn answers(rig: &mut Rig) -> ((bool, bool), BTreeSet<String>) {
         let info = rig.ask(replica, "CLUSTER INFO");
         Rig::number(&info, "cluster_stats_messages_ping_received") > 0
     });
-    rig.heard(voter, replica);
+    rig.await_gossip(voter, replica);
     rig.order(replica, "CLUSTER FAILOVER FORCE");
     let refusal = rig.logs(voter, "Failover auth", 1);
-    rig.heard(voter, replica);
+    rig.await_gossip(voter, replica);
     let corrected = knows(rig, replica);
 
     rig.servers[2].kill();

@@ -26,10 +26,10 @@ fn who_reports_a_failure_and_whether_forget_spreads() {
         again_is_ok: spreads,
     };
     let expected = [spread(":2", true, false), spread(":2", true, true), spread(":1", false, true)];
-    compare((3, &[None]), story, &expected);
+    compare((3, &[None]), scenario, &expected);
 }
 
-fn story(rig: &mut Rig) -> (Spread, BTreeSet<String>) {
+fn scenario(rig: &mut Rig) -> (Spread, BTreeSet<String>) {
     let (watcher, dead, slotless) = (1, 2, 3);
     rig.order(watcher, &format!("CONFIG SET cluster-node-timeout {LONG}"));
     rig.servers[dead].kill();
@@ -39,10 +39,10 @@ fn story(rig: &mut Rig) -> (Spread, BTreeSet<String>) {
         });
     }
     // Gossip names a node that is FAIL only by chance, so the count may need a few heartbeats more.
-    rig.heard(slotless, 0);
+    rig.await_gossip(slotless, 0);
     let failed = rig.has_flag(0, dead, "fail");
     let count = format!("CLUSTER COUNT-FAILURE-REPORTS {}", rig.ids[dead]);
-    rig.heard(slotless, watcher);
+    rig.await_gossip(slotless, watcher);
     rig.until("the reports arrive", |rig| {
         let reports = rig.ask(watcher, &count);
         reports == ":2" || (reports == ":1" && !failed)
@@ -52,7 +52,7 @@ fn story(rig: &mut Rig) -> (Spread, BTreeSet<String>) {
     rig.timeout(SHORT);
     let forget = format!("CLUSTER FORGET {}", rig.ids[dead]);
     rig.order(0, &forget);
-    rig.heard(0, watcher);
+    rig.await_gossip(0, watcher);
     let forgotten_elsewhere = rig.sees(watcher, dead).is_none();
     let again_is_ok = rig.ask(0, &forget) == "+OK";
     (Spread { reports, failed, forgotten_elsewhere, again_is_ok }, BTreeSet::new())

@@ -1,4 +1,4 @@
-//! A small cluster of one version, real or ours, and the same story told to all six.
+//! A small cluster of one version, and a runner that compares all six.
 
 use std::{collections::BTreeSet, fmt::Debug, thread, time::Duration};
 
@@ -19,7 +19,7 @@ pub(super) const VERSIONS: [(ServerKind, &str); 3] = [
 
 /// A node timeout at which all nodes hear of each other every 1.5 s.
 pub(super) const SHORT: &str = "3000";
-/// One that no test lives to see the end of.
+/// A node timeout that never runs out during a test.
 pub(super) const LONG: &str = "600000";
 const DEADLINE: Duration = Duration::from_secs(90);
 
@@ -28,7 +28,7 @@ const DIRECTIVES: &str = "--cluster-enabled yes --cluster-replica-no-failover ye
     --cluster-replica-validity-factor 0 --cluster-migration-barrier 9 --repl-diskless-sync-delay 0 \
     --repl-ping-replica-period 3600 --repl-timeout 7200 --cluster-node-timeout";
 
-/// Nodes are known by their place: first the masters with slots.
+/// Nodes are identified by index. The masters with slots come first.
 pub(super) struct Rig {
     pub servers: Vec<Server>,
     pub ids: Vec<String>,
@@ -36,14 +36,14 @@ pub(super) struct Rig {
     _folder: TempDir,
 }
 
-/// Tells a story to each real server and to ours like it. Both have to end as `expected` says, in the order
-/// Redis 7.0, Redis 8, Valkey 9; the lines that it returns besides have to be the same in both.
+/// Runs a scenario on each real server and on ours like it. Both must give the `expected` result
+/// (Redis 7.0, Redis 8, Valkey 9), and the same log lines.
 pub(super) fn compare<T: Debug + PartialEq + Send>(
     (masters, others): (usize, &[Option<usize>]),
-    story: fn(&mut Rig) -> (T, BTreeSet<String>),
+    scenario: fn(&mut Rig) -> (T, BTreeSet<String>),
     expected: &[T; 3],
 ) {
-    let tell = move |make, like| story(&mut Rig::new(make, like, masters, others));
+    let tell = move |make, like| scenario(&mut Rig::new(make, like, masters, others));
     thread::scope(|scope| {
         let runs = VERSIONS.map(|(make, name)| {
             let real = scope.spawn(move || tell(make, None));
@@ -193,7 +193,7 @@ impl Rig {
 
     /// Waits until `to` has heard all that `from` has to say now: two new host names, one after the other.
     /// The first may overtake what waits on the other link, or for the next tick.
-    pub(super) fn heard(&mut self, from: usize, to: usize) {
+    pub(super) fn await_gossip(&mut self, from: usize, to: usize) {
         for _ in 0..2 {
             self.marks += 1;
             let name = format!("mark-{}-end", self.marks);

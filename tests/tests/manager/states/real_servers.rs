@@ -1,4 +1,4 @@
-//! Does our `--cluster fix` keep every key reachable on Redis 7.0, Redis 8.8 and Valkey 9.1?
+//! Our `--cluster fix` keeps every key reachable on Redis 7.0, Redis 8.8 and Valkey 9.1.
 //!
 //! Redis 8.8 hides the keys of a slot that it neither owns nor imports, so this reads each key as a client
 //! would, and compares the sum of DBSIZE to find keys that were left behind.
@@ -45,31 +45,31 @@ fn fix_each_state(make: ServerKind) {
             continue;
         }
         let (tag, before) = (tag(slot), stored_keys(&side));
-        side.bring_about(state, &slot.to_string(), &tag);
+        side.set_up(state, &slot.to_string(), &tag);
         let keys = keys_of(state);
         // Without an open or unassigned slot, only the search for several owners finds the keys.
         let is_open = state.contains(['<', '>', '-']);
         let line = if is_open { "fix" } else { "fix --cluster-search-multiple-owners" };
         let stored = stored_keys(&side);
-        let mut said = side.run(line).join("\n");
+        let mut output = side.run(line).join("\n");
         if keys.values().any(|values| values.len() > 1) {
-            assert!(said.contains("having different values"), "{what}:\n{said}");
-            assert_eq!(stored_keys(&side), stored, "{what}: both values are kept\n{said}");
+            assert!(output.contains("having different values"), "{what}:\n{output}");
+            assert_eq!(stored_keys(&side), stored, "{what}: both values are kept\n{output}");
             side.settle();
-            said = side.run("fix --cluster-replace").join("\n");
+            output = side.run("fix --cluster-replace").join("\n");
         }
         side.settle();
         for (key, values) in &keys {
             let key = format!("{{{tag}}}{key}");
             let replies = side.servers.iter().map(|server| ask(server, &[&["GET", &key]]));
             let found = replies.filter(|reply| values.contains(text(reply))).count();
-            assert_eq!(found, 1, "{what}: masters that serve {key}\n{said}");
+            assert_eq!(found, 1, "{what}: masters that serve {key}\n{output}");
         }
         let added = usize::try_from(stored_keys(&side) - before).unwrap();
-        assert_eq!(added, keys.len(), "{what}: keys in all masters\n{said}");
+        assert_eq!(added, keys.len(), "{what}: keys in all masters\n{output}");
         let check = side.run("check").join("\n");
         let is_closed = !check.contains("[WARNING]") && check.contains("All 16384 slots covered");
-        assert!(is_closed, "{what}:\n{said}\nand then:\n{check}");
+        assert!(is_closed, "{what}:\n{output}\nand then:\n{check}");
     }
 }
 
@@ -77,18 +77,21 @@ fn fix_each_state(make: ServerKind) {
 #[test]
 fn hidden_keys_are_reported_by_check_and_found_without_scripts() {
     let side = Side::start(ServerKind::Redis8, ours_with_yes, [1, 2, 3]);
-    side.bring_about("A:a A:c B:b A>B", "100", &tag(100));
-    let said = side.run("check --cluster-search-multiple-owners").join("\n");
-    assert_eq!(said.matches("may have keys of slots").count(), 1, "{said}");
-    assert!(said.contains("Node B may have") && !said.contains("No multiple owners"), "{said}");
+    side.set_up("A:a A:c B:b A>B", "100", &tag(100));
+    let output = side.run("check --cluster-search-multiple-owners").join("\n");
+    assert_eq!(output.matches("may have keys of slots").count(), 1, "{output}");
+    assert!(
+        output.contains("Node B may have") && !output.contains("No multiple owners"),
+        "{output}"
+    );
 
     for server in &side.servers {
         order(server, &["ACL", "SETUSER", "default", "-@scripting"]);
     }
-    let said = side.run("fix").join("\n");
+    let output = side.run("fix").join("\n");
     let sizes: Vec<_> =
         side.servers.iter().map(|server| ask(server, &[&["DBSIZE"]]).as_int()).collect();
-    assert_eq!(sizes, [Some(3), Some(0), Some(0)], "{said}");
+    assert_eq!(sizes, [Some(3), Some(0), Some(0)], "{output}");
 }
 
 /// The keys that a state writes, each with the values that it gets.
