@@ -1,9 +1,9 @@
-//! What does the protocol need from the server that it runs in?
+//! The interface between the cluster protocol and the server that it runs in.
 //!
-//! The rules decide which node follows which, and who owns each slot. The server applies this to
-//! keys, clients and the replication stream, and does so at once: the order of its log lines and of
-//! its random numbers is part of a run. This trait is where to cut: to run the protocol with
-//! other data, implement it and drive a [`super::Member`].
+//! The rules decide which node replicates which, and which node owns each slot. The host applies
+//! these decisions to keys, clients and the replication stream. It does so immediately, because the
+//! order of its log lines and random numbers must be reproducible. To run the protocol with your
+//! own data store, implement [`Host`] and drive a [`super::Member`].
 
 use super::state::ClusterState;
 use crate::{
@@ -15,41 +15,42 @@ use crate::{
     time::{Instant, Now},
 };
 
-/// The server around a node of the cluster.
+/// The data server that a cluster node runs in.
 pub trait Host {
-    /// The directives in force.
+    /// The current configuration.
     fn config(&self) -> &Config;
 
     /// The only source of randomness.
     fn rng(&mut self) -> &mut Rng;
 
-    /// Its replication offset. Of several replicas, the one with the highest offset asks for votes
-    /// first.
+    /// The replication offset. The replica with the highest offset requests votes first.
     fn offset(&self) -> u64;
 
-    /// Seconds since a replica last heard from its master; `None`: it has never been in sync.
+    /// Seconds since this replica last heard from its master, or `None` if it has never been in
+    /// sync.
     fn silence_s(&self, now: Instant) -> Option<u64>;
 
-    /// Whether it replicates from some address already.
+    /// Whether the host already has a master address to replicate from.
     fn has_master(&self) -> bool;
 
-    /// It becomes a replica, of the master at this address if that is known.
+    /// Makes the host a replica of `master`, which is `None` if the address is not known yet.
     fn follow(&mut self, now: Now, out: &mut Outbox, master: Option<Addr>);
 
-    /// It becomes a master.
+    /// Makes the host a master, like `REPLICAOF NO ONE`.
     fn follow_nobody(&mut self, now: Now, out: &mut Outbox);
 
-    /// Adds nothing to its stream until then, so that a replica can catch up; `None` ends this.
+    /// Pauses writes until the given time, so that a replica can catch up. Nothing may be added to
+    /// the replication stream meanwhile. `None` ends the pause.
     fn stand_still(&mut self, until: Option<Instant>);
 
-    /// Another master owns this slot now: deletes its keys.
+    /// Deletes the keys of a slot that another master owns now.
     fn drop_keys(&mut self, now: Now, out: &mut Outbox, slot: Slot);
 
-    /// A Pub/Sub message came over the bus.
+    /// Delivers a Pub/Sub message from the bus to local subscribers.
     fn hear(&mut self, now: Now, out: &mut Outbox, reach: Reach, channel: &[u8], message: &[u8]);
 }
 
-/// Who gets a Pub/Sub message.
+/// The scope of a Pub/Sub message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reach {
     /// PUBLISH: the whole cluster.
@@ -58,11 +59,11 @@ pub enum Reach {
     Shard,
 }
 
-/// What a rule borrows for one call.
+/// The state that a rule borrows for one call.
 pub(crate) struct Ctx<'a> {
     /// Both clocks, read once for this turn.
     pub now: Now,
-    /// What this node believes about its cluster.
+    /// This node's view of the cluster.
     pub cluster: &'a mut ClusterState,
     /// The server that it runs in.
     pub host: &'a mut dyn Host,

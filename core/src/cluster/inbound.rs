@@ -1,7 +1,8 @@
-//! A frame came in: who sent it, and which rule handles it? One match, no policy.
+//! Handles bus links and incoming frames: identifies the sender and dispatches to a rule.
 //!
-//! The order of steps is Redis's, because later ones rely on earlier ones: a vote request raises
-//! the voter's clock before it is judged, even if it is refused then.
+//! The steps run in the same order as in Redis, because later ones rely on earlier ones. For
+//! example, a vote request raises the voter's current epoch before it is judged, even if the vote
+//! is then denied.
 //!
 //! Facts: Redis 7.0 behaviour, `bus` for the layout.
 
@@ -26,7 +27,7 @@ use crate::{
     slot::SlotSet,
 };
 
-/// Somebody connected to the bus port.
+/// Registers a connection to the bus port.
 pub(crate) fn accepted(ctx: &mut Ctx<'_>, link: LinkId, remote: Addr, local: IpAddr) {
     let since = ctx.now.mono;
     ctx.out.log(Level::Verbose, || format!("Accepting cluster node connection from {remote}"));
@@ -35,30 +36,30 @@ pub(crate) fn accepted(ctx: &mut Ctx<'_>, link: LinkId, remote: Addr, local: IpA
     }
 }
 
-/// A dialled link is up; false if it is not a bus link.
+/// Handles an established outbound link. Returns false if it is not a bus link.
 pub(crate) fn link_up(ctx: &mut Ctx<'_>, link: LinkId) -> bool {
-    let Some(at) = ctx.cluster.links.outbound(link) else { return false };
+    let Some(idx) = ctx.cluster.links.outbound(link) else { return false };
     let since = ctx.now.mono;
-    if let Some(peer) = ctx.cluster.peers.get_mut(at) {
+    if let Some(peer) = ctx.cluster.peers.get_mut(idx) {
         peer.link = Outbound::Up { link, since };
     }
-    if let Some((id, to)) = target(ctx, at) {
+    if let Some((id, to)) = target(ctx, idx) {
         ctx.out.log(Level::Debug, || format!("Connecting with Node {id} at {to}"));
     }
-    ping::linked(ctx, at);
+    ping::linked(ctx, idx);
     true
 }
 
-/// A link is gone; false if it is not a bus link.
-pub(crate) fn link_down(ctx: &mut Ctx<'_>, link: LinkId, why: DownReason) -> bool {
+/// Handles a closed link. Returns false if it is not a bus link.
+pub(crate) fn link_down(ctx: &mut Ctx<'_>, link: LinkId, reason: DownReason) -> bool {
     let inbound = ctx.cluster.links.inbound(link);
     let was_inbound = inbound.is_some();
-    log_down(ctx, link, inbound.and_then(|inbound| inbound.peer), why);
+    log_down(ctx, link, inbound.and_then(|inbound| inbound.peer), reason);
     let peer = ctx.cluster.links.gone(link);
-    if let Some(at) = peer {
-        ping::unlinked(ctx, at, why == DownReason::Refused);
+    if let Some(idx) = peer {
+        ping::unlinked(ctx, idx, reason == DownReason::Refused);
     }
-    if why == DownReason::Garbage && (was_inbound || peer.is_some()) {
+    if reason == DownReason::Garbage && (was_inbound || peer.is_some()) {
         ctx.out.log(Level::Warning, || {
             "Bad message length or signature received from Cluster bus.".into()
         });
@@ -67,38 +68,38 @@ pub(crate) fn link_down(ctx: &mut Ctx<'_>, link: LinkId, why: DownReason) -> boo
 }
 
 /// The peer of an outbound link, and its address.
-fn target(ctx: &Ctx<'_>, at: PeerIdx) -> Option<(NodeId, Addr)> {
-    let peer = ctx.cluster.peers.get(at)?;
+fn target(ctx: &Ctx<'_>, idx: PeerIdx) -> Option<(NodeId, Addr)> {
+    let peer = ctx.cluster.peers.get(idx)?;
     Some((peer.id, peer.endpoint.bus()?))
 }
 
 /// Logs what Redis logs about a lost link, most of it below the level `notice`.
-fn log_down(ctx: &mut Ctx<'_>, link: LinkId, from: Option<PeerIdx>, why: DownReason) {
+fn log_down(ctx: &mut Ctx<'_>, link: LinkId, from: Option<PeerIdx>, reason: DownReason) {
     let to = ctx.cluster.links.outbound(link);
-    if let DownReason::Overflow { queued } = why {
+    if let DownReason::Overflow { queued } = reason {
         ctx.cluster.traffic.overflows += 1;
-        let (way, at) = if to.is_some() { ("to", to) } else { ("from", from) };
-        let id = at.and_then(|at| ctx.cluster.peers.id_of(at));
+        let (direction, idx) = if to.is_some() { ("to", to) } else { ("from", from) };
+        let id = idx.and_then(|idx| ctx.cluster.peers.id_of(idx));
         let id = id.as_ref().map_or("", |id| id.as_str());
         ctx.out.log(Level::Warning, || {
             format!(
-                "Freeing cluster link({way} node {id}, used memory: {queued}) due to exceeding \
+                "Freeing cluster link({direction} node {id}, used memory: {queued}) due to exceeding \
                  send buffer memory limit."
             )
         });
         return;
     }
-    let error = if why == DownReason::Closed { "connection closed" } else { why.text() };
-    let dialled = to.and_then(|at| {
-        let dialling = matches!(ctx.cluster.peers.get(at)?.link, Outbound::Dialling { .. });
-        target(ctx, at).filter(|_| dialling)
+    let error = if reason == DownReason::Closed { "connection closed" } else { reason.text() };
+    let dialled = to.and_then(|idx| {
+        let dialling = matches!(ctx.cluster.peers.get(idx)?.link, Outbound::Dialling { .. });
+        target(ctx, idx).filter(|_| dialling)
     });
     match dialled {
         None => {
             ctx.out.log(Level::Debug, || format!("I/O error reading from node link: {error}"));
         }
         // A loopback connection is refused at once, before Redis waits for it.
-        Some((_, Addr { ip, port })) if why == DownReason::Refused && ip.is_loopback() => {
+        Some((_, Addr { ip, port })) if reason == DownReason::Refused && ip.is_loopback() => {
             ctx.out.log(Level::Debug, || {
                 format!("Unable to connect to Cluster Node [{ip}]:{port} -> {error}")
             });
@@ -109,7 +110,7 @@ fn log_down(ctx: &mut Ctx<'_>, link: LinkId, from: Option<PeerIdx>, why: DownRea
     }
 }
 
-/// Exactly one frame.
+/// Handles exactly one frame.
 pub(crate) fn frame(ctx: &mut Ctx<'_>, link: LinkId, bytes: &[u8]) {
     if let Some(kind) = bus::kind_of(bytes) {
         ctx.cluster.traffic.received[usize::from(kind.number())] += 1;
@@ -124,8 +125,8 @@ pub(crate) fn frame(ctx: &mut Ctx<'_>, link: LinkId, bytes: &[u8]) {
     match bus::decode(bytes) {
         Ok(message) => {
             let sender = identify(ctx, link, &message.header);
-            if let Some(at) = sender {
-                known_sender(ctx, at, &message.header);
+            if let Some(idx) = sender {
+                known_sender(ctx, idx, &message.header);
             }
             dispatch(ctx, link, sender, &message);
         }
@@ -135,8 +136,8 @@ pub(crate) fn frame(ctx: &mut Ctx<'_>, link: LinkId, bytes: &[u8]) {
             }
             if error.closes_link() {
                 let peer = ctx.cluster.links.gone(link);
-                if let Some(at) = peer {
-                    ping::unlinked(ctx, at, false);
+                if let Some(idx) = peer {
+                    ping::unlinked(ctx, idx, false);
                 }
                 ctx.out.push(Effect::Hangup { link, why: HangupReason::Protocol });
             }
@@ -144,16 +145,16 @@ pub(crate) fn frame(ctx: &mut Ctx<'_>, link: LinkId, bytes: &[u8]) {
     }
 }
 
-/// The sender: the peer of the link if that is known, else the one that the header names.
+/// Finds the sender: the link's peer if that is known, otherwise the node named in the header.
 fn identify(ctx: &mut Ctx<'_>, link: LinkId, header: &Header<'_>) -> Option<PeerIdx> {
     let cluster = &mut *ctx.cluster;
-    let of_link =
+    let link_peer =
         cluster.links.outbound(link).or_else(|| cluster.links.inbound(link).and_then(|i| i.peer));
-    let settled = of_link.filter(|at| cluster.peers.get(*at).is_some_and(Peer::is_introduced));
-    if settled.is_some() {
-        return settled;
+    let known = link_peer.filter(|idx| cluster.peers.get(*idx).is_some_and(Peer::is_introduced));
+    if known.is_some() {
+        return known;
     }
-    let named = cluster.peers.find(header.sender).filter(|at| *at != PeerIdx::ME)?;
+    let named = cluster.peers.find(header.sender).filter(|idx| *idx != PeerIdx::ME)?;
     let fresh_inbound = cluster.links.inbound(link).is_some_and(|inbound| inbound.peer.is_none());
     if fresh_inbound && let Some(older) = cluster.links.bind(link, named) {
         let id = header.sender;
@@ -166,16 +167,16 @@ fn identify(ctx: &mut Ctx<'_>, link: LinkId, header: &Header<'_>) -> Option<Peer
     Some(named)
 }
 
-/// What every message of a known node shows: it is alive, its epochs, its offset.
-fn known_sender(ctx: &mut Ctx<'_>, at: PeerIdx, header: &Header<'_>) {
+/// Updates the liveness, epochs and offset of a known sender from any of its messages.
+fn known_sender(ctx: &mut Ctx<'_>, idx: PeerIdx, header: &Header<'_>) {
     let now = ctx.now.mono;
-    let Some(peer) = ctx.cluster.peers.get_mut(at) else { return };
+    let Some(peer) = ctx.cluster.peers.get_mut(idx) else { return };
     peer.data_received = Some(now);
     if peer.is_introduced() {
         peer.offset = header.offset;
-        epoch::adopt(ctx, at, header.current_epoch, header.config_epoch);
-        if header.mflags.contains(MsgFlags::PAUSED) && ctx.cluster.my_master() == Some(at) {
-            manual::hear_offset(ctx, at, header.offset);
+        epoch::adopt(ctx, idx, header.current_epoch, header.config_epoch);
+        if header.mflags.contains(MsgFlags::PAUSED) && ctx.cluster.my_master() == Some(idx) {
+            manual::hear_offset(ctx, idx, header.offset);
         }
     }
 }
@@ -268,24 +269,24 @@ fn heartbeat(
     }
     ctx.out.log(Level::Debug, || {
         let links = &ctx.cluster.links;
-        let at = links.outbound(link).or_else(|| links.inbound(link).and_then(|l| l.peer));
-        let id = at.and_then(|at| ctx.cluster.peers.id_of(at));
+        let idx = links.outbound(link).or_else(|| links.inbound(link).and_then(|l| l.peer));
+        let id = idx.and_then(|idx| ctx.cluster.peers.id_of(idx));
         let id = id.as_ref().map_or("NULL", |id| id.as_str());
         format!("{} packet received: {id}", kind.name())
     });
-    if let Some(at) = ctx.cluster.links.outbound(link) {
-        let was_handshake = ctx.cluster.peers.get(at).is_some_and(|peer| peer.handshake.is_some());
-        match meet::identify(ctx, at, link, header) {
+    if let Some(idx) = ctx.cluster.links.outbound(link) {
+        let was_handshake = ctx.cluster.peers.get(idx).is_some_and(|peer| peer.handshake.is_some());
+        match meet::identify(ctx, idx, link, header) {
             meet::Identity::Dropped => return,
             meet::Identity::Known => {}
         }
         if was_handshake {
-            // This told who it is. What it claims counts from its next message on, as in Redis: by then the
-            // others of its cluster were heard, too. Otherwise two masters that a wrong MEET introduces would
-            // settle who moves on to a new epoch before either hears of the newest claims, and an old one of
-            // the two could take the slots of all.
+            // This message only completes the handshake. As in Redis, the sender's claims count
+            // from its next message on, when the other nodes of its cluster have been heard too.
+            // Otherwise two masters joined by a mistaken MEET would resolve an epoch collision
+            // before either knows the newest claims, and a stale master could take all slots.
             if kind == Kind::Pong {
-                ponged(ctx, at);
+                ponged(ctx, idx);
             }
             return;
         }
@@ -330,18 +331,19 @@ fn ponged(ctx: &mut Ctx<'_>, from: PeerIdx) {
     failure::answered(ctx, from);
 }
 
-/// Whether this was sent before a failover of which we have heard on the other link: a master says that it
-/// is the replica of its replica, with the older config epoch.
+/// Whether the message predates a failover that this node has learned of on the other link: a
+/// master reports itself as a replica of its own replica, with an older config epoch.
 ///
-/// Differs from Redis: 7.0 believes it, and nobody owns the slots until the next heartbeat.
+/// Differs from Redis: 7.0 accepts such a message, and the slots have no owner until the next
+/// heartbeat.
 fn is_overtaken(ctx: &Ctx<'_>, from: PeerIdx, header: &Header<'_>) -> bool {
     let peers = &ctx.cluster.peers;
-    let old_master = header.master.and_then(|id| peers.find(id)).and_then(|at| peers.get(at));
+    let old_master = header.master.and_then(|id| peers.find(id)).and_then(|idx| peers.get(idx));
     old_master.is_some_and(|old| old.master() == Some(from))
         && peers.get(from).is_some_and(|p| p.is_master() && p.config_epoch > header.config_epoch)
 }
 
-/// Master or replica, and of whom: from `slaveof`, never from the flag bits.
+/// Updates the sender's role and master from `slaveof`, never from the flag bits.
 fn hear_role(ctx: &mut Ctx<'_>, from: PeerIdx, header: &Header<'_>) {
     let cluster = &mut *ctx.cluster;
     let Some(peer) = cluster.peers.get(from) else { return };
@@ -373,7 +375,7 @@ fn hear_role(ctx: &mut Ctx<'_>, from: PeerIdx, header: &Header<'_>) {
         ctx.out.because_if(|| Reason::RoleHeard { about, master: Some(master_id) });
     }
     let known = cluster.peers.get(from).and_then(Peer::master);
-    if let Some(master) = master.filter(|at| Some(*at) != known && *at != from) {
+    if let Some(master) = master.filter(|idx| Some(*idx) != known && *idx != from) {
         cluster.set_master(from, master);
         cluster.pending.write();
     }

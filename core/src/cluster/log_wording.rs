@@ -1,8 +1,8 @@
 //! The wording of log lines in newer versions of Redis and Valkey.
 //!
-//! `explain/log.rs` has the lines of Redis 7.0. Later servers put brackets behind the name of a node, for
-//! a name that people gave it (Valkey falls back on its address), and keep the level `warning` for what
-//! went wrong. Valkey says "primary", and adds to some lines.
+//! `explain/log.rs` has the lines of Redis 7.0. Later versions add the human node name in brackets
+//! after each node ID (Valkey falls back to the address), and use the level `warning` only for
+//! problems. Valkey says "primary", and adds details to some lines.
 //!
 //! Facts: what Redis 8.8 and Valkey 9.1 print.
 
@@ -16,13 +16,13 @@ use crate::{
     io::Level,
 };
 
-/// How Valkey refuses to move slots from or to a replica.
+/// Valkey's error for a slot migration from or to a replica.
 pub(crate) const ONLY_MASTERS: &str = "Slot migration can only be used on primary nodes.";
-/// What it calls an import that a replica knows from its master.
+/// Valkey's state name for an import that a replica knows of through its master.
 pub(crate) const AT_MASTER: &str = "occurring-on-primary";
 
 impl Ctx<'_> {
-    /// Records a decision, with its log line in the words of this node's version.
+    /// Records a decision, and logs it in the wording of the emulated version.
     pub(crate) fn because(&mut self, reason: Reason) {
         let wording = self.manners().wording;
         if wording == Wording::Redis7 {
@@ -37,7 +37,7 @@ impl Ctx<'_> {
             if has_brackets(&reason, is_valkey) {
                 line = bracketed(self, &line, is_valkey);
             }
-            // In this line Redis has forgotten the brackets.
+            // Redis omits the brackets in this line.
             put(&mut line, "(): can't", ": can't");
             self.out.log(level, || line);
         }
@@ -66,7 +66,7 @@ impl Ctx<'_> {
         self.out.log(level, || line);
     }
 
-    /// The level of a step of a failover that goes well.
+    /// The log level of a successful failover step.
     pub(crate) fn good_news(&self) -> Level {
         if self.manners().wording == Wording::Redis7 { Level::Warning } else { Level::Notice }
     }
@@ -89,7 +89,7 @@ const fn has_brackets(reason: &Reason, is_valkey: bool) -> bool {
     }
 }
 
-/// What Valkey says besides, or otherwise.
+/// Applies Valkey's changes to a log line and its level.
 fn amend(ctx: &Ctx<'_>, reason: &Reason, level: &mut Level, line: &mut String) {
     let cluster = &*ctx.cluster;
     match reason {
@@ -118,7 +118,7 @@ fn amend(ctx: &Ctx<'_>, reason: &Reason, level: &mut Level, line: &mut String) {
         },
         Reason::Demoted(demotion) if !demotion.followed => {
             put(line, " of ", " of node ");
-            // The new master has taken the name of the shard along, or has said its own.
+            // The new master has either inherited the shard ID or announced its own.
             if let Some(master) = peer(ctx, demotion.of) {
                 line.push_str(" in shard ");
                 line.push_str(master.shard.as_str());
@@ -139,30 +139,31 @@ fn peer<'a>(ctx: &'a Ctx<'_>, id: NodeId) -> Option<&'a Peer> {
     ctx.cluster.peers.get(ctx.cluster.peers.find(id)?)
 }
 
-/// The line with brackets behind each name of a node. A shard may be called like one, and gets none.
+/// Adds brackets after each node ID. Shard IDs look the same, but get none.
 fn bracketed(ctx: &Ctx<'_>, line: &str, with_address: bool) -> String {
-    let mut told = String::new();
+    let mut result = String::new();
     for word in line.split(' ') {
         let (name, rest) = word.split_at_checked(40).unwrap_or((word, ""));
-        let node = NodeId::from_bytes(name.as_bytes()).filter(|_| !told.ends_with("shard "));
-        told.push_str(name);
+        let node = NodeId::from_bytes(name.as_bytes()).filter(|_| !result.ends_with("shard "));
+        result.push_str(name);
         if let Some(id) = node {
-            told.push_str(" (");
+            result.push_str(" (");
             if let Some(addr) = peer(ctx, id).and_then(|peer| peer.endpoint.data())
                 && with_address
             {
-                told.push_str(&format!("{addr}"));
+                result.push_str(&format!("{addr}"));
             }
-            told.push(')');
+            result.push(')');
         }
-        told.push_str(rest);
-        told.push(' ');
+        result.push_str(rest);
+        result.push(' ');
     }
-    told.pop();
-    told
+    result.pop();
+    result
 }
 
-/// Valkey says who asked for the manual failover that has just been logged: a client, or else the master.
+/// Adds the requester (a client, or else the master) to the manual failover line just logged, as
+/// Valkey does.
 pub(crate) fn name_asker(ctx: &mut Ctx<'_>, client: Option<ClientId>) {
     if ctx.manners().wording != Wording::Valkey {
         return;
@@ -179,7 +180,8 @@ pub(crate) fn name_asker(ctx: &mut Ctx<'_>, client: Option<ClientId>) {
     }
 }
 
-/// Valkey's word for a master, in all that was logged in this turn: replication uses it, too.
+/// Applies Valkey's term for a master to all log lines of this turn, including those of
+/// replication.
 pub(crate) fn say_primary(ctx: &mut Ctx<'_>) {
     if ctx.manners().wording != Wording::Valkey {
         return;

@@ -1,9 +1,9 @@
-//! The protocol alone, for a program that has data of its own: a member of a cluster without a server.
+//! The cluster protocol without this crate's server, for programs with their own data store.
 //!
-//! It is driven like a [`crate::Node`]: inputs go in, effects come out into an [`Outbox`] and leave through
-//! an [`crate::io::Queue`]. Where the protocol needs something of the data, it asks the program's [`Host`].
-//! The program answers its clients itself, and asks [`Member::place`] whether a key is its own.
-//! `examples/own_map/` is such a program.
+//! A member is driven like a [`crate::Node`]: it takes inputs and writes effects to an [`Outbox`],
+//! which the driver passes through an [`crate::io::Queue`]. The protocol reaches the data through
+//! the program's [`Host`]. The program serves its own clients, and calls [`Member::place`] to route
+//! each key. See `examples/own_map/`.
 
 use alloc::{string::String, vec::Vec};
 use core::net::IpAddr;
@@ -26,29 +26,31 @@ use crate::{
     time::{Instant, Now},
 };
 
-/// What one node believes about its cluster, with the rules that change it.
+/// A cluster node without a data store: its view of the cluster, and the rules that update it.
 #[derive(Clone, Debug)]
 pub struct Member {
     cluster: ClusterState,
 }
 
-/// Where the keys of a slot are, as this member believes.
+/// Where a slot is served, in this member's view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place<'a> {
-    /// Here.
+    /// This node owns the slot.
     Here,
-    /// Here, but for those that have left for that node: for them a client is told ASK.
+    /// This node is migrating the slot to the given node. Reply ASK for keys that are not here.
     Leaving(&'a Endpoint),
-    /// With that owner (MOVED), but here for a client that has just said ASKING.
+    /// This node is importing the slot from the given owner. Serve a client that has just sent
+    /// ASKING, and reply MOVED to others.
     Coming(&'a Endpoint),
-    /// With that owner: MOVED.
+    /// The given node owns the slot. Reply MOVED.
     Elsewhere(&'a Endpoint),
-    /// The slot has no owner, or the cluster is down: CLUSTERDOWN.
+    /// The slot has no owner, or the cluster is down. Reply CLUSTERDOWN.
     Nowhere,
 }
 
 impl Member {
-    /// A master without slots that knows nobody. The host's directives have `cluster-enabled yes`.
+    /// Creates a master without slots or peers. The host's configuration must have `cluster-enabled
+    /// yes`.
     #[must_use]
     pub fn new(host: &mut dyn Host, now: Now, out: &mut Outbox) -> Self {
         let mut cluster = ClusterState::alone(NodeId::random(host.rng()), now.mono);
@@ -56,10 +58,10 @@ impl Member {
         Self::with(cluster, host, now, out)
     }
 
-    /// The member whose last [`crate::io::Effect::Persist`] had this image.
+    /// Restores a member from the image in its last [`crate::io::Effect::Persist`].
     ///
     /// # Errors
-    /// The line that cannot be read; nothing is guessed.
+    /// The first line that cannot be parsed.
     pub fn restore(
         image: &str,
         host: &mut dyn Host,
@@ -68,7 +70,7 @@ impl Member {
     ) -> Result<Self, ImageError> {
         let (cluster, _unknown_names) = nodes_conf::load(image, now)?;
         if !cluster.is_master() {
-            // The next tick tells it the address.
+            // The next tick gives the host its master's address.
             host.follow(now, out, None);
         }
         Ok(Self::with(cluster, host, now, out))
@@ -81,7 +83,7 @@ impl Member {
         member
     }
 
-    /// Handles what happened on the bus, or a deadline. Other inputs are the host's own, and are ignored.
+    /// Handles a bus event or a timer. Other inputs concern only the host, and are ignored.
     pub fn handle(&mut self, host: &mut dyn Host, now: Now, input: Input<'_>, out: &mut Outbox) {
         self.turn(host, now, out, |ctx| match input {
             Input::Wake if now.mono >= ctx.cluster.next_tick => ping::tick(ctx),
@@ -107,13 +109,13 @@ impl Member {
         });
     }
 
-    /// When to come back with [`Input::Wake`].
+    /// When the driver must next deliver [`Input::Wake`].
     #[must_use]
     pub const fn next_wake(&self) -> Instant {
         self.cluster.next_tick
     }
 
-    /// `CLUSTER MEET`: greets the node with this address, client port and bus port.
+    /// `CLUSTER MEET`: starts a handshake with the node at this address, client port and bus port.
     pub fn meet(
         &mut self,
         host: &mut dyn Host,
@@ -124,11 +126,11 @@ impl Member {
         self.turn(host, now, out, |ctx| meet::start(ctx, ip, port, cport, true));
     }
 
-    /// `CLUSTER SETSLOT`; `has_keys`: the host has keys of that slot. Its OK waits for the effects
-    /// ([`crate::io::Wait::File`]).
+    /// `CLUSTER SETSLOT`. `has_keys` is whether the host stores keys in the slot. The OK reply must
+    /// wait for the effects ([`crate::io::Wait::File`]).
     ///
     /// # Errors
-    /// Why that cannot be done.
+    /// The reason why the command was rejected.
     pub fn set_slot(
         &mut self,
         host: &mut dyn Host,
@@ -140,31 +142,33 @@ impl Member {
         self.turn(host, now, out, |ctx| slot_orders::obey(ctx, slot, order, has_keys))
     }
 
-    /// Its name.
+    /// This node's ID.
     #[must_use]
     pub fn id(&self) -> NodeId {
         self.cluster.my_id()
     }
 
-    /// The answer to `CLUSTER NODES`.
+    /// The reply to `CLUSTER NODES`.
     #[must_use]
     pub fn nodes(&self, now: Now) -> String {
         node_lines::nodes_text(&self.cluster, now)
     }
 
-    /// Who answers for this slot.
+    /// Looks up which node serves `slot`.
     #[must_use]
     pub fn place(&self, slot: Slot) -> Place<'_> {
         let cluster = &self.cluster;
-        let of = |at: PeerIdx| cluster.peers.get(at).map(|peer| &peer.endpoint);
+        let endpoint = |idx: PeerIdx| cluster.peers.get(idx).map(|peer| &peer.endpoint);
         let place = match cluster.owner(slot).filter(|_| cluster.serves()) {
             None => None,
             Some(PeerIdx::ME) => match cluster.owners.migrating.get(&slot) {
-                Some(to) => of(*to).map(Place::Leaving),
+                Some(to) => endpoint(*to).map(Place::Leaving),
                 None => Some(Place::Here),
             },
-            Some(at) if cluster.owners.importing.contains_key(&slot) => of(at).map(Place::Coming),
-            Some(at) => of(at).map(Place::Elsewhere),
+            Some(idx) if cluster.owners.importing.contains_key(&slot) => {
+                endpoint(idx).map(Place::Coming)
+            }
+            Some(idx) => endpoint(idx).map(Place::Elsewhere),
         };
         place.unwrap_or(Place::Nowhere)
     }
@@ -179,7 +183,7 @@ impl Member {
         let ctx = &mut Ctx { now, cluster: &mut self.cluster, host, out };
         let result = step(ctx);
         turn::decide(ctx);
-        // Only a server's subscribers have to be told of these.
+        // Only this crate's server uses the list, to notify its subscribers.
         ctx.cluster.lost = Vec::new();
         turn::save(ctx);
         log_wording::say_primary(ctx);

@@ -1,6 +1,7 @@
-//! What does the protocol do at the end of each turn? What its rules left for then, and its file.
+//! The end of a turn: runs the work that rules have deferred, then saves nodes.conf.
 //!
-//! [`crate::Node`] does the work of its data between the two; [`super::Member`] has none.
+//! [`crate::Node`] does its server's deferred work between the two steps. [`super::Member`] has
+//! none.
 
 use super::{
     Ctx, nodes_conf,
@@ -8,12 +9,13 @@ use super::{
 };
 use crate::io::Effect;
 
-/// Failovers go on, and it is decided whether clients are served.
+/// Advances failovers and updates `cluster_state`.
 pub(crate) fn decide(ctx: &mut Ctx<'_>) {
     if ctx.cluster.manual.is_some() {
         manual::step(ctx);
     }
-    // A manual failover plans and asks in one turn; nobody needs more than three steps.
+    // A manual failover schedules its election and requests votes in one turn. Three steps always
+    // suffice.
     for _ in 0..3 {
         if !ctx.cluster.pending.election || ctx.cluster.is_master() {
             break;
@@ -25,7 +27,7 @@ pub(crate) fn decide(ctx: &mut Ctx<'_>) {
     }
 }
 
-/// A changed configuration is saved before anything of this turn leaves.
+/// Saves a changed configuration before any other effect of this turn.
 pub(crate) fn save(ctx: &mut Ctx<'_>) {
     if let Some(durability) = ctx.cluster.pending.save.take()
         && ctx.host.config().cluster_enabled

@@ -1,4 +1,4 @@
-//! Fields to bytes: one allocation a frame, unknown and reserved bits zero.
+//! Encodes messages, with one allocation per frame. Unknown and reserved bits are zero.
 
 use alloc::sync::Arc;
 use core::{
@@ -23,11 +23,11 @@ pub enum BodyOut<'a> {
     Meet(Heartbeat<'a>),
     /// [`Kind::Fail`].
     Fail {
-        /// Who has failed.
+        /// The node that has failed.
         about: NodeId,
     },
-    /// [`Kind::Publish`]. A message that no frame can hold (4 GiB) is cut; long before that,
-    /// receivers close the link.
+    /// [`Kind::Publish`]. A message too large for a frame (4 GiB) is truncated. Receivers close the
+    /// link at much smaller sizes.
     Publish {
         /// The channel.
         channel: &'a [u8],
@@ -42,7 +42,7 @@ pub enum BodyOut<'a> {
     Update {
         /// The owner.
         about: NodeId,
-        /// The version of its claim.
+        /// The owner's config epoch.
         config_epoch: Epoch,
         /// Its slots, in wire order.
         slots: &'a [u8; 2048],
@@ -70,19 +70,20 @@ pub enum BodyOut<'a> {
 /// The body of a ping, pong or meet.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Heartbeat<'a> {
-    /// About other nodes; at most 65535 entries are sent.
+    /// Entries about other nodes. At most 65535 are sent.
     pub gossip: &'a [Gossip],
     /// `cluster-announce-hostname`; empty is none. A name with invalid characters is not sent.
     pub hostname: &'a str,
-    /// The sender's shard; for nodes that understand it only.
+    /// The sender's shard ID. Set it only if the receiver supports this extension.
     pub shard: Option<NodeId>,
-    /// Nodes that the sender has forgotten, each with the seconds that its ban still lasts; likewise.
+    /// Nodes that the sender has forgotten, each with the remaining seconds of its ban. Set it only
+    /// if the receiver supports this extension.
     pub forgotten: &'a [(NodeId, u64)],
 }
 
-/// A shard's name with the head of its extension.
+/// Length of the shard ID extension, including its header.
 const SHARD_LEN: usize = EXT_HEAD_LEN + 40;
-/// A forgotten node and its seconds, likewise.
+/// Length of the forgotten node extension: header, node ID and seconds.
 const FORGOTTEN_LEN: usize = SHARD_LEN + 8;
 
 impl<'a> Heartbeat<'a> {
@@ -112,7 +113,7 @@ impl<'a> Heartbeat<'a> {
             + self.bans().len() * FORGOTTEN_LEN
     }
 
-    /// How many there are.
+    /// The number of extensions.
     fn ext_count(&self) -> u16 {
         u16::from(self.hostname_len() > 0)
             + u16::from(self.shard.is_some())
@@ -123,12 +124,12 @@ impl<'a> Heartbeat<'a> {
 /// The longest payload field: two of them fit a frame, whose length has 32 bits.
 const PAYLOAD_MAX: usize = (u32::MAX / 2) as usize - 2 * HEADER_LEN;
 
-fn clip(bytes: &[u8]) -> &[u8] {
+fn truncate_payload(bytes: &[u8]) -> &[u8] {
     &bytes[..bytes.len().min(PAYLOAD_MAX)]
 }
 
 impl BodyOut<'_> {
-    /// Its type.
+    /// The message type.
     #[must_use]
     pub const fn kind(&self) -> Kind {
         match self {
@@ -148,16 +149,16 @@ impl BodyOut<'_> {
 
     fn len(&self) -> usize {
         match self {
-            Self::Ping(beat) | Self::Pong(beat) | Self::Meet(beat) => {
-                beat.entries().len() * GOSSIP_LEN + beat.ext_len()
+            Self::Ping(heartbeat) | Self::Pong(heartbeat) | Self::Meet(heartbeat) => {
+                heartbeat.entries().len() * GOSSIP_LEN + heartbeat.ext_len()
             }
             Self::Fail { .. } => 40,
             Self::Publish { channel, message } | Self::PublishShard { channel, message } => {
-                8 + clip(channel).len() + clip(message).len()
+                8 + truncate_payload(channel).len() + truncate_payload(message).len()
             }
             Self::AuthRequest | Self::AuthAck | Self::MfStart => 0,
             Self::Update { .. } => 8 + 40 + 2048,
-            Self::Module { payload, .. } => 13 + clip(payload).len(),
+            Self::Module { payload, .. } => 13 + truncate_payload(payload).len(),
         }
     }
 }
@@ -165,8 +166,7 @@ impl BodyOut<'_> {
 /// Most frames start as a copy of this: faster than zeroing byte by byte.
 static BLANK: [u8; 2 * HEADER_LEN] = [0; 2 * HEADER_LEN];
 
-/// Writes a frame. The flag for extensions and all lengths and counts are set by what `body`
-/// holds.
+/// Encodes a frame. The extension flag and all lengths and counts are derived from `body`.
 #[must_use]
 pub fn encode(header: &Header<'_>, body: &BodyOut<'_>) -> Arc<[u8]> {
     let len = HEADER_LEN + body.len();
@@ -175,17 +175,17 @@ pub fn encode(header: &Header<'_>, body: &BodyOut<'_>) -> Arc<[u8]> {
         None => core::iter::repeat_n(0, len).collect(),
     };
     // The only reference so far, so this never copies.
-    let mut to = Writer { rest: Arc::make_mut(&mut frame) };
-    write_header(&mut to, header, body, len);
-    write_body(&mut to, body);
-    debug_assert!(to.rest.is_empty(), "the length was computed from the same fields");
+    let mut out = Writer { rest: Arc::make_mut(&mut frame) };
+    write_header(&mut out, header, body, len);
+    write_body(&mut out, body);
+    debug_assert!(out.rest.is_empty(), "the length was computed from the same fields");
     frame
 }
 
-fn write_header(to: &mut Writer<'_>, header: &Header<'_>, body: &BodyOut<'_>, len: usize) {
+fn write_header(out: &mut Writer<'_>, header: &Header<'_>, body: &BodyOut<'_>, len: usize) {
     let (count, extensions) = match body {
-        BodyOut::Ping(beat) | BodyOut::Pong(beat) | BodyOut::Meet(beat) => {
-            (beat.entries().len(), beat.ext_count())
+        BodyOut::Ping(heartbeat) | BodyOut::Pong(heartbeat) | BodyOut::Meet(heartbeat) => {
+            (heartbeat.entries().len(), heartbeat.ext_count())
         }
         BodyOut::Fail { .. }
         | BodyOut::Publish { .. }
@@ -196,87 +196,87 @@ fn write_header(to: &mut Writer<'_>, header: &Header<'_>, body: &BodyOut<'_>, le
         | BodyOut::Module { .. }
         | BodyOut::PublishShard { .. } => (0, 0),
     };
-    let ours = MsgFlags(header.mflags.0 & (MsgFlags::PAUSED | MsgFlags::FORCEACK).0);
-    let mflags = if extensions > 0 { ours.with(MsgFlags::EXT_DATA) } else { ours };
-    to.bytes(&SIGNATURE);
-    to.len(len);
-    to.u16(VERSION);
-    to.u16(header.port);
-    to.u16(body.kind().number());
-    to.u16(u16::try_from(count).unwrap_or(u16::MAX));
-    to.bytes(&header.current_epoch.0.to_be_bytes());
-    to.bytes(&header.config_epoch.0.to_be_bytes());
-    to.bytes(&header.offset.to_be_bytes());
-    to.bytes(header.sender.as_bytes());
-    to.bytes(header.slots);
-    to.bytes(header.master.as_ref().map_or(&[0; 40], |master| master.as_bytes()));
-    to.ip(header.ip);
-    to.u16(extensions);
-    to.bytes(&[0; 30]);
-    to.u16(header.pport);
-    to.u16(header.cport);
-    to.u16(
+    let known_flags = MsgFlags(header.mflags.0 & (MsgFlags::PAUSED | MsgFlags::FORCEACK).0);
+    let mflags = if extensions > 0 { known_flags.with(MsgFlags::EXT_DATA) } else { known_flags };
+    out.bytes(&SIGNATURE);
+    out.len(len);
+    out.u16(VERSION);
+    out.u16(header.port);
+    out.u16(body.kind().number());
+    out.u16(u16::try_from(count).unwrap_or(u16::MAX));
+    out.bytes(&header.current_epoch.0.to_be_bytes());
+    out.bytes(&header.config_epoch.0.to_be_bytes());
+    out.bytes(&header.offset.to_be_bytes());
+    out.bytes(header.sender.as_bytes());
+    out.bytes(header.slots);
+    out.bytes(header.master.as_ref().map_or(&[0; 40], |master| master.as_bytes()));
+    out.ip(header.ip);
+    out.u16(extensions);
+    out.bytes(&[0; 30]);
+    out.u16(header.pport);
+    out.u16(header.cport);
+    out.u16(
         header.flags.0 & (NodeFlags::KNOWN | NodeFlags::EXTENSIONS | NodeFlags::MASTER_FAILED).0,
     );
-    to.bytes(&[u8::from(!header.state_ok), mflags.0, 0, 0]);
+    out.bytes(&[u8::from(!header.state_ok), mflags.0, 0, 0]);
 }
 
-fn write_body(to: &mut Writer<'_>, body: &BodyOut<'_>) {
+fn write_body(out: &mut Writer<'_>, body: &BodyOut<'_>) {
     match body {
-        BodyOut::Ping(beat) | BodyOut::Pong(beat) | BodyOut::Meet(beat) => {
-            for entry in beat.entries() {
-                write_gossip(to, entry);
+        BodyOut::Ping(heartbeat) | BodyOut::Pong(heartbeat) | BodyOut::Meet(heartbeat) => {
+            for entry in heartbeat.entries() {
+                write_gossip(out, entry);
             }
-            let len = beat.hostname_len();
+            let len = heartbeat.hostname_len();
             if len > 0 {
-                to.extension(len, extension::HOSTNAME);
-                to.bytes(beat.hostname.as_bytes());
-                to.skip(len - EXT_HEAD_LEN - beat.hostname.len());
+                out.extension(len, extension::HOSTNAME);
+                out.bytes(heartbeat.hostname.as_bytes());
+                out.skip(len - EXT_HEAD_LEN - heartbeat.hostname.len());
             }
-            for (id, seconds) in beat.bans() {
-                to.extension(FORGOTTEN_LEN, extension::FORGOTTEN);
-                to.bytes(id.as_bytes());
-                to.bytes(&seconds.to_be_bytes());
+            for (id, seconds) in heartbeat.bans() {
+                out.extension(FORGOTTEN_LEN, extension::FORGOTTEN);
+                out.bytes(id.as_bytes());
+                out.bytes(&seconds.to_be_bytes());
             }
-            if let Some(shard) = beat.shard {
-                to.extension(SHARD_LEN, extension::SHARD);
-                to.bytes(shard.as_bytes());
+            if let Some(shard) = heartbeat.shard {
+                out.extension(SHARD_LEN, extension::SHARD);
+                out.bytes(shard.as_bytes());
             }
         }
-        BodyOut::Fail { about } => to.bytes(about.as_bytes()),
+        BodyOut::Fail { about } => out.bytes(about.as_bytes()),
         BodyOut::Publish { channel, message } | BodyOut::PublishShard { channel, message } => {
-            let (channel, message) = (clip(channel), clip(message));
-            to.len(channel.len());
-            to.len(message.len());
-            to.bytes(channel);
-            to.bytes(message);
+            let (channel, message) = (truncate_payload(channel), truncate_payload(message));
+            out.len(channel.len());
+            out.len(message.len());
+            out.bytes(channel);
+            out.bytes(message);
         }
         BodyOut::AuthRequest | BodyOut::AuthAck | BodyOut::MfStart => {}
         BodyOut::Update { about, config_epoch, slots } => {
-            to.bytes(&config_epoch.0.to_be_bytes());
-            to.bytes(about.as_bytes());
-            to.bytes(*slots);
+            out.bytes(&config_epoch.0.to_be_bytes());
+            out.bytes(about.as_bytes());
+            out.bytes(*slots);
         }
         BodyOut::Module { id, kind, payload } => {
-            let payload = clip(payload);
-            to.bytes(id);
-            to.len(payload.len());
-            to.bytes(&[*kind]);
-            to.bytes(payload);
+            let payload = truncate_payload(payload);
+            out.bytes(id);
+            out.len(payload.len());
+            out.bytes(&[*kind]);
+            out.bytes(payload);
         }
     }
 }
 
-fn write_gossip(to: &mut Writer<'_>, entry: &Gossip) {
-    to.bytes(entry.id.as_bytes());
-    to.bytes(&entry.ping_sent_s.to_be_bytes());
-    to.bytes(&entry.pong_received_s.to_be_bytes());
-    to.ip(entry.ip);
-    to.u16(entry.port);
-    to.u16(entry.cport);
-    to.u16(entry.flags.0 & NodeFlags::KNOWN.0);
-    to.u16(entry.pport);
-    to.u16(0);
+fn write_gossip(out: &mut Writer<'_>, entry: &Gossip) {
+    out.bytes(entry.id.as_bytes());
+    out.bytes(&entry.ping_sent_s.to_be_bytes());
+    out.bytes(&entry.pong_received_s.to_be_bytes());
+    out.ip(entry.ip);
+    out.u16(entry.port);
+    out.u16(entry.cport);
+    out.u16(entry.flags.0 & NodeFlags::KNOWN.0);
+    out.u16(entry.pport);
+    out.u16(0);
 }
 
 /// Writes fields into zeroed bytes, front to back.
@@ -286,7 +286,7 @@ struct Writer<'a> {
 
 impl Writer<'_> {
     fn bytes(&mut self, bytes: &[u8]) {
-        self.advance(bytes.len(), |to| to.copy_from_slice(bytes));
+        self.advance(bytes.len(), |out| out.copy_from_slice(bytes));
     }
 
     fn u16(&mut self, value: u16) {
@@ -298,7 +298,7 @@ impl Writer<'_> {
         self.bytes(&u32::try_from(value).unwrap_or(u32::MAX).to_be_bytes());
     }
 
-    /// The head of an extension that is `len` bytes long with it.
+    /// Writes an extension header. `len` includes the header.
     fn extension(&mut self, len: usize, kind: u16) {
         self.len(len);
         self.u16(kind);
@@ -312,18 +312,18 @@ impl Writer<'_> {
     /// Text padded with zeros; nothing for `None`. The longest text, an IPv6 address with an
     /// embedded IPv4 one, has 45 characters.
     fn ip(&mut self, ip: Option<IpAddr>) {
-        self.advance(IP_LEN, |to| match ip {
+        self.advance(IP_LEN, |out| match ip {
             None => {}
-            Some(IpAddr::V4(ip)) => write_v4(to, ip),
+            Some(IpAddr::V4(ip)) => write_v4(out, ip),
             // Cannot fail: the field is long enough.
-            Some(IpAddr::V6(ip)) => drop(write!(Text { to }, "{ip}")),
+            Some(IpAddr::V6(ip)) => drop(write!(SliceWriter { out }, "{ip}")),
         });
     }
 
     fn advance(&mut self, n: usize, fill: impl FnOnce(&mut [u8])) {
         let rest = core::mem::take(&mut self.rest);
-        if let Some((to, rest)) = rest.split_at_mut_checked(n) {
-            fill(to);
+        if let Some((out, rest)) = rest.split_at_mut_checked(n) {
+            fill(out);
             self.rest = rest;
         } else {
             debug_assert!(false, "the frame was made long enough");
@@ -332,11 +332,11 @@ impl Writer<'_> {
 }
 
 /// Like `Display`, but ten times faster: every gossip entry has an address.
-fn write_v4(to: &mut [u8], ip: Ipv4Addr) {
-    let mut places = to.iter_mut();
+fn write_v4(out: &mut [u8], ip: Ipv4Addr) {
+    let mut bytes = out.iter_mut();
     let mut put = |byte| {
-        if let Some(place) = places.next() {
-            *place = byte;
+        if let Some(dest) = bytes.next() {
+            *dest = byte;
         }
     };
     for (at, octet) in ip.octets().into_iter().enumerate() {
@@ -354,16 +354,16 @@ fn write_v4(to: &mut [u8], ip: Ipv4Addr) {
 }
 
 /// Formats into a slice; what does not fit is left out.
-struct Text<'a> {
-    to: &'a mut [u8],
+struct SliceWriter<'a> {
+    out: &'a mut [u8],
 }
 
-impl core::fmt::Write for Text<'_> {
+impl core::fmt::Write for SliceWriter<'_> {
     fn write_str(&mut self, text: &str) -> core::fmt::Result {
-        let to = core::mem::take(&mut self.to);
-        let (here, rest) = to.split_at_mut_checked(text.len()).ok_or(core::fmt::Error)?;
+        let out = core::mem::take(&mut self.out);
+        let (here, rest) = out.split_at_mut_checked(text.len()).ok_or(core::fmt::Error)?;
         here.copy_from_slice(text.as_bytes());
-        self.to = rest;
+        self.out = rest;
         Ok(())
     }
 }

@@ -1,4 +1,4 @@
-//! Why bytes were refused as a message.
+//! Errors in decoding a frame.
 
 use alloc::{format, string::String};
 
@@ -16,17 +16,17 @@ pub enum FrameError {
     /// Longer than this node accepts.
     #[error("frame of {len} bytes, limit {limit}")]
     TooLong {
-        /// What the frame says.
+        /// The length that the frame declares.
         len: u32,
-        /// What is allowed.
+        /// The maximum length.
         limit: u64,
     },
-    /// The slice handed in is not exactly one frame.
+    /// The slice is not exactly one frame.
     #[error("frame of {len} bytes in {given}")]
     NotOneFrame {
-        /// What the frame says.
+        /// The length that the frame declares.
         len: u32,
-        /// How many bytes there are.
+        /// The length of the slice.
         given: usize,
     },
     /// Another version of the protocol.
@@ -35,14 +35,14 @@ pub enum FrameError {
     /// The length is not what the type, the counts and the inner lengths add up to.
     #[error("{} of {len} bytes, expected {expected}", kind.name())]
     Length {
-        /// Its type.
+        /// The type of the frame.
         kind: Kind,
-        /// What the frame says.
+        /// The length that the frame declares.
         len: u32,
-        /// What its contents add up to.
+        /// The length calculated from its contents.
         expected: u64,
     },
-    /// More gossip entries announced than there is room for.
+    /// The frame is too short for its number of gossip entries.
     #[error("{} of {len} bytes with {count} gossip entries", kind.name())]
     GossipOverrun {
         /// The type of the frame.
@@ -76,7 +76,7 @@ pub enum FrameError {
         /// The type of the extension.
         extension: u16,
     },
-    /// The sender, its master, or the node that the message is about has no valid name.
+    /// The ID of the sender, of its master, or of the node that the message is about is malformed.
     #[error("malformed node ID")]
     Name,
 }

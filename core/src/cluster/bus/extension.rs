@@ -1,4 +1,4 @@
-//! Extensions: what newer nodes append to a heartbeat.
+//! Extensions that newer nodes append to a heartbeat.
 //!
 //! ```text
 //! 0 length u32 (all of it, a multiple of 8)   4 type u16   6 zero u16   8 data
@@ -11,11 +11,11 @@ use super::{
 };
 use crate::id::NodeId;
 
-/// The type of a host name.
+/// Extension type: host name.
 pub(super) const HOSTNAME: u16 = 0;
-/// The type of a node that somebody was told to forget.
+/// Extension type: a node removed with CLUSTER FORGET.
 pub(super) const FORGOTTEN: u16 = 2;
-/// The type of the name of a shard.
+/// Extension type: shard ID.
 pub(super) const SHARD: u16 = 3;
 /// The longest host name, as `cluster-announce-hostname` allows it.
 const HOSTNAME_LEN_MAX: usize = 255;
@@ -27,15 +27,15 @@ pub enum Extension<'a> {
     Hostname(&'a str),
     /// The shard of the sender (Redis 7.2).
     Shard(NodeId),
-    /// CLUSTER FORGET was said to the sender: everybody may forget that node (Redis 7.2).
+    /// The sender received CLUSTER FORGET, and the receiver may forget the node too (Redis 7.2).
     Forgotten {
-        /// Which node.
+        /// The forgotten node.
         about: NodeId,
-        /// For how long gossip may not bring it back.
+        /// How long gossip must not add the node again.
         seconds: u64,
     },
-    /// Anything else, to be ignored: 1 human node name (Redis 7.2), 4 and 5 client addresses
-    /// (Valkey 8), or names with characters that they must not have.
+    /// An ignored extension: type 1 (human node name, Redis 7.2), types 4 and 5 (client addresses,
+    /// Valkey 8), or a name with invalid characters.
     Other {
         /// Its type.
         kind: u16,
@@ -49,7 +49,7 @@ pub enum Extension<'a> {
 pub struct ExtIter<'a>(Reader<'a>);
 
 impl<'a> ExtIter<'a> {
-    /// Takes what [`check`] has accepted.
+    /// Wraps bytes that [`check`] has accepted.
     pub(super) const fn new(extensions: &'a [u8]) -> Self {
         Self(Reader(extensions))
     }
@@ -63,7 +63,7 @@ impl<'a> ExtIter<'a> {
         })
     }
 
-    /// The sender's shard, if it says so.
+    /// The sender's shard ID, if there is one.
     #[must_use]
     pub fn shard(mut self) -> Option<NodeId> {
         self.find_map(|extension| match extension {
@@ -72,7 +72,7 @@ impl<'a> ExtIter<'a> {
         })
     }
 
-    /// Whether nothing is there.
+    /// Whether there are no extensions.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.0.0.is_empty()
@@ -83,18 +83,18 @@ impl<'a> Iterator for ExtIter<'a> {
     type Item = Extension<'a>;
 
     fn next(&mut self) -> Option<Extension<'a>> {
-        let (kind, data) = one(&mut self.0)?;
+        let (kind, data) = read_extension(&mut self.0)?;
         let known = match kind {
             HOSTNAME => Some(text(data)).filter(|name| is_hostname(name)).map(Extension::Hostname),
             SHARD => Reader(data).node_id().flatten().map(Extension::Shard),
-            FORGOTTEN => forgotten(Reader(data)),
+            FORGOTTEN => read_forgotten(Reader(data)),
             _ => None,
         };
         Some(known.unwrap_or(Extension::Other { kind, data }))
     }
 }
 
-fn forgotten(mut data: Reader<'_>) -> Option<Extension<'_>> {
+fn read_forgotten(mut data: Reader<'_>) -> Option<Extension<'_>> {
     let about = data.node_id()??;
     Some(Extension::Forgotten { about, seconds: data.u64()? })
 }
@@ -106,7 +106,7 @@ pub fn is_hostname(name: &str) -> bool {
         && name.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'.' || b == b'-')
 }
 
-fn one<'a>(reader: &mut Reader<'a>) -> Option<(u16, &'a [u8])> {
+fn read_extension<'a>(reader: &mut Reader<'a>) -> Option<(u16, &'a [u8])> {
     let len = usize::try_from(reader.u32()?).ok()?;
     let kind = reader.u16()?;
     let _reserved = reader.u16()?;
@@ -116,12 +116,12 @@ fn one<'a>(reader: &mut Reader<'a>) -> Option<(u16, &'a [u8])> {
 
 /// Sums up the lengths of `count` extensions at the front of `bytes`.
 ///
-/// Redis cuts each length to 16 bits before it checks it. A length that this changes, or that is
-/// shorter than the extension's own head, could make it read the wrong memory. Here both are
-/// refused.
+/// Redis truncates each length to 16 bits before checking it. A length that does not fit 16 bits,
+/// or that is shorter than the extension header, could make Redis read the wrong memory. Both are
+/// rejected here.
 ///
 /// # Errors
-/// A length is no positive multiple of 8, or reaches beyond the frame; a host name has no end.
+/// A length is not a positive multiple of 8 or exceeds the frame, or a host name is not terminated.
 pub(super) fn check(bytes: &[u8], count: u16, kind: Kind, len: u32) -> Result<u64, FrameError> {
     let mut reader = Reader(bytes);
     for _ in 0..count {
@@ -138,9 +138,9 @@ pub(super) fn check(bytes: &[u8], count: u16, kind: Kind, len: u32) -> Result<u6
         else {
             return Err(FrameError::ExtensionOverrun { kind, len });
         };
-        // An extension of 8 bytes has no data, and its own head does not count as an end.
-        let ended = whole.len() > EXT_HEAD_LEN && whole.ends_with(&[0]);
-        if head.u16() == Some(HOSTNAME) && !ended {
+        // An extension of 8 bytes has no data, and a zero in its header is not a terminator.
+        let is_terminated = whole.len() > EXT_HEAD_LEN && whole.ends_with(&[0]);
+        if head.u16() == Some(HOSTNAME) && !is_terminated {
             return Err(FrameError::Unterminated { kind, extension: HOSTNAME });
         }
     }

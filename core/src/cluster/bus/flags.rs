@@ -24,7 +24,7 @@ impl NodeFlags {
     pub const FAIL: Self = Self(8);
     /// The node that writes the flags.
     pub const MYSELF: Self = Self(16);
-    /// Not yet known by its real name.
+    /// In handshake: the real node ID is not known yet.
     pub const HANDSHAKE: Self = Self(32);
     /// No address known.
     pub const NOADDR: Self = Self(64);
@@ -34,11 +34,11 @@ impl NodeFlags {
     pub const MIGRATE_TO: Self = Self(256);
     /// A replica that will not fail over by itself.
     pub const NOFAILOVER: Self = Self(512);
-    /// Understands the extensions of Redis 7.2. Only headers say it, never gossip.
+    /// Supports the extensions of Redis 7.2. Set only in headers, never in gossip.
     pub const EXTENSIONS: Self = Self(1024);
-    /// A replica that considers its master FAIL (Valkey 9.1). Only headers say it, too.
+    /// A replica that considers its master FAIL (Valkey 9.1). Set only in headers.
     pub const MASTER_FAILED: Self = Self(8192);
-    /// All that Redis 7.0 names.
+    /// All flags that Redis 7.0 defines.
     pub const KNOWN: Self = Self(0x3FF);
 
     /// The names of the text form, in the order in which they are printed.
@@ -83,7 +83,7 @@ impl NodeFlags {
         if on { self.with(flags) } else { self.without(flags) }
     }
 
-    /// The flag of one word of nodes.conf; `noflags` is none.
+    /// Parses a flag name of nodes.conf. `noflags` gives [`Self::NONE`].
     #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
         if name == "noflags" {
@@ -127,7 +127,7 @@ impl fmt::Debug for NodeFlags {
     }
 }
 
-/// What a header says about its message: the first of its three bytes of message flags.
+/// The flags of a message: the first of the header's three `mflags` bytes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct MsgFlags(pub u8);
 

@@ -1,4 +1,4 @@
-//! Where does a frame end? Framing of the byte stream of a bus link.
+//! Splits the byte stream of a bus link into frames.
 //!
 //! Frames follow each other without anything between them; TCP may deliver them in any pieces.
 
@@ -12,8 +12,8 @@ use super::{
 /// needed. `limit` is the longest frame that is accepted.
 ///
 /// # Errors
-/// The bytes are no frame, or one longer than `limit`: the link has to be closed. 8 bytes are
-/// enough to see this, so a hostile length never makes a buffer grow.
+/// The bytes are not a frame, or the frame is longer than `limit`. The caller must close the link.
+/// The first 8 bytes are enough to detect this, so a hostile length never makes a buffer grow.
 pub fn cut(buf: &[u8], limit: u64) -> Result<Option<usize>, FrameError> {
     let Some(len) = front(buf)? else { return Ok(None) };
     if u64::from(len) > limit {
@@ -31,7 +31,7 @@ pub fn kind_of(frame: &[u8]) -> Option<Kind> {
     Kind::from_number(u16::from_be_bytes(*number))
 }
 
-/// Checks signature and length as soon as they are there.
+/// Checks the signature and returns the declared length, once 8 bytes have arrived.
 pub(super) fn front(buf: &[u8]) -> Result<Option<u32>, FrameError> {
     let mut reader = Reader(buf);
     let (Some(signature), Some(len)) = (reader.array::<4>(), reader.u32()) else {

@@ -1,4 +1,4 @@
-//! Gossip: what a heartbeat tells about others.
+//! Gossip entries: the part of a heartbeat that describes other nodes.
 
 use core::net::IpAddr;
 
@@ -8,7 +8,7 @@ use crate::id::NodeId;
 /// One node as the sender of a heartbeat sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Gossip {
-    /// About whom.
+    /// The node that the entry describes.
     pub id: NodeId,
     /// When the sender's unanswered ping was sent, Unix seconds; 0: none.
     pub ping_sent_s: u32,
@@ -26,8 +26,8 @@ pub struct Gossip {
     pub flags: NodeFlags,
 }
 
-/// The gossip entries of a heartbeat, decoded one by one. Entries whose name is malformed are
-/// skipped: nothing could be done with them.
+/// The gossip entries of a heartbeat, decoded one by one. Entries with a malformed node ID are
+/// skipped.
 #[derive(Clone, Copy, Debug)]
 pub struct GossipIter<'a>(Reader<'a>);
 
@@ -59,7 +59,7 @@ impl Iterator for GossipIter<'_> {
     }
 }
 
-/// `None` at the end, `Some(None)` for an entry without a valid name.
+/// Returns `None` at the end, and `Some(None)` for an entry with a malformed node ID.
 fn entry(rest: &mut Reader<'_>) -> Option<Option<Gossip>> {
     // One length check for the whole entry, not one for each field.
     let reader = &mut Reader(rest.array::<GOSSIP_LEN>()?);

@@ -1,15 +1,15 @@
-//! The header: what every message says about its sender.
+//! The message header, which describes the sender.
 
 use core::net::IpAddr;
 
 use super::{MsgFlags, NodeFlags, read::Reader};
 use crate::{epoch::Epoch, id::NodeId};
 
-/// The fields of a header that mean something; slots are borrowed, from a frame or from a
+/// The meaningful fields of a header. The slots are borrowed from a frame or a
 /// [`crate::slot::SlotSet`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Header<'a> {
-    /// Who sends.
+    /// The sender's node ID.
     pub sender: NodeId,
     /// Its client port.
     pub port: u16,
@@ -17,9 +17,9 @@ pub struct Header<'a> {
     pub pport: u16,
     /// Its bus port.
     pub cport: u16,
-    /// The cluster's clock, as the sender sees it.
+    /// Its current epoch.
     pub current_epoch: Epoch,
-    /// The version of its claim to slots; a replica sends its master's.
+    /// Its config epoch. A replica sends its master's.
     pub config_epoch: Epoch,
     /// Replication offset: produced (master) or processed (replica).
     pub offset: u64,
@@ -29,11 +29,11 @@ pub struct Header<'a> {
     pub master: Option<NodeId>,
     /// The address it announces (`cluster-announce-ip`); `None`: use the socket's.
     pub ip: Option<IpAddr>,
-    /// What it says about itself.
+    /// Its node flags.
     pub flags: NodeFlags,
     /// `cluster_state` as it sees it. Redis 7.0 writes this and never reads it.
     pub state_ok: bool,
-    /// About this message.
+    /// The flags of this message.
     pub mflags: MsgFlags,
 }
 
@@ -48,8 +48,8 @@ pub(super) struct Raw<'a> {
     pub mflags: MsgFlags,
 }
 
-/// Takes the header off the front; `None` if it is not all there. `header` is `None` if a name in
-/// it is malformed.
+/// Reads the header, or returns `None` if it is incomplete. The `header` field is `None` if a node
+/// ID is malformed.
 pub(super) fn read<'a>(reader: &mut Reader<'a>) -> Option<Raw<'a>> {
     let _signature_and_length = reader.array::<8>()?;
     let version = reader.u16()?;
@@ -72,8 +72,8 @@ pub(super) fn read<'a>(reader: &mut Reader<'a>) -> Option<Raw<'a>> {
     let [mflags, _, _] = *reader.array()?;
     let mflags = MsgFlags(mflags);
     let master = NodeId::from_bytes(master_bytes);
-    let named = master.is_some() || *master_bytes == [0; 40];
-    let header = sender.filter(|_| named).map(|sender| Header {
+    let is_master_valid = master.is_some() || *master_bytes == [0; 40];
+    let header = sender.filter(|_| is_master_valid).map(|sender| Header {
         sender,
         port,
         pport,

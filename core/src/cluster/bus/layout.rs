@@ -1,4 +1,4 @@
-//! Where is each field? For the encoder's lengths and for tools that show a frame's bytes.
+//! Offsets and lengths of fields, for the encoder and for tools that display frames.
 
 /// Length of the header that every message has.
 pub const HEADER_LEN: usize = 2256;
@@ -12,7 +12,7 @@ pub(super) const IP_LEN: usize = 46;
 /// Length, type and two reserved bytes in front of an extension's data.
 pub(super) const EXT_HEAD_LEN: usize = 8;
 
-/// A field of fixed place and length.
+/// A field with a fixed offset and length.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Field {
     /// Its name in the sources of Redis.

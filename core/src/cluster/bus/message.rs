@@ -1,4 +1,4 @@
-//! Messages: a checked frame as borrowed fields.
+//! Decodes a frame into a message that borrows from it.
 
 use super::{
     ExtIter, FrameError, GossipIter, Header, MsgFlags, extension, frame,
@@ -12,32 +12,32 @@ use crate::{epoch::Epoch, id::NodeId};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Kind {
-    /// Are you there? With gossip.
+    /// A heartbeat that asks for a pong. Carries gossip.
     Ping,
-    /// Yes; also sent unasked, with news about the sender. With gossip.
+    /// The reply to a ping or meet, also sent to announce a configuration change. Carries gossip.
     Pong,
-    /// Be my peer. With gossip.
+    /// A ping that makes the receiver add the sender to its cluster. Carries gossip.
     Meet,
     /// A node has failed, by agreement of a majority.
     Fail,
-    /// A Pub/Sub message for everybody.
+    /// A Pub/Sub message for all nodes.
     Publish,
-    /// Vote for me.
+    /// A replica's request for a vote.
     AuthRequest,
-    /// You have my vote.
+    /// A granted vote.
     AuthAck,
-    /// Your slot map is old: this node owns these slots.
+    /// Gives a node with a stale slot map the current owner of some slots.
     Update,
-    /// Pause your clients, I am taking over (manual failover).
+    /// Asks a master to pause its clients for a manual failover.
     MfStart,
-    /// From module to module.
+    /// A message between modules.
     Module,
     /// A Pub/Sub message for one shard.
     PublishShard,
 }
 
 impl Kind {
-    /// All of them, by number.
+    /// All types, ordered by number.
     pub const ALL: [Self; 11] = [
         Self::Ping,
         Self::Pong,
@@ -98,39 +98,39 @@ impl Kind {
 /// A whole message.
 #[derive(Clone, Copy, Debug)]
 pub struct Message<'a> {
-    /// About the sender.
+    /// Describes the sender.
     pub header: Header<'a>,
-    /// What it says.
+    /// The part that depends on the type.
     pub body: Body<'a>,
 }
 
-/// What a message says, beyond its header.
+/// The body of a received message.
 #[derive(Clone, Copy, Debug)]
 pub enum Body<'a> {
     /// [`Kind::Ping`].
     Ping {
-        /// About others.
+        /// Entries about other nodes.
         gossip: GossipIter<'a>,
-        /// About the sender.
+        /// The extensions.
         ext: ExtIter<'a>,
     },
     /// [`Kind::Pong`].
     Pong {
-        /// About others.
+        /// Entries about other nodes.
         gossip: GossipIter<'a>,
-        /// About the sender.
+        /// The extensions.
         ext: ExtIter<'a>,
     },
     /// [`Kind::Meet`].
     Meet {
-        /// About others.
+        /// Entries about other nodes.
         gossip: GossipIter<'a>,
-        /// About the sender.
+        /// The extensions.
         ext: ExtIter<'a>,
     },
     /// [`Kind::Fail`].
     Fail {
-        /// Who has failed.
+        /// The node that has failed.
         about: NodeId,
     },
     /// [`Kind::Publish`].
@@ -148,7 +148,7 @@ pub enum Body<'a> {
     Update {
         /// The owner.
         about: NodeId,
-        /// The version of its claim.
+        /// The owner's config epoch.
         config_epoch: Epoch,
         /// Its slots, in wire order.
         slots: &'a [u8; 2048],
@@ -215,9 +215,9 @@ impl<'a> Body<'a> {
     }
 }
 
-/// Checks one whole frame, as [`super::cut`] gave it, and lends its fields.
+/// Validates and decodes one whole frame, as delimited by [`super::cut`].
 ///
-/// The order of checks is that of Redis: version, length by type, then names.
+/// The checks run in the same order as in Redis: version, length, node IDs.
 ///
 /// # Errors
 /// The message must not be used; the error has the line that Redis would log.
@@ -241,20 +241,20 @@ pub fn decode(frame: &[u8]) -> Result<Message<'_>, FrameError> {
     }
 }
 
-/// The body of a known type; `None` if a name in it is malformed.
+/// Reads the body of a known type. Returns `None` if a node ID is malformed.
 fn read_body<'a>(
     kind: Kind,
     raw: &Raw<'a>,
     mut rest: Reader<'a>,
     len: u32,
 ) -> Result<Option<Body<'a>>, FrameError> {
-    let wrong = |expected| FrameError::Length { kind, len, expected };
-    let exactly = |body_len: u64| {
+    let length_error = |expected| FrameError::Length { kind, len, expected };
+    let expect_len = |body_len: u64| {
         let expected = HEADER_LEN as u64 + body_len;
-        if expected == u64::from(len) { Ok(()) } else { Err(wrong(expected)) }
+        if expected == u64::from(len) { Ok(()) } else { Err(length_error(expected)) }
     };
     // If a body is shorter than its fixed part, the expected length is that of the fixed part.
-    let short = |fixed: u64| wrong(HEADER_LEN as u64 + fixed);
+    let too_short = |fixed: u64| length_error(HEADER_LEN as u64 + fixed);
     Ok(match kind {
         Kind::Ping | Kind::Pong | Kind::Meet => {
             let (gossip, ext) = heartbeat(kind, raw, rest, len)?;
@@ -265,39 +265,39 @@ fn read_body<'a>(
             })
         }
         Kind::Fail => {
-            exactly(40)?;
-            let about = rest.node_id().ok_or(short(40))?;
+            expect_len(40)?;
+            let about = rest.node_id().ok_or(too_short(40))?;
             about.map(|about| Body::Fail { about })
         }
         Kind::Publish | Kind::PublishShard => {
-            let lengths = rest.u32().zip(rest.u32()).ok_or(short(8))?;
-            exactly(8 + u64::from(lengths.0) + u64::from(lengths.1))?;
+            let lengths = rest.u32().zip(rest.u32()).ok_or(too_short(8))?;
+            expect_len(8 + u64::from(lengths.0) + u64::from(lengths.1))?;
             let (channel, message) = usize::try_from(lengths.0)
                 .ok()
                 .and_then(|at| rest.0.split_at_checked(at))
-                .ok_or(short(8))?;
+                .ok_or(too_short(8))?;
             Some(match kind {
                 Kind::Publish => Body::Publish { channel, message },
                 _ => Body::PublishShard { channel, message },
             })
         }
         Kind::Update => {
-            exactly(8 + 40 + 2048)?;
-            let config_epoch = Epoch(rest.u64().ok_or(short(8))?);
-            let about = rest.node_id().ok_or(short(48))?;
-            let slots = rest.array().ok_or(short(48 + 2048))?;
+            expect_len(8 + 40 + 2048)?;
+            let config_epoch = Epoch(rest.u64().ok_or(too_short(8))?);
+            let about = rest.node_id().ok_or(too_short(48))?;
+            let slots = rest.array().ok_or(too_short(48 + 2048))?;
             about.map(|about| Body::Update { about, config_epoch, slots })
         }
         Kind::Module => {
-            let id = *rest.array().ok_or(short(13))?;
-            let payload_len = rest.u32().ok_or(short(13))?;
-            let [kind] = *rest.array().ok_or(short(13))?;
-            exactly(13 + u64::from(payload_len))?;
+            let id = *rest.array().ok_or(too_short(13))?;
+            let payload_len = rest.u32().ok_or(too_short(13))?;
+            let [kind] = *rest.array().ok_or(too_short(13))?;
+            expect_len(13 + u64::from(payload_len))?;
             Some(Body::Module { id, kind, payload: rest.0 })
         }
-        Kind::AuthRequest => exactly(0).map(|()| Some(Body::AuthRequest))?,
-        Kind::AuthAck => exactly(0).map(|()| Some(Body::AuthAck))?,
-        Kind::MfStart => exactly(0).map(|()| Some(Body::MfStart))?,
+        Kind::AuthRequest => expect_len(0).map(|()| Some(Body::AuthRequest))?,
+        Kind::AuthAck => expect_len(0).map(|()| Some(Body::AuthAck))?,
+        Kind::MfStart => expect_len(0).map(|()| Some(Body::MfStart))?,
     })
 }
 
@@ -309,13 +309,13 @@ fn heartbeat<'a>(
 ) -> Result<(GossipIter<'a>, ExtIter<'a>), FrameError> {
     let gossip_len = usize::from(raw.count) * GOSSIP_LEN;
     let before_ext = (HEADER_LEN + gossip_len) as u64;
-    let wrong = |expected| FrameError::Length { kind, len, expected };
+    let length_error = |expected| FrameError::Length { kind, len, expected };
     let gossip =
         rest.bytes(gossip_len).ok_or(FrameError::GossipOverrun { kind, count: raw.count, len })?;
     let has_ext = raw.mflags.contains(MsgFlags::EXT_DATA);
     let ext_len = if has_ext { extension::check(rest.0, raw.extensions, kind, len)? } else { 0 };
     if before_ext + ext_len != u64::from(len) {
-        return Err(wrong(before_ext + ext_len));
+        return Err(length_error(before_ext + ext_len));
     }
     Ok((GossipIter::new(gossip), ExtIter::new(rest.0)))
 }

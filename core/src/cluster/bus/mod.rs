@@ -26,10 +26,10 @@
 //! [`Message`] that borrows from it (those 2 KiB are not copied). To send: [`encode()`]. No input
 //! makes any of them panic.
 //!
-//! Differs from Redis: frames have a maximum length; names that are not 40 characters of
-//! `[0-9a-z]`, addresses that are not literal IPs and host names with invalid characters are not
-//! accepted (in Redis they could end up in nodes.conf and break it); extension types of newer
-//! versions that mean nothing here are ignored without a log line for each message.
+//! Differs from Redis: frames have a maximum length. Node IDs that are not 40 characters of
+//! `[0-9a-z]`, addresses that are not literal IPs and host names with invalid characters are
+//! rejected (in Redis they could end up in nodes.conf and corrupt it). Unsupported extension types
+//! are ignored without a log line.
 
 mod encode;
 mod error;

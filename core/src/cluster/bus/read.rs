@@ -5,7 +5,7 @@ use core::net::{IpAddr, Ipv4Addr};
 use super::layout::IP_LEN;
 use crate::id::NodeId;
 
-/// What is left of a slice. Every method is `None` when not enough is left.
+/// The unread part of a slice. Every method returns `None` if too few bytes are left.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Reader<'a>(pub &'a [u8]);
 
@@ -34,19 +34,20 @@ impl<'a> Reader<'a> {
         self.array().map(|b| u64::from_be_bytes(*b))
     }
 
-    /// A name, or `Some(None)` if the 40 bytes are none.
+    /// Reads a node ID. Returns `Some(None)` if the 40 bytes are malformed.
     pub(super) fn node_id(&mut self) -> Option<Option<NodeId>> {
         self.array::<40>().map(|b| NodeId::from_bytes(b))
     }
 
     /// A literal IP, or `Some(None)` if the field is empty or something else.
     pub(super) fn ip(&mut self) -> Option<Option<IpAddr>> {
-        self.array::<IP_LEN>().map(|b| v4(b).map(IpAddr::V4).or_else(|| text(b).parse().ok()))
+        self.array::<IP_LEN>()
+            .map(|b| parse_ipv4(b).map(IpAddr::V4).or_else(|| text(b).parse().ok()))
     }
 }
 
-/// `127.0.0.1` and zeros. Each gossip entry has an address, and nearly all are like this.
-fn v4(field: &[u8; IP_LEN]) -> Option<Ipv4Addr> {
+/// Fast path for a zero-padded IPv4 address, which nearly every gossip entry has.
+fn parse_ipv4(field: &[u8; IP_LEN]) -> Option<Ipv4Addr> {
     let mut octets = [0; 4];
     let mut at = 0;
     for (n, octet) in octets.iter_mut().enumerate() {
@@ -59,8 +60,8 @@ fn v4(field: &[u8; IP_LEN]) -> Option<Ipv4Addr> {
                 return None;
             }
         }
-        let has_zero_in_front = at > from + 1 && field[from] == b'0';
-        if at == from || has_zero_in_front || field[at] != if n < 3 { b'.' } else { 0 } {
+        let has_leading_zero = at > from + 1 && field[from] == b'0';
+        if at == from || has_leading_zero || field[at] != if n < 3 { b'.' } else { 0 } {
             return None;
         }
         *octet = u8::try_from(value).ok()?;

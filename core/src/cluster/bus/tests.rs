@@ -1,4 +1,4 @@
-//! The codec against itself and against damage. Frames of real nodes: `core/tests/bus_vectors.rs`.
+//! Round trips and corrupt input. Frames of real nodes are tested in `core/tests/bus_vectors.rs`.
 
 use alloc::{string::String, sync::Arc, vec, vec::Vec};
 use core::net::IpAddr;
@@ -10,7 +10,7 @@ use crate::{epoch::Epoch, id::NodeId, slot::SlotSet};
 
 const LIMIT: u64 = 1 << 20;
 
-/// What a message is made of, owned.
+/// The owned fields of a message.
 #[derive(Clone, Debug)]
 struct Parts {
     kind: Kind,
@@ -69,7 +69,7 @@ fn any_parts() -> impl Strategy<Value = Parts> {
                 (kind, id, master),
                 (ip, ports, numbers),
                 (flags, mflags, state_ok),
-                (slots, gossip, hostname, one, two),
+                (slots, gossip, hostname, channel, payload),
                 shard,
             )| Parts {
                 kind,
@@ -85,8 +85,8 @@ fn any_parts() -> impl Strategy<Value = Parts> {
                 gossip,
                 hostname,
                 shard,
-                one,
-                two,
+                one: channel,
+                two: payload,
             },
         )
 }
@@ -193,7 +193,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(128))]
 
     #[test]
-    fn a_message_comes_back(parts in any_parts()) {
+    fn messages_round_trip(parts in any_parts()) {
         let frame = parts.frame();
         prop_assert_eq!(cut(&frame, LIMIT), Ok(Some(frame.len())));
         prop_assert_eq!(kind_of(&frame), Some(parts.kind));
@@ -201,7 +201,7 @@ proptest! {
     }
 
     #[test]
-    fn a_stream_is_cut_at_its_seams(all in proptest::collection::vec(any_parts(), 1..4), at: prop::sample::Index) {
+    fn a_stream_is_split_at_frame_boundaries(all in proptest::collection::vec(any_parts(), 1..4), at: prop::sample::Index) {
         let frames: Vec<Arc<[u8]>> = all.iter().map(Parts::frame).collect();
         let stream: Vec<u8> = frames.iter().flat_map(|frame| frame.iter().copied()).collect();
         // No frame is cut before its last byte has arrived.
@@ -293,7 +293,7 @@ fn sample() -> Parts {
 const EXT_AT: usize = HEADER_LEN + 3 * GOSSIP_LEN;
 
 /// Changes some bytes of a frame, then corrects its length field.
-fn broken(kind: Kind, change: impl FnOnce(&mut Vec<u8>)) -> Result<(), FrameError> {
+fn decode_modified(kind: Kind, change: impl FnOnce(&mut Vec<u8>)) -> Result<(), FrameError> {
     let mut frame = Parts { kind, ..sample() }.frame().to_vec();
     change(&mut frame);
     let len = u32::try_from(frame.len()).unwrap();
@@ -303,7 +303,7 @@ fn broken(kind: Kind, change: impl FnOnce(&mut Vec<u8>)) -> Result<(), FrameErro
 
 /// Each line is from the log of a real server (7.0.15) that got the same bytes.
 #[test]
-fn refusals_read_like_those_of_redis() {
+fn error_log_lines_match_redis() {
     let set = |at: usize, bytes: &'static [u8]| {
         move |frame: &mut Vec<u8>| frame[at..at + bytes.len()].copy_from_slice(bytes)
     };
@@ -312,13 +312,13 @@ fn refusals_read_like_those_of_redis() {
         assert!(!error.closes_link(), "{error}");
         assert_eq!(error.log_line().as_deref(), want, "{error}");
     };
-    check(broken(Kind::Ping, set(8, &[0, 2])), None);
+    check(decode_modified(Kind::Ping, set(8, &[0, 2])), None);
     check(
-        broken(Kind::Ping, |frame| frame.extend([0; 8])),
+        decode_modified(Kind::Ping, |frame| frame.extend([0; 8])),
         Some("Received invalid ping packet of length 2616 but expected length 2608"),
     );
     check(
-        broken(Kind::Ping, |frame| frame.truncate(EXT_AT - 10)),
+        decode_modified(Kind::Ping, |frame| frame.truncate(EXT_AT - 10)),
         Some(
             "Received invalid ping packet with gossip count 3 that exceeds total packet length \
              (2558)",
@@ -327,37 +327,37 @@ fn refusals_read_like_those_of_redis() {
     for (long, bytes) in [([0, 0, 0, 39], 39), ([0, 1, 0, 39], 39), ([0, 0, 0, 0], 0)] {
         let line = alloc::format!("Received a ping packet without proper padding ({bytes} bytes)");
         let change = |frame: &mut Vec<u8>| frame[EXT_AT..EXT_AT + 4].copy_from_slice(&long);
-        check(broken(Kind::Ping, change), Some(&line));
+        check(decode_modified(Kind::Ping, change), Some(&line));
     }
     let beyond = "Received invalid ping packet with extension data that exceeds total packet \
                   length (2608)";
-    check(broken(Kind::Ping, set(EXT_AT, &[0, 0, 0, 48])), Some(beyond));
-    check(broken(Kind::Ping, set(2214, &[0, 2])), Some(beyond));
+    check(decode_modified(Kind::Ping, set(EXT_AT, &[0, 0, 0, 48])), Some(beyond));
+    check(decode_modified(Kind::Ping, set(2214, &[0, 2])), Some(beyond));
     let endless = "Received ping packet with missing null terminator in extension type 0";
-    check(broken(Kind::Ping, set(EXT_AT, &[0, 0, 0, 32])), Some(endless));
-    check(broken(Kind::Ping, set(EXT_AT + 32, b"ple\0abcd")), Some(endless));
+    check(decode_modified(Kind::Ping, set(EXT_AT, &[0, 0, 0, 32])), Some(endless));
+    check(decode_modified(Kind::Ping, set(EXT_AT + 32, b"ple\0abcd")), Some(endless));
     check(
-        broken(Kind::Ping, set(2253, &[0])),
+        decode_modified(Kind::Ping, set(2253, &[0])),
         Some("Received invalid ping packet of length 2608 but expected length 2568"),
     );
     check(
-        broken(Kind::Publish, set(HEADER_LEN, &[0, 0, 0, 5])),
+        decode_modified(Kind::Publish, set(HEADER_LEN, &[0, 0, 0, 5])),
         Some("Received invalid publish packet of length 2283 but expected length 2284"),
     );
     check(
-        broken(Kind::Fail, |frame| frame.truncate(HEADER_LEN + 39)),
+        decode_modified(Kind::Fail, |frame| frame.truncate(HEADER_LEN + 39)),
         Some("Received invalid fail packet of length 2295 but expected length 2296"),
     );
     check(
-        broken(Kind::Module, set(HEADER_LEN + 8, &[0, 0, 0, 99])),
+        decode_modified(Kind::Module, set(HEADER_LEN + 8, &[0, 0, 0, 99])),
         Some("Received invalid module packet of length 2284 but expected length 2368"),
     );
     check(
-        broken(Kind::AuthRequest, |frame| frame.extend(*b"zz")),
+        decode_modified(Kind::AuthRequest, |frame| frame.extend(*b"zz")),
         Some("Received invalid auth-req packet of length 2258 but expected length 2256"),
     );
     check(
-        broken(Kind::Update, |frame| frame.truncate(4351)),
+        decode_modified(Kind::Update, |frame| frame.truncate(4351)),
         Some("Received invalid update packet of length 4351 but expected length 4352"),
     );
 }
@@ -368,19 +368,22 @@ fn lengths_do_not_wrap() {
     let wraps = |frame: &mut Vec<u8>| {
         frame[HEADER_LEN..HEADER_LEN + 8].copy_from_slice(&[0xFF, 0xFF, 0xFF, 0xFF, 0, 0, 0, 20]);
     };
-    assert!(matches!(broken(Kind::Publish, wraps), Err(FrameError::Length { .. })));
+    assert!(matches!(decode_modified(Kind::Publish, wraps), Err(FrameError::Length { .. })));
     // Redis sees 40 here and then walks 65576 bytes.
     let wraps = |frame: &mut Vec<u8>| frame[EXT_AT..EXT_AT + 4].copy_from_slice(&[0, 1, 0, 40]);
-    assert!(matches!(broken(Kind::Ping, wraps), Err(FrameError::ExtensionOverrun { .. })));
+    assert!(matches!(decode_modified(Kind::Ping, wraps), Err(FrameError::ExtensionOverrun { .. })));
 }
 
 #[test]
-fn names_that_are_none_are_not_believed() {
+fn malformed_node_ids_are_rejected() {
     for at in [40, 2128] {
-        let refused = broken(Kind::Ping, |frame| frame[at] = b'/');
+        let refused = decode_modified(Kind::Ping, |frame| frame[at] = b'/');
         assert_eq!(refused, Err(FrameError::Name));
     }
-    assert_eq!(broken(Kind::Fail, |frame| frame[HEADER_LEN] = b'Z'), Err(FrameError::Name));
+    assert_eq!(
+        decode_modified(Kind::Fail, |frame| frame[HEADER_LEN] = b'Z'),
+        Err(FrameError::Name)
+    );
     let mut frame = sample().frame().to_vec();
     frame[HEADER_LEN + GOSSIP_LEN] = b' ';
     let message = decode(&frame).unwrap();
@@ -388,7 +391,7 @@ fn names_that_are_none_are_not_believed() {
 }
 
 #[test]
-fn what_would_break_nodes_conf_is_no_host_name() {
+fn invalid_host_names_are_ignored() {
     let mut frame = sample().frame().to_vec();
     frame[EXT_AT + 10] = b' ';
     let (_, mut ext) = decode(&frame).unwrap().body.heartbeat().unwrap();
@@ -399,7 +402,7 @@ fn what_would_break_nodes_conf_is_no_host_name() {
 }
 
 #[test]
-fn types_of_the_future_pass_with_any_length() {
+fn unknown_types_are_accepted_with_any_length() {
     let mut frame = sample().frame().to_vec();
     frame[12..14].copy_from_slice(&[0, 11]);
     assert!(matches!(decode(&frame).unwrap().body, Body::Unknown(11)));
@@ -407,7 +410,7 @@ fn types_of_the_future_pass_with_any_length() {
 }
 
 #[test]
-fn a_hostile_length_shows_after_eight_bytes() {
+fn a_bad_length_is_detected_after_eight_bytes() {
     let start = |len: u32| [&b"RCmb"[..], &len.to_be_bytes()].concat();
     assert_eq!(cut(&start(2256), LIMIT), Ok(None));
     assert_eq!(cut(&start(2255), LIMIT), Err(FrameError::BadStart));
@@ -430,7 +433,7 @@ fn the_layout_has_no_gaps() {
 }
 
 #[test]
-fn flags_read_as_they_print() {
+fn flag_names_round_trip() {
     let all = NodeFlags(NodeFlags::KNOWN.0);
     assert_eq!(
         alloc::format!("{all}"),

@@ -1,4 +1,4 @@
-//! What of a node's beliefs is in nodes.conf, and what a node makes of it after a restart.
+//! Saves the cluster state as nodes.conf, and restores it after a restart.
 //!
 //! The file is the text of CLUSTER NODES (`node_lines`) without handshakes, and the two epochs that
 //! must not be lost.
@@ -22,7 +22,7 @@ use crate::{
     time::{Instant, Now},
 };
 
-/// The whole file.
+/// Renders the whole file.
 pub(crate) fn save(cluster: &ClusterState, now: Now) -> Image {
     let mut text = node_lines::text(cluster, now, false);
     let (current, voted) = (cluster.current_epoch, cluster.last_vote_epoch);
@@ -37,15 +37,15 @@ pub(crate) fn save(cluster: &ClusterState, now: Now) -> Image {
     Image(Arc::from(text))
 }
 
-/// Beliefs from the file, and the names of variables that were skipped.
+/// Restores the cluster state. Also returns the names of unknown variables, which are skipped.
 pub(crate) fn load(image: &str, now: Now) -> Result<(ClusterState, Vec<String>), ImageError> {
     let parsed = syntax::parse(image)?;
-    let nowhere = || ImageError { line: 0, what: "no node is marked myself".into() };
+    let no_myself = || ImageError { line: 0, what: "no node is marked myself".into() };
     let my_line = parsed
         .nodes
         .iter()
         .find(|line| line.flags.contains(NodeFlags::MYSELF))
-        .ok_or_else(nowhere)?;
+        .ok_or_else(no_myself)?;
     let mut cluster = ClusterState::alone(my_line.id, now.mono);
     for line in &parsed.nodes {
         let peer = peer(line, now);
@@ -107,21 +107,22 @@ fn peer(line: &NodeLine, now: Now) -> Peer {
     peer
 }
 
-/// The place of a name; one that appears only as a master or a source is created.
+/// Finds or adds a peer. An ID may appear only as a master or in an open slot, without its own
+/// line.
 fn place(cluster: &mut ClusterState, id: NodeId, now: Instant) -> Option<PeerIdx> {
     cluster.peers.find(id).or_else(|| cluster.peers.add(Peer::new(id, now)))
 }
 
 fn relate(cluster: &mut ClusterState, line: &NodeLine, now: Instant) {
-    let Some(at) = cluster.peers.find(line.id) else { return };
+    let Some(idx) = cluster.peers.find(line.id) else { return };
     if let Some(master) = line.master.and_then(|id| place(cluster, id, now)) {
-        cluster.set_master(at, master);
+        cluster.set_master(idx, master);
     }
     // A replica has no slots, whatever an edited file says.
-    let is_replica = cluster.peers.get(at).is_none_or(|peer| !peer.is_master());
+    let is_replica = cluster.peers.get(idx).is_none_or(|peer| !peer.is_master());
     for (from, to) in line.slots.iter().filter(|_| !is_replica) {
         for slot in Slot::range(*from, *to) {
-            cluster.assign(slot, at);
+            cluster.assign(slot, idx);
         }
     }
     for (slot, id) in &line.migrating {

@@ -1,7 +1,7 @@
 //! nodes.conf: what a node saves about its cluster, and how it restores it after a restart.
 //!
-//! `file` writes and reads it, `node_lines` makes the lines that CLUSTER NODES shows too, `syntax`
-//! has their grammar; `copied` finds them in what a person copied.
+//! `file` saves and loads it, `node_lines` builds the lines that CLUSTER NODES also shows, `syntax`
+//! has their grammar, and `copied` finds them in pasted text.
 
 pub mod copied;
 mod file;

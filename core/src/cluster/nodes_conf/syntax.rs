@@ -9,9 +9,8 @@
 //! `N`, `A-B`, and on the node's own line `[N->-id]` (moving away) and `[N-<-id]` (coming in).
 //!
 //! A node that restarts from half a file could vote twice in one epoch, or claim slots that it gave
-//! away. So a truncated or inconsistent file is refused, with the line at fault; nothing is
-//! guessed. What other servers answer, and what people paste, is read by the same grammar with more
-//! patience: [`answer`].
+//! away. So a truncated or inconsistent file is rejected, with the line at fault. Replies of other
+//! servers and pasted text are parsed with the same grammar, but leniently: see [`answer`].
 //!
 //! Differs from Redis, which accepts more: here the `vars` line and the end of the last line must
 //! be there, numbers have digits only, no slot has two owners and no node two lines. What Redis 7.2
@@ -33,7 +32,7 @@ use crate::{
     slot::{Slot, SlotSet},
 };
 
-/// Why an image was refused.
+/// Why the text of a nodes.conf was rejected.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("line {line}: {what}")]
 pub struct ImageError {
@@ -46,7 +45,7 @@ pub struct ImageError {
 /// One node, as one line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeLine {
-    /// Its name.
+    /// The node ID.
     pub id: NodeId,
     /// Where it can be reached.
     pub endpoint: Endpoint,
@@ -72,32 +71,32 @@ pub struct NodeLine {
 
 impl NodeLine {
     /// Appends the line, without a line end.
-    pub fn write_to(&self, to: &mut String) {
+    pub fn write_to(&self, out: &mut String) {
         // Writing to a string cannot fail.
-        let _ = self.write(to);
+        let _ = self.write(out);
     }
 
-    fn write(&self, to: &mut String) -> core::fmt::Result {
-        write!(to, "{} {} {} ", self.id, self.endpoint, self.flags)?;
+    fn write(&self, out: &mut String) -> core::fmt::Result {
+        write!(out, "{} {} {} ", self.id, self.endpoint, self.flags)?;
         match self.master {
-            Some(master) => write!(to, "{master}")?,
-            None => to.push('-'),
+            Some(master) => write!(out, "{master}")?,
+            None => out.push('-'),
         }
         let link = if self.connected { "connected" } else { "disconnected" };
-        write!(to, " {} {} {} {link}", self.ping_sent_ms, self.pong_recv_ms, self.config_epoch)?;
+        write!(out, " {} {} {} {link}", self.ping_sent_ms, self.pong_recv_ms, self.config_epoch)?;
         for (first, last) in &self.slots {
             match first == last {
-                true => write!(to, " {first}")?,
-                false => write!(to, " {first}-{last}")?,
+                true => write!(out, " {first}")?,
+                false => write!(out, " {first}-{last}")?,
             }
         }
         // Redis prints the open slots in the order of the slots, not by direction.
-        let moving = self.migrating.iter().map(|(slot, id)| (slot, '>', id));
-        let coming = self.importing.iter().map(|(slot, id)| (slot, '<', id));
-        let mut open: Vec<_> = moving.chain(coming).collect();
+        let migrating = self.migrating.iter().map(|(slot, id)| (slot, '>', id));
+        let importing = self.importing.iter().map(|(slot, id)| (slot, '<', id));
+        let mut open: Vec<_> = migrating.chain(importing).collect();
         open.sort_unstable();
         for (slot, direction, id) in open {
-            write!(to, " [{slot}-{direction}-{id}]")?;
+            write!(out, " [{slot}-{direction}-{id}]")?;
         }
         Ok(())
     }
@@ -136,13 +135,13 @@ impl NodeLine {
         !self.slots.is_empty()
     }
 
-    pub(super) fn read(line: &str, care: Strictness) -> Result<Self, String> {
-        let node_id = |word| care.name(word);
+    pub(super) fn read(line: &str, strictness: Strictness) -> Result<Self, String> {
+        let node_id = |word| strictness.name(word);
         let mut words = line.split_ascii_whitespace();
         let mut word = |what: &str| words.next().ok_or_else(|| format!("no {what}: cut off?"));
         let id = node_id(word("node ID")?)?;
-        let endpoint = endpoint(word("address")?, care)?;
-        let flags = flags(word("flags")?, care)?;
+        let endpoint = endpoint(word("address")?, strictness)?;
+        let flags = flags(word("flags")?, strictness)?;
         let master = match word("master")? {
             "-" => None,
             name => Some(node_id(name)?),
@@ -170,7 +169,7 @@ impl NodeLine {
         };
         let mut owned = SlotSet::new();
         for word in words {
-            node.slot_word(word, &mut owned, care)?;
+            node.slot_word(word, &mut owned, strictness)?;
         }
         node.slots = owned.ranges().collect();
         Ok(node)
@@ -181,24 +180,24 @@ impl NodeLine {
         &mut self,
         word: &str,
         owned: &mut SlotSet,
-        care: Strictness,
+        strictness: Strictness,
     ) -> Result<(), String> {
-        let wrong = || format!("'{word}' is no slot");
+        let error = || format!("'{word}' is no slot");
         if let Some(open) = word.strip_prefix('[') {
-            let open = open.strip_suffix(']').ok_or_else(wrong)?;
-            let (number, rest) = open.split_once('-').ok_or_else(wrong)?;
-            let slot = slot(number).ok_or_else(wrong)?;
-            let (list, id) = match rest.split_at_checked(2).ok_or_else(wrong)? {
+            let open = open.strip_suffix(']').ok_or_else(error)?;
+            let (number, rest) = open.split_once('-').ok_or_else(error)?;
+            let slot = slot(number).ok_or_else(error)?;
+            let (list, id) = match rest.split_at_checked(2).ok_or_else(error)? {
                 (">-", id) => (&mut self.migrating, id),
                 ("<-", id) => (&mut self.importing, id),
-                _ => return Err(wrong()),
+                _ => return Err(error()),
             };
-            list.push((slot, care.name(id)?));
+            list.push((slot, strictness.name(id)?));
             return Ok(());
         }
         let (first, last) = word.split_once('-').unwrap_or((word, word));
-        let first = slot(first).ok_or_else(wrong)?;
-        let last = slot(last).filter(|last| first <= *last).ok_or_else(wrong)?;
+        let first = slot(first).ok_or_else(error)?;
+        let last = slot(last).filter(|last| first <= *last).ok_or_else(error)?;
         for slot in Slot::range(first, last) {
             if !owned.insert(slot) {
                 return Err(format!("slot {slot} is listed twice"));
@@ -207,7 +206,7 @@ impl NodeLine {
         Ok(())
     }
 
-    /// Refuses what no node ever writes.
+    /// Rejects combinations that no node ever writes.
     pub(super) fn adds_up(&self) -> Result<(), String> {
         let both = NodeFlags::MASTER | NodeFlags::REPLICA;
         if self.flags.contains(both) {
@@ -224,8 +223,8 @@ impl NodeLine {
     }
 }
 
-/// The nodes in a server's answer to `CLUSTER NODES`, or in a file that is only looked at. Other lines are
-/// passed over.
+/// Leniently parses a reply to `CLUSTER NODES`, or a nodes.conf that is only inspected. Lines that
+/// do not describe a node are skipped.
 pub fn answer(text: &str) -> impl Iterator<Item = NodeLine> {
     text.lines().filter_map(|line| NodeLine::read(line, Strictness::Patient).ok())
 }
@@ -235,17 +234,18 @@ pub fn answer(text: &str) -> impl Iterator<Item = NodeLine> {
 pub(super) enum Strictness {
     /// As this program writes it.
     Strict,
-    /// Any word may be a name or a host, since servers announce host names and people hide theirs; flags of
-    /// later versions are passed over.
+    /// Any word may be a node ID or a host, since servers announce host names and people redact
+    /// theirs. Unknown flags are skipped.
     Patient,
 }
 
 impl Strictness {
-    /// A word that is no node ID stands for one, the same wherever it occurs.
+    /// Parses a node ID. In lenient mode any other word is hashed to an ID, so equal words give
+    /// equal IDs.
     pub(super) fn name(self, word: &str) -> Result<NodeId, String> {
         match node_id(word) {
             Ok(id) if self == Self::Strict || id.packed().is_some() => Ok(id),
-            Err(wrong) if self == Self::Strict => Err(wrong),
+            Err(error) if self == Self::Strict => Err(error),
             Ok(_) | Err(_) => {
                 let mut sum = Fnv::new();
                 Ok(NodeId::unpacked(core::array::from_fn(|_| {
@@ -257,18 +257,18 @@ impl Strictness {
     }
 }
 
-/// What a file says.
+/// The contents of a nodes.conf.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Parsed {
     /// All nodes, exactly one of them with the flag `myself`.
     pub nodes: Vec<NodeLine>,
-    /// The cluster's clock: `currentEpoch`, or the highest config epoch if that is higher.
+    /// `currentEpoch`, or the highest config epoch if that is higher.
     pub current_epoch: Epoch,
     /// The last epoch this node voted in.
     pub last_vote_epoch: Epoch,
-    /// The node's shard, if that is not named after its master.
+    /// The node's shard ID, if it differs from its master's node ID.
     pub shard: Option<NodeId>,
-    /// Names on the `vars` line that this version does not know; Redis warns and goes on.
+    /// Unknown names on the `vars` line. Redis logs a warning and continues.
     pub unknown_vars: Vec<String>,
 }
 
@@ -285,29 +285,29 @@ impl Parsed {
 /// # Errors
 /// The first line that is not valid.
 pub fn parse(image: &str) -> Result<Parsed, ImageError> {
-    let mut reading = Reading::default();
+    let mut parser = Parser::default();
     let mut last = 0;
     for (at, line) in image.split_inclusive('\n').enumerate() {
-        let refuse = |what: String| ImageError { line: at + 1, what };
+        let at_line = |what: String| ImageError { line: at + 1, what };
         if line.trim_ascii().is_empty() {
             continue;
         }
         last = at + 1;
         if !line.ends_with('\n') {
-            return Err(refuse("the line has no end: cut off?".into()));
+            return Err(at_line("the line has no end: cut off?".into()));
         }
         match line.trim_ascii_start().strip_prefix("vars") {
-            Some(vars) if vars.starts_with([' ', '\t', '\r', '\n']) => reading.vars(vars),
-            _ => reading.node(line),
+            Some(vars) if vars.starts_with([' ', '\t', '\r', '\n']) => parser.vars(vars),
+            _ => parser.node(line),
         }
-        .map_err(refuse)?;
+        .map_err(at_line)?;
     }
-    reading.finish().map_err(|what| ImageError { line: last.max(1), what })
+    parser.finish().map_err(|what| ImageError { line: last.max(1), what })
 }
 
-/// A file that is being read.
+/// The state of parsing a file.
 #[derive(Default)]
-struct Reading {
+struct Parser {
     nodes: Vec<NodeLine>,
     owned: SlotSet,
     current_epoch: Option<Epoch>,
@@ -316,7 +316,7 @@ struct Reading {
     unknown_vars: Vec<String>,
 }
 
-impl Reading {
+impl Parser {
     fn node(&mut self, line: &str) -> Result<(), String> {
         let node = NodeLine::parse(line)?;
         if self.nodes.iter().any(|known| known.id == node.id) {
@@ -396,10 +396,10 @@ fn slot(word: &str) -> Option<Slot> {
     u16::try_from(number(word).ok()?).ok().and_then(Slot::new)
 }
 
-fn flags(word: &str, care: Strictness) -> Result<NodeFlags, String> {
+fn flags(word: &str, strictness: Strictness) -> Result<NodeFlags, String> {
     let mut flags = NodeFlags::NONE;
     for name in word.split(',') {
-        let unknown = (care == Strictness::Patient).then_some(NodeFlags::NONE);
+        let unknown = (strictness == Strictness::Patient).then_some(NodeFlags::NONE);
         flags |= NodeFlags::from_name(name)
             .or(unknown)
             .ok_or_else(|| format!("unknown flag '{name}'"))?;
@@ -408,33 +408,33 @@ fn flags(word: &str, care: Strictness) -> Result<NodeFlags, String> {
 }
 
 /// `<ip>:<port>[@<cport>][,<hostname>][,<name>=<value>…]`; an address may be empty.
-fn endpoint(word: &str, care: Strictness) -> Result<Endpoint, String> {
-    let wrong = || format!("'{word}' is no address");
+fn endpoint(word: &str, strictness: Strictness) -> Result<Endpoint, String> {
+    let error = || format!("'{word}' is no address");
     let mut parts = word.split(',');
     // An IPv6 address has colons of its own.
-    let (ip, ports) = parts.next().and_then(|addr| addr.rsplit_once(':')).ok_or_else(wrong)?;
+    let (ip, ports) = parts.next().and_then(|addr| addr.rsplit_once(':')).ok_or_else(error)?;
     let (ip, mut hostname) = match (ip, ip.parse()) {
         (_, Ok(ip)) => (Some(ip), String::new()),
-        (name, Err(_)) if name.is_empty() || care == Strictness::Patient => {
+        (name, Err(_)) if name.is_empty() || strictness == Strictness::Patient => {
             (None, name.to_string())
         }
-        (_, Err(_)) => return Err(wrong()),
+        (_, Err(_)) => return Err(error()),
     };
     let port = |word: &str| number(word).ok().and_then(|port| u16::try_from(port).ok());
     let (port, cport) = match ports.split_once('@') {
-        Some((data, bus)) => (port(data).ok_or_else(wrong)?, port(bus).ok_or_else(wrong)?),
+        Some((data, bus)) => (port(data).ok_or_else(error)?, port(bus).ok_or_else(error)?),
         None => {
-            let data = port(ports).ok_or_else(wrong)?;
-            let unknown = (care == Strictness::Patient).then_some(0);
-            (data, data.checked_add(10_000).or(unknown).ok_or_else(wrong)?)
+            let data = port(ports).ok_or_else(error)?;
+            let unknown = (strictness == Strictness::Patient).then_some(0);
+            (data, data.checked_add(10_000).or(unknown).ok_or_else(error)?)
         }
     };
     for (at, part) in parts.enumerate() {
         match part {
             "" if at == 0 => {}
             name if at == 0 && is_hostname(name) => hostname = name.to_string(),
-            pair if pair.contains('=') || care == Strictness::Patient => {}
-            _ => return Err(wrong()),
+            pair if pair.contains('=') || strictness == Strictness::Patient => {}
+            _ => return Err(error()),
         }
     }
     Ok(Endpoint { ip, port, pport: 0, cport, hostname })

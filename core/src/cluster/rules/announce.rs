@@ -1,4 +1,4 @@
-//! What does this node announce about itself?
+//! The address and flags that this node announces.
 //!
 //! `cluster-announce-*` and `cluster-replica-no-failover` are kept in this node's own entry of the
 //! table, where headers, gossip of others and `CLUSTER NODES` read them; CONFIG SET changes them at
@@ -23,7 +23,7 @@ pub(crate) fn follow_config(cluster: &mut ClusterState, config: &Config) -> bool
     before != (me.endpoint.clone(), me.nofailover)
 }
 
-/// CONFIG SET changed something, perhaps about this node itself.
+/// Applies a CONFIG SET to this node's own entry.
 pub(crate) fn config_changed(cluster: &mut ClusterState, config: &Config, announced: bool) {
     if announced && config.cluster_announce_ip.is_none() {
         // No longer announced: learned again from the next node that connects to this one.

@@ -1,9 +1,9 @@
-//! How does a replica replace its master? It waits, asks for votes and counts them.
+//! The replica's side of an election: wait, request votes, count them.
 //!
-//! When the master is FAIL, a replica plans an election, and waits for as long as `delay` says.
-//! Then it takes the next epoch and asks every node. A majority of the masters
-//! that own slots, failed ones included in the count, makes it the winner; two timeouts without
-//! one end the attempt, and the next may start two timeouts after that.
+//! When its master is FAIL, a replica schedules an election after the wait that `delay` calculates.
+//! It then takes the next epoch and requests a vote from every node. It wins with a majority of the
+//! masters that own slots; failed masters count towards the total. An attempt expires after two
+//! node timeouts, and the next may start two timeouts after that.
 //!
 //! It does not ask at all when its data is too old (`cluster-replica-validity-factor`): serving
 //! very old data can be worse than serving none.
@@ -42,7 +42,7 @@ fn attempt_ms(node_timeout_ms: u64) -> u64 {
     node_timeout_ms.saturating_mul(2).max(2000)
 }
 
-/// Why this node may not even plan an election, apart from the age of its data.
+/// Why this node cannot start an election, or `None` if it is eligible.
 fn judge_right(cluster: &ClusterState, host: &dyn Host, now: Instant) -> Option<ElectionWait> {
     let node_timeout_ms = host.config().cluster_node_timeout_ms;
     if cluster.is_master() {
@@ -73,7 +73,8 @@ fn judge_right(cluster: &ClusterState, host: &dyn Host, now: Instant) -> Option<
     if manual { None } else { judge_data_age(host, now) }
 }
 
-/// Is the data recent enough? The node timeout is subtracted: no failure is noticed before.
+/// Checks that the data is recent enough. The node timeout is subtracted, since no failure is
+/// detected sooner.
 fn judge_data_age(host: &dyn Host, now: Instant) -> Option<ElectionWait> {
     let config = host.config();
     let factor = config.cluster_replica_validity_factor;
@@ -127,7 +128,7 @@ fn needed_votes(cluster: &ClusterState, host: &dyn Host) -> u32 {
     if host.config().broken.stands(DisabledGuard::NoQuorum) { majority(cluster) } else { 1 }
 }
 
-/// How many votes win the present election, or the next one.
+/// The number of votes needed to win the current or next election.
 ///
 /// Differs from Redis, which takes the current majority: a candidate that knows of masters that
 /// stepped down, but not yet of their successors, sees too small a cluster. One vote could win it
@@ -146,7 +147,7 @@ pub(crate) fn why_not(cluster: &ClusterState, host: &dyn Host, now: Instant) -> 
     }
 }
 
-/// One step: at each tick of a replica, and whenever something changed.
+/// Advances the election. Runs on each tick of a replica, and after relevant changes.
 pub(crate) fn step(ctx: &mut Ctx<'_>) {
     ctx.cluster.pending.election = false;
     update_rank(ctx);
@@ -168,7 +169,7 @@ fn plan(ctx: &mut Ctx<'_>) {
     cluster.election.is_left_over = false;
     cluster.election.plan =
         Some(Scheduled { planned: now, asks_at, delay, epoch: None, needed: 0, votes: Vec::new() });
-    // The other replicas of this master learn this one's offset before anybody asks.
+    // The other replicas of this master need this node's offset to calculate their rank.
     send::pong_to_siblings(ctx);
 }
 
@@ -177,17 +178,17 @@ fn update_rank(ctx: &mut Ctx<'_>) {
     if ctx.cluster.manual.is_some() || judge_right(ctx.cluster, ctx.host, ctx.now.mono).is_some() {
         return;
     }
-    let spent_ms = attempt_ms(ctx.node_timeout_ms()).saturating_mul(2);
+    let retry_ms = attempt_ms(ctx.node_timeout_ms()).saturating_mul(2);
     let Some(plan) = &ctx.cluster.election.plan else { return };
-    if plan.epoch.is_none() && ctx.now.mono.ms_since(plan.asks_at) <= spent_ms {
+    if plan.epoch.is_none() && ctx.now.mono.ms_since(plan.asks_at) <= retry_ms {
         delay::update(ctx);
     }
 }
 
-/// This node has another master now, or none.
+/// Handles a change of this node's role or master.
 ///
-/// Redis goes on with its last election. Within two timeouts of it a replica still holds the votes, and
-/// "wins" an epoch that is over; for two more it may not ask.
+/// Redis keeps the state of its last election. For two node timeouts a replica still holds the
+/// votes, and can "win" an epoch that is over. For two more it cannot request votes.
 pub(crate) fn role_changed(ctx: &mut Ctx<'_>) {
     if ctx.manners().keeps_last_election {
         ctx.cluster.election.is_left_over = true;
@@ -196,15 +197,16 @@ pub(crate) fn role_changed(ctx: &mut Ctx<'_>) {
     }
 }
 
-/// A master has a new config epoch: an election for no later one cannot be won. Valkey starts anew.
-pub(crate) fn overtaken(ctx: &mut Ctx<'_>, by: Epoch) {
+/// Handles a peer's new config epoch. An election for that epoch or an earlier one cannot be won,
+/// so Valkey starts over.
+pub(crate) fn overtaken(ctx: &mut Ctx<'_>, config_epoch: Epoch) {
     let asked = ctx.cluster.election.plan.as_ref().and_then(|plan| plan.epoch);
-    if asked.is_some_and(|epoch| epoch <= by) {
+    if asked.is_some_and(|epoch| epoch <= config_epoch) {
         restart(ctx);
     }
 }
 
-/// Drops the present attempt so that the next one need not wait, in versions that do.
+/// Drops the current attempt so that the next one need not wait, if the emulated version does so.
 pub(crate) fn restart(ctx: &mut Ctx<'_>) {
     if ctx.manners().restarts_elections {
         ctx.cluster.election.reset();
@@ -213,10 +215,10 @@ pub(crate) fn restart(ctx: &mut Ctx<'_>) {
 }
 
 fn ask(ctx: &mut Ctx<'_>) {
-    let broken = ctx.host.config().broken;
+    let disabled_guard = ctx.host.config().broken;
     let cluster = &mut *ctx.cluster;
     let Some(master) = cluster.my_master().and_then(|at| cluster.peers.id_of(at)) else { return };
-    if broken.stands(DisabledGuard::NoElectionEpoch) {
+    if disabled_guard.stands(DisabledGuard::NoElectionEpoch) {
         cluster.current_epoch = cluster.current_epoch.next();
     }
     let (epoch, needed) = (cluster.current_epoch, cluster.majority());
@@ -229,19 +231,21 @@ fn ask(ctx: &mut Ctx<'_>) {
     send::auth_request(ctx);
 }
 
-/// A vote arrived. It counts if it comes from a voter whose clock has reached this election.
+/// Counts a vote if its sender is a voter whose current epoch has reached the election's epoch.
 pub(crate) fn count_vote(ctx: &mut Ctx<'_>, from: PeerIdx, current_epoch: Epoch) {
-    let broken = ctx.host.config().broken;
+    let disabled_guard = ctx.host.config().broken;
     let cluster = &mut *ctx.cluster;
     if cluster.is_master() {
         return;
     }
     let needed = majority(cluster);
-    let may_count = |peer: &&Peer| peer.is_voter() || broken == DisabledGuard::NoCountRights;
+    let may_count =
+        |peer: &&Peer| peer.is_voter() || disabled_guard == DisabledGuard::NoCountRights;
     let Some(voter) = cluster.peers.get(from).filter(may_count) else { return };
     let from = voter.id;
     let Some(plan) = &mut cluster.election.plan else { return };
-    let in_time = |epoch: &Epoch| current_epoch >= *epoch || broken == DisabledGuard::NoCountEpoch;
+    let in_time =
+        |epoch: &Epoch| current_epoch >= *epoch || disabled_guard == DisabledGuard::NoCountEpoch;
     let Some(epoch) = plan.epoch.filter(in_time) else { return };
     let have = plan.count(from);
     cluster.pending.election = true;

@@ -1,4 +1,4 @@
-//! Who owns a slot after a claim? And how does a node learn that it lost slots?
+//! Slot ownership: which claim wins, and what a node does when it loses slots.
 //!
 //! Every heartbeat claims slots with a config epoch. A claim wins a slot that nobody owns, that its
 //! owner stopped claiming, or whose owner has a lower config epoch. Slots that a master no longer
@@ -7,7 +7,7 @@
 //! A master that loses its last slot to a claimant becomes its replica, and so do its own replicas.
 //! This is how an old master comes back as a replica, without any command.
 //!
-//! Two masters with the same config epoch: `epoch` gives one of them a new one.
+//! If two masters have the same config epoch, `epoch` gives one of them a new one.
 //!
 //! A claimant with an old slot map gets an UPDATE about the owner that it does not know of.
 //!
@@ -45,16 +45,16 @@ pub(crate) enum Judgement {
     Stale,
 }
 
-/// Does a claim to `slot` with `epoch` win?
+/// Decides whether a claim to `slot` with `epoch` wins.
 pub(crate) fn judge(
     cluster: &ClusterState,
     claimant: PeerIdx,
     epoch: Epoch,
     slot: Slot,
-    broken: DisabledGuard,
+    disabled_guard: DisabledGuard,
 ) -> Judgement {
     let importing = cluster.owners.importing.contains_key(&slot)
-        && broken.stands(DisabledGuard::NoClaimImporting);
+        && disabled_guard.stands(DisabledGuard::NoClaimImporting);
     let Some(owner) = cluster.owner(slot) else {
         return if importing { Judgement::Importing } else { Judgement::Won };
     };
@@ -65,11 +65,12 @@ pub(crate) fn judge(
         return Judgement::Importing;
     }
     let older = cluster.peers.get(owner).is_none_or(|peer| peer.config_epoch < epoch);
-    let given_up = !cluster.owners.is_claimed(slot) && broken.stands(DisabledGuard::NoClaimGivenUp);
+    let given_up =
+        !cluster.owners.is_claimed(slot) && disabled_guard.stands(DisabledGuard::NoClaimGivenUp);
     if older
         || given_up
         || is_offered(cluster, slot, claimant)
-        || broken == DisabledGuard::NoClaimEpoch
+        || disabled_guard == DisabledGuard::NoClaimEpoch
     {
         Judgement::Won
     } else {
@@ -81,12 +82,12 @@ fn is_offered(cluster: &ClusterState, slot: Slot, to: PeerIdx) -> bool {
     cluster.owners.offered(slot).is_some_and(|id| cluster.peers.id_of(to) == Some(id))
 }
 
-/// A heartbeat of a known node claims slots: its own, or its master's if it is a replica.
+/// Handles the slots in a known node's heartbeat: its own, or its master's if it is a replica.
 pub(crate) fn hear(ctx: &mut Ctx<'_>, from: PeerIdx, epoch: Epoch, claim: &[u8; 2048]) {
     let cluster = &*ctx.cluster;
     let Some(sender) = cluster.peers.get(from) else { return };
-    let stands_for = if sender.is_master() { Some(from) } else { sender.master() };
-    let Some(recorded) = stands_for.and_then(|at| cluster.peers.get(at)) else { return };
+    let shard_master = if sender.is_master() { Some(from) } else { sender.master() };
+    let Some(recorded) = shard_master.and_then(|at| cluster.peers.get(at)) else { return };
     // Nearly always nothing is new, so the raw bytes are compared first.
     if recorded.slots.is(claim) {
         return;
@@ -100,9 +101,9 @@ pub(crate) fn hear(ctx: &mut Ctx<'_>, from: PeerIdx, epoch: Epoch, claim: &[u8; 
     }
 }
 
-/// What the walk over a claim found.
+/// The slots that a claim has won.
 struct Taken {
-    /// This node was moving all of them to the claimant itself.
+    /// Whether this node was itself migrating all of them to the claimant.
     is_handover: bool,
     slots: Vec<(Slot, Option<PeerIdx>)>,
     from_me: Vec<Slot>,
@@ -159,18 +160,19 @@ fn rebind(
     let mut taken =
         Taken { is_handover: true, slots: Vec::new(), from_me: Vec::new(), from_my_shard: 0 };
     let cluster = &mut *ctx.cluster;
-    let Some(theirs) = cluster.peers.get(claimant).map(|peer| Arc::clone(&peer.slots)) else {
+    let Some(claimant_slots) = cluster.peers.get(claimant).map(|peer| Arc::clone(&peer.slots))
+    else {
         return taken;
     };
     // Few of the 16384 slots are new: only those are checked one by one.
-    for slot in theirs.without(claim).iter() {
+    for slot in claimant_slots.without(claim).iter() {
         cluster.owners.set_claimed(slot, false);
     }
-    let again = claim.both(&theirs).both(&cluster.owners.not_claimed);
-    for slot in again.iter() {
+    let reclaimed = claim.both(&claimant_slots).both(&cluster.owners.not_claimed);
+    for slot in reclaimed.iter() {
         cluster.owners.set_claimed(slot, true);
     }
-    for slot in claim.without(&theirs).iter() {
+    for slot in claim.without(&claimant_slots).iter() {
         let cluster = &mut *ctx.cluster;
         match judge(cluster, claimant, epoch, slot, ctx.host.config().broken) {
             Judgement::AlreadyTheirs | Judgement::Importing | Judgement::Stale => {}
@@ -210,12 +212,12 @@ fn explain(ctx: &mut Ctx<'_>, claimant: PeerIdx, epoch: Epoch, taken: &Taken) {
     ctx.because(Reason::Claim(ClaimVerdict { claimant, epoch, won, stale: None }));
 }
 
-/// If the owner of a claimed slot has a newer claim to it: sends one UPDATE about that owner.
+/// Sends one UPDATE to the claimant if another node has a newer claim to one of the slots.
 fn teach(ctx: &mut Ctx<'_>, from: PeerIdx, epoch: Epoch, claim: &SlotSet) {
     let cluster = &*ctx.cluster;
     // An UPDATE about its own slots would be useless.
-    let Some(theirs) = cluster.peers.get(from).map(|peer| &peer.slots) else { return };
-    let newer = claim.without(theirs).iter().find_map(|slot| {
+    let Some(claimant_slots) = cluster.peers.get(from).map(|peer| &peer.slots) else { return };
+    let newer = claim.without(claimant_slots).iter().find_map(|slot| {
         let owner = cluster.owner(slot)?;
         let peer = cluster.peers.get(owner)?;
         let behind = cluster.owners.is_claimed(slot) && peer.config_epoch > epoch;
@@ -230,7 +232,7 @@ fn teach(ctx: &mut Ctx<'_>, from: PeerIdx, epoch: Epoch, claim: &SlotSet) {
     send_update(ctx, from, owner);
 }
 
-/// Tells a node the claim of `owner`.
+/// Sends a peer the claim of `owner`.
 pub(crate) fn send_update(ctx: &mut Ctx<'_>, at: PeerIdx, owner: PeerIdx) {
     let peers = &ctx.cluster.peers;
     let (Some(to), Some(about)) = (peers.id_of(at), peers.get(owner)) else { return };
@@ -238,15 +240,16 @@ pub(crate) fn send_update(ctx: &mut Ctx<'_>, at: PeerIdx, owner: PeerIdx) {
     send::update(ctx, at, owner);
 }
 
-/// A master says that it follows its own replica, which has not been heard yet: that one has won `epoch`.
-/// Versions that announce a new master at once conclude this, or the slots would have no owner meanwhile.
+/// Infers that `new` has won `epoch`, when its master `old` reports following it before `new`
+/// itself has been heard. Versions that announce a new master immediately need this, or the slots
+/// would have no owner in between.
 pub(crate) fn infer_failover(ctx: &mut Ctx<'_>, old: PeerIdx, new: PeerIdx, epoch: Epoch) {
     let cluster = &mut *ctx.cluster;
-    // Within its own shard a node has to hear the claim, to follow it.
-    let is_elsewhere = cluster.my_shard_master() != old;
+    // A node of the same shard must receive the claim itself, so that it follows the new master.
+    let is_other_shard = cluster.my_shard_master() != old;
     let has_won = |peer: &Peer| peer.master() == Some(old) && peer.config_epoch < epoch;
     let Some(slots) = cluster.peers.get(old).map(|peer| Arc::clone(&peer.slots)) else { return };
-    if !is_elsewhere || !cluster.peers.get(new).is_some_and(has_won) {
+    if !is_other_shard || !cluster.peers.get(new).is_some_and(has_won) {
         return;
     }
     cluster.set_as_master(new);
@@ -257,7 +260,7 @@ pub(crate) fn infer_failover(ctx: &mut Ctx<'_>, old: PeerIdx, new: PeerIdx, epoc
     apply(ctx, new, epoch, &slots);
 }
 
-/// An UPDATE: another node knows a newer owner of these slots.
+/// Handles an UPDATE, which names a newer owner of these slots.
 pub(crate) fn hear_update(
     ctx: &mut Ctx<'_>,
     from: PeerIdx,
@@ -272,10 +275,11 @@ pub(crate) fn hear_update(
         ctx.out.log(crate::io::Level::Warning, || "Discarding UPDATE message about myself.".into());
         return;
     }
-    let broken = ctx.host.config().broken;
-    let is_news =
-        |peer: &&mut Peer| peer.config_epoch < epoch || broken == DisabledGuard::NoUpdateEpoch;
-    let Some(peer) = cluster.peers.get_mut(at).filter(is_news) else { return };
+    let disabled_guard = ctx.host.config().broken;
+    let is_newer = |peer: &&mut Peer| {
+        peer.config_epoch < epoch || disabled_guard == DisabledGuard::NoUpdateEpoch
+    };
+    let Some(peer) = cluster.peers.get_mut(at).filter(is_newer) else { return };
     peer.config_epoch = epoch;
     let was_replica = !peer.is_master();
     if was_replica {

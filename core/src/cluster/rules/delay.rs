@@ -1,13 +1,17 @@
-//! How long does a replica wait before it asks for votes?
+//! The delay before a replica requests votes.
 //!
-//! One step, so that the FAIL message reaches everybody (voters refuse while their own table says the
-//! master is up); less than one more at random, so that two replicas rarely ask at once; and two steps for
-//! each replica of the same master that holds more data. In Redis a step is 500 ms.
+//! The delay is measured in steps, which are 500 ms in Redis. It is the sum of:
 //!
-//! Valkey makes replicas queue instead of trusting to luck. A step is a thirtieth of the node timeout.
-//! Equal offsets are ordered by name. Of several failed masters, the replicas of each wait one step longer
-//! than those of the one before. And a replica that is first in both queues does not wait at all, once the
-//! other replicas of its master have seen the failure too: their offsets cannot grow any more.
+//! - one step, so that the FAIL message reaches all voters, which deny votes while they consider
+//!   the master up;
+//! - a random part of one step, so that two replicas rarely ask at the same moment;
+//! - two steps for each replica of the same master that has more data.
+//!
+//! Valkey orders the replicas instead of relying on randomness. A step is a thirtieth of the node
+//! timeout, and equal offsets are ordered by node ID. If several masters have failed, the replicas
+//! of each wait one step longer than those of the previous one. A replica that ranks first in both
+//! orders does not wait at all once the other replicas of its master have seen the failure, since
+//! their offsets can no longer grow.
 //!
 //! Spec: Redis Cluster spec, "Replica rank"; what Redis 7.0, Redis 8.8 and Valkey 9.1 log.
 
@@ -20,13 +24,13 @@ use crate::{
     io::Level,
 };
 
-/// A step, at most.
+/// The longest step.
 const STEP_MS: u64 = 500;
-/// In a queue, a step is this part of the node timeout.
+/// In Valkey, a step is the node timeout divided by this.
 const STEPS_IN_TIMEOUT: u64 = 30;
 
-/// How many other replicas of the same master go first: those with more data, and if there are no ties,
-/// those with as much and a smaller name.
+/// The number of replicas of the same master that go first: those with a higher offset and, with
+/// `breaks_ties`, those with the same offset and a smaller ID.
 pub(crate) fn rank(cluster: &ClusterState, offset: u64, breaks_ties: bool) -> u32 {
     let Some(master) = cluster.my_master() else { return 0 };
     let mut better = 0;
@@ -38,37 +42,38 @@ pub(crate) fn rank(cluster: &ClusterState, offset: u64, breaks_ties: bool) -> u3
     better
 }
 
-/// How many other failed masters are replaced first: those whose shards have smaller names. Nobody waits
-/// for a master without replicas, or for one whose replicas hold too old data by now.
+/// The number of failed masters that are replaced first: those with a smaller shard ID. A master
+/// does not count if it has no replicas, or if their data is too old by now.
 fn master_rank(ctx: &Ctx<'_>) -> u32 {
     let cluster = &*ctx.cluster;
     let factor = ctx.host.config().cluster_replica_validity_factor;
     let stale_ms = ctx.node_timeout_ms().saturating_mul(factor);
-    let mine = cluster.shard_of(cluster.me());
+    let my_shard = cluster.shard_of(cluster.me());
     let mut before = 0;
     for (at, peer) in cluster.peers.iter() {
         let Condition::Fail { since } = peer.condition else { continue };
-        let is_hopeful = cluster.replicas_of(at).next().is_some()
+        let can_fail_over = cluster.replicas_of(at).next().is_some()
             && (factor == 0 || ctx.now.mono.ms_since(since) <= stale_ms);
-        before += u32::from(peer.is_voter() && is_hopeful && peer.shard < mine);
+        before += u32::from(peer.is_voter() && can_fail_over && peer.shard < my_shard);
     }
     before
 }
 
 /// The delay of an election that is planned now.
 pub(crate) fn draw(ctx: &mut Ctx<'_>) -> DelayedElection {
-    let queues = ctx.manners().queues_for_elections;
-    let step_ms = if queues { ctx.node_timeout_ms() / STEPS_IN_TIMEOUT } else { STEP_MS };
+    let is_ordered = ctx.manners().queues_for_elections;
+    let step_ms = if is_ordered { ctx.node_timeout_ms() / STEPS_IN_TIMEOUT } else { STEP_MS };
     let step_ms = step_ms.clamp(1, STEP_MS);
     // Always drawn, so that the order of draws does not depend on why an election is held.
     let random_ms = u64::from(ctx.host.rng().below(u32::try_from(step_ms).unwrap_or(1)));
     let offset = ctx.host.offset();
     let mut delay =
         DelayedElection { fixed_ms: 0, random_ms: 0, rank: 0, master_rank: 0, step_ms, offset };
-    // In a manual failover the master is paused and waits: asks at once, whatever data others hold.
+    // In a manual failover the master is paused, so the replica asks immediately, whatever its
+    // rank.
     if ctx.cluster.manual.is_none() {
         // A replica that has never been in sync lets all others go first.
-        delay.fixed_ms = step_ms + if queues && offset == 0 { STEP_MS } else { 0 };
+        delay.fixed_ms = step_ms + if is_ordered && offset == 0 { STEP_MS } else { 0 };
         delay.random_ms = random_ms;
         delay = placed(ctx, delay);
         if delay.total_ms() == 0 {
@@ -80,12 +85,12 @@ pub(crate) fn draw(ctx: &mut Ctx<'_>) -> DelayedElection {
     delay
 }
 
-/// The same delay with the ranks of this moment.
+/// Recalculates the ranks in `delay`.
 fn placed(ctx: &Ctx<'_>, mut delay: DelayedElection) -> DelayedElection {
     let (cluster, offset) = (&*ctx.cluster, ctx.host.offset());
-    let queues = ctx.manners().queues_for_elections;
-    let rank = rank(cluster, offset, queues);
-    if !queues {
+    let is_ordered = ctx.manners().queues_for_elections;
+    let rank = rank(cluster, offset, is_ordered);
+    if !is_ordered {
         // In Redis a rank never gets better.
         delay.rank = delay.rank.max(rank);
         return delay;
@@ -99,7 +104,7 @@ fn placed(ctx: &Ctx<'_>, mut delay: DelayedElection) -> DelayedElection {
     delay
 }
 
-/// During the delay, news of the other replicas and masters can change this one's place.
+/// Reschedules the election if this replica's rank has changed during the delay.
 pub(crate) fn update(ctx: &mut Ctx<'_>) {
     let Some(old) = ctx.cluster.election.plan.as_ref().map(|plan| plan.delay.clone()) else {
         return;

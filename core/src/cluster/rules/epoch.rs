@@ -1,4 +1,4 @@
-//! Epochs: adopting a higher one, and two masters that hold the same.
+//! Adopting higher epochs, and resolving config epoch collisions.
 //!
 //! The current epoch is the cluster's clock: the highest one heard of wins. A config epoch versions
 //! one master's claim to its slots and is normally won by votes; the exceptions (a closed import,
@@ -15,18 +15,19 @@ use crate::{
     explain::Reason,
 };
 
-/// A known node's header: its clock may be ahead, and its claim may have a newer version.
+/// Adopts the current epoch and config epoch from a known node's header, if they are higher.
 pub(crate) fn adopt(ctx: &mut Ctx<'_>, from: PeerIdx, current: Epoch, config: Epoch) {
     let cluster = &mut *ctx.cluster;
     let Some(peer) = cluster.peers.get_mut(from) else { return };
     let from = peer.id;
-    let broken = ctx.host.config().broken;
-    let is_newer = config > peer.config_epoch && broken.stands(DisabledGuard::NoConfigEpochAdopted);
+    let disabled_guard = ctx.host.config().broken;
+    let is_newer =
+        config > peer.config_epoch && disabled_guard.stands(DisabledGuard::NoConfigEpochAdopted);
     if is_newer {
         peer.config_epoch = config;
         cluster.pending.sync();
     }
-    if current > cluster.current_epoch && broken.stands(DisabledGuard::NoEpochAdopted) {
+    if current > cluster.current_epoch && disabled_guard.stands(DisabledGuard::NoEpochAdopted) {
         let old = cluster.current_epoch;
         cluster.current_epoch = current;
         cluster.pending.write();
@@ -37,20 +38,20 @@ pub(crate) fn adopt(ctx: &mut Ctx<'_>, from: PeerIdx, current: Epoch, config: Ep
     }
 }
 
-/// A header of another master: does it hold the same config epoch as this one?
-pub(crate) fn collide(ctx: &mut Ctx<'_>, with: PeerIdx, told: Epoch) {
+/// Resolves a collision if another master announces the same config epoch as this one.
+pub(crate) fn collide(ctx: &mut Ctx<'_>, with: PeerIdx, announced: Epoch) {
     let cluster = &mut *ctx.cluster;
     let Some(other) = cluster.peers.get(with) else { return };
-    let broken = ctx.host.config().broken;
-    if !cluster.is_master() || !other.is_master() || broken == DisabledGuard::NoCollision {
+    let disabled_guard = ctx.host.config().broken;
+    if !cluster.is_master() || !other.is_master() || disabled_guard == DisabledGuard::NoCollision {
         return;
     }
     let shared = cluster.me().config_epoch;
-    if other.config_epoch != shared || told != shared {
+    if other.config_epoch != shared || announced != shared {
         return;
     }
     let with = other.id;
-    let moves = cluster.my_id() < with || broken == DisabledGuard::NoCollisionOrder;
+    let moves = cluster.my_id() < with || disabled_guard == DisabledGuard::NoCollisionOrder;
     let new = moves.then(|| cluster.current_epoch.next());
     if let Some(new) = new {
         cluster.current_epoch = new;
@@ -64,7 +65,7 @@ pub(crate) fn collide(ctx: &mut Ctx<'_>, with: PeerIdx, told: Epoch) {
     }
 }
 
-/// Takes the next epoch without asking anybody, unless this node already holds the highest one.
+/// Takes the next epoch without an election, unless this node already holds the highest one.
 /// Returns the config epoch, and whether it is new.
 pub(crate) fn bump_without_consensus(ctx: &mut Ctx<'_>) -> (Epoch, bool) {
     let cluster = &mut *ctx.cluster;

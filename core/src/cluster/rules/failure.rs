@@ -1,4 +1,4 @@
-//! Who is down: suspect (PFAIL), agree (FAIL), forgive.
+//! Failure detection: setting and clearing PFAIL and FAIL.
 //!
 //! *PFAIL* is one node's opinion: a ping waits for longer than the node timeout and nothing else
 //! came from the peer meanwhile. Since a peer is pinged when its last pong is half a timeout old,
@@ -9,8 +9,8 @@
 //! is weak: reports are gathered over a window, not at one instant. It need not be strong, since
 //! nothing is promoted without votes.
 //!
-//! *Forgiving* a master with slots takes longer: a node that flaps must not stop a running
-//! election, so its FAIL stays for two timeouts. Others are forgiven at once.
+//! *Clearing* FAIL takes longer for a master with slots: a node that flaps must not stop a running
+//! election, so its flag stays for two timeouts. Other nodes are cleared as soon as they answer.
 //!
 //! Spec: Redis Cluster spec, "Failure detection"; Redis 7.0 behaviour. Reports of masters without
 //! slots count here although the majority is taken of those with slots, as in Redis.
@@ -36,13 +36,13 @@ const FAIL_UNDO: u64 = 2;
 
 /// How long a peer has been silent: the age of its unanswered ping and of its last data.
 pub(crate) struct Silence {
-    /// Age of the ping that waits; `None` when none does.
+    /// Age of the unanswered ping, if there is one.
     pub ping_ms: Option<u64>,
-    /// Time since anything came.
+    /// Time since any data was received.
     pub data_ms: u64,
 }
 
-/// Looks at the silence of a peer.
+/// Measures how long a peer has been silent.
 pub(crate) fn silence(peer: &Peer, now: Instant) -> Silence {
     Silence {
         ping_ms: peer.ping_sent.map(|at| now.ms_since(at)),
@@ -50,8 +50,8 @@ pub(crate) fn silence(peer: &Peer, now: Instant) -> Silence {
     }
 }
 
-/// Is the peer silent for longer than the node timeout? The number is the smaller of both ages:
-/// a slow answer to a ping is no failure while other traffic comes through.
+/// Returns the duration of the silence if it exceeds the node timeout. The smaller of the two ages
+/// counts: a slow pong is not a failure while other traffic arrives.
 pub(crate) fn judge_silence(silence: &Silence, node_timeout_ms: u64) -> Option<u64> {
     let silent = silence.ping_ms?.min(silence.data_ms);
     (silent > node_timeout_ms).then_some(silent)
@@ -75,12 +75,12 @@ pub(crate) fn suspect(ctx: &mut Ctx<'_>, at: PeerIdx) -> bool {
     true
 }
 
-/// Whether it counts if this node finds another one silent.
+/// Whether failure reports from `peer` count.
 pub(crate) const fn may_report(peer: &Peer, config: &Config) -> bool {
     if config.manners().only_voters_report { peer.is_voter() } else { peer.is_master() }
 }
 
-/// A master said in its gossip that a peer is PFAIL or FAIL.
+/// Records that a master's gossip reports a peer as PFAIL or FAIL.
 pub(crate) fn report(ctx: &mut Ctx<'_>, by: PeerIdx, about: PeerIdx) {
     let now = ctx.now.mono;
     let cluster = &mut *ctx.cluster;
@@ -96,7 +96,7 @@ pub(crate) fn report(ctx: &mut Ctx<'_>, by: PeerIdx, about: PeerIdx) {
     agree(ctx, about);
 }
 
-/// A master's gossip no longer reports a peer as failing.
+/// Removes a failure report that a master's gossip no longer makes.
 pub(crate) fn withdraw(ctx: &mut Ctx<'_>, by: PeerIdx, about: PeerIdx) {
     let limit_ms = ctx.node_timeout_ms().saturating_mul(REPORT_VALIDITY);
     let now = ctx.now.mono;
@@ -124,7 +124,7 @@ pub(crate) fn valid_reports(peer: &Peer, now: Instant, node_timeout_ms: u64) -> 
     peer.reports.iter().filter(|report| now.ms_since(report.at) <= limit_ms).count()
 }
 
-/// Do enough masters agree that the peer is down?
+/// Decides whether enough masters agree that the peer is down.
 pub(crate) fn judge_quorum(
     cluster: &ClusterState,
     about: &Peer,
@@ -153,8 +153,8 @@ pub(crate) fn judge_quorum(
     }
 }
 
-/// PFAIL becomes FAIL if a majority agrees. Asked when gossip brings a report, in Redis never by a
-/// timer.
+/// Turns PFAIL into FAIL if a majority agrees. Runs when gossip brings a report; Redis never runs
+/// it on a timer.
 fn agree(ctx: &mut Ctx<'_>, at: PeerIdx) {
     let limit_ms = ctx.node_timeout_ms();
     let now = ctx.now.mono;
@@ -173,8 +173,8 @@ fn agree(ctx: &mut Ctx<'_>, at: PeerIdx) {
     }
 }
 
-/// Another ID answered at this peer's address. Nobody pings a node without an address, so it would never be
-/// suspected, and its replica would never take over.
+/// Marks a peer FAIL because another ID answered at its address. A node without an address is not
+/// pinged, so otherwise it would never be suspected, and its replica would never take over.
 pub(crate) fn fail_replaced(ctx: &mut Ctx<'_>, at: PeerIdx) {
     if ctx.cluster.peers.get(at).is_some_and(|peer| !peer.is_failed()) {
         set_fail(ctx, at);
@@ -198,8 +198,8 @@ fn set_fail(ctx: &mut Ctx<'_>, at: PeerIdx) {
     cluster.pending.serving = true;
 }
 
-/// A FAIL message: some node saw a majority agree. Accepted at once from any known node, so that a
-/// partial view of reports does not delay an election.
+/// Handles a FAIL message. It is accepted from any known node without counting reports, so that a
+/// partial view does not delay an election.
 pub(crate) fn hear_fail(ctx: &mut Ctx<'_>, from: PeerIdx, about: PeerIdx) {
     let cluster = &mut *ctx.cluster;
     let Some(from_id) = cluster.peers.id_of(from) else { return };
@@ -211,12 +211,12 @@ pub(crate) fn hear_fail(ctx: &mut Ctx<'_>, from: PeerIdx, about: PeerIdx) {
     set_fail(ctx, about);
     ctx.because(Reason::FailHeard { from: from_id, about: about_id });
     if is_urgent(ctx, about) {
-        // Its request must not reach a voter before the news does.
+        // Voters must learn of the failure before this replica's vote request arrives.
         send::fail(ctx, about);
     }
 }
 
-/// May the FAIL flag be cleared, now that the peer answers?
+/// Decides whether to clear the FAIL flag of a peer that answers again.
 pub(crate) fn judge_forgive(
     peer: &Peer,
     since: Instant,
@@ -235,7 +235,7 @@ pub(crate) fn judge_forgive(
     ForgiveVerdict { about: peer.id, back, failed_ms, limit_ms }
 }
 
-/// A pong came on this node's own link: clears PFAIL, and FAIL if that is allowed.
+/// Handles a pong on the outbound link: clears PFAIL, and FAIL if that is allowed.
 pub(crate) fn answered(ctx: &mut Ctx<'_>, at: PeerIdx) {
     let limit_ms = ctx.node_timeout_ms();
     let now = ctx.now.mono;

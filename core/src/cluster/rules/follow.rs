@@ -36,7 +36,7 @@ pub(crate) fn follow(ctx: &mut Ctx<'_>, master: PeerIdx, cause: Cause) {
             let followed = cause == Cause::Grandmaster;
             ctx.because(Reason::Demoted(Demotion { of, epoch, followed }));
         }
-        // The operator knows it, or the rule has logged it.
+        // Either the operator asked for this, or the migration rule has logged it.
         Cause::Told | Cause::Migration => {}
     }
     let unsubscribes = ctx.version().unsubscribes_on_role_change();

@@ -44,18 +44,18 @@ pub(crate) fn forget_for(ctx: &mut Ctx<'_>, at: PeerIdx, ms: u64) {
     }
 }
 
-/// What a heartbeat says about forgotten nodes: for how many more seconds each is banned.
+/// The bans to send in a heartbeat, each with its remaining seconds.
 pub(crate) fn told(ctx: &Ctx<'_>) -> Vec<(NodeId, u64)> {
-    let mut told = Vec::new();
+    let mut bans = Vec::new();
     if ctx.manners().spreads_forgetting {
         for (id, until) in ctx.cluster.banned.iter() {
             let seconds = until.ms_since(ctx.now.mono) / 1000;
             if seconds > 0 {
-                told.push((*id, seconds));
+                bans.push((*id, seconds));
             }
         }
     }
-    told
+    bans
 }
 
 /// Whether gossip may not bring this node back now.

@@ -1,4 +1,4 @@
-//! Gossip: which nodes does a heartbeat mention, and which gossip is believed?
+//! Choosing the gossip entries of a heartbeat, and applying received ones.
 //!
 //! A heartbeat mentions a tenth of the known nodes, at least three. Why a tenth: within two node
 //! timeouts every node exchanges at least four heartbeats with every other one, so a node that
@@ -6,8 +6,8 @@
 //! falls as the cluster grows. Nodes that are PFAIL here are always mentioned, at the end: others
 //! must hear of them in time.
 //!
-//! Reports count only from masters; unknown nodes are learned only from senders that are known, so
-//! that a stranger cannot join two clusters.
+//! Failure reports count only from masters. New nodes are learned only from known senders, so that
+//! an unknown node cannot merge two clusters.
 //!
 //! Spec: Redis Cluster spec, "Heartbeat and gossip messages"; Redis 7.0 behaviour.
 
@@ -28,7 +28,7 @@ use crate::{
     time::{Now, UnixMillis},
 };
 
-/// A pong time so far in the future is a broken clock somewhere, not news.
+/// A pong time further in the future than this comes from a wrong clock, and is ignored.
 const FUTURE_MS: u64 = 500;
 
 /// The entries of one heartbeat.
@@ -64,7 +64,8 @@ pub(crate) fn choose(ctx: &mut Ctx<'_>) -> Vec<Gossip> {
     entries
 }
 
-/// Worth mentioning: introduced, with an address, and either linked or owning slots.
+/// Whether a peer is worth gossiping about: it is past the handshake, has an address, and has a
+/// link or slots.
 fn is_reachable(peer: &Peer) -> bool {
     peer.is_introduced() && !peer.noaddr && (peer.link.id().is_some() || peer.slot_count > 0)
 }
@@ -85,17 +86,18 @@ fn entry(peer: &Peer, now: Now) -> Gossip {
     }
 }
 
-/// One entry was heard from a known sender.
+/// Applies one entry from a known sender.
 pub(crate) fn hear(ctx: &mut Ctx<'_>, from: PeerIdx, entry: &Gossip) {
     ctx.out.log(Level::Debug, || {
         let Gossip { id, ip, port, cport, flags, .. } = entry;
         let ip = ip.map_or_else(String::new, |ip| ip.to_string());
         alloc::format!("GOSSIP {id} {ip}:{port}@{cport} {flags}")
     });
-    let bad = entry.flags.intersects(NodeFlags::FAIL.with(NodeFlags::PFAIL));
+    let is_failing = entry.flags.intersects(NodeFlags::FAIL.with(NodeFlags::PFAIL));
     let Some(about) = ctx.cluster.peers.find(entry.id) else {
-        let stranger = entry.flags.contains(NodeFlags::NOADDR) || forget::is_banned(ctx, entry.id);
-        if !stranger {
+        let is_ignored =
+            entry.flags.contains(NodeFlags::NOADDR) || forget::is_banned(ctx, entry.id);
+        if !is_ignored {
             meet::learn(ctx, from, entry);
         }
         return;
@@ -104,41 +106,42 @@ pub(crate) fn hear(ctx: &mut Ctx<'_>, from: PeerIdx, entry: &Gossip) {
     if sender.is_some_and(|peer| failure::may_report(peer, ctx.host.config()))
         && about != PeerIdx::ME
     {
-        if bad {
+        if is_failing {
             failure::report(ctx, from, about);
         } else {
             failure::withdraw(ctx, from, about);
         }
     }
-    if !bad {
+    if !is_failing {
         refresh_pong(ctx, about, entry);
     }
-    if !bad && !entry.flags.contains(NodeFlags::NOADDR) {
+    if !is_failing && !entry.flags.contains(NodeFlags::NOADDR) {
         follow_address(ctx, about, entry);
     }
 }
 
-/// The sender got a pong from this node more recently than we did: counts as a pong here, if no
-/// ping of ours waits and nobody reports a failure.
+/// Adopts the sender's more recent pong time, unless a ping is pending or the peer has failure
+/// reports.
 fn refresh_pong(ctx: &mut Ctx<'_>, about: PeerIdx, entry: &Gossip) {
     let now = ctx.now;
     let node_timeout_ms = ctx.node_timeout_ms();
     let Some(peer) = ctx.cluster.peers.get_mut(about) else { return };
-    let told_ms = u64::from(entry.pong_received_s) * 1000;
+    let reported_ms = u64::from(entry.pong_received_s) * 1000;
     let never = entry.pong_received_s == 0;
-    if never || peer.ping_sent.is_some() || told_ms > now.wall.0.saturating_add(FUTURE_MS) {
+    if never || peer.ping_sent.is_some() || reported_ms > now.wall.0.saturating_add(FUTURE_MS) {
         return;
     }
     if failure::valid_reports(peer, now.mono, node_timeout_ms) > 0 {
         return;
     }
-    let told = now.mono_at(UnixMillis(told_ms));
-    if peer.pong_received.is_none_or(|known| told > known) {
-        peer.pong_received = Some(told);
+    let reported = now.mono_at(UnixMillis(reported_ms));
+    if peer.pong_received.is_none_or(|known| reported > known) {
+        peer.pong_received = Some(reported);
     }
 }
 
-/// A node that fails here is fine for the sender, at another address: it moved.
+/// Updates the address of a peer that is failing here, but healthy at another address in the
+/// sender's view.
 ///
 /// Redis corrects only the table, so a replica can keep dialling its master's old address.
 fn follow_address(ctx: &mut Ctx<'_>, about: PeerIdx, entry: &Gossip) {

@@ -21,11 +21,11 @@ use crate::{
     id::LinkId,
 };
 
-/// Clients of the master wait at most twice as long as an attempt lasts: past its end, so that no write
-/// slips in between a late promotion and the news of it.
+/// The master pauses clients for up to twice the length of an attempt, so that it accepts no write
+/// between a late promotion and learning of it.
 const PAUSE_IN_TIMEOUTS: u64 = 2;
 
-/// This replica of `master` got CLUSTER FAILOVER, and all checks passed.
+/// Starts a manual failover on this replica of `master`. The command has passed all checks.
 pub(crate) fn ask(ctx: &mut Ctx<'_>, master: PeerIdx, mode: ManualMode) {
     reset(ctx);
     let part = if mode == ManualMode::Default { Part::Asked } else { Part::Ready };
@@ -42,7 +42,7 @@ pub(crate) fn ask(ctx: &mut Ctx<'_>, master: PeerIdx, mode: ManualMode) {
     }
 }
 
-/// MFSTART from a node, which came on `link`.
+/// Handles an MFSTART that arrived on `link`.
 pub(crate) fn hear_start(ctx: &mut Ctx<'_>, from: PeerIdx, link: LinkId) {
     let cluster = &*ctx.cluster;
     let is_my_replica = cluster.peers.get(from).is_some_and(|p| p.master() == Some(PeerIdx::ME));
@@ -59,7 +59,7 @@ pub(crate) fn hear_start(ctx: &mut Ctx<'_>, from: PeerIdx, link: LinkId) {
     send::ping_on(ctx, link);
 }
 
-/// A header of this replica's master says that it is paused, at `offset`.
+/// Records the offset at which this replica's master has paused.
 pub(crate) fn hear_offset(ctx: &mut Ctx<'_>, master: PeerIdx, offset: u64) {
     let Some(manual) = &mut ctx.cluster.manual else { return };
     if manual.part != Part::Asked {
@@ -67,15 +67,16 @@ pub(crate) fn hear_offset(ctx: &mut Ctx<'_>, master: PeerIdx, offset: u64) {
     }
     manual.part = Part::CatchingUp { offset };
     explain(ctx, ManualStep::OffsetHeard, master, Some(offset));
-    let mine = ctx.host.offset();
-    if mine != offset {
-        let wait = ElectionWait::Manual { mine, needed: Some(offset) };
+    let my_offset = ctx.host.offset();
+    if my_offset != offset {
+        let wait = ElectionWait::Manual { mine: my_offset, needed: Some(offset) };
         ctx.out.because_if(|| Reason::ElectionWaits(wait));
     }
     step(ctx);
 }
 
-/// Has this replica processed all that its master had? Asked at the end of each turn.
+/// Starts the election once this replica has reached its master's offset. Runs at the end of each
+/// turn.
 pub(crate) fn step(ctx: &mut Ctx<'_>) {
     let Some(ManualFailover { part: Part::CatchingUp { offset }, until }) = ctx.cluster.manual
     else {
@@ -90,7 +91,7 @@ pub(crate) fn step(ctx: &mut Ctx<'_>) {
     explain(ctx, ManualStep::CaughtUp, master, Some(offset));
 }
 
-/// Votes may be asked for.
+/// Lets the election start.
 fn start(ctx: &mut Ctx<'_>) {
     candidacy::restart(ctx);
     ctx.cluster.pending.election = true;
@@ -121,15 +122,15 @@ pub(crate) fn reset(ctx: &mut Ctx<'_>) {
 }
 
 /// What a replica in a manual failover waits for, before it may ask for votes.
-pub(crate) fn wait(manual: ManualFailover, mine: u64) -> ElectionWait {
+pub(crate) fn wait(manual: ManualFailover, my_offset: u64) -> ElectionWait {
     let needed = match manual.part {
         Part::CatchingUp { offset } => Some(offset),
         Part::Asked | Part::Ready | Part::Paused { .. } => None,
     };
-    ElectionWait::Manual { mine, needed }
+    ElectionWait::Manual { mine: my_offset, needed }
 }
 
-/// Nothing enters the stream from here on: no write, no expiry, no PING.
+/// Stops the replication stream: no writes, no expiry, no PING.
 fn pause(ctx: &mut Ctx<'_>) {
     let ms = ctx.host.config().manual_timeout_ms().saturating_mul(PAUSE_IN_TIMEOUTS);
     ctx.host.stand_still(Some(ctx.now.mono.plus_ms(ms)));
@@ -140,8 +141,8 @@ fn unpause(ctx: &mut Ctx<'_>) {
 }
 
 fn explain(ctx: &mut Ctx<'_>, step: ManualStep, with: PeerIdx, needed: Option<u64>) {
-    let mine = ctx.host.offset();
+    let my_offset = ctx.host.offset();
     if let Some(with) = ctx.cluster.peers.id_of(with) {
-        ctx.because(Reason::Manual(ManualVerdict { step, with, mine, needed }));
+        ctx.because(Reason::Manual(ManualVerdict { step, with, mine: my_offset, needed }));
     }
 }

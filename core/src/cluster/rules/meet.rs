@@ -1,6 +1,6 @@
 //! How nodes get to know each other: MEET, the handshake, and learning from gossip.
 //!
-//! CLUSTER MEET adds a node with a random name and dials it; its answer has the real name. The
+//! CLUSTER MEET adds a node with a random ID and connects to it. The reply has the real ID. The
 //! other side does the same when it gets a MEET from an unknown node. From then on gossip
 //! introduces each to all nodes that the other knows, without further MEETs.
 //!
@@ -33,18 +33,18 @@ fn has_room(ctx: &Ctx<'_>) -> bool {
     ctx.cluster.peers.len() < ctx.host.config().max_peers as usize
 }
 
-/// Begins a handshake with whoever answers at `ip`. Nothing happens if one runs already for that
-/// address. `meet`: this node introduces itself (CLUSTER MEET), rather than answering a MEET.
+/// Starts a handshake with the node at `ip`, unless one is in progress. `meet` is true for CLUSTER
+/// MEET, and false when responding to a MEET.
 pub(crate) fn start(ctx: &mut Ctx<'_>, ip: IpAddr, port: u16, cport: u16, meet: bool) {
     let now = ctx.now.mono;
     let running = ctx.cluster.peers.others().any(|(_, peer)| {
         peer.handshake.is_some() && peer.endpoint.ip == Some(ip) && peer.endpoint.cport == cport
     });
-    let strangers = || {
-        let begun = ctx.cluster.peers.others().filter(|(_, peer)| peer.handshake.is_some());
-        begun.count() >= HANDSHAKES_MAX
+    let too_many_handshakes = || {
+        let handshakes = ctx.cluster.peers.others().filter(|(_, peer)| peer.handshake.is_some());
+        handshakes.count() >= HANDSHAKES_MAX
     };
-    if running || !has_room(ctx) || (!meet && strangers()) {
+    if running || !has_room(ctx) || (!meet && too_many_handshakes()) {
         return;
     }
     let id = NodeId::random(ctx.host.rng());
@@ -56,7 +56,7 @@ pub(crate) fn start(ctx: &mut Ctx<'_>, ip: IpAddr, port: u16, cport: u16, meet: 
     }
 }
 
-/// Gossip of a known node mentions an unknown one: it is added, and contacted with PING.
+/// Adds an unknown node that a known node's gossip mentions. It will be contacted with PING.
 pub(crate) fn learn(ctx: &mut Ctx<'_>, from: PeerIdx, entry: &Gossip) {
     let now = ctx.now.mono;
     if !has_room(ctx) || entry.ip.is_none() {
@@ -87,17 +87,18 @@ pub(crate) fn learn(ctx: &mut Ctx<'_>, from: PeerIdx, entry: &Gossip) {
     }
 }
 
-/// A MEET from an unknown node: dials back. It is an explicit request, so no ban list is checked.
+/// Connects back to an unknown node that sent a MEET. This is an explicit request, so the ban list
+/// does not apply.
 pub(crate) fn greeted(ctx: &mut Ctx<'_>, header: &Header<'_>, remote: IpAddr) {
     let ip = header.ip.unwrap_or(remote);
     start(ctx, ip, header.port, header.cport, false);
 }
 
-/// Who answered on this node's own link.
+/// The result of checking which node answered on an outbound link.
 pub(crate) enum Identity {
-    /// The one expected (or a handshake that learned its name now).
+    /// The expected node, or one that has just completed its handshake.
     Known,
-    /// The link is gone: a duplicate, or somebody else.
+    /// A duplicate or a different node. The link has been closed.
     Dropped,
 }
 
@@ -171,7 +172,7 @@ fn finish(ctx: &mut Ctx<'_>, at: PeerIdx, header: &Header<'_>) -> Identity {
     Identity::Known
 }
 
-/// A PING of a known node came from another address than we have, over its own link.
+/// Updates a known node's address from a PING on its inbound link.
 pub(crate) fn follow_address(ctx: &mut Ctx<'_>, at: PeerIdx, header: &Header<'_>, remote: IpAddr) {
     renew_address(ctx, at, header, header.ip.unwrap_or(remote));
 }
@@ -189,7 +190,7 @@ pub(crate) fn follow_own_address(ctx: &mut Ctx<'_>, header: &Header<'_>, remote:
     }
 }
 
-/// Takes over the sender's ports from a header, and `ip` as its address.
+/// Sets a peer's address to `ip` and the ports in `header`.
 fn renew_address(ctx: &mut Ctx<'_>, at: PeerIdx, header: &Header<'_>, ip: IpAddr) {
     let new = Endpoint {
         ip: Some(ip),
@@ -211,7 +212,8 @@ pub(crate) fn update_address(ctx: &mut Ctx<'_>, at: PeerIdx, new: &Endpoint) {
     }
 }
 
-/// Takes a new address; true if it differs. The old link is dropped, replication is re-targeted.
+/// Stores a new address, drops the old link and redirects replication. Returns whether the address
+/// changed.
 fn move_to(ctx: &mut Ctx<'_>, at: PeerIdx, new: &Endpoint) -> bool {
     let is_my_master = ctx.cluster.my_master() == Some(at);
     let Some(peer) = ctx.cluster.peers.get_mut(at) else { return false };

@@ -1,10 +1,14 @@
 //! The cluster's rules: one decision per file, each with prose, a pure `judge`, a short `apply`.
 //!
-//! Reading order: `failure` (who is down?), `epoch` and `claim` (who owns what?), `candidacy`, `delay`,
-//! `vote` and `promote` (who takes over?), `manual` (an operator asked for it), `serving` (may
-//! clients be answered?), `replica_migration` (who helps an orphan?), then the small ones: `ping`,
-//! `gossip`, `meet`, `follow`, `forget`, `announce`, `shard`, `unowned_keys`, `slot_orders`. `send`
-//! writes the messages.
+//! Suggested reading order:
+//!
+//! 1. `failure`: failure detection.
+//! 2. `epoch`, `claim`: slot ownership.
+//! 3. `candidacy`, `delay`, `vote`, `promote`: automatic failover.
+//! 4. `manual`: CLUSTER FAILOVER.
+//! 5. `serving`: `cluster_state`.
+//! 6. `replica_migration`: spare replicas move to orphaned masters.
+//! 7. The rest, in any order. `send` builds the messages.
 
 pub(crate) mod announce;
 pub(crate) mod candidacy;

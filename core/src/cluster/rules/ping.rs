@@ -1,4 +1,5 @@
-//! The cron: whom to dial, whom to ping, whose link to renew, whom to suspect. Every 100 ms.
+//! The cluster cron. Every 100 ms it connects to peers, pings them, replaces silent links and sets
+//! PFAIL.
 //!
 //! Once a second it draws five nodes at random and pings the one with the oldest pong; at every
 //! tick it pings all whose last pong is older than half the node timeout. The first spreads gossip
@@ -71,8 +72,8 @@ fn keep_links(ctx: &mut Ctx<'_>) {
         if !peer.is_introduced() {
             let age_ms = now.ms_since(peer.created);
             if age_ms > handshake_ms {
-                let at_addr = peer.endpoint.bus();
-                ctx.out.because_if(|| Reason::HandshakeExpired { at: at_addr, age_ms });
+                let addr = peer.endpoint.bus();
+                ctx.out.because_if(|| Reason::HandshakeExpired { at: addr, age_ms });
                 forget::drop_peer(ctx, at);
                 continue;
             }
@@ -104,11 +105,11 @@ fn ping_at_random(ctx: &mut Ctx<'_>) {
         let Some((at, peer)) = peers.nth(draw).and_then(|at| Some((at, peers.get(at)?))) else {
             continue;
         };
-        let may = at != PeerIdx::ME
+        let is_eligible = at != PeerIdx::ME
             && peer.is_introduced()
             && peer.link.up().is_some()
             && peer.ping_sent.is_none();
-        if may && oldest.is_none_or(|(_, pong)| peer.pong_received < pong) {
+        if is_eligible && oldest.is_none_or(|(_, pong)| peer.pong_received < pong) {
             oldest = Some((at, peer.pong_received));
         }
     }
@@ -120,14 +121,14 @@ fn ping_at_random(ctx: &mut Ctx<'_>) {
     }
 }
 
-/// Nothing is due: no ping waits, and the last pong is younger than half a timeout. True for nearly
-/// all nodes at nearly every tick.
+/// Whether no ping is pending and the last pong is at most half a timeout old. True for nearly all
+/// peers on nearly every tick.
 fn has_just_answered(ctx: &Ctx<'_>, peer: &Peer) -> bool {
     let is_fresh = |pong| ctx.now.mono.ms_since(pong) <= ctx.node_timeout_ms() / 2;
     peer.ping_sent.is_none() && peer.pong_received.is_some_and(is_fresh)
 }
 
-/// One peer's turn; true if it became PFAIL.
+/// Pings or suspects one peer, as needed. Returns whether it became PFAIL.
 fn watch(ctx: &mut Ctx<'_>, at: PeerIdx) -> bool {
     let now = ctx.now.mono;
     let half_ms = ctx.node_timeout_ms() / 2;
@@ -182,7 +183,7 @@ fn renew_silent_link(ctx: &mut Ctx<'_>, at: PeerIdx) {
     }
 }
 
-/// A replica whose master's address was not known when it became one.
+/// Starts replication if the master's address was not known when this node became a replica.
 fn start_replication(ctx: &mut Ctx<'_>) {
     let cluster = &*ctx.cluster;
     let Some(master) = cluster.my_master().and_then(|at| cluster.peers.get(at)) else { return };
@@ -193,8 +194,8 @@ fn start_replication(ctx: &mut Ctx<'_>) {
     }
 }
 
-/// An outbound link is up: greet at once. An older unanswered ping keeps its clock, so that a link
-/// that breaks again and again does not hide a dead node.
+/// Pings a peer as soon as its outbound link is up. An older unanswered ping keeps its timestamp,
+/// so that a link that keeps breaking does not hide a dead node.
 pub(crate) fn linked(ctx: &mut Ctx<'_>, at: PeerIdx) {
     let waiting = ctx.cluster.peers.get(at).and_then(|peer| peer.ping_sent);
     send::ping(ctx, at);
@@ -203,7 +204,7 @@ pub(crate) fn linked(ctx: &mut Ctx<'_>, at: PeerIdx) {
     }
 }
 
-/// An outbound link could not be made, or broke. If it was refused, that is an unanswered ping.
+/// Handles a failed or broken outbound link. A refused connection counts as an unanswered ping.
 pub(crate) fn unlinked(ctx: &mut Ctx<'_>, at: PeerIdx, refused: bool) {
     let now = ctx.now.mono;
     if let Some(peer) = ctx.cluster.peers.get_mut(at) {

@@ -1,4 +1,4 @@
-//! What a winner does: take the epoch, the role and the slots, and tell all nodes.
+//! Promotion: the winner of an election takes the epoch, the role and the slots, and announces it.
 //!
 //! Spec: Redis Cluster spec, "Replica election and promotion"; Redis 7.0 behaviour.
 
@@ -12,7 +12,7 @@ use crate::{
     slot::Slot,
 };
 
-/// There are enough votes.
+/// Promotes this replica, which has enough votes.
 pub(crate) fn win(ctx: &mut Ctx<'_>, votes: u32, needed: u32) {
     let cluster = &mut *ctx.cluster;
     let Some(epoch) = cluster.election.plan.as_ref().and_then(|plan| plan.epoch) else { return };
@@ -37,7 +37,7 @@ pub(crate) fn win(ctx: &mut Ctx<'_>, votes: u32, needed: u32) {
     take_over(ctx, master);
 }
 
-/// Takes the place of `master`: role, data history, slots; then tells all nodes.
+/// Takes over the role, replication history and slots of `master`, then announces it to all nodes.
 pub(crate) fn take_over(ctx: &mut Ctx<'_>, master: PeerIdx) {
     let cluster = &mut *ctx.cluster;
     let slots: Vec<Slot> = match cluster.peers.get(master) {

@@ -1,18 +1,18 @@
 //! Replica migration: a replica moves to a master that has lost all of its own.
 //!
-//! A shard with one replica survives one failure, and a second one only if it gets a new replica in
-//! between. That can be a spare replica of another shard: of all replicas of the masters with the
-//! most replicas, the one with the smallest name moves, if its own master keeps at least
-//! `cluster-migration-barrier` of them. All replicas decide alike, so one moves; if two do, the
-//! only cost is a full copy.
+//! A shard with one replica survives one failure, and a second only if it gets a new replica in
+//! between. Another shard can provide a spare: among the replicas of the masters with the most
+//! replicas, the one with the smallest ID moves, if its master keeps at least
+//! `cluster-migration-barrier` replicas. All replicas apply the same rule, so normally one moves.
+//! If two do, the only cost is a full resync.
 //!
 //! The master must have been an orphan for five seconds without a break: during a failover the
 //! loser's replicas need a moment to move to the winner. And it must once have had replicas (the
 //! flag `migrate_to`): a master that never had any runs alone on purpose.
 //!
 //! Spec: Redis Cluster spec, "Replica migration", "Replica migration algorithm"; Redis 7.0
-//! behaviour. Of several orphans the one with the smallest name is helped first (Redis takes them
-//! in the order of its hash table).
+//! behaviour. The orphan with the smallest ID gets a replica first (Redis uses the order of its
+//! hash table).
 
 use alloc::vec::Vec;
 
@@ -30,8 +30,8 @@ use crate::{
 /// How long a master must have been without a working replica.
 const DELAY_MS: u64 = 5000;
 
-/// How many replicas that are not FAIL each node has, by its place. In one pass: this runs ten
-/// times a second.
+/// Counts each node's replicas that are not FAIL, indexed by `PeerIdx`. Takes one pass, since it
+/// runs ten times a second.
 fn working(cluster: &ClusterState) -> Vec<u32> {
     let mut counts = alloc::vec![0; cluster.peers.places()];
     for (_, peer) in cluster.peers.iter().filter(|(_, peer)| !peer.is_failed()) {
@@ -42,12 +42,12 @@ fn working(cluster: &ClusterState) -> Vec<u32> {
     counts
 }
 
-/// A living master that once had replicas and has none that works.
+/// Whether `peer` is a working master that once had replicas and has no working one now.
 const fn is_orphan(peer: &Peer, working: u32) -> bool {
     peer.is_master() && !peer.is_failed() && peer.migration_target && working == 0
 }
 
-/// One look at each tick of a replica.
+/// Migrates this replica if the rule allows it. Runs on each tick.
 pub(crate) fn step(ctx: &mut Ctx<'_>) {
     if !ctx.host.config().cluster_allow_replica_migration || !is_worth_a_look(ctx.cluster) {
         ctx.cluster.migration_wait = None;
@@ -57,28 +57,28 @@ pub(crate) fn step(ctx: &mut Ctx<'_>) {
     let Some(verdict) = judge(ctx.cluster, ctx.host.config(), ctx.now.mono) else { return };
     let moves = verdict.refused.is_none();
     let (to, wait) = (verdict.to, verdict.refused);
-    let news = ctx.cluster.migration_wait != wait;
+    let has_changed = ctx.cluster.migration_wait != wait;
     ctx.cluster.migration_wait = wait;
     if moves {
         ctx.because(Reason::Migration(verdict));
         if let Some(target) = ctx.cluster.peers.find(to) {
             follow::follow(ctx, target, Cause::Migration);
         }
-    } else if news {
+    } else if has_changed {
         ctx.out.because_if(|| Reason::Migration(verdict));
     }
 }
 
-/// Somebody is an orphan, and this node's master is among those with the most replicas, at least
-/// two.
+/// Whether there is an orphan, and this node's master has at least two replicas and as many as any
+/// other.
 fn is_worth_a_look(cluster: &ClusterState) -> bool {
-    let Some(mine) = cluster.my_master() else { return false };
-    let siblings = cluster.replicas_of(mine).filter(|(_, peer)| !peer.is_failed());
+    let Some(my_master) = cluster.my_master() else { return false };
+    let siblings = cluster.replicas_of(my_master).filter(|(_, peer)| !peer.is_failed());
     if siblings.take(2).count() < 2 {
         return false;
     }
     let working = working(cluster);
-    let (mut orphans, mut most, mut here) = (0, 0, 0);
+    let (mut orphans, mut most, mut my_count) = (0, 0, 0);
     for (at, peer) in cluster.peers.others() {
         if !peer.is_master() || peer.is_failed() || peer.noaddr || !peer.is_introduced() {
             continue;
@@ -86,14 +86,14 @@ fn is_worth_a_look(cluster: &ClusterState) -> bool {
         let count = working[usize::from(at.0)];
         orphans += u32::from(peer.slot_count > 0 && is_orphan(peer, count));
         most = most.max(count);
-        if at == mine {
-            here = count;
+        if at == my_master {
+            my_count = count;
         }
     }
-    orphans > 0 && most >= 2 && here == most
+    orphans > 0 && most >= 2 && my_count == most
 }
 
-/// Since when is each orphan one?
+/// Updates `orphan_since` of each peer.
 fn note_orphans(ctx: &mut Ctx<'_>) {
     let now = ctx.now.mono;
     let cluster = &mut *ctx.cluster;
@@ -106,29 +106,30 @@ fn note_orphans(ctx: &mut Ctx<'_>) {
     }
 }
 
-/// Should this replica move, and to which master? `None` while nobody is an orphan.
+/// Decides whether this replica migrates, and to which master. Returns `None` if there is no
+/// orphan.
 pub(crate) fn judge(
     cluster: &ClusterState,
     config: &Config,
     now: Instant,
 ) -> Option<MigrationVerdict> {
-    let mine = cluster.my_master()?;
+    let my_master = cluster.my_master()?;
     let orphan = |(_, peer): &(PeerIdx, &Peer)| peer.orphan_since.is_some() && peer.slot_count > 0;
     let (_, target) = cluster.peers.others().filter(orphan).min_by_key(|(_, peer)| peer.id)?;
     let working = working(cluster);
-    let of = |master: PeerIdx| working[usize::from(master.0)];
+    let replica_count = |master: PeerIdx| working[usize::from(master.0)];
     let masters = cluster.peers.iter().filter(|(_, peer)| peer.is_master());
-    let most = masters.map(|(at, _)| of(at)).max()?;
+    let most = masters.map(|(at, _)| replica_count(at)).max()?;
     let smallest = cluster
         .peers
         .iter()
-        .filter(|(_, peer)| peer.master().is_some_and(|master| of(master) == most))
+        .filter(|(_, peer)| peer.master().is_some_and(|master| replica_count(master) == most))
         .map(|(_, peer)| peer.id)
         .min()?;
-    let fine = cluster.replicas_of(mine).filter(|(_, peer)| peer.is_fine()).count();
+    let healthy = cluster.replicas_of(my_master).filter(|(_, peer)| peer.is_fine()).count();
     let mut verdict = MigrationVerdict {
         to: target.id,
-        working: u32::try_from(fine).unwrap_or(u32::MAX),
+        working: u32::try_from(healthy).unwrap_or(u32::MAX),
         barrier: config.cluster_migration_barrier,
         orphaned_ms: target.orphan_since.map_or(0, |since| now.ms_since(since)),
         delay_ms: DELAY_MS,

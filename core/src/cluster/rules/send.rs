@@ -1,8 +1,8 @@
-//! Writing messages: who gets what, on which link.
+//! Builds messages, and chooses their receivers and links.
 //!
-//! Answers (PONG to a PING or MEET) go back on the link of the question. Everything else goes on
-//! this node's own outbound links, so a node whose bus port cannot be reached gets no votes, FAIL
-//! or UPDATE. Broadcasts skip nodes in handshake.
+//! A PONG in reply to a PING or MEET goes back on the same link. Everything else uses this node's
+//! outbound links, so a node whose bus port is unreachable gets no votes, FAIL or UPDATE.
+//! Broadcasts skip nodes in handshake.
 //!
 //! Facts: Redis 7.0 behaviour, `bus` for the layout.
 
@@ -28,7 +28,7 @@ pub(crate) fn announced_ports(config: &Config) -> (u16, u16) {
     (or(config.cluster_announce_port, config.port), or(config.cluster_announce_bus_port, bus))
 }
 
-/// What every message says about this node. A replica shows its master's slots and config epoch.
+/// Builds this node's header. A replica sends its master's slots and config epoch.
 fn header<'a>(
     cluster: &'a ClusterState,
     config: &Config,
@@ -37,7 +37,7 @@ fn header<'a>(
 ) -> Header<'a> {
     let me = cluster.me();
     let (port, cport) = announced_ports(config);
-    let manners = config.manners();
+    let behavior = config.manners();
     let master = cluster.my_master().and_then(|at| cluster.peers.get(at));
     Header {
         sender: me.id,
@@ -50,18 +50,18 @@ fn header<'a>(
         slots: slots.as_bytes(),
         master: master.map(|peer| peer.id),
         ip: config.cluster_announce_ip,
-        // Newer nodes make themselves known by an extension; among ours a flag does, and only where
-        // there is something to tell.
+        // Newer Redis nodes show extension support by sending an extension. This node sets a flag
+        // instead, and only if it has a use for extensions.
         flags: me
             .flags()
             .with(NodeFlags::MYSELF)
             .set_to(
                 NodeFlags::EXTENSIONS,
-                manners.spreads_forgetting || cluster.my_odd_shard().is_some(),
+                behavior.spreads_forgetting || cluster.my_odd_shard().is_some(),
             )
             .set_to(
                 NodeFlags::MASTER_FAILED,
-                manners.queues_for_elections && master.is_some_and(Peer::is_failed),
+                behavior.queues_for_elections && master.is_some_and(Peer::is_failed),
             ),
         state_ok: cluster.serves(),
         // A paused master says so in each message.
@@ -88,7 +88,7 @@ fn send(ctx: &mut Ctx<'_>, link: LinkId, frame: Frame, kind: Kind) {
     ctx.out.push(Effect::Send { link, frame });
 }
 
-/// Sends to everybody that is introduced and whose outbound link is up.
+/// Sends to every peer that is past the handshake and whose outbound link is up.
 fn broadcast(ctx: &mut Ctx<'_>, body: &BodyOut<'_>, kind: Kind) {
     let frame = frame(ctx, body);
     for at in ctx.cluster.peers.other_places() {
@@ -99,12 +99,12 @@ fn broadcast(ctx: &mut Ctx<'_>, body: &BodyOut<'_>, kind: Kind) {
     }
 }
 
-/// A heartbeat with fresh gossip on a given link.
+/// Sends a heartbeat with fresh gossip on `link`.
 fn heartbeat(ctx: &mut Ctx<'_>, link: LinkId, kind: Kind) {
     let entries = gossip::choose(ctx);
     let hostname = ctx.host.config().cluster_announce_hostname.clone();
     let shard = shard::told(ctx, link);
-    // Who understands the one extension understands the other.
+    // A node that supports shard IDs also supports the forgotten node extension.
     let forgotten = if shard.is_some() { forget::told(ctx) } else { Vec::new() };
     let beat = Heartbeat { gossip: &entries, hostname: &hostname, shard, forgotten: &forgotten };
     let body = match kind {
@@ -116,8 +116,8 @@ fn heartbeat(ctx: &mut Ctx<'_>, link: LinkId, kind: Kind) {
     send(ctx, link, frame, kind);
 }
 
-/// PING (or MEET, the first time to a node that was introduced here) on the outbound link, which
-/// starts the clock of an unanswered ping.
+/// Sends a PING on the outbound link and records its time. The first one after CLUSTER MEET is a
+/// MEET.
 pub(crate) fn ping(ctx: &mut Ctx<'_>, to: PeerIdx) {
     let now = ctx.now.mono;
     let Some(peer) = ctx.cluster.peers.get_mut(to) else { return };
@@ -130,25 +130,25 @@ pub(crate) fn ping(ctx: &mut Ctx<'_>, to: PeerIdx) {
     heartbeat(ctx, link, if meet { Kind::Meet } else { Kind::Ping });
 }
 
-/// The answer to a PING or MEET, on the link that it came on.
+/// Replies to a PING or MEET on the same link.
 pub(crate) fn pong(ctx: &mut Ctx<'_>, link: LinkId) {
     heartbeat(ctx, link, Kind::Pong);
 }
 
-/// A PING on a given link: the answer to MFSTART, with this master's offset.
+/// Sends a PING on `link`, to answer MFSTART with this master's offset.
 pub(crate) fn ping_on(ctx: &mut Ctx<'_>, link: LinkId) {
     heartbeat(ctx, link, Kind::Ping);
 }
 
-/// News about this node's configuration, to everybody.
+/// Announces this node's configuration to all peers.
 pub(crate) fn pong_to_all(ctx: &mut Ctx<'_>) {
     for at in ctx.cluster.peers.other_places() {
         pong_to(ctx, at);
     }
 }
 
-/// A takeover, to all nodes, and to the replaced master last: when that master announces its new
-/// role, nodes that have not heard the claim yet see no owner of the slots and refuse clients.
+/// Announces a promotion, to the replaced master last. Once that master announces its new role,
+/// nodes that have not yet received the claim see no owner for the slots and reject clients.
 pub(crate) fn pong_of_takeover(ctx: &mut Ctx<'_>, replaced: PeerIdx) {
     for at in ctx.cluster.peers.other_places() {
         if at != replaced {
@@ -158,7 +158,7 @@ pub(crate) fn pong_of_takeover(ctx: &mut Ctx<'_>, replaced: PeerIdx) {
     pong_to(ctx, replaced);
 }
 
-/// This replica's offset, to the other replicas of its master, before an election.
+/// Sends this replica's offset to the other replicas of its master, before an election.
 pub(crate) fn pong_to_siblings(ctx: &mut Ctx<'_>) {
     let master = ctx.cluster.my_master();
     for at in ctx.cluster.peers.other_places() {
@@ -176,30 +176,30 @@ fn pong_to(ctx: &mut Ctx<'_>, at: PeerIdx) {
     }
 }
 
-/// A majority agreed: `about` is FAIL.
+/// Broadcasts that `about` is FAIL.
 pub(crate) fn fail(ctx: &mut Ctx<'_>, about: PeerIdx) {
     let Some(about) = ctx.cluster.peers.id_of(about) else { return };
     broadcast(ctx, &BodyOut::Fail { about }, Kind::Fail);
 }
 
-/// This replica asks everybody for a vote.
+/// Broadcasts a vote request.
 pub(crate) fn auth_request(ctx: &mut Ctx<'_>) {
     broadcast(ctx, &BodyOut::AuthRequest, Kind::AuthRequest);
 }
 
-/// A Pub/Sub message for everybody.
+/// Broadcasts a Pub/Sub message.
 pub(crate) fn publish(ctx: &mut Ctx<'_>, channel: &[u8], message: &[u8]) {
     broadcast(ctx, &BodyOut::Publish { channel, message }, Kind::Publish);
 }
 
-/// A Pub/Sub message for the other nodes of this shard.
+/// Sends a Pub/Sub message to the other nodes of this shard.
 pub(crate) fn publish_to_shard(ctx: &mut Ctx<'_>, channel: &[u8], message: &[u8]) {
     let master = ctx.cluster.my_shard_master();
     let frame = frame(ctx, &BodyOut::PublishShard { channel, message });
     for at in ctx.cluster.peers.other_places() {
         let Some(peer) = ctx.cluster.peers.get(at) else { continue };
-        let is_here = at == master || peer.master() == Some(master);
-        if let Some(link) = peer.link.up().filter(|_| is_here) {
+        let is_in_shard = at == master || peer.master() == Some(master);
+        if let Some(link) = peer.link.up().filter(|_| is_in_shard) {
             send(ctx, link, Arc::clone(&frame), Kind::PublishShard);
         }
     }
@@ -212,7 +212,7 @@ fn send_to(ctx: &mut Ctx<'_>, to: PeerIdx, body: &BodyOut<'_>, kind: Kind) {
     }
 }
 
-/// A vote.
+/// Sends a vote.
 pub(crate) fn auth_ack(ctx: &mut Ctx<'_>, to: PeerIdx) {
     send_to(ctx, to, &BodyOut::AuthAck, Kind::AuthAck);
 }
@@ -222,7 +222,7 @@ pub(crate) fn manual_failover_start(ctx: &mut Ctx<'_>, master: PeerIdx) {
     send_to(ctx, master, &BodyOut::MfStart, Kind::MfStart);
 }
 
-/// Teaches a stale node about the owner of slots that it claims, or that its master does.
+/// Sends a stale node the current owner of slots that it or its master claims.
 pub(crate) fn update(ctx: &mut Ctx<'_>, to: PeerIdx, about: PeerIdx) {
     let cluster = &*ctx.cluster;
     let Some(owner) = cluster.peers.get(about) else { return };

@@ -1,12 +1,13 @@
-//! May this node answer clients? (`cluster_state`.)
+//! `cluster_state`: whether this node serves clients.
 //!
-//! Fail when slots are uncovered or their owner is FAIL (unless `cluster-require-full-coverage`
-//! is off), and always when this node cannot reach a majority of the masters that own slots: the
-//! other side may have promoted somebody, and writes taken here would be lost.
+//! The state is `fail` if a slot has no owner or its owner is FAIL (unless
+//! `cluster-require-full-coverage` is off). It is always `fail` if this node cannot reach a
+//! majority of the masters that own slots: the other side may have promoted a replica, and writes
+//! accepted here would be lost.
 //!
-//! Going back to ok is slow on purpose for a master. After a start it waits 2 s, so that it can
-//! hear first whether it still owns its slots; after a minority it waits for the node timeout
-//! (500 to 5000 ms), so that others can tell it what happened meanwhile.
+//! A master returns to `ok` slowly, on purpose. After a start it waits 2 s, to find out whether it
+//! still owns its slots. After being in a minority it waits for the node timeout (clamped to 500 to
+//! 5000 ms), to receive the changes that it missed.
 //!
 //! Spec: Redis Cluster spec, "Availability"; Redis 7.0 behaviour.
 
@@ -20,7 +21,7 @@ use crate::{
     time::Instant,
 };
 
-/// How long a master stays down after its first look.
+/// How long a master stays in `fail` after the first evaluation.
 const WRITABLE_DELAY_MS: u64 = 2000;
 
 /// Checks coverage and majority; `update` decides whether the state may change now.

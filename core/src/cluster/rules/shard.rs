@@ -1,12 +1,12 @@
-//! Which shard does a node belong to, and who is told?
+//! Shard IDs, and the heartbeat extensions of Redis 7.2.
 //!
-//! A shard is a master with its replicas. Since Redis 7.2 it has a name that outlives its masters,
-//! and each heartbeat carries it. Newer nodes rely on that: a node of Valkey whose master and its
-//! replicas name different shards cannot read its own `nodes.conf` again.
+//! A shard is a master with its replicas. Since Redis 7.2 it has an ID that survives failovers, and
+//! each heartbeat carries it. Newer nodes rely on that: Valkey cannot load a `nodes.conf` in which
+//! a master and its replicas have different shard IDs.
 //!
-//! Here a shard is called like the master that founded it, so there is nothing to draw and mostly
-//! nothing to tell: the name travels only to nodes that have shown that they understand it. Redis 7.0
-//! would log a line about each heartbeat that has one.
+//! Here a shard's ID is the node ID of its first master, so it needs no random numbers and rarely
+//! has to be sent. It is sent only to nodes that have shown that they support it, because Redis 7.0
+//! would log a line for each such heartbeat.
 //!
 //! Facts: `cluster_legacy.c` of Redis 7.2 and Valkey 8.
 //!
@@ -22,7 +22,7 @@ use crate::{
     id::{LinkId, NodeId},
 };
 
-/// What a heartbeat on this link says about the shard of this node.
+/// The shard ID to put in a heartbeat on `link`, if the peer supports it.
 pub(crate) fn told(ctx: &Ctx<'_>, link: LinkId) -> Option<NodeId> {
     let cluster = &*ctx.cluster;
     let links = &cluster.links;
@@ -31,18 +31,19 @@ pub(crate) fn told(ctx: &Ctx<'_>, link: LinkId) -> Option<NodeId> {
     understands.then(|| cluster.shard_of(cluster.me()))
 }
 
-/// A heartbeat of a known node came.
-pub(crate) fn hear(ctx: &mut Ctx<'_>, from: PeerIdx, header: &Header<'_>, said: ExtIter<'_>) {
+/// Applies the extensions in a known node's heartbeat.
+pub(crate) fn hear(ctx: &mut Ctx<'_>, from: PeerIdx, header: &Header<'_>, extensions: ExtIter<'_>) {
     let Some(peer) = ctx.cluster.peers.get_mut(from) else { return };
-    // Redis 7.0 has extensions too, but only one of them, and never announces that there is none.
-    let has_newer =
-        header.mflags.contains(MsgFlags::EXT_DATA) && (said.is_empty() || said.shard().is_some());
+    // Redis 7.0 has only the host name extension, and never sets the flag without an extension.
+    let has_newer = header.mflags.contains(MsgFlags::EXT_DATA)
+        && (extensions.is_empty() || extensions.shard().is_some());
     peer.knows_shards = has_newer || header.flags.contains(NodeFlags::EXTENSIONS);
-    if let Some(shard) = said.shard().filter(|shard| peer.is_master() && *shard != peer.shard) {
+    if let Some(shard) = extensions.shard().filter(|shard| peer.is_master() && *shard != peer.shard)
+    {
         peer.shard = shard;
         ctx.cluster.pending.write();
     }
-    for extension in said {
+    for extension in extensions {
         if let Extension::Forgotten { about, seconds } = extension
             && ctx.manners().hears_forgetting
         {
@@ -51,7 +52,7 @@ pub(crate) fn hear(ctx: &mut Ctx<'_>, from: PeerIdx, header: &Header<'_>, said: 
     }
 }
 
-/// Somebody was told to forget a node, and tells everybody.
+/// Forgets a node that the sender has forgotten.
 fn forget_too(ctx: &mut Ctx<'_>, about: NodeId, seconds: u64) {
     let Some(at) = ctx.cluster.peers.find(about) else { return };
     let is_needed = at == PeerIdx::ME || ctx.cluster.my_master() == Some(at);

@@ -1,9 +1,9 @@
-//! An operator opens, closes or gives away a slot (`CLUSTER SETSLOT`): what may be ordered, and what follows?
+//! `CLUSTER SETSLOT`: opens, closes or assigns a slot.
 //!
-//! No order asks other nodes: it changes this node's table. Only the node that finishes an import takes a
-//! new config epoch, so that the others accept the change.
+//! The command changes only this node's table, without asking other nodes. The node that finishes
+//! an import takes a new config epoch, so that the others accept the change.
 //!
-//! Spec: Redis Cluster specification, "Live reconfiguration". Keys are the host's: it moves them.
+//! Spec: Redis Cluster specification, "Live reconfiguration". The host moves the keys.
 
 use alloc::format;
 
@@ -22,20 +22,20 @@ use crate::{
     slot::Slot,
 };
 
-/// What is to become of a slot.
+/// A subcommand of `CLUSTER SETSLOT`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SlotOrder {
-    /// Its keys leave for that master.
+    /// Marks the slot as migrating to the given master.
     Migrating(NodeId),
-    /// Its keys come from that master.
+    /// Marks the slot as importing from the given master.
     Importing(NodeId),
-    /// Neither.
+    /// Clears both marks.
     Stable,
-    /// That master owns it now.
+    /// Assigns the slot to the given master.
     Node(NodeId),
 }
 
-/// Why an order was not carried out; nothing has changed.
+/// Why `CLUSTER SETSLOT` was rejected. Nothing has changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Refused {
     /// This node is a replica.
@@ -47,7 +47,7 @@ pub enum Refused {
     /// An owner has nothing to import.
     #[error("this node owns the slot already")]
     Mine,
-    /// The other node has not been introduced.
+    /// The other node is unknown, or still in handshake.
     #[error("that node is not known here")]
     Unknown,
     /// The other node is a replica.
@@ -58,7 +58,7 @@ pub enum Refused {
     HasKeys,
 }
 
-/// Carries an order out; `has_keys`: the host has keys of that slot.
+/// Executes the subcommand. `has_keys` is whether the host stores keys in the slot.
 pub(crate) fn obey(
     ctx: &mut Ctx<'_>,
     slot: Slot,

@@ -1,4 +1,4 @@
-//! The judgements, sentence by sentence of the Redis Cluster specification.
+//! Tests of the `judge` functions against the Redis Cluster specification.
 
 use alloc::{format, vec, vec::Vec};
 
@@ -13,7 +13,7 @@ use crate::{
     time::Instant,
 };
 
-const NT: u64 = 1000;
+const NODE_TIMEOUT_MS: u64 = 1000;
 const NOW: Instant = Instant::from_millis(100_000);
 
 fn id(n: u16) -> NodeId {
@@ -25,7 +25,7 @@ fn slot(n: u16) -> Slot {
 }
 
 /// An election that needs two votes and has none yet.
-fn asking() -> Scheduled {
+fn open_election() -> Scheduled {
     let delay = DelayedElection {
         fixed_ms: 500,
         random_ms: 0,
@@ -63,7 +63,12 @@ fn fail(cluster: &mut ClusterState, n: u16) {
 }
 
 /// Replica 5 asks node 0 for its vote, to replace master 2.
-fn ask(cluster: &ClusterState, current: u64, config: u64, forced: bool) -> Option<VoteRefusal> {
+fn request_vote(
+    cluster: &ClusterState,
+    current: u64,
+    config: u64,
+    forced: bool,
+) -> Option<VoteRefusal> {
     let slots = SlotSet::clone(&cluster.peers.get(PeerIdx(2)).unwrap().slots);
     let request = vote::VoteRequest {
         from: PeerIdx(5),
@@ -72,79 +77,99 @@ fn ask(cluster: &ClusterState, current: u64, config: u64, forced: bool) -> Optio
         slots: &slots,
         forced,
     };
-    vote::judge(cluster, &request, NOW, &directives()).unwrap().refused
+    vote::judge(cluster, &request, NOW, &test_config()).unwrap().refused
 }
 
-fn directives() -> Config {
-    Config { cluster_node_timeout_ms: NT, ..Config::default() }
+fn test_config() -> Config {
+    Config { cluster_node_timeout_ms: NODE_TIMEOUT_MS, ..Config::default() }
 }
 
 #[test]
 fn a_vote_is_granted_when_every_guard_holds() {
     let mut cluster = cluster();
     fail(&mut cluster, 2);
-    assert_eq!(ask(&cluster, 7, 3, false), None);
+    assert_eq!(request_vote(&cluster, 7, 3, false), None);
 }
 
 #[test]
-fn each_guard_of_the_vote_refuses_in_its_turn() {
+fn each_vote_guard_denies_with_its_reason() {
     let mut up = cluster();
-    assert_eq!(ask(&up, 7, 3, false), Some(VoteRefusal::MasterUp));
-    assert_eq!(ask(&up, 7, 3, true), None, "a forced request is granted although it is up");
+    assert_eq!(request_vote(&up, 7, 3, false), Some(VoteRefusal::MasterUp));
+    assert_eq!(
+        request_vote(&up, 7, 3, true),
+        None,
+        "a forced request is granted although it is up"
+    );
     fail(&mut up, 2);
-    assert_eq!(ask(&up, 6, 3, false), Some(VoteRefusal::EpochBehind));
+    assert_eq!(request_vote(&up, 6, 3, false), Some(VoteRefusal::EpochBehind));
 
     let mut voted = up.clone();
     voted.last_vote_epoch = Epoch(7);
-    assert_eq!(ask(&voted, 7, 3, false), Some(VoteRefusal::AlreadyVoted));
+    assert_eq!(request_vote(&voted, 7, 3, false), Some(VoteRefusal::AlreadyVoted));
 
     let mut master = up.clone();
     master.set_as_master(PeerIdx(5));
-    assert_eq!(ask(&master, 7, 3, false), Some(VoteRefusal::NotReplica));
+    assert_eq!(request_vote(&master, 7, 3, false), Some(VoteRefusal::NotReplica));
 
     let mut orphan = up.clone();
     orphan.peers.get_mut(PeerIdx(5)).unwrap().role = Role::Replica { of: None };
-    assert_eq!(ask(&orphan, 7, 3, false), Some(VoteRefusal::MasterUnknown));
+    assert_eq!(request_vote(&orphan, 7, 3, false), Some(VoteRefusal::MasterUnknown));
 
     let mut soon = up.clone();
     soon.peers.get_mut(PeerIdx(2)).unwrap().voted_at = Some(NOW.minus_ms(1999));
-    assert_eq!(ask(&soon, 7, 3, false), Some(VoteRefusal::TooSoon { wait_ms: 1 }));
-    assert_eq!(ask(&soon, 7, 3, true), Some(VoteRefusal::TooSoon { wait_ms: 1 }), "forced, too");
+    assert_eq!(request_vote(&soon, 7, 3, false), Some(VoteRefusal::TooSoon { wait_ms: 1 }));
+    assert_eq!(
+        request_vote(&soon, 7, 3, true),
+        Some(VoteRefusal::TooSoon { wait_ms: 1 }),
+        "forced, too"
+    );
     soon.peers.get_mut(PeerIdx(2)).unwrap().voted_at = Some(NOW.minus_ms(2000));
-    assert_eq!(ask(&soon, 7, 3, false), None);
+    assert_eq!(request_vote(&soon, 7, 3, false), None);
 
     let stale = VoteRefusal::StaleClaim { slot: slot(10922), owner: Epoch(3), request: Epoch(2) };
-    assert_eq!(ask(&up, 7, 2, false), Some(stale));
+    assert_eq!(request_vote(&up, 7, 2, false), Some(stale));
 
     let mut replica = up.clone();
     replica.unassign_all(PeerIdx::ME);
-    assert_eq!(ask(&replica, 7, 3, false), Some(VoteRefusal::NotVoter));
+    assert_eq!(request_vote(&replica, 7, 3, false), Some(VoteRefusal::NotVoter));
 }
 
 #[test]
-fn slots_that_their_owner_gave_up_refuse_nobody() {
+fn unclaimed_slots_do_not_make_a_request_stale() {
     let mut cluster = cluster();
     fail(&mut cluster, 2);
     for n in 10922..=16383 {
         cluster.owners.set_claimed(slot(n), false);
     }
-    assert_eq!(ask(&cluster, 7, 0, false), None);
+    assert_eq!(request_vote(&cluster, 7, 0, false), None);
 }
 
 #[test]
 fn pfail_needs_a_ping_older_than_the_timeout_and_nothing_else_heard() {
     let silence = |ping_ms, data_ms| failure::Silence { ping_ms, data_ms };
-    assert_eq!(failure::judge_silence(&silence(None, 9999), NT), None, "no ping waits");
-    assert_eq!(failure::judge_silence(&silence(Some(1000), 9999), NT), None, "not longer than");
-    assert_eq!(failure::judge_silence(&silence(Some(1001), 9999), NT), Some(1001));
-    assert_eq!(failure::judge_silence(&silence(Some(5000), 900), NT), None, "it speaks");
+    assert_eq!(
+        failure::judge_silence(&silence(None, 9999), NODE_TIMEOUT_MS),
+        None,
+        "no ping waits"
+    );
+    assert_eq!(
+        failure::judge_silence(&silence(Some(1000), 9999), NODE_TIMEOUT_MS),
+        None,
+        "not longer than"
+    );
+    assert_eq!(failure::judge_silence(&silence(Some(1001), 9999), NODE_TIMEOUT_MS), Some(1001));
+    assert_eq!(
+        failure::judge_silence(&silence(Some(5000), 900), NODE_TIMEOUT_MS),
+        None,
+        "it speaks"
+    );
 }
 
 #[test]
 fn fail_needs_the_majority_of_masters_with_slots_within_two_timeouts() {
     let mut cluster = cluster();
     let judge = |cluster: &ClusterState| {
-        failure::judge_quorum(cluster, cluster.peers.get(PeerIdx(2)).unwrap(), NOW, &directives())
+        failure::judge_quorum(cluster, cluster.peers.get(PeerIdx(2)).unwrap(), NOW, &test_config())
     };
     let report = |cluster: &mut ClusterState, by, at| {
         cluster.peers.get_mut(PeerIdx(2)).unwrap().reports.push(Report { by: PeerIdx(by), at });
@@ -161,11 +186,11 @@ fn fail_needs_the_majority_of_masters_with_slots_within_two_timeouts() {
 }
 
 #[test]
-fn fail_is_cleared_at_once_for_those_with_nothing_to_lose() {
+fn fail_is_cleared_immediately_for_nodes_without_slots() {
     let mut cluster = cluster();
     let judge = |cluster: &ClusterState, n, ms| {
         let peer = cluster.peers.get(PeerIdx(n)).unwrap();
-        failure::judge_forgive(peer, NOW.minus_ms(ms), NOW, NT).back
+        failure::judge_forgive(peer, NOW.minus_ms(ms), NOW, NODE_TIMEOUT_MS).back
     };
     assert_eq!(judge(&cluster, 5, 0), Some(Back::Replica));
     assert_eq!(judge(&cluster, 6, 0), Some(Back::Slotless));
@@ -176,7 +201,7 @@ fn fail_is_cleared_at_once_for_those_with_nothing_to_lose() {
 }
 
 #[test]
-fn a_claim_wins_what_nobody_owns_or_an_older_epoch_owns() {
+fn a_claim_wins_unowned_slots_and_beats_older_epochs() {
     let mut cluster = cluster();
     let judge = |cluster: &ClusterState, n, epoch, s| {
         claim::judge(cluster, PeerIdx(n), Epoch(epoch), slot(s), DisabledGuard::Nothing)
@@ -212,15 +237,15 @@ fn a_majority_does_not_shrink_within_an_election() {
     let mut cluster = cluster();
     cluster.set_master(PeerIdx::ME, PeerIdx(2));
     assert_eq!(candidacy::majority(&cluster), 2, "no election: that of the moment");
-    cluster.election.plan = Some(asking());
+    cluster.election.plan = Some(open_election());
     cluster.unassign_all(PeerIdx(1));
     assert_eq!(cluster.majority(), 1);
     assert_eq!(candidacy::majority(&cluster), 2, "asked when two were needed");
 }
 
 #[test]
-fn who_votes_twice_counts_once() {
-    let mut plan = asking();
+fn a_duplicate_vote_counts_once() {
+    let mut plan = open_election();
     assert_eq!([plan.count(id(1)), plan.count(id(1)), plan.count(id(2))], [1, 1, 2]);
 }
 
@@ -239,7 +264,7 @@ fn rank_counts_siblings_with_more_data() {
 }
 
 #[test]
-fn a_shard_keeps_its_name_when_its_master_changes() {
+fn a_shard_keeps_its_id_when_its_master_changes() {
     let mut cluster = cluster();
     let shard =
         |cluster: &ClusterState, n| cluster.shard_of(cluster.peers.get(PeerIdx(n)).unwrap());
@@ -248,7 +273,7 @@ fn a_shard_keeps_its_name_when_its_master_changes() {
     cluster.set_as_master(PeerIdx(4));
     cluster.set_master(PeerIdx(1), PeerIdx(4));
     assert_eq!((shard(&cluster, 1), shard(&cluster, 4)), (id(1), id(1)));
-    // A replica of somebody else belongs there.
+    // A replica belongs to the shard of its new master.
     cluster.set_master(PeerIdx(3), PeerIdx(4));
     assert_eq!(shard(&cluster, 3), id(1));
     assert_eq!(cluster.my_odd_shard(), None);

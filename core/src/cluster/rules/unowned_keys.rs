@@ -13,7 +13,7 @@ use crate::{
     slot::Slot,
 };
 
-/// The data is loaded, and has keys in these slots: are they slots of this node?
+/// Checks the owners of `slots`, in which the loaded dataset has keys.
 pub(crate) fn judge(ctx: &mut Ctx<'_>, slots: &[Slot]) {
     if !ctx.host.config().cluster_enabled || !ctx.cluster.is_master() {
         return;

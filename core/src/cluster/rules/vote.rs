@@ -6,9 +6,9 @@
 //! master in two node timeouts gives the winner time to tell everybody, so that a second replica
 //! does not start another election.
 //!
-//! Valkey has dropped that pause. It gives no vote just after its start, when it has not heard yet what
-//! happened meanwhile, and it tells a replica whose config epoch is old the new one: nobody else would,
-//! since the master is down and its slots are the same.
+//! Valkey has dropped that pause. It does not vote just after a start, when its view may be stale.
+//! It also sends an UPDATE to a replica with an old config epoch: no other rule would, since the
+//! master is down and its slots are unchanged.
 //!
 //! Spec: Redis Cluster spec, "Replica election and promotion"; Redis 7.0 behaviour.
 
@@ -25,13 +25,13 @@ use crate::{
     time::Instant,
 };
 
-/// What a request says.
+/// A vote request.
 pub(crate) struct VoteRequest<'a> {
-    /// Who asks.
+    /// The candidate.
     pub from: PeerIdx,
     /// The epoch of its election.
     pub current_epoch: Epoch,
-    /// The version of the claim it wants to continue.
+    /// The config epoch of its master, as the candidate knows it.
     pub config_epoch: Epoch,
     /// The slots it wants to serve: its master's.
     pub slots: &'a SlotSet,
@@ -39,15 +39,15 @@ pub(crate) struct VoteRequest<'a> {
     pub forced: bool,
 }
 
-/// Grant (`refused` is `None`) or refuse, with every number compared.
+/// Decides whether to grant the vote (`refused` is `None`). The verdict has every number compared.
 pub(crate) fn judge(
     cluster: &ClusterState,
     request: &VoteRequest<'_>,
     now: Instant,
     config: &Config,
 ) -> Option<VoteVerdict> {
-    let (node_timeout_ms, broken) = (config.cluster_node_timeout_ms, config.broken);
-    let manners = config.manners();
+    let (node_timeout_ms, disabled_guard) = (config.cluster_node_timeout_ms, config.broken);
+    let behavior = config.manners();
     let candidate = cluster.peers.get(request.from)?;
     let master = candidate.master().and_then(|at| cluster.peers.get(at));
     let mut verdict = VoteVerdict {
@@ -59,40 +59,43 @@ pub(crate) fn judge(
         master_failed: master.is_some_and(Peer::is_failed),
         master_pfail: master.is_some_and(Peer::is_pfail),
         reports: master.map_or(0, |peer| {
-            let heard = failure::valid_reports(peer, now, node_timeout_ms);
-            u32::try_from(heard).unwrap_or(u32::MAX).saturating_add(u32::from(peer.is_pfail()))
+            let count = failure::valid_reports(peer, now, node_timeout_ms);
+            u32::try_from(count).unwrap_or(u32::MAX).saturating_add(u32::from(peer.is_pfail()))
         }),
         needed: cluster.majority(),
         forced: request.forced,
-        pauses: manners.pauses_between_votes,
+        pauses: behavior.pauses_between_votes,
         refused: None,
     };
-    let stands = |guard| broken.stands(guard);
-    verdict.refused = if !cluster.me().is_voter() && stands(DisabledGuard::NoVoteRights) {
+    let enforces = |guard| disabled_guard.stands(guard);
+    verdict.refused = if !cluster.me().is_voter() && enforces(DisabledGuard::NoVoteRights) {
         Some(VoteRefusal::NotVoter)
     } else if let Some(wait_ms) =
-        serving::starting_ms(cluster, now).filter(|_| !manners.votes_at_once)
+        serving::starting_ms(cluster, now).filter(|_| !behavior.votes_at_once)
     {
         Some(VoteRefusal::JustStarted { wait_ms })
-    } else if request.current_epoch < cluster.current_epoch && stands(DisabledGuard::NoVoteEpoch) {
+    } else if request.current_epoch < cluster.current_epoch && enforces(DisabledGuard::NoVoteEpoch)
+    {
         Some(VoteRefusal::EpochBehind)
     } else if cluster.last_vote_epoch == cluster.current_epoch {
         Some(VoteRefusal::AlreadyVoted)
-    } else if candidate.is_master() && stands(DisabledGuard::NoVoteReplica) {
+    } else if candidate.is_master() && enforces(DisabledGuard::NoVoteReplica) {
         Some(VoteRefusal::NotReplica)
     } else if let Some(master) = master {
         let voted_ms = master.voted_at.filter(|_| verdict.pauses).map(|at| now.ms_since(at));
         let pause_ms = node_timeout_ms.saturating_mul(2);
-        if !master.is_failed() && !request.forced && stands(DisabledGuard::NoVoteMasterFailed) {
+        if !master.is_failed() && !request.forced && enforces(DisabledGuard::NoVoteMasterFailed) {
             Some(VoteRefusal::MasterUp)
         } else if let Some(ago) =
-            voted_ms.filter(|ago| *ago < pause_ms && stands(DisabledGuard::NoVotePause))
+            voted_ms.filter(|ago| *ago < pause_ms && enforces(DisabledGuard::NoVotePause))
         {
             Some(VoteRefusal::TooSoon { wait_ms: pause_ms - ago })
         } else {
-            stale_claim(cluster, request).filter(|_| stands(DisabledGuard::NoVoteClaims))
+            stale_claim(cluster, request).filter(|_| enforces(DisabledGuard::NoVoteClaims))
         }
-    } else if broken == DisabledGuard::NoVoteMasterKnown || broken == DisabledGuard::NoVoteReplica {
+    } else if disabled_guard == DisabledGuard::NoVoteMasterKnown
+        || disabled_guard == DisabledGuard::NoVoteReplica
+    {
         stale_claim(cluster, request)
     } else {
         Some(VoteRefusal::MasterUnknown)
@@ -110,7 +113,7 @@ fn stale_claim(cluster: &ClusterState, request: &VoteRequest<'_>) -> Option<Vote
     })
 }
 
-/// A request arrived.
+/// Handles a vote request.
 pub(crate) fn answer(ctx: &mut Ctx<'_>, request: &VoteRequest<'_>) {
     let now = ctx.now.mono;
     let verdict = judge(ctx.cluster, request, now, ctx.host.config());
@@ -130,9 +133,9 @@ pub(crate) fn answer(ctx: &mut Ctx<'_>, request: &VoteRequest<'_>) {
 
 fn grant(ctx: &mut Ctx<'_>, to: PeerIdx) {
     let now = ctx.now.mono;
-    let broken = ctx.host.config().broken;
+    let disabled_guard = ctx.host.config().broken;
     let cluster = &mut *ctx.cluster;
-    if broken.stands(DisabledGuard::NoLastVoteEpoch) {
+    if disabled_guard.stands(DisabledGuard::NoLastVoteEpoch) {
         cluster.last_vote_epoch = cluster.current_epoch;
         if let Some(master) = cluster.peers.get(to).and_then(Peer::master)
             && let Some(master) = cluster.peers.get_mut(master)

@@ -9,10 +9,10 @@ use crate::{
     time::Instant,
 };
 
-/// Where a replica stands in its attempt to replace its master.
+/// The state of a replica's attempt to replace its master.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Election {
-    /// The present (or last) attempt; `None` when there is none that counts.
+    /// The current or last attempt, if it is still relevant.
     pub plan: Option<Scheduled>,
     /// That attempt is from before this node's role changed.
     pub is_left_over: bool,
@@ -31,9 +31,9 @@ pub(crate) struct Scheduled {
     pub delay: DelayedElection,
     /// The epoch of the election, once votes were asked for.
     pub epoch: Option<Epoch>,
-    /// The majority at that moment; never fewer votes win.
+    /// The majority when votes were requested. The threshold never drops below this.
     pub needed: u32,
-    /// Who voted.
+    /// The masters that have voted for this node.
     pub votes: Vec<NodeId>,
 }
 

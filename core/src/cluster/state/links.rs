@@ -1,4 +1,4 @@
-//! Connections of the bus: whom they belong to.
+//! The table of bus links and their peers.
 //!
 //! A node has one outbound link to each peer (it dials) and usually one inbound link from it (it
 //! was dialled). The two are independent; which peer an inbound link belongs to is known only
@@ -10,10 +10,10 @@ use core::net::IpAddr;
 use super::PeerIdx;
 use crate::{id::LinkId, time::Instant};
 
-/// A link that somebody dialled to this node.
+/// A link that another node opened to this one.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Inbound {
-    /// Whom it belongs to, once that is known.
+    /// The peer, once it is known.
     pub peer: Option<PeerIdx>,
     /// The other end: the address of a node that does not announce another one.
     pub remote: IpAddr,
@@ -36,13 +36,13 @@ pub(crate) struct Links {
 }
 
 impl Links {
-    /// A number for a link to dial.
+    /// Allocates an ID for an outbound link.
     pub(crate) fn number(&mut self) -> LinkId {
         self.next += 1;
         LinkId(self.next)
     }
 
-    /// Numbers a link to dial to `peer`.
+    /// Registers a new outbound link to `peer`.
     pub(crate) fn dial(&mut self, peer: PeerIdx) -> LinkId {
         let link = self.number();
         self.outbound.insert(link, peer);
@@ -59,8 +59,8 @@ impl Links {
         if link.is_accepted() { self.inbound.get(&link).copied() } else { None }
     }
 
-    /// Somebody connected. If too many links have no known peer, returns the oldest of them, which
-    /// has to be closed.
+    /// Registers an inbound link. If too many links have no known peer, returns the oldest of them
+    /// for the caller to close.
     pub(crate) fn accept(
         &mut self,
         link: LinkId,
@@ -80,8 +80,8 @@ impl Links {
         oldest
     }
 
-    /// An inbound link turned out to be `peer`'s. Returns an older inbound link of the same peer,
-    /// which has to be closed.
+    /// Associates an inbound link with `peer`. Returns the peer's previous inbound link for the
+    /// caller to close.
     pub(crate) fn bind(&mut self, link: LinkId, peer: PeerIdx) -> Option<LinkId> {
         let older = self
             .inbound
@@ -102,13 +102,13 @@ impl Links {
         self.inbound.values().filter_map(|inbound| Some((inbound.peer?, inbound.since)))
     }
 
-    /// A link is gone. Returns the peer that an outbound link led to.
+    /// Removes a link. Returns its peer if it was outbound.
     pub(crate) fn gone(&mut self, link: LinkId) -> Option<PeerIdx> {
         self.inbound.remove(&link);
         self.outbound.remove(&link)
     }
 
-    /// Removes all links of a peer from the tables; returns those that it dialled.
+    /// Removes all links of a peer, and returns the inbound ones.
     pub(super) fn unbind_all(&mut self, peer: PeerIdx) -> Vec<LinkId> {
         self.outbound.retain(|_, to| *to != peer);
         self.unbind(peer)
@@ -116,15 +116,15 @@ impl Links {
 
     /// Removes all inbound links of a peer from the tables, and returns them.
     pub(crate) fn unbind(&mut self, peer: PeerIdx) -> Vec<LinkId> {
-        let theirs: Vec<LinkId> = self
+        let links: Vec<LinkId> = self
             .inbound
             .iter()
             .filter(|(_, inbound)| inbound.peer == Some(peer))
             .map(|(link, _)| *link)
             .collect();
-        for link in &theirs {
+        for link in &links {
             self.inbound.remove(link);
         }
-        theirs
+        links
     }
 }

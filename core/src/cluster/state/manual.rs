@@ -6,13 +6,13 @@ use crate::time::Instant;
 /// A manual failover under way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct ManualFailover {
-    /// When it is given up.
+    /// When the attempt times out.
     pub until: Instant,
-    /// This node's part in it.
+    /// This node's state in the failover.
     pub part: Part,
 }
 
-/// A node's part in a manual failover.
+/// A node's state in a manual failover.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Part {
     /// A replica that asked its master to pause and waits for the master's offset.
@@ -26,7 +26,7 @@ pub(crate) enum Part {
     Ready,
     /// A master that is paused for one of its replicas.
     Paused {
-        /// Which.
+        /// The replica that is taking over.
         replica: PeerIdx,
     },
 }

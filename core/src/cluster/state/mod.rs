@@ -1,4 +1,4 @@
-//! What a node believes about its cluster: state without decisions.
+//! A node's view of its cluster.
 //!
 //! Decisions live in `rules`; here are the tables that they read and write.
 
@@ -29,22 +29,22 @@ use crate::{
     time::Instant,
 };
 
-/// The cluster cron runs every 100 ms, as in Redis; all rules that it drives are phrased in its
-/// ticks, so a finer clock would change behaviour and a coarser one failover times.
+/// The cluster cron runs every 100 ms, as in Redis. Its rules count ticks, so another period would
+/// change behaviour and failover times.
 pub(crate) const CRON_PERIOD_MS: u64 = 100;
 
-/// Everything a node believes about its cluster.
+/// A node's whole view of its cluster.
 #[derive(Clone, Debug)]
 pub(crate) struct ClusterState {
     /// All known nodes; [`PeerIdx::ME`] is this node.
     pub peers: PeerTable,
     /// Who owns which slot.
     pub owners: Ownership,
-    /// The cluster's clock.
+    /// The highest epoch that this node has seen.
     pub current_epoch: Epoch,
     /// The last epoch this node voted in.
     pub last_vote_epoch: Epoch,
-    /// Whether it serves clients, with the numbers of the last look.
+    /// `cluster_state`, with the numbers of the last evaluation.
     pub serving: Serving,
     /// The election it waits for or holds.
     pub election: Election,
@@ -89,20 +89,20 @@ pub(crate) struct Serving {
 pub(crate) struct Pending {
     /// nodes.conf must be saved, this durably, before anything of this turn is sent.
     pub save: Option<Durability>,
-    /// `cluster_state` must be looked at again.
+    /// `cluster_state` must be evaluated again.
     pub serving: bool,
     /// The election step must run.
     pub election: bool,
 }
 
 impl Pending {
-    /// Something changed in nodes.conf that this node could learn again from others.
+    /// Requests a save without fsync, for changes that this node could learn again from others.
     pub(crate) fn write(&mut self) {
         self.save = self.save.max(Some(Durability::Written));
     }
 
-    /// A promise changed: an epoch, a vote, or who owns which slots in which epoch. It must survive
-    /// even a power failure.
+    /// Requests a save with fsync, for changes that must survive a power failure: epochs, votes and
+    /// slot claims.
     pub(crate) const fn sync(&mut self) {
         self.save = Some(Durability::Synced);
     }
@@ -170,7 +170,7 @@ impl ClusterState {
         self.peers.me_mut()
     }
 
-    /// This node's name.
+    /// This node's ID.
     pub(crate) fn my_id(&self) -> NodeId {
         self.me().id
     }
@@ -190,7 +190,7 @@ impl ClusterState {
         self.my_master().unwrap_or(PeerIdx::ME)
     }
 
-    /// Does this node serve clients?
+    /// Whether this node serves clients.
     pub(crate) fn serves(&self) -> bool {
         self.serving.last.ok
     }
@@ -205,7 +205,7 @@ impl ClusterState {
         self.owners.owner(slot) == Some(PeerIdx::ME)
     }
 
-    /// How many masters own at least one slot: those who vote, whether alive or not.
+    /// The number of voters: masters that own at least one slot, including failed ones.
     pub(crate) fn size(&self) -> u32 {
         u32::try_from(self.voters()).unwrap_or(u32::MAX)
     }
@@ -240,19 +240,19 @@ impl ClusterState {
 
     /// The shard of a peer: a master and its replicas have the same, also after a failover.
     ///
-    /// It is the name of the master that founded it, unless somebody said otherwise. So nodes that
-    /// never speak of shards, as in Redis 7.0, agree about most of them all the same.
+    /// Unless a heartbeat says otherwise, this is the node ID of the shard's first master. So nodes
+    /// that never exchange shard IDs, as in Redis 7.0, still agree on most of them.
     pub(crate) fn shard_of(&self, peer: &Peer) -> NodeId {
         peer.master().and_then(|at| self.peers.get(at)).map_or(peer.shard, |master| master.shard)
     }
 
-    /// The shard of this node, if others cannot guess it from the name of its master.
+    /// This node's shard ID, if it differs from the node ID of the shard's master.
     pub(crate) fn my_odd_shard(&self) -> Option<NodeId> {
         let shard = self.shard_of(self.me());
         (self.peers.id_of(self.my_shard_master()) != Some(shard)).then_some(shard)
     }
 
-    /// Gives a free slot to a peer.
+    /// Assigns a slot to a peer, taking it from any previous owner.
     pub(crate) fn assign(&mut self, slot: Slot, to: PeerIdx) {
         self.unassign(slot);
         self.owners.set(slot, Some(to));
@@ -288,7 +288,7 @@ impl ClusterState {
         Some(owner)
     }
 
-    /// Takes all slots from a peer; how many it had.
+    /// Takes all slots from a peer, and returns their number.
     pub(crate) fn unassign_all(&mut self, from: PeerIdx) -> u16 {
         let Some(peer) = self.peers.get(from) else { return 0 };
         let slots: Vec<Slot> = peer.slots.iter().collect();
@@ -299,8 +299,8 @@ impl ClusterState {
     }
 
     /// Makes a peer (or this node) a replica of `master`: roles only, nothing else.
-    pub(crate) fn set_master(&mut self, of: PeerIdx, master: PeerIdx) {
-        let Some(peer) = self.peers.get_mut(of) else { return };
+    pub(crate) fn set_master(&mut self, replica: PeerIdx, master: PeerIdx) {
+        let Some(peer) = self.peers.get_mut(replica) else { return };
         let former = peer.master();
         peer.role = Role::Replica { of: Some(master) };
         peer.migration_target = false;
@@ -316,7 +316,7 @@ impl ClusterState {
         if at != PeerIdx::ME {
             peer.migration_target = true;
         }
-        // Who takes over from a master leads the same shard.
+        // A promoted replica inherits its master's shard ID.
         if let Some(shard) = former.and_then(|at| self.peers.get(at)).map(|master| master.shard)
             && let Some(peer) = self.peers.get_mut(at)
         {
@@ -325,7 +325,7 @@ impl ClusterState {
         self.left_by_replica(former);
     }
 
-    /// A master that lost its last replica is no target of replica migration any more.
+    /// A master stops being a target of replica migration when its last replica leaves.
     fn left_by_replica(&mut self, former: Option<PeerIdx>) {
         if let Some(former) = former
             && self.replicas_of(former).next().is_none()
@@ -340,22 +340,22 @@ impl ClusterState {
     pub(crate) fn remove_peer(&mut self, at: PeerIdx) -> Vec<LinkId> {
         self.unassign_all(at);
         self.owners.forget_peer(at);
-        let Some(gone) = self.peers.remove(at) else { return Vec::new() };
-        self.left_by_replica(gone.master());
-        let mut links: Vec<LinkId> = gone.link.id().into_iter().collect();
+        let Some(removed) = self.peers.remove(at) else { return Vec::new() };
+        self.left_by_replica(removed.master());
+        let mut links: Vec<LinkId> = removed.link.id().into_iter().collect();
         links.extend(self.links.unbind_all(at));
         links
     }
 
-    /// Those of `slots` that this node does not keep out of its claims because it has offered them.
+    /// Removes from `slots` those that this node has offered and does not claim.
     pub(crate) fn without_offers(
         &self,
         mut slots: Arc<SlotSet>,
-        broken: DisabledGuard,
+        disabled_guard: DisabledGuard,
     ) -> Arc<SlotSet> {
         for offer in &self.owners.offers {
             let is_claimed = offer.is_claimed && offer.epoch == self.me().config_epoch;
-            if !is_claimed && broken.stands(DisabledGuard::NoMoveSilence) {
+            if !is_claimed && disabled_guard.stands(DisabledGuard::NoMoveSilence) {
                 slots = Arc::new(slots.without(&offer.slots));
             }
         }

@@ -1,4 +1,4 @@
-//! Who owns which slot, and which slots are on the move.
+//! The slot table: owners, open slots and handoffs.
 
 use alloc::{collections::BTreeMap, sync::Arc, vec::Vec};
 
@@ -9,19 +9,19 @@ use crate::{
     slot::{SLOTS, Slot, SlotSet},
 };
 
-const NOBODY: u16 = u16::MAX;
+const NO_OWNER: u16 = u16::MAX;
 
 /// The slot table of one node.
 #[derive(Clone, Debug)]
 pub(crate) struct Ownership {
     // Shared between clones until written: a checkpoint of an idle world costs nothing here.
     table: Arc<[u16; SLOTS as usize]>,
-    /// Slots whose owner stopped claiming them in its headers. They stay with it until somebody
-    /// else claims them, even with a lower epoch.
+    /// Slots that their owner no longer claims in its headers. They stay assigned until another
+    /// node claims them, even with a lower epoch.
     pub not_claimed: Arc<SlotSet>,
-    /// Open slots that leave this node: to whom.
+    /// Migrating slots, with their target.
     pub migrating: BTreeMap<Slot, PeerIdx>,
-    /// Open slots that come to this node: from whom.
+    /// Importing slots, with their source.
     pub importing: BTreeMap<Slot, PeerIdx>,
     /// Slots of this node that another master may take at any moment.
     pub offers: Vec<SlotHandoff>,
@@ -34,14 +34,14 @@ pub(crate) struct SlotHandoff {
     pub slots: Arc<SlotSet>,
     /// This node's config epoch when it made the offer.
     pub epoch: Epoch,
-    /// It claims them again, for as long as it has that epoch.
+    /// Whether this node claims the slots again, which it does only while it has that epoch.
     pub is_claimed: bool,
 }
 
 impl Default for Ownership {
     fn default() -> Self {
         Self {
-            table: Arc::new([NOBODY; SLOTS as usize]),
+            table: Arc::new([NO_OWNER; SLOTS as usize]),
             not_claimed: Arc::new(SlotSet::new()),
             migrating: BTreeMap::new(),
             importing: BTreeMap::new(),
@@ -54,16 +54,16 @@ impl Ownership {
     /// The owner of a slot.
     pub(crate) fn owner(&self, slot: Slot) -> Option<PeerIdx> {
         let at = self.table[slot.index()];
-        (at != NOBODY).then_some(PeerIdx(at))
+        (at != NO_OWNER).then_some(PeerIdx(at))
     }
 
     /// Writes the table; the peers' own sets are kept by `ClusterState`.
     pub(super) fn set(&mut self, slot: Slot, owner: Option<PeerIdx>) {
-        Arc::make_mut(&mut self.table)[slot.index()] = owner.map_or(NOBODY, |at| at.0);
+        Arc::make_mut(&mut self.table)[slot.index()] = owner.map_or(NO_OWNER, |at| at.0);
         self.set_claimed(slot, true);
     }
 
-    /// To whom this node has offered a slot.
+    /// The node to which this one has offered `slot`.
     pub(crate) fn offered(&self, slot: Slot) -> Option<NodeId> {
         self.offers.iter().find(|offer| offer.slots.contains(slot)).map(|offer| offer.to)
     }

@@ -1,4 +1,4 @@
-//! What does this node know about another one?
+//! The state kept for each known node.
 
 use alloc::{sync::Arc, vec::Vec};
 
@@ -12,14 +12,14 @@ use crate::{
     time::Instant,
 };
 
-/// What is known of a node (this one included).
+/// A known node, which may be this one.
 ///
-/// It lies in memory as written, in lines of 64 bytes: the first two hold what a gossip entry
-/// needs, the second alone what the cron needs. A cluster of 100 nodes has ten thousand of these.
+/// The fields are ordered for cache lines of 64 bytes: gossip reads the first two lines, and the
+/// cron only the second. A simulated cluster of 100 nodes has ten thousand of these.
 #[derive(Clone, Debug)]
 #[repr(C, align(64))]
 pub(crate) struct Peer {
-    /// Its name; random while a handshake runs.
+    /// The node ID; random during the handshake.
     pub id: NodeId,
     /// Masters that reported it as failing.
     pub reports: Vec<Report>,
@@ -39,17 +39,17 @@ pub(crate) struct Peer {
     pub noaddr: bool,
     /// How many slots it owns.
     pub slot_count: u16,
-    /// It says that it will not fail over.
+    /// The peer has announced that it will not fail over.
     pub nofailover: bool,
     /// Replicas may migrate to it (`migrate_to` on the wire).
     pub migration_target: bool,
-    /// It understands the names of shards: it has used them itself.
+    /// The peer has shown that it supports shard IDs.
     pub knows_shards: bool,
-    /// It says that it considers its master FAIL.
+    /// The peer has announced that it considers its master FAIL.
     pub lost_its_master: bool,
     /// When the last data came from it.
     pub data_received: Option<Instant>,
-    /// The version of its claim to slots, as it said itself; 0 for a replica after a restart.
+    /// The config epoch that it announced; 0 for a replica after a restart.
     pub config_epoch: Epoch,
     /// The slots it owns in this node's table.
     pub slots: Arc<SlotSet>,
@@ -57,7 +57,7 @@ pub(crate) struct Peer {
     pub offset: u64,
     /// Where it can be reached.
     pub endpoint: Endpoint,
-    /// When this node last voted about it (as the master to replace).
+    /// When this node last voted for one of this master's replicas.
     pub voted_at: Option<Instant>,
     /// Since when it is a master without a working replica, if this node checks that.
     pub orphan_since: Option<Instant>,
@@ -72,9 +72,9 @@ pub(crate) struct Peer {
 pub(crate) enum Role {
     /// May own slots.
     Master,
-    /// Copies one master.
+    /// Replicates one master.
     Replica {
-        /// Which; `None` while it is not known here.
+        /// The master, if this node knows it.
         of: Option<PeerIdx>,
     },
 }
@@ -107,22 +107,22 @@ pub(crate) enum Outbound {
     None,
     /// Dialling.
     Dialling {
-        /// Its number.
+        /// The link's ID.
         link: LinkId,
-        /// Since when.
+        /// When dialling began.
         since: Instant,
     },
     /// Connected.
     Up {
-        /// Its number.
+        /// The link's ID.
         link: LinkId,
-        /// Since when.
+        /// When the link was established.
         since: Instant,
     },
 }
 
 impl Outbound {
-    /// The number of the link, dialling or up.
+    /// The link's ID, whether dialling or connected.
     pub(crate) const fn id(self) -> Option<LinkId> {
         match self {
             Self::None => None,
@@ -130,7 +130,7 @@ impl Outbound {
         }
     }
 
-    /// The number of a connected link.
+    /// The link's ID, if it is connected.
     pub(crate) const fn up(self) -> Option<LinkId> {
         match self {
             Self::None | Self::Dialling { .. } => None,
@@ -149,7 +149,7 @@ pub(crate) struct Report {
 }
 
 impl Peer {
-    /// A master without slots that nothing is known of but its name.
+    /// Creates a master with only an ID, and no slots or address.
     pub(crate) fn new(id: NodeId, now: Instant) -> Self {
         Self {
             id,
@@ -227,7 +227,8 @@ impl Peer {
             .set_to(NodeFlags::NOFAILOVER, self.nofailover)
     }
 
-    /// Whether it may be in gossip, receive broadcasts, or be pinged at all.
+    /// Whether the handshake is complete, so that the peer takes part in gossip, broadcasts and
+    /// pings.
     pub(crate) const fn is_introduced(&self) -> bool {
         self.handshake.is_none()
     }

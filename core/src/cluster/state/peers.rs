@@ -1,4 +1,4 @@
-//! The table of known nodes: dense places that stay valid, and an index by name.
+//! The table of known nodes, with stable indices and lookup by node ID.
 
 use alloc::vec::Vec;
 use core::cmp::Ordering;
@@ -6,7 +6,7 @@ use core::cmp::Ordering;
 use super::{Peer, Role};
 use crate::id::NodeId;
 
-/// A node's place in the table. It stays the same for as long as the node is known.
+/// A node's index in the table. It is stable for as long as the node is known.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct PeerIdx(pub u16);
 
@@ -15,32 +15,32 @@ impl PeerIdx {
     pub(crate) const ME: Self = Self(0);
 }
 
-/// All known nodes, this node at place 0.
+/// All known nodes. This node has index 0.
 #[derive(Clone, Debug)]
 pub(crate) struct PeerTable {
     places: Vec<Option<Peer>>,
-    /// In the order of names.
-    by_id: Vec<Name>,
+    /// Sorted by node ID.
+    by_id: Vec<IdEntry>,
 }
 
-/// An entry of the index: the beginning of a name, which is nearly always unique. Every gossip
-/// entry is looked up here, so the index is kept small.
+/// An entry of `by_id`. It holds only a prefix of the ID, which is nearly always unique, because
+/// every gossip entry is looked up here.
 #[derive(Clone, Copy, Debug)]
-struct Name {
+struct IdEntry {
     head: u32,
-    at: PeerIdx,
+    idx: PeerIdx,
 }
 
 impl PeerTable {
     /// A table with this node alone.
     pub(crate) fn new(me: Peer) -> Self {
-        let by_id = alloc::vec![Name { head: me.id.head(), at: PeerIdx::ME }];
+        let by_id = alloc::vec![IdEntry { head: me.id.head(), idx: PeerIdx::ME }];
         Self { places: alloc::vec![Some(me)], by_id }
     }
 
     /// This node.
     pub(crate) fn me(&self) -> &Peer {
-        // Invariant: place 0 is filled by `new` and never removed.
+        // Invariant: entry 0 is filled by `new` and never removed.
         self.places[0].as_ref().expect("place 0 is this node")
     }
 
@@ -49,129 +49,132 @@ impl PeerTable {
         self.places[0].as_mut().expect("place 0 is this node")
     }
 
-    /// The peer at a place.
-    pub(crate) fn get(&self, at: PeerIdx) -> Option<&Peer> {
-        self.places.get(usize::from(at.0))?.as_ref()
+    /// The peer at an index.
+    pub(crate) fn get(&self, idx: PeerIdx) -> Option<&Peer> {
+        self.places.get(usize::from(idx.0))?.as_ref()
     }
 
-    /// The peer at a place.
-    pub(crate) fn get_mut(&mut self, at: PeerIdx) -> Option<&mut Peer> {
-        self.places.get_mut(usize::from(at.0))?.as_mut()
+    /// The peer at an index.
+    pub(crate) fn get_mut(&mut self, idx: PeerIdx) -> Option<&mut Peer> {
+        self.places.get_mut(usize::from(idx.0))?.as_mut()
     }
 
-    /// The place of a name.
+    /// Looks up a node ID.
     pub(crate) fn find(&self, id: NodeId) -> Option<PeerIdx> {
-        self.place_of(id).ok().map(|place| self.by_id[place].at)
+        self.search(id).ok().map(|position| self.by_id[position].idx)
     }
 
-    /// Where a name stands in the index, or would stand.
-    fn place_of(&self, id: NodeId) -> Result<usize, usize> {
+    /// The position of `id` in `by_id`, or where to insert it.
+    fn search(&self, id: NodeId) -> Result<usize, usize> {
         let head = id.head();
-        let first = self.by_id.partition_point(|name| name.head < head);
-        for (place, name) in self.by_id.iter().enumerate().skip(first) {
-            if name.head != head {
-                return Err(place);
+        let first = self.by_id.partition_point(|entry| entry.head < head);
+        for (position, entry) in self.by_id.iter().enumerate().skip(first) {
+            if entry.head != head {
+                return Err(position);
             }
-            match self.get(name.at).map(|peer| peer.id.cmp(&id)) {
-                Some(Ordering::Equal) => return Ok(place),
-                Some(Ordering::Greater) => return Err(place),
+            match self.get(entry.idx).map(|peer| peer.id.cmp(&id)) {
+                Some(Ordering::Equal) => return Ok(position),
+                Some(Ordering::Greater) => return Err(position),
                 Some(Ordering::Less) | None => {}
             }
         }
         Err(self.by_id.len())
     }
 
-    /// The name at a place.
-    pub(crate) fn id_of(&self, at: PeerIdx) -> Option<NodeId> {
-        self.get(at).map(|peer| peer.id)
+    /// The node ID at an index.
+    pub(crate) fn id_of(&self, idx: PeerIdx) -> Option<NodeId> {
+        self.get(idx).map(|peer| peer.id)
     }
 
-    /// Everybody with their places, in the order of places.
+    /// All nodes, in index order.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (PeerIdx, &Peer)> {
-        (0u16..).map(PeerIdx).zip(&self.places).filter_map(|(at, peer)| Some((at, peer.as_ref()?)))
+        (0u16..)
+            .map(PeerIdx)
+            .zip(&self.places)
+            .filter_map(|(idx, peer)| Some((idx, peer.as_ref()?)))
     }
 
-    /// Everybody but this node.
+    /// All nodes except this one.
     pub(crate) fn others(&self) -> impl Iterator<Item = (PeerIdx, &Peer)> {
         self.iter().skip(1)
     }
 
-    /// The places of everybody but this node, to walk while changing the table.
+    /// All indices except this node's, for iterating while changing the table. Some may be vacant.
     pub(crate) fn other_places(&self) -> impl Iterator<Item = PeerIdx> + use<> {
         let end = u16::try_from(self.places.len()).unwrap_or(u16::MAX);
         (1..end).map(PeerIdx)
     }
 
-    /// How many places there are, empty ones included.
+    /// The number of entries, including vacant ones.
     pub(crate) const fn places(&self) -> usize {
         self.places.len()
     }
 
-    /// How many are known, this node included.
+    /// The number of known nodes, including this one.
     pub(crate) fn len(&self) -> usize {
         self.by_id.len()
     }
 
-    /// A uniform choice among everybody, this node included; the caller draws `nth`.
+    /// The `nth` node in ID order, for choosing one at random.
     pub(crate) fn nth(&self, nth: usize) -> Option<PeerIdx> {
-        // Names are in order in the index, so the draw does not depend on places freed earlier.
-        self.by_id.get(nth).map(|name| name.at)
+        // With ID order, the choice does not depend on which entries were freed earlier.
+        self.by_id.get(nth).map(|entry| entry.idx)
     }
 
-    /// Adds a peer; `None` if the name is taken or the table is full.
+    /// Adds a peer. Returns `None` if the ID is taken or the table is full.
     pub(crate) fn add(&mut self, peer: Peer) -> Option<PeerIdx> {
-        let Err(place) = self.place_of(peer.id) else { return None };
+        let Err(position) = self.search(peer.id) else { return None };
         let free = self.places.iter().position(Option::is_none);
-        let at = PeerIdx(u16::try_from(free.unwrap_or(self.places.len())).ok()?);
-        if at.0 == u16::MAX {
+        let idx = PeerIdx(u16::try_from(free.unwrap_or(self.places.len())).ok()?);
+        if idx.0 == u16::MAX {
             return None;
         }
-        self.by_id.insert(place, Name { head: peer.id.head(), at });
+        self.by_id.insert(position, IdEntry { head: peer.id.head(), idx });
         match free {
-            Some(place) => self.places[place] = Some(peer),
+            Some(position) => self.places[position] = Some(peer),
             None => self.places.push(Some(peer)),
         }
-        Some(at)
+        Some(idx)
     }
 
-    /// Gives a peer another name (a handshake learned the real one).
-    pub(crate) fn rename(&mut self, at: PeerIdx, to: NodeId) {
-        let Some(peer) = self.get_mut(at) else { return };
+    /// Replaces a peer's temporary ID at the end of its handshake.
+    pub(crate) fn rename(&mut self, idx: PeerIdx, to: NodeId) {
+        let Some(peer) = self.get_mut(idx) else { return };
         peer.id = to;
-        // What was heard of a shard came from whoever had the old name.
+        // The old shard ID belonged to the old node ID.
         peer.shard = to;
-        self.unlist(at);
-        match self.place_of(to) {
-            Ok(place) => self.by_id[place].at = at,
-            Err(place) => self.by_id.insert(place, Name { head: to.head(), at }),
+        self.remove_from_index(idx);
+        match self.search(to) {
+            Ok(position) => self.by_id[position].idx = idx,
+            Err(position) => self.by_id.insert(position, IdEntry { head: to.head(), idx }),
         }
     }
 
     /// Removes a peer, also from the records of others. This node cannot be removed.
-    pub(crate) fn remove(&mut self, at: PeerIdx) -> Option<Peer> {
-        if at == PeerIdx::ME {
+    pub(crate) fn remove(&mut self, idx: PeerIdx) -> Option<Peer> {
+        if idx == PeerIdx::ME {
             return None;
         }
-        let gone = self.places.get_mut(usize::from(at.0))?.take()?;
-        self.unlist(at);
+        let removed = self.places.get_mut(usize::from(idx.0))?.take()?;
+        self.remove_from_index(idx);
         for peer in self.places.iter_mut().flatten() {
-            peer.reports.retain(|report| report.by != at);
-            if peer.role == (Role::Replica { of: Some(at) }) {
+            peer.reports.retain(|report| report.by != idx);
+            if peer.role == (Role::Replica { of: Some(idx) }) {
                 peer.role = Role::Replica { of: None };
             }
         }
-        Some(gone)
+        Some(removed)
     }
 
-    fn unlist(&mut self, at: PeerIdx) {
-        self.by_id.retain(|name| name.at != at);
+    fn remove_from_index(&mut self, idx: PeerIdx) {
+        self.by_id.retain(|entry| entry.idx != idx);
     }
 
     /// Shares the memory of slot sets that are equal in another table.
     #[cfg(feature = "sim")]
-    pub(crate) fn share_slots(&mut self, with: &Self) {
+    pub(crate) fn share_slots(&mut self, other: &Self) {
         for peer in self.places.iter_mut().flatten() {
-            let theirs = with.find(peer.id).and_then(|at| with.get(at));
+            let theirs = other.find(peer.id).and_then(|idx| other.get(idx));
             if let Some(theirs) = theirs.filter(|theirs| theirs.slots == peer.slots) {
                 peer.slots = alloc::sync::Arc::clone(&theirs.slots);
             }
@@ -179,8 +182,8 @@ impl PeerTable {
     }
 
     /// Marks a master as a valid target of replica migration.
-    pub(crate) fn mark_migration_target(&mut self, at: PeerIdx) {
-        if let Some(peer) = self.get_mut(at) {
+    pub(crate) fn mark_migration_target(&mut self, idx: PeerIdx) {
+        if let Some(peer) = self.get_mut(idx) {
             peer.migration_target = true;
         }
     }

@@ -1,7 +1,8 @@
-//! Where among words do the lines of nodes stand?
+//! Finds the lines of `CLUSTER NODES` in a sequence of words.
 //!
-//! A node is known by its shape, not by where a line begins: eight fields that end in a link state, then slots.
-//! A line end in the text may have been a blank, or nothing, so both are tried there.
+//! A node is recognised by its shape, not by line starts: eight fields that end in a link state,
+//! then slots. Line wrapping may have replaced a space or split a word, so both are tried at each
+//! line break.
 
 use alloc::{format, string::String, vec::Vec};
 use core::ops::Range;
@@ -16,33 +17,34 @@ use crate::{
     slot::SLOTS,
 };
 
-/// Name, address, flags, master, ping, pong, epoch, link.
+/// Node ID, address, flags, master, ping, pong, epoch, link state.
 const FIELDS: usize = 8;
-/// An address with a host name and a shard's ID takes so many lines of a narrow window.
+/// The most lines that one field can span: an address with host name and shard ID, in a narrow
+/// window.
 const PIECES_MAX: usize = 5;
-/// No sentence begins with a range of more than so many.
+/// A range wider than this at the start of a line is taken as slots rather than prose.
 const WIDE: u16 = 100;
-/// What a sentence or a program may put behind a line.
+/// Punctuation that may follow a node's line.
 const TRAILING: [char; 7] = [',', '.', ';', ')', '}', '…', '。'];
 
-/// A node, and where it stood.
+/// A node and its position in the text.
 #[derive(Clone, Debug)]
 pub(super) struct Found {
     pub node: NodeLine,
     pub line: usize,
-    /// Other lines stand between it and the node before.
+    /// Whether other text separates this node from the previous one.
     pub follows_a_gap: bool,
-    /// Its name and its master's, as they were written.
+    /// The IDs of the node and its master, as written.
     names: [String; 2],
 }
 
-/// The heads of all nodes of a text.
+/// The heads (the eight fixed fields) of all nodes in a text.
 pub(super) struct Scan<'a> {
     words: &'a [Word<'a>],
     heads: Vec<(Range<usize>, Vec<String>)>,
     /// Lines that begin like a node's and cannot be read.
     pub damaged: Vec<(NodeId, ImageError)>,
-    /// The first line that only ends like one.
+    /// The first line that has the end of a node's line without its start.
     pub headless: Option<usize>,
 }
 
@@ -65,7 +67,7 @@ impl<'a> Scan<'a> {
         scan
     }
 
-    /// Notes what looks like a part of a node's line.
+    /// Records a fragment of a node's line.
     fn note_remains(&mut self, at: usize) {
         let rest = &self.words[at..];
         match rest {
@@ -91,14 +93,16 @@ impl<'a> Scan<'a> {
         }
     }
 
-    /// The nodes. `glues`: where a line end within slots can be read both ways, it was nothing.
-    pub fn nodes(&mut self, glues: bool) -> Vec<Found> {
+    /// Parses the nodes. With `join_wrapped`, an ambiguous line break in the slots is read as
+    /// splitting a word.
+    pub fn nodes(&mut self, join_wrapped: bool) -> Vec<Found> {
         let (mut found, mut end_before): (Vec<Found>, usize) = (Vec::new(), 0);
         for (at, (head, fields)) in self.heads.iter().enumerate() {
             let line = self.words[head.start].line;
             let next = self.heads.get(at + 1).map(|(next, _)| next.start);
             let mut until = next.unwrap_or(self.words.len());
-            // What stands before this node on its line, a number or a time, stands before the next one, too.
+            // If this line has a prefix, such as a line number or a time, the next node's line has
+            // one too.
             let before = self.words[end_before..head.start]
                 .iter()
                 .rev()
@@ -112,12 +116,12 @@ impl<'a> Scan<'a> {
                 until = prefix;
             }
             let is_replica = fields[3] != "-";
-            let (slots, used) = slots(&self.words[head.end..until], glues, is_replica);
-            let follows_a_gap = end_before > 0 && line > self.words[end_before - 1].line + 1;
+            let (slots, used) = slots(&self.words[head.end..until], join_wrapped, is_replica);
+            let follows_gap = end_before > 0 && line > self.words[end_before - 1].line + 1;
             end_before = head.end + used;
             let names = [fields[0].clone(), fields[3].clone()];
             match NodeLine::read(&format!("{}{slots}", with_a_port(fields)), Strictness::Patient) {
-                Ok(node) => found.push(Found { node, line, follows_a_gap, names }),
+                Ok(node) => found.push(Found { node, line, follows_a_gap: follows_gap, names }),
                 Err(what) => {
                     let error = ImageError { line, what };
                     self.damaged
@@ -129,19 +133,20 @@ impl<'a> Scan<'a> {
     }
 }
 
-/// The fields that `fields` still lacks, from word `at` on; where they end.
+/// Completes `fields` from word `at` on, with backtracking. Returns the index after the last field.
 fn head(words: &[Word<'_>], at: usize, fields: &mut Vec<String>) -> Option<usize> {
     if fields.len() == FIELDS {
         return Some(at);
     }
     let mut text = String::new();
-    for (n, piece) in words.get(at..)?.iter().take(PIECES_MAX).enumerate() {
-        if n > 0 && (!piece.is_first || is_id(&text)) {
+    for (n, chunk) in words.get(at..)?.iter().take(PIECES_MAX).enumerate() {
+        if n > 0 && (!chunk.is_first || is_id(&text)) {
             break;
         }
-        text.push_str(piece.text);
+        text.push_str(chunk.text);
         let fits = match fields.len() {
-            // People shorten and hide names; but only a real one can be told from words around a line end.
+            // IDs may be shortened or redacted, but only a full ID can be recognised across a line
+            // break.
             0 | 3 => is_id(&text) || n == 0,
             1 if n == 0 => text.contains(':') || is_id(&fields[0]),
             1 => text.contains(':') && is_id(&fields[0]),
@@ -160,7 +165,7 @@ fn head(words: &[Word<'_>], at: usize, fields: &mut Vec<String>) -> Option<usize
     None
 }
 
-/// The head as a line; an address that somebody has hidden, port and all, is the name of a host.
+/// Joins the fields. A redacted address without a valid port becomes a host name with port 0.
 fn with_a_port(fields: &[String]) -> String {
     let mut fields = fields.to_vec();
     let ports = fields[1].split(',').next().and_then(|addr| addr.rsplit_once(':'));
@@ -170,15 +175,16 @@ fn with_a_port(fields: &[String]) -> String {
     fields.join(" ").trim_end_matches(TRAILING).into()
 }
 
-/// The slots at the front of these words, each behind a blank, and how many words they took.
-fn slots(words: &[Word<'_>], glues: bool, is_replica: bool) -> (String, usize) {
+/// Returns the leading slots, each preceded by a space, and the number of words consumed.
+fn slots(words: &[Word<'_>], join_wrapped: bool, is_replica: bool) -> (String, usize) {
     let (mut slots, mut at, mut last) = (String::new(), 0, None);
     let trimmed = |at: usize| words[at].text.trim_end_matches(TRAILING);
     // Servers print slots in ascending order, and open ones after them.
     let fits = |word: &str, last: Option<u16>| {
         range(word).is_some_and(|(first, _)| Some(first) > last) || is_open(word)
     };
-    // A line goes on with slots only if it has nothing else, or begins with what can only be slots.
+    // The slots continue on a new line only if that line has nothing else, or starts with a wide
+    // range.
     let is_slots = |from: usize| {
         let row =
             words[from..].iter().enumerate().take_while(|(n, word)| *n == 0 || !word.is_first);
@@ -190,30 +196,30 @@ fn slots(words: &[Word<'_>], glues: bool, is_replica: bool) -> (String, usize) {
     };
     while at < words.len() {
         let mut word = String::from(trimmed(at));
-        let goes_on = |at: usize| words.get(at).is_some_and(|next| next.is_first);
+        let starts_line = |at: usize| words.get(at).is_some_and(|next| next.is_first);
         if words[at].is_first && !is_slots(at) {
             break;
         }
         let mut end = at + 1;
-        while goes_on(end) && end - at < PIECES_MAX {
+        while starts_line(end) && end - at < PIECES_MAX {
             let whole = format!("{word}{}", trimmed(end));
-            let is_torn =
+            let is_split =
                 word.starts_with('[') && !word.ends_with(']') && whole.len() <= ID_LEN + 10;
             let are_two =
                 fits(&word, last) && fits(trimmed(end), range(&word).map(|(_, last)| last));
-            if !(is_torn
+            if !(is_split
                 || range(&whole).is_some()
                     && fits(&whole, last)
                     && is_slots(end)
-                    && (glues || !are_two))
+                    && (join_wrapped || !are_two))
             {
                 break;
             }
             (word, end) = (whole, end + 1);
         }
         if !word.is_empty() && !fits(&word, last) {
-            // On the node's own line, what begins like a slot and is no time, date, prompt or number of the
-            // next node is a damaged slot: the grammar says so.
+            // On the node's own line, a word that starts with a digit is a malformed slot, unless
+            // it is a time, date, prompt or line number. Keep it, so that the parser reports it.
             let is_other = word.contains([':', '.', '/'])
                 || word.matches('-').count() > 1
                 || is_number(&word) && end == words.len();
@@ -229,34 +235,35 @@ fn slots(words: &[Word<'_>], glues: bool, is_replica: bool) -> (String, usize) {
     (slots, at)
 }
 
-/// Addresses that somebody has hidden may all look the same: then names tell the nodes apart.
-pub(super) fn rename_hidden_hosts(answer: &mut [Found]) {
-    let hidden = answer.iter().map(|one| one.node.endpoint.clone());
+/// Replaces identical redacted addresses with the start of each node ID, so that the nodes can be
+/// told apart.
+pub(super) fn rename_hidden_hosts(listing: &mut [Found]) {
+    let hidden = listing.iter().map(|found| found.node.endpoint.clone());
     let hidden: Vec<_> = hidden.filter(|at| at.ip.is_none() && !at.hostname.is_empty()).collect();
-    for one in answer {
-        if hidden.iter().filter(|at| **at == one.node.endpoint).count() > 1 {
-            one.node.endpoint.hostname =
-                one.names[0].trim_end_matches(TRAILING).chars().take(8).collect();
+    for found in listing {
+        if hidden.iter().filter(|at| **at == found.node.endpoint).count() > 1 {
+            found.node.endpoint.hostname =
+                found.names[0].trim_end_matches(TRAILING).chars().take(8).collect();
         }
     }
 }
 
-/// A master's name may be written shorter in one place than in the other.
-pub(super) fn resolve_short_names(answer: &mut [Found]) {
-    for at in 0..answer.len() {
-        let Some(master) = answer[at].node.master else { continue };
+/// Resolves master IDs that are abbreviated differently in different lines.
+pub(super) fn resolve_short_names(listing: &mut [Found]) {
+    for at in 0..listing.len() {
+        let Some(master) = listing[at].node.master else { continue };
         let is_part = |part: &str, of: &str| {
             let part = part.trim_matches(['.', '…']);
             part.len() >= 4 && (of.starts_with(part) || of.ends_with(part))
         };
-        let written = &answer[at].names[1];
-        let mut alike = answer
+        let written = &listing[at].names[1];
+        let mut similar = listing
             .iter()
-            .filter(|one| is_part(written, &one.names[0]) || is_part(&one.names[0], written));
-        if let (Some(one), None) = (alike.next(), alike.next())
-            && !answer.iter().any(|one| one.node.id == master)
+            .filter(|found| is_part(written, &found.names[0]) || is_part(&found.names[0], written));
+        if let (Some(found), None) = (similar.next(), similar.next())
+            && !listing.iter().any(|found| found.node.id == master)
         {
-            answer[at].node.master = Some(one.node.id);
+            listing[at].node.master = Some(found.node.id);
         }
     }
 }

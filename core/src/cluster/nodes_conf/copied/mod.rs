@@ -1,9 +1,10 @@
-//! What somebody copied out of a terminal, a file or a ticket: the cluster in it, and what to say about that.
+//! Extracts a cluster from text copied from a terminal, a file or a ticket.
 //!
-//! It may hold answers to `CLUSTER NODES` of any version and of several servers, or a nodes.conf, among anything
-//! else. `words` takes off what programs and web pages put around text, `lines` finds the nodes among the words,
-//! and `syntax` reads each of them. Here one server's answer is chosen. Nothing is dropped or glued without a
-//! word: what is left out or lacking is a [`Remark`], and a text that would give a wrong cluster a [`Trouble`].
+//! Among other things, the text may contain several *listings*: replies to `CLUSTER NODES` of any
+//! version, or a nodes.conf. `tokens` strips markup, `lines` finds the nodes, `syntax` parses each
+//! of them, and this module chooses one listing. Nothing is dropped silently: anything omitted or
+//! missing gives a [`Remark`], and a text that would give a wrong cluster is rejected with a
+//! [`Trouble`].
 
 mod lines;
 mod words;
@@ -18,58 +19,59 @@ use crate::{
     slot::{SLOTS, Slot, SlotSet},
 };
 
-/// The answers of ten servers of a cluster whose slots are all scattered are shorter.
+/// The longest accepted text. Enough for ten listings of a cluster with fully scattered slots.
 pub const BYTES_MAX: usize = 1 << 20;
-/// More would not move on a stage.
+/// The most nodes accepted. The page cannot animate a larger cluster.
 pub const NODES_MAX: usize = 200;
 
 /// The cluster in a text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Copied {
-    /// Its members, as one server sees them; none if the text has no line of a node.
+    /// The nodes, as one server sees them. Empty if the text has no node lines.
     pub nodes: Vec<NodeLine>,
-    /// What its reader should know.
+    /// Warnings for the user.
     pub remarks: Vec<Remark>,
 }
 
-/// Something that was chosen, left out or missed. Nodes are named by their addresses; lines count from 1.
+/// A warning about something chosen, omitted or missing. Nodes are named by address, and lines
+/// count from 1.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Remark {
-    /// The text has several answers.
+    /// The text has several listings.
     Several {
-        /// How many.
+        /// The number of listings.
         answers: usize,
-        /// Where the one that is shown begins.
+        /// The first line of the chosen listing.
         line: usize,
-        /// Who gave it, if it says so.
+        /// The server that produced it, if a line has the `myself` flag.
         whose: Option<String>,
     },
-    /// Another answer says something else.
+    /// Another listing disagrees with the chosen one.
     Differs {
-        /// Where it begins.
+        /// The first line of that listing.
         line: usize,
-        /// The first node about which it does.
+        /// The first node on which they disagree.
         about: String,
     },
-    /// Names without an address or without a role, and without slots: what remains of nodes that came back
-    /// under other names. They are left out.
+    /// This many entries were omitted because they have no slots, and no address or role. They are
+    /// left over from nodes that came back with new IDs.
     Ghosts(usize),
-    /// Nodes that are only being introduced are left out.
+    /// This many nodes in handshake were omitted.
     Handshakes(usize),
     /// A replica whose master the server itself does not know is left out.
     Masterless(String),
-    /// The end of a node's line stands there without its beginning.
+    /// This line has the end of a node's line without its start.
     Headless(usize),
-    /// The line of the server that was asked is missing, so others may be.
+    /// No line has the `myself` flag, so other lines may be missing too.
     NoMyself,
-    /// So many slots have no owner: in the cluster, or only in the text.
+    /// This many slots have no owner, either in the cluster or only in the text.
     Uncovered(u16),
 }
 
-/// Why no cluster is made of a text.
+/// Why a text was rejected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Trouble {
-    /// A line cannot be read, or contradicts another one of its answer.
+    /// A line cannot be parsed, or contradicts another line of its listing.
     Line(ImageError),
     /// A replica's master has no line.
     NoMaster {
@@ -96,7 +98,7 @@ impl From<Trouble> for ImageError {
     }
 }
 
-/// All nodes of the chosen answer, those that [`find`] leaves out included.
+/// Returns all nodes of the chosen listing, including those that [`find`] omits.
 ///
 /// # Errors
 /// The first line that cannot be read.
@@ -104,10 +106,10 @@ pub fn read(text: &str) -> Result<Vec<NodeLine>, ImageError> {
     Ok(choose(text, &mut Vec::new())?.into_iter().map(|found| found.node).collect())
 }
 
-/// The cluster in a text.
+/// Finds the cluster in a text.
 ///
 /// # Errors
-/// Why what could be made of it would be a wrong one.
+/// The text is too large, or would give a wrong cluster.
 pub fn find(text: &str) -> Result<Copied, Trouble> {
     let mut remarks = Vec::new();
     let all = choose(text, &mut remarks)?;
@@ -139,7 +141,7 @@ pub fn find(text: &str) -> Result<Copied, Trouble> {
     Ok(Copied { nodes, remarks })
 }
 
-/// The best answer of the text.
+/// Chooses the best listing in the text.
 fn choose(text: &str, remarks: &mut Vec<Remark>) -> Result<Vec<Found>, Trouble> {
     if text.len() > BYTES_MAX {
         return Err(Trouble::TooMuch);
@@ -147,89 +149,92 @@ fn choose(text: &str, remarks: &mut Vec<Remark>) -> Result<Vec<Found>, Trouble> 
     let plain = words::plain(text);
     let words = words::split(&plain);
     let mut scan = lines::Scan::of(&words);
-    // Whether a line was broken within a number shows only in the whole: by how many slots have one owner.
-    let [apart, glued] = [false, true].map(|glues| answers(scan.nodes(glues)));
-    let worth = |answers: &[Vec<Found>]| {
-        answers.iter().map(|one| covered(one).map_or(0, usize::from)).sum::<usize>()
+    // A line break may have split a slot number. Try both readings, and keep the one that gives
+    // more slots exactly one owner.
+    let [apart, joined] = [false, true].map(|join_wrapped| answers(scan.nodes(join_wrapped)));
+    let score = |listings: &[Vec<Found>]| {
+        listings.iter().map(|one| covered(one).map_or(0, usize::from)).sum::<usize>()
     };
-    let mut answers = if worth(&glued) > worth(&apart) { glued } else { apart };
-    if answers.iter().any(|one| one.len() > NODES_MAX) {
+    let mut listings = if score(&joined) > score(&apart) { joined } else { apart };
+    if listings.iter().any(|one| one.len() > NODES_MAX) {
         return Err(Trouble::TooMuch);
     }
     let rank = |one: &[Found]| {
         (covered(one).is_ok(), !one.iter().any(|node| is_orphan(node, one)), one.len())
     };
-    let best = (0..answers.len()).rev().max_by_key(|at| rank(&answers[*at]));
-    let chosen = best.map(|at| answers.remove(at)).unwrap_or_default();
-    // What another answer has whole is not missed.
+    let best = (0..listings.len()).rev().max_by_key(|at| rank(&listings[*at]));
+    let chosen = best.map(|at| listings.remove(at)).unwrap_or_default();
+    // Ignore a malformed line if the chosen listing has that node intact.
     scan.damaged.retain(|(id, _)| !chosen.iter().any(|one| one.node.id == *id));
     if let Some((_, error)) = scan.damaged.into_iter().next() {
         return Err(Trouble::Line(error));
     }
     covered(&chosen).map_err(Trouble::Line)?;
-    if let Some(first) = chosen.first().filter(|_| !answers.is_empty()) {
+    if let Some(first) = chosen.first().filter(|_| !listings.is_empty()) {
         let whose = chosen.iter().find(|one| one.node.is_myself()).map(|one| name(&one.node));
-        remarks.push(Remark::Several { answers: answers.len() + 1, line: first.line, whose });
-        remarks.extend(answers.iter().find_map(|other| differs(&chosen, other)));
+        remarks.push(Remark::Several { answers: listings.len() + 1, line: first.line, whose });
+        remarks.extend(listings.iter().find_map(|other| differs(&chosen, other)));
     } else {
         remarks.extend(scan.headless.filter(|_| !chosen.is_empty()).map(Remark::Headless));
     }
     Ok(chosen)
 }
 
-/// An answer ends where a node or a slot is named again, or a second node is `myself`.
+/// Splits nodes into listings. A new one starts where a node, a slot or the `myself` flag repeats.
 fn answers(all: Vec<Found>) -> Vec<Vec<Found>> {
-    let mut answers: Vec<Vec<Found>> = Vec::new();
+    let mut listings: Vec<Vec<Found>> = Vec::new();
     let mut open: Vec<Found> = Vec::new();
     for found in all {
         let (new, has_gap) = (&found.node, |at: usize| {
             open[at + 1..].iter().chain([&found]).any(|one| one.follows_a_gap)
         });
-        // Within one answer two owners of a slot are a mistake; behind other text, another cluster begins.
-        let is_rival = |old: &NodeLine| {
+        // Two owners of a slot are an error within one listing. After other text, they mean that
+        // another cluster starts.
+        let overlaps = |old: &NodeLine| {
             old.slots.iter().any(|a| new.slots.iter().any(|b| a.0 <= b.1 && b.0 <= a.1))
         };
         let repeats = |(at, old): (usize, &Found)| {
             old.node.id == new.id
                 || old.node.is_myself() && new.is_myself()
-                || has_gap(at) && is_rival(&old.node)
+                || has_gap(at) && overlaps(&old.node)
         };
         if let Some(first) = open.iter().enumerate().rposition(repeats) {
-            // The new one may have begun with nodes that the old one does not know: behind other text.
+            // The new listing may have started at the last gap, with nodes that the previous one
+            // lacks.
             let gap = (first + 1..open.len()).rfind(|at| open[*at].follows_a_gap);
             let begun = open.split_off(gap.filter(|_| !found.follows_a_gap).unwrap_or(open.len()));
-            answers.push(core::mem::replace(&mut open, begun));
+            listings.push(core::mem::replace(&mut open, begun));
         }
         open.push(found);
         if open.len() > NODES_MAX {
             break;
         }
     }
-    answers.extend((!open.is_empty()).then_some(open));
-    // `cluster nodes | grep myself` on each server is one answer, too.
+    listings.extend((!open.is_empty()).then_some(open));
+    // The output of `cluster nodes | grep myself` on each server counts as one listing.
     let is_own_line = |one: &Vec<Found>| matches!(&one[..], [only] if only.node.is_myself());
-    if answers.len() > 1 && answers.len() <= NODES_MAX && answers.iter().all(is_own_line) {
-        let mut together = answers.concat();
-        let is_once =
+    if listings.len() > 1 && listings.len() <= NODES_MAX && listings.iter().all(is_own_line) {
+        let mut together = listings.concat();
+        let is_unique =
             |one: &Found| together.iter().filter(|other| other.node.id == one.node.id).count() == 1;
-        if together.iter().all(is_once) && covered(&together).is_ok_and(|slots| slots > 0) {
+        if together.iter().all(is_unique) && covered(&together).is_ok_and(|slots| slots > 0) {
             for one in &mut together[1..] {
                 one.node.flags = one.node.flags.without(NodeFlags::MYSELF);
             }
-            answers = alloc::vec![together];
+            listings = alloc::vec![together];
         }
     }
-    for one in &mut answers {
+    for one in &mut listings {
         lines::resolve_short_names(one);
         lines::rename_hidden_hosts(one);
     }
-    answers
+    listings
 }
 
 /// How many slots have an owner; an error if one has two, or a replica has any.
-fn covered(answer: &[Found]) -> Result<u16, ImageError> {
+fn covered(listing: &[Found]) -> Result<u16, ImageError> {
     let mut owned = SlotSet::new();
-    for Found { line, node, .. } in answer {
+    for Found { line, node, .. } in listing {
         node.adds_up().map_err(|what| ImageError { line: *line, what })?;
         let mut slots = node.slots.iter().flat_map(|(first, last)| Slot::range(*first, *last));
         if let Some(slot) = slots.find(|slot| !owned.insert(*slot)) {
@@ -239,26 +244,26 @@ fn covered(answer: &[Found]) -> Result<u16, ImageError> {
     Ok(owned.len())
 }
 
-fn is_orphan(one: &Found, answer: &[Found]) -> bool {
-    let has_line = |id: NodeId| answer.iter().any(|other| other.node.id == id);
+fn is_orphan(one: &Found, listing: &[Found]) -> bool {
+    let has_line = |id: NodeId| listing.iter().any(|other| other.node.id == id);
     one.node.master.is_some_and(|master| !has_line(master))
 }
 
-/// The first node of which two answers say different things; also one that only the other names.
+/// Finds the first node on which two listings disagree, or that only one of them has.
 fn differs(chosen: &[Found], other: &[Found]) -> Option<Remark> {
     let health = |node: &NodeLine| (node.is(NodeFlags::FAIL), node.is(NodeFlags::PFAIL));
     let agrees = |a: &NodeLine, b: &NodeLine| {
         (a.id, a.master, &a.slots, health(a)) == (b.id, b.master, &b.slots, health(b))
     };
     let theirs = other.iter().find(|one| !chosen.iter().any(|ours| agrees(&ours.node, &one.node)));
-    // An answer without `myself` is a part: what it lacks says nothing.
+    // A listing without `myself` is partial, so missing nodes prove nothing.
     let is_whole = other.iter().any(|one| one.node.is_myself());
     let lacks = |ours: &&Found| is_whole && !other.iter().any(|one| one.node.id == ours.node.id);
     let about = theirs.or_else(|| chosen.iter().find(lacks))?;
     Some(Remark::Differs { line: other.first()?.line, about: name(&about.node) })
 }
 
-/// What a person calls a node.
+/// The display name of a node: its address, or else the start of its ID.
 #[must_use]
 pub fn name(node: &NodeLine) -> String {
     let at = &node.endpoint;

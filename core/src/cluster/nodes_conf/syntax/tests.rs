@@ -48,7 +48,7 @@ fn write_image<'a>(
 }
 
 #[test]
-fn files_of_real_servers_come_back_byte_for_byte() {
+fn files_of_real_servers_round_trip() {
     for image in [OPEN_SLOTS, AFTER_FAIL, FRESH] {
         let parsed = parse(image).unwrap();
         let again = write_image(&parsed.nodes, parsed.current_epoch, parsed.last_vote_epoch);
@@ -57,19 +57,19 @@ fn files_of_real_servers_come_back_byte_for_byte() {
 }
 
 #[test]
-fn a_shard_with_a_name_of_its_own_is_remembered() {
-    let odd = "5e75961d3df834a5f68e2c51d91d039d441c1158";
+fn the_shard_id_is_parsed() {
+    let shard_id = "5e75961d3df834a5f68e2c51d91d039d441c1158";
     let image = |shard: &str| FRESH.replace("lastVoteEpoch 0", &format!("lastVoteEpoch 0{shard}"));
     assert_eq!(parse(FRESH).unwrap().shard, None);
-    let named = parse(&image(&format!(" shardId {odd}"))).unwrap();
-    assert_eq!(named.shard, odd.parse().ok());
+    let named = parse(&image(&format!(" shardId {shard_id}"))).unwrap();
+    assert_eq!(named.shard, shard_id.parse().ok());
     assert_eq!(named.unknown_vars, Vec::<String>::new());
     assert!(parse(&image(" shardId x")).is_err());
     assert!(parse(&image(" shardId")).is_err());
 }
 
 #[test]
-fn every_field_has_its_place() {
+fn every_field_is_parsed() {
     let parsed = parse(OPEN_SLOTS).unwrap();
     assert_eq!((parsed.nodes.len(), parsed.current_epoch), (6, Epoch(6)));
     let me = parsed.myself().unwrap();
@@ -211,7 +211,7 @@ fn any_line() -> impl Strategy<Value = NodeLine> {
 
 proptest! {
     #[test]
-    fn a_line_comes_back(node in any_line()) {
+    fn a_line_round_trips(node in any_line()) {
         let image = write_image([&node], node.config_epoch, Epoch(3));
         let parsed = parse(&image).unwrap();
         prop_assert_eq!(&parsed.nodes, &vec![node]);
@@ -219,7 +219,7 @@ proptest! {
     }
 
     #[test]
-    fn damage_is_refused_or_makes_sense(at in 0..OPEN_SLOTS.len(), byte in 0_u8..128) {
+    fn a_corrupt_file_is_rejected_or_consistent(at in 0..OPEN_SLOTS.len(), byte in 0_u8..128) {
         let mut bytes = OPEN_SLOTS.as_bytes().to_vec();
         bytes[at] = byte;
         let image = String::from_utf8(bytes).unwrap();
