@@ -1,7 +1,7 @@
-//! What a node wants on disk, and what the driver reports about it.
+//! Disk requests of a node, and the driver's reports on them.
 //!
-//! A node decides *what* is to be kept and *when*; file names, renaming, syncing and threads are
-//! the driver's job. Nothing here waits: a driver writes in the background and reports later.
+//! A node decides *what* to store and *when*. File names, renaming, syncing and threads are the
+//! driver's job. Nothing here blocks: the driver writes in the background and reports later.
 
 use alloc::{format, string::String, sync::Arc, vec::Vec};
 use core::fmt;
@@ -9,11 +9,11 @@ use core::fmt;
 use super::{Framing, ReloadFrom};
 use crate::id::ClientId;
 
-/// The number of a snapshot or a rewrite, so that a late report of a cancelled one is recognised.
+/// Identifies a snapshot or rewrite, so that a late report of a cancelled one is recognised.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct JobId(pub u64);
 
-/// What a node wants done with the dataset on disk.
+/// A request to save or load the dataset.
 ///
 /// Drivers match this without a wildcard arm, as they do [`super::Effect`].
 #[derive(Clone, Debug, PartialEq)]
@@ -27,7 +27,7 @@ pub enum DiskOrder {
     /// Replace the snapshot file (`dbfilename`) by this dataset, without blocking; answered by
     /// `DiskReport::Saved`.
     SaveRdb {
-        /// Named in the answer.
+        /// Repeated in the report.
         job: JobId,
         /// The dataset.
         dataset: Dataset,
@@ -37,7 +37,7 @@ pub enum DiskOrder {
     /// Make this dataset the base of the append only file, without blocking; what is appended from
     /// now on goes into a new file after it. Answered by `DiskReport::Rewritten`.
     RewriteAof {
-        /// Named in the answer.
+        /// Repeated in the report.
         job: JobId,
         /// The dataset.
         dataset: Dataset,
@@ -46,7 +46,7 @@ pub enum DiskOrder {
     },
     /// Cancel a snapshot or rewrite; no answer follows.
     CancelJob {
-        /// Which one.
+        /// The job to cancel.
         job: JobId,
     },
     /// Write out and close the append only file; nothing is appended any more.
@@ -54,31 +54,30 @@ pub enum DiskOrder {
     /// Load everything again from disk, before anything else happens (`DEBUG RELOAD`, `DEBUG
     /// LOADAOF`), by [`crate::Node::load_rdb`] and similar functions, and answer the client.
     Reload {
-        /// Who gets the answer.
+        /// The client to reply to.
         client: ClientId,
-        /// From where.
+        /// The files to load.
         from: ReloadFrom,
     },
-    /// Write the directives in force into the configuration file (`CONFIG REWRITE`), and answer
-    /// the client.
+    /// Write the current configuration to its file (`CONFIG REWRITE`), and reply to the client.
     RewriteConfig {
-        /// Who gets the answer.
+        /// The client to reply to.
         client: ClientId,
     },
 }
 
-/// A dataset at one moment that can write itself. The driver calls [`Dataset::write`], on any
-/// thread: the node keeps running and shares with it what has not changed since.
+/// A copy-on-write snapshot of the dataset. The driver may call [`Dataset::write`] on any thread
+/// while the node keeps running.
 #[derive(Clone, Debug)]
 pub struct Dataset {
     frozen: Arc<dyn Frozen>,
-    /// How it writes itself.
+    /// The output format.
     pub form: DatasetForm,
-    /// Slows it down for tests: microseconds for each key. Each key is then a piece.
+    /// A delay per key in microseconds, for tests. If set, each key is written as its own chunk.
     pub delay: i64,
 }
 
-/// What the bytes of a dataset are.
+/// The format in which a dataset is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DatasetForm {
     /// RDB.
@@ -87,36 +86,38 @@ pub enum DatasetForm {
     Commands,
 }
 
-/// What a [`Dataset`] is made of.
+/// The immutable data of a [`Dataset`].
 pub trait Frozen: fmt::Debug + Send + Sync {
-    /// Gives all its bytes to `sink`, in pieces; stops and returns false when `sink` returns false.
+    /// Passes the serialised data to `sink` in chunks. Stops and returns false if `sink` returns
+    /// false.
     fn write(&self, form: DatasetForm, sink: &mut dyn FnMut(&[u8]) -> bool) -> bool;
 }
 
 impl Dataset {
-    /// Something frozen, to be written in that form.
+    /// Wraps data to be written in the given format.
     pub fn new(frozen: impl Frozen + 'static, form: DatasetForm) -> Self {
         Self { frozen: Arc::new(frozen), form, delay: 0 }
     }
 
-    /// The same, slower; see [`Dataset::delay`].
+    /// Sets [`Dataset::delay`].
     #[must_use]
     pub fn delayed(self, delay: i64) -> Self {
         Self { delay, ..self }
     }
 
-    /// Gives all its bytes to `sink`, in pieces; stops and returns false when `sink` returns false.
+    /// Passes the serialised data to `sink` in chunks. Stops and returns false if `sink` returns
+    /// false.
     pub fn write(&self, sink: &mut dyn FnMut(&[u8]) -> bool) -> bool {
         self.frozen.write(self.form, sink)
     }
 
-    /// All of an [`Effect::Snapshot`](super::Effect::Snapshot) in one piece, for drivers that need
-    /// not save memory.
+    /// Serialises a whole [`Effect::Snapshot`](super::Effect::Snapshot) into one buffer, for
+    /// drivers that need not save memory.
     #[must_use]
     pub fn framed(&self, head: Vec<u8>, framing: &Framing) -> Vec<u8> {
         let mut bytes = Vec::new();
-        self.write(&mut |piece| {
-            bytes.extend_from_slice(piece);
+        self.write(&mut |chunk| {
+            bytes.extend_from_slice(chunk);
             true
         });
         let mut all = head;
@@ -128,25 +129,26 @@ impl Dataset {
 }
 
 impl PartialEq for Dataset {
-    /// The same object, not just an equal one.
+    /// Compares by identity.
     fn eq(&self, other: &Self) -> bool {
         Arc::ptr_eq(&self.frozen, &other.frozen)
     }
 }
 
-/// The result of something that a node wanted on disk.
+/// The result of a [`DiskOrder`].
 #[derive(Clone, Copy, Debug)]
 pub enum DiskReport<'a> {
-    /// [`DiskOrder::SaveRdb`]: the snapshot is durable under its name, or why not.
+    /// The result of [`DiskOrder::SaveRdb`]. On success the snapshot is durable under its final
+    /// name.
     Saved {
-        /// Which one.
+        /// The job that has finished.
         job: JobId,
-        /// The error as the operating system words it.
+        /// On failure, the operating system's error message.
         result: Result<(), &'a str>,
     },
-    /// [`DiskOrder::RewriteAof`]: the new base is in force, or why not.
+    /// The result of [`DiskOrder::RewriteAof`]. On success the new base file is in use.
     Rewritten {
-        /// Which one.
+        /// The job that has finished.
         job: JobId,
         /// Bytes of the new base.
         result: Result<u64, &'a str>,
@@ -156,7 +158,7 @@ pub enum DiskReport<'a> {
 }
 
 impl Framing {
-    /// What is sent before a snapshot of this many bytes.
+    /// The prefix for a snapshot of this many bytes.
     #[must_use]
     pub fn opening(&self, bytes: usize) -> String {
         match self {
@@ -165,7 +167,7 @@ impl Framing {
         }
     }
 
-    /// What is sent after it.
+    /// The suffix that follows the snapshot.
     #[must_use]
     pub fn closing(&self) -> &str {
         match self {

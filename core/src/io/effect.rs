@@ -20,46 +20,47 @@ pub struct Image(pub Arc<str>);
 /// How durable an image of `nodes.conf` has to be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Durability {
-    /// Given to the operating system: survives a crash of the process, but not of the machine. For
-    /// what this node can learn again from others, or an operator can repeat.
+    /// Written without fsync: survives a crash of the process, but not of the machine. Used for
+    /// changes that this node can learn again, or an operator can repeat.
     Written,
-    /// On the disk itself. For promises: votes, epochs, claims.
+    /// Written with fsync. Used for votes, epochs and slot claims.
     Synced,
 }
 
-/// One thing to do, in order.
+/// An action for the driver to perform. The order of effects matters.
 ///
 /// Drivers match this without a wildcard arm, so that a new effect cannot be forgotten.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Effect {
-    /// Replace `nodes.conf`, then go on. **A barrier**: later effects of this node wait until the
-    /// image is as durable as asked for here. When it fails the node logs `Fatal: can't update
-    /// cluster config file.` and ends, so nothing that depended on it is ever sent (as in Redis).
+    /// Replace `nodes.conf`. This is **a barrier**: later effects wait until the image has the
+    /// requested durability. If the write fails, the node logs `Fatal: can't update cluster config
+    /// file.` and exits, so nothing that depends on it is ever sent (as in Redis).
     Persist {
         /// The whole file.
         image: Image,
-        /// What to wait for.
+        /// The durability to wait for.
         durability: Durability,
     },
     /// Connect; answered by `LinkUp` or `LinkDown`.
     Dial {
-        /// The node's number for the link.
+        /// The ID that the node has given the link.
         link: LinkId,
-        /// Whom to dial.
+        /// The address to connect to.
         to: Addr,
-        /// What for: the driver cuts frames on a bus link and passes a stream through as it is.
+        /// The kind of link. The driver splits a bus link into frames, and passes other streams
+        /// through.
         purpose: Purpose,
     },
     /// Like [`Effect::Dial`], to a host known only by name: the driver looks it up. If that fails,
     /// a `LinkDown` follows.
     DialHost {
-        /// The node's number for the link.
+        /// The ID that the node has given the link.
         link: LinkId,
-        /// As a client gave it.
+        /// The host name.
         host: Arc<str>,
         /// TCP port.
         port: u16,
-        /// What for.
+        /// The kind of link.
         purpose: Purpose,
     },
     /// Look a host name up; answered by [`super::Input::Resolved`].
@@ -69,28 +70,28 @@ pub enum Effect {
     },
     /// Send one frame on a bus link; dropped silently if the link is gone.
     Send {
-        /// On which link.
+        /// The link to send on.
         link: LinkId,
         /// The whole frame.
         frame: Frame,
     },
     /// Send bytes on a replication link that this node dialled.
     Stream {
-        /// On which link.
+        /// The link to send on.
         link: LinkId,
-        /// What.
+        /// The bytes to send.
         bytes: Vec<u8>,
     },
     /// Close a link; no `LinkDown` follows.
     Hangup {
-        /// Which one.
+        /// The link to close.
         link: LinkId,
-        /// Why.
+        /// The reason for closing it.
         why: HangupReason,
     },
     /// Bytes for a client outside of an `execute` call: a replica's feed, a late answer.
     Reply {
-        /// To whom.
+        /// The receiver.
         client: ClientId,
         /// RESP, or a replication payload.
         bytes: Vec<u8>,
@@ -99,46 +100,46 @@ pub enum Effect {
     /// [`super::Input::SnapshotSent`], unless the client disconnects first. Nothing else is sent to
     /// that client meanwhile.
     Snapshot {
-        /// To whom.
+        /// The receiver.
         client: ClientId,
-        /// What comes before it.
+        /// Bytes to send before the dataset.
         head: Vec<u8>,
-        /// What.
+        /// The dataset to send.
         dataset: Dataset,
-        /// How the client sees where it ends.
+        /// How the end of the dataset is marked.
         framing: Framing,
     },
     /// Try a client's postponed request again ([`crate::server::command::Outcome::Postponed`]). It
     /// may be postponed again.
     Resume {
-        /// Whose.
+        /// The client whose request was postponed.
         client: ClientId,
     },
-    /// A message that is no answer to a request (Pub/Sub), shared by all clients that get it. A
-    /// client that waits for an answer keeps waiting.
+    /// An out-of-band message (Pub/Sub), shared by all its receivers. A client that is waiting for
+    /// a reply keeps waiting.
     Push {
-        /// To whom.
+        /// The receiver.
         client: ClientId,
         /// RESP.
         bytes: Arc<[u8]>,
     },
     /// Flush what is queued for a client and close it; no `ClientGone` follows.
     CloseClient {
-        /// Which one.
+        /// The client to disconnect.
         client: ClientId,
     },
-    /// Work for the dataset on disk. It has an order of its own and delays no other effect.
+    /// Save or load the dataset. These requests are ordered separately, and delay no other effect.
     Disk(DiskOrder),
-    /// A sentinel wants a program to be run, or to be ended.
+    /// Run or kill a sentinel's script.
     Script(ScriptOrder),
     /// A line for the log, without its prefix.
     Log {
-        /// Its mark.
+        /// The log level.
         level: Level,
-        /// The text after the mark, as Redis 7.0 words it where Redis has such a line.
+        /// The message, worded as in Redis 7.0 where Redis has such a line.
         line: String,
     },
-    /// Something that the outside may want to show or react to; nothing depends on it.
+    /// A notification that the driver may display or react to. The node does not depend on it.
     Notice(Notice),
     /// End the process.
     Exit(Exit),
@@ -157,9 +158,9 @@ impl Effect {
 /// How a snapshot is put on a connection.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Framing {
-    /// After its length (`$<bytes>`), so all of it has to be ready first.
+    /// Prefixed with its length (`$<bytes>`), so it must be complete before sending starts.
     Sized,
-    /// While it is made, between a line with this mark (`$EOF:<mark>`) and the mark: 40 characters.
+    /// Streamed between `$EOF:<mark>` and this mark of 40 characters.
     Marked(String),
 }
 
@@ -172,7 +173,7 @@ pub enum Purpose {
     Replication,
     /// Keys for another server's data port, and its answers: a byte stream.
     Migration,
-    /// What a sentinel says to a server, or to another sentinel: a byte stream.
+    /// A sentinel's connection to a server or another sentinel: a byte stream.
     Watch,
 }
 
@@ -183,7 +184,7 @@ pub enum HangupReason {
     PeerGone,
     /// No answer for half the node timeout: a new connection may work better.
     Silent,
-    /// Somebody else answered at that address.
+    /// A different node answered at that address.
     WrongNode,
     /// The same node connected again; the newer link stays.
     Replaced,
@@ -223,7 +224,7 @@ pub enum Notice {
     },
     /// This node is a replica now, or of another master.
     BecameReplica {
-        /// Of whom.
+        /// The new master.
         of: NodeId,
     },
     /// `cluster-node-timeout` or another directive changed at run time.

@@ -8,19 +8,19 @@ use crate::{
     id::{ClientId, LinkId},
 };
 
-/// One thing that happened.
+/// An event that the driver delivers to a node.
 #[derive(Clone, Copy, Debug)]
 pub enum Input<'a> {
     /// Some deadline may have passed; harmless when none has.
     Wake,
     /// A link that the node asked for by [`super::Effect::Dial`] is connected.
     LinkUp {
-        /// The node's own number for it.
+        /// The ID that the node gave the link.
         link: LinkId,
         /// This end of the socket.
         local: IpAddr,
     },
-    /// Somebody connected to the bus port.
+    /// A connection to the bus port was accepted.
     LinkAccepted {
         /// [`LinkId::accepted`].
         link: LinkId,
@@ -45,14 +45,14 @@ pub enum Input<'a> {
     },
     /// A link is gone, or could not be made.
     LinkDown {
-        /// Which one.
+        /// The link.
         link: LinkId,
-        /// What the driver knows of it.
+        /// The cause, as far as the driver knows it.
         why: DownReason,
     },
     /// A client connected to the data port; it must precede the client's first `execute`.
     ClientUp {
-        /// The driver's number for it.
+        /// The ID that the driver has given the client.
         client: ClientId,
         /// The other end; `None` for a Unix socket.
         remote: Option<Addr>,
@@ -61,15 +61,15 @@ pub enum Input<'a> {
     },
     /// A client's connection is gone.
     ClientGone {
-        /// Which one.
+        /// The client.
         client: ClientId,
     },
     /// All of an [`super::Effect::Snapshot`] was written to the connection.
     SnapshotSent {
-        /// To whom.
+        /// The receiver.
         client: ClientId,
     },
-    /// The result of something that the node wanted on disk.
+    /// The result of a disk request.
     Disk(DiskReport<'a>),
     /// The answer to an [`super::Effect::Resolve`].
     Resolved {
@@ -78,11 +78,11 @@ pub enum Input<'a> {
         /// Its address, if it has one.
         ip: Option<IpAddr>,
     },
-    /// What became of a program that a sentinel wanted to be run.
+    /// The status of a sentinel's script.
     Script {
-        /// Which run.
+        /// The ID from the request.
         id: ScriptId,
-        /// What is new.
+        /// The new status.
         report: ScriptReport,
     },
     /// The process was asked to end.
@@ -101,25 +101,25 @@ pub enum Signal {
 /// Why a link went down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DownReason {
-    /// Nobody listens there.
+    /// The connection was refused.
     Refused,
     /// No answer in time, or no route.
     Unreachable,
     /// The other side closed it.
     Closed,
-    /// It broke: reset, or an error in the middle.
+    /// The connection was reset, or an I/O error occurred.
     Reset,
-    /// The bytes were not a bus frame; the driver saw it while cutting.
+    /// The driver received bytes that are not a bus frame.
     Garbage,
     /// More was queued than `cluster-link-sendbuf-limit` or a fixed limit allows.
     Overflow {
-        /// How much was.
+        /// The number of queued bytes.
         queued: u64,
     },
 }
 
 impl DownReason {
-    /// As the operating system words it: Redis prints that in its log.
+    /// The operating system's message for this error, which Redis logs.
     #[must_use]
     pub const fn text(self) -> &'static str {
         match self {

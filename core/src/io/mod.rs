@@ -1,4 +1,4 @@
-//! The driver interface: what goes into a node what comes out, and in which order it leaves.
+//! The driver interface: a node's inputs, its effects, and the order in which they are performed.
 
 mod disk;
 mod effect;

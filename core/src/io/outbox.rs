@@ -26,7 +26,8 @@ impl Default for Outbox {
 }
 
 impl Outbox {
-    /// An empty box that takes log lines from [`Level::Notice`] up and records no reasons.
+    /// Creates an empty outbox that accepts log lines from [`Level::Notice`] up and records no
+    /// reasons.
     #[must_use]
     pub const fn new() -> Self {
         Self {
@@ -62,9 +63,9 @@ impl Outbox {
         self.effects.push(effect);
     }
 
-    /// Puts a barrier before everything of this turn: what it guards must not be sent earlier.
+    /// Inserts a barrier before all other effects of this turn.
     ///
-    /// The driver drains the box after each turn, so the front of the box is the start of the turn.
+    /// The driver drains the outbox after each turn, so its front is the start of the turn.
     pub(crate) fn barrier(&mut self, effect: Effect) {
         self.effects.insert(0, effect);
     }
@@ -91,8 +92,8 @@ impl Outbox {
         self.sleep_us = us;
     }
 
-    /// How long the process has to sleep before the reply of this command is sent. A world that
-    /// freezes nodes in another way need not call this.
+    /// Takes the microseconds that the process must sleep before sending this command's reply. A
+    /// driver that freezes nodes in another way need not call this.
     pub const fn take_sleep(&mut self) -> u64 {
         core::mem::replace(&mut self.sleep_us, 0)
     }
@@ -132,7 +133,7 @@ impl Outbox {
         }
     }
 
-    /// The effects so far, for whoever only looks.
+    /// The effects so far, without removing them.
     #[must_use]
     pub fn effects(&self) -> &[Effect] {
         &self.effects

@@ -1,18 +1,18 @@
-//! What leaves a node after what? The one queue behind the disk, used by every driver.
+//! The queue that holds effects back until the disk has caught up. Every driver uses it.
 //!
-//! Effects go in as the node asked for them; out comes what may be done now. There are two gates, one
-//! behind the other:
+//! Effects enter in the order in which the node produced them, and pass two barriers in turn:
 //!
 //! 1. **`nodes.conf`.** Nothing passes an [`Effect::Persist`] before its image is as durable as it asks:
 //!    no frame, no log line. So a vote waits for the disk, and no restart can give it twice. Commands are
 //!    still executed meanwhile; only their effects wait.
-//! 2. **The append only file.** Nothing reaches a client before what was appended until then is as durable
-//!    as `appendfsync` asks: with `always` all of it, with `everysec` all that is older than two seconds.
+//! 2. **The append only file.** Nothing reaches a client until earlier appends are as durable as
+//!    `appendfsync` requires: all of them with `always`, and those older than two seconds with
+//!    `everysec`.
 //!
-//! Orders for the dataset on disk pass both at once: they are what the second gate waits for.
+//! Disk requests for the dataset bypass both barriers, since the second one waits for them.
 //!
-//! The queue does no I/O and reads no clock. A driver carries out what comes out, and tells when a file is
-//! written: `native/src/server/driver.rs` on sockets, `sim/host.rs` in a world.
+//! The queue does no I/O and reads no clock. The driver performs the released effects and reports
+//! finished writes: see `native/src/server/driver.rs` and `sim/host.rs`.
 
 use alloc::collections::VecDeque;
 
@@ -31,21 +31,22 @@ const AGE_STEP_MS: u64 = 50;
 #[derive(Clone, Debug)]
 pub struct Queue<R> {
     orders: VecDeque<DiskOrder>,
-    before_file: VecDeque<Leaving<R>>,
-    /// An image is being written: the first gate is shut.
+    awaiting_config: VecDeque<Leaving<R>>,
+    /// An image is being written, so the first barrier is closed.
     is_persisting: bool,
     /// Each with the number of the last append before it.
-    before_log: VecDeque<(u64, Leaving<R>)>,
-    log: Appends,
+    awaiting_aof: VecDeque<(u64, Leaving<R>)>,
+    aof: Appends,
     broken: DisabledGuard,
-    /// Of several images that wait only the last is written; but see [`Queue::writing_each_image`].
+    /// Whether only the newest of several queued images is written. See
+    /// [`Queue::writing_each_image`].
     merges: bool,
 }
 
-/// What a driver is to do now.
+/// An item that the queue has released to the driver.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Leaving<R> {
-    /// Carry it out. After a `Persist` nothing more comes until [`Queue::persisted`].
+    /// Perform this effect. After a `Persist`, later effects wait for [`Queue::persisted`].
     Effect(Effect),
     /// Send these replies, which were given to [`Queue::take_with`].
     Replies(R),
@@ -54,18 +55,19 @@ pub enum Leaving<R> {
 /// What the replies to a batch of requests wait for. While they wait, their client's next requests do, too.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wait {
-    /// The append only file. They come before what the same requests push to clients.
+    /// The append only file. The replies precede any messages that the same requests push to
+    /// clients.
     Log,
     /// All effects so far, and so `nodes.conf`; then the append only file.
     File,
 }
 
-/// How much of what was appended is durable.
+/// Tracks which appends are durable.
 #[derive(Clone, Debug)]
 struct Appends {
     fsync: Fsync,
     /// Appends are numbered from 1.
-    given: u64,
+    issued: u64,
     durable: u64,
     is_failing: bool,
     /// Numbers of appends that are not durable, and since when; oldest first.
@@ -77,10 +79,10 @@ impl<R> Default for Queue<R> {
         let ages = VecDeque::new();
         Self {
             orders: VecDeque::new(),
-            before_file: VecDeque::new(),
+            awaiting_config: VecDeque::new(),
             is_persisting: false,
-            before_log: VecDeque::new(),
-            log: Appends { fsync: Fsync::No, given: 0, durable: 0, is_failing: false, ages },
+            awaiting_aof: VecDeque::new(),
+            aof: Appends { fsync: Fsync::No, issued: 0, durable: 0, is_failing: false, ages },
             broken: DisabledGuard::Nothing,
             merges: true,
         }
@@ -88,24 +90,27 @@ impl<R> Default for Queue<R> {
 }
 
 impl<R> Queue<R> {
-    /// One that writes every image, one after the other: as safe, and slower. See `Plan::merging_images`.
+    /// Creates a queue that writes every image in turn, which is equally safe but slower. See
+    /// `Plan::merging_images`.
     #[cfg(feature = "sim")]
     pub(crate) fn writing_each_image() -> Self {
         Self { merges: false, ..Self::default() }
     }
 
-    /// Takes over `appendfsync` and `slotscope-break`: at the start, and when the disk begins to follow a change.
+    /// Applies `appendfsync` and `slotscope-break`. Call it at startup, and when the disk writer
+    /// adopts a change.
     pub const fn follow(&mut self, config: &Config) {
-        self.log.fsync = config.appendfsync;
+        self.aof.fsync = config.appendfsync;
         self.broken = config.broken;
     }
 
-    /// What the replies of this turn wait for; `None` if they leave at once, before its effects. `promises`:
-    /// a request ended with [`crate::server::command::Outcome::AfterPersist`].
-    pub fn judge(&self, now: Instant, out: &mut Outbox, promises: bool) -> Option<Wait> {
+    /// Decides what this turn's replies must wait for. `None` means that they are sent immediately,
+    /// before its effects. `after_persist` is whether a request ended with
+    /// [`crate::server::command::Outcome::AfterPersist`].
+    pub fn judge(&self, now: Instant, out: &mut Outbox, after_persist: bool) -> Option<Wait> {
         let shows_data = out.take_touched() && self.broken.stands(DisabledGuard::NoWriteFirst);
-        let is_due = || self.log.holds(now) || self.log.fsync == Fsync::Always && out.appends();
-        if promises { Some(Wait::File) } else { (shows_data && is_due()).then_some(Wait::Log) }
+        let is_due = || self.aof.is_behind(now) || self.aof.fsync == Fsync::Always && out.appends();
+        if after_persist { Some(Wait::File) } else { (shows_data && is_due()).then_some(Wait::Log) }
     }
 
     /// Takes the effects of a turn out of `out`.
@@ -121,83 +126,85 @@ impl<R> Queue<R> {
                 effect => self.push(effect),
             }
         }
-        self.before_file.extend(late.map(Leaving::Effect));
+        self.awaiting_config.extend(late.map(Leaving::Effect));
     }
 
-    /// The same for a turn whose replies wait, as [`Queue::judge`] said.
+    /// Like [`Queue::take`], but also queues replies that [`Queue::judge`] has held back.
     pub fn take_with(&mut self, out: &mut Outbox, wait: Wait, replies: R) {
         self.take(out);
         match wait {
-            Wait::File => self.before_file.push_back(Leaving::Replies(replies)),
-            Wait::Log => self.before_log.push_back((self.last_append(), Leaving::Replies(replies))),
+            Wait::File => self.awaiting_config.push_back(Leaving::Replies(replies)),
+            Wait::Log => {
+                self.awaiting_aof.push_back((self.last_append(), Leaving::Replies(replies)))
+            }
         }
     }
 
-    /// An effect of the driver's own, behind all so far.
+    /// Appends an effect of the driver's own.
     pub fn push(&mut self, effect: Effect) {
-        self.before_file.push_back(Leaving::Effect(effect));
+        self.awaiting_config.push_back(Leaving::Effect(effect));
     }
 
-    /// The next order for the dataset on disk; all of them are carried out before [`Queue::next`] is asked. An
-    /// `Append` has the number [`Queue::appended`].
+    /// Returns the next disk request. Handle all of them before calling [`Queue::next`]. After an
+    /// `Append`, [`Queue::appended`] gives its sequence number.
     pub fn next_order(&mut self, now: Instant) -> Option<DiskOrder> {
         let order = self.orders.pop_front()?;
         if matches!(order, DiskOrder::Append { .. }) {
-            self.log.give(now);
+            self.aof.issue(now);
         }
         Some(order)
     }
 
-    /// The number of the last `Append` that came out.
+    /// The sequence number of the last `Append` released.
     #[must_use]
     pub const fn appended(&self) -> u64 {
-        self.log.given
+        self.aof.issued
     }
 
-    /// The next thing that may be done now.
+    /// Returns the next item that no barrier holds back.
     pub fn next(&mut self, now: Instant) -> Option<Leaving<R>> {
         loop {
-            let log = &self.log;
-            let is_free = |(after, _): &mut (u64, _)| *after <= log.durable || !log.holds(now);
-            if let Some((_, free)) = self.before_log.pop_front_if(is_free) {
+            let aof = &self.aof;
+            let is_free = |(after, _): &mut (u64, _)| *after <= aof.durable || !aof.is_behind(now);
+            if let Some((_, free)) = self.awaiting_aof.pop_front_if(is_free) {
                 return Some(free);
             }
             if self.is_persisting {
                 return None;
             }
-            match self.before_file.pop_front()? {
+            match self.awaiting_config.pop_front()? {
                 Leaving::Effect(Effect::Persist { image, durability }) => {
                     self.is_persisting = true;
-                    return Some(Leaving::Effect(self.newest(image, durability)));
+                    return Some(Leaving::Effect(self.merge_images(image, durability)));
                 }
-                next if next.is_for_a_client() && self.keeps(now) => {
-                    self.before_log.push_back((self.log.given, next));
+                next if next.is_for_client() && self.must_hold(now) => {
+                    self.awaiting_aof.push_back((self.aof.issued, next));
                 }
                 next => return Some(next),
             }
         }
     }
 
-    /// The image is as durable as was asked for. If it cannot be written, the driver ends the process instead:
-    /// then nothing that depended on it ever leaves.
+    /// Reports that the image has the requested durability. If the write fails, the driver must
+    /// exit instead, so that nothing that depends on it is sent.
     pub const fn persisted(&mut self) {
         self.is_persisting = false;
     }
 
-    /// Appends up to this number are as durable as `appendfsync` asks for.
+    /// Reports that appends up to this number are as durable as `appendfsync` requires.
     pub fn synced(&mut self, append: u64) {
-        self.log.settle(append);
+        self.aof.mark_durable(append);
     }
 
-    /// Appending fails from now on, or works again.
+    /// Reports that appending has started to fail, or works again.
     pub const fn set_failing(&mut self, is_failing: bool) {
-        self.log.is_failing = is_failing;
+        self.aof.is_failing = is_failing;
     }
 
     /// How many effects and replies wait.
     #[must_use]
     pub fn len(&self) -> usize {
-        self.orders.len() + self.before_file.len() + self.before_log.len()
+        self.orders.len() + self.awaiting_config.len() + self.awaiting_aof.len()
     }
 
     /// Whether nothing waits.
@@ -206,24 +213,26 @@ impl<R> Queue<R> {
         self.len() == 0
     }
 
-    /// Whether something for a client has to be kept back, for the disk or to stay in order.
-    fn keeps(&self, now: Instant) -> bool {
+    /// Whether output for a client must wait, for the disk or to stay in order.
+    fn must_hold(&self, now: Instant) -> bool {
         self.broken.stands(DisabledGuard::NoWriteFirst)
-            && (!self.before_log.is_empty() || self.log.holds(now))
+            && (!self.awaiting_aof.is_empty() || self.aof.is_behind(now))
     }
 
-    /// The number of the last append, also if it has not come out yet.
+    /// The sequence number of the last append, including those not released yet.
     fn last_append(&self) -> u64 {
         let is_append = |order: &&DiskOrder| matches!(order, DiskOrder::Append { .. });
-        self.log.given + self.orders.iter().filter(is_append).count() as u64
+        self.aof.issued + self.orders.iter().filter(is_append).count() as u64
     }
 
-    /// Images further back describe later states of the same node, so only the last of them is written, now:
-    /// what waits behind any of them finds at least the state that it waited for, and no less durable.
-    fn newest(&mut self, mut image: super::Image, mut durability: Durability) -> Effect {
-        self.before_file.retain(|waiting| match waiting {
-            Leaving::Effect(Effect::Persist { image: later, durability: firm }) if self.merges => {
-                (image, durability) = (later.clone(), durability.max(*firm));
+    /// Merges all queued images into one write: the newest image with the highest durability.
+    /// Effects that wait for any of them get at least the state and durability that they need.
+    fn merge_images(&mut self, mut image: super::Image, mut durability: Durability) -> Effect {
+        self.awaiting_config.retain(|waiting| match waiting {
+            Leaving::Effect(Effect::Persist { image: later, durability: later_durability })
+                if self.merges =>
+            {
+                (image, durability) = (later.clone(), durability.max(*later_durability));
                 false
             }
             Leaving::Effect(_) | Leaving::Replies(_) => true,
@@ -233,8 +242,8 @@ impl<R> Queue<R> {
 }
 
 impl<R> Leaving<R> {
-    /// Whether it can show a client data that are not durable yet.
-    const fn is_for_a_client(&self) -> bool {
+    /// Whether this item could show a client data that is not durable yet.
+    const fn is_for_client(&self) -> bool {
         matches!(
             self,
             Self::Replies(_)
@@ -249,28 +258,29 @@ impl<R> Leaving<R> {
 }
 
 impl Appends {
-    fn give(&mut self, now: Instant) {
-        self.given += 1;
+    fn issue(&mut self, now: Instant) {
+        self.issued += 1;
         if self.fsync == Fsync::No {
-            return self.settle(self.given);
+            return self.mark_durable(self.issued);
         }
         match self.ages.back_mut() {
-            // The older time stands for all of them.
-            Some((last, since)) if now.ms_since(*since) < AGE_STEP_MS => *last = self.given,
-            _ => self.ages.push_back((self.given, now)),
+            // The entry keeps the time of its oldest append.
+            Some((last, since)) if now.ms_since(*since) < AGE_STEP_MS => *last = self.issued,
+            _ => self.ages.push_back((self.issued, now)),
         }
     }
 
-    fn settle(&mut self, append: u64) {
+    fn mark_durable(&mut self, append: u64) {
         self.durable = self.durable.max(append);
         while self.ages.pop_front_if(|(last, _)| *last <= append).is_some() {}
     }
 
-    /// Whether something appended is less durable than what is answered now has to be.
-    fn holds(&self, now: Instant) -> bool {
+    /// Whether replies must wait for appends to become durable.
+    fn is_behind(&self, now: Instant) -> bool {
         match self.fsync {
-            Fsync::Always => self.given > self.durable,
-            // While appending fails nothing new is written, and readers must not wait for room on the disk.
+            Fsync::Always => self.issued > self.durable,
+            // While appending fails nothing new is written, and readers must not wait for disk
+            // space.
             Fsync::EverySecond => {
                 let is_old = |(_, since): &(u64, Instant)| now.ms_since(*since) > LAG_MAX_MS;
                 !self.is_failing && self.ages.front().is_some_and(is_old)

@@ -1,54 +1,54 @@
-//! Programs that a sentinel has its driver run: what is ordered, and what became of it.
+//! Requests to run a sentinel's scripts, and the driver's reports on them.
 
 use alloc::{string::String, vec::Vec};
 
-/// Names one run of a script.
+/// Identifies one request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ScriptId(pub u64);
 
-/// Something to do with a script.
+/// A request concerning a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ScriptOrder {
-    /// Run the first word with the others as its arguments, each of them as it stands; answered by
-    /// [`ScriptReport::Started`] and [`ScriptReport::Ended`], or by the latter alone.
+    /// Run a program, passing its arguments unchanged. Answered by [`ScriptReport::Started`] and
+    /// [`ScriptReport::Ended`], or by the latter alone.
     Run {
-        /// This run.
+        /// Repeated in the reports.
         id: ScriptId,
-        /// The program, and what it is told.
+        /// The program, followed by its arguments.
         words: Vec<String>,
     },
-    /// End a run at once (SIGKILL). Its end is told like any other.
+    /// Kill a running script (SIGKILL). Its exit is reported as usual.
     Kill {
-        /// Which one.
+        /// The run to kill.
         id: ScriptId,
     },
-    /// Tell whether a program stands at this path; answered by [`ScriptReport::Found`].
+    /// Check for an executable at this path. Answered by [`ScriptReport::Found`].
     Find {
-        /// This question.
+        /// Repeated in the report.
         id: ScriptId,
         /// Relative paths begin in the working directory.
         path: String,
     },
 }
 
-/// What became of a script.
+/// The driver's response to a [`ScriptOrder`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ScriptReport {
-    /// It runs.
+    /// The script is running.
     Started {
-        /// Its process.
+        /// Its process ID.
         pid: u32,
     },
-    /// It has ended, or could not be run: that counts as an end with [`ScriptReport::NOT_RUN`].
+    /// The script has exited. One that could not be started reports [`ScriptReport::NOT_RUN`].
     Ended {
         /// Its exit code; 0 if a signal ended it.
         code: i32,
         /// The signal that ended it; 0 if none did.
         signal: i32,
     },
-    /// What stands at a path.
+    /// The result of [`ScriptOrder::Find`].
     Found {
-        /// There is a file, and it may be run.
+        /// Whether the file exists and is executable.
         can_run: bool,
     },
 }

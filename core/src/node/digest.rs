@@ -1,4 +1,4 @@
-//! One number for the whole state of a node.
+//! A hash of a node's whole state.
 //!
 //! Fowler–Noll–Vo over everything that behaviour depends on, each field as fixed-width little
 //! endian: the same in debug, release and wasm. It detects replays that differ, not attacks.
@@ -13,11 +13,11 @@ use crate::{
     time::{Instant, Now},
 };
 
-/// The digest of a node that is a sentinel: all that it knows, as its `Debug` prints it, which is no
-/// different on another platform.
-pub(super) fn with(own: u64, sentinel: &dyn core::fmt::Debug) -> u64 {
+/// Adds a sentinel's state to a node's digest. It hashes the `Debug` output, which is the same on
+/// every platform.
+pub(super) fn with(node_digest: u64, sentinel: &dyn core::fmt::Debug) -> u64 {
     let mut hash = Fnv::new();
-    hash.u64(own);
+    hash.u64(node_digest);
     hash.bytes(alloc::format!("{sentinel:?}").as_bytes());
     hash.finish()
 }
@@ -25,7 +25,7 @@ pub(super) fn with(own: u64, sentinel: &dyn core::fmt::Debug) -> u64 {
 /// The digest of a node's state.
 pub(super) fn of(cluster: &ClusterState, state: &ServerState) -> u64 {
     let mut hash = Fnv::new();
-    let at = |instant: Option<Instant>| instant.map_or(u64::MAX, Instant::as_micros);
+    let micros = |instant: Option<Instant>| instant.map_or(u64::MAX, Instant::as_micros);
     hash.bytes(node_lines::nodes_text(cluster, Now::default()).as_bytes());
     hash.u64(cluster.current_epoch.0);
     hash.u64(cluster.last_vote_epoch.0);
@@ -35,15 +35,15 @@ pub(super) fn of(cluster: &ClusterState, state: &ServerState) -> u64 {
     hash.u64(cluster.ticks);
     hash.u64(cluster.next_tick.as_micros());
     hash.u64(u64::from(cluster.serves()));
-    hash.u64(at(cluster.serving.first_look));
-    hash.u64(at(cluster.serving.minority_at));
-    for (place, peer) in cluster.peers.iter() {
-        hash.u64(u64::from(place.0));
-        hash.u64(at(peer.ping_sent));
-        hash.u64(at(peer.pong_received));
-        hash.u64(at(peer.data_received));
-        hash.u64(at(peer.voted_at));
-        hash.u64(at(peer.orphan_since));
+    hash.u64(micros(cluster.serving.first_look));
+    hash.u64(micros(cluster.serving.minority_at));
+    for (idx, peer) in cluster.peers.iter() {
+        hash.u64(u64::from(idx.0));
+        hash.u64(micros(peer.ping_sent));
+        hash.u64(micros(peer.pong_received));
+        hash.u64(micros(peer.data_received));
+        hash.u64(micros(peer.voted_at));
+        hash.u64(micros(peer.orphan_since));
         hash.u64(peer.offset);
         hash.u64(match peer.condition {
             Condition::Ok => 0,

@@ -1,13 +1,14 @@
 //! Loading a dataset from disk, before the node starts to serve (or at `DEBUG RELOAD`).
 //!
-//! The driver reads files and hands their bytes in, in pieces. Clients that ask for data meanwhile
-//! get LOADING ([`Node::loading`]), and unreadable data aborts the start: a node with half of its
+//! The driver reads the files and passes them in chunks. Meanwhile clients that ask for data get
+//! LOADING ([`Node::loading`]). Unreadable data aborts the start, since a node with half of its
 //! data would spread the loss to its replicas.
 //!
-//! Spec: Redis persistence. A master skips expired keys of a snapshot; a replica keeps them until
-//! its master sends DEL, and a log is replayed without looking at the clock. Differs from Redis: a
-//! log that ends within a transaction is always good up to its MULTI. If it ends inside a command, 7.0
-//! leaves the MULTI open in the file and treats what is appended later as part of it.
+//! Spec: Redis persistence. A master skips the expired keys of a snapshot, a replica keeps them
+//! until its master sends DEL, and an append only file (AOF) is replayed without looking at the
+//! clock. Differs from Redis: an AOF that ends within a transaction is always valid up to its
+//! MULTI. If it ends inside a command, 7.0 leaves the MULTI open and treats later appends as part
+//! of it.
 
 use alloc::{
     string::{String, ToString as _},
@@ -34,19 +35,19 @@ use crate::{
     time::{Now, UnixMillis},
 };
 
-/// What a snapshot is part of.
+/// The kind of file that RDB data comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RdbPart {
     /// The snapshot file.
     File,
-    /// The base of the append only files, or the head of an older one: commands may follow.
+    /// The AOF base file, or the RDB preamble of an older AOF. Commands may follow.
     AofBase,
 }
 
-/// Where a log is, between two pieces of it.
+/// The state of replaying an append only file, kept between chunks.
 #[derive(Clone, Debug, Default)]
 pub struct Replay {
-    /// Up to where the file is good: whole commands, and no MULTI without its EXEC.
+    /// The length of the valid prefix: whole commands, and no MULTI without its EXEC.
     pub good: u64,
     at: u64,
     /// The selected database.
@@ -55,15 +56,15 @@ pub struct Replay {
 }
 
 impl Replay {
-    /// Begins behind `at` bytes that were read as something else.
+    /// Starts at byte `offset`, for example after an RDB preamble.
     #[must_use]
-    pub fn behind(at: u64) -> Self {
-        Self { good: at, at, database: 0, queued: None }
+    pub fn behind(offset: u64) -> Self {
+        Self { good: offset, at: offset, database: 0, queued: None }
     }
 
-    /// Goes on with the command at byte `at`, behind damage: a MULTI that was open is given up.
-    pub fn skip_to(&mut self, at: u64) {
-        (self.good, self.at, self.queued) = (at, at, None);
+    /// Skips corrupt data and continues at byte `offset`. An open MULTI is discarded.
+    pub fn skip_to(&mut self, offset: u64) {
+        (self.good, self.at, self.queued) = (offset, offset, None);
     }
 
     /// Whether a MULTI has no EXEC yet.
@@ -73,10 +74,10 @@ impl Replay {
     }
 }
 
-/// Why a log cannot be loaded.
+/// Why an append only file cannot be loaded.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ReplayError {
-    /// The bytes there are no command.
+    /// The bytes are not a command.
     #[error("{what} at byte {at}")]
     Malformed {
         /// Counted from the start of the file.
@@ -94,16 +95,16 @@ pub enum ReplayError {
     },
 }
 
-/// What was loaded last, and whether a log is open now.
+/// Where the dataset was loaded from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Loaded {
-    /// Nothing, or a snapshot; no log is open.
+    /// From a snapshot, or from nowhere. No append only file is open.
     WithoutAof,
-    /// The log, which is open now: bytes of all its files.
+    /// From the append only files, which are now open and have this total size in bytes.
     Aof(u64),
 }
 
-/// A snapshot being loaded, between two pieces of it.
+/// The state of loading a snapshot, kept between chunks.
 #[derive(Clone, Debug)]
 pub struct RdbLoad {
     loader: Loader,
@@ -116,12 +117,12 @@ pub struct RdbLoad {
     keys: u64,
     /// Keys that were left out, each with its database.
     expired: Vec<(u32, Vec<u8>)>,
-    /// The lines about the head are logged.
-    told: bool,
+    /// Whether the snapshot's metadata has been logged.
+    is_header_logged: bool,
 }
 
 impl RdbLoad {
-    /// Begins one.
+    /// Starts loading a snapshot.
     #[must_use]
     pub fn new(part: RdbPart) -> Self {
         Self {
@@ -133,7 +134,7 @@ impl RdbLoad {
             database: 0,
             keys: 0,
             expired: Vec::new(),
-            told: false,
+            is_header_logged: false,
         }
     }
 
@@ -143,7 +144,7 @@ impl RdbLoad {
         self.loader.position()
     }
 
-    /// What was fed beyond the end.
+    /// The bytes that were passed in after the end of the snapshot.
     #[must_use]
     pub fn rest(&self) -> &[u8] {
         self.loader.rest()
@@ -161,7 +162,7 @@ impl RdbLoad {
 }
 
 impl Node {
-    /// Forgets all keys, because others are about to be loaded.
+    /// Removes all keys before a reload.
     pub fn unload(&mut self) {
         self.server.store.clear_all();
     }
@@ -185,8 +186,9 @@ impl Node {
         self.server.store.total_len() as u64
     }
 
-    /// Loads the next piece of a snapshot; true when it has ended, as it always has after the last
-    /// piece (`is_last`). On an error the dataset is incomplete, and the node must not be used.
+    /// Loads the next chunk of a snapshot. Returns true once the snapshot is complete, at the
+    /// latest with `is_last`. After an error the dataset is incomplete, and the node must not be
+    /// used.
     ///
     /// # Errors
     /// [`RdbError`], which says where.
@@ -194,14 +196,15 @@ impl Node {
         &mut self,
         now: Now,
         load: &mut RdbLoad,
-        piece: &[u8],
+        chunk: &[u8],
         is_last: bool,
         out: &mut Outbox,
     ) -> Result<bool, RdbError> {
         let ctx = &mut Ctx { now, state: &mut self.server, out };
-        // A replica keeps expired keys, but hides them; so does a log: its commands may need them.
+        // A replica keeps expired keys but hides them. An AOF base keeps them, since later commands
+        // may need them.
         let keeps_expired = load.part == RdbPart::AofBase || ctx.state.is_replica();
-        load.loader.feed(piece);
+        load.loader.feed(chunk);
         loop {
             let item = match load.loader.next_item(is_last)? {
                 Step::Hungry => return Ok(false),
@@ -218,7 +221,7 @@ impl Node {
                 // Redis skips collections without elements too.
                 Item::Entry { value, .. } if value.is_empty() => {}
                 Item::Entry { key, value, expire_ms } => {
-                    tell_head(ctx, load);
+                    log_header(ctx, load);
                     let expire = expire_ms.map(UnixMillis);
                     if !keeps_expired && expire.is_some_and(|at| at < ctx.now.wall) {
                         load.expired.push((load.database, key));
@@ -234,7 +237,7 @@ impl Node {
                 }
             }
         }
-        tell_head(ctx, load);
+        log_header(ctx, load);
         let (keys, expired) = (load.keys, load.expired.len());
         ctx.out.log(Level::Notice, || {
             alloc::format!("Done loading RDB, keys loaded: {keys}, keys expired: {expired}.")
@@ -248,8 +251,8 @@ impl Node {
         Ok(true)
     }
 
-    /// Replays the whole commands at the front of `bytes`, the next piece of a log; returns how
-    /// many bytes they took.
+    /// Replays the complete commands at the start of `bytes`, the next chunk of an append only
+    /// file. Returns the number of bytes consumed.
     ///
     /// # Errors
     /// [`ReplayError`], which says where; the dataset is incomplete then.
@@ -265,13 +268,13 @@ impl Node {
         let mut used = 0;
         loop {
             let rest = bytes.get(used..).unwrap_or_default();
-            let next = aof::next(rest).map_err(|wrong| ReplayError::Malformed {
-                at: replay.at + wrong.at as u64,
-                what: wrong.what,
+            let next = aof::next(rest).map_err(|error| ReplayError::Malformed {
+                at: replay.at + error.at as u64,
+                what: error.what,
             })?;
             let Some((item, length)) = next else { return Ok(used) };
-            if let AofItem::Command(words) = item {
-                perform(ctx, cluster, replay, &words)?;
+            if let AofItem::Command(args) = item {
+                replay_command(ctx, cluster, replay, &args)?;
             }
             used += length;
             replay.at += length as u64;
@@ -281,8 +284,8 @@ impl Node {
         }
     }
 
-    /// Loading is over: what was loaded counts as saved, and keys in slots that are not this node's
-    /// are handled.
+    /// Finishes loading: marks the dataset as saved, and handles keys in slots that this node does
+    /// not own.
     pub fn loaded(&mut self, now: Now, from: Loaded, out: &mut Outbox) {
         let Self { cluster, server, .. } = self;
         let ctx = &mut Ctx { now, state: server, out };
@@ -310,7 +313,7 @@ impl Node {
         persistence::freeze(&Ctx { now, state: &mut self.server, out })
     }
 
-    /// The dataset as a new base of the log, for a log that has none.
+    /// The dataset as the base for an append only file that has none.
     #[must_use]
     pub fn base(&mut self, now: Now, out: &mut Outbox) -> Dataset {
         persistence::freeze_base(&Ctx { now, state: &mut self.server, out })
@@ -318,8 +321,8 @@ impl Node {
 }
 
 /// Logs what kind of snapshot this is, before its first key.
-fn tell_head(ctx: &mut Ctx<'_>, load: &mut RdbLoad) {
-    if !core::mem::replace(&mut load.told, true) {
+fn log_header(ctx: &mut Ctx<'_>, load: &mut RdbLoad) {
+    if !core::mem::replace(&mut load.is_header_logged, true) {
         load.head.lines(ctx, load.part == RdbPart::AofBase);
         if let Some(loading) = &mut ctx.state.persist.loading {
             loading.memory = load.head.memory.unwrap_or(0);
@@ -327,8 +330,8 @@ fn tell_head(ctx: &mut Ctx<'_>, load: &mut RdbLoad) {
     }
 }
 
-/// The data belongs to a history that other nodes may share: a replica continues from there, and a
-/// master lets its former replicas continue.
+/// Restores the replication ID and offset, so that this replica, or this master's former replicas,
+/// can resync partially.
 fn resume_history(ctx: &mut Ctx<'_>, load: &RdbLoad) {
     let (Some(id), Some(offset)) = (load.id, load.offset) else { return };
     let is_replica = ctx.state.is_replica();
@@ -353,30 +356,30 @@ fn resume_history(ctx: &mut Ctx<'_>, load: &RdbLoad) {
     }
 }
 
-fn perform(
+fn replay_command(
     ctx: &mut Ctx<'_>,
     cluster: &mut ClusterState,
     replay: &mut Replay,
-    words: &[&[u8]],
+    args: &[&[u8]],
 ) -> Result<(), ReplayError> {
-    let is = |name: &[u8]| words[0].eq_ignore_ascii_case(name);
+    let is = |name: &[u8]| args[0].eq_ignore_ascii_case(name);
     if is(b"MULTI") {
         replay.queued = Some(Vec::new());
         return Ok(());
     }
     if is(b"EXEC") {
-        for words in replay.queued.take().unwrap_or_default() {
-            let words: Vec<&[u8]> = words.iter().map(Vec::as_slice).collect();
-            apply(ctx, cluster, replay.at, &mut replay.database, &words)?;
+        for args in replay.queued.take().unwrap_or_default() {
+            let args: Vec<&[u8]> = args.iter().map(Vec::as_slice).collect();
+            apply(ctx, cluster, replay.at, &mut replay.database, &args)?;
         }
         return Ok(());
     }
     match &mut replay.queued {
         Some(queue) => {
-            queue.push(words.iter().map(|word| word.to_vec()).collect());
+            queue.push(args.iter().map(|arg| arg.to_vec()).collect());
             Ok(())
         }
-        None => apply(ctx, cluster, replay.at, &mut replay.database, words),
+        None => apply(ctx, cluster, replay.at, &mut replay.database, args),
     }
 }
 
@@ -385,13 +388,13 @@ fn apply(
     cluster: &mut ClusterState,
     at: u64,
     selected: &mut u32,
-    words: &[&[u8]],
+    args: &[&[u8]],
 ) -> Result<(), ReplayError> {
     let unknown =
         |name: &[u8]| ReplayError::Unknown { at, name: String::from_utf8_lossy(name).to_string() };
-    if words[0].eq_ignore_ascii_case(b"SELECT") {
+    if args[0].eq_ignore_ascii_case(b"SELECT") {
         // Keys of a database that does not exist here would be lost silently.
-        let number = words.get(1).and_then(|word| database(&ctx.state.config, word));
+        let number = args.get(1).and_then(|arg| database(&ctx.state.config, arg));
         return match number {
             Some(number) => {
                 *selected = number;
@@ -401,12 +404,12 @@ fn apply(
         };
     }
     ctx.state.store.select(*selected);
-    let command = command::known(words).map_err(|_| unknown(words[0]))?;
+    let command = command::known(args).map_err(|_| unknown(args[0]))?;
     if command.is_script() {
         // Logs from before 7.0 may have scripts. Skipping one would lose its writes silently.
-        return Err(unknown(words[0]));
+        return Err(unknown(args[0]));
     }
     // Errors are ignored, as in Redis: the command also failed when it was logged.
-    drop(command::apply(ctx, cluster, command, words));
+    drop(command::apply(ctx, cluster, command, args));
     Ok(())
 }

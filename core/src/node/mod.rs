@@ -1,10 +1,10 @@
-//! The node: the only public way in.
+//! [`Node`] combines the cluster protocol, the data server and Sentinel behind one interface.
 //!
-//! What happens in a turn: an input reaches a rule (`inbound` for the bus, `master_link` for
-//! replication, `tick` for deadlines, `command` for clients), rules change beliefs and leave work
-//! for the end of the turn, and [`Node::settle`] does that work in Redis's order: the election
-//! step, the look at `cluster_state`, feeding the replicas, and the saved nodes.conf, which is put
-//! *before* everything else that this turn sends.
+//! A *turn* handles one input or a batch of commands. The input is dispatched to a rule (by
+//! `inbound` for the bus, `master_link` for replication, `tick` for timers, `command` for clients).
+//! Rules update the state and defer some work, which [`Node::settle`] does in the same order as
+//! Redis: advance the election, update `cluster_state`, feed the replicas, and save nodes.conf. The
+//! save is queued *before* the turn's other effects.
 
 mod digest;
 mod load;
@@ -53,21 +53,21 @@ use crate::{
 /// One cluster node (or, with `cluster-enabled no`, one plain server).
 #[derive(Clone, Debug)]
 pub struct Node {
-    /// What it believes about its cluster.
+    /// This node's view of the cluster.
     pub(crate) cluster: ClusterState,
     /// Keys, clients, replicas, files.
     pub(crate) server: ServerState,
-    /// What it knows as a sentinel, if it is one: then it has no keys and no cluster.
+    /// The sentinel state, if this node is a sentinel. It then has no keys and no cluster.
     pub(crate) sentinel: Option<Box<dyn Watch>>,
 }
 
-/// The slots of a peer are counted only once in so many turns: it takes as long as all other
-/// checks. With debug assertions, as in tests, in each turn.
+/// The interval, in turns, at which a peer's slots are recounted. Counting takes as long as all
+/// other checks together, so only debug builds do it on every turn.
 const COUNTED_EVERY: usize = if cfg!(debug_assertions) { 1 } else { 16 };
 
 impl Node {
-    /// A fresh node that knows nobody. In cluster mode it logs `No cluster configuration found, I'm
-    /// <id>` and asks for its first `nodes.conf`.
+    /// Creates a node without peers. In cluster mode it logs `No cluster configuration found, I'm
+    /// <id>` and saves its first `nodes.conf`.
     #[must_use]
     pub fn new(config: Config, seed: Seed, now: Now, out: &mut Outbox) -> Self {
         let mut rng = Rng::new(seed);
@@ -83,7 +83,7 @@ impl Node {
         node
     }
 
-    /// A node restored from `nodes.conf`.
+    /// Restores a node from the text of `nodes.conf`.
     ///
     /// # Errors
     /// [`ImageError`] with the line that cannot be read; nothing is guessed.
@@ -107,7 +107,7 @@ impl Node {
         Ok(node)
     }
 
-    /// A sentinel, with what its configuration file says.
+    /// Creates a sentinel from its configuration.
     ///
     /// # Errors
     /// The line of the file that cannot be accepted.
@@ -134,7 +134,7 @@ impl Node {
         Self { cluster, server, sentinel: None }
     }
 
-    /// A replica counts as one that was in step with its master until now.
+    /// Treats this replica as having been in sync with its master until now.
     #[cfg(feature = "sim")]
     pub(crate) fn was_in_step(&mut self, now: Now, out: &mut Outbox) {
         let master = self.cluster.my_master().and_then(|at| self.cluster.peers.get(at));
@@ -145,7 +145,7 @@ impl Node {
         }
     }
 
-    /// Uses this seed from now on: the same node with other random numbers.
+    /// Reseeds the random number generator. No other state changes.
     #[cfg(feature = "sim")]
     pub fn reseed(&mut self, seed: Seed) {
         self.server.rng = Rng::new(seed);
@@ -154,16 +154,16 @@ impl Node {
     /// Shares the memory of slot sets that are equal in another node. Nothing else changes; a big
     /// world is several times smaller.
     #[cfg(feature = "sim")]
-    pub(crate) fn share_slots(&mut self, with: &Self) {
-        self.cluster.peers.share_slots(&with.cluster.peers);
+    pub(crate) fn share_slots(&mut self, other: &Self) {
+        self.cluster.peers.share_slots(&other.cluster.peers);
     }
 
-    /// Handles one input. Settles by itself. Hostile bytes are not an error of the caller: they
-    /// close a link and are logged.
+    /// Handles one input and calls [`Node::settle`]. Malformed bytes are not an error for the
+    /// caller: the node closes the link and logs it.
     pub fn handle(&mut self, now: Now, input: Input<'_>, out: &mut Outbox) {
-        let watches =
+        let handles =
             |sentinel: &mut Box<dyn Watch>| sentinel.hear(now, &input, &mut self.server, out);
-        if self.sentinel.as_mut().is_some_and(watches) {
+        if self.sentinel.as_mut().is_some_and(handles) {
             return self.settle(now, out);
         }
         let Self { cluster, server, .. } = self;
@@ -201,7 +201,7 @@ impl Node {
             Input::ClientGone { client } => clients::gone(ctx, client),
             Input::SnapshotSent { client } => replication::snapshot_sent(ctx, client),
             Input::Disk(report) => persistence::report(ctx, report),
-            // Only sentinels have scripts and look names up, and it has answered above.
+            // Only sentinels run scripts and resolve names, and they are handled above.
             Input::Script { .. } | Input::Resolved { .. } => {}
             Input::Terminate(signal) => persistence::signalled(ctx, signal),
         }
@@ -234,8 +234,8 @@ impl Node {
     /// Notes how long the last [`Node::execute`] for that client took, for statistics and the slow
     /// log. A driver that does not measure need not call this.
     pub fn took(&mut self, now: Now, client: ClientId, args: Args<'_>, us: u64) {
-        if let Some(place) = self.server.record.last.take() {
-            command::took(&mut self.server, now, client, place, args, us);
+        if let Some(index) = self.server.record.last.take() {
+            command::took(&mut self.server, now, client, index, args, us);
         }
     }
 
@@ -269,7 +269,7 @@ impl Node {
         }
     }
 
-    /// The earliest deadline.
+    /// When the driver must next deliver [`Input::Wake`].
     #[must_use]
     pub fn next_wake(&self) -> Instant {
         let ServerState { repl, pauses, migrations, jobs, blocked, .. } = &self.server;
@@ -283,31 +283,31 @@ impl Node {
             .min(self.sentinel.as_ref().map_or(Instant::NEVER, |sentinel| sentinel.next_tick()))
     }
 
-    /// What it believes.
+    /// This node's view of the cluster, as plain data.
     #[must_use]
     pub fn snapshot(&self, now: Now) -> Snapshot {
         view::snapshot(&self.cluster, &self.server, now)
     }
 
-    /// What it believes as a sentinel; `None` if it is none.
+    /// This sentinel's view, or `None` if the node is not a sentinel.
     #[must_use]
     pub fn sentinel_view(&self) -> Option<SentinelView> {
         self.sentinel.as_ref().map(|sentinel| sentinel.view())
     }
 
-    /// How many bytes of the replication stream this node has.
+    /// The replication offset.
     #[must_use]
     pub fn replicated(&self) -> u64 {
         self.server.repl.offset()
     }
 
-    /// Whom this node replicates.
+    /// The ID of this node's master.
     #[must_use]
     pub fn master(&self) -> Option<NodeId> {
         self.cluster.my_master().and_then(|at| self.cluster.peers.id_of(at))
     }
 
-    /// The address that this server copies, in a cluster or not.
+    /// The address that this server replicates from, with or without cluster mode.
     #[must_use]
     pub fn master_addr(&self) -> Option<Addr> {
         match &self.server.repl.upstream.as_ref()?.master {
@@ -322,20 +322,20 @@ impl Node {
         !self.cluster.is_master()
     }
 
-    /// Who owns a slot, as it believes.
+    /// The owner of a slot in this node's view.
     #[cfg(feature = "sim")]
     pub(crate) fn owner(&self, slot: Slot) -> Option<NodeId> {
         self.cluster.owner(slot).and_then(|at| self.cluster.peers.id_of(at))
     }
 
-    /// The epoch of its claims, as it tells the others.
+    /// The config epoch that this node advertises.
     #[cfg(feature = "sim")]
     pub(crate) fn config_epoch(&self) -> crate::epoch::Epoch {
         self.cluster.shown_epoch(self.cluster.me())
     }
 
-    /// Why something has not happened (yet), or why it is as it is; `None` when the question makes
-    /// no sense here.
+    /// Explains the current state, or why something has not happened yet. Returns `None` if the
+    /// question does not apply.
     #[must_use]
     pub fn why(&self, now: Now, question: Why) -> Option<Reason> {
         view::why(&self.cluster, &self.server, now, question)
@@ -353,7 +353,7 @@ impl Node {
         self.server.persist.is_logging()
     }
 
-    /// The directives in force.
+    /// The current configuration.
     #[must_use]
     pub const fn config(&self) -> &Config {
         &self.server.config
@@ -372,23 +372,25 @@ impl Node {
         }
     }
 
-    /// Notes how many bytes wait to be sent on a link for keys; true if the node has more to do now, and
-    /// wants an [`Input::Wake`]. If a driver does not tell, slots are copied at a fixed pace.
+    /// Reports the unsent bytes on a migration link. Returns true if the node needs an
+    /// [`Input::Wake`] now. Without these reports, slots are copied at a fixed rate.
     pub fn note_unsent(&mut self, link: LinkId, bytes: u64) -> bool {
         export::note_unsent(&mut self.server, link, bytes)
     }
 
-    /// Keys that have moved away, to be dropped where no client waits for it. Otherwise the next turn drops them.
+    /// Takes migrated keys, so that the driver can free them without delaying clients. Otherwise
+    /// the next turn frees them.
     pub fn take_garbage(&mut self) -> Option<impl Send + use<>> {
         self.server.jobs.garbage.take()
     }
 
-    /// Gives it a script engine: without one it refuses EVAL. A clone of the node has none.
+    /// Installs a script engine. Without one the node rejects EVAL. A clone of the node has no
+    /// engine.
     pub fn lend_engine(&mut self, engine: Box<dyn crate::server::script::ScriptEngine>) {
         self.server.scripts.engine.0 = Some(engine);
     }
 
-    /// The number of its process, for INFO.
+    /// Sets the process ID shown by INFO.
     pub const fn note_process(&mut self, id: u32) {
         self.server.debug.process = id;
     }
@@ -398,7 +400,7 @@ impl Node {
         self.server.stats.rejected += 1;
     }
 
-    /// Its name.
+    /// The node ID.
     #[must_use]
     pub fn id(&self) -> NodeId {
         self.cluster.my_id()
@@ -440,10 +442,10 @@ impl Node {
         self.sentinel.as_ref().map_or(own, |sentinel| digest::with(own, sentinel))
     }
 
-    /// Local invariants, each named: what must hold after every turn, whatever came in.
+    /// Checks the invariants that must hold after every turn, whatever the input.
     ///
     /// # Errors
-    /// The name of the broken one.
+    /// The name of the violated invariant.
     pub fn check(&self) -> Result<(), &'static str> {
         let mut turns = (0..self.cluster.peers.len()).map(|peer| peer * COUNTED_EVERY);
         turns.try_for_each(|turn| self.check_with_peer(turn))

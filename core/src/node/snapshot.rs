@@ -1,6 +1,6 @@
-//! What a node believes, as plain data: for the screen, for tests, for predicates.
+//! A node's view as plain data, for display, tests and predicates.
 //!
-//! In a gossip protocol there is no truth, only views; this is one of them.
+//! The nodes of a cluster can disagree. A snapshot shows only one node's view.
 
 use alloc::vec::Vec;
 
@@ -13,13 +13,13 @@ use crate::{
     time::Instant,
 };
 
-/// Everything that one node believes at one moment.
+/// One node's view of the cluster at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Snapshot {
-    /// Who it is.
+    /// The node's ID.
     pub id: NodeId,
-    /// The cluster's clock, as it sees it.
+    /// Its current epoch.
     pub current_epoch: Epoch,
     /// Its own config epoch; a replica's is its master's.
     pub config_epoch: Epoch,
@@ -27,13 +27,13 @@ pub struct Snapshot {
     pub last_vote_epoch: Epoch,
     /// `cluster_state`, with the numbers.
     pub serving: ServingVerdict,
-    /// Everybody it knows, itself first, then in the order it learned of them.
+    /// All known nodes: this one first, then the others in the order of discovery.
     pub peers: Vec<PeerView>,
-    /// Slots that it hands on, and to whom: `CLUSTER SETSLOT … MIGRATING`.
+    /// Slots marked with `CLUSTER SETSLOT … MIGRATING`, with their target.
     pub migrating: Vec<(Slot, NodeId)>,
-    /// Slots that it takes over, and from whom: `CLUSTER SETSLOT … IMPORTING`.
+    /// Slots marked with `CLUSTER SETSLOT … IMPORTING`, with their source.
     pub importing: Vec<(Slot, NodeId)>,
-    /// Slots that leave or come at once.
+    /// Atomic slot migrations in progress.
     #[cfg_attr(feature = "serde", serde(default))]
     pub moves: Vec<MoveView>,
     /// The election it holds or waits for.
@@ -81,7 +81,7 @@ impl Snapshot {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct PeerView {
-    /// Its name (random during a handshake).
+    /// The node ID (random during a handshake).
     pub id: NodeId,
     /// Where clients reach it.
     pub addr: Option<Addr>,
@@ -117,19 +117,19 @@ pub struct PeerView {
     pub offset: u64,
 }
 
-/// Slots that move at once, as one of the two masters sees them.
+/// An atomic slot migration, as its source or target sees it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct MoveView {
-    /// The other master; a replica is not told.
+    /// The other master. A replica does not know it.
     pub with: Option<NodeId>,
-    /// They leave this node.
+    /// Whether this node is the source.
     pub is_export: bool,
-    /// As inclusive ranges.
+    /// The slots, as inclusive ranges.
     pub slots: Vec<(Slot, Slot)>,
-    /// How far it has got.
+    /// The current stage.
     pub stage: super::MoveStage,
-    /// All writes on this node wait for it.
+    /// Whether the migration is pausing all writes on this node.
     pub pauses: bool,
 }
 
@@ -157,9 +157,9 @@ pub struct ElectionView {
     pub asks_at: Instant,
     /// The epoch, once asked.
     pub epoch: Option<Epoch>,
-    /// Who voted.
+    /// The masters that have voted for this node.
     pub votes: Vec<NodeId>,
-    /// Majority.
+    /// The number of votes needed.
     pub needed: u32,
 }
 
@@ -167,7 +167,7 @@ pub struct ElectionView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ReplView {
-    /// The history that its data belongs to, and the one before: the heads of their ids.
+    /// Prefixes of the current and the previous replication ID.
     pub histories: (u64, Option<u64>),
     /// Bytes of the stream produced or processed.
     pub offset: u64,
@@ -189,6 +189,6 @@ pub enum MasterLink {
     Syncing,
     /// Streaming.
     Up,
-    /// Broken since then.
+    /// Down since the given time.
     Down(Instant),
 }

@@ -1,4 +1,4 @@
-//! A few nodes joined by hand, frame by frame: the shortest way to see a cluster at work.
+//! Tests of a few nodes that are wired together directly, without the simulator.
 
 use alloc::{collections::BTreeMap, vec, vec::Vec};
 use core::net::{IpAddr, Ipv4Addr};
@@ -14,7 +14,7 @@ use crate::{
     time::{Instant, Now, UnixMillis},
 };
 
-const HERE: IpAddr = IpAddr::V4(Ipv4Addr::LOCALHOST);
+const LOCALHOST: IpAddr = IpAddr::V4(Ipv4Addr::LOCALHOST);
 
 /// Nodes on one machine, an instant network, no disks.
 struct Fixture {
@@ -27,7 +27,7 @@ struct Fixture {
 
 impl Fixture {
     fn new(images: &[alloc::string::String], timeout_ms: u64) -> Self {
-        let mut bench = Self { ms: 0, nodes: vec![], wires: BTreeMap::new(), accepted: 0 };
+        let mut fixture = Self { ms: 0, nodes: vec![], wires: BTreeMap::new(), accepted: 0 };
         for (n, image) in images.iter().enumerate() {
             let port = 7000 + u16::try_from(n).unwrap();
             let config = Config {
@@ -38,10 +38,10 @@ impl Fixture {
             };
             let mut out = Outbox::new();
             let seed = Seed::from_u64(n as u64);
-            let node = Node::restore(image, config, seed, bench.now(), &mut out).unwrap();
-            bench.nodes.push(Some(node));
+            let node = Node::restore(image, config, seed, fixture.now(), &mut out).unwrap();
+            fixture.nodes.push(Some(node));
         }
-        bench
+        fixture
     }
 
     fn now(&self) -> Now {
@@ -56,11 +56,11 @@ impl Fixture {
         node.check().unwrap();
         let effects: Vec<Effect> = out.drain().collect();
         for effect in effects {
-            self.carry_out(n, effect);
+            self.perform(n, effect);
         }
     }
 
-    fn carry_out(&mut self, n: usize, effect: Effect) {
+    fn perform(&mut self, n: usize, effect: Effect) {
         match effect {
             Effect::Dial { link, to, .. } => {
                 let bus = to.port > 17000 - 1;
@@ -70,28 +70,31 @@ impl Fixture {
                     return;
                 }
                 self.accepted += 1;
-                let there = LinkId::accepted(self.accepted);
-                self.wires.insert((n, link), (other, there));
-                self.wires.insert((other, there), (n, link));
+                let remote_link = LinkId::accepted(self.accepted);
+                self.wires.insert((n, link), (other, remote_link));
+                self.wires.insert((other, remote_link), (n, link));
                 self.input(
                     other,
                     Input::LinkAccepted {
-                        link: there,
-                        remote: Addr { ip: HERE, port: 40_000 },
-                        local: HERE,
+                        link: remote_link,
+                        remote: Addr { ip: LOCALHOST, port: 40_000 },
+                        local: LOCALHOST,
                     },
                 );
-                self.input(n, Input::LinkUp { link, local: HERE });
+                self.input(n, Input::LinkUp { link, local: LOCALHOST });
             }
             Effect::Send { link, frame } => {
-                if let Some((other, there)) = self.wires.get(&(n, link)).copied() {
-                    self.input(other, Input::Frame { link: there, bytes: &frame });
+                if let Some((other, remote_link)) = self.wires.get(&(n, link)).copied() {
+                    self.input(other, Input::Frame { link: remote_link, bytes: &frame });
                 }
             }
             Effect::Hangup { link, .. } => {
-                if let Some((other, there)) = self.wires.remove(&(n, link)) {
-                    self.wires.remove(&(other, there));
-                    self.input(other, Input::LinkDown { link: there, why: DownReason::Closed });
+                if let Some((other, remote_link)) = self.wires.remove(&(n, link)) {
+                    self.wires.remove(&(other, remote_link));
+                    self.input(
+                        other,
+                        Input::LinkDown { link: remote_link, why: DownReason::Closed },
+                    );
                 }
             }
             Effect::Persist { .. }
@@ -115,9 +118,9 @@ impl Fixture {
         self.nodes[n] = None;
         let mine: Vec<_> = self.wires.keys().filter(|(node, _)| *node == n).copied().collect();
         for key in mine {
-            if let Some((other, there)) = self.wires.remove(&key) {
-                self.wires.remove(&(other, there));
-                self.input(other, Input::LinkDown { link: there, why: DownReason::Reset });
+            if let Some((other, remote_link)) = self.wires.remove(&key) {
+                self.wires.remove(&(other, remote_link));
+                self.input(other, Input::LinkDown { link: remote_link, why: DownReason::Reset });
             }
         }
     }
@@ -135,7 +138,7 @@ impl Fixture {
         }
     }
 
-    fn sees(&self, observer: usize, about: usize) -> Health {
+    fn health(&self, observer: usize, about: usize) -> Health {
         let view = self.nodes[observer].as_ref().unwrap().snapshot(self.now());
         view.peer(id(about)).unwrap().health
     }
@@ -170,46 +173,46 @@ fn image(me: usize) -> alloc::string::String {
     text
 }
 
-fn six() -> Fixture {
+fn six_nodes() -> Fixture {
     let images: Vec<_> = (0..6).map(image).collect();
     Fixture::new(&images, 1000)
 }
 
 #[test]
 fn six_nodes_find_each_other_and_serve() {
-    let mut bench = six();
-    bench.run(5000);
+    let mut fixture = six_nodes();
+    fixture.run(5000);
     for n in 0..6 {
-        let view = bench.nodes[n].as_ref().unwrap().snapshot(bench.now());
+        let view = fixture.nodes[n].as_ref().unwrap().snapshot(fixture.now());
         assert!(view.serving.ok, "{n}: {:?}", view.serving);
         assert!(view.peers.iter().skip(1).all(|peer| peer.linked), "{n}");
     }
 }
 
 #[test]
-fn a_dead_master_is_agreed_upon_by_a_majority() {
-    let mut bench = six();
-    bench.run(5000);
-    bench.kill(2);
-    bench.run(1000);
-    assert_eq!(bench.sees(0, 2), Health::Ok, "nobody is blamed before the node timeout");
-    bench.run(3000);
+fn a_majority_marks_a_dead_master_as_failed() {
+    let mut fixture = six_nodes();
+    fixture.run(5000);
+    fixture.kill(2);
+    fixture.run(1000);
+    assert_eq!(fixture.health(0, 2), Health::Ok, "nobody is blamed before the node timeout");
+    fixture.run(3000);
     for n in [0, 1, 3, 4, 5] {
-        assert_eq!(bench.sees(n, 2), Health::Fail, "{n}");
+        assert_eq!(fixture.health(n, 2), Health::Fail, "{n}");
     }
 }
 
 /// Links that never send anything are closed, the oldest first.
 #[test]
 fn silent_links_have_a_bound() {
-    let mut bench = six();
-    let (node, mut out) = (bench.nodes[0].take(), Outbox::new());
-    let (mut node, now) = (node.unwrap(), bench.now());
+    let mut fixture = six_nodes();
+    let (node, mut out) = (fixture.nodes[0].take(), Outbox::new());
+    let (mut node, now) = (node.unwrap(), fixture.now());
     let mut hung_up = Vec::new();
     for n in 1..=300 {
         let link = LinkId::accepted(n);
-        let remote = Addr { ip: HERE, port: 9 };
-        node.handle(now, Input::LinkAccepted { link, remote, local: HERE }, &mut out);
+        let remote = Addr { ip: LOCALHOST, port: 9 };
+        node.handle(now, Input::LinkAccepted { link, remote, local: LOCALHOST }, &mut out);
         hung_up.extend(out.drain().filter_map(|effect| match effect {
             Effect::Hangup { link, .. } => Some(link),
             _ => None,
@@ -220,49 +223,52 @@ fn silent_links_have_a_bound() {
 
 /// What DEBUG does to the bus: messages of some kinds are ignored, links are cut.
 #[test]
-fn the_bus_can_be_disturbed_on_purpose() {
-    let mut bench = six();
-    bench.run(3000);
-    let say = |bench: &mut Fixture, words: &[&str]| {
-        let (now, node) = (bench.now(), bench.nodes[0].as_mut().unwrap());
+fn debug_commands_drop_packets_and_kill_links() {
+    let mut fixture = six_nodes();
+    fixture.run(3000);
+    let execute = |fixture: &mut Fixture, args: &[&str]| {
+        let (now, node) = (fixture.now(), fixture.nodes[0].as_mut().unwrap());
         let (mut out, mut reply) = (Outbox::new(), crate::server::resp::ReplyBuf::new());
-        let words: Vec<&[u8]> = words.iter().map(|word| word.as_bytes()).collect();
-        node.execute(now, crate::id::ClientId(1), &words, &mut reply, &mut out);
+        let args: Vec<&[u8]> = args.iter().map(|arg| arg.as_bytes()).collect();
+        node.execute(now, crate::id::ClientId(1), &args, &mut reply, &mut out);
         node.settle(now, &mut out);
         let hung_up = out.drain().filter(|effect| matches!(effect, Effect::Hangup { .. }));
         (alloc::string::String::from_utf8_lossy(reply.as_bytes()).into_owned(), hung_up.count())
     };
     let peer = alloc::format!("{}", id(1));
     let ok = alloc::string::String::from("+OK\r\n");
-    let cut = say(&mut bench, &["DEBUG", "CLUSTERLINK", "KILL", "ALL", &peer]);
+    let cut = execute(&mut fixture, &["DEBUG", "CLUSTERLINK", "KILL", "ALL", &peer]);
     assert_eq!(cut, (ok.clone(), 2));
-    let cut = say(&mut bench, &["DEBUG", "CLUSTERLINK", "KILL", "TO", &peer]);
+    let cut = execute(&mut fixture, &["DEBUG", "CLUSTERLINK", "KILL", "TO", &peer]);
     assert_eq!(cut, (ok.clone(), 0), "there is none");
-    let (unknown, _) = say(&mut bench, &["DEBUG", "CLUSTERLINK", "KILL", "to", "x"]);
+    let (unknown, _) = execute(&mut fixture, &["DEBUG", "CLUSTERLINK", "KILL", "to", "x"]);
     assert_eq!(unknown, "-ERR Unknown node x\r\n");
-    assert_eq!(say(&mut bench, &["DEBUG", "DROP-CLUSTER-PACKET-FILTER", "1"]), (ok.clone(), 0));
-    bench.run(3000);
+    assert_eq!(
+        execute(&mut fixture, &["DEBUG", "DROP-CLUSTER-PACKET-FILTER", "1"]),
+        (ok.clone(), 0)
+    );
+    fixture.run(3000);
     // The PINGs of the others are signs of life, but its own ones are never answered.
-    assert_eq!(bench.sees(0, 2), Health::Ok);
-    let text = bench.nodes[0].as_ref().unwrap().cluster_nodes(bench.now());
+    assert_eq!(fixture.health(0, 2), Health::Ok);
+    let text = fixture.nodes[0].as_ref().unwrap().cluster_nodes(fixture.now());
     let pings = text.lines().filter(|line| !line.contains("myself"));
     let pings: Vec<&str> = pings.filter_map(|line| line.split(' ').nth(4)).collect();
     assert!(pings.len() == 5 && pings.iter().all(|sent| *sent != "0"), "{text}");
-    assert_eq!(say(&mut bench, &["DEBUG", "DROP-CLUSTER-PACKET-FILTER", "-1"]), (ok, 0));
+    assert_eq!(execute(&mut fixture, &["DEBUG", "DROP-CLUSTER-PACKET-FILTER", "-1"]), (ok, 0));
 }
 
-/// A promise is synced; what an operator can repeat is only written.
+/// Epochs and IDs are synced. Changes that an operator can repeat are only written.
 #[test]
-fn only_promises_wait_for_the_disk_itself() {
+fn only_critical_changes_are_synced() {
     use Durability::{Synced, Written};
     let now = Now { mono: Instant::ZERO, wall: UnixMillis(1_700_000_000_000) };
     let config = Config { cluster_enabled: true, ..Config::default() };
     let mut out = Outbox::new();
     let mut node = Node::new(config, Seed::from_u64(1), now, &mut out);
-    let mut said = |line: &str| {
+    let mut saves_after = |line: &str| {
         let mut reply = crate::server::resp::ReplyBuf::new();
-        let words: Vec<&[u8]> = line.split(' ').map(str::as_bytes).collect();
-        node.execute(now, crate::id::ClientId(1), &words, &mut reply, &mut out);
+        let args: Vec<&[u8]> = line.split(' ').map(str::as_bytes).collect();
+        node.execute(now, crate::id::ClientId(1), &args, &mut reply, &mut out);
         node.settle(now, &mut out);
         let saved: Vec<Durability> = out
             .drain()
@@ -273,7 +279,7 @@ fn only_promises_wait_for_the_disk_itself() {
             .collect();
         saved
     };
-    assert_eq!(said("PING"), [Synced], "its name");
+    assert_eq!(saves_after("PING"), [Synced], "its name");
     for (line, durability) in [
         ("CLUSTER ADDSLOTSRANGE 0 100", Written),
         ("CLUSTER SETSLOT 3 STABLE", Written),
@@ -282,18 +288,18 @@ fn only_promises_wait_for_the_disk_itself() {
         ("CLUSTER RESET HARD", Synced),
         ("CLUSTER BUMPEPOCH", Synced),
     ] {
-        assert_eq!(said(line), [durability], "{line}");
+        assert_eq!(saves_after(line), [durability], "{line}");
     }
 }
 
 /// A peer that does not read: the driver closes its link, the node counts and logs it.
 #[test]
-fn a_link_that_overflows_is_counted_and_named() {
-    let mut bench = six();
-    bench.run(3000);
-    let (mut node, now) = (bench.nodes[0].take().unwrap(), bench.now());
+fn a_link_overflow_is_counted_and_logged() {
+    let mut fixture = six_nodes();
+    fixture.run(3000);
+    let (mut node, now) = (fixture.nodes[0].take().unwrap(), fixture.now());
     let mut out = Outbox::new();
-    let (_, link) = *bench.wires.keys().find(|(n, link)| *n == 0 && !link.is_accepted()).unwrap();
+    let (_, link) = *fixture.wires.keys().find(|(n, link)| *n == 0 && !link.is_accepted()).unwrap();
     let why = DownReason::Overflow { queued: 12_345 };
     node.handle(now, Input::LinkDown { link, why }, &mut out);
     let line = out.drain().find_map(|effect| match effect {
@@ -307,21 +313,21 @@ fn a_link_that_overflows_is_counted_and_named() {
         "{line}"
     );
     let mut reply = crate::server::resp::ReplyBuf::new();
-    let words: [&[u8]; 2] = [b"CLUSTER", b"INFO"];
-    node.execute(now, crate::id::ClientId(1), &words, &mut reply, &mut out);
+    let args: [&[u8]; 2] = [b"CLUSTER", b"INFO"];
+    node.execute(now, crate::id::ClientId(1), &args, &mut reply, &mut out);
     let text = alloc::string::String::from_utf8_lossy(reply.as_bytes()).into_owned();
     assert!(text.contains("total_cluster_links_buffer_limit_exceeded:1"), "{text}");
 }
 
 /// The details that `loglevel debug` shows, as Redis words them.
 #[test]
-fn details_are_logged_to_those_who_ask() {
-    let mut bench = six();
-    bench.run(3000);
-    let (mut node, now) = (bench.nodes[0].take().unwrap(), bench.now());
+fn link_events_are_logged_at_debug_level() {
+    let mut fixture = six_nodes();
+    fixture.run(3000);
+    let (mut node, now) = (fixture.nodes[0].take().unwrap(), fixture.now());
     let mut out = Outbox::new();
     out.set_level(crate::io::Level::Debug);
-    let (_, link) = *bench.wires.keys().find(|(n, link)| *n == 0 && !link.is_accepted()).unwrap();
+    let (_, link) = *fixture.wires.keys().find(|(n, link)| *n == 0 && !link.is_accepted()).unwrap();
     let mut lines = |input: Input<'_>| -> Vec<alloc::string::String> {
         node.handle(now, input, &mut out);
         out.drain()
@@ -332,9 +338,9 @@ fn details_are_logged_to_those_who_ask() {
             .collect()
     };
     let accepted = LinkId::accepted(9999);
-    let remote = Addr { ip: HERE, port: 41_234 };
+    let remote = Addr { ip: LOCALHOST, port: 41_234 };
     assert_eq!(
-        lines(Input::LinkAccepted { link: accepted, remote, local: HERE }),
+        lines(Input::LinkAccepted { link: accepted, remote, local: LOCALHOST }),
         ["Accepting cluster node connection from 127.0.0.1:41234"]
     );
     let closed = lines(Input::LinkDown { link, why: DownReason::Closed });

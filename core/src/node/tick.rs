@@ -1,4 +1,4 @@
-//! What each deadline triggers: the cluster cron, replication's own clock, expiry.
+//! Timers: the cluster cron, the replication cron and expiry.
 
 use crate::{
     cluster::{
@@ -11,7 +11,7 @@ use crate::{
     },
 };
 
-/// Some deadline may have passed.
+/// Runs the timers that are due.
 pub(super) fn wake(ctx: &mut Ctx<'_>, cluster: &mut ClusterState) {
     let now = ctx.now.mono;
     ctx.state.pauses.end_due(now);

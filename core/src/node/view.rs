@@ -1,4 +1,4 @@
-//! Snapshots and answers to "why (not)?": beliefs as plain data.
+//! Builds snapshots, and answers [`Why`] questions.
 
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
@@ -21,7 +21,7 @@ use crate::{
     time::Now,
 };
 
-/// What a node believes.
+/// Builds a node's snapshot.
 pub(super) fn snapshot(cluster: &ClusterState, state: &ServerState, now: Now) -> Snapshot {
     let me = cluster.me();
     let node_timeout_ms = state.config.cluster_node_timeout_ms;
@@ -34,13 +34,13 @@ pub(super) fn snapshot(cluster: &ClusterState, state: &ServerState, now: Now) ->
         peers: cluster
             .peers
             .iter()
-            .map(|(at, peer)| {
-                let mut seen = peer_view(cluster, peer, now, &state.config);
-                if at == PeerIdx::ME {
-                    seen.offset = state.repl.offset();
-                    seen.linked = true;
+            .map(|(idx, peer)| {
+                let mut view = peer_view(cluster, peer, now, &state.config);
+                if idx == PeerIdx::ME {
+                    view.offset = state.repl.offset();
+                    view.linked = true;
                 }
-                seen
+                view
             })
             .collect(),
         migrating: open_slots(cluster, &cluster.owners.migrating),
@@ -73,7 +73,7 @@ fn move_view(job: &Job, now: Now) -> MoveView {
 }
 
 fn open_slots(cluster: &ClusterState, marks: &BTreeMap<Slot, PeerIdx>) -> Vec<(Slot, NodeId)> {
-    marks.iter().filter_map(|(slot, at)| Some((*slot, cluster.peers.id_of(*at)?))).collect()
+    marks.iter().filter_map(|(slot, idx)| Some((*slot, cluster.peers.id_of(*idx)?))).collect()
 }
 
 fn peer_view(cluster: &ClusterState, peer: &Peer, now: Now, config: &Config) -> PeerView {
@@ -86,7 +86,7 @@ fn peer_view(cluster: &ClusterState, peer: &Peer, now: Now, config: &Config) -> 
         id: peer.id,
         addr: peer.endpoint.data(),
         cport: peer.endpoint.cport,
-        master: peer.master().and_then(|at| cluster.peers.id_of(at)),
+        master: peer.master().and_then(|idx| cluster.peers.id_of(idx)),
         is_replica: !peer.is_master(),
         health,
         reporters: failure::judge_quorum(cluster, peer, now.mono, config).reporters,
@@ -103,7 +103,7 @@ fn peer_view(cluster: &ClusterState, peer: &Peer, now: Now, config: &Config) -> 
     }
 }
 
-/// Why something is as it is.
+/// Answers a question about the current state.
 pub(super) fn why(
     cluster: &ClusterState,
     state: &ServerState,
@@ -113,8 +113,8 @@ pub(super) fn why(
     let node_timeout_ms = state.config.cluster_node_timeout_ms;
     match question {
         Why::NotFailed(id) => {
-            let at = cluster.peers.find(id).filter(|at| *at != PeerIdx::ME)?;
-            let peer = cluster.peers.get(at)?;
+            let idx = cluster.peers.find(id).filter(|idx| *idx != PeerIdx::ME)?;
+            let peer = cluster.peers.get(idx)?;
             Some(match peer.condition {
                 Condition::Pfail => {
                     Reason::Fail(failure::judge_quorum(cluster, peer, now.mono, &state.config))
@@ -152,7 +152,7 @@ pub(super) fn why(
 pub(super) fn keys_in(state: &ServerState, slot: Slot) -> Vec<(String, Option<String>)> {
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     let value = |key: &[u8]| match state.store.entry(slot, key)?.value() {
-        Value::Str(held) => Some(text(held.view(&mut itoa::Buffer::new()))),
+        Value::Str(string) => Some(text(string.view(&mut itoa::Buffer::new()))),
         Value::Hash(_) | Value::List(_) | Value::Set(_) | Value::ZSet(_) => None,
     };
     let mut keys = state.store.keys_in_slot(slot, usize::MAX);

@@ -1,4 +1,4 @@
-//! The two gates, one rule at a time.
+//! Tests of the two barriers.
 
 use alloc::{format, string::String, vec, vec::Vec};
 
@@ -10,9 +10,9 @@ use crate::{
 
 const NOW: Instant = Instant::from_millis(1000);
 
-fn queue(appendfsync: Fsync, broken: DisabledGuard) -> Queue<&'static str> {
+fn queue(appendfsync: Fsync, disabled_guard: DisabledGuard) -> Queue<&'static str> {
     let mut queue = Queue::default();
-    queue.follow(&Config { appendfsync, broken, ..Config::default() });
+    queue.follow(&Config { appendfsync, broken: disabled_guard, ..Config::default() });
     queue
 }
 
@@ -34,8 +34,8 @@ fn push() -> Effect {
     Effect::Push { client: ClientId(2), bytes: [].into() }
 }
 
-/// All that comes out at this moment, a word each.
-fn leaving(queue: &mut Queue<&'static str>, now: Instant) -> Vec<String> {
+/// Drains the items that are ready at `now`, as short labels.
+fn drain(queue: &mut Queue<&'static str>, now: Instant) -> Vec<String> {
     let mut all = Vec::new();
     while queue.next_order(now).is_some() {
         all.push(format!("append {}", queue.appended()));
@@ -52,11 +52,11 @@ fn leaving(queue: &mut Queue<&'static str>, now: Instant) -> Vec<String> {
     all
 }
 
-/// A write that subscribers hear of, as a driver hands it in.
-fn write(queue: &mut Queue<&'static str>, now: Instant, promises: bool) -> Option<Wait> {
+/// Queues a write with a notification for subscribers, as a driver would.
+fn write(queue: &mut Queue<&'static str>, now: Instant, after_persist: bool) -> Option<Wait> {
     let mut out = turn([push(), Effect::Disk(DiskOrder::Append { bytes: vec![1] })]);
     out.touch();
-    let wait = queue.judge(now, &mut out, promises);
+    let wait = queue.judge(now, &mut out, after_persist);
     match wait {
         Some(wait) => queue.take_with(&mut out, wait, "OK"),
         None => queue.take(&mut out),
@@ -69,23 +69,23 @@ fn a_vote_and_its_log_line_wait_for_the_file() {
     let mut queue = queue(Fsync::No, DisabledGuard::Nothing);
     let line = Effect::Log { level: Level::Notice, line: String::new() };
     queue.take(&mut turn([persist("a", Durability::Synced), vote(), line]));
-    assert_eq!(leaving(&mut queue, NOW), ["a Synced"]);
+    assert_eq!(drain(&mut queue, NOW), ["a Synced"]);
     queue.persisted();
-    assert_eq!(leaving(&mut queue, NOW), ["vote", "line"]);
+    assert_eq!(drain(&mut queue, NOW), ["vote", "line"]);
     assert!(queue.is_empty());
 }
 
 #[test]
-fn of_images_that_wait_the_last_is_written_as_firmly_as_any() {
+fn queued_images_merge_into_the_newest_with_the_highest_durability() {
     let mut queue = queue(Fsync::No, DisabledGuard::Nothing);
     queue.take(&mut turn([persist("a", Durability::Written)]));
-    assert_eq!(leaving(&mut queue, NOW), ["a Written"]);
+    assert_eq!(drain(&mut queue, NOW), ["a Written"]);
     queue.take(&mut turn([persist("b", Durability::Synced), vote()]));
     queue.take(&mut turn([persist("c", Durability::Written), push()]));
     queue.persisted();
-    assert_eq!(leaving(&mut queue, NOW), ["c Synced"]);
+    assert_eq!(drain(&mut queue, NOW), ["c Synced"]);
     queue.persisted();
-    assert_eq!(leaving(&mut queue, NOW), ["vote", "push"]);
+    assert_eq!(drain(&mut queue, NOW), ["vote", "push"]);
 }
 
 #[test]
@@ -93,49 +93,49 @@ fn with_always_clients_wait_for_the_log_and_the_bus_does_not() {
     let mut queue = queue(Fsync::Always, DisabledGuard::Nothing);
     assert_eq!(write(&mut queue, NOW, false), Some(Wait::Log));
     queue.push(vote());
-    assert_eq!(leaving(&mut queue, NOW), ["append 1", "vote"]);
+    assert_eq!(drain(&mut queue, NOW), ["append 1", "vote"]);
     write(&mut queue, NOW, false);
-    assert_eq!(leaving(&mut queue, NOW), ["append 2"]);
+    assert_eq!(drain(&mut queue, NOW), ["append 2"]);
     assert_eq!(queue.judge(NOW, &mut Outbox::new(), false), None, "PING shows no data");
     queue.synced(1);
-    assert_eq!(leaving(&mut queue, NOW), ["OK", "push"]);
+    assert_eq!(drain(&mut queue, NOW), ["OK", "push"]);
 }
 
 #[test]
-fn a_reply_that_promises_both_waits_for_both() {
+fn a_reply_can_wait_for_both_barriers() {
     let mut queue = queue(Fsync::Always, DisabledGuard::Nothing);
     queue.take(&mut turn([persist("a", Durability::Synced)]));
     assert_eq!(write(&mut queue, NOW, true), Some(Wait::File));
-    assert_eq!(leaving(&mut queue, NOW), ["append 1", "a Synced"]);
+    assert_eq!(drain(&mut queue, NOW), ["append 1", "a Synced"]);
     let mut other = queue.clone();
     queue.synced(1);
     other.persisted();
-    assert!(leaving(&mut queue, NOW).is_empty() && leaving(&mut other, NOW).is_empty());
+    assert!(drain(&mut queue, NOW).is_empty() && drain(&mut other, NOW).is_empty());
     queue.persisted();
-    assert_eq!(leaving(&mut queue, NOW), ["push", "OK"]);
+    assert_eq!(drain(&mut queue, NOW), ["push", "OK"]);
 }
 
 #[test]
 fn with_everysec_clients_wait_only_for_a_slow_disk_that_still_works() {
     let mut queue = queue(Fsync::EverySecond, DisabledGuard::Nothing);
     assert_eq!(write(&mut queue, NOW, false), None);
-    assert_eq!(leaving(&mut queue, NOW), ["append 1", "push"]);
+    assert_eq!(drain(&mut queue, NOW), ["append 1", "push"]);
     let late = NOW.plus_ms(LAG_MAX_MS + 1);
     assert_eq!(write(&mut queue, late, false), Some(Wait::Log));
-    assert_eq!(leaving(&mut queue, late), ["append 2"]);
+    assert_eq!(drain(&mut queue, late), ["append 2"]);
     let mut full = queue.clone();
     full.set_failing(true);
-    assert_eq!(leaving(&mut full, late), ["OK", "push"]);
+    assert_eq!(drain(&mut full, late), ["OK", "push"]);
     queue.synced(1);
-    assert_eq!(leaving(&mut queue, late), ["OK", "push"]);
+    assert_eq!(drain(&mut queue, late), ["OK", "push"]);
 }
 
 #[test]
-fn each_gate_can_be_taken_out() {
-    let mut hasty = queue(Fsync::No, DisabledGuard::NoBarrier);
-    hasty.take(&mut turn([persist("a", Durability::Synced), vote()]));
-    assert_eq!(leaving(&mut hasty, NOW), ["vote", "a Synced"]);
-    let mut hasty = queue(Fsync::Always, DisabledGuard::NoWriteFirst);
-    assert_eq!(write(&mut hasty, NOW, false), None);
-    assert_eq!(leaving(&mut hasty, NOW), ["append 1", "push"]);
+fn each_barrier_can_be_disabled() {
+    let mut unguarded = queue(Fsync::No, DisabledGuard::NoBarrier);
+    unguarded.take(&mut turn([persist("a", Durability::Synced), vote()]));
+    assert_eq!(drain(&mut unguarded, NOW), ["vote", "a Synced"]);
+    let mut unguarded = queue(Fsync::Always, DisabledGuard::NoWriteFirst);
+    assert_eq!(write(&mut unguarded, NOW, false), None);
+    assert_eq!(drain(&mut unguarded, NOW), ["append 1", "push"]);
 }
