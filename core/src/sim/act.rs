@@ -1,4 +1,4 @@
-//! What does an action do? One arm each.
+//! Classifies, formats and applies an [`Action`].
 
 use core::fmt;
 
@@ -12,22 +12,22 @@ use super::{
 };
 use crate::{client::Value, endpoint::Addr};
 
-/// At most this many machines: a page has to draw them.
+/// The most machines in a world, limited by what the page can draw.
 const MACHINES_MAX: usize = 128;
 
 /// What an action does to the health of a process, a link, a disk or a clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FaultEffect {
-    /// Something works worse than before.
+    /// The action injects a fault.
     Breaks,
-    /// Something works again.
+    /// The action repairs a fault.
     Mends,
     /// An operator's or an application's work.
     Neither,
 }
 
 impl Action {
-    /// The machines that it names.
+    /// The machines that this action refers to.
     #[must_use]
     pub fn hosts(&self) -> Vec<HostIdx> {
         match self {
@@ -45,8 +45,8 @@ impl Action {
             | Self::Join(from, to)
             | Self::Latency(from, to, _)
             | Self::Loss(from, to, _) => alloc::vec![*from, *to],
-            Self::PlainApp(_, knows) => knows.clone(),
-            Self::AppWith(_, habits) => habits.beside.into_iter().collect(),
+            Self::PlainApp(_, known_hosts) => known_hosts.clone(),
+            Self::AppWith(_, options) => options.beside.into_iter().collect(),
             Self::Partition(groups) => groups.iter().flatten().copied().collect(),
             Self::Heal
             | Self::Fix
@@ -59,7 +59,7 @@ impl Action {
         }
     }
 
-    /// What an action does to the health of what it touches.
+    /// Whether this action injects a fault, repairs one, or does neither.
     #[must_use]
     pub const fn care(&self) -> FaultEffect {
         match self {
@@ -96,12 +96,12 @@ impl Action {
     #[must_use]
     pub fn is_deed(&self) -> bool {
         match self {
-            Self::Command(_, words) => {
-                let words: Vec<&[u8]> = words.iter().map(String::as_bytes).collect();
-                crate::server::command::may_change(&words)
+            Self::Command(_, args) => {
+                let args: Vec<&[u8]> = args.iter().map(String::as_bytes).collect();
+                crate::server::command::may_change(&args)
             }
-            Self::Manage(words) => {
-                !matches!(words.first().map(String::as_str), Some("check" | "info" | "help"))
+            Self::Manage(args) => {
+                !matches!(args.first().map(String::as_str), Some("check" | "info" | "help"))
             }
             Self::Type(_) | Self::Interrupt => false,
             Self::Kill(_)
@@ -148,9 +148,9 @@ impl fmt::Display for Action {
             Self::Join(from, to) => write!(f, "join {from} {to}"),
             Self::Partition(groups) => {
                 f.write_str("partition")?;
-                groups.iter().try_for_each(|one| {
+                groups.iter().try_for_each(|hosts| {
                     f.write_str(" ")?;
-                    group(f, one)
+                    group(f, hosts)
                 })
             }
             Self::Heal => f.write_str("heal"),
@@ -163,32 +163,32 @@ impl fmt::Display for Action {
             Self::Leave(host, ms, follows) => {
                 write!(f, "leave {host} {ms} {}", if *follows { "replica" } else { "master" })
             }
-            Self::Command(host, words) => {
+            Self::Command(host, args) => {
                 write!(f, "tell {host}")?;
-                words.iter().try_for_each(|word| write!(f, " {word}"))
+                args.iter().try_for_each(|arg| write!(f, " {arg}"))
             }
             Self::Add(port) => write!(f, "add {port}"),
             Self::Remove(host) => write!(f, "remove {host}"),
             Self::Loss(a, b, permille) => write!(f, "loss {a} {b} {permille}"),
             Self::App(app) => application(f, app),
             Self::AppEnds(app) => write!(f, "app-ends {app}"),
-            Self::Manage(words) => {
+            Self::Manage(args) => {
                 f.write_str("manage")?;
-                words.iter().try_for_each(|word| write!(f, " {word}"))
+                args.iter().try_for_each(|arg| write!(f, " {arg}"))
             }
             Self::Type(line) => write!(f, "type {line}"),
             Self::Interrupt => f.write_str("interrupt"),
-            Self::PlainApp(app, knows) => {
+            Self::PlainApp(app, known_hosts) => {
                 application(f, app)?;
                 f.write_str(" knows=")?;
-                group(f, knows)
+                group(f, known_hosts)
             }
-            Self::AppWith(app, habits) => {
+            Self::AppWith(app, options) => {
                 application(f, app)?;
-                f.write_str(if habits.pairs { " pairs=yes" } else { "" })?;
-                f.write_str(if habits.trusts { " trusts=yes" } else { "" })?;
-                habits.beside.iter().try_for_each(|host| write!(f, " beside={host}"))?;
-                habits.shares.iter().try_for_each(|other| write!(f, " shares={other}"))
+                f.write_str(if options.pairs { " pairs=yes" } else { "" })?;
+                f.write_str(if options.trusts { " trusts=yes" } else { "" })?;
+                options.beside.iter().try_for_each(|host| write!(f, " beside={host}"))?;
+                options.shares.iter().try_for_each(|other| write!(f, " shares={other}"))
             }
         }
     }
@@ -210,14 +210,15 @@ fn group(f: &mut fmt::Formatter<'_>, hosts: &[HostIdx]) -> fmt::Result {
 }
 
 impl Turn<'_> {
-    /// What `@n2` and `@master` stand for; other words stand for themselves.
-    pub(super) fn name_of(&self, at: HostIdx, word: String) -> String {
-        let Some(of) = word.strip_prefix('@') else { return word };
-        // The name of a dead node is on disk.
-        let written = |host: &Host| check::bearer_of(host.disk.image.as_deref()?)?.parse().ok();
-        let node = |host: &Host| host.node.as_ref().map(crate::Node::id).or_else(|| written(host));
-        let id = if of == "master" {
-            let host = &self.s.hosts[usize::from(at.0)];
+    /// Expands `@n2` and `@master` to node IDs. Other arguments are returned unchanged.
+    pub(super) fn name_of(&self, idx: HostIdx, arg: String) -> String {
+        let Some(name) = arg.strip_prefix('@') else { return arg };
+        // The ID of a dead node is on its disk.
+        let id_on_disk = |host: &Host| check::bearer_of(host.disk.image.as_deref()?)?.parse().ok();
+        let node =
+            |host: &Host| host.node.as_ref().map(crate::Node::id).or_else(|| id_on_disk(host));
+        let id = if name == "master" {
+            let host = &self.s.hosts[usize::from(idx.0)];
             let view = host.node.as_ref().map(|node| node.snapshot(host.clock(self.s.now)));
             view.and_then(|view| {
                 let replicas =
@@ -226,13 +227,13 @@ impl Turn<'_> {
                 masters.map(|peer| peer.id).min_by_key(|id| (replicas(*id), *id))
             })
         } else {
-            let n = of.strip_prefix('n').and_then(|n| n.parse::<usize>().ok());
+            let n = name.strip_prefix('n').and_then(|n| n.parse::<usize>().ok());
             n.and_then(|n| node(self.s.hosts.get(n)?))
         };
-        id.map_or(word, |id| id.as_str().into())
+        id.map_or(arg, |id| id.as_str().into())
     }
 
-    /// A new machine with an empty node; nothing happens if one listens at its ports.
+    /// Adds a machine with an empty node, unless the port is in use.
     fn add_machine(&mut self, port: u16) {
         let Some(cport) = port.checked_add(10_000) else { return };
         let taken = |port| self.listener(Addr { ip: IP, port }, false) != ConnEndRef::Nowhere;
@@ -245,7 +246,7 @@ impl Turn<'_> {
         self.boot(HostIdx(n));
     }
 
-    /// Carries out an action whose machines exist; the reply, if it was a command.
+    /// Applies an action whose machines exist. Returns the reply if it was a command.
     pub(super) fn apply(&mut self, action: Action) -> Option<Value> {
         match action {
             Action::Kill(host) => self.die(host),
@@ -280,10 +281,10 @@ impl Turn<'_> {
                 let host = &mut self.s.hosts[usize::from(host.0)];
                 host.clock_offset_ms = host.clock_offset_ms.saturating_add(ms);
             }
-            Action::Command(host, words) => {
-                let words: Vec<String> =
-                    words.into_iter().map(|word| self.name_of(host, word)).collect();
-                return self.person(host, &words);
+            Action::Command(host, args) => {
+                let args: Vec<String> =
+                    args.into_iter().map(|arg| self.name_of(host, arg)).collect();
+                return self.person(host, &args);
             }
             Action::Move(slot, to) => self.move_slot(slot, to),
             Action::Fix => self.fix(),
@@ -295,15 +296,15 @@ impl Turn<'_> {
             }
             Action::Loss(a, b, permille) => self.s.net.set_loss(a, b, permille),
             Action::App(plan) => self.start_app(plan, Vec::new()),
-            Action::PlainApp(plan, knows) => self.start_app(plan, knows),
-            Action::AppWith(plan, habits) => self.start_app_with(plan, habits),
+            Action::PlainApp(plan, known_hosts) => self.start_app(plan, known_hosts),
+            Action::AppWith(plan, options) => self.start_app_with(plan, options),
             Action::AppEnds(app) => {
                 if let Some(app) = self.s.apps.get_mut(usize::from(app)) {
                     app.resting = true;
                     app.ledger.over = true;
                 }
             }
-            Action::Manage(words) => self.manage(&words),
+            Action::Manage(args) => self.manage(&args),
             Action::Type(line) => self.type_line(line),
             Action::Interrupt => self.interrupt(),
         }
@@ -326,8 +327,8 @@ mod tests {
         world.seek(Instant::from_millis(5000));
         world.act(Action::Kill(HostIdx(5)));
         world.seek(Instant::from_millis(6000));
-        let words = ["CLUSTER", "FORGET", "@n5"].map(String::from);
-        let reply = world.ask(HostIdx(0), words.to_vec()).unwrap();
+        let args = ["CLUSTER", "FORGET", "@n5"].map(String::from);
+        let reply = world.ask(HostIdx(0), args.to_vec()).unwrap();
         assert_eq!(reply.to_text(), "OK");
     }
 }

@@ -1,8 +1,8 @@
-//! What does a machine start? Its program, with what its disk holds.
+//! Starts a machine's process from the files on its disk.
 //!
-//! A cluster node reads its nodes.conf, a sentinel the configuration file that it keeps itself. A server
-//! has such a file, too, which it writes when it is told to (`CONFIG REWRITE`): sentinels do so, and
-//! the server comes back in its last role.
+//! A cluster node reads its nodes.conf, and a sentinel reads the configuration file that it
+//! maintains. A plain server writes its configuration file on `CONFIG REWRITE`. Sentinels send that
+//! command, so the server restarts in its last role.
 
 use alloc::string::ToString as _;
 
@@ -12,7 +12,7 @@ use crate::{
 };
 
 impl Turn<'_> {
-    /// Starts the process from what the disk holds. Nothing happens if it runs.
+    /// Starts the process, unless it is running.
     pub(super) fn boot(&mut self, idx: HostIdx) {
         let at = self.s.now;
         let seed = self.plan.seed;
@@ -47,7 +47,7 @@ impl Turn<'_> {
             && !known.is_stale
             && self.s.hosts[usize::from(idx.0)].life == 1
         {
-            // It ran before the world began.
+            // A pasted node was already running before the simulation started.
             node.was_in_step(now, self.out);
         }
         if let Some(other) = self.s.hosts.iter().find_map(|host| host.node.as_ref()) {
@@ -59,15 +59,15 @@ impl Turn<'_> {
         self.carry_out(idx);
     }
 
-    /// The program of a machine as it begins; `None` if it cannot read its file.
+    /// Creates the machine's node. Returns `None` if its file cannot be parsed.
     fn begin_process(&mut self, idx: HostIdx, seed: Seed, now: Now) -> Option<Node> {
         let host = &self.s.hosts[usize::from(idx.0)];
         let (port, image) = (host.port, host.disk.image.clone());
         match host.runs {
             Runs::Stranger | Runs::Member | Runs::Known(_) => {
-                let written = host.disk.directives.as_deref();
-                let mut config = Config { port, ..written.unwrap_or(self.config).clone() };
-                if let (Runs::Known(known), None) = (&host.runs, written) {
+                let saved_config = host.disk.directives.as_deref();
+                let mut config = Config { port, ..saved_config.unwrap_or(self.config).clone() };
+                if let (Runs::Known(known), None) = (&host.runs, saved_config) {
                     config.cluster_replica_no_failover |=
                         known.flags.contains(NodeFlags::NOFAILOVER);
                 }
@@ -77,8 +77,8 @@ impl Turn<'_> {
                 }
             }
             Runs::Single => {
-                let written = host.disk.directives.as_deref().cloned();
-                let config = written.unwrap_or_else(|| self.first_directives(idx));
+                let saved_config = host.disk.directives.as_deref().cloned();
+                let config = saved_config.unwrap_or_else(|| self.first_directives(idx));
                 Some(Node::new(config, seed, now, self.out))
             }
             Runs::Sentinel { .. } if cfg!(feature = "sentinel") => {
@@ -91,7 +91,7 @@ impl Turn<'_> {
         }
     }
 
-    /// How a server outside of a cluster is started for the first time.
+    /// The initial configuration of a server outside a cluster.
     fn first_directives(&self, idx: HostIdx) -> Config {
         let port = self.s.hosts[usize::from(idx.0)].port;
         let master = self.plan.nodes.get(usize::from(idx.0)).and_then(|node| node.master);

@@ -1,17 +1,20 @@
-//! Does the cluster keep what Redis Cluster promises? The invariants, checked as a world runs.
+//! Checks the guarantees of Redis Cluster while a world runs.
 //!
-//! *Always*: a voter grants one vote in an epoch, also across a crash; an epoch has one winner by
-//! votes; persisted epochs never fall; a promoted replica has the votes of a majority (or an
-//! operator ordered a takeover). All of it is seen from outside: from frames that left and from
-//! images that reached the disk, so a faulty node cannot hide its error.
+//! *Safety*: a voter grants one vote per epoch, even across a crash; an epoch has one elected
+//! winner; persisted epochs never decrease; a promoted replica has the votes of a majority, unless
+//! an operator ordered a takeover. These checks observe sent frames and written files, so a faulty
+//! node cannot hide its error.
 //!
-//! *Eventually* (once faults stop): see [`World::unsettled`](super::World::unsettled).
-//! *Sometimes*: which paths a run has taken, by name of the reason.
-//! *Measured*: acknowledged writes lost. Each is assigned to a window that Redis Cluster documents:
-//! the master came back without its data, or another one took over before it had the write (or
-//! while the old one still acknowledged), or a person did it (see `operator_actions`). Any other loss is a bug of
-//! ours, and so is a loss by a restart with `appendfsync always`. Slots that move at once
-//! lose nothing unless a process ends or a replica takes over.
+//! *Liveness*, once faults stop: see [`World::unsettled`](super::World::unsettled).
+//!
+//! *Coverage*: each kind of decision is counted by name.
+//!
+//! *Lost writes*: each lost acknowledged write must fall into a window that Redis Cluster
+//! documents. Either the master restarted without its data, or a replica without the write took
+//! over (possibly while the old master still acknowledged writes), or an operator caused the loss
+//! (see `operator_actions`). Any other loss is a bug, and so is a loss in a restart with
+//! `appendfsync always`. An atomic slot migration loses nothing unless a process exits or a replica
+//! takes over.
 
 use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
@@ -24,36 +27,35 @@ use crate::{
     time::Instant,
 };
 
-/// What the checkers remember. It is kept outside the machines, so no crash erases it.
+/// The state of the checkers. It is kept outside the machines, so no crash erases it.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Checks {
     pub violations: Vec<String>,
-    /// The promises that they broke.
+    /// The invariants that have been violated.
     pub broken: Vec<Invariant>,
-    /// Who got the vote of a voter in an epoch.
+    /// The candidate that each voter voted for in each epoch.
     grants: BTreeMap<(HostIdx, u64), HostIdx>,
-    /// Who won an epoch by votes.
+    /// The elected winner of each epoch.
     winners: BTreeMap<u64, HostIdx>,
     /// The epochs (current, last vote) on each disk.
     persisted: BTreeMap<HostIdx, (u64, u64)>,
-    /// The node's name there: a reset node has a new one, and starts again.
+    /// The node ID on each disk. A hard reset changes it, and restarts the epochs.
     bearers: BTreeMap<HostIdx, String>,
     /// The epochs that were synced to disk, so no crash can undo them.
     synced: BTreeMap<HostIdx, (u64, u64)>,
     /// The machine that now runs an operator's command that breaks the rules on purpose.
     excused: Option<HostIdx>,
-    /// Replicas that have processed all their master's data, for a manual failover: when, and who
-    /// the master was.
+    /// Replicas that have caught up in a manual failover, with the time and their master.
     caught_up: BTreeMap<HostIdx, (Instant, Witness)>,
     /// Masters promoted that way: no write acknowledged before may be missing.
     rises: BTreeMap<HostIdx, ManualPromotion>,
     /// Names of the decisions seen, with how often.
     pub seen: BTreeMap<&'static str, u32>,
-    /// How often a machine has become a replica, which throws away what it alone had.
+    /// How often each machine has become a replica, which discards its unreplicated writes.
     demotions: BTreeMap<HostIdx, u32>,
     /// A process has ended, or a replica has taken over.
     pub was_upset: bool,
-    /// What persons have done to keys and slots.
+    /// What operators have done to keys and slots.
     deeds: OperatorActions,
     pub losses: Losses,
     pub watching: super::sentinel_check::SentinelChecks,
@@ -67,9 +69,9 @@ pub struct Losses {
     pub restart: u64,
     /// Another machine owns the key now and never had the write: asynchronous replication.
     pub failover: u64,
-    /// The key's slot was on the move: a failover forgets that a slot is open.
+    /// The key's slot was being migrated. A failover forgets that a slot is open.
     pub moving: u64,
-    /// A person changed the key, or who has its slot.
+    /// An operator changed the key, or the owner of its slot.
     pub by_hand: u64,
 }
 
@@ -81,7 +83,7 @@ struct ManualPromotion {
     old: Witness,
 }
 
-/// Which process in which role acknowledged or answered something.
+/// Identifies the server behind a reply. A restart or a demotion changes this identity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Witness {
     host: HostIdx,
@@ -95,9 +97,9 @@ pub(super) struct Loss {
     pub write: u64,
     pub acked_at: Instant,
     pub slot: Slot,
-    /// Who acknowledged it.
+    /// The server that acknowledged the write.
     pub promised: Witness,
-    /// Who answered without it.
+    /// The server that later replied without it.
     pub found: Witness,
 }
 
@@ -109,7 +111,7 @@ fn epoch_of(frame: &[u8]) -> Option<u64> {
 }
 
 impl Checks {
-    /// A vote left a machine: from now on it counts, whether it arrives or not.
+    /// Records a sent vote, which counts whether or not it arrives.
     fn grant(&mut self, voter: HostIdx, to: HostIdx, frame: &[u8]) -> Result<(), String> {
         let Some(epoch) = epoch_of(frame) else { return Ok(()) };
         match self.grants.insert((voter, epoch), to) {
@@ -121,18 +123,18 @@ impl Checks {
         }
     }
 
-    /// A person typed a command.
-    pub(super) fn told(&mut self, host: HostIdx, words: &[String], now: Instant) {
-        let bytes: Vec<&[u8]> = words.iter().map(String::as_bytes).collect();
+    /// Records an operator's command before it runs.
+    pub(super) fn told(&mut self, host: HostIdx, args: &[String], now: Instant) {
+        let bytes: Vec<&[u8]> = args.iter().map(String::as_bytes).collect();
         self.deeds.note(&bytes, now);
-        let is = |n: usize, word: &str| words.get(n).is_some_and(|w| w.eq_ignore_ascii_case(word));
+        let is = |n: usize, arg: &str| args.get(n).is_some_and(|w| w.eq_ignore_ascii_case(arg));
         self.excused = (is(0, "cluster") && (is(1, "reset") || is(2, "takeover"))).then_some(host);
     }
 
-    /// The command has been carried out. A reset node has a new name, and its history is dropped.
-    pub(super) fn was_told(&mut self, host: HostIdx, has_new_name: bool) {
+    /// Ends an operator's command. If it gave the node a new ID, the node's history is dropped.
+    pub(super) fn was_told(&mut self, host: HostIdx, has_new_id: bool) {
         self.excused = None;
-        if has_new_name {
+        if has_new_id {
             self.persisted.remove(&host);
             self.synced.remove(&host);
             self.grants.retain(|(voter, _), _| *voter != host);
@@ -155,7 +157,7 @@ impl Checks {
 }
 
 impl Turn<'_> {
-    /// A vote leaves a machine.
+    /// Checks a vote as it is sent.
     pub(super) fn vote_leaves(&mut self, voter: HostIdx, to: HostIdx, frame: &[u8]) {
         if let Err(text) = self.s.checks.grant(voter, to, frame) {
             self.violated(Invariant::OneVote, text);
@@ -172,7 +174,7 @@ impl Turn<'_> {
         }
     }
 
-    /// A request for votes leaves a machine.
+    /// Checks a vote request as it is sent.
     pub(super) fn request_leaves(&mut self, candidate: HostIdx, frame: &[u8]) {
         let on_disk = self.s.checks.synced.get(&candidate).map_or(0, |(current, _)| *current);
         if epoch_of(frame).is_some_and(|epoch| epoch > on_disk) {
@@ -183,50 +185,51 @@ impl Turn<'_> {
         }
     }
 
-    pub(super) fn violated(&mut self, promise: Invariant, text: String) {
-        if !self.s.checks.broken.contains(&promise) {
-            self.s.checks.broken.push(promise);
+    pub(super) fn violated(&mut self, invariant: Invariant, text: String) {
+        if !self.s.checks.broken.contains(&invariant) {
+            self.s.checks.broken.push(invariant);
         }
-        self.record(None, || What::Violation(promise, text.clone()));
+        self.record(None, || What::Violation(invariant, text.clone()));
         self.s.checks.violations.push(text);
     }
 
-    /// A decision was taken.
+    /// Records a node's decision.
     pub(super) fn decided(&mut self, idx: HostIdx, reason: &Reason) {
         self.s.checks.count(reason);
         if let Reason::Manual(ManualVerdict { step: ManualStep::CaughtUp, with, .. }) = reason
             && let Some(master) = self.s.names.get(with).copied()
         {
-            let whose = self.witness(master);
-            self.s.checks.caught_up.insert(idx, (self.s.now, whose));
+            let identity = self.witness(master);
+            self.s.checks.caught_up.insert(idx, (self.s.now, identity));
         }
     }
 
-    /// Who speaks to an application just now.
+    /// The current identity of the server on `host`.
     pub(super) fn witness(&self, host: HostIdx) -> Witness {
-        let life = self.s.hosts[usize::from(host.0)].life;
+        let generation = self.s.hosts[usize::from(host.0)].life;
         let demotions = self.s.checks.demotions.get(&host).copied().unwrap_or_default();
-        Witness { host, life, demotions }
+        Witness { host, life: generation, demotions }
     }
 
-    /// An acknowledged write is missing: which documented window explains it?
+    /// Attributes a lost write to a documented window, or reports a violation.
     pub(super) fn explain_loss(&mut self, lost: &Loss) {
-        let Loss { write, acked_at, slot, promised, found } = *lost;
+        let Loss { write, acked_at, slot, promised: acked_by, found: read_from } = *lost;
         let checks = &mut self.s.checks;
         let losses = &mut checks.losses;
-        let rise = checks.rises.get(&found.host).filter(|rise| rise.new == found);
-        let by_hand = checks.deeds.touched_since(slot, acked_at);
+        let promotion =
+            checks.rises.get(&read_from.host).filter(|promotion| promotion.new == read_from);
+        let by_operator = checks.deeds.touched_since(slot, acked_at);
         let moved = self.s.operator.touched_since(slot, acked_at);
-        let manual = rise.is_some_and(|r| r.old == promised && acked_at <= r.caught_up);
-        let at_once = checks.deeds.at_once.iter().any(|(from, to)| (*from..=*to).contains(&slot));
+        let manual = promotion.is_some_and(|r| r.old == acked_by && acked_at <= r.caught_up);
+        let is_atomic = checks.deeds.at_once.iter().any(|(from, to)| (*from..=*to).contains(&slot));
         if moved {
             losses.moving += 1;
-        } else if by_hand {
+        } else if by_operator {
             losses.by_hand += 1;
-        } else if at_once && !checks.was_upset {
+        } else if is_atomic && !checks.was_upset {
             let text = format!("slots that moved at once lost the acknowledged write {write}");
             self.violated(Invariant::Writes, text);
-        } else if at_once {
+        } else if is_atomic {
             // Any of its owners may have died, or been replaced.
             losses.moving += 1;
         } else if manual {
@@ -234,30 +237,30 @@ impl Turn<'_> {
                 Invariant::Writes,
                 format!(
                     "a manual failover to node {} lost the acknowledged write {write}",
-                    found.host.0
+                    read_from.host.0
                 ),
             );
-        } else if promised.host != found.host {
+        } else if acked_by.host != read_from.host {
             losses.failover += 1;
-        } else if promised == found {
+        } else if acked_by == read_from {
             self.violated(Invariant::Writes, format!(
                 "node {} lost the acknowledged write {write} without having died or stepped down",
-                found.host.0
+                read_from.host.0
             ));
         } else if self.config.appendonly
             && self.config.appendfsync == Fsync::Always
-            && promised.demotions == found.demotions
+            && acked_by.demotions == read_from.demotions
         {
             self.violated(Invariant::Writes, format!(
                 "node {} came back without the acknowledged write {write}, with appendfsync always",
-                found.host.0
+                read_from.host.0
             ));
         } else {
             losses.restart += 1;
         }
     }
 
-    /// After each turn of a node: its local invariants.
+    /// Checks a node's local invariants, after each of its turns.
     pub(super) fn check(&mut self, idx: HostIdx) {
         self.note_role(idx);
         let host = &self.s.hosts[usize::from(idx.0)];
@@ -270,7 +273,7 @@ impl Turn<'_> {
         }
     }
 
-    /// A node reports a change.
+    /// Checks a node's role change.
     pub(super) fn noticed(&mut self, idx: HostIdx, notice: &Notice) {
         if let Notice::BecameReplica { .. } = notice {
             self.s.checks.was_demoted(idx);
@@ -283,11 +286,11 @@ impl Turn<'_> {
             return;
         }
         // A master that restarted meanwhile without its data has sent the replica that state.
-        let stands = |(at, old): &(Instant, Witness)| {
+        let is_current = |(at, old): &(Instant, Witness)| {
             self.s.now.ms_since(*at) <= self.config.manual_timeout_ms()
                 && self.witness(old.host) == *old
         };
-        if let Some((at, old)) = caught_up.filter(stands) {
+        if let Some((at, old)) = caught_up.filter(is_current) {
             let new = self.witness(idx);
             self.s.checks.rises.insert(idx, ManualPromotion { caught_up: at, new, old });
         }
@@ -305,8 +308,9 @@ impl Turn<'_> {
                 ),
             );
         }
-        // Redis does break this promise, in one way: the winner of an epoch counts its votes again after it
-        // has stepped down. Nobody else believes so old a claim. The mark `promote.old-votes` counts it.
+        // Redis violates this invariant in one way: the winner of an epoch counts its votes again
+        // after it has stepped down. No other node accepts such an old claim. `promote.old-votes`
+        // counts these cases.
         if let Some(other) = self.s.checks.winners.insert(epoch, idx)
             && (other != idx || !may_repeat)
         {
@@ -317,7 +321,7 @@ impl Turn<'_> {
         }
     }
 
-    /// An image reached a disk.
+    /// Checks an image that has reached the disk.
     pub(super) fn persisted(&mut self, idx: HostIdx, image: &str, durability: Durability) {
         if self.s.hosts[usize::from(idx.0)].runs.is_sentinel() {
             return self.sentinel_saved(idx, image);
@@ -327,13 +331,13 @@ impl Turn<'_> {
             self.s.checks.synced.insert(idx, epochs);
         }
         let before = self.s.checks.persisted.insert(idx, epochs).unwrap_or_default();
-        let bearer = bearer_of(image).unwrap_or_default();
-        let last = self.s.checks.bearers.insert(idx, bearer.into());
-        if last.is_some_and(|last| last != bearer) {
+        let id = bearer_of(image).unwrap_or_default();
+        let last = self.s.checks.bearers.insert(idx, id.into());
+        if last.is_some_and(|last| last != id) {
             return;
         }
-        let fell = epochs.0 < before.0 || epochs.1 < before.1;
-        if fell {
+        let has_decreased = epochs.0 < before.0 || epochs.1 < before.1;
+        if has_decreased {
             self.violated(
                 Invariant::Epochs,
                 format!("node {}: persisted epochs fell from {before:?} to {epochs:?}", idx.0),
@@ -342,7 +346,7 @@ impl Turn<'_> {
     }
 }
 
-/// Whose image it is.
+/// The node ID on the `myself` line of an image.
 pub(super) fn bearer_of(image: &str) -> Option<&str> {
     image.lines().find(|line| line.contains("myself"))?.split(' ').next()
 }
@@ -351,14 +355,14 @@ pub(super) fn bearer_of(image: &str) -> Option<&str> {
 fn epochs_of(image: &str) -> Option<(u64, u64)> {
     let line = image.lines().rev().find(|line| line.starts_with("vars "))?;
     let after = |name: &str| {
-        let mut words = line.split(' ').skip_while(|word| *word != name);
-        words.nth(1)?.parse().ok()
+        let mut args = line.split(' ').skip_while(|arg| *arg != name);
+        args.nth(1)?.parse().ok()
     };
     Some((after("currentEpoch")?, after("lastVoteEpoch")?))
 }
 
-/// Whether a decision changed what a node holds to be true (or what it was asked to decide once):
-/// refusals that repeat with every tick do not.
+/// Whether a decision changed the node's view, or answered a one-time request. Refusals that repeat
+/// on every tick do not count.
 pub(super) const fn changes_a_belief(reason: &Reason) -> bool {
     match reason {
         Reason::Fail(verdict) => verdict.failed,
@@ -376,7 +380,7 @@ pub(super) const fn changes_a_belief(reason: &Reason) -> bool {
     }
 }
 
-/// All names that [`name`] gives.
+/// All values of [`reason_name`](name).
 pub const MARKS: [&str; 63] = [
     "failure.suspected",
     "failure.not-suspected",
@@ -443,7 +447,7 @@ pub const MARKS: [&str; 63] = [
     "sentinel.corrects",
 ];
 
-/// A stable name for each kind of decision: the mark of *sometimes*. [`MARKS`] lists them.
+/// A stable name for each kind of decision, used to measure coverage. [`MARKS`] lists them.
 #[must_use]
 pub fn name(reason: &Reason) -> &'static str {
     match reason {

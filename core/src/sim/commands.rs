@@ -1,7 +1,7 @@
-//! What happens on the data port of a machine, and at its keyboard?
+//! Executes the commands of clients and operators on a machine.
 //!
-//! Requests are parsed where they lie and run as one batch, then the node settles once; an answer
-//! that has to wait for the disk goes into the queue with the effects.
+//! Requests are parsed in place and run as one batch, then the node settles once. A reply that must
+//! wait for the disk is queued with the effects.
 
 use alloc::{format, string::String, vec::Vec};
 
@@ -19,7 +19,7 @@ use crate::{
 };
 
 impl Turn<'_> {
-    /// Bytes on the data port: whole requests are run as one batch, as the native server does.
+    /// Handles bytes on the data port. Complete requests run as one batch, as in the native server.
     pub(super) fn client_bytes(&mut self, idx: HostIdx, id: ClientId, bytes: &[u8]) {
         let at = self.s.now;
         let host = &mut self.s.hosts[usize::from(idx.0)];
@@ -31,10 +31,10 @@ impl Turn<'_> {
             return;
         }
         let mut reply = ReplyBuf::new();
-        // A sentinel's process stands still while it writes its file, so all its replies come behind that,
-        // in order, and no client has to be held back.
+        // A sentinel blocks while it writes its file, so all its replies follow that write in
+        // order, and no client needs to be held back.
         let is_sentinel = host.runs.is_sentinel();
-        let (mut used, mut promises, mut closes) = (0, is_sentinel, false);
+        let (mut used, mut after_persist, mut closes) = (0, is_sentinel, false);
         while !closes {
             let rest = client.unread.get(used..).unwrap_or(&[]);
             let request = match client.parser.next(rest) {
@@ -54,9 +54,9 @@ impl Turn<'_> {
             match node.execute(now, id, &args, &mut reply, self.out) {
                 Outcome::Done | Outcome::Silent => {}
                 Outcome::AfterPersist if is_sentinel => {}
-                // What follows would be answered, or push bytes, before this reply.
+                // Stop here, or the output of later requests would overtake this reply.
                 Outcome::AfterPersist => {
-                    promises = true;
+                    after_persist = true;
                     break;
                 }
                 Outcome::Blocked => {
@@ -74,7 +74,7 @@ impl Turn<'_> {
         client.unread.drain(..used.min(client.unread.len()));
         node.settle(now, self.out);
         self.s.trace.word(at.as_micros() << 8 | u64::from(idx.0) & 255);
-        let wait = host.queue.judge(at, self.out, promises);
+        let wait = host.queue.judge(at, self.out, after_persist);
         let replies = Replies { client: id, bytes: reply.take(), closes };
         if let Some(wait) = wait {
             client.is_held = !is_sentinel;
@@ -89,7 +89,7 @@ impl Turn<'_> {
         }
     }
 
-    /// Replies have waited long enough: what their client sent meanwhile runs.
+    /// Sends replies that the queue has released, then runs the requests that arrived meanwhile.
     pub(super) fn release(&mut self, idx: HostIdx, Replies { client: id, bytes, closes }: Replies) {
         if !bytes.is_empty() {
             self.reply(idx, id, bytes);
@@ -109,8 +109,8 @@ impl Turn<'_> {
         self.input(idx, Input::ClientGone { client });
     }
 
-    /// A person types a command at the machine; the reply, if there is one.
-    pub(super) fn person(&mut self, idx: HostIdx, words: &[String]) -> Option<Value> {
+    /// Runs an operator's command on a machine. Returns the reply, if there is one.
+    pub(super) fn person(&mut self, idx: HostIdx, command: &[String]) -> Option<Value> {
         let at = self.s.now;
         let host = &mut self.s.hosts[usize::from(idx.0)];
         let port = host.port;
@@ -118,7 +118,7 @@ impl Turn<'_> {
             Some(format!("Could not connect to Redis at 127.0.0.1:{port}: Connection refused"))
         } else if host.frozen {
             Some(format!("(no answer: the process at 127.0.0.1:{port} is stopped)"))
-        } else if words.is_empty() {
+        } else if command.is_empty() {
             Some(String::new())
         } else {
             None
@@ -127,27 +127,27 @@ impl Turn<'_> {
             self.record(Some(idx), || What::Answer(text));
             return None;
         }
-        self.s.checks.told(idx, words, at);
+        self.s.checks.told(idx, command, at);
         let id = self.person_client(idx);
         let host = &mut self.s.hosts[usize::from(idx.0)];
         let now = host.clock(at);
         let node = host.node.as_mut()?;
-        let name = node.id();
-        let args: Vec<&[u8]> = words.iter().map(String::as_bytes).collect();
+        let node_id = node.id();
+        let args: Vec<&[u8]> = command.iter().map(String::as_bytes).collect();
         let mut reply = ReplyBuf::new();
         let outcome = node.execute(now, id, &args, &mut reply, self.out);
         node.settle(now, self.out);
-        let renamed = node.id() != name;
-        let name = node.id();
-        self.s.names.insert(name, idx);
+        let renamed = node.id() != node_id;
+        let node_id = node.id();
+        self.s.names.insert(node_id, idx);
         self.s.trace.bytes(reply.as_bytes());
         if renamed {
             self.s.checks.was_told(idx, true);
-            self.s.checks.told(idx, words, at);
+            self.s.checks.told(idx, command, at);
         }
         if outcome == Outcome::Postponed {
-            // What it waits for may come at once.
-            self.host(idx).typed = words.to_vec();
+            // Store the command first, since it may be resumed immediately.
+            self.host(idx).typed = command.to_vec();
         }
         let value = Value::parse(reply.as_bytes()).ok().map(|(value, _)| value);
         let closes = outcome == Outcome::Close;
@@ -165,14 +165,13 @@ impl Turn<'_> {
         value
     }
 
-    /// A client's answer came, or its postponed request is offered again: what it sent meanwhile
-    /// runs.
+    /// Resumes a blocked or postponed client, and runs its buffered requests.
     pub(super) fn go_on(&mut self, idx: HostIdx, id: ClientId) {
         let host = self.host(idx);
         if host.person == Some(id) {
-            let words = core::mem::take(&mut host.typed);
-            if !words.is_empty() {
-                self.person(idx, &words);
+            let args = core::mem::take(&mut host.typed);
+            if !args.is_empty() {
+                self.person(idx, &args);
             }
             return;
         }

@@ -1,4 +1,4 @@
-//! What is a connection? Its two ends, its two lanes, and what is on its way there.
+//! A simulated connection: two ends, and one lane of packets for each direction.
 
 use alloc::{boxed::Box, collections::VecDeque, vec::Vec};
 
@@ -32,24 +32,24 @@ pub(super) enum ConnPurpose {
     Migration,
     /// An application's commands.
     Commands,
-    /// What a sentinel says to a server or to another sentinel.
+    /// A sentinel's commands to a server or another sentinel.
     Watch,
 }
 
 #[derive(Clone, Debug)]
 pub(super) struct End {
     pub place: ConnEndRef,
-    /// The node's number for it: of a link or of a client.
+    /// The node's link ID or client ID for this end.
     pub label: u64,
     pub open: bool,
 }
 
-/// Something on its way.
+/// The content of a packet.
 #[derive(Clone, Debug)]
 pub(super) enum Payload {
     /// A connection attempt.
     Open,
-    /// It succeeded.
+    /// The connection was accepted.
     Opened,
     Frame(Frame),
     Bytes(Vec<u8>),
@@ -62,21 +62,21 @@ pub(super) struct Packet {
     pub id: u64,
     pub arrives_at: Instant,
     pub load: Payload,
-    /// The flight that a watcher sees, and the record of its start.
+    /// The flight to display, and the sequence number of its `Sent` record.
     pub flight: Option<(Flight, Option<u64>)>,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lane {
     pub parcels: VecDeque<Packet>,
-    /// Something was lost: nothing may follow it.
+    /// A packet was lost, so no later data may be delivered.
     pub broken: bool,
     pub last_arrival: Instant,
 }
 
 impl Lane {
-    /// Takes the parcel at the front. An empty lane keeps no room: most lanes are empty most of the
-    /// time, and the next parcel finds memory that was in use a moment ago.
+    /// Takes the first packet. An empty lane frees its buffer: most lanes are empty most of the
+    /// time, and the next packet then gets recently used memory.
     pub(super) fn take_first(&mut self) -> Option<Packet> {
         let first = self.parcels.pop_front();
         if self.parcels.is_empty() {
@@ -89,7 +89,7 @@ impl Lane {
 #[derive(Clone, Debug)]
 pub(super) struct Conn {
     pub carries: ConnPurpose,
-    /// Who dialled, who accepted.
+    /// The dialling end, then the accepting end.
     pub ends: [End; 2],
     /// Lane 0 leads from the dialler.
     pub lanes: [Lane; 2],
@@ -99,14 +99,13 @@ pub(super) struct Conn {
     pub connected: bool,
 }
 
-/// All connections. One is looked up several times for each message, so its number leads straight
-/// to it: numbers only count up. A closed one leaves an empty place behind until all older ones are
-/// gone.
+/// All connections, indexed directly by their increasing IDs, because each message needs several
+/// lookups. A closed connection leaves a vacant entry until all older ones are closed too.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Conns {
-    /// The number of the first place.
+    /// The ID of the first entry.
     first: u64,
-    places: VecDeque<Option<Box<Conn>>>,
+    entries: VecDeque<Option<Box<Conn>>>,
 }
 
 impl Conns {
@@ -115,33 +114,33 @@ impl Conns {
     }
 
     pub(super) fn get(&self, id: ConnId) -> Option<&Conn> {
-        self.places.get(self.place(id)?)?.as_deref()
+        self.entries.get(self.place(id)?)?.as_deref()
     }
 
     pub(super) fn get_mut(&mut self, id: ConnId) -> Option<&mut Conn> {
-        let place = self.place(id)?;
-        self.places.get_mut(place)?.as_deref_mut()
+        let index = self.place(id)?;
+        self.entries.get_mut(index)?.as_deref_mut()
     }
 
     /// Adds a connection and gives it the next number.
     pub(super) fn add(&mut self, conn: Conn) -> ConnId {
-        self.places.push_back(Some(Box::new(conn)));
-        ConnId(self.first + self.places.len() as u64 - 1)
+        self.entries.push_back(Some(Box::new(conn)));
+        ConnId(self.first + self.entries.len() as u64 - 1)
     }
 
     pub(super) fn remove(&mut self, id: ConnId) -> Option<Conn> {
-        let place = self.place(id)?;
-        let gone = self.places.get_mut(place)?.take()?;
-        while let Some(None) = self.places.front() {
-            self.places.pop_front();
+        let index = self.place(id)?;
+        let removed = self.entries.get_mut(index)?.take()?;
+        while let Some(None) = self.entries.front() {
+            self.entries.pop_front();
             self.first += 1;
         }
-        Some(*gone)
+        Some(*removed)
     }
 
-    /// All of them, in the order in which they were made.
+    /// All connections, oldest first.
     pub(super) fn iter(&self) -> impl Iterator<Item = (ConnId, &Conn)> {
-        let numbered = (self.first..).map(ConnId).zip(&self.places);
+        let numbered = (self.first..).map(ConnId).zip(&self.entries);
         numbered.filter_map(|(id, conn)| Some((id, conn.as_deref()?)))
     }
 }

@@ -1,7 +1,7 @@
 //! Searches for the smallest change to a run that makes a node decide the other way.
 //!
-//! Nobody is advised to break what works: a change neither breaks something nor leaves out or delays
-//! a repair. Where only that would help, nothing is found, and the page says it in words.
+//! The search never suggests a harmful change: one that injects a fault, or that omits or delays a
+//! repair. If only such a change would help, it finds nothing.
 
 use alloc::{string::String, vec, vec::Vec};
 
@@ -15,31 +15,31 @@ use crate::{
     time::Instant,
 };
 
-/// The other decision has to come within this time.
+/// The opposite decision must come within this time.
 const SOON_MS: u64 = 30_000;
 /// How many past actions are left out in turn, the last one first.
 const LEFT_OUT_MAX: usize = 12;
-/// How many are tried later, by these times.
+/// How many past actions are delayed in turn, each by the times below.
 const LATER_MAX: usize = 3;
 const LATER_MS: [u64; 3] = [1000, 5000, 15_000];
 /// An action this long before a vote is known to all nodes by then.
 const KNOWN_MS: u64 = 2000;
 
-/// One thing done otherwise.
+/// One change to a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// Nothing: it only takes time.
+    /// Change nothing, and wait.
     Wait,
-    /// This was not done.
+    /// Omit this action.
     Without(TimedAction),
-    /// This was done so many ms later.
+    /// Delay this action by the given milliseconds.
     Later(TimedAction, u64),
-    /// This was done, too.
+    /// Add this action.
     Also(TimedAction),
 }
 
 impl Change {
-    /// Just before it, and what is done from then on.
+    /// Returns the instant just before the change, and the changed journal.
     fn of(&self, journal: &[TimedAction]) -> Option<(Instant, Vec<TimedAction>)> {
         let mut journal = journal.to_vec();
         let mut take = |entry: &TimedAction| {
@@ -49,7 +49,7 @@ impl Change {
             Self::Wait => return None,
             Self::Without(entry) => {
                 let TimedAction { at, action } = take(entry)?;
-                // A line is cut in both directions.
+                // A link is cut in both directions.
                 if let Action::Cut(from, to) = action {
                     take(&TimedAction { at, action: Action::Cut(to, from) });
                 }
@@ -68,7 +68,7 @@ impl Change {
         Some((Instant::from_micros(first.as_micros().saturating_sub(1)), journal))
     }
 
-    /// Whether something works worse with it: nobody should be advised to do that.
+    /// Whether this change injects or prolongs a fault.
     #[must_use]
     pub const fn harms(&self) -> bool {
         match self {
@@ -86,13 +86,13 @@ impl Change {
 pub struct Counterfactual {
     /// What has to be different.
     pub change: Change,
-    /// When the other decision falls.
+    /// When the opposite decision is made.
     pub at: Instant,
-    /// Its record in that run.
+    /// The sequence number of its record in the changed run.
     pub seq: u64,
 }
 
-/// Looks for that change, as far as there is time.
+/// An incremental search for a [`Counterfactual`].
 #[derive(Clone, Debug)]
 pub struct Search {
     world: World,
@@ -116,20 +116,20 @@ impl World {
 }
 
 impl Search {
-    /// What would have reversed this decision of `host`, made at `at`? `None` if that makes no
-    /// sense: it is no refusal and no "not yet".
+    /// Starts a search for a change that reverses the decision that `host` made at `at`. Returns
+    /// `None` unless the decision is a refusal or a "not yet".
     #[must_use]
-    pub fn new(world: &World, host: HostIdx, decided: &Reason, at: Instant) -> Option<Self> {
-        if !is_no(decided) {
+    pub fn new(world: &World, host: HostIdx, decision: &Reason, at: Instant) -> Option<Self> {
+        if !is_no(decision) {
             return None;
         }
-        let mut ahead = changes(world, host, decided, at);
+        let mut ahead = changes(world, host, decision, at);
         ahead.retain(|change| !change.harms());
         ahead.reverse();
         let mut world = world.bare();
         world.seek(at);
-        let (decided, until) = (decided.clone(), at.plus_ms(SOON_MS));
-        Some(Self { world, host, decided, until, ahead, trying: None, found: None })
+        let (decision, until) = (decision.clone(), at.plus_ms(SOON_MS));
+        Some(Self { world, host, decided: decision, until, ahead, trying: None, found: None })
     }
 
     /// The change, once it is found.
@@ -138,25 +138,25 @@ impl Search {
         self.found.as_ref()
     }
 
-    /// The decision that it is about.
+    /// The decision to reverse.
     #[must_use]
     pub const fn decided(&self) -> &Reason {
         &self.decided
     }
 
-    /// What is still to be tried, the smallest change last.
+    /// The changes not tried yet, the smallest last.
     #[must_use]
     pub fn ahead(&self) -> &[Change] {
         &self.ahead
     }
 
-    /// Whether it was found, or nothing is left to try.
+    /// Whether a change was found, or none is left to try.
     #[must_use]
     pub const fn is_over(&self) -> bool {
         self.found.is_some() || (self.trying.is_none() && self.ahead.is_empty())
     }
 
-    /// Tries for this many events.
+    /// Continues the search for at most this many events.
     pub fn go_on(&mut self, events: u32) {
         if self.is_over() {
             return;
@@ -191,8 +191,8 @@ impl Search {
 }
 
 /// Whether a decision is a "no" or a "not yet".
-const fn is_no(decided: &Reason) -> bool {
-    match decided {
+const fn is_no(decision: &Reason) -> bool {
+    match decision {
         Reason::Vote(vote) => vote.refused.is_some(),
         Reason::Fail(verdict) => !verdict.failed,
         Reason::Forgive(verdict) => verdict.back.is_none(),
@@ -205,14 +205,14 @@ const fn is_no(decided: &Reason) -> bool {
     }
 }
 
-/// Whether `now` is the other answer to the question that `before` answered with no. `None`: still
-/// open. A vote is asked for once, all else again and again.
+/// Whether `now` reverses the negative decision `before`, or `None` if that is still open. Only a
+/// vote can be finally denied; other decisions are retried.
 fn turns(before: &Reason, now: &Reason) -> Option<bool> {
     let is_yes = match (before, now) {
         (Reason::Vote(before), Reason::Vote(now)) => {
             return (before.candidate == now.candidate).then_some(now.refused.is_none());
         }
-        // It has asked already: to ask again would be the same answer.
+        // The replica has already requested votes, so only a promotion counts.
         (
             Reason::ElectionWaits(ElectionWait::Votes { .. } | ElectionWait::Expired { .. })
             | Reason::Manual(_),
@@ -243,26 +243,26 @@ const fn takes_over(now: &Reason) -> bool {
     }
 }
 
-/// What could have been different, the smallest change first.
-fn changes(world: &World, host: HostIdx, decided: &Reason, at: Instant) -> Vec<Change> {
+/// The changes to try, the smallest first.
+fn changes(world: &World, host: HostIdx, decision: &Reason, at: Instant) -> Vec<Change> {
     let past = world.journal().iter().rev();
-    let deeds: Vec<&TimedAction> =
+    let actions: Vec<&TimedAction> =
         past.filter(|entry| entry.at <= at && entry.action.is_deed()).collect();
     let mut without: Vec<Change> =
-        deeds.iter().take(LEFT_OUT_MAX).map(|entry| Change::Without((*entry).clone())).collect();
-    let later = deeds
+        actions.iter().take(LEFT_OUT_MAX).map(|entry| Change::Without((*entry).clone())).collect();
+    let later = actions
         .iter()
         .take(LATER_MAX)
         .flat_map(|entry| LATER_MS.iter().map(|ms| Change::Later((*entry).clone(), *ms)));
     let mut all = Vec::new();
-    if let Reason::Vote(vote) = decided {
+    if let Reason::Vote(vote) = decision {
         match vote.refused {
             // Asking after the pause would be enough.
             Some(VoteRefusal::TooSoon { wait_ms }) => {
                 let ms = wait_ms.next_multiple_of(1000);
-                all.extend(deeds.first().map(|entry| Change::Later((*entry).clone(), ms)));
+                all.extend(actions.first().map(|entry| Change::Later((*entry).clone(), ms)));
             }
-            // A node with old data has missed news: first restore the lines, then try the actions.
+            // A node with a stale view has missed messages, so try restoring links first.
             Some(VoteRefusal::StaleClaim { .. } | VoteRefusal::EpochBehind) => {
                 without.sort_by_key(|change| {
                     !matches!(change, Change::Without(TimedAction { action: Action::Cut(..), .. }))
@@ -276,18 +276,18 @@ fn changes(world: &World, host: HostIdx, decided: &Reason, at: Instant) -> Vec<C
     } else {
         // For a "not yet", the question is what is missing now.
         all.push(Change::Wait);
-        let now = missing(world, host, decided).into_iter();
+        let now = missing(world, host, decision).into_iter();
         all.extend(now.map(|action| Change::Also(TimedAction { at, action })));
         all.extend(without);
     }
     all
 }
 
-fn command(host: HostIdx, words: &str) -> Action {
-    Action::Command(host, words.split(' ').map(String::from).collect())
+fn command(host: HostIdx, line: &str) -> Action {
+    Action::Command(host, line.split(' ').map(String::from).collect())
 }
 
-/// What makes a voter say yes, if done before it is asked.
+/// Actions that could make the voter grant its vote, if done before the request.
 fn before_a_vote(
     world: &World,
     host: HostIdx,
@@ -295,11 +295,11 @@ fn before_a_vote(
     at: Instant,
 ) -> Vec<TimedAction> {
     let Some(candidate) = world.host_of(vote.candidate) else { return Vec::new() };
-    // When this machine last asked for votes, up to then.
-    let asked = |who: HostIdx, until: Instant| {
+    // The instant just before a machine's last vote request up to `until`.
+    let asked = |requester: HostIdx, until: Instant| {
         let past = world.records(0).iter().rev().filter(|record| record.at <= until);
         let mut asked = past.filter(|record| {
-            record.host == Some(who)
+            record.host == Some(requester)
                 && matches!(record.what, What::Decided(Reason::VotesAsked { .. }))
         });
         asked.next().map(|record| Instant::from_micros(record.at.as_micros().saturating_sub(1)))
@@ -311,10 +311,10 @@ fn before_a_vote(
         Some(VoteRefusal::NotVoter) => {
             let slots = |view: &Snapshot| view.myself().slots.first().map(|(first, _)| *first);
             let others = (0_u16..).zip(world.hosts()).map(|(n, _)| HostIdx(n));
-            let spared = others.filter_map(|other| {
+            let donors = others.filter_map(|other| {
                 world.snapshot(other).filter(|view| Some(view.id) != vote.master)
             });
-            let slot = spared.filter_map(|view| slots(&view)).next();
+            let slot = donors.filter_map(|view| slots(&view)).next();
             let is_replica =
                 world.snapshot(host).is_some_and(|view| view.myself().master.is_some());
             let action = if is_replica {
@@ -324,9 +324,9 @@ fn before_a_vote(
             };
             action.map(|action| TimedAction { at: earlier, action }).into_iter().collect()
         }
-        // Without the other candidate's request.
+        // Prevent the other candidate's request.
         Some(VoteRefusal::AlreadyVoted | VoteRefusal::TooSoon { .. }) => {
-            let given = world.records(0).iter().rev().find_map(|record| match &record.what {
+            let granted = world.records(0).iter().rev().find_map(|record| match &record.what {
                 What::Decided(Reason::Vote(other))
                     if record.host == Some(host) && record.at <= at && other.refused.is_none() =>
                 {
@@ -334,9 +334,9 @@ fn before_a_vote(
                 }
                 _ => None,
             });
-            let rival = given.and_then(|(rival, when)| Some((rival, asked(rival, when)?)));
-            let still = rival.map(|(rival, at)| TimedAction { at, action: stand_back(rival) });
-            still.into_iter().collect()
+            let rival = granted.and_then(|(rival, when)| Some((rival, asked(rival, when)?)));
+            let disable = rival.map(|(rival, at)| TimedAction { at, action: stand_back(rival) });
+            disable.into_iter().collect()
         }
         // A forced failover may ask though the master is up.
         Some(VoteRefusal::MasterUp) => {
@@ -353,16 +353,16 @@ fn before_a_vote(
     }
 }
 
-/// What keeps a healthy replica from asking for votes.
+/// A command that keeps a healthy replica from requesting votes.
 fn stand_back(host: HostIdx) -> Action {
     command(host, "CONFIG SET cluster-replica-no-failover yes")
 }
 
-/// What could be done now to make it happen.
-fn missing(world: &World, host: HostIdx, decided: &Reason) -> Vec<Action> {
+/// Actions that could lead to the awaited decision, if done now.
+fn missing(world: &World, host: HostIdx, decision: &Reason) -> Vec<Action> {
     let hosts = world.hosts();
     let works = |at: HostIdx| hosts.get(usize::from(at.0)).is_some_and(|one| one.up && !one.frozen);
-    let again = || {
+    let restarts = || {
         let all = (0_u16..).map(HostIdx).zip(&hosts).filter(|(_, one)| !one.gone);
         all.filter_map(|(at, one)| match (one.up, one.frozen) {
             (false, _) => Some(Action::Restart(at)),
@@ -370,8 +370,8 @@ fn missing(world: &World, host: HostIdx, decided: &Reason) -> Vec<Action> {
             (true, false) => None,
         })
     };
-    let repairs = || core::iter::once(Action::Heal).chain(again());
-    match decided {
+    let repairs = || core::iter::once(Action::Heal).chain(restarts());
+    match decision {
         Reason::ElectionWaits(ElectionWait::DataAge { .. }) => {
             vec![command(host, "CONFIG SET cluster-replica-validity-factor 0")]
         }
@@ -381,7 +381,7 @@ fn missing(world: &World, host: HostIdx, decided: &Reason) -> Vec<Action> {
         Reason::ElectionWaits(_) | Reason::Manual(_) => {
             let master = world.snapshot(host).and_then(|view| world.host_of(view.myself().master?));
             if master.is_some_and(works) {
-                // Nobody has to die for a replica to take over: the two can change places.
+                // The master is healthy, so use a manual failover.
                 vec![Action::Heal, command(host, "CLUSTER FAILOVER")]
             } else {
                 let last = command(host, "CLUSTER FAILOVER TAKEOVER");

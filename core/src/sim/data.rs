@@ -1,9 +1,8 @@
-//! What of the dataset is on a machine's disk? The snapshot file and the append only file, as the
-//! plan's directives ask for them.
+//! The dataset on a simulated disk: the snapshot and the append only file.
 //!
-//! Writes are carried out one after the other, each at least [`SYNC_US`] after the one before it;
-//! what is under way when the process dies is lost. There are no file names here: only what a
-//! restart would find. A full disk refuses all new data.
+//! Writes complete in order, each at least [`SYNC_US`] after the previous one. Writes in progress
+//! are lost when the process dies. The model has no file names, only the data that a restart would
+//! find. A full disk rejects all new data.
 
 use alloc::{collections::VecDeque, sync::Arc, vec::Vec};
 
@@ -21,13 +20,13 @@ use crate::{
     time::{Instant, Now},
 };
 
-/// In a kernel's words.
-const FULL: &str = "No space left on device";
+/// The kernel's message for `ENOSPC`.
+const DISK_FULL: &str = "No space left on device";
 
-/// Something being written.
+/// A write in progress.
 #[derive(Clone, Debug)]
 enum Write {
-    /// With its number in the queue.
+    /// An append, with its sequence number in the queue.
     Append(u64, Arc<[u8]>),
     Save(JobId, Dataset),
     Rewrite(JobId, Dataset),
@@ -38,7 +37,7 @@ enum Write {
 struct Log {
     base: Arc<[u8]>,
     form: DatasetForm,
-    pieces: Vec<Arc<[u8]>>,
+    chunks: Vec<Arc<[u8]>>,
 }
 
 /// The dataset's part of a disk.
@@ -46,12 +45,12 @@ struct Log {
 pub(super) struct DataDisk {
     rdb: Option<Arc<[u8]>>,
     aof: Option<Log>,
-    /// Pieces go into [`Self::aof`] or [`Self::fresh`].
+    /// Whether appends are stored, in [`Self::aof`] or [`Self::rewrite_buffer`].
     is_open: bool,
-    /// What was appended since a rewrite began.
-    fresh: Option<Vec<Arc<[u8]>>>,
+    /// The appends since a rewrite began.
+    rewrite_buffer: Option<Vec<Arc<[u8]>>>,
     writing: VecDeque<Write>,
-    /// When the last of them will be done.
+    /// When the last queued write completes.
     busy_until: Instant,
     /// The last append failed.
     failing: bool,
@@ -61,23 +60,25 @@ impl DataDisk {
     /// The process died.
     pub(super) fn crash(&mut self) {
         self.writing.clear();
-        self.settle_fresh();
+        self.abandon_rewrite();
         self.is_open = false;
         self.failing = false;
         self.busy_until = Instant::default();
     }
 
-    /// A rewrite failed: what was appended since then is added to the old log.
-    fn settle_fresh(&mut self) {
-        if let (Some(fresh), true, Some(log)) = (self.fresh.take(), self.is_open, &mut self.aof) {
-            log.pieces.extend(fresh);
+    /// Moves the appends of an abandoned rewrite to the old file.
+    fn abandon_rewrite(&mut self) {
+        if let (Some(rewrite_buffer), true, Some(log)) =
+            (self.rewrite_buffer.take(), self.is_open, &mut self.aof)
+        {
+            log.chunks.extend(rewrite_buffer);
         }
     }
 
     fn append(&mut self, bytes: Arc<[u8]>) {
-        match (&mut self.fresh, &mut self.aof) {
-            (Some(fresh), _) => fresh.push(bytes),
-            (None, Some(log)) if self.is_open => log.pieces.push(bytes),
+        match (&mut self.rewrite_buffer, &mut self.aof) {
+            (Some(rewrite_buffer), _) => rewrite_buffer.push(bytes),
+            (None, Some(log)) if self.is_open => log.chunks.push(bytes),
             (None, _) => {}
         }
     }
@@ -86,18 +87,18 @@ impl DataDisk {
         for bytes in self.rdb.iter().chain(self.aof.iter().map(|log| &log.base)) {
             digest.bytes(bytes);
         }
-        let pieces = self.aof.iter().flat_map(|log| &log.pieces);
-        for bytes in pieces.chain(self.fresh.iter().flatten()) {
+        let chunks = self.aof.iter().flat_map(|log| &log.chunks);
+        for bytes in chunks.chain(self.rewrite_buffer.iter().flatten()) {
             digest.bytes(bytes);
         }
         digest.word(self.writing.len() as u64);
     }
 }
 
-fn whole(dataset: &Dataset) -> Arc<[u8]> {
+fn serialize(dataset: &Dataset) -> Arc<[u8]> {
     let mut bytes = Vec::new();
-    dataset.write(&mut |piece| {
-        bytes.extend_from_slice(piece);
+    dataset.write(&mut |chunk| {
+        bytes.extend_from_slice(chunk);
         true
     });
     bytes.into()
@@ -106,9 +107,9 @@ fn whole(dataset: &Dataset) -> Arc<[u8]> {
 impl Turn<'_> {
     /// Loads the data on disk into a starting process.
     pub(super) fn load_data(&mut self, idx: HostIdx, node: &mut Node, now: Now) -> bool {
-        let wants_log = node.config().appendonly;
+        let uses_aof = node.config().appendonly;
         let data = &mut self.s.hosts[usize::from(idx.0)].disk.data;
-        if !wants_log {
+        if !uses_aof {
             if let Some(rdb) = &data.rdb {
                 let mut load = RdbLoad::new(RdbPart::File);
                 if node.load_rdb(now, &mut load, rdb, true, self.out).is_err() {
@@ -123,7 +124,7 @@ impl Turn<'_> {
             None => {
                 let base = node.base(now, self.out);
                 let form = base.form;
-                data.aof.insert(Log { base: whole(&base), form, pieces: Vec::new() })
+                data.aof.insert(Log { base: serialize(&base), form, chunks: Vec::new() })
             }
         };
         data.is_open = true;
@@ -137,15 +138,15 @@ impl Turn<'_> {
         };
         let ok = ok
             && log
-                .pieces
+                .chunks
                 .iter()
-                .all(|piece| node.replay(now, piece, &mut replay, self.out).is_ok());
-        let bytes = log.base.len() + log.pieces.iter().map(|piece| piece.len()).sum::<usize>();
+                .all(|chunk| node.replay(now, chunk, &mut replay, self.out).is_ok());
+        let bytes = log.base.len() + log.chunks.iter().map(|chunk| chunk.len()).sum::<usize>();
         node.loaded(now, Loaded::Aof(bytes as u64), self.out);
         ok
     }
 
-    /// Carries out a node's order for its dataset on disk.
+    /// Handles a node's disk request.
     pub(super) fn data_effect(&mut self, idx: HostIdx, order: DiskOrder) {
         let Host { disk: Disk { data, .. }, queue, .. } = self.host(idx);
         let log = |line| Effect::Log { level: Level::Notice, line };
@@ -166,8 +167,8 @@ impl Turn<'_> {
                     "Background append only file rewriting started by pid {}",
                     idx.0 + 1
                 );
-                data.settle_fresh();
-                data.fresh = appends.then(Vec::new);
+                data.abandon_rewrite();
+                data.rewrite_buffer = appends.then(Vec::new);
                 queue.push(log(line));
                 self.begin_write(idx, Write::Rewrite(job, dataset));
             }
@@ -176,14 +177,15 @@ impl Turn<'_> {
                     Write::Append(..) => true,
                     Write::Save(other, _) | Write::Rewrite(other, _) => *other != job,
                 });
-                data.settle_fresh();
+                data.abandon_rewrite();
             }
             DiskOrder::CloseAof => {
-                data.settle_fresh();
+                data.abandon_rewrite();
                 data.is_open = false;
             }
             DiskOrder::RewriteConfig { client } if self.host(idx).disk.full => {
-                let bytes = alloc::format!("-ERR Rewriting config file: {FULL}\r\n").into_bytes();
+                let bytes =
+                    alloc::format!("-ERR Rewriting config file: {DISK_FULL}\r\n").into_bytes();
                 self.host(idx).queue.push(Effect::Reply { client, bytes });
             }
             DiskOrder::RewriteConfig { client } if !self.host(idx).runs.is_sentinel() => {
@@ -201,18 +203,18 @@ impl Turn<'_> {
     fn begin_write(&mut self, idx: HostIdx, write: Write) {
         let now = self.s.now;
         let host = self.host(idx);
-        let life = host.life;
+        let generation = host.life;
         let data = &mut host.disk.data;
         let from = data.busy_until.max(now);
         data.busy_until = Instant::from_micros(from.as_micros() + SYNC_US);
         data.writing.push_back(write);
         let at = data.busy_until;
-        self.s.queue.push(at, Event::Wrote { host: idx, life });
+        self.s.queue.push(at, Event::Wrote { host: idx, life: generation });
     }
 
-    pub(super) fn wrote(&mut self, idx: HostIdx, life: u32) -> bool {
+    pub(super) fn wrote(&mut self, idx: HostIdx, generation: u32) -> bool {
         let host = self.host(idx);
-        if host.life != life || host.node.is_none() {
+        if host.life != generation || host.node.is_none() {
             return false;
         }
         if host.frozen {
@@ -223,24 +225,24 @@ impl Turn<'_> {
         true
     }
 
-    /// The oldest write is done.
+    /// Completes the oldest write.
     pub(super) fn finish_write(&mut self, idx: HostIdx) {
         let disk = &mut self.host(idx).disk;
         let full = disk.full;
         let data = &mut disk.data;
-        // A cancelled one has left its event behind.
+        // The event of a cancelled write still fires.
         let Some(write) = data.writing.pop_front() else { return };
         match write {
             Write::Append(number, bytes) if full => {
-                // It is tried again, and nothing that came later overtakes it.
+                // Retry later, ahead of all later writes.
                 let failed_before = core::mem::replace(&mut data.failing, true);
                 data.writing.push_front(Write::Append(number, bytes));
-                let life = self.host(idx).life;
+                let generation = self.host(idx).life;
                 let at = self.s.now.plus_ms(1000);
-                self.s.queue.push(at, Event::Wrote { host: idx, life });
+                self.s.queue.push(at, Event::Wrote { host: idx, life: generation });
                 if !failed_before {
                     self.host(idx).queue.set_failing(true);
-                    self.input(idx, Input::Disk(DiskReport::Appending(Err(FULL))));
+                    self.input(idx, Input::Disk(DiskReport::Appending(Err(DISK_FULL))));
                 }
             }
             Write::Append(number, bytes) => {
@@ -255,24 +257,24 @@ impl Turn<'_> {
                 }
             }
             Write::Save(job, dataset) => {
-                let result = if full { Err(FULL) } else { Ok(()) };
+                let result = if full { Err(DISK_FULL) } else { Ok(()) };
                 if !full {
-                    data.rdb = Some(whole(&dataset));
+                    data.rdb = Some(serialize(&dataset));
                     self.log(idx, Level::Notice, "DB saved on disk".into());
                 }
                 self.input(idx, Input::Disk(DiskReport::Saved { job, result }));
             }
             Write::Rewrite(job, dataset) => {
-                let mut result = Err(FULL);
+                let mut result = Err(DISK_FULL);
                 if !full {
-                    let base = whole(&dataset);
+                    let base = serialize(&dataset);
                     result = Ok(base.len() as u64);
-                    let pieces = data.fresh.take();
-                    data.is_open = pieces.is_some();
-                    let pieces = pieces.unwrap_or_default();
-                    data.aof = Some(Log { base, form: dataset.form, pieces });
+                    let chunks = data.rewrite_buffer.take();
+                    data.is_open = chunks.is_some();
+                    let chunks = chunks.unwrap_or_default();
+                    data.aof = Some(Log { base, form: dataset.form, chunks });
                 } else {
-                    data.settle_fresh();
+                    data.abandon_rewrite();
                 }
                 self.input(idx, Input::Disk(DiskReport::Rewritten { job, result }));
             }

@@ -13,20 +13,19 @@ impl Digest {
     }
 
     /// Adds a number.
-    pub(crate) const fn word(&mut self, word: u64) {
-        self.0 = (self.0.rotate_left(23) ^ word).wrapping_mul(0x9E37_79B9_7F4A_7C15);
+    pub(crate) const fn word(&mut self, value: u64) {
+        self.0 = (self.0.rotate_left(23) ^ value).wrapping_mul(0x9E37_79B9_7F4A_7C15);
     }
 
-    /// Adds bytes, and their number.
+    /// Adds bytes and their length.
     pub(crate) fn bytes(&mut self, bytes: &[u8]) {
         self.word(bytes.len() as u64);
-        // Four hashes beside each other: in one, each word would have to wait for the one before.
-        // All that nodes send goes through here, and that was a fifth of what a world costs.
-        let (words, rest) = bytes.as_chunks::<8>();
-        let (blocks, words) = words.as_chunks::<4>();
+        // Four independent lanes let the processor hash words in parallel. Everything that nodes
+        // send is hashed here, which takes a fifth of a world's time with a single lane.
+        let (chunks, rest) = bytes.as_chunks::<8>();
+        let (blocks, chunks) = chunks.as_chunks::<4>();
         if !blocks.is_empty() {
             let mut lanes = [Self::new(); 4];
-            // Written out: with little optimisation a loop over the lanes costs more than the hashing.
             for block in blocks {
                 lanes[0].word(u64::from_le_bytes(block[0]));
                 lanes[1].word(u64::from_le_bytes(block[1]));
@@ -37,8 +36,8 @@ impl Digest {
                 self.word(lane.0);
             }
         }
-        for word in words {
-            self.word(u64::from_le_bytes(*word));
+        for value in chunks {
+            self.word(u64::from_le_bytes(*value));
         }
         if !rest.is_empty() {
             let mut last = [0; 8];
@@ -70,24 +69,24 @@ mod tests {
         assert_eq!(digest.finish(), PINNED);
     }
 
-    /// A frame is hashed as four: a change anywhere, also a swap, changes the result.
+    /// Long input is hashed in four lanes. Any change, including a swap, must change the result.
     #[test]
     fn every_byte_of_a_frame_counts() {
-        let of = |bytes: &[u8]| {
+        let hash = |bytes: &[u8]| {
             let mut digest = Digest::new();
             digest.bytes(bytes);
             digest.finish()
         };
         let frame: Vec<u8> = (0..=255).chain(0..77).collect();
-        let mut seen = vec![of(&frame)];
+        let mut seen = vec![hash(&frame)];
         for at in 0..frame.len() {
             let mut other = frame.clone();
             other[at] ^= 1;
-            seen.push(of(&other));
+            seen.push(hash(&other));
             if at >= 8 {
                 other.copy_from_slice(&frame);
                 other.swap(at - 8, at);
-                seen.push(of(&other));
+                seen.push(hash(&other));
             }
         }
         let all = seen.len();
@@ -96,6 +95,6 @@ mod tests {
         assert_eq!(seen.len(), all);
     }
 
-    // The first version's result: a digest that changes silently hides that a run has changed.
+    // Pinned, because a silent change of the hash function would hide changes to runs.
     const PINNED: u64 = 8_477_437_405_896_344_028;
 }

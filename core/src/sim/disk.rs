@@ -1,9 +1,9 @@
-//! What survives a crash of the process? The last image that was written, synced or not.
+//! A simulated disk. The last written image survives a crash of the process, synced or not.
 //!
-//! Machines do not lose power here, only processes die. So the reason for writing an image matters
-//! only for its time ([`SYNC_US`], [`WRITE_US`]) and for the checkers: no vote may rely on an image
-//! that was not synced. An image still being written when the process dies is lost and the one
-//! before it stays. On a full disk the write fails, which ends the process.
+//! Only processes die here; machines do not lose power. So the durability of an image affects only
+//! how long the write takes ([`SYNC_US`], [`WRITE_US`]) and the checkers, which reject a vote that
+//! relies on an unsynced image. An image still being written when the process dies is lost, and the
+//! previous one stays. On a full disk the write fails, which ends the process.
 
 use alloc::{boxed::Box, collections::VecDeque, sync::Arc};
 
@@ -22,13 +22,13 @@ const WRITE_US: u64 = 50;
 pub(super) struct Disk {
     /// `nodes.conf` as a restart will find it; a sentinel's configuration file.
     pub image: Option<Arc<str>>,
-    /// Images on their way, oldest first.
+    /// Images being written, oldest first.
     writing: VecDeque<(Arc<str>, Durability)>,
     /// The configuration file of a server, once it has written it.
     pub directives: Option<Box<Config>>,
     /// Snapshot and append only file.
     pub data: DataDisk,
-    /// No room.
+    /// Whether the disk is full.
     pub full: bool,
 }
 
@@ -42,7 +42,7 @@ impl Disk {
         }
     }
 
-    /// The oldest write is done; its image, or `None` if the disk is full.
+    /// Completes the oldest write. Returns its image, or `None` if the disk is full.
     pub(super) fn finish(&mut self) -> Option<(Arc<str>, Durability)> {
         let done = self.writing.pop_front()?;
         if self.full {
@@ -52,7 +52,7 @@ impl Disk {
         Some(done)
     }
 
-    /// The process died: what had not been written is gone.
+    /// Drops unfinished writes when the process dies.
     pub(super) fn crash(&mut self) {
         self.writing.clear();
         self.data.crash();
@@ -65,7 +65,9 @@ impl Disk {
             digest.bytes(image.as_bytes());
         }
         digest.word(self.writing.len() as u64);
-        if let Some((_, port)) = self.directives.as_ref().and_then(|kept| kept.replicaof.as_ref()) {
+        if let Some((_, port)) =
+            self.directives.as_ref().and_then(|config| config.replicaof.as_ref())
+        {
             digest.word(u64::from(*port));
         }
         self.data.digest(digest);
@@ -77,7 +79,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_written_survives_and_what_was_on_its_way_does_not() {
+    fn only_completed_writes_survive_a_crash() {
         let mut disk = Disk::default();
         let quick = disk.begin("a".into(), Durability::Written);
         assert!(quick < disk.begin("b".into(), Durability::Synced));

@@ -1,7 +1,7 @@
-//! What can go wrong, drawn from a seed: a schedule of faults that ends with everything repaired.
+//! Random fault schedules, generated from a seed. Each ends with everything repaired.
 //!
-//! Each fault comes with its end, and several may overlap. The schedule is a list of actions like
-//! any journal, so a failing seed is replayed, shortened and looked at like any other run.
+//! Each fault comes with its repair, and several may overlap. A schedule is a list of actions like
+//! any journal, so a failing seed can be replayed, shortened and inspected like any other run.
 
 mod moving;
 mod sentinel;
@@ -19,9 +19,10 @@ pub use moving::{moving_plan, moving_schedule};
 pub use sentinel::{watched_plan, watched_schedule};
 
 /// When faults begin: a restored cluster serves after two seconds.
-const FROM_MS: u64 = 4000;
+const START_MS: u64 = 4000;
 
-/// The kinds of faults with their weights; kills come first because all else hangs on them.
+/// The kinds of faults and their weights. Kills weigh most, since most of the protocol responds to
+/// them.
 const WEIGHTS: [(Fault, u32); 12] = [
     (Fault::Kill, 30),
     (Fault::Freeze, 14),
@@ -41,39 +42,39 @@ const WEIGHTS: [(Fault, u32); 12] = [
 enum Fault {
     /// `kill -9`, and a restart some time later.
     Kill,
-    /// Stopped, and continued.
+    /// SIGSTOP, and SIGCONT later.
     Freeze,
-    /// A wall with some machines on the other side.
+    /// A partition into two groups.
     Partition,
-    /// One direction between two machines.
+    /// A link is cut in one direction.
     OneWay,
-    /// A slow way between two machines.
+    /// A slow link between two machines.
     Latency,
-    /// All ways of one machine cut one after the other, and joined in another order.
+    /// All links of one machine are cut one by one, and restored in another order.
     Swizzle,
     /// The wall clock jumps.
     ClockStep,
-    /// No room on a disk; a process that writes then dies and restarts.
+    /// A full disk. A process that then writes dies, and is restarted.
     DiskFull,
     /// A process that a supervisor brings back at once.
     QuickRestart,
-    /// A slot goes to another machine, keys and all.
+    /// A slot is migrated with its keys.
     Move,
     /// A manual failover, in one of three ways.
     Manual,
     /// A replica leaves the cluster and comes back as a new node.
     Leave,
-    /// A person tells a sentinel to replace the master.
-    Handover,
+    /// An operator sends `SENTINEL FAILOVER`.
+    SentinelFailover,
 }
 
-/// A schedule in the making.
-struct Draw {
+/// Builds a random schedule.
+struct ScheduleBuilder {
     rng: Rng,
     hosts: u16,
-    /// What may happen, with weights.
+    /// The possible faults and their weights.
     kinds: &'static [(Fault, u32)],
-    /// How long it takes until somebody who is silent is missed.
+    /// How long it takes to detect a silent node.
     node_timeout_ms: u64,
     sentinels: Vec<HostIdx>,
     actions: Vec<TimedAction>,
@@ -99,7 +100,7 @@ pub fn plan(seed: u64, masters: u16, replicas: u16) -> Plan {
         jitter_us: [0, 500, 5000][rng.index(3)],
     };
     plan.clients = alloc::vec![ClientPlan { every_us: 50_000, keys: 40, timeout_ms: 500 }];
-    // Half of them come back with what their disks hold.
+    // Half of the plans use an append only file.
     if let Some(policy) = ["always", "everysec"].get(rng.index(4)) {
         for (name, value) in [("appendonly", "yes"), ("appendfsync", policy)] {
             plan.config.push((name.into(), value.into()));
@@ -108,13 +109,13 @@ pub fn plan(seed: u64, masters: u16, replicas: u16) -> Plan {
     plan.merging_images()
 }
 
-/// Faults for `plan` from `FROM_MS` on for `length_ms`, and then their repair: from the last
-/// action on nothing is wrong with machines, disks or the network.
+/// Generates faults for `plan`, starting at four seconds and lasting `length_ms`. After the last
+/// action, all machines, disks and links are healthy.
 #[must_use]
 pub fn schedule(plan: &Plan, seed: u64, length_ms: u64) -> Vec<TimedAction> {
-    let mut draw = Draw::of(plan, seed, &WEIGHTS);
-    draw.all(FROM_MS + length_ms);
-    draw.with_fix()
+    let mut builder = ScheduleBuilder::of(plan, seed, &WEIGHTS);
+    builder.all(START_MS + length_ms);
+    builder.with_fix()
 }
 
 /// When the last repair of a schedule is done.
@@ -123,8 +124,8 @@ pub fn ends_at(schedule: &[TimedAction]) -> Instant {
     schedule.last().map_or(Instant::ZERO, |entry| entry.at)
 }
 
-impl Draw {
-    /// Nothing yet, for a cluster.
+impl ScheduleBuilder {
+    /// An empty schedule for a cluster.
     fn of(plan: &Plan, seed: u64, kinds: &'static [(Fault, u32)]) -> Self {
         let timeout = plan.config.iter().find(|(name, _)| name == "cluster-node-timeout");
         Self {
@@ -137,25 +138,25 @@ impl Draw {
         }
     }
 
-    /// Last, an operator repairs what crashes have left open.
+    /// Ends the schedule with a `fix`, which closes slots that crashes have left open.
     fn with_fix(mut self) -> Vec<TimedAction> {
         let at = ends_at(&self.actions);
         self.actions.push(TimedAction { at, action: Action::Fix });
         self.actions
     }
 
-    /// All faults up to `end`, and their repair.
+    /// Adds faults up to `end`, and their repair.
     fn all(&mut self, end: u64) {
-        let mut at = FROM_MS;
+        let mut at = START_MS;
         while at < end {
             let host = self.host();
-            self.fault_of(host, at);
+            self.add_fault(host, at);
             at += self.between(200, 2 * self.node_timeout_ms + 2000);
         }
         self.end(end);
     }
 
-    /// Nothing goes wrong from `end` on, and all is repaired then.
+    /// Drops actions from `end` on, and repairs everything at that time.
     fn end(&mut self, end: u64) {
         self.actions.retain(|entry| entry.at < Instant::from_millis(end));
         self.actions.sort_by_key(|entry| entry.at);
@@ -171,9 +172,9 @@ impl Draw {
         HostIdx(u16::try_from(self.rng.below(u32::from(self.hosts))).unwrap_or(0))
     }
 
-    fn other(&mut self, not: HostIdx) -> HostIdx {
+    fn other(&mut self, except: HostIdx) -> HostIdx {
         let step = 1 + self.rng.below(u32::from(self.hosts.saturating_sub(1)).max(1));
-        let sum = u32::from(not.0) + step;
+        let sum = u32::from(except.0) + step;
         HostIdx(u16::try_from(sum % u32::from(self.hosts.max(1))).unwrap_or(0))
     }
 
@@ -185,11 +186,11 @@ impl Draw {
 
     /// How long a fault lasts: around the node timeout, sometimes far beyond it.
     fn duration(&mut self) -> u64 {
-        let nt = self.node_timeout_ms;
+        let timeout_ms = self.node_timeout_ms;
         match self.rng.below(10) {
-            0..=2 => self.between(50, nt),
-            3..=7 => self.between(nt, 4 * nt),
-            _ => self.between(4 * nt, 10 * nt),
+            0..=2 => self.between(50, timeout_ms),
+            3..=7 => self.between(timeout_ms, 4 * timeout_ms),
+            _ => self.between(4 * timeout_ms, 10 * timeout_ms),
         }
     }
 
@@ -204,7 +205,7 @@ impl Draw {
         Fault::Kill
     }
 
-    fn fault_of(&mut self, host: HostIdx, at: u64) {
+    fn add_fault(&mut self, host: HostIdx, at: u64) {
         let end = at + self.duration();
         match self.kind() {
             Fault::Kill => {
@@ -213,8 +214,8 @@ impl Draw {
             }
             Fault::QuickRestart => {
                 self.add(at, Action::Kill(host));
-                let back = at + self.between(1, 300);
-                self.add(back, Action::Restart(host));
+                let restart_at = at + self.between(1, 300);
+                self.add(restart_at, Action::Restart(host));
             }
             Fault::Freeze => {
                 self.add(at, Action::Freeze(host));
@@ -226,7 +227,7 @@ impl Draw {
                 group.sort_unstable();
                 group.dedup();
                 let rest = (0..self.hosts).map(HostIdx).filter(|h| !group.contains(h)).collect();
-                // Applications stand with the first group: on either side of the wall.
+                // Applications are in the first group, so put either side first.
                 let sides = [group, rest];
                 let sides =
                     if self.rng.chance(500) { sides } else { [sides[1].clone(), sides[0].clone()] };
@@ -252,7 +253,7 @@ impl Draw {
                 self.add(at, Action::ClockStep(host, by));
             }
             Fault::Move => {
-                // Half of them slots that the application writes to.
+                // Half of the moves affect a slot that the application writes to.
                 let key = alloc::format!("key:{}", self.rng.below(40));
                 let any = u16::try_from(self.rng.below(16_384)).unwrap_or(0);
                 let busy = self.rng.chance(500);
@@ -267,10 +268,10 @@ impl Draw {
                     7..=8 => Some("FORCE"),
                     _ => Some("TAKEOVER"),
                 };
-                let words = ["CLUSTER", "FAILOVER"].into_iter().chain(mode);
+                let args = ["CLUSTER", "FAILOVER"].into_iter().chain(mode);
                 // Masters refuse it; one of the two machines of a shard is a replica.
                 for host in [host, HostIdx((host.0 + self.hosts / 2) % self.hosts.max(1))] {
-                    self.tell(at, host, words.clone());
+                    self.add_command(at, host, args.clone());
                 }
             }
             Fault::Leave => {
@@ -278,23 +279,23 @@ impl Draw {
                 let follows = self.rng.chance(700);
                 self.add(at, Action::Leave(host, away, follows));
             }
-            Fault::Handover => {
+            Fault::SentinelFailover => {
                 let sentinel = self.sentinels[self.rng.index(self.sentinels.len())];
-                let words = ["SENTINEL", "FAILOVER", super::MASTER_NAME];
-                self.tell(at, sentinel, words.into_iter());
+                let args = ["SENTINEL", "FAILOVER", super::MASTER_NAME];
+                self.add_command(at, sentinel, args.into_iter());
             }
             Fault::DiskFull => {
                 self.add(at, Action::DiskFull(host, true));
                 self.add(end, Action::DiskFull(host, false));
-                let back = end + self.between(1, 2000);
-                self.add(back, Action::Restart(host));
+                let restart_at = end + self.between(1, 2000);
+                self.add(restart_at, Action::Restart(host));
             }
         }
     }
 
-    fn tell<'w>(&mut self, at: u64, host: HostIdx, words: impl Iterator<Item = &'w str>) {
-        let words = words.map(ToString::to_string).collect();
-        self.add(at, Action::Command(host, words));
+    fn add_command<'w>(&mut self, at: u64, host: HostIdx, args: impl Iterator<Item = &'w str>) {
+        let args = args.map(ToString::to_string).collect();
+        self.add(at, Action::Command(host, args));
     }
 
     fn swizzle(&mut self, host: HostIdx, at: u64, end: u64) {
@@ -309,7 +310,7 @@ impl Draw {
         }
     }
 
-    /// Clocks are set right as well: the times in gossip are wall times.
+    /// Repairs everything, including clocks, since the times in gossip are wall times.
     fn repair(&mut self, at_ms: u64) {
         let at = Instant::from_millis(at_ms);
         self.actions.push(TimedAction { at, action: Action::Heal });

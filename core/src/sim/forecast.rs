@@ -1,8 +1,7 @@
 //! Finds the moment at which a bad outcome became inevitable. It plays many futures of each moment with other
 //! random numbers, and samples most densely where the share of bad outcomes changes.
 //!
-//! Luck is what a run draws from its seed: how long messages take, who gossips with whom, how long
-//! a replica waits before it asks for votes.
+//! The seed determines message latencies, the choice of gossip partners, and election delays.
 
 use alloc::{string::String, vec::Vec};
 
@@ -14,29 +13,30 @@ use crate::{
 };
 
 /// The number of moments, evenly spread, to test first.
-const FIRST: u64 = 5;
+const INITIAL_MOMENTS: u64 = 5;
 /// The number of moments in all.
 const MOMENTS: usize = 20;
 /// The smallest distance between two moments.
-const NEAR_US: u64 = 1000;
+const MIN_DISTANCE_US: u64 = 1000;
 /// Node timeouts without any action: enough for a failover, and for a second try.
-const ALONE_TIMEOUTS: u64 = 4;
-/// A repaired cluster comes to rest within this time.
-const REST_MS: u64 = 45_000;
-const LOOK_MS: u64 = 500;
+const IDLE_TIMEOUTS: u64 = 4;
+/// A repaired cluster settles within this time.
+const SETTLE_MS: u64 = 45_000;
+const POLL_MS: u64 = 500;
 
-/// What may end badly.
+/// The outcome to forecast. A future is bad if the outcome is not reached.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ForecastTarget {
-    /// A key holds this number, or a later one, once all is repaired.
+    /// Once everything is repaired, this key holds this write number or a later one.
     Write(String, Slot, u64),
-    /// This replica has a living master, or is one itself, by then.
+    /// By the given time, this replica is a master or has a running one.
     Election(HostIdx, Instant),
 }
 
 impl ForecastTarget {
-    /// Futures of one moment. A write is tested twice, `helped` and not.
-    const fn each(&self) -> u32 {
+    /// The number of futures per moment. Writes get half, since they are forecast with and without
+    /// repair.
+    const fn futures_per_moment(&self) -> u32 {
         match self {
             Self::Write(..) => 5,
             Self::Election(..) => 10,
@@ -49,23 +49,23 @@ impl ForecastTarget {
 pub struct Odds {
     /// The moment.
     pub at: Instant,
-    /// Bad ones.
+    /// The number of futures that end badly.
     pub bad: u32,
-    /// In total.
+    /// The number of futures played.
     pub of: u32,
 }
 
-/// Computes the odds of moments in a range, as far as there is time.
+/// Incrementally computes the odds at moments in a time range.
 #[derive(Clone, Debug)]
 pub struct Forecaster {
-    /// The run, at the moment that is looked at.
-    here: World,
-    stake: ForecastTarget,
-    between: (Instant, Instant),
+    /// The run, at the moment being sampled.
+    origin: World,
+    target: ForecastTarget,
+    range: (Instant, Instant),
     /// Whether all faults are repaired at once. Otherwise there are no more actions.
-    helped: bool,
+    repair_first: bool,
     odds: Vec<Odds>,
-    looking: Option<Odds>,
+    sampling: Option<Odds>,
     future: Option<Future>,
 }
 
@@ -74,55 +74,62 @@ pub struct Forecaster {
 struct Future {
     world: World,
     until: Instant,
-    /// When it has to be at rest, once it is repaired.
-    rest: Option<Instant>,
+    /// The deadline for settling, set once the world is repaired.
+    settle_by: Option<Instant>,
 }
 
 impl Forecaster {
-    /// Begins to look.
+    /// Starts a forecast. With `repair_first`, each future begins by repairing all faults.
     #[must_use]
     pub fn new(
         world: &World,
-        stake: ForecastTarget,
-        between: (Instant, Instant),
-        helped: bool,
+        target: ForecastTarget,
+        range: (Instant, Instant),
+        repair_first: bool,
     ) -> Self {
-        let here = world.unwatched();
-        let mut new =
-            Self { here, stake, between, helped, odds: Vec::new(), looking: None, future: None };
+        let origin = world.unwatched();
+        let mut new = Self {
+            origin,
+            target,
+            range,
+            repair_first,
+            odds: Vec::new(),
+            sampling: None,
+            future: None,
+        };
         new.next_moment();
         new
     }
 
-    /// What is known so far, in the order of time.
+    /// The odds computed so far, ordered by time.
     #[must_use]
     pub fn odds(&self) -> &[Odds] {
         &self.odds
     }
 
-    /// Whether all is known.
+    /// Whether the forecast is complete.
     #[must_use]
     pub const fn is_over(&self) -> bool {
-        self.looking.is_none()
+        self.sampling.is_none()
     }
 
-    /// Since when all futures end badly.
+    /// The moment from which all sampled futures end badly.
     #[must_use]
     pub fn inevitable(&self) -> Option<Instant> {
-        let sure = self.odds.iter().rev().take_while(|odds| odds.bad == odds.of);
-        sure.last().map(|odds| odds.at)
+        let all_bad = self.odds.iter().rev().take_while(|odds| odds.bad == odds.of);
+        all_bad.last().map(|odds| odds.at)
     }
 
-    /// Plays this many events.
+    /// Continues the forecast for at most this many events.
     pub fn go_on(&mut self, events: u32) {
-        let Some(odds) = &mut self.looking else { return };
-        let (here, helped) = (&self.here, self.helped);
-        let future = self.future.get_or_insert_with(|| Future::of(here, odds.of, helped));
-        let Some(is_bad) = future.go_on(&self.stake, events) else { return };
+        let Some(odds) = &mut self.sampling else { return };
+        let (origin, repair_first) = (&self.origin, self.repair_first);
+        let future = self.future.get_or_insert_with(|| Future::of(origin, odds.of, repair_first));
+        let Some(is_bad) = future.go_on(&self.target, events) else { return };
         self.future = None;
         odds.of += 1;
         odds.bad += u32::from(is_bad);
-        if odds.of == self.stake.each() {
+        if odds.of == self.target.futures_per_moment() {
             let after = self.odds.partition_point(|other| other.at < odds.at);
             self.odds.insert(after, *odds);
             self.next_moment();
@@ -130,26 +137,26 @@ impl Forecaster {
     }
 
     fn next_moment(&mut self) {
-        let next = if self.odds.len() < MOMENTS { self.unsure() } else { None };
-        self.looking = next.map(|at| Odds { at, bad: 0, of: 0 });
+        let next = if self.odds.len() < MOMENTS { self.choose_moment() } else { None };
+        self.sampling = next.map(|at| Odds { at, bad: 0, of: 0 });
         if let Some(at) = next {
-            self.here.seek(at);
+            self.origin.seek(at);
         }
     }
 
-    /// The moment that would tell most.
-    fn unsure(&self) -> Option<Instant> {
-        let (from, to) = (self.between.0.as_micros(), self.between.1.as_micros());
+    /// Chooses the moment whose odds would add the most information.
+    fn choose_moment(&self) -> Option<Instant> {
+        let (from, to) = (self.range.0.as_micros(), self.range.1.as_micros());
         let known = self.odds.len() as u64;
-        if known < FIRST {
+        if known < INITIAL_MOMENTS {
             return Some(Instant::from_micros(
-                from + to.saturating_sub(from) * known / (FIRST - 1),
+                from + to.saturating_sub(from) * known / (INITIAL_MOMENTS - 1),
             ));
         }
         let gap = |pair: &[Odds]| pair[1].at.as_micros() - pair[0].at.as_micros();
         let differ = self.odds.windows(2).filter(|pair| pair[0].bad != pair[1].bad);
         let widest = differ
-            .filter(|pair| gap(pair) > NEAR_US)
+            .filter(|pair| gap(pair) > MIN_DISTANCE_US)
             .max_by_key(|pair| (pair[0].bad.abs_diff(pair[1].bad), gap(pair)))?;
         Some(Instant::from_micros(widest[0].at.as_micros() + gap(widest) / 2))
     }
@@ -157,45 +164,45 @@ impl Forecaster {
 
 impl Future {
     /// The `n`th future of a moment.
-    fn of(here: &World, n: u32, helped: bool) -> Self {
-        let mut world = here.clone();
-        let mut luck = Rng::new(Seed::from_u64(here.plan().seed ^ u64::from(n + 1) << 32));
-        world.reseed(&mut luck);
+    fn of(origin: &World, n: u32, repair_first: bool) -> Self {
+        let mut world = origin.clone();
+        let mut rng = Rng::new(Seed::from_u64(origin.plan().seed ^ u64::from(n + 1) << 32));
+        world.reseed(&mut rng);
         world.expect(&[]);
         world.rest_applications();
-        let until = world.now().plus_ms(ALONE_TIMEOUTS * world.node_timeout_ms());
-        let mut future = Self { world, until, rest: None };
-        if helped {
+        let until = world.now().plus_ms(IDLE_TIMEOUTS * world.node_timeout_ms());
+        let mut future = Self { world, until, settle_by: None };
+        if repair_first {
             future.repair();
         }
         future
     }
 
-    /// Runs on; returns whether it ends badly, once known.
-    fn go_on(&mut self, stake: &ForecastTarget, events: u32) -> Option<bool> {
-        let until = match stake {
+    /// Continues this future. Returns whether it ends badly, once that is known.
+    fn go_on(&mut self, target: &ForecastTarget, events: u32) -> Option<bool> {
+        let until = match target {
             ForecastTarget::Write(..) => self.until,
             ForecastTarget::Election(_, until) => *until,
         };
         if self.world.run_until(until, events) != RunEnd::Reached {
             return None;
         }
-        match (stake, self.rest) {
+        match (target, self.settle_by) {
             (ForecastTarget::Election(replica, _), _) => Some(!has_master(&self.world, *replica)),
             (ForecastTarget::Write(..), None) => {
                 self.repair();
                 None
             }
-            (ForecastTarget::Write(key, slot, number), Some(rest)) => {
-                self.until = self.world.now().plus_ms(LOOK_MS);
-                let is_over = self.world.now() >= rest || self.world.unsettled().is_empty();
+            (ForecastTarget::Write(key, slot, number), Some(settle_by)) => {
+                self.until = self.world.now().plus_ms(POLL_MS);
+                let is_over = self.world.now() >= settle_by || self.world.unsettled().is_empty();
                 let has = |owner| self.world.has_write(owner, key, *slot, *number);
                 is_over.then(|| !self.world.owner_of(*slot).is_some_and(has))
             }
         }
     }
 
-    /// From now on every machine runs and reaches every other.
+    /// Repairs all machines and links.
     fn repair(&mut self) {
         let world = &mut self.world;
         world.act(Action::Heal);
@@ -211,12 +218,12 @@ impl Future {
             }
         }
         self.until = world.now();
-        self.rest = Some(self.until.plus_ms(REST_MS));
+        self.settle_by = Some(self.until.plus_ms(SETTLE_MS));
     }
 }
 
 impl World {
-    /// The machine that owns a slot now: of those that run, the one with the newest claim.
+    /// The running machine with the newest claim to `slot`.
     #[must_use]
     pub fn owner_of(&self, slot: Slot) -> Option<HostIdx> {
         let all = (0_u16..).map(HostIdx).zip(self.hosts());
@@ -227,7 +234,7 @@ impl World {
         Some(owner)
     }
 
-    /// Whether a machine has this number for a key of a slot, or a later one.
+    /// Whether `key` on this machine holds write `number` or a later one.
     #[must_use]
     pub fn has_write(&self, host: HostIdx, key: &str, slot: Slot, number: u64) -> bool {
         let mut keys = self.keys_in(host, slot).into_iter();

@@ -1,8 +1,8 @@
-//! What is a machine? A process with its node, a disk, two clocks, and what waits for it.
+//! A simulated machine, and the driver of its node.
 //!
-//! `Node::handle`, `Node::execute`, `Node::settle` and `Node::next_wake` are the only ways into a
-//! node, exactly as in the native server. What leaves after what is decided by [`Queue`], as
-//! there; a crash drops what waits in it.
+//! As in the native server, the node is driven only through `Node::handle`, `Node::execute`,
+//! `Node::settle` and `Node::next_wake`, and its effects pass through a [`Queue`]. A crash drops
+//! the queued effects.
 
 use core::net::{IpAddr, Ipv4Addr};
 
@@ -30,13 +30,13 @@ use crate::{
     time::{Instant, Now, UnixMillis},
 };
 
-/// Where all machines live: the plan tells them apart by port.
+/// The address of all machines. They differ by port.
 pub(super) const IP: IpAddr = IpAddr::V4(Ipv4Addr::LOCALHOST);
 
 /// What the wall clocks show when a world begins: 2024-01-01 00:00 UTC.
 pub const WALL_START_MS: u64 = 1_704_067_200_000;
 
-/// Something that waits for a stopped process.
+/// An event that is deferred while the process is frozen.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Held {
     Arrive { conn: ConnId, lane: u8, parcel: u64 },
@@ -44,24 +44,24 @@ pub(super) enum Held {
     Wrote,
 }
 
-/// What a client gets for a batch of requests.
+/// The replies to a batch of requests.
 #[derive(Clone, Debug)]
 pub(super) struct Replies {
     pub client: ClientId,
     pub bytes: Vec<u8>,
-    /// The connection ends with them.
+    /// Whether to close the connection after sending them.
     pub closes: bool,
 }
 
 #[derive(Clone, Debug)]
 pub(super) struct Client {
-    /// `None` for a person at the machine.
+    /// `None` for a local client of the operator.
     conn: Option<ConnId>,
     pub parser: Parser,
     pub unread: Vec<u8>,
-    /// Its last request is answered later, or waits to be offered again: nothing behind it runs.
+    /// The last request is blocked or postponed, so later ones must wait.
     pub waits: bool,
-    /// Its last replies wait for the disk: nothing behind them runs.
+    /// The last replies are waiting for the disk, so later requests must wait.
     pub is_held: bool,
 }
 
@@ -72,19 +72,19 @@ pub(super) struct Host {
     pub port: u16,
     pub cport: u16,
     pub runs: Runs,
-    /// It copied another server when it was last looked at.
+    /// Whether the server was a replica at the last check.
     pub copies: bool,
     /// The process, while it runs.
     pub node: Option<Node>,
     pub frozen: bool,
-    /// It was taken away for good.
+    /// Whether the machine has been removed.
     pub gone: bool,
-    /// How far the last process had come in the replication stream when it ended.
+    /// The replication offset of the last process when it exited.
     pub reached: u64,
-    /// How many processes there have been.
+    /// How many times the process has been started.
     pub life: u32,
     pub disk: Disk,
-    /// What waits for the stopped process, in the order of arrival.
+    /// Events deferred while the process is frozen, in order of arrival.
     pub inbox: Vec<Held>,
     /// How far the wall clock is off.
     pub clock_offset_ms: i64,
@@ -92,9 +92,9 @@ pub(super) struct Host {
     pub clients: BTreeMap<ClientId, Client>,
     /// The operator's client, if there is one.
     pub person: Option<ClientId>,
-    /// What was typed, while the node postpones it.
+    /// The operator's command, while the node postpones it.
     pub typed: Vec<String>,
-    /// What waits for the disk.
+    /// Effects and replies that wait for the disk.
     pub queue: Queue<Replies>,
     /// When the next wake event is due.
     wake_at: Instant,
@@ -169,7 +169,7 @@ impl Turn<'_> {
         &mut self.s.hosts[usize::from(host.0)]
     }
 
-    /// The process is gone; its peers see it after one latency.
+    /// Kills the process. Its peers notice after one latency.
     pub(super) fn die(&mut self, idx: HostIdx) {
         let host = self.host(idx);
         let Some(node) = host.node.take() else { return };
@@ -190,8 +190,8 @@ impl Turn<'_> {
             self.close(conn, 1, DownReason::Reset);
         }
         for item in held {
-            if let Held::Arrive { conn, lane, parcel } = item {
-                self.arrive(conn, lane, parcel);
+            if let Held::Arrive { conn, lane, parcel: packet } = item {
+                self.arrive(conn, lane, packet);
             }
         }
         self.s.checks.was_upset = true;
@@ -206,8 +206,8 @@ impl Turn<'_> {
         }
         for held in core::mem::take(&mut host.inbox) {
             match held {
-                Held::Arrive { conn, lane, parcel } => {
-                    self.arrive(conn, lane, parcel);
+                Held::Arrive { conn, lane, parcel: packet } => {
+                    self.arrive(conn, lane, packet);
                 }
                 Held::Synced => self.finish_sync(idx),
                 Held::Wrote => self.finish_write(idx),
@@ -218,7 +218,7 @@ impl Turn<'_> {
 
     // Inputs.
 
-    /// Hands one input to a node and carries out what comes back.
+    /// Delivers one input to a node and performs its effects.
     pub(super) fn input(&mut self, idx: HostIdx, input: Input<'_>) {
         let at = self.s.now;
         let host = &mut self.s.hosts[usize::from(idx.0)];
@@ -229,10 +229,10 @@ impl Turn<'_> {
         self.carry_out(idx);
     }
 
-    pub(super) fn wake(&mut self, idx: HostIdx, life: u32) -> bool {
+    pub(super) fn wake(&mut self, idx: HostIdx, generation: u32) -> bool {
         let now = self.s.now;
         let host = self.host(idx);
-        if host.life != life || host.wake_at != now {
+        if host.life != generation || host.wake_at != now {
             return false;
         }
         host.wake_at = Instant::NEVER;
@@ -256,8 +256,8 @@ impl Turn<'_> {
         let at = node.next_wake().max(earliest);
         if at < host.wake_at {
             host.wake_at = at;
-            let life = host.life;
-            self.s.queue.push(at, Event::Wake { host: idx, life });
+            let generation = host.life;
+            self.s.queue.push(at, Event::Wake { host: idx, life: generation });
         }
     }
 
@@ -305,7 +305,7 @@ impl Turn<'_> {
         self.stream_is_processed(idx);
     }
 
-    /// Marks the arrival of a flight; what follows is caused by it.
+    /// Records a flight's arrival, as the cause of the records that follow.
     pub(super) fn land(
         &mut self,
         idx: HostIdx,
@@ -320,7 +320,7 @@ impl Turn<'_> {
         arrived
     }
 
-    /// The flight has been handled.
+    /// Ends the handling of a flight.
     pub(super) fn landed(&mut self, arrived: Option<u64>) {
         self.cause = None;
         if let Some(seq) = arrived
@@ -337,12 +337,12 @@ impl Turn<'_> {
         self.record(Some(idx), || What::Log { level, role, line });
     }
 
-    /// Carries out what a node asked for.
+    /// Queues and performs the effects in the outbox.
     pub(super) fn carry_out(&mut self, idx: HostIdx) {
         self.carry_out_with(idx, None);
     }
 
-    /// The same after requests whose replies may have to wait.
+    /// Like `flush_effects`, with replies that must wait for the disk.
     pub(super) fn carry_out_with(&mut self, idx: HostIdx, held: Option<(Wait, Replies)>) {
         let mut out = core::mem::take(self.out);
         for reason in out.drain_reasons() {
@@ -373,7 +373,7 @@ impl Turn<'_> {
         self.schedule(idx, self.s.now);
     }
 
-    /// Does what may be done now.
+    /// Performs everything that the queue releases.
     pub(super) fn run_queue(&mut self, idx: HostIdx) {
         let now = self.s.now;
         while let Some(order) = self.host(idx).queue.next_order(now) {
@@ -394,8 +394,8 @@ impl Turn<'_> {
                 let now = self.s.now.as_micros();
                 let host = self.host(idx);
                 let at = Instant::from_micros(now + host.disk.begin(image.0, durability));
-                let life = host.life;
-                self.s.queue.push(at, Event::Synced { host: idx, life });
+                let generation = host.life;
+                self.s.queue.push(at, Event::Synced { host: idx, life: generation });
             }
             Effect::Dial { link, to, purpose } => {
                 let (carries, bus) = match purpose {
@@ -408,7 +408,7 @@ impl Turn<'_> {
                 let conn = self.dial(ConnEndRef::Host(idx), link.0, to, carries);
                 self.host(idx).links.insert(link, conn);
             }
-            // No host names here.
+            // The simulator has no DNS.
             Effect::DialHost { link, .. } => {
                 let conn = self.dial(
                     ConnEndRef::Host(idx),
@@ -450,7 +450,7 @@ impl Turn<'_> {
             Effect::CloseClient { client } => self.close_client(idx, client),
             Effect::Disk(order) => self.data_effect(idx, order),
             Effect::Script(ScriptOrder::Run { id, .. }) => {
-                // No programs here, either.
+                // The simulator cannot run scripts.
                 self.input(idx, Input::Script { id, report: ScriptReport::NOT_RUN });
             }
             Effect::Script(ScriptOrder::Find { id, .. }) => {
@@ -502,12 +502,12 @@ impl Turn<'_> {
         self.transmit(conn, 1, Payload::Bytes(bytes), kind);
     }
 
-    /// Whether a sentinel dialled it.
+    /// Whether a sentinel opened this connection.
     fn is_watch(&self, conn: ConnId) -> bool {
         self.s.net.conns.get(conn).is_some_and(|conn| conn.carries == ConnPurpose::Watch)
     }
 
-    /// What a watcher sees of bytes on a data port.
+    /// How to display these bytes of a data connection, if at all.
     fn stream_kind(&self, conn: ConnId, bytes: &[u8]) -> Option<FlightKind> {
         let conn = self.s.net.conns.get(conn)?;
         match conn.carries {
@@ -530,9 +530,9 @@ impl Turn<'_> {
 
     // The disk.
 
-    pub(super) fn synced(&mut self, idx: HostIdx, life: u32) -> bool {
+    pub(super) fn synced(&mut self, idx: HostIdx, generation: u32) -> bool {
         let host = self.host(idx);
-        if host.life != life || host.node.is_none() {
+        if host.life != generation || host.node.is_none() {
             return false;
         }
         if host.frozen {

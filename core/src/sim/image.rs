@@ -1,9 +1,9 @@
-//! What is on the disks before the world begins?
+//! The files on the disks when a world starts.
 //!
-//! On those of a cluster the nodes.conf that `redis-cli --cluster create` leaves behind: machine *n* was
-//! given config epoch *n* + 1, masters keep theirs, and the current epoch is the number of machines. Where
-//! somebody's own cluster stands, the one that it would have there. On those of sentinels their
-//! configuration files, in which they know each other.
+//! A cluster member has the nodes.conf that `redis-cli --cluster create` leaves behind: machine *n*
+//! was given config epoch *n* + 1, masters keep theirs, and the current epoch is the number of
+//! machines. A node of a pasted cluster has the file that it would have in that cluster. A sentinel
+//! has a configuration file that lists the other sentinels.
 
 use core::fmt::Write as _;
 
@@ -18,11 +18,11 @@ use crate::{
     sentinel::Start,
 };
 
-/// How sentinels call the master that they watch from the start.
+/// The name under which the sentinels of a plan monitor their master.
 pub const MASTER_NAME: &str = "m";
 
-/// The configuration file of the sentinel on machine `me`: it has been there for a while and knows all
-/// others who watch the same master, and the replicas.
+/// The configuration file of the sentinel on machine `me`. It already lists the master's replicas
+/// and its other sentinels.
 pub(super) fn of_sentinel(plan: &Plan, ids: &[NodeId], me: HostIdx) -> Result<String, String> {
     if !cfg!(feature = "sentinel") {
         return Err("there are no sentinels in this build".into());
@@ -53,12 +53,12 @@ pub(super) fn of_sentinel(plan: &Plan, ids: &[NodeId], me: HostIdx) -> Result<St
             Runs::Stranger | Runs::Member | Runs::Known(_) => Ok(()),
         };
     }
-    // There are no programs here that a sentinel could run.
+    // The simulator has no scripts that a sentinel could run.
     Start::split(&text).0.check(|_| false).map_err(|refused| format!("{refused}"))?;
     Ok(text)
 }
 
-/// The image of the machine `me`.
+/// The nodes.conf of machine `me`.
 pub(super) fn of_member(plan: &Plan, ids: &[NodeId], me: HostIdx) -> String {
     let mut text = String::new();
     let (mut members, mut highest) = (0, Epoch::ZERO);
@@ -96,8 +96,8 @@ pub(super) fn of_member(plan: &Plan, ids: &[NodeId], me: HostIdx) -> String {
         }
         if at == me {
             line.flags |= NodeFlags::MYSELF;
-            let owned = successor.and_then(|heir| plan.nodes.get(usize::from(heir.0)));
-            line.slots.extend(owned.into_iter().flat_map(|heir| &heir.slots));
+            let owned = successor.and_then(|new_master| plan.nodes.get(usize::from(new_master.0)));
+            line.slots.extend(owned.into_iter().flat_map(|new_master| &new_master.slots));
             open_slots(plan, id_of, me, &mut line);
         }
         line.write_to(&mut text);
@@ -108,9 +108,9 @@ pub(super) fn of_member(plan: &Plan, ids: &[NodeId], me: HostIdx) -> String {
     text
 }
 
-/// A master that failed and owns nothing any more was replaced and has not heard of it: on its disk it
-/// still owns what its successor owns now. Nobody prints who that is; the last winner has the highest
-/// epoch.
+/// Guesses which node replaced `me`, if `me` is a failed master without slots. Its own file still
+/// lists the slots that its successor owns now. `CLUSTER NODES` does not name the successor, but
+/// the last election winner has the highest epoch.
 fn successor(plan: &Plan, me: HostIdx) -> Option<HostIdx> {
     let known = |node: &NodePlan| match &node.runs {
         Runs::Known(known) => Some((known.flags, known.epoch, known.is_down())),
@@ -123,10 +123,10 @@ fn successor(plan: &Plan, me: HostIdx) -> Option<HostIdx> {
     }
     let owners = (0_u16..).zip(&plan.nodes).filter(|(_, node)| !node.slots.is_empty());
     let newer = owners.filter_map(|(at, node)| Some((known(node)?.1, HostIdx(at))));
-    newer.filter(|(theirs, _)| *theirs > epoch).max().map(|(_, at)| at)
+    newer.filter(|(other_epoch, _)| *other_epoch > epoch).max().map(|(_, at)| at)
 }
 
-/// Marks the slots that leave machine `me`, and those that come to it. Each is known to both sides.
+/// Marks the migrating and importing slots of machine `me`.
 fn open_slots(
     plan: &Plan,
     id_of: impl Fn(HostIdx) -> Option<NodeId>,

@@ -1,49 +1,49 @@
-//! What Redis Cluster promises, by name: the invariants of `check` and `settled` in plain words.
+//! The guarantees of Redis Cluster that `check` and `settled` verify.
 
 use super::{Action, HostIdx, World};
 
-/// How long a repaired cluster may take to come to rest, in node timeouts.
-const REST_TIMEOUTS: u64 = 6;
+/// How long a repaired cluster may take to settle, in node timeouts.
+const SETTLE_TIMEOUTS: u64 = 6;
 
-/// A promise.
+/// A guarantee that the simulator checks.
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
 )]
 pub enum Invariant {
     /// A master votes once in an epoch.
     OneVote,
-    /// A vote, and the epoch of a request, are on disk before they leave.
+    /// A vote, or the epoch of a vote request, is on disk before the message is sent.
     DiskFirst,
     /// An epoch has one winner.
     OneWinner,
-    /// Who takes over has the votes of a majority.
+    /// A promoted replica has the votes of a majority.
     Majority,
-    /// The epochs on a disk never fall.
+    /// Persisted epochs never decrease.
     Epochs,
-    /// A planned handover loses nothing, and neither does a master that went on running.
+    /// No acknowledged write is lost in a manual failover, or by a master that keeps running.
     Writes,
     /// A node's own state is consistent.
     Sound,
-    /// Some time after the last repair all serve, and agree on the slots' owners.
+    /// Some time after the last repair, all nodes are running and agree on the slots' owners.
     Agreement,
     /// Some time after a master has died all slots are served again, if there is a replica and a
     /// majority.
     Served,
 }
 
-/// Whether a promise is kept.
+/// Whether an invariant holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum InvariantState {
-    /// So far.
+    /// It has held so far.
     Yes,
-    /// It was broken.
+    /// It has been violated.
     No,
-    /// The cluster has not had the time yet.
+    /// It does not hold yet, but the cluster still has time to recover.
     Open,
 }
 
 impl Invariant {
-    /// All of them.
+    /// All invariants.
     pub const ALL: [Self; 9] = [
         Self::OneVote,
         Self::DiskFirst,
@@ -56,7 +56,7 @@ impl Invariant {
         Self::Served,
     ];
 
-    /// Those that can break at any moment; the others need time to show.
+    /// The protocol's safety invariants, whose violation shows immediately.
     pub const AT_ONCE: [Self; 6] = [
         Self::OneVote,
         Self::DiskFirst,
@@ -84,30 +84,30 @@ impl Invariant {
 }
 
 impl World {
-    /// Whether this promise is kept.
+    /// Checks an invariant.
     #[must_use]
-    pub fn keeps(&self, promise: Invariant) -> InvariantState {
-        let is_kept = match promise {
+    pub fn keeps(&self, invariant: Invariant) -> InvariantState {
+        let holds = match invariant {
             Invariant::Agreement => self.agrees(),
             Invariant::Served => {
                 let hosts = (0_u16..).map(HostIdx).take(self.hosts().len());
                 hosts.filter_map(|host| self.snapshot(host)).all(|view| view.serving.ok)
             }
             _ => {
-                return if self.has_broken(promise) {
+                return if self.has_broken(invariant) {
                     InvariantState::No
                 } else {
                     InvariantState::Yes
                 };
             }
         };
-        if is_kept {
+        if holds {
             return InvariantState::Yes;
         }
         let done = self.journal().iter().filter(|entry| entry.at <= self.now());
         let last = done.filter(|entry| is_change(&entry.action)).map(|entry| entry.at).max();
-        let rest_ms = REST_TIMEOUTS * self.node_timeout_ms();
-        if self.now().ms_since(last.unwrap_or_default()) < rest_ms {
+        let settle_ms = SETTLE_TIMEOUTS * self.node_timeout_ms();
+        if self.now().ms_since(last.unwrap_or_default()) < settle_ms {
             InvariantState::Open
         } else {
             InvariantState::No
@@ -115,7 +115,7 @@ impl World {
     }
 }
 
-/// Whether the cluster must recover from it.
+/// Whether the cluster may need time to recover from this action.
 fn is_change(action: &Action) -> bool {
     action.is_deed()
         && !matches!(

@@ -15,35 +15,35 @@ use crate::{
     slot::Slot,
 };
 
-/// The question for the master's address.
+/// Encodes the request for the master's address.
 pub(super) fn question() -> alloc::vec::Vec<u8> {
     encode_command(&["SENTINEL", "get-master-addr-by-name", MASTER_NAME])
 }
 
-/// `[ip, port]`, or nothing if the sentinel does not know the name.
-fn address(answer: &Value) -> Option<Addr> {
-    let [ip, port] = answer.as_array()? else { return None };
+/// Parses `[ip, port]`. Returns `None` if the sentinel does not know the master.
+fn address(reply: &Value) -> Option<Addr> {
+    let [ip, port] = reply.as_array()? else { return None };
     Some(Addr { ip: ip.as_str()?.parse().ok()?, port: port.as_str()?.parse().ok()? })
 }
 
-/// One server has all keys.
+/// A slot map that sends all keys to one server.
 fn all_at(addr: Addr) -> SlotMap {
     let ends = Slot::new(0).zip(Slot::new(crate::slot::SLOTS - 1));
     SlotMap::of(ends.map(|(first, last)| (first, last, addr)).into_iter().collect())
 }
 
 impl App {
-    /// Whether it has no slot map of a cluster.
+    /// Whether this application is a client without cluster support.
     pub(super) const fn is_plain(&self) -> bool {
         !self.knows.is_empty()
     }
 }
 
 impl Turn<'_> {
-    /// Looks for the server, for the write that is due; `asked` sentinels had no answer.
+    /// Finds the server for the next write. The first `asked` sentinels have given no answer.
     pub(super) fn app_finds(&mut self, app: u16, asked: usize) {
-        let knows = &self.s.apps[usize::from(app)].knows;
-        let Some(host) = knows.get(asked).copied() else {
+        let known_hosts = &self.s.apps[usize::from(app)].knows;
+        let Some(host) = known_hosts.get(asked).copied() else {
             // A write that cannot even be sent.
             let (n, key) = self.app_draws(app);
             return self.app_write_failed(app, n, key, "no sentinel knows the master".into());
@@ -56,9 +56,9 @@ impl Turn<'_> {
         self.app_write(app);
     }
 
-    /// A sentinel has answered.
-    pub(super) fn app_found(&mut self, app: u16, asked: usize, answer: &Value) {
-        match address(answer) {
+    /// Handles a sentinel's reply.
+    pub(super) fn app_found(&mut self, app: u16, asked: usize, reply: &Value) {
+        match address(reply) {
             Some(addr) => {
                 self.app_map(app, all_at(addr));
                 self.app_write(app);

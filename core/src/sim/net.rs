@@ -1,10 +1,9 @@
-//! How do bytes travel? Connections as TCP gives them: in order, or not at all.
+//! The simulated network. As in TCP, bytes arrive in order or not at all.
 //!
-//! A connection has two lanes, one for each direction, and on each lane parcels arrive in the order
-//! in which they left. Nothing is ever lost silently inside a living connection: a cut or a wall
-//! that drops a parcel marks the lane as broken, everything after it is dropped too, and when the
-//! way is free again both ends see a reset. An end that closes notifies the other one as soon as it
-//! can. Sending to a closed end returns a reset.
+//! A connection has one lane for each direction, and packets arrive in the order in which they were
+//! sent. Nothing is lost silently: when a cut or a partition drops a packet, the lane is marked as
+//! broken and later data is dropped too. Once the link is restored, both ends see a reset. An end
+//! that closes notifies the other one as soon as it can. Sending to a closed end returns a reset.
 
 use alloc::{collections::BTreeMap, vec::Vec};
 
@@ -30,10 +29,10 @@ pub(super) struct Net {
     pub conns: Conns,
     pub cuts: Vec<(HostIdx, HostIdx)>,
     pub walls: Vec<Vec<HostIdx>>,
-    /// Applications that stand on the side of a machine, whatever wall comes.
+    /// Applications that stay on the same side as a machine in any partition.
     pub beside: Vec<(u16, HostIdx)>,
     latencies: BTreeMap<(HostIdx, HostIdx), u32>,
-    /// Packets lost of a thousand.
+    /// Packet loss in permille.
     losses: BTreeMap<(HostIdx, HostIdx), u16>,
     plan: NetPlan,
     rng: Rng,
@@ -42,7 +41,7 @@ pub(super) struct Net {
     next_label: u64,
 }
 
-/// When an unanswered connection attempt is repeated, in ms after the one before: as TCP does.
+/// The intervals between retries of an unanswered connection attempt, as in TCP.
 const DIAL_AGAIN_MS: [u64; 4] = [1000, 2000, 4000, 8000];
 
 impl Net {
@@ -66,7 +65,7 @@ impl Net {
         self.rng = Rng::new(seed);
     }
 
-    /// Whether packets pass from one place to another.
+    /// Whether packets from `from` reach `to`.
     pub(super) fn passable(&self, from: ConnEndRef, to: ConnEndRef) -> bool {
         if to == ConnEndRef::Nowhere {
             return false;
@@ -79,8 +78,8 @@ impl Net {
         self.walls.is_empty() || self.side(from) == self.side(to)
     }
 
-    fn side(&self, place: ConnEndRef) -> usize {
-        match place {
+    fn side(&self, owner: ConnEndRef) -> usize {
+        match owner {
             ConnEndRef::Host(host) => self
                 .walls
                 .iter()
@@ -94,26 +93,26 @@ impl Net {
         }
     }
 
-    /// One way between two machines, without jitter.
+    /// The one-way latency between two machines, without jitter.
     pub(super) fn latency_us(&self, a: HostIdx, b: HostIdx) -> u32 {
         self.latencies.get(&(a.min(b), a.max(b))).copied().unwrap_or(self.plan.latency_us)
     }
 
-    /// One way, with jitter; at least a microsecond, so that nothing arrives before it is sent.
+    /// The one-way delay with jitter. At least a microsecond, so that nothing arrives as it is
+    /// sent.
     fn delay_us(&mut self, from: ConnEndRef, to: ConnEndRef) -> u64 {
-        let special = match (from, to) {
+        let custom = match (from, to) {
             (ConnEndRef::Host(a), ConnEndRef::Host(b)) if !self.latencies.is_empty() => {
                 self.latencies.get(&(a.min(b), a.max(b))).copied()
             }
             _ => None,
         };
         let jitter = self.rng.below(self.plan.jitter_us.saturating_add(1));
-        let usual = u64::from(special.unwrap_or(self.plan.latency_us).max(1)) + u64::from(jitter);
-        usual + self.resent_us(from, to)
+        let base = u64::from(custom.unwrap_or(self.plan.latency_us).max(1)) + u64::from(jitter);
+        base + self.resent_us(from, to)
     }
 
-    /// How much later a packet comes because it was lost and sent again, as in TCP: after 200 ms,
-    /// then after twice as long each time.
+    /// The extra delay from retransmissions, as in TCP: 200 ms for the first, doubling each time.
     fn resent_us(&mut self, from: ConnEndRef, to: ConnEndRef) -> u64 {
         let (ConnEndRef::Host(a), ConnEndRef::Host(b)) = (from, to) else { return 0 };
         let Some(permille) = self.losses.get(&(a.min(b), a.max(b))).copied() else { return 0 };
@@ -151,7 +150,7 @@ impl Net {
         let lanes = self.conns.iter().flat_map(|(_, conn)| &conn.lanes);
         let mut flights: Vec<Flight> = lanes
             .flat_map(|lane| &lane.parcels)
-            .filter_map(|parcel| parcel.flight.as_ref())
+            .filter_map(|packet| packet.flight.as_ref())
             .filter(|(flight, _)| flight.arrives_at >= now)
             .map(|(flight, _)| flight.clone())
             .collect();
@@ -168,9 +167,9 @@ impl Net {
             }
             for lane in &conn.lanes {
                 digest.word(lane.last_arrival.as_micros() << 1 | u64::from(lane.broken));
-                for parcel in &lane.parcels {
-                    digest.word(parcel.id);
-                    match &parcel.load {
+                for packet in &lane.parcels {
+                    digest.word(packet.id);
+                    match &packet.load {
                         Payload::Open | Payload::Opened | Payload::Close(_) => {}
                         Payload::Frame(frame) => digest.bytes(frame),
                         Payload::Bytes(bytes) => digest.bytes(bytes),
@@ -202,18 +201,18 @@ const fn other(lane: u8) -> u8 {
 }
 
 impl Turn<'_> {
-    /// Begins a connection; the answer comes as a parcel.
+    /// Starts connecting. The result arrives as a packet.
     pub(super) fn dial(
         &mut self,
         from: ConnEndRef,
         label: u64,
         to: ConnEndRef,
-        carries: ConnPurpose,
+        purpose: ConnPurpose,
     ) -> ConnId {
         let net = &mut self.s.net;
-        let end = |place, label, open| End { place, label, open };
+        let end = |owner, label, open| End { place: owner, label, open };
         let conn = Conn {
-            carries,
+            carries: purpose,
             ends: [end(from, label, true), end(to, 0, false)],
             lanes: [Lane::default(), Lane::default()],
             accepted: false,
@@ -230,7 +229,7 @@ impl Turn<'_> {
         id
     }
 
-    /// The machine that listens at `to`, and for what.
+    /// The machine whose bus port (if `bus`) or client port is `to`.
     pub(super) fn listener(&self, to: Addr, bus: bool) -> ConnEndRef {
         let listens = |host: &&super::host::Host| {
             (if bus { host.cport } else { host.port }) == to.port
@@ -259,24 +258,24 @@ impl Turn<'_> {
         }
     }
 
-    /// Puts a load on a lane; it may be delayed or lost.
+    /// Sends a payload on a lane. It may be delayed or lost.
     pub(super) fn transmit(
         &mut self,
         id: ConnId,
         lane: u8,
-        load: Payload,
+        payload: Payload,
         kind: Option<FlightKind>,
     ) {
         let Some(conn) = self.s.net.conns.get(id) else { return };
         let from = conn.ends[usize::from(lane)].place;
         let to = conn.ends[usize::from(other(lane))].place;
-        let is_data = matches!(load, Payload::Frame(_) | Payload::Bytes(_));
-        let swallowed =
+        let is_data = matches!(payload, Payload::Frame(_) | Payload::Bytes(_));
+        let dropped =
             !self.s.net.passable(from, to) || is_data && conn.lanes[usize::from(lane)].broken;
         let last = conn.lanes[usize::from(lane)].last_arrival;
         let delay = self.s.net.delay_us(from, to);
         let mut arrives_at = Instant::from_micros(self.s.now.as_micros() + delay).max(last);
-        if let (Payload::Bytes(bytes), Some(FlightKind::Migration)) = (&load, kind)
+        if let (Payload::Bytes(bytes), Some(FlightKind::Migration)) = (&payload, kind)
             && let Some(ms) =
                 self.plan.key_speed().and_then(|it| (bytes.len() as u64).checked_div(it))
         {
@@ -285,30 +284,35 @@ impl Turn<'_> {
         let flight = kind.and_then(|kind| self.take_off(from, to, kind, arrives_at));
         let net = &mut self.s.net;
         let Some(conn) = net.conns.get_mut(id) else { return };
-        let at = &mut conn.lanes[usize::from(lane)];
-        if swallowed {
+        let lane_state = &mut conn.lanes[usize::from(lane)];
+        if dropped {
             // A lost attempt to connect is repeated; anything else leaves a gap.
-            at.broken |= !matches!(load, Payload::Open | Payload::Opened);
+            lane_state.broken |= !matches!(payload, Payload::Open | Payload::Opened);
             self.lost(flight);
             return;
         }
-        at.last_arrival = arrives_at;
-        let parcel = net.next_parcel;
+        lane_state.last_arrival = arrives_at;
+        let packet = net.next_parcel;
         net.next_parcel += 1;
-        at.parcels.push_back(Packet { id: parcel, arrives_at, load, flight });
-        self.s.queue.push(arrives_at, Event::Arrive { conn: id, lane, parcel });
+        lane_state.parcels.push_back(Packet { id: packet, arrives_at, load: payload, flight });
+        self.s.queue.push(arrives_at, Event::Arrive { conn: id, lane, parcel: packet });
     }
 
-    /// Puts a load from this side's own kernel on a lane: it arrives at once.
-    fn inject(&mut self, id: ConnId, lane: u8, load: Payload) {
+    /// Queues a payload from the receiver's own kernel, which arrives immediately.
+    fn inject(&mut self, id: ConnId, lane: u8, payload: Payload) {
         let now = self.s.now;
         let net = &mut self.s.net;
         let Some(conn) = net.conns.get_mut(id) else { return };
-        let parcel = net.next_parcel;
+        let packet = net.next_parcel;
         net.next_parcel += 1;
-        let at = &mut conn.lanes[usize::from(lane)];
-        at.parcels.push_back(Packet { id: parcel, arrives_at: now, load, flight: None });
-        self.s.queue.push(now, Event::Arrive { conn: id, lane, parcel });
+        let lane_state = &mut conn.lanes[usize::from(lane)];
+        lane_state.parcels.push_back(Packet {
+            id: packet,
+            arrives_at: now,
+            load: payload,
+            flight: None,
+        });
+        self.s.queue.push(now, Event::Arrive { conn: id, lane, parcel: packet });
     }
 
     fn take_off(
@@ -334,36 +338,41 @@ impl Turn<'_> {
         }
     }
 
-    /// The parcel at the front of a lane arrives; false if it is not there any more.
-    pub(super) fn arrive(&mut self, id: ConnId, lane: u8, parcel: u64) -> bool {
+    /// Handles the arrival of a packet. Returns false if the event is outdated.
+    pub(super) fn arrive(&mut self, id: ConnId, lane: u8, packet: u64) -> bool {
         let Some(conn) = self.s.net.conns.get_mut(id) else { return false };
-        let way = &mut conn.lanes[usize::from(lane)];
-        // Behind others that wait for a stopped process, or at the front.
-        let Some(place) = way.parcels.iter().position(|waiting| waiting.id == parcel) else {
+        let lane_state = &mut conn.lanes[usize::from(lane)];
+        // The packet is first, unless others are waiting for a frozen process.
+        let Some(position) = lane_state.parcels.iter().position(|waiting| waiting.id == packet)
+        else {
             return false;
         };
         let to = conn.ends[usize::from(other(lane))].place;
         if let ConnEndRef::Host(host) = to
             && self.s.hosts[usize::from(host.0)].frozen
         {
-            // The kernel of a machine answers for a stopped process, and keeps what came for it.
-            let opens = matches!(way.parcels[place].load, Payload::Open);
+            // The kernel accepts connections and buffers data for a frozen process.
+            let opens = matches!(lane_state.parcels[position].load, Payload::Open);
             let answers = opens && !conn.accepted;
             conn.accepted |= opens;
-            self.s.hosts[usize::from(host.0)].inbox.push(Held::Arrive { conn: id, lane, parcel });
+            self.s.hosts[usize::from(host.0)].inbox.push(Held::Arrive {
+                conn: id,
+                lane,
+                parcel: packet,
+            });
             if answers {
                 self.transmit(id, other(lane), Payload::Opened, None);
             }
             return true;
         }
-        if place != 0 {
+        if position != 0 {
             return false;
         }
-        let Some(parcel) = way.take_first() else { return false };
-        match parcel.load {
+        let Some(packet) = lane_state.take_first() else { return false };
+        match packet.load {
             Payload::Open => self.accept(id),
             Payload::Opened => self.opened(id),
-            Payload::Frame(_) | Payload::Bytes(_) => self.deliver(id, lane, parcel),
+            Payload::Frame(_) | Payload::Bytes(_) => self.deliver(id, lane, packet),
             Payload::Close(why) => self.closed(id, usize::from(other(lane)), why),
         }
         true
@@ -379,14 +388,14 @@ impl Turn<'_> {
         }
         let answers = !core::mem::replace(&mut conn.accepted, true) || conn.ends[1].open;
         let fresh = !core::mem::replace(&mut conn.ends[1].open, true);
-        let (carries, from) = (conn.carries, conn.ends[0].place);
+        let (purpose, from) = (conn.carries, conn.ends[0].place);
         if fresh {
             let label = self.s.net.label();
             let link = LinkId::accepted(label);
             if let Some(conn) = self.s.net.conns.get_mut(id) {
-                conn.ends[1].label = if carries == ConnPurpose::Bus { link.0 } else { label };
+                conn.ends[1].label = if purpose == ConnPurpose::Bus { link.0 } else { label };
             }
-            match carries {
+            match purpose {
                 ConnPurpose::Bus => host.accept_link(link, id),
                 ConnPurpose::Replication
                 | ConnPurpose::Migration
@@ -417,22 +426,22 @@ impl Turn<'_> {
         }
     }
 
-    fn deliver(&mut self, id: ConnId, lane: u8, parcel: Packet) {
+    fn deliver(&mut self, id: ConnId, lane: u8, packet: Packet) {
         let Some(conn) = self.s.net.conns.get(id) else { return };
         let end = &conn.ends[usize::from(other(lane))];
         if !end.open {
             let sender_open = conn.ends[usize::from(lane)].open;
-            self.lost(parcel.flight);
+            self.lost(packet.flight);
             if sender_open {
                 self.transmit(id, other(lane), Payload::Close(DownReason::Reset), None);
             }
             return;
         }
-        let (place, label, carries) = (end.place, end.label, conn.carries);
-        match place {
+        let (owner, label, purpose) = (end.place, end.label, conn.carries);
+        match owner {
             ConnEndRef::Host(host) => {
-                let arrived = self.land(host, parcel.flight);
-                match parcel.load {
+                let arrived = self.land(host, packet.flight);
+                match packet.load {
                     Payload::Frame(frame) => self.frame(host, LinkId(label), &frame),
                     Payload::Bytes(bytes) if lane == 0 => {
                         self.client_bytes(host, ClientId(label), &bytes);
@@ -442,8 +451,8 @@ impl Turn<'_> {
                 }
                 self.landed(arrived);
             }
-            ConnEndRef::App(app) if carries == ConnPurpose::Commands => {
-                if let Payload::Bytes(bytes) = parcel.load {
+            ConnEndRef::App(app) if purpose == ConnPurpose::Commands => {
+                if let Payload::Bytes(bytes) = packet.load {
                     self.app_bytes(app, id, &bytes);
                 }
             }
@@ -458,13 +467,13 @@ impl Turn<'_> {
             self.bury(id);
             return;
         }
-        let (place, label) = (conn.ends[end].place, conn.ends[end].label);
+        let (owner, label) = (conn.ends[end].place, conn.ends[end].label);
         if why == DownReason::Refused || why == DownReason::Unreachable {
             conn.ends[1 - end].open = false;
         }
         let is_client = end == 1 && conn.carries != ConnPurpose::Bus;
         self.bury(id);
-        match place {
+        match owner {
             ConnEndRef::Host(host) if is_client => self.client_gone(host, ClientId(label)),
             ConnEndRef::Host(host) => self.link_down(host, LinkId(label), why),
             ConnEndRef::App(app) => self.app_closed(app, id, why),
@@ -489,15 +498,15 @@ impl Turn<'_> {
             return;
         }
         let Some(conn) = self.s.net.conns.remove(id) else { return };
-        for parcel in conn.lanes.into_iter().flat_map(|lane| lane.parcels) {
-            self.lost(parcel.flight);
+        for packet in conn.lanes.into_iter().flat_map(|lane| lane.parcels) {
+            self.lost(packet.flight);
         }
     }
 
-    /// After a cut or a wall: drops what is on its way into it.
+    /// Drops the packets in flight that a new cut or partition blocks.
     pub(super) fn swallow(&mut self) {
         let net = &mut self.s.net;
-        let mut swallowed = Vec::new();
+        let mut dropped = Vec::new();
         let ids: Vec<ConnId> = net.conns.iter().map(|(id, _)| id).collect();
         for id in ids {
             for lane in 0..2_usize {
@@ -508,22 +517,21 @@ impl Turn<'_> {
                 }
                 let now = self.s.now;
                 let Some(conn) = net.conns.get_mut(id) else { continue };
-                let way = &mut conn.lanes[lane];
-                // What has arrived and waits for a stopped process is not on its way any more.
-                let there = way.parcels.iter().take_while(|p| p.arrives_at <= now).count();
-                for parcel in way.parcels.drain(there..) {
-                    way.broken |= !matches!(parcel.load, Payload::Open | Payload::Opened);
-                    swallowed.push(parcel.flight);
+                let lane_state = &mut conn.lanes[lane];
+                // Keep packets that have already arrived at a frozen process.
+                let arrived = lane_state.parcels.iter().take_while(|p| p.arrives_at <= now).count();
+                for packet in lane_state.parcels.drain(arrived..) {
+                    lane_state.broken |= !matches!(packet.load, Payload::Open | Payload::Opened);
+                    dropped.push(packet.flight);
                 }
             }
         }
-        for flight in swallowed {
+        for flight in dropped {
             self.lost(flight);
         }
     }
 
-    /// After a healing: connections that lost something are reset, and ends that missed the close
-    /// of the other one are notified now.
+    /// After a repair, resets the connections that lost data or a close.
     pub(super) fn mend(&mut self) {
         let ids: Vec<ConnId> = self.s.net.conns.iter().map(|(id, _)| id).collect();
         for id in ids {

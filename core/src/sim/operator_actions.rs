@@ -1,10 +1,9 @@
 //! Remembers what an operator did to keys and slots. A write that is lost that way breaks no invariant.
 //!
-//! `SETSLOT … STABLE` on a node that imports leaves the keys there behind, where no client looks for them;
-//! `DEL` and `FLUSHALL` need no word. Whoever typed it is answered as Redis answers, and the application
-//! misses its writes. So every command of a person is noted with the slots that it can touch, and it
-//! explains the loss of what was acknowledged before it, in these slots, and of nothing else: a fault that
-//! loses other writes, or later ones, is seen as before.
+//! Commands such as `DEL` and `FLUSHALL` remove acknowledged writes, and `SETSLOT … STABLE` on an
+//! importing node strands keys where no client looks for them. So each operator command is recorded
+//! with the slots that it can affect. It excuses only the loss of earlier writes in those slots;
+//! any other loss is still detected.
 
 use alloc::{collections::BTreeMap, vec::Vec};
 
@@ -14,28 +13,28 @@ use crate::{
     time::Instant,
 };
 
-/// When a person last did something to slots.
+/// When an operator last affected each slot.
 #[derive(Clone, Debug, Default)]
 pub(super) struct OperatorActions {
     slots: BTreeMap<Slot, Instant>,
-    /// To all of them.
+    /// The last command that affected all slots.
     all: Option<Instant>,
-    /// Slots that a person has told to move at once. By itself that explains no loss.
+    /// Slot ranges that an operator has migrated atomically. That alone excuses no loss.
     pub at_once: Vec<(Slot, Slot)>,
 }
 
 impl OperatorActions {
-    /// A person types a command.
-    pub(super) fn note(&mut self, words: &[&[u8]], now: Instant) {
-        if words.get(1).is_some_and(|word| word.eq_ignore_ascii_case(b"MIGRATESLOTS")) {
-            // Names of nodes and keywords are no slots.
-            let ends: Vec<Slot> = words.iter().filter_map(slot).collect();
+    /// Records an operator's command.
+    pub(super) fn note(&mut self, args: &[&[u8]], now: Instant) {
+        if args.get(1).is_some_and(|arg| arg.eq_ignore_ascii_case(b"MIGRATESLOTS")) {
+            // Node IDs and keywords do not parse as slots.
+            let ends: Vec<Slot> = args.iter().filter_map(slot).collect();
             self.at_once.extend(ends.chunks_exact(2).map(|ends| (ends[0], ends[1])));
         }
-        for slot in named_slots(words) {
+        for slot in named_slots(args) {
             self.slots.insert(slot, now);
         }
-        match command::changes(words) {
+        match command::changes(args) {
             Changes::Nothing => {}
             Changes::Key(key) => {
                 self.slots.insert(key_slot(key), now);
@@ -44,21 +43,21 @@ impl OperatorActions {
         }
     }
 
-    /// Whether a person has touched a slot at `since` or later.
+    /// Whether an operator has affected a slot at `since` or later.
     pub(super) fn touched_since(&self, slot: Slot, since: Instant) -> bool {
         let last = self.slots.get(&slot).copied().max(self.all);
         last.is_some_and(|at| at >= since)
     }
 }
 
-fn slot(word: &&[u8]) -> Option<Slot> {
-    Slot::new(core::str::from_utf8(word).ok()?.parse().ok()?)
+fn slot(arg: &&[u8]) -> Option<Slot> {
+    Slot::new(core::str::from_utf8(arg).ok()?.parse().ok()?)
 }
 
-/// The slots that `CLUSTER SETSLOT`, `ADDSLOTS`, `DELSLOTS` and their kin name.
-fn named_slots(words: &[&[u8]]) -> Vec<Slot> {
-    let [cluster, what, rest @ ..] = words else { return Vec::new() };
-    let is = |name: &str| what.eq_ignore_ascii_case(name.as_bytes());
+/// The slot arguments of `CLUSTER SETSLOT`, `ADDSLOTS`, `DELSLOTS` and their range variants.
+fn named_slots(args: &[&[u8]]) -> Vec<Slot> {
+    let [cluster, subcommand, rest @ ..] = args else { return Vec::new() };
+    let is = |name: &str| subcommand.eq_ignore_ascii_case(name.as_bytes());
     if !cluster.eq_ignore_ascii_case(b"cluster") {
         return Vec::new();
     }
@@ -79,14 +78,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_deed_explains_what_it_touches_and_nothing_later() {
+    fn a_command_excuses_only_earlier_writes_in_its_slots() {
         let at = Instant::from_micros;
         let slot = |n| Slot::new(n).unwrap();
         let after = |line: &str| {
-            let mut deeds = OperatorActions::default();
-            let words: Vec<&[u8]> = line.split(' ').map(str::as_bytes).collect();
-            deeds.note(&words, at(5));
-            deeds
+            let mut actions = OperatorActions::default();
+            let args: Vec<&[u8]> = line.split(' ').map(str::as_bytes).collect();
+            actions.note(&args, at(5));
+            actions
         };
         for (line, touched) in [
             ("cluster setslot 7 stable", true),

@@ -1,8 +1,7 @@
-//! Somebody's own cluster, as one of its nodes printed it: which machines does the world get?
+//! Builds the machines of a plan from a pasted `CLUSTER NODES`.
 //!
-//! One for each node that belongs to the cluster, with its name, role, slots, epoch and open slots. Who is
-//! marked `fail` or `fail?` does not run. Which lines are left out, and what is said of that, is decided by
-//! `copied`.
+//! Each node becomes a machine with the same ID, role, slots, epoch and open slots. A node marked
+//! `fail` or `fail?` is not started. `copied` decides which lines are omitted.
 //!
 //! Masters come first, in the order of their slots.
 
@@ -21,15 +20,15 @@ use crate::{
     slot::Slot,
 };
 
-/// How long after its master's last word a replica may take over, with Redis' own settings: ten node timeouts
-/// of 15 seconds and a ping.
+/// The maximum data age for a failover with Redis's defaults: ten node timeouts of 15 seconds, plus
+/// one ping period.
 const FRESH_MS: u64 = 160_000;
 
-/// Bus ports are 10000 above.
+/// The highest client port whose bus port (10000 more) is valid.
 const PORT_MAX: u16 = 55_535;
 
-/// The machines of a cluster whose `CLUSTER NODES` (or nodes.conf) somebody pasted; none if the text has no
-/// line of a node.
+/// Builds machines from a pasted `CLUSTER NODES` or nodes.conf. Returns none if the text has no
+/// node lines.
 ///
 /// # Errors
 /// The line that cannot be read, or that names a master without a line.
@@ -41,9 +40,9 @@ pub fn pasted(text: &str) -> Result<Vec<NodePlan>, ImageError> {
 #[must_use]
 pub fn machines(mut lines: Vec<NodeLine>) -> Vec<NodePlan> {
     lines.sort_by_key(|line| {
-        // Where most of its slots are: a few that came later do not make it the first.
-        let most = line.slots.iter().max_by_key(|(first, last)| last.get() - first.get());
-        let first = most.map_or(u16::MAX, |(first, _)| first.get());
+        // Sort by the largest range, so that a few migrated slots do not change the order.
+        let largest = line.slots.iter().max_by_key(|(first, last)| last.get() - first.get());
+        let first = largest.map_or(u16::MAX, |(first, _)| first.get());
         (first, line.endpoint.port, line.endpoint.ip)
     });
     let names = ports_and_names(&lines);
@@ -52,7 +51,7 @@ pub fn machines(mut lines: Vec<NodeLine>) -> Vec<NodePlan> {
         slots: line.slots.clone(),
         master: line.master.and_then(|id| place(&lines, id)),
         runs: Runs::Known(Box::new(Known {
-            // Names of other letters were not taken for names.
+            // The lenient parser gives only hexadecimal IDs, which can be packed.
             id: line.id.packed().unwrap_or_default(),
             flags: line.flags.without(NodeFlags::MYSELF),
             epoch: line.config_epoch,
@@ -69,22 +68,24 @@ fn place(lines: &[NodeLine], id: NodeId) -> Option<HostIdx> {
     u16::try_from(at).ok().map(HostIdx)
 }
 
-/// Machines on the stage differ by their ports. Those of a cluster may all have the same one, on hosts of their
-/// own: then they are numbered, and keep their addresses as names.
+/// Chooses a unique port and a display name for each node. If the real ports are not unique, the
+/// nodes get ports from 7000 and are named after their hosts.
 #[must_use]
 pub fn ports_and_names(lines: &[NodeLine]) -> Vec<(u16, String)> {
     let ports = || lines.iter().map(|line| line.endpoint.port);
-    let differ = ports().enumerate().all(|(at, port)| !ports().take(at).any(|other| other == port));
-    if differ && ports().all(|port| port <= PORT_MAX) {
-        // Redis 3 does not say the port of the node that was asked.
-        let unsaid = || (7000..).find(|free| !ports().any(|port| port == *free)).unwrap_or(7000);
-        let own = |port| (if port == 0 { unsaid() } else { port }, String::new());
+    let are_unique =
+        ports().enumerate().all(|(at, port)| !ports().take(at).any(|other| other == port));
+    if are_unique && ports().all(|port| port <= PORT_MAX) {
+        // Redis 3 omits the port on the `myself` line.
+        let free_port = || (7000..).find(|free| !ports().any(|port| port == *free)).unwrap_or(7000);
+        let own = |port| (if port == 0 { free_port() } else { port }, String::new());
         return ports().map(own).collect();
     }
     let first = ports().next();
     let one_port = ports().all(|port| Some(port) == first);
     let name = |line: &NodeLine| {
-        // The first label, unless others have the same: hidden addresses (`10.0.x.1`) do.
+        // Use the first label, unless another host shares it, as redacted addresses (`10.0.x.1`)
+        // do.
         let whole = line.endpoint.hostname.as_str();
         let label = whole.split('.').next();
         let is_shared = lines.iter().any(|other| {
@@ -100,17 +101,20 @@ pub fn ports_and_names(lines: &[NodeLine]) -> Vec<(u16, String)> {
     (7000..).zip(lines.iter().map(name)).collect()
 }
 
-/// The slots that leave a node. Only the node that was asked speaks of open slots; a reshard marks both sides.
-fn moving(lines: &[NodeLine], of: &NodeLine) -> Vec<(Slot, HostIdx)> {
-    let leaving = of.migrating.iter().filter_map(|(slot, to)| Some((*slot, place(lines, *to)?)));
-    let coming = lines.iter().flat_map(|line| {
-        let from_here = line.importing.iter().filter(|(_, from)| *from == of.id);
+/// The slots that a node is migrating. Only the `myself` line shows open slots, so the other side
+/// is inferred.
+fn moving(lines: &[NodeLine], source: &NodeLine) -> Vec<(Slot, HostIdx)> {
+    let migrating =
+        source.migrating.iter().filter_map(|(slot, to)| Some((*slot, place(lines, *to)?)));
+    let imported = lines.iter().flat_map(|line| {
+        let from_here = line.importing.iter().filter(|(_, from)| *from == source.id);
         from_here.filter_map(|(slot, _)| Some((*slot, place(lines, line.id)?)))
     });
-    leaving.chain(coming).collect()
+    migrating.chain(imported).collect()
 }
 
-/// Whether a node failed long before the text was printed, which was when the last of the others answered.
+/// Whether a node failed long before the text was printed. The newest pong time gives the time of
+/// printing.
 fn is_long_gone(lines: &[NodeLine], id: NodeId) -> bool {
     let printed = lines.iter().map(|line| line.pong_recv_ms).max().unwrap_or(0);
     let node = lines.iter().find(|line| line.id == id && line.flags.contains(NodeFlags::FAIL));

@@ -1,7 +1,7 @@
-//! Planned faults that still happen while somebody works on the cluster.
+//! Acting on a world without dropping its scheduled actions.
 //!
-//! [`World::act`] begins another future and drops the old one, as the Lab needs it. On call it is the other way
-//! round: the backup runs at its hour, whatever was typed before.
+//! [`World::act`] drops the scheduled actions, as the Lab needs. A drill needs the opposite: a
+//! planned fault happens on time, whatever the user has typed.
 
 use alloc::vec::Vec;
 
@@ -19,9 +19,10 @@ impl World {
         self.journal().get(self.state().applied..).unwrap_or_default()
     }
 
-    /// Does something now, and leaves what is planned in place. The reply, if it was a command that has one.
+    /// Applies an action now, and keeps the scheduled ones. Returns the reply, if the action is a
+    /// command that has one.
     pub fn interject(&mut self, action: Action) -> Option<Value> {
-        // What is due at this instant is no longer ahead.
+        // First apply the actions that are due at this instant.
         self.seek(self.now());
         let ahead: Vec<TimedAction> = self.ahead().to_vec();
         let reply = self.do_now(action);
@@ -29,15 +30,16 @@ impl World {
         reply
     }
 
-    /// A copy without past records: a small one, to try something out.
+    /// A cheap copy without past records, for experiments.
     #[must_use]
     pub fn without_past(&self) -> Self {
         self.bare()
     }
 
-    /// From here on, chance falls otherwise. No journal can tell such a run.
-    pub fn change_luck(&mut self, luck: u64) {
-        self.reseed(&mut Rng::new(Seed::from_u64(luck)));
+    /// Reseeds the network and the nodes. The journal does not record this, so it cannot replay
+    /// such a run.
+    pub fn change_luck(&mut self, seed: u64) {
+        self.reseed(&mut Rng::new(Seed::from_u64(seed)));
     }
 
     /// How long a packet takes between two machines, without jitter; `None` if it never arrives.
@@ -47,18 +49,18 @@ impl World {
         net.passable(ConnEndRef::Host(from), ConnEndRef::Host(to)).then(|| net.latency_us(from, to))
     }
 
-    /// The directives that the server on a machine runs with; `None` while it is down.
+    /// The running configuration of a machine's server, or `None` while it is down.
     #[must_use]
     pub fn directives(&self, host: HostIdx) -> Option<&Config> {
         self.node(host).map(crate::Node::config)
     }
 
-    /// The directives that it will find at its next start.
+    /// The configuration that a machine's server will load at its next start.
     #[must_use]
     pub fn directives_on_disk(&self, host: HostIdx) -> Option<Config> {
         let host = self.state().hosts.get(usize::from(host.0))?;
-        let written = host.disk.directives.as_deref().cloned();
-        Some(written.unwrap_or_else(|| Config { port: host.port, ..self.usual().clone() }))
+        let saved = host.disk.directives.as_deref().cloned();
+        Some(saved.unwrap_or_else(|| Config { port: host.port, ..self.usual().clone() }))
     }
 }
 
@@ -69,15 +71,15 @@ mod tests {
     use super::*;
     use crate::{sim::Plan, time::Instant};
 
-    fn tell(world: &mut World, line: &str) -> String {
-        let words = line.split(' ').map(String::from).collect();
-        world.interject(Action::Command(HostIdx(5), words));
+    fn run_command(world: &mut World, line: &str) -> String {
+        let args = line.split(' ').map(String::from).collect();
+        world.interject(Action::Command(HostIdx(5), args));
         world.seek(world.now().plus_ms(100));
         world.directives(HostIdx(5)).unwrap().value("masterauth").unwrap()
     }
 
     #[test]
-    fn a_planned_blow_falls_after_a_deed_and_the_journal_tells_both() {
+    fn interject_keeps_scheduled_actions_and_replays() {
         let at = Instant::from_millis;
         let mut world = World::new(Plan::cluster(1, 3, 1)).unwrap();
         world.expect(&[TimedAction { at: at(9000), action: Action::Kill(HostIdx(2)) }]);
@@ -91,22 +93,22 @@ mod tests {
     }
 
     #[test]
-    fn only_a_setting_that_was_written_down_survives_a_restart() {
+    fn only_a_rewritten_setting_survives_a_restart() {
         let mut world = World::new(Plan::cluster(1, 3, 1)).unwrap();
         let restart = |world: &mut World| {
             world.interject(Action::Kill(HostIdx(5)));
             world.interject(Action::Restart(HostIdx(5)));
-            tell(world, "PING")
+            run_command(world, "PING")
         };
-        assert_eq!(tell(&mut world, "CONFIG SET masterauth a"), "a");
+        assert_eq!(run_command(&mut world, "CONFIG SET masterauth a"), "a");
         assert_eq!(restart(&mut world), "");
-        tell(&mut world, "CONFIG SET masterauth b");
-        tell(&mut world, "CONFIG REWRITE");
+        run_command(&mut world, "CONFIG SET masterauth b");
+        run_command(&mut world, "CONFIG REWRITE");
         assert_eq!(restart(&mut world), "b");
-        // A full disk takes no new file.
+        // CONFIG REWRITE fails on a full disk.
         world.interject(Action::DiskFull(HostIdx(5), true));
-        tell(&mut world, "CONFIG SET masterauth c");
-        tell(&mut world, "CONFIG REWRITE");
+        run_command(&mut world, "CONFIG SET masterauth c");
+        run_command(&mut world, "CONFIG REWRITE");
         assert_eq!(world.directives_on_disk(HostIdx(5)).unwrap().value("masterauth").unwrap(), "b");
     }
 }

@@ -1,11 +1,11 @@
-//! What a run is made from: the plan (fixed before it starts) and the actions (while it runs).
+//! The inputs of a run: a plan, fixed before it starts, and the actions while it runs.
 
 use alloc::{boxed::Box, string::String, vec::Vec};
 
 use crate::{cluster::bus::NodeFlags, epoch::Epoch, slot::Slot, time::Instant};
 
-/// A machine of the world, by its place in the plan. Machine *n* is `127.0.0.1:(7000 + n)` unless
-/// the plan says otherwise.
+/// A machine's index in the plan. Machine *n* is `127.0.0.1:(7000 + n)` unless the plan says
+/// otherwise.
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize,
 )]
@@ -14,7 +14,7 @@ pub struct HostIdx(pub u16);
 /// Everything that is fixed before a run.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Plan {
-    /// Where all randomness comes from.
+    /// The seed of all random numbers.
     pub seed: u64,
     /// The machines.
     pub nodes: Vec<NodePlan>,
@@ -34,17 +34,17 @@ pub struct NodePlan {
     pub port: u16,
     /// Slots it owns from the start, as inclusive ranges.
     pub slots: Vec<(Slot, Slot)>,
-    /// Whom it replicates from the start; whom it watches, if it is a sentinel.
+    /// The master that it initially replicates or, as a sentinel, monitors.
     pub master: Option<HostIdx>,
-    /// What it runs. (In the first release this was `member: bool`: `true` is [`Runs::Member`], `false`
-    /// is [`Runs::Stranger`].)
+    /// The kind of process. (In the first release this was `member: bool`: `true` is
+    /// [`Runs::Member`], `false` is [`Runs::Stranger`].)
     #[doc(alias = "member")]
     pub runs: Runs,
 }
 
-/// What a machine runs.
-// Share links store the position in this list: new ones come last. The first two were once a yes or
-// no, which is stored alike.
+/// The kind of process that a machine runs.
+// Share links store the variant index, so the order must not change. Older links have a `bool`
+// here, which encodes like the first two variants.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Runs {
     /// A fresh cluster node without peers.
@@ -55,32 +55,32 @@ pub enum Runs {
     Single,
     /// A sentinel.
     Sentinel {
-        /// So many have to agree that the master is down.
+        /// How many sentinels must agree that the master is down.
         quorum: u8,
     },
-    /// A member of a cluster that somebody has: all of them stand as that one printed them.
+    /// A member of a pasted cluster, in the state that `CLUSTER NODES` showed.
     Known(Box<Known>),
 }
 
-/// What a cluster prints of a node, beside its slots and its master.
+/// The details of a pasted node, other than its slots and its master.
 #[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Known {
-    /// Its name, packed: there are many in a link.
+    /// The node ID, packed to keep share links short.
     pub id: [u8; 20],
     /// Its role and its health.
     pub flags: NodeFlags,
     /// Its config epoch; for a replica, its master's.
     pub epoch: Epoch,
-    /// Its slots that are on their way to another machine.
+    /// Its migrating slots, with their target.
     pub moving: Vec<(Slot, HostIdx)>,
-    /// How its owner calls it, if many of them have one port; else empty.
+    /// A display name, if the pasted ports are not unique. Otherwise empty.
     pub name: String,
     /// A replica whose master has been gone for so long that it may not take over.
     pub is_stale: bool,
 }
 
 impl Known {
-    /// Whether its process does not run when the world begins.
+    /// Whether the process is down when the world starts.
     #[must_use]
     pub const fn is_down(&self) -> bool {
         let down = NodeFlags::FAIL.with(NodeFlags::PFAIL).with(NodeFlags::NOADDR);
@@ -95,7 +95,7 @@ impl Runs {
         matches!(self, Self::Sentinel { .. })
     }
 
-    /// How its owner calls it, where that is not its port.
+    /// The display name of a pasted node, if it has one other than its port.
     #[must_use]
     pub fn own_name(&self) -> Option<&str> {
         let Self::Known(known) = self else { return None };
@@ -108,7 +108,7 @@ impl Runs {
         matches!(self, Self::Member | Self::Known(_))
     }
 
-    /// Whether it is a node of a cluster, or could be.
+    /// Whether the process runs in cluster mode.
     #[must_use]
     pub const fn is_node(&self) -> bool {
         matches!(self, Self::Stranger | Self::Member | Self::Known(_))
@@ -135,48 +135,49 @@ pub struct ClientPlan {
     pub timeout_ms: u32,
 }
 
-/// An application that begins while the world runs.
+/// An application that is started during a run.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct AppPlan {
     /// How often it writes, which keys, and for how long it waits.
     pub client: ClientPlan,
-    /// What its keys have in braces: with a hash tag all of them are in one slot.
+    /// A hash tag, which puts all its keys into one slot.
     pub tag: Option<String>,
     /// How many replicas have to confirm a write before it counts (`WAIT`); 0: none.
     pub wait: u8,
 }
 
 impl AppPlan {
-    /// One without a hash tag and without `WAIT`.
+    /// Creates a plan without a hash tag and without `WAIT`.
     #[must_use]
     pub const fn of(client: ClientPlan) -> Self {
         Self { client, tag: None, wait: 0 }
     }
 }
 
-/// A line of [`Plan::config`] that is for the world, and for no server.
+/// A simulator option in [`Plan::config`]. See [`Plan::merging_images`].
 pub(super) const MERGES: &str = "slotscope-merge-images";
 
-/// Another one: so many bytes a millisecond pass on a connection that moves keys. Without it a key of any
-/// size takes one latency.
+/// A simulator option in [`Plan::config`]: the bandwidth of key migrations, in bytes per
+/// millisecond. Without it a key of any size takes one latency.
 pub(super) const KEY_SPEED: &str = "slotscope-key-speed";
 
 impl Plan {
-    /// What [`KEY_SPEED`] says.
+    /// The value of [`KEY_SPEED`].
     pub(super) fn key_speed(&self) -> Option<u64> {
         self.config.iter().find(|(name, _)| name == KEY_SPEED)?.1.parse().ok()
     }
 
-    /// The same plan with disks that write only the newest of the images of `nodes.conf` that wait, as real
-    /// nodes do. Seeds of random faults have them. Other worlds write each image: merging moves messages by
-    /// microseconds and so decides close elections, and a link or a lesson has to show what its author saw.
+    /// Makes nodes write only the newest of several queued `nodes.conf` images, as real nodes do.
+    /// Random fault runs use this. Other worlds write each image, because merging shifts messages
+    /// by microseconds and can decide close elections, while a share link or a lesson must show
+    /// what its author saw.
     #[must_use]
     pub fn merging_images(mut self) -> Self {
         self.config.push((MERGES.into(), "yes".into()));
         self
     }
 
-    /// Whether it is such a plan.
+    /// Whether [`Plan::merging_images`] is set.
     pub(super) fn merges_images(&self) -> bool {
         self.config.iter().any(|(name, _)| name == MERGES)
     }
@@ -218,34 +219,34 @@ impl Plan {
 pub enum Action {
     /// `kill -9`: the process is gone, its disk stays, its peers see resets.
     Kill(HostIdx),
-    /// Start it again from its disk.
+    /// Starts the process again from its disk.
     Restart(HostIdx),
     /// SIGSTOP: it keeps its sockets and answers nothing.
     Freeze(HostIdx),
     /// SIGCONT.
     Thaw(HostIdx),
-    /// Nothing passes from the first to the second machine (one way): packets vanish.
+    /// Drops all packets from the first machine to the second.
     Cut(HostIdx, HostIdx),
-    /// That direction works again.
+    /// Undoes a [`Action::Cut`].
     Join(HostIdx, HostIdx),
-    /// A wall: nothing passes between the machines of different groups; those in no group form
-    /// one more. Replaces an earlier wall; applications stand with the first group.
+    /// Partitions the network into these groups; unlisted machines form one more. Replaces any
+    /// earlier partition. Applications are in the first group.
     Partition(Vec<Vec<HostIdx>>),
-    /// The wall, all cuts and all extra latencies are gone.
+    /// Removes the partition, all cuts, extra latencies and packet loss.
     Heal,
     /// One-way latency between two machines, both directions, in microseconds.
     Latency(HostIdx, HostIdx, u32),
-    /// The disk is full (true), or has room again.
+    /// Makes the disk full (true), or frees it.
     DiskFull(HostIdx, bool),
     /// The wall clock of a machine jumps by this many ms.
     ClockStep(HostIdx, i64),
-    /// An operator types a command at a machine's data port: words as typed, but for `@n2`, the
-    /// name of the node on that machine, and `@master`, a master with the fewest replicas.
+    /// An operator sends a command to a machine. `@n2` expands to the node ID on machine 2, and
+    /// `@master` to that of a master with the fewest replicas.
     Command(HostIdx, Vec<String>),
     /// An operator moves a slot with its keys, as `redis-cli --cluster reshard` does.
     Move(Slot, HostIdx),
-    /// An operator repairs the cluster as `redis-cli --cluster fix` does, and removes names that no
-    /// machine has any more. It waits until all machines answer.
+    /// An operator repairs the cluster as `redis-cli --cluster fix` does, and removes stale node
+    /// IDs. Waits until all machines answer.
     Fix,
     /// An operator takes a replica out of the cluster (`redis-cli --cluster del-node`) and adds it
     /// again as a new node this many ms later: as a replica (true) or as a master without slots. On
@@ -256,31 +257,31 @@ pub enum Action {
     Add(u16),
     /// A machine is switched off and taken away.
     Remove(HostIdx),
-    /// This many of a thousand packets between two machines are lost, in both directions. TCP sends
-    /// them again, so their content comes late.
+    /// Sets the packet loss between two machines, in permille and both directions. TCP retransmits,
+    /// so the data arrives late.
     Loss(HostIdx, HostIdx, u16),
-    /// Another application begins.
+    /// Starts another application.
     App(AppPlan),
-    /// An application ends, by its number.
+    /// Stops the application with this index.
     AppEnds(u16),
-    /// A person runs the cluster manager: the words behind `redis-cli --cluster`.
+    /// Runs the cluster manager with these arguments of `redis-cli --cluster`.
     Manage(Vec<String>),
-    /// A person answers the program that asks.
+    /// Answers the cluster manager's prompt.
     Type(String),
-    /// A person ends the program that runs, with Ctrl-C.
+    /// Interrupts the cluster manager with Ctrl-C.
     Interrupt,
-    /// An application begins that has no slot map but knows these machines. If they are sentinels, it
-    /// asks them for the master; else it stays with the first.
+    /// Starts an application without cluster support. If these machines are sentinels, it asks them
+    /// for the master. Otherwise it always uses the first.
     PlainApp(AppPlan, Vec<HostIdx>),
-    /// An application begins that has habits of its own.
+    /// Starts an application with extra options.
     AppWith(AppPlan, super::WorkloadOptions),
 }
 
-/// An action with the moment it happened at: a line of the journal.
+/// An entry of the journal: an action and its time.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct TimedAction {
     /// World time.
     pub at: Instant,
-    /// What.
+    /// The action.
     pub action: Action,
 }

@@ -1,4 +1,4 @@
-//! What happens next? Events by (time, sequence): ties are broken by who was scheduled first.
+//! The event queue, ordered by time and then by order of scheduling.
 
 use core::cmp::Reverse;
 
@@ -7,12 +7,12 @@ use alloc::collections::BinaryHeap;
 use super::{HostIdx, conn::ConnId, digest::Digest};
 use crate::time::Instant;
 
-/// One thing that is going to happen.
+/// A scheduled event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Event {
     /// A node's deadline.
     Wake { host: HostIdx, life: u32 },
-    /// The parcel at the front of a lane arrives.
+    /// A packet arrives.
     Arrive { conn: ConnId, lane: u8, parcel: u64 },
     /// A connection attempt without an answer: try again, or give up.
     DialAgain { conn: ConnId, attempt: u8 },
@@ -20,13 +20,13 @@ pub(super) enum Event {
     Synced { host: HostIdx, life: u32 },
     /// A disk has written the oldest part of a dataset that it was given.
     Wrote { host: HostIdx, life: u32 },
-    /// A job of the person at the machines: its next step.
+    /// The next step of an operator's job is due.
     Job { n: u32 },
     /// An application's next command is due.
     AppTick { app: u16 },
-    /// An application has waited for its answer long enough.
+    /// An application's request times out.
     AppTimeout { app: u16, request: u64 },
-    /// What the program at the keyboard waits for has come.
+    /// The cluster manager's wait is over.
     Program { turn: u32 },
 }
 
@@ -37,7 +37,7 @@ struct Entry {
     event: Event,
 }
 
-/// The future.
+/// The scheduled events.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Queue {
     heap: BinaryHeap<Reverse<Entry>>,
@@ -67,29 +67,37 @@ impl Queue {
         self.heap.pop().map(|Reverse(entry)| (entry.at, entry.event))
     }
 
-    /// Adds the whole future to `digest`. Entries are summed up, because the inner order of a
-    /// heap is not part of the state.
+    /// Adds all events to `digest`. Their hashes are summed, because the heap's internal order is
+    /// not part of the state.
     pub(super) fn digest(&self, digest: &mut Digest) {
         let mut sum = 0_u64;
         for Reverse(entry) in &self.heap {
-            let mut one = Digest::new();
-            one.word(entry.at.as_micros());
-            one.word(entry.seq);
+            let mut hash = Digest::new();
+            hash.word(entry.at.as_micros());
+            hash.word(entry.seq);
             let (kind, a, b) = match entry.event {
-                Event::Wake { host, life } => (0, u64::from(host.0), u64::from(life)),
-                Event::Arrive { conn, lane, parcel } => (1 + u64::from(lane), conn.0, parcel),
+                Event::Wake { host, life: generation } => {
+                    (0, u64::from(host.0), u64::from(generation))
+                }
+                Event::Arrive { conn, lane, parcel: packet } => {
+                    (1 + u64::from(lane), conn.0, packet)
+                }
                 Event::DialAgain { conn, attempt } => (3, conn.0, u64::from(attempt)),
-                Event::Synced { host, life } => (4, u64::from(host.0), u64::from(life)),
-                Event::Wrote { host, life } => (7, u64::from(host.0), u64::from(life)),
+                Event::Synced { host, life: generation } => {
+                    (4, u64::from(host.0), u64::from(generation))
+                }
+                Event::Wrote { host, life: generation } => {
+                    (7, u64::from(host.0), u64::from(generation))
+                }
                 Event::Job { n } => (8, u64::from(n), 0),
                 Event::AppTick { app } => (5, u64::from(app), 0),
                 Event::AppTimeout { app, request } => (6, u64::from(app), request),
-                Event::Program { turn } => (9, u64::from(turn), 0),
+                Event::Program { turn: wait_id } => (9, u64::from(wait_id), 0),
             };
-            one.word(kind);
-            one.word(a);
-            one.word(b);
-            sum = sum.wrapping_add(one.finish());
+            hash.word(kind);
+            hash.word(a);
+            hash.word(b);
+            sum = sum.wrapping_add(hash.finish());
         }
         digest.word(sum);
         digest.word(self.next_seq);

@@ -1,47 +1,47 @@
-//! What can be seen of a run: one record for everything that happened.
+//! The records of a run: one for each observable event.
 
 use alloc::{string::String, vec::Vec};
 
 use super::{Action, HostIdx, Invariant};
 use crate::{cluster::bus::Kind, explain::Reason, io::Level, slot::Slot, time::Instant};
 
-/// One thing that happened.
+/// One observable event.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Record {
     /// Ascending, from 0; part of the run, so the same in every replay.
     pub seq: u64,
     /// World time.
     pub at: Instant,
-    /// Where; `None` for things outside of the machines (applications, the wall).
+    /// The machine, or `None` for other sources such as applications and actions.
     pub host: Option<HostIdx>,
     /// The record of the message whose arrival led to this, if one did.
     pub cause: Option<u64>,
-    /// What.
+    /// The event.
     pub what: What,
 }
 
 /// Kinds of records.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum What {
-    /// A frame left (its flight begins).
+    /// A message was sent.
     Sent(Flight),
-    /// A frame arrived and was handled; `carrying`: it led to a decision.
+    /// A message arrived and was handled.
     Arrived {
-        /// Which flight.
+        /// The [`Flight::id`].
         flight: u64,
-        /// Whether it changed a node's belief.
+        /// Whether it changed the receiver's view.
         carrying: bool,
     },
-    /// A frame died on its way (a cut, a wall, a dead machine).
+    /// A message was lost to a cut, a partition or a dead process.
     Lost {
-        /// Which flight.
+        /// The [`Flight::id`].
         flight: u64,
     },
-    /// A decision, taken or not taken.
+    /// A node made a decision, which may be a refusal.
     Decided(Reason),
     /// A line of a node's log, without prefix.
     Log {
-        /// Its mark.
+        /// The log level.
         level: Level,
         /// `M` or `S`: the role at that instant.
         role: char,
@@ -50,12 +50,12 @@ pub enum What {
     },
     /// An application saw something.
     Client {
-        /// Which application of the plan.
+        /// The application's index.
         client: u16,
-        /// What.
+        /// The event.
         event: ClientEvent,
     },
-    /// A process ended or began (`up`).
+    /// A process started or exited.
     Process {
         /// Whether it runs now.
         up: bool,
@@ -64,46 +64,46 @@ pub enum What {
     Did(Action),
     /// The answer to an [`Action::Command`], as redis-cli prints it.
     Answer(String),
-    /// An invariant is broken. Always a bug of ours.
+    /// An invariant was violated. Unless a guard is disabled, this is a bug in this crate.
     Violation(Invariant, String),
-    /// The program at the keyboard prints something; lines end where the text says so.
+    /// Output of the cluster manager, including its line breaks.
     Printed(String),
-    /// That program is over.
+    /// The cluster manager has exited.
     Ended {
-        /// Whether all went well.
+        /// Whether it succeeded.
         good: bool,
     },
 }
 
-/// A message on its way.
+/// A message in transit.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Flight {
     /// Unique in the run.
     pub id: u64,
-    /// From.
+    /// The sender.
     pub from: HostIdx,
-    /// To.
+    /// The receiver.
     pub to: HostIdx,
-    /// What kind.
+    /// The message type.
     pub kind: FlightKind,
-    /// When it left.
+    /// When it was sent.
     pub sent_at: Instant,
-    /// When it will arrive, if nothing happens to it.
+    /// When it arrives, unless it is lost.
     pub arrives_at: Instant,
 }
 
-/// What is on its way.
+/// The type of a message in transit.
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
 )]
 pub enum FlightKind {
     /// Heartbeat.
     Ping,
-    /// Its answer, or news.
+    /// The reply to a heartbeat, or an announcement.
     Pong,
-    /// Introduction.
+    /// The start of a handshake.
     Meet,
-    /// Majority's agreement.
+    /// The announcement that a node has failed.
     Fail,
     /// Pub/Sub on the bus.
     Publish,
@@ -111,7 +111,7 @@ pub enum FlightKind {
     AuthRequest,
     /// A vote.
     AuthAck,
-    /// A lesson for a stale node.
+    /// A correction of a stale slot map.
     Update,
     /// A manual failover begins.
     MfStart,
@@ -140,7 +140,7 @@ impl From<Kind> for FlightKind {
     }
 }
 
-/// What an application sees.
+/// An event of an application.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum ClientEvent {
     /// A write was sent.
@@ -151,34 +151,33 @@ pub enum ClientEvent {
         key: String,
         /// Its slot.
         slot: Slot,
-        /// To which machine.
+        /// The receiver.
         to: HostIdx,
     },
-    /// It was acknowledged.
+    /// A write was acknowledged.
     Acked {
         /// Its number.
         write: u64,
     },
-    /// A replica has it.
+    /// A write has reached a replica.
     Copied {
         /// Its number.
         write: u64,
-        /// Which machine.
+        /// The replica.
         to: HostIdx,
     },
-    /// It ended in an error; the text is the server's, or says that the connection broke or that
-    /// no answer came.
+    /// A write failed with an error reply, a broken connection or a timeout.
     Error {
         /// Its number.
         write: u64,
-        /// The words.
+        /// The error message.
         text: String,
     },
     /// A redirection was followed.
     Moved {
         /// The write.
         write: u64,
-        /// To which machine.
+        /// The new receiver.
         to: HostIdx,
     },
     /// A read showed that an acknowledged write is gone.
@@ -188,11 +187,11 @@ pub enum ClientEvent {
         /// When it had been acknowledged.
         acked_at: Instant,
     },
-    /// The slot map was fetched and is another one: the owner of each range.
+    /// The application fetched a changed slot map, with the owner of each range.
     MapLoaded(Vec<(Slot, Slot, HostIdx)>),
-    /// A read did not show a write that another application had been promised.
+    /// A read missed a write that had been acknowledged to another application.
     Stale {
-        /// That application's number for it.
+        /// The other application's write number.
         write: u64,
     },
 }

@@ -1,19 +1,18 @@
-//! When does an acknowledged write reach a replica?
+//! Tracks when an acknowledged write reaches a replica.
 //!
-//! The answer to a write leaves its master at some offset of the replication stream; a replica has
-//! the write once it has processed the stream up to there. This is only for display: nothing in the
-//! run depends on it.
+//! A master replies to a write at some replication offset. A replica has the write once it has
+//! reached that offset. This is only for display; nothing in the run depends on it.
 
 use alloc::{collections::VecDeque, vec::Vec};
 
 use super::{ClientEvent, HostIdx, What, turn::Turn};
 
 /// The most writes tracked at once: without replicas, their number would only grow.
-const OPEN_MAX: usize = 2000;
+const PENDING_MAX: usize = 2000;
 
-/// An answer that left its master.
+/// A write that its master has replied to.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Open {
+pub(super) struct PendingWrite {
     app: u16,
     write: u64,
     master: HostIdx,
@@ -21,22 +20,22 @@ pub(super) struct Open {
 }
 
 /// Writes on their way to replicas, oldest first.
-pub(super) type Copies = VecDeque<Open>;
+pub(super) type Copies = VecDeque<PendingWrite>;
 
 impl Turn<'_> {
-    /// The answer to a write leaves its master.
+    /// Starts tracking a write as its master replies.
     pub(super) fn write_is_answered(&mut self, app: u16, write: u64, master: HostIdx) {
         if !self.rec.watch.wants_records() {
             return;
         }
         let offset = self.host(master).node.as_ref().map_or(0, crate::Node::replicated);
-        if self.s.copies.len() >= OPEN_MAX {
+        if self.s.copies.len() >= PENDING_MAX {
             self.s.copies.pop_front();
         }
-        self.s.copies.push_back(Open { app, write, master, offset });
+        self.s.copies.push_back(PendingWrite { app, write, master, offset });
     }
 
-    /// A replica has processed a part of the stream.
+    /// Records the writes that a replica has now received.
     pub(super) fn stream_is_processed(&mut self, replica: HostIdx) {
         if self.s.copies.is_empty() {
             return;
@@ -44,13 +43,13 @@ impl Turn<'_> {
         let Some(node) = &self.s.hosts[usize::from(replica.0)].node else { return };
         let offset = node.replicated();
         let Some(master) = self.s.followed(replica) else { return };
-        let mut there: Vec<Open> = Vec::new();
-        self.s.copies.retain(|open| {
-            let is_there = open.master == master && open.offset <= offset;
-            there.extend(is_there.then_some(*open));
-            !is_there
+        let mut replicated: Vec<PendingWrite> = Vec::new();
+        self.s.copies.retain(|pending| {
+            let is_replicated = pending.master == master && pending.offset <= offset;
+            replicated.extend(is_replicated.then_some(*pending));
+            !is_replicated
         });
-        for Open { app, write, .. } in there {
+        for PendingWrite { app, write, .. } in replicated {
             let event = ClientEvent::Copied { write, to: replica };
             self.record(None, || What::Client { client: app, event });
         }

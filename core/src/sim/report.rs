@@ -11,10 +11,10 @@ use crate::{
     id::NodeId,
 };
 
-/// How much is told.
+/// How much detail to print.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Detail {
-    /// Decisions that changed something, processes, actions, what applications lost.
+    /// Decisions that changed something, process starts and exits, actions, and lost writes.
     Changes,
     /// Also the log lines.
     Log,
@@ -30,7 +30,7 @@ impl World {
             What::Process { up: false } => "is gone".into(),
             What::Did(action) => format!("do {action}"),
             What::Answer(answer) => format!("answers {answer}"),
-            What::Violation(_, broken) => format!("BROKEN {broken}"),
+            What::Violation(_, violation) => format!("BROKEN {violation}"),
             What::Client { client, event: ClientEvent::LostWrite { write, acked_at } } => {
                 format!("client {client} lost write {write}, acknowledged at {acked_at}")
             }
@@ -53,11 +53,11 @@ impl World {
             | What::Log { .. }
             | What::Client { .. } => return None,
         };
-        let who = record.host.map_or_else(String::new, |host| format!(" n{}", host.0));
-        Some(format!("{}{who} {text}", record.at))
+        let label = record.host.map_or_else(String::new, |host| format!(" n{}", host.0));
+        Some(format!("{}{label} {text}", record.at))
     }
 
-    /// A machine by name: `n3`; else the first letters of the name.
+    /// A short label for a node: `n3`, or else the start of its ID.
     pub(super) fn who(&self, id: NodeId) -> String {
         match self.host_of(id) {
             Some(host) => format!("n{}", host.0),
@@ -65,7 +65,8 @@ impl World {
         }
     }
 
-    /// The answer to "why not?": decisions not taken have a text here, too.
+    /// Formats a result of [`World::why`]. Unlike [`World::line`], this covers decisions that
+    /// changed nothing.
     #[must_use]
     pub fn answer(&self, reason: &Reason) -> String {
         let mark = name(reason);
@@ -144,7 +145,7 @@ impl World {
         })
     }
 
-    /// The words for a decision that changed something; each group of rules has its own.
+    /// Formats a decision that changed something.
     fn decision(&self, reason: &Reason) -> Option<String> {
         self.on_failure(reason)
             .or_else(|| self.on_election(reason))
@@ -157,7 +158,7 @@ impl World {
 
     fn on_failure(&self, reason: &Reason) -> Option<String> {
         let mark = name(reason);
-        let told = match reason {
+        let text = match reason {
             Reason::Suspected { about, silent_ms, limit_ms } => {
                 format!(
                     "suspects {} because {mark} silent={silent_ms} limit={limit_ms}",
@@ -199,12 +200,12 @@ impl World {
             ),
             _ => return None,
         };
-        Some(told)
+        Some(text)
     }
 
     fn on_election(&self, reason: &Reason) -> Option<String> {
         let mark = name(reason);
-        let told = match reason {
+        let text = match reason {
             Reason::ElectionDelayed(d) => format!(
                 "waits {} ms for its election because {mark} random={} rank={} offset={}",
                 d.total_ms(),
@@ -250,12 +251,12 @@ impl World {
             ),
             _ => return None,
         };
-        Some(told)
+        Some(text)
     }
 
     fn manual(&self, v: &ManualVerdict) -> String {
         let (mark, with) = (name(&Reason::Manual(*v)), self.who(v.with));
-        let mine = v.mine;
+        let offset = v.mine;
         match (v.step, v.needed) {
             (ManualStep::Asked(mode), _) => {
                 let mode = match mode {
@@ -263,27 +264,27 @@ impl World {
                     ManualMode::Force => "force",
                     ManualMode::Takeover => "takeover",
                 };
-                format!("shall replace {with} because {mark} mode={mode} mine={mine}")
+                format!("shall replace {with} because {mark} mode={mode} mine={offset}")
             }
             (ManualStep::Requested, _) => {
-                format!("stands still for {with} because {mark} mine={mine}")
+                format!("stands still for {with} because {mark} mine={offset}")
             }
             (ManualStep::OffsetHeard, needed) => format!(
-                "knows where {with} stands still because {mark} mine={mine} needed={}",
+                "knows where {with} stands still because {mark} mine={offset} needed={}",
                 needed.unwrap_or_default()
             ),
             (ManualStep::CaughtUp, _) => {
-                format!("is where {with} stands still because {mark} mine={mine}")
+                format!("is where {with} stands still because {mark} mine={offset}")
             }
             (ManualStep::TimedOut, _) => {
-                format!("gives up to change places with {with} because {mark} mine={mine}")
+                format!("gives up to change places with {with} because {mark} mine={offset}")
             }
         }
     }
 
     fn on_the_map(&self, reason: &Reason) -> Option<String> {
         let mark = name(reason);
-        let told = match reason {
+        let text = match reason {
             Reason::EpochCollision { with, shared, new: Some(new) } => {
                 format!("takes epoch {new} because {mark} with={} shared={shared}", self.who(*with))
             }
@@ -350,7 +351,7 @@ impl World {
             }
             _ => return None,
         };
-        Some(told)
+        Some(text)
     }
 }
 
@@ -371,9 +372,9 @@ fn waits(wait: &ElectionWait) -> String {
         }
         ElectionWait::NoFailover => "no-failover".into(),
         ElectionWait::NothingToSave => "nothing-to-save".into(),
-        ElectionWait::Manual { mine, needed } => match needed {
-            Some(needed) => format!("manual mine={mine} needed={needed}"),
-            None => format!("manual mine={mine} needed=unknown"),
+        ElectionWait::Manual { mine: offset, needed } => match needed {
+            Some(needed) => format!("manual mine={offset} needed={needed}"),
+            None => format!("manual mine={offset} needed=unknown"),
         },
     }
 }

@@ -1,8 +1,8 @@
 //! Checks the invariants of sentinels, from outside the nodes.
 //!
-//! A sentinel votes once in an epoch, and the vote is in its file before it leaves; an epoch has one leader;
-//! who leads has the votes of a majority of all sentinels, unless a person asked for the failover; the epochs
-//! in a file never fall. That one master is left in the end is looked at in `sentinel_plan`.
+//! A sentinel votes once per epoch, and saves the vote before sending it. An epoch has one leader,
+//! which has the votes of a majority of all sentinels unless an operator forced the failover. Saved
+//! epochs never decrease. `sentinel_plan` checks that one master remains in the end.
 
 use alloc::{collections::BTreeMap, format};
 
@@ -13,12 +13,12 @@ use crate::{
     sentinel::{FailoverStep, MasterView},
 };
 
-/// What is remembered of sentinels, outside of them.
+/// The state of these checks, kept outside the sentinels.
 #[derive(Clone, Debug, Default)]
 pub(super) struct SentinelChecks {
-    /// Whom a sentinel said that it voted for in an epoch.
+    /// The candidate that each sentinel reported voting for in each epoch.
     votes: BTreeMap<(HostIdx, u64), NodeId>,
-    /// Who led a failover in an epoch.
+    /// The failover leader of each epoch.
     leaders: BTreeMap<u64, HostIdx>,
     /// The epochs in a sentinel's file: the current one, the master's, that of the last vote.
     files: BTreeMap<HostIdx, [u64; 3]>,
@@ -34,24 +34,24 @@ fn epochs_of(file: &str) -> [u64; 3] {
 }
 
 impl Turn<'_> {
-    /// Answers of a sentinel leave.
+    /// Checks the replies that a sentinel sends.
     pub(super) fn sentinel_answers(&mut self, idx: HostIdx, mut bytes: &[u8]) {
-        while let Ok((answer, used)) = Value::parse(bytes) {
-            self.sentinel_answer(idx, &answer);
+        while let Ok((reply, used)) = Value::parse(bytes) {
+            self.sentinel_answer(idx, &reply);
             bytes = &bytes[used..];
         }
     }
 
-    /// `[down, who got its vote, in which epoch]`, if it is one about votes.
-    fn sentinel_answer(&mut self, idx: HostIdx, answer: &Value) {
-        let Some([Value::Integer(_), leader, Value::Integer(epoch)]) = answer.as_array() else {
+    /// Checks a reply of the form `[is down, leader, epoch]`, and ignores others.
+    fn sentinel_answer(&mut self, idx: HostIdx, reply: &Value) {
+        let Some([Value::Integer(_), leader, Value::Integer(epoch)]) = reply.as_array() else {
             return;
         };
         let leader = leader.as_str().and_then(|id| NodeId::from_bytes(id.as_bytes()));
         let (Some(leader), Ok(epoch)) = (leader, u64::try_from(*epoch)) else { return };
-        let watching = &mut self.s.checks.watching;
-        let before = watching.votes.insert((idx, epoch), leader);
-        let [.., on_disk] = watching.files.get(&idx).copied().unwrap_or_default();
+        let checks = &mut self.s.checks.watching;
+        let before = checks.votes.insert((idx, epoch), leader);
+        let [.., on_disk] = checks.files.get(&idx).copied().unwrap_or_default();
         if before.is_some_and(|before| before != leader) {
             let text = format!("sentinel {} voted twice in epoch {epoch}", idx.0);
             self.violated(Invariant::OneVote, text);
@@ -62,10 +62,10 @@ impl Turn<'_> {
         }
     }
 
-    /// A sentinel speaks to a server: does it make a replica the master?
+    /// Checks a sentinel's commands for a promotion without a valid election.
     pub(super) fn sentinel_orders(&mut self, idx: HostIdx, bytes: &[u8]) {
-        const ORDER: &[u8] = b"SLAVEOF\r\n$2\r\nNO\r\n";
-        if !bytes.windows(ORDER.len()).any(|at| at == ORDER) {
+        const PROMOTE: &[u8] = b"SLAVEOF\r\n$2\r\nNO\r\n";
+        if !bytes.windows(PROMOTE.len()).any(|at| at == PROMOTE) {
             return;
         }
         let view = self.host(idx).node.as_ref().and_then(crate::Node::sentinel_view);
@@ -77,12 +77,15 @@ impl Turn<'_> {
         let Some(epoch) = view.masters.iter().find_map(leads) else { return };
         let sentinels = self.s.hosts.iter();
         let all = sentinels.filter(|host| host.runs.is_sentinel()).count();
-        let watching = &mut self.s.checks.watching;
-        let votes = watching.votes.iter().filter(|((_, of), to)| *of == epoch && **to == view.id);
-        // Its own vote leaves only if somebody asks for it.
-        let own = usize::from(!watching.votes.contains_key(&(idx, epoch)));
+        let checks = &mut self.s.checks.watching;
+        let votes = checks
+            .votes
+            .iter()
+            .filter(|((_, vote_epoch), to)| *vote_epoch == epoch && **to == view.id);
+        // The leader's own vote is observed only if another sentinel asks for it.
+        let own = usize::from(!checks.votes.contains_key(&(idx, epoch)));
         let votes = votes.count() + own;
-        let other = watching.leaders.insert(epoch, idx).filter(|other| *other != idx);
+        let other = checks.leaders.insert(epoch, idx).filter(|other| *other != idx);
         if votes < all / 2 + 1 {
             let text = format!("sentinel {} led epoch {epoch} with {votes} of {all} votes", idx.0);
             self.violated(Invariant::Majority, text);
@@ -93,7 +96,7 @@ impl Turn<'_> {
         }
     }
 
-    /// A sentinel's file reached the disk.
+    /// Checks a sentinel's file that has reached the disk.
     pub(super) fn sentinel_saved(&mut self, idx: HostIdx, file: &str) {
         let epochs = epochs_of(file);
         let before = self.s.checks.watching.files.insert(idx, epochs).unwrap_or_default();

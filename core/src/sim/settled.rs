@@ -1,8 +1,8 @@
-//! Has the cluster come to rest? What must hold *eventually*, once faults stop.
+//! The conditions that must hold *eventually*, once faults stop.
 //!
-//! Every machine runs; every node sees everybody fine, has an owner for each slot and the same
-//! view of owners, masters and config epochs as all others; every replica streams from its master
-//! and holds the same data.
+//! Every machine is running. Every node sees all peers as healthy, has an owner for each slot, and
+//! agrees with the others on owners, masters and config epochs. Every replica is connected to its
+//! master and holds the same data.
 
 use alloc::{format, string::String, vec::Vec};
 
@@ -14,7 +14,7 @@ use crate::{
     slot::{SLOTS, Slot},
 };
 
-/// What one node says about everybody, in an order that does not depend on who says it.
+/// A node's view in a canonical order, for comparing it with others.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct View {
     slots: Vec<(Slot, Slot, NodeId)>,
@@ -48,39 +48,38 @@ impl View {
 }
 
 impl World {
-    /// What is still wrong once faults have stopped and time has passed; empty when the cluster is
-    /// at rest.
+    /// Lists the ways in which the cluster has not yet recovered. Empty once it has settled.
     #[must_use]
     pub fn unsettled(&self) -> Vec<String> {
-        let mut wrong = Vec::new();
+        let mut problems = Vec::new();
         if self.operator_is_busy() {
-            wrong.push("the person at the machines is busy".into());
+            problems.push("the person at the machines is busy".into());
         }
         let mut views: Vec<(HostIdx, Snapshot)> = Vec::new();
         let nodes = (0_u16..).zip(self.hosts()).filter(|(_, host)| host.is_in_cluster());
         for (n, host) in nodes {
             match self.snapshot(HostIdx(n)).filter(|_| !host.frozen) {
                 Some(snapshot) => views.push((HostIdx(n), snapshot)),
-                None => wrong.push(format!("node {n} does not run")),
+                None => problems.push(format!("node {n} does not run")),
             }
         }
         for (host, snapshot) in &views {
-            self.look_at(*host, snapshot, &views, &mut wrong);
+            self.look_at(*host, snapshot, &views, &mut problems);
         }
         let mut all = views.iter().map(|(host, snapshot)| (host, View::of(snapshot)));
         if let Some((first, view)) = all.next() {
             if !view.is_whole() {
-                wrong.push(format!("not every slot has one owner: {:?}", view.slots));
+                problems.push(format!("not every slot has one owner: {:?}", view.slots));
             }
             for (host, other) in all.filter(|(_, other)| *other != view) {
-                wrong.push(format!(
+                problems.push(format!(
                     "nodes {} and {} do not agree: {view:?} and {other:?}",
                     first.0, host.0
                 ));
             }
         }
-        self.unsettled_watch(&mut wrong);
-        wrong
+        self.unsettled_watch(&mut problems);
+        problems
     }
 
     /// Whether every machine runs and all nodes name the same owner for each slot.
@@ -103,39 +102,39 @@ impl World {
         host: HostIdx,
         snapshot: &Snapshot,
         views: &[(HostIdx, Snapshot)],
-        wrong: &mut Vec<String>,
+        problems: &mut Vec<String>,
     ) {
         let me = host.0;
         for (slot, _) in snapshot.migrating.iter().chain(&snapshot.importing) {
-            wrong.push(format!("slot {slot} is open at node {me}"));
+            problems.push(format!("slot {slot} is open at node {me}"));
         }
         if !snapshot.moves.is_empty() {
-            wrong.push(format!("slots are on the move at node {me}"));
+            problems.push(format!("slots are on the move at node {me}"));
         }
         if !snapshot.serving.ok {
-            wrong.push(format!("node {me} does not serve: {:?}", snapshot.serving));
+            problems.push(format!("node {me} does not serve: {:?}", snapshot.serving));
         }
         for peer in snapshot.peers.iter().skip(1) {
-            let who = peer.addr.map_or(0, |addr| addr.port);
+            let port = peer.addr.map_or(0, |addr| addr.port);
             if peer.health != Health::Ok {
-                wrong.push(format!("node {me} holds {who} for {:?}", peer.health));
+                problems.push(format!("node {me} holds {port} for {:?}", peer.health));
             }
             if peer.handshake || !peer.linked {
-                wrong.push(format!("node {me} has no link to {who}"));
+                problems.push(format!("node {me} has no link to {port}"));
             }
         }
         let Some(master) = snapshot.myself().master else { return };
         let Some((at, theirs)) = views.iter().find(|(_, other)| other.id == master) else {
-            wrong.push(format!("node {me} has a master that does not run"));
+            problems.push(format!("node {me} has a master that does not run"));
             return;
         };
         if snapshot.repl.link != MasterLink::Up {
-            wrong.push(format!("node {me} does not replicate: {:?}", snapshot.repl.link));
+            problems.push(format!("node {me} does not replicate: {:?}", snapshot.repl.link));
         } else if snapshot.repl.offset != theirs.repl.offset {
             let (mine, theirs) = (snapshot.repl.offset, theirs.repl.offset);
-            wrong.push(format!("node {me} is at {mine} and its master at {theirs}"));
+            problems.push(format!("node {me} is at {mine} and its master at {theirs}"));
         } else if self.dataset_digest(host) != self.dataset_digest(*at) {
-            wrong.push(format!("node {me} does not hold the data of its master"));
+            problems.push(format!("node {me} does not hold the data of its master"));
         }
     }
 }

@@ -1,46 +1,46 @@
-//! Does one seed hold the invariants? Faults for a minute or two, then quiet, then a look.
+//! Runs one seed: injects faults for a minute or two, waits for the cluster to settle, and reports.
 
 use alloc::{format, string::String, vec::Vec};
 
 use super::{Plan, RunEnd, TimedAction, Watch, World, faults};
 use crate::time::Instant;
 
-/// How long a cluster may take to come to rest once faults have stopped. A node that was FAIL is
-/// forgiven after twice the node timeout, an election may have to be repeated after four times,
-/// and links that went silent are noticed after `repl-timeout`.
-const REST_MS: u64 = 45_000;
-/// The same for sentinels: one that was stopped trusts its clock again after half a minute, and an election
-/// that failed is repeated after twice the `failover-timeout`.
-const WATCHED_REST_MS: u64 = 150_000;
-/// How often it is checked meanwhile.
-const LOOK_MS: u64 = 500;
+/// How long a cluster may take to settle after the last fault. FAIL is cleared after two node
+/// timeouts, an election may be retried after four, and silent links are detected after
+/// `repl-timeout`.
+const SETTLE_MS: u64 = 45_000;
+/// The same limit for sentinels. One that was frozen stays in TILT mode for half a minute, and a
+/// failed election is retried after twice the `failover-timeout`.
+const SENTINEL_SETTLE_MS: u64 = 150_000;
+/// The interval between checks while waiting.
+const POLL_MS: u64 = 500;
 
 /// The result of a seed.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct SeedReport {
-    /// Which one.
+    /// The seed.
     pub seed: u64,
-    /// What failed: broken invariants, and what did not come to rest. Empty is good.
+    /// Violated invariants, and problems that remained at the end. Empty on success.
     pub failures: Vec<String>,
     /// World time at the end.
     pub ended_at: Instant,
-    /// How long it took to come to rest after the last repair, in ms.
+    /// How long the cluster took to settle after the last repair, in ms.
     pub rest_ms: u64,
     /// Writes acknowledged.
     pub acked: u64,
     /// Commands that ended in an error.
     pub errors: u64,
-    /// Acknowledged writes that a later read did not find: documented windows, counted.
+    /// Acknowledged writes that a later read did not find.
     pub lost: u64,
-    /// Those of them lost when a master came back without its data.
+    /// Writes lost because a master restarted without its data.
     pub lost_by_restart: u64,
-    /// Those of them that the new owner never had.
+    /// Writes lost because the new master never had them.
     pub lost_by_failover: u64,
-    /// Those of them whose slot was on the move.
+    /// Writes lost while their slot was being migrated.
     pub lost_by_move: u64,
     /// Which kinds of decisions occurred, and how often.
     pub seen: Vec<(String, u32)>,
-    /// Identifies the end of the run.
+    /// The world's final digest.
     pub digest: u64,
 }
 
@@ -60,7 +60,7 @@ pub fn seed_run(seed: u64) -> (Plan, Vec<TimedAction>) {
     (plan, actions)
 }
 
-/// The same for a master that sentinels watch.
+/// Like [`seed_run`], for a master that sentinels monitor.
 #[must_use]
 pub fn watched_seed_run(seed: u64) -> (Plan, Vec<TimedAction>) {
     let plan = faults::watched_plan(seed);
@@ -68,7 +68,7 @@ pub fn watched_seed_run(seed: u64) -> (Plan, Vec<TimedAction>) {
     (plan, actions)
 }
 
-/// The same for a cluster in which slots move all the time.
+/// Like [`seed_run`], for a cluster that keeps migrating slots.
 #[must_use]
 pub fn moving_seed_run(seed: u64) -> (Plan, Vec<TimedAction>) {
     let plan = faults::moving_plan(seed);
@@ -81,14 +81,14 @@ const fn length_ms(seed: u64) -> u64 {
     60_000 + (seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) >> 32) % 60_001
 }
 
-/// Runs a seed: three masters with a replica each, random faults, then rest.
+/// Runs a seed: three masters with one replica each, under random faults.
 #[must_use]
 pub fn sweep_seed(seed: u64) -> SeedReport {
     let (plan, actions) = seed_run(seed);
     sweep(seed, plan, &actions)
 }
 
-/// Runs any plan with any faults to its rest.
+/// Runs a plan with the given faults until it settles or times out.
 #[must_use]
 pub fn sweep(seed: u64, plan: Plan, actions: &[TimedAction]) -> SeedReport {
     let mut report = SeedReport {
@@ -107,8 +107,8 @@ pub fn sweep(seed: u64, plan: Plan, actions: &[TimedAction]) -> SeedReport {
     };
     let mut world = match World::watched(plan, Watch::Marks) {
         Ok(world) => world,
-        Err(why) => {
-            report.failures.push(why);
+        Err(error) => {
+            report.failures.push(error);
             return report;
         }
     };
@@ -140,26 +140,28 @@ fn run_to(world: &mut World, until: Instant) {
 }
 
 fn settle(world: &mut World, repaired: Instant, report: &mut SeedReport) {
-    // Applications go on for a while, so that there is something to replicate, and then rest:
-    // offsets of a written master never stand still.
+    // Let applications write for a while, so that there is something to replicate. Then stop them,
+    // or the offsets would never match.
     run_to(world, repaired.plus_ms(5000));
     world.rest_applications();
     let is_cluster = world.hosts().iter().any(|host| host.runs.is_node());
-    let rest_ms = if is_cluster { REST_MS } else { WATCHED_REST_MS };
+    let rest_ms = if is_cluster { SETTLE_MS } else { SENTINEL_SETTLE_MS };
     let until = repaired.plus_ms(rest_ms);
     while world.violations().is_empty() {
-        let wrong = world.unsettled();
+        let problems = world.unsettled();
         report.rest_ms = world.now().ms_since(repaired);
-        if wrong.is_empty() {
+        if problems.is_empty() {
             return;
         }
         if world.now() >= until {
             report.failures.extend(
-                wrong.iter().map(|what| format!("{rest_ms} ms after the last repair: {what}")),
+                problems
+                    .iter()
+                    .map(|problem| format!("{rest_ms} ms after the last repair: {problem}")),
             );
             return;
         }
-        let next = world.now().plus_ms(LOOK_MS);
+        let next = world.now().plus_ms(POLL_MS);
         run_to(world, next);
     }
 }

@@ -1,7 +1,8 @@
-//! What does an operator run at the keyboard? `redis-cli --cluster`, in `client::manager`.
+//! Runs the cluster manager (`client::manager`) in a simulated terminal.
 //!
-//! The operator sits beside the machines: walls and cuts have no effect, a dead process refuses and
-//! a stopped one keeps the program waiting. There is one terminal: a new program ends the old one.
+//! The terminal is local to all machines, so partitions and cuts do not affect it. A dead process
+//! refuses connections, and a frozen one keeps the program waiting. There is one terminal, and a
+//! new program ends the previous one.
 
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
@@ -19,42 +20,42 @@ use crate::{
 };
 
 /// A round trip on one machine, in microseconds.
-const HOP_US: u64 = 200;
-/// How often to check whether a stopped process goes on.
-const STOPPED_MS: u64 = 100;
+const ROUND_TRIP_US: u64 = 200;
+/// How often to check whether a frozen process has resumed.
+const FROZEN_POLL_MS: u64 = 100;
 
 /// What the terminal is doing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Terminal {
-    /// Nothing: a command can be typed.
+    /// Idle: a command can be typed.
     #[default]
     Free,
-    /// A program runs.
+    /// A program is running.
     Busy,
-    /// A program has asked something and waits for a line.
+    /// A program is waiting for input at a prompt.
     Asks,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Waits {
-    /// This is the answer, after some time.
+enum WaitingFor {
+    /// A delay, after which the program gets this answer.
     Answer(Answer),
-    /// For the reply of a machine.
+    /// A machine's reply.
     Reply(HostIdx),
-    /// For a process that is stopped, with what is to be sent to it.
+    /// A frozen process, with the command to send once it resumes.
     Stopped(HostIdx, Vec<Vec<u8>>),
-    /// For a line of the person.
+    /// A line of user input.
     Line,
 }
 
-/// A program that runs.
+/// A running cluster manager.
 #[derive(Clone, Debug)]
 pub(super) struct Program {
     manager: Manager,
-    waits: Waits,
+    waiting_for: WaitingFor,
     clients: BTreeMap<HostIdx, ClientId>,
     unread: Vec<u8>,
-    /// Commands after `&&`: they run if this one ends well.
+    /// Commands after `&&`, which run if this one succeeds.
     next: Vec<Vec<String>>,
     /// Number of this wait: events scheduled for an earlier one are outdated.
     turn: u32,
@@ -67,10 +68,12 @@ impl Program {
     }
 
     pub(super) fn state(program: Option<&Self>) -> Terminal {
-        match program.map(|program| &program.waits) {
+        match program.map(|program| &program.waiting_for) {
             None => Terminal::Free,
-            Some(Waits::Line) => Terminal::Asks,
-            Some(Waits::Answer(_) | Waits::Reply(_) | Waits::Stopped(..)) => Terminal::Busy,
+            Some(WaitingFor::Line) => Terminal::Asks,
+            Some(WaitingFor::Answer(_) | WaitingFor::Reply(_) | WaitingFor::Stopped(..)) => {
+                Terminal::Busy
+            }
         }
     }
 }
@@ -80,42 +83,42 @@ impl Turn<'_> {
         self.record(None, || What::Printed(text));
     }
 
-    /// An operator types `redis-cli --cluster` and these words; after `&&` comes the next one.
-    pub(super) fn manage(&mut self, words: &[String]) {
-        self.leave_program();
+    /// Runs `redis-cli --cluster` with these arguments. `&&` separates several commands.
+    pub(super) fn manage(&mut self, args: &[String]) {
+        self.end_program();
         let mut lines: Vec<Vec<String>> =
-            words.split(|word| word == "&&").map(<[String]>::to_vec).collect();
+            args.split(|arg| arg == "&&").map(<[String]>::to_vec).collect();
         lines.reverse();
         self.run_next(lines);
     }
 
     fn run_next(&mut self, mut lines: Vec<Vec<String>>) {
-        let Some(words) = lines.pop() else { return };
-        let words: Vec<&str> = words.iter().map(String::as_str).collect();
-        match Manager::new(&words).map(Manager::simulated) {
+        let Some(args) = lines.pop() else { return };
+        let args: Vec<&str> = args.iter().map(String::as_str).collect();
+        match Manager::new(&args).map(Manager::simulated) {
             Ok(manager) => {
                 self.s.program = Some(Program {
                     manager,
-                    waits: Waits::Answer(Answer::Done),
+                    waiting_for: WaitingFor::Answer(Answer::Done),
                     clients: BTreeMap::new(),
                     unread: Vec::new(),
                     next: lines,
                     turn: self.s.programs,
                 });
-                self.program_goes_on(Answer::Done);
+                self.resume_program(Answer::Done);
             }
-            Err(why) => {
-                self.print(why + "\n");
+            Err(error) => {
+                self.print(error + "\n");
                 self.record(None, || What::Ended { good: false });
             }
         }
     }
 
-    /// A person answers the program's question.
+    /// Answers the program's prompt.
     pub(super) fn type_line(&mut self, line: String) {
         if Program::state(self.s.program.as_ref()) == Terminal::Asks {
             self.print(line.clone() + "\n");
-            self.program_goes_on(Answer::Line(line));
+            self.resume_program(Answer::Line(line));
         }
     }
 
@@ -123,12 +126,12 @@ impl Turn<'_> {
     pub(super) fn interrupt(&mut self) {
         if self.s.program.is_some() {
             self.print("^C\n".into());
-            self.leave_program();
+            self.end_program();
             self.record(None, || What::Ended { good: false });
         }
     }
 
-    fn leave_program(&mut self) {
+    fn end_program(&mut self) {
         self.s.programs += 1;
         let Some(program) = self.s.program.take() else { return };
         for (host, client) in program.clients {
@@ -138,7 +141,7 @@ impl Turn<'_> {
         }
     }
 
-    fn program_goes_on(&mut self, answer: Answer) {
+    fn resume_program(&mut self, answer: Answer) {
         let mut answer = answer;
         loop {
             let Some(program) = &mut self.s.program else { return };
@@ -148,14 +151,14 @@ impl Turn<'_> {
                     answer = Answer::Done;
                 }
                 Step::Ask(text) => {
-                    program.waits = Waits::Line;
+                    program.waiting_for = WaitingFor::Line;
                     return self.print(text);
                 }
                 Step::WaitMs(ms) => return self.wait_for(Answer::Done, ms * 1000),
                 Step::Send { to, command } => return self.send_command(to, command),
                 Step::End { good } => {
                     let next = core::mem::take(&mut program.next);
-                    self.leave_program();
+                    self.end_program();
                     if good && !next.is_empty() {
                         return self.run_next(next);
                     }
@@ -169,40 +172,40 @@ impl Turn<'_> {
     /// The program gets this answer after this many microseconds.
     fn wait_for(&mut self, answer: Answer, us: u64) {
         self.s.programs += 1;
-        let turn = self.s.programs;
+        let wait_id = self.s.programs;
         let Some(program) = &mut self.s.program else { return };
-        program.waits = Waits::Answer(answer);
-        program.turn = turn;
+        program.waiting_for = WaitingFor::Answer(answer);
+        program.turn = wait_id;
         let at = Instant::from_micros(self.s.now.as_micros() + us);
-        self.s.queue.push(at, Event::Program { turn });
+        self.s.queue.push(at, Event::Program { turn: wait_id });
     }
 
     fn send_command(&mut self, to: Addr, command: Vec<Vec<u8>>) {
         let ConnEndRef::Host(idx) = self.listener(to, false) else {
-            return self.wait_for(Answer::Unreachable, HOP_US);
+            return self.wait_for(Answer::Unreachable, ROUND_TRIP_US);
         };
         let host = self.host(idx);
         if host.node.is_none() {
-            return self.wait_for(Answer::Unreachable, HOP_US);
+            return self.wait_for(Answer::Unreachable, ROUND_TRIP_US);
         }
         if host.frozen {
-            self.wait_for(Answer::Done, STOPPED_MS * 1000);
+            self.wait_for(Answer::Done, FROZEN_POLL_MS * 1000);
             if let Some(program) = &mut self.s.program {
-                program.waits = Waits::Stopped(idx, command);
+                program.waiting_for = WaitingFor::Stopped(idx, command);
             }
             return;
         }
         let client = self.program_client(idx);
         if let Some(program) = &mut self.s.program {
-            program.waits = Waits::Reply(idx);
+            program.waiting_for = WaitingFor::Reply(idx);
             program.unread.clear();
         }
-        let words: Vec<&[u8]> = command.iter().map(Vec::as_slice).collect();
-        let bytes = encode_command(&words);
+        let args: Vec<&[u8]> = command.iter().map(Vec::as_slice).collect();
+        let bytes = encode_command(&args);
         self.s.trace.bytes(&bytes);
         // The program may break the same rules as an operator, and is excused as well.
         let typed: Vec<String> =
-            command.iter().map(|word| String::from_utf8_lossy(word).into_owned()).collect();
+            command.iter().map(|arg| String::from_utf8_lossy(arg).into_owned()).collect();
         if let [_, setslot, slot, ..] = typed.as_slice()
             && setslot.eq_ignore_ascii_case("SETSLOT")
             && let Some(slot) = slot.parse().ok().and_then(Slot::new)
@@ -234,7 +237,7 @@ impl Turn<'_> {
         client
     }
 
-    /// A machine answers a client that is no application; true if it is the program's.
+    /// Passes a reply to the program. Returns false if `client` is not one of its connections.
     pub(super) fn program_is_answered(
         &mut self,
         idx: HostIdx,
@@ -246,36 +249,37 @@ impl Turn<'_> {
             return false;
         }
         program.unread.extend_from_slice(bytes);
-        if program.waits == Waits::Reply(idx)
+        if program.waiting_for == WaitingFor::Reply(idx)
             && let Ok((value, _)) = Value::parse(&program.unread)
         {
-            self.wait_for(Answer::Reply(value), HOP_US);
+            self.wait_for(Answer::Reply(value), ROUND_TRIP_US);
         }
         true
     }
 
-    /// A process has ended: an open request to it fails.
+    /// Fails the program's pending request to a process that has exited.
     pub(super) fn program_is_cut_off(&mut self, idx: HostIdx) {
         let Some(program) = &mut self.s.program else { return };
         program.clients.remove(&idx);
-        if program.waits == Waits::Reply(idx) {
-            self.wait_for(Answer::Unreachable, HOP_US);
+        if program.waiting_for == WaitingFor::Reply(idx) {
+            self.wait_for(Answer::Unreachable, ROUND_TRIP_US);
         }
     }
 
-    /// What the program waited for has come; false if it no longer waits for that.
-    pub(super) fn program_wakes(&mut self, turn: u32) -> bool {
-        let Some(program) = self.s.program.as_mut().filter(|program| program.turn == turn) else {
+    /// Resumes the program after a wait. Returns false if the event is outdated.
+    pub(super) fn program_wakes(&mut self, wait_id: u32) -> bool {
+        let Some(program) = self.s.program.as_mut().filter(|program| program.turn == wait_id)
+        else {
             return false;
         };
-        match core::mem::replace(&mut program.waits, Waits::Line) {
-            Waits::Answer(answer) => self.program_goes_on(answer),
-            Waits::Stopped(idx, command) => {
+        match core::mem::replace(&mut program.waiting_for, WaitingFor::Line) {
+            WaitingFor::Answer(answer) => self.resume_program(answer),
+            WaitingFor::Stopped(idx, command) => {
                 let port = self.host(idx).port;
                 self.send_command(Addr { ip: IP, port }, command);
             }
-            waits @ (Waits::Reply(_) | Waits::Line) => {
-                program.waits = waits;
+            waiting_for @ (WaitingFor::Reply(_) | WaitingFor::Line) => {
+                program.waiting_for = waiting_for;
                 return false;
             }
         }

@@ -1,4 +1,4 @@
-//! What happened, and how to go back there: records for the viewer, and checkpoints.
+//! The history of a run: records for display, and checkpoints for going back.
 //!
 //! A checkpoint is a clone of the state. A past moment is reached by a replay from the last
 //! checkpoint before it. This would yield the same records again, so they are kept. A new action
@@ -9,16 +9,16 @@ use alloc::{sync::Arc, vec::Vec};
 use super::{HostIdx, Record, What, turn::State};
 use crate::time::Instant;
 
-/// Who watches a run.
+/// How much of a run is recorded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Watch {
-    /// A user wants to see everything and to go back: records, reasons, checkpoints.
+    /// Records, reasons and checkpoints.
     Full,
-    /// The same without the reasons of decisions.
+    /// Records and checkpoints, without the reasons for decisions.
     NoReasons,
-    /// Reasons are counted, nothing is kept: for seeds, which need no more than that.
+    /// Only counts of decisions, as random fault runs need them.
     Marks,
-    /// Nobody: only digest, invariants and ledgers count, at full speed.
+    /// Nothing, for full speed. The digest, invariants and ledgers still work.
     Nobody,
 }
 
@@ -34,8 +34,8 @@ impl Watch {
     }
 }
 
-/// Records kept; when there are more, the oldest quarter goes. A quiet cluster of six makes about
-/// a hundred in a second, so this is some ten minutes and some ten megabytes.
+/// The most records kept. Beyond that, the oldest quarter is dropped. An idle cluster of six makes
+/// about 100 records a second, so this is about ten minutes and ten megabytes.
 const RECORDS_MAX: usize = 64_000;
 
 /// The latest records of a run.
@@ -44,7 +44,7 @@ pub(super) struct Recorder {
     records: Vec<Record>,
     /// The number of the first record kept.
     first: u64,
-    /// How many of them lie in the past; the others were seen before a step back.
+    /// How many records are in the past. The others were made before seeking back.
     past: usize,
     pub watch: Watch,
 }
@@ -83,32 +83,32 @@ impl Recorder {
         Some(seq)
     }
 
-    fn place(&self, seq: u64) -> usize {
-        let place = usize::try_from(seq.saturating_sub(self.first)).unwrap_or(usize::MAX);
-        place.min(self.past)
+    fn index(&self, seq: u64) -> usize {
+        let index = usize::try_from(seq.saturating_sub(self.first)).unwrap_or(usize::MAX);
+        index.min(self.past)
     }
 
     pub(super) fn mark_carrying(&mut self, seq: u64) {
-        let place = self.place(seq);
+        let index = self.index(seq);
         if let Some(Record { what: What::Arrived { carrying, .. }, .. }) =
-            self.records.get_mut(place)
+            self.records.get_mut(index)
         {
             *carrying = true;
         }
     }
 
     pub(super) fn from(&self, seq: u64) -> &[Record] {
-        &self.records[self.place(seq)..self.past]
+        &self.records[self.index(seq)..self.past]
     }
 
     pub(super) const fn next_seq(&self) -> u64 {
         self.first + self.past as u64
     }
 
-    /// Back to when `next` was the next number.
+    /// Moves to the point where `next` is the next sequence number.
     fn go_to(&mut self, next: u64) {
         if next < self.first {
-            // Those records are gone: they are made again.
+            // Those records were dropped, and the replay will create them again.
             self.records.clear();
             self.first = next;
         }
@@ -130,51 +130,51 @@ struct Checkpoint {
     state: Arc<State>,
 }
 
-/// Checkpoints, a little sparser the further back they lie.
+/// Checkpoints, which get sparser with age.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Checkpoints {
-    kept: Vec<Checkpoint>,
+    entries: Vec<Checkpoint>,
 }
 
 /// Virtual time between two checkpoints: replaying that much takes a few milliseconds.
-const EVERY_MS: u64 = 2000;
+const INTERVAL_MS: u64 = 2000;
 /// Checkpoints kept; a state of six nodes takes some hundred kilobytes.
-const KEPT_MAX: usize = 64;
-/// At this age a gap may be twice as wide as at the end. Within ten minutes no gap is wider than
-/// fifteen seconds, and a reader does not notice such a replay.
-const TWICE_MS: u64 = 600_000;
+const CHECKPOINTS_MAX: usize = 64;
+/// The age at which gaps may be twice as wide as the newest ones. Within ten minutes no gap exceeds
+/// about fifteen seconds, which replays too quickly to notice.
+const DOUBLING_AGE_MS: u64 = 600_000;
 
 impl Checkpoints {
     /// When the next one is due.
     pub(super) fn due_at(&self) -> Instant {
-        self.kept.last().map_or(Instant::ZERO, |last| last.at.plus_ms(EVERY_MS))
+        self.entries.last().map_or(Instant::ZERO, |last| last.at.plus_ms(INTERVAL_MS))
     }
 
     pub(super) fn take(&mut self, state: &State, next_seq: u64) {
         let at = state.now;
-        self.kept.push(Checkpoint { at, next_seq, state: Arc::new(state.clone()) });
-        if self.kept.len() > KEPT_MAX {
+        self.entries.push(Checkpoint { at, next_seq, state: Arc::new(state.clone()) });
+        if self.entries.len() > CHECKPOINTS_MAX {
             self.thin();
         }
     }
 
-    /// Drops the checkpoint whose loss costs least: the gap that it leaves is smallest compared
-    /// with how long ago it was. The first one stays.
+    /// Drops the checkpoint that leaves the smallest gap relative to its age. The first one always
+    /// stays.
     fn thin(&mut self) {
-        let Some(newest) = self.kept.last().map(|last| last.at) else { return };
+        let Some(newest) = self.entries.last().map(|last| last.at) else { return };
         let cost = |n: &usize| {
-            let gap = self.kept[n + 1].at.ms_since(self.kept[n - 1].at);
-            let ago = newest.ms_since(self.kept[*n].at) + TWICE_MS;
+            let gap = self.entries[n + 1].at.ms_since(self.entries[n - 1].at);
+            let ago = newest.ms_since(self.entries[*n].at) + DOUBLING_AGE_MS;
             gap.saturating_mul(1_000_000) / ago
         };
-        if let Some(cheapest) = (1..self.kept.len() - 1).min_by_key(cost) {
-            self.kept.remove(cheapest);
+        if let Some(cheapest) = (1..self.entries.len() - 1).min_by_key(cost) {
+            self.entries.remove(cheapest);
         }
     }
 
     #[cfg(test)]
     pub(super) fn times(&self) -> impl Iterator<Item = Instant> + '_ {
-        self.kept.iter().map(|checkpoint| checkpoint.at)
+        self.entries.iter().map(|checkpoint| checkpoint.at)
     }
 
     /// The state at the last checkpoint before `at`, if `at` is reached faster from there than from
@@ -185,8 +185,8 @@ impl Checkpoints {
         now: Instant,
         recorder: &mut Recorder,
     ) -> Option<State> {
-        let after = self.kept.partition_point(|checkpoint| checkpoint.at <= at);
-        let checkpoint = &self.kept[..after].last()?;
+        let after = self.entries.partition_point(|checkpoint| checkpoint.at <= at);
+        let checkpoint = &self.entries[..after].last()?;
         if at >= now && checkpoint.at <= now {
             return None;
         }
@@ -196,8 +196,8 @@ impl Checkpoints {
 
     /// Drops checkpoints after `now`: the future changed.
     pub(super) fn forget_ahead(&mut self, now: Instant) {
-        let known = self.kept.partition_point(|checkpoint| checkpoint.at <= now);
-        self.kept.truncate(known);
+        let known = self.entries.partition_point(|checkpoint| checkpoint.at <= now);
+        self.entries.truncate(known);
     }
 }
 
@@ -213,7 +213,7 @@ mod tests {
         let mut world = World::new(plan).unwrap();
         world.seek(Instant::from_millis(600_000));
         let times: Vec<u64> = world.checkpoint_times().map(Instant::as_millis).collect();
-        assert!(times.len() <= KEPT_MAX, "{}", times.len());
+        assert!(times.len() <= CHECKPOINTS_MAX, "{}", times.len());
         assert_eq!(times[0], 0);
         assert!(times.windows(2).all(|pair| pair[0] < pair[1]));
         assert!(times.windows(2).all(|pair| pair[1] - pair[0] <= 16_000), "{times:?}");

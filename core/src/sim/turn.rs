@@ -1,4 +1,4 @@
-//! One event and everything that it sets off.
+//! The state of a world, and the handling of one event.
 //!
 //! [`State`] is all that a run consists of at one moment, so a clone of it is a checkpoint; a
 //! [`Turn`] borrows it together with what is *not* part of the run: the records for the viewer, and
@@ -32,12 +32,12 @@ pub(super) struct State {
     pub net: Net,
     pub apps: Vec<App>,
     pub operator: Operator,
-    /// The program at the keyboard, and how often one began or waited.
+    /// The running cluster manager.
     pub program: Option<Program>,
     pub programs: u32,
     pub copies: Copies,
     pub checks: Checks,
-    /// Which machine (last) held a name.
+    /// The machine that has, or last had, each node ID.
     pub names: LiteMap<NodeId, HostIdx>,
     /// Everything that went into nodes and came out of them, as a running hash.
     pub trace: Digest,
@@ -65,14 +65,14 @@ impl State {
     }
 }
 
-/// What one event may touch.
+/// The state that one event may change.
 pub(super) struct Turn<'a> {
     pub plan: &'a Plan,
     pub config: &'a Config,
     pub s: &'a mut State,
     pub rec: &'a mut Recorder,
     pub out: &'a mut Outbox,
-    /// The record that led to what happens now.
+    /// The record that caused the current event.
     pub cause: Option<u64>,
     /// The message being handled has led to a decision.
     pub carrying: bool,
@@ -82,25 +82,25 @@ impl Turn<'_> {
     /// Carries out one event; false if it turned out to be outdated.
     pub(super) fn happen(&mut self, event: Event) -> bool {
         match event {
-            Event::Wake { host, life } => self.wake(host, life),
-            Event::Arrive { conn, lane, parcel } => self.arrive(conn, lane, parcel),
+            Event::Wake { host, life: generation } => self.wake(host, generation),
+            Event::Arrive { conn, lane, parcel: packet } => self.arrive(conn, lane, packet),
             Event::DialAgain { conn, attempt } => {
                 self.dial_again(conn, attempt);
                 false
             }
-            Event::Synced { host, life } => self.synced(host, life),
-            Event::Wrote { host, life } => self.wrote(host, life),
+            Event::Synced { host, life: generation } => self.synced(host, generation),
+            Event::Wrote { host, life: generation } => self.wrote(host, generation),
             Event::Job { n } => self.go_on_with(n),
             Event::AppTick { app } => {
                 self.app_tick(app);
                 true
             }
             Event::AppTimeout { app, request } => self.app_timeout(app, request),
-            Event::Program { turn } => self.program_wakes(turn),
+            Event::Program { turn: wait_id } => self.program_wakes(wait_id),
         }
     }
 
-    /// Records something if somebody watches; its number.
+    /// Adds a record if recording is on, and returns its sequence number.
     pub(super) fn record(
         &mut self,
         host: Option<HostIdx>,

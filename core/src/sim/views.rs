@@ -1,40 +1,40 @@
-//! Machines and applications as the god view sees them: plain data.
+//! The actual state of machines and applications, as plain data.
 
 use alloc::{string::String, vec::Vec};
 
 use super::{HostIdx, Runs};
 use crate::time::Instant;
 
-/// A machine as the god view sees it.
+/// The actual state of a machine, regardless of what nodes believe.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct HostView {
     /// Client port.
     pub port: u16,
-    /// What it runs.
+    /// The kind of process.
     pub runs: Runs,
-    /// The process runs.
+    /// The process is running.
     pub up: bool,
     /// The process is stopped (SIGSTOP).
     pub frozen: bool,
     /// The disk is full.
     pub disk_full: bool,
-    /// The machine was taken away.
+    /// The machine has been removed.
     pub gone: bool,
-    /// How far its replication stream has come, or had when its process ended.
+    /// Its replication offset, or the last one if the process has exited.
     pub offset: u64,
     /// How far its wall clock is ahead of the world's.
     pub clock_ahead_ms: i64,
 }
 
 impl HostView {
-    /// Whether a node of a cluster belongs here.
+    /// Whether this machine is a cluster node that has not been removed.
     #[must_use]
     pub const fn is_in_cluster(&self) -> bool {
         !self.gone && self.runs.is_node()
     }
 }
 
-/// An application's ledger of promises.
+/// The statistics of an application.
 #[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Ledger {
     /// Writes sent.

@@ -1,10 +1,9 @@
-//! What does an application see? Writes, reads back, redirections, errors, lost writes.
+//! A simulated application that writes, reads back, and detects lost writes.
 //!
-//! An application sets `key:<k>` to ever higher numbers, one command at a time, and after each
-//! acknowledged write reads another key back. It behaves like a common client library: it keeps a
-//! slot map from `CLUSTER SLOTS`, follows `MOVED` and `ASK`, fetches the map again after a
-//! redirection or an error, and closes a connection whose answer does not come in time. What it
-//! was promised stands in its ledger.
+//! An application sets `key:<k>` to increasing numbers, one command at a time, and reads another
+//! key back after each acknowledged write. It behaves like a common client library: it keeps a slot
+//! map from `CLUSTER SLOTS`, follows `MOVED` and `ASK`, refreshes the map after a redirection or an
+//! error, and closes a connection on a timeout. Its ledger counts the results.
 
 use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
@@ -39,7 +38,7 @@ const APPS_MAX: usize = 16;
 pub(super) enum Job {
     /// `CLUSTER SLOTS`, then the write that was due.
     Map,
-    /// A sentinel is asked for the master, after so many others; then the write that was due.
+    /// Asks the sentinel at index `asked` for the master, then sends the write that was due.
     Find {
         asked: usize,
     },
@@ -57,16 +56,16 @@ pub(super) enum Job {
     },
 }
 
-/// The one command that waits for its answer.
+/// The request in flight.
 #[derive(Clone, Debug)]
-struct Waiting {
+struct InFlight {
     request: u64,
     job: Job,
     host: HostIdx,
     hops: u8,
     asking: bool,
     sent: bool,
-    /// Who answered, as it was when the answer left.
+    /// The server's identity when it sent the reply.
     by: Option<Witness>,
     unread: Vec<u8>,
 }
@@ -89,7 +88,7 @@ struct AckedWrite {
 #[derive(Clone, Debug)]
 pub(super) struct App {
     plan: AppPlan,
-    /// Machines that it knows; none: any node of the cluster tells it the slot map.
+    /// The servers or sentinels of a client without cluster support. Empty for a cluster client.
     pub knows: Vec<HostIdx>,
     pub habits: WorkloadOptions,
     rng: Rng,
@@ -97,41 +96,41 @@ pub(super) struct App {
     /// The map may be old: fetch it before the next write.
     stale: bool,
     conns: BTreeMap<HostIdx, Connection>,
-    waiting: Option<Waiting>,
+    in_flight: Option<InFlight>,
     next_request: u64,
     next_write: u64,
     /// When the last write was sent first.
     wrote_at: Instant,
-    /// Whom to ask for the map.
+    /// The machine to ask for the slot map.
     seed_host: u16,
-    promises: BTreeMap<u32, AckedWrite>,
-    /// Keys whose last write ended in an error, and whose part of the cluster has not answered
-    /// since: while there are some, the outage goes on.
-    out: Vec<u32>,
+    acked_writes: BTreeMap<u32, AckedWrite>,
+    /// Keys whose last write failed, and whose shard has not acknowledged one since. The outage
+    /// lasts until this is empty.
+    failing_keys: Vec<u32>,
     next_read: u32,
     pub ledger: Ledger,
-    /// It writes no more; used to let a world come to rest.
+    /// The application has stopped writing.
     pub resting: bool,
 }
 
 impl App {
-    pub(super) fn new(plan: AppPlan, knows: Vec<HostIdx>, rng: Rng) -> Self {
+    pub(super) fn new(plan: AppPlan, known_hosts: Vec<HostIdx>, rng: Rng) -> Self {
         let only = plan.tag.is_some().then(|| plan.slot(0));
         Self {
             plan,
-            knows,
+            knows: known_hosts,
             habits: WorkloadOptions::default(),
             rng,
             map: SlotMap::new(),
             stale: true,
             conns: BTreeMap::new(),
-            waiting: None,
+            in_flight: None,
             next_request: 0,
             next_write: 0,
             wrote_at: Instant::ZERO,
             seed_host: 0,
-            promises: BTreeMap::new(),
-            out: Vec::new(),
+            acked_writes: BTreeMap::new(),
+            failing_keys: Vec::new(),
             next_read: 0,
             ledger: Ledger { only, ..Ledger::new() },
             resting: false,
@@ -166,9 +165,9 @@ impl App {
                 u64::from(first.get()) << 32 | u64::from(last.get()) << 16 | u64::from(owner.port),
             );
         }
-        for (key, promise) in &self.promises {
+        for (key, acked) in &self.acked_writes {
             digest.word(u64::from(*key));
-            digest.word(promise.write);
+            digest.word(acked.write);
         }
     }
 }
@@ -193,7 +192,7 @@ impl Turn<'_> {
         &mut self.s.apps[usize::from(app)]
     }
 
-    fn tell(&mut self, app: u16, event: impl FnOnce() -> ClientEvent) {
+    fn record_app_event(&mut self, app: u16, event: impl FnOnce() -> ClientEvent) {
         self.record(None, || What::Client { client: app, event: event() });
     }
 
@@ -209,10 +208,10 @@ impl Turn<'_> {
         let now = self.s.now;
         let this = self.app(app);
         let every = u64::from(this.plan.client.every_us.max(1));
-        let (idle, stale, resting) = (this.waiting.is_none(), this.stale, this.resting);
+        let (idle, stale, is_stopped) = (this.in_flight.is_none(), this.stale, this.resting);
         let next = Instant::from_micros(now.as_micros() + every);
         self.s.queue.push(next, Event::AppTick { app });
-        if !idle || resting {
+        if !idle || is_stopped {
             return;
         }
         if stale && self.app(app).is_plain() {
@@ -244,7 +243,7 @@ impl Turn<'_> {
         let seed = HostIdx(this.seed_host);
         let trusted = owner.filter(|_| this.habits.trusts);
         let host = owner.and_then(|addr| self.host_at(addr)).unwrap_or(seed);
-        self.tell(app, || ClientEvent::Sent { write: n, key: name, slot, to: host });
+        self.record_app_event(app, || ClientEvent::Sent { write: n, key: name, slot, to: host });
         if let Some(dead) = trusted.filter(|addr| self.host_at(*addr).is_none()) {
             self.app(app).stale = true;
             return self.app_write_failed(
@@ -261,12 +260,13 @@ impl Turn<'_> {
     fn app_read(&mut self, app: u16) {
         let this = self.app(app);
         let from = this.next_read;
-        let next = this.promises.range(from..).next().or_else(|| this.promises.first_key_value());
+        let next =
+            this.acked_writes.range(from..).next().or_else(|| this.acked_writes.first_key_value());
         let Some((&key, _)) = next else { return };
-        // One that shares its keys reads the other's in between.
-        let peeks = this.habits.shares.is_some() && this.ledger.acked.is_multiple_of(2);
-        this.next_read = key + u32::from(!peeks);
-        let key = key ^ u32::from(peeks);
+        // With shared keys, every second read is of the other application's key.
+        let reads_other = this.habits.shares.is_some() && this.ledger.acked.is_multiple_of(2);
+        this.next_read = key + u32::from(!reads_other);
+        let key = key ^ u32::from(reads_other);
         let owner = this.map.owner(this.plan.slot(key));
         if let Some(host) = owner.and_then(|addr| self.host_at(addr)) {
             self.app_start(app, Job::Read { key }, host, 0, false);
@@ -279,7 +279,7 @@ impl Turn<'_> {
         this.next_request += 1;
         let request = this.next_request;
         let timeout = now.plus_ms(u64::from(this.plan.client.timeout_ms.max(1)));
-        this.waiting = Some(Waiting {
+        this.in_flight = Some(InFlight {
             request,
             job,
             host,
@@ -303,19 +303,21 @@ impl Turn<'_> {
     }
 
     fn app_send(&mut self, app: u16, conn: ConnId) {
-        let App { waiting: Some(waiting), plan, habits, .. } = self.app(app) else { return };
-        waiting.sent = true;
-        let mut bytes = if waiting.asking { encode_command(&["ASKING"]) } else { Vec::new() };
-        bytes.extend(match waiting.job {
+        let App { in_flight: Some(in_flight), plan, habits: options, .. } = self.app(app) else {
+            return;
+        };
+        in_flight.sent = true;
+        let mut bytes = if in_flight.asking { encode_command(&["ASKING"]) } else { Vec::new() };
+        bytes.extend(match in_flight.job {
             Job::Map => encode_command(&["CLUSTER", "SLOTS"]),
             Job::Find { .. } => master_discovery::question(),
-            Job::Write { n, key } => encode_command(&habits.write(plan.key(key), n)),
+            Job::Write { n, key } => encode_command(&options.write(plan.key(key), n)),
             Job::Confirm { .. } => {
                 // A little less than its own timeout, so that the answer is in time.
                 let ms = plan.client.timeout_ms * 3 / 4;
                 encode_command(&["WAIT", &format!("{}", plan.wait), &format!("{ms}")])
             }
-            Job::Read { key } => encode_command(&habits.read(plan.key(key))),
+            Job::Read { key } => encode_command(&options.read(plan.key(key))),
         });
         self.s.trace.bytes(&bytes);
         self.transmit(conn, 0, Payload::Bytes(bytes), None);
@@ -328,7 +330,11 @@ impl Turn<'_> {
         };
         conn.up = true;
         let host = *host;
-        if this.waiting.as_ref().is_some_and(|waiting| waiting.host == host && !waiting.sent) {
+        if this
+            .in_flight
+            .as_ref()
+            .is_some_and(|in_flight| in_flight.host == host && !in_flight.sent)
+        {
             self.app_send(app, id);
         }
     }
@@ -340,9 +346,9 @@ impl Turn<'_> {
             return;
         };
         this.conns.remove(&host);
-        // Whoever connects anew asks a sentinel first: the old address may be outdated.
+        // Ask a sentinel before reconnecting, since the master may have changed.
         this.stale |= this.is_plain();
-        if this.waiting.as_ref().is_some_and(|waiting| waiting.host == host) {
+        if this.in_flight.as_ref().is_some_and(|in_flight| in_flight.host == host) {
             let port = self.s.hosts[usize::from(host.0)].port;
             let what = match why {
                 DownReason::Refused => "Connection refused",
@@ -352,28 +358,28 @@ impl Turn<'_> {
                 | DownReason::Garbage
                 | DownReason::Overflow { .. } => "Connection reset by peer",
             };
-            self.app_failed(app, format!("127.0.0.1:{port}: {what}"));
+            self.on_app_error(app, format!("127.0.0.1:{port}: {what}"));
         }
     }
 
     pub(super) fn app_timeout(&mut self, app: u16, request: u64) -> bool {
         let this = self.app(app);
-        let Some(waiting) = this.waiting.as_ref().filter(|w| w.request == request) else {
+        let Some(in_flight) = this.in_flight.as_ref().filter(|w| w.request == request) else {
             return false;
         };
         // A late answer must not be taken for that of the next command.
-        let host = waiting.host;
+        let host = in_flight.host;
         let timeout = this.plan.client.timeout_ms;
         if let Some(conn) = this.conns.remove(&host) {
             self.close(conn.id, 0, DownReason::Closed);
         }
         let port = self.s.hosts[usize::from(host.0)].port;
-        self.app_failed(app, format!("127.0.0.1:{port}: no answer within {timeout} ms"));
+        self.on_app_error(app, format!("127.0.0.1:{port}: no answer within {timeout} ms"));
         true
     }
 
-    /// An answer leaves a machine. It counts as given by the machine in its present role, even if
-    /// that has stepped down when the answer arrives.
+    /// Records the server's identity as it sends a reply. It may be demoted before the reply
+    /// arrives.
     pub(super) fn app_is_answered(&mut self, host: HostIdx, id: ConnId) {
         let by = self.witness(host);
         let Some(ConnEndRef::App(app)) = self.s.net.conns.get(id).map(|conn| conn.ends[0].place)
@@ -381,11 +387,11 @@ impl Turn<'_> {
             return;
         };
         let this = self.app(app);
-        if let Some(waiting) = &mut this.waiting
-            && this.conns.get(&waiting.host).is_some_and(|conn| conn.id == id)
+        if let Some(in_flight) = &mut this.in_flight
+            && this.conns.get(&in_flight.host).is_some_and(|conn| conn.id == id)
         {
-            waiting.by = Some(by);
-            if let Job::Write { n, .. } = waiting.job {
+            in_flight.by = Some(by);
+            if let Job::Write { n, .. } = in_flight.job {
                 self.write_is_answered(app, n, host);
             }
         }
@@ -394,41 +400,41 @@ impl Turn<'_> {
     pub(super) fn app_bytes(&mut self, app: u16, id: ConnId, bytes: &[u8]) {
         self.s.trace.bytes(bytes);
         let this = self.app(app);
-        let Some(waiting) = this.waiting.as_mut() else { return };
-        if this.conns.get(&waiting.host).is_none_or(|conn| conn.id != id) || !waiting.sent {
+        let Some(in_flight) = this.in_flight.as_mut() else { return };
+        if this.conns.get(&in_flight.host).is_none_or(|conn| conn.id != id) || !in_flight.sent {
             return;
         }
-        waiting.unread.extend_from_slice(bytes);
+        in_flight.unread.extend_from_slice(bytes);
         loop {
-            match Value::parse(&waiting.unread) {
-                Ok((_, used)) if waiting.asking => {
-                    waiting.asking = false;
-                    waiting.unread.drain(..used);
+            match Value::parse(&in_flight.unread) {
+                Ok((_, used)) if in_flight.asking => {
+                    in_flight.asking = false;
+                    in_flight.unread.drain(..used);
                 }
-                Ok((value, _)) => return self.app_answer(app, &value),
+                Ok((value, _)) => return self.on_app_reply(app, &value),
                 Err(Incomplete::More) => return,
                 Err(Incomplete::Broken) => {
-                    return self.app_failed(app, "the answer is not RESP".into());
+                    return self.on_app_error(app, "the answer is not RESP".into());
                 }
             }
         }
     }
 
-    fn app_answer(&mut self, app: u16, value: &Value) {
+    fn on_app_reply(&mut self, app: u16, value: &Value) {
         let now = self.s.now;
-        let Some(waiting) = self.app(app).waiting.take() else { return };
-        let port = self.s.hosts[usize::from(waiting.host.0)].port;
+        let Some(in_flight) = self.app(app).in_flight.take() else { return };
+        let port = self.s.hosts[usize::from(in_flight.host.0)].port;
         let from = Addr { ip: super::host::IP, port };
         let follows = !self.app(app).is_plain();
         if let Some(to) = redirection(value, from).filter(|_| follows) {
-            return self.app_redirected(app, &waiting, to, value);
+            return self.on_app_redirect(app, &in_flight, to, value);
         }
         if let Some(text) = value.as_error() {
             let text = text.into();
-            self.app(app).waiting = Some(waiting);
-            return self.app_failed(app, text);
+            self.app(app).in_flight = Some(in_flight);
+            return self.on_app_error(app, text);
         }
-        match waiting.job {
+        match in_flight.job {
             Job::Map => {
                 if let Some(map) = SlotMap::from_reply(value, from) {
                     self.app_map(app, map);
@@ -437,58 +443,59 @@ impl Turn<'_> {
             }
             Job::Find { asked } => self.app_found(app, asked, value),
             Job::Write { n, key } if self.app(app).plan.wait > 0 => {
-                self.app_start(app, Job::Confirm { n, key }, waiting.host, 0, false);
+                self.app_start(app, Job::Confirm { n, key }, in_flight.host, 0, false);
             }
             Job::Confirm { .. } if self.is_unconfirmed(app, value) => {
                 let (have, want) = (value.as_int().unwrap_or(0), self.app(app).plan.wait);
-                self.app(app).waiting = Some(waiting);
-                self.app_failed(app, format!("WAIT: {have} of {want} replicas have the write"));
+                self.app(app).in_flight = Some(in_flight);
+                self.on_app_error(app, format!("WAIT: {have} of {want} replicas have the write"));
             }
             Job::Write { n, key } | Job::Confirm { n, key } => {
-                let by = waiting.by.unwrap_or_else(|| self.witness(waiting.host));
+                let by = in_flight.by.unwrap_or_else(|| self.witness(in_flight.host));
                 let this = self.app(app);
                 this.ledger.acked += 1;
                 this.ledger.slowest_ms = this.ledger.slowest_ms.max(now.ms_since(this.wrote_at));
                 this.ledger.failing = false;
-                let App { out, map, ledger, plan, .. } = this;
-                out.retain(|k| *k != key && map.owner(plan.slot(*k)) != Some(from));
-                if let (true, Some((_, end @ None))) = (out.is_empty(), &mut ledger.outage) {
+                let App { failing_keys, map, ledger, plan, .. } = this;
+                failing_keys.retain(|k| *k != key && map.owner(plan.slot(*k)) != Some(from));
+                if let (true, Some((_, end @ None))) = (failing_keys.is_empty(), &mut ledger.outage)
+                {
                     *end = Some(now);
                 }
-                this.promises.insert(key, AckedWrite { write: n, acked_at: now, by });
-                self.tell(app, || ClientEvent::Acked { write: n });
+                this.acked_writes.insert(key, AckedWrite { write: n, acked_at: now, by });
+                self.record_app_event(app, || ClientEvent::Acked { write: n });
                 self.app_read(app);
             }
             Job::Read { key } => {
-                let by = waiting.by.unwrap_or_else(|| self.witness(waiting.host));
+                let by = in_flight.by.unwrap_or_else(|| self.witness(in_flight.host));
                 let found = WorkloadOptions::found(value);
-                self.app_compares(app, key, found);
+                self.check_stale_read(app, key, found);
                 let this = self.app(app);
-                if let Some(promise) = this.promises.get(&key).copied()
-                    && found < promise.write
+                if let Some(acked) = this.acked_writes.get(&key).copied()
+                    && found < acked.write
                 {
-                    this.promises.remove(&key);
+                    this.acked_writes.remove(&key);
                     this.ledger.lost += 1;
-                    let (write, acked_at) = (promise.write, promise.acked_at);
+                    let (write, acked_at) = (acked.write, acked.acked_at);
                     let slot = this.plan.slot(key);
-                    self.tell(app, || ClientEvent::LostWrite { write, acked_at });
-                    let (promised, found) = (promise.by, by);
-                    self.explain_loss(&Loss { write, acked_at, slot, promised, found });
+                    self.record_app_event(app, || ClientEvent::LostWrite { write, acked_at });
+                    let (acked_by, found) = (acked.by, by);
+                    self.explain_loss(&Loss { write, acked_at, slot, promised: acked_by, found });
                 }
             }
         }
     }
 
-    /// Whether an answer is older than what the other application had been promised before it was asked for.
-    fn app_compares(&mut self, app: u16, key: u32, found: u64) {
-        let App { habits, wrote_at, .. } = *self.app(app);
-        let other = habits.shares.and_then(|other| self.s.apps.get(usize::from(other)));
+    /// Records a stale read: one that misses a write acknowledged earlier to the other application.
+    fn check_stale_read(&mut self, app: u16, key: u32, found: u64) {
+        let App { habits: options, wrote_at, .. } = *self.app(app);
+        let other = options.shares.and_then(|other| self.s.apps.get(usize::from(other)));
         if let Some(AckedWrite { write, acked_at, .. }) =
-            other.and_then(|it| it.promises.get(&key)).copied()
+            other.and_then(|it| it.acked_writes.get(&key)).copied()
             && acked_at < wrote_at
             && found < write
         {
-            self.tell(app, || ClientEvent::Stale { write });
+            self.record_app_event(app, || ClientEvent::Stale { write });
         }
     }
 
@@ -496,14 +503,14 @@ impl Turn<'_> {
         value.as_int().unwrap_or(0) < i64::from(self.app(app).plan.wait)
     }
 
-    /// An application begins while the world runs.
-    pub(super) fn start_app(&mut self, plan: AppPlan, knows: Vec<HostIdx>) {
+    /// Starts an application during a run.
+    pub(super) fn start_app(&mut self, plan: AppPlan, known_hosts: Vec<HostIdx>) {
         let Ok(app) = u16::try_from(self.s.apps.len()) else { return };
         if self.s.apps.len() >= APPS_MAX {
             return;
         }
         let seed = self.plan.seed ^ u64::from(app + 1).wrapping_mul(0x9E37_79B9_7F4A_7C15);
-        self.s.apps.push(App::new(plan, knows, Rng::new(Seed::from_u64(seed))));
+        self.s.apps.push(App::new(plan, known_hosts, Rng::new(Seed::from_u64(seed))));
         self.s.queue.push(self.s.now, Event::AppTick { app });
     }
 
@@ -518,23 +525,23 @@ impl Turn<'_> {
         this.stale = false;
         if this.ledger.map != seen {
             this.ledger.map.clone_from(&seen);
-            self.tell(app, || ClientEvent::MapLoaded(seen));
+            self.record_app_event(app, || ClientEvent::MapLoaded(seen));
         }
     }
 
-    fn app_redirected(
+    fn on_app_redirect(
         &mut self,
         app: u16,
-        waiting: &Waiting,
+        in_flight: &InFlight,
         to: crate::client::router::Redirect,
         value: &Value,
     ) {
-        let target = self.host_at(to.to).filter(|_| waiting.hops < HOPS_MAX);
+        let target = self.host_at(to.to).filter(|_| in_flight.hops < HOPS_MAX);
         let this = self.app(app);
         this.stale |= !to.asking;
         let Some(host) = target else {
-            this.waiting = Some(waiting.clone());
-            return self.app_failed(app, value.as_error().unwrap_or_default().into());
+            this.in_flight = Some(in_flight.clone());
+            return self.on_app_error(app, value.as_error().unwrap_or_default().into());
         };
         this.ledger.moved += 1;
         if !to.asking {
@@ -542,32 +549,32 @@ impl Turn<'_> {
             // This node may have a newer map.
             this.seed_host = host.0;
         }
-        if let Job::Write { n, .. } = waiting.job {
-            self.tell(app, || ClientEvent::Moved { write: n, to: host });
+        if let Job::Write { n, .. } = in_flight.job {
+            self.record_app_event(app, || ClientEvent::Moved { write: n, to: host });
         }
-        self.app_start(app, waiting.job, host, waiting.hops + 1, to.asking);
+        self.app_start(app, in_flight.job, host, in_flight.hops + 1, to.asking);
     }
 
-    /// The command in hand ended in an error.
-    fn app_failed(&mut self, app: u16, text: String) {
+    /// Handles the failure of the request in flight.
+    fn on_app_error(&mut self, app: u16, text: String) {
         let hosts = u16::try_from(self.s.hosts.len()).unwrap_or(u16::MAX).max(1);
         let this = self.app(app);
-        let Some(waiting) = this.waiting.take() else { return };
+        let Some(in_flight) = this.in_flight.take() else { return };
         this.stale = true;
-        match waiting.job {
+        match in_flight.job {
             Job::Map => {
                 // This node has no map; the next one may. The write goes where the old map says.
-                this.seed_host = (waiting.host.0 + 1) % hosts;
+                this.seed_host = (in_flight.host.0 + 1) % hosts;
                 self.app_write(app);
             }
             Job::Find { asked } => self.app_finds(app, asked + 1),
             Job::Write { n, key } | Job::Confirm { n, key } => {
-                if waiting.host.0 == this.seed_host {
-                    this.seed_host = (waiting.host.0 + 1) % hosts;
+                if in_flight.host.0 == this.seed_host {
+                    this.seed_host = (in_flight.host.0 + 1) % hosts;
                 }
                 self.app_write_failed(app, n, key, text);
             }
-            // Nobody waits for a read; the key's turn comes again.
+            // A failed read is not counted. The key will be read again later.
             Job::Read { .. } => {}
         }
     }
@@ -578,12 +585,12 @@ impl Turn<'_> {
         let this = self.app(app);
         this.ledger.errors += 1;
         this.ledger.failing = true;
-        if !this.out.contains(&key) {
-            this.out.push(key);
+        if !this.failing_keys.contains(&key) {
+            this.failing_keys.push(key);
         }
-        let goes_on = this.ledger.outage.filter(|(_, end)| end.is_none());
-        this.ledger.outage = Some(goes_on.unwrap_or((now, None)));
+        let ongoing = this.ledger.outage.filter(|(_, end)| end.is_none());
+        this.ledger.outage = Some(ongoing.unwrap_or((now, None)));
         this.ledger.last_error = Some(text.clone());
-        self.tell(app, || ClientEvent::Error { write: n, text });
+        self.record_app_event(app, || ClientEvent::Error { write: n, text });
     }
 }

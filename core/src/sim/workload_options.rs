@@ -1,26 +1,26 @@
 //! What a simulated application can do besides setting one key at a time.
 //!
-//! Some faults show only to a command with several keys (`TRYAGAIN` in a slot that is half moved), or to two
-//! applications that read what the other wrote (a wall with a master on each side).
+//! Some faults are visible only to a multi-key command (`TRYAGAIN` in a half-migrated slot), or to
+//! two applications that read each other's writes (a partition with a master on each side).
 
 use alloc::{format, string::String, vec, vec::Vec};
 
 use super::{AppPlan, HostIdx, turn::Turn, workload::App};
 use crate::client::Value;
 
-/// How an application differs from the usual one.
+/// Optional behaviour of an application.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct WorkloadOptions {
-    /// Each key has a second one, `<key>:sum`; it writes both with `MSET` and reads both with `MGET`. That
-    /// needs a hash tag.
+    /// Pairs each key with `<key>:sum`, and uses `MSET` and `MGET`. Requires a hash tag.
     pub pairs: bool,
-    /// It stands on the side of this machine when there is a wall; else with the first group.
+    /// In a partition, the application is on this machine's side. By default it is in the first
+    /// group.
     pub beside: Option<HostIdx>,
-    /// It shares its keys with this application, which names it in turn: one writes the even keys and the other
-    /// the odd ones, and both read all of them.
+    /// Shares the keys with the application at this index, which must refer back to this one. One
+    /// writes the even keys and the other the odd ones, and both read all keys.
     pub shares: Option<u16>,
-    /// It writes to the address in its slot map and nowhere else, as most libraries do. Without this it tries
-    /// other servers when nothing listens there.
+    /// Writes only to the address in the slot map, as most libraries do. Otherwise the application
+    /// tries another server if nothing listens there.
     pub trusts: bool,
 }
 
@@ -30,25 +30,25 @@ impl WorkloadOptions {
     pub fn write(self, key: String, number: u64) -> Vec<String> {
         let number = format!("{number}");
         if self.pairs {
-            let twin = twin(&key);
-            vec!["MSET".into(), key, number.clone(), twin, number]
+            let paired_key = paired_key(&key);
+            vec!["MSET".into(), key, number.clone(), paired_key, number]
         } else {
             vec!["SET".into(), key, number]
         }
     }
 
-    /// The command that reads it back.
+    /// The command that reads a key back.
     #[must_use]
     pub fn read(self, key: String) -> Vec<String> {
         if self.pairs {
-            let twin = twin(&key);
-            vec!["MGET".into(), key, twin]
+            let paired_key = paired_key(&key);
+            vec!["MGET".into(), key, paired_key]
         } else {
             vec!["GET".into(), key]
         }
     }
 
-    /// The write that the reply to that shows; of a pair, the older one.
+    /// The write number in a reply to [`Self::read`]. For a pair, the lower one.
     #[must_use]
     pub fn found(reply: &Value) -> u64 {
         let number = |value: &Value| value.as_str().and_then(|text| text.parse().ok()).unwrap_or(0);
@@ -63,20 +63,20 @@ impl WorkloadOptions {
     }
 }
 
-fn twin(key: &str) -> String {
+fn paired_key(key: &str) -> String {
     format!("{key}:sum")
 }
 
 impl Turn<'_> {
-    /// An application with habits begins.
-    pub(super) fn start_app_with(&mut self, plan: AppPlan, habits: WorkloadOptions) {
+    /// Starts an application with options.
+    pub(super) fn start_app_with(&mut self, plan: AppPlan, options: WorkloadOptions) {
         let before = self.s.apps.len();
         self.start_app(plan, Vec::new());
         if let (Some(App { habits: own, .. }), Ok(app)) =
             (self.s.apps.get_mut(before), before.try_into())
         {
-            *own = habits;
-            self.s.net.beside.extend(habits.beside.map(|host| (app, host)));
+            *own = options;
+            self.s.net.beside.extend(options.beside.map(|host| (app, host)));
         }
     }
 }
@@ -89,31 +89,31 @@ mod tests {
         time::Instant,
     };
 
-    fn world_with(habits: &[WorkloadOptions]) -> World {
+    fn world_with(options: &[WorkloadOptions]) -> World {
         let mut world = World::new(Plan { clients: Vec::new(), ..Plan::cluster(1, 3, 1) }).unwrap();
         world.seek(Instant::from_millis(3000));
         let client = ClientPlan { every_us: 100_000, keys: 4, timeout_ms: 1000 };
-        for habits in habits {
+        for options in options {
             // Slot 15997, of the third master.
             let plan = AppPlan { tag: Some("cart".into()), ..AppPlan::of(client) };
-            world.act(Action::AppWith(plan, *habits));
+            world.act(Action::AppWith(plan, *options));
         }
         world.seek(Instant::from_millis(8000));
         world
     }
 
-    fn tell(world: &mut World, host: u16, line: &str) {
+    fn run_command(world: &mut World, host: u16, line: &str) {
         world.act(Action::Command(HostIdx(host), line.split(' ').map(String::from).collect()));
     }
 
     #[test]
-    fn a_torn_pair_is_told_to_try_again() {
+    fn a_half_migrated_pair_gets_tryagain() {
         let mut world =
             world_with(&[WorkloadOptions { pairs: true, ..WorkloadOptions::default() }]);
         assert_eq!(world.ledger(0).unwrap().errors, 0);
-        tell(&mut world, 0, "CLUSTER SETSLOT 15997 IMPORTING @n2");
-        tell(&mut world, 2, "CLUSTER SETSLOT 15997 MIGRATING @n0");
-        tell(&mut world, 2, "MIGRATE 127.0.0.1 7000 {cart}:1 0 1000");
+        run_command(&mut world, 0, "CLUSTER SETSLOT 15997 IMPORTING @n2");
+        run_command(&mut world, 2, "CLUSTER SETSLOT 15997 MIGRATING @n0");
+        run_command(&mut world, 2, "MIGRATE 127.0.0.1 7000 {cart}:1 0 1000");
         world.seek(Instant::from_millis(12_000));
         let ledger = world.ledger(0).unwrap();
         assert!(ledger.last_error.as_ref().unwrap().starts_with("TRYAGAIN"), "{ledger:?}");
@@ -121,9 +121,9 @@ mod tests {
     }
 
     #[test]
-    fn a_wrong_address_is_for_good_only_if_the_map_is_trusted() {
+    fn a_wrong_address_keeps_failing_only_if_the_map_is_trusted() {
         let mut world = world_with(&[]);
-        tell(&mut world, 2, "CONFIG SET cluster-announce-port 7999");
+        run_command(&mut world, 2, "CONFIG SET cluster-announce-port 7999");
         world.seek(Instant::from_millis(15_000));
         for (tag, trusts) in [("cart", false), ("foo", true)] {
             let plan =
@@ -152,7 +152,7 @@ mod tests {
         };
         let mut world = world_with(&[at(2, 1), at(0, 0)]);
         assert_eq!(stale(&world), 0);
-        tell(&mut world, 2, "CONFIG SET cluster-node-timeout 900000");
+        run_command(&mut world, 2, "CONFIG SET cluster-node-timeout 900000");
         world.act(Action::Partition(vec![vec![HostIdx(2)]]));
         world.seek(Instant::from_millis(30_000));
         assert!(stale(&world) > 10);

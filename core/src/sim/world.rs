@@ -1,8 +1,8 @@
-//! `World`: build, step, act, seek, fork, look.
+//! [`World`], the public interface of the simulator.
 //!
-//! Thin: events are handled in `turn` and the modules around it, records are kept in `history`.
-//! Time is a queue of events and a journal of actions. At one instant, events come first and
-//! actions after them, so that a replay does each action in exactly the same state.
+//! `turn` handles events, and `time_travel` keeps the records. Time advances through a queue of
+//! events and a journal of actions. At any instant events come before actions, so that a replay
+//! applies each action to exactly the same state.
 
 use alloc::{format, string::String, sync::Arc, vec::Vec};
 
@@ -32,7 +32,7 @@ use crate::{
     time::Instant,
 };
 
-/// A running (or paused) world.
+/// A deterministic simulation of machines, their network and applications.
 #[derive(Clone, Debug)]
 pub struct World {
     plan: Arc<Plan>,
@@ -41,14 +41,14 @@ pub struct World {
     journal: Vec<TimedAction>,
     rec: Recorder,
     checkpoints: Checkpoints,
-    out: Scratch,
+    out: ScratchOutbox,
 }
 
 /// The outbox between two turns: always empty, so a copy of it is a fresh one.
 #[derive(Debug)]
-struct Scratch(Outbox, Level);
+struct ScratchOutbox(Outbox, Level);
 
-impl Scratch {
+impl ScratchOutbox {
     fn new(explaining: bool, level: Level) -> Self {
         let mut out = if explaining { Outbox::new().explaining() } else { Outbox::new() };
         out.set_level(level);
@@ -56,7 +56,7 @@ impl Scratch {
     }
 }
 
-impl Clone for Scratch {
+impl Clone for ScratchOutbox {
     fn clone(&self) -> Self {
         Self::new(self.0.is_explaining(), self.1)
     }
@@ -77,20 +77,21 @@ impl World {
     /// Builds the machines of `plan` and starts them at time 0.
     ///
     /// # Errors
-    /// A directive of the plan that does not exist or does not fit, in words.
+    /// The plan has an unknown directive, an unacceptable value, or an impossible machine.
     pub fn new(plan: Plan) -> Result<Self, String> {
         Self::watched(plan, Watch::Full)
     }
 
-    /// Like [`World::new`], for a run that is watched less closely: faster, and with less memory.
-    /// Who watches does not change what happens.
+    /// Like [`World::new`], but records only what `watch` selects, to save time and memory.
+    /// Recording never changes the run.
     ///
     /// # Errors
     /// As [`World::new`].
     pub fn watched(plan: Plan, watch: Watch) -> Result<Self, String> {
         let config = config_of(&plan)?;
         let mut rng = Rng::new(Seed::from_u64(plan.seed));
-        // A name is drawn for each, so that what is drawn next does not depend on who has one.
+        // Draw an ID even for pasted nodes, so that later random numbers do not depend on the kind
+        // of node.
         let ids = plan.nodes.iter().map(|node| {
             let drawn = NodeId::random(&mut rng);
             if let Runs::Known(known) = &node.runs { NodeId::unpacked(known.id) } else { drawn }
@@ -124,7 +125,7 @@ impl World {
             queue.push(App::starts_at(n), Event::AppTick { app: n });
         }
         let mut world = Self {
-            out: Scratch::new(watch.wants_reasons(), config.loglevel),
+            out: ScratchOutbox::new(watch.wants_reasons(), config.loglevel),
             s: State {
                 now: Instant::ZERO,
                 queue,
@@ -184,7 +185,7 @@ impl World {
         self.expect(ahead);
     }
 
-    /// A copy without past records: a small one, to try something out.
+    /// A cheap copy without past records, for experiments.
     pub(super) fn bare(&self) -> Self {
         Self {
             plan: Arc::clone(&self.plan),
@@ -197,24 +198,24 @@ impl World {
         }
     }
 
-    /// The same without records: the fastest one.
+    /// A copy that records nothing, for full speed.
     pub(super) fn unwatched(&self) -> Self {
         let mut bare = self.bare();
         bare.rec.watch = Watch::Nobody;
-        bare.out = Scratch::new(false, self.config.loglevel);
+        bare.out = ScratchOutbox::new(false, self.config.loglevel);
         bare
     }
 
     /// From here on, all random numbers come from another seed.
-    pub(super) fn reseed(&mut self, luck: &mut Rng) {
-        let mut seed = || Seed::from_u64(luck.u64());
+    pub(super) fn reseed(&mut self, rng: &mut Rng) {
+        let mut seed = || Seed::from_u64(rng.u64());
         self.s.net.reseed(seed());
         for node in self.s.hosts.iter_mut().filter_map(|host| host.node.as_mut()) {
             node.reseed(seed());
         }
     }
 
-    /// The directives that every server has, unless its own file says otherwise.
+    /// The configuration of every server that has not rewritten its own.
     pub(super) fn usual(&self) -> &Config {
         &self.config
     }
@@ -259,44 +260,43 @@ impl World {
         }
     }
 
-    /// Runs all events up to and including `until`, at most `budget` of them; time then stands at
-    /// `until` unless the budget ended first.
+    /// Runs at most `budget` events, up to and including `until`. On [`RunEnd::Reached`], the clock
+    /// has advanced to `until`.
     pub fn run_until(&mut self, until: Instant, budget: u32) -> RunEnd {
-        let broken = self.s.checks.violations.len();
+        let violations_before = self.s.checks.violations.len();
         for _ in 0..budget {
             if self.advance(until) == Advance::Nothing {
                 self.s.now = self.s.now.max(until);
                 return RunEnd::Reached;
             }
-            if self.s.checks.violations.len() > broken {
+            if self.s.checks.violations.len() > violations_before {
                 return RunEnd::Violated;
             }
         }
         RunEnd::Budget
     }
 
-    /// Does something to the world, now. Journaled; journal entries later than now are dropped
-    /// (they belong to a future that no longer happens).
+    /// Applies an action now and adds it to the journal. Later journal entries are dropped.
     pub fn act(&mut self, action: Action) {
         self.do_now(action);
     }
 
-    /// Types a command at a machine, as [`Action::Command`] does; the reply as a value, `None` if
-    /// the process does not run or answers nothing.
-    pub fn ask(&mut self, host: HostIdx, words: Vec<String>) -> Option<Value> {
-        self.do_now(Action::Command(host, words))
+    /// Sends a command to a machine, as [`Action::Command`] does. Returns `None` if the process is
+    /// not running or does not reply immediately.
+    pub fn ask(&mut self, host: HostIdx, args: Vec<String>) -> Option<Value> {
+        self.do_now(Action::Command(host, args))
     }
 
     pub(super) fn do_now(&mut self, action: Action) -> Option<Value> {
-        // Events of this instant come first: a replay could not put it in between.
+        // Finish this instant's events first, as a replay would.
         self.finish(self.s.now);
         self.forget_ahead();
         self.journal.push(TimedAction { at: self.s.now, action });
         self.apply_next()
     }
 
-    /// Goes to `at`: back by checkpoint and replay, forward by running (journal entries that lie
-    /// ahead happen at their time).
+    /// Moves to time `at`: backwards by checkpoint and replay, forwards by running. Scheduled
+    /// actions happen on the way.
     pub fn seek(&mut self, at: Instant) {
         if let Some(state) = self.checkpoints.towards(at, self.s.now, &mut self.rec) {
             self.s = state;
@@ -304,19 +304,19 @@ impl World {
         self.finish(at);
     }
 
-    /// A copy whose future is its own.
+    /// An independent copy of the world.
     #[must_use]
     pub fn fork(&self) -> Self {
         self.clone()
     }
 
-    /// All that was done, past and (after a seek back) ahead.
+    /// All actions, both past and scheduled.
     #[must_use]
     pub fn journal(&self) -> &[TimedAction] {
         &self.journal
     }
 
-    /// Records from `seq` on, as far as they are kept.
+    /// The records from `from_seq` on that are still kept.
     #[must_use]
     pub fn records(&self, from_seq: u64) -> &[Record] {
         self.rec.from(from_seq)
@@ -328,7 +328,7 @@ impl World {
         self.rec.next_seq()
     }
 
-    /// Messages on their way now, in the order of arrival.
+    /// The messages in transit, in order of arrival.
     #[must_use]
     pub fn flights(&self) -> Vec<Flight> {
         self.s.net.flights(self.s.now)
@@ -354,7 +354,7 @@ impl World {
         &self.s
     }
 
-    /// The name that the node on a machine has, or had last.
+    /// The node ID that a machine has, or had while it was running.
     pub(super) fn name_at(&self, host: HostIdx) -> Option<NodeId> {
         let last = || self.s.names.iter().find(|(_, at)| **at == host).map(|(id, _)| *id);
         self.node(host).map(Node::id).or_else(last)
@@ -369,7 +369,7 @@ impl World {
         host.map(|host| host.clock(self.s.now)).unwrap_or_default()
     }
 
-    /// What the node on a machine believes; `None` while its process is down, and for sentinels (see
+    /// The view of a machine's node. Returns `None` while it is down, and for a sentinel (see
     /// [`World::sentinel`]).
     #[must_use]
     pub fn snapshot(&self, host: HostIdx) -> Option<Snapshot> {
@@ -399,19 +399,19 @@ impl World {
         self.node(host).map(Node::dataset_digest)
     }
 
-    /// `nodes.conf` as it stands on the disk of a machine.
+    /// The `nodes.conf` on a machine's disk.
     #[must_use]
     pub fn image(&self, host: HostIdx) -> Option<&str> {
         self.s.hosts.get(usize::from(host.0))?.disk.image.as_deref()
     }
 
-    /// The machine whose node (last) had this name.
+    /// The machine that has, or last had, this node ID.
     #[must_use]
     pub fn host_of(&self, id: NodeId) -> Option<HostIdx> {
         self.s.names.get(&id).copied()
     }
 
-    /// Every name that a node has had, with its machine.
+    /// Every node ID seen so far, with its machine.
     #[must_use]
     pub const fn names(&self) -> &litemap::LiteMap<NodeId, HostIdx> {
         &self.s.names
@@ -423,22 +423,23 @@ impl World {
         self.s.apps.get(client).map(|app| &app.ledger)
     }
 
-    /// The wall and the cuts in force: the groups of the wall, then single directions.
+    /// The groups of the current partition, and the one-way cuts.
     #[must_use]
     pub fn walls(&self) -> (&[Vec<HostIdx>], &[(HostIdx, HostIdx)]) {
         (&self.s.net.walls, &self.s.net.cuts)
     }
 
-    /// Broken invariants. Empty, or a bug of ours.
+    /// Descriptions of invariant violations. Unless a guard is disabled, any entry is a bug in this
+    /// crate.
     #[must_use]
     pub fn violations(&self) -> &[String] {
         &self.s.checks.violations
     }
 
-    /// Whether a promise of [`Invariant::AT_ONCE`] was broken.
+    /// Whether an invariant of [`Invariant::AT_ONCE`] has been violated.
     #[must_use]
-    pub fn has_broken(&self, promise: Invariant) -> bool {
-        self.s.checks.broken.contains(&promise)
+    pub fn has_broken(&self, invariant: Invariant) -> bool {
+        self.s.checks.broken.contains(&invariant)
     }
 
     /// The kinds of decisions seen so far, each with how often. Counted while reasons are recorded.
@@ -446,7 +447,7 @@ impl World {
         self.s.checks.seen.iter().map(|(name, times)| (*name, *times))
     }
 
-    /// Acknowledged writes lost, each put down to a documented window.
+    /// The number of lost acknowledged writes, by cause.
     #[must_use]
     pub const fn losses(&self) -> Losses {
         self.s.checks.losses
@@ -471,12 +472,12 @@ impl World {
         Program::state(self.s.program.as_ref())
     }
 
-    /// Whether the person at the machines has something to do.
+    /// Whether the operator has an unfinished job.
     pub(super) fn operator_is_busy(&self) -> bool {
         self.s.operator.is_busy()
     }
 
-    /// Applications write no more. Not journaled: for checks at the end of a run.
+    /// Stops all applications, for the checks at the end of a run. Not journaled.
     pub(super) fn rest_applications(&mut self) {
         for app in &mut self.s.apps {
             app.resting = true;
@@ -563,9 +564,9 @@ fn config_of(plan: &Plan) -> Result<Config, String> {
     };
     let others = ["sentinel", super::plan::MERGES, super::plan::KEY_SPEED];
     for (name, value) in plan.config.iter().filter(|(name, _)| !others.contains(&name.as_str())) {
-        let words = crate::config::words(value).map_err(|why| format!("{name}: {why}"))?;
-        let words: Vec<&str> = words.iter().map(String::as_str).collect();
-        config.set(name, &words).map_err(|error| format!("{error}"))?;
+        let args = crate::config::words(value).map_err(|why| format!("{name}: {why}"))?;
+        let args: Vec<&str> = args.iter().map(String::as_str).collect();
+        config.set(name, &args).map_err(|error| format!("{error}"))?;
     }
     Ok(config)
 }

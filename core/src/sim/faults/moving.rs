@@ -1,12 +1,13 @@
-//! The same for a cluster in which slots move all the time, key by key and at once.
+//! Random fault schedules for a cluster that keeps migrating slots, key by key and atomically.
 //!
-//! A move at once is over in ten latencies, and a fault at a random moment would never meet one. So most
-//! moves come with a fault of their own, aimed at one of their steps. In every other seed no process ends
-//! and no replica takes over: there a move at once may lose no acknowledged write at all.
+//! An atomic migration takes about ten latencies, so a fault at a random time would hardly ever hit
+//! one. Most migrations therefore get their own fault, aimed at one of their steps. With even seeds
+//! no process exits and no replica takes over, so an atomic migration must not lose any
+//! acknowledged write.
 
 use alloc::{format, vec::Vec};
 
-use super::{Draw, FROM_MS, Fault};
+use super::{Fault, START_MS, ScheduleBuilder};
 use crate::{
     sim::{Action, HostIdx, Plan, TimedAction},
     slot::key_slot,
@@ -38,7 +39,7 @@ const fn is_gentle(seed: u64) -> bool {
     seed.is_multiple_of(2)
 }
 
-/// The plan of such a seed.
+/// The plan for a seed with frequent slot migrations.
 #[must_use]
 pub fn moving_plan(seed: u64) -> Plan {
     let mut plan = super::plan(seed, 3, 1);
@@ -48,43 +49,48 @@ pub fn moving_plan(seed: u64) -> Plan {
     plan
 }
 
-/// Moves and faults for such a plan, and then their repair, as [`super::schedule`] does it.
+/// Like [`super::schedule`], for a [`moving_plan`]: migrations, faults and their repair.
 #[must_use]
 pub fn moving_schedule(plan: &Plan, seed: u64, length_ms: u64) -> Vec<TimedAction> {
-    let mut draw = Draw::of(plan, seed, if is_gentle(seed) { &GENTLE } else { &ROUGH });
-    let lasts_ms = u64::from(11 * (plan.net.latency_us + plan.net.jitter_us / 2)).div_ceil(1000);
-    let (mut at, end) = (FROM_MS, FROM_MS + length_ms);
+    let mut builder =
+        ScheduleBuilder::of(plan, seed, if is_gentle(seed) { &GENTLE } else { &ROUGH });
+    let duration_ms = u64::from(11 * (plan.net.latency_us + plan.net.jitter_us / 2)).div_ceil(1000);
+    let (mut at, end) = (START_MS, START_MS + length_ms);
     while at < end {
-        let to = draw.move_at_once(at);
-        let meets = at + draw.between(0, lasts_ms);
-        let mut rest_ms = 500;
-        match draw.rng.below(10) {
-            0 | 1 => drop(draw.move_at_once(meets)),
-            2 => draw.tell_all(meets, "CLUSTER CANCELSLOTMIGRATIONS"),
+        let to = builder.add_atomic_migration(at);
+        let fault_at = at + builder.between(0, duration_ms);
+        let mut pause_ms = 500;
+        match builder.rng.below(10) {
+            0 | 1 => drop(builder.add_atomic_migration(fault_at)),
+            2 => builder.add_command_on_all(fault_at, "CLUSTER CANCELSLOTMIGRATIONS"),
             3 => {}
             aim => {
-                let host = if aim < 7 { to } else { draw.host() };
-                draw.fault_of(host, meets);
-                rest_ms = 4 * draw.node_timeout_ms;
+                let host = if aim < 7 { to } else { builder.host() };
+                builder.add_fault(host, fault_at);
+                pause_ms = 4 * builder.node_timeout_ms;
             }
         }
-        at += draw.between(100, rest_ms);
+        at += builder.between(100, pause_ms);
     }
-    draw.end(end);
-    draw.with_fix()
+    builder.end(end);
+    builder.with_fix()
 }
 
-impl Draw {
-    /// Some slots that the application writes to go to a machine, which is returned. Only their owner obeys.
-    fn move_at_once(&mut self, at: u64) -> HostIdx {
+impl ScheduleBuilder {
+    /// Migrates some slots that the application writes to, and returns the target. The command goes
+    /// to all nodes, but only the owner accepts it.
+    fn add_atomic_migration(&mut self, at: u64) -> HostIdx {
         let to = if self.rng.chance(750) { HostIdx(self.host().0 % 3) } else { self.host() };
         let slot = key_slot(format!("key:{}", self.rng.below(40)).as_bytes()).get();
         let last = (slot + [0, 1, 3][self.rng.index(3)]).min(16_383);
-        self.tell_all(at, &format!("CLUSTER MIGRATESLOTS SLOTSRANGE {slot} {last} NODE @{to}"));
+        self.add_command_on_all(
+            at,
+            &format!("CLUSTER MIGRATESLOTS SLOTSRANGE {slot} {last} NODE @{to}"),
+        );
         to
     }
 
-    fn tell_all(&mut self, at: u64, line: &str) {
+    fn add_command_on_all(&mut self, at: u64, line: &str) {
         for host in (0..self.hosts).map(HostIdx) {
             self.add(at, Action::Command(host, line.split(' ').map(Into::into).collect()));
         }

@@ -2,7 +2,7 @@
 
 use alloc::{string::ToString, vec::Vec};
 
-use super::{Draw, FROM_MS, Fault};
+use super::{Fault, START_MS, ScheduleBuilder};
 use crate::{
     rng::{Rng, Seed},
     sim::{
@@ -12,8 +12,8 @@ use crate::{
     time::Instant,
 };
 
-/// Most of what can happen to a cluster, and a handover that a person asks a sentinel for. Disks have room:
-/// a sentinel that cannot write its file ends here, and all of them could.
+/// Most cluster faults, plus `SENTINEL FAILOVER`. Disks never fill up, because a simulated sentinel
+/// exits if it cannot write its file, and all of them could.
 const WEIGHTS: [(Fault, u32); 9] = [
     (Fault::Kill, 30),
     (Fault::Freeze, 10),
@@ -23,7 +23,7 @@ const WEIGHTS: [(Fault, u32); 9] = [
     (Fault::Swizzle, 6),
     (Fault::ClockStep, 4),
     (Fault::QuickRestart, 6),
-    (Fault::Handover, 8),
+    (Fault::SentinelFailover, 8),
 ];
 
 /// A master with two replicas, and three or five sentinels; timings drawn within legal ranges, one busy
@@ -65,14 +65,14 @@ pub fn watched_plan(seed: u64) -> Plan {
     .merging_images()
 }
 
-/// Faults for such a plan, and then their repair, as [`super::schedule`] does it.
+/// Like [`super::schedule`], for a [`watched_plan`].
 #[must_use]
 pub fn watched_schedule(plan: &Plan, seed: u64, length_ms: u64) -> Vec<TimedAction> {
     let hosts = (0_u16..).map(HostIdx).zip(&plan.nodes);
     let sentinels: Vec<HostIdx> =
         hosts.filter(|(_, node)| node.runs != Runs::Single).map(|(host, _)| host).collect();
     let client = ClientPlan { every_us: 50_000, keys: 40, timeout_ms: 500 };
-    let mut draw = Draw {
+    let mut builder = ScheduleBuilder {
         rng: Rng::new(Seed::from_u64(seed ^ 0x5741_5443_4846)),
         hosts: u16::try_from(plan.nodes.len()).unwrap_or(u16::MAX),
         kinds: &WEIGHTS,
@@ -80,9 +80,9 @@ pub fn watched_schedule(plan: &Plan, seed: u64, length_ms: u64) -> Vec<TimedActi
         sentinels: sentinels.clone(),
         actions: Vec::new(),
     };
-    draw.all(FROM_MS + length_ms);
-    let begins = Instant::from_millis(FROM_MS / 2);
+    builder.all(START_MS + length_ms);
+    let begins = Instant::from_millis(START_MS / 2);
     let app = TimedAction { at: begins, action: Action::PlainApp(AppPlan::of(client), sentinels) };
-    draw.actions.insert(0, app);
-    draw.actions
+    builder.actions.insert(0, app);
+    builder.actions
 }

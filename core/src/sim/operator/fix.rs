@@ -1,12 +1,12 @@
-//! How is a cluster repaired when its machines run again? As `redis-cli --cluster fix` does.
+//! Repairs a cluster once its machines are running again, as `redis-cli --cluster fix` does.
 //!
-//! Open slots are moved to their planned target, slots without an owner are given to a master, all
-//! nodes forget names that no machine has any more, and machines that do not know each other are
-//! introduced. While a machine does not answer, nothing is done: it may be the owner.
+//! Open slots are moved to their target, slots without an owner are given to a master, stale node
+//! IDs are forgotten, and nodes that do not know each other get a MEET. Nothing is done while a
+//! machine does not answer, since it may own a slot.
 
 use alloc::{format, vec::Vec};
 
-use super::{AGAIN_MS, Job, Step};
+use super::{Job, RETRY_MS, Step};
 use crate::{
     id::NodeId,
     node::Snapshot,
@@ -14,8 +14,8 @@ use crate::{
     slot::{SLOTS, Slot},
 };
 
-/// A cluster that is still not whole after this many checks is left alone.
-const LOOKS_MAX: u32 = 120;
+/// The repair gives up after this many checks.
+const CHECKS_MAX: u32 = 120;
 
 /// The repair of a cluster.
 #[derive(Clone, Debug)]
@@ -35,19 +35,19 @@ impl Turn<'_> {
 
     pub(super) fn step_of_fix(&mut self, job: &mut Fix) -> Step {
         job.looks += 1;
-        let is_whole = self.all_views().is_ok_and(|views| {
+        let is_healthy = self.all_views().is_ok_and(|views| {
             let slots = self.start_moves(&views);
-            let names = self.forget_the_gone(&views) + self.introduce(&views);
+            let names = self.forget_stale_ids(&views) + self.meet_missing_peers(&views);
             slots + names == 0
         });
-        if is_whole && !self.s.operator.is_busy() || job.looks >= LOOKS_MAX {
-            Step::Over
+        if is_healthy && !self.s.operator.is_busy() || job.looks >= CHECKS_MAX {
+            Step::Done
         } else {
-            Step::After(AGAIN_MS)
+            Step::After(RETRY_MS)
         }
     }
 
-    /// Moves for all slots that are open or lost; how many there are.
+    /// Starts a move for each open or unowned slot, and returns their number.
     fn start_moves(&mut self, views: &Views) -> usize {
         let is_master = |view: &&(HostIdx, Snapshot)| !view.1.myself().is_replica;
         let mut due: Vec<(Slot, HostIdx)> = Vec::new();
@@ -55,8 +55,8 @@ impl Turn<'_> {
             due.extend(view.importing.iter().map(|(slot, _)| (*slot, *host)));
         }
         for (host, view) in views.iter().filter(is_master) {
-            let heir = |to: &NodeId| self.s.names.get(to).copied().unwrap_or(*host);
-            due.extend(view.migrating.iter().map(|(slot, to)| (*slot, heir(to))));
+            let target = |to: &NodeId| self.s.names.get(to).copied().unwrap_or(*host);
+            due.extend(view.migrating.iter().map(|(slot, to)| (*slot, target(to))));
         }
         let owned: Vec<(Slot, Slot)> =
             views.iter().flat_map(|(_, view)| view.myself().slots.iter().copied()).collect();
@@ -71,33 +71,33 @@ impl Turn<'_> {
         due.len()
     }
 
-    /// Introduces machines to those that do not know them; how many there were. A machine that died
-    /// before saving a new peer is known to others, but does not know them.
-    fn introduce(&mut self, views: &Views) -> usize {
-        let mut strangers = 0;
+    /// Sends a MEET for each peer that a node does not know, and returns their number. A node that
+    /// died before saving a new peer is known to that peer, but does not know it.
+    fn meet_missing_peers(&mut self, views: &Views) -> usize {
+        let mut missing = 0;
         for (host, view) in views {
-            for (other, theirs) in views {
-                if view.peer(theirs.id).is_none() {
-                    strangers += 1;
+            for (other, other_view) in views {
+                if view.peer(other_view.id).is_none() {
+                    missing += 1;
                     let port = format!("{}", self.host(*other).port);
-                    let _met = self.say(*host, &["CLUSTER", "MEET", "127.0.0.1", &port]);
+                    let _met = self.send_expect_ok(*host, &["CLUSTER", "MEET", "127.0.0.1", &port]);
                 }
             }
         }
-        strangers
+        missing
     }
 
-    /// Has all nodes forget the names that no machine has any more; how many were known.
-    fn forget_the_gone(&mut self, views: &Views) -> usize {
-        let living: Vec<NodeId> = views.iter().map(|(_, view)| view.id).collect();
+    /// Sends a FORGET for each node ID that no machine has any more, and returns their number.
+    fn forget_stale_ids(&mut self, views: &Views) -> usize {
+        let current_ids: Vec<NodeId> = views.iter().map(|(_, view)| view.id).collect();
         let mut known = 0;
         for (host, view) in views {
-            let gone = view.peers.iter().filter(|p| !p.handshake && !living.contains(&p.id));
-            for peer in gone {
+            let stale = view.peers.iter().filter(|p| !p.handshake && !current_ids.contains(&p.id));
+            for peer in stale {
                 known += 1;
                 // A replica does not forget its master, even a dead one: retried once it has
                 // another.
-                let _told = self.say(*host, &["CLUSTER", "FORGET", peer.id.as_str()]);
+                let _result = self.send_expect_ok(*host, &["CLUSTER", "FORGET", peer.id.as_str()]);
             }
         }
         known

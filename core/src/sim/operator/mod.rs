@@ -1,12 +1,12 @@
-//! What does an operator do? The long jobs of `redis-cli --cluster`, step by step.
+//! A simulated operator, who runs the long jobs of `redis-cli --cluster` step by step.
 //!
-//! A job looks, sends one command, and comes again; a failed step is tried again a second later
-//! from the cluster's new state, as a patient operator would. `moves` moves a slot (reshard), `fix`
-//! closes what faults left open (fix), `membership` takes a replica out and adds it again as a new
-//! node (del-node, add-node).
+//! Each step inspects the cluster and sends a command. A failed step is retried a second later,
+//! from the cluster's new state. `moves` migrates a slot (reshard), `fix` repairs what faults have
+//! left behind (fix), and `membership` removes a replica and adds it as a new node (del-node,
+//! add-node).
 //!
-//! As `redis-cli` does, a job trusts each machine only about itself: what others say of it may be
-//! old.
+//! Like `redis-cli`, a job trusts each node only about itself, since the views of others may be
+//! stale.
 
 mod fix;
 mod membership;
@@ -30,7 +30,7 @@ use crate::{
 /// Time between two commands of a fast operator.
 const STEP_MS: u64 = 20;
 /// Time until a failed step is tried again.
-const AGAIN_MS: u64 = 1000;
+const RETRY_MS: u64 = 1000;
 
 /// A job under way.
 #[derive(Clone, Debug)]
@@ -44,8 +44,8 @@ enum Job {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Step {
     /// The job is done, or given up.
-    Over,
-    /// It goes on after so many ms.
+    Done,
+    /// The job continues after this many milliseconds.
     After(u64),
 }
 
@@ -68,17 +68,17 @@ impl Operator {
         !self.jobs.is_empty()
     }
 
-    /// Something was done to a slot, by anyone.
+    /// Records an operation on a slot.
     pub(super) fn touch(&mut self, slot: Slot, now: Instant) {
         self.touched.insert(slot, now);
     }
 
-    /// Whether a slot was on the move at `since` or later.
+    /// Whether a slot was being migrated at `since` or later.
     pub(super) fn touched_since(&self, slot: Slot, since: Instant) -> bool {
         self.moves(slot) || self.touched.get(&slot).is_some_and(|at| *at >= since)
     }
 
-    /// Whether a slot is on the move.
+    /// Whether a job is migrating the slot.
     fn moves(&self, slot: Slot) -> bool {
         self.jobs.values().any(|job| matches!(job, Job::Move(job) if job.slot == slot))
     }
@@ -106,7 +106,7 @@ impl Turn<'_> {
         self.go_on_with(n);
     }
 
-    /// The next step of a job; false if there is none of that number.
+    /// Runs the next step of job `n`. Returns false if there is no such job.
     pub(super) fn go_on_with(&mut self, n: u32) -> bool {
         let Some(mut job) = self.s.operator.jobs.remove(&n) else { return false };
         let step = match &mut job {
@@ -121,32 +121,32 @@ impl Turn<'_> {
         true
     }
 
-    /// The node of a machine, if it answers. A thousand slots may be on the move at once, so a job
-    /// asks for what it needs and not for all that the node knows.
+    /// A machine's node, if it is responsive. Cheaper than a snapshot, which matters when a
+    /// thousand slots are moving.
     fn node(&self, host: HostIdx) -> Result<&Node, Refused> {
         let host = self.s.hosts.get(usize::from(host.0)).filter(|host| host.runs.is_node());
         host.filter(|host| !host.frozen).and_then(|host| host.node.as_ref()).ok_or(Refused)
     }
 
-    /// All that a node says, if it answers.
+    /// A node's snapshot, if it is responsive.
     fn view_of(&self, host: HostIdx) -> Result<Snapshot, Refused> {
         let node = self.node(host)?;
         Ok(node.snapshot(self.s.hosts[usize::from(host.0)].clock(self.s.now)))
     }
 
-    /// What all nodes say; refused when one does not answer.
+    /// The snapshots of all nodes. Fails if any node is unresponsive.
     fn all_views(&self) -> Result<Vec<(HostIdx, Snapshot)>, Refused> {
         let nodes = self.s.hosts.iter().filter(|host| host.runs.is_node());
         nodes.map(|host| self.view_of(host.idx).map(|view| (host.idx, view))).collect()
     }
 
-    fn ask(&mut self, host: HostIdx, words: &[&str]) -> Option<Value> {
-        let words: Vec<String> = words.iter().map(ToString::to_string).collect();
-        self.person(host, &words)
+    fn query(&mut self, host: HostIdx, args: &[&str]) -> Option<Value> {
+        let args: Vec<String> = args.iter().map(ToString::to_string).collect();
+        self.person(host, &args)
     }
 
-    fn say(&mut self, host: HostIdx, words: &[&str]) -> Result<(), Refused> {
-        match self.ask(host, words) {
+    fn send_expect_ok(&mut self, host: HostIdx, args: &[&str]) -> Result<(), Refused> {
+        match self.query(host, args) {
             Some(value) if value.as_str() == Some("OK") => Ok(()),
             Some(_) | None => Err(Refused),
         }

@@ -1,8 +1,8 @@
-//! How does a slot move? As `redis-cli --cluster reshard` moves it.
+//! Migrates a slot, as `redis-cli --cluster reshard` does.
 //!
-//! IMPORTING there, MIGRATING here, the keys in small parts, SETSLOT NODE there and then here. A
-//! slot without an owner, though all nodes answer, is first given to the node with most of its
-//! keys, as `redis-cli --cluster fix` does.
+//! The steps are IMPORTING on the target, MIGRATING on the source, the keys in small batches, and
+//! SETSLOT NODE on the target and then on the source. If all nodes answer and none owns the slot,
+//! it is first given to the node with most of its keys, as `redis-cli --cluster fix` does.
 //!
 //! Spec: Redis Cluster specification, "Live reconfiguration". Redis 7.0 does not tell replicas
 //! which slots are open or have just arrived, so a failover in the middle of a move loses the
@@ -15,7 +15,7 @@ use alloc::{
     vec::Vec,
 };
 
-use super::{AGAIN_MS, Job, Refused, STEP_MS, Step};
+use super::{Job, RETRY_MS, Refused, STEP_MS, Step};
 use crate::{
     client::Value,
     id::NodeId,
@@ -25,10 +25,10 @@ use crate::{
 
 /// After this many failures a move ends.
 const TRIES_MAX: u32 = 120;
-/// After this many parts, the keys seem not to arrive.
-const PARTS_MAX: u32 = 40;
+/// A migration that needs more batches than this counts as stuck.
+const BATCHES_MAX: u32 = 40;
 /// Keys in one MIGRATE, as redis-cli does it.
-const KEYS: &str = "10";
+const KEYS_PER_BATCH: &str = "10";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Phase {
@@ -37,7 +37,7 @@ enum Phase {
     Close,
 }
 
-/// A slot on its way.
+/// A slot migration in progress.
 #[derive(Clone, Debug)]
 pub(super) struct Move {
     pub slot: Slot,
@@ -45,47 +45,47 @@ pub(super) struct Move {
     pub tries: u32,
     from: Option<HostIdx>,
     phase: Phase,
-    /// Parts of keys sent since the slot was opened.
-    parts: u32,
+    /// Batches of keys sent since the slot was opened.
+    batches: u32,
 }
 
 impl Turn<'_> {
-    /// Begins to move a slot, unless it is on the move.
+    /// Starts migrating a slot, unless it is already being migrated.
     pub(in crate::sim) fn move_slot(&mut self, slot: Slot, to: HostIdx) {
         if !self.s.operator.moves(slot) {
             let (from, phase) = (None, Phase::Open);
-            self.begin(Job::Move(Move { slot, to, from, phase, parts: 0, tries: 0 }));
+            self.begin(Job::Move(Move { slot, to, from, phase, batches: 0, tries: 0 }));
         }
     }
 
     pub(super) fn step_of_move(&mut self, job: &mut Move) -> Step {
         self.s.operator.touched.insert(job.slot, self.s.now);
         match self.try_move(job) {
-            Ok(true) => Step::Over,
+            Ok(true) => Step::Done,
             Ok(false) => Step::After(STEP_MS),
             Err(Refused) => {
                 job.tries += 1;
                 job.phase = Phase::Open;
-                // A node ignores claims for a slot that it imports: while the mark stands, it may
-                // think that nobody owns the slot, and refuse the keys.
+                // A node ignores claims to a slot that it imports. While the mark is set, it may
+                // see no owner and reject the keys.
                 let slot = job.slot.to_string();
-                let _closed = self.say(job.to, &["CLUSTER", "SETSLOT", &slot, "STABLE"]);
-                if job.tries >= TRIES_MAX { Step::Over } else { Step::After(AGAIN_MS) }
+                let _closed = self.send_expect_ok(job.to, &["CLUSTER", "SETSLOT", &slot, "STABLE"]);
+                if job.tries >= TRIES_MAX { Step::Done } else { Step::After(RETRY_MS) }
             }
         }
     }
 
-    /// True when the slot is where it belongs.
+    /// Runs one step. Returns true once the target owns the slot.
     fn try_move(&mut self, job: &mut Move) -> Result<bool, Refused> {
         let slot = job.slot.to_string();
-        let to_id = self.heir(job)?;
+        let to_id = self.resolve_target(job)?;
         let from = match self.claimant(job.slot) {
             Some(owner) => owner,
-            None => self.give_lost_slot(job)?,
+            None => self.assign_lost_slot(job)?,
         };
         if from == job.to {
-            // It has arrived; marks that a failed try left behind are cleared.
-            self.say(job.to, &["CLUSTER", "SETSLOT", &slot, "STABLE"])?;
+            // The target owns the slot. Clear any marks left by a failed attempt.
+            self.send_expect_ok(job.to, &["CLUSTER", "SETSLOT", &slot, "STABLE"])?;
             return Ok(true);
         }
         if job.from != Some(from) {
@@ -98,13 +98,19 @@ impl Turn<'_> {
                 if self.node(job.to)?.owner(job.slot).is_none() {
                     return Err(Refused);
                 }
-                self.say(job.to, &["CLUSTER", "SETSLOT", &slot, "IMPORTING", from_id.as_str()])?;
-                self.say(from, &["CLUSTER", "SETSLOT", &slot, "MIGRATING", to_id.as_str()])?;
-                (job.phase, job.parts) = (Phase::Keys, 0);
+                self.send_expect_ok(
+                    job.to,
+                    &["CLUSTER", "SETSLOT", &slot, "IMPORTING", from_id.as_str()],
+                )?;
+                self.send_expect_ok(
+                    from,
+                    &["CLUSTER", "SETSLOT", &slot, "MIGRATING", to_id.as_str()],
+                )?;
+                (job.phase, job.batches) = (Phase::Keys, 0);
             }
             Phase::Keys => {
-                job.parts += 1;
-                if job.parts > PARTS_MAX {
+                job.batches += 1;
+                if job.batches > BATCHES_MAX {
                     // Something is wrong: the other side was replaced and has no import open.
                     return Err(Refused);
                 }
@@ -113,17 +119,21 @@ impl Turn<'_> {
                 }
             }
             Phase::Close => {
-                self.say(job.to, &["CLUSTER", "SETSLOT", &slot, "NODE", to_id.as_str()])?;
+                self.send_expect_ok(
+                    job.to,
+                    &["CLUSTER", "SETSLOT", &slot, "NODE", to_id.as_str()],
+                )?;
                 // The others learn it by gossip; the old owner is told, as redis-cli does.
-                let _told = self.say(from, &["CLUSTER", "SETSLOT", &slot, "NODE", to_id.as_str()]);
+                let _result = self
+                    .send_expect_ok(from, &["CLUSTER", "SETSLOT", &slot, "NODE", to_id.as_str()]);
                 return Ok(true);
             }
         }
         Ok(false)
     }
 
-    /// The name of the machine that gets the slot: if it was replaced meanwhile, its new master.
-    fn heir(&self, job: &mut Move) -> Result<NodeId, Refused> {
+    /// The node ID of the target. If the target has become a replica, its master is the new target.
+    fn resolve_target(&self, job: &mut Move) -> Result<NodeId, Refused> {
         for _ in 0..self.s.hosts.len() {
             let node = self.node(job.to)?;
             if !node.is_replica() {
@@ -146,7 +156,7 @@ impl Turn<'_> {
 
     /// All nodes answer and none claims the slot: a failover has lost it. The node with most of its
     /// keys gets it, else the target of the move.
-    fn give_lost_slot(&mut self, job: &Move) -> Result<HostIdx, Refused> {
+    fn assign_lost_slot(&mut self, job: &Move) -> Result<HostIdx, Refused> {
         let slot = job.slot.to_string();
         let masters: Vec<HostIdx> = self
             .all_views()?
@@ -156,7 +166,7 @@ impl Turn<'_> {
             .collect();
         let mut best = (0, job.to);
         for host in masters {
-            let count = self.ask(host, &["CLUSTER", "COUNTKEYSINSLOT", &slot]);
+            let count = self.query(host, &["CLUSTER", "COUNTKEYSINSLOT", &slot]);
             if let Some(Value::Integer(keys)) = count
                 && keys > best.0
             {
@@ -164,27 +174,28 @@ impl Turn<'_> {
             }
         }
         // Refused if the slot is unassigned there too: then there is nothing to remove.
-        let _assigned = self.say(best.1, &["CLUSTER", "DELSLOTS", &slot]);
-        self.say(best.1, &["CLUSTER", "ADDSLOTS", &slot])?;
-        drop(self.ask(best.1, &["CLUSTER", "BUMPEPOCH"]));
+        let _assigned = self.send_expect_ok(best.1, &["CLUSTER", "DELSLOTS", &slot]);
+        self.send_expect_ok(best.1, &["CLUSTER", "ADDSLOTS", &slot])?;
+        drop(self.query(best.1, &["CLUSTER", "BUMPEPOCH"]));
         Ok(best.1)
     }
 
     /// Sends some keys; false when there are none left.
     fn move_keys(&mut self, from: HostIdx, to: HostIdx, slot: &str) -> Result<bool, Refused> {
-        let keys = self.ask(from, &["CLUSTER", "GETKEYSINSLOT", slot, KEYS]).ok_or(Refused)?;
+        let keys =
+            self.query(from, &["CLUSTER", "GETKEYSINSLOT", slot, KEYS_PER_BATCH]).ok_or(Refused)?;
         let Value::Array(keys) = keys else { return Err(Refused) };
         let keys: Vec<String> = keys.iter().filter_map(Value::as_str).map(Into::into).collect();
         if keys.is_empty() {
             return Ok(false);
         }
         let port = format!("{}", self.host(to).port);
-        let mut words =
+        let mut args =
             alloc::vec!["MIGRATE", "127.0.0.1", &port, "", "0", "1000", "REPLACE", "KEYS"];
-        words.extend(keys.iter().map(String::as_str));
-        // The answer comes when they have arrived. Nothing waits for it: the next look at the slot
-        // shows what is left.
-        drop(self.ask(from, &words));
+        args.extend(keys.iter().map(String::as_str));
+        // MIGRATE replies only when the keys have arrived. The job does not wait; its next step
+        // sees which keys are left.
+        drop(self.query(from, &args));
         Ok(true)
     }
 }
