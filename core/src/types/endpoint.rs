@@ -30,7 +30,7 @@ impl fmt::Display for Addr {
 /// The address of a node as the cluster knows it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Endpoint {
-    /// Unknown until somebody saw the node on a socket (a node learns its own from a MEET).
+    /// `None` until the node has been seen on a socket. A node learns its own IP from a MEET.
     pub ip: Option<IpAddr>,
     /// Client port.
     pub port: u16,

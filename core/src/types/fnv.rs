@@ -14,25 +14,25 @@ impl Default for Fnv {
 }
 
 impl Fnv {
-    /// The hash of nothing.
+    /// The hash of empty input.
     #[must_use]
     pub const fn new() -> Self {
         Self(0xcbf2_9ce4_8422_2325)
     }
 
-    /// Takes bytes in.
+    /// Adds bytes.
     pub fn bytes(&mut self, bytes: &[u8]) {
         for byte in bytes {
             self.0 = (self.0 ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3);
         }
     }
 
-    /// Takes a number in, as eight little-endian bytes.
+    /// Adds a number, as eight little-endian bytes.
     pub fn u64(&mut self, n: u64) {
         self.bytes(&n.to_le_bytes());
     }
 
-    /// The hash of what was taken in.
+    /// The hash of the input so far.
     #[must_use]
     pub const fn finish(self) -> u64 {
         self.0

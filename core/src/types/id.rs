@@ -1,12 +1,12 @@
-//! Names: of nodes (40 characters, as in Redis), of links and of clients (chosen here).
+//! The IDs of nodes, links and clients.
 
 use core::{fmt, str};
 
 use crate::rng::Rng;
 
-/// The name of a node: 40 characters of `[0-9a-z]`, hexadecimal in practice.
+/// A node ID: 40 characters of `[0-9a-z]`, hexadecimal in practice.
 ///
-/// Order is byte order; epoch collisions and replica migration compare names that way.
+/// IDs are ordered bytewise. Epoch collisions and replica migration rely on this order.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub struct NodeId([u8; 40]);
 
@@ -28,37 +28,37 @@ impl PartialOrd for NodeId {
 }
 
 impl NodeId {
-    /// Takes the 40 bytes as they stand on the wire or in a file.
+    /// Parses the 40 bytes used on the wire and in files.
     ///
     /// `None` unless every byte is `0-9` or `a-z`.
     #[must_use]
     pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
-        let name: [u8; 40] = bytes.try_into().ok()?;
+        let id: [u8; 40] = bytes.try_into().ok()?;
         // Without an early exit the compiler compares sixteen bytes at a time.
-        let fits =
-            name.iter().fold(true, |ok, b| ok & (b.is_ascii_digit() | b.is_ascii_lowercase()));
-        fits.then_some(Self(name))
+        let is_valid =
+            id.iter().fold(true, |ok, b| ok & (b.is_ascii_digit() | b.is_ascii_lowercase()));
+        is_valid.then_some(Self(id))
     }
 
-    /// Draws a new name: 20 random bytes in lower-case hexadecimal.
+    /// Generates an ID from 20 random bytes.
     #[must_use]
     pub fn random(rng: &mut Rng) -> Self {
         Self::unpacked(core::array::from_fn(|_| rng.byte()))
     }
 
-    /// The name that is written as these bytes in lower-case hexadecimal.
+    /// Creates an ID by encoding `bytes` as lower-case hexadecimal.
     #[must_use]
     pub fn unpacked(bytes: [u8; 20]) -> Self {
         const HEX: [u8; 16] = *b"0123456789abcdef";
-        let mut name = [b'0'; 40];
-        for (pair, byte) in name.chunks_exact_mut(2).zip(bytes) {
+        let mut id = [b'0'; 40];
+        for (pair, byte) in id.chunks_exact_mut(2).zip(bytes) {
             pair[0] = HEX[usize::from(byte >> 4)];
             pair[1] = HEX[usize::from(byte & 15)];
         }
-        Self(name)
+        Self(id)
     }
 
-    /// The bytes of [`NodeId::unpacked`]; `None` if the name is not hexadecimal.
+    /// The inverse of [`NodeId::unpacked`]. Returns `None` if the ID is not hexadecimal.
     #[must_use]
     pub fn packed(&self) -> Option<[u8; 20]> {
         let mut bytes = [0; 20];
@@ -68,7 +68,7 @@ impl NodeId {
         Some(bytes)
     }
 
-    /// Its first characters as a number, in the order of names.
+    /// The first four characters, as a number that sorts like the ID.
     pub(crate) const fn head(&self) -> u32 {
         let [a, b, c, d, ..] = self.0;
         u32::from_be_bytes([a, b, c, d])
@@ -114,20 +114,20 @@ pub struct NotANodeId;
 
 #[cfg(feature = "serde")]
 impl serde::Serialize for NodeId {
-    fn serialize<S: serde::Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-        to.serialize_str(self.as_str())
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.as_str())
     }
 }
 
 #[cfg(feature = "serde")]
 impl<'de> serde::Deserialize<'de> for NodeId {
-    fn deserialize<D: serde::Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        let text = <alloc::string::String as serde::Deserialize>::deserialize(from)?;
+    fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let text = <alloc::string::String as serde::Deserialize>::deserialize(deserializer)?;
         text.parse().map_err(serde::de::Error::custom)
     }
 }
 
-/// A connection of the cluster bus or of replication, as node and driver call it.
+/// Identifies a bus or replication connection between a node and its driver.
 ///
 /// The node numbers the links that it dials (top bit clear); the driver numbers those that it
 /// accepts (top bit set, see [`LinkId::accepted`]), so the two never collide.

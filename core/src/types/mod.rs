@@ -1,7 +1,7 @@
 //! The basic types that the whole crate uses. Their paths leave out this module:
 //! `crate::slot::Slot`.
 
-// Layer 0: numbers and names.
+// Layer 0: numbers and IDs.
 pub mod endpoint;
 pub mod epoch;
 pub mod fnv;

@@ -6,28 +6,28 @@ use alloc::vec::Vec;
 
 /// Smallest first; equal items keep their order.
 pub fn sort<T: Ord>(items: &mut [T]) {
-    let mut places = places(items.len(), &mut |a, b| items[a] > items[b]);
-    settle(items, &mut places);
+    let mut targets = places(items.len(), &mut |a, b| items[a] > items[b]);
+    settle(items, &mut targets);
 }
 
 /// Smallest key first; items with equal keys keep their order.
 pub fn sort_by_key<T, K: PartialOrd>(items: &mut [T], key: impl Fn(&T) -> K) {
-    let mut places = places(items.len(), &mut |a, b| key(&items[a]) > key(&items[b]));
-    settle(items, &mut places);
+    let mut targets = places(items.len(), &mut |a, b| key(&items[a]) > key(&items[b]));
+    settle(items, &mut targets);
 }
 
-/// Brings each item to its place.
-fn settle<T>(items: &mut [T], places: &mut [usize]) {
+/// Moves each item to its target index.
+fn settle<T>(items: &mut [T], targets: &mut [usize]) {
     for at in 0..items.len() {
-        while places[at] != at {
-            let to = places[at];
+        while targets[at] != at {
+            let to = targets[at];
             items.swap(at, to);
-            places.swap(at, to);
+            targets.swap(at, to);
         }
     }
 }
 
-/// Where each item belongs. `is_after` compares two of them by their numbers.
+/// The target index of each item. `is_after` compares two items by index.
 fn places(len: usize, is_after: &mut dyn FnMut(usize, usize) -> bool) -> Vec<usize> {
     let mut order: Vec<usize> = (0..len).collect();
     let mut merged = order.clone();
@@ -36,19 +36,19 @@ fn places(len: usize, is_after: &mut dyn FnMut(usize, usize) -> bool) -> Vec<usi
         for start in (0..len).step_by(2 * width) {
             let (middle, end) = ((start + width).min(len), (start + 2 * width).min(len));
             let (mut left, mut right) = (start, middle);
-            for place in &mut merged[start..end] {
+            for target in &mut merged[start..end] {
                 let takes_right =
                     left == middle || (right < end && is_after(order[left], order[right]));
                 let from = if takes_right { &mut right } else { &mut left };
-                *place = order[*from];
+                *target = order[*from];
                 *from += 1;
             }
         }
         core::mem::swap(&mut order, &mut merged);
         width *= 2;
     }
-    for (place, item) in order.iter().enumerate() {
-        merged[*item] = place;
+    for (target, item) in order.iter().enumerate() {
+        merged[*item] = target;
     }
     merged
 }

@@ -1,8 +1,8 @@
 //! The two clocks of a node, both handed in by the driver.
 //!
-//! Redis reads one wall clock for everything; a clock step there can look like a silent peer.
-//! Here timeouts are measured on a monotonic clock, and only what leaves the node (key expiry,
-//! gossip times, `CLUSTER NODES`) uses the wall.
+//! Redis reads the wall clock for everything, so a clock step can look like a silent peer. Here
+//! timeouts use a monotonic clock, and only externally visible times (key expiry, gossip, `CLUSTER
+//! NODES`) use the wall clock.
 
 use core::{fmt, num::NonZeroU64, ops, time::Duration};
 
@@ -56,7 +56,7 @@ impl Instant {
     pub const fn as_micros(self) -> u64 {
         match self.0.get() {
             u64::MAX => u64::MAX,
-            held => held - 1,
+            stored => stored - 1,
         }
     }
 
@@ -99,7 +99,7 @@ impl fmt::Display for Instant {
     }
 }
 
-/// Milliseconds since 1970-01-01 UTC, as the node's wall clock tells them.
+/// Wall clock time, in milliseconds since 1970-01-01 UTC.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct UnixMillis(pub u64);
@@ -149,7 +149,7 @@ impl UnixMillis {
 pub struct Now {
     /// For timeouts.
     pub mono: Instant,
-    /// For expiry and for what others see.
+    /// For expiry and other externally visible times.
     pub wall: UnixMillis,
 }
 
@@ -178,7 +178,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn both_ends_of_time_are_kept() {
+    fn instants_saturate_at_both_ends() {
         for us in [0, 1, 999_999, u64::MAX] {
             assert_eq!(Instant::from_micros(us).as_micros(), us);
         }

@@ -27,7 +27,7 @@ pub enum ConfigError {
     /// It appears twice in one `CONFIG SET`.
     #[error("'{0}': duplicate parameter")]
     Duplicate(String),
-    /// Its value does not fit.
+    /// The value is not acceptable.
     #[error("'{name}': {what}")]
     Value {
         /// The directive as it was named.
@@ -57,21 +57,22 @@ impl ConfigError {
 }
 
 impl Config {
-    /// Takes a directive as a line of the configuration file gives it.
+    /// Sets a directive from the arguments on a line of the configuration file.
     ///
     /// # Errors
-    /// No such directive, or its value does not fit; nothing has changed then.
-    pub fn set(&mut self, name: &str, words: &[&str]) -> Result<(), ConfigError> {
+    /// The directive is unknown, or its value is not acceptable. The configuration is then
+    /// unchanged.
+    pub fn set(&mut self, name: &str, args: &[&str]) -> Result<(), ConfigError> {
         let row = find(name).ok_or_else(|| ConfigError::Unknown(name.to_owned()))?;
-        let put = match (row.shape, words) {
-            // `--replicaof "127.0.0.1 7000"`: one quoted word is as good as two.
+        let result = match (row.shape, args) {
+            // `--replicaof "127.0.0.1 7000"`: one quoted argument counts as two.
             (Shape::Words, [one]) if one.contains(' ') => {
-                let words: Vec<&str> = one.split_ascii_whitespace().collect();
-                self.put(row, &words)
+                let args: Vec<&str> = one.split_ascii_whitespace().collect();
+                self.put(row, &args)
             }
-            _ => self.put(row, words),
+            _ => self.put(row, args),
         };
-        put.map_err(|what| ConfigError::Value { name: name.to_owned(), what })
+        result.map_err(|what| ConfigError::Value { name: name.to_owned(), what })
     }
 
     /// `CONFIG SET name value`.
@@ -90,10 +91,10 @@ impl Config {
         self.set_all_for(false, pairs)
     }
 
-    /// The same for a client, who may be on this machine (`is_near`).
+    /// Like [`Config::set_all_runtime`], for a client. `is_local` is whether it is on this machine.
     pub(crate) fn set_all_for(
         &mut self,
-        is_near: bool,
+        is_local: bool,
         pairs: &[(&str, &str)],
     ) -> Result<(), ConfigError> {
         let mut rows: Vec<&'static Directive> = Vec::with_capacity(pairs.len());
@@ -107,7 +108,7 @@ impl Config {
                     if ["port", "bind"].contains(&row.name) && row.print(self) == *value => {}
                 Change::Start => return Err(ConfigError::Immutable((*name).to_owned())),
                 // Differs from Redis: a server stays in its directory, where its other files are.
-                Change::Protected if row.name != "dir" && self.opens_protected(is_near) => {}
+                Change::Protected if row.name != "dir" && self.may_set_protected(is_local) => {}
                 Change::Protected => return Err(ConfigError::Protected((*name).to_owned())),
             }
             if rows.iter().any(|seen| seen.name == row.name) {
@@ -121,42 +122,42 @@ impl Config {
                 // Here the value is the whole list; in a file, lines add up.
                 changed.save = Some(Vec::new());
             }
-            let words: Vec<&str> = match row.shape {
+            let args: Vec<&str> = match row.shape {
                 Shape::Words => value.split_ascii_whitespace().collect(),
                 _ => [*value].into(),
             };
-            let put = if row.name.starts_with("shutdown-on-")
+            let result = if row.name.starts_with("shutdown-on-")
                 && changed.manners().refuses_failover_on_signal
-                && words.iter().any(|word| word.eq_ignore_ascii_case("failover"))
+                && args.iter().any(|arg| arg.eq_ignore_ascii_case("failover"))
             {
                 Err("argument(s) must be one of the following: default, save, nosave, now, force"
                     .into())
             } else {
-                changed.put(row, &words)
+                changed.put(row, &args)
             };
-            put.map_err(|what| ConfigError::Value { name: (*name).to_owned(), what })?;
+            result.map_err(|what| ConfigError::Value { name: (*name).to_owned(), what })?;
         }
         *self = changed;
         Ok(())
     }
 
-    /// Whether the version that this server behaves like has the directive. A file may have it all the
-    /// same, since `slotscope-like` can stand below it.
+    /// Whether the emulated version has the directive. Files are not checked for this, since
+    /// `slotscope-like` may come later in the file.
     fn has(&self, row: &Directive) -> bool {
         row.name != MANUAL_TIMEOUT || self.manners().sets_manual_timeout
     }
 
-    /// Whether this client may change what is protected (`enable-protected-configs`).
-    fn opens_protected(&self, is_near: bool) -> bool {
+    /// Whether this client may change protected directives (`enable-protected-configs`).
+    fn may_set_protected(&self, is_local: bool) -> bool {
         match self.value("enable-protected-configs").as_deref() {
             Some("yes") => true,
-            Some("local") => is_near,
+            Some("local") => is_local,
             _ => false,
         }
     }
 
-    /// `CONFIG GET pattern`: names and values in the order of the table; a directive with an older
-    /// name is answered under each name that fits.
+    /// `CONFIG GET pattern`: the matching names and their values, in table order. A directive with
+    /// an alias is listed under each name that matches.
     #[must_use]
     pub fn get(&self, pattern: &str) -> Vec<(&'static str, String)> {
         all()
@@ -175,7 +176,7 @@ impl Config {
         find(name).map(|row| row.print(self))
     }
 
-    /// What these directives ask for and this version cannot do: one line each, for the log.
+    /// One log line for each setting that requests an unsupported feature.
     #[must_use]
     pub fn unsupported(&self) -> Vec<String> {
         let mut lines = Vec::new();
@@ -192,13 +193,13 @@ impl Config {
             add(MANUAL_TIMEOUT, &self.value(MANUAL_TIMEOUT).unwrap_or_default(), how);
         }
         for name in ["shutdown-on-sigterm", "shutdown-on-sigint"] {
-            let asks = self.value(name).is_some_and(|words| words.contains("failover"));
-            if asks && !self.manners().hands_over_at_shutdown {
+            let is_requested = self.value(name).is_some_and(|args| args.contains("failover"));
+            if is_requested && !self.manners().hands_over_at_shutdown {
                 add(name, "failover", only_valkey);
             }
         }
         for row in all() {
-            if let Storage::Kept { default, asks: true } = row.home
+            if let Storage::Ignored { default, warns: true } = row.storage
                 && let Some(value) = self.kept.get(row.name)
                 && value != default
             {
@@ -208,11 +209,11 @@ impl Config {
         lines
     }
 
-    fn put(&mut self, row: &'static Directive, words: &[&str]) -> Result<(), String> {
-        let value = row.shape.read(words)?;
-        match row.home {
+    fn put(&mut self, row: &'static Directive, args: &[&str]) -> Result<(), String> {
+        let value = row.shape.read(args)?;
+        match row.storage {
             Storage::Field { set, .. } => set(self, value),
-            Storage::Kept { .. } => {
+            Storage::Ignored { .. } => {
                 self.kept.insert(row.name, value.print());
                 Ok(())
             }
@@ -241,12 +242,12 @@ mod tests {
             // What CONFIG GET prints can be set again, and prints the same.
             let printed = row.print(&fresh);
             let mut again = Config::default();
-            let words: Vec<&str> = match row.shape {
+            let args: Vec<&str> = match row.shape {
                 Shape::Words => printed.split_ascii_whitespace().collect(),
                 _ => [printed.as_str()].into(),
             };
-            if row.shape != Shape::Words || !words.is_empty() {
-                again.set(row.name, &words).unwrap_or_else(|e| panic!("{e}"));
+            if row.shape != Shape::Words || !args.is_empty() {
+                again.set(row.name, &args).unwrap_or_else(|e| panic!("{e}"));
             }
             assert_eq!(row.print(&again), printed, "{}", row.name);
         }
@@ -279,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_may_say_it_in_the_old_words() {
+    fn aliases_and_mixed_case_are_accepted() {
         let mut config = Config::default();
         config.set("slave-read-only", &["no"]).unwrap();
         config.set("Repl-Backlog-Size", &["2mb"]).unwrap();
@@ -386,10 +387,10 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_done_is_said() {
+    fn unsupported_settings_are_reported() {
         let mut config = Config::default();
-        for (name, words) in [("aclfile", &["users.acl"]), ("hz", &["50"]), ("tls-port", &["0"])] {
-            config.set(name, words).unwrap();
+        for (name, args) in [("aclfile", &["users.acl"]), ("hz", &["50"]), ("tls-port", &["0"])] {
+            config.set(name, args).unwrap();
         }
         let lines = config.unsupported();
         assert_eq!(lines, ["not supported yet in this version: aclfile users.acl (ignored)",]);

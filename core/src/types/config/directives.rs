@@ -1,8 +1,8 @@
-//! One row for each directive that this version acts on: name, form, unit, what it changes.
+//! The table of supported directives: name, value type, unit and effect.
 //!
-//! The rows drive the configuration file, the command line, `CONFIG GET`, `CONFIG SET` and the
-//! documentation. To add a directive: a field in [`Config`] with its default, and a row here.
-//! Directives that are only remembered are in `ignored_directives`.
+//! The table drives the configuration file, the command line, `CONFIG GET`, `CONFIG SET` and the
+//! documentation. To add a directive, store its value in [`Config`] and add a row here. Directives
+//! that are accepted but have no effect are in `ignored_directives`.
 
 use alloc::{format, string::String, string::ToString as _, vec::Vec};
 
@@ -10,7 +10,7 @@ use super::{
     BufferLimit, Config, DisabledGuard, EndpointType, Fsync, Level, Version,
     disabled_guard::NAMES,
     event::Events,
-    ignored_directives::KEPT,
+    ignored_directives::IGNORED,
     value::{Shape, Value, yes_no},
     version,
 };
@@ -22,17 +22,17 @@ pub struct Directive {
     pub name: &'static str,
     /// An older name that means the same: `slave-read-only`.
     pub alias: Option<&'static str>,
-    /// What may follow it.
+    /// The type of its value.
     pub shape: Shape,
-    /// What its number counts: `ms`, `s`, `bytes`; empty where there is nothing to count.
+    /// The unit of its value, such as `ms`, `s` or `bytes`. May be empty.
     pub unit: &'static str,
     /// When it may change.
     pub change: Change,
-    /// It is for tests: patterns of `CONFIG GET` do not find it.
+    /// Whether `CONFIG GET` finds it only by its exact name. Used for test directives.
     pub hidden: bool,
-    /// Its effect, in words for users.
+    /// A description for users.
     pub about: &'static str,
-    pub(super) home: Storage,
+    pub(super) storage: Storage,
 }
 
 /// When a directive may change.
@@ -53,21 +53,21 @@ pub(super) enum Storage {
     Field {
         /// Prints it as `CONFIG GET` does.
         get: fn(&Config) -> String,
-        /// Takes a value that has the right form.
+        /// Stores a value of the right shape.
         set: fn(&mut Config, Value<'_>) -> Result<(), String>,
     },
-    /// Remembered as text.
-    Kept {
-        /// What it is until it is set.
+    /// Stored as text in [`Config::kept`].
+    Ignored {
+        /// The default value.
         default: &'static str,
-        /// Whether anything but the default asks for something that this version cannot do.
-        asks: bool,
+        /// Whether any other value requests an unsupported feature.
+        warns: bool,
     },
 }
 
-/// All directives: those acted on, then those remembered.
+/// All directives: the supported ones, then the ignored ones.
 pub fn all() -> impl Iterator<Item = &'static Directive> {
-    ROWS.iter().chain(KEPT)
+    ROWS.iter().chain(IGNORED)
 }
 
 /// The directive of that name (or older name), in any letter case.
@@ -82,18 +82,18 @@ impl Directive {
         core::iter::once(self.name).chain(self.alias)
     }
 
-    /// Whether this version does what it says; otherwise it is only remembered.
+    /// Whether the directive has an effect. Otherwise its value is only stored.
     #[must_use]
     pub const fn is_acted_on(&self) -> bool {
-        matches!(self.home, Storage::Field { .. })
+        matches!(self.storage, Storage::Field { .. })
     }
 
     /// Its value in `config`, as `CONFIG GET` prints it.
     #[must_use]
     pub fn print(&self, config: &Config) -> String {
-        match self.home {
+        match self.storage {
             Storage::Field { get, .. } => get(config),
-            Storage::Kept { default, .. } => {
+            Storage::Ignored { default, .. } => {
                 config.kept.get(self.name).map_or_else(|| default.into(), Clone::clone)
             }
         }
@@ -145,7 +145,7 @@ macro_rules! text {
     };
 }
 
-/// A field that keeps its words as they are.
+/// A field that stores its arguments joined by spaces.
 macro_rules! words {
     ($field:ident) => {
         Storage::Field {
@@ -171,14 +171,14 @@ const DELAY: Shape = Number(i32::MIN as i64, I32);
 
 #[rustfmt::skip]
 const fn row(
-    name: &'static str, shape: Shape, unit: &'static str, change: Change, home: Storage,
+    name: &'static str, shape: Shape, unit: &'static str, change: Change, storage: Storage,
     about: &'static str,
 ) -> Directive {
-    Directive { name, alias: None, shape, unit, change, hidden: false, about, home }
+    Directive { name, alias: None, shape, unit, change, hidden: false, about, storage }
 }
 
 impl Directive {
-    pub(super) const fn also(mut self, alias: &'static str) -> Self {
+    pub(super) const fn with_alias(mut self, alias: &'static str) -> Self {
         self.alias = Some(alias);
         self
     }
@@ -189,7 +189,7 @@ impl Directive {
     }
 }
 
-// One line a directive reads as a table; rustfmt would make six of it.
+// One line per directive reads as a table; rustfmt would use six.
 #[rustfmt::skip]
 static ROWS: &[Directive] = &[
     // Network.
@@ -202,7 +202,7 @@ static ROWS: &[Directive] = &[
     row("maxclients", Number(1, u32::MAX as i64), "", Runtime, number!(maxclients), "More connections than that are refused."),
     row("proto-max-bulk-len", Bytes(1 << 20, i64::MAX), "bytes", Runtime, number!(proto_max_bulk_len), "The longest string a client may send."),
     row("client-query-buffer-limit", Bytes(1 << 20, i64::MAX), "bytes", Runtime, number!(client_query_buffer_limit), "The most that may wait to be parsed; a client that sends more is closed."),
-    row("client-output-buffer-limit", Words, "bytes bytes s", Runtime, OUTPUT, "Per class (normal, replica, pubsub): closes a client that has more waiting than the hard limit, or more than the soft limit for so many seconds; 0 is no limit."),
+    row("client-output-buffer-limit", Words, "bytes bytes s", Runtime, OUTPUT_BUFFER_LIMIT, "Per class (normal, replica, pubsub): closes a client that has more waiting than the hard limit, or more than the soft limit for so many seconds; 0 is no limit."),
     row("enable-debug-command", OneOf(&["no", "yes", "local"]), "", Start, text!(enable_debug_command), "Whether DEBUG is for clients of other machines too."),
     row("unixsocket", Text, "", Start, text!(unixsocket), "A unix socket for clients of this machine; empty is none."),
     row("unixsocketperm", Text, "", Start, text!(unixsocketperm), "Its permissions, in octal digits; 0 leaves them to the system."),
@@ -217,7 +217,7 @@ static ROWS: &[Directive] = &[
     row("shutdown-timeout", Number(0, I32), "s", Runtime, number!(shutdown_timeout_s), "How long a master that is asked to end waits for its replicas."),
     row("shutdown-on-sigterm", Words, "", Runtime, words!(shutdown_on_sigterm), "How SIGTERM ends the server: any of save, nosave, now and force; with slotscope-like valkey-9 also failover."),
     row("shutdown-on-sigint", Words, "", Runtime, words!(shutdown_on_sigint), "The same for SIGINT."),
-    row("busy-reply-threshold", COUNT, "ms", Runtime, number!(busy_reply_threshold_ms), "After so long with one script clients are told that the server is busy; 0 never tells.").also("lua-time-limit"),
+    row("busy-reply-threshold", COUNT, "ms", Runtime, number!(busy_reply_threshold_ms), "After so long with one script clients are told that the server is busy; 0 never tells.").with_alias("lua-time-limit"),
     // Snapshots and append only file.
     row("save", Words, "s changes", Runtime, SAVE, "After so many seconds with so many changes a snapshot is due."),
     row("dbfilename", Text, "", Protected, DBFILENAME, "Name of the snapshot file, in `dir`."),
@@ -239,37 +239,37 @@ static ROWS: &[Directive] = &[
     row("key-load-delay", DELAY, "us", Runtime, number!(key_load_delay_us), "For tests: how much longer each loaded key takes; negative: so many keys take one microsecond.").hidden(),
     row("loading-process-events-interval-bytes", Memory(false), "bytes", Runtime, number!(loading_piece_bytes), "For tests: so much is loaded before clients are looked after.").hidden(),
     // Replication.
-    row("replicaof", Words, "", Start, REPLICAOF, "Copies another server's data; not in cluster mode.").also("slaveof"),
+    row("replicaof", Words, "", Start, REPLICAOF, "Copies another server's data; not in cluster mode.").with_alias("slaveof"),
     row("masterauth", Text, "", Runtime, text!(masterauth), "The password that this replica sends to its master."),
     row("masteruser", Text, "", Runtime, text!(masteruser), "The user name that goes with masterauth."),
-    row("replica-serve-stale-data", YesNo, "", Runtime, flag!(replica_serve_stale_data), "Whether a replica answers reads while it has lost its master.").also("slave-serve-stale-data"),
-    row("replica-read-only", YesNo, "", Runtime, flag!(replica_read_only), "Whether a replica refuses writes of clients.").also("slave-read-only"),
-    row("repl-ping-replica-period", Number(1, I32), "s", Runtime, number!(repl_ping_replica_period_s), "How often a master pings its replicas in the stream.").also("repl-ping-slave-period"),
+    row("replica-serve-stale-data", YesNo, "", Runtime, flag!(replica_serve_stale_data), "Whether a replica answers reads while it has lost its master.").with_alias("slave-serve-stale-data"),
+    row("replica-read-only", YesNo, "", Runtime, flag!(replica_read_only), "Whether a replica refuses writes of clients.").with_alias("slave-read-only"),
+    row("repl-ping-replica-period", Number(1, I32), "s", Runtime, number!(repl_ping_replica_period_s), "How often a master pings its replicas in the stream.").with_alias("repl-ping-slave-period"),
     row("repl-timeout", Number(1, I32), "s", Runtime, number!(repl_timeout_s), "A replication link that is silent for so long is taken for broken."),
     row("repl-backlog-size", Bytes(1, i64::MAX), "bytes", Runtime, number!(repl_backlog_size), "How much of the stream is kept: a replica that missed less can go on without a full copy."),
     row("repl-backlog-ttl", Number(0, I64), "s", Runtime, number!(repl_backlog_ttl_s), "A master without replicas drops its backlog after so long; 0 never does."),
-    row("replica-priority", Number(0, I32), "", Runtime, number!(replica_priority), "For Sentinel: a lower number is promoted first, 0 never.").also("slave-priority"),
-    row("min-replicas-to-write", Number(0, I32), "", Runtime, number!(min_replicas_to_write), "A master with fewer good replicas refuses writes; 0 never does.").also("min-slaves-to-write"),
-    row("min-replicas-max-lag", Number(0, I32), "s", Runtime, number!(min_replicas_max_lag_s), "A replica that was silent for longer is not a good one.").also("min-slaves-max-lag"),
+    row("replica-priority", Number(0, I32), "", Runtime, number!(replica_priority), "For Sentinel: a lower number is promoted first, 0 never.").with_alias("slave-priority"),
+    row("min-replicas-to-write", Number(0, I32), "", Runtime, number!(min_replicas_to_write), "A master with fewer good replicas refuses writes; 0 never does.").with_alias("min-slaves-to-write"),
+    row("min-replicas-max-lag", Number(0, I32), "s", Runtime, number!(min_replicas_max_lag_s), "A replica that was silent for longer is not a good one.").with_alias("min-slaves-max-lag"),
     row("repl-diskless-sync", YesNo, "", Runtime, flag!(repl_diskless_sync), "Whether a snapshot for replicas ends at a mark instead of beginning with its length."),
     row("repl-diskless-load", OneOf(&["disabled", "on-empty-db", "swapdb"]), "", Runtime, text!(repl_diskless_load), "With swapdb a replica says that it serves its old data while it loads new data."),
     row("replica-announced", YesNo, "", Runtime, flag!(replica_announced), "Whether Sentinel is to tell others of this replica."),
-    row("replica-announce-ip", Text, "", Runtime, text!(replica_announce_ip), "The address that a replica tells its master; empty lets it see for itself.").also("slave-announce-ip"),
-    row("replica-announce-port", PORT, "", Runtime, number!(replica_announce_port), "The port that a replica tells its master; 0 is the real one.").also("slave-announce-port"),
+    row("replica-announce-ip", Text, "", Runtime, text!(replica_announce_ip), "The address that a replica tells its master; empty lets it see for itself.").with_alias("slave-announce-ip"),
+    row("replica-announce-port", PORT, "", Runtime, number!(replica_announce_port), "The port that a replica tells its master; 0 is the real one.").with_alias("slave-announce-port"),
     row("propagation-error-behavior", OneOf(&["ignore", "panic", "panic-on-replicas"]), "", Runtime, text!(propagation_error_behavior), "Whether a replica ends when its master sends something that fails."),
     // Security and memory.
     row("requirepass", Text, "", Runtime, text!(requirepass), "Clients must AUTH with this password; empty asks for none."),
     row("maxmemory", Memory(false), "bytes", Runtime, number!(maxmemory), "The most memory the data may take; 0 is no limit. Beyond it writes are refused; nothing is evicted, so other policies than noeviction have no limit."),
     row("notify-keyspace-events", Text, "", Runtime, NOTIFY, "Which changes of keys are published on channels: K and E say on which, g$lshzxnm which, A most."),
-    row("hash-max-listpack-entries", Number(0, I64), "", Runtime, number!(packing.hash_entries), "A hash with more fields has a table.").also("hash-max-ziplist-entries"),
-    row("hash-max-listpack-value", Memory(false), "bytes", Runtime, number!(packing.hash_bytes), "A hash with a longer field or value has a table.").also("hash-max-ziplist-value"),
+    row("hash-max-listpack-entries", Number(0, I64), "", Runtime, number!(packing.hash_entries), "A hash with more fields has a table.").with_alias("hash-max-ziplist-entries"),
+    row("hash-max-listpack-value", Memory(false), "bytes", Runtime, number!(packing.hash_bytes), "A hash with a longer field or value has a table.").with_alias("hash-max-ziplist-value"),
     row("set-max-intset-entries", Number(0, I64), "", Runtime, number!(packing.set_numbers), "A set of more integers has a table."),
-    row("zset-max-listpack-entries", Number(0, I64), "", Runtime, number!(packing.zset_entries), "A sorted set with more members has a tree.").also("zset-max-ziplist-entries"),
-    row("zset-max-listpack-value", Memory(false), "bytes", Runtime, number!(packing.zset_bytes), "A sorted set with a longer member has a tree.").also("zset-max-ziplist-value"),
+    row("zset-max-listpack-entries", Number(0, I64), "", Runtime, number!(packing.zset_entries), "A sorted set with more members has a tree.").with_alias("zset-max-ziplist-entries"),
+    row("zset-max-listpack-value", Memory(false), "bytes", Runtime, number!(packing.zset_bytes), "A sorted set with a longer member has a tree.").with_alias("zset-max-ziplist-value"),
     row("maxmemory-policy", OneOf(&["volatile-lru", "volatile-lfu", "volatile-random", "volatile-ttl", "allkeys-lru", "allkeys-lfu", "allkeys-random", "noeviction"]), "", Runtime, text!(maxmemory_policy), "Only noeviction is kept to: writes are refused. With the others nothing is."),
     row("hll-sparse-max-bytes", Memory(false), "bytes", Runtime, number!(hll_sparse_max_bytes), "A HyperLogLog that is larger has all its registers."),
     row("tracking-table-max-keys", COUNT, "", Runtime, number!(tracking_table_max_keys), "More keys than that are not remembered for CLIENT TRACKING; 0 is no limit."),
-    // What is recorded about single commands.
+    // Slow log and latency monitoring.
     row("slowlog-log-slower-than", Number(-1, I64), "us", Runtime, number!(slowlog_log_slower_than_us), "Commands that take longer are noted in the slow log; -1 notes none."),
     row("slowlog-max-len", Number(0, I64), "", Runtime, number!(slowlog_max_len), "How many slow commands are kept."),
     row("latency-monitor-threshold", Number(0, I64), "ms", Runtime, number!(latency_monitor_threshold_ms), "Commands that take so long are noted as a spike; 0 notes none."),
@@ -281,13 +281,13 @@ static ROWS: &[Directive] = &[
     row(MANUAL_TIMEOUT, Number(1, i32::MAX as i64), "ms", Runtime, number!(cluster_manual_failover_timeout_ms), "Half of the longest pause for slots that move at once; with slotscope-like valkey-9, also how long a manual failover may take."),
     row("cluster-node-timeout", Number(0, I64), "ms", Runtime, number!(cluster_node_timeout_ms), "A node that does not answer for so long is suspected (PFAIL). Shorter finds failures sooner and mistakes slow networks for dead nodes."),
     row("cluster-port", PORT, "", Start, number!(cluster_port), "Port of the cluster bus; 0 is the client port + 10000."),
-    row("cluster-replica-validity-factor", Number(0, I32), "", Runtime, number!(cluster_replica_validity_factor), "A replica whose data is older than node timeout x factor + ping period does not ask for votes; 0 always asks.").also("cluster-slave-validity-factor"),
+    row("cluster-replica-validity-factor", Number(0, I32), "", Runtime, number!(cluster_replica_validity_factor), "A replica whose data is older than node timeout x factor + ping period does not ask for votes; 0 always asks.").with_alias("cluster-slave-validity-factor"),
     row("cluster-migration-barrier", Number(0, I32), "", Runtime, number!(cluster_migration_barrier), "A master keeps at least so many replicas before one moves to a master that has none."),
     row("cluster-allow-replica-migration", YesNo, "", Runtime, flag!(cluster_allow_replica_migration), "Whether a replica may move to a master that has none."),
     row("cluster-require-full-coverage", YesNo, "", Runtime, flag!(cluster_require_full_coverage), "Whether the whole cluster stops while one slot has no owner."),
     row("cluster-allow-reads-when-down", YesNo, "", Runtime, flag!(cluster_allow_reads_when_down), "Whether reads are answered while the cluster is down: available, but possibly stale."),
     row("cluster-allow-pubsubshard-when-down", YesNo, "", Runtime, flag!(cluster_allow_pubsubshard_when_down), "Whether sharded Pub/Sub works while the cluster is down."),
-    row("cluster-replica-no-failover", YesNo, "", Runtime, flag!(cluster_replica_no_failover), "Whether this replica never asks for votes by itself.").also("cluster-slave-no-failover"),
+    row("cluster-replica-no-failover", YesNo, "", Runtime, flag!(cluster_replica_no_failover), "Whether this replica never asks for votes by itself.").with_alias("cluster-slave-no-failover"),
     row("cluster-link-sendbuf-limit", Memory(false), "bytes", Runtime, number!(cluster_link_sendbuf_limit), "A bus link with more waiting is closed; 0 leaves only Slotscope's own limit."),
     row("cluster-announce-ip", Text, "", Runtime, ANNOUNCE_IP, "The address that others are told; empty lets them see for themselves."),
     row("cluster-announce-port", PORT, "", Runtime, number!(cluster_announce_port), "The client port that others are told; 0 is the real one."),
@@ -297,7 +297,7 @@ static ROWS: &[Directive] = &[
     // Limits of Slotscope itself.
     row("slotscope-bus-frame-limit", Memory(false), "bytes", Runtime, number!(bus_frame_limit), "A longer bus message closes its link. Redis 7.0 has no bound here."),
     row("slotscope-max-peers", Number(1, u32::MAX as i64), "", Runtime, number!(max_peers), "No more nodes than that are learned, so that forged gossip cannot fill the memory."),
-    row("slotscope-break", OneOf(NAMES), "", Start, BROKEN, "Switches a guard off on purpose, to show what it is for. Never in earnest."),
+    row("slotscope-break", OneOf(NAMES), "", Start, DISABLED_GUARD, "Switches a guard off on purpose, to show what it is for. Never in earnest."),
     row("slotscope-like", OneOf(version::NAMES), "", Runtime, LIKE, "Which server this one behaves like, where versions differ."),
     row("slotscope-cut", Words, "", Runtime, CUT, "Client ports of nodes that this one cannot talk to, as if a cable was cut: `slotscope create-cluster cut` sets it on both sides."),
 ];
@@ -322,7 +322,7 @@ const BIND: Storage = Storage::Field {
     },
 };
 
-/// A text field that names a file in a folder of its own: no path.
+/// A text field for a file name, which must not be a path.
 macro_rules! file_name {
     ($field:ident, $error:literal) => {
         Storage::Field {
@@ -365,7 +365,7 @@ const APPENDFSYNC: Storage = Storage::Field {
     },
 };
 
-/// Kept as words without needless zeros: `50.0` is 50.
+/// Stored as text without trailing zeros: `50.0` becomes `50`.
 const PERCENTILES: Storage = Storage::Field {
     get: |c| c.latency_percentiles.clone(),
     set: |c, v| {
@@ -438,7 +438,7 @@ const ENDPOINT: Storage = Storage::Field {
     },
 };
 
-const BROKEN: Storage = Storage::Field {
+const DISABLED_GUARD: Storage = Storage::Field {
     get: |c| c.broken.name().into(),
     set: |c, v| {
         let Value::Text(word) = v else { return Ok(()) };
@@ -533,7 +533,7 @@ const SAVE: Storage = Storage::Field {
     },
 };
 
-const OUTPUT: Storage = Storage::Field {
+const OUTPUT_BUFFER_LIMIT: Storage = Storage::Field {
     get: |c| {
         let one =
             |(name, l): (&str, &BufferLimit)| format!("{name} {} {} {}", l.hard, l.soft, l.soft_s);

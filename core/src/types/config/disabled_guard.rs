@@ -1,14 +1,14 @@
 //! `slotscope-break`: guards that can be switched off on purpose, to see what each is for.
 //!
-//! Every guard of the vote, claim and epoch rules has a name here, and so has each of the election among
-//! sentinels. A test switches them off one by
-//! one and shows which scenario or seed notices it. All of them are on cold paths: a comparison of
-//! one byte where a vote, a claim or an epoch is judged.
+//! A *guard* is a safety check in the protocol. Every guard of the vote, claim and epoch rules has
+//! a name here, as does each guard of Sentinel's election. A test disables them one by one and
+//! shows which scenario or seed detects it. Each costs one byte comparison on a cold path.
 
 /// Makes the type, the names and the list of all guards from one table.
 macro_rules! guards {
     ($($(#[$about:meta])* $guard:ident = $name:literal,)*) => {
-        /// A core without one of its guards. For lessons and tests of the tests; never in production.
+        /// The safety check that is switched off, if any. For lessons and for testing the checkers;
+        /// never use it in production.
         #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
         pub enum DisabledGuard {
             $($(#[$about])* $guard,)*
@@ -17,20 +17,20 @@ macro_rules! guards {
         /// The names that `slotscope-break` takes.
         pub const NAMES: &[&str] = &[$($name),*];
 
-        const EVERY: &[DisabledGuard] = &[$(DisabledGuard::$guard),*];
+        const VARIANTS: &[DisabledGuard] = &[$(DisabledGuard::$guard),*];
     };
 }
 
-// Those of clusters, then those of sentinels, of a single server, and of slots that move at once.
+// In order: cluster, Sentinel, single server, atomic slot migration.
 guards! {
     /// All guards are on.
     #[default]
     Nothing = "nothing",
-    /// Everybody votes, replicas and masters without slots too.
+    /// All nodes vote, including replicas and masters without slots.
     NoVoteRights = "no-vote-rights",
     /// Requests of an earlier epoch get votes.
     NoVoteEpoch = "no-vote-epoch",
-    /// A voter does not remember that it voted: neither in which epoch nor about whom.
+    /// A voter remembers neither the epoch of its vote nor the master that it concerned.
     NoLastVoteEpoch = "no-last-vote-epoch",
     /// Masters that ask get votes.
     NoVoteReplica = "no-vote-replica",
@@ -44,13 +44,13 @@ guards! {
     NoVoteClaims = "no-vote-claims",
     /// One vote is enough.
     NoQuorum = "no-quorum",
-    /// Votes of those who own no slots count.
+    /// Votes of nodes without slots count.
     NoCountRights = "no-count-rights",
     /// Votes of an earlier election count.
     NoCountEpoch = "no-count-epoch",
     /// A candidate asks in the current epoch, and takes no new one.
     NoElectionEpoch = "no-election-epoch",
-    /// Votes and requests leave before they are on disk.
+    /// Votes and vote requests are sent before they are on disk.
     NoBarrier = "no-barrier",
     /// Every claim wins, however old.
     NoClaimEpoch = "no-claim-epoch",
@@ -78,11 +78,11 @@ guards! {
     NoCollisionOrder = "no-collision-order",
     /// The highest epoch is raised again by each import.
     NoBumpOnce = "no-bump-once",
-    /// A sentinel votes for everybody who asks in an epoch.
+    /// A sentinel votes for every candidate in an epoch.
     SentinelNoOneVote = "sentinel-no-one-vote",
     /// Sentinels that ask in an earlier epoch get votes.
     SentinelNoVoteEpoch = "sentinel-no-vote-epoch",
-    /// A sentinel does not write down that it voted.
+    /// A sentinel does not save its vote.
     SentinelNoSavedVote = "sentinel-no-saved-vote",
     /// A sentinel's own vote is enough to lead a failover.
     SentinelNoMajority = "sentinel-no-majority",
@@ -90,45 +90,48 @@ guards! {
     SentinelNoCountEpoch = "sentinel-no-count-epoch",
     /// One sentinel's opinion is enough to begin a failover.
     SentinelNoQuorum = "sentinel-no-quorum",
-    /// Whoever voted for another sentinel asks for votes itself at once.
+    /// A sentinel that has voted for another one may start its own election immediately.
     SentinelNoPause = "sentinel-no-pause",
     /// A sentinel believes every address of a master, however old.
     SentinelNoConfigEpoch = "sentinel-no-config-epoch",
-    /// Replies leave before their writes are in the append only file.
+    /// Replies are sent before their writes are in the append only file.
     NoWriteFirst = "no-write-first",
     /// A node gives slots away and takes others at the same time.
     NoMoveOneWay = "no-move-one-way",
     /// The target claims the slots one by one.
     NoMoveOneClaim = "no-move-one-claim",
-    /// The source goes on claiming the slots after its go-ahead.
+    /// The source keeps claiming the slots after authorising the handoff.
     NoMoveSilence = "no-move-silence",
-    /// The target takes the slots, and tells nobody before its next heartbeat.
+    /// The target does not announce the new slots before its next heartbeat.
     NoMovePong = "no-move-pong",
-    /// The target chooses its new epoch without the source's word about its own.
+    /// The target chooses its new epoch without considering the source's.
     NoMoveEpoch = "no-move-epoch",
-    /// The target takes the slots however late the go-ahead comes.
+    /// The target takes the slots however late the authorisation arrives.
     NoMoveDeadline = "no-move-deadline",
-    /// The same, and the source takes writes again when its pause is over, as Valkey 9.1 does.
+    /// As `NoMoveDeadline`, and the source accepts writes again when its pause ends, as Valkey 9.1
+    /// does.
     NoMoveDoubt = "no-move-doubt",
     /// A source that keeps the slots of a dead target keeps its epoch, too.
     NoMoveOutbid = "no-move-outbid",
 }
 
-const OF_SENTINELS: usize = DisabledGuard::SentinelNoOneVote as usize;
-const OF_SERVERS: usize = DisabledGuard::NoWriteFirst as usize;
+const FIRST_SENTINEL_GUARD: usize = DisabledGuard::SentinelNoOneVote as usize;
+const FIRST_SERVER_GUARD: usize = DisabledGuard::NoWriteFirst as usize;
 
 /// The guards of clusters, by name.
-pub const GUARDS: &[&str] = NAMES.split_at(OF_SENTINELS).0;
+pub const GUARDS: &[&str] = NAMES.split_at(FIRST_SENTINEL_GUARD).0;
 
 /// The guards of sentinels, by name.
-pub const SENTINEL_GUARDS: &[&str] = NAMES.split_at(OF_SERVERS).0.split_at(OF_SENTINELS).1;
+pub const SENTINEL_GUARDS: &[&str] =
+    NAMES.split_at(FIRST_SERVER_GUARD).0.split_at(FIRST_SENTINEL_GUARD).1;
 
-/// The guards of slots that move at once, by name.
+/// The guards of atomic slot migration, by name.
 pub const MOVE_GUARDS: &[&str] = NAMES.split_at(DisabledGuard::NoMoveOneWay as usize).1;
 
 impl DisabledGuard {
-    /// Those of clusters and of sentinels, in the order of their names.
-    pub const ALL: [Self; OF_SERVERS] = *EVERY.first_chunk().expect("they are a part of all");
+    /// The guards of clusters and sentinels, in the order of [`GUARDS`] and [`SENTINEL_GUARDS`].
+    pub const ALL: [Self; FIRST_SERVER_GUARD] =
+        *VARIANTS.first_chunk().expect("they are a part of all");
 
     /// Its name.
     #[must_use]
@@ -136,17 +139,17 @@ impl DisabledGuard {
         NAMES.get(self as usize).copied().unwrap_or("nothing")
     }
 
-    /// The guard of this name; [`DisabledGuard::Nothing`] for a word that is none.
+    /// Looks up a guard by name. An unknown name gives [`DisabledGuard::Nothing`].
     #[must_use]
     pub fn of(name: &str) -> Self {
-        let named = NAMES.iter().zip(EVERY).find(|(known, _)| **known == name);
-        named.map_or(Self::Nothing, |(_, one)| *one)
+        let named = NAMES.iter().zip(VARIANTS).find(|(known, _)| **known == name);
+        named.map_or(Self::Nothing, |(_, guard)| *guard)
     }
 
-    /// Whether the guard `this` is on.
+    /// Whether `guard` is still active under this setting.
     #[must_use]
-    pub fn stands(self, this: Self) -> bool {
-        self != this
+    pub fn stands(self, guard: Self) -> bool {
+        self != guard
     }
 }
 
@@ -155,10 +158,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_guard_has_a_name_of_its_own() {
+    fn guard_names_are_unique_and_round_trip() {
         assert!(SENTINEL_GUARDS.iter().all(|name| name.starts_with("sentinel-")));
         assert!(GUARDS.iter().all(|name| !name.starts_with("sentinel-")));
-        for (name, guard) in NAMES.iter().zip(EVERY) {
+        for (name, guard) in NAMES.iter().zip(VARIANTS) {
             assert_eq!((DisabledGuard::of(name), guard.name()), (*guard, *name));
         }
         assert_eq!(DisabledGuard::of("no-such-guard"), DisabledGuard::Nothing);

@@ -2,7 +2,7 @@
 
 use alloc::string::String;
 
-/// DEL, EXPIRE, RENAME: whatever the type.
+/// Type-independent commands, such as DEL, EXPIRE and RENAME.
 pub const GENERIC: u16 = 1 << 0;
 /// Strings.
 pub const STRING: u16 = 1 << 1;
@@ -35,7 +35,7 @@ const ALL: u16 = NEW - 1;
 pub struct Events(u16);
 
 impl Events {
-    /// Reads letters; `None` if one of them has no meaning.
+    /// Parses the letters. Returns `None` if one is unknown.
     pub(super) fn read(letters: &str) -> Option<Self> {
         letters.chars().try_fold(Self(0), |Self(all), letter| {
             let bits = match (letter, LETTERS.find(letter)) {
@@ -47,7 +47,7 @@ impl Events {
         })
     }
 
-    /// The letters again, in a fixed order.
+    /// Formats the letters in a fixed order.
     pub(super) fn print(self) -> String {
         let all = self.0 & ALL == ALL;
         let single = if all { self.0 & !(ALL | NEW) } else { self.0 };
@@ -56,7 +56,7 @@ impl Events {
         all.then_some('A').into_iter().chain(letters).collect()
     }
 
-    /// Whether any of these classes or ways is enabled.
+    /// Whether any of these bits is set.
     #[must_use]
     pub const fn has(self, bits: u16) -> bool {
         self.0 & bits != 0

@@ -1,4 +1,4 @@
-//! How much is logged? A directive and effects both use this level, so it belongs to layer 0.
+//! Log levels. They are defined here because both the configuration and effects use them.
 
 /// The four levels of Redis's log with their marks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,8 +1,8 @@
 //! Every setting of a node: its directive in redis.conf, default, unit, range, effect.
 //!
-//! `directives` holds one row for each, which drives the configuration file, `CONFIG GET/SET` and
-//! the documentation alike; `ignored_directives` those of Redis that are only remembered; `access` reads and
-//! changes a [`Config`] by the names of its directives.
+//! `directives` has one row for each, which drives the configuration file, `CONFIG GET/SET` and the
+//! documentation. `ignored_directives` lists the Redis directives that have no effect here.
+//! `access` gets and sets a [`Config`] by directive name.
 
 use core::net::IpAddr;
 
@@ -36,10 +36,10 @@ pub use version::{Version, VersionBehavior, Wording};
 // Names of earlier releases.
 pub use self::{DisabledGuard as Broken, ResolvedCommand as Called, VersionBehavior as Manners};
 
-/// How long a manual failover may take where no directive says so.
+/// The default timeout of a manual failover.
 const MANUAL_TIMEOUT_MS: u64 = 5000;
 
-/// The directives of a node. Fields are in the order of redis.conf's sections.
+/// The configuration of a node, in the order of redis.conf's sections. Defaults are in brackets.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
     // network
@@ -49,7 +49,7 @@ pub struct Config {
     pub bind: Vec<String>,
     /// `protected-mode`: refuse clients from other machines while no password is set (yes).
     pub protected_mode: bool,
-    /// `timeout`: close clients idle for so many seconds; 0 never (0).
+    /// `timeout`: closes clients that are idle for this many seconds; 0 disables it (0).
     pub timeout_s: u64,
     /// `tcp-backlog` (511).
     pub tcp_backlog: u32,
@@ -70,7 +70,7 @@ pub struct Config {
     pub unixsocket: String,
     /// `unixsocketperm` (0).
     pub unixsocketperm: String,
-    /// `daemonize`: goes on in the background (no).
+    /// `daemonize`: runs in the background (no).
     pub daemonize: bool,
     /// `pidfile`; written when not empty.
     pub pidfile: String,
@@ -173,12 +173,12 @@ pub struct Config {
     // security
     /// `requirepass`; empty is none.
     pub requirepass: String,
-    /// Up to which size a collection is stored in one piece.
+    /// The size limits of compact encodings.
     pub packing: Packing,
     /// `notify-keyspace-events`: which changes of keys are published, and how (none).
     pub notify_keyspace_events: event::Events,
     // memory
-    /// `maxmemory` in bytes; 0 no limit. Accepted and shown, not enforced.
+    /// `maxmemory` in bytes; 0 is no limit. Enforced only with `noeviction`, by rejecting writes.
     pub maxmemory: u64,
     /// `maxmemory-policy` (noeviction).
     pub maxmemory_policy: String,
@@ -186,15 +186,15 @@ pub struct Config {
     pub hll_sparse_max_bytes: usize,
     /// `tracking-table-max-keys` (1000000).
     pub tracking_table_max_keys: usize,
-    /// `slowlog-log-slower-than` in microseconds; negative notes nothing (10000).
+    /// `slowlog-log-slower-than` in microseconds; a negative value disables the slow log (10000).
     pub slowlog_log_slower_than_us: i64,
     /// `slowlog-max-len` (128).
     pub slowlog_max_len: u64,
-    /// `latency-monitor-threshold` in milliseconds; 0 notes nothing (0).
+    /// `latency-monitor-threshold` in milliseconds; 0 disables the monitor (0).
     pub latency_monitor_threshold_ms: u64,
     /// `latency-tracking` (yes).
     pub latency_tracking: bool,
-    /// `latency-tracking-info-percentiles`, as words (50 99 99.9).
+    /// `latency-tracking-info-percentiles`, separated by spaces (50 99 99.9).
     pub latency_percentiles: String,
     // cluster
     /// `cluster-enabled` (no).
@@ -203,7 +203,7 @@ pub struct Config {
     pub cluster_config_file: String,
     /// `cluster-manual-failover-timeout` in ms (5000); read it through [`Config::manual_timeout_ms`].
     pub cluster_manual_failover_timeout_ms: u64,
-    /// `cluster-node-timeout` in ms (15000): NT of all rules.
+    /// `cluster-node-timeout` in ms (15000).
     pub cluster_node_timeout_ms: u64,
     /// `cluster-port`; 0 means port + 10000 (0).
     pub cluster_port: u16,
@@ -246,13 +246,13 @@ pub struct Config {
     pub like: Version,
     /// `slotscope-cut`: client ports of nodes that this one cannot talk to.
     pub cut: Vec<u16>,
-    /// `rename-command`: commands that have another name, or none.
+    /// `rename-command`: renamed and disabled commands.
     pub renamed: Renamed,
-    /// Directives of Redis that this version only remembers, where they were set.
+    /// The values that were set for directives without a field of their own.
     pub kept: LiteMap<&'static str, String>,
 }
 
-/// Up to which size a collection is stored in one piece: `OBJECT ENCODING` shows it.
+/// The size limits of the compact encodings (listpack, intset) that `OBJECT ENCODING` shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Packing {
     /// `hash-max-listpack-entries` (512).
@@ -281,11 +281,11 @@ impl Packing {
 /// How much may wait to be sent to a client before it is closed. 0 is no limit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct BufferLimit {
-    /// Closed at once beyond so many bytes.
+    /// The client is closed as soon as more than this many bytes are queued.
     pub hard: u64,
-    /// Closed when more than so many bytes wait …
+    /// The client is closed if more than this many bytes stay queued for `soft_s`.
     pub soft: u64,
-    /// … for so many seconds.
+    /// How many seconds the soft limit may be exceeded.
     pub soft_s: u64,
 }
 
@@ -445,7 +445,7 @@ impl Config {
         }
     }
 
-    /// The `save` points in force: those given, else Redis's own.
+    /// The configured `save` points, or else the defaults of Redis.
     #[must_use]
     pub fn save_points(&self) -> &[(u64, u64)] {
         self.save.as_deref().unwrap_or(&[(3600, 1), (300, 100), (60, 10_000)])

@@ -1,4 +1,4 @@
-//! The text of redis.conf: one directive a line, `#` comments, quoted words.
+//! Parses redis.conf: one directive per line, `#` comments, and quoted arguments.
 //!
 //! Reading *files* is the driver's job: an `include` calls it back.
 
@@ -27,13 +27,13 @@ fn at_line(line: usize) -> String {
 }
 
 impl Config {
-    /// Takes over the directives of a file's `text`; later ones win over earlier ones.
+    /// Applies the directives in `text`. Later ones override earlier ones.
     ///
-    /// `include` is called for each file that an `include` line names, at its place.
+    /// `include` is called with the path of each `include` line, in order.
     ///
     /// # Errors
-    /// The first line that cannot be accepted, or the error of `include`. Directives before it are
-    /// in force by then: a caller that goes on after an error starts from a fresh `Config`.
+    /// The first line that is rejected, or the error of `include`. Earlier directives have been
+    /// applied by then, so a caller that continues should start from a fresh `Config`.
     pub fn read(
         &mut self,
         file: &str,
@@ -62,11 +62,11 @@ impl Config {
     }
 }
 
-/// Splits a line into words: blanks separate, `"…"` holds blanks and escapes (`\n \r \t \b \a \"
-/// \\ \xhh`), `'…'` holds everything but `\'`.
+/// Splits a line into arguments at whitespace. `"…"` may contain spaces and escapes (`\n \r \t \b
+/// \a \" \\ \xhh`). In `'…'` the only escape is `\'`.
 ///
 /// # Errors
-/// What is wrong with the quotes, in words.
+/// The quotes are unbalanced, or an argument is not UTF-8.
 pub fn words(line: &str) -> Result<Vec<String>, &'static str> {
     let mut words = Vec::new();
     let mut rest = line.as_bytes();
@@ -95,7 +95,7 @@ pub fn words(line: &str) -> Result<Vec<String>, &'static str> {
 fn double_quoted<'a>(mut rest: &'a [u8], word: &mut Vec<u8>) -> Result<&'a [u8], &'static str> {
     loop {
         match rest {
-            [b'"', after @ ..] => return closed(after),
+            [b'"', after @ ..] => return expect_separator(after),
             [b'\\', b'x', high, low, after @ ..] if hex(*high).is_some() && hex(*low).is_some() => {
                 word.push((hex(*high).unwrap_or(0) << 4) | hex(*low).unwrap_or(0));
                 rest = after;
@@ -123,7 +123,7 @@ fn double_quoted<'a>(mut rest: &'a [u8], word: &mut Vec<u8>) -> Result<&'a [u8],
 fn single_quoted<'a>(mut rest: &'a [u8], word: &mut Vec<u8>) -> Result<&'a [u8], &'static str> {
     loop {
         match rest {
-            [b'\'', after @ ..] => return closed(after),
+            [b'\'', after @ ..] => return expect_separator(after),
             [b'\\', b'\'', after @ ..] => {
                 word.push(b'\'');
                 rest = after;
@@ -139,8 +139,8 @@ fn single_quoted<'a>(mut rest: &'a [u8], word: &mut Vec<u8>) -> Result<&'a [u8],
 
 const UNBALANCED: &str = "unbalanced quotes";
 
-/// Behind a closing quote a word must end: `"a"b` is more likely a mistake than intended.
-fn closed(after: &[u8]) -> Result<&[u8], &'static str> {
+/// Requires whitespace after a closing quote, since `"a"b` is probably a mistake.
+fn expect_separator(after: &[u8]) -> Result<&[u8], &'static str> {
     match after.first() {
         Some(c) if !c.is_ascii_whitespace() => Err(UNBALANCED),
         Some(_) | None => Ok(after),
@@ -151,7 +151,7 @@ fn hex(digit: u8) -> Option<u8> {
     char::from(digit).to_digit(16).and_then(|n| u8::try_from(n).ok())
 }
 
-/// A word as a line of redis.conf needs it: in quotes if it is empty or has blanks or quotes.
+/// Quotes an argument for redis.conf if it is empty or contains whitespace, quotes or backslashes.
 #[must_use]
 pub fn quoted(word: &str) -> String {
     let plain = |c: char| !c.is_whitespace() && !matches!(c, '"' | '\'' | '\\');

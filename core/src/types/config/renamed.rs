@@ -1,60 +1,60 @@
-//! `rename-command`: what clients and scripts have to call a command, and which ones are gone.
+//! `rename-command`: renaming and disabling commands.
 //!
-//! A request gets its usual name back before anything else looks at it, so the rest of the server
-//! knows nothing of other names.
+//! A request's original command name is restored before dispatch, so the rest of the server never
+//! sees the new names.
 //!
-//! Differs from Redis: replicas and the append only file get a command under its usual name.
+//! Differs from Redis: replicas and the append only file get a command under its original name.
 
 use alloc::{string::String, vec::Vec};
 
-/// The commands that have another name, each by its usual one; an empty name is none at all.
+/// The renamed commands, as pairs of original and new name. An empty new name disables the command.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Renamed(Vec<(&'static str, String)>);
 
-/// What the first word of a request stands for.
+/// The result of looking up a request's command name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ResolvedCommand {
-    /// Whatever it stands for on any server.
+    /// The name is not affected by any renaming.
     AsUsual,
-    /// The command of this usual name.
+    /// The name is the new name of this command.
     Instead(&'static str),
-    /// Nothing: its command has another name, or none.
+    /// The command has been renamed or disabled.
     Gone,
 }
 
 impl Renamed {
-    /// From now on the command that is usually called `usual` answers to `name` only.
-    pub fn set(&mut self, usual: &'static str, name: &str) {
-        self.0.retain(|(command, _)| *command != usual);
-        self.0.push((usual, name.into()));
+    /// Renames the command `original` to `name`.
+    pub fn set(&mut self, original: &'static str, name: &str) {
+        self.0.retain(|(command, _)| *command != original);
+        self.0.push((original, name.into()));
     }
 
-    /// What `word` stands for; letter case does not matter.
+    /// Looks up a command name, ignoring case.
     #[must_use]
-    pub fn called(&self, word: &[u8]) -> ResolvedCommand {
-        let is = |name: &str| !name.is_empty() && name.as_bytes().eq_ignore_ascii_case(word);
+    pub fn called(&self, command: &[u8]) -> ResolvedCommand {
+        let is = |name: &str| !name.is_empty() && name.as_bytes().eq_ignore_ascii_case(command);
         match self.0.iter().find(|(_, name)| is(name)) {
-            Some((usual, _)) => ResolvedCommand::Instead(usual),
-            None if self.0.iter().any(|(usual, _)| is(usual)) => ResolvedCommand::Gone,
+            Some((original, _)) => ResolvedCommand::Instead(original),
+            None if self.0.iter().any(|(original, _)| is(original)) => ResolvedCommand::Gone,
             None => ResolvedCommand::AsUsual,
         }
     }
 
-    /// A request with the usual name of its command, kept in `spare` if that is another one; `None`
-    /// if the command is gone.
+    /// Restores the original command name in a request, using `buffer` if it differs. Returns
+    /// `None` if the command is not available under this name.
     pub(crate) fn usual<'a, 'w>(
         &self,
-        words: &'a [&'w [u8]],
-        spare: &'a mut Vec<&'w [u8]>,
+        args: &'a [&'w [u8]],
+        buffer: &'a mut Vec<&'w [u8]>,
     ) -> Option<&'a [&'w [u8]]> {
-        let Some((first, rest)) = words.split_first() else { return Some(words) };
+        let Some((first, rest)) = args.split_first() else { return Some(args) };
         match self.called(first) {
-            ResolvedCommand::AsUsual => Some(words),
+            ResolvedCommand::AsUsual => Some(args),
             ResolvedCommand::Gone => None,
-            ResolvedCommand::Instead(usual) => {
-                spare.push(usual.as_bytes());
-                spare.extend(rest);
-                Some(spare)
+            ResolvedCommand::Instead(original) => {
+                buffer.push(original.as_bytes());
+                buffer.extend(rest);
+                Some(buffer)
             }
         }
     }

@@ -1,11 +1,11 @@
-//! What the words after a directive may be, and how they are read and printed.
+//! Parses and formats the values of directives.
 
 use alloc::{
     format,
     string::{String, ToString as _},
 };
 
-/// The form of a directive's value.
+/// The type of a directive's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shape {
     /// `yes` or `no`.
@@ -21,11 +21,11 @@ pub enum Shape {
     OneOf(&'static [&'static str]),
     /// Any one word.
     Text,
-    /// Several words that the directive itself understands.
+    /// Several arguments, which the directive parses itself.
     Words,
 }
 
-/// A value that has the right form.
+/// A value that matches its [`Shape`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Value<'a> {
     /// `yes` is true.
@@ -39,7 +39,7 @@ pub(super) enum Value<'a> {
 }
 
 impl Shape {
-    /// Reads `words`; the error is the text that Redis 7.0 gives.
+    /// Parses a directive's arguments.
     pub(super) fn read<'a>(self, words: &'a [&'a str]) -> Result<Value<'a>, String> {
         if self == Self::Words {
             return Ok(Value::Words(words));
@@ -147,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn refusals_say_what_would_do() {
+    fn errors_name_the_accepted_values() {
         let text = |shape: Shape, word: &str| shape.read(&[word]).err();
         assert_eq!(text(Shape::YesNo, "maybe").as_deref(), Some("argument must be 'yes' or 'no'"));
         assert_eq!(

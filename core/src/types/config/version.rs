@@ -1,18 +1,18 @@
-//! `slotscope-like`: which server a node behaves like, and what follows from that.
+//! `slotscope-like`: the server version that a node emulates.
 //!
-//! No rule compares versions. It asks [`VersionBehavior`] or a method of [`Version`] one question, so that a new
-//! version changes this file and nothing else.
+//! Rules never compare versions. They check a field of [`VersionBehavior`] or a method of
+//! [`Version`], so that a new version changes only this file.
 
 /// The names that `slotscope-like` takes, in the order of [`Version::ALL`].
 pub(super) const NAMES: &[&str] = &["slotscope", "redis-7.0", "redis-8", "valkey-9"];
 
-/// A server to behave like.
+/// A server version to emulate.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Version {
     /// Redis 7.0, but for the differences that `docs/differences.md` lists.
     #[default]
     Slotscope,
-    /// Redis 7.0, also where it is less kind than that.
+    /// Redis 7.0, including quirks that the default avoids.
     Redis7,
     /// Redis 8, as of 8.8.
     Redis8,
@@ -20,56 +20,58 @@ pub enum Version {
     Valkey9,
 }
 
-/// What differs between versions.
+/// The behaviour that differs between versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct VersionBehavior {
-    /// It knows `CLUSTER MIGRATESLOTS`, and takes slots that move that way.
+    /// Supports atomic slot migration (`CLUSTER MIGRATESLOTS`), as source and as target.
     pub moves_slots_at_once: bool,
-    /// It answers no client while it waits for the answer to a `MIGRATE`.
+    /// Serves no clients while `MIGRATE` waits for its reply.
     pub stops_for_migrate: bool,
-    /// Its heartbeats tell which nodes it has forgotten.
+    /// Sends the list of forgotten nodes in heartbeats.
     pub spreads_forgetting: bool,
-    /// It forgets a node when it hears that another one has.
+    /// Forgets a node that another node reports as forgotten.
     pub hears_forgetting: bool,
-    /// It votes on the successor of one master only once in two node timeouts.
+    /// Votes for a replica of the same master at most once in two node timeouts.
     pub pauses_between_votes: bool,
-    /// It tells a replica that asks for a vote with an old config epoch the new one.
+    /// Sends an UPDATE to a candidate with an old config epoch.
     pub corrects_candidates: bool,
-    /// It votes in the first two seconds after its start.
+    /// Votes even in the first two seconds after starting.
     pub votes_at_once: bool,
-    /// Only masters that own slots can report a failure, and they count as soon as they suspect a node.
+    /// Only masters with slots can report a failure, and they check for a quorum as soon as they
+    /// suspect a node.
     pub only_voters_report: bool,
     /// Replicas take turns to ask for votes, and the first of them does not wait.
     pub queues_for_elections: bool,
-    /// Its last election, with its votes, still counts after its role has changed.
+    /// Keeps the last election and its votes after a role change.
     pub keeps_last_election: bool,
-    /// It starts another election at once if an operator asks, or if the last one cannot be won any more.
+    /// Starts a new election immediately for a manual failover, or if the last one can no longer be
+    /// won.
     pub restarts_elections: bool,
-    /// It tells all nodes at once when it has become a replica.
+    /// Notifies all nodes immediately after becoming a replica.
     pub announces_new_master: bool,
-    /// It has `cluster-manual-failover-timeout`.
+    /// Supports `cluster-manual-failover-timeout`.
     pub sets_manual_timeout: bool,
-    /// It has `SHUTDOWN FAILOVER`.
+    /// Supports `SHUTDOWN FAILOVER`.
     pub hands_over_at_shutdown: bool,
     /// `CONFIG SET` refuses the word `failover` in `shutdown-on-sigterm` and `shutdown-on-sigint`.
     pub refuses_failover_on_signal: bool,
-    /// The words of its log.
+    /// The wording of log lines.
     pub wording: Wording,
 }
 
-/// Whose words a log has.
+/// The wording of log lines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wording {
-    /// Those of Redis 7.0.
+    /// As in Redis 7.0.
     Redis7,
-    /// Brackets behind the names of nodes; only trouble is a warning.
+    /// Adds brackets after node IDs, and logs only problems as warnings.
     Redis8,
-    /// The same with addresses in the brackets, and its own word for a master.
+    /// As Redis 8, with addresses in the brackets and Valkey's term for a master.
     Valkey,
 }
 
 impl Version {
-    /// All of them.
+    /// All versions.
     pub const ALL: [Self; 4] = [Self::Slotscope, Self::Redis7, Self::Redis8, Self::Valkey9];
 
     /// Its name in a configuration.
@@ -84,12 +86,13 @@ impl Version {
         Self::ALL.into_iter().find(|version| version.name() == name)
     }
 
-    /// It marks a node as FAIL, and tells the others, as soon as another ID answers at that node's address.
+    /// Whether a node is marked and announced as FAIL as soon as another ID answers at its address.
     pub(crate) const fn fails_replaced_nodes(self) -> bool {
         matches!(self, Self::Valkey9)
     }
 
-    /// It logs an address that it learns from gossip, and replicates from there if it is its master's.
+    /// Whether an address learned from gossip is logged and, for this node's master, used for
+    /// replication.
     pub(crate) const fn replicates_from_gossiped_address(self) -> bool {
         matches!(self, Self::Valkey9)
     }
@@ -104,7 +107,7 @@ impl Version {
         matches!(self, Self::Valkey9)
     }
 
-    /// How it behaves.
+    /// The behaviour of this version.
     #[must_use]
     pub const fn manners(self) -> VersionBehavior {
         let valkey = matches!(self, Self::Valkey9);

@@ -1,7 +1,7 @@
 //! Key to slot: CRC16 (XMODEM) modulo 16384, over the hash tag if there is one.
 //!
 //! Spec: Redis Cluster spec, "Hash tags". Only the first `{` and the first `}` after it count, and
-//! only if something stands between them.
+//! only if there is something between them.
 
 use super::Slot;
 
@@ -11,7 +11,7 @@ pub fn key_slot(key: &[u8]) -> Slot {
     Slot::from_crc(crc16::State::<crc16::XMODEM>::calculate(hashed_part(key)))
 }
 
-/// The CRC16 from which a key's slot follows: modulo 16384.
+/// The CRC16 of a key's hashed part. The slot is this value modulo 16384.
 #[must_use]
 pub fn checksum(key: &[u8]) -> u16 {
     crc16::State::<crc16::XMODEM>::calculate(hashed_part(key))

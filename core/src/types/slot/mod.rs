@@ -50,7 +50,7 @@ impl Slot {
         self.0 as usize
     }
 
-    /// The slots from `first` to `last`, ascending; none if they are the wrong way round.
+    /// The slots from `first` to `last`, inclusive. Empty if `first > last`.
     pub fn range(first: Self, last: Self) -> impl Iterator<Item = Self> {
         (first.0..=last.0).map(Self)
     }

@@ -38,54 +38,54 @@ impl SlotSet {
         &self.0
     }
 
-    /// Does a header with these bytes claim exactly this set?
+    /// Whether the wire bitmap `bytes` equals this set.
     #[must_use]
     pub fn is(&self, bytes: &[u8; BYTES]) -> bool {
-        // In words: wasm compares bytes one by one.
+        // Compare 64 bits at a time; wasm would compare byte by byte.
         let (words, _) = bytes.as_chunks::<8>();
-        let theirs = words.iter().map(|word| u64::from_le_bytes(*word));
-        self.words().zip(theirs).fold(0, |differ, (a, b)| differ | (a ^ b)) == 0
+        let other = words.iter().map(|word| u64::from_le_bytes(*word));
+        self.words().zip(other).fold(0, |differ, (a, b)| differ | (a ^ b)) == 0
     }
 
-    /// Is `slot` in it?
+    /// Whether the set contains `slot`.
     #[must_use]
     pub const fn contains(&self, slot: Slot) -> bool {
         self.0[slot.index() >> 3] & (1 << (slot.index() & 7)) != 0
     }
 
-    /// Adds `slot`; true if it was not in it.
+    /// Adds `slot`. Returns whether it was absent.
     pub const fn insert(&mut self, slot: Slot) -> bool {
         let was = self.contains(slot);
         self.0[slot.index() >> 3] |= 1 << (slot.index() & 7);
         !was
     }
 
-    /// Takes `slot` out; true if it was in it.
+    /// Removes `slot`. Returns whether it was present.
     pub const fn remove(&mut self, slot: Slot) -> bool {
         let was = self.contains(slot);
         self.0[slot.index() >> 3] &= !(1 << (slot.index() & 7));
         was
     }
 
-    /// Empties it.
+    /// Removes all slots.
     pub const fn clear(&mut self) {
         self.0 = [0; BYTES];
     }
 
-    /// How many slots are in it.
+    /// The number of slots.
     #[must_use]
     pub fn len(&self) -> u16 {
         let ones: u32 = self.words().map(u64::count_ones).sum();
         u16::try_from(ones).unwrap_or(SLOTS)
     }
 
-    /// Is it empty?
+    /// Whether the set is empty.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.words().all(|word| word == 0)
     }
 
-    /// The slots in it, ascending.
+    /// The slots in ascending order.
     pub fn iter(&self) -> impl Iterator<Item = Slot> + '_ {
         self.words().enumerate().flat_map(|(at, mut word)| {
             core::iter::from_fn(move || {
@@ -99,19 +99,19 @@ impl SlotSet {
         })
     }
 
-    /// Those of its slots that are in `other` as well.
+    /// The intersection with `other`.
     #[must_use]
     pub fn both(&self, other: &Self) -> Self {
         Self(core::array::from_fn(|at| self.0[at] & other.0[at]))
     }
 
-    /// Those of its slots that are not in `other`.
+    /// The slots of this set that are not in `other`.
     #[must_use]
     pub fn without(&self, other: &Self) -> Self {
         Self(core::array::from_fn(|at| self.0[at] & !other.0[at]))
     }
 
-    /// The slots in it as inclusive ranges, ascending.
+    /// The slots as inclusive ranges, in ascending order.
     #[must_use]
     pub fn ranges(&self) -> SlotRanges<'_> {
         SlotRanges { set: self, next: 0 }
@@ -154,7 +154,7 @@ impl SlotRanges<'_> {
         let mut at = from;
         while at < SLOTS {
             let word = u64::from_le_bytes(words[usize::from(at / 64)]);
-            // Below `at` nothing counts.
+            // Ignore the bits below `at`.
             let wanted = (if set { word } else { !word }) >> (at % 64);
             if wanted != 0 {
                 return at + u16::try_from(wanted.trailing_zeros()).unwrap_or(0);
