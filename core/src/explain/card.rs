@@ -1,9 +1,9 @@
 //! The Why card: a decision as the list of comparisons that made it.
 //!
-//! The guards are in the order of the code, each with the two numbers compared and whether it
-//! passed, failed or was not reached. A card holds ids and numbers, never sentences: every id in
-//! [`REASON_IDS`], [`DECISION_IDS`], [`GUARD_IDS`] and [`FACT_IDS`] has its words in English and
-//! Chinese in the message files of `web`, and a test here keeps these lists complete.
+//! A card lists the guards (the conditions checked) in code order, each with the two values
+//! compared and its outcome. It holds IDs and numbers, never sentences. The page has a translated
+//! message for every ID in [`REASON_IDS`], [`DECISION_IDS`], [`GUARD_IDS`] and [`FACT_IDS`], and a
+//! test keeps these lists complete.
 
 use alloc::{string::String, vec::Vec};
 
@@ -29,13 +29,13 @@ pub struct Card {
     pub id: &'static str,
     /// What was decided, in a word: `no-vote`.
     pub decision: &'static str,
-    /// About whom, or for whom: the candidate, the suspect, the claimant.
+    /// The node that the decision is about: the candidate, suspect or claimant.
     pub subject: Option<NodeId>,
-    /// The same, for those who know a server by its address alone.
+    /// The address that the decision is about. Sentinels identify servers this way.
     pub at: Option<Addr>,
-    /// Who else matters: the candidate's master, the reporter, the former owner.
+    /// A second node involved: the candidate's master, the reporter or the former owner.
     pub other: Option<NodeId>,
-    /// About which slot.
+    /// The slot involved.
     pub slot: Option<Slot>,
     /// How the guards combine.
     pub needs: Needs,
@@ -45,7 +45,7 @@ pub struct Card {
     pub facts: Vec<Fact>,
     /// Where the Redis Cluster specification describes it: a section title.
     pub spec: &'static str,
-    /// What Redis 7.0 prints.
+    /// The log line of Redis 7.0.
     pub log: Option<String>,
 }
 
@@ -53,7 +53,7 @@ pub struct Card {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub enum Needs {
-    /// Each must pass; the first that fails ends it.
+    /// All must pass. Checking stops at the first failure.
     All,
     /// One is enough.
     Any,
@@ -67,15 +67,15 @@ pub struct Guard {
     pub id: &'static str,
     /// The number found.
     pub left: Number,
-    /// How it has to compare to the other one.
+    /// The required relation of `left` to `right`.
     pub relation: Relation,
     /// The number it is compared with.
     pub right: Number,
-    /// How it ended.
+    /// The result of the comparison.
     pub outcome: Outcome,
 }
 
-/// A number (or name) that a decision looked at.
+/// A value that a decision depends on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub enum Number {
@@ -116,7 +116,7 @@ pub enum Relation {
 }
 
 impl Relation {
-    /// As a sign.
+    /// The mathematical symbol.
     #[must_use]
     pub const fn sign(self) -> char {
         match self {
@@ -130,13 +130,13 @@ impl Relation {
     }
 }
 
-/// How a guard ended.
+/// The result of a guard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub enum Outcome {
-    /// It held.
+    /// The condition holds.
     Passed,
-    /// It did not.
+    /// The condition does not hold.
     Failed,
     /// An earlier guard decided.
     NotReached,
@@ -152,7 +152,7 @@ impl Outcome {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Fact {
-    /// What it is.
+    /// A stable ID from [`FACT_IDS`].
     pub id: &'static str,
     /// The number.
     pub value: Number,
@@ -280,9 +280,9 @@ impl Guard {
         Self::new(id, Number::Count(count), Relation::Equal, Number::Count(0), count == 0)
     }
 
-    /// A yes-or-no question that has to be answered with yes.
-    const fn is(id: &'static str, answer: bool) -> Self {
-        Self::new(id, Number::Flag(answer), Relation::Equal, Number::Flag(true), answer)
+    /// A condition that must be true.
+    const fn is(id: &'static str, value: bool) -> Self {
+        Self::new(id, Number::Flag(value), Relation::Equal, Number::Flag(true), value)
     }
 
     /// A wait that has to be over: `left = 0`.

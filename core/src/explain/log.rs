@@ -1,7 +1,7 @@
-//! The line that Redis 7.0 prints for a decision, word for word, with its mark.
+//! The exact log line and level that Redis 7.0 uses for each decision.
 //!
-//! Decisions that Redis does not log have none. What is logged beside a decision (an accepted link,
-//! the steps of a synchronisation) is written where it happens.
+//! Decisions that Redis does not log have no line. Other events (an accepted link, the steps of a
+//! synchronisation) are logged where they happen.
 
 use alloc::{
     format,
@@ -110,13 +110,13 @@ impl Reason {
         Some((level, line))
     }
 
-    /// Whether `line` tells of this decision in the words of some version: it begins as that of Redis 7.0
-    /// does, and has all of its words that versions share.
+    /// Whether `line` is this decision's log line in any supported version: it starts like the line
+    /// of Redis 7.0, and contains all words that the versions share.
     #[must_use]
     pub fn is_told_by(&self, line: &str) -> bool {
         let Some((_, ours)) = self.log_line() else { return false };
         let ours = ours.trim_start_matches("*** ");
-        // As far as all versions agree: "All master", "Taking over the master".
+        // Compare only the prefix that all versions share, which ends before "master".
         let head = ours.find("master").unwrap_or(ours.len()).min(16);
         let has = |word: &str| {
             ["master", "reqEpoch", "user"].iter().any(|differs| word.contains(differs))
@@ -313,7 +313,7 @@ mod tests {
     }
 
     #[test]
-    fn a_decision_knows_its_line_in_newer_words() {
+    fn lines_of_newer_versions_are_recognised() {
         let (a, b) = (node('a'), node('b'));
         let granted = Reason::Vote(samples::vote(None));
         let line =

@@ -1,7 +1,8 @@
-//! Why: every decision as a typed verdict with the numbers that it compared.
+//! The reasons for a node's decisions, as typed verdicts with the numbers compared.
 //!
-//! One value serves the Why card, the log line, the coverage mark, the lesson's anchor and the
-//! translation key. Verdicts live below the rules that produce them, so an outbox can carry them.
+//! One [`Reason`] gives the explanation [`Card`], the log line, the coverage name, the event that a
+//! lesson waits for, and the translation key. Verdicts are defined below the rules that produce
+//! them, so that an outbox can carry them.
 
 mod card;
 mod log;

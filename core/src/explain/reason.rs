@@ -14,23 +14,23 @@ use crate::{
     slot::Slot,
 };
 
-/// A decision with its numbers. Words are made elsewhere: the log line in `explain/log`, the
-/// guards in `explain/card`, sentences for people in the message files of `web`.
+/// A decision with the numbers behind it. See [`Reason::log_line`] and [`Reason::card`] for ways to
+/// present it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Reason {
     /// A peer answered nothing for longer than the node timeout: PFAIL.
     Suspected {
-        /// Who.
+        /// The suspected peer.
         about: NodeId,
         /// For how long: the smaller of ping age and data age.
         silent_ms: u64,
         /// `cluster-node-timeout`.
         limit_ms: u64,
     },
-    /// Asked why a peer is not PFAIL: it has not been silent for long enough.
+    /// A peer is not PFAIL, because it has not been silent for long enough.
     NotSuspected {
-        /// Who.
+        /// The peer.
         about: NodeId,
         /// The age of the unanswered ping; `None` when no ping is waiting.
         waiting_ms: Option<u64>,
@@ -39,23 +39,23 @@ pub enum Reason {
         /// `cluster-node-timeout`.
         limit_ms: u64,
     },
-    /// PFAIL taken back: it answered.
+    /// A peer answered, and its PFAIL flag was cleared.
     Trusted {
-        /// Who.
+        /// The peer.
         about: NodeId,
     },
     /// A master's gossip reported a peer as failing.
     Reported {
-        /// Who reports.
+        /// The reporting master.
         by: NodeId,
-        /// About whom.
+        /// The failing peer.
         about: NodeId,
     },
-    /// A master's gossip took its report back.
+    /// A master's gossip withdrew its failure report.
     ReportWithdrawn {
-        /// Who reported.
+        /// The reporting master.
         by: NodeId,
-        /// About whom.
+        /// The peer that had been reported.
         about: NodeId,
     },
     /// PFAIL to FAIL, or not yet.
@@ -64,7 +64,7 @@ pub enum Reason {
     FailHeard {
         /// The sender.
         from: NodeId,
-        /// About whom.
+        /// The failed node.
         about: NodeId,
     },
     /// FAIL cleared, or not yet.
@@ -80,7 +80,7 @@ pub enum Reason {
         /// What that adds to the delay.
         added_ms: u64,
     },
-    /// No election now.
+    /// This replica cannot start or win an election yet.
     ElectionWaits(ElectionWait),
     /// This replica asks for votes.
     VotesAsked {
@@ -93,11 +93,11 @@ pub enum Reason {
     Vote(VoteVerdict),
     /// A vote received, by this node.
     VoteCounted {
-        /// Who voted.
+        /// The voter.
         from: NodeId,
         /// Votes so far.
         have: u32,
-        /// Majority.
+        /// The number of votes needed.
         needed: u32,
         /// The epoch of the election.
         epoch: Epoch,
@@ -108,61 +108,61 @@ pub enum Reason {
         epoch: Epoch,
         /// Votes received.
         votes: u32,
-        /// Majority.
+        /// The number of votes needed.
         needed: u32,
-        /// Whom it replaces.
+        /// The former master.
         replaced: NodeId,
         /// How many slots it took.
         slots: u32,
-        /// Nobody was asked: the votes are those of an earlier election (Redis).
+        /// The votes were left over from an earlier election, as can happen in Redis.
         old_votes: bool,
     },
-    /// A manual failover moved on.
+    /// A step of a manual failover.
     Manual(ManualVerdict),
     /// This replica moves to an orphaned master, or not (yet).
     Migration(MigrationVerdict),
-    /// This node takes the next epoch without asking anybody, or keeps its own, which is the
-    /// highest already.
+    /// This node took the next epoch without an election, or kept its own because that is already
+    /// the highest.
     EpochBumped {
         /// Its config epoch before.
         old: Epoch,
-        /// After.
+        /// Its config epoch afterwards.
         new: Epoch,
     },
     /// Another node's current epoch was higher: adopted.
     EpochAdopted {
-        /// From whom.
+        /// The sender.
         from: NodeId,
-        /// Before.
+        /// The previous current epoch.
         old: Epoch,
-        /// After.
+        /// The adopted epoch.
         new: Epoch,
     },
-    /// Two masters hold the same config epoch; the smaller ID moves on.
+    /// Two masters have the same config epoch. The one with the smaller ID takes a new one.
     EpochCollision {
-        /// The other one.
+        /// The other master.
         with: NodeId,
         /// The epoch both had.
         shared: Epoch,
-        /// The new one; `None` when the other one has to move.
+        /// This node's new config epoch, or `None` if the other master must change.
         new: Option<Epoch>,
     },
     /// Slots changed hands, or a claim was stale.
     Claim(ClaimVerdict),
-    /// Somebody holds an old slot map: an UPDATE went there.
+    /// This node sent an UPDATE to a node with a stale slot map.
     UpdateSent {
-        /// To whom.
+        /// The stale node.
         to: NodeId,
-        /// About the owner.
+        /// The current owner of the slots.
         about: NodeId,
         /// The owner's config epoch.
         epoch: Epoch,
     },
     /// This node got an UPDATE.
     UpdateHeard {
-        /// From whom.
+        /// The sender.
         from: NodeId,
-        /// About the owner.
+        /// The current owner of the slots.
         about: NodeId,
         /// Its config epoch.
         epoch: Epoch,
@@ -171,66 +171,66 @@ pub enum Reason {
     Demoted(Demotion),
     /// A peer became a replica, or a master.
     RoleHeard {
-        /// Who.
+        /// The peer.
         about: NodeId,
         /// Its master; `None`: it is a master now.
         master: Option<NodeId>,
     },
-    /// A node was learned of: from a MEET, or from gossip.
+    /// A node was discovered through a MEET or gossip.
     Learned {
-        /// Who (a random name during a handshake).
+        /// The new node (a random ID during a handshake).
         about: NodeId,
-        /// From whose gossip; `None`: introduced by MEET.
+        /// The sender of the gossip, or `None` for a MEET.
         from: Option<NodeId>,
     },
     /// Gossip mentioned a node that this one was told to forget.
     StillBanned {
-        /// Who.
+        /// The forgotten node.
         about: NodeId,
-        /// For how long it stays forgotten.
+        /// The remaining time of the ban.
         left_ms: u64,
     },
-    /// A handshake ended: the real name is known.
+    /// A handshake completed.
     HandshakeDone {
-        /// Who.
+        /// The peer's real ID.
         about: NodeId,
     },
     /// A handshake got no answer in time and was dropped.
     HandshakeExpired {
         /// The address that did not answer.
         at: Option<Addr>,
-        /// How long it lived.
+        /// The age of the handshake.
         age_ms: u64,
     },
     /// A replica attached to this master.
     Synced {
-        /// Its listening port, as it says.
+        /// The listening port that the replica announced.
         replica_port: u16,
-        /// How.
+        /// The kind of resynchronisation.
         how: Resync,
     },
     /// A client was redirected to the slot's owner.
     Moved {
-        /// Which slot.
+        /// The slot.
         slot: Slot,
-        /// Who owns it.
+        /// Its owner.
         to: NodeId,
     },
     /// A client was redirected to the new node of a moving slot, for this command only.
     Ask {
-        /// Which slot.
+        /// The slot.
         slot: Slot,
-        /// Where to.
+        /// The target of the migration.
         to: NodeId,
     },
     /// A client named several keys of a moving slot, of which some are elsewhere.
     TryAgain {
-        /// Which slot.
+        /// The slot.
         slot: Slot,
     },
     /// A client was refused: this node does not serve now.
     ClusterDown {
-        /// The slot asked for, if it has an owner.
+        /// The requested slot.
         slot: Slot,
         /// Whether the slot itself has no owner.
         unassigned: bool,
@@ -239,7 +239,7 @@ pub enum Reason {
     CrossSlot {
         /// The first key's slot.
         first: Slot,
-        /// The other one.
+        /// The slot of a key that differs.
         other: Slot,
     },
     /// A sentinel decided something.

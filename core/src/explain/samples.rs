@@ -145,7 +145,7 @@ pub(super) fn all() -> Vec<Reason> {
     all.extend(waits().into_iter().map(Reason::ElectionWaits));
     all.extend(takeovers());
     all.extend(sentinels());
-    all.extend(of_other_versions());
+    all.extend(version_specific());
     all
 }
 
@@ -226,8 +226,8 @@ fn elected(old_votes: bool) -> Reason {
     Reason::Elected { epoch, votes: 2, needed: 2, replaced, slots: 5461, old_votes }
 }
 
-/// What only some versions decide.
-fn of_other_versions() -> Vec<Reason> {
+/// Decisions that only some versions make.
+fn version_specific() -> Vec<Reason> {
     let started = vote(Some(VoteRefusal::JustStarted { wait_ms: 700 }));
     let queued =
         DelayedElection { fixed_ms: 100, random_ms: 41, master_rank: 1, step_ms: 100, ..DELAY };

@@ -5,7 +5,7 @@
 
 use crate::{endpoint::Addr, epoch::Epoch, id::NodeId};
 
-/// A decision of a sentinel, about a master or about somebody around it.
+/// A sentinel's decision about a master, a replica or another sentinel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct SentinelVerdict {
@@ -17,9 +17,9 @@ pub struct SentinelVerdict {
     pub leader: Option<NodeId>,
     /// The epoch in which it was decided.
     pub epoch: Epoch,
-    /// What was counted; [`SentinelStep`] says what.
+    /// The measured value. Its meaning depends on the [`SentinelStep`].
     pub have: u64,
-    /// What it was compared with.
+    /// The value that `have` was compared with.
     pub needed: u64,
 }
 
@@ -27,37 +27,39 @@ pub struct SentinelVerdict {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum SentinelStep {
-    /// Somebody is down in its opinion (SDOWN): milliseconds of silence, and how many are allowed.
-    /// Fewer than that: a master that says that it is a replica, or has started anew.
+    /// An instance is subjectively down (SDOWN). `have` is its silence and `needed` the limit, in
+    /// milliseconds. `have` is lower if a master reports itself as a replica, or has restarted.
     Sdown,
-    /// Not any more.
+    /// SDOWN was cleared.
     SdownOver,
-    /// Enough sentinels agree that the master is down (ODOWN): how many do, and the quorum.
+    /// The master is objectively down (ODOWN). `have` sentinels agree, and `needed` is the quorum.
     Odown,
-    /// They do not any more.
+    /// ODOWN was cleared.
     OdownOver,
-    /// It asks for votes to lead a failover.
+    /// The sentinel requests votes to lead a failover.
     Stands,
-    /// It gives its vote of this epoch.
+    /// The sentinel casts its vote for this epoch.
     Vote,
-    /// It hears whom another sentinel has voted for.
+    /// The sentinel learns of another sentinel's vote.
     VoteHeard,
-    /// It leads the failover: its votes, and how many it takes; none if a person asked for it.
+    /// The sentinel leads the failover, with `have` of `needed` votes. Both are 0 if an operator
+    /// forced it.
     Leads,
-    /// It was not elected in time (the same numbers), or the failover cannot go on (none).
+    /// The sentinel was not elected in time (numbers as for `Leads`), or the failover cannot
+    /// continue (both 0).
     GivesUp,
-    /// It picks a replica: its priority, and that of the next best.
+    /// The sentinel selects a replica. `have` is its priority, and `needed` that of the next best.
     Picks,
-    /// That replica says that it is a master now.
+    /// The selected replica reports that it is a master.
     Promoted,
-    /// From here on its clients are told the new address.
+    /// The sentinel now gives clients the new master's address.
     Switched,
-    /// A server follows the wrong one, or nobody: it is put right.
+    /// The sentinel reconfigures a server that replicates the wrong master, or none.
     Corrects,
 }
 
 impl SentinelStep {
-    /// A stable name: what [`crate::explain::Card::id`] and the marks of runs call it.
+    /// A stable name, used for [`crate::explain::Card::id`] and for coverage.
     #[must_use]
     pub const fn id(self) -> &'static str {
         match self {

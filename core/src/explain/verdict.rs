@@ -1,4 +1,4 @@
-//! The verdict vocabulary: what can be decided, with the numbers behind it.
+//! Verdicts: the outcome of each rule, with the numbers behind it.
 //!
 //! Times are milliseconds. Names of refusals follow the log lines of Redis 7.0.
 
@@ -6,11 +6,11 @@ use alloc::vec::Vec;
 
 use crate::{epoch::Epoch, id::NodeId, slot::Slot};
 
-/// Should PFAIL become FAIL? (Redis Cluster spec, failure detection.)
+/// Whether PFAIL becomes FAIL (Redis Cluster spec, "Failure detection").
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct FailVerdict {
-    /// About whom.
+    /// The suspected peer.
     pub about: NodeId,
     /// Whether this node itself sees it as PFAIL (a precondition).
     pub pfail_here: bool,
@@ -26,23 +26,23 @@ pub struct FailVerdict {
     pub failed: bool,
 }
 
-/// Why a FAIL flag may be taken back.
+/// Why a FAIL flag may be cleared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Back {
-    /// Replicas are forgiven at once.
+    /// A replica is cleared immediately.
     Replica,
-    /// Masters without slots are also forgiven at once.
+    /// A master without slots is cleared immediately.
     Slotless,
-    /// A master with slots that nobody took over for 2 x node timeout.
+    /// A master with slots has not been replaced within two node timeouts.
     NobodyServed,
 }
 
-/// Should a FAIL flag be cleared, now that the node answers?
+/// Whether to clear the FAIL flag of a node that answers again.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ForgiveVerdict {
-    /// About whom.
+    /// The node.
     pub about: NodeId,
     /// The clause that allows it; `None`: not yet.
     pub back: Option<Back>,
@@ -56,7 +56,7 @@ pub struct ForgiveVerdict {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct VoteVerdict {
-    /// Who asks.
+    /// The node that requests the vote.
     pub candidate: NodeId,
     /// Its master, as this voter knows it.
     pub master: Option<NodeId>,
@@ -90,15 +90,15 @@ pub enum VoteRefusal {
     NotVoter,
     /// The request is older than the voter's current epoch.
     EpochBehind,
-    /// The vote of this epoch is given.
+    /// The voter has already voted in this epoch.
     AlreadyVoted,
-    /// The asker is a master.
+    /// The candidate is a master.
     NotReplica,
-    /// The voter does not know the asker's master.
+    /// The voter does not know the candidate's master.
     MasterUnknown,
-    /// The voter does not see the asker's master as FAIL.
+    /// The voter does not see the candidate's master as FAIL.
     MasterUp,
-    /// The voter voted about this master less than 2 x node timeout ago.
+    /// The voter voted for a replica of this master less than two node timeouts ago.
     TooSoon {
         /// How long until it would vote again.
         wait_ms: u64,
@@ -112,7 +112,7 @@ pub enum VoteRefusal {
         /// The config epoch of the request.
         request: Epoch,
     },
-    /// The voter has only just started (Valkey). This guard is the second.
+    /// The voter has only just started (Valkey). This is checked second.
     JustStarted {
         /// How long until it votes.
         wait_ms: u64,
@@ -123,9 +123,10 @@ pub enum VoteRefusal {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct DelayedElection {
-    /// Fixed part: lets the FAIL message reach everybody. One step, or 0 when manual.
+    /// The fixed part, which lets the FAIL message reach all nodes. One step, or 0 in a manual
+    /// failover.
     pub fixed_ms: u64,
-    /// Random part, less than a step: keeps replicas from asking at once.
+    /// The random part, less than a step, which keeps replicas from asking at the same moment.
     pub random_ms: u64,
     /// Other replicas of the same master that go first; each costs two steps.
     pub rank: u32,
@@ -162,7 +163,7 @@ pub enum ElectionWait {
     },
     /// The delay is running.
     Delay {
-        /// What is left of it.
+        /// The remaining delay.
         left_ms: u64,
     },
     /// The attempt got no majority in time; the next one comes later.
@@ -170,7 +171,7 @@ pub enum ElectionWait {
         /// Until the next attempt may be scheduled.
         retry_in_ms: u64,
     },
-    /// Asked; not enough votes yet.
+    /// Votes were requested, but too few have arrived.
     Votes {
         /// Votes so far.
         have: u32,
@@ -187,7 +188,7 @@ pub enum ElectionWait {
         pfail: bool,
         /// Reports of other masters held here.
         reports: u32,
-        /// Majority.
+        /// The number of reports needed for FAIL.
         needed: u32,
     },
     /// `cluster-replica-no-failover` is set.
@@ -214,9 +215,9 @@ pub enum ElectionWait {
 pub enum ManualMode {
     /// The master pauses first, so that nothing is lost.
     Default,
-    /// Without the master: it is down.
+    /// Skips the handshake with the master, which may be down.
     Force,
-    /// Without votes, too.
+    /// Skips both the handshake and the election.
     Takeover,
 }
 
@@ -230,17 +231,17 @@ pub enum ManualStep {
     Requested,
     /// The master is paused, and sent its offset.
     OffsetHeard,
-    /// This replica has processed everything up to there.
+    /// This replica has reached the master's offset.
     CaughtUp,
-    /// Its time is over: five seconds, unless a directive says otherwise.
+    /// The attempt timed out, by default after five seconds.
     TimedOut,
 }
 
-/// A manual failover moved on.
+/// The progress of a manual failover.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ManualVerdict {
-    /// How.
+    /// The step reached.
     pub step: ManualStep,
     /// The other one: the master of this replica, or the replica of this master.
     pub with: NodeId,
@@ -256,15 +257,15 @@ pub struct ManualVerdict {
 pub enum MigrationWait {
     /// The cluster is down for this node.
     NotServing,
-    /// Its own master would keep too few.
+    /// Its own master would keep too few replicas.
     Barrier,
-    /// Another replica has the smaller name.
+    /// Another replica has a smaller ID.
     NotSmallest,
     /// The master has not been an orphan for long enough.
     Delay,
 }
 
-/// Should this replica move to a master that has no working replica?
+/// Whether this replica migrates to a master that has no working replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct MigrationVerdict {
@@ -276,7 +277,8 @@ pub struct MigrationVerdict {
     pub barrier: u32,
     /// This replica.
     pub me: NodeId,
-    /// The replica that moves: the smallest name among those of the masters with the most replicas.
+    /// The replica that moves: the smallest ID among the replicas of the masters with the most
+    /// replicas.
     pub smallest: NodeId,
     /// How long that master has been an orphan.
     pub orphaned_ms: u64,
@@ -290,9 +292,9 @@ pub struct MigrationVerdict {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ClaimVerdict {
-    /// Who claims.
+    /// The node that claims the slots.
     pub claimant: NodeId,
-    /// With which config epoch.
+    /// The config epoch of the claim.
     pub epoch: Epoch,
     /// Slots that changed hands, with the former owner (`None`: unassigned) and its epoch.
     pub won: Vec<(Slot, Slot, Option<NodeId>, Epoch)>,
@@ -312,7 +314,7 @@ pub struct Demotion {
     pub followed: bool,
 }
 
-/// Does this node serve clients? (`cluster_state`.)
+/// Whether this node serves clients (`cluster_state`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ServingVerdict {
@@ -334,20 +336,20 @@ pub struct ServingVerdict {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Resync {
-    /// From the backlog.
+    /// A partial resync, from the backlog.
     Partial {
         /// First byte asked for.
         from: u64,
         /// Bytes sent at once.
         bytes: u64,
     },
-    /// The whole dataset: the replica asked for it, or has no data to continue from.
+    /// A full resync: the replica asked for one, or has no data to continue from.
     FullAsked,
-    /// The whole dataset: the replica's history is not this one.
+    /// A full resync: the replication IDs do not match.
     FullOtherHistory,
-    /// The whole dataset: the backlog no longer (or not yet) holds what was asked.
+    /// A full resync: the requested offset is outside the backlog.
     FullOutsideBacklog {
-        /// What was asked.
+        /// The requested offset.
         asked: u64,
         /// First byte in the backlog.
         first: u64,

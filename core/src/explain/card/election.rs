@@ -33,8 +33,7 @@ pub(super) fn rank_worse(rank: u32, added_ms: u64) -> Card {
         .fact("added", Number::Ms(added_ms))
 }
 
-/// The steps on the way to an election, in the order in which they are asked. All before the
-/// one that stops it have passed.
+/// The conditions for an election, in the order in which they are checked.
 const STEPS: [&str; 10] = [
     "election.is-replica",
     "election.master-known",

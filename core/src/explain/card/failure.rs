@@ -106,8 +106,9 @@ pub(super) fn forgive(verdict: &ForgiveVerdict) -> Card {
     card
 }
 
-/// Coverage counts only with `cluster-require-full-coverage`; all guards are always looked at. A
-/// state that stays down although they pass waits for a delay (after a start, or a minority).
+/// Coverage counts only with `cluster-require-full-coverage`, and all guards are always checked. If
+/// they pass and the state is still `fail`, the node is waiting out the delay after a start or a
+/// minority.
 pub(super) fn serving(verdict: &ServingVerdict) -> Card {
     let majority = Guard::at_least(
         "serving.majority",

@@ -1,4 +1,4 @@
-//! Every id that a card can carry, each list sorted. The words for them live in `web`.
+//! Sorted lists of every ID that a card can carry. The page has their messages.
 
 /// [`super::Card::id`].
 pub const REASON_IDS: &[&str] = &[

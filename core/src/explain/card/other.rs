@@ -1,4 +1,4 @@
-//! Cards about getting to know each other, about replication and about redirected clients.
+//! Cards about node discovery, replication and client redirection.
 
 use super::{Card, Guard, Number, Relation};
 use crate::{explain::Resync, id::NodeId, slot::Slot};
@@ -46,29 +46,29 @@ pub(super) fn handshake_expired(age_ms: u64) -> Card {
 
 pub(super) fn synced(how: &Resync) -> Card {
     let history = |same| Guard::is("sync.same-history", same);
-    let asked_to_go_on = |asked| Guard::is("sync.asked-to-go-on", asked);
+    let requested_partial = |asked| Guard::is("sync.asked-to-go-on", asked);
     match *how {
         Resync::Partial { from, bytes } => Card::new("sync.partial", "send-rest", SPEC_REPLICATION)
-            .with(asked_to_go_on(true))
+            .with(requested_partial(true))
             .with(history(true))
             .with(Guard::is("sync.in-backlog", true))
             .fact("from", Number::Offset(from))
             .fact("bytes", Number::Count(bytes)),
         Resync::FullAsked => Card::new("sync.full.asked", "send-all", SPEC_REPLICATION)
-            .with(asked_to_go_on(false))
+            .with(requested_partial(false))
             .with(history(false))
             .with(Guard::is("sync.in-backlog", false))
             .stop_at_failure(),
         Resync::FullOtherHistory => {
             Card::new("sync.full.other-history", "send-all", SPEC_REPLICATION)
-                .with(asked_to_go_on(true))
+                .with(requested_partial(true))
                 .with(history(false))
                 .with(Guard::is("sync.in-backlog", false))
                 .stop_at_failure()
         }
         Resync::FullOutsideBacklog { asked, first, len } => {
             Card::new("sync.full.outside-backlog", "send-all", SPEC_REPLICATION)
-                .with(asked_to_go_on(true))
+                .with(requested_partial(true))
                 .with(history(true))
                 .with(within(asked, first, len))
                 .fact("backlog", Number::Count(len))
@@ -76,7 +76,7 @@ pub(super) fn synced(how: &Resync) -> Card {
     }
 }
 
-/// Which end of the backlog the offset missed.
+/// The guard for the backlog bound that the requested offset violates.
 fn within(asked: u64, first: u64, len: u64) -> Guard {
     let (relation, bound) = if asked < first {
         (Relation::AtLeast, first)

@@ -30,7 +30,7 @@ const SPEC_DOWN: &str = "SDOWN and ODOWN failure state";
 const SPEC_EPOCHS: &str = "Configuration epochs";
 const SPEC_SPREAD: &str = "Configuration propagation";
 
-/// What it compared, if it compared anything.
+/// The comparison behind this decision, if there is one.
 fn guard(verdict: &SentinelVerdict) -> Option<Guard> {
     let (have, needed) = (verdict.have, verdict.needed);
     Some(match verdict.step {
@@ -45,8 +45,8 @@ fn guard(verdict: &SentinelVerdict) -> Option<Guard> {
             Guard::at_least("sentinel.votes", have, needed)
         }
         SentinelStep::Picks => {
-            let (its, next) = (Number::Count(have), Number::Count(needed));
-            Guard::new("sentinel.priority", its, Relation::AtMost, next, have <= needed)
+            let (priority, next) = (Number::Count(have), Number::Count(needed));
+            Guard::new("sentinel.priority", priority, Relation::AtMost, next, have <= needed)
         }
         SentinelStep::Sdown
         | SentinelStep::SdownOver

@@ -8,8 +8,8 @@ use crate::explain::{
     samples::{self, REFUSALS, node, slot},
 };
 
-/// `✓ vote.epoch-current 8 ≥ 8`, one line a guard.
-fn shown(card: &Card) -> Vec<String> {
+/// Formats each guard as a line: `✓ vote.epoch-current 8 ≥ 8`.
+fn format_guards(card: &Card) -> Vec<String> {
     let number = |number: Number| match number {
         Number::Count(n) | Number::Ms(n) | Number::Offset(n) => format!("{n}"),
         Number::Epoch(epoch) => format!("e{epoch}"),
@@ -48,7 +48,7 @@ fn a_refused_vote_as_the_page_shows_it() {
         "· vote.master-not-voted-lately 0 = 0",
         "· vote.claims-current - ≤ -",
     ];
-    assert_eq!(shown(&card), want);
+    assert_eq!(format_guards(&card), want);
     assert!(card.log.is_some_and(|line| line.ends_with(": its master is up")));
 }
 
@@ -72,12 +72,12 @@ fn each_refusal_fails_its_own_guard_and_reaches_no_further() {
 }
 
 #[test]
-fn numbers_of_the_refusals_that_have_some() {
+fn refusals_show_their_numbers() {
     let [_, _, _, _, _, _, soon, stale] = REFUSALS();
-    let soon = shown(&vote_card(samples::vote(Some(soon))));
+    let soon = format_guards(&vote_card(samples::vote(Some(soon))));
     assert_eq!(soon[5], "✗ vote.master-not-voted-lately 1234 = 0");
     let stale = vote_card(samples::vote(Some(stale)));
-    assert_eq!(shown(&stale)[6], "✗ vote.claims-current e9 ≤ e3");
+    assert_eq!(format_guards(&stale)[6], "✗ vote.claims-current e9 ≤ e3");
     assert_eq!(stale.slot, Some(slot(5)));
 }
 
@@ -88,13 +88,13 @@ fn a_granted_vote_passed_every_guard() {
     assert!(granted.guards.iter().all(|guard| guard.outcome == Outcome::Passed));
     let forced =
         vote_card(VoteVerdict { forced: true, master_failed: false, ..samples::vote(None) });
-    assert_eq!(shown(&forced)[4], "✓ vote.forced true = true");
+    assert_eq!(format_guards(&forced)[4], "✓ vote.forced true = true");
 }
 
 #[test]
-fn what_has_not_happened_yet_has_numbers_too() {
+fn pending_decisions_show_their_numbers() {
     let cards: Vec<Card> = samples::all().iter().map(Reason::card).collect();
-    let guards = |id: &str| shown(cards.iter().find(|card| card.id == id).unwrap());
+    let guards = |id: &str| format_guards(cards.iter().find(|card| card.id == id).unwrap());
     assert_eq!(
         guards("failure.not-failed.no-quorum"),
         ["✓ failure.pfail-here true = true", "✗ failure.quorum 1 ≥ 2"]
@@ -117,7 +117,7 @@ fn what_has_not_happened_yet_has_numbers_too() {
 
 /// A card that says why not must show what stopped it.
 #[test]
-fn a_decision_against_has_a_failed_guard() {
+fn every_refusal_has_a_failed_guard() {
     for card in samples::all().iter().map(Reason::card) {
         let refusing = ["no-vote", "not-pfail", "not-fail", "not-serve", "not-forgive", "refuse"];
         let failed = card.guards.iter().any(|guard| guard.outcome == Outcome::Failed);

@@ -1,7 +1,7 @@
 //! The card of a voter's answer: the seven guards of the Why card.
 //!
-//! The first guard, that only a master with slots votes, is shown only if it fails, and so is Valkey's
-//! on a voter that has just started: all other cards begin with the epochs.
+//! Two guards are shown only if they fail: that the voter is a master with slots, and (in Valkey)
+//! that it has not just started. All other cards begin with the epochs.
 
 use super::{Card, Guard, Number, Outcome, Relation};
 use crate::explain::{VoteRefusal, VoteVerdict};
@@ -45,7 +45,8 @@ const fn id(refused: Option<VoteRefusal>) -> &'static str {
     }
 }
 
-/// Each guard fails exactly for the refusal that names it, whatever the numbers beside it.
+/// The outcome of each guard comes from the verdict's refusal, not from comparing the numbers
+/// again.
 fn guards(verdict: &VoteVerdict) -> alloc::vec::Vec<Guard> {
     let refused = verdict.refused;
     let unless = |refusal: VoteRefusal| refused != Some(refusal);
