@@ -1,7 +1,7 @@
-//! Code that stands outside a node and speaks to it as any client would.
+//! Client code, which talks to nodes only through commands.
 //!
-//! All of it is sans-IO: it returns what to send to whom and takes the replies, so the same code
-//! runs over sockets (`slotscope create-cluster`), in a world and in tests.
+//! It does no I/O: it returns the commands to send and takes their replies, so the same code runs
+//! over sockets (`slotscope create-cluster`), in the simulator and in tests.
 
 pub mod manager;
 pub mod news;

@@ -1,63 +1,63 @@
-//! What happened in a living cluster? The differences between two looks at it.
+//! Detects changes in a running cluster by comparing successive observations.
 //!
-//! Nobody sees the messages of a real cluster from outside, so none are made up: each piece of news is
-//! something that a node has said of itself, or of another one. Whoever looks names the nodes by a `K` of
-//! their own (an ID, a port), and puts the news into words: `watch` in a terminal, `attach`
-//! on the page.
+//! The bus messages of a real cluster are not visible from outside, so every event here is derived
+//! from what nodes report. The caller identifies nodes by a key `K`, such as an ID or a port, and
+//! formats the events. `watch` and `attach` use this.
 
 use alloc::{collections::BTreeMap, vec::Vec};
 
 use crate::{epoch::Epoch, node::Health, slot::Slot};
 
-/// What can be seen of a node's process from outside.
+/// The observed state of a node's process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Presence {
-    /// It runs.
+    /// Running.
     Runs,
-    /// It is reading its data.
+    /// Loading its dataset.
     Loads,
-    /// It does not answer.
+    /// Not answering.
     Silent,
-    /// It was frozen by a signal.
+    /// Frozen by a signal.
     Paused,
-    /// There is none.
+    /// Not running.
     Down,
 }
 
-/// What a node is.
+/// A node's role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role<K> {
     /// A master, with or without slots.
     Master,
-    /// A replica; of this master, if that is known.
+    /// A replica, with its master if known.
     Replica(Option<K>),
-    /// A sentinel; with the master to which it sends clients, if it answers.
+    /// A sentinel, with the master that it reports, if it answers.
     Sentinel(Option<K>),
 }
 
-/// What the nodes that answer think of another one.
+/// How the other responding nodes see one node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Opinion<K> {
-    /// How many were asked.
+    /// The number of nodes asked.
     pub asked: usize,
     /// How many of them know it.
     pub known: usize,
     /// How many suspect it (PFAIL, SDOWN).
     pub suspected: usize,
-    /// How many know that enough have agreed (FAIL, ODOWN).
+    /// How many consider it down by agreement (FAIL, ODOWN).
     pub failed: usize,
-    /// The masters with slots among both: what a replica suspects counts for nothing.
+    /// The voters among those that suspect it or consider it down. A replica's opinion does not
+    /// count.
     pub doubters: Vec<K>,
 }
 
-/// A node at one look.
+/// One observation of a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Look<K> {
-    /// Which one.
+    /// The node's key.
     pub who: K,
-    /// Its process.
+    /// The state of its process.
     pub presence: Presence,
-    /// `None` while nobody has said.
+    /// Its role, if known.
     pub role: Option<Role<K>>,
     /// A replica that says it has no link to its master.
     pub lacks_link: bool,
@@ -67,79 +67,80 @@ pub struct Look<K> {
     pub slots: Vec<(Slot, Slot)>,
     /// Whether it serves clients; `None` if it does not answer.
     pub serves: Option<bool>,
-    /// What the others think of it.
+    /// How the other nodes see it.
     pub opinion: Opinion<K>,
 }
 
-/// What has become of a node.
+/// A change of one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// It is new.
+    /// The node is new.
     Joined,
-    /// Nobody names it any more.
+    /// The node is no longer listed.
     Left,
-    /// Its process came, went or stopped.
+    /// The state of its process changed.
     Presence,
-    /// It was a replica, and is a master with slots.
+    /// It was promoted from replica to master with slots.
     Took,
-    /// It has another role, or another master, in any other way.
+    /// Its role or master changed in any other way.
     Role,
-    /// Its link to its master came or went.
+    /// Its replication link went up or down.
     Link,
-    /// It stays a master, with other slots.
+    /// It is still a master, and its slots changed.
     Slots,
     /// More masters suspect it.
     Suspected,
     /// A majority has agreed that it is down.
     Failed,
-    /// Nobody considers it down any more.
+    /// No node considers it down any more.
     Forgiven,
     /// The others' opinion changed in any other way.
     Opinion,
 }
 
-/// One piece of news.
+/// An event in the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum News<K> {
-    /// About one node. Who joined or left was seen once: both looks are that one.
+    /// A node changed. For a node that joined or left, `was` and `is` are the same.
     Node {
-        /// What.
+        /// The kind of change.
         change: Change,
-        /// The look before.
+        /// The previous observation.
         was: Look<K>,
-        /// This look.
+        /// The current observation.
         is: Look<K>,
     },
     /// Slots have another owner, and have stopped moving.
     Moved {
-        /// Whose they were.
+        /// The previous owner.
         from: K,
-        /// Whose they are.
+        /// The new owner.
         to: K,
-        /// Which.
+        /// The slots.
         slots: Vec<Slot>,
     },
-    /// The cluster refuses clients.
+    /// The cluster has stopped serving clients.
     Closed,
-    /// It serves them again.
+    /// The cluster is serving clients again.
     Opened,
 }
 
-/// Who has each slot that somebody claims.
+/// The owner of each claimed slot.
 pub type Owners<K> = BTreeMap<Slot, K>;
 
-/// What was seen so far.
+/// Turns successive observations into events.
 #[derive(Clone, Debug)]
 pub struct Finder<K> {
     before: Vec<Look<K>>,
-    /// Whose each slot was at the last look, and when that was last told.
+    /// The owners at the last observation.
     owners: Owners<K>,
-    told: Owners<K>,
-    refuses: bool,
+    reported_owners: Owners<K>,
+    is_down: bool,
 }
 
 impl<K> Opinion<K> {
-    /// From each other node that answers: who it is, whether it votes, and how it sees this one, if at all.
+    /// Summarises the other responding nodes. Each item is a node's key, whether it is a voter, and
+    /// its view of this node, if it knows it.
     pub fn of(others: impl IntoIterator<Item = (K, bool, Option<Health>)>) -> Self {
         let mut sum = Self { asked: 0, known: 0, suspected: 0, failed: 0, doubters: Vec::new() };
         for (who, votes, health) in others {
@@ -170,58 +171,65 @@ impl<K> Look<K> {
 
 impl<K> Default for Finder<K> {
     fn default() -> Self {
-        Self { before: Vec::new(), owners: Owners::new(), told: Owners::new(), refuses: false }
+        Self {
+            before: Vec::new(),
+            owners: Owners::new(),
+            reported_owners: Owners::new(),
+            is_down: false,
+        }
     }
 }
 
 impl<K: Copy + Ord> Finder<K> {
-    /// What is different now; nothing at the first look.
-    pub fn look(&mut self, now: Vec<Look<K>>) -> Vec<News<K>> {
+    /// Returns the changes since the previous observation. The first one gives none.
+    pub fn look(&mut self, current: Vec<Look<K>>) -> Vec<News<K>> {
         let about = |change, was: &Look<K>, is: &Look<K>| News::Node {
             change,
             was: was.clone(),
             is: is.clone(),
         };
         let mut news = Vec::new();
-        for is in &now {
+        for is in &current {
             match self.before.iter().find(|was| was.who == is.who) {
                 Some(was) => news.extend(changes(was, is).map(|change| about(change, was, is))),
                 None => news.push(about(Change::Joined, is, is)),
             }
         }
-        let left = self.before.iter().filter(|was| !now.iter().any(|is| is.who == was.who));
+        let left = self.before.iter().filter(|was| !current.iter().any(|is| is.who == was.who));
         news.extend(left.map(|was| about(Change::Left, was, was)));
-        // While slots are on their way, each look sees a few more: they are told together.
-        let owners = owners(&now);
-        if owners == self.owners && owners != self.told {
-            news.extend(moved(&self.told, &owners));
-            self.told.clone_from(&owners);
+        // During a reshard each observation shows a few more moved slots. Report them together at
+        // the end.
+        let owners = owners(&current);
+        if owners == self.owners && owners != self.reported_owners {
+            news.extend(moved(&self.reported_owners, &owners));
+            self.reported_owners.clone_from(&owners);
         }
         self.owners = owners;
-        if self.turns(&now) {
-            self.refuses = !self.refuses;
-            // Nodes that are no cluster yet refuse, too.
-            let is_news = !self.told.is_empty();
-            news.extend(is_news.then_some(if self.refuses { News::Closed } else { News::Opened }));
+        if self.has_state_flipped(&current) {
+            self.is_down = !self.is_down;
+            // Nodes also reject clients before they form a cluster.
+            let is_news = !self.reported_owners.is_empty();
+            news.extend(is_news.then_some(if self.is_down { News::Closed } else { News::Opened }));
         }
-        let is_first = core::mem::replace(&mut self.before, now).is_empty();
+        let is_first = core::mem::replace(&mut self.before, current).is_empty();
         if is_first { Vec::new() } else { news }
     }
 
-    /// Whether the cluster has stopped serving, or begun again. Nodes find out one after the other, and one that
-    /// has just started, or is cut off, refuses alone: it takes most of them to close it. It is open when all
-    /// serve that the others count on.
-    fn turns(&self, now: &[Look<K>]) -> bool {
+    /// Whether the cluster has stopped or resumed serving. A node that has just started or is cut
+    /// off rejects clients on its own, so the cluster is down only if most nodes do. It is up again
+    /// when all nodes serve, except failed and unknown ones.
+    fn has_state_flipped(&self, now: &[Look<K>]) -> bool {
         let answering = || now.iter().filter_map(|look| Some((look.serves?, &look.opinion)));
         let is_closed = answering().filter(|(serves, _)| !serves).count() * 2 > answering().count();
-        let is_apart = |of: &Opinion<K>| of.failed > 0 || of.known == 0 && of.asked > 0;
+        let is_apart =
+            |opinion: &Opinion<K>| opinion.failed > 0 || opinion.known == 0 && opinion.asked > 0;
         let is_open = answering().any(|(serves, _)| serves)
-            && answering().all(|(serves, of)| serves || is_apart(of));
-        if self.refuses { is_open && !is_closed } else { is_closed }
+            && answering().all(|(serves, opinion)| serves || is_apart(opinion));
+        if self.is_down { is_open && !is_closed } else { is_closed }
     }
 }
 
-/// Whose the slots are. Where two claim one, the higher epoch holds.
+/// The owner of each slot. Of two claims, the one with the higher epoch wins.
 #[must_use]
 pub fn owners<K: Copy>(all: &[Look<K>]) -> Owners<K> {
     let mut masters: Vec<&Look<K>> = all.iter().filter(|look| look.is_owner()).collect();
@@ -235,7 +243,7 @@ pub fn owners<K: Copy>(all: &[Look<K>]) -> Owners<K> {
 }
 
 fn changes<K: Copy + Ord>(was: &Look<K>, is: &Look<K>) -> impl Iterator<Item = Change> {
-    // The first words of a node are no news, and neither is what nobody knows any more.
+    // A role that becomes known or unknown is not a change.
     let role = match was.role.zip(is.role) {
         Some((Role::Replica(_), Role::Master)) if is.is_owner() => Some(Change::Took),
         Some((old, new)) if old != new => Some(Change::Role),
@@ -248,7 +256,8 @@ fn changes<K: Copy + Ord>(was: &Look<K>, is: &Look<K>) -> impl Iterator<Item = C
         _ if new.asked == 0 => None,
         (false, true) => Some(Change::Failed),
         (true, false) => Some(Change::Forgiven),
-        // A FAIL spreads by itself: who hears of it has not come to it alone.
+        // Only before FAIL: after it, nodes adopt the flag from a message, without suspecting the
+        // node themselves.
         (false, false) if new.doubters.iter().any(|one| !old.doubters.contains(one)) => {
             Some(Change::Suspected)
         }
@@ -259,13 +268,13 @@ fn changes<K: Copy + Ord>(was: &Look<K>, is: &Look<K>) -> impl Iterator<Item = C
 }
 
 fn moved<K: Copy + Ord>(before: &Owners<K>, now: &Owners<K>) -> impl Iterator<Item = News<K>> {
-    let mut ways: BTreeMap<(K, K), Vec<Slot>> = BTreeMap::new();
+    let mut transfers: BTreeMap<(K, K), Vec<Slot>> = BTreeMap::new();
     for (slot, to) in now {
         if let Some(from) = before.get(slot).filter(|from| *from != to) {
-            ways.entry((*from, *to)).or_default().push(*slot);
+            transfers.entry((*from, *to)).or_default().push(*slot);
         }
     }
-    ways.into_iter().map(|((from, to), slots)| News::Moved { from, to, slots })
+    transfers.into_iter().map(|((from, to), slots)| News::Moved { from, to, slots })
 }
 
 #[cfg(test)]
@@ -294,25 +303,25 @@ mod tests {
 
     #[test]
     fn a_failover_is_found_in_steps() {
-        let (well, replica) = (node(1, None), node(4, Some(1)));
-        let silent = Look { presence: Presence::Silent, ..well.clone() };
-        let doubted = |votes| Look { opinion: seen_as(Health::Pfail, votes), ..silent.clone() };
+        let (healthy, replica) = (node(1, None), node(4, Some(1)));
+        let silent = Look { presence: Presence::Silent, ..healthy.clone() };
+        let suspected = |votes| Look { opinion: seen_as(Health::Pfail, votes), ..silent.clone() };
         let failed = Look { opinion: seen_as(Health::Fail, true), ..silent.clone() };
         let step = |was: &Look<u16>, is: &Look<u16>| changes(was, is).collect::<Vec<_>>();
-        assert_eq!(step(&well, &silent), [Change::Presence]);
-        assert_eq!(step(&silent, &doubted(true)), [Change::Suspected]);
-        assert_eq!(step(&silent, &doubted(false)), [Change::Opinion], "a replica's doubt");
-        assert_eq!(step(&doubted(true), &failed), [Change::Failed]);
+        assert_eq!(step(&healthy, &silent), [Change::Presence]);
+        assert_eq!(step(&silent, &suspected(true)), [Change::Suspected]);
+        assert_eq!(step(&silent, &suspected(false)), [Change::Opinion], "a replica's doubt");
+        assert_eq!(step(&suspected(true), &failed), [Change::Failed]);
         assert_eq!(step(&replica, &node(4, None)), [Change::Took]);
         assert_eq!(
             step(&failed, &node(1, Some(4))),
             [Change::Presence, Change::Role, Change::Forgiven]
         );
-        assert_eq!(step(&Look { role: None, ..well.clone() }, &well), []);
+        assert_eq!(step(&Look { role: None, ..healthy.clone() }, &healthy), []);
     }
 
     #[test]
-    fn one_that_is_cut_off_neither_closes_the_cluster_nor_keeps_it_closed() {
+    fn an_isolated_node_does_not_decide_the_cluster_state() {
         let mut finder = Finder::default();
         let mut look = |first: Health, serving: [bool; 3]| {
             let each = |(who, serves)| Look { serves: Some(serves), ..node(who, None) };

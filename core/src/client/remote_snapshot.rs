@@ -1,8 +1,8 @@
 //! Builds a node's snapshot from its replies, so that real and simulated nodes can be drawn alike.
 //!
-//! Four answers say it: `CLUSTER NODES`, `CLUSTER INFO`, `INFO replication` and `TIME`. All of them only read.
-//! A node does not tell its last vote, the reports that it holds and the elections it plans, so those are
-//! empty here. Times in `CLUSTER NODES` are those of the node's own clock, which `TIME` tells.
+//! It uses four read-only commands: `CLUSTER NODES`, `CLUSTER INFO`, `INFO replication` and `TIME`.
+//! They do not show the last vote, failure reports or scheduled elections, so those fields stay
+//! empty. `TIME` is needed because `CLUSTER NODES` uses the node's own clock.
 
 use alloc::{string::String, vec::Vec};
 
@@ -17,10 +17,10 @@ use crate::{
     time::Instant,
 };
 
-/// More nodes than this are no cluster, and somebody has to keep them all.
+/// The most nodes read from a reply, to bound memory. No real cluster is larger.
 const NODES_MAX: usize = 1000;
 
-/// The answers of one node.
+/// The replies of one node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RemoteSnapshot {
     /// `CLUSTER NODES`
@@ -37,10 +37,10 @@ pub struct RemoteSnapshot {
 pub use self::RemoteSnapshot as Told;
 
 impl RemoteSnapshot {
-    /// What the node believes, if it said so at `now`.
+    /// Builds the snapshot from replies that were received at `now`.
     ///
     /// # Errors
-    /// What cannot be read, in words.
+    /// No readable line of `CLUSTER NODES` has the `myself` flag.
     pub fn snapshot(&self, now: Instant) -> Result<Snapshot, String> {
         let mut lines: Vec<NodeLine> = syntax::answer(&self.nodes).take(NODES_MAX).collect();
         let at = lines
@@ -77,7 +77,7 @@ impl RemoteSnapshot {
 
     fn peer(&self, line: &NodeLine, now: Instant) -> PeerView {
         let is = |flag| line.flags.contains(flag);
-        // 0 stands for never.
+        // 0 means never.
         let at = |unix_ms: u64| {
             (unix_ms > 0).then(|| now.minus_ms(self.time_ms.saturating_sub(unix_ms)))
         };
@@ -103,19 +103,19 @@ impl RemoteSnapshot {
     }
 
     fn repl(&self, now: Instant) -> ReplView {
-        let of = |name| field(&self.replication, name);
-        let number = |name| of(name).and_then(|n| n.parse::<u64>().ok());
-        // The head of its name; one of zeros stands for none.
+        let value = |name| field(&self.replication, name);
+        let number = |name| value(name).and_then(|n| n.parse::<u64>().ok());
+        // The prefix of a replication ID. All zeros means none.
         let history = |name| {
-            let head = of(name)?.as_bytes().first_chunk::<8>()?;
+            let head = value(name)?.as_bytes().first_chunk::<8>()?;
             (head != b"00000000").then(|| u64::from_be_bytes(*head))
         };
-        let is_replica = of("role") == Some("slave");
-        let link = match (is_replica, of("master_link_status")) {
+        let is_replica = value("role") == Some("slave");
+        let link = match (is_replica, value("master_link_status")) {
             (false, _) => MasterLink::None,
             (true, Some("up")) => MasterLink::Up,
             (true, _) if number("master_sync_in_progress") == Some(1) => MasterLink::Syncing,
-            // -1 stands for never.
+            // -1 means never.
             (true, _) => match number("master_link_down_since_seconds") {
                 Some(seconds) => MasterLink::Down(now.minus_ms(seconds.saturating_mul(1000))),
                 None => MasterLink::Syncing,
@@ -135,7 +135,7 @@ impl RemoteSnapshot {
 }
 
 impl Health {
-    /// As a line of `CLUSTER NODES` says it.
+    /// The health that a line of `CLUSTER NODES` shows.
     #[must_use]
     pub const fn of(line: &NodeLine) -> Self {
         match (line.is(NodeFlags::FAIL), line.is(NodeFlags::PFAIL)) {

@@ -1,4 +1,4 @@
-//! Which node does a client ask, and what does it do after a redirection?
+//! Client-side routing: the slot map, and redirections.
 //!
 //! A cluster client keeps a slot map (from `CLUSTER SLOTS`), sends a command to the owner of its
 //! key's slot, follows `MOVED` (and corrects its map) and `ASK` (for this one command, with
@@ -10,32 +10,31 @@ use alloc::vec::Vec;
 use super::Value;
 use crate::{endpoint::Addr, slot::Slot};
 
-/// Redirections a client follows for one command before it calls it an error; what most
-/// libraries use.
+/// The most redirections followed for one command, as in most libraries.
 pub const HOPS_MAX: u8 = 16;
 
-/// Who owns what, as one client believes: inclusive ranges, ascending.
+/// A client's map from slot ranges to their owners.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SlotMap {
     ranges: Vec<(Slot, Slot, Addr)>,
 }
 
 impl SlotMap {
-    /// A client that knows nothing yet.
+    /// Creates an empty map.
     #[must_use]
     pub const fn new() -> Self {
         Self { ranges: Vec::new() }
     }
 
-    /// A client that knows these owners.
+    /// Creates a map from inclusive ranges and their owners.
     #[must_use]
     pub fn of(mut ranges: Vec<(Slot, Slot, Addr)>) -> Self {
         ranges.sort_unstable();
         Self { ranges }
     }
 
-    /// Reads a `CLUSTER SLOTS` reply; `from` stands in where the reply names no endpoint.
-    /// `None` when it is not such a reply.
+    /// Parses a `CLUSTER SLOTS` reply, using the IP of `from` where it names none. Returns `None`
+    /// for any other reply.
     #[must_use]
     pub fn from_reply(reply: &Value, from: Addr) -> Option<Self> {
         let slot =
@@ -58,7 +57,7 @@ impl SlotMap {
         self.ranges.get(at).filter(|(first, ..)| *first <= slot).map(|(.., addr)| *addr)
     }
 
-    /// Notes that `slot` alone belongs to `to`: what a `MOVED` says.
+    /// Assigns one slot to `to`, after a `MOVED`.
     pub fn correct(&mut self, slot: Slot, to: Addr) {
         let before = |slot: Slot| slot.get().checked_sub(1).and_then(Slot::new);
         let mut ranges = Vec::with_capacity(self.ranges.len() + 2);
@@ -86,18 +85,18 @@ impl SlotMap {
     }
 }
 
-/// Where a reply sends the client.
+/// A `MOVED` or `ASK` redirection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Redirect {
     /// The slot in question.
     pub slot: Slot,
-    /// Whom to ask instead.
+    /// The node to send the command to.
     pub to: Addr,
     /// `ASK`: for this command only, and `ASKING` goes first.
     pub asking: bool,
 }
 
-/// Reads `MOVED 3999 127.0.0.1:6381` and `ASK …`; `from` stands in for an empty host.
+/// Parses `MOVED 3999 127.0.0.1:6381` or `ASK …`. An empty host means the IP of `from`.
 #[must_use]
 pub fn redirection(reply: &Value, from: Addr) -> Option<Redirect> {
     let mut words = reply.as_error()?.split(' ');

@@ -1,13 +1,13 @@
 //! Moves slots for `--cluster-use-atomic-slot-migration`: sends one command for each pair of masters, then polls
 //! the source until the job ends.
 //!
-//! The option and what is printed are those of `valkey-cli` 9.1.
+//! The option and its output match `valkey-cli` 9.1.
 
 use alloc::{format, string::String, vec, vec::Vec};
 
 use super::{
     Task,
-    conversation::{Conversation, Go},
+    conversation::{Conversation, TaskResult},
     move_slot::{End, Style},
     survey::Member,
 };
@@ -16,10 +16,10 @@ use crate::{
     slot::{Slot, SlotSet},
 };
 
-/// Time between two questions.
-const LOOK_MS: u64 = 20;
+/// The interval between two polls.
+const POLL_MS: u64 = 20;
 
-/// Slots on their way.
+/// An atomic migration between two masters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct AtomicMigration {
     /// `0-4 6-6`
@@ -28,19 +28,19 @@ pub(super) struct AtomicMigration {
     from: End,
     to: End,
     style: Style,
-    is_ordered: bool,
+    is_started: bool,
 }
 
 impl AtomicMigration {
-    /// Those of `moves` that leave `from`, if there are some.
+    /// The migration of the slots in `moves` whose source is `from`, if there are any.
     pub(super) fn of(
         moves: &[(u16, &Member)],
         from: &Member,
         to: &Member,
         style: Style,
     ) -> Option<Self> {
-        let theirs = moves.iter().filter(|(_, source)| source.id == from.id);
-        let slots: SlotSet = theirs.filter_map(|(slot, _)| Slot::new(*slot)).collect();
+        let from_source = moves.iter().filter(|(_, source)| source.id == from.id);
+        let slots: SlotSet = from_source.filter_map(|(slot, _)| Slot::new(*slot)).collect();
         let ranges: Vec<String> = slots.ranges().map(|(a, b)| format!("{a}-{b}")).collect();
         (!slots.is_empty()).then(|| Self {
             ranges: ranges.join(" "),
@@ -48,39 +48,39 @@ impl AtomicMigration {
             from: End::of(from),
             to: End::of(to),
             style,
-            is_ordered: false,
+            is_started: false,
         })
     }
 }
 
-/// Gives the order, or looks what has become of it.
-pub(super) fn go(talk: &mut Conversation<'_>, job: &AtomicMigration) -> Go<Vec<Task>> {
+/// Starts the migration, or polls its state.
+pub(super) fn run(io: &mut Conversation<'_>, job: &AtomicMigration) -> TaskResult<Vec<Task>> {
     let AtomicMigration { ranges, from, to, .. } = job;
-    let again = || Ok(vec![Task::AtOnce(AtomicMigration { is_ordered: true, ..job.clone() })]);
-    if !job.is_ordered {
-        let mut words = vec!["CLUSTER", "MIGRATESLOTS", "SLOTSRANGE"];
-        words.extend(ranges.split([' ', '-']).chain(["NODE", &to.id]));
-        let why = talk.ask(from.at, &words)?.and_then(Value::as_str).unwrap_or("no answer");
-        if why.contains("unknown subcommand") {
-            return talk.refused(from.at, &format!("{why}\n{NEEDS_VALKEY}"));
-        } else if why != "OK" {
-            return talk.refused(from.at, why);
+    let poll_again = || Ok(vec![Task::AtOnce(AtomicMigration { is_started: true, ..job.clone() })]);
+    if !job.is_started {
+        let mut args = vec!["CLUSTER", "MIGRATESLOTS", "SLOTSRANGE"];
+        args.extend(ranges.split([' ', '-']).chain(["NODE", &to.id]));
+        let error = io.ask(from.at, &args)?.and_then(Value::as_str).unwrap_or("no answer");
+        if error.contains("unknown subcommand") {
+            return io.refused(from.at, &format!("{error}\n{NEEDS_VALKEY}"));
+        } else if error != "OK" {
+            return io.refused(from.at, error);
         }
         if job.style == Style::Line {
             let (from, to) = (from.at, to.at);
-            talk.print(&format!(
+            io.print(&format!(
                 "Moving slot range {ranges} from {from} to {to} via atomic slot migration"
             ));
         }
-        return again();
+        return poll_again();
     }
-    talk.wait_ms(LOOK_MS)?;
-    let all = talk.ask(from.at, &["CLUSTER", "GETSLOTMIGRATIONS"])?.and_then(Value::as_array);
-    let is_it = |entry: &&Value| {
+    io.wait_ms(POLL_MS)?;
+    let all = io.ask(from.at, &["CLUSTER", "GETSLOTMIGRATIONS"])?.and_then(Value::as_array);
+    let is_this_job = |entry: &&Value| {
         field(entry, "slot_ranges") == ranges && field(entry, "target_node") == to.id
     };
-    let Some(entry) = all.into_iter().flatten().find(is_it) else {
-        return talk.fail(&format!(
+    let Some(entry) = all.into_iter().flatten().find(is_this_job) else {
+        return io.fail(&format!(
             "\n*** Node {} does not tell what became of the migration. Run --cluster check.",
             from.at
         ));
@@ -91,11 +91,11 @@ pub(super) fn go(talk: &mut Conversation<'_>, job: &AtomicMigration) -> Go<Vec<T
             Ok(vec![Task::Say("#".repeat(job.count) + end)])
         }
         state @ ("failed" | "cancelled") => {
-            let why = field(entry, "message");
-            let hint = if why.contains("unknown subcommand") { NEEDS_VALKEY } else { "" };
-            talk.fail(format!("\n*** Slot migration {state}. {why}\n{hint}").trim_end())
+            let error = field(entry, "message");
+            let hint = if error.contains("unknown subcommand") { NEEDS_VALKEY } else { "" };
+            io.fail(format!("\n*** Slot migration {state}. {error}\n{hint}").trim_end())
         }
-        _ => again(),
+        _ => poll_again(),
     }
 }
 

@@ -8,28 +8,28 @@ use alloc::{
 
 use super::{
     Task,
-    conversation::{Conversation, Go},
+    conversation::{Conversation, TaskResult},
     options::Options,
     survey::Survey,
 };
 use crate::client::Value;
 
 /// `--cluster call`
-pub(super) fn command(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<Task>> {
-    let survey = Survey::load(talk, options.entry())?;
-    talk.say(&format!(">>> Calling {}", options.words.join(" ")));
-    let words: Vec<&str> = options.words.iter().map(String::as_str).collect();
+pub(super) fn command(io: &mut Conversation<'_>, options: &Options) -> TaskResult<Vec<Task>> {
+    let survey = Survey::load(io, options.entry())?;
+    io.say(&format!(">>> Calling {}", options.words.join(" ")));
+    let args: Vec<&str> = options.words.iter().map(String::as_str).collect();
     for member in survey.only(options.only) {
-        let text = match talk.ask(member.at(), &words)? {
+        let text = match io.ask(member.at(), &args)? {
             Some(reply) => raw(reply),
             None => "Failed!".into(),
         };
-        talk.say(&format!("{}: {text}", member.at()));
+        io.say(&format!("{}: {text}", member.at()));
     }
     Ok(Vec::new())
 }
 
-/// A reply as `redis-cli` prints it for programs: values alone, each on its line.
+/// Formats a reply as `redis-cli --raw` does: one value per line.
 fn raw(value: &Value) -> String {
     match value {
         Value::Null => String::new(),
@@ -45,32 +45,32 @@ fn raw(value: &Value) -> String {
 }
 
 /// `--cluster set-timeout`
-pub(super) fn set_timeout(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<Task>> {
+pub(super) fn set_timeout(io: &mut Conversation<'_>, options: &Options) -> TaskResult<Vec<Task>> {
     let ms = options.words.first().cloned().unwrap_or_default();
     if ms.parse::<u64>().is_ok_and(|ms| ms < 100) {
-        return talk.fail("Setting a node timeout of less than 100 milliseconds is a bad idea.");
+        return io.fail("Setting a node timeout of less than 100 milliseconds is a bad idea.");
     }
-    let survey = Survey::load(talk, options.entry())?;
-    talk.say(">>> Reconfiguring node timeout in every cluster node...");
+    let survey = Survey::load(io, options.entry())?;
+    io.say(">>> Reconfiguring node timeout in every cluster node...");
     let (mut good, mut bad) = (0, 0);
     for member in &survey.members {
         let at = member.at();
-        let set = talk.ask(at, &["CONFIG", "SET", "cluster-node-timeout", &ms])?;
+        let set = io.ask(at, &["CONFIG", "SET", "cluster-node-timeout", &ms])?;
         let mut reply = set;
         if reply.and_then(Value::as_error).is_none() {
-            reply = talk.ask(at, &["CONFIG", "REWRITE"])?;
+            reply = io.ask(at, &["CONFIG", "REWRITE"])?;
         }
         match reply.and_then(Value::as_error) {
             None => {
-                talk.say(&format!("*** New timeout set for {at}"));
+                io.say(&format!("*** New timeout set for {at}"));
                 good += 1;
             }
-            Some(why) => {
-                talk.say(&format!("ERR setting node-timeout for {at}: {why}"));
+            Some(error) => {
+                io.say(&format!("ERR setting node-timeout for {at}: {error}"));
                 bad += 1;
             }
         }
     }
-    talk.say(&format!(">>> New node timeout set. {good} OK, {bad} ERR."));
+    io.say(&format!(">>> New node timeout set. {good} OK, {bad} ERR."));
     Ok(Vec::new())
 }

@@ -1,10 +1,11 @@
-//! Is the cluster whole? Who is there, do all agree, is a slot open, is one missing?
+//! `--cluster check` and `info`: lists the nodes, and reports disagreement, open slots and
+//! uncovered slots.
 
 use alloc::{format, string::ToString as _, vec::Vec};
 
 use super::{
     Task,
-    conversation::{Conversation, Go, Stop},
+    conversation::{Conversation, Stop, TaskResult},
     options::Options,
     owners,
     survey::Survey,
@@ -25,43 +26,43 @@ impl CheckResult {
 }
 
 /// `--cluster check`
-pub(super) fn command(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<Task>> {
-    let survey = Survey::load(talk, options.entry())?;
-    summary(talk, &survey)?;
+pub(super) fn command(io: &mut Conversation<'_>, options: &Options) -> TaskResult<Vec<Task>> {
+    let survey = Survey::load(io, options.entry())?;
+    summary(io, &survey)?;
     let mut tasks = Vec::new();
-    if !look(talk, &survey, true).is_fine() {
+    if !look(io, &survey, true).is_fine() {
         tasks.push(Task::Fail);
     }
     if options.search_owners {
-        let search = owners::search(talk, options, options.entry(), false)?;
+        let search = owners::search(io, options, options.entry(), false)?;
         tasks.splice(0..0, search);
     }
     Ok(tasks)
 }
 
 /// `--cluster info`
-pub(super) fn info(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<Task>> {
-    let survey = Survey::load(talk, options.entry())?;
-    summary(talk, &survey)?;
+pub(super) fn info(io: &mut Conversation<'_>, options: &Options) -> TaskResult<Vec<Task>> {
+    let survey = Survey::load(io, options.entry())?;
+    summary(io, &survey)?;
     Ok(Vec::new())
 }
 
 /// The check at the end of a create.
-pub(super) fn after_create(talk: &mut Conversation<'_>, node: Addr) -> Go<Vec<Task>> {
-    let survey = Survey::load(talk, node)?;
-    if !look(talk, &survey, true).is_fine() {
+pub(super) fn after_create(io: &mut Conversation<'_>, node: Addr) -> TaskResult<Vec<Task>> {
+    let survey = Survey::load(io, node)?;
+    if !look(io, &survey, true).is_fine() {
         return Err(Stop::End { good: false });
     }
     Ok(Vec::new())
 }
 
-/// Keys, slots and replicas of each master.
-pub(super) fn summary(talk: &mut Conversation<'_>, survey: &Survey) -> Go<()> {
+/// Prints the number of keys, slots and replicas of each master.
+pub(super) fn summary(io: &mut Conversation<'_>, survey: &Survey) -> TaskResult<()> {
     let (mut masters, mut all_keys) = (0, 0);
     for member in survey.masters() {
-        let keys = talk.ask(member.at(), &["DBSIZE"])?.and_then(Value::as_int).unwrap_or(0);
+        let keys = io.ask(member.at(), &["DBSIZE"])?.and_then(Value::as_int).unwrap_or(0);
         let (slots, replicas) = (member.slot_count(), survey.replicas_of(&member.id));
-        talk.say(&format!(
+        io.say(&format!(
             "{} ({}...) -> {keys} keys | {slots} slots | {replicas} slaves.",
             member.at(),
             member.short_id()
@@ -69,38 +70,38 @@ pub(super) fn summary(talk: &mut Conversation<'_>, survey: &Survey) -> Go<()> {
         masters += 1;
         all_keys += keys;
     }
-    talk.say(&format!("[OK] {all_keys} keys in {masters} masters."));
+    io.say(&format!("[OK] {all_keys} keys in {masters} masters."));
     let hundredths = (all_keys * 100 + i64::from(SLOTS) / 2) / i64::from(SLOTS);
     let (whole, part) = (hundredths / 100, hundredths % 100);
-    talk.say(&format!("{whole}.{part:02} keys per slot on average."));
+    io.say(&format!("{whole}.{part:02} keys per slot on average."));
     Ok(())
 }
 
-/// Looks for what is wrong and says so; the nodes are listed unless that would be too much.
-pub(super) fn look(talk: &mut Conversation<'_>, survey: &Survey, lists: bool) -> CheckResult {
-    look_at_nodes(talk, survey, lists);
-    let uncovered = look_for_holes(talk, survey);
+/// Runs all checks and prints the results. With `list_nodes`, also prints each node.
+pub(super) fn look(io: &mut Conversation<'_>, survey: &Survey, list_nodes: bool) -> CheckResult {
+    look_at_nodes(io, survey, list_nodes);
+    let uncovered = look_for_holes(io, survey);
     CheckResult { open: survey.open_slots(), uncovered, agrees: survey.agrees() }
 }
 
-/// The first half of it: what the nodes say, and whether a slot is open.
-pub(super) fn look_at_nodes(talk: &mut Conversation<'_>, survey: &Survey, lists: bool) {
+/// Reports whether the nodes agree, and which slots are open.
+pub(super) fn look_at_nodes(io: &mut Conversation<'_>, survey: &Survey, list_nodes: bool) {
     let entry = survey.members.first().map(|member| member.at().to_string()).unwrap_or_default();
-    talk.say(&format!(">>> Performing Cluster Check (using node {entry})"));
-    for member in survey.members.iter().filter(|_| lists) {
-        talk.print(&survey.describe(member, ""));
+    io.say(&format!(">>> Performing Cluster Check (using node {entry})"));
+    for member in survey.members.iter().filter(|_| list_nodes) {
+        io.print(&survey.describe(member, ""));
     }
-    talk.say(if survey.agrees() {
+    io.say(if survey.agrees() {
         "[OK] All nodes agree about slots configuration."
     } else {
         "[ERR] Nodes don't agree about configuration!"
     });
-    talk.say(">>> Check for open slots...");
+    io.say(">>> Check for open slots...");
     for member in &survey.members {
         for (state, slots) in [("migrating", &member.migrating), ("importing", &member.importing)] {
             if !slots.is_empty() {
                 let slots = list(slots.iter().map(|(slot, _)| *slot));
-                talk.say(&format!(
+                io.say(&format!(
                     "[WARNING] Node {} has slots in {state} state {slots}.",
                     member.at()
                 ));
@@ -110,18 +111,18 @@ pub(super) fn look_at_nodes(talk: &mut Conversation<'_>, survey: &Survey, lists:
     let open = survey.open_slots();
     if !open.is_empty() {
         let slots = list(open.iter().copied());
-        talk.say(&format!("[WARNING] The following slots are open: {slots}."));
+        io.say(&format!("[WARNING] The following slots are open: {slots}."));
     }
 }
 
-/// Looks for slots that nobody has.
-pub(super) fn look_for_holes(talk: &mut Conversation<'_>, survey: &Survey) -> Vec<u16> {
-    talk.say(">>> Check slots coverage...");
+/// Reports and returns the slots without an owner.
+pub(super) fn look_for_holes(io: &mut Conversation<'_>, survey: &Survey) -> Vec<u16> {
+    io.say(">>> Check slots coverage...");
     let uncovered = survey.uncovered();
     if uncovered.is_empty() {
-        talk.say(&format!("[OK] All {SLOTS} slots covered."));
+        io.say(&format!("[OK] All {SLOTS} slots covered."));
     } else {
-        talk.say(&format!("[ERR] Not all {SLOTS} slots are covered by nodes.\n"));
+        io.say(&format!("[ERR] Not all {SLOTS} slots are covered by nodes.\n"));
     }
     uncovered
 }

@@ -1,10 +1,10 @@
 //! Lets a task of the cluster manager be written as plain code: its function runs again after each reply.
 //!
-//! A task asks (`talk.ask(…)?`) and uses the answer in the next line, but it never blocks: if an
-//! answer is missing, the `?` leaves the function with the next step, and once the answer is there
-//! the task starts again from its beginning and gets the same answers as before, up to that place.
-//! So a manager is plain data at any moment and can be copied, which is what going back in time
-//! needs. Between two answers a task must therefore do the same each time.
+//! A task sends a command (`io.query(…)?`) and uses the reply on the next line, but never blocks.
+//! If the reply is missing, `?` returns the step that the driver must perform. Once the reply is
+//! there, the task runs again from the start, and its earlier calls get their recorded replies. So
+//! a manager is always plain data that can be cloned, which the simulator's checkpoints need. In
+//! return, a task must be deterministic.
 
 use alloc::{
     string::{String, ToString as _},
@@ -18,76 +18,76 @@ use crate::{client::Value, endpoint::Addr};
 pub enum Step {
     /// Send a command to a node and hand back its reply.
     Send {
-        /// Which node.
+        /// The node's address.
         to: Addr,
-        /// The words.
+        /// The command and its arguments.
         command: Vec<Vec<u8>>,
     },
-    /// Come back after so many milliseconds.
+    /// Call again after this many milliseconds.
     WaitMs(u64),
-    /// Print this; lines end where the text says so.
+    /// Print this text, which includes its line breaks.
     Say(String),
-    /// Print this and hand back the line that the person types.
+    /// Print this prompt, and return the line that the user types.
     Ask(String),
-    /// It is over; `good` is false where the program would end with an error.
+    /// The run has ended.
     End {
-        /// Whether all went well.
+        /// False if `redis-cli` would exit with an error.
         good: bool,
     },
 }
 
-/// What came of a step.
+/// The result of a [`Step`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer {
     /// The node's reply.
     Reply(Value),
-    /// Nobody answers at that address.
+    /// The node could not be reached.
     Unreachable,
-    /// What the person typed.
+    /// The line that the user typed.
     Line(String),
-    /// It was printed, or the time has passed.
+    /// The text was printed, or the wait is over.
     Done,
 }
 
-/// Why a task does not go on.
+/// Why a task returned early.
 pub(super) enum Stop {
     Wait(Step),
-    /// It failed, and with it what was to follow up to the next part of the job.
+    /// The task failed. Later tasks are skipped, up to the next independent phase.
     Failed,
-    /// Nothing follows.
+    /// The whole run ends.
     End {
         good: bool,
     },
 }
 
-/// What a task yields, unless it has to stop.
-pub(super) type Go<T> = Result<T, Stop>;
+/// The result of a task, unless it returns early.
+pub(super) type TaskResult<T> = Result<T, Stop>;
 
-/// The conversation of one task.
+/// A task's input and output: the answers recorded so far, and the text to print.
 pub(super) struct Conversation<'a> {
-    heard: &'a [Answer],
+    answers: &'a [Answer],
     next: usize,
     text: String,
 }
 
 impl<'a> Conversation<'a> {
-    pub(super) const fn new(heard: &'a [Answer]) -> Self {
-        Self { heard, next: 0, text: String::new() }
+    pub(super) const fn new(answers: &'a [Answer]) -> Self {
+        Self { answers, next: 0, text: String::new() }
     }
 
     pub(super) fn into_text(self) -> String {
         self.text
     }
 
-    fn exchange(&mut self, step: impl FnOnce() -> Step) -> Go<&'a Answer> {
+    fn exchange(&mut self, step: impl FnOnce() -> Step) -> TaskResult<&'a Answer> {
         let at = self.next;
         self.next += 1;
-        self.heard.get(at).ok_or_else(|| Stop::Wait(step()))
+        self.answers.get(at).ok_or_else(|| Stop::Wait(step()))
     }
 
-    /// Prints, unless it was printed before the last answer came.
+    /// Prints text, unless an earlier pass of this task has printed it.
     pub(super) fn print(&mut self, text: &str) {
-        if self.next == self.heard.len() {
+        if self.next == self.answers.len() {
             self.text.push_str(text);
         }
     }
@@ -98,63 +98,63 @@ impl<'a> Conversation<'a> {
         self.print("\n");
     }
 
-    /// Asks a node; `None` when nobody answers there.
-    pub(super) fn ask(&mut self, to: Addr, words: &[&str]) -> Go<Option<&'a Value>> {
-        self.ask_bytes(to, &words.iter().map(|word| word.as_bytes()).collect::<Vec<_>>())
+    /// Sends a command and returns the reply, or `None` if the node is unreachable.
+    pub(super) fn ask(&mut self, to: Addr, args: &[&str]) -> TaskResult<Option<&'a Value>> {
+        self.ask_bytes(to, &args.iter().map(|arg| arg.as_bytes()).collect::<Vec<_>>())
     }
 
-    pub(super) fn ask_bytes(&mut self, to: Addr, words: &[&[u8]]) -> Go<Option<&'a Value>> {
-        let command = || words.iter().map(|word| word.to_vec()).collect();
+    pub(super) fn ask_bytes(&mut self, to: Addr, args: &[&[u8]]) -> TaskResult<Option<&'a Value>> {
+        let command = || args.iter().map(|arg| arg.to_vec()).collect();
         match self.exchange(|| Step::Send { to, command: command() })? {
             Answer::Reply(value) => Ok(Some(value)),
             Answer::Unreachable | Answer::Line(_) | Answer::Done => Ok(None),
         }
     }
 
-    /// Sends an order to a node; any reply but OK ends the run.
-    pub(super) fn order(&mut self, to: Addr, words: &[&str]) -> Go<()> {
-        self.order_bytes(to, &words.iter().map(|word| word.as_bytes()).collect::<Vec<_>>())
+    /// Sends a command. Any reply other than OK fails the task.
+    pub(super) fn order(&mut self, to: Addr, args: &[&str]) -> TaskResult<()> {
+        self.order_bytes(to, &args.iter().map(|arg| arg.as_bytes()).collect::<Vec<_>>())
     }
 
-    /// The same with words that are no text.
-    pub(super) fn order_bytes(&mut self, to: Addr, words: &[&[u8]]) -> Go<()> {
-        let reply = self.ask_bytes(to, words)?;
+    /// Like `execute`, with binary arguments.
+    pub(super) fn order_bytes(&mut self, to: Addr, args: &[&[u8]]) -> TaskResult<()> {
+        let reply = self.ask_bytes(to, args)?;
         if reply.and_then(Value::as_str) == Some("OK") {
             return Ok(());
         }
-        let why = reply.and_then(Value::as_str).unwrap_or("no answer").to_string();
-        self.refused(to, &why)
+        let error = reply.and_then(Value::as_str).unwrap_or("no answer").to_string();
+        self.refused(to, &error)
     }
 
-    /// Sends an order that a node may refuse, because what it asks for is already so. No answer ends the
-    /// run: nobody knows what such a node holds.
-    pub(super) fn suggest(&mut self, to: Addr, words: &[&str]) -> Go<()> {
-        match self.ask(to, words)? {
+    /// Sends a command that may be rejected because its effect is already in place. An unreachable
+    /// node still fails the task, since its state is unknown.
+    pub(super) fn suggest(&mut self, to: Addr, args: &[&str]) -> TaskResult<()> {
+        match self.ask(to, args)? {
             Some(_) => Ok(()),
             None => self.refused(to, "no answer"),
         }
     }
 
-    /// A node refused: the job ends here.
-    pub(super) fn refused<T>(&mut self, node: Addr, why: &str) -> Go<T> {
-        self.fail(&alloc::format!("Node {node} replied with error:\n{why}"))
+    /// Prints a node's error and fails the task.
+    pub(super) fn refused<T>(&mut self, node: Addr, error: &str) -> TaskResult<T> {
+        self.fail(&alloc::format!("Node {node} replied with error:\n{error}"))
     }
 
-    /// Asks the person.
-    pub(super) fn question(&mut self, text: &str) -> Go<&'a str> {
+    /// Prompts the user for a line.
+    pub(super) fn question(&mut self, text: &str) -> TaskResult<&'a str> {
         match self.exchange(|| Step::Ask(text.into()))? {
             Answer::Line(line) => Ok(line.trim()),
             Answer::Reply(_) | Answer::Unreachable | Answer::Done => Ok(""),
         }
     }
 
-    /// Lets time pass.
-    pub(super) fn wait_ms(&mut self, ms: u64) -> Go<()> {
+    /// Waits for `ms` milliseconds.
+    pub(super) fn wait_ms(&mut self, ms: u64) -> TaskResult<()> {
         self.exchange(|| Step::WaitMs(ms)).map(|_| ())
     }
 
-    /// Says why it does not go on, and ends.
-    pub(super) fn fail<T>(&mut self, line: &str) -> Go<T> {
+    /// Prints an error and fails the task.
+    pub(super) fn fail<T>(&mut self, line: &str) -> TaskResult<T> {
         self.say(line);
         Err(Stop::Failed)
     }

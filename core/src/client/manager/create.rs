@@ -1,9 +1,10 @@
-//! How is a cluster made of empty nodes?
+//! `--cluster create`: builds a cluster from empty nodes.
 //!
-//! Look at every node; share out the slots and the replicas; ask; then slots to the masters, config
-//! epochs 1, 2, 3, …, everybody meets the first one, and once all know each other the replicas
-//! follow. `redis-cli` ends there. Here it also waits silently for the replicas, so that the
-//! cluster can bear the loss of a master right after it.
+//! It checks every node, plans the slots and replicas, and asks for confirmation. It then assigns
+//! the slots, sets the config epochs 1, 2, 3, …, and has every node meet the first one. Once all
+//! nodes know each other, it attaches the replicas. `redis-cli` ends there. This manager also waits
+//! silently until all nodes know the replicas, so that the cluster can survive the loss of a master
+//! right away.
 //!
 //! An interrupted create leaves nodes with slots. They are still empty, so the next one assigns their slots
 //! again. Differs from redis-cli: it leaves them the slots that they have, even if it printed others.
@@ -18,7 +19,7 @@ use core::net::IpAddr;
 
 use super::{
     Task, affinity,
-    conversation::{Conversation, Go, Stop},
+    conversation::{Conversation, Stop, TaskResult},
     options::Options,
     survey::not_a_cluster_node,
 };
@@ -32,22 +33,23 @@ use crate::{
     slot::SLOTS,
 };
 
-/// Which replica gets which master.
+/// How replicas are assigned to masters.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Pairs {
-    /// As `redis-cli` does: of six nodes 7004 copies 7000, 7005 copies 7001 and 7003 copies 7002.
+    /// As `redis-cli` does it. With six nodes, 7004 replicates 7000, 7005 replicates 7001, and 7003
+    /// replicates 7002.
     #[default]
     Original,
-    /// In their order: 7003 copies 7000, as in all the lessons.
+    /// In order: 7003 replicates 7000, as in all the lessons.
     InOrder,
 }
 
 /// How often the nodes are asked whether they know each other. Gossip needs a few seconds even for
 /// a hundred nodes; after two minutes something is wrong.
 const ROUNDS_MAX: u32 = 120;
-/// After so many of them a person should know what the nodes wait for.
+/// After this many rounds, the user is told what the nodes are waiting for.
 const ROUNDS_SILENT: u32 = 10;
-/// The bus port is so much higher than the port for clients, unless `cluster-port` says otherwise.
+/// The bus port is the client port plus this, unless `cluster-port` is set.
 const BUS_DISTANCE: u16 = 10_000;
 
 /// A node of the new cluster.
@@ -55,12 +57,12 @@ const BUS_DISTANCE: u16 = 10_000;
 struct Planned {
     at: Addr,
     id: String,
-    /// Where other nodes reach it, unless that is 10000 above its port (`cluster-port`).
+    /// The bus port, if it is not the default (`cluster-port`).
     bus: Option<u16>,
     slots: Option<(u16, u16)>,
     /// It owns slots already.
     has_old_slots: bool,
-    /// The place of its master in the list.
+    /// The index of its master.
     master: Option<usize>,
 }
 
@@ -68,18 +70,18 @@ struct Planned {
 enum Stage {
     /// Nodes give up the slots of an earlier attempt.
     Flush,
-    /// Slots for this master.
+    /// Assigns the slots of the master at this index.
     Slots(usize),
     Epochs,
     Meet,
-    /// Everybody has to know everybody.
+    /// Waits until all nodes know each other.
     Join(u32),
     Follow,
-    /// All nodes have to know all roles.
+    /// Waits until all nodes know all roles.
     Known(u32),
 }
 
-/// A part of a create.
+/// The state of a create between two stages.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Part {
     stage: Stage,
@@ -87,10 +89,10 @@ pub(super) struct Part {
 }
 
 /// `--cluster create`: the plan.
-pub(super) fn plan(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<Task>> {
+pub(super) fn plan(io: &mut Conversation<'_>, options: &Options) -> TaskResult<Vec<Task>> {
     let mut nodes = Vec::new();
     for at in &options.nodes {
-        let line = empty_node(talk, *at)?;
+        let line = empty_node(io, *at)?;
         nodes.push(Planned {
             at: *at,
             id: line.id.to_string(),
@@ -102,71 +104,71 @@ pub(super) fn plan(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<Tas
     }
     let masters = nodes.len() / options.replicas.saturating_add(1);
     if masters < 3 {
-        talk.say("*** ERROR: Invalid configuration for cluster creation.");
-        talk.say("*** Redis Cluster requires at least 3 master nodes.");
-        talk.say(&format!(
+        io.say("*** ERROR: Invalid configuration for cluster creation.");
+        io.say("*** Redis Cluster requires at least 3 master nodes.");
+        io.say(&format!(
             "*** This is not possible with {} nodes and {} replicas per node.",
             nodes.len(),
             options.replicas
         ));
         let needed = options.replicas.saturating_add(1).saturating_mul(3);
-        return talk.fail(&format!("*** At least {needed} nodes are required."));
+        return io.fail(&format!("*** At least {needed} nodes are required."));
     }
-    talk.say(&format!(">>> Performing hash slots allocation on {} nodes...", nodes.len()));
+    io.say(&format!(">>> Performing hash slots allocation on {} nodes...", nodes.len()));
     mix_hosts(&mut nodes);
     for (n, node) in nodes.iter_mut().take(masters).enumerate() {
         let (first, last) = share(n, masters);
         node.slots = Some((first, last));
-        talk.say(&format!("Master[{n}] -> Slots {first} - {last}"));
+        io.say(&format!("Master[{n}] -> Slots {first} - {last}"));
     }
-    pair(talk, &mut nodes, masters, options);
+    pair(io, &mut nodes, masters, options);
     let all = nodes.clone();
     for node in &all {
-        talk.print(&described(node, &all));
+        io.print(&described(node, &all));
     }
     if !options.yes
-        && talk.question("Can I set the above configuration? (type 'yes' to accept): ")? != "yes"
+        && io.question("Can I set the above configuration? (type 'yes' to accept): ")? != "yes"
     {
         return Err(Stop::End { good: true });
     }
     Ok(alloc::vec![Task::Create(Part { stage: Stage::Flush, nodes })])
 }
 
-/// The own line of a node that can become a member: it runs in cluster mode, has no keys and knows no others.
-pub(super) fn empty_node(talk: &mut Conversation<'_>, at: Addr) -> Go<NodeLine> {
-    let Some(info) = talk.ask(at, &["INFO"])? else {
-        return talk.fail(&format!("Could not connect to Redis at {at}: Connection refused"));
+/// Checks that a node is in cluster mode and has no keys or peers. Returns its `myself` line.
+pub(super) fn empty_node(io: &mut Conversation<'_>, at: Addr) -> TaskResult<NodeLine> {
+    let Some(info) = io.ask(at, &["INFO"])? else {
+        return io.fail(&format!("Could not connect to Redis at {at}: Connection refused"));
     };
     let info = info.as_str().unwrap_or_default();
     if !info.contains("cluster_enabled:1") {
-        return not_a_cluster_node(talk, at);
+        return not_a_cluster_node(io, at);
     }
     let has_keys = info.lines().any(|line| line.starts_with("db0:"));
-    let nodes = talk.ask(at, &["CLUSTER", "NODES"])?.and_then(Value::as_str).unwrap_or_default();
+    let nodes = io.ask(at, &["CLUSTER", "NODES"])?.and_then(Value::as_str).unwrap_or_default();
     let mut lines = answer(nodes);
     match (lines.next(), lines.next()) {
         (Some(me), None) if !has_keys => Ok(me),
-        _ => talk.fail(&format!(
+        _ => io.fail(&format!(
             "[ERR] Node {at} is not empty. Either the node already knows other nodes (check with \
              CLUSTER NODES) or contains some key in database 0."
         )),
     }
 }
 
-/// The bus port in a line of CLUSTER NODES, if it is not the one that everybody expects.
+/// The bus port in a line of CLUSTER NODES, if it is not the default.
 pub(super) fn unusual_bus(line: &NodeLine) -> Option<u16> {
     let (client, bus) = (line.endpoint.port, line.endpoint.cport);
     (bus != 0 && client.checked_add(BUS_DISTANCE) != Some(bus)).then_some(bus)
 }
 
-/// The inclusive range of the master `n`: rounded shares.
+/// The inclusive slot range of master `n`.
 fn share(n: usize, masters: usize) -> (u16, u16) {
     let bound = |n: usize| (n * usize::from(SLOTS) + masters / 2) / masters;
     let slot = |n: usize| u16::try_from(n).unwrap_or(SLOTS - 1);
     (slot(bound(n)), slot(bound(n + 1) - 1))
 }
 
-/// Puts the nodes of different machines in turn, so that the masters stand on as many as possible.
+/// Interleaves the nodes by host, so that the masters are on as many hosts as possible.
 fn mix_hosts(nodes: &mut Vec<Planned>) {
     let mut hosts: Vec<VecDeque<Planned>> = Vec::new();
     for node in core::mem::take(nodes) {
@@ -182,7 +184,7 @@ fn mix_hosts(nodes: &mut Vec<Planned>) {
 }
 
 /// Gives each replica a master, on another machine if there is one.
-fn pair(talk: &mut Conversation<'_>, nodes: &mut [Planned], masters: usize, options: &Options) {
+fn pair(io: &mut Conversation<'_>, nodes: &mut [Planned], masters: usize, options: &Options) {
     let mut free: VecDeque<usize> = (masters..nodes.len()).collect();
     if free.is_empty() {
         return;
@@ -190,26 +192,26 @@ fn pair(talk: &mut Conversation<'_>, nodes: &mut [Planned], masters: usize, opti
     if options.pairs == Pairs::Original {
         free.rotate_left(1);
     }
-    let in_turn = options.pairs == Pairs::InOrder;
+    let in_order = options.pairs == Pairs::InOrder;
     let wanted = masters * options.replicas;
-    let mut told_extra = false;
+    let mut has_printed_extra = false;
     let mut replicas = alloc::vec![Vec::new(); masters];
     for n in 0..free.len() {
         let master = match () {
             () if n >= wanted => (n - wanted) % masters,
-            () if in_turn => n % masters,
+            () if in_order => n % masters,
             () => n / options.replicas.max(1),
         };
-        if n >= wanted && !core::mem::replace(&mut told_extra, true) {
-            talk.say("Adding extra replicas...");
+        if n >= wanted && !core::mem::replace(&mut has_printed_extra, true) {
+            io.say("Adding extra replicas...");
         }
         let elsewhere = free.iter().position(|at| nodes[*at].at.ip != nodes[master].at.ip);
         let Some(replica) = free.remove(elsewhere.unwrap_or(0)) else { continue };
         replicas[master].push(replica);
-        talk.say(&format!("Adding replica {} to {}", nodes[replica].at, nodes[master].at));
+        io.say(&format!("Adding replica {} to {}", nodes[replica].at, nodes[master].at));
     }
     let hosts: Vec<IpAddr> = nodes.iter().map(|node| node.at.ip).collect();
-    affinity::optimize(talk, &hosts, &mut replicas);
+    affinity::optimize(io, &hosts, &mut replicas);
     for (master, replicas) in replicas.iter().enumerate() {
         for replica in replicas {
             nodes[*replica].master = Some(master);
@@ -230,14 +232,14 @@ fn described(node: &Planned, all: &[Planned]) -> String {
     }
 }
 
-/// The next part of it.
-pub(super) fn go(talk: &mut Conversation<'_>, _: &Options, part: &Part) -> Go<Vec<Task>> {
-    let nodes = &part.nodes;
+/// Runs the next stage.
+pub(super) fn run(io: &mut Conversation<'_>, _: &Options, job: &Part) -> TaskResult<Vec<Task>> {
+    let nodes = &job.nodes;
     let next = |stage| Ok(alloc::vec![Task::Create(Part { stage, nodes: nodes.clone() })]);
-    match part.stage {
+    match job.stage {
         Stage::Flush => {
             for node in nodes.iter().filter(|node| node.has_old_slots) {
-                talk.order(node.at, &["CLUSTER", "FLUSHSLOTS"])?;
+                io.order(node.at, &["CLUSTER", "FLUSHSLOTS"])?;
             }
             next(Stage::Slots(0))
         }
@@ -245,60 +247,60 @@ pub(super) fn go(talk: &mut Conversation<'_>, _: &Options, part: &Part) -> Go<Ve
             let Some((node, (first, last))) =
                 nodes.get(n).and_then(|node| Some((node, node.slots?)))
             else {
-                talk.say(">>> Nodes configuration updated");
+                io.say(">>> Nodes configuration updated");
                 return next(Stage::Epochs);
             };
             let slots: Vec<String> = (first..=last).map(|slot| slot.to_string()).collect();
-            let mut words = alloc::vec!["CLUSTER", "ADDSLOTS"];
-            words.extend(slots.iter().map(String::as_str));
-            talk.order(node.at, &words)?;
+            let mut args = alloc::vec!["CLUSTER", "ADDSLOTS"];
+            args.extend(slots.iter().map(String::as_str));
+            io.order(node.at, &args)?;
             next(Stage::Slots(n + 1))
         }
         Stage::Epochs => {
-            talk.say(">>> Assign a different config epoch to each node");
+            io.say(">>> Assign a different config epoch to each node");
             for (n, node) in nodes.iter().enumerate() {
                 // A node that has an epoch already refuses, and keeps it.
                 let epoch = (n + 1).to_string();
-                let _set = talk.ask(node.at, &["CLUSTER", "SET-CONFIG-EPOCH", &epoch])?;
+                let _set = io.ask(node.at, &["CLUSTER", "SET-CONFIG-EPOCH", &epoch])?;
             }
             next(Stage::Meet)
         }
         Stage::Meet => {
-            talk.say(">>> Sending CLUSTER MEET messages to join the cluster");
+            io.say(">>> Sending CLUSTER MEET messages to join the cluster");
             for node in &nodes[1..] {
-                meet(talk, node.at, nodes[0].at, nodes[0].bus)?;
+                meet(io, node.at, nodes[0].at, nodes[0].bus)?;
             }
-            talk.say("Waiting for the cluster to join");
-            talk.wait_ms(1000)?;
+            io.say("Waiting for the cluster to join");
+            io.wait_ms(1000)?;
             next(Stage::Join(0))
         }
         Stage::Join(round) => {
             let all: Vec<Addr> = nodes.iter().map(|node| node.at).collect();
-            if know_each_other(talk, &all, false)? {
-                talk.print("\n");
+            if know_each_other(io, &all, false)? {
+                io.print("\n");
                 return next(Stage::Follow);
             }
             if round >= ROUNDS_MAX {
-                return talk
+                return io
                     .fail("\n[ERR] The nodes do not find each other: are their bus ports open?");
             }
-            talk.print(".");
+            io.print(".");
             if round == ROUNDS_SILENT {
-                talk.print(&waits_for(nodes));
+                io.print(&waits_for(nodes));
             }
-            talk.wait_ms(1000)?;
+            io.wait_ms(1000)?;
             next(Stage::Join(round + 1))
         }
         Stage::Follow => {
             for (node, master) in nodes.iter().filter_map(|node| Some((node, node.master?))) {
-                talk.order(node.at, &["CLUSTER", "REPLICATE", &nodes[master].id])?;
+                io.order(node.at, &["CLUSTER", "REPLICATE", &nodes[master].id])?;
             }
             next(Stage::Known(0))
         }
         Stage::Known(round) => {
             let all: Vec<Addr> = nodes.iter().map(|node| node.at).collect();
-            if !know_each_other(talk, &all, true)? && round < ROUNDS_MAX {
-                talk.wait_ms(100)?;
+            if !know_each_other(io, &all, true)? && round < ROUNDS_MAX {
+                io.wait_ms(100)?;
                 return next(Stage::Known(round + 1));
             }
             Ok(alloc::vec![Task::Check(nodes[0].at)])
@@ -306,7 +308,7 @@ pub(super) fn go(talk: &mut Conversation<'_>, _: &Options, part: &Part) -> Go<Ve
     }
 }
 
-/// What the nodes wait for, if that takes long.
+/// The hint that is printed if joining takes long.
 fn waits_for(nodes: &[Planned]) -> String {
     let bus = |node: &Planned| {
         let usual = node.at.port.checked_add(BUS_DISTANCE);
@@ -320,29 +322,29 @@ fn waits_for(nodes: &[Planned]) -> String {
     )
 }
 
-/// Has a node meet another one, whose bus port is named if it is an unusual one.
+/// Sends `CLUSTER MEET` to `node`, with the other node's bus port if it is not the default.
 pub(super) fn meet(
-    talk: &mut Conversation<'_>,
+    io: &mut Conversation<'_>,
     node: Addr,
     other: Addr,
     bus: Option<u16>,
-) -> Go<()> {
+) -> TaskResult<()> {
     let (ip, port) = (other.ip.to_string(), other.port.to_string());
     let bus = bus.map(|bus| bus.to_string());
-    let mut words = alloc::vec!["CLUSTER", "MEET", &ip, &port];
-    words.extend(bus.as_deref());
-    talk.order(node, &words)
+    let mut args = alloc::vec!["CLUSTER", "MEET", &ip, &port];
+    args.extend(bus.as_deref());
+    io.order(node, &args)
 }
 
 /// Whether all of these nodes know all others, and agree on slots (and roles).
 pub(super) fn know_each_other(
-    talk: &mut Conversation<'_>,
+    io: &mut Conversation<'_>,
     nodes: &[Addr],
     roles: bool,
-) -> Go<bool> {
+) -> TaskResult<bool> {
     let mut views = Vec::new();
     for node in nodes {
-        let text = talk.ask(*node, &["CLUSTER", "NODES"])?.and_then(Value::as_str);
+        let text = io.ask(*node, &["CLUSTER", "NODES"])?.and_then(Value::as_str);
         let mut view: Vec<NodeLine> = answer(text.unwrap_or_default()).collect();
         // Dead nodes take no part, and nothing waits for them.
         view.retain(|line| {

@@ -1,7 +1,7 @@
-//! `Create`, the only task of the cluster manager in the first release: programs that drive it go on.
+//! The cluster manager interface of the first release, kept for compatibility.
 //!
-//! [`Manager`] does the work. Differs from it: nodes are named by their place in the list, nothing is
-//! asked of a person, and an end says why.
+//! `Create` wraps [`Manager`]. It identifies nodes by index, never prompts, and returns the reason
+//! for a failure.
 
 use alloc::{
     format,
@@ -17,31 +17,31 @@ use crate::{client::Value, endpoint::Addr};
 pub enum Step {
     /// Send a command to a node; give the reply to the next call.
     Send {
-        /// Its place in the list.
+        /// The node's index in the list.
         node: usize,
-        /// The words.
+        /// The command and its arguments.
         command: Vec<Vec<u8>>,
     },
-    /// Come back after so many milliseconds.
+    /// Call again after this many milliseconds.
     WaitMs(u64),
-    /// Tell the person; come back at once.
+    /// Print this line, and call again.
     Say(String),
-    /// The cluster is there.
+    /// The cluster has been created.
     Done,
-    /// It is not, and why.
+    /// Creation failed, for this reason.
     Failed(String),
 }
 
-/// The making of one cluster.
+/// Creates one cluster.
 #[deprecated(since = "0.2.0", note = "`Manager::create` does the same, and `Manager` much more")]
 #[derive(Clone, Debug)]
 pub struct Create {
     nodes: Vec<Addr>,
     manager: Manager,
     /// The last step was a command.
-    asked: bool,
-    /// The last words: of a failure they are the reason.
-    said: String,
+    awaits_reply: bool,
+    /// The last output, which is the reason if the run fails.
+    last_output: String,
 }
 
 #[expect(deprecated, reason = "it is its own")]
@@ -49,7 +49,7 @@ impl Create {
     /// Plans a cluster of `nodes` in which each master has `replicas` replicas.
     ///
     /// # Errors
-    /// Fewer than three masters would come out; in words.
+    /// There are too few nodes for three masters.
     pub fn new(nodes: Vec<Addr>, replicas: usize) -> Result<Self, String> {
         let needed = replicas.saturating_add(1).saturating_mul(3);
         if nodes.len() < needed {
@@ -60,35 +60,35 @@ impl Create {
             ));
         }
         let manager = Manager::create(nodes.clone(), replicas, Pairs::InOrder);
-        Ok(Self { nodes, manager, asked: false, said: String::new() })
+        Ok(Self { nodes, manager, awaits_reply: false, last_output: String::new() })
     }
 
-    /// What to do next. `reply` is the answer to the last [`Step::Send`], if that is what the last
-    /// call returned; without one nobody answered.
+    /// Returns the next step. After a [`Step::Send`], pass the reply, or `None` if the node was
+    /// unreachable.
     pub fn next(&mut self, reply: Option<Value>) -> Step {
         let mut answer = match reply {
-            Some(reply) if self.asked => Answer::Reply(reply),
-            None if self.asked => Answer::Unreachable,
+            Some(reply) if self.awaits_reply => Answer::Reply(reply),
+            None if self.awaits_reply => Answer::Unreachable,
             Some(_) | None => Answer::Done,
         };
-        self.asked = false;
+        self.awaits_reply = false;
         loop {
             match self.manager.next(answer) {
                 super::Step::Send { to, command } => {
-                    // It speaks to nobody else.
+                    // The manager contacts only the listed nodes.
                     let node = self.nodes.iter().position(|node| *node == to).unwrap_or_default();
-                    self.asked = true;
+                    self.awaits_reply = true;
                     return Step::Send { node, command };
                 }
                 super::Step::WaitMs(ms) => return Step::WaitMs(ms),
                 super::Step::Say(text) => {
-                    self.said = text.trim_end().to_string();
-                    return Step::Say(self.said.clone());
+                    self.last_output = text.trim_end().to_string();
+                    return Step::Say(self.last_output.clone());
                 }
                 super::Step::Ask(_) => answer = Answer::Line("yes".into()),
                 super::Step::End { good: true } => return Step::Done,
                 super::Step::End { good: false } => {
-                    return Step::Failed(core::mem::take(&mut self.said));
+                    return Step::Failed(core::mem::take(&mut self.last_output));
                 }
             }
         }

@@ -1,10 +1,9 @@
-//! What was left open or lost? `--cluster fix` closes open slots and gives slots without an owner
-//! to a node.
+//! `--cluster fix`: closes open slots, and assigns slots that have no owner.
 //!
-//! `open_slots` closes a slot, `uncovered_slots` fills gaps, `owners` looks for slots that several have; what they do
-//! to a node stands here. While a master does not answer, nothing is done unless the person insists:
-//! it may have the slots, and their keys. If a slot cannot be closed, the other open ones stay as
-//! they are, too, and the gaps come next.
+//! `open_slots`, `uncovered_slots` and `owners` each handle one kind of problem, using the node
+//! operations in this file. While a master is unreachable nothing is done unless the user insists,
+//! since that master may own the slots and store their keys. If one slot cannot be closed, the
+//! remaining open slots are skipped, and uncovered slots come next.
 
 use alloc::{
     format,
@@ -16,7 +15,7 @@ use alloc::{
 use super::{
     Task,
     check::{look_at_nodes, summary},
-    conversation::{Conversation, Go, Stop},
+    conversation::{Conversation, Stop, TaskResult},
     options::Options,
     survey::{Member, Survey},
     versions,
@@ -24,15 +23,15 @@ use super::{
 use crate::{client::Value, endpoint::Addr, slot::Slot};
 
 /// `--cluster fix`
-pub(super) fn command(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<Task>> {
+pub(super) fn command(io: &mut Conversation<'_>, options: &Options) -> TaskResult<Vec<Task>> {
     let entry = options.entry();
-    let mut survey = Survey::load(talk, entry)?;
-    summary(talk, &survey)?;
-    look_at_nodes(talk, &survey, true);
+    let mut survey = Survey::load(io, entry)?;
+    summary(io, &survey)?;
+    look_at_nodes(io, &survey, true);
     let open = survey.open_slots();
     if !open.is_empty() {
-        needs_all_masters(talk, options, &survey, "open slots")?;
-        versions::detect(talk, options, &mut survey)?;
+        needs_all_masters(io, options, &survey, "open slots")?;
+        versions::detect(io, options, &mut survey)?;
     }
     let is_done = open.is_empty() && survey.uncovered().is_empty();
     let disagrees = is_done && !survey.agrees();
@@ -43,25 +42,25 @@ pub(super) fn command(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<
     if options.search_owners {
         tasks.push(Task::Owners(entry));
     } else if disagrees {
-        // Gossip decides who has a slot that two claim, and there was nothing else to do.
+        // The nodes disagree, and there is nothing to fix. Gossip settles conflicting claims.
         tasks.push(Task::Fail);
     }
     Ok(tasks)
 }
 
-/// Ends the run while a master does not answer, unless the person insists.
+/// Ends the run if a master is unreachable, unless the user insists.
 pub(super) fn needs_all_masters(
-    talk: &mut Conversation<'_>,
+    io: &mut Conversation<'_>,
     options: &Options,
     survey: &Survey,
     what: &str,
-) -> Go<()> {
-    let gone = survey.unreachable_masters;
-    if gone == 0 || options.with_unreachable {
+) -> TaskResult<()> {
+    let unreachable = survey.unreachable_masters;
+    if unreachable == 0 || options.with_unreachable {
         return Ok(());
     }
-    talk.say(&format!(
-        "*** Fixing {what} with {gone} unreachable masters is dangerous: redis-cli will assume that \
+    io.say(&format!(
+        "*** Fixing {what} with {unreachable} unreachable masters is dangerous: redis-cli will assume that \
          slots about masters that are not reachable are not covered, and will try to reassign them to \
          the reachable nodes. This can cause data loss and is rarely what you want to do. If you \
          really want to proceed use the --cluster-fix-with-unreachable-masters option."
@@ -69,57 +68,57 @@ pub(super) fn needs_all_masters(
     Err(Stop::End { good: false })
 }
 
-/// How many keys of a slot a node shows. Without an answer there is no going on: they would be taken for
-/// none.
-pub(super) fn count_keys(talk: &mut Conversation<'_>, node: Addr, slot: u16) -> Go<i64> {
-    let reply = talk.ask(node, &["CLUSTER", "COUNTKEYSINSLOT", &slot.to_string()])?;
+/// Counts a node's visible keys in a slot. Fails without a reply, which must not be mistaken for
+/// zero keys.
+pub(super) fn count_keys(io: &mut Conversation<'_>, node: Addr, slot: u16) -> TaskResult<i64> {
+    let reply = io.ask(node, &["CLUSTER", "COUNTKEYSINSLOT", &slot.to_string()])?;
     match reply {
         Some(Value::Integer(keys)) => Ok(*keys),
         reply => {
-            let why = reply.and_then(Value::as_error).unwrap_or("no answer");
-            talk.refused(node, why)
+            let error = reply.and_then(Value::as_error).unwrap_or("no answer");
+            io.refused(node, error)
         }
     }
 }
 
-/// Of several nodes the one with most keys; of equal ones the first.
+/// The node with the most keys, or the first one in a tie.
 pub(super) fn richest<T: Copy>(nodes: impl Iterator<Item = (i64, T)>) -> Option<T> {
     nodes.reduce(|best, next| if next.0 > best.0 { next } else { best }).map(|(_, node)| node)
 }
 
-/// Takes the mark of an open slot off a node.
+/// Clears a slot's migrating or importing mark on a node.
 pub(super) fn stable(
-    talk: &mut Conversation<'_>,
+    io: &mut Conversation<'_>,
     node: Addr,
     slot: u16,
-    says: bool,
-) -> Go<Vec<Task>> {
-    if says {
-        talk.say(&format!(">>> Setting {slot} as STABLE in {node}"));
+    verbose: bool,
+) -> TaskResult<Vec<Task>> {
+    if verbose {
+        io.say(&format!(">>> Setting {slot} as STABLE in {node}"));
     }
-    talk.order(node, &["CLUSTER", "SETSLOT", &slot.to_string(), "STABLE"])?;
+    io.order(node, &["CLUSTER", "SETSLOT", &slot.to_string(), "STABLE"])?;
     Ok(Vec::new())
 }
 
-/// Has a node believe that another one has a slot, although it has keys of it: those are kept until they
-/// are moved.
+/// Makes a node accept `owner` as the owner of a slot, while keeping its keys so that they can be
+/// moved.
 ///
-/// This comes before the other one is made the owner. A node that hears a newer claim to a slot of its own
-/// deletes the keys of it. [`import_late`] has to follow once the other one is the owner.
+/// Call this before `owner` takes the slot, because a node that receives a newer claim to its own
+/// slot deletes the keys. Call [`import_late`] afterwards.
 pub(super) fn renounce(
-    talk: &mut Conversation<'_>,
+    io: &mut Conversation<'_>,
     member: &Member,
     slot: u16,
     owner: &str,
-) -> Go<()> {
+) -> TaskResult<()> {
     let (node, slot) = (member.at(), slot.to_string());
-    talk.suggest(node, &["CLUSTER", "DELSLOTS", &slot])?;
-    talk.order(node, &["CLUSTER", "SETSLOT", &slot, "NODE", owner])?;
+    io.suggest(node, &["CLUSTER", "DELSLOTS", &slot])?;
+    io.order(node, &["CLUSTER", "SETSLOT", &slot, "NODE", owner])?;
     if member.finishes_imports {
         return Ok(());
     }
-    // Without this mark it would send MIGRATE to the owner.
-    talk.order(node, &["CLUSTER", "SETSLOT", &slot, "IMPORTING", owner])
+    // Without this mark the node would redirect MIGRATE to the owner.
+    io.order(node, &["CLUSTER", "SETSLOT", &slot, "IMPORTING", owner])
 }
 
 /// Sets the IMPORTING mark that [`renounce`] left out on Valkey.
@@ -127,60 +126,60 @@ pub(super) fn renounce(
 /// Any earlier, a heartbeat in which the owner does not claim the slot yet would make Valkey take it. The owner
 /// would then lose the slot and delete its keys.
 pub(super) fn import_late(
-    talk: &mut Conversation<'_>,
+    io: &mut Conversation<'_>,
     others: &[&Member],
     slot: u16,
     owner: &str,
-) -> Go<()> {
+) -> TaskResult<()> {
     for member in others.iter().filter(|member| member.finishes_imports) {
-        talk.order(member.at(), &["CLUSTER", "SETSLOT", &slot.to_string(), "IMPORTING", owner])?;
+        io.order(member.at(), &["CLUSTER", "SETSLOT", &slot.to_string(), "IMPORTING", owner])?;
     }
     Ok(())
 }
 
 /// Makes a node the owner of slots, with an epoch that wins.
-pub(super) fn own(talk: &mut Conversation<'_>, node: &Member, slots: &[u16]) -> Go<()> {
-    if !try_own(talk, node, slots)? {
-        // Its map has changed since it was asked.
+pub(super) fn own(io: &mut Conversation<'_>, node: &Member, slots: &[u16]) -> TaskResult<()> {
+    if !try_own(io, node, slots)? {
+        // The node's slot map has changed since the survey.
         for slot in slots {
             let (at, slot) = (node.at(), slot.to_string());
-            talk.suggest(at, &["CLUSTER", "DELSLOTS", &slot])?;
-            talk.order(at, &["CLUSTER", "ADDSLOTS", &slot])?;
+            io.suggest(at, &["CLUSTER", "DELSLOTS", &slot])?;
+            io.order(at, &["CLUSTER", "ADDSLOTS", &slot])?;
         }
     }
-    talk.suggest(node.at(), &["CLUSTER", "BUMPEPOCH"])
+    io.suggest(node.at(), &["CLUSTER", "BUMPEPOCH"])
 }
 
-/// The same with two commands for all of them; false if the node refuses.
-fn try_own(talk: &mut Conversation<'_>, node: &Member, slots: &[u16]) -> Go<bool> {
+/// Assigns all slots with at most two commands. Returns false if the node rejects one.
+fn try_own(io: &mut Conversation<'_>, node: &Member, slots: &[u16]) -> TaskResult<bool> {
     let assigned = node.assigned();
     let is_assigned = |slot: &&u16| Slot::new(**slot).is_some_and(|slot| assigned.contains(slot));
     let taken: Vec<u16> = slots.iter().filter(is_assigned).copied().collect();
-    for (order, slots) in [("DELSLOTS", taken.as_slice()), ("ADDSLOTS", slots)] {
+    for (subcommand, slots) in [("DELSLOTS", taken.as_slice()), ("ADDSLOTS", slots)] {
         if slots.is_empty() {
             continue;
         }
         let slots: Vec<String> = slots.iter().map(ToString::to_string).collect();
-        let mut words = alloc::vec!["CLUSTER", order];
-        words.extend(slots.iter().map(String::as_str));
-        match talk.ask(node.at(), &words)? {
+        let mut args = alloc::vec!["CLUSTER", subcommand];
+        args.extend(slots.iter().map(String::as_str));
+        match io.ask(node.at(), &args)? {
             Some(Value::Error(_)) => return Ok(false),
             Some(_) => {}
-            None => return talk.refused(node.at(), "no answer"),
+            None => return io.refused(node.at(), "no answer"),
         }
     }
     Ok(true)
 }
 
-/// Tells masters who has a slot. Gossip reaches them, too: one that does not answer now is no problem.
+/// Notifies masters of a slot's owner. Failures are ignored, since gossip reaches those nodes too.
 pub(super) fn tell(
-    talk: &mut Conversation<'_>,
+    io: &mut Conversation<'_>,
     nodes: &[Addr],
     slot: u16,
     owner: &str,
-) -> Go<Vec<Task>> {
+) -> TaskResult<Vec<Task>> {
     for node in nodes {
-        let _told = talk.ask(*node, &["CLUSTER", "SETSLOT", &slot.to_string(), "NODE", owner])?;
+        let _reply = io.ask(*node, &["CLUSTER", "SETSLOT", &slot.to_string(), "NODE", owner])?;
     }
     Ok(Vec::new())
 }

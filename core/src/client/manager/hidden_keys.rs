@@ -1,4 +1,4 @@
-//! How many keys of a slot does a master store, even if it does not show them?
+//! Counts a master's keys in a slot, including keys that it hides.
 //!
 //! Redis 8.8 answers `CLUSTER COUNTKEYSINSLOT` with 0 for a slot that it neither owns nor imports, and leaves
 //! those keys out of `GETKEYSINSLOT`, `KEYS` and `SCAN`. These are the keys that `fix` has to find. So a master
@@ -10,7 +10,7 @@
 use alloc::string::ToString as _;
 
 use super::{
-    conversation::{Conversation, Go},
+    conversation::{Conversation, TaskResult},
     fix::count_keys,
     move_slot::GONE,
     survey::Member,
@@ -22,30 +22,32 @@ const COUNT_HIDDEN: &str = "local hidden = redis.call('DBSIZE') \
     for slot = 0, 16383 do hidden = hidden - redis.call('CLUSTER', 'COUNTKEYSINSLOT', slot) end \
     return hidden";
 
-/// Whether a master has hidden keys. Each SETSLOT rewrites `nodes.conf`, so [`count`] spares those without.
+/// Whether a master has hidden keys. Each SETSLOT rewrites `nodes.conf`, so [`count`] avoids it for
+/// masters without any.
 ///
-/// One that does not tell, for example because scripts are forbidden, is treated as if it had some.
-pub(super) fn exist(talk: &mut Conversation<'_>, master: Addr) -> Go<bool> {
-    Ok(talk.ask(master, &["EVAL_RO", COUNT_HIDDEN, "0"])? != Some(&Value::Integer(0)))
+/// If the check fails, for example because scripts are forbidden, the master is assumed to have
+/// some.
+pub(super) fn exist(io: &mut Conversation<'_>, master: Addr) -> TaskResult<bool> {
+    Ok(io.ask(master, &["EVAL_RO", COUNT_HIDDEN, "0"])? != Some(&Value::Integer(0)))
 }
 
 /// The number of keys of `slot` on a master, hidden ones included.
-pub(super) fn count(talk: &mut Conversation<'_>, member: &Member, slot: u16) -> Go<i64> {
+pub(super) fn count(io: &mut Conversation<'_>, member: &Member, slot: u16) -> TaskResult<i64> {
     let at = member.at();
     let imports = member.importing.iter().any(|(open, _)| *open == slot);
     if !member.hides_keys || member.owns(slot) || imports {
-        return count_keys(talk, at, slot);
+        return count_keys(io, at, slot);
     }
     let number = slot.to_string();
     // The source may be any master that it knows, and it always knows itself.
-    let reply = talk.ask(at, &["CLUSTER", "SETSLOT", &number, "IMPORTING", &member.id])?;
+    let reply = io.ask(at, &["CLUSTER", "SETSLOT", &number, "IMPORTING", &member.id])?;
     match reply.and_then(Value::as_str) {
         Some("OK") => {}
         // It gave its last slot away earlier in this run.
         Some(GONE) => return Ok(0),
-        why => return talk.refused(at, why.unwrap_or("no answer")),
+        error => return io.refused(at, error.unwrap_or("no answer")),
     }
-    let keys = count_keys(talk, at, slot)?;
-    talk.order(at, &["CLUSTER", "SETSLOT", &number, "STABLE"])?;
+    let keys = count_keys(io, at, slot)?;
+    io.order(at, &["CLUSTER", "SETSLOT", &number, "STABLE"])?;
     Ok(keys)
 }

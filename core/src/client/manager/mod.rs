@@ -1,13 +1,12 @@
-//! What does `redis-cli --cluster` do? Its whole cluster manager, without sockets.
+//! The cluster manager of `redis-cli --cluster`, without I/O.
 //!
-//! A [`Manager`] takes the words after `--cluster` and returns, step by step, what to do: send a
-//! command to a node, wait, print something, ask the user. Its driver (a world, a program with
-//! sockets, a test) does this and hands back the result.
+//! A [`Manager`] takes the arguments after `--cluster` and returns one step at a time: send a
+//! command, wait, print, or prompt the user. Its driver (the simulator, a program with sockets, a
+//! test) performs the step and passes back the result.
 //!
-//! Questions, order of the commands and output are those of `redis-cli` 7.0.
-//! Differs from redis-cli: where a node ID is expected, the node's port also works; a slot that has
-//! to go to "a random node" goes to the one with the fewest slots; `import` goes on
-//! past keys of types that the cluster does not have.
+//! Prompts, command order and output match `redis-cli` 7.0. Differs from redis-cli: a port is
+//! accepted in place of a node ID; a slot for "a random node" goes to the master with the fewest
+//! slots; `import` skips keys whose type the cluster does not support.
 
 mod affinity;
 mod atomic_migration;
@@ -41,53 +40,53 @@ pub use self::{
 };
 use crate::endpoint::Addr;
 
-/// One thing to do. It may leave others to be done right after it.
+/// A unit of work. It may return further tasks, which run right after it.
 ///
-/// A task runs again from its beginning after each answer (see `talk`), so it is kept short: a
-/// reshard is one task for its plan and one for each slot.
+/// A task runs again from the start after each answer (see `conversation`), so it is kept short: a
+/// reshard has one task for its plan and one for each slot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Task {
     /// A subcommand of the command line.
     Command(Command),
-    /// Create: the next part of it.
+    /// Run the next stage of a create.
     Create(create::Part),
     /// Check the cluster that this node belongs to.
     Check(Addr),
     /// Move a slot.
     Move(move_slot::Move),
-    /// Move slots at once.
+    /// Migrate slots atomically.
     AtOnce(atomic_migration::AtomicMigration),
-    /// Close what is open about a slot.
+    /// Close an open slot.
     Close(Arc<Survey>, u16),
-    /// Take the mark of an open slot off a node, and say so.
+    /// Set a slot STABLE on a node, and print that.
     Stable(Addr, u16),
-    /// The same without a word.
+    /// Set a slot STABLE without output.
     Unmark(Addr, u16),
-    /// Tell these masters who has a slot.
+    /// Notify these masters of a slot's owner.
     Tell(Vec<Addr>, u16, String),
-    /// Look for slots that nobody has.
+    /// Look for uncovered slots.
     Cover(Addr),
-    /// Find out who has keys of them, and give them away.
+    /// Find the nodes with keys in uncovered slots, and plan the assignment.
     Holes(Arc<Survey>, uncovered_slots::UncoveredSlots),
-    /// Give slots that nobody has to a node.
+    /// Assign uncovered slots to a node.
     Give(Arc<Survey>, Addr, Vec<u16>),
-    /// Give such a slot to the first of these nodes, with the keys of the others.
+    /// Assign an uncovered slot to the first of these nodes, and move the others' keys there.
     Gather(Arc<Survey>, u16, Vec<Addr>),
-    /// Look for slots that several have, and give each to one of them.
+    /// Look for slots with several owners, and fix them.
     Owners(Addr),
-    /// The next part of that search.
+    /// Continue that search.
     Search(Arc<Survey>, owners::Search),
-    /// The same after a slot was fixed.
+    /// Continue that search after a slot was fixed.
     ResumeSearch(Arc<Survey>, owners::Search),
-    /// Bring the keys of a server in.
+    /// Import the keys of a standalone server.
     Import(import::Import),
     /// Print this.
     Say(String),
-    /// All was said that there is to say, and it was nothing good.
+    /// Fail. The problems have already been printed.
     Fail,
 }
 
-/// The subcommands, with the node that each starts from.
+/// The subcommands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Command {
     Create,
@@ -109,43 +108,42 @@ enum Command {
 pub struct Manager {
     options: Options,
     tasks: VecDeque<Task>,
-    /// Answers for the first task so far.
-    heard: Vec<Answer>,
-    /// The last step has an answer that it waits for.
+    /// The answers that the current task has received.
+    answers: Vec<Answer>,
+    /// Whether the last step expects an answer.
     waits: bool,
-    /// What comes after a text that has to be printed first.
+    /// The step to return after the pending text has been printed.
     then: Option<Step>,
-    /// A part of it failed, and others followed.
+    /// Whether any task has failed.
     failed: bool,
 }
 
 impl Manager {
-    /// Reads the words that stand behind `--cluster`: `["check", "127.0.0.1:7000"]`.
+    /// Parses the arguments after `--cluster`, such as `["check", "127.0.0.1:7000"]`.
     ///
     /// # Errors
-    /// The words make no command; in `redis-cli`'s words.
-    pub fn new(words: &[&str]) -> Result<Self, String> {
-        let (command, options) = options::read(words)?;
+    /// The message that `redis-cli` prints for these arguments.
+    pub fn new(args: &[&str]) -> Result<Self, String> {
+        let (command, options) = options::read(args)?;
         Ok(Self::of(Task::Command(command), options))
     }
 
-    /// Makes a cluster of empty nodes without questions, in which each master has `replicas`
-    /// replicas.
+    /// Creates a cluster from empty nodes without prompting. Each master gets `replicas` replicas.
     #[must_use]
     pub fn create(nodes: Vec<Addr>, replicas: usize, pairs: Pairs) -> Self {
         let options = Options { nodes, replicas, pairs, yes: true, ..Options::default() };
         Self::of(Task::Command(Command::Create), options)
     }
 
-    /// The server at which the manager signs in itself, as `--cluster-from-pass` says.
+    /// The import source, if the manager authenticates there itself (`--cluster-from-pass`).
     #[must_use]
     pub fn signs_in_at(&self) -> Option<Addr> {
         let from = self.options.from.as_deref().and_then(options::address);
         from.filter(|_| self.options.from_pass.is_some() || self.options.from_asks)
     }
 
-    /// The servers want a password: keys that move need it at the other end, too. (Its driver signs
-    /// in where it connects.)
+    /// Sets the credentials that MIGRATE passes to its target. The driver must authenticate its own
+    /// connections.
     #[must_use]
     pub fn signed_in(mut self, user: Option<&str>, pass: &str) -> Self {
         self.options.sign_in = match user {
@@ -163,7 +161,7 @@ impl Manager {
         self
     }
 
-    /// Looks at the cluster of this node, as every subcommand does that changes something.
+    /// Checks the cluster of `node`.
     #[must_use]
     pub fn check(node: Addr) -> Self {
         Self::of(Task::Check(node), Options::default())
@@ -171,34 +169,34 @@ impl Manager {
 
     fn of(task: Task, options: Options) -> Self {
         let tasks = VecDeque::from([task]);
-        Self { options, tasks, heard: Vec::new(), waits: false, then: None, failed: false }
+        Self { options, tasks, answers: Vec::new(), waits: false, then: None, failed: false }
     }
 
-    /// What to do next. `answer` is the result of the last step: at first, and after a text,
-    /// [`Answer::Done`].
+    /// Returns the next step. `answer` is the result of the previous one; pass [`Answer::Done`] at
+    /// first and after [`Step::Say`].
     pub fn next(&mut self, answer: Answer) -> Step {
         if core::mem::take(&mut self.waits) {
-            self.heard.push(answer);
+            self.answers.push(answer);
         }
         if let Some(step) = self.then.take() {
             return self.hand_out(step);
         }
         loop {
             let Some(task) = self.tasks.front() else { return Step::End { good: !self.failed } };
-            let mut talk = conversation::Conversation::new(&self.heard);
-            let done = task.go(&mut talk, &self.options);
-            let text = talk.into_text();
+            let mut io = conversation::Conversation::new(&self.answers);
+            let done = task.run(&mut io, &self.options);
+            let text = io.into_text();
             let step = match done {
                 Ok(more) => {
                     self.tasks.pop_front();
-                    self.heard.clear();
+                    self.answers.clear();
                     more.into_iter().rev().for_each(|task| self.tasks.push_front(task));
                     None
                 }
                 Err(Stop::Wait(step)) => Some(step),
                 Err(Stop::Failed) => {
                     self.failed = true;
-                    self.heard.clear();
+                    self.answers.clear();
                     self.tasks.pop_front();
                     while self.tasks.front().is_some_and(|task| !task.is_part()) {
                         self.tasks.pop_front();
@@ -212,7 +210,7 @@ impl Manager {
             };
             if !text.is_empty() {
                 self.then = step;
-                // Without a step to follow, the next call goes on with the next task.
+                // If there is no step, the next call continues with the next task.
                 return Step::Say(text);
             }
             if let Some(step) = step {
@@ -228,54 +226,52 @@ impl Manager {
 }
 
 impl Task {
-    /// Whether it comes although what stood before it has failed.
+    /// Whether this task starts a phase that runs even after a failure.
     const fn is_part(&self) -> bool {
         matches!(self, Self::Cover(_) | Self::Owners(_))
     }
 
-    fn go(
+    fn run(
         &self,
-        talk: &mut conversation::Conversation<'_>,
+        io: &mut conversation::Conversation<'_>,
         options: &Options,
-    ) -> conversation::Go<Vec<Self>> {
+    ) -> conversation::TaskResult<Vec<Self>> {
         match self {
             Self::Command(command) => match command {
-                Command::Create => create::plan(talk, options),
-                Command::Check => check::command(talk, options),
-                Command::Info => check::info(talk, options),
-                Command::Fix => fix::command(talk, options),
-                Command::Reshard => reshard::command(talk, options),
-                Command::Rebalance => rebalance::command(talk, options),
-                Command::AddNode => members::add(talk, options),
-                Command::DelNode => members::delete(talk, options),
-                Command::Call => call::command(talk, options),
-                Command::SetTimeout => call::set_timeout(talk, options),
-                Command::Import => import::command(talk, options),
+                Command::Create => create::plan(io, options),
+                Command::Check => check::command(io, options),
+                Command::Info => check::info(io, options),
+                Command::Fix => fix::command(io, options),
+                Command::Reshard => reshard::command(io, options),
+                Command::Rebalance => rebalance::command(io, options),
+                Command::AddNode => members::add(io, options),
+                Command::DelNode => members::delete(io, options),
+                Command::Call => call::command(io, options),
+                Command::SetTimeout => call::set_timeout(io, options),
+                Command::Import => import::command(io, options),
                 Command::Help => {
-                    talk.print(options::HELP);
+                    io.print(options::HELP);
                     Ok(Vec::new())
                 }
             },
-            Self::Create(part) => create::go(talk, options, part),
-            Self::Check(node) => check::after_create(talk, *node),
-            Self::Move(slot) => move_slot::go(talk, options, slot),
-            Self::AtOnce(job) => atomic_migration::go(talk, job),
-            Self::Close(survey, slot) => open_slots::close(talk, survey, *slot),
-            Self::Stable(node, slot) => fix::stable(talk, *node, *slot, true),
-            Self::Unmark(node, slot) => fix::stable(talk, *node, *slot, false),
-            Self::Tell(nodes, slot, owner) => fix::tell(talk, nodes, *slot, owner),
-            Self::Cover(node) => uncovered_slots::cover(talk, options, *node),
-            Self::Holes(survey, holes) => uncovered_slots::fill(talk, options, survey, holes),
-            Self::Give(survey, to, slots) => uncovered_slots::give(talk, survey, *to, slots),
-            Self::Gather(survey, slot, nodes) => {
-                uncovered_slots::gather(talk, survey, *slot, nodes)
-            }
-            Self::Owners(node) => owners::search(talk, options, *node, true),
-            Self::Search(survey, search) => owners::go(talk, survey, search),
-            Self::ResumeSearch(survey, search) => owners::resume(talk, options, survey, search),
-            Self::Import(job) => import::go(talk, options, job),
+            Self::Create(part) => create::run(io, options, part),
+            Self::Check(node) => check::after_create(io, *node),
+            Self::Move(slot) => move_slot::run(io, options, slot),
+            Self::AtOnce(job) => atomic_migration::run(io, job),
+            Self::Close(survey, slot) => open_slots::close(io, survey, *slot),
+            Self::Stable(node, slot) => fix::stable(io, *node, *slot, true),
+            Self::Unmark(node, slot) => fix::stable(io, *node, *slot, false),
+            Self::Tell(nodes, slot, owner) => fix::tell(io, nodes, *slot, owner),
+            Self::Cover(node) => uncovered_slots::cover(io, options, *node),
+            Self::Holes(survey, uncovered) => uncovered_slots::fill(io, options, survey, uncovered),
+            Self::Give(survey, to, slots) => uncovered_slots::give(io, survey, *to, slots),
+            Self::Gather(survey, slot, nodes) => uncovered_slots::gather(io, survey, *slot, nodes),
+            Self::Owners(node) => owners::search(io, options, *node, true),
+            Self::Search(survey, search) => owners::run(io, survey, search),
+            Self::ResumeSearch(survey, search) => owners::resume(io, options, survey, search),
+            Self::Import(job) => import::run(io, options, job),
             Self::Say(text) => {
-                talk.print(text);
+                io.print(text);
                 Ok(Vec::new())
             }
             Self::Fail => Err(Stop::Failed),

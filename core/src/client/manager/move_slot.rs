@@ -1,12 +1,12 @@
-//! How does one slot move? The target imports, the owner migrates, the keys go over in small parts,
-//! then everybody is told the new owner.
+//! Migrates one slot: marks it on the target and the source, moves the keys in batches, and
+//! announces the new owner.
 //!
 //! The target comes first: it raises its epoch with the claim. Otherwise a node that heard the old
 //! owner give the slot away would know no owner at all.
 //!
-//! A key that the target has, too, is replaced only if both have the same value, or if the person said
-//! `--cluster-replace`. Else the move ends there, and both keep theirs.
-//! Spec: Redis Cluster specification, "Cluster live reconfiguration".
+//! A key that also exists on the target is replaced only if both values are equal, or with
+//! `--cluster-replace`. Otherwise the migration stops, and both nodes keep their value. Spec: Redis
+//! Cluster specification, "Cluster live reconfiguration".
 
 use alloc::{
     format,
@@ -16,19 +16,20 @@ use alloc::{
 
 use super::{
     Task,
-    conversation::{Conversation, Go},
+    conversation::{Conversation, TaskResult},
     options::Options,
     survey::{Member, Survey},
 };
 use crate::{client::Value, endpoint::Addr};
 
-/// Parts of keys sent before the task restarts: a task runs again after each answer.
-const PARTS: u32 = 16;
+/// Batches of keys per task. Kept small, because a task runs again from the start after each reply.
+const BATCHES_PER_TASK: u32 = 16;
 
-/// What a node answers when it has become a replica with its last slot: then it knows the new owner.
+/// The reply of a node that became a replica when it lost its last slot. It already knows the new
+/// owner.
 pub(super) const GONE: &str = "ERR Please use SETSLOT only with masters.";
 
-/// How much is printed of it.
+/// How progress is printed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Style {
     /// `Moving slot 5 from … to …: ...`, a dot for each key.
@@ -37,7 +38,7 @@ pub(super) enum Style {
     Mark,
 }
 
-/// One end of the way.
+/// The source or target of a migration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct End {
     pub at: Addr,
@@ -50,7 +51,7 @@ impl End {
     }
 }
 
-/// A slot on its way.
+/// A slot migration in progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Move {
     pub slot: u16,
@@ -59,9 +60,9 @@ pub(super) struct Move {
     /// The other masters, notified at the end.
     pub others: Vec<Addr>,
     pub style: Style,
-    /// Both sides know of it: only keys are left to be sent.
+    /// Whether the slot is already marked on both sides.
     pub opened: bool,
-    /// Only the keys go: the target owns the slot already.
+    /// Move only the keys, because the target already owns the slot.
     pub keys_only: bool,
 }
 
@@ -79,114 +80,124 @@ impl Move {
         }
     }
 
-    /// Keys that lie at the wrong node go to the owner of their slot.
+    /// A migration of stray keys to the owner of their slot.
     pub(super) fn keys_only(survey: &Survey, slot: u16, from: &Member, to: &Member) -> Self {
         Self { keys_only: true, ..Self::new(survey, slot, from, to) }
     }
 }
 
 /// Moves a slot, or the next part of it.
-pub(super) fn go(talk: &mut Conversation<'_>, options: &Options, job: &Move) -> Go<Vec<Task>> {
+pub(super) fn run(
+    io: &mut Conversation<'_>,
+    options: &Options,
+    job: &Move,
+) -> TaskResult<Vec<Task>> {
     let (slot, from, to) = (job.slot.to_string(), &job.from, &job.to);
     if !job.opened {
         if job.style == Style::Line {
-            talk.print(&format!("Moving slot {slot} from {} to {}: ", from.at, to.at));
+            io.print(&format!("Moving slot {slot} from {} to {}: ", from.at, to.at));
         }
         if !job.keys_only {
-            talk.order(to.at, &["CLUSTER", "SETSLOT", &slot, "IMPORTING", &from.id])?;
-            talk.order(from.at, &["CLUSTER", "SETSLOT", &slot, "MIGRATING", &to.id])?;
+            io.order(to.at, &["CLUSTER", "SETSLOT", &slot, "IMPORTING", &from.id])?;
+            io.order(from.at, &["CLUSTER", "SETSLOT", &slot, "MIGRATING", &to.id])?;
         }
     }
-    for _ in 0..PARTS {
-        if !send_keys(talk, options, job, &slot)? {
-            return close(talk, job, &slot);
+    for _ in 0..BATCHES_PER_TASK {
+        if !send_keys(io, options, job, &slot)? {
+            return close(io, job, &slot);
         }
     }
     Ok(alloc::vec![Task::Move(Move { opened: true, ..job.clone() })])
 }
 
-/// Sends some keys on; false when there are none left.
-fn send_keys(talk: &mut Conversation<'_>, options: &Options, job: &Move, slot: &str) -> Go<bool> {
+/// Migrates one batch of keys. Returns false if there were none left.
+fn send_keys(
+    io: &mut Conversation<'_>,
+    options: &Options,
+    job: &Move,
+    slot: &str,
+) -> TaskResult<bool> {
     let from = job.from.at;
     let count = options.pipeline.to_string();
-    let reply = talk.ask(from, &["CLUSTER", "GETKEYSINSLOT", slot, &count])?;
+    let reply = io.ask(from, &["CLUSTER", "GETKEYSINSLOT", slot, &count])?;
     let Some(keys) = reply.and_then(Value::as_array) else {
-        let why = reply.and_then(Value::as_error).unwrap_or("no answer");
-        return talk.refused(from, why);
+        let error = reply.and_then(Value::as_error).unwrap_or("no answer");
+        return io.refused(from, error);
     };
     // The name of a key may be any bytes.
     let keys: Vec<&[u8]> = keys.iter().filter_map(Value::as_bytes).collect();
     if keys.is_empty() {
         return Ok(false);
     }
-    match migrate(talk, options, job, &keys, false)? {
+    match migrate(io, options, job, &keys, false)? {
         Some("OK" | "NOKEY") => {}
-        Some(why) if why.contains("BUSYKEY") => {
-            talk.say("\n*** Target key exists");
+        Some(error) if error.contains("BUSYKEY") => {
+            io.say("\n*** Target key exists");
             if !options.replace {
-                talk.say("*** Checking key values on both nodes...");
-                compare(talk, job, &keys)?;
+                io.say("*** Checking key values on both nodes...");
+                compare(io, job, &keys)?;
             }
-            talk.say("*** Replacing target keys...");
-            match migrate(talk, options, job, &keys, true)? {
+            io.say("*** Replacing target keys...");
+            match migrate(io, options, job, &keys, true)? {
                 Some("OK" | "NOKEY") => {}
-                why => return not_sent(talk, from, why),
+                error => return fail_migration(io, from, error),
             }
         }
-        why => return not_sent(talk, from, why),
+        error => return fail_migration(io, from, error),
     }
     if job.style == Style::Line {
-        talk.print(&".".repeat(keys.len()));
+        io.print(&".".repeat(keys.len()));
     }
     Ok(true)
 }
 
-/// Ends the move, on a line of its own.
-fn not_sent(talk: &mut Conversation<'_>, from: Addr, why: Option<&str>) -> Go<bool> {
-    talk.print("\n");
-    talk.refused(from, why.unwrap_or("no answer"))
+/// Ends the progress line and fails the task.
+fn fail_migration(io: &mut Conversation<'_>, from: Addr, error: Option<&str>) -> TaskResult<bool> {
+    io.print("\n");
+    io.refused(from, error.unwrap_or("no answer"))
 }
 
-/// Has the source send these keys; its answer, if there is one.
+/// Sends MIGRATE to the source, and returns its reply.
 fn migrate<'a>(
-    talk: &mut Conversation<'a>,
+    io: &mut Conversation<'a>,
     options: &Options,
     job: &Move,
     keys: &[&[u8]],
     replaces: bool,
-) -> Go<Option<&'a str>> {
+) -> TaskResult<Option<&'a str>> {
     let (host, port) = (job.to.at.ip.to_string(), job.to.at.port.to_string());
     let timeout = options.timeout_ms.to_string();
-    let mut words = alloc::vec!["MIGRATE", &host, &port, "", "0", &timeout];
-    words.extend(replaces.then_some("REPLACE"));
-    words.extend(options.sign_in.iter().map(String::as_str));
-    words.push("KEYS");
-    let mut words: Vec<&[u8]> = words.into_iter().map(str::as_bytes).collect();
-    words.extend(keys);
-    Ok(talk.ask_bytes(job.from.at, &words)?.and_then(Value::as_str))
+    let mut args = alloc::vec!["MIGRATE", &host, &port, "", "0", &timeout];
+    args.extend(replaces.then_some("REPLACE"));
+    args.extend(options.sign_in.iter().map(String::as_str));
+    args.push("KEYS");
+    let mut args: Vec<&[u8]> = args.into_iter().map(str::as_bytes).collect();
+    args.extend(keys);
+    Ok(io.ask_bytes(job.from.at, &args)?.and_then(Value::as_str))
 }
 
-/// Ends the move if one of these keys has another value at the target.
-fn compare(talk: &mut Conversation<'_>, job: &Move, keys: &[&[u8]]) -> Go<()> {
-    let mut words: Vec<&[u8]> = alloc::vec![&b"DEBUG"[..], b"DIGEST-VALUE"];
-    words.extend(keys);
+/// Fails if any of these keys has a different value on the target.
+fn compare(io: &mut Conversation<'_>, job: &Move, keys: &[&[u8]]) -> TaskResult<()> {
+    let mut args: Vec<&[u8]> = alloc::vec![&b"DEBUG"[..], b"DIGEST-VALUE"];
+    args.extend(keys);
     let mut values = Vec::new();
     for node in [job.from.at, job.to.at] {
-        let reply = talk.ask_bytes(node, &words)?;
+        let reply = io.ask_bytes(node, &args)?;
         match reply.and_then(Value::as_array) {
             Some(digests) if digests.len() == keys.len() => values.push(digests),
             _ => {
-                let why = reply.and_then(Value::as_error).unwrap_or("no answer");
-                talk.say(&format!("Node {node} replied with error:\n{why}"));
-                return talk.fail("*** Value check failed!\n");
+                let error = reply.and_then(Value::as_error).unwrap_or("no answer");
+                io.say(&format!("Node {node} replied with error:\n{error}"));
+                return io.fail("*** Value check failed!\n");
             }
         }
     }
-    let [here, there] = values.as_slice() else { return Ok(()) };
-    // The digest of a key that does not exist.
+    let [source, target] = values.as_slice() else { return Ok(()) };
+    // The digest of a missing key is all zeros.
     let exists = |digest: &Value| digest.as_str().is_some_and(|hex| hex.bytes().any(|b| b != b'0'));
-    let pairs = here.iter().zip(there.iter());
-    let differ = |(here, there): (&Value, &Value)| exists(here) && exists(there) && here != there;
+    let pairs = source.iter().zip(target.iter());
+    let differ =
+        |(source, target): (&Value, &Value)| exists(source) && exists(target) && source != target;
     let is_different: Vec<bool> = pairs.map(differ).collect();
     let different = keys.iter().zip(&is_different).filter(|(_, differs)| **differs);
     let names: Vec<String> =
@@ -194,7 +205,7 @@ fn compare(talk: &mut Conversation<'_>, job: &Move, keys: &[&[u8]]) -> Go<()> {
     if names.is_empty() {
         return Ok(());
     }
-    talk.fail(&format!(
+    io.fail(&format!(
         "*** Found {} key(s) in both source node and target node having different values.\n    \
          Source node: {}\n    Target node: {}\n    Keys(s):\n{}Please fix the above key(s) manually \
          and try again or relaunch the command \nwith --cluster-replace option to force key \
@@ -206,20 +217,20 @@ fn compare(talk: &mut Conversation<'_>, job: &Move, keys: &[&[u8]]) -> Go<()> {
     ))
 }
 
-fn close(talk: &mut Conversation<'_>, job: &Move, slot: &str) -> Go<Vec<Task>> {
+fn close(io: &mut Conversation<'_>, job: &Move, slot: &str) -> TaskResult<Vec<Task>> {
     if !job.keys_only {
-        let words = ["CLUSTER", "SETSLOT", slot, "NODE", &job.to.id];
-        talk.order(job.to.at, &words)?;
-        let reply = talk.ask(job.from.at, &words)?.and_then(Value::as_str);
+        let args = ["CLUSTER", "SETSLOT", slot, "NODE", &job.to.id];
+        io.order(job.to.at, &args)?;
+        let reply = io.ask(job.from.at, &args)?.and_then(Value::as_str);
         if !matches!(reply, Some("OK" | GONE)) {
-            return talk.refused(job.from.at, reply.unwrap_or("no answer"));
+            return io.refused(job.from.at, reply.unwrap_or("no answer"));
         }
         for other in &job.others {
-            // Gossip reaches them, too: a node that does not answer now is no problem.
-            let _told = talk.ask(*other, &words)?;
+            // Failures are ignored, since gossip reaches these nodes too.
+            let _reply = io.ask(*other, &args)?;
         }
     }
-    talk.print(match job.style {
+    io.print(match job.style {
         Style::Line => "\n",
         Style::Mark => "#",
     });

@@ -1,13 +1,17 @@
 //! Decides who owns a half-moved slot, for `--cluster fix`.
 //!
-//! Who has keys of a slot counts as an owner of it, whatever it says. If there are several, the one with
-//! most keys gets the slot, and the others become sources. Then only four cases are left: one gives and
-//! one takes; nobody gives, so the keys of all others go to the owner; one gives and several take, of
-//! which it names one; one gives and nobody takes.
+//! Any master with keys in the slot counts as an owner. If there are several, the one with the most
+//! keys gets the slot, and the others are treated as importing. That leaves redis-cli's four cases:
 //!
-//! Differs from redis-cli: the others give the slot up before one gets it (see [`renounce`]), and a node
-//! that says it gives a slot away which it neither has nor knows a key of is corrected, not a reason to
-//! stop.
+//! 1. One node is migrating and one importing: finish the migration.
+//! 2. No node is migrating: move all keys to the owner.
+//! 3. One is migrating and several importing: finish the migration to its target, if that is one of
+//!    them, and close the slot elsewhere.
+//! 4. One is migrating and none importing: close the slot.
+//!
+//! Differs from redis-cli: the other nodes release the slot before one takes it (see
+//! [`release_slot`]). A migrating mark on a node that has neither the slot nor its keys is cleared
+//! instead of stopping the run.
 
 use alloc::{
     format,
@@ -18,141 +22,153 @@ use alloc::{
 
 use super::{
     Task,
-    conversation::{Conversation, Go},
+    conversation::{Conversation, TaskResult},
     fix::{import_late, own, renounce, richest},
     hidden_keys,
     move_slot::Move,
     survey::{Member, Survey},
 };
 
-/// A master, and what it has to do with the slot.
+/// A master's keys and mark for the slot.
 #[derive(Clone, Copy, Debug)]
-struct Part<'s> {
+struct SlotState<'s> {
     member: &'s Member,
     keys: i64,
-    side: Side,
+    mark: Mark,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Side {
-    Gives,
-    Takes,
+enum Mark {
+    Migrating,
+    Importing,
     None,
 }
 
 /// Closes one open slot.
-pub(super) fn close(talk: &mut Conversation<'_>, survey: &Arc<Survey>, slot: u16) -> Go<Vec<Task>> {
-    talk.say(&format!(">>> Fixing open slot {slot}"));
-    let mut parts = Vec::new();
+pub(super) fn close(
+    io: &mut Conversation<'_>,
+    survey: &Arc<Survey>,
+    slot: u16,
+) -> TaskResult<Vec<Task>> {
+    io.say(&format!(">>> Fixing open slot {slot}"));
+    let mut states = Vec::new();
     for member in survey.masters() {
-        let keys = hidden_keys::count(talk, member, slot)?;
+        let keys = hidden_keys::count(io, member, slot)?;
         let is_open = |slots: &[(u16, String)]| slots.iter().any(|(open, _)| *open == slot);
-        let side = match () {
-            () if is_open(&member.migrating) => Side::Gives,
-            () if is_open(&member.importing) => Side::Takes,
-            () => Side::None,
+        let mark = match () {
+            () if is_open(&member.migrating) => Mark::Migrating,
+            () if is_open(&member.importing) => Mark::Importing,
+            () => Mark::None,
         };
-        parts.push(Part { member, keys, side });
+        states.push(SlotState { member, keys, mark });
     }
-    let owner = the_owner(talk, &mut parts, slot)?;
+    let owner = choose_owner(io, &mut states, slot)?;
     let mut tasks = Vec::new();
-    for part in &mut parts {
-        if part.side == Side::Gives && part.member.id != owner.id {
+    for state in &mut states {
+        if state.mark == Mark::Migrating && state.member.id != owner.id {
             // It has neither the slot nor a key of it.
-            part.side = Side::None;
-            tasks.push(Task::Stable(part.member.at(), slot));
+            state.mark = Mark::None;
+            tasks.push(Task::Stable(state.member.at(), slot));
         }
     }
-    tasks.extend(cases(talk, survey, &parts, slot, owner));
+    tasks.extend(plan_repair(io, survey, &states, slot, owner));
     Ok(tasks)
 }
 
-/// Who has the slot from now on? All others that had it or keys of it are then ready to give those.
-fn the_owner<'s>(talk: &mut Conversation<'_>, parts: &mut [Part<'s>], slot: u16) -> Go<&'s Member> {
-    let holds = |part: &Part<'_>| part.member.owns(slot) || part.keys > 0;
-    for part in parts.iter().filter(|part| part.keys > 0 && !part.member.owns(slot)) {
-        let at = part.member.at();
-        talk.say(&format!("*** Found keys about slot {slot} in non-owner node {at}!"));
+/// Chooses the slot's owner, and prepares all other holders to hand over their keys.
+fn choose_owner<'s>(
+    io: &mut Conversation<'_>,
+    states: &mut [SlotState<'s>],
+    slot: u16,
+) -> TaskResult<&'s Member> {
+    let holds = |state: &SlotState<'_>| state.member.owns(slot) || state.keys > 0;
+    for state in states.iter().filter(|state| state.keys > 0 && !state.member.owns(slot)) {
+        let at = state.member.at();
+        io.say(&format!("*** Found keys about slot {slot} in non-owner node {at}!"));
     }
-    let mut holders = parts.iter().filter(|part| holds(part));
+    let mut holders = states.iter().filter(|state| holds(state));
     let sole = holders.next().filter(|_| holders.next().is_none());
     // A source that has lost the slot cannot give it away before it owns it again.
-    let sole = sole.filter(|part| part.side != Side::Gives || part.member.owns(slot));
-    let sole = sole.map(|part| part.member);
-    for part in parts.iter_mut().filter(|part| part.side == Side::None && part.keys > 0) {
-        if sole.is_none_or(|owner| owner.id != part.member.id) {
-            let at = part.member.at();
-            talk.say(&format!("*** Found keys about slot {slot} in node {at}!"));
-            part.side = Side::Takes;
+    let sole = sole.filter(|state| state.mark != Mark::Migrating || state.member.owns(slot));
+    let sole = sole.map(|state| state.member);
+    for state in states.iter_mut().filter(|state| state.mark == Mark::None && state.keys > 0) {
+        if sole.is_none_or(|owner| owner.id != state.member.id) {
+            let at = state.member.at();
+            io.say(&format!("*** Found keys about slot {slot} in node {at}!"));
+            state.mark = Mark::Importing;
         }
     }
-    for (what, side) in [("migrating", Side::Gives), ("importing", Side::Takes)] {
-        let open = parts.iter().filter(|part| part.side == side);
-        let names: Vec<String> = open.map(|part| part.member.at().to_string()).collect();
+    for (what, mark) in [("migrating", Mark::Migrating), ("importing", Mark::Importing)] {
+        let open = states.iter().filter(|state| state.mark == mark);
+        let names: Vec<String> = open.map(|state| state.member.at().to_string()).collect();
         if !names.is_empty() {
-            talk.say(&format!("Set as {what} in: {}", names.join(",")));
+            io.say(&format!("Set as {what} in: {}", names.join(",")));
         }
     }
     if let Some(owner) = sole {
         return Ok(owner);
     }
-    talk.say(">>> No single clear owner for the slot, selecting an owner by # of keys...");
-    let Some(owner) = richest(parts.iter().map(|part| (part.keys, part.member))) else {
-        return talk.fail("[ERR] Can't select a slot owner. Impossible to fix.");
+    io.say(">>> No single clear owner for the slot, selecting an owner by # of keys...");
+    let Some(owner) = richest(states.iter().map(|state| (state.keys, state.member))) else {
+        return io.fail("[ERR] Can't select a slot owner. Impossible to fix.");
     };
-    talk.say(&format!("*** Configuring {} as the slot owner", owner.at()));
+    io.say(&format!("*** Configuring {} as the slot owner", owner.at()));
     // Valkey would take the slot when its source gives it up.
-    for part in parts.iter().filter(|part| part.side == Side::Takes && part.member.finishes_imports)
+    for state in
+        states.iter().filter(|state| state.mark == Mark::Importing && state.member.finishes_imports)
     {
-        talk.order(part.member.at(), &["CLUSTER", "SETSLOT", &slot.to_string(), "STABLE"])?;
+        io.order(state.member.at(), &["CLUSTER", "SETSLOT", &slot.to_string(), "STABLE"])?;
     }
     let mut others = Vec::new();
-    for part in parts.iter_mut() {
-        if part.member.id == owner.id {
-            part.side = Side::None;
-        } else if holds(part) {
-            renounce(talk, part.member, slot, &owner.id)?;
-            others.push(part.member);
-            part.side = Side::Takes;
+    for state in states.iter_mut() {
+        if state.member.id == owner.id {
+            state.mark = Mark::None;
+        } else if holds(state) {
+            renounce(io, state.member, slot, &owner.id)?;
+            others.push(state.member);
+            state.mark = Mark::Importing;
         }
     }
-    talk.order(owner.at(), &["CLUSTER", "SETSLOT", &slot.to_string(), "STABLE"])?;
-    own(talk, owner, &[slot])?;
-    import_late(talk, &others, slot, &owner.id)?;
+    io.order(owner.at(), &["CLUSTER", "SETSLOT", &slot.to_string(), "STABLE"])?;
+    own(io, owner, &[slot])?;
+    import_late(io, &others, slot, &owner.id)?;
     Ok(owner)
 }
 
-fn cases(
-    talk: &mut Conversation<'_>,
+fn plan_repair(
+    io: &mut Conversation<'_>,
     survey: &Survey,
-    parts: &[Part<'_>],
+    states: &[SlotState<'_>],
     slot: u16,
     owner: &Member,
 ) -> Vec<Task> {
-    let gives = parts.iter().any(|part| part.side == Side::Gives);
-    let takes: Vec<&Member> =
-        parts.iter().filter(|part| part.side == Side::Takes).map(|part| part.member).collect();
+    let is_migrating = states.iter().any(|state| state.mark == Mark::Migrating);
+    let importers: Vec<&Member> = states
+        .iter()
+        .filter(|state| state.mark == Mark::Importing)
+        .map(|state| state.member)
+        .collect();
     let at = owner.at();
-    match (gives, takes.as_slice()) {
+    match (is_migrating, importers.as_slice()) {
         (true, [to]) => {
-            talk.say(&format!(">>> Case 1: Moving slot {slot} from {at} to {}", to.at()));
+            io.say(&format!(">>> Case 1: Moving slot {slot} from {at} to {}", to.at()));
             alloc::vec![Task::Move(Move::new(survey, slot, owner, to))]
         }
         (false, []) => Vec::new(),
         (false, others) => {
-            talk.say(&format!(">>> Case 2: Moving all the {slot} slot keys to its owner {at}"));
+            io.say(&format!(">>> Case 2: Moving all the {slot} slot keys to its owner {at}"));
             let mut tasks = Vec::new();
             for other in others.iter().filter(|other| other.id != owner.id) {
                 tasks.push(Task::Move(Move::keys_only(survey, slot, other, owner)));
                 tasks.push(Task::Stable(other.at(), slot));
             }
-            let masters = parts.iter().map(|part| part.member);
+            let masters = states.iter().map(|state| state.member);
             let others = masters.filter(|member| member.id != owner.id).map(Member::at);
             tasks.push(Task::Tell(others.collect(), slot, owner.id.clone()));
             tasks
         }
         (true, []) => {
-            talk.say(&format!(">>> Case 4: Closing slot {slot} on {at}"));
+            io.say(&format!(">>> Case 4: Closing slot {slot} on {at}"));
             alloc::vec![Task::Unmark(at, slot)]
         }
         (true, several) => {
@@ -160,14 +176,14 @@ fn cases(
             let to = several.iter().find(|member| Some(&member.id) == named);
             let mut tasks = Vec::new();
             if let Some(to) = to {
-                talk.say(&format!(
+                io.say(&format!(
                     ">>> Case 3: Moving slot {slot} from {at} to {} and closing it on all the other \
                      importing nodes.",
                     to.at()
                 ));
                 tasks.push(Task::Move(Move::new(survey, slot, owner, to)));
             } else {
-                talk.say(&format!(
+                io.say(&format!(
                     ">>> Case 3: Closing slot {slot} on both migrating and importing nodes."
                 ));
                 tasks.push(Task::Unmark(at, slot));

@@ -1,4 +1,4 @@
-//! What stands behind `--cluster`? A subcommand, nodes, and options in any order.
+//! Parses the arguments after `--cluster`: a subcommand, then nodes and options in any order.
 
 use alloc::{
     format,
@@ -60,15 +60,15 @@ Cluster Manager Commands:
 For check, fix, reshard, del-node, set-timeout, import you can specify the host and port of any working node in the cluster.
 ";
 
-/// Parts of one in options that may have decimals, such as weights.
+/// The fixed-point value of 1, for decimal options such as weights.
 pub(super) const ONE: u64 = 1_000_000;
 
-/// What was asked for.
+/// The parsed arguments.
 #[derive(Clone, Debug)]
 pub(super) struct Options {
-    /// The nodes that were named: for most commands the one to start from.
+    /// The node addresses. For most subcommands, only the entry node.
     pub nodes: Vec<Addr>,
-    /// What is neither a node nor an option.
+    /// The remaining positional arguments.
     pub words: Vec<String>,
     pub yes: bool,
     pub replicas: usize,
@@ -80,34 +80,34 @@ pub(super) struct Options {
     /// Keys in one MIGRATE.
     pub pipeline: u32,
     pub replace: bool,
-    /// Slots move at once.
+    /// `--cluster-use-atomic-slot-migration`.
     pub at_once: bool,
-    /// Keys stay where they are, too.
+    /// `--cluster-copy`: `import` leaves the keys on the source.
     pub copy: bool,
-    /// How MIGRATE signs in at the other server; empty if there is no password.
+    /// The AUTH arguments for MIGRATE. Empty without a password.
     pub sign_in: Vec<String>,
     pub slave: bool,
     pub master_id: Option<String>,
-    /// Node (or the beginning of its ID) and weight, in parts of [`ONE`].
+    /// Nodes (or ID prefixes) and their weights, scaled by [`ONE`].
     pub weights: Vec<(String, u64)>,
     pub use_empty: bool,
     pub simulate: bool,
-    /// Percent, in parts of [`ONE`].
+    /// A percentage, scaled by [`ONE`].
     pub threshold: u64,
     pub with_unreachable: bool,
     /// The nodes are those of a simulation.
     pub is_simulated: bool,
-    /// Slots that several have are looked for.
+    /// `--cluster-search-multiple-owners`.
     pub search_owners: bool,
-    /// How to sign in at the server that `import` reads.
+    /// The credentials for the source of `import`.
     pub from_user: Option<String>,
     pub from_pass: Option<String>,
-    /// The person is asked for that password.
+    /// Whether to prompt for the source's password.
     pub from_asks: bool,
     pub only: Option<CallTargets>,
 }
 
-/// Whom `call` asks.
+/// The nodes that `call` is limited to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum CallTargets {
     Masters,
@@ -149,7 +149,7 @@ impl Default for Options {
 }
 
 impl Options {
-    /// The node to start from; `read` made sure that there is one.
+    /// The node to start from. `parse` ensures that there is one.
     pub(super) fn entry(&self) -> Addr {
         self.nodes.first().copied().unwrap_or_else(|| here(0))
     }
@@ -160,16 +160,16 @@ const fn here(port: u16) -> Addr {
 }
 
 /// `127.0.0.1:7000`, `localhost:7000`, or the port alone for this machine.
-pub(super) fn address(word: &str) -> Option<Addr> {
-    let Some((host, port)) = word.rsplit_once(':') else {
-        return word.parse().ok().filter(|port| *port > 0).map(here);
+pub(super) fn address(arg: &str) -> Option<Addr> {
+    let Some((host, port)) = arg.rsplit_once(':') else {
+        return arg.parse().ok().filter(|port| *port > 0).map(here);
     };
     let port = port.split('@').next()?.parse().ok()?;
     let ip = if host == "localhost" { here(port).ip } else { host.parse().ok()? };
     Some(Addr { ip, port })
 }
 
-/// A number with decimals, in parts of [`ONE`].
+/// Parses a decimal number, scaled by [`ONE`].
 pub(super) fn decimal(text: &str) -> Option<u64> {
     let (whole, part) = text.split_once('.').unwrap_or((text, ""));
     let digits = part.bytes().all(|b| b.is_ascii_digit()) && part.len() <= 6;
@@ -178,7 +178,7 @@ pub(super) fn decimal(text: &str) -> Option<u64> {
     whole.checked_mul(ONE)?.checked_add(part)
 }
 
-/// How many words a subcommand needs, and how many of them are nodes.
+/// The minimum number of positional arguments, and how many are node addresses.
 const fn needs(command: Command) -> (usize, usize) {
     match command {
         Command::Create => (1, usize::MAX),
@@ -212,60 +212,60 @@ fn command_of(name: &str) -> Option<Command> {
     })
 }
 
-/// Reads a command line.
-pub(super) fn read(words: &[&str]) -> Result<(Command, Options), String> {
-    let Some((name, rest)) = words.split_first() else {
+/// Parses a command line.
+pub(super) fn read(args: &[&str]) -> Result<(Command, Options), String> {
+    let Some((name, rest)) = args.split_first() else {
         return Err("[ERR] Wrong number of arguments for specified --cluster sub command".into());
     };
     let command = command_of(name).ok_or("Unknown --cluster subcommand")?;
     let mut options = Options::default();
-    let mut plain: Vec<&str> = Vec::new();
+    let mut positional: Vec<&str> = Vec::new();
     let mut rest = rest.iter().copied().peekable();
-    while let Some(word) = rest.next() {
-        let Some(option) = word.strip_prefix("--cluster-") else {
-            plain.push(word);
+    while let Some(arg) = rest.next() {
+        let Some(option) = arg.strip_prefix("--cluster-") else {
+            positional.push(arg);
             continue;
         };
         if option == "weight" {
-            while let Some((node, weight)) = rest.peek().and_then(|word| word.split_once('=')) {
-                let weight = decimal(weight).ok_or_else(|| bad(word))?;
+            while let Some((node, weight)) = rest.peek().and_then(|arg| arg.split_once('=')) {
+                let weight = decimal(weight).ok_or_else(|| bad(arg))?;
                 options.weights.push((node.into(), weight));
                 rest.next();
             }
         } else if !options.switch(option) {
-            let value = rest.next().ok_or_else(|| bad(word))?;
-            options.set(option, value).ok_or_else(|| bad(word))?;
+            let value = rest.next().ok_or_else(|| bad(arg))?;
+            options.set(option, value).ok_or_else(|| bad(arg))?;
         }
     }
-    let (least, nodes) = needs(command);
+    let (min_args, nodes) = needs(command);
     // `check 127.0.0.1 7000` is `check 127.0.0.1:7000`.
-    let pair = match plain.as_slice() {
-        [host, port] if nodes == 1 && least == 1 => address(&format!("{host}:{port}")),
+    let pair = match positional.as_slice() {
+        [host, port] if nodes == 1 && min_args == 1 => address(&format!("{host}:{port}")),
         _ => None,
     };
     if let Some(addr) = pair {
         options.nodes.push(addr);
         return Ok((command, options));
     }
-    if plain.len() < least {
+    if positional.len() < min_args {
         return Err("[ERR] Wrong number of arguments for specified --cluster sub command".into());
     }
-    for word in plain.iter().take(nodes) {
-        options.nodes.push(address(word).ok_or(
+    for arg in positional.iter().take(nodes) {
+        options.nodes.push(address(arg).ok_or(
             "Invalid arguments: you need to pass either a valid address (ie. 120.0.0.1:7000) or \
              space separated IP and port (ie. 120.0.0.1 7000)",
         )?);
     }
-    options.words = plain.iter().skip(nodes).map(ToString::to_string).collect();
+    options.words = positional.iter().skip(nodes).map(ToString::to_string).collect();
     Ok((command, options))
 }
 
-fn bad(word: &str) -> String {
-    format!("Unrecognized option or bad number of args for: '{word}'")
+fn bad(arg: &str) -> String {
+    format!("Unrecognized option or bad number of args for: '{arg}'")
 }
 
 impl Options {
-    /// An option without a value; false if it has one.
+    /// Sets an option that takes no value. Returns false if `option` is not one.
     fn switch(&mut self, option: &str) -> bool {
         match option {
             "yes" => self.yes = true,
@@ -309,13 +309,13 @@ mod tests {
 
     #[test]
     fn nodes_are_named_in_four_ways() {
-        for words in [
+        for args in [
             ["check", "127.0.0.1:7000"].as_slice(),
             &["check", "localhost:7000"],
             &["check", "127.0.0.1", "7000"],
             &["check", "7000"],
         ] {
-            assert_eq!(read(words).unwrap().1.nodes, [here(7000)], "{words:?}");
+            assert_eq!(read(args).unwrap().1.nodes, [here(7000)], "{args:?}");
         }
     }
 
@@ -330,11 +330,11 @@ mod tests {
     }
 
     #[test]
-    fn what_makes_no_command_is_refused_in_the_words_of_redis_cli() {
-        let why = |words: &[&str]| read(words).unwrap_err();
-        assert_eq!(why(&["nosuch", "7000"]), "Unknown --cluster subcommand");
-        assert!(why(&["check"]).starts_with("[ERR] Wrong number of arguments"));
-        assert!(why(&["reshard", "7000", "--cluster-slots", "x"]).contains("--cluster-slots"));
-        assert!(why(&["check", "nobody:x"]).starts_with("Invalid arguments"));
+    fn errors_match_redis_cli() {
+        let error = |args: &[&str]| read(args).unwrap_err();
+        assert_eq!(error(&["nosuch", "7000"]), "Unknown --cluster subcommand");
+        assert!(error(&["check"]).starts_with("[ERR] Wrong number of arguments"));
+        assert!(error(&["reshard", "7000", "--cluster-slots", "x"]).contains("--cluster-slots"));
+        assert!(error(&["check", "nobody:x"]).starts_with("Invalid arguments"));
     }
 }

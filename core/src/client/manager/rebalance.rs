@@ -1,4 +1,4 @@
-//! Is the load even? `--cluster rebalance` moves slots from masters with too many to others.
+//! `--cluster rebalance`: moves slots from masters with too many to masters with too few.
 
 use alloc::{format, vec::Vec};
 
@@ -6,7 +6,7 @@ use super::{
     Task,
     atomic_migration::AtomicMigration,
     check::look,
-    conversation::{Conversation, Go},
+    conversation::{Conversation, TaskResult},
     move_slot::{Move, Style},
     options::{ONE, Options},
     reshard::table,
@@ -14,38 +14,38 @@ use super::{
 };
 use crate::slot::SLOTS;
 
-/// A master and how many slots it has too many.
+/// A master and its surplus of slots, which may be negative.
 struct Share<'s> {
     member: &'s Member,
     balance: i64,
-    /// The slots that it gave away already.
+    /// The number of slots that it has already given away.
     given: usize,
 }
 
 /// `--cluster rebalance`
-pub(super) fn command(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<Task>> {
-    let survey = Survey::load(talk, options.entry())?;
+pub(super) fn command(io: &mut Conversation<'_>, options: &Options) -> TaskResult<Vec<Task>> {
+    let survey = Survey::load(io, options.entry())?;
     let mut weights = Vec::new();
     for (name, weight) in &options.weights {
-        let long = survey.masters().find(|member| member.id.starts_with(name.as_str()));
-        match long.or_else(|| survey.find(name).filter(|member| member.is_master())) {
+        let by_prefix = survey.masters().find(|member| member.id.starts_with(name.as_str()));
+        match by_prefix.or_else(|| survey.find(name).filter(|member| member.is_master())) {
             Some(member) => weights.push((&member.id, *weight)),
-            None => return talk.fail(&format!("*** No such master node {name}")),
+            None => return io.fail(&format!("*** No such master node {name}")),
         }
     }
-    if !look(talk, &survey, false).is_fine() {
-        return talk.fail("*** Please fix your cluster problems before rebalancing");
+    if !look(io, &survey, false).is_fine() {
+        return io.fail("*** Please fix your cluster problems before rebalancing");
     }
     let weight_of = |member: &Member| {
         let given = weights.iter().rev().find(|(id, _)| **id == member.id);
-        let usual = if member.slot_count() > 0 || options.use_empty { ONE } else { 0 };
-        given.map_or(usual, |(_, weight)| if usual == 0 { 0 } else { *weight })
+        let default = if member.slot_count() > 0 || options.use_empty { ONE } else { 0 };
+        given.map_or(default, |(_, weight)| if default == 0 { 0 } else { *weight })
     };
     let total: u64 = survey.masters().map(weight_of).sum();
     let involved =
         || survey.masters().filter(|member| weight_of(member) > 0 || member.slot_count() > 0);
     if total == 0 {
-        return talk.fail("*** No master has a weight: there is nobody to give slots to.");
+        return io.fail("*** No master has a weight: there is nobody to give slots to.");
     }
     let mut shares: Vec<Share<'_>> = involved()
         .map(|member| Share {
@@ -56,13 +56,13 @@ pub(super) fn command(talk: &mut Conversation<'_>, options: &Options) -> Go<Vec<
         .collect();
     if !shares.iter().any(|share| is_far_off(share, options.threshold)) {
         let (whole, part) = (options.threshold / ONE, options.threshold % ONE / (ONE / 100));
-        talk.say(&format!(
+        io.say(&format!(
             "*** No rebalancing needed! All nodes are within the {whole}.{part:02}% threshold."
         ));
         return Ok(Vec::new());
     }
     let hundredths = total / (ONE / 100);
-    talk.say(&format!(
+    io.say(&format!(
         ">>> Rebalancing across {} nodes. Total weight = {}.{:02}",
         shares.len(),
         hundredths / 100,
@@ -87,7 +87,7 @@ fn is_far_off(share: &Share<'_>, threshold: u64) -> bool {
 }
 
 fn moves(survey: &Survey, options: &Options, shares: &mut [Share<'_>]) -> Vec<Task> {
-    // Shares are rounded down: what is left over stays with those who miss most.
+    // Shares are rounded down. The remainder goes to masters without a surplus.
     let mut rest: i64 = shares.iter().map(|share| share.balance).sum();
     while rest > 0 {
         for share in shares.iter_mut().filter(|share| share.balance <= 0) {

@@ -1,7 +1,7 @@
-//! Who is in the cluster, and what does each node say of itself?
+//! Loads the state of a cluster from its nodes.
 //!
-//! The list of nodes comes from the one that was named; role and slots of each come from itself,
-//! because what others say of it may be old.
+//! The entry node provides the list of nodes. Each node's role and slots come from that node
+//! itself, since the views of others may be stale.
 
 use alloc::{
     format,
@@ -10,7 +10,7 @@ use alloc::{
 };
 
 use super::{
-    conversation::{Conversation, Go},
+    conversation::{Conversation, TaskResult},
     create::unusual_bus,
     options::CallTargets,
 };
@@ -29,20 +29,21 @@ use crate::{
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Member {
     pub addr: Option<Addr>,
-    /// Its bus port, if that is an unusual one.
+    /// Its bus port, if it is not the default.
     pub bus: Option<u16>,
     pub id: String,
-    /// Whom it replicates.
+    /// Its master's ID.
     pub master: Option<String>,
     pub slots: Vec<(u16, u16)>,
     /// Open slots, with the ID of the other side.
     pub migrating: Vec<(u16, String)>,
     pub importing: Vec<(u16, String)>,
-    /// Who has which slots, as this node believes.
+    /// This node's slot map.
     pub map: Vec<(NodeId, Vec<(Slot, Slot)>)>,
-    /// It may have keys that it does not show. Set by `versions::detect`.
+    /// Whether it may have hidden keys. Set by `versions::detect`.
     pub hides_keys: bool,
-    /// It takes a slot that it imports, with a new epoch, as soon as the source does not claim it. Set likewise.
+    /// Whether it takes an importing slot, with a new epoch, as soon as the source stops claiming
+    /// it. Set by `versions::detect`.
     pub finishes_imports: bool,
 }
 
@@ -54,7 +55,7 @@ pub(super) struct Survey {
 }
 
 impl Member {
-    /// Reads what a node says; `at` is where it was asked.
+    /// Parses the `CLUSTER NODES` reply of the node at `at`.
     fn read(text: &str, at: Addr) -> Option<Self> {
         let mut lines: Vec<NodeLine> = answer(text).collect();
         lines.sort_by_key(|line| line.id);
@@ -67,7 +68,7 @@ impl Member {
             addr: Some(at),
             bus: unusual_bus(me),
             id: me.id.to_string(),
-            // A replica whose master is unknown is none the less no master.
+            // A replica with an unknown master must still not count as a master.
             master: me
                 .is_replica()
                 .then(|| me.master.map_or_else(|| "-".into(), |id| id.to_string())),
@@ -80,7 +81,7 @@ impl Member {
         })
     }
 
-    /// Where it was reached.
+    /// The address at which the node was reached.
     pub(super) fn at(&self) -> Addr {
         self.addr.unwrap_or(Addr { ip: core::net::Ipv4Addr::LOCALHOST.into(), port: 0 })
     }
@@ -101,7 +102,7 @@ impl Member {
         self.slots.iter().flat_map(|(first, last)| *first..=*last)
     }
 
-    /// The slots of which this node says that somebody has them.
+    /// The slots that have an owner in this node's view.
     pub(super) fn assigned(&self) -> SlotSet {
         let mut assigned = SlotSet::new();
         let ranges = self.map.iter().flat_map(|(_, slots)| slots);
@@ -111,7 +112,7 @@ impl Member {
         assigned
     }
 
-    /// The first characters of its ID, enough for people.
+    /// The start of its ID, for display.
     pub(super) fn short_id(&self) -> &str {
         self.id.get(..8).unwrap_or(&self.id)
     }
@@ -119,51 +120,51 @@ impl Member {
 
 impl Survey {
     /// Asks the node at `entry` for the others, and each of them about itself.
-    pub(super) fn load(talk: &mut Conversation<'_>, entry: Addr) -> Go<Self> {
-        Self::ask(talk, entry, true)
+    pub(super) fn load(io: &mut Conversation<'_>, entry: Addr) -> TaskResult<Self> {
+        Self::ask(io, entry, true)
     }
 
-    /// The same for a later task of a command: nothing is reported twice.
-    pub(super) fn load_again(talk: &mut Conversation<'_>, entry: Addr) -> Go<Self> {
-        Self::ask(talk, entry, false)
+    /// Like `load`, without printing the same warnings again.
+    pub(super) fn load_again(io: &mut Conversation<'_>, entry: Addr) -> TaskResult<Self> {
+        Self::ask(io, entry, false)
     }
 
-    fn ask(talk: &mut Conversation<'_>, entry: Addr, tells: bool) -> Go<Self> {
-        let Some(first) = talk.ask(entry, &["CLUSTER", "NODES"])? else {
-            return talk.fail(&no_answer(entry));
+    fn ask(io: &mut Conversation<'_>, entry: Addr, verbose: bool) -> TaskResult<Self> {
+        let Some(first) = io.ask(entry, &["CLUSTER", "NODES"])? else {
+            return io.fail(&no_answer(entry));
         };
         let first = if let Value::Error(_) = first { None } else { first.as_str() };
         let Some((first, member)) = first.and_then(|text| Some((text, Member::read(text, entry)?)))
         else {
-            return not_a_cluster_node(talk, entry);
+            return not_a_cluster_node(io, entry);
         };
         let mut survey = Self { members: alloc::vec![member], unreachable_masters: 0 };
         for line in answer(first).filter(|line| !line.is_myself()) {
-            // One whose address was lost may have slots and keys, too.
+            // A node without an address may still have slots and keys, so it counts as unreachable.
             let answer = match line.endpoint.data() {
                 Some(addr) if !line.is(NodeFlags::NOADDR) => {
-                    let reply = talk.ask(addr, &["CLUSTER", "NODES"])?;
+                    let reply = io.ask(addr, &["CLUSTER", "NODES"])?;
                     let member =
                         reply.and_then(Value::as_str).and_then(|text| Member::read(text, addr));
-                    if reply.is_none() && tells {
-                        talk.say(&no_answer(addr));
-                    } else if member.is_none() && tells {
-                        talk.say(&format!("[ERR] Unable to load info for node {addr}"));
+                    if reply.is_none() && verbose {
+                        io.say(&no_answer(addr));
+                    } else if member.is_none() && verbose {
+                        io.say(&format!("[ERR] Unable to load info for node {addr}"));
                     }
                     member
                 }
                 _ => None,
             };
             match answer {
-                // While two shake hands, one of them may be listed twice.
+                // During a handshake a node may be listed twice.
                 Some(member) if survey.by_id(&member.id).is_some() => {}
                 Some(member) => survey.members.push(member),
                 None => survey.unreachable_masters += usize::from(!line.is_replica()),
             }
         }
-        for member in survey.members.iter().filter(|_| tells) {
+        for member in survey.members.iter().filter(|_| verbose) {
             if let Some(master) = member.master.as_ref().filter(|id| survey.by_id(id).is_none()) {
-                talk.say(&format!(
+                io.say(&format!(
                     "*** WARNING: {} claims to be slave of unknown node ID {master}.",
                     member.at()
                 ));
@@ -187,14 +188,14 @@ impl Survey {
         self.members.iter().filter(|member| member.is_master())
     }
 
-    /// The masters that have any keys: the others need not be asked for those of each slot.
-    pub(super) fn with_keys(&self, talk: &mut Conversation<'_>) -> Go<Vec<Addr>> {
+    /// The masters that have any keys. Only these need to be queried for each slot.
+    pub(super) fn with_keys(&self, io: &mut Conversation<'_>) -> TaskResult<Vec<Addr>> {
         let mut found = Vec::new();
         for at in self.masters().map(Member::at) {
-            match talk.ask(at, &["DBSIZE"])?.and_then(Value::as_int) {
+            match io.ask(at, &["DBSIZE"])?.and_then(Value::as_int) {
                 Some(0) => {}
                 Some(_) => found.push(at),
-                None => return talk.refused(at, "no answer"),
+                None => return io.refused(at, "no answer"),
             }
         }
         Ok(found)
@@ -212,9 +213,9 @@ impl Survey {
         self.members.iter().filter(|member| member.master.as_deref() == Some(id)).count()
     }
 
-    /// The master with the fewest replicas, other than `not`.
-    pub(super) fn lonely_master(&self, not: &str) -> Option<&Member> {
-        let others = self.masters().filter(|member| member.id != not && member.slot_count() > 0);
+    /// The master with slots that has the fewest replicas, other than `except`.
+    pub(super) fn lonely_master(&self, except: &str) -> Option<&Member> {
+        let others = self.masters().filter(|member| member.id != except && member.slot_count() > 0);
         others.min_by_key(|member| self.replicas_of(&member.id))
     }
 
@@ -223,7 +224,7 @@ impl Survey {
         self.members.windows(2).all(|pair| pair[0].map == pair[1].map)
     }
 
-    /// Slots that nobody claims.
+    /// The slots that no node claims.
     pub(super) fn uncovered(&self) -> Vec<u16> {
         let mut owned = alloc::vec![false; usize::from(SLOTS)];
         for slot in self.members.iter().flat_map(Member::each_slot) {
@@ -243,7 +244,7 @@ impl Survey {
         slots
     }
 
-    /// A node as the manager lists it, each line behind `indent`.
+    /// Formats a node for the manager's listing, with `indent` before each line.
     pub(super) fn describe(&self, member: &Member, indent: &str) -> String {
         let mark = if member.is_master() { 'M' } else { 'S' };
         let mut text = format!("{indent}{mark}: {} {}\n", member.id, member.at());
@@ -275,6 +276,6 @@ fn no_answer(node: Addr) -> String {
 }
 
 /// Ends with an error: the server is not a cluster node.
-pub(super) fn not_a_cluster_node<T>(talk: &mut Conversation<'_>, node: Addr) -> Go<T> {
-    talk.fail(&format!("[ERR] Node {node} is not configured as a cluster node."))
+pub(super) fn not_a_cluster_node<T>(io: &mut Conversation<'_>, node: Addr) -> TaskResult<T> {
+    io.fail(&format!("[ERR] Node {node} is not configured as a cluster node."))
 }

@@ -1,5 +1,5 @@
-//! The conversation itself. What the manager says to real nodes stands beside `redis-cli` in
-//! `tests/tests/manager.rs`; in a world it is played by `sim`.
+//! Tests of the manager with scripted replies. The system tests compare it with `redis-cli` on real
+//! nodes, and `sim` runs it in a world.
 
 use core::net::{IpAddr, Ipv4Addr};
 
@@ -14,15 +14,15 @@ fn reply(text: &str) -> Answer {
     Answer::Reply(Value::Bulk(text.into()))
 }
 
-/// Answers each command by `say` and collects what is printed.
-fn play(mut manager: Manager, mut say: impl FnMut(Addr, &str) -> Answer) -> (String, bool) {
+/// Runs the manager, answering each command with `respond`. Returns its output and success.
+fn play(mut manager: Manager, mut respond: impl FnMut(Addr, &str) -> Answer) -> (String, bool) {
     let (mut text, mut answer) = (String::new(), Answer::Done);
     loop {
         answer = match manager.next(answer) {
             Step::Send { to, command } => {
-                let words: Vec<String> =
-                    command.iter().map(|word| String::from_utf8_lossy(word).into_owned()).collect();
-                say(to, &words.join(" "))
+                let args: Vec<String> =
+                    command.iter().map(|arg| String::from_utf8_lossy(arg).into_owned()).collect();
+                respond(to, &args.join(" "))
             }
             Step::WaitMs(_) => Answer::Done,
             Step::Say(more) => {
@@ -41,23 +41,23 @@ fn play(mut manager: Manager, mut say: impl FnMut(Addr, &str) -> Answer) -> (Str
 #[test]
 fn too_few_nodes_are_refused_with_the_number_needed() {
     let nodes = (7000..7005).map(node).collect();
-    let (text, good) = play(Manager::create(nodes, 1, Pairs::Original), |_, words| match words {
+    let (text, good) = play(Manager::create(nodes, 1, Pairs::Original), |_, line| match line {
         "INFO" => reply("cluster_enabled:1\r\n"),
         _ => reply("abc 127.0.0.1:7000@17000 myself,master - 0 0 0 connected\n"),
     });
     assert!(!good && text.ends_with("*** At least 6 nodes are required.\n"), "{text}");
 }
 
-/// `cluster-port` moves a node's bus, and whoever meets it has to be told.
+/// With `cluster-port`, MEET must name the bus port.
 #[test]
 fn nodes_meet_at_their_own_bus_ports() {
     let nodes = (7000..7003).map(node).collect();
     let mut meetings = Vec::new();
-    let (_, good) = play(Manager::create(nodes, 0, Pairs::Original), |to, words| {
-        if words.starts_with("CLUSTER MEET") {
-            meetings.push(alloc::format!("{} {words}", to.port));
+    let (_, good) = play(Manager::create(nodes, 0, Pairs::Original), |to, line| {
+        if line.starts_with("CLUSTER MEET") {
+            meetings.push(alloc::format!("{} {line}", to.port));
         }
-        match words {
+        match line {
             "INFO" => reply("cluster_enabled:1\r\n"),
             "CLUSTER NODES" if meetings.is_empty() => reply(&alloc::format!(
                 "{0} 127.0.0.1:{0}@{1} myself,master - 0 0 0 connected\n",
@@ -77,10 +77,10 @@ fn nodes_meet_at_their_own_bus_ports() {
 
 /// A text is printed once, however often its task runs again.
 #[test]
-fn nothing_is_said_twice() {
+fn nothing_is_printed_twice() {
     let line = "abc 127.0.0.1:7000@17000 myself,master - 0 0 1 connected 0-16383\n";
     let manager = Manager::new(&["check", "7000"]).unwrap();
-    let (text, good) = play(manager, |_, words| match words {
+    let (text, good) = play(manager, |_, command| match command {
         "DBSIZE" => Answer::Reply(Value::Integer(3)),
         _ => reply(line),
     });
@@ -91,7 +91,7 @@ fn nothing_is_said_twice() {
 }
 
 #[test]
-fn nobody_at_the_address_is_an_error_in_words() {
+fn an_unreachable_entry_node_is_reported() {
     let manager = Manager::new(&["info", "127.0.0.1:7000"]).unwrap();
     let (text, good) = play(manager, |_, _| Answer::Unreachable);
     assert_eq!(text, "Could not connect to Redis at 127.0.0.1:7000: Connection refused\n");
@@ -99,22 +99,22 @@ fn nobody_at_the_address_is_an_error_in_words() {
 }
 
 /// Moves a slot with this one key, and returns the MIGRATE that was sent.
-fn moved(key: &[u8], signed: impl Fn(Manager) -> Manager) -> String {
+fn migrate_command(key: &[u8], configure: impl Fn(Manager) -> Manager) -> String {
     let (a, b) = ("a".repeat(40), "b".repeat(40));
-    let words = ["reshard", "7000", "--cluster-yes", "--cluster-slots", "1", "--cluster-from", &a];
-    let manager = Manager::new(&[words.as_slice(), &["--cluster-to", &b]].concat()).unwrap();
+    let args = ["reshard", "7000", "--cluster-yes", "--cluster-slots", "1", "--cluster-from", &a];
+    let manager = Manager::new(&[args.as_slice(), &["--cluster-to", &b]].concat()).unwrap();
     let mut migrate = String::new();
-    let (text, good) = play(signed(manager), |to, words| {
+    let (text, good) = play(configure(manager), |to, args| {
         let flags = |port| if to.port == port { "myself,master" } else { "master" };
-        if words.starts_with("CLUSTER GETKEYSINSLOT") {
+        if args.starts_with("CLUSTER GETKEYSINSLOT") {
             let is_there = migrate.is_empty();
             Answer::Reply(Value::Array(
                 is_there.then(|| Value::Bulk(key.to_vec())).into_iter().collect(),
             ))
-        } else if words.starts_with("MIGRATE") {
-            migrate = words.into();
+        } else if args.starts_with("MIGRATE") {
+            migrate = args.into();
             reply("OK")
-        } else if words.starts_with("CLUSTER SETSLOT") {
+        } else if args.starts_with("CLUSTER SETSLOT") {
             reply("OK")
         } else {
             reply(&alloc::format!(
@@ -129,23 +129,23 @@ fn moved(key: &[u8], signed: impl Fn(Manager) -> Manager) -> String {
     migrate
 }
 
-/// The other server wants the password, too, before it takes the keys.
+/// The target needs the password too.
 #[test]
 fn keys_move_with_the_password() {
-    let migrate = moved(b"k", |manager| manager.signed_in(Some("me"), "secret"));
+    let migrate = migrate_command(b"k", |manager| manager.signed_in(Some("me"), "secret"));
     assert!(migrate.ends_with("AUTH2 me secret KEYS k"), "{migrate}");
 }
 
-/// A key that stays behind is deleted as soon as its node hears who has the slot.
+/// A key left behind would be deleted as soon as its node learns of the new owner.
 #[test]
-fn keys_whose_names_are_no_text_move_too() {
-    let migrate = moved(b"\xffk", |manager| manager);
+fn keys_with_binary_names_are_migrated() {
+    let migrate = migrate_command(b"\xffk", |manager| manager);
     assert!(migrate.ends_with("KEYS \u{fffd}k"), "{migrate}");
 }
 
-/// Who is not asked may have all keys: nothing is changed behind its back.
+/// An unreachable master may store all the keys.
 #[test]
-fn nothing_is_mended_while_a_master_does_not_answer() {
+fn nothing_is_fixed_while_a_master_is_unreachable() {
     let (a, b) = ("a".repeat(40), "b".repeat(40));
     let line = alloc::format!(
         "{a} 127.0.0.1:7000@17000 myself,master - 0 0 1 connected 0-8000 [7->-{b}]\n\
@@ -153,9 +153,9 @@ fn nothing_is_mended_while_a_master_does_not_answer() {
     );
     for node in ["7001@17001 master", "7001@17001 master,noaddr"] {
         let line = line.replace("7001@17001 master", node);
-        let (text, good) = play(Manager::new(&["fix", "7000"]).unwrap(), |to, words| {
-            assert!(!words.contains("SLOTS") && !words.contains("SETSLOT"), "{words}");
-            match (to.port, words) {
+        let (text, good) = play(Manager::new(&["fix", "7000"]).unwrap(), |to, command| {
+            assert!(!command.contains("SLOTS") && !command.contains("SETSLOT"), "{command}");
+            match (to.port, command) {
                 (7000, "DBSIZE") => Answer::Reply(Value::Integer(3)),
                 (7000, _) => reply(&line),
                 _ => Answer::Unreachable,
@@ -170,11 +170,11 @@ fn nothing_is_mended_while_a_master_does_not_answer() {
 fn valkey_imports_no_slot_while_its_owner_changes() {
     let [a, b, c] = ["a", "b", "c"].map(|letter| letter.repeat(40));
     let mut changes = Vec::new();
-    let (text, good) = play(Manager::new(&["fix", "7000"]).unwrap(), |to, words| {
+    let (text, good) = play(Manager::new(&["fix", "7000"]).unwrap(), |to, command| {
         let flags = |port| if to.port == port { "myself,master" } else { "master" };
         let mark =
             |port| if to.port == port { alloc::format!(" [7-<-{a}]") } else { String::new() };
-        match words {
+        match command {
             "INFO server" => reply("redis_version:7.2.4\r\nvalkey_version:9.1.0\r\n"),
             "DBSIZE" | "CLUSTER COUNTKEYSINSLOT 7" => {
                 Answer::Reply(Value::Integer(i64::from(7002 - to.port)))
@@ -191,7 +191,7 @@ fn valkey_imports_no_slot_while_its_owner_changes() {
                 mark(7002)
             )),
             _ => {
-                let change = words.trim_start_matches("CLUSTER ").replace(&a, "A");
+                let change = command.trim_start_matches("CLUSTER ").replace(&a, "A");
                 changes.push(alloc::format!("{} {change}", to.port));
                 reply("OK")
             }

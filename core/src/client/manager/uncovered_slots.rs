@@ -1,15 +1,16 @@
 //! Assigns the slots that have no owner, for `--cluster fix`.
 //!
-//! Whoever has keys of a slot; of several the one with most, and the others give it theirs. Slots without
-//! keys go to the masters with the fewest slots, in one piece each, so that the map stays short. For each
-//! of these three the person is asked.
+//! There are three cases, and the user confirms each. Slots without keys go to the masters with the
+//! fewest slots, in contiguous runs so that the map stays short. A slot with keys on one node goes
+//! to that node. A slot with keys on several goes to the node with the most, and the other keys are
+//! moved there.
 
 use alloc::{format, sync::Arc, vec::Vec};
 
 use super::{
     Task,
     check::look_for_holes,
-    conversation::{Conversation, Go},
+    conversation::{Conversation, TaskResult},
     fix::{import_late, needs_all_masters, own, renounce},
     hidden_keys,
     move_slot::Move,
@@ -22,53 +23,57 @@ use crate::endpoint::Addr;
 /// Slots without an owner, sorted by where their keys are.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct UncoveredSlots {
-    /// Not looked at yet, the last one first.
-    left: Vec<u16>,
+    /// Slots not checked yet, in reverse order.
+    unchecked: Vec<u16>,
     /// The masters that have any keys.
     with_keys: Vec<Addr>,
     none: Vec<u16>,
     one: Vec<(u16, Addr)>,
-    /// The first has most of the keys.
+    /// Slots with keys on several nodes. The first node has the most.
     several: Vec<(u16, Vec<Addr>)>,
 }
 
-/// Slots checked before the task begins anew: it runs again after each answer.
+/// Slots checked per task. Kept small, because a task runs again from the start after each reply.
 pub(super) const LOOKS: usize = 16;
 
-/// Looks for slots that nobody has.
-pub(super) fn cover(talk: &mut Conversation<'_>, options: &Options, entry: Addr) -> Go<Vec<Task>> {
-    let mut survey = Survey::load_again(talk, entry)?;
-    let mut left = look_for_holes(talk, &survey);
-    if left.is_empty() {
+/// Looks for uncovered slots, and starts fixing them.
+pub(super) fn cover(
+    io: &mut Conversation<'_>,
+    options: &Options,
+    entry: Addr,
+) -> TaskResult<Vec<Task>> {
+    let mut survey = Survey::load_again(io, entry)?;
+    let mut unchecked = look_for_holes(io, &survey);
+    if unchecked.is_empty() {
         return Ok(Vec::new());
     }
-    needs_all_masters(talk, options, &survey, "slots coverage")?;
-    talk.say(">>> Fixing slots coverage...");
-    versions::detect(talk, options, &mut survey)?;
-    let with_keys = survey.with_keys(talk)?;
-    left.reverse();
-    let holes = UncoveredSlots { left, with_keys, ..UncoveredSlots::default() };
-    Ok(alloc::vec![Task::Holes(Arc::new(survey), holes)])
+    needs_all_masters(io, options, &survey, "slots coverage")?;
+    io.say(">>> Fixing slots coverage...");
+    versions::detect(io, options, &mut survey)?;
+    let with_keys = survey.with_keys(io)?;
+    unchecked.reverse();
+    let uncovered = UncoveredSlots { unchecked, with_keys, ..UncoveredSlots::default() };
+    Ok(alloc::vec![Task::Holes(Arc::new(survey), uncovered)])
 }
 
 /// Finds the nodes with keys of slots without an owner, and assigns the slots.
 pub(super) fn fill(
-    talk: &mut Conversation<'_>,
+    io: &mut Conversation<'_>,
     options: &Options,
     survey: &Arc<Survey>,
-    holes: &UncoveredSlots,
-) -> Go<Vec<Task>> {
-    if holes.left.is_empty() {
-        return share_out(talk, options, survey, holes);
+    uncovered: &UncoveredSlots,
+) -> TaskResult<Vec<Task>> {
+    if uncovered.unchecked.is_empty() {
+        return share_out(io, options, survey, uncovered);
     }
-    let looked_at = holes.left.iter().rev();
-    // Without any keys there is nobody to ask.
-    let looks = if holes.with_keys.is_empty() { holes.left.len() } else { LOOKS };
+    let next_slots = uncovered.unchecked.iter().rev();
+    // If no master has keys, no queries are needed.
+    let limit = if uncovered.with_keys.is_empty() { uncovered.unchecked.len() } else { LOOKS };
     let mut found = Vec::new();
-    for slot in looked_at.take(looks) {
+    for slot in next_slots.take(limit) {
         let mut holders = Vec::new();
-        for member in survey.masters().filter(|member| holes.with_keys.contains(&member.at())) {
-            let keys = hidden_keys::count(talk, member, *slot)?;
+        for member in survey.masters().filter(|member| uncovered.with_keys.contains(&member.at())) {
+            let keys = hidden_keys::count(io, member, *slot)?;
             if keys > 0 {
                 holders.push((keys, member.at()));
             }
@@ -76,31 +81,33 @@ pub(super) fn fill(
         holders.sort_by_key(|(keys, _)| core::cmp::Reverse(*keys));
         found.push((*slot, holders));
     }
-    let mut holes = holes.clone();
-    holes.left.truncate(holes.left.len() - found.len());
+    let mut uncovered = uncovered.clone();
+    uncovered.unchecked.truncate(uncovered.unchecked.len() - found.len());
     for (slot, holders) in found {
         match holders.as_slice() {
-            [] => holes.none.push(slot),
-            [(_, node)] => holes.one.push((slot, *node)),
-            _ => holes.several.push((slot, holders.into_iter().map(|(_, node)| node).collect())),
+            [] => uncovered.none.push(slot),
+            [(_, node)] => uncovered.one.push((slot, *node)),
+            _ => {
+                uncovered.several.push((slot, holders.into_iter().map(|(_, node)| node).collect()))
+            }
         }
     }
-    Ok(alloc::vec![Task::Holes(Arc::clone(survey), holes)])
+    Ok(alloc::vec![Task::Holes(Arc::clone(survey), uncovered)])
 }
 
 fn agreed(
-    talk: &mut Conversation<'_>,
+    io: &mut Conversation<'_>,
     options: &Options,
     what: &str,
     slots: &[u16],
     how: &str,
-) -> Go<bool> {
+) -> TaskResult<bool> {
     if slots.is_empty() {
         return Ok(false);
     }
-    talk.say(&format!("The following uncovered slots have {what}:\n{}", ranges(&joined(slots))));
+    io.say(&format!("The following uncovered slots have {what}:\n{}", ranges(&joined(slots))));
     let question = format!("Fix these slots by {how}? (type 'yes' to accept): ");
-    Ok(options.yes || talk.question(&question)? == "yes")
+    Ok(options.yes || io.question(&question)? == "yes")
 }
 
 /// Slots in ascending order, as ranges.
@@ -116,49 +123,49 @@ fn joined(slots: &[u16]) -> Vec<(u16, u16)> {
 }
 
 fn share_out(
-    talk: &mut Conversation<'_>,
+    io: &mut Conversation<'_>,
     options: &Options,
     survey: &Arc<Survey>,
-    holes: &UncoveredSlots,
-) -> Go<Vec<Task>> {
+    uncovered: &UncoveredSlots,
+) -> TaskResult<Vec<Task>> {
     let mut tasks = Vec::new();
     let mut give = |to: Addr, slots: Vec<u16>| {
         tasks.push(Task::Give(Arc::clone(survey), to, slots));
     };
     if agreed(
-        talk,
+        io,
         options,
         "no keys across the cluster",
-        &holes.none,
+        &uncovered.none,
         "covering with a random node",
     )? {
-        let mut slots = holes.none.iter().copied();
-        for (to, share) in shares(survey, holes.none.len()) {
+        let mut slots = uncovered.none.iter().copied();
+        for (to, share) in shares(survey, uncovered.none.len()) {
             give(to, slots.by_ref().take(share).collect());
         }
     }
-    let one: Vec<u16> = holes.one.iter().map(|(slot, _)| *slot).collect();
-    if agreed(talk, options, "keys in just one node", &one, "covering with those nodes")? {
-        for node in &holes.with_keys {
-            let theirs = holes.one.iter().filter(|(_, to)| to == node).map(|(slot, _)| *slot);
-            let theirs: Vec<u16> = theirs.collect();
-            if !theirs.is_empty() {
-                give(*node, theirs);
+    let one: Vec<u16> = uncovered.one.iter().map(|(slot, _)| *slot).collect();
+    if agreed(io, options, "keys in just one node", &one, "covering with those nodes")? {
+        for node in &uncovered.with_keys {
+            let node_slots =
+                uncovered.one.iter().filter(|(_, to)| to == node).map(|(slot, _)| *slot);
+            let node_slots: Vec<u16> = node_slots.collect();
+            if !node_slots.is_empty() {
+                give(*node, node_slots);
             }
         }
     }
-    let several: Vec<u16> = holes.several.iter().map(|(slot, _)| *slot).collect();
-    if agreed(talk, options, "keys in multiple nodes", &several, "moving keys into a single node")?
-    {
+    let several: Vec<u16> = uncovered.several.iter().map(|(slot, _)| *slot).collect();
+    if agreed(io, options, "keys in multiple nodes", &several, "moving keys into a single node")? {
         let gather = |(slot, holders): &(u16, Vec<Addr>)| {
             Task::Gather(Arc::clone(survey), *slot, holders.clone())
         };
-        tasks.extend(holes.several.iter().map(gather));
+        tasks.extend(uncovered.several.iter().map(gather));
     }
     Ok(tasks)
 }
 
-/// How many of so many slots each master gets, so that those with the fewest catch up first.
+/// Divides a number of slots among the masters, favouring those with the fewest.
 fn shares(survey: &Survey, slots: usize) -> Vec<(Addr, usize)> {
     let mut masters: Vec<(usize, Addr, usize)> =
         survey.masters().map(|member| (member.slot_count(), member.at(), 0)).collect();
@@ -171,48 +178,52 @@ fn shares(survey: &Survey, slots: usize) -> Vec<(Addr, usize)> {
     masters.into_iter().filter(|(.., share)| *share > 0).map(|(_, at, share)| (at, share)).collect()
 }
 
-fn member_at<'s>(talk: &mut Conversation<'_>, survey: &'s Survey, at: Addr) -> Go<&'s Member> {
+fn member_at<'s>(
+    io: &mut Conversation<'_>,
+    survey: &'s Survey,
+    at: Addr,
+) -> TaskResult<&'s Member> {
     match survey.masters().find(|member| member.at() == at) {
         Some(member) => Ok(member),
-        None => talk.refused(at, "no answer"),
+        None => io.refused(at, "no answer"),
     }
 }
 
-/// Gives slots that nobody has to a node.
+/// Assigns uncovered slots to a node.
 pub(super) fn give(
-    talk: &mut Conversation<'_>,
+    io: &mut Conversation<'_>,
     survey: &Survey,
     to: Addr,
     slots: &[u16],
-) -> Go<Vec<Task>> {
+) -> TaskResult<Vec<Task>> {
     for slot in slots {
-        talk.say(&format!(">>> Covering slot {slot} with {to}"));
+        io.say(&format!(">>> Covering slot {slot} with {to}"));
     }
-    let to = member_at(talk, survey, to)?;
-    own(talk, to, slots)?;
+    let to = member_at(io, survey, to)?;
+    own(io, to, slots)?;
     Ok(Vec::new())
 }
 
-/// Gives a slot that nobody has to the first of these nodes, and the keys of the others, too.
+/// Assigns an uncovered slot to the first of `holders`, and moves the others' keys there.
 pub(super) fn gather(
-    talk: &mut Conversation<'_>,
+    io: &mut Conversation<'_>,
     survey: &Survey,
     slot: u16,
     holders: &[Addr],
-) -> Go<Vec<Task>> {
+) -> TaskResult<Vec<Task>> {
     let [to, others @ ..] = holders else { return Ok(Vec::new()) };
-    talk.say(&format!(">>> Covering slot {slot} moving keys to {to}"));
-    let to = member_at(talk, survey, *to)?;
+    io.say(&format!(">>> Covering slot {slot} moving keys to {to}"));
+    let to = member_at(io, survey, *to)?;
     let mut tasks = Vec::new();
     let others: Vec<&Member> =
-        others.iter().map(|at| member_at(talk, survey, *at)).collect::<Go<_>>()?;
+        others.iter().map(|at| member_at(io, survey, *at)).collect::<TaskResult<_>>()?;
     for from in &others {
-        renounce(talk, from, slot, &to.id)?;
+        renounce(io, from, slot, &to.id)?;
         tasks.push(Task::Move(Move::keys_only(survey, slot, from, to)));
         tasks.push(Task::Unmark(from.at(), slot));
     }
-    own(talk, to, &[slot])?;
-    import_late(talk, &others, slot, &to.id)?;
+    own(io, to, &[slot])?;
+    import_late(io, &others, slot, &to.id)?;
     Ok(tasks)
 }
 
@@ -221,7 +232,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn slots_without_keys_go_in_one_piece_to_those_with_the_fewest() {
+    fn empty_slots_go_to_the_masters_with_the_fewest() {
         assert_eq!(joined(&[1, 2, 3, 7, 9, 10]), [(1, 3), (7, 7), (9, 10)]);
         let master = |port: u16, slots: (u16, u16)| Member {
             addr: Some(Addr { ip: core::net::Ipv4Addr::LOCALHOST.into(), port }),

@@ -1,7 +1,8 @@
-//! Which masters need special care from `fix`? Redis 8 hides keys, and Valkey finishes imports by itself.
+//! Detects masters that need precautions in `fix`: Redis 8 hides keys, and Valkey finishes imports
+//! by itself.
 
 use super::{
-    conversation::{Conversation, Go},
+    conversation::{Conversation, TaskResult},
     hidden_keys,
     options::Options,
     survey::Survey,
@@ -11,23 +12,23 @@ use crate::client::Value;
 /// Earlier major versions of Redis show all keys. So does Valkey, whose `redis_version` is 7.2.
 const FIRST_HIDING_VERSION: u32 = 8;
 
-/// Asks each master for its version, and notes in the survey what follows from it.
+/// Queries each master's version, and records the needed precautions in the survey.
 pub(super) fn detect(
-    talk: &mut Conversation<'_>,
+    io: &mut Conversation<'_>,
     options: &Options,
     survey: &mut Survey,
-) -> Go<()> {
+) -> TaskResult<()> {
     if options.is_simulated {
         return Ok(());
     }
     for member in survey.members.iter_mut().filter(|member| member.is_master()) {
-        let info = talk.ask(member.at(), &["INFO", "server"])?.and_then(Value::as_str);
+        let info = io.ask(member.at(), &["INFO", "server"])?.and_then(Value::as_str);
         let major = info.and_then(major_version);
-        // The precautions are harmless on any server, so one that does not tell its version gets both.
+        // The precautions are harmless on any server, so a server of unknown version gets both.
         member.finishes_imports =
             major.is_none() || info.is_some_and(|info| info.contains("valkey_version:"));
         member.hides_keys = major.is_none_or(|major| major >= FIRST_HIDING_VERSION)
-            && hidden_keys::exist(talk, member.at())?;
+            && hidden_keys::exist(io, member.at())?;
     }
     Ok(())
 }
