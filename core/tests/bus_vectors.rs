@@ -251,7 +251,7 @@ fn encode_again(message: &Message<'_>) -> std::sync::Arc<[u8]> {
 
 /// A node that echoed bit 11 would be sent frames with a short header by Valkey.
 #[test]
-fn what_newer_nodes_say_about_themselves_is_not_echoed() {
+fn unknown_flags_are_not_echoed() {
     let bytes = frame("22-ping-valkey8-extflag");
     let message = bus::decode(&bytes).unwrap();
     assert_eq!(message.header.flags.0 & 0x0800, 0x0800);
@@ -283,7 +283,7 @@ fn a_real_frame_is_whole_at_its_end_and_never_before() {
     assert!(matches!(bus::decode(&bytes), Err(FrameError::NotOneFrame { .. })));
 }
 
-/// The layout that is written on paper is the layout that is read.
+/// `HEADER_FIELDS` agrees with the decoder.
 #[test]
 fn header_type_and_constructor_agree_on_the_fields() {
     let bytes = frame("03-pong-3gossip");

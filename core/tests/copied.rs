@@ -1,7 +1,7 @@
-//! Are nodes found in text as people copy it, and is nothing dropped or glued without a word?
+//! Finding nodes in copied text, without silently dropping or merging anything.
 //!
-//! `copied-nodes/` has one small cluster in twelve shapes; the answers of real servers in `cluster-nodes/` are
-//! put into such shapes here.
+//! `copied-nodes/` has one small cluster in twelve layouts. The tests apply similar layouts to the
+//! replies of real servers in `cluster-nodes/`.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -36,7 +36,7 @@ fn counts(found: &Copied) -> (usize, usize, u16) {
 }
 
 /// The same text as editors, Windows and terminals save it.
-fn saved_again(text: &str) -> Vec<String> {
+fn encodings(text: &str) -> Vec<String> {
     let each = |change: &dyn Fn(&str) -> String| {
         text.lines().map(|line| change(line) + "\n").collect::<String>()
     };
@@ -71,7 +71,7 @@ fn each_shape_gives_its_cluster_however_it_was_saved() {
     expected.push(("ghost", (3, 1, 16384), vec![Remark::Ghosts(1)]));
     expected.push(("narrow-window-between-slots", (1, 0, 16286), vec![Remark::Uncovered(98)]));
     for (name, cluster, remarks) in expected {
-        for text in saved_again(&shape(name)) {
+        for text in encodings(&shape(name)) {
             let found = copied::find(&text).unwrap_or_else(|why| panic!("{why:?} in {text:?}"));
             assert_eq!((counts(&found), &found.remarks), (cluster, &remarks), "{text:?}");
         }
@@ -113,7 +113,7 @@ fn a_window_of_any_width_breaks_nothing() {
 }
 
 #[test]
-fn what_stands_around_each_line_changes_nothing() {
+fn prefixes_and_suffixes_are_ignored() {
     let frames = [
         ("N) ", ""),
         ("N ", ""),
@@ -132,14 +132,14 @@ fn what_stands_around_each_line_changes_nothing() {
     for name in REAL {
         let text = real(name);
         let nodes: Vec<NodeLine> = answer(&text).collect();
-        for (before, behind) in frames {
+        for (before, after) in frames {
             let framed = |(n, line): (u32, &str)| {
-                format!("{}{line}{behind}", before.replace('N', &n.to_string()))
+                format!("{}{line}{after}", before.replace('N', &n.to_string()))
             };
             let framed: Vec<String> = (1..).zip(text.lines()).map(framed).collect();
             let text = format!("We have 3 shards:\n{}\n3 of them are slow.", framed.join("\n"));
             let found = copied::read(&text);
-            assert_eq!(found.as_ref(), Ok(&nodes), "{name} in {before}…{behind}");
+            assert_eq!(found.as_ref(), Ok(&nodes), "{name} in {before}…{after}");
         }
         assert_eq!(
             copied::read(&text.replace("\nvars", " vars").replace('\n', "")).as_ref().map(Vec::len),
@@ -165,22 +165,25 @@ fn hidden_names_and_addresses_still_make_a_cluster() {
 }
 
 #[test]
-fn of_several_answers_one_is_shown_and_a_contradiction_is_named() {
-    let (well, failed) = (real("redis-7.0.txt"), real("redis-7.0-failed.txt"));
-    let alone = copied::find(&well).unwrap().nodes;
+fn one_listing_is_chosen_and_conflicts_are_reported() {
+    let (healthy, failed) = (real("redis-7.0.txt"), real("redis-7.0-failed.txt"));
+    let alone = copied::find(&healthy).unwrap().nodes;
     let several =
         |line| Remark::Several { answers: 2, line, whose: Some("127.0.70.1:7000".into()) };
-    let twice = copied::find(&format!("{well}{well}")).unwrap();
+    let twice = copied::find(&format!("{healthy}{healthy}")).unwrap();
     assert_eq!((&twice.nodes, twice.remarks), (&alone, vec![several(1)]));
-    let two = copied::find(&format!("$ ask\n{well}$ ask again\n{failed}")).unwrap();
+    let two = copied::find(&format!("$ ask\n{healthy}$ ask again\n{failed}")).unwrap();
     assert_eq!(two.nodes, alone);
     assert!(matches!(&two.remarks[1], Remark::Differs { line: 9, .. }), "{:?}", two.remarks);
     let other = shape("one-paragraph").replace("myself,", "");
-    assert_eq!(copied::find(&format!("{well}\nAnother cluster:\n{other}")).unwrap().nodes, alone);
-    let part = well.lines().next().unwrap();
-    let both = copied::find(&format!("{part}\n\n{well}")).unwrap();
+    assert_eq!(
+        copied::find(&format!("{healthy}\nAnother cluster:\n{other}")).unwrap().nodes,
+        alone
+    );
+    let part = healthy.lines().next().unwrap();
+    let both = copied::find(&format!("{part}\n\n{healthy}")).unwrap();
     assert_eq!((&both.nodes, both.remarks), (&alone, vec![several(3)]));
-    let each: String = well
+    let each: String = healthy
         .replace("myself,", "")
         .replace(" master", " myself,master")
         .replace(" slave", " myself,slave");
@@ -188,13 +191,13 @@ fn of_several_answers_one_is_shown_and_a_contradiction_is_named() {
 }
 
 #[test]
-fn a_part_of_an_answer_is_called_so() {
+fn partial_listings_are_reported() {
     let text = shape("quoted");
     let middle: Vec<&str> = text.lines().skip(1).take(2).collect();
     let remarks = copied::find(&middle.join("\n")).unwrap().remarks;
     assert_eq!(remarks, [Remark::NoMyself, Remark::Uncovered(5461)]);
-    let torn = format!("0 1700000000000 9 connected\n{text}");
-    assert_eq!(copied::find(&torn).unwrap().remarks, [Remark::Headless(1)]);
+    let truncated = format!("0 1700000000000 9 connected\n{text}");
+    assert_eq!(copied::find(&truncated).unwrap().remarks, [Remark::Headless(1)]);
     let Err(Trouble::Line(cut)) = copied::find(text.trim_end().trim_end_matches("connected"))
     else {
         panic!("taken")
@@ -207,13 +210,13 @@ fn a_part_of_an_answer_is_called_so() {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 300, rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Whatever is put in anywhere: what is found is a world, or refused by it in words.
+    /// Random edits give either a world or an error, never a panic.
     #[test]
-    fn no_damage_ends_the_program(edits in prop::collection::vec((0..700_usize, "[ \n\\-\\[\\]0-9a:@,é\x1b]{0,4}", 0..50_usize), 1..6)) {
+    fn random_edits_never_panic(edits in prop::collection::vec((0..700_usize, "[ \n\\-\\[\\]0-9a:@,é\x1b]{0,4}", 0..50_usize), 1..6)) {
         let mut text: Vec<char> = real("redis-7.0-reshard.txt").chars().collect();
-        for (at, new, gone) in edits {
+        for (at, new, removed) in edits {
             let at = at.min(text.len());
-            text.splice(at..(at + gone).min(text.len()), new.chars());
+            text.splice(at..(at + removed).min(text.len()), new.chars());
         }
         if let Ok(found) = copied::find(&text.into_iter().collect::<String>()) {
             drop(World::new(Plan { nodes: machines(found.nodes), ..Plan::cluster(7, 3, 1) }));

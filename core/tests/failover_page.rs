@@ -1,4 +1,5 @@
-//! Is what `docs/failover.md` tells still so? Its lines are in the logs, and its functions in their files.
+//! Checks `docs/failover.md`: its log lines occur in a run, and its functions are in the named
+//! files.
 
 #![allow(clippy::unwrap_used, reason = "this file is a test")]
 
@@ -11,15 +12,15 @@ use slotscope_core::{
 
 const PAGE: &str = include_str!("../../docs/failover.md");
 
-/// Names of nodes have 40 characters; the page shows four of them.
-fn shortened(line: &str) -> String {
-    let is_name = |word: &str| word.len() == 40 && word.bytes().all(|b| b.is_ascii_hexdigit());
-    let words = line.split(' ').map(|word| if is_name(word) { &word[..4] } else { word });
+/// Shortens node IDs to four characters, as the page does.
+fn shorten_ids(line: &str) -> String {
+    let is_id = |word: &str| word.len() == 40 && word.bytes().all(|b| b.is_ascii_hexdigit());
+    let words = line.split(' ').map(|word| if is_id(word) { &word[..4] } else { word });
     words.collect::<Vec<_>>().join(" ")
 }
 
 #[test]
-fn its_lines_are_logged_in_its_order() {
+fn the_quoted_lines_are_logged_in_order() {
     let mut plan = Plan::cluster(7, 3, 1);
     plan.config.push(("loglevel".into(), "debug".into()));
     let mut world = World::new(plan).unwrap();
@@ -32,23 +33,23 @@ fn its_lines_are_logged_in_its_order() {
         .filter_map(|record| match &record.what {
             What::Log { line, .. } => {
                 let port = 7000 + record.host?.0;
-                Some(format!("{} {port} {}", record.at, shortened(line)))
+                Some(format!("{} {port} {}", record.at, shorten_ids(line)))
             }
             _ => None,
         })
         .collect();
-    let told: Vec<&str> =
+    let quoted: Vec<&str> =
         PAGE.split("```").skip(1).step_by(2).flat_map(|block| block.trim().lines()).collect();
-    assert!(told.len() > 10);
-    let wrong: Vec<&&str> = told.iter().filter(|line| !logged.contains(**line)).collect();
-    let alike: Vec<&String> =
-        logged.iter().filter(|one| wrong.iter().any(|line| one.ends_with(&line[6..]))).collect();
-    assert!(wrong.is_empty(), "not logged: {wrong:#?}\nat other times: {alike:#?}");
-    assert!(told.is_sorted_by_key(|line| &line[..6]), "not in order");
+    assert!(quoted.len() > 10);
+    let missing: Vec<&&str> = quoted.iter().filter(|line| !logged.contains(**line)).collect();
+    let similar: Vec<&String> =
+        logged.iter().filter(|one| missing.iter().any(|line| one.ends_with(&line[6..]))).collect();
+    assert!(missing.is_empty(), "not logged: {missing:#?}\nat other times: {similar:#?}");
+    assert!(quoted.is_sorted_by_key(|line| &line[..6]), "not in order");
 }
 
 #[test]
-fn its_functions_are_where_it_says() {
+fn the_named_functions_exist() {
     let code: Vec<&str> = PAGE.split('`').collect();
     let mut found = 0;
     for part in code.windows(3) {

@@ -1,8 +1,7 @@
-//! Is each guard of the vote, claim and epoch rules, of the election among sentinels, and of slots that move at
-//! once, needed? Break it, and see what misses it.
+//! Shows that every guard is needed, by disabling each in turn.
 //!
-//! A guard is caught by the scenario file that goes otherwise without it, or by a seed of random
-//! faults in which an invariant breaks. The test prints which; a guard that nothing misses fails.
+//! A disabled guard must change the output of a scenario file, or violate an invariant under random
+//! faults. The test prints which.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -13,11 +12,10 @@ use slotscope_core::{
     sim::{faults, play_with, sweep},
 };
 
-/// Seeds tried for a guard that no scenario misses.
+/// Seeds tried for a guard that no scenario detects.
 const SEEDS: u64 = 3;
 
-/// Where to look first, by the beginning of the name: the file that is about the guard. Any other
-/// one will do, later.
+/// The scenario file to try first, by prefix of the guard's name. The others are tried afterwards.
 const FILES: &[(&str, &str)] = &[
     ("no-move-one", "at-once"),
     ("no-move-pong", "at-once"),
@@ -55,32 +53,32 @@ fn scenarios(guard: &str) -> Vec<PathBuf> {
     files
 }
 
-/// The scenario that goes otherwise without the guard, and the first line that does.
-fn missed_by_a_scenario(guard: &str) -> Option<String> {
+/// The first scenario that differs without the guard, and its first differing line.
+fn detect_by_scenario(guard: &str) -> Option<String> {
     scenarios(guard).into_iter().find_map(|path| {
-        let told = fs::read_to_string(&path).unwrap();
+        let expected = fs::read_to_string(&path).unwrap();
         let name = path.file_name().unwrap().to_string_lossy().into_owned();
-        let real = play_with(&told, &[("slotscope-break", guard)]).unwrap();
-        let differs = told.lines().zip(real.lines()).find(|(before, after)| before != after);
+        let actual = play_with(&expected, &[("slotscope-break", guard)]).unwrap();
+        let differs = expected.lines().zip(actual.lines()).find(|(before, after)| before != after);
         differs.map(|(_, line)| format!("{name}: {line}"))
     })
 }
 
 /// The seed in which an invariant breaks without the guard.
-fn missed_by_a_seed(guard: &str) -> Option<String> {
-    let of_sentinels = SENTINEL_GUARDS.contains(&guard);
+fn detect_by_seed(guard: &str) -> Option<String> {
+    let is_sentinel_guard = SENTINEL_GUARDS.contains(&guard);
     (1..=SEEDS).find_map(|seed| {
         let mut plan =
-            if of_sentinels { faults::watched_plan(seed) } else { faults::plan(seed, 3, 3) };
+            if is_sentinel_guard { faults::watched_plan(seed) } else { faults::plan(seed, 3, 3) };
         plan.config.push(("slotscope-break".into(), guard.into()));
-        let draw = if of_sentinels { faults::watched_schedule } else { faults::schedule };
+        let draw = if is_sentinel_guard { faults::watched_schedule } else { faults::schedule };
         let actions = draw(&plan, seed, 60_000);
         let failures = sweep(seed, plan, &actions).failures;
         failures.first().map(|failure| format!("seed {seed}: {failure}"))
     })
 }
 
-/// Each guard is missed by something.
+/// Disabling any guard is detected.
 #[test]
 fn every_guard_is_needed() {
     let guards = GUARDS
@@ -90,18 +88,15 @@ fn every_guard_is_needed() {
         .filter(|guard| **guard != "nothing");
     let workers: Vec<_> = guards
         .map(|guard| {
-            (
-                guard,
-                thread::spawn(|| missed_by_a_scenario(guard).or_else(|| missed_by_a_seed(guard))),
-            )
+            (guard, thread::spawn(|| detect_by_scenario(guard).or_else(|| detect_by_seed(guard))))
         })
         .collect();
-    let mut unmissed = Vec::new();
+    let mut undetected = Vec::new();
     for (guard, worker) in workers {
         match worker.join().unwrap() {
             Some(by) => println!("{guard}: {by}"),
-            None => unmissed.push(*guard),
+            None => undetected.push(*guard),
         }
     }
-    assert!(unmissed.is_empty(), "nothing misses {unmissed:?}");
+    assert!(undetected.is_empty(), "nothing misses {undetected:?}");
 }

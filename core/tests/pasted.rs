@@ -1,7 +1,7 @@
-//! Does somebody's own cluster stand in the world as its servers printed it, and does it go on from there?
+//! A pasted cluster starts in the state that its server printed, and behaves normally from there.
 //!
-//! `cluster-nodes/` has what real servers answered: `redis-server` 7.0 and 8.2 and `valkey-server` 9.1, asked
-//! while they were whole, in a reshard and in a failover; older ones as people have published them.
+//! `cluster-nodes/` has replies of `redis-server` 7.0 and 8.2 and `valkey-server` 9.1 while
+//! healthy, resharding and failing over, and published replies of older versions.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -46,15 +46,15 @@ fn by_port(world: &World, port: u16) -> HostIdx {
     HostIdx(u16::try_from(at).unwrap())
 }
 
-/// What a machine says when it is asked for `CLUSTER NODES`.
-fn told(world: &mut World, host: HostIdx) -> Vec<NodeLine> {
-    let words = ["CLUSTER", "NODES"].map(String::from).to_vec();
-    let Some(Value::Bulk(text)) = world.ask(host, words) else { panic!("no answer") };
+/// A machine's reply to `CLUSTER NODES`.
+fn cluster_nodes(world: &mut World, host: HostIdx) -> Vec<NodeLine> {
+    let args = ["CLUSTER", "NODES"].map(String::from).to_vec();
+    let Some(Value::Bulk(text)) = world.ask(host, args) else { panic!("no answer") };
     copied::read(&String::from_utf8(text).unwrap()).unwrap()
 }
 
-/// What must be the same; addresses and times are those of the world.
-fn facts(mut lines: Vec<NodeLine>) -> Vec<String> {
+/// The fields that must match. Addresses and times differ in the simulator.
+fn comparable(mut lines: Vec<NodeLine>) -> Vec<String> {
     let epochs: Vec<_> = lines.iter().map(|line| (line.id, line.config_epoch)).collect();
     for line in &mut lines {
         // Redis before 6 printed a replica's own epoch, which means nothing.
@@ -64,25 +64,25 @@ fn facts(mut lines: Vec<NodeLine>) -> Vec<String> {
         line.endpoint = Default::default();
         (line.ping_sent_ms, line.pong_recv_ms, line.connected) = (0, 0, true);
     }
-    let mut facts: Vec<String> = lines.iter().map(|line| format!("{line:?}")).collect();
-    facts.sort();
-    facts
+    let mut comparable: Vec<String> = lines.iter().map(|line| format!("{line:?}")).collect();
+    comparable.sort();
+    comparable
 }
 
 /// The first answer in the world is the one that was pasted, open slots included.
 #[test]
-fn a_cluster_stands_as_it_was_printed() {
+fn a_cluster_starts_as_it_was_printed() {
     for name in samples() {
         let text = sample(&name);
         let lines = copied::read(&text).unwrap();
         let asked = lines.iter().find(|line| line.flags.contains(NodeFlags::MYSELF)).unwrap().id;
         let mut world = world(&text);
         let host = world.host_of(asked).unwrap();
-        assert_eq!(facts(told(&mut world, host)), facts(lines), "{name}");
+        assert_eq!(comparable(cluster_nodes(&mut world, host)), comparable(lines), "{name}");
     }
 }
 
-/// Whoever is killed is replaced as in any other cluster, if it has a replica that runs.
+/// A killed master is replaced, if it has a running replica.
 #[test]
 fn a_master_that_dies_is_replaced() {
     for name in samples() {
@@ -94,43 +94,45 @@ fn a_master_that_dies_is_replaced() {
             .iter()
             .enumerate()
             .filter_map(|(at, node)| Some((node.master?, HostIdx(u16::try_from(at).unwrap()))));
-        let (master, _) = copied.filter(|(master, copy)| up(*master) && up(*copy)).min().unwrap();
+        let (master, _) =
+            copied.filter(|(master, replica)| up(*master) && up(*replica)).min().unwrap();
         let slots = nodes[usize::from(master.0)].slots.clone();
         world.act(Action::Kill(master));
         world.seek(at(60));
-        let heir = (0..nodes.len()).map(|n| HostIdx(u16::try_from(n).unwrap())).find(|host| {
-            let view = world.snapshot(*host);
-            view.is_some_and(|view| !slots.is_empty() && view.myself().slots == slots)
-        });
+        let new_master =
+            (0..nodes.len()).map(|n| HostIdx(u16::try_from(n).unwrap())).find(|host| {
+                let view = world.snapshot(*host);
+                view.is_some_and(|view| !slots.is_empty() && view.myself().slots == slots)
+            });
         assert!(
-            heir.is_some_and(|heir| heir != master),
+            new_master.is_some_and(|new_master| new_master != master),
             "{name}: nobody took over from {master:?}"
         );
         assert!(world.violations().is_empty(), "{name}: {:?}", world.violations());
     }
 }
 
-/// The text was printed between FAIL and the election: the replica had its data until now, and takes over. So it
-/// does if only one of them suspects the master yet.
+/// The text was printed between the failure and the election, so the replica's data is fresh and it
+/// takes over. The same holds if the master is only suspected so far.
 #[test]
-fn a_failover_that_was_under_way_goes_on() {
+fn a_failover_in_progress_completes() {
     for name in ["redis-7.0-failed.txt", "redis-7.0-suspected.txt"] {
         let mut world = world(&sample(name));
         assert!(!world.hosts()[usize::from(by_port(&world, 7002).0)].up);
         world.seek(at(15));
-        let heir = world.snapshot(by_port(&world, 7004)).unwrap();
-        assert_eq!(heir.myself().slots.len(), 1, "{name}");
+        let new_master = world.snapshot(by_port(&world, 7004)).unwrap();
+        assert_eq!(new_master.myself().slots.len(), 1, "{name}");
     }
 }
 
-/// Who failed long ago without being replaced has replicas whose data is too old.
+/// If a master failed long ago without being replaced, its replicas' data is too old.
 #[test]
-fn a_failover_that_did_not_happen_does_not_happen_here() {
+fn a_stale_replica_does_not_take_over() {
     let text = sample("redis-7.0-failed.txt").replace("1797966231000 3 dis", "1797965231000 3 dis");
     let mut world = world(&text);
     world.seek(at(30));
-    let copy = world.snapshot(by_port(&world, 7004)).unwrap();
-    assert!(copy.myself().is_replica && copy.myself().slots.is_empty());
+    let replica = world.snapshot(by_port(&world, 7004)).unwrap();
+    assert!(replica.myself().is_replica && replica.myself().slots.is_empty());
 }
 
 /// A master that was replaced comes back as the replica of its successor.
@@ -164,9 +166,9 @@ fn many_hosts_with_one_port_keep_their_names() {
     assert_eq!(names("redis-3.0.txt")[0], named((7000, "")));
 }
 
-/// A text that is no cluster is told from one that is damaged, and the damage has a line.
+/// A text without nodes gives an empty cluster. A malformed one gives an error with its line.
 #[test]
-fn what_cannot_be_read_is_told_by_its_line() {
+fn errors_name_their_line() {
     for nothing in ["", "hello", "(error) ERR This instance has cluster support disabled"] {
         assert_eq!(pasted(nothing), Ok(Vec::new()));
     }
@@ -181,12 +183,12 @@ fn what_cannot_be_read_is_told_by_its_line() {
     }
 }
 
-/// Half a paste, or one with a wrong letter, is refused or a smaller cluster; it never ends the program.
+/// A truncated or corrupted paste is rejected or gives a smaller cluster.
 #[test]
-fn no_text_ends_the_program() {
+fn corrupt_text_never_panics() {
     let text = sample("redis-7.0-reshard.txt");
-    for place in 0..text.len() {
-        for other in [&text[..place], &format!("{}-{}", &text[..place], &text[place + 1..])] {
+    for index in 0..text.len() {
+        for other in [&text[..index], &format!("{}-{}", &text[..index], &text[index + 1..])] {
             if let Ok(nodes) = pasted(other) {
                 drop(World::new(Plan { nodes, ..Plan::cluster(7, 3, 1) }));
             }

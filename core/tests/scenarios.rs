@@ -1,4 +1,4 @@
-//! Does the cluster behave as the scenario files say, line by line?
+//! Runs the scenario files and compares their output line by line.
 //!
 //! `UPDATE=1 cargo test -p slotscope-core --test scenarios` rewrites them; read the difference.
 
@@ -22,8 +22,8 @@ fn files() -> Vec<PathBuf> {
 }
 
 /// The first line in which two texts differ, with both versions.
-fn difference(expected: &str, real: &str) -> String {
-    let (mut before, mut after) = (expected.lines(), real.lines());
+fn difference(expected: &str, actual: &str) -> String {
+    let (mut before, mut after) = (expected.lines(), actual.lines());
     for n in 1.. {
         match (before.next(), after.next()) {
             (None, None) => break,
@@ -36,32 +36,32 @@ fn difference(expected: &str, real: &str) -> String {
     "line ends".into()
 }
 
-/// Every scenario file tells what really happens.
+/// Every scenario file has the output of an actual run.
 #[test]
-fn scenarios_happen_as_told() {
+fn scenarios_match_their_expected_output() {
     let update = env::var_os("UPDATE").is_some();
     let files = files();
     assert!(files.len() >= 10, "only {} scenario files", files.len());
-    let mut wrong = Vec::new();
+    let mut failures = Vec::new();
     for path in files {
         let name = path.file_name().unwrap().to_string_lossy().into_owned();
-        let told = fs::read_to_string(&path).unwrap();
-        let real = play(&told).unwrap_or_else(|why| panic!("{name}: {why}"));
-        if real == told {
+        let expected = fs::read_to_string(&path).unwrap();
+        let actual = play(&expected).unwrap_or_else(|why| panic!("{name}: {why}"));
+        if actual == expected {
             continue;
         }
         if update {
-            fs::write(&path, &real).unwrap();
+            fs::write(&path, &actual).unwrap();
         } else {
-            wrong.push(format!("{name}, {}", difference(&told, &real)));
+            failures.push(format!("{name}, {}", difference(&expected, &actual)));
         }
     }
-    assert!(wrong.is_empty(), "{} differ:\n{}", wrong.len(), wrong.join("\n"));
+    assert!(failures.is_empty(), "{} differ:\n{}", failures.len(), failures.join("\n"));
 }
 
 /// No scenario ends in a time limit or breaks an invariant, whatever its file was updated to.
 #[test]
-fn no_scenario_waits_in_vain_or_breaks_an_invariant() {
+fn no_scenario_times_out_or_breaks_an_invariant() {
     for path in files() {
         let text = fs::read_to_string(&path).unwrap();
         for line in text.lines() {

@@ -1,4 +1,4 @@
-//! Do random faults find what is wrong, and nothing where nothing is?
+//! Random faults violate no invariant, unless a guard is disabled.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -69,7 +69,7 @@ fn seeds_hold_in_every_version() {
 #[test]
 fn seeds_with_sentinels_hold_the_invariants() {
     let mut seen = BTreeSet::new();
-    // Besides the first ones, those in which two failovers at once once ended in two masters.
+    // The extra seeds have concurrent failovers, which must not end with two masters.
     for seed in (1..=SEEDS).chain([112, 329, 347]) {
         let (plan, actions) = watched_seed_run(seed);
         let report = sweep(seed, plan, &actions);
@@ -81,9 +81,10 @@ fn seeds_with_sentinels_hold_the_invariants() {
     }
 }
 
-/// The same where slots move all the time; and a source that writes again after its pause is found out.
+/// The same with frequent slot migrations. A source that accepts writes again after its pause is
+/// detected.
 #[test]
-fn seeds_with_moves_hold_the_invariants_and_miss_their_guard() {
+fn seeds_with_migrations_hold_only_with_their_guard() {
     let run = |seed, guard: &str| {
         let (mut plan, actions) = moving_seed_run(seed);
         plan.config.push(("slotscope-break".into(), guard.into()));
@@ -112,28 +113,27 @@ fn every_kind_of_decision_happens() {
     assert!(missing.is_empty(), "never seen: {missing:?}");
 }
 
-/// A nasty cluster: three masters with three replicas each, so that several candidates ask at
-/// once, on a slow network, so that their requests cross.
-fn nasty(seed: u64, broken: bool) -> SeedReport {
+/// Three masters with three replicas each, so that several candidates compete for votes.
+fn contested_run(seed: u64, disable_guard: bool) -> SeedReport {
     let mut plan: Plan = faults::plan(seed, 3, 3);
-    if broken {
+    if disable_guard {
         plan.config.push(("slotscope-break".into(), "no-last-vote-epoch".into()));
     }
     let actions: Vec<TimedAction> = faults::schedule(&plan, seed, 90_000);
     sweep(seed, plan, &actions)
 }
 
-/// Without the last vote epoch nothing on disk keeps a voter from voting twice, and the first vote
-/// that leaves so is seen.
+/// Without the last vote epoch, nothing on disk prevents a second vote. The checker detects the
+/// first unsaved vote.
 #[test]
 fn a_core_without_last_vote_epoch_is_caught() {
     let caught = (1..=60).find(|seed| {
-        nasty(*seed, true)
+        contested_run(*seed, true)
             .failures
             .iter()
             .any(|failure| failure.contains("before it was synced to disk"))
     });
     let Some(seed) = caught else { panic!("no seed sees a vote that nothing remembers") };
-    let whole = nasty(seed, false);
-    assert!(whole.is_good(), "seed {seed} with all guards: {:#?}", whole.failures);
+    let guarded = contested_run(seed, false);
+    assert!(guarded.is_good(), "seed {seed} with all guards: {:#?}", guarded.failures);
 }

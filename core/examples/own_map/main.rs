@@ -1,4 +1,4 @@
-//! A map of one's own as a member of a real Redis Cluster: the protocol is Slotscope's, the keys are not.
+//! Joins a real Redis Cluster with a plain `BTreeMap` as the data store.
 //!
 //! ```console
 //! $ cargo run -p slotscope-core --example own_map -- 7100 nodes-7100.conf
@@ -7,9 +7,9 @@
 //! $ redis-cli -c -p 7000 get KEY                      # answered by the map
 //! ```
 //!
-//! `map.rs` is the part to learn from: a [`slotscope_core::cluster::Host`], and the answers to clients.
-//! `sockets.rs` is a small driver with a thread for each connection. The keys are strings, live in memory
-//! and do not expire; it listens on loopback.
+//! Start with `map.rs`, which implements [`slotscope_core::cluster::Host`] and the client commands.
+//! `sockets.rs` is a small driver with one thread per connection, listening on loopback. Values are
+//! strings, are kept in memory, and do not expire.
 
 mod map;
 mod sockets;

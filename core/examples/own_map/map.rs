@@ -1,4 +1,4 @@
-//! The data and the commands: all that is this program's own.
+//! The data store and its commands.
 
 use std::collections::BTreeMap;
 
@@ -16,14 +16,14 @@ use slotscope_core::{
     time::{Instant, Now},
 };
 
-/// Keys and values, and what the protocol borrows.
+/// The keys, and the state that the protocol borrows.
 pub(super) struct Map {
     pub keys: BTreeMap<Vec<u8>, Vec<u8>>,
     pub config: Config,
     pub rng: Rng,
 }
 
-/// A master that has no replicas and copies nobody has little to say.
+/// The map has no replication, so most methods do nothing.
 impl Host for Map {
     fn config(&self) -> &Config {
         &self.config
@@ -37,7 +37,7 @@ impl Host for Map {
         0
     }
 
-    /// Never in sync: should it ever be made a replica, it does not take over.
+    /// Never in sync, so it does not take over even if it is made a replica.
     fn silence_s(&self, _: Instant) -> Option<u64> {
         None
     }
@@ -63,40 +63,40 @@ impl Host for Map {
 
 /// One request of a client.
 pub(super) struct Request<'a> {
-    pub words: &'a [Vec<u8>],
-    /// The client's last request was ASKING; afterwards: this one was.
+    pub args: &'a [Vec<u8>],
+    /// Whether the client's last request was ASKING. Updated by each request.
     pub is_asking: &'a mut bool,
     pub reply: &'a mut ReplyBuf,
 }
 
 impl Map {
-    /// What clients need, and what `redis-cli --cluster reshard` says to the node that gets a slot.
-    pub(super) fn answer(
+    /// Handles GET and SET, and the commands that `redis-cli --cluster reshard` sends to a target.
+    pub(super) fn execute(
         &mut self,
         member: &mut Member,
         now: Now,
-        ask: Request<'_>,
+        request: Request<'_>,
         out: &mut Outbox,
     ) {
-        let Request { words, is_asking, reply } = ask;
+        let Request { args, is_asking, reply } = request;
         let text: Vec<String> =
-            words.iter().map(|word| String::from_utf8_lossy(word).to_lowercase()).collect();
+            args.iter().map(|arg| String::from_utf8_lossy(arg).to_lowercase()).collect();
         let text: Vec<&str> = text.iter().map(String::as_str).collect();
         let was_asking = std::mem::replace(is_asking, text == ["asking"]);
         if let ["get" | "set" | "restore-asking", _, ..] = text[..] {
             let is_asking = was_asking || text[0] == "restore-asking";
-            if let Some(error) = self.refusal(member, &words[1], is_asking) {
+            if let Some(error) = self.routing_error(member, &args[1], is_asking) {
                 return reply.error(&error);
             }
         }
         match text[..] {
-            ["get", _] => match self.keys.get(&words[1]) {
+            ["get", _] => match self.keys.get(&args[1]) {
                 Some(value) => reply.bulk(value),
                 None => reply.null(),
             },
-            ["set", _, _] => self.put(&words[1], words[2].clone(), reply),
-            ["restore-asking", _, "0", _, ..] => match read_dump(&words[3]) {
-                Ok(Object::String(value)) => self.put(&words[1], value, reply),
+            ["set", _, _] => self.put(&args[1], args[2].clone(), reply),
+            ["restore-asking", _, "0", _, ..] => match read_dump(&args[3]) {
+                Ok(Object::String(value)) => self.put(&args[1], value, reply),
                 Ok(_) | Err(_) => reply.error("ERR this map holds strings only"),
             },
             ["asking"] | ["select", "0"] => reply.ok(),
@@ -104,8 +104,8 @@ impl Map {
             ["info", ..] => reply.bulk(b"# Cluster\r\ncluster_enabled:1\r\n"),
             ["cluster", "myid"] => reply.bulk(member.id().as_bytes()),
             ["cluster", "nodes"] => reply.bulk(member.nodes(now).as_bytes()),
-            ["cluster", "setslot", slot, how, id] => {
-                let Some((slot, order)) = slot_order(slot, how, id) else {
+            ["cluster", "setslot", slot, subcommand, id] => {
+                let Some((slot, order)) = parse_slot_order(slot, subcommand, id) else {
                     return reply.error("ERR this map only takes slots: IMPORTING or NODE");
                 };
                 let has_keys = self.keys.keys().any(|key| key_slot(key) == slot);
@@ -123,26 +123,26 @@ impl Map {
         reply.ok();
     }
 
-    /// Where the client has to go, if the key is not this map's.
-    fn refusal(&self, member: &Member, key: &[u8], is_asking: bool) -> Option<String> {
+    /// The redirection or error to reply with, if this node does not serve the key.
+    fn routing_error(&self, member: &Member, key: &[u8], is_asking: bool) -> Option<String> {
         let slot = key_slot(key);
-        let send = |word: &str, to: &Endpoint| match to.data() {
-            Some(to) => format!("{word} {slot} {to}"),
-            None => format!("{word} {slot} :{}", to.port),
+        let redirect = |kind: &str, to: &Endpoint| match to.data() {
+            Some(to) => format!("{kind} {slot} {to}"),
+            None => format!("{kind} {slot} :{}", to.port),
         };
         match member.place(slot) {
             Place::Here => None,
-            Place::Leaving(to) => (!self.keys.contains_key(key)).then(|| send("ASK", to)),
-            Place::Coming(owner) => (!is_asking).then(|| send("MOVED", owner)),
-            Place::Elsewhere(owner) => Some(send("MOVED", owner)),
+            Place::Leaving(to) => (!self.keys.contains_key(key)).then(|| redirect("ASK", to)),
+            Place::Coming(owner) => (!is_asking).then(|| redirect("MOVED", owner)),
+            Place::Elsewhere(owner) => Some(redirect("MOVED", owner)),
             Place::Nowhere => Some("CLUSTERDOWN The cluster is down".into()),
         }
     }
 }
 
-fn slot_order(slot: &str, how: &str, id: &str) -> Option<(Slot, SlotOrder)> {
+fn parse_slot_order(slot: &str, subcommand: &str, id: &str) -> Option<(Slot, SlotOrder)> {
     let (slot, id) = (Slot::new(slot.parse().ok()?)?, id.parse().ok()?);
-    match how {
+    match subcommand {
         "importing" => Some((slot, SlotOrder::Importing(id))),
         "node" => Some((slot, SlotOrder::Node(id))),
         _ => None,

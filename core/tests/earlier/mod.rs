@@ -1,5 +1,5 @@
-//! Programs that were written for earlier releases. They are kept as they were: what no longer compiles,
-//! or fails, is a promise that was broken.
+//! Programs written for earlier releases, kept unchanged. If one stops compiling or fails,
+//! compatibility is broken.
 
 #[expect(deprecated, reason = "paths of that time lead to the same things")]
 mod release_1;

@@ -1,4 +1,4 @@
-//! Which claim is newer, and who replaces a master?
+//! Epochs and elections.
 
 use slotscope_core::{
     epoch::Epoch,
@@ -6,14 +6,14 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{SIX, THREE, follows, never, trace};
+use super::{SIX, THREE, assert_absent, assert_output, trace};
 
 // Epochs.
 
-/// Everybody's current epoch is the greatest that it has seen.
+/// Each node's current epoch is the greatest that it has seen.
 #[test]
 fn the_greatest_epoch_spreads() {
-    follows(
+    assert_output(
         THREE,
         "tell n0 CLUSTER BUMPEPOCH
          tell n0 CLUSTER BUMPEPOCH
@@ -24,10 +24,10 @@ fn the_greatest_epoch_spreads() {
     );
 }
 
-/// Two masters with one config epoch: the one with the smaller name takes a new one.
+/// Of two masters with the same config epoch, the one with the smaller ID takes a new one.
 #[test]
-fn equal_config_epochs_part() {
-    let told = trace(
+fn a_config_epoch_collision_is_resolved() {
+    let output = trace(
         "world fresh=2 seed=23 timeout=2000 clients=0\nrun 1s\n",
         "tell n0 CLUSTER SET-CONFIG-EPOCH 5
          tell n1 CLUSTER SET-CONFIG-EPOCH 5
@@ -37,21 +37,21 @@ fn equal_config_epochs_part() {
          run 5s
          view n0",
     );
-    let names: Vec<&str> = told
+    let ids: Vec<&str> = output
         .lines()
         .filter_map(|line| line.split_once("answers "))
-        .map(|(_, name)| name)
-        .filter(|name| name.len() > 10)
+        .map(|(_, id)| id)
+        .filter(|id| id.len() > 10)
         .collect();
-    let smaller = usize::from(names[1] < names[0]);
-    assert!(told.contains(&format!("n{smaller} master epoch=6")), "{told}");
-    assert!(told.contains(&format!("n{} master epoch=5", 1 - smaller)), "{told}");
+    let smaller = usize::from(ids[1] < ids[0]);
+    assert!(output.contains(&format!("n{smaller} master epoch=6")), "{output}");
+    assert!(output.contains(&format!("n{} master epoch=5", 1 - smaller)), "{output}");
 }
 
 /// A config epoch is given by hand only to a node that is alone and has none.
 #[test]
 fn a_config_epoch_is_given_once() {
-    follows(
+    assert_output(
         "world fresh=2 seed=23 timeout=2000 clients=0\nrun 1s\n",
         "tell n0 CLUSTER SET-CONFIG-EPOCH 5
          tell n0 CLUSTER SET-CONFIG-EPOCH 6
@@ -66,11 +66,11 @@ fn a_config_epoch_is_given_once() {
     );
 }
 
-/// When two nodes claim a slot, the greater config epoch wins everywhere, and the one who did not
-/// know is told.
+/// When two nodes claim a slot, the greater config epoch wins everywhere, including on a node that
+/// was cut off.
 #[test]
 fn the_greater_config_epoch_wins_a_slot() {
-    follows(
+    assert_output(
         THREE,
         "partition n0 n1,n2
          tell n2 CLUSTER SETSLOT 5461 NODE @n2
@@ -90,7 +90,7 @@ fn the_greater_config_epoch_wins_a_slot() {
 /// masters that own slots, and takes all of its slots under that epoch.
 #[test]
 fn a_replica_replaces_its_failed_master() {
-    follows(
+    assert_output(
         SIX,
         "show candidacy vote promote
          kill n0
@@ -107,44 +107,44 @@ fn a_replica_replaces_its_failed_master() {
     );
 }
 
-/// Only the replicas of a master try to replace it, and nobody replaces one that is not failed.
+/// Only a master's own replicas try to replace it, and only when it has failed.
 #[test]
 fn only_its_own_replicas_replace_a_master() {
-    let told = follows(
+    let output = assert_output(
         SIX,
         "show candidacy
          kill n0
          run until=master:n3 limit=30s",
         &["n3 asks for votes"],
     );
-    never(&told, "n4 asks");
-    never(&told, "n5 asks");
+    assert_absent(&output, "n4 asks");
+    assert_absent(&output, "n5 asks");
     let calm = trace(SIX, "show candidacy\nrun 60s");
-    never(&calm, "asks for votes");
+    assert_absent(&calm, "asks for votes");
 }
 
-/// A replica waits half a second and a random while, and a second more for each replica that is
-/// further than itself, before it asks.
+/// Before requesting votes, a replica waits half a second, a random time, and one second for each
+/// replica that is ahead of it.
 #[test]
 fn a_replica_waits_before_it_asks() {
-    let told = trace(
+    let output = trace(
         SIX,
         "show candidacy
          kill n0
          run until=master:n3 limit=30s",
     );
-    let waits: u64 = told
+    let waits: u64 = output
         .lines()
         .find_map(|line| line.split_once("n3 waits ")?.1.split_once(" ms"))
         .map(|(ms, _)| ms.parse().unwrap())
-        .unwrap_or_else(|| panic!("{told}"));
-    assert!((500..1000).contains(&waits), "{told}");
+        .unwrap_or_else(|| panic!("{output}"));
+    assert!((500..1000).contains(&waits), "{output}");
 }
 
-/// Without a majority of masters that can vote, nobody is promoted.
+/// Without a majority of the voters, no replica is promoted.
 #[test]
 fn no_majority_no_promotion() {
-    let told = follows(
+    let output = assert_output(
         SIX,
         "kill n0
          kill n1
@@ -152,13 +152,13 @@ fn no_majority_no_promotion() {
          view n3",
         &["n3 says: fail", "n3 replica of n0"],
     );
-    never(&told, "replaces n0");
+    assert_absent(&output, "replaces n0");
 }
 
 /// A replica that was cut off from its master for too long does not stand for election.
 #[test]
-fn stale_data_do_not_stand_for_election() {
-    let told = follows(
+fn a_stale_replica_does_not_request_votes() {
+    let output = assert_output(
         "world masters=3 replicas=1 seed=7 timeout=2000 clients=0\n\
          config cluster-replica-validity-factor 1\nconfig repl-ping-replica-period 1\nrun 10s\n",
         "cut n0 n3
@@ -169,14 +169,14 @@ fn stale_data_do_not_stand_for_election() {
          why n3 not-elected",
         &["n3 "],
     );
-    never(&told, "n3 replaces");
+    assert_absent(&output, "n3 replaces");
 }
 
 /// The old master, back again, finds its slots taken under a greater epoch and follows the new
 /// one.
 #[test]
 fn the_old_master_follows_the_new_one() {
-    follows(
+    assert_output(
         SIX,
         "show follow
          kill n0
@@ -191,8 +191,8 @@ fn the_old_master_follows_the_new_one() {
 
 /// A voter has one vote in an epoch, and one for the same master within twice the node timeout.
 #[test]
-fn one_vote_an_epoch_and_a_master() {
-    let told = trace(
+fn one_vote_per_epoch_and_master() {
+    let output = trace(
         "world masters=3 replicas=2 seed=11 timeout=2000 clients=0\nrun 10s\n",
         "show vote
          kill n0
@@ -200,7 +200,7 @@ fn one_vote_an_epoch_and_a_master() {
          run 20s",
     );
     for voter in ["n1", "n2"] {
-        let grants: Vec<&str> = told
+        let grants: Vec<&str> = output
             .lines()
             .filter(|line| line.contains(&format!("{voter} votes for")))
             .filter_map(|line| line.split_once("epoch="))
@@ -208,14 +208,14 @@ fn one_vote_an_epoch_and_a_master() {
             .collect();
         let mut epochs = grants.clone();
         epochs.dedup();
-        assert_eq!(grants, epochs, "{told}");
+        assert_eq!(grants, epochs, "{output}");
     }
 }
 
-/// A replica without leave to fail over never does by itself.
+/// With `cluster-replica-no-failover`, a replica never starts an election by itself.
 #[test]
 fn no_failover_means_no_failover() {
-    let told = follows(
+    let output = assert_output(
         "world masters=3 replicas=1 seed=7 timeout=2000 clients=0\n\
          config cluster-replica-no-failover yes\nrun 10s\n",
         "kill n0
@@ -223,10 +223,10 @@ fn no_failover_means_no_failover() {
          view n3",
         &["n3 says: fail", "n3 replica of n0"],
     );
-    never(&told, "asks for votes");
+    assert_absent(&output, "asks for votes");
 }
 
-/// Who wins an epoch has voted in it, for itself: as a master it gives no vote in that epoch.
+/// The winner of an epoch counts as having voted for itself, so it cannot vote again in that epoch.
 #[test]
 fn a_winner_has_had_its_vote() {
     let mut world = World::new(Plan::cluster(7, 3, 1)).unwrap();

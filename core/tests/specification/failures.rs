@@ -1,14 +1,14 @@
-//! Who is down, and who is served meanwhile?
+//! Failure detection, and availability during failures.
 
-use super::{SIX, THREE, follows, never};
+use super::{SIX, THREE, assert_absent, assert_output};
 
 // Failure detection.
 
 /// A node that does not answer for longer than the node timeout is PFAIL to its observer: one
 /// node's opinion, which it takes back when the other answers.
 #[test]
-fn silence_is_suspected_and_forgiven() {
-    follows(
+fn pfail_is_set_and_cleared() {
+    assert_output(
         SIX,
         "show failure
          cut n0 n1
@@ -22,10 +22,10 @@ fn silence_is_suspected_and_forgiven() {
     );
 }
 
-/// PFAIL becomes FAIL when a majority of masters reported it, and then everybody is told.
+/// PFAIL becomes FAIL once a majority of masters report it, and all nodes are notified.
 #[test]
 fn a_majority_makes_it_a_failure() {
-    let told = follows(
+    let output = assert_output(
         THREE,
         "show failure
          kill n1
@@ -35,26 +35,26 @@ fn a_majority_makes_it_a_failure() {
          view n2",
         &["suspects n1", "needed=2", "n1 master epoch=2 FAIL", "n1 master epoch=2 FAIL"],
     );
-    assert!(told.contains("failure.quorum reports=1 own=1 needed=2"), "{told}");
+    assert!(output.contains("failure.quorum reports=1 own=1 needed=2"), "{output}");
 }
 
-/// A minority cannot declare anybody failed.
+/// A minority cannot mark a node as FAIL.
 #[test]
 fn a_minority_declares_nobody_failed() {
-    let told = follows(
+    let output = assert_output(
         THREE,
         "partition n0 n1,n2
          run 20s
          view n0",
         &["n0 says: fail", "n1 master epoch=2 PFAIL", "n2 master epoch=3 PFAIL"],
     );
-    never(&told, "n0 marks");
+    assert_absent(&output, "n0 marks");
 }
 
-/// A replica that can be reached again is failed no more.
+/// The FAIL flag of a replica is cleared when it is reachable again.
 #[test]
 fn a_reachable_replica_is_cleared() {
-    follows(
+    assert_output(
         SIX,
         "kill n5
          run until=failed:n5 limit=20s
@@ -67,7 +67,7 @@ fn a_reachable_replica_is_cleared() {
 /// A failed master that nobody replaced is cleared after a while, when it can be reached again.
 #[test]
 fn a_master_that_nobody_replaced_is_cleared() {
-    follows(
+    assert_output(
         THREE,
         "kill n1
          run until=failed:n1 limit=20s
@@ -84,7 +84,7 @@ fn a_master_that_nobody_replaced_is_cleared() {
 /// With a failed owner of any slot the whole cluster stops answering, by default.
 #[test]
 fn an_uncovered_slot_stops_all() {
-    follows(
+    assert_output(
         THREE,
         "tell n0 SET bar 1
          kill n1
@@ -95,10 +95,10 @@ fn an_uncovered_slot_stops_all() {
     );
 }
 
-/// Without the wish for full coverage the other slots go on being served.
+/// With `cluster-require-full-coverage no`, the other slots are still served.
 #[test]
 fn partial_coverage_can_be_enough() {
-    follows(
+    assert_output(
         "world masters=3 replicas=0 seed=7 timeout=2000 clients=0\n\
          config cluster-require-full-coverage no\nrun 10s\n",
         "kill n1
@@ -114,7 +114,7 @@ fn partial_coverage_can_be_enough() {
 /// after a while answers again.
 #[test]
 fn a_master_in_the_minority_stops() {
-    follows(
+    assert_output(
         SIX,
         "partition n0 n1,n2,n3,n4,n5
          run 10s
@@ -130,7 +130,7 @@ fn a_master_in_the_minority_stops() {
 /// Reads can be allowed while the cluster is down.
 #[test]
 fn reads_can_go_on_while_the_cluster_is_down() {
-    follows(
+    assert_output(
         "world masters=3 replicas=0 seed=7 timeout=2000 clients=0\n\
          config cluster-allow-reads-when-down yes\nrun 10s\n",
         "tell n0 SET bar 1

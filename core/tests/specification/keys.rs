@@ -1,13 +1,13 @@
-//! Which node answers for a key, and who knows whom?
+//! Key distribution, node identity and redirection.
 
-use super::{SIX, THREE, follows, never, trace};
+use super::{SIX, THREE, assert_absent, assert_output, trace};
 
 // Keys.
 
 /// The slot of a key is CRC16 (XMODEM) of it, modulo 16384.
 #[test]
 fn a_key_belongs_to_the_slot_of_its_checksum() {
-    follows(
+    assert_output(
         THREE,
         "tell n0 CLUSTER KEYSLOT 123456789
          tell n0 CLUSTER KEYSLOT foo",
@@ -15,10 +15,10 @@ fn a_key_belongs_to_the_slot_of_its_checksum() {
     );
 }
 
-/// Only what stands between the first { and the next } behind it is hashed, unless it is empty.
+/// Only the text between the first { and the next } is hashed, unless it is empty.
 #[test]
 fn a_hash_tag_decides_the_slot() {
-    follows(
+    assert_output(
         THREE,
         "tell n0 CLUSTER KEYSLOT user1000
          tell n0 CLUSTER KEYSLOT {user1000}.following
@@ -46,7 +46,7 @@ fn a_hash_tag_decides_the_slot() {
 /// A cluster has one database only.
 #[test]
 fn there_is_only_database_zero() {
-    follows(
+    assert_output(
         THREE,
         "tell n0 SELECT 0
          tell n0 SELECT 1",
@@ -57,7 +57,7 @@ fn there_is_only_database_zero() {
 /// A command with several keys runs when all of them share a slot, and is refused otherwise.
 #[test]
 fn keys_of_one_request_share_a_slot() {
-    follows(
+    assert_output(
         THREE,
         "tell n0 MSET {bar}a 1 {bar}b 2
          tell n0 MSET bar 1 hello 2
@@ -68,10 +68,10 @@ fn keys_of_one_request_share_a_slot() {
 
 // Nodes.
 
-/// A node keeps its name for ever: a restart does not change it.
+/// A restart does not change a node's ID.
 #[test]
-fn a_node_keeps_its_name() {
-    let told = trace(
+fn a_node_keeps_its_id() {
+    let output = trace(
         SIX,
         "tell n1 CLUSTER MYID
          kill n1
@@ -80,17 +80,17 @@ fn a_node_keeps_its_name() {
          run 1s
          tell n1 CLUSTER MYID",
     );
-    let names: Vec<&str> =
-        told.lines().filter_map(|line| line.split_once("answers ")).map(|(_, name)| name).collect();
-    assert_eq!(names.len(), 2, "{told}");
-    assert_eq!(names[0], names[1]);
-    assert_eq!(names[0].trim_matches('"').len(), 40, "160 bits in hexadecimal");
+    let ids: Vec<&str> =
+        output.lines().filter_map(|line| line.split_once("answers ")).map(|(_, id)| id).collect();
+    assert_eq!(ids.len(), 2, "{output}");
+    assert_eq!(ids[0], ids[1]);
+    assert_eq!(ids[0].trim_matches('"').len(), 40, "160 bits in hexadecimal");
 }
 
 /// Nodes that meet one node of a cluster come to know all of them by gossip.
 #[test]
-fn to_meet_one_is_to_meet_all() {
-    let told = follows(
+fn gossip_introduces_all_nodes() {
+    let output = assert_output(
         "world fresh=5 seed=3 timeout=2000 clients=0\nrun 1s\n",
         "tell n1 CLUSTER MEET 127.0.0.1 7000
          tell n2 CLUSTER MEET 127.0.0.1 7001
@@ -100,7 +100,7 @@ fn to_meet_one_is_to_meet_all() {
          view n4",
         &["n4 says", "n0 master", "n1 master", "n2 master", "n3 master", "n4 master"],
     );
-    never(&told, "?");
+    assert_absent(&output, "?");
 }
 
 // Redirection and resharding.
@@ -108,7 +108,7 @@ fn to_meet_one_is_to_meet_all() {
 /// A node that does not serve a slot names the one that does; it never forwards.
 #[test]
 fn a_key_of_another_node_is_moved() {
-    follows(
+    assert_output(
         THREE,
         "tell n0 GET foo
          tell n2 GET foo
@@ -117,11 +117,11 @@ fn a_key_of_another_node_is_moved() {
     );
 }
 
-/// While a slot leaves, its old node answers for the keys that it still has and sends for the
-/// others to the new node, for this one request.
+/// While a slot is migrating, the source serves the keys that it still has, and replies ASK for the
+/// others.
 #[test]
-fn a_leaving_slot_is_answered_where_its_keys_are() {
-    follows(
+fn a_migrating_slot_redirects_missing_keys() {
+    assert_output(
         THREE,
         "tell n0 SET {bar}1 here
          tell n1 CLUSTER SETSLOT 5061 IMPORTING @n0
@@ -144,10 +144,10 @@ fn a_leaving_slot_is_answered_where_its_keys_are() {
     );
 }
 
-/// An arriving slot is answered only to a client that said ASKING just before.
+/// An importing slot is served only directly after ASKING.
 #[test]
-fn an_arriving_slot_is_answered_to_those_who_were_sent() {
-    follows(
+fn an_importing_slot_requires_asking() {
+    assert_output(
         THREE,
         "tell n1 CLUSTER SETSLOT 5061 IMPORTING @n0
          tell n1 SET bar 1
@@ -158,11 +158,11 @@ fn an_arriving_slot_is_answered_to_those_who_were_sent() {
     );
 }
 
-/// A request with several keys of a moving slot works where all of them are, and is to be tried
-/// again where some are missing.
+/// A multi-key request in a migrating slot works on a node that has all the keys, and gets TRYAGAIN
+/// where some are missing.
 #[test]
-fn split_keys_are_to_be_tried_again() {
-    follows(
+fn split_keys_get_tryagain() {
+    assert_output(
         THREE,
         "tell n0 MSET {bar}1 a {bar}2 b
          tell n1 CLUSTER SETSLOT 5061 IMPORTING @n0
@@ -176,10 +176,10 @@ fn split_keys_are_to_be_tried_again() {
     );
 }
 
-/// Only the owner can give a slot away, and only one who lacks it can take it.
+/// Only the owner can migrate a slot, and only another node can import it.
 #[test]
-fn a_slot_is_opened_at_both_ends_by_the_right_ones() {
-    follows(
+fn only_the_owner_migrates_and_only_others_import() {
+    assert_output(
         THREE,
         "tell n1 CLUSTER SETSLOT 5061 MIGRATING @n2
          tell n0 CLUSTER SETSLOT 5061 IMPORTING @n1
@@ -198,8 +198,8 @@ fn a_slot_is_opened_at_both_ends_by_the_right_ones() {
 
 /// A slot that still holds keys is not assigned away.
 #[test]
-fn keys_hold_their_slot() {
-    follows(
+fn a_slot_with_keys_cannot_be_reassigned() {
+    assert_output(
         THREE,
         "tell n0 SET bar 1
          tell n0 CLUSTER SETSLOT 5061 NODE @n1
@@ -209,11 +209,11 @@ fn keys_hold_their_slot() {
     );
 }
 
-/// The end of an import takes a new config epoch without asking anybody, so that all believe it;
-/// further imports of the node with the greatest epoch take none.
+/// Finishing an import takes a new config epoch without an election, so that the claim wins. A node
+/// that already has the greatest epoch keeps it.
 #[test]
 fn the_end_of_an_import_takes_a_new_epoch() {
-    let told = follows(
+    let output = assert_output(
         THREE,
         "tell n0 CLUSTER SETSLOT 5061 MIGRATING @n1
          tell n0 CLUSTER SETSLOT 5062 MIGRATING @n1
@@ -225,13 +225,13 @@ fn the_end_of_an_import_takes_a_new_epoch() {
          view n2",
         &["n2 says: ok epoch=4", "n0 master epoch=1", "5061-5062", "n2 master epoch=3"],
     );
-    assert!(told.contains("n1 master epoch=4"), "{told}");
+    assert!(output.contains("n1 master epoch=4"), "{output}");
 }
 
-/// A replica sends its clients to its master, unless they said READONLY and only read.
+/// A replica redirects clients to its master, except for reads after READONLY.
 #[test]
-fn a_replica_reads_for_those_who_ask_for_it() {
-    follows(
+fn a_replica_serves_reads_after_readonly() {
+    assert_output(
         SIX,
         "tell n0 SET bar 1
          run 100ms
@@ -255,11 +255,11 @@ fn a_replica_reads_for_those_who_ask_for_it() {
     );
 }
 
-/// A slot has one owner at most in each table: what is assigned cannot be added again, and what is
-/// free cannot be taken away.
+/// A slot has at most one owner in a node's table. An assigned slot cannot be added, and an
+/// unassigned one cannot be deleted.
 #[test]
 fn a_slot_has_one_owner_in_a_table() {
-    follows(
+    assert_output(
         "world fresh=1 seed=3 timeout=2000 clients=0\nrun 1s\n",
         "tell n0 CLUSTER ADDSLOTS 1 2
          tell n0 CLUSTER ADDSLOTS 3 2

@@ -1,9 +1,8 @@
-//! Does the cluster keep each rule of the Redis Cluster specification?
+//! Tests of each rule in the Redis Cluster specification.
 //!
-//! One test a rule, in the order of the specification's chapters; the sentence over a test is the
-//! rule in our words. A test is a short script (`sim/script.rs` explains the directives) and the
-//! lines that must follow from it, in order. The scenario files beside this one tell whole stories;
-//! here a broken rule has a name.
+//! There is one test per rule, in the order of the specification, and its comment restates the
+//! rule. A test is a short script (see `sim/script.rs`) with the lines that it must produce, in
+//! order. The scenario files cover whole sequences of events; a failure here names the broken rule.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -19,9 +18,9 @@ const SIX: &str = "world masters=3 replicas=1 seed=7 timeout=2000 clients=0\nrun
 /// The same without replicas.
 const THREE: &str = "world masters=3 replicas=0 seed=7 timeout=2000 clients=0\nrun 10s\n";
 
-/// What follows from a script: the trace behind its last directive.
-fn trace(setting: &str, script: &str) -> String {
-    let mut text = format!("{setting}----\n\n");
+/// Runs `script` after `setup`, and returns the script's output.
+fn trace(setup: &str, script: &str) -> String {
+    let mut text = format!("{setup}----\n\n");
     for line in script.lines().map(str::trim).filter(|line| !line.is_empty()) {
         text.push_str(line);
         // Some answers wait for the disk.
@@ -29,23 +28,23 @@ fn trace(setting: &str, script: &str) -> String {
     }
     text.push_str("----\n");
     let played = play(&text).unwrap_or_else(|why| panic!("{why}"));
-    let (_, told) = played.rsplit_once("----\n").unwrap();
-    assert!(!told.contains("LIMIT "), "it did not happen in time:\n{told}");
-    assert!(!told.contains(" BROKEN "), "an invariant broke:\n{told}");
-    told.to_owned()
+    let (_, output) = played.rsplit_once("----\n").unwrap();
+    assert!(!output.contains("LIMIT "), "it did not happen in time:\n{output}");
+    assert!(!output.contains(" BROKEN "), "an invariant broke:\n{output}");
+    output.to_owned()
 }
 
-/// Each expected piece stands in a line behind the one before.
-fn follows(setting: &str, script: &str, expected: &[&str]) -> String {
-    let told = trace(setting, script);
-    let mut lines = told.lines();
-    for piece in expected {
-        let found = lines.any(|line| line.contains(piece));
-        assert!(found, "'{piece}' is not there, or not in its place:\n{told}");
+/// Runs a script, and asserts that each expected text occurs on a later line than the one before.
+fn assert_output(setup: &str, script: &str, expected: &[&str]) -> String {
+    let output = trace(setup, script);
+    let mut lines = output.lines();
+    for fragment in expected {
+        let found = lines.any(|line| line.contains(fragment));
+        assert!(found, "'{fragment}' is not there, or not in its place:\n{output}");
     }
-    told
+    output
 }
 
-fn never(told: &str, piece: &str) {
-    assert!(!told.contains(piece), "'{piece}' must not be there:\n{told}");
+fn assert_absent(output: &str, fragment: &str) {
+    assert!(!output.contains(fragment), "'{fragment}' must not be there:\n{output}");
 }

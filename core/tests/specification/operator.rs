@@ -1,21 +1,21 @@
-//! What can a person do to a cluster?
+//! Operator commands.
 
-use super::{SIX, THREE, follows, never, trace};
+use super::{SIX, THREE, assert_absent, assert_output, trace};
 
 // The operator.
 
 /// A forgotten node is not brought back by gossip for a minute.
 #[test]
 fn forget_lasts_a_minute() {
-    let told = follows(
+    let output = assert_output(
         SIX,
         "tell n0 CLUSTER FORGET @n5
          run 50s
          view n0",
         &["answers OK", "n0 says"],
     );
-    never(&told, "n5 replica");
-    follows(
+    assert_absent(&output, "n5 replica");
+    assert_output(
         SIX,
         "tell n0 CLUSTER FORGET @n5
          run 70s
@@ -26,8 +26,8 @@ fn forget_lasts_a_minute() {
 
 /// A node forgets neither itself nor its own master.
 #[test]
-fn who_cannot_be_forgotten() {
-    follows(
+fn a_node_cannot_forget_itself_or_its_master() {
+    assert_output(
         SIX,
         "tell n3 CLUSTER FORGET @n3
          tell n3 CLUSTER FORGET @n0",
@@ -38,7 +38,7 @@ fn who_cannot_be_forgotten() {
 /// A master with keys is not reset; a replica is, and loses its data.
 #[test]
 fn reset_spares_keys_of_masters() {
-    follows(
+    assert_output(
         SIX,
         "tell n0 SET bar 1
          run 100ms
@@ -59,27 +59,27 @@ fn reset_spares_keys_of_masters() {
     );
 }
 
-/// A hard reset gives a new name and forgets the epochs.
+/// A hard reset gives a new ID and clears the epochs.
 #[test]
-fn a_hard_reset_begins_anew() {
-    let told = trace(
+fn a_hard_reset_gives_a_new_id_and_epoch() {
+    let output = trace(
         THREE,
         "tell n0 CLUSTER MYID
          tell n0 CLUSTER RESET HARD
          tell n0 CLUSTER MYID
          tell n0 CLUSTER BUMPEPOCH",
     );
-    let names: Vec<&str> =
-        told.lines().filter_map(|line| line.split_once("answers ")).map(|(_, name)| name).collect();
-    assert_eq!((names.len(), names[1]), (4, "OK"), "{told}");
-    assert_ne!(names[0], names[2]);
-    assert!(names[3].contains("BUMPED 1"), "{told}");
+    let ids: Vec<&str> =
+        output.lines().filter_map(|line| line.split_once("answers ")).map(|(_, id)| id).collect();
+    assert_eq!((ids.len(), ids[1]), (4, "OK"), "{output}");
+    assert_ne!(ids[0], ids[2]);
+    assert!(ids[3].contains("BUMPED 1"), "{output}");
 }
 
-/// A replica is made of a known master only, and of a node that is empty itself.
+/// CLUSTER REPLICATE needs a known master, and a node that is empty or already a replica.
 #[test]
-fn who_can_follow_whom() {
-    follows(
+fn replicate_checks_both_nodes() {
+    assert_output(
         SIX,
         "tell n0 CLUSTER REPLICATE @n1
          tell n3 CLUSTER REPLICATE @n4
@@ -101,11 +101,11 @@ fn who_can_follow_whom() {
 
 // Manual failover, and spare replicas.
 
-/// A replica takes its living master's place by vote, after it has everything that the master
-/// acknowledged; the master holds its writes back meanwhile and follows.
+/// A replica replaces its running master by election, once it has all acknowledged writes. The
+/// master pauses writes meanwhile, and then becomes a replica.
 #[test]
-fn a_replica_changes_places_with_a_living_master() {
-    follows(
+fn a_manual_failover_swaps_roles() {
+    assert_output(
         SIX,
         "tell n0 SET bar 1
          tell n3 CLUSTER FAILOVER
@@ -118,10 +118,10 @@ fn a_replica_changes_places_with_a_living_master() {
     );
 }
 
-/// A manual failover is asked of a replica, and by default needs its master.
+/// CLUSTER FAILOVER must be sent to a replica, and by default needs its master.
 #[test]
 fn a_manual_failover_needs_a_replica_and_its_master() {
-    follows(
+    assert_output(
         SIX,
         "tell n0 CLUSTER FAILOVER
          kill n0
@@ -137,7 +137,7 @@ fn a_manual_failover_needs_a_replica_and_its_master() {
 /// FORCE does without the master, but not without votes; TAKEOVER does without both.
 #[test]
 fn force_needs_votes_and_takeover_does_not() {
-    let told = follows(
+    let output = assert_output(
         SIX,
         "kill n0
          kill n1
@@ -150,21 +150,21 @@ fn force_needs_votes_and_takeover_does_not() {
          view n3",
         &["n3 answers OK", "n3 replica of n0", "n3 answers OK", "n3 master"],
     );
-    never(&told, "promote.won epoch=7 votes=2");
+    assert_absent(&output, "promote.won epoch=7 votes=2");
 }
 
 /// A master whose last replica failed gets one from a master that has a spare one; a master that
 /// had its replica taken away by hand does not.
 #[test]
-fn spare_replicas_go_to_lonely_masters() {
-    follows(
+fn spare_replicas_migrate_to_orphaned_masters() {
+    assert_output(
         SIX,
         "tell n4 CLUSTER REPLICATE @n0
          run 20s
          view n2",
         &["n1 master", "n3 replica of n0", "n4 replica of n0", "n5 replica of n2"],
     );
-    let told = trace(
+    let output = trace(
         SIX,
         "tell n4 CLUSTER REPLICATE @n0
          kill n5
@@ -172,7 +172,7 @@ fn spare_replicas_go_to_lonely_masters() {
          run 10s
          view n1",
     );
-    let (_, view) = told.rsplit_once("n1 says").unwrap();
+    let (_, view) = output.rsplit_once("n1 says").unwrap();
     let spare = ["n3 replica of n2", "n4 replica of n2"];
-    assert_eq!(spare.iter().filter(|line| view.contains(*line)).count(), 1, "{told}");
+    assert_eq!(spare.iter().filter(|line| view.contains(*line)).count(), 1, "{output}");
 }
