@@ -1,6 +1,6 @@
-//! Module paths of the first release, kept for programs that use them.
+//! Paths and names of earlier releases, kept for programs that use them.
 //!
-//! Each leads to the same things under their present name. New code uses that one.
+//! Each refers to the same item as its current name, which new code should use.
 
 /// Messages of the cluster bus.
 #[deprecated(since = "0.2.0", note = "it is `slotscope_core::cluster::bus`")]
@@ -26,7 +26,7 @@ pub mod script {
     pub use crate::server::script::{WhileBusy as Met, *};
 }
 
-/// What stands on disk.
+/// File formats.
 #[deprecated(
     since = "0.2.0",
     note = "it is `slotscope_core::server::formats` and `slotscope_core::cluster::nodes_conf`"

@@ -1,21 +1,28 @@
 //! A Redis Cluster node as a pure function of (state, time, input).
 //!
-//! # The contract
+//! There are two ways to use this crate:
 //!
-//! A [`Node`] owns no socket, no clock, no file and no thread. A *driver* does, and there are
-//! two of them: real TCP (`slotscope server`) and the virtual [`sim::World`].
+//! - [Simulate a cluster](#a-cluster-in-virtual-time) with [`sim::World`] and [`sim::Plan`].
+//! - [Add the cluster protocol to your own data store](#the-protocol-beside-your-own-data) with
+//!   [`cluster::Member`] and [`cluster::Host`].
+//!
+//! # Nodes and drivers
+//!
+//! A [`Node`] does no I/O: it has no sockets, clock, files or threads. A *driver* provides them.
+//! Slotscope has two drivers: real TCP (`slotscope server`) and the simulated [`sim::World`].
 //!
 //! 1. The driver reads both clocks once per turn into a [`time::Now`].
-//! 2. Whatever happened goes in: [`Node::handle`] for links, frames, streams and deadlines,
-//!    [`Node::execute`] for a client's command, whose reply is written straight into the
-//!    connection's buffer.
-//! 3. After a batch of `execute` calls the driver calls [`Node::settle`] once: replicas are fed,
-//!    pending cluster work runs. (`handle` settles by itself.)
-//! 4. Effects come out in an [`io::Outbox`] that the driver owns, and leave through an
-//!    [`io::Queue`], which holds back what has to wait for the disk: a vote, a reply to a write.
-//! 5. [`Node::next_wake`] says when to come back with [`io::Input::Wake`].
+//! 2. It passes each event to the node: [`Node::handle`] for links, frames, streams and timers, and
+//!    [`Node::execute`] for a client's command, whose reply goes straight into the connection's
+//!    buffer.
+//! 3. After a batch of `execute` calls it calls [`Node::settle`] once, which feeds the replicas and
+//!    runs deferred cluster work. `handle` settles by itself.
+//! 4. The node writes its effects to an [`io::Outbox`]. The driver passes them through an
+//!    [`io::Queue`], which holds back votes and replies until the disk has caught up, and then
+//!    performs them.
+//! 5. [`Node::next_wake`] gives the time of the next [`io::Input::Wake`].
 //!
-//! Because effects live outside, a clone of a `Node` is a complete snapshot of it.
+//! Because the driver owns the effects, a clone of a `Node` is a complete snapshot of it.
 //!
 //! # A cluster in virtual time
 //!
@@ -98,21 +105,21 @@ extern crate alloc;
 
 // Layer 0: basic types.
 mod types;
-// Layer 1: why.
+// Layer 1: the reasons for decisions.
 pub mod explain;
-// Layer 2: what goes into a machine, and what comes out.
+// Layer 2: inputs and effects.
 pub mod io;
-// Layer 3: the protocol.
+// Layer 3: the cluster protocol.
 pub mod cluster;
-// Layer 4: the data.
+// Layer 4: the data server.
 pub mod server;
-// Layer 5: the other way to fail over.
+// Layer 5: Sentinel.
 pub mod sentinel;
-// Layer 6: all of them in one.
+// Layer 6: the node that combines them.
 pub mod node;
-// Layer 7: code outside of a node.
+// Layer 7: client code.
 pub mod client;
-// Layer 8: the world.
+// Layer 8: the simulator.
 #[cfg(feature = "sim")]
 pub mod sim;
 // Layer 9: paths of earlier releases.
