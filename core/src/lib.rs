@@ -84,7 +84,7 @@
 //! let now = Now { mono: Instant::ZERO, wall: UnixMillis(1_700_000_000_000) };
 //! let member = Member::new(&mut store, now, &mut Outbox::new());
 //!
-//! // It has met nobody yet, so no slot has an owner.
+//! // The member has no peers yet, so no slot has an owner.
 //! assert!(matches!(member.place(key_slot(b"fruit")), Place::Nowhere));
 //! ```
 //!
@@ -125,7 +125,7 @@ pub mod sim;
 // Layer 9: paths of earlier releases.
 mod compat;
 
-#[expect(deprecated, reason = "whoever uses them is told")]
+#[expect(deprecated, reason = "the warning is for users of these paths")]
 pub use compat::{bus, command, resp, script, store_formats};
 pub use node::Node;
 pub use types::{config, endpoint, epoch, fnv, id, order, rng, slot, time};

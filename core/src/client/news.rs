@@ -134,6 +134,7 @@ pub struct Finder<K> {
     before: Vec<Look<K>>,
     /// The owners at the last observation.
     owners: Owners<K>,
+    /// The owners when slot moves were last reported.
     reported_owners: Owners<K>,
     is_down: bool,
 }

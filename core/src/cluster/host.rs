@@ -73,7 +73,7 @@ pub(crate) struct Ctx<'a> {
 
 impl Ctx<'_> {
     /// How this node behaves where versions differ.
-    pub(crate) fn manners(&self) -> VersionBehavior {
+    pub(crate) fn behavior(&self) -> VersionBehavior {
         self.host.config().manners()
     }
 

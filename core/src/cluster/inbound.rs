@@ -28,7 +28,7 @@ use crate::{
 };
 
 /// Registers a connection to the bus port.
-pub(crate) fn accepted(ctx: &mut Ctx<'_>, link: LinkId, remote: Addr, local: IpAddr) {
+pub(crate) fn on_link_accepted(ctx: &mut Ctx<'_>, link: LinkId, remote: Addr, local: IpAddr) {
     let since = ctx.now.mono;
     ctx.out.log(Level::Verbose, || format!("Accepting cluster node connection from {remote}"));
     if let Some(oldest) = ctx.cluster.links.accept(link, remote.ip, local, since) {
@@ -37,21 +37,21 @@ pub(crate) fn accepted(ctx: &mut Ctx<'_>, link: LinkId, remote: Addr, local: IpA
 }
 
 /// Handles an established outbound link. Returns false if it is not a bus link.
-pub(crate) fn link_up(ctx: &mut Ctx<'_>, link: LinkId) -> bool {
+pub(crate) fn on_link_up(ctx: &mut Ctx<'_>, link: LinkId) -> bool {
     let Some(idx) = ctx.cluster.links.outbound(link) else { return false };
     let since = ctx.now.mono;
     if let Some(peer) = ctx.cluster.peers.get_mut(idx) {
         peer.link = Outbound::Up { link, since };
     }
-    if let Some((id, to)) = target(ctx, idx) {
+    if let Some((id, to)) = peer_address(ctx, idx) {
         ctx.out.log(Level::Debug, || format!("Connecting with Node {id} at {to}"));
     }
-    ping::linked(ctx, idx);
+    ping::on_link_up(ctx, idx);
     true
 }
 
 /// Handles a closed link. Returns false if it is not a bus link.
-pub(crate) fn link_down(ctx: &mut Ctx<'_>, link: LinkId, reason: DownReason) -> bool {
+pub(crate) fn on_link_down(ctx: &mut Ctx<'_>, link: LinkId, reason: DownReason) -> bool {
     let inbound = ctx.cluster.links.inbound(link);
     let was_inbound = inbound.is_some();
     log_down(ctx, link, inbound.and_then(|inbound| inbound.peer), reason);
@@ -68,7 +68,7 @@ pub(crate) fn link_down(ctx: &mut Ctx<'_>, link: LinkId, reason: DownReason) -> 
 }
 
 /// The peer of an outbound link, and its address.
-fn target(ctx: &Ctx<'_>, idx: PeerIdx) -> Option<(NodeId, Addr)> {
+fn peer_address(ctx: &Ctx<'_>, idx: PeerIdx) -> Option<(NodeId, Addr)> {
     let peer = ctx.cluster.peers.get(idx)?;
     Some((peer.id, peer.endpoint.bus()?))
 }
@@ -92,7 +92,7 @@ fn log_down(ctx: &mut Ctx<'_>, link: LinkId, from: Option<PeerIdx>, reason: Down
     let error = if reason == DownReason::Closed { "connection closed" } else { reason.text() };
     let dialled = to.and_then(|idx| {
         let dialling = matches!(ctx.cluster.peers.get(idx)?.link, Outbound::Dialling { .. });
-        target(ctx, idx).filter(|_| dialling)
+        peer_address(ctx, idx).filter(|_| dialling)
     });
     match dialled {
         None => {
@@ -111,7 +111,7 @@ fn log_down(ctx: &mut Ctx<'_>, link: LinkId, from: Option<PeerIdx>, reason: Down
 }
 
 /// Handles exactly one frame.
-pub(crate) fn frame(ctx: &mut Ctx<'_>, link: LinkId, bytes: &[u8]) {
+pub(crate) fn on_frame(ctx: &mut Ctx<'_>, link: LinkId, bytes: &[u8]) {
     if let Some(kind) = bus::kind_of(bytes) {
         ctx.cluster.traffic.received[usize::from(kind.number())] += 1;
         ctx.out.log(Level::Debug, || {
@@ -124,9 +124,9 @@ pub(crate) fn frame(ctx: &mut Ctx<'_>, link: LinkId, bytes: &[u8]) {
     }
     match bus::decode(bytes) {
         Ok(message) => {
-            let sender = identify(ctx, link, &message.header);
+            let sender = identify_sender(ctx, link, &message.header);
             if let Some(idx) = sender {
-                known_sender(ctx, idx, &message.header);
+                update_sender(ctx, idx, &message.header);
             }
             dispatch(ctx, link, sender, &message);
         }
@@ -146,7 +146,7 @@ pub(crate) fn frame(ctx: &mut Ctx<'_>, link: LinkId, bytes: &[u8]) {
 }
 
 /// Finds the sender: the link's peer if that is known, otherwise the node named in the header.
-fn identify(ctx: &mut Ctx<'_>, link: LinkId, header: &Header<'_>) -> Option<PeerIdx> {
+fn identify_sender(ctx: &mut Ctx<'_>, link: LinkId, header: &Header<'_>) -> Option<PeerIdx> {
     let cluster = &mut *ctx.cluster;
     let link_peer =
         cluster.links.outbound(link).or_else(|| cluster.links.inbound(link).and_then(|i| i.peer));
@@ -168,7 +168,7 @@ fn identify(ctx: &mut Ctx<'_>, link: LinkId, header: &Header<'_>) -> Option<Peer
 }
 
 /// Updates the liveness, epochs and offset of a known sender from any of its messages.
-fn known_sender(ctx: &mut Ctx<'_>, idx: PeerIdx, header: &Header<'_>) {
+fn update_sender(ctx: &mut Ctx<'_>, idx: PeerIdx, header: &Header<'_>) {
     let now = ctx.now.mono;
     let Some(peer) = ctx.cluster.peers.get_mut(idx) else { return };
     peer.data_received = Some(now);
@@ -176,7 +176,7 @@ fn known_sender(ctx: &mut Ctx<'_>, idx: PeerIdx, header: &Header<'_>) {
         peer.offset = header.offset;
         epoch::adopt(ctx, idx, header.current_epoch, header.config_epoch);
         if header.mflags.contains(MsgFlags::PAUSED) && ctx.cluster.my_master() == Some(idx) {
-            manual::hear_offset(ctx, idx, header.offset);
+            manual::on_master_offset(ctx, idx, header.offset);
         }
     }
 }
@@ -184,11 +184,11 @@ fn known_sender(ctx: &mut Ctx<'_>, idx: PeerIdx, header: &Header<'_>) {
 fn dispatch(ctx: &mut Ctx<'_>, link: LinkId, sender: Option<PeerIdx>, message: &Message<'_>) {
     let header = &message.header;
     match message.body {
-        Body::Ping { .. } => heartbeat(ctx, link, sender, message, Kind::Ping),
-        Body::Pong { .. } => heartbeat(ctx, link, sender, message, Kind::Pong),
-        Body::Meet { .. } => heartbeat(ctx, link, sender, message, Kind::Meet),
+        Body::Ping { .. } => on_heartbeat(ctx, link, sender, message, Kind::Ping),
+        Body::Pong { .. } => on_heartbeat(ctx, link, sender, message, Kind::Pong),
+        Body::Meet { .. } => on_heartbeat(ctx, link, sender, message, Kind::Meet),
         Body::Fail { about } => match (sender, ctx.cluster.peers.find(about)) {
-            (Some(from), Some(about)) => failure::hear_fail(ctx, from, about),
+            (Some(from), Some(about)) => failure::on_fail(ctx, from, about),
             (Some(_), None) => {}
             (None, _) => ctx.out.log(Level::Notice, || {
                 alloc::format!(
@@ -208,7 +208,7 @@ fn dispatch(ctx: &mut Ctx<'_>, link: LinkId, sender: Option<PeerIdx>, message: &
                     slots: &slots,
                     forced: header.mflags.contains(MsgFlags::FORCEACK),
                 };
-                vote::answer(ctx, &request);
+                vote::on_request(ctx, &request);
             }
         }
         Body::AuthAck => {
@@ -220,12 +220,12 @@ fn dispatch(ctx: &mut Ctx<'_>, link: LinkId, sender: Option<PeerIdx>, message: &
             if let Some(from) = sender
                 && let Some(slots) = SlotSet::from_bytes(slots)
             {
-                claim::hear_update(ctx, from, about, config_epoch, &slots);
+                claim::on_update(ctx, from, about, config_epoch, &slots);
             }
         }
         Body::MfStart => {
             if let Some(from) = sender {
-                manual::hear_start(ctx, from, link);
+                manual::on_mfstart(ctx, from, link);
             }
         }
         Body::Publish { channel, message } => {
@@ -246,7 +246,7 @@ fn dispatch(ctx: &mut Ctx<'_>, link: LinkId, sender: Option<PeerIdx>, message: &
     }
 }
 
-fn heartbeat(
+fn on_heartbeat(
     ctx: &mut Ctx<'_>,
     link: LinkId,
     sender: Option<PeerIdx>,
@@ -259,10 +259,10 @@ fn heartbeat(
         if let Some(inbound) = inbound {
             meet::learn_own_ip(ctx, inbound.local, kind == Kind::Meet);
             if kind == Kind::Meet && sender.is_none() {
-                meet::greeted(ctx, header, inbound.remote);
+                meet::on_meet(ctx, header, inbound.remote);
             }
             if kind == Kind::Ping && sender.is_none() {
-                meet::follow_own_address(ctx, header, inbound.remote);
+                meet::update_own_address(ctx, header, inbound.remote);
             }
         }
         send::pong(ctx, link);
@@ -286,7 +286,7 @@ fn heartbeat(
             // Otherwise two masters joined by a mistaken MEET would resolve an epoch collision
             // before either knows the newest claims, and a stale master could take all slots.
             if kind == Kind::Pong {
-                ponged(ctx, idx);
+                on_pong(ctx, idx);
             }
             return;
         }
@@ -294,22 +294,22 @@ fn heartbeat(
     let Some(from) = sender else { return };
     if let Some(peer) = ctx.cluster.peers.get_mut(from) {
         peer.nofailover = header.flags.contains(bus::NodeFlags::NOFAILOVER);
-        peer.lost_its_master = header.flags.contains(bus::NodeFlags::MASTER_FAILED);
+        peer.sees_master_failed = header.flags.contains(bus::NodeFlags::MASTER_FAILED);
     }
     if let Some(inbound) = inbound.filter(|_| kind == Kind::Ping) {
-        meet::follow_address(ctx, from, header, inbound.remote);
+        meet::update_address_from_ping(ctx, from, header, inbound.remote);
     }
     if kind == Kind::Pong && ctx.cluster.links.outbound(link) == Some(from) {
-        ponged(ctx, from);
+        on_pong(ctx, from);
     }
-    if !is_overtaken(ctx, from, header) {
-        hear_role(ctx, from, header);
-        claim::hear(ctx, from, header.config_epoch, header.slots);
-        epoch::collide(ctx, from, header.config_epoch);
+    if !is_stale_role(ctx, from, header) {
+        update_role(ctx, from, header);
+        claim::on_claim(ctx, from, header.config_epoch, header.slots);
+        epoch::resolve_collision(ctx, from, header.config_epoch);
     }
     if let Some((entries, extensions)) = message.body.heartbeat() {
         for entry in entries {
-            gossip::hear(ctx, from, &entry);
+            gossip::on_entry(ctx, from, &entry);
         }
         let hostname = extensions.hostname();
         if let Some(peer) = ctx.cluster.peers.get_mut(from)
@@ -318,17 +318,17 @@ fn heartbeat(
             peer.endpoint.hostname = hostname.unwrap_or("").into();
             ctx.cluster.pending.write();
         }
-        shard::hear(ctx, from, header, extensions);
+        shard::on_extensions(ctx, from, header, extensions);
     }
 }
 
-fn ponged(ctx: &mut Ctx<'_>, from: PeerIdx) {
+fn on_pong(ctx: &mut Ctx<'_>, from: PeerIdx) {
     let now = ctx.now.mono;
     if let Some(peer) = ctx.cluster.peers.get_mut(from) {
         peer.ping_sent = None;
         peer.pong_received = Some(now);
     }
-    failure::answered(ctx, from);
+    failure::on_pong(ctx, from);
 }
 
 /// Whether the message predates a failover that this node has learned of on the other link: a
@@ -336,7 +336,7 @@ fn ponged(ctx: &mut Ctx<'_>, from: PeerIdx) {
 ///
 /// Differs from Redis: 7.0 accepts such a message, and the slots have no owner until the next
 /// heartbeat.
-fn is_overtaken(ctx: &Ctx<'_>, from: PeerIdx, header: &Header<'_>) -> bool {
+fn is_stale_role(ctx: &Ctx<'_>, from: PeerIdx, header: &Header<'_>) -> bool {
     let peers = &ctx.cluster.peers;
     let old_master = header.master.and_then(|id| peers.find(id)).and_then(|idx| peers.get(idx));
     old_master.is_some_and(|old| old.master() == Some(from))
@@ -344,7 +344,7 @@ fn is_overtaken(ctx: &Ctx<'_>, from: PeerIdx, header: &Header<'_>) -> bool {
 }
 
 /// Updates the sender's role and master from `slaveof`, never from the flag bits.
-fn hear_role(ctx: &mut Ctx<'_>, from: PeerIdx, header: &Header<'_>) {
+fn update_role(ctx: &mut Ctx<'_>, from: PeerIdx, header: &Header<'_>) {
     let cluster = &mut *ctx.cluster;
     let Some(peer) = cluster.peers.get(from) else { return };
     let about = peer.id;
@@ -359,7 +359,7 @@ fn hear_role(ctx: &mut Ctx<'_>, from: PeerIdx, header: &Header<'_>) {
     };
     let master = cluster.peers.find(master_id);
     let was_master = peer.is_master();
-    if let Some(new) = master.filter(|_| was_master && ctx.manners().announces_new_master) {
+    if let Some(new) = master.filter(|_| was_master && ctx.behavior().announces_new_master) {
         claim::infer_failover(ctx, from, new, header.config_epoch);
     }
     let cluster = &mut *ctx.cluster;

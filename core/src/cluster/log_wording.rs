@@ -24,21 +24,22 @@ pub(crate) const AT_MASTER: &str = "occurring-on-primary";
 impl Ctx<'_> {
     /// Records a decision, and logs it in the wording of the emulated version.
     pub(crate) fn because(&mut self, reason: Reason) {
-        let wording = self.manners().wording;
+        let wording = self.behavior().wording;
         if wording == Wording::Redis7 {
             return self.out.because(reason);
         }
         let is_valkey = wording == Wording::Valkey;
         if let Some((level, mut line)) = reason.log_line() {
-            let mut level = if is_trouble(&reason) { level } else { self.good_news().min(level) };
+            let mut level =
+                if is_problem(&reason) { level } else { self.progress_level().min(level) };
             if is_valkey {
-                amend(self, &reason, &mut level, &mut line);
+                apply_valkey_wording(self, &reason, &mut level, &mut line);
             }
             if has_brackets(&reason, is_valkey) {
-                line = bracketed(self, &line, is_valkey);
+                line = add_brackets(self, &line, is_valkey);
             }
             // Redis omits the brackets in this line.
-            put(&mut line, "(): can't", ": can't");
+            replace_last(&mut line, "(): can't", ": can't");
             self.out.log(level, || line);
         }
         if let Reason::Serving(verdict) = &reason
@@ -58,21 +59,21 @@ impl Ctx<'_> {
 
     /// Logs a line that names nodes and is not a decision, with the brackets of this node's version.
     pub(crate) fn log_about_nodes(&mut self, level: Level, line: String) {
-        let line = match self.manners().wording {
+        let line = match self.behavior().wording {
             Wording::Redis7 => line,
-            Wording::Redis8 => bracketed(self, &line, false),
-            Wording::Valkey => bracketed(self, &line, true),
+            Wording::Redis8 => add_brackets(self, &line, false),
+            Wording::Valkey => add_brackets(self, &line, true),
         };
         self.out.log(level, || line);
     }
 
     /// The log level of a successful failover step.
-    pub(crate) fn good_news(&self) -> Level {
-        if self.manners().wording == Wording::Redis7 { Level::Warning } else { Level::Notice }
+    pub(crate) fn progress_level(&self) -> Level {
+        if self.behavior().wording == Wording::Redis7 { Level::Warning } else { Level::Notice }
     }
 }
 
-fn is_trouble(reason: &Reason) -> bool {
+fn is_problem(reason: &Reason) -> bool {
     match reason {
         Reason::Serving(verdict) => !verdict.ok,
         Reason::Vote(verdict) => verdict.refused.is_some(),
@@ -90,34 +91,36 @@ const fn has_brackets(reason: &Reason, is_valkey: bool) -> bool {
 }
 
 /// Applies Valkey's changes to a log line and its level.
-fn amend(ctx: &Ctx<'_>, reason: &Reason, level: &mut Level, line: &mut String) {
+fn apply_valkey_wording(ctx: &Ctx<'_>, reason: &Reason, level: &mut Level, line: &mut String) {
     let cluster = &*ctx.cluster;
     match reason {
         // A voter looks for a majority instead.
         Reason::Suspected { .. } if !cluster.me().is_voter() => {
             *level = Level::Notice;
-            put(line, "*** ", "");
-            put(line, "failing", "failing.");
+            replace_last(line, "*** ", "");
+            replace_last(line, "failing", "failing.");
         }
         Reason::ElectionDelayed(delay) => {
-            put(line, ", ", &format!(", primary rank #{}, ", delay.master_rank));
+            replace_last(line, ", ", &format!(", primary rank #{}, ", delay.master_rank));
         }
         Reason::VotesAsked { .. } => {
-            put(
+            replace_last(
                 line,
                 ".",
                 &format!(", node config epoch is {}", cluster.shown_epoch(cluster.me())),
             );
         }
         Reason::Vote(verdict) => match verdict.refused {
-            Some(VoteRefusal::StaleClaim { .. }) => put(line, "reqEpoch", "reqConfigEpoch"),
+            Some(VoteRefusal::StaleClaim { .. }) => {
+                replace_last(line, "reqEpoch", "reqConfigEpoch")
+            }
             Some(VoteRefusal::NotReplica | VoteRefusal::MasterUnknown | VoteRefusal::MasterUp) => {
-                put(line, ": ", &format!(" for epoch {}: ", verdict.request_epoch));
+                replace_last(line, ": ", &format!(" for epoch {}: ", verdict.request_epoch));
             }
             _ => {}
         },
         Reason::Demoted(demotion) if !demotion.followed => {
-            put(line, " of ", " of node ");
+            replace_last(line, " of ", " of node ");
             // The new master has either inherited the shard ID or announced its own.
             if let Some(master) = peer(ctx, demotion.of) {
                 line.push_str(" in shard ");
@@ -129,7 +132,7 @@ fn amend(ctx: &Ctx<'_>, reason: &Reason, level: &mut Level, line: &mut String) {
 }
 
 /// Replaces the last `old`, if there is one.
-fn put(line: &mut String, old: &str, new: &str) {
+fn replace_last(line: &mut String, old: &str, new: &str) {
     if let Some(at) = line.rfind(old) {
         line.replace_range(at..at + old.len(), new);
     }
@@ -140,7 +143,7 @@ fn peer<'a>(ctx: &'a Ctx<'_>, id: NodeId) -> Option<&'a Peer> {
 }
 
 /// Adds brackets after each node ID. Shard IDs look the same, but get none.
-fn bracketed(ctx: &Ctx<'_>, line: &str, with_address: bool) -> String {
+fn add_brackets(ctx: &Ctx<'_>, line: &str, with_address: bool) -> String {
     let mut result = String::new();
     for word in line.split(' ') {
         let (name, rest) = word.split_at_checked(40).unwrap_or((word, ""));
@@ -165,7 +168,7 @@ fn bracketed(ctx: &Ctx<'_>, line: &str, with_address: bool) -> String {
 /// Adds the requester (a client, or else the master) to the manual failover line just logged, as
 /// Valkey does.
 pub(crate) fn name_asker(ctx: &mut Ctx<'_>, client: Option<ClientId>) {
-    if ctx.manners().wording != Wording::Valkey {
+    if ctx.behavior().wording != Wording::Valkey {
         return;
     }
     for line in ctx.out.lines_mut() {
@@ -182,8 +185,8 @@ pub(crate) fn name_asker(ctx: &mut Ctx<'_>, client: Option<ClientId>) {
 
 /// Applies Valkey's term for a master to all log lines of this turn, including those of
 /// replication.
-pub(crate) fn say_primary(ctx: &mut Ctx<'_>) {
-    if ctx.manners().wording != Wording::Valkey {
+pub(crate) fn apply_valkey_terms(ctx: &mut Ctx<'_>) {
+    if ctx.behavior().wording != Wording::Valkey {
         return;
     }
     for line in ctx.out.lines_mut() {

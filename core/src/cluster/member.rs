@@ -55,7 +55,7 @@ impl Member {
     pub fn new(host: &mut dyn Host, now: Now, out: &mut Outbox) -> Self {
         let mut cluster = ClusterState::alone(NodeId::random(host.rng()), now.mono);
         cluster.pending.sync();
-        Self::with(cluster, host, now, out)
+        Self::from_state(cluster, host, now, out)
     }
 
     /// Restores a member from the image in its last [`crate::io::Effect::Persist`].
@@ -73,11 +73,16 @@ impl Member {
             // The next tick gives the host its master's address.
             host.follow(now, out, None);
         }
-        Ok(Self::with(cluster, host, now, out))
+        Ok(Self::from_state(cluster, host, now, out))
     }
 
-    fn with(mut cluster: ClusterState, host: &mut dyn Host, now: Now, out: &mut Outbox) -> Self {
-        announce::follow_config(&mut cluster, host.config());
+    fn from_state(
+        mut cluster: ClusterState,
+        host: &mut dyn Host,
+        now: Now,
+        out: &mut Outbox,
+    ) -> Self {
+        announce::apply_config(&mut cluster, host.config());
         let mut member = Self { cluster };
         member.turn(host, now, out, |_| ());
         member
@@ -88,14 +93,14 @@ impl Member {
         self.turn(host, now, out, |ctx| match input {
             Input::Wake if now.mono >= ctx.cluster.next_tick => ping::tick(ctx),
             Input::LinkUp { link, .. } => {
-                inbound::link_up(ctx, link);
+                inbound::on_link_up(ctx, link);
             }
             Input::LinkAccepted { link, remote, local } => {
-                inbound::accepted(ctx, link, remote, local);
+                inbound::on_link_accepted(ctx, link, remote, local);
             }
-            Input::Frame { link, bytes } => inbound::frame(ctx, link, bytes),
+            Input::Frame { link, bytes } => inbound::on_frame(ctx, link, bytes),
             Input::LinkDown { link, why } => {
-                inbound::link_down(ctx, link, why);
+                inbound::on_link_down(ctx, link, why);
             }
             Input::Wake
             | Input::Stream { .. }
@@ -182,11 +187,11 @@ impl Member {
     ) -> T {
         let ctx = &mut Ctx { now, cluster: &mut self.cluster, host, out };
         let result = step(ctx);
-        turn::decide(ctx);
+        turn::run_pending(ctx);
         // Only this crate's server uses the list, to notify its subscribers.
         ctx.cluster.lost = Vec::new();
         turn::save(ctx);
-        log_wording::say_primary(ctx);
+        log_wording::apply_valkey_terms(ctx);
         result
     }
 }

@@ -10,7 +10,7 @@ use super::{
 use crate::io::Effect;
 
 /// Advances failovers and updates `cluster_state`.
-pub(crate) fn decide(ctx: &mut Ctx<'_>) {
+pub(crate) fn run_pending(ctx: &mut Ctx<'_>) {
     if ctx.cluster.manual.is_some() {
         manual::step(ctx);
     }

@@ -143,7 +143,7 @@ pub enum Outcome {
 }
 
 impl Outcome {
-    const fn of(passed: bool) -> Self {
+    const fn from_bool(passed: bool) -> Self {
         if passed { Self::Passed } else { Self::Failed }
     }
 }
@@ -173,8 +173,8 @@ impl Reason {
             Self::Reported { by, about } => failure::reported(*by, *about, true),
             Self::ReportWithdrawn { by, about } => failure::reported(*by, *about, false),
             Self::Fail(verdict) => failure::quorum(verdict),
-            Self::FailHeard { from, about } => failure::heard(*from, *about),
-            Self::Forgive(verdict) => failure::forgive(verdict),
+            Self::FailHeard { from, about } => failure::fail_received(*from, *about),
+            Self::Forgive(verdict) => failure::clear_fail(verdict),
             Self::Serving(verdict) => failure::serving(verdict),
             Self::ElectionDelayed(delay) => election::delayed(delay),
             Self::RankWorse { rank, added_ms } => election::rank_worse(*rank, *added_ms),
@@ -196,7 +196,7 @@ impl Reason {
             Self::UpdateSent { to, about, epoch } => slots::update(*to, *about, *epoch, true),
             Self::UpdateHeard { from, about, epoch } => slots::update(*from, *about, *epoch, false),
             Self::Demoted(demotion) => slots::demoted(demotion),
-            Self::RoleHeard { about, master } => other::role_heard(*about, *master),
+            Self::RoleHeard { about, master } => other::role_changed(*about, *master),
             Self::Learned { about, from } => other::learned(*about, *from),
             Self::StillBanned { about, left_ms } => other::still_banned(*about, *left_ms),
             Self::HandshakeDone { about } => other::handshake_done(*about),
@@ -237,7 +237,7 @@ impl Card {
         self
     }
 
-    fn with(mut self, guard: Guard) -> Self {
+    fn guard(mut self, guard: Guard) -> Self {
         self.guards.push(guard);
         self
     }
@@ -266,7 +266,7 @@ impl Guard {
         right: Number,
         passed: bool,
     ) -> Self {
-        Self { id, left, relation, right, outcome: Outcome::of(passed) }
+        Self { id, left, relation, right, outcome: Outcome::from_bool(passed) }
     }
 
     /// `count >= needed`.
@@ -276,17 +276,17 @@ impl Guard {
     }
 
     /// `count = 0`.
-    fn none_of(id: &'static str, count: u64) -> Self {
+    fn zero(id: &'static str, count: u64) -> Self {
         Self::new(id, Number::Count(count), Relation::Equal, Number::Count(0), count == 0)
     }
 
     /// A condition that must be true.
-    const fn is(id: &'static str, value: bool) -> Self {
+    const fn flag(id: &'static str, value: bool) -> Self {
         Self::new(id, Number::Flag(value), Relation::Equal, Number::Flag(true), value)
     }
 
     /// A wait that has to be over: `left = 0`.
-    const fn over(id: &'static str, left_ms: u64) -> Self {
+    const fn elapsed(id: &'static str, left_ms: u64) -> Self {
         Self::new(id, Number::Ms(left_ms), Relation::Equal, Number::Ms(0), left_ms == 0)
     }
 }

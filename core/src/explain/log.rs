@@ -34,27 +34,27 @@ impl Reason {
             Self::FailHeard { from, about } => {
                 (Level::Notice, format!("FAIL message received from {from} about {about}"))
             }
-            Self::Forgive(verdict) => (Level::Notice, forgiven(verdict)?),
+            Self::Forgive(verdict) => (Level::Notice, clear_fail_line(verdict)?),
             Self::Serving(verdict) => {
                 let state = if verdict.ok { "ok" } else { "fail" };
                 (Level::Warning, format!("Cluster state changed: {state}"))
             }
-            Self::ElectionDelayed(delay) => (Level::Warning, delayed(delay)),
+            Self::ElectionDelayed(delay) => (Level::Warning, delay_line(delay)),
             Self::RankWorse { rank, added_ms } => (
                 Level::Warning,
                 format!("Replica rank updated to #{rank}, added {added_ms} milliseconds of delay."),
             ),
             Self::ElectionWaits(wait) => {
-                (Level::Warning, format!("Currently unable to failover: {}", cannot(wait)?))
+                (Level::Warning, format!("Currently unable to failover: {}", wait_text(wait)?))
             }
             Self::VotesAsked { epoch, .. } => {
                 (Level::Warning, format!("Starting a failover election for epoch {epoch}."))
             }
-            Self::Vote(verdict) => (Level::Warning, vote(verdict)?),
+            Self::Vote(verdict) => (Level::Warning, vote_line(verdict)?),
             Self::Elected { .. } => {
                 (Level::Warning, "Failover election won: I'm the new master.".to_string())
             }
-            Self::Manual(verdict) => (Level::Warning, manual(verdict)),
+            Self::Manual(verdict) => (Level::Warning, manual_line(verdict)),
             Self::Migration(MigrationVerdict { to, refused: None, .. }) => {
                 (Level::Warning, format!("Migrating to orphaned master {to}"))
             }
@@ -126,7 +126,7 @@ impl Reason {
     }
 }
 
-fn delayed(delay: &DelayedElection) -> String {
+fn delay_line(delay: &DelayedElection) -> String {
     format!(
         "Start of election delayed for {} milliseconds (rank #{}, offset {}).",
         delay.total_ms(),
@@ -135,7 +135,7 @@ fn delayed(delay: &DelayedElection) -> String {
     )
 }
 
-fn forgiven(verdict: &ForgiveVerdict) -> Option<String> {
+fn clear_fail_line(verdict: &ForgiveVerdict) -> Option<String> {
     let what = match verdict.back? {
         Back::Replica => "replica is reachable again.",
         Back::Slotless => "master without slots is reachable again.",
@@ -145,7 +145,7 @@ fn forgiven(verdict: &ForgiveVerdict) -> Option<String> {
 }
 
 /// The four reasons that Redis logs; it does not log the others.
-const fn cannot(wait: &ElectionWait) -> Option<&'static str> {
+const fn wait_text(wait: &ElectionWait) -> Option<&'static str> {
     match wait {
         ElectionWait::DataAge { .. } => Some(
             "Disconnected from master for longer than allowed. Please check the \
@@ -165,7 +165,7 @@ const fn cannot(wait: &ElectionWait) -> Option<&'static str> {
     }
 }
 
-fn manual(verdict: &ManualVerdict) -> String {
+fn manual_line(verdict: &ManualVerdict) -> String {
     let with = verdict.with;
     match verdict.step {
         ManualStep::Asked(ManualMode::Default) => "Manual failover user request accepted.".into(),
@@ -183,7 +183,7 @@ fn manual(verdict: &ManualVerdict) -> String {
     }
 }
 
-fn vote(verdict: &VoteVerdict) -> Option<String> {
+fn vote_line(verdict: &VoteVerdict) -> Option<String> {
     let VoteVerdict { candidate, request_epoch, current_epoch, .. } = verdict;
     let why = match verdict.refused {
         None => {

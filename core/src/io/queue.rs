@@ -37,7 +37,7 @@ pub struct Queue<R> {
     /// Each with the number of the last append before it.
     awaiting_aof: VecDeque<(u64, Leaving<R>)>,
     aof: Appends,
-    broken: DisabledGuard,
+    disabled_guard: DisabledGuard,
     /// Whether only the newest of several queued images is written. See
     /// [`Queue::writing_each_image`].
     merges: bool,
@@ -83,7 +83,7 @@ impl<R> Default for Queue<R> {
             is_persisting: false,
             awaiting_aof: VecDeque::new(),
             aof: Appends { fsync: Fsync::No, issued: 0, durable: 0, is_failing: false, ages },
-            broken: DisabledGuard::Nothing,
+            disabled_guard: DisabledGuard::Nothing,
             merges: true,
         }
     }
@@ -101,14 +101,15 @@ impl<R> Queue<R> {
     /// adopts a change.
     pub const fn follow(&mut self, config: &Config) {
         self.aof.fsync = config.appendfsync;
-        self.broken = config.broken;
+        self.disabled_guard = config.broken;
     }
 
     /// Decides what this turn's replies must wait for. `None` means that they are sent immediately,
     /// before its effects. `after_persist` is whether a request ended with
     /// [`crate::server::command::Outcome::AfterPersist`].
     pub fn judge(&self, now: Instant, out: &mut Outbox, after_persist: bool) -> Option<Wait> {
-        let shows_data = out.take_touched() && self.broken.stands(DisabledGuard::NoWriteFirst);
+        let shows_data =
+            out.take_touched() && self.disabled_guard.stands(DisabledGuard::NoWriteFirst);
         let is_due = || self.aof.is_behind(now) || self.aof.fsync == Fsync::Always && out.appends();
         if after_persist { Some(Wait::File) } else { (shows_data && is_due()).then_some(Wait::Log) }
     }
@@ -120,7 +121,7 @@ impl<R> Queue<R> {
         for effect in out.drain() {
             match effect {
                 Effect::Disk(order) => self.orders.push_back(order),
-                Effect::Persist { .. } if self.broken == DisabledGuard::NoBarrier => {
+                Effect::Persist { .. } if self.disabled_guard == DisabledGuard::NoBarrier => {
                     late = Some(effect);
                 }
                 effect => self.push(effect),
@@ -215,7 +216,7 @@ impl<R> Queue<R> {
 
     /// Whether output for a client must wait, for the disk or to stay in order.
     fn must_hold(&self, now: Instant) -> bool {
-        self.broken.stands(DisabledGuard::NoWriteFirst)
+        self.disabled_guard.stands(DisabledGuard::NoWriteFirst)
             && (!self.awaiting_aof.is_empty() || self.aof.is_behind(now))
     }
 

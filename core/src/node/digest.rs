@@ -6,7 +6,7 @@
 use crate::{
     cluster::{
         nodes_conf::node_lines,
-        state::{ClusterState, Condition, Outbound, Part},
+        state::{ClusterState, Condition, ManualState, Outbound},
     },
     fnv::Fnv,
     server::state::ServerState,
@@ -15,7 +15,7 @@ use crate::{
 
 /// Adds a sentinel's state to a node's digest. It hashes the `Debug` output, which is the same on
 /// every platform.
-pub(super) fn with(node_digest: u64, sentinel: &dyn core::fmt::Debug) -> u64 {
+pub(super) fn hash_sentinel(node_digest: u64, sentinel: &dyn core::fmt::Debug) -> u64 {
     let mut hash = Fnv::new();
     hash.u64(node_digest);
     hash.bytes(alloc::format!("{sentinel:?}").as_bytes());
@@ -23,7 +23,7 @@ pub(super) fn with(node_digest: u64, sentinel: &dyn core::fmt::Debug) -> u64 {
 }
 
 /// The digest of a node's state.
-pub(super) fn of(cluster: &ClusterState, state: &ServerState) -> u64 {
+pub(super) fn hash_state(cluster: &ClusterState, state: &ServerState) -> u64 {
     let mut hash = Fnv::new();
     let micros = |instant: Option<Instant>| instant.map_or(u64::MAX, Instant::as_micros);
     hash.bytes(node_lines::nodes_text(cluster, Now::default()).as_bytes());
@@ -35,7 +35,7 @@ pub(super) fn of(cluster: &ClusterState, state: &ServerState) -> u64 {
     hash.u64(cluster.ticks);
     hash.u64(cluster.next_tick.as_micros());
     hash.u64(u64::from(cluster.serves()));
-    hash.u64(micros(cluster.serving.first_look));
+    hash.u64(micros(cluster.serving.first_checked_at));
     hash.u64(micros(cluster.serving.minority_at));
     for (idx, peer) in cluster.peers.iter() {
         hash.u64(u64::from(idx.0));
@@ -63,14 +63,14 @@ pub(super) fn of(cluster: &ClusterState, state: &ServerState) -> u64 {
     }
     if let Some(manual) = cluster.manual {
         hash.u64(manual.until.as_micros());
-        hash.u64(match manual.part {
-            Part::Asked => 0,
-            Part::Ready => 1,
-            Part::CatchingUp { offset } => offset.rotate_left(2) ^ 2,
-            Part::Paused { replica } => u64::from(replica.0) << 2 | 3,
+        hash.u64(match manual.state {
+            ManualState::AwaitingOffset => 0,
+            ManualState::Ready => 1,
+            ManualState::CatchingUp { offset } => offset.rotate_left(2) ^ 2,
+            ManualState::Paused { replica } => u64::from(replica.0) << 2 | 3,
         });
     }
-    if let Some(plan) = &cluster.election.plan {
+    if let Some(plan) = &cluster.election.attempt {
         hash.u64(plan.asks_at.as_micros());
         hash.u64(plan.epoch.map_or(u64::MAX, |epoch| epoch.0));
         hash.u64(u64::from(plan.needed));

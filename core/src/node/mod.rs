@@ -63,7 +63,7 @@ pub struct Node {
 
 /// The interval, in turns, at which a peer's slots are recounted. Counting takes as long as all
 /// other checks together, so only debug builds do it on every turn.
-const COUNTED_EVERY: usize = if cfg!(debug_assertions) { 1 } else { 16 };
+const SLOT_COUNT_INTERVAL: usize = if cfg!(debug_assertions) { 1 } else { 16 };
 
 impl Node {
     /// Creates a node without peers. In cluster mode it logs `No cluster configuration found, I'm
@@ -73,7 +73,7 @@ impl Node {
         let mut rng = Rng::new(seed);
         let id = NodeId::random(&mut rng);
         let cluster = ClusterState::alone(id, now.mono);
-        let mut node = Self::with(cluster, config, rng, now);
+        let mut node = Self::from_state(cluster, config, rng, now);
         if node.server.config.cluster_enabled {
             out.log(Level::Notice, || alloc::format!("No cluster configuration found, I'm {id}"));
             node.cluster.pending.sync();
@@ -96,7 +96,7 @@ impl Node {
     ) -> Result<Self, ImageError> {
         let (cluster, unknown) = nodes_conf::load(image, now)?;
         let id = cluster.my_id();
-        let mut node = Self::with(cluster, config, Rng::new(seed), now);
+        let mut node = Self::from_state(cluster, config, Rng::new(seed), now);
         for name in unknown {
             out.log(Level::Warning, || {
                 alloc::format!("Skipping unknown cluster config variable '{name}'")
@@ -120,23 +120,23 @@ impl Node {
         let mut rng = Rng::new(seed);
         let state = start.state(&mut rng, now.mono)?;
         let cluster = ClusterState::alone(state.id, now.mono);
-        let mut node = Self::with(cluster, config, rng, now);
+        let mut node = Self::from_state(cluster, config, rng, now);
         node.server.is_sentinel = true;
         node.sentinel = Some(Box::new(state));
         Ok(node)
     }
 
-    fn with(mut cluster: ClusterState, config: Config, rng: Rng, now: Now) -> Self {
+    fn from_state(mut cluster: ClusterState, config: Config, rng: Rng, now: Now) -> Self {
         let mut server = ServerState::new(config, rng, now);
         server.follow_config();
         server.repl.is_replica = !cluster.is_master();
-        announce::follow_config(&mut cluster, &server.config);
+        announce::apply_config(&mut cluster, &server.config);
         Self { cluster, server, sentinel: None }
     }
 
     /// Treats this replica as having been in sync with its master until now.
     #[cfg(feature = "sim")]
-    pub(crate) fn was_in_step(&mut self, now: Now, out: &mut Outbox) {
+    pub(crate) fn assume_synced(&mut self, now: Now, out: &mut Outbox) {
         let master = self.cluster.my_master().and_then(|at| self.cluster.peers.get(at));
         let Some(addr) = master.and_then(|master| master.endpoint.data()) else { return };
         replication::follow(&mut Ctx { now, state: &mut self.server, out }, addr);
@@ -171,7 +171,7 @@ impl Node {
         match input {
             Input::Wake => tick::wake(ctx, cluster),
             Input::LinkUp { link, .. } => {
-                if !inbound::link_up(&mut ctx.with(cluster), link)
+                if !inbound::on_link_up(&mut ctx.with(cluster), link)
                     && !migrate::up(ctx, link)
                     && !export::up(ctx, cluster, link)
                 {
@@ -179,16 +179,16 @@ impl Node {
                 }
             }
             Input::LinkAccepted { link, remote, local } => {
-                inbound::accepted(&mut ctx.with(cluster), link, remote, local);
+                inbound::on_link_accepted(&mut ctx.with(cluster), link, remote, local);
             }
-            Input::Frame { link, bytes } => inbound::frame(&mut ctx.with(cluster), link, bytes),
+            Input::Frame { link, bytes } => inbound::on_frame(&mut ctx.with(cluster), link, bytes),
             Input::Stream { link, bytes } => {
                 if !migrate::bytes(ctx, link, bytes) && !export::bytes(ctx, cluster, link, bytes) {
                     master_link::bytes(ctx, cluster, link, bytes);
                 }
             }
             Input::LinkDown { link, why } => {
-                if !inbound::link_down(&mut ctx.with(cluster), link, why)
+                if !inbound::on_link_down(&mut ctx.with(cluster), link, why)
                     && !migrate::down(ctx, link, why)
                     && !export::down(ctx, cluster, link, why)
                 {
@@ -247,7 +247,7 @@ impl Node {
         }
         let Self { cluster, server, .. } = self;
         let ctx = &mut Ctx { now, state: server, out };
-        turn::decide(&mut ctx.with(cluster));
+        turn::run_pending(&mut ctx.with(cluster));
         atomic::settle(ctx, cluster);
         for client in ctx.state.pauses.take_ready() {
             ctx.out.push(Effect::Resume { client });
@@ -265,7 +265,7 @@ impl Node {
         turn::save(&mut ctx.with(cluster));
         // A sentinel's events are read by programs, and say "master" in every version.
         if self.sentinel.is_none() {
-            log_wording::say_primary(&mut ctx.with(cluster));
+            log_wording::apply_valkey_terms(&mut ctx.with(cluster));
         }
     }
 
@@ -438,8 +438,8 @@ impl Node {
     /// platform.
     #[must_use]
     pub fn digest(&self) -> u64 {
-        let own = digest::of(&self.cluster, &self.server);
-        self.sentinel.as_ref().map_or(own, |sentinel| digest::with(own, sentinel))
+        let own = digest::hash_state(&self.cluster, &self.server);
+        self.sentinel.as_ref().map_or(own, |sentinel| digest::hash_sentinel(own, sentinel))
     }
 
     /// Checks the invariants that must hold after every turn, whatever the input.
@@ -447,7 +447,7 @@ impl Node {
     /// # Errors
     /// The name of the violated invariant.
     pub fn check(&self) -> Result<(), &'static str> {
-        let mut turns = (0..self.cluster.peers.len()).map(|peer| peer * COUNTED_EVERY);
+        let mut turns = (0..self.cluster.peers.len()).map(|peer| peer * SLOT_COUNT_INTERVAL);
         turns.try_for_each(|turn| self.check_with_peer(turn))
     }
 
@@ -468,8 +468,9 @@ impl Node {
         if !self.server.repl.backlog_ends_at_offset() {
             return Err("the backlog ends at the replication offset");
         }
-        if turn.is_multiple_of(COUNTED_EVERY) {
-            let counted = cluster.peers.iter().nth(turn / COUNTED_EVERY % cluster.peers.len());
+        if turn.is_multiple_of(SLOT_COUNT_INTERVAL) {
+            let counted =
+                cluster.peers.iter().nth(turn / SLOT_COUNT_INTERVAL % cluster.peers.len());
             if counted.is_some_and(|(_, peer)| peer.slots.len() != peer.slot_count) {
                 return Err("slot sets and counts agree");
             }

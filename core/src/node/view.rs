@@ -46,10 +46,10 @@ pub(super) fn snapshot(cluster: &ClusterState, state: &ServerState, now: Now) ->
         migrating: open_slots(cluster, &cluster.owners.migrating),
         importing: open_slots(cluster, &cluster.owners.importing),
         moves: state.jobs.open.iter().map(|job| move_view(job, now)).collect(),
-        election: cluster.election.plan.as_ref().filter(|_| !cluster.election.is_left_over).map(
+        election: cluster.election.attempt.as_ref().filter(|_| !cluster.election.is_left_over).map(
             |plan| ElectionView {
                 delay: plan.delay.clone(),
-                scheduled_at: plan.planned,
+                scheduled_at: plan.scheduled_at,
                 asks_at: plan.asks_at,
                 epoch: plan.epoch,
                 votes: plan.votes.clone(),
@@ -119,9 +119,12 @@ pub(super) fn why(
                 Condition::Pfail => {
                     Reason::Fail(failure::judge_quorum(cluster, peer, now.mono, &state.config))
                 }
-                Condition::Fail { since } => {
-                    Reason::Forgive(failure::judge_forgive(peer, since, now.mono, node_timeout_ms))
-                }
+                Condition::Fail { since } => Reason::Forgive(failure::judge_clear_fail(
+                    peer,
+                    since,
+                    now.mono,
+                    node_timeout_ms,
+                )),
                 // Others suspect it, this node does not.
                 Condition::Ok if failure::valid_reports(peer, now.mono, node_timeout_ms) > 0 => {
                     Reason::Fail(failure::judge_quorum(cluster, peer, now.mono, &state.config))
@@ -138,7 +141,7 @@ pub(super) fn why(
             })
         }
         Why::NotElected => {
-            Some(Reason::ElectionWaits(candidacy::why_not(cluster, state, now.mono)))
+            Some(Reason::ElectionWaits(candidacy::wait_reason(cluster, state, now.mono)))
         }
         Why::Serving => {
             let mut verdict = serving::judge(cluster, state.config.cluster_require_full_coverage);

@@ -150,7 +150,7 @@ impl fmt::Display for Action {
                 f.write_str("partition")?;
                 groups.iter().try_for_each(|hosts| {
                     f.write_str(" ")?;
-                    group(f, hosts)
+                    write_hosts(f, hosts)
                 })
             }
             Self::Heal => f.write_str("heal"),
@@ -170,7 +170,7 @@ impl fmt::Display for Action {
             Self::Add(port) => write!(f, "add {port}"),
             Self::Remove(host) => write!(f, "remove {host}"),
             Self::Loss(a, b, permille) => write!(f, "loss {a} {b} {permille}"),
-            Self::App(app) => application(f, app),
+            Self::App(app) => write_app(f, app),
             Self::AppEnds(app) => write!(f, "app-ends {app}"),
             Self::Manage(args) => {
                 f.write_str("manage")?;
@@ -179,12 +179,12 @@ impl fmt::Display for Action {
             Self::Type(line) => write!(f, "type {line}"),
             Self::Interrupt => f.write_str("interrupt"),
             Self::PlainApp(app, known_hosts) => {
-                application(f, app)?;
+                write_app(f, app)?;
                 f.write_str(" knows=")?;
-                group(f, known_hosts)
+                write_hosts(f, known_hosts)
             }
             Self::AppWith(app, options) => {
-                application(f, app)?;
+                write_app(f, app)?;
                 f.write_str(if options.pairs { " pairs=yes" } else { "" })?;
                 f.write_str(if options.trusts { " trusts=yes" } else { "" })?;
                 options.beside.iter().try_for_each(|host| write!(f, " beside={host}"))?;
@@ -195,14 +195,14 @@ impl fmt::Display for Action {
 }
 
 /// `app every=100000 keys=100 wait=0 tag=b`
-fn application(f: &mut fmt::Formatter<'_>, app: &AppPlan) -> fmt::Result {
+fn write_app(f: &mut fmt::Formatter<'_>, app: &AppPlan) -> fmt::Result {
     let ClientPlan { every_us, keys, .. } = app.client;
     write!(f, "app every={every_us} keys={keys} wait={}", app.wait)?;
     app.tag.iter().try_for_each(|tag| write!(f, " tag={tag}"))
 }
 
 /// `n0,n3`
-fn group(f: &mut fmt::Formatter<'_>, hosts: &[HostIdx]) -> fmt::Result {
+fn write_hosts(f: &mut fmt::Formatter<'_>, hosts: &[HostIdx]) -> fmt::Result {
     hosts
         .iter()
         .enumerate()
@@ -211,15 +211,15 @@ fn group(f: &mut fmt::Formatter<'_>, hosts: &[HostIdx]) -> fmt::Result {
 
 impl Turn<'_> {
     /// Expands `@n2` and `@master` to node IDs. Other arguments are returned unchanged.
-    pub(super) fn name_of(&self, idx: HostIdx, arg: String) -> String {
+    pub(super) fn expand_placeholder(&self, idx: HostIdx, arg: String) -> String {
         let Some(name) = arg.strip_prefix('@') else { return arg };
         // The ID of a dead node is on its disk.
-        let id_on_disk = |host: &Host| check::bearer_of(host.disk.image.as_deref()?)?.parse().ok();
+        let id_on_disk = |host: &Host| check::own_id(host.disk.image.as_deref()?)?.parse().ok();
         let node =
             |host: &Host| host.node.as_ref().map(crate::Node::id).or_else(|| id_on_disk(host));
         let id = if name == "master" {
-            let host = &self.s.hosts[usize::from(idx.0)];
-            let view = host.node.as_ref().map(|node| node.snapshot(host.clock(self.s.now)));
+            let host = &self.state.hosts[usize::from(idx.0)];
+            let view = host.node.as_ref().map(|node| node.snapshot(host.clock(self.state.now)));
             view.and_then(|view| {
                 let replicas =
                     |id| view.peers.iter().filter(|peer| peer.master == Some(id)).count();
@@ -228,7 +228,7 @@ impl Turn<'_> {
             })
         } else {
             let n = name.strip_prefix('n').and_then(|n| n.parse::<usize>().ok());
-            n.and_then(|n| node(self.s.hosts.get(n)?))
+            n.and_then(|n| node(self.state.hosts.get(n)?))
         };
         id.map_or(arg, |id| id.as_str().into())
     }
@@ -237,70 +237,70 @@ impl Turn<'_> {
     fn add_machine(&mut self, port: u16) {
         let Some(cport) = port.checked_add(10_000) else { return };
         let taken = |port| self.listener(Addr { ip: IP, port }, false) != ConnEndRef::Nowhere;
-        let Ok(n) = u16::try_from(self.s.hosts.len()) else { return };
-        if port == 0 || taken(port) || self.s.hosts.len() >= MACHINES_MAX {
+        let Ok(n) = u16::try_from(self.state.hosts.len()) else { return };
+        if port == 0 || taken(port) || self.state.hosts.len() >= MACHINES_MAX {
             return;
         }
         let plan = NodePlan { port, slots: Vec::new(), master: None, runs: Runs::Stranger };
-        self.s.hosts.push(Host::new(HostIdx(n), &plan, cport));
+        self.state.hosts.push(Host::new(HostIdx(n), &plan, cport));
         self.boot(HostIdx(n));
     }
 
     /// Applies an action whose machines exist. Returns the reply if it was a command.
     pub(super) fn apply(&mut self, action: Action) -> Option<Value> {
         match action {
-            Action::Kill(host) => self.die(host),
+            Action::Kill(host) => self.kill(host),
             Action::Restart(host) => self.boot(host),
             Action::Freeze(host) => {
-                let host = &mut self.s.hosts[usize::from(host.0)];
+                let host = &mut self.state.hosts[usize::from(host.0)];
                 host.frozen = host.node.is_some();
             }
             Action::Thaw(host) => self.thaw(host),
             Action::Cut(from, to) => {
-                if !self.s.net.cuts.contains(&(from, to)) {
-                    self.s.net.cuts.push((from, to));
+                if !self.state.net.cuts.contains(&(from, to)) {
+                    self.state.net.cuts.push((from, to));
                 }
-                self.swallow();
+                self.drop_blocked_packets();
             }
             Action::Join(from, to) => {
-                self.s.net.cuts.retain(|cut| *cut != (from, to));
-                self.mend();
+                self.state.net.cuts.retain(|cut| *cut != (from, to));
+                self.reset_broken_conns();
             }
             Action::Partition(groups) => {
-                self.s.net.walls = groups;
-                self.swallow();
-                self.mend();
+                self.state.net.partition = groups;
+                self.drop_blocked_packets();
+                self.reset_broken_conns();
             }
             Action::Heal => {
-                self.s.net.clear();
-                self.mend();
+                self.state.net.clear();
+                self.reset_broken_conns();
             }
-            Action::Latency(a, b, us) => self.s.net.set_latency(a, b, us),
-            Action::DiskFull(host, full) => self.s.hosts[usize::from(host.0)].disk.full = full,
+            Action::Latency(a, b, us) => self.state.net.set_latency(a, b, us),
+            Action::DiskFull(host, full) => self.state.hosts[usize::from(host.0)].disk.full = full,
             Action::ClockStep(host, ms) => {
-                let host = &mut self.s.hosts[usize::from(host.0)];
+                let host = &mut self.state.hosts[usize::from(host.0)];
                 host.clock_offset_ms = host.clock_offset_ms.saturating_add(ms);
             }
             Action::Command(host, args) => {
                 let args: Vec<String> =
-                    args.into_iter().map(|arg| self.name_of(host, arg)).collect();
-                return self.person(host, &args);
+                    args.into_iter().map(|arg| self.expand_placeholder(host, arg)).collect();
+                return self.run_operator_command(host, &args);
             }
             Action::Move(slot, to) => self.move_slot(slot, to),
             Action::Fix => self.fix(),
             Action::Leave(host, away_ms, follows) => self.leave(host, away_ms, follows),
             Action::Add(port) => self.add_machine(port),
             Action::Remove(host) => {
-                self.die(host);
-                self.host(host).gone = true;
+                self.kill(host);
+                self.host(host).is_removed = true;
             }
-            Action::Loss(a, b, permille) => self.s.net.set_loss(a, b, permille),
+            Action::Loss(a, b, permille) => self.state.net.set_loss(a, b, permille),
             Action::App(plan) => self.start_app(plan, Vec::new()),
             Action::PlainApp(plan, known_hosts) => self.start_app(plan, known_hosts),
             Action::AppWith(plan, options) => self.start_app_with(plan, options),
             Action::AppEnds(app) => {
-                if let Some(app) = self.s.apps.get_mut(usize::from(app)) {
-                    app.resting = true;
+                if let Some(app) = self.state.apps.get_mut(usize::from(app)) {
+                    app.is_stopped = true;
                     app.ledger.over = true;
                 }
             }

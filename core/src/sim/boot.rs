@@ -14,24 +14,24 @@ use crate::{
 impl Turn<'_> {
     /// Starts the process, unless it is running.
     pub(super) fn boot(&mut self, idx: HostIdx) {
-        let at = self.s.now;
+        let at = self.state.now;
         let seed = self.plan.seed;
         let writes_each = !self.plan.merges_images();
         let host = self.host(idx);
-        if host.node.is_some() || host.gone {
+        if host.node.is_some() || host.is_removed {
             return;
         }
         if writes_each {
             host.queue = crate::io::Queue::writing_each_image();
         }
-        host.life += 1;
+        host.generation += 1;
         let now = host.clock(at);
         let seed = Seed::from_u64(
-            seed ^ (u64::from(idx.0) << 32 | u64::from(host.life))
+            seed ^ (u64::from(idx.0) << 32 | u64::from(host.generation))
                 .wrapping_mul(0x9E37_79B9_7F4A_7C15),
         );
         self.record(Some(idx), || What::Process { up: true });
-        let Some(mut node) = self.begin_process(idx, seed, now) else {
+        let Some(mut node) = self.create_node(idx, seed, now) else {
             let line = "Unrecoverable error: corrupted cluster config file.";
             self.log(idx, Level::Warning, line.into());
             self.record(Some(idx), || What::Process { up: false });
@@ -43,25 +43,25 @@ impl Turn<'_> {
             self.record(Some(idx), || What::Process { up: false });
             return;
         }
-        if let Runs::Known(known) = &self.s.hosts[usize::from(idx.0)].runs
+        if let Runs::Known(known) = &self.state.hosts[usize::from(idx.0)].runs
             && !known.is_stale
-            && self.s.hosts[usize::from(idx.0)].life == 1
+            && self.state.hosts[usize::from(idx.0)].generation == 1
         {
             // A pasted node was already running before the simulation started.
-            node.was_in_step(now, self.out);
+            node.assume_synced(now, self.out);
         }
-        if let Some(other) = self.s.hosts.iter().find_map(|host| host.node.as_ref()) {
+        if let Some(other) = self.state.hosts.iter().find_map(|host| host.node.as_ref()) {
             node.share_slots(other);
         }
-        self.s.names.insert(node.id(), idx);
+        self.state.hosts_by_id.insert(node.id(), idx);
         self.host(idx).node = Some(node);
-        self.s.trace.word(u64::from(idx.0) << 8 | 1);
-        self.carry_out(idx);
+        self.state.trace.word(u64::from(idx.0) << 8 | 1);
+        self.flush_effects(idx);
     }
 
     /// Creates the machine's node. Returns `None` if its file cannot be parsed.
-    fn begin_process(&mut self, idx: HostIdx, seed: Seed, now: Now) -> Option<Node> {
-        let host = &self.s.hosts[usize::from(idx.0)];
+    fn create_node(&mut self, idx: HostIdx, seed: Seed, now: Now) -> Option<Node> {
+        let host = &self.state.hosts[usize::from(idx.0)];
         let (port, image) = (host.port, host.disk.image.clone());
         match host.runs {
             Runs::Stranger | Runs::Member | Runs::Known(_) => {
@@ -78,7 +78,7 @@ impl Turn<'_> {
             }
             Runs::Single => {
                 let saved_config = host.disk.directives.as_deref().cloned();
-                let config = saved_config.unwrap_or_else(|| self.first_directives(idx));
+                let config = saved_config.unwrap_or_else(|| self.initial_config(idx));
                 Some(Node::new(config, seed, now, self.out))
             }
             Runs::Sentinel { .. } if cfg!(feature = "sentinel") => {
@@ -92,8 +92,8 @@ impl Turn<'_> {
     }
 
     /// The initial configuration of a server outside a cluster.
-    fn first_directives(&self, idx: HostIdx) -> Config {
-        let port = self.s.hosts[usize::from(idx.0)].port;
+    fn initial_config(&self, idx: HostIdx) -> Config {
+        let port = self.state.hosts[usize::from(idx.0)].port;
         let master = self.plan.nodes.get(usize::from(idx.0)).and_then(|node| node.master);
         let master = master.and_then(|master| self.plan.nodes.get(usize::from(master.0)));
         let replicaof = master.map(|master| (super::host::IP.to_string(), master.port));

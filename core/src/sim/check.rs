@@ -32,7 +32,7 @@ use crate::{
 pub(super) struct Checks {
     pub violations: Vec<String>,
     /// The invariants that have been violated.
-    pub broken: Vec<Invariant>,
+    pub violated: Vec<Invariant>,
     /// The candidate that each voter voted for in each epoch.
     grants: BTreeMap<(HostIdx, u64), HostIdx>,
     /// The elected winner of each epoch.
@@ -40,25 +40,25 @@ pub(super) struct Checks {
     /// The epochs (current, last vote) on each disk.
     persisted: BTreeMap<HostIdx, (u64, u64)>,
     /// The node ID on each disk. A hard reset changes it, and restarts the epochs.
-    bearers: BTreeMap<HostIdx, String>,
+    ids_on_disk: BTreeMap<HostIdx, String>,
     /// The epochs that were synced to disk, so no crash can undo them.
     synced: BTreeMap<HostIdx, (u64, u64)>,
     /// The machine that now runs an operator's command that breaks the rules on purpose.
-    excused: Option<HostIdx>,
+    exempt: Option<HostIdx>,
     /// Replicas that have caught up in a manual failover, with the time and their master.
-    caught_up: BTreeMap<HostIdx, (Instant, Witness)>,
+    caught_up: BTreeMap<HostIdx, (Instant, ServerIdentity)>,
     /// Masters promoted that way: no write acknowledged before may be missing.
-    rises: BTreeMap<HostIdx, ManualPromotion>,
+    manual_promotions: BTreeMap<HostIdx, ManualPromotion>,
     /// Names of the decisions seen, with how often.
     pub seen: BTreeMap<&'static str, u32>,
     /// How often each machine has become a replica, which discards its unreplicated writes.
     demotions: BTreeMap<HostIdx, u32>,
     /// A process has ended, or a replica has taken over.
-    pub was_upset: bool,
+    pub had_crash_or_failover: bool,
     /// What operators have done to keys and slots.
-    deeds: OperatorActions,
+    operator_actions: OperatorActions,
     pub losses: Losses,
-    pub watching: super::sentinel_check::SentinelChecks,
+    pub sentinels: super::sentinel_check::SentinelChecks,
 }
 
 /// Acknowledged writes lost, by the window that explains them.
@@ -79,15 +79,15 @@ pub struct Losses {
 #[derive(Clone, Copy, Debug)]
 struct ManualPromotion {
     caught_up: Instant,
-    new: Witness,
-    old: Witness,
+    new: ServerIdentity,
+    old: ServerIdentity,
 }
 
 /// Identifies the server behind a reply. A restart or a demotion changes this identity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Witness {
+pub(super) struct ServerIdentity {
     host: HostIdx,
-    life: u32,
+    generation: u32,
     demotions: u32,
 }
 
@@ -98,9 +98,9 @@ pub(super) struct Loss {
     pub acked_at: Instant,
     pub slot: Slot,
     /// The server that acknowledged the write.
-    pub promised: Witness,
+    pub acked_by: ServerIdentity,
     /// The server that later replied without it.
-    pub found: Witness,
+    pub read_from: ServerIdentity,
 }
 
 /// Where a bus frame's header holds the sender's current epoch: for a vote, the epoch voted in.
@@ -124,16 +124,16 @@ impl Checks {
     }
 
     /// Records an operator's command before it runs.
-    pub(super) fn told(&mut self, host: HostIdx, args: &[String], now: Instant) {
+    pub(super) fn before_command(&mut self, host: HostIdx, args: &[String], now: Instant) {
         let bytes: Vec<&[u8]> = args.iter().map(String::as_bytes).collect();
-        self.deeds.note(&bytes, now);
+        self.operator_actions.record(&bytes, now);
         let is = |n: usize, arg: &str| args.get(n).is_some_and(|w| w.eq_ignore_ascii_case(arg));
-        self.excused = (is(0, "cluster") && (is(1, "reset") || is(2, "takeover"))).then_some(host);
+        self.exempt = (is(0, "cluster") && (is(1, "reset") || is(2, "takeover"))).then_some(host);
     }
 
     /// Ends an operator's command. If it gave the node a new ID, the node's history is dropped.
-    pub(super) fn was_told(&mut self, host: HostIdx, has_new_id: bool) {
-        self.excused = None;
+    pub(super) fn after_command(&mut self, host: HostIdx, has_new_id: bool) {
+        self.exempt = None;
         if has_new_id {
             self.persisted.remove(&host);
             self.synced.remove(&host);
@@ -142,7 +142,7 @@ impl Checks {
     }
 
     /// A machine has become a replica.
-    pub(super) fn was_demoted(&mut self, host: HostIdx) {
+    pub(super) fn record_demotion(&mut self, host: HostIdx) {
         *self.demotions.entry(host).or_default() += 1;
     }
 
@@ -158,13 +158,13 @@ impl Checks {
 
 impl Turn<'_> {
     /// Checks a vote as it is sent.
-    pub(super) fn vote_leaves(&mut self, voter: HostIdx, to: HostIdx, frame: &[u8]) {
-        if let Err(text) = self.s.checks.grant(voter, to, frame) {
-            self.violated(Invariant::OneVote, text);
+    pub(super) fn check_vote(&mut self, voter: HostIdx, to: HostIdx, frame: &[u8]) {
+        if let Err(text) = self.state.checks.grant(voter, to, frame) {
+            self.report_violation(Invariant::OneVote, text);
         }
-        let on_disk = self.s.checks.synced.get(&voter).map_or(0, |(_, voted)| *voted);
+        let on_disk = self.state.checks.synced.get(&voter).map_or(0, |(_, voted)| *voted);
         if epoch_of(frame).is_some_and(|epoch| epoch > on_disk) {
-            self.violated(
+            self.report_violation(
                 Invariant::DiskFirst,
                 format!(
                     "a vote of node {} left before it was synced to disk (there: {on_disk})",
@@ -175,65 +175,71 @@ impl Turn<'_> {
     }
 
     /// Checks a vote request as it is sent.
-    pub(super) fn request_leaves(&mut self, candidate: HostIdx, frame: &[u8]) {
-        let on_disk = self.s.checks.synced.get(&candidate).map_or(0, |(current, _)| *current);
+    pub(super) fn check_vote_request(&mut self, candidate: HostIdx, frame: &[u8]) {
+        let on_disk = self.state.checks.synced.get(&candidate).map_or(0, |(current, _)| *current);
         if epoch_of(frame).is_some_and(|epoch| epoch > on_disk) {
-            self.violated(Invariant::DiskFirst, format!(
+            self.report_violation(Invariant::DiskFirst, format!(
                 "node {} asked for votes before its epoch was synced to disk (there: {on_disk})",
                 candidate.0
             ));
         }
     }
 
-    pub(super) fn violated(&mut self, invariant: Invariant, text: String) {
-        if !self.s.checks.broken.contains(&invariant) {
-            self.s.checks.broken.push(invariant);
+    pub(super) fn report_violation(&mut self, invariant: Invariant, text: String) {
+        if !self.state.checks.violated.contains(&invariant) {
+            self.state.checks.violated.push(invariant);
         }
         self.record(None, || What::Violation(invariant, text.clone()));
-        self.s.checks.violations.push(text);
+        self.state.checks.violations.push(text);
     }
 
     /// Records a node's decision.
-    pub(super) fn decided(&mut self, idx: HostIdx, reason: &Reason) {
-        self.s.checks.count(reason);
+    pub(super) fn on_decision(&mut self, idx: HostIdx, reason: &Reason) {
+        self.state.checks.count(reason);
         if let Reason::Manual(ManualVerdict { step: ManualStep::CaughtUp, with, .. }) = reason
-            && let Some(master) = self.s.names.get(with).copied()
+            && let Some(master) = self.state.hosts_by_id.get(with).copied()
         {
-            let identity = self.witness(master);
-            self.s.checks.caught_up.insert(idx, (self.s.now, identity));
+            let identity = self.server_identity(master);
+            self.state.checks.caught_up.insert(idx, (self.state.now, identity));
         }
     }
 
     /// The current identity of the server on `host`.
-    pub(super) fn witness(&self, host: HostIdx) -> Witness {
-        let generation = self.s.hosts[usize::from(host.0)].life;
-        let demotions = self.s.checks.demotions.get(&host).copied().unwrap_or_default();
-        Witness { host, life: generation, demotions }
+    pub(super) fn server_identity(&self, host: HostIdx) -> ServerIdentity {
+        let generation = self.state.hosts[usize::from(host.0)].generation;
+        let demotions = self.state.checks.demotions.get(&host).copied().unwrap_or_default();
+        ServerIdentity { host, generation, demotions }
     }
 
     /// Attributes a lost write to a documented window, or reports a violation.
     pub(super) fn explain_loss(&mut self, lost: &Loss) {
-        let Loss { write, acked_at, slot, promised: acked_by, found: read_from } = *lost;
-        let checks = &mut self.s.checks;
+        let Loss { write, acked_at, slot, acked_by, read_from } = *lost;
+        let checks = &mut self.state.checks;
         let losses = &mut checks.losses;
-        let promotion =
-            checks.rises.get(&read_from.host).filter(|promotion| promotion.new == read_from);
-        let by_operator = checks.deeds.touched_since(slot, acked_at);
-        let moved = self.s.operator.touched_since(slot, acked_at);
+        let promotion = checks
+            .manual_promotions
+            .get(&read_from.host)
+            .filter(|promotion| promotion.new == read_from);
+        let by_operator = checks.operator_actions.touched_since(slot, acked_at);
+        let moved = self.state.operator.touched_since(slot, acked_at);
         let manual = promotion.is_some_and(|r| r.old == acked_by && acked_at <= r.caught_up);
-        let is_atomic = checks.deeds.at_once.iter().any(|(from, to)| (*from..=*to).contains(&slot));
+        let is_atomic = checks
+            .operator_actions
+            .atomic_ranges
+            .iter()
+            .any(|(from, to)| (*from..=*to).contains(&slot));
         if moved {
             losses.moving += 1;
         } else if by_operator {
             losses.by_hand += 1;
-        } else if is_atomic && !checks.was_upset {
+        } else if is_atomic && !checks.had_crash_or_failover {
             let text = format!("slots that moved at once lost the acknowledged write {write}");
-            self.violated(Invariant::Writes, text);
+            self.report_violation(Invariant::Writes, text);
         } else if is_atomic {
             // Any of its owners may have died, or been replaced.
             losses.moving += 1;
         } else if manual {
-            self.violated(
+            self.report_violation(
                 Invariant::Writes,
                 format!(
                     "a manual failover to node {} lost the acknowledged write {write}",
@@ -243,7 +249,7 @@ impl Turn<'_> {
         } else if acked_by.host != read_from.host {
             losses.failover += 1;
         } else if acked_by == read_from {
-            self.violated(Invariant::Writes, format!(
+            self.report_violation(Invariant::Writes, format!(
                 "node {} lost the acknowledged write {write} without having died or stepped down",
                 read_from.host.0
             ));
@@ -251,7 +257,7 @@ impl Turn<'_> {
             && self.config.appendfsync == Fsync::Always
             && acked_by.demotions == read_from.demotions
         {
-            self.violated(Invariant::Writes, format!(
+            self.report_violation(Invariant::Writes, format!(
                 "node {} came back without the acknowledged write {write}, with appendfsync always",
                 read_from.host.0
             ));
@@ -262,45 +268,48 @@ impl Turn<'_> {
 
     /// Checks a node's local invariants, after each of its turns.
     pub(super) fn check(&mut self, idx: HostIdx) {
-        self.note_role(idx);
-        let host = &self.s.hosts[usize::from(idx.0)];
-        let turn = usize::try_from(self.s.queue.scheduled()).unwrap_or(usize::MAX);
+        self.track_role(idx);
+        let host = &self.state.hosts[usize::from(idx.0)];
+        let turn = usize::try_from(self.state.queue.scheduled()).unwrap_or(usize::MAX);
         if let Some(Err(broken)) = host.node.as_ref().map(|node| node.check_with_peer(turn)) {
             let text = format!("node {}: {broken}", idx.0);
-            if self.s.checks.violations.last() != Some(&text) {
-                self.violated(Invariant::Sound, text);
+            if self.state.checks.violations.last() != Some(&text) {
+                self.report_violation(Invariant::Sound, text);
             }
         }
     }
 
     /// Checks a node's role change.
-    pub(super) fn noticed(&mut self, idx: HostIdx, notice: &Notice) {
+    pub(super) fn on_notice(&mut self, idx: HostIdx, notice: &Notice) {
         if let Notice::BecameReplica { .. } = notice {
-            self.s.checks.was_demoted(idx);
+            self.state.checks.record_demotion(idx);
         }
         let Notice::BecameMaster { epoch } = notice else { return };
         let epoch = epoch.0;
-        self.s.checks.was_upset = true;
-        let caught_up = self.s.checks.caught_up.remove(&idx);
-        if self.s.checks.excused == Some(idx) {
+        self.state.checks.had_crash_or_failover = true;
+        let caught_up = self.state.checks.caught_up.remove(&idx);
+        if self.state.checks.exempt == Some(idx) {
             return;
         }
         // A master that restarted meanwhile without its data has sent the replica that state.
-        let is_current = |(at, old): &(Instant, Witness)| {
-            self.s.now.ms_since(*at) <= self.config.manual_timeout_ms()
-                && self.witness(old.host) == *old
+        let is_current = |(at, old): &(Instant, ServerIdentity)| {
+            self.state.now.ms_since(*at) <= self.config.manual_timeout_ms()
+                && self.server_identity(old.host) == *old
         };
         if let Some((at, old)) = caught_up.filter(is_current) {
-            let new = self.witness(idx);
-            self.s.checks.rises.insert(idx, ManualPromotion { caught_up: at, new, old });
+            let new = self.server_identity(idx);
+            self.state
+                .checks
+                .manual_promotions
+                .insert(idx, ManualPromotion { caught_up: at, new, old });
         }
-        let host = &self.s.hosts[usize::from(idx.0)];
+        let host = &self.state.hosts[usize::from(idx.0)];
         let Some(node) = &host.node else { return };
-        let serving = node.snapshot(host.clock(self.s.now)).serving;
+        let serving = node.snapshot(host.clock(self.state.now)).serving;
         let may_repeat = node.config().manners().keeps_last_election;
-        let votes = self.s.checks.votes_for(idx, epoch);
+        let votes = self.state.checks.votes_for(idx, epoch);
         if votes < serving.needed {
-            self.violated(
+            self.report_violation(
                 Invariant::Majority,
                 format!(
                     "node {} became master in epoch {epoch} with {votes} of {} votes",
@@ -311,10 +320,10 @@ impl Turn<'_> {
         // Redis violates this invariant in one way: the winner of an epoch counts its votes again
         // after it has stepped down. No other node accepts such an old claim. `promote.old-votes`
         // counts these cases.
-        if let Some(other) = self.s.checks.winners.insert(epoch, idx)
+        if let Some(other) = self.state.checks.winners.insert(epoch, idx)
             && (other != idx || !may_repeat)
         {
-            self.violated(
+            self.report_violation(
                 Invariant::OneWinner,
                 format!("epoch {epoch} was won by node {} and by node {}", other.0, idx.0),
             );
@@ -322,23 +331,23 @@ impl Turn<'_> {
     }
 
     /// Checks an image that has reached the disk.
-    pub(super) fn persisted(&mut self, idx: HostIdx, image: &str, durability: Durability) {
-        if self.s.hosts[usize::from(idx.0)].runs.is_sentinel() {
-            return self.sentinel_saved(idx, image);
+    pub(super) fn check_persisted(&mut self, idx: HostIdx, image: &str, durability: Durability) {
+        if self.state.hosts[usize::from(idx.0)].runs.is_sentinel() {
+            return self.check_sentinel_file(idx, image);
         }
         let Some(epochs) = epochs_of(image) else { return };
         if durability == Durability::Synced {
-            self.s.checks.synced.insert(idx, epochs);
+            self.state.checks.synced.insert(idx, epochs);
         }
-        let before = self.s.checks.persisted.insert(idx, epochs).unwrap_or_default();
-        let id = bearer_of(image).unwrap_or_default();
-        let last = self.s.checks.bearers.insert(idx, id.into());
+        let before = self.state.checks.persisted.insert(idx, epochs).unwrap_or_default();
+        let id = own_id(image).unwrap_or_default();
+        let last = self.state.checks.ids_on_disk.insert(idx, id.into());
         if last.is_some_and(|last| last != id) {
             return;
         }
         let has_decreased = epochs.0 < before.0 || epochs.1 < before.1;
         if has_decreased {
-            self.violated(
+            self.report_violation(
                 Invariant::Epochs,
                 format!("node {}: persisted epochs fell from {before:?} to {epochs:?}", idx.0),
             );
@@ -347,7 +356,7 @@ impl Turn<'_> {
 }
 
 /// The node ID on the `myself` line of an image.
-pub(super) fn bearer_of(image: &str) -> Option<&str> {
+pub(super) fn own_id(image: &str) -> Option<&str> {
     image.lines().find(|line| line.contains("myself"))?.split(' ').next()
 }
 
@@ -363,7 +372,7 @@ fn epochs_of(image: &str) -> Option<(u64, u64)> {
 
 /// Whether a decision changed the node's view, or answered a one-time request. Refusals that repeat
 /// on every tick do not count.
-pub(super) const fn changes_a_belief(reason: &Reason) -> bool {
+pub(super) const fn changes_view(reason: &Reason) -> bool {
     match reason {
         Reason::Fail(verdict) => verdict.failed,
         Reason::Migration(verdict) => verdict.refused.is_none(),

@@ -20,14 +20,14 @@ use crate::{
 
 impl Turn<'_> {
     /// Handles bytes on the data port. Complete requests run as one batch, as in the native server.
-    pub(super) fn client_bytes(&mut self, idx: HostIdx, id: ClientId, bytes: &[u8]) {
-        let at = self.s.now;
-        let host = &mut self.s.hosts[usize::from(idx.0)];
+    pub(super) fn on_client_bytes(&mut self, idx: HostIdx, id: ClientId, bytes: &[u8]) {
+        let at = self.state.now;
+        let host = &mut self.state.hosts[usize::from(idx.0)];
         let now = host.clock(at);
         let Some(node) = &mut host.node else { return };
         let Some(client) = host.clients.get_mut(&id) else { return };
         client.unread.extend_from_slice(bytes);
-        if client.waits || client.is_held {
+        if client.is_blocked || client.is_held {
             return;
         }
         let mut reply = ReplyBuf::new();
@@ -60,12 +60,12 @@ impl Turn<'_> {
                     break;
                 }
                 Outcome::Blocked => {
-                    client.waits = true;
+                    client.is_blocked = true;
                     break;
                 }
                 Outcome::Postponed => {
                     used -= request.consumed;
-                    client.waits = true;
+                    client.is_blocked = true;
                     break;
                 }
                 Outcome::Close => closes = true,
@@ -73,19 +73,19 @@ impl Turn<'_> {
         }
         client.unread.drain(..used.min(client.unread.len()));
         node.settle(now, self.out);
-        self.s.trace.word(at.as_micros() << 8 | u64::from(idx.0) & 255);
+        self.state.trace.word(at.as_micros() << 8 | u64::from(idx.0) & 255);
         let wait = host.queue.judge(at, self.out, after_persist);
         let replies = Replies { client: id, bytes: reply.take(), closes };
         if let Some(wait) = wait {
             client.is_held = !is_sentinel;
-            return self.carry_out_with(idx, Some((wait, replies)));
+            return self.flush_effects_with(idx, Some((wait, replies)));
         }
         if !replies.bytes.is_empty() {
             self.reply(idx, id, replies.bytes);
         }
-        self.carry_out(idx);
+        self.flush_effects(idx);
         if closes {
-            self.hang_up(idx, id);
+            self.disconnect_client(idx, id);
         }
     }
 
@@ -95,24 +95,28 @@ impl Turn<'_> {
             self.reply(idx, id, bytes);
         }
         if closes {
-            self.hang_up(idx, id);
+            self.disconnect_client(idx, id);
         } else if let Some(client) = self.host(idx).clients.get_mut(&id) {
             let was_held = core::mem::take(&mut client.is_held);
             if was_held && !client.unread.is_empty() {
-                self.client_bytes(idx, id, &[]);
+                self.on_client_bytes(idx, id, &[]);
             }
         }
     }
 
-    fn hang_up(&mut self, idx: HostIdx, client: ClientId) {
+    fn disconnect_client(&mut self, idx: HostIdx, client: ClientId) {
         self.close_client(idx, client);
         self.input(idx, Input::ClientGone { client });
     }
 
     /// Runs an operator's command on a machine. Returns the reply, if there is one.
-    pub(super) fn person(&mut self, idx: HostIdx, command: &[String]) -> Option<Value> {
-        let at = self.s.now;
-        let host = &mut self.s.hosts[usize::from(idx.0)];
+    pub(super) fn run_operator_command(
+        &mut self,
+        idx: HostIdx,
+        command: &[String],
+    ) -> Option<Value> {
+        let at = self.state.now;
+        let host = &mut self.state.hosts[usize::from(idx.0)];
         let port = host.port;
         let refused = if host.node.is_none() {
             Some(format!("Could not connect to Redis at 127.0.0.1:{port}: Connection refused"))
@@ -127,9 +131,9 @@ impl Turn<'_> {
             self.record(Some(idx), || What::Answer(text));
             return None;
         }
-        self.s.checks.told(idx, command, at);
-        let id = self.person_client(idx);
-        let host = &mut self.s.hosts[usize::from(idx.0)];
+        self.state.checks.before_command(idx, command, at);
+        let id = self.operator_client(idx);
+        let host = &mut self.state.hosts[usize::from(idx.0)];
         let now = host.clock(at);
         let node = host.node.as_mut()?;
         let node_id = node.id();
@@ -139,26 +143,26 @@ impl Turn<'_> {
         node.settle(now, self.out);
         let renamed = node.id() != node_id;
         let node_id = node.id();
-        self.s.names.insert(node_id, idx);
-        self.s.trace.bytes(reply.as_bytes());
+        self.state.hosts_by_id.insert(node_id, idx);
+        self.state.trace.bytes(reply.as_bytes());
         if renamed {
-            self.s.checks.was_told(idx, true);
-            self.s.checks.told(idx, command, at);
+            self.state.checks.after_command(idx, true);
+            self.state.checks.before_command(idx, command, at);
         }
         if outcome == Outcome::Postponed {
             // Store the command first, since it may be resumed immediately.
-            self.host(idx).typed = command.to_vec();
+            self.host(idx).postponed_command = command.to_vec();
         }
         let value = Value::parse(reply.as_bytes()).ok().map(|(value, _)| value);
         let closes = outcome == Outcome::Close;
         let replies = Replies { client: id, bytes: reply.take(), closes };
-        let queue = &self.s.hosts[usize::from(idx.0)].queue;
+        let queue = &self.state.hosts[usize::from(idx.0)].queue;
         let (held, free) = match queue.judge(at, self.out, outcome == Outcome::AfterPersist) {
             Some(wait) => (Some((wait, replies)), None),
             None => (None, Some(replies)),
         };
-        self.carry_out_with(idx, held);
-        self.s.checks.was_told(idx, false);
+        self.flush_effects_with(idx, held);
+        self.state.checks.after_command(idx, false);
         if let Some(replies) = free {
             self.release(idx, replies);
         }
@@ -166,29 +170,29 @@ impl Turn<'_> {
     }
 
     /// Resumes a blocked or postponed client, and runs its buffered requests.
-    pub(super) fn go_on(&mut self, idx: HostIdx, id: ClientId) {
+    pub(super) fn resume_client(&mut self, idx: HostIdx, id: ClientId) {
         let host = self.host(idx);
-        if host.person == Some(id) {
-            let args = core::mem::take(&mut host.typed);
+        if host.operator_client == Some(id) {
+            let args = core::mem::take(&mut host.postponed_command);
             if !args.is_empty() {
-                self.person(idx, &args);
+                self.run_operator_command(idx, &args);
             }
             return;
         }
         if let Some(client) = host.clients.get_mut(&id)
-            && core::mem::take(&mut client.waits)
+            && core::mem::take(&mut client.is_blocked)
         {
-            self.client_bytes(idx, id, &[]);
+            self.on_client_bytes(idx, id, &[]);
         }
     }
 
-    fn person_client(&mut self, idx: HostIdx) -> ClientId {
-        if let Some(id) = self.host(idx).person {
+    fn operator_client(&mut self, idx: HostIdx) -> ClientId {
+        if let Some(id) = self.host(idx).operator_client {
             return id;
         }
-        let id = ClientId(self.s.net.label());
+        let id = ClientId(self.state.net.new_label());
         let host = self.host(idx);
-        host.person = Some(id);
+        host.operator_client = Some(id);
         host.accept_client(id, None);
         let local = Some(Addr { ip: IP, port: host.port });
         self.input(idx, Input::ClientUp { client: id, remote: local, local });

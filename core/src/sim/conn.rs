@@ -33,12 +33,12 @@ pub(super) enum ConnPurpose {
     /// An application's commands.
     Commands,
     /// A sentinel's commands to a server or another sentinel.
-    Watch,
+    Sentinel,
 }
 
 #[derive(Clone, Debug)]
 pub(super) struct End {
-    pub place: ConnEndRef,
+    pub owner: ConnEndRef,
     /// The node's link ID or client ID for this end.
     pub label: u64,
     pub open: bool,
@@ -61,14 +61,14 @@ pub(super) enum Payload {
 pub(super) struct Packet {
     pub id: u64,
     pub arrives_at: Instant,
-    pub load: Payload,
+    pub payload: Payload,
     /// The flight to display, and the sequence number of its `Sent` record.
     pub flight: Option<(Flight, Option<u64>)>,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lane {
-    pub parcels: VecDeque<Packet>,
+    pub packets: VecDeque<Packet>,
     /// A packet was lost, so no later data may be delivered.
     pub broken: bool,
     pub last_arrival: Instant,
@@ -78,9 +78,9 @@ impl Lane {
     /// Takes the first packet. An empty lane frees its buffer: most lanes are empty most of the
     /// time, and the next packet then gets recently used memory.
     pub(super) fn take_first(&mut self) -> Option<Packet> {
-        let first = self.parcels.pop_front();
-        if self.parcels.is_empty() {
-            self.parcels = VecDeque::new();
+        let first = self.packets.pop_front();
+        if self.packets.is_empty() {
+            self.packets = VecDeque::new();
         }
         first
     }
@@ -88,7 +88,7 @@ impl Lane {
 
 #[derive(Clone, Debug)]
 pub(super) struct Conn {
-    pub carries: ConnPurpose,
+    pub purpose: ConnPurpose,
     /// The dialling end, then the accepting end.
     pub ends: [End; 2],
     /// Lane 0 leads from the dialler.
@@ -109,16 +109,16 @@ pub(super) struct Conns {
 }
 
 impl Conns {
-    fn place(&self, id: ConnId) -> Option<usize> {
+    fn index(&self, id: ConnId) -> Option<usize> {
         usize::try_from(id.0.checked_sub(self.first)?).ok()
     }
 
     pub(super) fn get(&self, id: ConnId) -> Option<&Conn> {
-        self.entries.get(self.place(id)?)?.as_deref()
+        self.entries.get(self.index(id)?)?.as_deref()
     }
 
     pub(super) fn get_mut(&mut self, id: ConnId) -> Option<&mut Conn> {
-        let index = self.place(id)?;
+        let index = self.index(id)?;
         self.entries.get_mut(index)?.as_deref_mut()
     }
 
@@ -129,7 +129,7 @@ impl Conns {
     }
 
     pub(super) fn remove(&mut self, id: ConnId) -> Option<Conn> {
-        let index = self.place(id)?;
+        let index = self.index(id)?;
         let removed = self.entries.get_mut(index)?.take()?;
         while let Some(None) = self.entries.front() {
             self.entries.pop_front();

@@ -16,14 +16,14 @@ use crate::{
 };
 
 /// The opposite decision must come within this time.
-const SOON_MS: u64 = 30_000;
+const HORIZON_MS: u64 = 30_000;
 /// How many past actions are left out in turn, the last one first.
 const LEFT_OUT_MAX: usize = 12;
 /// How many past actions are delayed in turn, each by the times below.
 const LATER_MAX: usize = 3;
 const LATER_MS: [u64; 3] = [1000, 5000, 15_000];
 /// An action this long before a vote is known to all nodes by then.
-const KNOWN_MS: u64 = 2000;
+const PROPAGATION_MS: u64 = 2000;
 
 /// One change to a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,7 +40,7 @@ pub enum Change {
 
 impl Change {
     /// Returns the instant just before the change, and the changed journal.
-    fn of(&self, journal: &[TimedAction]) -> Option<(Instant, Vec<TimedAction>)> {
+    fn apply_to(&self, journal: &[TimedAction]) -> Option<(Instant, Vec<TimedAction>)> {
         let mut journal = journal.to_vec();
         let mut take = |entry: &TimedAction| {
             journal.iter().position(|one| one == entry).map(|at| journal.remove(at))
@@ -101,16 +101,16 @@ pub struct Search {
     until: Instant,
     /// Not tried yet, the smallest change last.
     ahead: Vec<Change>,
-    trying: Option<(Change, World, u64)>,
+    current_trial: Option<(Change, World, u64)>,
     found: Option<Counterfactual>,
 }
 
 impl World {
     /// Changes one thing: the world goes back to just before it, and later actions still follow.
     pub fn change(&mut self, change: &Change) {
-        if let Some((before, journal)) = change.of(self.journal()) {
+        if let Some((before, journal)) = change.apply_to(self.journal()) {
             self.seek(before);
-            self.expect_all(&journal);
+            self.replace_future(&journal);
         }
     }
 }
@@ -120,16 +120,24 @@ impl Search {
     /// `None` unless the decision is a refusal or a "not yet".
     #[must_use]
     pub fn new(world: &World, host: HostIdx, decision: &Reason, at: Instant) -> Option<Self> {
-        if !is_no(decision) {
+        if !is_negative(decision) {
             return None;
         }
-        let mut ahead = changes(world, host, decision, at);
+        let mut ahead = candidate_changes(world, host, decision, at);
         ahead.retain(|change| !change.harms());
         ahead.reverse();
-        let mut world = world.bare();
+        let mut world = world.clone_without_records();
         world.seek(at);
-        let (decision, until) = (decision.clone(), at.plus_ms(SOON_MS));
-        Some(Self { world, host, decided: decision, until, ahead, trying: None, found: None })
+        let (decision, until) = (decision.clone(), at.plus_ms(HORIZON_MS));
+        Some(Self {
+            world,
+            host,
+            decided: decision,
+            until,
+            ahead,
+            current_trial: None,
+            found: None,
+        })
     }
 
     /// The change, once it is found.
@@ -153,7 +161,7 @@ impl Search {
     /// Whether a change was found, or none is left to try.
     #[must_use]
     pub const fn is_over(&self) -> bool {
-        self.found.is_some() || (self.trying.is_none() && self.ahead.is_empty())
+        self.found.is_some() || (self.current_trial.is_none() && self.ahead.is_empty())
     }
 
     /// Continues the search for at most this many events.
@@ -161,18 +169,18 @@ impl Search {
         if self.is_over() {
             return;
         }
-        if self.trying.is_none() {
+        if self.current_trial.is_none() {
             let Some(change) = self.ahead.pop() else { return };
             let mut world = self.world.clone();
             world.change(&change);
             let seen = world.next_seq();
-            self.trying = Some((change, world, seen));
+            self.current_trial = Some((change, world, seen));
         }
-        let Some((change, world, seen)) = &mut self.trying else { return };
+        let Some((change, world, seen)) = &mut self.current_trial else { return };
         let end = world.run_until(self.until, events);
         let first = world.records(*seen).iter().find_map(|record| match &record.what {
             What::Decided(now) if record.host == Some(self.host) => {
-                turns(&self.decided, now).map(|other| (other, record.at, record.seq))
+                reverses(&self.decided, now).map(|other| (other, record.at, record.seq))
             }
             _ => None,
         });
@@ -180,18 +188,18 @@ impl Search {
         match first {
             Some((true, at, seq)) => {
                 self.found = Some(Counterfactual { change: change.clone(), at, seq });
-                self.trying = None;
+                self.current_trial = None;
             }
             // The same answer again, or none in time.
-            Some((false, ..)) => self.trying = None,
-            None if end != super::RunEnd::Budget => self.trying = None,
+            Some((false, ..)) => self.current_trial = None,
+            None if end != super::RunEnd::Budget => self.current_trial = None,
             None => {}
         }
     }
 }
 
 /// Whether a decision is a "no" or a "not yet".
-const fn is_no(decision: &Reason) -> bool {
+const fn is_negative(decision: &Reason) -> bool {
     match decision {
         Reason::Vote(vote) => vote.refused.is_some(),
         Reason::Fail(verdict) => !verdict.failed,
@@ -207,7 +215,7 @@ const fn is_no(decision: &Reason) -> bool {
 
 /// Whether `now` reverses the negative decision `before`, or `None` if that is still open. Only a
 /// vote can be finally denied; other decisions are retried.
-fn turns(before: &Reason, now: &Reason) -> Option<bool> {
+fn reverses(before: &Reason, now: &Reason) -> Option<bool> {
     let is_yes = match (before, now) {
         (Reason::Vote(before), Reason::Vote(now)) => {
             return (before.candidate == now.candidate).then_some(now.refused.is_none());
@@ -244,7 +252,7 @@ const fn takes_over(now: &Reason) -> bool {
 }
 
 /// The changes to try, the smallest first.
-fn changes(world: &World, host: HostIdx, decision: &Reason, at: Instant) -> Vec<Change> {
+fn candidate_changes(world: &World, host: HostIdx, decision: &Reason, at: Instant) -> Vec<Change> {
     let past = world.journal().iter().rev();
     let actions: Vec<&TimedAction> =
         past.filter(|entry| entry.at <= at && entry.action.is_deed()).collect();
@@ -271,12 +279,12 @@ fn changes(world: &World, host: HostIdx, decision: &Reason, at: Instant) -> Vec<
             _ => {}
         }
         all.extend(without);
-        all.extend(before_a_vote(world, host, vote, at).into_iter().map(Change::Also));
+        all.extend(remedies_for_vote(world, host, vote, at).into_iter().map(Change::Also));
         all.extend(later);
     } else {
         // For a "not yet", the question is what is missing now.
         all.push(Change::Wait);
-        let now = missing(world, host, decision).into_iter();
+        let now = remedies(world, host, decision).into_iter();
         all.extend(now.map(|action| Change::Also(TimedAction { at, action })));
         all.extend(without);
     }
@@ -288,7 +296,7 @@ fn command(host: HostIdx, line: &str) -> Action {
 }
 
 /// Actions that could make the voter grant its vote, if done before the request.
-fn before_a_vote(
+fn remedies_for_vote(
     world: &World,
     host: HostIdx,
     vote: &VoteVerdict,
@@ -305,7 +313,7 @@ fn before_a_vote(
         asked.next().map(|record| Instant::from_micros(record.at.as_micros().saturating_sub(1)))
     };
     let Some(now) = asked(candidate, at) else { return Vec::new() };
-    let earlier = Instant::from_micros(now.as_micros().saturating_sub(KNOWN_MS * 1000));
+    let earlier = Instant::from_micros(now.as_micros().saturating_sub(PROPAGATION_MS * 1000));
     match vote.refused {
         // Only nodes with slots have a vote.
         Some(VoteRefusal::NotVoter) => {
@@ -335,7 +343,8 @@ fn before_a_vote(
                 _ => None,
             });
             let rival = granted.and_then(|(rival, when)| Some((rival, asked(rival, when)?)));
-            let disable = rival.map(|(rival, at)| TimedAction { at, action: stand_back(rival) });
+            let disable =
+                rival.map(|(rival, at)| TimedAction { at, action: disable_failover(rival) });
             disable.into_iter().collect()
         }
         // A forced failover may ask though the master is up.
@@ -354,12 +363,12 @@ fn before_a_vote(
 }
 
 /// A command that keeps a healthy replica from requesting votes.
-fn stand_back(host: HostIdx) -> Action {
+fn disable_failover(host: HostIdx) -> Action {
     command(host, "CONFIG SET cluster-replica-no-failover yes")
 }
 
 /// Actions that could lead to the awaited decision, if done now.
-fn missing(world: &World, host: HostIdx, decision: &Reason) -> Vec<Action> {
+fn remedies(world: &World, host: HostIdx, decision: &Reason) -> Vec<Action> {
     let hosts = world.hosts();
     let works = |at: HostIdx| hosts.get(usize::from(at.0)).is_some_and(|one| one.up && !one.frozen);
     let restarts = || {

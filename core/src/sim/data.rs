@@ -10,7 +10,7 @@ use super::{
     HostIdx,
     digest::Digest,
     disk::{Disk, SYNC_US},
-    host::{Held, Host},
+    host::{Deferred, Host},
     queue::Event,
     turn::Turn,
 };
@@ -34,7 +34,7 @@ enum Write {
 
 /// The append only file.
 #[derive(Clone, Debug)]
-struct Log {
+struct Aof {
     base: Arc<[u8]>,
     form: DatasetForm,
     chunks: Vec<Arc<[u8]>>,
@@ -44,7 +44,7 @@ struct Log {
 #[derive(Clone, Debug, Default)]
 pub(super) struct DataDisk {
     rdb: Option<Arc<[u8]>>,
-    aof: Option<Log>,
+    aof: Option<Aof>,
     /// Whether appends are stored, in [`Self::aof`] or [`Self::rewrite_buffer`].
     is_open: bool,
     /// The appends since a rewrite began.
@@ -108,7 +108,7 @@ impl Turn<'_> {
     /// Loads the data on disk into a starting process.
     pub(super) fn load_data(&mut self, idx: HostIdx, node: &mut Node, now: Now) -> bool {
         let uses_aof = node.config().appendonly;
-        let data = &mut self.s.hosts[usize::from(idx.0)].disk.data;
+        let data = &mut self.state.hosts[usize::from(idx.0)].disk.data;
         if !uses_aof {
             if let Some(rdb) = &data.rdb {
                 let mut load = RdbLoad::new(RdbPart::File);
@@ -124,7 +124,7 @@ impl Turn<'_> {
             None => {
                 let base = node.base(now, self.out);
                 let form = base.form;
-                data.aof.insert(Log { base: serialize(&base), form, chunks: Vec::new() })
+                data.aof.insert(Aof { base: serialize(&base), form, chunks: Vec::new() })
             }
         };
         data.is_open = true;
@@ -147,7 +147,7 @@ impl Turn<'_> {
     }
 
     /// Handles a node's disk request.
-    pub(super) fn data_effect(&mut self, idx: HostIdx, order: DiskOrder) {
+    pub(super) fn handle_disk_order(&mut self, idx: HostIdx, order: DiskOrder) {
         let Host { disk: Disk { data, .. }, queue, .. } = self.host(idx);
         let log = |line| Effect::Log { level: Level::Notice, line };
         match order {
@@ -201,24 +201,24 @@ impl Turn<'_> {
     }
 
     fn begin_write(&mut self, idx: HostIdx, write: Write) {
-        let now = self.s.now;
+        let now = self.state.now;
         let host = self.host(idx);
-        let generation = host.life;
+        let generation = host.generation;
         let data = &mut host.disk.data;
         let from = data.busy_until.max(now);
         data.busy_until = Instant::from_micros(from.as_micros() + SYNC_US);
         data.writing.push_back(write);
         let at = data.busy_until;
-        self.s.queue.push(at, Event::Wrote { host: idx, life: generation });
+        self.state.queue.push(at, Event::DataWritten { host: idx, generation });
     }
 
-    pub(super) fn wrote(&mut self, idx: HostIdx, generation: u32) -> bool {
+    pub(super) fn on_data_written(&mut self, idx: HostIdx, generation: u32) -> bool {
         let host = self.host(idx);
-        if host.life != generation || host.node.is_none() {
+        if host.generation != generation || host.node.is_none() {
             return false;
         }
         if host.frozen {
-            host.inbox.push(Held::Wrote);
+            host.inbox.push(Deferred::DataWritten);
         } else {
             self.finish_write(idx);
         }
@@ -237,9 +237,9 @@ impl Turn<'_> {
                 // Retry later, ahead of all later writes.
                 let failed_before = core::mem::replace(&mut data.failing, true);
                 data.writing.push_front(Write::Append(number, bytes));
-                let generation = self.host(idx).life;
-                let at = self.s.now.plus_ms(1000);
-                self.s.queue.push(at, Event::Wrote { host: idx, life: generation });
+                let generation = self.host(idx).generation;
+                let at = self.state.now.plus_ms(1000);
+                self.state.queue.push(at, Event::DataWritten { host: idx, generation });
                 if !failed_before {
                     self.host(idx).queue.set_failing(true);
                     self.input(idx, Input::Disk(DiskReport::Appending(Err(DISK_FULL))));
@@ -272,7 +272,7 @@ impl Turn<'_> {
                     let chunks = data.rewrite_buffer.take();
                     data.is_open = chunks.is_some();
                     let chunks = chunks.unwrap_or_default();
-                    data.aof = Some(Log { base, form: dataset.form, chunks });
+                    data.aof = Some(Aof { base, form: dataset.form, chunks });
                 } else {
                     data.abandon_rewrite();
                 }

@@ -113,8 +113,8 @@ pub fn plan(seed: u64, masters: u16, replicas: u16) -> Plan {
 /// action, all machines, disks and links are healthy.
 #[must_use]
 pub fn schedule(plan: &Plan, seed: u64, length_ms: u64) -> Vec<TimedAction> {
-    let mut builder = ScheduleBuilder::of(plan, seed, &WEIGHTS);
-    builder.all(START_MS + length_ms);
+    let mut builder = ScheduleBuilder::new(plan, seed, &WEIGHTS);
+    builder.add_faults_until(START_MS + length_ms);
     builder.with_fix()
 }
 
@@ -126,7 +126,7 @@ pub fn ends_at(schedule: &[TimedAction]) -> Instant {
 
 impl ScheduleBuilder {
     /// An empty schedule for a cluster.
-    fn of(plan: &Plan, seed: u64, kinds: &'static [(Fault, u32)]) -> Self {
+    fn new(plan: &Plan, seed: u64, kinds: &'static [(Fault, u32)]) -> Self {
         let timeout = plan.config.iter().find(|(name, _)| name == "cluster-node-timeout");
         Self {
             rng: Rng::new(Seed::from_u64(seed ^ 0x0046_4155_4C54)),
@@ -146,18 +146,18 @@ impl ScheduleBuilder {
     }
 
     /// Adds faults up to `end`, and their repair.
-    fn all(&mut self, end: u64) {
+    fn add_faults_until(&mut self, end: u64) {
         let mut at = START_MS;
         while at < end {
             let host = self.host();
             self.add_fault(host, at);
             at += self.between(200, 2 * self.node_timeout_ms + 2000);
         }
-        self.end(end);
+        self.finish_at(end);
     }
 
     /// Drops actions from `end` on, and repairs everything at that time.
-    fn end(&mut self, end: u64) {
+    fn finish_at(&mut self, end: u64) {
         self.actions.retain(|entry| entry.at < Instant::from_millis(end));
         self.actions.sort_by_key(|entry| entry.at);
         self.repair(end);
@@ -172,7 +172,7 @@ impl ScheduleBuilder {
         HostIdx(u16::try_from(self.rng.below(u32::from(self.hosts))).unwrap_or(0))
     }
 
-    fn other(&mut self, except: HostIdx) -> HostIdx {
+    fn other_host(&mut self, except: HostIdx) -> HostIdx {
         let step = 1 + self.rng.below(u32::from(self.hosts.saturating_sub(1)).max(1));
         let sum = u32::from(except.0) + step;
         HostIdx(u16::try_from(sum % u32::from(self.hosts.max(1))).unwrap_or(0))
@@ -235,12 +235,12 @@ impl ScheduleBuilder {
                 self.add(end, Action::Partition(Vec::new()));
             }
             Fault::OneWay => {
-                let other = self.other(host);
+                let other = self.other_host(host);
                 self.add(at, Action::Cut(host, other));
                 self.add(end, Action::Join(host, other));
             }
             Fault::Latency => {
-                let other = self.other(host);
+                let other = self.other_host(host);
                 let us = u32::try_from(self.between(20_000, 400_000)).unwrap_or(0);
                 self.add(at, Action::Latency(host, other, us));
                 let usual = u32::try_from(self.between(200, 2000)).unwrap_or(0);

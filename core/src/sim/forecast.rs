@@ -87,7 +87,7 @@ impl Forecaster {
         range: (Instant, Instant),
         repair_first: bool,
     ) -> Self {
-        let origin = world.unwatched();
+        let origin = world.clone_unrecorded();
         let mut new = Self {
             origin,
             target,
@@ -124,8 +124,8 @@ impl Forecaster {
     pub fn go_on(&mut self, events: u32) {
         let Some(odds) = &mut self.sampling else { return };
         let (origin, repair_first) = (&self.origin, self.repair_first);
-        let future = self.future.get_or_insert_with(|| Future::of(origin, odds.of, repair_first));
-        let Some(is_bad) = future.go_on(&self.target, events) else { return };
+        let future = self.future.get_or_insert_with(|| Future::new(origin, odds.of, repair_first));
+        let Some(is_bad) = future.advance(&self.target, events) else { return };
         self.future = None;
         odds.of += 1;
         odds.bad += u32::from(is_bad);
@@ -164,12 +164,12 @@ impl Forecaster {
 
 impl Future {
     /// The `n`th future of a moment.
-    fn of(origin: &World, n: u32, repair_first: bool) -> Self {
+    fn new(origin: &World, n: u32, repair_first: bool) -> Self {
         let mut world = origin.clone();
         let mut rng = Rng::new(Seed::from_u64(origin.plan().seed ^ u64::from(n + 1) << 32));
         world.reseed(&mut rng);
         world.expect(&[]);
-        world.rest_applications();
+        world.stop_applications();
         let until = world.now().plus_ms(IDLE_TIMEOUTS * world.node_timeout_ms());
         let mut future = Self { world, until, settle_by: None };
         if repair_first {
@@ -179,7 +179,7 @@ impl Future {
     }
 
     /// Continues this future. Returns whether it ends badly, once that is known.
-    fn go_on(&mut self, target: &ForecastTarget, events: u32) -> Option<bool> {
+    fn advance(&mut self, target: &ForecastTarget, events: u32) -> Option<bool> {
         let until = match target {
             ForecastTarget::Write(..) => self.until,
             ForecastTarget::Election(_, until) => *until,

@@ -38,10 +38,10 @@ pub const WALL_START_MS: u64 = 1_704_067_200_000;
 
 /// An event that is deferred while the process is frozen.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Held {
-    Arrive { conn: ConnId, lane: u8, parcel: u64 },
-    Synced,
-    Wrote,
+pub(super) enum Deferred {
+    Arrive { conn: ConnId, lane: u8, packet: u64 },
+    ImageWritten,
+    DataWritten,
 }
 
 /// The replies to a batch of requests.
@@ -60,7 +60,7 @@ pub(super) struct Client {
     pub parser: Parser,
     pub unread: Vec<u8>,
     /// The last request is blocked or postponed, so later ones must wait.
-    pub waits: bool,
+    pub is_blocked: bool,
     /// The last replies are waiting for the disk, so later requests must wait.
     pub is_held: bool,
 }
@@ -73,27 +73,27 @@ pub(super) struct Host {
     pub cport: u16,
     pub runs: Runs,
     /// Whether the server was a replica at the last check.
-    pub copies: bool,
+    pub was_replica: bool,
     /// The process, while it runs.
     pub node: Option<Node>,
     pub frozen: bool,
     /// Whether the machine has been removed.
-    pub gone: bool,
+    pub is_removed: bool,
     /// The replication offset of the last process when it exited.
-    pub reached: u64,
+    pub last_offset: u64,
     /// How many times the process has been started.
-    pub life: u32,
+    pub generation: u32,
     pub disk: Disk,
     /// Events deferred while the process is frozen, in order of arrival.
-    pub inbox: Vec<Held>,
+    pub inbox: Vec<Deferred>,
     /// How far the wall clock is off.
     pub clock_offset_ms: i64,
     links: BTreeMap<LinkId, ConnId>,
     pub clients: BTreeMap<ClientId, Client>,
     /// The operator's client, if there is one.
-    pub person: Option<ClientId>,
+    pub operator_client: Option<ClientId>,
     /// The operator's command, while the node postpones it.
-    pub typed: Vec<String>,
+    pub postponed_command: Vec<String>,
     /// Effects and replies that wait for the disk.
     pub queue: Queue<Replies>,
     /// When the next wake event is due.
@@ -107,19 +107,19 @@ impl Host {
             port: plan.port,
             cport,
             runs: plan.runs.clone(),
-            copies: false,
+            was_replica: false,
             node: None,
             frozen: false,
-            gone: false,
-            reached: 0,
-            life: 0,
+            is_removed: false,
+            last_offset: 0,
+            generation: 0,
             disk: Disk::default(),
             inbox: Vec::new(),
             clock_offset_ms: 0,
             links: BTreeMap::new(),
             clients: BTreeMap::new(),
-            person: None,
-            typed: Vec::new(),
+            operator_client: None,
+            postponed_command: Vec::new(),
             queue: Queue::default(),
             wake_at: Instant::NEVER,
         }
@@ -140,14 +140,14 @@ impl Host {
             conn,
             parser: Parser::default(),
             unread: Vec::new(),
-            waits: false,
+            is_blocked: false,
             is_held: false,
         };
         self.clients.insert(client, fresh);
     }
 
     pub(super) fn digest(&self, digest: &mut Digest) {
-        digest.word(u64::from(self.life) << 2 | u64::from(self.frozen) << 1);
+        digest.word(u64::from(self.generation) << 2 | u64::from(self.frozen) << 1);
         digest.word(self.clock_offset_ms.cast_unsigned());
         digest.word(self.inbox.len() as u64);
         digest.word(self.queue.len() as u64);
@@ -155,7 +155,7 @@ impl Host {
         for (client, at) in &self.clients {
             digest.word(client.0);
             digest.bytes(&at.unread);
-            digest.word(u64::from(at.waits));
+            digest.word(u64::from(at.is_blocked));
         }
         self.disk.digest(digest);
         if let Some(node) = &self.node {
@@ -166,19 +166,19 @@ impl Host {
 
 impl Turn<'_> {
     pub(super) fn host(&mut self, host: HostIdx) -> &mut Host {
-        &mut self.s.hosts[usize::from(host.0)]
+        &mut self.state.hosts[usize::from(host.0)]
     }
 
     /// Kills the process. Its peers notice after one latency.
-    pub(super) fn die(&mut self, idx: HostIdx) {
+    pub(super) fn kill(&mut self, idx: HostIdx) {
         let host = self.host(idx);
         let Some(node) = host.node.take() else { return };
-        host.reached = node.replicated();
+        host.last_offset = node.replicated();
         host.frozen = false;
         host.disk.crash();
         host.queue = Queue::default();
-        host.person = None;
-        host.typed.clear();
+        host.operator_client = None;
+        host.postponed_command.clear();
         host.wake_at = Instant::NEVER;
         let held = core::mem::take(&mut host.inbox);
         let links = core::mem::take(&mut host.links);
@@ -190,13 +190,13 @@ impl Turn<'_> {
             self.close(conn, 1, DownReason::Reset);
         }
         for item in held {
-            if let Held::Arrive { conn, lane, parcel: packet } = item {
+            if let Deferred::Arrive { conn, lane, packet } = item {
                 self.arrive(conn, lane, packet);
             }
         }
-        self.s.checks.was_upset = true;
+        self.state.checks.had_crash_or_failover = true;
         self.record(Some(idx), || What::Process { up: false });
-        self.program_is_cut_off(idx);
+        self.disconnect_program(idx);
     }
 
     pub(super) fn thaw(&mut self, idx: HostIdx) {
@@ -206,33 +206,33 @@ impl Turn<'_> {
         }
         for held in core::mem::take(&mut host.inbox) {
             match held {
-                Held::Arrive { conn, lane, parcel: packet } => {
+                Deferred::Arrive { conn, lane, packet } => {
                     self.arrive(conn, lane, packet);
                 }
-                Held::Synced => self.finish_sync(idx),
-                Held::Wrote => self.finish_write(idx),
+                Deferred::ImageWritten => self.finish_image_write(idx),
+                Deferred::DataWritten => self.finish_write(idx),
             }
         }
-        self.schedule(idx, self.s.now);
+        self.schedule(idx, self.state.now);
     }
 
     // Inputs.
 
     /// Delivers one input to a node and performs its effects.
     pub(super) fn input(&mut self, idx: HostIdx, input: Input<'_>) {
-        let at = self.s.now;
-        let host = &mut self.s.hosts[usize::from(idx.0)];
+        let at = self.state.now;
+        let host = &mut self.state.hosts[usize::from(idx.0)];
         let now = host.clock(at);
         let Some(node) = &mut host.node else { return };
-        self.s.trace.word(at.as_micros() << 8 | u64::from(idx.0) & 255);
+        self.state.trace.word(at.as_micros() << 8 | u64::from(idx.0) & 255);
         node.handle(now, input, self.out);
-        self.carry_out(idx);
+        self.flush_effects(idx);
     }
 
     pub(super) fn wake(&mut self, idx: HostIdx, generation: u32) -> bool {
-        let now = self.s.now;
+        let now = self.state.now;
         let host = self.host(idx);
-        if host.life != generation || host.wake_at != now {
+        if host.generation != generation || host.wake_at != now {
             return false;
         }
         host.wake_at = Instant::NEVER;
@@ -256,16 +256,16 @@ impl Turn<'_> {
         let at = node.next_wake().max(earliest);
         if at < host.wake_at {
             host.wake_at = at;
-            let generation = host.life;
-            self.s.queue.push(at, Event::Wake { host: idx, life: generation });
+            let generation = host.generation;
+            self.state.queue.push(at, Event::Wake { host: idx, generation });
         }
     }
 
     /// Tells a node of a new connection.
-    pub(super) fn announce(&mut self, idx: HostIdx, id: ConnId, from: ConnEndRef) {
-        let Some(conn) = self.s.net.conns.get(id) else { return };
+    pub(super) fn notify_accepted(&mut self, idx: HostIdx, id: ConnId, from: ConnEndRef) {
+        let Some(conn) = self.state.net.conns.get(id) else { return };
         let label = conn.ends[1].label;
-        if conn.carries == ConnPurpose::Bus {
+        if conn.purpose == ConnPurpose::Bus {
             let link = LinkId(label);
             // An ephemeral port as a kernel would give it; nothing listens there.
             let port = 32_768 + u16::try_from(label % 28_000).unwrap_or(0);
@@ -296,17 +296,17 @@ impl Turn<'_> {
         }
     }
 
-    pub(super) fn frame(&mut self, idx: HostIdx, link: LinkId, frame: &Frame) {
+    pub(super) fn deliver_frame(&mut self, idx: HostIdx, link: LinkId, frame: &Frame) {
         self.input(idx, Input::Frame { link, bytes: frame });
     }
 
-    pub(super) fn stream(&mut self, idx: HostIdx, link: LinkId, bytes: &[u8]) {
+    pub(super) fn deliver_stream(&mut self, idx: HostIdx, link: LinkId, bytes: &[u8]) {
         self.input(idx, Input::Stream { link, bytes });
-        self.stream_is_processed(idx);
+        self.record_replicated_writes(idx);
     }
 
     /// Records a flight's arrival, as the cause of the records that follow.
-    pub(super) fn land(
+    pub(super) fn begin_arrival(
         &mut self,
         idx: HostIdx,
         flight: Option<(Flight, Option<u64>)>,
@@ -316,17 +316,17 @@ impl Turn<'_> {
         let arrived =
             self.record(Some(idx), || What::Arrived { flight: flight.id, carrying: false });
         self.cause = arrived;
-        self.carrying = false;
+        self.has_changed_view = false;
         arrived
     }
 
     /// Ends the handling of a flight.
-    pub(super) fn landed(&mut self, arrived: Option<u64>) {
+    pub(super) fn end_arrival(&mut self, arrived: Option<u64>) {
         self.cause = None;
         if let Some(seq) = arrived
-            && core::mem::take(&mut self.carrying)
+            && core::mem::take(&mut self.has_changed_view)
         {
-            self.rec.mark_carrying(seq);
+            self.recorder.mark_carrying(seq);
         }
     }
 
@@ -338,22 +338,22 @@ impl Turn<'_> {
     }
 
     /// Queues and performs the effects in the outbox.
-    pub(super) fn carry_out(&mut self, idx: HostIdx) {
-        self.carry_out_with(idx, None);
+    pub(super) fn flush_effects(&mut self, idx: HostIdx) {
+        self.flush_effects_with(idx, None);
     }
 
     /// Like `flush_effects`, with replies that must wait for the disk.
-    pub(super) fn carry_out_with(&mut self, idx: HostIdx, held: Option<(Wait, Replies)>) {
+    pub(super) fn flush_effects_with(&mut self, idx: HostIdx, held: Option<(Wait, Replies)>) {
         let mut out = core::mem::take(self.out);
         for reason in out.drain_reasons() {
-            self.carrying |= super::check::changes_a_belief(&reason);
-            self.decided(idx, &reason);
+            self.has_changed_view |= super::check::changes_view(&reason);
+            self.on_decision(idx, &reason);
             self.record(Some(idx), || What::Decided(reason));
         }
         // The checkers see a change when it is made, not when others can know of it.
         for effect in out.effects() {
             if let Effect::Notice(notice) = effect {
-                self.noticed(idx, notice);
+                self.on_notice(idx, notice);
             }
         }
         let host = self.host(idx);
@@ -370,39 +370,39 @@ impl Turn<'_> {
         *self.out = out;
         self.run_queue(idx);
         self.check(idx);
-        self.schedule(idx, self.s.now);
+        self.schedule(idx, self.state.now);
     }
 
     /// Performs everything that the queue releases.
     pub(super) fn run_queue(&mut self, idx: HostIdx) {
-        let now = self.s.now;
+        let now = self.state.now;
         while let Some(order) = self.host(idx).queue.next_order(now) {
-            self.data_effect(idx, order);
+            self.handle_disk_order(idx, order);
         }
         while let Some(next) = self.host(idx).queue.next(now) {
             match next {
-                Leaving::Effect(effect) => self.effect(idx, effect),
+                Leaving::Effect(effect) => self.perform(idx, effect),
                 Leaving::Replies(replies) => self.release(idx, replies),
             }
         }
     }
 
-    fn effect(&mut self, idx: HostIdx, effect: Effect) {
+    fn perform(&mut self, idx: HostIdx, effect: Effect) {
         match effect {
             Effect::Persist { image, durability } => {
-                self.s.trace.bytes(image.0.as_bytes());
-                let now = self.s.now.as_micros();
+                self.state.trace.bytes(image.0.as_bytes());
+                let now = self.state.now.as_micros();
                 let host = self.host(idx);
                 let at = Instant::from_micros(now + host.disk.begin(image.0, durability));
-                let generation = host.life;
-                self.s.queue.push(at, Event::Synced { host: idx, life: generation });
+                let generation = host.generation;
+                self.state.queue.push(at, Event::ImageWritten { host: idx, generation });
             }
             Effect::Dial { link, to, purpose } => {
                 let (carries, bus) = match purpose {
                     Purpose::Bus => (ConnPurpose::Bus, true),
                     Purpose::Replication => (ConnPurpose::Replication, false),
                     Purpose::Migration => (ConnPurpose::Migration, false),
-                    Purpose::Watch => (ConnPurpose::Watch, false),
+                    Purpose::Watch => (ConnPurpose::Sentinel, false),
                 };
                 let to = self.listener(to, bus);
                 let conn = self.dial(ConnEndRef::Host(idx), link.0, to, carries);
@@ -423,10 +423,10 @@ impl Turn<'_> {
             }
             Effect::Send { link, frame } => self.send(idx, link, frame),
             Effect::Stream { link, bytes } => {
-                self.s.trace.bytes(&bytes);
+                self.state.trace.bytes(&bytes);
                 if let Some(conn) = self.host(idx).links.get(&link).copied() {
-                    if self.is_watch(conn) {
-                        self.sentinel_orders(idx, &bytes);
+                    if self.is_sentinel_conn(conn) {
+                        self.check_sentinel_commands(idx, &bytes);
                     }
                     let kind = self.stream_kind(conn, &bytes);
                     self.transmit(conn, 0, Payload::Bytes(bytes), kind);
@@ -439,16 +439,16 @@ impl Turn<'_> {
             }
             Effect::Reply { client, bytes } => {
                 self.reply(idx, client, bytes);
-                self.go_on(idx, client);
+                self.resume_client(idx, client);
             }
             Effect::Snapshot { client, head, dataset, framing } => {
                 self.reply(idx, client, dataset.framed(head, &framing));
                 self.input(idx, Input::SnapshotSent { client });
             }
-            Effect::Resume { client } => self.go_on(idx, client),
+            Effect::Resume { client } => self.resume_client(idx, client),
             Effect::Push { client, bytes } => self.reply(idx, client, bytes.to_vec()),
             Effect::CloseClient { client } => self.close_client(idx, client),
-            Effect::Disk(order) => self.data_effect(idx, order),
+            Effect::Disk(order) => self.handle_disk_order(idx, order),
             Effect::Script(ScriptOrder::Run { id, .. }) => {
                 // The simulator cannot run scripts.
                 self.input(idx, Input::Script { id, report: ScriptReport::NOT_RUN });
@@ -460,68 +460,68 @@ impl Turn<'_> {
             Effect::Script(ScriptOrder::Kill { .. }) => {}
             Effect::Log { level, line } => self.log(idx, level, line),
             Effect::Notice(_) => {}
-            Effect::Exit(Exit::Shutdown | Exit::Crash | Exit::Fatal) => self.die(idx),
+            Effect::Exit(Exit::Shutdown | Exit::Crash | Exit::Fatal) => self.kill(idx),
         }
     }
 
     fn send(&mut self, idx: HostIdx, link: LinkId, frame: Frame) {
-        self.s.trace.bytes(&frame);
+        self.state.trace.bytes(&frame);
         let Some(conn) = self.host(idx).links.get(&link).copied() else { return };
         let lane = u8::from(link.is_accepted());
         let kind = bus::kind_of(&frame);
         if kind == Some(Kind::AuthRequest) {
-            self.request_leaves(idx, &frame);
+            self.check_vote_request(idx, &frame);
         }
         if kind == Some(Kind::AuthAck)
             && let Some(ConnEndRef::Host(to)) =
-                self.s.net.conns.get(conn).map(|c| c.ends[usize::from(1 - lane)].place)
+                self.state.net.conns.get(conn).map(|c| c.ends[usize::from(1 - lane)].owner)
         {
-            self.vote_leaves(idx, to, &frame);
+            self.check_vote(idx, to, &frame);
         }
         self.transmit(conn, lane, Payload::Frame(frame), kind.map(FlightKind::from));
     }
 
     pub(super) fn reply(&mut self, idx: HostIdx, client: ClientId, bytes: Vec<u8>) {
-        self.s.trace.bytes(&bytes);
-        if self.host(idx).person == Some(client) {
+        self.state.trace.bytes(&bytes);
+        if self.host(idx).operator_client == Some(client) {
             // A late answer to a command typed at the machine.
             if let Ok((value, _)) = Value::parse(&bytes) {
                 self.record(Some(idx), || What::Answer(value.to_text()));
             }
             return;
         }
-        if self.program_is_answered(idx, client, &bytes) {
+        if self.deliver_to_program(idx, client, &bytes) {
             return;
         }
         let Some(conn) = self.host(idx).clients.get(&client).and_then(|c| c.conn) else { return };
-        self.app_is_answered(idx, conn);
-        if self.host(idx).runs.is_sentinel() && self.is_watch(conn) {
-            self.sentinel_answers(idx, &bytes);
+        self.on_app_reply_sent(idx, conn);
+        if self.host(idx).runs.is_sentinel() && self.is_sentinel_conn(conn) {
+            self.check_sentinel_replies(idx, &bytes);
         }
         let kind = self.stream_kind(conn, &bytes);
         self.transmit(conn, 1, Payload::Bytes(bytes), kind);
     }
 
     /// Whether a sentinel opened this connection.
-    fn is_watch(&self, conn: ConnId) -> bool {
-        self.s.net.conns.get(conn).is_some_and(|conn| conn.carries == ConnPurpose::Watch)
+    fn is_sentinel_conn(&self, conn: ConnId) -> bool {
+        self.state.net.conns.get(conn).is_some_and(|conn| conn.purpose == ConnPurpose::Sentinel)
     }
 
     /// How to display these bytes of a data connection, if at all.
     fn stream_kind(&self, conn: ConnId, bytes: &[u8]) -> Option<FlightKind> {
-        let conn = self.s.net.conns.get(conn)?;
-        match conn.carries {
+        let conn = self.state.net.conns.get(conn)?;
+        match conn.purpose {
             ConnPurpose::Replication => Some(FlightKind::Replication),
             ConnPurpose::Migration => Some(FlightKind::Migration),
-            ConnPurpose::Watch => self.watch_kind(conn, bytes),
+            ConnPurpose::Sentinel => self.sentinel_flight_kind(conn, bytes),
             ConnPurpose::Bus | ConnPurpose::Commands => None,
         }
     }
 
     pub(super) fn close_client(&mut self, idx: HostIdx, client: ClientId) {
         let host = self.host(idx);
-        if host.person == Some(client) {
-            host.person = None;
+        if host.operator_client == Some(client) {
+            host.operator_client = None;
         }
         if let Some(conn) = host.clients.remove(&client).and_then(|c| c.conn) {
             self.close(conn, 1, DownReason::Closed);
@@ -530,20 +530,20 @@ impl Turn<'_> {
 
     // The disk.
 
-    pub(super) fn synced(&mut self, idx: HostIdx, generation: u32) -> bool {
+    pub(super) fn on_image_written(&mut self, idx: HostIdx, generation: u32) -> bool {
         let host = self.host(idx);
-        if host.life != generation || host.node.is_none() {
+        if host.generation != generation || host.node.is_none() {
             return false;
         }
         if host.frozen {
-            host.inbox.push(Held::Synced);
+            host.inbox.push(Deferred::ImageWritten);
         } else {
-            self.finish_sync(idx);
+            self.finish_image_write(idx);
         }
         true
     }
 
-    fn finish_sync(&mut self, idx: HostIdx) {
+    fn finish_image_write(&mut self, idx: HostIdx) {
         let host = self.host(idx);
         if host.node.is_none() {
             return;
@@ -551,10 +551,10 @@ impl Turn<'_> {
         let Some((image, durability)) = host.disk.finish() else {
             let line = "Fatal: can't update cluster config file.";
             self.log(idx, Level::Warning, line.into());
-            self.die(idx);
+            self.kill(idx);
             return;
         };
-        self.persisted(idx, &image, durability);
+        self.check_persisted(idx, &image, durability);
         self.host(idx).queue.persisted();
         self.run_queue(idx);
     }

@@ -23,7 +23,7 @@ pub const MASTER_NAME: &str = "m";
 
 /// The configuration file of the sentinel on machine `me`. It already lists the master's replicas
 /// and its other sentinels.
-pub(super) fn of_sentinel(plan: &Plan, ids: &[NodeId], me: HostIdx) -> Result<String, String> {
+pub(super) fn sentinel_config(plan: &Plan, ids: &[NodeId], me: HostIdx) -> Result<String, String> {
     if !cfg!(feature = "sentinel") {
         return Err("there are no sentinels in this build".into());
     }
@@ -59,7 +59,7 @@ pub(super) fn of_sentinel(plan: &Plan, ids: &[NodeId], me: HostIdx) -> Result<St
 }
 
 /// The nodes.conf of machine `me`.
-pub(super) fn of_member(plan: &Plan, ids: &[NodeId], me: HostIdx) -> String {
+pub(super) fn nodes_conf(plan: &Plan, ids: &[NodeId], me: HostIdx) -> String {
     let mut text = String::new();
     let (mut members, mut highest) = (0, Epoch::ZERO);
     let id_of = |host: HostIdx| ids.get(usize::from(host.0)).copied();
@@ -98,7 +98,7 @@ pub(super) fn of_member(plan: &Plan, ids: &[NodeId], me: HostIdx) -> String {
             line.flags |= NodeFlags::MYSELF;
             let owned = successor.and_then(|new_master| plan.nodes.get(usize::from(new_master.0)));
             line.slots.extend(owned.into_iter().flat_map(|new_master| &new_master.slots));
-            open_slots(plan, id_of, me, &mut line);
+            mark_open_slots(plan, id_of, me, &mut line);
         }
         line.write_to(&mut text);
         text.push('\n');
@@ -127,7 +127,7 @@ fn successor(plan: &Plan, me: HostIdx) -> Option<HostIdx> {
 }
 
 /// Marks the migrating and importing slots of machine `me`.
-fn open_slots(
+fn mark_open_slots(
     plan: &Plan,
     id_of: impl Fn(HostIdx) -> Option<NodeId>,
     me: HostIdx,
@@ -155,7 +155,7 @@ mod tests {
         let plan = Plan::cluster(1, 3, 1);
         let mut rng = Rng::new(Seed::from_u64(1));
         let ids: Vec<NodeId> = plan.nodes.iter().map(|_| NodeId::random(&mut rng)).collect();
-        let text = of_member(&plan, &ids, HostIdx(4));
+        let text = nodes_conf(&plan, &ids, HostIdx(4));
         let lines: Vec<&str> = text.lines().collect();
         assert_eq!(lines.len(), 7);
         assert!(lines[0].ends_with(" master - 0 0 1 connected 0-5460"), "{}", lines[0]);

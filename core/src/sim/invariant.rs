@@ -88,7 +88,7 @@ impl World {
     #[must_use]
     pub fn keeps(&self, invariant: Invariant) -> InvariantState {
         let holds = match invariant {
-            Invariant::Agreement => self.agrees(),
+            Invariant::Agreement => self.views_agree(),
             Invariant::Served => {
                 let hosts = (0_u16..).map(HostIdx).take(self.hosts().len());
                 hosts.filter_map(|host| self.snapshot(host)).all(|view| view.serving.ok)

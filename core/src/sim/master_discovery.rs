@@ -16,18 +16,18 @@ use crate::{
 };
 
 /// Encodes the request for the master's address.
-pub(super) fn question() -> alloc::vec::Vec<u8> {
+pub(super) fn master_addr_request() -> alloc::vec::Vec<u8> {
     encode_command(&["SENTINEL", "get-master-addr-by-name", MASTER_NAME])
 }
 
 /// Parses `[ip, port]`. Returns `None` if the sentinel does not know the master.
-fn address(reply: &Value) -> Option<Addr> {
+fn parse_address(reply: &Value) -> Option<Addr> {
     let [ip, port] = reply.as_array()? else { return None };
     Some(Addr { ip: ip.as_str()?.parse().ok()?, port: port.as_str()?.parse().ok()? })
 }
 
 /// A slot map that sends all keys to one server.
-fn all_at(addr: Addr) -> SlotMap {
+fn single_server_map(addr: Addr) -> SlotMap {
     let ends = Slot::new(0).zip(Slot::new(crate::slot::SLOTS - 1));
     SlotMap::of(ends.map(|(first, last)| (first, last, addr)).into_iter().collect())
 }
@@ -35,39 +35,39 @@ fn all_at(addr: Addr) -> SlotMap {
 impl App {
     /// Whether this application is a client without cluster support.
     pub(super) const fn is_plain(&self) -> bool {
-        !self.knows.is_empty()
+        !self.known_hosts.is_empty()
     }
 }
 
 impl Turn<'_> {
     /// Finds the server for the next write. The first `asked` sentinels have given no answer.
-    pub(super) fn app_finds(&mut self, app: u16, asked: usize) {
-        let known_hosts = &self.s.apps[usize::from(app)].knows;
+    pub(super) fn app_discover(&mut self, app: u16, asked: usize) {
+        let known_hosts = &self.state.apps[usize::from(app)].known_hosts;
         let Some(host) = known_hosts.get(asked).copied() else {
             // A write that cannot even be sent.
-            let (n, key) = self.app_draws(app);
+            let (n, key) = self.app_next_write(app);
             return self.app_write_failed(app, n, key, "no sentinel knows the master".into());
         };
         if self.is_sentinel(host) {
-            return self.app_start(app, Job::Find { asked }, host, 0, false);
+            return self.app_start(app, Job::FindMaster { asked }, host, 0, false);
         }
         let port = self.host(host).port;
-        self.app_map(app, all_at(Addr { ip: super::host::IP, port }));
+        self.set_app_map(app, single_server_map(Addr { ip: super::host::IP, port }));
         self.app_write(app);
     }
 
     /// Handles a sentinel's reply.
-    pub(super) fn app_found(&mut self, app: u16, asked: usize, reply: &Value) {
-        match address(reply) {
+    pub(super) fn on_discovery_reply(&mut self, app: u16, asked: usize, reply: &Value) {
+        match parse_address(reply) {
             Some(addr) => {
-                self.app_map(app, all_at(addr));
+                self.set_app_map(app, single_server_map(addr));
                 self.app_write(app);
             }
-            None => self.app_finds(app, asked + 1),
+            None => self.app_discover(app, asked + 1),
         }
     }
 
     fn is_sentinel(&self, host: HostIdx) -> bool {
-        self.s.hosts[usize::from(host.0)].runs.is_sentinel()
+        self.state.hosts[usize::from(host.0)].runs.is_sentinel()
     }
 }

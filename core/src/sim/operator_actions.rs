@@ -20,16 +20,16 @@ pub(super) struct OperatorActions {
     /// The last command that affected all slots.
     all: Option<Instant>,
     /// Slot ranges that an operator has migrated atomically. That alone excuses no loss.
-    pub at_once: Vec<(Slot, Slot)>,
+    pub atomic_ranges: Vec<(Slot, Slot)>,
 }
 
 impl OperatorActions {
     /// Records an operator's command.
-    pub(super) fn note(&mut self, args: &[&[u8]], now: Instant) {
+    pub(super) fn record(&mut self, args: &[&[u8]], now: Instant) {
         if args.get(1).is_some_and(|arg| arg.eq_ignore_ascii_case(b"MIGRATESLOTS")) {
             // Node IDs and keywords do not parse as slots.
-            let ends: Vec<Slot> = args.iter().filter_map(slot).collect();
-            self.at_once.extend(ends.chunks_exact(2).map(|ends| (ends[0], ends[1])));
+            let ends: Vec<Slot> = args.iter().filter_map(parse_slot).collect();
+            self.atomic_ranges.extend(ends.chunks_exact(2).map(|ends| (ends[0], ends[1])));
         }
         for slot in named_slots(args) {
             self.slots.insert(slot, now);
@@ -50,7 +50,7 @@ impl OperatorActions {
     }
 }
 
-fn slot(arg: &&[u8]) -> Option<Slot> {
+fn parse_slot(arg: &&[u8]) -> Option<Slot> {
     Slot::new(core::str::from_utf8(arg).ok()?.parse().ok()?)
 }
 
@@ -62,11 +62,13 @@ fn named_slots(args: &[&[u8]]) -> Vec<Slot> {
         return Vec::new();
     }
     if is("SETSLOT") {
-        rest.first().and_then(slot).into_iter().collect()
+        rest.first().and_then(parse_slot).into_iter().collect()
     } else if is("ADDSLOTS") || is("DELSLOTS") {
-        rest.iter().take(usize::from(SLOTS)).filter_map(slot).collect()
+        rest.iter().take(usize::from(SLOTS)).filter_map(parse_slot).collect()
     } else if is("ADDSLOTSRANGE") || is("DELSLOTSRANGE") {
-        let ends = rest.chunks_exact(2).filter_map(|ends| Some((slot(&ends[0])?, slot(&ends[1])?)));
+        let ends = rest
+            .chunks_exact(2)
+            .filter_map(|ends| Some((parse_slot(&ends[0])?, parse_slot(&ends[1])?)));
         ends.flat_map(|(first, last)| Slot::range(first, last)).take(usize::from(SLOTS)).collect()
     } else {
         Vec::new()
@@ -84,7 +86,7 @@ mod tests {
         let after = |line: &str| {
             let mut actions = OperatorActions::default();
             let args: Vec<&[u8]> = line.split(' ').map(str::as_bytes).collect();
-            actions.note(&args, at(5));
+            actions.record(&args, at(5));
             actions
         };
         for (line, touched) in [

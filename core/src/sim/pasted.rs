@@ -22,7 +22,7 @@ use crate::{
 
 /// The maximum data age for a failover with Redis's defaults: ten node timeouts of 15 seconds, plus
 /// one ping period.
-const FRESH_MS: u64 = 160_000;
+const MAX_DATA_AGE_MS: u64 = 160_000;
 
 /// The highest client port whose bus port (10000 more) is valid.
 const PORT_MAX: u16 = 55_535;
@@ -49,21 +49,21 @@ pub fn machines(mut lines: Vec<NodeLine>) -> Vec<NodePlan> {
     let machine = |(line, (port, name)): (&NodeLine, (u16, String))| NodePlan {
         port,
         slots: line.slots.clone(),
-        master: line.master.and_then(|id| place(&lines, id)),
+        master: line.master.and_then(|id| host_index(&lines, id)),
         runs: Runs::Known(Box::new(Known {
             // The lenient parser gives only hexadecimal IDs, which can be packed.
             id: line.id.packed().unwrap_or_default(),
             flags: line.flags.without(NodeFlags::MYSELF),
             epoch: line.config_epoch,
-            moving: moving(&lines, line),
+            moving: migrating_slots(&lines, line),
             name,
-            is_stale: line.master.is_some_and(|master| is_long_gone(&lines, master)),
+            is_stale: line.master.is_some_and(|master| failed_long_ago(&lines, master)),
         })),
     };
     lines.iter().zip(names).map(machine).collect()
 }
 
-fn place(lines: &[NodeLine], id: NodeId) -> Option<HostIdx> {
+fn host_index(lines: &[NodeLine], id: NodeId) -> Option<HostIdx> {
     let at = lines.iter().position(|line| line.id == id)?;
     u16::try_from(at).ok().map(HostIdx)
 }
@@ -103,20 +103,20 @@ pub fn ports_and_names(lines: &[NodeLine]) -> Vec<(u16, String)> {
 
 /// The slots that a node is migrating. Only the `myself` line shows open slots, so the other side
 /// is inferred.
-fn moving(lines: &[NodeLine], source: &NodeLine) -> Vec<(Slot, HostIdx)> {
+fn migrating_slots(lines: &[NodeLine], source: &NodeLine) -> Vec<(Slot, HostIdx)> {
     let migrating =
-        source.migrating.iter().filter_map(|(slot, to)| Some((*slot, place(lines, *to)?)));
+        source.migrating.iter().filter_map(|(slot, to)| Some((*slot, host_index(lines, *to)?)));
     let imported = lines.iter().flat_map(|line| {
         let from_here = line.importing.iter().filter(|(_, from)| *from == source.id);
-        from_here.filter_map(|(slot, _)| Some((*slot, place(lines, line.id)?)))
+        from_here.filter_map(|(slot, _)| Some((*slot, host_index(lines, line.id)?)))
     });
     migrating.chain(imported).collect()
 }
 
 /// Whether a node failed long before the text was printed. The newest pong time gives the time of
 /// printing.
-fn is_long_gone(lines: &[NodeLine], id: NodeId) -> bool {
+fn failed_long_ago(lines: &[NodeLine], id: NodeId) -> bool {
     let printed = lines.iter().map(|line| line.pong_recv_ms).max().unwrap_or(0);
     let node = lines.iter().find(|line| line.id == id && line.flags.contains(NodeFlags::FAIL));
-    node.is_some_and(|node| printed - node.pong_recv_ms > FRESH_MS)
+    node.is_some_and(|node| printed - node.pong_recv_ms > MAX_DATA_AGE_MS)
 }

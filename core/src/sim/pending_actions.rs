@@ -25,7 +25,7 @@ impl World {
         // First apply the actions that are due at this instant.
         self.seek(self.now());
         let ahead: Vec<TimedAction> = self.ahead().to_vec();
-        let reply = self.do_now(action);
+        let reply = self.apply_now(action);
         self.expect(&ahead);
         reply
     }
@@ -33,7 +33,7 @@ impl World {
     /// A cheap copy without past records, for experiments.
     #[must_use]
     pub fn without_past(&self) -> Self {
-        self.bare()
+        self.clone_without_records()
     }
 
     /// Reseeds the network and the nodes. The journal does not record this, so it cannot replay
@@ -46,7 +46,8 @@ impl World {
     #[must_use]
     pub fn way_us(&self, from: HostIdx, to: HostIdx) -> Option<u32> {
         let net = &self.state().net;
-        net.passable(ConnEndRef::Host(from), ConnEndRef::Host(to)).then(|| net.latency_us(from, to))
+        net.is_reachable(ConnEndRef::Host(from), ConnEndRef::Host(to))
+            .then(|| net.latency_us(from, to))
     }
 
     /// The running configuration of a machine's server, or `None` while it is down.
@@ -60,7 +61,7 @@ impl World {
     pub fn directives_on_disk(&self, host: HostIdx) -> Option<Config> {
         let host = self.state().hosts.get(usize::from(host.0))?;
         let saved = host.disk.directives.as_deref().cloned();
-        Some(saved.unwrap_or_else(|| Config { port: host.port, ..self.usual().clone() }))
+        Some(saved.unwrap_or_else(|| Config { port: host.port, ..self.base_config().clone() }))
     }
 }
 

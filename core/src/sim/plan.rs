@@ -155,7 +155,7 @@ impl AppPlan {
 }
 
 /// A simulator option in [`Plan::config`]. See [`Plan::merging_images`].
-pub(super) const MERGES: &str = "slotscope-merge-images";
+pub(super) const MERGE_IMAGES: &str = "slotscope-merge-images";
 
 /// A simulator option in [`Plan::config`]: the bandwidth of key migrations, in bytes per
 /// millisecond. Without it a key of any size takes one latency.
@@ -173,13 +173,13 @@ impl Plan {
     /// what its author saw.
     #[must_use]
     pub fn merging_images(mut self) -> Self {
-        self.config.push((MERGES.into(), "yes".into()));
+        self.config.push((MERGE_IMAGES.into(), "yes".into()));
         self
     }
 
     /// Whether [`Plan::merging_images`] is set.
     pub(super) fn merges_images(&self) -> bool {
-        self.config.iter().any(|(name, _)| name == MERGES)
+        self.config.iter().any(|(name, _)| name == MERGE_IMAGES)
     }
 
     /// `masters` masters that share the slots evenly, and `replicas` replicas for each, on ports
@@ -227,7 +227,7 @@ pub enum Action {
     Thaw(HostIdx),
     /// Drops all packets from the first machine to the second.
     Cut(HostIdx, HostIdx),
-    /// Undoes a [`Action::Cut`].
+    /// Undoes an [`Action::Cut`].
     Join(HostIdx, HostIdx),
     /// Partitions the network into these groups; unlisted machines form one more. Replaces any
     /// earlier partition. Applications are in the first group.

@@ -11,15 +11,15 @@ use crate::time::Instant;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Event {
     /// A node's deadline.
-    Wake { host: HostIdx, life: u32 },
+    Wake { host: HostIdx, generation: u32 },
     /// A packet arrives.
-    Arrive { conn: ConnId, lane: u8, parcel: u64 },
+    Arrive { conn: ConnId, lane: u8, packet: u64 },
     /// A connection attempt without an answer: try again, or give up.
     DialAgain { conn: ConnId, attempt: u8 },
     /// A disk has written the oldest image that it was given.
-    Synced { host: HostIdx, life: u32 },
+    ImageWritten { host: HostIdx, generation: u32 },
     /// A disk has written the oldest part of a dataset that it was given.
-    Wrote { host: HostIdx, life: u32 },
+    DataWritten { host: HostIdx, generation: u32 },
     /// The next step of an operator's job is due.
     Job { n: u32 },
     /// An application's next command is due.
@@ -27,7 +27,7 @@ pub(super) enum Event {
     /// An application's request times out.
     AppTimeout { app: u16, request: u64 },
     /// The cluster manager's wait is over.
-    Program { turn: u32 },
+    Program { wait_id: u32 },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -76,23 +76,19 @@ impl Queue {
             hash.word(entry.at.as_micros());
             hash.word(entry.seq);
             let (kind, a, b) = match entry.event {
-                Event::Wake { host, life: generation } => {
-                    (0, u64::from(host.0), u64::from(generation))
-                }
-                Event::Arrive { conn, lane, parcel: packet } => {
-                    (1 + u64::from(lane), conn.0, packet)
-                }
+                Event::Wake { host, generation } => (0, u64::from(host.0), u64::from(generation)),
+                Event::Arrive { conn, lane, packet } => (1 + u64::from(lane), conn.0, packet),
                 Event::DialAgain { conn, attempt } => (3, conn.0, u64::from(attempt)),
-                Event::Synced { host, life: generation } => {
+                Event::ImageWritten { host, generation } => {
                     (4, u64::from(host.0), u64::from(generation))
                 }
-                Event::Wrote { host, life: generation } => {
+                Event::DataWritten { host, generation } => {
                     (7, u64::from(host.0), u64::from(generation))
                 }
                 Event::Job { n } => (8, u64::from(n), 0),
                 Event::AppTick { app } => (5, u64::from(app), 0),
                 Event::AppTimeout { app, request } => (6, u64::from(app), request),
-                Event::Program { turn: wait_id } => (9, u64::from(wait_id), 0),
+                Event::Program { wait_id } => (9, u64::from(wait_id), 0),
             };
             hash.word(kind);
             hash.word(a);

@@ -20,31 +20,31 @@ pub(super) struct PendingWrite {
 }
 
 /// Writes on their way to replicas, oldest first.
-pub(super) type Copies = VecDeque<PendingWrite>;
+pub(super) type PendingWrites = VecDeque<PendingWrite>;
 
 impl Turn<'_> {
     /// Starts tracking a write as its master replies.
-    pub(super) fn write_is_answered(&mut self, app: u16, write: u64, master: HostIdx) {
-        if !self.rec.watch.wants_records() {
+    pub(super) fn track_write(&mut self, app: u16, write: u64, master: HostIdx) {
+        if !self.recorder.watch.wants_records() {
             return;
         }
         let offset = self.host(master).node.as_ref().map_or(0, crate::Node::replicated);
-        if self.s.copies.len() >= PENDING_MAX {
-            self.s.copies.pop_front();
+        if self.state.pending_writes.len() >= PENDING_MAX {
+            self.state.pending_writes.pop_front();
         }
-        self.s.copies.push_back(PendingWrite { app, write, master, offset });
+        self.state.pending_writes.push_back(PendingWrite { app, write, master, offset });
     }
 
     /// Records the writes that a replica has now received.
-    pub(super) fn stream_is_processed(&mut self, replica: HostIdx) {
-        if self.s.copies.is_empty() {
+    pub(super) fn record_replicated_writes(&mut self, replica: HostIdx) {
+        if self.state.pending_writes.is_empty() {
             return;
         }
-        let Some(node) = &self.s.hosts[usize::from(replica.0)].node else { return };
+        let Some(node) = &self.state.hosts[usize::from(replica.0)].node else { return };
         let offset = node.replicated();
-        let Some(master) = self.s.followed(replica) else { return };
+        let Some(master) = self.state.master_of(replica) else { return };
         let mut replicated: Vec<PendingWrite> = Vec::new();
-        self.s.copies.retain(|pending| {
+        self.state.pending_writes.retain(|pending| {
             let is_replicated = pending.master == master && pending.offset <= offset;
             replicated.extend(is_replicated.then_some(*pending));
             !is_replicated

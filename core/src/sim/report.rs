@@ -25,7 +25,7 @@ impl World {
     #[must_use]
     pub fn line(&self, record: &Record, detail: Detail) -> Option<String> {
         let text = match &record.what {
-            What::Decided(reason) => self.decision(reason)?,
+            What::Decided(reason) => self.format_decision(reason)?,
             What::Process { up: true } => "starts".into(),
             What::Process { up: false } => "is gone".into(),
             What::Did(action) => format!("do {action}"),
@@ -58,7 +58,7 @@ impl World {
     }
 
     /// A short label for a node: `n3`, or else the start of its ID.
-    pub(super) fn who(&self, id: NodeId) -> String {
+    pub(super) fn node_label(&self, id: NodeId) -> String {
         match self.host_of(id) {
             Some(host) => format!("n{}", host.0),
             None => id.as_str().chars().take(8).collect(),
@@ -73,67 +73,78 @@ impl World {
         match reason {
             Reason::NotSuspected { about, waiting_ms, silent_ms, limit_ms } => format!(
                 "does not suspect {} because {mark} ping={} silent={silent_ms} limit={limit_ms}",
-                self.who(*about),
+                self.node_label(*about),
                 waiting_ms.map_or_else(|| "none".into(), |ms| format!("{ms}"))
             ),
             Reason::Fail(v) if !v.failed => format!(
                 "does not mark {} failed because {mark} suspected={} reports={} own={} needed={}",
-                self.who(v.about),
+                self.node_label(v.about),
                 v.pfail_here,
                 v.reporters.len(),
                 v.own,
                 v.needed
             ),
-            Reason::ElectionWaits(wait) => format!("does not stand because {mark} {}", waits(wait)),
+            Reason::ElectionWaits(wait) => {
+                format!("does not stand because {mark} {}", format_wait(wait))
+            }
             reason => self
-                .decision(reason)
-                .or_else(|| self.in_passing(reason))
+                .format_decision(reason)
+                .or_else(|| self.format_frequent(reason))
                 .unwrap_or_else(|| format!("decides {mark}")),
         }
     }
 
     /// Frequent events, shown only on request.
-    fn in_passing(&self, reason: &Reason) -> Option<String> {
+    fn format_frequent(&self, reason: &Reason) -> Option<String> {
         let mark = name(reason);
         Some(match reason {
             Reason::Reported { by, about } | Reason::ReportWithdrawn { by, about } => {
                 format!(
                     "files a word of {} about {} because {mark}",
-                    self.who(*by),
-                    self.who(*about)
+                    self.node_label(*by),
+                    self.node_label(*about)
                 )
             }
             Reason::EpochAdopted { from, old, new } => {
-                format!("goes from epoch {old} to {new} because {mark} from={}", self.who(*from))
+                format!(
+                    "goes from epoch {old} to {new} because {mark} from={}",
+                    self.node_label(*from)
+                )
             }
             Reason::UpdateSent { to, about, epoch } => format!(
                 "teaches {} because {mark} about={} epoch={epoch}",
-                self.who(*to),
-                self.who(*about)
+                self.node_label(*to),
+                self.node_label(*about)
             ),
             Reason::RoleHeard { about, master } => {
                 let role = master.map_or_else(
                     || "a master".into(),
-                    |master| format!("a replica of {}", self.who(master)),
+                    |master| format!("a replica of {}", self.node_label(master)),
                 );
-                format!("holds {} for {role} because {mark}", self.who(*about))
+                format!("holds {} for {role} because {mark}", self.node_label(*about))
             }
             Reason::StillBanned { about, left_ms } => {
-                format!("does not learn of {} because {mark} left={left_ms}", self.who(*about))
+                format!(
+                    "does not learn of {} because {mark} left={left_ms}",
+                    self.node_label(*about)
+                )
             }
             Reason::Ask { slot, to } => {
-                format!("sends a client to {} for once because {mark} slot={slot}", self.who(*to))
+                format!(
+                    "sends a client to {} for once because {mark} slot={slot}",
+                    self.node_label(*to)
+                )
             }
             Reason::TryAgain { slot } => {
                 format!("puts a client off because {mark} slot={slot}")
             }
             Reason::Learned { about, from } => format!(
                 "learns of {} because {mark} {}",
-                self.who(*about),
-                from.map_or_else(|| "met".into(), |from| format!("from={}", self.who(from)))
+                self.node_label(*about),
+                from.map_or_else(|| "met".into(), |from| format!("from={}", self.node_label(from)))
             ),
             Reason::Moved { slot, to } => {
-                format!("sends a client to {} because {mark} slot={slot}", self.who(*to))
+                format!("sends a client to {} because {mark} slot={slot}", self.node_label(*to))
             }
             Reason::ClusterDown { slot, unassigned } => {
                 format!("refuses a client because {mark} slot={slot} unassigned={unassigned}")
@@ -146,31 +157,31 @@ impl World {
     }
 
     /// Formats a decision that changed something.
-    fn decision(&self, reason: &Reason) -> Option<String> {
-        self.on_failure(reason)
-            .or_else(|| self.on_election(reason))
-            .or_else(|| self.on_the_map(reason))
+    fn format_decision(&self, reason: &Reason) -> Option<String> {
+        self.format_failure(reason)
+            .or_else(|| self.format_election(reason))
+            .or_else(|| self.format_topology(reason))
             .or_else(|| match reason {
-                Reason::Sentinel(verdict) => Some(self.on_sentinel(verdict)),
+                Reason::Sentinel(verdict) => Some(self.format_sentinel(verdict)),
                 _ => None,
             })
     }
 
-    fn on_failure(&self, reason: &Reason) -> Option<String> {
+    fn format_failure(&self, reason: &Reason) -> Option<String> {
         let mark = name(reason);
         let text = match reason {
             Reason::Suspected { about, silent_ms, limit_ms } => {
                 format!(
                     "suspects {} because {mark} silent={silent_ms} limit={limit_ms}",
-                    self.who(*about)
+                    self.node_label(*about)
                 )
             }
             Reason::Trusted { about } => {
-                format!("trusts {} again because {mark}", self.who(*about))
+                format!("trusts {} again because {mark}", self.node_label(*about))
             }
             Reason::Fail(v) if v.failed => format!(
                 "marks {} failed because {mark} reports={} own={} needed={}",
-                self.who(v.about),
+                self.node_label(v.about),
                 v.reporters.len(),
                 v.own,
                 v.needed
@@ -178,8 +189,8 @@ impl World {
             Reason::FailHeard { from, about } => {
                 format!(
                     "hears that {} failed because {mark} from={}",
-                    self.who(*about),
-                    self.who(*from)
+                    self.node_label(*about),
+                    self.node_label(*from)
                 )
             }
             Reason::Forgive(v) => {
@@ -188,7 +199,11 @@ impl World {
                     Back::Slotless => "slotless",
                     Back::NobodyServed => "nobody-served",
                 };
-                format!("forgives {} because {mark} {why} after={}", self.who(v.about), v.failed_ms)
+                format!(
+                    "forgives {} because {mark} {why} after={}",
+                    self.node_label(v.about),
+                    v.failed_ms
+                )
             }
             Reason::Serving(v) => format!(
                 "{} because {mark} uncovered={} failed={} reachable={} needed={}",
@@ -203,7 +218,7 @@ impl World {
         Some(text)
     }
 
-    fn on_election(&self, reason: &Reason) -> Option<String> {
+    fn format_election(&self, reason: &Reason) -> Option<String> {
         let mark = name(reason);
         let text = match reason {
             Reason::ElectionDelayed(d) => format!(
@@ -220,42 +235,49 @@ impl World {
                 format!("gives up for {retry_in_ms} ms because {mark}")
             }
             Reason::ElectionWaits(wait @ ElectionWait::DataAge { .. }) => {
-                format!("may not stand because {mark} {}", waits(wait))
+                format!("may not stand because {mark} {}", format_wait(wait))
             }
             Reason::VotesAsked { epoch, master } => {
-                format!("asks for votes because {mark} epoch={epoch} master={}", self.who(*master))
+                format!(
+                    "asks for votes because {mark} epoch={epoch} master={}",
+                    self.node_label(*master)
+                )
             }
             Reason::Vote(v) => match &v.refused {
                 None => format!(
                     "votes for {} because {mark} epoch={}",
-                    self.who(v.candidate),
+                    self.node_label(v.candidate),
                     v.request_epoch
                 ),
                 Some(why) => {
-                    format!("refuses {} because {mark} {}", self.who(v.candidate), refusal(why, v))
+                    format!(
+                        "refuses {} because {mark} {}",
+                        self.node_label(v.candidate),
+                        format_refusal(why, v)
+                    )
                 }
             },
             Reason::VoteCounted { from, have, needed, epoch } => {
                 format!(
                     "has the vote of {} because {mark} epoch={epoch} have={have} needed={needed}",
-                    self.who(*from)
+                    self.node_label(*from)
                 )
             }
-            Reason::Manual(v) => self.manual(v),
+            Reason::Manual(v) => self.format_manual(v),
             Reason::ElectionWaits(wait @ ElectionWait::Manual { .. }) => {
-                format!("does not stand yet because {mark} {}", waits(wait))
+                format!("does not stand yet because {mark} {}", format_wait(wait))
             }
             Reason::Elected { epoch, votes, needed, replaced, slots, .. } => format!(
                 "replaces {} because {mark} epoch={epoch} votes={votes} needed={needed} slots={slots}",
-                self.who(*replaced)
+                self.node_label(*replaced)
             ),
             _ => return None,
         };
         Some(text)
     }
 
-    fn manual(&self, v: &ManualVerdict) -> String {
-        let (mark, with) = (name(&Reason::Manual(*v)), self.who(v.with));
+    fn format_manual(&self, v: &ManualVerdict) -> String {
+        let (mark, with) = (name(&Reason::Manual(*v)), self.node_label(v.with));
         let offset = v.mine;
         match (v.step, v.needed) {
             (ManualStep::Asked(mode), _) => {
@@ -282,11 +304,14 @@ impl World {
         }
     }
 
-    fn on_the_map(&self, reason: &Reason) -> Option<String> {
+    fn format_topology(&self, reason: &Reason) -> Option<String> {
         let mark = name(reason);
         let text = match reason {
             Reason::EpochCollision { with, shared, new: Some(new) } => {
-                format!("takes epoch {new} because {mark} with={} shared={shared}", self.who(*with))
+                format!(
+                    "takes epoch {new} because {mark} with={} shared={shared}",
+                    self.node_label(*with)
+                )
             }
             Reason::Claim(v) => {
                 let slots: u32 =
@@ -294,13 +319,13 @@ impl World {
                 match &v.stale {
                     Some((slot, owner, epoch)) => format!(
                         "does not believe {} because {mark} claimed={} slot={slot} owner={} epoch={epoch}",
-                        self.who(v.claimant),
+                        self.node_label(v.claimant),
                         v.epoch,
-                        self.who(*owner)
+                        self.node_label(*owner)
                     ),
                     None if slots > 0 => format!(
                         "gives {slots} slots to {} because {mark} epoch={}",
-                        self.who(v.claimant),
+                        self.node_label(v.claimant),
                         v.epoch
                     ),
                     None => return None,
@@ -308,13 +333,13 @@ impl World {
             }
             Reason::UpdateHeard { from, about, epoch } => format!(
                 "is taught by {} because {mark} about={} epoch={epoch}",
-                self.who(*from),
-                self.who(*about)
+                self.node_label(*from),
+                self.node_label(*about)
             ),
             Reason::Demoted(d) => {
                 format!(
                     "follows {} because {mark} epoch={} followed={}",
-                    self.who(d.of),
+                    self.node_label(d.of),
                     d.epoch,
                     d.followed
                 )
@@ -329,10 +354,10 @@ impl World {
                 };
                 format!(
                     "{what} to {} because {mark}{why} working={} barrier={} smallest={} orphaned={}",
-                    self.who(v.to),
+                    self.node_label(v.to),
                     v.working,
                     v.barrier,
-                    self.who(v.smallest),
+                    self.node_label(v.smallest),
                     v.orphaned_ms
                 )
             }
@@ -342,12 +367,14 @@ impl World {
             Reason::EpochBumped { old, new } => {
                 format!("takes epoch {new} because {mark} old={old}")
             }
-            Reason::HandshakeDone { about } => format!("knows {} because {mark}", self.who(*about)),
+            Reason::HandshakeDone { about } => {
+                format!("knows {} because {mark}", self.node_label(*about))
+            }
             Reason::HandshakeExpired { age_ms, .. } => {
                 format!("gives up a handshake because {mark} age={age_ms}")
             }
             Reason::Synced { replica_port, how } => {
-                format!("feeds {replica_port} because {mark} {}", resync(how))
+                format!("feeds {replica_port} because {mark} {}", format_resync(how))
             }
             _ => return None,
         };
@@ -355,7 +382,7 @@ impl World {
     }
 }
 
-fn waits(wait: &ElectionWait) -> String {
+fn format_wait(wait: &ElectionWait) -> String {
     match wait {
         ElectionWait::DataAge { age_ms, limit_ms } => match age_ms {
             Some(age) => format!("data-age age={age} limit={limit_ms}"),
@@ -379,7 +406,7 @@ fn waits(wait: &ElectionWait) -> String {
     }
 }
 
-fn refusal(why: &VoteRefusal, verdict: &crate::explain::VoteVerdict) -> String {
+fn format_refusal(why: &VoteRefusal, verdict: &crate::explain::VoteVerdict) -> String {
     match why {
         VoteRefusal::NotVoter => "not-voter".into(),
         VoteRefusal::EpochBehind => {
@@ -400,7 +427,7 @@ fn refusal(why: &VoteRefusal, verdict: &crate::explain::VoteVerdict) -> String {
     }
 }
 
-const fn resync(how: &Resync) -> &'static str {
+const fn format_resync(how: &Resync) -> &'static str {
     match how {
         Resync::Partial { .. } => "partial",
         Resync::FullAsked => "full asked",

@@ -35,35 +35,35 @@ fn epochs_of(file: &str) -> [u64; 3] {
 
 impl Turn<'_> {
     /// Checks the replies that a sentinel sends.
-    pub(super) fn sentinel_answers(&mut self, idx: HostIdx, mut bytes: &[u8]) {
+    pub(super) fn check_sentinel_replies(&mut self, idx: HostIdx, mut bytes: &[u8]) {
         while let Ok((reply, used)) = Value::parse(bytes) {
-            self.sentinel_answer(idx, &reply);
+            self.check_sentinel_reply(idx, &reply);
             bytes = &bytes[used..];
         }
     }
 
     /// Checks a reply of the form `[is down, leader, epoch]`, and ignores others.
-    fn sentinel_answer(&mut self, idx: HostIdx, reply: &Value) {
+    fn check_sentinel_reply(&mut self, idx: HostIdx, reply: &Value) {
         let Some([Value::Integer(_), leader, Value::Integer(epoch)]) = reply.as_array() else {
             return;
         };
         let leader = leader.as_str().and_then(|id| NodeId::from_bytes(id.as_bytes()));
         let (Some(leader), Ok(epoch)) = (leader, u64::try_from(*epoch)) else { return };
-        let checks = &mut self.s.checks.watching;
+        let checks = &mut self.state.checks.sentinels;
         let before = checks.votes.insert((idx, epoch), leader);
         let [.., on_disk] = checks.files.get(&idx).copied().unwrap_or_default();
         if before.is_some_and(|before| before != leader) {
             let text = format!("sentinel {} voted twice in epoch {epoch}", idx.0);
-            self.violated(Invariant::OneVote, text);
+            self.report_violation(Invariant::OneVote, text);
         }
         if epoch > on_disk {
             let text = format!("a vote of sentinel {} left before it was in its file", idx.0);
-            self.violated(Invariant::DiskFirst, text);
+            self.report_violation(Invariant::DiskFirst, text);
         }
     }
 
     /// Checks a sentinel's commands for a promotion without a valid election.
-    pub(super) fn sentinel_orders(&mut self, idx: HostIdx, bytes: &[u8]) {
+    pub(super) fn check_sentinel_commands(&mut self, idx: HostIdx, bytes: &[u8]) {
         const PROMOTE: &[u8] = b"SLAVEOF\r\n$2\r\nNO\r\n";
         if !bytes.windows(PROMOTE.len()).any(|at| at == PROMOTE) {
             return;
@@ -75,9 +75,9 @@ impl Turn<'_> {
             (!failover.is_forced).then_some(failover.epoch.0)
         };
         let Some(epoch) = view.masters.iter().find_map(leads) else { return };
-        let sentinels = self.s.hosts.iter();
+        let sentinels = self.state.hosts.iter();
         let all = sentinels.filter(|host| host.runs.is_sentinel()).count();
-        let checks = &mut self.s.checks.watching;
+        let checks = &mut self.state.checks.sentinels;
         let votes = checks
             .votes
             .iter()
@@ -88,21 +88,21 @@ impl Turn<'_> {
         let other = checks.leaders.insert(epoch, idx).filter(|other| *other != idx);
         if votes < all / 2 + 1 {
             let text = format!("sentinel {} led epoch {epoch} with {votes} of {all} votes", idx.0);
-            self.violated(Invariant::Majority, text);
+            self.report_violation(Invariant::Majority, text);
         }
         if let Some(other) = other {
             let text = format!("epoch {epoch} was led by sentinels {} and {}", other.0, idx.0);
-            self.violated(Invariant::OneWinner, text);
+            self.report_violation(Invariant::OneWinner, text);
         }
     }
 
     /// Checks a sentinel's file that has reached the disk.
-    pub(super) fn sentinel_saved(&mut self, idx: HostIdx, file: &str) {
+    pub(super) fn check_sentinel_file(&mut self, idx: HostIdx, file: &str) {
         let epochs = epochs_of(file);
-        let before = self.s.checks.watching.files.insert(idx, epochs).unwrap_or_default();
+        let before = self.state.checks.sentinels.files.insert(idx, epochs).unwrap_or_default();
         if before.iter().zip(epochs).any(|(before, now)| now < *before) {
             let text = format!("sentinel {}: epochs fell from {before:?} to {epochs:?}", idx.0);
-            self.violated(Invariant::Epochs, text);
+            self.report_violation(Invariant::Epochs, text);
         }
     }
 }

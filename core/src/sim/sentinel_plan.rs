@@ -19,11 +19,11 @@ use crate::{
 
 impl State {
     /// The machine that `host` replicates.
-    pub(super) fn followed(&self, host: HostIdx) -> Option<HostIdx> {
+    pub(super) fn master_of(&self, host: HostIdx) -> Option<HostIdx> {
         let host = self.hosts.get(usize::from(host.0))?;
         let node = host.node.as_ref()?;
         if host.runs.is_node() {
-            return self.names.get(&node.master()?).copied();
+            return self.hosts_by_id.get(&node.master()?).copied();
         }
         self.server_at(node.master_addr()?)
     }
@@ -37,7 +37,7 @@ impl State {
 impl Turn<'_> {
     /// Maps a sentinel's pings, vote requests and votes to the matching cluster messages, for
     /// display.
-    pub(super) fn watch_kind(&self, conn: &Conn, bytes: &[u8]) -> Option<FlightKind> {
+    pub(super) fn sentinel_flight_kind(&self, conn: &Conn, bytes: &[u8]) -> Option<FlightKind> {
         let has = |part: &[u8]| bytes.windows(part.len()).any(|at| at == part);
         // `IS-MASTER-DOWN-BY-ADDR ip port epoch id` requests a vote unless the ID is `*`.
         if has(b"is-master-down-by-addr") {
@@ -45,8 +45,9 @@ impl Turn<'_> {
         }
         // `[is down, leader, epoch]` counts as a vote only if the leader is the requester.
         if bytes.starts_with(b"*3\r\n:") {
-            let ConnEndRef::Host(requester) = conn.ends[0].place else { return None };
-            let requester = self.s.hosts[usize::from(requester.0)].node.as_ref().map(Node::id)?;
+            let ConnEndRef::Host(requester) = conn.ends[0].owner else { return None };
+            let requester =
+                self.state.hosts[usize::from(requester.0)].node.as_ref().map(Node::id)?;
             return has(requester.as_bytes()).then_some(FlightKind::AuthAck);
         }
         match bytes {
@@ -57,14 +58,14 @@ impl Turn<'_> {
     }
 
     /// Records the demotion of a plain server, which discards its unreplicated writes.
-    pub(super) fn note_role(&mut self, idx: HostIdx) {
-        let host = &mut self.s.hosts[usize::from(idx.0)];
+    pub(super) fn track_role(&mut self, idx: HostIdx) {
+        let host = &mut self.state.hosts[usize::from(idx.0)];
         if host.runs != Runs::Single {
             return;
         }
         let is_replica = host.node.as_ref().is_some_and(|node| node.role_letter() == 'S');
-        if !core::mem::replace(&mut host.copies, is_replica) && is_replica {
-            self.s.checks.was_demoted(idx);
+        if !core::mem::replace(&mut host.was_replica, is_replica) && is_replica {
+            self.state.checks.record_demotion(idx);
         }
     }
 }
@@ -78,17 +79,17 @@ impl World {
 
     /// Fills in the role and master ID of a plain server, which knows its master only by address.
     pub(super) fn with_roles(&self, host: HostIdx, mut view: Snapshot) -> Snapshot {
-        let master = self.state().followed(host);
+        let master = self.state().master_of(host);
         if let Some(own) = view.peers.first_mut() {
             own.is_replica = self.node(host).is_some_and(|node| node.role_letter() == 'S');
-            own.master = master.and_then(|master| self.name_at(master));
+            own.master = master.and_then(|master| self.id_at(master));
         }
         view.serving.ok = true;
         view
     }
 
     /// Appends the remaining problems of sentinels and the servers that they monitor.
-    pub(super) fn unsettled_watch(&self, problems: &mut Vec<String>) {
+    pub(super) fn check_sentinels_settled(&self, problems: &mut Vec<String>) {
         let hosts = (0_u16..).map(HostIdx).zip(self.hosts());
         let mut masters: Vec<(HostIdx, MasterView)> = Vec::new();
         for (at, host) in hosts.filter(|(_, host)| !host.gone && !host.runs.is_node()) {
@@ -102,11 +103,11 @@ impl World {
             masters.extend(view.masters.into_iter().map(|master| (at, master)));
         }
         for (at, master) in &masters {
-            self.look_at_watched(*at, master, &masters, problems);
+            self.check_monitored_master(*at, master, &masters, problems);
         }
     }
 
-    fn look_at_watched(
+    fn check_monitored_master(
         &self,
         at: HostIdx,
         master: &MasterView,
@@ -129,12 +130,12 @@ impl World {
             }
         }
         let Some(server) = self.state().server_at(master.addr) else { return };
-        if self.state().followed(server).is_some() {
+        if self.state().master_of(server).is_some() {
             problems.push(format!("the master of sentinel {me} is a replica"));
         }
         for (addr, _) in &master.replicas {
             let Some(replica) = self.state().server_at(*addr) else { continue };
-            if self.state().followed(replica) != Some(server) {
+            if self.state().master_of(replica) != Some(server) {
                 problems.push(format!("{} does not follow {}", addr.port, master.addr.port));
             } else if self.snapshot(replica).is_none_or(|view| view.repl.link != MasterLink::Up) {
                 problems.push(format!("{} does not replicate", addr.port));
@@ -146,7 +147,7 @@ impl World {
 
     /// Formats a sentinel's view.
     pub(super) fn sentinel_lines(&self, host: HostIdx, view: &SentinelView) -> Vec<String> {
-        let name = |addr: Addr| self.label(addr);
+        let name = |addr: Addr| self.addr_label(addr);
         let list = |all: &[(Addr, bool)]| -> String {
             let labels = all.iter().map(|(addr, is_down)| {
                 format!(" {}{}", name(*addr), if *is_down { " (down)" } else { "" })
@@ -172,17 +173,17 @@ impl World {
     }
 
     /// `n7`, or the address itself if no machine has it.
-    fn label(&self, addr: Addr) -> String {
+    fn addr_label(&self, addr: Addr) -> String {
         let host = self.state().server_at(addr);
         host.map_or_else(|| format!("{addr}"), |host| format!("{host}"))
     }
 
     /// Formats a sentinel's decision.
-    pub(super) fn on_sentinel(&self, verdict: &SentinelVerdict) -> String {
+    pub(super) fn format_sentinel(&self, verdict: &SentinelVerdict) -> String {
         let SentinelVerdict { step, about, leader, epoch, have, needed } = *verdict;
         let mark = step.id();
-        let about = self.label(about);
-        let leader = leader.map_or_else(|| "?".into(), |leader| self.who(leader));
+        let about = self.addr_label(about);
+        let leader = leader.map_or_else(|| "?".into(), |leader| self.node_label(leader));
         match step {
             SentinelStep::Sdown => {
                 format!("holds {about} for down because {mark} silent={have} limit={needed}")

@@ -22,7 +22,7 @@ struct View {
 }
 
 impl View {
-    fn of(snapshot: &Snapshot) -> Self {
+    fn new(snapshot: &Snapshot) -> Self {
         let mut slots: Vec<(Slot, Slot, NodeId)> = Vec::new();
         let mut peers = Vec::new();
         for peer in &snapshot.peers {
@@ -35,7 +35,7 @@ impl View {
     }
 
     /// Whether each slot has exactly one owner.
-    fn is_whole(&self) -> bool {
+    fn covers_all_slots(&self) -> bool {
         let mut next = 0;
         for (first, last, _) in &self.slots {
             if first.get() != next {
@@ -64,11 +64,11 @@ impl World {
             }
         }
         for (host, snapshot) in &views {
-            self.look_at(*host, snapshot, &views, &mut problems);
+            self.check_node_settled(*host, snapshot, &views, &mut problems);
         }
-        let mut all = views.iter().map(|(host, snapshot)| (host, View::of(snapshot)));
+        let mut all = views.iter().map(|(host, snapshot)| (host, View::new(snapshot)));
         if let Some((first, view)) = all.next() {
-            if !view.is_whole() {
+            if !view.covers_all_slots() {
                 problems.push(format!("not every slot has one owner: {:?}", view.slots));
             }
             for (host, other) in all.filter(|(_, other)| *other != view) {
@@ -78,26 +78,26 @@ impl World {
                 ));
             }
         }
-        self.unsettled_watch(&mut problems);
+        self.check_sentinels_settled(&mut problems);
         problems
     }
 
     /// Whether every machine runs and all nodes name the same owner for each slot.
-    pub(super) fn agrees(&self) -> bool {
+    pub(super) fn views_agree(&self) -> bool {
         let all = (0_u16..).map(HostIdx).zip(self.hosts());
         let mut views = all
             .filter(|(_, host)| host.is_in_cluster())
-            .map(|(host, _)| self.snapshot(host).map(|view| View::of(&view)));
+            .map(|(host, _)| self.snapshot(host).map(|view| View::new(&view)));
         let first = match views.next() {
             Some(Some(first)) => first,
             Some(None) => return false,
             // Without a cluster there is nothing to agree on.
             None => return true,
         };
-        first.is_whole() && views.all(|view| view.as_ref() == Some(&first))
+        first.covers_all_slots() && views.all(|view| view.as_ref() == Some(&first))
     }
 
-    fn look_at(
+    fn check_node_settled(
         &self,
         host: HostIdx,
         snapshot: &Snapshot,

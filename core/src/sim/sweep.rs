@@ -143,7 +143,7 @@ fn settle(world: &mut World, repaired: Instant, report: &mut SeedReport) {
     // Let applications write for a while, so that there is something to replicate. Then stop them,
     // or the offsets would never match.
     run_to(world, repaired.plus_ms(5000));
-    world.rest_applications();
+    world.stop_applications();
     let is_cluster = world.hosts().iter().any(|host| host.runs.is_node());
     let rest_ms = if is_cluster { SETTLE_MS } else { SENTINEL_SETTLE_MS };
     let until = repaired.plus_ms(rest_ms);

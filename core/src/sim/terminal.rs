@@ -58,12 +58,12 @@ pub(super) struct Program {
     /// Commands after `&&`, which run if this one succeeds.
     next: Vec<Vec<String>>,
     /// Number of this wait: events scheduled for an earlier one are outdated.
-    turn: u32,
+    wait_id: u32,
 }
 
 impl Program {
     pub(super) fn digest(&self, digest: &mut Digest) {
-        digest.word(u64::from(self.turn));
+        digest.word(u64::from(self.wait_id));
         digest.bytes(&self.unread);
     }
 
@@ -97,13 +97,13 @@ impl Turn<'_> {
         let args: Vec<&str> = args.iter().map(String::as_str).collect();
         match Manager::new(&args).map(Manager::simulated) {
             Ok(manager) => {
-                self.s.program = Some(Program {
+                self.state.program = Some(Program {
                     manager,
                     waiting_for: WaitingFor::Answer(Answer::Done),
                     clients: BTreeMap::new(),
                     unread: Vec::new(),
                     next: lines,
-                    turn: self.s.programs,
+                    wait_id: self.state.last_wait_id,
                 });
                 self.resume_program(Answer::Done);
             }
@@ -116,7 +116,7 @@ impl Turn<'_> {
 
     /// Answers the program's prompt.
     pub(super) fn type_line(&mut self, line: String) {
-        if Program::state(self.s.program.as_ref()) == Terminal::Asks {
+        if Program::state(self.state.program.as_ref()) == Terminal::Asks {
             self.print(line.clone() + "\n");
             self.resume_program(Answer::Line(line));
         }
@@ -124,7 +124,7 @@ impl Turn<'_> {
 
     /// Ctrl-C.
     pub(super) fn interrupt(&mut self) {
-        if self.s.program.is_some() {
+        if self.state.program.is_some() {
             self.print("^C\n".into());
             self.end_program();
             self.record(None, || What::Ended { good: false });
@@ -132,8 +132,8 @@ impl Turn<'_> {
     }
 
     fn end_program(&mut self) {
-        self.s.programs += 1;
-        let Some(program) = self.s.program.take() else { return };
+        self.state.last_wait_id += 1;
+        let Some(program) = self.state.program.take() else { return };
         for (host, client) in program.clients {
             if self.host(host).clients.remove(&client).is_some() {
                 self.input(host, Input::ClientGone { client });
@@ -144,7 +144,7 @@ impl Turn<'_> {
     fn resume_program(&mut self, answer: Answer) {
         let mut answer = answer;
         loop {
-            let Some(program) = &mut self.s.program else { return };
+            let Some(program) = &mut self.state.program else { return };
             match program.manager.next(answer) {
                 Step::Say(text) => {
                     self.print(text);
@@ -171,13 +171,13 @@ impl Turn<'_> {
 
     /// The program gets this answer after this many microseconds.
     fn wait_for(&mut self, answer: Answer, us: u64) {
-        self.s.programs += 1;
-        let wait_id = self.s.programs;
-        let Some(program) = &mut self.s.program else { return };
+        self.state.last_wait_id += 1;
+        let wait_id = self.state.last_wait_id;
+        let Some(program) = &mut self.state.program else { return };
         program.waiting_for = WaitingFor::Answer(answer);
-        program.turn = wait_id;
-        let at = Instant::from_micros(self.s.now.as_micros() + us);
-        self.s.queue.push(at, Event::Program { turn: wait_id });
+        program.wait_id = wait_id;
+        let at = Instant::from_micros(self.state.now.as_micros() + us);
+        self.state.queue.push(at, Event::Program { wait_id });
     }
 
     fn send_command(&mut self, to: Addr, command: Vec<Vec<u8>>) {
@@ -190,19 +190,19 @@ impl Turn<'_> {
         }
         if host.frozen {
             self.wait_for(Answer::Done, FROZEN_POLL_MS * 1000);
-            if let Some(program) = &mut self.s.program {
+            if let Some(program) = &mut self.state.program {
                 program.waiting_for = WaitingFor::Stopped(idx, command);
             }
             return;
         }
         let client = self.program_client(idx);
-        if let Some(program) = &mut self.s.program {
+        if let Some(program) = &mut self.state.program {
             program.waiting_for = WaitingFor::Reply(idx);
             program.unread.clear();
         }
         let args: Vec<&[u8]> = command.iter().map(Vec::as_slice).collect();
         let bytes = encode_command(&args);
-        self.s.trace.bytes(&bytes);
+        self.state.trace.bytes(&bytes);
         // The program may break the same rules as an operator, and is excused as well.
         let typed: Vec<String> =
             command.iter().map(|arg| String::from_utf8_lossy(arg).into_owned()).collect();
@@ -210,24 +210,24 @@ impl Turn<'_> {
             && setslot.eq_ignore_ascii_case("SETSLOT")
             && let Some(slot) = slot.parse().ok().and_then(Slot::new)
         {
-            self.s.operator.touch(slot, self.s.now);
+            self.state.operator.touch(slot, self.state.now);
         }
-        self.s.checks.told(idx, &typed, self.s.now);
-        self.client_bytes(idx, client, &bytes);
-        if let Some(node) = &self.s.hosts[usize::from(idx.0)].node {
+        self.state.checks.before_command(idx, &typed, self.state.now);
+        self.on_client_bytes(idx, client, &bytes);
+        if let Some(node) = &self.state.hosts[usize::from(idx.0)].node {
             let name = node.id();
-            let renamed = self.s.names.insert(name, idx).is_none();
-            self.s.checks.was_told(idx, renamed);
+            let renamed = self.state.hosts_by_id.insert(name, idx).is_none();
+            self.state.checks.after_command(idx, renamed);
         }
     }
 
     fn program_client(&mut self, idx: HostIdx) -> ClientId {
-        let known = self.s.program.as_ref().and_then(|program| program.clients.get(&idx));
+        let known = self.state.program.as_ref().and_then(|program| program.clients.get(&idx));
         if let Some(client) = known {
             return *client;
         }
-        let client = ClientId(self.s.net.label());
-        if let Some(program) = &mut self.s.program {
+        let client = ClientId(self.state.net.new_label());
+        if let Some(program) = &mut self.state.program {
             program.clients.insert(idx, client);
         }
         let host = self.host(idx);
@@ -238,13 +238,13 @@ impl Turn<'_> {
     }
 
     /// Passes a reply to the program. Returns false if `client` is not one of its connections.
-    pub(super) fn program_is_answered(
+    pub(super) fn deliver_to_program(
         &mut self,
         idx: HostIdx,
         client: ClientId,
         bytes: &[u8],
     ) -> bool {
-        let Some(program) = &mut self.s.program else { return false };
+        let Some(program) = &mut self.state.program else { return false };
         if program.clients.get(&idx) != Some(&client) {
             return false;
         }
@@ -258,8 +258,8 @@ impl Turn<'_> {
     }
 
     /// Fails the program's pending request to a process that has exited.
-    pub(super) fn program_is_cut_off(&mut self, idx: HostIdx) {
-        let Some(program) = &mut self.s.program else { return };
+    pub(super) fn disconnect_program(&mut self, idx: HostIdx) {
+        let Some(program) = &mut self.state.program else { return };
         program.clients.remove(&idx);
         if program.waiting_for == WaitingFor::Reply(idx) {
             self.wait_for(Answer::Unreachable, ROUND_TRIP_US);
@@ -267,8 +267,9 @@ impl Turn<'_> {
     }
 
     /// Resumes the program after a wait. Returns false if the event is outdated.
-    pub(super) fn program_wakes(&mut self, wait_id: u32) -> bool {
-        let Some(program) = self.s.program.as_mut().filter(|program| program.turn == wait_id)
+    pub(super) fn wake_program(&mut self, wait_id: u32) -> bool {
+        let Some(program) =
+            self.state.program.as_mut().filter(|program| program.wait_id == wait_id)
         else {
             return false;
         };

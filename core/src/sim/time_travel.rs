@@ -55,7 +55,7 @@ impl Recorder {
     }
 
     /// An empty recorder that continues with the same number.
-    pub(super) const fn bare(&self) -> Self {
+    pub(super) const fn without_records(&self) -> Self {
         Self { records: Vec::new(), first: self.next_seq(), past: 0, watch: self.watch }
     }
 
@@ -97,7 +97,7 @@ impl Recorder {
         }
     }
 
-    pub(super) fn from(&self, seq: u64) -> &[Record] {
+    pub(super) fn since(&self, seq: u64) -> &[Record] {
         &self.records[self.index(seq)..self.past]
     }
 
@@ -117,7 +117,7 @@ impl Recorder {
     }
 
     /// Drops the records after this moment.
-    pub(super) fn forget_ahead(&mut self) {
+    pub(super) fn discard_future(&mut self) {
         self.records.truncate(self.past);
     }
 }
@@ -179,7 +179,7 @@ impl Checkpoints {
 
     /// The state at the last checkpoint before `at`, if `at` is reached faster from there than from
     /// `now`.
-    pub(super) fn towards(
+    pub(super) fn restore_before(
         &self,
         at: Instant,
         now: Instant,
@@ -195,7 +195,7 @@ impl Checkpoints {
     }
 
     /// Drops checkpoints after `now`: the future changed.
-    pub(super) fn forget_ahead(&mut self, now: Instant) {
+    pub(super) fn discard_future(&mut self, now: Instant) {
         let known = self.entries.partition_point(|checkpoint| checkpoint.at <= now);
         self.entries.truncate(known);
     }

@@ -16,7 +16,7 @@ use super::{
     net::Net,
     operator::Operator,
     queue::{Event, Queue},
-    replicated_writes::Copies,
+    replicated_writes::PendingWrites,
     terminal::Program,
     time_travel::Recorder,
     workload::App,
@@ -34,11 +34,12 @@ pub(super) struct State {
     pub operator: Operator,
     /// The running cluster manager.
     pub program: Option<Program>,
-    pub programs: u32,
-    pub copies: Copies,
+    /// Increases whenever a program ends or starts to wait, so that outdated events are recognised.
+    pub last_wait_id: u32,
+    pub pending_writes: PendingWrites,
     pub checks: Checks,
     /// The machine that has, or last had, each node ID.
-    pub names: LiteMap<NodeId, HostIdx>,
+    pub hosts_by_id: LiteMap<NodeId, HostIdx>,
     /// Everything that went into nodes and came out of them, as a running hash.
     pub trace: Digest,
     /// Entries of the journal that have been carried out.
@@ -69,34 +70,34 @@ impl State {
 pub(super) struct Turn<'a> {
     pub plan: &'a Plan,
     pub config: &'a Config,
-    pub s: &'a mut State,
-    pub rec: &'a mut Recorder,
+    pub state: &'a mut State,
+    pub recorder: &'a mut Recorder,
     pub out: &'a mut Outbox,
     /// The record that caused the current event.
     pub cause: Option<u64>,
     /// The message being handled has led to a decision.
-    pub carrying: bool,
+    pub has_changed_view: bool,
 }
 
 impl Turn<'_> {
     /// Carries out one event; false if it turned out to be outdated.
-    pub(super) fn happen(&mut self, event: Event) -> bool {
+    pub(super) fn handle(&mut self, event: Event) -> bool {
         match event {
-            Event::Wake { host, life: generation } => self.wake(host, generation),
-            Event::Arrive { conn, lane, parcel: packet } => self.arrive(conn, lane, packet),
+            Event::Wake { host, generation } => self.wake(host, generation),
+            Event::Arrive { conn, lane, packet } => self.arrive(conn, lane, packet),
             Event::DialAgain { conn, attempt } => {
                 self.dial_again(conn, attempt);
                 false
             }
-            Event::Synced { host, life: generation } => self.synced(host, generation),
-            Event::Wrote { host, life: generation } => self.wrote(host, generation),
-            Event::Job { n } => self.go_on_with(n),
+            Event::ImageWritten { host, generation } => self.on_image_written(host, generation),
+            Event::DataWritten { host, generation } => self.on_data_written(host, generation),
+            Event::Job { n } => self.step_job(n),
             Event::AppTick { app } => {
                 self.app_tick(app);
                 true
             }
             Event::AppTimeout { app, request } => self.app_timeout(app, request),
-            Event::Program { turn: wait_id } => self.program_wakes(wait_id),
+            Event::Program { wait_id } => self.wake_program(wait_id),
         }
     }
 
@@ -106,6 +107,6 @@ impl Turn<'_> {
         host: Option<HostIdx>,
         what: impl FnOnce() -> What,
     ) -> Option<u64> {
-        self.rec.push(self.s.now, host, self.cause, what)
+        self.recorder.push(self.state.now, host, self.cause, what)
     }
 }

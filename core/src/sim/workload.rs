@@ -9,7 +9,7 @@ use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
 use super::{
     AppPlan, ClientEvent, HostIdx, Ledger, What, WorkloadOptions,
-    check::{Loss, Witness},
+    check::{Loss, ServerIdentity},
     conn::{ConnEndRef, ConnId, ConnPurpose, Payload},
     digest::Digest,
     master_discovery,
@@ -37,9 +37,9 @@ const APPS_MAX: usize = 16;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Job {
     /// `CLUSTER SLOTS`, then the write that was due.
-    Map,
+    FetchMap,
     /// Asks the sentinel at index `asked` for the master, then sends the write that was due.
-    Find {
+    FindMaster {
         asked: usize,
     },
     Write {
@@ -66,7 +66,7 @@ struct InFlight {
     asking: bool,
     sent: bool,
     /// The server's identity when it sent the reply.
-    by: Option<Witness>,
+    by: Option<ServerIdentity>,
     unread: Vec<u8>,
 }
 
@@ -81,7 +81,7 @@ struct Connection {
 struct AckedWrite {
     write: u64,
     acked_at: Instant,
-    by: Witness,
+    by: ServerIdentity,
 }
 
 /// One application.
@@ -89,8 +89,8 @@ struct AckedWrite {
 pub(super) struct App {
     plan: AppPlan,
     /// The servers or sentinels of a client without cluster support. Empty for a cluster client.
-    pub knows: Vec<HostIdx>,
-    pub habits: WorkloadOptions,
+    pub known_hosts: Vec<HostIdx>,
+    pub options: WorkloadOptions,
     rng: Rng,
     map: SlotMap,
     /// The map may be old: fetch it before the next write.
@@ -110,7 +110,7 @@ pub(super) struct App {
     next_read: u32,
     pub ledger: Ledger,
     /// The application has stopped writing.
-    pub resting: bool,
+    pub is_stopped: bool,
 }
 
 impl App {
@@ -118,8 +118,8 @@ impl App {
         let only = plan.tag.is_some().then(|| plan.slot(0));
         Self {
             plan,
-            knows: known_hosts,
-            habits: WorkloadOptions::default(),
+            known_hosts,
+            options: WorkloadOptions::default(),
             rng,
             map: SlotMap::new(),
             stale: true,
@@ -133,7 +133,7 @@ impl App {
             failing_keys: Vec::new(),
             next_read: 0,
             ledger: Ledger { only, ..Ledger::new() },
-            resting: false,
+            is_stopped: false,
         }
     }
 
@@ -153,11 +153,11 @@ impl App {
             self.next_request,
             self.next_write,
             u64::from(self.seed_host),
-            u64::from(self.stale) << 1 | u64::from(self.resting),
+            u64::from(self.stale) << 1 | u64::from(self.is_stopped),
         ] {
             digest.word(number);
         }
-        for host in &self.knows {
+        for host in &self.known_hosts {
             digest.word(u64::from(host.0));
         }
         for (first, last, owner) in self.map.ranges() {
@@ -189,7 +189,7 @@ impl AppPlan {
 
 impl Turn<'_> {
     pub(super) fn app(&mut self, app: u16) -> &mut App {
-        &mut self.s.apps[usize::from(app)]
+        &mut self.state.apps[usize::from(app)]
     }
 
     fn record_app_event(&mut self, app: u16, event: impl FnOnce() -> ClientEvent) {
@@ -205,43 +205,43 @@ impl Turn<'_> {
 
     /// The next command is due.
     pub(super) fn app_tick(&mut self, app: u16) {
-        let now = self.s.now;
+        let now = self.state.now;
         let this = self.app(app);
         let every = u64::from(this.plan.client.every_us.max(1));
-        let (idle, stale, is_stopped) = (this.in_flight.is_none(), this.stale, this.resting);
+        let (idle, stale, is_stopped) = (this.in_flight.is_none(), this.stale, this.is_stopped);
         let next = Instant::from_micros(now.as_micros() + every);
-        self.s.queue.push(next, Event::AppTick { app });
+        self.state.queue.push(next, Event::AppTick { app });
         if !idle || is_stopped {
             return;
         }
         if stale && self.app(app).is_plain() {
-            self.app_finds(app, 0);
+            self.app_discover(app, 0);
         } else if stale {
             let seed = HostIdx(self.app(app).seed_host);
-            self.app_start(app, Job::Map, seed, 0, false);
+            self.app_start(app, Job::FetchMap, seed, 0, false);
         } else {
             self.app_write(app);
         }
     }
 
     /// The number and the key of the next write.
-    pub(super) fn app_draws(&mut self, app: u16) -> (u64, u32) {
-        let now = self.s.now;
+    pub(super) fn app_next_write(&mut self, app: u16) -> (u64, u32) {
+        let now = self.state.now;
         let this = self.app(app);
         this.wrote_at = now;
-        let key = this.habits.own(app, this.rng.below(this.plan.client.keys.max(1)));
+        let key = this.options.writable_key(app, this.rng.below(this.plan.client.keys.max(1)));
         this.next_write += 1;
         this.ledger.sent += 1;
         (this.next_write, key)
     }
 
     pub(super) fn app_write(&mut self, app: u16) {
-        let (n, key) = self.app_draws(app);
+        let (n, key) = self.app_next_write(app);
         let this = self.app(app);
         let (name, slot) = (this.plan.key(key), this.plan.slot(key));
         let owner = this.map.owner(slot);
         let seed = HostIdx(this.seed_host);
-        let trusted = owner.filter(|_| this.habits.trusts);
+        let trusted = owner.filter(|_| this.options.trusts);
         let host = owner.and_then(|addr| self.host_at(addr)).unwrap_or(seed);
         self.record_app_event(app, || ClientEvent::Sent { write: n, key: name, slot, to: host });
         if let Some(dead) = trusted.filter(|addr| self.host_at(*addr).is_none()) {
@@ -264,7 +264,7 @@ impl Turn<'_> {
             this.acked_writes.range(from..).next().or_else(|| this.acked_writes.first_key_value());
         let Some((&key, _)) = next else { return };
         // With shared keys, every second read is of the other application's key.
-        let reads_other = this.habits.shares.is_some() && this.ledger.acked.is_multiple_of(2);
+        let reads_other = this.options.shares.is_some() && this.ledger.acked.is_multiple_of(2);
         this.next_read = key + u32::from(!reads_other);
         let key = key ^ u32::from(reads_other);
         let owner = this.map.owner(this.plan.slot(key));
@@ -274,7 +274,7 @@ impl Turn<'_> {
     }
 
     pub(super) fn app_start(&mut self, app: u16, job: Job, host: HostIdx, hops: u8, asking: bool) {
-        let now = self.s.now;
+        let now = self.state.now;
         let this = self.app(app);
         this.next_request += 1;
         let request = this.next_request;
@@ -290,7 +290,7 @@ impl Turn<'_> {
             unread: Vec::new(),
         });
         let known = this.conns.get(&host).copied();
-        self.s.queue.push(timeout, Event::AppTimeout { app, request });
+        self.state.queue.push(timeout, Event::AppTimeout { app, request });
         match known {
             Some(conn) if conn.up => self.app_send(app, conn.id),
             Some(_) => {}
@@ -303,14 +303,14 @@ impl Turn<'_> {
     }
 
     fn app_send(&mut self, app: u16, conn: ConnId) {
-        let App { in_flight: Some(in_flight), plan, habits: options, .. } = self.app(app) else {
+        let App { in_flight: Some(in_flight), plan, options, .. } = self.app(app) else {
             return;
         };
         in_flight.sent = true;
         let mut bytes = if in_flight.asking { encode_command(&["ASKING"]) } else { Vec::new() };
         bytes.extend(match in_flight.job {
-            Job::Map => encode_command(&["CLUSTER", "SLOTS"]),
-            Job::Find { .. } => master_discovery::question(),
+            Job::FetchMap => encode_command(&["CLUSTER", "SLOTS"]),
+            Job::FindMaster { .. } => master_discovery::master_addr_request(),
             Job::Write { n, key } => encode_command(&options.write(plan.key(key), n)),
             Job::Confirm { .. } => {
                 // A little less than its own timeout, so that the answer is in time.
@@ -319,11 +319,11 @@ impl Turn<'_> {
             }
             Job::Read { key } => encode_command(&options.read(plan.key(key))),
         });
-        self.s.trace.bytes(&bytes);
+        self.state.trace.bytes(&bytes);
         self.transmit(conn, 0, Payload::Bytes(bytes), None);
     }
 
-    pub(super) fn app_connected(&mut self, app: u16, id: ConnId) {
+    pub(super) fn on_app_connected(&mut self, app: u16, id: ConnId) {
         let this = self.app(app);
         let Some((host, conn)) = this.conns.iter_mut().find(|(_, conn)| conn.id == id) else {
             return;
@@ -339,7 +339,7 @@ impl Turn<'_> {
         }
     }
 
-    pub(super) fn app_closed(&mut self, app: u16, id: ConnId, why: DownReason) {
+    pub(super) fn on_app_closed(&mut self, app: u16, id: ConnId, why: DownReason) {
         let this = self.app(app);
         let Some(host) = this.conns.iter().find(|(_, conn)| conn.id == id).map(|(host, _)| *host)
         else {
@@ -349,7 +349,7 @@ impl Turn<'_> {
         // Ask a sentinel before reconnecting, since the master may have changed.
         this.stale |= this.is_plain();
         if this.in_flight.as_ref().is_some_and(|in_flight| in_flight.host == host) {
-            let port = self.s.hosts[usize::from(host.0)].port;
+            let port = self.state.hosts[usize::from(host.0)].port;
             let what = match why {
                 DownReason::Refused => "Connection refused",
                 DownReason::Unreachable => "No route to host",
@@ -373,16 +373,17 @@ impl Turn<'_> {
         if let Some(conn) = this.conns.remove(&host) {
             self.close(conn.id, 0, DownReason::Closed);
         }
-        let port = self.s.hosts[usize::from(host.0)].port;
+        let port = self.state.hosts[usize::from(host.0)].port;
         self.on_app_error(app, format!("127.0.0.1:{port}: no answer within {timeout} ms"));
         true
     }
 
     /// Records the server's identity as it sends a reply. It may be demoted before the reply
     /// arrives.
-    pub(super) fn app_is_answered(&mut self, host: HostIdx, id: ConnId) {
-        let by = self.witness(host);
-        let Some(ConnEndRef::App(app)) = self.s.net.conns.get(id).map(|conn| conn.ends[0].place)
+    pub(super) fn on_app_reply_sent(&mut self, host: HostIdx, id: ConnId) {
+        let by = self.server_identity(host);
+        let Some(ConnEndRef::App(app)) =
+            self.state.net.conns.get(id).map(|conn| conn.ends[0].owner)
         else {
             return;
         };
@@ -392,13 +393,13 @@ impl Turn<'_> {
         {
             in_flight.by = Some(by);
             if let Job::Write { n, .. } = in_flight.job {
-                self.write_is_answered(app, n, host);
+                self.track_write(app, n, host);
             }
         }
     }
 
-    pub(super) fn app_bytes(&mut self, app: u16, id: ConnId, bytes: &[u8]) {
-        self.s.trace.bytes(bytes);
+    pub(super) fn on_app_bytes(&mut self, app: u16, id: ConnId, bytes: &[u8]) {
+        self.state.trace.bytes(bytes);
         let this = self.app(app);
         let Some(in_flight) = this.in_flight.as_mut() else { return };
         if this.conns.get(&in_flight.host).is_none_or(|conn| conn.id != id) || !in_flight.sent {
@@ -421,9 +422,9 @@ impl Turn<'_> {
     }
 
     fn on_app_reply(&mut self, app: u16, value: &Value) {
-        let now = self.s.now;
+        let now = self.state.now;
         let Some(in_flight) = self.app(app).in_flight.take() else { return };
-        let port = self.s.hosts[usize::from(in_flight.host.0)].port;
+        let port = self.state.hosts[usize::from(in_flight.host.0)].port;
         let from = Addr { ip: super::host::IP, port };
         let follows = !self.app(app).is_plain();
         if let Some(to) = redirection(value, from).filter(|_| follows) {
@@ -435,13 +436,13 @@ impl Turn<'_> {
             return self.on_app_error(app, text);
         }
         match in_flight.job {
-            Job::Map => {
+            Job::FetchMap => {
                 if let Some(map) = SlotMap::from_reply(value, from) {
-                    self.app_map(app, map);
+                    self.set_app_map(app, map);
                 }
                 self.app_write(app);
             }
-            Job::Find { asked } => self.app_found(app, asked, value),
+            Job::FindMaster { asked } => self.on_discovery_reply(app, asked, value),
             Job::Write { n, key } if self.app(app).plan.wait > 0 => {
                 self.app_start(app, Job::Confirm { n, key }, in_flight.host, 0, false);
             }
@@ -451,7 +452,7 @@ impl Turn<'_> {
                 self.on_app_error(app, format!("WAIT: {have} of {want} replicas have the write"));
             }
             Job::Write { n, key } | Job::Confirm { n, key } => {
-                let by = in_flight.by.unwrap_or_else(|| self.witness(in_flight.host));
+                let by = in_flight.by.unwrap_or_else(|| self.server_identity(in_flight.host));
                 let this = self.app(app);
                 this.ledger.acked += 1;
                 this.ledger.slowest_ms = this.ledger.slowest_ms.max(now.ms_since(this.wrote_at));
@@ -467,7 +468,7 @@ impl Turn<'_> {
                 self.app_read(app);
             }
             Job::Read { key } => {
-                let by = in_flight.by.unwrap_or_else(|| self.witness(in_flight.host));
+                let by = in_flight.by.unwrap_or_else(|| self.server_identity(in_flight.host));
                 let found = WorkloadOptions::found(value);
                 self.check_stale_read(app, key, found);
                 let this = self.app(app);
@@ -480,7 +481,7 @@ impl Turn<'_> {
                     let slot = this.plan.slot(key);
                     self.record_app_event(app, || ClientEvent::LostWrite { write, acked_at });
                     let (acked_by, found) = (acked.by, by);
-                    self.explain_loss(&Loss { write, acked_at, slot, promised: acked_by, found });
+                    self.explain_loss(&Loss { write, acked_at, slot, acked_by, read_from: found });
                 }
             }
         }
@@ -488,8 +489,8 @@ impl Turn<'_> {
 
     /// Records a stale read: one that misses a write acknowledged earlier to the other application.
     fn check_stale_read(&mut self, app: u16, key: u32, found: u64) {
-        let App { habits: options, wrote_at, .. } = *self.app(app);
-        let other = options.shares.and_then(|other| self.s.apps.get(usize::from(other)));
+        let App { options, wrote_at, .. } = *self.app(app);
+        let other = options.shares.and_then(|other| self.state.apps.get(usize::from(other)));
         if let Some(AckedWrite { write, acked_at, .. }) =
             other.and_then(|it| it.acked_writes.get(&key)).copied()
             && acked_at < wrote_at
@@ -505,16 +506,16 @@ impl Turn<'_> {
 
     /// Starts an application during a run.
     pub(super) fn start_app(&mut self, plan: AppPlan, known_hosts: Vec<HostIdx>) {
-        let Ok(app) = u16::try_from(self.s.apps.len()) else { return };
-        if self.s.apps.len() >= APPS_MAX {
+        let Ok(app) = u16::try_from(self.state.apps.len()) else { return };
+        if self.state.apps.len() >= APPS_MAX {
             return;
         }
         let seed = self.plan.seed ^ u64::from(app + 1).wrapping_mul(0x9E37_79B9_7F4A_7C15);
-        self.s.apps.push(App::new(plan, known_hosts, Rng::new(Seed::from_u64(seed))));
-        self.s.queue.push(self.s.now, Event::AppTick { app });
+        self.state.apps.push(App::new(plan, known_hosts, Rng::new(Seed::from_u64(seed))));
+        self.state.queue.push(self.state.now, Event::AppTick { app });
     }
 
-    pub(super) fn app_map(&mut self, app: u16, map: SlotMap) {
+    pub(super) fn set_app_map(&mut self, app: u16, map: SlotMap) {
         let seen: Vec<(Slot, Slot, HostIdx)> = map
             .ranges()
             .iter()
@@ -557,17 +558,17 @@ impl Turn<'_> {
 
     /// Handles the failure of the request in flight.
     fn on_app_error(&mut self, app: u16, text: String) {
-        let hosts = u16::try_from(self.s.hosts.len()).unwrap_or(u16::MAX).max(1);
+        let hosts = u16::try_from(self.state.hosts.len()).unwrap_or(u16::MAX).max(1);
         let this = self.app(app);
         let Some(in_flight) = this.in_flight.take() else { return };
         this.stale = true;
         match in_flight.job {
-            Job::Map => {
+            Job::FetchMap => {
                 // This node has no map; the next one may. The write goes where the old map says.
                 this.seed_host = (in_flight.host.0 + 1) % hosts;
                 self.app_write(app);
             }
-            Job::Find { asked } => self.app_finds(app, asked + 1),
+            Job::FindMaster { asked } => self.app_discover(app, asked + 1),
             Job::Write { n, key } | Job::Confirm { n, key } => {
                 if in_flight.host.0 == this.seed_host {
                     this.seed_host = (in_flight.host.0 + 1) % hosts;
@@ -581,7 +582,7 @@ impl Turn<'_> {
 
     /// A write ended in an error.
     pub(super) fn app_write_failed(&mut self, app: u16, n: u64, key: u32, text: String) {
-        let now = self.s.now;
+        let now = self.state.now;
         let this = self.app(app);
         this.ledger.errors += 1;
         this.ledger.failing = true;

@@ -58,7 +58,7 @@ impl WorkloadOptions {
     }
 
     /// The nearest key that the application `app` may write.
-    pub(super) fn own(self, app: u16, key: u32) -> u32 {
+    pub(super) fn writable_key(self, app: u16, key: u32) -> u32 {
         self.shares.map_or(key, |other| key & !1 | u32::from(app > other))
     }
 }
@@ -70,13 +70,13 @@ fn paired_key(key: &str) -> String {
 impl Turn<'_> {
     /// Starts an application with options.
     pub(super) fn start_app_with(&mut self, plan: AppPlan, options: WorkloadOptions) {
-        let before = self.s.apps.len();
+        let before = self.state.apps.len();
         self.start_app(plan, Vec::new());
-        if let (Some(App { habits: own, .. }), Ok(app)) =
-            (self.s.apps.get_mut(before), before.try_into())
+        if let (Some(App { options: own, .. }), Ok(app)) =
+            (self.state.apps.get_mut(before), before.try_into())
         {
             *own = options;
-            self.s.net.beside.extend(options.beside.map(|host| (app, host)));
+            self.state.net.colocated_apps.extend(options.beside.map(|host| (app, host)));
         }
     }
 }

@@ -37,9 +37,9 @@ use crate::{
 pub struct World {
     plan: Arc<Plan>,
     config: Arc<Config>,
-    s: State,
+    state: State,
     journal: Vec<TimedAction>,
-    rec: Recorder,
+    recorder: Recorder,
     checkpoints: Checkpoints,
     out: ScratchOutbox,
 }
@@ -88,7 +88,7 @@ impl World {
     /// # Errors
     /// As [`World::new`].
     pub fn watched(plan: Plan, watch: Watch) -> Result<Self, String> {
-        let config = config_of(&plan)?;
+        let config = build_config(&plan)?;
         let mut rng = Rng::new(Seed::from_u64(plan.seed));
         // Draw an ID even for pasted nodes, so that later random numbers do not depend on the kind
         // of node.
@@ -106,9 +106,11 @@ impl World {
             let mut host = Host::new(HostIdx(n), node, cport);
             host.disk.image = match node.runs {
                 Runs::Member | Runs::Known(_) => {
-                    Some(image::of_member(&plan, &ids, HostIdx(n)).into())
+                    Some(image::nodes_conf(&plan, &ids, HostIdx(n)).into())
                 }
-                Runs::Sentinel { .. } => Some(image::of_sentinel(&plan, &ids, HostIdx(n))?.into()),
+                Runs::Sentinel { .. } => {
+                    Some(image::sentinel_config(&plan, &ids, HostIdx(n))?.into())
+                }
                 Runs::Stranger | Runs::Single => None,
             };
             hosts.push(host);
@@ -126,7 +128,7 @@ impl World {
         }
         let mut world = Self {
             out: ScratchOutbox::new(watch.wants_reasons(), config.loglevel),
-            s: State {
+            state: State {
                 now: Instant::ZERO,
                 queue,
                 hosts,
@@ -134,24 +136,24 @@ impl World {
                 apps,
                 operator: super::operator::Operator::default(),
                 program: None,
-                programs: 0,
-                copies: super::replicated_writes::Copies::new(),
+                last_wait_id: 0,
+                pending_writes: super::replicated_writes::PendingWrites::new(),
                 checks: Checks::default(),
-                names: litemap::LiteMap::new(),
+                hosts_by_id: litemap::LiteMap::new(),
                 trace: Digest::new(),
                 applied: 0,
             },
             plan: Arc::new(plan),
             config: Arc::new(config),
             journal: Vec::new(),
-            rec: Recorder::new(watch),
+            recorder: Recorder::new(watch),
             checkpoints: Checkpoints::default(),
         };
         for (host, id) in (0_u16..).map(HostIdx).zip(ids) {
-            if let Runs::Known(known) = &world.s.hosts[usize::from(host.0)].runs
+            if let Runs::Known(known) = &world.state.hosts[usize::from(host.0)].runs
                 && known.is_down()
             {
-                world.s.names.insert(id, host);
+                world.state.hosts_by_id.insert(id, host);
                 world.turn().record(Some(host), || What::Process { up: false });
             } else {
                 world.turn().boot(host);
@@ -174,34 +176,34 @@ impl World {
 
     /// Adds future actions: each happens at its time. Replaces those planned before.
     pub fn expect(&mut self, actions: &[TimedAction]) {
-        self.forget_ahead();
-        self.journal.extend(actions.iter().filter(|entry| entry.at >= self.s.now).cloned());
-        self.journal[self.s.applied..].sort_by_key(|entry| entry.at);
+        self.discard_future();
+        self.journal.extend(actions.iter().filter(|entry| entry.at >= self.state.now).cloned());
+        self.journal[self.state.applied..].sort_by_key(|entry| entry.at);
     }
 
     /// Replaces the future by the entries of a whole journal that are not carried out yet.
-    pub(super) fn expect_all(&mut self, journal: &[TimedAction]) {
-        let ahead = journal.get(self.s.applied..).unwrap_or_default();
+    pub(super) fn replace_future(&mut self, journal: &[TimedAction]) {
+        let ahead = journal.get(self.state.applied..).unwrap_or_default();
         self.expect(ahead);
     }
 
     /// A cheap copy without past records, for experiments.
-    pub(super) fn bare(&self) -> Self {
+    pub(super) fn clone_without_records(&self) -> Self {
         Self {
             plan: Arc::clone(&self.plan),
             config: Arc::clone(&self.config),
-            s: self.s.clone(),
+            state: self.state.clone(),
             journal: self.journal.clone(),
-            rec: self.rec.bare(),
+            recorder: self.recorder.without_records(),
             checkpoints: self.checkpoints.clone(),
             out: self.out.clone(),
         }
     }
 
     /// A copy that records nothing, for full speed.
-    pub(super) fn unwatched(&self) -> Self {
-        let mut bare = self.bare();
-        bare.rec.watch = Watch::Nobody;
+    pub(super) fn clone_unrecorded(&self) -> Self {
+        let mut bare = self.clone_without_records();
+        bare.recorder.watch = Watch::Nobody;
         bare.out = ScratchOutbox::new(false, self.config.loglevel);
         bare
     }
@@ -209,14 +211,14 @@ impl World {
     /// From here on, all random numbers come from another seed.
     pub(super) fn reseed(&mut self, rng: &mut Rng) {
         let mut seed = || Seed::from_u64(rng.u64());
-        self.s.net.reseed(seed());
-        for node in self.s.hosts.iter_mut().filter_map(|host| host.node.as_mut()) {
+        self.state.net.reseed(seed());
+        for node in self.state.hosts.iter_mut().filter_map(|host| host.node.as_mut()) {
             node.reseed(seed());
         }
     }
 
     /// The configuration of every server that has not rewritten its own.
-    pub(super) fn usual(&self) -> &Config {
+    pub(super) fn base_config(&self) -> &Config {
         &self.config
     }
 
@@ -224,10 +226,10 @@ impl World {
         self.config.cluster_node_timeout_ms
     }
 
-    fn forget_ahead(&mut self) {
-        self.journal.truncate(self.s.applied);
-        self.checkpoints.forget_ahead(self.s.now);
-        self.rec.forget_ahead();
+    fn discard_future(&mut self) {
+        self.journal.truncate(self.state.applied);
+        self.checkpoints.discard_future(self.state.now);
+        self.recorder.discard_future();
     }
 
     /// The plan.
@@ -239,14 +241,14 @@ impl World {
     /// World time.
     #[must_use]
     pub const fn now(&self) -> Instant {
-        self.s.now
+        self.state.now
     }
 
     /// When the next event (or expected action) is due.
     #[must_use]
     pub fn next_event_at(&self) -> Instant {
-        let action = self.journal.get(self.s.applied).map_or(Instant::NEVER, |entry| entry.at);
-        self.s.queue.next_at().min(action)
+        let action = self.journal.get(self.state.applied).map_or(Instant::NEVER, |entry| entry.at);
+        self.state.queue.next_at().min(action)
     }
 
     /// Carries out exactly one event; false when nothing is left to happen.
@@ -263,13 +265,13 @@ impl World {
     /// Runs at most `budget` events, up to and including `until`. On [`RunEnd::Reached`], the clock
     /// has advanced to `until`.
     pub fn run_until(&mut self, until: Instant, budget: u32) -> RunEnd {
-        let violations_before = self.s.checks.violations.len();
+        let violations_before = self.state.checks.violations.len();
         for _ in 0..budget {
             if self.advance(until) == Advance::Nothing {
-                self.s.now = self.s.now.max(until);
+                self.state.now = self.state.now.max(until);
                 return RunEnd::Reached;
             }
-            if self.s.checks.violations.len() > violations_before {
+            if self.state.checks.violations.len() > violations_before {
                 return RunEnd::Violated;
             }
         }
@@ -278,28 +280,29 @@ impl World {
 
     /// Applies an action now and adds it to the journal. Later journal entries are dropped.
     pub fn act(&mut self, action: Action) {
-        self.do_now(action);
+        self.apply_now(action);
     }
 
     /// Sends a command to a machine, as [`Action::Command`] does. Returns `None` if the process is
     /// not running or does not reply immediately.
     pub fn ask(&mut self, host: HostIdx, args: Vec<String>) -> Option<Value> {
-        self.do_now(Action::Command(host, args))
+        self.apply_now(Action::Command(host, args))
     }
 
-    pub(super) fn do_now(&mut self, action: Action) -> Option<Value> {
+    pub(super) fn apply_now(&mut self, action: Action) -> Option<Value> {
         // Finish this instant's events first, as a replay would.
-        self.finish(self.s.now);
-        self.forget_ahead();
-        self.journal.push(TimedAction { at: self.s.now, action });
+        self.finish(self.state.now);
+        self.discard_future();
+        self.journal.push(TimedAction { at: self.state.now, action });
         self.apply_next()
     }
 
     /// Moves to time `at`: backwards by checkpoint and replay, forwards by running. Scheduled
     /// actions happen on the way.
     pub fn seek(&mut self, at: Instant) {
-        if let Some(state) = self.checkpoints.towards(at, self.s.now, &mut self.rec) {
-            self.s = state;
+        if let Some(state) = self.checkpoints.restore_before(at, self.state.now, &mut self.recorder)
+        {
+            self.state = state;
         }
         self.finish(at);
     }
@@ -319,19 +322,19 @@ impl World {
     /// The records from `from_seq` on that are still kept.
     #[must_use]
     pub fn records(&self, from_seq: u64) -> &[Record] {
-        self.rec.from(from_seq)
+        self.recorder.since(from_seq)
     }
 
     /// The number that the next record will get.
     #[must_use]
     pub fn next_seq(&self) -> u64 {
-        self.rec.next_seq()
+        self.recorder.next_seq()
     }
 
     /// The messages in transit, in order of arrival.
     #[must_use]
     pub fn flights(&self) -> Vec<Flight> {
-        self.s.net.flights(self.s.now)
+        self.state.net.flights(self.state.now)
     }
 
     /// The machines, in the order of the plan.
@@ -343,30 +346,30 @@ impl World {
             up: host.node.is_some(),
             frozen: host.frozen,
             disk_full: host.disk.full,
-            gone: host.gone,
-            offset: host.node.as_ref().map_or(host.reached, Node::replicated),
+            gone: host.is_removed,
+            offset: host.node.as_ref().map_or(host.last_offset, Node::replicated),
             clock_ahead_ms: host.clock_offset_ms,
         };
-        self.s.hosts.iter().map(view).collect()
+        self.state.hosts.iter().map(view).collect()
     }
 
     pub(super) const fn state(&self) -> &State {
-        &self.s
+        &self.state
     }
 
     /// The node ID that a machine has, or had while it was running.
-    pub(super) fn name_at(&self, host: HostIdx) -> Option<NodeId> {
-        let last = || self.s.names.iter().find(|(_, at)| **at == host).map(|(id, _)| *id);
+    pub(super) fn id_at(&self, host: HostIdx) -> Option<NodeId> {
+        let last = || self.state.hosts_by_id.iter().find(|(_, at)| **at == host).map(|(id, _)| *id);
         self.node(host).map(Node::id).or_else(last)
     }
 
     pub(super) fn node(&self, host: HostIdx) -> Option<&Node> {
-        self.s.hosts.get(usize::from(host.0))?.node.as_ref()
+        self.state.hosts.get(usize::from(host.0))?.node.as_ref()
     }
 
     fn clock(&self, host: HostIdx) -> crate::time::Now {
-        let host = self.s.hosts.get(usize::from(host.0));
-        host.map(|host| host.clock(self.s.now)).unwrap_or_default()
+        let host = self.state.hosts.get(usize::from(host.0));
+        host.map(|host| host.clock(self.state.now)).unwrap_or_default()
     }
 
     /// The view of a machine's node. Returns `None` while it is down, and for a sentinel (see
@@ -374,7 +377,7 @@ impl World {
     #[must_use]
     pub fn snapshot(&self, host: HostIdx) -> Option<Snapshot> {
         let view = self.node(host)?.snapshot(self.clock(host));
-        match self.s.hosts.get(usize::from(host.0))?.runs {
+        match self.state.hosts.get(usize::from(host.0))?.runs {
             Runs::Stranger | Runs::Member | Runs::Known(_) => Some(view),
             Runs::Single => Some(self.with_roles(host, view)),
             Runs::Sentinel { .. } => None,
@@ -402,85 +405,85 @@ impl World {
     /// The `nodes.conf` on a machine's disk.
     #[must_use]
     pub fn image(&self, host: HostIdx) -> Option<&str> {
-        self.s.hosts.get(usize::from(host.0))?.disk.image.as_deref()
+        self.state.hosts.get(usize::from(host.0))?.disk.image.as_deref()
     }
 
     /// The machine that has, or last had, this node ID.
     #[must_use]
     pub fn host_of(&self, id: NodeId) -> Option<HostIdx> {
-        self.s.names.get(&id).copied()
+        self.state.hosts_by_id.get(&id).copied()
     }
 
     /// Every node ID seen so far, with its machine.
     #[must_use]
     pub const fn names(&self) -> &litemap::LiteMap<NodeId, HostIdx> {
-        &self.s.names
+        &self.state.hosts_by_id
     }
 
     /// The ledger of an application.
     #[must_use]
     pub fn ledger(&self, client: usize) -> Option<&Ledger> {
-        self.s.apps.get(client).map(|app| &app.ledger)
+        self.state.apps.get(client).map(|app| &app.ledger)
     }
 
     /// The groups of the current partition, and the one-way cuts.
     #[must_use]
     pub fn walls(&self) -> (&[Vec<HostIdx>], &[(HostIdx, HostIdx)]) {
-        (&self.s.net.walls, &self.s.net.cuts)
+        (&self.state.net.partition, &self.state.net.cuts)
     }
 
     /// Descriptions of invariant violations. Unless a guard is disabled, any entry is a bug in this
     /// crate.
     #[must_use]
     pub fn violations(&self) -> &[String] {
-        &self.s.checks.violations
+        &self.state.checks.violations
     }
 
     /// Whether an invariant of [`Invariant::AT_ONCE`] has been violated.
     #[must_use]
     pub fn has_broken(&self, invariant: Invariant) -> bool {
-        self.s.checks.broken.contains(&invariant)
+        self.state.checks.violated.contains(&invariant)
     }
 
     /// The kinds of decisions seen so far, each with how often. Counted while reasons are recorded.
     pub fn seen(&self) -> impl Iterator<Item = (&'static str, u32)> + '_ {
-        self.s.checks.seen.iter().map(|(name, times)| (*name, *times))
+        self.state.checks.seen.iter().map(|(name, times)| (*name, *times))
     }
 
     /// The number of lost acknowledged writes, by cause.
     #[must_use]
     pub const fn losses(&self) -> Losses {
-        self.s.checks.losses
+        self.state.checks.losses
     }
 
     /// Identifies the state: the same plan and journal give the same digest at the same time,
     /// in debug, release and wasm.
     #[must_use]
     pub fn digest(&self) -> u64 {
-        self.s.digest()
+        self.state.digest()
     }
 
     /// How many applications there are, ended ones included.
     #[must_use]
     pub fn apps(&self) -> usize {
-        self.s.apps.len()
+        self.state.apps.len()
     }
 
     /// The state of the terminal.
     #[must_use]
     pub fn terminal(&self) -> Terminal {
-        Program::state(self.s.program.as_ref())
+        Program::state(self.state.program.as_ref())
     }
 
     /// Whether the operator has an unfinished job.
     pub(super) fn operator_is_busy(&self) -> bool {
-        self.s.operator.is_busy()
+        self.state.operator.is_busy()
     }
 
     /// Stops all applications, for the checks at the end of a run. Not journaled.
-    pub(super) fn rest_applications(&mut self) {
-        for app in &mut self.s.apps {
-            app.resting = true;
+    pub(super) fn stop_applications(&mut self) {
+        for app in &mut self.state.apps {
+            app.is_stopped = true;
         }
     }
 
@@ -488,47 +491,48 @@ impl World {
         Turn {
             plan: &self.plan,
             config: &self.config,
-            s: &mut self.s,
-            rec: &mut self.rec,
+            state: &mut self.state,
+            recorder: &mut self.recorder,
             out: &mut self.out.0,
             cause: None,
-            carrying: false,
+            has_changed_view: false,
         }
     }
 
     /// One event or expected action at or before `until`.
     fn advance(&mut self, until: Instant) -> Advance {
-        let event_at = self.s.queue.next_at();
-        let action_at = self.journal.get(self.s.applied).map_or(Instant::NEVER, |entry| entry.at);
+        let event_at = self.state.queue.next_at();
+        let action_at =
+            self.journal.get(self.state.applied).map_or(Instant::NEVER, |entry| entry.at);
         let at = event_at.min(action_at);
         if at > until || at == Instant::NEVER {
             return Advance::Nothing;
         }
-        if self.rec.watch.wants_records() && at > self.checkpoints.due_at() {
-            self.s.now = self.s.now.max(self.checkpoints.due_at());
+        if self.recorder.watch.wants_records() && at > self.checkpoints.due_at() {
+            self.state.now = self.state.now.max(self.checkpoints.due_at());
             self.checkpoint();
         }
-        self.s.now = self.s.now.max(at);
+        self.state.now = self.state.now.max(at);
         if action_at < event_at {
             self.apply_next();
             return Advance::Happened;
         }
-        let Some((_, event)) = self.s.queue.pop() else { return Advance::Nothing };
-        if self.turn().happen(event) { Advance::Happened } else { Advance::Outdated }
+        let Some((_, event)) = self.state.queue.pop() else { return Advance::Nothing };
+        if self.turn().handle(event) { Advance::Happened } else { Advance::Outdated }
     }
 
     /// Runs to `at`, without a budget.
     fn finish(&mut self, at: Instant) {
         while self.advance(at) != Advance::Nothing {}
-        self.s.now = self.s.now.max(at);
+        self.state.now = self.state.now.max(at);
     }
 
     fn apply_next(&mut self) -> Option<Value> {
-        let action = self.journal.get(self.s.applied)?.action.clone();
-        self.s.applied += 1;
+        let action = self.journal.get(self.state.applied)?.action.clone();
+        self.state.applied += 1;
         let mut turn = self.turn();
-        turn.s.trace.word(0xAC71);
-        let known = |host: &HostIdx| usize::from(host.0) < turn.s.hosts.len();
+        turn.state.trace.word(0xAC71);
+        let known = |host: &HostIdx| usize::from(host.0) < turn.state.hosts.len();
         // A share link may name machines that its plan does not have.
         if !action.hosts().iter().all(known) {
             return None;
@@ -543,7 +547,7 @@ impl World {
     }
 
     fn checkpoint(&mut self) {
-        self.checkpoints.take(&self.s, self.rec.next_seq());
+        self.checkpoints.take(&self.state, self.recorder.next_seq());
     }
 }
 
@@ -555,14 +559,14 @@ enum Advance {
 }
 
 /// The directives of a plan, on top of what every machine of a world has.
-fn config_of(plan: &Plan) -> Result<Config, String> {
+fn build_config(plan: &Plan) -> Result<Config, String> {
     let mut config = Config {
         cluster_enabled: true,
         // A world keeps its data on disk only if its plan says so.
         save: Some(Vec::new()),
         ..Config::default()
     };
-    let others = ["sentinel", super::plan::MERGES, super::plan::KEY_SPEED];
+    let others = ["sentinel", super::plan::MERGE_IMAGES, super::plan::KEY_SPEED];
     for (name, value) in plan.config.iter().filter(|(name, _)| !others.contains(&name.as_str())) {
         let args = crate::config::words(value).map_err(|why| format!("{name}: {why}"))?;
         let args: Vec<&str> = args.iter().map(String::as_str).collect();

@@ -6,18 +6,18 @@ use alloc::vec::Vec;
 
 /// Smallest first; equal items keep their order.
 pub fn sort<T: Ord>(items: &mut [T]) {
-    let mut targets = places(items.len(), &mut |a, b| items[a] > items[b]);
-    settle(items, &mut targets);
+    let mut targets = target_indices(items.len(), &mut |a, b| items[a] > items[b]);
+    permute(items, &mut targets);
 }
 
 /// Smallest key first; items with equal keys keep their order.
 pub fn sort_by_key<T, K: PartialOrd>(items: &mut [T], key: impl Fn(&T) -> K) {
-    let mut targets = places(items.len(), &mut |a, b| key(&items[a]) > key(&items[b]));
-    settle(items, &mut targets);
+    let mut targets = target_indices(items.len(), &mut |a, b| key(&items[a]) > key(&items[b]));
+    permute(items, &mut targets);
 }
 
 /// Moves each item to its target index.
-fn settle<T>(items: &mut [T], targets: &mut [usize]) {
+fn permute<T>(items: &mut [T], targets: &mut [usize]) {
     for at in 0..items.len() {
         while targets[at] != at {
             let to = targets[at];
@@ -28,7 +28,7 @@ fn settle<T>(items: &mut [T], targets: &mut [usize]) {
 }
 
 /// The target index of each item. `is_after` compares two items by index.
-fn places(len: usize, is_after: &mut dyn FnMut(usize, usize) -> bool) -> Vec<usize> {
+fn target_indices(len: usize, is_after: &mut dyn FnMut(usize, usize) -> bool) -> Vec<usize> {
     let mut order: Vec<usize> = (0..len).collect();
     let mut merged = order.clone();
     let mut width = 1;

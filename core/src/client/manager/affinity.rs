@@ -17,10 +17,10 @@ pub(super) fn optimize(io: &mut Conversation<'_>, hosts: &[IpAddr], replicas: &m
     if total_penalty(hosts, replicas) == 0 {
         return;
     }
-    io.say(">>> Trying to optimize slaves allocation for anti-affinity");
+    io.println(">>> Trying to optimize slaves allocation for anti-affinity");
     // Each swap lowers the penalty, so this ends.
     while (0..replicas.len()).filter(|master| improve(hosts, replicas, *master)).count() > 0 {}
-    io.say(match total_penalty(hosts, replicas) {
+    io.println(match total_penalty(hosts, replicas) {
         0 => "[OK] Perfect anti-affinity obtained!",
         1..WITH_MASTER => "[WARNING] Some slaves of the same master are in the same host",
         _ => "[WARNING] Some slaves are in the same host as their master",

@@ -8,7 +8,7 @@ use alloc::{format, string::String, vec, vec::Vec};
 use super::{
     Task,
     conversation::{Conversation, TaskResult},
-    move_slot::{End, Style},
+    move_slot::{NodeRef, Style},
     survey::Member,
 };
 use crate::{
@@ -25,15 +25,15 @@ pub(super) struct AtomicMigration {
     /// `0-4 6-6`
     pub ranges: String,
     count: usize,
-    from: End,
-    to: End,
+    from: NodeRef,
+    to: NodeRef,
     style: Style,
     is_started: bool,
 }
 
 impl AtomicMigration {
     /// The migration of the slots in `moves` whose source is `from`, if there are any.
-    pub(super) fn of(
+    pub(super) fn new(
         moves: &[(u16, &Member)],
         from: &Member,
         to: &Member,
@@ -45,8 +45,8 @@ impl AtomicMigration {
         (!slots.is_empty()).then(|| Self {
             ranges: ranges.join(" "),
             count: usize::from(slots.len()),
-            from: End::of(from),
-            to: End::of(to),
+            from: NodeRef::new(from),
+            to: NodeRef::new(to),
             style,
             is_started: false,
         })
@@ -56,18 +56,19 @@ impl AtomicMigration {
 /// Starts the migration, or polls its state.
 pub(super) fn run(io: &mut Conversation<'_>, job: &AtomicMigration) -> TaskResult<Vec<Task>> {
     let AtomicMigration { ranges, from, to, .. } = job;
-    let poll_again = || Ok(vec![Task::AtOnce(AtomicMigration { is_started: true, ..job.clone() })]);
+    let poll_again =
+        || Ok(vec![Task::MigrateAtomically(AtomicMigration { is_started: true, ..job.clone() })]);
     if !job.is_started {
         let mut args = vec!["CLUSTER", "MIGRATESLOTS", "SLOTSRANGE"];
         args.extend(ranges.split([' ', '-']).chain(["NODE", &to.id]));
-        let error = io.ask(from.at, &args)?.and_then(Value::as_str).unwrap_or("no answer");
+        let error = io.query(from.addr, &args)?.and_then(Value::as_str).unwrap_or("no answer");
         if error.contains("unknown subcommand") {
-            return io.refused(from.at, &format!("{error}\n{NEEDS_VALKEY}"));
+            return io.fail_node(from.addr, &format!("{error}\n{NEEDS_VALKEY}"));
         } else if error != "OK" {
-            return io.refused(from.at, error);
+            return io.fail_node(from.addr, error);
         }
         if job.style == Style::Line {
-            let (from, to) = (from.at, to.at);
+            let (from, to) = (from.addr, to.addr);
             io.print(&format!(
                 "Moving slot range {ranges} from {from} to {to} via atomic slot migration"
             ));
@@ -75,20 +76,20 @@ pub(super) fn run(io: &mut Conversation<'_>, job: &AtomicMigration) -> TaskResul
         return poll_again();
     }
     io.wait_ms(POLL_MS)?;
-    let all = io.ask(from.at, &["CLUSTER", "GETSLOTMIGRATIONS"])?.and_then(Value::as_array);
+    let all = io.query(from.addr, &["CLUSTER", "GETSLOTMIGRATIONS"])?.and_then(Value::as_array);
     let is_this_job = |entry: &&Value| {
         field(entry, "slot_ranges") == ranges && field(entry, "target_node") == to.id
     };
     let Some(entry) = all.into_iter().flatten().find(is_this_job) else {
         return io.fail(&format!(
             "\n*** Node {} does not tell what became of the migration. Run --cluster check.",
-            from.at
+            from.addr
         ));
     };
     match field(entry, "state") {
         "success" => {
             let end = if job.style == Style::Line { "\n" } else { "" };
-            Ok(vec![Task::Say("#".repeat(job.count) + end)])
+            Ok(vec![Task::Print("#".repeat(job.count) + end)])
         }
         state @ ("failed" | "cancelled") => {
             let error = field(entry, "message");

@@ -20,7 +20,7 @@ pub(super) struct CheckResult {
 }
 
 impl CheckResult {
-    pub(super) fn is_fine(&self) -> bool {
+    pub(super) fn is_ok(&self) -> bool {
         self.agrees && self.open.is_empty() && self.uncovered.is_empty()
     }
 }
@@ -28,9 +28,9 @@ impl CheckResult {
 /// `--cluster check`
 pub(super) fn command(io: &mut Conversation<'_>, options: &Options) -> TaskResult<Vec<Task>> {
     let survey = Survey::load(io, options.entry())?;
-    summary(io, &survey)?;
+    print_summary(io, &survey)?;
     let mut tasks = Vec::new();
-    if !look(io, &survey, true).is_fine() {
+    if !check_cluster(io, &survey, true).is_ok() {
         tasks.push(Task::Fail);
     }
     if options.search_owners {
@@ -43,91 +43,95 @@ pub(super) fn command(io: &mut Conversation<'_>, options: &Options) -> TaskResul
 /// `--cluster info`
 pub(super) fn info(io: &mut Conversation<'_>, options: &Options) -> TaskResult<Vec<Task>> {
     let survey = Survey::load(io, options.entry())?;
-    summary(io, &survey)?;
+    print_summary(io, &survey)?;
     Ok(Vec::new())
 }
 
 /// The check at the end of a create.
 pub(super) fn after_create(io: &mut Conversation<'_>, node: Addr) -> TaskResult<Vec<Task>> {
     let survey = Survey::load(io, node)?;
-    if !look(io, &survey, true).is_fine() {
+    if !check_cluster(io, &survey, true).is_ok() {
         return Err(Stop::End { good: false });
     }
     Ok(Vec::new())
 }
 
 /// Prints the number of keys, slots and replicas of each master.
-pub(super) fn summary(io: &mut Conversation<'_>, survey: &Survey) -> TaskResult<()> {
+pub(super) fn print_summary(io: &mut Conversation<'_>, survey: &Survey) -> TaskResult<()> {
     let (mut masters, mut all_keys) = (0, 0);
     for member in survey.masters() {
-        let keys = io.ask(member.at(), &["DBSIZE"])?.and_then(Value::as_int).unwrap_or(0);
-        let (slots, replicas) = (member.slot_count(), survey.replicas_of(&member.id));
-        io.say(&format!(
+        let keys = io.query(member.addr(), &["DBSIZE"])?.and_then(Value::as_int).unwrap_or(0);
+        let (slots, replicas) = (member.slot_count(), survey.replica_count(&member.id));
+        io.println(&format!(
             "{} ({}...) -> {keys} keys | {slots} slots | {replicas} slaves.",
-            member.at(),
+            member.addr(),
             member.short_id()
         ));
         masters += 1;
         all_keys += keys;
     }
-    io.say(&format!("[OK] {all_keys} keys in {masters} masters."));
+    io.println(&format!("[OK] {all_keys} keys in {masters} masters."));
     let hundredths = (all_keys * 100 + i64::from(SLOTS) / 2) / i64::from(SLOTS);
     let (whole, part) = (hundredths / 100, hundredths % 100);
-    io.say(&format!("{whole}.{part:02} keys per slot on average."));
+    io.println(&format!("{whole}.{part:02} keys per slot on average."));
     Ok(())
 }
 
 /// Runs all checks and prints the results. With `list_nodes`, also prints each node.
-pub(super) fn look(io: &mut Conversation<'_>, survey: &Survey, list_nodes: bool) -> CheckResult {
-    look_at_nodes(io, survey, list_nodes);
-    let uncovered = look_for_holes(io, survey);
+pub(super) fn check_cluster(
+    io: &mut Conversation<'_>,
+    survey: &Survey,
+    list_nodes: bool,
+) -> CheckResult {
+    check_nodes(io, survey, list_nodes);
+    let uncovered = check_coverage(io, survey);
     CheckResult { open: survey.open_slots(), uncovered, agrees: survey.agrees() }
 }
 
 /// Reports whether the nodes agree, and which slots are open.
-pub(super) fn look_at_nodes(io: &mut Conversation<'_>, survey: &Survey, list_nodes: bool) {
-    let entry = survey.members.first().map(|member| member.at().to_string()).unwrap_or_default();
-    io.say(&format!(">>> Performing Cluster Check (using node {entry})"));
+pub(super) fn check_nodes(io: &mut Conversation<'_>, survey: &Survey, list_nodes: bool) {
+    let entry = survey.members.first().map(|member| member.addr().to_string()).unwrap_or_default();
+    io.println(&format!(">>> Performing Cluster Check (using node {entry})"));
     for member in survey.members.iter().filter(|_| list_nodes) {
         io.print(&survey.describe(member, ""));
     }
-    io.say(if survey.agrees() {
+    io.println(if survey.agrees() {
         "[OK] All nodes agree about slots configuration."
     } else {
         "[ERR] Nodes don't agree about configuration!"
     });
-    io.say(">>> Check for open slots...");
+    io.println(">>> Check for open slots...");
     for member in &survey.members {
         for (state, slots) in [("migrating", &member.migrating), ("importing", &member.importing)] {
             if !slots.is_empty() {
-                let slots = list(slots.iter().map(|(slot, _)| *slot));
-                io.say(&format!(
+                let slots = format_slots(slots.iter().map(|(slot, _)| *slot));
+                io.println(&format!(
                     "[WARNING] Node {} has slots in {state} state {slots}.",
-                    member.at()
+                    member.addr()
                 ));
             }
         }
     }
     let open = survey.open_slots();
     if !open.is_empty() {
-        let slots = list(open.iter().copied());
-        io.say(&format!("[WARNING] The following slots are open: {slots}."));
+        let slots = format_slots(open.iter().copied());
+        io.println(&format!("[WARNING] The following slots are open: {slots}."));
     }
 }
 
 /// Reports and returns the slots without an owner.
-pub(super) fn look_for_holes(io: &mut Conversation<'_>, survey: &Survey) -> Vec<u16> {
-    io.say(">>> Check slots coverage...");
+pub(super) fn check_coverage(io: &mut Conversation<'_>, survey: &Survey) -> Vec<u16> {
+    io.println(">>> Check slots coverage...");
     let uncovered = survey.uncovered();
     if uncovered.is_empty() {
-        io.say(&format!("[OK] All {SLOTS} slots covered."));
+        io.println(&format!("[OK] All {SLOTS} slots covered."));
     } else {
-        io.say(&format!("[ERR] Not all {SLOTS} slots are covered by nodes.\n"));
+        io.println(&format!("[ERR] Not all {SLOTS} slots are covered by nodes.\n"));
     }
     uncovered
 }
 
 /// `3000,3001`
-fn list(slots: impl Iterator<Item = u16>) -> alloc::string::String {
+fn format_slots(slots: impl Iterator<Item = u16>) -> alloc::string::String {
     slots.map(|slot| slot.to_string()).collect::<Vec<_>>().join(",")
 }

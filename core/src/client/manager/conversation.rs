@@ -93,17 +93,21 @@ impl<'a> Conversation<'a> {
     }
 
     /// Prints a line.
-    pub(super) fn say(&mut self, line: &str) {
+    pub(super) fn println(&mut self, line: &str) {
         self.print(line);
         self.print("\n");
     }
 
     /// Sends a command and returns the reply, or `None` if the node is unreachable.
-    pub(super) fn ask(&mut self, to: Addr, args: &[&str]) -> TaskResult<Option<&'a Value>> {
-        self.ask_bytes(to, &args.iter().map(|arg| arg.as_bytes()).collect::<Vec<_>>())
+    pub(super) fn query(&mut self, to: Addr, args: &[&str]) -> TaskResult<Option<&'a Value>> {
+        self.query_bytes(to, &args.iter().map(|arg| arg.as_bytes()).collect::<Vec<_>>())
     }
 
-    pub(super) fn ask_bytes(&mut self, to: Addr, args: &[&[u8]]) -> TaskResult<Option<&'a Value>> {
+    pub(super) fn query_bytes(
+        &mut self,
+        to: Addr,
+        args: &[&[u8]],
+    ) -> TaskResult<Option<&'a Value>> {
         let command = || args.iter().map(|arg| arg.to_vec()).collect();
         match self.exchange(|| Step::Send { to, command: command() })? {
             Answer::Reply(value) => Ok(Some(value)),
@@ -112,36 +116,36 @@ impl<'a> Conversation<'a> {
     }
 
     /// Sends a command. Any reply other than OK fails the task.
-    pub(super) fn order(&mut self, to: Addr, args: &[&str]) -> TaskResult<()> {
-        self.order_bytes(to, &args.iter().map(|arg| arg.as_bytes()).collect::<Vec<_>>())
+    pub(super) fn execute(&mut self, to: Addr, args: &[&str]) -> TaskResult<()> {
+        self.execute_bytes(to, &args.iter().map(|arg| arg.as_bytes()).collect::<Vec<_>>())
     }
 
     /// Like `execute`, with binary arguments.
-    pub(super) fn order_bytes(&mut self, to: Addr, args: &[&[u8]]) -> TaskResult<()> {
-        let reply = self.ask_bytes(to, args)?;
+    pub(super) fn execute_bytes(&mut self, to: Addr, args: &[&[u8]]) -> TaskResult<()> {
+        let reply = self.query_bytes(to, args)?;
         if reply.and_then(Value::as_str) == Some("OK") {
             return Ok(());
         }
         let error = reply.and_then(Value::as_str).unwrap_or("no answer").to_string();
-        self.refused(to, &error)
+        self.fail_node(to, &error)
     }
 
     /// Sends a command that may be rejected because its effect is already in place. An unreachable
     /// node still fails the task, since its state is unknown.
-    pub(super) fn suggest(&mut self, to: Addr, args: &[&str]) -> TaskResult<()> {
-        match self.ask(to, args)? {
+    pub(super) fn try_execute(&mut self, to: Addr, args: &[&str]) -> TaskResult<()> {
+        match self.query(to, args)? {
             Some(_) => Ok(()),
-            None => self.refused(to, "no answer"),
+            None => self.fail_node(to, "no answer"),
         }
     }
 
     /// Prints a node's error and fails the task.
-    pub(super) fn refused<T>(&mut self, node: Addr, error: &str) -> TaskResult<T> {
+    pub(super) fn fail_node<T>(&mut self, node: Addr, error: &str) -> TaskResult<T> {
         self.fail(&alloc::format!("Node {node} replied with error:\n{error}"))
     }
 
     /// Prompts the user for a line.
-    pub(super) fn question(&mut self, text: &str) -> TaskResult<&'a str> {
+    pub(super) fn prompt(&mut self, text: &str) -> TaskResult<&'a str> {
         match self.exchange(|| Step::Ask(text.into()))? {
             Answer::Line(line) => Ok(line.trim()),
             Answer::Reply(_) | Answer::Unreachable | Answer::Done => Ok(""),
@@ -155,7 +159,7 @@ impl<'a> Conversation<'a> {
 
     /// Prints an error and fails the task.
     pub(super) fn fail<T>(&mut self, line: &str) -> TaskResult<T> {
-        self.say(line);
+        self.println(line);
         Err(Stop::Failed)
     }
 }

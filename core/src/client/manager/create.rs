@@ -50,12 +50,12 @@ const ROUNDS_MAX: u32 = 120;
 /// After this many rounds, the user is told what the nodes are waiting for.
 const ROUNDS_SILENT: u32 = 10;
 /// The bus port is the client port plus this, unless `cluster-port` is set.
-const BUS_DISTANCE: u16 = 10_000;
+const BUS_PORT_OFFSET: u16 = 10_000;
 
 /// A node of the new cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Planned {
-    at: Addr,
+struct PlannedNode {
+    addr: Addr,
     id: String,
     /// The bus port, if it is not the default (`cluster-port`).
     bus: Option<u16>,
@@ -78,25 +78,25 @@ enum Stage {
     Join(u32),
     Follow,
     /// Waits until all nodes know all roles.
-    Known(u32),
+    AwaitRoles(u32),
 }
 
 /// The state of a create between two stages.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Part {
+pub(super) struct CreateJob {
     stage: Stage,
-    nodes: Vec<Planned>,
+    nodes: Vec<PlannedNode>,
 }
 
 /// `--cluster create`: the plan.
 pub(super) fn plan(io: &mut Conversation<'_>, options: &Options) -> TaskResult<Vec<Task>> {
     let mut nodes = Vec::new();
     for at in &options.nodes {
-        let line = empty_node(io, *at)?;
-        nodes.push(Planned {
-            at: *at,
+        let line = require_empty_node(io, *at)?;
+        nodes.push(PlannedNode {
+            addr: *at,
             id: line.id.to_string(),
-            bus: unusual_bus(&line),
+            bus: custom_bus_port(&line),
             slots: None,
             has_old_slots: line.has_slots(),
             master: None,
@@ -104,9 +104,9 @@ pub(super) fn plan(io: &mut Conversation<'_>, options: &Options) -> TaskResult<V
     }
     let masters = nodes.len() / options.replicas.saturating_add(1);
     if masters < 3 {
-        io.say("*** ERROR: Invalid configuration for cluster creation.");
-        io.say("*** Redis Cluster requires at least 3 master nodes.");
-        io.say(&format!(
+        io.println("*** ERROR: Invalid configuration for cluster creation.");
+        io.println("*** Redis Cluster requires at least 3 master nodes.");
+        io.println(&format!(
             "*** This is not possible with {} nodes and {} replicas per node.",
             nodes.len(),
             options.replicas
@@ -114,65 +114,65 @@ pub(super) fn plan(io: &mut Conversation<'_>, options: &Options) -> TaskResult<V
         let needed = options.replicas.saturating_add(1).saturating_mul(3);
         return io.fail(&format!("*** At least {needed} nodes are required."));
     }
-    io.say(&format!(">>> Performing hash slots allocation on {} nodes...", nodes.len()));
-    mix_hosts(&mut nodes);
+    io.println(&format!(">>> Performing hash slots allocation on {} nodes...", nodes.len()));
+    interleave_hosts(&mut nodes);
     for (n, node) in nodes.iter_mut().take(masters).enumerate() {
-        let (first, last) = share(n, masters);
+        let (first, last) = slot_range(n, masters);
         node.slots = Some((first, last));
-        io.say(&format!("Master[{n}] -> Slots {first} - {last}"));
+        io.println(&format!("Master[{n}] -> Slots {first} - {last}"));
     }
-    pair(io, &mut nodes, masters, options);
+    assign_replicas(io, &mut nodes, masters, options);
     let all = nodes.clone();
     for node in &all {
-        io.print(&described(node, &all));
+        io.print(&describe(node, &all));
     }
     if !options.yes
-        && io.question("Can I set the above configuration? (type 'yes' to accept): ")? != "yes"
+        && io.prompt("Can I set the above configuration? (type 'yes' to accept): ")? != "yes"
     {
         return Err(Stop::End { good: true });
     }
-    Ok(alloc::vec![Task::Create(Part { stage: Stage::Flush, nodes })])
+    Ok(alloc::vec![Task::Create(CreateJob { stage: Stage::Flush, nodes })])
 }
 
 /// Checks that a node is in cluster mode and has no keys or peers. Returns its `myself` line.
-pub(super) fn empty_node(io: &mut Conversation<'_>, at: Addr) -> TaskResult<NodeLine> {
-    let Some(info) = io.ask(at, &["INFO"])? else {
-        return io.fail(&format!("Could not connect to Redis at {at}: Connection refused"));
+pub(super) fn require_empty_node(io: &mut Conversation<'_>, addr: Addr) -> TaskResult<NodeLine> {
+    let Some(info) = io.query(addr, &["INFO"])? else {
+        return io.fail(&format!("Could not connect to Redis at {addr}: Connection refused"));
     };
     let info = info.as_str().unwrap_or_default();
     if !info.contains("cluster_enabled:1") {
-        return not_a_cluster_node(io, at);
+        return not_a_cluster_node(io, addr);
     }
     let has_keys = info.lines().any(|line| line.starts_with("db0:"));
-    let nodes = io.ask(at, &["CLUSTER", "NODES"])?.and_then(Value::as_str).unwrap_or_default();
+    let nodes = io.query(addr, &["CLUSTER", "NODES"])?.and_then(Value::as_str).unwrap_or_default();
     let mut lines = answer(nodes);
     match (lines.next(), lines.next()) {
         (Some(me), None) if !has_keys => Ok(me),
         _ => io.fail(&format!(
-            "[ERR] Node {at} is not empty. Either the node already knows other nodes (check with \
+            "[ERR] Node {addr} is not empty. Either the node already knows other nodes (check with \
              CLUSTER NODES) or contains some key in database 0."
         )),
     }
 }
 
 /// The bus port in a line of CLUSTER NODES, if it is not the default.
-pub(super) fn unusual_bus(line: &NodeLine) -> Option<u16> {
+pub(super) fn custom_bus_port(line: &NodeLine) -> Option<u16> {
     let (client, bus) = (line.endpoint.port, line.endpoint.cport);
-    (bus != 0 && client.checked_add(BUS_DISTANCE) != Some(bus)).then_some(bus)
+    (bus != 0 && client.checked_add(BUS_PORT_OFFSET) != Some(bus)).then_some(bus)
 }
 
 /// The inclusive slot range of master `n`.
-fn share(n: usize, masters: usize) -> (u16, u16) {
+fn slot_range(n: usize, masters: usize) -> (u16, u16) {
     let bound = |n: usize| (n * usize::from(SLOTS) + masters / 2) / masters;
     let slot = |n: usize| u16::try_from(n).unwrap_or(SLOTS - 1);
     (slot(bound(n)), slot(bound(n + 1) - 1))
 }
 
 /// Interleaves the nodes by host, so that the masters are on as many hosts as possible.
-fn mix_hosts(nodes: &mut Vec<Planned>) {
-    let mut hosts: Vec<VecDeque<Planned>> = Vec::new();
+fn interleave_hosts(nodes: &mut Vec<PlannedNode>) {
+    let mut hosts: Vec<VecDeque<PlannedNode>> = Vec::new();
     for node in core::mem::take(nodes) {
-        let known = hosts.iter_mut().find(|host| host[0].at.ip == node.at.ip);
+        let known = hosts.iter_mut().find(|host| host[0].addr.ip == node.addr.ip);
         match known {
             Some(host) => host.push_back(node),
             None => hosts.push(VecDeque::from([node])),
@@ -184,7 +184,12 @@ fn mix_hosts(nodes: &mut Vec<Planned>) {
 }
 
 /// Gives each replica a master, on another machine if there is one.
-fn pair(io: &mut Conversation<'_>, nodes: &mut [Planned], masters: usize, options: &Options) {
+fn assign_replicas(
+    io: &mut Conversation<'_>,
+    nodes: &mut [PlannedNode],
+    masters: usize,
+    options: &Options,
+) {
     let mut free: VecDeque<usize> = (masters..nodes.len()).collect();
     if free.is_empty() {
         return;
@@ -203,14 +208,14 @@ fn pair(io: &mut Conversation<'_>, nodes: &mut [Planned], masters: usize, option
             () => n / options.replicas.max(1),
         };
         if n >= wanted && !core::mem::replace(&mut has_printed_extra, true) {
-            io.say("Adding extra replicas...");
+            io.println("Adding extra replicas...");
         }
-        let elsewhere = free.iter().position(|at| nodes[*at].at.ip != nodes[master].at.ip);
+        let elsewhere = free.iter().position(|at| nodes[*at].addr.ip != nodes[master].addr.ip);
         let Some(replica) = free.remove(elsewhere.unwrap_or(0)) else { continue };
         replicas[master].push(replica);
-        io.say(&format!("Adding replica {} to {}", nodes[replica].at, nodes[master].at));
+        io.println(&format!("Adding replica {} to {}", nodes[replica].addr, nodes[master].addr));
     }
-    let hosts: Vec<IpAddr> = nodes.iter().map(|node| node.at.ip).collect();
+    let hosts: Vec<IpAddr> = nodes.iter().map(|node| node.addr.ip).collect();
     affinity::optimize(io, &hosts, &mut replicas);
     for (master, replicas) in replicas.iter().enumerate() {
         for replica in replicas {
@@ -219,27 +224,31 @@ fn pair(io: &mut Conversation<'_>, nodes: &mut [Planned], masters: usize, option
     }
 }
 
-fn described(node: &Planned, all: &[Planned]) -> String {
+fn describe(node: &PlannedNode, all: &[PlannedNode]) -> String {
     match (node.slots, node.master.and_then(|master| all.get(master))) {
-        (_, Some(master)) => format!("S: {} {}\n   replicates {}\n", node.id, node.at, master.id),
+        (_, Some(master)) => format!("S: {} {}\n   replicates {}\n", node.id, node.addr, master.id),
         (Some((first, last)), None) => format!(
             "M: {} {}\n   slots:[{first}-{last}] ({} slots) master\n",
             node.id,
-            node.at,
+            node.addr,
             last - first + 1
         ),
-        (None, None) => format!("M: {} {}\n   slots: (0 slots) master\n", node.id, node.at),
+        (None, None) => format!("M: {} {}\n   slots: (0 slots) master\n", node.id, node.addr),
     }
 }
 
 /// Runs the next stage.
-pub(super) fn run(io: &mut Conversation<'_>, _: &Options, job: &Part) -> TaskResult<Vec<Task>> {
+pub(super) fn run(
+    io: &mut Conversation<'_>,
+    _: &Options,
+    job: &CreateJob,
+) -> TaskResult<Vec<Task>> {
     let nodes = &job.nodes;
-    let next = |stage| Ok(alloc::vec![Task::Create(Part { stage, nodes: nodes.clone() })]);
+    let next = |stage| Ok(alloc::vec![Task::Create(CreateJob { stage, nodes: nodes.clone() })]);
     match job.stage {
         Stage::Flush => {
             for node in nodes.iter().filter(|node| node.has_old_slots) {
-                io.order(node.at, &["CLUSTER", "FLUSHSLOTS"])?;
+                io.execute(node.addr, &["CLUSTER", "FLUSHSLOTS"])?;
             }
             next(Stage::Slots(0))
         }
@@ -247,35 +256,35 @@ pub(super) fn run(io: &mut Conversation<'_>, _: &Options, job: &Part) -> TaskRes
             let Some((node, (first, last))) =
                 nodes.get(n).and_then(|node| Some((node, node.slots?)))
             else {
-                io.say(">>> Nodes configuration updated");
+                io.println(">>> Nodes configuration updated");
                 return next(Stage::Epochs);
             };
             let slots: Vec<String> = (first..=last).map(|slot| slot.to_string()).collect();
             let mut args = alloc::vec!["CLUSTER", "ADDSLOTS"];
             args.extend(slots.iter().map(String::as_str));
-            io.order(node.at, &args)?;
+            io.execute(node.addr, &args)?;
             next(Stage::Slots(n + 1))
         }
         Stage::Epochs => {
-            io.say(">>> Assign a different config epoch to each node");
+            io.println(">>> Assign a different config epoch to each node");
             for (n, node) in nodes.iter().enumerate() {
                 // A node that has an epoch already refuses, and keeps it.
                 let epoch = (n + 1).to_string();
-                let _set = io.ask(node.at, &["CLUSTER", "SET-CONFIG-EPOCH", &epoch])?;
+                let _set = io.query(node.addr, &["CLUSTER", "SET-CONFIG-EPOCH", &epoch])?;
             }
             next(Stage::Meet)
         }
         Stage::Meet => {
-            io.say(">>> Sending CLUSTER MEET messages to join the cluster");
+            io.println(">>> Sending CLUSTER MEET messages to join the cluster");
             for node in &nodes[1..] {
-                meet(io, node.at, nodes[0].at, nodes[0].bus)?;
+                meet(io, node.addr, nodes[0].addr, nodes[0].bus)?;
             }
-            io.say("Waiting for the cluster to join");
+            io.println("Waiting for the cluster to join");
             io.wait_ms(1000)?;
             next(Stage::Join(0))
         }
         Stage::Join(round) => {
-            let all: Vec<Addr> = nodes.iter().map(|node| node.at).collect();
+            let all: Vec<Addr> = nodes.iter().map(|node| node.addr).collect();
             if know_each_other(io, &all, false)? {
                 io.print("\n");
                 return next(Stage::Follow);
@@ -286,32 +295,32 @@ pub(super) fn run(io: &mut Conversation<'_>, _: &Options, job: &Part) -> TaskRes
             }
             io.print(".");
             if round == ROUNDS_SILENT {
-                io.print(&waits_for(nodes));
+                io.print(&slow_join_hint(nodes));
             }
             io.wait_ms(1000)?;
             next(Stage::Join(round + 1))
         }
         Stage::Follow => {
             for (node, master) in nodes.iter().filter_map(|node| Some((node, node.master?))) {
-                io.order(node.at, &["CLUSTER", "REPLICATE", &nodes[master].id])?;
+                io.execute(node.addr, &["CLUSTER", "REPLICATE", &nodes[master].id])?;
             }
-            next(Stage::Known(0))
+            next(Stage::AwaitRoles(0))
         }
-        Stage::Known(round) => {
-            let all: Vec<Addr> = nodes.iter().map(|node| node.at).collect();
+        Stage::AwaitRoles(round) => {
+            let all: Vec<Addr> = nodes.iter().map(|node| node.addr).collect();
             if !know_each_other(io, &all, true)? && round < ROUNDS_MAX {
                 io.wait_ms(100)?;
-                return next(Stage::Known(round + 1));
+                return next(Stage::AwaitRoles(round + 1));
             }
-            Ok(alloc::vec![Task::Check(nodes[0].at)])
+            Ok(alloc::vec![Task::Check(nodes[0].addr)])
         }
     }
 }
 
 /// The hint that is printed if joining takes long.
-fn waits_for(nodes: &[Planned]) -> String {
-    let bus = |node: &Planned| {
-        let usual = node.at.port.checked_add(BUS_DISTANCE);
+fn slow_join_hint(nodes: &[PlannedNode]) -> String {
+    let bus = |node: &PlannedNode| {
+        let usual = node.addr.port.checked_add(BUS_PORT_OFFSET);
         node.bus.or(usual).map_or_else(|| "?".into(), |port| port.to_string())
     };
     let ports: Vec<String> = nodes.iter().map(bus).collect();
@@ -333,7 +342,7 @@ pub(super) fn meet(
     let bus = bus.map(|bus| bus.to_string());
     let mut args = alloc::vec!["CLUSTER", "MEET", &ip, &port];
     args.extend(bus.as_deref());
-    io.order(node, &args)
+    io.execute(node, &args)
 }
 
 /// Whether all of these nodes know all others, and agree on slots (and roles).
@@ -344,7 +353,7 @@ pub(super) fn know_each_other(
 ) -> TaskResult<bool> {
     let mut views = Vec::new();
     for node in nodes {
-        let text = io.ask(*node, &["CLUSTER", "NODES"])?.and_then(Value::as_str);
+        let text = io.query(*node, &["CLUSTER", "NODES"])?.and_then(Value::as_str);
         let mut view: Vec<NodeLine> = answer(text.unwrap_or_default()).collect();
         // Dead nodes take no part, and nothing waits for them.
         view.retain(|line| {

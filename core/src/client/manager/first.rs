@@ -44,7 +44,7 @@ pub struct Create {
     last_output: String,
 }
 
-#[expect(deprecated, reason = "it is its own")]
+#[expect(deprecated, reason = "this implements the deprecated type")]
 impl Create {
     /// Plans a cluster of `nodes` in which each master has `replicas` replicas.
     ///

@@ -12,7 +12,7 @@ use alloc::string::ToString as _;
 use super::{
     conversation::{Conversation, TaskResult},
     fix::count_keys,
-    move_slot::GONE,
+    move_slot::NOT_A_MASTER,
     survey::Member,
 };
 use crate::{client::Value, endpoint::Addr};
@@ -28,26 +28,26 @@ const COUNT_HIDDEN: &str = "local hidden = redis.call('DBSIZE') \
 /// If the check fails, for example because scripts are forbidden, the master is assumed to have
 /// some.
 pub(super) fn exist(io: &mut Conversation<'_>, master: Addr) -> TaskResult<bool> {
-    Ok(io.ask(master, &["EVAL_RO", COUNT_HIDDEN, "0"])? != Some(&Value::Integer(0)))
+    Ok(io.query(master, &["EVAL_RO", COUNT_HIDDEN, "0"])? != Some(&Value::Integer(0)))
 }
 
 /// The number of keys of `slot` on a master, hidden ones included.
 pub(super) fn count(io: &mut Conversation<'_>, member: &Member, slot: u16) -> TaskResult<i64> {
-    let at = member.at();
+    let addr = member.addr();
     let imports = member.importing.iter().any(|(open, _)| *open == slot);
     if !member.hides_keys || member.owns(slot) || imports {
-        return count_keys(io, at, slot);
+        return count_keys(io, addr, slot);
     }
     let number = slot.to_string();
     // The source may be any master that it knows, and it always knows itself.
-    let reply = io.ask(at, &["CLUSTER", "SETSLOT", &number, "IMPORTING", &member.id])?;
+    let reply = io.query(addr, &["CLUSTER", "SETSLOT", &number, "IMPORTING", &member.id])?;
     match reply.and_then(Value::as_str) {
         Some("OK") => {}
         // It gave its last slot away earlier in this run.
-        Some(GONE) => return Ok(0),
-        error => return io.refused(at, error.unwrap_or("no answer")),
+        Some(NOT_A_MASTER) => return Ok(0),
+        error => return io.fail_node(addr, error.unwrap_or("no answer")),
     }
-    let keys = count_keys(io, at, slot)?;
-    io.order(at, &["CLUSTER", "SETSLOT", &number, "STABLE"])?;
+    let keys = count_keys(io, addr, slot)?;
+    io.execute(addr, &["CLUSTER", "SETSLOT", &number, "STABLE"])?;
     Ok(keys)
 }

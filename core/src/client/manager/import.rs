@@ -11,9 +11,9 @@ use alloc::{
 
 use super::{
     Task,
-    check::look,
+    check::check_cluster,
     conversation::{Conversation, Stop, TaskResult},
-    options::{Options, address},
+    options::{Options, parse_address},
     survey::{Member, Survey},
 };
 use crate::{
@@ -43,29 +43,30 @@ pub(super) struct Import {
 /// `--cluster import`: checks the cluster and the source server, then starts the import.
 pub(super) fn command(io: &mut Conversation<'_>, options: &Options) -> TaskResult<Vec<Task>> {
     let entry = options.entry();
-    let Some(from) = options.from.as_deref().and_then(address) else {
+    let Some(from) = options.from.as_deref().and_then(parse_address) else {
         return io.fail("[ERR] Option '--cluster-from' is required for subcommand 'import'.");
     };
-    io.say(&format!(">>> Importing data from {from} to cluster {entry}"));
+    io.println(&format!(">>> Importing data from {from} to cluster {entry}"));
     let survey = Survey::load(io, entry)?;
-    if !look(io, &survey, true).is_fine() {
+    if !check_cluster(io, &survey, true).is_ok() {
         return Err(Stop::End { good: false });
     }
-    sign_in(io, options, from)?;
-    let Some(info) = io.ask(from, &["INFO"])? else {
+    authenticate(io, options, from)?;
+    let Some(info) = io.query(from, &["INFO"])? else {
         return io.fail(&format!("Could not connect to Redis at {from}: Connection refused."));
     };
     if let Some(error) = info.as_error() {
-        return refused(io, from, error);
+        return fail_source(io, from, error);
     }
     if info.as_str().is_some_and(|info| info.contains("cluster_enabled:1")) {
         return io.fail("[ERR] The source node should not be a cluster node.");
     }
-    let size = io.ask(from, &["DBSIZE"])?.and_then(Value::as_int).unwrap_or(0);
-    io.say(&format!("*** Importing {size} keys from DB 0"));
+    let size = io.query(from, &["DBSIZE"])?.and_then(Value::as_int).unwrap_or(0);
+    io.println(&format!("*** Importing {size} keys from DB 0"));
     let owned = |member: &Member| {
-        let at = member.at();
-        let range = |(first, last): &(u16, u16)| Some((Slot::new(*first)?, Slot::new(*last)?, at));
+        let addr = member.addr();
+        let range =
+            |(first, last): &(u16, u16)| Some((Slot::new(*first)?, Slot::new(*last)?, addr));
         member.slots.iter().filter_map(range).collect::<Vec<_>>()
     };
     let owners = SlotMap::of(survey.masters().flat_map(owned).collect());
@@ -74,14 +75,14 @@ pub(super) fn command(io: &mut Conversation<'_>, options: &Options) -> TaskResul
 }
 
 /// Authenticates with the source server, if it has its own password.
-fn sign_in(io: &mut Conversation<'_>, options: &Options, from: Addr) -> TaskResult<()> {
+fn authenticate(io: &mut Conversation<'_>, options: &Options, from: Addr) -> TaskResult<()> {
     let pass = match &options.from_pass {
-        _ if options.from_asks => io.question("Please input import source node password: ")?,
+        _ if options.from_askpass => io.prompt("Please input import source node password: ")?,
         Some(pass) => pass,
         None => return Ok(()),
     };
     let args = ["AUTH"].into_iter().chain(options.from_user.as_deref()).chain([pass]);
-    match io.ask(from, &args.collect::<Vec<_>>())? {
+    match io.query(from, &args.collect::<Vec<_>>())? {
         Some(Value::Error(error)) => io.fail(&format!("AUTH failed: {error}")),
         // The next command detects an unreachable server.
         Some(_) | None => Ok(()),
@@ -96,11 +97,11 @@ pub(super) fn run(
 ) -> TaskResult<Vec<Task>> {
     let mut rest = job.clone();
     if job.keys.is_empty() {
-        let Some(cursor) = &job.cursor else { return end(io, job) };
-        let reply = io.ask(job.from, &["SCAN", cursor, "COUNT", SCAN_COUNT])?;
+        let Some(cursor) = &job.cursor else { return report_skipped(io, job) };
+        let reply = io.query(job.from, &["SCAN", cursor, "COUNT", SCAN_COUNT])?;
         let Some([next, keys]) = reply.and_then(Value::as_array) else {
             let error = reply.and_then(Value::as_error).unwrap_or("no answer");
-            return refused(io, job.from, error);
+            return fail_source(io, job.from, error);
         };
         rest.cursor = next.as_str().filter(|next| *next != "0").map(Into::into);
         let bytes = |key: &Value| if let Value::Bulk(key) = key { Some(key.clone()) } else { None };
@@ -133,24 +134,24 @@ fn send(
         alloc::vec![b"MIGRATE", host.as_bytes(), port.as_bytes(), key, b"0", timeout.as_bytes()];
     args.extend(options.copy.then_some(&b"COPY"[..]));
     args.extend(options.replace.then_some(&b"REPLACE"[..]));
-    args.extend(options.sign_in.iter().map(String::as_bytes));
-    let reply = io.ask_bytes(job.from, &args)?;
+    args.extend(options.auth_args.iter().map(String::as_bytes));
+    let reply = io.query_bytes(job.from, &args)?;
     match reply.and_then(Value::as_str) {
-        Some("OK" | "NOKEY") => io.say("OK"),
+        Some("OK" | "NOKEY") => io.println("OK"),
         Some(error) if error.contains("Bad data format") => {
-            io.say("left behind, the cluster does not have its type");
+            io.println("left behind, the cluster does not have its type");
             return Ok(false);
         }
-        error => return refused(io, job.from, error.unwrap_or("no answer")),
+        error => return fail_source(io, job.from, error.unwrap_or("no answer")),
     }
     Ok(true)
 }
 
-fn refused<T>(io: &mut Conversation<'_>, from: Addr, error: &str) -> TaskResult<T> {
+fn fail_source<T>(io: &mut Conversation<'_>, from: Addr, error: &str) -> TaskResult<T> {
     io.fail(&format!("Source {from} replied with error:\n{error}"))
 }
 
-fn end(io: &mut Conversation<'_>, job: &Import) -> TaskResult<Vec<Task>> {
+fn report_skipped(io: &mut Conversation<'_>, job: &Import) -> TaskResult<Vec<Task>> {
     if job.skipped.is_empty() {
         return Ok(Vec::new());
     }

@@ -31,7 +31,7 @@ mod versions;
 
 use alloc::{collections::VecDeque, string::String, sync::Arc, vec::Vec};
 
-#[expect(deprecated, reason = "whoever uses it is told")]
+#[expect(deprecated, reason = "the warning is for users of this type")]
 pub use self::first::Create;
 use self::{conversation::Stop, options::Options, survey::Survey};
 pub use self::{
@@ -49,31 +49,31 @@ enum Task {
     /// A subcommand of the command line.
     Command(Command),
     /// Run the next stage of a create.
-    Create(create::Part),
+    Create(create::CreateJob),
     /// Check the cluster that this node belongs to.
     Check(Addr),
     /// Move a slot.
     Move(move_slot::Move),
     /// Migrate slots atomically.
-    AtOnce(atomic_migration::AtomicMigration),
+    MigrateAtomically(atomic_migration::AtomicMigration),
     /// Close an open slot.
     Close(Arc<Survey>, u16),
     /// Set a slot STABLE on a node, and print that.
-    Stable(Addr, u16),
+    SetStable(Addr, u16),
     /// Set a slot STABLE without output.
-    Unmark(Addr, u16),
+    SetStableQuietly(Addr, u16),
     /// Notify these masters of a slot's owner.
-    Tell(Vec<Addr>, u16, String),
+    AnnounceOwner(Vec<Addr>, u16, String),
     /// Look for uncovered slots.
     Cover(Addr),
     /// Find the nodes with keys in uncovered slots, and plan the assignment.
-    Holes(Arc<Survey>, uncovered_slots::UncoveredSlots),
+    ClassifyUncovered(Arc<Survey>, uncovered_slots::UncoveredSlots),
     /// Assign uncovered slots to a node.
-    Give(Arc<Survey>, Addr, Vec<u16>),
+    Assign(Arc<Survey>, Addr, Vec<u16>),
     /// Assign an uncovered slot to the first of these nodes, and move the others' keys there.
-    Gather(Arc<Survey>, u16, Vec<Addr>),
+    Consolidate(Arc<Survey>, u16, Vec<Addr>),
     /// Look for slots with several owners, and fix them.
-    Owners(Addr),
+    FixOwners(Addr),
     /// Continue that search.
     Search(Arc<Survey>, owners::Search),
     /// Continue that search after a slot was fixed.
@@ -81,7 +81,7 @@ enum Task {
     /// Import the keys of a standalone server.
     Import(import::Import),
     /// Print this.
-    Say(String),
+    Print(String),
     /// Fail. The problems have already been printed.
     Fail,
 }
@@ -111,9 +111,9 @@ pub struct Manager {
     /// The answers that the current task has received.
     answers: Vec<Answer>,
     /// Whether the last step expects an answer.
-    waits: bool,
+    awaits_answer: bool,
     /// The step to return after the pending text has been printed.
-    then: Option<Step>,
+    pending_step: Option<Step>,
     /// Whether any task has failed.
     failed: bool,
 }
@@ -124,29 +124,29 @@ impl Manager {
     /// # Errors
     /// The message that `redis-cli` prints for these arguments.
     pub fn new(args: &[&str]) -> Result<Self, String> {
-        let (command, options) = options::read(args)?;
-        Ok(Self::of(Task::Command(command), options))
+        let (command, options) = options::parse(args)?;
+        Ok(Self::with_task(Task::Command(command), options))
     }
 
     /// Creates a cluster from empty nodes without prompting. Each master gets `replicas` replicas.
     #[must_use]
     pub fn create(nodes: Vec<Addr>, replicas: usize, pairs: Pairs) -> Self {
         let options = Options { nodes, replicas, pairs, yes: true, ..Options::default() };
-        Self::of(Task::Command(Command::Create), options)
+        Self::with_task(Task::Command(Command::Create), options)
     }
 
     /// The import source, if the manager authenticates there itself (`--cluster-from-pass`).
     #[must_use]
     pub fn signs_in_at(&self) -> Option<Addr> {
-        let from = self.options.from.as_deref().and_then(options::address);
-        from.filter(|_| self.options.from_pass.is_some() || self.options.from_asks)
+        let from = self.options.from.as_deref().and_then(options::parse_address);
+        from.filter(|_| self.options.from_pass.is_some() || self.options.from_askpass)
     }
 
     /// Sets the credentials that MIGRATE passes to its target. The driver must authenticate its own
     /// connections.
     #[must_use]
     pub fn signed_in(mut self, user: Option<&str>, pass: &str) -> Self {
-        self.options.sign_in = match user {
+        self.options.auth_args = match user {
             Some(user) => ["AUTH2", user, pass].map(Into::into).to_vec(),
             None => ["AUTH", pass].map(Into::into).to_vec(),
         };
@@ -164,22 +164,29 @@ impl Manager {
     /// Checks the cluster of `node`.
     #[must_use]
     pub fn check(node: Addr) -> Self {
-        Self::of(Task::Check(node), Options::default())
+        Self::with_task(Task::Check(node), Options::default())
     }
 
-    fn of(task: Task, options: Options) -> Self {
+    fn with_task(task: Task, options: Options) -> Self {
         let tasks = VecDeque::from([task]);
-        Self { options, tasks, answers: Vec::new(), waits: false, then: None, failed: false }
+        Self {
+            options,
+            tasks,
+            answers: Vec::new(),
+            awaits_answer: false,
+            pending_step: None,
+            failed: false,
+        }
     }
 
     /// Returns the next step. `answer` is the result of the previous one; pass [`Answer::Done`] at
     /// first and after [`Step::Say`].
     pub fn next(&mut self, answer: Answer) -> Step {
-        if core::mem::take(&mut self.waits) {
+        if core::mem::take(&mut self.awaits_answer) {
             self.answers.push(answer);
         }
-        if let Some(step) = self.then.take() {
-            return self.hand_out(step);
+        if let Some(step) = self.pending_step.take() {
+            return self.emit(step);
         }
         loop {
             let Some(task) = self.tasks.front() else { return Step::End { good: !self.failed } };
@@ -198,7 +205,7 @@ impl Manager {
                     self.failed = true;
                     self.answers.clear();
                     self.tasks.pop_front();
-                    while self.tasks.front().is_some_and(|task| !task.is_part()) {
+                    while self.tasks.front().is_some_and(|task| !task.starts_phase()) {
                         self.tasks.pop_front();
                     }
                     None
@@ -209,26 +216,26 @@ impl Manager {
                 }
             };
             if !text.is_empty() {
-                self.then = step;
+                self.pending_step = step;
                 // If there is no step, the next call continues with the next task.
                 return Step::Say(text);
             }
             if let Some(step) = step {
-                return self.hand_out(step);
+                return self.emit(step);
             }
         }
     }
 
-    fn hand_out(&mut self, step: Step) -> Step {
-        self.waits = matches!(step, Step::Send { .. } | Step::WaitMs(_) | Step::Ask(_));
+    fn emit(&mut self, step: Step) -> Step {
+        self.awaits_answer = matches!(step, Step::Send { .. } | Step::WaitMs(_) | Step::Ask(_));
         step
     }
 }
 
 impl Task {
     /// Whether this task starts a phase that runs even after a failure.
-    const fn is_part(&self) -> bool {
-        matches!(self, Self::Cover(_) | Self::Owners(_))
+    const fn starts_phase(&self) -> bool {
+        matches!(self, Self::Cover(_) | Self::FixOwners(_))
     }
 
     fn run(
@@ -254,23 +261,27 @@ impl Task {
                     Ok(Vec::new())
                 }
             },
-            Self::Create(part) => create::run(io, options, part),
+            Self::Create(state) => create::run(io, options, state),
             Self::Check(node) => check::after_create(io, *node),
             Self::Move(slot) => move_slot::run(io, options, slot),
-            Self::AtOnce(job) => atomic_migration::run(io, job),
+            Self::MigrateAtomically(job) => atomic_migration::run(io, job),
             Self::Close(survey, slot) => open_slots::close(io, survey, *slot),
-            Self::Stable(node, slot) => fix::stable(io, *node, *slot, true),
-            Self::Unmark(node, slot) => fix::stable(io, *node, *slot, false),
-            Self::Tell(nodes, slot, owner) => fix::tell(io, nodes, *slot, owner),
+            Self::SetStable(node, slot) => fix::set_stable(io, *node, *slot, true),
+            Self::SetStableQuietly(node, slot) => fix::set_stable(io, *node, *slot, false),
+            Self::AnnounceOwner(nodes, slot, owner) => fix::announce_owner(io, nodes, *slot, owner),
             Self::Cover(node) => uncovered_slots::cover(io, options, *node),
-            Self::Holes(survey, uncovered) => uncovered_slots::fill(io, options, survey, uncovered),
-            Self::Give(survey, to, slots) => uncovered_slots::give(io, survey, *to, slots),
-            Self::Gather(survey, slot, nodes) => uncovered_slots::gather(io, survey, *slot, nodes),
-            Self::Owners(node) => owners::search(io, options, *node, true),
+            Self::ClassifyUncovered(survey, uncovered) => {
+                uncovered_slots::classify(io, options, survey, uncovered)
+            }
+            Self::Assign(survey, to, slots) => uncovered_slots::assign(io, survey, *to, slots),
+            Self::Consolidate(survey, slot, nodes) => {
+                uncovered_slots::consolidate(io, survey, *slot, nodes)
+            }
+            Self::FixOwners(node) => owners::search(io, options, *node, true),
             Self::Search(survey, search) => owners::run(io, survey, search),
             Self::ResumeSearch(survey, search) => owners::resume(io, options, survey, search),
             Self::Import(job) => import::run(io, options, job),
-            Self::Say(text) => {
+            Self::Print(text) => {
                 io.print(text);
                 Ok(Vec::new())
             }

@@ -27,7 +27,7 @@ const BATCHES_PER_TASK: u32 = 16;
 
 /// The reply of a node that became a replica when it lost its last slot. It already knows the new
 /// owner.
-pub(super) const GONE: &str = "ERR Please use SETSLOT only with masters.";
+pub(super) const NOT_A_MASTER: &str = "ERR Please use SETSLOT only with masters.";
 
 /// How progress is printed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,14 +40,14 @@ pub(super) enum Style {
 
 /// The source or target of a migration.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct End {
-    pub at: Addr,
+pub(super) struct NodeRef {
+    pub addr: Addr,
     pub id: String,
 }
 
-impl End {
-    pub(super) fn of(member: &Member) -> Self {
-        Self { at: member.at(), id: member.id.clone() }
+impl NodeRef {
+    pub(super) fn new(member: &Member) -> Self {
+        Self { addr: member.addr(), id: member.id.clone() }
     }
 }
 
@@ -55,8 +55,8 @@ impl End {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Move {
     pub slot: u16,
-    pub from: End,
-    pub to: End,
+    pub from: NodeRef,
+    pub to: NodeRef,
     /// The other masters, notified at the end.
     pub others: Vec<Addr>,
     pub style: Style,
@@ -71,9 +71,9 @@ impl Move {
         let others = survey.masters().filter(|member| member.id != from.id && member.id != to.id);
         Self {
             slot,
-            from: End::of(from),
-            to: End::of(to),
-            others: others.map(Member::at).collect(),
+            from: NodeRef::new(from),
+            to: NodeRef::new(to),
+            others: others.map(Member::addr).collect(),
             style: Style::Line,
             opened: false,
             keys_only: false,
@@ -95,11 +95,11 @@ pub(super) fn run(
     let (slot, from, to) = (job.slot.to_string(), &job.from, &job.to);
     if !job.opened {
         if job.style == Style::Line {
-            io.print(&format!("Moving slot {slot} from {} to {}: ", from.at, to.at));
+            io.print(&format!("Moving slot {slot} from {} to {}: ", from.addr, to.addr));
         }
         if !job.keys_only {
-            io.order(to.at, &["CLUSTER", "SETSLOT", &slot, "IMPORTING", &from.id])?;
-            io.order(from.at, &["CLUSTER", "SETSLOT", &slot, "MIGRATING", &to.id])?;
+            io.execute(to.addr, &["CLUSTER", "SETSLOT", &slot, "IMPORTING", &from.id])?;
+            io.execute(from.addr, &["CLUSTER", "SETSLOT", &slot, "MIGRATING", &to.id])?;
         }
     }
     for _ in 0..BATCHES_PER_TASK {
@@ -117,12 +117,12 @@ fn send_keys(
     job: &Move,
     slot: &str,
 ) -> TaskResult<bool> {
-    let from = job.from.at;
+    let from = job.from.addr;
     let count = options.pipeline.to_string();
-    let reply = io.ask(from, &["CLUSTER", "GETKEYSINSLOT", slot, &count])?;
+    let reply = io.query(from, &["CLUSTER", "GETKEYSINSLOT", slot, &count])?;
     let Some(keys) = reply.and_then(Value::as_array) else {
         let error = reply.and_then(Value::as_error).unwrap_or("no answer");
-        return io.refused(from, error);
+        return io.fail_node(from, error);
     };
     // The name of a key may be any bytes.
     let keys: Vec<&[u8]> = keys.iter().filter_map(Value::as_bytes).collect();
@@ -132,12 +132,12 @@ fn send_keys(
     match migrate(io, options, job, &keys, false)? {
         Some("OK" | "NOKEY") => {}
         Some(error) if error.contains("BUSYKEY") => {
-            io.say("\n*** Target key exists");
+            io.println("\n*** Target key exists");
             if !options.replace {
-                io.say("*** Checking key values on both nodes...");
+                io.println("*** Checking key values on both nodes...");
                 compare(io, job, &keys)?;
             }
-            io.say("*** Replacing target keys...");
+            io.println("*** Replacing target keys...");
             match migrate(io, options, job, &keys, true)? {
                 Some("OK" | "NOKEY") => {}
                 error => return fail_migration(io, from, error),
@@ -154,7 +154,7 @@ fn send_keys(
 /// Ends the progress line and fails the task.
 fn fail_migration(io: &mut Conversation<'_>, from: Addr, error: Option<&str>) -> TaskResult<bool> {
     io.print("\n");
-    io.refused(from, error.unwrap_or("no answer"))
+    io.fail_node(from, error.unwrap_or("no answer"))
 }
 
 /// Sends MIGRATE to the source, and returns its reply.
@@ -165,15 +165,15 @@ fn migrate<'a>(
     keys: &[&[u8]],
     replaces: bool,
 ) -> TaskResult<Option<&'a str>> {
-    let (host, port) = (job.to.at.ip.to_string(), job.to.at.port.to_string());
+    let (host, port) = (job.to.addr.ip.to_string(), job.to.addr.port.to_string());
     let timeout = options.timeout_ms.to_string();
     let mut args = alloc::vec!["MIGRATE", &host, &port, "", "0", &timeout];
     args.extend(replaces.then_some("REPLACE"));
-    args.extend(options.sign_in.iter().map(String::as_str));
+    args.extend(options.auth_args.iter().map(String::as_str));
     args.push("KEYS");
     let mut args: Vec<&[u8]> = args.into_iter().map(str::as_bytes).collect();
     args.extend(keys);
-    Ok(io.ask_bytes(job.from.at, &args)?.and_then(Value::as_str))
+    Ok(io.query_bytes(job.from.addr, &args)?.and_then(Value::as_str))
 }
 
 /// Fails if any of these keys has a different value on the target.
@@ -181,13 +181,13 @@ fn compare(io: &mut Conversation<'_>, job: &Move, keys: &[&[u8]]) -> TaskResult<
     let mut args: Vec<&[u8]> = alloc::vec![&b"DEBUG"[..], b"DIGEST-VALUE"];
     args.extend(keys);
     let mut values = Vec::new();
-    for node in [job.from.at, job.to.at] {
-        let reply = io.ask_bytes(node, &args)?;
+    for node in [job.from.addr, job.to.addr] {
+        let reply = io.query_bytes(node, &args)?;
         match reply.and_then(Value::as_array) {
             Some(digests) if digests.len() == keys.len() => values.push(digests),
             _ => {
                 let error = reply.and_then(Value::as_error).unwrap_or("no answer");
-                io.say(&format!("Node {node} replied with error:\n{error}"));
+                io.println(&format!("Node {node} replied with error:\n{error}"));
                 return io.fail("*** Value check failed!\n");
             }
         }
@@ -211,8 +211,8 @@ fn compare(io: &mut Conversation<'_>, job: &Move, keys: &[&[u8]]) -> TaskResult<
          and try again or relaunch the command \nwith --cluster-replace option to force key \
          overriding.\n",
         names.len(),
-        job.from.at,
-        job.to.at,
+        job.from.addr,
+        job.to.addr,
         names.concat()
     ))
 }
@@ -220,14 +220,14 @@ fn compare(io: &mut Conversation<'_>, job: &Move, keys: &[&[u8]]) -> TaskResult<
 fn close(io: &mut Conversation<'_>, job: &Move, slot: &str) -> TaskResult<Vec<Task>> {
     if !job.keys_only {
         let args = ["CLUSTER", "SETSLOT", slot, "NODE", &job.to.id];
-        io.order(job.to.at, &args)?;
-        let reply = io.ask(job.from.at, &args)?.and_then(Value::as_str);
-        if !matches!(reply, Some("OK" | GONE)) {
-            return io.refused(job.from.at, reply.unwrap_or("no answer"));
+        io.execute(job.to.addr, &args)?;
+        let reply = io.query(job.from.addr, &args)?.and_then(Value::as_str);
+        if !matches!(reply, Some("OK" | NOT_A_MASTER)) {
+            return io.fail_node(job.from.addr, reply.unwrap_or("no answer"));
         }
         for other in &job.others {
             // Failures are ignored, since gossip reaches these nodes too.
-            let _reply = io.ask(*other, &args)?;
+            let _reply = io.query(*other, &args)?;
         }
     }
     io.print(match job.style {

@@ -23,7 +23,7 @@ use alloc::{
 use super::{
     Task,
     conversation::{Conversation, TaskResult},
-    fix::{import_late, own, renounce, richest},
+    fix::{import_late, make_owner, release_slot, with_most_keys},
     hidden_keys,
     move_slot::Move,
     survey::{Member, Survey},
@@ -50,7 +50,7 @@ pub(super) fn close(
     survey: &Arc<Survey>,
     slot: u16,
 ) -> TaskResult<Vec<Task>> {
-    io.say(&format!(">>> Fixing open slot {slot}"));
+    io.println(&format!(">>> Fixing open slot {slot}"));
     let mut states = Vec::new();
     for member in survey.masters() {
         let keys = hidden_keys::count(io, member, slot)?;
@@ -68,7 +68,7 @@ pub(super) fn close(
         if state.mark == Mark::Migrating && state.member.id != owner.id {
             // It has neither the slot nor a key of it.
             state.mark = Mark::None;
-            tasks.push(Task::Stable(state.member.at(), slot));
+            tasks.push(Task::SetStable(state.member.addr(), slot));
         }
     }
     tasks.extend(plan_repair(io, survey, &states, slot, owner));
@@ -83,8 +83,8 @@ fn choose_owner<'s>(
 ) -> TaskResult<&'s Member> {
     let holds = |state: &SlotState<'_>| state.member.owns(slot) || state.keys > 0;
     for state in states.iter().filter(|state| state.keys > 0 && !state.member.owns(slot)) {
-        let at = state.member.at();
-        io.say(&format!("*** Found keys about slot {slot} in non-owner node {at}!"));
+        let addr = state.member.addr();
+        io.println(&format!("*** Found keys about slot {slot} in non-owner node {addr}!"));
     }
     let mut holders = states.iter().filter(|state| holds(state));
     let sole = holders.next().filter(|_| holders.next().is_none());
@@ -93,44 +93,44 @@ fn choose_owner<'s>(
     let sole = sole.map(|state| state.member);
     for state in states.iter_mut().filter(|state| state.mark == Mark::None && state.keys > 0) {
         if sole.is_none_or(|owner| owner.id != state.member.id) {
-            let at = state.member.at();
-            io.say(&format!("*** Found keys about slot {slot} in node {at}!"));
+            let addr = state.member.addr();
+            io.println(&format!("*** Found keys about slot {slot} in node {addr}!"));
             state.mark = Mark::Importing;
         }
     }
     for (what, mark) in [("migrating", Mark::Migrating), ("importing", Mark::Importing)] {
         let open = states.iter().filter(|state| state.mark == mark);
-        let names: Vec<String> = open.map(|state| state.member.at().to_string()).collect();
+        let names: Vec<String> = open.map(|state| state.member.addr().to_string()).collect();
         if !names.is_empty() {
-            io.say(&format!("Set as {what} in: {}", names.join(",")));
+            io.println(&format!("Set as {what} in: {}", names.join(",")));
         }
     }
     if let Some(owner) = sole {
         return Ok(owner);
     }
-    io.say(">>> No single clear owner for the slot, selecting an owner by # of keys...");
-    let Some(owner) = richest(states.iter().map(|state| (state.keys, state.member))) else {
+    io.println(">>> No single clear owner for the slot, selecting an owner by # of keys...");
+    let Some(owner) = with_most_keys(states.iter().map(|state| (state.keys, state.member))) else {
         return io.fail("[ERR] Can't select a slot owner. Impossible to fix.");
     };
-    io.say(&format!("*** Configuring {} as the slot owner", owner.at()));
+    io.println(&format!("*** Configuring {} as the slot owner", owner.addr()));
     // Valkey would take the slot when its source gives it up.
     for state in
         states.iter().filter(|state| state.mark == Mark::Importing && state.member.finishes_imports)
     {
-        io.order(state.member.at(), &["CLUSTER", "SETSLOT", &slot.to_string(), "STABLE"])?;
+        io.execute(state.member.addr(), &["CLUSTER", "SETSLOT", &slot.to_string(), "STABLE"])?;
     }
     let mut others = Vec::new();
     for state in states.iter_mut() {
         if state.member.id == owner.id {
             state.mark = Mark::None;
         } else if holds(state) {
-            renounce(io, state.member, slot, &owner.id)?;
+            release_slot(io, state.member, slot, &owner.id)?;
             others.push(state.member);
             state.mark = Mark::Importing;
         }
     }
-    io.order(owner.at(), &["CLUSTER", "SETSLOT", &slot.to_string(), "STABLE"])?;
-    own(io, owner, &[slot])?;
+    io.execute(owner.addr(), &["CLUSTER", "SETSLOT", &slot.to_string(), "STABLE"])?;
+    make_owner(io, owner, &[slot])?;
     import_late(io, &others, slot, &owner.id)?;
     Ok(owner)
 }
@@ -148,48 +148,48 @@ fn plan_repair(
         .filter(|state| state.mark == Mark::Importing)
         .map(|state| state.member)
         .collect();
-    let at = owner.at();
+    let addr = owner.addr();
     match (is_migrating, importers.as_slice()) {
         (true, [to]) => {
-            io.say(&format!(">>> Case 1: Moving slot {slot} from {at} to {}", to.at()));
+            io.println(&format!(">>> Case 1: Moving slot {slot} from {addr} to {}", to.addr()));
             alloc::vec![Task::Move(Move::new(survey, slot, owner, to))]
         }
         (false, []) => Vec::new(),
         (false, others) => {
-            io.say(&format!(">>> Case 2: Moving all the {slot} slot keys to its owner {at}"));
+            io.println(&format!(">>> Case 2: Moving all the {slot} slot keys to its owner {addr}"));
             let mut tasks = Vec::new();
             for other in others.iter().filter(|other| other.id != owner.id) {
                 tasks.push(Task::Move(Move::keys_only(survey, slot, other, owner)));
-                tasks.push(Task::Stable(other.at(), slot));
+                tasks.push(Task::SetStable(other.addr(), slot));
             }
             let masters = states.iter().map(|state| state.member);
-            let others = masters.filter(|member| member.id != owner.id).map(Member::at);
-            tasks.push(Task::Tell(others.collect(), slot, owner.id.clone()));
+            let others = masters.filter(|member| member.id != owner.id).map(Member::addr);
+            tasks.push(Task::AnnounceOwner(others.collect(), slot, owner.id.clone()));
             tasks
         }
         (true, []) => {
-            io.say(&format!(">>> Case 4: Closing slot {slot} on {at}"));
-            alloc::vec![Task::Unmark(at, slot)]
+            io.println(&format!(">>> Case 4: Closing slot {slot} on {addr}"));
+            alloc::vec![Task::SetStableQuietly(addr, slot)]
         }
         (true, several) => {
             let named = owner.migrating.iter().find(|(open, _)| *open == slot).map(|(_, id)| id);
             let to = several.iter().find(|member| Some(&member.id) == named);
             let mut tasks = Vec::new();
             if let Some(to) = to {
-                io.say(&format!(
-                    ">>> Case 3: Moving slot {slot} from {at} to {} and closing it on all the other \
+                io.println(&format!(
+                    ">>> Case 3: Moving slot {slot} from {addr} to {} and closing it on all the other \
                      importing nodes.",
-                    to.at()
+                    to.addr()
                 ));
                 tasks.push(Task::Move(Move::new(survey, slot, owner, to)));
             } else {
-                io.say(&format!(
+                io.println(&format!(
                     ">>> Case 3: Closing slot {slot} on both migrating and importing nodes."
                 ));
-                tasks.push(Task::Unmark(at, slot));
+                tasks.push(Task::SetStableQuietly(addr, slot));
             }
             let others = several.iter().filter(|other| to.is_none_or(|to| to.id != other.id));
-            tasks.extend(others.map(|other| Task::Unmark(other.at(), slot)));
+            tasks.extend(others.map(|other| Task::SetStableQuietly(other.addr(), slot)));
             tasks
         }
     }

@@ -69,7 +69,7 @@ pub(super) struct Options {
     /// The node addresses. For most subcommands, only the entry node.
     pub nodes: Vec<Addr>,
     /// The remaining positional arguments.
-    pub words: Vec<String>,
+    pub args: Vec<String>,
     pub yes: bool,
     pub replicas: usize,
     pub pairs: Pairs,
@@ -81,11 +81,11 @@ pub(super) struct Options {
     pub pipeline: u32,
     pub replace: bool,
     /// `--cluster-use-atomic-slot-migration`.
-    pub at_once: bool,
+    pub atomic: bool,
     /// `--cluster-copy`: `import` leaves the keys on the source.
     pub copy: bool,
     /// The AUTH arguments for MIGRATE. Empty without a password.
-    pub sign_in: Vec<String>,
+    pub auth_args: Vec<String>,
     pub slave: bool,
     pub master_id: Option<String>,
     /// Nodes (or ID prefixes) and their weights, scaled by [`ONE`].
@@ -103,7 +103,7 @@ pub(super) struct Options {
     pub from_user: Option<String>,
     pub from_pass: Option<String>,
     /// Whether to prompt for the source's password.
-    pub from_asks: bool,
+    pub from_askpass: bool,
     pub only: Option<CallTargets>,
 }
 
@@ -118,7 +118,7 @@ impl Default for Options {
     fn default() -> Self {
         Self {
             nodes: Vec::new(),
-            words: Vec::new(),
+            args: Vec::new(),
             yes: false,
             replicas: 0,
             pairs: Pairs::Original,
@@ -128,9 +128,9 @@ impl Default for Options {
             timeout_ms: 60_000,
             pipeline: 10,
             replace: false,
-            at_once: false,
+            atomic: false,
             copy: false,
-            sign_in: Vec::new(),
+            auth_args: Vec::new(),
             slave: false,
             master_id: None,
             weights: Vec::new(),
@@ -142,7 +142,7 @@ impl Default for Options {
             search_owners: false,
             from_user: None,
             from_pass: None,
-            from_asks: false,
+            from_askpass: false,
             only: None,
         }
     }
@@ -151,26 +151,26 @@ impl Default for Options {
 impl Options {
     /// The node to start from. `parse` ensures that there is one.
     pub(super) fn entry(&self) -> Addr {
-        self.nodes.first().copied().unwrap_or_else(|| here(0))
+        self.nodes.first().copied().unwrap_or_else(|| localhost(0))
     }
 }
 
-const fn here(port: u16) -> Addr {
+const fn localhost(port: u16) -> Addr {
     Addr { ip: IpAddr::V4(Ipv4Addr::LOCALHOST), port }
 }
 
 /// `127.0.0.1:7000`, `localhost:7000`, or the port alone for this machine.
-pub(super) fn address(arg: &str) -> Option<Addr> {
+pub(super) fn parse_address(arg: &str) -> Option<Addr> {
     let Some((host, port)) = arg.rsplit_once(':') else {
-        return arg.parse().ok().filter(|port| *port > 0).map(here);
+        return arg.parse().ok().filter(|port| *port > 0).map(localhost);
     };
     let port = port.split('@').next()?.parse().ok()?;
-    let ip = if host == "localhost" { here(port).ip } else { host.parse().ok()? };
+    let ip = if host == "localhost" { localhost(port).ip } else { host.parse().ok()? };
     Some(Addr { ip, port })
 }
 
 /// Parses a decimal number, scaled by [`ONE`].
-pub(super) fn decimal(text: &str) -> Option<u64> {
+pub(super) fn parse_decimal(text: &str) -> Option<u64> {
     let (whole, part) = text.split_once('.').unwrap_or((text, ""));
     let digits = part.bytes().all(|b| b.is_ascii_digit()) && part.len() <= 6;
     let part: u64 = format!("{part:0<6}").parse().ok().filter(|_| digits)?;
@@ -179,7 +179,7 @@ pub(super) fn decimal(text: &str) -> Option<u64> {
 }
 
 /// The minimum number of positional arguments, and how many are node addresses.
-const fn needs(command: Command) -> (usize, usize) {
+const fn arity(command: Command) -> (usize, usize) {
     match command {
         Command::Create => (1, usize::MAX),
         Command::Check
@@ -194,7 +194,7 @@ const fn needs(command: Command) -> (usize, usize) {
     }
 }
 
-fn command_of(name: &str) -> Option<Command> {
+fn parse_command(name: &str) -> Option<Command> {
     Some(match name {
         "create" => Command::Create,
         "check" => Command::Check,
@@ -213,11 +213,11 @@ fn command_of(name: &str) -> Option<Command> {
 }
 
 /// Parses a command line.
-pub(super) fn read(args: &[&str]) -> Result<(Command, Options), String> {
+pub(super) fn parse(args: &[&str]) -> Result<(Command, Options), String> {
     let Some((name, rest)) = args.split_first() else {
         return Err("[ERR] Wrong number of arguments for specified --cluster sub command".into());
     };
-    let command = command_of(name).ok_or("Unknown --cluster subcommand")?;
+    let command = parse_command(name).ok_or("Unknown --cluster subcommand")?;
     let mut options = Options::default();
     let mut positional: Vec<&str> = Vec::new();
     let mut rest = rest.iter().copied().peekable();
@@ -228,19 +228,19 @@ pub(super) fn read(args: &[&str]) -> Result<(Command, Options), String> {
         };
         if option == "weight" {
             while let Some((node, weight)) = rest.peek().and_then(|arg| arg.split_once('=')) {
-                let weight = decimal(weight).ok_or_else(|| bad(arg))?;
+                let weight = parse_decimal(weight).ok_or_else(|| bad(arg))?;
                 options.weights.push((node.into(), weight));
                 rest.next();
             }
-        } else if !options.switch(option) {
+        } else if !options.set_flag(option) {
             let value = rest.next().ok_or_else(|| bad(arg))?;
             options.set(option, value).ok_or_else(|| bad(arg))?;
         }
     }
-    let (min_args, nodes) = needs(command);
+    let (min_args, nodes) = arity(command);
     // `check 127.0.0.1 7000` is `check 127.0.0.1:7000`.
     let pair = match positional.as_slice() {
-        [host, port] if nodes == 1 && min_args == 1 => address(&format!("{host}:{port}")),
+        [host, port] if nodes == 1 && min_args == 1 => parse_address(&format!("{host}:{port}")),
         _ => None,
     };
     if let Some(addr) = pair {
@@ -251,12 +251,12 @@ pub(super) fn read(args: &[&str]) -> Result<(Command, Options), String> {
         return Err("[ERR] Wrong number of arguments for specified --cluster sub command".into());
     }
     for arg in positional.iter().take(nodes) {
-        options.nodes.push(address(arg).ok_or(
+        options.nodes.push(parse_address(arg).ok_or(
             "Invalid arguments: you need to pass either a valid address (ie. 120.0.0.1:7000) or \
              space separated IP and port (ie. 120.0.0.1 7000)",
         )?);
     }
-    options.words = positional.iter().skip(nodes).map(ToString::to_string).collect();
+    options.args = positional.iter().skip(nodes).map(ToString::to_string).collect();
     Ok((command, options))
 }
 
@@ -266,18 +266,18 @@ fn bad(arg: &str) -> String {
 
 impl Options {
     /// Sets an option that takes no value. Returns false if `option` is not one.
-    fn switch(&mut self, option: &str) -> bool {
+    fn set_flag(&mut self, option: &str) -> bool {
         match option {
             "yes" => self.yes = true,
             "replace" => self.replace = true,
-            "use-atomic-slot-migration" => self.at_once = true,
+            "use-atomic-slot-migration" => self.atomic = true,
             "copy" => self.copy = true,
             "slave" => self.slave = true,
             "use-empty-masters" => self.use_empty = true,
             "simulate" => self.simulate = true,
             "fix-with-unreachable-masters" => self.with_unreachable = true,
             "search-multiple-owners" => self.search_owners = true,
-            "from-askpass" => self.from_asks = true,
+            "from-askpass" => self.from_askpass = true,
             "only-masters" => self.only = Some(CallTargets::Masters),
             "only-replicas" => self.only = Some(CallTargets::Replicas),
             _ => return false,
@@ -296,7 +296,7 @@ impl Options {
             "timeout" => self.timeout_ms = value.parse().ok()?,
             "pipeline" => self.pipeline = value.parse().ok().filter(|n| *n > 0)?,
             "master-id" => self.master_id = Some(value.into()),
-            "threshold" => self.threshold = decimal(value)?,
+            "threshold" => self.threshold = parse_decimal(value)?,
             _ => return None,
         }
         Some(())
@@ -315,23 +315,23 @@ mod tests {
             &["check", "127.0.0.1", "7000"],
             &["check", "7000"],
         ] {
-            assert_eq!(read(args).unwrap().1.nodes, [here(7000)], "{args:?}");
+            assert_eq!(parse(args).unwrap().1.nodes, [localhost(7000)], "{args:?}");
         }
     }
 
     #[test]
     fn decimals_are_kept_exactly() {
-        assert_eq!(decimal("1"), Some(ONE));
-        assert_eq!(decimal("0.25"), Some(ONE / 4));
-        assert_eq!(decimal(".5"), Some(ONE / 2));
+        assert_eq!(parse_decimal("1"), Some(ONE));
+        assert_eq!(parse_decimal("0.25"), Some(ONE / 4));
+        assert_eq!(parse_decimal(".5"), Some(ONE / 2));
         for no in ["", "x", "1.x", "-1", "1.0000001"] {
-            assert_eq!(decimal(no), None.or_else(|| (no.is_empty()).then_some(0)), "{no}");
+            assert_eq!(parse_decimal(no), None.or_else(|| (no.is_empty()).then_some(0)), "{no}");
         }
     }
 
     #[test]
     fn errors_match_redis_cli() {
-        let error = |args: &[&str]| read(args).unwrap_err();
+        let error = |args: &[&str]| parse(args).unwrap_err();
         assert_eq!(error(&["nosuch", "7000"]), "Unknown --cluster subcommand");
         assert!(error(&["check"]).starts_with("[ERR] Wrong number of arguments"));
         assert!(error(&["reshard", "7000", "--cluster-slots", "x"]).contains("--cluster-slots"));

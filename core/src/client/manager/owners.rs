@@ -12,12 +12,12 @@ use alloc::{format, sync::Arc, vec::Vec};
 use super::{
     Task,
     conversation::{Conversation, TaskResult},
-    fix::{count_keys, import_late, own, renounce, richest},
+    fix::{count_keys, import_late, make_owner, release_slot, with_most_keys},
     hidden_keys,
     move_slot::Move,
     options::Options,
     survey::{Member, Survey},
-    uncovered_slots::LOOKS,
+    uncovered_slots::SLOTS_PER_TASK,
     versions,
 };
 use crate::{endpoint::Addr, slot::SLOTS};
@@ -38,17 +38,17 @@ pub(super) fn search(
     entry: Addr,
     repair: bool,
 ) -> TaskResult<Vec<Task>> {
-    let mut survey = Survey::load_again(io, entry)?;
+    let mut survey = Survey::load_quietly(io, entry)?;
     versions::detect(io, options, &mut survey)?;
-    let with_keys = survey.with_keys(io)?;
-    io.say(">>> Check for multiple slot owners...");
+    let with_keys = survey.masters_with_keys(io)?;
+    io.println(">>> Check for multiple slot owners...");
     let mut found = false;
     // A check changes nothing, so it cannot make a node show these keys.
     for member in survey.masters().filter(|member| member.hides_keys && !repair) {
-        io.say(&format!(
+        io.println(&format!(
             "[WARNING] Node {} may have keys of slots that it neither owns nor imports. It hides them, \
              so they cannot be checked.",
-            member.at()
+            member.addr()
         ));
         found = true;
     }
@@ -75,14 +75,14 @@ pub(super) fn run(
     search: &Search,
 ) -> TaskResult<Vec<Task>> {
     let mut rest = search.clone();
-    for slot in (search.next..SLOTS).take(LOOKS) {
+    for slot in (search.next..SLOTS).take(SLOTS_PER_TASK) {
         rest.next = slot + 1;
         let mut owners: Vec<(i64, &Member)> = Vec::new();
         for member in survey.masters() {
-            let has_keys = search.with_keys.contains(&member.at());
+            let has_keys = search.with_keys.contains(&member.addr());
             let keys = match (has_keys, search.repair) {
                 (false, _) => 0,
-                (true, false) => count_keys(io, member.at(), slot)?,
+                (true, false) => count_keys(io, member.addr(), slot)?,
                 (true, true) => hidden_keys::count(io, member, slot)?,
             };
             if keys > 0 || member.owns(slot) {
@@ -92,9 +92,9 @@ pub(super) fn run(
         if owners.len() < 2 {
             continue;
         }
-        io.say(&format!("[WARNING] Slot {slot} has {} owners:", owners.len()));
+        io.println(&format!("[WARNING] Slot {slot} has {} owners:", owners.len()));
         for (_, owner) in &owners {
-            io.say(&format!("    {}", owner.at()));
+            io.println(&format!("    {}", owner.addr()));
         }
         rest.found |= !search.repair;
         if search.repair {
@@ -109,7 +109,7 @@ pub(super) fn run(
     if rest.found {
         return Ok(alloc::vec![Task::Fail]);
     }
-    io.say("[OK] No multiple owners found.");
+    io.println("[OK] No multiple owners found.");
     Ok(Vec::new())
 }
 
@@ -119,21 +119,21 @@ fn repair_slot(
     slot: u16,
     owners: &[(i64, &Member)],
 ) -> TaskResult<Vec<Task>> {
-    io.say(&format!(">>> Fixing multiple owners for slot {slot}..."));
-    let Some(owner) = richest(owners.iter().copied()) else { return Ok(Vec::new()) };
-    io.say(&format!(">>> Setting slot {slot} owner: {}", owner.at()));
+    io.println(&format!(">>> Fixing multiple owners for slot {slot}..."));
+    let Some(owner) = with_most_keys(owners.iter().copied()) else { return Ok(Vec::new()) };
+    io.println(&format!(">>> Setting slot {slot} owner: {}", owner.addr()));
     let (mut tasks, mut sources) = (Vec::new(), Vec::new());
     for (keys, other) in owners.iter().filter(|(_, other)| other.id != owner.id) {
-        renounce(io, other, slot, &owner.id)?;
+        release_slot(io, other, slot, &owner.id)?;
         sources.push(*other);
         if *keys > 0 {
             tasks.push(Task::Move(Move::keys_only(survey, slot, other, owner)));
         }
-        tasks.push(Task::Unmark(other.at(), slot));
+        tasks.push(Task::SetStableQuietly(other.addr(), slot));
     }
-    own(io, owner, &[slot])?;
+    make_owner(io, owner, &[slot])?;
     import_late(io, &sources, slot, &owner.id)?;
-    let others = survey.masters().filter(|member| member.id != owner.id).map(Member::at);
-    tasks.push(Task::Tell(others.collect(), slot, owner.id.clone()));
+    let others = survey.masters().filter(|member| member.id != owner.id).map(Member::addr);
+    tasks.push(Task::AnnounceOwner(others.collect(), slot, owner.id.clone()));
     Ok(tasks)
 }

@@ -5,11 +5,11 @@ use alloc::{format, vec::Vec};
 use super::{
     Task,
     atomic_migration::AtomicMigration,
-    check::look,
+    check::check_cluster,
     conversation::{Conversation, TaskResult},
     move_slot::{Move, Style},
     options::{ONE, Options},
-    reshard::table,
+    reshard::select_slots,
     survey::{Member, Survey},
 };
 use crate::slot::SLOTS;
@@ -33,7 +33,7 @@ pub(super) fn command(io: &mut Conversation<'_>, options: &Options) -> TaskResul
             None => return io.fail(&format!("*** No such master node {name}")),
         }
     }
-    if !look(io, &survey, false).is_fine() {
+    if !check_cluster(io, &survey, false).is_ok() {
         return io.fail("*** Please fix your cluster problems before rebalancing");
     }
     let weight_of = |member: &Member| {
@@ -54,21 +54,21 @@ pub(super) fn command(io: &mut Conversation<'_>, options: &Options) -> TaskResul
             given: 0,
         })
         .collect();
-    if !shares.iter().any(|share| is_far_off(share, options.threshold)) {
+    if !shares.iter().any(|share| exceeds_threshold(share, options.threshold)) {
         let (whole, part) = (options.threshold / ONE, options.threshold % ONE / (ONE / 100));
-        io.say(&format!(
+        io.println(&format!(
             "*** No rebalancing needed! All nodes are within the {whole}.{part:02}% threshold."
         ));
         return Ok(Vec::new());
     }
     let hundredths = total / (ONE / 100);
-    io.say(&format!(
+    io.println(&format!(
         ">>> Rebalancing across {} nodes. Total weight = {}.{:02}",
         shares.len(),
         hundredths / 100,
         hundredths % 100
     ));
-    Ok(moves(&survey, options, &mut shares))
+    Ok(plan_moves(&survey, options, &mut shares))
 }
 
 fn surplus(member: &Member, weight: u64, total: u64) -> i64 {
@@ -78,7 +78,7 @@ fn surplus(member: &Member, weight: u64, total: u64) -> i64 {
 
 /// Whether a master is further from its share than the threshold (in percent of what it has). With a
 /// threshold of 0 none is, as in redis-cli.
-fn is_far_off(share: &Share<'_>, threshold: u64) -> bool {
+fn exceeds_threshold(share: &Share<'_>, threshold: u64) -> bool {
     if threshold == 0 {
         return false;
     }
@@ -86,7 +86,7 @@ fn is_far_off(share: &Share<'_>, threshold: u64) -> bool {
     if has == 0 { off > 1 } else { off * 100 * ONE > threshold * has }
 }
 
-fn moves(survey: &Survey, options: &Options, shares: &mut [Share<'_>]) -> Vec<Task> {
+fn plan_moves(survey: &Survey, options: &Options, shares: &mut [Share<'_>]) -> Vec<Task> {
     // Shares are rounded down. The remainder goes to masters without a surplus.
     let mut rest: i64 = shares.iter().map(|share| share.balance).sum();
     while rest > 0 {
@@ -107,19 +107,20 @@ fn moves(survey: &Survey, options: &Options, shares: &mut [Share<'_>]) -> Vec<Ta
         let count = (-shares[to].balance).min(shares[from].balance);
         if let Some(slots) = usize::try_from(count).ok().filter(|slots| *slots > 0) {
             let (source, target) = (shares[from].member, shares[to].member);
-            tasks.push(Task::Say(format!(
+            tasks.push(Task::Print(format!(
                 "Moving {slots} slots from {} to {}\n",
-                source.at(),
-                target.at()
+                source.addr(),
+                target.addr()
             )));
             let given = shares[from].given;
-            let all = table(&[source], given + slots).into_iter().skip(given);
+            let all = select_slots(&[source], given + slots).into_iter().skip(given);
             if options.simulate {
-                tasks.push(Task::Say("#".repeat(slots)));
-            } else if options.at_once {
+                tasks.push(Task::Print("#".repeat(slots)));
+            } else if options.atomic {
                 let all: Vec<_> = all.collect();
                 tasks.extend(
-                    AtomicMigration::of(&all, source, target, Style::Mark).map(Task::AtOnce),
+                    AtomicMigration::new(&all, source, target, Style::Mark)
+                        .map(Task::MigrateAtomically),
                 );
             } else {
                 tasks.extend(all.map(|(slot, _)| {
@@ -127,7 +128,7 @@ fn moves(survey: &Survey, options: &Options, shares: &mut [Share<'_>]) -> Vec<Ta
                     Task::Move(Move { style: Style::Mark, ..slot })
                 }));
             }
-            tasks.push(Task::Say("\n".into()));
+            tasks.push(Task::Print("\n".into()));
             shares[from].given += slots;
         }
         shares[to].balance += count;

@@ -5,7 +5,7 @@ use alloc::{format, string::String, vec::Vec};
 use super::{
     Task,
     atomic_migration::AtomicMigration,
-    check::look,
+    check::check_cluster,
     conversation::{Conversation, Stop, TaskResult},
     move_slot::{Move, Style},
     options::Options,
@@ -16,70 +16,74 @@ use crate::slot::SLOTS;
 /// `--cluster reshard`
 pub(super) fn command(io: &mut Conversation<'_>, options: &Options) -> TaskResult<Vec<Task>> {
     let survey = Survey::load(io, options.entry())?;
-    if !look(io, &survey, true).is_fine() {
+    if !check_cluster(io, &survey, true).is_ok() {
         return io.fail("*** Please fix your cluster problems before resharding");
     }
     let count = match options.slots {
         Some(count) => count,
-        None => how_many(io)?,
+        None => prompt_slot_count(io)?,
     };
     let to = match &options.to {
         Some(name) => name.clone(),
-        None => answered(io, "What is the receiving node ID? ")?,
+        None => prompt_nonempty(io, "What is the receiving node ID? ")?,
     };
-    let target = master(io, &survey, &to)?;
+    let target = find_master(io, &survey, &to)?;
     let sources = match &options.from {
-        Some(names) => named(io, &survey, target, names)?,
-        None => asked(io, &survey, target)?,
+        Some(names) => parse_sources(io, &survey, target, names)?,
+        None => prompt_sources(io, &survey, target)?,
     };
     if sources.is_empty() {
         return io.fail("*** No source nodes given, operation aborted.");
     }
-    let moves = table(&sources, usize::from(count));
+    let moves = select_slots(&sources, usize::from(count));
     show_plan(io, &survey, count, target, &sources);
     let mut tasks = Vec::new();
-    if options.at_once {
+    if options.atomic {
         for from in &sources {
-            let Some(job) = AtomicMigration::of(&moves, from, target, Style::Line) else {
+            let Some(job) = AtomicMigration::new(&moves, from, target, Style::Line) else {
                 continue;
             };
-            io.say(&format!("    Moving slot range {} from {}", job.ranges, from.id));
-            tasks.push(Task::AtOnce(job));
+            io.println(&format!("    Moving slot range {} from {}", job.ranges, from.id));
+            tasks.push(Task::MigrateAtomically(job));
         }
     } else {
         for (slot, from) in moves {
-            io.say(&format!("    Moving slot {slot} from {}", from.id));
+            io.println(&format!("    Moving slot {slot} from {}", from.id));
             tasks.push(Task::Move(Move::new(&survey, slot, from, target)));
         }
     }
     if !options.yes
-        && io.question("Do you want to proceed with the proposed reshard plan (yes/no)? ")? != "yes"
+        && io.prompt("Do you want to proceed with the proposed reshard plan (yes/no)? ")? != "yes"
     {
         return Err(Stop::End { good: false });
     }
     Ok(tasks)
 }
 
-fn answered(io: &mut Conversation<'_>, question: &str) -> TaskResult<String> {
+fn prompt_nonempty(io: &mut Conversation<'_>, question: &str) -> TaskResult<String> {
     loop {
-        let answer = io.question(question)?;
+        let answer = io.prompt(question)?;
         if !answer.is_empty() {
             return Ok(answer.into());
         }
     }
 }
 
-fn how_many(io: &mut Conversation<'_>) -> TaskResult<u16> {
+fn prompt_slot_count(io: &mut Conversation<'_>) -> TaskResult<u16> {
     let question = format!("How many slots do you want to move (from 1 to {SLOTS})? ");
     loop {
-        let answer = answered(io, &question)?;
+        let answer = prompt_nonempty(io, &question)?;
         if let Some(count) = answer.parse().ok().filter(|count| (1..=SLOTS).contains(count)) {
             return Ok(count);
         }
     }
 }
 
-fn master<'s>(io: &mut Conversation<'_>, survey: &'s Survey, name: &str) -> TaskResult<&'s Member> {
+fn find_master<'s>(
+    io: &mut Conversation<'_>,
+    survey: &'s Survey,
+    name: &str,
+) -> TaskResult<&'s Member> {
     match survey.find(name).filter(|member| member.is_master()) {
         Some(member) => Ok(member),
         None => io.fail(&format!(
@@ -88,64 +92,64 @@ fn master<'s>(io: &mut Conversation<'_>, survey: &'s Survey, name: &str) -> Task
     }
 }
 
-fn all_but<'s>(survey: &'s Survey, target: &Member) -> Vec<&'s Member> {
+fn other_masters<'s>(survey: &'s Survey, target: &Member) -> Vec<&'s Member> {
     survey.masters().filter(|member| member.id != target.id).collect()
 }
 
-fn named<'s>(
+fn parse_sources<'s>(
     io: &mut Conversation<'_>,
     survey: &'s Survey,
     target: &Member,
     names: &str,
 ) -> TaskResult<Vec<&'s Member>> {
     if names == "all" {
-        return Ok(all_but(survey, target));
+        return Ok(other_masters(survey, target));
     }
     let mut sources: Vec<&Member> = Vec::new();
     for name in names.split(',') {
-        let source = master(io, survey, name)?;
-        add(io, &mut sources, source, target);
+        let source = find_master(io, survey, name)?;
+        add_source(io, &mut sources, source, target);
     }
     Ok(sources)
 }
 
-fn asked<'s>(
+fn prompt_sources<'s>(
     io: &mut Conversation<'_>,
     survey: &'s Survey,
     target: &Member,
 ) -> TaskResult<Vec<&'s Member>> {
-    io.say("Please enter all the source node IDs.");
-    io.say("  Type 'all' to use all the nodes as source nodes for the hash slots.");
-    io.say("  Type 'done' once you entered all the source nodes IDs.");
+    io.println("Please enter all the source node IDs.");
+    io.println("  Type 'all' to use all the nodes as source nodes for the hash slots.");
+    io.println("  Type 'done' once you entered all the source nodes IDs.");
     let mut sources: Vec<&Member> = Vec::new();
     loop {
         let question = format!("Source node #{}: ", sources.len() + 1);
-        match answered(io, &question)?.as_str() {
-            "all" => return Ok(all_but(survey, target)),
+        match prompt_nonempty(io, &question)?.as_str() {
+            "all" => return Ok(other_masters(survey, target)),
             "done" => return Ok(sources),
             name => {
-                let source = master(io, survey, name)?;
-                add(io, &mut sources, source, target);
+                let source = find_master(io, survey, name)?;
+                add_source(io, &mut sources, source, target);
             }
         }
     }
 }
 
-fn add<'s>(
+fn add_source<'s>(
     io: &mut Conversation<'_>,
     sources: &mut Vec<&'s Member>,
     source: &'s Member,
     target: &Member,
 ) {
     if source.id == target.id {
-        io.say("*** It is not possible to use the target node as source node.");
+        io.println("*** It is not possible to use the target node as source node.");
     } else if sources.iter().all(|known| known.id != source.id) {
         sources.push(source);
     }
 }
 
 /// Chooses the slots to move. Each source gives in proportion to its slots, the largest first.
-pub(super) fn table<'s>(sources: &[&'s Member], count: usize) -> Vec<(u16, &'s Member)> {
+pub(super) fn select_slots<'s>(sources: &[&'s Member], count: usize) -> Vec<(u16, &'s Member)> {
     let mut sources = sources.to_vec();
     sources.sort_by_key(|member| core::cmp::Reverse(member.slot_count()));
     let total: usize = sources.iter().map(|member| member.slot_count()).sum();
@@ -167,12 +171,12 @@ fn show_plan(
     target: &Member,
     sources: &[&Member],
 ) {
-    io.say(&format!("\nReady to move {count} slots."));
-    io.say("  Source nodes:");
+    io.println(&format!("\nReady to move {count} slots."));
+    io.println("  Source nodes:");
     for source in sources {
         io.print(&survey.describe(source, "    "));
     }
-    io.say("  Destination node:");
+    io.println("  Destination node:");
     io.print(&survey.describe(target, "    "));
-    io.say("  Resharding plan:");
+    io.println("  Resharding plan:");
 }

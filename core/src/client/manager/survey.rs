@@ -11,7 +11,7 @@ use alloc::{
 
 use super::{
     conversation::{Conversation, TaskResult},
-    create::unusual_bus,
+    create::custom_bus_port,
     options::CallTargets,
 };
 use crate::{
@@ -56,7 +56,7 @@ pub(super) struct Survey {
 
 impl Member {
     /// Parses the `CLUSTER NODES` reply of the node at `at`.
-    fn read(text: &str, at: Addr) -> Option<Self> {
+    fn parse(text: &str, at: Addr) -> Option<Self> {
         let mut lines: Vec<NodeLine> = answer(text).collect();
         lines.sort_by_key(|line| line.id);
         let me = lines.iter().find(|line| line.is_myself())?;
@@ -66,7 +66,7 @@ impl Member {
         let owners = lines.iter().filter(|line| line.has_slots());
         Some(Self {
             addr: Some(at),
-            bus: unusual_bus(me),
+            bus: custom_bus_port(me),
             id: me.id.to_string(),
             // A replica with an unknown master must still not count as a master.
             master: me
@@ -82,7 +82,7 @@ impl Member {
     }
 
     /// The address at which the node was reached.
-    pub(super) fn at(&self) -> Addr {
+    pub(super) fn addr(&self) -> Addr {
         self.addr.unwrap_or(Addr { ip: core::net::Ipv4Addr::LOCALHOST.into(), port: 0 })
     }
 
@@ -121,20 +121,21 @@ impl Member {
 impl Survey {
     /// Asks the node at `entry` for the others, and each of them about itself.
     pub(super) fn load(io: &mut Conversation<'_>, entry: Addr) -> TaskResult<Self> {
-        Self::ask(io, entry, true)
+        Self::load_with(io, entry, true)
     }
 
     /// Like `load`, without printing the same warnings again.
-    pub(super) fn load_again(io: &mut Conversation<'_>, entry: Addr) -> TaskResult<Self> {
-        Self::ask(io, entry, false)
+    pub(super) fn load_quietly(io: &mut Conversation<'_>, entry: Addr) -> TaskResult<Self> {
+        Self::load_with(io, entry, false)
     }
 
-    fn ask(io: &mut Conversation<'_>, entry: Addr, verbose: bool) -> TaskResult<Self> {
-        let Some(first) = io.ask(entry, &["CLUSTER", "NODES"])? else {
-            return io.fail(&no_answer(entry));
+    fn load_with(io: &mut Conversation<'_>, entry: Addr, verbose: bool) -> TaskResult<Self> {
+        let Some(first) = io.query(entry, &["CLUSTER", "NODES"])? else {
+            return io.fail(&connect_error(entry));
         };
         let first = if let Value::Error(_) = first { None } else { first.as_str() };
-        let Some((first, member)) = first.and_then(|text| Some((text, Member::read(text, entry)?)))
+        let Some((first, member)) =
+            first.and_then(|text| Some((text, Member::parse(text, entry)?)))
         else {
             return not_a_cluster_node(io, entry);
         };
@@ -143,13 +144,13 @@ impl Survey {
             // A node without an address may still have slots and keys, so it counts as unreachable.
             let answer = match line.endpoint.data() {
                 Some(addr) if !line.is(NodeFlags::NOADDR) => {
-                    let reply = io.ask(addr, &["CLUSTER", "NODES"])?;
+                    let reply = io.query(addr, &["CLUSTER", "NODES"])?;
                     let member =
-                        reply.and_then(Value::as_str).and_then(|text| Member::read(text, addr));
+                        reply.and_then(Value::as_str).and_then(|text| Member::parse(text, addr));
                     if reply.is_none() && verbose {
-                        io.say(&no_answer(addr));
+                        io.println(&connect_error(addr));
                     } else if member.is_none() && verbose {
-                        io.say(&format!("[ERR] Unable to load info for node {addr}"));
+                        io.println(&format!("[ERR] Unable to load info for node {addr}"));
                     }
                     member
                 }
@@ -164,9 +165,9 @@ impl Survey {
         }
         for member in survey.members.iter().filter(|_| verbose) {
             if let Some(master) = member.master.as_ref().filter(|id| survey.by_id(id).is_none()) {
-                io.say(&format!(
+                io.println(&format!(
                     "*** WARNING: {} claims to be slave of unknown node ID {master}.",
-                    member.at()
+                    member.addr()
                 ));
             }
         }
@@ -180,7 +181,7 @@ impl Survey {
     /// The node that a user names: by its ID, or by its port.
     pub(super) fn find(&self, name: &str) -> Option<&Member> {
         let port: Option<u16> = name.rsplit(':').next().and_then(|port| port.parse().ok());
-        let at_port = |member: &&Member| Some(member.at().port) == port;
+        let at_port = |member: &&Member| Some(member.addr().port) == port;
         self.by_id(name).or_else(|| self.members.iter().find(at_port))
     }
 
@@ -189,13 +190,13 @@ impl Survey {
     }
 
     /// The masters that have any keys. Only these need to be queried for each slot.
-    pub(super) fn with_keys(&self, io: &mut Conversation<'_>) -> TaskResult<Vec<Addr>> {
+    pub(super) fn masters_with_keys(&self, io: &mut Conversation<'_>) -> TaskResult<Vec<Addr>> {
         let mut found = Vec::new();
-        for at in self.masters().map(Member::at) {
-            match io.ask(at, &["DBSIZE"])?.and_then(Value::as_int) {
+        for addr in self.masters().map(Member::addr) {
+            match io.query(addr, &["DBSIZE"])?.and_then(Value::as_int) {
                 Some(0) => {}
-                Some(_) => found.push(at),
-                None => return io.refused(at, "no answer"),
+                Some(_) => found.push(addr),
+                None => return io.fail_node(addr, "no answer"),
             }
         }
         Ok(found)
@@ -209,14 +210,14 @@ impl Survey {
         })
     }
 
-    pub(super) fn replicas_of(&self, id: &str) -> usize {
+    pub(super) fn replica_count(&self, id: &str) -> usize {
         self.members.iter().filter(|member| member.master.as_deref() == Some(id)).count()
     }
 
     /// The master with slots that has the fewest replicas, other than `except`.
-    pub(super) fn lonely_master(&self, except: &str) -> Option<&Member> {
+    pub(super) fn least_replicated_master(&self, except: &str) -> Option<&Member> {
         let others = self.masters().filter(|member| member.id != except && member.slot_count() > 0);
-        others.min_by_key(|member| self.replicas_of(&member.id))
+        others.min_by_key(|member| self.replica_count(&member.id))
     }
 
     /// Whether all nodes have the same map of slots.
@@ -247,15 +248,15 @@ impl Survey {
     /// Formats a node for the manager's listing, with `indent` before each line.
     pub(super) fn describe(&self, member: &Member, indent: &str) -> String {
         let mark = if member.is_master() { 'M' } else { 'S' };
-        let mut text = format!("{indent}{mark}: {} {}\n", member.id, member.at());
+        let mut text = format!("{indent}{mark}: {} {}\n", member.id, member.addr());
         let role = if member.is_master() { "master" } else { "slave" };
-        let slots = ranges(&member.slots);
+        let slots = format_ranges(&member.slots);
         let count = member.slot_count();
         text.push_str(&format!("{indent}   slots:{slots} ({count} slots) {role}\n"));
         if let Some(master) = &member.master {
             text.push_str(&format!("{indent}   replicates {master}\n"));
         }
-        let replicas = self.replicas_of(&member.id);
+        let replicas = self.replica_count(&member.id);
         if replicas > 0 {
             text.push_str(&format!("{indent}   {replicas} additional replica(s)\n"));
         }
@@ -264,14 +265,14 @@ impl Survey {
 }
 
 /// `[0-11],[5461-10922]`
-pub(super) fn ranges(slots: &[(u16, u16)]) -> String {
+pub(super) fn format_ranges(slots: &[(u16, u16)]) -> String {
     let one = |(first, last): &(u16, u16)| {
         if first == last { format!("[{first}]") } else { format!("[{first}-{last}]") }
     };
     slots.iter().map(one).collect::<Vec<_>>().join(",")
 }
 
-fn no_answer(node: Addr) -> String {
+fn connect_error(node: Addr) -> String {
     format!("Could not connect to Redis at {node}: Connection refused")
 }
 

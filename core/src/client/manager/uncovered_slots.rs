@@ -9,13 +9,13 @@ use alloc::{format, sync::Arc, vec::Vec};
 
 use super::{
     Task,
-    check::look_for_holes,
+    check::check_coverage,
     conversation::{Conversation, TaskResult},
-    fix::{import_late, needs_all_masters, own, renounce},
+    fix::{import_late, make_owner, release_slot, require_all_masters},
     hidden_keys,
     move_slot::Move,
     options::Options,
-    survey::{Member, Survey, ranges},
+    survey::{Member, Survey, format_ranges},
     versions,
 };
 use crate::endpoint::Addr;
@@ -27,14 +27,14 @@ pub(super) struct UncoveredSlots {
     unchecked: Vec<u16>,
     /// The masters that have any keys.
     with_keys: Vec<Addr>,
-    none: Vec<u16>,
-    one: Vec<(u16, Addr)>,
+    without_keys: Vec<u16>,
+    on_one_node: Vec<(u16, Addr)>,
     /// Slots with keys on several nodes. The first node has the most.
-    several: Vec<(u16, Vec<Addr>)>,
+    on_several_nodes: Vec<(u16, Vec<Addr>)>,
 }
 
 /// Slots checked per task. Kept small, because a task runs again from the start after each reply.
-pub(super) const LOOKS: usize = 16;
+pub(super) const SLOTS_PER_TASK: usize = 16;
 
 /// Looks for uncovered slots, and starts fixing them.
 pub(super) fn cover(
@@ -42,40 +42,42 @@ pub(super) fn cover(
     options: &Options,
     entry: Addr,
 ) -> TaskResult<Vec<Task>> {
-    let mut survey = Survey::load_again(io, entry)?;
-    let mut unchecked = look_for_holes(io, &survey);
+    let mut survey = Survey::load_quietly(io, entry)?;
+    let mut unchecked = check_coverage(io, &survey);
     if unchecked.is_empty() {
         return Ok(Vec::new());
     }
-    needs_all_masters(io, options, &survey, "slots coverage")?;
-    io.say(">>> Fixing slots coverage...");
+    require_all_masters(io, options, &survey, "slots coverage")?;
+    io.println(">>> Fixing slots coverage...");
     versions::detect(io, options, &mut survey)?;
-    let with_keys = survey.with_keys(io)?;
+    let with_keys = survey.masters_with_keys(io)?;
     unchecked.reverse();
     let uncovered = UncoveredSlots { unchecked, with_keys, ..UncoveredSlots::default() };
-    Ok(alloc::vec![Task::Holes(Arc::new(survey), uncovered)])
+    Ok(alloc::vec![Task::ClassifyUncovered(Arc::new(survey), uncovered)])
 }
 
 /// Finds the nodes with keys of slots without an owner, and assigns the slots.
-pub(super) fn fill(
+pub(super) fn classify(
     io: &mut Conversation<'_>,
     options: &Options,
     survey: &Arc<Survey>,
     uncovered: &UncoveredSlots,
 ) -> TaskResult<Vec<Task>> {
     if uncovered.unchecked.is_empty() {
-        return share_out(io, options, survey, uncovered);
+        return plan_assignments(io, options, survey, uncovered);
     }
     let next_slots = uncovered.unchecked.iter().rev();
     // If no master has keys, no queries are needed.
-    let limit = if uncovered.with_keys.is_empty() { uncovered.unchecked.len() } else { LOOKS };
+    let limit =
+        if uncovered.with_keys.is_empty() { uncovered.unchecked.len() } else { SLOTS_PER_TASK };
     let mut found = Vec::new();
     for slot in next_slots.take(limit) {
         let mut holders = Vec::new();
-        for member in survey.masters().filter(|member| uncovered.with_keys.contains(&member.at())) {
+        for member in survey.masters().filter(|member| uncovered.with_keys.contains(&member.addr()))
+        {
             let keys = hidden_keys::count(io, member, *slot)?;
             if keys > 0 {
-                holders.push((keys, member.at()));
+                holders.push((keys, member.addr()));
             }
         }
         holders.sort_by_key(|(keys, _)| core::cmp::Reverse(*keys));
@@ -85,17 +87,17 @@ pub(super) fn fill(
     uncovered.unchecked.truncate(uncovered.unchecked.len() - found.len());
     for (slot, holders) in found {
         match holders.as_slice() {
-            [] => uncovered.none.push(slot),
-            [(_, node)] => uncovered.one.push((slot, *node)),
-            _ => {
-                uncovered.several.push((slot, holders.into_iter().map(|(_, node)| node).collect()))
-            }
+            [] => uncovered.without_keys.push(slot),
+            [(_, node)] => uncovered.on_one_node.push((slot, *node)),
+            _ => uncovered
+                .on_several_nodes
+                .push((slot, holders.into_iter().map(|(_, node)| node).collect())),
         }
     }
-    Ok(alloc::vec![Task::Holes(Arc::clone(survey), uncovered)])
+    Ok(alloc::vec![Task::ClassifyUncovered(Arc::clone(survey), uncovered)])
 }
 
-fn agreed(
+fn confirm(
     io: &mut Conversation<'_>,
     options: &Options,
     what: &str,
@@ -105,13 +107,16 @@ fn agreed(
     if slots.is_empty() {
         return Ok(false);
     }
-    io.say(&format!("The following uncovered slots have {what}:\n{}", ranges(&joined(slots))));
+    io.println(&format!(
+        "The following uncovered slots have {what}:\n{}",
+        format_ranges(&to_ranges(slots))
+    ));
     let question = format!("Fix these slots by {how}? (type 'yes' to accept): ");
-    Ok(options.yes || io.question(&question)? == "yes")
+    Ok(options.yes || io.prompt(&question)? == "yes")
 }
 
 /// Slots in ascending order, as ranges.
-fn joined(slots: &[u16]) -> Vec<(u16, u16)> {
+fn to_ranges(slots: &[u16]) -> Vec<(u16, u16)> {
     let mut joined: Vec<(u16, u16)> = Vec::new();
     for slot in slots {
         match joined.last_mut() {
@@ -122,7 +127,7 @@ fn joined(slots: &[u16]) -> Vec<(u16, u16)> {
     joined
 }
 
-fn share_out(
+fn plan_assignments(
     io: &mut Conversation<'_>,
     options: &Options,
     survey: &Arc<Survey>,
@@ -130,37 +135,37 @@ fn share_out(
 ) -> TaskResult<Vec<Task>> {
     let mut tasks = Vec::new();
     let mut give = |to: Addr, slots: Vec<u16>| {
-        tasks.push(Task::Give(Arc::clone(survey), to, slots));
+        tasks.push(Task::Assign(Arc::clone(survey), to, slots));
     };
-    if agreed(
+    if confirm(
         io,
         options,
         "no keys across the cluster",
-        &uncovered.none,
+        &uncovered.without_keys,
         "covering with a random node",
     )? {
-        let mut slots = uncovered.none.iter().copied();
-        for (to, share) in shares(survey, uncovered.none.len()) {
+        let mut slots = uncovered.without_keys.iter().copied();
+        for (to, share) in shares(survey, uncovered.without_keys.len()) {
             give(to, slots.by_ref().take(share).collect());
         }
     }
-    let one: Vec<u16> = uncovered.one.iter().map(|(slot, _)| *slot).collect();
-    if agreed(io, options, "keys in just one node", &one, "covering with those nodes")? {
+    let one: Vec<u16> = uncovered.on_one_node.iter().map(|(slot, _)| *slot).collect();
+    if confirm(io, options, "keys in just one node", &one, "covering with those nodes")? {
         for node in &uncovered.with_keys {
             let node_slots =
-                uncovered.one.iter().filter(|(_, to)| to == node).map(|(slot, _)| *slot);
+                uncovered.on_one_node.iter().filter(|(_, to)| to == node).map(|(slot, _)| *slot);
             let node_slots: Vec<u16> = node_slots.collect();
             if !node_slots.is_empty() {
                 give(*node, node_slots);
             }
         }
     }
-    let several: Vec<u16> = uncovered.several.iter().map(|(slot, _)| *slot).collect();
-    if agreed(io, options, "keys in multiple nodes", &several, "moving keys into a single node")? {
+    let several: Vec<u16> = uncovered.on_several_nodes.iter().map(|(slot, _)| *slot).collect();
+    if confirm(io, options, "keys in multiple nodes", &several, "moving keys into a single node")? {
         let gather = |(slot, holders): &(u16, Vec<Addr>)| {
-            Task::Gather(Arc::clone(survey), *slot, holders.clone())
+            Task::Consolidate(Arc::clone(survey), *slot, holders.clone())
         };
-        tasks.extend(uncovered.several.iter().map(gather));
+        tasks.extend(uncovered.on_several_nodes.iter().map(gather));
     }
     Ok(tasks)
 }
@@ -168,7 +173,7 @@ fn share_out(
 /// Divides a number of slots among the masters, favouring those with the fewest.
 fn shares(survey: &Survey, slots: usize) -> Vec<(Addr, usize)> {
     let mut masters: Vec<(usize, Addr, usize)> =
-        survey.masters().map(|member| (member.slot_count(), member.at(), 0)).collect();
+        survey.masters().map(|member| (member.slot_count(), member.addr(), 0)).collect();
     for _ in 0..slots {
         if let Some((has, _, share)) = masters.iter_mut().min_by_key(|(has, ..)| *has) {
             *has += 1;
@@ -181,48 +186,48 @@ fn shares(survey: &Survey, slots: usize) -> Vec<(Addr, usize)> {
 fn member_at<'s>(
     io: &mut Conversation<'_>,
     survey: &'s Survey,
-    at: Addr,
+    addr: Addr,
 ) -> TaskResult<&'s Member> {
-    match survey.masters().find(|member| member.at() == at) {
+    match survey.masters().find(|member| member.addr() == addr) {
         Some(member) => Ok(member),
-        None => io.refused(at, "no answer"),
+        None => io.fail_node(addr, "no answer"),
     }
 }
 
 /// Assigns uncovered slots to a node.
-pub(super) fn give(
+pub(super) fn assign(
     io: &mut Conversation<'_>,
     survey: &Survey,
     to: Addr,
     slots: &[u16],
 ) -> TaskResult<Vec<Task>> {
     for slot in slots {
-        io.say(&format!(">>> Covering slot {slot} with {to}"));
+        io.println(&format!(">>> Covering slot {slot} with {to}"));
     }
     let to = member_at(io, survey, to)?;
-    own(io, to, slots)?;
+    make_owner(io, to, slots)?;
     Ok(Vec::new())
 }
 
 /// Assigns an uncovered slot to the first of `holders`, and moves the others' keys there.
-pub(super) fn gather(
+pub(super) fn consolidate(
     io: &mut Conversation<'_>,
     survey: &Survey,
     slot: u16,
     holders: &[Addr],
 ) -> TaskResult<Vec<Task>> {
     let [to, others @ ..] = holders else { return Ok(Vec::new()) };
-    io.say(&format!(">>> Covering slot {slot} moving keys to {to}"));
+    io.println(&format!(">>> Covering slot {slot} moving keys to {to}"));
     let to = member_at(io, survey, *to)?;
     let mut tasks = Vec::new();
     let others: Vec<&Member> =
         others.iter().map(|at| member_at(io, survey, *at)).collect::<TaskResult<_>>()?;
     for from in &others {
-        renounce(io, from, slot, &to.id)?;
+        release_slot(io, from, slot, &to.id)?;
         tasks.push(Task::Move(Move::keys_only(survey, slot, from, to)));
-        tasks.push(Task::Unmark(from.at(), slot));
+        tasks.push(Task::SetStableQuietly(from.addr(), slot));
     }
-    own(io, to, &[slot])?;
+    make_owner(io, to, &[slot])?;
     import_late(io, &others, slot, &to.id)?;
     Ok(tasks)
 }
@@ -233,7 +238,7 @@ mod tests {
 
     #[test]
     fn empty_slots_go_to_the_masters_with_the_fewest() {
-        assert_eq!(joined(&[1, 2, 3, 7, 9, 10]), [(1, 3), (7, 7), (9, 10)]);
+        assert_eq!(to_ranges(&[1, 2, 3, 7, 9, 10]), [(1, 3), (7, 7), (9, 10)]);
         let master = |port: u16, slots: (u16, u16)| Member {
             addr: Some(Addr { ip: core::net::Ipv4Addr::LOCALHOST.into(), port }),
             slots: alloc::vec![slots],

@@ -22,13 +22,13 @@ pub(super) fn detect(
         return Ok(());
     }
     for member in survey.members.iter_mut().filter(|member| member.is_master()) {
-        let info = io.ask(member.at(), &["INFO", "server"])?.and_then(Value::as_str);
+        let info = io.query(member.addr(), &["INFO", "server"])?.and_then(Value::as_str);
         let major = info.and_then(major_version);
         // The precautions are harmless on any server, so a server of unknown version gets both.
         member.finishes_imports =
             major.is_none() || info.is_some_and(|info| info.contains("valkey_version:"));
         member.hides_keys = major.is_none_or(|major| major >= FIRST_HIDING_VERSION)
-            && hidden_keys::exist(io, member.at())?;
+            && hidden_keys::exist(io, member.addr())?;
     }
     Ok(())
 }

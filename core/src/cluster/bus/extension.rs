@@ -7,7 +7,7 @@
 use super::{
     FrameError, Kind,
     layout::EXT_HEAD_LEN,
-    read::{Reader, text},
+    read::{Reader, read_c_str},
 };
 use crate::id::NodeId;
 
@@ -85,7 +85,9 @@ impl<'a> Iterator for ExtIter<'a> {
     fn next(&mut self) -> Option<Extension<'a>> {
         let (kind, data) = read_extension(&mut self.0)?;
         let known = match kind {
-            HOSTNAME => Some(text(data)).filter(|name| is_hostname(name)).map(Extension::Hostname),
+            HOSTNAME => {
+                Some(read_c_str(data)).filter(|name| is_hostname(name)).map(Extension::Hostname)
+            }
             SHARD => Reader(data).node_id().flatten().map(Extension::Shard),
             FORGOTTEN => read_forgotten(Reader(data)),
             _ => None,

@@ -15,7 +15,7 @@ use super::{
 /// The bytes are not a frame, or the frame is longer than `limit`. The caller must close the link.
 /// The first 8 bytes are enough to detect this, so a hostile length never makes a buffer grow.
 pub fn cut(buf: &[u8], limit: u64) -> Result<Option<usize>, FrameError> {
-    let Some(len) = front(buf)? else { return Ok(None) };
+    let Some(len) = peek_len(buf)? else { return Ok(None) };
     if u64::from(len) > limit {
         return Err(FrameError::TooLong { len, limit });
     }
@@ -32,7 +32,7 @@ pub fn kind_of(frame: &[u8]) -> Option<Kind> {
 }
 
 /// Checks the signature and returns the declared length, once 8 bytes have arrived.
-pub(super) fn front(buf: &[u8]) -> Result<Option<u32>, FrameError> {
+pub(super) fn peek_len(buf: &[u8]) -> Result<Option<u32>, FrameError> {
     let mut reader = Reader(buf);
     let (Some(signature), Some(len)) = (reader.array::<4>(), reader.u32()) else {
         return Ok(None);

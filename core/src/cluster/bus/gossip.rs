@@ -48,7 +48,7 @@ impl Iterator for GossipIter<'_> {
 
     fn next(&mut self) -> Option<Gossip> {
         loop {
-            if let Some(entry) = entry(&mut self.0)? {
+            if let Some(entry) = read_entry(&mut self.0)? {
                 return Some(entry);
             }
         }
@@ -60,7 +60,7 @@ impl Iterator for GossipIter<'_> {
 }
 
 /// Returns `None` at the end, and `Some(None)` for an entry with a malformed node ID.
-fn entry(rest: &mut Reader<'_>) -> Option<Option<Gossip>> {
+fn read_entry(rest: &mut Reader<'_>) -> Option<Option<Gossip>> {
     // One length check for the whole entry, not one for each field.
     let reader = &mut Reader(rest.array::<GOSSIP_LEN>()?);
     let id = reader.node_id()?;

@@ -39,7 +39,7 @@ pub struct Header<'a> {
 
 /// The fields that only decoding needs.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Raw<'a> {
+pub(super) struct RawHeader<'a> {
     pub header: Option<Header<'a>>,
     pub version: u16,
     pub number: u16,
@@ -50,7 +50,7 @@ pub(super) struct Raw<'a> {
 
 /// Reads the header, or returns `None` if it is incomplete. The `header` field is `None` if a node
 /// ID is malformed.
-pub(super) fn read<'a>(reader: &mut Reader<'a>) -> Option<Raw<'a>> {
+pub(super) fn read<'a>(reader: &mut Reader<'a>) -> Option<RawHeader<'a>> {
     let _signature_and_length = reader.array::<8>()?;
     let version = reader.u16()?;
     let port = reader.u16()?;
@@ -88,5 +88,5 @@ pub(super) fn read<'a>(reader: &mut Reader<'a>) -> Option<Raw<'a>> {
         state_ok: state == 0,
         mflags,
     });
-    Some(Raw { header, version, number, count, extensions, mflags })
+    Some(RawHeader { header, version, number, count, extensions, mflags })
 }

@@ -2,7 +2,7 @@
 
 use super::{
     ExtIter, FrameError, GossipIter, Header, MsgFlags, extension, frame,
-    header::{self, Raw},
+    header::{self, RawHeader},
     layout::{GOSSIP_LEN, HEADER_LEN, VERSION},
     read::Reader,
 };
@@ -222,7 +222,7 @@ impl<'a> Body<'a> {
 /// # Errors
 /// The message must not be used; the error has the line that Redis would log.
 pub fn decode(frame: &[u8]) -> Result<Message<'_>, FrameError> {
-    let len = frame::front(frame)?.ok_or(FrameError::BadStart)?;
+    let len = frame::peek_len(frame)?.ok_or(FrameError::BadStart)?;
     if u64::from(len) != frame.len() as u64 {
         return Err(FrameError::NotOneFrame { len, given: frame.len() });
     }
@@ -244,7 +244,7 @@ pub fn decode(frame: &[u8]) -> Result<Message<'_>, FrameError> {
 /// Reads the body of a known type. Returns `None` if a node ID is malformed.
 fn read_body<'a>(
     kind: Kind,
-    raw: &Raw<'a>,
+    raw: &RawHeader<'a>,
     mut rest: Reader<'a>,
     len: u32,
 ) -> Result<Option<Body<'a>>, FrameError> {
@@ -257,7 +257,7 @@ fn read_body<'a>(
     let too_short = |fixed: u64| length_error(HEADER_LEN as u64 + fixed);
     Ok(match kind {
         Kind::Ping | Kind::Pong | Kind::Meet => {
-            let (gossip, ext) = heartbeat(kind, raw, rest, len)?;
+            let (gossip, ext) = read_heartbeat(kind, raw, rest, len)?;
             Some(match kind {
                 Kind::Ping => Body::Ping { gossip, ext },
                 Kind::Pong => Body::Pong { gossip, ext },
@@ -301,9 +301,9 @@ fn read_body<'a>(
     })
 }
 
-fn heartbeat<'a>(
+fn read_heartbeat<'a>(
     kind: Kind,
-    raw: &Raw<'a>,
+    raw: &RawHeader<'a>,
     mut rest: Reader<'a>,
     len: u32,
 ) -> Result<(GossipIter<'a>, ExtIter<'a>), FrameError> {

@@ -42,7 +42,7 @@ impl<'a> Reader<'a> {
     /// A literal IP, or `Some(None)` if the field is empty or something else.
     pub(super) fn ip(&mut self) -> Option<Option<IpAddr>> {
         self.array::<IP_LEN>()
-            .map(|b| parse_ipv4(b).map(IpAddr::V4).or_else(|| text(b).parse().ok()))
+            .map(|b| parse_ipv4(b).map(IpAddr::V4).or_else(|| read_c_str(b).parse().ok()))
     }
 }
 
@@ -71,7 +71,7 @@ fn parse_ipv4(field: &[u8; IP_LEN]) -> Option<Ipv4Addr> {
 }
 
 /// The text before the first zero byte; empty if it is not UTF-8.
-pub(super) fn text(bytes: &[u8]) -> &str {
+pub(super) fn read_c_str(bytes: &[u8]) -> &str {
     let end = memchr::memchr(0, bytes).unwrap_or(bytes.len());
     core::str::from_utf8(&bytes[..end]).unwrap_or("")
 }

@@ -26,8 +26,8 @@ struct Parts {
     gossip: Vec<Gossip>,
     hostname: String,
     shard: Option<NodeId>,
-    one: Vec<u8>,
-    two: Vec<u8>,
+    channel: Vec<u8>,
+    payload: Vec<u8>,
 }
 
 fn any_id() -> impl Strategy<Value = NodeId> {
@@ -85,8 +85,8 @@ fn any_parts() -> impl Strategy<Value = Parts> {
                 gossip,
                 hostname,
                 shard,
-                one: channel,
-                two: payload,
+                channel,
+                payload,
             },
         )
 }
@@ -113,7 +113,7 @@ impl Parts {
     fn body(&self) -> BodyOut<'_> {
         let Self { gossip, hostname, shard, .. } = self;
         let beat = Heartbeat { gossip, hostname, shard: *shard, forgotten: &[] };
-        let (channel, message) = (&self.one[..], &self.two[..]);
+        let (channel, message) = (&self.channel[..], &self.payload[..]);
         match self.kind {
             Kind::Ping => BodyOut::Ping(beat),
             Kind::Pong => BodyOut::Pong(beat),
@@ -158,7 +158,7 @@ impl Parts {
             }
             Body::Fail { about } => assert_eq!(about, self.id),
             Body::Publish { channel, message } | Body::PublishShard { channel, message } => {
-                assert_eq!((channel, message), (&self.one[..], &self.two[..]));
+                assert_eq!((channel, message), (&self.channel[..], &self.payload[..]));
             }
             Body::Update { about, config_epoch, slots } => {
                 assert_eq!((about, config_epoch.0), (self.id, self.numbers[0]));
@@ -166,7 +166,7 @@ impl Parts {
             }
             Body::Module { id, kind, payload } => {
                 assert_eq!((u64::from_be_bytes(id), kind), (self.numbers[0], id[0]));
-                assert_eq!(payload, self.two);
+                assert_eq!(payload, self.payload);
             }
             Body::AuthRequest | Body::AuthAck | Body::MfStart => {}
             Body::Unknown(number) => panic!("type {number}"),
@@ -285,8 +285,8 @@ fn sample() -> Parts {
         gossip: vec![entry; 3],
         hostname: "node-zero.slotscope.example".into(),
         shard: None,
-        one: b"news".to_vec(),
-        two: b"hello-slotscope".to_vec(),
+        channel: b"news".to_vec(),
+        payload: b"hello-slotscope".to_vec(),
     }
 }
 

@@ -28,7 +28,7 @@ pub(crate) fn save(cluster: &ClusterState, now: Now) -> Image {
     let (current, voted) = (cluster.current_epoch, cluster.last_vote_epoch);
     // Writing to a String cannot fail.
     let _ = write!(text, "vars currentEpoch {current} lastVoteEpoch {voted}");
-    if let Some(shard) = cluster.my_odd_shard() {
+    if let Some(shard) = cluster.explicit_shard_id() {
         // Redis skips variables that it does not know. Where 7.2 has this, at the end of the address,
         // 7.0 would take it for a host name.
         let _ = write!(text, " shardId {shard}");
@@ -48,7 +48,7 @@ pub(crate) fn load(image: &str, now: Now) -> Result<(ClusterState, Vec<String>),
         .ok_or_else(no_myself)?;
     let mut cluster = ClusterState::alone(my_line.id, now.mono);
     for line in &parsed.nodes {
-        let peer = peer(line, now);
+        let peer = peer_from_line(line, now);
         if line.id == my_line.id {
             *cluster.me_mut() = peer;
         } else {
@@ -56,7 +56,7 @@ pub(crate) fn load(image: &str, now: Now) -> Result<(ClusterState, Vec<String>),
         }
     }
     for line in &parsed.nodes {
-        relate(&mut cluster, line, now.mono);
+        restore_master_and_slots(&mut cluster, line, now.mono);
     }
     // Only an edited file marks a slot as migrating that this node does not own.
     let marked = cluster.owners.migrating.keys().copied();
@@ -76,7 +76,7 @@ pub(crate) fn load(image: &str, now: Now) -> Result<(ClusterState, Vec<String>),
     Ok((cluster, parsed.unknown_vars))
 }
 
-fn peer(line: &NodeLine, now: Now) -> Peer {
+fn peer_from_line(line: &NodeLine, now: Now) -> Peer {
     let mut peer = Peer::new(line.id, now.mono);
     peer.endpoint = line.endpoint.clone();
     let has = |flag| line.flags.contains(flag);
@@ -109,13 +109,13 @@ fn peer(line: &NodeLine, now: Now) -> Peer {
 
 /// Finds or adds a peer. An ID may appear only as a master or in an open slot, without its own
 /// line.
-fn place(cluster: &mut ClusterState, id: NodeId, now: Instant) -> Option<PeerIdx> {
+fn find_or_add(cluster: &mut ClusterState, id: NodeId, now: Instant) -> Option<PeerIdx> {
     cluster.peers.find(id).or_else(|| cluster.peers.add(Peer::new(id, now)))
 }
 
-fn relate(cluster: &mut ClusterState, line: &NodeLine, now: Instant) {
+fn restore_master_and_slots(cluster: &mut ClusterState, line: &NodeLine, now: Instant) {
     let Some(idx) = cluster.peers.find(line.id) else { return };
-    if let Some(master) = line.master.and_then(|id| place(cluster, id, now)) {
+    if let Some(master) = line.master.and_then(|id| find_or_add(cluster, id, now)) {
         cluster.set_master(idx, master);
     }
     // A replica has no slots, whatever an edited file says.
@@ -126,12 +126,12 @@ fn relate(cluster: &mut ClusterState, line: &NodeLine, now: Instant) {
         }
     }
     for (slot, id) in &line.migrating {
-        if let Some(to) = place(cluster, *id, now) {
+        if let Some(to) = find_or_add(cluster, *id, now) {
             cluster.owners.migrating.insert(*slot, to);
         }
     }
     for (slot, id) in &line.importing {
-        if let Some(from) = place(cluster, *id, now) {
+        if let Some(from) = find_or_add(cluster, *id, now) {
             cluster.owners.importing.insert(*slot, from);
         }
     }

@@ -106,8 +106,8 @@ impl NodeLine {
     /// # Errors
     /// A sentence that says what is wrong.
     pub fn parse(line: &str) -> Result<Self, String> {
-        let node = Self::read(line, Strictness::Strict)?;
-        node.adds_up()?;
+        let node = Self::parse_with(line, Strictness::Strict)?;
+        node.validate()?;
         Ok(node)
     }
 
@@ -135,20 +135,20 @@ impl NodeLine {
         !self.slots.is_empty()
     }
 
-    pub(super) fn read(line: &str, strictness: Strictness) -> Result<Self, String> {
-        let node_id = |word| strictness.name(word);
+    pub(super) fn parse_with(line: &str, strictness: Strictness) -> Result<Self, String> {
+        let node_id = |word| strictness.parse_id(word);
         let mut words = line.split_ascii_whitespace();
         let mut word = |what: &str| words.next().ok_or_else(|| format!("no {what}: cut off?"));
         let id = node_id(word("node ID")?)?;
-        let endpoint = endpoint(word("address")?, strictness)?;
-        let flags = flags(word("flags")?, strictness)?;
+        let endpoint = parse_endpoint(word("address")?, strictness)?;
+        let flags = parse_flags(word("flags")?, strictness)?;
         let master = match word("master")? {
             "-" => None,
             name => Some(node_id(name)?),
         };
-        let ping_sent_ms = number(word("ping time")?)?;
-        let pong_recv_ms = number(word("pong time")?)?;
-        let config_epoch = Epoch(number(word("config epoch")?)?);
+        let ping_sent_ms = parse_number(word("ping time")?)?;
+        let pong_recv_ms = parse_number(word("pong time")?)?;
+        let config_epoch = Epoch(parse_number(word("config epoch")?)?);
         let connected = match word("link state")? {
             "connected" => true,
             "disconnected" => false,
@@ -169,14 +169,14 @@ impl NodeLine {
         };
         let mut owned = SlotSet::new();
         for word in words {
-            node.slot_word(word, &mut owned, strictness)?;
+            node.parse_slots(word, &mut owned, strictness)?;
         }
         node.slots = owned.ranges().collect();
         Ok(node)
     }
 
     /// `N`, `A-B`, `[N->-id]` or `[N-<-id]`.
-    fn slot_word(
+    fn parse_slots(
         &mut self,
         word: &str,
         owned: &mut SlotSet,
@@ -186,18 +186,18 @@ impl NodeLine {
         if let Some(open) = word.strip_prefix('[') {
             let open = open.strip_suffix(']').ok_or_else(error)?;
             let (number, rest) = open.split_once('-').ok_or_else(error)?;
-            let slot = slot(number).ok_or_else(error)?;
+            let slot = parse_slot(number).ok_or_else(error)?;
             let (list, id) = match rest.split_at_checked(2).ok_or_else(error)? {
                 (">-", id) => (&mut self.migrating, id),
                 ("<-", id) => (&mut self.importing, id),
                 _ => return Err(error()),
             };
-            list.push((slot, strictness.name(id)?));
+            list.push((slot, strictness.parse_id(id)?));
             return Ok(());
         }
         let (first, last) = word.split_once('-').unwrap_or((word, word));
-        let first = slot(first).ok_or_else(error)?;
-        let last = slot(last).filter(|last| first <= *last).ok_or_else(error)?;
+        let first = parse_slot(first).ok_or_else(error)?;
+        let last = parse_slot(last).filter(|last| first <= *last).ok_or_else(error)?;
         for slot in Slot::range(first, last) {
             if !owned.insert(slot) {
                 return Err(format!("slot {slot} is listed twice"));
@@ -207,7 +207,7 @@ impl NodeLine {
     }
 
     /// Rejects combinations that no node ever writes.
-    pub(super) fn adds_up(&self) -> Result<(), String> {
+    pub(super) fn validate(&self) -> Result<(), String> {
         let both = NodeFlags::MASTER | NodeFlags::REPLICA;
         if self.flags.contains(both) {
             return Err("a node is either master or slave".into());
@@ -226,7 +226,7 @@ impl NodeLine {
 /// Leniently parses a reply to `CLUSTER NODES`, or a nodes.conf that is only inspected. Lines that
 /// do not describe a node are skipped.
 pub fn answer(text: &str) -> impl Iterator<Item = NodeLine> {
-    text.lines().filter_map(|line| NodeLine::read(line, Strictness::Patient).ok())
+    text.lines().filter_map(|line| NodeLine::parse_with(line, Strictness::Lenient).ok())
 }
 
 /// How closely a line has to follow the format.
@@ -236,14 +236,14 @@ pub(super) enum Strictness {
     Strict,
     /// Any word may be a node ID or a host, since servers announce host names and people redact
     /// theirs. Unknown flags are skipped.
-    Patient,
+    Lenient,
 }
 
 impl Strictness {
     /// Parses a node ID. In lenient mode any other word is hashed to an ID, so equal words give
     /// equal IDs.
-    pub(super) fn name(self, word: &str) -> Result<NodeId, String> {
-        match node_id(word) {
+    pub(super) fn parse_id(self, word: &str) -> Result<NodeId, String> {
+        match parse_node_id(word) {
             Ok(id) if self == Self::Strict || id.packed().is_some() => Ok(id),
             Err(error) if self == Self::Strict => Err(error),
             Ok(_) | Err(_) => {
@@ -345,7 +345,7 @@ impl Parser {
                 "currentEpoch" => &mut self.current_epoch,
                 "lastVoteEpoch" => &mut self.last_vote_epoch,
                 "shardId" => {
-                    self.shard = Some(node_id(value)?);
+                    self.shard = Some(parse_node_id(value)?);
                     continue;
                 }
                 _ => {
@@ -353,7 +353,7 @@ impl Parser {
                     continue;
                 }
             };
-            if known.replace(Epoch(number(value)?)).is_some() {
+            if known.replace(Epoch(parse_number(value)?)).is_some() {
                 return Err(format!("{name} is given twice"));
             }
         }
@@ -381,25 +381,25 @@ impl Parser {
     }
 }
 
-fn node_id(word: &str) -> Result<NodeId, String> {
+fn parse_node_id(word: &str) -> Result<NodeId, String> {
     word.parse().map_err(|_| format!("'{word}' is no node ID"))
 }
 
-fn number(word: &str) -> Result<u64, String> {
+fn parse_number(word: &str) -> Result<u64, String> {
     // `u64::from_str` would accept a plus sign.
     let digits = word.bytes().all(|byte| byte.is_ascii_digit());
     let value = if digits { word.parse().ok() } else { None };
     value.ok_or_else(|| format!("'{word}' is no number"))
 }
 
-fn slot(word: &str) -> Option<Slot> {
-    u16::try_from(number(word).ok()?).ok().and_then(Slot::new)
+fn parse_slot(word: &str) -> Option<Slot> {
+    u16::try_from(parse_number(word).ok()?).ok().and_then(Slot::new)
 }
 
-fn flags(word: &str, strictness: Strictness) -> Result<NodeFlags, String> {
+fn parse_flags(word: &str, strictness: Strictness) -> Result<NodeFlags, String> {
     let mut flags = NodeFlags::NONE;
     for name in word.split(',') {
-        let unknown = (strictness == Strictness::Patient).then_some(NodeFlags::NONE);
+        let unknown = (strictness == Strictness::Lenient).then_some(NodeFlags::NONE);
         flags |= NodeFlags::from_name(name)
             .or(unknown)
             .ok_or_else(|| format!("unknown flag '{name}'"))?;
@@ -408,24 +408,24 @@ fn flags(word: &str, strictness: Strictness) -> Result<NodeFlags, String> {
 }
 
 /// `<ip>:<port>[@<cport>][,<hostname>][,<name>=<value>…]`; an address may be empty.
-fn endpoint(word: &str, strictness: Strictness) -> Result<Endpoint, String> {
+fn parse_endpoint(word: &str, strictness: Strictness) -> Result<Endpoint, String> {
     let error = || format!("'{word}' is no address");
     let mut parts = word.split(',');
     // An IPv6 address has colons of its own.
     let (ip, ports) = parts.next().and_then(|addr| addr.rsplit_once(':')).ok_or_else(error)?;
     let (ip, mut hostname) = match (ip, ip.parse()) {
         (_, Ok(ip)) => (Some(ip), String::new()),
-        (name, Err(_)) if name.is_empty() || strictness == Strictness::Patient => {
+        (name, Err(_)) if name.is_empty() || strictness == Strictness::Lenient => {
             (None, name.to_string())
         }
         (_, Err(_)) => return Err(error()),
     };
-    let port = |word: &str| number(word).ok().and_then(|port| u16::try_from(port).ok());
+    let port = |word: &str| parse_number(word).ok().and_then(|port| u16::try_from(port).ok());
     let (port, cport) = match ports.split_once('@') {
         Some((data, bus)) => (port(data).ok_or_else(error)?, port(bus).ok_or_else(error)?),
         None => {
             let data = port(ports).ok_or_else(error)?;
-            let unknown = (strictness == Strictness::Patient).then_some(0);
+            let unknown = (strictness == Strictness::Lenient).then_some(0);
             (data, data.checked_add(10_000).or(unknown).ok_or_else(error)?)
         }
     };
@@ -433,7 +433,7 @@ fn endpoint(word: &str, strictness: Strictness) -> Result<Endpoint, String> {
         match part {
             "" if at == 0 => {}
             name if at == 0 && is_hostname(name) => hostname = name.to_string(),
-            pair if pair.contains('=') || strictness == Strictness::Patient => {}
+            pair if pair.contains('=') || strictness == Strictness::Lenient => {}
             _ => return Err(error()),
         }
     }

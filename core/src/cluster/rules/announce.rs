@@ -9,7 +9,7 @@
 use crate::{cluster::state::ClusterState, config::Config};
 
 /// Copies the directives into this node's own entry; true if anything changed there.
-pub(crate) fn follow_config(cluster: &mut ClusterState, config: &Config) -> bool {
+pub(crate) fn apply_config(cluster: &mut ClusterState, config: &Config) -> bool {
     let (port, cport) = super::send::announced_ports(config);
     let me = cluster.me_mut();
     let before = (me.endpoint.clone(), me.nofailover);
@@ -29,7 +29,7 @@ pub(crate) fn config_changed(cluster: &mut ClusterState, config: &Config, announ
         // No longer announced: learned again from the next node that connects to this one.
         cluster.me_mut().endpoint.ip = None;
     }
-    if follow_config(cluster, config) {
+    if apply_config(cluster, config) {
         cluster.pending.write();
         cluster.pending.serving = true;
     }

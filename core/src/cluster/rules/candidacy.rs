@@ -16,7 +16,7 @@ use super::{delay, promote, send};
 use crate::{
     cluster::{
         Ctx, Host,
-        state::{ClusterState, LastRefusalLog, ManualFailover, Peer, PeerIdx, Scheduled},
+        state::{Attempt, ClusterState, LastRefusalLog, ManualFailover, Peer, PeerIdx},
     },
     config::DisabledGuard,
     epoch::Epoch,
@@ -32,8 +32,8 @@ const QUIET_MS: u64 = 5000;
 /// What a replica does next about its master.
 enum Next {
     Wait(ElectionWait),
-    Plan,
-    Ask,
+    Schedule,
+    RequestVotes,
     Win { votes: u32, needed: u32 },
 }
 
@@ -43,19 +43,23 @@ fn attempt_ms(node_timeout_ms: u64) -> u64 {
 }
 
 /// Why this node cannot start an election, or `None` if it is eligible.
-fn judge_right(cluster: &ClusterState, host: &dyn Host, now: Instant) -> Option<ElectionWait> {
+fn judge_eligibility(
+    cluster: &ClusterState,
+    host: &dyn Host,
+    now: Instant,
+) -> Option<ElectionWait> {
     let node_timeout_ms = host.config().cluster_node_timeout_ms;
     if cluster.is_master() {
         return Some(ElectionWait::IsMaster);
     }
-    let Some(master) = cluster.my_master().and_then(|at| cluster.peers.get(at)) else {
+    let Some(master) = cluster.my_master().and_then(|idx| cluster.peers.get(idx)) else {
         return Some(ElectionWait::NoMaster);
     };
     // A manual failover is allowed if the master is up, and with `cluster-replica-no-failover`.
     let manual = cluster.manual.is_some_and(ManualFailover::is_ready);
     if !master.is_failed() && !manual {
         if let Some(manual) = cluster.manual {
-            return Some(super::manual::wait(manual, host.offset()));
+            return Some(super::manual::wait_reason(manual, host.offset()));
         }
         let reports = super::failure::valid_reports(master, now, node_timeout_ms);
         return Some(ElectionWait::MasterNotFail {
@@ -92,14 +96,14 @@ fn judge_data_age(host: &dyn Host, now: Instant) -> Option<ElectionWait> {
 }
 
 fn judge(cluster: &ClusterState, host: &dyn Host, now: Instant) -> Next {
-    if let Some(wait) = judge_right(cluster, host, now) {
+    if let Some(wait) = judge_eligibility(cluster, host, now) {
         return Next::Wait(wait);
     }
     let timeout_ms = attempt_ms(host.config().cluster_node_timeout_ms);
-    let Some(plan) = &cluster.election.plan else { return Next::Plan };
+    let Some(plan) = &cluster.election.attempt else { return Next::Schedule };
     let age_ms = now.ms_since(plan.asks_at);
     if age_ms > timeout_ms.saturating_mul(2) {
-        return Next::Plan;
+        return Next::Schedule;
     }
     if now < plan.asks_at {
         return Next::Wait(ElectionWait::Delay { left_ms: plan.asks_at.ms_since(now) });
@@ -113,7 +117,7 @@ fn judge(cluster: &ClusterState, host: &dyn Host, now: Instant) -> Next {
         });
     }
     if plan.epoch.is_none() {
-        return Next::Ask;
+        return Next::RequestVotes;
     }
     let have = u32::try_from(plan.votes.len()).unwrap_or(u32::MAX);
     let needed = needed_votes(cluster, host);
@@ -134,15 +138,15 @@ fn needed_votes(cluster: &ClusterState, host: &dyn Host) -> u32 {
 /// stepped down, but not yet of their successors, sees too small a cluster. One vote could win it
 /// an epoch that another has won with two. Here the majority never shrinks in an election.
 pub(crate) fn majority(cluster: &ClusterState) -> u32 {
-    let asked = cluster.election.plan.as_ref().map_or(0, |plan| plan.needed);
+    let asked = cluster.election.attempt.as_ref().map_or(0, |plan| plan.needed);
     cluster.majority().max(asked)
 }
 
 /// Why this replica does not hold an election now.
-pub(crate) fn why_not(cluster: &ClusterState, host: &dyn Host, now: Instant) -> ElectionWait {
+pub(crate) fn wait_reason(cluster: &ClusterState, host: &dyn Host, now: Instant) -> ElectionWait {
     match judge(cluster, host, now) {
         Next::Wait(wait) => wait,
-        Next::Plan | Next::Ask => ElectionWait::Delay { left_ms: 0 },
+        Next::Schedule | Next::RequestVotes => ElectionWait::Delay { left_ms: 0 },
         Next::Win { votes, needed } => ElectionWait::Votes { have: votes, needed },
     }
 }
@@ -152,34 +156,42 @@ pub(crate) fn step(ctx: &mut Ctx<'_>) {
     ctx.cluster.pending.election = false;
     update_rank(ctx);
     match judge(ctx.cluster, ctx.host, ctx.now.mono) {
-        Next::Wait(wait) => note_wait(ctx, wait),
-        Next::Plan => plan(ctx),
-        Next::Ask => ask(ctx),
+        Next::Wait(wait) => log_wait(ctx, wait),
+        Next::Schedule => schedule(ctx),
+        Next::RequestVotes => request_votes(ctx),
         Next::Win { votes, needed } => promote::win(ctx, votes, needed),
     }
 }
 
-fn plan(ctx: &mut Ctx<'_>) {
+fn schedule(ctx: &mut Ctx<'_>) {
     let now = ctx.now.mono;
-    let delay = delay::draw(ctx);
+    let delay = delay::calculate(ctx);
     let asks_at = now.plus_ms(delay.total_ms());
     ctx.because(Reason::ElectionDelayed(delay.clone()));
     let cluster = &mut *ctx.cluster;
     cluster.pending.election = asks_at == now;
     cluster.election.is_left_over = false;
-    cluster.election.plan =
-        Some(Scheduled { planned: now, asks_at, delay, epoch: None, needed: 0, votes: Vec::new() });
+    cluster.election.attempt = Some(Attempt {
+        scheduled_at: now,
+        asks_at,
+        delay,
+        epoch: None,
+        needed: 0,
+        votes: Vec::new(),
+    });
     // The other replicas of this master need this node's offset to calculate their rank.
     send::pong_to_siblings(ctx);
 }
 
 /// During the delay, another replica that turns out to hold more data goes first.
 fn update_rank(ctx: &mut Ctx<'_>) {
-    if ctx.cluster.manual.is_some() || judge_right(ctx.cluster, ctx.host, ctx.now.mono).is_some() {
+    if ctx.cluster.manual.is_some()
+        || judge_eligibility(ctx.cluster, ctx.host, ctx.now.mono).is_some()
+    {
         return;
     }
     let retry_ms = attempt_ms(ctx.node_timeout_ms()).saturating_mul(2);
-    let Some(plan) = &ctx.cluster.election.plan else { return };
+    let Some(plan) = &ctx.cluster.election.attempt else { return };
     if plan.epoch.is_none() && ctx.now.mono.ms_since(plan.asks_at) <= retry_ms {
         delay::update(ctx);
     }
@@ -189,8 +201,8 @@ fn update_rank(ctx: &mut Ctx<'_>) {
 ///
 /// Redis keeps the state of its last election. For two node timeouts a replica still holds the
 /// votes, and can "win" an epoch that is over. For two more it cannot request votes.
-pub(crate) fn role_changed(ctx: &mut Ctx<'_>) {
-    if ctx.manners().keeps_last_election {
+pub(crate) fn on_role_change(ctx: &mut Ctx<'_>) {
+    if ctx.behavior().keeps_last_election {
         ctx.cluster.election.is_left_over = true;
     } else {
         ctx.cluster.election.reset();
@@ -199,8 +211,8 @@ pub(crate) fn role_changed(ctx: &mut Ctx<'_>) {
 
 /// Handles a peer's new config epoch. An election for that epoch or an earlier one cannot be won,
 /// so Valkey starts over.
-pub(crate) fn overtaken(ctx: &mut Ctx<'_>, config_epoch: Epoch) {
-    let asked = ctx.cluster.election.plan.as_ref().and_then(|plan| plan.epoch);
+pub(crate) fn on_new_config_epoch(ctx: &mut Ctx<'_>, config_epoch: Epoch) {
+    let asked = ctx.cluster.election.attempt.as_ref().and_then(|plan| plan.epoch);
     if asked.is_some_and(|epoch| epoch <= config_epoch) {
         restart(ctx);
     }
@@ -208,21 +220,21 @@ pub(crate) fn overtaken(ctx: &mut Ctx<'_>, config_epoch: Epoch) {
 
 /// Drops the current attempt so that the next one need not wait, if the emulated version does so.
 pub(crate) fn restart(ctx: &mut Ctx<'_>) {
-    if ctx.manners().restarts_elections {
+    if ctx.behavior().restarts_elections {
         ctx.cluster.election.reset();
         ctx.cluster.pending.election = true;
     }
 }
 
-fn ask(ctx: &mut Ctx<'_>) {
+fn request_votes(ctx: &mut Ctx<'_>) {
     let disabled_guard = ctx.host.config().broken;
     let cluster = &mut *ctx.cluster;
-    let Some(master) = cluster.my_master().and_then(|at| cluster.peers.id_of(at)) else { return };
+    let Some(master) = cluster.my_master().and_then(|idx| cluster.peers.id_of(idx)) else { return };
     if disabled_guard.stands(DisabledGuard::NoElectionEpoch) {
         cluster.current_epoch = cluster.current_epoch.next();
     }
     let (epoch, needed) = (cluster.current_epoch, cluster.majority());
-    if let Some(plan) = &mut cluster.election.plan {
+    if let Some(plan) = &mut cluster.election.attempt {
         (plan.epoch, plan.needed) = (Some(epoch), needed);
     }
     cluster.election.is_left_over = false;
@@ -243,17 +255,17 @@ pub(crate) fn count_vote(ctx: &mut Ctx<'_>, from: PeerIdx, current_epoch: Epoch)
         |peer: &&Peer| peer.is_voter() || disabled_guard == DisabledGuard::NoCountRights;
     let Some(voter) = cluster.peers.get(from).filter(may_count) else { return };
     let from = voter.id;
-    let Some(plan) = &mut cluster.election.plan else { return };
+    let Some(plan) = &mut cluster.election.attempt else { return };
     let in_time =
         |epoch: &Epoch| current_epoch >= *epoch || disabled_guard == DisabledGuard::NoCountEpoch;
     let Some(epoch) = plan.epoch.filter(in_time) else { return };
-    let have = plan.count(from);
+    let have = plan.add_vote(from);
     cluster.pending.election = true;
     ctx.out.because_if(|| Reason::VoteCounted { from, have, needed, epoch });
 }
 
 /// Logs why there is no failover if the reason is new, or was logged long ago.
-fn note_wait(ctx: &mut Ctx<'_>, wait: ElectionWait) {
+fn log_wait(ctx: &mut Ctx<'_>, wait: ElectionWait) {
     let now = ctx.now.mono;
     let silent = matches!(
         wait,
@@ -265,11 +277,11 @@ fn note_wait(ctx: &mut Ctx<'_>, wait: ElectionWait) {
             | ElectionWait::Manual { .. }
     );
     if silent {
-        ctx.cluster.election.relog = None;
+        ctx.cluster.election.last_log = None;
         return;
     }
     let kind = core::mem::discriminant(&wait);
-    let known = ctx.cluster.election.relog.as_ref();
+    let known = ctx.cluster.election.last_log.as_ref();
     let same = known.filter(|last| core::mem::discriminant(&last.wait) == kind);
     let logged = same.and_then(|last| last.logged);
     if logged.is_some_and(|at| now.ms_since(at) < RELOG_MS) {
@@ -279,7 +291,7 @@ fn note_wait(ctx: &mut Ctx<'_>, wait: ElectionWait) {
     let quiet = master_failed_ms(ctx.cluster, now).is_some_and(|ms| ms < quiet_ms);
     let fresh = same.is_none();
     let logged = (!quiet).then_some(now);
-    ctx.cluster.election.relog = Some(LastRefusalLog { wait: wait.clone(), logged });
+    ctx.cluster.election.last_log = Some(LastRefusalLog { wait: wait.clone(), logged });
     if !quiet {
         ctx.because(Reason::ElectionWaits(wait));
     } else if fresh {

@@ -36,7 +36,7 @@ use crate::{
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Judgement {
     /// The claimant owns it already.
-    AlreadyTheirs,
+    AlreadyOwner,
     /// This node imports it; only its own commands end that.
     Importing,
     /// The claim wins.
@@ -59,7 +59,7 @@ pub(crate) fn judge(
         return if importing { Judgement::Importing } else { Judgement::Won };
     };
     if owner == claimant {
-        return Judgement::AlreadyTheirs;
+        return Judgement::AlreadyOwner;
     }
     if importing {
         return Judgement::Importing;
@@ -83,11 +83,11 @@ fn is_offered(cluster: &ClusterState, slot: Slot, to: PeerIdx) -> bool {
 }
 
 /// Handles the slots in a known node's heartbeat: its own, or its master's if it is a replica.
-pub(crate) fn hear(ctx: &mut Ctx<'_>, from: PeerIdx, epoch: Epoch, claim: &[u8; 2048]) {
+pub(crate) fn on_claim(ctx: &mut Ctx<'_>, from: PeerIdx, epoch: Epoch, claim: &[u8; 2048]) {
     let cluster = &*ctx.cluster;
     let Some(sender) = cluster.peers.get(from) else { return };
     let shard_master = if sender.is_master() { Some(from) } else { sender.master() };
-    let Some(recorded) = shard_master.and_then(|at| cluster.peers.get(at)) else { return };
+    let Some(recorded) = shard_master.and_then(|idx| cluster.peers.get(idx)) else { return };
     // Nearly always nothing is new, so the raw bytes are compared first.
     if recorded.slots.is(claim) {
         return;
@@ -97,12 +97,12 @@ pub(crate) fn hear(ctx: &mut Ctx<'_>, from: PeerIdx, epoch: Epoch, claim: &[u8; 
         apply(ctx, from, epoch, claim);
     }
     if ctx.host.config().broken.stands(DisabledGuard::NoUpdate) {
-        teach(ctx, from, epoch, claim);
+        correct_stale_claim(ctx, from, epoch, claim);
     }
 }
 
 /// The slots that a claim has won.
-struct Taken {
+struct WonSlots {
     /// Whether this node was itself migrating all of them to the claimant.
     is_handover: bool,
     slots: Vec<(Slot, Option<PeerIdx>)>,
@@ -133,9 +133,9 @@ pub(crate) fn apply(ctx: &mut Ctx<'_>, claimant: PeerIdx, epoch: Epoch, claim: &
     let whole_claim = claim.len() == taken.from_my_shard;
     let grandmaster = cluster
         .my_master()
-        .and_then(|at| cluster.peers.get(at))
+        .and_then(|idx| cluster.peers.get(idx))
         .and_then(Peer::master)
-        .filter(|at| *at != PeerIdx::ME)
+        .filter(|idx| *idx != PeerIdx::ME)
         .filter(|_| ctx.host.config().broken.stands(DisabledGuard::NoGrandmaster));
     let lost_all = lost_all && ctx.host.config().broken.stands(DisabledGuard::NoFollow);
     if lost_all && (ctx.host.config().cluster_allow_replica_migration || whole_claim) {
@@ -156,9 +156,9 @@ fn rebind(
     epoch: Epoch,
     claim: &SlotSet,
     shard_master: PeerIdx,
-) -> Taken {
+) -> WonSlots {
     let mut taken =
-        Taken { is_handover: true, slots: Vec::new(), from_me: Vec::new(), from_my_shard: 0 };
+        WonSlots { is_handover: true, slots: Vec::new(), from_me: Vec::new(), from_my_shard: 0 };
     let cluster = &mut *ctx.cluster;
     let Some(claimant_slots) = cluster.peers.get(claimant).map(|peer| Arc::clone(&peer.slots))
     else {
@@ -175,7 +175,7 @@ fn rebind(
     for slot in claim.without(&claimant_slots).iter() {
         let cluster = &mut *ctx.cluster;
         match judge(cluster, claimant, epoch, slot, ctx.host.config().broken) {
-            Judgement::AlreadyTheirs | Judgement::Importing | Judgement::Stale => {}
+            Judgement::AlreadyOwner | Judgement::Importing | Judgement::Stale => {}
             Judgement::Won => {
                 let owner = cluster.owner(slot);
                 if owner == Some(PeerIdx::ME) {
@@ -193,7 +193,7 @@ fn rebind(
 }
 
 /// Explains which slots changed owner, in ranges.
-fn explain(ctx: &mut Ctx<'_>, claimant: PeerIdx, epoch: Epoch, taken: &Taken) {
+fn explain(ctx: &mut Ctx<'_>, claimant: PeerIdx, epoch: Epoch, taken: &WonSlots) {
     if !ctx.out.is_explaining() {
         return;
     }
@@ -201,7 +201,7 @@ fn explain(ctx: &mut Ctx<'_>, claimant: PeerIdx, epoch: Epoch, taken: &Taken) {
     let Some(claimant) = cluster.peers.id_of(claimant) else { return };
     let mut won: Vec<(Slot, Slot, Option<NodeId>, Epoch)> = Vec::new();
     for (slot, owner) in &taken.slots {
-        let owner = owner.and_then(|at| cluster.peers.get(at));
+        let owner = owner.and_then(|idx| cluster.peers.get(idx));
         let (id, was) =
             owner.map_or((None, Epoch::ZERO), |peer| (Some(peer.id), peer.config_epoch));
         match won.last_mut() {
@@ -213,7 +213,7 @@ fn explain(ctx: &mut Ctx<'_>, claimant: PeerIdx, epoch: Epoch, taken: &Taken) {
 }
 
 /// Sends one UPDATE to the claimant if another node has a newer claim to one of the slots.
-fn teach(ctx: &mut Ctx<'_>, from: PeerIdx, epoch: Epoch, claim: &SlotSet) {
+fn correct_stale_claim(ctx: &mut Ctx<'_>, from: PeerIdx, epoch: Epoch, claim: &SlotSet) {
     let cluster = &*ctx.cluster;
     // An UPDATE about its own slots would be useless.
     let Some(claimant_slots) = cluster.peers.get(from).map(|peer| &peer.slots) else { return };
@@ -233,11 +233,11 @@ fn teach(ctx: &mut Ctx<'_>, from: PeerIdx, epoch: Epoch, claim: &SlotSet) {
 }
 
 /// Sends a peer the claim of `owner`.
-pub(crate) fn send_update(ctx: &mut Ctx<'_>, at: PeerIdx, owner: PeerIdx) {
+pub(crate) fn send_update(ctx: &mut Ctx<'_>, idx: PeerIdx, owner: PeerIdx) {
     let peers = &ctx.cluster.peers;
-    let (Some(to), Some(about)) = (peers.id_of(at), peers.get(owner)) else { return };
+    let (Some(to), Some(about)) = (peers.id_of(idx), peers.get(owner)) else { return };
     ctx.because(Reason::UpdateSent { to, about: about.id, epoch: about.config_epoch });
-    send::update(ctx, at, owner);
+    send::update(ctx, idx, owner);
 }
 
 /// Infers that `new` has won `epoch`, when its master `old` reports following it before `new`
@@ -261,7 +261,7 @@ pub(crate) fn infer_failover(ctx: &mut Ctx<'_>, old: PeerIdx, new: PeerIdx, epoc
 }
 
 /// Handles an UPDATE, which names a newer owner of these slots.
-pub(crate) fn hear_update(
+pub(crate) fn on_update(
     ctx: &mut Ctx<'_>,
     from: PeerIdx,
     about: NodeId,
@@ -270,8 +270,8 @@ pub(crate) fn hear_update(
 ) {
     let cluster = &mut *ctx.cluster;
     let Some(from_id) = cluster.peers.id_of(from) else { return };
-    let Some(at) = cluster.peers.find(about) else { return };
-    if at == PeerIdx::ME {
+    let Some(idx) = cluster.peers.find(about) else { return };
+    if idx == PeerIdx::ME {
         ctx.out.log(crate::io::Level::Warning, || "Discarding UPDATE message about myself.".into());
         return;
     }
@@ -279,13 +279,13 @@ pub(crate) fn hear_update(
     let is_newer = |peer: &&mut Peer| {
         peer.config_epoch < epoch || disabled_guard == DisabledGuard::NoUpdateEpoch
     };
-    let Some(peer) = cluster.peers.get_mut(at).filter(is_newer) else { return };
+    let Some(peer) = cluster.peers.get_mut(idx).filter(is_newer) else { return };
     peer.config_epoch = epoch;
     let was_replica = !peer.is_master();
     if was_replica {
-        cluster.set_as_master(at);
+        cluster.set_as_master(idx);
     }
     cluster.pending.sync();
     ctx.out.because_if(|| Reason::UpdateHeard { from: from_id, about, epoch });
-    apply(ctx, at, epoch, slots);
+    apply(ctx, idx, epoch, slots);
 }

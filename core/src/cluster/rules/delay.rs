@@ -34,10 +34,10 @@ const STEPS_IN_TIMEOUT: u64 = 30;
 pub(crate) fn rank(cluster: &ClusterState, offset: u64, breaks_ties: bool) -> u32 {
     let Some(master) = cluster.my_master() else { return 0 };
     let mut better = 0;
-    for (at, peer) in cluster.replicas_of(master) {
+    for (idx, peer) in cluster.replicas_of(master) {
         let wins_tie = breaks_ties && peer.offset == offset && peer.id < cluster.my_id();
         better +=
-            u32::from(at != PeerIdx::ME && !peer.nofailover && (peer.offset > offset || wins_tie));
+            u32::from(idx != PeerIdx::ME && !peer.nofailover && (peer.offset > offset || wins_tie));
     }
     better
 }
@@ -50,9 +50,9 @@ fn master_rank(ctx: &Ctx<'_>) -> u32 {
     let stale_ms = ctx.node_timeout_ms().saturating_mul(factor);
     let my_shard = cluster.shard_of(cluster.me());
     let mut before = 0;
-    for (at, peer) in cluster.peers.iter() {
+    for (idx, peer) in cluster.peers.iter() {
         let Condition::Fail { since } = peer.condition else { continue };
-        let can_fail_over = cluster.replicas_of(at).next().is_some()
+        let can_fail_over = cluster.replicas_of(idx).next().is_some()
             && (factor == 0 || ctx.now.mono.ms_since(since) <= stale_ms);
         before += u32::from(peer.is_voter() && can_fail_over && peer.shard < my_shard);
     }
@@ -60,8 +60,8 @@ fn master_rank(ctx: &Ctx<'_>) -> u32 {
 }
 
 /// The delay of an election that is planned now.
-pub(crate) fn draw(ctx: &mut Ctx<'_>) -> DelayedElection {
-    let is_ordered = ctx.manners().queues_for_elections;
+pub(crate) fn calculate(ctx: &mut Ctx<'_>) -> DelayedElection {
+    let is_ordered = ctx.behavior().queues_for_elections;
     let step_ms = if is_ordered { ctx.node_timeout_ms() / STEPS_IN_TIMEOUT } else { STEP_MS };
     let step_ms = step_ms.clamp(1, STEP_MS);
     // Always drawn, so that the order of draws does not depend on why an election is held.
@@ -75,7 +75,7 @@ pub(crate) fn draw(ctx: &mut Ctx<'_>) -> DelayedElection {
         // A replica that has never been in sync lets all others go first.
         delay.fixed_ms = step_ms + if is_ordered && offset == 0 { STEP_MS } else { 0 };
         delay.random_ms = random_ms;
-        delay = placed(ctx, delay);
+        delay = with_current_ranks(ctx, delay);
         if delay.total_ms() == 0 {
             ctx.out.log(Level::Notice, || {
                 "This is the best ranked replica and can initiate the election immediately.".into()
@@ -86,9 +86,9 @@ pub(crate) fn draw(ctx: &mut Ctx<'_>) -> DelayedElection {
 }
 
 /// Recalculates the ranks in `delay`.
-fn placed(ctx: &Ctx<'_>, mut delay: DelayedElection) -> DelayedElection {
+fn with_current_ranks(ctx: &Ctx<'_>, mut delay: DelayedElection) -> DelayedElection {
     let (cluster, offset) = (&*ctx.cluster, ctx.host.offset());
-    let is_ordered = ctx.manners().queues_for_elections;
+    let is_ordered = ctx.behavior().queues_for_elections;
     let rank = rank(cluster, offset, is_ordered);
     if !is_ordered {
         // In Redis a rank never gets better.
@@ -97,7 +97,7 @@ fn placed(ctx: &Ctx<'_>, mut delay: DelayedElection) -> DelayedElection {
     }
     (delay.rank, delay.master_rank) = (rank, master_rank(ctx));
     let mut siblings = cluster.replicas_of(cluster.my_shard_master());
-    let all_know = siblings.all(|(at, peer)| at == PeerIdx::ME || peer.lost_its_master);
+    let all_know = siblings.all(|(idx, peer)| idx == PeerIdx::ME || peer.sees_master_failed);
     if all_know && offset > 0 && rank == 0 && delay.master_rank == 0 {
         (delay.fixed_ms, delay.random_ms) = (0, 0);
     }
@@ -106,12 +106,12 @@ fn placed(ctx: &Ctx<'_>, mut delay: DelayedElection) -> DelayedElection {
 
 /// Reschedules the election if this replica's rank has changed during the delay.
 pub(crate) fn update(ctx: &mut Ctx<'_>) {
-    let Some(old) = ctx.cluster.election.plan.as_ref().map(|plan| plan.delay.clone()) else {
+    let Some(old) = ctx.cluster.election.attempt.as_ref().map(|plan| plan.delay.clone()) else {
         return;
     };
-    let new = placed(ctx, old.clone());
-    let Some(plan) = ctx.cluster.election.plan.as_mut().filter(|_| new != old) else { return };
-    plan.asks_at = plan.planned.plus_ms(new.total_ms());
+    let new = with_current_ranks(ctx, old.clone());
+    let Some(plan) = ctx.cluster.election.attempt.as_mut().filter(|_| new != old) else { return };
+    plan.asks_at = plan.scheduled_at.plus_ms(new.total_ms());
     plan.delay = new.clone();
     if new.rank > old.rank {
         let added_ms = u64::from(new.rank - old.rank) * 2 * new.step_ms;

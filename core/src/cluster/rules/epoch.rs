@@ -34,12 +34,12 @@ pub(crate) fn adopt(ctx: &mut Ctx<'_>, from: PeerIdx, current: Epoch, config: Ep
         ctx.out.because_if(|| Reason::EpochAdopted { from, old, new: current });
     }
     if is_newer {
-        super::candidacy::overtaken(ctx, config);
+        super::candidacy::on_new_config_epoch(ctx, config);
     }
 }
 
 /// Resolves a collision if another master announces the same config epoch as this one.
-pub(crate) fn collide(ctx: &mut Ctx<'_>, with: PeerIdx, announced: Epoch) {
+pub(crate) fn resolve_collision(ctx: &mut Ctx<'_>, with: PeerIdx, announced: Epoch) {
     let cluster = &mut *ctx.cluster;
     let Some(other) = cluster.peers.get(with) else { return };
     let disabled_guard = ctx.host.config().broken;

@@ -58,10 +58,10 @@ pub(crate) fn judge_silence(silence: &Silence, node_timeout_ms: u64) -> Option<u
 }
 
 /// The cron's check of one peer; true if it became PFAIL now.
-pub(crate) fn suspect(ctx: &mut Ctx<'_>, at: PeerIdx) -> bool {
+pub(crate) fn suspect(ctx: &mut Ctx<'_>, idx: PeerIdx) -> bool {
     let limit_ms = ctx.node_timeout_ms();
     let now = ctx.now.mono;
-    let Some(peer) = ctx.cluster.peers.get_mut(at) else { return false };
+    let Some(peer) = ctx.cluster.peers.get_mut(idx) else { return false };
     if !peer.is_fine() {
         return false;
     }
@@ -69,8 +69,8 @@ pub(crate) fn suspect(ctx: &mut Ctx<'_>, at: PeerIdx) -> bool {
     peer.condition = Condition::Pfail;
     let about = peer.id;
     ctx.because(Reason::Suspected { about, silent_ms, limit_ms });
-    if ctx.manners().only_voters_report && ctx.cluster.me().is_voter() {
-        agree(ctx, at);
+    if ctx.behavior().only_voters_report && ctx.cluster.me().is_voter() {
+        fail_if_quorum(ctx, idx);
     }
     true
 }
@@ -81,7 +81,7 @@ pub(crate) const fn may_report(peer: &Peer, config: &Config) -> bool {
 }
 
 /// Records that a master's gossip reports a peer as PFAIL or FAIL.
-pub(crate) fn report(ctx: &mut Ctx<'_>, by: PeerIdx, about: PeerIdx) {
+pub(crate) fn add_report(ctx: &mut Ctx<'_>, by: PeerIdx, about: PeerIdx) {
     let now = ctx.now.mono;
     let cluster = &mut *ctx.cluster;
     let Some(by_id) = cluster.peers.id_of(by) else { return };
@@ -93,11 +93,11 @@ pub(crate) fn report(ctx: &mut Ctx<'_>, by: PeerIdx, about: PeerIdx) {
         peer.reports.push(Report { by, at: now });
         ctx.because(Reason::Reported { by: by_id, about: about_id });
     }
-    agree(ctx, about);
+    fail_if_quorum(ctx, about);
 }
 
 /// Removes a failure report that a master's gossip no longer makes.
-pub(crate) fn withdraw(ctx: &mut Ctx<'_>, by: PeerIdx, about: PeerIdx) {
+pub(crate) fn withdraw_report(ctx: &mut Ctx<'_>, by: PeerIdx, about: PeerIdx) {
     let limit_ms = ctx.node_timeout_ms().saturating_mul(REPORT_VALIDITY);
     let now = ctx.now.mono;
     let cluster = &mut *ctx.cluster;
@@ -105,7 +105,7 @@ pub(crate) fn withdraw(ctx: &mut Ctx<'_>, by: PeerIdx, about: PeerIdx) {
     let before = peer.reports.len();
     peer.reports.retain(|report| report.by != by);
     if peer.reports.len() < before {
-        purge(peer, now, limit_ms);
+        expire_reports(peer, now, limit_ms);
         let about = peer.id;
         if let Some(by) = cluster.peers.id_of(by) {
             ctx.because(Reason::ReportWithdrawn { by, about });
@@ -114,7 +114,7 @@ pub(crate) fn withdraw(ctx: &mut Ctx<'_>, by: PeerIdx, about: PeerIdx) {
 }
 
 /// Drops reports older than two node timeouts.
-fn purge(peer: &mut Peer, now: Instant, limit_ms: u64) {
+fn expire_reports(peer: &mut Peer, now: Instant, limit_ms: u64) {
     peer.reports.retain(|report| now.ms_since(report.at) <= limit_ms);
 }
 
@@ -155,43 +155,43 @@ pub(crate) fn judge_quorum(
 
 /// Turns PFAIL into FAIL if a majority agrees. Runs when gossip brings a report; Redis never runs
 /// it on a timer.
-fn agree(ctx: &mut Ctx<'_>, at: PeerIdx) {
+fn fail_if_quorum(ctx: &mut Ctx<'_>, idx: PeerIdx) {
     let limit_ms = ctx.node_timeout_ms();
     let now = ctx.now.mono;
-    let Some(peer) = ctx.cluster.peers.get_mut(at) else { return };
+    let Some(peer) = ctx.cluster.peers.get_mut(idx) else { return };
     if !peer.is_pfail() {
         return;
     }
-    purge(peer, now, limit_ms.saturating_mul(REPORT_VALIDITY));
-    let Some(peer) = ctx.cluster.peers.get(at) else { return };
+    expire_reports(peer, now, limit_ms.saturating_mul(REPORT_VALIDITY));
+    let Some(peer) = ctx.cluster.peers.get(idx) else { return };
     let verdict = judge_quorum(ctx.cluster, peer, now, ctx.host.config());
     let failed = verdict.failed;
     ctx.because(Reason::Fail(verdict));
     if failed {
-        set_fail(ctx, at);
-        send::fail(ctx, at);
+        set_fail(ctx, idx);
+        send::fail(ctx, idx);
     }
 }
 
 /// Marks a peer FAIL because another ID answered at its address. A node without an address is not
 /// pinged, so otherwise it would never be suspected, and its replica would never take over.
-pub(crate) fn fail_replaced(ctx: &mut Ctx<'_>, at: PeerIdx) {
-    if ctx.cluster.peers.get(at).is_some_and(|peer| !peer.is_failed()) {
-        set_fail(ctx, at);
-        send::fail(ctx, at);
+pub(crate) fn fail_replaced(ctx: &mut Ctx<'_>, idx: PeerIdx) {
+    if ctx.cluster.peers.get(idx).is_some_and(|peer| !peer.is_failed()) {
+        set_fail(ctx, idx);
+        send::fail(ctx, idx);
     }
 }
 
 /// Whether this replica may ask for votes the moment that it knows of this failure.
-fn is_urgent(ctx: &Ctx<'_>, at: PeerIdx) -> bool {
-    ctx.manners().queues_for_elections && ctx.cluster.my_master() == Some(at)
+fn is_urgent(ctx: &Ctx<'_>, idx: PeerIdx) -> bool {
+    ctx.behavior().queues_for_elections && ctx.cluster.my_master() == Some(idx)
 }
 
-fn set_fail(ctx: &mut Ctx<'_>, at: PeerIdx) {
+fn set_fail(ctx: &mut Ctx<'_>, idx: PeerIdx) {
     let since = ctx.now.mono;
-    ctx.cluster.pending.election |= is_urgent(ctx, at);
+    ctx.cluster.pending.election |= is_urgent(ctx, idx);
     let cluster = &mut *ctx.cluster;
-    if let Some(peer) = cluster.peers.get_mut(at) {
+    if let Some(peer) = cluster.peers.get_mut(idx) {
         peer.condition = Condition::Fail { since };
     }
     cluster.pending.write();
@@ -200,7 +200,7 @@ fn set_fail(ctx: &mut Ctx<'_>, at: PeerIdx) {
 
 /// Handles a FAIL message. It is accepted from any known node without counting reports, so that a
 /// partial view does not delay an election.
-pub(crate) fn hear_fail(ctx: &mut Ctx<'_>, from: PeerIdx, about: PeerIdx) {
+pub(crate) fn on_fail(ctx: &mut Ctx<'_>, from: PeerIdx, about: PeerIdx) {
     let cluster = &mut *ctx.cluster;
     let Some(from_id) = cluster.peers.id_of(from) else { return };
     let Some(peer) = cluster.peers.get(about) else { return };
@@ -217,7 +217,7 @@ pub(crate) fn hear_fail(ctx: &mut Ctx<'_>, from: PeerIdx, about: PeerIdx) {
 }
 
 /// Decides whether to clear the FAIL flag of a peer that answers again.
-pub(crate) fn judge_forgive(
+pub(crate) fn judge_clear_fail(
     peer: &Peer,
     since: Instant,
     now: Instant,
@@ -236,10 +236,10 @@ pub(crate) fn judge_forgive(
 }
 
 /// Handles a pong on the outbound link: clears PFAIL, and FAIL if that is allowed.
-pub(crate) fn answered(ctx: &mut Ctx<'_>, at: PeerIdx) {
+pub(crate) fn on_pong(ctx: &mut Ctx<'_>, idx: PeerIdx) {
     let limit_ms = ctx.node_timeout_ms();
     let now = ctx.now.mono;
-    let Some(peer) = ctx.cluster.peers.get_mut(at) else { return };
+    let Some(peer) = ctx.cluster.peers.get_mut(idx) else { return };
     match peer.condition {
         Condition::Ok => {}
         Condition::Pfail => {
@@ -249,7 +249,7 @@ pub(crate) fn answered(ctx: &mut Ctx<'_>, at: PeerIdx) {
             ctx.cluster.pending.serving = true;
         }
         Condition::Fail { since } => {
-            let verdict = judge_forgive(peer, since, now, limit_ms);
+            let verdict = judge_clear_fail(peer, since, now, limit_ms);
             if verdict.back.is_some() {
                 peer.condition = Condition::Ok;
                 ctx.cluster.pending.write();

@@ -42,7 +42,7 @@ pub(crate) fn follow(ctx: &mut Ctx<'_>, master: PeerIdx, cause: Cause) {
     let unsubscribes = ctx.version().unsubscribes_on_role_change();
     let cluster = &mut *ctx.cluster;
     if unsubscribes {
-        let slots = Arc::clone(cluster.shown_slots());
+        let slots = Arc::clone(cluster.advertised_slots());
         cluster.lost.extend(slots.iter().chain(cluster.owners.importing.keys().copied()));
     }
     if cluster.is_master() {
@@ -55,7 +55,7 @@ pub(crate) fn follow(ctx: &mut Ctx<'_>, master: PeerIdx, cause: Cause) {
         Cause::Told | Cause::Migration => cluster.pending.write(),
     }
     cluster.pending.serving = true;
-    super::candidacy::role_changed(ctx);
+    super::candidacy::on_role_change(ctx);
     // Before replication logs anything: its lines are those of a replica, as in Redis.
     ctx.out.push(Effect::Notice(Notice::BecameReplica { of }));
     ctx.host.follow(ctx.now, ctx.out, addr);
@@ -63,7 +63,7 @@ pub(crate) fn follow(ctx: &mut Ctx<'_>, master: PeerIdx, cause: Cause) {
     super::manual::reset(ctx);
     // In Redis 7.0 the others hear of it with the next heartbeat. Until then they take this node for a
     // master, and a manual failover back to it gets no pause and no votes.
-    if ctx.manners().announces_new_master {
+    if ctx.behavior().announces_new_master {
         super::send::pong_to_all(ctx);
     }
 }

@@ -19,11 +19,11 @@ use crate::{
 pub(crate) const BAN_MS: u64 = 60_000;
 
 /// Drops a node, its links and all references to it.
-pub(crate) fn drop_peer(ctx: &mut Ctx<'_>, at: PeerIdx) {
-    if ctx.cluster.manual.is_some_and(|manual| manual.paused_for() == Some(at)) {
+pub(crate) fn drop_peer(ctx: &mut Ctx<'_>, idx: PeerIdx) {
+    if ctx.cluster.manual.is_some_and(|manual| manual.paused_for() == Some(idx)) {
         super::manual::reset(ctx);
     }
-    for link in ctx.cluster.remove_peer(at) {
+    for link in ctx.cluster.remove_peer(idx) {
         ctx.out.push(Effect::Hangup { link, why: HangupReason::PeerGone });
     }
     ctx.cluster.pending.write();
@@ -31,23 +31,23 @@ pub(crate) fn drop_peer(ctx: &mut Ctx<'_>, at: PeerIdx) {
 }
 
 /// Forgets a node for a minute.
-pub(crate) fn forget(ctx: &mut Ctx<'_>, at: PeerIdx) {
-    forget_for(ctx, at, BAN_MS);
+pub(crate) fn forget(ctx: &mut Ctx<'_>, idx: PeerIdx) {
+    forget_for(ctx, idx, BAN_MS);
 }
 
 /// Forgets a node; gossip may not bring it back for `ms`.
-pub(crate) fn forget_for(ctx: &mut Ctx<'_>, at: PeerIdx, ms: u64) {
+pub(crate) fn forget_for(ctx: &mut Ctx<'_>, idx: PeerIdx, ms: u64) {
     let until = ctx.now.mono.plus_ms(ms);
-    if let Some(id) = ctx.cluster.peers.id_of(at) {
+    if let Some(id) = ctx.cluster.peers.id_of(idx) {
         ctx.cluster.banned.insert(id, until);
-        drop_peer(ctx, at);
+        drop_peer(ctx, idx);
     }
 }
 
 /// The bans to send in a heartbeat, each with its remaining seconds.
-pub(crate) fn told(ctx: &Ctx<'_>) -> Vec<(NodeId, u64)> {
+pub(crate) fn bans_to_send(ctx: &Ctx<'_>) -> Vec<(NodeId, u64)> {
     let mut bans = Vec::new();
-    if ctx.manners().spreads_forgetting {
+    if ctx.behavior().spreads_forgetting {
         for (id, until) in ctx.cluster.banned.iter() {
             let seconds = until.ms_since(ctx.now.mono) / 1000;
             if seconds > 0 {

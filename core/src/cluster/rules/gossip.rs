@@ -44,11 +44,11 @@ pub(crate) fn choose(ctx: &mut Ctx<'_>) -> Vec<Gossip> {
         tries -= 1;
         let draw = ctx.host.rng().index(known);
         let cluster = &*ctx.cluster;
-        let Some(at) = cluster.peers.nth(draw) else { continue };
-        let Some(peer) = cluster.peers.get(at) else { continue };
-        let mentionable = at != PeerIdx::ME && !peer.is_pfail() && is_reachable(peer);
-        if mentionable && !chosen.contains(&at) {
-            chosen.push(at);
+        let Some(idx) = cluster.peers.nth(draw) else { continue };
+        let Some(peer) = cluster.peers.get(idx) else { continue };
+        let mentionable = idx != PeerIdx::ME && !peer.is_pfail() && is_reachable(peer);
+        if mentionable && !chosen.contains(&idx) {
+            chosen.push(idx);
         }
     }
     let cluster = &*ctx.cluster;
@@ -57,10 +57,10 @@ pub(crate) fn choose(ctx: &mut Ctx<'_>) -> Vec<Gossip> {
             .peers
             .others()
             .filter(|(_, peer)| peer.is_pfail() && peer.is_introduced() && !peer.noaddr);
-        chosen.extend(pfail.map(|(at, _)| at).take(failing));
+        chosen.extend(pfail.map(|(idx, _)| idx).take(failing));
     }
     let mut entries = Vec::with_capacity(chosen.len());
-    entries.extend(chosen.iter().filter_map(|at| Some(entry(cluster.peers.get(*at)?, now))));
+    entries.extend(chosen.iter().filter_map(|idx| Some(entry(cluster.peers.get(*idx)?, now))));
     entries
 }
 
@@ -87,7 +87,7 @@ fn entry(peer: &Peer, now: Now) -> Gossip {
 }
 
 /// Applies one entry from a known sender.
-pub(crate) fn hear(ctx: &mut Ctx<'_>, from: PeerIdx, entry: &Gossip) {
+pub(crate) fn on_entry(ctx: &mut Ctx<'_>, from: PeerIdx, entry: &Gossip) {
     ctx.out.log(Level::Debug, || {
         let Gossip { id, ip, port, cport, flags, .. } = entry;
         let ip = ip.map_or_else(String::new, |ip| ip.to_string());
@@ -98,7 +98,7 @@ pub(crate) fn hear(ctx: &mut Ctx<'_>, from: PeerIdx, entry: &Gossip) {
         let is_ignored =
             entry.flags.contains(NodeFlags::NOADDR) || forget::is_banned(ctx, entry.id);
         if !is_ignored {
-            meet::learn(ctx, from, entry);
+            meet::add_from_gossip(ctx, from, entry);
         }
         return;
     };
@@ -107,16 +107,16 @@ pub(crate) fn hear(ctx: &mut Ctx<'_>, from: PeerIdx, entry: &Gossip) {
         && about != PeerIdx::ME
     {
         if is_failing {
-            failure::report(ctx, from, about);
+            failure::add_report(ctx, from, about);
         } else {
-            failure::withdraw(ctx, from, about);
+            failure::withdraw_report(ctx, from, about);
         }
     }
     if !is_failing {
         refresh_pong(ctx, about, entry);
     }
     if !is_failing && !entry.flags.contains(NodeFlags::NOADDR) {
-        follow_address(ctx, about, entry);
+        update_address(ctx, about, entry);
     }
 }
 
@@ -144,7 +144,7 @@ fn refresh_pong(ctx: &mut Ctx<'_>, about: PeerIdx, entry: &Gossip) {
 /// sender's view.
 ///
 /// Redis corrects only the table, so a replica can keep dialling its master's old address.
-fn follow_address(ctx: &mut Ctx<'_>, about: PeerIdx, entry: &Gossip) {
+fn update_address(ctx: &mut Ctx<'_>, about: PeerIdx, entry: &Gossip) {
     let replicates_from_there = ctx.version().replicates_from_gossiped_address();
     let cluster: &mut ClusterState = &mut *ctx.cluster;
     let Some(peer) = cluster.peers.get_mut(about) else { return };

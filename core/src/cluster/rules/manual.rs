@@ -15,7 +15,7 @@ use super::{candidacy, epoch, promote, send};
 use crate::{
     cluster::{
         Ctx,
-        state::{ManualFailover, Part, PeerIdx},
+        state::{ManualFailover, ManualState, PeerIdx},
     },
     explain::{ElectionWait, ManualMode, ManualStep, ManualVerdict, Reason},
     id::LinkId,
@@ -28,13 +28,14 @@ const PAUSE_IN_TIMEOUTS: u64 = 2;
 /// Starts a manual failover on this replica of `master`. The command has passed all checks.
 pub(crate) fn ask(ctx: &mut Ctx<'_>, master: PeerIdx, mode: ManualMode) {
     reset(ctx);
-    let part = if mode == ManualMode::Default { Part::Asked } else { Part::Ready };
+    let state =
+        if mode == ManualMode::Default { ManualState::AwaitingOffset } else { ManualState::Ready };
     let until = ctx.now.mono.plus_ms(ctx.host.config().manual_timeout_ms());
-    ctx.cluster.manual = Some(ManualFailover { until, part });
+    ctx.cluster.manual = Some(ManualFailover { until, state });
     explain(ctx, ManualStep::Asked(mode), master, None);
     match mode {
         ManualMode::Default => send::manual_failover_start(ctx, master),
-        ManualMode::Force => start(ctx),
+        ManualMode::Force => start_election(ctx),
         ManualMode::Takeover => {
             epoch::bump_without_consensus(ctx);
             promote::take_over(ctx, master);
@@ -43,7 +44,7 @@ pub(crate) fn ask(ctx: &mut Ctx<'_>, master: PeerIdx, mode: ManualMode) {
 }
 
 /// Handles an MFSTART that arrived on `link`.
-pub(crate) fn hear_start(ctx: &mut Ctx<'_>, from: PeerIdx, link: LinkId) {
+pub(crate) fn on_mfstart(ctx: &mut Ctx<'_>, from: PeerIdx, link: LinkId) {
     let cluster = &*ctx.cluster;
     let is_my_replica = cluster.peers.get(from).is_some_and(|p| p.master() == Some(PeerIdx::ME));
     // The replica would claim offered slots, too, under an epoch that beats the target's.
@@ -52,7 +53,8 @@ pub(crate) fn hear_start(ctx: &mut Ctx<'_>, from: PeerIdx, link: LinkId) {
     }
     reset(ctx);
     let until = ctx.now.mono.plus_ms(ctx.host.config().manual_timeout_ms());
-    ctx.cluster.manual = Some(ManualFailover { until, part: Part::Paused { replica: from } });
+    ctx.cluster.manual =
+        Some(ManualFailover { until, state: ManualState::Paused { replica: from } });
     pause(ctx);
     explain(ctx, ManualStep::Requested, from, None);
     // Sends the offset at once, on the link of the request; then with every tick.
@@ -60,12 +62,12 @@ pub(crate) fn hear_start(ctx: &mut Ctx<'_>, from: PeerIdx, link: LinkId) {
 }
 
 /// Records the offset at which this replica's master has paused.
-pub(crate) fn hear_offset(ctx: &mut Ctx<'_>, master: PeerIdx, offset: u64) {
+pub(crate) fn on_master_offset(ctx: &mut Ctx<'_>, master: PeerIdx, offset: u64) {
     let Some(manual) = &mut ctx.cluster.manual else { return };
-    if manual.part != Part::Asked {
+    if manual.state != ManualState::AwaitingOffset {
         return;
     }
-    manual.part = Part::CatchingUp { offset };
+    manual.state = ManualState::CatchingUp { offset };
     explain(ctx, ManualStep::OffsetHeard, master, Some(offset));
     let my_offset = ctx.host.offset();
     if my_offset != offset {
@@ -78,7 +80,8 @@ pub(crate) fn hear_offset(ctx: &mut Ctx<'_>, master: PeerIdx, offset: u64) {
 /// Starts the election once this replica has reached its master's offset. Runs at the end of each
 /// turn.
 pub(crate) fn step(ctx: &mut Ctx<'_>) {
-    let Some(ManualFailover { part: Part::CatchingUp { offset }, until }) = ctx.cluster.manual
+    let Some(ManualFailover { state: ManualState::CatchingUp { offset }, until }) =
+        ctx.cluster.manual
     else {
         return;
     };
@@ -86,13 +89,13 @@ pub(crate) fn step(ctx: &mut Ctx<'_>) {
     if ctx.host.offset() != offset {
         return;
     }
-    ctx.cluster.manual = Some(ManualFailover { until, part: Part::Ready });
-    start(ctx);
+    ctx.cluster.manual = Some(ManualFailover { until, state: ManualState::Ready });
+    start_election(ctx);
     explain(ctx, ManualStep::CaughtUp, master, Some(offset));
 }
 
 /// Lets the election start.
-fn start(ctx: &mut Ctx<'_>) {
+fn start_election(ctx: &mut Ctx<'_>) {
     candidacy::restart(ctx);
     ctx.cluster.pending.election = true;
 }
@@ -103,9 +106,9 @@ pub(crate) fn expire(ctx: &mut Ctx<'_>) {
         return;
     };
     let with = manual.paused_for().or_else(|| ctx.cluster.my_master());
-    let needed = match manual.part {
-        Part::CatchingUp { offset } => Some(offset),
-        Part::Asked | Part::Ready | Part::Paused { .. } => None,
+    let needed = match manual.state {
+        ManualState::CatchingUp { offset } => Some(offset),
+        ManualState::AwaitingOffset | ManualState::Ready | ManualState::Paused { .. } => None,
     };
     if let Some(with) = with {
         explain(ctx, ManualStep::TimedOut, with, needed);
@@ -122,10 +125,10 @@ pub(crate) fn reset(ctx: &mut Ctx<'_>) {
 }
 
 /// What a replica in a manual failover waits for, before it may ask for votes.
-pub(crate) fn wait(manual: ManualFailover, my_offset: u64) -> ElectionWait {
-    let needed = match manual.part {
-        Part::CatchingUp { offset } => Some(offset),
-        Part::Asked | Part::Ready | Part::Paused { .. } => None,
+pub(crate) fn wait_reason(manual: ManualFailover, my_offset: u64) -> ElectionWait {
+    let needed = match manual.state {
+        ManualState::CatchingUp { offset } => Some(offset),
+        ManualState::AwaitingOffset | ManualState::Ready | ManualState::Paused { .. } => None,
     };
     ElectionWait::Manual { mine: my_offset, needed }
 }

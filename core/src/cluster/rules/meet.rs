@@ -29,7 +29,7 @@ use crate::{
 /// cluster of that size whose nodes all meet this one, and a limit for forged addresses.
 const HANDSHAKES_MAX: usize = 256;
 
-fn has_room(ctx: &Ctx<'_>) -> bool {
+fn has_capacity(ctx: &Ctx<'_>) -> bool {
     ctx.cluster.peers.len() < ctx.host.config().max_peers as usize
 }
 
@@ -44,7 +44,7 @@ pub(crate) fn start(ctx: &mut Ctx<'_>, ip: IpAddr, port: u16, cport: u16, meet: 
         let handshakes = ctx.cluster.peers.others().filter(|(_, peer)| peer.handshake.is_some());
         handshakes.count() >= HANDSHAKES_MAX
     };
-    if running || !has_room(ctx) || (!meet && too_many_handshakes()) {
+    if running || !has_capacity(ctx) || (!meet && too_many_handshakes()) {
         return;
     }
     let id = NodeId::random(ctx.host.rng());
@@ -57,9 +57,9 @@ pub(crate) fn start(ctx: &mut Ctx<'_>, ip: IpAddr, port: u16, cport: u16, meet: 
 }
 
 /// Adds an unknown node that a known node's gossip mentions. It will be contacted with PING.
-pub(crate) fn learn(ctx: &mut Ctx<'_>, from: PeerIdx, entry: &Gossip) {
+pub(crate) fn add_from_gossip(ctx: &mut Ctx<'_>, from: PeerIdx, entry: &Gossip) {
     let now = ctx.now.mono;
-    if !has_room(ctx) || entry.ip.is_none() {
+    if !has_capacity(ctx) || entry.ip.is_none() {
         return;
     }
     let mut peer = Peer::new(entry.id, now);
@@ -89,7 +89,7 @@ pub(crate) fn learn(ctx: &mut Ctx<'_>, from: PeerIdx, entry: &Gossip) {
 
 /// Connects back to an unknown node that sent a MEET. This is an explicit request, so the ban list
 /// does not apply.
-pub(crate) fn greeted(ctx: &mut Ctx<'_>, header: &Header<'_>, remote: IpAddr) {
+pub(crate) fn on_meet(ctx: &mut Ctx<'_>, header: &Header<'_>, remote: IpAddr) {
     let ip = header.ip.unwrap_or(remote);
     start(ctx, ip, header.port, header.cport, false);
 }
@@ -105,13 +105,13 @@ pub(crate) enum Identity {
 /// A PONG on an outbound link: ends a handshake, or finds that the wrong node answers.
 pub(crate) fn identify(
     ctx: &mut Ctx<'_>,
-    at: PeerIdx,
+    idx: PeerIdx,
     link: LinkId,
     header: &Header<'_>,
 ) -> Identity {
-    let Some(peer) = ctx.cluster.peers.get(at) else { return Identity::Dropped };
+    let Some(peer) = ctx.cluster.peers.get(idx) else { return Identity::Dropped };
     if peer.handshake.is_some() {
-        return finish(ctx, at, header);
+        return finish_handshake(ctx, idx, header);
     }
     if peer.id == header.sender {
         return Identity::Known;
@@ -126,7 +126,7 @@ pub(crate) fn identify(
     } else {
         ctx.out.log(Level::Debug, || alloc::format!("{about} {details}"));
     }
-    if let Some(peer) = ctx.cluster.peers.get_mut(at) {
+    if let Some(peer) = ctx.cluster.peers.get_mut(idx) {
         peer.noaddr = true;
         peer.endpoint = Endpoint::default();
         peer.link = Outbound::None;
@@ -135,12 +135,12 @@ pub(crate) fn identify(
     ctx.cluster.pending.write();
     ctx.out.push(Effect::Hangup { link, why: HangupReason::WrongNode });
     if fails {
-        failure::fail_replaced(ctx, at);
+        failure::fail_replaced(ctx, idx);
     }
     Identity::Dropped
 }
 
-fn finish(ctx: &mut Ctx<'_>, at: PeerIdx, header: &Header<'_>) -> Identity {
+fn finish_handshake(ctx: &mut Ctx<'_>, idx: PeerIdx, header: &Header<'_>) -> Identity {
     let cluster = &mut *ctx.cluster;
     if let Some(known) = cluster.peers.find(header.sender) {
         ctx.out.log(Level::Verbose, || {
@@ -149,19 +149,19 @@ fn finish(ctx: &mut Ctx<'_>, at: PeerIdx, header: &Header<'_>) -> Identity {
                 header.sender
             )
         });
-        let met = cluster.peers.get(at).and_then(|peer| peer.endpoint.ip);
+        let met = cluster.peers.get(idx).and_then(|peer| peer.endpoint.ip);
         if let Some(ip) = header.ip.or(met).filter(|_| known != PeerIdx::ME) {
-            renew_address(ctx, known, header, ip);
+            update_address_from_header(ctx, known, header, ip);
         }
-        forget::drop_peer(ctx, at);
+        forget::drop_peer(ctx, idx);
         return Identity::Dropped;
     }
-    if let Some(id) = cluster.peers.id_of(at) {
+    if let Some(id) = cluster.peers.id_of(idx) {
         let name = header.sender;
         ctx.out.log(Level::Debug, || alloc::format!("Renaming node {id} into {name}"));
     }
-    cluster.peers.rename(at, header.sender);
-    let Some(peer) = cluster.peers.get_mut(at) else { return Identity::Dropped };
+    cluster.peers.rename(idx, header.sender);
+    let Some(peer) = cluster.peers.get_mut(idx) else { return Identity::Dropped };
     peer.handshake = None;
     // Only here the role comes from the flag bits; from now on it comes from `slaveof`.
     if header.flags.contains(NodeFlags::REPLICA) {
@@ -173,25 +173,30 @@ fn finish(ctx: &mut Ctx<'_>, at: PeerIdx, header: &Header<'_>) -> Identity {
 }
 
 /// Updates a known node's address from a PING on its inbound link.
-pub(crate) fn follow_address(ctx: &mut Ctx<'_>, at: PeerIdx, header: &Header<'_>, remote: IpAddr) {
-    renew_address(ctx, at, header, header.ip.unwrap_or(remote));
+pub(crate) fn update_address_from_ping(
+    ctx: &mut Ctx<'_>,
+    idx: PeerIdx,
+    header: &Header<'_>,
+    remote: IpAddr,
+) {
+    update_address_from_header(ctx, idx, header, header.ip.unwrap_or(remote));
 }
 
 /// This node got its own PING: it now has the address at which it expected a peer, as after two nodes have
 /// swapped addresses. It corrects its own line as it would a peer's.
 ///
 /// A copy of this node on other ports has the same ID, but says nothing about this node's address.
-pub(crate) fn follow_own_address(ctx: &mut Ctx<'_>, header: &Header<'_>, remote: IpAddr) {
+pub(crate) fn update_own_address(ctx: &mut Ctx<'_>, header: &Header<'_>, remote: IpAddr) {
     let me = ctx.cluster.me();
     if header.sender == me.id
         && (header.port, header.cport) == (me.endpoint.port, me.endpoint.cport)
     {
-        follow_address(ctx, PeerIdx::ME, header, remote);
+        update_address_from_ping(ctx, PeerIdx::ME, header, remote);
     }
 }
 
 /// Sets a peer's address to `ip` and the ports in `header`.
-fn renew_address(ctx: &mut Ctx<'_>, at: PeerIdx, header: &Header<'_>, ip: IpAddr) {
+fn update_address_from_header(ctx: &mut Ctx<'_>, idx: PeerIdx, header: &Header<'_>, ip: IpAddr) {
     let new = Endpoint {
         ip: Some(ip),
         port: header.port,
@@ -199,24 +204,24 @@ fn renew_address(ctx: &mut Ctx<'_>, at: PeerIdx, header: &Header<'_>, ip: IpAddr
         cport: header.cport,
         ..Endpoint::default()
     };
-    update_address(ctx, at, &new);
+    update_address(ctx, idx, &new);
 }
 
 /// Takes a node's new address and logs it, unless nothing changes.
-pub(crate) fn update_address(ctx: &mut Ctx<'_>, at: PeerIdx, new: &Endpoint) {
-    if move_to(ctx, at, new)
-        && let (Some(id), Some(ip)) = (ctx.cluster.peers.id_of(at), new.ip)
+pub(crate) fn update_address(ctx: &mut Ctx<'_>, idx: PeerIdx, new: &Endpoint) {
+    if set_address(ctx, idx, new)
+        && let (Some(id), Some(ip)) = (ctx.cluster.peers.id_of(idx), new.ip)
     {
         let line = alloc::format!("Address updated for node {id}, now {ip}:{}", new.port);
-        ctx.log_about_nodes(ctx.good_news(), line);
+        ctx.log_about_nodes(ctx.progress_level(), line);
     }
 }
 
 /// Stores a new address, drops the old link and redirects replication. Returns whether the address
 /// changed.
-fn move_to(ctx: &mut Ctx<'_>, at: PeerIdx, new: &Endpoint) -> bool {
-    let is_my_master = ctx.cluster.my_master() == Some(at);
-    let Some(peer) = ctx.cluster.peers.get_mut(at) else { return false };
+fn set_address(ctx: &mut Ctx<'_>, idx: PeerIdx, new: &Endpoint) -> bool {
+    let is_my_master = ctx.cluster.my_master() == Some(idx);
+    let Some(peer) = ctx.cluster.peers.get_mut(idx) else { return false };
     let old = &peer.endpoint;
     if old.ip == new.ip && old.port == new.port && old.cport == new.cport && old.pport == new.pport
     {

@@ -32,16 +32,16 @@ pub(crate) fn tick(ctx: &mut Ctx<'_>) {
     let cluster = &mut *ctx.cluster;
     cluster.ticks += 1;
     cluster.next_tick = ctx.now.mono.plus_ms(CRON_PERIOD_MS);
-    keep_links(ctx);
+    maintain_links(ctx);
     if ctx.cluster.ticks.is_multiple_of(RANDOM_PING_TICKS) {
         ping_at_random(ctx);
     }
     let mut suspected = false;
     let manual = ctx.cluster.manual.is_some();
-    for at in ctx.cluster.peers.other_places() {
-        let is_quiet = ctx.cluster.peers.get(at).is_none_or(|peer| has_just_answered(ctx, peer));
+    for idx in ctx.cluster.peers.other_places() {
+        let is_quiet = ctx.cluster.peers.get(idx).is_none_or(|peer| has_just_answered(ctx, peer));
         if manual || !is_quiet {
-            suspected |= watch(ctx, at);
+            suspected |= check_peer(ctx, idx);
         }
     }
     start_replication(ctx);
@@ -59,12 +59,12 @@ pub(crate) fn tick(ctx: &mut Ctx<'_>) {
 }
 
 /// Counts PFAIL nodes, drops handshakes that nobody answers, dials nodes without a link.
-fn keep_links(ctx: &mut Ctx<'_>) {
+fn maintain_links(ctx: &mut Ctx<'_>) {
     let now = ctx.now.mono;
     let handshake_ms = ctx.node_timeout_ms().max(HANDSHAKE_MIN_MS);
     let mut pfail = 0;
-    for at in ctx.cluster.peers.other_places() {
-        let Some(peer) = ctx.cluster.peers.get(at) else { continue };
+    for idx in ctx.cluster.peers.other_places() {
+        let Some(peer) = ctx.cluster.peers.get(idx) else { continue };
         if peer.noaddr {
             continue;
         }
@@ -74,23 +74,23 @@ fn keep_links(ctx: &mut Ctx<'_>) {
             if age_ms > handshake_ms {
                 let addr = peer.endpoint.bus();
                 ctx.out.because_if(|| Reason::HandshakeExpired { at: addr, age_ms });
-                forget::drop_peer(ctx, at);
+                forget::drop_peer(ctx, idx);
                 continue;
             }
         }
         if peer.link == Outbound::None {
-            dial(ctx, at);
+            dial(ctx, idx);
         }
     }
     ctx.cluster.pfail_count = pfail;
 }
 
-fn dial(ctx: &mut Ctx<'_>, at: PeerIdx) {
+fn dial(ctx: &mut Ctx<'_>, idx: PeerIdx) {
     let since = ctx.now.mono;
     let cluster = &mut *ctx.cluster;
-    let Some(to) = cluster.peers.get(at).and_then(|peer| peer.endpoint.bus()) else { return };
-    let link = cluster.links.dial(at);
-    if let Some(peer) = cluster.peers.get_mut(at) {
+    let Some(to) = cluster.peers.get(idx).and_then(|peer| peer.endpoint.bus()) else { return };
+    let link = cluster.links.dial(idx);
+    if let Some(peer) = cluster.peers.get_mut(idx) {
         peer.link = Outbound::Dialling { link, since };
     }
     ctx.out.push(Effect::Dial { link, to, purpose: Purpose::Bus });
@@ -102,22 +102,22 @@ fn ping_at_random(ctx: &mut Ctx<'_>) {
     for _ in 0..RANDOM_PING_DRAWS {
         let draw = ctx.host.rng().index(known);
         let peers = &ctx.cluster.peers;
-        let Some((at, peer)) = peers.nth(draw).and_then(|at| Some((at, peers.get(at)?))) else {
+        let Some((idx, peer)) = peers.nth(draw).and_then(|idx| Some((idx, peers.get(idx)?))) else {
             continue;
         };
-        let is_eligible = at != PeerIdx::ME
+        let is_eligible = idx != PeerIdx::ME
             && peer.is_introduced()
             && peer.link.up().is_some()
             && peer.ping_sent.is_none();
         if is_eligible && oldest.is_none_or(|(_, pong)| peer.pong_received < pong) {
-            oldest = Some((at, peer.pong_received));
+            oldest = Some((idx, peer.pong_received));
         }
     }
-    if let Some((at, _)) = oldest {
-        if let Some(id) = ctx.cluster.peers.id_of(at) {
+    if let Some((idx, _)) = oldest {
+        if let Some(id) = ctx.cluster.peers.id_of(idx) {
             ctx.out.log(Level::Debug, || alloc::format!("Pinging node {id}"));
         }
-        send::ping(ctx, at);
+        send::ping(ctx, idx);
     }
 }
 
@@ -129,14 +129,14 @@ fn has_just_answered(ctx: &Ctx<'_>, peer: &Peer) -> bool {
 }
 
 /// Pings or suspects one peer, as needed. Returns whether it became PFAIL.
-fn watch(ctx: &mut Ctx<'_>, at: PeerIdx) -> bool {
+fn check_peer(ctx: &mut Ctx<'_>, at: PeerIdx) -> bool {
     let now = ctx.now.mono;
     let half_ms = ctx.node_timeout_ms() / 2;
     let Some(peer) = ctx.cluster.peers.get(at) else { return false };
     if peer.noaddr || !peer.is_introduced() {
         return false;
     }
-    renew_silent_link(ctx, at);
+    close_silent_link(ctx, at);
     let Some(peer) = ctx.cluster.peers.get_mut(at) else { return false };
     let stale = peer.pong_received.is_none_or(|at| now.ms_since(at) > half_ms);
     if peer.ping_sent.is_none() && stale {
@@ -163,11 +163,11 @@ fn watch(ctx: &mut Ctx<'_>, at: PeerIdx) -> bool {
 }
 
 /// Closes an outbound link on which a ping waits for half the timeout and nothing else comes.
-fn renew_silent_link(ctx: &mut Ctx<'_>, at: PeerIdx) {
+fn close_silent_link(ctx: &mut Ctx<'_>, idx: PeerIdx) {
     let now = ctx.now.mono;
     let node_timeout_ms = ctx.node_timeout_ms();
     let cluster = &mut *ctx.cluster;
-    let Some(peer) = cluster.peers.get_mut(at) else { return };
+    let Some(peer) = cluster.peers.get_mut(idx) else { return };
     let (Outbound::Up { link, since } | Outbound::Dialling { link, since }) = peer.link else {
         return;
     };
@@ -186,7 +186,7 @@ fn renew_silent_link(ctx: &mut Ctx<'_>, at: PeerIdx) {
 /// Starts replication if the master's address was not known when this node became a replica.
 fn start_replication(ctx: &mut Ctx<'_>) {
     let cluster = &*ctx.cluster;
-    let Some(master) = cluster.my_master().and_then(|at| cluster.peers.get(at)) else { return };
+    let Some(master) = cluster.my_master().and_then(|idx| cluster.peers.get(idx)) else { return };
     if let Some(addr) = master.endpoint.data().filter(|_| !master.noaddr)
         && !ctx.host.has_master()
     {
@@ -196,18 +196,18 @@ fn start_replication(ctx: &mut Ctx<'_>) {
 
 /// Pings a peer as soon as its outbound link is up. An older unanswered ping keeps its timestamp,
 /// so that a link that keeps breaking does not hide a dead node.
-pub(crate) fn linked(ctx: &mut Ctx<'_>, at: PeerIdx) {
-    let waiting = ctx.cluster.peers.get(at).and_then(|peer| peer.ping_sent);
-    send::ping(ctx, at);
-    if let (Some(_), Some(peer)) = (waiting, ctx.cluster.peers.get_mut(at)) {
+pub(crate) fn on_link_up(ctx: &mut Ctx<'_>, idx: PeerIdx) {
+    let waiting = ctx.cluster.peers.get(idx).and_then(|peer| peer.ping_sent);
+    send::ping(ctx, idx);
+    if let (Some(_), Some(peer)) = (waiting, ctx.cluster.peers.get_mut(idx)) {
         peer.ping_sent = waiting;
     }
 }
 
 /// Handles a failed or broken outbound link. A refused connection counts as an unanswered ping.
-pub(crate) fn unlinked(ctx: &mut Ctx<'_>, at: PeerIdx, refused: bool) {
+pub(crate) fn unlinked(ctx: &mut Ctx<'_>, idx: PeerIdx, refused: bool) {
     let now = ctx.now.mono;
-    if let Some(peer) = ctx.cluster.peers.get_mut(at) {
+    if let Some(peer) = ctx.cluster.peers.get_mut(idx) {
         peer.link = Outbound::None;
         if refused && peer.ping_sent.is_none() {
             peer.ping_sent = Some(now);

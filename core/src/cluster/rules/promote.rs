@@ -15,7 +15,7 @@ use crate::{
 /// Promotes this replica, which has enough votes.
 pub(crate) fn win(ctx: &mut Ctx<'_>, votes: u32, needed: u32) {
     let cluster = &mut *ctx.cluster;
-    let Some(epoch) = cluster.election.plan.as_ref().and_then(|plan| plan.epoch) else { return };
+    let Some(epoch) = cluster.election.attempt.as_ref().and_then(|plan| plan.epoch) else { return };
     let Some(master) = cluster.my_master() else { return };
     let Some(replaced) = cluster.peers.id_of(master) else { return };
     let slots = cluster.peers.get(master).map_or(0, |peer| u32::from(peer.slot_count));
@@ -30,7 +30,7 @@ pub(crate) fn win(ctx: &mut Ctx<'_>, votes: u32, needed: u32) {
     let old_votes = cluster.election.is_left_over;
     ctx.because(Reason::Elected { epoch, votes, needed, replaced, slots, old_votes });
     if raised {
-        ctx.out.log(ctx.good_news(), || {
+        ctx.out.log(ctx.progress_level(), || {
             alloc::format!("configEpoch set to {epoch} after successful failover")
         });
     }
@@ -53,11 +53,11 @@ pub(crate) fn take_over(ctx: &mut Ctx<'_>, master: PeerIdx) {
     }
     cluster.pending.sync();
     let epoch = cluster.me().config_epoch;
-    super::candidacy::role_changed(ctx);
+    super::candidacy::on_role_change(ctx);
     // Before replication logs anything: its lines are those of a master, as in Redis.
     ctx.out.push(Effect::Notice(Notice::BecameMaster { epoch }));
     ctx.host.follow_nobody(ctx.now, ctx.out);
     super::serving::update(ctx);
-    send::pong_of_takeover(ctx, master);
+    send::announce_promotion(ctx, master);
     super::manual::reset(ctx);
 }

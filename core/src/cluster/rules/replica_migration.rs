@@ -32,8 +32,8 @@ const DELAY_MS: u64 = 5000;
 
 /// Counts each node's replicas that are not FAIL, indexed by `PeerIdx`. Takes one pass, since it
 /// runs ten times a second.
-fn working(cluster: &ClusterState) -> Vec<u32> {
-    let mut counts = alloc::vec![0; cluster.peers.places()];
+fn count_working_replicas(cluster: &ClusterState) -> Vec<u32> {
+    let mut counts = alloc::vec![0; cluster.peers.entry_count()];
     for (_, peer) in cluster.peers.iter().filter(|(_, peer)| !peer.is_failed()) {
         if let Some(master) = peer.master() {
             counts[usize::from(master.0)] += 1;
@@ -49,11 +49,11 @@ const fn is_orphan(peer: &Peer, working: u32) -> bool {
 
 /// Migrates this replica if the rule allows it. Runs on each tick.
 pub(crate) fn step(ctx: &mut Ctx<'_>) {
-    if !ctx.host.config().cluster_allow_replica_migration || !is_worth_a_look(ctx.cluster) {
+    if !ctx.host.config().cluster_allow_replica_migration || !is_migration_possible(ctx.cluster) {
         ctx.cluster.migration_wait = None;
         return;
     }
-    note_orphans(ctx);
+    update_orphans(ctx);
     let Some(verdict) = judge(ctx.cluster, ctx.host.config(), ctx.now.mono) else { return };
     let moves = verdict.refused.is_none();
     let (to, wait) = (verdict.to, verdict.refused);
@@ -71,22 +71,22 @@ pub(crate) fn step(ctx: &mut Ctx<'_>) {
 
 /// Whether there is an orphan, and this node's master has at least two replicas and as many as any
 /// other.
-fn is_worth_a_look(cluster: &ClusterState) -> bool {
+fn is_migration_possible(cluster: &ClusterState) -> bool {
     let Some(my_master) = cluster.my_master() else { return false };
     let siblings = cluster.replicas_of(my_master).filter(|(_, peer)| !peer.is_failed());
     if siblings.take(2).count() < 2 {
         return false;
     }
-    let working = working(cluster);
+    let working = count_working_replicas(cluster);
     let (mut orphans, mut most, mut my_count) = (0, 0, 0);
-    for (at, peer) in cluster.peers.others() {
+    for (idx, peer) in cluster.peers.others() {
         if !peer.is_master() || peer.is_failed() || peer.noaddr || !peer.is_introduced() {
             continue;
         }
-        let count = working[usize::from(at.0)];
+        let count = working[usize::from(idx.0)];
         orphans += u32::from(peer.slot_count > 0 && is_orphan(peer, count));
         most = most.max(count);
-        if at == my_master {
+        if idx == my_master {
             my_count = count;
         }
     }
@@ -94,13 +94,13 @@ fn is_worth_a_look(cluster: &ClusterState) -> bool {
 }
 
 /// Updates `orphan_since` of each peer.
-fn note_orphans(ctx: &mut Ctx<'_>) {
+fn update_orphans(ctx: &mut Ctx<'_>) {
     let now = ctx.now.mono;
     let cluster = &mut *ctx.cluster;
-    let working = working(cluster);
-    for at in cluster.peers.other_places() {
-        if let Some(peer) = cluster.peers.get_mut(at) {
-            let orphan = is_orphan(peer, working[usize::from(at.0)]);
+    let working = count_working_replicas(cluster);
+    for idx in cluster.peers.other_places() {
+        if let Some(peer) = cluster.peers.get_mut(idx) {
+            let orphan = is_orphan(peer, working[usize::from(idx.0)]);
             peer.orphan_since = orphan.then(|| peer.orphan_since.unwrap_or(now));
         }
     }
@@ -116,10 +116,10 @@ pub(crate) fn judge(
     let my_master = cluster.my_master()?;
     let orphan = |(_, peer): &(PeerIdx, &Peer)| peer.orphan_since.is_some() && peer.slot_count > 0;
     let (_, target) = cluster.peers.others().filter(orphan).min_by_key(|(_, peer)| peer.id)?;
-    let working = working(cluster);
+    let working = count_working_replicas(cluster);
     let replica_count = |master: PeerIdx| working[usize::from(master.0)];
     let masters = cluster.peers.iter().filter(|(_, peer)| peer.is_master());
-    let most = masters.map(|(at, _)| replica_count(at)).max()?;
+    let most = masters.map(|(idx, _)| replica_count(idx)).max()?;
     let smallest = cluster
         .peers
         .iter()

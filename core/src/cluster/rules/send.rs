@@ -38,7 +38,7 @@ fn header<'a>(
     let me = cluster.me();
     let (port, cport) = announced_ports(config);
     let behavior = config.manners();
-    let master = cluster.my_master().and_then(|at| cluster.peers.get(at));
+    let master = cluster.my_master().and_then(|idx| cluster.peers.get(idx));
     Header {
         sender: me.id,
         port,
@@ -57,7 +57,7 @@ fn header<'a>(
             .with(NodeFlags::MYSELF)
             .set_to(
                 NodeFlags::EXTENSIONS,
-                behavior.spreads_forgetting || cluster.my_odd_shard().is_some(),
+                behavior.spreads_forgetting || cluster.explicit_shard_id().is_some(),
             )
             .set_to(
                 NodeFlags::MASTER_FAILED,
@@ -74,7 +74,8 @@ fn header<'a>(
 
 fn frame(ctx: &Ctx<'_>, body: &BodyOut<'_>) -> Frame {
     let cluster = &*ctx.cluster;
-    let slots = cluster.without_offers(Arc::clone(cluster.shown_slots()), ctx.host.config().broken);
+    let slots =
+        cluster.without_offers(Arc::clone(cluster.advertised_slots()), ctx.host.config().broken);
     let mut header = header(cluster, ctx.host.config(), ctx.host.offset(), &slots);
     if matches!(body, BodyOut::AuthRequest) && cluster.manual.is_some() {
         // The master is up, but has to be replaced anyway.
@@ -91,8 +92,8 @@ fn send(ctx: &mut Ctx<'_>, link: LinkId, frame: Frame, kind: Kind) {
 /// Sends to every peer that is past the handshake and whose outbound link is up.
 fn broadcast(ctx: &mut Ctx<'_>, body: &BodyOut<'_>, kind: Kind) {
     let frame = frame(ctx, body);
-    for at in ctx.cluster.peers.other_places() {
-        let Some(peer) = ctx.cluster.peers.get(at) else { continue };
+    for idx in ctx.cluster.peers.other_places() {
+        let Some(peer) = ctx.cluster.peers.get(idx) else { continue };
         if let Some(link) = peer.link.up().filter(|_| peer.is_introduced()) {
             send(ctx, link, Arc::clone(&frame), kind);
         }
@@ -103,9 +104,9 @@ fn broadcast(ctx: &mut Ctx<'_>, body: &BodyOut<'_>, kind: Kind) {
 fn heartbeat(ctx: &mut Ctx<'_>, link: LinkId, kind: Kind) {
     let entries = gossip::choose(ctx);
     let hostname = ctx.host.config().cluster_announce_hostname.clone();
-    let shard = shard::told(ctx, link);
+    let shard = shard::id_to_send(ctx, link);
     // A node that supports shard IDs also supports the forgotten node extension.
-    let forgotten = if shard.is_some() { forget::told(ctx) } else { Vec::new() };
+    let forgotten = if shard.is_some() { forget::bans_to_send(ctx) } else { Vec::new() };
     let beat = Heartbeat { gossip: &entries, hostname: &hostname, shard, forgotten: &forgotten };
     let body = match kind {
         Kind::Meet => BodyOut::Meet(beat),
@@ -142,17 +143,17 @@ pub(crate) fn ping_on(ctx: &mut Ctx<'_>, link: LinkId) {
 
 /// Announces this node's configuration to all peers.
 pub(crate) fn pong_to_all(ctx: &mut Ctx<'_>) {
-    for at in ctx.cluster.peers.other_places() {
-        pong_to(ctx, at);
+    for idx in ctx.cluster.peers.other_places() {
+        pong_to(ctx, idx);
     }
 }
 
 /// Announces a promotion, to the replaced master last. Once that master announces its new role,
 /// nodes that have not yet received the claim see no owner for the slots and reject clients.
-pub(crate) fn pong_of_takeover(ctx: &mut Ctx<'_>, replaced: PeerIdx) {
-    for at in ctx.cluster.peers.other_places() {
-        if at != replaced {
-            pong_to(ctx, at);
+pub(crate) fn announce_promotion(ctx: &mut Ctx<'_>, replaced: PeerIdx) {
+    for idx in ctx.cluster.peers.other_places() {
+        if idx != replaced {
+            pong_to(ctx, idx);
         }
     }
     pong_to(ctx, replaced);
@@ -161,16 +162,16 @@ pub(crate) fn pong_of_takeover(ctx: &mut Ctx<'_>, replaced: PeerIdx) {
 /// Sends this replica's offset to the other replicas of its master, before an election.
 pub(crate) fn pong_to_siblings(ctx: &mut Ctx<'_>) {
     let master = ctx.cluster.my_master();
-    for at in ctx.cluster.peers.other_places() {
-        let sibling = ctx.cluster.peers.get(at).and_then(Peer::master);
+    for idx in ctx.cluster.peers.other_places() {
+        let sibling = ctx.cluster.peers.get(idx).and_then(Peer::master);
         if sibling.is_some() && sibling == master {
-            pong_to(ctx, at);
+            pong_to(ctx, idx);
         }
     }
 }
 
-fn pong_to(ctx: &mut Ctx<'_>, at: PeerIdx) {
-    let Some(peer) = ctx.cluster.peers.get(at) else { return };
+fn pong_to(ctx: &mut Ctx<'_>, idx: PeerIdx) {
+    let Some(peer) = ctx.cluster.peers.get(idx) else { return };
     if let Some(link) = peer.link.up().filter(|_| peer.is_introduced()) {
         pong(ctx, link);
     }
@@ -196,9 +197,9 @@ pub(crate) fn publish(ctx: &mut Ctx<'_>, channel: &[u8], message: &[u8]) {
 pub(crate) fn publish_to_shard(ctx: &mut Ctx<'_>, channel: &[u8], message: &[u8]) {
     let master = ctx.cluster.my_shard_master();
     let frame = frame(ctx, &BodyOut::PublishShard { channel, message });
-    for at in ctx.cluster.peers.other_places() {
-        let Some(peer) = ctx.cluster.peers.get(at) else { continue };
-        let is_in_shard = at == master || peer.master() == Some(master);
+    for idx in ctx.cluster.peers.other_places() {
+        let Some(peer) = ctx.cluster.peers.get(idx) else { continue };
+        let is_in_shard = idx == master || peer.master() == Some(master);
         if let Some(link) = peer.link.up().filter(|_| is_in_shard) {
             send(ctx, link, Arc::clone(&frame), Kind::PublishShard);
         }

@@ -27,14 +27,14 @@ const WRITABLE_DELAY_MS: u64 = 2000;
 /// Checks coverage and majority; `update` decides whether the state may change now.
 pub(crate) fn judge(cluster: &ClusterState, full_coverage: bool) -> ServingVerdict {
     let (mut covered, mut failed, mut reachable) = (0, 0, 0);
-    for (at, peer) in cluster.peers.iter() {
+    for (idx, peer) in cluster.peers.iter() {
         let slots = u32::from(peer.slot_count);
         covered += slots;
         if peer.is_failed() {
             failed += slots;
         }
         if peer.is_voter() {
-            reachable += u32::from(at == PeerIdx::ME || peer.is_fine());
+            reachable += u32::from(idx == PeerIdx::ME || peer.is_fine());
         }
     }
     let uncovered = u32::from(SLOTS).saturating_sub(covered);
@@ -46,7 +46,7 @@ pub(crate) fn judge(cluster: &ClusterState, full_coverage: bool) -> ServingVerdi
 
 /// How much longer a master that has just started stays down.
 pub(crate) fn starting_ms(cluster: &ClusterState, now: Instant) -> Option<u64> {
-    let up_ms = cluster.serving.first_look.map_or(0, |at| now.ms_since(at));
+    let up_ms = cluster.serving.first_checked_at.map_or(0, |at| now.ms_since(at));
     (cluster.is_master() && !cluster.serves() && up_ms < WRITABLE_DELAY_MS)
         .then(|| WRITABLE_DELAY_MS - up_ms)
 }
@@ -58,7 +58,7 @@ pub(crate) fn update(ctx: &mut Ctx<'_>) {
     let full_coverage = ctx.host.config().cluster_require_full_coverage;
     let cluster = &mut *ctx.cluster;
     cluster.pending.serving = false;
-    cluster.serving.first_look.get_or_insert(now);
+    cluster.serving.first_checked_at.get_or_insert(now);
     let is_master = cluster.is_master();
     let was_ok = cluster.serves();
     if starting_ms(cluster, now).is_some() {

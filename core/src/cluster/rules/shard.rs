@@ -23,21 +23,26 @@ use crate::{
 };
 
 /// The shard ID to put in a heartbeat on `link`, if the peer supports it.
-pub(crate) fn told(ctx: &Ctx<'_>, link: LinkId) -> Option<NodeId> {
+pub(crate) fn id_to_send(ctx: &Ctx<'_>, link: LinkId) -> Option<NodeId> {
     let cluster = &*ctx.cluster;
     let links = &cluster.links;
     let to = links.outbound(link).or_else(|| links.inbound(link).and_then(|link| link.peer))?;
-    let understands = cluster.peers.get(to).is_some_and(|peer| peer.knows_shards);
+    let understands = cluster.peers.get(to).is_some_and(|peer| peer.supports_shard_ids);
     understands.then(|| cluster.shard_of(cluster.me()))
 }
 
 /// Applies the extensions in a known node's heartbeat.
-pub(crate) fn hear(ctx: &mut Ctx<'_>, from: PeerIdx, header: &Header<'_>, extensions: ExtIter<'_>) {
+pub(crate) fn on_extensions(
+    ctx: &mut Ctx<'_>,
+    from: PeerIdx,
+    header: &Header<'_>,
+    extensions: ExtIter<'_>,
+) {
     let Some(peer) = ctx.cluster.peers.get_mut(from) else { return };
     // Redis 7.0 has only the host name extension, and never sets the flag without an extension.
     let has_newer = header.mflags.contains(MsgFlags::EXT_DATA)
         && (extensions.is_empty() || extensions.shard().is_some());
-    peer.knows_shards = has_newer || header.flags.contains(NodeFlags::EXTENSIONS);
+    peer.supports_shard_ids = has_newer || header.flags.contains(NodeFlags::EXTENSIONS);
     if let Some(shard) = extensions.shard().filter(|shard| peer.is_master() && *shard != peer.shard)
     {
         peer.shard = shard;
@@ -45,18 +50,18 @@ pub(crate) fn hear(ctx: &mut Ctx<'_>, from: PeerIdx, header: &Header<'_>, extens
     }
     for extension in extensions {
         if let Extension::Forgotten { about, seconds } = extension
-            && ctx.manners().hears_forgetting
+            && ctx.behavior().hears_forgetting
         {
-            forget_too(ctx, about, seconds);
+            on_forgotten(ctx, about, seconds);
         }
     }
 }
 
 /// Forgets a node that the sender has forgotten.
-fn forget_too(ctx: &mut Ctx<'_>, about: NodeId, seconds: u64) {
-    let Some(at) = ctx.cluster.peers.find(about) else { return };
-    let is_needed = at == PeerIdx::ME || ctx.cluster.my_master() == Some(at);
-    if !is_needed && ctx.cluster.peers.get(at).is_some_and(Peer::is_introduced) {
-        forget::forget_for(ctx, at, seconds.saturating_mul(1000).min(forget::BAN_MS));
+fn on_forgotten(ctx: &mut Ctx<'_>, about: NodeId, seconds: u64) {
+    let Some(idx) = ctx.cluster.peers.find(about) else { return };
+    let is_needed = idx == PeerIdx::ME || ctx.cluster.my_master() == Some(idx);
+    if !is_needed && ctx.cluster.peers.get(idx).is_some_and(Peer::is_introduced) {
+        forget::forget_for(ctx, idx, seconds.saturating_mul(1000).min(forget::BAN_MS));
     }
 }

@@ -58,13 +58,13 @@ pub(crate) fn outbid(ctx: &mut Ctx<'_>) {
 
 /// On the target: adopts the source's epoch, which may not have arrived on the bus yet.
 pub(crate) fn hear_epoch(ctx: &mut Ctx<'_>, source: NodeId, config: Epoch) {
-    if let Some(at) = ctx.cluster.peers.find(source)
+    if let Some(idx) = ctx.cluster.peers.find(source)
         && ctx.host.config().broken.stands(DisabledGuard::NoMoveEpoch)
     {
         // Add one, because a bump does nothing if the target has the highest epoch, even a shared
         // one.
         let is_shared = config >= ctx.cluster.me().config_epoch;
-        epoch::adopt(ctx, at, if is_shared { config.next() } else { config }, config);
+        epoch::adopt(ctx, idx, if is_shared { config.next() } else { config }, config);
     }
 }
 

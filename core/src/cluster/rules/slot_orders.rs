@@ -71,18 +71,18 @@ pub(crate) fn obey(
         SlotOrder::Migrating(_) if !cluster.is_mine(slot) => return Err(Refused::NotMine),
         SlotOrder::Importing(_) if cluster.is_mine(slot) => return Err(Refused::Mine),
         SlotOrder::Migrating(to) => {
-            cluster.owners.migrating.insert(slot, master(cluster, to)?);
+            cluster.owners.migrating.insert(slot, find_master(cluster, to)?);
         }
         SlotOrder::Importing(from) => {
-            cluster.owners.importing.insert(slot, master(cluster, from)?);
+            cluster.owners.importing.insert(slot, find_master(cluster, from)?);
         }
         SlotOrder::Stable => {
             cluster.owners.migrating.remove(&slot);
             cluster.owners.importing.remove(&slot);
         }
         SlotOrder::Node(to) => {
-            let to = master(cluster, to)?;
-            give(ctx, slot, to, has_keys)?;
+            let to = find_master(cluster, to)?;
+            assign(ctx, slot, to, has_keys)?;
         }
     }
     ctx.cluster.pending.serving = true;
@@ -90,13 +90,15 @@ pub(crate) fn obey(
     Ok(())
 }
 
-fn master(cluster: &ClusterState, id: NodeId) -> Result<PeerIdx, Refused> {
-    let is = |at: &PeerIdx, test: fn(&Peer) -> bool| cluster.peers.get(*at).is_some_and(test);
-    let at = cluster.peers.find(id).filter(|at| is(at, Peer::is_introduced));
-    Some(at.ok_or(Refused::Unknown)?).filter(|at| is(at, Peer::is_master)).ok_or(Refused::NoMaster)
+fn find_master(cluster: &ClusterState, id: NodeId) -> Result<PeerIdx, Refused> {
+    let is = |idx: &PeerIdx, test: fn(&Peer) -> bool| cluster.peers.get(*idx).is_some_and(test);
+    let idx = cluster.peers.find(id).filter(|idx| is(idx, Peer::is_introduced));
+    Some(idx.ok_or(Refused::Unknown)?)
+        .filter(|idx| is(idx, Peer::is_master))
+        .ok_or(Refused::NoMaster)
 }
 
-fn give(ctx: &mut Ctx<'_>, slot: Slot, to: PeerIdx, has_keys: bool) -> Result<(), Refused> {
+fn assign(ctx: &mut Ctx<'_>, slot: Slot, to: PeerIdx, has_keys: bool) -> Result<(), Refused> {
     let cluster = &mut *ctx.cluster;
     let leaves = cluster.is_mine(slot) && to != PeerIdx::ME;
     if leaves && has_keys {

@@ -4,7 +4,7 @@ use alloc::{format, vec, vec::Vec};
 
 use super::{candidacy, claim, delay, failure, serving, vote};
 use crate::{
-    cluster::state::{ClusterState, Condition, Peer, PeerIdx, Report, Role, Scheduled},
+    cluster::state::{Attempt, ClusterState, Condition, Peer, PeerIdx, Report, Role},
     config::{Config, DisabledGuard},
     epoch::Epoch,
     explain::{Back, DelayedElection, VoteRefusal},
@@ -25,7 +25,7 @@ fn slot(n: u16) -> Slot {
 }
 
 /// An election that needs two votes and has none yet.
-fn open_election() -> Scheduled {
+fn open_election() -> Attempt {
     let delay = DelayedElection {
         fixed_ms: 500,
         random_ms: 0,
@@ -35,7 +35,7 @@ fn open_election() -> Scheduled {
         offset: 0,
     };
     let (planned, epoch) = (NOW, Some(Epoch(8)));
-    Scheduled { planned, asks_at: NOW, delay, epoch, needed: 2, votes: Vec::new() }
+    Attempt { scheduled_at: planned, asks_at: NOW, delay, epoch, needed: 2, votes: Vec::new() }
 }
 
 /// Node 0 is this one. Masters 0, 1, 2 own a third each with config epochs 1, 2, 3; 3, 4, 5 are
@@ -190,7 +190,7 @@ fn fail_is_cleared_immediately_for_nodes_without_slots() {
     let mut cluster = cluster();
     let judge = |cluster: &ClusterState, n, ms| {
         let peer = cluster.peers.get(PeerIdx(n)).unwrap();
-        failure::judge_forgive(peer, NOW.minus_ms(ms), NOW, NODE_TIMEOUT_MS).back
+        failure::judge_clear_fail(peer, NOW.minus_ms(ms), NOW, NODE_TIMEOUT_MS).back
     };
     assert_eq!(judge(&cluster, 5, 0), Some(Back::Replica));
     assert_eq!(judge(&cluster, 6, 0), Some(Back::Slotless));
@@ -206,7 +206,7 @@ fn a_claim_wins_unowned_slots_and_beats_older_epochs() {
     let judge = |cluster: &ClusterState, n, epoch, s| {
         claim::judge(cluster, PeerIdx(n), Epoch(epoch), slot(s), DisabledGuard::Nothing)
     };
-    assert_eq!(judge(&cluster, 2, 3, 16383), claim::Judgement::AlreadyTheirs);
+    assert_eq!(judge(&cluster, 2, 3, 16383), claim::Judgement::AlreadyOwner);
     assert_eq!(judge(&cluster, 6, 3, 16383), claim::Judgement::Stale, "equal is not newer");
     assert_eq!(judge(&cluster, 6, 4, 16383), claim::Judgement::Won);
     cluster.owners.set_claimed(slot(16383), false);
@@ -237,7 +237,7 @@ fn a_majority_does_not_shrink_within_an_election() {
     let mut cluster = cluster();
     cluster.set_master(PeerIdx::ME, PeerIdx(2));
     assert_eq!(candidacy::majority(&cluster), 2, "no election: that of the moment");
-    cluster.election.plan = Some(open_election());
+    cluster.election.attempt = Some(open_election());
     cluster.unassign_all(PeerIdx(1));
     assert_eq!(cluster.majority(), 1);
     assert_eq!(candidacy::majority(&cluster), 2, "asked when two were needed");
@@ -246,7 +246,7 @@ fn a_majority_does_not_shrink_within_an_election() {
 #[test]
 fn a_duplicate_vote_counts_once() {
     let mut plan = open_election();
-    assert_eq!([plan.count(id(1)), plan.count(id(1)), plan.count(id(2))], [1, 1, 2]);
+    assert_eq!([plan.add_vote(id(1)), plan.add_vote(id(1)), plan.add_vote(id(2))], [1, 1, 2]);
 }
 
 #[test]
@@ -276,8 +276,8 @@ fn a_shard_keeps_its_id_when_its_master_changes() {
     // A replica belongs to the shard of its new master.
     cluster.set_master(PeerIdx(3), PeerIdx(4));
     assert_eq!(shard(&cluster, 3), id(1));
-    assert_eq!(cluster.my_odd_shard(), None);
+    assert_eq!(cluster.explicit_shard_id(), None);
     cluster.unassign_all(PeerIdx::ME);
     cluster.set_master(PeerIdx::ME, PeerIdx(4));
-    assert_eq!(cluster.my_odd_shard(), Some(id(1)), "its master has another name");
+    assert_eq!(cluster.explicit_shard_id(), Some(id(1)), "its master has another name");
 }

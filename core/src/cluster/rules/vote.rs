@@ -114,7 +114,7 @@ fn stale_claim(cluster: &ClusterState, request: &VoteRequest<'_>) -> Option<Vote
 }
 
 /// Handles a vote request.
-pub(crate) fn answer(ctx: &mut Ctx<'_>, request: &VoteRequest<'_>) {
+pub(crate) fn on_request(ctx: &mut Ctx<'_>, request: &VoteRequest<'_>) {
     let now = ctx.now.mono;
     let verdict = judge(ctx.cluster, request, now, ctx.host.config());
     let Some(verdict) = verdict else { return };
@@ -122,7 +122,7 @@ pub(crate) fn answer(ctx: &mut Ctx<'_>, request: &VoteRequest<'_>) {
     ctx.because(Reason::Vote(verdict));
     match refused {
         None => grant(ctx, request.from),
-        Some(VoteRefusal::StaleClaim { slot, .. }) if ctx.manners().corrects_candidates => {
+        Some(VoteRefusal::StaleClaim { slot, .. }) if ctx.behavior().corrects_candidates => {
             if let Some(owner) = ctx.cluster.owner(slot) {
                 super::claim::send_update(ctx, request.from, owner);
             }

@@ -13,18 +13,18 @@ use crate::{
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Election {
     /// The current or last attempt, if it is still relevant.
-    pub plan: Option<Scheduled>,
+    pub attempt: Option<Attempt>,
     /// That attempt is from before this node's role changed.
     pub is_left_over: bool,
     /// The reason last logged for not failing over, so that it is not logged each tick.
-    pub relog: Option<LastRefusalLog>,
+    pub last_log: Option<LastRefusalLog>,
 }
 
 /// One attempt.
 #[derive(Clone, Debug)]
-pub(crate) struct Scheduled {
+pub(crate) struct Attempt {
     /// When it was planned.
-    pub planned: Instant,
+    pub scheduled_at: Instant,
     /// When votes are asked for.
     pub asks_at: Instant,
     /// The parts of the delay.
@@ -37,9 +37,9 @@ pub(crate) struct Scheduled {
     pub votes: Vec<NodeId>,
 }
 
-impl Scheduled {
+impl Attempt {
     /// Counts one vote per voter; returns how many there are now.
-    pub(crate) fn count(&mut self, voter: NodeId) -> u32 {
+    pub(crate) fn add_vote(&mut self, voter: NodeId) -> u32 {
         if !self.votes.contains(&voter) {
             self.votes.push(voter);
         }

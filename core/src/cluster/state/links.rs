@@ -37,14 +37,14 @@ pub(crate) struct Links {
 
 impl Links {
     /// Allocates an ID for an outbound link.
-    pub(crate) fn number(&mut self) -> LinkId {
+    pub(crate) fn next_id(&mut self) -> LinkId {
         self.next += 1;
         LinkId(self.next)
     }
 
     /// Registers a new outbound link to `peer`.
     pub(crate) fn dial(&mut self, peer: PeerIdx) -> LinkId {
-        let link = self.number();
+        let link = self.next_id();
         self.outbound.insert(link, peer);
         link
     }

@@ -9,14 +9,14 @@ pub(crate) struct ManualFailover {
     /// When the attempt times out.
     pub until: Instant,
     /// This node's state in the failover.
-    pub part: Part,
+    pub state: ManualState,
 }
 
 /// A node's state in a manual failover.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Part {
+pub(crate) enum ManualState {
     /// A replica that asked its master to pause and waits for the master's offset.
-    Asked,
+    AwaitingOffset,
     /// A replica that knows at which offset its master is paused.
     CatchingUp {
         /// Everything up to here has to be processed first.
@@ -34,14 +34,16 @@ pub(crate) enum Part {
 impl ManualFailover {
     /// Whether votes may be asked for now.
     pub(crate) const fn is_ready(self) -> bool {
-        matches!(self.part, Part::Ready)
+        matches!(self.state, ManualState::Ready)
     }
 
     /// The replica for which this master is paused.
     pub(crate) const fn paused_for(self) -> Option<PeerIdx> {
-        match self.part {
-            Part::Paused { replica } => Some(replica),
-            Part::Asked | Part::CatchingUp { .. } | Part::Ready => None,
+        match self.state {
+            ManualState::Paused { replica } => Some(replica),
+            ManualState::AwaitingOffset | ManualState::CatchingUp { .. } | ManualState::Ready => {
+                None
+            }
         }
     }
 }

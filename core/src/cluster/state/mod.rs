@@ -9,9 +9,9 @@ mod ownership;
 mod peer;
 mod peers;
 
-pub(crate) use election::{Election, LastRefusalLog, Scheduled};
+pub(crate) use election::{Attempt, Election, LastRefusalLog};
 pub(crate) use links::Links;
-pub(crate) use manual::{ManualFailover, Part};
+pub(crate) use manual::{ManualFailover, ManualState};
 pub(crate) use ownership::{Ownership, SlotHandoff};
 pub(crate) use peer::{Condition, Handshake, Outbound, Peer, Report, Role};
 pub(crate) use peers::{PeerIdx, PeerTable};
@@ -79,7 +79,7 @@ pub(crate) struct Serving {
     /// The last evaluation.
     pub last: ServingVerdict,
     /// When the first evaluation happened: a master stays down for a while after that.
-    pub first_look: Option<Instant>,
+    pub first_checked_at: Option<Instant>,
     /// When this node was last found in a minority.
     pub minority_at: Option<Instant>,
 }
@@ -142,7 +142,7 @@ impl ClusterState {
                     needed: 1,
                     full_coverage: true,
                 },
-                first_look: None,
+                first_checked_at: None,
                 minority_at: None,
             },
             election: Election::default(),
@@ -232,7 +232,7 @@ impl ClusterState {
 
     /// The config epoch that reports show for a peer: a replica's is its master's.
     pub(crate) fn shown_epoch(&self, peer: &Peer) -> Epoch {
-        match peer.master().and_then(|at| self.peers.get(at)) {
+        match peer.master().and_then(|idx| self.peers.get(idx)) {
             Some(master) => master.config_epoch,
             None => peer.config_epoch,
         }
@@ -243,11 +243,11 @@ impl ClusterState {
     /// Unless a heartbeat says otherwise, this is the node ID of the shard's first master. So nodes
     /// that never exchange shard IDs, as in Redis 7.0, still agree on most of them.
     pub(crate) fn shard_of(&self, peer: &Peer) -> NodeId {
-        peer.master().and_then(|at| self.peers.get(at)).map_or(peer.shard, |master| master.shard)
+        peer.master().and_then(|idx| self.peers.get(idx)).map_or(peer.shard, |master| master.shard)
     }
 
     /// This node's shard ID, if it differs from the node ID of the shard's master.
-    pub(crate) fn my_odd_shard(&self) -> Option<NodeId> {
+    pub(crate) fn explicit_shard_id(&self) -> Option<NodeId> {
         let shard = self.shard_of(self.me());
         (self.peers.id_of(self.my_shard_master()) != Some(shard)).then_some(shard)
     }
@@ -261,13 +261,13 @@ impl ClusterState {
             peer.slot_count += 1;
             // A master that gets its first slot becomes a target of replica migration if any
             // master has replicas; otherwise the cluster runs without replicas on purpose.
-            if peer.slot_count == 1 && self.someone_has_replicas() {
+            if peer.slot_count == 1 && self.has_any_replica() {
                 self.peers.mark_migration_target(to);
             }
         }
     }
 
-    fn someone_has_replicas(&self) -> bool {
+    fn has_any_replica(&self) -> bool {
         self.peers.iter().any(|(_, peer)| peer.master().is_some())
     }
 
@@ -304,29 +304,29 @@ impl ClusterState {
         let former = peer.master();
         peer.role = Role::Replica { of: Some(master) };
         peer.migration_target = false;
-        self.left_by_replica(former);
+        self.on_replica_left(former);
         self.peers.mark_migration_target(master);
     }
 
     /// Makes a peer a master: roles only.
-    pub(crate) fn set_as_master(&mut self, at: PeerIdx) {
-        let Some(peer) = self.peers.get_mut(at) else { return };
+    pub(crate) fn set_as_master(&mut self, idx: PeerIdx) {
+        let Some(peer) = self.peers.get_mut(idx) else { return };
         let former = peer.master();
         peer.role = Role::Master;
-        if at != PeerIdx::ME {
+        if idx != PeerIdx::ME {
             peer.migration_target = true;
         }
         // A promoted replica inherits its master's shard ID.
-        if let Some(shard) = former.and_then(|at| self.peers.get(at)).map(|master| master.shard)
-            && let Some(peer) = self.peers.get_mut(at)
+        if let Some(shard) = former.and_then(|idx| self.peers.get(idx)).map(|master| master.shard)
+            && let Some(peer) = self.peers.get_mut(idx)
         {
             peer.shard = shard;
         }
-        self.left_by_replica(former);
+        self.on_replica_left(former);
     }
 
     /// A master stops being a target of replica migration when its last replica leaves.
-    fn left_by_replica(&mut self, former: Option<PeerIdx>) {
+    fn on_replica_left(&mut self, former: Option<PeerIdx>) {
         if let Some(former) = former
             && self.replicas_of(former).next().is_none()
             && let Some(former) = self.peers.get_mut(former)
@@ -337,13 +337,13 @@ impl ClusterState {
 
     /// Drops a peer and everything that refers to it. Its slots become unassigned. Returns the
     /// links that have to be closed.
-    pub(crate) fn remove_peer(&mut self, at: PeerIdx) -> Vec<LinkId> {
-        self.unassign_all(at);
-        self.owners.forget_peer(at);
-        let Some(removed) = self.peers.remove(at) else { return Vec::new() };
-        self.left_by_replica(removed.master());
+    pub(crate) fn remove_peer(&mut self, idx: PeerIdx) -> Vec<LinkId> {
+        self.unassign_all(idx);
+        self.owners.forget_peer(idx);
+        let Some(removed) = self.peers.remove(idx) else { return Vec::new() };
+        self.on_replica_left(removed.master());
         let mut links: Vec<LinkId> = removed.link.id().into_iter().collect();
-        links.extend(self.links.unbind_all(at));
+        links.extend(self.links.unbind_all(idx));
         links
     }
 
@@ -363,8 +363,8 @@ impl ClusterState {
     }
 
     /// The slots that go into this node's header: its own, or its master's.
-    pub(crate) fn shown_slots(&self) -> &Arc<SlotSet> {
-        let at = self.my_shard_master();
-        self.peers.get(at).map_or(&self.me().slots, |peer| &peer.slots)
+    pub(crate) fn advertised_slots(&self) -> &Arc<SlotSet> {
+        let idx = self.my_shard_master();
+        self.peers.get(idx).map_or(&self.me().slots, |peer| &peer.slots)
     }
 }

@@ -53,13 +53,13 @@ impl Default for Ownership {
 impl Ownership {
     /// The owner of a slot.
     pub(crate) fn owner(&self, slot: Slot) -> Option<PeerIdx> {
-        let at = self.table[slot.index()];
-        (at != NO_OWNER).then_some(PeerIdx(at))
+        let idx = self.table[slot.index()];
+        (idx != NO_OWNER).then_some(PeerIdx(idx))
     }
 
     /// Writes the table; the peers' own sets are kept by `ClusterState`.
     pub(super) fn set(&mut self, slot: Slot, owner: Option<PeerIdx>) {
-        Arc::make_mut(&mut self.table)[slot.index()] = owner.map_or(NO_OWNER, |at| at.0);
+        Arc::make_mut(&mut self.table)[slot.index()] = owner.map_or(NO_OWNER, |idx| idx.0);
         self.set_claimed(slot, true);
     }
 

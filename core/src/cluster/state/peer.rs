@@ -44,9 +44,9 @@ pub(crate) struct Peer {
     /// Replicas may migrate to it (`migrate_to` on the wire).
     pub migration_target: bool,
     /// The peer has shown that it supports shard IDs.
-    pub knows_shards: bool,
+    pub supports_shard_ids: bool,
     /// The peer has announced that it considers its master FAIL.
-    pub lost_its_master: bool,
+    pub sees_master_failed: bool,
     /// When the last data came from it.
     pub data_received: Option<Instant>,
     /// The config epoch that it announced; 0 for a replica after a restart.
@@ -173,8 +173,8 @@ impl Peer {
             orphan_since: None,
             created: now,
             shard: id,
-            knows_shards: false,
-            lost_its_master: false,
+            supports_shard_ids: false,
+            sees_master_failed: false,
         }
     }
 

@@ -18,7 +18,7 @@ impl PeerIdx {
 /// All known nodes. This node has index 0.
 #[derive(Clone, Debug)]
 pub(crate) struct PeerTable {
-    places: Vec<Option<Peer>>,
+    entries: Vec<Option<Peer>>,
     /// Sorted by node ID.
     by_id: Vec<IdEntry>,
 }
@@ -35,28 +35,28 @@ impl PeerTable {
     /// A table with this node alone.
     pub(crate) fn new(me: Peer) -> Self {
         let by_id = alloc::vec![IdEntry { head: me.id.head(), idx: PeerIdx::ME }];
-        Self { places: alloc::vec![Some(me)], by_id }
+        Self { entries: alloc::vec![Some(me)], by_id }
     }
 
     /// This node.
     pub(crate) fn me(&self) -> &Peer {
         // Invariant: entry 0 is filled by `new` and never removed.
-        self.places[0].as_ref().expect("place 0 is this node")
+        self.entries[0].as_ref().expect("entry 0 is this node")
     }
 
     /// This node.
     pub(crate) fn me_mut(&mut self) -> &mut Peer {
-        self.places[0].as_mut().expect("place 0 is this node")
+        self.entries[0].as_mut().expect("entry 0 is this node")
     }
 
     /// The peer at an index.
     pub(crate) fn get(&self, idx: PeerIdx) -> Option<&Peer> {
-        self.places.get(usize::from(idx.0))?.as_ref()
+        self.entries.get(usize::from(idx.0))?.as_ref()
     }
 
     /// The peer at an index.
     pub(crate) fn get_mut(&mut self, idx: PeerIdx) -> Option<&mut Peer> {
-        self.places.get_mut(usize::from(idx.0))?.as_mut()
+        self.entries.get_mut(usize::from(idx.0))?.as_mut()
     }
 
     /// Looks up a node ID.
@@ -90,7 +90,7 @@ impl PeerTable {
     pub(crate) fn iter(&self) -> impl Iterator<Item = (PeerIdx, &Peer)> {
         (0u16..)
             .map(PeerIdx)
-            .zip(&self.places)
+            .zip(&self.entries)
             .filter_map(|(idx, peer)| Some((idx, peer.as_ref()?)))
     }
 
@@ -101,13 +101,13 @@ impl PeerTable {
 
     /// All indices except this node's, for iterating while changing the table. Some may be vacant.
     pub(crate) fn other_places(&self) -> impl Iterator<Item = PeerIdx> + use<> {
-        let end = u16::try_from(self.places.len()).unwrap_or(u16::MAX);
+        let end = u16::try_from(self.entries.len()).unwrap_or(u16::MAX);
         (1..end).map(PeerIdx)
     }
 
     /// The number of entries, including vacant ones.
-    pub(crate) const fn places(&self) -> usize {
-        self.places.len()
+    pub(crate) const fn entry_count(&self) -> usize {
+        self.entries.len()
     }
 
     /// The number of known nodes, including this one.
@@ -124,15 +124,15 @@ impl PeerTable {
     /// Adds a peer. Returns `None` if the ID is taken or the table is full.
     pub(crate) fn add(&mut self, peer: Peer) -> Option<PeerIdx> {
         let Err(position) = self.search(peer.id) else { return None };
-        let free = self.places.iter().position(Option::is_none);
-        let idx = PeerIdx(u16::try_from(free.unwrap_or(self.places.len())).ok()?);
+        let free = self.entries.iter().position(Option::is_none);
+        let idx = PeerIdx(u16::try_from(free.unwrap_or(self.entries.len())).ok()?);
         if idx.0 == u16::MAX {
             return None;
         }
         self.by_id.insert(position, IdEntry { head: peer.id.head(), idx });
         match free {
-            Some(position) => self.places[position] = Some(peer),
-            None => self.places.push(Some(peer)),
+            Some(position) => self.entries[position] = Some(peer),
+            None => self.entries.push(Some(peer)),
         }
         Some(idx)
     }
@@ -155,9 +155,9 @@ impl PeerTable {
         if idx == PeerIdx::ME {
             return None;
         }
-        let removed = self.places.get_mut(usize::from(idx.0))?.take()?;
+        let removed = self.entries.get_mut(usize::from(idx.0))?.take()?;
         self.remove_from_index(idx);
-        for peer in self.places.iter_mut().flatten() {
+        for peer in self.entries.iter_mut().flatten() {
             peer.reports.retain(|report| report.by != idx);
             if peer.role == (Role::Replica { of: Some(idx) }) {
                 peer.role = Role::Replica { of: None };
@@ -173,7 +173,7 @@ impl PeerTable {
     /// Shares the memory of slot sets that are equal in another table.
     #[cfg(feature = "sim")]
     pub(crate) fn share_slots(&mut self, other: &Self) {
-        for peer in self.places.iter_mut().flatten() {
+        for peer in self.entries.iter_mut().flatten() {
             let theirs = other.find(peer.id).and_then(|idx| other.get(idx));
             if let Some(theirs) = theirs.filter(|theirs| theirs.slots == peer.slots) {
                 peer.slots = alloc::sync::Arc::clone(&theirs.slots);

@@ -52,11 +52,11 @@ const IN_STEP: &str = "manual.in-step";
 
 pub(super) fn waits(wait: &ElectionWait) -> Card {
     let (id, stop) = match *wait {
-        ElectionWait::IsMaster => ("is-master", Guard::is(STEPS[0], false)),
-        ElectionWait::NoMaster => ("no-master", Guard::is(STEPS[1], false)),
-        ElectionWait::MasterNotFail { .. } => ("master-not-fail", Guard::is(STEPS[2], false)),
-        ElectionWait::NoFailover => ("no-failover", Guard::is(STEPS[3], false)),
-        ElectionWait::NothingToSave => ("nothing-to-save", Guard::is(STEPS[4], false)),
+        ElectionWait::IsMaster => ("is-master", Guard::flag(STEPS[0], false)),
+        ElectionWait::NoMaster => ("no-master", Guard::flag(STEPS[1], false)),
+        ElectionWait::MasterNotFail { .. } => ("master-not-fail", Guard::flag(STEPS[2], false)),
+        ElectionWait::NoFailover => ("no-failover", Guard::flag(STEPS[3], false)),
+        ElectionWait::NothingToSave => ("nothing-to-save", Guard::flag(STEPS[4], false)),
         ElectionWait::Manual { mine, needed } => {
             let needed = needed.map_or(Number::None, Number::Offset);
             let mine = Number::Offset(mine);
@@ -67,7 +67,7 @@ pub(super) fn waits(wait: &ElectionWait) -> Card {
             let limit = Number::Ms(limit_ms);
             ("data-age", Guard::new(STEPS[5], age, Relation::AtMost, limit, false))
         }
-        ElectionWait::Delay { left_ms } => ("delay", Guard::over(STEPS[6], left_ms)),
+        ElectionWait::Delay { left_ms } => ("delay", Guard::elapsed(STEPS[6], left_ms)),
         ElectionWait::Expired { retry_in_ms } | ElectionWait::TooSoon { retry_in_ms } => {
             let id =
                 if matches!(wait, ElectionWait::Expired { .. }) { "expired" } else { "too-soon" };
@@ -83,7 +83,7 @@ pub(super) fn waits(wait: &ElectionWait) -> Card {
     let id = if stop.id == IN_STEP { STEPS[2] } else { stop.id };
     let at = STEPS.iter().position(|step| *step == id).unwrap_or(0);
     for (step, id) in STEPS.iter().enumerate() {
-        card.guards.push(if step == at { stop } else { Guard::is(id, true) });
+        card.guards.push(if step == at { stop } else { Guard::flag(id, true) });
     }
     for guard in card.guards.iter_mut().skip(at + 1) {
         (guard.left, guard.outcome) = (Number::None, super::Outcome::NotReached);
@@ -123,7 +123,7 @@ pub(super) fn votes_asked(epoch: Epoch, master: NodeId) -> Card {
 pub(super) fn vote_counted(from: NodeId, have: u32, needed: u32, epoch: Epoch) -> Card {
     Card::new("election.vote-counted", "count-vote", SPEC)
         .about(from)
-        .with(Guard::at_least("election.votes", u64::from(have), u64::from(needed)))
+        .guard(Guard::at_least("election.votes", u64::from(have), u64::from(needed)))
         .fact("epoch", Number::Epoch(epoch))
 }
 
@@ -137,7 +137,7 @@ pub(super) fn won(
 ) -> Card {
     let id = if old_votes { "election.won-with-old-votes" } else { "election.won" };
     let mut card = Card::new(id, "promote", SPEC)
-        .with(Guard::at_least("election.votes", u64::from(votes), u64::from(needed)))
+        .guard(Guard::at_least("election.votes", u64::from(votes), u64::from(needed)))
         .fact("epoch", Number::Epoch(epoch))
         .fact("slots", Number::Count(u64::from(slots)));
     card.other = Some(replaced);

@@ -17,8 +17,8 @@ const fn silence(silent_ms: u64, limit_ms: u64) -> Guard {
 pub(super) fn suspected(about: NodeId, silent_ms: u64, limit_ms: u64) -> Card {
     Card::new("failure.suspected", "pfail", SPEC)
         .about(about)
-        .with(Guard::is("failure.ping-waiting", true))
-        .with(silence(silent_ms, limit_ms))
+        .guard(Guard::flag("failure.ping-waiting", true))
+        .guard(silence(silent_ms, limit_ms))
 }
 
 /// The smaller of ping age and data age counts: any message from it is a sign of life.
@@ -31,8 +31,8 @@ pub(super) fn not_suspected(
     let counted = waiting_ms.unwrap_or(0).min(silent_ms);
     let card = Card::new("failure.not-suspected", "not-pfail", SPEC)
         .about(about)
-        .with(Guard::is("failure.ping-waiting", waiting_ms.is_some()))
-        .with(silence(counted, limit_ms))
+        .guard(Guard::flag("failure.ping-waiting", waiting_ms.is_some()))
+        .guard(silence(counted, limit_ms))
         .fact("silent", Number::Ms(silent_ms))
         .fact("ping-age", waiting_ms.map_or(Number::None, Number::Ms));
     card.stop_at_failure()
@@ -62,21 +62,21 @@ pub(super) fn quorum(verdict: &FailVerdict) -> Card {
     let votes = reports + u64::from(verdict.own);
     let card = Card::new(id, decision, SPEC)
         .about(verdict.about)
-        .with(Guard::is("failure.pfail-here", verdict.pfail_here))
-        .with(Guard::at_least("failure.quorum", votes, u64::from(verdict.needed)))
+        .guard(Guard::flag("failure.pfail-here", verdict.pfail_here))
+        .guard(Guard::at_least("failure.quorum", votes, u64::from(verdict.needed)))
         .fact("reports", Number::Count(reports))
         .fact("own-opinion", Number::Count(u64::from(verdict.own)))
         .fact("voters", Number::Count(u64::from(verdict.size)));
     card.stop_at_failure()
 }
 
-pub(super) fn heard(from: NodeId, about: NodeId) -> Card {
+pub(super) fn fail_received(from: NodeId, about: NodeId) -> Card {
     let mut card = Card::new("failure.heard", "fail", SPEC).about(about);
     card.other = Some(from);
     card
 }
 
-pub(super) fn forgive(verdict: &ForgiveVerdict) -> Card {
+pub(super) fn clear_fail(verdict: &ForgiveVerdict) -> Card {
     let (id, decision) = match verdict.back {
         Some(Back::Replica) => ("failure.forgiven.replica", "forgive"),
         Some(Back::Slotless) => ("failure.forgiven.slotless", "forgive"),
@@ -93,9 +93,9 @@ pub(super) fn forgive(verdict: &ForgiveVerdict) -> Card {
     );
     let mut card = Card::new(id, decision, SPEC)
         .about(verdict.about)
-        .with(Guard::is("failure.is-replica", verdict.back == Some(Back::Replica)))
-        .with(Guard::is("failure.owns-no-slot", verdict.back == Some(Back::Slotless)))
-        .with(long);
+        .guard(Guard::flag("failure.is-replica", verdict.back == Some(Back::Replica)))
+        .guard(Guard::flag("failure.owns-no-slot", verdict.back == Some(Back::Slotless)))
+        .guard(long);
     card.needs = Needs::Any;
     // One is enough, so the first that passes ends it.
     let passed = |guard: &Guard| guard.outcome == super::Outcome::Passed;
@@ -117,8 +117,8 @@ pub(super) fn serving(verdict: &ServingVerdict) -> Card {
     );
     let mut guards = alloc::vec![majority];
     if verdict.full_coverage {
-        guards.insert(0, Guard::none_of("serving.covered", u64::from(verdict.uncovered)));
-        guards.insert(1, Guard::none_of("serving.owners-up", u64::from(verdict.failed)));
+        guards.insert(0, Guard::zero("serving.covered", u64::from(verdict.uncovered)));
+        guards.insert(1, Guard::zero("serving.owners-up", u64::from(verdict.failed)));
     }
     let all_pass = guards.iter().all(|guard| guard.outcome == super::Outcome::Passed);
     let (id, decision) = match (verdict.ok, all_pass) {
@@ -127,7 +127,7 @@ pub(super) fn serving(verdict: &ServingVerdict) -> Card {
         (false, true) => ("serving.waits", "not-serve"),
     };
     if !verdict.ok && all_pass {
-        guards.push(Guard::is("serving.delay-over", false));
+        guards.push(Guard::flag("serving.delay-over", false));
     }
     let mut card = Card::new(id, decision, SPEC_SERVING);
     card.guards = guards;

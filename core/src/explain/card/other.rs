@@ -12,7 +12,7 @@ const SPEC_AVAILABLE: &str = "Availability";
 /// Not in the cluster specification: the page on replication.
 const SPEC_REPLICATION: &str = "How Redis replication works";
 
-pub(super) fn role_heard(about: NodeId, master: Option<NodeId>) -> Card {
+pub(super) fn role_changed(about: NodeId, master: Option<NodeId>) -> Card {
     let mut card = match master {
         Some(_) => Card::new("role.replica", "note-role", SPEC_GOSSIP),
         None => Card::new("role.master", "note-role", SPEC_GOSSIP),
@@ -33,7 +33,7 @@ pub(super) fn learned(about: NodeId, from: Option<NodeId>) -> Card {
 pub(super) fn still_banned(about: NodeId, left_ms: u64) -> Card {
     Card::new("meet.banned", "not-learn", SPEC_REMOVAL)
         .about(about)
-        .with(Guard::over("meet.ban-over", left_ms))
+        .guard(Guard::elapsed("meet.ban-over", left_ms))
 }
 
 pub(super) fn handshake_done(about: NodeId) -> Card {
@@ -45,39 +45,39 @@ pub(super) fn handshake_expired(age_ms: u64) -> Card {
 }
 
 pub(super) fn synced(how: &Resync) -> Card {
-    let history = |same| Guard::is("sync.same-history", same);
-    let requested_partial = |asked| Guard::is("sync.asked-to-go-on", asked);
+    let history = |same| Guard::flag("sync.same-history", same);
+    let requested_partial = |asked| Guard::flag("sync.asked-to-go-on", asked);
     match *how {
         Resync::Partial { from, bytes } => Card::new("sync.partial", "send-rest", SPEC_REPLICATION)
-            .with(requested_partial(true))
-            .with(history(true))
-            .with(Guard::is("sync.in-backlog", true))
+            .guard(requested_partial(true))
+            .guard(history(true))
+            .guard(Guard::flag("sync.in-backlog", true))
             .fact("from", Number::Offset(from))
             .fact("bytes", Number::Count(bytes)),
         Resync::FullAsked => Card::new("sync.full.asked", "send-all", SPEC_REPLICATION)
-            .with(requested_partial(false))
-            .with(history(false))
-            .with(Guard::is("sync.in-backlog", false))
+            .guard(requested_partial(false))
+            .guard(history(false))
+            .guard(Guard::flag("sync.in-backlog", false))
             .stop_at_failure(),
         Resync::FullOtherHistory => {
             Card::new("sync.full.other-history", "send-all", SPEC_REPLICATION)
-                .with(requested_partial(true))
-                .with(history(false))
-                .with(Guard::is("sync.in-backlog", false))
+                .guard(requested_partial(true))
+                .guard(history(false))
+                .guard(Guard::flag("sync.in-backlog", false))
                 .stop_at_failure()
         }
         Resync::FullOutsideBacklog { asked, first, len } => {
             Card::new("sync.full.outside-backlog", "send-all", SPEC_REPLICATION)
-                .with(requested_partial(true))
-                .with(history(true))
-                .with(within(asked, first, len))
+                .guard(requested_partial(true))
+                .guard(history(true))
+                .guard(backlog_guard(asked, first, len))
                 .fact("backlog", Number::Count(len))
         }
     }
 }
 
 /// The guard for the backlog bound that the requested offset violates.
-fn within(asked: u64, first: u64, len: u64) -> Guard {
+fn backlog_guard(asked: u64, first: u64, len: u64) -> Guard {
     let (relation, bound) = if asked < first {
         (Relation::AtLeast, first)
     } else {
@@ -89,7 +89,7 @@ fn within(asked: u64, first: u64, len: u64) -> Guard {
 pub(super) fn moved(slot: Slot, to: NodeId) -> Card {
     let mut card = Card::new("route.moved", "redirect", SPEC_MOVED)
         .about(to)
-        .with(Guard::is("route.slot-is-mine", false));
+        .guard(Guard::flag("route.slot-is-mine", false));
     card.slot = Some(slot);
     card
 }
@@ -99,15 +99,15 @@ const SPEC_ASK: &str = "ASK redirection";
 pub(super) fn ask(slot: Slot, to: NodeId) -> Card {
     let mut card = Card::new("route.ask", "ask", SPEC_ASK)
         .about(to)
-        .with(Guard::is("route.slot-is-mine", true))
-        .with(Guard::is("route.keys-here", false));
+        .guard(Guard::flag("route.slot-is-mine", true))
+        .guard(Guard::flag("route.keys-here", false));
     card.slot = Some(slot);
     card
 }
 
 pub(super) fn try_again(slot: Slot) -> Card {
     let mut card = Card::new("route.try-again", "refuse", SPEC_KEYS)
-        .with(Guard::is("route.keys-together", false));
+        .guard(Guard::flag("route.keys-together", false));
     card.slot = Some(slot);
     card
 }
@@ -115,8 +115,8 @@ pub(super) fn try_again(slot: Slot) -> Card {
 pub(super) fn cluster_down(slot: Slot, unassigned: bool) -> Card {
     let id = if unassigned { "route.down.unassigned" } else { "route.down.state" };
     let mut card = Card::new(id, "refuse", SPEC_AVAILABLE)
-        .with(Guard::is("route.slot-assigned", !unassigned))
-        .with(Guard::is("route.state-ok", false))
+        .guard(Guard::flag("route.slot-assigned", !unassigned))
+        .guard(Guard::flag("route.state-ok", false))
         .stop_at_failure();
     card.slot = Some(slot);
     card
@@ -124,7 +124,7 @@ pub(super) fn cluster_down(slot: Slot, unassigned: bool) -> Card {
 
 pub(super) fn cross_slot(first: Slot, other: Slot) -> Card {
     let (left, right) = (Number::Slot(other), Number::Slot(first));
-    let mut card = Card::new("route.cross-slot", "refuse", SPEC_KEYS).with(Guard::new(
+    let mut card = Card::new("route.cross-slot", "refuse", SPEC_KEYS).guard(Guard::new(
         "route.same-slot",
         left,
         Relation::Equal,

@@ -21,7 +21,7 @@ pub(super) fn sentinel(verdict: &SentinelVerdict) -> Card {
     card.subject = verdict.leader;
     card.at = Some(verdict.about);
     if let Some(guard) = guard(verdict) {
-        card = card.with(guard);
+        card = card.guard(guard);
     }
     card.fact("epoch", Number::Epoch(verdict.epoch))
 }

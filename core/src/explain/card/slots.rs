@@ -18,7 +18,7 @@ fn epochs(id: &'static str, left: Epoch, relation: Relation, right: Epoch, passe
 }
 
 pub(super) fn epoch_adopted(from: NodeId, old: Epoch, new: Epoch) -> Card {
-    Card::new("epoch.adopted", "adopt-epoch", SPEC_CLOCK).about(from).with(epochs(
+    Card::new("epoch.adopted", "adopt-epoch", SPEC_CLOCK).about(from).guard(epochs(
         "epoch.higher",
         new,
         Relation::Above,
@@ -34,17 +34,17 @@ pub(super) fn collision(with: NodeId, shared: Epoch, new: Option<Epoch>) -> Card
     };
     Card::new(id, decision, SPEC_COLLISION)
         .about(with)
-        .with(epochs("epoch.same", shared, Relation::Equal, shared, true))
-        .with(Guard::is("epoch.smaller-id", new.is_some()))
+        .guard(epochs("epoch.same", shared, Relation::Equal, shared, true))
+        .guard(Guard::flag("epoch.smaller-id", new.is_some()))
         .fact("epoch", new.map_or(Number::None, Number::Epoch))
 }
 
 /// The next epoch without a vote: from an operator's command, or at the end of an import.
 pub(super) fn bumped(old: Epoch, new: Epoch) -> Card {
-    let is_highest = Guard::is("epoch.not-highest-yet", old != new);
+    let is_highest = Guard::flag("epoch.not-highest-yet", old != new);
     let (id, decision) =
         if old == new { ("epoch.still", "keep-epoch") } else { ("epoch.bumped", "take-epoch") };
-    Card::new(id, decision, SPEC_COLLISION).with(is_highest).fact("epoch", Number::Epoch(new))
+    Card::new(id, decision, SPEC_COLLISION).guard(is_highest).fact("epoch", Number::Epoch(new))
 }
 
 /// One guard for each range that changed hands, or the one comparison that refused.
@@ -53,7 +53,7 @@ pub(super) fn claim(verdict: &ClaimVerdict) -> Card {
     if let Some((slot, owner, epoch)) = verdict.stale {
         let guard = epochs("claim.not-older", claimed, Relation::AtLeast, epoch, claimed >= epoch);
         let mut card =
-            Card::new("claim.stale", "keep-slots", SPEC_SLOTS).about(verdict.claimant).with(guard);
+            Card::new("claim.stale", "keep-slots", SPEC_SLOTS).about(verdict.claimant).guard(guard);
         (card.slot, card.other) = (Some(slot), Some(owner));
         return card;
     }
@@ -62,7 +62,7 @@ pub(super) fn claim(verdict: &ClaimVerdict) -> Card {
     for (first, last, owner, epoch) in &verdict.won {
         slots += u64::from(last.get().saturating_sub(first.get())) + 1;
         let guard = match owner {
-            None => Guard::is("claim.unassigned", true),
+            None => Guard::flag("claim.unassigned", true),
             Some(owner) => {
                 card.other.get_or_insert(*owner);
                 epochs("claim.newer", claimed, Relation::Above, *epoch, true)
@@ -90,10 +90,10 @@ pub(super) fn update(with: NodeId, about: NodeId, epoch: Epoch, sent: bool) -> C
 pub(super) fn demoted(demotion: &Demotion) -> Card {
     let card = if demotion.followed {
         Card::new("follow.grandmaster", "follow", SPEC_REJOIN)
-            .with(Guard::is("follow.master-is-replica", true))
+            .guard(Guard::flag("follow.master-is-replica", true))
     } else {
         Card::new("follow.slots-lost", "follow", SPEC_REJOIN)
-            .with(Guard::is("follow.lost-last-slot", true))
+            .guard(Guard::flag("follow.lost-last-slot", true))
     };
     card.about(demotion.of).fact("epoch", Number::Epoch(demotion.epoch))
 }

@@ -19,7 +19,7 @@ pub(super) fn manual(verdict: &ManualVerdict) -> Card {
     let card = Card::new(id, decision, SPEC_MANUAL).about(verdict.with);
     let mine = Number::Offset(verdict.mine);
     match verdict.needed {
-        Some(needed) => card.with(Guard::new(
+        Some(needed) => card.guard(Guard::new(
             "manual.in-step",
             mine,
             Relation::Equal,
@@ -46,22 +46,22 @@ pub(super) fn migration(verdict: &MigrationVerdict) -> Card {
     let long = verdict.orphaned_ms > verdict.delay_ms;
     Card::new(id, decision, SPEC_MIGRATION)
         .about(verdict.to)
-        .with(Guard::is("migration.serving", serves))
-        .with(Guard::new(
+        .guard(Guard::flag("migration.serving", serves))
+        .guard(Guard::new(
             "migration.barrier",
             count(verdict.working),
             Relation::Above,
             count(verdict.barrier),
             spare,
         ))
-        .with(Guard::new(
+        .guard(Guard::new(
             "migration.smallest",
             Number::Node(verdict.me),
             Relation::Equal,
             Number::Node(verdict.smallest),
             smallest,
         ))
-        .with(Guard::new(
+        .guard(Guard::new(
             "migration.orphaned",
             Number::Ms(verdict.orphaned_ms),
             Relation::Above,

@@ -68,8 +68,8 @@ fn guards(verdict: &VoteVerdict) -> alloc::vec::Vec<Guard> {
             current,
             unless(VoteRefusal::AlreadyVoted),
         ),
-        Guard::is("vote.asker-is-replica", unless(VoteRefusal::NotReplica)),
-        Guard::is("vote.master-known", unless(VoteRefusal::MasterUnknown)),
+        Guard::flag("vote.asker-is-replica", unless(VoteRefusal::NotReplica)),
+        Guard::flag("vote.master-known", unless(VoteRefusal::MasterUnknown)),
         master_guard(verdict),
     ];
     if verdict.pauses {
@@ -77,10 +77,10 @@ fn guards(verdict: &VoteVerdict) -> alloc::vec::Vec<Guard> {
     }
     guards.push(claim_guard(refused));
     if let Some(VoteRefusal::JustStarted { wait_ms }) = refused {
-        guards.insert(0, Guard::over("vote.start-over", wait_ms));
+        guards.insert(0, Guard::elapsed("vote.start-over", wait_ms));
     }
     if refused == Some(VoteRefusal::NotVoter) {
-        guards.insert(0, Guard::is("vote.is-voter", false));
+        guards.insert(0, Guard::flag("vote.is-voter", false));
     }
     guards
 }
@@ -100,9 +100,9 @@ fn pause_guard(refused: Option<VoteRefusal>) -> Guard {
     match refused {
         Some(VoteRefusal::TooSoon { wait_ms }) => Guard {
             outcome: Outcome::Failed,
-            ..Guard::over("vote.master-not-voted-lately", wait_ms)
+            ..Guard::elapsed("vote.master-not-voted-lately", wait_ms)
         },
-        _ => Guard::over("vote.master-not-voted-lately", 0),
+        _ => Guard::elapsed("vote.master-not-voted-lately", 0),
     }
 }
 

@@ -53,7 +53,7 @@ pub fn moving_plan(seed: u64) -> Plan {
 #[must_use]
 pub fn moving_schedule(plan: &Plan, seed: u64, length_ms: u64) -> Vec<TimedAction> {
     let mut builder =
-        ScheduleBuilder::of(plan, seed, if is_gentle(seed) { &GENTLE } else { &ROUGH });
+        ScheduleBuilder::new(plan, seed, if is_gentle(seed) { &GENTLE } else { &ROUGH });
     let duration_ms = u64::from(11 * (plan.net.latency_us + plan.net.jitter_us / 2)).div_ceil(1000);
     let (mut at, end) = (START_MS, START_MS + length_ms);
     while at < end {
@@ -72,7 +72,7 @@ pub fn moving_schedule(plan: &Plan, seed: u64, length_ms: u64) -> Vec<TimedActio
         }
         at += builder.between(100, pause_ms);
     }
-    builder.end(end);
+    builder.finish_at(end);
     builder.with_fix()
 }
 

@@ -80,7 +80,7 @@ pub fn watched_schedule(plan: &Plan, seed: u64, length_ms: u64) -> Vec<TimedActi
         sentinels: sentinels.clone(),
         actions: Vec::new(),
     };
-    builder.all(START_MS + length_ms);
+    builder.add_faults_until(START_MS + length_ms);
     let begins = Instant::from_millis(START_MS / 2);
     let app = TimedAction { at: begins, action: Action::PlainApp(AppPlan::of(client), sentinels) };
     builder.actions.insert(0, app);

@@ -20,7 +20,7 @@ const CHECKS_MAX: u32 = 120;
 /// The repair of a cluster.
 #[derive(Clone, Debug)]
 pub(super) struct Fix {
-    pub looks: u32,
+    pub checks: u32,
 }
 
 type Views = [(HostIdx, Snapshot)];
@@ -28,19 +28,19 @@ type Views = [(HostIdx, Snapshot)];
 impl Turn<'_> {
     /// Starts a repair, unless one is running.
     pub(in crate::sim) fn fix(&mut self) {
-        if !self.s.operator.jobs.values().any(|job| matches!(job, Job::Fix(_))) {
-            self.begin(Job::Fix(Fix { looks: 0 }));
+        if !self.state.operator.jobs.values().any(|job| matches!(job, Job::Fix(_))) {
+            self.start_job(Job::Fix(Fix { checks: 0 }));
         }
     }
 
-    pub(super) fn step_of_fix(&mut self, job: &mut Fix) -> Step {
-        job.looks += 1;
+    pub(super) fn step_fix(&mut self, job: &mut Fix) -> Step {
+        job.checks += 1;
         let is_healthy = self.all_views().is_ok_and(|views| {
             let slots = self.start_moves(&views);
             let names = self.forget_stale_ids(&views) + self.meet_missing_peers(&views);
             slots + names == 0
         });
-        if is_healthy && !self.s.operator.is_busy() || job.looks >= CHECKS_MAX {
+        if is_healthy && !self.state.operator.is_busy() || job.checks >= CHECKS_MAX {
             Step::Done
         } else {
             Step::After(RETRY_MS)
@@ -55,7 +55,7 @@ impl Turn<'_> {
             due.extend(view.importing.iter().map(|(slot, _)| (*slot, *host)));
         }
         for (host, view) in views.iter().filter(is_master) {
-            let target = |to: &NodeId| self.s.names.get(to).copied().unwrap_or(*host);
+            let target = |to: &NodeId| self.state.hosts_by_id.get(to).copied().unwrap_or(*host);
             due.extend(view.migrating.iter().map(|(slot, to)| (*slot, target(to))));
         }
         let owned: Vec<(Slot, Slot)> =

@@ -39,10 +39,16 @@ impl Turn<'_> {
     /// Begins to take a replica out of the cluster, and to add it again `away_ms` later.
     pub(in crate::sim) fn leave(&mut self, host: HostIdx, away_ms: u32, as_replica: bool) {
         let away_ms = u64::from(away_ms);
-        self.begin(Job::Leave(Leave { host, tries: 0, away_ms, as_replica, phase: Phase::Leave }));
+        self.start_job(Job::Leave(Leave {
+            host,
+            tries: 0,
+            away_ms,
+            as_replica,
+            phase: Phase::Leave,
+        }));
     }
 
-    pub(super) fn step_of_leave(&mut self, job: &mut Leave) -> Step {
+    pub(super) fn step_leave(&mut self, job: &mut Leave) -> Step {
         match self.try_leave(job) {
             Ok(step) => step,
             Err(Refused) => {
@@ -62,7 +68,7 @@ impl Turn<'_> {
                 if !view.myself().is_replica {
                     return Ok(Step::Done);
                 }
-                for other in (0_u16..).take(self.s.hosts.len()).map(HostIdx) {
+                for other in (0_u16..).take(self.state.hosts.len()).map(HostIdx) {
                     if other != job.host {
                         // A node that does not answer keeps the ID, and spreads it later.
                         let _result =
@@ -74,7 +80,7 @@ impl Turn<'_> {
                 Ok(Step::After(job.away_ms))
             }
             Phase::Meet => {
-                let hosts = (0_u16..).take(self.s.hosts.len()).map(HostIdx);
+                let hosts = (0_u16..).take(self.state.hosts.len()).map(HostIdx);
                 let owns = |host: &HostIdx| {
                     self.view_of(*host).is_ok_and(|view| !view.myself().slots.is_empty())
                 };
@@ -87,7 +93,7 @@ impl Turn<'_> {
             Phase::Follow => {
                 // Wait for the cluster to join, as `redis-cli` does. A node that knows only some
                 // masters would calculate its majorities from those.
-                let hosts = (0_u16..).take(self.s.hosts.len()).map(HostIdx);
+                let hosts = (0_u16..).take(self.state.hosts.len()).map(HostIdx);
                 let mut others = hosts.filter_map(|host| self.view_of(host).ok());
                 if !view.knows_all_owners() || !others.all(|other| other.peer(view.id).is_some()) {
                     return Err(Refused);
@@ -95,8 +101,8 @@ impl Turn<'_> {
                 // It may have got a slot meanwhile: then it stays a master.
                 if job.as_replica && view.myself().slots.is_empty() && !view.myself().is_replica {
                     let args = ["CLUSTER", "REPLICATE", "@master"].map(Into::into);
-                    let args = args.map(|arg| self.name_of(job.host, arg));
-                    let reply = self.person(job.host, &args);
+                    let args = args.map(|arg| self.expand_placeholder(job.host, arg));
+                    let reply = self.run_operator_command(job.host, &args);
                     if reply.is_none_or(|reply| reply.as_str() != Some("OK")) {
                         return Err(Refused);
                     }

@@ -75,11 +75,11 @@ impl Operator {
 
     /// Whether a slot was being migrated at `since` or later.
     pub(super) fn touched_since(&self, slot: Slot, since: Instant) -> bool {
-        self.moves(slot) || self.touched.get(&slot).is_some_and(|at| *at >= since)
+        self.is_moving(slot) || self.touched.get(&slot).is_some_and(|at| *at >= since)
     }
 
     /// Whether a job is migrating the slot.
-    fn moves(&self, slot: Slot) -> bool {
+    fn is_moving(&self, slot: Slot) -> bool {
         self.jobs.values().any(|job| matches!(job, Job::Move(job) if job.slot == slot))
     }
 
@@ -88,7 +88,7 @@ impl Operator {
         for (n, job) in &self.jobs {
             let (what, host, tries) = match job {
                 Job::Move(job) => (u64::from(job.slot.get()), job.to.0, job.tries),
-                Job::Fix(job) => (1 << 16, 0, job.looks),
+                Job::Fix(job) => (1 << 16, 0, job.checks),
                 Job::Leave(job) => (2 << 16, job.host.0, job.tries),
             };
             digest.word(u64::from(*n) << 32 | what);
@@ -98,25 +98,25 @@ impl Operator {
 }
 
 impl Turn<'_> {
-    fn begin(&mut self, job: Job) {
-        let operator = &mut self.s.operator;
+    fn start_job(&mut self, job: Job) {
+        let operator = &mut self.state.operator;
         let n = operator.next;
         operator.next += 1;
         operator.jobs.insert(n, job);
-        self.go_on_with(n);
+        self.step_job(n);
     }
 
     /// Runs the next step of job `n`. Returns false if there is no such job.
-    pub(super) fn go_on_with(&mut self, n: u32) -> bool {
-        let Some(mut job) = self.s.operator.jobs.remove(&n) else { return false };
+    pub(super) fn step_job(&mut self, n: u32) -> bool {
+        let Some(mut job) = self.state.operator.jobs.remove(&n) else { return false };
         let step = match &mut job {
-            Job::Move(job) => self.step_of_move(job),
-            Job::Fix(job) => self.step_of_fix(job),
-            Job::Leave(job) => self.step_of_leave(job),
+            Job::Move(job) => self.step_move(job),
+            Job::Fix(job) => self.step_fix(job),
+            Job::Leave(job) => self.step_leave(job),
         };
         if let Step::After(ms) = step {
-            self.s.operator.jobs.insert(n, job);
-            self.s.queue.push(self.s.now.plus_ms(ms), Event::Job { n });
+            self.state.operator.jobs.insert(n, job);
+            self.state.queue.push(self.state.now.plus_ms(ms), Event::Job { n });
         }
         true
     }
@@ -124,25 +124,25 @@ impl Turn<'_> {
     /// A machine's node, if it is responsive. Cheaper than a snapshot, which matters when a
     /// thousand slots are moving.
     fn node(&self, host: HostIdx) -> Result<&Node, Refused> {
-        let host = self.s.hosts.get(usize::from(host.0)).filter(|host| host.runs.is_node());
+        let host = self.state.hosts.get(usize::from(host.0)).filter(|host| host.runs.is_node());
         host.filter(|host| !host.frozen).and_then(|host| host.node.as_ref()).ok_or(Refused)
     }
 
     /// A node's snapshot, if it is responsive.
     fn view_of(&self, host: HostIdx) -> Result<Snapshot, Refused> {
         let node = self.node(host)?;
-        Ok(node.snapshot(self.s.hosts[usize::from(host.0)].clock(self.s.now)))
+        Ok(node.snapshot(self.state.hosts[usize::from(host.0)].clock(self.state.now)))
     }
 
     /// The snapshots of all nodes. Fails if any node is unresponsive.
     fn all_views(&self) -> Result<Vec<(HostIdx, Snapshot)>, Refused> {
-        let nodes = self.s.hosts.iter().filter(|host| host.runs.is_node());
+        let nodes = self.state.hosts.iter().filter(|host| host.runs.is_node());
         nodes.map(|host| self.view_of(host.idx).map(|view| (host.idx, view))).collect()
     }
 
     fn query(&mut self, host: HostIdx, args: &[&str]) -> Option<Value> {
         let args: Vec<String> = args.iter().map(ToString::to_string).collect();
-        self.person(host, &args)
+        self.run_operator_command(host, &args)
     }
 
     fn send_expect_ok(&mut self, host: HostIdx, args: &[&str]) -> Result<(), Refused> {

@@ -52,14 +52,14 @@ pub(super) struct Move {
 impl Turn<'_> {
     /// Starts migrating a slot, unless it is already being migrated.
     pub(in crate::sim) fn move_slot(&mut self, slot: Slot, to: HostIdx) {
-        if !self.s.operator.moves(slot) {
+        if !self.state.operator.is_moving(slot) {
             let (from, phase) = (None, Phase::Open);
-            self.begin(Job::Move(Move { slot, to, from, phase, batches: 0, tries: 0 }));
+            self.start_job(Job::Move(Move { slot, to, from, phase, batches: 0, tries: 0 }));
         }
     }
 
-    pub(super) fn step_of_move(&mut self, job: &mut Move) -> Step {
-        self.s.operator.touched.insert(job.slot, self.s.now);
+    pub(super) fn step_move(&mut self, job: &mut Move) -> Step {
+        self.state.operator.touched.insert(job.slot, self.state.now);
         match self.try_move(job) {
             Ok(true) => Step::Done,
             Ok(false) => Step::After(STEP_MS),
@@ -134,12 +134,12 @@ impl Turn<'_> {
 
     /// The node ID of the target. If the target has become a replica, its master is the new target.
     fn resolve_target(&self, job: &mut Move) -> Result<NodeId, Refused> {
-        for _ in 0..self.s.hosts.len() {
+        for _ in 0..self.state.hosts.len() {
             let node = self.node(job.to)?;
             if !node.is_replica() {
                 return Ok(node.id());
             }
-            let master = node.master().and_then(|id| self.s.names.get(&id).copied());
+            let master = node.master().and_then(|id| self.state.hosts_by_id.get(&id).copied());
             job.to = master.ok_or(Refused)?;
         }
         // With a guard switched off, replicas may follow each other.
@@ -148,7 +148,7 @@ impl Turn<'_> {
 
     /// The node that claims a slot for itself; of several, the one with the newest claim.
     pub(super) fn claimant(&self, slot: Slot) -> Option<HostIdx> {
-        let hosts = (0_u16..).take(self.s.hosts.len()).map(HostIdx);
+        let hosts = (0_u16..).take(self.state.hosts.len()).map(HostIdx);
         let nodes = hosts.filter_map(|host| Some((host, self.node(host).ok()?)));
         let claims = nodes.filter(|(_, node)| node.owner(slot) == Some(node.id()));
         claims.max_by_key(|(_, node)| node.config_epoch()).map(|(host, _)| host)

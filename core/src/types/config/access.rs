@@ -68,9 +68,9 @@ impl Config {
             // `--replicaof "127.0.0.1 7000"`: one quoted argument counts as two.
             (Shape::Words, [one]) if one.contains(' ') => {
                 let args: Vec<&str> = one.split_ascii_whitespace().collect();
-                self.put(row, &args)
+                self.store(row, &args)
             }
-            _ => self.put(row, args),
+            _ => self.store(row, args),
         };
         result.map_err(|what| ConfigError::Value { name: name.to_owned(), what })
     }
@@ -99,7 +99,7 @@ impl Config {
     ) -> Result<(), ConfigError> {
         let mut rows: Vec<&'static Directive> = Vec::with_capacity(pairs.len());
         for (name, value) in pairs {
-            let row = find(name).filter(|row| self.has(row));
+            let row = find(name).filter(|row| self.has_directive(row));
             let row = row.ok_or_else(|| ConfigError::Unknown((*name).to_owned()))?;
             match row.change {
                 Change::Runtime => {}
@@ -133,7 +133,7 @@ impl Config {
                 Err("argument(s) must be one of the following: default, save, nosave, now, force"
                     .into())
             } else {
-                changed.put(row, &args)
+                changed.store(row, &args)
             };
             result.map_err(|what| ConfigError::Value { name: (*name).to_owned(), what })?;
         }
@@ -143,7 +143,7 @@ impl Config {
 
     /// Whether the emulated version has the directive. Files are not checked for this, since
     /// `slotscope-like` may come later in the file.
-    fn has(&self, row: &Directive) -> bool {
+    fn has_directive(&self, row: &Directive) -> bool {
         row.name != MANUAL_TIMEOUT || self.manners().sets_manual_timeout
     }
 
@@ -161,7 +161,7 @@ impl Config {
     #[must_use]
     pub fn get(&self, pattern: &str) -> Vec<(&'static str, String)> {
         all()
-            .filter(|row| self.has(row))
+            .filter(|row| self.has_directive(row))
             .flat_map(|row| row.names().map(move |name| (name, row)))
             .filter(|(name, row)| {
                 if row.hidden { pattern.eq_ignore_ascii_case(name) } else { matches(pattern, name) }
@@ -209,8 +209,8 @@ impl Config {
         lines
     }
 
-    fn put(&mut self, row: &'static Directive, args: &[&str]) -> Result<(), String> {
-        let value = row.shape.read(args)?;
+    fn store(&mut self, row: &'static Directive, args: &[&str]) -> Result<(), String> {
+        let value = row.shape.parse(args)?;
         match row.storage {
             Storage::Field { set, .. } => set(self, value),
             Storage::Ignored { .. } => {

@@ -370,7 +370,7 @@ const PERCENTILES: Storage = Storage::Field {
     get: |c| c.latency_percentiles.clone(),
     set: |c, v| {
         let Value::Words(words) = v else { return Ok(()) };
-        let mut kept = Vec::new();
+        let mut percentiles = Vec::new();
         for word in words {
             let invalid = "Invalid latency-tracking-info-percentiles parameters";
             let number: f64 = word.parse().map_err(|_| String::from(invalid))?;
@@ -379,9 +379,9 @@ const PERCENTILES: Storage = Storage::Field {
                             [0.0,100.0]"
                     .into());
             }
-            kept.push(number.to_string());
+            percentiles.push(number.to_string());
         }
-        c.latency_percentiles = kept.join(" ");
+        c.latency_percentiles = percentiles.join(" ");
         Ok(())
     },
 };
@@ -390,7 +390,7 @@ const NOTIFY: Storage = Storage::Field {
     get: |c| c.notify_keyspace_events.print(),
     set: |c, v| {
         let Value::Text(word) = v else { return Ok(()) };
-        c.notify_keyspace_events = Events::read(word)
+        c.notify_keyspace_events = Events::parse(word)
             .ok_or_else(|| String::from("Invalid event class character. Use 'Ag$lshzxeKEtmdn'."))?;
         Ok(())
     },
@@ -557,7 +557,7 @@ const OUTPUT_BUFFER_LIMIT: Storage = Storage::Field {
                     );
                 }
             };
-            let amount = |word: &str| match Memory(false).read(&[word]) {
+            let amount = |word: &str| match Memory(false).parse(&[word]) {
                 Ok(Value::Number(n)) => u64::try_from(n).ok(),
                 _ => None,
             };

@@ -36,7 +36,7 @@ pub struct Events(u16);
 
 impl Events {
     /// Parses the letters. Returns `None` if one is unknown.
-    pub(super) fn read(letters: &str) -> Option<Self> {
+    pub(super) fn parse(letters: &str) -> Option<Self> {
         letters.chars().try_fold(Self(0), |Self(all), letter| {
             let bits = match (letter, LETTERS.find(letter)) {
                 ('A', _) => ALL,
@@ -77,8 +77,12 @@ mod tests {
             ("Km", "Km"),
             ("En", "nE"),
         ] {
-            assert_eq!(Events::read(given).map(Events::print).as_deref(), Some(printed), "{given}");
+            assert_eq!(
+                Events::parse(given).map(Events::print).as_deref(),
+                Some(printed),
+                "{given}"
+            );
         }
-        assert_eq!(Events::read("KEy"), None);
+        assert_eq!(Events::parse("KEy"), None);
     }
 }

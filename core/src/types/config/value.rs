@@ -40,17 +40,17 @@ pub(super) enum Value<'a> {
 
 impl Shape {
     /// Parses a directive's arguments.
-    pub(super) fn read<'a>(self, words: &'a [&'a str]) -> Result<Value<'a>, String> {
+    pub(super) fn parse<'a>(self, args: &'a [&'a str]) -> Result<Value<'a>, String> {
         if self == Self::Words {
-            return Ok(Value::Words(words));
+            return Ok(Value::Words(args));
         }
-        let [word] = *words else { return Err("wrong number of arguments".into()) };
+        let [arg] = *args else { return Err("wrong number of arguments".into()) };
         match self {
-            Self::YesNo if word.eq_ignore_ascii_case("yes") => Ok(Value::YesNo(true)),
-            Self::YesNo if word.eq_ignore_ascii_case("no") => Ok(Value::YesNo(false)),
+            Self::YesNo if arg.eq_ignore_ascii_case("yes") => Ok(Value::YesNo(true)),
+            Self::YesNo if arg.eq_ignore_ascii_case("no") => Ok(Value::YesNo(false)),
             Self::YesNo => Err("argument must be 'yes' or 'no'".into()),
             Self::Number(min, max) => {
-                let number: i64 = word
+                let number: i64 = arg
                     .parse()
                     .map_err(|_| String::from("argument couldn't be parsed into an integer"))?;
                 if (min..=max).contains(&number) {
@@ -59,32 +59,32 @@ impl Shape {
                     Err(format!("argument must be between {min} and {max} inclusive"))
                 }
             }
-            Self::Bytes(min, max) => match bytes(word) {
+            Self::Bytes(min, max) => match parse_memory(arg) {
                 Some(number) if (min..=max).contains(&number) => Ok(Value::Number(number)),
                 Some(_) => Err(format!("argument must be between {min} and {max} inclusive")),
                 None => Err("argument must be a memory value".into()),
             },
             Self::Memory(percent) => {
-                let is_percent = || word.strip_suffix('%').is_some_and(|n| n.parse::<u8>().is_ok());
+                let is_percent = || arg.strip_suffix('%').is_some_and(|n| n.parse::<u8>().is_ok());
                 let is_too_much =
-                    word.strip_suffix('%').is_some_and(|n| n.parse::<u8>().is_ok_and(|n| n > 100));
-                match bytes(word) {
+                    arg.strip_suffix('%').is_some_and(|n| n.parse::<u8>().is_ok_and(|n| n > 100));
+                match parse_memory(arg) {
                     Some(number) => Ok(Value::Number(number)),
                     None if percent && is_percent() && is_too_much => {
                         Err("percentage argument must be less or equal to 100".into())
                     }
-                    None if percent && is_percent() => Ok(Value::Text(word)),
+                    None if percent && is_percent() => Ok(Value::Text(arg)),
                     None if percent => Err("argument must be a memory or percent value".into()),
                     None => Err("argument must be a memory value".into()),
                 }
             }
-            Self::OneOf(known) => match known.iter().find(|k| k.eq_ignore_ascii_case(word)) {
-                Some(word) => Ok(Value::Text(word)),
+            Self::OneOf(known) => match known.iter().find(|k| k.eq_ignore_ascii_case(arg)) {
+                Some(arg) => Ok(Value::Text(arg)),
                 None => {
                     Err(format!("argument(s) must be one of the following: {}", known.join(", ")))
                 }
             },
-            Self::Text | Self::Words => Ok(Value::Text(word)),
+            Self::Text | Self::Words => Ok(Value::Text(arg)),
         }
     }
 }
@@ -96,7 +96,7 @@ impl Value<'_> {
             Self::YesNo(yes) => yes_no(yes),
             Self::Number(number) => number.to_string(),
             Self::Text(text) => text.into(),
-            Self::Words(words) => words.join(" "),
+            Self::Words(args) => args.join(" "),
         }
     }
 }
@@ -107,9 +107,9 @@ pub(super) fn yes_no(yes: bool) -> String {
 }
 
 /// `64mb` as bytes; `None` when it is not an amount of memory or does not fit 63 bits.
-fn bytes(word: &str) -> Option<i64> {
-    let digits = word.bytes().take_while(u8::is_ascii_digit).count();
-    let (number, unit) = word.split_at_checked(digits)?;
+fn parse_memory(arg: &str) -> Option<i64> {
+    let digits = arg.bytes().take_while(u8::is_ascii_digit).count();
+    let (number, unit) = arg.split_at_checked(digits)?;
     let factor: i64 = match unit.to_ascii_lowercase().as_str() {
         "" | "b" => 1,
         "k" => 1000,
@@ -129,7 +129,7 @@ mod tests {
 
     #[test]
     fn amounts_of_memory() {
-        for (word, want) in [
+        for (arg, want) in [
             ("0", Some(0)),
             ("1gb", Some(1 << 30)),
             ("64mb", Some(64 << 20)),
@@ -142,13 +142,13 @@ mod tests {
             ("", None),
             ("99999999999gb", None),
         ] {
-            assert_eq!(bytes(word), want, "{word}");
+            assert_eq!(parse_memory(arg), want, "{arg}");
         }
     }
 
     #[test]
     fn errors_name_the_accepted_values() {
-        let text = |shape: Shape, word: &str| shape.read(&[word]).err();
+        let text = |shape: Shape, arg: &str| shape.parse(&[arg]).err();
         assert_eq!(text(Shape::YesNo, "maybe").as_deref(), Some("argument must be 'yes' or 'no'"));
         assert_eq!(
             text(Shape::Number(0, 65_535), "70000").as_deref(),

@@ -7,7 +7,7 @@
 use alloc::{format, string::String, vec::Vec};
 use core::ops::Range;
 
-use super::words::{ID_LEN, Word, is_id};
+use super::tokens::{ID_LEN, Word, is_id};
 use crate::{
     cluster::{
         bus::NodeFlags,
@@ -23,7 +23,7 @@ const FIELDS: usize = 8;
 /// window.
 const PIECES_MAX: usize = 5;
 /// A range wider than this at the start of a line is taken as slots rather than prose.
-const WIDE: u16 = 100;
+const WIDE_RANGE: u16 = 100;
 /// Punctuation that may follow a node's line.
 const TRAILING: [char; 7] = [',', '.', ';', ')', '}', '…', '。'];
 
@@ -33,7 +33,7 @@ pub(super) struct Found {
     pub node: NodeLine,
     pub line: usize,
     /// Whether other text separates this node from the previous one.
-    pub follows_a_gap: bool,
+    pub follows_gap: bool,
     /// The IDs of the node and its master, as written.
     names: [String; 2],
 }
@@ -49,17 +49,17 @@ pub(super) struct Scan<'a> {
 }
 
 impl<'a> Scan<'a> {
-    pub fn of(words: &'a [Word<'a>]) -> Self {
+    pub fn new(words: &'a [Word<'a>]) -> Self {
         let mut scan = Self { words, heads: Vec::new(), damaged: Vec::new(), headless: None };
         let (mut at, mut fields) = (0, Vec::new());
         while at < words.len() {
-            match head(words, at, &mut fields) {
+            match match_head(words, at, &mut fields) {
                 Some(end) => {
                     scan.heads.push((at..end, core::mem::take(&mut fields)));
                     at = end;
                 }
                 None => {
-                    scan.note_remains(at);
+                    scan.record_fragment(at);
                     at += 1;
                 }
             }
@@ -68,7 +68,7 @@ impl<'a> Scan<'a> {
     }
 
     /// Records a fragment of a node's line.
-    fn note_remains(&mut self, at: usize) {
+    fn record_fragment(&mut self, at: usize) {
         let rest = &self.words[at..];
         match rest {
             // Other output names nodes with their addresses, too, but without a bus port or flags.
@@ -116,16 +116,19 @@ impl<'a> Scan<'a> {
                 until = prefix;
             }
             let is_replica = fields[3] != "-";
-            let (slots, used) = slots(&self.words[head.end..until], join_wrapped, is_replica);
+            let (slots, used) = take_slots(&self.words[head.end..until], join_wrapped, is_replica);
             let follows_gap = end_before > 0 && line > self.words[end_before - 1].line + 1;
             end_before = head.end + used;
             let names = [fields[0].clone(), fields[3].clone()];
-            match NodeLine::read(&format!("{}{slots}", with_a_port(fields)), Strictness::Patient) {
-                Ok(node) => found.push(Found { node, line, follows_a_gap: follows_gap, names }),
+            match NodeLine::parse_with(
+                &format!("{}{slots}", join_fields(fields)),
+                Strictness::Lenient,
+            ) {
+                Ok(node) => found.push(Found { node, line, follows_gap, names }),
                 Err(what) => {
                     let error = ImageError { line, what };
                     self.damaged
-                        .extend(Strictness::Patient.name(&names[0]).ok().map(|id| (id, error)));
+                        .extend(Strictness::Lenient.parse_id(&names[0]).ok().map(|id| (id, error)));
                 }
             }
         }
@@ -134,7 +137,7 @@ impl<'a> Scan<'a> {
 }
 
 /// Completes `fields` from word `at` on, with backtracking. Returns the index after the last field.
-fn head(words: &[Word<'_>], at: usize, fields: &mut Vec<String>) -> Option<usize> {
+fn match_head(words: &[Word<'_>], at: usize, fields: &mut Vec<String>) -> Option<usize> {
     if fields.len() == FIELDS {
         return Some(at);
     }
@@ -156,7 +159,7 @@ fn head(words: &[Word<'_>], at: usize, fields: &mut Vec<String>) -> Option<usize
         };
         if fits {
             fields.push(text.clone());
-            if let Some(end) = head(words, at + n + 1, fields) {
+            if let Some(end) = match_head(words, at + n + 1, fields) {
                 return Some(end);
             }
             fields.pop();
@@ -166,7 +169,7 @@ fn head(words: &[Word<'_>], at: usize, fields: &mut Vec<String>) -> Option<usize
 }
 
 /// Joins the fields. A redacted address without a valid port becomes a host name with port 0.
-fn with_a_port(fields: &[String]) -> String {
+fn join_fields(fields: &[String]) -> String {
     let mut fields = fields.to_vec();
     let ports = fields[1].split(',').next().and_then(|addr| addr.rsplit_once(':'));
     if !ports.is_some_and(|(_, ports)| ports.split('@').all(|port| port.parse::<u16>().is_ok())) {
@@ -176,12 +179,12 @@ fn with_a_port(fields: &[String]) -> String {
 }
 
 /// Returns the leading slots, each preceded by a space, and the number of words consumed.
-fn slots(words: &[Word<'_>], join_wrapped: bool, is_replica: bool) -> (String, usize) {
+fn take_slots(words: &[Word<'_>], join_wrapped: bool, is_replica: bool) -> (String, usize) {
     let (mut slots, mut at, mut last) = (String::new(), 0, None);
     let trimmed = |at: usize| words[at].text.trim_end_matches(TRAILING);
     // Servers print slots in ascending order, and open ones after them.
     let fits = |word: &str, last: Option<u16>| {
-        range(word).is_some_and(|(first, _)| Some(first) > last) || is_open(word)
+        parse_range(word).is_some_and(|(first, _)| Some(first) > last) || is_open(word)
     };
     // The slots continue on a new line only if that line has nothing else, or starts with a wide
     // range.
@@ -191,7 +194,8 @@ fn slots(words: &[Word<'_>], join_wrapped: bool, is_replica: bool) -> (String, u
         let is_piece = |word: &str| {
             word.starts_with('[') || word.bytes().all(|b| b.is_ascii_digit() || b == b'-')
         };
-        let is_wide = range(trimmed(from)).is_some_and(|(first, last)| last - first > WIDE);
+        let is_wide =
+            parse_range(trimmed(from)).is_some_and(|(first, last)| last - first > WIDE_RANGE);
         !is_replica && (is_wide || row.map(|(n, _)| trimmed(from + n)).all(is_piece))
     };
     while at < words.len() {
@@ -206,9 +210,9 @@ fn slots(words: &[Word<'_>], join_wrapped: bool, is_replica: bool) -> (String, u
             let is_split =
                 word.starts_with('[') && !word.ends_with(']') && whole.len() <= ID_LEN + 10;
             let are_two =
-                fits(&word, last) && fits(trimmed(end), range(&word).map(|(_, last)| last));
+                fits(&word, last) && fits(trimmed(end), parse_range(&word).map(|(_, last)| last));
             if !(is_split
-                || range(&whole).is_some()
+                || parse_range(&whole).is_some()
                     && fits(&whole, last)
                     && is_slots(end)
                     && (join_wrapped || !are_two))
@@ -227,7 +231,7 @@ fn slots(words: &[Word<'_>], join_wrapped: bool, is_replica: bool) -> (String, u
                 break;
             }
         }
-        last = range(&word).map(|(_, last)| last).or(last);
+        last = parse_range(&word).map(|(_, last)| last).or(last);
         slots.push(' ');
         slots.push_str(&word);
         at = end;
@@ -268,7 +272,7 @@ pub(super) fn resolve_short_names(listing: &mut [Found]) {
     }
 }
 
-fn range(word: &str) -> Option<(u16, u16)> {
+fn parse_range(word: &str) -> Option<(u16, u16)> {
     let (first, last) = word.split_once('-').unwrap_or((word, word));
     let slot = |word: &str| {
         word.parse()

@@ -7,7 +7,7 @@
 //! [`Trouble`].
 
 mod lines;
-mod words;
+mod tokens;
 
 use alloc::{format, string::String, vec::Vec};
 
@@ -103,7 +103,7 @@ impl From<Trouble> for ImageError {
 /// # Errors
 /// The first line that cannot be read.
 pub fn read(text: &str) -> Result<Vec<NodeLine>, ImageError> {
-    Ok(choose(text, &mut Vec::new())?.into_iter().map(|found| found.node).collect())
+    Ok(choose_listing(text, &mut Vec::new())?.into_iter().map(|found| found.node).collect())
 }
 
 /// Finds the cluster in a text.
@@ -112,7 +112,7 @@ pub fn read(text: &str) -> Result<Vec<NodeLine>, ImageError> {
 /// The text is too large, or would give a wrong cluster.
 pub fn find(text: &str) -> Result<Copied, Trouble> {
     let mut remarks = Vec::new();
-    let all = choose(text, &mut remarks)?;
+    let all = choose_listing(text, &mut remarks)?;
     if let Some(Found { line, node, .. }) = all.iter().find(|one| is_orphan(one, &all)) {
         return Err(Trouble::NoMaster { line: *line, replica: name(node) });
     }
@@ -135,32 +135,33 @@ pub fn find(text: &str) -> Result<Copied, Trouble> {
     remarks.extend((handshakes > 0).then_some(Remark::Handshakes(handshakes)));
     if !all.is_empty() {
         remarks.extend((!all.iter().any(|one| one.node.is_myself())).then_some(Remark::NoMyself));
-        let uncovered = SLOTS - covered(&all).unwrap_or(0);
+        let uncovered = SLOTS - count_covered(&all).unwrap_or(0);
         remarks.extend((uncovered > 0).then_some(Remark::Uncovered(uncovered)));
     }
     Ok(Copied { nodes, remarks })
 }
 
 /// Chooses the best listing in the text.
-fn choose(text: &str, remarks: &mut Vec<Remark>) -> Result<Vec<Found>, Trouble> {
+fn choose_listing(text: &str, remarks: &mut Vec<Remark>) -> Result<Vec<Found>, Trouble> {
     if text.len() > BYTES_MAX {
         return Err(Trouble::TooMuch);
     }
-    let plain = words::plain(text);
-    let words = words::split(&plain);
-    let mut scan = lines::Scan::of(&words);
+    let plain = tokens::strip_markup(text);
+    let words = tokens::split(&plain);
+    let mut scan = lines::Scan::new(&words);
     // A line break may have split a slot number. Try both readings, and keep the one that gives
     // more slots exactly one owner.
-    let [apart, joined] = [false, true].map(|join_wrapped| answers(scan.nodes(join_wrapped)));
+    let [apart, joined] =
+        [false, true].map(|join_wrapped| split_listings(scan.nodes(join_wrapped)));
     let score = |listings: &[Vec<Found>]| {
-        listings.iter().map(|one| covered(one).map_or(0, usize::from)).sum::<usize>()
+        listings.iter().map(|one| count_covered(one).map_or(0, usize::from)).sum::<usize>()
     };
     let mut listings = if score(&joined) > score(&apart) { joined } else { apart };
     if listings.iter().any(|one| one.len() > NODES_MAX) {
         return Err(Trouble::TooMuch);
     }
     let rank = |one: &[Found]| {
-        (covered(one).is_ok(), !one.iter().any(|node| is_orphan(node, one)), one.len())
+        (count_covered(one).is_ok(), !one.iter().any(|node| is_orphan(node, one)), one.len())
     };
     let best = (0..listings.len()).rev().max_by_key(|at| rank(&listings[*at]));
     let chosen = best.map(|at| listings.remove(at)).unwrap_or_default();
@@ -169,11 +170,11 @@ fn choose(text: &str, remarks: &mut Vec<Remark>) -> Result<Vec<Found>, Trouble> 
     if let Some((_, error)) = scan.damaged.into_iter().next() {
         return Err(Trouble::Line(error));
     }
-    covered(&chosen).map_err(Trouble::Line)?;
+    count_covered(&chosen).map_err(Trouble::Line)?;
     if let Some(first) = chosen.first().filter(|_| !listings.is_empty()) {
         let whose = chosen.iter().find(|one| one.node.is_myself()).map(|one| name(&one.node));
         remarks.push(Remark::Several { answers: listings.len() + 1, line: first.line, whose });
-        remarks.extend(listings.iter().find_map(|other| differs(&chosen, other)));
+        remarks.extend(listings.iter().find_map(|other| first_difference(&chosen, other)));
     } else {
         remarks.extend(scan.headless.filter(|_| !chosen.is_empty()).map(Remark::Headless));
     }
@@ -181,12 +182,12 @@ fn choose(text: &str, remarks: &mut Vec<Remark>) -> Result<Vec<Found>, Trouble> 
 }
 
 /// Splits nodes into listings. A new one starts where a node, a slot or the `myself` flag repeats.
-fn answers(all: Vec<Found>) -> Vec<Vec<Found>> {
+fn split_listings(all: Vec<Found>) -> Vec<Vec<Found>> {
     let mut listings: Vec<Vec<Found>> = Vec::new();
     let mut open: Vec<Found> = Vec::new();
     for found in all {
         let (new, has_gap) = (&found.node, |at: usize| {
-            open[at + 1..].iter().chain([&found]).any(|one| one.follows_a_gap)
+            open[at + 1..].iter().chain([&found]).any(|one| one.follows_gap)
         });
         // Two owners of a slot are an error within one listing. After other text, they mean that
         // another cluster starts.
@@ -201,8 +202,8 @@ fn answers(all: Vec<Found>) -> Vec<Vec<Found>> {
         if let Some(first) = open.iter().enumerate().rposition(repeats) {
             // The new listing may have started at the last gap, with nodes that the previous one
             // lacks.
-            let gap = (first + 1..open.len()).rfind(|at| open[*at].follows_a_gap);
-            let begun = open.split_off(gap.filter(|_| !found.follows_a_gap).unwrap_or(open.len()));
+            let gap = (first + 1..open.len()).rfind(|at| open[*at].follows_gap);
+            let begun = open.split_off(gap.filter(|_| !found.follows_gap).unwrap_or(open.len()));
             listings.push(core::mem::replace(&mut open, begun));
         }
         open.push(found);
@@ -217,7 +218,7 @@ fn answers(all: Vec<Found>) -> Vec<Vec<Found>> {
         let mut together = listings.concat();
         let is_unique =
             |one: &Found| together.iter().filter(|other| other.node.id == one.node.id).count() == 1;
-        if together.iter().all(is_unique) && covered(&together).is_ok_and(|slots| slots > 0) {
+        if together.iter().all(is_unique) && count_covered(&together).is_ok_and(|slots| slots > 0) {
             for one in &mut together[1..] {
                 one.node.flags = one.node.flags.without(NodeFlags::MYSELF);
             }
@@ -232,10 +233,10 @@ fn answers(all: Vec<Found>) -> Vec<Vec<Found>> {
 }
 
 /// How many slots have an owner; an error if one has two, or a replica has any.
-fn covered(listing: &[Found]) -> Result<u16, ImageError> {
+fn count_covered(listing: &[Found]) -> Result<u16, ImageError> {
     let mut owned = SlotSet::new();
     for Found { line, node, .. } in listing {
-        node.adds_up().map_err(|what| ImageError { line: *line, what })?;
+        node.validate().map_err(|what| ImageError { line: *line, what })?;
         let mut slots = node.slots.iter().flat_map(|(first, last)| Slot::range(*first, *last));
         if let Some(slot) = slots.find(|slot| !owned.insert(*slot)) {
             return Err(ImageError { line: *line, what: format!("slot {slot} has two owners") });
@@ -250,7 +251,7 @@ fn is_orphan(one: &Found, listing: &[Found]) -> bool {
 }
 
 /// Finds the first node on which two listings disagree, or that only one of them has.
-fn differs(chosen: &[Found], other: &[Found]) -> Option<Remark> {
+fn first_difference(chosen: &[Found], other: &[Found]) -> Option<Remark> {
     let health = |node: &NodeLine| (node.is(NodeFlags::FAIL), node.is(NodeFlags::PFAIL));
     let agrees = |a: &NodeLine, b: &NodeLine| {
         (a.id, a.master, &a.slots, health(a)) == (b.id, b.master, &b.slots, health(b))

@@ -7,7 +7,7 @@ pub(super) const ID_LEN: usize = 40;
 
 /// Escapes and their replacements. A vertical tab marks a line break that does not count in line
 /// numbers.
-const STANDS_FOR: [(&str, &str); 14] = [
+const REPLACEMENTS: [(&str, &str); 14] = [
     ("\r\n", "\n"),
     ("\r", "\n"),
     ("\\n", "\x0b"),
@@ -36,13 +36,13 @@ pub(super) struct Word<'a> {
 }
 
 /// Removes colour codes, Markdown, quotes and escapes.
-pub(super) fn plain(mut text: &str) -> String {
+pub(super) fn strip_markup(mut text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     while let Some(next) = text.chars().next() {
         let mut len = next.len_utf8();
         let may_be_escape = matches!(next, '\r' | '\\' | '<' | '&' | '[');
         if let Some((escape, replacement)) =
-            STANDS_FOR.iter().find(|(escape, _)| may_be_escape && text.starts_with(escape))
+            REPLACEMENTS.iter().find(|(escape, _)| may_be_escape && text.starts_with(escape))
         {
             plain.push_str(replacement);
             len = escape.len();
