@@ -2,6 +2,10 @@
 //!
 //! Each refers to the same item as its current name, which new code should use.
 
+use crate::config::{Config, DisabledGuard, Version, VersionBehavior};
+#[cfg(feature = "sim")]
+use crate::sim::{Action, FaultEffect};
+
 /// Messages of the cluster bus.
 #[deprecated(since = "0.2.0", note = "use `slotscope_core::cluster::bus`")]
 pub mod bus {
@@ -33,4 +37,43 @@ pub mod script {
 )]
 pub mod store_formats {
     pub use crate::{cluster::nodes_conf, server::formats::*};
+}
+
+impl Config {
+    /// The earlier name of [`Config::behavior`].
+    #[must_use]
+    pub const fn manners(&self) -> VersionBehavior {
+        self.behavior()
+    }
+}
+
+impl Version {
+    /// The earlier name of [`Version::behavior`].
+    #[must_use]
+    pub const fn manners(self) -> VersionBehavior {
+        self.behavior()
+    }
+}
+
+impl DisabledGuard {
+    /// The earlier name of [`DisabledGuard::enforces`].
+    #[must_use]
+    pub fn stands(self, guard: Self) -> bool {
+        self.enforces(guard)
+    }
+}
+
+#[cfg(feature = "sim")]
+impl Action {
+    /// The earlier name of [`Action::fault_effect`].
+    #[must_use]
+    pub const fn care(&self) -> FaultEffect {
+        self.fault_effect()
+    }
+
+    /// The earlier name of [`Action::is_mutating`].
+    #[must_use]
+    pub fn is_deed(&self) -> bool {
+        self.is_mutating()
+    }
 }

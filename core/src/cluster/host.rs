@@ -74,7 +74,7 @@ pub(crate) struct Ctx<'a> {
 impl Ctx<'_> {
     /// How this node behaves where versions differ.
     pub(crate) fn behavior(&self) -> VersionBehavior {
-        self.host.config().manners()
+        self.host.config().behavior()
     }
 
     /// The server that this node behaves like.

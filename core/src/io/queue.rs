@@ -109,7 +109,7 @@ impl<R> Queue<R> {
     /// [`crate::server::command::Outcome::AfterPersist`].
     pub fn judge(&self, now: Instant, out: &mut Outbox, after_persist: bool) -> Option<Wait> {
         let shows_data =
-            out.take_touched() && self.disabled_guard.stands(DisabledGuard::NoWriteFirst);
+            out.take_touched() && self.disabled_guard.enforces(DisabledGuard::NoWriteFirst);
         let is_due = || self.aof.is_behind(now) || self.aof.fsync == Fsync::Always && out.appends();
         if after_persist { Some(Wait::File) } else { (shows_data && is_due()).then_some(Wait::Log) }
     }
@@ -216,7 +216,7 @@ impl<R> Queue<R> {
 
     /// Whether output for a client must wait, for the disk or to stay in order.
     fn must_hold(&self, now: Instant) -> bool {
-        self.disabled_guard.stands(DisabledGuard::NoWriteFirst)
+        self.disabled_guard.enforces(DisabledGuard::NoWriteFirst)
             && (!self.awaiting_aof.is_empty() || self.aof.is_behind(now))
     }
 

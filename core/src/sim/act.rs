@@ -61,7 +61,7 @@ impl Action {
 
     /// Whether this action injects a fault, repairs one, or does neither.
     #[must_use]
-    pub const fn care(&self) -> FaultEffect {
+    pub const fn fault_effect(&self) -> FaultEffect {
         match self {
             Self::Kill(_)
             | Self::Freeze(_)
@@ -94,7 +94,7 @@ impl Action {
 
     /// Whether an action changes the cluster or what it runs on.
     #[must_use]
-    pub fn is_deed(&self) -> bool {
+    pub fn is_mutating(&self) -> bool {
         match self {
             Self::Command(_, args) => {
                 let args: Vec<&[u8]> = args.iter().map(String::as_bytes).collect();

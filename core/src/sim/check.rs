@@ -306,7 +306,7 @@ impl Turn<'_> {
         let host = &self.state.hosts[usize::from(idx.0)];
         let Some(node) = &host.node else { return };
         let serving = node.snapshot(host.clock(self.state.now)).serving;
-        let may_repeat = node.config().manners().keeps_last_election;
+        let may_repeat = node.config().behavior().keeps_last_election;
         let votes = self.state.checks.votes_for(idx, epoch);
         if votes < serving.needed {
             self.report_violation(

@@ -74,9 +74,9 @@ impl Change {
         match self {
             Self::Wait => false,
             Self::Without(entry) | Self::Later(entry, _) => {
-                matches!(entry.action.care(), FaultEffect::Mends)
+                matches!(entry.action.fault_effect(), FaultEffect::Mends)
             }
-            Self::Also(entry) => matches!(entry.action.care(), FaultEffect::Breaks),
+            Self::Also(entry) => matches!(entry.action.fault_effect(), FaultEffect::Breaks),
         }
     }
 }
@@ -255,7 +255,7 @@ const fn takes_over(now: &Reason) -> bool {
 fn candidate_changes(world: &World, host: HostIdx, decision: &Reason, at: Instant) -> Vec<Change> {
     let past = world.journal().iter().rev();
     let actions: Vec<&TimedAction> =
-        past.filter(|entry| entry.at <= at && entry.action.is_deed()).collect();
+        past.filter(|entry| entry.at <= at && entry.action.is_mutating()).collect();
     let mut without: Vec<Change> =
         actions.iter().take(LEFT_OUT_MAX).map(|entry| Change::Without((*entry).clone())).collect();
     let later = actions

@@ -117,7 +117,7 @@ impl World {
 
 /// Whether the cluster may need time to recover from this action.
 fn is_change(action: &Action) -> bool {
-    action.is_deed()
+    action.is_mutating()
         && !matches!(
             action,
             Action::App(_) | Action::AppEnds(_) | Action::PlainApp(..) | Action::AppWith(..)

@@ -129,7 +129,7 @@ fn judge(cluster: &ClusterState, host: &dyn Host, now: Instant) -> Next {
 }
 
 fn needed_votes(cluster: &ClusterState, host: &dyn Host) -> u32 {
-    if host.config().broken.stands(DisabledGuard::NoQuorum) { majority(cluster) } else { 1 }
+    if host.config().broken.enforces(DisabledGuard::NoQuorum) { majority(cluster) } else { 1 }
 }
 
 /// The number of votes needed to win the current or next election.
@@ -230,7 +230,7 @@ fn request_votes(ctx: &mut Ctx<'_>) {
     let disabled_guard = ctx.host.config().broken;
     let cluster = &mut *ctx.cluster;
     let Some(master) = cluster.my_master().and_then(|idx| cluster.peers.id_of(idx)) else { return };
-    if disabled_guard.stands(DisabledGuard::NoElectionEpoch) {
+    if disabled_guard.enforces(DisabledGuard::NoElectionEpoch) {
         cluster.current_epoch = cluster.current_epoch.next();
     }
     let (epoch, needed) = (cluster.current_epoch, cluster.majority());

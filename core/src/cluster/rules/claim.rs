@@ -54,7 +54,7 @@ pub(crate) fn judge(
     disabled_guard: DisabledGuard,
 ) -> Judgement {
     let importing = cluster.owners.importing.contains_key(&slot)
-        && disabled_guard.stands(DisabledGuard::NoClaimImporting);
+        && disabled_guard.enforces(DisabledGuard::NoClaimImporting);
     let Some(owner) = cluster.owner(slot) else {
         return if importing { Judgement::Importing } else { Judgement::Won };
     };
@@ -66,7 +66,7 @@ pub(crate) fn judge(
     }
     let older = cluster.peers.get(owner).is_none_or(|peer| peer.config_epoch < epoch);
     let given_up =
-        !cluster.owners.is_claimed(slot) && disabled_guard.stands(DisabledGuard::NoClaimGivenUp);
+        !cluster.owners.is_claimed(slot) && disabled_guard.enforces(DisabledGuard::NoClaimGivenUp);
     if older
         || given_up
         || is_offered(cluster, slot, claimant)
@@ -96,7 +96,7 @@ pub(crate) fn on_claim(ctx: &mut Ctx<'_>, from: PeerIdx, epoch: Epoch, claim: &[
     if sender.is_master() {
         apply(ctx, from, epoch, claim);
     }
-    if ctx.host.config().broken.stands(DisabledGuard::NoUpdate) {
+    if ctx.host.config().broken.enforces(DisabledGuard::NoUpdate) {
         correct_stale_claim(ctx, from, epoch, claim);
     }
 }
@@ -136,13 +136,13 @@ pub(crate) fn apply(ctx: &mut Ctx<'_>, claimant: PeerIdx, epoch: Epoch, claim: &
         .and_then(|idx| cluster.peers.get(idx))
         .and_then(Peer::master)
         .filter(|idx| *idx != PeerIdx::ME)
-        .filter(|_| ctx.host.config().broken.stands(DisabledGuard::NoGrandmaster));
-    let lost_all = lost_all && ctx.host.config().broken.stands(DisabledGuard::NoFollow);
+        .filter(|_| ctx.host.config().broken.enforces(DisabledGuard::NoGrandmaster));
+    let lost_all = lost_all && ctx.host.config().broken.enforces(DisabledGuard::NoFollow);
     if lost_all && (ctx.host.config().cluster_allow_replica_migration || whole_claim) {
         follow::follow(ctx, claimant, Cause::SlotsLost);
     } else if let Some(grandmaster) = grandmaster {
         follow::follow(ctx, grandmaster, Cause::Grandmaster);
-    } else if ctx.host.config().broken.stands(DisabledGuard::NoCleanSlots) {
+    } else if ctx.host.config().broken.enforces(DisabledGuard::NoCleanSlots) {
         // This node keeps its other slots; keys of the lost ones belong to their new owner now.
         for slot in taken.from_me {
             ctx.host.drop_keys(ctx.now, ctx.out, slot);

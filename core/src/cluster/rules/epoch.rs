@@ -22,12 +22,12 @@ pub(crate) fn adopt(ctx: &mut Ctx<'_>, from: PeerIdx, current: Epoch, config: Ep
     let from = peer.id;
     let disabled_guard = ctx.host.config().broken;
     let is_newer =
-        config > peer.config_epoch && disabled_guard.stands(DisabledGuard::NoConfigEpochAdopted);
+        config > peer.config_epoch && disabled_guard.enforces(DisabledGuard::NoConfigEpochAdopted);
     if is_newer {
         peer.config_epoch = config;
         cluster.pending.sync();
     }
-    if current > cluster.current_epoch && disabled_guard.stands(DisabledGuard::NoEpochAdopted) {
+    if current > cluster.current_epoch && disabled_guard.enforces(DisabledGuard::NoEpochAdopted) {
         let old = cluster.current_epoch;
         cluster.current_epoch = current;
         cluster.pending.write();
@@ -71,7 +71,7 @@ pub(crate) fn bump_without_consensus(ctx: &mut Ctx<'_>) -> (Epoch, bool) {
     let cluster = &mut *ctx.cluster;
     let max = cluster.max_epoch();
     let mine = cluster.me().config_epoch;
-    let once = ctx.host.config().broken.stands(DisabledGuard::NoBumpOnce);
+    let once = ctx.host.config().broken.enforces(DisabledGuard::NoBumpOnce);
     if mine != Epoch::ZERO && mine == max && once {
         ctx.out.because_if(|| Reason::EpochBumped { old: mine, new: mine });
         return (mine, false);

@@ -77,7 +77,7 @@ pub(crate) fn suspect(ctx: &mut Ctx<'_>, idx: PeerIdx) -> bool {
 
 /// Whether failure reports from `peer` count.
 pub(crate) const fn may_report(peer: &Peer, config: &Config) -> bool {
-    if config.manners().only_voters_report { peer.is_voter() } else { peer.is_master() }
+    if config.behavior().only_voters_report { peer.is_voter() } else { peer.is_master() }
 }
 
 /// Records that a master's gossip reports a peer as PFAIL or FAIL.

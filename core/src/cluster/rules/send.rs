@@ -37,7 +37,7 @@ fn header<'a>(
 ) -> Header<'a> {
     let me = cluster.me();
     let (port, cport) = announced_ports(config);
-    let behavior = config.manners();
+    let behavior = config.behavior();
     let master = cluster.my_master().and_then(|idx| cluster.peers.get(idx));
     Header {
         sender: me.id,

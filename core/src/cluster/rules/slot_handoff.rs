@@ -49,7 +49,7 @@ pub(crate) fn end(ctx: &mut Ctx<'_>, slots: &Arc<SlotSet>) {
 /// On the source: keeps the slots under a higher epoch. A dead target may have a claim on disk,
 /// which is at most one epoch ahead.
 pub(crate) fn outbid(ctx: &mut Ctx<'_>) {
-    if ctx.host.config().broken.stands(DisabledGuard::NoMoveOutbid) {
+    if ctx.host.config().broken.enforces(DisabledGuard::NoMoveOutbid) {
         ctx.cluster.current_epoch = ctx.cluster.max_epoch().next();
         epoch::bump_without_consensus(ctx);
     }
@@ -59,7 +59,7 @@ pub(crate) fn outbid(ctx: &mut Ctx<'_>) {
 /// On the target: adopts the source's epoch, which may not have arrived on the bus yet.
 pub(crate) fn hear_epoch(ctx: &mut Ctx<'_>, source: NodeId, config: Epoch) {
     if let Some(idx) = ctx.cluster.peers.find(source)
-        && ctx.host.config().broken.stands(DisabledGuard::NoMoveEpoch)
+        && ctx.host.config().broken.enforces(DisabledGuard::NoMoveEpoch)
     {
         // Add one, because a bump does nothing if the target has the highest epoch, even a shared
         // one.
@@ -80,7 +80,7 @@ pub(crate) fn take(ctx: &mut Ctx<'_>, slots: &SlotSet) {
     }
     ctx.cluster.pending.sync();
     serving::update(ctx);
-    if disabled_guard.stands(DisabledGuard::NoMovePong) {
+    if disabled_guard.enforces(DisabledGuard::NoMovePong) {
         send::pong_to_all(ctx);
     }
 }

@@ -47,7 +47,7 @@ pub(crate) fn judge(
     config: &Config,
 ) -> Option<VoteVerdict> {
     let (node_timeout_ms, disabled_guard) = (config.cluster_node_timeout_ms, config.broken);
-    let behavior = config.manners();
+    let behavior = config.behavior();
     let candidate = cluster.peers.get(request.from)?;
     let master = candidate.master().and_then(|at| cluster.peers.get(at));
     let mut verdict = VoteVerdict {
@@ -67,7 +67,7 @@ pub(crate) fn judge(
         pauses: behavior.pauses_between_votes,
         refused: None,
     };
-    let enforces = |guard| disabled_guard.stands(guard);
+    let enforces = |guard| disabled_guard.enforces(guard);
     verdict.refused = if !cluster.me().is_voter() && enforces(DisabledGuard::NoVoteRights) {
         Some(VoteRefusal::NotVoter)
     } else if let Some(wait_ms) =
@@ -135,7 +135,7 @@ fn grant(ctx: &mut Ctx<'_>, to: PeerIdx) {
     let now = ctx.now.mono;
     let disabled_guard = ctx.host.config().broken;
     let cluster = &mut *ctx.cluster;
-    if disabled_guard.stands(DisabledGuard::NoLastVoteEpoch) {
+    if disabled_guard.enforces(DisabledGuard::NoLastVoteEpoch) {
         cluster.last_vote_epoch = cluster.current_epoch;
         if let Some(master) = cluster.peers.get(to).and_then(Peer::master)
             && let Some(master) = cluster.peers.get_mut(master)

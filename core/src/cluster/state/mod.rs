@@ -355,7 +355,7 @@ impl ClusterState {
     ) -> Arc<SlotSet> {
         for offer in &self.owners.offers {
             let is_claimed = offer.is_claimed && offer.epoch == self.me().config_epoch;
-            if !is_claimed && disabled_guard.stands(DisabledGuard::NoMoveSilence) {
+            if !is_claimed && disabled_guard.enforces(DisabledGuard::NoMoveSilence) {
                 slots = Arc::new(slots.without(&offer.slots));
             }
         }

@@ -127,7 +127,7 @@ impl Config {
                 _ => [*value].into(),
             };
             let result = if row.name.starts_with("shutdown-on-")
-                && changed.manners().refuses_failover_on_signal
+                && changed.behavior().refuses_failover_on_signal
                 && args.iter().any(|arg| arg.eq_ignore_ascii_case("failover"))
             {
                 Err("argument(s) must be one of the following: default, save, nosave, now, force"
@@ -144,7 +144,7 @@ impl Config {
     /// Whether the emulated version has the directive. Files are not checked for this, since
     /// `slotscope-like` may come later in the file.
     fn has_directive(&self, row: &Directive) -> bool {
-        row.name != MANUAL_TIMEOUT || self.manners().sets_manual_timeout
+        row.name != MANUAL_TIMEOUT || self.behavior().sets_manual_timeout
     }
 
     /// Whether this client may change protected directives (`enable-protected-configs`).
@@ -194,7 +194,7 @@ impl Config {
         }
         for name in ["shutdown-on-sigterm", "shutdown-on-sigint"] {
             let is_requested = self.value(name).is_some_and(|args| args.contains("failover"));
-            if is_requested && !self.manners().hands_over_at_shutdown {
+            if is_requested && !self.behavior().hands_over_at_shutdown {
                 add(name, "failover", only_valkey);
             }
         }

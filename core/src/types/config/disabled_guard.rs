@@ -148,7 +148,7 @@ impl DisabledGuard {
 
     /// Whether `guard` is still active under this setting.
     #[must_use]
-    pub fn stands(self, guard: Self) -> bool {
+    pub fn enforces(self, guard: Self) -> bool {
         self != guard
     }
 }

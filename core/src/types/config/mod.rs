@@ -431,14 +431,14 @@ impl Config {
 
     /// How this server behaves where versions differ.
     #[must_use]
-    pub const fn manners(&self) -> VersionBehavior {
-        self.like.manners()
+    pub const fn behavior(&self) -> VersionBehavior {
+        self.like.behavior()
     }
 
     /// How long a manual failover may take.
     #[must_use]
     pub const fn manual_timeout_ms(&self) -> u64 {
-        if self.manners().sets_manual_timeout {
+        if self.behavior().sets_manual_timeout {
             self.cluster_manual_failover_timeout_ms
         } else {
             MANUAL_TIMEOUT_MS

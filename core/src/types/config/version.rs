@@ -109,7 +109,7 @@ impl Version {
 
     /// The behaviour of this version.
     #[must_use]
-    pub const fn manners(self) -> VersionBehavior {
+    pub const fn behavior(self) -> VersionBehavior {
         let valkey = matches!(self, Self::Valkey9);
         let redis = matches!(self, Self::Redis7 | Self::Redis8);
         let newer = matches!(self, Self::Redis8 | Self::Valkey9);
