@@ -16,7 +16,12 @@
 //! `appendfsync always`. An atomic slot migration loses nothing unless a process exits or a replica
 //! takes over.
 
-use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
+use alloc::{
+    collections::BTreeMap,
+    format,
+    string::{String, ToString as _},
+    vec::Vec,
+};
 
 use super::{HostIdx, Invariant, What, operator_actions::OperatorActions, turn::Turn};
 use crate::{
@@ -103,6 +108,16 @@ pub(super) struct Loss {
     pub read_from: ServerIdentity,
 }
 
+/// A voter's second vote in one epoch.
+#[derive(Debug, thiserror::Error)]
+#[error("node {} voted twice in epoch {epoch}: for node {} and for node {}", voter.0, first.0, second.0)]
+struct DoubleVote {
+    voter: HostIdx,
+    epoch: u64,
+    first: HostIdx,
+    second: HostIdx,
+}
+
 /// Where a bus frame's header holds the sender's current epoch: for a vote, the epoch voted in.
 const EPOCH_AT: usize = 16;
 
@@ -112,14 +127,11 @@ fn epoch_of(frame: &[u8]) -> Option<u64> {
 
 impl Checks {
     /// Records a sent vote, which counts whether or not it arrives.
-    fn grant(&mut self, voter: HostIdx, to: HostIdx, frame: &[u8]) -> Result<(), String> {
+    fn grant(&mut self, voter: HostIdx, to: HostIdx, frame: &[u8]) -> Result<(), DoubleVote> {
         let Some(epoch) = epoch_of(frame) else { return Ok(()) };
         match self.grants.insert((voter, epoch), to) {
             None => Ok(()),
-            Some(before) => Err(format!(
-                "node {} voted twice in epoch {epoch}: for node {} and for node {}",
-                voter.0, before.0, to.0
-            )),
+            Some(first) => Err(DoubleVote { voter, epoch, first, second: to }),
         }
     }
 
@@ -159,8 +171,8 @@ impl Checks {
 impl Turn<'_> {
     /// Checks a vote as it is sent.
     pub(super) fn check_vote(&mut self, voter: HostIdx, to: HostIdx, frame: &[u8]) {
-        if let Err(text) = self.state.checks.grant(voter, to, frame) {
-            self.report_violation(Invariant::OneVote, text);
+        if let Err(error) = self.state.checks.grant(voter, to, frame) {
+            self.report_violation(Invariant::OneVote, error.to_string());
         }
         let on_disk = self.state.checks.synced.get(&voter).map_or(0, |(_, voted)| *voted);
         if epoch_of(frame).is_some_and(|epoch| epoch > on_disk) {

@@ -9,7 +9,7 @@ use core::fmt::Write as _;
 
 use alloc::{format, string::String, vec::Vec};
 
-use super::{HostIdx, NodePlan, Plan, Runs, host::IP};
+use super::{HostIdx, NodePlan, Plan, Runs, host::IP, plan::PlanError};
 use crate::{
     cluster::{bus::NodeFlags, nodes_conf::syntax::NodeLine},
     endpoint::Endpoint,
@@ -23,14 +23,18 @@ pub const MASTER_NAME: &str = "m";
 
 /// The configuration file of the sentinel on machine `me`. It already lists the master's replicas
 /// and its other sentinels.
-pub(super) fn sentinel_config(plan: &Plan, ids: &[NodeId], me: HostIdx) -> Result<String, String> {
+pub(super) fn sentinel_config(
+    plan: &Plan,
+    ids: &[NodeId],
+    me: HostIdx,
+) -> Result<String, PlanError> {
     if !cfg!(feature = "sentinel") {
-        return Err("there are no sentinels in this build".into());
+        return Err(PlanError::SentinelsDisabled);
     }
     let node = |at: HostIdx| plan.nodes.get(usize::from(at.0));
     let own = node(me).zip(ids.get(usize::from(me.0)));
     let watched = own.and_then(|(own, id)| Some((own, id, node(own.master?)?)));
-    let (own, id, master) = watched.ok_or("a sentinel watches a server of the plan")?;
+    let (own, id, master) = watched.ok_or(PlanError::SentinelWithoutMaster)?;
     let Runs::Sentinel { quorum } = own.runs else { return Ok(String::new()) };
     let mut text = format!(
         "port {}\nsentinel myid {id}\nsentinel monitor {MASTER_NAME} {IP} {} {quorum}\n",
@@ -54,7 +58,7 @@ pub(super) fn sentinel_config(plan: &Plan, ids: &[NodeId], me: HostIdx) -> Resul
         };
     }
     // The simulator has no scripts that a sentinel could run.
-    Start::split(&text).0.check(|_| false).map_err(|refused| format!("{refused}"))?;
+    Start::split(&text).0.check(|_| false)?;
     Ok(text)
 }
 

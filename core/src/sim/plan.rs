@@ -2,7 +2,9 @@
 
 use alloc::{boxed::Box, string::String, vec::Vec};
 
-use crate::{cluster::bus::NodeFlags, epoch::Epoch, slot::Slot, time::Instant};
+use crate::{
+    cluster::bus::NodeFlags, config::ConfigError, epoch::Epoch, sentinel, slot::Slot, time::Instant,
+};
 
 /// A machine's index in the plan. Machine *n* is `127.0.0.1:(7000 + n)` unless the plan says
 /// otherwise.
@@ -25,6 +27,23 @@ pub struct Plan {
     pub net: NetPlan,
     /// The applications.
     pub clients: Vec<ClientPlan>,
+}
+
+/// Why a world cannot be built from a plan.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum PlanError {
+    #[error("{name}: {reason}")]
+    Quoting { name: String, reason: &'static str },
+    #[error(transparent)]
+    Config(#[from] ConfigError),
+    #[error("port {0} leaves no room for the bus port")]
+    NoBusPort(u16),
+    #[error("there are no sentinels in this build")]
+    SentinelsDisabled,
+    #[error("a sentinel watches a server of the plan")]
+    SentinelWithoutMaster,
+    #[error(transparent)]
+    SentinelConfig(#[from] sentinel::Refused),
 }
 
 /// One machine.

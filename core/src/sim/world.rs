@@ -4,7 +4,11 @@
 //! events and a journal of actions. At any instant events come before actions, so that a replay
 //! applies each action to exactly the same state.
 
-use alloc::{format, string::String, sync::Arc, vec::Vec};
+use alloc::{
+    string::{String, ToString as _},
+    sync::Arc,
+    vec::Vec,
+};
 
 use super::{
     Action, AppPlan, Flight, HostIdx, HostView, Invariant, Ledger, Plan, Record, Runs, TimedAction,
@@ -14,6 +18,7 @@ use super::{
     host::Host,
     image,
     net::Net,
+    plan::PlanError,
     queue::{Event, Queue},
     terminal::{Program, Terminal},
     time_travel::{Checkpoints, Recorder, Watch},
@@ -88,6 +93,10 @@ impl World {
     /// # Errors
     /// As [`World::new`].
     pub fn watched(plan: Plan, watch: Watch) -> Result<Self, String> {
+        Self::build(plan, watch).map_err(|error| error.to_string())
+    }
+
+    fn build(plan: Plan, watch: Watch) -> Result<Self, PlanError> {
         let config = build_config(&plan)?;
         let mut rng = Rng::new(Seed::from_u64(plan.seed));
         // Draw an ID even for pasted nodes, so that later random numbers do not depend on the kind
@@ -99,10 +108,7 @@ impl World {
         let ids: Vec<NodeId> = ids.collect();
         let mut hosts = Vec::with_capacity(plan.nodes.len());
         for (n, node) in (0_u16..).zip(&plan.nodes) {
-            let cport = node
-                .port
-                .checked_add(10_000)
-                .ok_or_else(|| format!("port {} leaves no room for the bus port", node.port))?;
+            let cport = node.port.checked_add(10_000).ok_or(PlanError::NoBusPort(node.port))?;
             let mut host = Host::new(HostIdx(n), node, cport);
             host.disk.image = match node.runs {
                 Runs::Member | Runs::Known(_) => {
@@ -559,7 +565,7 @@ enum Advance {
 }
 
 /// The directives of a plan, on top of what every machine of a world has.
-fn build_config(plan: &Plan) -> Result<Config, String> {
+fn build_config(plan: &Plan) -> Result<Config, PlanError> {
     let mut config = Config {
         cluster_enabled: true,
         // A world keeps its data on disk only if its plan says so.
@@ -568,9 +574,10 @@ fn build_config(plan: &Plan) -> Result<Config, String> {
     };
     let others = ["sentinel", super::plan::MERGE_IMAGES, super::plan::KEY_SPEED];
     for (name, value) in plan.config.iter().filter(|(name, _)| !others.contains(&name.as_str())) {
-        let args = crate::config::words(value).map_err(|why| format!("{name}: {why}"))?;
+        let args = crate::config::words(value)
+            .map_err(|reason| PlanError::Quoting { name: name.clone(), reason })?;
         let args: Vec<&str> = args.iter().map(String::as_str).collect();
-        config.set(name, &args).map_err(|error| format!("{error}"))?;
+        config.set(name, &args)?;
     }
     Ok(config)
 }

@@ -29,7 +29,12 @@ mod survey;
 mod uncovered_slots;
 mod versions;
 
-use alloc::{collections::VecDeque, string::String, sync::Arc, vec::Vec};
+use alloc::{
+    collections::VecDeque,
+    string::{String, ToString as _},
+    sync::Arc,
+    vec::Vec,
+};
 
 #[expect(deprecated, reason = "the warning is for users of this type")]
 pub use self::first::Create;
@@ -124,7 +129,7 @@ impl Manager {
     /// # Errors
     /// The message that `redis-cli` prints for these arguments.
     pub fn new(args: &[&str]) -> Result<Self, String> {
-        let (command, options) = options::parse(args)?;
+        let (command, options) = options::parse(args).map_err(|error| error.to_string())?;
         Ok(Self::with_task(Task::Command(command), options))
     }
 

@@ -63,6 +63,22 @@ For check, fix, reshard, del-node, set-timeout, import you can specify the host 
 /// The fixed-point value of 1, for decimal options such as weights.
 pub(super) const ONE: u64 = 1_000_000;
 
+/// Why the arguments were rejected. The messages match `redis-cli`.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum UsageError {
+    #[error("Unknown --cluster subcommand")]
+    Subcommand,
+    #[error("[ERR] Wrong number of arguments for specified --cluster sub command")]
+    Arity,
+    #[error("Unrecognized option or bad number of args for: '{0}'")]
+    Option(String),
+    #[error(
+        "Invalid arguments: you need to pass either a valid address (ie. 120.0.0.1:7000) or \
+         space separated IP and port (ie. 120.0.0.1 7000)"
+    )]
+    Address,
+}
+
 /// The parsed arguments.
 #[derive(Clone, Debug)]
 pub(super) struct Options {
@@ -213,11 +229,11 @@ fn parse_command(name: &str) -> Option<Command> {
 }
 
 /// Parses a command line.
-pub(super) fn parse(args: &[&str]) -> Result<(Command, Options), String> {
+pub(super) fn parse(args: &[&str]) -> Result<(Command, Options), UsageError> {
     let Some((name, rest)) = args.split_first() else {
-        return Err("[ERR] Wrong number of arguments for specified --cluster sub command".into());
+        return Err(UsageError::Arity);
     };
-    let command = parse_command(name).ok_or("Unknown --cluster subcommand")?;
+    let command = parse_command(name).ok_or(UsageError::Subcommand)?;
     let mut options = Options::default();
     let mut positional: Vec<&str> = Vec::new();
     let mut rest = rest.iter().copied().peekable();
@@ -226,15 +242,16 @@ pub(super) fn parse(args: &[&str]) -> Result<(Command, Options), String> {
             positional.push(arg);
             continue;
         };
+        let bad_option = || UsageError::Option(arg.into());
         if option == "weight" {
             while let Some((node, weight)) = rest.peek().and_then(|arg| arg.split_once('=')) {
-                let weight = parse_decimal(weight).ok_or_else(|| bad(arg))?;
+                let weight = parse_decimal(weight).ok_or_else(bad_option)?;
                 options.weights.push((node.into(), weight));
                 rest.next();
             }
         } else if !options.set_flag(option) {
-            let value = rest.next().ok_or_else(|| bad(arg))?;
-            options.set(option, value).ok_or_else(|| bad(arg))?;
+            let value = rest.next().ok_or_else(bad_option)?;
+            options.set(option, value).ok_or_else(bad_option)?;
         }
     }
     let (min_args, nodes) = arity(command);
@@ -248,20 +265,13 @@ pub(super) fn parse(args: &[&str]) -> Result<(Command, Options), String> {
         return Ok((command, options));
     }
     if positional.len() < min_args {
-        return Err("[ERR] Wrong number of arguments for specified --cluster sub command".into());
+        return Err(UsageError::Arity);
     }
     for arg in positional.iter().take(nodes) {
-        options.nodes.push(parse_address(arg).ok_or(
-            "Invalid arguments: you need to pass either a valid address (ie. 120.0.0.1:7000) or \
-             space separated IP and port (ie. 120.0.0.1 7000)",
-        )?);
+        options.nodes.push(parse_address(arg).ok_or(UsageError::Address)?);
     }
     options.args = positional.iter().skip(nodes).map(ToString::to_string).collect();
     Ok((command, options))
-}
-
-fn bad(arg: &str) -> String {
-    format!("Unrecognized option or bad number of args for: '{arg}'")
 }
 
 impl Options {
@@ -331,7 +341,7 @@ mod tests {
 
     #[test]
     fn errors_match_redis_cli() {
-        let error = |args: &[&str]| parse(args).unwrap_err();
+        let error = |args: &[&str]| parse(args).unwrap_err().to_string();
         assert_eq!(error(&["nosuch", "7000"]), "Unknown --cluster subcommand");
         assert!(error(&["check"]).starts_with("[ERR] Wrong number of arguments"));
         assert!(error(&["reshard", "7000", "--cluster-slots", "x"]).contains("--cluster-slots"));

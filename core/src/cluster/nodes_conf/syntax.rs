@@ -17,7 +17,6 @@
 //! adds after the host name (`,shard-id=…`) is skipped.
 
 use alloc::{
-    format,
     string::{String, ToString as _},
     vec::Vec,
 };
@@ -40,6 +39,55 @@ pub struct ImageError {
     pub line: usize,
     /// What is wrong there.
     pub what: String,
+}
+
+/// What is wrong with a line, or with the file up to that line.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum SyntaxError {
+    #[error("no {0}: cut off?")]
+    MissingField(&'static str),
+    #[error("unknown link state '{0}'")]
+    LinkState(String),
+    #[error("'{0}' is no slot")]
+    Slot(String),
+    #[error("'{0}' is no node ID")]
+    NodeId(String),
+    #[error("'{0}' is no number")]
+    Number(String),
+    #[error("'{0}' is no address")]
+    Address(String),
+    #[error("unknown flag '{0}'")]
+    Flag(String),
+    #[error("slot {0} is listed twice")]
+    DuplicateSlot(Slot),
+    #[error("a node is either master or slave")]
+    BothRoles,
+    #[error("a slave owns no slots")]
+    ReplicaWithSlots,
+    #[error("open slots stand only on the line of myself")]
+    OpenSlotsOfPeer,
+    #[error("the line has no end: cut off?")]
+    UnterminatedLine,
+    #[error("node {0} is listed twice")]
+    DuplicateNode(NodeId),
+    #[error("a second node with the flag myself")]
+    DuplicateMyself,
+    #[error("no node has the flag myself")]
+    MissingMyself,
+    #[error("slot {0} has two owners")]
+    TwoOwners(Slot),
+    #[error("no value of {0}: cut off?")]
+    MissingValue(String),
+    #[error("{0} is given twice")]
+    DuplicateVar(String),
+    #[error("no {0} up to here: the file is cut off")]
+    MissingVar(&'static str),
+}
+
+impl SyntaxError {
+    pub(super) fn at_line(self, line: usize) -> ImageError {
+        ImageError { line, what: self.to_string() }
+    }
 }
 
 /// One node, as one line.
@@ -106,6 +154,10 @@ impl NodeLine {
     /// # Errors
     /// A sentence that says what is wrong.
     pub fn parse(line: &str) -> Result<Self, String> {
+        Self::parse_strict(line).map_err(|error| error.to_string())
+    }
+
+    fn parse_strict(line: &str) -> Result<Self, SyntaxError> {
         let node = Self::parse_with(line, Strictness::Strict)?;
         node.validate()?;
         Ok(node)
@@ -135,10 +187,10 @@ impl NodeLine {
         !self.slots.is_empty()
     }
 
-    pub(super) fn parse_with(line: &str, strictness: Strictness) -> Result<Self, String> {
+    pub(super) fn parse_with(line: &str, strictness: Strictness) -> Result<Self, SyntaxError> {
         let node_id = |word| strictness.parse_id(word);
         let mut words = line.split_ascii_whitespace();
-        let mut word = |what: &str| words.next().ok_or_else(|| format!("no {what}: cut off?"));
+        let mut word = |what| words.next().ok_or(SyntaxError::MissingField(what));
         let id = node_id(word("node ID")?)?;
         let endpoint = parse_endpoint(word("address")?, strictness)?;
         let flags = parse_flags(word("flags")?, strictness)?;
@@ -152,7 +204,7 @@ impl NodeLine {
         let connected = match word("link state")? {
             "connected" => true,
             "disconnected" => false,
-            other => return Err(format!("unknown link state '{other}'")),
+            other => return Err(SyntaxError::LinkState(other.into())),
         };
         let mut node = Self {
             id,
@@ -181,8 +233,8 @@ impl NodeLine {
         word: &str,
         owned: &mut SlotSet,
         strictness: Strictness,
-    ) -> Result<(), String> {
-        let error = || format!("'{word}' is no slot");
+    ) -> Result<(), SyntaxError> {
+        let error = || SyntaxError::Slot(word.into());
         if let Some(open) = word.strip_prefix('[') {
             let open = open.strip_suffix(']').ok_or_else(error)?;
             let (number, rest) = open.split_once('-').ok_or_else(error)?;
@@ -200,24 +252,24 @@ impl NodeLine {
         let last = parse_slot(last).filter(|last| first <= *last).ok_or_else(error)?;
         for slot in Slot::range(first, last) {
             if !owned.insert(slot) {
-                return Err(format!("slot {slot} is listed twice"));
+                return Err(SyntaxError::DuplicateSlot(slot));
             }
         }
         Ok(())
     }
 
     /// Rejects combinations that no node ever writes.
-    pub(super) fn validate(&self) -> Result<(), String> {
+    pub(super) fn validate(&self) -> Result<(), SyntaxError> {
         let both = NodeFlags::MASTER | NodeFlags::REPLICA;
         if self.flags.contains(both) {
-            return Err("a node is either master or slave".into());
+            return Err(SyntaxError::BothRoles);
         }
         if self.flags.contains(NodeFlags::REPLICA) && !self.slots.is_empty() {
-            return Err("a slave owns no slots".into());
+            return Err(SyntaxError::ReplicaWithSlots);
         }
         let open = !(self.migrating.is_empty() && self.importing.is_empty());
         if open && !self.flags.contains(NodeFlags::MYSELF) {
-            return Err("open slots stand only on the line of myself".into());
+            return Err(SyntaxError::OpenSlotsOfPeer);
         }
         Ok(())
     }
@@ -242,7 +294,7 @@ pub(super) enum Strictness {
 impl Strictness {
     /// Parses a node ID. In lenient mode any other word is hashed to an ID, so equal words give
     /// equal IDs.
-    pub(super) fn parse_id(self, word: &str) -> Result<NodeId, String> {
+    pub(super) fn parse_id(self, word: &str) -> Result<NodeId, SyntaxError> {
         match parse_node_id(word) {
             Ok(id) if self == Self::Strict || id.packed().is_some() => Ok(id),
             Err(error) if self == Self::Strict => Err(error),
@@ -288,13 +340,13 @@ pub fn parse(image: &str) -> Result<Parsed, ImageError> {
     let mut parser = Parser::default();
     let mut last = 0;
     for (at, line) in image.split_inclusive('\n').enumerate() {
-        let at_line = |what: String| ImageError { line: at + 1, what };
+        let at_line = |error: SyntaxError| error.at_line(at + 1);
         if line.trim_ascii().is_empty() {
             continue;
         }
         last = at + 1;
         if !line.ends_with('\n') {
-            return Err(at_line("the line has no end: cut off?".into()));
+            return Err(at_line(SyntaxError::UnterminatedLine));
         }
         match line.trim_ascii_start().strip_prefix("vars") {
             Some(vars) if vars.starts_with([' ', '\t', '\r', '\n']) => parser.vars(vars),
@@ -302,7 +354,7 @@ pub fn parse(image: &str) -> Result<Parsed, ImageError> {
         }
         .map_err(at_line)?;
     }
-    parser.finish().map_err(|what| ImageError { line: last.max(1), what })
+    parser.finish().map_err(|error| error.at_line(last.max(1)))
 }
 
 /// The state of parsing a file.
@@ -317,19 +369,19 @@ struct Parser {
 }
 
 impl Parser {
-    fn node(&mut self, line: &str) -> Result<(), String> {
-        let node = NodeLine::parse(line)?;
+    fn node(&mut self, line: &str) -> Result<(), SyntaxError> {
+        let node = NodeLine::parse_strict(line)?;
         if self.nodes.iter().any(|known| known.id == node.id) {
-            return Err(format!("node {} is listed twice", node.id));
+            return Err(SyntaxError::DuplicateNode(node.id));
         }
         let is_myself = |node: &NodeLine| node.flags.contains(NodeFlags::MYSELF);
         if is_myself(&node) && self.nodes.iter().any(is_myself) {
-            return Err("a second node with the flag myself".into());
+            return Err(SyntaxError::DuplicateMyself);
         }
         for (first, last) in &node.slots {
             for slot in Slot::range(*first, *last) {
                 if !self.owned.insert(slot) {
-                    return Err(format!("slot {slot} has two owners"));
+                    return Err(SyntaxError::TwoOwners(slot));
                 }
             }
         }
@@ -337,10 +389,10 @@ impl Parser {
         Ok(())
     }
 
-    fn vars(&mut self, line: &str) -> Result<(), String> {
+    fn vars(&mut self, line: &str) -> Result<(), SyntaxError> {
         let mut words = line.split_ascii_whitespace();
         while let Some(name) = words.next() {
-            let value = words.next().ok_or_else(|| format!("no value of {name}: cut off?"))?;
+            let value = words.next().ok_or_else(|| SyntaxError::MissingValue(name.into()))?;
             let known = match name {
                 "currentEpoch" => &mut self.current_epoch,
                 "lastVoteEpoch" => &mut self.last_vote_epoch,
@@ -354,16 +406,14 @@ impl Parser {
                 }
             };
             if known.replace(Epoch(parse_number(value)?)).is_some() {
-                return Err(format!("{name} is given twice"));
+                return Err(SyntaxError::DuplicateVar(name.into()));
             }
         }
         Ok(())
     }
 
-    fn finish(self) -> Result<Parsed, String> {
-        let epoch = |value: Option<Epoch>, name| {
-            value.ok_or_else(|| format!("no {name} up to here: the file is cut off"))
-        };
+    fn finish(self) -> Result<Parsed, SyntaxError> {
+        let epoch = |value: Option<Epoch>, name| value.ok_or(SyntaxError::MissingVar(name));
         let current_epoch = epoch(self.current_epoch, "currentEpoch")?;
         let last_vote_epoch = epoch(self.last_vote_epoch, "lastVoteEpoch")?;
         let highest = self.nodes.iter().map(|node| node.config_epoch).max().unwrap_or_default();
@@ -375,41 +425,40 @@ impl Parser {
             nodes: self.nodes,
         };
         if parsed.myself().is_none() {
-            return Err("no node has the flag myself".into());
+            return Err(SyntaxError::MissingMyself);
         }
         Ok(parsed)
     }
 }
 
-fn parse_node_id(word: &str) -> Result<NodeId, String> {
-    word.parse().map_err(|_| format!("'{word}' is no node ID"))
+fn parse_node_id(word: &str) -> Result<NodeId, SyntaxError> {
+    word.parse().map_err(|_| SyntaxError::NodeId(word.into()))
 }
 
-fn parse_number(word: &str) -> Result<u64, String> {
+fn parse_number(word: &str) -> Result<u64, SyntaxError> {
     // `u64::from_str` would accept a plus sign.
     let digits = word.bytes().all(|byte| byte.is_ascii_digit());
     let value = if digits { word.parse().ok() } else { None };
-    value.ok_or_else(|| format!("'{word}' is no number"))
+    value.ok_or_else(|| SyntaxError::Number(word.into()))
 }
 
 fn parse_slot(word: &str) -> Option<Slot> {
     u16::try_from(parse_number(word).ok()?).ok().and_then(Slot::new)
 }
 
-fn parse_flags(word: &str, strictness: Strictness) -> Result<NodeFlags, String> {
+fn parse_flags(word: &str, strictness: Strictness) -> Result<NodeFlags, SyntaxError> {
     let mut flags = NodeFlags::NONE;
     for name in word.split(',') {
         let unknown = (strictness == Strictness::Lenient).then_some(NodeFlags::NONE);
-        flags |= NodeFlags::from_name(name)
-            .or(unknown)
-            .ok_or_else(|| format!("unknown flag '{name}'"))?;
+        flags |=
+            NodeFlags::from_name(name).or(unknown).ok_or_else(|| SyntaxError::Flag(name.into()))?;
     }
     Ok(flags)
 }
 
 /// `<ip>:<port>[@<cport>][,<hostname>][,<name>=<value>…]`; an address may be empty.
-fn parse_endpoint(word: &str, strictness: Strictness) -> Result<Endpoint, String> {
-    let error = || format!("'{word}' is no address");
+fn parse_endpoint(word: &str, strictness: Strictness) -> Result<Endpoint, SyntaxError> {
+    let error = || SyntaxError::Address(word.into());
     let mut parts = word.split(',');
     // An IPv6 address has colons of its own.
     let (ip, ports) = parts.next().and_then(|addr| addr.rsplit_once(':')).ok_or_else(error)?;

@@ -1,12 +1,17 @@
 //! Reading and changing a [`Config`] by the names of its directives.
 
-use alloc::{borrow::ToOwned as _, format, string::String, vec::Vec};
+use alloc::{
+    borrow::ToOwned as _,
+    format,
+    string::{String, ToString as _},
+    vec::Vec,
+};
 
 use super::{
     Change, Config, Directive, all,
     directives::{MANUAL_TIMEOUT, Storage},
     find, matches,
-    value::Shape,
+    value::{Shape, ValueError},
 };
 
 /// Why a directive was refused.
@@ -38,6 +43,10 @@ pub enum ConfigError {
 }
 
 impl ConfigError {
+    fn bad_value(name: &str, error: &ValueError) -> Self {
+        Self::Value { name: name.to_owned(), what: error.to_string() }
+    }
+
     /// The error of `CONFIG SET`, without the leading dash.
     #[must_use]
     pub fn reply(&self) -> String {
@@ -72,7 +81,7 @@ impl Config {
             }
             _ => self.store(row, args),
         };
-        result.map_err(|what| ConfigError::Value { name: name.to_owned(), what })
+        result.map_err(|error| ConfigError::bad_value(name, &error))
     }
 
     /// `CONFIG SET name value`.
@@ -130,12 +139,11 @@ impl Config {
                 && changed.behavior().refuses_failover_on_signal
                 && args.iter().any(|arg| arg.eq_ignore_ascii_case("failover"))
             {
-                Err("argument(s) must be one of the following: default, save, nosave, now, force"
-                    .into())
+                Err(ValueError::NotOneOf(&["default", "save", "nosave", "now", "force"]))
             } else {
                 changed.store(row, &args)
             };
-            result.map_err(|what| ConfigError::Value { name: (*name).to_owned(), what })?;
+            result.map_err(|error| ConfigError::bad_value(name, &error))?;
         }
         *self = changed;
         Ok(())
@@ -209,7 +217,7 @@ impl Config {
         lines
     }
 
-    fn store(&mut self, row: &'static Directive, args: &[&str]) -> Result<(), String> {
+    fn store(&mut self, row: &'static Directive, args: &[&str]) -> Result<(), ValueError> {
         let value = row.shape.parse(args)?;
         match row.storage {
             Storage::Field { set, .. } => set(self, value),

@@ -11,7 +11,7 @@ use super::{
     disabled_guard::NAMES,
     event::Events,
     ignored_directives::IGNORED,
-    value::{Shape, Value, yes_no},
+    value::{Shape, Value, ValueError, yes_no},
     version,
 };
 
@@ -54,7 +54,7 @@ pub(super) enum Storage {
         /// Prints it as `CONFIG GET` does.
         get: fn(&Config) -> String,
         /// Stores a value of the right shape.
-        set: fn(&mut Config, Value<'_>) -> Result<(), String>,
+        set: fn(&mut Config, Value<'_>) -> Result<(), ValueError>,
     },
     /// Stored as text in [`Config::kept`].
     Ignored {
@@ -122,7 +122,7 @@ macro_rules! number {
             get: |c| c.$($field).+.to_string(),
             set: |c, v| {
                 if let Value::Number(n) = v {
-                    c.$($field).+ = n.try_into().map_err(|_| String::from("argument out of range"))?;
+                    c.$($field).+ = n.try_into().map_err(|_| ValueError::Overflow)?;
                 }
                 Ok(())
             },
@@ -324,13 +324,14 @@ const BIND: Storage = Storage::Field {
 
 /// A text field for a file name, which must not be a path.
 macro_rules! file_name {
-    ($field:ident, $error:literal) => {
+    ($field:ident, $expected:literal) => {
         Storage::Field {
             get: |c| c.$field.clone(),
             set: |c, v| {
                 let Value::Text(word) = v else { return Ok(()) };
                 if word.contains(['/', '\\']) {
-                    return Err($error.into());
+                    let directive = stringify!($field);
+                    return Err(ValueError::IsPath { directive, expected: $expected });
                 }
                 c.$field = word.into();
                 Ok(())
@@ -339,11 +340,9 @@ macro_rules! file_name {
     };
 }
 
-const DBFILENAME: Storage = file_name!(dbfilename, "dbfilename can't be a path, just a filename");
-const APPENDFILENAME: Storage =
-    file_name!(appendfilename, "appendfilename can't be a path, just a filename");
-const APPENDDIRNAME: Storage =
-    file_name!(appenddirname, "appenddirname can't be a path, just a dirname");
+const DBFILENAME: Storage = file_name!(dbfilename, "filename");
+const APPENDFILENAME: Storage = file_name!(appendfilename, "filename");
+const APPENDDIRNAME: Storage = file_name!(appenddirname, "dirname");
 
 const APPENDFSYNC: Storage = Storage::Field {
     get: |c| {
@@ -372,12 +371,9 @@ const PERCENTILES: Storage = Storage::Field {
         let Value::Words(words) = v else { return Ok(()) };
         let mut percentiles = Vec::new();
         for word in words {
-            let invalid = "Invalid latency-tracking-info-percentiles parameters";
-            let number: f64 = word.parse().map_err(|_| String::from(invalid))?;
+            let number: f64 = word.parse().map_err(|_| ValueError::NotPercentile)?;
             if !(0.0..=100.0).contains(&number) {
-                return Err("latency-tracking-info-percentiles parameters should sit between \
-                            [0.0,100.0]"
-                    .into());
+                return Err(ValueError::PercentileRange);
             }
             percentiles.push(number.to_string());
         }
@@ -390,8 +386,7 @@ const NOTIFY: Storage = Storage::Field {
     get: |c| c.notify_keyspace_events.print(),
     set: |c, v| {
         let Value::Text(word) = v else { return Ok(()) };
-        c.notify_keyspace_events = Events::parse(word)
-            .ok_or_else(|| String::from("Invalid event class character. Use 'Ag$lshzxeKEtmdn'."))?;
+        c.notify_keyspace_events = Events::parse(word).ok_or(ValueError::EventClass)?;
         Ok(())
     },
 };
@@ -455,7 +450,7 @@ const CUT: Storage = Storage::Field {
     set: |c, v| {
         let Value::Words(words) = v else { return Ok(()) };
         let ports = words.iter().filter(|word| !word.is_empty()).map(|word| word.parse());
-        c.cut = ports.collect::<Result<_, _>>().map_err(|_| String::from("expected ports"))?;
+        c.cut = ports.collect::<Result<_, _>>().map_err(|_| ValueError::NotPorts)?;
         Ok(())
     },
 };
@@ -468,7 +463,7 @@ const ANNOUNCE_IP: Storage = Storage::Field {
             None
         } else {
             // Redis accepts any text and puts it on the wire, where a name is useless.
-            Some(word.parse().map_err(|_| String::from("argument must be an IP address"))?)
+            Some(word.parse().map_err(|_| ValueError::NotIp)?)
         };
         Ok(())
     },
@@ -479,12 +474,10 @@ const HOSTNAME: Storage = Storage::Field {
     set: |c, v| {
         let Value::Text(word) = v else { return Ok(()) };
         if word.len() >= 256 {
-            return Err("Hostnames must be less than 256 characters".into());
+            return Err(ValueError::HostnameLength);
         }
         if !word.bytes().all(|b| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'.')) {
-            return Err(
-                "Hostnames may only contain alphanumeric characters, hyphens or dots".into()
-            );
+            return Err(ValueError::HostnameCharacter);
         }
         c.cluster_announce_hostname = word.into();
         Ok(())
@@ -498,10 +491,10 @@ const REPLICAOF: Storage = Storage::Field {
         c.replicaof = match *words {
             ["no" | "NO", "one" | "ONE"] | [""] => None,
             [host, port] => {
-                let port = port.parse().map_err(|_| String::from("invalid master port"))?;
+                let port = port.parse().map_err(|_| ValueError::MasterPort)?;
                 Some((host.into(), port))
             }
-            _ => return Err("wrong number of arguments".into()),
+            _ => return Err(ValueError::Arity),
         };
         Ok(())
     },
@@ -520,11 +513,11 @@ const SAVE: Storage = Storage::Field {
         }
         let number = |word: &str, least: u64| {
             let number = word.parse::<u64>().ok().filter(|n| *n >= least);
-            number.ok_or_else(|| String::from("Invalid save parameters"))
+            number.ok_or(ValueError::SavePoints)
         };
         let mut points = Vec::new();
         for pair in words.chunks(2) {
-            let [seconds, changes] = *pair else { return Err("Invalid save parameters".into()) };
+            let [seconds, changes] = *pair else { return Err(ValueError::SavePoints) };
             points.push((number(seconds, 1)?, number(changes, 0)?));
         }
         // Lines of a file add up; the first one replaces the default.
@@ -544,7 +537,7 @@ const OUTPUT_BUFFER_LIMIT: Storage = Storage::Field {
         let Value::Words(words) = v else { return Ok(()) };
         let mut limits = c.client_output_buffer_limit;
         if words.is_empty() || words.len() % 4 != 0 {
-            return Err("Wrong number of arguments in buffer limit configuration.".into());
+            return Err(ValueError::BufferLimitArity);
         }
         for class in words.chunks_exact(4) {
             let which = match class[0].to_ascii_lowercase().as_str() {
@@ -552,9 +545,7 @@ const OUTPUT_BUFFER_LIMIT: Storage = Storage::Field {
                 "slave" | "replica" => 1,
                 "pubsub" => 2,
                 _ => {
-                    return Err(
-                        "Invalid client class specified in buffer limit configuration.".into()
-                    );
+                    return Err(ValueError::BufferLimitClass);
                 }
             };
             let amount = |word: &str| match Memory(false).parse(&[word]) {
@@ -564,10 +555,7 @@ const OUTPUT_BUFFER_LIMIT: Storage = Storage::Field {
             let (Some(hard), Some(soft), Ok(soft_s)) =
                 (amount(class[1]), amount(class[2]), class[3].parse())
             else {
-                return Err(
-                    "Error in hard, soft or soft_seconds setting in buffer limit configuration."
-                        .into(),
-                );
+                return Err(ValueError::BufferLimitAmount);
             };
             limits[which] = BufferLimit { hard, soft, soft_s };
         }

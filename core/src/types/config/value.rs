@@ -1,9 +1,6 @@
 //! Parses and formats the values of directives.
 
-use alloc::{
-    format,
-    string::{String, ToString as _},
-};
+use alloc::string::{String, ToString as _};
 
 /// The type of a directive's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,31 +35,78 @@ pub(super) enum Value<'a> {
     Words(&'a [&'a str]),
 }
 
+/// Why a value was rejected. The messages match Redis 7.0 where it has the same check.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum ValueError {
+    #[error("wrong number of arguments")]
+    Arity,
+    #[error("argument must be 'yes' or 'no'")]
+    NotYesNo,
+    #[error("argument couldn't be parsed into an integer")]
+    NotInteger,
+    #[error("argument out of range")]
+    Overflow,
+    #[error("argument must be a memory value")]
+    NotMemory,
+    #[error("argument must be a memory or percent value")]
+    NotMemoryOrPercent,
+    #[error("percentage argument must be less or equal to 100")]
+    PercentTooHigh,
+    #[error("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.")]
+    EventClass,
+    #[error("expected ports")]
+    NotPorts,
+    #[error("argument must be an IP address")]
+    NotIp,
+    #[error("Hostnames must be less than 256 characters")]
+    HostnameLength,
+    #[error("Hostnames may only contain alphanumeric characters, hyphens or dots")]
+    HostnameCharacter,
+    #[error("invalid master port")]
+    MasterPort,
+    #[error("Invalid save parameters")]
+    SavePoints,
+    #[error("Wrong number of arguments in buffer limit configuration.")]
+    BufferLimitArity,
+    #[error("Invalid client class specified in buffer limit configuration.")]
+    BufferLimitClass,
+    #[error("Error in hard, soft or soft_seconds setting in buffer limit configuration.")]
+    BufferLimitAmount,
+    #[error("argument must be between {min} and {max} inclusive")]
+    OutOfRange { min: i64, max: i64 },
+    #[error("argument(s) must be one of the following: {}", .0.join(", "))]
+    NotOneOf(&'static [&'static str]),
+    #[error("{directive} can't be a path, just a {expected}")]
+    IsPath { directive: &'static str, expected: &'static str },
+    #[error("Invalid latency-tracking-info-percentiles parameters")]
+    NotPercentile,
+    #[error("latency-tracking-info-percentiles parameters should sit between [0.0,100.0]")]
+    PercentileRange,
+}
+
 impl Shape {
     /// Parses a directive's arguments.
-    pub(super) fn parse<'a>(self, args: &'a [&'a str]) -> Result<Value<'a>, String> {
+    pub(super) fn parse<'a>(self, args: &'a [&'a str]) -> Result<Value<'a>, ValueError> {
         if self == Self::Words {
             return Ok(Value::Words(args));
         }
-        let [arg] = *args else { return Err("wrong number of arguments".into()) };
+        let [arg] = *args else { return Err(ValueError::Arity) };
         match self {
             Self::YesNo if arg.eq_ignore_ascii_case("yes") => Ok(Value::YesNo(true)),
             Self::YesNo if arg.eq_ignore_ascii_case("no") => Ok(Value::YesNo(false)),
-            Self::YesNo => Err("argument must be 'yes' or 'no'".into()),
+            Self::YesNo => Err(ValueError::NotYesNo),
             Self::Number(min, max) => {
-                let number: i64 = arg
-                    .parse()
-                    .map_err(|_| String::from("argument couldn't be parsed into an integer"))?;
+                let number: i64 = arg.parse().map_err(|_| ValueError::NotInteger)?;
                 if (min..=max).contains(&number) {
                     Ok(Value::Number(number))
                 } else {
-                    Err(format!("argument must be between {min} and {max} inclusive"))
+                    Err(ValueError::OutOfRange { min, max })
                 }
             }
             Self::Bytes(min, max) => match parse_memory(arg) {
                 Some(number) if (min..=max).contains(&number) => Ok(Value::Number(number)),
-                Some(_) => Err(format!("argument must be between {min} and {max} inclusive")),
-                None => Err("argument must be a memory value".into()),
+                Some(_) => Err(ValueError::OutOfRange { min, max }),
+                None => Err(ValueError::NotMemory),
             },
             Self::Memory(percent) => {
                 let is_percent = || arg.strip_suffix('%').is_some_and(|n| n.parse::<u8>().is_ok());
@@ -71,18 +115,16 @@ impl Shape {
                 match parse_memory(arg) {
                     Some(number) => Ok(Value::Number(number)),
                     None if percent && is_percent() && is_too_much => {
-                        Err("percentage argument must be less or equal to 100".into())
+                        Err(ValueError::PercentTooHigh)
                     }
                     None if percent && is_percent() => Ok(Value::Text(arg)),
-                    None if percent => Err("argument must be a memory or percent value".into()),
-                    None => Err("argument must be a memory value".into()),
+                    None if percent => Err(ValueError::NotMemoryOrPercent),
+                    None => Err(ValueError::NotMemory),
                 }
             }
             Self::OneOf(known) => match known.iter().find(|k| k.eq_ignore_ascii_case(arg)) {
                 Some(arg) => Ok(Value::Text(arg)),
-                None => {
-                    Err(format!("argument(s) must be one of the following: {}", known.join(", ")))
-                }
+                None => Err(ValueError::NotOneOf(known)),
             },
             Self::Text | Self::Words => Ok(Value::Text(arg)),
         }
@@ -148,7 +190,8 @@ mod tests {
 
     #[test]
     fn errors_name_the_accepted_values() {
-        let text = |shape: Shape, arg: &str| shape.parse(&[arg]).err();
+        let text =
+            |shape: Shape, arg: &str| shape.parse(&[arg]).err().map(|error| error.to_string());
         assert_eq!(text(Shape::YesNo, "maybe").as_deref(), Some("argument must be 'yes' or 'no'"));
         assert_eq!(
             text(Shape::Number(0, 65_535), "70000").as_deref(),

@@ -125,8 +125,8 @@ impl<'a> Scan<'a> {
                 Strictness::Lenient,
             ) {
                 Ok(node) => found.push(Found { node, line, follows_gap, names }),
-                Err(what) => {
-                    let error = ImageError { line, what };
+                Err(error) => {
+                    let error = error.at_line(line);
                     self.damaged
                         .extend(Strictness::Lenient.parse_id(&names[0]).ok().map(|id| (id, error)));
                 }

@@ -12,7 +12,7 @@ mod tokens;
 use alloc::{format, string::String, vec::Vec};
 
 use self::lines::Found;
-use super::syntax::{ImageError, NodeLine};
+use super::syntax::{ImageError, NodeLine, SyntaxError};
 use crate::{
     cluster::bus::NodeFlags,
     id::NodeId,
@@ -236,10 +236,10 @@ fn split_listings(all: Vec<Found>) -> Vec<Vec<Found>> {
 fn count_covered(listing: &[Found]) -> Result<u16, ImageError> {
     let mut owned = SlotSet::new();
     for Found { line, node, .. } in listing {
-        node.validate().map_err(|what| ImageError { line: *line, what })?;
+        node.validate().map_err(|error| error.at_line(*line))?;
         let mut slots = node.slots.iter().flat_map(|(first, last)| Slot::range(*first, *last));
         if let Some(slot) = slots.find(|slot| !owned.insert(*slot)) {
-            return Err(ImageError { line: *line, what: format!("slot {slot} has two owners") });
+            return Err(SyntaxError::TwoOwners(slot).at_line(*line));
         }
     }
     Ok(owned.len())
