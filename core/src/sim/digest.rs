@@ -27,17 +27,16 @@ impl Digest {
         if !blocks.is_empty() {
             let mut lanes = [Self::new(); 4];
             for block in blocks {
-                lanes[0].word(u64::from_le_bytes(block[0]));
-                lanes[1].word(u64::from_le_bytes(block[1]));
-                lanes[2].word(u64::from_le_bytes(block[2]));
-                lanes[3].word(u64::from_le_bytes(block[3]));
+                for (lane, chunk) in lanes.iter_mut().zip(block) {
+                    lane.word(u64::from_le_bytes(*chunk));
+                }
             }
             for lane in lanes {
                 self.word(lane.0);
             }
         }
-        for value in chunks {
-            self.word(u64::from_le_bytes(*value));
+        for chunk in chunks {
+            self.word(u64::from_le_bytes(*chunk));
         }
         if !rest.is_empty() {
             let mut last = [0; 8];
