@@ -1,7 +1,6 @@
 //! Limits the connections of each address, and closes idle ones.
 //!
-//! A server runs out of connections long before it runs out of anything else. So one address holds a
-//! few, and a connection on which nothing moves is closed.
+//! Connections are the first resource that the server would run out of.
 
 use std::{
     collections::HashMap,
@@ -23,38 +22,39 @@ use tokio::{
     time::{Instant, Sleep, sleep},
 };
 
-/// A browser holds six; some people have two of them.
-const OF_ONE: usize = 32;
-/// The whole class at once, with room for strangers.
-const OF_ALL: usize = 900;
-/// A page that waits for news is answered every twenty seconds.
-const SILENCE: Duration = Duration::from_secs(60);
+/// A browser opens six connections, and a device may run several browsers.
+const MAX_PER_ADDRESS: usize = 32;
+/// Enough for a whole class, with a margin for other clients.
+const MAX_TOTAL: usize = 900;
+/// Three times the long-poll timeout.
+const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
 
-type Held = Arc<Mutex<HashMap<IpAddr, usize>>>;
+type ConnectionCounts = Arc<Mutex<HashMap<IpAddr, usize>>>;
 
-/// Listens, and counts.
+/// A listener that drops connections over the limits.
 #[derive(Debug)]
 pub(crate) struct LimitedListener {
     listener: TcpListener,
-    held: Held,
-    of_one: usize,
+    counts: ConnectionCounts,
+    max_per_address: usize,
 }
 
 impl LimitedListener {
-    pub(crate) fn new(listener: TcpListener, is_behind_one: bool) -> Self {
-        let of_one = if is_behind_one { OF_ALL } else { OF_ONE };
-        Self { listener, held: Held::default(), of_one }
+    pub(crate) fn new(listener: TcpListener, is_behind_router: bool) -> Self {
+        let max_per_address = if is_behind_router { MAX_TOTAL } else { MAX_PER_ADDRESS };
+        Self { listener, counts: ConnectionCounts::default(), max_per_address }
     }
 
-    /// A place for one more connection of this address.
-    fn place(&self, address: IpAddr) -> Option<ConnectionPermit> {
-        let mut held = self.held.lock().unwrap_or_else(PoisonError::into_inner);
-        let (all, has) = (held.values().sum::<usize>(), held.get(&address).copied().unwrap_or(0));
-        if has >= self.of_one || all >= OF_ALL {
+    /// Reserves a connection for this address, if the limits allow it.
+    fn try_acquire(&self, address: IpAddr) -> Option<ConnectionPermit> {
+        let mut counts = self.counts.lock().unwrap_or_else(PoisonError::into_inner);
+        let (total, count) =
+            (counts.values().sum::<usize>(), counts.get(&address).copied().unwrap_or(0));
+        if count >= self.max_per_address || total >= MAX_TOTAL {
             return None;
         }
-        held.insert(address, has + 1);
-        Some(ConnectionPermit { held: Arc::clone(&self.held), address })
+        counts.insert(address, count + 1);
+        Some(ConnectionPermit { counts: Arc::clone(&self.counts), address })
     }
 }
 
@@ -64,13 +64,17 @@ impl Listener for LimitedListener {
 
     async fn accept(&mut self) -> (LimitedStream, SocketAddr) {
         loop {
-            let (stream, from) = Listener::accept(&mut self.listener).await;
-            if let Some(place) = self.place(from.ip()) {
-                // Answers are small, and somebody waits for each.
+            let (stream, peer) = Listener::accept(&mut self.listener).await;
+            if let Some(permit) = self.try_acquire(peer.ip()) {
+                // Responses are small and latency matters.
                 drop(stream.set_nodelay(true));
                 return (
-                    LimitedStream { stream, silence: Box::pin(sleep(SILENCE)), _place: place },
-                    from,
+                    LimitedStream {
+                        stream,
+                        idle_timer: Box::pin(sleep(IDLE_TIMEOUT)),
+                        _permit: permit,
+                    },
+                    peer,
                 );
             }
         }
@@ -81,45 +85,45 @@ impl Listener for LimitedListener {
     }
 }
 
-/// Frees its place when the connection ends.
+/// Counts as one connection until it is dropped.
 #[derive(Debug)]
 struct ConnectionPermit {
-    held: Held,
+    counts: ConnectionCounts,
     address: IpAddr,
 }
 
 impl Drop for ConnectionPermit {
     fn drop(&mut self) {
-        let mut held = self.held.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(of_one) = held.get_mut(&self.address) {
-            *of_one = of_one.saturating_sub(1);
-            if *of_one == 0 {
-                held.remove(&self.address);
+        let mut counts = self.counts.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(count) = counts.get_mut(&self.address) {
+            *count = count.saturating_sub(1);
+            if *count == 0 {
+                counts.remove(&self.address);
             }
         }
     }
 }
 
-/// A connection that ends when nothing has moved on it for too long.
+/// A connection with an idle timeout.
 #[derive(Debug)]
 pub(crate) struct LimitedStream {
     stream: TcpStream,
-    silence: Pin<Box<Sleep>>,
-    _place: ConnectionPermit,
+    idle_timer: Pin<Box<Sleep>>,
+    _permit: ConnectionPermit,
 }
 
 impl LimitedStream {
-    /// Whether this is the end: nothing moves now, and nothing has for too long.
-    fn judge<T>(
+    /// Resets the timer if `poll` made progress, and fails if the timer has expired.
+    fn check_idle<T>(
         &mut self,
-        moved: Poll<io::Result<T>>,
+        poll: Poll<io::Result<T>>,
         cx: &mut Context<'_>,
     ) -> Poll<io::Result<T>> {
-        if moved.is_ready() {
-            self.silence.as_mut().reset(Instant::now() + SILENCE);
-            return moved;
+        if poll.is_ready() {
+            self.idle_timer.as_mut().reset(Instant::now() + IDLE_TIMEOUT);
+            return poll;
         }
-        match Future::poll(self.silence.as_mut(), cx) {
+        match Future::poll(self.idle_timer.as_mut(), cx) {
             Poll::Ready(()) => Poll::Ready(Err(io::ErrorKind::TimedOut.into())),
             Poll::Pending => Poll::Pending,
         }
@@ -130,10 +134,10 @@ impl AsyncRead for LimitedStream {
     fn poll_read(
         mut self: Pin<&mut Self>,
         cx: &mut Context<'_>,
-        into: &mut ReadBuf<'_>,
+        buffer: &mut ReadBuf<'_>,
     ) -> Poll<io::Result<()>> {
-        let moved = Pin::new(&mut self.stream).poll_read(cx, into);
-        self.judge(moved, cx)
+        let poll = Pin::new(&mut self.stream).poll_read(cx, buffer);
+        self.check_idle(poll, cx)
     }
 }
 
@@ -143,8 +147,8 @@ impl AsyncWrite for LimitedStream {
         cx: &mut Context<'_>,
         bytes: &[u8],
     ) -> Poll<io::Result<usize>> {
-        let moved = Pin::new(&mut self.stream).poll_write(cx, bytes);
-        self.judge(moved, cx)
+        let poll = Pin::new(&mut self.stream).poll_write(cx, bytes);
+        self.check_idle(poll, cx)
     }
 
     fn poll_flush(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
@@ -156,7 +160,7 @@ impl AsyncWrite for LimitedStream {
     }
 }
 
-/// Where a request comes from.
+/// The IP address of a client.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct RemoteAddr(pub IpAddr);
 

@@ -1,18 +1,15 @@
-//! `slotscope class`: the lab on the phones of a class, led from one laptop, without accounts and
-//! without the internet.
+//! `slotscope class`: a teacher leads the students' phones from one laptop, without accounts or internet access.
 //!
-//! The pages are those of `web/class/`; they hold the ordinary page in a frame and steer it. Here is what
-//! stands between them: who is there (`room.rs`), what they may ask for (`rate_limit.rs`, `connection_limits.rs`), what they
-//! answered (`results.rs`), and the requests (`serve.rs`). The teacher's side answers this machine alone, and
-//! needs the key in its address.
+//! This is the server. The pages are in `web/src/class`, and the protocol is in
+//! [`slotscope_tutorial::class::protocol`]. Teacher requests must come from this machine, and must carry the key from
+//! the teacher's URL.
 
 pub(crate) mod connection_limits;
-mod messages;
 mod qr_code;
 mod rate_limit;
 mod results;
-mod room;
 mod serve;
+mod state;
 
 use std::{
     io::{self, IsTerminal as _, Write as _},
@@ -23,12 +20,12 @@ use std::{
 
 use anyhow::{Context as _, bail};
 use clap::Args;
-use serde_json::json;
+use slotscope_tutorial::class::protocol::{CODE_LEN, JoinInfo};
 use tokio::{net::TcpListener, runtime, signal};
 
 use self::{
-    room::Room,
-    serve::{Class, serve},
+    serve::{ClassServer, serve},
+    state::ClassState,
 };
 use crate::{
     commands::lab::{self, Assets},
@@ -45,16 +42,17 @@ Examples:
 Students scan the picture that is printed, or type the address and the four letters. Nothing else of
 this machine can be reached, nothing leaves the room, and Ctrl-C ends it.";
 
-/// Beside the port of `slotscope lab`: it may be open as well.
+/// Differs from the port of `slotscope lab`, so that both can run at the same time.
 const PORT: u16 = 7380;
-/// Letters that nobody mistakes for others, and that make no words.
-const LETTERS: &[u8; 16] = b"BCDFGHJKLMNPRTXZ";
-/// An address for documentation, which is nobody's: the way to it is the way to all. Then neighbours in the
-/// networks that Linux, Windows and macOS open for others: a laptop that is the network has no way to all.
-const ELSEWHERE: [[u8; 4]; 4] =
+/// Letters that are hard to confuse and do not spell words.
+const CODE_ALPHABET: &[u8; 16] = b"BCDFGHJKLMNPRTXZ";
+/// Destinations whose route reveals this machine's LAN address. The first is reserved for documentation, so it takes
+/// the default route. The others are in the hotspot subnets of Linux, Windows and macOS, because a laptop that hosts
+/// the network may have no default route.
+const ROUTE_PROBES: [[u8; 4]; 4] =
     [[192, 0, 2, 1], [10, 42, 0, 2], [192, 168, 137, 2], [192, 168, 2, 2]];
 /// Forty browsers hold six connections each.
-const FILES: u64 = 2000;
+const OPEN_FILE_LIMIT: u64 = 2000;
 
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct ClassArgs {
@@ -81,35 +79,40 @@ pub(crate) fn run(args: &ClassArgs) -> anyhow::Result<()> {
     if !assets.has("class/index.html") {
         bail!("this page was built without the classroom: `cargo lab-build` builds it");
     }
-    let at = match args.bind {
-        Some(at) => at,
-        None => asked()?,
+    let ip = match args.bind {
+        Some(ip) => ip,
+        None => prompt_for_address()?,
     };
-    // Where the system allows fewer, fewer students can join.
-    drop(platform::raise_open_file_limit(FILES));
+    // If this fails, the class still works for fewer students.
+    drop(platform::raise_open_file_limit(OPEN_FILE_LIMIT));
     let runtime = runtime::Builder::new_current_thread()
         .enable_all()
         .build()
         .context("cannot start the class")?;
     runtime.block_on(async {
-        let (listeners, port) = listen(at, args.port, PORT).await?;
-        let (letters, key) = secrets()?;
-        let reached = if at.is_unspecified() { here().unwrap_or(at) } else { at };
-        let address = format!("http://{}", SocketAddr::new(reached, port));
-        let link = format!("{address}/#{letters}");
-        let picture = qr_code::drawn(&link)?;
-        let door = json!({ "address": address, "letters": letters, "size": picture.size(), "picture": qr_code::path(&picture) });
-        let teacher = format!("http://127.0.0.1:{port}/class/teach.html#{key}");
-        tell(at, &teacher, &address, &letters, &picture);
+        let (listeners, port) = listen(ip, args.port, PORT).await?;
+        let (code, key) = generate_secrets()?;
+        let public_ip = if ip.is_unspecified() { lan_address().unwrap_or(ip) } else { ip };
+        let address = format!("http://{}", SocketAddr::new(public_ip, port));
+        let link = format!("{address}/#{code}");
+        let qr = qr_code::encode(&link)?;
+        let join_info = JoinInfo {
+            address: address.clone(),
+            code: code.clone(),
+            qr_size: qr.size(),
+            qr_path: qr_code::to_svg_path(&qr),
+        };
+        let teacher_url = format!("http://127.0.0.1:{port}/class/teach.html#{key}");
+        print_instructions(ip, &teacher_url, &address, &code, &qr);
         if !args.no_open {
-            lab::open_browser(&teacher);
+            lab::open_browser(&teacher_url);
         }
-        let room = Room::new(letters, args.behind_router);
-        let class = Arc::new(Class::new(assets, room, key, door, args.behind_router));
+        let state = ClassState::new(code, args.behind_router);
+        let class = Arc::new(ClassServer::new(assets, state, key, join_info, args.behind_router));
         tokio::select! {
-            ended = serve(listeners, class) => ended.context("the class's server failed"),
-            stopped = signal::ctrl_c() => {
-                stopped.context("cannot listen for Ctrl-C")?;
+            result = serve(listeners, class) => result.context("the class's server failed"),
+            result = signal::ctrl_c() => {
+                result.context("cannot listen for Ctrl-C")?;
                 say("");
                 Ok(())
             }
@@ -117,87 +120,93 @@ pub(crate) fn run(args: &ClassArgs) -> anyhow::Result<()> {
     })
 }
 
-/// Whether others may join is for a person to say; without one, nobody else may.
-fn asked() -> anyhow::Result<IpAddr> {
-    let only_here = IpAddr::from(Ipv4Addr::LOCALHOST);
-    let Some(here) = here() else { return Ok(only_here) };
+/// Asks whether to listen on the LAN. Without a terminal to ask on, listens on loopback only.
+fn prompt_for_address() -> anyhow::Result<IpAddr> {
+    let loopback = IpAddr::from(Ipv4Addr::LOCALHOST);
+    let Some(lan_ip) = lan_address() else { return Ok(loopback) };
     if !io::stdin().is_terminal() || !io::stdout().is_terminal() {
-        return Ok(only_here);
+        return Ok(loopback);
     }
-    print(&format!("Let everybody in the network of {here} join while this is running? [y/N] "));
+    print(&format!("Let everybody in the network of {lan_ip} join while this is running? [y/N] "));
     io::stdout().flush()?;
-    let mut said = String::new();
-    io::stdin().read_line(&mut said)?;
-    let may = matches!(said.trim(), "y" | "Y" | "yes");
-    Ok(if may { here } else { only_here })
+    let mut reply = String::new();
+    io::stdin().read_line(&mut reply)?;
+    let is_allowed = matches!(reply.trim(), "y" | "Y" | "yes");
+    Ok(if is_allowed { lan_ip } else { loopback })
 }
 
-/// This machine's address in its network. Nothing is sent: the system only says which one it would use.
-fn here() -> Option<IpAddr> {
-    let from = |there: [u8; 4]| {
+/// This machine's LAN address. Connecting a UDP socket sends nothing: it only selects a route.
+fn lan_address() -> Option<IpAddr> {
+    let source_for = |target: [u8; 4]| {
         let socket = UdpSocket::bind((Ipv4Addr::UNSPECIFIED, 0)).ok()?;
-        socket.connect((Ipv4Addr::from(there), 9)).ok()?;
-        let at = socket.local_addr().ok()?.ip();
-        (!at.is_loopback() && !at.is_unspecified()).then_some(at)
+        socket.connect((Ipv4Addr::from(target), 9)).ok()?;
+        let ip = socket.local_addr().ok()?.ip();
+        (!ip.is_loopback() && !ip.is_unspecified()).then_some(ip)
     };
-    ELSEWHERE.into_iter().find_map(from)
+    ROUTE_PROBES.into_iter().find_map(source_for)
 }
 
-/// The door for others, and the one for this machine if that is another one: both have the same port.
+/// Listens on `ip` and on loopback, with the same port for both.
 pub(crate) async fn listen(
-    at: IpAddr,
-    asked: Option<u16>,
-    usual: u16,
+    ip: IpAddr,
+    requested_port: Option<u16>,
+    default_port: u16,
 ) -> anyhow::Result<(Vec<TcpListener>, u16)> {
-    let mut doors = vec![IpAddr::from(Ipv4Addr::LOCALHOST)];
-    if at.is_unspecified() {
-        doors = vec![at];
-    } else if !at.is_loopback() {
-        doors.push(at);
+    let mut addresses = vec![IpAddr::from(Ipv4Addr::LOCALHOST)];
+    if ip.is_unspecified() {
+        addresses = vec![ip];
+    } else if !ip.is_loopback() {
+        addresses.push(ip);
     }
-    let ports = asked.map_or_else(|| vec![usual, 0], |port| vec![port]);
-    let mut trouble = None;
+    let ports = requested_port.map_or_else(|| vec![default_port, 0], |port| vec![port]);
+    let mut last_error = None;
     'ports: for mut port in ports {
         let mut listeners = Vec::new();
-        for door in &doors {
-            match TcpListener::bind((*door, port)).await {
+        for address in &addresses {
+            match TcpListener::bind((*address, port)).await {
                 Ok(listener) => {
                     port = listener.local_addr()?.port();
                     listeners.push(listener);
                 }
                 Err(error) => {
-                    trouble = Some((*door, port, error));
+                    last_error = Some((*address, port, error));
                     continue 'ports;
                 }
             }
         }
         return Ok((listeners, port));
     }
-    let (door, port, error) = trouble.context("there is no port to listen on")?;
+    let (address, port, error) = last_error.context("there is no port to listen on")?;
     let advice = match error.kind() {
         io::ErrorKind::AddrNotAvailable => "give --bind an address of this machine",
         _ => "leave out --port to get a free one",
     };
-    bail!("cannot listen on port {port} of {door}: {advice} ({error})")
+    bail!("cannot listen on port {port} of {address}: {advice} ({error})")
 }
 
-/// The letters for the students, and the key of the teacher.
-fn secrets() -> anyhow::Result<(String, String)> {
-    let mut bytes = [0; 20];
+/// Generates the join code and the teacher's key.
+fn generate_secrets() -> anyhow::Result<(String, String)> {
+    let mut bytes = [0; CODE_LEN + 16];
     getrandom::fill(&mut bytes).context("the system gives no random numbers")?;
-    let (letters, key) = bytes.split_at(4);
-    let letter = |byte: &u8| char::from(LETTERS[usize::from(byte % 16)]);
+    let (code, key) = bytes.split_at(CODE_LEN);
+    let letter = |byte: &u8| char::from(CODE_ALPHABET[usize::from(byte % 16)]);
     let key = key.iter().map(|byte| format!("{byte:02x}")).collect();
-    Ok((letters.iter().map(letter).collect(), key))
+    Ok((code.iter().map(letter).collect(), key))
 }
 
-fn tell(at: IpAddr, teacher: &str, address: &str, letters: &str, picture: &qrcodegen::QrCode) {
-    say(&format!("You:      {teacher}"));
-    say(&format!("Students: {address}   letters: {letters}"));
-    if at.is_loopback() {
+fn print_instructions(
+    ip: IpAddr,
+    teacher_url: &str,
+    address: &str,
+    code: &str,
+    qr: &qrcodegen::QrCode,
+) {
+    say(&format!("You:      {teacher_url}"));
+    say(&format!("Students: {address}   letters: {code}"));
+    if ip.is_loopback() {
         say("Only this machine can join. To let others join, run: slotscope class --bind ADDRESS");
     } else if io::stdout().is_terminal() {
-        crate::terminal::print_raw(&qr_code::printed(picture));
+        crate::terminal::print_raw(&qr_code::to_terminal(qr));
     }
     say("Ctrl-C ends the class. To keep its answers, first press “Save the results” under “More”.");
 }

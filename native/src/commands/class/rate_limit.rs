@@ -1,41 +1,41 @@
 //! Limits the rate of requests from one address.
 //!
-//! Each has a bucket of requests that fills up again by and by. A class that opens the page at once
-//! fits into it, also behind one router; a flood does not, and costs the others next to nothing.
+//! Each address has a token bucket. A whole class can open the page at the same time, even behind one router. A flood
+//! empties only its own bucket.
 
 use std::{collections::HashMap, net::IpAddr};
 
-/// Opening the page takes some thirty requests; one in a hurry opens it again a few times.
-const AT_ONCE: u64 = 400;
-/// A page that follows the class asks a few times a second at most.
-const EACH_SECOND: u64 = 40;
-/// Addresses that are remembered. A stranger with more of them only makes full buckets forgotten.
-const ADDRESSES_MAX: usize = 2048;
+/// Loading the page takes about thirty requests, and an impatient student reloads a few times.
+const BURST: u64 = 400;
+/// A page polls a few times a second at most.
+const PER_SECOND: u64 = 40;
+/// Bounds memory. At this limit, full buckets are evicted.
+const MAX_ADDRESSES: usize = 2048;
 
-/// The buckets, by address: requests in thousandths, and when that was.
+/// For each address: its tokens, in thousandths of a request, and when they were counted.
 #[derive(Debug, Default)]
 pub(super) struct RateLimiter {
     buckets: HashMap<IpAddr, (u64, u64)>,
 }
 
 impl RateLimiter {
-    /// Whether this address may ask now; `times` as much if a class sits behind it.
-    pub(super) fn allows(&mut self, address: IpAddr, times: u64, now_ms: u64) -> bool {
-        let (full, each_ms) = (AT_ONCE * times * 1000, EACH_SECOND * times);
-        let filled = |&(had, at): &(u64, u64)| {
-            let came = now_ms.saturating_sub(at).saturating_mul(each_ms);
-            had.saturating_add(came).min(full)
+    /// Takes a token if there is one. `multiplier` scales the limits for an address that a class shares.
+    pub(super) fn try_acquire(&mut self, address: IpAddr, multiplier: u64, now_ms: u64) -> bool {
+        let (capacity, refill_per_ms) = (BURST * multiplier * 1000, PER_SECOND * multiplier);
+        let refill = |&(tokens, updated_ms): &(u64, u64)| {
+            let added = now_ms.saturating_sub(updated_ms).saturating_mul(refill_per_ms);
+            tokens.saturating_add(added).min(capacity)
         };
-        if self.buckets.len() >= ADDRESSES_MAX && !self.buckets.contains_key(&address) {
-            self.buckets.retain(|_, bucket| filled(bucket) < full);
-            if self.buckets.len() >= ADDRESSES_MAX {
+        if self.buckets.len() >= MAX_ADDRESSES && !self.buckets.contains_key(&address) {
+            self.buckets.retain(|_, bucket| refill(bucket) < capacity);
+            if self.buckets.len() >= MAX_ADDRESSES {
                 return false;
             }
         }
-        let has = self.buckets.get(&address).map_or(full, filled);
-        let left = has.checked_sub(1000);
-        self.buckets.insert(address, (left.unwrap_or(has), now_ms));
-        left.is_some()
+        let tokens = self.buckets.get(&address).map_or(capacity, refill);
+        let remaining = tokens.checked_sub(1000);
+        self.buckets.insert(address, (remaining.unwrap_or(tokens), now_ms));
+        remaining.is_some()
     }
 }
 
@@ -47,22 +47,22 @@ mod tests {
 
     #[test]
     fn a_flood_is_slowed_and_the_neighbour_is_not() {
-        let mut pace = RateLimiter::default();
-        let [loud, calm] = [1, 2].map(|n| IpAddr::from(Ipv4Addr::new(10, 0, 0, n)));
-        let allowed = (0..10_000).filter(|n| pace.allows(loud, 1, n / 10)).count();
+        let mut limiter = RateLimiter::default();
+        let [flooder, neighbour] = [1, 2].map(|n| IpAddr::from(Ipv4Addr::new(10, 0, 0, n)));
+        let allowed = (0..10_000).filter(|n| limiter.try_acquire(flooder, 1, n / 10)).count();
         // A second has passed.
-        assert_eq!(u64::try_from(allowed).unwrap(), AT_ONCE + EACH_SECOND - 1);
-        assert!(pace.allows(calm, 1, 1000));
-        assert!(pace.allows(loud, 1, 2000));
+        assert_eq!(u64::try_from(allowed).unwrap(), BURST + PER_SECOND - 1);
+        assert!(limiter.try_acquire(neighbour, 1, 1000));
+        assert!(limiter.try_acquire(flooder, 1, 2000));
     }
 
     #[test]
-    fn many_addresses_take_no_memory() {
-        let mut pace = RateLimiter::default();
+    fn the_number_of_buckets_is_bounded() {
+        let mut limiter = RateLimiter::default();
         for n in 0..10_000_u32 {
-            pace.allows(IpAddr::from(Ipv4Addr::from(n)), 1, 0);
+            limiter.try_acquire(IpAddr::from(Ipv4Addr::from(n)), 1, 0);
         }
-        assert_eq!(pace.buckets.len(), ADDRESSES_MAX);
-        assert!(pace.allows(IpAddr::from(Ipv4Addr::from(20_000)), 1, 60_000));
+        assert_eq!(limiter.buckets.len(), MAX_ADDRESSES);
+        assert!(limiter.try_acquire(IpAddr::from(Ipv4Addr::from(20_000)), 1, 60_000));
     }
 }

@@ -1,41 +1,42 @@
-//! What did each student answer, and how does that get into a spreadsheet?
+//! Every answer of every student, exported as CSV.
 //!
-//! A seat knows its last answer only, and goes to somebody else when its student has left. Here all of it stays
-//! until the class ends. The file is CSV (RFC 4180) in UTF-8. Names come from students, so no cell may be
-//! taken for a formula.
+//! The class state keeps only each student's latest answer, and evicts offline students. The results keep everything
+//! until the class ends. The file is RFC 4180 in UTF-8. Students choose their names, so cells are escaped against
+//! formula injection.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::messages::Run;
-use crate::lang::Lang;
+use slotscope_tutorial::class::protocol::SubmittedRun;
 
-/// More than a day of lessons asks.
-const QUESTIONS_MAX: usize = 500;
-/// Each seat may have changed hands a few times.
-const STUDENTS_MAX: usize = 2000;
-/// Without this mark at its beginning Excel reads a file in the code page of its country.
-const IS_UTF_8: char = '\u{feff}';
-/// With these a cell is a formula; in East Asian spreadsheets also with the wide ones.
-const FORMULA: [char; 10] = ['=', '+', '-', '@', '\t', '\r', '＝', '＋', '－', '＠'];
+use crate::lang::{Lang, t};
+
+/// More questions than a day of lessons has.
+const MAX_QUESTIONS: usize = 500;
+/// Several times the size of a class, because evicted students stay in the results.
+const MAX_STUDENTS: usize = 2000;
+/// Without this mark, Excel reads the file in the local code page.
+const BYTE_ORDER_MARK: char = '\u{feff}';
+/// A cell that starts with one of these is a formula. East Asian spreadsheets accept the full-width forms.
+const FORMULA_PREFIXES: [char; 10] = ['=', '+', '-', '@', '\t', '\r', '＝', '＋', '－', '＠'];
 
 /// What a student has answered.
 #[derive(Debug)]
-pub(super) enum StudentAnswers {
+pub(super) enum StudentAnswer {
     /// One of the question's answers.
     Choice(usize),
-    /// Words of their own.
-    Words(String),
+    /// Free text.
+    Text(String),
 }
 
 /// A question that somebody has answered.
 #[derive(Debug)]
 struct AnsweredQuestion {
-    /// `09/first/Who asks first?`: lesson, screen and words; in a drill `drill-08/…/words`.
+    /// Lesson, screen and text, as in `09/first/Who asks first?`. In a drill: `drill-08/<time>/<text>`.
     id: String,
-    /// The words of its answers.
+    /// The text of each choice.
     answers: Vec<String>,
     /// By the number of the student.
-    chosen: BTreeMap<u64, StudentAnswers>,
+    responses: BTreeMap<u64, StudentAnswer>,
 }
 
 /// All answers of a class.
@@ -44,61 +45,64 @@ pub(super) struct Results {
     /// By the number of the student.
     names: BTreeMap<u64, String>,
     /// By the number of the question.
-    asked: BTreeMap<u64, AnsweredQuestion>,
+    questions: BTreeMap<u64, AnsweredQuestion>,
 }
 
 impl Results {
-    /// Somebody has joined.
+    /// Adds a student.
     pub(super) fn join(&mut self, student: u64, name: &str) {
-        if self.names.len() >= STUDENTS_MAX {
-            // Somebody who joins again and again must not keep those out who come to answer.
-            let is_idle = |one: &u64| self.asked.values().all(|of| !of.chosen.contains_key(one));
+        if self.names.len() >= MAX_STUDENTS {
+            // Evict a student without answers, so that repeated joins cannot lock others out.
+            let is_idle = |student: &u64| {
+                self.questions.values().all(|question| !question.responses.contains_key(student))
+            };
             let Some(idle) = self.names.keys().copied().rfind(is_idle) else { return };
             self.names.remove(&idle);
         }
         self.names.insert(student, name.into());
     }
 
-    /// A student has chosen; the last choice counts.
+    /// Records an answer, replacing the student's earlier one.
     pub(super) fn answer(
         &mut self,
         student: u64,
-        choice: StudentAnswers,
+        choice: StudentAnswer,
         (number, id, answers): (u64, &str, &[String]),
     ) {
-        let has_room = self.asked.len() < QUESTIONS_MAX || self.asked.contains_key(&number);
-        if has_room && self.names.contains_key(&student) {
+        let has_capacity =
+            self.questions.len() < MAX_QUESTIONS || self.questions.contains_key(&number);
+        if has_capacity && self.names.contains_key(&student) {
             let new = || AnsweredQuestion {
                 id: id.into(),
                 answers: answers.into(),
-                chosen: BTreeMap::new(),
+                responses: BTreeMap::new(),
             };
-            self.asked.entry(number).or_insert_with(new).chosen.insert(student, choice);
+            self.questions.entry(number).or_insert_with(new).responses.insert(student, choice);
         }
     }
 
     /// A row for each student, a column for each question, and one for each drill that was handed in.
-    pub(super) fn csv(&self, runs: &[Run], lang: Lang) -> String {
-        let title = lang.pick(
-            ["Number", "Name", "Questions answered", "Runs handed in"],
-            ["编号", "姓名", "答题数", "提交的运行"],
-        );
-        let questions = self.asked.values().map(|asked| asked.title(lang));
-        let drills: BTreeSet<u8> = runs.iter().filter_map(Run::drill).collect();
-        let verdicts = drills
-            .iter()
-            .map(|n| lang.pick(format!("Drill {n}: verdicts"), format!("演练 {n}：结论")));
-        let titles = title.map(String::from).into_iter().chain(questions).chain(verdicts);
-        let mut text = format!("{IS_UTF_8}{}", row(titles));
+    pub(super) fn csv(&self, runs: &[SubmittedRun], lang: Lang) -> String {
+        let headers = [
+            t!(lang, "class-csv-number"),
+            t!(lang, "class-csv-name"),
+            t!(lang, "class-csv-answered"),
+            t!(lang, "class-csv-runs"),
+        ];
+        let questions = self.questions.values().map(|question| question.title(lang));
+        let drills: BTreeSet<u8> = runs.iter().filter_map(SubmittedRun::drill).collect();
+        let verdicts = drills.iter().map(|n| t!(lang, "class-csv-verdicts", n));
+        let titles = headers.into_iter().chain(questions).chain(verdicts);
+        let mut text = format!("{BYTE_ORDER_MARK}{}", format_row(titles));
         for (student, name) in &self.names {
-            let answers = || self.asked.values().map(|asked| asked.answer_of(*student));
-            let own = || runs.iter().filter(|run| run.number == *student);
-            let handed_in = own().count();
+            let answers = || self.questions.values().map(|question| question.answer_text(*student));
+            let own_runs = || runs.iter().filter(|run| run.number == *student);
+            let handed_in = own_runs().count();
             let verdicts = drills.iter().map(|drill| {
-                let tries = own().filter(|run| run.drill() == Some(*drill));
-                let unjudged = lang.pick("not judged", "未评判");
+                let tries = own_runs().filter(|run| run.drill() == Some(*drill));
+                let unjudged = t!(lang, "class-csv-not-judged");
                 tries
-                    .map(|run| run.verdict.as_deref().unwrap_or(unjudged))
+                    .map(|run| run.verdict.as_deref().unwrap_or(&unjudged))
                     .collect::<Vec<_>>()
                     .join(" → ")
             });
@@ -106,7 +110,7 @@ impl Results {
             let first =
                 [student.to_string(), name.clone(), answered.to_string(), handed_in.to_string()];
             let answers = answers().map(Option::unwrap_or_default);
-            text += &row(first.into_iter().chain(answers).chain(verdicts));
+            text += &format_row(first.into_iter().chain(answers).chain(verdicts));
         }
         text
     }
@@ -115,40 +119,40 @@ impl Results {
 impl AnsweredQuestion {
     fn title(&self, lang: Lang) -> String {
         match self.id.splitn(3, '/').collect::<Vec<_>>().as_slice() {
-            [lesson, _, words] => {
+            [lesson, _, text] => {
                 if let Some(n) = lesson.strip_prefix("drill-").and_then(|n| n.parse::<u8>().ok()) {
-                    return lang.pick(format!("Drill {n}: {words}"), format!("演练 {n}：{words}"));
+                    return t!(lang, "class-csv-drill-question", n, question = text);
                 }
                 let lesson = lesson.trim_start_matches('0');
-                lang.pick(format!("Lesson {lesson}: {words}"), format!("第 {lesson} 课：{words}"))
+                t!(lang, "class-csv-lesson-question", n = lesson, question = text)
             }
             _ => self.id.clone(),
         }
     }
 
-    /// In its words; by its place if the teacher's page has told none.
-    fn answer_of(&self, student: u64) -> Option<String> {
-        Some(match self.chosen.get(&student)? {
-            StudentAnswers::Choice(at) => {
-                self.answers.get(*at).cloned().unwrap_or_else(|| format!("#{}", at + 1))
+    /// The student's answer, or its position if the teacher's page sent no texts.
+    fn answer_text(&self, student: u64) -> Option<String> {
+        Some(match self.responses.get(&student)? {
+            StudentAnswer::Choice(index) => {
+                self.answers.get(*index).cloned().unwrap_or_else(|| format!("#{}", index + 1))
             }
-            StudentAnswers::Words(words) => words.clone(),
+            StudentAnswer::Text(text) => text.clone(),
         })
     }
 }
 
-fn row(cells: impl Iterator<Item = String>) -> String {
-    cells.map(|text| cell(&text)).collect::<Vec<_>>().join(",") + "\r\n"
+fn format_row(cells: impl Iterator<Item = String>) -> String {
+    cells.map(|text| escape_cell(&text)).collect::<Vec<_>>().join(",") + "\r\n"
 }
 
-/// An apostrophe keeps text what it is. Where the comma belongs to numbers, spreadsheets begin a new cell at each
-/// semicolon, also within quotes: so what follows one gets the same care.
-fn cell(text: &str) -> String {
+/// Quotes a cell, and prefixes formulas with an apostrophe. In locales with a decimal comma, spreadsheets split cells
+/// at semicolons, even inside quotes, so each part is escaped.
+fn escape_cell(text: &str) -> String {
     let as_text = |part: &str| {
-        let is_formula = part.trim_start_matches([' ', '"']).starts_with(FORMULA);
+        let is_formula = part.trim_start_matches([' ', '"']).starts_with(FORMULA_PREFIXES);
         format!("{}{part}", if is_formula { "'" } else { "" })
     };
-    // The page tells the browser where Chinese words end; a search for an answer would stumble over that.
+    // Invisible line-breaking hints would defeat a search for the text.
     let text = text.replace(['\u{200b}', '\u{2060}'], "");
     let text = text.split(';').map(as_text).collect::<Vec<_>>().join(";");
     if text.contains([',', ';', '"', '\r', '\n', '\t']) {
@@ -163,7 +167,7 @@ mod tests {
 
     #[test]
     fn no_cell_is_a_formula() {
-        for (text, written) in [
+        for (text, escaped) in [
             ("=1+1", "'=1+1"),
             ("+86 Li", "'+86 Li"),
             ("-2", "'-2"),
@@ -177,20 +181,20 @@ mod tests {
             ("Jean-Luc", "Jean-Luc"),
             ("王小明", "王小明"),
         ] {
-            assert_eq!(cell(text), written);
+            assert_eq!(escape_cell(text), escaped);
         }
     }
 
     #[test]
-    fn whoever_only_joins_pushes_no_answer_out() {
+    fn repeated_joins_do_not_evict_answers() {
         let mut results = Results::default();
         results.join(0, "Ada");
-        results.answer(0, StudentAnswers::Choice(1), (1, "q", &[]));
+        results.answer(0, StudentAnswer::Choice(1), (1, "q", &[]));
         (1..3000).for_each(|student| results.join(student, "again"));
         results.join(3000, "Bo");
-        results.answer(3000, StudentAnswers::Choice(0), (1, "q", &[]));
+        results.answer(3000, StudentAnswer::Choice(0), (1, "q", &[]));
         let csv = results.csv(&[], Lang::En);
-        assert_eq!(csv.lines().count(), 1 + STUDENTS_MAX);
+        assert_eq!(csv.lines().count(), 1 + MAX_STUDENTS);
         assert!(csv.contains("\n0,Ada,1,0,#2\r") && csv.ends_with("\n3000,Bo,1,0,#1\r\n"));
     }
 }

@@ -1,8 +1,7 @@
-//! The requests of a class: files of the page, and a few short messages.
+//! The HTTP server of a class: static files and the JSON API.
 //!
-//! Whoever wants to hear of something new asks for it, and is answered when there is something, or
-//! after twenty seconds. A phone that slept, changed its network or was reloaded just asks again, and
-//! nothing is kept for those who do not.
+//! Pages long-poll for changes. A phone that slept, switched networks or reloaded simply polls again, so the server
+//! queues nothing for clients.
 
 use std::{
     io,
@@ -22,6 +21,11 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use slotscope_tutorial::{
     Lang,
+    class::protocol::{
+        Answer, DrillResult, Endpoint as _, Facts, Guess, HandIn, Join, JoinInfo, Joined,
+        KEY_HEADER, Propose, Refusal, RemoveProposal, ResultsCsv, StudentView, TeacherUpdate,
+        TeacherView,
+    },
     versions::{self, Fact},
 };
 use tokio::{
@@ -33,102 +37,113 @@ use tokio::{
 use super::{
     connection_limits::{LimitedListener, RemoteAddr},
     rate_limit::RateLimiter,
-    room::{Refusal, Room},
+    state::{ClassState, Revisions},
 };
 use crate::commands::lab::{
     Assets,
     serve::{file, guarded, is_ours, json_of, plain, text},
 };
 
-/// Whoever asks for news is answered after so long, if there are none.
-const PATIENCE: Duration = Duration::from_secs(20);
-/// Whoever asks too often, or guesses letters, waits for so long.
-const BRAKE: Duration = Duration::from_secs(1);
-/// A run in a link is the longest that is sent.
-const BODY_MAX: usize = 16 << 10;
-/// So many students sit behind one address, where a router makes one of them.
-const CLASS: u64 = 40;
+/// A long poll returns after this time even if nothing has changed.
+const LONG_POLL_TIMEOUT: Duration = Duration::from_secs(20);
+/// Slows down clients that exceed the rate limit or guess join codes.
+const PENALTY_DELAY: Duration = Duration::from_secs(1);
+/// The largest request holds the link to a run.
+const MAX_BODY_BYTES: usize = 16 << 10;
+/// Multiplies the rate limit when the whole class shares one address.
+const STUDENTS_BEHIND_ROUTER: u64 = 40;
 
-/// In this header pages say who they are. No other page can make a browser send it here.
-const KEY: HeaderName = HeaderName::from_static("x-key");
+const KEY: HeaderName = HeaderName::from_static(KEY_HEADER);
 
-/// What the requests share.
+/// The state that request handlers share.
 #[derive(Debug)]
-pub(super) struct Class {
+pub(super) struct ClassServer {
     assets: Assets,
-    room: Mutex<Room>,
-    pace: Mutex<RateLimiter>,
-    /// How much there was to hear of, for the students and for the teacher.
-    news: watch::Sender<(u64, u64)>,
-    began: Instant,
-    key: String,
-    door: Value,
-    is_behind_one: bool,
+    state: Mutex<ClassState>,
+    limiter: Mutex<RateLimiter>,
+    /// Wakes long polls.
+    revisions: watch::Sender<Revisions>,
+    started: Instant,
+    teacher_key: String,
+    join_info: JoinInfo,
+    is_behind_router: bool,
 }
 
-impl Class {
+impl ClassServer {
     pub(super) fn new(
         assets: Assets,
-        room: Room,
-        key: String,
-        door: Value,
-        is_behind_one: bool,
+        state: ClassState,
+        teacher_key: String,
+        join_info: JoinInfo,
+        is_behind_router: bool,
     ) -> Self {
-        let news = watch::Sender::new(room.counts());
-        let (room, pace) = (Mutex::new(room), Mutex::default());
-        Self { assets, room, pace, news, began: Instant::now(), key, door, is_behind_one }
+        let revisions = watch::Sender::new(state.revisions());
+        let (state, limiter) = (Mutex::new(state), Mutex::default());
+        Self {
+            assets,
+            state,
+            limiter,
+            revisions,
+            started: Instant::now(),
+            teacher_key,
+            join_info,
+            is_behind_router,
+        }
     }
 
     fn now_ms(&self) -> u64 {
-        u64::try_from(self.began.elapsed().as_millis()).unwrap_or(u64::MAX)
+        u64::try_from(self.started.elapsed().as_millis()).unwrap_or(u64::MAX)
     }
 
-    fn room(&self) -> MutexGuard<'_, Room> {
-        self.room.lock().unwrap_or_else(PoisonError::into_inner)
+    fn state(&self) -> MutexGuard<'_, ClassState> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Does something in the room, and wakes those who wait for it.
-    fn change<T>(&self, deed: impl FnOnce(&mut Room) -> Result<T, Refusal>) -> Result<T, Refusal> {
-        let mut room = self.room();
-        let done = deed(&mut room);
-        let counts = room.counts();
-        drop(room);
-        self.news.send_if_modified(|known| std::mem::replace(known, counts) != counts);
-        done
+    /// Changes the state, and wakes the long polls that the change concerns.
+    fn modify<T>(
+        &self,
+        action: impl FnOnce(&mut ClassState) -> Result<T, Refusal>,
+    ) -> Result<T, Refusal> {
+        let mut state = self.state();
+        let result = action(&mut state);
+        let revisions = state.revisions();
+        drop(state);
+        self.revisions.send_if_modified(|known| std::mem::replace(known, revisions) != revisions);
+        result
     }
 
-    fn allows(&self, from: IpAddr) -> bool {
-        let times = if self.is_behind_one { CLASS } else { 1 };
-        let mut pace = self.pace.lock().unwrap_or_else(PoisonError::into_inner);
-        pace.allows(from, times, self.now_ms())
+    fn try_acquire(&self, peer: IpAddr) -> bool {
+        let multiplier = if self.is_behind_router { STUDENTS_BEHIND_ROUTER } else { 1 };
+        let mut limiter = self.limiter.lock().unwrap_or_else(PoisonError::into_inner);
+        limiter.try_acquire(peer, multiplier, self.now_ms())
     }
 }
 
 /// Serves the class, forever.
-pub(super) async fn serve(listeners: Vec<TcpListener>, class: Arc<Class>) -> io::Result<()> {
-    let mut doors = tokio::task::JoinSet::new();
+pub(super) async fn serve(listeners: Vec<TcpListener>, class: Arc<ClassServer>) -> io::Result<()> {
+    let mut servers = tokio::task::JoinSet::new();
     for listener in listeners {
-        let door = LimitedListener::new(listener, class.is_behind_one);
-        let router = Router::new().fallback(answer).with_state(Arc::clone(&class));
+        let listener = LimitedListener::new(listener, class.is_behind_router);
+        let router = Router::new().fallback(handle_request).with_state(Arc::clone(&class));
         let service = router.into_make_service_with_connect_info::<RemoteAddr>();
-        doors.spawn(async move { axum::serve(door, service).await });
+        servers.spawn(async move { axum::serve(listener, service).await });
     }
-    match doors.join_next().await {
-        Some(ended) => ended.map_err(io::Error::other)?,
+    match servers.join_next().await {
+        Some(result) => result.map_err(io::Error::other)?,
         None => Ok(()),
     }
 }
 
-async fn answer(
-    State(class): State<Arc<Class>>,
-    ConnectInfo(RemoteAddr(from)): ConnectInfo<RemoteAddr>,
+async fn handle_request(
+    State(class): State<Arc<ClassServer>>,
+    ConnectInfo(RemoteAddr(peer)): ConnectInfo<RemoteAddr>,
     request: Request,
 ) -> Response {
     let (head, body) = request.into_parts();
     let response = if !is_ours(&head.headers) {
         plain(StatusCode::FORBIDDEN, "The class answers to addresses of this machine only.\n")
-    } else if !class.allows(from) {
-        sleep(BRAKE).await;
+    } else if !class.try_acquire(peer) {
+        sleep(PENALTY_DELAY).await;
         plain(
             StatusCode::TOO_MANY_REQUESTS,
             "Too many requests. Wait a few seconds and try again.\n",
@@ -138,9 +153,9 @@ async fn answer(
             "/" => Redirect::temporary("/class/").into_response(),
             "/class/" => file(&class.assets, &head.method, "/class/index.html", &head.headers),
             path => match path.strip_prefix("/api/") {
-                Some(what) => match call(&class, from, what, &head, body).await {
-                    Ok(said) => json_of(StatusCode::OK, &said),
-                    Err(refusal) => refused(refusal).await,
+                Some(endpoint) => match handle_api(&class, peer, endpoint, &head, body).await {
+                    Ok(body) => json_of(StatusCode::OK, &body),
+                    Err(refusal) => refusal_response(refusal).await,
                 },
                 None => file(&class.assets, &head.method, path, &head.headers),
             },
@@ -149,100 +164,103 @@ async fn answer(
     guarded(response)
 }
 
-async fn refused(refusal: Refusal) -> Response {
-    if refusal == Refusal::Letters {
-        sleep(BRAKE).await;
+async fn refusal_response(refusal: Refusal) -> Response {
+    if refusal == Refusal::WrongCode {
+        sleep(PENALTY_DELAY).await;
     }
     let status = match refusal {
-        Refusal::Letters | Refusal::Stranger => StatusCode::FORBIDDEN,
+        Refusal::WrongCode | Refusal::Unauthorized => StatusCode::FORBIDDEN,
         Refusal::Full => StatusCode::SERVICE_UNAVAILABLE,
-        Refusal::Odd => StatusCode::BAD_REQUEST,
+        Refusal::BadRequest => StatusCode::BAD_REQUEST,
     };
-    json_of(status, &json!({ "error": refusal.id() }))
+    json_of(status, &json!(refusal))
 }
 
-/// One message, and what it is answered.
-async fn call(
-    class: &Class,
-    from: IpAddr,
-    what: &str,
+/// Handles a request to `/api/<endpoint>`.
+async fn handle_api(
+    class: &ClassServer,
+    peer: IpAddr,
+    endpoint: &str,
     head: &Parts,
     body: Body,
 ) -> Result<Value, Refusal> {
     let key = text(&head.headers, &KEY);
-    let is_teacher = from.is_loopback() && key == class.key;
-    let done = |()| json!({});
+    let is_teacher = peer.is_loopback() && key == class.teacher_key;
+    let empty = |()| json!({});
     if head.method == Method::GET {
         let since = head.uri.query().and_then(|query| query.strip_prefix("since="));
         let since = since.and_then(|since| since.parse().ok()).unwrap_or(0);
-        return match what {
-            "now" => {
-                class.change(|room| room.see(key, class.now_ms()))?;
-                await_news(class, |(news, _)| *news != since).await;
-                Ok(json!(class.room().told(key, class.now_ms())))
+        return match endpoint {
+            StudentView::PATH => {
+                class.modify(|state| state.mark_online(key, class.now_ms()))?;
+                wait_for_change(class, |revisions| revisions.student != since).await;
+                Ok(json!(class.state().student_view(key, class.now_ms())))
             }
-            "class" if is_teacher => {
-                await_news(class, |(_, events)| *events != since).await;
-                Ok(json!(class.room().seen(class.now_ms())))
+            TeacherView::PATH if is_teacher => {
+                wait_for_change(class, |revisions| revisions.teacher != since).await;
+                Ok(json!(class.state().teacher_view(class.now_ms())))
             }
-            "door" if is_teacher => Ok(class.door.clone()),
-            "results" if is_teacher => {
+            JoinInfo::PATH if is_teacher => Ok(json!(class.join_info)),
+            ResultsCsv::PATH if is_teacher => {
                 let tag = head.uri.query().and_then(|query| query.strip_prefix("lang="));
-                Ok(
-                    json!({ "csv": class.room().results(crate::lang::Lang::of(tag.unwrap_or_default())) }),
-                )
+                let csv = class.state().results(crate::lang::Lang::of(tag.unwrap_or_default()));
+                Ok(json!(ResultsCsv { csv }))
             }
-            // The speaker's notes name them.
-            "facts" => Ok(facts()),
-            "class" | "door" | "results" => Err(Refusal::Stranger),
-            _ => Err(Refusal::Odd),
+            Facts::PATH => Ok(json!(facts())),
+            TeacherView::PATH | JoinInfo::PATH | ResultsCsv::PATH => Err(Refusal::Unauthorized),
+            _ => Err(Refusal::BadRequest),
         };
     }
     if head.method != Method::POST {
-        return Err(Refusal::Odd);
+        return Err(Refusal::BadRequest);
     }
-    let bytes = to_bytes(body, BODY_MAX).await.map_err(|_| Refusal::Odd)?;
+    let bytes = to_bytes(body, MAX_BODY_BYTES).await.map_err(|_| Refusal::BadRequest)?;
     let now_ms = class.now_ms();
-    match what {
-        "join" => {
-            let (said, key) = (read(&bytes)?, new_key()?);
-            class.change(|room| room.join(&said, key.clone(), from, now_ms))?;
-            Ok(json!({ "key": key }))
+    match endpoint {
+        Join::PATH => {
+            let (request, key) = (parse_body(&bytes)?, new_key()?);
+            class.modify(|state| state.join(&request, key.clone(), peer, now_ms))?;
+            Ok(json!(Joined { key }))
         }
-        "answer" => class.change(|room| room.answer(key, read(&bytes)?)).map(done),
-        "run" => class.change(|room| room.hand_in(key, read(&bytes)?)).map(done),
-        "lead" if is_teacher => class.change(|room| room.lead(read(&bytes)?, now_ms)).map(done),
-        "propose" => class.change(|room| room.propose(key, read(&bytes)?)).map(done),
-        "guess" => class.change(|room| room.guess(key, &read(&bytes)?)).map(done),
-        "strike" if is_teacher => {
-            class.change(|room| read(&bytes).map(|said| room.strike(&said))).map(done)
+        Answer::PATH => class.modify(|state| state.answer(key, parse_body(&bytes)?)).map(empty),
+        HandIn::PATH => class.modify(|state| state.hand_in(key, parse_body(&bytes)?)).map(empty),
+        TeacherUpdate::PATH if is_teacher => {
+            class.modify(|state| state.update(parse_body(&bytes)?, now_ms)).map(empty)
         }
-        "judged" if is_teacher => class.change(|room| room.judged(&read(&bytes)?)).map(done),
-        "lead" | "strike" | "judged" => Err(Refusal::Stranger),
-        _ => Err(Refusal::Odd),
+        Propose::PATH => class.modify(|state| state.propose(key, parse_body(&bytes)?)).map(empty),
+        Guess::PATH => class.modify(|state| state.guess(key, &parse_body(&bytes)?)).map(empty),
+        RemoveProposal::PATH if is_teacher => class
+            .modify(|state| parse_body(&bytes).map(|request| state.remove_proposal(&request)))
+            .map(empty),
+        DrillResult::PATH if is_teacher => {
+            class.modify(|state| state.set_verdict(&parse_body(&bytes)?)).map(empty)
+        }
+        TeacherUpdate::PATH | RemoveProposal::PATH | DrillResult::PATH => {
+            Err(Refusal::Unauthorized)
+        }
+        _ => Err(Refusal::BadRequest),
     }
 }
 
-/// A message as its type.
-fn read<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Refusal> {
-    serde_json::from_slice(bytes).map_err(|_| Refusal::Odd)
+fn parse_body<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Refusal> {
+    serde_json::from_slice(bytes).map_err(|_| Refusal::BadRequest)
 }
 
-/// What is so on which version, a line for each: by its id and the language.
-fn facts() -> Value {
+/// The version-dependent facts in every language.
+fn facts() -> Facts {
     let all = versions::facts().unwrap_or_default().into_iter();
-    let of =
-        |fact: &Fact| Value::from_iter(Lang::ALL.map(|lang| (lang.id(), fact.lines(lang.id()))));
-    Value::Object(all.map(|fact| (fact.id.to_owned(), of(&fact))).collect())
+    let translations =
+        |fact: &Fact| Lang::ALL.map(|lang| (lang.id().to_owned(), fact.lines(lang.id()))).into();
+    Facts(all.map(|fact| (fact.id.to_owned(), translations(&fact))).collect())
 }
 
-/// Until there is something new, or it is time to say that there is not.
-async fn await_news(class: &Class, is_new: impl FnMut(&(u64, u64)) -> bool) {
-    let mut news = class.news.subscribe();
-    drop(timeout(PATIENCE, news.wait_for(is_new)).await);
+/// Waits until `is_new` holds, or the long poll times out.
+async fn wait_for_change(class: &ClassServer, is_new: impl FnMut(&Revisions) -> bool) {
+    let mut revisions = class.revisions.subscribe();
+    drop(timeout(LONG_POLL_TIMEOUT, revisions.wait_for(is_new)).await);
 }
 
-/// Nobody can guess another one's key, and answer for them.
+/// A random key, so that no student can answer for another.
 fn new_key() -> Result<String, Refusal> {
     let mut bytes = [0; 12];
     getrandom::fill(&mut bytes).map_err(|_| Refusal::Full)?;

@@ -12,20 +12,20 @@ use anyhow::bail;
 
 use crate::terminal::complain;
 
-/// The web bundle as `build.rs` found it, by name, in the order of names. What was packed with gzip is
-/// there only like that: it is a third of the size, and all browsers take it.
+/// The files that `build.rs` embedded, sorted by name. Compressed files are stored only as gzip, which is a third of
+/// the size and which all browsers accept.
 static EMBEDDED: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/bundle.rs"));
 
 /// Where the files come from.
 #[derive(Clone, Debug)]
 pub(crate) enum Assets {
-    /// From the program itself; there may be none.
+    /// Compiled into the program. The list may be empty.
     Embedded,
     /// From a folder, read each time: a rebuilt page shows on reload.
     Folder(PathBuf),
 }
 
-/// One file as it goes out.
+/// A file, ready to be served.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Asset {
     /// Its content, encoded as `encoding` says.
@@ -38,11 +38,11 @@ pub(super) struct Asset {
     pub etag: String,
 }
 
-/// The compressed forms made with the bundle, by file ending, best first.
+/// The precompressed variants and their file extensions, best first.
 const ENCODINGS: [(&str, &str); 2] = [("br", ".br"), ("gzip", ".gz")];
 
 impl Assets {
-    /// The page of the lab: a folder's, or the one in the program.
+    /// Uses the page in `dist`, or else the embedded one.
     pub(crate) fn open(dist: Option<&PathBuf>) -> anyhow::Result<Self> {
         let assets = match dist {
             Some(dist) if !dist.join("index.html").is_file() => {
@@ -59,7 +59,7 @@ impl Assets {
             );
         }
         // A package has no source to compare with.
-        if option_env!("SLOTSCOPE_SOURCE").is_some_and(|source| !assets.is_made_from(source)) {
+        if option_env!("SLOTSCOPE_SOURCE").is_some_and(|source| !assets.is_built_from(source)) {
             complain(
                 "slotscope: this page was made from another source than this program. In the repository, \
                  `cargo lab` builds and starts a pair that matches.",
@@ -68,13 +68,13 @@ impl Assets {
         Ok(assets)
     }
 
-    /// Whether the note beside the page names the source with this digest.
-    fn is_made_from(&self, source: &str) -> bool {
-        let note = match self {
+    /// Whether the page was built from sources with this digest.
+    fn is_built_from(&self, source: &str) -> bool {
+        let stamp = match self {
             Self::Embedded => include_str!("../../../page/made-from").to_owned(),
             Self::Folder(dist) => fs::read_to_string(dist.join(".made-from")).unwrap_or_default(),
         };
-        note.split_whitespace().last() == Some(source)
+        stamp.split_whitespace().last() == Some(source)
     }
 
     /// Whether there is such a file.
@@ -87,12 +87,12 @@ impl Assets {
         }
     }
 
-    /// A file as it is, for whoever takes nothing packed.
-    fn plain(&self, name: &str) -> Option<Cow<'static, [u8]>> {
+    /// Reads a file for a client that accepts no compression.
+    fn read_uncompressed(&self, name: &str) -> Option<Cow<'static, [u8]>> {
         if let (None, Self::Embedded) = (self.read(name), self) {
-            let packed = self.read(&format!("{name}.gz"))?;
+            let compressed = self.read(&format!("{name}.gz"))?;
             let mut bytes = Vec::new();
-            flate2::read::GzDecoder::new(&*packed).read_to_end(&mut bytes).ok()?;
+            flate2::read::GzDecoder::new(&*compressed).read_to_end(&mut bytes).ok()?;
             return Some(Cow::Owned(bytes));
         }
         self.read(name)
@@ -105,15 +105,15 @@ impl Assets {
         if !self.has(name) {
             return None;
         }
-        let packed = ENCODINGS
+        let compressed = ENCODINGS
             .into_iter()
             .filter(|(encoding, _)| accepts(accepted, encoding))
             .find_map(|(encoding, suffix)| {
                 self.read(&format!("{name}{suffix}")).map(|bytes| (bytes, Some(encoding)))
             });
-        let (bytes, encoding) = match packed {
-            Some(packed) => packed,
-            None => (self.plain(name)?, None),
+        let (bytes, encoding) = match compressed {
+            Some(compressed) => compressed,
+            None => (self.read_uncompressed(name)?, None),
         };
         let mut hasher = DefaultHasher::new();
         hasher.write(&bytes);
@@ -126,14 +126,14 @@ impl Assets {
             Self::Embedded => EMBEDDED
                 .binary_search_by_key(&name, |(known, _)| known)
                 .ok()
-                .and_then(|at| EMBEDDED.get(at))
+                .and_then(|index| EMBEDDED.get(index))
                 .map(|(_, bytes)| Cow::Borrowed(*bytes)),
             Self::Folder(folder) => {
                 let name = Path::new(name);
-                // Nothing outside of the folder, however it is spelled.
-                let stays = name.components().all(|part| matches!(part, Component::Normal(_)));
+                // Prevent path traversal.
+                let is_inside = name.components().all(|part| matches!(part, Component::Normal(_)));
                 let path = folder.join(name);
-                (stays && path.is_file()).then(|| fs::read(path).ok()).flatten().map(Cow::Owned)
+                (is_inside && path.is_file()).then(|| fs::read(path).ok()).flatten().map(Cow::Owned)
             }
         }
     }
@@ -150,15 +150,15 @@ fn mime(name: &str) -> String {
     }
 }
 
-/// Whether an `Accept-Encoding` header takes `encoding`.
+/// Whether an `Accept-Encoding` header allows `encoding`.
 fn accepts(header: &str, encoding: &str) -> bool {
     header.split(',').any(|offer| {
         let mut parts = offer.split(';').map(str::trim);
-        let named = parts.next().is_some_and(|name| name.eq_ignore_ascii_case(encoding));
-        let refused = parts
+        let matches_name = parts.next().is_some_and(|name| name.eq_ignore_ascii_case(encoding));
+        let is_refused = parts
             .filter_map(|part| part.strip_prefix("q="))
             .any(|q| q.parse::<f32>().is_ok_and(|q| q <= 0.0));
-        named && !refused
+        matches_name && !is_refused
     })
 }
 
@@ -167,12 +167,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_page_of_another_source_is_noticed() {
+    fn a_page_built_from_other_sources_is_detected() {
         let folder = tempfile::tempdir().unwrap();
         let assets = Assets::Folder(folder.path().into());
-        assert!(!assets.is_made_from("12ab"));
+        assert!(!assets.is_built_from("12ab"));
         fs::write(folder.path().join(".made-from"), "Release 12ab").unwrap();
-        assert!(assets.is_made_from("12ab") && !assets.is_made_from("34cd"));
+        assert!(assets.is_built_from("12ab") && !assets.is_built_from("34cd"));
     }
 
     #[test]
@@ -188,19 +188,19 @@ mod tests {
         }
         let assets = Assets::Folder(dir.path().to_owned());
         assert!(assets.has("index.html"));
-        let got = |path: &str, accepted: &str| {
+        let get = |path: &str, accepted: &str| {
             let asset = assets.find(path, accepted).unwrap();
             (String::from_utf8(asset.bytes.into_owned()).unwrap(), asset.encoding, asset.mime)
         };
         let wasm = String::from("application/wasm");
-        assert_eq!(got("/app.wasm", "gzip, deflate, br"), ("b".into(), Some("br"), wasm.clone()));
-        assert_eq!(got("/app.wasm", "gzip"), ("g".into(), Some("gzip"), wasm.clone()));
-        assert_eq!(got("/app.wasm", "br;q=0"), ("wasm".into(), None, wasm));
-        assert_eq!(got("/", "br"), ("page".into(), None, "text/html; charset=utf-8".into()));
+        assert_eq!(get("/app.wasm", "gzip, deflate, br"), ("b".into(), Some("br"), wasm.clone()));
+        assert_eq!(get("/app.wasm", "gzip"), ("g".into(), Some("gzip"), wasm.clone()));
+        assert_eq!(get("/app.wasm", "br;q=0"), ("wasm".into(), None, wasm));
+        assert_eq!(get("/", "br"), ("page".into(), None, "text/html; charset=utf-8".into()));
     }
 
     #[test]
-    fn nothing_outside_of_the_folder() {
+    fn paths_cannot_escape_the_folder() {
         let dir = tempfile::tempdir().unwrap();
         let inside = dir.path().join("dist");
         fs::create_dir(&inside).unwrap();
@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn text_names_its_alphabet() {
+    fn text_types_have_a_charset() {
         assert_eq!(mime("a/b.js"), "text/javascript; charset=utf-8");
         assert_eq!(mime("style/tokens.css"), "text/css; charset=utf-8");
         assert_eq!(mime("x"), "application/octet-stream");

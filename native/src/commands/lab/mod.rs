@@ -13,7 +13,11 @@ use clap::Args;
 use tokio::{net::TcpListener, runtime, signal};
 
 pub(crate) use self::assets::Assets;
-use crate::{lang::Lang, platform, terminal::say};
+use crate::{
+    lang::{Lang, t},
+    platform,
+    terminal::say,
+};
 
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct LabArgs {
@@ -40,22 +44,19 @@ pub(crate) fn run(args: &LabArgs) -> anyhow::Result<()> {
         .context("cannot start the lab")?;
     runtime.block_on(async {
         let listener = listen(args.port).await?;
-        let at = listener.local_addr().context("cannot tell the lab's own address")?;
-        let url = format!("http://{at}/");
+        let address = listener.local_addr().context("cannot tell the lab's own address")?;
+        let url = format!("http://{address}/");
         say(&format!("Slotscope lab: {url}"));
         if platform::terminal::has_own_window() {
-            say(Lang::here().pick(
-                "Keep this window open while you use the lab.",
-                "使用实验台期间，请不要关闭这个窗口。",
-            ));
+            say(&t!(Lang::here(), "lab-keep-window-open"));
         }
         if !args.no_open {
             open_browser(&url);
         }
         tokio::select! {
-            ended = serve::serve(listener, assets) => ended.context("the lab's server failed"),
-            stopped = signal::ctrl_c() => {
-                stopped.context("cannot listen for Ctrl-C")?;
+            result = serve::serve(listener, assets) => result.context("the lab's server failed"),
+            result = signal::ctrl_c() => {
+                result.context("cannot listen for Ctrl-C")?;
                 say("");
                 Ok(())
             }
@@ -63,23 +64,23 @@ pub(crate) fn run(args: &LabArgs) -> anyhow::Result<()> {
     })
 }
 
-/// The port that was asked for; else the usual one, or any free one if that is taken.
-async fn listen(asked: Option<u16>) -> anyhow::Result<TcpListener> {
-    let at = |port| SocketAddr::from((Ipv4Addr::LOCALHOST, port));
-    match asked {
-        Some(port) => TcpListener::bind(at(port))
+/// Listens on the requested port. Without one, tries the default port and then any free port.
+async fn listen(requested_port: Option<u16>) -> anyhow::Result<TcpListener> {
+    let address = |port| SocketAddr::from((Ipv4Addr::LOCALHOST, port));
+    match requested_port {
+        Some(port) => TcpListener::bind(address(port))
             .await
             .map_err(|error| anyhow!("cannot listen on port {port} of this machine: leave out --port to get a free one ({error})")),
-        None => match TcpListener::bind(at(PORT)).await {
+        None => match TcpListener::bind(address(PORT)).await {
             Ok(listener) => Ok(listener),
             Err(_) => {
-                TcpListener::bind(at(0)).await.context("cannot listen on any port of this machine")
+                TcpListener::bind(address(0)).await.context("cannot listen on any port of this machine")
             }
         },
     }
 }
 
-/// Opens the page, or says how to get there.
+/// Opens `url` in a browser, or tells the user to do so.
 pub(crate) fn open_browser(url: &str) {
     if !platform::open_browser(url) {
         say(

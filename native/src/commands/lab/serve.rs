@@ -1,7 +1,6 @@
-//! The lab's web server: files out, nothing in. `slotscope class` hands out the same files.
+//! The lab's static file server, and the HTTP helpers that `class` and `attach` share with it.
 //!
-//! Only names of this machine are served: a foreign page whose name was made to point here (DNS
-//! rebinding) sends its own name as `Host` and gets nothing.
+//! To prevent DNS rebinding, a request is served only if its `Host` header names this machine.
 
 use std::{io, net::IpAddr};
 
@@ -19,10 +18,10 @@ use super::assets::Assets;
 
 /// Serves `assets`, forever.
 pub(super) async fn serve(listener: TcpListener, assets: Assets) -> io::Result<()> {
-    axum::serve(listener, Router::new().fallback(answer).with_state(assets)).await
+    axum::serve(listener, Router::new().fallback(handle_request).with_state(assets)).await
 }
 
-async fn answer(
+async fn handle_request(
     State(assets): State<Assets>,
     method: Method,
     uri: Uri,
@@ -31,10 +30,10 @@ async fn answer(
     guarded(respond(&assets, &method, uri.path(), &headers))
 }
 
-/// An answer with what browsers need to know of all of them.
+/// Adds the cache and security headers that every response needs.
 pub(crate) fn guarded(mut response: Response) -> Response {
-    let fixed = [
-        // Ask again each time; an unchanged file costs one empty answer.
+    let headers = [
+        // Always revalidate. An unchanged file costs one 304 response.
         (header::CACHE_CONTROL, "no-cache"),
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
         (header::REFERRER_POLICY, "no-referrer"),
@@ -45,25 +44,25 @@ pub(crate) fn guarded(mut response: Response) -> Response {
              frame-ancestors 'self' http://127.0.0.1:* http://localhost:*",
         ),
     ];
-    for (name, value) in fixed {
+    for (name, value) in headers {
         response.headers_mut().insert(name, HeaderValue::from_static(value));
     }
     response
 }
 
 fn respond(assets: &Assets, method: &Method, path: &str, headers: &HeaderMap) -> Response {
-    if !is_here(text(headers, &header::HOST)) {
+    if !is_loopback_host(text(headers, &header::HOST)) {
         return plain(StatusCode::FORBIDDEN, "The lab answers to names of this machine only.\n");
     }
     file(assets, method, path, headers)
 }
 
-/// What a header says, if it is there and says it in plain letters.
+/// The value of a header, or "" if it is missing or not ASCII.
 pub(crate) fn text<'a>(headers: &'a HeaderMap, name: &header::HeaderName) -> &'a str {
     headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or("")
 }
 
-/// A file of the page.
+/// Serves a file of the page.
 pub(crate) fn file(assets: &Assets, method: &Method, path: &str, headers: &HeaderMap) -> Response {
     if *method != Method::GET && *method != Method::HEAD {
         return plain(StatusCode::METHOD_NOT_ALLOWED, "The lab only hands out files.\n");
@@ -71,7 +70,7 @@ pub(crate) fn file(assets: &Assets, method: &Method, path: &str, headers: &Heade
     let Some(asset) = assets.find(path, text(headers, &header::ACCEPT_ENCODING)) else {
         return plain(StatusCode::NOT_FOUND, "There is no such file in the lab.\n");
     };
-    let is_known =
+    let is_cached =
         text(headers, &header::IF_NONE_MATCH).split(',').any(|tag| tag.trim() == asset.etag);
     let mut response = Response::builder()
         .header(header::CONTENT_TYPE, asset.mime)
@@ -80,7 +79,7 @@ pub(crate) fn file(assets: &Assets, method: &Method, path: &str, headers: &Heade
     if let Some(encoding) = asset.encoding {
         response = response.header(header::CONTENT_ENCODING, encoding);
     }
-    let built = if is_known {
+    let built = if is_cached {
         response.status(StatusCode::NOT_MODIFIED).body(Body::empty())
     } else {
         response
@@ -90,12 +89,12 @@ pub(crate) fn file(assets: &Assets, method: &Method, path: &str, headers: &Heade
     built.unwrap_or_else(|_| StatusCode::INTERNAL_SERVER_ERROR.into_response())
 }
 
-pub(crate) fn plain(status: StatusCode, words: &'static str) -> Response {
-    (status, words).into_response()
+pub(crate) fn plain(status: StatusCode, message: &'static str) -> Response {
+    (status, message).into_response()
 }
 
 /// A `Host` header without its port.
-fn name_of(host: &str) -> &str {
+fn host_name(host: &str) -> &str {
     match host.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
         Some((name, _)) => name,
         None => host.split_once(':').map_or(host, |(name, _)| name),
@@ -103,28 +102,28 @@ fn name_of(host: &str) -> &str {
 }
 
 /// Whether a `Host` header names this machine.
-fn is_here(host: &str) -> bool {
-    let name = name_of(host);
+fn is_loopback_host(host: &str) -> bool {
+    let name = host_name(host);
     name.eq_ignore_ascii_case("localhost")
         || name.parse::<IpAddr>().is_ok_and(|ip| ip.is_loopback())
 }
 
-/// Whether the request was meant for this machine, and comes from a page of ours. A page whose name was
-/// made to point here sends that name; addresses cannot be made to point elsewhere.
+/// Whether `Host` is `localhost` or an IP address, and `Origin`, if present, matches it. DNS rebinding needs a domain
+/// name, so it fails this check.
 pub(crate) fn is_ours(headers: &HeaderMap) -> bool {
     let host = text(headers, &header::HOST);
-    let name = name_of(host);
+    let name = host_name(host);
     let is_address = name.eq_ignore_ascii_case("localhost") || name.parse::<IpAddr>().is_ok();
-    let is_same = match headers.get(header::ORIGIN) {
+    let is_same_origin = match headers.get(header::ORIGIN) {
         Some(_) => text(headers, &header::ORIGIN).strip_prefix("http://") == Some(host),
         None => true,
     };
-    is_address && is_same
+    is_address && is_same_origin
 }
 
-/// An answer for a program.
-pub(crate) fn json_of(status: StatusCode, said: &Value) -> Response {
-    (status, [(header::CONTENT_TYPE, "application/json")], said.to_string()).into_response()
+/// A JSON response.
+pub(crate) fn json_of(status: StatusCode, body: &Value) -> Response {
+    (status, [(header::CONTENT_TYPE, "application/json")], body.to_string()).into_response()
 }
 
 #[cfg(test)]
@@ -132,12 +131,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_names_of_this_machine() {
+    fn only_loopback_hosts_are_accepted() {
         for host in ["localhost:7379", "127.0.0.1", "127.0.0.1:1", "[::1]:7379", "LOCALHOST"] {
-            assert!(is_here(host), "{host}");
+            assert!(is_loopback_host(host), "{host}");
         }
         for host in ["", "evil.example", "localhost.evil.example", "10.0.0.1:7379", "[::2]"] {
-            assert!(!is_here(host), "{host}");
+            assert!(!is_loopback_host(host), "{host}");
         }
     }
 
@@ -146,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn files_are_answered_with_what_browsers_need() {
+    fn responses_have_the_right_status_and_headers() {
         let dir = tempfile::tempdir().unwrap();
         std::fs::write(dir.path().join("index.html"), "hello").unwrap();
         let assets = Assets::Folder(dir.path().to_owned());
