@@ -1,4 +1,4 @@
-//! `slotscope class`, and students who speak its protocol without a browser.
+//! Starts `slotscope class`, and provides clients that use its API without a browser.
 
 use std::{
     net::{Ipv4Addr, SocketAddr},
@@ -18,24 +18,24 @@ use crate::{
     process::{Process, wait_for},
 };
 
-/// A class on a port of this machine.
+/// A running class server.
 #[derive(Debug)]
 pub struct Class {
     /// Its process.
     pub process: Process,
     /// Its port.
     pub port: u16,
-    /// What students type.
-    pub letters: String,
-    /// What the teacher's address ends with.
+    /// The join code.
+    pub code: String,
+    /// The teacher's key.
     pub key: String,
     _folder: TempDir,
 }
 
 impl Class {
-    /// Opens a class that this machine can join.
+    /// Starts a class on loopback.
     #[must_use]
-    pub fn open() -> Self {
+    pub fn start() -> Self {
         let (folder, port) = (TempDir::new().unwrap(), ports::free());
         let mut command = Command::new(paths::slotscope());
         command.args(["class", "--no-open", "--bind", "127.0.0.1", "--port", &port.to_string()]);
@@ -45,17 +45,17 @@ impl Class {
             assert_eq!(process.ended(), None, "{}", process.log());
             Some(process.log()).filter(|log| log.contains("Ctrl-C"))
         });
-        let after = |word: &str| {
-            let (_, rest) = log.split_once(word).unwrap();
+        let value_after = |marker: &str| {
+            let (_, rest) = log.split_once(marker).unwrap();
             rest.split_whitespace().next().unwrap().to_owned()
         };
-        let (letters, key) = (after("letters:"), after("teach.html#"));
-        Self { process, port, letters, key, _folder: folder }
+        let (code, key) = (value_after("letters:"), value_after("teach.html#"));
+        Self { process, port, code, key, _folder: folder }
     }
 
-    /// Somebody on a device of their own: `n` is the end of its address.
+    /// A client with its own loopback address, which ends in `n`.
     #[must_use]
-    pub fn guest(&self, n: u8) -> ClassClient {
+    pub fn client(&self, n: u8) -> ClassClient {
         ClassClient { from: Ipv4Addr::new(127, 0, 1, n), port: self.port, key: String::new() }
     }
 
@@ -65,9 +65,9 @@ impl Class {
         ClassClient { from: Ipv4Addr::LOCALHOST, port: self.port, key: self.key.clone() }
     }
 
-    /// Time of a core that the process has used so far.
+    /// The CPU time that the process has used so far.
     #[must_use]
-    pub fn cpu(&self) -> Duration {
+    pub fn cpu_time(&self) -> Duration {
         let stat = std::fs::read_to_string(format!("/proc/{}/stat", self.process.pid())).unwrap();
         // The name of the program is in brackets, and the numbers come after it.
         let (_, numbers) = stat.rsplit_once(')').unwrap();
@@ -77,13 +77,13 @@ impl Class {
     }
 }
 
-/// One who speaks the protocol.
+/// A client of the class API.
 #[derive(Clone, Debug)]
 pub struct ClassClient {
-    /// The address that it comes from.
+    /// The client's source address.
     pub from: Ipv4Addr,
     port: u16,
-    /// Its key, once it has one.
+    /// The client's key. Empty until it has joined.
     pub key: String,
 }
 
@@ -99,46 +99,46 @@ impl ClassClient {
     pub async fn send(&self, bytes: &[u8]) -> std::io::Result<String> {
         let mut stream = self.connect().await?;
         stream.write_all(bytes).await?;
-        let mut answer = Vec::new();
-        stream.read_to_end(&mut answer).await?;
-        Ok(String::from_utf8_lossy(&answer).into_owned())
+        let mut response = Vec::new();
+        stream.read_to_end(&mut response).await?;
+        Ok(String::from_utf8_lossy(&response).into_owned())
     }
 
-    /// A message to the class, or a question if nothing is said; its status and what came back.
-    pub async fn ask(&self, what: &str, said: Option<Value>) -> (u16, Value) {
-        let method = if said.is_some() { "POST" } else { "GET" };
-        let body = said.map(|said| said.to_string()).unwrap_or_default();
+    /// Sends a POST request, or a GET request if there is no body. Returns the status and the JSON response.
+    pub async fn request(&self, endpoint: &str, body: Option<Value>) -> (u16, Value) {
+        let method = if body.is_some() { "POST" } else { "GET" };
+        let body = body.map(|body| body.to_string()).unwrap_or_default();
         let head = format!(
-            "{method} /api/{what} HTTP/1.1\r\nhost: 127.0.0.1:{}\r\nx-key: {}\r\n\
+            "{method} /api/{endpoint} HTTP/1.1\r\nhost: 127.0.0.1:{}\r\nx-key: {}\r\n\
              content-length: {}\r\nconnection: close\r\n\r\n{body}",
             self.port,
             self.key,
             body.len()
         );
-        let answer = self.send(head.as_bytes()).await.unwrap();
-        let (head, body) = answer.split_once("\r\n\r\n").unwrap();
+        let response = self.send(head.as_bytes()).await.unwrap();
+        let (head, body) = response.split_once("\r\n\r\n").unwrap();
         let status = head.split(' ').nth(1).unwrap().parse().unwrap();
         (status, serde_json::from_str(body).unwrap_or(Value::Null))
     }
 
-    /// Sits down in the class.
-    pub async fn join(&mut self, letters: &str) {
-        let said = json!({ "letters": letters, "name": format!("{}", self.from) });
-        let (status, heard) = self.ask("join", Some(said)).await;
-        assert_eq!(status, 200, "{heard}");
-        self.key = heard["key"].as_str().unwrap().to_owned();
+    /// Joins the class.
+    pub async fn join(&mut self, code: &str) {
+        let body = json!({ "letters": code, "name": format!("{}", self.from) });
+        let (status, reply) = self.request("join", Some(body)).await;
+        assert_eq!(status, 200, "{reply}");
+        self.key = reply["key"].as_str().unwrap().to_owned();
     }
 
-    /// Hears the news until they are as wanted.
-    pub async fn hear(&self, what: &str, is_wanted: impl Fn(&Value) -> bool) -> Value {
-        let mut news = 0;
+    /// Long-polls until `is_wanted` accepts a response.
+    pub async fn poll_until(&self, endpoint: &str, is_wanted: impl Fn(&Value) -> bool) -> Value {
+        let mut revision = 0;
         loop {
-            let (status, heard) = self.ask(&format!("{what}?since={news}"), None).await;
-            assert_eq!(status, 200, "{heard}");
-            if is_wanted(&heard) {
-                return heard;
+            let (status, reply) = self.request(&format!("{endpoint}?since={revision}"), None).await;
+            assert_eq!(status, 200, "{reply}");
+            if is_wanted(&reply) {
+                return reply;
             }
-            news = heard["news"].as_u64().unwrap();
+            revision = reply["news"].as_u64().unwrap();
         }
     }
 }

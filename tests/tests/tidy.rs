@@ -263,7 +263,7 @@ fn readers_are_told_in_plain_english() {
         "in vain",
         "shall",
     ];
-    let kinds = ["lesson.en.md", ".txt", ".ftl", "en/class.json"];
+    let kinds = ["lesson.en.md", ".txt", ".ftl"];
     let is_read = |file: &File| {
         let is_text = ["tutorial/", "web/"].iter().any(|folder| file.path.starts_with(folder));
         // These hold ids, and lines of servers.

@@ -5,6 +5,7 @@
 
 pub mod action;
 pub mod base64;
+pub mod class;
 pub mod diagnose;
 pub mod drill;
 pub mod glossary;

@@ -218,9 +218,9 @@ fn translation_pairs() -> Vec<(String, [String; 2])> {
     for folder in list("lessons").into_iter().filter(|path| path.is_dir()) {
         let of = |lang: &str| read(&folder.join(format!("lesson.{lang}.md")));
         translation_pairs.push((folder.display().to_string(), [of("en"), of("zh")]));
-        if let Ok(notes) = fs::read_to_string(folder.join("notes.txt")) {
-            let place = format!("{}/notes.txt", folder.display());
-            translation_pairs.push((place, [rows(&notes, "en"), rows(&notes, "zh")]));
+        if folder.join("notes.en.txt").exists() {
+            let notes = ["en", "zh"].map(|lang| read(&folder.join(format!("notes.{lang}.txt"))));
+            translation_pairs.push((format!("{}/notes", folder.display()), notes));
         }
     }
     for file in list("situations") {

@@ -6,6 +6,7 @@
 //!
 //! This crate is part of the `slotscope` program and has no stable API.
 
+pub mod class;
 pub mod i18n;
 pub mod model;
 pub mod scene;
@@ -19,8 +20,11 @@ mod platform;
 #[cfg(target_arch = "wasm32")]
 mod view;
 
-/// Mounts the page.
+/// Mounts the main page, or one of the class pages.
 #[cfg(target_arch = "wasm32")]
 pub fn start() {
-    view::start();
+    match class::current_route() {
+        Some(route) => class::start(route),
+        None => view::start(),
+    }
 }

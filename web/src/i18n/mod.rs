@@ -1,8 +1,7 @@
-//! Every word that a person reads, from the message files in `web/locales/<language>`.
+//! The translated messages of the main page, from `web/locales/<language>/page.ftl`.
 //!
-//! Plural rules come from the library. The bundler fills up a language with the English messages that it
-//! lacks. A key that English lacks, too, is shown as itself, never as a blank page; the tests below make sure
-//! that it does not happen.
+//! The bundler fills in missing translations with English. An id that English lacks too is displayed as `⟨id⟩`, and
+//! fails a test.
 
 use std::fmt;
 
@@ -14,9 +13,9 @@ pub mod reason;
 
 pub use slotscope_tutorial::{Lang, Script};
 
-/// The messages of a language as they are written, for tests. The page fetches those of the one that is read.
+/// Reads a language's source file, for tests. In a browser, the page fetches the bundled file.
 #[cfg(not(target_arch = "wasm32"))]
-fn file(lang: Lang) -> String {
+fn read_ftl(lang: Lang) -> String {
     let path = format!("{}/locales/{}/page.ftl", env!("CARGO_MANIFEST_DIR"), lang.id());
     std::fs::read_to_string(path).unwrap_or_default()
 }
@@ -24,54 +23,54 @@ fn file(lang: Lang) -> String {
 /// A value in a message.
 #[derive(Clone, Debug)]
 pub enum Arg {
-    /// A number: plural rules see it.
-    N(u64),
+    /// A number, to which plural rules apply.
+    Number(u64),
     /// Text.
-    S(String),
+    Text(String),
 }
 
 impl From<u64> for Arg {
     fn from(n: u64) -> Self {
-        Self::N(n)
+        Self::Number(n)
     }
 }
 
 impl From<u32> for Arg {
     fn from(n: u32) -> Self {
-        Self::N(u64::from(n))
+        Self::Number(u64::from(n))
     }
 }
 
 impl From<u16> for Arg {
     fn from(n: u16) -> Self {
-        Self::N(u64::from(n))
+        Self::Number(u64::from(n))
     }
 }
 
 impl From<usize> for Arg {
     fn from(n: usize) -> Self {
-        Self::N(n as u64)
+        Self::Number(n as u64)
     }
 }
 
 impl From<&str> for Arg {
     fn from(s: &str) -> Self {
-        Self::S(s.into())
+        Self::Text(s.into())
     }
 }
 
 impl From<String> for Arg {
     fn from(s: String) -> Self {
-        Self::S(s)
+        Self::Text(s)
     }
 }
 
-/// Shorthand for a message: `t!(words, "key")`, `t!(words, "key", n = 3)`.
+/// Formats a message: `t!(messages, "key")`, `t!(messages, "key", n = 3)`.
 #[macro_export]
 macro_rules! t {
-    ($words:expr, $key:expr) => { $words.say($key, &[]) };
-    ($words:expr, $key:expr, $($name:ident = $value:expr),+ $(,)?) => {
-        $words.say($key, &[$((stringify!($name), $crate::i18n::Arg::from($value))),+])
+    ($messages:expr, $key:expr) => { $messages.say($key, &[]) };
+    ($messages:expr, $key:expr, $($name:ident = $value:expr),+ $(,)?) => {
+        $messages.say($key, &[$((stringify!($name), $crate::i18n::Arg::from($value))),+])
     };
 }
 
@@ -83,44 +82,44 @@ pub struct Messages {
 
 impl fmt::Debug for Messages {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Words({})", self.lang.id())
+        write!(f, "Messages({})", self.lang.id())
     }
 }
 
 impl Messages {
-    /// The messages of `lang`.
+    /// Loads the messages of `lang` from the source tree.
     #[cfg(not(target_arch = "wasm32"))]
     #[must_use]
     pub fn new(lang: Lang) -> Self {
-        // Of two messages with one key the later one counts.
-        Self::read(lang, file(Lang::FIRST) + &file(lang))
+        // A later message overrides an earlier one with the same id.
+        Self::read(lang, read_ftl(Lang::FIRST) + &read_ftl(lang))
     }
 
-    /// The messages of `lang`, as they stand in its file.
+    /// Parses the content of a Fluent file.
     #[must_use]
     pub fn read(lang: Lang, text: String) -> Self {
-        // The parser keeps every message that it could read beside its errors.
-        let file = match FluentResource::try_new(text) {
-            Ok(file) | Err((file, _)) => file,
+        // After a syntax error, the other messages are still usable.
+        let resource = match FluentResource::try_new(text) {
+            Ok(resource) | Err((resource, _)) => resource,
         };
         let tag: LanguageIdentifier = lang.id().parse().unwrap_or_default();
         let mut bundle = FluentBundle::new(vec![tag]);
-        // The marks would end up in attributes and in copied text.
+        // Unicode isolation marks would end up in attributes and in copied text.
         bundle.set_use_isolating(false);
-        bundle.add_resource_overriding(file);
+        bundle.add_resource_overriding(resource);
         Self { lang, bundle }
     }
 
-    /// Which language.
+    /// The language of these messages.
     #[must_use]
     pub const fn lang(&self) -> Lang {
         self.lang
     }
 
-    /// A large number for reading: `16,384`, and `16384` in Chinese, which groups no digits.
+    /// Formats a number with the language's thousands separator: `16,384`.
     #[must_use]
     pub fn number(&self, n: u64) -> String {
-        grouped(n, self.lang.thousands())
+        group_digits(n, self.lang.thousands())
     }
 
     /// Whether there is such a message.
@@ -129,7 +128,7 @@ impl Messages {
         self.bundle.get_message(key).is_some_and(|m| m.value().is_some())
     }
 
-    /// A message; see [`t!`](crate::t).
+    /// Formats a message. See [`t!`](crate::t).
     #[must_use]
     pub fn say(&self, key: &str, args: &[(&str, Arg)]) -> String {
         let Some(pattern) = self.bundle.get_message(key).and_then(|m| m.value()) else {
@@ -138,8 +137,8 @@ impl Messages {
         let mut values = FluentArgs::with_capacity(args.len());
         for (name, value) in args {
             match value {
-                Arg::N(n) => values.set(*name, FluentValue::from(*n)),
-                Arg::S(s) => values.set(*name, FluentValue::from(s.as_str())),
+                Arg::Number(n) => values.set(*name, FluentValue::from(*n)),
+                Arg::Text(s) => values.set(*name, FluentValue::from(s.as_str())),
             }
         }
         let mut errors = Vec::new();
@@ -147,20 +146,19 @@ impl Messages {
     }
 }
 
-/// A number with separators for reading: `16,384`.
-fn grouped(n: u64, between: &str) -> String {
+fn group_digits(n: u64, separator: &str) -> String {
     let digits = n.to_string();
     let mut out = String::with_capacity(digits.len() + digits.len() / 3);
     for (i, c) in digits.chars().enumerate() {
         if i > 0 && (digits.len() - i).is_multiple_of(3) {
-            out.push_str(between);
+            out.push_str(separator);
         }
         out.push(c);
     }
     out
 }
 
-/// Milliseconds as seconds, with a digit unless it is naught: `3.1`, `5`.
+/// Formats milliseconds as seconds, with one decimal unless it is zero: `3.1`, `5`.
 #[must_use]
 pub fn seconds(ms: u64) -> String {
     if ms % 1000 < 100 {
@@ -170,4 +168,4 @@ pub fn seconds(ms: u64) -> String {
 }
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;

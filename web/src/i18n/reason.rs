@@ -1,4 +1,4 @@
-//! Sentences for what happened: a decision, an action, what an application saw.
+//! Describes simulator records: decisions, actions and client events.
 
 use slotscope_core::{
     explain::{Card, Number},
@@ -11,44 +11,49 @@ use crate::{
     t,
 };
 
-/// The key of an id of the core: dots become dashes.
+/// The message id for an id of the core. Dots become dashes.
 #[must_use]
 pub fn key(kind: &str, id: &str) -> String {
     format!("{kind}-{}", id.replace('.', "-"))
 }
 
-/// What was decided, in one sentence.
+/// Describes a decision in one sentence.
 #[must_use]
-pub fn decision(w: &Messages, picture: &Picture, who: Option<HostIdx>, card: &Card) -> String {
+pub fn decision(
+    messages: &Messages,
+    picture: &Picture,
+    actor: Option<HostIdx>,
+    card: &Card,
+) -> String {
     let name = |id: Option<_>| id.map_or_else(|| "?".to_string(), |id| picture.name(id));
-    let at = card.at.filter(|_| card.subject.is_none());
-    let subject = at.map_or_else(|| name(card.subject), |at| at.port.to_string());
+    let address = card.at.filter(|_| card.subject.is_none());
+    let subject = address.map_or_else(|| name(card.subject), |address| address.port.to_string());
     let args = [
-        ("who", Arg::S(who.map_or_else(|| "?".into(), |h| picture.port(h).to_string()))),
-        ("subject", Arg::S(subject)),
-        ("other", Arg::S(name(card.other))),
-        ("slot", Arg::S(card.slot.map(|s| s.to_string()).unwrap_or_default())),
+        ("who", Arg::Text(actor.map_or_else(|| "?".into(), |host| picture.port(host).to_string()))),
+        ("subject", Arg::Text(subject)),
+        ("other", Arg::Text(name(card.other))),
+        ("slot", Arg::Text(card.slot.map(|s| s.to_string()).unwrap_or_default())),
     ];
-    w.say(&key("reason", card.id), &args)
+    messages.say(&key("reason", card.id), &args)
 }
 
-/// What a record tells, in one sentence.
+/// Describes a record in one sentence.
 #[must_use]
-pub fn record(w: &Messages, picture: &Picture, record: &Record) -> String {
-    let port = |h: &HostIdx| picture.port(*h).to_string();
-    let here = || record.host.as_ref().map(port).unwrap_or_default();
+pub fn record(messages: &Messages, picture: &Picture, record: &Record) -> String {
+    let port = |host: &HostIdx| picture.port(*host).to_string();
+    let own_port = || record.host.as_ref().map(port).unwrap_or_default();
     match &record.what {
-        What::Decided(reason) => decision(w, picture, record.host, &reason.card()),
-        What::Did(action) => act(w, picture, action),
-        What::Client { event, .. } => client(w, picture, event),
-        What::Process { up: true } => t!(w, "happened-started", port = here()),
-        What::Process { up: false } => t!(w, "happened-ended", port = here()),
-        What::Log { line, .. } => format!("{} {line}", here()),
-        What::Answer(text) => format!("{} {text}", here()),
-        What::Violation(broken, _) if picture.without.is_some() => {
-            t!(w, "promise-broken", what = promise(w, *broken))
+        What::Decided(reason) => decision(messages, picture, record.host, &reason.card()),
+        What::Did(action) => act(messages, picture, action),
+        What::Client { event, .. } => describe_client_event(messages, picture, event),
+        What::Process { up: true } => t!(messages, "happened-started", port = own_port()),
+        What::Process { up: false } => t!(messages, "happened-ended", port = own_port()),
+        What::Log { line, .. } => format!("{} {line}", own_port()),
+        What::Answer(text) => format!("{} {text}", own_port()),
+        What::Violation(invariant, _) if picture.without.is_some() => {
+            t!(messages, "promise-broken", what = promise(messages, *invariant))
         }
-        What::Violation(_, text) => t!(w, "violation", what = text.as_str()),
+        What::Violation(_, text) => t!(messages, "violation", what = text.as_str()),
         What::Printed(text) => text.clone(),
         What::Sent(_) | What::Arrived { .. } | What::Lost { .. } | What::Ended { .. } => {
             String::new()
@@ -56,116 +61,129 @@ pub fn record(w: &Messages, picture: &Picture, record: &Record) -> String {
     }
 }
 
-/// A rule of the core, by what `slotscope-break` calls it.
+/// Describes a guard, given its name in `slotscope-break`.
 #[must_use]
-pub fn rule(w: &Messages, guard: &str) -> String {
-    w.say(&format!("rule-{guard}"), &[])
+pub fn rule(messages: &Messages, guard: &str) -> String {
+    messages.say(&format!("rule-{guard}"), &[])
 }
 
-/// A promise, in one sentence.
+/// Describes an invariant in one sentence.
 #[must_use]
-pub fn promise(w: &Messages, promise: Invariant) -> String {
-    w.say(&format!("promise-{}", promise.id()), &[])
+pub fn promise(messages: &Messages, promise: Invariant) -> String {
+    messages.say(&format!("promise-{}", promise.id()), &[])
 }
 
-/// What was done, in a few words.
+/// Describes an action in a few words.
 #[must_use]
-pub fn act(w: &Messages, picture: &Picture, action: &Action) -> String {
-    let port = |h: &HostIdx| picture.port(*h).to_string();
+pub fn act(messages: &Messages, picture: &Picture, action: &Action) -> String {
+    let port = |host: &HostIdx| picture.port(*host).to_string();
     match action {
-        Action::Kill(h) => t!(w, "did-kill", port = port(h)),
-        Action::Restart(h) => t!(w, "did-restart", port = port(h)),
-        Action::Freeze(h) => t!(w, "did-freeze", port = port(h)),
-        Action::Thaw(h) => t!(w, "did-thaw", port = port(h)),
-        Action::Cut(a, b) => t!(w, "did-cut", from = port(a), to = port(b)),
-        Action::Join(a, b) => t!(w, "did-join", from = port(a), to = port(b)),
+        Action::Kill(host) => t!(messages, "did-kill", port = port(host)),
+        Action::Restart(host) => t!(messages, "did-restart", port = port(host)),
+        Action::Freeze(host) => t!(messages, "did-freeze", port = port(host)),
+        Action::Thaw(host) => t!(messages, "did-thaw", port = port(host)),
+        Action::Cut(a, b) => t!(messages, "did-cut", from = port(a), to = port(b)),
+        Action::Join(a, b) => t!(messages, "did-join", from = port(a), to = port(b)),
         Action::Partition(groups) => {
             // Of two sides the smaller one is the one that was cut off.
-            let apart: Vec<&Vec<HostIdx>> = match groups.as_slice() {
+            let isolated: Vec<&Vec<HostIdx>> = match groups.as_slice() {
                 [a, b] => vec![if a.len() < b.len() { a } else { b }],
                 all => all.iter().collect(),
             };
-            let side = |g: &&Vec<HostIdx>| g.iter().map(port).collect::<Vec<_>>().join(", ");
-            let sides: Vec<String> = apart.iter().map(side).collect();
-            t!(w, "did-wall", sides = sides.join(" ‖ "))
+            let side =
+                |group: &&Vec<HostIdx>| group.iter().map(port).collect::<Vec<_>>().join(", ");
+            let sides: Vec<String> = isolated.iter().map(side).collect();
+            t!(messages, "did-wall", sides = sides.join(" ‖ "))
         }
-        Action::Heal => t!(w, "did-heal"),
+        Action::Heal => t!(messages, "did-heal"),
         Action::Latency(a, b, us) => {
-            t!(w, "did-latency", from = port(a), to = port(b), ms = u64::from(*us) / 1000)
+            t!(messages, "did-latency", from = port(a), to = port(b), ms = u64::from(*us) / 1000)
         }
-        Action::DiskFull(h, true) => t!(w, "did-disk-full", port = port(h)),
-        Action::DiskFull(h, false) => t!(w, "did-disk-room", port = port(h)),
-        Action::ClockStep(h, ms) => {
-            t!(w, "did-clock", port = port(h), ms = ms.to_string())
+        Action::DiskFull(host, true) => t!(messages, "did-disk-full", port = port(host)),
+        Action::DiskFull(host, false) => t!(messages, "did-disk-room", port = port(host)),
+        Action::ClockStep(host, ms) => {
+            t!(messages, "did-clock", port = port(host), ms = ms.to_string())
         }
-        Action::Move(slot, h) => t!(w, "did-move", slot = slot.to_string(), port = port(h)),
-        Action::Fix => t!(w, "did-fix"),
-        Action::Leave(h, ..) => t!(w, "did-leave", port = port(h)),
-        Action::Command(h, words) => {
-            // `@n2` stands for the name of that node: people know it by its port.
-            let word = |word: &String| {
-                let of = word.strip_prefix("@n").and_then(|n| n.parse().ok()).map(HostIdx);
-                of.map_or_else(|| word.clone(), |host| port(&host))
+        Action::Move(slot, host) => {
+            t!(messages, "did-move", slot = slot.to_string(), port = port(host))
+        }
+        Action::Fix => t!(messages, "did-fix"),
+        Action::Leave(host, ..) => t!(messages, "did-leave", port = port(host)),
+        Action::Command(host, args) => {
+            // `@n2` is a placeholder for a node ID. Users know the node by its port.
+            let display_arg = |arg: &String| {
+                let node = arg.strip_prefix("@n").and_then(|n| n.parse().ok()).map(HostIdx);
+                node.map_or_else(|| arg.clone(), |host| port(&host))
             };
-            let command: Vec<String> = words.iter().map(word).collect();
-            t!(w, "did-command", port = port(h), command = command.join(" "))
+            let command: Vec<String> = args.iter().map(display_arg).collect();
+            t!(messages, "did-command", port = port(host), command = command.join(" "))
         }
-        Action::Add(port) => t!(w, "did-add", port = port.to_string()),
-        Action::Remove(h) => t!(w, "did-remove", port = port(h)),
+        Action::Add(port) => t!(messages, "did-add", port = port.to_string()),
+        Action::Remove(host) => t!(messages, "did-remove", port = port(host)),
         Action::Loss(a, b, permille) => {
-            t!(w, "did-loss", from = port(a), to = port(b), percent = u64::from(*permille) / 10)
+            t!(
+                messages,
+                "did-loss",
+                from = port(a),
+                to = port(b),
+                percent = u64::from(*permille) / 10
+            )
         }
-        Action::App(_) | Action::PlainApp(..) | Action::AppWith(..) => t!(w, "did-app"),
-        Action::AppEnds(n) => t!(w, "did-app-ends", n = u64::from(*n) + 1),
-        Action::Manage(words) => job(w, manager_subcommand(words)),
-        Action::Type(line) => t!(w, "did-type", line = line.as_str()),
-        Action::Interrupt => t!(w, "did-interrupt"),
+        Action::App(_) | Action::PlainApp(..) | Action::AppWith(..) => t!(messages, "did-app"),
+        Action::AppEnds(n) => t!(messages, "did-app-ends", n = u64::from(*n) + 1),
+        Action::Manage(args) => job(messages, manager_subcommand(args)),
+        Action::Type(line) => t!(messages, "did-type", line = line.as_str()),
+        Action::Interrupt => t!(messages, "did-interrupt"),
     }
 }
 
-/// What the cluster manager was told to do.
+/// Describes a subcommand of the cluster manager.
 #[must_use]
-pub fn job(w: &Messages, command: &str) -> String {
+pub fn job(messages: &Messages, command: &str) -> String {
     let key = key("did-manage", command);
-    if w.has(&key) { w.say(&key, &[]) } else { t!(w, "did-manage", command = command) }
+    if messages.has(&key) {
+        messages.say(&key, &[])
+    } else {
+        t!(messages, "did-manage", command = command)
+    }
 }
 
-fn client(w: &Messages, picture: &Picture, event: &ClientEvent) -> String {
-    let port = |h: &HostIdx| picture.port(*h).to_string();
+fn describe_client_event(messages: &Messages, picture: &Picture, event: &ClientEvent) -> String {
+    let port = |host: &HostIdx| picture.port(*host).to_string();
     match event {
         ClientEvent::Error { write, text } => {
-            t!(w, "client-error", write = *write, text = text.as_str())
+            t!(messages, "client-error", write = *write, text = text.as_str())
         }
         ClientEvent::LostWrite { write, acked_at } => {
-            t!(w, "client-lost", write = *write, seconds = acked_at.to_string())
+            t!(messages, "client-lost", write = *write, seconds = acked_at.to_string())
         }
         ClientEvent::Sent { write, to, .. } => {
-            t!(w, "client-sent", write = *write, port = port(to))
+            t!(messages, "client-sent", write = *write, port = port(to))
         }
-        ClientEvent::Acked { write } => t!(w, "client-acked", write = *write),
+        ClientEvent::Acked { write } => t!(messages, "client-acked", write = *write),
         ClientEvent::Moved { write, to } => {
-            t!(w, "client-moved", write = *write, port = port(to))
+            t!(messages, "client-moved", write = *write, port = port(to))
         }
         ClientEvent::Copied { write, to } => {
-            t!(w, "client-copied", write = *write, port = port(to))
+            t!(messages, "client-copied", write = *write, port = port(to))
         }
-        ClientEvent::MapLoaded(_) => t!(w, "client-map"),
-        ClientEvent::Stale { .. } => t!(w, "client-stale"),
+        ClientEvent::MapLoaded(_) => t!(messages, "client-map"),
+        ClientEvent::Stale { .. } => t!(messages, "client-stale"),
     }
 }
 
-/// A number of a card as text.
+/// Formats a value on a decision card.
 #[must_use]
-pub fn number(w: &Messages, picture: &Picture, number: Number) -> String {
+pub fn number(messages: &Messages, picture: &Picture, number: Number) -> String {
     match number {
-        Number::Count(n) | Number::Offset(n) => w.number(n),
-        Number::Ms(ms) => format!("{} {}", w.number(ms), t!(w, "ms")),
+        Number::Count(n) | Number::Offset(n) => messages.number(n),
+        Number::Ms(ms) => format!("{} {}", messages.number(ms), t!(messages, "ms")),
         Number::Epoch(epoch) => epoch.to_string(),
         Number::Node(id) => picture.name(id),
         Number::Slot(slot) => slot.to_string(),
-        Number::Flag(true) => t!(w, "yes"),
-        Number::Flag(false) => t!(w, "no"),
-        Number::None => t!(w, "number-unknown"),
+        Number::Flag(true) => t!(messages, "yes"),
+        Number::Flag(false) => t!(messages, "no"),
+        Number::None => t!(messages, "number-unknown"),
     }
 }
 
@@ -179,9 +197,9 @@ mod tests {
     use super::*;
     use crate::i18n::Lang;
 
-    /// Every id that the core can put on a card has words in each language.
+    /// Every id that the core can put on a card has a message in each language.
     #[test]
-    fn every_id_of_the_core_has_words() {
+    fn every_id_of_the_core_has_a_message() {
         let kinds = [
             ("reason", REASON_IDS),
             ("decision", DECISION_IDS),
@@ -189,15 +207,15 @@ mod tests {
             ("fact", FACT_IDS),
         ];
         for lang in Lang::ALL {
-            let words = Messages::new(lang);
+            let messages = Messages::new(lang);
             let missing: Vec<String> = kinds
                 .iter()
                 .flat_map(|(kind, ids)| ids.iter().map(|id| key(kind, id)))
                 .chain(GUARDS[1..].iter().map(|guard| key("rule", guard)))
                 .chain(Invariant::ALL.map(|promise| key("promise", promise.id())))
-                .filter(|key| !words.has(key))
+                .filter(|key| !messages.has(key))
                 .collect();
-            assert!(missing.is_empty(), "no words in {}: {missing:?}", lang.id());
+            assert!(missing.is_empty(), "missing in {}: {missing:?}", lang.id());
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The message files: readable, complete, and saying the same in each language.
+//! The message files parse, are complete, and agree with the code.
 
 use std::{collections::BTreeSet, fs, path::Path};
 
@@ -6,43 +6,43 @@ use super::*;
 
 fn keys(lang: Lang) -> BTreeSet<String> {
     let mut keys = BTreeSet::new();
-    for line in file(lang).lines() {
+    for line in read_ftl(lang).lines() {
         if let Some((key, _)) = line.split_once(" =")
             && key.starts_with(|c: char| c.is_ascii_lowercase())
         {
-            assert!(keys.insert(key.to_string()), "{key} stands twice in {}", lang.id());
+            assert!(keys.insert(key.to_string()), "{key} is defined twice in {}", lang.id());
         }
     }
     keys
 }
 
 #[test]
-fn every_message_file_can_be_read_to_its_end() {
+fn every_message_file_parses() {
     for lang in Lang::ALL {
-        if let Err((_, errors)) = FluentResource::try_new(file(lang)) {
+        if let Err((_, errors)) = FluentResource::try_new(read_ftl(lang)) {
             panic!("{}: {errors:?}", lang.id());
         }
     }
 }
 
 #[test]
-fn languages_have_the_same_messages_and_values() {
+fn languages_have_the_same_messages_and_variables() {
     let (en, zh) = (keys(Lang::En), keys(Lang::Zh));
     let only: Vec<_> = en.symmetric_difference(&zh).collect();
     assert!(only.is_empty(), "in one language only: {only:?}");
-    // Another language may be on its way.
+    // Further languages may be incomplete.
     for lang in Lang::ALL {
         for key in keys(lang) {
-            assert!(en.contains(&key), "{key} of {} is not English", lang.id());
-            assert_eq!(values_of(Lang::En, &key), values_of(lang, &key), "{key} of {}", lang.id());
+            assert!(en.contains(&key), "{key} of {} does not exist in English", lang.id());
+            assert_eq!(variables(Lang::En, &key), variables(lang, &key), "{key} of {}", lang.id());
         }
     }
 }
 
-/// The `{ $names }` in a message, to see that a translation says as much as its original.
-fn values_of(lang: Lang, key: &str) -> BTreeSet<String> {
+/// The variables that a message uses.
+fn variables(lang: Lang, key: &str) -> BTreeSet<String> {
     let start = format!("{key} =");
-    let file = file(lang);
+    let file = read_ftl(lang);
     let mut lines = file.lines().skip_while(|l| !l.starts_with(&start));
     let mut text = lines.next().unwrap_or("").to_string();
     for line in lines.take_while(|l| l.starts_with(' ')) {
@@ -58,8 +58,7 @@ fn values_of(lang: Lang, key: &str) -> BTreeSet<String> {
 /// Every key that the sources name exists, and every message is named somewhere.
 #[test]
 fn sources_and_message_files_agree() {
-    let mut sources = String::new();
-    gather(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"), &mut sources);
+    let sources = read_sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
     let keys = keys(Lang::En);
     let pieces: Vec<&str> = sources.split("t!(").collect();
     for pair in pieces.windows(2) {
@@ -73,8 +72,8 @@ fn sources_and_message_files_agree() {
         };
         assert!(keys.contains(key.0) || key.0 == "key", "no message {}", key.0);
     }
-    // Keys that are put together from an id are checked where the ids are listed.
-    let made = [
+    // Keys that are built from an id are checked where the ids are listed.
+    let computed_prefixes = [
         "reason-",
         "decision-",
         "guard-",
@@ -94,45 +93,38 @@ fn sources_and_message_files_agree() {
         "live-",
     ];
     for key in &keys {
-        let named = sources.contains(&format!("\"{key}\""));
-        assert!(named || made.iter().any(|m| key.starts_with(m)), "nobody says {key}");
+        let is_used = sources.contains(&format!("\"{key}\""));
+        assert!(is_used || computed_prefixes.iter().any(|m| key.starts_with(m)), "{key} is unused");
     }
 }
 
-fn gather(dir: &Path, into: &mut String) {
+/// Concatenates the Rust files under `dir`, except for test files.
+pub(crate) fn read_sources(dir: &Path) -> String {
+    let mut sources = String::new();
     for entry in fs::read_dir(dir).unwrap() {
         let path = entry.unwrap().path();
         if path.is_dir() {
-            gather(&path, into);
+            sources += &read_sources(&path);
         } else if path.extension().is_some_and(|e| e == "rs") && !path.ends_with("tests.rs") {
-            into.push_str(&fs::read_to_string(&path).unwrap());
+            sources += &fs::read_to_string(&path).unwrap();
         }
     }
+    sources
 }
 
-/// A folder without its line would never be read, and a line without its folder would be English.
+/// An unlisted folder would never be read, and a language without a folder would be shown in English.
 #[test]
-fn the_list_of_languages_is_that_of_the_folders() {
+fn the_language_list_matches_the_locale_folders() {
     let folders = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("locales")).unwrap();
     let folders = folders.map(|folder| folder.unwrap().file_name().into_string().unwrap());
     assert_eq!(folders.collect::<BTreeSet<_>>(), Lang::ALL.map(|lang| lang.id().into()).into());
 }
 
-/// The text of all files of `web/class` with this ending.
-fn of_the_classroom(ending: &str) -> String {
-    let files = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("class")).unwrap();
-    let paths = files.map(|file| file.unwrap().path());
-    let paths = paths.filter(|path| path.extension().is_some_and(|it| it == ending));
-    paths.map(|path| fs::read_to_string(path).unwrap()).collect()
-}
-
-/// Whoever has to treat a language otherwise asks the list how it is written.
+/// A view that depends on the language should use `Lang::script`.
 #[test]
-fn no_screen_knows_a_language_by_name() {
+fn no_view_hard_codes_a_language() {
     let web = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let mut sources = String::new();
-    gather(&web.join("src/view"), &mut sources);
-    sources += &of_the_classroom("js");
+    let sources = read_sources(&web.join("src/view")) + &read_sources(&web.join("src/class/view"));
     for lang in Lang::ALL {
         for name in [format!("Lang::{lang:?}"), format!("\"{}\"", lang.id())] {
             assert!(!sources.contains(&name), "{name}");
@@ -148,54 +140,22 @@ fn plural_forms_follow_the_language() {
 }
 
 #[test]
-fn a_missing_key_is_shown_and_does_not_end_the_page() {
+fn a_missing_key_is_displayed() {
     assert_eq!(Messages::new(Lang::Zh).say("no-such-key", &[]), "⟨no-such-key⟩");
 }
 
 #[test]
-fn the_browser_s_language_chooses() {
+fn language_tags_ignore_the_region() {
     assert_eq!(Lang::of_tag("zh-TW"), Some(Lang::Zh));
     assert_eq!(Lang::of_tag("en_GB"), Some(Lang::En));
     assert_eq!(Lang::of_tag("tlh-Latn"), None);
 }
 
 #[test]
-fn numbers_for_reading() {
+fn numbers_are_formatted_for_the_language() {
     assert_eq!(Messages::new(Lang::En).number(16_384), "16,384");
     assert_eq!(Messages::new(Lang::En).number(999), "999");
     assert_eq!(Messages::new(Lang::Zh).number(16_384), "16384");
     assert_eq!(seconds(3149), "3.1");
     assert_eq!(seconds(5000), "5");
-}
-
-/// The classroom (`web/class`) has words of its own: the same ones in both languages, with the same values
-/// in them, and none that nobody says.
-#[test]
-fn the_classroom_speaks_both_languages() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("class");
-    let read = |name: &str| fs::read_to_string(folder.join(name)).unwrap();
-    let of = |lang: &str| -> Vec<(String, Vec<String>)> {
-        let text = read(&format!("../locales/{lang}/class.json"));
-        let lines =
-            text.lines().filter_map(|line| line.trim().strip_prefix('"')?.split_once("\": \""));
-        let values = |text: &str| {
-            let mut names: Vec<String> = text
-                .split('{')
-                .skip(1)
-                .map(|rest| rest.split('}').next().unwrap().into())
-                .collect();
-            names.sort();
-            names
-        };
-        lines.map(|(key, text)| (key.to_owned(), values(text))).collect()
-    };
-    let (en, zh) = (of("en"), of("zh"));
-    assert!(en.len() > 50);
-    assert_eq!(en, zh);
-    let said = of_the_classroom("html") + &of_the_classroom("js");
-    // The parts of plans and what a request is refused for are put together.
-    let unsaid =
-        en.iter().filter(|(key, _)| !key.starts_with("plan-") && !key.starts_with("trouble-"));
-    let unsaid: Vec<_> = unsaid.filter(|(key, _)| !said.contains(&format!("\"{key}\""))).collect();
-    assert!(unsaid.is_empty(), "nobody says {unsaid:?}");
 }

@@ -1,7 +1,7 @@
-//! Opens a lesson at the teacher's position, which a class page (`web/class`) passes in the address.
+//! Opens a lesson at the teacher's position, which a class page passes in the URL.
 //!
-//! It carries what was pressed there, as the browser keeps it. The same presses lead to the same place, and the
-//! last one is made before the reader's eyes, so that everybody sees the same stretch.
+//! The position is the teacher's list of presses, encoded like stored progress. The page replays all but the last
+//! press instantly and animates the last one, so that everybody sees the same transition.
 
 use std::rc::Rc;
 
@@ -10,15 +10,15 @@ use slotscope_tutorial::{Player, Press};
 use super::{Cmd, Page, Progress};
 
 impl Page {
-    /// To where somebody else is in this lesson; the last stretch is shown on the way.
+    /// Moves to the position that `at` encodes.
     pub(super) fn led(&mut self, at: &str) -> Vec<Cmd> {
         let Some(player) = self.lesson.player.as_mut() else { return Vec::new() };
-        let Some(there) = Progress::of_link(at, &player.lesson().id) else { return Vec::new() };
-        let last = match one_step(player, &there) {
+        let Some(target) = Progress::of_link(at, &player.lesson().id) else { return Vec::new() };
+        let last = match single_press_to(player, &target) {
             Some(last) => Some(last),
             None => {
                 let lesson = Rc::new(player.lesson().clone());
-                let Ok(other) = Player::follow(&lesson, &there.way) else {
+                let Ok(other) = Player::follow(&lesson, &target.way) else {
                     return Vec::new();
                 };
                 let mut before = other.presses().to_vec();
@@ -39,17 +39,17 @@ impl Page {
     }
 }
 
-/// The press that leads there, if there is only one between here and there: that is how a class moves.
-fn one_step(player: &Player, there: &Progress) -> Option<Press> {
-    let (mut before, goal) = (there.way.clone(), there.way.last()?);
-    let is_new = goal.made.is_empty();
-    if is_new {
+/// The press that reaches `target`, if one is enough. This is the usual case in a class, and saves a replay.
+fn single_press_to(player: &Player, target: &Progress) -> Option<Press> {
+    let (mut before, goal) = (target.way.clone(), target.way.last()?);
+    let is_new_screen = goal.made.is_empty();
+    if is_new_screen {
         before.pop();
     }
     let last = before.last_mut()?.made.pop()?;
-    let is_near =
-        player.lesson().place(&goal.screen) == Some(player.last().screen + usize::from(is_new));
-    (is_near && player.way() == before).then_some(last.press)
+    let is_adjacent = player.lesson().place(&goal.screen)
+        == Some(player.last().screen + usize::from(is_new_screen));
+    (is_adjacent && player.way() == before).then_some(last.press)
 }
 
 #[cfg(test)]
@@ -63,34 +63,34 @@ mod tests {
     };
 
     #[test]
-    fn an_address_leads_into_a_lesson() {
-        let mut front = at_lesson("09", None);
-        front.settings.still = true;
+    fn a_fragment_takes_a_student_to_the_teachers_position() {
+        let mut teacher = at_lesson("09", None);
+        teacher.settings.still = true;
         let mut at = String::new();
-        let mut go = |front: &mut Page, one: Press| {
-            if let Some(Cmd::Remember(_, progress)) = press(front, one).pop() {
+        let mut advance = |teacher: &mut Page, button: Press| {
+            if let Some(Cmd::Remember(_, progress)) = press(teacher, button).pop() {
                 at = format!("#/learn/09?at={progress}");
             }
             at.clone()
         };
-        let there = |page: &Page| (screen(page).to_owned(), page.run.picture.digest, page.now());
-        for one in [Press::Deed(0, Vec::new()), Press::Deed(0, Vec::new()), Press::On] {
-            go(&mut front, one);
+        let position = |page: &Page| (screen(page).to_owned(), page.run.picture.digest, page.now());
+        for button in [Press::Deed(0, Vec::new()), Press::Deed(0, Vec::new()), Press::On] {
+            advance(&mut teacher, button);
         }
         let mut student = at_lesson("09", None);
         student.settings.still = true;
-        student.update(Msg::Went(go(&mut front, Press::Answer(0))));
-        assert_eq!(there(&student), there(&front));
-        // Who has guessed otherwise comes along all the same, and sees the way.
+        student.update(Msg::Went(advance(&mut teacher, Press::Answer(0))));
+        assert_eq!(position(&student), position(&teacher));
+        // A student at another position catches up, and sees the last transition.
         let mut other = at_lesson("09", None);
-        other.update(Msg::Went(go(&mut front, Press::On)));
+        other.update(Msg::Went(advance(&mut teacher, Press::On)));
         other.lesson.motion = None;
-        let last = go(&mut front, Press::Answer(1));
+        let last = advance(&mut teacher, Press::Answer(1));
         other.update(Msg::Went(last));
-        assert_ne!(there(&other), there(&front));
+        assert_ne!(position(&other), position(&teacher));
         play(&mut other, 6);
-        assert_eq!(there(&other), there(&front));
-        // What the browser keeps of a lesson that was not begun.
+        assert_eq!(position(&other), position(&teacher));
+        // The stored progress of a lesson that has not been started.
         other.update(Msg::Went("#/learn/09?at=2AAAAAAA".into()));
         assert_eq!(screen(&other), "spares");
         // The name of a screen is enough.

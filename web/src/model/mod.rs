@@ -20,6 +20,7 @@ mod lab_task;
 mod lesson;
 mod line_history;
 mod log;
+mod main_button;
 mod motion;
 mod msg;
 mod playback;
@@ -44,12 +45,16 @@ pub use counterfactual::CounterfactualSearch;
 pub use drills::{DRILLS_KEY, DrillMsg, Drills, OutageForm, OutageMsg};
 pub use files::Export;
 pub use forecast::Forecast;
-pub use iframe::{FrameEvent, FrameRequest};
+pub use iframe::{
+    Direction, DrillScreenState, FrameEvent, FrameMode, FrameRequest, FrameState, LessonQuestion,
+    LessonScreenState, LineCost,
+};
 pub use lab_actions::{Form, FormField, FormKind, Group, SETTINGS, is_stranger, usual};
 pub use lab_task::LabTask;
 pub use lesson::{LessonState, STORY};
 pub use line_history::{HistoryCursor, Recall};
 pub use log::{FIELD_CHARS, LogMsg, Pasted};
+pub use main_button::is_task;
 pub use motion::Motion;
 pub use msg::{ClockMsg, Cmd, ConsoleMsg, FormMsg, LessonMsg, Msg};
 pub use playback::{FIXED, Playback, Speed, Tempo, TempoWhy};
@@ -236,6 +241,8 @@ pub struct Page {
     pub drills: Drills,
     /// A living cluster.
     pub attached: Attached,
+    /// Set by a class page that embeds this page.
+    pub frame_mode: FrameMode,
     /// To be done outside of the page, after a frame.
     pub later: Vec<Cmd>,
 }
@@ -266,6 +273,7 @@ impl Page {
             pasted_log: Pasted::default(),
             drills: Drills::default(),
             attached: Attached::default(),
+            frame_mode: FrameMode::Free,
             later: Vec::new(),
         };
         page.dress_stage();

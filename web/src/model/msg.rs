@@ -249,6 +249,8 @@ pub enum Cmd {
     Address(String),
     /// Put it in the place of the one that is there: the page is there already.
     Readdress(String),
+    /// Opens a URL fragment without adding to the browser's history.
+    Redirect(String),
     /// Bring the newest part of a drill into sight, and give the focus to the element with this id.
     ShowDrill(Option<Focus>),
     /// Have the shell run a line of a lesson: a packed `Attempt`.

@@ -1,69 +1,123 @@
-//! Messages between this page and a page of a class that holds it in a frame.
+//! JSON messages between a class page and the main page in its iframe, and the browser calls of the embedded side.
 //!
-//! Only a holder of the same origin that has marked its frame is heard or told anything: an article that shows
-//! the lab gets no run of its reader. The other end is `hold` in `web/class/parts.js`.
+//! The main page talks only to a parent of the same origin that has marked the iframe with `data-class-frame`.
+//! An article that embeds the Lab therefore cannot read its visitor's run.
 
-use gloo_events::EventListener;
-use js_sys::{Object, Reflect};
-use wasm_bindgen::JsValue;
-use web_sys::Window;
+use gloo_events::{EventListener, EventListenerOptions};
+use js_sys::Object;
+use serde::{Serialize, de::DeserializeOwned};
+use wasm_bindgen::prelude::*;
+use web_sys::{Element, Event, MessageEvent, MouseEvent, Window};
+use yew::Callback;
 
-use crate::model::{FrameEvent, FrameRequest};
+use crate::model::{FrameEvent, FrameMode};
 
-/// The holder, and the origin of both. The frame of a page of another origin cannot be seen from here.
-fn holder() -> Option<(Window, String)> {
+// `web-sys` has `getAnimations` only among its unstable APIs.
+#[wasm_bindgen]
+extern "C" {
+    type Animation;
+    #[wasm_bindgen(js_namespace = document, js_name = getAnimations)]
+    fn animations() -> Vec<Animation>;
+    #[wasm_bindgen(method)]
+    fn pause(this: &Animation);
+    #[wasm_bindgen(method)]
+    fn play(this: &Animation);
+}
+
+/// The class page that embeds this page. `frameElement` is null if the parent has another origin.
+pub fn class_window() -> Option<Window> {
     let window = super::window()?;
-    window.frame_element().ok()??.get_attribute("data-holds")?;
-    Some((window.parent().ok()??, window.location().origin().ok()?))
+    window.frame_element().ok()??.get_attribute("data-class-frame")?;
+    window.parent().ok()?
 }
 
-/// Whether a page of a class holds this one.
-pub fn is_held() -> bool {
-    holder().is_some()
-}
-
-/// Calls `then` with each thing that the holder asks for.
-pub fn on_wish(then: impl Fn(FrameRequest) + 'static) {
-    let Some((window, (holder, origin))) = super::window().zip(holder()) else { return };
-    let hear = move |event: &web_sys::Event| {
-        let is_holder = of(event, "origin") == origin && Object::is(&of(event, "source"), &holder);
-        if let Some(wish) = is_holder.then(|| wish(&of(event, "data"))).flatten() {
-            then(wish);
-        }
-    };
-    EventListener::new(&window, "message", hear).forget();
-}
-
-/// Says something to the holder, if there is one.
-pub fn tell(word: &FrameEvent) {
-    let Some((holder, origin)) = holder() else { return };
-    let message = Object::new();
-    let set = |name: &str, value: &str| drop(Reflect::set(&message, &name.into(), &value.into()));
-    let (kind, fragment) = match word {
-        FrameEvent::Place(fragment) => ("place", Some(fragment)),
-        FrameEvent::Run(fragment) => ("run", Some(fragment)),
-        FrameEvent::Private => ("private", None),
-    };
-    set("type", kind);
-    if let Some(fragment) = fragment {
-        set("fragment", fragment);
-    }
-    // Nobody is left to tell when that fails.
-    holder.post_message(&message, &origin).unwrap_or(());
-}
-
-fn wish(message: &JsValue) -> Option<FrameRequest> {
-    match of(message, "type").as_string()?.as_str() {
-        "run" => Some(FrameRequest::Run),
-        "line" => of(message, "line").as_string().map(FrameRequest::Line),
-        "answer" => {
-            let choice = of(message, "choice").as_f64()?;
-            (0..=u8::MAX).find(|n| f64::from(*n) == choice).map(|n| FrameRequest::Answer(n.into()))
-        }
-        _ => None,
+/// Sends an event to the class page, if there is one.
+pub fn emit(event: &FrameEvent) {
+    if let Some(parent) = class_window() {
+        post(&parent, event);
     }
 }
 
-fn of(value: &JsValue, name: &str) -> JsValue {
-    Reflect::get(value, &name.into()).unwrap_or_default()
+/// Sends a message to a window.
+pub fn post(target: &Window, message: &impl Serialize) {
+    // The target origin "/" restricts delivery to this document's origin.
+    target.post_message(&encode_message(message), "/").ok();
+}
+
+/// Listens for messages from the window that `source` returns, if it has this document's origin.
+pub fn listen<T: DeserializeOwned + 'static>(
+    source: impl Fn() -> Option<Window> + 'static,
+    on_message: Callback<T>,
+) -> Option<EventListener> {
+    let window = super::window()?;
+    let origin = window.origin();
+    Some(EventListener::new(&window, "message", move |event| {
+        let event: &MessageEvent = event.unchecked_ref();
+        if event.origin() == origin
+            && event
+                .source()
+                .zip(source())
+                .is_some_and(|(actual, expected)| Object::is(&actual, &expected))
+            && let Some(message) = decode_message(event)
+        {
+            on_message.emit(message);
+        }
+    }))
+}
+
+/// Serializes a message for `postMessage`.
+pub fn encode_message(message: &impl Serialize) -> JsValue {
+    serde_json::to_string(message).expect("messages are plain data").into()
+}
+
+/// Deserializes the data of a `message` event.
+pub fn decode_message<T: DeserializeOwned>(event: &Event) -> Option<T> {
+    serde_json::from_str(&event.dyn_ref::<MessageEvent>()?.data().as_string()?).ok()
+}
+
+/// Opens a URL fragment in place of the current history entry.
+pub fn redirect(fragment: &str) {
+    if let Some(window) = super::window() {
+        window.location().replace(&super::address_with(fragment)).ok();
+    }
+}
+
+/// Pauses or resumes all CSS animations and transitions.
+pub fn set_animations_paused(is_paused: bool) {
+    animations().iter().for_each(if is_paused { Animation::pause } else { Animation::play });
+}
+
+/// Exposes `mode` to the style sheets, and returns the event listeners that it needs.
+pub fn enter_mode(mode: FrameMode) -> Vec<EventListener> {
+    let Some(html) = super::document().and_then(|document| document.document_element()) else {
+        return Vec::new();
+    };
+    html.remove_attribute("data-following").ok();
+    match mode {
+        FrameMode::Free => Vec::new(),
+        FrameMode::Following { guess } => {
+            html.set_attribute(
+                "data-following",
+                if guess.is_some() { "guessed" } else { "watching" },
+            )
+            .ok();
+            let options = EventListenerOptions::enable_prevent_default();
+            vec![EventListener::new_with_options(&html, "click", options, block_internal_link)]
+        }
+        FrameMode::Presenting { .. } => vec![
+            EventListener::new(&html, "pointerdown", |_| emit(&FrameEvent::PointerDown)),
+            EventListener::new(&html, "pointermove", |event| {
+                let event: &MouseEvent = event.unchecked_ref();
+                emit(&FrameEvent::PointerMoved(event.client_x(), event.client_y()));
+            }),
+        ],
+    }
+}
+
+fn block_internal_link(event: &Event) {
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    if target.and_then(|target| target.closest("a[href^='#']").ok()?).is_some() {
+        event.prevent_default();
+        emit(&FrameEvent::Blocked);
+    }
 }

@@ -3,7 +3,7 @@
 
 mod attached;
 mod frame;
-mod iframe;
+pub mod iframe;
 mod line_breaks;
 mod panic;
 mod svg_export;
@@ -13,7 +13,6 @@ mod worker;
 
 pub use attached::attached;
 pub use frame::every_frame;
-pub use iframe::{is_held, on_wish, tell};
 pub use line_breaks::phrased;
 pub use panic::show_panics;
 pub use svg_export::stage_svg;
@@ -152,7 +151,8 @@ pub fn is_narrow() -> bool {
 /// Where something is kept. In a class progress stays in its tab: a teacher who looks at the class as a student
 /// does, in another tab of the same browser, would otherwise lead everybody to there.
 fn storage(key: &str) -> Option<Storage> {
-    let (window, is_of_tab) = (window()?, key.starts_with("lesson-") && is_held());
+    let (window, is_of_tab) =
+        (window()?, key.starts_with("lesson-") && iframe::class_window().is_some());
     if is_of_tab { window.session_storage() } else { window.local_storage() }.ok()?
 }
 

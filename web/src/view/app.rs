@@ -7,13 +7,15 @@ use slotscope_tutorial::{Entry, Press};
 use wasm_bindgen_futures::spawn_local;
 use yew::{html::Scope, prelude::*};
 
-use super::{ViewContext, drills, explain, files, keys, line_input, shell};
+use super::{
+    ViewContext, class_frame::ClassFrame, drills, explain, files, keys, line_input, shell,
+};
 use crate::{
     i18n::{Lang, Messages},
     model::{
-        ClockMsg, Cmd, DRILLS_KEY, DrillMsg, FrameEvent, LessonMsg, LogMsg, Msg, Notice, Page,
-        Progress, ProgressTransfer, Query, Recall, Route, Run, SERVERS_KEY, Settings, Status, Tab,
-        Theme, TypingMsg, WhyQuestion, kept_version,
+        ClockMsg, Cmd, DRILLS_KEY, DrillMsg, LessonMsg, LogMsg, Msg, Notice, Page, Progress,
+        ProgressTransfer, Query, Recall, Route, Run, SERVERS_KEY, Settings, Status, Tab, Theme,
+        TypingMsg, WhyQuestion, kept_version,
     },
     paint,
     platform::{self, Worker},
@@ -87,8 +89,7 @@ pub(crate) struct App {
     on_shelf: bool,
     /// The repair procedure on the screen: another one begins at its top.
     repair: Option<Route>,
-    /// Where the page of a class that holds this one was last told that it is.
-    place: Option<String>,
+    class_frame: ClassFrame,
     /// What was last read: something new begins at its top.
     read: (usize, Tab, Option<WhyQuestion>, u32),
 }
@@ -164,8 +165,8 @@ impl Component for App {
         platform::on_resize(move |narrow| link.send_message(Event::Page(Msg::Resized { narrow })));
         let link = ctx.link().clone();
         platform::on_key(move |key| link.send_message(Event::Key(key)));
-        let link = ctx.link().clone();
-        platform::on_wish(move |wish| link.send_message(Event::Page(Msg::Wished(wish))));
+        let class_frame =
+            ClassFrame::new(ctx.link().callback(|request| Event::Page(Msg::Wished(request))));
         ctx.link().send_message(Event::Page(Msg::Went(platform::fragment())));
         let link = Rc::new(RefCell::new(ctx.link().clone()));
         platform::every_frame(move |ms| link.borrow().send_message(Event::Frame(ms)));
@@ -190,18 +191,18 @@ impl Component for App {
             shell_worker: Worker::default(),
             on_shelf: false,
             repair: None,
-            place: None,
+            class_frame,
             read: (0, Tab::Node, None, 0),
         }
     }
 
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
+        let Some(event) = self.class_frame.filter(event, &self.page) else { return false };
         match event {
             Event::Frame(ms) => {
                 let redraw = self.frame(ms);
                 for cmd in core::mem::take(&mut self.page.later) {
                     self.carry_out(ctx, cmd);
-                    self.tell_place();
                 }
                 return redraw;
             }
@@ -244,7 +245,7 @@ impl Component for App {
                 }
             }
         }
-        self.last_look = platform::now_ms();
+        self.last_look = self.class_frame.now_ms();
         self.paint(self.last_frame);
         true
     }
@@ -260,6 +261,7 @@ impl Component for App {
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        self.class_frame.sync(&self.page, &self.words);
         let settings = &self.page.settings;
         // Two clusters side by side need the measures of a desk.
         let wall = settings.on_wall() && self.page.run.beside.is_none();
@@ -370,7 +372,6 @@ impl App {
         for cmd in cmds {
             self.carry_out(ctx, cmd);
         }
-        self.tell_place();
         self.send_drill_job(ctx);
         let lang = self.page.settings.lang;
         if core::mem::replace(&mut self.asked, lang) != lang {
@@ -382,15 +383,6 @@ impl App {
                     Err(error) => Event::Page(Msg::Noticed(Notice::Core(error))),
                 });
             });
-        }
-    }
-
-    /// Whoever holds the page hears when it is somewhere else.
-    fn tell_place(&mut self) {
-        let place = platform::is_held().then(|| self.page.place()).flatten();
-        if let Some(place) = place.filter(|place| Some(place) != self.place.as_ref()) {
-            self.place = Some(place.clone());
-            platform::tell(&FrameEvent::Place(place));
         }
     }
 
@@ -473,7 +465,8 @@ impl App {
             }
             Cmd::Open(part) => platform::open(&platform::address_of(&part)),
             Cmd::CopyLink(fragment) => copy(ctx, &platform::address_with(&fragment)),
-            Cmd::Tell(word) => platform::tell(&word),
+            Cmd::Tell(event) => platform::iframe::emit(&event),
+            Cmd::Redirect(fragment) => platform::iframe::redirect(&fragment),
             Cmd::Focus(port) => platform::focus_node(port),
             Cmd::FocusConsole => self.focus_console = true,
             Cmd::Fetch { id, lang } => {

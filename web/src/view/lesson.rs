@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     i18n::{reason, seconds},
-    model::{ClockMsg, LessonMsg, Msg, Overlay, STORY},
+    model::{ClockMsg, LessonMsg, Msg, Overlay, STORY, is_task},
     platform,
     scene::NodeGlyph,
     source::history::MarkKind,
@@ -210,11 +210,6 @@ fn outcome(
     }
 }
 
-/// Whether the reader has to bring it about; other checks are met by the way.
-const fn is_task(check: &Check) -> bool {
-    !check.clauses.is_empty() && (!check.hints.is_empty() || check.optional) && !check.album
-}
-
 /// Something to bring about, with help if it is wanted.
 fn task(s: ViewContext<'_>, stop: &Stop, check: &Check) -> Option<Html> {
     if !is_task(check) {
@@ -309,16 +304,7 @@ fn hand(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     let tasks: Vec<(usize, &ActionButton)> =
         step.deeds.iter().enumerate().filter(|(_, deed)| deed.task.is_some()).collect();
     // As long as there is something to do here, that is the strong button.
-    let ticks = lesson.player.as_ref().map(Player::ticks);
-    let mut checks = step.checks.iter().filter(|check| is_task(check)).peekable();
-    let mut album = step.checks.iter().filter(|check| check.album).peekable();
-    let is_busy = if album.peek().is_some() {
-        album.any(|check| ticks.is_none_or(|ticks| !ticks.contains(&check.id)))
-    } else if checks.peek().is_some() {
-        checks.any(|check| ticks.is_none_or(|ticks| !ticks.contains(&check.id)))
-    } else {
-        tasks.iter().any(|(at, _)| !stop.done.contains(at))
-    };
+    let is_busy = lesson.has_work_left();
     let leading = step.deeds.iter().enumerate().find(|(_, deed)| deed.task.is_none());
     html! {
         <>
@@ -396,6 +382,7 @@ fn answer(s: ViewContext<'_>, stop: &Stop, at: usize, text: &Text, servers: bool
             key={format!("answer-{at}")}
             data-testid="lesson-answer"
             data-value={at.to_string()}
+            data-guess={s.page.frame_mode.is_guess(at).then_some("")}
             onclick={s.on(Msg::Lesson(LessonMsg::Pressed(Press::Answer(at))))}
             onmouseenter={port.map(|port| point(Some(port)))}
             onmouseleave={port.map(|_| point(None))}

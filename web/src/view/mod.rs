@@ -4,6 +4,7 @@ mod album;
 mod app;
 mod attach;
 mod beats;
+mod class_frame;
 mod clients;
 mod compare;
 mod console;

@@ -20,14 +20,18 @@ use crate::{
 pub(super) fn own(s: ViewContext<'_>, form: &Form) -> Html {
     let w = s.words;
     let text = form.values.first().cloned().unwrap_or_default();
-    let said = (!text.trim().is_empty()).then(|| match understood(w, &text) {
-        Ok(said) => html! {
-            <>
-                <p data-testid="own-said" role="status">{ said }</p>
-                <p class="quiet-text">{ t!(w, "own-assumed") }</p>
-            </>
-        },
-        Err(wrong) => html! { <p class="wrong" data-testid="own-wrong" role="alert">{ wrong }</p> },
+    let said = (!text.trim().is_empty()).then(|| {
+        match understood(w, &text).map_err(|error| error.to_string()) {
+            Ok(said) => html! {
+                <>
+                    <p data-testid="own-said" role="status">{ said }</p>
+                    <p class="quiet-text">{ t!(w, "own-assumed") }</p>
+                </>
+            },
+            Err(wrong) => {
+                html! { <p class="wrong" data-testid="own-wrong" role="alert">{ wrong }</p> }
+            }
+        }
     });
     let status = status(&text, w.lang());
     let oninput = s.link.callback(|e: InputEvent| {

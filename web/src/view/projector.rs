@@ -81,16 +81,9 @@ fn summary(s: ViewContext<'_>) -> Option<String> {
 
 /// What the key that goes on does now.
 fn press(s: ViewContext<'_>) -> Html {
-    let (page, w) = (s.page, s.words);
-    let port = |host| s.run.picture.port(host).to_string();
-    let (text, breaks) = match &s.run.coming {
-        Some(NextPress::Deed(Action::Kill(host))) => (t!(w, "kill", port = port(*host)), true),
-        Some(NextPress::Deed(Action::Restart(host))) => {
-            (t!(w, "restart", port = port(*host)), false)
-        }
-        Some(NextPress::Deed(_)) => (t!(w, "heal"), false),
-        Some(NextPress::News(_)) | None => (t!(w, "click-on"), false),
-    };
+    let page = s.page;
+    let text = page.main_button_label(s.words).unwrap_or_default();
+    let breaks = matches!(s.run.coming, Some(NextPress::Deed(Action::Kill(_))));
     let class = classes!("main", breaks.then_some("breaks"), page.play.playing.then_some("quiet"));
     html! { <button {class} data-testid="click-on" onclick={s.on(Msg::Clock(ClockMsg::On))}>{ text }</button> }
 }

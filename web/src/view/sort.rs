@@ -30,7 +30,7 @@ pub(super) fn columns(s: ViewContext<'_>, step: &Step, at: Option<usize>) -> Htm
         html! {
             <div class="column">
                 if at.is_some() {
-                    <button class="answer" data-testid="lesson-answer" data-value={n.to_string()} onclick={s.on(press)}>{ plain(text) }</button>
+                    <button class="answer" data-testid="lesson-answer" data-value={n.to_string()} data-guess={s.page.frame_mode.is_guess(n).then_some("")} onclick={s.on(press)}>{ plain(text) }</button>
                 } else {
                     <b>{ plain(text) }</b>
                 }

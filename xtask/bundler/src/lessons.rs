@@ -35,7 +35,10 @@ pub fn write(lessons: &Path, langs: &[&str], dist: &Path) -> Result<usize> {
             }
         }
         write(&format!("map.{lang}"), postcard::to_allocvec(&map)?)?;
-        let localized: Vec<_> = situations.iter().filter_map(|situation| pick_translation(&situation.langs, lang)).collect();
+        let localized: Vec<_> = situations
+            .iter()
+            .filter_map(|situation| pick_translation(&situation.langs, lang))
+            .collect();
         write(&format!("situations.{lang}"), postcard::to_allocvec(&localized)?)?;
         files += 2;
     }
@@ -67,20 +70,6 @@ pub fn write_facts(langs: &[&str], to: &Path) -> Result<()> {
 fn pick_translation<'a, T>(translations: &'a [(String, T)], lang: &str) -> Option<&'a T> {
     let of = |lang: &str| translations.iter().find(|(of, _)| of == lang);
     of(lang).or_else(|| of(Lang::FIRST.id())).map(|(_, item)| item)
-}
-
-/// What a speaker says to a lesson lies beside it, and goes to the classroom as it is.
-pub fn write_notes(lessons: &Path, to: &Path) -> Result<()> {
-    fs::create_dir_all(to)?;
-    for entry in fs::read_dir(lessons)? {
-        let path = entry?.path();
-        let (notes, name) = (path.join("notes.txt"), path.file_name().unwrap_or_default());
-        if let (true, Some(id)) = (notes.exists(), name.to_str().and_then(|name| name.get(..2))) {
-            fs::copy(&notes, to.join(format!("{id}.txt")))
-                .with_context(|| format!("cannot copy {}", notes.display()))?;
-        }
-    }
-    Ok(())
 }
 
 #[cfg(test)]

@@ -6,10 +6,11 @@
 
 mod bindgen;
 mod lessons;
+mod locales;
+mod notes;
 mod pack;
 mod stamp;
 mod style;
-mod words;
 
 use std::{
     fs,
@@ -70,14 +71,13 @@ fn bundle(flavour: Flavour, page: &Path, folder: &Path) -> Result<()> {
         copy(&web.join(name), &files.join(name))?;
     }
     let langs = Lang::ALL.map(Lang::id);
-    words::write_page(&web.join("locales"), &langs, &files.join("words"))?;
+    locales::write(&web.join("locales"), &langs, &files.join("words"))?;
     style::join(&files.join("style"))?;
     let count = lessons::write(&written, &langs, &files)?;
     eprintln!("lessons: {count} files");
     lessons::write_facts(&langs, &files.join(pack::FACTS))?;
     stamp::stamp(&web, folder, &files)?;
-    words::write_class(&web.join("locales"), &langs, &folder.join(stamp::CLASS).join("words"))?;
-    lessons::write_notes(&written, &folder.join(stamp::CLASS).join("notes"))?;
+    notes::write(&written, &langs, &folder.join(stamp::CLASS).join("notes"))?;
     if flavour == Flavour::Release {
         pack::pack(folder)?;
     }

@@ -82,7 +82,7 @@ impl BrowserTab {
 
     /// Enters a line from a class page, without running the worker.
     fn queue_line(&mut self, line: &str) {
-        self.page.update(Msg::Wished(FrameRequest::Line(line.into())));
+        self.page.update(Msg::Wished(FrameRequest::Drill(Command::Line(line.into()))));
     }
 
     fn finish_after(&mut self, lines: &[&str]) {

@@ -4,6 +4,7 @@ use slotscope_tutorial::drill::{Entry, Messages, Step, clock};
 use yew::prelude::*;
 
 use crate::worker::drill::DrillError;
+pub(super) use crate::worker::drill::screen::step_label;
 
 pub(super) const HEADING_ID: &str = "drill-head";
 
@@ -37,16 +38,6 @@ pub(super) fn heading(text: &str, test_id: Option<&'static str>) -> Html {
 
 pub(super) fn error_notice(error: &DrillError) -> Html {
     html! { <p class="refusal" role="alert" data-testid="drill-notice">{ prose(&error.to_string()) }</p> }
-}
-
-/// A line as it was typed, or a short description of another step.
-pub(super) fn step_label(step: &Step, messages: Messages) -> String {
-    match step {
-        Step::Line(line) => line.clone(),
-        Step::Wait(ms) => messages.count("waited", ms / 1000),
-        Step::Hint => messages.say("asked"),
-        Step::Stage => messages.say("looked"),
-    }
 }
 
 /// Steps with their output, as the terminal shows them.

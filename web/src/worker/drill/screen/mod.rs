@@ -11,6 +11,7 @@ pub use list::{DrillList, ListedDrill, MonthlyDrill, UnfinishedRun};
 
 use serde::{Deserialize, Serialize};
 use slotscope_tutorial::drill::Drill;
+use slotscope_tutorial::drill::{Messages, Step};
 
 /// A screen under `#/drills`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -29,4 +30,15 @@ pub enum Screen {
 fn is_large_cluster(drill: &Drill) -> bool {
     let shards = drill.script.plan.nodes.iter().filter(|node| !node.slots.is_empty());
     drill.script.ports().len() > 6 || shards.count() > 3
+}
+
+/// A line as it was typed, or a short description of another step.
+#[must_use]
+pub fn step_label(step: &Step, messages: Messages) -> String {
+    match step {
+        Step::Line(line) => line.clone(),
+        Step::Wait(ms) => messages.count("waited", ms / 1000),
+        Step::Hint => messages.say("asked"),
+        Step::Stage => messages.say("looked"),
+    }
 }
