@@ -156,6 +156,10 @@ fn one_word_for_a_master() {
         {
             continue;
         }
+        // One version fact is about Valkey's word.
+        if file.path.ends_with("/facts.ftl") {
+            continue;
+        }
         let text = file.text.to_lowercase();
         for at in places(&text, banned) {
             found.push(format!("{}:{}", file.path, line_of(&text, at)));

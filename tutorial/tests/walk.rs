@@ -27,8 +27,8 @@ const BETWEEN_KILLS_MS: u64 = 137;
 struct Problems(Vec<String>);
 
 impl Problems {
-    fn add(&mut self, lesson: &Lesson, screen: &Screen, what: impl AsRef<str>) {
-        let line = format!("{} {} #{}: {}", lesson.id, lesson.lang, screen.id, what.as_ref());
+    fn add(&mut self, lesson: &Lesson, screen: &Screen, problem: impl AsRef<str>) {
+        let line = format!("{} {} #{}: {}", lesson.id, lesson.lang, screen.id, problem.as_ref());
         if !self.0.contains(&line) {
             self.0.push(line);
         }
@@ -186,8 +186,8 @@ fn play_to_end(player: &mut Player, problems: &mut Problems, every_answer: bool)
             press(player, &Press::Answer(0), problems);
             let StopContent::Answered { right, .. } = player.last().face else { continue };
             let Some(right) = right else {
-                let what = format!("not exactly one answer is right: {}", plain(&quiz.question));
-                problems.add(&lesson, &screen, what);
+                let problem = format!("not exactly one answer is right: {}", plain(&quiz.question));
+                problems.add(&lesson, &screen, problem);
                 continue;
             };
             check_right_choice(quiz, right, &lesson, &screen, problems);
@@ -271,8 +271,8 @@ fn tasks(player: &mut Player, problems: &mut Problems, every_answer: bool) -> us
         |check: &&Check| !check.clauses.is_empty() && !check.hints.is_empty() && !check.album;
     for check in screen.checks.iter().filter(is_task) {
         if player.ticks().contains(&check.id) {
-            let what = format!("met before it is tried: {}", plain(&check.words));
-            problems.add(player.lesson(), &screen, what);
+            let problem = format!("met before it is tried: {}", plain(&check.words));
+            problems.add(player.lesson(), &screen, problem);
         }
     }
     let mut stops = 0;
@@ -293,8 +293,8 @@ fn tasks(player: &mut Player, problems: &mut Problems, every_answer: bool) -> us
     }
     for check in screen.checks.iter().filter(|check| !check.optional) {
         if !player.ticks().contains(&check.id) {
-            let what = format!("not met on the main way: {}", plain(&check.words));
-            problems.add(player.lesson(), &screen, what);
+            let problem = format!("not met on the main way: {}", plain(&check.words));
+            problems.add(player.lesson(), &screen, problem);
         }
     }
     stops
@@ -337,13 +337,13 @@ fn input_combinations(button: &ActionButton) -> Vec<Vec<(String, String)>> {
 fn press(player: &mut Player, press: &Press, problems: &mut Problems) {
     let ticks = player.ticks().clone();
     let (lesson, screen) = (player.lesson().clone(), player.screen(player.last()).clone());
-    if let Err(what) = player.press(press) {
-        panic!("{} #{}: {press:?}: {what}", lesson.id, screen.id);
+    if let Err(problem) = player.press(press) {
+        panic!("{} #{}: {press:?}: {problem}", lesson.id, screen.id);
     }
     if !player.last().found {
         let at = player.last().at;
-        let what = format!("no stop within a minute after {press:?} (the world is at {at})");
-        problems.add(&lesson, player.screen(player.last()), what);
+        let problem = format!("no stop within a minute after {press:?} (the world is at {at})");
+        problems.add(&lesson, player.screen(player.last()), problem);
     }
     if !player.ticks().is_superset(&ticks) {
         problems.add(&lesson, &screen, "something that was achieved is taken back");
@@ -391,8 +391,8 @@ fn check_numbers(player: &Player, stop: &Stop, problems: &mut Problems) {
         let Span::Run { text, ask } = span else { continue };
         let actual = stop.number(ask).unwrap_or("nothing");
         if actual != text {
-            let what = format!("the text says {text}, the run says {actual}: {ask}");
-            problems.add(player.lesson(), screen, what);
+            let problem = format!("the text says {text}, the run says {actual}: {ask}");
+            problems.add(player.lesson(), screen, problem);
         }
     }
     let when = |moment: &TimelineMoment| {
@@ -413,12 +413,12 @@ fn check_ports(player: &Player, stop: &Stop, visible: &[&Text], problems: &mut P
     for number in words.split(|c: char| !c.is_ascii_digit()).filter_map(|n| n.parse::<u16>().ok()) {
         let named = (7000..7100).contains(&number);
         if named && !scene.nodes.iter().any(|node| node.port == number) {
-            let what = format!("{number} is not on the stage");
-            problems.add(player.lesson(), player.screen(stop), what);
+            let problem = format!("{number} is not on the stage");
+            problems.add(player.lesson(), player.screen(stop), problem);
         }
         if named && !layers.iter().any(|layer| matches!(layer, Layer::Nodes | Layer::Owners)) {
-            let what = format!("{number} is named, and no server is shown");
-            problems.add(player.lesson(), player.screen(stop), what);
+            let problem = format!("{number} is named, and no server is shown");
+            problems.add(player.lesson(), player.screen(stop), problem);
         }
     }
 }

@@ -141,7 +141,7 @@ impl Scope<'_> {
             Term::Var(name) => env.get(*name).cloned().unwrap_or(Value::Unknown),
             Term::Slots(ranges) => Value::Slots(ranges.clone()),
             Term::Between(..) => Value::Unknown,
-            Term::ReplicaOf(of) => match self.port(of, env) {
+            Term::ReplicaOf(master) => match self.port(master, env) {
                 Some(port) => Value::Replica(Some(port)),
                 None => Value::Unknown,
             },

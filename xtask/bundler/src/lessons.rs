@@ -68,8 +68,8 @@ pub fn write_facts(langs: &[&str], to: &Path) -> Result<()> {
 
 /// The translation for `lang`, or else the English one.
 fn pick_translation<'a, T>(translations: &'a [(String, T)], lang: &str) -> Option<&'a T> {
-    let of = |lang: &str| translations.iter().find(|(of, _)| of == lang);
-    of(lang).or_else(|| of(Lang::FIRST.id())).map(|(_, item)| item)
+    let find = |lang: &str| translations.iter().find(|(id, _)| id == lang);
+    find(lang).or_else(|| find(Lang::FIRST.id())).map(|(_, item)| item)
 }
 
 #[cfg(test)]

@@ -108,8 +108,9 @@ impl StudentSheet {
         if done != detectable().next() {
             return Position::After(done.unwrap_or(0));
         }
-        let missing = self.outcomes(1..=self.end(), servers).into_iter().find(|item| !item.holds);
-        missing.map_or(Position::Finished, |item| Position::MissingResult(item.step))
+        let missing =
+            self.outcomes(1..=self.end(), servers).into_iter().find(|outcome| !outcome.holds);
+        missing.map_or(Position::Finished, |outcome| Position::MissingResult(outcome.step))
     }
 
     /// Servers that are frozen though no step up to this one freezes them: a step was skipped.
@@ -126,7 +127,7 @@ impl StudentSheet {
 
     fn is_done(&self, n: usize, servers: &mut Servers) -> bool {
         let is_satisfied =
-            |item: &Outcome<'_>| item.holds || item.typed.proves != VerifyCondition::Deed;
+            |outcome: &Outcome<'_>| outcome.holds || outcome.typed.proves != VerifyCondition::Deed;
         self.conditions[n - 1].iter().all(|condition| condition.holds(servers, self.ports))
             && self.outcomes(n..=n, servers).iter().all(is_satisfied)
     }
@@ -140,7 +141,7 @@ impl StudentSheet {
         let mut all = Vec::new();
         for step in steps {
             for typed in
-                self.step(step).typed.iter().filter(|item| item.proves != VerifyCondition::Nothing)
+                self.step(step).typed.iter().filter(|line| line.proves != VerifyCondition::Nothing)
             {
                 let Some(command) = worksheet::question(&typed.command) else { continue };
                 let reply = match command.follows {

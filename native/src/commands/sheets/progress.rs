@@ -123,7 +123,7 @@ impl Student {
                         format!("{arg}: a first port lies between {from} and {to}")
                     })?)
                 }
-                Err(_) if fs::metadata(location).is_ok_and(|it| !it.is_dir()) => {
+                Err(_) if fs::metadata(location).is_ok_and(|metadata| !metadata.is_dir()) => {
                     bail!("{arg}: that is a file. Name a student's first port or folder")
                 }
                 // The folder may be created later. Until then, the table reports it as unreadable.
@@ -207,8 +207,10 @@ impl Row {
 fn poll_all(students: &[Student], sheet: &Sheet, lang: Lang) -> Vec<Row> {
     let poll = |batch: &[Student]| {
         thread::scope(|scope| {
-            let threads: Vec<_> =
-                batch.iter().map(|one| scope.spawn(move || one.poll(sheet, lang))).collect();
+            let threads: Vec<_> = batch
+                .iter()
+                .map(|student| scope.spawn(move || student.poll(sheet, lang)))
+                .collect();
             threads.into_iter().map(|thread| thread.join().unwrap_or_default()).collect::<Vec<_>>()
         })
     };
@@ -247,8 +249,10 @@ fn table(students: &[Student], rows: &[Row], since: Option<&[Instant]>, lang: La
 
 /// Warnings about overlapping ports: those students would work on the same servers.
 fn overlap_warnings(students: &[Student], rows: &[Row], lang: Lang) -> Vec<String> {
-    let all =
-        students.iter().zip(rows).filter_map(|(one, row)| Some((row.ports?.first, &one.name)));
+    let all = students
+        .iter()
+        .zip(rows)
+        .filter_map(|(student, row)| Some((row.ports?.first, &student.name)));
     let mut all: Vec<(u16, &String)> = all.collect();
     all.sort();
     let pairs = all.iter().zip(all.iter().skip(1));
@@ -264,7 +268,7 @@ mod tests {
 
     #[test]
     fn students_are_named_by_port_or_folder() {
-        let read = |arg| Student::parse(arg).map(|one| (one.name, one.location)).ok();
+        let read = |arg| Student::parse(arg).map(|student| (student.name, student.location)).ok();
         assert_eq!(read("7100"), Some(("7100".into(), StudentLocation::Port(7100))));
         assert_eq!(read("小明=7100"), Some(("小明".into(), StudentLocation::Port(7100))));
         assert_eq!(

@@ -252,7 +252,7 @@ fn parse_button(
     plan: &Plan,
 ) -> Result<ActionButton, LineError> {
     let mut button = ActionButton::default();
-    let mut stretch = Stretch::default();
+    let mut segment = Stretch::default();
     for row in rows {
         match row.key {
             "label" => button.label = row.text()?,
@@ -261,7 +261,7 @@ fn parse_button(
             "line" => button.lines.push(row.value.into()),
             "blank" => button.blanks.push(parse_input(row)?),
             _ => {
-                let known = parse_segment_row(&mut stretch, row.key, row.value);
+                let known = parse_segment_row(&mut segment, row.key, row.value);
                 if !known.map_err(|cause| row.error(cause))? {
                     return Err(
                         row.unknown_key("label, action, line, blank, while, until, plus, over")
@@ -273,8 +273,8 @@ fn parse_button(
     if button.label.is_empty() {
         return Err(LineError::at(first_line, Cause::ButtonWithoutLabel));
     }
-    if stretch.until.is_some() || button.acts.iter().any(|act| act == BEGIN_AGAIN) {
-        button.task = Some(stretch);
+    if segment.until.is_some() || button.acts.iter().any(|act| act == BEGIN_AGAIN) {
+        button.task = Some(segment);
     }
     let value = |input: &Blank| (input.name.clone(), input.values[0].clone());
     let inputs = button.blanks.iter().map(value).collect();

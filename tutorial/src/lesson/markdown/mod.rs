@@ -141,14 +141,14 @@ fn parse(text: &str, lesson_plan: &LessonPlan) -> Result<Lesson, SourceError> {
     let plan = &plan::merge_scenes(&lesson_plan.scenes);
     let mut screen_plans = lesson_plan.screen_plans.iter();
     for (mut screen, line) in body::parse(body, first_line, (plan, &lesson.lang))? {
-        let (id, clock, at) = screen_plans
+        let (id, screen_plan, at) = screen_plans
             .next()
             .ok_or_else(|| LineError::at(line, Cause::ScreenNotInPlan(screen.id.clone())))?;
         if *id != screen.id {
             let cause = Cause::ScreenOrder { lesson: screen.id, plan: id.clone() };
             return Err(SourceError::Plan(LineError::at(*at, cause)));
         }
-        screen.clock = clock.clone();
+        screen.clock = screen_plan.clone();
         for name in screen.quizzes.iter().filter_map(|quiz| quiz.scene.as_ref()) {
             if lesson_plan.scenes.iter().all(|scene| scene.name != *name) {
                 return Err(LineError::at(line, Cause::SceneNotInPlan(name.clone())).into());

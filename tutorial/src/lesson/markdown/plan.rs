@@ -134,7 +134,7 @@ impl LessonPlan {
     }
 
     fn parse_screen_row(&mut self, args: &[&str], rest: &str) -> Result<(), Cause> {
-        let Some((_, clock, _)) = self.screen_plans.last_mut() else { return Ok(()) };
+        let Some((_, screen_plan, _)) = self.screen_plans.last_mut() else { return Ok(()) };
         let layers = || -> Result<Vec<Layer>, Cause> {
             let parse_layer =
                 |text: &&str| Layer::parse(text).ok_or_else(|| Cause::UnknownLayer((*text).into()));
@@ -145,26 +145,28 @@ impl LessonPlan {
                 if self.scenes.iter().all(|scene| scene.name != *name) {
                     return Err(Cause::UnknownScene((*name).into()));
                 }
-                clock.scene = Some((*name).to_owned());
+                screen_plan.scene = Some((*name).to_owned());
             }
             ["was", old_ids @ ..] if !old_ids.is_empty() => {
-                clock.was.extend(old_ids.iter().map(|id| (*id).to_owned()));
+                screen_plan.was.extend(old_ids.iter().map(|id| (*id).to_owned()));
             }
             ["do", ..] => {
                 validate_action(rest, &merge_scenes(&self.scenes))?;
-                clock.acts.push(rest.into());
+                screen_plan.acts.push(rest.into());
             }
-            ["show", _, ..] => clock.show.extend(layers()?),
-            ["hide", _, ..] => clock.hide.extend(layers()?),
+            ["show", _, ..] => screen_plan.show.extend(layers()?),
+            ["hide", _, ..] => screen_plan.hide.extend(layers()?),
             ["point", points @ ..] if !points.is_empty() => {
                 let points: Option<Vec<Highlight>> =
                     points.iter().map(|p| Highlight::parse(p)).collect();
-                clock.point = points.ok_or(Cause::InvalidHighlight)?;
+                screen_plan.point = points.ok_or(Cause::InvalidHighlight)?;
             }
-            ["eyes", port] => clock.eyes = Some(port.parse().map_err(|_| Cause::InvalidPort)?),
-            ["free"] => clock.free = true,
-            ["runs"] => clock.runs = true,
-            [key, ..] if parse_segment_row(&mut clock.stretch, key, rest)? => {}
+            ["eyes", port] => {
+                screen_plan.eyes = Some(port.parse().map_err(|_| Cause::InvalidPort)?);
+            }
+            ["free"] => screen_plan.free = true,
+            ["runs"] => screen_plan.runs = true,
+            [key, ..] if parse_segment_row(&mut screen_plan.stretch, key, rest)? => {}
             _ => return Err(Cause::InvalidScreenRow),
         }
         Ok(())

@@ -48,7 +48,7 @@ pub(super) fn rows<'a>(
 
 /// Applies an `until`, `plus` or `over` row. Returns false for any other key.
 pub(super) fn parse_segment_row(
-    stretch: &mut Stretch,
+    segment: &mut Stretch,
     key: &str,
     value: &str,
 ) -> Result<bool, Cause> {
@@ -57,9 +57,9 @@ pub(super) fn parse_segment_row(
         Ok::<u64, Cause>(u64::from(us / 1000))
     };
     match key {
-        "until" => stretch.until = Some(Until::parse(value)?),
-        "plus" => stretch.plus_ms = ms()?,
-        "over" => stretch.over_ms = ms()?,
+        "until" => segment.until = Some(Until::parse(value)?),
+        "plus" => segment.plus_ms = ms()?,
+        "over" => segment.over_ms = ms()?,
         _ => return Ok(false),
     }
     Ok(true)

@@ -75,20 +75,20 @@ struct Rows<'a> {
 fn parse_rows(text: &str) -> Result<Rows<'_>, LineError> {
     let mut rows = Rows::default();
     for (line, row) in (1..).zip(text.lines()) {
-        let error_here = |content: Cause| LineError::at(line, content);
-        let predicate = |content: &str| {
-            Predicate::parse(content)
-                .map(|_| content.to_owned())
+        let error_here = |cause: Cause| LineError::at(line, cause);
+        let predicate = |source: &str| {
+            Predicate::parse(source)
+                .map(|_| source.to_owned())
                 .map_err(|error| error_here(error.into()))
         };
         let inline_text = row.split_once(": ").and_then(|(key, value)| {
-            let (lang, content) = key.split_once(' ')?;
-            Lang::of_id(lang).map(|_| (lang, content, value.trim()))
+            let (lang, field) = key.split_once(' ')?;
+            Lang::of_id(lang).map(|_| (lang, field, value.trim()))
         });
-        if let Some((lang, content, value)) = inline_text {
+        if let Some((lang, field, value)) = inline_text {
             rows.texts.push((
                 lang,
-                content,
+                field,
                 inline::parse_if_linked(value, lang).map_err(error_here)?,
             ));
         } else if let Some(rest) = row.strip_prefix("about ") {
@@ -102,10 +102,10 @@ fn parse_rows(text: &str) -> Result<Rows<'_>, LineError> {
         } else if let Some(rest) = row.strip_prefix("beside ") {
             rows.beside = Some((line, predicate(rest)?));
         } else if let Some(rest) = row.strip_prefix("ends ") {
-            let (time, content) = rest.split_once(' ').map_or((rest, None), |(a, b)| (a, Some(b)));
+            let (time, source) = rest.split_once(' ').map_or((rest, None), |(a, b)| (a, Some(b)));
             let us = micros(time).ok_or_else(|| error_here(Cause::InvalidEnds))?;
-            let content = content.map(predicate).transpose()?;
-            rows.ends = Some((Instant::from_micros(u64::from(us)), content));
+            let source = source.map(predicate).transpose()?;
+            rows.ends = Some((Instant::from_micros(u64::from(us)), source));
         } else {
             rows.world.push_str(row);
         }
@@ -129,7 +129,7 @@ fn parse(id: &str, text: &str) -> Result<LoadedSituation, LineError> {
         catalog_text(id).map_err(|cause| LineError::at(0, cause))?
     };
     let lesson_plan = plan::parse(&world)?;
-    let world = player::open(&lesson_plan.scenes[0]).map_err(|item| LineError::at(0, item))?;
+    let world = player::open(&lesson_plan.scenes[0]).map_err(|error| LineError::at(0, error))?;
     let about = about.map(|(line, row)| {
         find_decision(&world, row).ok_or_else(|| {
             let refused = refusals(&world);
@@ -140,29 +140,29 @@ fn parse(id: &str, text: &str) -> Result<LoadedSituation, LineError> {
         Some((at, about)) => (at, Some(about)),
         None => (world.now(), None),
     };
-    let required = |lang: &str, item: &str| {
-        let found = texts.iter().find(|(l, w, _)| (*l, *w) == (lang, item));
+    let required = |lang: &str, field: &str| {
+        let found = texts.iter().find(|(text_lang, name, _)| (*text_lang, *name) == (lang, field));
         found.map(|(.., text)| plain(text)).ok_or_else(|| {
             let cause = if is_inline {
-                Cause::MissingText { lang: lang.into(), field: item.into() }
+                Cause::MissingText { lang: lang.into(), field: field.into() }
             } else {
-                Cause::MissingMessage(message_id(id, item))
+                Cause::MissingMessage(message_id(id, field))
             };
             LineError::at(0, cause)
         })
     };
     let versions = |lang: &str| {
         let spans =
-            texts.iter().filter(|(for_lang, ..)| *for_lang == lang).flat_map(|(.., text)| text);
+            texts.iter().filter(|(text_lang, ..)| *text_lang == lang).flat_map(|(.., text)| text);
         let lines = spans.filter_map(|span| match span {
             Span::Fact { lines, .. } => Some(lines.clone()),
             _ => None,
         });
         lines.flatten().collect()
     };
-    let heading = |lang: &str, item: &str| match &rule {
-        Some(_) => Ok(required(lang, item).unwrap_or_default()),
-        None => required(lang, item),
+    let heading = |lang: &str, field: &str| match &rule {
+        Some(_) => Ok(required(lang, field).unwrap_or_default()),
+        None => required(lang, field),
     };
     let ends = ends.ok_or_else(|| LineError::at(0, Cause::MissingEnds))?;
     let for_lang = |lang: &str| {
@@ -185,12 +185,12 @@ fn parse(id: &str, text: &str) -> Result<LoadedSituation, LineError> {
     };
     // A language with any inline text has to have all fields.
     let is_written =
-        |id: &&str| *id == Lang::FIRST.id() || texts.iter().any(|(for_lang, ..)| for_lang == id);
+        |id: &&str| *id == Lang::FIRST.id() || texts.iter().any(|(lang, ..)| lang == id);
     let langs = Lang::ALL.map(Lang::id).into_iter().filter(is_written).map(for_lang);
     Ok(LoadedSituation {
         langs: langs.collect::<Result<_, _>>()?,
         ends,
-        beside: beside.map(|(_, item)| item),
+        beside: beside.map(|(_, predicate)| predicate),
     })
 }
 
@@ -221,12 +221,13 @@ fn parse_versions(row: &str) -> Result<(Version, Version), Cause> {
 
 /// Parses a `without` row: a guard, and optionally an invariant.
 fn parse_guard(row: &str) -> Result<Rule, Cause> {
-    let (guard, promise) = row.split_once(' ').map_or((row, None), |(a, b)| (a, Some(b)));
-    let known = promise.is_none_or(|id| Invariant::ALL.iter().any(|promise| promise.id() == id));
+    let (guard, invariant) = row.split_once(' ').map_or((row, None), |(a, b)| (a, Some(b)));
+    let known =
+        invariant.is_none_or(|id| Invariant::ALL.iter().any(|invariant| invariant.id() == id));
     if !GUARDS.contains(&guard) || !known {
         return Err(Cause::InvalidGuard);
     }
-    Ok(Rule { guard: guard.into(), promise: promise.map(Into::into) })
+    Ok(Rule { guard: guard.into(), promise: invariant.map(Into::into) })
 }
 
 /// Finds the decision that an `about` row names, and its time.
@@ -235,12 +236,13 @@ fn find_decision(world: &World, row: &str) -> Option<(Instant, About)> {
     let id = args.next()?;
     let mut host = || {
         let port = args.next()?.parse::<u16>().ok()?;
-        (0..).zip(world.hosts()).find(|(_, item)| item.port == port).map(|(n, _)| HostIdx(n))
+        (0..).zip(world.hosts()).find(|(_, view)| view.port == port).map(|(n, _)| HostIdx(n))
     };
     let (decider, subject) = (host()?, host());
     let decided = world.records(0).iter().rev().find(|record| {
         let has_id = |reason: &Reason| reason.card().id == id;
-        record.host == Some(decider) && matches!(&record.what, What::Decided(item) if has_id(item))
+        record.host == Some(decider)
+            && matches!(&record.what, What::Decided(reason) if has_id(reason))
     });
     if let Some(record) = decided {
         return Some((record.at, About::Decided(record.seq)));

@@ -18,8 +18,8 @@ fn parse_screen(body: &str) -> Result<Lesson, (usize, String)> {
     parse_lesson(&format!("## One {{#one}}\n\n{body}"), "screen one\n")
 }
 
-fn parse_lesson(body: &str, clock: &str) -> Result<Lesson, (usize, String)> {
-    let lesson_plan = plan::parse(&format!("{WORLD}{clock}"))
+fn parse_lesson(body: &str, screen_plan: &str) -> Result<Lesson, (usize, String)> {
+    let lesson_plan = plan::parse(&format!("{WORLD}{screen_plan}"))
         .map_err(|error| (error.line, error.cause.to_string()))?;
     parse(&format!("{FRONT}{body}"), &lesson_plan).map_err(|source_error| match source_error {
         SourceError::Markdown(error) | SourceError::Plan(error) => {
@@ -98,14 +98,14 @@ fn markdown_and_plan_must_have_the_same_screens() {
     let two = "## One {#one}\n\na\n\n## Two {#two}\n\nb\n";
     let lesson = parse_lesson(two, "screen one\nscreen two\nuntil 3s\nover 1s\n").unwrap();
     assert_eq!(lesson.screens[1].clock.stretch.over_ms, 1000);
-    for (clock, line, cause) in [
+    for (screen_plan, line, cause) in [
         ("screen one\n", 12, "no row `screen two`"),
         ("screen one\nscreen three\n", 6, "here the lesson has the screen `two`"),
         ("screen one\nscreen two\nscreen three\n", 7, "the lesson has no screen `three`"),
         ("screen one\nuntl 3s\n", 6, "expected: in scene"),
         ("screen one\nuntil T: saw Fial\n", 6, "Fial"),
     ] {
-        let (at, message) = parse_lesson(two, clock).unwrap_err();
+        let (at, message) = parse_lesson(two, screen_plan).unwrap_err();
         assert!(message.contains(cause), "{message}");
         assert_eq!(at, line, "{message}");
     }

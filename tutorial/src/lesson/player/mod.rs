@@ -329,7 +329,7 @@ impl Player {
                 let buttons = &self.screen(self.last()).deeds;
                 let button = buttons.get(*index).cloned().ok_or(PlayerError::UnknownButton)?;
                 match &button.task {
-                    Some(stretch) => self.run_task(*index, &button.acts, inputs, stretch)?,
+                    Some(segment) => self.run_task(*index, &button.acts, inputs, segment)?,
                     None => self.advance(&button.acts, inputs)?,
                 }
                 self.record_commands(&button.lines, &button.acts, inputs);
@@ -459,7 +459,7 @@ impl Player {
         button: usize,
         actions: &[String],
         inputs: &Filled,
-        stretch: &Stretch,
+        segment: &Stretch,
     ) -> Result<(), PlayerError> {
         let mut stop = self.last().clone();
         stop.typed.clear();
@@ -475,7 +475,7 @@ impl Player {
             self.push_stop(stop);
             return Ok(());
         }
-        let outcome = self.run_segment(&mut stop, actions, inputs, stretch)?;
+        let outcome = self.run_segment(&mut stop, actions, inputs, segment)?;
         // In an open-ended task, a tick on a rejected command would wrongly suggest progress.
         let is_refused =
             self.screen(&stop).checks.iter().any(|check| check.optional && !check.album)
@@ -503,12 +503,11 @@ impl Player {
         let before = self.last().clone();
         let screen = before.screen + 1;
         let next = self.lesson.screens.get(screen).ok_or(PlayerError::LastScreen)?;
-        let clock = next.clock.clone();
+        let screen_plan = next.clock.clone();
         let face = initial_content(next);
-        let scene = self
-            .lesson
-            .scene(clock.scene.as_deref())
-            .ok_or_else(|| PlayerError::UnknownScene(clock.scene.clone().unwrap_or_default()))?;
+        let scene = self.lesson.scene(screen_plan.scene.as_deref()).ok_or_else(|| {
+            PlayerError::UnknownScene(screen_plan.scene.clone().unwrap_or_default())
+        })?;
         let run = if self.runs[before.screen_run].scene == scene {
             before.screen_run
         } else if scene == 0 {
@@ -527,14 +526,14 @@ impl Player {
             typed: Vec::new(),
             ..before
         };
-        let actions: Vec<String> = actions.iter().chain(&clock.acts).cloned().collect();
-        if actions.is_empty() && clock.stretch.until.is_none() {
+        let actions: Vec<String> = actions.iter().chain(&screen_plan.acts).cloned().collect();
+        if actions.is_empty() && screen_plan.stretch.until.is_none() {
             stop.at = self.runs[run].world.now();
             stop.from = stop.at;
             stop.over_ms = 0;
             stop.found = true;
         } else {
-            self.run_segment(&mut stop, &actions, inputs, &clock.stretch)?;
+            self.run_segment(&mut stop, &actions, inputs, &screen_plan.stretch)?;
         }
         self.push_stop(stop);
         Ok(())
@@ -546,15 +545,15 @@ impl Player {
         stop: &mut Stop,
         actions: &[String],
         inputs: &Filled,
-        stretch: &Stretch,
+        segment: &Stretch,
     ) -> Result<Outcome, PlayerError> {
         // Work on a clone, so that an error leaves the run unchanged.
         let mut run = self.runs[stop.run].clone();
-        let outcome = run.press(actions, inputs, stretch)?;
+        let outcome = run.press(actions, inputs, segment)?;
         self.runs[stop.run] = run;
         stop.from = outcome.from;
         stop.at = self.runs[stop.run].world.now();
-        stop.over_ms = stretch.over_ms;
+        stop.over_ms = segment.over_ms;
         stop.found = outcome.found;
         stop.learned.clone_from(&self.runs[stop.run].learned);
         Ok(outcome)

@@ -111,7 +111,7 @@ impl Run {
         &mut self,
         action_lines: &[String],
         inputs: &Filled,
-        stretch: &Stretch,
+        segment: &Stretch,
     ) -> Result<Outcome, PlayerError> {
         let from = self.world.now();
         self.learned.clear();
@@ -120,7 +120,7 @@ impl Run {
         for line in action_lines {
             self.apply_line(line, inputs, since)?;
         }
-        let found = match &stretch.until {
+        let found = match &segment.until {
             None => self.run_until_replied(since),
             Some(Until::Passed(ms)) => {
                 self.world.seek(from.plus_ms(*ms));
@@ -128,8 +128,8 @@ impl Run {
             }
             Some(Until::Holds(condition)) => self.run_until_holds(condition, since)?,
         };
-        if stretch.plus_ms > 0 {
-            self.world.seek(self.world.now().plus_ms(stretch.plus_ms));
+        if segment.plus_ms > 0 {
+            self.world.seek(self.world.now().plus_ms(segment.plus_ms));
         }
         Ok(Outcome { from, found, since })
     }

@@ -76,8 +76,8 @@ pub fn texts(screen: &Screen, content: StopContent) -> Vec<&Text> {
         }
         StopContent::Answered { quiz, choice, right } => {
             if let Some(quiz) = screen.quizzes.get(quiz) {
-                let wrong = right.is_some_and(|right| right != choice);
-                all.extend(quiz.choices.get(choice).filter(|_| wrong).map(|choice| &choice.why));
+                let is_wrong = right.is_some_and(|right| right != choice);
+                all.extend(quiz.choices.get(choice).filter(|_| is_wrong).map(|choice| &choice.why));
                 all.push(&quiz.rule);
             }
         }
