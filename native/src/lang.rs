@@ -60,9 +60,10 @@ impl ValueEnum for Lang {
     }
 }
 
-#[expect(non_upper_case_globals, reason = "named as in the list")]
+#[expect(non_upper_case_globals, reason = "named like the variants that they wrap")]
 impl Lang {
     pub(crate) const En: Self = Self(tutorial::Lang::En);
+    #[cfg(test)]
     pub(crate) const Zh: Self = Self(tutorial::Lang::Zh);
 
     /// The language of the terminal, or else of the desktop. Falls back to English.
@@ -96,11 +97,6 @@ impl Lang {
     /// The id that file names use, such as `en`.
     pub(crate) const fn tag(self) -> &'static str {
         self.0.id()
-    }
-
-    /// A sentence of the program itself in this language, else in English.
-    pub(crate) fn pick<T>(self, en: T, zh: T) -> T {
-        if self == Self::Zh { zh } else { en }
     }
 }
 
