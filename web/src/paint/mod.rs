@@ -1,6 +1,6 @@
-//! Messages in flight: plain calls on one 2D canvas, grouped by colour; or the same in a file.
+//! Draws the messages in flight, on a 2D canvas or as SVG.
 
-mod brush;
+mod canvas;
 
 use web_sys::HtmlCanvasElement;
 
@@ -29,22 +29,22 @@ const LIGHT: Colours =
 const DARK: Colours =
     Colours { ink: "#E8ECF4", faint: "#8792A5", crimson: "#FF5A6E", stage: "#10141D" };
 
-/// What masters and replicas send each other.
+/// Replication traffic.
 const REPLICATION: DotKind = DotKind::Message(FlightKind::Replication);
 /// Length of the tail that shows a message's direction in a still picture.
 const TAIL: f64 = 22.0;
 
-/// Paints the `dots` of a run. `still`: they do not move; in the lab each then has an arrow and its name.
+/// Paints the `dots` of a run. If they are `still`, the lab adds an arrow and a name to each.
 pub fn paint(canvas: &HtmlCanvasElement, dots: &[Dot], still: bool, page: &Page, run: &Run) {
-    let Some(mut brush) = brush::of(canvas, run.scene.frame.size) else { return };
+    let Some(mut surface) = canvas::prepare(canvas, run.scene.frame.size) else { return };
     let colours = match page.settings.theme {
         Theme::Light => &LIGHT,
         Theme::Dark => &DARK,
     };
-    draw(&mut brush, dots, still, page, run, colours);
+    draw(&mut surface, dots, still, page, run, colours);
 }
 
-/// The same for a file, on paper.
+/// Draws the `dots` as SVG in the light theme, for export.
 pub fn sketch(dots: &[Dot], page: &Page) -> String {
     let mut sketch = Sketch::default();
     draw(&mut sketch, dots, true, page, &page.run, &LIGHT);
@@ -53,56 +53,63 @@ pub fn sketch(dots: &[Dot], page: &Page) -> String {
 
 fn draw(pen: &mut dyn Pen, dots: &[Dot], still: bool, page: &Page, run: &Run, colours: &Colours) {
     let settings = &page.settings;
-    let explains = still && matches!(page.route, Route::Lab { .. });
-    // What stands still in a lesson is what the words speak of.
-    let size = if settings.on_wall() || (still && !explains) { 9.0 } else { 5.0 };
+    let is_annotated = still && matches!(page.route, Route::Lab { .. });
+    // A paused message in a lesson is the subject of the text, so it is larger.
+    let size = if settings.on_wall() || (still && !is_annotated) { 9.0 } else { 5.0 };
     let width = if settings.on_wall() { 3.0 } else { 1.75 };
-    // Names of heartbeats only where they do not cover each other.
+    // Heartbeats are labelled only if they are too few to overlap.
     let all_named = dots.len() <= 4;
     for dot in dots {
         let stroke = Stroke::plain(colour(dot, colours), width);
-        if let Some(apart) = run.scene.apart.filter(|_| dot.ink == REPLICATION) {
+        if let Some(machines) = run.scene.apart.filter(|_| dot.ink == REPLICATION) {
             let past = run.sim.history().until(run.sim.now());
-            let load = dot.flight.and_then(|(from, to, at)| apart.load(past, (from, to), at));
-            if let Some(load) = load {
-                packet(pen, dot, &load, page, run, colours);
+            let payload = dot.flight.and_then(|(from, to, at)| machines.load(past, (from, to), at));
+            if let Some(payload) = payload {
+                draw_replication(pen, dot, &payload, page, run, colours);
             }
             continue;
         }
         if let Some(left) = dot.dead {
-            cross(pen, dot, size, Stroke { alpha: left.clamp(0.0, 1.0), ..stroke });
-        } else if explains {
-            arrow(pen, dot, stroke);
-            message(pen, dot, size, stroke, colours);
+            draw_cross(pen, dot, size, Stroke { alpha: left.clamp(0.0, 1.0), ..stroke });
+        } else if is_annotated {
+            draw_arrow(pen, dot, stroke);
+            draw_symbol(pen, dot, size, stroke, colours);
             let DotKind::Message(kind) = dot.ink else { continue };
             if let Some(name) = name(kind).filter(|_| all_named || is_foreground(kind)) {
-                let name = if kind == FlightKind::Migration && is_at_once(dot, run) {
+                let name = if kind == FlightKind::Migration && is_atomic_migration(dot, run) {
                     "SYNCSLOTS"
                 } else {
                     name
                 };
                 let size = (size * 2.4).max(11.0);
                 let around = Some(colours.stage);
-                let letters = TextStyle { ink: stroke.ink, size, weight: 600, around };
-                pen.word((dot.x, dot.y - size * 0.67 - 8.0), name, letters);
+                let style = TextStyle { ink: stroke.ink, size, weight: 600, around };
+                pen.centred_text((dot.x, dot.y - size * 0.67 - 8.0), name, style);
             }
-        } else if !(still && has_as_good_as_arrived(dot, run)) {
-            tail(pen, dot, stroke);
-            message(pen, dot, size, stroke, colours);
+        } else if !(still && overlaps_node(dot, run)) {
+            draw_tail(pen, dot, stroke);
+            draw_symbol(pen, dot, size, stroke, colours);
         }
     }
-    if let Some(parcel) = page.parcel() {
-        travels(pen, &parcel, run, colours);
+    if let Some(packet) = page.parcel() {
+        draw_client_packet(pen, &packet, run, colours);
     }
 }
 
-/// A write on its way between two servers that stand apart, or the receipt for it.
-fn packet(pen: &mut dyn Pen, dot: &Dot, load: &str, page: &Page, run: &Run, colours: &Colours) {
+/// Draws a replicated write or its acknowledgement in the two-machine layout.
+fn draw_replication(
+    pen: &mut dyn Pen,
+    dot: &Dot,
+    payload: &str,
+    page: &Page,
+    run: &Run,
+    colours: &Colours,
+) {
     let size = (run.scene.frame.text * 0.9).max(14.0);
-    let key = page.staging.key().filter(|_| !page.staging.sparse && load != "✓");
-    let text = key.map_or_else(|| load.into(), |key| format!("{key} = {load}"));
+    let key = page.staging.key().filter(|_| !page.staging.sparse && payload != "✓");
+    let text = key.map_or_else(|| payload.into(), |key| format!("{key} = {payload}"));
     let ink = if dot.dead.is_some() { colours.crimson } else { colours.ink };
-    label(pen, (dot.x, dot.y), &text, (size, ink, colours.stage));
+    draw_label(pen, (dot.x, dot.y), &text, (size, ink, colours.stage));
     if dot.dead.is_some() {
         let (x, y, r) = (dot.x, dot.y, size);
         let lines = [((x - r, y - r), (x + r, y + r)), ((x + r, y - r), (x - r, y + r))];
@@ -110,53 +117,62 @@ fn packet(pen: &mut dyn Pen, dot: &Dot, load: &str, page: &Page, run: &Run, colo
     }
 }
 
-/// A question of the reader's client, or the answer that it gets.
-fn travels(pen: &mut dyn Pen, parcel: &Packet, run: &Run, colours: &Colours) {
+/// Draws a command of the reader's client, or its reply.
+fn draw_client_packet(pen: &mut dyn Pen, packet: &Packet, run: &Run, colours: &Colours) {
     let size = (run.scene.frame.text * 0.8).max(13.0);
-    let (ink, paper) =
-        if parcel.back { (colours.stage, colours.ink) } else { (colours.ink, colours.stage) };
-    if parcel.text.is_empty() {
+    let (ink, background) =
+        if packet.back { (colours.stage, colours.ink) } else { (colours.ink, colours.stage) };
+    if packet.text.is_empty() {
         let edge = Some(Stroke::plain(colours.ink, 2.0));
-        return pen.area(Area::Disc(parcel.at, size * 0.5), paper, edge);
+        return pen.area(Area::Disc(packet.at, size * 0.5), background, edge);
     }
-    // Near the edge of the stage it stays whole.
-    let letters = f64::from(u32::try_from(parcel.text.chars().count()).unwrap_or(0));
-    let half = letters * size * 0.325 + size * 0.5 + 2.0;
-    let x = parcel.at.0.min(run.scene.frame.size.0 - half).max(half);
-    label(pen, (x, parcel.at.1), &parcel.text, (size, ink, paper));
+    // Keep the label inside the stage.
+    let chars = f64::from(u32::try_from(packet.text.chars().count()).unwrap_or(0));
+    let half = chars * size * 0.325 + size * 0.5 + 2.0;
+    let x = packet.at.0.min(run.scene.frame.size.0 - half).max(half);
+    draw_label(pen, (x, packet.at.1), &packet.text, (size, ink, background));
 }
 
-/// Words in a box of their own, in the middle of a place.
-fn label(pen: &mut dyn Pen, (x, y): Point, text: &str, (size, ink, paper): (f64, &str, &str)) {
-    let letters = f64::from(u32::try_from(text.chars().count()).unwrap_or(0));
-    let (half, high, cut) = (letters * size * 0.325 + size * 0.5, size * 0.9, size * 0.3);
+/// Draws text in a box, centred on a point.
+fn draw_label(
+    pen: &mut dyn Pen,
+    (x, y): Point,
+    text: &str,
+    (size, ink, background): (f64, &str, &str),
+) {
+    let chars = f64::from(u32::try_from(text.chars().count()).unwrap_or(0));
+    let (half, half_height, cut) = (chars * size * 0.325 + size * 0.5, size * 0.9, size * 0.3);
     let corners = [
-        (x - half + cut, y - high),
-        (x + half - cut, y - high),
-        (x + half, y - high + cut),
-        (x + half, y + high - cut),
-        (x + half - cut, y + high),
-        (x - half + cut, y + high),
-        (x - half, y + high - cut),
-        (x - half, y - high + cut),
+        (x - half + cut, y - half_height),
+        (x + half - cut, y - half_height),
+        (x + half, y - half_height + cut),
+        (x + half, y + half_height - cut),
+        (x + half - cut, y + half_height),
+        (x - half + cut, y + half_height),
+        (x - half, y + half_height - cut),
+        (x - half, y - half_height + cut),
     ];
-    pen.area(Area::Corners(&corners), paper, Some(Stroke::plain(ink, 2.0)));
-    pen.word((x, y + size * 0.05), text, TextStyle { ink, size, weight: 600, around: None });
+    pen.area(Area::Corners(&corners), background, Some(Stroke::plain(ink, 2.0)));
+    pen.centred_text(
+        (x, y + size * 0.05),
+        text,
+        TextStyle { ink, size, weight: 600, around: None },
+    );
 }
 
-/// Whether its sender takes part in a move of slots at once, in which nobody says MIGRATE.
-fn is_at_once(dot: &Dot, run: &Run) -> bool {
+/// Whether the sender is in an atomic slot migration, which does not use MIGRATE.
+fn is_atomic_migration(dot: &Dot, run: &Run) -> bool {
     let view = dot.flight.and_then(|(from, ..)| run.picture.view(from));
     view.is_some_and(|view| !view.moves.is_empty())
 }
 
-/// In a still picture, half a message on the rim of a server looks like dirt.
-fn has_as_good_as_arrived(dot: &Dot, run: &Run) -> bool {
+/// In a still picture, a message that overlaps a server looks like a glitch.
+fn overlaps_node(dot: &Dot, run: &Run) -> bool {
     let covers = |n: &NodeGlyph| (dot.x - n.place.x).hypot(dot.y - n.place.y) < n.place.r + 6.0;
     run.scene.nodes.iter().any(covers)
 }
 
-fn tail(pen: &mut dyn Pen, dot: &Dot, stroke: Stroke<'_>) {
+fn draw_tail(pen: &mut dyn Pen, dot: &Dot, stroke: Stroke<'_>) {
     let (dx, dy) = (dot.from.0 - dot.x, dot.from.1 - dot.y);
     let part = (TAIL / dx.hypot(dy).max(1.0)).min(1.0);
     let end = (dot.x + dx * part, dot.y + dy * part);
@@ -172,64 +188,68 @@ fn colour(dot: &Dot, colours: &Colours) -> &'static str {
     }
 }
 
-/// Shape by type, as the notation has it.
-fn message(pen: &mut dyn Pen, dot: &Dot, size: f64, edge: Stroke<'_>, colours: &Colours) {
-    let (x, y, ink, paper) = (dot.x, dot.y, edge.ink, colours.stage);
+/// Draws the symbol for the message's type.
+fn draw_symbol(pen: &mut dyn Pen, dot: &Dot, size: f64, edge: Stroke<'_>, colours: &Colours) {
+    let (x, y, ink, background) = (dot.x, dot.y, edge.ink, colours.stage);
     let disc = |r: f64| Area::Disc((x, y), size * r);
     let square = |half: f64| {
         let half = size * half;
         [(x - half, y - half), (x + half, y - half), (x + half, y + half), (x - half, y + half)]
     };
-    let mut full = |area: Area<'_>| pen.area(area, ink, None);
-    let DotKind::Message(kind) = dot.ink else { return full(disc(0.55)) };
+    let mut fill = |area: Area<'_>| pen.area(area, ink, None);
+    let DotKind::Message(kind) = dot.ink else { return fill(disc(0.55)) };
     match kind {
-        FlightKind::Ping => full(disc(0.9)),
-        FlightKind::Replication => full(Area::Corners(&square(0.4))),
-        FlightKind::Migration => full(Area::Corners(&square(0.9))),
+        FlightKind::Ping => fill(disc(0.9)),
+        FlightKind::Replication => fill(Area::Corners(&square(0.4))),
+        FlightKind::Migration => fill(Area::Corners(&square(0.9))),
         FlightKind::Fail => {
             let r = size * 1.6;
-            full(Area::Corners(&[(x, y - r), (x + r, y), (x, y + r), (x - r, y)]));
+            fill(Area::Corners(&[(x, y - r), (x + r, y), (x, y + r), (x - r, y)]));
         }
         FlightKind::Update => {
             let r = size * 1.6;
-            full(Area::Corners(&[(x, y - r), (x + r, y + r * 0.8), (x - r, y + r * 0.8)]));
+            fill(Area::Corners(&[(x, y - r), (x + r, y + r * 0.8), (x - r, y + r * 0.8)]));
         }
-        FlightKind::Pong => pen.area(disc(0.9), paper, Some(edge)),
+        FlightKind::Pong => pen.area(disc(0.9), background, Some(edge)),
         FlightKind::Meet => {
-            pen.area(disc(1.3), paper, Some(edge));
-            glyph(pen, (x, y), "+", size, ink);
+            pen.area(disc(1.3), background, Some(edge));
+            draw_glyph(pen, (x, y), "+", size, ink);
         }
         FlightKind::Publish => {
-            pen.area(disc(1.3), paper, Some(edge));
+            pen.area(disc(1.3), background, Some(edge));
             pen.area(disc(0.5), ink, None);
         }
         FlightKind::AuthRequest => {
-            pen.area(Area::Corners(&square(1.55)), paper, Some(edge));
-            glyph(pen, (x, y), "?", size * 1.2, ink);
+            pen.area(Area::Corners(&square(1.55)), background, Some(edge));
+            draw_glyph(pen, (x, y), "?", size * 1.2, ink);
         }
         FlightKind::AuthAck => {
-            full(Area::Corners(&square(1.55)));
-            glyph(pen, (x, y), "✓", size * 1.2, paper);
+            fill(Area::Corners(&square(1.55)));
+            draw_glyph(pen, (x, y), "✓", size * 1.2, background);
         }
         FlightKind::MfStart | FlightKind::Module => {
-            pen.area(Area::Corners(&square(1.3)), paper, Some(edge));
-            glyph(pen, (x, y), "⧗", size, ink);
+            pen.area(Area::Corners(&square(1.3)), background, Some(edge));
+            draw_glyph(pen, (x, y), "⧗", size, ink);
         }
     }
 }
 
-fn glyph(pen: &mut dyn Pen, (x, y): Point, text: &str, size: f64, ink: &str) {
-    pen.word((x, y + 0.5), text, TextStyle { ink, size: size * 2.0, weight: 700, around: None });
+fn draw_glyph(pen: &mut dyn Pen, (x, y): Point, text: &str, size: f64, ink: &str) {
+    pen.centred_text(
+        (x, y + 0.5),
+        text,
+        TextStyle { ink, size: size * 2.0, weight: 700, around: None },
+    );
 }
 
-/// Where a message died.
-fn cross(pen: &mut dyn Pen, dot: &Dot, size: f64, stroke: Stroke<'_>) {
+/// Marks the point at which a message was lost.
+fn draw_cross(pen: &mut dyn Pen, dot: &Dot, size: f64, stroke: Stroke<'_>) {
     let (x, y, r) = (dot.x, dot.y, size * 0.9);
     pen.lines(&[((x - r, y - r), (x + r, y + r)), ((x + r, y - r), (x - r, y + r))], stroke);
 }
 
-/// The way of a message that stands still, with its head.
-fn arrow(pen: &mut dyn Pen, dot: &Dot, stroke: Stroke<'_>) {
+/// Draws the path of a paused message as an arrow.
+fn draw_arrow(pen: &mut dyn Pen, dot: &Dot, stroke: Stroke<'_>) {
     let angle = (dot.to.1 - dot.from.1).atan2(dot.to.0 - dot.from.0);
     let head = |turn: f64| {
         let (x, y) = (8.0 * (angle + turn).cos(), 8.0 * (angle + turn).sin());

@@ -5,16 +5,17 @@ use super::{NodeGlyph, Scene, message_animations::shift};
 /// A point on the stage.
 type Point = (f64, f64);
 
-/// Between the line and a server that it passes.
-const AIR: f64 = 14.0;
-/// A straight line that comes so close to a server seems to end there.
-const GRAZE: f64 = 6.0;
-/// Half of a mark on a line.
-const MARK: f64 = 18.0;
-/// Parts of the way at which it is looked at.
-const PARTS: [f64; 9] = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
+/// The minimum distance between a curve and a server that it passes.
+const CLEARANCE: f64 = 14.0;
+/// A straight line that comes this close to a server seems to end there.
+const STRAIGHT_CLEARANCE: f64 = 6.0;
+/// The radius of a marker on a line.
+const MARKER_RADIUS: f64 = 18.0;
+/// The curve parameters at which the distance is checked.
+const SAMPLES: [f64; 9] = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
 
-/// The line as the `d` of a path, and a place for a mark on it; none if the straight one is clear.
+/// Returns SVG path data for the curve, and the position of its marker; `None` if a straight line
+/// is clear.
 #[must_use]
 pub fn round(scene: &Scene, from: &NodeGlyph, to: &NodeGlyph) -> Option<(String, Point)> {
     let disc = |node: &NodeGlyph| {
@@ -24,63 +25,72 @@ pub fn round(scene: &Scene, from: &NodeGlyph, to: &NodeGlyph) -> Option<(String,
     let others = scene.nodes.iter().filter(|node| ![from.host, to.host].contains(&node.host));
     let discs: Vec<(Point, f64)> = others.filter(|node| !node.gone).map(disc).collect();
     let ends = [disc(from), disc(to)];
-    let straight = Curve::bent(ends[0].0, ends[1].0, 0.0);
-    // Beside another system there is no room for an arc between two neighbours.
-    if straight.is_clear(&discs, GRAZE) && (straight.shows_mark(&ends) || scene.watched.is_some()) {
+    let straight = Curve::with_offset(ends[0].0, ends[1].0, 0.0);
+    // The sentinel layout has no room for an arc between neighbours.
+    if straight.is_clear(&discs, STRAIGHT_CLEARANCE)
+        && (straight.shows_mark(&ends) || scene.watched.is_some())
+    {
         return None;
     }
-    let way = Curve::past(ends, &discs)?;
-    Some((way.path(), way.at(0.5)))
+    let curve = Curve::avoiding(ends, &discs)?;
+    Some((curve.path(), curve.at(0.5)))
 }
 
-/// An arc with one handle.
+/// A quadratic Bézier curve.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Curve {
     from: Point,
-    handle: Point,
+    control: Point,
     to: Point,
 }
 
 impl Curve {
     /// The gentlest arc, to either side, that is clear of these discs.
-    fn past(ends: [(Point, f64); 2], discs: &[(Point, f64)]) -> Option<Self> {
+    fn avoiding(ends: [(Point, f64); 2], discs: &[(Point, f64)]) -> Option<Self> {
         let [(from, _), (to, _)] = ends;
         let steps = (1..=30_u32).map(|n| f64::from(n) * 14.0);
-        let mut arcs = steps.flat_map(|by| [Self::bent(from, to, by), Self::bent(from, to, -by)]);
-        arcs.find(|way| way.is_clear(discs, AIR) && way.shows_mark(&ends))
+        let mut arcs = steps.flat_map(|offset| {
+            [Self::with_offset(from, to, offset), Self::with_offset(from, to, -offset)]
+        });
+        arcs.find(|curve| curve.is_clear(discs, CLEARANCE) && curve.shows_mark(&ends))
     }
 
-    /// Whether a mark in its middle is not hidden by its own ends.
+    /// Whether a marker at the midpoint is clear of the servers at both ends.
     fn shows_mark(&self, ends: &[(Point, f64)]) -> bool {
         let (x, y) = self.at(0.5);
-        ends.iter().all(|((at_x, at_y), r)| (x - at_x).hypot(y - at_y) >= r * 1.3 + MARK)
+        ends.iter().all(|((at_x, at_y), r)| (x - at_x).hypot(y - at_y) >= r * 1.3 + MARKER_RADIUS)
     }
 
-    /// With its handle so far from the straight line.
-    fn bent(from: Point, to: Point, by: f64) -> Self {
+    /// A curve whose control point is `offset` away from the straight line.
+    fn with_offset(from: Point, to: Point, offset: f64) -> Self {
         let (dx, dy) = (to.0 - from.0, to.1 - from.1);
         let length = dx.hypot(dy).max(1.0);
         let middle = (f64::midpoint(from.0, to.0), f64::midpoint(from.1, to.1));
-        Self { from, handle: (middle.0 - dy / length * by, middle.1 + dx / length * by), to }
+        Self {
+            from,
+            control: (middle.0 - dy / length * offset, middle.1 + dx / length * offset),
+            to,
+        }
     }
 
-    /// Whether it keeps so far from all discs, and there is room for a mark in its middle.
-    fn is_clear(&self, discs: &[(Point, f64)], air: f64) -> bool {
-        let far = |(x, y): Point, air: f64| {
-            discs.iter().all(|((at_x, at_y), r)| (x - at_x).hypot(y - at_y) >= r + air)
+    /// Whether the curve keeps this distance from all discs, with room for a marker at its
+    /// midpoint.
+    fn is_clear(&self, discs: &[(Point, f64)], clearance: f64) -> bool {
+        let far = |(x, y): Point, clearance: f64| {
+            discs.iter().all(|((at_x, at_y), r)| (x - at_x).hypot(y - at_y) >= r + clearance)
         };
-        PARTS.iter().all(|part| far(self.at(*part), air)) && (air < AIR || far(self.at(0.5), MARK))
+        SAMPLES.iter().all(|t| far(self.at(*t), clearance))
+            && (clearance < CLEARANCE || far(self.at(0.5), MARKER_RADIUS))
     }
 
-    fn at(&self, part: f64) -> Point {
-        let left = 1.0 - part;
-        let mix =
-            |a: f64, b: f64, c: f64| left * left * a + 2.0 * left * part * b + part * part * c;
-        (mix(self.from.0, self.handle.0, self.to.0), mix(self.from.1, self.handle.1, self.to.1))
+    fn at(&self, t: f64) -> Point {
+        let left = 1.0 - t;
+        let mix = |a: f64, b: f64, c: f64| left * left * a + 2.0 * left * t * b + t * t * c;
+        (mix(self.from.0, self.control.0, self.to.0), mix(self.from.1, self.control.1, self.to.1))
     }
 
     fn path(&self) -> String {
-        let ((x1, y1), (x, y), (x2, y2)) = (self.from, self.handle, self.to);
+        let ((x1, y1), (x, y), (x2, y2)) = (self.from, self.control, self.to);
         format!("M{x1:.1} {y1:.1}Q{x:.1} {y:.1} {x2:.1} {y2:.1}")
     }
 }
@@ -90,21 +100,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_mark_between_two_that_touch_lies_beside_them() {
-        let way = Curve::past([((0.0, 0.0), 40.0), ((80.0, 0.0), 40.0)], &[]).unwrap();
-        assert!(way.at(0.5).1.abs() > 40.0, "{way:?}");
+    fn the_marker_between_touching_servers_is_moved_aside() {
+        let curve = Curve::avoiding([((0.0, 0.0), 40.0), ((80.0, 0.0), 40.0)], &[]).unwrap();
+        assert!(curve.at(0.5).1.abs() > 40.0, "{curve:?}");
     }
 
     #[test]
-    fn a_line_leads_round_who_stands_on_it() {
+    fn a_curve_avoids_a_server_on_the_straight_line() {
         let (from, to) = ((0.0, 0.0), (300.0, 0.0));
-        assert!(Curve::bent(from, to, 0.0).is_clear(&[((150.0, 90.0), 50.0)], 0.0));
+        assert!(Curve::with_offset(from, to, 0.0).is_clear(&[((150.0, 90.0), 50.0)], 0.0));
         for off in [-20.0, 20.0] {
             let disc = ((150.0, off), 50.0);
-            assert!(!Curve::bent(from, to, 0.0).is_clear(&[disc], 0.0));
-            let way = Curve::past([(from, 40.0), (to, 40.0)], &[disc]).unwrap();
-            // On the side where there is less to go round.
-            assert!(way.is_clear(&[disc], AIR) && way.at(0.5).1 * off < 0.0, "{way:?}");
+            assert!(!Curve::with_offset(from, to, 0.0).is_clear(&[disc], 0.0));
+            let curve = Curve::avoiding([(from, 40.0), (to, 40.0)], &[disc]).unwrap();
+            // The curve takes the shorter side.
+            assert!(curve.is_clear(&[disc], CLEARANCE) && curve.at(0.5).1 * off < 0.0, "{curve:?}");
         }
     }
 }

@@ -1,13 +1,13 @@
-//! Where things stand: three storeys, slots on top, servers in the middle, programs at the bottom.
+//! The layout of the stage: slots at the top, servers in the middle, applications at the bottom.
 //!
-//! The servers stand on two circles with a meaning. The inner one holds the voters, masters that own
-//! slots; the outer one everybody without a vote. Shards stand at equal angles, A at twelve o'clock,
-//! replicas fan out behind their master.
+//! The servers are on two circles. The inner one holds the voters (masters that own slots), and the
+//! outer one all others. Shards are spaced evenly, with A at twelve o'clock, and replicas fan out
+//! behind their master.
 
-/// The measures of a stage, in its own pixels.
+/// The dimensions of a stage, in its own pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Frame {
-    /// The drawing.
+    /// The width and height of the drawing.
     pub size: (f64, f64),
     /// Centre of both circles.
     pub centre: (f64, f64),
@@ -19,20 +19,20 @@ pub struct Frame {
     pub master: f64,
     /// Half the side of a replica.
     pub replica: f64,
-    /// The slots: left, top, width, height.
+    /// The slot bar: left, top, width, height.
     pub ruler: (f64, f64, f64, f64),
-    /// Middle of the programs at the foot, and how wide one is at most.
+    /// The y coordinate of the applications' centres, and their maximum width.
     pub foot: (f64, f64),
-    /// Size of the ports.
+    /// The font size of the port labels.
     pub text: f64,
-    /// No server stands below it.
+    /// The lower limit for servers.
     pub floor: f64,
-    /// Masters that the circle has room for at least: a cluster that is being built does not jump about
-    /// with each new one.
+    /// The minimum number of positions for masters, so that the layout does not shift while a
+    /// cluster is being built.
     pub seats: u8,
 }
 
-/// A window.
+/// A desktop window.
 pub const DESK: Frame = Frame {
     size: (880.0, 828.0),
     centre: (452.0, 424.0),
@@ -44,10 +44,10 @@ pub const DESK: Frame = Frame {
     foot: (792.0, 440.0),
     text: 20.0,
     floor: 740.0,
-    seats: SEATS,
+    seats: DEFAULT_SECTORS,
 };
 
-/// The same in the lab, where time lies below the programs.
+/// The lab in a desktop window, with the timeline below the applications.
 pub const LAB: Frame = Frame { foot: (736.0, 296.0), floor: 702.0, ..DESK };
 
 /// A phone.
@@ -62,16 +62,16 @@ pub const PHONE: Frame = Frame {
     foot: (408.0, 340.0),
     text: 16.0,
     floor: 384.0,
-    seats: SEATS,
+    seats: DEFAULT_SECTORS,
 };
 
-/// The same in the lab.
+/// The lab on a phone.
 pub const LAB_PHONE: Frame = Frame { floor: 378.0, ..PHONE };
 
 /// A phone as long as there are slots and no servers.
 pub const FLAT: Frame = Frame { size: (390.0, 180.0), foot: (150.0, 340.0), ..PHONE };
 
-/// A wall in front of a class: no more than has to be read from the last row.
+/// A classroom projector, legible from the last row.
 pub const PROJECTOR: Frame = Frame {
     size: (760.0, 756.0),
     centre: (388.0, 388.0),
@@ -83,18 +83,18 @@ pub const PROJECTOR: Frame = Frame {
     foot: (726.0, 560.0),
     text: 34.0,
     floor: 684.0,
-    seats: SEATS,
+    seats: DEFAULT_SECTORS,
 };
 
-/// The same in the lab, where a program counts its errors.
+/// The lab on a projector, where applications show their error counts.
 pub const LAB_WALL: Frame = Frame { foot: (704.0, 440.0), floor: 670.0, ..PROJECTOR };
 
 impl Frame {
-    /// With many shards the circles are smaller and higher, so that programs find room.
+    /// With many shards, shrinks and raises the circles to leave room for the applications.
     #[must_use]
     pub fn with_room_for(&self, shards: u8) -> Self {
         let below = self.centre.1 + self.outer + self.replica - self.floor;
-        if below <= 0.0 || shards <= SEATS {
+        if below <= 0.0 || shards <= DEFAULT_SECTORS {
             return *self;
         }
         Self {
@@ -106,12 +106,12 @@ impl Frame {
     }
 }
 
-/// Which circle.
+/// One of the two circles of servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Circle {
-    /// Votes.
+    /// The voting masters.
     Inner,
-    /// Does not vote.
+    /// All other servers.
     Outer,
 }
 
@@ -141,30 +141,30 @@ pub struct Position {
     pub circle: Circle,
 }
 
-/// Seats for masters, unless the lesson knows that more will come.
-const SEATS: u8 = 3;
+/// The default number of positions for masters.
+const DEFAULT_SECTORS: u8 = 3;
 
-/// Whether there is no room for a name in a glyph so small.
+/// Whether a glyph is too small for its label.
 #[must_use]
-pub fn is_nameless(place: &Position) -> bool {
-    place.r < 16.0
+pub fn is_nameless(position: &Position) -> bool {
+    position.r < 16.0
 }
 
-/// Whether so many servers have to be small.
+/// Whether this many servers need small glyphs.
 #[must_use]
 pub const fn is_crowd(count: usize) -> bool {
     count > 12
 }
 
-/// Places for all machines, given the shard and circle of each.
+/// The positions of all hosts, given the shard and circle of each.
 #[must_use]
 pub fn places(frame: &Frame, nodes: &[(Option<u8>, Circle)]) -> Vec<Position> {
     let shards = nodes.iter().filter_map(|n| n.0).max().map_or(0, |last| last + 1);
     if shards == 0 {
-        return strangers(frame, nodes);
+        return unassigned_positions(frame, nodes);
     }
     let wanted = shards.max(frame.seats);
-    // With an odd number of seats nobody stands at six o'clock, between the masters and their programs.
+    // An odd number of sectors keeps six o'clock free, between the masters and the applications.
     let (frame, total) = (&frame.with_room_for(wanted), wanted | 1);
     let sector = std::f64::consts::TAU / f64::from(total);
     let scale = if is_crowd(nodes.len()) { 0.62 } else { 1.0 };
@@ -173,8 +173,8 @@ pub fn places(frame: &Frame, nodes: &[(Option<u8>, Circle)]) -> Vec<Position> {
         ..=15 => frame.inner * 1.24,
         _ => frame.outer * 0.75,
     };
-    // Whoever belongs to nobody has a seat of its own all the same, so that it stays there while
-    // others find theirs: a free one, if there are enough.
+    // A node without a shard also gets a sector, a free one if possible, so that it stays in place
+    // while others join shards.
     let alone = nodes.iter().filter(|(shard, _)| shard.is_none()).count();
     let has_room = usize::from(shards) + alone <= usize::from(frame.seats);
     let mut free = shards..;
@@ -184,79 +184,81 @@ pub fn places(frame: &Frame, nodes: &[(Option<u8>, Circle)]) -> Vec<Position> {
         (shard.unwrap_or_else(own), *circle)
     });
     let seats: Vec<(u8, Circle)> = seats.collect();
-    let places: Vec<Position> = seats
+    let positions: Vec<Position> = seats
         .iter()
         .enumerate()
         .map(|(n, seat)| {
-            let mates = |range: &[(u8, Circle)]| range.iter().filter(|mate| *mate == seat).count();
-            let (rank, count) = (mates(&seats[..n]), mates(&seats));
+            let peers = |range: &[(u8, Circle)]| range.iter().filter(|peer| *peer == seat).count();
+            let (rank, count) = (peers(&seats[..n]), peers(&seats));
             let (radius, r) = match seat.1 {
                 Circle::Inner => (inner, frame.master * scale),
                 Circle::Outer => (frame.outer, frame.replica * scale),
             };
-            // Nobody is wider than its share of the circle.
+            // A glyph must fit into its share of the circle.
             let r = r.min(0.42 * radius * sector / as_f64(count));
             let base = f64::from(seat.0) * sector - std::f64::consts::FRAC_PI_2;
             let gap = 4.4 * r / radius;
-            // Among many, mates stand as near to each other as to their neighbours.
+            // In a crowded sector, space the nodes evenly.
             let room = sector / as_f64(count);
-            // On the left half they are counted from above, as answers stand in a list.
+            // On the left half, reverse the order so that it reads downwards, like the list of
+            // answers.
             let rank = if base.cos() < -0.01 { count - 1 - rank } else { rank };
             let angle = base + gap.min(room) * (as_f64(rank) - (as_f64(count) - 1.0) / 2.0);
-            place(frame, (radius, angle), r, seat.1)
+            polar(frame, (radius, angle), r, seat.1)
         })
         .collect();
-    with_strangers(frame, nodes, places)
+    keep_unassigned(frame, nodes, positions)
 }
 
-/// Whoever belongs to nobody stays where it stood before the first server got slots, if there is room.
-fn with_strangers(
+/// Keeps the nodes without a shard where they were before any slots were assigned, if there is
+/// room.
+fn keep_unassigned(
     frame: &Frame,
     nodes: &[(Option<u8>, Circle)],
-    mut places: Vec<Position>,
+    mut positions: Vec<Position>,
 ) -> Vec<Position> {
-    if !takes_turns(nodes.len()) || nodes.iter().all(|(shard, _)| shard.is_some()) {
-        return places;
+    if !alternates(nodes.len()) || nodes.iter().all(|(shard, _)| shard.is_some()) {
+        return positions;
     }
-    let before = strangers(frame, nodes);
-    let pick = |n: usize| if nodes[n].0.is_none() { before[n] } else { places[n] };
+    let before = unassigned_positions(frame, nodes);
+    let pick = |n: usize| if nodes[n].0.is_none() { before[n] } else { positions[n] };
     let after: Vec<Position> = (0..nodes.len()).map(pick).collect();
     let touches = |a: &Position, b: &Position| (a.x - b.x).hypot(a.y - b.y) < a.r + b.r + 10.0;
     let is_tight = after.iter().enumerate().any(|(n, a)| after[..n].iter().any(|b| touches(a, b)));
     if !is_tight {
-        places = after;
+        positions = after;
     }
-    places
+    positions
 }
 
-/// Whether future masters and future replicas alternate on the circle of strangers.
-const fn takes_turns(count: usize) -> bool {
+/// Whether future masters and future replicas alternate on the initial circle.
+const fn alternates(count: usize) -> bool {
     count >= 6 && count.is_multiple_of(2)
 }
 
-/// Machines of which none owns anything stand on one circle. Those that will be masters and those
-/// that will be replicas take turns, so that nobody has to pass anybody later.
-fn strangers(frame: &Frame, nodes: &[(Option<u8>, Circle)]) -> Vec<Position> {
+/// Puts all nodes on one circle, while none owns slots. Future masters and replicas alternate, so
+/// that their paths do not cross later.
+fn unassigned_positions(frame: &Frame, nodes: &[(Option<u8>, Circle)]) -> Vec<Position> {
     let (count, half) = (nodes.len(), nodes.len() / 2);
-    let takes_turns = takes_turns(count);
-    // Four stand in a square, not on a tip: their names keep apart.
+    let alternates = alternates(count);
+    // Four nodes form a square instead of a diamond, which keeps their labels apart.
     let turn = if count == 4 { -0.5 } else { 0.0 };
     let scale = if is_crowd(count) { 0.62 } else { 1.0 };
     (0..count)
         .map(|n| {
-            let seat = match takes_turns {
+            let seat = match alternates {
                 true if n < half => 2 * n,
                 true => 2 * (n - half) + 1,
                 false => n,
             };
             let part = (as_f64(seat) + turn) / as_f64(count);
             let angle = part * std::f64::consts::TAU - std::f64::consts::FRAC_PI_2;
-            place(frame, (frame.outer * 0.76, angle), frame.master * scale, Circle::Outer)
+            polar(frame, (frame.outer * 0.76, angle), frame.master * scale, Circle::Outer)
         })
         .collect()
 }
 
-fn place(frame: &Frame, (radius, angle): (f64, f64), r: f64, circle: Circle) -> Position {
+fn polar(frame: &Frame, (radius, angle): (f64, f64), r: f64, circle: Circle) -> Position {
     let (x, y) = (frame.centre.0 + radius * angle.cos(), frame.centre.1 + radius * angle.sin());
     Position { x, y, r, angle, circle }
 }
@@ -265,18 +267,18 @@ fn as_f64(n: usize) -> f64 {
     f64::from(u32::try_from(n).unwrap_or(u32::MAX))
 }
 
-/// Between two programs at the foot.
-const PROGRAM_GAP: f64 = 12.0;
+/// The gap between two applications.
+const APP_GAP: f64 = 12.0;
 
-/// The middle and the width of the *n*th of so many programs at the foot.
+/// The centre and width of application `n` out of `count`.
 #[must_use]
-pub fn program(frame: &Frame, n: usize, of: usize) -> (f64, f64) {
-    let of = as_f64(of.max(1));
-    let wide = frame.foot.1.min((frame.ruler.2 - PROGRAM_GAP * (of - 1.0)) / of);
-    (frame.centre.0 + (as_f64(n) - (of - 1.0) / 2.0) * (wide + PROGRAM_GAP), wide)
+pub fn program(frame: &Frame, n: usize, count: usize) -> (f64, f64) {
+    let count = as_f64(count.max(1));
+    let width = frame.foot.1.min((frame.ruler.2 - APP_GAP * (count - 1.0)) / count);
+    (frame.centre.0 + (as_f64(n) - (count - 1.0) / 2.0) * (width + APP_GAP), width)
 }
 
-/// The point of a slot on a ruler `width` wide.
+/// The x offset of a slot on a slot bar of this width.
 #[must_use]
 pub fn on_ruler(slot: u32, width: f64) -> f64 {
     f64::from(slot) / 16_384.0 * width
@@ -286,10 +288,10 @@ pub fn on_ruler(slot: u32, width: f64) -> f64 {
 mod tests {
     use super::*;
 
-    fn closest(places: &[Position]) -> f64 {
+    fn closest(positions: &[Position]) -> f64 {
         let mut closest = f64::MAX;
-        for (i, a) in places.iter().enumerate() {
-            for b in &places[..i] {
+        for (i, a) in positions.iter().enumerate() {
+            for b in &positions[..i] {
                 closest = closest.min((a.x - b.x).hypot(a.y - b.y) - a.r - b.r);
             }
         }
@@ -314,27 +316,27 @@ mod tests {
     }
 
     #[test]
-    fn strangers_stand_apart_and_within_the_drawing() {
+    fn unassigned_nodes_are_apart_and_inside_the_drawing() {
         for frame in [&DESK, &PHONE, &PROJECTOR] {
             for count in 2..=8 {
-                let places = places(frame, &vec![(None, Circle::Outer); count]);
-                assert!(closest(&places) > 10.0, "{count}");
+                let positions = places(frame, &vec![(None, Circle::Outer); count]);
+                assert!(closest(&positions) > 10.0, "{count}");
                 let inside = |p: &Position| p.x > p.r && p.x + p.r < frame.size.0;
-                assert!(places.iter().all(inside), "{count}");
+                assert!(positions.iter().all(inside), "{count}");
             }
         }
     }
 
     #[test]
-    fn shard_a_stands_at_twelve_o_clock_with_its_replica_behind_it() {
-        let places = places(&DESK, &[(Some(0), Circle::Inner), (Some(0), Circle::Outer)]);
-        assert!((places[0].x - DESK.centre.0).abs() < 0.001 && places[0].y < DESK.centre.1);
-        assert!((places[1].x - DESK.centre.0).abs() < 0.001 && places[1].y < places[0].y);
+    fn shard_a_is_at_twelve_o_clock_with_its_replica_behind_it() {
+        let positions = places(&DESK, &[(Some(0), Circle::Inner), (Some(0), Circle::Outer)]);
+        assert!((positions[0].x - DESK.centre.0).abs() < 0.001 && positions[0].y < DESK.centre.1);
+        assert!((positions[1].x - DESK.centre.0).abs() < 0.001 && positions[1].y < positions[0].y);
     }
 
-    /// Whoever gives slots to one server watches that one.
+    /// A reader who assigns slots to a server is watching that server.
     #[test]
-    fn the_first_owner_moves_nobody_else() {
+    fn assigning_slots_moves_no_other_node() {
         for frame in [&DESK, &PHONE, &PROJECTOR] {
             let mut nodes = vec![(None, Circle::Outer); 6];
             let before = places(frame, &nodes);
@@ -347,7 +349,7 @@ mod tests {
         }
     }
 
-    /// As answers stand below one another.
+    /// This matches the order in the list of answers.
     #[test]
     fn two_replicas_on_the_left_are_counted_from_above() {
         let nodes = [
@@ -357,13 +359,13 @@ mod tests {
             (Some(2), Circle::Outer),
             (Some(2), Circle::Outer),
         ];
-        let places = places(&DESK, &nodes);
-        assert!(places[3].y < places[4].y, "{places:?}");
+        let positions = places(&DESK, &nodes);
+        assert!(positions[3].y < positions[4].y, "{positions:?}");
     }
 
-    /// A server that joins, gets slots and gives them back moves nobody but itself.
+    /// A server that joins and gets slots does not move the others.
     #[test]
-    fn a_fourth_master_finds_its_seat_free() {
+    fn a_fourth_master_takes_the_reserved_sector() {
         for frame in [&DESK, &PHONE, &PROJECTOR] {
             let frame = &Frame { seats: 4, ..*frame };
             let mut nodes: Vec<_> = (0..3).map(|s| (Some(s), Circle::Inner)).collect();
@@ -375,7 +377,7 @@ mod tests {
             let owns = places(frame, &nodes);
             assert_eq!(six[..], joined[..6]);
             assert_eq!(six[..], owns[..6]);
-            let angle = |places: &[Position]| (places[6].angle * 1000.0).round();
+            let angle = |positions: &[Position]| (positions[6].angle * 1000.0).round();
             assert_eq!(angle(&joined), angle(&owns), "it moves inwards, not around");
         }
     }

@@ -1,4 +1,5 @@
-//! Halo, ballot and waiting arc: what the nodes hold against one another, and for one another.
+//! The indicators around a node: failure reports (the halo), votes (the ballot), and the election
+//! delay.
 
 use slotscope_core::{
     explain::{Reason, VoteRefusal},
@@ -16,16 +17,16 @@ const BALLOT_LINGERS_MS: u64 = 3000;
 /// Failure reports about a node: one segment for each voter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Halo {
-    /// The voters, in the order of the plan, and whether each holds the node for failing.
+    /// The voters, in the order of the plan, and whether each reports the node as failing.
     pub segments: Vec<(HostIdx, bool)>,
-    /// Majority.
+    /// The number of reports that are needed for FAIL.
     pub needed: usize,
-    /// Somebody holds it for FAIL: the ring closes.
+    /// Whether a node has marked it as FAIL, which closes the ring.
     pub closed: bool,
 }
 
 impl Halo {
-    /// Voters that hold it for failing.
+    /// The number of voters that report the node as failing.
     #[must_use]
     pub fn filled(&self) -> usize {
         self.segments.iter().filter(|s| s.1).count()
@@ -54,11 +55,11 @@ pub struct Ballot {
     pub epoch: u64,
     /// One box for each voter at the time.
     pub boxes: Vec<(HostIdx, Answer)>,
-    /// Majority.
+    /// The number of votes that are needed to win.
     pub needed: usize,
-    /// It won.
+    /// Whether the candidate has won.
     pub won: bool,
-    /// When it asked.
+    /// The time of the vote request.
     pub asked: Instant,
 }
 
@@ -70,20 +71,20 @@ impl Ballot {
     }
 }
 
-/// An election that waits for its moment.
+/// The delay before a replica requests votes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Wait {
-    /// Lets the FAIL message spread.
+    /// The fixed part, which lets the FAIL message spread.
     pub fixed_ms: u64,
-    /// Keeps replicas apart.
+    /// The random part, which keeps replicas from asking at the same time.
     pub random_ms: u64,
-    /// Replicas with more data.
+    /// The number of replicas with more data.
     pub rank: u32,
-    /// The sum.
+    /// The total delay.
     pub total_ms: u64,
-    /// What is left.
+    /// The remaining delay.
     pub left_ms: u64,
-    /// It is over: the replica has asked.
+    /// Whether the delay is over and the replica has requested votes.
     pub asked: bool,
 }
 
@@ -95,28 +96,29 @@ pub(super) struct Electorate<'a> {
 
 pub(super) fn halo(
     picture: &Picture,
-    eyes: Option<HostIdx>,
+    viewpoint: Option<HostIdx>,
     electorate: &Electorate<'_>,
     host: HostIdx,
     closed: bool,
 ) -> Option<Halo> {
     let id = id_of(picture, host)?;
-    let holds = |observer: HostIdx| {
+    let suspects = |observer: HostIdx| {
         let peer = picture.view(observer).and_then(|v| v.peer(id));
         observer != host && peer.is_some_and(|p| p.health != Health::Ok)
     };
-    let seen = eyes.and_then(|e| picture.view(e)?.peer(id).map(|p| (e, p)));
+    let seen = viewpoint.and_then(|e| picture.view(e)?.peer(id).map(|p| (e, p)));
     let segments: Vec<(HostIdx, bool)> = electorate
         .voters
         .iter()
         .map(|voter| {
             let reported = match seen {
-                // In one node's eyes: its own opinion, and the reports that it holds.
+                // From one node's viewpoint, only its own opinion and the reports that it has
+                // received count.
                 Some((me, peer)) => {
                     (*voter == me && peer.health != Health::Ok)
                         || id_of(picture, *voter).is_some_and(|v| peer.reporters.contains(&v))
                 }
-                None => holds(*voter),
+                None => suspects(*voter),
             };
             (*voter, reported)
         })
@@ -143,7 +145,7 @@ pub(super) fn wait(picture: &Picture, view: &Snapshot) -> Option<Wait> {
     })
 }
 
-/// The last election of `host`, while it is still news.
+/// The last election of `host`, while it is recent.
 pub(super) fn ballot(
     picture: &Picture,
     history: &History,
@@ -161,7 +163,7 @@ pub(super) fn ballot(
         .voters
         .iter()
         .copied()
-        // The winner sits in its master's chair by now; the ballot shows the chair.
+        // The winner has replaced its master as a voter, but the ballot shows the old master.
         .map(|v| if v == host { picture.ids.get(master).copied().unwrap_or(v) } else { v })
         .map(|v| {
             let host = picture.hosts.get(usize::from(v.0));
@@ -176,7 +178,7 @@ pub(super) fn ballot(
         }
     };
     for record in &past[asked..] {
-        // What is done next begins another story.
+        // The next action after the win hides the ballot.
         if won.is_some() && matches!(record.what, What::Did(_)) {
             return None;
         }
@@ -199,11 +201,11 @@ pub(super) fn ballot(
         }
     }
     let timeout = picture.view(host).map_or(5000, |v| v.node_timeout_ms);
-    let news_until = match won {
+    let visible_until = match won {
         Some(at) => at.plus_ms(BALLOT_LINGERS_MS),
         None => past[asked].at.plus_ms((timeout * 2).max(2000)),
     };
-    (picture.now < news_until).then(|| Ballot {
+    (picture.now < visible_until).then(|| Ballot {
         epoch: epoch.0,
         boxes,
         needed: electorate.majority,

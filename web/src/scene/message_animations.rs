@@ -15,17 +15,17 @@ use crate::source::history::{Hop, HopEnd};
 
 /// A flight is never shorter than this on the screen.
 const SHORTEST_MS: f64 = 90.0;
-/// Heartbeats are drawn one by one up to so many a second of screen time, times the square of the number of
-/// servers: where thirty ask each other, one sees more than where six do.
-const CROWD: usize = 2;
-/// How long the mark of a message that died stays.
-const GRAVE_MS: f64 = 1000.0;
-/// Between two attempts to get through a closed port.
-const KNOCK_MS: f64 = 900.0;
-/// Never more than this many at once, whatever happens.
-const MANY: usize = 400;
+/// The limit of heartbeats drawn per second of screen time, as a factor of the squared number of
+/// servers. So a larger cluster looks busier.
+const HEARTBEAT_RATE_FACTOR: usize = 2;
+/// How long the marker of a lost message stays visible.
+const FADE_MS: f64 = 1000.0;
+/// The interval between two animated attempts to connect to a closed port.
+const RETRY_MS: f64 = 900.0;
+/// The maximum number of simultaneous animations.
+const ANIMATIONS_MAX: usize = 400;
 
-/// Whether a message belongs to the story rather than to the heartbeat.
+/// Whether a message is a protocol event, as opposed to a heartbeat or replication traffic.
 #[must_use]
 pub const fn is_foreground(kind: FlightKind) -> bool {
     match kind {
@@ -42,7 +42,7 @@ pub const fn is_foreground(kind: FlightKind) -> bool {
     }
 }
 
-/// The name of a message, short enough to stand beside it. What replicas are sent has none.
+/// The short label of a message. Replication traffic has none.
 #[must_use]
 pub const fn name(kind: FlightKind) -> Option<&'static str> {
     Some(match kind {
@@ -61,14 +61,14 @@ pub const fn name(kind: FlightKind) -> Option<&'static str> {
     })
 }
 
-/// What a drawn thing is.
+/// The kind of message that a dot represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum DotKind {
-    /// An application's question on its way to a node.
+    /// An application's command on its way to a node.
     Ask,
-    /// Its answer: acknowledged.
+    /// A successful reply.
     Ack,
-    /// Its answer: an error, or none.
+    /// An error reply or a timeout.
     Refusal,
     /// A message between nodes.
     Message(FlightKind),
@@ -79,7 +79,7 @@ pub enum DotKind {
 pub enum End {
     /// A machine.
     Node(HostIdx),
-    /// A program, by its number.
+    /// An application, by its number.
     App(u16),
 }
 
@@ -88,108 +88,127 @@ struct Animation {
     ink: DotKind,
     from: End,
     to: End,
-    born: f64,
-    lasts: f64,
-    dies: bool,
-    /// It gets as far as the door of the other one, which is closed.
-    knocks: bool,
-    /// When it left, in the world; of a message between servers.
+    start_ms: f64,
+    duration_ms: f64,
+    is_lost: bool,
+    /// Whether it is a connection attempt that ends at a closed port.
+    is_refused: bool,
+    /// For a message between servers, the simulated time at which it was sent.
     sent_at: Option<Instant>,
 }
 
-/// Something to draw now.
+/// A message at its position in the current frame.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Dot {
-    /// What.
+    /// The kind of message.
     pub ink: DotKind,
-    /// Where it is.
+    /// The x coordinate.
     pub x: f64,
-    /// Where it is.
+    /// The y coordinate.
     pub y: f64,
-    /// Where it comes from.
+    /// The start of its path.
     pub from: (f64, f64),
-    /// Where it goes.
+    /// The end of its path.
     pub to: (f64, f64),
-    /// It died here: how much of the mark is left, 1 to 0.
+    /// If it was lost here, the opacity of its marker, which fades from 1 to 0.
     pub dead: Option<f64>,
-    /// Both ends and the moment at which it left, of a message between servers.
+    /// For a message between servers, the sender, the receiver and the send time.
     pub flight: Option<(HostIdx, HostIdx, Instant)>,
 }
 
-/// Everything that is drawn as moving.
+/// The running animations.
 #[derive(Debug, Default)]
 pub struct MessageAnimations {
-    sparks: Vec<Animation>,
-    crowd: VecDeque<f64>,
+    animations: Vec<Animation>,
+    recent_heartbeats: VecDeque<f64>,
     /// Heartbeats so far, drawn or not.
-    passed: usize,
-    /// So many servers, as far as heartbeats were seen.
+    heartbeat_count: usize,
+    /// The number of servers, as inferred from heartbeats.
     servers: usize,
 }
 
 impl MessageAnimations {
-    /// Nothing moves any more.
+    /// Removes all animations.
     pub fn clear(&mut self) {
-        self.sparks.clear();
-        self.crowd.clear();
+        self.animations.clear();
+        self.recent_heartbeats.clear();
         self.servers = 0;
     }
 
-    /// The world stands for so much screen time, and so does whatever moves in it.
+    /// Delays all animations by the screen time for which the world was paused.
     pub fn hold(&mut self, ms: f64) {
-        self.sparks.iter_mut().for_each(|spark| spark.born += ms);
+        self.animations.iter_mut().for_each(|animation| animation.start_ms += ms);
     }
 
-    /// Takes in what left since the last frame, or was on its way when the motion began. `speed` is world
-    /// time per screen time.
+    /// Animates the messages that were sent since the last frame, or were in flight when playback
+    /// began. `speed` is world time per screen time.
     pub fn take_off(&mut self, hops: &[Hop], now: Instant, screen_ms: f64, speed: f64) {
-        while self.crowd.front().is_some_and(|t| *t < screen_ms - 1000.0) {
-            self.crowd.pop_front();
+        while self.recent_heartbeats.front().is_some_and(|t| *t < screen_ms - 1000.0) {
+            self.recent_heartbeats.pop_front();
         }
         for hop in hops {
             let heartbeat = matches!(hop.kind, FlightKind::Ping | FlightKind::Pong);
             let carrying = hop.end.is_some_and(|(.., how)| how != HopEnd::Plain);
             if heartbeat {
-                self.crowd.push_back(screen_ms);
-                self.passed += 1;
+                self.recent_heartbeats.push_back(screen_ms);
+                self.heartbeat_count += 1;
                 self.servers = self.servers.max(usize::from(hop.from.0.max(hop.to.0)) + 1);
-                // Of a crowd one in so many is drawn: it stays a crowd to the eye.
-                let one_in = self.crowd.len().div_ceil(CROWD * self.servers * self.servers);
-                if !self.passed.is_multiple_of(one_in) && !carrying {
+                // Above the limit, draw only a sample, which still looks busy.
+                let one_in = self
+                    .recent_heartbeats
+                    .len()
+                    .div_ceil(HEARTBEAT_RATE_FACTOR * self.servers * self.servers);
+                if !self.heartbeat_count.is_multiple_of(one_in) && !carrying {
                     continue;
                 }
             }
             let real = hop.arrives_at.as_micros().saturating_sub(hop.sent_at.as_micros());
-            let lasts = (micros(real) / speed).max(SHORTEST_MS);
-            // It goes on from where it stood.
-            let gone = now.as_micros().saturating_sub(hop.sent_at.as_micros());
-            let part = if gone < real { micros(gone) / micros(real) } else { 0.0 };
+            let duration_ms = (micros_to_ms(real) / speed).max(SHORTEST_MS);
+            // A message that was already in flight continues from its position.
+            let elapsed = now.as_micros().saturating_sub(hop.sent_at.as_micros());
+            let progress =
+                if elapsed < real { micros_to_ms(elapsed) / micros_to_ms(real) } else { 0.0 };
             self.add(Animation {
                 ink: DotKind::Message(hop.kind),
                 from: End::Node(hop.from),
                 to: End::Node(hop.to),
-                born: screen_ms - lasts * part,
-                lasts,
-                dies: hop.end.is_some_and(|(.., how)| how == HopEnd::Lost),
-                knocks: false,
+                start_ms: screen_ms - duration_ms * progress,
+                duration_ms,
+                is_lost: hop.end.is_some_and(|(.., how)| how == HopEnd::Lost),
+                is_refused: false,
                 sent_at: Some(hop.sent_at),
             });
         }
     }
 
-    /// One server tries to reach another one, whose port is closed: again, as soon as it has failed.
+    /// Animates an attempt to connect to a closed port, unless one is still running.
     pub fn knock(&mut self, from: HostIdx, to: HostIdx, screen_ms: f64) {
         let (from, to) = (End::Node(from), End::Node(to));
-        let is_same = |spark: &Animation| spark.knocks && (spark.from, spark.to) == (from, to);
-        if self.sparks.iter().any(|spark| is_same(spark) && screen_ms < spark.born + KNOCK_MS) {
+        let is_same = |animation: &Animation| {
+            animation.is_refused && (animation.from, animation.to) == (from, to)
+        };
+        if self
+            .animations
+            .iter()
+            .any(|animation| is_same(animation) && screen_ms < animation.start_ms + RETRY_MS)
+        {
             return;
         }
-        let ink = DotKind::Message(FlightKind::Meet);
-        let (born, lasts) = (screen_ms, KNOCK_MS * 0.8);
-        self.add(Animation { ink, from, to, born, lasts, dies: true, knocks: true, sent_at: None });
+        let kind = DotKind::Message(FlightKind::Meet);
+        let (start_ms, duration_ms) = (screen_ms, RETRY_MS * 0.8);
+        self.add(Animation {
+            ink: kind,
+            from,
+            to,
+            start_ms,
+            duration_ms,
+            is_lost: true,
+            is_refused: true,
+            sent_at: None,
+        });
     }
 
-    /// Takes in what applications did between two frames.
+    /// Animates the commands that applications sent since the last frame.
     pub fn take_off_clients(&mut self, records: &[Record], screen_ms: f64, fast: bool) {
         if fast {
             return;
@@ -197,7 +216,7 @@ impl MessageAnimations {
         for record in records {
             let What::Client { event, client } = &record.what else { continue };
             let app = End::App(*client);
-            let (ink, from, to) = match event {
+            let (kind, from, to) = match event {
                 ClientEvent::Sent { to, .. } => (DotKind::Ask, app, End::Node(*to)),
                 ClientEvent::Moved { to, .. } => (DotKind::Ask, app, End::Node(*to)),
                 ClientEvent::Acked { .. }
@@ -207,47 +226,58 @@ impl MessageAnimations {
                 | ClientEvent::Stale { .. }
                 | ClientEvent::MapLoaded(_) => continue,
             };
-            let (born, lasts) = (screen_ms, 260.0);
-            let (dies, knocks) = (false, false);
-            self.add(Animation { ink, from, to, born, lasts, dies, knocks, sent_at: None });
+            let (start_ms, duration_ms) = (screen_ms, 260.0);
+            let (is_lost, is_refused) = (false, false);
+            self.add(Animation {
+                ink: kind,
+                from,
+                to,
+                start_ms,
+                duration_ms,
+                is_lost,
+                is_refused,
+                sent_at: None,
+            });
         }
     }
 
-    fn add(&mut self, spark: Animation) {
-        if self.sparks.len() < MANY {
-            self.sparks.push(spark);
+    fn add(&mut self, animation: Animation) {
+        if self.animations.len() < ANIMATIONS_MAX {
+            self.animations.push(animation);
         }
     }
 
-    /// Lets go of what has landed.
+    /// Removes the finished animations.
     pub fn settle(&mut self, screen_ms: f64) {
-        self.sparks.retain(|s| screen_ms < s.born + s.lasts + if s.dies { GRAVE_MS } else { 0.0 });
+        self.animations.retain(|s| {
+            screen_ms < s.start_ms + s.duration_ms + if s.is_lost { FADE_MS } else { 0.0 }
+        });
     }
 
-    /// Whether anything moves.
+    /// Whether no animation is running.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.sparks.is_empty()
+        self.animations.is_empty()
     }
 
-    /// What to draw at this moment of screen time, in the order of colours.
+    /// The dots at this screen time, sorted by kind.
     #[must_use]
     pub fn dots(&self, scene: &Scene, screen_ms: f64) -> Vec<Dot> {
         let mut dots: Vec<Dot> = self
-            .sparks
+            .animations
             .iter()
             .filter_map(|s| {
-                let part = (screen_ms - s.born) / s.lasts;
-                // A message that dies does so at the wall, or at the door of a dead machine.
-                let last = match (s.dies, s.knocks) {
+                let progress = (screen_ms - s.start_ms) / s.duration_ms;
+                // A lost message ends at the partition, or just before a dead host.
+                let last = match (s.is_lost, s.is_refused) {
                     (false, _) => 1.0,
                     (true, true) => 0.96,
-                    (true, false) => death_place(scene, s.from, s.to),
+                    (true, false) => loss_point(scene, s.from, s.to),
                 };
-                let dead = s.dies && part >= last;
-                let grave = (s.born + s.lasts + GRAVE_MS - screen_ms) / GRAVE_MS;
-                let part = part.clamp(0.0, last);
-                dot(scene, s.ink, (s.from, s.to), part, (dead.then_some(grave), s.sent_at))
+                let dead = s.is_lost && progress >= last;
+                let opacity = (s.start_ms + s.duration_ms + FADE_MS - screen_ms) / FADE_MS;
+                let progress = progress.clamp(0.0, last);
+                dot(scene, s.ink, (s.from, s.to), progress, (dead.then_some(opacity), s.sent_at))
             })
             .collect();
         dots.sort_by_key(|d| d.ink);
@@ -255,19 +285,19 @@ impl MessageAnimations {
     }
 }
 
-/// Messages standing still, where they are at this moment of the world.
+/// The dots of a paused world, at their exact positions.
 #[must_use]
 pub fn still(scene: &Scene, flights: &[Flight], now: Instant) -> Vec<Dot> {
     let mut dots: Vec<Dot> = flights
         .iter()
-        // What a cut line holds back has not arrived.
+        // Omit overdue messages, which a cut link is holding back.
         .filter(|f| f.arrives_at >= now)
         .filter_map(|f| {
             let whole = f.arrives_at.as_micros().saturating_sub(f.sent_at.as_micros()).max(1);
-            let gone = now.as_micros().saturating_sub(f.sent_at.as_micros());
-            let part = (micros(gone) / micros(whole)).clamp(0.0, 1.0);
+            let elapsed = now.as_micros().saturating_sub(f.sent_at.as_micros());
+            let progress = (micros_to_ms(elapsed) / micros_to_ms(whole)).clamp(0.0, 1.0);
             let ends = (End::Node(f.from), End::Node(f.to));
-            dot(scene, DotKind::Message(f.kind), ends, part, (None, Some(f.sent_at)))
+            dot(scene, DotKind::Message(f.kind), ends, progress, (None, Some(f.sent_at)))
         })
         .collect();
     dots.sort_by_key(|d| d.ink);
@@ -276,9 +306,9 @@ pub fn still(scene: &Scene, flights: &[Flight], now: Instant) -> Vec<Dot> {
 
 fn dot(
     scene: &Scene,
-    ink: DotKind,
+    kind: DotKind,
     ends: (End, End),
-    part: f64,
+    progress: f64,
     (dead, sent_at): (Option<f64>, Option<Instant>),
 ) -> Option<Dot> {
     let (from, to) = path(scene, ends.0, ends.1)?;
@@ -287,9 +317,9 @@ fn dot(
         _ => None,
     };
     Some(Dot {
-        ink,
-        x: from.0 + (to.0 - from.0) * part,
-        y: from.1 + (to.1 - from.1) * part,
+        ink: kind,
+        x: from.0 + (to.0 - from.0) * progress,
+        y: from.1 + (to.1 - from.1) * progress,
         from,
         to,
         dead,
@@ -297,7 +327,8 @@ fn dot(
     })
 }
 
-/// From rim to rim. The two directions keep a little to their right, so they do not collide.
+/// The path between the edges of two glyphs. Each direction keeps to its right, so that they do not
+/// overlap.
 fn path(scene: &Scene, from: End, to: End) -> Option<((f64, f64), (f64, f64))> {
     let end = |end: End| match end {
         // From the middle of its upper edge.
@@ -316,7 +347,7 @@ fn path(scene: &Scene, from: End, to: End) -> Option<((f64, f64), (f64, f64))> {
         && apart.has(a)
         && apart.has(b)
     {
-        // What left its process lies in the operating system first.
+        // A sent message starts in the operating system's buffer.
         let machine = if a == apart.from.host { apart.from } else { apart.to };
         return Some((machine.outbox(), (x2 + (x1 - x2).signum() * r2, y2)));
     }
@@ -330,26 +361,26 @@ fn path(scene: &Scene, from: End, to: End) -> Option<((f64, f64), (f64, f64))> {
     ))
 }
 
-/// Nodes on either side of a wall stand a little apart from it.
+/// The offset that moves a node away from a partition.
 #[must_use]
 pub fn shift(scene: &Scene, host: HostIdx) -> (f64, f64) {
     let side = scene.sides.get(usize::from(host.0)).copied().unwrap_or(0);
     let Some(node) = scene.node(host).filter(|_| side > 0) else { return (0.0, 0.0) };
-    // Around one alone the band is enough; it would be pushed into its own replica.
+    // A single isolated node is not moved, because it would overlap its own replica.
     let alone = |side: &u8| scene.sides.iter().filter(|other| *other == side).count() == 1;
     if scene.sides.iter().any(alone) {
         return (0.0, 0.0);
     }
-    let mates: Vec<_> = scene
+    let same_side: Vec<_> = scene
         .nodes
         .iter()
         .zip(&scene.sides)
         .filter(|(_, s)| **s == side)
         .map(|(n, _)| n.place)
         .collect();
-    let count = mates.iter().map(|_| 1.0).sum::<f64>();
-    let x = mates.iter().map(|p| p.x).sum::<f64>() / count - scene.frame.centre.0;
-    let y = mates.iter().map(|p| p.y).sum::<f64>() / count - scene.frame.centre.1;
+    let count = same_side.iter().map(|_| 1.0).sum::<f64>();
+    let x = same_side.iter().map(|p| p.x).sum::<f64>() / count - scene.frame.centre.0;
+    let y = same_side.iter().map(|p| p.y).sum::<f64>() / count - scene.frame.centre.1;
     let length = x.hypot(y);
     if length < 1.0 {
         return (16.0 * node.place.angle.cos(), 16.0 * node.place.angle.sin());
@@ -357,11 +388,11 @@ pub fn shift(scene: &Scene, host: HostIdx) -> (f64, f64) {
     (x / length * 16.0, y / length * 16.0)
 }
 
-/// How far along its way a message gets that does not arrive.
-fn death_place(scene: &Scene, from: End, to: End) -> f64 {
+/// The fraction of its path that a lost message travels.
+fn loss_point(scene: &Scene, from: End, to: End) -> f64 {
     let (End::Node(a), End::Node(b)) = (from, to) else { return 0.9 };
     if scene.apart.is_some_and(|apart| apart.has(a) && apart.has(b)) {
-        // Without power nothing leaves the machine. Otherwise it gets as far as the wire is whole.
+        // Without power, nothing leaves the machine. Otherwise the message gets as far as the cut.
         let has_power = scene.node(a).is_some_and(|node| node.up);
         let way = path(scene, from, to).filter(|_| has_power);
         let middle = scene.frame.size.0 / 2.0;
@@ -369,14 +400,14 @@ fn death_place(scene: &Scene, from: End, to: End) -> f64 {
     }
     let side = |h: HostIdx| scene.sides.get(usize::from(h.0)).copied().unwrap_or(0);
     match (side(a) == side(b), scene.cuts.contains(&(a, b))) {
-        // Short of the scissors.
+        // Stop before the scissors symbol.
         (true, true) => 0.3,
         (true, false) => 0.94,
         (false, _) => 0.5,
     }
 }
 
-fn micros(us: u64) -> f64 {
+fn micros_to_ms(us: u64) -> f64 {
     // Flights last seconds at most: no precision is lost.
     #[expect(clippy::cast_precision_loss, reason = "a length of time for drawing")]
     let ms = us as f64 / 1000.0;

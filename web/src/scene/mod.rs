@@ -1,7 +1,6 @@
-//! From a picture to shapes: what stands where on the stage, and what it says. Pure, so that a
-//! test can look at it without a screen.
+//! Turns a picture of the cluster into positioned shapes. It is pure, so tests need no browser.
 //!
-//! Hue belongs to shards; state belongs to shape, line and texture.
+//! Colour shows the shard. Shape, line style and texture show the state.
 
 pub mod arc;
 pub mod diagram;
@@ -30,7 +29,7 @@ pub use sentinels::SentinelSide;
 pub use staging::{CommandExchange, Details, Staging, redirected};
 pub use two_machines::TwoMachines;
 
-/// What a node is at this moment.
+/// The current role of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
     /// A master that owns slots: it may vote.
@@ -65,23 +64,23 @@ pub struct NodeGlyph {
     pub host: HostIdx,
     /// Its client port.
     pub port: u16,
-    /// What it is.
+    /// Its role.
     pub role: Role,
     /// Its shard: 0 is A.
     pub shard: Option<u8>,
-    /// Whom it replicates.
+    /// The master that it replicates.
     pub master: Option<HostIdx>,
-    /// Where it stands.
+    /// Its position.
     pub place: Position,
-    /// The process runs (god view).
+    /// Whether the process is actually running, whatever other nodes believe.
     pub up: bool,
-    /// The machine was taken away: it is not drawn.
+    /// Whether the host was removed. It is not drawn then.
     pub gone: bool,
     /// The process is stopped by a signal.
     pub frozen: bool,
-    /// How it fares in the eyes of the others.
+    /// Its health, according to the other nodes.
     pub health: Health,
-    /// Living nodes that hold it for FAIL.
+    /// The number of running nodes that have marked it as FAIL.
     pub fail_views: usize,
     /// It refuses clients.
     pub lid: bool,
@@ -104,18 +103,19 @@ pub struct NodeGlyph {
 pub struct ReplGlyph {
     /// Its master.
     pub master: HostIdx,
-    /// Its link, in its own eyes.
+    /// The state of its link, as the replica reports it.
     pub link: MasterLink,
     /// Bytes processed.
     pub offset: u64,
     /// Bytes its master produced, if it is up.
     pub master_offset: Option<u64>,
-    /// Both count in one history. Not so after the master has started again.
+    /// Whether both offsets belong to the same replication ID. After a restart of the master, they
+    /// do not.
     pub comparable: bool,
 }
 
 impl ReplGlyph {
-    /// How far it is behind its master.
+    /// The replication lag in bytes.
     #[must_use]
     pub fn gap(&self) -> Option<u64> {
         self.master_offset.map(|m| m.saturating_sub(self.offset))
@@ -129,11 +129,11 @@ pub struct Scene {
     pub nodes: Vec<NodeGlyph>,
     /// The slot ruler.
     pub ruler: Vec<Segment>,
-    /// Slots with an owner that lives.
+    /// The number of slots whose owner is running.
     pub served: u32,
     /// Slots without an owner.
     pub uncovered: u32,
-    /// Through whose eyes this is seen.
+    /// The node whose view is shown, if any.
     pub eyes: Option<HostIdx>,
     /// Masters with slots.
     pub voters: usize,
@@ -141,26 +141,26 @@ pub struct Scene {
     pub majority: usize,
     /// Masters with slots whose process runs.
     pub voters_up: usize,
-    /// The side of the wall on which each machine stands: 0 is no wall.
+    /// The side of the partition that each host is on; 0 if there is no partition.
     pub sides: Vec<u8>,
     /// Single directions that are cut.
     pub cuts: Vec<(HostIdx, HostIdx)>,
-    /// Programs that run: the number of each, its middle and its width.
+    /// The number, centre and width of each running application.
     pub programs: Vec<(u16, f64, f64)>,
-    /// The measures of the stage; beside another system, those of the cluster's half.
+    /// The dimensions of the stage, or of the cluster's half in the sentinel layout.
     pub frame: Frame,
-    /// What stands beside the cluster: servers that sentinels watch.
+    /// The sentinel half, if there is one.
     pub watched: Option<SentinelSide>,
-    /// Two servers stand alone, far from each other.
+    /// The two-machine layout, if it is in use.
     pub apart: Option<TwoMachines>,
 }
 
 impl Scene {
-    /// Whether every node that lives refuses clients: then it is said once and not at each node.
+    /// Whether every running node refuses clients. That is then shown once, not at each node.
     #[must_use]
     pub fn is_closed(&self) -> bool {
-        let mut living = self.nodes.iter().filter(|node| node.up).peekable();
-        living.peek().is_some() && living.all(|node| node.lid)
+        let mut running = self.nodes.iter().filter(|node| node.up).peekable();
+        running.peek().is_some() && running.all(|node| node.lid)
     }
 
     /// The glyph of a machine.
@@ -175,14 +175,15 @@ impl Scene {
         self.nodes.iter().find(|n| n.port == port)
     }
 
-    /// The measures of the half in which an application stands.
+    /// The dimensions of the half that contains an application.
     #[must_use]
     pub fn frame_of(&self, app: u16) -> &Frame {
         let watched = self.watched.as_ref().filter(|half| half.programs.contains(&app));
         watched.map_or(&self.frame, |half| &half.frame)
     }
 
-    /// Whether the answer of one of the two to the other, which asked for its vote, is shown on their line.
+    /// Whether one of two nodes has answered the other's vote request. The answer is shown on their
+    /// link.
     #[must_use]
     pub fn has_voted(&self, a: HostIdx, b: HostIdx) -> bool {
         let of = |candidate: HostIdx, voter: HostIdx| {
@@ -195,22 +196,27 @@ impl Scene {
         of(a, b) || of(b, a)
     }
 
-    /// Whether a wall stands.
+    /// Whether the network is partitioned.
     #[must_use]
     pub fn is_walled(&self) -> bool {
         self.sides.iter().any(|side| *side > 0)
     }
 }
 
-/// Builds the stage from a picture, as everybody together sees it, or as `eyes` sees it.
+/// Builds the scene from the combined views of all nodes, or from the view of `viewpoint`.
 #[must_use]
-pub fn build(picture: &Picture, history: &History, eyes: Option<HostIdx>, frame: &Frame) -> Scene {
-    let eyes = eyes.filter(|e| picture.view(*e).is_some());
-    let ruler = owners::segments(picture, eyes);
-    // Other eyes see other owners, but nobody moves because of that.
-    let owners = if eyes.is_some() { owners::segments(picture, None) } else { ruler.clone() };
+pub fn build(
+    picture: &Picture,
+    history: &History,
+    viewpoint: Option<HostIdx>,
+    frame: &Frame,
+) -> Scene {
+    let viewpoint = viewpoint.filter(|e| picture.view(*e).is_some());
+    let ruler = owners::segments(picture, viewpoint);
+    // The layout always follows the combined view, so that choosing a viewpoint moves no node.
+    let owners = if viewpoint.is_some() { owners::segments(picture, None) } else { ruler.clone() };
     let owner_of = |h: HostIdx| owners.iter().find(|s| s.owner == Some(h));
-    // Whoever claims slots with the same number as their owner is no less an owner.
+    // A rival claim with the owner's config epoch counts as ownership too.
     let is_equal = |h: HostIdx| {
         owners
             .iter()
@@ -220,7 +226,7 @@ pub fn build(picture: &Picture, history: &History, eyes: Option<HostIdx>, frame:
         .each()
         .map(|h| {
             let owns = owner_of(h).is_some() || is_equal(h);
-            if owns { (Role::Voter, None) } else { believed(picture, h) }
+            if owns { (Role::Voter, None) } else { reported_role(picture, h) }
         })
         .collect();
     let role = |h: HostIdx| roles.get(usize::from(h.0)).copied().unwrap_or((Role::Empty, None));
@@ -234,7 +240,7 @@ pub fn build(picture: &Picture, history: &History, eyes: Option<HostIdx>, frame:
         })
         .collect();
     let mut seats = layout::places(frame, &shards).into_iter();
-    // Who was taken away leaves no gap.
+    // A removed host leaves no gap.
     let nowhere = Position { x: -99.0, y: -99.0, r: 0.0, angle: 0.0, circle: Circle::Outer };
     let places: Vec<Position> = picture
         .hosts
@@ -249,7 +255,7 @@ pub fn build(picture: &Picture, history: &History, eyes: Option<HostIdx>, frame:
         .zip(&places)
         .map(|((host, machine), place)| {
             let view = picture.view(host);
-            let (health, fail_views) = health(picture, eyes, &voters, host);
+            let (health, fail_views) = health(picture, viewpoint, &voters, host);
             let epoch = view.map(|v| v.current_epoch.0);
             let (role, master) = role(host);
             NodeGlyph {
@@ -267,7 +273,7 @@ pub fn build(picture: &Picture, history: &History, eyes: Option<HostIdx>, frame:
                 lid: view.is_some_and(|v| !v.serving.ok),
                 epoch,
                 behind: epoch.is_some_and(|e| e < highest),
-                halo: marks::halo(picture, eyes, &electorate, host, fail_views > 0),
+                halo: marks::halo(picture, viewpoint, &electorate, host, fail_views > 0),
                 ballot: marks::ballot(picture, history, &electorate, host),
                 wait: view.and_then(|v| marks::wait(picture, v)),
                 repl: view.and_then(|v| replication(picture, v, master)),
@@ -283,7 +289,7 @@ pub fn build(picture: &Picture, history: &History, eyes: Option<HostIdx>, frame:
             .sum(),
         uncovered: ruler.iter().filter(|s| s.owner.is_none()).map(Segment::len).sum(),
         ruler,
-        eyes,
+        eyes: viewpoint,
         voters: voters.len(),
         majority,
         voters_up: voters.iter().filter(|voter| picture.is_up(**voter)).count(),
@@ -297,14 +303,14 @@ pub fn build(picture: &Picture, history: &History, eyes: Option<HostIdx>, frame:
 }
 
 impl Scene {
-    /// Draws the others as the server believes them to be through whose eyes this is seen. All stay in
-    /// their places.
+    /// Shows the other nodes as the viewpoint node sees them, without moving them.
     pub fn believe(&mut self, picture: &Picture) {
-        let Some((eyes, view)) = self.eyes.and_then(|eyes| Some((eyes, picture.view(eyes)?)))
+        let Some((viewpoint, view)) =
+            self.eyes.and_then(|viewpoint| Some((viewpoint, picture.view(viewpoint)?)))
         else {
             return;
         };
-        for node in self.nodes.iter_mut().filter(|node| node.host != eyes) {
+        for node in self.nodes.iter_mut().filter(|node| node.host != viewpoint) {
             let peer = id_of(picture, node.host).and_then(|id| view.peer(id));
             let master = peer.and_then(|peer| picture.ids.get(&peer.master?).copied());
             (node.role, node.master) = match peer {
@@ -312,28 +318,29 @@ impl Scene {
                 Some(peer) if !peer.slots.is_empty() => (Role::Voter, None),
                 Some(_) | None => (Role::Empty, None),
             };
-            // What only the other one knows.
+            // Hide the state that only the other node knows.
             (node.up, node.frozen, node.lid, node.epoch) = (true, false, false, None);
             (node.ballot, node.wait, node.repl) = (None, None, None);
         }
     }
 }
 
-/// What `host` is if it owns no slot: as it says itself, else as the best informed living node says.
-fn believed(picture: &Picture, host: HostIdx) -> (Role, Option<HostIdx>) {
-    let of = |peer: &PeerView| {
+/// The role and master of a host without slots: from its own view, or else from the running node
+/// with the highest epoch.
+fn reported_role(picture: &Picture, host: HostIdx) -> (Role, Option<HostIdx>) {
+    let to_role = |peer: &PeerView| {
         let master = peer.master.and_then(|id| picture.ids.get(&id).copied());
         if peer.is_replica { (Role::Replica, master) } else { (Role::Empty, None) }
     };
     if let Some(own) = picture.view(host) {
-        return of(own.myself());
+        return to_role(own.myself());
     }
     let id = id_of(picture, host);
     let best = picture.views.iter().flatten().max_by_key(|v| (v.current_epoch, v.config_epoch));
-    best.zip(id).and_then(|(view, id)| view.peer(id)).map_or((Role::Empty, None), of)
+    best.zip(id).and_then(|(view, id)| view.peer(id)).map_or((Role::Empty, None), to_role)
 }
 
-/// The name of the node on a machine.
+/// The node ID of a host.
 #[must_use]
 pub fn id_of(picture: &Picture, host: HostIdx) -> Option<NodeId> {
     match picture.view(host) {
@@ -342,25 +349,25 @@ pub fn id_of(picture: &Picture, host: HostIdx) -> Option<NodeId> {
     }
 }
 
-/// The worst opinion about `host` among the living voters (or of `eyes` alone), and how many
-/// living nodes hold it for FAIL.
+/// The worst health that running voters (or only `viewpoint`) report for `host`, and the number of nodes
+/// that have marked it as FAIL.
 fn health(
     picture: &Picture,
-    eyes: Option<HostIdx>,
+    viewpoint: Option<HostIdx>,
     voters: &[HostIdx],
     host: HostIdx,
 ) -> (Health, usize) {
     let Some(id) = id_of(picture, host) else { return (Health::Ok, 0) };
-    let of = |observer: HostIdx| {
+    let opinion = |observer: HostIdx| {
         let view = picture.view(observer).filter(|_| observer != host)?;
         view.peer(id).map(|peer| peer.health)
     };
-    if let Some(eyes) = eyes {
-        let health = of(eyes).unwrap_or(Health::Ok);
+    if let Some(viewpoint) = viewpoint {
+        let health = opinion(viewpoint).unwrap_or(Health::Ok);
         return (health, usize::from(health == Health::Fail));
     }
-    let fails = picture.each().filter(|h| of(*h) == Some(Health::Fail)).count();
-    let suspected = voters.iter().any(|h| of(*h) == Some(Health::Pfail));
+    let fails = picture.each().filter(|h| opinion(*h) == Some(Health::Fail)).count();
+    let suspected = voters.iter().any(|h| opinion(*h) == Some(Health::Pfail));
     let health = match (fails > 0, suspected) {
         (true, _) => Health::Fail,
         (false, true) => Health::Pfail,
@@ -373,8 +380,8 @@ fn programs(picture: &Picture, frame: &Frame) -> Vec<(u16, f64, f64)> {
     let running: Vec<u16> =
         (0..).zip(&picture.ledgers).filter(|(_, app)| !app.over).map(|(n, _)| n).collect();
     let place = |(at, n): (usize, &u16)| {
-        let (x, wide) = layout::program(frame, at, running.len());
-        (*n, x, wide)
+        let (x, width) = layout::program(frame, at, running.len());
+        (*n, x, width)
     };
     running.iter().enumerate().map(place).collect()
 }
@@ -384,20 +391,20 @@ fn replication(picture: &Picture, view: &Snapshot, master: Option<HostIdx>) -> O
         return None;
     }
     let master = master?;
-    let theirs = picture.view(master);
+    let master_view = picture.view(master);
     Some(ReplGlyph {
         master,
         link: view.repl.link,
         offset: view.repl.offset,
-        master_offset: theirs.map(|v| v.repl.offset),
-        comparable: theirs.is_none_or(|v| {
+        master_offset: master_view.map(|v| v.repl.offset),
+        comparable: master_view.is_none_or(|v| {
             let (now, before) = v.repl.histories;
             now == view.repl.histories.0 || before == Some(view.repl.histories.0)
         }),
     })
 }
 
-/// On which side of the wall each machine stands. Machines in no group form one more side.
+/// The side of the partition that each host is on. Hosts in no group form one more side.
 fn sides(picture: &Picture) -> Vec<u8> {
     let mut sides = vec![0; picture.hosts.len()];
     if picture.wall.is_empty() {
@@ -412,7 +419,7 @@ fn sides(picture: &Picture) -> Vec<u8> {
             }
         }
     }
-    // A wall with everybody on one side parts nobody.
+    // If all hosts are on one side, there is no partition.
     let first = sides.first().copied();
     if sides.iter().all(|side| Some(*side) == first) {
         sides.fill(0);

@@ -1,10 +1,10 @@
-//! The slot ruler: who owns which slots, and who else claims them.
+//! The segments of the slot bar, with their owners and rival claims.
 
 use slotscope_core::{sim::HostIdx, slot::SLOTS};
 
 use crate::source::picture::Picture;
 
-/// A piece of the ruler with one owner.
+/// A range of slots with one owner.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Segment {
     /// First slot.
@@ -15,14 +15,14 @@ pub struct Segment {
     pub owner: Option<HostIdx>,
     /// The config epoch of the claim.
     pub epoch: u64,
-    /// The shard whose hue it has.
+    /// The shard, which decides the colour.
     pub shard: Option<u8>,
-    /// Living nodes that still claim it for themselves, with their epochs.
+    /// Other running nodes that still claim the range, with their epochs.
     pub rivals: Vec<(HostIdx, u64)>,
 }
 
 impl Segment {
-    /// How many slots.
+    /// The number of slots.
     #[must_use]
     pub fn len(&self) -> u32 {
         u32::from(self.to) - u32::from(self.from) + 1
@@ -44,11 +44,11 @@ struct Claim {
     own: bool,
 }
 
-/// The ruler as all living nodes together see it (of two claims the higher config epoch counts),
-/// or as `eyes` see it.
+/// The segments in the view of `viewpoint`, or in the combined view of all running nodes, where the
+/// higher config epoch wins.
 #[must_use]
-pub fn segments(picture: &Picture, eyes: Option<HostIdx>) -> Vec<Segment> {
-    let claims = claims(picture, eyes);
+pub fn segments(picture: &Picture, viewpoint: Option<HostIdx>) -> Vec<Segment> {
+    let claims = claims(picture, viewpoint);
     let mut edges: Vec<u32> = claims.iter().flat_map(|c| [c.from, c.end]).collect();
     edges.extend([0, u32::from(SLOTS)]);
     edges.sort_unstable();
@@ -57,9 +57,9 @@ pub fn segments(picture: &Picture, eyes: Option<HostIdx>) -> Vec<Segment> {
     for pair in edges.windows(2) {
         let (from, end) = (pair[0], pair[1]);
         let covers = |c: &&Claim| c.from <= from && c.end >= end;
-        // Who lives and does not claim a slot does not own it, whatever others still believe.
+        // A running node that does not claim a slot does not own it, whatever others believe.
         let disowned = |c: &Claim| {
-            eyes.is_none()
+            viewpoint.is_none()
                 && picture.view(c.owner).is_some()
                 && !claims.iter().filter(covers).any(|own| own.own && own.owner == c.owner)
         };
@@ -92,9 +92,9 @@ pub fn segments(picture: &Picture, eyes: Option<HostIdx>) -> Vec<Segment> {
     out
 }
 
-fn claims(picture: &Picture, eyes: Option<HostIdx>) -> Vec<Claim> {
+fn claims(picture: &Picture, viewpoint: Option<HostIdx>) -> Vec<Claim> {
     let mut claims = Vec::new();
-    for host in picture.each().filter(|h| eyes.is_none_or(|e| e == *h)) {
+    for host in picture.each().filter(|h| viewpoint.is_none_or(|e| e == *h)) {
         let Some(view) = picture.view(host) else { continue };
         for peer in &view.peers {
             let Some(owner) = picture.ids.get(&peer.id).copied() else { continue };

@@ -1,8 +1,9 @@
-//! Two systems beside each other: on the left servers that sentinels watch, on the right a cluster.
+//! The layout that compares two systems: a Sentinel deployment on the left, and a cluster on the
+//! right.
 //!
-//! Both have the same three storeys and the same rows, so that the same thing lies at the same height. The
-//! cluster's masters stand below their slots, each above its replica. On the left the sentinels stand
-//! round the master that they watch, and the way from the application to it is free.
+//! Both have the same rows, so that equivalent things are at the same height. The cluster's masters
+//! are below their slots and above their replicas. The sentinels surround their master, and leave
+//! its path to the application free.
 
 use std::f64::consts::TAU;
 
@@ -17,8 +18,9 @@ use slotscope_core::{
 use super::{Answer, Ballot, Circle, Frame, Halo, NodeGlyph, Position, Role, Scene};
 use crate::source::{history::History, picture::Picture};
 
-/// The measures of both halves, in pixels of the whole drawing. `inner` and `outer` say how far the
-/// servers reach: to both sides and up and down on the left, up and down on the right.
+/// The dimensions of both halves, in pixels of the whole drawing. On the left, `inner` and `outer`
+/// are the horizontal and vertical radius. On the right, they are the offsets of the upper and the
+/// lower row.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Pair {
     /// Servers and the sentinels that watch them.
@@ -27,7 +29,7 @@ pub struct Pair {
     pub cluster: Frame,
 }
 
-/// A window.
+/// A desktop window.
 pub const DESK: Pair = pair(
     Frame {
         ruler: (8.0, 44.0, 416.0, 26.0),
@@ -57,7 +59,7 @@ pub const PHONE: Pair = pair(
     (42.0, 20.0),
 );
 
-/// A wall in front of a class.
+/// A classroom projector.
 pub const PROJECTOR: Pair = pair(
     Frame {
         ruler: (0.0, 44.0, 366.0, 34.0),
@@ -73,11 +75,11 @@ pub const PROJECTOR: Pair = pair(
     (105.0, 105.0),
 );
 
-/// The cluster has the measures of the other half, moved by so much; its rows are its own.
+/// Derives the cluster's half from the sentinel half, with an offset and its own row positions.
 const fn pair(watched: Frame, (x, y): (f64, f64), (inner, outer): (f64, f64)) -> Pair {
-    let (left, top, wide, high) = watched.ruler;
+    let (left, top, width, height) = watched.ruler;
     let cluster = Frame {
-        ruler: (left + x, top + y, wide, high),
+        ruler: (left + x, top + y, width, height),
         centre: (watched.centre.0 + x, watched.centre.1 + y),
         foot: (watched.foot.0 + y, watched.foot.1),
         inner,
@@ -87,21 +89,21 @@ const fn pair(watched: Frame, (x, y): (f64, f64), (inner, outer): (f64, f64)) ->
     Pair { watched, cluster }
 }
 
-/// The hue of what sentinels watch: one that no shard of a small cluster has.
+/// The shard colour of the monitored servers. No shard of a small cluster has it.
 const HUE: u8 = 4;
-/// A smaller eye has no room for a name.
-const EYE_MIN: f64 = 16.0;
+/// A smaller sentinel glyph has no room for its label.
+const SENTINEL_RADIUS_MIN: f64 = 16.0;
 /// How long the votes stay on the stage after a sentinel was elected.
 const BALLOT_LINGERS_MS: u64 = 3000;
 
 /// The left half.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SentinelSide {
-    /// Its measures.
+    /// Its dimensions.
     pub frame: Frame,
-    /// To whom sentinels send clients: the newest of what they say.
+    /// The master in the sentinels' newest configuration.
     pub master: Option<HostIdx>,
-    /// The applications that stand here.
+    /// The applications in this half.
     pub programs: Vec<u16>,
 }
 
@@ -113,13 +115,13 @@ pub fn is_one(picture: &Picture) -> bool {
 
 /// Puts everything into its half.
 pub fn arrange(scene: &mut Scene, picture: &Picture, history: &History, frame: &Frame) {
-    let believed = picture.sentinels.iter().flatten().flat_map(|view| &view.masters);
-    let newest = believed.max_by_key(|master| master.config_epoch);
+    let masters = picture.sentinels.iter().flatten().flat_map(|view| &view.masters);
+    let newest = masters.max_by_key(|master| master.config_epoch);
     let master = newest.and_then(|master| picture.by_port(master.addr.port));
     let right = scene.frame;
     let columns =
         scene.nodes.iter().filter_map(|node| node.shard).max().map_or(3, |n| n.max(2) + 1);
-    let (mut sentinels, mut copies) = (0, 0);
+    let (mut sentinels, mut replicas) = (0, 0);
     let past = history.until(picture.now);
     for (node, host) in scene.nodes.iter_mut().zip(&picture.hosts) {
         match host.runs {
@@ -129,7 +131,7 @@ pub fn arrange(scene: &mut Scene, picture: &Picture, history: &History, frame: &
             Runs::Sentinel { .. } => {
                 node.role = Role::Watcher;
                 // From eight o'clock, clockwise: the first one is asked by the application.
-                node.place = round(frame, 4 + sentinels * 2, eye(frame));
+                node.place = around_master(frame, 4 + sentinels * 2, sentinel_radius(frame));
                 node.ballot = ballot(picture, past, node.host);
                 sentinels += 1;
             }
@@ -141,12 +143,17 @@ pub fn arrange(scene: &mut Scene, picture: &Picture, history: &History, frame: &
                 }
                 if Some(node.host) == master {
                     let (x, y) = frame.centre;
-                    node.place =
-                        Position { x, y, circle: Circle::Inner, ..round(frame, 0, frame.master) };
+                    node.place = Position {
+                        x,
+                        y,
+                        circle: Circle::Inner,
+                        ..around_master(frame, 0, frame.master)
+                    };
                 } else {
-                    // Ten o'clock, two o'clock: six o'clock last, where the application looks up.
-                    node.place = round(frame, 5 + copies * 2, frame.replica);
-                    copies += 1;
+                    // Ten o'clock, two o'clock, and last six o'clock, which blocks the
+                    // application's path.
+                    node.place = around_master(frame, 5 + replicas * 2, frame.replica);
+                    replicas += 1;
                 }
                 (node.halo, node.health) = halo(picture, node.port);
                 node.fail_views = usize::from(node.health == Health::Fail);
@@ -159,8 +166,8 @@ pub fn arrange(scene: &mut Scene, picture: &Picture, history: &History, frame: &
     }
     let place = |frame: &Frame, apps: &[u16]| -> Vec<(u16, f64, f64)> {
         let place = |(at, n): (usize, &u16)| {
-            let (x, wide) = super::layout::program(frame, at, apps.len());
-            (*n, x, wide)
+            let (x, width) = super::layout::program(frame, at, apps.len());
+            (*n, x, width)
         };
         apps.iter().enumerate().map(place).collect()
     };
@@ -176,11 +183,11 @@ fn is_outside(picture: &Picture, app: u16) -> bool {
     host.is_some_and(|host| !host.runs.is_node())
 }
 
-/// Masters stand in the upper row, each below its slots; all others in the lower one.
+/// Puts masters in the upper row, each below its slots, and all other nodes in the lower row.
 fn in_rows(frame: &Frame, node: &NodeGlyph, columns: u8) -> Position {
-    let (left, _, wide, _) = frame.ruler;
+    let (left, _, width, _) = frame.ruler;
     let column = node.shard.unwrap_or(u8::try_from(node.host.0).unwrap_or(0) % columns);
-    let x = left + wide * (f64::from(column) + 0.5) / f64::from(columns);
+    let x = left + width * (f64::from(column) + 0.5) / f64::from(columns);
     let (dy, r, circle) = match node.role {
         Role::Voter => (-frame.inner, frame.master, Circle::Inner),
         Role::Empty | Role::Replica | Role::Lone | Role::Watcher => {
@@ -191,38 +198,38 @@ fn in_rows(frame: &Frame, node: &NodeGlyph, columns: u8) -> Position {
     Position { x, y: frame.centre.1 + dy, r, angle, circle }
 }
 
-/// One of six seats round the master, from twelve o'clock.
-fn round(frame: &Frame, seat: u32, r: f64) -> Position {
+/// One of six positions around the master, from twelve o'clock.
+fn around_master(frame: &Frame, seat: u32, r: f64) -> Position {
     let angle = f64::from(seat % 6) / 6.0 * TAU - TAU / 4.0;
     let (x, y) = (frame.inner * angle.cos(), frame.outer * angle.sin());
-    // Whatever is written at a server stands below it, wherever its seat is.
+    // Captions always go below the server.
     let angle = TAU / 4.0;
     Position { x: frame.centre.0 + x, y: frame.centre.1 + y, r, angle, circle: Circle::Outer }
 }
 
-/// Half the height of a sentinel: its number is longer than those of servers.
-const fn eye(frame: &Frame) -> f64 {
-    if frame.master < EYE_MIN / 0.7 { EYE_MIN } else { frame.master * 0.7 }
+/// Half the height of a sentinel's glyph, which must fit a five-digit port.
+const fn sentinel_radius(frame: &Frame) -> f64 {
+    if frame.master < SENTINEL_RADIUS_MIN / 0.7 { SENTINEL_RADIUS_MIN } else { frame.master * 0.7 }
 }
 
-/// Who of the sentinels holds a server for down. Closed: enough of them do.
+/// The sentinels that consider a server down (SDOWN). The ring closes at ODOWN.
 fn halo(picture: &Picture, port: u16) -> (Option<Halo>, Health) {
-    let holds = |view: &SentinelView| {
+    let suspects = |view: &SentinelView| {
         let of = |master: &MasterView| {
             (master.judged.port == port && master.is_down)
                 || master.replicas.iter().any(|(addr, is_down)| addr.port == port && *is_down)
         };
         view.masters.iter().any(of)
     };
-    let watchers = picture.each().zip(&picture.hosts);
-    let watchers = watchers.filter(|(_, host)| matches!(host.runs, Runs::Sentinel { .. }));
+    let hosts = picture.each().zip(&picture.hosts);
+    let hosts = hosts.filter(|(_, host)| matches!(host.runs, Runs::Sentinel { .. }));
     let view = |at: HostIdx| picture.sentinels.get(usize::from(at.0)).and_then(Option::as_ref);
     let segments: Vec<(HostIdx, bool)> =
-        watchers.map(|(at, _)| (at, view(at).is_some_and(holds))).collect();
+        hosts.map(|(at, _)| (at, view(at).is_some_and(suspects))).collect();
     let mut masters = picture.sentinels.iter().flatten().flat_map(|view| &view.masters);
     let needed = masters.clone().map(|master| master.quorum).next().unwrap_or(0);
     let closed = masters.any(|master| master.judged.port == port && master.is_agreed);
-    let is_suspected = segments.iter().any(|(_, holds)| *holds);
+    let is_suspected = segments.iter().any(|(_, suspects)| *suspects);
     let health = match (closed, is_suspected) {
         (true, _) => Health::Fail,
         (false, true) => Health::Pfail,
@@ -232,21 +239,25 @@ fn halo(picture: &Picture, port: u16) -> (Option<Halo>, Health) {
     ((closed || is_suspected).then_some(Halo { segments, needed, closed }), health)
 }
 
-/// The last election in which this sentinel stood, while it is still news.
+/// The last election in which this sentinel was a candidate, while it is recent.
 fn ballot(picture: &Picture, past: &[Record], host: HostIdx) -> Option<Ballot> {
     let own = picture.sentinels.get(usize::from(host.0))?.as_ref()?;
     let asked = past.iter().rposition(|record| {
-        record.host == Some(host) && step(record).is_some_and(|it| it.step == SentinelStep::Stands)
+        record.host == Some(host)
+            && sentinel_verdict(record).is_some_and(|it| it.step == SentinelStep::Stands)
     })?;
-    let epoch = step(&past[asked])?.epoch;
-    let watchers = picture.each().zip(&picture.sentinels);
-    let mut boxes: Vec<(HostIdx, Answer)> = watchers
+    let epoch = sentinel_verdict(&past[asked])?.epoch;
+    let hosts = picture.each().zip(&picture.sentinels);
+    let mut boxes: Vec<(HostIdx, Answer)> = hosts
         .filter(|(at, view)| view.is_some() && *at != host)
         .map(|(at, _)| (at, Answer::Open))
         .collect();
     let mut won: Option<Instant> = None;
     for record in &past[asked..] {
-        let Some(verdict) = step(record).filter(|verdict| verdict.epoch == epoch) else { continue };
+        let Some(verdict) = sentinel_verdict(record).filter(|verdict| verdict.epoch == epoch)
+        else {
+            continue;
+        };
         if verdict.step == SentinelStep::Vote && verdict.leader == Some(own.id) {
             let voter = boxes.iter_mut().find(|(at, _)| Some(*at) == record.host);
             voter.into_iter().for_each(|voter| voter.1 = Answer::Given);
@@ -259,8 +270,8 @@ fn ballot(picture: &Picture, past: &[Record], host: HostIdx) -> Option<Ballot> {
         }
     }
     let needed = own.masters.first().map_or(0, |master| master.majority);
-    let news_until = won.unwrap_or(past[asked].at).plus_ms(BALLOT_LINGERS_MS);
-    (picture.now < news_until).then(|| Ballot {
+    let visible_until = won.unwrap_or(past[asked].at).plus_ms(BALLOT_LINGERS_MS);
+    (picture.now < visible_until).then(|| Ballot {
         epoch: epoch.0,
         boxes,
         needed: usize::try_from(needed).unwrap_or(usize::MAX),
@@ -269,8 +280,8 @@ fn ballot(picture: &Picture, past: &[Record], host: HostIdx) -> Option<Ballot> {
     })
 }
 
-/// What a sentinel decided.
-fn step(record: &Record) -> Option<&slotscope_core::explain::SentinelVerdict> {
+/// The sentinel decision in a record.
+fn sentinel_verdict(record: &Record) -> Option<&slotscope_core::explain::SentinelVerdict> {
     match &record.what {
         What::Decided(Reason::Sentinel(verdict)) => Some(verdict),
         _ => None,
@@ -287,7 +298,7 @@ mod tests {
     use super::*;
     use crate::source::sim::{Sim, lab_plan};
 
-    /// A cluster, and beside it a master with two copies that three sentinels watch.
+    /// A cluster, and a master with two replicas that three sentinels monitor.
     fn both() -> Sim {
         let mut plan = lab_plan(91);
         let mut add = |port, master, runs| {
@@ -312,7 +323,7 @@ mod tests {
         scene
     }
 
-    /// Nothing touches anything, whatever the window; eyes are wider than high.
+    /// No glyphs overlap in any layout. Sentinel glyphs are wider than high.
     #[test]
     fn both_halves_have_room() {
         let mut sim = both();
@@ -323,24 +334,24 @@ mod tests {
                 _ => (node.place.r, node.place.r),
             };
             for (n, a) in scene.nodes.iter().enumerate() {
-                let (wide, high) = half(a);
+                let (width, height) = half(a);
                 let size = pair.cluster.size;
-                assert!(a.place.x - wide >= 0.0 && a.place.x + wide <= size.0, "{a:?}");
-                assert!(a.place.y + high < pair.cluster.foot.0 - 18.0, "{a:?}");
+                assert!(a.place.x - width >= 0.0 && a.place.x + width <= size.0, "{a:?}");
+                assert!(a.place.y + height < pair.cluster.foot.0 - 18.0, "{a:?}");
                 for b in &scene.nodes[..n] {
                     let (x, y) = ((a.place.x - b.place.x).abs(), (a.place.y - b.place.y).abs());
-                    let (other_wide, other_high) = half(b);
-                    let apart = x > wide + other_wide || y > high + other_high;
+                    let (other_width, other_height) = half(b);
+                    let apart = x > width + other_width || y > height + other_height;
                     assert!(apart, "{} and {} in {:?}", a.port, b.port, pair.cluster.size);
                 }
             }
         }
     }
 
-    /// The crash on the left in the notation of the right: a halo of the sentinels, votes for one of them,
-    /// another server in the middle.
+    /// A Sentinel failover uses the cluster's notation: a halo, a ballot, and then a new master in
+    /// the centre.
     #[test]
-    fn a_failover_by_sentinels_is_told_by_the_same_shapes() {
+    fn a_sentinel_failover_uses_the_same_indicators() {
         let mut sim = both();
         let scene = at(&mut sim, 8000, &DESK);
         let centre = |scene: &Scene| scene.watched.as_ref().unwrap().master;
@@ -357,7 +368,7 @@ mod tests {
                 closed |= halo.closed;
             }
             let is_blamed = |port| scene.by_port(port).unwrap().halo.is_some();
-            assert!(!is_blamed(6380) && !is_blamed(6381), "the heirs are well");
+            assert!(!is_blamed(6380) && !is_blamed(6381), "the replicas are healthy");
             let ballots = scene.nodes.iter().filter_map(|node| node.ballot.as_ref());
             votes = votes.max(ballots.map(|ballot| ballot.votes() + 1).max().unwrap_or(0));
         }

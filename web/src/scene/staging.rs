@@ -1,4 +1,5 @@
-//! What of the world is shown: layers that the lesson has reached, and what its words speak of.
+//! Decides which parts of the cluster are shown: the layers that a lesson has introduced, and its
+//! highlights.
 
 use slotscope_core::{
     sim::{Action, FlightKind, HostIdx, Record, What, World},
@@ -10,16 +11,16 @@ use slotscope_tutorial::{Highlight, Layer, ReaderClient};
 use super::message_animations::{DotKind, is_foreground};
 use crate::source::{history::History, picture::Picture};
 
-/// What the stage shows.
+/// The display options of the stage.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Staging {
-    /// Layers; `None`: all that a cluster has, as in the lab.
+    /// The visible layers; `None` for the lab's default set.
     pub layers: Option<Vec<Layer>>,
-    /// What the lab shows beside them, for whoever comes from a lesson.
+    /// Extra layers that the lab shows when it is opened from a lesson.
     pub also: Vec<Layer>,
-    /// What the words speak of; everything else pales. Empty: nothing pales.
+    /// The highlighted parts. Everything else is dimmed, unless this is empty.
     pub points: Vec<Highlight>,
-    /// A ring is drawn round what the words speak of.
+    /// Whether highlighted parts get a ring.
     pub ringed: bool,
     /// Commands typed since then are shown.
     pub since: Instant,
@@ -27,9 +28,9 @@ pub struct Staging {
     pub you: Option<ReaderClient>,
     /// The server that the pointer is on, here or in the list of answers.
     pub pointed: Option<u16>,
-    /// A small stage, or a large one in front of many: what the words do not speak of is left out.
+    /// Whether to omit parts that are not highlighted, as on a phone or a projector.
     pub sparse: bool,
-    /// This is not the reader's cluster but one to try things in.
+    /// Whether this is a scratch cluster instead of the reader's own.
     pub is_test: bool,
 }
 
@@ -37,8 +38,8 @@ impl Staging {
     /// Whether a layer is shown.
     #[must_use]
     pub fn shows(&self, layer: &Layer) -> bool {
-        let of_lab = || is_of_lab(layer) || self.also.contains(layer);
-        self.layers.as_ref().map_or_else(of_lab, |layers| layers.contains(layer))
+        let in_lab = || is_lab_layer(layer) || self.also.contains(layer);
+        self.layers.as_ref().map_or_else(in_lab, |layers| layers.contains(layer))
     }
 
     /// The key whose values are shown.
@@ -59,7 +60,7 @@ impl Staging {
         })
     }
 
-    /// Whose clocks are shown: how old its news of the others is.
+    /// The server whose heartbeat timers are shown.
     #[must_use]
     pub fn clocks_of(&self) -> Option<u16> {
         self.layers.iter().flatten().find_map(|layer| match layer {
@@ -68,7 +69,7 @@ impl Staging {
         })
     }
 
-    /// About whom news spreads.
+    /// The server about which gossip is shown spreading.
     #[must_use]
     pub fn news_of(&self) -> Option<u16> {
         self.layers.iter().flatten().find_map(|layer| match layer {
@@ -77,7 +78,7 @@ impl Staging {
         })
     }
 
-    /// Whose beliefs about the slots are shown, each on a ruler of its own.
+    /// The servers whose slot maps are shown, each on its own bar.
     pub fn believers(&self) -> impl Iterator<Item = u16> + '_ {
         self.layers.iter().flatten().filter_map(|layer| match layer {
             Layer::Believes(port) => Some(*port),
@@ -95,7 +96,7 @@ impl Staging {
         pair.map(|pair| (pair, self.shows(&Layer::Machines)))
     }
 
-    /// The room whose walls are shown.
+    /// The servers that are outlined as one server room.
     #[must_use]
     pub fn room(&self) -> Option<&[u16]> {
         self.layers.iter().flatten().find_map(|layer| match layer {
@@ -113,8 +114,8 @@ impl Staging {
         })
     }
 
-    /// Whether a heartbeat between these two is drawn: where one server's clocks are shown, only
-    /// what it asks, and the answers to it.
+    /// Whether a heartbeat between these ports is drawn. While one server's timers are shown, only
+    /// its PINGs and their PONGs are.
     #[must_use]
     pub fn follows(&self, kind: FlightKind, from: u16, to: u16) -> bool {
         match (self.clocks_of(), kind) {
@@ -125,22 +126,22 @@ impl Staging {
         }
     }
 
-    /// Whether the words speak of this, or of nothing in particular.
+    /// Whether this part is highlighted, or nothing is.
     #[must_use]
-    pub fn means(&self, point: Highlight) -> bool {
-        self.points.is_empty() || self.points.contains(&point)
+    pub fn means(&self, highlight: Highlight) -> bool {
+        self.points.is_empty() || self.points.contains(&highlight)
     }
 
     /// Whether there is room for something beside the servers.
     #[must_use]
-    pub fn has_room(&self, point: Highlight) -> bool {
-        !self.sparse || self.means(point)
+    pub fn has_room(&self, highlight: Highlight) -> bool {
+        !self.sparse || self.means(highlight)
     }
 
-    /// Whether a message of this kind is drawn: what a layer shows also moves.
+    /// Whether messages of this kind are drawn, which depends on the visible layers.
     #[must_use]
-    pub fn carries(&self, ink: DotKind) -> bool {
-        match ink {
+    pub fn carries(&self, dot_kind: DotKind) -> bool {
+        match dot_kind {
             DotKind::Ask | DotKind::Ack | DotKind::Refusal => {
                 self.shows(&Layer::App) && self.has_room(Highlight::App)
             }
@@ -148,22 +149,22 @@ impl Staging {
             DotKind::Message(FlightKind::Migration) => self.shows(&Layer::Nodes),
             DotKind::Message(kind) => {
                 // Suspicions, votes and claims come as messages.
-                let told = [Layer::Halo, Layer::Ballot, Layer::Flags];
-                let tells = told.iter().any(|layer| self.shows(layer));
-                self.shows(&Layer::Bus) || (tells && is_foreground(kind))
+                let protocol_layers = [Layer::Halo, Layer::Ballot, Layer::Flags];
+                let shows_protocol = protocol_layers.iter().any(|layer| self.shows(layer));
+                self.shows(&Layer::Bus) || (shows_protocol && is_foreground(kind))
             }
         }
     }
 
-    /// The class of a thing that the words may not speak of.
+    /// The CSS class that dims a part that is not highlighted.
     #[must_use]
-    pub fn tone(&self, point: Highlight) -> Option<&'static str> {
-        (!self.means(point)).then_some("pale")
+    pub fn tone(&self, highlight: Highlight) -> Option<&'static str> {
+        (!self.means(highlight)).then_some("pale")
     }
 }
 
-/// What a cluster has at any time; the rest belongs to lessons.
-const fn is_of_lab(layer: &Layer) -> bool {
+/// Whether the lab shows a layer by default. The other layers are for lessons.
+const fn is_lab_layer(layer: &Layer) -> bool {
     match layer {
         Layer::Nodes
         | Layer::Bus
@@ -203,65 +204,65 @@ const fn is_of_lab(layer: &Layer) -> bool {
     }
 }
 
-/// What some layers need beside the picture.
+/// The data that some layers need in addition to the picture.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Details {
     /// Commands typed since the last press.
     pub talks: Vec<CommandExchange>,
-    /// What the key of the values layer holds, where it is.
+    /// The value of the displayed key on each host that has it.
     pub values: Vec<(HostIdx, String)>,
-    /// The keys of the enlarged slot, where they are.
+    /// The keys of the enlarged slot on each host that has any.
     pub keys: Vec<(HostIdx, Vec<String>)>,
     /// How often each server was started again.
     pub restarts: Vec<(HostIdx, u32)>,
 }
 
 impl Details {
-    /// Looks for what `staging` shows.
+    /// Collects the data for the layers of `staging`.
     #[must_use]
     pub fn of(staging: &Staging, picture: &Picture, history: &History, world: &World) -> Self {
-        let talks = talks(history.until(picture.now), staging.since);
+        let exchanges = talks(history.until(picture.now), staging.since);
         let values = staging.key().map(|key| {
-            let of = |host| {
+            let at_host = |host| {
                 let keys = world.keys_in(host, key_slot(key.as_bytes()));
                 let value = keys.into_iter().find(|(name, _)| name == key)?.1?;
                 Some((host, value))
             };
-            picture.each().filter_map(of).collect()
+            picture.each().filter_map(at_host).collect()
         });
         let keys = staging.slot().and_then(Slot::new).map(|slot| {
-            let of = |host| {
+            let at_host = |host| {
                 let names = world.keys_in(host, slot).into_iter().map(|(name, _)| name).collect();
                 (host, names)
             };
             picture
                 .each()
-                .map(of)
+                .map(at_host)
                 .filter(|(_, names): &(_, Vec<String>)| !names.is_empty())
                 .collect()
         });
         let restarts = if staging.shows(&Layer::Version) {
             let past = history.until(picture.now);
-            let of = |host| (host, restarts(past, host));
-            picture.each().map(of).collect()
+            let at_host = |host| (host, restarts(past, host));
+            picture.each().map(at_host).collect()
         } else {
             Vec::new()
         };
         let (values, keys) = (values.unwrap_or_default(), keys.unwrap_or_default());
-        Self { talks, values, keys, restarts }
+        Self { talks: exchanges, values, keys, restarts }
     }
 }
 
 fn restarts(past: &[Record], host: HostIdx) -> u32 {
-    let is_one =
+    let is_restart =
         |record: &&Record| matches!(&record.what, What::Did(Action::Restart(of)) if *of == host);
-    u32::try_from(past.iter().filter(is_one).count()).unwrap_or(u32::MAX)
+    u32::try_from(past.iter().filter(is_restart).count()).unwrap_or(u32::MAX)
 }
 
-/// A command that somebody typed, and its answer.
+/// A typed command and its reply.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CommandExchange {
-    /// Where.
+    /// The server that received the command.
     pub host: HostIdx,
     /// The command.
     pub words: Vec<String>,
@@ -269,12 +270,12 @@ pub struct CommandExchange {
     pub asked_at: Instant,
     /// The answer, once it is there.
     pub answer: Option<String>,
-    /// When that came.
+    /// The time of the reply.
     pub answered_at: Option<Instant>,
 }
 
 impl CommandExchange {
-    /// A command of the person who runs the cluster, not of a program that uses it.
+    /// Whether this is an operator's command, as opposed to an application's.
     #[must_use]
     pub fn is_admin(&self) -> bool {
         let is = |at: usize, name: &str| {
@@ -283,34 +284,35 @@ impl CommandExchange {
         is(0, "MIGRATE") || (is(0, "CLUSTER") && !is(1, "SLOTS"))
     }
 
-    /// Whether to ask elsewhere for once only, and the port to ask.
+    /// If the reply is a redirection: whether it is ASK, and the target port.
     #[must_use]
     pub fn redirected(&self) -> Option<(bool, u16)> {
         redirected(self.answer.as_deref()?)
     }
 }
 
-/// `(error) MOVED 12182 127.0.0.1:7002` or ASK: whether it is for once only, and the port.
+/// Parses a redirection such as `(error) MOVED 12182 127.0.0.1:7002`. Returns whether it is ASK,
+/// and the port.
 #[must_use]
 pub fn redirected(answer: &str) -> Option<(bool, u16)> {
     let mut words = answer.strip_prefix("(error) ")?.split(' ');
-    let asks = match words.next()? {
+    let is_ask = match words.next()? {
         "MOVED" => false,
         "ASK" => true,
         _ => return None,
     };
     let (_, port) = words.nth(1)?.rsplit_once(':')?;
-    Some((asks, port.parse().ok()?))
+    Some((is_ask, port.parse().ok()?))
 }
 
-/// What was typed since `since`, with the answers so far.
+/// The commands that were typed after `since`, with the replies so far.
 #[must_use]
 pub fn talks(past: &[Record], since: Instant) -> Vec<CommandExchange> {
-    let mut talks: Vec<CommandExchange> = Vec::new();
+    let mut exchanges: Vec<CommandExchange> = Vec::new();
     for record in &past[past.partition_point(|record| record.at <= since)..] {
         match &record.what {
             What::Did(Action::Command(host, words)) => {
-                talks.push(CommandExchange {
+                exchanges.push(CommandExchange {
                     host: *host,
                     words: words.clone(),
                     asked_at: record.at,
@@ -319,16 +321,16 @@ pub fn talks(past: &[Record], since: Instant) -> Vec<CommandExchange> {
                 });
             }
             What::Answer(text) => {
-                let asked = |talk: &&mut CommandExchange| {
-                    Some(talk.host) == record.host && talk.answer.is_none()
+                let asked = |exchange: &&mut CommandExchange| {
+                    Some(exchange.host) == record.host && exchange.answer.is_none()
                 };
-                if let Some(talk) = talks.iter_mut().find(asked) {
-                    talk.answer = Some(text.clone());
-                    talk.answered_at = Some(record.at);
+                if let Some(exchange) = exchanges.iter_mut().find(asked) {
+                    exchange.answer = Some(text.clone());
+                    exchange.answered_at = Some(record.at);
                 }
             }
             _ => {}
         }
     }
-    talks
+    exchanges
 }

@@ -8,25 +8,25 @@ use slotscope_core::{
 use super::message_animations::is_foreground;
 use crate::source::history::{History, HopEnd, Mark};
 
-/// Lines drawn at most; the youngest win.
+/// The maximum number of lines. The newest are drawn.
 const LINES_MAX: usize = 240;
 
 /// A message on the strip; `x` in thousandths of the window.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Slant {
-    /// What kind.
+    /// The message type.
     pub kind: FlightKind,
-    /// Lane it leaves.
+    /// The sender's lane.
     pub from: usize,
-    /// Lane it reaches.
+    /// The receiver's lane.
     pub to: usize,
     /// When it leaves.
     pub x1: i32,
     /// When it ends.
     pub x2: i32,
-    /// It died on its way.
+    /// Whether it was lost in transit.
     pub lost: bool,
-    /// It lies ahead of the present.
+    /// Whether it is sent after the present.
     pub ahead: bool,
 }
 
@@ -35,11 +35,11 @@ pub struct Slant {
 pub struct Gap {
     /// The lane.
     pub lane: usize,
-    /// From.
+    /// The start.
     pub x1: i32,
-    /// To.
+    /// The end.
     pub x2: i32,
-    /// Stopped, not ended.
+    /// Whether the process was frozen instead of dead.
     pub frozen: bool,
 }
 
@@ -56,7 +56,7 @@ pub struct Strip {
     pub marks: Vec<(usize, i32, Mark)>,
 }
 
-/// Lays out the strip for `lanes` nodes: what happened between two moments, in ms.
+/// Lays out the strip for `lanes` nodes and a time window in milliseconds.
 #[must_use]
 pub fn build(history: &History, now: Instant, lanes: usize, (from, to): (u64, u64)) -> Strip {
     let span = to - from;
@@ -147,7 +147,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_strip_has_the_scale_of_the_line_of_time() {
+    fn the_strip_has_the_scale_of_the_timeline() {
         let now =
             |window| build(&History::default(), Instant::from_millis(15_000), 6, window).now_x;
         assert_eq!(now((0, 20_000)), 750);

@@ -1,4 +1,4 @@
-//! The stage of a real run, looked at without a screen.
+//! Tests of the scenes of simulated runs.
 
 use slotscope_core::{
     node::Health,
@@ -15,7 +15,7 @@ fn at(sim: &mut Sim, seconds: u64) -> Scene {
 }
 
 #[test]
-fn three_masters_vote_and_three_replicas_stand_outside() {
+fn masters_are_on_the_inner_circle_and_replicas_on_the_outer() {
     let mut sim = Sim::new(lab_plan(7)).unwrap();
     let scene = at(&mut sim, 3);
     let inner: Vec<u16> =
@@ -35,10 +35,10 @@ fn three_masters_vote_and_three_replicas_stand_outside() {
     assert!(scene.nodes.iter().all(|n| n.halo.is_none() && !n.lid && n.ballot.is_none()));
 }
 
-/// The story of lesson 9 as the stage tells it: halo, closed ring, ballot, a walk to the inner
-/// circle, and the old master back on the outer one.
+/// The failover of lesson 9: a halo, a closed ring, a ballot, the winner on the inner circle, and
+/// the old master on the outer one.
 #[test]
-fn a_failover_is_told_by_shapes() {
+fn a_failover_shows_each_indicator() {
     let mut sim = Sim::new(lab_plan(7)).unwrap();
     at(&mut sim, 2);
     sim.act(Action::Kill(HostIdx(2)));
@@ -78,9 +78,10 @@ fn a_failover_is_told_by_shapes() {
     assert!(scene.nodes.iter().all(|n| !n.lid && n.halo.is_none()));
 }
 
-/// In one node's eyes only its own opinion and the reports that it holds fill the halo.
+/// From one node's viewpoint, only its own opinion and the reports that it has received fill the
+/// halo.
 #[test]
-fn eyes_see_less_than_the_god_view() {
+fn a_viewpoint_shows_only_the_knowledge_of_that_node() {
     let mut sim = Sim::new(lab_plan(7)).unwrap();
     at(&mut sim, 2);
     sim.act(Action::Kill(HostIdx(2)));
@@ -89,12 +90,12 @@ fn eyes_see_less_than_the_god_view() {
     let dead = build(&picture, sim.history(), Some(HostIdx(0)), &layout::DESK);
     assert_eq!(dead.by_port(7002).unwrap().health, Health::Ok);
     assert_eq!(dead.eyes, Some(HostIdx(0)));
-    // A dead observer has no eyes.
+    // A dead node cannot be the viewpoint.
     assert_eq!(build(&picture, sim.history(), Some(HostIdx(2)), &layout::DESK).eyes, None);
 }
 
 #[test]
-fn a_wall_parts_two_sides_that_step_back_from_it() {
+fn a_partition_moves_its_sides_apart() {
     let mut sim = Sim::new(lab_plan(7)).unwrap();
     sim.act(Action::Partition(vec![vec![HostIdx(0), HostIdx(3)]]));
     let scene = at(&mut sim, 1);
@@ -104,10 +105,10 @@ fn a_wall_parts_two_sides_that_step_back_from_it() {
     assert!((dx.hypot(dy) - 16.0).abs() < 0.01 && dy < 0.0);
 }
 
-/// A replica that cannot reach its master does not notice that it has started again, and what the
-/// two have counted says nothing any more.
+/// A replica that cannot reach its master does not notice the restart, so their offsets cannot be
+/// compared.
 #[test]
-fn a_master_that_started_again_counts_in_another_history() {
+fn offsets_are_not_comparable_after_a_master_restarts() {
     let mut sim = Sim::new(lab_plan(7)).unwrap();
     let comparable = |scene: &Scene| scene.by_port(7005).unwrap().repl.unwrap().comparable;
     assert!(comparable(&at(&mut sim, 5)));

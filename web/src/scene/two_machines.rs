@@ -1,7 +1,7 @@
-//! Two servers far apart: what is on its way from one to the other, and where it is just now.
+//! The layout that shows only two servers, and the position of a write between them.
 //!
-//! A write that has left its process lies in the operating system of that machine first, then on the
-//! wire. Which of the two it is decides whether it outlives the process, so both have a place.
+//! A sent write is first in the operating system's buffer, and then on the wire. That decides which
+//! failures it survives, so both are drawn.
 
 use slotscope_core::{
     sim::{Action, HostIdx, Record, What},
@@ -13,37 +13,37 @@ use super::{Circle, Frame, Position, Scene};
 /// Left, top, width, height.
 pub type Box4 = (f64, f64, f64, f64);
 
-/// Between the typing of a write and its departure.
-const TURN_MS: u64 = 1;
+/// The maximum time between typing a write and replicating it.
+const SEND_DELAY_MS: u64 = 1;
 
-/// A machine: a program, and the operating system that sends what the program hands to it.
+/// A machine: a server process, and the operating system that sends its data.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Machine {
-    /// The program on it.
+    /// The server on the machine.
     pub host: HostIdx,
-    /// Its edge.
+    /// The machine's outline.
     pub edge: Box4,
-    /// The operating system.
+    /// The box of the operating system.
     pub system: Box4,
 }
 
 impl Machine {
-    /// Where a message lies that was handed to the operating system.
+    /// The position of a message in the operating system's buffer.
     #[must_use]
     pub fn outbox(&self) -> (f64, f64) {
-        let (x, y, wide, high) = self.system;
-        (x + wide / 2.0, y + high / 2.0)
+        let (x, y, width, height) = self.system;
+        (x + width / 2.0, y + height / 2.0)
     }
 }
 
-/// Both of them.
+/// The layout of both machines.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct TwoMachines {
-    /// From whom data goes.
+    /// The sender of the data.
     pub from: Machine,
-    /// To whom.
+    /// The receiver.
     pub to: Machine,
-    /// The machines are drawn, not only the programs.
+    /// Whether the machines are drawn around the processes.
     pub has_machines: bool,
 }
 
@@ -54,41 +54,41 @@ impl TwoMachines {
         host == self.from.host || host == self.to.host
     }
 
-    /// What a message between the two carries.
+    /// The label of a message between the two servers.
     #[must_use]
     pub fn load(&self, past: &[Record], ends: Ends, sent_at: Instant) -> Option<String> {
         load(past, (self.from.host, self.to.host), ends, sent_at)
     }
 }
 
-/// From whom, to whom.
+/// A sender and a receiver.
 pub type Ends = (HostIdx, HostIdx);
 
-/// What a message between a master and its replica carries: the value of a write, or the receipt that a
-/// WAIT is for. The rest is heartbeats.
+/// The label of a message between a master and its replica: the value of a write, or a tick for the
+/// acknowledgement that WAIT needs. Heartbeats have none.
 #[must_use]
 pub fn load(past: &[Record], pair: Ends, ends: Ends, sent_at: Instant) -> Option<String> {
     let upto = past.partition_point(|record| record.at <= sent_at);
     let mut typed = past[..upto].iter().rev().filter_map(|record| match &record.what {
-        What::Did(Action::Command(host, words)) if *host == pair.0 => {
-            Some((record.at, words.as_slice()))
+        What::Did(Action::Command(host, args)) if *host == pair.0 => {
+            Some((record.at, args.as_slice()))
         }
         _ => None,
     });
     let is = |word: &String, name: &str| word.eq_ignore_ascii_case(name);
     if ends == pair {
-        let (at, words) = typed.next().filter(|(at, _)| at.plus_ms(TURN_MS) >= sent_at)?;
-        return match words {
+        let (at, args) = typed.next().filter(|(at, _)| at.plus_ms(SEND_DELAY_MS) >= sent_at)?;
+        return match args {
             [set, _, value] if is(set, "SET") && at <= sent_at => Some(value.clone()),
             _ => None,
         };
     }
-    let (waits_from, words) = typed.next().filter(|_| ends == (pair.1, pair.0))?;
+    let (waits_from, args) = typed.next().filter(|_| ends == (pair.1, pair.0))?;
     let mut since = past[..upto].iter().rev().take_while(|record| record.at >= waits_from);
     let is_over =
         since.any(|record| record.host == Some(pair.0) && matches!(record.what, What::Answer(_)));
-    let waits = words.first().is_some_and(|word| is(word, "WAIT")) && !is_over;
-    // Whoever has not got the write has nothing to confirm.
+    let waits = args.first().is_some_and(|word| is(word, "WAIT")) && !is_over;
+    // A replica acknowledges only a write that it has received.
     let (written_at, _) = typed.next().filter(|_| waits)?;
     let write = past[..upto].iter().find_map(|record| match &record.what {
         What::Sent(flight) if record.at >= written_at && (flight.from, flight.to) == pair => {
@@ -98,38 +98,38 @@ pub fn load(past: &[Record], pair: Ends, ends: Ends, sent_at: Instant) -> Option
     })?;
     let is_lost =
         |record: &Record| matches!(record.what, What::Lost { flight } if flight == write.id);
-    let has_it = write.arrives_at <= sent_at && !past.iter().any(is_lost);
-    has_it.then(|| "✓".into())
+    let is_received = write.arrives_at <= sent_at && !past.iter().any(is_lost);
+    is_received.then(|| "✓".into())
 }
 
-/// Puts these two servers to both sides.
+/// Places these two servers on the left and on the right.
 pub fn arrange(scene: &mut Scene, (from, to): (u16, u16), has_machines: bool) {
     let hosts = (scene.by_port(from).map(|n| n.host), scene.by_port(to).map(|n| n.host));
     let (Some(from), Some(to)) = hosts else { return };
     let frame = scene.frame;
-    let (wide, y) = (frame.size.0, frame.centre.1);
-    let from = machine(&frame, from, |x, long| (x, long));
-    let to = machine(&frame, to, |x, long| (wide - x - long, long));
-    for (machine, x) in [(from, process(&frame)), (to, wide - process(&frame))] {
+    let (width, y) = (frame.size.0, frame.centre.1);
+    let from = machine(&frame, from, |x, length| (x, length));
+    let to = machine(&frame, to, |x, length| (width - x - length, length));
+    for (machine, x) in [(from, process_x(&frame)), (to, width - process_x(&frame))] {
         if let Some(node) = scene.nodes.get_mut(usize::from(machine.host.0)) {
-            // Whatever is written at a server stands below it.
+            // Captions go below the server.
             node.place = Position { x, y, r: frame.master, angle: 0.0, circle: Circle::Inner };
         }
     }
     scene.apart = Some(TwoMachines { from, to, has_machines });
 }
 
-/// The middle of the left program.
-fn process(frame: &Frame) -> f64 {
+/// The x coordinate of the left process.
+fn process_x(frame: &Frame) -> f64 {
     frame.size.0 * 0.02 + frame.master * 1.4
 }
 
-/// `side` turns a piece of the left machine, its left edge and width, to the side of this one.
+/// `side` maps the left edge and width of a part of the left machine to this machine's side.
 fn machine(frame: &Frame, host: HostIdx, side: impl Fn(f64, f64) -> (f64, f64)) -> Machine {
     let (y, r) = (frame.centre.1, frame.master);
-    let (left, inner) = (frame.size.0 * 0.02, process(frame) + r * 1.25);
+    let (left, inner) = (frame.size.0 * 0.02, process_x(frame) + r * 1.25);
     let system = frame.size.0 * 0.16;
-    let place = |(x, wide): (f64, f64), up: f64, down: f64| (x, y - up, wide, up + down);
+    let place = |(x, width): (f64, f64), up: f64, down: f64| (x, y - up, width, up + down);
     Machine {
         host,
         edge: place(
@@ -159,18 +159,18 @@ mod tests {
         for frame in [&DESK, &PHONE, &PROJECTOR] {
             let mut scene = super::super::build(&picture, sim.history(), None, frame);
             arrange(&mut scene, (7002, 7005), true);
-            let apart = scene.apart.unwrap();
-            let (left, right) = (apart.from.edge, apart.to.edge);
+            let machines = scene.apart.unwrap();
+            let (left, right) = (machines.from.edge, machines.to.edge);
             let wire = right.0 - left.0 - left.2;
             assert!(left.0 >= 0.0 && wire > frame.size.0 * 0.1, "{wire}");
             assert!((right.0 + right.2 - (frame.size.0 - left.0)).abs() < 0.01);
             assert!(left.1 > 0.0 && left.1 + left.3 < frame.foot.0 - 60.0, "{left:?}");
-            let outbox = apart.from.outbox();
+            let outbox = machines.from.outbox();
             assert!(outbox.0 > scene.by_port(7002).unwrap().place.x + frame.master);
         }
     }
 
-    /// Of all that a master sends to its replica, a write is known by its value.
+    /// Of all replication messages, only the write gets a label.
     #[test]
     fn a_write_on_its_way_carries_its_value() {
         let mut sim = Sim::new(lab_plan(7)).unwrap();
@@ -180,10 +180,10 @@ mod tests {
         let picture = sim.picture();
         let mut scene = super::super::build(&picture, sim.history(), None, &DESK);
         arrange(&mut scene, (7002, 7005), true);
-        let apart = scene.apart.unwrap();
+        let machines = scene.apart.unwrap();
         let past = sim.history().until(picture.now);
         let hops = sim.history().hops_since(0).iter();
-        let loads = hops.filter_map(|hop| apart.load(past, (hop.from, hop.to), hop.sent_at));
+        let loads = hops.filter_map(|hop| machines.load(past, (hop.from, hop.to), hop.sent_at));
         assert_eq!(loads.collect::<Vec<_>>(), ["v2"]);
     }
 }

@@ -1,7 +1,7 @@
-//! Futures that are not on the stage.
+//! The branches of a run, for undo, redo and acting in the past.
 //!
-//! Whoever acts in the past begins another future; what had happened before stays as it was and can
-//! be gone back to. Taking something back is the same: the future with it stays, too.
+//! An action in the past starts a new branch. The old branch is kept, and the user can return to
+//! it. An undo also starts a branch.
 
 use slotscope_core::{
     sim::{Action, Change, HostIdx, Record, TimedAction, What},
@@ -10,32 +10,33 @@ use slotscope_core::{
 
 use super::{history::History, sim::Sim};
 
-/// Futures kept beside the one on the stage; a world takes some megabytes.
-const KEPT_MAX: usize = 5;
+/// The maximum number of inactive branches. Each takes a few megabytes.
+const BRANCHES_MAX: usize = 5;
 
-/// Where a future comes from.
+/// The identity and starting point of a branch.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Origin {
-    /// Its number in this page.
+    /// An ID that is unique in this page.
     pub id: u32,
-    /// When it parted from the one it comes from: what was done then is its name.
+    /// The time at which it forked. The first action from then on names the branch.
     pub parted: Instant,
-    /// So much had been done before, as far as that is known: several things can be done at one moment.
+    /// The number of actions before the fork, if known. The time is not enough, because actions can
+    /// share it.
     pub shared: usize,
-    /// What was not done in it; then this is its name.
+    /// The action that this branch omits, if any. It then names the branch.
     pub without: Option<Action>,
 }
 
 impl Origin {
-    const fn at(id: u32, parted: Instant) -> Self {
-        Self { id, parted, shared: 0, without: None }
+    const fn at(id: u32, forked_at: Instant) -> Self {
+        Self { id, parted: forked_at, shared: 0, without: None }
     }
 }
 
-/// A future that is not on the stage.
+/// An inactive branch.
 #[derive(Debug)]
 pub struct Branch {
-    /// Where it comes from.
+    /// Its identity and starting point.
     pub origin: Origin,
     /// The run.
     pub sim: Sim,
@@ -43,44 +44,44 @@ pub struct Branch {
     pub left_at: Instant,
 }
 
-/// All futures but the one on the stage.
+/// The inactive branches of a run, and the origin of the current one.
 #[derive(Debug, Default)]
 pub struct Branches {
-    /// The one on the stage.
+    /// The origin of the current branch.
     pub here: Origin,
-    /// The others, in the order in which they began.
+    /// The inactive branches, oldest first.
     pub others: Vec<Branch>,
-    made: u32,
-    /// What an undo left, for "redo".
+    last_id: u32,
+    /// The branch that a redo returns to.
     undone: Option<u32>,
 }
 
 impl Branches {
-    /// Does something to the world now. What was known to lie ahead stays as another future.
+    /// Performs an action now. If the run has a known future, that is kept as a branch.
     pub fn act(&mut self, sim: &mut Sim, action: Action) {
-        // Whoever only asks goes on in the same future.
+        // A read-only action does not fork.
         if !action.is_deed() {
             return sim.ask(action);
         }
         if sim.has_future() && !sim.has_just_parted() {
-            self.part(sim, sim.end());
+            self.fork(sim, sim.end());
         }
         self.undone = None;
         sim.act(action);
     }
 
-    /// Keeps a copy of `sim` as it is; `sim` becomes another future.
-    fn part(&mut self, sim: &Sim, left_at: Instant) {
-        let parted = sim.now();
-        self.made += 1;
-        let shared = sim.world().journal().partition_point(|entry| entry.at <= parted);
-        let here = Origin { shared, ..Origin::at(self.made, parted) };
+    /// Stores a copy of `sim` as an inactive branch, and starts a new current branch.
+    fn fork(&mut self, sim: &Sim, left_at: Instant) {
+        let forked_at = sim.now();
+        self.last_id += 1;
+        let shared = sim.world().journal().partition_point(|entry| entry.at <= forked_at);
+        let here = Origin { shared, ..Origin::at(self.last_id, forked_at) };
         let origin = core::mem::replace(&mut self.here, here);
         self.keep(Branch { origin, sim: sim.clone(), left_at });
     }
 
-    /// Another run takes the stage. The old one is kept if its reader did something: so much was done
-    /// before.
+    /// Switches to a new run. The old run is kept if the user changed it after its first `known`
+    /// actions.
     pub fn set_aside(&mut self, old: Sim, known: usize) {
         let origin = core::mem::take(&mut self.here);
         let journal = old.world().journal();
@@ -88,20 +89,20 @@ impl Branches {
             let left_at = old.now();
             self.keep(Branch { origin, sim: old, left_at });
         }
-        self.made += 1;
-        self.here = Origin::at(self.made, Instant::ZERO);
+        self.last_id += 1;
+        self.here = Origin::at(self.last_id, Instant::ZERO);
         self.undone = None;
     }
 
     fn keep(&mut self, branch: Branch) {
         self.others.push(branch);
         self.others.sort_by_key(|branch| branch.origin.id);
-        if self.others.len() > KEPT_MAX {
+        if self.others.len() > BRANCHES_MAX {
             self.others.remove(0);
         }
     }
 
-    /// Puts another future on the stage, at the moment at which it was left.
+    /// Switches to a branch, at the time at which it was left. Returns whether it exists.
     pub fn go_to(&mut self, id: u32, sim: &mut Sim) -> bool {
         let Some(at) = self.others.iter().position(|branch| branch.origin.id == id) else {
             return false;
@@ -115,25 +116,25 @@ impl Branches {
         true
     }
 
-    /// Goes to just before the last thing that was done to the cluster, and on without it.
+    /// Forks just before the last change to the cluster, and drops that change.
     pub fn undo(&mut self, sim: &mut Sim) -> bool {
-        let Some(done) = last_deed(sim.world().journal(), sim.now()) else { return false };
-        let with = self.here.id;
+        let Some(changed_at) = last_change(sim.world().journal(), sim.now()) else { return false };
+        let undone_id = self.here.id;
         let left_at = sim.now();
-        sim.seek(Instant::from_micros(done.as_micros().saturating_sub(1)));
-        self.part(sim, left_at);
+        sim.seek(Instant::from_micros(changed_at.as_micros().saturating_sub(1)));
+        self.fork(sim, left_at);
         sim.forget_future();
-        self.undone = Some(with);
+        self.undone = Some(undone_id);
         true
     }
 
-    /// Another future, in which one thing is otherwise; it stands just before that.
+    /// Starts a branch with one counterfactual change, positioned just before it.
     pub fn change(&mut self, sim: &mut Sim, change: &Change) {
-        let kept = (sim.clone(), sim.now());
+        let previous = (sim.clone(), sim.now());
         sim.change(change);
-        self.part(&kept.0, kept.1);
+        self.fork(&previous.0, previous.1);
         self.here.parted = sim.now();
-        // What makes it another one may lie before what was done later.
+        // The change may precede later actions, so their count does not apply.
         self.here.shared = 0;
         self.undone = None;
         if let Change::Without(entry) = change {
@@ -141,7 +142,7 @@ impl Branches {
         }
     }
 
-    /// Back to the future that the last undo left.
+    /// Returns to the branch that the last undo left.
     pub fn redo(&mut self, sim: &mut Sim) -> bool {
         self.undone.take().is_some_and(|id| self.go_to(id, sim))
     }
@@ -152,13 +153,13 @@ impl Branches {
         self.undone.is_some()
     }
 
-    /// Whether something was done before now.
+    /// Whether there is a change to undo.
     #[must_use]
     pub fn can_undo(&self, sim: &Sim) -> bool {
-        last_deed(sim.world().journal(), sim.now()).is_some()
+        last_change(sim.world().journal(), sim.now()).is_some()
     }
 
-    /// All futures, the one on the stage included. One that was just taken back is a redo away.
+    /// All branches, including the current one, but not the one that a redo would restore.
     #[must_use]
     pub fn all<'s>(&'s self, sim: &'s Sim) -> Vec<(Origin, &'s Sim)> {
         let others = self.others.iter().map(|branch| (branch.origin.clone(), &branch.sim));
@@ -168,15 +169,15 @@ impl Branches {
         all
     }
 
-    /// A future that did not begin on the stage; its number.
-    pub fn add(&mut self, sim: Sim, parted: Instant, left_at: Instant) -> u32 {
-        self.made += 1;
-        self.others.push(Branch { origin: Origin::at(self.made, parted), sim, left_at });
-        self.made
+    /// Adds an inactive branch, and returns its ID.
+    pub fn add(&mut self, sim: Sim, forked_at: Instant, left_at: Instant) -> u32 {
+        self.last_id += 1;
+        self.others.push(Branch { origin: Origin::at(self.last_id, forked_at), sim, left_at });
+        self.last_id
     }
 }
 
-/// When two runs of one plan went different ways.
+/// The time at which two runs of one plan diverge.
 #[must_use]
 pub fn parting(a: &Sim, b: &Sim) -> Instant {
     let (a, b) = (a.world().journal(), b.world().journal());
@@ -185,26 +186,27 @@ pub fn parting(a: &Sim, b: &Sim) -> Instant {
     next.map(|entry| entry.at).min().unwrap_or_default()
 }
 
-/// How the ids of decisions begin that only pass on what others decided.
-const NEWS: [&str; 6] = ["epoch.adopted", "failure.", "meet.", "role.", "route.", "sync."];
+/// The ID prefixes of decisions that only adopt what other nodes decided.
+const GOSSIP_PREFIXES: [&str; 6] =
+    ["epoch.adopted", "failure.", "meet.", "role.", "route.", "sync."];
 
-/// What the nodes of two runs first decide otherwise since then, however the times differ: the first
-/// node whose decisions go another way, with the decision that only one of them has, or both.
+/// Finds the first node whose decisions differ between two runs since a time, ignoring their
+/// timing. Returns its differing decision in each run, where there is one.
 #[must_use]
 pub fn first_otherwise<'h>(
     (a, b): (&'h History, &'h History),
     since: Instant,
     now: Instant,
 ) -> Option<(Option<&'h Record>, Option<&'h Record>)> {
-    let told = |history: &'h History, host: HostIdx| -> Vec<(String, &'h Record)> {
+    let decisions = |history: &'h History, host: HostIdx| -> Vec<(String, &'h Record)> {
         let past = history.until(now).iter();
         let here = past.filter(|record| record.at >= since && record.host == Some(host));
         here.filter_map(|record| match &record.what {
             What::Decided(reason) => {
                 let id = reason.card().id;
-                // Who hears what first is chance.
-                let is_news = NEWS.iter().all(|news| !id.starts_with(news));
-                is_news.then(|| (id.to_string(), record))
+                // The order in which gossip arrives is random.
+                let is_own_decision = GOSSIP_PREFIXES.iter().all(|prefix| !id.starts_with(prefix));
+                is_own_decision.then(|| (id.to_string(), record))
             }
             What::Answer(text) => Some((text.clone(), record)),
             _ => None,
@@ -218,17 +220,18 @@ pub fn first_otherwise<'h>(
         }
     }
     let differs = hosts.into_iter().filter_map(|host| {
-        let (a, b) = (told(a, host), told(b, host));
+        let (a, b) = (decisions(a, host), decisions(b, host));
         let same = a.iter().zip(&b).take_while(|(a, b)| a.0 == b.0).count();
-        let (a, b) = (a.get(same).map(|one| one.1), b.get(same).map(|one| one.1));
+        let (a, b) =
+            (a.get(same).map(|decision| decision.1), b.get(same).map(|decision| decision.1));
         let first = a.into_iter().chain(b).map(|record| record.at).min()?;
         Some(((first, host), a, b))
     });
     differs.min_by_key(|(first, ..)| *first).map(|(_, a, b)| (a, b))
 }
 
-/// When something was last done to the cluster, up to `now`. To ask it something is no deed.
-fn last_deed(journal: &[TimedAction], now: Instant) -> Option<Instant> {
+/// The time of the last action that changed the cluster, up to `now`.
+fn last_change(journal: &[TimedAction], now: Instant) -> Option<Instant> {
     let past = &journal[..journal.partition_point(|entry| entry.at <= now)];
     past.iter().rev().find(|entry| entry.action.is_deed()).map(|entry| entry.at)
 }
@@ -242,9 +245,9 @@ mod tests {
         Instant::from_millis(ms)
     }
 
-    /// The old future is there, digest for digest, after something else was done in the past.
+    /// After an action in the past, the old branch still has the same digest.
     #[test]
-    fn a_future_that_was_left_can_be_gone_back_to() {
+    fn an_inactive_branch_can_be_restored() {
         let (mut sim, mut branches) = (Sim::new(lab_plan(3)).unwrap(), Branches::default());
         sim.seek(at(12_000));
         let before = sim.world().digest();
@@ -260,27 +263,26 @@ mod tests {
         assert_eq!((sim.now(), sim.world().digest()), (at(15_000), after));
     }
 
-    /// What happens now, with nothing known ahead, is no other future.
     #[test]
-    fn acting_now_opens_nothing() {
+    fn acting_in_the_present_does_not_fork() {
         let (mut sim, mut branches) = (Sim::new(lab_plan(3)).unwrap(), Branches::default());
         sim.seek(at(6000));
         branches.act(&mut sim, Action::Kill(HostIdx(1)));
         assert!(branches.others.is_empty());
     }
 
-    /// To ask is not to do: an undo passes over it.
+    /// An undo skips read-only commands.
     #[test]
-    fn undo_takes_back_what_was_done_to_the_cluster() {
+    fn undo_reverts_the_last_change() {
         let (mut sim, mut branches) = (Sim::new(lab_plan(3)).unwrap(), Branches::default());
         sim.seek(at(6000));
-        let say = |words: &[&str]| {
-            Action::Command(HostIdx(0), words.iter().map(ToString::to_string).collect())
+        let command = |args: &[&str]| {
+            Action::Command(HostIdx(0), args.iter().map(ToString::to_string).collect())
         };
         branches.act(&mut sim, Action::Kill(HostIdx(1)));
         sim.seek(at(7000));
-        branches.act(&mut sim, say(&["GET", "hello"]));
-        branches.act(&mut sim, say(&["CLUSTER", "NODES"]));
+        branches.act(&mut sim, command(&["GET", "hello"]));
+        branches.act(&mut sim, command(&["CLUSTER", "NODES"]));
         assert!(branches.undo(&mut sim));
         assert!(sim.world().journal().is_empty() && sim.now() < at(6000));
         assert!(!branches.can_undo(&sim));

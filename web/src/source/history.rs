@@ -1,7 +1,7 @@
-//! What has been seen of a run so far, kept for the timeline, the logs and the Why cards.
+//! The records of a run so far, for the timeline, the logs and the Why cards.
 //!
-//! The history outlives a step back: what lies ahead of the present stays known until somebody
-//! acts, because the same plan and journal make it happen again, record for record.
+//! Seeking back keeps the later records until the user acts, because the same plan and journal
+//! reproduce them exactly.
 
 use std::collections::BTreeMap;
 
@@ -14,36 +14,36 @@ use slotscope_core::{
 
 use super::mark;
 
-/// How many messages are remembered for the space-time strip; older ones are let go.
+/// The maximum number of messages that are kept for the space-time strip.
 const HOPS_MAX: usize = 60_000;
 /// How many other records are remembered.
 const ITEMS_MAX: usize = 120_000;
 
-/// Errors of an application that lie closer together belong to one outage: only a part of the
-/// keys fails, so good answers come in between.
-const CALM_MS: u64 = 3000;
+/// Errors of an application that are closer than this belong to one outage. Only some keys fail, so
+/// there are successes in between.
+const OUTAGE_GAP_MS: u64 = 3000;
 
-/// What happens within so short a time is one piece of news.
-const ONE_NEWS_MS: u64 = 300;
+/// Marks that are closer than this count as one key event.
+const MERGE_MS: u64 = 300;
 
-/// A message and what became of it.
+/// A message between two nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Hop {
-    /// Unique in the run.
+    /// The message's ID, which is unique in the run.
     pub flight: u64,
-    /// The record of its departure.
+    /// The sequence number of the record of its departure.
     pub seq: u64,
-    /// From.
+    /// The sender.
     pub from: HostIdx,
-    /// To.
+    /// The receiver.
     pub to: HostIdx,
-    /// What kind.
+    /// The message type.
     pub kind: FlightKind,
     /// When it left.
     pub sent_at: Instant,
     /// When it is (or was) due.
     pub arrives_at: Instant,
-    /// How it ended, with the record that says so.
+    /// The sequence number, time and kind of its end.
     pub end: Option<(u64, Instant, HopEnd)>,
 }
 
@@ -54,16 +54,16 @@ pub enum HopEnd {
     Plain,
     /// It arrived and led to a decision.
     Carrying,
-    /// It died on its way.
+    /// It was lost in transit.
     Lost,
 }
 
 /// Kinds of interesting moments.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum MarkKind {
-    /// Somebody did something to the world.
+    /// An action changed the cluster.
     Action,
-    /// A process ended or began by itself.
+    /// A process exited or started by itself.
     Process,
     /// A first suspicion.
     Pfail,
@@ -75,17 +75,17 @@ pub enum MarkKind {
     Vote,
     /// A replica won.
     Elected,
-    /// A node opened or closed for clients.
+    /// A node started or stopped serving clients.
     Serving,
-    /// Epochs collided, or slots changed hands in somebody's map.
+    /// Epochs collided, or a node bumped its epoch.
     Epoch,
-    /// An application met its first error of an outage, or recovered.
+    /// An application got the first error of an outage.
     Client,
     /// An acknowledged write is gone.
     Lost,
     /// A node follows another master now.
     Demoted,
-    /// A promise was broken.
+    /// An invariant was violated.
     Broken,
 }
 
@@ -112,7 +112,7 @@ impl MarkKind {
 }
 
 impl MarkKind {
-    /// Whether a person would call it news.
+    /// Whether marks of this kind are key events, at which navigation stops.
     #[must_use]
     pub const fn is_news(self) -> bool {
         match self {
@@ -129,7 +129,7 @@ impl MarkKind {
         }
     }
 
-    /// Of several at one instant the heaviest is told.
+    /// The priority among simultaneous marks. The highest is shown.
     #[must_use]
     pub const fn weight(self) -> u8 {
         match self {
@@ -152,33 +152,33 @@ impl MarkKind {
 /// An interesting moment on the timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// The record.
+    /// The sequence number of the record.
     pub seq: u64,
-    /// When.
+    /// The time.
     pub at: Instant,
-    /// What kind.
+    /// The kind of event.
     pub kind: MarkKind,
-    /// Where.
+    /// The host on which it happened.
     pub host: Option<HostIdx>,
-    /// Whether a person would call it news.
+    /// Whether it is a key event.
     pub is_news: bool,
-    /// Whom a suspicion is about.
+    /// For a suspicion, the suspected node.
     pub about: Option<NodeId>,
 }
 
-/// Everything remembered of a run.
+/// The stored records of a run.
 #[derive(Clone, Debug, Default)]
 pub struct History {
     items: Vec<Record>,
     hops: Vec<Hop>,
-    in_air: BTreeMap<u64, usize>,
+    in_flight: BTreeMap<u64, usize>,
     marks: Vec<Mark>,
     instants: Vec<Instant>,
     next_seq: u64,
     last_error: Vec<Option<Instant>>,
 }
 
-fn decided(record: &Record) -> Option<(&Record, &Reason)> {
+fn as_decision(record: &Record) -> Option<(&Record, &Reason)> {
     match &record.what {
         What::Decided(reason) => Some((record, reason)),
         _ => None,
@@ -217,19 +217,19 @@ impl History {
         let at = self.items.partition_point(|r| r.seq < seq);
         let record = self.items.get(at).filter(|r| r.seq == seq)?;
         let What::Log { line, .. } = &record.what else {
-            return decided(record);
+            return as_decision(record);
         };
-        // A line waits for the disk, its decision does not: one write under way, then its own.
+        // A log line can lag its decision by two disk writes: one in progress, then its own.
         let near = self.items[..at].iter().rev().take_while(|r| record.at.ms_since(r.at) <= 1);
         near.filter(|r| r.host == record.host)
-            .filter_map(decided)
+            .filter_map(as_decision)
             .find(|(_, reason)| reason.is_told_by(line))
     }
 
-    /// The line that this decision printed: its words depend on the version that the node behaves like.
+    /// The log line of this decision. Its text depends on the emulated version.
     #[must_use]
     pub fn printed(&self, decision: &Record) -> Option<&String> {
-        let (_, reason) = decided(decision)?;
+        let (_, reason) = as_decision(decision)?;
         let after = &self.items[self.items.partition_point(|r| r.seq < decision.seq)..];
         let near = after.iter().take_while(|r| r.at.ms_since(decision.at) <= 1);
         near.filter(|r| r.host == decision.host).find_map(|r| match &r.what {
@@ -253,8 +253,7 @@ impl History {
     /// The message whose arrival is the record `seq`.
     #[must_use]
     pub fn arrival(&self, seq: u64) -> Option<&Hop> {
-        // Arrivals are nearly in the order of departures, but not quite: look through them all
-        // from the youngest.
+        // Arrivals are not quite in the order of departures, so search linearly from the newest.
         self.hops.iter().rev().find(|h| h.end.is_some_and(|(end, ..)| end == seq))
     }
 
@@ -283,45 +282,44 @@ impl History {
         self.marks.get(self.marks.partition_point(|m| m.at <= now)).copied()
     }
 
-    /// The first known moment after `now` that a person would call news.
+    /// The first known key event after `now`.
     #[must_use]
     pub fn news_after(&self, now: Instant) -> Option<Mark> {
         self.news().into_iter().find(|mark| mark.at > now)
     }
 
-    /// The last such moment before `now`.
+    /// The last key event before `now`.
     #[must_use]
     pub fn news_before(&self, now: Instant) -> Option<Mark> {
         self.news().into_iter().rev().find(|mark| mark.at < now)
     }
 
-    /// Moments that a person would call news: of several at nearly the same time, or of the same
-    /// kind right after each other, one stands for all.
+    /// The key events. Marks at nearly the same time, and repeated marks of one kind, are merged.
     #[must_use]
     pub fn news(&self) -> Vec<Mark> {
-        let mut news: Vec<Mark> = Vec::new();
+        let mut events: Vec<Mark> = Vec::new();
         let mut marks = self.marks.iter().filter(|mark| mark.is_news).peekable();
-        // That servers begin to serve when they start is none.
+        // Skip the marks of servers that start serving after boot.
         while marks.next_if(|mark| mark.kind == MarkKind::Serving).is_some() {}
         for mark in marks {
-            let Some(last) = news.last_mut() else {
-                news.push(*mark);
+            let Some(last) = events.last_mut() else {
+                events.push(*mark);
                 continue;
             };
             let since = mark.at.ms_since(last.at);
-            let is_deed = last.kind == MarkKind::Action || mark.kind == MarkKind::Action;
-            if since < ONE_NEWS_MS && !is_deed && last.kind != MarkKind::Election {
+            let is_action = last.kind == MarkKind::Action || mark.kind == MarkKind::Action;
+            if since < MERGE_MS && !is_action && last.kind != MarkKind::Election {
                 if mark.kind.weight() > last.kind.weight() {
                     *last = *mark;
                 }
             } else if (last.kind, last.about) != (mark.kind, mark.about)
                 || mark.kind == MarkKind::Action
-                || since >= CALM_MS
+                || since >= OUTAGE_GAP_MS
             {
-                news.push(*mark);
+                events.push(*mark);
             }
         }
-        news
+        events
     }
 
     /// The last mark before `now`.
@@ -331,9 +329,8 @@ impl History {
         at.checked_sub(1).map(|i| self.marks[i])
     }
 
-    /// Takes note of records; those known already are passed over.
-    /// `votes` says whose opinion counts.
-    pub fn absorb(&mut self, records: &[Record], votes: impl Fn(HostIdx) -> bool) {
+    /// Adds the records that are new. `is_voter` returns whether a host is a voting master.
+    pub fn absorb(&mut self, records: &[Record], is_voter: impl Fn(HostIdx) -> bool) {
         for record in records {
             if record.seq < self.next_seq {
                 continue;
@@ -342,15 +339,15 @@ impl History {
             if self.instants.last() != Some(&record.at) {
                 self.instants.push(record.at);
             }
-            self.note(record, &votes);
+            self.add(record, &is_voter);
         }
-        self.let_go();
+        self.trim();
     }
 
-    fn note(&mut self, record: &Record, votes: &dyn Fn(HostIdx) -> bool) {
+    fn add(&mut self, record: &Record, is_voter: &dyn Fn(HostIdx) -> bool) {
         match &record.what {
             What::Sent(flight) => {
-                self.in_air.insert(flight.id, self.hops.len());
+                self.in_flight.insert(flight.id, self.hops.len());
                 self.hops.push(Hop {
                     flight: flight.id,
                     seq: record.seq,
@@ -364,9 +361,9 @@ impl History {
             }
             What::Arrived { flight, carrying } => {
                 let how = if *carrying { HopEnd::Carrying } else { HopEnd::Plain };
-                self.landed(*flight, record, how);
+                self.end_flight(*flight, record, how);
             }
-            What::Lost { flight } => self.landed(*flight, record, HopEnd::Lost),
+            What::Lost { flight } => self.end_flight(*flight, record, HopEnd::Lost),
             What::Decided(_)
             | What::Log { .. }
             | What::Client { .. }
@@ -376,10 +373,10 @@ impl History {
             | What::Printed(_)
             | What::Ended { .. }
             | What::Violation(..) => {
-                if let Some(kind) = self.mark_of(record) {
+                if let Some(kind) = self.mark_kind(record) {
                     let (seq, at, host) = (record.seq, record.at, record.host);
-                    // A replica's suspicion counts for nothing.
-                    let counts = kind != MarkKind::Pfail || host.is_some_and(votes);
+                    // A replica's suspicion does not count towards FAIL.
+                    let counts = kind != MarkKind::Pfail || host.is_some_and(is_voter);
                     let asks = matches!(record.what, What::Decided(Reason::VotesAsked { .. }));
                     let is_news = kind.is_news() && counts || asks;
                     let about = match &record.what {
@@ -393,20 +390,20 @@ impl History {
         }
     }
 
-    fn landed(&mut self, flight: u64, record: &Record, how: HopEnd) {
-        if let Some(hop) = self.in_air.remove(&flight).and_then(|i| self.hops.get_mut(i)) {
-            hop.end = Some((record.seq, record.at, how));
+    fn end_flight(&mut self, flight: u64, record: &Record, end: HopEnd) {
+        if let Some(hop) = self.in_flight.remove(&flight).and_then(|i| self.hops.get_mut(i)) {
+            hop.end = Some((record.seq, record.at, end));
         }
     }
 
-    /// What makes a record worth stopping at.
-    fn mark_of(&mut self, record: &Record) -> Option<MarkKind> {
+    /// The kind of mark that a record gets, if any.
+    fn mark_kind(&mut self, record: &Record) -> Option<MarkKind> {
         match &record.what {
             What::Did(action) => action.is_deed().then_some(MarkKind::Action),
-            What::Decided(reason) => mark::of_reason(reason),
+            What::Decided(reason) => mark::from_reason(reason),
             What::Violation(..) => Some(MarkKind::Broken),
             What::Client { client, event } => {
-                self.mark_of_client(usize::from(*client), event, record.at)
+                self.client_mark_kind(usize::from(*client), event, record.at)
             }
             What::Process { .. }
             | What::Log { .. }
@@ -419,8 +416,8 @@ impl History {
         }
     }
 
-    /// Errors count once an outage, not once a command.
-    fn mark_of_client(
+    /// Marks each lost write, but only the first error of an outage.
+    fn client_mark_kind(
         &mut self,
         client: usize,
         event: &ClientEvent,
@@ -433,7 +430,7 @@ impl History {
                     self.last_error.resize(client + 1, None);
                 }
                 let before = self.last_error[client].replace(at);
-                let same = before.is_some_and(|b| at.ms_since(b) < CALM_MS);
+                let same = before.is_some_and(|b| at.ms_since(b) < OUTAGE_GAP_MS);
                 (!same).then_some(MarkKind::Client)
             }
             ClientEvent::Acked { .. }
@@ -456,14 +453,14 @@ impl History {
         for record in errors {
             match &mut outage {
                 None => outage = Some((record.at, record.at)),
-                Some((first, _)) if first.ms_since(record.at) < CALM_MS => *first = record.at,
+                Some((first, _)) if first.ms_since(record.at) < OUTAGE_GAP_MS => *first = record.at,
                 Some(_) => break,
             }
         }
         outage
     }
 
-    /// Forgets everything from record `seq` on: another future begins.
+    /// Drops all records from `seq` on, because a new branch starts.
     pub fn forget_from(&mut self, seq: u64, now: Instant) {
         if seq >= self.next_seq {
             return;
@@ -473,25 +470,25 @@ impl History {
         self.marks.retain(|m| m.seq < seq);
         self.hops.retain(|h| h.seq < seq);
         self.instants.retain(|t| *t <= now);
-        self.in_air.clear();
+        self.in_flight.clear();
         for (i, hop) in self.hops.iter_mut().enumerate() {
             if hop.end.is_some_and(|(end, ..)| end >= seq) {
                 hop.end = None;
             }
             if hop.end.is_none() {
-                self.in_air.insert(hop.flight, i);
+                self.in_flight.insert(hop.flight, i);
             }
         }
         self.last_error.clear();
     }
 
     /// Keeps memory bounded on a page that is left running.
-    fn let_go(&mut self) {
+    fn trim(&mut self) {
         if self.hops.len() > HOPS_MAX {
             self.hops.drain(..HOPS_MAX / 4);
-            self.in_air.clear();
+            self.in_flight.clear();
             for (i, hop) in self.hops.iter().enumerate().filter(|(_, hop)| hop.end.is_none()) {
-                self.in_air.insert(hop.flight, i);
+                self.in_flight.insert(hop.flight, i);
             }
         }
         if self.items.len() > ITEMS_MAX {
@@ -500,11 +497,11 @@ impl History {
     }
 }
 
-/// What a line of the cluster manager is for: of several subcommands the last.
+/// The last subcommand in a command line of the cluster manager.
 #[must_use]
-pub fn manager_subcommand(words: &[String]) -> &str {
-    let last = words.rsplit(|word| word == "&&").next();
-    last.and_then(|words| words.first()).map_or("", String::as_str)
+pub fn manager_subcommand(args: &[String]) -> &str {
+    let last = args.rsplit(|word| word == "&&").next();
+    last.and_then(|args| args.first()).map_or("", String::as_str)
 }
 
 #[cfg(test)]
@@ -530,7 +527,7 @@ mod tests {
 
     /// Records that come a second time, after a step back, change nothing.
     #[test]
-    fn a_replay_is_absorbed_once() {
+    fn replayed_records_are_not_added_twice() {
         let run = [
             sent(0, 1, 7),
             record(1, 6, What::Arrived { flight: 7, carrying: true }),
@@ -546,10 +543,10 @@ mod tests {
         assert_eq!(history.instant_before(Instant::from_millis(9)), Some(Instant::from_millis(6)));
     }
 
-    /// An action in the past cuts off what is no longer going to happen, and a message that was in
-    /// the air at that moment can land again.
+    /// An action in the past drops the later records, and a message that was in flight can end
+    /// differently.
     #[test]
-    fn another_future_begins() {
+    fn truncating_reopens_messages_in_flight() {
         let mut history = History::default();
         history.absorb(
             &[

@@ -1,7 +1,7 @@
-//! What became of each write: sent, confirmed, copied, kept or lost.
+//! The state of each write: sent, acknowledged, replicated, failed or lost.
 //!
-//! A lost write was doomed before anybody noticed: when the last server that had it ended, or when
-//! another one took over that never had it. That moment is found here.
+//! A write becomes unrecoverable before a read notices the loss: when the last server that has it
+//! dies, or when a server without it takes over. This module finds that moment.
 
 use std::collections::BTreeMap;
 
@@ -14,18 +14,18 @@ use slotscope_core::{
 
 use super::{history::History, picture::Picture};
 
-/// How far a write has come.
+/// The state of a write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WriteState {
     /// No answer yet.
     Sent,
-    /// It ended in an error: nothing was promised.
+    /// It failed with this error.
     Failed(String),
-    /// It has its OK.
+    /// It was acknowledged.
     Confirmed,
-    /// A read showed that it is gone, though it had its OK.
+    /// It was acknowledged, but a read did not find it.
     Lost {
-        /// When that was seen.
+        /// The time of that read.
         seen: Instant,
     },
 }
@@ -54,40 +54,41 @@ pub struct Write {
     pub key: String,
     /// Its slot.
     pub slot: Slot,
-    /// Who was asked last.
+    /// The server that it was last sent to.
     pub to: HostIdx,
     /// When it was sent.
     pub sent: Instant,
-    /// When the application had its OK.
+    /// When it was acknowledged.
     pub confirmed: Option<Instant>,
-    /// The first copy: when, and where.
+    /// The time and host of its first replication.
     pub copied: Option<(Instant, HostIdx)>,
-    /// What became of it.
+    /// Its current state.
     pub fate: WriteState,
 }
 
-/// Why a write could not be saved any more.
+/// Why a write became unrecoverable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LossCause {
-    /// Its server ended before anybody had a copy, and had nothing on disk.
+    /// Its server died without persistence, before replicating it.
     Ended(HostIdx),
-    /// The second took over from the first and never had it.
+    /// The first server was replaced by the second, which never had the write.
     Replaced(HostIdx, HostIdx),
-    /// It was confirmed by a server that had been replaced already.
+    /// The first server acknowledged it after the second had taken over.
     TooLate(HostIdx, HostIdx),
-    /// Its server started again with nothing, and its replicas copied that.
+    /// Its server restarted empty, and the replicas synced from it.
     Empty(HostIdx),
 }
 
-/// The writes of the applications up to `now`: lost ones first, however old, then `most` of the newest.
+/// The applications' writes up to `now`: first all lost ones, then the others among the newest
+/// `limit`.
 #[must_use]
-pub fn writes(history: &History, now: Instant, most: usize) -> Vec<Write> {
-    // By number first: so most come at the end.
+pub fn writes(history: &History, now: Instant, limit: usize) -> Vec<Write> {
+    // Keyed by write number and application.
     let mut found: BTreeMap<(u64, u16), Write> = BTreeMap::new();
     for record in history.until(now) {
         let What::Client { client, event } = &record.what else { continue };
         let (app, at) = (*client, record.at);
-        let mut with = |write: &u64, change: &mut dyn FnMut(&mut Write)| {
+        let mut update = |write: &u64, change: &mut dyn FnMut(&mut Write)| {
             if let Some(write) = found.get_mut(&(*write, app)) {
                 change(write);
             }
@@ -107,18 +108,18 @@ pub fn writes(history: &History, now: Instant, most: usize) -> Vec<Write> {
                 };
                 found.insert((write.number, app), write);
             }
-            ClientEvent::Moved { write, to } => with(write, &mut |write| write.to = *to),
-            ClientEvent::Acked { write } => with(write, &mut |write| {
+            ClientEvent::Moved { write, to } => update(write, &mut |write| write.to = *to),
+            ClientEvent::Acked { write } => update(write, &mut |write| {
                 (write.confirmed, write.fate) = (Some(at), WriteState::Confirmed);
             }),
-            ClientEvent::Copied { write, to } => with(write, &mut |write| {
+            ClientEvent::Copied { write, to } => update(write, &mut |write| {
                 write.copied.get_or_insert((at, *to));
             }),
             ClientEvent::Error { write, text } => {
-                with(write, &mut |write| write.fate = WriteState::Failed(text.clone()));
+                update(write, &mut |write| write.fate = WriteState::Failed(text.clone()));
             }
             ClientEvent::LostWrite { write, .. } => {
-                with(write, &mut |write| write.fate = WriteState::Lost { seen: at });
+                update(write, &mut |write| write.fate = WriteState::Lost { seen: at });
             }
             ClientEvent::MapLoaded(_) | ClientEvent::Stale { .. } => {}
         }
@@ -126,7 +127,7 @@ pub fn writes(history: &History, now: Instant, most: usize) -> Vec<Write> {
     let mut writes: Vec<Write> = found.into_values().collect();
     writes.sort_by_key(|write| core::cmp::Reverse((write.sent, write.app)));
     let is_lost = |write: &Write| matches!(write.fate, WriteState::Lost { .. });
-    let mut left = most;
+    let mut left = limit;
     writes.retain(|write| {
         let shown = left > 0 || is_lost(write);
         left = left.saturating_sub(1);
@@ -136,7 +137,7 @@ pub fn writes(history: &History, now: Instant, most: usize) -> Vec<Write> {
     writes
 }
 
-/// When and why a lost write could not be saved any more.
+/// The time, the record and the cause with which a lost write became unrecoverable.
 #[must_use]
 pub fn loss_cause(
     history: &History,
@@ -179,16 +180,16 @@ pub fn loss_cause(
             return Some((confirmed, seq, LossCause::TooLate(write.to, new)));
         }
     }
-    let began = history.items().iter().find(|record| {
+    let restart = history.items().iter().find(|record| {
         record.at > confirmed
             && record.host == Some(write.to)
             && matches!(record.what, What::Process { up: true })
     });
-    began.map(|record| (record.at, record.seq, LossCause::Empty(write.to)))
+    restart.map(|record| (record.at, record.seq, LossCause::Empty(write.to)))
 }
 
-/// What was done to the network of its server last, before the write was confirmed: why there is no
-/// copy.
+/// The last network fault of the write's server before the acknowledgement. It explains why the
+/// write was not replicated.
 #[must_use]
 pub fn trouble<'h>(history: &'h History, write: &Write) -> Option<(Instant, &'h Action)> {
     let past = history.until(write.confirmed?).iter().rev();
@@ -196,11 +197,11 @@ pub fn trouble<'h>(history: &'h History, write: &Write) -> Option<(Instant, &'h 
         What::Did(action) => Some((record.at, action)),
         _ => None,
     });
-    let ours = |host: &HostIdx| *host == write.to;
+    let is_its_server = |host: &HostIdx| *host == write.to;
     done.take_while(|(_, action)| !matches!(action, Action::Heal)).find(
         |(_, action)| match action {
             Action::Cut(a, b) | Action::Latency(a, b, _) | Action::Loss(a, b, _) => {
-                ours(a) || ours(b)
+                is_its_server(a) || is_its_server(b)
             }
             Action::Partition(_) => true,
             _ => false,
@@ -215,15 +216,14 @@ mod tests {
     use super::*;
     use crate::source::sim::{Sim, lab_plan};
 
-    /// Two masters walled off with the application: what they confirm after the others chose anew is
-    /// lost, and the ledger says since when.
+    /// Writes that a master could not replicate become unrecoverable when its replica takes over.
     #[test]
-    fn a_lost_write_knows_when_it_was_doomed() {
+    fn a_lost_write_has_a_cause_and_a_time() {
         let mut plan = lab_plan(5);
         plan.clients[0].every_us = 20_000;
         let mut sim = Sim::new(plan).unwrap();
         sim.seek(Instant::from_millis(6000));
-        // The link to its replica is cut, then the master dies: what it confirmed meanwhile is gone.
+        // The replication link is cut, and then the master dies.
         sim.act(Action::Cut(HostIdx(2), HostIdx(5)));
         sim.seek(Instant::from_millis(6400));
         sim.act(Action::Kill(HostIdx(2)));
@@ -233,12 +233,12 @@ mod tests {
         assert!(lost > 0, "nothing was lost");
         let (history, picture) = (sim.history(), Picture::of(sim.world()));
         let writes = writes(history, sim.now(), 10);
-        let gone: Vec<&Write> =
+        let lost_writes: Vec<&Write> =
             writes.iter().filter(|write| matches!(write.fate, WriteState::Lost { .. })).collect();
-        assert_eq!(gone.len() as u64, lost);
-        for write in gone {
+        assert_eq!(lost_writes.len() as u64, lost);
+        for write in lost_writes {
             let (at, _, loss_cause) = loss_cause(history, &picture, write).unwrap();
-            // Until then its server could have been started again, with all its data.
+            // Until the failover, a restart of the master would have recovered the write.
             assert_eq!(loss_cause, LossCause::Replaced(HostIdx(2), HostIdx(5)));
             assert!(at > Instant::from_millis(9000), "{at}");
         }

@@ -1,13 +1,14 @@
-//! A run in a link: plan, journal and moment, packed for the fragment of an address.
+//! Encodes a run (plan, journal and time) for the fragment of a URL.
 //!
 //! ```text
-//! "1" base64url( check:4  len plan  time  { len action }…  { 0 len future }… ) "." base64url( seen:4 )
+//! "1" base64url( check:4  len plan  time  { len action }…  { 0 len branch }… ) "." base64url( fingerprint:4 )
 //! ```
 //!
-//! What was seen at that moment is in it as a number: the same actions may lead elsewhere in another
-//! version of the core, and a reader who was sent there has to know.
+//! The last part is a fingerprint of the visible state. The same actions may have another result in
+//! another version of the core, and the reader must be told.
 //!
-//! A future is told by how many actions it shares with the run, and those it has of its own.
+//! A branch is stored as the number of actions that it shares with the run, followed by its own
+//! actions.
 //!
 //! The first character is the version of this layout. Lengths are varints, so that a link that
 //! was cut short still yields its plan and its first actions.
@@ -23,51 +24,51 @@ use super::{base64, picture::Picture};
 const VERSION: char = '1';
 /// No run that a person made is longer than this; a longer text is not decoded.
 const TEXT_MAX: usize = 64 * 1024;
-/// Machines of a plan that a page takes from a link.
+/// The maximum number of nodes in a plan from a link.
 const NODES_MAX: usize = 64;
-/// Applications of a plan that a page takes from a link.
+/// The maximum number of applications in a plan from a link.
 const CLIENTS_MAX: usize = 8;
 
-/// A run as it stands in a link.
+/// The contents of a link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Run {
-    /// What it started from.
+    /// The initial cluster.
     pub plan: Plan,
-    /// What was done.
+    /// The actions.
     pub journal: Vec<TimedAction>,
     /// The moment to show.
     pub at: Instant,
-    /// What was seen at that moment, by [`seen`]; the first links did not say.
+    /// The result of [`seen`] at that moment. The earliest links lack it.
     #[serde(skip)]
     pub seen: Option<u32>,
-    /// Other futures of it.
+    /// The other branches.
     #[serde(skip)]
     pub others: Vec<Future>,
 }
 
-/// Another future of a run.
+/// Another branch of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Future {
-    /// What it started from, if that is not what the run started from.
+    /// Its plan, if that differs from the run's.
     pub plan: Option<Plan>,
-    /// What was done in it, from the beginning.
+    /// All of its actions, including the shared ones.
     pub journal: Vec<TimedAction>,
-    /// When it parted from the run.
+    /// The time at which it forked.
     pub parted: Instant,
     /// The moment at which it was left.
     pub left_at: Instant,
 }
 
-/// A future as it is packed: its plan if it has its own, shared actions, those it has alone, two
-/// moments.
-type Packed = (Option<Plan>, u32, Vec<TimedAction>, u64, u64);
+/// An encoded branch: its plan, the number of shared actions, its own actions, and the times at
+/// which it forked and was left.
+type EncodedBranch = (Option<Plan>, u32, Vec<TimedAction>, u64, u64);
 
-/// What could be read of a link.
+/// The result of decoding a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Opened {
-    /// All of it.
+    /// The complete run.
     Whole(Run),
-    /// The end is missing or was changed: this much can be read.
+    /// The link was truncated or edited. This is the readable part.
     Partial(Run),
     /// The link was made by another version of the page.
     OtherVersion(char),
@@ -75,24 +76,24 @@ pub enum Opened {
     Damaged,
 }
 
-/// Packs a run.
+/// Encodes a run.
 #[must_use]
 pub fn pack(run: &Run) -> String {
     let mut body = Vec::new();
-    section(&mut body, &run.plan);
-    varint(&mut body, run.at.as_micros());
+    put_section(&mut body, &run.plan);
+    put_varint(&mut body, run.at.as_micros());
     for action in &run.journal {
-        section(&mut body, action);
+        put_section(&mut body, action);
     }
     for other in &run.others {
         let shared = run.journal.iter().zip(&other.journal).take_while(|(a, b)| a == b).count();
         let own = other.journal[shared..].to_vec();
         let shared = u32::try_from(shared).unwrap_or(0);
-        let (parted, left_at) = (other.parted.as_micros(), other.left_at.as_micros());
+        let (forked_at, left_at) = (other.parted.as_micros(), other.left_at.as_micros());
         body.push(0);
-        section(&mut body, &(&other.plan, shared, own, parted, left_at));
+        put_section(&mut body, &(&other.plan, shared, own, forked_at, left_at));
     }
-    let mut bytes = check(&body).to_be_bytes().to_vec();
+    let mut bytes = checksum(&body).to_be_bytes().to_vec();
     bytes.append(&mut body);
     let mut text = String::from(VERSION);
     text.push_str(&base64::encode(&bytes));
@@ -103,9 +104,9 @@ pub fn pack(run: &Run) -> String {
     text
 }
 
-/// What a reader sees of a run, as a number: who runs, follows whom and owns how much, and what the
-/// applications went through. The digest of the world would not do: it changes with the code also
-/// where the run stays what it was.
+/// A fingerprint of the visible state: which nodes run, their masters, epochs and slots, and the
+/// applications' counters. The world's digest is not suitable, because it also changes with code
+/// changes that do not affect the run.
 #[must_use]
 pub fn seen(picture: &Picture) -> u32 {
     let mut facts: Vec<u64> = Vec::new();
@@ -123,10 +124,10 @@ pub fn seen(picture: &Picture) -> u32 {
     for app in &picture.ledgers {
         facts.extend([app.sent, app.acked, app.errors, app.lost]);
     }
-    check(&facts.into_iter().flat_map(u64::to_be_bytes).collect::<Vec<u8>>())
+    checksum(&facts.into_iter().flat_map(u64::to_be_bytes).collect::<Vec<u8>>())
 }
 
-/// Unpacks what [`pack`] made, as far as it can be read.
+/// Decodes the output of [`pack`], as far as it is intact.
 #[must_use]
 pub fn open(text: &str) -> Opened {
     let mut chars = text.chars();
@@ -143,59 +144,62 @@ pub fn open(text: &str) -> Opened {
     let (bytes, clean) = base64::decode_prefix(text);
     let Some((sum, body)) = bytes.split_first_chunk::<4>() else { return Opened::Damaged };
     let mut rest = body;
-    let Some(plan) = take::<Plan>(&mut rest).filter(fits) else { return Opened::Damaged };
+    let Some(plan) = take_section::<Plan>(&mut rest).filter(is_valid_plan) else {
+        return Opened::Damaged;
+    };
     let nodes = plan.nodes.len();
-    let mut whole = clean && check(body) == u32::from_be_bytes(*sum);
+    let mut is_complete = clean && checksum(body) == u32::from_be_bytes(*sum);
     let at = take_varint(&mut rest).unwrap_or_else(|| {
-        whole = false;
+        is_complete = false;
         0
     });
     let mut journal: Vec<TimedAction> = Vec::new();
     while !rest.is_empty() && rest[0] != 0 {
         let last = journal.last().map_or(Instant::ZERO, |a| a.at);
-        match take::<TimedAction>(&mut rest) {
+        match take_section::<TimedAction>(&mut rest) {
             Some(action)
-                if action.at >= last
-                    && names_machines_below(&action, machines(nodes, &journal)) =>
+                if action.at >= last && is_valid_action(&action, host_count(nodes, &journal)) =>
             {
                 journal.push(action);
             }
             Some(_) | None => {
-                whole = false;
+                is_complete = false;
                 break;
             }
         }
     }
-    let machines = machines(nodes, &journal);
+    let machines = host_count(nodes, &journal);
     let mut others = Vec::new();
-    while whole && !rest.is_empty() {
+    while is_complete && !rest.is_empty() {
         rest = &rest[1..];
-        match take::<Packed>(&mut rest).and_then(|packed| future(&journal, packed, machines)) {
+        match take_section::<EncodedBranch>(&mut rest)
+            .and_then(|packed| decode_branch(&journal, packed, machines))
+        {
             Some(other) => others.push(other),
-            None => whole = false,
+            None => is_complete = false,
         }
     }
-    // A moment out of reach would keep the page busy for ever.
+    // Limit the time, because simulating a distant one would hang the page.
     let end = journal.last().map_or(Instant::ZERO, |a| a.at).plus_ms(600_000);
     let run = Run { plan, journal, at: Instant::from_micros(at).min(end), seen, others };
-    if whole { Opened::Whole(run) } else { Opened::Partial(run) }
+    if is_complete { Opened::Whole(run) } else { Opened::Partial(run) }
 }
 
-/// How many machines there are once these things were done.
-fn machines(planned: usize, journal: &[TimedAction]) -> usize {
+/// The number of hosts after these actions.
+fn host_count(planned: usize, journal: &[TimedAction]) -> usize {
     let added = journal.iter().filter(|entry| matches!(entry.action, Action::Add(_))).count();
     planned + added
 }
 
-fn future(run: &[TimedAction], packed: Packed, machines: usize) -> Option<Future> {
-    let (plan, shared, own, parted, left_at) = packed;
-    if !plan.as_ref().is_none_or(fits) {
+fn decode_branch(run: &[TimedAction], packed: EncodedBranch, machines: usize) -> Option<Future> {
+    let (plan, shared, own, forked_at, left_at) = packed;
+    if !plan.as_ref().is_none_or(is_valid_plan) {
         return None;
     }
     let machines = plan.as_ref().map_or(machines, |plan| plan.nodes.len());
     let mut journal = run.get(..usize::try_from(shared).ok()?)?.to_vec();
     let added = own.iter().filter(|entry| matches!(entry.action, Action::Add(_))).count();
-    let known = own.iter().all(|entry| names_machines_below(entry, machines + added));
+    let known = own.iter().all(|entry| is_valid_action(entry, machines + added));
     journal.extend(own);
     let in_order = journal.windows(2).all(|pair| pair[0].at <= pair[1].at);
     let end = journal.last().map_or(Instant::ZERO, |a| a.at).plus_ms(600_000);
@@ -203,17 +207,17 @@ fn future(run: &[TimedAction], packed: Packed, machines: usize) -> Option<Future
     (known && in_order).then_some(Future {
         plan,
         journal,
-        parted: Instant::from_micros(parted),
+        parted: Instant::from_micros(forked_at),
         left_at,
     })
 }
 
-/// FNV-1a: notices an edited link; it is no secret.
-fn check(bytes: &[u8]) -> u32 {
+/// FNV-1a. It detects accidental edits, and is not a security measure.
+fn checksum(bytes: &[u8]) -> u32 {
     bytes.iter().fold(0x811C_9DC5, |sum, b| (sum ^ u32::from(*b)).wrapping_mul(0x0100_0193))
 }
 
-fn fits(plan: &Plan) -> bool {
+fn is_valid_plan(plan: &Plan) -> bool {
     let known = |m: u16| usize::from(m) < plan.nodes.len();
     (1..=NODES_MAX).contains(&plan.nodes.len())
         && plan.clients.len() <= CLIENTS_MAX
@@ -221,7 +225,7 @@ fn fits(plan: &Plan) -> bool {
         && plan.nodes.iter().all(|n| n.master.is_none_or(|m| known(m.0)))
 }
 
-fn names_machines_below(timed: &TimedAction, nodes: usize) -> bool {
+fn is_valid_action(timed: &TimedAction, nodes: usize) -> bool {
     let known = |h: &HostIdx| usize::from(h.0) < nodes;
     match &timed.action {
         Action::Kill(h)
@@ -240,11 +244,11 @@ fn names_machines_below(timed: &TimedAction, nodes: usize) -> bool {
         | Action::Loss(a, b, _) => known(a) && known(b),
         Action::Partition(groups) => groups.iter().flatten().all(known),
         Action::App(app) => app.client.every_us >= 1000 && app.client.keys > 0,
-        Action::AppWith(app, habits) => {
-            app.client.every_us >= 1000 && app.client.keys > 0 && habits.beside.iter().all(known)
+        Action::AppWith(app, options) => {
+            app.client.every_us >= 1000 && app.client.keys > 0 && options.beside.iter().all(known)
         }
-        Action::PlainApp(app, knows) => {
-            app.client.every_us >= 1000 && app.client.keys > 0 && knows.iter().all(known)
+        Action::PlainApp(app, seeds) => {
+            app.client.every_us >= 1000 && app.client.keys > 0 && seeds.iter().all(known)
         }
         Action::Heal
         | Action::Fix
@@ -256,14 +260,14 @@ fn names_machines_below(timed: &TimedAction, nodes: usize) -> bool {
     }
 }
 
-fn section<T: Serialize>(body: &mut Vec<u8>, value: &T) {
+fn put_section<T: Serialize>(body: &mut Vec<u8>, value: &T) {
     // Plain data in memory always serialises.
     let bytes = postcard::to_allocvec(value).unwrap_or_default();
-    varint(body, bytes.len() as u64);
+    put_varint(body, bytes.len() as u64);
     body.extend_from_slice(&bytes);
 }
 
-fn take<T: for<'a> Deserialize<'a>>(rest: &mut &[u8]) -> Option<T> {
+fn take_section<T: for<'a> Deserialize<'a>>(rest: &mut &[u8]) -> Option<T> {
     let len = usize::try_from(take_varint(rest)?).ok()?;
     let (bytes, after) = rest.split_at_checked(len)?;
     let (value, left) = postcard::take_from_bytes(bytes).ok()?;
@@ -271,7 +275,7 @@ fn take<T: for<'a> Deserialize<'a>>(rest: &mut &[u8]) -> Option<T> {
     left.is_empty().then_some(value)
 }
 
-fn varint(to: &mut Vec<u8>, mut n: u64) {
+fn put_varint(to: &mut Vec<u8>, mut n: u64) {
     while n >= 0x80 {
         to.push((n & 0x7F) as u8 | 0x80);
         n >>= 7;
@@ -322,10 +326,10 @@ mod tests {
         assert!(text.len() < 400, "{} characters", text.len());
     }
 
-    /// Links made before there were sentinels still open: what a machine runs was a yes or no, whether
-    /// it is a member of the cluster.
+    /// Links from before sentinels still open. They stored a `bool` for cluster membership in place
+    /// of `Runs`.
     #[test]
-    fn what_a_machine_runs_is_stored_as_it_always_was() {
+    fn runs_is_encoded_like_the_former_bool() {
         for (was_member, runs) in [(false, Runs::Stranger), (true, Runs::Member)] {
             let node = NodePlan { port: 7003, slots: Vec::new(), master: Some(HostIdx(0)), runs };
             let before = (node.port, &node.slots, node.master, was_member);
@@ -333,24 +337,24 @@ mod tests {
         }
     }
 
-    /// People keep links, and articles do. A change of the plan or of an action that breaks this one needs
-    /// another version of the layout, and a reader for this one.
+    /// Links are kept in bookmarks and articles. A change to `Plan` or `Action` that breaks this
+    /// test needs a new format version, and a decoder for the old one.
     #[test]
     fn a_link_of_the_first_version_opens() {
-        const KEPT: &str = "1VvmTV3UqBtg2AQDUKgAB2TYB1SqqVQAB2jYBq1X_fwAB2zYAAQAB3DYAAQEB3TYAAQIBAhR\
+        const LINK: &str = "1VvmTV3UqBtg2AQDUKgAB2TYB1SqqVQAB2jYBq1X_fwAB2zYAAQAB3DYAAQEB3TYAAQIBAhR\
             jbHVzdGVyLW5vZGUtdGltZW91dAQ1MDAwHWNsdXN0ZXItcmVxdWlyZS1mdWxsLWNvdmVyYWdlAm5v6Af0AwGgjQZ\
             k6AeY3fYFBeDGWwACBsCopQQBAgng6sMEBgECAAMFmN32BRY";
         let mut run = run();
-        // The last of all actions: none has come before it since.
+        // This was the last variant of `Action`, so inserting one before it changes the encoding.
         run.journal.push(TimedAction { at: run.at, action: Action::Interrupt });
-        assert_eq!(pack(&run), KEPT);
-        assert_eq!(open(KEPT), Opened::Whole(run.clone()));
+        assert_eq!(pack(&run), LINK);
+        assert_eq!(open(LINK), Opened::Whole(run.clone()));
         run.seen = Some(7);
-        assert_eq!(open(&format!("{KEPT}.AAAABw")), Opened::Whole(run));
+        assert_eq!(open(&format!("{LINK}.AAAABw")), Opened::Whole(run));
     }
 
     #[test]
-    fn a_link_holds_other_futures() {
+    fn a_link_holds_other_branches() {
         let mut run = run();
         let mut journal = run.journal[..1].to_vec();
         let add = TimedAction { at: Instant::from_millis(4000), action: Action::Add(7006) };
@@ -368,7 +372,7 @@ mod tests {
         assert_eq!(open(&pack(&run)), Opened::Whole(run));
     }
 
-    /// However a link was cut, it is understood as less, never as something else.
+    /// A truncated link decodes to a prefix of the run, never to a different run.
     #[test]
     fn a_link_that_was_cut_short_yields_its_beginning() {
         let whole = run();
@@ -406,7 +410,7 @@ mod tests {
     }
 
     #[test]
-    fn other_versions_and_noise_are_told_apart() {
+    fn other_versions_are_distinguished_from_garbage() {
         assert_eq!(open("9abc"), Opened::OtherVersion('9'));
         assert_eq!(open(""), Opened::Damaged);
         assert_eq!(open("1%%%"), Opened::Damaged);

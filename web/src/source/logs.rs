@@ -1,6 +1,6 @@
-//! What would the logs of these servers look like on a disk?
+//! Exports the logs of the simulated servers as files.
 //!
-//! One file a server, line by line as `redis-server` writes them, up to the present.
+//! Each server gets one file in the format of `redis-server`, up to the present.
 
 use std::collections::BTreeMap;
 
@@ -15,22 +15,23 @@ use super::{history::History, picture::Picture};
 #[must_use]
 pub fn files(history: &History, picture: &Picture) -> BTreeMap<u16, String> {
     let mut logs: BTreeMap<u16, String> = BTreeMap::new();
-    // A clock that was stepped is seen in the log, too.
-    let mut off_ms = vec![0_i64; picture.hosts.len()];
+    // Clock steps show in the timestamps.
+    let mut offsets_ms = vec![0_i64; picture.hosts.len()];
     for record in history.until(picture.now) {
         if let What::Did(Action::ClockStep(host, ms)) = &record.what
-            && let Some(off) = off_ms.get_mut(usize::from(host.0))
+            && let Some(offset) = offsets_ms.get_mut(usize::from(host.0))
         {
-            *off = off.saturating_add(*ms);
+            *offset = offset.saturating_add(*ms);
         }
         let (What::Log { level, role, line }, Some(host)) = (&record.what, record.host) else {
             continue;
         };
-        let off = off_ms.get(usize::from(host.0)).copied().unwrap_or(0);
-        let wall = (WALL_START_MS + record.at.as_millis()).saturating_add_signed(off);
+        let offset = offsets_ms.get(usize::from(host.0)).copied().unwrap_or(0);
+        let wall = (WALL_START_MS + record.at.as_millis()).saturating_add_signed(offset);
         let ((day, month, year), (h, m, s)) =
             (UnixMillis(wall).day(), UnixMillis(wall).time_of_day());
-        // A process here has no number. Its port tells the lines apart when files are joined.
+        // The port replaces the process ID, so that lines stay distinguishable when files are
+        // joined.
         let (port, ms, mark) = (picture.port(host), wall % 1000, level.mark());
         let line = line.replace(['\r', '\n'], " ");
         let line = format!(
@@ -56,7 +57,7 @@ mod tests {
     use crate::source::sim::{Sim, lab_plan};
 
     #[test]
-    fn each_server_has_a_log_that_whoever_knows_redis_can_read() {
+    fn each_server_has_a_log_in_the_format_of_redis() {
         let mut sim = Sim::new(lab_plan(7)).unwrap();
         sim.seek(Instant::from_millis(5000));
         sim.act(Action::ClockStep(HostIdx(0), 3_600_000));
@@ -66,8 +67,11 @@ mod tests {
         let files = files(sim.history(), &picture);
         assert!(files.keys().copied().eq(7000..=7005));
         for (port, log) in &files {
-            let told = explain_lines(log, Lang::En);
-            assert!(told.iter().all(|told| told.weight != Weight::Unknown), "{port}: {log}");
+            let explained = explain_lines(log, Lang::En);
+            assert!(
+                explained.iter().all(|explained| explained.weight != Weight::Unknown),
+                "{port}: {log}"
+            );
         }
         let (first, other) = (&files[&7000], &files[&7001]);
         assert!(first.starts_with("7000:M 01 Jan 2024 00:00:0"), "{first}");

@@ -1,10 +1,10 @@
-//! Which decisions stand on the line of time, and as what?
+//! Maps the decisions of nodes to marks on the timeline.
 
 use slotscope_core::explain::{ManualStep, Reason, SentinelStep};
 
 use super::history::MarkKind;
 
-pub(super) fn of_reason(reason: &Reason) -> Option<MarkKind> {
+pub(super) fn from_reason(reason: &Reason) -> Option<MarkKind> {
     match reason {
         Reason::Suspected { .. } => Some(MarkKind::Pfail),
         Reason::Fail(verdict) => verdict.failed.then_some(MarkKind::Fail),
@@ -14,7 +14,7 @@ pub(super) fn of_reason(reason: &Reason) -> Option<MarkKind> {
         Reason::Serving(_) => Some(MarkKind::Serving),
         Reason::EpochCollision { .. } | Reason::EpochBumped { .. } => Some(MarkKind::Epoch),
         Reason::Demoted(_) => Some(MarkKind::Demoted),
-        Reason::Sentinel(verdict) => of_sentinel(verdict.step),
+        Reason::Sentinel(verdict) => from_sentinel_step(verdict.step),
         Reason::Migration(verdict) => verdict.refused.is_none().then_some(MarkKind::Demoted),
         Reason::Manual(verdict) => {
             matches!(verdict.step, ManualStep::Asked(_)).then_some(MarkKind::Election)
@@ -46,8 +46,8 @@ pub(super) fn of_reason(reason: &Reason) -> Option<MarkKind> {
     }
 }
 
-/// A sentinel's decisions, as those of a cluster that mean the same.
-const fn of_sentinel(step: SentinelStep) -> Option<MarkKind> {
+/// Maps a sentinel's decision to the mark of its cluster equivalent.
+const fn from_sentinel_step(step: SentinelStep) -> Option<MarkKind> {
     match step {
         SentinelStep::Sdown => Some(MarkKind::Pfail),
         SentinelStep::Odown => Some(MarkKind::Fail),

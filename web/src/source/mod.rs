@@ -1,4 +1,4 @@
-//! Where steps come from: a world in this tab, its history, and a run in a link.
+//! The page's data sources: the simulator and its history, links, and live clusters.
 
 pub mod branches;
 pub mod history;

@@ -1,4 +1,4 @@
-//! One moment of a run, copied out of the world: what the screen reads.
+//! A snapshot of the whole cluster at one moment, from which the views are rendered.
 
 use std::collections::BTreeMap;
 
@@ -27,27 +27,27 @@ pub struct Picture {
     pub views: Vec<Option<Snapshot>>,
     /// What the sentinel of each machine believes, where one runs.
     pub sentinels: Vec<Option<SentinelView>>,
-    /// Which machine has which name.
+    /// The host of each node ID that some node knows.
     pub ids: BTreeMap<NodeId, HostIdx>,
-    /// The same with the names that no node knows any more: old news speaks of them.
+    /// The host of every node ID so far. Old records may refer to forgotten IDs.
     pub ever: BTreeMap<NodeId, HostIdx>,
-    /// What has its OK is on disk: who starts again still has it.
+    /// Whether acknowledged writes survive a restart (`appendonly yes`).
     pub keeps: bool,
     /// The applications' ledgers.
     pub ledgers: Vec<Ledger>,
-    /// The groups of the wall.
+    /// The groups of the network partition.
     pub wall: Vec<Vec<HostIdx>>,
     /// Single directions that are cut.
     pub cuts: Vec<(HostIdx, HostIdx)>,
     /// When something happens next.
     pub next_event_at: Instant,
-    /// Broken invariants.
+    /// The descriptions of invariant violations.
     pub violations: Vec<String>,
-    /// The promises among them.
+    /// The violated invariants.
     pub broken: Vec<Invariant>,
-    /// The rule that was taken out of the core.
+    /// The safety rule that is disabled in the core.
     pub without: Option<String>,
-    /// What is done at the keyboard.
+    /// The state of the cluster manager's terminal.
     pub terminal: Terminal,
     /// The shard each machine belongs to: 0 is A.
     pub letters: Vec<Option<u8>>,
@@ -67,14 +67,14 @@ impl Picture {
             }
         }
         let ledgers = (0..world.apps()).filter_map(|n| world.ledger(n).cloned()).collect();
-        let (wall, cuts) = world.walls();
+        let (partition, cuts) = world.walls();
         let mut config = world.plan().config.iter();
         Self {
             keeps: config.any(|(name, value)| name == "appendonly" && value == "yes"),
             now: world.now(),
             digest: world.digest(),
             seq: world.next_seq(),
-            wall: wall.to_vec(),
+            wall: partition.to_vec(),
             cuts: cuts.to_vec(),
             sentinels: (0..hosts.len()).map(|n| world.sentinel(host(n))).collect(),
             hosts,
@@ -84,7 +84,10 @@ impl Picture {
             ledgers,
             next_event_at: world.next_event_at(),
             violations: world.violations().to_vec(),
-            broken: Invariant::ALL.into_iter().filter(|one| world.has_broken(*one)).collect(),
+            broken: Invariant::ALL
+                .into_iter()
+                .filter(|invariant| world.has_broken(*invariant))
+                .collect(),
             without: without(world.plan()),
             terminal: world.terminal(),
             letters: ShardLetters::of(world.plan()).each().to_vec(),
@@ -103,12 +106,12 @@ impl Picture {
         self.hosts.iter().position(|h| h.port == port && !h.gone).map(host)
     }
 
-    /// The machines that are there, in the order in which they came.
+    /// The hosts that have not been removed, in the order of their creation.
     pub fn here(&self) -> impl Iterator<Item = HostIdx> + '_ {
         self.each().filter(|at| self.hosts.get(usize::from(at.0)).is_some_and(|h| !h.gone))
     }
 
-    /// All machines in the order in which they came, those taken away included.
+    /// All hosts in the order of their creation, including removed ones.
     pub fn each(&self) -> impl DoubleEndedIterator<Item = HostIdx> + use<> {
         (0..self.hosts.len()).map(host)
     }
@@ -131,7 +134,7 @@ impl Picture {
         self.letters.get(usize::from(at.0)).copied().flatten()
     }
 
-    /// How people call a node: its port, or the start of its name when its machine is unknown.
+    /// A node's label: its port, or the start of its ID if its host is unknown.
     #[must_use]
     pub fn name(&self, id: NodeId) -> String {
         match self.ids.get(&id).or_else(|| self.ever.get(&id)) {
@@ -140,14 +143,14 @@ impl Picture {
         }
     }
 
-    /// The highest current epoch that a living node knows.
+    /// The highest current epoch of any running node.
     #[must_use]
     pub fn epoch(&self) -> u64 {
         self.views.iter().flatten().map(|view| view.current_epoch.0).max().unwrap_or(0)
     }
 }
 
-/// The rule that a plan takes out.
+/// The safety rule that a plan disables.
 #[must_use]
 pub fn without(plan: &Plan) -> Option<String> {
     let (_, guard) = plan.config.iter().rev().find(|(name, _)| name == "slotscope-break")?;

@@ -1,7 +1,7 @@
 //! The letter of the shard that each machine belongs to.
 //!
-//! Shards have letters, and a letter stays with its slots as long as it can: a replica has its
-//! master's and keeps it when it takes over; whoever comes to own slots without one gets the next.
+//! A letter stays with its slots as long as possible. A replica has its master's letter and keeps
+//! it after a failover. A node without a letter gets the next one when it gains slots.
 
 use slotscope_core::{
     explain::{Demotion, Reason},
@@ -16,17 +16,17 @@ use super::{history::History, picture::Picture};
 /// The letter of each machine: 0 is A.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ShardLetters {
-    now: Vec<Option<u8>>,
-    /// As the plan has them.
+    current: Vec<Option<u8>>,
+    /// The letters at the start of the run.
     planned: Vec<Option<u8>>,
-    /// The first record that was not heard yet.
+    /// The first record that has not been applied.
     next_seq: u64,
-    /// The moment that these letters are of.
+    /// The time for which the letters are valid.
     until: Instant,
 }
 
 impl ShardLetters {
-    /// As the plan says: its masters with slots in their order, and their replicas.
+    /// The initial letters: the plan's masters with slots in order, and their replicas.
     #[must_use]
     pub fn of(plan: &Plan) -> Self {
         let mut letters = vec![None; plan.nodes.len()];
@@ -40,76 +40,79 @@ impl ShardLetters {
                 letters[at] = letters.get(usize::from(master.0)).copied().flatten();
             }
         }
-        Self { now: letters.clone(), planned: letters, next_seq: 0, until: Instant::ZERO }
+        Self { current: letters.clone(), planned: letters, next_seq: 0, until: Instant::ZERO }
     }
 
-    /// What became of the machines until now: the same whichever way this moment was reached.
+    /// Updates the letters to the time of `picture`. The result does not depend on how that time
+    /// was reached.
     pub fn follow(&mut self, picture: &Picture, history: &History) {
         if picture.now < self.until || history.next_seq() < self.next_seq {
-            // Back in time, or in another future.
-            self.now.clone_from(&self.planned);
+            // The run went back in time, or switched to another branch.
+            self.current.clone_from(&self.planned);
             self.next_seq = 0;
         }
         self.until = picture.now;
         // Machines can be added.
-        self.now.resize(picture.hosts.len(), None);
+        self.current.resize(picture.hosts.len(), None);
         self.planned.resize(picture.hosts.len(), None);
         let past = history.until(picture.now);
         let first = past.partition_point(|record| record.seq < self.next_seq);
         for (at, record) in past.iter().enumerate().skip(first) {
             self.next_seq = record.seq + 1;
             if !is_refused(record, &past[at + 1..]) {
-                self.hear(record, picture);
+                self.apply(record, picture);
             }
         }
-        // Who owns slots without having been given any: the plan may have left it to the nodes.
+        // A node may also have gained slots or a master without a recorded action.
         let owns = |host: &HostIdx| {
             let own = picture.view(*host).map(Snapshot::myself);
             own.is_some_and(|own| !own.is_replica && !own.slots.is_empty())
         };
-        picture.each().filter(owns).for_each(|owner| self.give(owner));
+        picture.each().filter(owns).for_each(|owner| self.assign_next(owner));
         for host in picture.each() {
             let own = picture.view(host).map(Snapshot::myself);
             let master = own.filter(|own| own.is_replica).and_then(|own| own.master);
-            self.join(host, master.and_then(|id| picture.ids.get(&id).copied()));
+            self.inherit(host, master.and_then(|id| picture.ids.get(&id).copied()));
         }
     }
 
-    fn hear(&mut self, record: &Record, picture: &Picture) {
+    fn apply(&mut self, record: &Record, picture: &Picture) {
         let host = |id: &NodeId| picture.ids.get(id).copied();
         match (&record.what, record.host) {
-            (What::Did(Action::Move(_, to)), _) => self.give(*to),
-            (What::Did(Action::Command(to, words)), _) => match of_cluster(words) {
-                Some(("addslots" | "addslotsrange", _)) => self.give(*to),
-                Some(("replicate", Some(master))) => self.join(*to, Some(master)),
+            (What::Did(Action::Move(_, to)), _) => self.assign_next(*to),
+            (What::Did(Action::Command(to, args)), _) => match parse_cluster_command(args) {
+                Some(("addslots" | "addslotsrange", _)) => self.assign_next(*to),
+                Some(("replicate", Some(master))) => self.inherit(*to, Some(master)),
                 _ => {}
             },
             (What::Decided(Reason::Elected { replaced, .. }), Some(by)) => {
-                self.join(by, host(replaced));
+                self.inherit(by, host(replaced));
             }
             (What::Decided(Reason::Demoted(Demotion { of, .. })), Some(by)) => {
-                self.join(by, host(of));
+                self.inherit(by, host(of));
             }
             (What::Decided(Reason::Migration(verdict)), Some(by)) if verdict.refused.is_none() => {
-                self.join(by, host(&verdict.to));
+                self.inherit(by, host(&verdict.to));
             }
             _ => {}
         }
     }
 
-    /// The next letter to somebody without one.
-    fn give(&mut self, to: HostIdx) {
-        let next = self.now.iter().flatten().max().map_or(0, |last| last + 1);
-        if let Some(letter) = self.now.get_mut(usize::from(to.0)) {
+    /// Gives a host the next letter, unless it has one.
+    fn assign_next(&mut self, to: HostIdx) {
+        let next = self.current.iter().flatten().max().map_or(0, |last| last + 1);
+        if let Some(letter) = self.current.get_mut(usize::from(to.0)) {
             letter.get_or_insert(next);
         }
     }
 
-    /// The letter of a master to its replica, or to who takes its place.
-    fn join(&mut self, host: HostIdx, master: Option<HostIdx>) {
-        let theirs =
-            master.and_then(|master| self.now.get(usize::from(master.0)).copied().flatten());
-        if let (Some(letter), Some(own)) = (theirs, self.now.get_mut(usize::from(host.0))) {
+    /// Gives a master's letter to its replica or successor.
+    fn inherit(&mut self, host: HostIdx, master: Option<HostIdx>) {
+        let master_letter =
+            master.and_then(|master| self.current.get(usize::from(master.0)).copied().flatten());
+        if let (Some(letter), Some(own)) =
+            (master_letter, self.current.get_mut(usize::from(host.0)))
+        {
             *own = Some(letter);
         }
     }
@@ -117,11 +120,11 @@ impl ShardLetters {
     /// The letters, in the order of the plan.
     #[must_use]
     pub fn each(&self) -> &[Option<u8>] {
-        &self.now
+        &self.current
     }
 }
 
-/// Whether a server said no to a command; it does so at once.
+/// Whether the server rejected this command. Rejections arrive in the same instant.
 fn is_refused(record: &Record, later: &[Record]) -> bool {
     let What::Did(Action::Command(to, _)) = &record.what else { return false };
     let answers = later.iter().take_while(|next| next.at == record.at);
@@ -129,10 +132,10 @@ fn is_refused(record: &Record, later: &[Record]) -> bool {
     answers.any(|next| matches!(&next.what, What::Answer(text) if text.starts_with("(error)")))
 }
 
-/// `CLUSTER ADDSLOTS …` or `CLUSTER REPLICATE @n2`: which, and of whom.
-fn of_cluster(words: &[String]) -> Option<(&str, Option<HostIdx>)> {
+/// Parses `CLUSTER ADDSLOTS …` or `CLUSTER REPLICATE @n2` into the subcommand and the named host.
+fn parse_cluster_command(args: &[String]) -> Option<(&str, Option<HostIdx>)> {
     let known = ["addslots", "addslotsrange", "replicate"];
-    let [_, word, about, ..] = words else { return None };
+    let [_, word, about, ..] = args else { return None };
     let word = known.into_iter().find(|known| word.eq_ignore_ascii_case(known))?;
     let host = about.strip_prefix("@n").and_then(|n| n.parse().ok()).map(HostIdx);
     Some((word, host))
@@ -163,7 +166,7 @@ mod tests {
 
     /// Servers that begin as strangers get letters as they get slots.
     #[test]
-    fn a_shard_that_is_born_gets_the_next_letter() {
+    fn a_new_shard_gets_the_next_letter() {
         let mut plan = Plan::cluster(1, 3, 0);
         for node in &mut plan.nodes {
             (node.slots, node.runs) = (Vec::new(), Runs::Stranger);
@@ -171,17 +174,17 @@ mod tests {
         let mut sim = Sim::new(plan).unwrap();
         assert_eq!(sim.picture().letters, [None; 3]);
         for (host, slots) in [(1, "7"), (0, "8")] {
-            let words = ["CLUSTER", "ADDSLOTS", slots].map(str::to_owned).to_vec();
-            sim.act(Action::Command(HostIdx(host), words));
+            let args = ["CLUSTER", "ADDSLOTS", slots].map(str::to_owned).to_vec();
+            sim.act(Action::Command(HostIdx(host), args));
             sim.seek(sim.now().plus_ms(100));
         }
         assert_eq!(sim.picture().letters, [Some(1), Some(0), None]);
     }
 
-    /// A spare replica comes to a master without one, and takes its place: whoever jumps to the end,
-    /// or comes back from somewhere else, sees the letters of who watched all of it.
+    /// A spare replica migrates to an orphaned master and replaces it. Seeking must give the same
+    /// letters as playing through.
     #[test]
-    fn every_way_to_a_moment_leads_to_the_same_letters() {
+    fn seeking_gives_the_same_letters_as_playing() {
         let mut plan = Plan::cluster(2, 3, 1);
         let mut spare = plan.nodes[3].clone();
         spare.port = 7006;

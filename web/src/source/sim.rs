@@ -8,25 +8,25 @@ use slotscope_core::{
 
 use super::{history::History, picture::Picture, shard_letters::ShardLetters};
 
-/// Events between two looks at the clock; some tens of microseconds of work.
-const SLICE: u32 = 256;
-/// Less than this between the present and the last moment seen is no future worth keeping.
-const FUTURE_MS: u64 = 100;
-/// Records are looked at before the world lets go of them.
-const LOOK_MS: u64 = 500;
-/// How far "next interesting" looks ahead before it gives up and pauses there.
+/// The number of events between two checks of the time budget: some tens of microseconds of work.
+const EVENTS_PER_SLICE: u32 = 256;
+/// A known future that is shorter than this is not kept as a branch.
+const FUTURE_MIN_MS: u64 = 100;
+/// The interval at which records are collected, before the world drops them.
+const COLLECT_MS: u64 = 500;
+/// How far to search for the next event before giving up.
 const LOOK_AHEAD_MS: u64 = 60_000;
 
-/// A run: the world and what was seen of it.
+/// A simulated run: the world and its history.
 #[derive(Clone, Debug)]
 pub struct Sim {
     world: World,
     history: History,
     letters: ShardLetters,
-    /// The furthest moment that was seen of this future.
+    /// The furthest time that this branch has reached.
     reached: Instant,
-    /// What is still done when its time comes, whatever the reader has done before.
-    bound: Vec<TimedAction>,
+    /// The scheduled actions that still happen if the user acts before them.
+    pinned: Vec<TimedAction>,
 }
 
 /// The plan of the lab: three masters with a replica each, and one application. Messages take
@@ -36,35 +36,35 @@ pub fn lab_plan(seed: u64) -> Plan {
     lab_plan_of(seed, 3, 1)
 }
 
-/// The same with another number of masters, and of replicas for each.
+/// The plan of the lab with these numbers of masters and of replicas per master.
 #[must_use]
 pub fn lab_plan_of(seed: u64, masters: u16, replicas: u16) -> Plan {
     let mut plan = Plan::cluster(seed, masters, replicas);
     plan.net = NetPlan { latency_us: 20_000, jitter_us: 10_000 };
-    // As in everybody's first redis.conf of a cluster: who starts again has its data.
+    // As in the Redis cluster tutorial, so that a restarted server keeps its data.
     plan.config.push(("appendonly".into(), "yes".into()));
     plan
 }
 
 /// The directive that says which server a world behaves like.
-const LIKE: &str = "slotscope-like";
+const VERSION_DIRECTIVE: &str = "slotscope-like";
 
 /// The server that a plan behaves like.
 #[must_use]
 pub fn like_of(plan: &Plan) -> Version {
-    let line = plan.config.iter().rev().find(|(name, _)| name == LIKE);
+    let line = plan.config.iter().rev().find(|(name, _)| name == VERSION_DIRECTIVE);
     line.and_then(|(_, name)| Version::named(name)).unwrap_or_default()
 }
 
 /// The same plan, behaving like another server. Its other lines stay as they are, and in their order.
 #[must_use]
 pub fn like(mut plan: Plan, version: Version) -> Plan {
-    let last = plan.config.iter().rposition(|(name, _)| name == LIKE);
+    let last = plan.config.iter().rposition(|(name, _)| name == VERSION_DIRECTIVE);
     match last {
         Some(at) if version == Version::Slotscope => drop(plan.config.remove(at)),
         Some(at) => plan.config[at].1 = version.name().into(),
         None if version == Version::Slotscope => {}
-        None => plan.config.push((LIKE.into(), version.name().into())),
+        None => plan.config.push((VERSION_DIRECTIVE.into(), version.name().into())),
     }
     plan
 }
@@ -86,37 +86,37 @@ impl Sim {
         World::replay(plan, journal, at).map(Self::of)
     }
 
-    /// The same deeds, those still to come included, up to the same moment under another version.
+    /// Replays the same actions, including scheduled ones, to the same time under another version.
     ///
     /// # Errors
     /// As [`World::new`].
     pub fn under(&self, version: Version) -> Result<Self, String> {
         let plan = like(self.world.plan().clone(), version);
         let mut sim = Self::open(plan, self.world.journal(), Instant::ZERO)?;
-        sim.bound.clone_from(&self.bound);
-        // The line of time stays as long as it was.
+        sim.pinned.clone_from(&self.pinned);
+        // Keep the length of the timeline.
         sim.seek(self.reached);
         sim.seek(self.now());
         Ok(sim)
     }
 
-    /// Takes over a world as it stands.
+    /// Wraps an existing world.
     #[must_use]
     pub fn of(world: World) -> Self {
         let letters = ShardLetters::of(world.plan());
         let (history, reached) = (History::default(), Instant::ZERO);
-        let mut sim = Self { world, history, letters, reached, bound: Vec::new() };
-        sim.look();
+        let mut sim = Self { world, history, letters, reached, pinned: Vec::new() };
+        sim.collect_records();
         sim
     }
 
-    /// The world, to read.
+    /// The simulated world.
     #[must_use]
     pub const fn world(&self) -> &World {
         &self.world
     }
 
-    /// What was seen so far.
+    /// The records so far.
     #[must_use]
     pub const fn history(&self) -> &History {
         &self.history
@@ -147,14 +147,14 @@ impl Sim {
     /// Runs to `until` as long as `has_time` says so.
     pub fn advance(&mut self, until: Instant, mut has_time: impl FnMut() -> bool) {
         loop {
-            let end = self.world.run_until(until, SLICE);
+            let end = self.world.run_until(until, EVENTS_PER_SLICE);
             if end != RunEnd::Budget || !has_time() {
                 break;
             }
         }
         // A slice can end between two events of one instant, and no seek or link could return there.
         while self.world.run_until(self.now(), u32::MAX) != RunEnd::Reached {}
-        self.look();
+        self.collect_records();
     }
 
     /// Runs to the next instant at which something can be seen to happen.
@@ -168,7 +168,7 @@ impl Sim {
             }
             self.world.run_until(next, u32::MAX);
         }
-        self.look();
+        self.collect_records();
     }
 
     /// Goes to the last instant at which something happened, or to the start.
@@ -177,8 +177,8 @@ impl Sim {
         self.seek(to);
     }
 
-    /// Runs to the next interesting moment; false, and no step further, when there is none within
-    /// a minute.
+    /// Runs to the next key event. Returns false, and does not move, if there is none within a
+    /// minute.
     pub fn next_interesting(&mut self) -> bool {
         let start = self.now();
         if let Some(mark) = self.history.news_after(start) {
@@ -187,7 +187,7 @@ impl Sim {
         }
         let limit = start.plus_ms(LOOK_AHEAD_MS);
         while self.now() < limit {
-            self.seek(self.now().plus_ms(LOOK_MS));
+            self.seek(self.now().plus_ms(COLLECT_MS));
             if let Some(mark) = self.history.news_after(start) {
                 self.seek(mark.at);
                 return true;
@@ -199,102 +199,102 @@ impl Sim {
 
     /// Goes to a moment, back or ahead.
     pub fn seek(&mut self, at: Instant) {
-        // What was seen before need not be looked at again.
+        // The history already has the records up to there.
         if at <= self.reached {
             return self.world.seek(at);
         }
-        while self.now().plus_ms(LOOK_MS) < at {
-            self.world.seek(self.now().plus_ms(LOOK_MS));
-            self.look();
+        while self.now().plus_ms(COLLECT_MS) < at {
+            self.world.seek(self.now().plus_ms(COLLECT_MS));
+            self.collect_records();
         }
         self.world.seek(at);
-        self.look();
+        self.collect_records();
     }
 
-    /// Does something to the world now; another future begins.
+    /// Performs an action now, and drops the known future except for pinned actions.
     pub fn act(&mut self, action: Action) {
-        let mut ahead = self.ahead();
-        ahead.retain(|entry| self.bound.contains(entry));
-        self.act_before(action, &ahead);
+        let mut upcoming = self.scheduled();
+        upcoming.retain(|entry| self.pinned.contains(entry));
+        self.act_before(action, &upcoming);
     }
 
-    /// From now on, what is planned stays planned when something else is done before it.
+    /// Pins the scheduled actions, so that they survive earlier actions of the user.
     pub fn bind(&mut self) {
-        self.bound = self.ahead();
+        self.pinned = self.scheduled();
     }
 
-    /// Whether something was done in this very instant, and all that lies ahead would come after any deed.
-    /// Several things that are done at once then begin one future, not one each.
+    /// Whether the user has just made a change, and only pinned actions follow. Simultaneous
+    /// actions then start one branch, not one each.
     #[must_use]
     pub fn has_just_parted(&self) -> bool {
         let now = self.now();
         let mut since = self.world.journal().iter().filter(|entry| entry.at >= now);
         let is_new = |entry: &TimedAction| entry.at == now && entry.action.is_deed();
         self.reached <= now
-            && since.clone().any(|entry| is_new(entry) && !self.bound.contains(entry))
-            && since.all(|entry| entry.at == now || self.bound.contains(entry))
+            && since.clone().any(|entry| is_new(entry) && !self.pinned.contains(entry))
+            && since.all(|entry| entry.at == now || self.pinned.contains(entry))
     }
 
-    fn ahead(&self) -> Vec<TimedAction> {
+    fn scheduled(&self) -> Vec<TimedAction> {
         self.world.journal().iter().filter(|entry| entry.at > self.now()).cloned().collect()
     }
 
-    fn act_before(&mut self, action: Action, ahead: &[TimedAction]) {
+    fn act_before(&mut self, action: Action, upcoming: &[TimedAction]) {
         self.history.forget_from(self.world.next_seq(), self.now());
         self.reached = self.now();
         self.world.act(action);
-        self.world.expect(ahead);
-        self.look();
+        self.world.expect(upcoming);
+        self.collect_records();
     }
 
-    /// Asks something now; what is known to be done later is still done.
+    /// Performs a read-only action now, and keeps all scheduled actions.
     pub fn ask(&mut self, action: Action) {
-        self.act_before(action, &self.ahead());
+        self.act_before(action, &self.scheduled());
     }
 
-    /// One thing otherwise: another future begins just before it.
+    /// Applies a counterfactual change, and rewinds to just before it.
     pub fn change(&mut self, change: &Change) {
         self.world.change(change);
         self.history.forget_from(self.world.next_seq(), self.now());
         self.reached = self.now();
     }
 
-    /// Whether something is known to lie ahead of the present.
+    /// Whether the run is known beyond the present.
     #[must_use]
     pub fn has_future(&self) -> bool {
-        self.end().ms_since(self.now()) >= FUTURE_MS
+        self.end().ms_since(self.now()) >= FUTURE_MIN_MS
     }
 
-    /// What lies ahead will not happen, unless it happens by itself.
+    /// Drops the known future, for an undo.
     pub fn forget_future(&mut self) {
         self.history.forget_from(self.world.next_seq(), self.now());
         self.reached = self.now();
-        // What comes next is what is being taken back, even if it was bound to happen.
-        let mut ahead = self.ahead();
-        let next = ahead.first().map(|entry| entry.at);
-        ahead.retain(|entry| Some(entry.at) != next && self.bound.contains(entry));
-        self.world.expect(&ahead);
+        // The next action is the one being undone, so it is dropped even if it is pinned.
+        let mut upcoming = self.scheduled();
+        let next = upcoming.first().map(|entry| entry.at);
+        upcoming.retain(|entry| Some(entry.at) != next && self.pinned.contains(entry));
+        self.world.expect(&upcoming);
     }
 
-    /// The first thing done to the cluster since then, and after so many others.
+    /// The first change to the cluster since a time, ignoring the first `skip` actions.
     #[must_use]
-    pub fn first_deed_since(&self, since: Instant, others: usize) -> Option<&Action> {
+    pub fn first_deed_since(&self, since: Instant, skip: usize) -> Option<&Action> {
         let journal = self.world.journal();
-        let first = journal.partition_point(|entry| entry.at < since).max(others);
+        let first = journal.partition_point(|entry| entry.at < since).max(skip);
         let later = journal.get(first..).unwrap_or_default();
         later.iter().map(|entry| &entry.action).find(|action| action.is_deed())
     }
 
-    fn look(&mut self) {
+    fn collect_records(&mut self) {
         let from = self.history.next_seq();
-        // A replica's opinion counts for nothing.
-        let votes = |host| {
+        // Only masters with slots vote.
+        let is_voter = |host| {
             let view = self.world.snapshot(host);
             view.is_some_and(|view| {
                 view.myself().master.is_none() && !view.myself().slots.is_empty()
             })
         };
-        self.history.absorb(self.world.records(from), votes);
+        self.history.absorb(self.world.records(from), is_voter);
         self.reached = self.reached.max(self.world.now());
     }
 }

@@ -1,61 +1,61 @@
-//! Several files as one: a ZIP archive in which nothing is compressed.
+//! Writes an uncompressed ZIP archive.
 //!
-//! Only what every program that opens archives reads: names in ASCII, no folders, the first day that
-//! the format knows.
+//! It uses only features that every unzip program supports: ASCII names, no folders, and the
+//! earliest date of the format.
 
 use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
 
-/// It computes instead of looking up: a table would be loaded by everybody who reads the page.
+/// Without a lookup table, which every visitor would have to download.
 const CRC: Crc<u32, NoTable> = Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC);
 
-/// 1980-01-01, as the format writes days.
+/// 1980-01-01 as an MS-DOS date.
 const FIRST_DAY: u32 = 1 << 5 | 1;
-/// The first version of the format reads it.
+/// The version needed to extract: 1.0.
 const VERSION: u32 = 10;
 
 /// An archive of these files: a name and a text each.
 #[must_use]
 pub fn archive(files: &[(String, String)]) -> Vec<u8> {
-    let (mut archive, mut list) = (Vec::new(), Vec::new());
+    let (mut archive, mut directory) = (Vec::new(), Vec::new());
     for (name, text) in files {
-        let begins = long(archive.len());
-        // What both the file and the list at the end say of it.
-        let mut about = Vec::new();
-        put(&mut about, &[(VERSION, 2), (0, 2), (0, 2), (0, 2), (FIRST_DAY, 2)]);
-        let size = long(text.len());
-        put(&mut about, &[(CRC.checksum(text.as_bytes()), 4), (size, 4), (size, 4)]);
-        put(&mut about, &[(long(name.len()), 2), (0, 2)]);
+        let offset = to_u32(archive.len());
+        // The fields that the local header and the central directory share.
+        let mut header = Vec::new();
+        put(&mut header, &[(VERSION, 2), (0, 2), (0, 2), (0, 2), (FIRST_DAY, 2)]);
+        let size = to_u32(text.len());
+        put(&mut header, &[(CRC.checksum(text.as_bytes()), 4), (size, 4), (size, 4)]);
+        put(&mut header, &[(to_u32(name.len()), 2), (0, 2)]);
 
         archive.extend(b"PK\x03\x04");
-        archive.extend(&about);
+        archive.extend(&header);
         archive.extend(name.bytes().chain(text.bytes()));
 
-        list.extend(b"PK\x01\x02");
-        put(&mut list, &[(VERSION, 2)]);
-        list.extend(about);
-        put(&mut list, &[(0, 2), (0, 2), (0, 2), (0, 4), (begins, 4)]);
-        list.extend(name.bytes());
+        directory.extend(b"PK\x01\x02");
+        put(&mut directory, &[(VERSION, 2)]);
+        directory.extend(header);
+        put(&mut directory, &[(0, 2), (0, 2), (0, 2), (0, 4), (offset, 4)]);
+        directory.extend(name.bytes());
     }
-    let (begins, count) = (long(archive.len()), long(files.len()));
-    archive.extend(&list);
+    let (offset, count) = (to_u32(archive.len()), to_u32(files.len()));
+    archive.extend(&directory);
     archive.extend(b"PK\x05\x06");
     put(
         &mut archive,
-        &[(0, 2), (0, 2), (count, 2), (count, 2), (long(list.len()), 4), (begins, 4)],
+        &[(0, 2), (0, 2), (count, 2), (count, 2), (to_u32(directory.len()), 4), (offset, 4)],
     );
     put(&mut archive, &[(0, 2)]);
     archive
 }
 
-/// Appends numbers, each in so many bytes, the lowest first.
+/// Appends little-endian numbers, each with its width in bytes.
 fn put(to: &mut Vec<u8>, numbers: &[(u32, usize)]) {
     for (number, bytes) in numbers {
         to.extend(number.to_le_bytes().iter().take(*bytes));
     }
 }
 
-/// What a tab can hold is far below what the format can.
-fn long(length: usize) -> u32 {
+/// A browser tab holds far less than the format's limit of 4 GiB.
+fn to_u32(length: usize) -> u32 {
     u32::try_from(length).unwrap_or(u32::MAX)
 }
 
@@ -63,7 +63,7 @@ fn long(length: usize) -> u32 {
 mod tests {
     use super::*;
 
-    /// The sum is what other programs find for this file.
+    /// The expected CRC is the one that other programs compute.
     #[test]
     fn an_archive_holds_a_file_and_lists_it() {
         let files = [("a.log".to_string(), "hello\n".to_string())];

@@ -1,8 +1,9 @@
-//! A run on a sheet of paper: a line for each server, time runs down, messages are arrows.
+//! A printable sequence diagram of a run: a lane for each server, with time running down and
+//! messages as arrows.
 //!
-//! A sheet has little room, so it has to choose: the last failover rather than the whole run, and of that
-//! what somebody decided, with the messages that led there. Heartbeats that changed nothing are counted and
-//! left out. `sheet` says where things stand and draws them.
+//! To fit on one page, it shows the last failover by default, and only decisions and the messages
+//! that led to them. Other heartbeats are only counted. This module selects the content, and
+//! `sheet` lays it out and draws it.
 
 mod sheet;
 
@@ -16,48 +17,49 @@ use slotscope_core::{
 
 use crate::source::history::{History, Hop, Mark, MarkKind};
 
-/// More moments than these find no room on a sheet.
-const MOMENTS_MAX: usize = 60;
-/// No more than these are looked at.
-const LOOKED_AT_MAX: usize = 2000;
-/// More servers than these cannot have a line each.
+/// The maximum number of events in a diagram.
+const EVENTS_MAX: usize = 60;
+/// The maximum number of events to choose from.
+const CANDIDATES_MAX: usize = 2000;
+/// The maximum number of lanes.
 const LANES_MAX: usize = 8;
-/// A failover is over when everybody has heard of it.
-const HEARD_MS: u64 = 1500;
-/// What was done to the cluster so long before a server fell silent led to that.
+/// The time after an election in which all nodes learn its result.
+const PROPAGATION_MS: u64 = 1500;
+/// An action at most this long before a server fell silent counts as the cause.
 const CAUSE_MS: u64 = 10_000;
-/// A message belongs to a decision that is so near.
+/// A message is related to a decision within this time.
 const NEAR_MS: u64 = 120;
 
-/// What a sheet shows: moments, messages, and for whom there is a line.
+/// The content of a diagram: events, messages and lanes.
 #[derive(Clone, Debug, Default)]
 pub struct SequenceDiagram {
-    /// From when on.
+    /// The start time.
     pub from: Instant,
-    /// Until when.
+    /// The end time.
     pub to: Instant,
-    /// Decisions and deeds, oldest first.
-    pub moments: Vec<Moment>,
+    /// Decisions and actions, oldest first.
+    pub moments: Vec<Event>,
     /// Messages, oldest first.
     pub hops: Vec<Hop>,
-    /// The servers that have a line.
+    /// The servers that have a lane.
     pub lanes: Vec<HostIdx>,
-    /// Heartbeats that led to none of this.
+    /// The number of omitted heartbeats.
     pub idle: usize,
-    /// How many servers have no line, and how many moments are not told: others matter more.
+    /// The numbers of servers and of events that were omitted for lack of space.
     pub left_out: (usize, usize),
 }
 
-/// A decision, or something that was done.
+/// A decision or an action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Moment {
+pub struct Event {
     /// Its mark in the history.
     pub mark: Mark,
-    /// At which server; none: an application, or the network.
+    /// The server; `None` for an application or the network.
     pub host: Option<HostIdx>,
 }
 
-/// The last failover up to `now`: from what was done to the old master until all have heard of the new one.
+/// The time span of the last failover up to `now`: from the action that caused it until all nodes
+/// know the new master.
 #[must_use]
 pub fn last_failover(history: &History, now: Instant) -> Option<(Instant, Instant)> {
     let marks = history.marks();
@@ -72,14 +74,14 @@ pub fn last_failover(history: &History, now: Instant) -> Option<(Instant, Instan
         (_, Reason::Suspected { silent_ms, .. }) => Some(mark.at.minus_ms(*silent_ms)),
         _ => None,
     });
-    // Who is told to take over is not silent before.
+    // In a manual failover, the old master is never silent.
     let began = silent.unwrap_or(won.at);
-    let deed = past(began).find(|mark| mark.kind == MarkKind::Action);
-    let deed = deed.map(|mark| mark.at).filter(|at| began.ms_since(*at) < CAUSE_MS);
-    Some((deed.unwrap_or(began), won.at.plus_ms(HEARD_MS).min(now)))
+    let cause = past(began).find(|mark| mark.kind == MarkKind::Action);
+    let cause = cause.map(|mark| mark.at).filter(|at| began.ms_since(*at) < CAUSE_MS);
+    Some((cause.unwrap_or(began), won.at.plus_ms(PROPAGATION_MS).min(now)))
 }
 
-/// How much a moment matters when there is no room for all.
+/// The priority of an event when not all of them fit.
 const fn weight(kind: MarkKind) -> u8 {
     match kind {
         MarkKind::Serving | MarkKind::Process => 0,
@@ -91,10 +93,10 @@ const fn weight(kind: MarkKind) -> u8 {
 }
 
 impl SequenceDiagram {
-    /// What happened between two moments, as far as it can be told on a sheet.
+    /// Selects the content for a time span.
     #[must_use]
     pub fn of(history: &History, (from, to): (Instant, Instant), hosts: &[HostIdx]) -> Self {
-        // What a replica thinks of others counts for nothing, and it has no vote.
+        // Omit the suspicions and vote refusals of replicas, which do not count.
         let counts = |mark: &&Mark| {
             (from..=to).contains(&mark.at)
                 && match history.decision(mark.seq) {
@@ -103,46 +105,47 @@ impl SequenceDiagram {
                     _ => true,
                 }
         };
-        let mut moments: Vec<Moment> = history
+        let mut events: Vec<Event> = history
             .marks()
             .iter()
             .filter(counts)
-            .map(|mark| Moment { mark: *mark, host: host_of(history, mark) })
+            .map(|mark| Event { mark: *mark, host: host_of(history, mark) })
             .collect();
-        // Of a very long run its end.
-        moments.drain(..moments.len().saturating_sub(LOOKED_AT_MAX));
-        let mut tale = Self { from, to, moments, lanes: hosts.to_vec(), ..Self::default() };
-        while tale.moments.len() > MOMENTS_MAX {
-            tale.forget_one();
+        // In a very long run, keep the end.
+        events.drain(..events.len().saturating_sub(CANDIDATES_MAX));
+        let mut diagram =
+            Self { from, to, moments: events, lanes: hosts.to_vec(), ..Self::default() };
+        while diagram.moments.len() > EVENTS_MAX {
+            diagram.drop_event();
         }
-        while tale.lanes.len() > LANES_MAX {
-            tale.forget_server();
+        while diagram.lanes.len() > LANES_MAX {
+            diagram.drop_lane();
         }
-        tale.choose_hops(history);
-        tale
+        diagram.choose_hops(history);
+        diagram
     }
 
-    /// Tells less; false when nothing can be spared.
+    /// Drops one event. Returns false if only one is left.
     fn thin_out(&mut self, history: &History) -> bool {
         if self.moments.len() < 2 {
             return false;
         }
-        self.forget_one();
+        self.drop_event();
         self.choose_hops(history);
         true
     }
 
-    /// Forgets the moment that matters least.
-    fn forget_one(&mut self) {
-        let moments = self.moments.iter().enumerate().rev();
-        if let Some((at, _)) = moments.min_by_key(|(_, m)| weight(m.mark.kind)) {
+    /// Drops the least important event.
+    fn drop_event(&mut self) {
+        let events = self.moments.iter().enumerate().rev();
+        if let Some((at, _)) = events.min_by_key(|(_, m)| weight(m.mark.kind)) {
             self.moments.remove(at);
             self.left_out.1 += 1;
         }
     }
 
-    /// Forgets the server to which least happened.
-    fn forget_server(&mut self) {
+    /// Drops the lane with the least important events.
+    fn drop_lane(&mut self) {
         let share = |host: &HostIdx| -> u32 {
             let here = self.moments.iter().filter(|m| m.host == Some(*host));
             here.map(|m| 1 << (3 * u32::from(weight(m.mark.kind)))).sum()
@@ -154,24 +157,24 @@ impl SequenceDiagram {
         }
     }
 
-    /// Messages near the moments that are told, between servers that have a line.
+    /// Selects the relevant messages between servers that have a lane.
     fn choose_hops(&mut self, history: &History) {
         let hops = history.hops();
         let first = hops.partition_point(|hop| hop.sent_at < self.from);
         let last = hops.partition_point(|hop| hop.sent_at <= self.to);
         let within = &hops[first..last.max(first)];
         let has_lane = |hop: &Hop| self.lanes.contains(&hop.from) && self.lanes.contains(&hop.to);
-        let told = |hop: &&Hop| has_lane(hop) && self.tells(history, hop);
-        let chosen: Vec<Hop> = within.iter().filter(told).copied().collect();
-        let is_beat = |hop: &&Hop| matches!(hop.kind, FlightKind::Ping | FlightKind::Pong);
-        let told = chosen.iter().filter(is_beat).count();
-        self.idle = within.iter().filter(is_beat).count() - told;
+        let selected = |hop: &&Hop| has_lane(hop) && self.is_relevant(history, hop);
+        let chosen: Vec<Hop> = within.iter().filter(selected).copied().collect();
+        let is_heartbeat = |hop: &&Hop| matches!(hop.kind, FlightKind::Ping | FlightKind::Pong);
+        let selected = chosen.iter().filter(is_heartbeat).count();
+        self.idle = within.iter().filter(is_heartbeat).count() - selected;
         self.hops = chosen;
     }
 
-    /// Whether a message belongs to what is told.
-    fn tells(&self, history: &History, hop: &Hop) -> bool {
-        let is_near = |m: &Moment| {
+    /// Whether a message is relevant to the selected events.
+    fn is_relevant(&self, history: &History, hop: &Hop) -> bool {
+        let is_near = |m: &Event| {
             m.mark.at.ms_since(hop.sent_at).max(hop.sent_at.ms_since(m.mark.at)) < NEAR_MS
         };
         if !self.moments.iter().any(is_near) {
@@ -184,16 +187,17 @@ impl SequenceDiagram {
             | FlightKind::Update
             | FlightKind::MfStart
             | FlightKind::Meet => true,
-            // Those that led to something that is told, or brought a report to whoever counted them.
+            // A heartbeat is relevant if it caused a selected event, or brought a failure report to
+            // the node that declared FAIL.
             FlightKind::Ping | FlightKind::Pong => hop.end.is_some_and(|(end, at, _)| {
                 let items = history.items();
                 let after = &items[items.partition_point(|record| record.seq < end)..];
                 let mut led = after.iter().take_while(|record| record.at == at);
                 led.any(|record| {
                     let reports = matches!(record.what, What::Decided(Reason::Reported { .. }));
-                    let mut moments = self.moments.iter();
+                    let mut events = self.moments.iter();
                     record.cause == Some(end)
-                        && moments.any(|m| {
+                        && events.any(|m| {
                             let agrees = m.mark.kind == MarkKind::Fail && m.mark.at >= at;
                             m.mark.seq == record.seq || reports && agrees && m.host == Some(hop.to)
                         })
@@ -207,7 +211,7 @@ impl SequenceDiagram {
     }
 }
 
-/// Where something happened.
+/// The server on which an event happened.
 fn host_of(history: &History, mark: &Mark) -> Option<HostIdx> {
     let record = history.item(mark.seq)?;
     match &record.what {

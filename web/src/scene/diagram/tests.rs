@@ -1,4 +1,4 @@
-//! A failover on paper: all of it, and never more than a sheet.
+//! Tests that the diagram of a failover is complete and fits on one page.
 
 use slotscope_core::sim::Action;
 
@@ -9,7 +9,7 @@ use crate::{
     source::sim::{Sim, lab_plan_of},
 };
 
-/// A page on which the third master was killed, with so many masters and replicas of each.
+/// A page with a cluster of this size, whose third master was killed.
 fn page(masters: u16, replicas: u16) -> Page {
     let mut page = Page::new(Settings::default(), 7).unwrap();
     let mut sim = Sim::new(lab_plan_of(7, masters, replicas)).unwrap();
@@ -21,22 +21,22 @@ fn page(masters: u16, replicas: u16) -> Page {
 }
 
 #[test]
-fn a_failover_is_told_from_the_deed_to_the_news() {
+fn a_diagram_spans_a_failover_from_cause_to_result() {
     let page = page(3, 1);
     let (from, to) = page.drawn_span();
     assert_eq!(from, Instant::from_millis(20_000));
     assert!(to < Instant::from_millis(35_000), "{to}");
     let hosts: Vec<HostIdx> = page.run.picture.each().collect();
-    let tale = SequenceDiagram::of(page.run.sim.history(), (from, to), &hosts);
-    let has = |kind: MarkKind| tale.moments.iter().any(|m| m.mark.kind == kind);
+    let diagram = SequenceDiagram::of(page.run.sim.history(), (from, to), &hosts);
+    let has = |kind: MarkKind| diagram.moments.iter().any(|m| m.mark.kind == kind);
     for kind in
         [MarkKind::Action, MarkKind::Pfail, MarkKind::Fail, MarkKind::Vote, MarkKind::Elected]
     {
         assert!(has(kind), "{kind:?} is missing");
     }
-    let votes = tale.hops.iter().filter(|hop| hop.kind == FlightKind::AuthAck);
+    let votes = diagram.hops.iter().filter(|hop| hop.kind == FlightKind::AuthAck);
     assert_eq!(votes.count(), 2);
-    assert!(tale.idle > 50, "{}", tale.idle);
+    assert!(diagram.idle > 50, "{}", diagram.idle);
 }
 
 #[test]
@@ -47,19 +47,19 @@ fn every_run_fits_on_one_sheet() {
             let svg = page.diagram(&Messages::new(lang));
             assert!(svg.contains("AUTH_ACK"), "{svg}");
             assert!(svg.contains(">7002<") && !svg.contains('⟨'), "{svg}");
-            assert!(furthest(&svg, " y=") < 1000.0, "{masters} masters");
-            // Dots stand on the lines of servers, also where not all have one.
-            assert!(furthest(&svg, " cx=") <= 480.0, "{masters} masters");
+            assert!(max_attribute(&svg, " y=") < 1000.0, "{masters} masters");
+            // Dots stay on the lanes, even if some servers have none.
+            assert!(max_attribute(&svg, " cx=") <= 480.0, "{masters} masters");
         }
-        // All of a run, too.
+        // The diagram of the whole run fits too.
         page.play.zoom_s = 3600;
         let svg = page.diagram(&Messages::new(Lang::En));
-        assert!(furthest(&svg, " y=") < 1000.0, "{masters} masters, all of the run");
+        assert!(max_attribute(&svg, " y=") < 1000.0, "{masters} masters, all of the run");
     }
 }
 
 /// The largest number that an attribute has.
-fn furthest(svg: &str, attribute: &str) -> f64 {
+fn max_attribute(svg: &str, attribute: &str) -> f64 {
     let values = svg.split(attribute).skip(1).filter_map(|rest| rest.split('"').nth(1));
     values.filter_map(|value| value.parse().ok()).fold(0.0, f64::max)
 }

@@ -1,18 +1,18 @@
-//! The page's canvas as a pen.
+//! Implements the drawing operations on an HTML canvas.
 
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
 use crate::scene::pen::{Area, Pen, Point, Stroke, TextStyle};
 
-/// A canvas in the stage's own pixels.
+/// A canvas that uses the stage's coordinates.
 #[derive(Debug)]
-pub(super) struct Brush(CanvasRenderingContext2d);
+pub(super) struct Canvas(CanvasRenderingContext2d);
 
-/// The canvas at the size of its box, with nothing on it.
-pub(super) fn of(canvas: &HtmlCanvasElement, (width, height): (f64, f64)) -> Option<Brush> {
+/// Resizes the canvas to its element, clears it, and scales it to the stage.
+pub(super) fn prepare(canvas: &HtmlCanvasElement, (width, height): (f64, f64)) -> Option<Canvas> {
     let context = canvas.get_context("2d").ok()??;
-    let brush: CanvasRenderingContext2d = context.dyn_into().ok()?;
+    let context: CanvasRenderingContext2d = context.dyn_into().ok()?;
     let ratio = web_sys::window().map_or(1.0, |w| w.device_pixel_ratio()).clamp(1.0, 3.0);
     let (w, h) = (f64::from(canvas.client_width()), f64::from(canvas.client_height()));
     let (pixels_w, pixels_h) = (pixels(w * ratio), pixels(h * ratio));
@@ -20,16 +20,16 @@ pub(super) fn of(canvas: &HtmlCanvasElement, (width, height): (f64, f64)) -> Opt
         canvas.set_width(pixels_w);
         canvas.set_height(pixels_h);
     }
-    brush.set_transform(1.0, 0.0, 0.0, 1.0, 0.0, 0.0).ok()?;
-    brush.clear_rect(0.0, 0.0, f64::from(pixels_w), f64::from(pixels_h));
+    context.set_transform(1.0, 0.0, 0.0, 1.0, 0.0, 0.0).ok()?;
+    context.clear_rect(0.0, 0.0, f64::from(pixels_w), f64::from(pixels_h));
     // As `preserveAspectRatio="xMidYMid meet"` does for the SVG below.
     let scale = (w / width).min(h / height) * ratio;
     let left = (w * ratio - width * scale) / 2.0;
     let top = (h * ratio - height * scale) / 2.0;
-    brush.set_transform(scale, 0.0, 0.0, scale, left, top).ok()?;
-    brush.set_text_align("center");
-    brush.set_text_baseline("middle");
-    Some(Brush(brush))
+    context.set_transform(scale, 0.0, 0.0, scale, left, top).ok()?;
+    context.set_text_align("center");
+    context.set_text_baseline("middle");
+    Some(Canvas(context))
 }
 
 fn pixels(n: f64) -> u32 {
@@ -38,7 +38,7 @@ fn pixels(n: f64) -> u32 {
     n
 }
 
-impl Brush {
+impl Canvas {
     fn stroke(&self, stroke: Stroke<'_>) {
         self.dash(stroke.dashes);
         self.0.set_stroke_style_str(stroke.ink);
@@ -51,7 +51,7 @@ impl Brush {
         }
     }
 
-    /// Most lines have no gaps: nothing is asked of the browser for them.
+    /// Skips the browser call for solid lines, which are the most common.
     fn dash(&self, dashes: Option<(f64, f64)>) {
         if let Some((dash, gap)) = dashes {
             let dashes = js_sys::Array::of2(&JsValue::from_f64(dash), &JsValue::from_f64(gap));
@@ -60,7 +60,7 @@ impl Brush {
     }
 }
 
-impl Pen for Brush {
+impl Pen for Canvas {
     fn lines(&mut self, lines: &[(Point, Point)], stroke: Stroke<'_>) {
         self.0.begin_path();
         for (from, to) in lines {
@@ -89,11 +89,11 @@ impl Pen for Brush {
         }
     }
 
-    fn word(&mut self, (x, y): Point, text: &str, letters: TextStyle<'_>) {
-        let TextStyle { ink, size, weight, around } = letters;
+    fn centred_text(&mut self, (x, y): Point, text: &str, style: TextStyle<'_>) {
+        let TextStyle { ink, size, weight, around: outline } = style;
         self.0.set_font(&format!("{weight} {size}px system-ui, sans-serif"));
-        if let Some(around) = around {
-            self.0.set_stroke_style_str(around);
+        if let Some(outline) = outline {
+            self.0.set_stroke_style_str(outline);
             self.0.set_line_width(4.0);
             self.0.stroke_text(text, x, y).unwrap_or(());
         }
