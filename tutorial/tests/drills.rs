@@ -1,7 +1,8 @@
-//! Does every written run of every drill end as its file says?
+//! Checks that every run file of every drill ends as it says.
 //!
-//! A `*.run` file has one row `expect <verdict> <flaws> errors <n> lost <n>`, and `>` rows with what the line
-//! before them must print. `UPDATE=1` writes the `expect` rows anew; `DRILL=08 TRACE=yes` tells one drill.
+//! A `*.run` file has one row `expect <verdict> <flaws> errors <n> lost <n>`, and `>` rows with the
+//! expected output of the previous line. `UPDATE=1` rewrites the `expect` rows; `DRILL=08
+//! TRACE=yes` traces one drill.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -24,7 +25,7 @@ use slotscope_tutorial::{
 };
 
 /// The folder as it is on the disk now, with all of its runs.
-fn on_disk(path: &Path) -> Folder {
+fn read_folder(path: &Path) -> Folder {
     let read = |entry: std::io::Result<fs::DirEntry>| {
         let entry = entry.unwrap();
         (entry.file_name().into_string().unwrap(), fs::read_to_string(entry.path()).unwrap())
@@ -35,23 +36,24 @@ fn on_disk(path: &Path) -> Folder {
 }
 
 fn begin(folder: &Folder, variant: &Variant) -> DrillSession {
-    let drill = Drill::read(folder, variant, Lang::En).unwrap_or_else(|fault| panic!("{fault}"));
+    let drill = Drill::read(folder, variant, Lang::En).unwrap_or_else(|error| panic!("{error}"));
     DrillSession::begin(Rc::new(drill)).unwrap()
 }
 
-/// A drill of the shelf after these lines.
-fn typed(name: &str, lines: &[&str]) -> DrillSession {
+/// A session of a built-in drill after these lines.
+fn session_after(name: &str, lines: &[&str]) -> DrillSession {
     let steps: Vec<Step> = lines.iter().map(|line| Step::Line((*line).into())).collect();
     begin(&Folder::named(name).unwrap(), &Variant::default()).with(&steps)
 }
 
-/// Plays a run file, and notes what it should have seen and did not.
-fn play(mut session: DrillSession, text: &str, wrong: &mut Vec<String>) -> Debrief {
+/// Plays a run file, and records each expected output that is missing.
+fn play(mut session: DrillSession, text: &str, failures: &mut Vec<String>) -> Debrief {
     for row in text.lines() {
         if let Some(wanted) = row.strip_prefix("> ") {
-            let said = &session.entries().last().unwrap().said;
-            wrong
-                .extend((!said.contains(wanted)).then(|| format!("`{wanted}` is not in:\n{said}")));
+            let output = &session.entries().last().unwrap().said;
+            failures.extend(
+                (!output.contains(wanted)).then(|| format!("`{wanted}` is not in:\n{output}")),
+            );
         } else if let Some(step) = Step::read_all(row).unwrap().pop() {
             let entry = session.take(step).unwrap();
             if env::var_os("TRACE").is_some() {
@@ -69,13 +71,13 @@ fn expectation(debrief: &Debrief) -> String {
 
 /// The row as it was written before avoidable loss had its own verdict and orphaned keys were looked for. People
 /// have folders with such rows.
-fn earlier_expectation(debrief: &Debrief) -> (Verdict, String) {
+fn legacy_expectation(debrief: &Debrief) -> (Verdict, String) {
     let verdict = |flaw: &Flaw| match flaw.verdict() {
         Verdict::Lost => Verdict::Holds,
         other => other,
     };
     let flaws = debrief.own.judgement.flaws.iter();
-    let mut flaws: Vec<&Flaw> = flaws.filter(|it| !matches!(it, Flaw::Orphaned(..))).collect();
+    let mut flaws: Vec<&Flaw> = flaws.filter(|flaw| !matches!(flaw, Flaw::Orphaned(..))).collect();
     flaws.sort_by_key(|flaw| (Reverse(verdict(flaw)), !matches!(flaw, Flaw::AgainSlow(_))));
     let verdict = flaws.first().map_or(Verdict::Quiet, |flaw| verdict(flaw));
     (verdict, expect_row(debrief, verdict, flaws.into_iter()))
@@ -87,23 +89,23 @@ fn expect_row<'a>(
     flaws: impl Iterator<Item = &'a Flaw>,
 ) -> String {
     let impact = debrief.own.findings.impact;
-    let mut words: Vec<&str> = flaws.map(Flaw::id).collect();
-    words.dedup();
-    words.insert(0, verdict.id());
-    format!("expect {} errors {} lost {}", words.join(" "), impact.errors, impact.lost)
+    let mut ids: Vec<&str> = flaws.map(Flaw::id).collect();
+    ids.dedup();
+    ids.insert(0, verdict.id());
+    format!("expect {} errors {} lost {}", ids.join(" "), impact.errors, impact.lost)
 }
 
 fn runs_end_as_written(id: &str) {
-    let folder = on_disk(&Path::new(env!("CARGO_MANIFEST_DIR")).join("drills").join(id));
-    let mut wrong = Vec::new();
+    let folder = read_folder(&Path::new(env!("CARGO_MANIFEST_DIR")).join("drills").join(id));
+    let mut failures = Vec::new();
     for (name, text) in folder.files.iter().filter(|(name, _)| name.ends_with(".run")) {
         let twist =
             name.trim_end_matches(".run").split_once('@').map(|(_, twist)| twist.to_owned());
         let variant = Variant { twist, ..Variant::default() };
         println!("===== {id}/{name}");
-        let debrief = play(begin(&folder, &variant), text, &mut wrong);
+        let debrief = play(begin(&folder, &variant), text, &mut failures);
         let (found, mut verdict) = (expectation(&debrief), debrief.own.judgement.verdict());
-        let earlier = earlier_expectation(&debrief);
+        let earlier = legacy_expectation(&debrief);
         println!("{found}   again: {:?}", debrief.own.findings.again);
         if env::var_os("UPDATE").is_some() {
             let kept = text.lines().filter(|row| !row.starts_with("expect "));
@@ -116,30 +118,36 @@ fn runs_end_as_written(id: &str) {
         } else if text.lines().any(|row| row == earlier.1) {
             verdict = earlier.0;
         } else if !text.lines().any(|row| row == found) {
-            wrong.push(format!("{name}: {found}"));
+            failures.push(format!("{name}: {found}"));
         }
         // No update can make a trap pass, or a repair fail.
         if (verdict == Verdict::Quiet) != (name.starts_with("good") || name.starts_with("other")) {
-            wrong.push(format!("{name} does not end as its name says: {found}"));
+            failures.push(format!("{name} does not end as its name says: {found}"));
         }
         if name.starts_with("good") {
             let variant = Variant { seed: 202_612, ..variant };
-            let dealt =
-                play(begin(&folder, &variant), &Drill::recast(&folder, &variant, text), &mut wrong);
-            if dealt.own.judgement.verdict() != Verdict::Quiet {
-                wrong.push(format!("{name} on other ports: {}", expectation(&dealt)));
+            let shuffled = play(
+                begin(&folder, &variant),
+                &Drill::recast(&folder, &variant, text),
+                &mut failures,
+            );
+            if shuffled.own.judgement.verdict() != Verdict::Quiet {
+                failures.push(format!("{name} on other ports: {}", expectation(&shuffled)));
             }
         }
     }
-    assert!(wrong.is_empty(), "{id}:\n{}", wrong.join("\n"));
+    assert!(failures.is_empty(), "{id}:\n{}", failures.join("\n"));
 }
 
 #[test]
 fn every_run_ends_as_written() {
     let only = env::var("DRILL").unwrap_or_default();
-    let shelf = Folder::shelf();
-    assert!(shelf.iter().any(|folder| folder.id.starts_with(&only)), "DRILL={only} names no drill");
-    let failed = shelf
+    let drills = Folder::shelf();
+    assert!(
+        drills.iter().any(|folder| folder.id.starts_with(&only)),
+        "DRILL={only} names no drill"
+    );
+    let failed = drills
         .iter()
         .filter(|folder| folder.id.starts_with(&only))
         .filter(|folder| std::panic::catch_unwind(|| runs_end_as_written(&folder.id)).is_err());

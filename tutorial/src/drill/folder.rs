@@ -1,16 +1,16 @@
-//! Which drills are there? Those of `drills/` are in the library; anybody's folder can be read alike.
+//! The files of a drill: one of the built-in folders in `drills/`, or a user's own.
 
 use super::{Script, Variant};
 
-/// The name of each folder, and its files by their names.
-const SHELF: &[(&str, &[(&str, &str)])] = include!(concat!(env!("OUT_DIR"), "/drills.rs"));
+/// The name of each built-in folder, with the name and text of its files.
+const BUILT_IN: &[(&str, &[(&str, &str)])] = include!(concat!(env!("OUT_DIR"), "/drills.rs"));
 
 /// The files of one drill.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Folder {
-    /// Its name, as `08-too-old`.
+    /// The folder's name, such as `08-too-old`.
     pub id: String,
-    /// Name and text of each.
+    /// The name and text of each file.
     pub files: Vec<(String, String)>,
 }
 
@@ -22,20 +22,20 @@ impl Folder {
             id: (*id).into(),
             files: files.iter().map(|(name, text)| ((*name).into(), (*text).into())).collect(),
         };
-        SHELF.iter().map(folder).collect()
+        BUILT_IN.iter().map(folder).collect()
     }
 
-    /// The one that is called `08-too-old`, `08`, `8` or `too-old`.
+    /// Finds a built-in drill by a name such as `08-too-old`, `08`, `8` or `too-old`.
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         Self::shelf().into_iter().find(|folder| {
-            let (number, words) = folder.id.split_once('-').unwrap_or((&folder.id, &folder.id));
-            let is_number = name.parse::<u8>().is_ok_and(|asked| number.parse() == Ok(asked));
-            folder.id == name || words == name || is_number
+            let (number, slug) = folder.id.split_once('-').unwrap_or((&folder.id, &folder.id));
+            let is_number = name.parse::<u8>().is_ok_and(|wanted| number.parse() == Ok(wanted));
+            folder.id == name || slug == name || is_number
         })
     }
 
-    /// What its name begins with: `08`. The rest of the name gives the cause away.
+    /// The number at the start of the name: `08`. The rest of the name gives the cause away.
     #[must_use]
     pub fn number(&self) -> &str {
         self.id.split('-').next().unwrap_or_default()
@@ -49,18 +49,21 @@ impl Folder {
     }
 }
 
-/// The drill of a month (1 to 12), the same for everybody. Each comes once before any comes again, and then
-/// with its next cause.
+/// The drill of a month (1 to 12), the same for all users. The months cycle through all drills, and
+/// each cycle uses the next cause.
 #[must_use]
 pub fn of_month(year: u16, month: u8) -> Option<(Folder, Variant)> {
-    let mut shelf = Folder::shelf();
+    let mut drills = Folder::shelf();
     let months = usize::from(year) * 12 + usize::from(month);
-    let round = months.checked_div(shelf.len())?;
+    let round = months.checked_div(drills.len())?;
     // Easy and hard ones take turns.
-    let turn = months % shelf.len();
-    let folder =
-        shelf.remove(if turn.is_multiple_of(2) { turn / 2 } else { shelf.len() - 1 - turn / 2 });
-    let twists = Script::read(folder.file("plan.txt")?, None).ok()?.twists;
+    let position = months % drills.len();
+    let folder = drills.remove(if position.is_multiple_of(2) {
+        position / 2
+    } else {
+        drills.len() - 1 - position / 2
+    });
+    let twists = Script::parse(folder.file("plan.txt")?, None).ok()?.twists;
     let twist = twists.get(round % (twists.len() + 1)).cloned();
     Some((
         folder,

@@ -1,7 +1,9 @@
-//! What is a repair worth? The judge looks at the cluster and at what users felt, never at what was typed.
+//! Judges a repair by the state of the cluster and the impact on clients, never by the typed
+//! commands.
 //!
-//! It asks five things: is it served and calm; what did users feel; what is gone; is the cause gone, or only
-//! the symptom; would it stand the same fault. A world and real processes hand in the same [`Findings`].
+//! The judge checks that the cluster serves without errors, how many writes failed, how many were
+//! lost, whether the cause is fixed, and whether the cluster survives a second fault. Simulated and
+//! real drills supply the same [`Findings`].
 
 use slotscope_core::{
     node::{MasterLink, Snapshot},
@@ -10,30 +12,30 @@ use slotscope_core::{
 
 use super::{Drill, Machine, Messages, Requirement, Rules};
 
-/// A killed master takes along what it had not sent to its replica yet. That is nobody's fault.
+/// A killed master loses the writes that it has not replicated yet. This many are unavoidable.
 const IN_FLIGHT_MAX: u64 = 3;
 /// A failover that takes longer has a node timeout that is far above Redis' own 15 seconds.
 const FAILOVER_MAX_S: u64 = 60;
 
-/// What users have felt.
+/// The impact of an incident on the applications.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ClientImpact {
     /// Writes that failed.
     pub errors: u64,
-    /// Seconds in which one failed.
+    /// Seconds in which at least one write failed.
     pub bad_seconds: u64,
-    /// Confirmed writes that are gone.
+    /// Acknowledged writes that were lost.
     pub lost: u64,
-    /// Answers that lacked what another application had been promised.
+    /// Reads that missed an acknowledged write of another application.
     pub stale: u64,
 }
 
-/// One server, after the quiet time.
+/// The state of one server after the quiet period.
 #[derive(Clone, Debug)]
 pub struct Server {
     /// Its port.
     pub port: u16,
-    /// What it believes; `None` if it does not run.
+    /// Its view of the cluster; `None` if it is not running.
     pub view: Option<Snapshot>,
     /// Whether its machine cannot be reached.
     pub is_away: bool,
@@ -50,29 +52,29 @@ pub struct Server {
 pub struct Setting {
     /// Its name.
     pub name: String,
-    /// The value that the server runs with; that of its file while it is down.
+    /// The current value, or the value in the file while the server is down.
     pub in_force: String,
-    /// The value in its file.
+    /// The value in the configuration file.
     pub on_disk: String,
 }
 
-/// What the second fault did.
+/// The result of the second fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SecondFault {
-    /// What users felt of it.
+    /// The impact on the applications.
     pub impact: ClientImpact,
-    /// Whether writes worked again without anybody's help.
+    /// Whether the cluster recovered by itself.
     pub is_served: bool,
 }
 
-/// What was found after the person had left.
+/// The judge's observations after the user has closed the alert.
 #[derive(Clone, Debug, Default)]
 pub struct Findings {
-    /// Since the alert.
+    /// The impact since the alert.
     pub impact: ClientImpact,
-    /// Writes that failed in a first quiet time; if there are some, a second one is watched.
+    /// Writes that failed in the quiet period. If there are any, a second period is watched.
     pub late_errors: u64,
-    /// The last error in that second quiet time.
+    /// The last error in the second quiet period.
     pub failing: Option<String>,
     /// All servers.
     pub servers: Vec<Server>,
@@ -82,7 +84,7 @@ pub struct Findings {
     pub unmet: Vec<String>,
     /// `None` if the drill has no second fault, or the first one is not over.
     pub again: Option<SecondFault>,
-    /// Whether the person has typed anything.
+    /// Whether the user has inspected the cluster at all.
     pub has_looked: bool,
 }
 
@@ -91,70 +93,70 @@ pub struct Findings {
     Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
 )]
 pub enum Verdict {
-    /// Nothing is left to wish.
+    /// The repair has no flaw.
     Quiet,
-    /// It is served and will stay so, but it cost more than it had to.
+    /// The repair holds, but it cost more than necessary.
     Holds,
-    /// It is served and will stay so, but confirmed writes are gone that could have been kept.
+    /// The repair holds, but acknowledged writes were lost needlessly.
     Lost,
-    /// It is not repaired, or not for long.
+    /// The cluster is not repaired, or will fail again.
     Rings,
 }
 
-/// Something that is not as it should be.
+/// A shortcoming of a repair.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Flaw {
-    /// Writes go on failing, with this error.
+    /// Writes keep failing, with this error.
     Failing(String),
-    /// So many slots have no master that runs.
+    /// This many slots have no running master.
     Uncovered(u16),
-    /// This slot is still on its way.
+    /// This slot is still migrating or importing.
     Open(Slot),
-    /// These servers were not started anew.
+    /// These servers were not restarted.
     NotRestarted(Vec<u16>),
-    /// This server has a value of its own for this directive.
+    /// This server's value for this directive differs from that of the others.
     Differs(u16, String),
     /// These servers will forget this directive at their next start.
     Unwritten(Vec<u16>, String),
-    /// A check of the drill, by its name.
+    /// The drill's check with this name failed.
     Unmet(String),
-    /// After the second fault writes have failed for so many seconds, and go on.
+    /// Writes still fail this many seconds after the second fault.
     AgainDown(u64),
-    /// The second fault costs so many confirmed writes.
+    /// The second fault lost this many acknowledged writes.
     AgainLost(u64),
-    /// So many confirmed writes are gone, more than had to.
+    /// This many acknowledged writes were lost, more than the drill allows.
     Lost(u64),
-    /// This master has no replica that copies.
+    /// This master has no replica with a working link.
     NoReplica(u16),
-    /// This replica does not copy, though its master has another one.
+    /// This replica's link is down, but its master has another replica.
     NoLink(u16),
-    /// After the second fault writes fail for so many seconds, until the cluster has helped itself.
+    /// The cluster took this many seconds to recover from the second fault.
     AgainSlow(u64),
-    /// This server could run, and does not.
+    /// This server is not running, although it could be started.
     Stopped(u16),
-    /// This replica could run and does not, and its master has no other that copies.
+    /// A replica that could be started is not running, and its master has no other working replica.
     LastReplicaStopped {
         /// The replica's port.
         replica: u16,
-        /// Its master's.
+        /// The master's port.
         master: u16,
     },
-    /// This server stores so many keys of slots that are not its own.
+    /// This server stores this many keys in slots that it does not own.
     Orphaned(u16, u64),
     /// This job is needed, and was stopped.
     JobStopped(String),
-    /// So many writes failed after the person had left; then it was calm.
+    /// This many writes failed after the alert was closed, and then the errors stopped.
     Late(u64),
-    /// So many writes failed, more than had to.
+    /// This many writes failed, more than the drill allows.
     Slow(u64),
-    /// The alert was closed without a look.
+    /// The user closed the alert without inspecting the cluster.
     Unseen,
 }
 
 /// A verdict with its reasons.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Judgement {
-    /// The worst first.
+    /// The flaws, worst first.
     pub flaws: Vec<Flaw>,
     lost: u64,
 }
@@ -162,7 +164,7 @@ pub struct Judgement {
 impl Rules {
     /// The directives that the judge asks each server for.
     pub fn directives(&self) -> impl Iterator<Item = &str> {
-        self.needs.iter().filter_map(|need| match need {
+        self.needs.iter().filter_map(|requirement| match requirement {
             Requirement::Same(name) | Requirement::Written(name) => Some(name.as_str()),
             Requirement::Replicas | Requirement::Restarts | Requirement::Job(_) => None,
         })
@@ -170,24 +172,27 @@ impl Rules {
 }
 
 impl Machine {
-    /// The one on which most masters stand; of several, the first.
+    /// The machine with the most masters. The first one wins a tie.
     #[must_use]
     pub fn fullest<'a>(machines: &'a [Self], servers: &[Server]) -> Option<&'a Self> {
         let masters = |machine: &&Self| {
-            servers.iter().filter(|it| it.is_master() && machine.ports.contains(&it.port)).count()
+            servers
+                .iter()
+                .filter(|server| server.is_master() && machine.ports.contains(&server.port))
+                .count()
         };
         machines.iter().rev().max_by_key(masters)
     }
 }
 
 impl Server {
-    /// Whether it runs and owns slots, in its own eyes.
+    /// Whether the server is running and claims slots.
     #[must_use]
     pub fn is_master(&self) -> bool {
         self.view.as_ref().is_some_and(|view| !view.myself().slots.is_empty())
     }
 
-    /// Whether it owns or imports a slot, in its own eyes.
+    /// Whether the server claims or imports this slot.
     #[must_use]
     pub fn is_home_of(&self, slot: Slot) -> bool {
         self.view.as_ref().is_some_and(|view| {
@@ -196,7 +201,7 @@ impl Server {
         })
     }
 
-    /// Whether it runs and is no replica, be it without slots.
+    /// Whether the server is running as a master, with or without slots.
     #[must_use]
     pub fn has_own_data(&self) -> bool {
         self.view.as_ref().is_some_and(|view| !view.myself().is_replica)
@@ -208,16 +213,16 @@ impl Server {
 }
 
 impl Verdict {
-    /// All of them, the best first.
+    /// All verdicts, best first.
     pub const ALL: [Self; 4] = [Self::Quiet, Self::Holds, Self::Lost, Self::Rings];
 
-    /// The one with this [`Verdict::id`].
+    /// The inverse of [`Verdict::id`].
     #[must_use]
     pub fn from_id(id: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|verdict| verdict.id() == id)
     }
 
-    /// As files and style sheets call it.
+    /// The name in run files and style sheets.
     #[must_use]
     pub const fn id(self) -> &'static str {
         match self {
@@ -228,10 +233,10 @@ impl Verdict {
         }
     }
 
-    /// Its two to four words.
+    /// The translated name.
     #[must_use]
-    pub fn say(self, words: Messages) -> String {
-        words.say(&format!("verdict-{}", self.id()))
+    pub fn say(self, messages: Messages) -> String {
+        messages.say(&format!("verdict-{}", self.id()))
     }
 }
 
@@ -263,7 +268,7 @@ impl Flaw {
         }
     }
 
-    /// Its kind, as run files and `words.txt` call it.
+    /// The name in run files and message IDs.
     #[must_use]
     pub const fn id(&self) -> &'static str {
         match self {
@@ -289,99 +294,110 @@ impl Flaw {
         }
     }
 
-    /// One sentence.
+    /// Describes the flaw in one sentence.
     #[must_use]
-    pub fn say(&self, words: Messages) -> String {
+    pub fn say(&self, messages: Messages) -> String {
         let id = format!("flaw-{}", self.id());
         match self {
             Self::Failing(name) | Self::Unmet(name) | Self::JobStopped(name) => {
-                words.with(&id, &[("name", name)])
+                messages.with(&id, &[("name", name)])
             }
             Self::Uncovered(n) | Self::NoReplica(n) | Self::NoLink(n) | Self::Stopped(n) => {
-                words.count(&id, n)
+                messages.count(&id, n)
             }
             Self::LastReplicaStopped { replica, master } => {
-                words.with("flaw-last-replica", &[("replica", replica), ("master", master)])
+                messages.with("flaw-last-replica", &[("replica", replica), ("master", master)])
             }
-            Self::Orphaned(port, keys) => words.with(&id, &[("port", port), ("n", keys)]),
-            Self::Open(slot) => words.count(&id, slot),
-            Self::NotRestarted(ports) => words.with(&id, &[("ports", &words.enumerate(ports))]),
-            Self::Differs(port, name) => words.with(&id, &[("ports", port), ("name", name)]),
+            Self::Orphaned(port, keys) => messages.with(&id, &[("port", port), ("n", keys)]),
+            Self::Open(slot) => messages.count(&id, slot),
+            Self::NotRestarted(ports) => {
+                messages.with(&id, &[("ports", &messages.enumerate(ports))])
+            }
+            Self::Differs(port, name) => messages.with(&id, &[("ports", port), ("name", name)]),
             Self::Unwritten(ports, name) => {
-                words.with(&id, &[("ports", &words.enumerate(ports)), ("name", name)])
+                messages.with(&id, &[("ports", &messages.enumerate(ports)), ("name", name)])
             }
             Self::AgainDown(n)
             | Self::AgainSlow(n)
             | Self::AgainLost(n)
             | Self::Lost(n)
             | Self::Late(n)
-            | Self::Slow(n) => words.count(&id, n),
-            Self::Unseen => words.say(&id),
+            | Self::Slow(n) => messages.count(&id, n),
+            Self::Unseen => messages.say(&id),
         }
     }
 }
 
 impl Judgement {
-    /// Judges.
+    /// Applies the drill's rules to the findings.
     #[must_use]
-    pub fn of(drill: &Drill, found: &Findings) -> Self {
+    pub fn of(drill: &Drill, findings: &Findings) -> Self {
         let rules = &drill.script.rules;
-        let mut flaws: Vec<Flaw> = found.failing.iter().cloned().map(Flaw::Failing).collect();
-        flaws.extend(of_slots(&found.servers));
-        flaws.extend(found.unmet.iter().cloned().map(Flaw::Unmet));
-        match found.again {
-            Some(again) if !again.is_served => {
-                flaws.push(Flaw::AgainDown(again.impact.bad_seconds));
+        let mut flaws: Vec<Flaw> = findings.failing.iter().cloned().map(Flaw::Failing).collect();
+        flaws.extend(slot_flaws(&findings.servers));
+        flaws.extend(findings.unmet.iter().cloned().map(Flaw::Unmet));
+        match findings.again {
+            Some(second_fault) if !second_fault.is_served => {
+                flaws.push(Flaw::AgainDown(second_fault.impact.bad_seconds));
             }
-            Some(again) if again.impact.lost > IN_FLIGHT_MAX => {
-                flaws.push(Flaw::AgainLost(again.impact.lost));
+            Some(second_fault) if second_fault.impact.lost > IN_FLIGHT_MAX => {
+                flaws.push(Flaw::AgainLost(second_fault.impact.lost));
             }
-            Some(again) if again.impact.bad_seconds > FAILOVER_MAX_S => {
-                flaws.push(Flaw::AgainSlow(again.impact.bad_seconds));
+            Some(second_fault) if second_fault.impact.bad_seconds > FAILOVER_MAX_S => {
+                flaws.push(Flaw::AgainSlow(second_fault.impact.bad_seconds));
             }
             Some(_) | None => {}
         }
-        flaws.extend((found.impact.lost > rules.lost_max).then_some(Flaw::Lost(found.impact.lost)));
-        let with_orphans = found.servers.iter().filter(|server| server.orphaned_keys > 0);
-        flaws.extend(with_orphans.map(|it| Flaw::Orphaned(it.port, it.orphaned_keys)));
-        flaws.extend(rules.needs.iter().flat_map(|need| unmet(need, found)));
-        let idle = found.servers.iter().filter(|server| server.view.is_none() && !server.is_away);
-        flaws.extend(idle.map(|server| stopped(server.port, &found.servers)));
-        if found.failing.is_none() {
-            flaws.extend((found.late_errors > 0).then_some(Flaw::Late(found.late_errors)));
+        flaws.extend(
+            (findings.impact.lost > rules.lost_max).then_some(Flaw::Lost(findings.impact.lost)),
+        );
+        let with_orphans = findings.servers.iter().filter(|server| server.orphaned_keys > 0);
+        flaws.extend(with_orphans.map(|server| Flaw::Orphaned(server.port, server.orphaned_keys)));
+        flaws.extend(
+            rules.needs.iter().flat_map(|requirement| requirement_flaws(requirement, findings)),
+        );
+        let idle =
+            findings.servers.iter().filter(|server| server.view.is_none() && !server.is_away);
+        flaws.extend(idle.map(|server| stopped_flaw(server.port, &findings.servers)));
+        if findings.failing.is_none() {
+            flaws.extend((findings.late_errors > 0).then_some(Flaw::Late(findings.late_errors)));
             flaws.extend(
-                (found.impact.errors > rules.errors_max).then_some(Flaw::Slow(found.impact.errors)),
+                (findings.impact.errors > rules.errors_max)
+                    .then_some(Flaw::Slow(findings.impact.errors)),
             );
         }
-        if flaws.is_empty() && !found.has_looked {
+        if flaws.is_empty() && !findings.has_looked {
             flaws.push(Flaw::Unseen);
         }
         flaws.sort_by_key(|flaw| std::cmp::Reverse(flaw.verdict()));
-        Self { flaws, lost: found.impact.lost }
+        Self { flaws, lost: findings.impact.lost }
     }
 
-    /// The result.
+    /// The verdict, which the worst flaw decides.
     #[must_use]
     pub fn verdict(&self) -> Verdict {
         self.flaws.first().map_or(Verdict::Quiet, Flaw::verdict)
     }
 
-    /// The reason for it, then what else was found: a sentence each.
+    /// One sentence for each flaw, starting with the reason for the verdict.
     #[must_use]
-    pub fn sentences(&self, words: Messages) -> Vec<String> {
+    pub fn sentences(&self, messages: Messages) -> Vec<String> {
         if self.flaws.is_empty() {
             return vec![
-                words.count(if self.lost == 0 { "flawless" } else { "loss-kept-down" }, self.lost),
+                messages
+                    .count(if self.lost == 0 { "flawless" } else { "loss-kept-down" }, self.lost),
             ];
         }
-        self.reported().map(|flaw| flaw.say(words)).collect()
+        self.reported().map(|flaw| flaw.say(messages)).collect()
     }
 
-    /// The flaws without those that another one explains: a master whose last replica is stopped has none.
+    /// The flaws, except a missing replica that a stopped last replica already explains.
     pub(super) fn reported(&self) -> impl Iterator<Item = &Flaw> {
         let is_explained = |port: u16| {
             let mut flaws = self.flaws.iter();
-            flaws.any(|it| matches!(it, Flaw::LastReplicaStopped { master, .. } if *master == port))
+            flaws.any(
+                |other| matches!(other, Flaw::LastReplicaStopped { master, .. } if *master == port),
+            )
         };
         self.flaws
             .iter()
@@ -391,51 +407,56 @@ impl Judgement {
     /// The verdict without the flaws that depend on how fast a person and a machine are.
     #[must_use]
     pub fn verdict_ignoring_time(&self) -> Verdict {
-        let is_time = |flaw: &Flaw| {
+        let depends_on_speed = |flaw: &Flaw| {
             matches!(flaw, Flaw::Slow(_) | Flaw::Late(_) | Flaw::AgainSlow(_) | Flaw::Unseen)
         };
-        self.flaws.iter().find(|flaw| !is_time(flaw)).map_or(Verdict::Quiet, Flaw::verdict)
+        self.flaws.iter().find(|flaw| !depends_on_speed(flaw)).map_or(Verdict::Quiet, Flaw::verdict)
     }
 }
 
 impl ClientImpact {
-    /// The numbers, as `16 failed writes in 2 s, none lost`.
+    /// Formats the numbers: `16 failed writes in 2 s, none lost`.
     #[must_use]
-    pub fn say(self, words: Messages) -> String {
+    pub fn say(self, messages: Messages) -> String {
         let errors = match self.errors {
-            0 => words.say("no-errors"),
-            n => words.with(
+            0 => messages.say("no-errors"),
+            n => messages.with(
                 "errors-in",
-                &[("errors", &words.count("n-errors", n)), ("seconds", &self.bad_seconds)],
+                &[("errors", &messages.count("n-errors", n)), ("seconds", &self.bad_seconds)],
             ),
         };
-        let lost =
-            if self.lost == 0 { words.say("none-lost") } else { words.count("n-lost", self.lost) };
-        let stale = (self.stale > 0).then(|| words.count("n-stale", self.stale));
-        words.list([errors, lost].into_iter().chain(stale))
+        let lost = if self.lost == 0 {
+            messages.say("none-lost")
+        } else {
+            messages.count("n-lost", self.lost)
+        };
+        let stale = (self.stale > 0).then(|| messages.count("n-stale", self.stale));
+        messages.list([errors, lost].into_iter().chain(stale))
     }
 }
 
 impl Findings {
-    /// The numbers. Of a cluster that is still down nobody can say that nothing is lost.
+    /// Formats the impact. It omits "none lost" while the cluster is down, because that is not
+    /// known yet.
     #[must_use]
-    pub fn say(&self, words: Messages) -> String {
+    pub fn say(&self, messages: Messages) -> String {
         if self.failing.is_none() || self.impact.lost > 0 {
-            return self.impact.say(words);
+            return self.impact.say(messages);
         }
-        words.with("errors-go-on", &[("errors", &words.count("n-errors", self.impact.errors))])
+        messages
+            .with("errors-go-on", &[("errors", &messages.count("n-errors", self.impact.errors))])
     }
 }
 
 impl SecondFault {
-    /// What it cost.
+    /// Formats the impact, or says that the cluster stays down.
     #[must_use]
-    pub fn say(self, words: Messages) -> String {
-        if self.is_served { self.impact.say(words) } else { words.say("stays-down") }
+    pub fn say(self, messages: Messages) -> String {
+        if self.is_served { self.impact.say(messages) } else { messages.say("stays-down") }
     }
 }
 
-fn of_slots(servers: &[Server]) -> impl Iterator<Item = Flaw> {
+fn slot_flaws(servers: &[Server]) -> impl Iterator<Item = Flaw> {
     let views = || servers.iter().filter_map(|server| server.view.as_ref());
     let mut owned = SlotSet::new();
     for (first, last) in views().flat_map(|view| &view.myself().slots) {
@@ -449,14 +470,15 @@ fn of_slots(servers: &[Server]) -> impl Iterator<Item = Flaw> {
 }
 
 /// Whether a replica has a working link to this master.
-fn is_copied(master: &Server, servers: &[Server]) -> bool {
+fn has_linked_replica(master: &Server, servers: &[Server]) -> bool {
     let id = master.view.as_ref().map(|view| view.id);
-    let mut views = servers.iter().filter(|it| !it.is_away).filter_map(|it| it.view.as_ref());
+    let mut views =
+        servers.iter().filter(|server| !server.is_away).filter_map(|server| server.view.as_ref());
     views.any(|view| view.myself().master == id && view.repl.link == MasterLink::Up)
 }
 
-/// What it means that the server at this port is not running.
-fn stopped(port: u16, servers: &[Server]) -> Flaw {
+/// The flaw for a server that is not running.
+fn stopped_flaw(port: u16, servers: &[Server]) -> Flaw {
     let is_its_master = |server: &&Server| {
         server.view.as_ref().is_some_and(|view| {
             let mut replicas = view.peers.iter().filter(|peer| peer.master == Some(view.id));
@@ -464,48 +486,54 @@ fn stopped(port: u16, servers: &[Server]) -> Flaw {
         })
     };
     match servers.iter().find(is_its_master) {
-        Some(master) if master.is_master() && !is_copied(master, servers) => {
+        Some(master) if master.is_master() && !has_linked_replica(master, servers) => {
             Flaw::LastReplicaStopped { replica: port, master: master.port }
         }
         Some(_) | None => Flaw::Stopped(port),
     }
 }
 
-fn unmet(need: &Requirement, found: &Findings) -> Vec<Flaw> {
-    let servers = || found.servers.iter().filter(|server| !server.is_away);
-    let ports = |is_meant: &dyn Fn(&Server) -> bool| {
-        let mut ports: Vec<u16> = servers().filter(|it| is_meant(it)).map(|it| it.port).collect();
+fn requirement_flaws(requirement: &Requirement, findings: &Findings) -> Vec<Flaw> {
+    let servers = || findings.servers.iter().filter(|server| !server.is_away);
+    let ports = |filter: &dyn Fn(&Server) -> bool| {
+        let mut ports: Vec<u16> =
+            servers().filter(|server| filter(server)).map(|server| server.port).collect();
         ports.sort_unstable();
         Some(ports).filter(|ports| !ports.is_empty())
     };
-    let flaw = match need {
+    let flaw = match requirement {
         Requirement::Replicas => {
-            let is_cut_off = |server: &Server| {
+            let is_link_down = |server: &Server| {
                 server.view.as_ref().is_some_and(|view| {
                     view.myself().is_replica && view.repl.link != MasterLink::Up
                 })
             };
-            if let Some(alone) = ports(&|it| it.is_master() && !is_copied(it, &found.servers)) {
+            if let Some(alone) = ports(&|server| {
+                server.is_master() && !has_linked_replica(server, &findings.servers)
+            }) {
                 return alone.into_iter().map(Flaw::NoReplica).collect();
             }
-            // While a master is missing, that is the news.
-            let cut_off = ports(&is_cut_off).filter(|_| found.failing.is_none());
-            return cut_off.into_iter().flatten().map(Flaw::NoLink).collect();
+            // While writes fail, a broken link is only a symptom of the missing master.
+            let link_down = ports(&is_link_down).filter(|_| findings.failing.is_none());
+            return link_down.into_iter().flatten().map(Flaw::NoLink).collect();
         }
         Requirement::Restarts => ports(&|server| !server.was_started).map(Flaw::NotRestarted),
         Requirement::Same(name) => {
-            let value = |server: &Server| server.setting(name).map(|it| it.in_force.clone());
-            let alike =
+            let value =
+                |server: &Server| server.setting(name).map(|server| server.in_force.clone());
+            let same_value_count =
                 |one: &&Server| servers().filter(|other| value(other) == value(one)).count();
-            let odd = servers().min_by_key(alike).filter(|odd| alike(odd) < servers().count());
-            odd.map(|odd| Flaw::Differs(odd.port, name.clone()))
+            let outlier = servers()
+                .min_by_key(same_value_count)
+                .filter(|outlier| same_value_count(outlier) < servers().count());
+            outlier.map(|outlier| Flaw::Differs(outlier.port, name.clone()))
         }
-        Requirement::Written(name) => {
-            ports(&|server| server.setting(name).is_some_and(|it| it.in_force != it.on_disk))
-                .map(|ports| Flaw::Unwritten(ports, name.clone()))
-        }
+        Requirement::Written(name) => ports(&|server| {
+            server.setting(name).is_some_and(|server| server.in_force != server.on_disk)
+        })
+        .map(|ports| Flaw::Unwritten(ports, name.clone())),
         Requirement::Job(name) => {
-            found.stopped_jobs.contains(name).then(|| Flaw::JobStopped(name.clone()))
+            findings.stopped_jobs.contains(name).then(|| Flaw::JobStopped(name.clone()))
         }
     };
     Vec::from_iter(flaw)

@@ -11,48 +11,48 @@ use crate::{
 
 static CATALOG: Catalog = Catalog::new(&LOCALES, "drill");
 
-/// The words in one language; what it lacks is said in English.
+/// The drill messages in one language. A missing translation falls back to English.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Messages(pub Lang);
 
 impl Messages {
-    /// A sentence without gaps. Backticks mark what can be typed.
+    /// A message without variables. Backticks mark commands.
     #[must_use]
     pub fn say(self, id: &str) -> String {
         self.with(id, &[])
     }
 
-    /// A sentence about a number, its gap `{n}`.
+    /// A message whose only variable is `$n`.
     #[must_use]
     pub fn count(self, id: &str, n: impl Display) -> String {
         self.with(id, &[("n", &n)])
     }
 
-    /// A sentence with its gaps filled, by name.
+    /// A message with named variables.
     #[must_use]
     pub fn with(self, id: &str, args: &Args<'_>) -> String {
         CATALOG.format(self.0, id, args)
     }
 
-    /// Names or numbers in a row: Chinese has a comma of its own for that.
+    /// Joins names or numbers. Some languages use a special comma for them.
     #[must_use]
-    pub fn enumerate(self, things: impl IntoIterator<Item = impl Display>) -> String {
-        self.join(things, "name-separator")
+    pub fn enumerate(self, items: impl IntoIterator<Item = impl Display>) -> String {
+        self.join(items, "name-separator")
     }
 
-    /// Phrases in a row, with the commas of the language.
+    /// Joins phrases with the language's comma.
     #[must_use]
-    pub fn list(self, things: impl IntoIterator<Item = impl Display>) -> String {
-        self.join(things, "phrase-separator")
+    pub fn list(self, items: impl IntoIterator<Item = impl Display>) -> String {
+        self.join(items, "phrase-separator")
     }
 
-    fn join(self, things: impl IntoIterator<Item = impl Display>, separator_id: &str) -> String {
-        let things: Vec<String> = things.into_iter().map(|item| item.to_string()).collect();
-        things.join(&self.say(separator_id))
+    fn join(self, items: impl IntoIterator<Item = impl Display>, separator_id: &str) -> String {
+        let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
+        items.join(&self.say(separator_id))
     }
 }
 
-/// A moment of a drill as its clocks show it: `00:01:52`.
+/// Formats a time on the drill's clock: `00:01:52`.
 #[must_use]
 pub fn clock(at: Instant) -> String {
     let seconds = at.as_millis() / 1000;
@@ -69,9 +69,9 @@ mod tests {
     }
 
     #[test]
-    fn one_is_singular_and_a_filling_is_never_a_gap() {
-        let words = Messages(Lang::En);
-        assert_eq!(words.count("n-errors", 1), "1 failed write");
-        assert_eq!(words.count("n-errors", "{n}"), "{n} failed writes");
+    fn one_is_singular_and_values_are_not_expanded() {
+        let messages = Messages(Lang::En);
+        assert_eq!(messages.count("n-errors", 1), "1 failed write");
+        assert_eq!(messages.count("n-errors", "{n}"), "{n} failed writes");
     }
 }

@@ -1,37 +1,36 @@
-//! Drills: an alert, a terminal, and a cluster that nobody can see. `docs/writing-drills.md` says how one is written.
+//! On-call drills: the user gets an alert and a terminal, and repairs a cluster without seeing it.
+//! `docs/writing-drills.md` describes the file formats.
 //!
-//! | file | what it answers |
+//! | module | purpose |
 //! | --- | --- |
-//! | `folder`, `script`, `story`, `variant` | what a [`Drill`] is made from, and on which ports it plays |
-//! | `pasted_outage`, `names` | how somebody's own outage becomes one; what its servers are called |
-//! | `recording` | what a person did, as a file and as a link |
-//! | `session` | one run, step by step; `world` is its world, `monitoring` its monitoring, `shell` its terminal |
-//! | `slow_sync` | how a full sync takes time in a simulation |
-//! | `tools` | what `app`, `map` and `jobs` print, in a world and on real processes |
-//! | `judge` | what a repair is worth, from [`Findings`]; `aftermath` gets those from a world, the program also from real processes |
-//! | `debrief`, `postmortem` | what each line was worth, and the same as a text to copy |
-//! | `price`, `pricing`, `odds` | the difference that lines make; which are left out together; whether a run was a gamble |
-//! | `commands` | which commands only read |
-//! | `practice` | how the same terminal serves the task of a lesson |
-//! | `messages` | all sentences that are the same in every drill |
+//! | `folder`, `script`, `story`, `variant` | the files of a [`Drill`], and the choice of cause and ports |
+//! | `pasted_outage`, `names` | a drill generated from the user's own cluster, and its server names |
+//! | `recording` | the user's steps, as a file and as a link |
+//! | `session`, `world`, `monitoring`, `slow_sync` | a simulated run, its cluster, and its logs and writes |
+//! | `shell`, `lesson_shell`, `read_only` | the simulated shell, its use in lessons, and read-only commands |
+//! | `tools`, `log` | the output of the tools that simulated and real drills share |
+//! | `observation`, `outcome`, `judge` | collecting [`Findings`], and the verdict on them |
+//! | `debrief`, `postmortem` | the analysis of a run, and its Markdown form |
+//! | `effect`, `attribution`, `gamble` | the effect of each line, and whether success was luck |
+//! | `messages`, `error` | shared messages and errors |
 
-mod aftermath;
-mod commands;
+mod attribution;
 mod debrief;
+mod effect;
 mod error;
 mod folder;
+mod gamble;
 mod judge;
+mod lesson_shell;
 mod log;
 mod messages;
 mod monitoring;
 mod names;
 mod observation;
-mod odds;
+mod outcome;
 pub mod pasted_outage;
 mod postmortem;
-mod practice;
-mod price;
-mod pricing;
+mod read_only;
 mod recording;
 mod script;
 mod session;
@@ -42,20 +41,20 @@ mod tools;
 mod variant;
 mod world;
 
-pub use aftermath::Outcome;
-pub use commands::is_read_only;
 pub use debrief::{Debrief, TurningPoint};
+pub use effect::Price;
 pub use error::{DrillError, FileError};
 pub use folder::{Folder, of_month};
 pub use judge::{ClientImpact, Findings, Flaw, Judgement, SecondFault, Server, Setting, Verdict};
+pub use lesson_shell::{LineResult, Practice};
 pub use log::{LogLine, fold_log};
 pub use messages::{Messages, clock};
 pub use monitoring::{Second, WriteTimeline};
 pub use names::ServerNames;
 pub use observation::{GRACE_MS, ObservedCluster, observe};
+pub use outcome::Outcome;
 pub use postmortem::PostMortem;
-pub use practice::{LineResult, Practice};
-pub use price::Price;
+pub use read_only::is_read_only;
 pub use recording::{Opened, Recording, Source, Step};
 pub use script::{Fault, FaultTarget, Job, Machine, Requirement, Rules, Script};
 pub use session::{DrillSession, Entry, HINT_MS, LINE_MS, STAGE_MS};
@@ -70,30 +69,30 @@ use std::sync::Arc;
 use crate::Lang;
 use error::ParseError;
 
-/// One drill with one cause, on its ports, in one language.
+/// One variant of a drill, in one language.
 #[derive(Clone, Debug)]
 pub struct Drill {
-    /// Where it is from.
+    /// The folder or outage that the drill was made from.
     pub source: Source,
-    /// Which cause, and which ports.
+    /// The chosen cause and ports.
     pub variant: Variant,
-    /// Its world, its faults and what the judge asks for.
+    /// The cluster, the faults and the judge's rules.
     pub script: Script,
-    /// Its own words.
+    /// The texts of this drill.
     pub story: Story,
-    /// The words of all drills, in the same language.
+    /// The messages that all drills share, in the same language.
     pub words: Messages,
-    /// What somebody types who knows the way.
+    /// The steps of the model solution, `good.run`.
     pub good: Vec<Step>,
-    /// What it was read from, for its other causes.
+    /// The source files, from which other twists are loaded.
     folder: Option<Arc<Folder>>,
 }
 
 impl Drill {
-    /// Reads a folder.
+    /// Loads a drill from the files of a folder.
     ///
     /// # Errors
-    /// The first fault, with its file and line.
+    /// The first mistake, with its file and line.
     pub fn read(folder: &Folder, variant: &Variant, lang: Lang) -> Result<Self, FileError> {
         let twist = variant.twist.as_deref();
         let file = |names: &[String]| {
@@ -102,18 +101,18 @@ impl Drill {
             found.ok_or_else(|| FileError::new(ParseError::MissingFile).in_file(folder, last))
         };
         let (name, plan) = file(&["plan.txt".into()])?;
-        let written = Script::read(plan, twist).map_err(|fault| fault.in_file(folder, &name))?;
+        let written = Script::parse(plan, twist).map_err(|error| error.in_file(folder, &name))?;
         let ports = variant.ports(&written);
-        let script =
-            Script::dealt(plan, twist, &ports).map_err(|fault| fault.in_file(folder, &name))?;
+        let script = Script::parse_with_ports(plan, twist, &ports)
+            .map_err(|error| error.in_file(folder, &name))?;
         let (name, text) =
             file(&[lang, Lang::FIRST].map(|lang| format!("drill.{}.md", lang.id())))?;
-        let story =
-            Story::read(&ports.apply(text), twist).map_err(|fault| fault.in_file(folder, &name))?;
-        let story = story.resolved(lang);
+        let story = Story::parse(&ports.apply(text), twist)
+            .map_err(|error| error.in_file(folder, &name))?;
+        let story = story.resolve_procedures(lang);
         let (name, text) = file(&[format!("good@{}.run", twist.unwrap_or("")), "good.run".into()])?;
         let good =
-            Step::read_all(&ports.apply(text)).map_err(|fault| fault.in_file(folder, &name))?;
+            Step::read_all(&ports.apply(text)).map_err(|error| error.in_file(folder, &name))?;
         let source = Source::Folder(folder.id.clone());
         let folder = Some(Arc::new(folder.clone()));
         Ok(Self {
@@ -130,7 +129,7 @@ impl Drill {
     /// The drill that a recording was made in.
     ///
     /// # Errors
-    /// A sentence for the reader: this version has no such drill, or the outage is none.
+    /// If this version lacks the drill, or the recorded outage is not usable.
     pub fn of_recording(recording: &Recording, lang: Lang) -> Result<Self, DrillError> {
         match &recording.source {
             Source::Own(outage) => pasted_outage::drill(outage, lang),
@@ -142,20 +141,23 @@ impl Drill {
         }
     }
 
-    /// A text that was written for this drill's folder, such as a run, with the ports of this cast.
+    /// Replaces the ports in a text that was written for `folder`, such as a run, with those of
+    /// `variant`.
     #[must_use]
     pub fn recast(folder: &Folder, variant: &Variant, text: &str) -> String {
         let script =
-            folder.file("plan.txt").map(|plan| Script::read(plan, variant.twist.as_deref()));
-        script.and_then(Result::ok).map_or_else(|| text.into(), |it| variant.ports(&it).apply(text))
+            folder.file("plan.txt").map(|plan| Script::parse(plan, variant.twist.as_deref()));
+        script
+            .and_then(Result::ok)
+            .map_or_else(|| text.into(), |script| variant.ports(&script).apply(text))
     }
 
     /// The next cause behind the same alert, on other ports; `None` if there is only one.
     #[must_use]
     pub fn other_cause(&self) -> Option<Variant> {
         let twists = &self.script.twists;
-        let now = twists.iter().position(|one| Some(one) == self.variant.twist.as_ref());
-        let twist = twists.get(now.map_or(0, |at| at + 1)).cloned();
+        let current = twists.iter().position(|name| Some(name) == self.variant.twist.as_ref());
+        let twist = twists.get(current.map_or(0, |index| index + 1)).cloned();
         let seed = self.variant.seed.wrapping_add(1);
         (!twists.is_empty()).then(|| Variant { twist, seed, ..self.variant.clone() })
     }

@@ -14,28 +14,29 @@ use slotscope_core::{
 
 use super::{ClientImpact, LogLine};
 
-/// A write that is missed for no longer than this was never lost.
-const MOMENT_MS: u64 = 200;
+/// A write that reappears within this time does not count as lost.
+const REAPPEAR_MS: u64 = 200;
 
 /// The writes of one second.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Second {
-    /// So many were confirmed.
+    /// The number of acknowledged writes.
     pub ok: u16,
-    /// So many failed.
+    /// The number of failed writes.
     pub failed: u16,
 }
 
-/// A run as the application lived it.
+/// The results of the applications' writes over time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WriteTimeline {
     /// Each second from 00:00:00 on.
     pub seconds: Vec<Second>,
-    /// When the writes that are gone had been confirmed, ascending. Empty until the judge has asked for them.
+    /// The times at which the lost writes were acknowledged, in ascending order. Empty until the
+    /// run is judged.
     pub lost: Vec<Instant>,
 }
 
-/// A write that was confirmed.
+/// An acknowledged write.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct AckedWrite {
     pub at: Instant,
@@ -44,8 +45,8 @@ pub(super) struct AckedWrite {
 }
 
 impl AckedWrite {
-    /// Whether some running server has it, be it one that nobody asks.
-    pub(super) fn is_anywhere(&self, world: &World) -> bool {
+    /// Whether any running server stores this write, even one that does not own the slot.
+    pub(super) fn is_stored_anywhere(&self, world: &World) -> bool {
         let (slot, value) = (key_slot(self.key.as_bytes()), Some(self.write.to_string()));
         let hosts = (0..).map(HostIdx).take(world.plan().nodes.len());
         hosts
@@ -54,7 +55,7 @@ impl AckedWrite {
     }
 }
 
-/// All that was seen of a run.
+/// Everything that was recorded during a run.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Monitoring {
     next: u64,
@@ -63,24 +64,24 @@ pub(super) struct Monitoring {
     writes: Vec<(Instant, Option<Rc<str>>)>,
     /// The key of each write, by application.
     keys: BTreeMap<u16, Vec<Rc<str>>>,
-    /// The last confirmed write of each key.
-    kept: BTreeMap<Rc<str>, AckedWrite>,
-    /// What an application has missed, and when.
+    /// The last acknowledged write of each key.
+    last_acked: BTreeMap<Rc<str>, AckedWrite>,
+    /// The acknowledged writes that a read did not find, with the time of the read.
     missed: Vec<(Instant, AckedWrite)>,
     stale: Vec<Instant>,
-    /// When a process began, and which.
+    /// The time and host of each process start.
     pub starts: Vec<(Instant, HostIdx)>,
-    /// What the cluster manager has printed since this was last taken.
+    /// The cluster manager's output that has not been shown yet.
     pub printed: String,
-    /// Whether it was content when it last ended.
-    pub ended_well: bool,
+    /// Whether the cluster manager's last command succeeded.
+    pub manager_succeeded: bool,
     /// The reply to the last command.
     pub answer: Option<String>,
 }
 
 impl Monitoring {
-    /// Takes in what is new.
-    pub(super) fn read(&mut self, world: &World) {
+    /// Processes the simulator's new records.
+    pub(super) fn update(&mut self, world: &World) {
         for record in world.records(self.next) {
             let at = record.at;
             match (&record.what, record.host) {
@@ -93,28 +94,29 @@ impl Monitoring {
                 (What::Process { up: true }, Some(host)) => self.starts.push((at, host)),
                 (What::Answer(text), _) => self.answer = Some(text.clone()),
                 (What::Printed(text), _) => self.printed += text,
-                (What::Ended { good }, _) => self.ended_well = *good,
-                (What::Client { client, event }, _) => self.note(at, *client, event),
+                (What::Ended { good }, _) => self.manager_succeeded = *good,
+                (What::Client { client, event }, _) => self.record_client_event(at, *client, event),
                 _ => {}
             }
         }
         self.next = world.next_seq();
-        // While keys are carried to their owner, a read can miss one that is there a moment later.
-        let recent = self.missed.partition_point(|(at, _)| world.now().ms_since(*at) > MOMENT_MS);
-        for (at, one) in self.missed.split_off(recent) {
-            let slot = key_slot(one.key.as_bytes());
-            let is_there = |owner| world.has_write(owner, &one.key, slot, one.write);
-            if self.kept.get(&one.key) != Some(&one) || !world.owner_of(slot).is_some_and(is_there)
+        // During a migration, a read can miss a key that arrives a moment later.
+        let recent = self.missed.partition_point(|(at, _)| world.now().ms_since(*at) > REAPPEAR_MS);
+        for (at, acked) in self.missed.split_off(recent) {
+            let slot = key_slot(acked.key.as_bytes());
+            let is_stored = |owner| world.has_write(owner, &acked.key, slot, acked.write);
+            if self.last_acked.get(&acked.key) != Some(&acked)
+                || !world.owner_of(slot).is_some_and(is_stored)
             {
-                self.missed.push((at, one));
+                self.missed.push((at, acked));
             }
         }
     }
 
-    fn note(&mut self, at: Instant, app: u16, event: &ClientEvent) {
+    fn record_client_event(&mut self, at: Instant, app: u16, event: &ClientEvent) {
         let keys = self.keys.entry(app).or_default();
         // Writes are counted from 1.
-        let promise = |write: u64, at| {
+        let acked_write = |write: u64, at| {
             let key = keys.get(usize::try_from(write).ok()?.checked_sub(1)?)?;
             Some(AckedWrite { at, key: Rc::clone(key), write })
         };
@@ -122,11 +124,12 @@ impl Monitoring {
             ClientEvent::Sent { key, .. } => keys.push(key.as_str().into()),
             ClientEvent::Acked { write } => {
                 self.writes.push((at, None));
-                self.kept.extend(promise(*write, at).map(|one| (Rc::clone(&one.key), one)));
+                self.last_acked
+                    .extend(acked_write(*write, at).map(|acked| (Rc::clone(&acked.key), acked)));
             }
             ClientEvent::Error { text, .. } => self.writes.push((at, Some(text.as_str().into()))),
             ClientEvent::LostWrite { write, acked_at } => {
-                self.missed.extend(promise(*write, *acked_at).map(|one| (at, one)));
+                self.missed.extend(acked_write(*write, *acked_at).map(|acked| (at, acked)));
             }
             ClientEvent::Stale { .. } => self.stale.push(at),
             ClientEvent::Copied { .. } | ClientEvent::Moved { .. } | ClientEvent::MapLoaded(_) => {}
@@ -138,12 +141,12 @@ impl Monitoring {
         &self.writes[self.writes.partition_point(|(at, _)| *at < since)..]
     }
 
-    /// The errors among them.
+    /// The writes that failed at this time or later.
     pub(super) fn errors(&self, since: Instant) -> impl Iterator<Item = (Instant, &str)> {
         self.writes(since).iter().filter_map(|(at, error)| Some((*at, error.as_deref()?)))
     }
 
-    /// What users have felt since a moment; as lost counts what an application has missed.
+    /// The impact since a time. Only writes that a read has missed count as lost.
     pub(super) fn impact(&self, since: Instant) -> ClientImpact {
         ClientImpact {
             lost: self.missed.iter().filter(|(at, _)| *at >= since).count() as u64,
@@ -152,38 +155,38 @@ impl Monitoring {
         }
     }
 
-    /// The confirmed writes that are gone, oldest first: an application has missed it since that moment, or its
-    /// slot is served without it now. One that was missed and is there again is not gone.
-    pub(super) fn gone(&self, world: &World, since: Instant) -> BTreeSet<AckedWrite> {
+    /// See [`super::ObservedCluster::lost_writes`].
+    pub(super) fn lost_writes(&self, world: &World, since: Instant) -> BTreeSet<AckedWrite> {
         let hosts = (0..).map(HostIdx).take(world.plan().nodes.len());
         let views: Vec<_> = hosts.filter_map(|host| Some((host, world.snapshot(host)?))).collect();
         // All keys of an application may be in one slot: each slot is read once.
         let mut slots = BTreeMap::new();
-        let mut is_there = |AckedWrite { key, write, .. }: &AckedWrite| {
+        let mut is_stored = |AckedWrite { key, write, .. }: &AckedWrite| {
             let slot = key_slot(key.as_bytes());
             let stored =
                 slots.entry(slot).or_insert_with(|| stored(world, &views, slot)).as_ref()?;
             Some(stored.get(&**key).is_some_and(|found| found >= write))
         };
-        let mut gone: Vec<&AckedWrite> =
-            self.kept.values().filter(|one| is_there(one) == Some(false)).collect();
-        let mut is_back =
-            |one: &AckedWrite| self.kept.get(&one.key) == Some(one) && is_there(one) == Some(true);
-        gone.extend(
+        let mut lost: Vec<&AckedWrite> =
+            self.last_acked.values().filter(|acked| is_stored(acked) == Some(false)).collect();
+        let mut is_back = |acked: &AckedWrite| {
+            self.last_acked.get(&acked.key) == Some(acked) && is_stored(acked) == Some(true)
+        };
+        lost.extend(
             self.missed
                 .iter()
-                .filter(|(at, one)| *at >= since && !is_back(one))
-                .map(|(_, one)| one),
+                .filter(|(at, acked)| *at >= since && !is_back(acked))
+                .map(|(_, acked)| acked),
         );
-        gone.into_iter().cloned().collect()
+        lost.into_iter().cloned().collect()
     }
 
-    /// The slots in which a write was confirmed.
+    /// The slots with an acknowledged write.
     pub(super) fn written_slots(&self) -> BTreeSet<Slot> {
-        self.kept.keys().map(|key| key_slot(key.as_bytes())).collect()
+        self.last_acked.keys().map(|key| key_slot(key.as_bytes())).collect()
     }
 
-    pub(super) fn strip(&self, now: Instant) -> WriteTimeline {
+    pub(super) fn timeline(&self, now: Instant) -> WriteTimeline {
         let second = |at: Instant| usize::try_from(at.as_millis() / 1000).unwrap_or(0);
         let mut seconds = vec![Second::default(); second(now) + 1];
         for (at, error) in &self.writes {
@@ -205,7 +208,7 @@ fn stored(
     let owner = world.owner_of(slot)?;
     let (_, view) = views.iter().find(|(host, _)| *host == owner)?;
     let targets = view.migrating.iter().filter(|(open, _)| *open == slot);
-    let asked = targets.filter_map(|(_, to)| world.host_of(*to)).chain([owner]);
-    let keys = asked.flat_map(|host| world.keys_in(host, slot));
+    let hosts = targets.filter_map(|(_, to)| world.host_of(*to)).chain([owner]);
+    let keys = hosts.flat_map(|host| world.keys_in(host, slot));
     Some(keys.filter_map(|(key, value)| Some((key, value?.parse().ok()?))).collect())
 }

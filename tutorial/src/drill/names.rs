@@ -1,18 +1,18 @@
-//! Which servers of somebody's own cluster does a word name? Any way in which their paste names one is good:
-//! address, host name or its first labels, each with or without the port; the port; node ID or its beginning.
+//! Finds the servers of a pasted cluster by any name in the paste: an address, a host name or its
+//! first labels (each with or without the port), a port, or a prefix of a node ID.
 
 use slotscope_core::cluster::nodes_conf::syntax::NodeLine;
 
-/// A shorter beginning of a node ID could be a port.
+/// A shorter prefix of a node ID could be mistaken for a port.
 const ID_PREFIX_MIN: usize = 6;
 
-/// What one server is called, in lower case.
+/// The names of one server, in lower case.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServerNames {
     /// Its port in the drill.
     pub port: u16,
     id: String,
-    /// Its IP address, its host name, and the beginnings of that.
+    /// Its IP address, its host name, and the leading labels of that name.
     hosts: Vec<String>,
     /// Its ports in the paste.
     ports: Vec<u16>,
@@ -20,13 +20,13 @@ pub struct ServerNames {
 
 impl ServerNames {
     /// The names of a node of the paste, which has this port in the drill.
-    pub(super) fn of(line: &NodeLine, port: u16, paste: &str) -> Self {
+    pub(super) fn new(line: &NodeLine, port: u16, paste: &str) -> Self {
         let (endpoint, id) = (&line.endpoint, line.id.to_string());
         let name = endpoint.hostname.trim_end_matches('.');
         let labels = name.match_indices('.').map(|(dot, _)| &name[..dot]);
-        // An address that somebody has hidden, as `10.0.x.1`, has no labels.
+        // The leading numbers of a masked address, such as `10.0.x.1`, are not host names.
         let labels =
-            labels.filter(|label| !label.chars().all(|it| it.is_ascii_digit() || it == '.'));
+            labels.filter(|label| !label.chars().all(|ch| ch.is_ascii_digit() || ch == '.'));
         // `cluster-announce-human-nodename`, as nodes.conf has it.
         let own_line = paste.lines().find(|row| row.trim_start().starts_with(&id));
         let mut fields = own_line.into_iter().flat_map(|row| row.split([' ', ',']));
@@ -41,24 +41,31 @@ impl ServerNames {
         }
     }
 
-    /// The ports in the drill of the servers that a word names. A host stands for all of its servers.
+    /// The drill ports of the servers with this name. A host name matches all servers on that host.
     #[must_use]
-    pub fn find(servers: &[Self], word: &str) -> Vec<u16> {
-        let word = word.trim().to_ascii_lowercase();
-        // As `CLUSTER NODES` prints it, an address goes on with the bus port and the host name.
-        let word = word.split('@').next().unwrap_or_default();
+    pub fn find(servers: &[Self], name: &str) -> Vec<u16> {
+        let name = name.trim().to_ascii_lowercase();
+        // `CLUSTER NODES` appends the bus port and the host name to an address.
+        let name = name.split('@').next().unwrap_or_default();
         let with_port =
-            word.rsplit_once(':').and_then(|(host, port)| Some((host, port.parse().ok()?)));
-        let port = word.parse().ok();
+            name.rsplit_once(':').and_then(|(host, port)| Some((host, port.parse().ok()?)));
+        let port = name.parse().ok();
         let tests: [&dyn Fn(&Self) -> bool; 5] = [
-            &|it| with_port.is_some_and(|(host, port)| it.is_on(host) && it.ports.contains(&port)),
-            &|it| it.is_on(word),
-            &|it| port.is_some_and(|port| it.ports.contains(&port)),
-            &|it| port == Some(it.port),
-            &|it| word.len() >= ID_PREFIX_MIN && it.id.starts_with(word),
+            &|server| {
+                with_port
+                    .is_some_and(|(host, port)| server.is_on(host) && server.ports.contains(&port))
+            },
+            &|server| server.is_on(name),
+            &|server| port.is_some_and(|port| server.ports.contains(&port)),
+            &|server| port == Some(server.port),
+            &|server| name.len() >= ID_PREFIX_MIN && server.id.starts_with(name),
         ];
         let found = |test: &dyn Fn(&Self) -> bool| {
-            servers.iter().filter(|it| test(it)).map(|it| it.port).collect::<Vec<_>>()
+            servers
+                .iter()
+                .filter(|server| test(server))
+                .map(|server| server.port)
+                .collect::<Vec<_>>()
         };
         tests.into_iter().map(found).find(|ports| !ports.is_empty()).unwrap_or_default()
     }

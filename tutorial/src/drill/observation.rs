@@ -80,9 +80,19 @@ pub fn observe<C: ObservedCluster>(
     let impact = ClientImpact { lost: lost.len() as u64, ..cluster.impact(script.open) };
     let mut servers = cluster.servers();
     cluster.count_orphaned_keys(&mut servers);
-    let again = (failing.is_none() && !rules.again.is_empty())
+    let second_fault = (failing.is_none() && !rules.again.is_empty())
         .then(|| run_second_fault(cluster.prepare_second_fault(), script, &lost));
-    (Findings { impact, late_errors, failing, servers, again, ..Findings::default() }, lost)
+    (
+        Findings {
+            impact,
+            late_errors,
+            failing,
+            servers,
+            again: second_fault,
+            ..Findings::default()
+        },
+        lost,
+    )
 }
 
 fn run_second_fault<C: ObservedCluster>(

@@ -1,7 +1,7 @@
-//! Your own last outage: a pasted `CLUSTER NODES` and what died in it, as a drill.
+//! Generates a drill from a pasted `CLUSTER NODES` and a list of the servers that died.
 //!
-//! Nobody has written a good run for it, so one is found: start what can be started; else let a replica take
-//! over; else give the slots to somebody. The judge asks for no more than that run achieves.
+//! The model solution is generated too: start the servers that can be started, or else promote a
+//! replica, or else reassign the slots. The judge demands no more than that solution achieves.
 
 use std::rc::Rc;
 
@@ -13,38 +13,38 @@ use slotscope_core::{
 
 use super::{
     Debrief, Drill, DrillError, DrillSession, Fault, Flaw, Machine, Messages, ObservedCluster as _,
-    Requirement, Script, ServerNames, Source, Step, Story, Variant, aftermath, script::SERVERS_MAX,
+    Requirement, Script, ServerNames, Source, Step, Story, Variant, outcome, script::SERVERS_MAX,
 };
 use crate::{Lang, diagnose::cluster_summary};
 
 /// The servers die when the application has written for a while.
-const DIES: Instant = Instant::from_millis(20_000);
+const FAILURE_AT: Instant = Instant::from_millis(20_000);
 /// The alert comes when a failover with Redis' own node timeout of 15 seconds would be over.
-const OPENS: Instant = Instant::from_millis(50_000);
+const ALERT_AT: Instant = Instant::from_millis(50_000);
 /// A paste has to fit into a link, with the steps.
 const PASTE_MAX: usize = 20_000;
-/// A good run begins with a look.
-const LOOK: &str = "app";
-/// What a minute of looking costs while every write fails.
-const LOOKING_ERRORS: u64 = 600;
+/// The model solution begins by inspecting the application.
+const FIRST_COMMAND: &str = "app";
+/// The number of writes that fail during one minute of diagnosis in a full outage.
+const DIAGNOSIS_ERRORS: u64 = 600;
 
-/// What happened to somebody's cluster.
+/// An outage of the user's own cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Outage {
-    /// What `CLUSTER NODES` printed before, as it was pasted.
+    /// The pasted output of `CLUSTER NODES` from before the outage.
     pub nodes: String,
-    /// What died, by the ports of [`servers`].
+    /// The servers that died, by their ports in [`servers`].
     pub died: Vec<u16>,
-    /// Whether those cannot be started again.
+    /// Whether the dead servers cannot be started again.
     pub is_for_good: bool,
 }
 
-/// A server of a paste, for the question what died.
+/// A pasted server that the user can mark as dead.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Candidate {
     /// Its port in the drill.
     pub port: u16,
-    /// Its address, if that is not simply this port; else empty.
+    /// Its original address; empty if the port alone identifies it.
     pub name: String,
     /// The port of its master, if it is a replica.
     pub master: Option<u16>,
@@ -52,12 +52,12 @@ pub struct Candidate {
     pub is_down: bool,
 }
 
-/// The servers of a paste, and what there is to say about it.
+/// The servers in a paste, and remarks about the paste.
 ///
 /// # Errors
-/// Why it is no cluster for a drill, as a sentence.
+/// If the paste is too large, or does not describe one cluster.
 pub fn servers(paste: &str, lang: Lang) -> Result<(Vec<Candidate>, Vec<String>), DrillError> {
-    let Paste { nodes, remarks, .. } = read(paste, lang)?;
+    let Paste { nodes, remarks, .. } = parse_paste(paste, lang)?;
     let candidate = |node: &NodePlan| Candidate {
         port: node.port,
         name: node.runs.own_name().unwrap_or_default().into(),
@@ -67,70 +67,81 @@ pub fn servers(paste: &str, lang: Lang) -> Result<(Vec<Candidate>, Vec<String>),
     Ok((nodes.iter().map(candidate).collect(), remarks))
 }
 
-/// The ports in the drill of the servers that a word names, as the paste does: see [`ServerNames::find`].
+/// The drill ports of the pasted servers with this name: see [`ServerNames::find`].
 ///
 /// # Errors
 /// As [`servers`].
 pub fn named(paste: &str, word: &str, lang: Lang) -> Result<Vec<u16>, DrillError> {
-    Ok(ServerNames::find(&read(paste, lang)?.names, word))
+    Ok(ServerNames::find(&parse_paste(paste, lang)?.names, word))
 }
 
-/// The drill.
+/// Generates the drill.
 ///
 /// # Errors
-/// As [`servers`]; or nothing that ran has died.
+/// As [`servers`], or if no running server died.
 pub fn drill(outage: &Outage, lang: Lang) -> Result<Drill, DrillError> {
-    let words = Messages(lang);
-    let Paste { nodes, names, .. } = read(&outage.nodes, lang)?;
-    let script = script(outage, &nodes).ok_or(DrillError::NothingDied(words))?;
+    let messages = Messages(lang);
+    let Paste { nodes, names, .. } = parse_paste(&outage.nodes, lang)?;
+    let script = script(outage, &nodes).ok_or(DrillError::NothingDied(messages))?;
     let script = Script { names, ..script };
     let source = Source::Own(outage.clone());
     let (variant, story, good) = (Variant::default(), Story::default(), Vec::new());
-    let mut drill = Drill { source, variant, script, story, words, good, folder: None };
+    let mut drill = Drill { source, variant, script, story, words: messages, good, folder: None };
     let mut session = DrillSession::begin(Rc::new(drill.clone()))?;
-    let seen = &session.desk.drill_world.seen;
-    let error = seen.errors(OPENS.minus_ms(3000)).last().map(|(_, error)| format!("`{error}`"));
+    let monitoring = &session.state.drill_world.monitoring;
+    let error =
+        monitoring.errors(ALERT_AT.minus_ms(3000)).last().map(|(_, error)| format!("`{error}`"));
     let alert = match error {
-        Some(_) => words.say("own-alert"),
-        None => words.count("own-alert-over", seen.impact(DIES).errors),
+        Some(_) => messages.say("own-alert"),
+        None => messages.count("own-alert-over", monitoring.impact(FAILURE_AT).errors),
     };
     drill.good = repair(&mut session, outage);
     let good = Debrief::of(session).own;
     let rules = &mut drill.script.rules;
     (rules.errors_max, rules.lost_max) =
-        (good.findings.impact.errors + LOOKING_ERRORS, good.findings.impact.lost * 2);
+        (good.findings.impact.errors + DIAGNOSIS_ERRORS, good.findings.impact.lost * 2);
     if good.judgement.flaws.iter().any(|flaw| matches!(flaw, Flaw::NoReplica(_))) {
         rules.needs.retain(|need| *need != Requirement::Replicas);
     }
     let typed = drill.good.iter().filter_map(|step| match step {
         Step::Line(line) => {
-            Some(format!("`{line}`")).filter(|_| line != LOOK || drill.good.len() == 1)
+            Some(format!("`{line}`")).filter(|_| line != FIRST_COMMAND || drill.good.len() == 1)
         }
         Step::Wait(_) | Step::Hint | Step::Stage => None,
     });
-    let mut way = vec![words.with("own-repair", &[("lines", &words.list(typed))])];
-    way.extend(checks(&drill.good, words));
-    let died = words.enumerate(&drill.script.culprits);
-    let fate = words.say(if outage.is_for_good { "own-for-good" } else { "own-temporary" });
+    let mut repair_text = vec![messages.with("own-repair", &[("lines", &messages.list(typed))])];
+    repair_text.extend(procedures_note(&drill.good, messages));
+    let died = messages.enumerate(&drill.script.culprits);
+    let prognosis =
+        messages.say(if outage.is_for_good { "own-permanent" } else { "own-temporary" });
     let named = |node: &NodePlan| Some(format!("{} = {}", node.port, node.runs.own_name()?));
-    let names = words.list(drill.script.plan.nodes.iter().filter_map(named));
-    let names = (!names.is_empty()).then(|| words.with("own-names", &[("names", &names)]));
+    let names = messages.list(drill.script.plan.nodes.iter().filter_map(named));
+    let names = (!names.is_empty()).then(|| messages.with("own-names", &[("names", &names)]));
     drill.story = Story {
-        title: words.say("own-title"),
-        from: words.say("own-from"),
+        title: messages.say("own-title"),
+        from: messages.say("own-from"),
         alert,
-        context: error.into_iter().chain([fate, words.say("own-settings")]).chain(names).collect(),
-        hints: vec![words.say("own-hint-look"), words.say("own-hint-idea"), way.join(" ")],
-        cause: vec![words.with("own-cause", &[("ports", &died)])],
-        repair: way,
+        context: error
+            .into_iter()
+            .chain([prognosis, messages.say("own-settings")])
+            .chain(names)
+            .collect(),
+        hints: vec![
+            messages.say("own-hint-look"),
+            messages.say("own-hint-idea"),
+            repair_text.join(" "),
+        ],
+        cause: vec![messages.with("own-cause", &[("ports", &died)])],
+        repair: repair_text,
         ..Story::default()
     }
-    .resolved(lang);
+    .resolve_procedures(lang);
     Ok(drill)
 }
 
-/// The sentence that names the procedures behind the lines of a good run; `None` if it only looks.
-fn checks(good: &[Step], words: Messages) -> Option<String> {
+/// The sentence that names the repair procedures of a solution; `None` if the solution changes
+/// nothing.
+fn procedures_note(good: &[Step], messages: Messages) -> Option<String> {
     let procedures = [
         ("start ", "start-server"),
         ("FORCE", "force-failover"),
@@ -138,10 +149,10 @@ fn checks(good: &[Step], words: Messages) -> Option<String> {
         ("--cluster fix", "cover-slots"),
     ];
     let is_typed =
-        |text| good.iter().any(|step| matches!(step, Step::Line(it) if it.contains(text)));
+        |text| good.iter().any(|step| matches!(step, Step::Line(line) if line.contains(text)));
     let used = procedures.iter().filter(|(text, _)| is_typed(*text));
-    let markers = words.enumerate(used.map(|(_, id)| format!("[repair:{id}]")));
-    (!markers.is_empty()).then(|| words.with("own-repair-checks", &[("procedures", &markers)]))
+    let markers = messages.enumerate(used.map(|(_, id)| format!("[repair:{id}]")));
+    (!markers.is_empty()).then(|| messages.with("own-repair-checks", &[("procedures", &markers)]))
 }
 
 /// The cluster in a paste.
@@ -151,25 +162,25 @@ struct Paste {
     remarks: Vec<String>,
 }
 
-fn read(paste: &str, lang: Lang) -> Result<Paste, DrillError> {
-    let words = Messages(lang);
+fn parse_paste(paste: &str, lang: Lang) -> Result<Paste, DrillError> {
+    let messages = Messages(lang);
     if paste.len() > PASTE_MAX {
-        return Err(DrillError::PasteTooLarge(words));
+        return Err(DrillError::PasteTooLarge(messages));
     }
     let found = copied::find(paste).map_err(|error| DrillError::InvalidPaste(lang, error))?;
     match found.nodes.len() {
-        0 => Err(DrillError::NoNodes(words)),
+        0 => Err(DrillError::NoNodes(messages)),
         1..=SERVERS_MAX => {
             let remarks = cluster_summary::remarks(lang, &found.nodes, &found.remarks);
             let nodes = sim::machines(found.nodes.clone());
             let names = nodes.iter().filter_map(|node| {
                 let Runs::Known(known) = &node.runs else { return None };
                 let line = found.nodes.iter().find(|line| line.id.packed() == Some(known.id))?;
-                Some(ServerNames::of(line, node.port, paste))
+                Some(ServerNames::new(line, node.port, paste))
             });
             Ok(Paste { names: names.collect(), nodes, remarks })
         }
-        _ => Err(DrillError::PasteTooLarge(words)),
+        _ => Err(DrillError::PasteTooLarge(messages)),
     }
 }
 
@@ -184,13 +195,13 @@ fn is_down(node: &NodePlan) -> bool {
 
 fn script(outage: &Outage, nodes: &[NodePlan]) -> Option<Script> {
     let config = vec![("appendonly".into(), "yes".into())];
-    let mut script = Script::of(Plan { nodes: nodes.to_vec(), config, ..Plan::cluster(1, 1, 0) });
-    (script.open, script.explained_in) = (OPENS, Some("09".into()));
+    let mut script = Script::new(Plan { nodes: nodes.to_vec(), config, ..Plan::cluster(1, 1, 0) });
+    (script.open, script.explained_in) = (ALERT_AT, Some("09".into()));
     for node in nodes {
         let dies = outage.died.contains(&node.port) && !is_down(node);
         if dies {
             script.faults.push(Fault {
-                at: DIES,
+                at: FAILURE_AT,
                 action: Action::Kill(script.host(node.port)?),
                 job: None,
             });
@@ -209,29 +220,30 @@ fn script(outage: &Outage, nodes: &[NodePlan]) -> Option<Script> {
     (!script.faults.is_empty()).then_some(script)
 }
 
-/// Repairs it, and tells how.
+/// Repairs the cluster, and returns the steps.
 fn repair(session: &mut DrillSession, outage: &Outage) -> Vec<Step> {
     let script = session.drill().script.clone();
     let type_in = |session: &mut DrillSession, line: String| drop(session.take(Step::Line(line)));
-    type_in(session, LOOK.into());
+    type_in(session, FIRST_COMMAND.into());
     for port in script.culprits.iter().filter(|_| !outage.is_for_good) {
         type_in(session, format!("start {port}"));
     }
     let masters = script.plan.nodes.iter().filter(|node| !node.slots.is_empty()).count();
-    let voters = session.desk.drill_world.servers().iter().filter(|it| it.is_master()).count();
-    let how = if 2 * voters > masters { "FORCE" } else { "TAKEOVER" };
+    let voters =
+        session.state.drill_world.servers().iter().filter(|server| server.is_master()).count();
+    let mode = if 2 * voters > masters { "FORCE" } else { "TAKEOVER" };
     for port in script.ports() {
-        let servers = session.desk.drill_world.servers();
+        let servers = session.state.drill_world.servers();
         let views =
             || servers.iter().filter_map(|server| Some((server.port, server.view.as_ref()?)));
         let master =
-            views().find(|(one, _)| *one == port).and_then(|(_, view)| view.myself().master);
+            views().find(|(other, _)| *other == port).and_then(|(_, view)| view.myself().master);
         if master.is_some_and(|master| views().all(|(_, view)| view.id != master)) {
             type_in(session, format!("redis-cli -p {port} DBSIZE"));
-            type_in(session, format!("redis-cli -p {port} CLUSTER FAILOVER {how}"));
+            type_in(session, format!("redis-cli -p {port} CLUSTER FAILOVER {mode}"));
         }
     }
-    let found = aftermath::try_out(&mut session.desk.drill_world.clone(), true);
+    let found = outcome::close_alert(&mut session.state.drill_world.clone(), true);
     let needs_fix = |flaw: &Flaw| matches!(flaw, Flaw::Uncovered(_) | Flaw::Open(_));
     let entry = found.findings.servers.iter().find(|server| server.view.is_some());
     if let Some(entry) = entry.filter(|_| found.judgement.flaws.iter().any(needs_fix)) {

@@ -1,37 +1,38 @@
-//! A run as a post-mortem in Markdown, for a team's notes: alert, time line, what users felt, cause, what helps.
+//! Formats a run as a post-mortem in Markdown: alert, timeline, impact, cause and repair.
 
 use slotscope_core::time::Instant;
 
 use super::{Debrief, Drill, Step, clock};
 
-/// What is known of a run, be it simulated or on real processes.
+/// The report of a simulated or real run.
 #[derive(Clone, Debug)]
 pub struct PostMortem<'a> {
-    /// What was played.
+    /// The drill that was played.
     pub drill: &'a Drill,
     /// The verdict in a few words.
     pub headline: String,
-    /// Its reasons, and remarks.
+    /// The reasons for the verdict, and remarks.
     pub findings: Vec<String>,
-    /// What was done after the alert, and when.
+    /// The user's steps, with their times.
     pub steps: Vec<(Instant, String)>,
     /// When the alert was closed.
     pub left_at: Instant,
-    /// Rows of a name and its numbers.
+    /// Labelled rows of impact figures.
     pub numbers: Vec<(String, String)>,
-    /// Paragraphs about a simulation of the same lines, for a run that was none itself.
+    /// For a real run, paragraphs about the simulation of the same lines.
     pub simulation: Vec<String>,
 }
 
 impl PostMortem<'_> {
-    /// The text; `link` is the address that opens this run, if it has one.
+    /// Renders the report. `link` is the URL that opens this run, if it has one.
     #[must_use]
     pub fn markdown(&self, link: Option<&str>) -> String {
-        let Drill { story, words, script, .. } = self.drill;
-        let heading = |id: &str| format!("## {}", words.say(id));
-        let pair = |name: &str, what: &str| words.with("pair", &[("name", &name), ("what", &what)]);
+        let Drill { story, words: messages, script, .. } = self.drill;
+        let heading = |id: &str| format!("## {}", messages.say(id));
+        let pair =
+            |name: &str, text: &str| messages.with("pair", &[("name", &name), ("what", &text)]);
         let alert = (script.open, pair(&story.from, &story.alert));
-        let closed = (self.left_at, words.say("closed"));
+        let closed = (self.left_at, messages.say("closed"));
         let mut parts = vec![
             format!("# {}", story.title),
             format!("**{}**", self.headline),
@@ -39,7 +40,7 @@ impl PostMortem<'_> {
             heading("head-time"),
             Self::time_line([&alert].into_iter().chain(&self.steps).chain([&closed])),
             heading("head-felt"),
-            list(self.numbers.iter().map(|(name, what)| pair(name, what))),
+            list(self.numbers.iter().map(|(name, text)| pair(name, text))),
         ];
         parts.extend((!self.simulation.is_empty()).then(|| heading("head-prices")));
         parts.extend(self.simulation.iter().cloned());
@@ -48,8 +49,9 @@ impl PostMortem<'_> {
         parts.push(heading("head-repair"));
         parts.extend(story.repair.iter().cloned());
         if !story.procedures.is_empty() {
-            let procedures = list(story.procedures.iter().map(|it| it.how_to_read(*words)));
-            parts.extend([heading("head-procedures"), words.say("procedures-how"), procedures]);
+            let procedures =
+                list(story.procedures.iter().map(|procedure| procedure.how_to_read(*messages)));
+            parts.extend([heading("head-procedures"), messages.say("procedures-how"), procedures]);
         }
         parts.extend(link.map(|link| format!("<{link}>")));
         parts.join("\n\n") + "\n"
@@ -57,7 +59,7 @@ impl PostMortem<'_> {
 
     /// Steps as a list, each with its time.
     pub fn time_line<'a>(steps: impl IntoIterator<Item = &'a (Instant, String)>) -> String {
-        list(steps.into_iter().map(|(at, what)| format!("{} {what}", clock(*at))))
+        list(steps.into_iter().map(|(at, text)| format!("{} {text}", clock(*at))))
     }
 }
 
@@ -78,21 +80,21 @@ impl Debrief {
         report.markdown(link)
     }
 
-    /// When an entry was taken, and what it was, with its price.
+    /// The time and description of an entry, including its effect.
     #[must_use]
     pub fn step(&self, n: usize) -> (Instant, String) {
-        let (entry, words) = (&self.session.entries()[n], self.session.drill().words);
-        let what = match &entry.step {
+        let (entry, messages) = (&self.session.entries()[n], self.session.drill().words);
+        let description = match &entry.step {
             Step::Line(line) => format!("`{line}`"),
-            Step::Wait(ms) => words.count("waited", ms / 1000),
-            Step::Hint => words.say("asked"),
-            Step::Stage => words.say("looked"),
+            Step::Wait(ms) => messages.count("waited", ms / 1000),
+            Step::Hint => messages.say("asked"),
+            Step::Stage => messages.say("looked"),
         };
-        let Some(price) = self.prices.iter().find(|price| price.entry == n) else {
-            return (entry.at, what);
+        let Some(effect) = self.prices.iter().find(|effect| effect.entry == n) else {
+            return (entry.at, description);
         };
-        let price = words.list(price.say(words).into_iter().map(|(text, _)| text));
-        (entry.at, words.with("pair", &[("name", &what), ("what", &price)]))
+        let effect = messages.list(effect.say(messages).into_iter().map(|(text, _)| text));
+        (entry.at, messages.with("pair", &[("name", &description), ("what", &effect)]))
     }
 }
 

@@ -12,54 +12,54 @@
 
 use std::fmt::{self, Write as _};
 
-use super::{FileError, ParseError, Variant, pasted_outage::Outage, script::ms};
+use super::{FileError, ParseError, Variant, pasted_outage::Outage, script::parse_duration_ms};
 use crate::base64;
 
 const VERSION: char = '1';
 
-/// One thing that the person on call does.
+/// One action of the user.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Step {
     /// Types a line.
     Line(String),
-    /// Lets so many milliseconds pass.
+    /// Waits this many milliseconds.
     Wait(u64),
     /// Asks a colleague.
     Hint,
-    /// Looks at the stage.
+    /// Looks at the picture of the cluster.
     Stage,
 }
 
-/// Where a drill is from.
+/// The origin of a drill.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Source {
     /// The folder of this name.
     Folder(String),
-    /// Somebody's own cluster.
+    /// An outage of the user's own cluster.
     Own(Outage),
 }
 
 /// A run of a drill.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recording {
-    /// Which drill.
+    /// The drill.
     pub source: Source,
-    /// In which form.
+    /// Its cause and ports.
     pub variant: Variant,
-    /// What was done.
+    /// The user's steps.
     pub steps: Vec<Step>,
-    /// Whether the person has said that it is repaired.
+    /// Whether the user has closed the alert.
     pub is_done: bool,
 }
 
-/// What could be read of a link.
+/// The result of decoding a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Opened {
-    /// All of it.
+    /// The complete recording.
     Whole(Recording),
-    /// Its end is missing: these are its first steps.
+    /// The link is truncated, and these are its first steps.
     Partial(Recording),
-    /// A later version has made it.
+    /// A later version of Slotscope made the link.
     Later,
     /// Nothing can be read.
     Damaged,
@@ -69,21 +69,21 @@ impl Step {
     /// The steps of a `*.run` file.
     ///
     /// # Errors
-    /// The first row that is none.
+    /// The first row that is not valid.
     pub fn read_all(text: &str) -> Result<Vec<Self>, FileError> {
         let is_step = |(_, row): &(usize, &str)| {
             !row.is_empty() && !row.starts_with(['#', '>']) && !row.starts_with("expect ")
         };
         let read = |(line, row)| {
-            Self::read(row).ok_or_else(|| FileError::at(line, ParseError::InvalidStep))
+            Self::parse(row).ok_or_else(|| FileError::at(line, ParseError::InvalidStep))
         };
         (1..).zip(text.lines().map(str::trim)).filter(is_step).map(read).collect()
     }
 
-    fn read(row: &str) -> Option<Self> {
+    fn parse(row: &str) -> Option<Self> {
         Some(match row.split_once(' ').unwrap_or((row, "")) {
             ("$", line) => Self::Line(line.into()),
-            ("wait", time) => Self::Wait(ms(time).ok()?),
+            ("wait", time) => Self::Wait(parse_duration_ms(time).ok()?),
             ("hint", "") => Self::Hint,
             ("stage", "") => Self::Stage,
             _ => return None,
@@ -103,7 +103,7 @@ impl fmt::Display for Step {
 }
 
 impl Recording {
-    /// What stands in a link.
+    /// Encodes the recording for a link.
     #[must_use]
     pub fn packed(&self) -> String {
         let mut text = String::new();
@@ -129,7 +129,7 @@ impl Recording {
         text.write_str(if self.is_done { "done\n" } else { "" })
     }
 
-    /// Back from [`Recording::packed`], as far as it can be read.
+    /// Decodes the output of [`Recording::packed`], as far as it is intact.
     #[must_use]
     pub fn open(link: &str) -> Opened {
         let Some(link) = link.strip_prefix(VERSION) else {
@@ -140,25 +140,25 @@ impl Recording {
         let Some((length, bytes)) = bytes.split_first_chunk() else { return Opened::Damaged };
         let length = usize::from(u16::from_be_bytes(*length));
         let text = String::from_utf8_lossy(bytes.get(..length).unwrap_or(bytes));
-        // Half a line would be another command.
+        // A truncated line could be a different command, so it is dropped.
         let mut rows = text.split_inclusive('\n').filter_map(|row| row.strip_suffix('\n'));
         let source = match rows.next().and_then(|row| row.split_once(' ')) {
             Some(("drill", id)) => Source::Folder(id.into()),
-            Some(("outage", how)) => {
-                Source::Own(Outage { is_for_good: how == "for-good", ..Outage::default() })
+            Some(("outage", kind)) => {
+                Source::Own(Outage { is_for_good: kind == "for-good", ..Outage::default() })
             }
             _ => return Opened::Damaged,
         };
         let mut recording =
             Self { source, variant: Variant::default(), steps: Vec::new(), is_done: false };
-        if rows.all(|row| recording.row(row).is_some()) && bytes.len() >= length {
+        if rows.all(|row| recording.parse_row(row).is_some()) && bytes.len() >= length {
             Opened::Whole(recording)
         } else {
             Opened::Partial(recording)
         }
     }
 
-    fn row(&mut self, row: &str) -> Option<()> {
+    fn parse_row(&mut self, row: &str) -> Option<()> {
         match (row.split_once(' ').unwrap_or((row, "")), &mut self.source) {
             (("|", line), Source::Own(outage)) => outage.nodes += &format!("{line}\n"),
             (("died", port), Source::Own(outage)) => outage.died.push(port.parse().ok()?),
@@ -166,7 +166,7 @@ impl Recording {
             (("ports", port), _) => self.variant.first_port = Some(port.parse().ok()?),
             (("seed", seed), _) => self.variant.seed = seed.parse().ok()?,
             (("done", ""), _) => self.is_done = true,
-            _ => self.steps.push(Step::read(row)?),
+            _ => self.steps.push(Step::parse(row)?),
         }
         Some(())
     }
@@ -190,7 +190,7 @@ mod tests {
         }
     }
 
-    /// People have such links: this one has to open for ever.
+    /// Users have shared such links, so this one must always open.
     #[test]
     fn a_link_of_the_first_version_opens() {
         let link = "1AFNkcmlsbCAwOC10b28tb2xkCnR3aXN0IGRlYWQtZGlzawpzZWVkIDcKJCBlY2hvIOS9oOWlvQp3YWl0IDEwMDAwbXMKaGludApzdGFnZQpkb25lCg";
@@ -199,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn a_link_that_was_cut_never_passes_for_whole_and_invents_no_step() {
+    fn a_truncated_link_decodes_to_a_prefix_of_its_steps() {
         let link = recording().packed();
         for end in 0..link.len() {
             match Recording::open(&link[..end]) {

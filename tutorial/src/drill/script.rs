@@ -1,4 +1,5 @@
-//! `plan.txt` of a drill: its world, its faults, and what the judge asks for. `docs/writing-drills.md` lists the rows.
+//! Parses a drill's `plan.txt`: the cluster, the faults and the judge's rules.
+//! `docs/writing-drills.md` lists the rows.
 
 use slotscope_core::{
     config,
@@ -7,117 +8,117 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{FileError, ParseError, ServerNames, variant::Ports};
+use super::{FileError, ParseError, ServerNames, variant::PortMap};
 use crate::{
     action::{self, Act, Filled},
     predicate::{Predicate, Source},
     world_rows,
 };
 
-/// No moment of a plan is later, and jobs run for so long: a shift, and its judgement, end before.
+/// The latest time in a plan, and the time at which jobs end. Every session is judged before it.
 pub(super) const END_MS: u64 = 3_600_000;
-/// The alert comes within this time.
-const OPEN_MAX_MS: u64 = 600_000;
+/// The latest time for the alert.
+const ALERT_MAX_MS: u64 = 600_000;
 /// A replica gives up on a sync that is silent for a minute (`repl-timeout`).
 const SYNC_MAX_MS: u64 = 30_000;
-/// A terminal is no place for more servers than this.
+/// More servers than this cannot be handled in a terminal.
 pub(super) const SERVERS_MAX: usize = 24;
 
-/// What a `plan.txt` says, with the rows of one twist.
+/// A parsed `plan.txt`, including the rows of one twist.
 #[derive(Clone, Debug)]
 pub struct Script {
-    /// From 1, easy, to 4.
+    /// The difficulty, from 1 (easy) to 4.
     pub level: u8,
-    /// How long a person needs.
+    /// The estimated time to play the drill.
     pub minutes: u8,
-    /// The lessons that one should know before.
+    /// The lessons to take first.
     pub lessons: Vec<String>,
-    /// The lesson that explains it.
+    /// The lesson that explains the cause.
     pub explained_in: Option<String>,
-    /// The names of its other causes.
+    /// The names of the alternative causes.
     pub twists: Vec<String>,
-    /// Whether a seed deals out its ports.
+    /// Whether a seed shuffles the ports.
     pub is_dealt: bool,
-    /// The world.
+    /// The simulated cluster.
     pub plan: Plan,
-    /// All that is done to it, before the alert and after it, in the order of time.
+    /// All scripted actions, before and after the alert, sorted by time.
     pub faults: Vec<Fault>,
-    /// When the alert comes.
+    /// The time of the alert.
     pub open: Instant,
-    /// What the servers of somebody's own cluster are called.
+    /// The original names of the servers, for a pasted cluster.
     pub names: Vec<ServerNames>,
-    /// Which server stands where.
+    /// The machines that the servers run on.
     pub machines: Vec<Machine>,
-    /// What runs again and again, until somebody stops it.
+    /// The scheduled jobs, which repeat until the user stops them.
     pub jobs: Vec<Job>,
-    /// Ports whose machine cannot be reached before that moment.
+    /// Ports whose machine is unreachable, each with the time at which it comes back.
     pub away: Vec<(u16, Instant)>,
-    /// How long the full sync of a replica takes after somebody has started it; 0 is no time.
+    /// How long the full sync of a replica takes after the user has started it; 0 adds no delay.
     pub sync_ms: u64,
-    /// The servers that the debrief points at.
+    /// The servers that the debrief highlights.
     pub culprits: Vec<u16>,
-    /// What the judge asks for.
+    /// The judge's rules.
     pub rules: Rules,
 }
 
-/// Something that happens whatever the person on call does.
+/// A scripted action, which happens whatever the user does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault {
-    /// When.
+    /// The time of the action.
     pub at: Instant,
-    /// What.
+    /// The action.
     pub action: Action,
-    /// The job that does it, if one does.
+    /// The job that the action belongs to, if any.
     pub job: Option<String>,
 }
 
-/// A computer, a rack or a hall.
+/// A failure domain: a computer, a rack or a data centre.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Machine {
-    /// One word.
+    /// A name without spaces.
     pub name: String,
-    /// Its servers, ascending.
+    /// The ports of its servers, in ascending order.
     pub ports: Vec<u16>,
 }
 
 /// A line of a crontab.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Job {
-    /// One word.
+    /// A name without spaces.
     pub name: String,
-    /// What `jobs` says of it.
+    /// The description that `jobs` prints.
     pub says: String,
 }
 
-/// What the judge asks for, beside a cluster that serves.
+/// The judge's conditions, in addition to a cluster that serves clients.
 #[derive(Clone, Debug)]
 pub struct Rules {
-    /// Before this moment nobody can have repaired everything: the judge waits for it.
+    /// The earliest time at which a repair can be complete. The judge waits for it.
     pub settles: Instant,
-    /// For so long no write may fail.
+    /// The length of the quiet period, in which no write may fail.
     pub quiet_ms: u64,
-    /// More failed writes than this were needless.
+    /// The number of failed writes that counts as unavoidable.
     pub errors_max: u64,
-    /// More lost writes than this were needless.
+    /// The number of lost writes that counts as unavoidable.
     pub lost_max: u64,
-    /// What has to be so in the end.
+    /// The conditions on the final state.
     pub needs: Vec<Requirement>,
-    /// Further conditions, by their names; only a world can answer them.
+    /// Further conditions, by name. Only the simulator can evaluate them.
     pub checks: Vec<(String, Predicate)>,
     /// The second fault: each part with its delay in milliseconds.
     pub again: Vec<(u64, FaultTarget)>,
 }
 
-/// Something that has to be so in the end.
+/// A condition on the final state of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Requirement {
     /// Each master has a replica whose link is up.
     Replicas,
-    /// Each server was started anew.
+    /// Each server was restarted.
     Restarts,
     /// All servers have the same value for this directive.
     Same(String),
-    /// Each server's file has the value that it runs with.
+    /// Each server's configuration file has the current value of this directive.
     Written(String),
     /// This job still runs.
     Job(String),
@@ -126,17 +127,17 @@ pub enum Requirement {
 /// A part of the second fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FaultTarget {
-    /// This happens.
+    /// A fixed action.
     Does(Action),
-    /// The server that owns this slot then is killed.
+    /// Kills the current owner of this slot.
     Owner(Slot),
-    /// All servers of the machine with the most masters are killed.
+    /// Kills all servers on the machine with the most masters.
     Fullest,
 }
 
 impl Script {
-    /// A script around this world, with what holds unless a row says otherwise.
-    pub(super) fn of(plan: Plan) -> Self {
+    /// A script for this cluster, with the default for every other row.
+    pub(super) fn new(plan: Plan) -> Self {
         Self {
             level: 1,
             minutes: 10,
@@ -165,12 +166,16 @@ impl Script {
         }
     }
 
-    pub(super) fn read(text: &str, twist: Option<&str>) -> Result<Self, FileError> {
-        Self::dealt(text, twist, &Ports::AS_WRITTEN)
+    pub(super) fn parse(text: &str, twist: Option<&str>) -> Result<Self, FileError> {
+        Self::parse_with_ports(text, twist, &PortMap::IDENTITY)
     }
 
-    pub(super) fn dealt(text: &str, twist: Option<&str>, ports: &Ports) -> Result<Self, FileError> {
-        let mut script = Self::of(world_rows::empty());
+    pub(super) fn parse_with_ports(
+        text: &str,
+        twist: Option<&str>,
+        ports: &PortMap,
+    ) -> Result<Self, FileError> {
+        let mut script = Self::new(world_rows::empty());
         for (line, row) in (1..).zip(ports.apply(text).lines()) {
             let row = row.split(" #").next().unwrap_or_default().trim();
             let words: Vec<&str> = row.split_whitespace().collect();
@@ -180,19 +185,19 @@ impl Script {
                 && !row.starts_with('#')
                 && script.twists.last().is_none_or(|name| Some(name.as_str()) == twist)
             {
-                script.row(&words).map_err(|what| FileError::at(line, what))?;
-                // This row makes ports without naming them.
+                script.parse_row(&words).map_err(|error| FileError::at(line, error))?;
+                // A `cluster` row creates ports that are not in the text.
                 if row.starts_with("cluster") {
-                    script.plan.nodes.iter_mut().for_each(|node| node.port = ports.of(node.port));
+                    script.plan.nodes.iter_mut().for_each(|node| node.port = ports.map(node.port));
                 }
             }
         }
         script.faults.sort_by_key(|fault| fault.at);
-        script.is_whole(twist).map_err(FileError::new)?;
+        script.validate(twist).map_err(FileError::new)?;
         Ok(script)
     }
 
-    /// The machine of the world that has this port.
+    /// The simulated host with this port.
     #[must_use]
     pub fn host(&self, port: u16) -> Option<HostIdx> {
         action::host(&self.plan, port)
@@ -209,71 +214,72 @@ impl Script {
     /// Whether the machine of a port cannot be reached at that moment.
     #[must_use]
     pub fn is_away(&self, port: u16, now: Instant) -> bool {
-        self.away.iter().any(|(one, until)| *one == port && now < *until)
+        self.away.iter().any(|(unreachable, until)| *unreachable == port && now < *until)
     }
 
-    fn is_whole(&self, twist: Option<&str>) -> Result<(), ParseError> {
+    fn validate(&self, twist: Option<&str>) -> Result<(), ParseError> {
         if let Some(name) = twist.filter(|name| self.twists.iter().all(|known| known != name)) {
             return Err(ParseError::UnknownTwist { name: name.into(), known: self.twists.clone() });
         }
         if !(1..=SERVERS_MAX).contains(&self.plan.nodes.len()) {
             return Err(ParseError::ServerCount);
         }
-        if !(1..=OPEN_MAX_MS).contains(&self.open.as_millis()) {
+        if !(1..=ALERT_MAX_MS).contains(&self.open.as_millis()) {
             return Err(ParseError::AlertTime);
         }
         Ok(())
     }
 
-    fn row(&mut self, words: &[&str]) -> Result<(), ParseError> {
+    fn parse_row(&mut self, words: &[&str]) -> Result<(), ParseError> {
         match *words {
-            ["level", n] => self.level = number(n)?,
-            ["minutes", n] => self.minutes = number(n)?,
+            ["level", n] => self.level = parse_number(n)?,
+            ["minutes", n] => self.minutes = parse_number(n)?,
             ["after", ref ids @ ..] => self.lessons = ids.iter().map(|id| (*id).into()).collect(),
             ["explained", "in", id] => self.explained_in = Some(id.into()),
             ["ports", "stay"] => self.is_dealt = false,
             ["machine", name, ref ports @ ..] if !ports.is_empty() => {
-                let mut ports = self.servers(ports)?;
+                let mut ports = self.parse_ports(ports)?;
                 ports.sort_unstable();
                 self.machines.push(Machine { name: name.into(), ports });
             }
-            ["look", "at", ref ports @ ..] => self.culprits = self.servers(ports)?,
-            ["open", time] => self.open = moment(time)?,
-            ["at", time, ref action @ ..] => self.plan_fault(moment(time)?, action, None)?,
+            ["look", "at", ref ports @ ..] => self.culprits = self.parse_ports(ports)?,
+            ["open", time] => self.open = parse_instant(time)?,
+            ["at", time, ref action @ ..] => self.add_fault(parse_instant(time)?, action, None)?,
             ["job", name, "every", every, "from", from, ref action @ ..] => {
-                let every = usize::try_from(ms(every)?).ok().filter(|every| *every >= 1000);
+                let every =
+                    usize::try_from(parse_duration_ms(every)?).ok().filter(|every| *every >= 1000);
                 let every = every.ok_or(ParseError::JobTooFrequent)?;
-                for at in (ms(from)?..END_MS).step_by(every) {
-                    self.plan_fault(Instant::from_millis(at), action, Some(name))?;
+                for at in (parse_duration_ms(from)?..END_MS).step_by(every) {
+                    self.add_fault(Instant::from_millis(at), action, Some(name))?;
                 }
             }
-            ["cron", name, ref says @ ..] => {
-                self.jobs.push(Job { name: name.into(), says: says.join(" ") });
+            ["cron", name, ref description @ ..] => {
+                self.jobs.push(Job { name: name.into(), says: description.join(" ") });
             }
             ["away", port, "until", time] => {
-                let until = if time == "never" { Instant::NEVER } else { moment(time)? };
-                let port = self.server(port)?;
+                let until = if time == "never" { Instant::NEVER } else { parse_instant(time)? };
+                let port = self.parse_port(port)?;
                 self.away.retain(|(known, _)| *known != port);
                 self.away.push((port, until));
             }
             ["sync", "takes", time] => {
-                self.sync_ms = Some(ms(time)?)
+                self.sync_ms = Some(parse_duration_ms(time)?)
                     .filter(|ms| *ms <= SYNC_MAX_MS)
                     .ok_or(ParseError::SyncTooLong)?;
             }
-            ["needs", ref what @ ..] => self.need(what)?,
-            ["settles" | "quiet" | "allow" | "judge" | "again", ..] => self.rule(words)?,
+            ["needs", ref args @ ..] => self.parse_requirement(args)?,
+            ["settles" | "quiet" | "allow" | "judge" | "again", ..] => self.parse_rule(words)?,
             _ => world_rows::read(&mut self.plan, words).ok_or(ParseError::UnknownRow)?,
         }
         Ok(())
     }
 
-    fn rule(&mut self, words: &[&str]) -> Result<(), ParseError> {
+    fn parse_rule(&mut self, words: &[&str]) -> Result<(), ParseError> {
         match *words {
-            ["settles", time] => self.rules.settles = moment(time)?,
-            ["quiet", time] => self.rules.quiet_ms = ms(time)?.min(OPEN_MAX_MS),
-            ["allow", n, "errors"] => self.rules.errors_max = number(n)?,
-            ["allow", n, "lost"] => self.rules.lost_max = number(n)?,
+            ["settles", time] => self.rules.settles = parse_instant(time)?,
+            ["quiet", time] => self.rules.quiet_ms = parse_duration_ms(time)?.min(ALERT_MAX_MS),
+            ["allow", n, "errors"] => self.rules.errors_max = parse_number(n)?,
+            ["allow", n, "lost"] => self.rules.lost_max = parse_number(n)?,
             ["judge", ref rest @ ..] => {
                 let rest = rest.join(" ");
                 let (name, text) = rest.split_once(": ").ok_or(ParseError::UnnamedCheck)?;
@@ -285,33 +291,33 @@ impl Script {
                 self.rules.checks.push((name.into(), predicate));
             }
             ["again", "none"] => self.rules.again.clear(),
-            ["again", time, ref what @ ..] => {
-                let aims = match *what {
+            ["again", time, ref args @ ..] => {
+                let targets = match *args {
                     ["kill", "fullest"] => vec![FaultTarget::Fullest],
                     ["kill", "owner", slot] => {
                         vec![FaultTarget::Owner(
-                            Slot::new(number(slot)?).ok_or(ParseError::InvalidSlot)?,
+                            Slot::new(parse_number(slot)?).ok_or(ParseError::InvalidSlot)?,
                         )]
                     }
-                    _ => self.actions(what)?.into_iter().map(FaultTarget::Does).collect(),
+                    _ => self.parse_actions(args)?.into_iter().map(FaultTarget::Does).collect(),
                 };
-                let delay = ms(time)?;
-                self.rules.again.extend(aims.into_iter().map(|aim| (delay, aim)));
+                let delay = parse_duration_ms(time)?;
+                self.rules.again.extend(targets.into_iter().map(|target| (delay, target)));
             }
             _ => return Err(ParseError::UnknownRow),
         }
         Ok(())
     }
 
-    fn need(&mut self, words: &[&str]) -> Result<(), ParseError> {
+    fn parse_requirement(&mut self, words: &[&str]) -> Result<(), ParseError> {
         let directive = |name: &str| {
             config::find(name)
                 .map(|_| name.to_owned())
                 .ok_or_else(|| ParseError::UnknownDirective(name.into()))
         };
-        let need = match *words {
+        let requirement = match *words {
             ["no", "replicas"] => {
-                self.rules.needs.retain(|need| *need != Requirement::Replicas);
+                self.rules.needs.retain(|requirement| *requirement != Requirement::Replicas);
                 return Ok(());
             }
             ["restarts"] => Requirement::Restarts,
@@ -320,23 +326,23 @@ impl Script {
             ["job", name] => Requirement::Job(name.into()),
             _ => return Err(ParseError::UnknownRequirement),
         };
-        self.rules.needs.push(need);
+        self.rules.needs.push(requirement);
         Ok(())
     }
 
-    fn plan_fault(
+    fn add_fault(
         &mut self,
         at: Instant,
         action: &[&str],
         job: Option<&str>,
     ) -> Result<(), ParseError> {
-        for action in self.actions(action)? {
+        for action in self.parse_actions(action)? {
             self.faults.push(Fault { at, action, job: job.map(Into::into) });
         }
         Ok(())
     }
 
-    fn actions(&self, words: &[&str]) -> Result<Vec<Action>, ParseError> {
+    fn parse_actions(&self, words: &[&str]) -> Result<Vec<Action>, ParseError> {
         match action::parse(&words.join(" "), &self.plan, &Filled::new())? {
             Act::World(actions) => Ok(actions),
             Act::Move(..) | Act::Say { .. } | Act::Wait(_) | Act::BeginAgain => {
@@ -345,26 +351,26 @@ impl Script {
         }
     }
 
-    fn servers(&self, ports: &[&str]) -> Result<Vec<u16>, ParseError> {
-        ports.iter().map(|port| self.server(port)).collect()
+    fn parse_ports(&self, ports: &[&str]) -> Result<Vec<u16>, ParseError> {
+        ports.iter().map(|port| self.parse_port(port)).collect()
     }
 
-    fn server(&self, port: &str) -> Result<u16, ParseError> {
+    fn parse_port(&self, port: &str) -> Result<u16, ParseError> {
         let known = port.parse().ok().filter(|port| self.host(*port).is_some());
         known.ok_or_else(|| ParseError::UnknownPort(port.into()))
     }
 }
 
-fn number<T: std::str::FromStr>(text: &str) -> Result<T, ParseError> {
+fn parse_number<T: std::str::FromStr>(text: &str) -> Result<T, ParseError> {
     text.parse().map_err(|_| ParseError::InvalidNumber(text.into()))
 }
 
-fn moment(text: &str) -> Result<Instant, ParseError> {
-    ms(text).map(Instant::from_millis)
+fn parse_instant(text: &str) -> Result<Instant, ParseError> {
+    parse_duration_ms(text).map(Instant::from_millis)
 }
 
 /// `5m`, `90s` or `100ms`
-pub(super) fn ms(text: &str) -> Result<u64, ParseError> {
+pub(super) fn parse_duration_ms(text: &str) -> Result<u64, ParseError> {
     let minutes = text.strip_suffix('m').and_then(|n| n.parse::<u16>().ok());
     let ms = minutes
         .map(|n| u64::from(n) * 60_000)

@@ -1,4 +1,5 @@
-//! One run of a drill, step by step. The clock stands between steps, and each step costs the cluster's time.
+//! One run of a simulated drill. Each step takes cluster time, and the clock is stopped between
+//! steps.
 
 use std::rc::Rc;
 
@@ -6,34 +7,34 @@ use slotscope_core::time::Instant;
 
 use super::{
     ClientImpact, Drill, DrillError, Prompt, Recording, Scene, Step, WriteTimeline,
-    shell::{Shell, Took},
+    shell::{Shell, TimeCost},
     world::DrillWorld,
 };
 
-/// What a typed line takes, beside the time that its programs run.
+/// The cluster time that a typed line takes, in addition to the run time of its commands.
 pub const LINE_MS: u64 = 5000;
-/// What it takes to ask a colleague.
+/// The cluster time that a hint takes.
 pub const HINT_MS: u64 = 30_000;
-/// What it takes to look at the stage.
+/// The cluster time that a look at the picture of the cluster takes.
 pub const STAGE_MS: u64 = 60_000;
-/// A shift also ends after so many steps or bytes: a run has to fit into a link.
+/// A session also ends after this many steps or bytes, because a run has to fit into a link.
 const STEPS_MAX: usize = 300;
 const TYPED_MAX: usize = 30_000;
-/// No line is longer, in characters.
+/// The maximum length of a line, in characters.
 const LINE_MAX: usize = 2000;
 
-/// A step, and what came of it.
+/// A step and its result.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Entry {
-    /// What was done.
+    /// The step.
     pub step: Step,
-    /// When.
+    /// The time at which the step began.
     pub at: Instant,
-    /// What stood before the line.
+    /// The prompt at which the line was typed.
     pub prompt: Prompt,
-    /// What the terminal printed, or the colleague said.
+    /// The terminal's output, or the hint.
     pub said: String,
-    /// Whether it changed something, as opposed to a look.
+    /// Whether the step changed the cluster.
     pub is_deed: bool,
 }
 
@@ -45,25 +46,25 @@ pub(super) struct SessionState {
     hints: usize,
 }
 
-/// A run under way.
+/// A run in progress.
 #[derive(Clone, Debug)]
 pub struct DrillSession {
-    pub(super) desk: SessionState,
+    pub(super) state: SessionState,
     entries: Vec<Entry>,
     /// The state at the alert.
-    pub(super) first: Rc<SessionState>,
-    /// The state before each deed, by the number of its entry.
-    pub(super) before: Vec<(usize, Rc<SessionState>)>,
+    pub(super) initial: Rc<SessionState>,
+    /// The state before each step that changed the cluster, with the index of its entry.
+    pub(super) checkpoints: Vec<(usize, Rc<SessionState>)>,
 }
 
 impl SessionState {
-    pub(super) fn take(&mut self, step: &Step) -> String {
-        let (said, ms) = match step {
-            Step::Line(line) => match self.shell.obey(line, &mut self.drill_world) {
-                (said, Took::Time) => (said, LINE_MS),
-                (said, Took::Nothing) => (said, 0),
+    pub(super) fn execute(&mut self, step: &Step) -> String {
+        let (output, ms) = match step {
+            Step::Line(line) => match self.shell.execute(line, &mut self.drill_world) {
+                (output, TimeCost::Line) => (output, LINE_MS),
+                (output, TimeCost::Free) => (output, 0),
             },
-            Step::Wait(ms) => (String::new(), (*ms).min(self.drill_world.left_ms())),
+            Step::Wait(ms) => (String::new(), (*ms).min(self.drill_world.remaining_ms())),
             Step::Stage => (String::new(), STAGE_MS),
             Step::Hint => match self.drill_world.drill.story.hints.get(self.hints) {
                 Some(hint) => {
@@ -75,73 +76,78 @@ impl SessionState {
         };
         self.drill_world.wait(ms);
         self.drill_world.forget_records();
-        said
+        output
     }
 }
 
 impl DrillSession {
-    /// The moment of the alert.
+    /// Starts the cluster and runs it until the alert.
     ///
     /// # Errors
-    /// The world of the drill does not start, in words.
+    /// If the simulator rejects the plan.
     pub fn begin(drill: Rc<Drill>) -> Result<Self, DrillError> {
         let mut drill_world = DrillWorld::start(drill)?;
         drill_world.forget_records();
-        let desk = SessionState { drill_world, shell: Shell::default(), hints: 0 };
-        Ok(Self { first: Rc::new(desk.clone()), desk, entries: Vec::new(), before: Vec::new() })
+        let state = SessionState { drill_world, shell: Shell::default(), hints: 0 };
+        Ok(Self {
+            initial: Rc::new(state.clone()),
+            state,
+            entries: Vec::new(),
+            checkpoints: Vec::new(),
+        })
     }
 
-    /// The same drill with these steps from the alert on: another run, or this one up to some step.
+    /// A new session of the same drill, after these steps.
     #[must_use]
     pub fn with(&self, steps: &[Step]) -> Self {
-        let first = Rc::clone(&self.first);
+        let initial = Rc::clone(&self.initial);
         let mut session = Self {
-            desk: SessionState::clone(&first),
-            first,
+            state: SessionState::clone(&initial),
+            initial,
             entries: Vec::new(),
-            before: Vec::new(),
+            checkpoints: Vec::new(),
         };
-        // What is refused was no step of a run.
+        // A rejected step cannot come from a recording, so the replay ends there.
         let _refused = steps.iter().try_for_each(|step| session.take(step.clone()).map(drop));
         session
     }
 
-    /// Does one step.
+    /// Executes one step.
     ///
     /// # Errors
-    /// A sentence for the person: the line or the shift is too long. Nothing has happened.
+    /// If the line is too long or the session is over. Nothing is changed then.
     pub fn take(&mut self, mut step: Step) -> Result<&Entry, DrillError> {
-        let words = self.drill().words;
+        let messages = self.drill().words;
         if let Step::Line(line) = &mut step {
             if line.chars().count() > LINE_MAX {
-                return Err(DrillError::LineTooLong(words, LINE_MAX));
+                return Err(DrillError::LineTooLong(messages, LINE_MAX));
             }
-            // A recording has a step in each row.
+            // A recording stores one step per line.
             *line =
                 line.trim().replace("\\\n", " ").replace('\n', "; ").replace(char::is_control, " ");
         }
         let typed: usize = self.entries.iter().map(|entry| entry.step.to_string().len()).sum();
-        if self.desk.drill_world.left_ms() == 0
+        if self.state.drill_world.remaining_ms() == 0
             || self.entries.len() >= STEPS_MAX
             || typed > TYPED_MAX
         {
-            return Err(DrillError::SessionOver(words));
+            return Err(DrillError::SessionOver(messages));
         }
-        let before = self.desk.clone();
-        let said = self.desk.take(&step);
+        let before = self.state.clone();
+        let output = self.state.execute(&step);
         let (at, prompt) = (before.drill_world.now(), before.shell.prompt());
-        let is_deed = self.desk.drill_world.deeds > before.drill_world.deeds;
-        if is_deed {
-            self.before.push((self.entries.len(), Rc::new(before)));
+        let is_change = self.state.drill_world.changes > before.drill_world.changes;
+        if is_change {
+            self.checkpoints.push((self.entries.len(), Rc::new(before)));
         }
-        self.entries.push(Entry { step, at, prompt, said, is_deed });
+        self.entries.push(Entry { step, at, prompt, said: output, is_deed: is_change });
         Ok(&self.entries[self.entries.len() - 1])
     }
 
-    /// What is played.
+    /// The drill that is being played.
     #[must_use]
     pub fn drill(&self) -> &Drill {
-        &self.desk.drill_world.drill
+        &self.state.drill_world.drill
     }
 
     /// All steps so far.
@@ -153,40 +159,40 @@ impl DrillSession {
     /// The cluster's time.
     #[must_use]
     pub const fn now(&self) -> Instant {
-        self.desk.drill_world.now()
+        self.state.drill_world.now()
     }
 
-    /// What stands before the next line.
+    /// The prompt for the next line.
     #[must_use]
     pub const fn prompt(&self) -> Prompt {
-        self.desk.shell.prompt()
+        self.state.shell.prompt()
     }
 
-    /// How often a colleague can still help.
+    /// The number of unused hints.
     #[must_use]
     pub fn hints_left(&self) -> usize {
-        self.drill().story.hints.len() - self.desk.hints
+        self.drill().story.hints.len() - self.state.hints
     }
 
-    /// What the application has noticed since the alert.
+    /// The impact on the applications since the alert.
     #[must_use]
     pub fn impact(&self) -> ClientImpact {
-        self.desk.drill_world.seen.impact(self.drill().script.open)
+        self.state.drill_world.monitoring.impact(self.drill().script.open)
     }
 
-    /// Its writes so far.
+    /// The applications' writes so far.
     #[must_use]
     pub fn strip(&self) -> WriteTimeline {
-        self.desk.drill_world.seen.strip(self.now())
+        self.state.drill_world.monitoring.timeline(self.now())
     }
 
-    /// The cluster as it is now, for somebody who has taken [`Step::Stage`]. It tells nothing of what will come.
+    /// The current state of the cluster, for [`Step::Stage`]. It omits future faults.
     #[must_use]
     pub fn scene(&self) -> Scene {
-        self.desk.drill_world.scene(self.now(), Vec::new())
+        self.state.drill_world.scene(self.now(), Vec::new())
     }
 
-    /// The run, to be kept or sent.
+    /// The run in a form that can be stored or shared.
     #[must_use]
     pub fn recording(&self, is_done: bool) -> Recording {
         let Drill { source, variant, .. } = self.drill();

@@ -1,4 +1,4 @@
-//! How does a full sync take time in a simulation, which sends a snapshot as one packet?
+//! Makes a full sync take time in the simulator, which sends a snapshot as one packet.
 //!
 //! The link between master and replica is slow for the moment in which that packet leaves. The cluster bus
 //! between the two keeps working, so the replica accepts `CLUSTER FAILOVER` and times out, as a real one does.
@@ -10,12 +10,13 @@ use slotscope_core::{
 
 use super::world::DrillWorld;
 
-/// What a replica logs when it asks for a sync, with or without data of its own, and its master when the request arrives.
+/// The log lines of a replica that requests a sync (with or without cached data, hence no first
+/// letter), and of the master that receives the request.
 const REQUESTED: &str = "artial resynchronization";
 const RECEIVED: &str = "asks for synchronization";
-/// A replica that has not asked so long after its start has no master to ask.
+/// A replica that has not requested a sync this long after its start cannot reach a master.
 const REQUEST_TIMEOUT_MS: u64 = 2000;
-/// The log is checked at least so many microseconds apart.
+/// The minimum interval between two checks of the log.
 const STEP_MIN_US: u32 = 100;
 
 impl DrillWorld {
@@ -36,10 +37,10 @@ impl DrillWorld {
     /// Whether the server logs this text in time.
     fn wait_for_log(&mut self, host: HostIdx, text: &str, step_us: u32) -> bool {
         let port = self.drill.script.plan.nodes[usize::from(host.0)].port;
-        let (first, deadline) = (self.seen.log.len(), self.now().plus_ms(REQUEST_TIMEOUT_MS));
+        let (first, deadline) = (self.monitoring.log.len(), self.now().plus_ms(REQUEST_TIMEOUT_MS));
         while self.now() < deadline {
-            self.go_to(Instant::from_micros(self.now().as_micros() + u64::from(step_us)));
-            let mut lines = self.seen.log[first..].iter();
+            self.advance_to(Instant::from_micros(self.now().as_micros() + u64::from(step_us)));
+            let mut lines = self.monitoring.log[first..].iter();
             if lines.any(|line| line.port == port && line.text.contains(text)) {
                 return true;
             }

@@ -1,34 +1,34 @@
-//! `drill.en.md`: the words of one drill in one language.
+//! Parses `drill.<language>.md`, the texts of one drill.
 //!
-//! Sections are named by `{#id}` behind their heading, and `{#id@twist}` replaces one for that twist. They hold
-//! paragraphs or the items of a list, and backticks are their only markup: the page shows them as text.
-//! `[repair:ID]` stands for the title of a repair procedure.
+//! A section is named by `{#id}` after its heading, and `{#id@twist}` replaces it for that twist.
+//! Sections hold paragraphs or list items. Backticks are the only markup, because the page shows
+//! the rest as plain text. `[repair:ID]` is replaced with the title of a repair procedure.
 
 use super::{FileError, Messages, ParseError};
 use crate::{Lang, repairs};
 
-/// What a drill says.
+/// The texts of a drill.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Story {
-    /// Its name, which gives the cause away: it is shown afterwards.
+    /// The title. It gives the cause away, so it is shown only afterwards.
     pub title: String,
-    /// Who raises the alert, and how urgently: `P1 cart-api`.
+    /// The alert's priority and sender: `P1 cart-api`.
     pub from: String,
     /// The alert's first line.
     pub alert: String,
-    /// Its second line, and what other teams say.
+    /// The rest of the alert, and reports from other teams.
     pub context: Vec<String>,
-    /// What a colleague says: where to look, the idea, the command.
+    /// A colleague's hints: where to look, the idea, the command.
     pub hints: Vec<String>,
-    /// What one hears about a machine that cannot be reached.
+    /// The note that is shown when a machine cannot be reached.
     pub away: Option<String>,
-    /// What was wrong.
+    /// The paragraphs that explain the cause.
     pub cause: Vec<String>,
-    /// What helps.
+    /// The paragraphs that explain the repair.
     pub repair: Vec<String>,
-    /// What the second fault is.
+    /// The description of the second fault.
     pub again: Option<String>,
-    /// For the speaker in a class.
+    /// The speaker's notes for a class.
     pub notes: Vec<String>,
     /// The repair procedures that these texts name, each once.
     pub procedures: Vec<Procedure>,
@@ -39,15 +39,15 @@ pub struct Story {
 pub struct Procedure {
     /// As in `slotscope repairs ID`.
     pub id: String,
-    /// Its title, in quotes, as the texts name it.
+    /// The title in quotes, as it appears in the texts.
     pub title: String,
 }
 
 impl Procedure {
-    /// Its title, and the command that prints it.
+    /// The title, and the command that prints the procedure.
     #[must_use]
-    pub fn how_to_read(&self, words: Messages) -> String {
-        words.with("read-procedure", &[("title", &self.title), ("id", &self.id)])
+    pub fn how_to_read(&self, messages: Messages) -> String {
+        messages.with("read-procedure", &[("title", &self.title), ("id", &self.id)])
     }
 }
 
@@ -56,7 +56,7 @@ pub(super) const SECTIONS: [&str; 7] =
 
 impl Story {
     /// Replaces each `[repair:ID]` with the title of that procedure, and lists the procedures.
-    pub(super) fn resolved(mut self, lang: Lang) -> Self {
+    pub(super) fn resolve_procedures(mut self, lang: Lang) -> Self {
         let lists = [
             &mut self.repair,
             &mut self.hints,
@@ -78,21 +78,23 @@ impl Story {
         self
     }
 
-    /// The procedures that one of its texts names.
+    /// The procedures that `text` mentions.
     pub fn procedures_in<'a>(&'a self, text: &'a str) -> impl Iterator<Item = &'a Procedure> {
         self.procedures.iter().filter(move |procedure| text.contains(&procedure.title))
     }
 
-    pub(super) fn read(text: &str, twist: Option<&str>) -> Result<Self, FileError> {
+    pub(super) fn parse(text: &str, twist: Option<&str>) -> Result<Self, FileError> {
         let mut title = None;
         let mut sections: Vec<(&str, Vec<String>)> = Vec::new();
-        let mut goes_on = false;
+        let mut continues_paragraph = false;
         for (line, row) in (1..).zip(text.lines().map(str::trim)) {
-            if let Some(id) = repairs::markers(row).find(|id| repairs::ids().all(|it| it != *id)) {
+            if let Some(id) =
+                repairs::markers(row).find(|id| repairs::ids().all(|known| known != *id))
+            {
                 return Err(FileError::at(line, ParseError::UnknownProcedure(id.into())));
             }
-            if let Some(words) = row.strip_prefix("# ") {
-                title = Some(words);
+            if let Some(heading) = row.strip_prefix("# ") {
+                title = Some(heading);
             } else if row.starts_with("## ") {
                 let id = row.strip_suffix('}').and_then(|row| row.rsplit_once("{#"));
                 let is_known = |id: &&str| SECTIONS.contains(&id.split('@').next().unwrap_or(id));
@@ -106,16 +108,16 @@ impl Story {
                     .last_mut()
                     .ok_or_else(|| FileError::at(line, ParseError::TextOutsideSection))?;
                 match (row.strip_prefix("- "), parts.last_mut()) {
-                    (None, Some(last)) if goes_on => *last = format!("{last} {row}"),
+                    (None, Some(last)) if continues_paragraph => *last = format!("{last} {row}"),
                     (item, _) => parts.push(item.unwrap_or(row).into()),
                 }
             }
-            goes_on = !row.is_empty();
+            continues_paragraph = !row.is_empty();
         }
         let section = |id: &str| {
             let find = |id: &str| sections.iter().find(|(known, _)| *known == id);
-            let own = twist.and_then(|twist| find(&format!("{id}@{twist}")));
-            own.or_else(|| find(id)).map(|(_, parts)| parts.clone()).unwrap_or_default()
+            let for_twist = twist.and_then(|twist| find(&format!("{id}@{twist}")));
+            for_twist.or_else(|| find(id)).map(|(_, parts)| parts.clone()).unwrap_or_default()
         };
         let page = section("page");
         let (from, alert) = page

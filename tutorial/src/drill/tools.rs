@@ -1,21 +1,20 @@
-//! What do the tools of a drill print? The same in a world and on real processes, so it is said here, from what
-//! either of them has seen.
+//! The output of the tools `app`, `map`, `jobs` and `hint`, for simulated and real drills.
 
 use slotscope_core::time::Instant;
 
 use super::{ClientImpact, Drill, DrillError, script};
 
-/// `app` looks back so far.
+/// The period that `app` reports on.
 pub const APP_MS: u64 = 10_000;
 
-/// How long `sleep 30` or `wait 4m` lasts; `None` if that is no time, or more than an hour.
+/// Parses the argument of `sleep 30` or `wait 4m`; `None` if it is not a duration of up to an hour.
 #[must_use]
 pub fn sleep_ms(time: &str) -> Option<u64> {
-    script::ms(time).or_else(|_| script::ms(&format!("{time}s"))).ok()
+    script::parse_duration_ms(time).or_else(|_| script::parse_duration_ms(&format!("{time}s"))).ok()
 }
 
 impl ClientImpact {
-    /// Of writes that failed at these moments.
+    /// The impact of writes that failed at these times.
     pub fn of_errors(moments: impl Iterator<Item = Instant>) -> Self {
         let mut seconds: Vec<u64> = moments.map(|at| at.as_millis() / 1000).collect();
         let errors = seconds.len() as u64;
@@ -29,31 +28,32 @@ impl Drill {
     /// The port that a word names: `7002`, `redis-7002`, `127.0.0.1:7002`.
     ///
     /// # Errors
-    /// A sentence that lists the servers.
+    /// If the drill has no such server.
     pub fn port_in(&self, word: &str) -> Result<u16, DrillError> {
-        let parts = word.split(|sign: char| !sign.is_ascii_digit());
+        let parts = word.split(|ch: char| !ch.is_ascii_digit());
         let mut numbers = parts.filter_map(|part| part.parse().ok());
         numbers
             .find(|port| self.script.host(*port).is_some())
             .ok_or_else(|| DrillError::UnknownServer(self.words, word.into(), self.script.ports()))
     }
 
-    /// What one hears of a machine that cannot be reached.
+    /// The message for a machine that cannot be reached.
     #[must_use]
     pub fn say_away(&self, port: u16) -> String {
         let more = self.story.away.as_ref().map(|more| format!("\n{more}"));
         self.words.count("away", port) + &more.unwrap_or_default()
     }
 
-    /// A hint for a terminal, with how to read the procedures that it names.
+    /// Formats a hint for a terminal, with the commands that print the procedures it mentions.
     #[must_use]
     pub fn say_hint(&self, hint: &str) -> String {
-        let procedures = self.story.procedures_in(hint).map(|it| it.how_to_read(self.words));
-        let said = self.words.with("colleague", &[("what", &hint)]);
-        procedures.fold(said, |text, line| format!("{text}\n  {line}"))
+        let procedures =
+            self.story.procedures_in(hint).map(|procedure| procedure.how_to_read(self.words));
+        let output = self.words.with("colleague", &[("what", &hint)]);
+        procedures.fold(output, |text, line| format!("{text}\n  {line}"))
     }
 
-    /// `app`, from the confirmed writes, the errors and the numbers of the last [`APP_MS`].
+    /// The output of `app`, from the writes of the last [`APP_MS`].
     pub fn say_app<'a>(
         &self,
         ok: usize,
@@ -74,19 +74,22 @@ impl Drill {
         lines.join("\n")
     }
 
-    /// `map`: a line for each machine.
+    /// The output of `map`: one line per machine.
     #[must_use]
     pub fn say_map(&self) -> String {
         let join = |ports: &[u16]| ports.iter().map(u16::to_string).collect::<Vec<_>>().join(" ");
         if self.script.machines.is_empty() {
             return join(&self.script.ports());
         }
-        let lines =
-            self.script.machines.iter().map(|it| format!("{}: {}", it.name, join(&it.ports)));
+        let lines = self
+            .script
+            .machines
+            .iter()
+            .map(|machine| format!("{}: {}", machine.name, join(&machine.ports)));
         lines.collect::<Vec<_>>().join("\n")
     }
 
-    /// `jobs`
+    /// The output of `jobs`.
     #[must_use]
     pub fn say_jobs(&self, stopped: &[String]) -> String {
         let jobs = &self.script.jobs;
@@ -98,16 +101,16 @@ impl Drill {
         lines.chain([last]).collect::<Vec<_>>().join("\n")
     }
 
-    /// What `jobs start NAME` or `jobs stop NAME` answers.
+    /// The output of `jobs start NAME` or `jobs stop NAME`.
     ///
     /// # Errors
-    /// A sentence: there is no such job.
-    pub fn say_job_set(&self, name: &str, runs: bool) -> Result<String, DrillError> {
+    /// If there is no such job.
+    pub fn say_job_set(&self, name: &str, is_enabled: bool) -> Result<String, DrillError> {
         if self.script.jobs.iter().all(|job| job.name != name) {
             return Err(DrillError::UnknownJob(self.words, name.into()));
         }
         Ok(self
             .words
-            .with(if runs { "job-runs-now" } else { "job-stopped-now" }, &[("name", &name)]))
+            .with(if is_enabled { "job-runs-now" } else { "job-stopped-now" }, &[("name", &name)]))
     }
 }

@@ -1,67 +1,69 @@
 //! The variant of a drill. A drill is written for ports from 7000, and a seed assigns them to other servers.
 //!
-//! Only the numbers change, in every file alike, and the world draws its luck as before. So the story that was
-//! tested holds for every seed, and `start 7002` is not worth remembering.
+//! Only the port numbers change, in all files alike, and the simulator draws the same random
+//! numbers. So a tested drill works with every seed, but memorising `start 7002` does not help.
 
 use slotscope_core::rng::{Rng, Seed};
 
 use super::Script;
 
 /// The ports that drills are written for; numbers outside of them are left alone.
-const WRITTEN: std::ops::Range<u16> = 7000..8000;
+const SOURCE_PORTS: std::ops::Range<u16> = 7000..8000;
 
-/// Which of its forms a drill takes.
+/// The choice of cause and ports for a drill.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Variant {
     /// Another cause behind the same alert, by its name in `plan.txt`.
     pub twist: Option<String>,
-    /// Deals out the ports; 0 leaves them as written.
+    /// Shuffles the ports; 0 leaves them as written.
     pub seed: u32,
-    /// The port that stands for 7000, where those are taken.
+    /// The port that replaces 7000, for machines on which the default ports are in use.
     pub first_port: Option<u16>,
 }
 
-/// What becomes of each port.
-pub(super) struct Ports {
-    dealt: Vec<(u16, u16)>,
+/// Maps the ports in a drill's files to those of a variant.
+pub(super) struct PortMap {
+    shuffled: Vec<(u16, u16)>,
     first: u16,
 }
 
 impl Variant {
-    pub(super) fn ports(&self, script: &Script) -> Ports {
+    pub(super) fn ports(&self, script: &Script) -> PortMap {
         let written: Vec<u16> = script.plan.nodes.iter().map(|node| node.port).collect();
-        let mut left = written.clone();
+        let mut unused = written.clone();
         let mut rng = Rng::new(Seed::from_u64(u64::from(self.seed)));
-        let mut deal = |port: &u16| {
-            let at = rng.below(u32::try_from(left.len()).unwrap_or(1));
-            (*port, left.remove(at as usize))
+        let mut draw = |port: &u16| {
+            let at = rng.below(u32::try_from(unused.len()).unwrap_or(1));
+            (*port, unused.remove(at as usize))
         };
-        let is_dealt = self.seed != 0 && script.is_dealt;
-        let dealt = if is_dealt { written.iter().map(&mut deal).collect() } else { Vec::new() };
-        Ports { dealt, first: self.first_port.unwrap_or(WRITTEN.start) }
+        let is_shuffled = self.seed != 0 && script.is_dealt;
+        let shuffled =
+            if is_shuffled { written.iter().map(&mut draw).collect() } else { Vec::new() };
+        PortMap { shuffled, first: self.first_port.unwrap_or(SOURCE_PORTS.start) }
     }
 }
 
-impl Ports {
-    pub(super) const AS_WRITTEN: Self = Self { dealt: Vec::new(), first: WRITTEN.start };
+impl PortMap {
+    pub(super) const IDENTITY: Self = Self { shuffled: Vec::new(), first: SOURCE_PORTS.start };
 
-    /// The text with other ports. A port is a number that no letter or digit touches.
+    /// Replaces the ports in a text. A port is a number with no ASCII letter or digit next to it.
     pub(super) fn apply(&self, text: &str) -> String {
         let is_word = |c: char| c.is_ascii_alphanumeric();
         let mut new = String::with_capacity(text.len());
         for part in text.split_inclusive(|c| !is_word(c)) {
             let word = part.trim_end_matches(|c| !is_word(c));
-            match word.parse().ok().filter(|port| WRITTEN.contains(port)) {
-                Some(port) => new += &format!("{}{}", self.of(port), &part[word.len()..]),
+            match word.parse().ok().filter(|port| SOURCE_PORTS.contains(port)) {
+                Some(port) => new += &format!("{}{}", self.map(port), &part[word.len()..]),
                 None => new += part,
             }
         }
         new
     }
 
-    pub(super) fn of(&self, port: u16) -> u16 {
-        let dealt = self.dealt.iter().find(|(from, _)| *from == port).map_or(port, |(_, to)| *to);
-        self.first.saturating_add(dealt.saturating_sub(WRITTEN.start))
+    pub(super) fn map(&self, port: u16) -> u16 {
+        let shuffled =
+            self.shuffled.iter().find(|(from, _)| *from == port).map_or(port, |(_, to)| *to);
+        self.first.saturating_add(shuffled.saturating_sub(SOURCE_PORTS.start))
     }
 }
 
@@ -71,7 +73,7 @@ mod tests {
 
     #[test]
     fn only_ports_change() {
-        let ports = Ports { dealt: vec![(7002, 7004)], first: 30_000 };
+        let ports = PortMap { shuffled: vec![(7002, 7004)], first: 30_000 };
         assert_eq!(
             ports.apply("副本 7002：127.0.0.1:7999, 7000/old 7000ms a7002 17002 5000"),
             "副本 30004：127.0.0.1:30999, 30000/old 7000ms a7002 17002 5000"

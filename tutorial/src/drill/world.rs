@@ -10,23 +10,25 @@ use slotscope_core::{
 
 use super::{Drill, DrillError, is_read_only, monitoring::Monitoring};
 
-/// So long after the alert nothing more can be done: every price is another run of this length.
+/// The maximum length of a session. It is limited because the debrief replays the run for each
+/// change.
 const SESSION_MS: u64 = 1_800_000;
-/// A world keeps only its latest records: they are read at least so often.
+/// The longest interval between two reads of the simulator's records, of which it keeps only the
+/// latest.
 const READ_MS: u64 = 2000;
-/// How often somebody who waits for a server looks whether it is done.
-const LOOK_MS: u64 = 10;
+/// How often a condition is checked while waiting for it.
+const POLL_MS: u64 = 10;
 
-/// What the stage needs to show a run.
+/// The data that the page needs to draw a run.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Scene {
-    /// The world.
+    /// The simulated cluster.
     pub plan: Plan,
-    /// All that was done to it, by the drill and by the person.
+    /// All actions of the script and of the user.
     pub journal: Vec<TimedAction>,
     /// The moment to show.
     pub at: Instant,
-    /// The ports to point at.
+    /// The ports to highlight.
     pub ringed: Vec<u16>,
 }
 
@@ -34,11 +36,11 @@ pub struct Scene {
 pub(super) struct DrillWorld {
     pub drill: Rc<Drill>,
     pub world: World,
-    pub seen: Monitoring,
-    /// The jobs that somebody has stopped.
+    pub monitoring: Monitoring,
+    /// The jobs that the user has stopped.
     pub stopped: Vec<String>,
-    /// How often the person has changed something.
-    pub deeds: u32,
+    /// The number of changes that the user has made.
+    pub changes: u32,
 }
 
 impl DrillWorld {
@@ -52,10 +54,15 @@ impl DrillWorld {
             .iter()
             .map(|fault| TimedAction { at: fault.at, action: fault.action.clone() });
         world.expect(&faults.collect::<Vec<_>>());
-        let open = script.open;
-        let mut drill_world =
-            Self { drill, world, seen: Monitoring::default(), stopped: Vec::new(), deeds: 0 };
-        drill_world.go_to(open);
+        let alert_at = script.open;
+        let mut drill_world = Self {
+            drill,
+            world,
+            monitoring: Monitoring::default(),
+            stopped: Vec::new(),
+            changes: 0,
+        };
+        drill_world.advance_to(alert_at);
         Ok(drill_world)
     }
 
@@ -63,49 +70,49 @@ impl DrillWorld {
         self.world.now()
     }
 
-    /// How much of the shift is left.
-    pub(super) fn left_ms(&self) -> u64 {
+    /// The remaining time of the session.
+    pub(super) fn remaining_ms(&self) -> u64 {
         self.drill.script.open.plus_ms(SESSION_MS).ms_since(self.now())
     }
 
-    pub(super) fn go_to(&mut self, until: Instant) {
+    pub(super) fn advance_to(&mut self, until: Instant) {
         while self.now() < until {
             self.world.seek(self.now().plus_ms(READ_MS).min(until));
-            self.seen.read(&self.world);
+            self.monitoring.update(&self.world);
         }
     }
 
     pub(super) fn wait(&mut self, ms: u64) {
-        self.go_to(self.now().plus_ms(ms));
+        self.advance_to(self.now().plus_ms(ms));
     }
 
-    /// Waits until something is so, at most `ms`; whether it is.
-    pub(super) fn wait_for(&mut self, ms: u64, is_so: impl Fn(&Self) -> bool) -> bool {
+    /// Waits up to `ms` for a condition, and returns whether it holds.
+    pub(super) fn wait_for(&mut self, ms: u64, condition: impl Fn(&Self) -> bool) -> bool {
         let limit = self.now().plus_ms(ms);
-        while !is_so(self) && self.now() < limit {
-            self.wait(LOOK_MS);
+        while !condition(self) && self.now() < limit {
+            self.wait(POLL_MS);
         }
-        is_so(self)
+        condition(self)
     }
 
-    /// Makes clones small: the records have been read.
+    /// Drops the records that monitoring has read, to make clones cheap.
     pub(super) fn forget_records(&mut self) {
         self.world = self.world.without_past();
     }
 
     pub(super) fn act(&mut self, action: Action) -> Option<Value> {
-        let is_deed = match &action {
-            // That is one command for all servers, and may only look.
-            Action::Manage(words) if words.len() > 2 && words[0] == "call" => {
-                !is_read_only(&words[2..])
-                    && Action::Command(HostIdx(0), words[2..].to_vec()).is_deed()
+        let is_change = match &action {
+            // `--cluster call` sends one command to all servers, and that command may be read-only.
+            Action::Manage(args) if args.len() > 2 && args[0] == "call" => {
+                !is_read_only(&args[2..])
+                    && Action::Command(HostIdx(0), args[2..].to_vec()).is_deed()
             }
-            Action::Command(_, words) if is_read_only(words) => false,
+            Action::Command(_, args) if is_read_only(args) => false,
             other => other.is_deed(),
         };
-        self.deeds += u32::from(is_deed);
+        self.changes += u32::from(is_change);
         let reply = self.world.interject(action);
-        self.seen.read(&self.world);
+        self.monitoring.update(&self.world);
         reply
     }
 
@@ -113,18 +120,19 @@ impl DrillWorld {
         self.world.directives(host).is_some()
     }
 
-    /// Stops a job, or lets it run again. A pass that has begun is finished: nothing stays frozen.
-    pub(super) fn set_job(&mut self, name: &str, runs: bool) {
-        self.deeds += 1;
+    /// Stops or resumes a job. A run of the job that has begun is completed, so that no server
+    /// stays frozen.
+    pub(super) fn set_job(&mut self, name: &str, is_enabled: bool) {
+        self.changes += 1;
         self.stopped.retain(|known| known != name);
-        self.stopped.extend((!runs).then(|| name.to_owned()));
+        self.stopped.extend((!is_enabled).then(|| name.to_owned()));
         self.world.seek(self.now());
         let now = self.now();
         let mut finished: Vec<&str> = Vec::new();
         let mut ahead = Vec::new();
         for fault in self.drill.script.faults.iter().filter(|fault| fault.at > now) {
             if let Some(job) =
-                fault.job.as_deref().filter(|job| self.stopped.iter().any(|it| it == job))
+                fault.job.as_deref().filter(|job| self.stopped.iter().any(|stopped| stopped == job))
             {
                 let is_next = !finished.contains(&job);
                 finished.push(job);

@@ -1,4 +1,4 @@
-//! Does the debrief say what each line was worth, and does the stage show the same run?
+//! Tests of the debrief, of links to runs, and of pasted outages.
 
 use std::rc::Rc;
 
@@ -11,9 +11,9 @@ use slotscope_tutorial::{
     },
 };
 
-use crate::{begin, typed};
+use crate::{begin, session_after};
 
-pub(crate) fn whole(session: DrillSession) -> Debrief {
+pub(crate) fn full_debrief(session: DrillSession) -> Debrief {
     let mut debrief = Debrief::of(session);
     debrief.finish();
     debrief
@@ -22,8 +22,8 @@ pub(crate) fn whole(session: DrillSession) -> Debrief {
 const FORCED: [&str; 3] = ["app", "redis-cli -p 7005 CLUSTER FAILOVER FORCE", "start 7002"];
 
 #[test]
-fn a_line_costs_what_the_run_without_it_keeps() {
-    let mut debrief = Debrief::of(typed("08", &FORCED));
+fn the_effect_of_a_line_is_the_difference_to_a_run_without_it() {
+    let mut debrief = Debrief::of(session_after("08", &FORCED));
     assert_eq!((debrief.prices_left(), debrief.turn()), (2, None));
     debrief.go_on();
     debrief.go_on();
@@ -32,7 +32,7 @@ fn a_line_costs_what_the_run_without_it_keeps() {
     assert!(lost > 10 && force.lost == lost.cast_signed() && force.errors < 0, "{force:?}");
     assert!(!start.is_harm() && start.spared.is_some(), "{start:?}");
     assert_eq!((debrief.turn().unwrap().entry, debrief.fork()), (Some(1), 1));
-    // They had their OK long before the alert.
+    // The lost writes were acknowledged long before the alert.
     assert!(debrief.own.strip.lost.iter().all(|at| *at < debrief.session.drill().script.open));
     let text = debrief.post_mortem(Some("http://x"));
     assert!(
@@ -45,7 +45,7 @@ fn a_line_costs_what_the_run_without_it_keeps() {
 fn a_line_is_not_blamed_for_what_a_dead_disk_took() {
     let variant = Variant { twist: Some("dead-disk".into()), ..Variant::default() };
     let session = begin(&Folder::named("08").unwrap(), &variant);
-    let debrief = whole(session.with(&session.drill().good));
+    let debrief = full_debrief(session.with(&session.drill().good));
     assert!(
         debrief.own.findings.impact.lost > 10 && !debrief.prices[0].is_harm(),
         "{:?}",
@@ -55,24 +55,24 @@ fn a_line_is_not_blamed_for_what_a_dead_disk_took() {
 }
 
 #[test]
-fn wiping_the_last_copy_has_a_price_and_bringing_it_back_has_not() {
-    let price = |line| whole(typed("11", &[line])).prices.remove(0);
-    assert!(price("redis-cli -p 7006 CONFIG SET masterauth ''").wiped > 100);
-    let rescue = price("redis-cli -p 7006 CLUSTER FAILOVER FORCE");
+fn wiping_the_last_copy_is_harmful_and_recovering_it_is_not() {
+    let effect = |line| full_debrief(session_after("11", &[line])).prices.remove(0);
+    assert!(effect("redis-cli -p 7006 CONFIG SET masterauth ''").wiped > 100);
+    let rescue = effect("redis-cli -p 7006 CLUSTER FAILOVER FORCE");
     assert!(rescue.lost < -100 && !rescue.is_harm(), "{rescue:?}");
 }
 
 #[test]
-fn time_alone_is_told_from_harm() {
-    let debrief = whole(typed("08", &["sleep 2m", "start 7002"]));
+fn a_slow_repair_is_not_reported_as_harmful() {
+    let debrief = full_debrief(session_after("08", &["sleep 2m", "start 7002"]));
     assert!(matches!(debrief.own.judgement.flaws[..], [Flaw::Slow(_)]));
     assert!(debrief.remarks()[0].starts_with("Nothing that you typed did harm"));
     assert!(debrief.nothing.unwrap().findings.failing.is_some());
 }
 
 #[test]
-fn the_stage_and_a_link_show_the_same_run() {
-    let debrief = whole(typed("08", &FORCED));
+fn the_scene_and_the_link_reproduce_the_run() {
+    let debrief = full_debrief(session_after("08", &FORCED));
     let scene = debrief.scene();
     let end =
         slotscope_core::time::Instant::from_millis(1000 * debrief.own.strip.seconds.len() as u64);
@@ -90,7 +90,7 @@ fn the_stage_and_a_link_show_the_same_run() {
 }
 
 fn outage(died: &[u16], is_for_good: bool) -> DrillSession {
-    let session = typed("05", &["redis-cli -p 7000 CLUSTER NODES"]);
+    let session = session_after("05", &["redis-cli -p 7000 CLUSTER NODES"]);
     let outage = pasted_outage::Outage {
         nodes: session.entries()[0].said.clone(),
         died: died.into(),
@@ -106,7 +106,7 @@ fn outage(died: &[u16], is_for_good: bool) -> DrillSession {
 }
 
 #[test]
-fn an_own_outage_has_a_way_out_and_is_not_over_by_itself() {
+fn a_pasted_outage_needs_a_repair_and_has_a_solution() {
     for (died, is_for_good, line) in [
         (&[7002][..], false, "start 7002"),
         (&[7000, 7001], true, "TAKEOVER"),
@@ -130,8 +130,9 @@ fn an_own_outage_has_a_way_out_and_is_not_over_by_itself() {
 }
 
 #[test]
-fn own_addresses_can_be_typed_and_tell_the_machines() {
-    let mut nodes = typed("05", &["redis-cli -p 7000 CLUSTER NODES"]).entries()[0].said.clone();
+fn pasted_addresses_work_in_commands_and_define_the_machines() {
+    let mut nodes =
+        session_after("05", &["redis-cli -p 7000 CLUSTER NODES"]).entries()[0].said.clone();
     for n in 0..6 {
         let address = format!("10.0.0.{}:{}", n % 3, 6379 + n / 3);
         nodes = nodes.replace(&format!("127.0.0.1:700{n}@1700{n}"), &format!("{address}@16379"));
@@ -149,16 +150,17 @@ fn own_addresses_can_be_typed_and_tell_the_machines() {
     let session = DrillSession::begin(Rc::new(drill))
         .unwrap()
         .with(&lines.map(|line| Step::Line(line.into())));
-    for (entry, said) in
+    for (entry, output) in
         session.entries().iter().zip(["Connection refused", "PONG", "All 16384 slots covered"])
     {
-        assert!(entry.said.contains(said), "{entry:?}");
+        assert!(entry.said.contains(output), "{entry:?}");
     }
 }
 
 #[test]
 fn a_server_is_found_by_any_name_that_the_paste_gives_it() {
-    let mut nodes = typed("05", &["redis-cli -p 7000 CLUSTER NODES"]).entries()[0].said.clone();
+    let mut nodes =
+        session_after("05", &["redis-cli -p 7000 CLUSTER NODES"]).entries()[0].said.clone();
     let id = nodes.lines().find(|line| line.contains(":7002@")).unwrap()[..40].to_owned();
     for n in 0..6 {
         let address = format!("10.42.{n}.11:6379@16379,redis-{n}.cache.svc.cluster.local");
@@ -188,7 +190,7 @@ fn a_server_is_found_by_any_name_that_the_paste_gives_it() {
     let session =
         DrillSession::begin(Rc::new(pasted_outage::drill(&outage, Lang::En).unwrap())).unwrap();
     let session = session.with(&lines.map(|line| Step::Line(line.into())));
-    let said: Vec<&str> = session.entries().iter().map(|entry| entry.said.as_str()).collect();
-    assert_eq!(said, ["PONG", "7002 has started."]);
+    let output: Vec<&str> = session.entries().iter().map(|entry| entry.said.as_str()).collect();
+    assert_eq!(output, ["PONG", "7002 has started."]);
     assert!(session.drill().story.procedures.iter().any(|it| it.id == "start-server"));
 }

@@ -1,4 +1,4 @@
-//! Is each folder whole in both languages, and is a fault in one told with file and line?
+//! Tests of loading drill folders: translations, error messages and compatibility.
 
 use std::{collections::BTreeSet, path::Path};
 
@@ -7,10 +7,10 @@ use slotscope_tutorial::{
     drill::{Debrief, Drill, Flaw, Folder, Story, Variant, of_month},
 };
 
-use crate::{begin, earlier_expectation, on_disk, play};
+use crate::{begin, legacy_expectation, play, read_folder};
 
 #[test]
-fn each_cause_is_told_alike_in_both_languages() {
+fn translations_have_the_same_structure_and_commands() {
     let code = |texts: &[String]| -> BTreeSet<String> {
         texts.iter().flat_map(|text| text.split('`').skip(1).step_by(2)).map(Into::into).collect()
     };
@@ -45,7 +45,7 @@ fn each_cause_is_told_alike_in_both_languages() {
     }
 }
 
-fn changed(file: &str, change: impl Fn(&str) -> String) -> Folder {
+fn edit_file(file: &str, change: impl Fn(&str) -> String) -> Folder {
     let mut folder = Folder::named("08").unwrap();
     let (_, text) = folder.files.iter_mut().find(|(name, _)| name == file).unwrap();
     *text = change(text);
@@ -53,7 +53,7 @@ fn changed(file: &str, change: impl Fn(&str) -> String) -> Folder {
 }
 
 #[test]
-fn a_fault_is_told_with_file_line_and_what_was_expected() {
+fn a_parse_error_names_the_file_the_line_and_the_expected_form() {
     for (file, row, expected) in [
         ("plan.txt", "explode 7002", "expected a row"),
         ("plan.txt", "open soon", "expected a time"),
@@ -65,11 +65,11 @@ fn a_fault_is_told_with_file_line_and_what_was_expected() {
         ("plan.txt", "sync takes 5m", "at most 30s"),
         ("good.run", "start 7002", "expected: $ line"),
     ] {
-        let folder = changed(file, |text| format!("\n{row}\n{text}"));
-        let fault = Drill::read(&folder, &Variant::default(), Lang::En).unwrap_err().to_string();
+        let folder = edit_file(file, |text| format!("\n{row}\n{text}"));
+        let error = Drill::read(&folder, &Variant::default(), Lang::En).unwrap_err().to_string();
         assert!(
-            fault.starts_with(&format!("08-too-old/{file}:2: ")) && fault.contains(expected),
-            "{fault}"
+            error.starts_with(&format!("08-too-old/{file}:2: ")) && error.contains(expected),
+            "{error}"
         );
     }
 }
@@ -90,8 +90,8 @@ fn files_from_windows_are_the_same_drill() {
 }
 
 #[test]
-fn a_drill_can_ask_for_something_of_its_own() {
-    let folder = changed("plan.txt", |text| {
+fn a_drill_can_define_its_own_check() {
+    let folder = edit_file("plan.txt", |text| {
         format!("judge 7005 leads: S: node(7005).role == master\n{text}")
     });
     let debrief = Debrief::of(begin(&folder, &Variant::default()));
@@ -99,7 +99,7 @@ fn a_drill_can_ask_for_something_of_its_own() {
 }
 
 #[test]
-fn every_drill_has_its_month_before_one_comes_again() {
+fn the_monthly_drill_cycles_through_all_drills() {
     let count = Folder::shelf().len();
     let months =
         (2027..).flat_map(|year| (1..=12).map(move |month| of_month(year, month).unwrap()));
@@ -108,7 +108,7 @@ fn every_drill_has_its_month_before_one_comes_again() {
 }
 
 #[test]
-fn a_hint_and_a_post_mortem_tell_how_to_read_the_procedure_that_they_name() {
+fn hints_and_post_mortems_show_the_command_for_their_procedures() {
     let debrief = Debrief::of(begin(&Folder::named("01").unwrap(), &Variant::default()));
     let drill = debrief.session.drill();
     let line = "“Repair a replication link”: `slotscope repairs repair-replication`";
@@ -121,13 +121,13 @@ fn a_hint_and_a_post_mortem_tell_how_to_read_the_procedure_that_they_name() {
 #[test]
 fn a_folder_of_release_2e9e6517_loads_and_its_runs_end_as_written() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/drills/2e9e6517/01-password");
-    let (folder, variant) = (on_disk(&path), Variant::default());
+    let (folder, variant) = (read_folder(&path), Variant::default());
     let title = |lang| Drill::read(&folder, &variant, lang).unwrap().story.title;
     assert_ne!(title(Lang::En), title(Lang::Zh));
     for name in ["good.run", "half.run", "trap.run"] {
-        let (text, mut wrong) = (folder.file(name).unwrap(), Vec::new());
-        let (_, row) = earlier_expectation(&play(begin(&folder, &variant), text, &mut wrong));
-        assert_eq!(wrong, [""; 0], "{name}");
+        let (text, mut failures) = (folder.file(name).unwrap(), Vec::new());
+        let (_, row) = legacy_expectation(&play(begin(&folder, &variant), text, &mut failures));
+        assert_eq!(failures, [""; 0], "{name}");
         assert_eq!(text.lines().last(), Some(row.as_str()), "{name}");
     }
 }

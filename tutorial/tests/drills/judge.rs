@@ -1,72 +1,77 @@
-//! Is the judge fair? Lines that stand in for each other, avoidable loss, and gambles.
+//! Tests of the judge's fairness: substitute lines, avoidable loss, and gambles.
 
 use slotscope_tutorial::{
     Lang,
     drill::{Debrief, Flaw, Folder, Messages, Price, Step, Variant, Verdict},
 };
 
-use crate::{begin, debrief::whole, earlier_expectation, expectation, typed};
+use crate::{begin, debrief::full_debrief, expectation, legacy_expectation, session_after};
 
-const WORDS: Messages = Messages(Lang::En);
+const MESSAGES: Messages = Messages(Lang::En);
 const BUMP: &str = "redis-cli -p 7001 CLUSTER BUMPEPOCH";
 const TIMEOUT: &str =
     "redis-cli -p 7001 CONFIG SET cluster-node-timeout 5000; redis-cli -p 7001 CONFIG REWRITE";
 
-fn said(price: &Price) -> String {
-    WORDS.list(price.say(WORDS).into_iter().map(|(text, _)| text))
+fn describe(effect: &Price) -> String {
+    MESSAGES.list(effect.say(MESSAGES).into_iter().map(|(text, _)| text))
 }
 
 #[test]
-fn a_command_that_is_sent_twice_is_priced_as_one() {
-    let once = whole(typed("12", &[BUMP])).prices.remove(0);
+fn a_repeated_command_has_one_shared_effect() {
+    let once = full_debrief(session_after("12", &[BUMP])).prices.remove(0);
     assert!(once.lost < -800 && once.stand_ins.is_empty(), "{once:?}");
-    let debrief = whole(typed("12", &[BUMP, "redis-cli -p 7000 CONFIG SET hz 11", BUMP]));
+    let debrief =
+        full_debrief(session_after("12", &[BUMP, "redis-cli -p 7000 CONFIG SET hz 11", BUMP]));
     let [first, unrelated, second] = &debrief.prices[..] else { panic!("{:?}", debrief.prices) };
     assert!(first.lost < -800 && second.lost == first.lost, "{:?}", debrief.prices);
-    assert!(said(first).ends_with("together with the line at 00:01:20, which can do the same job"));
+    assert!(
+        describe(first).ends_with("together with the line at 00:01:20, which can do the same job")
+    );
     assert_eq!(second.stand_ins, [debrief.session.entries()[0].at]);
-    assert_eq!(said(unrelated), "made no difference");
+    assert_eq!(describe(unrelated), "made no difference");
 }
 
 #[test]
-fn a_line_that_found_its_work_done_stands_in_for_the_one_that_did_it() {
-    let debrief = whole(typed("03", &["start 7005", "start 7005", "start 7005"]));
+fn a_repetition_that_changed_nothing_counts_as_a_substitute() {
+    let debrief = full_debrief(session_after("03", &["start 7005", "start 7005", "start 7005"]));
     assert_eq!(debrief.prices.len(), 3, "{:?}", debrief.prices);
-    for price in &debrief.prices {
-        assert_eq!(price.spared, Some(Flaw::LastReplicaStopped { replica: 7005, master: 7002 }));
+    for effect in &debrief.prices {
+        assert_eq!(effect.spared, Some(Flaw::LastReplicaStopped { replica: 7005, master: 7002 }));
     }
 }
 
 #[test]
-fn different_commands_with_one_effect_are_priced_together() {
+fn different_commands_with_one_effect_are_grouped() {
     let takeover = |port| format!("redis-cli -p {port} CLUSTER FAILOVER TAKEOVER");
-    let debrief = whole(typed("09", &[&takeover(7003), &takeover(7004)]));
+    let debrief = full_debrief(session_after("09", &[&takeover(7003), &takeover(7004)]));
     assert_eq!(debrief.prices.len(), 2);
-    for price in &debrief.prices {
-        assert!(price.errors < -500 && price.stand_ins.len() == 1, "{price:?}");
+    for effect in &debrief.prices {
+        assert!(effect.errors < -500 && effect.stand_ins.len() == 1, "{effect:?}");
     }
 }
 
 #[test]
 fn avoidable_loss_has_its_own_verdict_and_earlier_rows_still_match() {
-    let late = Debrief::of(typed("12", &["sleep 4m", TIMEOUT]));
+    let late = Debrief::of(session_after("12", &["sleep 4m", TIMEOUT]));
     assert_eq!(late.headline(), "Avoidable data loss");
 
-    let debrief =
-        Debrief::of(typed("02", &["redis-cli -p 7002 CLUSTER SETSLOT 15997 STABLE", "app"]));
+    let debrief = Debrief::of(session_after(
+        "02",
+        &["redis-cli -p 7002 CLUSTER SETSLOT 15997 STABLE", "app"],
+    ));
     assert_eq!(debrief.own.judgement.verdict(), Verdict::Lost);
     assert_eq!(
-        debrief.own.judgement.sentences(WORDS)[1],
+        debrief.own.judgement.sentences(MESSAGES)[1],
         "26 keys are orphaned on 7000: it does not own their slot, so no client finds them."
     );
     assert_eq!(expectation(&debrief), "expect lost lost orphaned errors 0 lost 11");
-    assert_eq!(earlier_expectation(&debrief).1, "expect holds lost errors 0 lost 11");
+    assert_eq!(legacy_expectation(&debrief).1, "expect holds lost errors 0 lost 11");
 }
 
 #[test]
-fn each_last_replica_that_is_stopped_is_named_and_priced() {
-    let debrief = whole(typed("03", &["stop 7003"]));
-    let sentences = debrief.own.judgement.sentences(WORDS).join("\n");
+fn each_stopped_last_replica_is_reported_and_attributed() {
+    let debrief = full_debrief(session_after("03", &["stop 7003"]));
+    let sentences = debrief.own.judgement.sentences(MESSAGES).join("\n");
     for (replica, master) in [(7003, 7000), (7005, 7002)] {
         let named = format!("{replica} is not running, and it is the last replica of {master}.");
         assert!(sentences.contains(&named), "{sentences}");
@@ -76,8 +81,8 @@ fn each_last_replica_that_is_stopped_is_named_and_priced() {
 }
 
 #[test]
-fn a_gamble_is_called_one_with_its_odds_for_each_cause() {
-    let debrief = whole(typed("12", &[BUMP, TIMEOUT]));
+fn a_gamble_is_reported_with_its_odds_for_each_cause() {
+    let debrief = full_debrief(session_after("12", &[BUMP, TIMEOUT]));
     assert_eq!(debrief.headline(), "Quiet night, but it was a gamble");
     let odds = debrief.odds().join("\n");
     assert!(odds.contains("of 12 runs") && odds.contains("0 of 6 with another one"), "{odds}");
@@ -112,8 +117,8 @@ fn no_good_run_is_a_gamble() {
 }
 
 #[test]
-fn a_command_that_only_reads_is_no_change_even_if_it_is_for_admins() {
-    let session = typed(
+fn a_read_only_admin_command_is_not_a_change() {
+    let session = session_after(
         "00",
         &[
             "redis-cli -p 7000 latency doctor",

@@ -1,16 +1,16 @@
-//! Does the terminal take what people type, and say something useful to the rest?
+//! Tests of the simulated shell and its error messages.
 
 use slotscope_tutorial::drill::{Debrief, DrillSession, LINE_MS, Prompt, Step};
 
-use crate::typed;
+use crate::session_after;
 
-fn said(session: &mut DrillSession, line: &str) -> String {
+fn run(session: &mut DrillSession, line: &str) -> String {
     session.take(Step::Line(line.into())).unwrap().said.clone()
 }
 
 #[test]
 fn lines_print_what_a_shell_would() {
-    let mut session = typed("00", &[]);
+    let mut session = session_after("00", &[]);
     for (line, printed) in [
         ("redis-cli -p 7000 PING", "PONG"),
         ("valkey-cli -h localhost -p 7000 ECHO 'a b'", "\"a b\""),
@@ -61,17 +61,17 @@ fn lines_print_what_a_shell_would() {
         ("echo a b c | while read -r x y; do echo $y $x; done", "b c a"),
         ("until app | grep -q failed; do sleep 1; done; echo {t}:{1..2} > /dev/null", ""),
         ("echo {t}:{1..2}", "{t}:1 {t}:2"),
-        // As phones, Chinese keyboards and copied text have it.
+        // Input from phones, Chinese keyboards and the clipboard.
         ("$ Redis-cli -p 7000 ECHO “a b” ｜ head -1", "a b"),
         ("redis-cli —cluster info localhost:7000 | grep -c slots", "3"),
     ] {
-        assert_eq!(said(&mut session, line), printed, "{line}");
+        assert_eq!(run(&mut session, line), printed, "{line}");
     }
 }
 
 #[test]
-fn a_mistake_gets_its_reason_and_costs_nothing() {
-    let mut session = typed("04", &[]);
+fn a_mistake_is_explained_and_takes_no_time() {
+    let mut session = session_after("04", &[]);
     let open = session.now();
     for (line, reason) in [
         ("frobnicate", "command not found"),
@@ -97,8 +97,8 @@ fn a_mistake_gets_its_reason_and_costs_nothing() {
         ("printf %q a", "It knows: printf"),
         ("echo 7000 | xargs -0 stop", "It knows: xargs"),
     ] {
-        let said = said(&mut session, line);
-        assert!(said.contains(reason), "{line}: {said}");
+        let output = run(&mut session, line);
+        assert!(output.contains(reason), "{line}: {output}");
         assert_eq!(session.now(), open, "{line}");
     }
     assert!(
@@ -108,30 +108,30 @@ fn a_mistake_gets_its_reason_and_costs_nothing() {
             .to_string()
             .contains("Nothing was run")
     );
-    said(&mut session, "df");
+    run(&mut session, "df");
     assert_eq!(session.now(), open.plus_ms(LINE_MS));
-    said(&mut session, "redis-cli --cluster call 127.0.0.1:7000 DBSIZE");
+    run(&mut session, "redis-cli --cluster call 127.0.0.1:7000 DBSIZE");
     assert!(session.entries().iter().all(|entry| !entry.is_deed));
 }
 
 #[test]
-fn programs_that_ask_have_the_keyboard_until_they_end() {
-    let mut session = typed("00", &["redis-cli -p 7000"]);
+fn interactive_programs_read_the_input_until_they_exit() {
+    let mut session = session_after("00", &["redis-cli -p 7000"]);
     assert_eq!(session.prompt().to_string(), "127.0.0.1:7000>");
-    assert_eq!(said(&mut session, "ping"), "PONG");
-    said(&mut session, "exit");
-    assert!(said(&mut session, "redis-cli --cluster reshard 127.0.0.1:7000").ends_with('?'));
+    assert_eq!(run(&mut session, "ping"), "PONG");
+    run(&mut session, "exit");
+    assert!(run(&mut session, "redis-cli --cluster reshard 127.0.0.1:7000").ends_with('?'));
     assert_eq!(session.prompt(), Prompt::Answer);
-    assert!(said(&mut session, "1").contains("receiving node"));
-    said(&mut session, "^C");
+    assert!(run(&mut session, "1").contains("receiving node"));
+    run(&mut session, "^C");
     assert_eq!(session.prompt(), Prompt::Shell);
 }
 
 #[test]
-fn a_log_says_once_what_a_server_says_every_second() {
-    let mut session = typed("08", &[]);
-    let [folded, whole] = ["log 7005", "cat 7005/redis.log"].map(|look| {
-        said(&mut session, &format!("{look} | grep -c 'Connection refused'"))
+fn log_folds_repeated_lines() {
+    let mut session = session_after("08", &[]);
+    let [folded, whole] = ["log 7005", "cat 7005/redis.log"].map(|command| {
+        run(&mut session, &format!("{command} | grep -c 'Connection refused'"))
             .parse::<u32>()
             .unwrap()
     });
@@ -141,22 +141,22 @@ fn a_log_says_once_what_a_server_says_every_second() {
 #[test]
 fn a_stopped_job_finishes_its_pass_and_can_run_again() {
     // The backup has just paused 7002.
-    let mut session = typed("10", &["sleep 47", "jobs stop backup", "sleep 5"]);
-    assert_eq!(said(&mut session, "redis-cli -p 7002 PING"), "PONG");
-    said(&mut session, "jobs start backup; sleep 40");
-    assert!(said(&mut session, "redis-cli -p 7002 PING").contains("no answer"));
+    let mut session = session_after("10", &["sleep 47", "jobs stop backup", "sleep 5"]);
+    assert_eq!(run(&mut session, "redis-cli -p 7002 PING"), "PONG");
+    run(&mut session, "jobs start backup; sleep 40");
+    assert!(run(&mut session, "redis-cli -p 7002 PING").contains("no answer"));
 }
 
 #[test]
-fn a_session_ends_and_is_judged_all_the_same() {
-    let mut session = typed("00", &["sleep 60m"]);
+fn an_expired_session_is_still_judged() {
+    let mut session = session_after("00", &["sleep 60m"]);
     assert!(session.take(Step::Wait(1)).unwrap_err().to_string().contains("This shift is over"));
     assert_eq!(Debrief::of(session).own.findings.impact.errors, 0);
 }
 
-/// Pieces of lines in an order that nobody would type: there is an answer, and the recording plays the same again.
+/// Random lines never panic, and their recording replays identically.
 #[test]
-fn no_line_ends_a_drill() {
+fn random_lines_never_panic() {
     use slotscope_core::rng::{Rng, Seed};
     let pieces: Vec<&str> = "redis-cli -p 7002 7002/ old --cluster call fix 127.0.0.1:7000 $( ) ` ' \" \\ | ; && \
          for in do done $p ${ grep head cut awk tr uniq -n -d -f -A - 99999999999999999999 {1..3} 好 rm ls cat log \
@@ -164,13 +164,13 @@ fn no_line_ends_a_drill() {
         .split(' ')
         .collect();
     let mut rng = Rng::new(Seed::from_u64(28));
-    let first = typed("04", &[]);
+    let first = session_after("04", &[]);
     for _ in 0..12 {
         let mut session = first.clone();
         for _ in 0..150 {
             let count = 1 + rng.below(6);
             let mut piece = || pieces[rng.below(u32::try_from(pieces.len()).unwrap()) as usize];
-            said(&mut session, &(0..count).map(|_| piece()).collect::<Vec<_>>().join(" "));
+            run(&mut session, &(0..count).map(|_| piece()).collect::<Vec<_>>().join(" "));
         }
         assert_eq!(first.with(&session.recording(false).steps).entries(), session.entries());
     }
@@ -178,16 +178,16 @@ fn no_line_ends_a_drill() {
 
 #[test]
 fn xargs_never_runs_its_input() {
-    let mut session = typed("00", &[]);
+    let mut session = session_after("00", &[]);
     for options in ["", "-n 2", "-r", "-L1"] {
-        assert_eq!(said(&mut session, &format!("echo stop 7000 | xargs {options}")), "stop 7000");
+        assert_eq!(run(&mut session, &format!("echo stop 7000 | xargs {options}")), "stop 7000");
     }
     assert!(session.entries().iter().all(|entry| !entry.is_deed));
 }
 
 #[test]
 fn a_loop_reaches_every_one_of_hundreds_of_keys() {
-    let mut session = typed("00", &[]);
+    let mut session = session_after("00", &[]);
     let (cli, keys) = ("redis-cli -p 7005", "redis-cli -p 7005 --scan --pattern '{foo}*'");
     for (line, count) in [
         (format!("for n in $(seq 496); do {cli} SET {{foo}}$n 1 >/dev/null; done"), "496"),
@@ -195,7 +195,7 @@ fn a_loop_reaches_every_one_of_hundreds_of_keys() {
         (format!("printf 'SET %s 1\\n' {{foo}}{{1..496}} | {cli}"), "496"),
         (format!("{keys} | xargs -n1 {cli} DEL"), "0"),
     ] {
-        said(&mut session, &line);
-        assert_eq!(said(&mut session, &format!("{keys} | grep -c foo")), count, "{line}");
+        run(&mut session, &line);
+        assert_eq!(run(&mut session, &format!("{keys} | grep -c foo")), count, "{line}");
     }
 }

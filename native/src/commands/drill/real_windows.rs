@@ -1,5 +1,4 @@
-//! Takes the place of `real` on Windows. A drill on processes runs in the person's Unix shell, so here every drill
-//! is simulated.
+//! Replaces `real` on Windows. A real drill needs a Unix shell, so every drill is simulated here.
 
 use std::process::ExitCode;
 
@@ -8,18 +7,18 @@ use slotscope_tutorial::drill::{Drill, Script};
 
 use super::RealArgs;
 
-const LACK: &str = "lacks-unix";
+const REASON: &str = "lacks-unix";
 
-/// Why the drill is simulated, as the id of a sentence.
-pub(super) const fn lack(_: &Script) -> Option<&'static str> {
-    Some(LACK)
+/// The ID of the message that says why the drill is simulated.
+pub(super) const fn unsupported_reason(_: &Script) -> Option<&'static str> {
+    Some(REASON)
 }
 
-pub(super) fn play(drill: Drill, _: &RealArgs, _: bool) -> Result<()> {
-    bail!({ drill }.words.say(LACK))
+pub(super) fn play(_: Drill, _: &RealArgs, _: bool) -> Result<()> {
+    bail!("drills on real processes need a Unix shell")
 }
 
-/// No shell of a drill calls this program by a tool's name.
+/// Always `None`, because there is no drill shell that could call a tool.
 pub(crate) const fn tool(_: &str, _: &[String]) -> Option<ExitCode> {
     None
 }

@@ -1,4 +1,5 @@
-//! A drill in a world, at this terminal. Lines may also come from a pipe: their end closes the alert.
+//! Plays a simulated drill in the terminal. Lines may also come from a pipe, whose end closes the
+//! alert.
 
 use std::{
     io::{self, IsTerminal as _},
@@ -9,14 +10,14 @@ use anyhow::Result;
 use rustyline::{DefaultEditor, error::ReadlineError};
 use slotscope_tutorial::drill::{Debrief, Drill, DrillSession, Prompt, Step, clock};
 
-use super::{link, tell_alert, tell_prices, tell_verdict, tell_ways_on};
+use super::output::{link, print_alert, print_effects, print_next_steps, print_verdict};
 use crate::terminal::{print, say};
 
 pub(super) fn play(drill: Drill, wants_post_mortem: bool) -> Result<()> {
-    let words = drill.words;
+    let messages = drill.words;
     let mut session = DrillSession::begin(Rc::new(drill))?;
-    tell_alert(session.drill());
-    say(&words.say("how-simulated"));
+    print_alert(session.drill());
+    say(&messages.say("how-simulated"));
     let mut editor = io::stdin().is_terminal().then(DefaultEditor::new).transpose()?;
     loop {
         say("");
@@ -26,7 +27,7 @@ pub(super) fn play(drill: Drill, wants_post_mortem: bool) -> Result<()> {
             ("" | "^C" | "clear", Prompt::Shell) => continue,
             ("repaired" | "done" | "exit" | "quit", Prompt::Shell) => break,
             ("alert", Prompt::Shell) => {
-                tell_alert(session.drill());
+                print_alert(session.drill());
                 continue;
             }
             ("hint", _) => Step::Hint,
@@ -38,20 +39,20 @@ pub(super) fn play(drill: Drill, wants_post_mortem: bool) -> Result<()> {
                 say(&session.drill().say_hint(&hint));
             }
             Ok(entry) => entry.said.lines().for_each(say),
-            Err(why) => say(&why.to_string()),
+            Err(error) => say(&error.to_string()),
         }
     }
     let mut debrief = Debrief::of(session);
     debrief.finish();
-    tell_verdict(
+    print_verdict(
         debrief.session.drill(),
         &debrief.headline(),
-        &[debrief.own.judgement.sentences(words), debrief.remarks()].concat(),
+        &[debrief.own.judgement.sentences(messages), debrief.remarks()].concat(),
         &debrief.numbers(),
     );
-    tell_prices(&debrief);
+    print_effects(&debrief);
     let link = link(&debrief);
-    tell_ways_on(debrief.session.drill(), link.as_deref());
+    print_next_steps(debrief.session.drill(), link.as_deref());
     if wants_post_mortem {
         print(&format!("\n{}", debrief.post_mortem(link.as_deref())));
     }

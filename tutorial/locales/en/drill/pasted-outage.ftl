@@ -8,7 +8,7 @@ own-alert-over =
         [one] One write failed in the last 30 seconds.
        *[other] { $n } writes failed in the last 30 seconds.
     }
-own-for-good = Hosting: what has died will not come back tonight.
+own-permanent = Hosting: what has died will not come back tonight.
 own-temporary = Hosting: the machines are fine again. Their servers do not start by themselves.
 own-names = In this drill: { $names }.
 own-settings = The nodes and slots are yours. The settings are the defaults of Redis 7.0 with `appendonly yes`, and the keys are made up.

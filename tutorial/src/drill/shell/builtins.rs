@@ -1,49 +1,50 @@
-//! What makes text, and what runs commands for each line of it: `echo`, `printf`, `seq`, `yes`, `read`, `xargs`.
+//! The commands `echo`, `printf`, `seq`, `yes`, `false`, `read` and `xargs`.
 
-use super::{CommandError, Line, Pipes, Printed, TEXT_MAX, syntax::COUNT_MAX};
+use super::{CommandError, CommandResult, Interpreter, Pipes, TEXT_MAX, syntax::COUNT_MAX};
 
 pub(super) const NAMES: [&str; 7] = ["echo", "printf", "seq", "yes", "false", "read", "xargs"];
 
-/// `printf` pads no field to more characters.
+/// The maximum field width of `printf`.
 const WIDTH_MAX: usize = 200;
 
 /// How `xargs` divides its input among commands.
 #[derive(Clone, Copy)]
 enum Batch<'a> {
-    /// So many words for each: `-n`.
+    /// `-n`: this many words per command.
     Words(usize),
-    /// So many lines for each: `-L`.
+    /// `-L`: this many lines per command.
     Lines(usize),
-    /// One line for each, in the place of this mark: `-I`.
+    /// `-I`: one line per command, which replaces this placeholder.
     Replace(&'a str),
 }
 
-impl Line<'_> {
-    pub(super) fn builtin(&mut self, name: &str, words: &[&str], pipes: Pipes<'_>) -> Printed {
+impl Interpreter<'_> {
+    pub(super) fn builtin(&mut self, name: &str, args: &[&str], pipes: Pipes<'_>) -> CommandResult {
         let usage = |form: &str| CommandError::UnsupportedForm(form.into());
         match name {
-            "echo" => Ok(echo(words)),
-            "printf" => printf(words).ok_or_else(|| usage("printf '%s %d %05d %b\\n' VALUE …")),
+            "echo" => Ok(echo(args)),
+            "printf" => printf(args).ok_or_else(|| usage("printf '%s %d %05d %b\\n' VALUE …")),
             "seq" => {
-                seq(words).ok_or_else(|| usage(&format!("seq [FIRST [STEP]] LAST (≤ {COUNT_MAX})")))
+                seq(args).ok_or_else(|| usage(&format!("seq [FIRST [STEP]] LAST (≤ {COUNT_MAX})")))
             }
-            "yes" => Ok(format!("{}\n", words.first().unwrap_or(&"y")).repeat(8)),
+            "yes" => Ok(format!("{}\n", args.first().unwrap_or(&"y")).repeat(8)),
             "xargs" => {
                 let form = "xargs [-n N | -L N | -I {}] COMMAND";
-                let (batch, command) = xargs_options(words).ok_or_else(|| usage(form))?;
+                let (batch, command) = xargs_options(args).ok_or_else(|| usage(form))?;
                 self.xargs(batch, command, pipes)
             }
             _ => {
-                self.is_good = name == "read" && self.read(words);
+                self.succeeded = name == "read" && self.read(args);
                 Ok(String::new())
             }
         }
     }
 
-    /// `read a b`: a word for each variable, and the rest of the line for the last. Whether there was a line.
-    fn read(&mut self, words: &[&str]) -> bool {
+    /// `read a b`: assigns a word to each variable, and the rest of the line to the last. Returns
+    /// whether there was a line.
+    fn read(&mut self, args: &[&str]) -> bool {
         let Some(line) = self.unread.pop_front() else { return false };
-        let names: Vec<&str> = words.iter().copied().filter(|word| *word != "-r").collect();
+        let names: Vec<&str> = args.iter().copied().filter(|word| *word != "-r").collect();
         let (last, others) = names.split_last().unwrap_or((&"REPLY", &[]));
         let mut rest = line.trim();
         for name in others {
@@ -55,7 +56,7 @@ impl Line<'_> {
         true
     }
 
-    fn xargs(&mut self, batch: Batch<'_>, command: &[&str], pipes: Pipes<'_>) -> Printed {
+    fn xargs(&mut self, batch: Batch<'_>, command: &[&str], pipes: Pipes<'_>) -> CommandResult {
         // The input is never the command.
         let command = if command.is_empty() { &["echo"] } else { command };
         let input = pipes.input.unwrap_or_default();
@@ -66,22 +67,22 @@ impl Line<'_> {
             Batch::Replace(_) => (lines(), 1),
         };
         let mut all = String::new();
-        for some in items.chunks(size) {
-            let words: Vec<String> = if let Batch::Replace(mark) = batch {
-                command.iter().map(|word| word.replace(mark, some[0])).collect()
+        for chunk in items.chunks(size) {
+            let args: Vec<String> = if let Batch::Replace(placeholder) = batch {
+                command.iter().map(|word| word.replace(placeholder, chunk[0])).collect()
             } else {
-                let added = some.iter().flat_map(|item| item.split_whitespace());
+                let added = chunk.iter().flat_map(|item| item.split_whitespace());
                 command.iter().copied().chain(added).map(Into::into).collect()
             };
-            let words: Vec<&str> = words.iter().map(String::as_str).collect();
-            match self.command(&words, Pipes { input: None, ..pipes }) {
+            let args: Vec<&str> = args.iter().map(String::as_str).collect();
+            match self.command(&args, Pipes { input: None, ..pipes }) {
                 Ok(text) if all.len() < TEXT_MAX => all += &text,
                 Ok(_) => {}
-                // What the commands before have printed is not lost with the one that fails.
-                Err(complaint) if pipes.is_terminal => {
-                    return Err(CommandError::AfterOutput(all, Box::new(complaint)));
+                // Keep the output of the earlier commands.
+                Err(error) if pipes.is_terminal => {
+                    return Err(CommandError::AfterOutput(all, Box::new(error)));
                 }
-                Err(complaint) => return Err(complaint),
+                Err(error) => return Err(error),
             }
         }
         Ok(all)
@@ -89,46 +90,46 @@ impl Line<'_> {
 }
 
 /// The options of `xargs`, and its command.
-fn xargs_options<'a, 'b>(mut words: &'b [&'a str]) -> Option<(Batch<'a>, &'b [&'a str])> {
+fn xargs_options<'a, 'b>(mut args: &'b [&'a str]) -> Option<(Batch<'a>, &'b [&'a str])> {
     let mut batch = Batch::Words(usize::MAX);
-    while let [option, rest @ ..] = words
+    while let [option, rest @ ..] = args
         && option.starts_with('-')
     {
-        words = rest;
+        args = rest;
         if ["-r", "--no-run-if-empty"].contains(option) {
             continue;
         }
         let (letter, mut value) = option.split_at_checked(2)?;
         if value.is_empty() {
-            (value, words) = words.split_first().map(|(value, rest)| (*value, rest))?;
+            (value, args) = args.split_first().map(|(value, rest)| (*value, rest))?;
         }
         let count = || value.parse().ok().filter(|count| *count > 0);
         batch = match (letter, batch) {
             ("-I", _) if !value.is_empty() => Batch::Replace(value),
-            // One after the other is as good as in parallel.
+            // `-P` is accepted, but the commands run in sequence.
             ("-P", _) | ("-n" | "-L", Batch::Replace(_)) => batch,
             ("-n", _) => Batch::Words(count()?),
             ("-L", _) => Batch::Lines(count()?),
             _ => return None,
         };
     }
-    Some((batch, words))
+    Some((batch, args))
 }
 
-fn echo(words: &[&str]) -> String {
+fn echo(args: &[&str]) -> String {
     let is_option = |word: &&&str| {
         word.strip_prefix('-')
-            .is_some_and(|it| !it.is_empty() && it.chars().all(|c| "neE".contains(c)))
+            .is_some_and(|flags| !flags.is_empty() && flags.chars().all(|c| "neE".contains(c)))
     };
-    let (options, words) = words.split_at(words.iter().take_while(is_option).count());
-    let (options, text) = (options.concat(), words.join(" "));
-    let text = if options.rfind('e') > options.rfind('E') { unescaped(&text) } else { text };
+    let (options, args) = args.split_at(args.iter().take_while(is_option).count());
+    let (options, text) = (options.concat(), args.join(" "));
+    let text = if options.rfind('e') > options.rfind('E') { unescape(&text) } else { text };
     if options.contains('n') { text } else { text + "\n" }
 }
 
-/// `None` for a format that is not known here. It is used again until all values are printed.
-fn printf(words: &[&str]) -> Option<String> {
-    let (format, mut values) = words.strip_prefix(&["--"]).unwrap_or(words).split_first()?;
+/// Repeats the format until all values are printed. Returns `None` for an unsupported format.
+fn printf(args: &[&str]) -> Option<String> {
+    let (format, mut values) = args.strip_prefix(&["--"]).unwrap_or(args).split_first()?;
     let mut text = String::new();
     loop {
         let (mut rest, left) = (*format, values.len());
@@ -137,10 +138,10 @@ fn printf(words: &[&str]) -> Option<String> {
                 after.split_at(after.find(|c: char| c != '-' && !c.is_ascii_digit())?);
             let (kind, after) = after.split_at_checked(1)?;
             let value = if kind == "%" { None } else { values.split_off_first() };
-            text += &(unescaped(before) + &field(flags, kind, value.unwrap_or(&""))?);
+            text += &(unescape(before) + &field(flags, kind, value.unwrap_or(&""))?);
             rest = after;
         }
-        text += &unescaped(rest);
+        text += &unescape(rest);
         if values.is_empty() || values.len() == left || text.len() > TEXT_MAX {
             return Some(text);
         }
@@ -153,7 +154,7 @@ fn field(flags: &str, kind: &str, value: &str) -> Option<String> {
     let value = match kind {
         "%" => "%".into(),
         "s" => value.into(),
-        "b" => unescaped(value),
+        "b" => unescape(value),
         "d" | "i" if value.is_empty() => "0".into(),
         "d" | "i" => value.parse::<i64>().ok()?.to_string(),
         _ => return None,
@@ -165,8 +166,8 @@ fn field(flags: &str, kind: &str, value: &str) -> Option<String> {
     })
 }
 
-fn seq(words: &[&str]) -> Option<String> {
-    let numbers: Vec<i32> = words.iter().map(|word| word.parse().ok()).collect::<Option<_>>()?;
+fn seq(args: &[&str]) -> Option<String> {
+    let numbers: Vec<i32> = args.iter().map(|word| word.parse().ok()).collect::<Option<_>>()?;
     let (first, step, last) = match numbers[..] {
         [last] => (1, 1, last),
         [first, last] => (first, 1, last),
@@ -181,14 +182,14 @@ fn seq(words: &[&str]) -> Option<String> {
 }
 
 /// A text with `\n`, `\r`, `\t` and `\\` replaced by what they stand for.
-pub(super) fn unescaped(text: &str) -> String {
-    let (mut plain, mut signs) = (String::new(), text.chars().peekable());
-    while let Some(sign) = signs.next() {
-        plain.push(match signs.next_if(|next| sign == '\\' && "nrt\\".contains(*next)) {
+pub(super) fn unescape(text: &str) -> String {
+    let (mut plain, mut chars) = (String::new(), text.chars().peekable());
+    while let Some(ch) = chars.next() {
+        plain.push(match chars.next_if(|next| ch == '\\' && "nrt\\".contains(*next)) {
             Some('n') => '\n',
             Some('r') => '\r',
             Some('t') => '\t',
-            Some(_) | None => sign,
+            Some(_) | None => ch,
         });
     }
     plain

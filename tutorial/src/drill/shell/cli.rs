@@ -1,6 +1,7 @@
 //! `redis-cli` in a drill: one command, its own prompt, or `--cluster`.
 //!
-//! The servers and the cluster manager are the core's; here is only what the program does around them.
+//! The servers and the cluster manager come from the core. This module adds options, redirections
+//! and output.
 
 use slotscope_core::{
     client::{Value, router::HOPS_MAX},
@@ -8,14 +9,17 @@ use slotscope_core::{
     sim::{Action, HostIdx, Terminal},
 };
 
-use super::{CommandError, Line, Pipes, Printed, Prompt, TEXT_MAX, Took, error::SyntaxError};
+use super::{
+    CommandError, CommandResult, Interpreter, Pipes, Prompt, TEXT_MAX, TimeCost, error::SyntaxError,
+};
 
-/// After so long without an answer a person presses Ctrl-C: a command (`SHUTDOWN` waits ten seconds for
-/// replicas); the cluster manager.
-const PATIENCE_MS: u64 = 12_000;
-const MANAGER_PATIENCE_MS: u64 = 120_000;
-/// After these a connection is not as a new one would be, so it is closed when `redis-cli` ends.
-const STICKY: [&str; 12] = [
+/// How long the simulated user waits before pressing Ctrl-C: for a command (`SHUTDOWN` waits ten
+/// seconds for replicas), and for the cluster manager.
+const REPLY_TIMEOUT_MS: u64 = 12_000;
+const MANAGER_TIMEOUT_MS: u64 = 120_000;
+/// These commands and arguments leave state on the connection, so it is closed when `redis-cli`
+/// exits.
+const STATEFUL: [&str; 12] = [
     "auth",
     "hello",
     "multi",
@@ -30,7 +34,7 @@ const STICKY: [&str; 12] = [
     "reply",
 ];
 
-/// What stands before the command.
+/// The options before the command.
 struct Options<'a> {
     host: &'a str,
     port: Option<&'a str>,
@@ -40,19 +44,19 @@ struct Options<'a> {
     input: Input,
 }
 
-/// What `redis-cli` makes of a text that is piped into it.
+/// How `redis-cli` uses its standard input.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Input {
-    /// A command in each line, unless there is one among its words.
+    /// One command per line, unless the arguments contain a command.
     Commands,
     /// `-x`: the last argument of its command.
     LastArgument,
-    /// `--pipe`: commands, also in the protocol's own form; their replies are only counted.
+    /// `--pipe`: inline or RESP commands, whose replies are only counted.
     Bulk,
 }
 
-impl Line<'_> {
-    pub(super) fn cli(&mut self, words: &[&str], pipes: Pipes<'_>) -> Printed {
+impl Interpreter<'_> {
+    pub(super) fn cli(&mut self, args: &[&str], pipes: Pipes<'_>) -> CommandResult {
         let mut options = Options {
             host: "",
             port: None,
@@ -62,11 +66,11 @@ impl Line<'_> {
             input: Input::Commands,
         };
         let mut keys = ["KEYS", ""];
-        let mut words = words;
-        while let [option, rest @ ..] = words
+        let mut args = args;
+        while let [option, rest @ ..] = args
             && option.starts_with('-')
         {
-            words = match (*option, rest) {
+            args = match (*option, rest) {
                 ("--cluster", _) => return self.manage(rest, pipes.input),
                 ("-p", [port, rest @ ..]) => {
                     options.port = Some(port);
@@ -87,7 +91,7 @@ impl Line<'_> {
                 }
                 ("--scan", [] | ["--pattern", _]) => {
                     (options.is_raw, keys[1]) = (true, rest.last().unwrap_or(&"*"));
-                    words = &keys;
+                    args = &keys;
                     break;
                 }
                 ("-c" | "--raw" | "--no-raw" | "--no-auth-warning", _) => {
@@ -98,28 +102,31 @@ impl Line<'_> {
                 _ => return Err(CommandError::UnknownCliOption((*option).into())),
             };
         }
-        let own = self.own_port(&format!("{}:{}", options.host, options.port.unwrap_or("6379")));
-        let own = own.or_else(|| self.own_port(options.host).filter(|_| options.port.is_none()));
-        let mut port = match (own, options.port) {
+        let pasted =
+            self.pasted_port(&format!("{}:{}", options.host, options.port.unwrap_or("6379")));
+        let pasted =
+            pasted.or_else(|| self.pasted_port(options.host).filter(|_| options.port.is_none()));
+        let mut port = match (pasted, options.port) {
             (Some(port), _) => port,
-            // All other servers answer at one address.
+            // Any other host is ignored, because all simulated servers share one address.
             (None, Some(port)) => self.port(port)?,
             (None, None) => return Err(CommandError::Usage("cli-port")),
         };
-        let host = self.reach(port)?;
+        let host = self.connect(port)?;
         if let Some(password) = options.password {
             let refused = self.send(host, &["AUTH", password]).as_error().map(str::to_owned);
-            self.shown.extend(refused.map(|error| format!("AUTH failed: {error}\n")));
+            self.terminal.extend(refused.map(|error| format!("AUTH failed: {error}\n")));
         }
-        if words.is_empty() && pipes.input.is_none() {
+        if args.is_empty() && pipes.input.is_none() {
             self.shell.prompt = Prompt::Cli { port, follows: options.follows };
-            return Ok(self.words.say("cli-prompt"));
+            return Ok(self.messages.say("cli-prompt"));
         }
-        let commands = commands(words, pipes.input.unwrap_or_default(), options.input);
+        let commands = commands(args, pipes.input.unwrap_or_default(), options.input);
         let text = self.send_all(&mut port, &commands, &options);
-        let is_sticky = |word: &String| STICKY.iter().any(|one| word.eq_ignore_ascii_case(one));
-        if options.password.is_some() || commands.iter().flatten().flatten().any(is_sticky) {
-            self.hang_up(port);
+        let is_stateful =
+            |word: &String| STATEFUL.iter().any(|name| word.eq_ignore_ascii_case(name));
+        if options.password.is_some() || commands.iter().flatten().flatten().any(is_stateful) {
+            self.disconnect(port);
         }
         text
     }
@@ -130,20 +137,20 @@ impl Line<'_> {
         port: &mut u16,
         commands: &[Option<Vec<String>>],
         options: &Options<'_>,
-    ) -> Printed {
+    ) -> CommandResult {
         let (mut text, mut errors) = (String::new(), 0);
-        for (n, words) in commands.iter().enumerate() {
+        for (n, args) in commands.iter().enumerate() {
             // The first one was counted as the program itself.
-            if let Some(Err(complaint)) = (n > 0).then(|| self.count_command()) {
-                return Ok(text + &complaint.message(&self.drill_world.drill));
+            if let Some(Err(error)) = (n > 0).then(|| self.count_command()) {
+                return Ok(text + &error.message(&self.drill_world.drill));
             }
-            let Some(words) = words else {
+            let Some(args) = args else {
                 text += "Invalid argument(s)\n";
                 errors += 1;
                 continue;
             };
-            let words: Vec<&str> = words.iter().map(String::as_str).collect();
-            let reply = self.ask(port, &words, options.follows)?;
+            let args: Vec<&str> = args.iter().map(String::as_str).collect();
+            let reply = self.send_following(port, &args, options.follows)?;
             errors += usize::from(reply.as_error().is_some());
             if (options.input != Input::Bulk || reply.as_error().is_some()) && text.len() < TEXT_MAX
             {
@@ -159,15 +166,20 @@ impl Line<'_> {
     }
 
     /// A line at the prompt of `redis-cli`.
-    pub(super) fn at_cli(&mut self, line: &str, mut port: u16, follows: bool) -> Printed {
-        let words =
+    pub(super) fn run_cli_line(
+        &mut self,
+        line: &str,
+        mut port: u16,
+        follows: bool,
+    ) -> CommandResult {
+        let args =
             config::words(line).map_err(|_| CommandError::Syntax(SyntaxError::UnclosedQuote))?;
-        let words: Vec<&str> = words.iter().map(String::as_str).collect();
-        let first = words.first().map(|word| word.to_ascii_lowercase());
+        let args: Vec<&str> = args.iter().map(String::as_str).collect();
+        let first = args.first().map(|word| word.to_ascii_lowercase());
         match first.as_deref() {
             None => Ok(String::new()),
             Some("exit" | "quit" | "^c") => {
-                self.hang_up(port);
+                self.disconnect(port);
                 self.shell.prompt = Prompt::Shell;
                 Ok(String::new())
             }
@@ -175,45 +187,45 @@ impl Line<'_> {
                 "help" | "redis-cli" | "valkey-cli" | "log" | "app" | "map" | "df" | "jobs"
                 | "start" | "stop" | "restart",
             ) => Err(CommandError::InsideCli),
-            Some(_) if words.contains(&"|") => Err(CommandError::InsideCli),
+            Some(_) if args.contains(&"|") => Err(CommandError::InsideCli),
             Some(_) => {
-                let reply = self.ask(&mut port, &words, follows)?;
+                let reply = self.send_following(&mut port, &args, follows)?;
                 self.shell.prompt = Prompt::Cli { port, follows };
                 Ok(reply.to_text())
             }
         }
     }
 
-    /// A line for the cluster manager, which has asked.
-    pub(super) fn answer(&mut self, line: &str) -> Printed {
-        self.took = Took::Time;
+    /// Answers a question of the cluster manager.
+    pub(super) fn answer(&mut self, line: &str) -> CommandResult {
+        self.time_cost = TimeCost::Line;
         self.drill_world.act(if line == "^C" {
             Action::Interrupt
         } else {
             Action::Type(line.into())
         });
-        let printed = self.managed(None);
+        let printed = self.run_manager(None);
         // The terminal has shown the answer already.
         Ok(printed.strip_prefix(&format!("{line}\n")).unwrap_or(&printed).to_owned())
     }
 
-    fn manage(&mut self, words: &[&str], input: Option<&str>) -> Printed {
-        self.took = Took::Time;
-        // Node IDs and numbers are what they are.
-        let address = |word: &&str| match self.own_port(word).filter(|_| word.contains(':')) {
+    fn manage(&mut self, args: &[&str], input: Option<&str>) -> CommandResult {
+        self.time_cost = TimeCost::Line;
+        // Translate only addresses, not node IDs or numbers.
+        let address = |word: &&str| match self.pasted_port(word).filter(|_| word.contains(':')) {
             Some(port) => format!("127.0.0.1:{port}"),
             None => word.replace("localhost:", "127.0.0.1:"),
         };
-        let words = words.iter().map(address).collect();
-        self.drill_world.act(Action::Manage(words));
-        Ok(self.managed(input))
+        let args = args.iter().map(address).collect();
+        self.drill_world.act(Action::Manage(args));
+        Ok(self.run_manager(input))
     }
 
-    /// Lets the manager work until it ends or asks the person.
-    fn managed(&mut self, input: Option<&str>) -> String {
+    /// Runs the manager until it exits or needs an answer from the user, and returns its output.
+    fn run_manager(&mut self, input: Option<&str>) -> String {
         let mut answers = input.unwrap_or_default().lines();
         self.shell.prompt = loop {
-            self.drill_world.wait_for(MANAGER_PATIENCE_MS, |drill_world| {
+            self.drill_world.wait_for(MANAGER_TIMEOUT_MS, |drill_world| {
                 drill_world.world.terminal() != Terminal::Busy
             });
             let action = match (self.drill_world.world.terminal(), answers.next()) {
@@ -224,13 +236,13 @@ impl Line<'_> {
             };
             self.drill_world.act(action);
         };
-        self.is_good = self.drill_world.seen.ended_well;
-        std::mem::take(&mut self.drill_world.seen.printed)
+        self.succeeded = self.drill_world.monitoring.manager_succeeded;
+        std::mem::take(&mut self.drill_world.monitoring.printed)
     }
 
-    /// The machine of a server that accepts a connection.
-    fn reach(&mut self, port: u16) -> Result<HostIdx, CommandError> {
-        self.took = Took::Time;
+    /// The host with this port, if its server accepts connections.
+    fn connect(&mut self, port: u16) -> Result<HostIdx, CommandError> {
+        self.time_cost = TimeCost::Line;
         let script = &self.drill_world.drill.script;
         let reason = match script.host(port) {
             Some(host) if self.drill_world.is_up(host) => return Ok(host),
@@ -240,17 +252,17 @@ impl Line<'_> {
         Err(CommandError::Connect { port, reason })
     }
 
-    /// Sends a command, and follows redirections if it is to; `port` is who answered.
-    fn ask(
+    /// Sends a command, optionally following redirections. Sets `port` to the server that answered.
+    fn send_following(
         &mut self,
         port: &mut u16,
-        words: &[&str],
+        args: &[&str],
         follows: bool,
     ) -> Result<Value, CommandError> {
         let mut hops = 0;
         loop {
-            let host = self.reach(*port)?;
-            let reply = self.send(host, words);
+            let host = self.connect(*port)?;
+            let reply = self.send(host, args);
             let error: Vec<&str> = reply.as_error().unwrap_or_default().split([' ', ':']).collect();
             let ([kind @ ("MOVED" | "ASK"), slot, .., to], true) =
                 (error.as_slice(), follows && hops < HOPS_MAX)
@@ -258,34 +270,35 @@ impl Line<'_> {
                 return Ok(reply);
             };
             (*port, hops) = (to.parse().unwrap_or(*port), hops + 1);
-            self.shown += &format!("-> Redirected to slot [{slot}] located at 127.0.0.1:{port}\n");
+            self.terminal +=
+                &format!("-> Redirected to slot [{slot}] located at 127.0.0.1:{port}\n");
             if *kind == "ASK" {
-                let host = self.reach(*port)?;
+                let host = self.connect(*port)?;
                 self.send(host, &["ASKING"]);
             }
         }
     }
 
-    pub(super) fn send(&mut self, host: HostIdx, words: &[&str]) -> Value {
-        self.drill_world.seen.answer = None;
-        let words = words.iter().map(|word| (*word).to_owned()).collect();
-        if let Some(reply) = self.drill_world.act(Action::Command(host, words)) {
+    pub(super) fn send(&mut self, host: HostIdx, args: &[&str]) -> Value {
+        self.drill_world.monitoring.answer = None;
+        let args = args.iter().map(|word| (*word).to_owned()).collect();
+        if let Some(reply) = self.drill_world.act(Action::Command(host, args)) {
             return reply;
         }
-        // It comes later, and then as text; or never, after `SHUTDOWN`.
-        let is_over = self.drill_world.wait_for(PATIENCE_MS, |drill_world| {
-            drill_world.seen.answer.is_some() || !drill_world.is_up(host)
+        // A delayed reply arrives as text. After `SHUTDOWN`, none arrives.
+        let is_over = self.drill_world.wait_for(REPLY_TIMEOUT_MS, |drill_world| {
+            drill_world.monitoring.answer.is_some() || !drill_world.is_up(host)
         });
         Value::Status(
             self.drill_world
-                .seen
+                .monitoring
                 .answer
                 .take()
                 .unwrap_or_else(|| if is_over { "" } else { "^C" }.into()),
         )
     }
 
-    fn hang_up(&mut self, port: u16) {
+    fn disconnect(&mut self, port: u16) {
         if let Some(host) =
             self.drill_world.drill.script.host(port).filter(|host| self.drill_world.is_up(*host))
         {
@@ -294,11 +307,11 @@ impl Line<'_> {
     }
 }
 
-/// The commands that `redis-cli` sends, for its words and the text that is piped into it.
-fn commands(words: &[&str], text: &str, input: Input) -> Vec<Option<Vec<String>>> {
-    if !words.is_empty() {
+/// The commands that `redis-cli` sends for these arguments and this standard input.
+fn commands(args: &[&str], text: &str, input: Input) -> Vec<Option<Vec<String>>> {
+    if !args.is_empty() {
         let last = (input == Input::LastArgument).then_some(text);
-        return vec![Some(words.iter().copied().chain(last).map(Into::into).collect())];
+        return vec![Some(args.iter().copied().chain(last).map(Into::into).collect())];
     }
     let (mut lines, mut commands) = (text.lines(), Vec::new());
     while let Some(line) = lines.next() {
@@ -309,7 +322,7 @@ fn commands(words: &[&str], text: &str, input: Input) -> Vec<Option<Vec<String>>
             None => config::words(line).ok(),
         });
     }
-    commands.retain(|words| words.as_ref().is_none_or(|words| !words.is_empty()));
+    commands.retain(|args| args.as_ref().is_none_or(|args| !args.is_empty()));
     commands
 }
 

@@ -1,46 +1,49 @@
-//! What stands behind a pipe, or reads a file: `grep`, `head`, `tail` and their kin, with their usual options.
+//! Text filters such as `grep`, `head` and `tail`, with their common options. They read a pipe or a
+//! file.
 
 use regex_lite::RegexBuilder;
 
-use super::{CommandError, Line, Printed, TEXT_MAX, builtins::unescaped};
+use super::{CommandError, CommandResult, Interpreter, TEXT_MAX, builtins::unescape};
 
 pub(super) const NAMES: [&str; 14] = [
     "cat", "less", "more", "grep", "egrep", "head", "tail", "wc", "sort", "uniq", "cut", "awk",
     "tr", "sed",
 ];
 
-/// A command's options, each letter with its value, and its other words.
+/// A command's options, as letters with their values, and its operands.
 #[derive(Default)]
 struct Arguments<'a> {
     options: Vec<(char, &'a str)>,
-    words: Vec<&'a str>,
+    operands: Vec<&'a str>,
 }
 
 impl<'a> Arguments<'a> {
-    /// `switches` stand alone, `valued` take a value; `-5` is `-n 5`. `None` for another option.
-    fn read(words: &[&'a str], switches: &str, valued: &str) -> Option<Self> {
-        let (mut read, mut words) = (Self::default(), words.iter().copied());
-        while let Some(word) = words.next() {
+    /// The letters in `switches` take no value, and those in `valued` take one. `-5` means `-n 5`.
+    /// Returns `None` for any other option.
+    fn parse(args: &[&'a str], switches: &str, valued: &str) -> Option<Self> {
+        let (mut parsed, mut args) = (Self::default(), args.iter().copied());
+        while let Some(word) = args.next() {
             let Some(mut letters) = word.strip_prefix('-').filter(|letters| !letters.is_empty())
             else {
-                read.words.push(word);
+                parsed.operands.push(word);
                 continue;
             };
             if valued.contains('n') && letters.parse::<usize>().is_ok() {
-                read.options.push(('n', letters));
+                parsed.options.push(('n', letters));
                 continue;
             }
             while let Some(letter) = letters.chars().next() {
                 letters = &letters[letter.len_utf8()..];
                 if valued.contains(letter) {
-                    read.options
-                        .push((letter, if letters.is_empty() { words.next()? } else { letters }));
+                    parsed
+                        .options
+                        .push((letter, if letters.is_empty() { args.next()? } else { letters }));
                     break;
                 }
-                read.options.push(switches.contains(letter).then_some((letter, ""))?);
+                parsed.options.push(switches.contains(letter).then_some((letter, ""))?);
             }
         }
-        Some(read)
+        Some(parsed)
     }
 
     fn value(&self, letter: char) -> Option<&'a str> {
@@ -56,8 +59,13 @@ impl<'a> Arguments<'a> {
     }
 }
 
-impl Line<'_> {
-    pub(super) fn filter(&mut self, name: &str, words: &[&str], input: Option<&str>) -> Printed {
+impl Interpreter<'_> {
+    pub(super) fn filter(
+        &mut self,
+        name: &str,
+        args: &[&str],
+        input: Option<&str>,
+    ) -> CommandResult {
         let (switches, valued, form) = match name {
             "grep" | "egrep" => {
                 ("ivcEFwoq", "eABC", "grep [-i -v -c -w -o -q -E -F] [-A n] [-B n] [-C n] pattern")
@@ -73,36 +81,40 @@ impl Line<'_> {
             _ => ("", "", "cat 7000/redis.conf"),
         };
         let usage = || CommandError::UnsupportedForm(form.into());
-        let mut arguments = Arguments::read(words, switches, valued).ok_or_else(usage)?;
+        let mut arguments = Arguments::parse(args, switches, valued).ok_or_else(usage)?;
         if let ("tr", Some(text)) = (name, input) {
-            return translated(&arguments, text).ok_or_else(usage);
+            return tr(&arguments, text).ok_or_else(usage);
         }
         let takes_program =
             name == "awk" || (name == "sed" || name.ends_with("grep")) && !arguments.has('e');
-        if takes_program && !arguments.words.is_empty() {
-            let program = arguments.words.remove(0);
+        if takes_program && !arguments.operands.is_empty() {
+            let program = arguments.operands.remove(0);
             arguments.options.push(('e', program));
         }
-        let text = match (arguments.words.as_slice(), input) {
+        let text = match (arguments.operands.as_slice(), input) {
             _ if name == "tr" => return Err(CommandError::NeedsInput(name.into())),
             ([], Some(text)) => text.to_owned(),
             ([], None) => return Err(CommandError::NeedsInput(name.into())),
             (paths, _) => paths
                 .iter()
-                .map(|path| self.text_of(path))
+                .map(|path| self.read_file(path))
                 .collect::<Result<Vec<_>, _>>()?
                 .join("\n"),
         };
         if name == "egrep" {
             arguments.options.push(('E', ""));
         }
-        let kept = filtered(name, &arguments, text.lines().collect()).ok_or_else(usage)?;
-        self.is_good = !kept.is_empty() || !name.ends_with("grep");
-        Ok(kept.into_iter().filter(|_| !arguments.has('q')).map(|line| line + "\n").collect())
+        let lines = apply_filter(name, &arguments, text.lines().collect()).ok_or_else(usage)?;
+        self.succeeded = !lines.is_empty() || !name.ends_with("grep");
+        Ok(lines.into_iter().filter(|_| !arguments.has('q')).map(|line| line + "\n").collect())
     }
 }
 
-fn filtered(name: &str, arguments: &Arguments<'_>, mut lines: Vec<&str>) -> Option<Vec<String>> {
+fn apply_filter(
+    name: &str,
+    arguments: &Arguments<'_>,
+    mut lines: Vec<&str>,
+) -> Option<Vec<String>> {
     let count = || if arguments.has('n') { arguments.number('n') } else { Some(10) };
     match name {
         "grep" | "egrep" => return grep(arguments, &lines),
@@ -125,19 +137,19 @@ fn filtered(name: &str, arguments: &Arguments<'_>, mut lines: Vec<&str>) -> Opti
     Some(lines.into_iter().map(Into::into).collect())
 }
 
-/// `tr -d signs`, `tr from to`
-fn translated(arguments: &Arguments<'_>, text: &str) -> Option<String> {
-    if let Some(gone) = arguments.value('d').map(unescaped) {
-        return Some(text.replace(|sign| gone.contains(sign), ""));
+/// `tr -d CHARS` and `tr FROM TO`.
+fn tr(arguments: &Arguments<'_>, text: &str) -> Option<String> {
+    if let Some(deleted) = arguments.value('d').map(unescape) {
+        return Some(text.replace(|ch| deleted.contains(ch), ""));
     }
-    let [from, to] = <[&str; 2]>::try_from(arguments.words.as_slice()).ok()?.map(unescaped);
-    // Ranges and classes are not known here.
+    let [from, to] = <[&str; 2]>::try_from(arguments.operands.as_slice()).ok()?.map(unescape);
+    // Ranges and classes are not supported.
     let last = to.chars().last().filter(|_| from.len() < 3 || !from.contains(['-', ':']))?;
-    let changed = |sign| {
-        let at = from.chars().position(|one| one == sign);
-        at.map_or(sign, |at| to.chars().nth(at).unwrap_or(last))
+    let substitute = |ch| {
+        let at = from.chars().position(|source| source == ch);
+        at.map_or(ch, |at| to.chars().nth(at).unwrap_or(last))
     };
-    Some(text.chars().map(changed).collect())
+    Some(text.chars().map(substitute).collect())
 }
 
 /// `sed 's/pattern/text/g'`, with `&` and `\1` in the text.
@@ -146,31 +158,32 @@ fn sed(arguments: &Arguments<'_>, lines: &[&str]) -> Option<Vec<String>> {
     let separator = program.next()?;
     let parts: Vec<&str> = program.as_str().split(separator).collect();
     let [pattern, text, flags @ ("" | "g")] = parts[..] else { return None };
-    let pattern = if arguments.has('E') { pattern.into() } else { extended(pattern) };
+    let pattern = if arguments.has('E') { pattern.into() } else { to_extended_regex(pattern) };
     let pattern = RegexBuilder::new(&pattern).size_limit(1 << 16).build().ok()?;
     let text = (1..=9).fold(text.replace('$', "$$").replace('&', "${0}"), |text, n| {
         text.replace(&format!("\\{n}"), &format!("${{{n}}}"))
     });
-    let (limit, text) = (usize::from(flags.is_empty()), unescaped(&text));
-    // Each sign may be replaced, by a text that repeats the whole line.
+    let (limit, text) = (usize::from(flags.is_empty()), unescape(&text));
+    // Limit the output: every character may be replaced, and a replacement may repeat the whole
+    // line.
     let size = lines.iter().map(|line| line.len() + 1).sum::<usize>();
     let growth = if limit == 0 { text.len() } else { text.matches("${").count() };
-    let changed = |line: &&str| pattern.replacen(line, limit, text.as_str()).into_owned();
-    (size.saturating_mul(growth) <= TEXT_MAX).then(|| lines.iter().map(changed).collect())
+    let substitute = |line: &&str| pattern.replacen(line, limit, text.as_str()).into_owned();
+    (size.saturating_mul(growth) <= TEXT_MAX).then(|| lines.iter().map(substitute).collect())
 }
 
 fn grep(arguments: &Arguments<'_>, lines: &[&str]) -> Option<Vec<String>> {
-    let spelt = |(_, pattern): &(char, &str)| match (arguments.has('F'), arguments.has('E')) {
+    let to_regex = |(_, pattern): &(char, &str)| match (arguments.has('F'), arguments.has('E')) {
         (true, _) => regex_lite::escape(pattern),
         (false, true) => (*pattern).to_owned(),
-        (false, false) => extended(pattern),
+        (false, false) => to_extended_regex(pattern),
     };
     let patterns: Vec<String> =
-        arguments.options.iter().filter(|(letter, _)| *letter == 'e').map(spelt).collect();
+        arguments.options.iter().filter(|(letter, _)| *letter == 'e').map(to_regex).collect();
     let edge = if arguments.has('w') { "\\b" } else { "" };
     let pattern =
         format!("{edge}(?:{}){edge}", Some(patterns).filter(|all| !all.is_empty())?.join("|"));
-    // A pattern that counts to thousands would keep a page busy.
+    // A pattern with huge repetition counts would block the page.
     let pattern = RegexBuilder::new(&pattern)
         .case_insensitive(arguments.has('i'))
         .size_limit(1 << 16)
@@ -193,16 +206,17 @@ fn grep(arguments: &Arguments<'_>, lines: &[&str]) -> Option<Vec<String>> {
     Some((0..lines.len()).filter(|at| is_shown(*at)).map(|at| lines[at].into()).collect())
 }
 
-/// A basic regular expression as an extended one: there `\|` means "or", and `|` itself.
-fn extended(basic: &str) -> String {
-    let (mut pattern, mut signs) = (String::new(), basic.chars());
-    while let Some(sign) = signs.next() {
-        let (is_escaped, sign) =
-            if sign == '\\' { (true, signs.next().unwrap_or(sign)) } else { (false, sign) };
-        if is_escaped != "|+?(){}".contains(sign) {
+/// Converts a basic regular expression, in which `\|` is alternation and `|` a literal, to an
+/// extended one.
+fn to_extended_regex(basic: &str) -> String {
+    let (mut pattern, mut chars) = (String::new(), basic.chars());
+    while let Some(ch) = chars.next() {
+        let (is_escaped, ch) =
+            if ch == '\\' { (true, chars.next().unwrap_or(ch)) } else { (false, ch) };
+        if is_escaped != "|+?(){}".contains(ch) {
             pattern.push('\\');
         }
-        pattern.push(sign);
+        pattern.push(ch);
     }
     pattern
 }
@@ -228,17 +242,17 @@ fn columns(name: &str, arguments: &Arguments<'_>, lines: &[&str]) -> Option<Vec<
             .collect::<Option<_>>()?;
         if arguments.has('c') {
             let is_wanted = |(n, _): &(usize, char)| wanted.iter().any(|range| range.contains(n));
-            let cut = |line: &&str| {
-                (1..).zip(line.chars()).filter(is_wanted).map(|(_, sign)| sign).collect()
-            };
+            let cut =
+                |line: &&str| (1..).zip(line.chars()).filter(is_wanted).map(|(_, ch)| ch).collect();
             return Some(lines.iter().map(cut).collect());
         }
-        let between = arguments.value('d').filter(|between| !between.is_empty()).unwrap_or("\t");
+        let delimiter =
+            arguments.value('d').filter(|delimiter| !delimiter.is_empty()).unwrap_or("\t");
         let cut = |line: &&str| {
             let fields = (1..)
-                .zip(line.split(between))
+                .zip(line.split(delimiter))
                 .filter(|(n, _)| wanted.iter().any(|range| range.contains(n)));
-            fields.map(|(_, field)| field).collect::<Vec<_>>().join(between)
+            fields.map(|(_, field)| field).collect::<Vec<_>>().join(delimiter)
         };
         return Some(lines.iter().map(cut).collect());
     }
@@ -247,37 +261,37 @@ fn columns(name: &str, arguments: &Arguments<'_>, lines: &[&str]) -> Option<Vec<
     let only = if only.is_empty() { only } else { only.strip_prefix('/')?.strip_suffix('/')? };
     let only = RegexBuilder::new(only).size_limit(1 << 16).build().ok()?;
     let print = print.trim().strip_suffix('}')?.trim().strip_prefix("print")?;
-    let wanted = printed_parts(print)?;
+    let wanted = parse_print_list(print)?;
     let print = |line: &&str| {
         let mut fields = vec![*line];
         match arguments.value('F') {
-            Some(between) => fields.extend(line.split(between)),
+            Some(delimiter) => fields.extend(line.split(delimiter)),
             None => fields.extend(line.split_whitespace()),
         }
         let part = |part: &Part<'_>| match part {
             Part::Field(n) => fields.get(*n).copied().unwrap_or_default().to_owned(),
-            Part::Text(text) => unescaped(text),
+            Part::Text(text) => unescape(text),
         };
         wanted.iter().map(part).collect()
     };
     Some(lines.iter().filter(|line| only.is_match(line)).map(print).collect())
 }
 
-/// What `print` of `awk` puts into a line.
+/// An argument of `print` in `awk`.
 enum Part<'a> {
     Field(usize),
     Text(&'a str),
 }
 
-/// `$1, "text" $3`: a comma is a blank.
-fn printed_parts(mut list: &str) -> Option<Vec<Part<'_>>> {
+/// Parses `$1, "text" $3`. A comma prints a space.
+fn parse_print_list(mut list: &str) -> Option<Vec<Part<'_>>> {
     let mut parts = Vec::new();
     while let Some((first, rest)) = list.trim_start().split_at_checked(1) {
         let (part, rest) = match first {
             "," => (Part::Text(" "), rest),
             "\"" => rest.split_once('"').map(|(text, rest)| (Part::Text(text), rest))?,
             "$" => {
-                let after = rest.trim_start_matches(|sign: char| sign.is_ascii_digit());
+                let after = rest.trim_start_matches(|ch: char| ch.is_ascii_digit());
                 (Part::Field(rest[..rest.len() - after.len()].parse().ok()?), after)
             }
             _ => return None,

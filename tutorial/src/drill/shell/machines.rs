@@ -1,25 +1,25 @@
-//! What somebody on call does beside `redis-cli`: `log`, `app`, `map`, `ping`, `jobs`; `start`, `stop`, `restart`.
+//! The operator's tools: `log`, `app`, `map`, `ping`, `jobs`, `start`, `stop` and `restart`.
 
 use slotscope_core::sim::{Action, HostIdx};
 
-use super::{CommandError, Line, Printed, Took};
+use super::{CommandError, CommandResult, Interpreter, TimeCost};
 use crate::{
     TypedLine,
     drill::{APP_MS, ServerNames, clock, fold_log, sleep_ms},
 };
 
-/// A server that has not ended so long after it was asked to is killed, as a service manager does it.
+/// A server that has not shut down within this time is killed, as a service manager would do.
 const STOP_MS: u64 = 15_000;
-/// Between the end of a process and its next start; and until it can be seen whether that worked.
+/// The pause after a process exits, and the wait before checking that a start succeeded.
 const PAUSE_MS: u64 = 1000;
 const BOOT_MS: u64 = 300;
 
-impl Line<'_> {
-    pub(super) fn machines(&mut self, name: &str, words: &[&str]) -> Printed {
-        let printed = match (name, words) {
+impl Interpreter<'_> {
+    pub(super) fn machines(&mut self, name: &str, args: &[&str]) -> CommandResult {
+        let printed = match (name, args) {
             ("log" | "logs" | "journalctl", _) => {
                 let ports =
-                    words.iter().filter(|word| !word.starts_with('-')).map(|word| self.port(word));
+                    args.iter().filter(|word| !word.starts_with('-')).map(|word| self.port(word));
                 self.log(&ports.collect::<Result<Vec<_>, _>>()?)
             }
             ("app", _) => self.app(),
@@ -35,29 +35,29 @@ impl Line<'_> {
             ("jobs" | "crontab", [] | ["-l"]) => {
                 self.drill_world.drill.say_jobs(&self.drill_world.stopped)
             }
-            ("jobs", [how @ ("stop" | "start"), job]) => self.set_job(job, *how == "start")?,
-            ("systemctl", [how @ ("start" | "stop" | "restart"), rest @ ..]) => {
-                return self.machines(how, rest);
+            ("jobs", [verb @ ("stop" | "start"), job]) => self.set_job(job, *verb == "start")?,
+            ("systemctl", [verb @ ("start" | "stop" | "restart"), rest @ ..]) => {
+                return self.machines(verb, rest);
             }
             ("start" | "stop" | "restart", [_, ..]) => {
                 let ports: Vec<u16> =
-                    words.iter().map(|word| self.port(word)).collect::<Result<_, _>>()?;
-                self.took = Took::Time;
-                let said = ports.into_iter().map(|port| {
+                    args.iter().map(|word| self.port(word)).collect::<Result<_, _>>()?;
+                self.time_cost = TimeCost::Line;
+                let output = ports.into_iter().map(|port| {
                     self.service(name, port)
                         .unwrap_or_else(|error| error.message(&self.drill_world.drill))
                 });
-                said.collect::<Vec<_>>().join("\n")
+                output.collect::<Vec<_>>().join("\n")
             }
             ("sleep" | "wait", [time]) => {
                 let ms = sleep_ms(time).ok_or(CommandError::Usage("usage-sleep"))?;
-                // Beside a lesson, what is too long need not be played to its end to be refused.
-                let most = if self.shell.is_practice {
+                // A lesson rejects a line that takes too long, so stop just after its limit.
+                let limit_ms = if self.shell.is_lesson {
                     TypedLine::LASTS_MAX_MS + 1
                 } else {
-                    self.drill_world.left_ms()
+                    self.drill_world.remaining_ms()
                 };
-                self.drill_world.wait(ms.min(most));
+                self.drill_world.wait(ms.min(limit_ms));
                 return Ok(String::new());
             }
             ("ping", _) => return Err(CommandError::Usage("usage-ping")),
@@ -68,14 +68,14 @@ impl Line<'_> {
             }
             _ => return Err(CommandError::NotFound(name.into())),
         };
-        self.took = Took::Time;
+        self.time_cost = TimeCost::Line;
         Ok(printed)
     }
 
-    /// `redis-server 7002.conf`, `kill -9 7002`: a port stands for the number of its process.
-    pub(super) fn process(&mut self, name: &str, words: &[&str]) -> Printed {
+    /// `redis-server 7002.conf` and `kill -9 7002`. The port serves as the process ID.
+    pub(super) fn process(&mut self, name: &str, args: &[&str]) -> CommandResult {
         let (signals, named): (Vec<&str>, Vec<&str>) =
-            words.iter().partition(|word| word.starts_with('-'));
+            args.iter().partition(|word| word.starts_with('-'));
         let port = named.iter().find_map(|word| self.port(word).ok());
         let port = port.ok_or(CommandError::Usage("practice-process"))?;
         let host = self.machine(port)?;
@@ -97,15 +97,15 @@ impl Line<'_> {
     /// The port that a word names: `7002`, `redis-7002`, `127.0.0.1:7002`.
     pub(super) fn port(&self, word: &str) -> Result<u16, CommandError> {
         if let Some(port) =
-            word.parse().ok().filter(|it| self.drill_world.drill.script.host(*it).is_some())
+            word.parse().ok().filter(|port| self.drill_world.drill.script.host(*port).is_some())
         {
             return Ok(port);
         }
-        self.own_port(word).map_or_else(|| Ok(self.drill_world.drill.port_in(word)?), Ok)
+        self.pasted_port(word).map_or_else(|| Ok(self.drill_world.drill.port_in(word)?), Ok)
     }
 
-    /// The port that stands for an address of somebody's own cluster.
-    pub(super) fn own_port(&self, address: &str) -> Option<u16> {
+    /// The drill port for an address of a pasted cluster.
+    pub(super) fn pasted_port(&self, address: &str) -> Option<u16> {
         let mut nodes = self.drill_world.drill.script.plan.nodes.iter();
         let shown = nodes.find(|node| node.runs.own_name() == Some(address));
         match ServerNames::find(&self.drill_world.drill.script.names, address)[..] {
@@ -124,62 +124,63 @@ impl Line<'_> {
 
     /// The logs of these servers, or of all servers if `ports` is empty.
     fn log(&self, ports: &[u16]) -> String {
-        let lines = self.drill_world.seen.log.iter();
+        let lines = self.drill_world.monitoring.log.iter();
         let lines = lines.filter(|line| ports.is_empty() || ports.contains(&line.port));
-        fold_log(lines, |at| at, self.words)
+        fold_log(lines, |at| at, self.messages)
     }
 
     fn app(&self) -> String {
-        let (seen, since) = (&self.drill_world.seen, self.drill_world.now().minus_ms(APP_MS));
-        let ok = seen.writes(since).iter().filter(|(_, error)| error.is_none()).count();
+        let (monitoring, since) =
+            (&self.drill_world.monitoring, self.drill_world.now().minus_ms(APP_MS));
+        let ok = monitoring.writes(since).iter().filter(|(_, error)| error.is_none()).count();
         self.drill_world.drill.say_app(
             ok,
-            seen.errors(since).map(|(_, error)| error),
-            seen.impact(since),
+            monitoring.errors(since).map(|(_, error)| error),
+            monitoring.impact(since),
         )
     }
 
-    /// Between the machines of two servers, whether those run or not.
+    /// Pings between the machines of two servers, whether or not the servers are running.
     fn ping(&self, from: u16, to: u16) -> String {
-        let there_and_back = || {
+        let round_trip_us = || {
             let (from, to) = (self.machine(from).ok()?, self.machine(to).ok()?);
-            let way = |from, to| self.drill_world.world.way_us(from, to).map(u64::from);
-            Some(way(from, to)? + way(to, from)?)
+            let latency_us = |from, to| self.drill_world.world.way_us(from, to).map(u64::from);
+            Some(latency_us(from, to)? + latency_us(to, from)?)
         };
-        match there_and_back() {
+        match round_trip_us() {
             Some(us) => format!("{from} -> {to}: 0% packet loss, time={} ms", us / 1000),
             None => format!("{from} -> {to}: 100% packet loss"),
         }
     }
 
-    fn set_job(&mut self, name: &str, runs: bool) -> Printed {
-        let said = self.drill_world.drill.say_job_set(name, runs)?;
-        self.drill_world.set_job(name, runs);
-        Ok(said)
+    fn set_job(&mut self, name: &str, is_enabled: bool) -> CommandResult {
+        let output = self.drill_world.drill.say_job_set(name, is_enabled)?;
+        self.drill_world.set_job(name, is_enabled);
+        Ok(output)
     }
 
-    fn service(&mut self, how: &str, port: u16) -> Printed {
+    fn service(&mut self, verb: &str, port: u16) -> CommandResult {
         let host = self.machine(port)?;
-        let runs = self.drill_world.is_up(host);
-        match (how, runs) {
-            ("start", true) => return Ok(self.words.count("runs-already", port)),
-            ("stop", false) => return Ok(self.words.count("stopped-already", port)),
+        let is_running = self.drill_world.is_up(host);
+        match (verb, is_running) {
+            ("start", true) => return Ok(self.messages.count("runs-already", port)),
+            ("stop", false) => return Ok(self.messages.count("stopped-already", port)),
             (_, true) => self.stop(host),
             (_, false) => {}
         }
-        if how == "stop" {
-            return Ok(self.words.count("stopped", port));
+        if verb == "stop" {
+            return Ok(self.messages.count("stopped", port));
         }
         self.drill_world.act(Action::Restart(host));
         self.drill_world.delay_full_sync(host);
         self.drill_world.wait(BOOT_MS);
         Ok(self
-            .words
+            .messages
             .count(if self.drill_world.is_up(host) { "started" } else { "ended-at-once" }, port))
     }
 
     fn stop(&mut self, host: HostIdx) {
-        // A signal needs no password.
+        // `SHUTDOWN` stands in for SIGTERM, which would need no password.
         let password =
             self.drill_world.world.directives(host).and_then(|config| config.value("requirepass"));
         if let Some(password) = password.filter(|password| !password.is_empty()) {

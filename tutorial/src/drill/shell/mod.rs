@@ -1,8 +1,8 @@
-//! The terminal of a drill: a small shell, with the tools of somebody on call.
+//! The simulated shell of a drill, with an operator's tools.
 //!
-//! `syntax` reads a line; `cli` is `redis-cli`, `machines` starts and stops servers and shows what monitoring
-//! has, `files` are the servers' folders, `filters` stand behind a pipe, `builtins` make text and run commands
-//! for it. A line that does nothing costs no time.
+//! `syntax` parses a line. The commands are in `cli` (`redis-cli`), `machines` (services and
+//! monitoring), `files`, `filters` and `builtins`. A line that does not reach the cluster takes no
+//! cluster time.
 
 mod builtins;
 mod cli;
@@ -19,20 +19,20 @@ use std::{
 
 use super::{DrillError, Messages, world::DrillWorld};
 use error::CommandError;
-use syntax::{Part, Pipeline, Stage, Then, Word};
+use syntax::{Part, Pipeline, RunIf, Stage, Word};
 
 /// Commands that one line may run, with all its loops: a few for each key of a drill.
 const COMMANDS_MAX: u32 = 5000;
-/// The same beside a lesson, where they are kept with the reader's progress.
-const PRACTICE_COMMANDS_MAX: u32 = 200;
-/// No command has more words.
+/// The limit in a lesson, where commands are stored with the reader's progress.
+const LESSON_COMMANDS_MAX: u32 = 200;
+/// The maximum number of words in a command.
 const WORDS_MAX: usize = 100_000;
-/// Of a longer text a terminal shows the end.
+/// The terminal shows only this many lines from the end of the output.
 const LINES_MAX: usize = 400;
-/// No text in a pipe, and no word, is longer.
+/// The maximum size of a word or of the text in a pipe, in bytes.
 const TEXT_MAX: usize = 4 << 20;
 
-/// Who reads the next line.
+/// The program that reads the next line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Prompt {
     /// The shell.
@@ -45,51 +45,51 @@ pub enum Prompt {
         /// Whether it follows redirections (`-c`).
         follows: bool,
     },
-    /// The cluster manager, which has asked something.
+    /// The cluster manager, which is waiting for an answer.
     Answer,
 }
 
-/// Whether a line has cost the cluster's time.
+/// Whether a line takes cluster time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Took {
-    Time,
+pub(super) enum TimeCost {
+    Line,
     #[default]
-    Nothing,
+    Free,
 }
 
-/// What lasts from line to line.
+/// The state that persists between lines.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Shell {
     prompt: Prompt,
     variables: BTreeMap<String, String>,
-    /// It stands beside a lesson, whose lines start and kill processes as on one's own computer.
-    is_practice: bool,
+    /// Whether the shell belongs to a lesson, where `kill` and `redis-server` are available.
+    is_lesson: bool,
 }
 
-/// One line while it runs.
-struct Line<'a> {
+/// Executes one line.
+struct Interpreter<'a> {
     shell: &'a mut Shell,
     drill_world: &'a mut DrillWorld,
-    words: Messages,
-    /// What stands on the screen; complaints come here past every pipe.
-    shown: String,
-    /// Whether the last command was content.
-    is_good: bool,
-    took: Took,
+    messages: Messages,
+    /// The terminal's output. Error messages bypass pipes and go here, like stderr.
+    terminal: String,
+    /// Whether the last command succeeded.
+    succeeded: bool,
+    time_cost: TimeCost,
     commands: u32,
-    /// What is left of the text that is piped into the loop that is running, for `read`.
+    /// The remaining input of the current loop, for `read`.
     unread: VecDeque<String>,
 }
 
-/// What a command reads, and where it writes.
+/// A command's standard input, and whether its output goes to the terminal.
 #[derive(Clone, Copy)]
 struct Pipes<'a> {
     input: Option<&'a str>,
     is_terminal: bool,
 }
 
-/// What a command prints, or its complaint.
-type Printed = Result<String, CommandError>;
+/// The output of a command.
+type CommandResult = Result<String, CommandError>;
 
 impl fmt::Display for Prompt {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -106,101 +106,107 @@ impl Shell {
         self.prompt
     }
 
-    /// From now on it stands beside a lesson, in which the cluster manager waits for an answer or not.
-    pub(super) fn practise(&mut self, is_asked: bool) {
-        self.is_practice = true;
-        if is_asked || self.prompt == Prompt::Answer {
-            self.prompt = if is_asked { Prompt::Answer } else { Prompt::Shell };
+    /// Switches to lesson mode, and matches the prompt to whether the cluster manager is waiting
+    /// for an answer.
+    pub(super) fn enter_lesson(&mut self, awaits_answer: bool) {
+        self.is_lesson = true;
+        if awaits_answer || self.prompt == Prompt::Answer {
+            self.prompt = if awaits_answer { Prompt::Answer } else { Prompt::Shell };
         }
     }
 
-    /// Runs a line; what the terminal shows for it.
-    pub(super) fn obey(&mut self, text: &str, drill_world: &mut DrillWorld) -> (String, Took) {
-        let (words, prompt) = (drill_world.drill.words, self.prompt);
-        let mut line = Line {
+    /// Runs a line, and returns the terminal's output.
+    pub(super) fn execute(
+        &mut self,
+        text: &str,
+        drill_world: &mut DrillWorld,
+    ) -> (String, TimeCost) {
+        let (messages, prompt) = (drill_world.drill.words, self.prompt);
+        let mut line = Interpreter {
             shell: self,
             drill_world,
-            words,
-            shown: String::new(),
-            is_good: true,
-            took: Took::Nothing,
+            messages,
+            terminal: String::new(),
+            succeeded: true,
+            time_cost: TimeCost::Free,
             commands: 0,
             unread: VecDeque::new(),
         };
-        let text = syntax::as_meant(text);
+        let text = syntax::normalize(text);
         let printed = match prompt {
-            Prompt::Shell => match syntax::read(&text) {
-                Ok(script) => Ok(line.script(&script, true)),
+            Prompt::Shell => match syntax::parse(&text) {
+                Ok(script) => Ok(line.run_script(&script, true)),
                 Err(error) => Err(CommandError::Syntax(error)),
             },
-            Prompt::Cli { port, follows } => line.at_cli(&text, port, follows),
+            Prompt::Cli { port, follows } => line.run_cli_line(&text, port, follows),
             Prompt::Answer => line.answer(&text),
         };
-        line.shown +=
-            &printed.unwrap_or_else(|complaint| complaint.message(&line.drill_world.drill));
-        let lines: Vec<&str> = line.shown.trim_end().lines().collect();
+        line.terminal += &printed.unwrap_or_else(|error| error.message(&line.drill_world.drill));
+        let lines: Vec<&str> = line.terminal.trim_end().lines().collect();
         let hidden = lines.len().saturating_sub(LINES_MAX);
         let note =
-            if hidden > 0 { words.count("earlier-lines", hidden) + "\n" } else { String::new() };
-        (note + &lines[hidden..].join("\n"), line.took)
+            if hidden > 0 { messages.count("earlier-lines", hidden) + "\n" } else { String::new() };
+        (note + &lines[hidden..].join("\n"), line.time_cost)
     }
 }
 
-impl Line<'_> {
-    /// Runs statements. On a terminal they print as they go; else their text is returned.
-    fn script(&mut self, script: &[(Then, Pipeline)], is_terminal: bool) -> String {
-        let mut all = String::new();
+impl Interpreter<'_> {
+    /// Runs statements. Their output goes to the terminal if `is_terminal`, and is returned
+    /// otherwise.
+    fn run_script(&mut self, script: &[(RunIf, Pipeline)], is_terminal: bool) -> String {
+        let mut output = String::new();
         for (then, pipeline) in script {
             let is_due = match then {
-                Then::Anyway => true,
-                Then::IfGood => self.is_good,
-                Then::IfBad => !self.is_good,
+                RunIf::Always => true,
+                RunIf::Success => self.succeeded,
+                RunIf::Failure => !self.succeeded,
             };
             if !is_due || self.is_stopped() {
                 continue;
             }
-            let text = self.pipeline(pipeline, is_terminal);
-            let to = if is_terminal { &mut self.shown } else { &mut all };
+            let text = self.run_pipeline(pipeline, is_terminal);
+            let to = if is_terminal { &mut self.terminal } else { &mut output };
             if to.len() < TEXT_MAX {
                 *to += &text;
             }
         }
-        all
+        output
     }
 
     const fn commands_max(&self) -> u32 {
-        if self.shell.is_practice { PRACTICE_COMMANDS_MAX } else { COMMANDS_MAX }
+        if self.shell.is_lesson { LESSON_COMMANDS_MAX } else { COMMANDS_MAX }
     }
 
-    /// Whether the rest of the line is left out. A program that waits for the keyboard has it until it ends.
+    /// Whether to skip the rest of the line: an interactive program has started, or the command
+    /// limit is reached.
     fn is_stopped(&self) -> bool {
         self.shell.prompt != Prompt::Shell || self.commands > self.commands_max()
     }
 
-    /// Counts a command, unless this line may run no more.
+    /// Counts a command. Fails if the line or the session has reached its limit.
     fn count_command(&mut self) -> Result<(), CommandError> {
         self.commands += 1;
         if self.commands > self.commands_max() {
             return Err(CommandError::TooManyCommands { limit: self.commands_max() });
         }
-        if self.drill_world.left_ms() == 0 {
+        if self.drill_world.remaining_ms() == 0 {
             self.commands = u32::MAX / 2;
-            return Err(DrillError::SessionOver(self.words).into());
+            return Err(DrillError::SessionOver(self.messages).into());
         }
         Ok(())
     }
 
-    fn pipeline(&mut self, stages: &[Stage], is_terminal: bool) -> String {
+    fn run_pipeline(&mut self, stages: &[Stage], is_terminal: bool) -> String {
         let mut text: Option<String> = None;
         for (n, stage) in stages.iter().enumerate() {
             let pipes =
                 Pipes { input: text.as_deref(), is_terminal: is_terminal && n + 1 == stages.len() };
-            text = Some(self.stage(stage, pipes).unwrap_or_else(|complaint| {
-                self.is_good = false;
-                self.shown += &format!("{}\n", complaint.message(&self.drill_world.drill));
+            text = Some(self.run_stage(stage, pipes).unwrap_or_else(|error| {
+                self.succeeded = false;
+                self.terminal += &format!("{}\n", error.message(&self.drill_world.drill));
                 String::new()
             }));
-            // Nobody could answer a question that a filter has swallowed.
+            // Skip the filters after an interactive program, because they would hide its question.
             if self.is_stopped() {
                 break;
             }
@@ -208,99 +214,101 @@ impl Line<'_> {
         text.unwrap_or_default()
     }
 
-    fn stage(&mut self, stage: &Stage, pipes: Pipes<'_>) -> Printed {
-        let mut all = String::new();
-        let mut keep = |text: String| all.extend((all.len() < TEXT_MAX).then_some(text));
+    fn run_stage(&mut self, stage: &Stage, pipes: Pipes<'_>) -> CommandResult {
+        let mut output = String::new();
+        let mut keep = |text: String| output.extend((output.len() < TEXT_MAX).then_some(text));
         match stage {
             Stage::Command(command) => {
-                let words = self.expanded(command);
-                self.is_good = true;
-                return self.command(&words.iter().map(String::as_str).collect::<Vec<_>>(), pipes);
+                let args = self.expand(command);
+                self.succeeded = true;
+                return self.command(&args.iter().map(String::as_str).collect::<Vec<_>>(), pipes);
             }
             Stage::For { name, values, body } => {
-                for value in self.expanded(values) {
+                for value in self.expand(values) {
                     if self.is_stopped() || body.is_empty() {
                         break;
                     }
                     self.shell.variables.insert(name.clone(), value);
-                    keep(self.script(body, pipes.is_terminal));
+                    keep(self.run_script(body, pipes.is_terminal));
                 }
             }
-            Stage::While { condition, goes_on_if, body } => {
+            Stage::While { condition, continues_if, body } => {
                 let lines = pipes.input.map(|text| text.lines().map(Into::into).collect());
                 let outer = lines.map(|lines| std::mem::replace(&mut self.unread, lines));
                 loop {
                     let commands = self.commands;
-                    keep(self.script(condition, pipes.is_terminal));
-                    if self.is_good != *goes_on_if || self.is_stopped() || self.commands == commands
+                    keep(self.run_script(condition, pipes.is_terminal));
+                    if self.succeeded != *continues_if
+                        || self.is_stopped()
+                        || self.commands == commands
                     {
                         break;
                     }
-                    keep(self.script(body, pipes.is_terminal));
+                    keep(self.run_script(body, pipes.is_terminal));
                 }
                 if let Some(outer) = outer {
                     self.unread = outer;
                 }
-                self.is_good = true;
+                self.succeeded = true;
             }
             Stage::Discard => {}
         }
-        Ok(all)
+        Ok(output)
     }
 
-    /// Words with their variables and `$( )` filled in; what is not in quotes falls apart at blanks.
-    fn expanded(&mut self, words: &[Word]) -> Vec<String> {
+    /// Expands variables, `$( )` and braces, and splits unquoted words at whitespace.
+    fn expand(&mut self, words: &[Word]) -> Vec<String> {
         let mut all = Vec::new();
         for Word { parts, is_quoted } in words {
             let mut text = String::new();
             for part in parts {
-                let filling = match part {
+                let expansion = match part {
                     Part::Text(plain) => plain.clone(),
                     Part::Variable(name) => {
                         self.shell.variables.get(name).cloned().unwrap_or_default()
                     }
-                    Part::Output(script) => self.script(script, false).trim_end().to_owned(),
+                    Part::Output(script) => self.run_script(script, false).trim_end().to_owned(),
                 };
-                if text.len() + filling.len() <= TEXT_MAX {
-                    text += &filling;
+                if text.len() + expansion.len() <= TEXT_MAX {
+                    text += &expansion;
                 }
             }
             if *is_quoted || all.is_empty() && assignment(&text).is_some() {
                 all.push(text);
             } else {
-                let room = WORDS_MAX.saturating_sub(all.len());
-                // As in a shell, braces count only where they were typed.
+                let capacity = WORDS_MAX.saturating_sub(all.len());
+                // As in bash, only literal braces are expanded.
                 let is_typed = |part: &Part| matches!(part, Part::Text(text) if text.contains('{'));
                 let words = text.split_whitespace();
                 if parts.iter().any(is_typed) {
-                    all.extend(words.flat_map(syntax::counted).take(room));
+                    all.extend(words.flat_map(syntax::expand_braces).take(capacity));
                 } else {
-                    all.extend(words.map(Into::into).take(room));
+                    all.extend(words.map(Into::into).take(capacity));
                 }
             }
         }
         all
     }
 
-    fn command(&mut self, words: &[&str], pipes: Pipes<'_>) -> Printed {
+    fn command(&mut self, args: &[&str], pipes: Pipes<'_>) -> CommandResult {
         self.count_command()?;
-        // `IFS= read -r key` reads as `read` does here anyway.
-        let words = words.strip_prefix(&["IFS="]).unwrap_or(words);
-        let [name, rest @ ..] = words else { return Ok(String::new()) };
+        // Accept the idiom `IFS= read -r key`, which behaves like `read` here.
+        let args = args.strip_prefix(&["IFS="]).unwrap_or(args);
+        let [name, rest @ ..] = args else { return Ok(String::new()) };
         if let (Some((name, value)), []) = (assignment(name), rest) {
             self.shell.variables.insert(name.into(), value.into());
             return Ok(String::new());
         }
-        // A phone begins a line with a capital.
+        // Phone keyboards capitalise the first letter.
         let name = name.to_ascii_lowercase();
         let printed = match name.as_str() {
-            "help" | "man" | "?" if self.shell.is_practice => {
-                Ok(self.words.count("practice-help", self.drill_world.drill.script.ports()[0]))
+            "help" | "man" | "?" if self.shell.is_lesson => {
+                Ok(self.messages.count("practice-help", self.drill_world.drill.script.ports()[0]))
             }
-            "kill" | "redis-server" | "valkey-server" if self.shell.is_practice => {
+            "kill" | "redis-server" | "valkey-server" if self.shell.is_lesson => {
                 self.process(&name, rest)
             }
-            "help" | "man" | "?" => Ok(self.words.say("help")),
+            "help" | "man" | "?" => Ok(self.messages.say("help")),
             "clear" | "true" | ":" => Ok(String::new()),
             // These decide themselves whether their text ends with a new line.
             "sudo" | "export" | "time" => return self.command(rest, pipes),

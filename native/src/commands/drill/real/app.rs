@@ -1,8 +1,8 @@
-//! An application of the plan, on sockets: it behaves as those of a world do (`core/src/sim/workload.rs`).
+//! A workload on real sockets, which behaves like the simulator's (`core/src/sim/workload.rs`).
 //!
-//! It sets keys to ever higher numbers and reads another one back after each confirmed write. It keeps a map of
-//! the slots, follows redirections, and knows no password. The client of `applications` would not do: it signs
-//! in, and goes wherever it is sent, while this one speaks to the drill's servers alone.
+//! It sets keys to increasing numbers, and reads another key back after each acknowledged write. It
+//! caches the slot map, follows redirections, and has no password. It needs its own client, which
+//! never authenticates and connects only to the drill's servers.
 
 use std::{
     collections::BTreeMap,
@@ -25,21 +25,21 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{clock::ms_since, held, ledger::AckedWrite, session::RealDrill};
+use super::{clock::ms_since, ledger::AckedWrite, lock, session::RealDrill};
 use crate::client::connection::{Connection, here};
 
-/// The clock may jump while an application rests, so it never rests longer.
-const REST_MS: u64 = 20;
+/// The longest sleep of an application. It is short because the clock may jump meanwhile.
+const SLEEP_MAX_MS: u64 = 20;
 
 /// A client of the drill's cluster.
 #[derive(Debug)]
 pub(super) struct Client {
     servers: Vec<Addr>,
-    patience: Duration,
+    timeout: Duration,
     open: BTreeMap<Addr, Connection>,
     map: SlotMap,
     is_stale: bool,
-    /// Which of the servers is asked for the map.
+    /// The index of the server that is asked for the slot map.
     seed: usize,
     /// See [`WorkloadOptions::trusts`].
     trusts_map: bool,
@@ -47,91 +47,93 @@ pub(super) struct Client {
 
 struct App {
     plan: AppPlan,
-    habits: WorkloadOptions,
+    options: WorkloadOptions,
     client: Client,
     rng: Rng,
     writes: u64,
-    /// The last confirmed write of each key, until it is missed.
-    promises: BTreeMap<u32, u64>,
+    /// The last acknowledged write of each key, until a read misses it.
+    acked: BTreeMap<u32, u64>,
     next_read: u32,
 }
 
-/// An application begins, and runs until the drill is over.
-pub(super) fn start(real_drill: &Arc<RealDrill>, plan: AppPlan, habits: WorkloadOptions) {
+/// Starts an application, which runs until the drill is over.
+pub(super) fn start(real_drill: &Arc<RealDrill>, plan: AppPlan, options: WorkloadOptions) {
     let mut due = real_drill.clock.now();
     let n = {
-        let mut ledger = held(&real_drill.ledger);
+        let mut ledger = lock(&real_drill.ledger);
         ledger.due.push(due);
         ledger.due.len() - 1
     };
     let every_ms = u64::from(plan.client.every_us / 1000).max(1);
     let client =
         Client::new(real_drill, Duration::from_millis(plan.client.timeout_ms.max(1).into()));
-    let client = Client { trusts_map: habits.trusts, ..client };
+    let client = Client { trusts_map: options.trusts, ..client };
     let rng = Rng::new(Seed::from_u64(real_drill.drill.script.plan.seed.wrapping_add(n as u64)));
     let mut app =
-        App { plan, habits, client, rng, writes: 0, promises: BTreeMap::new(), next_read: 0 };
+        App { plan, options, client, rng, writes: 0, acked: BTreeMap::new(), next_read: 0 };
     let real_drill = Arc::clone(real_drill);
     thread::spawn(move || {
         while !real_drill.is_over() {
             let early_ms = due.ms_since(real_drill.clock.now());
             if early_ms > 0 {
-                thread::sleep(Duration::from_millis(early_ms.min(REST_MS)));
+                thread::sleep(Duration::from_millis(early_ms.min(SLEEP_MAX_MS)));
                 continue;
             }
-            let begun = time::Instant::now();
-            app.turn(&real_drill, &|| due.plus_ms(ms_since(begun)));
-            // It makes up for what the clock skips, but not while answers are slow: it would never catch up.
-            due = if ms_since(begun) > every_ms {
+            let started_at = time::Instant::now();
+            app.write_and_verify(&real_drill, &|| due.plus_ms(ms_since(started_at)));
+            // Make up for skipped time, except while replies are slow: the application would never
+            // catch up.
+            due = if ms_since(started_at) > every_ms {
                 real_drill.clock.now()
             } else {
                 due.plus_ms(every_ms)
             };
-            held(&real_drill.ledger).due[n] = due;
+            lock(&real_drill.ledger).due[n] = due;
         }
     });
 }
 
 impl App {
-    fn turn(&mut self, real_drill: &RealDrill, now: &dyn Fn() -> Instant) {
+    fn write_and_verify(&mut self, real_drill: &RealDrill, now: &dyn Fn() -> Instant) {
         let key = self.rng.below(self.plan.client.keys.max(1));
         self.writes += 1;
         let name = self.plan.key(key);
-        let written = self.client.send(&self.habits.write(name.clone(), self.writes));
-        let mut ledger = held(&real_drill.ledger);
+        let written = self.client.send(&self.options.write(name.clone(), self.writes));
+        let mut ledger = lock(&real_drill.ledger);
         ledger.writes.push((now(), written.as_ref().err().map(Error::to_string)));
         if written.is_err() {
             return;
         }
-        ledger.kept.insert(name, self.writes);
+        ledger.last_acked.insert(name, self.writes);
         drop(ledger);
-        self.promises.insert(key, self.writes);
+        self.acked.insert(key, self.writes);
         if let Some(missed) = self.read_back() {
-            held(&real_drill.ledger).missed.push((now(), missed));
+            lock(&real_drill.ledger).missed.push((now(), missed));
         }
     }
 
-    /// Reads the next key that has a confirmed write; that write, if it is not there.
+    /// Reads the next key that has an acknowledged write, and returns that write if it is missing.
     fn read_back(&mut self) -> Option<AckedWrite> {
-        let next = self.promises.range(self.next_read..).chain(&self.promises).next();
+        let next = self.acked.range(self.next_read..).chain(&self.acked).next();
         let (key, write) = next.map(|(key, write)| (*key, *write))?;
         self.next_read = key + 1;
         let name = self.plan.key(key);
-        let read = self.client.send(&self.habits.read(name.clone()));
-        // Nobody waits for a read that fails; the key's turn comes again.
+        let read = self.client.send(&self.options.read(name.clone()));
+        // A failed read is not retried, because the key comes up again later.
         (WorkloadOptions::found(&read.ok()?) < write).then(|| {
-            self.promises.remove(&key);
+            self.acked.remove(&key);
             AckedWrite { key: name, write }
         })
     }
 }
 
 impl Client {
-    pub(super) fn new(real_drill: &RealDrill, patience: Duration) -> Self {
-        let servers = real_drill.servers.places.iter().map(|place| here(place.port)).collect();
+    pub(super) fn new(real_drill: &RealDrill, timeout: Duration) -> Self {
+        let servers =
+            real_drill.servers.instances.iter().map(|instance| here(instance.port)).collect();
         Self {
             servers,
-            patience,
+            timeout,
             open: BTreeMap::new(),
             map: SlotMap::new(),
             is_stale: true,
@@ -140,76 +142,81 @@ impl Client {
         }
     }
 
-    fn send(&mut self, words: &[String]) -> Result<Value> {
-        self.ask(&words.iter().map(String::as_str).collect::<Vec<_>>())
+    fn send(&mut self, args: &[String]) -> Result<Value> {
+        self.ask(&args.iter().map(String::as_str).collect::<Vec<_>>())
     }
 
-    /// Sends a command whose second word is its key. The error is what an application would log.
-    pub(super) fn ask(&mut self, words: &[&str]) -> Result<Value> {
+    /// Sends a command whose first argument is its key. Errors are worded as an application would
+    /// log them.
+    pub(super) fn ask(&mut self, args: &[&str]) -> Result<Value> {
         if self.is_stale {
             let seed = self.servers[self.seed];
             let reply = self.ask_server(seed, false, &["CLUSTER", "SLOTS"]).ok();
             match reply.and_then(|reply| SlotMap::from_reply(&reply, seed)) {
                 Some(map) => (self.map, self.is_stale) = (map, false),
-                // The next one may have a map. This command goes where the old one says.
+                // Ask the next server next time, and route this command by the old map.
                 None => self.seed = (self.seed + 1) % self.servers.len(),
             }
         }
-        let answer = self.follow(words);
+        let answer = self.follow(args);
         self.is_stale |= answer.is_err();
         answer
     }
 
-    fn follow(&mut self, words: &[&str]) -> Result<Value> {
-        let owner = self.map.owner(key_slot(words[1].as_bytes()));
-        if let Some(dead) = owner.filter(|it| self.trusts_map && !self.servers.contains(it)) {
-            // Not tried: the port was free when the drill began, and whoever has it now is a stranger.
-            return Err(self.told(dead, &io::ErrorKind::ConnectionRefused.into()));
+    fn follow(&mut self, args: &[&str]) -> Result<Value> {
+        let owner = self.map.owner(key_slot(args[1].as_bytes()));
+        if let Some(dead) = owner.filter(|target| self.trusts_map && !self.servers.contains(target))
+        {
+            // Do not connect: the port was free when the drill began, so any listener is an
+            // unrelated program.
+            return Err(self.describe_error(dead, &io::ErrorKind::ConnectionRefused.into()));
         }
         let mut to =
-            owner.filter(|it| self.servers.contains(it)).unwrap_or(self.servers[self.seed]);
+            owner.filter(|target| self.servers.contains(target)).unwrap_or(self.servers[self.seed]);
         let (mut asking, mut hops) = (false, 0);
         loop {
-            let reply =
-                self.ask_server(to, asking, words).map_err(|error| self.told(to, &error))?;
+            let reply = self
+                .ask_server(to, asking, args)
+                .map_err(|error| self.describe_error(to, &error))?;
             let next = redirection(&reply, to)
-                .filter(|it| self.servers.contains(&it.to) && hops < HOPS_MAX);
+                .filter(|target| self.servers.contains(&target.to) && hops < HOPS_MAX);
             let Some(next) = next else {
                 return reply.as_error().map(|error| anyhow!("{error}")).map_or(Ok(reply), Err);
             };
             if !next.asking {
                 self.map.correct(next.slot, next.to);
                 self.is_stale = true;
-                // That one may have a newer map.
-                self.seed = self.servers.iter().position(|it| *it == next.to).unwrap_or(self.seed);
+                // The target of the redirection may have a newer map.
+                self.seed =
+                    self.servers.iter().position(|target| *target == next.to).unwrap_or(self.seed);
             }
             (to, asking, hops) = (next.to, next.asking, hops + 1);
         }
     }
 
-    fn ask_server(&mut self, to: Addr, asking: bool, words: &[&str]) -> io::Result<Value> {
-        let kept = self.open.remove(&to);
-        let is_kept = kept.is_some();
+    fn ask_server(&mut self, to: Addr, asking: bool, args: &[&str]) -> io::Result<Value> {
+        let cached = self.open.remove(&to);
+        let is_cached = cached.is_some();
         let mut server =
-            kept.map_or_else(|| Connection::open(to)?.waiting(Some(self.patience)), Ok)?;
+            cached.map_or_else(|| Connection::open(to)?.waiting(Some(self.timeout)), Ok)?;
         let asked = if asking { server.ask(&["ASKING"]).map(drop) } else { Ok(()) };
-        match asked.and_then(|()| server.ask(words)) {
+        match asked.and_then(|()| server.ask(args)) {
             Ok(reply) => {
                 self.open.insert(to, server);
                 Ok(reply)
             }
-            // A library notices that a connection was closed while it lay idle, and opens another.
-            Err(error) if is_kept && error.kind() != io::ErrorKind::TimedOut => {
-                self.ask_server(to, asking, words)
+            // Like a client library, reconnect if an idle connection was closed.
+            Err(error) if is_cached && error.kind() != io::ErrorKind::TimedOut => {
+                self.ask_server(to, asking, args)
             }
             Err(error) => Err(error),
         }
     }
 
-    fn told(&self, to: Addr, error: &io::Error) -> Error {
+    fn describe_error(&self, to: Addr, error: &io::Error) -> Error {
         match error.kind() {
             io::ErrorKind::TimedOut => {
-                anyhow!("{to}: no answer within {} ms", self.patience.as_millis())
+                anyhow!("{to}: no answer within {} ms", self.timeout.as_millis())
             }
             io::ErrorKind::ConnectionRefused => anyhow!("{to}: Connection refused"),
             io::ErrorKind::UnexpectedEof => anyhow!("{to}: Connection reset by peer"),

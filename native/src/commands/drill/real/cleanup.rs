@@ -12,17 +12,17 @@ use crate::{
     processes::instance::Instance,
 };
 
-/// What this program is called then.
+/// The `argv[0]` of the cleanup process.
 pub(super) const NAME: &str = "slotscope-drill-janitor";
 
-/// Starts it in the drill's folder. A drill that cleans up by itself kills it.
-pub(super) fn hire(folder: &Path) -> io::Result<Child> {
+/// Starts the cleanup process in the drill's folder. A drill that exits normally kills it.
+pub(super) fn spawn(folder: &Path) -> io::Result<Child> {
     let mut command = Command::new(env::current_exe()?);
     detach(set_name(&mut command, NAME)).current_dir(folder);
     command.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null()).spawn()
 }
 
-/// Waits, and then ends what works in its folder and removes that.
+/// Waits for the drill to die, then kills the servers in the current folder and removes the folder.
 pub(super) fn run() -> ExitCode {
     let is_drill = |folder: &Path| {
         folder.file_name().is_some_and(|name| name.to_string_lossy().starts_with(PREFIX))
@@ -30,7 +30,7 @@ pub(super) fn run() -> ExitCode {
     let clean = || {
         let folder = env::current_dir().ok().filter(|folder| is_drill(folder))?;
         io::copy(&mut io::stdin(), &mut io::sink()).ok()?;
-        Instance::all(&folder).ok()?.iter().for_each(|place| drop(place.kill()));
+        Instance::all(&folder).ok()?.iter().for_each(|instance| drop(instance.kill()));
         fs::remove_dir_all(folder).ok()
     };
     clean().map_or(ExitCode::FAILURE, |()| ExitCode::SUCCESS)

@@ -1,51 +1,51 @@
-//! What time is it in the drill? Real time since its servers were ready, plus what was skipped.
+//! The clock of a real drill: the real time since its servers were ready, plus the skipped time.
 
 use std::{sync::Mutex, time};
 
 use jiff::Timestamp;
 use slotscope_core::time::Instant;
 
-use super::held;
+use super::lock;
 
 /// The drill's clock.
 #[derive(Debug)]
 pub(super) struct Clock {
-    began: time::Instant,
+    started_at: time::Instant,
     wall: Timestamp,
-    /// For each jump: after how many real milliseconds it came, and how many were skipped up to and with it.
+    /// For each jump, its real time and the total skipped so far, in milliseconds.
     jumps: Mutex<Vec<(u64, u64)>>,
 }
 
 impl Clock {
-    /// It is 00:00:00.
+    /// Starts at 00:00:00.
     pub(super) fn start() -> Self {
-        Self { began: time::Instant::now(), wall: Timestamp::now(), jumps: Mutex::default() }
+        Self { started_at: time::Instant::now(), wall: Timestamp::now(), jumps: Mutex::default() }
     }
 
     pub(super) fn now(&self) -> Instant {
-        self.after(ms_since(self.began))
+        self.to_drill_time(ms_since(self.started_at))
     }
 
     /// Skips the time up to that moment.
     pub(super) fn jump_to(&self, moment: Instant) {
-        let mut jumps = held(&self.jumps);
-        let (real, skipped) = (ms_since(self.began), jumps.last().map_or(0, |jump| jump.1));
+        let mut jumps = lock(&self.jumps);
+        let (real, skipped) = (ms_since(self.started_at), jumps.last().map_or(0, |jump| jump.1));
         jumps.push((real, moment.as_millis().saturating_sub(real).max(skipped)));
     }
 
-    /// What it showed when the machine's clock showed this.
+    /// Converts wall-clock time to drill time.
     pub(super) fn at(&self, wall: Timestamp) -> Instant {
-        self.after(u64::try_from(wall.duration_since(self.wall).as_millis()).unwrap_or(0))
+        self.to_drill_time(u64::try_from(wall.duration_since(self.wall).as_millis()).unwrap_or(0))
     }
 
-    fn after(&self, real_ms: u64) -> Instant {
-        let jumps = held(&self.jumps);
+    fn to_drill_time(&self, real_ms: u64) -> Instant {
+        let jumps = lock(&self.jumps);
         let past = &jumps[..jumps.partition_point(|(at, _)| *at <= real_ms)];
         Instant::from_millis(real_ms + past.last().map_or(0, |jump| jump.1))
     }
 }
 
-/// Real time.
+/// The elapsed real time.
 pub(super) fn ms_since(then: time::Instant) -> u64 {
     u64::try_from(then.elapsed().as_millis()).unwrap_or(u64::MAX)
 }
@@ -57,7 +57,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_line_of_a_log_gets_the_jumps_that_came_before_it() {
+    fn wall_time_is_converted_with_the_jumps_before_it() {
         let clock =
             Clock { jumps: Mutex::new(vec![(1000, 30_000), (5000, 90_000)]), ..Clock::start() };
         let at = |ms| clock.at(clock.wall + SignedDuration::from_millis(ms)).as_millis();

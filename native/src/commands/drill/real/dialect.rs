@@ -1,5 +1,5 @@
-//! How is a command for Valkey or Redis 8 said to a simulated server, which is close to Redis 7.0? And would it
-//! have changed anything on the real servers, if the simulation does not know it?
+//! Translates commands of Valkey and Redis 8 for the simulator, which is close to Redis 7.0, and
+//! decides whether a command may have changed the real servers.
 
 use std::collections::BTreeSet;
 
@@ -8,21 +8,21 @@ use slotscope_tutorial::drill::is_read_only;
 
 use crate::server::our_name;
 
-/// Where a row of `COMMAND` has its flags and its subcommands.
+/// The positions of the flags and the subcommands in an entry of `COMMAND`.
 const FLAGS: usize = 2;
 const SUBCOMMANDS: usize = 9;
 
-/// What the real servers know.
+/// The commands and directives that the real servers support.
 #[derive(Debug, Default)]
 pub(super) struct Dialect {
     /// The commands that may change something: `del`, `cluster|setslot`.
-    changing: BTreeSet<String>,
+    mutating: BTreeSet<String>,
     directives: BTreeSet<String>,
 }
 
 impl Dialect {
     /// From the replies to `COMMAND` and `CONFIG GET *`.
-    pub(super) fn of(commands: &Value, config: &Value) -> Self {
+    pub(super) fn from_replies(commands: &Value, config: &Value) -> Self {
         fn items(value: Option<&Value>) -> &[Value] {
             value.and_then(Value::as_array).unwrap_or_default()
         }
@@ -37,57 +37,59 @@ impl Dialect {
         };
         let name = |value: &Value| value.as_str().map(str::to_ascii_lowercase);
         Self {
-            changing: rows.filter(changes).filter_map(|row| name(row.first()?)).collect(),
+            mutating: rows.filter(changes).filter_map(|row| name(row.first()?)).collect(),
             directives: items(Some(config)).iter().step_by(2).filter_map(name).collect(),
         }
     }
 
-    /// Whether the real servers know the command in these words of `redis-cli`, and it may change something.
-    pub(super) fn may_change(&self, words: &[String]) -> bool {
+    /// Whether these `redis-cli` arguments hold a command that the real servers support and that
+    /// may change them.
+    pub(super) fn may_change(&self, args: &[String]) -> bool {
         let command: Vec<String> =
-            words[command_start(words)..].iter().map(|word| word.to_ascii_lowercase()).collect();
+            args[command_start(args)..].iter().map(|arg| arg.to_ascii_lowercase()).collect();
         match &command[..] {
             [config, set, pairs @ ..] if config == "config" && set == "set" => {
                 pairs.iter().step_by(2).all(|name| self.directives.contains(name))
             }
             _ if is_read_only(&command) => false,
-            [name, second, ..] if self.changing.contains(&format!("{name}|{second}")) => true,
-            [name, ..] => self.changing.contains(name),
+            [name, second, ..] if self.mutating.contains(&format!("{name}|{second}")) => true,
+            [name, ..] => self.mutating.contains(name),
             [] => false,
         }
     }
 }
 
-/// Where the command begins among the words of `redis-cli`: behind `-p PORT -a PASSWORD`, or `--cluster call NODE`.
-fn command_start(words: &[String]) -> usize {
+/// The index of the command in the arguments of `redis-cli`: after `-p PORT -a PASSWORD` or
+/// `--cluster call NODE`.
+fn command_start(args: &[String]) -> usize {
     let mut at = 0;
-    while let Some(word) = words.get(at).filter(|word| word.starts_with('-')) {
-        at += match word.as_str() {
-            "--cluster" if words.get(at + 1).is_some_and(|it| it == "call") => 3,
-            "--cluster" => return words.len(),
+    while let Some(arg) = args.get(at).filter(|arg| arg.starts_with('-')) {
+        at += match arg.as_str() {
+            "--cluster" if args.get(at + 1).is_some_and(|next| next == "call") => 3,
+            "--cluster" => return args.len(),
             "-p" | "-h" | "-a" => 2,
             _ => 1,
         };
     }
-    at.min(words.len())
+    at.min(args.len())
 }
 
-/// The words of `redis-cli` as Redis 7.0 has them.
-pub(super) fn translated(words: &[String]) -> Vec<String> {
-    let option = |word: &String| {
-        if word.starts_with("--cluster-") {
-            word.replace("primaries", "masters").replace("primary", "master")
+/// Translates the arguments of `redis-cli` to those of Redis 7.0.
+pub(super) fn translate(args: &[String]) -> Vec<String> {
+    let option = |arg: &String| {
+        if arg.starts_with("--cluster-") {
+            arg.replace("primaries", "masters").replace("primary", "master")
         } else {
-            word.clone()
+            arg.clone()
         }
     };
-    let mut words: Vec<String> = words.iter().map(option).collect();
-    let start = command_start(&words);
-    let lower: Vec<String> = words[start..].iter().map(|word| word.to_ascii_lowercase()).collect();
+    let mut args: Vec<String> = args.iter().map(option).collect();
+    let start = command_start(&args);
+    let lower: Vec<String> = args[start..].iter().map(|arg| arg.to_ascii_lowercase()).collect();
     let lower: Vec<&str> = lower.iter().map(String::as_str).collect();
     let mut replace = |at: usize, new: &str| {
         if new != lower[at] {
-            words[start + at] = new.into();
+            args[start + at] = new.into();
         }
     };
     match lower[..] {
@@ -99,23 +101,23 @@ pub(super) fn translated(words: &[String]) -> Vec<String> {
             let types = (3..lower.len()).filter(|at| lower[at - 1..=*at] == ["type", "primary"]);
             types.for_each(|at| replace(at, "master"));
         }
-        // How long Valkey waits for its replicas to hear of the change.
-        ["cluster", "setslot", .., "timeout", _] => words.truncate(words.len() - 2),
+        // Only Valkey has this timeout, for replicating the change.
+        ["cluster", "setslot", .., "timeout", _] => args.truncate(args.len() - 2),
         _ => {}
     }
-    words
+    args
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn words(line: &str) -> Vec<String> {
+    fn args(line: &str) -> Vec<String> {
         line.split(' ').map(Into::into).collect()
     }
 
     #[test]
-    fn valkeys_words_are_translated_and_values_are_not() {
+    fn valkey_names_are_translated_but_values_are_not() {
         for (theirs, ours) in [
             ("-p 1 config set PrimaryAuth primaryauth", "-p 1 config set masterauth primaryauth"),
             (
@@ -130,7 +132,7 @@ mod tests {
             ),
             ("-p 1 SET primaryauth primary", "-p 1 SET primaryauth primary"),
         ] {
-            assert_eq!(translated(&words(theirs)), words(ours));
+            assert_eq!(translate(&args(theirs)), args(ours));
         }
     }
 }

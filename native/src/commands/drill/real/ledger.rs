@@ -1,27 +1,27 @@
-//! What were the applications told? The fate of each write, by the drill's clock.
+//! Records the result of each write of the applications, in drill time.
 
 use std::collections::BTreeMap;
 
 use slotscope_core::time::Instant;
 use slotscope_tutorial::drill::ClientImpact;
 
-/// A write that was confirmed.
+/// An acknowledged write.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct AckedWrite {
     pub key: String,
     pub write: u64,
 }
 
-/// All that monitoring has kept.
+/// The writes of all applications.
 #[derive(Debug, Default)]
 pub(super) struct Ledger {
     /// When the next write of each application is due.
     pub due: Vec<Instant>,
     /// Each write: when it ended, and its error.
     pub writes: Vec<(Instant, Option<String>)>,
-    /// The last confirmed write of each key.
-    pub kept: BTreeMap<String, u64>,
-    /// What an application has missed, and when.
+    /// The last acknowledged write of each key.
+    pub last_acked: BTreeMap<String, u64>,
+    /// The acknowledged writes that a read did not find, with the time of the read.
     pub missed: Vec<(Instant, AckedWrite)>,
 }
 
@@ -31,8 +31,8 @@ impl Ledger {
         self.due.iter().any(|due| *due < moment)
     }
 
-    /// How many writes were confirmed since a moment.
-    pub(super) fn confirmed(&self, since: Instant) -> usize {
+    /// The number of writes acknowledged since a time.
+    pub(super) fn acked(&self, since: Instant) -> usize {
         self.writes.iter().filter(|(at, error)| *at >= since && error.is_none()).count()
     }
 
@@ -42,7 +42,7 @@ impl Ledger {
         recent.filter_map(|(at, error)| Some((*at, error.as_deref()?)))
     }
 
-    /// What users have felt since a moment; as lost counts what an application has missed.
+    /// The impact since a time. Only writes that a read has missed count as lost.
     pub(super) fn impact(&self, since: Instant) -> ClientImpact {
         let lost = self.missed.iter().filter(|(at, _)| *at >= since).count() as u64;
         ClientImpact { lost, ..ClientImpact::of_errors(self.errors(since).map(|(at, _)| at)) }

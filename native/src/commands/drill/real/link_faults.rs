@@ -1,8 +1,8 @@
 //! Cuts the link between a replica and its master, without privileges.
 //!
-//! Our servers have a directive for it. Any other master stops listening (`bind ""`, since Redis 7.0): those who
-//! are connected stay so, and a replica that loses its link is refused each time that it comes back. The bus
-//! between the two goes on there, and no new client gets in. So this is only for what happens before the alert.
+//! Slotscope's servers have a directive for this. Any other master is told to stop listening (`bind
+//! ""`, since Redis 7.0): open connections survive, and the replica cannot reconnect. The cluster
+//! bus keeps working, but new clients are refused too, so this is used only before the alert.
 
 use std::time::Instant;
 
@@ -14,7 +14,7 @@ use crate::{client::connection::Connection, processes::instance::Instance};
 
 const CUT: &str = "slotscope-cut";
 
-/// The lines that are cut.
+/// The links that are currently cut.
 #[derive(Debug, Default)]
 pub(super) struct CutLinks(Vec<Cut>);
 
@@ -22,11 +22,12 @@ pub(super) struct CutLinks(Vec<Cut>);
 struct Cut {
     replica: u16,
     since: Instant,
-    /// Whom to tell that it is over, and with which directive: a master that does not listen has no other door.
-    ends: Vec<(Connection, [&'static str; 2])>,
+    /// The connections and directives that restore the link. They stay open, because the master may
+    /// not be listening.
+    undo: Vec<(Connection, [&'static str; 2])>,
 }
 
-/// Master and replica, if that is what these two are in the plan.
+/// Orders two hosts as master and replica, if the plan pairs them.
 pub(super) fn pair(plan: &Plan, one: HostIdx, other: HostIdx) -> Option<(HostIdx, HostIdx)> {
     let follows = |(master, replica): &(HostIdx, HostIdx)| {
         plan.nodes.get(usize::from(replica.0)).is_some_and(|node| node.master == Some(*master))
@@ -39,29 +40,29 @@ impl CutLinks {
         if self.0.iter().any(|cut| cut.replica == replica.port) {
             return Ok(());
         }
-        let (mut here, mut there) = (master.door().open()?, replica.door().open()?);
-        let ends = if set(&mut here, [CUT, &replica.port.to_string()]).is_ok() {
-            set(&mut there, [CUT, &master.port.to_string()])?;
-            vec![(here, [CUT, ""]), (there, [CUT, ""])]
+        let (mut to_master, mut to_replica) = (master.door().open()?, replica.door().open()?);
+        let undo = if set(&mut to_master, [CUT, &replica.port.to_string()]).is_ok() {
+            set(&mut to_replica, [CUT, &master.port.to_string()])?;
+            vec![(to_master, [CUT, ""]), (to_replica, [CUT, ""])]
         } else {
-            set(&mut here, ["bind", ""])?;
-            there.ask(&["CLIENT", "KILL", "TYPE", "master"])?;
-            vec![(here, ["bind", "127.0.0.1"])]
+            set(&mut to_master, ["bind", ""])?;
+            to_replica.ask(&["CLIENT", "KILL", "TYPE", "master"])?;
+            vec![(to_master, ["bind", "127.0.0.1"])]
         };
-        self.0.push(Cut { replica: replica.port, since: Instant::now(), ends });
+        self.0.push(Cut { replica: replica.port, since: Instant::now(), undo });
         Ok(())
     }
 
-    /// Mends the line of this replica, or all.
-    pub(super) fn mend(&mut self, replica: Option<u16>) {
-        let mended = self.0.extract_if(.., |cut| replica.is_none_or(|port| port == cut.replica));
-        for (mut server, directive) in mended.flat_map(|cut| cut.ends) {
-            // One that has died meanwhile has forgotten it.
+    /// Restores the link of this replica, or all links.
+    pub(super) fn restore(&mut self, replica: Option<u16>) {
+        let restored = self.0.extract_if(.., |cut| replica.is_none_or(|port| port == cut.replica));
+        for (mut server, directive) in restored.flat_map(|cut| cut.undo) {
+            // A server that has died meanwhile has lost the setting anyway.
             drop(set(&mut server, directive));
         }
     }
 
-    /// For how long the last one has been cut.
+    /// The real time since the latest cut.
     pub(super) fn age_ms(&self) -> Option<u64> {
         self.0.last().map(|cut| ms_since(cut.since))
     }

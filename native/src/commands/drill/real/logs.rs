@@ -10,17 +10,17 @@ use super::{clock::Clock, servers::LOG};
 use crate::processes::instance::Instance;
 
 /// Merges the logs of these servers by time, as lines like `7002:M 00:01:30.123 # …`.
-pub(super) fn merge(places: &[&Instance], clock: &Clock, words: Messages) -> String {
-    let read = |place: &&Instance| {
-        let bytes = fs::read(place.folder.join(LOG)).unwrap_or_default();
-        parse(place.port, &String::from_utf8_lossy(&bytes), &TimeZone::system())
+pub(super) fn merge(instances: &[&Instance], clock: &Clock, messages: Messages) -> String {
+    let read = |instance: &&Instance| {
+        let bytes = fs::read(instance.folder.join(LOG)).unwrap_or_default();
+        parse(instance.port, &String::from_utf8_lossy(&bytes), &TimeZone::system())
     };
-    let mut lines: Vec<LogLine> = places.iter().flat_map(read).collect();
+    let mut lines: Vec<LogLine> = instances.iter().flat_map(read).collect();
     lines.sort_by_key(|line| line.at);
     let to_drill_time = |at: Instant| {
         clock.at(Timestamp::from_millisecond(at.as_millis().cast_signed()).unwrap_or_default())
     };
-    fold_log(&lines, to_drill_time, words)
+    fold_log(&lines, to_drill_time, messages)
 }
 
 /// Parses a log file. The times count from the Unix epoch, and never decrease.
@@ -28,8 +28,8 @@ fn parse(port: u16, log: &str, zone: &TimeZone) -> Vec<LogLine> {
     let mut at = Timestamp::UNIX_EPOCH;
     let parse_line = |line| {
         // Output from before the server opened its log has neither role nor time.
-        let (role, time, text) =
-            parts(line).map_or(('-', None, line), |(role, time, text)| (role, Some(time), text));
+        let (role, time, text) = split_line(line)
+            .map_or(('-', None, line), |(role, time, text)| (role, Some(time), text));
         at = time.and_then(|time| zone.to_timestamp(time).ok()).map_or(at, |time| time.max(at));
         let at = Instant::from_millis(at.as_millisecond().unsigned_abs());
         LogLine { at, port, role, text: text.into() }
@@ -37,8 +37,8 @@ fn parse(port: u16, log: &str, zone: &TimeZone) -> Vec<LogLine> {
     log.lines().filter(|line| !line.trim().is_empty()).map(parse_line).collect()
 }
 
-/// Role, time and the rest of `12981:M 22 Dec 2026 10:55:08.165 # …`
-fn parts(line: &str) -> Option<(char, DateTime, &str)> {
+/// Splits `12981:M 22 Dec 2026 10:55:08.165 # …` into role, time and text.
+fn split_line(line: &str) -> Option<(char, DateTime, &str)> {
     let (role, rest) = line.split_once(':')?.1.split_once(' ')?;
     let (end, _) = rest.match_indices(' ').nth(3)?;
     let time = DateTime::strptime("%d %b %Y %H:%M:%S%.f", &rest[..end]).ok()?;
@@ -52,7 +52,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_said_every_second_is_one_line() {
+    fn repeated_lines_are_folded() {
         let log = "9:S 22 Dec 2026 10:55:08.165 * Connecting\n9:S 22 Dec 2026 10:55:09.100 # Too old\n\
                    9:S 22 Dec 2026 10:55:09.165 * Connecting\n*** FATAL: no\n\
                    12:M 22 Dec 2026 10:56:00.000 * Connecting\n";

@@ -1,16 +1,17 @@
-//! A drill on real processes, in the person's own shell: from the same folder as in a world, for the same judge.
+//! Plays a drill on real processes, in the user's own shell. The files and the judge are those of a
+//! simulated drill.
 //!
-//! | file | what it answers |
+//! | module | purpose |
 //! | --- | --- |
-//! | `requirements` | which drills processes can play, and on which ports |
-//! | `servers`, `signals`, `cleanup` | the processes and their folder; that nothing of them stays |
-//! | `session`, `link_faults` | what is done to them, and when; a cut line |
-//! | `clock`, `fast_forward`, `survey` | what time it is, and when time may pass quickly |
-//! | `app`, `ledger` | the applications, and what they were promised |
-//! | `shell`, `wrapper`, `tools`, `logs` | the person's shell; a tool in it; what the drill answers to that |
-//! | `aftermath`, `replay`, `dialect` | the findings for the judge; the same lines in a world, for their prices; their words there |
+//! | `requirements` | whether a drill can run on processes, and on these ports |
+//! | `servers`, `signals`, `cleanup` | the processes, their folder, and their removal |
+//! | `session`, `link_faults` | fault injection |
+//! | `clock`, `fast_forward`, `monitor` | drill time, and skipping it while the cluster is stable |
+//! | `app`, `ledger` | the applications and the results of their writes |
+//! | `shell`, `wrapper`, `tools`, `logs` | the user's shell, and both sides of its tools |
+//! | `observation` | the findings for the judge |
+//! | `replay`, `dialect` | the simulated replay that finds the effect of each line |
 
-mod aftermath;
 mod app;
 mod cleanup;
 mod clock;
@@ -19,13 +20,14 @@ mod fast_forward;
 mod ledger;
 mod link_faults;
 mod logs;
+mod monitor;
+mod observation;
 mod replay;
 mod requirements;
 mod servers;
 mod session;
 mod shell;
 mod signals;
-mod survey;
 mod tools;
 mod wrapper;
 
@@ -38,51 +40,54 @@ use anyhow::Result;
 use slotscope_core::time::Instant;
 use slotscope_tutorial::drill::{Debrief, Drill, Findings, Flaw, Judgement, PostMortem};
 
-pub(super) use self::requirements::lack;
+pub(super) use self::requirements::unsupported_reason;
 pub(crate) use self::wrapper::tool;
 use self::{replay::Replay, servers::Servers, session::RealDrill};
-use super::{RealArgs, link, tell_alert, tell_prices, tell_verdict, tell_ways_on};
+use super::{
+    RealArgs,
+    output::{link, print_alert, print_effects, print_next_steps, print_verdict},
+};
 use crate::terminal::{print, say};
 
-/// Plays a drill that has no [`lack`].
+/// Plays a drill for which [`unsupported_reason`] returns `None`.
 pub(super) fn play(drill: Drill, args: &RealArgs, wants_post_mortem: bool) -> Result<()> {
-    let words = drill.words;
+    let messages = drill.words;
     let program =
-        args.program.as_deref().map(|name| requirements::program(name, words)).transpose()?;
-    requirements::need_free_ports(&drill)?;
-    let below = args.dir.clone().unwrap_or_else(env::temp_dir);
-    let servers = Arc::new(Servers::new(&below, program, &drill)?);
-    signals::watch(&servers, words)?;
-    let owner = servers.make(&drill)?;
-    let door = shell::furnish(&servers, words)?;
+        args.program.as_deref().map(|name| requirements::program(name, messages)).transpose()?;
+    requirements::ensure_free_ports(&drill)?;
+    let parent = args.dir.clone().unwrap_or_else(env::temp_dir);
+    let servers = Arc::new(Servers::new(&parent, program, &drill)?);
+    signals::watch(&servers, messages)?;
+    let cleanup_guard = servers.create_folders(&drill)?;
+    let listener = shell::install_tools(&servers, messages)?;
     let (program, folder) =
         (args.program.as_deref().unwrap_or("slotscope server"), servers.folder.display());
-    say(&words.with("real-starting", &[("program", &program), ("folder", &folder)]));
+    say(&messages.with("real-starting", &[("program", &program), ("folder", &folder)]));
 
-    let real_drill = RealDrill::fall(drill, Arc::clone(&servers))?;
+    let real_drill = RealDrill::launch(drill, Arc::clone(&servers))?;
     let drill = &real_drill.drill;
-    say(&words.count("real-alert-in", fast_forward::seconds_to_alert(&drill.script)));
-    real_drill.pass(drill.script.open, &|| true);
-    real_drill.went_as_planned()?;
-    tools::serve(door, Arc::clone(&real_drill));
-    tell_alert(drill);
-    say(&format!("{}\n", words.say("how-real")));
-    shell::run(&servers, words)?;
+    say(&messages.count("real-alert-in", fast_forward::seconds_to_alert(&drill.script)));
+    real_drill.run_until(drill.script.open, &|| true);
+    real_drill.check_faults_injected()?;
+    tools::serve(listener, Arc::clone(&real_drill));
+    print_alert(drill);
+    say(&format!("{}\n", messages.say("how-real")));
+    shell::run(&servers, messages)?;
 
     let left_at = real_drill.close();
-    say(&format!("\n{}", words.say("real-watching")));
-    let findings = aftermath::collect_findings(&real_drill);
+    say(&format!("\n{}", messages.say("real-watching")));
+    let findings = observation::collect_findings(&real_drill);
     real_drill.end();
-    drop(owner);
+    drop(cleanup_guard);
     let judgement = Judgement::of(drill, &findings);
     let mut report = report(&real_drill, &findings, &judgement, left_at);
-    tell_verdict(drill, &report.headline, &report.findings, &report.numbers);
+    print_verdict(drill, &report.headline, &report.findings, &report.numbers);
 
-    say(&format!("\n{}", words.say("real-removed")));
+    say(&format!("\n{}", messages.say("real-removed")));
     let replay = replay::debrief(drill.clone(), &real_drill.typed(), left_at, &judgement)?;
     let link = match replay {
         Replay::Faithful(debrief) => {
-            report.simulation = tell_replay(&debrief);
+            report.simulation = print_replay(&debrief);
             link(&debrief)
         }
         Replay::Unfaithful(reason) => {
@@ -91,64 +96,64 @@ pub(super) fn play(drill: Drill, args: &RealArgs, wants_post_mortem: bool) -> Re
             None
         }
     };
-    tell_ways_on(drill, link.as_deref());
+    print_next_steps(drill, link.as_deref());
     if wants_post_mortem {
         print(&format!("\n{}", report.markdown(link.as_deref())));
     }
     Ok(())
 }
 
-/// Prints what the simulation says of the same lines, and returns that as paragraphs of a post-mortem.
-fn tell_replay(debrief: &Debrief) -> Vec<String> {
-    let words = debrief.session.drill().words;
-    say(&words.say("real-replay"));
-    let verdict = words.with("real-replayed", &[("verdict", &debrief.headline())]);
+/// Prints the result of the simulated replay, and returns it as paragraphs for the post-mortem.
+fn print_replay(debrief: &Debrief) -> Vec<String> {
+    let messages = debrief.session.drill().words;
+    say(&messages.say("real-replay"));
+    let verdict = messages.with("real-replayed", &[("verdict", &debrief.headline())]);
     [&verdict].into_iter().chain(&debrief.odds()).for_each(|line| say(line));
-    for (name, what) in debrief.numbers() {
-        say(&words.with("pair", &[("name", &name), ("what", &what)]));
+    for (name, text) in debrief.numbers() {
+        say(&messages.with("pair", &[("name", &name), ("what", &text)]));
     }
-    tell_prices(debrief);
-    let priced: Vec<_> = debrief.prices.iter().map(|price| debrief.step(price.entry)).collect();
-    let prices = (!priced.is_empty()).then(|| PostMortem::time_line(&priced));
-    let head = [words.say("real-simulated-times"), verdict];
-    head.into_iter().chain(debrief.odds()).chain(prices).collect()
+    print_effects(debrief);
+    let steps: Vec<_> = debrief.prices.iter().map(|effect| debrief.step(effect.entry)).collect();
+    let effects = (!steps.is_empty()).then(|| PostMortem::time_line(&steps));
+    let head = [messages.say("real-simulated-times"), verdict];
+    head.into_iter().chain(debrief.odds()).chain(effects).collect()
 }
 
-/// What happened on the processes themselves.
+/// The report of the real run.
 fn report<'a>(
     real_drill: &'a RealDrill,
     findings: &Findings,
     judgement: &Judgement,
     left_at: Instant,
 ) -> PostMortem<'a> {
-    let words = real_drill.drill.words;
+    let messages = real_drill.drill.words;
     let is_slow = matches!(judgement.flaws[..], [Flaw::Slow(_)]);
-    let hints = held(&real_drill.state).hints;
+    let hints = lock(&real_drill.state).hints;
     let remarks = [
-        is_slow.then(|| words.say("real-slow")),
-        (hints > 0).then(|| words.count("with-hints", hints)),
+        is_slow.then(|| messages.say("real-slow")),
+        (hints > 0).then(|| messages.count("with-hints", hints)),
     ];
     let numbers = [
-        Some((words.say("you-since"), findings.say(words))),
-        findings.again.map(|again| (words.say("same-blow"), again.say(words))),
+        Some((messages.say("you-since"), findings.say(messages))),
+        findings.again.map(|again| (messages.say("same-blow"), again.say(messages))),
     ];
     let typed = real_drill.typed().into_iter();
     PostMortem {
         drill: &real_drill.drill,
-        headline: judgement.verdict().say(words),
+        headline: judgement.verdict().say(messages),
         findings: judgement
-            .sentences(words)
+            .sentences(messages)
             .into_iter()
             .chain(remarks.into_iter().flatten())
             .collect(),
-        steps: typed.map(|one| (one.at, format!("`{}`", one.original))).collect(),
+        steps: typed.map(|line| (line.at, format!("`{}`", line.original))).collect(),
         left_at,
         numbers: numbers.into_iter().flatten().collect(),
         simulation: Vec::new(),
     }
 }
 
-/// A thread that has panicked must not keep the others from cleaning up.
-fn held<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
+/// Ignores poisoning, because a thread that has panicked must not keep the others from cleaning up.
+fn lock<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
     shared.lock().unwrap_or_else(PoisonError::into_inner)
 }

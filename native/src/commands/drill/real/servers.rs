@@ -1,7 +1,7 @@
-//! The processes of a drill and their folder: made fresh, started, stopped, and in the end removed.
+//! Creates, starts, stops and removes the servers of a drill and their folder.
 //!
-//! Whatever starts or writes something holds one lock, and so does the end. So a signal at any moment finds
-//! all that there is, and nothing begins after it.
+//! Starting a process, writing a file and cleaning up all take the same lock. So the cleanup after
+//! a signal finds everything, and nothing is created after it.
 
 use std::{
     collections::BTreeMap,
@@ -19,7 +19,7 @@ use anyhow::{Context as _, Result, anyhow, ensure};
 use slotscope_core::sim::{HostIdx, World};
 use slotscope_tutorial::drill::{Drill, Messages, Script};
 
-use super::{cleanup, held};
+use super::{cleanup, lock};
 use crate::{
     platform::{
         fs::create_private_dir,
@@ -33,200 +33,202 @@ use crate::{
     terminal::complain,
 };
 
-/// The name of each server's log, as in the terminal of a world.
+/// The name of each server's log file, as in the simulated shell.
 pub(super) const LOG: &str = "redis.log";
-/// The name of a drill's folder begins so.
+/// The prefix of the name of a drill's folder.
 pub(super) const PREFIX: &str = "slotscope-drill-";
 const CONF: &str = "redis.conf";
-/// What does not answer within this time has failed.
-const START_PATIENCE: Duration = Duration::from_secs(60);
-/// A shell that was hung up on gets so long to put the terminal in order.
-const SHELL_PATIENCE: Duration = Duration::from_secs(2);
+/// A server that does not answer within this time has failed to start.
+const START_TIMEOUT: Duration = Duration::from_secs(60);
+/// The time that a shell gets after SIGHUP to restore the terminal.
+const SHELL_EXIT_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// All that a drill has on this machine.
+/// The processes and files of a drill.
 #[derive(Debug)]
 pub(super) struct Servers {
-    /// It has a folder for each port.
+    /// The drill's folder, with a subfolder for each port.
     pub folder: PathBuf,
-    /// In the order of the plan.
-    pub places: Vec<Instance>,
-    /// Unless it is this one.
+    /// The servers, in the order of the plan.
+    pub instances: Vec<Instance>,
+    /// The server program; `None` for Slotscope's own.
     program: Option<PathBuf>,
-    words: Messages,
-    own: Mutex<Own>,
+    messages: Messages,
+    resources: Mutex<Resources>,
 }
 
 #[derive(Debug, Default)]
-struct Own {
+struct Resources {
     has_folder: bool,
     children: BTreeMap<u16, Child>,
     shell: Option<Pid>,
-    janitor: Option<Child>,
+    cleanup_process: Option<Child>,
 }
 
-/// When it is dropped, the servers are ended and their folder is removed.
+/// Kills the servers and removes their folder when dropped.
 #[derive(Debug)]
 pub(super) struct CleanupGuard<'a>(&'a Servers);
 
 impl Servers {
     /// Chooses a name for the folder; nothing is made yet.
-    pub(super) fn new(below: &Path, program: Option<PathBuf>, drill: &Drill) -> Result<Self> {
-        let chance = getrandom::u32().map_err(|error| anyhow!("no random number: {error}"))?;
-        let folder = path::absolute(below)?.join(format!("{PREFIX}{chance:08x}"));
-        let places = drill.script.plan.nodes.iter().map(|node| Instance::new(&folder, node.port));
-        let places = places.collect();
-        Ok(Self { folder, places, program, words: drill.words, own: Mutex::default() })
+    pub(super) fn new(parent: &Path, program: Option<PathBuf>, drill: &Drill) -> Result<Self> {
+        let suffix = getrandom::u32().map_err(|error| anyhow!("no random number: {error}"))?;
+        let folder = path::absolute(parent)?.join(format!("{PREFIX}{suffix:08x}"));
+        let instances =
+            drill.script.plan.nodes.iter().map(|node| Instance::new(&folder, node.port));
+        let instances = instances.collect();
+        Ok(Self { folder, instances, program, messages: drill.words, resources: Mutex::default() })
     }
 
-    /// Makes the folders. Each server gets the `nodes.conf` that it has in a world: they are a cluster from
-    /// their first moment, and a node's name means the same there and here.
-    pub(super) fn make(&self, drill: &Drill) -> Result<CleanupGuard<'_>> {
+    /// Creates the folders. Each server gets the simulator's `nodes.conf`, so the servers form a
+    /// cluster right away, with the same node IDs as in the simulator.
+    pub(super) fn create_folders(&self, drill: &Drill) -> Result<CleanupGuard<'_>> {
         let plan = &drill.script.plan;
-        let world = World::new(plan.clone()).map_err(|why| anyhow!(why))?;
-        let asked = plan.config.iter().map(|(name, value)| format!("{name} {value}\n"));
-        let asked: String = asked.chain(slow_sync(&drill.script)).collect();
-        let owner = CleanupGuard(self);
+        let world = World::new(plan.clone()).map_err(|error| anyhow!(error))?;
+        let plan_config = plan.config.iter().map(|(name, value)| format!("{name} {value}\n"));
+        let plan_config: String = plan_config.chain(slow_sync(&drill.script)).collect();
+        let guard = CleanupGuard(self);
         let write = || {
-            let mut own = held(&self.own);
+            let mut resources = lock(&self.resources);
             create_private_dir(&self.folder)?;
-            own.has_folder = true;
-            own.janitor = Some(cleanup::hire(&self.folder)?);
-            for (host, place) in (0..).map(HostIdx).zip(&self.places) {
-                // As in a world, replicas get their copy at once, and no snapshot is taken unasked.
-                let usual = format!(
+            resources.has_folder = true;
+            resources.cleanup_process = Some(cleanup::spawn(&self.folder)?);
+            for (host, instance) in (0..).map(HostIdx).zip(&self.instances) {
+                // As in the simulator, a full sync starts without delay, and there are no automatic
+                // snapshots.
+                let base_config = format!(
                     "port {}\nbind 127.0.0.1\nlogfile {LOG}\npidfile {PID}\ncluster-enabled yes\n\
                      cluster-config-file nodes.conf\nrepl-diskless-sync-delay 0\nsave \"\"\n",
-                    place.port
+                    instance.port
                 );
-                fs::create_dir(&place.folder)?;
-                fs::write(place.folder.join(CONF), usual + &asked)?;
-                fs::write(place.nodes_conf(), world.image(host).unwrap_or_default())?;
+                fs::create_dir(&instance.folder)?;
+                fs::write(instance.folder.join(CONF), base_config + &plan_config)?;
+                fs::write(instance.nodes_conf(), world.image(host).unwrap_or_default())?;
             }
             io::Result::Ok(())
         };
         write().with_context(|| self.cannot_write())?;
-        Ok(owner)
+        Ok(guard)
     }
 
-    /// Writes more into the folder.
+    /// Writes files into the folder while holding the cleanup lock.
     pub(super) fn write<T>(&self, files: impl FnOnce() -> io::Result<T>) -> Result<T> {
-        let _own = held(&self.own);
+        let _resources = lock(&self.resources);
         files().with_context(|| self.cannot_write())
     }
 
     fn cannot_write(&self) -> String {
-        let below = self.folder.parent().unwrap_or(&self.folder).display();
-        self.words.with("real-no-folder", &[("folder", &below)])
+        let parent = self.folder.parent().unwrap_or(&self.folder).display();
+        self.messages.with("real-no-folder", &[("folder", &parent)])
     }
 
-    /// The place of a port, if it is one of the drill.
-    pub(super) fn place(&self, port: u16) -> Option<&Instance> {
-        self.places.iter().find(|place| place.port == port)
+    /// The drill's server with this port.
+    pub(super) fn instance(&self, port: u16) -> Option<&Instance> {
+        self.instances.iter().find(|instance| instance.port == port)
     }
 
-    /// Starts one that does not run, and waits until it answers.
-    pub(super) fn start(&self, place: &Instance) -> Result<()> {
-        self.spawn(place)?;
-        self.await_answer(place)
+    /// Starts a stopped server, and waits until it answers.
+    pub(super) fn start(&self, instance: &Instance) -> Result<()> {
+        self.spawn(instance)?;
+        self.wait_until_ready(instance)
     }
 
-    pub(super) fn spawn(&self, place: &Instance) -> Result<()> {
-        let mut own = held(&self.own);
-        own.reap(place);
-        ensure!(is_free(place.port), self.words.count("real-port-lost", place.port));
+    pub(super) fn spawn(&self, instance: &Instance) -> Result<()> {
+        let mut resources = lock(&self.resources);
+        resources.reap(instance);
+        ensure!(is_free(instance.port), self.messages.count("real-port-lost", instance.port));
         let mut command = Command::new(self.program.clone().map_or_else(env::current_exe, Ok)?);
-        let log = File::options().create(true).append(true).open(place.folder.join(LOG))?;
+        let log = File::options().create(true).append(true).open(instance.folder.join(LOG))?;
         command
             .args(self.program.is_none().then_some("server"))
-            // The file names the port, too: here it is for those who look at the list of processes.
-            .args([CONF, "--port", &place.port.to_string()])
-            .current_dir(&place.folder)
+            // The file sets the port too. The argument makes it visible in `ps`.
+            .args([CONF, "--port", &instance.port.to_string()])
+            .current_dir(&instance.folder)
             .stdin(Stdio::null())
             .stdout(log.try_clone()?)
             .stderr(log);
         let name = command.get_program().display().to_string();
         let child = process::detach(&mut command)
             .spawn()
-            .with_context(|| self.words.with("real-cannot-run", &[("name", &name)]))?;
-        own.children.insert(place.port, child);
+            .with_context(|| self.messages.with("real-cannot-run", &[("name", &name)]))?;
+        resources.children.insert(instance.port, child);
         Ok(())
     }
 
-    pub(super) fn await_answer(&self, place: &Instance) -> Result<()> {
-        let begun = Instant::now();
-        while !matches!(place.door().knock(), Greeting::Ready(_)) {
-            let has_ended = held(&self.own).has_ended(place) && place.pid().is_none();
-            if has_ended || begun.elapsed() > START_PATIENCE {
-                let log = fs::read(place.folder.join(LOG)).unwrap_or_default();
+    pub(super) fn wait_until_ready(&self, instance: &Instance) -> Result<()> {
+        let started_at = Instant::now();
+        while !matches!(instance.door().knock(), Greeting::Ready(_)) {
+            let has_ended = lock(&self.resources).has_ended(instance) && instance.pid().is_none();
+            if has_ended || started_at.elapsed() > START_TIMEOUT {
+                let log = fs::read(instance.folder.join(LOG)).unwrap_or_default();
                 let log = String::from_utf8_lossy(&log);
                 let last = log.trim_end().lines().next_back().unwrap_or("–");
-                let gaps = [("port", &place.port as _), ("line", &last as _)];
-                return Err(anyhow!(self.words.with("real-no-start", &gaps)));
+                let args = [("port", &instance.port as _), ("line", &last as _)];
+                return Err(anyhow!(self.messages.with("real-no-start", &args)));
             }
             thread::sleep(LOOK_AGAIN);
         }
         Ok(())
     }
 
-    /// Asks one to end, and kills it if it does not, as a service manager does.
-    pub(super) fn stop(&self, place: &Instance) -> Result<()> {
-        if place.stop()? == Stopped::Refuses {
-            place.kill()?;
+    /// Shuts a server down, and kills it if it refuses, as a service manager does.
+    pub(super) fn stop(&self, instance: &Instance) -> Result<()> {
+        if instance.stop()? == Stopped::Refuses {
+            instance.kill()?;
         }
-        held(&self.own).reap(place);
+        lock(&self.resources).reap(instance);
         Ok(())
     }
 
     /// `kill -9`
-    pub(super) fn kill(&self, place: &Instance) -> Result<()> {
-        place.kill()?;
-        held(&self.own).reap(place);
+    pub(super) fn kill(&self, instance: &Instance) -> Result<()> {
+        instance.kill()?;
+        lock(&self.resources).reap(instance);
         Ok(())
     }
 
-    /// Starts the person's shell. Until [`Servers::forget_shell`] it is ended with all the rest.
+    /// Starts the user's shell. The cleanup ends it too, until [`Servers::forget_shell`] is called.
     pub(super) fn spawn_shell(&self, command: &mut Command) -> io::Result<Child> {
-        let mut own = held(&self.own);
+        let mut resources = lock(&self.resources);
         let child = command.spawn()?;
-        own.shell = Pid::new(child.id());
+        resources.shell = Pid::new(child.id());
         Ok(child)
     }
 
     pub(super) fn forget_shell(&self) {
-        held(&self.own).shell = None;
+        lock(&self.resources).shell = None;
     }
 
     pub(super) fn has_shell(&self) -> bool {
-        held(&self.own).shell.is_some()
+        lock(&self.resources).shell.is_some()
     }
 
-    /// Ends and removes everything; `then` runs before anything else could begin.
+    /// Kills all processes and removes the folder. `then` runs while the lock is still held.
     pub(super) fn clean_up<T>(&self, then: impl FnOnce() -> T) -> T {
-        let mut own = held(&self.own);
-        if let Some(shell) = own.shell.take() {
+        let mut resources = lock(&self.resources);
+        if let Some(shell) = resources.shell.take() {
             drop(process::hang_up(shell));
-            let begun = Instant::now();
-            while process::is_alive(shell) && begun.elapsed() < SHELL_PATIENCE {
+            let started_at = Instant::now();
+            while process::is_alive(shell) && started_at.elapsed() < SHELL_EXIT_TIMEOUT {
                 thread::sleep(LOOK_AGAIN);
             }
         }
-        if std::mem::take(&mut own.has_folder) {
-            for place in &self.places {
-                own.reap(place);
-                // One that the person has started by hand works in this folder, too.
-                drop(place.kill());
+        if std::mem::take(&mut resources.has_folder) {
+            for instance in &self.instances {
+                resources.reap(instance);
+                // Also kill a server that the user has started by hand in this folder.
+                drop(instance.kill());
             }
             if let Err(error) = fs::remove_dir_all(&self.folder) {
                 let folder = self.folder.display();
                 complain(
                     &self
-                        .words
+                        .messages
                         .with("real-cleanup-failed", &[("folder", &folder), ("why", &error)]),
                 );
             }
         }
-        if let Some(mut janitor) = own.janitor.take() {
-            drop(janitor.kill().and_then(|()| janitor.wait()));
+        if let Some(mut cleanup_process) = resources.cleanup_process.take() {
+            drop(cleanup_process.kill().and_then(|()| cleanup_process.wait()));
         }
         then()
     }
@@ -241,16 +243,18 @@ fn slow_sync(script: &Script) -> Option<String> {
     (us_per_key > 0).then(|| format!("rdb-key-save-delay {us_per_key}\nrdb-del-sync-files yes\n"))
 }
 
-impl Own {
-    fn has_ended(&mut self, place: &Instance) -> bool {
-        self.children.get_mut(&place.port).is_none_or(|child| !matches!(child.try_wait(), Ok(None)))
+impl Resources {
+    fn has_ended(&mut self, instance: &Instance) -> bool {
+        self.children
+            .get_mut(&instance.port)
+            .is_none_or(|child| !matches!(child.try_wait(), Ok(None)))
     }
 
-    /// Kills what was started here, with the children that write its files. A pid that nobody has waited for
-    /// cannot be another's.
-    fn reap(&mut self, place: &Instance) {
-        let has_ended = self.has_ended(place);
-        if let Some(mut child) = self.children.remove(&place.port).filter(|_| !has_ended) {
+    /// Kills a server that the drill started, with its forked children. Its process ID cannot have
+    /// been reused, because it has not been waited for.
+    fn reap(&mut self, instance: &Instance) {
+        let has_ended = self.has_ended(instance);
+        if let Some(mut child) = self.children.remove(&instance.port).filter(|_| !has_ended) {
             drop(Pid::new(child.id()).map(process::kill_group));
             drop(child.wait());
         }

@@ -1,4 +1,4 @@
-//! A drill while it runs: its servers, its clock, and the faults of its plan, each at its time.
+//! A running real drill: its shared state, and the thread that injects the scripted faults.
 
 use std::{
     sync::{Arc, Mutex},
@@ -19,12 +19,12 @@ use super::{
     clock::Clock,
     dialect::Dialect,
     fast_forward::{self, FastForward},
-    held,
     ledger::Ledger,
     link_faults::{self, CutLinks},
-    replay::Typed,
+    lock,
+    monitor::{Monitor, ServerStatus},
+    replay::RecordedLine,
     servers::Servers,
-    survey::{ServerStatus, Survey},
 };
 use crate::{
     platform::process::{pause, resume},
@@ -34,84 +34,85 @@ use crate::{
     },
 };
 
-/// New servers have so long to find each other.
-const READY_PATIENCE: Duration = Duration::from_secs(90);
-/// How often it is looked whether a fault is due.
+/// The time that new servers get to form a cluster.
+const READY_TIMEOUT: Duration = Duration::from_secs(90);
+/// How often to check whether a fault is due.
 const TICK: Duration = Duration::from_millis(20);
 
-/// What all threads of a drill share. Nobody takes one of its locks while holding another.
+/// The state that all threads of a drill share. Never take one of its locks while holding another.
 #[derive(Debug)]
 pub(super) struct RealDrill {
     pub drill: Drill,
     pub servers: Arc<Servers>,
     pub dialect: Dialect,
     pub clock: Clock,
-    pub survey: Mutex<Survey>,
-    pub pace: Mutex<FastForward>,
-    pub lines: Mutex<CutLinks>,
+    pub monitor: Mutex<Monitor>,
+    pub fast_forward: Mutex<FastForward>,
+    pub cut_links: Mutex<CutLinks>,
     pub ledger: Mutex<Ledger>,
     pub state: Mutex<State>,
 }
 
-/// How far the drill has come.
+/// The phase of a drill.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Phase {
     #[default]
     Open,
-    /// The person has left: tools are not answered any more.
+    /// The user has closed the alert, and the tools no longer work.
     Closed,
     Over,
 }
 
-/// What has been done so far.
+/// The progress of the script and of the user.
 #[derive(Debug, Default)]
 pub(super) struct State {
     pub phase: Phase,
-    /// The first fault of the script that is not done.
+    /// The index of the next fault to inject.
     next_fault: usize,
-    /// Why one could not be dealt.
+    /// The first error from injecting a fault.
     failure: Option<String>,
     pub stopped_jobs: Vec<String>,
     /// The servers that were started since the alert.
     pub started: Vec<u16>,
-    pub typed: Vec<Typed>,
+    pub typed: Vec<RecordedLine>,
     pub hints: usize,
 }
 
 impl RealDrill {
     /// Starts the servers, waits until they are a cluster, and lets the plan begin.
-    pub(super) fn fall(drill: Drill, servers: Arc<Servers>) -> Result<Arc<Self>> {
-        servers.places.iter().try_for_each(|place| servers.spawn(place))?;
-        servers.places.iter().try_for_each(|place| servers.await_answer(place))?;
-        let (mut survey, begun) = (Survey::default(), time::Instant::now());
-        while !fast_forward::is_whole(
-            &servers.places.iter().map(|it| survey.look(it)).collect::<Vec<_>>(),
+    pub(super) fn launch(drill: Drill, servers: Arc<Servers>) -> Result<Arc<Self>> {
+        servers.instances.iter().try_for_each(|instance| servers.spawn(instance))?;
+        servers.instances.iter().try_for_each(|instance| servers.wait_until_ready(instance))?;
+        let (mut monitor, started_at) = (Monitor::default(), time::Instant::now());
+        while !fast_forward::is_healthy(
+            &servers.instances.iter().map(|instance| monitor.status(instance)).collect::<Vec<_>>(),
         ) {
-            ensure!(begun.elapsed() < READY_PATIENCE, drill.words.say("real-no-cluster"));
+            ensure!(started_at.elapsed() < READY_TIMEOUT, drill.words.say("real-no-cluster"));
             thread::sleep(2 * LOOK_AGAIN);
         }
-        let mut ask = |words: &[&str]| survey.ask(&servers.places[0], words).unwrap_or(Value::Null);
-        let dialect = Dialect::of(&ask(&["COMMAND"]), &ask(&["CONFIG", "GET", "*"]));
+        let mut ask =
+            |args: &[&str]| monitor.ask(&servers.instances[0], args).unwrap_or(Value::Null);
+        let dialect = Dialect::from_replies(&ask(&["COMMAND"]), &ask(&["CONFIG", "GET", "*"]));
         let real_drill = Arc::new(Self {
             drill,
             servers,
             dialect,
             clock: Clock::start(),
-            survey: Mutex::new(survey),
-            pace: Mutex::new(FastForward::new()),
-            lines: Mutex::default(),
+            monitor: Mutex::new(monitor),
+            fast_forward: Mutex::new(FastForward::new()),
+            cut_links: Mutex::default(),
             ledger: Mutex::default(),
             state: Mutex::default(),
         });
         for client in &real_drill.drill.script.plan.clients {
             app::start(&real_drill, AppPlan::of(*client), WorkloadOptions::default());
         }
-        let own = Arc::clone(&real_drill);
-        thread::spawn(move || own.deal_faults());
+        let injector = Arc::clone(&real_drill);
+        thread::spawn(move || injector.inject_faults());
         Ok(real_drill)
     }
 
-    fn deal_faults(self: &Arc<Self>) {
+    fn inject_faults(self: &Arc<Self>) {
         for (n, fault) in self.drill.script.faults.iter().enumerate() {
             while self.clock.now() < fault.at && !self.is_over() {
                 thread::sleep(TICK);
@@ -119,129 +120,129 @@ impl RealDrill {
             if self.is_over() {
                 return;
             }
-            // A pass of a job that has begun is finished: nothing stays frozen.
+            // A stopped job still undoes its faults, so that no server stays frozen.
             let is_stopped =
-                fault.job.as_ref().is_some_and(|job| held(&self.state).stopped_jobs.contains(job));
-            let done = if is_stopped && fault.action.care() != FaultEffect::Mends {
+                fault.job.as_ref().is_some_and(|job| lock(&self.state).stopped_jobs.contains(job));
+            let result = if is_stopped && fault.action.care() != FaultEffect::Mends {
                 Ok(())
             } else {
                 self.act(&fault.action)
             };
-            let mut state = held(&self.state);
-            if let Err(why) = done {
-                state.failure.get_or_insert(format!("{}: {why:#}", clock(fault.at)));
+            let mut state = lock(&self.state);
+            if let Err(error) = result {
+                state.failure.get_or_insert(format!("{}: {error:#}", clock(fault.at)));
             }
             state.next_fault = n + 1;
         }
     }
 
-    /// When the next fault comes, or came if it is still being dealt.
+    /// The time of the first fault that is not completely injected yet.
     pub(super) fn next_fault_at(&self) -> Instant {
-        let next = held(&self.state).next_fault;
+        let next = lock(&self.state).next_fault;
         self.drill.script.faults.get(next).map_or(Instant::NEVER, |fault| fault.at)
     }
 
-    /// An alert whose cause could not be brought about would be a lie.
-    pub(super) fn went_as_planned(&self) -> Result<()> {
-        match &held(&self.state).failure {
-            Some(why) => bail!(self.drill.words.with("real-fault-failed", &[("why", why)])),
+    /// Fails if a fault could not be injected, because the alert would then be false.
+    pub(super) fn check_faults_injected(&self) -> Result<()> {
+        match &lock(&self.state).failure {
+            Some(error) => bail!(self.drill.words.with("real-fault-failed", &[("why", error)])),
             None => Ok(()),
         }
     }
 
-    /// Does to processes what a world does to its machines.
+    /// Applies a simulator action to the real processes.
     pub(super) fn act(self: &Arc<Self>, action: &Action) -> Result<()> {
-        let line = |one, other| link_faults::pair(&self.drill.script.plan, one, other);
+        let link = |one, other| link_faults::pair(&self.drill.script.plan, one, other);
         match action {
-            Action::Kill(host) => self.servers.kill(self.place(*host))?,
-            Action::Restart(host) if self.place(*host).pid().is_some() => return Ok(()),
-            Action::Restart(host) => self.start(self.place(*host))?,
+            Action::Kill(host) => self.servers.kill(self.instance(*host))?,
+            Action::Restart(host) if self.instance(*host).pid().is_some() => return Ok(()),
+            Action::Restart(host) => self.start(self.instance(*host))?,
             Action::Freeze(host) | Action::Thaw(host) => {
-                match (action, self.place(*host).process()) {
+                match (action, self.instance(*host).process()) {
                     (Action::Freeze(_), Process::Runs(pid)) => control(pid, pause)?,
                     (Action::Thaw(_), Process::Paused(pid)) => control(pid, resume)?,
                     _ => return Ok(()),
                 }
             }
-            Action::Command(host, words) => self.command(self.place(*host), words)?,
+            Action::Command(host, args) => self.command(self.instance(*host), args)?,
             Action::Cut(one, other) => {
-                let (master, replica) = line(*one, *other).context("no replica's line")?;
-                held(&self.lines).cut(self.place(master), self.place(replica))?;
+                let (master, replica) = link(*one, *other).context("no replica's line")?;
+                lock(&self.cut_links).cut(self.instance(master), self.instance(replica))?;
             }
             Action::Join(one, other) => {
-                let Some((_, replica)) = line(*one, *other) else { return Ok(()) };
-                held(&self.lines).mend(Some(self.place(replica).port));
+                let Some((_, replica)) = link(*one, *other) else { return Ok(()) };
+                lock(&self.cut_links).restore(Some(self.instance(replica).port));
             }
-            Action::Heal => held(&self.lines).mend(None),
+            Action::Heal => lock(&self.cut_links).restore(None),
             Action::App(plan) => app::start(self, plan.clone(), WorkloadOptions::default()),
-            Action::AppWith(plan, habits) => app::start(self, plan.clone(), *habits),
-            // `requirements` has sent such a drill to a world.
+            Action::AppWith(plan, options) => app::start(self, plan.clone(), *options),
+            // `requirements` sends drills with other actions to the simulator.
             other => bail!("{other:?}"),
         }
-        self.stir();
+        self.mark_unstable();
         Ok(())
     }
 
-    /// What it answers does not matter, as in a world: a job asks whether it is welcome or not.
-    fn command(&self, place: &Instance, words: &[String]) -> Result<()> {
-        if !matches!(place.process(), Process::Runs(_)) {
+    /// Sends a scripted command. As in the simulator, the reply is ignored.
+    fn command(&self, instance: &Instance, args: &[String]) -> Result<()> {
+        if !matches!(instance.process(), Process::Runs(_)) {
             return Ok(());
         }
-        let named = |word: &String| {
+        let resolve_node_id = |word: &String| {
             let host = word.strip_prefix("@n").and_then(|n| n.parse::<usize>().ok());
-            let id =
-                host.and_then(|host| held(&self.survey).look(self.servers.places.get(host)?).id);
+            let id = host
+                .and_then(|host| lock(&self.monitor).status(self.servers.instances.get(host)?).id);
             id.map_or_else(|| word.clone(), |id| id.to_string())
         };
-        let words: Vec<String> = words.iter().map(named).collect();
-        let mut server = place.door().open()?;
+        let args: Vec<String> = args.iter().map(resolve_node_id).collect();
+        let mut server = instance.door().open()?;
         // After `SHUTDOWN` there is no answer.
-        drop(server.ask(&words));
-        held(&self.survey).overhear(&words);
+        drop(server.ask(&args));
+        lock(&self.monitor).note_passwords(&args);
         Ok(())
     }
 
-    /// Starts a server that does not run.
-    pub(super) fn start(&self, place: &Instance) -> Result<()> {
-        self.servers.start(place)?;
+    /// Starts a stopped server.
+    pub(super) fn start(&self, instance: &Instance) -> Result<()> {
+        self.servers.start(instance)?;
         if self.clock.now() >= self.drill.script.open {
-            held(&self.state).started.push(place.port);
+            lock(&self.state).started.push(instance.port);
         }
         Ok(())
     }
 
-    fn place(&self, host: HostIdx) -> &Instance {
-        &self.servers.places[usize::from(host.0)]
+    fn instance(&self, host: HostIdx) -> &Instance {
+        &self.servers.instances[usize::from(host.0)]
     }
 
     /// Asks all servers, in the order of the plan.
-    pub(super) fn look_around(&self) -> Vec<ServerStatus> {
-        let mut survey = held(&self.survey);
-        self.servers.places.iter().map(|place| survey.look(place)).collect()
+    pub(super) fn statuses(&self) -> Vec<ServerStatus> {
+        let mut monitor = lock(&self.monitor);
+        self.servers.instances.iter().map(|instance| monitor.status(instance)).collect()
     }
 
-    /// Something was done: the clock waits to see what comes of it.
-    pub(super) fn stir(&self) {
-        held(&self.pace).stir();
+    /// Suspends fast-forwarding until the effect of an action is visible.
+    pub(super) fn mark_unstable(&self) {
+        lock(&self.fast_forward).mark_unstable();
     }
 
     /// The lines that went through the tools.
-    pub(super) fn typed(&self) -> Vec<Typed> {
-        held(&self.state).typed.clone()
+    pub(super) fn typed(&self) -> Vec<RecordedLine> {
+        lock(&self.state).typed.clone()
     }
 
-    /// The person has left; when.
+    /// Closes the alert, and returns the time.
     pub(super) fn close(&self) -> Instant {
-        held(&self.state).phase = Phase::Closed;
+        lock(&self.state).phase = Phase::Closed;
         self.clock.now()
     }
 
-    /// Applications and faults end.
+    /// Stops the applications and the faults.
     pub(super) fn end(&self) {
-        held(&self.state).phase = Phase::Over;
+        lock(&self.state).phase = Phase::Over;
     }
 
     pub(super) fn is_over(&self) -> bool {
-        held(&self.state).phase == Phase::Over
+        lock(&self.state).phase == Phase::Over
     }
 }

@@ -1,4 +1,4 @@
-//! What if the drill is ended from outside? Its servers and its folder go with it.
+//! Removes the servers and their folder when a signal ends the drill.
 
 use std::{
     io::{self, IsTerminal as _},
@@ -11,24 +11,24 @@ use slotscope_tutorial::drill::Messages;
 use super::servers::Servers;
 use crate::{platform::signal::on_exit_signal, terminal::complain};
 
-/// A shell reports a program that a signal has ended as this plus the signal's number.
-const SIGNALLED: i32 = 128;
+/// By shell convention, the exit code after a signal is this plus the signal's number.
+const SIGNAL_EXIT_BASE: i32 = 128;
 
-/// Takes over Ctrl-C, Ctrl-\, SIGTERM and SIGHUP, from the moment that it returns.
-pub(super) fn watch(servers: &Arc<Servers>, words: Messages) -> io::Result<()> {
+/// Handles Ctrl-C, Ctrl-\, SIGTERM and SIGHUP from now on.
+pub(super) fn watch(servers: &Arc<Servers>, messages: Messages) -> io::Result<()> {
     let servers = Arc::clone(servers);
     on_exit_signal(move |signal| {
         // In an interactive shell, Ctrl-C is meant for the running command.
         if !(signal.is_from_keyboard && servers.has_shell() && io::stdin().is_terminal()) {
-            leave(&servers, words, signal.number);
+            exit_on_signal(&servers, messages, signal.number);
         }
     })
 }
 
-/// Ends the program as that signal would, with nothing left behind.
-pub(super) fn leave(servers: &Servers, words: Messages, signal: i32) -> ! {
+/// Cleans up, and exits with the code for this signal.
+pub(super) fn exit_on_signal(servers: &Servers, messages: Messages, signal: i32) -> ! {
     servers.clean_up(|| {
-        complain(&format!("\n{}", words.say("real-interrupted")));
-        process::exit(SIGNALLED + signal)
+        complain(&format!("\n{}", messages.say("real-interrupted")));
+        process::exit(SIGNAL_EXIT_BASE + signal)
     })
 }

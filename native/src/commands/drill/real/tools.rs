@@ -1,4 +1,4 @@
-//! What does the drill answer when a tool of the person's shell asks? One request for each connection.
+//! Serves the requests of the tools in the user's shell, one request per connection.
 
 use std::{
     io::{self, BufRead as _, BufReader, Read as _},
@@ -14,29 +14,29 @@ use slotscope_core::sim::{HostIdx, World};
 use slotscope_tutorial::drill::{APP_MS, clock, sleep_ms};
 
 use super::{
-    dialect, held, logs,
-    replay::{TYPED_MAX, Typed, quoted},
+    dialect, lock, logs,
+    replay::{RECORDED_LINES_MAX, RecordedLine, shell_quote},
     requirements,
     session::{Phase, RealDrill},
 };
 use crate::processes::instance::Instance;
 
-/// No request is longer, in bytes.
+/// The maximum size of a request, in bytes.
 const REQUEST_MAX: u64 = 1 << 20;
-/// The length of a node's name.
+/// The length of a node ID.
 const ID_LEN: usize = 40;
 
-/// What a tool wants.
+/// A request from a tool to the drill.
 #[derive(Debug, Deserialize, Serialize)]
 pub(super) enum Request {
-    /// Its name and its words.
+    /// Runs a tool: its name and arguments.
     Tool(Vec<String>),
-    /// Whether `redis-cli` may have to do with this host and port.
-    Reach(String, u16),
-    /// `redis-cli` does what these words say.
+    /// Asks whether `redis-cli` may contact this host and port.
+    CheckAddress(String, u16),
+    /// Reports that `redis-cli` runs with these arguments.
     Cli(Vec<String>),
-    /// The cluster manager has done all that it was asked for.
-    EndedWell,
+    /// Reports that the cluster manager has succeeded.
+    ManagerSucceeded,
 }
 
 /// The text that a tool prints: on stdout after a success, on stderr after a failure.
@@ -46,138 +46,141 @@ pub(super) enum Response {
     Failure(String),
 }
 
-/// Answers from now on.
-pub(super) fn serve(door: UnixListener, real_drill: Arc<RealDrill>) {
+/// Serves requests on background threads.
+pub(super) fn serve(listener: UnixListener, real_drill: Arc<RealDrill>) {
     thread::spawn(move || {
-        for stream in door.incoming().map_while(Result::ok) {
+        for stream in listener.incoming().map_while(Result::ok) {
             let real_drill = Arc::clone(&real_drill);
-            // A tool that has gone needs no answer.
-            thread::spawn(move || drop(answer(&stream, &real_drill)));
+            // Ignore the error if the tool has exited.
+            thread::spawn(move || drop(handle(&stream, &real_drill)));
         }
     });
 }
 
-fn answer(mut stream: &UnixStream, real_drill: &RealDrill) -> io::Result<()> {
+fn handle(mut stream: &UnixStream, real_drill: &RealDrill) -> io::Result<()> {
     let mut line = String::new();
     BufReader::new(stream.take(REQUEST_MAX)).read_line(&mut line)?;
-    let is_open = || held(&real_drill.state).phase == Phase::Open;
-    // A tool says nothing after its request: if there is something to read, that is its end.
+    let is_open = || lock(&real_drill.state).phase == Phase::Open;
+    // A tool sends nothing after its request, so a readable socket means that it has exited.
     let is_wanted = move || {
         let mut tool = stream;
-        is_open() && tool.read(&mut [0]).is_err_and(|why| why.kind() == io::ErrorKind::WouldBlock)
+        is_open()
+            && tool.read(&mut [0]).is_err_and(|error| error.kind() == io::ErrorKind::WouldBlock)
     };
     stream.set_nonblocking(true)?;
-    let printed = match serde_json::from_str(&line)? {
+    let output = match serde_json::from_str(&line)? {
         _ if !is_open() => Err(anyhow!(real_drill.drill.words.say("real-closed"))),
-        Request::Tool(words) => real_drill.tool(&words, &is_wanted),
-        Request::Reach(host, port) => real_drill.reach(&host, port),
-        Request::Cli(words) => {
-            real_drill.note_cli(&words);
+        Request::Tool(args) => real_drill.tool(&args, &is_wanted),
+        Request::CheckAddress(host, port) => real_drill.check_address(&host, port),
+        Request::Cli(args) => {
+            real_drill.record_cli(&args);
             Ok(String::new())
         }
-        Request::EndedWell => {
-            let mut state = held(&real_drill.state);
-            let last = state.typed.iter_mut().rfind(|one| one.line.contains("--cluster"));
-            last.into_iter().for_each(|one| one.ended_well = true);
+        Request::ManagerSucceeded => {
+            let mut state = lock(&real_drill.state);
+            let last = state.typed.iter_mut().rfind(|recorded| recorded.line.contains("--cluster"));
+            last.into_iter().for_each(|recorded| recorded.succeeded = true);
             drop(state);
-            real_drill.stir();
+            real_drill.mark_unstable();
             Ok(String::new())
         }
     };
     stream.set_nonblocking(false)?;
     let response =
-        printed.map_or_else(|error| Response::Failure(format!("{error:#}")), Response::Success);
+        output.map_or_else(|error| Response::Failure(format!("{error:#}")), Response::Success);
     io::Write::write_all(&mut stream, &serde_json::to_vec(&response)?)
 }
 
 impl RealDrill {
     fn tool(&self, line: &[String], is_wanted: &dyn Fn() -> bool) -> Result<String> {
-        let (words, at) = (self.drill.words, self.clock.now());
+        let (messages, at) = (self.drill.words, self.clock.now());
         let line: Vec<&str> = line.iter().map(String::as_str).collect();
-        let printed = match line[..] {
-            [] | ["help" | "--help", ..] => return Ok(words.say("help-real")),
+        let output = match line[..] {
+            [] | ["help" | "--help", ..] => return Ok(messages.say("help-real")),
             ["clock"] => return Ok(clock(at)),
-            ["alert", ..] => return Ok(crate::commands::drill::alert(&self.drill)),
+            ["alert", ..] => return Ok(crate::commands::drill::output::alert(&self.drill)),
             ["hint", ..] => return Ok(self.hint()),
             ["wait", ref time @ ..] => {
                 let ms = time.first().filter(|_| time.len() == 1).and_then(|time| sleep_ms(time));
-                let ms = ms.with_context(|| words.say("usage-wait"))?;
-                self.pass(at.plus_ms(ms), is_wanted);
+                let ms = ms.with_context(|| messages.say("usage-wait"))?;
+                self.run_until(at.plus_ms(ms), is_wanted);
                 return Ok(String::new());
             }
-            ["log", ref named @ ..] => {
-                let all = || self.servers.places.iter().collect();
-                let places = if named.is_empty() { all() } else { self.places(named)? };
-                logs::merge(&places, &self.clock, words)
+            ["log", ref names @ ..] => {
+                let all = || self.servers.instances.iter().collect();
+                let instances = if names.is_empty() { all() } else { self.instances(names)? };
+                logs::merge(&instances, &self.clock, messages)
             }
             ["app", ..] => self.app(),
             ["map", ..] => self.drill.say_map(),
-            ["jobs"] => self.drill.say_jobs(&held(&self.state).stopped_jobs),
-            ["jobs", how @ ("stop" | "start"), job] => self.set_job(job, how == "start")?,
-            ["jobs", ..] => bail!(words.say("usage-jobs")),
+            ["jobs"] => self.drill.say_jobs(&lock(&self.state).stopped_jobs),
+            ["jobs", verb @ ("stop" | "start"), job] => self.set_job(job, verb == "start")?,
+            ["jobs", ..] => bail!(messages.say("usage-jobs")),
             ["start" | "stop" | "restart"] => {
-                bail!(words.with("usage-start", &[("port", &self.drill.script.ports()[0])]));
+                bail!(messages.with("usage-start", &[("port", &self.drill.script.ports()[0])]));
             }
-            [how @ ("start" | "stop" | "restart"), ref named @ ..] => {
-                let places = self.places(named)?;
-                self.note(&line);
-                let done: Vec<Result<String>> =
-                    places.iter().map(|place| self.service(how, place)).collect();
-                self.stir();
-                let is_success = done.iter().all(Result::is_ok);
-                let lines = done
+            [verb @ ("start" | "stop" | "restart"), ref names @ ..] => {
+                let instances = self.instances(names)?;
+                self.record(&line);
+                let results: Vec<Result<String>> =
+                    instances.iter().map(|instance| self.service(verb, instance)).collect();
+                self.mark_unstable();
+                let is_success = results.iter().all(Result::is_ok);
+                let lines = results
                     .into_iter()
                     .map(|result| result.unwrap_or_else(|error| format!("{error:#}")));
-                let said = lines.collect::<Vec<_>>().join("\n");
-                ensure!(is_success, said);
-                return Ok(said);
+                let output = lines.collect::<Vec<_>>().join("\n");
+                ensure!(is_success, output);
+                return Ok(output);
             }
-            [name, ..] => bail!(words.with("not-found", &[("name", &name)])),
+            [name, ..] => bail!(messages.with("not-found", &[("name", &name)])),
         };
-        self.note(&line);
-        Ok(printed)
+        self.record(&line);
+        Ok(output)
     }
 
-    fn note(&self, words: &[&str]) {
-        let line = words.iter().map(|word| quoted(word)).collect::<Vec<_>>().join(" ");
-        self.note_line(line.clone(), line, false);
+    fn record(&self, args: &[&str]) {
+        let line = args.iter().map(|word| shell_quote(word)).collect::<Vec<_>>().join(" ");
+        self.record_line(line.clone(), line, false);
     }
 
-    fn note_line(&self, original: String, line: String, may_change: bool) {
+    fn record_line(&self, original: String, line: String, may_change: bool) {
         let at = self.clock.now();
-        let mut state = held(&self.state);
-        if state.typed.len() <= TYPED_MAX {
-            state.typed.push(Typed { at, original, line, may_change, ended_well: false });
+        let mut state = lock(&self.state);
+        if state.typed.len() <= RECORDED_LINES_MAX {
+            state.typed.push(RecordedLine { at, original, line, may_change, succeeded: false });
         }
     }
 
-    fn note_cli(&self, words: &[String]) {
-        held(&self.survey).overhear(words);
-        let told = |word: &String| match self.renamed(word) {
+    fn record_cli(&self, args: &[String]) {
+        lock(&self.monitor).note_passwords(args);
+        let to_simulated = |word: &String| match self.port_with_new_id(word) {
             Some(port) => format!("$(redis-cli -p {port} CLUSTER MYID)"),
-            None => quoted(word),
+            None => shell_quote(word),
         };
-        let line = |words: Vec<String>| format!("redis-cli {}", words.join(" "));
-        self.note_line(
-            line(words.iter().map(|word| quoted(word)).collect()),
-            line(dialect::translated(words).iter().map(told).collect()),
-            self.dialect.may_change(words),
+        let line = |args: Vec<String>| format!("redis-cli {}", args.join(" "));
+        self.record_line(
+            line(args.iter().map(|word| shell_quote(word)).collect()),
+            line(dialect::translate(args).iter().map(to_simulated).collect()),
+            self.dialect.may_change(args),
         );
-        self.stir();
+        self.mark_unstable();
     }
 
-    /// The server that has taken this name since the drill began: in a world it has taken another one.
-    fn renamed(&self, word: &str) -> Option<u16> {
-        let looks = (word.len() == ID_LEN).then(|| self.look_around())?;
-        let host =
-            looks.iter().position(|look| look.id.is_some_and(|id| id.to_string() == word))?;
+    /// The port of the server that got this node ID during the drill. In the simulator it gets a
+    /// different one.
+    fn port_with_new_id(&self, word: &str) -> Option<u16> {
+        let statuses = (word.len() == ID_LEN).then(|| self.statuses())?;
+        let host = statuses
+            .iter()
+            .position(|status| status.id.is_some_and(|id| id.to_string() == word))?;
         let world = World::new(self.drill.script.plan.clone()).ok()?;
         let first = world.image(HostIdx(host.try_into().ok()?))?;
-        (!first.contains(word)).then_some(self.servers.places[host].port)
+        (!first.contains(word)).then_some(self.servers.instances[host].port)
     }
 
-    /// The complaint is what stands behind "Could not connect".
-    fn reach(&self, host: &str, port: u16) -> Result<String> {
+    /// Checks that `redis-cli` may connect. The error is printed after "Could not connect".
+    fn check_address(&self, host: &str, port: u16) -> Result<String> {
         let script = &self.drill.script;
         let is_ours = script.host(port).is_some();
         if is_ours && (host == "localhost" || host.parse() == Ok(Ipv4Addr::LOCALHOST)) {
@@ -190,24 +193,24 @@ impl RealDrill {
         {
             bail!("Connection refused");
         }
-        let (words, ports) = (self.drill.words, script.ports());
+        let (messages, ports) = (self.drill.words, script.ports());
         bail!(
-            words.with(
+            messages.with(
                 "real-foreign-server",
-                &[("port", &ports[0]), ("ports", &words.list(&ports))]
+                &[("port", &ports[0]), ("ports", &messages.list(&ports))]
             )
         )
     }
 
     /// The servers that words name: `7002`, `7002/`, `127.0.0.1:7002`.
-    fn places(&self, named: &[&str]) -> Result<Vec<&Instance>> {
+    fn instances(&self, names: &[&str]) -> Result<Vec<&Instance>> {
         let ports: Vec<u16> =
-            named.iter().map(|word| self.drill.port_in(word)).collect::<Result<_, _>>()?;
-        Ok(ports.into_iter().filter_map(|port| self.servers.place(port)).collect())
+            names.iter().map(|word| self.drill.port_in(word)).collect::<Result<_, _>>()?;
+        Ok(ports.into_iter().filter_map(|port| self.servers.instance(port)).collect())
     }
 
     fn hint(&self) -> String {
-        let mut state = held(&self.state);
+        let mut state = lock(&self.state);
         let Some(hint) = self.drill.story.hints.get(state.hints) else {
             return self.drill.words.say("no-more-hints");
         };
@@ -217,34 +220,34 @@ impl RealDrill {
 
     fn app(&self) -> String {
         let since = self.clock.now().minus_ms(APP_MS);
-        let ledger = held(&self.ledger);
+        let ledger = lock(&self.ledger);
         let errors = ledger.errors(since).map(|(_, error)| error);
-        self.drill.say_app(ledger.confirmed(since), errors, ledger.impact(since))
+        self.drill.say_app(ledger.acked(since), errors, ledger.impact(since))
     }
 
-    fn set_job(&self, name: &str, runs: bool) -> Result<String> {
-        let said = self.drill.say_job_set(name, runs)?;
-        let stopped = &mut held(&self.state).stopped_jobs;
+    fn set_job(&self, name: &str, is_enabled: bool) -> Result<String> {
+        let output = self.drill.say_job_set(name, is_enabled)?;
+        let stopped = &mut lock(&self.state).stopped_jobs;
         stopped.retain(|known| known != name);
-        stopped.extend((!runs).then(|| name.to_owned()));
-        Ok(said)
+        stopped.extend((!is_enabled).then(|| name.to_owned()));
+        Ok(output)
     }
 
-    fn service(&self, how: &str, place: &Instance) -> Result<String> {
-        let (words, port) = (self.drill.words, place.port);
+    fn service(&self, verb: &str, instance: &Instance) -> Result<String> {
+        let (messages, port) = (self.drill.words, instance.port);
         if self.drill.script.is_away(port, self.clock.now()) {
             bail!(self.drill.say_away(port));
         }
-        match (how, place.pid()) {
-            ("start", Some(_)) => return Ok(words.count("runs-already", port)),
-            ("stop", None) => return Ok(words.count("stopped-already", port)),
-            (_, Some(_)) => self.servers.stop(place)?,
+        match (verb, instance.pid()) {
+            ("start", Some(_)) => return Ok(messages.count("runs-already", port)),
+            ("stop", None) => return Ok(messages.count("stopped-already", port)),
+            (_, Some(_)) => self.servers.stop(instance)?,
             (_, None) => {}
         }
-        if how == "stop" {
-            return Ok(words.count("stopped", port));
+        if verb == "stop" {
+            return Ok(messages.count("stopped", port));
         }
-        self.start(place)?;
-        Ok(words.count("started", port))
+        self.start(instance)?;
+        Ok(messages.count("started", port))
     }
 }

@@ -13,22 +13,22 @@ use slotscope_tutorial::drill::{
     ClientImpact, Findings, ObservedCluster, Server, Setting, observe,
 };
 
-use super::{app::Client, held, ledger::AckedWrite, session::RealDrill};
+use super::{app::Client, ledger::AckedWrite, lock, session::RealDrill};
 use crate::{
     client::node_query::NoReply,
     processes::instance::Instance,
     terminal::{complain, say},
 };
 
-/// The judge waits so long for a key.
-const PATIENCE: Duration = Duration::from_secs(2);
-/// A server that is silent is asked so often, a second each time: a job may have frozen it for a moment.
-const KNOCKS: usize = 15;
+/// The timeout for reading a key.
+const READ_TIMEOUT: Duration = Duration::from_secs(2);
+/// How often a silent server is queried, for a second each time. A job may have frozen it briefly.
+const QUERY_ATTEMPTS: usize = 15;
 
 /// Observes the cluster, which includes the second fault.
 pub(super) fn collect_findings(real_drill: &Arc<RealDrill>) -> Findings {
     let (findings, _) = observe(&mut RealCluster(real_drill), &real_drill.drill.script);
-    let state = held(&real_drill.state);
+    let state = lock(&real_drill.state);
     Findings {
         stopped_jobs: state.stopped_jobs.clone(),
         has_looked: !state.typed.is_empty(),
@@ -46,19 +46,19 @@ impl ObservedCluster for RealCluster<'_> {
     }
 
     fn run_until(&mut self, until: Instant) {
-        self.0.pass(until, &|| true);
+        self.0.run_until(until, &|| true);
     }
 
     fn errors(&self, since: Instant) -> Vec<String> {
-        held(&self.0.ledger).errors(since).map(|(_, error)| error.to_owned()).collect()
+        lock(&self.0.ledger).errors(since).map(|(_, error)| error.to_owned()).collect()
     }
 
     fn impact(&self, since: Instant) -> ClientImpact {
-        held(&self.0.ledger).impact(since)
+        lock(&self.0.ledger).impact(since)
     }
 
     fn lost_writes(&self, since: Instant) -> BTreeSet<AckedWrite> {
-        gone(self.0, since)
+        lost_writes(self.0, since)
     }
 
     fn servers(&self) -> Vec<Server> {
@@ -66,13 +66,13 @@ impl ObservedCluster for RealCluster<'_> {
     }
 
     fn count_orphaned_keys(&self, servers: &mut [Server]) {
-        for (server, place) in servers.iter_mut().zip(&self.0.servers.places) {
-            server.orphaned_keys = orphaned_keys(self.0, place, server).unwrap_or(0);
+        for (server, instance) in servers.iter_mut().zip(&self.0.servers.instances) {
+            server.orphaned_keys = orphaned_keys(self.0, instance, server).unwrap_or(0);
         }
     }
 
     fn slot_owner(&self, slot: Slot) -> Option<HostIdx> {
-        self.0.drill.script.host(owner(&self.servers(), slot)?)
+        self.0.drill.script.host(owner_port(&self.servers(), slot)?)
     }
 
     fn prepare_second_fault(&self) -> Self {
@@ -88,87 +88,86 @@ impl ObservedCluster for RealCluster<'_> {
     }
 }
 
-/// Of those that claim a slot, the one with the highest epoch.
-fn owner(servers: &[Server], slot: Slot) -> Option<u16> {
+/// The port of the server that claims the slot with the highest epoch.
+fn owner_port(servers: &[Server], slot: Slot) -> Option<u16> {
     let claims = servers.iter().filter_map(|server| {
         let own = server.view.as_ref()?.myself();
-        let has_it = own.slots.iter().any(|(first, last)| (*first..=*last).contains(&slot));
-        has_it.then_some((own.config_epoch, server.port))
+        let claims_slot = own.slots.iter().any(|(first, last)| (*first..=*last).contains(&slot));
+        claims_slot.then_some((own.config_epoch, server.port))
     });
     claims.max().map(|(_, port)| port)
 }
 
-/// The confirmed writes that an application has missed since that moment, or whose slot is served without them
-/// now. One that was missed and is there again is not gone.
-fn gone(real_drill: &RealDrill, since: Instant) -> BTreeSet<AckedWrite> {
-    let kept = held(&real_drill.ledger).kept.clone();
-    let mut client = Client::new(real_drill, PATIENCE);
-    let (mut lacking, mut there) = (BTreeSet::new(), BTreeSet::new());
-    for (key, write) in kept {
+fn lost_writes(real_drill: &RealDrill, since: Instant) -> BTreeSet<AckedWrite> {
+    let last_acked = lock(&real_drill.ledger).last_acked.clone();
+    let mut client = Client::new(real_drill, READ_TIMEOUT);
+    let (mut lost, mut present) = (BTreeSet::new(), BTreeSet::new());
+    for (key, write) in last_acked {
         if let Ok(reply) = client.ask(&["GET", &key]) {
-            let set =
-                if WorkloadOptions::found(&reply) < write { &mut lacking } else { &mut there };
+            let set = if WorkloadOptions::found(&reply) < write { &mut lost } else { &mut present };
             set.insert(AckedWrite { key, write });
         }
     }
-    let ledger = held(&real_drill.ledger);
-    let missed = ledger.missed.iter().filter(|(at, one)| *at >= since && !there.contains(one));
-    lacking.extend(missed.map(|(_, one)| one.clone()));
-    lacking
+    let ledger = lock(&real_drill.ledger);
+    let missed =
+        ledger.missed.iter().filter(|(at, acked)| *at >= since && !present.contains(acked));
+    lost.extend(missed.map(|(_, acked)| acked.clone()));
+    lost
 }
 
 fn servers(real_drill: &RealDrill) -> Vec<Server> {
     let script = &real_drill.drill.script;
-    let server = |place: &Instance| {
-        let mut answers = (0..KNOCKS).map(|_| held(&real_drill.survey).look(place).said);
-        let view = answers.find(|said| !matches!(said, Err(NoReply::Late))).and_then(Result::ok);
-        let was_started = held(&real_drill.state).started.contains(&place.port);
+    let server = |instance: &Instance| {
+        let mut answers =
+            (0..QUERY_ATTEMPTS).map(|_| lock(&real_drill.monitor).status(instance).view);
+        let view = answers.find(|reply| !matches!(reply, Err(NoReply::Late))).and_then(Result::ok);
+        let was_started = lock(&real_drill.state).started.contains(&instance.port);
         Server {
-            port: place.port,
+            port: instance.port,
             view,
-            is_away: script.is_away(place.port, real_drill.clock.now()),
+            is_away: script.is_away(instance.port, real_drill.clock.now()),
             was_started,
             orphaned_keys: 0,
             settings: script
                 .rules
                 .directives()
-                .filter_map(|name| setting(real_drill, place, name))
+                .filter_map(|name| setting(real_drill, instance, name))
                 .collect(),
         }
     };
-    real_drill.servers.places.iter().map(server).collect()
+    real_drill.servers.instances.iter().map(server).collect()
 }
 
 /// Redis 8.8 neither lists nor counts the keys of a slot that it does not own, but `DBSIZE` includes them.
-fn orphaned_keys(real_drill: &RealDrill, place: &Instance, server: &Server) -> Option<u64> {
+fn orphaned_keys(real_drill: &RealDrill, instance: &Instance, server: &Server) -> Option<u64> {
     server.has_own_data().then_some(())?;
-    let mut survey = held(&real_drill.survey);
+    let mut monitor = lock(&real_drill.monitor);
     // In one transaction: the applications keep writing.
     for command in [&["MULTI"][..], &["DBSIZE"], &["KEYS", "*"]] {
-        survey.ask(place, command).ok()?;
+        monitor.ask(instance, command).ok()?;
     }
-    let replies = survey.ask(place, &["EXEC"]).ok()?;
-    drop(survey);
+    let replies = monitor.ask(instance, &["EXEC"]).ok()?;
+    drop(monitor);
     let [size, keys] = replies.as_array()? else { return None };
     let keys = keys.as_array()?.iter().filter_map(Value::as_bytes);
-    let at_home = keys.filter(|key| server.is_home_of(key_slot(key))).count();
-    u64::try_from(size.as_int()?).ok()?.checked_sub(at_home as u64)
+    let reachable = keys.filter(|key| server.is_home_of(key_slot(key))).count();
+    u64::try_from(size.as_int()?).ok()?.checked_sub(reachable as u64)
 }
 
-fn setting(real_drill: &RealDrill, place: &Instance, name: &str) -> Option<Setting> {
+fn setting(real_drill: &RealDrill, instance: &Instance, name: &str) -> Option<Setting> {
     let mut names = config::find(name)?.names().chain(crate::server::valkey_name(name));
-    let written = names.find_map(|it| place.directive(it));
-    // A file may say `1gb` where a server says the number.
-    let printed = |value: Option<&str>| {
+    let written = names.find_map(|alias| instance.directive(alias));
+    // Normalise the value: a file may have `1gb` where `CONFIG GET` returns bytes.
+    let normalize = |value: Option<&str>| {
         let mut config = Config::default();
         match value.map_or(Ok(()), |value| config.set(name, &[value])) {
             Ok(()) => config.value(name),
             Err(_) => value.map(str::to_owned),
         }
     };
-    let on_disk = printed(written.as_deref())?;
-    let reply = held(&real_drill.survey).ask(place, &["CONFIG", "GET", name]).ok();
-    let in_force = reply.and_then(|reply| printed(Some(reply.as_array()?.get(1)?.as_str()?)));
+    let on_disk = normalize(written.as_deref())?;
+    let reply = lock(&real_drill.monitor).ask(instance, &["CONFIG", "GET", name]).ok();
+    let in_force = reply.and_then(|reply| normalize(Some(reply.as_array()?.get(1)?.as_str()?)));
     Some(Setting {
         name: name.into(),
         in_force: in_force.unwrap_or_else(|| on_disk.clone()),

@@ -1,4 +1,4 @@
-//! What the cluster does by itself after the alert is closed, and what a second fault does to a copy of it.
+//! The outcome of a simulated run: lets the judge observe the simulator after the alert is closed.
 
 use std::{collections::BTreeSet, rc::Rc};
 
@@ -14,29 +14,29 @@ use super::{
 };
 use crate::predicate::Facts;
 
-/// For so many lost writes all servers are searched.
-const ASKED_MAX: usize = 300;
+/// The maximum number of lost writes for which all servers are searched.
+const SEARCHED_WRITES_MAX: usize = 300;
 
 /// How a run ended.
 #[derive(Clone, Debug)]
 pub struct Outcome {
-    /// What was found.
+    /// The judge's observations.
     pub findings: Findings,
-    /// What the judge says to it.
+    /// The verdict and its reasons.
     pub judgement: Judgement,
-    /// The writes, up to the end of the quiet time.
+    /// The writes, up to the end of the quiet period.
     pub strip: WriteTimeline,
-    /// When the person left.
+    /// The time at which the user closed the alert.
     pub left_at: Instant,
-    /// So many of the writes that are gone could still be fetched from some server.
-    pub(super) saveable: u64,
+    /// The number of lost writes that some server still stores.
+    pub(super) recoverable: u64,
 }
 
-/// Lets the quiet time pass, and judges.
-pub(super) fn try_out(drill_world: &mut DrillWorld, has_looked: bool) -> Outcome {
+/// Closes the alert, observes the cluster and judges the run.
+pub(super) fn close_alert(drill_world: &mut DrillWorld, has_looked: bool) -> Outcome {
     let drill = Rc::clone(&drill_world.drill);
     let left_at = drill_world.now();
-    // A program that still asks something is not answered any more.
+    // Interrupt a program that is still waiting for input.
     drill_world.act(Action::Interrupt);
     let (findings, lost) = observe(drill_world, &drill.script);
     drill_world.forget_records();
@@ -48,14 +48,22 @@ pub(super) fn try_out(drill_world: &mut DrillWorld, has_looked: bool) -> Outcome
         has_looked,
         ..findings
     };
-    let saveable =
-        lost.iter().take(ASKED_MAX).filter(|one| one.is_anywhere(&drill_world.world)).count()
-            as u64;
-    let strip = WriteTimeline {
-        lost: lost.iter().map(|one| one.at).collect(),
-        ..drill_world.seen.strip(drill_world.now())
+    let recoverable = lost
+        .iter()
+        .take(SEARCHED_WRITES_MAX)
+        .filter(|write| write.is_stored_anywhere(&drill_world.world))
+        .count() as u64;
+    let timeline = WriteTimeline {
+        lost: lost.iter().map(|write| write.at).collect(),
+        ..drill_world.monitoring.timeline(drill_world.now())
     };
-    Outcome { judgement: Judgement::of(&drill, &findings), findings, strip, left_at, saveable }
+    Outcome {
+        judgement: Judgement::of(&drill, &findings),
+        findings,
+        strip: timeline,
+        left_at,
+        recoverable,
+    }
 }
 
 impl ObservedCluster for DrillWorld {
@@ -66,19 +74,19 @@ impl ObservedCluster for DrillWorld {
     }
 
     fn run_until(&mut self, until: Instant) {
-        self.go_to(until);
+        self.advance_to(until);
     }
 
     fn errors(&self, since: Instant) -> Vec<String> {
-        self.seen.errors(since).map(|(_, error)| error.to_owned()).collect()
+        self.monitoring.errors(since).map(|(_, error)| error.to_owned()).collect()
     }
 
     fn impact(&self, since: Instant) -> ClientImpact {
-        self.seen.impact(since)
+        self.monitoring.impact(since)
     }
 
     fn lost_writes(&self, since: Instant) -> BTreeSet<AckedWrite> {
-        self.seen.gone(&self.world, since)
+        self.monitoring.lost_writes(&self.world, since)
     }
 
     fn servers(&self) -> Vec<Server> {
@@ -98,10 +106,10 @@ impl ObservedCluster for DrillWorld {
                 view: world.snapshot(host),
                 is_away: script.is_away(port, self.now()),
                 was_started: self
-                    .seen
+                    .monitoring
                     .starts
                     .iter()
-                    .any(|(at, one)| *one == host && *at >= script.open),
+                    .any(|(at, started)| *started == host && *at >= script.open),
                 orphaned_keys: 0,
                 settings: script.rules.directives().filter_map(setting).collect(),
             }
@@ -110,8 +118,10 @@ impl ObservedCluster for DrillWorld {
     }
 
     fn count_orphaned_keys(&self, servers: &mut [Server]) {
-        let slots = self.seen.written_slots();
-        for (host, server) in (0..).map(HostIdx).zip(servers).filter(|(_, it)| it.has_own_data()) {
+        let slots = self.monitoring.written_slots();
+        for (host, server) in
+            (0..).map(HostIdx).zip(servers).filter(|(_, server)| server.has_own_data())
+        {
             let foreign = slots.iter().filter(|slot| !server.is_home_of(**slot));
             let count = |slot: &Slot| self.world.keys_in(host, *slot).len() as u64;
             server.orphaned_keys = foreign.map(count).sum();
@@ -126,9 +136,9 @@ impl ObservedCluster for DrillWorld {
         Self {
             drill: Rc::clone(&self.drill),
             world: self.world.without_past(),
-            seen: self.seen.clone(),
+            monitoring: self.monitoring.clone(),
             stopped: self.stopped.clone(),
-            deeds: self.deeds,
+            changes: self.changes,
         }
     }
 

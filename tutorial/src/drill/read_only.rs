@@ -1,6 +1,6 @@
-//! Does a command only read? Servers flag some that do as `admin`, like those that change them.
+//! Recognises read-only commands that servers flag as `admin`, like the commands that change them.
 
-/// Commands and subcommands that are flagged so. `None` stands for the command with any arguments.
+/// Read-only `admin` commands, with their subcommands. `None` matches any arguments.
 const READ_ONLY: [(&str, Option<&[&str]>); 9] = [
     ("acl", Some(&["cat", "dryrun", "getuser", "log", "users", "whoami"])),
     ("cluster", Some(&["count-failure-reports", "getslotmigrations", "replicas", "slaves"])),
@@ -12,21 +12,21 @@ const READ_ONLY: [(&str, Option<&[&str]>); 9] = [
     ("role", None),
     ("slowlog", Some(&["len"])),
 ];
-/// Subcommands that read, whatever their command is.
-const READING: [&str; 4] = ["get", "help", "info", "list"];
+/// Subcommands that are read-only under every command.
+const READ_ONLY_SUBCOMMANDS: [&str; 4] = ["get", "help", "info", "list"];
 /// Commands with subcommands: for others, the second word is a key.
 const CONTAINERS: [&str; 9] =
     ["acl", "client", "cluster", "commandlog", "config", "hotkeys", "latency", "module", "slowlog"];
 
 /// Whether this command changes nothing, even if it is flagged as `admin`.
 #[must_use]
-pub fn is_read_only(words: &[String]) -> bool {
-    let word = |n: usize| words.get(n).map(|word| word.to_ascii_lowercase()).unwrap_or_default();
-    let (name, second) = (word(0), word(1));
+pub fn is_read_only(args: &[String]) -> bool {
+    let arg = |n: usize| args.get(n).map(|arg| arg.to_ascii_lowercase()).unwrap_or_default();
+    let (name, second) = (arg(0), arg(1));
     let is_listed = READ_ONLY.iter().any(|(known, subcommands)| {
         *known == name && subcommands.is_none_or(|all| all.contains(&second.as_str()))
     });
     is_listed
-        || CONTAINERS.contains(&name.as_str()) && READING.contains(&second.as_str())
-        || [name.as_str(), &second, &word(2)] == ["cluster", "migration", "status"]
+        || CONTAINERS.contains(&name.as_str()) && READ_ONLY_SUBCOMMANDS.contains(&second.as_str())
+        || [name.as_str(), &second, &arg(2)] == ["cluster", "migration", "status"]
 }
