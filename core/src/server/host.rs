@@ -1,4 +1,4 @@
-//! What the cluster's rules ask of this server.
+//! The [`Host`] implementation through which the cluster protocol reaches the data server.
 
 use super::{
     Ctx,
@@ -30,7 +30,7 @@ impl Host for ServerState {
     }
 
     fn silence_s(&self, now: Instant) -> Option<u64> {
-        self.repl.silence_s(now)
+        self.repl.data_age_s(now)
     }
 
     fn has_master(&self) -> bool {
@@ -45,12 +45,12 @@ impl Host for ServerState {
     }
 
     fn follow_nobody(&mut self, now: Now, out: &mut Outbox) {
-        replication::follow_nobody(&mut Ctx { now, state: self, out });
+        replication::unset_master(&mut Ctx { now, state: self, out });
     }
 
-    /// No write, no expiry, no PING.
+    /// Pauses writes, key expiry and replication PINGs.
     fn stand_still(&mut self, until: Option<Instant>) {
-        self.repl.quiet = until.is_some();
+        self.repl.is_stream_paused = until.is_some();
         match until {
             Some(until) => self.pauses.pause(Purpose::Failover, Scope::Writes, until),
             None => self.pauses.unpause(Purpose::Failover),
@@ -58,20 +58,20 @@ impl Host for ServerState {
     }
 
     fn drop_keys(&mut self, now: Now, out: &mut Outbox, slot: Slot) {
-        if self.jobs.moves(slot, true) {
-            // Clients wait for this very turn to end.
-            return self.jobs.cut(&mut self.store, slot);
+        if self.jobs.is_migrating(slot, true) {
+            // Paused clients are waiting for this turn to end, so defer the DELs.
+            return self.jobs.delete_slot(&mut self.store, slot);
         }
         let keys = self.store.keys_in_slot(slot, usize::MAX);
         self.store.remove_slot(slot);
         let ctx = &mut Ctx { now, state: self, out };
         for key in keys {
             replication::propagate(ctx, &[b"DEL", &key]);
-            watch::touched(ctx, &key);
+            watch::touch_key(ctx, &key);
         }
     }
 
     fn hear(&mut self, now: Now, out: &mut Outbox, reach: Reach, channel: &[u8], message: &[u8]) {
-        publish::heard(&mut Ctx { now, state: self, out }, reach, channel, message);
+        publish::publish_local(&mut Ctx { now, state: self, out }, reach, channel, message);
     }
 }

@@ -1,6 +1,6 @@
-//! Slots that move at once: which jobs are there, and how far has each got?
+//! The state of atomic slot migration jobs.
 //!
-//! State only; `atomic` acts on it. The names of the stages are those that Valkey 9 shows.
+//! The logic is in `atomic`. Stages are reported under their Valkey 9 names.
 
 use alloc::{collections::VecDeque, format, string::String, sync::Arc, vec::Vec};
 
@@ -13,126 +13,126 @@ use crate::{
     time::{Instant, Now, UnixMillis},
 };
 
-/// So many ended jobs are kept, as in Valkey.
-const ENDED_MAX: usize = 1000;
+/// The number of finished jobs to keep, as in Valkey.
+const FINISHED_MAX: usize = 1000;
 
 /// All jobs of a node.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Jobs {
     /// Oldest first.
     pub open: Vec<Job>,
-    pub ended: VecDeque<Job>,
-    /// The writes of this turn, while a job exports.
-    pub written: Vec<Vec<Vec<u8>>>,
+    pub finished: VecDeque<Job>,
+    /// The writes of this turn, collected while an export is active.
+    pub pending_writes: Vec<Vec<Vec<u8>>>,
     /// All keys were deleted in this turn.
     pub was_flushed: bool,
-    /// Keys that are gone here, of which replicas and files have yet to hear.
-    pub leftovers: SlotExport,
-    /// The slots that they were in.
-    pub left: Vec<Slot>,
-    /// Leftovers that nobody needs; see [`crate::Node::take_garbage`].
+    /// Deleted keys whose DELs have not been propagated yet.
+    pub deleted_keys: SlotExport,
+    /// The slots of those keys.
+    pub deleted_slots: Vec<Slot>,
+    /// Deleted keys that are ready to be freed; see [`crate::Node::take_garbage`].
     pub garbage: Option<SlotExport>,
-    /// When there is something to do.
+    /// When the jobs next need a turn.
     pub due: Option<Instant>,
 }
 
-/// Some slots on their way from one master to another.
+/// The migration of a set of slots from one master to another.
 #[derive(Clone, Debug)]
 pub(crate) struct Job {
-    /// The same on both sides; it looks like the name of a node.
+    /// The job name, shared by source and target. It has the format of a node ID.
     pub name: NodeId,
-    /// The other side; a replica is not always told.
+    /// The other node, which a replica may not know.
     pub peer: Option<NodeId>,
     pub slots: Arc<SlotSet>,
     pub is_export: bool,
     pub stage: Stage,
-    /// Why it failed.
+    /// The error message of a failed job.
     pub message: String,
     pub created: UnixMillis,
     pub updated: UnixMillis,
-    /// When the other side was last heard.
-    pub heard: Now,
-    /// When this side says next that it is there, or asks again what became of its go-ahead.
-    pub speaks_at: Instant,
-    /// On the source the end of the pause; on the target the last moment for taking over.
+    /// When data last arrived from the peer.
+    pub last_interaction: Now,
+    /// When to send the next ACK or, after the grant, to probe the target again.
+    pub next_send: Instant,
+    /// On the source, the end of the write pause. On the target, the deadline for taking over.
     pub until: Instant,
-    /// The source, on the target.
+    /// On the target: the connection from the source.
     pub client: Option<ClientId>,
-    /// The target, on the source.
-    pub line: ExportLink,
-    /// The target owned slots when it got the go-ahead.
+    /// On the source: the connection to the target.
+    pub export: ExportLink,
+    /// Whether the target owned any slots when FAILOVER-GRANTED was sent.
     pub had_slots: bool,
     /// See `atomic/handoff_timeout.rs`.
-    pub doubt: Option<HandoffTimeout>,
+    pub handoff_timeout: Option<HandoffTimeout>,
 }
 
-/// The source's connection, and what is still to be sent on it.
+/// The source's connection to the target, and its pending output.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ExportLink {
     pub link: Option<LinkId>,
-    /// Answers that are not whole yet.
+    /// Received bytes that do not form a complete reply yet.
     pub inbox: Vec<u8>,
-    /// Those that are due: to AUTH, and to ESTABLISH.
-    pub answers_due: u8,
-    pub copy: SlotExport,
-    /// Writes that wait for the end of the copy.
+    /// Outstanding replies to AUTH and ESTABLISH.
+    pub pending_replies: u8,
+    pub snapshot: SlotExport,
+    /// Writes buffered until the snapshot has been sent.
     pub backlog: Vec<u8>,
-    /// What the driver said last.
+    /// Bytes in the send buffer, as last reported by the driver.
     pub unsent: u64,
-    pub next_piece: Instant,
+    pub next_chunk_at: Instant,
 }
 
-/// The source has given its go-ahead, and has not heard that the target took over.
+/// The source has sent FAILOVER-GRANTED but has not seen the target take over.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct HandoffTimeout {
-    /// Since when it claims the slots again.
+    /// When the source began to claim the slots again.
     pub since: Instant,
-    /// The process that got the go-ahead has ended, or has ended the job.
+    /// The target process has exited or has ended the job.
     pub is_gone: bool,
-    /// How often in a row a connection to it has ended without an answer.
+    /// Consecutive connections to the target that closed without a reply.
     pub hangups: u8,
 }
 
-/// How far a job has got.
+/// The stage of an atomic slot migration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Stage {
-    /// The source dials the target.
+    /// The source is connecting to the target.
     Connecting,
-    /// It has asked whether the target takes the slots.
+    /// The source has sent ESTABLISH and is waiting for the reply.
     Establishing,
-    /// It sends the keys.
+    /// The source is sending the keys.
     Snapshotting,
-    /// It sends each new write.
+    /// The source is streaming new writes.
     Replicating,
-    /// It pauses as soon as all is sent.
+    /// The source will pause writes once its send buffer is empty.
     WaitingToPause,
-    /// All writes on the source wait.
+    /// The source has paused all writes.
     Paused,
-    /// It has given its go-ahead.
+    /// The source has sent FAILOVER-GRANTED.
     Granted,
-    /// The target has agreed.
+    /// The target has accepted the job and is waiting for the first ACK.
     WaitingForAck,
-    /// It gets the keys.
+    /// The target is receiving the keys.
     Receiving,
-    /// It has asked the source to pause.
+    /// The target has asked the source to pause.
     WaitingForPaused,
-    /// It has everything, and has asked for the go-ahead.
+    /// The target has caught up and has sent REQUEST-FAILOVER.
     Requested,
     /// An import that this node knows from its master, or from its files.
     AtMaster,
-    /// The target deletes what it has got.
+    /// The target is deleting the keys of a failed import.
     CleaningUp,
     /// The target owns the slots.
     Success,
-    /// It does not.
+    /// The migration failed.
     Failed,
-    /// An operator has ended it.
+    /// An operator cancelled the migration.
     Cancelled,
 }
 
 impl Stage {
-    /// As `CLUSTER GETSLOTMIGRATIONS` and the log say it.
+    /// The name in `CLUSTER GETSLOTMIGRATIONS` and in the log.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -163,7 +163,7 @@ impl Stage {
 }
 
 impl Job {
-    /// One that begins at `stage`.
+    /// Creates a job in `stage`, which also determines its direction.
     pub fn new(name: NodeId, peer: Option<NodeId>, slots: SlotSet, stage: Stage, now: Now) -> Self {
         Self {
             name,
@@ -174,96 +174,97 @@ impl Job {
             message: String::new(),
             created: now.wall,
             updated: now.wall,
-            heard: now,
-            speaks_at: now.mono,
+            last_interaction: now,
+            next_send: now.mono,
             until: Instant::NEVER,
             client: None,
-            line: ExportLink::default(),
+            export: ExportLink::default(),
             had_slots: false,
-            doubt: None,
+            handoff_timeout: None,
         }
     }
 
-    /// Whether all writes wait for it.
+    /// Whether this job currently pauses all writes.
     pub fn pauses(&self, now: Instant) -> bool {
         matches!(self.stage, Stage::Paused | Stage::Granted) && now < self.until
     }
 
-    /// `0-99 120-120`, with `between` in place of the hyphen.
-    pub fn ranges(&self, between: char) -> String {
-        let each = self.slots.ranges().map(|(first, last)| format!("{first}{between}{last}"));
-        each.collect::<Vec<_>>().join(" ")
+    /// Formats the slots as `0-99 120-120`, with `separator` in place of the hyphen.
+    pub fn format_ranges(&self, separator: char) -> String {
+        let ranges = self.slots.ranges().map(|(first, last)| format!("{first}{separator}{last}"));
+        ranges.collect::<Vec<_>>().join(" ")
     }
 
-    /// The words behind ESTABLISH.
-    pub fn mark(&self, source: Option<NodeId>) -> String {
+    /// The arguments of ESTABLISH.
+    pub fn establish_args(&self, source: Option<NodeId>) -> String {
         let source = source.map(|id| format!("SOURCE {id} ")).unwrap_or_default();
-        format!("{source}NAME {} SLOTSRANGE {}", self.name, self.ranges(' '))
+        format!("{source}NAME {} SLOTSRANGE {}", self.name, self.format_ranges(' '))
     }
 
-    /// How the log names it.
-    pub fn title(&self) -> String {
-        let (way, other) = if self.is_export { ("export", "target") } else { ("import", "source") };
+    /// The description of the job in log lines.
+    pub fn description(&self) -> String {
+        let (operation, other) =
+            if self.is_export { ("export", "target") } else { ("import", "source") };
         let peer = self.peer.as_ref().map_or("unknown", NodeId::as_str);
-        let (name, slots) = (self.name, self.ranges('-'));
-        format!("{{name: {name}, operation: {way}, {other}_node_id: {peer}, slots: {slots}}}")
+        let (name, slots) = (self.name, self.format_ranges('-'));
+        format!("{{name: {name}, operation: {operation}, {other}_node_id: {peer}, slots: {slots}}}")
     }
 }
 
 impl Jobs {
-    /// Whether a job has slots leave this node (`true`), or come to it.
-    pub fn any(&self, is_export: bool) -> bool {
+    /// Whether an export (`true`) or an import (`false`) is active.
+    pub fn has_active(&self, is_export: bool) -> bool {
         self.open.iter().any(|job| job.is_export == is_export)
     }
 
-    /// Whether a job has this slot leave (`true`), or come.
-    pub fn moves(&self, slot: Slot, is_export: bool) -> bool {
+    /// Whether `slot` is being exported (`true`) or imported (`false`).
+    pub fn is_migrating(&self, slot: Slot, is_export: bool) -> bool {
         self.open.iter().any(|job| job.is_export == is_export && job.slots.contains(slot))
     }
 
-    /// Whether the keys of a slot are not this node's own yet.
+    /// Whether `slot` is being imported, so that its keys are hidden from clients.
     pub fn hides(&self, slot: Slot) -> bool {
-        self.moves(slot, false)
+        self.is_migrating(slot, false)
     }
 
-    /// How many keys that are.
-    pub fn hidden(&self, keys: &Keyspace) -> usize {
+    /// The number of keys in slots that are being imported.
+    pub fn hidden_key_count(&self, keys: &Keyspace) -> usize {
         let imports = self.open.iter().filter(|job| !job.is_export);
         imports.flat_map(|job| job.slots.iter()).map(|slot| keys.count_in_slot(slot)).sum()
     }
 
-    /// What a snapshot says of the imports.
-    pub fn marks(&self) -> impl Iterator<Item = String> + '_ {
-        self.open.iter().filter(|job| !job.is_export).map(|job| job.mark(job.peer))
+    /// The ESTABLISH arguments of each active import, for RDB auxiliary fields.
+    pub fn import_records(&self) -> impl Iterator<Item = String> + '_ {
+        self.open.iter().filter(|job| !job.is_export).map(|job| job.establish_args(job.peer))
     }
 
-    /// Deletes the keys of a slot at once; replicas and files hear of it bit by bit.
-    pub fn cut(&mut self, keys: &mut Keyspace, slot: Slot) {
+    /// Deletes the keys of a slot immediately. Their DELs are propagated incrementally.
+    pub fn delete_slot(&mut self, keys: &mut Keyspace, slot: Slot) {
         if keys.count_in_slot(slot) > 0 {
-            keys.cut(slot, &mut self.leftovers);
-            self.left.push(slot);
+            keys.take_slot(slot, &mut self.deleted_keys);
+            self.deleted_slots.push(slot);
         }
     }
 
-    /// Keeps a job that was taken out of [`Jobs::open`] at `at`, or is new.
-    pub fn keep(&mut self, at: usize, mut job: Job) {
+    /// Puts a job into [`Jobs::active`] at `index`, or into the history if it has finished.
+    pub fn put_back(&mut self, at: usize, mut job: Job) {
         if !job.stage.is_end() {
             return self.open.insert(at.min(self.open.len()), job);
         }
-        job.line = ExportLink::default();
-        if self.ended.len() >= ENDED_MAX {
-            self.ended.pop_front();
+        job.export = ExportLink::default();
+        if self.finished.len() >= FINISHED_MAX {
+            self.finished.pop_front();
         }
-        self.ended.push_back(job);
+        self.finished.push_back(job);
     }
 
-    /// For the digest of a node.
+    /// Adds this state to the node's digest.
     pub fn feed(&self, hash: &mut Fnv) {
         for job in &self.open {
-            hash.bytes(job.title().as_bytes());
-            hash.bytes(&job.line.backlog);
+            hash.bytes(job.description().as_bytes());
+            hash.bytes(&job.export.backlog);
             hash.u64(job.stage as u64);
-            hash.u64(job.until.as_micros() ^ job.speaks_at.as_micros());
+            hash.u64(job.until.as_micros() ^ job.next_send.as_micros());
         }
     }
 }

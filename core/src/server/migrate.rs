@@ -1,7 +1,7 @@
-//! Keys on their way to other servers: who asked, over which link, and how far it got.
+//! The state of MIGRATE commands in progress, and their cached connections.
 //!
-//! State only. `rules/migrate` sends the keys and acts on the answers; `pauses` holds back writes
-//! to them meanwhile.
+//! `rules/migrate` sends the keys and handles the replies. `pauses` postpones writes to those keys
+//! in the meantime.
 
 use alloc::{
     collections::{BTreeMap, VecDeque},
@@ -17,96 +17,97 @@ use crate::{
     time::Instant,
 };
 
-/// Links to the data ports of other servers, by number.
+/// The connections that MIGRATE has opened to other servers.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Migrations {
     pub links: BTreeMap<LinkId, Link>,
     dialled: u64,
 }
 
-/// One link. It outlives its task for a while, because the next one often has the same target.
+/// A connection to a target. It is cached after its task, because the next one often has the same
+/// target.
 #[derive(Clone, Debug)]
 pub(crate) struct Link {
     pub to: Target,
     pub stage: Stage,
-    /// The words of AUTH that were sent on it.
-    pub introduced: Option<Vec<Vec<u8>>>,
-    /// The database that was selected on it.
+    /// The AUTH command that was sent on this link.
+    pub auth: Option<Vec<Vec<u8>>>,
+    /// The database that was selected on this link.
     pub database: Option<i64>,
-    /// Something has been answered on it.
-    pub proven: bool,
-    /// When its peer counts as silent, or when it is closed unused.
-    pub until: Instant,
-    /// Answers that are not whole yet.
+    /// Whether the target has ever replied on this link.
+    pub has_replied: bool,
+    /// The I/O deadline or, for an idle link, the time to close it.
+    pub deadline: Instant,
+    /// Received bytes that do not form a complete reply yet.
     inbox: Vec<u8>,
 }
 
-/// How far a link got.
+/// The state of a link.
 #[derive(Clone, Debug)]
 pub(crate) enum Stage {
     /// Connecting, for this task.
     Dialling(Task),
-    /// The keys are on their way.
+    /// The keys were sent and replies are pending.
     Sent(Task),
-    /// Nothing to do.
+    /// Cached for reuse.
     Idle,
 }
 
-/// What one MIGRATE asks for.
+/// One MIGRATE command in progress.
 #[derive(Clone, Debug)]
 pub(crate) struct Task {
-    /// Who waits for the answer.
+    /// The blocked client.
     pub client: ClientId,
-    /// All keys that are held back.
+    /// The keys that are locked against writes.
     pub keys: Vec<Key>,
-    /// Those that were sent and not answered yet, in the order of the answers.
-    pub due: VecDeque<Key>,
-    /// Those that have arrived.
-    pub arrived: Vec<Key>,
-    /// Answers that come before those: to AUTH and SELECT.
-    pub preface: u32,
-    /// How many answers came.
-    pub answers: u32,
+    /// Keys whose RESTORE has no reply yet, in the order sent.
+    pub pending: VecDeque<Key>,
+    /// Keys that the target has restored.
+    pub restored: Vec<Key>,
+    /// Outstanding replies to AUTH and SELECT, which precede those to RESTORE.
+    pub setup_replies: u32,
+    /// The number of replies received.
+    pub replies: u32,
     /// AUTH or SELECT was refused.
-    pub shut_out: bool,
-    /// The first refusal of the other side.
-    pub refusal: Option<String>,
-    /// The database that they are taken from.
-    pub from: u32,
-    /// The one on the other side.
+    pub setup_failed: bool,
+    /// The first error reply from the target.
+    pub error: Option<String>,
+    /// The source database.
+    pub source_database: u32,
+    /// The target database.
     pub database: i64,
-    pub copies: bool,
-    pub replaces: bool,
+    pub copy: bool,
+    pub replace: bool,
     pub auth: Option<Vec<Vec<u8>>>,
     pub timeout_ms: u64,
 }
 
 impl Migrations {
-    /// A number for a link about to be dialled.
-    pub fn fresh_link(&mut self) -> LinkId {
+    /// Allocates the ID of a new link.
+    pub fn next_link_id(&mut self) -> LinkId {
         self.dialled += 1;
         LinkId(MIGRATION_LINK | self.dialled)
     }
 
-    /// An idle link to that server with the same AUTH.
-    pub fn idle(&self, to: &Target, auth: Option<&Vec<Vec<u8>>>) -> Option<LinkId> {
-        let fits = |link: &Link| {
-            matches!(link.stage, Stage::Idle) && link.to == *to && link.introduced.as_ref() == auth
+    /// Finds an idle link to `to` with the same credentials.
+    pub fn find_idle(&self, to: &Target, auth: Option<&Vec<Vec<u8>>>) -> Option<LinkId> {
+        let is_match = |link: &Link| {
+            matches!(link.stage, Stage::Idle) && link.to == *to && link.auth.as_ref() == auth
         };
-        self.links.iter().find(|(_, link)| fits(link)).map(|(id, _)| *id)
+        self.links.iter().find(|(_, link)| is_match(link)).map(|(id, _)| *id)
     }
 
-    /// When the first of them times out.
+    /// The earliest deadline of any link.
     pub fn next_deadline(&self) -> Instant {
-        self.links.values().map(|link| link.until).min().unwrap_or(Instant::NEVER)
+        self.links.values().map(|link| link.deadline).min().unwrap_or(Instant::NEVER)
     }
 
-    /// All of it, for the digest of a node.
+    /// Adds this state to the node's digest.
     pub fn feed(&self, hash: &mut Fnv) {
         hash.u64(self.dialled);
         for (id, link) in &self.links {
             hash.u64(id.0);
-            hash.u64(link.until.as_micros());
+            hash.u64(link.deadline.as_micros());
             hash.bytes(link.to.to_string().as_bytes());
             hash.bytes(&link.inbox);
             let (stage, task) = match &link.stage {
@@ -115,7 +116,7 @@ impl Migrations {
                 Stage::Idle => (0, None),
             };
             hash.u64(stage);
-            for key in task.into_iter().flat_map(|task| task.keys.iter().chain(&task.due)) {
+            for key in task.into_iter().flat_map(|task| task.keys.iter().chain(&task.pending)) {
                 hash.bytes(key);
             }
         }
@@ -128,15 +129,15 @@ impl Link {
         Self {
             to,
             stage: Stage::Dialling(task),
-            introduced: None,
+            auth: None,
             database: None,
-            proven: false,
-            until,
+            has_replied: false,
+            deadline: until,
             inbox: Vec::new(),
         }
     }
 
-    /// Its task, if it has one.
+    /// The current task, if any.
     pub fn task_mut(&mut self) -> Option<&mut Task> {
         match &mut self.stage {
             Stage::Dialling(task) | Stage::Sent(task) => Some(task),
@@ -144,7 +145,7 @@ impl Link {
         }
     }
 
-    /// Takes the task off it.
+    /// Removes the current task and makes the link idle.
     pub fn take_task(&mut self) -> Option<Task> {
         match core::mem::replace(&mut self.stage, Stage::Idle) {
             Stage::Dialling(task) | Stage::Sent(task) => Some(task),
@@ -152,14 +153,14 @@ impl Link {
         }
     }
 
-    /// Takes received bytes; false when too many wait.
+    /// Buffers received bytes. Returns `false` if the buffer limit is exceeded.
     pub fn receive(&mut self, bytes: &[u8]) -> bool {
         self.inbox.extend_from_slice(bytes);
         self.inbox.len() <= INBOX_MAX
     }
 
-    /// One answer, without its end: every command sent here gets one line.
-    pub fn answer(&mut self) -> Option<String> {
+    /// Takes the next reply, without its line ending. Every command sent here has a one-line reply.
+    pub fn next_reply(&mut self) -> Option<String> {
         let end = memchr::memchr(b'\n', &self.inbox)?;
         let line = self.inbox[..end].strip_suffix(b"\r").unwrap_or(&self.inbox[..end]);
         let line = String::from_utf8_lossy(line).into_owned();
@@ -167,43 +168,43 @@ impl Link {
         Some(line)
     }
 
-    /// Whether more came than was asked for.
+    /// Whether unread bytes remain.
     pub fn has_more(&self) -> bool {
         !self.inbox.is_empty()
     }
 }
 
 impl Task {
-    /// Takes one answer in.
-    pub fn answered(&mut self, line: &str) {
-        let refusal = line.strip_prefix('-').map(String::from);
-        self.answers += 1;
-        if self.preface > 0 {
-            self.preface -= 1;
-            self.shut_out |= refusal.is_some();
-        } else if let Some(key) = self.due.pop_front() {
-            // In the wrong database it has not arrived, whatever the answer says.
-            if refusal.is_none() && !self.shut_out {
-                self.arrived.push(key);
+    /// Records one reply.
+    pub fn on_reply(&mut self, line: &str) {
+        let error = line.strip_prefix('-').map(String::from);
+        self.replies += 1;
+        if self.setup_replies > 0 {
+            self.setup_replies -= 1;
+            self.setup_failed |= error.is_some();
+        } else if let Some(key) = self.pending.pop_front() {
+            // After a failed SELECT, an OK means that the key went to the wrong database.
+            if error.is_none() && !self.setup_failed {
+                self.restored.push(key);
             }
         }
-        if self.refusal.is_none() {
-            self.refusal = refusal;
+        if self.error.is_none() {
+            self.error = error;
         }
     }
 
-    /// Whether anything was answered at all.
-    pub fn heard(&self) -> bool {
-        self.answers > 0
+    /// Whether any reply has arrived.
+    pub fn has_replies(&self) -> bool {
+        self.replies > 0
     }
 
-    /// Whether everything is answered.
-    pub fn is_answered(&self) -> bool {
-        self.preface == 0 && self.due.is_empty()
+    /// Whether all replies have arrived.
+    pub fn is_complete(&self) -> bool {
+        self.setup_replies == 0 && self.pending.is_empty()
     }
 }
 
-/// Bit 61 marks these links among those that this node dials.
+/// Bit 61 marks migration links among a node's outbound links.
 const MIGRATION_LINK: u64 = 1 << 61;
-/// Answers are short lines; no real server sends this much.
+/// Replies are short lines; no real server sends this much.
 const INBOX_MAX: usize = 1 << 20;

@@ -1,4 +1,5 @@
-//! The data server: keys, clients, replicas and files. It knows its cluster by asking.
+//! The data server: keys, clients, replication and persistence. Cluster state is passed in by the
+//! caller.
 
 // Layer 0: formats.
 pub mod formats;
@@ -16,7 +17,7 @@ pub(crate) mod store;
 // Layer 2: decisions.
 mod host;
 pub(crate) mod rules;
-// Layer 3: commands, and the streams that hold some: a master's, and that of slots that move.
+// Layer 3: commands, and the command streams of replication and slot migration.
 pub(crate) mod atomic;
 pub mod command;
 pub(crate) mod master_link;
@@ -28,18 +29,17 @@ use crate::{
 };
 use state::ServerState;
 
-/// What a rule or a command borrows for one call.
+/// The context that a rule or command borrows for one call.
 pub(crate) struct Ctx<'a> {
     /// Both clocks, read once for this turn.
     pub now: Now,
-    /// What the server knows.
     pub state: &'a mut ServerState,
     /// Where effects and reasons go.
     pub out: &'a mut Outbox,
 }
 
 impl Ctx<'_> {
-    /// The same for a rule of the cluster.
+    /// Reborrows this context for a cluster rule.
     pub(crate) fn with<'c>(&'c mut self, cluster: &'c mut ClusterState) -> cluster::Ctx<'c> {
         cluster::Ctx { now: self.now, cluster, host: self.state, out: self.out }
     }

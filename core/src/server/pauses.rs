@@ -1,9 +1,9 @@
-//! Which requests have to wait, and who waits?
+//! Client pauses, key locks, and the requests that they postpone.
 //!
-//! A request is held back whole: nothing of it is done, and the driver offers it again when the
-//! node says so ([`crate::io::Effect::Resume`]). Two things hold requests back: a pause (`CLIENT
-//! PAUSE`, and the master's side of a manual failover), and keys that are on their way to another
-//! node (`MIGRATE`): until the other side has answered, nobody may write them here.
+//! A postponed request has no effect, and the driver retries it after
+//! [`crate::io::Effect::Resume`]. Requests are postponed by a pause (such as `CLIENT PAUSE`, or a
+//! manual failover on the master), and by `MIGRATE`, which locks its keys against writes until the
+//! target replies.
 //!
 //! Spec: Redis 7.0, `CLIENT PAUSE`; Redis Cluster specification, manual failover.
 
@@ -14,26 +14,26 @@ use alloc::{
 
 use crate::{fnv::Fnv, id::ClientId, server::store::Key, time::Instant};
 
-/// What a pause holds back; the later one is the stricter one.
+/// The requests that a pause affects, ordered by strictness.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Scope {
-    /// What may change the data or goes to replicas.
+    /// Commands that may write or be replicated.
     Writes,
     /// Every request.
     All,
 }
 
-/// Who asked for a pause; each has one of its own, and they do not end each other.
+/// The reason for a pause. Pauses with different purposes are independent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Purpose {
     /// `CLIENT PAUSE`.
     Client,
-    /// A manual failover: the master stands still until its replica has everything.
+    /// A manual failover: the master pauses until its replica has caught up.
     Failover,
     /// A shutdown: the last snapshot is being written, and later writes would be lost.
     Shutdown,
-    /// Slots that move at once: the target is about to take them.
-    Slots,
+    /// An atomic slot migration: the target is about to take over.
+    SlotMigration,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -42,21 +42,21 @@ struct Pause {
     until: Instant,
 }
 
-/// Pauses, keys on the way, and the clients whose request waits.
+/// Active pauses, locked keys and postponed clients.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Pauses {
     /// By [`Purpose`].
     pauses: [Option<Pause>; 4],
-    moving: BTreeSet<Key>,
-    /// In the order in which they came: they are offered again in that order.
-    waiting: VecDeque<ClientId>,
-    /// Something ended, so waiting clients may try again.
+    locked_keys: BTreeSet<Key>,
+    /// Postponed clients, which are resumed in order of arrival.
+    postponed: VecDeque<ClientId>,
+    /// A pause or lock has ended, so postponed clients may retry.
     lifted: bool,
 }
 
 impl Pauses {
-    /// Holds requests back until a time. A pause for the same purpose becomes neither shorter nor
-    /// milder, as in Redis.
+    /// Starts a pause. As in Redis, an existing pause for the same purpose is never shortened or
+    /// weakened.
     pub fn pause(&mut self, purpose: Purpose, scope: Scope, until: Instant) {
         let slot = &mut self.pauses[purpose as usize];
         *slot = Some(match *slot {
@@ -70,7 +70,7 @@ impl Pauses {
         self.lifted |= self.pauses[purpose as usize].take().is_some();
     }
 
-    /// Ends the pauses whose time is over.
+    /// Ends the pauses that have expired.
     pub fn end_due(&mut self, now: Instant) {
         for pause in &mut self.pauses {
             if pause.is_some_and(|pause| pause.until <= now) {
@@ -80,7 +80,7 @@ impl Pauses {
         }
     }
 
-    /// What is held back at `now` by pauses.
+    /// The strictest scope that is paused at `now`.
     pub fn paused(&self, now: Instant) -> Option<Scope> {
         self.pauses.iter().flatten().filter(|pause| pause.until > now).map(|p| p.scope).max()
     }
@@ -90,53 +90,53 @@ impl Pauses {
         self.pauses[purpose as usize].is_some()
     }
 
-    /// Whether nothing at all is held back: the only check on the hot path.
+    /// Whether there are no pauses and no locked keys. This is the only check on the hot path.
     pub fn is_idle(&self) -> bool {
-        self.pauses.iter().all(Option::is_none) && self.moving.is_empty()
+        self.pauses.iter().all(Option::is_none) && self.locked_keys.is_empty()
     }
 
-    /// These keys are on their way to another node.
+    /// Locks keys while MIGRATE transfers them.
     pub fn lock(&mut self, keys: impl IntoIterator<Item = Key>) {
-        self.moving.extend(keys);
+        self.locked_keys.extend(keys);
     }
 
-    /// They arrived, or stay here.
+    /// Unlocks keys after their transfer has succeeded or failed.
     pub fn unlock<'k>(&mut self, keys: impl IntoIterator<Item = &'k Key>) {
         for key in keys {
-            self.lifted |= self.moving.remove(key);
+            self.lifted |= self.locked_keys.remove(key);
         }
     }
 
-    /// Whether a key is on its way.
-    pub fn is_moving(&self, key: &[u8]) -> bool {
-        self.moving.contains(key)
+    /// Whether MIGRATE has locked `key`.
+    pub fn is_locked(&self, key: &[u8]) -> bool {
+        self.locked_keys.contains(key)
     }
 
-    /// Whether any key is on its way.
-    pub fn any_moving(&self) -> bool {
-        !self.moving.is_empty()
+    /// Whether MIGRATE has locked any key.
+    pub fn has_locked_keys(&self) -> bool {
+        !self.locked_keys.is_empty()
     }
 
-    /// The request of this client waits; it has one at most, since nothing behind it is read.
-    pub fn wait(&mut self, client: ClientId) {
-        if !self.waiting.contains(&client) {
-            self.waiting.push_back(client);
+    /// Postpones a client's request. A client has at most one, since its later input is not read.
+    pub fn postpone(&mut self, client: ClientId) {
+        if !self.postponed.contains(&client) {
+            self.postponed.push_back(client);
         }
     }
 
-    /// This client is gone, or its request was taken up.
-    pub fn forget(&mut self, client: ClientId) {
-        self.waiting.retain(|waits| *waits != client);
+    /// Removes a client that has disconnected or resumed.
+    pub fn remove_client(&mut self, client: ClientId) {
+        self.postponed.retain(|other| *other != client);
     }
 
-    /// Whether the request of this client waits.
-    pub fn is_waiting(&self, client: ClientId) -> bool {
-        self.waiting.contains(&client)
+    /// Whether this client's request is postponed.
+    pub fn is_postponed(&self, client: ClientId) -> bool {
+        self.postponed.contains(&client)
     }
 
-    /// How many clients wait (`blocked_clients` counts them too).
-    pub fn waiting(&self) -> usize {
-        self.waiting.len()
+    /// The number of postponed clients, which `blocked_clients` includes.
+    pub fn postponed(&self) -> usize {
+        self.postponed.len()
     }
 
     /// The clients that may try again, if something has ended since the last call.
@@ -144,7 +144,7 @@ impl Pauses {
         if !core::mem::take(&mut self.lifted) {
             return Vec::new();
         }
-        self.waiting.drain(..).collect()
+        self.postponed.drain(..).collect()
     }
 
     /// When the first pause ends.
@@ -152,18 +152,18 @@ impl Pauses {
         self.pauses.iter().flatten().map(|pause| pause.until).min().unwrap_or(Instant::NEVER)
     }
 
-    /// All of it, for the digest of a node.
+    /// Adds this state to the node's digest.
     pub fn feed(&self, hash: &mut Fnv) {
-        // That for slots follows from the jobs.
-        for pause in &self.pauses[..Purpose::Slots as usize] {
+        // The slot migration pause is derived from the jobs, which are hashed separately.
+        for pause in &self.pauses[..Purpose::SlotMigration as usize] {
             hash.u64(
                 pause.map_or(u64::MAX, |p| p.until.as_micros() << 1 | u64::from(p.scope as u8)),
             );
         }
-        for key in &self.moving {
+        for key in &self.locked_keys {
             hash.bytes(key);
         }
-        for client in &self.waiting {
+        for client in &self.postponed {
             hash.u64(client.0);
         }
     }
@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn the_strictest_pause_counts_and_each_ends_for_itself() {
+    fn strictest_pause_applies_and_pauses_end_independently() {
         let mut pauses = Pauses::default();
         assert!(pauses.is_idle());
         pauses.pause(Purpose::Failover, Scope::Writes, at(100));
@@ -194,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn a_second_pause_makes_the_first_neither_shorter_nor_milder() {
+    fn second_pause_does_not_shorten_or_weaken_the_first() {
         let mut pauses = Pauses::default();
         pauses.pause(Purpose::Client, Scope::All, at(100));
         pauses.pause(Purpose::Client, Scope::Writes, at(50));
@@ -202,18 +202,18 @@ mod tests {
     }
 
     #[test]
-    fn who_waits_tries_again_in_order_once_something_ended() {
+    fn postponed_clients_resume_in_order_after_unlock() {
         let mut pauses = Pauses::default();
         let key = Key::from(&b"k"[..]);
         pauses.lock([Key::clone(&key)]);
-        assert!(pauses.is_moving(b"k") && !pauses.is_idle());
+        assert!(pauses.is_locked(b"k") && !pauses.is_idle());
         for client in [3, 1, 2, 1] {
-            pauses.wait(ClientId(client));
+            pauses.postpone(ClientId(client));
         }
-        pauses.forget(ClientId(2));
+        pauses.remove_client(ClientId(2));
         assert_eq!(pauses.take_ready(), []);
         pauses.unlock([&key]);
         assert_eq!(pauses.take_ready(), [ClientId(3), ClientId(1)]);
-        assert_eq!((pauses.waiting(), pauses.any_moving()), (0, false));
+        assert_eq!((pauses.postponed(), pauses.has_locked_keys()), (0, false));
     }
 }

@@ -1,7 +1,6 @@
-//! What a node knows of its own files: what is on disk, what is on its way there, what failed.
+//! Persistence state: the RDB file, the append only file (AOF), background jobs and errors.
 //!
-//! State only. `rules/persistence` decides when a snapshot is due, what is logged and what a report
-//! of the disk means.
+//! The logic is in `rules/persistence`.
 
 use alloc::{string::String, vec::Vec};
 
@@ -12,25 +11,25 @@ use crate::{
     time::{Instant, UnixMillis},
 };
 
-/// Everything about persistence.
+/// The persistence state of a server.
 #[derive(Clone, Debug)]
 pub(crate) struct Persist {
     /// The append only file.
     pub aof: Aof,
     /// The snapshot file.
     pub rdb: Rdb,
-    /// The snapshot that is being written beside the loop.
+    /// The snapshot that is being written in the background.
     pub saving: Option<Saving>,
-    /// The rewrite that is being written beside the loop. As in Redis neither begins by itself
-    /// while the other is under way; SAVE alone does.
+    /// The AOF rewrite in progress. As in Redis, a rewrite and a snapshot do not start while the
+    /// other is running, except for SAVE.
     pub rewriting: Option<Rewriting>,
     /// The dataset is being read from disk.
     pub loading: Option<Loading>,
-    /// A shutdown under way.
+    /// A shutdown in progress.
     pub shutdown: Option<Shutdown>,
-    /// A command is being replayed: what it does is in a log already, or is logged by the caller.
-    pub muted: bool,
-    jobs: u64,
+    /// A command is being replayed, so it is already in the AOF or the caller appends it.
+    pub is_replaying: bool,
+    last_job_id: u64,
 }
 
 /// The append only file.
@@ -39,40 +38,38 @@ pub(crate) struct Aof {
     /// Whether writes are logged.
     pub state: AofState,
     /// Logged in this turn and not yet given to the driver.
-    pub log: Vec<u8>,
+    pub buffer: Vec<u8>,
     /// The database of the last SELECT in the open file.
     pub selected: Option<u32>,
-    /// The last second that was noted in the file (`aof-timestamp-enabled`).
-    pub noted_s: u64,
-    /// Bytes of all files in force.
+    /// The last timestamp annotation in the file (`aof-timestamp-enabled`).
+    pub last_timestamp_s: u64,
+    /// The total size of the current files in bytes.
     pub size: u64,
-    /// Bytes of them that were written before the rewrite that is under way began.
+    /// The size when the running rewrite began.
     pub size_before: u64,
-    /// Bytes after the last rewrite, or at the start.
+    /// The size after the last rewrite, or at startup.
     pub base_size: u64,
     /// Why appending fails, if it does.
     pub error: Option<String>,
-    /// A rewrite is wanted as soon as nothing else is under way.
+    /// A rewrite starts as soon as no other background job is running.
     pub scheduled: bool,
-    /// Rewrites begun.
+    /// The number of rewrites started.
     pub rewrites: u64,
-    /// Rewrites that failed one after the other.
+    /// The number of consecutive failed rewrites.
     pub failures: u32,
     /// How long the last rewrite took.
-    pub last_took_s: Option<u64>,
-    /// No automatic rewrite before: too many have failed.
+    pub last_duration_s: Option<u64>,
+    /// The end of the backoff for automatic rewrites after repeated failures.
     pub not_before: Option<Instant>,
 }
 
 /// Whether writes are logged.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum AofState {
-    /// No.
     #[default]
     Off,
-    /// Yes, but what came before is not in the files yet: a first rewrite has to end.
-    Waiting,
-    /// Yes.
+    /// Writes are logged, but the AOF is incomplete until the first rewrite finishes.
+    WaitRewrite,
     On,
 }
 
@@ -81,102 +78,96 @@ pub(crate) enum AofState {
 pub(crate) struct Rdb {
     /// Changes of the dataset (`Keyspace::dirty`) that the last snapshot contains.
     pub saved_dirty: u64,
-    /// When the last snapshot was made, or the start.
+    /// The time of the last successful snapshot, or of startup.
     pub saved_at: Instant,
-    /// The same as Unix time.
+    /// `saved_at` as Unix time.
     pub saved_wall: UnixMillis,
-    /// When one was last tried.
+    /// When the last attempt began.
     pub tried_at: Option<Instant>,
-    /// Whether the last one succeeded.
+    /// Whether the last snapshot succeeded.
     pub ok: bool,
-    /// How long the last one took in the background.
-    pub last_took_s: Option<u64>,
-    /// A snapshot is wanted as soon as nothing else is under way.
+    /// The duration of the last background save.
+    pub last_duration_s: Option<u64>,
+    /// A snapshot starts as soon as no other background job is running.
     pub scheduled: bool,
-    /// Snapshots begun.
+    /// The number of snapshots started.
     pub saves: u64,
-    /// Keys that the last loading brought.
+    /// The number of keys read by the last load.
     pub loaded: u64,
-    /// Keys that had expired by then and were left out.
+    /// The number of expired keys that the last load skipped.
     pub expired: u64,
 }
 
-/// Reading the dataset at the start.
+/// The progress of loading the dataset at startup.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Loading {
-    /// Since when.
     pub since: UnixMillis,
-    /// Bytes of the files that are read.
+    /// The total size of the files in bytes.
     pub total: u64,
     /// Bytes read.
     pub loaded: u64,
-    /// Memory used where the snapshot was made.
+    /// The memory usage of the server that wrote the snapshot.
     pub memory: u64,
 }
 
 /// A snapshot being written.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Saving {
-    /// Its number.
     pub id: JobId,
     /// `Keyspace::dirty` when it began.
     pub dirty: u64,
-    /// For whom.
-    pub who: SaveFor,
-    /// Since when.
+    pub trigger: SaveTrigger,
     pub since: Instant,
 }
 
 /// A new base of the append only file being written.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Rewriting {
-    /// Its number.
     pub id: JobId,
-    /// Since when.
     pub since: Instant,
 }
 
-/// For whom a snapshot is made.
+/// The cause of a snapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum SaveFor {
+pub(crate) enum SaveTrigger {
     /// BGSAVE, or a `save` point.
     Background,
     /// SAVE: this client waits.
     Client(ClientId),
     /// No client waits (FLUSHALL).
-    Nobody,
-    /// The end of the process.
+    Internal,
+    /// The final snapshot before the process exits.
     Shutdown,
 }
 
 /// A shutdown that waits for its replicas or for its snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Shutdown {
-    /// Clients that asked for it: they get an error if it fails.
+    /// Clients blocked in SHUTDOWN. They get an error if it fails.
     pub clients: Vec<ClientId>,
     /// `Some(true)` for SAVE, `Some(false)` for NOSAVE.
     pub save: Option<bool>,
-    /// It ends whether or not the snapshot succeeds.
+    /// Exit even if the snapshot fails.
     pub force: bool,
-    /// How long replicas may still catch up; `None` when the wait is over.
+    /// The deadline for replicas to catch up; `None` when the wait is over.
     pub until: Option<Instant>,
-    /// Whether a replica is still to be told to take over.
-    pub heir: ShutdownFailover,
+    /// Whether a replica must still be asked to take over.
+    pub failover: ShutdownFailover,
 }
 
-/// How far a master is with giving its place away.
+/// The progress of `SHUTDOWN FAILOVER`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ShutdownFailover {
-    /// It was not asked to, or has done what it can.
+    /// Not requested, or already handled.
     None,
-    /// It will, when its replicas have caught up.
-    Wanted,
-    /// It does at the end of this turn.
+    /// Waiting for the replicas to catch up.
+    Requested,
+    /// The failover command is sent at the end of this turn.
     Due,
 }
 
 impl Persist {
-    /// Nothing on disk, nothing to do.
+    /// Creates the state of a server that has not saved or loaded anything.
     pub fn new(now: Instant, wall: UnixMillis) -> Self {
         Self {
             aof: Aof::default(),
@@ -186,7 +177,7 @@ impl Persist {
                 saved_wall: wall,
                 tried_at: None,
                 ok: true,
-                last_took_s: None,
+                last_duration_s: None,
                 scheduled: false,
                 saves: 0,
                 loaded: 0,
@@ -196,25 +187,25 @@ impl Persist {
             rewriting: None,
             loading: None,
             shutdown: None,
-            muted: false,
-            jobs: 0,
+            is_replaying: false,
+            last_job_id: 0,
         }
     }
 
     /// Whether writes are logged: the only check on the hot path.
     pub fn is_logging(&self) -> bool {
-        self.aof.state != AofState::Off && !self.muted
+        self.aof.state != AofState::Off && !self.is_replaying
     }
 
-    /// Whether nothing has failed that may make a master refuse writes.
+    /// Whether there is no disk error that could make a master reject writes.
     pub fn is_healthy(&self) -> bool {
         self.rdb.ok && self.aof.error.is_none()
     }
 
-    /// A number for a new job.
-    pub fn fresh_job(&mut self) -> JobId {
-        self.jobs += 1;
-        JobId(self.jobs)
+    /// Allocates the ID of a new job.
+    pub fn next_job_id(&mut self) -> JobId {
+        self.last_job_id += 1;
+        JobId(self.last_job_id)
     }
 
     /// Whether a snapshot or a rewrite is being written.
@@ -222,16 +213,16 @@ impl Persist {
         self.saving.is_some() || self.rewriting.is_some()
     }
 
-    /// Whether a BGSAVE runs, which a rewrite has to wait for. Redis blocks during other snapshots:
-    /// a command after FLUSHALL finds the file written, so it does not wait here either.
-    pub fn saves_in_background(&self) -> bool {
-        self.saving.is_some_and(|saving| saving.who == SaveFor::Background)
+    /// Whether a BGSAVE is running, which a rewrite must wait for. Other snapshots do not count:
+    /// Redis writes them synchronously, so the command after a FLUSHALL never has to wait for one.
+    pub fn is_bgsave_running(&self) -> bool {
+        self.saving.is_some_and(|saving| saving.trigger == SaveTrigger::Background)
     }
 
-    /// All of it, for the digest of a node.
+    /// Adds this state to the node's digest.
     pub fn feed(&self, hash: &mut Fnv) {
         hash.u64(self.aof.state as u64);
-        hash.bytes(&self.aof.log);
+        hash.bytes(&self.aof.buffer);
         hash.u64(self.aof.size);
         hash.u64(self.aof.base_size);
         hash.u64(u64::from(self.aof.scheduled) << 1 | u64::from(self.aof.error.is_some()));
@@ -240,6 +231,6 @@ impl Persist {
         hash.u64(u64::from(self.rdb.scheduled) << 1 | u64::from(self.rdb.ok));
         hash.u64(self.saving.map_or(u64::MAX, |job| job.id.0));
         hash.u64(self.rewriting.map_or(u64::MAX, |job| job.id.0));
-        hash.u64(self.jobs);
+        hash.u64(self.last_job_id);
     }
 }

@@ -1,10 +1,10 @@
-//! Which scripts does a node know, and who runs them?
+//! The script cache, and the interface to a Lua interpreter.
 //!
-//! A node knows scripts by their SHA-1 and decides what they may do; it has no interpreter. A
-//! driver lends it one, a [`ScriptEngine`], and the node stands in for the server that the script
-//! talks to, a [`ScriptHost`]. The engine is no state of the node: a clone has none, and without
-//! one the commands return an error. What a script does reaches replicas as the commands that it
-//! ran, never as the script, so engines of different makes may run within one cluster.
+//! A node caches scripts by SHA-1 and enforces their restrictions, but has no interpreter. The
+//! driver provides a [`ScriptEngine`], which calls back into the node through [`ScriptHost`]. The
+//! engine is not part of the node's state: a clone has none, and without one the scripting commands
+//! return an error. Scripts are replicated by their effects, so the nodes of a cluster may use
+//! different engines.
 //!
 //! Spec: Redis 7.0 documentation, "Scripting with Lua" and "Redis Lua API reference".
 
@@ -19,12 +19,13 @@ use crate::{
 
 /// An interpreter of Lua 5.1 as Redis runs it, with the same libraries.
 ///
-/// It may be sent to other threads because a node may; for an engine that cannot, lend a handle.
+/// An engine is `Send` and `Sync` because a node is. If the interpreter is not, implement this
+/// trait for a handle to it.
 pub trait ScriptEngine: fmt::Debug + Send + Sync {
-    /// Compiles a script; it may keep the result under `sha`.
+    /// Compiles a script. The engine may cache the result under `sha`.
     ///
     /// # Errors
-    /// What the compiler says, with chunk and line.
+    /// Returns the compiler's message, with chunk name and line.
     fn check(&mut self, sha: &Sha, body: &[u8]) -> Result<(), String>;
 
     /// Runs a script to its end and writes exactly one reply.
@@ -35,87 +36,87 @@ pub trait ScriptEngine: fmt::Debug + Send + Sync {
         reply: &mut ReplyBuf,
     ) -> Ended;
 
-    /// Forgets whatever it has compiled (`SCRIPT FLUSH`).
+    /// Drops all compiled scripts (`SCRIPT FLUSH`).
     fn forget(&mut self);
 
-    /// Bytes that the interpreter holds, for INFO.
+    /// The interpreter's memory usage in bytes, for INFO.
     fn memory(&self) -> u64;
 }
 
-/// What a script can ask of its server.
+/// The server operations that are available to a script.
 pub trait ScriptHost {
-    /// `redis.call`: runs a command and hands out its reply in RESP, which may be an error.
+    /// `redis.call`: runs a command and returns its RESP reply, which may be an error reply.
     ///
     /// # Errors
-    /// The command was refused before it ran; the text begins with its code.
-    fn call(&mut self, words: &[&[u8]], protocol: Protocol) -> Result<&[u8], String>;
+    /// The command was rejected before it ran. The message begins with the error code.
+    fn call(&mut self, args: &[&[u8]], protocol: Protocol) -> Result<&[u8], String>;
 
-    /// `redis.acl_check_cmd`: whether the client may run this; `None` for no command.
-    fn may(&mut self, words: &[&[u8]]) -> Option<bool>;
+    /// `redis.acl_check_cmd`: whether the client may run this command, or `None` if it is unknown.
+    fn may(&mut self, args: &[&[u8]]) -> Option<bool>;
 
     /// `redis.log`.
     fn log(&mut self, level: Level, line: &[u8]);
 
-    /// Another client sends a request while the script runs for longer than `busy-reply-threshold`:
-    /// it is not served as usual, but can be told why.
-    fn while_busy(&mut self, client: ClientId, words: &[&[u8]]) -> WhileBusy;
+    /// Handles another client's request once the script has run for longer than
+    /// `busy-reply-threshold`.
+    fn while_busy(&mut self, client: ClientId, args: &[&[u8]]) -> WhileBusy;
 
-    /// The same.
+    /// The former name of [`Self::while_busy`].
     #[deprecated(since = "0.2.0", note = "it is `while_busy`")]
-    fn meet(&mut self, client: ClientId, words: &[&[u8]]) -> WhileBusy {
-        self.while_busy(client, words)
+    fn meet(&mut self, client: ClientId, args: &[&[u8]]) -> WhileBusy {
+        self.while_busy(client, args)
     }
 }
 
-/// What becomes of a request that comes while a script runs for too long.
+/// The outcome of a request that arrives while a script is busy.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WhileBusy {
-    /// It waits, unread, until the script has ended; so does what follows it.
+    /// The request and the client's later input wait until the script ends.
     Later,
-    /// It is answered with this.
+    /// Send this reply.
     Answered(Vec<u8>),
-    /// The same, and the script is to end with an error.
+    /// Send this reply, and abort the script with an error.
     Killed(Vec<u8>),
-    /// The process is to end at once (`SHUTDOWN NOSAVE`).
+    /// Exit the process immediately (`SHUTDOWN NOSAVE`).
     Exit,
 }
 
 /// One run of a script.
 #[derive(Clone, Copy, Debug)]
 pub struct ScriptRun<'a> {
-    /// Its name.
+    /// The SHA-1 of the script.
     pub sha: &'a Sha,
-    /// Its text without what stands behind `#!`, so that lines keep their numbers.
+    /// The source, with the `#!` line blanked so that line numbers are preserved.
     pub body: &'a [u8],
     /// `KEYS`
     pub keys: &'a [&'a [u8]],
     /// `ARGV`
     pub args: &'a [&'a [u8]],
-    /// After so many ms other clients get a BUSY error; 0 is never (`busy-reply-threshold`).
+    /// `busy-reply-threshold`: the time after which other clients get a BUSY error; 0 means never.
     pub limit_ms: u64,
-    /// In a cluster: after so many ms of silence others see this node as failed, and it is silent
-    /// on the bus while a script runs.
+    /// In a cluster, the node timeout. A node sends nothing on the bus while a script runs, so
+    /// after this time other nodes consider it failed.
     pub patience_ms: Option<u64>,
 }
 
-// Its name in earlier releases.
+// The name in earlier releases.
 pub use self::ScriptRun as Script;
 
 /// How a run ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ended {
-    /// With a reply that is to be counted as it is.
+    /// The reply has not been counted in the error statistics.
     Plainly,
-    /// With an error of a command that was counted already.
+    /// The reply is a command's error that has already been counted.
     WithCountedError,
 }
 
-/// The name of a script: SHA-1 in lower-case hexadecimal digits.
+/// The SHA-1 of a script in lower-case hexadecimal.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Sha([u8; 40]);
 
 impl Sha {
-    /// The name of a text.
+    /// Hashes `text`.
     #[must_use]
     pub fn of(text: &[u8]) -> Self {
         use sha1::Digest as _;
@@ -129,14 +130,14 @@ impl Sha {
         Self(name)
     }
 
-    /// The name that a client has spelled, in whatever case; nothing else has 40 bytes.
+    /// Parses a digest sent by a client, ignoring case. Returns `None` unless it has 40 bytes.
     #[must_use]
-    pub fn spelled(word: &[u8]) -> Option<Self> {
-        let name: [u8; 40] = word.try_into().ok()?;
+    pub fn spelled(hex: &[u8]) -> Option<Self> {
+        let name: [u8; 40] = hex.try_into().ok()?;
         Some(Self(name.map(|byte| byte.to_ascii_lowercase())))
     }
 
-    /// Its digits.
+    /// The hexadecimal digits.
     #[must_use]
     pub const fn as_bytes(&self) -> &[u8] {
         &self.0
@@ -159,7 +160,7 @@ impl fmt::Debug for Sha {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "flags of the specification, each by itself")]
 pub(crate) struct ScriptFlags {
-    /// It has such a line.
+    /// Whether the script has a `#!lua` line.
     pub declared: bool,
     /// `no-writes`
     pub no_writes: bool,
@@ -173,32 +174,30 @@ pub(crate) struct ScriptFlags {
     pub allow_cross_slot: bool,
 }
 
-/// A script that is known.
+/// A script in the cache.
 #[derive(Clone, Debug)]
-pub(crate) struct Known {
+pub(crate) struct CachedScript {
     /// See [`ScriptRun::body`].
     pub body: Arc<[u8]>,
-    /// Its flags.
-    pub promise: ScriptFlags,
+    pub flags: ScriptFlags,
 }
 
-/// Everything about scripts that a node holds.
+/// The scripting state of a node.
 #[derive(Clone, Debug, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a question of its own")]
 pub(crate) struct Scripts {
-    /// By name. They stay until SCRIPT FLUSH, as in Redis 7.0.
-    pub known: BTreeMap<Sha, Known>,
-    /// Bytes of the texts.
+    /// Scripts stay cached until SCRIPT FLUSH, as in Redis 7.0.
+    pub cache: BTreeMap<Sha, CachedScript>,
+    /// The total size of the cached sources.
     pub bytes: u64,
     /// The client sent ASKING before the running command: calls of a script may rely on it.
     pub asking: bool,
-    /// Scripts may run what is not meant for them (`DEBUG SET-DISABLE-DENY-SCRIPTS`).
-    pub may_do_all: bool,
+    /// Scripts may call `noscript` commands (`DEBUG SET-DISABLE-DENY-SCRIPTS`).
+    pub allow_noscript: bool,
     /// A script is running.
     pub is_running: bool,
     /// The reply of the running command is an error that was counted already.
-    pub is_counted: bool,
-    /// What the driver has lent.
+    pub is_error_counted: bool,
     pub engine: EngineSlot,
 }
 

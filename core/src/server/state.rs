@@ -1,4 +1,4 @@
-//! All that a server knows, in one place: state without decisions.
+//! The state of the data server. The logic is in `rules` and `command`.
 
 use crate::{
     config::{Config, event},
@@ -20,44 +20,43 @@ use crate::{
 /// The state of one server.
 #[derive(Clone, Debug)]
 pub(crate) struct ServerState {
-    /// Directives in force.
+    /// The current configuration.
     pub config: Config,
     /// Keys and values; the database of the command that runs is selected.
     pub store: Databases,
     /// Replication: ids, offset, backlog, attached replicas, the link to the master.
     pub repl: Repl,
-    /// Requests that wait: pauses, keys on their way.
+    /// Pauses, locked keys and postponed requests.
     pub pauses: Pauses,
-    /// Keys on their way to other servers.
+    /// MIGRATE commands in progress.
     pub migrations: Migrations,
-    /// Slots that move at once.
+    /// Atomic slot migrations.
     pub jobs: Jobs,
-    /// What is on disk, and on its way there.
+    /// RDB and AOF state.
     pub persist: Persist,
     /// Clients of the data port.
     pub sessions: Sessions,
-    /// Who watches which key.
+    /// Keys under WATCH.
     pub watchers: Watchers,
-    /// Who waits for which key.
+    /// Clients blocked on keys.
     pub blocked: Blocked,
-    /// Who listens to which channel.
+    /// Pub/Sub subscriptions.
     pub pubsub: PubSub,
     /// The only source of randomness.
     pub rng: Rng,
     /// Counters for INFO.
     pub stats: Stats,
-    /// Who keeps copies of which keys.
+    /// Client-side caching (CLIENT TRACKING).
     pub tracking: Tracking,
-    /// What is noted of commands.
+    /// Command statistics, the slow log and monitors.
     pub record: Statistics,
-    /// Scripts that are known, and who runs them.
+    /// The script cache and engine.
     pub scripts: Scripts,
-    /// It is the front desk of a sentinel, and has no keys.
+    /// This server handles the connections of a sentinel, and has no keys.
     pub is_sentinel: bool,
     /// When this node started.
     pub started: Instant,
-    /// What `DEBUG` has switched.
-    pub debug: Switches,
+    pub debug: DebugSettings,
 }
 
 impl ServerState {
@@ -83,43 +82,43 @@ impl ServerState {
             scripts: Scripts::default(),
             is_sentinel: false,
             started: now.mono,
-            debug: Switches::default(),
+            debug: DebugSettings::default(),
         }
     }
 
-    /// Whether it follows a master: clients read from it, and its master decides when keys expire.
+    /// Whether this server is a replica, which leaves key expiry to its master.
     pub(crate) const fn is_replica(&self) -> bool {
         self.repl.is_replica
     }
 
     /// How many keys the selected database has, without those that are being imported.
-    pub(crate) fn own_keys(&self) -> usize {
-        self.store.len() - self.jobs.hidden(&self.store)
+    pub(crate) fn visible_key_count(&self) -> usize {
+        self.store.len() - self.jobs.hidden_key_count(&self.store)
     }
 
-    /// Whether a key is one of them.
-    pub(crate) fn shows(&self, key: &[u8]) -> bool {
+    /// Whether clients can see `key`: its slot is not being imported.
+    pub(crate) fn is_visible(&self, key: &[u8]) -> bool {
         self.jobs.open.is_empty() || !self.jobs.hides(key_slot(key))
     }
 
     /// Applies the directives about keys and the backlog.
     pub(crate) fn follow_config(&mut self) {
         let events = self.config.notify_keyspace_events;
-        let told = events.has(event::KEYSPACE | event::KEYEVENT);
-        self.store.note_fresh(told && events.has(event::NEW));
+        let notifies = events.has(event::KEYSPACE | event::KEYEVENT);
+        self.store.track_new_keys(notifies && events.has(event::NEW));
         self.store.set_packing(self.config.packing);
-        if let Some(log) = &mut self.repl.backlog {
-            log.resize(self.config.repl_backlog_size);
+        if let Some(backlog) = &mut self.repl.backlog {
+            backlog.resize(self.config.repl_backlog_size);
         }
     }
 }
 
-/// What `DEBUG` switches, for tests of clients; and what only they ask for.
+/// Settings and values that exist for test suites.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Switches {
+pub(crate) struct DebugSettings {
     /// Expired keys stay until a client asks for them (`DEBUG SET-ACTIVE-EXPIRE 0`).
-    pub expires_lazily: bool,
-    /// The number of the process that this node is, as its driver said; 0 without a process.
+    pub active_expire_disabled: bool,
+    /// The process ID reported by the driver, or 0 if there is no process.
     pub process: u32,
 }
 

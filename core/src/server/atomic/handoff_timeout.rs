@@ -1,22 +1,22 @@
 //! Decides when a source may accept writes again, after it has offered its slots and got no answer.
 //!
-//! Not while the target can still take over. So when the pause ends, other slots are served again and these
-//! are refused. Meanwhile the source finds out:
+//! Writes are unsafe while the target can still take over. So when the pause ends, the source
+//! serves its other slots again but rejects commands for these, and finds out what happened:
 //!
-//! - It claims the slots again. Any node that has heard the target's claim corrects it.
-//! - It offers the target the same slots anew. A target agrees to that only if it neither owns nor imports
-//!   them: then the go-ahead is void, and the job has failed.
-//! - If the target is dead, replaced or forgotten, the source keeps the slots after the pause, under an epoch
-//!   that beats whatever the target may have written to its disk. It must reach a majority of the masters for
-//!   that. A target that is only silent may own the slots and take writes: then the source goes on waiting.
+//! - The source claims the slots again. Any node that has seen the target's claim corrects it.
+//! - The source offers the same slots again. The target accepts only if it neither owns nor imports
+//!   them, which proves that the grant is void and the job has failed.
+//! - If the target is dead, replaced or forgotten, the source keeps the slots after the pause,
+//!   under an epoch higher than any that the target may have persisted. This requires reaching a
+//!   majority of the masters. A target that is merely unresponsive may own the slots and accept
+//!   writes, so the source keeps waiting.
 //!
 //! Differs from Redis: Valkey 9.1 takes writes again when the pause ends, and loses them if the target takes over
 //! after all.
 
 use super::{
-    come_back,
-    export::{dial, end, hang_up},
-    known, log,
+    export::{dial, disconnect, end},
+    find_peer, log, wake_by,
 };
 use crate::{
     cluster::{rules::slot_handoff, state::ClusterState},
@@ -28,47 +28,54 @@ use crate::{
     },
 };
 
-/// How long news may take: the claim after the target has hung up, a correction after a claim.
-const NEWS_MS: u64 = 1000;
-/// A target that does not answer for so long is dialled anew.
-const PATIENCE_MS: u64 = 5000;
+/// Time allowed for the target's claim to arrive after it disconnects, or for a correction after
+/// the source's claim.
+const PROPAGATION_MS: u64 = 1000;
+/// The source reconnects if the target does not reply within this time.
+const PROBE_TIMEOUT_MS: u64 = 5000;
 
-/// One connection can end by accident.
-const HANGUPS: u8 = 3;
+/// Closed connections that indicate a dead target. A single one may be an accident.
+const HANGUPS_MAX: u8 = 3;
 
-/// Refusals of a target that may own the slots, or still import them; as Valkey 9.1 words them.
-const OPEN: [&str; 5] =
+/// Fragments of the Valkey 9.1 errors after which the target may still own or import the slots.
+const INCONCLUSIVE_ERRORS: [&str; 5] =
     ["already being imported", "not agree", "multiple shards", "no node served", "max number"];
 
-/// The connection has ended, as it also does when all has gone well.
-pub(super) fn unlinked(ctx: &Ctx<'_>, job: &mut Job, why: DownReason) {
-    job.speaks_at = ctx.now.mono.plus_ms(NEWS_MS);
-    if let Some(doubt) = &mut job.doubt {
-        doubt.is_gone = why == DownReason::Refused;
-        let hangs_up = matches!(why, DownReason::Closed | DownReason::Reset);
-        doubt.hangups = if hangs_up { doubt.hangups.saturating_add(1) } else { 0 };
+/// Handles a closed connection, which also happens after a successful handoff.
+pub(super) fn on_disconnect(ctx: &Ctx<'_>, job: &mut Job, reason: DownReason) {
+    job.next_send = ctx.now.mono.plus_ms(PROPAGATION_MS);
+    if let Some(timeout) = &mut job.handoff_timeout {
+        timeout.is_gone = reason == DownReason::Refused;
+        let closed_by_peer = matches!(reason, DownReason::Closed | DownReason::Reset);
+        timeout.hangups = if closed_by_peer { timeout.hangups.saturating_add(1) } else { 0 };
     }
 }
 
-/// The target has answered the new offer.
-pub(super) fn answered(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, job: &mut Job, heard: &str) {
-    if heard == "+OK" {
+/// Handles the target's reply to the repeated offer.
+pub(super) fn on_probe_reply(
+    ctx: &mut Ctx<'_>,
+    cluster: &mut ClusterState,
+    job: &mut Job,
+    reply: &str,
+) {
+    if reply == "+OK" {
         return end(ctx, cluster, job, Stage::Failed, "The target did not take the slots");
     }
-    hang_up(ctx, job);
-    job.speaks_at = ctx.now.mono.plus_ms(NEWS_MS);
-    if let Some(doubt) = &mut job.doubt {
-        doubt.hangups = 0;
-        doubt.is_gone = heard.starts_with("-ERR") && !OPEN.iter().any(|open| heard.contains(open));
+    disconnect(ctx, job);
+    job.next_send = ctx.now.mono.plus_ms(PROPAGATION_MS);
+    if let Some(timeout) = &mut job.handoff_timeout {
+        timeout.hangups = 0;
+        timeout.is_gone = reply.starts_with("-ERR")
+            && !INCONCLUSIVE_ERRORS.iter().any(|error| reply.contains(error));
     }
 }
 
-/// Nothing was heard of a claim so far.
+/// Advances a granted job whose target has not claimed the slots yet.
 pub(super) fn step(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, job: &mut Job) {
     let now = ctx.now.mono;
     let is_late = now >= job.until;
     if !is_late {
-        come_back(ctx, job.until);
+        wake_by(ctx, job.until);
     }
     if ctx.state.config.broken == DisabledGuard::NoMoveDoubt {
         if is_late {
@@ -76,32 +83,33 @@ pub(super) fn step(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, job: &mut Job)
         }
         return;
     }
-    let Some(doubt) = job.doubt else {
-        if is_late || job.line.link.is_none() && now >= job.speaks_at {
+    let Some(timeout) = job.handoff_timeout else {
+        if is_late || job.export.link.is_none() && now >= job.next_send {
             let line = "has no news from the target. Its slots take no writes until there is some.";
             log(ctx, Level::Warning, job, line);
-            job.doubt = Some(HandoffTimeout { since: now, is_gone: false, hangups: 0 });
+            job.handoff_timeout = Some(HandoffTimeout { since: now, is_gone: false, hangups: 0 });
             slot_handoff::claim_again(&mut ctx.with(cluster), &job.slots);
-            ask(ctx, cluster, job);
+            probe(ctx, cluster, job);
         }
         return;
     };
-    let is_gone = known(cluster, job.peer).is_none_or(|target| {
+    let is_gone = find_peer(cluster, job.peer).is_none_or(|target| {
         // Behind a proxy a dead process does not refuse connections: they end at once.
-        let is_dead = doubt.hangups >= HANGUPS && (!target.is_fine() || target.link.up().is_none());
-        doubt.is_gone || is_dead || job.had_slots && target.slot_count == 0
+        let is_dead =
+            timeout.hangups >= HANGUPS_MAX && (!target.is_fine() || target.link.up().is_none());
+        timeout.is_gone || is_dead || job.had_slots && target.slot_count == 0
     });
     let has_majority = cluster.serving.last.reachable >= cluster.serving.last.needed;
-    if is_gone && is_late && has_majority && now.ms_since(doubt.since) >= NEWS_MS {
+    if is_gone && is_late && has_majority && now.ms_since(timeout.since) >= PROPAGATION_MS {
         end(ctx, cluster, job, Stage::Failed, "The target is gone, and did not announce the slots");
         slot_handoff::outbid(&mut ctx.with(cluster));
-    } else if now >= job.speaks_at {
-        ask(ctx, cluster, job);
+    } else if now >= job.next_send {
+        probe(ctx, cluster, job);
     }
 }
 
-/// The offer is made when the link is up.
-fn ask(ctx: &mut Ctx<'_>, cluster: &ClusterState, job: &mut Job) {
-    job.speaks_at = ctx.now.mono.plus_ms(PATIENCE_MS);
+/// Reconnects to the target. The offer is repeated once the link is up.
+fn probe(ctx: &mut Ctx<'_>, cluster: &ClusterState, job: &mut Job) {
+    job.next_send = ctx.now.mono.plus_ms(PROBE_TIMEOUT_MS);
     dial(ctx, cluster, job);
 }

@@ -1,16 +1,18 @@
-//! What does the target do? It takes the source's writes, hides their keys, and takes over when it may.
+//! The target of a slot migration: applies the source's writes, hides their keys, and takes over
+//! when the source grants it.
 //!
-//! Replicas and files get ESTABLISH, the writes, and FINISH; a snapshot names the imports that go on. So a
-//! replica that is promoted, or a node that starts, knows which keys are not its own, and deletes them.
+//! Replicas and the AOF receive ESTABLISH, the writes and FINISH, and a snapshot lists the active
+//! imports. A promoted replica or restarted node therefore knows which keys it does not own, and
+//! deletes them.
 //!
-//! Differs from Redis: Valkey 9.1 takes over however late the go-ahead comes, runs any command of the source,
-//! and may be source and target at once.
+//! Differs from Redis: Valkey 9.1 takes over however late the grant arrives, runs any command from
+//! the source, and can be source and target at the same time.
 
 use alloc::{format, string::String, vec::Vec};
 
 use super::{
-    ACK_MS, AFTER_GRANT_MS, cleanup, each, enter, export::JOBS_MAX, has_all, hindrance, log, lost,
-    slot_ranges,
+    ACK_MS, AFTER_GRANT_MS, abort_reason, cleanup, connection_lost_message, export::JOBS_MAX,
+    for_each_job, log, owns_all_slots, set_stage, slot_ranges,
 };
 use crate::{
     cluster::{log_wording::ONLY_MASTERS, rules::slot_handoff, state::ClusterState},
@@ -27,17 +29,18 @@ use crate::{
     },
 };
 
-/// `CLUSTER SYNCSLOTS ESTABLISH`: from now on this client is a source.
+/// `CLUSTER SYNCSLOTS ESTABLISH`: starts an import with this client as its source.
 pub(crate) fn establish(
     ctx: &mut Ctx<'_>,
     cluster: &ClusterState,
     client: ClientId,
     args: Args<'_>,
 ) -> Result<(), String> {
-    let slot_ranges::Mark { source, name, slots } = slot_ranges::mark(args)?;
+    let slot_ranges::Establish { source, name, slots } = slot_ranges::parse_establish(args)?;
     let from = cluster.peers.find(source.ok_or(slot_ranges::SYNTAX)?);
     let jobs = &ctx.state.jobs;
-    // A source in doubt relies on this order: what may mean "I have them" comes first.
+    // `handoff_timeout` relies on this order: errors that may mean "the target has the slots" come
+    // first.
     let refusal = if !cluster.is_master() {
         ONLY_MASTERS
     } else if from.is_none() {
@@ -50,7 +53,7 @@ pub(crate) fn establish(
         "Slot is already being imported on the target by a different migration"
     } else if !cluster.owners.importing.is_empty() || !cluster.owners.migrating.is_empty() {
         "A slot on the target node is being manually imported or migrated"
-    } else if jobs.any(true) && ctx.state.config.broken.stands(DisabledGuard::NoMoveOneWay) {
+    } else if jobs.has_active(true) && ctx.state.config.broken.stands(DisabledGuard::NoMoveOneWay) {
         "Slot export in progress."
     } else if jobs.open.len() >= JOBS_MAX {
         "Too many slot migrations at once"
@@ -60,25 +63,25 @@ pub(crate) fn establish(
     if !refusal.is_empty() {
         return Err(refusal.into());
     }
-    // Keys that lie here by some accident would be mixed with those that come.
-    replication::close_unit(ctx, true);
-    slots.iter().for_each(|slot| ctx.state.jobs.cut(&mut ctx.state.store, slot));
-    cleanup::tell(ctx, usize::MAX);
+    // Delete stray keys in these slots, which would mix with the imported ones.
+    replication::end_batch(ctx, true);
+    slots.iter().for_each(|slot| ctx.state.jobs.delete_slot(&mut ctx.state.store, slot));
+    cleanup::propagate_deletes(ctx, usize::MAX);
     let mut job = Job::new(name, source, slots, Stage::WaitingForAck, ctx.now);
-    (job.client, job.speaks_at) = (Some(client), ctx.now.mono.plus_ms(ACK_MS));
-    let mark = format!("ESTABLISH {}", job.mark(source));
-    replication::propagate(ctx, &slot_ranges::command(&mark));
+    (job.client, job.next_send) = (Some(client), ctx.now.mono.plus_ms(ACK_MS));
+    let record = format!("ESTABLISH {}", job.establish_args(source));
+    replication::propagate(ctx, &slot_ranges::command(&record));
     begin(ctx, job);
     Ok(())
 }
 
 fn begin(ctx: &mut Ctx<'_>, job: Job) {
-    ctx.out.log(Level::Notice, || format!("New slot import job created: {}.", job.title()));
+    ctx.out.log(Level::Notice, || format!("New slot import job created: {}.", job.description()));
     ctx.state.jobs.open.push(job);
 }
 
-/// A request of a client; `None` if that is no source.
-pub(crate) fn request(
+/// Handles a request from a migration source. Returns `None` for any other client.
+pub(crate) fn on_request(
     ctx: &mut Ctx<'_>,
     cluster: &mut ClusterState,
     client: ClientId,
@@ -87,75 +90,75 @@ pub(crate) fn request(
 ) -> Option<Outcome> {
     let at = ctx.state.jobs.open.iter().position(|job| job.client == Some(client))?;
     if let Some(session) = ctx.state.sessions.get_mut(&client) {
-        session.last = ctx.now.mono;
+        session.last_interaction = ctx.now.mono;
     }
     if !ctx.state.pauses.is_idle() && ctx.state.pauses.paused(ctx.now.mono).is_some() {
-        ctx.state.pauses.wait(client);
+        ctx.state.pauses.postpone(client);
         return Some(Outcome::Postponed);
     }
     let mut job = ctx.state.jobs.open.remove(at);
-    job.heard = ctx.now;
+    job.last_interaction = ctx.now;
     let mut rest = args;
-    let done = if slot_ranges::keyword(&mut rest, "CLUSTER")
-        && slot_ranges::keyword(&mut rest, "SYNCSLOTS")
+    let result = if slot_ranges::take_keyword(&mut rest, "CLUSTER")
+        && slot_ranges::take_keyword(&mut rest, "SYNCSLOTS")
     {
-        hear(ctx, cluster, &mut job, rest)
+        on_syncslots(ctx, cluster, &mut job, rest)
     } else {
-        write(ctx, cluster, &job, args)
+        apply_write(ctx, cluster, &job, args)
     };
-    let goes_on = done.is_ok() && job.stage != Stage::Success;
-    if !goes_on {
+    let keep_open = result.is_ok() && job.stage != Stage::Success;
+    if !keep_open {
         job.client = None;
     }
-    if let Err(why) = done {
-        reply.error_fmt(format_args!("ERR {why}"));
-        fail(ctx, cluster, &mut job, &why);
+    if let Err(reason) = result {
+        reply.error_fmt(format_args!("ERR {reason}"));
+        fail(ctx, cluster, &mut job, &reason);
     }
-    ctx.state.jobs.keep(at, job);
-    Some(if goes_on { Outcome::Silent } else { Outcome::Close })
+    ctx.state.jobs.put_back(at, job);
+    Some(if keep_open { Outcome::Silent } else { Outcome::Close })
 }
 
-/// A part of the copy, or a new write.
-fn write(
+/// Applies a command from the snapshot or the write stream.
+fn apply_write(
     ctx: &mut Ctx<'_>,
     cluster: &mut ClusterState,
     job: &Job,
     args: Args<'_>,
 ) -> Result<(), String> {
-    let row = command::known(args)?;
-    match (row.name, args) {
-        // Nobody sees these keys before all are there, so transactions need no care.
+    let spec = command::known(args)?;
+    match (spec.name, args) {
+        // The keys stay hidden until the import ends, so transactions need not be atomic.
         ("ping" | "multi" | "exec" | "spublish", _) | ("select", [_, b"0"]) => return Ok(()),
         ("select", _) => return Err("DB index is out of range".into()),
-        (name, _) if !command::writes_within(row, args, &job.slots) => {
+        (name, _) if !command::writes_within(spec, args, &job.slots) => {
             return Err(format!(
                 "The source sent '{name}', which is no write to the migrating slots"
             ));
         }
-        _ if command::is_full(ctx.state) => {
+        _ if command::is_over_maxmemory(ctx.state) => {
             return Err("Ran out of memory (OOM) during slot import".into());
         }
         _ => {}
     }
     if !ctx.state.persist.is_healthy() {
-        persistence::refusal(ctx).map_or(Ok(()), Err)?;
+        persistence::disk_error(ctx).map_or(Ok(()), Err)?;
     }
-    command::apply(ctx, cluster, row, args)?;
+    command::apply(ctx, cluster, spec, args)?;
     replication::propagate(ctx, args);
     Ok(())
 }
 
-/// The words behind `CLUSTER SYNCSLOTS`.
-fn hear(
+/// Handles the arguments of `CLUSTER SYNCSLOTS`.
+fn on_syncslots(
     ctx: &mut Ctx<'_>,
     cluster: &mut ClusterState,
     job: &mut Job,
     args: Args<'_>,
 ) -> Result<(), String> {
     let now = ctx.now.mono;
-    let what = args.first().map(|word| word.to_ascii_uppercase()).unwrap_or_default();
-    match (what.as_slice(), job.stage) {
-        (b"ACK", Stage::WaitingForAck) => enter(ctx, job, Stage::Receiving),
+    let subcommand = args.first().map(|arg| arg.to_ascii_uppercase()).unwrap_or_default();
+    match (subcommand.as_slice(), job.stage) {
+        (b"ACK", Stage::WaitingForAck) => set_stage(ctx, job, Stage::Receiving),
         (b"CAPA", Stage::Requested) => {
             if let ([_, b"EPOCH", number], Some(source)) = (args, job.peer)
                 && let Some(epoch) = parse_i64(number).and_then(|n| u64::try_from(n).ok())
@@ -168,18 +171,21 @@ fn hear(
             // A source with the same setting pauses for twice as long, and not before it has this request.
             // The other half is left for the claim to reach it.
             job.until = now.plus_ms(ctx.state.config.cluster_manual_failover_timeout_ms);
-            say(ctx, job, "REQUEST-PAUSE");
-            enter(ctx, job, Stage::WaitingForPaused);
+            send_syncslots(ctx, job, "REQUEST-PAUSE");
+            set_stage(ctx, job, Stage::WaitingForPaused);
         }
         (b"PAUSED", Stage::WaitingForPaused) => {
             job.until = job.until.max(now.plus_ms(AFTER_GRANT_MS / 2));
-            say(ctx, job, "REQUEST-FAILOVER");
-            enter(ctx, job, Stage::Requested);
+            send_syncslots(ctx, job, "REQUEST-FAILOVER");
+            set_stage(ctx, job, Stage::Requested);
         }
         (b"FAILOVER-GRANTED", Stage::Requested) => {
-            let broken = ctx.state.config.broken;
+            let disabled_guard = ctx.state.config.broken;
             if now > job.until
-                && !matches!(broken, DisabledGuard::NoMoveDeadline | DisabledGuard::NoMoveDoubt)
+                && !matches!(
+                    disabled_guard,
+                    DisabledGuard::NoMoveDeadline | DisabledGuard::NoMoveDoubt
+                )
             {
                 return Err(
                     "The go-ahead came too late: the source may be taking writes again".into()
@@ -195,44 +201,45 @@ fn hear(
     Ok(())
 }
 
-/// A job goes on, or ends.
+/// Advances or ends a job.
 pub(super) fn step(ctx: &mut Ctx<'_>, cluster: &ClusterState, job: &mut Job) {
     if ctx.state.is_replica() {
-        // Its keys are in the history that the new master goes on with, and that one deletes them.
+        // The imported keys are in the history that the new master continues, so it will delete
+        // them.
         if job.stage != Stage::AtMaster {
-            hang_up(ctx, job);
-            enter(ctx, job, Stage::AtMaster);
+            disconnect(ctx, job);
+            set_stage(ctx, job, Stage::AtMaster);
         }
     } else if job.stage == Stage::AtMaster {
-        inherit(ctx, cluster, job);
+        finish_inherited(ctx, cluster, job);
     } else if job.stage == Stage::CleaningUp {
-        if ctx.state.jobs.left.is_empty() && !ctx.state.repl.quiet {
+        if ctx.state.jobs.deleted_slots.is_empty() && !ctx.state.repl.is_stream_paused {
             finish(ctx, job, Stage::Failed);
         }
     } else if job.client.is_none() {
-        fail(ctx, cluster, job, &lost("source"));
-    } else if !has_all(cluster, job.peer, job) {
+        fail(ctx, cluster, job, &connection_lost_message("source"));
+    } else if !owns_all_slots(cluster, job.peer, job) {
         fail(ctx, cluster, job, "Slots are no longer owned by source node");
-    } else if let Some(why) = hindrance(ctx, cluster, job) {
-        fail(ctx, cluster, job, why);
-    } else if ctx.now.mono >= job.speaks_at {
-        job.speaks_at = ctx.now.mono.plus_ms(ACK_MS);
-        say(ctx, job, "ACK");
+    } else if let Some(reason) = abort_reason(ctx, cluster, job) {
+        fail(ctx, cluster, job, reason);
+    } else if ctx.now.mono >= job.next_send {
+        job.next_send = ctx.now.mono.plus_ms(ACK_MS);
+        send_syncslots(ctx, job, "ACK");
     }
 }
 
-/// A master finds an import that it did not begin, or not in this life.
-fn inherit(ctx: &mut Ctx<'_>, cluster: &ClusterState, job: &mut Job) {
-    if has_all(cluster, Some(cluster.my_id()), job) {
+/// Ends an import that was started by the previous master or before a restart.
+fn finish_inherited(ctx: &mut Ctx<'_>, cluster: &ClusterState, job: &mut Job) {
+    if owns_all_slots(cluster, Some(cluster.my_id()), job) {
         return finish(ctx, job, Stage::Success);
     }
     fail(ctx, cluster, job, "A failover or restart occurred during slot import");
 }
 
-/// The node has loaded its files.
+/// Resolves the imports found in the files that were just loaded.
 pub(crate) fn loaded(ctx: &mut Ctx<'_>, cluster: &ClusterState) {
-    if ctx.state.jobs.any(false) {
-        each(ctx, &mut |ctx, job| {
+    if ctx.state.jobs.has_active(false) {
+        for_each_job(ctx, &mut |ctx, job| {
             if job.stage == Stage::AtMaster {
                 step(ctx, cluster, job);
             }
@@ -240,73 +247,75 @@ pub(crate) fn loaded(ctx: &mut Ctx<'_>, cluster: &ClusterState) {
     }
 }
 
-fn fail(ctx: &mut Ctx<'_>, cluster: &ClusterState, job: &mut Job, why: &str) {
-    hang_up(ctx, job);
+fn fail(ctx: &mut Ctx<'_>, cluster: &ClusterState, job: &mut Job, reason: &str) {
+    disconnect(ctx, job);
     for slot in job.slots.iter().filter(|slot| !cluster.is_mine(*slot)) {
-        ctx.state.jobs.cut(&mut ctx.state.store, slot);
+        ctx.state.jobs.delete_slot(&mut ctx.state.store, slot);
     }
-    job.message = why.into();
-    enter(ctx, job, Stage::CleaningUp);
-    super::come_back(ctx, ctx.now.mono.plus_ms(1));
+    job.message = reason.into();
+    set_stage(ctx, job, Stage::CleaningUp);
+    super::wake_by(ctx, ctx.now.mono.plus_ms(1));
 }
 
-fn hang_up(ctx: &mut Ctx<'_>, job: &mut Job) {
+fn disconnect(ctx: &mut Ctx<'_>, job: &mut Job) {
     if let Some(client) = job.client.take() {
         clients::close(ctx, client);
     }
 }
 
-fn finish(ctx: &mut Ctx<'_>, job: &mut Job, how: Stage) {
-    let text = format!("FINISH STATE {} NAME {}", how.name(), job.name);
+fn finish(ctx: &mut Ctx<'_>, job: &mut Job, stage: Stage) {
+    let text = format!("FINISH STATE {} NAME {}", stage.name(), job.name);
     let mut command = slot_ranges::command(&text);
     if !job.message.is_empty() {
         command.extend([b"MESSAGE", job.message.as_bytes()]);
     }
     replication::propagate(ctx, &command);
-    enter(ctx, job, how);
+    set_stage(ctx, job, stage);
 }
 
-fn say(ctx: &mut Ctx<'_>, job: &Job, what: &str) {
-    // As any word to a client, it waits until what was written is as durable as `appendfsync` asks.
+fn send_syncslots(ctx: &mut Ctx<'_>, job: &Job, subcommand: &str) {
+    // Like any output to a client, this waits until earlier writes are as durable as `appendfsync`
+    // requires.
     if let Some(client) = job.client {
-        ctx.out.push(Effect::Push { client, bytes: slot_ranges::message(what).into() });
+        ctx.out.push(Effect::Push { client, bytes: slot_ranges::message(subcommand).into() });
     }
 }
 
-/// ESTABLISH, from a master or a file.
-pub(crate) fn told_of(ctx: &mut Ctx<'_>, args: Args<'_>) -> Result<(), String> {
-    let slot_ranges::Mark { name, slots, .. } = slot_ranges::mark(args)?;
-    let open = &mut ctx.state.jobs.open;
-    // One whose end was never told must not hide the keys of a later one for good.
-    open.retain(|job| job.stage != Stage::AtMaster || job.slots.both(&slots).is_empty());
-    if open.iter().all(|job| job.name != name) {
+/// Replays ESTABLISH from the master or the AOF.
+pub(crate) fn replay_establish(ctx: &mut Ctx<'_>, args: Args<'_>) -> Result<(), String> {
+    let slot_ranges::Establish { name, slots, .. } = slot_ranges::parse_establish(args)?;
+    let active = &mut ctx.state.jobs.open;
+    // An import whose FINISH never arrived must not hide the keys of a later one forever.
+    active.retain(|job| job.stage != Stage::AtMaster || job.slots.both(&slots).is_empty());
+    if active.iter().all(|job| job.name != name) {
         begin(ctx, Job::new(name, None, slots, Stage::AtMaster, ctx.now));
     }
     Ok(())
 }
 
-/// The imports that a snapshot names take the place of those that were known.
-pub(crate) fn told_by_snapshot(ctx: &mut Ctx<'_>, marks: &[Vec<u8>]) {
+/// Replaces the replicated imports with those listed in a snapshot.
+pub(crate) fn told_by_snapshot(ctx: &mut Ctx<'_>, records: &[Vec<u8>]) {
     ctx.state.jobs.open.retain(|job| job.stage != Stage::AtMaster);
-    for mark in marks {
-        let args: Vec<&[u8]> = mark.split(|byte| *byte == b' ').collect();
-        // As any field of a snapshot that cannot be read, it is passed over.
-        drop(told_of(ctx, &args));
+    for record in records {
+        let args: Vec<&[u8]> = record.split(|byte| *byte == b' ').collect();
+        // A malformed record is ignored, like any other malformed auxiliary field.
+        drop(replay_establish(ctx, &args));
     }
 }
 
-/// `FINISH STATE success|failed NAME name [MESSAGE text]`, from a master or a file. Its DELs came before.
-pub(crate) fn told_of_end(ctx: &mut Ctx<'_>, args: Args<'_>) -> Result<(), String> {
+/// Replays `FINISH STATE success|failed NAME name [MESSAGE text]` from the master or the AOF. The
+/// DELs of a failed import precede it.
+pub(crate) fn replay_finish(ctx: &mut Ctx<'_>, args: Args<'_>) -> Result<(), String> {
     let field = |name: &[u8]| {
         let pair = args.chunks_exact(2).find(|pair| pair[0].eq_ignore_ascii_case(name));
         pair.map(|pair| pair[1]).unwrap_or_default()
     };
     let name = NodeId::from_bytes(field(b"NAME")).ok_or(slot_ranges::SYNTAX)?;
-    let is_good = field(b"STATE").eq_ignore_ascii_case(b"success");
-    each(ctx, &mut |ctx, job| {
+    let succeeded = field(b"STATE").eq_ignore_ascii_case(b"success");
+    for_each_job(ctx, &mut |ctx, job| {
         if job.name == name && job.stage == Stage::AtMaster {
             job.message = String::from_utf8_lossy(field(b"MESSAGE")).into_owned();
-            enter(ctx, job, if is_good { Stage::Success } else { Stage::Failed });
+            set_stage(ctx, job, if succeeded { Stage::Success } else { Stage::Failed });
         }
     });
     Ok(())

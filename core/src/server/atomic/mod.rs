@@ -1,17 +1,18 @@
-//! Slots that move at once: atomic slot migration, as Valkey 9 speaks it.
+//! Atomic slot migration, compatible with Valkey 9.
 //!
-//! The source dials the target's data port, sends the keys of the slots as commands and then each new
-//! write to them, while it goes on serving. When the target has caught up, the source pauses all writes
-//! and gives its go-ahead, and the target takes the slots. Clients see one wait and one MOVED.
+//! The source connects to the target's data port and sends the keys of the slots as commands,
+//! followed by every new write to them, while it keeps serving. When the target has caught up, the
+//! source pauses all writes and grants the failover, and the target takes the slots. Clients see
+//! one pause and one MOVED.
 //!
 //! ```text
 //! source  ESTABLISH      ACK, keys, SNAPSHOT-EOF               PAUSED                  FAILOVER-GRANTED
 //! target            +OK                         REQUEST-PAUSE         REQUEST-FAILOVER                  PONG to all
 //! ```
 //!
-//! `export` is the source, `import` the target with its replicas and files, `handoff_timeout` a source that hears
-//! nothing after its go-ahead; `slot_ranges` reads orders, `cleanup` deletes. Who owns the slots is decided in
-//! `cluster/rules/slot_handoff.rs`.
+//! `export` implements the source and `import` the target. `handoff_timeout` handles a grant that
+//! gets no response, `slot_ranges` parses arguments, and `cleanup` deletes keys. Slot ownership is
+//! decided in `cluster/rules/slot_handoff.rs`.
 
 mod cleanup;
 pub(crate) mod export;
@@ -33,23 +34,24 @@ use crate::{
     time::Instant,
 };
 
-/// Each side says once a second that it is there, as in Valkey.
+/// Each side sends an ACK once a second, as in Valkey.
 const ACK_MS: u64 = 1000;
-/// Time limits are looked at as often as those of the cluster.
-const LOOK_MS: u64 = 100;
-/// A source stays paused for at least so long after its go-ahead, as Valkey's does.
+/// Timeouts are checked at the rate of the cluster tick.
+const TICK_MS: u64 = 100;
+/// The minimum time that the source stays paused after the grant, as in Valkey.
 const AFTER_GRANT_MS: u64 = 2000;
 
-/// Ends a turn: each job goes on as far as it can.
+/// Advances every job at the end of a turn.
 pub(crate) fn settle(ctx: &mut Ctx<'_>, cluster: &mut ClusterState) {
     let jobs = &mut ctx.state.jobs;
     jobs.garbage = None;
-    let is_idle = jobs.due.take().is_none() && jobs.open.is_empty() && jobs.left.is_empty();
+    let is_idle =
+        jobs.due.take().is_none() && jobs.open.is_empty() && jobs.deleted_slots.is_empty();
     if is_idle || ctx.state.persist.loading.is_some() {
         return;
     }
-    export::pass_on_writes(ctx);
-    each(ctx, &mut |ctx, job| {
+    export::forward_writes(ctx);
+    for_each_job(ctx, &mut |ctx, job| {
         if job.is_export {
             export::step(ctx, cluster, job);
         } else {
@@ -57,40 +59,40 @@ pub(crate) fn settle(ctx: &mut Ctx<'_>, cluster: &mut ClusterState) {
         }
     });
     ctx.state.jobs.was_flushed = false;
-    // It has no end of its own: no write may slip in between that and the next look at the jobs.
+    // The pause has no deadline, so that no write slips in before the jobs are checked again.
     if ctx.state.jobs.open.iter().any(|job| job.pauses(ctx.now.mono)) {
-        ctx.state.pauses.pause(Purpose::Slots, Scope::Writes, Instant::NEVER);
+        ctx.state.pauses.pause(Purpose::SlotMigration, Scope::Writes, Instant::NEVER);
     } else {
-        ctx.state.pauses.unpause(Purpose::Slots);
+        ctx.state.pauses.unpause(Purpose::SlotMigration);
     }
     cleanup::step(ctx, cluster);
 }
 
-/// Does something with each open job.
-fn each(ctx: &mut Ctx<'_>, act: &mut dyn FnMut(&mut Ctx<'_>, &mut Job)) {
-    let mut at = 0;
-    while at < ctx.state.jobs.open.len() {
-        let mut job = ctx.state.jobs.open.remove(at);
-        act(ctx, &mut job);
-        let stays = !job.stage.is_end();
-        ctx.state.jobs.keep(at, job);
-        at += usize::from(stays);
-        come_back(ctx, ctx.now.mono.plus_ms(LOOK_MS));
+/// Calls `f` on each active job.
+fn for_each_job(ctx: &mut Ctx<'_>, f: &mut dyn FnMut(&mut Ctx<'_>, &mut Job)) {
+    let mut index = 0;
+    while index < ctx.state.jobs.open.len() {
+        let mut job = ctx.state.jobs.open.remove(index);
+        f(ctx, &mut job);
+        let is_active = !job.stage.is_end();
+        ctx.state.jobs.put_back(index, job);
+        index += usize::from(is_active);
+        wake_by(ctx, ctx.now.mono.plus_ms(TICK_MS));
     }
 }
 
 /// Asks for a turn at `at` at the latest.
-fn come_back(ctx: &mut Ctx<'_>, at: Instant) {
+fn wake_by(ctx: &mut Ctx<'_>, at: Instant) {
     let due = &mut ctx.state.jobs.due;
     *due = Some(due.map_or(at, |due| due.min(at)));
 }
 
-/// A line about a job.
-fn log(ctx: &mut Ctx<'_>, level: Level, job: &Job, what: &str) {
-    ctx.out.log(level, || format!("Slot migration {} {what}", job.title()));
+/// Logs a line about a job.
+fn log(ctx: &mut Ctx<'_>, level: Level, job: &Job, message: &str) {
+    ctx.out.log(level, || format!("Slot migration {} {message}", job.description()));
 }
 
-fn enter(ctx: &mut Ctx<'_>, job: &mut Job, stage: Stage) {
+fn set_stage(ctx: &mut Ctx<'_>, job: &mut Job, stage: Stage) {
     let line = format!("state transition: {} -> {}", job.stage.name(), stage.name());
     log(ctx, Level::Notice, job, &line);
     (job.stage, job.updated) = (stage, ctx.now.wall);
@@ -101,9 +103,9 @@ fn enter(ctx: &mut Ctx<'_>, job: &mut Job, stage: Stage) {
     }
 }
 
-/// What ends a job on either side before the go-ahead.
-fn hindrance(ctx: &Ctx<'_>, cluster: &ClusterState, job: &Job) -> Option<&'static str> {
-    let silent_ms = ctx.now.mono.ms_since(job.heard.mono);
+/// The reason, if any, to abort a job on either side before the grant.
+fn abort_reason(ctx: &Ctx<'_>, cluster: &ClusterState, job: &Job) -> Option<&'static str> {
+    let silent_ms = ctx.now.mono.ms_since(job.last_interaction.mono);
     if ctx.state.jobs.was_flushed {
         Some("Data was flushed")
     } else if cluster.manual.is_some() {
@@ -115,17 +117,17 @@ fn hindrance(ctx: &Ctx<'_>, cluster: &ClusterState, job: &Job) -> Option<&'stati
     }
 }
 
-/// Whether `owner` has all slots of the job, as this node believes.
-fn has_all(cluster: &ClusterState, owner: Option<NodeId>, job: &Job) -> bool {
-    known(cluster, owner).is_some_and(|peer| job.slots.without(&peer.slots).is_empty())
+/// Whether `owner` owns all slots of the job in this node's view.
+fn owns_all_slots(cluster: &ClusterState, owner: Option<NodeId>, job: &Job) -> bool {
+    find_peer(cluster, owner).is_some_and(|peer| job.slots.without(&peer.slots).is_empty())
 }
 
-fn known(cluster: &ClusterState, id: Option<NodeId>) -> Option<&Peer> {
+fn find_peer(cluster: &ClusterState, id: Option<NodeId>) -> Option<&Peer> {
     cluster.peers.get(cluster.peers.find(id?)?)
 }
 
 /// The message of a job whose connection has ended.
-fn lost(other: &str) -> String {
+fn connection_lost_message(other: &str) -> String {
     format!(
         "Connection lost to {other}. Check CLUSTER GETSLOTMIGRATIONS on the {other} node for more \
          information."

@@ -1,4 +1,4 @@
-//! How are ranges of slots read, in MIGRATESLOTS and in ESTABLISH? Refusals are worded as by Valkey 9.1.
+//! Parses the arguments of MIGRATESLOTS and ESTABLISH, and encodes SYNCSLOTS messages.
 
 use alloc::{format, string::String, vec::Vec};
 
@@ -11,42 +11,42 @@ use crate::{
 
 pub(super) const SYNTAX: &str = "syntax error";
 
-/// What stands behind ESTABLISH.
-pub(super) struct Mark {
+/// The arguments of ESTABLISH.
+pub(super) struct Establish {
     pub source: Option<NodeId>,
     pub name: NodeId,
     pub slots: SlotSet,
 }
 
-/// `CLUSTER SYNCSLOTS` and these words.
-pub(super) fn command(what: &str) -> Vec<&[u8]> {
-    ["CLUSTER", "SYNCSLOTS"].into_iter().chain(what.split(' ')).map(str::as_bytes).collect()
+/// Builds `CLUSTER SYNCSLOTS` followed by the space-separated `subcommand`.
+pub(super) fn command(subcommand: &str) -> Vec<&[u8]> {
+    ["CLUSTER", "SYNCSLOTS"].into_iter().chain(subcommand.split(' ')).map(str::as_bytes).collect()
 }
 
-/// The same, encoded.
-pub(super) fn message(what: &str) -> Vec<u8> {
-    wire::encoded(&command(what))
+/// Like [`command`], encoded as RESP.
+pub(super) fn message(subcommand: &str) -> Vec<u8> {
+    wire::encode_to_vec(&command(subcommand))
 }
 
-/// Takes a keyword off the front, if it stands there.
-pub(super) fn keyword(words: &mut Args<'_>, name: &str) -> bool {
-    // `valkey-cli` 9.1 sends SLOTSRANGE with the zero that ends it in C.
-    let first = words.first().map(|word| word.strip_suffix(b"\0").unwrap_or(word));
-    let is_there = first.is_some_and(|word| word.eq_ignore_ascii_case(name.as_bytes()));
-    *words = &words[usize::from(is_there)..];
-    is_there
+/// Consumes the keyword `name` if it is the next argument.
+pub(super) fn take_keyword(args: &mut Args<'_>, name: &str) -> bool {
+    // `valkey-cli` 9.1 sends SLOTSRANGE with a trailing NUL.
+    let first = args.first().map(|arg| arg.strip_suffix(b"\0").unwrap_or(arg));
+    let found = first.is_some_and(|arg| arg.eq_ignore_ascii_case(name.as_bytes()));
+    *args = &args[usize::from(found)..];
+    found
 }
 
-/// Takes pairs of slots off the front, up to a word that is no number.
-pub(super) fn ranges(words: &mut Args<'_>) -> Result<SlotSet, String> {
-    let slot = |word: &[u8]| {
-        let number = parse_i64(word).and_then(|n| u16::try_from(n).ok());
+/// Consumes pairs of slots up to the first argument that is not a number.
+pub(super) fn parse_ranges(args: &mut Args<'_>) -> Result<SlotSet, String> {
+    let slot = |arg: &[u8]| {
+        let number = parse_i64(arg).and_then(|n| u16::try_from(n).ok());
         number.and_then(Slot::new).ok_or("Invalid or out of range slot")
     };
     let mut slots = SlotSet::new();
-    while let Some(first) = words.first().filter(|word| parse_i64(word).is_some()) {
+    while let Some(first) = args.first().filter(|arg| parse_i64(arg).is_some()) {
         let first = slot(first)?;
-        let last = slot(words.get(1).ok_or("No end slot for final slot range")?)?;
+        let last = slot(args.get(1).ok_or("No end slot for final slot range")?)?;
         if first > last {
             return Err(format!(
                 "Start slot number {first} is greater than end slot number {last}."
@@ -55,12 +55,12 @@ pub(super) fn ranges(words: &mut Args<'_>) -> Result<SlotSet, String> {
         if !Slot::range(first, last).all(|slot| slots.insert(slot)) {
             return Err(format!("Slot range {first}-{last} overlaps with a previous range."));
         }
-        *words = &words[2..];
+        *args = &args[2..];
     }
     if slots.is_empty() { Err("No slot ranges specified".into()) } else { Ok(slots) }
 }
 
-/// The one owner of some slots.
+/// The node that owns all of `slots`.
 pub(super) fn owner(cluster: &ClusterState, slots: &SlotSet) -> Result<Option<PeerIdx>, String> {
     let mut found = None;
     for slot in slots.iter() {
@@ -73,23 +73,23 @@ pub(super) fn owner(cluster: &ClusterState, slots: &SlotSet) -> Result<Option<Pe
     Ok(found)
 }
 
-/// `SOURCE id NAME name SLOTSRANGE first last …`, in any order.
-pub(super) fn mark(mut words: Args<'_>) -> Result<Mark, String> {
+/// Parses `SOURCE id NAME name SLOTSRANGE first last …`, in any order.
+pub(super) fn parse_establish(mut args: Args<'_>) -> Result<Establish, String> {
     let (mut source, mut name, mut slots) = (None, None, None);
-    while !words.is_empty() {
-        let field = if keyword(&mut words, "SLOTSRANGE") {
-            slots = Some(ranges(&mut words)?);
+    while !args.is_empty() {
+        let field = if take_keyword(&mut args, "SLOTSRANGE") {
+            slots = Some(parse_ranges(&mut args)?);
             continue;
-        } else if keyword(&mut words, "SOURCE") {
+        } else if take_keyword(&mut args, "SOURCE") {
             &mut source
-        } else if keyword(&mut words, "NAME") {
+        } else if take_keyword(&mut args, "NAME") {
             &mut name
         } else {
             return Err(SYNTAX.into());
         };
-        let (id, rest) = words.split_first().ok_or(SYNTAX)?;
+        let (id, rest) = args.split_first().ok_or(SYNTAX)?;
         *field = Some(NodeId::from_bytes(id).ok_or(SYNTAX)?);
-        words = rest;
+        args = rest;
     }
-    Ok(Mark { source, name: name.ok_or(SYNTAX)?, slots: slots.ok_or(SYNTAX)? })
+    Ok(Establish { source, name: name.ok_or(SYNTAX)?, slots: slots.ok_or(SYNTAX)? })
 }

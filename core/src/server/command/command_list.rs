@@ -1,13 +1,13 @@
 //! The commands that COMMAND lists: all of them, or the few that a sentinel has.
 //!
-//! A sentinel answers SENTINEL by itself, so its row has no handler here.
+//! The sentinel handles SENTINEL itself, so these rows exist only for introspection.
 
 use alloc::vec::Vec;
 
 use super::{Call, keyspecs::NO_KEYS, rows::rows, table, table::Command};
 use crate::server::Ctx;
 
-/// What a sentinel shares with a server.
+/// The server commands that a sentinel also has.
 const SHARED: [&[u8]; 14] = [
     b"acl",
     b"auth",
@@ -26,20 +26,20 @@ const SHARED: [&[u8]; 14] = [
 ];
 
 /// The commands that COMMAND lists.
-pub(super) fn listed(ctx: &Ctx<'_>) -> Vec<&'static Command> {
+pub(super) fn visible_commands(ctx: &Ctx<'_>) -> Vec<&'static Command> {
     if !ctx.state.is_sentinel {
         return table::all().iter().collect();
     }
-    SHARED.iter().filter_map(|name| table::find(name)).chain(OWN).collect()
+    SHARED.iter().filter_map(|name| table::find(name)).chain(SENTINEL_ONLY).collect()
 }
 
-/// The row of a command by its name; of a subcommand by `container|subcommand`.
+/// Finds a command by name, or a subcommand by `container|subcommand`.
 pub(super) fn by_full_name(ctx: &Ctx<'_>, name: &[u8]) -> Option<&'static Command> {
     let bar = name.iter().position(|byte| *byte == b'|');
     let (name, sub) = name.split_at(bar.unwrap_or(name.len()));
     let command = if ctx.state.is_sentinel {
-        let is_it = |command: &&Command| command.name.as_bytes().eq_ignore_ascii_case(name);
-        listed(ctx).into_iter().find(is_it)?
+        let is_match = |command: &&Command| command.name.as_bytes().eq_ignore_ascii_case(name);
+        visible_commands(ctx).into_iter().find(is_match)?
     } else {
         table::find(name)?
     };
@@ -49,56 +49,56 @@ pub(super) fn by_full_name(ctx: &Ctx<'_>, name: &[u8]) -> Option<&'static Comman
     }
 }
 
-/// The sentinel has answered before.
-const fn elsewhere(_: &mut Ctx<'_>, _: &mut Call<'_>) {}
+/// A placeholder handler that is never called.
+const fn no_handler(_: &mut Ctx<'_>, _: &mut Call<'_>) {}
 
-rows!(OWN "":
+rows!(SENTINEL_ONLY "":
     "sentinel" -2 [ADMIN] [] NO_KEYS []
-        Sentinel "2.8.4" "Tells about and steers the watching of masters." => elsewhere, SENTINEL;
+        Sentinel "2.8.4" "Tells about and steers the watching of masters." => no_handler, SENTINEL;
 );
 
 rows!(SENTINEL "sentinel|":
     "ckquorum" 3 [ADMIN] [] NO_KEYS []
         Sentinel "2.8.4" "Tells whether enough sentinels are there to agree and to elect."
-        => elsewhere;
+        => no_handler;
     "config" -3 [ADMIN] [] NO_KEYS []
-        Sentinel "6.2.0" "Reads or changes directives of this sentinel." => elsewhere;
+        Sentinel "6.2.0" "Reads or changes directives of this sentinel." => no_handler;
     "debug" -2 [ADMIN] [] NO_KEYS []
-        Sentinel "7.0.0" "Shows or changes how often what happens." => elsewhere;
+        Sentinel "7.0.0" "Shows or changes how often what happens." => no_handler;
     "failover" 3 [ADMIN] [] NO_KEYS []
-        Sentinel "2.8.4" "Replaces a master at once, without asking the others." => elsewhere;
+        Sentinel "2.8.4" "Replaces a master at once, without asking the others." => no_handler;
     "flushconfig" 2 [ADMIN] [] NO_KEYS []
-        Sentinel "2.8.4" "Writes the configuration file." => elsewhere;
+        Sentinel "2.8.4" "Writes the configuration file." => no_handler;
     "get-master-addr-by-name" 3 [ADMIN] [] NO_KEYS []
-        Sentinel "2.8.4" "The address that clients should use." => elsewhere;
+        Sentinel "2.8.4" "The address that clients should use." => no_handler;
     "help" 2 [LOADING STALE] [] NO_KEYS []
-        Sentinel "6.2.0" "Lists these subcommands." => elsewhere;
+        Sentinel "6.2.0" "Lists these subcommands." => no_handler;
     "info-cache" -3 [ADMIN] [] NO_KEYS []
-        Sentinel "3.2.0" "The last INFO of a master and its replicas." => elsewhere;
+        Sentinel "3.2.0" "The last INFO of a master and its replicas." => no_handler;
     "is-master-down-by-addr" 6 [ADMIN] [] NO_KEYS []
-        Sentinel "2.8.4" "What other sentinels ask this one." => elsewhere;
+        Sentinel "2.8.4" "What other sentinels ask this one." => no_handler;
     "master" 3 [ADMIN] [] NO_KEYS []
-        Sentinel "2.8.4" "What is known of a master." => elsewhere;
+        Sentinel "2.8.4" "What is known of a master." => no_handler;
     "masters" 2 [ADMIN] [] NO_KEYS []
-        Sentinel "2.8.4" "The same of all masters." => elsewhere;
+        Sentinel "2.8.4" "The same of all masters." => no_handler;
     "monitor" 6 [ADMIN] [] NO_KEYS []
-        Sentinel "2.8.4" "Watches a new master." => elsewhere;
+        Sentinel "2.8.4" "Watches a new master." => no_handler;
     "myid" 2 [ADMIN] [] NO_KEYS []
-        Sentinel "6.2.0" "The name of this sentinel." => elsewhere;
+        Sentinel "6.2.0" "The name of this sentinel." => no_handler;
     "pending-scripts" 2 [ADMIN] [] NO_KEYS []
-        Sentinel "2.8.4" "Scripts that run or wait." => elsewhere;
+        Sentinel "2.8.4" "Scripts that run or wait." => no_handler;
     "remove" 3 [ADMIN] [] NO_KEYS []
-        Sentinel "2.8.4" "Watches a master no longer." => elsewhere;
+        Sentinel "2.8.4" "Watches a master no longer." => no_handler;
     "replicas" 3 [ADMIN] [] NO_KEYS []
-        Sentinel "5.0.0" "What is known of its replicas." => elsewhere;
+        Sentinel "5.0.0" "What is known of its replicas." => no_handler;
     "reset" 3 [ADMIN] [] NO_KEYS []
-        Sentinel "2.8.4" "Forgets what was found out about masters." => elsewhere;
+        Sentinel "2.8.4" "Forgets what was found out about masters." => no_handler;
     "sentinels" 3 [ADMIN] [] NO_KEYS []
-        Sentinel "2.8.4" "What is known of the other sentinels." => elsewhere;
+        Sentinel "2.8.4" "What is known of the other sentinels." => no_handler;
     "set" -5 [ADMIN] [] NO_KEYS []
-        Sentinel "2.8.4" "Changes directives of a master." => elsewhere;
+        Sentinel "2.8.4" "Changes directives of a master." => no_handler;
     "simulate-failure" -3 [ADMIN] [] NO_KEYS []
-        Sentinel "3.2.0" "Not available here." => elsewhere;
+        Sentinel "3.2.0" "Not available here." => no_handler;
     "slaves" 3 [ADMIN] [] NO_KEYS []
-        Sentinel "2.8.0" "The older name of REPLICAS." => elsewhere;
+        Sentinel "2.8.0" "The older name of REPLICAS." => no_handler;
 );

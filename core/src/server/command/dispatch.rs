@@ -1,16 +1,16 @@
-//! From a request to its handler, and what follows a write.
+//! Command dispatch, and the propagation of writes.
 //!
-//! A request is looked up, checked (`refusals`), and then run, or queued if MULTI has begun.
+//! A request is looked up, checked (`checks`), and then run, or queued if MULTI has begun.
 //! Clients that watch or wait for the changed keys are notified, and replicas get the change.
 
 use alloc::{string::String, vec::Vec};
 
 use super::{
     Args, Call, Outcome, Propagate,
-    error_text::{refuse_arity, refuse_unknown},
+    checks::{Caller, Rejection, check, must_postpone},
+    error_text::{reply_unknown, reply_wrong_arity},
     exec::{self, blocking, transaction},
-    key_slots::sole_slot,
-    refusals::{Caller, Refused, check, must_wait},
+    key_slots::single_key_slot,
     statistics,
     table::{self, Command, flag},
 };
@@ -22,7 +22,7 @@ use crate::{
         Ctx, atomic,
         resp::{Protocol, ReplyBuf},
         rules::{replica_writes, replication, watch},
-        session::Replies,
+        session::ReplyMode,
     },
     slot::{Slot, key_slot},
 };
@@ -35,13 +35,13 @@ pub(crate) fn execute(
     args: Args<'_>,
     reply: &mut ReplyBuf,
 ) -> Outcome {
-    if let Some(outcome) = atomic::import::request(ctx, cluster, client, args, reply) {
+    if let Some(outcome) = atomic::import::on_request(ctx, cluster, client, args, reply) {
         return outcome;
     }
-    answer(ctx, cluster, client, table::lookup(args), args, reply)
+    dispatch(ctx, cluster, client, table::lookup(args), args, reply)
 }
 
-/// Answers a command that `rename-command` has taken away as one that never was.
+/// Rejects a command that `rename-command` has removed as unknown.
 pub(crate) fn refuse_gone(
     ctx: &mut Ctx<'_>,
     cluster: &mut ClusterState,
@@ -49,10 +49,10 @@ pub(crate) fn refuse_gone(
     args: Args<'_>,
     reply: &mut ReplyBuf,
 ) -> Outcome {
-    answer(ctx, cluster, client, Err(table::Unknown::Command), args, reply)
+    dispatch(ctx, cluster, client, Err(table::Unknown::Command), args, reply)
 }
 
-fn answer(
+fn dispatch(
     ctx: &mut Ctx<'_>,
     cluster: &mut ClusterState,
     client: ClientId,
@@ -62,8 +62,8 @@ fn answer(
 ) -> Outcome {
     ctx.state.stats.commands += 1;
     ctx.state.record.last = None;
-    let mark = reply.len();
-    let found = found.map(|command| exec::scripts::declared(ctx.state, command, args));
+    let reply_start = reply.len();
+    let found = found.map(|command| exec::scripts::with_script_flags(ctx.state, command, args));
     let caller = caller(ctx, client, found.ok());
     ctx.state.scripts.asking = caller.asking;
     let checked = match found {
@@ -72,50 +72,54 @@ fn answer(
         }
         // An HTTP request: a web page can make a browser send one to this port, with commands in
         // the lines that follow.
-        Err(_) if args.first().is_some_and(|word| speaks_http(word)) => {
-            return hang_up_on_http(ctx, client);
+        Err(_) if args.first().is_some_and(|arg| is_http(arg)) => {
+            return close_on_http(ctx, client);
         }
         Err(unknown) => {
-            refuse_unknown(unknown, args, reply);
-            Err(Refused::Here)
+            reply_unknown(unknown, args, reply);
+            Err(Rejection::Local)
         }
     };
     let outcome = match checked {
         Ok((command, _))
-            if !ctx.state.pauses.is_idle() && must_wait(ctx, command, args, caller) =>
+            if !ctx.state.pauses.is_idle() && must_postpone(ctx, command, args, caller) =>
         {
             return postpone(ctx, caller);
         }
-        Ok((command, _)) if caller.in_multi && !command.is(flag::IN_MULTI) => {
+        Ok((command, _)) if caller.in_multi && !command.has_flag(flag::NO_QUEUE) => {
             transaction::queue(ctx, client, command, args, reply)
         }
         Ok((command, slot)) => run(ctx, cluster, client, command, args, slot, reply),
-        Err(how) => {
-            statistics::refused(ctx, found.ok(), reply.as_bytes().get(mark..).unwrap_or_default());
+        Err(rejection) => {
+            statistics::record_rejected(
+                ctx,
+                found.ok(),
+                reply.as_bytes().get(reply_start..).unwrap_or_default(),
+            );
             if caller.in_multi || found.is_ok_and(transaction::is_exec) {
-                transaction::refused(ctx, client, found.ok(), how, mark, reply);
+                transaction::on_rejected(ctx, client, found.ok(), rejection, reply_start, reply);
             }
             Outcome::Done
         }
     };
     if caller.is_replica {
         // Nothing but the stream goes to a replica.
-        reply.truncate(mark);
+        reply.truncate(reply_start);
         if matches!(outcome, Outcome::Done | Outcome::AfterPersist) {
             return Outcome::Silent;
         }
     }
-    if caller.replies != Replies::On {
-        silence(ctx, caller, found.ok(), mark, reply);
+    if caller.reply_mode != ReplyMode::On {
+        suppress_reply(ctx, caller, found.ok(), reply_start, reply);
     }
     outcome
 }
 
-fn speaks_http(word: &[u8]) -> bool {
-    [&b"post"[..], b"host:"].iter().any(|name| word.eq_ignore_ascii_case(name))
+fn is_http(arg: &[u8]) -> bool {
+    [&b"post"[..], b"host:"].iter().any(|name| arg.eq_ignore_ascii_case(name))
 }
 
-fn hang_up_on_http(ctx: &mut Ctx<'_>, client: ClientId) -> Outcome {
+fn close_on_http(ctx: &mut Ctx<'_>, client: ClientId) -> Outcome {
     let remote = ctx.state.sessions.get(&client).and_then(|session| session.remote);
     ctx.out.log(Level::Warning, || {
         let from = remote.map_or_else(|| "a local socket".into(), |addr| alloc::format!("{addr}"));
@@ -132,19 +136,19 @@ fn hang_up_on_http(ctx: &mut Ctx<'_>, client: ClientId) -> Outcome {
 fn caller(ctx: &mut Ctx<'_>, client: ClientId, command: Option<&'static Command>) -> Caller {
     let now = ctx.now.mono;
     let Some(session) = ctx.state.sessions.get_mut(&client) else {
-        // If a driver does not announce its clients (some tests), they are trusted.
+        // Clients without a session, as in some tests, count as authenticated.
         return Caller {
             client,
             authenticated: true,
             readonly: false,
             asking: false,
             in_multi: false,
-            only_listens: false,
+            is_resp2_subscriber: false,
             is_replica: false,
-            replies: Replies::On,
+            reply_mode: ReplyMode::On,
         };
     };
-    session.last = now;
+    session.last_interaction = now;
     ctx.state.store.select(session.database);
     if let Some(command) = command {
         session.command = (command.container, command.name);
@@ -156,13 +160,13 @@ fn caller(ctx: &mut Ctx<'_>, client: ClientId, command: Option<&'static Command>
         asking: session.asking,
         in_multi: session.multi.is_some(),
         is_replica: session.is_replica,
-        only_listens: session.subscribed && session.protocol == Protocol::Resp2,
-        replies: session.replies,
+        is_resp2_subscriber: session.subscribed && session.protocol == Protocol::Resp2,
+        reply_mode: session.reply_mode,
     };
     // ASKING lasts for one command, even if that fails; in a transaction until its end.
     if caller.asking
         && !caller.in_multi
-        && command.is_none_or(|command| !command.is(flag::KEEPS_ASKING))
+        && command.is_none_or(|command| !command.has_flag(flag::KEEPS_ASKING))
     {
         session.asking = false;
     }
@@ -179,9 +183,9 @@ fn run(
     slot: Option<Slot>,
     reply: &mut ReplyBuf,
 ) -> Outcome {
-    replication::open_unit(ctx);
+    replication::begin_batch(ctx);
     ctx.state.tracking.current = Some(client);
-    if command.is(flag::WRITE | flag::READONLY | flag::RUNS_QUEUE) {
+    if command.has_flag(flag::WRITE | flag::READONLY | flag::RUNS_QUEUE) {
         ctx.out.touch();
     }
     let mut call = Call {
@@ -193,35 +197,34 @@ fn run(
         reply,
         propagate: Propagate::Nothing,
         outcome: Outcome::Done,
-        may_wait: true,
+        may_block: true,
     };
-    let mark = call.reply.len();
+    let reply_start = call.reply.len();
     handle(ctx, &mut call);
     let Call { cluster, propagate, outcome, reply, .. } = call;
-    let place = if outcome == Outcome::Blocked {
+    let index = if outcome == Outcome::Blocked {
         None
     } else {
-        let answer = reply.as_bytes().get(mark..).unwrap_or_default();
-        statistics::ran(ctx, client, command, args, answer)
+        let response = reply.as_bytes().get(reply_start..).unwrap_or_default();
+        statistics::record_call(ctx, client, command, args, response)
     };
     exec::tracking::track(ctx, client, command, args);
-    exec::tracking::end(ctx, client, command);
+    exec::tracking::reset_caching(ctx, client, command);
     finish(ctx, client, command, args, propagate);
     // While a script runs (this is another client's command), no client may see half of its work.
     if ctx.state.blocked.has_ready() && !ctx.state.scripts.is_running {
         blocking::serve(ctx, cluster);
     }
     ctx.state.tracking.current = None;
-    if !ctx.state.tracking.own.is_empty() {
-        reply.raw(&core::mem::take(&mut ctx.state.tracking.own));
+    if !ctx.state.tracking.deferred.is_empty() {
+        reply.raw(&core::mem::take(&mut ctx.state.tracking.deferred));
     }
-    // The driver has measured this command, not those that were just served.
-    ctx.state.record.last = place;
+    // The driver's timing refers to this command, not to the blocked clients just served.
+    ctx.state.record.last = index;
     outcome
 }
 
-/// What follows a command that ran in a unit of its own: watching and waiting clients are notified,
-/// and replicas get the change.
+/// Completes a top-level command: notifies watching and blocked clients, and propagates its batch.
 pub(super) fn finish(
     ctx: &mut Ctx<'_>,
     client: ClientId,
@@ -231,21 +234,21 @@ pub(super) fn finish(
 ) {
     let before = ctx.state.repl.offset;
     if propagate != Propagate::Nothing {
-        wrote(ctx, command, args, &propagate);
-        if propagate.is_one() && ctx.state.repl.unit.commands.is_empty() {
-            // A single command needs no collecting; almost every write is one.
-            ctx.state.repl.unit.open = false;
+        after_write(ctx, command, args, &propagate);
+        if propagate.is_single() && ctx.state.repl.batch.commands.is_empty() {
+            // A single command, the usual case, needs no buffering.
+            ctx.state.repl.batch.open = false;
         }
-        spread(ctx, args, propagate);
+        propagate_command(ctx, args, propagate);
     }
-    let is_loose = command.keys.is_empty() && command.is(flag::READONLY);
-    replication::close_unit(ctx, is_loose);
+    let independent = command.keys.is_empty() && command.has_flag(flag::READONLY);
+    replication::end_batch(ctx, independent);
     if ctx.state.repl.offset != before {
-        replication::wrote(ctx, client);
+        replication::record_write_offset(ctx, client);
     }
 }
 
-/// Runs a command of a transaction, within the unit that EXEC opened.
+/// Runs a command of a transaction or script, within the batch that is already open.
 pub(super) fn run_queued(
     ctx: &mut Ctx<'_>,
     cluster: &mut ClusterState,
@@ -257,10 +260,10 @@ pub(super) fn run_queued(
     // In a cluster, all keys of the transaction were checked to share a slot; elsewhere each
     // command finds its own.
     let slot = if ctx.state.config.cluster_enabled {
-        let mut places = command.key_places(args);
-        places.next().and_then(|(at, _)| args.get(at)).map(|key| key_slot(key))
+        let mut indexes = command.key_positions(args);
+        indexes.next().and_then(|(at, _)| args.get(at)).map(|key| key_slot(key))
     } else {
-        sole_slot(command, args)
+        single_key_slot(command, args)
     };
     ctx.state.stats.commands += 1;
     let mut call = Call {
@@ -272,53 +275,58 @@ pub(super) fn run_queued(
         reply,
         propagate: Propagate::Nothing,
         outcome: Outcome::Done,
-        may_wait: false,
+        may_block: false,
     };
-    let mark = call.reply.len();
+    let reply_start = call.reply.len();
     handle(ctx, &mut call);
     let Call { propagate, outcome, reply, .. } = call;
-    let answer = reply.as_bytes().get(mark..).unwrap_or_default();
-    statistics::ran(ctx, client, command, args, answer);
+    let response = reply.as_bytes().get(reply_start..).unwrap_or_default();
+    statistics::record_call(ctx, client, command, args, response);
     exec::tracking::track(ctx, client, command, args);
     if propagate != Propagate::Nothing {
-        wrote(ctx, command, args, &propagate);
-        spread(ctx, args, propagate);
+        after_write(ctx, command, args, &propagate);
+        propagate_command(ctx, args, propagate);
     }
     outcome
 }
 
 fn handle(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    if call.command.is_about_the_cluster() && !ctx.state.config.cluster_enabled {
+    if call.command.is_cluster_subcommand() && !ctx.state.config.cluster_enabled {
         return call.reply.error("ERR This instance has cluster support disabled");
     }
     (call.command.handler)(ctx, call);
 }
 
-/// A client's command has changed keys.
-fn wrote(ctx: &mut Ctx<'_>, command: &Command, args: Args<'_>, told: &Propagate) {
+/// Handles the side effects of a client's write.
+fn after_write(ctx: &mut Ctx<'_>, command: &Command, args: Args<'_>, propagate: &Propagate) {
     if ctx.state.repl.has_master() {
-        let keys = command.key_places(args).filter_map(|(at, _)| args.get(at).copied());
-        replica_writes::wrote(ctx, keys);
+        let keys = command.key_positions(args).filter_map(|(at, _)| args.get(at).copied());
+        replica_writes::track_expires(ctx, keys);
     }
-    changed(ctx, command, args, told);
+    signal_modified_keys(ctx, command, args, propagate);
 }
 
-/// A command has changed keys: clients that watch or wait for them are notified. `told`, the form
-/// for replicas, names these keys more exactly.
-fn changed(ctx: &mut Ctx<'_>, command: &Command, args: Args<'_>, told: &Propagate) {
-    if command.is(flag::NOTIFIES) {
+/// Notifies clients that watch or are blocked on the modified keys. If the command was rewritten
+/// for propagation, the rewritten form identifies those keys.
+fn signal_modified_keys(
+    ctx: &mut Ctx<'_>,
+    command: &Command,
+    args: Args<'_>,
+    propagate: &Propagate,
+) {
+    if command.has_flag(flag::NOTIFIES) {
         return;
     }
-    super::events::tell(ctx, command, args, told);
+    super::events::emit(ctx, command, args, propagate);
     let tracks = !ctx.state.tracking.clients.is_empty();
     if ctx.state.watchers.is_empty() && ctx.state.blocked.is_empty() && !tracks {
         return;
     }
-    let Propagate::As(commands) = told else { return touch_keys(ctx, command, args) };
-    for words in commands {
-        let words: Vec<&[u8]> = words.iter().map(Vec::as_slice).collect();
-        if let Ok(command) = table::lookup(&words) {
-            touch_keys(ctx, command, &words);
+    let Propagate::Rewritten(commands) = propagate else { return touch_keys(ctx, command, args) };
+    for argv in commands {
+        let argv: Vec<&[u8]> = argv.iter().map(Vec::as_slice).collect();
+        if let Ok(command) = table::lookup(&argv) {
+            touch_keys(ctx, command, &argv);
         }
     }
 }
@@ -326,70 +334,72 @@ fn changed(ctx: &mut Ctx<'_>, command: &Command, args: Args<'_>, told: &Propagat
 fn touch_keys(ctx: &mut Ctx<'_>, command: &Command, args: Args<'_>) {
     if command.keys.is_empty() {
         // SWAPDB notifies clients itself.
-        if command.is(flag::EMPTIES_ALL) {
-            watch::touched_all(ctx);
-        } else if command.is(flag::EMPTIES_ONE) {
-            let flushed = ctx.state.store.number();
-            watch::touched_every(ctx, |database| database == flushed);
+        if command.has_flag(flag::FLUSHES_ALL) {
+            watch::touch_all(ctx);
+        } else if command.has_flag(flag::FLUSHES_DB) {
+            let flushed = ctx.state.store.selected_index();
+            watch::touch_databases(ctx, |database| database == flushed);
         }
         return;
     }
-    for (at, spec) in command.key_places(args) {
+    for (at, spec) in command.key_positions(args) {
         if spec.writes()
             && let Some(key) = args.get(at)
         {
-            watch::touched(ctx, key);
-            ctx.state.blocked.touched(ctx.state.store.number(), key);
+            watch::touch_key(ctx, key);
+            ctx.state.blocked.signal_ready(ctx.state.store.selected_index(), key);
         }
     }
 }
 
-/// Puts the whole request back, to run it later.
+/// Postpones a request and restores the state that dispatch has changed.
 fn postpone(ctx: &mut Ctx<'_>, caller: Caller) -> Outcome {
     ctx.state.stats.commands -= 1;
-    ctx.state.pauses.wait(caller.client);
+    ctx.state.pauses.postpone(caller.client);
     if let Some(session) = ctx.state.sessions.get_mut(&caller.client) {
         session.asking = caller.asking;
     }
     Outcome::Postponed
 }
 
-/// Removes a reply that the client does not want (CLIENT REPLY).
-fn silence(
+/// Discards a reply that CLIENT REPLY has turned off.
+fn suppress_reply(
     ctx: &mut Ctx<'_>,
     caller: Caller,
     command: Option<&Command>,
-    mark: usize,
+    reply_start: usize,
     reply: &mut ReplyBuf,
 ) {
     let Some(session) = ctx.state.sessions.get_mut(&caller.client) else { return };
     // CLIENT REPLY ON itself gets a reply.
-    if session.replies == Replies::On {
+    if session.reply_mode == ReplyMode::On {
         return;
     }
     // Channel messages are still sent, and so are replies to SUBSCRIBE and similar commands.
-    if !command.is_some_and(|command| command.is(flag::LISTENER) && command.is(flag::PUBSUB)) {
-        reply.truncate(mark);
+    if !command.is_some_and(|command| {
+        command.has_flag(flag::ALLOW_SUBSCRIBED) && command.has_flag(flag::PUBSUB)
+    }) {
+        reply.truncate(reply_start);
     }
-    let skips_again = command.is_some_and(|command| command.is(flag::SETS_REPLIES));
-    if session.replies == Replies::SkipNext && !skips_again {
-        session.replies = Replies::On;
+    let skips_again = command.is_some_and(|command| command.has_flag(flag::SETS_REPLIES));
+    if session.reply_mode == ReplyMode::SkipNext && !skips_again {
+        session.reply_mode = ReplyMode::On;
     }
 }
 
-/// The command that a request in the stream or a log names, or the error that a client would get.
+/// Looks up a command from a stream or the AOF and checks its arity.
 pub(crate) fn known(args: Args<'_>) -> Result<&'static Command, String> {
     let mut reply = ReplyBuf::new();
     match table::lookup(args) {
-        Ok(command) if command.takes(args.len()) => return Ok(command),
-        Ok(command) => refuse_arity(command, &mut reply),
-        Err(unknown) => refuse_unknown(unknown, args, &mut reply),
+        Ok(command) if command.accepts_arity(args.len()) => return Ok(command),
+        Ok(command) => reply_wrong_arity(command, &mut reply),
+        Err(unknown) => reply_unknown(unknown, args, &mut reply),
     }
-    Err(refusal(&reply).unwrap_or_default())
+    Err(parse_error_reply(&reply).unwrap_or_default())
 }
 
-/// The text of a reply that is an error.
-fn refusal(reply: &ReplyBuf) -> Option<String> {
+/// The error in `reply`, if it is an error reply.
+fn parse_error_reply(reply: &ReplyBuf) -> Option<String> {
     let text = reply.as_bytes().strip_prefix(b"-")?;
     let text = text.strip_prefix(b"ERR ").unwrap_or(reply.as_bytes());
     Some(String::from_utf8_lossy(text.strip_suffix(b"\r\n").unwrap_or(text)).into_owned())
@@ -404,7 +414,7 @@ pub(crate) fn apply(
     command: &'static Command,
     args: Args<'_>,
 ) -> Result<(), String> {
-    let slot = sole_slot(command, args);
+    let slot = single_key_slot(command, args);
     let mut reply = ReplyBuf::new();
     let mut call = Call {
         client: None,
@@ -415,29 +425,29 @@ pub(crate) fn apply(
         reply: &mut reply,
         propagate: Propagate::Nothing,
         outcome: Outcome::Done,
-        may_wait: false,
+        may_block: false,
     };
     // The caller decides what is logged; the handler must not log it again.
-    let muted = core::mem::replace(&mut ctx.state.persist.muted, true);
+    let was_replaying = core::mem::replace(&mut ctx.state.persist.is_replaying, true);
     (command.handler)(ctx, &mut call);
-    ctx.state.persist.muted = muted;
+    ctx.state.persist.is_replaying = was_replaying;
     let Call { propagate, .. } = call;
     if propagate != Propagate::Nothing {
-        changed(ctx, command, args, &propagate);
+        signal_modified_keys(ctx, command, args, &propagate);
     }
-    refusal(&reply).map_or(Ok(()), Err)
+    parse_error_reply(&reply).map_or(Ok(()), Err)
 }
 
-/// Puts what a command did into the replication stream.
-fn spread(ctx: &mut Ctx<'_>, args: Args<'_>, what: Propagate) {
-    match what {
+/// Propagates a command as its handler has requested.
+fn propagate_command(ctx: &mut Ctx<'_>, args: Args<'_>, propagate: Propagate) {
+    match propagate {
         Propagate::Nothing => {}
         Propagate::Verbatim => replication::propagate(ctx, args),
-        Propagate::Told => replication::tell(ctx, args),
-        Propagate::As(commands) => {
+        Propagate::ReplicasOnly => replication::propagate_to_replicas(ctx, args),
+        Propagate::Rewritten(commands) => {
             for command in commands {
-                let words: Vec<&[u8]> = command.iter().map(Vec::as_slice).collect();
-                replication::propagate(ctx, &words);
+                let argv: Vec<&[u8]> = command.iter().map(Vec::as_slice).collect();
+                replication::propagate(ctx, &argv);
             }
         }
     }

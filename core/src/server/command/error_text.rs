@@ -1,4 +1,4 @@
-//! Error texts for requests that make no sense: names that do not exist, too many words.
+//! Error replies for unknown commands and wrong arity.
 
 use core::fmt;
 
@@ -8,12 +8,12 @@ use super::{
 };
 use crate::server::resp::ReplyBuf;
 
-/// Nothing of that name.
-pub(super) fn refuse_unknown(unknown: Unknown, args: Args<'_>, reply: &mut ReplyBuf) {
-    let name = |at: usize| LossyUtf8(args.get(at).map_or(&[][..], |word| cut(word, SHOWN_MAX)));
+/// Replies that the command or subcommand is unknown.
+pub(super) fn reply_unknown(unknown: Unknown, args: Args<'_>, reply: &mut ReplyBuf) {
+    let name = |at: usize| LossyUtf8(args.get(at).map_or(&[][..], |arg| truncate(arg, SHOWN_MAX)));
     match unknown {
         Unknown::Command => {
-            let rest = Words(args.get(1..).unwrap_or_default());
+            let rest = QuotedArgs(args.get(1..).unwrap_or_default());
             reply.error_fmt(format_args!(
                 "ERR unknown command '{}', with args beginning with: {rest}",
                 name(0)
@@ -27,8 +27,8 @@ pub(super) fn refuse_unknown(unknown: Unknown, args: Args<'_>, reply: &mut Reply
     }
 }
 
-/// Too few words, or too many.
-pub(super) fn refuse_arity(command: &Command, reply: &mut ReplyBuf) {
+/// Replies that the number of arguments is wrong.
+pub(super) fn reply_wrong_arity(command: &Command, reply: &mut ReplyBuf) {
     reply.error_fmt(format_args!(
         "ERR wrong number of arguments for '{}{}' command",
         command.container, command.name
@@ -38,11 +38,11 @@ pub(super) fn refuse_arity(command: &Command, reply: &mut ReplyBuf) {
 /// How many bytes of a request an error repeats.
 const SHOWN_MAX: usize = 128;
 
-fn cut(word: &[u8], max: usize) -> &[u8] {
-    word.get(..max).unwrap_or(word)
+fn truncate(arg: &[u8], max: usize) -> &[u8] {
+    arg.get(..max).unwrap_or(arg)
 }
 
-/// Bytes for an error text: what is not UTF-8 becomes a replacement character.
+/// Displays bytes, replacing invalid UTF-8.
 pub(super) struct LossyUtf8<'a>(pub &'a [u8]);
 
 impl fmt::Display for LossyUtf8<'_> {
@@ -57,17 +57,17 @@ impl fmt::Display for LossyUtf8<'_> {
     }
 }
 
-/// The first words, each in quotes and followed by a space, [`SHOWN_MAX`] bytes in all.
-struct Words<'a>(&'a [&'a [u8]]);
+/// Displays the first [`SHOWN_MAX`] bytes of the arguments, each quoted and followed by a space.
+struct QuotedArgs<'a>(&'a [&'a [u8]]);
 
-impl fmt::Display for Words<'_> {
+impl fmt::Display for QuotedArgs<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut used = 0;
-        for word in self.0 {
+        for arg in self.0 {
             if used >= SHOWN_MAX {
                 break;
             }
-            let part = cut(word, SHOWN_MAX - used);
+            let part = truncate(arg, SHOWN_MAX - used);
             write!(f, "'{}' ", LossyUtf8(part))?;
             used += part.len() + 3;
         }

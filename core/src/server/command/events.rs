@@ -1,12 +1,13 @@
-//! Which keyspace notifications does a command cause?
+//! Emits the keyspace notifications of a command.
 //!
-//! Its row names the event. If the key is gone afterwards, `del` follows it or replaces it.
+//! The command table names the event. If the key no longer exists afterwards, `del` follows or
+//! replaces it.
 
 use alloc::vec::Vec;
 
 use super::{
     Args, Propagate,
-    exec::same,
+    exec::is_keyword,
     table::{self, Command, Events, Group},
 };
 use crate::{
@@ -15,47 +16,47 @@ use crate::{
     slot::key_slot,
 };
 
-/// Sends the events of a command; `told` is what replicas get.
-pub(super) fn tell(ctx: &mut Ctx<'_>, command: &Command, args: Args<'_>, told: &Propagate) {
-    let wanted = ctx.state.config.notify_keyspace_events;
-    if !wanted.has(event::KEYSPACE | event::KEYEVENT) || !told.changes_keys() {
+/// Emits the events of a command that has run.
+pub(super) fn emit(ctx: &mut Ctx<'_>, command: &Command, args: Args<'_>, propagate: &Propagate) {
+    let enabled = ctx.state.config.notify_keyspace_events;
+    if !enabled.has(event::KEYSPACE | event::KEYEVENT) || !propagate.changes_keys() {
         return;
     }
-    notify::fresh(ctx);
-    let Propagate::As(commands) = told else {
-        of_keys(ctx, command, args);
-        return expiry(ctx, args);
+    notify::new_key_events(ctx);
+    let Propagate::Rewritten(commands) = propagate else {
+        emit_for_keys(ctx, command, args);
+        return emit_expire(ctx, args);
     };
-    if command.events != Events::AsTold {
-        of_keys(ctx, command, args);
+    if command.events != Events::AsPropagated {
+        emit_for_keys(ctx, command, args);
     }
-    for words in commands {
-        let words: Vec<&[u8]> = words.iter().map(|word| &**word).collect();
-        if command.events == Events::AsTold
-            && let Ok(row) = table::lookup(&words)
+    for argv in commands {
+        let argv: Vec<&[u8]> = argv.iter().map(|arg| &**arg).collect();
+        if command.events == Events::AsPropagated
+            && let Ok(row) = table::lookup(&argv)
         {
-            of_keys(ctx, row, &words);
+            emit_for_keys(ctx, row, &argv);
         }
-        expiry(ctx, &words);
+        emit_expire(ctx, &argv);
     }
 }
 
-/// A SET with an expiry has one more event. Replicas get SETEX and PSETEX as such a SET.
-fn expiry(ctx: &mut Ctx<'_>, told: Args<'_>) {
-    if let [name, key, _, how, ..] = told
-        && same(name, "SET")
-        && same(how, "PXAT")
+/// Emits `expire` for a SET with an expiry. SETEX and PSETEX are propagated as such a SET.
+fn emit_expire(ctx: &mut Ctx<'_>, args: Args<'_>) {
+    if let [name, key, _, option, ..] = args
+        && is_keyword(name, "SET")
+        && is_keyword(option, "PXAT")
     {
         notify::event(ctx, event::GENERIC, "expire", key);
     }
 }
 
-/// The event of a command for each key that it writes.
-fn of_keys(ctx: &mut Ctx<'_>, command: &Command, args: Args<'_>) {
+/// Emits the command's event for each key that it writes.
+fn emit_for_keys(ctx: &mut Ctx<'_>, command: &Command, args: Args<'_>) {
     let (name, or_del) = match command.events {
         Events::One(name) => (name, false),
         Events::OneOrDel(name) => (name, true),
-        Events::Unsaid | Events::None | Events::ByHandler | Events::AsTold => return,
+        Events::Undeclared | Events::None | Events::ByHandler | Events::AsPropagated => return,
     };
     let class = match command.group {
         Group::String | Group::Bitmap | Group::Hyperloglog => event::STRING,
@@ -65,12 +66,12 @@ fn of_keys(ctx: &mut Ctx<'_>, command: &Command, args: Args<'_>) {
         Group::SortedSet => event::ZSET,
         _ => event::GENERIC,
     };
-    for (at, _) in command.key_places(args).filter(|(_, spec)| spec.writes()) {
+    for (at, _) in command.key_positions(args).filter(|(_, spec)| spec.writes()) {
         let key = args.get(at).copied().unwrap_or_default();
         if or_del && ctx.state.store.entry(key_slot(key), key).is_none() {
             notify::event(ctx, event::GENERIC, "del", key);
         } else {
-            notify::taken(ctx, class, name, key);
+            notify::removal_event(ctx, class, name, key);
         }
     }
 }

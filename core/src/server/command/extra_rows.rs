@@ -1,43 +1,44 @@
-//! The rows of scripting, HyperLogLog, SORT, LCS, BITFIELD and operations on several sorted sets. `rows` has the syntax.
+//! The command table for scripting, HyperLogLog, SORT, LCS, BITFIELD and sorted set operations. See
+//! `rows` for the syntax.
 
 use super::{
     exec::{bitfield, container, hyperloglog, introspect, lcs, scripts, sort, zset_ops},
     keyspecs::{
         BITFIELD, COUNT_ALL, EXTEND, MERGE, NO_KEYS, PUT_FROM_COUNTED, READ, READ_COUNTED,
-        READ_SECOND, READ_TWO, SCRIPT as KEYS_OF_SCRIPT, SCRIPT_NAMED, SCRIPT_NAMED_READS,
-        SCRIPT_READS, SORT, SORT_READ,
+        READ_SECOND, READ_TWO, SCRIPT as KEYS_OF_SCRIPT, SCRIPT_READS, SCRIPT_SHA,
+        SCRIPT_SHA_READS, SORT, SORT_READ,
     },
     rows::rows,
 };
 
-// The first four run scripts, and `scripts` counts on that.
+// `scripts` relies on the four EVAL commands being first.
 rows!(pub(super) EXTRA_ROWS "":
     "eval" -3 [NOSCRIPT STALE SKIP_MONITOR MAY_REPLICATE NO_MANDATORY_KEYS MOVABLEKEYS] [SCRIPTING]
         KEYS_OF_SCRIPT []
         Scripting "2.6.0" "Runs a script." => scripts::eval;
     "evalsha" -3 [NOSCRIPT STALE SKIP_MONITOR MAY_REPLICATE NO_MANDATORY_KEYS MOVABLEKEYS]
-        [SCRIPTING] SCRIPT_NAMED []
+        [SCRIPTING] SCRIPT_SHA []
         Scripting "2.6.0" "Runs a script that the node knows." => scripts::eval;
     "eval_ro" -3 [READONLY NOSCRIPT STALE SKIP_MONITOR NO_MANDATORY_KEYS MOVABLEKEYS] [SCRIPTING]
         SCRIPT_READS []
         Scripting "7.0.0" "Runs a script that writes nothing." => scripts::eval;
     "evalsha_ro" -3 [READONLY NOSCRIPT STALE SKIP_MONITOR NO_MANDATORY_KEYS MOVABLEKEYS]
-        [SCRIPTING] SCRIPT_NAMED_READS []
+        [SCRIPTING] SCRIPT_SHA_READS []
         Scripting "7.0.0" "Runs a script that the node knows and that writes nothing."
         => scripts::eval;
     "script" -2 [] [] NO_KEYS []
         Scripting "2.6.0" "Tells about and changes the scripts that the node knows."
         => container, SCRIPT;
     "pfadd" -2 [WRITE DENYOOM FAST] [HYPERLOGLOG] EXTEND []
-        Hyperloglog "2.8.9" "Counts elements, roughly." tells ["pfadd"] => hyperloglog::pfadd;
+        Hyperloglog "2.8.9" "Counts elements, roughly." emits ["pfadd"] => hyperloglog::pfadd;
     "pfcount" -2 [READONLY MAY_REPLICATE] [HYPERLOGLOG] COUNT_ALL []
         Hyperloglog "2.8.9" "How many different elements were counted, roughly."
         => hyperloglog::pfcount;
     "pfmerge" -2 [WRITE DENYOOM] [HYPERLOGLOG] MERGE []
         Hyperloglog "2.8.9" "Counts what others have counted."
-        tells ["pfadd"] => hyperloglog::pfmerge;
+        emits ["pfadd"] => hyperloglog::pfmerge;
     "pfdebug" 3 [WRITE DENYOOM ADMIN] [HYPERLOGLOG] READ_SECOND []
-        Hyperloglog "2.8.9" "Looks inside a count." tells [nothing] => hyperloglog::pfdebug;
+        Hyperloglog "2.8.9" "Looks inside a count." emits [nothing] => hyperloglog::pfdebug;
     "zunion" -3 [READONLY MOVABLEKEYS] [SORTEDSET] READ_COUNTED []
         SortedSet "6.2.0" "Lists what is in any of the sorted sets." => zset_ops::zunion;
     "zinter" -3 [READONLY MOVABLEKEYS] [SORTEDSET] READ_COUNTED []
@@ -46,25 +47,25 @@ rows!(pub(super) EXTRA_ROWS "":
         SortedSet "6.2.0" "Lists what is in the first sorted set only." => zset_ops::zdiff;
     "zunionstore" -4 [WRITE DENYOOM MOVABLEKEYS] [SORTEDSET] PUT_FROM_COUNTED []
         SortedSet "2.0.0" "Keeps what is in any of the sorted sets."
-        tells ["zunionstore" or del] => zset_ops::zunionstore;
+        emits ["zunionstore" or del] => zset_ops::zunionstore;
     "zinterstore" -4 [WRITE DENYOOM MOVABLEKEYS] [SORTEDSET] PUT_FROM_COUNTED []
         SortedSet "2.0.0" "Keeps what is in all sorted sets."
-        tells ["zinterstore" or del] => zset_ops::zinterstore;
+        emits ["zinterstore" or del] => zset_ops::zinterstore;
     "zdiffstore" -4 [WRITE DENYOOM MOVABLEKEYS] [SORTEDSET] PUT_FROM_COUNTED []
         SortedSet "6.2.0" "Keeps what is in the first sorted set only."
-        tells ["zdiffstore" or del] => zset_ops::zdiffstore;
+        emits ["zdiffstore" or del] => zset_ops::zdiffstore;
     "zintercard" -3 [READONLY MOVABLEKEYS] [SORTEDSET] READ_COUNTED []
         SortedSet "7.0.0" "Counts what is in all sorted sets." => zset_ops::zintercard;
     "bitfield" -2 [WRITE DENYOOM] [BITMAP] BITFIELD []
         Bitmap "3.2.0" "Reads and changes numbers of some bits."
-        tells ["setbit"] => bitfield::bitfield;
+        emits ["setbit"] => bitfield::bitfield;
     "bitfield_ro" -2 [READONLY FAST] [BITMAP] READ []
         Bitmap "6.0.0" "Reads numbers of some bits." => bitfield::bitfield_ro;
     "lcs" -3 [READONLY] [STRING] READ_TWO []
         String "7.0.0" "Finds what two strings have in common." => lcs::lcs;
     "sort" -2 [WRITE DENYOOM MOVABLEKEYS] [SET SORTEDSET LIST DANGEROUS] SORT []
         Generic "1.0.0" "Sorts the elements of a list, set or sorted set."
-        tells [by handler] => sort::sort;
+        emits [by handler] => sort::sort;
     "sort_ro" -2 [READONLY MOVABLEKEYS] [SET SORTEDSET LIST DANGEROUS] SORT_READ []
         Generic "7.0.0" "Sorts elements and only answers." => sort::sort_ro;
 );

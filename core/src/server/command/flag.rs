@@ -1,66 +1,67 @@
-//! What a command does to the server and when it may run: the flags of its row. The names are Redis's.
+//! Command flags. Those that COMMAND shows have their Redis names.
 
 /// May change the data.
 pub(crate) const WRITE: u32 = 1 << 0;
 /// Reads data only.
 pub(crate) const READONLY: u32 = 1 << 1;
-/// Refused when memory is short.
+/// Rejected when memory is over `maxmemory`.
 pub(crate) const DENYOOM: u32 = 1 << 2;
-/// For operators.
+/// An administrative command.
 pub(crate) const ADMIN: u32 = 1 << 3;
-/// Not from scripts.
+/// Not allowed in scripts.
 pub(crate) const NOSCRIPT: u32 = 1 << 4;
-/// Also while data is being loaded.
+/// Allowed while the dataset is loading.
 pub(crate) const LOADING: u32 = 1 << 5;
-/// Also on a replica without its master.
+/// Allowed on a replica whose master link is down.
 pub(crate) const STALE: u32 = 1 << 6;
 /// Constant or logarithmic time.
 pub(crate) const FAST: u32 = 1 << 7;
-/// Also before AUTH.
+/// Allowed before AUTH.
 pub(crate) const NO_AUTH: u32 = 1 << 8;
-/// Not while a snapshot is being loaded beside the old data.
+/// Not allowed during asynchronous loading.
 pub(crate) const NO_ASYNC_LOADING: u32 = 1 << 9;
-/// Not in a transaction.
+/// Not allowed in a transaction.
 pub(crate) const NO_MULTI: u32 = 1 << 10;
-/// Also while a script runs too long.
+/// Allowed while a script is busy.
 pub(crate) const ALLOW_BUSY: u32 = 1 << 11;
-/// About channels.
+/// A Pub/Sub command.
 pub(crate) const PUBSUB: u32 = 1 << 12;
-/// May wait.
+/// May block the client.
 pub(crate) const BLOCKING: u32 = 1 << 13;
 /// Never in the slow log.
 pub(crate) const SKIP_SLOWLOG: u32 = 1 << 14;
 /// Writes nothing, but may go to replicas; COMMAND does not show this flag.
 pub(crate) const MAY_REPLICATE: u32 = 1 << 15;
-/// Where its keys are depends on the request: the short form does not name all of them.
+/// The key positions depend on the request, so first key, last key and step do not cover them.
 pub(crate) const MOVABLEKEYS: u32 = 1 << 16;
-/// As if the client had said ASKING before it.
+/// Implies ASKING.
 pub(crate) const ASKING: u32 = 1 << 17;
 /// Runs at once in a transaction, instead of being queued.
-pub(crate) const IN_MULTI: u32 = 1 << 20;
-/// Also from a client that listens to channels in RESP2.
-pub(crate) const LISTENER: u32 = 1 << 21;
-/// Shown to MONITOR before what it does, not after.
+pub(crate) const NO_QUEUE: u32 = 1 << 20;
+/// Allowed for a RESP2 subscriber.
+pub(crate) const ALLOW_SUBSCRIBED: u32 = 1 << 21;
+/// Dispatch does not send the command to MONITOR. EVAL does so itself, before the script's
+/// commands.
 pub(crate) const SKIP_MONITOR: u32 = 1 << 18;
-/// Its keys are optional.
+/// Keys are optional.
 pub(crate) const NO_MANDATORY_KEYS: u32 = 1 << 19;
 
-// What only dispatch has to know; COMMAND does not show these.
-/// Runs what a transaction has queued.
+// Internal flags, which COMMAND does not show.
+/// Runs the queued commands (EXEC).
 pub(crate) const RUNS_QUEUE: u32 = 1 << 22;
-/// ASKING before it holds for what follows it.
+/// Does not clear the ASKING flag (MULTI).
 pub(crate) const KEEPS_ASKING: u32 = 1 << 23;
 /// Refused like a write while the disk fails, so that health checks notice.
-pub(crate) const TELLS_HEALTH: u32 = 1 << 24;
-/// Finds out itself which keys of an open slot are here.
+pub(crate) const HEALTH_CHECK: u32 = 1 << 24;
+/// Is not redirected in a migrating or importing slot (MIGRATE).
 pub(crate) const MOVES_KEYS: u32 = 1 << 25;
-/// Notifies those who watch or wait itself, since it changes another database.
+/// The handler notifies watching and blocked clients, because it changes another database.
 pub(crate) const NOTIFIES: u32 = 1 << 26;
 /// Empties the client's database.
-pub(crate) const EMPTIES_ONE: u32 = 1 << 27;
+pub(crate) const FLUSHES_DB: u32 = 1 << 27;
 /// Empties all databases.
-pub(crate) const EMPTIES_ALL: u32 = 1 << 28;
-/// Says which replies the client wants.
+pub(crate) const FLUSHES_ALL: u32 = 1 << 28;
+/// Sets the reply mode (CLIENT REPLY).
 pub(crate) const SETS_REPLIES: u32 = 1 << 29;
 
 /// Names in the order in which COMMAND lists them.

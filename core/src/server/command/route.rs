@@ -1,12 +1,12 @@
-//! Who answers for these keys? Decided once, before any handler.
+//! Cluster routing: decides whether this node serves a request's keys.
 //!
-//! The rule, in the order of Redis: no key, answer here. The slot of the first key must have an
-//! owner (CLUSTERDOWN), all keys must share it (CROSSSLOT), the cluster must be up (CLUSTERDOWN).
-//! A slot on the move is answered where its keys are (ASK, TRYAGAIN). A replica answers reads of
-//! its master's slots to clients that said READONLY. Everything else is MOVED to the owner.
+//! The order matches Redis. A request without keys is served locally. The slot of the first key
+//! must have an owner (CLUSTERDOWN), all keys must share it (CROSSSLOT), and the cluster must be up
+//! (CLUSTERDOWN). A migrating slot is served by the node that has the keys (ASK, TRYAGAIN). A
+//! replica serves reads of its master's slots after READONLY. Everything else gets MOVED.
 //!
-//! Spec: Redis Cluster specification, "Redirection and resharding".
-//! A slot that was offered to another master is refused while its fate is open (`atomic/handoff_timeout.rs`).
+//! Spec: Redis Cluster specification, "Redirection and resharding". A slot that was offered to
+//! another master is not served until the result is known (`atomic/handoff_timeout.rs`).
 
 use core::fmt;
 
@@ -23,66 +23,65 @@ use crate::{
     time::UnixMillis,
 };
 
-/// One request, or the requests of a transaction, as far as routing looks at them.
+/// The routing input for one request or a whole transaction.
 #[derive(Debug)]
 pub(crate) struct Query<'a> {
-    /// Rows and words.
     requests: &'a [(&'static Command, Args<'a>)],
-    /// One of them may change data.
+    /// At least one request may write.
     writes: bool,
-    /// It is about channels of a shard, which need no keys to be there.
+    /// The request is for a shard channel, so no keys need to exist.
     is_shard_channel: bool,
-    /// It is MIGRATE, which finds out itself which keys of an open slot are here.
+    /// The request is MIGRATE, which is not redirected in a migrating or importing slot.
     is_migrate: bool,
-    /// The client said READONLY.
+    /// The client has sent READONLY.
     readonly: bool,
-    /// The client said ASKING just before, or the command itself says so.
+    /// The client has just sent ASKING, or the command implies it.
     asking: bool,
 }
 
 impl<'a> Query<'a> {
-    /// The query of a client that said READONLY, ASKING, both or neither.
+    /// Builds a query from the requests and the client's flags.
     pub fn new(requests: &'a [(&'static Command, Args<'a>)], readonly: bool, asking: bool) -> Self {
-        let is = |test: fn(&Command) -> bool| requests.iter().any(|(command, _)| test(command));
+        let any = |test: fn(&Command) -> bool| requests.iter().any(|(command, _)| test(command));
         Self {
             requests,
-            writes: is(|command| command.is(flag::WRITE)),
-            is_shard_channel: requests.len() == 1 && is(Command::is_shard_channel),
-            is_migrate: requests.len() == 1 && is(|command| command.is(flag::MOVES_KEYS)),
+            writes: any(|command| command.has_flag(flag::WRITE)),
+            is_shard_channel: requests.len() == 1 && any(Command::is_shard_channel),
+            is_migrate: requests.len() == 1 && any(|command| command.has_flag(flag::MOVES_KEYS)),
             readonly,
-            asking: asking || is(|command| command.is(flag::ASKING)),
+            asking: asking || any(|command| command.has_flag(flag::ASKING)),
         }
     }
 }
 
-/// The decision.
+/// The routing decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Verdict {
-    /// This node answers; the slot, if there are keys.
-    Here(Option<Slot>),
-    /// It does not.
-    Elsewhere(Refusal),
+    /// This node serves the request. Holds the slot, if there are keys.
+    Serve(Option<Slot>),
+    /// The client gets a redirection or an error.
+    Reject(RouteError),
 }
 
-/// Why not, with the numbers.
+/// Why this node does not serve a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Refusal {
-    /// Two keys, two slots.
+pub(crate) enum RouteError {
+    /// The keys hash to different slots.
     CrossSlot {
-        /// The first key's.
+        /// The slot of the first key.
         first: Slot,
-        /// The other's.
+        /// The first slot that differs.
         other: Slot,
     },
-    /// Nobody owns the slot.
+    /// The slot has no owner.
     Unassigned(Slot),
     /// The cluster is down.
     Down(Slot),
     /// The cluster is down and this would be a write.
     DownReadsOnly(Slot),
-    /// The slot is on the move and some of the keys are elsewhere.
+    /// The slot is migrating, and some of the keys are missing here.
     TryAgain(Slot),
-    /// The slot is leaving, and the keys have left (or never were).
+    /// The slot is migrating, and all of the keys are missing here.
     Ask(Slot, PeerIdx),
     /// Another node may own the slot by now.
     Offered(Slot),
@@ -90,7 +89,7 @@ pub(crate) enum Refusal {
     Moved(Slot, PeerIdx),
 }
 
-/// Where does this request belong? Changes nothing, not even expired keys.
+/// Routes a request. Has no side effects, not even lazy expiry.
 pub(crate) fn judge(
     state: &ServerState,
     cluster: &ClusterState,
@@ -102,82 +101,81 @@ pub(crate) fn judge(
         let this = key_slot(key);
         match slot {
             None if cluster.owner(this).is_none() => {
-                return Verdict::Elsewhere(Refusal::Unassigned(this));
+                return Verdict::Reject(RouteError::Unassigned(this));
             }
             None => slot = Some(this),
             Some(first) if first != this => {
-                return Verdict::Elsewhere(Refusal::CrossSlot { first, other: this });
+                return Verdict::Reject(RouteError::CrossSlot { first, other: this });
             }
             Some(_) => {}
         }
     }
-    let Some(slot) = slot else { return Verdict::Here(None) };
-    match refusal(state, cluster, now, query, slot) {
-        Some(why) => Verdict::Elsewhere(why),
-        None => Verdict::Here(Some(slot)),
+    let Some(slot) = slot else { return Verdict::Serve(None) };
+    match check_slot(state, cluster, now, query, slot) {
+        Some(error) => Verdict::Reject(error),
+        None => Verdict::Serve(Some(slot)),
     }
 }
 
-/// Whether this node answers every request for a slot. [`judge`] gives the same result, but checks
-/// more than is needed then.
-pub(crate) fn is_settled_here(cluster: &ClusterState, slot: Slot) -> bool {
+/// The fast path of [`judge`]: whether this node serves every request for `slot`.
+pub(crate) fn is_stable_and_mine(cluster: &ClusterState, slot: Slot) -> bool {
     let is_leaving =
         cluster.owners.migrating.contains_key(&slot) || !cluster.owners.offers.is_empty();
     cluster.is_mine(slot) && cluster.serves() && !is_leaving
 }
 
-fn refusal(
+fn check_slot(
     state: &ServerState,
     cluster: &ClusterState,
     now: UnixMillis,
     query: &Query<'_>,
     slot: Slot,
-) -> Option<Refusal> {
+) -> Option<RouteError> {
     let owner = cluster.owner(slot)?;
     let writes = query.writes;
     if !cluster.serves() && query.is_shard_channel {
         if !state.config.cluster_allow_pubsubshard_when_down {
-            return Some(Refusal::Down(slot));
+            return Some(RouteError::Down(slot));
         }
     } else if !cluster.serves() {
         if !state.config.cluster_allow_reads_when_down {
-            return Some(Refusal::Down(slot));
+            return Some(RouteError::Down(slot));
         }
         if writes {
-            return Some(Refusal::DownReadsOnly(slot));
+            return Some(RouteError::DownReadsOnly(slot));
         }
     }
-    let opened = cluster.owners.migrating.contains_key(&slot)
+    let is_open = cluster.owners.migrating.contains_key(&slot)
         || cluster.owners.importing.contains_key(&slot);
-    if opened && query.is_migrate {
+    if is_open && query.is_migrate {
         return None;
     }
     if owner == PeerIdx::ME {
         // During the pause writes wait, and reads are answered.
-        if cluster.owners.offered(slot).is_some() && !state.pauses.has(Purpose::Slots) {
-            return Some(Refusal::Offered(slot));
+        if cluster.owners.offered(slot).is_some() && !state.pauses.has(Purpose::SlotMigration) {
+            return Some(RouteError::Offered(slot));
         }
         let to = *cluster.owners.migrating.get(&slot)?;
         let (keys, missing) = count_missing(state, now, query, slot);
         return match missing {
             0 => None,
-            _ if missing == keys => Some(Refusal::Ask(slot, to)),
-            _ => Some(Refusal::TryAgain(slot)),
+            _ if missing == keys => Some(RouteError::Ask(slot, to)),
+            _ => Some(RouteError::TryAgain(slot)),
         };
     }
     if query.asking && cluster.owners.importing.contains_key(&slot) {
         let (_, missing) = count_missing(state, now, query, slot);
-        return (missing > 0 && has_different_keys(query)).then_some(Refusal::TryAgain(slot));
+        return (missing > 0 && has_different_keys(query)).then_some(RouteError::TryAgain(slot));
     }
     if (query.readonly || query.is_shard_channel) && !writes && cluster.my_master() == Some(owner) {
         return None;
     }
-    Some(Refusal::Moved(slot, owner))
+    Some(RouteError::Moved(slot, owner))
 }
 
 fn keys<'q>(query: &'q Query<'_>) -> impl Iterator<Item = &'q [u8]> {
     query.requests.iter().flat_map(|(command, args)| {
-        command.key_places(args).filter_map(|(at, _)| args.get(at).copied())
+        command.key_positions(args).filter_map(|(at, _)| args.get(at).copied())
     })
 }
 
@@ -201,57 +199,57 @@ fn has_different_keys(query: &Query<'_>) -> bool {
     keys.any(|key| Some(key) != first)
 }
 
-/// Answers with the refusal, and records the reason if explanations are on.
-pub(crate) fn refuse(
+/// Writes the error reply, and records the reason if explanations are on.
+pub(crate) fn reply_error(
     ctx: &mut Ctx<'_>,
     cluster: &ClusterState,
-    why: Refusal,
+    error: RouteError,
     reply: &mut ReplyBuf,
 ) {
-    match why {
-        Refusal::CrossSlot { .. } => {
+    match error {
+        RouteError::CrossSlot { .. } => {
             reply.error("CROSSSLOT Keys in request don't hash to the same slot");
         }
-        Refusal::Unassigned(_) => reply.error("CLUSTERDOWN Hash slot not served"),
-        Refusal::Down(_) => reply.error("CLUSTERDOWN The cluster is down"),
-        Refusal::DownReadsOnly(_) => {
+        RouteError::Unassigned(_) => reply.error("CLUSTERDOWN Hash slot not served"),
+        RouteError::Down(_) => reply.error("CLUSTERDOWN The cluster is down"),
+        RouteError::DownReadsOnly(_) => {
             reply.error("CLUSTERDOWN The cluster is down and only accepts read commands");
         }
-        Refusal::TryAgain(_) => {
+        RouteError::TryAgain(_) => {
             reply.error("TRYAGAIN Multiple keys request during rehashing of slot");
         }
-        Refusal::Offered(_) => {
+        RouteError::Offered(_) => {
             reply.error("CLUSTERDOWN Hash slot was offered to a node that has not answered yet");
         }
-        Refusal::Ask(slot, to) => redirect(ctx, cluster, "ASK", slot, to, reply),
-        Refusal::Moved(slot, to) => redirect(ctx, cluster, "MOVED", slot, to, reply),
+        RouteError::Ask(slot, to) => redirect(ctx, cluster, "ASK", slot, to, reply),
+        RouteError::Moved(slot, to) => redirect(ctx, cluster, "MOVED", slot, to, reply),
     }
     if ctx.out.is_explaining()
-        && let Some(reason) = reason(cluster, why)
+        && let Some(reason) = explain(cluster, error)
     {
         ctx.out.because(reason);
     }
 }
 
-/// What the Why card shows.
-fn reason(cluster: &ClusterState, why: Refusal) -> Option<Reason> {
-    Some(match why {
-        Refusal::CrossSlot { first, other } => Reason::CrossSlot { first, other },
-        Refusal::Unassigned(slot) => Reason::ClusterDown { slot, unassigned: true },
-        Refusal::Down(slot) | Refusal::DownReadsOnly(slot) => {
+/// The explanation for the Why card.
+fn explain(cluster: &ClusterState, error: RouteError) -> Option<Reason> {
+    Some(match error {
+        RouteError::CrossSlot { first, other } => Reason::CrossSlot { first, other },
+        RouteError::Unassigned(slot) => Reason::ClusterDown { slot, unassigned: true },
+        RouteError::Down(slot) | RouteError::DownReadsOnly(slot) => {
             Reason::ClusterDown { slot, unassigned: false }
         }
-        Refusal::Moved(slot, to) => Reason::Moved { slot, to: cluster.peers.id_of(to)? },
-        Refusal::Ask(slot, to) => Reason::Ask { slot, to: cluster.peers.id_of(to)? },
-        Refusal::TryAgain(slot) => Reason::TryAgain { slot },
-        Refusal::Offered(_) => return None,
+        RouteError::Moved(slot, to) => Reason::Moved { slot, to: cluster.peers.id_of(to)? },
+        RouteError::Ask(slot, to) => Reason::Ask { slot, to: cluster.peers.id_of(to)? },
+        RouteError::TryAgain(slot) => Reason::TryAgain { slot },
+        RouteError::Offered(_) => return None,
     })
 }
 
 fn redirect(
     ctx: &Ctx<'_>,
     cluster: &ClusterState,
-    word: &str,
+    kind: &str,
     slot: Slot,
     to: PeerIdx,
     reply: &mut ReplyBuf,
@@ -261,7 +259,7 @@ fn redirect(
         return;
     };
     let host = Host { peer, kind: ctx.state.config.cluster_preferred_endpoint_type };
-    reply.error_fmt(format_args!("{word} {slot} {host}:{}", peer.endpoint.port));
+    reply.error_fmt(format_args!("{kind} {slot} {host}:{}", peer.endpoint.port));
 }
 
 /// The host part of a redirection.

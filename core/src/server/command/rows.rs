@@ -1,13 +1,12 @@
-//! The rows of all commands.
+//! The command table, with one row per command.
 //!
 //! ```text
-//! "name" arity [flags] [categories] KEYS ["tips"] Chapter "since" "summary"
-//!     tells [events] => handler, SUBROWS;
+//! "name" arity [flags] [categories] KEYS ["tips"] Group "since" "summary"
+//!     emits [events] => handler, SUBROWS;
 //! ```
 //!
-//! A command that writes names its events for keyspace notifications: `"lpush"`; `"set" or del`, if
-//! the key may be gone instead; `as told`, if replicas get another command; `by handler`;
-//! `nothing`.
+//! A write command must declare its keyspace events: `"lpush"`; `"set" or del` if it may delete the
+//! key instead; `as propagated` for those of the rewritten command; `by handler`; or `nothing`.
 
 use super::{
     exec::{
@@ -16,9 +15,9 @@ use super::{
     },
     extra_rows::EXTRA_ROWS,
     keyspecs::{
-        CHANGE, CHANNEL, CHANNELS, CREATE, CREATE_PAIRS, DELETE_ALL, EXTEND, LOOK, LOOK_ALL,
+        CHANGE, CHANNEL, CHANNELS, CREATE, CREATE_PAIRS, DELETE_ALL, EXTEND, INSPECT, INSPECT_ALL,
         MIGRATE, NO_KEYS, PUT, PUT_PAIRS, READ, READ_ALL, READ_RENEW, RENAME, RENAME_NEW, SET,
-        TAKE, TOUCH,
+        TAKE, UPDATE,
     },
     subrows::{
         ACL, CLIENT, CLUSTER, COMMAND, CONFIG, FUNCTION, LATENCY, MEMORY, MODULE, OBJECT, PUBSUB,
@@ -28,16 +27,16 @@ use super::{
     value_rows::VALUE_ROWS,
 };
 
-/// Makes rows; `subrows` uses it too.
+/// Defines a slice of command table rows.
 macro_rules! rows {
     ($vis:vis $name:ident $container:literal: $(
-        $word:literal $arity:literal [$($flag:ident)*] [$($category:ident)*] $keys:ident
+        $command:literal $arity:literal [$($flag:ident)*] [$($category:ident)*] $keys:ident
         [$($tip:literal)*] $group:ident $since:literal $summary:literal
-        $(tells [$($events:tt)*])? => $handler:path $(, $subs:ident)?;
+        $(emits [$($events:tt)*])? => $handler:path $(, $subs:ident)?;
     )*) => {
         $vis const $name: &[$crate::server::command::table::Command] = &[$(
             $crate::server::command::table::Command {
-                name: $word,
+                name: $command,
                 container: $container,
                 arity: $arity,
                 flags: 0 $(| $crate::server::command::table::flag::$flag)*,
@@ -53,10 +52,10 @@ macro_rules! rows {
             },
         )*];
     };
-    (@events) => { $crate::server::command::table::Events::Unsaid };
+    (@events) => { $crate::server::command::table::Events::Undeclared };
     (@events nothing) => { $crate::server::command::table::Events::None };
     (@events by handler) => { $crate::server::command::table::Events::ByHandler };
-    (@events as told) => { $crate::server::command::table::Events::AsTold };
+    (@events as propagated) => { $crate::server::command::table::Events::AsPropagated };
     (@events $event:literal) => { $crate::server::command::table::Events::One($event) };
     (@events $event:literal or del) => { $crate::server::command::table::Events::OneOrDel($event) };
     (@subs $subs:ident) => { $subs };
@@ -64,7 +63,7 @@ macro_rules! rows {
 }
 pub(super) use rows;
 
-/// All rows: those below, then those on values made of elements, then the extra ones.
+/// The whole table: the rows below, then `VALUE_ROWS` and `EXTRA_ROWS`.
 pub(super) const ROWS: &[Command] = &{
     let values = SERVER_ROWS.len() + VALUE_ROWS.len();
     let mut all = [SERVER_ROWS[0]; SERVER_ROWS.len() + VALUE_ROWS.len() + EXTRA_ROWS.len()];
@@ -86,79 +85,79 @@ rows!(SERVER_ROWS "":
     "get" 2 [READONLY FAST] [STRING] READ [] String "1.0.0" "Reads a string." => strings::get;
     "set" -3 [WRITE DENYOOM] [STRING] SET []
         String "1.0.0" "Sets a string, with conditions and an expiry if wanted."
-        tells ["set"] => strings::set;
+        emits ["set"] => strings::set;
     "setnx" 3 [WRITE DENYOOM FAST] [STRING] CREATE []
-        String "1.0.0" "Sets a string if the key is free." tells ["set"] => strings::setnx;
+        String "1.0.0" "Sets a string if the key is free." emits ["set"] => strings::setnx;
     "setex" 4 [WRITE DENYOOM] [STRING] PUT []
-        String "2.0.0" "Sets a string that lives for some seconds." tells ["set"] => strings::setex;
+        String "2.0.0" "Sets a string that lives for some seconds." emits ["set"] => strings::setex;
     "psetex" 4 [WRITE DENYOOM] [STRING] PUT []
         String "2.6.0" "Sets a string that lives for some milliseconds."
-        tells ["set"] => strings::psetex;
+        emits ["set"] => strings::psetex;
     "getset" 3 [WRITE DENYOOM FAST] [STRING] CHANGE []
         String "1.0.0" "Sets a string and answers with the old one."
-        tells ["set"] => strings::getset;
+        emits ["set"] => strings::getset;
     "getdel" 2 [WRITE FAST] [STRING] TAKE []
-        String "6.2.0" "Reads a string and deletes it." tells ["del" or del] => strings::getdel;
+        String "6.2.0" "Reads a string and deletes it." emits ["del" or del] => strings::getdel;
     "getex" -2 [WRITE FAST] [STRING] READ_RENEW []
         String "6.2.0" "Reads a string and changes its expiry."
-        tells [by handler] => strings::getex;
+        emits [by handler] => strings::getex;
     "incr" 2 [WRITE DENYOOM FAST] [STRING] CHANGE []
-        String "1.0.0" "Adds one to a number." tells ["incrby"] => numbers::incr;
+        String "1.0.0" "Adds one to a number." emits ["incrby"] => numbers::incr;
     "decr" 2 [WRITE DENYOOM FAST] [STRING] CHANGE []
-        String "1.0.0" "Subtracts one from a number." tells ["incrby"] => numbers::decr;
+        String "1.0.0" "Subtracts one from a number." emits ["incrby"] => numbers::decr;
     "incrby" 3 [WRITE DENYOOM FAST] [STRING] CHANGE []
-        String "1.0.0" "Adds to a number." tells ["incrby"] => numbers::incrby;
+        String "1.0.0" "Adds to a number." emits ["incrby"] => numbers::incrby;
     "decrby" 3 [WRITE DENYOOM FAST] [STRING] CHANGE []
-        String "1.0.0" "Subtracts from a number." tells ["incrby"] => numbers::decrby;
+        String "1.0.0" "Subtracts from a number." emits ["incrby"] => numbers::decrby;
     "incrbyfloat" 3 [WRITE DENYOOM FAST] [STRING] CHANGE []
         String "2.6.0" "Adds to a floating point number."
-        tells ["incrbyfloat"] => numbers::incrbyfloat;
+        emits ["incrbyfloat"] => numbers::incrbyfloat;
     "append" 3 [WRITE DENYOOM FAST] [STRING] EXTEND []
-        String "2.0.0" "Lengthens a string, or makes it." tells ["append"] => strings::append;
+        String "2.0.0" "Lengthens a string, or makes it." emits ["append"] => strings::append;
     "mget" -2 [READONLY FAST] [STRING] READ_ALL ["request_policy:multi_shard"]
         String "1.0.0" "Reads several strings of one slot." => strings::mget;
     "mset" -3 [WRITE DENYOOM] [STRING] PUT_PAIRS
         ["request_policy:multi_shard" "response_policy:all_succeeded"]
-        String "1.0.1" "Sets several strings of one slot." tells ["set"] => strings::mset;
+        String "1.0.1" "Sets several strings of one slot." emits ["set"] => strings::mset;
     "msetnx" -3 [WRITE DENYOOM] [STRING] CREATE_PAIRS
         ["request_policy:multi_shard" "response_policy:agg_min"]
         String "1.0.1" "Sets several strings if all their keys are free."
-        tells ["set"] => strings::msetnx;
-    "strlen" 2 [READONLY FAST] [STRING] LOOK []
+        emits ["set"] => strings::msetnx;
+    "strlen" 2 [READONLY FAST] [STRING] INSPECT []
         String "2.2.0" "Tells how long a string is." => strings::strlen;
     "getrange" 4 [READONLY] [STRING] READ []
         String "2.4.0" "Reads a part of a string." => strings::getrange;
     "substr" 4 [READONLY] [STRING] READ []
         String "1.0.0" "Older name of GETRANGE." => strings::getrange;
-    "setrange" 4 [WRITE DENYOOM] [STRING] TOUCH []
-        String "2.2.0" "Overwrites a part of a string." tells ["setrange"] => strings::setrange;
+    "setrange" 4 [WRITE DENYOOM] [STRING] UPDATE []
+        String "2.2.0" "Overwrites a part of a string." emits ["setrange"] => strings::setrange;
     "del" -2 [WRITE] [KEYSPACE] DELETE_ALL ["request_policy:multi_shard" "response_policy:agg_sum"]
-        Generic "1.0.0" "Deletes keys." tells [by handler] => keys::del;
+        Generic "1.0.0" "Deletes keys." emits [by handler] => keys::del;
     "unlink" -2 [WRITE FAST] [KEYSPACE] DELETE_ALL
         ["request_policy:multi_shard" "response_policy:agg_sum"]
-        Generic "4.0.0" "Deletes keys." tells [by handler] => keys::del;
-    "exists" -2 [READONLY FAST] [KEYSPACE] LOOK_ALL
+        Generic "4.0.0" "Deletes keys." emits [by handler] => keys::del;
+    "exists" -2 [READONLY FAST] [KEYSPACE] INSPECT_ALL
         ["request_policy:multi_shard" "response_policy:agg_sum"]
         Generic "1.0.0" "Counts how many of the keys exist." => keys::exists_all;
-    "touch" -2 [READONLY FAST] [KEYSPACE] LOOK_ALL
+    "touch" -2 [READONLY FAST] [KEYSPACE] INSPECT_ALL
         ["request_policy:multi_shard" "response_policy:agg_sum"]
         Generic "3.2.1" "Counts how many of the keys exist." => keys::exists_all;
-    "type" 2 [READONLY FAST] [KEYSPACE] LOOK []
+    "type" 2 [READONLY FAST] [KEYSPACE] INSPECT []
         Generic "1.0.0" "Tells what kind of value a key holds." => keys::type_of;
     "rename" 3 [WRITE] [KEYSPACE] RENAME []
-        Generic "1.0.0" "Renames a key, replacing another one." tells [by handler] => keys::rename;
+        Generic "1.0.0" "Renames a key, replacing another one." emits [by handler] => keys::rename;
     "renamenx" 3 [WRITE FAST] [KEYSPACE] RENAME_NEW []
         Generic "1.0.0" "Renames a key if the new name is free."
-        tells [by handler] => keys::renamenx;
+        emits [by handler] => keys::renamenx;
     "dbsize" 1 [READONLY FAST] [KEYSPACE] NO_KEYS
         ["request_policy:all_shards" "response_policy:agg_sum"]
         Server "1.0.0" "Counts the keys of this node." => keys::dbsize;
-    "flushall" -1 [WRITE EMPTIES_ALL] [KEYSPACE DANGEROUS] NO_KEYS
+    "flushall" -1 [WRITE FLUSHES_ALL] [KEYSPACE DANGEROUS] NO_KEYS
         ["request_policy:all_shards" "response_policy:all_succeeded"]
-        Server "1.0.0" "Deletes all keys of this node." tells [nothing] => keys::flush;
-    "flushdb" -1 [WRITE EMPTIES_ONE] [KEYSPACE DANGEROUS] NO_KEYS
+        Server "1.0.0" "Deletes all keys of this node." emits [nothing] => keys::flush;
+    "flushdb" -1 [WRITE FLUSHES_DB] [KEYSPACE DANGEROUS] NO_KEYS
         ["request_policy:all_shards" "response_policy:all_succeeded"]
-        Server "1.0.0" "Deletes all keys of this node." tells [nothing] => keys::flush;
+        Server "1.0.0" "Deletes all keys of this node." emits [nothing] => keys::flush;
     "keys" 2 [READONLY] [KEYSPACE DANGEROUS] NO_KEYS
         ["request_policy:all_shards" "nondeterministic_output_order"]
         Generic "1.0.0" "Lists the keys of this node that fit a pattern." => keys::keys;
@@ -171,25 +170,25 @@ rows!(SERVER_ROWS "":
         Generic "2.6.0" "Hands out a value as bytes." => dump::dump;
     "restore" -4 [WRITE DENYOOM] [KEYSPACE DANGEROUS] PUT []
         Generic "2.6.0" "Makes a key from the bytes of DUMP."
-        tells ["restore" or del] => dump::restore;
+        emits ["restore" or del] => dump::restore;
     "restore-asking" -4 [WRITE DENYOOM ASKING] [KEYSPACE DANGEROUS] PUT []
         Server "3.0.0" "What MIGRATE sends: RESTORE into a slot that is on its way here."
-        tells ["restore" or del] => dump::restore;
+        emits ["restore" or del] => dump::restore;
     "migrate" -6 [WRITE MOVABLEKEYS MOVES_KEYS] [KEYSPACE DANGEROUS] MIGRATE ["nondeterministic_output"]
-        Generic "2.6.0" "Moves keys to another server." tells [by handler] => migrate::migrate;
+        Generic "2.6.0" "Moves keys to another server." emits [by handler] => migrate::migrate;
     "object" -2 [] [] NO_KEYS [] Generic "2.2.3" "Looks inside a value." => container, OBJECT;
-    "expire" -3 [WRITE FAST] [KEYSPACE] TOUCH []
+    "expire" -3 [WRITE FAST] [KEYSPACE] UPDATE []
         Generic "1.0.0" "Lets a key live for some seconds."
-        tells ["expire" or del] => expiry::expire;
-    "pexpire" -3 [WRITE FAST] [KEYSPACE] TOUCH []
+        emits ["expire" or del] => expiry::expire;
+    "pexpire" -3 [WRITE FAST] [KEYSPACE] UPDATE []
         Generic "2.6.0" "Lets a key live for some milliseconds."
-        tells ["expire" or del] => expiry::pexpire;
-    "expireat" -3 [WRITE FAST] [KEYSPACE] TOUCH []
+        emits ["expire" or del] => expiry::pexpire;
+    "expireat" -3 [WRITE FAST] [KEYSPACE] UPDATE []
         Generic "1.2.0" "Lets a key live until a time in seconds."
-        tells ["expire" or del] => expiry::expireat;
-    "pexpireat" -3 [WRITE FAST] [KEYSPACE] TOUCH []
+        emits ["expire" or del] => expiry::expireat;
+    "pexpireat" -3 [WRITE FAST] [KEYSPACE] UPDATE []
         Generic "2.6.0" "Lets a key live until a time in milliseconds."
-        tells ["expire" or del] => expiry::pexpireat;
+        emits ["expire" or del] => expiry::pexpireat;
     "ttl" 2 [READONLY FAST] [KEYSPACE] READ ["nondeterministic_output"]
         Generic "1.0.0" "Tells how many seconds a key has left." => expiry::ttl;
     "pttl" 2 [READONLY FAST] [KEYSPACE] READ ["nondeterministic_output"]
@@ -198,9 +197,9 @@ rows!(SERVER_ROWS "":
         Generic "7.0.0" "Tells when a key expires, in seconds." => expiry::expiretime;
     "pexpiretime" 2 [READONLY FAST] [KEYSPACE] READ []
         Generic "7.0.0" "Tells when a key expires, in milliseconds." => expiry::pexpiretime;
-    "persist" 2 [WRITE FAST] [KEYSPACE] TOUCH []
-        Generic "2.2.0" "Takes the expiry of a key away." tells ["persist"] => expiry::persist;
-    "ping" -1 [FAST LISTENER TELLS_HEALTH] [CONNECTION] NO_KEYS
+    "persist" 2 [WRITE FAST] [KEYSPACE] UPDATE []
+        Generic "2.2.0" "Takes the expiry of a key away." emits ["persist"] => expiry::persist;
+    "ping" -1 [FAST ALLOW_SUBSCRIBED HEALTH_CHECK] [CONNECTION] NO_KEYS
         ["request_policy:all_shards" "response_policy:all_succeeded"]
         Connection "1.0.0" "Answers PONG, or what it was sent." => connection::ping;
     "echo" 2 [LOADING STALE FAST] [CONNECTION] NO_KEYS []
@@ -211,9 +210,9 @@ rows!(SERVER_ROWS "":
         Connection "1.0.0" "Chooses a database; a cluster has only number 0." => connection::select;
     "auth" -2 [NOSCRIPT LOADING STALE FAST NO_AUTH ALLOW_BUSY] [CONNECTION] NO_KEYS []
         Connection "1.0.0" "Shows the password." => connection::auth;
-    "quit" -1 [NOSCRIPT LOADING STALE FAST NO_AUTH ALLOW_BUSY IN_MULTI LISTENER] [CONNECTION] NO_KEYS []
+    "quit" -1 [NOSCRIPT LOADING STALE FAST NO_AUTH ALLOW_BUSY NO_QUEUE ALLOW_SUBSCRIBED] [CONNECTION] NO_KEYS []
         Connection "1.0.0" "Closes the connection." => connection::quit;
-    "reset" 1 [NOSCRIPT LOADING STALE FAST NO_AUTH ALLOW_BUSY IN_MULTI LISTENER] [CONNECTION] NO_KEYS []
+    "reset" 1 [NOSCRIPT LOADING STALE FAST NO_AUTH ALLOW_BUSY NO_QUEUE ALLOW_SUBSCRIBED] [CONNECTION] NO_KEYS []
         Connection "6.2.0" "Makes the connection as new." => connection::reset;
     "readonly" 1 [LOADING STALE FAST] [CONNECTION] NO_KEYS []
         Cluster "3.0.0" "Lets a replica answer reads on this connection." => connection::readonly;
@@ -221,31 +220,31 @@ rows!(SERVER_ROWS "":
         Cluster "3.0.0" "Takes READONLY back." => connection::readwrite;
     "asking" 1 [FAST] [CONNECTION] NO_KEYS []
         Cluster "3.0.0" "Lets the next command into an importing slot." => connection::asking;
-    "multi" 1 [NOSCRIPT LOADING STALE FAST ALLOW_BUSY IN_MULTI KEEPS_ASKING] [TRANSACTION] NO_KEYS []
+    "multi" 1 [NOSCRIPT LOADING STALE FAST ALLOW_BUSY NO_QUEUE KEEPS_ASKING] [TRANSACTION] NO_KEYS []
         Transactions "1.2.0" "Begins a transaction." => transaction::multi;
-    "exec" 1 [NOSCRIPT LOADING STALE SKIP_SLOWLOG IN_MULTI RUNS_QUEUE] [TRANSACTION] NO_KEYS []
+    "exec" 1 [NOSCRIPT LOADING STALE SKIP_SLOWLOG NO_QUEUE RUNS_QUEUE] [TRANSACTION] NO_KEYS []
         Transactions "1.2.0" "Runs the commands of a transaction, with nothing between them."
         => transaction::exec;
-    "discard" 1 [NOSCRIPT LOADING STALE FAST ALLOW_BUSY IN_MULTI] [TRANSACTION] NO_KEYS []
+    "discard" 1 [NOSCRIPT LOADING STALE FAST ALLOW_BUSY NO_QUEUE] [TRANSACTION] NO_KEYS []
         Transactions "2.0.0" "Forgets the commands of a transaction." => transaction::discard;
-    "watch" -2 [NOSCRIPT LOADING STALE FAST ALLOW_BUSY IN_MULTI] [TRANSACTION] LOOK_ALL []
+    "watch" -2 [NOSCRIPT LOADING STALE FAST ALLOW_BUSY NO_QUEUE] [TRANSACTION] INSPECT_ALL []
         Transactions "2.2.0" "Lets the next EXEC do nothing if one of the keys changes."
         => transaction::watch;
     "unwatch" 1 [NOSCRIPT LOADING STALE FAST ALLOW_BUSY] [TRANSACTION] NO_KEYS []
         Transactions "2.2.0" "Takes WATCH back." => transaction::unwatch;
-    "subscribe" -2 [PUBSUB NOSCRIPT LOADING STALE LISTENER] [] NO_KEYS []
+    "subscribe" -2 [PUBSUB NOSCRIPT LOADING STALE ALLOW_SUBSCRIBED] [] NO_KEYS []
         Pubsub "2.0.0" "Listens to channels." => pubsub::subscribe;
-    "unsubscribe" -1 [PUBSUB NOSCRIPT LOADING STALE LISTENER] [] NO_KEYS []
+    "unsubscribe" -1 [PUBSUB NOSCRIPT LOADING STALE ALLOW_SUBSCRIBED] [] NO_KEYS []
         Pubsub "2.0.0" "Listens no more, to some channels or to all." => pubsub::unsubscribe;
-    "psubscribe" -2 [PUBSUB NOSCRIPT LOADING STALE LISTENER] [] NO_KEYS []
+    "psubscribe" -2 [PUBSUB NOSCRIPT LOADING STALE ALLOW_SUBSCRIBED] [] NO_KEYS []
         Pubsub "2.0.0" "Listens to all channels that fit patterns." => pubsub::psubscribe;
-    "punsubscribe" -1 [PUBSUB NOSCRIPT LOADING STALE LISTENER] [] NO_KEYS []
+    "punsubscribe" -1 [PUBSUB NOSCRIPT LOADING STALE ALLOW_SUBSCRIBED] [] NO_KEYS []
         Pubsub "2.0.0" "Listens no more, to some patterns or to all." => pubsub::punsubscribe;
     "publish" 3 [PUBSUB LOADING STALE FAST MAY_REPLICATE] [] NO_KEYS []
         Pubsub "2.0.0" "Tells all who listen to a channel." => pubsub::publish;
-    "ssubscribe" -2 [PUBSUB NOSCRIPT LOADING STALE LISTENER] [] CHANNELS []
+    "ssubscribe" -2 [PUBSUB NOSCRIPT LOADING STALE ALLOW_SUBSCRIBED] [] CHANNELS []
         Pubsub "7.0.0" "Listens to channels of one shard." => pubsub::ssubscribe;
-    "sunsubscribe" -1 [PUBSUB NOSCRIPT LOADING STALE LISTENER] [] CHANNELS []
+    "sunsubscribe" -1 [PUBSUB NOSCRIPT LOADING STALE ALLOW_SUBSCRIBED] [] CHANNELS []
         Pubsub "7.0.0" "Listens no more, to some channels of a shard or to all."
         => pubsub::sunsubscribe;
     "spublish" 3 [PUBSUB LOADING STALE FAST MAY_REPLICATE] [] CHANNEL []

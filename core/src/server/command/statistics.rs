@@ -1,4 +1,4 @@
-//! What is recorded when a command ran or was refused: counts, errors, times; and MONITOR.
+//! Records command statistics, errors, latency and the slow log, and feeds MONITOR.
 //!
 //! A reply that begins with a minus is an error. Within a transaction each command counts
 //! separately.
@@ -7,7 +7,7 @@ use alloc::{string::String, sync::Arc, vec::Vec};
 
 use super::{
     Args,
-    exec::same,
+    exec::is_keyword,
     table::{Command, flag},
 };
 use crate::{
@@ -17,14 +17,14 @@ use crate::{
     time::Now,
 };
 
-/// Words and bytes of a word that the slow log keeps.
-const SLOW_WORDS_MAX: usize = 32;
-const SLOW_BYTES_MAX: usize = 128;
+/// The slow log truncates to this many arguments, and this many bytes of each.
+const SLOWLOG_ARGS_MAX: usize = 32;
+const SLOWLOG_BYTES_MAX: usize = 128;
 /// Errors are counted by their first word, cut to this length.
 const CODE_MAX: usize = 32;
 
-/// Counts a command that ran; `reply` is its answer. Returns its place in the statistics.
-pub(super) fn ran(
+/// Records a command that ran. Returns its index in the statistics.
+pub(super) fn record_call(
     ctx: &mut Ctx<'_>,
     client: ClientId,
     command: &'static Command,
@@ -32,42 +32,42 @@ pub(super) fn ran(
     reply: &[u8],
 ) -> Option<usize> {
     let name = (command.container, command.name);
-    let is_counted = core::mem::take(&mut ctx.state.scripts.is_counted);
+    let is_counted = core::mem::take(&mut ctx.state.scripts.is_error_counted);
     let failed = if is_counted { reply.starts_with(b"-") } else { count_error(ctx.state, reply) };
-    let record = &mut ctx.state.record;
-    let entry = record.commands.entry(name);
-    let place = entry.index();
+    let stats = &mut ctx.state.record;
+    let entry = stats.commands.entry(name);
+    let index = entry.index();
     let counts = entry.or_default();
     counts.calls += 1;
     counts.failed += u64::from(failed);
-    if !command.is(flag::ADMIN | flag::SKIP_MONITOR) {
-        show(ctx, client, args);
+    if !command.has_flag(flag::ADMIN | flag::SKIP_MONITOR) {
+        feed_monitors(ctx, client, args);
     }
-    Some(place)
+    Some(index)
 }
 
-/// A command of the master's stream was applied.
-pub(crate) fn applied(state: &mut ServerState, command: &'static Command, failed: bool) {
+/// Records a command from the master's stream.
+pub(crate) fn record_applied(state: &mut ServerState, command: &'static Command, failed: bool) {
     let counts = state.record.commands.entry((command.container, command.name)).or_default();
     counts.calls += 1;
     counts.failed += u64::from(failed);
 }
 
-/// A command that had to wait has its answer at last.
-pub(super) fn served(
+/// Records a blocked command when it gets its reply.
+pub(super) fn record_unblocked(
     ctx: &mut Ctx<'_>,
     client: ClientId,
     command: &'static Command,
     args: Args<'_>,
     reply: &[u8],
 ) {
-    if let Some(place) = ran(ctx, client, command, args, reply) {
-        took(ctx.state, ctx.now, client, place, args, 0);
+    if let Some(index) = record_call(ctx, client, command, args, reply) {
+        took(ctx.state, ctx.now, client, index, args, 0);
     }
 }
 
-/// A command was refused before it ran.
-pub(super) fn refused(ctx: &mut Ctx<'_>, command: Option<&'static Command>, reply: &[u8]) {
+/// Records a command that was rejected before it ran.
+pub(super) fn record_rejected(ctx: &mut Ctx<'_>, command: Option<&'static Command>, reply: &[u8]) {
     count_error(ctx.state, reply);
     ctx.state.record.last = None;
     if let Some(command) = command {
@@ -76,7 +76,7 @@ pub(super) fn refused(ctx: &mut Ctx<'_>, command: Option<&'static Command>, repl
     }
 }
 
-/// Counts the error that a reply is, if it is one.
+/// Counts `reply` if it is an error. Returns whether it is.
 pub(super) fn count_error(state: &mut ServerState, reply: &[u8]) -> bool {
     let Some(text) = reply.strip_prefix(b"-") else {
         return false;
@@ -92,95 +92,101 @@ pub(crate) fn took(
     state: &mut ServerState,
     now: Now,
     client: ClientId,
-    place: usize,
+    index: usize,
     args: Args<'_>,
     us: u64,
 ) {
     let tracks = state.config.latency_tracking;
-    let Some((&(_, name), counts)) = state.record.commands.get_index_mut(place) else { return };
+    let Some((&(_, name), counts)) = state.record.commands.get_index_mut(index) else { return };
     if tracks {
-        counts.took(us);
+        counts.record_duration(us);
     } else {
         counts.us += us;
     }
     let (ms, limit_ms) = (us / 1000, state.config.latency_monitor_threshold_ms);
     if limit_ms > 0 && ms >= limit_ms {
         let row = super::table::lookup(args);
-        let is_fast = row.is_ok_and(|command| command.is(flag::FAST));
-        state.record.spike(if is_fast { "fast-command" } else { "command" }, now.wall.secs(), ms);
+        let is_fast = row.is_ok_and(|command| command.has_flag(flag::FAST));
+        state.record.record_spike(
+            if is_fast { "fast-command" } else { "command" },
+            now.wall.secs(),
+            ms,
+        );
     }
     let is_slow = u64::try_from(state.config.slowlog_log_slower_than_us).is_ok_and(|max| us >= max);
     if is_slow && name != "exec" {
-        note_slow(state, now, client, args, us);
+        push_slowlog(state, now, client, args, us);
     }
 }
 
-fn note_slow(state: &mut ServerState, now: Now, client: ClientId, args: Args<'_>, us: u64) {
-    // Cut while they are copied: slow requests are often large, and are kept here for long.
-    let kept = if args.len() > SLOW_WORDS_MAX { SLOW_WORDS_MAX - 1 } else { args.len() };
-    let mut words: Vec<Vec<u8>> = shown(args)
-        .take(kept)
-        .map(|word| {
-            let mut cut = word.get(..SLOW_BYTES_MAX).unwrap_or(word).to_vec();
-            if word.len() > cut.len() {
-                let more = alloc::format!("... ({} more bytes)", word.len() - cut.len());
-                cut.extend_from_slice(more.as_bytes());
+fn push_slowlog(state: &mut ServerState, now: Now, client: ClientId, args: Args<'_>, us: u64) {
+    // Truncate while copying: slow requests are often large, and stay in the log for a long time.
+    let count = if args.len() > SLOWLOG_ARGS_MAX { SLOWLOG_ARGS_MAX - 1 } else { args.len() };
+    let mut argv: Vec<Vec<u8>> = redact(args)
+        .take(count)
+        .map(|arg| {
+            let mut truncated = arg.get(..SLOWLOG_BYTES_MAX).unwrap_or(arg).to_vec();
+            if arg.len() > truncated.len() {
+                let more = alloc::format!("... ({} more bytes)", arg.len() - truncated.len());
+                truncated.extend_from_slice(more.as_bytes());
             }
-            cut
+            truncated
         })
         .collect();
-    if args.len() > kept {
-        let more = alloc::format!("... ({} more arguments)", args.len() - kept);
-        words.push(more.into_bytes());
+    if args.len() > count {
+        let more = alloc::format!("... ({} more arguments)", args.len() - count);
+        argv.push(more.into_bytes());
     }
     let session = state.sessions.get(&client);
     let remote = session.and_then(|session| session.remote);
     let slow = SlowlogEntry {
-        id: state.record.slow_total,
+        id: state.record.slowlog_total,
         at: now.wall,
         us,
-        words,
+        args: argv,
         remote: remote.map_or_else(String::new, |addr| alloc::format!("{addr}")),
         name: session.map_or_else(String::new, |session| session.name.clone()),
     };
-    state.record.slow_total += 1;
-    state.record.slow.push_back(slow);
+    state.record.slowlog_total += 1;
+    state.record.slowlog.push_back(slow);
     let max = usize::try_from(state.config.slowlog_max_len).unwrap_or(usize::MAX);
-    while state.record.slow.len() > max {
-        state.record.slow.pop_front();
+    while state.record.slowlog.len() > max {
+        state.record.slowlog.pop_front();
     }
 }
 
-/// The words of a request without the secrets in them.
-fn shown<'a>(args: Args<'a>) -> impl Iterator<Item = &'a [u8]> {
-    let word = move |at: usize| args.get(at).copied().unwrap_or_default();
+/// The arguments of a request, with passwords redacted.
+fn redact<'a>(args: Args<'a>) -> impl Iterator<Item = &'a [u8]> {
+    let arg = move |at: usize| args.get(at).copied().unwrap_or_default();
     let is_secret = move |at: usize| {
-        let before = word(at - 1);
+        let before = arg(at - 1);
         match at {
-            1.. if same(word(0), "AUTH") => true,
-            2.. if same(word(0), "HELLO") => {
-                same(before, "AUTH") || at > 2 && same(word(at - 2), "AUTH")
+            1.. if is_keyword(arg(0), "AUTH") => true,
+            2.. if is_keyword(arg(0), "HELLO") => {
+                is_keyword(before, "AUTH") || at > 2 && is_keyword(arg(at - 2), "AUTH")
             }
-            3.. if same(word(0), "CONFIG") && same(word(1), "SET") => {
+            3.. if is_keyword(arg(0), "CONFIG") && is_keyword(arg(1), "SET") => {
                 at % 2 == 1
                     && ["requirepass", "masterauth", "masteruser"]
                         .iter()
-                        .any(|name| same(before, name))
+                        .any(|name| is_keyword(before, name))
             }
-            6.. if same(word(0), "MIGRATE") => {
-                same(before, "AUTH") || same(before, "AUTH2") || same(word(at - 2), "AUTH2")
+            6.. if is_keyword(arg(0), "MIGRATE") => {
+                is_keyword(before, "AUTH")
+                    || is_keyword(before, "AUTH2")
+                    || is_keyword(arg(at - 2), "AUTH2")
             }
             _ => false,
         }
     };
-    args.iter().enumerate().map(move |(at, word)| match at {
+    args.iter().enumerate().map(move |(at, arg)| match at {
         1.. if is_secret(at) => &b"(redacted)"[..],
-        _ => *word,
+        _ => *arg,
     })
 }
 
 /// Shows a command to clients in MONITOR mode.
-pub(super) fn show(ctx: &mut Ctx<'_>, client: ClientId, args: Args<'_>) {
+pub(super) fn feed_monitors(ctx: &mut Ctx<'_>, client: ClientId, args: Args<'_>) {
     if ctx.state.record.monitors.is_empty() {
         return;
     }
@@ -191,11 +197,11 @@ pub(super) fn show(ctx: &mut Ctx<'_>, client: ClientId, args: Args<'_>) {
         None => String::from("unix:"),
     };
     let wall = ctx.now.wall;
-    let database = ctx.state.store.number();
+    let database = ctx.state.store.selected_index();
     let mut line =
         alloc::format!("+{}.{:06} [{database} {from}]", wall.secs(), wall.0 % 1000 * 1000);
-    for word in shown(args) {
-        line.push_str(&alloc::format!(" \"{}\"", Quoted(word)));
+    for arg in redact(args) {
+        line.push_str(&alloc::format!(" \"{}\"", Quoted(arg)));
     }
     line.push_str("\r\n");
     let bytes: Arc<[u8]> = Arc::from(line.as_bytes());
@@ -204,7 +210,7 @@ pub(super) fn show(ctx: &mut Ctx<'_>, client: ClientId, args: Args<'_>) {
     }
 }
 
-/// Bytes as a string literal of C.
+/// Displays bytes with C escapes.
 struct Quoted<'a>(&'a [u8]);
 
 impl core::fmt::Display for Quoted<'_> {
@@ -228,10 +234,10 @@ mod tests {
 
     #[test]
     fn secrets_are_not_shown() {
-        let line = |words: &[&str]| {
-            let args: Vec<&[u8]> = words.iter().map(|word| word.as_bytes()).collect();
-            let shown = shown(&args);
-            let texts: Vec<_> = shown.map(|word| String::from_utf8_lossy(word)).collect();
+        let line = |argv: &[&str]| {
+            let args: Vec<&[u8]> = argv.iter().map(|arg| arg.as_bytes()).collect();
+            let redacted = redact(&args);
+            let texts: Vec<_> = redacted.map(|arg| String::from_utf8_lossy(arg)).collect();
             texts.join(" ")
         };
         assert_eq!(line(&["AUTH", "secret"]), "AUTH (redacted)");

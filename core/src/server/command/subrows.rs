@@ -1,22 +1,22 @@
-//! The rows of all subcommands; `rows` says how to read them.
+//! The command table for subcommands. See `rows` for the syntax.
 
 use super::{
     exec::{
         acl, client, clients, cluster, config, introspect, keys, memory, monitoring, pubsub,
         server, tracking,
     },
-    keyspecs::{LOOK_SECOND, NO_KEYS},
+    keyspecs::{INSPECT_SECOND, NO_KEYS},
     rows::rows,
 };
 
 rows!(pub(super) OBJECT "object|":
-    "encoding" 3 [READONLY] [KEYSPACE] LOOK_SECOND ["nondeterministic_output"]
+    "encoding" 3 [READONLY] [KEYSPACE] INSPECT_SECOND ["nondeterministic_output"]
         Generic "2.2.3" "Tells how a value is stored." => keys::object_encoding;
-    "refcount" 3 [READONLY] [KEYSPACE] LOOK_SECOND ["nondeterministic_output"]
+    "refcount" 3 [READONLY] [KEYSPACE] INSPECT_SECOND ["nondeterministic_output"]
         Generic "2.2.3" "Always 1 for a key that exists." => keys::object_refcount;
-    "freq" 3 [READONLY] [KEYSPACE] LOOK_SECOND ["nondeterministic_output"]
+    "freq" 3 [READONLY] [KEYSPACE] INSPECT_SECOND ["nondeterministic_output"]
         Generic "4.0.0" "How often a key was used; nothing here counts that." => keys::object_freq;
-    "idletime" 3 [READONLY] [KEYSPACE] LOOK_SECOND ["nondeterministic_output"]
+    "idletime" 3 [READONLY] [KEYSPACE] INSPECT_SECOND ["nondeterministic_output"]
         Generic "2.2.3" "How long a key was not used; nothing here notes that."
         => keys::object_idletime;
     "help" 2 [LOADING STALE] [KEYSPACE] NO_KEYS []
@@ -123,7 +123,7 @@ rows!(pub(super) MEMORY "memory|":
     "stats" 2 [] [] NO_KEYS
         ["nondeterministic_output" "request_policy:all_shards" "response_policy:special"]
         Server "4.0.0" "What the memory is used for." => memory::stats;
-    "usage" -3 [READONLY] [] LOOK_SECOND []
+    "usage" -3 [READONLY] [] INSPECT_SECOND []
         Server "4.0.0" "Estimates the memory of a key." => memory::usage;
     "help" 2 [LOADING STALE] [] NO_KEYS []
         Server "4.0.0" "Lists these subcommands." => introspect::help;
@@ -173,10 +173,10 @@ rows!(pub(super) FUNCTION "function|":
     "restore" -3 [WRITE DENYOOM NOSCRIPT] [SCRIPTING] NO_KEYS
         ["request_policy:all_shards" "response_policy:all_succeeded"]
         Scripting "7.0.0" "Takes the payload of no functions."
-        tells ["restore" or del] => server::function_restore;
+        emits ["restore" or del] => server::function_restore;
     "flush" -2 [WRITE NOSCRIPT] [SCRIPTING] NO_KEYS
         ["request_policy:all_shards" "response_policy:all_succeeded"]
-        Scripting "7.0.0" "Accepted; there is nothing to delete." tells [nothing] => server::ok;
+        Scripting "7.0.0" "Accepted; there is nothing to delete." emits [nothing] => server::ok;
     "help" 2 [LOADING STALE] [SCRIPTING] NO_KEYS []
         Scripting "7.0.0" "Lists these subcommands." => introspect::help;
 );

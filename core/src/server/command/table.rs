@@ -1,8 +1,8 @@
-//! What a command is: one row each, in `rows` and `subrows`.
+//! The types of the command table, and lookup by name. The rows are in `rows` and `subrows`.
 //!
-//! A row says everything that is not behaviour: arity, flags, where the keys are, ACL category, the
-//! version of Redis that added it, a summary. Dispatch, routing, `COMMAND` and its documentation
-//! read the same rows, so they cannot disagree.
+//! A row holds a command's metadata: arity, flags, key positions, ACL categories, the Redis version
+//! that added it, and a summary. Dispatch, routing and `COMMAND` read the same rows, so they cannot
+//! disagree.
 
 pub(crate) use super::flag;
 use super::{Args, Handler, rows::ROWS};
@@ -74,7 +74,7 @@ pub(crate) mod acl {
     ];
 }
 
-/// The chapter of the documentation that a command is in.
+/// The documentation group of a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Group {
     String,
@@ -95,7 +95,7 @@ pub(crate) enum Group {
 }
 
 impl Group {
-    /// As COMMAND DOCS names it.
+    /// The name in COMMAND DOCS.
     pub const fn name(self) -> &'static str {
         match self {
             Self::String => "string",
@@ -117,26 +117,26 @@ impl Group {
     }
 }
 
-/// Where keys stand among the words of a request, and what the command does to them.
+/// The positions of keys in a request, and how the command accesses them.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct KeySpec {
     /// Access flags, as COMMAND names them.
     pub flags: &'static [&'static str],
     /// A remark on the flags.
     pub notes: Option<&'static str>,
-    /// Where to begin.
-    pub begin: Begin,
-    /// Which words from there on.
-    pub find: Find,
+    /// The `begin_search` step.
+    pub begin: BeginSearch,
+    /// The `find_keys` step.
+    pub find: FindKeys,
 }
 
 /// Where the search for keys begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Begin {
-    /// At a word; the command's name is 0.
+pub(crate) enum BeginSearch {
+    /// At an argument index; the command name is 0.
     At(usize),
-    /// Nowhere: the names come from the content of a key.
-    Nowhere,
+    /// Unknown, because the key names come from stored data.
+    Unknown,
     /// After the last STORE among the options of SORT.
     SortStore,
     /// At MIGRATE's own key, unless that is empty.
@@ -145,18 +145,18 @@ pub(crate) enum Begin {
     MigrateMany,
 }
 
-/// Which words are keys, from the beginning of the search on.
+/// Which arguments are keys, counted from where the search begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Find {
-    /// Up to a last one.
+pub(crate) enum FindKeys {
+    /// A range of arguments.
     Range {
-        /// The last key's place counted from the first; -1 is the last word of the request.
+        /// The offset of the last key from the first; -1 is the last argument.
         last: i64,
-        /// From one key to the next.
+        /// The distance between keys.
         step: usize,
     },
-    /// The first word is their number; they follow it.
-    Counted,
+    /// `numkeys`, followed by that many keys.
+    Keynum,
 }
 
 impl KeySpec {
@@ -166,53 +166,54 @@ impl KeySpec {
     }
 
     /// Where the keys of a request are: the first, one past the last, and the step.
-    fn span(&self, args: Args<'_>) -> Result<(usize, usize, usize), NoSuchKeys> {
-        let words = args.len();
+    fn span(&self, args: Args<'_>) -> Result<(usize, usize, usize), InvalidNumkeys> {
+        let arg_count = args.len();
         let begin = match self.begin {
-            Begin::At(first) => Some(first),
-            Begin::Nowhere => None,
-            Begin::SortStore => sort_store(args),
-            Begin::MigrateOne => args.get(3).filter(|key| !key.is_empty()).map(|_| 3),
-            Begin::MigrateMany => migrate_keys(args),
+            BeginSearch::At(first) => Some(first),
+            BeginSearch::Unknown => None,
+            BeginSearch::SortStore => sort_store(args),
+            BeginSearch::MigrateOne => args.get(3).filter(|key| !key.is_empty()).map(|_| 3),
+            BeginSearch::MigrateMany => migrate_keys(args),
         };
         let Some(first) = begin else { return Ok((0, 0, 1)) };
         match self.find {
-            Find::Range { last, step } => {
+            FindKeys::Range { last, step } => {
                 let end = match usize::try_from(last) {
                     Ok(more) => first + more + 1,
                     Err(_) => {
-                        let behind = usize::try_from(last.unsigned_abs() - 1).unwrap_or(words);
-                        words.saturating_sub(behind)
+                        let trailing =
+                            usize::try_from(last.unsigned_abs() - 1).unwrap_or(arg_count);
+                        arg_count.saturating_sub(trailing)
                     }
                 };
-                Ok((first, end.min(words), step))
+                Ok((first, end.min(arg_count), step))
             }
-            Find::Counted => {
-                let count = args.get(first).and_then(|word| parse_i64(word));
+            FindKeys::Keynum => {
+                let count = args.get(first).and_then(|arg| parse_i64(arg));
                 let count = count.and_then(|n| usize::try_from(n).ok()).filter(|n| *n > 0);
-                let end = count.and_then(|n| n.checked_add(first + 1)).ok_or(NoSuchKeys)?;
-                if end > words { Err(NoSuchKeys) } else { Ok((first + 1, end, 1)) }
+                let end = count.and_then(|n| n.checked_add(first + 1)).ok_or(InvalidNumkeys)?;
+                if end > arg_count { Err(InvalidNumkeys) } else { Ok((first + 1, end, 1)) }
             }
         }
     }
 }
 
-/// The request announces more keys than it has.
+/// `numkeys` is invalid, or larger than the number of arguments.
 #[derive(Clone, Copy, Debug)]
-struct NoSuchKeys;
+struct InvalidNumkeys;
 
 /// Where the keys after the option KEYS of MIGRATE begin.
 fn migrate_keys(args: Args<'_>) -> Option<usize> {
     args.get(3).filter(|key| key.is_empty())?;
     let mut options = args.iter().enumerate().skip(6);
-    options.find(|(_, word)| word.eq_ignore_ascii_case(b"KEYS")).map(|(at, _)| at + 1)
+    options.find(|(_, arg)| arg.eq_ignore_ascii_case(b"KEYS")).map(|(at, _)| at + 1)
 }
 
 /// The key that SORT stores into; the last STORE wins, and arguments of other options are skipped.
 fn sort_store(args: Args<'_>) -> Option<usize> {
     let (mut at, mut found) = (2, None);
     while at < args.len() {
-        let is = |word: &str| args[at].eq_ignore_ascii_case(word.as_bytes());
+        let is = |arg: &str| args[at].eq_ignore_ascii_case(arg.as_bytes());
         if is("STORE") && at + 1 < args.len() {
             found = Some(at + 1);
             at += 1;
@@ -226,114 +227,113 @@ fn sort_store(args: Args<'_>) -> Option<usize> {
     found
 }
 
-/// Which events a command has.
+/// The keyspace events of a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Events {
-    /// It changes no key. A command that writes has to say so.
-    Unsaid,
-    /// It writes, but no single key.
+    /// The default, which is not allowed for write commands.
+    Undeclared,
+    /// The command writes, but has no per-key event.
     None,
-    /// Only its handler knows.
+    /// The handler emits the events.
     ByHandler,
-    /// Those of the command that replicas get instead: BLPOP has those of LPOP.
-    AsTold,
-    /// This one for each key that it writes, and `del` if the key is gone afterwards.
+    /// The events of the propagated command: BLPOP emits those of LPOP.
+    AsPropagated,
+    /// This event for each written key, followed by `del` if the key was deleted.
     One(&'static str),
-    /// This one, or `del` alone if the key is gone (SINTERSTORE with an empty result).
+    /// This event, or only `del` if the key was deleted (SINTERSTORE with an empty result).
     OneOrDel(&'static str),
 }
 
 /// One command or subcommand.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Command {
-    /// In lower case; of a subcommand only its own word.
+    /// The lower-case name, without the container for a subcommand.
     pub name: &'static str,
     /// The name of the container and `|`, for a subcommand; else empty.
     pub container: &'static str,
-    /// Number of words with the name; negative: at least so many.
+    /// The number of arguments, including the name. A negative value is a minimum.
     pub arity: i32,
-    /// [`flag`].
+    /// A set of [`flag`] bits.
     pub flags: u32,
-    /// [`acl`], those that do not follow from the flags.
+    /// The [`acl`] categories that do not follow from the flags.
     pub categories: u32,
-    /// Where its keys are.
     pub keys: &'static [KeySpec],
     /// Hints for clients.
     pub tips: &'static [&'static str],
-    /// Chapter.
     pub group: Group,
-    /// The version of Redis that brought it.
+    /// The Redis version that added the command.
     pub since: &'static str,
-    /// One sentence.
+    /// The description in COMMAND DOCS and HELP.
     pub summary: &'static str,
-    /// Its keyspace notifications.
     pub events: Events,
-    /// What it does.
     pub handler: Handler,
-    /// Its subcommands.
     pub subcommands: &'static [Self],
 }
 
 impl Command {
-    /// Whether it has one of these flags.
-    pub const fn is(&self, flag: u32) -> bool {
+    /// Whether the command has any of these flags.
+    pub const fn has_flag(&self, flag: u32) -> bool {
         self.flags & flag != 0
     }
 
-    /// Whether `words` words are neither too few nor too many.
-    pub fn takes(&self, words: usize) -> bool {
+    /// Whether `arg_count` satisfies the arity.
+    pub fn accepts_arity(&self, arg_count: usize) -> bool {
         let needed = usize::try_from(self.arity.unsigned_abs()).unwrap_or(usize::MAX);
-        if self.arity < 0 { words >= needed } else { words == needed }
+        if self.arity < 0 { arg_count >= needed } else { arg_count == needed }
     }
 
-    /// Whether it runs a script, which may do more than its row says.
+    /// Whether the command runs a script, which may do more than the flags indicate.
     pub fn is_script(&self) -> bool {
         self.group == Group::Scripting && !self.keys.is_empty()
     }
 
-    /// Whether it is a subcommand of CLUSTER.
-    pub fn is_about_the_cluster(&self) -> bool {
+    /// Whether this is a subcommand of CLUSTER.
+    pub fn is_cluster_subcommand(&self) -> bool {
         self.container == "cluster|"
     }
 
-    /// Whether it is about a channel of a shard, which has a slot but is no key.
+    /// Whether the command takes a shard channel, which has a slot but is not a key.
     pub fn is_shard_channel(&self) -> bool {
-        self.is(flag::PUBSUB) && !self.keys.is_empty()
+        self.has_flag(flag::PUBSUB) && !self.keys.is_empty()
     }
 
     /// All ACL categories.
     pub const fn all_categories(&self) -> u32 {
         let mut all = self.categories;
-        if self.is(flag::WRITE) {
+        if self.has_flag(flag::WRITE) {
             all |= acl::WRITE;
         }
         // A container reads nothing by itself, so only the flag makes it a reading command.
-        if self.is(flag::READONLY) {
+        if self.has_flag(flag::READONLY) {
             all |= acl::READ;
         }
-        if self.is(flag::ADMIN) {
+        if self.has_flag(flag::ADMIN) {
             all |= acl::ADMIN | acl::DANGEROUS;
         }
-        if self.is(flag::PUBSUB) {
+        if self.has_flag(flag::PUBSUB) {
             all |= acl::PUBSUB;
         }
-        if self.is(flag::BLOCKING) {
+        if self.has_flag(flag::BLOCKING) {
             all |= acl::BLOCKING;
         }
-        all | if self.is(flag::FAST) { acl::FAST } else { acl::SLOW }
+        all | if self.has_flag(flag::FAST) { acl::FAST } else { acl::SLOW }
     }
 
-    /// The place of the key of a command that always has exactly one.
-    pub const fn sole_key(&self) -> Option<usize> {
+    /// The index of the key, for a command that always has exactly one.
+    pub const fn single_key_index(&self) -> Option<usize> {
         match self.keys {
-            [KeySpec { begin: Begin::At(at), find: Find::Range { last: 0, .. }, .. }] => Some(*at),
+            [
+                KeySpec {
+                    begin: BeginSearch::At(at), find: FindKeys::Range { last: 0, .. }, ..
+                },
+            ] => Some(*at),
             _ => None,
         }
     }
 
-    /// The places of the keys in a request, with what happens to them. None at all if it announces
-    /// more keys than it has: its handler will refuse it.
-    pub fn key_places(&self, args: Args<'_>) -> impl Iterator<Item = (usize, &'static KeySpec)> {
+    /// The indexes of the keys in a request, with their specs. Empty if `numkeys` is invalid, which
+    /// the handler rejects.
+    pub fn key_positions(&self, args: Args<'_>) -> impl Iterator<Item = (usize, &'static KeySpec)> {
         let specs =
             if self.keys.iter().all(|spec| spec.span(args).is_ok()) { self.keys } else { &[] };
         specs.iter().flat_map(move |spec| {
@@ -347,8 +347,8 @@ impl Command {
     pub fn key_range(&self) -> (i64, i64, i64) {
         let ranges = || {
             self.keys.iter().filter_map(|spec| match (spec.begin, spec.find) {
-                (Begin::MigrateOne, _) => Some((3, 3, 1)),
-                (Begin::At(first), Find::Range { last, step }) => {
+                (BeginSearch::MigrateOne, _) => Some((3, 3, 1)),
+                (BeginSearch::At(first), FindKeys::Range { last, step }) => {
                     let first = i64::try_from(first).unwrap_or(i64::MAX);
                     let last = if last < 0 { last } else { first + last };
                     Some((first, last, i64::try_from(step).unwrap_or(i64::MAX)))
@@ -373,12 +373,12 @@ pub(crate) fn all() -> &'static [Command] {
     ROWS
 }
 
-/// Why a request names no command.
+/// Why a command lookup failed.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Unknown {
-    /// Nothing of that name.
+    /// No command has this name.
     Command,
-    /// The container is there, the subcommand is not.
+    /// The container exists but the subcommand does not.
     Subcommand(&'static Command),
 }
 
@@ -386,8 +386,8 @@ pub(crate) enum Unknown {
 pub(crate) fn lookup(args: &[&[u8]]) -> Result<&'static Command, Unknown> {
     let command = args.first().and_then(|name| find(name)).ok_or(Unknown::Command)?;
     match args.get(1) {
-        Some(word) if !command.subcommands.is_empty() => {
-            subcommand(command, word).ok_or(Unknown::Subcommand(command))
+        Some(arg) if !command.subcommands.is_empty() => {
+            subcommand(command, arg).ok_or(Unknown::Subcommand(command))
         }
         _ => Ok(command),
     }
@@ -395,7 +395,7 @@ pub(crate) fn lookup(args: &[&[u8]]) -> Result<&'static Command, Unknown> {
 
 /// The row of a command by its name alone.
 pub(crate) fn find(name: &[u8]) -> Option<&'static Command> {
-    let mut at = place(name);
+    let mut at = bucket(name);
     loop {
         match INDEX[at] {
             0 => return None,
@@ -411,18 +411,18 @@ pub(crate) fn find(name: &[u8]) -> Option<&'static Command> {
 }
 
 /// The row of a subcommand by its name.
-pub(crate) fn subcommand(of: &Command, name: &[u8]) -> Option<&'static Command> {
-    of.subcommands.iter().find(|sub| sub.name.as_bytes().eq_ignore_ascii_case(name))
+pub(crate) fn subcommand(container: &Command, name: &[u8]) -> Option<&'static Command> {
+    container.subcommands.iter().find(|sub| sub.name.as_bytes().eq_ignore_ascii_case(name))
 }
 
-/// Every command that writes must say which events it has.
+/// Every write command must declare its events.
 const _: () = {
     let mut row = 0;
     while row < ROWS.len() {
-        let is_said = !matches!(ROWS[row].events, Events::Unsaid);
+        let is_declared = !matches!(ROWS[row].events, Events::Undeclared);
         assert!(
-            is_said || !ROWS[row].is(flag::WRITE),
-            "a command that writes does not say `tells`"
+            is_declared || !ROWS[row].has_flag(flag::WRITE),
+            "a write command must declare `emits`"
         );
         row += 1;
     }
@@ -431,7 +431,8 @@ const _: () = {
 /// More than twice the rows, so that probing ends soon.
 const INDEX_SIZE: usize = 1024;
 
-/// Name to row, made when this is compiled: 0 is empty, else the row's number from 1.
+/// An open-addressing hash index, built at compile time. 0 is empty; other entries are row indexes
+/// plus one.
 static INDEX: [u16; INDEX_SIZE] = index();
 
 const fn index() -> [u16; INDEX_SIZE] {
@@ -439,7 +440,7 @@ const fn index() -> [u16; INDEX_SIZE] {
     let mut index = [0; INDEX_SIZE];
     let mut row = 0;
     while row < ROWS.len() {
-        let mut at = place(ROWS[row].name.as_bytes());
+        let mut at = bucket(ROWS[row].name.as_bytes());
         while index[at] != 0 {
             at = (at + 1) % INDEX_SIZE;
         }
@@ -452,7 +453,7 @@ const fn index() -> [u16; INDEX_SIZE] {
 }
 
 /// FNV-1a of the lower-case name: short, and computable at compile time.
-const fn place(name: &[u8]) -> usize {
+const fn bucket(name: &[u8]) -> usize {
     let mut hash: u32 = 0x811C_9DC5;
     let mut at = 0;
     while at < name.len() && at < 24 {
@@ -486,29 +487,29 @@ mod tests {
     }
 
     #[test]
-    fn keys_are_where_the_rows_say() {
-        let places = |words: &[&[u8]]| -> alloc::vec::Vec<usize> {
-            let row = lookup(words).expect("known");
-            row.key_places(words).map(|(at, _)| at).collect()
+    fn key_specs_find_the_keys() {
+        let indexes = |args: &[&[u8]]| -> alloc::vec::Vec<usize> {
+            let row = lookup(args).expect("known");
+            row.key_positions(args).map(|(at, _)| at).collect()
         };
-        assert_eq!(places(&[b"get", b"k"]), [1]);
-        assert_eq!(places(&[b"del", b"a", b"b", b"c"]), [1, 2, 3]);
-        assert_eq!(places(&[b"mset", b"a", b"1", b"b", b"2"]), [1, 3]);
-        assert_eq!(places(&[b"rename", b"a", b"b"]), [1, 2]);
-        assert_eq!(places(&[b"object", b"encoding", b"k"]), [2]);
-        assert_eq!(places(&[b"ping"]), [0; 0]);
-        assert_eq!(places(&[b"zunion", b"2", b"a", b"b", b"weights", b"1", b"2"]), [2, 3]);
-        assert_eq!(places(&[b"zunionstore", b"d", b"1", b"a"]), [1, 3]);
-        assert_eq!(places(&[b"zunionstore", b"d", b"3", b"a"]), [0; 0]);
-        assert_eq!(places(&[b"zunion", b"9223372036854775807", b"a"]), [0; 0]);
-        assert_eq!(places(&[b"lmpop", b"-1", b"a", b"left"]), [0; 0]);
-        assert_eq!(places(&[b"bitop", b"and", b"d", b"a", b"b"]), [2, 3, 4]);
-        assert_eq!(places(&[b"lcs", b"a", b"b", b"len"]), [1, 2]);
-        assert_eq!(places(&[b"sort", b"k", b"get", b"store", b"STORE", b"d"]), [1, 5]);
-        assert_eq!(places(&[b"sort", b"k", b"store"]), [1]);
-        assert_eq!(places(&[b"migrate", b"h", b"1", b"k", b"0", b"5", b"copy"]), [3]);
-        let words: &[&[u8]] = &[b"migrate", b"h", b"1", b"", b"0", b"5", b"keys", b"a", b"b"];
-        assert_eq!(places(words), [7, 8]);
-        assert_eq!(places(&words[..6]), [0; 0]);
+        assert_eq!(indexes(&[b"get", b"k"]), [1]);
+        assert_eq!(indexes(&[b"del", b"a", b"b", b"c"]), [1, 2, 3]);
+        assert_eq!(indexes(&[b"mset", b"a", b"1", b"b", b"2"]), [1, 3]);
+        assert_eq!(indexes(&[b"rename", b"a", b"b"]), [1, 2]);
+        assert_eq!(indexes(&[b"object", b"encoding", b"k"]), [2]);
+        assert_eq!(indexes(&[b"ping"]), [0; 0]);
+        assert_eq!(indexes(&[b"zunion", b"2", b"a", b"b", b"weights", b"1", b"2"]), [2, 3]);
+        assert_eq!(indexes(&[b"zunionstore", b"d", b"1", b"a"]), [1, 3]);
+        assert_eq!(indexes(&[b"zunionstore", b"d", b"3", b"a"]), [0; 0]);
+        assert_eq!(indexes(&[b"zunion", b"9223372036854775807", b"a"]), [0; 0]);
+        assert_eq!(indexes(&[b"lmpop", b"-1", b"a", b"left"]), [0; 0]);
+        assert_eq!(indexes(&[b"bitop", b"and", b"d", b"a", b"b"]), [2, 3, 4]);
+        assert_eq!(indexes(&[b"lcs", b"a", b"b", b"len"]), [1, 2]);
+        assert_eq!(indexes(&[b"sort", b"k", b"get", b"store", b"STORE", b"d"]), [1, 5]);
+        assert_eq!(indexes(&[b"sort", b"k", b"store"]), [1]);
+        assert_eq!(indexes(&[b"migrate", b"h", b"1", b"k", b"0", b"5", b"copy"]), [3]);
+        let args: &[&[u8]] = &[b"migrate", b"h", b"1", b"", b"0", b"5", b"keys", b"a", b"b"];
+        assert_eq!(indexes(args), [7, 8]);
+        assert_eq!(indexes(&args[..6]), [0; 0]);
     }
 }

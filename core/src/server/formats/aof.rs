@@ -1,20 +1,20 @@
-//! The append only file: commands one after the other, as RESP arrays of bulk strings, and lines
-//! that begin with `#` between them.
+//! The append only file format: commands as RESP arrays of bulk strings, and annotation lines that
+//! begin with `#`.
 //!
-//! Reading is total on any bytes and allocates no more than it was given. A file that ends in the
-//! middle of a command is *cut*: a crash can cause that. Anything else that does not fit is
-//! *malformed*: the file is damaged.
+//! The parser never panics, and its allocations are bounded by the input. A file that ends inside a
+//! command is *truncated*, which a crash can cause. Any other invalid input is *malformed*: the
+//! file is corrupt.
 //!
 //! Spec: Redis persistence, format of the append only file. The manifest is in `manifest`.
 
 use alloc::vec::Vec;
 
-/// One thing in the file.
+/// One item of the file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AofItem<'a> {
-    /// A command, never without words.
+    /// A command with at least one argument.
     Command(Vec<&'a [u8]>),
-    /// A line that begins with `#`.
+    /// An annotation: a line that begins with `#`.
     Note,
 }
 
@@ -22,20 +22,20 @@ pub enum AofItem<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{what} at byte {at}")]
 pub struct Malformed {
-    /// Where, counted from the first byte of what was read.
+    /// The offset from the start of the input.
     pub at: usize,
-    /// What is wrong.
+    /// A description of the problem.
     pub what: &'static str,
 }
 
-/// No server writes a command with more words.
-const WORDS_MAX: u64 = 1 << 20;
+/// No server writes a command with more arguments.
+const ARGS_MAX: u64 = 1 << 20;
 /// The longest string that Redis reads.
 const STRING_MAX: u64 = 512 << 20;
-/// A number needs no more digits, and a note is short.
+/// Limit on length lines and annotations, which are short.
 const LINE_MAX: usize = 1024;
 
-/// The first item of `bytes` and its length; `None` when it does not end there.
+/// Parses the first item of `bytes` and returns it with its length, or `None` if it is incomplete.
 ///
 /// # Errors
 /// [`Malformed`].
@@ -48,19 +48,19 @@ pub fn next(bytes: &[u8]) -> Result<Option<(AofItem<'_>, usize)>, Malformed> {
         }
         Some(_) => {}
     }
-    let Some((count, mut at)) = number(bytes, 0, b'*')? else { return Ok(None) };
-    if count == 0 || count > WORDS_MAX {
+    let Some((count, mut at)) = parse_length(bytes, 0, b'*')? else { return Ok(None) };
+    if count == 0 || count > ARGS_MAX {
         return Err(Malformed { at: 0, what: "a command with an impossible number of words" });
     }
-    let mut words = Vec::new();
+    let mut args = Vec::new();
     for _ in 0..count {
-        let Some((length, start)) = number(bytes, at, b'$')? else { return Ok(None) };
+        let Some((length, start)) = parse_length(bytes, at, b'$')? else { return Ok(None) };
         let length = usize::try_from(length).ok().filter(|n| *n as u64 <= STRING_MAX);
         let end = length.and_then(|length| start.checked_add(length));
         let Some(end) = end else {
             return Err(Malformed { at, what: "a string of an impossible length" });
         };
-        let (Some(word), Some(tail)) = (bytes.get(start..end), bytes.get(end..)) else {
+        let (Some(arg), Some(tail)) = (bytes.get(start..end), bytes.get(end..)) else {
             return Ok(None);
         };
         match tail {
@@ -68,14 +68,14 @@ pub fn next(bytes: &[u8]) -> Result<Option<(AofItem<'_>, usize)>, Malformed> {
             [] | [b'\r'] => return Ok(None),
             _ => return Err(Malformed { at: end, what: "a string without its end" }),
         }
-        words.push(word);
+        args.push(arg);
         at = end + 2;
     }
-    Ok(Some((AofItem::Command(words), at)))
+    Ok(Some((AofItem::Command(args), at)))
 }
 
-/// Where the next whole command begins behind the first byte of `bytes`, which do not begin with one. A file that
-/// was only cut has none.
+/// Finds the next complete command after the invalid start of `bytes`. A file that was only
+/// truncated has none.
 #[must_use]
 pub fn next_whole(bytes: &[u8]) -> Option<usize> {
     memchr::memchr_iter(b'*', bytes).filter(|at| *at > 0).find(|at| {
@@ -83,12 +83,12 @@ pub fn next_whole(bytes: &[u8]) -> Option<usize> {
     })
 }
 
-/// `<mark><digits>\r\n`: the number and where the next line begins.
-fn number(bytes: &[u8], at: usize, mark: u8) -> Result<Option<(u64, usize)>, Malformed> {
+/// Parses a line of `prefix` and digits. Returns the number and the start of the next line.
+fn parse_length(bytes: &[u8], at: usize, prefix: u8) -> Result<Option<(u64, usize)>, Malformed> {
     match bytes.get(at) {
         None => return Ok(None),
-        Some(found) if *found == mark => {}
-        Some(_) if mark == b'*' => return Err(Malformed { at, what: "no command" }),
+        Some(found) if *found == prefix => {}
+        Some(_) if prefix == b'*' => return Err(Malformed { at, what: "no command" }),
         Some(_) => return Err(Malformed { at, what: "no string" }),
     }
     let Some(end) = line_end(bytes, at)? else { return Ok(None) };
@@ -116,7 +116,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn commands_and_notes_are_read_in_order() {
+    fn reads_commands_and_annotations_in_order() {
         let bytes = b"*1\r\n$4\r\nPING\r\n#TS:12\r\n*2\r\n$3\r\nGET\r\n$2\r\n\r\n\r\n";
         let (first, used) = next(bytes).unwrap().unwrap();
         assert_eq!((first, used), (AofItem::Command(alloc::vec![&b"PING"[..]]), 14));
@@ -129,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn every_cut_is_a_cut_and_nothing_else() {
+    fn every_prefix_is_incomplete() {
         let bytes = b"*3\r\n$3\r\nSET\r\n$1\r\na\r\n$10\r\n0123456789\r\n";
         for end in 0..bytes.len() {
             assert_eq!(next(&bytes[..end]), Ok(None), "{end}");
@@ -138,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_command_is_malformed() {
+    fn invalid_commands_are_malformed() {
         for bad in [
             &b"SET a b\r\n"[..],
             b"*0\r\n",
@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn behind_damage_the_next_command_is_found() {
+    fn finds_the_next_command_after_corruption() {
         let good = b"*2\r\n$3\r\nGET\r\n$1\r\na\r\n";
         for damage in [&b"?2\r\n$3\r\nGET\r\n"[..], b"*2\r\n$9000\r\nGET\r\n$1\r\na\r\n", b"?"] {
             let bytes = [damage, good].concat();
@@ -168,7 +168,7 @@ mod tests {
 
     proptest::proptest! {
         #[test]
-        fn any_bytes_are_survived(bytes: Vec<u8>) {
+        fn arbitrary_input_never_panics(bytes: Vec<u8>) {
             if let Ok(Some((_, used))) = next(&bytes) {
                 proptest::prop_assert!(used > 0 && used <= bytes.len());
             }

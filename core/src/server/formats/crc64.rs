@@ -1,4 +1,4 @@
-//! The checksum of RDB files and DUMP payloads: CRC-64 with the polynomial of Jones, reflected,
+//! The checksum of RDB files and DUMP payloads: CRC-64 with the Jones polynomial, reflected,
 //! starting at 0.
 
 use crc::{CRC_64_REDIS, Crc, Table};
@@ -11,12 +11,12 @@ pub fn crc64(bytes: &[u8]) -> u64 {
     CRC64.checksum(bytes)
 }
 
-/// The checksum `sum`, continued over `more`.
+/// Updates the checksum `crc` with `bytes`.
 #[must_use]
-pub fn crc64_on(sum: u64, more: &[u8]) -> u64 {
-    // A reflected register begins as the mirrored start value, and nothing is added at the end.
-    let mut digest = CRC64.digest_with_initial(sum.reverse_bits());
-    digest.update(more);
+pub fn crc64_on(crc: u64, bytes: &[u8]) -> u64 {
+    // The `crc` crate reflects the initial value, and this algorithm has no final XOR.
+    let mut digest = CRC64.digest_with_initial(crc.reverse_bits());
+    digest.update(bytes);
     digest.finalize()
 }
 
@@ -31,10 +31,10 @@ mod tests {
     }
 
     #[test]
-    fn it_goes_on_from_where_it_stopped() {
+    fn incremental_checksum_matches_one_shot() {
         let all = b"123456789";
-        for cut in 0..=all.len() {
-            assert_eq!(crc64_on(crc64(&all[..cut]), &all[cut..]), crc64(all));
+        for split in 0..=all.len() {
+            assert_eq!(crc64_on(crc64(&all[..split]), &all[split..]), crc64(all));
         }
     }
 }

@@ -1,4 +1,4 @@
-//! LZF: the light compression of long strings in RDB.
+//! LZF, the compression of long strings in RDB.
 //!
 //! ```text
 //! 000LLLLL                       L + 1 literal bytes follow
@@ -7,16 +7,17 @@
 
 use alloc::vec::Vec;
 
-/// Unpacks `packed` to exactly `len` bytes; `None` if it is not LZF, or of another length.
+/// Decompresses to exactly `len` bytes. Returns `None` if the input is invalid or has another
+/// length.
 ///
-/// A length that no packed bytes of this size can give is refused before anything is allocated.
+/// A `len` that the input cannot possibly produce is rejected before allocating.
 #[must_use]
-pub fn decompress(packed: &[u8], len: usize) -> Option<Vec<u8>> {
-    if len > packed.len().saturating_mul(RATIO_MAX) {
+pub fn decompress(compressed: &[u8], len: usize) -> Option<Vec<u8>> {
+    if len > compressed.len().saturating_mul(RATIO_MAX) {
         return None;
     }
     let mut out = Vec::with_capacity(len);
-    let mut rest = packed;
+    let mut rest = compressed;
     while let Some((&control, after)) = rest.split_first() {
         rest = after;
         let control = usize::from(control);
@@ -50,37 +51,38 @@ pub fn decompress(packed: &[u8], len: usize) -> Option<Vec<u8>> {
     (out.len() == len).then_some(out)
 }
 
-/// Three bytes give at most 264.
+/// Three input bytes produce at most 264.
 const RATIO_MAX: usize = 88;
 
-/// Packs strings; keeps its table from one to the next.
+/// An LZF compressor, which reuses its hash table between strings.
 #[derive(Clone, Debug, Default)]
 pub struct Compressor {
-    /// Where three bytes with this hash stood last. What an earlier string left behind does no
-    /// harm: a place counts only if the bytes there are the same.
-    seen: Vec<u32>,
+    /// The last position of each three-byte hash. Stale entries from earlier strings are harmless,
+    /// because every match is verified.
+    table: Vec<u32>,
 }
 
 impl Compressor {
-    /// Appends the packed form of `plain` to `out`, if that saves at least four bytes.
-    pub fn compress(&mut self, plain: &[u8], out: &mut Vec<u8>) -> bool {
+    /// Appends the compressed `input` to `out` if that saves at least four bytes. Returns whether
+    /// it did.
+    pub fn compress(&mut self, input: &[u8], out: &mut Vec<u8>) -> bool {
         let start = out.len();
-        let Some(limit) = plain.len().checked_sub(SAVED_MIN) else { return false };
-        self.seen.resize(1 << HASH_BITS, 0);
+        let Some(limit) = input.len().checked_sub(SAVED_MIN) else { return false };
+        self.table.resize(1 << HASH_BITS, 0);
         let (mut at, mut literal) = (0, 0);
-        while let Some(&[a, b, c]) = plain.get(at..).and_then(<[u8]>::first_chunk::<3>) {
-            let place = &mut self.seen[hash(a, b, c)];
-            let before = usize::try_from(*place).unwrap_or(usize::MAX);
-            // Strings are far below four gigabytes; beyond that nothing would be found again.
-            *place = u32::try_from(at).unwrap_or(u32::MAX);
-            let known = before < at
-                && at - before <= BACK_MAX
-                && plain.get(before..before + 3) == Some(&[a, b, c]);
-            if known {
-                push_literals(&plain[literal..at], out);
-                let alike = plain[before..].iter().zip(&plain[at..]);
-                let run = alike.take(RUN_MAX).take_while(|(old, new)| old == new).count();
-                push_run(at - before - 1, run - 2, out);
+        while let Some(&[a, b, c]) = input.get(at..).and_then(<[u8]>::first_chunk::<3>) {
+            let slot = &mut self.table[hash(a, b, c)];
+            let candidate = usize::try_from(*slot).unwrap_or(usize::MAX);
+            // Strings are far below 4 GiB. Beyond that, no matches would be found.
+            *slot = u32::try_from(at).unwrap_or(u32::MAX);
+            let is_match = candidate < at
+                && at - candidate <= BACK_MAX
+                && input.get(candidate..candidate + 3) == Some(&[a, b, c]);
+            if is_match {
+                push_literals(&input[literal..at], out);
+                let pairs = input[candidate..].iter().zip(&input[at..]);
+                let run = pairs.take(RUN_MAX).take_while(|(old, new)| old == new).count();
+                push_run(at - candidate - 1, run - 2, out);
                 at += run;
                 literal = at;
             } else {
@@ -91,7 +93,7 @@ impl Compressor {
                 return false;
             }
         }
-        push_literals(&plain[literal..], out);
+        push_literals(&input[literal..], out);
         if out.len() - start > limit {
             out.truncate(start);
             return false;
@@ -100,13 +102,13 @@ impl Compressor {
     }
 }
 
-/// The least that packing must save, as in Redis.
+/// The minimum saving, as in Redis.
 const SAVED_MIN: usize = 4;
-/// How far back a copy reaches: 13 bits.
+/// The maximum distance of a back reference: 13 bits.
 const BACK_MAX: usize = 1 << 13;
-/// The longest copy.
+/// The maximum length of a back reference.
 const RUN_MAX: usize = 264;
-/// The longest row of literals.
+/// The maximum length of a literal run.
 const LITERALS_MAX: usize = 32;
 const HASH_BITS: u32 = 13;
 
@@ -116,13 +118,13 @@ fn hash(a: u8, b: u8, c: u8) -> usize {
 }
 
 fn push_literals(bytes: &[u8], out: &mut Vec<u8>) {
-    for row in bytes.chunks(LITERALS_MAX) {
-        out.push((row.len() - 1).to_le_bytes()[0]);
-        out.extend_from_slice(row);
+    for run in bytes.chunks(LITERALS_MAX) {
+        out.push((run.len() - 1).to_le_bytes()[0]);
+        out.extend_from_slice(run);
     }
 }
 
-/// A copy of `run + 2` bytes from `back + 1` before.
+/// Writes a back reference of length `run + 2` and distance `back + 1`.
 fn push_run(back: usize, run: usize, out: &mut Vec<u8>) {
     let [low, high, ..] = back.to_le_bytes();
     match run.checked_sub(7) {
@@ -139,42 +141,42 @@ mod tests {
     #[test]
     fn runs_overlap_themselves() {
         // "ab", then 64 bytes from 2 back, then 14 more as literals: see the vector "string lzf".
-        let packed = [0x02, 0x61, 0x62, 0x61, 0xe0, 0x42, 0x01, 0x01, 0x61, 0x62];
-        let plain = decompress(&packed, 80).unwrap();
+        let compressed = [0x02, 0x61, 0x62, 0x61, 0xe0, 0x42, 0x01, 0x01, 0x61, 0x62];
+        let plain = decompress(&compressed, 80).unwrap();
         assert_eq!(plain, b"ab".repeat(40));
-        assert_eq!(decompress(&packed, 79), None);
-        assert_eq!(decompress(&packed, 81), None);
-        assert_eq!(decompress(&packed, usize::MAX), None);
+        assert_eq!(decompress(&compressed, 79), None);
+        assert_eq!(decompress(&compressed, 81), None);
+        assert_eq!(decompress(&compressed, usize::MAX), None);
     }
 
     #[test]
-    fn what_repeats_is_packed_and_noise_is_not() {
+    fn compresses_only_repetitive_input() {
         let mut compressor = Compressor::default();
-        let mut packed = Vec::new();
-        assert!(compressor.compress(&b"ab".repeat(4000), &mut packed));
-        assert!(packed.len() < 120, "{}", packed.len());
-        packed.clear();
-        assert!(!compressor.compress(b"abcdefghijklmnopqrstuvwxyz", &mut packed));
-        assert!(packed.is_empty());
+        let mut compressed = Vec::new();
+        assert!(compressor.compress(&b"ab".repeat(4000), &mut compressed));
+        assert!(compressed.len() < 120, "{}", compressed.len());
+        compressed.clear();
+        assert!(!compressor.compress(b"abcdefghijklmnopqrstuvwxyz", &mut compressed));
+        assert!(compressed.is_empty());
     }
 
     proptest::proptest! {
         #[test]
-        fn what_is_packed_comes_back(texts in proptest::collection::vec(
+        fn round_trips(texts in proptest::collection::vec(
             proptest::collection::vec(0_u8..4, 0..700), 1..5)) {
             let mut compressor = Compressor::default();
             for text in texts {
-                let mut packed = Vec::new();
-                if compressor.compress(&text, &mut packed) {
-                    proptest::prop_assert!(packed.len() + 4 <= text.len());
-                    proptest::prop_assert_eq!(decompress(&packed, text.len()), Some(text));
+                let mut compressed = Vec::new();
+                if compressor.compress(&text, &mut compressed) {
+                    proptest::prop_assert!(compressed.len() + 4 <= text.len());
+                    proptest::prop_assert_eq!(decompress(&compressed, text.len()), Some(text));
                 }
             }
         }
 
         #[test]
-        fn total(packed: Vec<u8>, len in 0_usize..4000) {
-            if let Some(plain) = decompress(&packed, len) {
+        fn decompress_never_panics(compressed: Vec<u8>, len in 0_usize..4000) {
+            if let Some(plain) = decompress(&compressed, len) {
                 proptest::prop_assert_eq!(plain.len(), len);
             }
         }

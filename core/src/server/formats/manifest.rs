@@ -1,13 +1,13 @@
-//! The manifest of the append only files: which files are in force, in which order.
+//! The AOF manifest, which lists the files of a multi-part AOF in order.
 //!
 //! ```text
 //! file appendonly.aof.2.base.rdb seq 2 type b
 //! file appendonly.aof.4.incr.aof seq 4 type i
 //! ```
 //!
-//! At most one base, history (files that only have to be deleted), and increments in ascending
-//! order. How the files change is here too, as pure steps: the driver writes, renames and deletes
-//! them.
+//! There is at most one base file, followed by history files that await deletion, and incremental
+//! files in ascending order. This module only updates the list; the driver writes, renames and
+//! deletes the files.
 //!
 //! Spec: Redis 7.0, multi-part append only file.
 
@@ -16,37 +16,37 @@ use core::fmt::Write as _;
 
 use crate::config::{quoted, words};
 
-/// A file of the log.
+/// One file of a multi-part AOF.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AofFile {
-    /// Its name in the folder.
+    /// The file name within the AOF directory.
     pub name: String,
-    /// Its number among those of its kind.
+    /// The sequence number among files of the same type.
     pub seq: u64,
 }
 
-/// Which files there are.
+/// The files of a multi-part AOF.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Manifest {
-    /// The dataset to begin with.
+    /// The snapshot that is loaded first.
     pub base: Option<AofFile>,
     /// Files that were replaced and are not deleted yet.
     pub history: Vec<AofFile>,
-    /// What happened since the base, oldest first.
+    /// The writes since the base, oldest first.
     pub increments: Vec<AofFile>,
     base_seq: u64,
     increment_seq: u64,
 }
 
-/// A line that cannot be read.
+/// An invalid line in a manifest.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{what}")]
 pub struct ManifestError {
-    /// Counted from 1.
+    /// The line number, starting at 1.
     pub line: usize,
-    /// The line.
+    /// The text of the line.
     pub text: String,
-    /// As Redis words it.
+    /// The error message, as in Redis.
     pub what: &'static str,
 }
 
@@ -57,50 +57,50 @@ const SEQ_MAX: u64 = 1 << 62;
 const LINE_MAX: usize = 1024;
 
 impl Manifest {
-    /// Reads the file.
+    /// Parses a manifest.
     ///
     /// # Errors
-    /// The first line that does not fit; nothing is guessed.
+    /// Returns the first invalid line.
     pub fn parse(text: &str) -> Result<Self, ManifestError> {
-        let mut read = Self::default();
+        let mut manifest = Self::default();
         let mut at = 0;
         for line in text.split_inclusive('\n') {
             at += 1;
-            let wrong = |what| ManifestError { line: at, text: line.trim_end().into(), what };
+            let error = |what| ManifestError { line: at, text: line.trim_end().into(), what };
             if line.starts_with('#') {
                 continue;
             }
             if !line.ends_with('\n') || line.len() > LINE_MAX {
-                return Err(wrong("The AOF manifest file contains too long line"));
+                return Err(error("The AOF manifest file contains too long line"));
             }
-            let (kind, file) = read_line(line.trim()).ok_or_else(|| wrong(INVALID))?;
+            let (kind, file) = read_line(line.trim()).ok_or_else(|| error(INVALID))?;
             match kind {
-                b'b' if read.base.is_some() => {
-                    return Err(wrong("Found duplicate base file information"));
+                b'b' if manifest.base.is_some() => {
+                    return Err(error("Found duplicate base file information"));
                 }
                 b'b' => {
-                    read.base_seq = file.seq;
-                    read.base = Some(file);
+                    manifest.base_seq = file.seq;
+                    manifest.base = Some(file);
                 }
-                b'h' => read.history.push(file),
-                b'i' if file.seq <= read.increment_seq => {
-                    return Err(wrong("Found a non-monotonic sequence number"));
+                b'h' => manifest.history.push(file),
+                b'i' if file.seq <= manifest.increment_seq => {
+                    return Err(error("Found a non-monotonic sequence number"));
                 }
                 b'i' => {
-                    read.increment_seq = file.seq;
-                    read.increments.push(file);
+                    manifest.increment_seq = file.seq;
+                    manifest.increments.push(file);
                 }
-                _ => return Err(wrong("Unknown AOF file type")),
+                _ => return Err(error("Unknown AOF file type")),
             }
         }
         if at == 0 {
             let what = "Found an empty AOF manifest";
             return Err(ManifestError { line: 1, text: String::new(), what });
         }
-        Ok(read)
+        Ok(manifest)
     }
 
-    /// The file's text.
+    /// Serializes the manifest.
     #[must_use]
     pub fn print(&self) -> String {
         let mut text = String::new();
@@ -114,7 +114,7 @@ impl Manifest {
         text
     }
 
-    /// Whether nothing is in force.
+    /// Whether there are no files to load.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.base.is_none() && self.increments.is_empty()
@@ -125,13 +125,13 @@ impl Manifest {
         self.base.iter().chain(&self.increments)
     }
 
-    /// A log from before 7.0 becomes the base.
+    /// Makes a single-file AOF from before Redis 7.0 the base.
     pub fn adopt(&mut self, name: &str) {
         self.base_seq = 1;
         self.base = Some(AofFile { name: name.into(), seq: 1 });
     }
 
-    /// A new increment, for what happens from here on.
+    /// Adds an incremental file for subsequent writes.
     pub fn add_increment(&mut self, stem: &str) -> &AofFile {
         self.increment_seq += 1;
         let seq = self.increment_seq;
@@ -140,13 +140,13 @@ impl Manifest {
         &self.increments[self.increments.len() - 1]
     }
 
-    /// A new base: what was in force before becomes history, except for the newest increment when
-    /// `keeps_newest`.
-    pub fn replace_base(&mut self, stem: &str, is_rdb: bool, keeps_newest: bool) -> &AofFile {
+    /// Adds a new base and moves the current files to the history, except the newest incremental
+    /// file if `keep_newest` is set.
+    pub fn replace_base(&mut self, stem: &str, is_rdb: bool, keep_newest: bool) -> &AofFile {
         self.base_seq += 1;
         let seq = self.base_seq;
         let suffix = if is_rdb { "rdb" } else { "aof" };
-        let keep = self.increments.len() - usize::from(keeps_newest && !self.increments.is_empty());
+        let keep = self.increments.len() - usize::from(keep_newest && !self.increments.is_empty());
         // Newest first, as Redis lists them.
         let mut old: Vec<AofFile> = self.increments.drain(..keep).rev().collect();
         old.extend(self.base.take());
@@ -157,15 +157,15 @@ impl Manifest {
 }
 
 fn read_line(line: &str) -> Option<(u8, AofFile)> {
-    let words = words(line).ok()?;
-    if words.len() < 6 || words.len() % 2 != 0 {
+    let args = words(line).ok()?;
+    if args.len() < 6 || args.len() % 2 != 0 {
         return None;
     }
     let (mut name, mut seq, mut kind) = (None, None, None);
-    for pair in words.chunks_exact(2) {
+    for pair in args.chunks_exact(2) {
         let [key, value] = pair else { return None };
         if key.eq_ignore_ascii_case("file") {
-            // A path would lead out of the folder.
+            // A path could point outside the AOF directory.
             name = Some(value.clone()).filter(|name| !name.contains('/') && !name.is_empty());
         } else if key.eq_ignore_ascii_case("seq") {
             seq = value.parse::<u64>().ok().filter(|seq| (1..=SEQ_MAX).contains(seq));
@@ -183,21 +183,21 @@ mod tests {
     const STEM: &str = "appendonly.aof";
 
     #[test]
-    fn it_survives_a_round_trip() {
+    fn round_trips() {
         let text = "file appendonly.aof.2.base.rdb seq 2 type b\n\
                     file \"a b.1.incr.aof\" seq 1 type h\n\
                     file appendonly.aof.4.incr.aof seq 4 type i\n\
                     file appendonly.aof.5.incr.aof seq 5 type i\n";
         let manifest = Manifest::parse(text).unwrap();
         assert_eq!(manifest.print(), text);
-        let noted = format!("# a note\n{text}");
-        assert_eq!(Manifest::parse(&noted).unwrap(), manifest);
+        let commented = format!("# a note\n{text}");
+        assert_eq!(Manifest::parse(&commented).unwrap(), manifest);
         let more = "file a seq 1 type i startoffset 7\n";
         assert_eq!(Manifest::parse(more).unwrap().increments[0].name, "a");
     }
 
     #[test]
-    fn a_rewrite_goes_through_its_steps() {
+    fn rewrite_moves_old_files_to_history() {
         let mut manifest = Manifest::default();
         assert_eq!(manifest.replace_base(STEM, true, false).name, "appendonly.aof.1.base.rdb");
         assert_eq!(manifest.add_increment(STEM).name, "appendonly.aof.1.incr.aof");
@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn what_does_not_fit_is_refused() {
+    fn rejects_invalid_manifests() {
         for bad in [
             "",
             "\n",

@@ -1,5 +1,5 @@
-//! What stands on disk and in replication payloads: RDB, DUMP, the append only
-//! file, and the small collections within them.
+//! File and replication formats: RDB, DUMP, the append only file, and the compact encodings inside
+//! them.
 
 pub mod aof;
 pub mod crc64;

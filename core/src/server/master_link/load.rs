@@ -2,7 +2,7 @@
 
 use alloc::{boxed::Box, string::String, vec::Vec};
 
-use super::{give_up, stream_begins};
+use super::{abort_link, start_streaming};
 use crate::{
     io::Level,
     server::{
@@ -11,40 +11,42 @@ use crate::{
         repl::{Phase, ReplId, Staging, Transfer},
         rules::{
             persistence,
-            replication::{discarded, drop_replicas},
+            replication::{disconnect_replicas, log_cached_master_discarded},
             watch,
         },
     },
 };
 
-/// Takes a piece of the snapshot; after the last one it replaces everything, unless it is damaged.
-pub(crate) fn piece(ctx: &mut Ctx<'_>, bytes: &[u8], last: bool) {
-    let Some(up) = &mut ctx.state.repl.upstream else { return };
-    // Read beside the old data: a damaged snapshot costs nothing but time.
+/// Loads a chunk of the snapshot. After the last chunk, a valid snapshot replaces the dataset.
+pub(crate) fn on_chunk(ctx: &mut Ctx<'_>, bytes: &[u8], last: bool) {
+    let Some(upstream) = &mut ctx.state.repl.upstream else { return };
+    // Load into a staging area, so that a corrupt snapshot leaves the old data intact.
     let databases = ctx.state.config.databases_in_use();
-    let staging = up.staging.get_or_insert_with(|| Box::new(Staging::new(databases)));
+    let staging = upstream.staging.get_or_insert_with(|| Box::new(Staging::new(databases)));
     let before = staging.keys;
-    let taken = staging.take(bytes, last);
+    let result = staging.feed(bytes, last);
     let keys = staging.keys - before;
     slow_down(ctx, keys);
-    match taken {
+    match result {
         Ok(()) if last => {}
         Ok(()) => return,
-        Err(why) => {
-            give_up(ctx, || {
-                alloc::format!("Failed trying to load the MASTER synchronization DB: {why}")
+        Err(error) => {
+            abort_link(ctx, || {
+                alloc::format!("Failed trying to load the MASTER synchronization DB: {error}")
             });
             return;
         }
     }
-    let Some(read) = ctx.state.repl.upstream.as_mut().and_then(|up| up.staging.take()) else {
+    let Some(staged) =
+        ctx.state.repl.upstream.as_mut().and_then(|upstream| upstream.staging.take())
+    else {
         return;
     };
-    let history = match ctx.state.repl.upstream.as_ref().map(|up| &up.phase) {
+    let history = match ctx.state.repl.upstream.as_ref().map(|upstream| &upstream.phase) {
         Some(Phase::Receiving(Transfer { history, .. })) => *history,
         _ => None,
     };
-    replace(ctx, *read, history);
+    replace_dataset(ctx, *staged, history);
 }
 
 /// Slows loading down for tests (`key-load-delay`): microseconds for each key or, if negative, keys
@@ -58,26 +60,26 @@ fn slow_down(ctx: &mut Ctx<'_>, keys: u64) {
     ctx.out.sleep(us);
 }
 
-/// A whole snapshot takes the place of the dataset.
-fn replace(ctx: &mut Ctx<'_>, read: Staging, history: Option<(ReplId, u64)>) {
+/// Replaces the dataset with a complete snapshot.
+fn replace_dataset(ctx: &mut Ctx<'_>, staged: Staging, history: Option<(ReplId, u64)>) {
     if ctx.state.repl.resumable {
-        discarded(ctx);
+        log_cached_master_discarded(ctx);
     }
-    drop_replicas(ctx);
+    disconnect_replicas(ctx);
     for line in ["Flushing old data", "Loading DB in memory"] {
         ctx.out.log(Level::Notice, || alloc::format!("MASTER <-> REPLICA sync: {line}"));
     }
-    let mut head = Head { libraries: read.libraries, ..Head::default() };
-    for (key, value) in &read.fields {
-        head.take(key, value);
+    let mut metadata = Head { libraries: staged.libraries, ..Head::default() };
+    for (key, value) in &staged.fields {
+        metadata.take(key, value);
     }
-    ctx.state.store.replace_all_with(read.store);
-    atomic::import::told_by_snapshot(ctx, &head.imports);
-    ctx.state.repl.own_keys.clear();
-    ctx.state.repl.database = head.database.unwrap_or(0);
-    watch::touched_all(ctx);
-    head.lines(ctx, false);
-    let keys = read.keys;
+    ctx.state.store.replace_all_with(staged.store);
+    atomic::import::told_by_snapshot(ctx, &metadata.imports);
+    ctx.state.repl.local_expires.clear();
+    ctx.state.repl.database = metadata.database.unwrap_or(0);
+    watch::touch_all(ctx);
+    metadata.lines(ctx, false);
+    let keys = staged.keys;
     ctx.out.log(Level::Notice, || {
         alloc::format!("Done loading RDB, keys loaded: {keys}, keys expired: 0.")
     });
@@ -86,19 +88,19 @@ fn replace(ctx: &mut Ctx<'_>, read: Staging, history: Option<(ReplId, u64)>) {
     repl.resumable = history.is_some();
     (repl.id, repl.offset) = history.unwrap_or_else(|| (ReplId::random(&mut ctx.state.rng), 0));
     repl.restart_backlog(&ctx.state.config);
-    stream_begins(ctx);
+    start_streaming(ctx);
     persistence::restart(ctx);
     ctx.out.log(Level::Notice, || "MASTER <-> REPLICA sync: Finished with success".into());
 }
 
-/// What a snapshot says about itself.
+/// The metadata of an RDB snapshot.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Head {
     version: String,
     ctime_s: Option<u64>,
-    /// Memory used where it was made.
+    /// The memory usage of the server that wrote the snapshot.
     pub memory: Option<u64>,
-    /// Libraries of functions in it.
+    /// The number of function libraries.
     pub libraries: usize,
     /// The database selected in the replication stream.
     pub database: Option<u32>,
@@ -107,7 +109,7 @@ pub(crate) struct Head {
 }
 
 impl Head {
-    /// An auxiliary field.
+    /// Records an auxiliary field.
     pub fn take(&mut self, key: &[u8], value: &[u8]) {
         let text = core::str::from_utf8(value).unwrap_or_default();
         match key {
@@ -122,7 +124,7 @@ impl Head {
         }
     }
 
-    /// Logs what it says.
+    /// Logs the metadata.
     pub fn lines(&self, ctx: &mut Ctx<'_>, is_base: bool) {
         if !self.version.is_empty() {
             let line = || alloc::format!("Loading RDB produced by version {}", self.version);

@@ -1,12 +1,11 @@
 //! The backlog: the last bytes of the replication stream, numbered by offset.
 //!
-//! A replica whose link broke for a moment asks for the bytes that it missed; if they are still
-//! here it need not load the whole dataset again. The buffer holds `repl-backlog-size` bytes, but
-//! it is grown only as bytes come, and what is full is shared between clones of a node, so that a
-//! checkpoint copies [`CHUNK`] bytes at most.
+//! After a short disconnect, a replica requests the bytes that it missed. If the backlog still has
+//! them, no full resync is needed. The buffer grows on demand up to `repl-backlog-size`. Clones of
+//! a node share full chunks, so a checkpoint copies at most [`CHUNK`] bytes.
 //!
-//! Between two calls of [`Backlog::trim`] it may hold more than its size: what one turn of the
-//! node produced has to reach the attached replicas before it may be forgotten.
+//! The backlog may exceed its size between calls of [`Backlog::trim`], because the output of a turn
+//! must reach the attached replicas before it is dropped.
 //!
 //! ```text
 //! offsets   first                                        end
@@ -20,11 +19,11 @@ use alloc::{collections::VecDeque, sync::Arc, vec::Vec};
 /// stream has offset 1.
 #[derive(Clone, Debug)]
 pub(crate) struct Backlog {
-    /// Full ones, oldest first: each of exactly [`CHUNK`] bytes.
+    /// Full chunks of exactly [`CHUNK`] bytes, oldest first.
     chunks: VecDeque<Arc<[u8]>>,
     /// The newest bytes, fewer than a chunk.
     tail: Vec<u8>,
-    /// Bytes of the oldest chunk that are forgotten already.
+    /// Bytes already trimmed from the oldest chunk.
     skip: usize,
     first: u64,
     len: usize,
@@ -34,7 +33,7 @@ pub(crate) struct Backlog {
 impl Backlog {
     /// An empty window whose next byte has the offset `first`.
     pub fn starting_at(first: u64, size: u64) -> Self {
-        let mut log = Self {
+        let mut backlog = Self {
             chunks: VecDeque::new(),
             tail: Vec::new(),
             skip: 0,
@@ -42,8 +41,8 @@ impl Backlog {
             len: 0,
             size: MIN_SIZE,
         };
-        log.resize(size);
-        log
+        backlog.resize(size);
+        backlog
     }
 
     /// Offset of the oldest byte held (or of the next one, while nothing is held).
@@ -80,25 +79,25 @@ impl Backlog {
         let behind = from.checked_sub(self.first).and_then(|n| usize::try_from(n).ok());
         let Some(behind) = behind.filter(|behind| *behind <= self.len) else { return false };
         to.reserve(self.len - behind);
-        // Chunks are full, so the first one is computed: replicas get the last bytes after each
-        // turn, and walking there would cost more than copying them.
+        // Compute the index of the first chunk. This runs after every turn, and iterating to the
+        // end would cost more than the copy.
         let from = (self.skip + behind) / CHUNK;
         let mut skip = self.skip + behind - from * CHUNK;
         let from = from.min(self.chunks.len());
         let chunks = self.chunks.range(from..).map(|chunk| &chunk[..]);
-        for piece in chunks.chain([self.tail.as_slice()]) {
-            match piece.get(skip..) {
+        for bytes in chunks.chain([self.tail.as_slice()]) {
+            match bytes.get(skip..) {
                 Some(rest) => {
                     to.extend_from_slice(rest);
                     skip = 0;
                 }
-                None => skip -= piece.len(),
+                None => skip -= bytes.len(),
             }
         }
         true
     }
 
-    /// Forgets what exceeds the size. Called when all replicas have been fed.
+    /// Drops the bytes that exceed the size. Called after all replicas have been fed.
     pub fn trim(&mut self) {
         let Some(excess) = self.len.checked_sub(self.size) else { return };
         self.len -= excess;
@@ -111,13 +110,14 @@ impl Backlog {
         }
     }
 
-    /// Takes over a changed `repl-backlog-size`.
+    /// Applies a new `repl-backlog-size`.
     pub fn resize(&mut self, size: u64) {
         self.size = usize::try_from(size).unwrap_or(usize::MAX).max(MIN_SIZE);
     }
 }
 
-/// What is copied at most when a node is cloned, and how much more than the size may be held.
+/// The chunk size. It bounds both the copy when a node is cloned and the memory held beyond the
+/// size.
 const CHUNK: usize = 8 << 10;
 /// Redis does not go below 16 KiB either: less would make every short break a full sync.
 const MIN_SIZE: usize = 16 << 10;
@@ -126,70 +126,70 @@ const MIN_SIZE: usize = 16 << 10;
 mod tests {
     use super::*;
 
-    fn tail(log: &Backlog, from: u64) -> Option<Vec<u8>> {
+    fn tail(backlog: &Backlog, from: u64) -> Option<Vec<u8>> {
         let mut out = Vec::new();
-        log.copy_from(from, &mut out).then_some(out)
+        backlog.copy_from(from, &mut out).then_some(out)
     }
 
     #[test]
-    fn offsets_name_bytes() {
-        let mut log = Backlog::starting_at(11, 0);
-        assert_eq!((log.first(), log.len(), log.end()), (11, 0, 11));
-        log.push(b"abc");
-        assert_eq!(tail(&log, 10), None);
-        assert_eq!(tail(&log, 11).unwrap(), b"abc");
-        assert_eq!(tail(&log, 13).unwrap(), b"c");
-        assert_eq!(tail(&log, 14).unwrap(), b"");
-        assert_eq!(tail(&log, 15), None);
-        assert_eq!(tail(&log, u64::MAX), None);
+    fn bytes_are_addressed_by_offset() {
+        let mut backlog = Backlog::starting_at(11, 0);
+        assert_eq!((backlog.first(), backlog.len(), backlog.end()), (11, 0, 11));
+        backlog.push(b"abc");
+        assert_eq!(tail(&backlog, 10), None);
+        assert_eq!(tail(&backlog, 11).unwrap(), b"abc");
+        assert_eq!(tail(&backlog, 13).unwrap(), b"c");
+        assert_eq!(tail(&backlog, 14).unwrap(), b"");
+        assert_eq!(tail(&backlog, 15), None);
+        assert_eq!(tail(&backlog, u64::MAX), None);
     }
 
     #[test]
-    fn only_the_last_bytes_stay_and_wrap_is_invisible() {
-        let mut log = Backlog::starting_at(1, 0);
+    fn keeps_the_newest_bytes_across_chunks() {
+        let mut backlog = Backlog::starting_at(1, 0);
         let mut all = Vec::new();
         for n in 0..40_000_u32 {
-            let piece = n.to_le_bytes();
-            log.push(&piece);
-            all.extend_from_slice(&piece);
-            log.trim();
+            let chunk = n.to_le_bytes();
+            backlog.push(&chunk);
+            all.extend_from_slice(&chunk);
+            backlog.trim();
         }
-        assert_eq!(log.len(), MIN_SIZE as u64);
-        assert_eq!(log.end(), all.len() as u64 + 1);
-        for from in [log.first(), log.first() + 1, log.first() + 9_999, log.end()] {
-            assert_eq!(tail(&log, from).unwrap(), &all[usize::try_from(from - 1).unwrap()..]);
+        assert_eq!(backlog.len(), MIN_SIZE as u64);
+        assert_eq!(backlog.end(), all.len() as u64 + 1);
+        for from in [backlog.first(), backlog.first() + 1, backlog.first() + 9_999, backlog.end()] {
+            assert_eq!(tail(&backlog, from).unwrap(), &all[usize::try_from(from - 1).unwrap()..]);
         }
     }
 
     #[test]
     fn a_turn_may_exceed_the_size_until_it_is_trimmed() {
-        let mut log = Backlog::starting_at(1, 0);
-        log.push(&[7; MIN_SIZE * 8]);
-        assert_eq!(tail(&log, 1).unwrap().len(), MIN_SIZE * 8);
-        log.trim();
-        assert_eq!(tail(&log, 1), None);
-        assert!(log.tail.capacity() <= CHUNK);
-        assert_eq!(log.len(), MIN_SIZE as u64);
-        assert_eq!(tail(&log, log.first()).unwrap(), [7; MIN_SIZE]);
+        let mut backlog = Backlog::starting_at(1, 0);
+        backlog.push(&[7; MIN_SIZE * 8]);
+        assert_eq!(tail(&backlog, 1).unwrap().len(), MIN_SIZE * 8);
+        backlog.trim();
+        assert_eq!(tail(&backlog, 1), None);
+        assert!(backlog.tail.capacity() <= CHUNK);
+        assert_eq!(backlog.len(), MIN_SIZE as u64);
+        assert_eq!(tail(&backlog, backlog.first()).unwrap(), [7; MIN_SIZE]);
     }
 
     proptest::proptest! {
         #[test]
-        fn it_is_the_end_of_everything_pushed(
+        fn holds_a_suffix_of_the_pushed_bytes(
             pushes in proptest::collection::vec((0_usize..30_000, 0_u8..), 1..20), size in 0_u64..40_000) {
-            let mut log = Backlog::starting_at(1, size);
+            let mut backlog = Backlog::starting_at(1, size);
             let mut all = Vec::new();
             for (len, byte) in pushes {
-                let piece = alloc::vec![byte; len];
-                log.push(&piece);
-                all.extend_from_slice(&piece);
-                log.trim();
-                let held = all.len().min(log.size);
-                proptest::prop_assert_eq!(log.len(), held as u64);
-                proptest::prop_assert_eq!(log.end(), all.len() as u64 + 1);
-                proptest::prop_assert_eq!(tail(&log, log.first()).unwrap(), &all[all.len() - held..]);
-                let stored: usize = log.chunks.iter().map(|chunk| chunk.len()).sum();
-                proptest::prop_assert!(stored <= log.size + CHUNK);
+                let bytes = alloc::vec![byte; len];
+                backlog.push(&bytes);
+                all.extend_from_slice(&bytes);
+                backlog.trim();
+                let value = all.len().min(backlog.size);
+                proptest::prop_assert_eq!(backlog.len(), value as u64);
+                proptest::prop_assert_eq!(backlog.end(), all.len() as u64 + 1);
+                proptest::prop_assert_eq!(tail(&backlog, backlog.first()).unwrap(), &all[all.len() - value..]);
+                let stored: usize = backlog.chunks.iter().map(|chunk| chunk.len()).sum();
+                proptest::prop_assert!(stored <= backlog.size + CHUNK);
             }
         }
     }

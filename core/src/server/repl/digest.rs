@@ -1,10 +1,10 @@
-//! Replication in the digest of a node: everything that its behaviour depends on.
+//! Hashes the replication state that a node's behaviour depends on.
 
-use super::{Form, Phase, Repl, Transfer};
+use super::{Phase, Repl, SnapshotFraming, Transfer};
 use crate::{fnv::Fnv, time::Instant};
 
 impl Repl {
-    /// Takes the whole state in.
+    /// Adds this state to the node's digest.
     pub fn feed(&self, hash: &mut Fnv) {
         let at = |instant: Option<Instant>| instant.map_or(u64::MAX, Instant::as_micros);
         hash.bytes(self.id.as_str().as_bytes());
@@ -14,7 +14,7 @@ impl Repl {
         }
         for n in [
             self.offset,
-            u64::from(self.resumable) | u64::from(self.quiet) << 2,
+            u64::from(self.resumable) | u64::from(self.is_stream_paused) << 2,
             self.selected.map_or(u64::MAX, u64::from),
             u64::from(self.database),
             at(self.due),
@@ -26,14 +26,14 @@ impl Repl {
         ] {
             hash.u64(n);
         }
-        // The bytes of the backlog follow from the history; its place does not.
-        if let Some(log) = &self.backlog {
-            hash.u64(log.first());
-            hash.u64(log.len());
+        // The history determines the contents of the backlog, but not its range.
+        if let Some(backlog) = &self.backlog {
+            hash.u64(backlog.first());
+            hash.u64(backlog.len());
         }
         for replica in self.replicas.iter() {
             hash.u64(replica.client.0);
-            hash.u64(replica.next);
+            hash.u64(replica.next_offset);
             hash.u64(replica.acked);
             hash.u64(replica.acked_at.as_micros());
             hash.u64(u64::from(replica.is_online()));
@@ -41,31 +41,35 @@ impl Repl {
         if let Some(failover) = &self.failover {
             hash.bytes(alloc::format!("{failover:?}").as_bytes());
         }
-        for (client, offset) in &self.written {
+        for (client, offset) in &self.write_offsets {
             hash.u64(client.0);
             hash.u64(*offset);
         }
-        let Some(up) = &self.upstream else { return };
-        hash.bytes(alloc::format!("{}", up.master).as_bytes());
-        hash.u64(up.link.map_or(0, |link| link.0));
-        hash.u64(up.last_io.as_micros());
-        hash.u64(at(up.down_since));
-        hash.u64(up.waiting() as u64);
-        hash.u64(match &up.phase {
+        let Some(upstream) = &self.upstream else { return };
+        hash.bytes(alloc::format!("{}", upstream.master).as_bytes());
+        hash.u64(upstream.link.map_or(0, |link| link.0));
+        hash.u64(upstream.last_io.as_micros());
+        hash.u64(at(upstream.down_since));
+        hash.u64(upstream.buffered_len() as u64);
+        hash.u64(match &upstream.phase {
             Phase::Waiting => 0,
             Phase::Dialling => 1,
             Phase::Ping => 2,
-            Phase::Introducing { auth, replies } => {
+            Phase::Handshaking { auth, replies } => {
                 3 | u64::from(*auth) << 8 | u64::from(*replies) << 9
             }
-            Phase::Asking => 4,
-            Phase::Receiving(Transfer { form: None, .. }) => 5,
-            Phase::Receiving(Transfer { form: Some(Form::Sized(len)), received, .. }) => {
-                6 | *len << 8 ^ received.rotate_left(32)
-            }
-            Phase::Receiving(Transfer { form: Some(Form::Marked(_)), received, .. }) => {
-                7 | *received << 8
-            }
+            Phase::Psync => 4,
+            Phase::Receiving(Transfer { framing: None, .. }) => 5,
+            Phase::Receiving(Transfer {
+                framing: Some(SnapshotFraming::Sized(len)),
+                received,
+                ..
+            }) => 6 | *len << 8 ^ received.rotate_left(32),
+            Phase::Receiving(Transfer {
+                framing: Some(SnapshotFraming::Marked(_)),
+                received,
+                ..
+            }) => 7 | *received << 8,
             Phase::Streaming => 8,
         });
     }

@@ -1,4 +1,4 @@
-//! The replicas attached to this node: who they are, what they were sent, what they acknowledged.
+//! The replicas attached to this node, with their sent and acknowledged offsets.
 
 use core::fmt;
 
@@ -6,16 +6,16 @@ use alloc::{string::String, vec::Vec};
 
 use crate::{id::ClientId, time::Instant};
 
-/// What a client announced by `REPLCONF` before it asked for the stream.
+/// The options that a client set with `REPLCONF` before PSYNC.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ReplconfInfo {
     /// `listening-port`; 0 while unknown.
     pub port: u16,
-    /// `ip-address`, when it announces another one than its socket's.
+    /// `ip-address`, which overrides the address of the socket.
     pub ip: Option<String>,
     /// `capa psync2`: it understands a new replication id after `+CONTINUE`.
     pub psync2: bool,
-    /// `capa eof`: it finds the end of a snapshot without a length.
+    /// `capa eof`: it supports snapshots that end with an EOF marker.
     pub eof: bool,
     /// `rdb-only 1`: it wants a snapshot and no stream.
     pub rdb_only: bool,
@@ -24,46 +24,43 @@ pub(crate) struct ReplconfInfo {
 /// One attached replica.
 #[derive(Clone, Debug)]
 pub(crate) struct Replica {
-    /// Its connection.
     pub client: ClientId,
-    /// How INFO, ROLE and the log call it.
+    /// The name in INFO, ROLE and the log.
     pub name: ReplicaName,
-    /// It came by PSYNC; one that came by SYNC sends no ACKs and never times out.
-    pub acks: bool,
+    /// The replica used PSYNC. A replica that used SYNC sends no ACKs and never times out.
+    pub sends_acks: bool,
     /// Offset of the next byte to send it.
-    pub next: u64,
+    pub next_offset: u64,
     /// The highest offset that it acknowledged.
     pub acked: u64,
     /// When it last acknowledged (or attached).
     pub acked_at: Instant,
-    /// Whether it gets the stream.
     pub stage: Stage,
 }
 
-/// How far a replica is with its snapshot.
+/// The synchronization state of a replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Stage {
-    /// The snapshot is on its way. Newer bytes of the stream wait here.
+    /// The snapshot is being transferred.
     Receiving {
-        /// Bytes of the stream.
-        held: Vec<u8>,
-        /// A snapshot without a length must not be followed by anything before the replica has
-        /// found its end, which it says by its first ACK.
+        /// Stream bytes buffered during the transfer.
+        buffered: Vec<u8>,
+        /// After a snapshot with an EOF marker, nothing may be sent until the replica's first ACK.
         until_ack: bool,
-        /// All of it is sent.
+        /// The whole snapshot has been sent.
         is_sent: bool,
     },
-    /// It gets the stream.
+    /// The replica is receiving the command stream.
     Online,
 }
 
 impl Replica {
-    /// Whether it gets the stream.
+    /// Whether the replica is receiving the command stream.
     pub const fn is_online(&self) -> bool {
         matches!(self.stage, Stage::Online)
     }
 
-    /// As INFO names its stage.
+    /// The `state` field in INFO.
     pub const fn state(&self) -> &'static str {
         match self.stage {
             Stage::Receiving { is_sent: false, .. } => "send_bulk",
@@ -104,43 +101,37 @@ impl fmt::Display for ReplicaName {
 pub(crate) struct Replicas(Vec<Replica>);
 
 impl Replicas {
-    /// Whether there is none.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// How many.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// All of them.
     pub fn iter(&self) -> impl Iterator<Item = &Replica> {
         self.0.iter()
     }
 
-    /// All of them, to be changed.
     pub fn iter_mut(&mut self) -> impl Iterator<Item = &mut Replica> {
         self.0.iter_mut()
     }
 
-    /// Whether this client is one.
+    /// Whether `client` is an attached replica.
     pub fn contains(&self, client: ClientId) -> bool {
         self.0.iter().any(|replica| replica.client == client)
     }
 
-    /// Attaches one.
     pub fn attach(&mut self, replica: Replica) {
         self.0.push(replica);
     }
 
-    /// Detaches one.
     pub fn detach(&mut self, client: ClientId) -> Option<Replica> {
         let at = self.0.iter().position(|replica| replica.client == client)?;
         Some(self.0.remove(at))
     }
 
-    /// Notes `REPLCONF ACK <offset>`; `false` if the client is no replica.
+    /// Records `REPLCONF ACK <offset>`. Returns `false` if the client is not a replica.
     pub fn ack(&mut self, client: ClientId, offset: u64, now: Instant) -> bool {
         let Some(replica) = self.0.iter_mut().find(|replica| replica.client == client) else {
             return false;
@@ -150,17 +141,18 @@ impl Replicas {
         true
     }
 
-    /// How many acknowledged everything up to `offset`.
-    pub fn acked(&self, offset: u64) -> usize {
-        self.0.iter().filter(|replica| replica.acks && replica.acked >= offset).count()
+    /// The number of replicas that have acknowledged `offset`.
+    pub fn count_acked(&self, offset: u64) -> usize {
+        self.0.iter().filter(|replica| replica.sends_acks && replica.acked >= offset).count()
     }
 
-    /// How many sent an ACK within `max_lag_s` seconds (`min-replicas-to-write`).
-    pub fn good(&self, max_lag_s: u64, now: Instant) -> usize {
+    /// The number of replicas that sent an ACK within `max_lag_s` seconds
+    /// (`min-replicas-to-write`).
+    pub fn count_good(&self, max_lag_s: u64, now: Instant) -> usize {
         self.0
             .iter()
             .filter(|replica| {
-                replica.is_online() && replica.acks && replica.lag_s(now) <= max_lag_s
+                replica.is_online() && replica.sends_acks && replica.lag_s(now) <= max_lag_s
             })
             .count()
     }
@@ -171,7 +163,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_are_those_of_the_log() {
+    fn names_match_the_redis_log() {
         let name = |ip: &str, port| ReplicaName { ip: ip.into(), port, client: 7 };
         assert_eq!(alloc::format!("{}", name("127.0.0.1", 7001)), "127.0.0.1:7001");
         assert_eq!(alloc::format!("{}", name("::1", 0)), "::1:<unknown-replica-port>");
@@ -179,23 +171,23 @@ mod tests {
     }
 
     #[test]
-    fn acknowledged_offsets_never_fall() {
-        let mut all = Replicas::default();
+    fn acknowledged_offsets_never_decrease() {
+        let mut replicas = Replicas::default();
         let client = ClientId(3);
-        assert!(!all.ack(client, 5, Instant::ZERO));
-        all.attach(Replica {
+        assert!(!replicas.ack(client, 5, Instant::ZERO));
+        replicas.attach(Replica {
             client,
             name: ReplicaName::default(),
-            acks: true,
-            next: 1,
+            sends_acks: true,
+            next_offset: 1,
             acked: 0,
             acked_at: Instant::ZERO,
             stage: Stage::Online,
         });
-        assert!(all.ack(client, 50, Instant::from_millis(1000)));
-        assert!(all.ack(client, 20, Instant::from_millis(4000)));
-        assert_eq!((all.acked(50), all.acked(51)), (1, 0));
-        assert_eq!(all.good(10, Instant::from_millis(14_000)), 1);
-        assert_eq!(all.good(10, Instant::from_millis(15_000)), 0);
+        assert!(replicas.ack(client, 50, Instant::from_millis(1000)));
+        assert!(replicas.ack(client, 20, Instant::from_millis(4000)));
+        assert_eq!((replicas.count_acked(50), replicas.count_acked(51)), (1, 0));
+        assert_eq!(replicas.count_good(10, Instant::from_millis(14_000)), 1);
+        assert_eq!(replicas.count_good(10, Instant::from_millis(15_000)), 0);
     }
 }

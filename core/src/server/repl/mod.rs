@@ -1,12 +1,11 @@
-//! Replication as this node knows it: whose history its data belongs to, and how far it goes.
+//! Replication state: IDs, offset, backlog, attached replicas and the link to the master.
 //!
-//! A *history* is a replication id and an offset that counts every byte of its command stream.
-//! Two nodes with the same id and offset hold the same data; one that is behind needs the bytes
-//! between. A promoted replica starts a new history and remembers the old one as its second id,
-//! valid up to the offset of the switch, so that its former peers can go on with it.
+//! A *history* is a replication ID and an offset that counts every byte of its command stream. Two
+//! nodes with the same ID and offset hold the same data; a node that is behind needs the bytes in
+//! between. A promoted replica starts a new history and keeps the old ID as its secondary ID, valid
+//! up to the offset of the switch, so that its former siblings can resync partially.
 //!
-//! Here is the state and what follows from it alone. Decisions that produce effects (feeding,
-//! following, pinging) are in `rules/replication`; applying what a master sends is in
+//! Logic that produces effects is in `rules/replication`. The master's stream is applied in
 //! `master_link`.
 //!
 //! Spec: Redis replication ("How Redis replication works", "Partial resynchronization").
@@ -24,7 +23,7 @@ pub(crate) mod wire;
 
 pub(crate) use backlog::Backlog;
 pub(crate) use master::{ReplconfInfo, Replica, ReplicaName, Replicas, Stage};
-pub(crate) use replica::{Form, LinkEvent, Phase, Transfer, Upstream};
+pub(crate) use replica::{LinkEvent, Phase, SnapshotFraming, Transfer, Upstream};
 pub(crate) use staging::Staging;
 pub(crate) use wait::{Waiter, Waiters};
 
@@ -44,12 +43,12 @@ use crate::{
     time::Instant,
 };
 
-/// Everything about replication.
+/// The replication state of a server.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Repl {
     /// The history that the data belongs to.
     pub id: ReplId,
-    /// The history before the last switch, and the first offset at which it is no longer ours.
+    /// The secondary ID (`master_replid2`), and the first offset that is not part of its history.
     pub before: Option<(ReplId, u64)>,
     /// Bytes of the stream that the data contains: produced by a master, processed by a replica.
     pub offset: u64,
@@ -57,8 +56,8 @@ pub(crate) struct Repl {
     pub backlog: Option<Backlog>,
     /// Attached replicas.
     pub replicas: Replicas,
-    /// What clients announced by REPLCONF.
-    pub introductions: BTreeMap<ClientId, ReplconfInfo>,
+    /// The REPLCONF options of each client.
+    pub replconf: BTreeMap<ClientId, ReplconfInfo>,
     /// This node is a replica, even if it does not know yet where its master is.
     pub is_replica: bool,
     /// The link to its master.
@@ -70,71 +69,69 @@ pub(crate) struct Repl {
     pub selected: Option<u32>,
     /// The database selected in the stream of this node's master.
     pub database: u32,
-    /// Keys that expire and that clients have made on this replica, each with its database.
-    pub own_keys: BTreeSet<(u32, Key)>,
+    /// Keys with a TTL that clients wrote on this replica, each with its database.
+    pub local_expires: BTreeSet<(u32, Key)>,
     /// Commands of a MULTI in the master's stream that has not ended: applied at its EXEC.
     pub queued: Option<Vec<Vec<Vec<u8>>>>,
-    /// What a command or a transaction that is running has put into the stream so far.
-    pub unit: Unit,
+    /// The commands that the running command or transaction has propagated so far.
+    pub batch: Batch,
     /// Clients blocked by WAIT.
     pub waiters: Waiters,
-    /// Offset behind the last write of each client, for WAIT.
-    pub written: BTreeMap<ClientId, u64>,
-    /// This master hands its role over (FAILOVER).
+    /// The offset after each client's last write, for WAIT.
+    pub write_offsets: BTreeMap<ClientId, u64>,
+    /// The FAILOVER command in progress.
     pub failover: Option<Failover>,
-    /// No PING and no GETACK now: a manual failover waits for equal offsets.
-    pub quiet: bool,
-    /// When the once-a-second work is due; `None` when there is nothing to do.
+    /// Suppresses PING and GETACK while a manual failover waits for equal offsets.
+    pub is_stream_paused: bool,
+    /// When the replication cron is next due; `None` if it has nothing to do.
     pub due: Option<Instant>,
     /// When a master put the last PING into the stream. A changed period counts from here too:
     /// making it longer must not cause another PING.
     pub pinged_at: Instant,
-    /// Since when a master with a backlog has no replica.
+    /// When this master lost its last replica, for `repl-backlog-ttl`.
     pub alone_since: Option<Instant>,
     dialled: u64,
 }
 
-/// A master that hands its role to a replica.
+/// A FAILOVER command in progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Failover {
-    /// To whom; any replica that is in step will do while this is `None`.
+    /// The replica to promote, or `None` for the first that catches up.
     pub target: Option<(String, u16)>,
-    /// How long it waits for the replica; [`Instant::NEVER`] if no limit.
+    /// The deadline for catching up; [`Instant::NEVER`] without a timeout.
     pub until: Instant,
-    /// After that it hands over anyway.
+    /// Fail over even if the deadline passes.
     pub force: bool,
-    /// The wait is over: it asks the replica to take over.
+    /// The wait is over, and the replica is being asked to take over.
     pub hands_over: bool,
 }
 
-/// What belongs together in the stream: it is wrapped in MULTI and EXEC if it is more than one
-/// command, so that no replica shows a part of it.
+/// Commands that are propagated atomically. More than one are wrapped in MULTI and EXEC, so that no
+/// replica exposes a partial result.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Unit {
-    /// A command is running: what it propagates is gathered first.
+pub(crate) struct Batch {
+    /// A command is running, so propagated commands are buffered.
     pub open: bool,
     /// The commands so far.
-    pub commands: Vec<Gathered>,
+    pub commands: Vec<BatchedCommand>,
 }
 
-/// A command of a unit.
+/// A command buffered in a [`Batch`].
 #[derive(Clone, Debug)]
-pub(crate) struct Gathered {
-    /// Its words.
-    pub words: Vec<Vec<u8>>,
-    /// Who keeps it.
-    pub kept: Kept,
-    /// The database that it means.
+pub(crate) struct BatchedCommand {
+    pub args: Vec<Vec<u8>>,
+    pub destination: Destination,
+    /// The database that the command applies to.
     pub database: u32,
 }
 
-/// Who gets a command.
+/// Where a command is propagated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Kept {
-    /// Replicas, and the file that restores the data.
-    Logged,
+pub(crate) enum Destination {
+    /// Replicas and the AOF.
+    AofAndReplicas,
     /// Replicas only.
-    Told,
+    Replicas,
 }
 
 /// A replication id: 40 characters, drawn at random.
@@ -142,16 +139,16 @@ pub(crate) enum Kept {
 pub(crate) struct ReplId([u8; 40]);
 
 impl ReplId {
-    /// The id that stands for "none": 40 zeros.
+    /// The null ID: 40 zeros.
     pub const NONE: Self = Self([b'0'; 40]);
 
-    /// Takes 40 letters and digits.
+    /// Parses 40 ASCII letters and digits.
     pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
         let id: [u8; 40] = bytes.try_into().ok()?;
         id.iter().all(u8::is_ascii_alphanumeric).then_some(Self(id))
     }
 
-    /// Draws one.
+    /// Generates a random ID.
     pub fn random(rng: &mut Rng) -> Self {
         Self(*NodeId::random(rng).as_bytes())
     }
@@ -162,7 +159,7 @@ impl ReplId {
         core::str::from_utf8(&self.0).unwrap_or("")
     }
 
-    /// Its first characters, which tell it apart from others on a screen.
+    /// The first eight characters, which are enough to tell IDs apart in the UI.
     pub fn head(&self) -> u64 {
         self.0.first_chunk().map_or(0, |head| u64::from_be_bytes(*head))
     }
@@ -187,13 +184,13 @@ impl fmt::Debug for ReplId {
 }
 
 impl Repl {
-    /// A node with a history of its own and nothing in it.
+    /// Starts an empty history with a random ID.
     pub fn new(rng: &mut Rng) -> Self {
         Self { id: ReplId::random(rng), ..Self::default() }
     }
 
-    /// A number for a link about to be dialled.
-    pub fn fresh_link(&mut self) -> LinkId {
+    /// Allocates the ID of a new link.
+    pub fn next_link_id(&mut self) -> LinkId {
         self.dialled += 1;
         LinkId(REPLICATION_LINK | self.dialled)
     }
@@ -203,19 +200,19 @@ impl Repl {
         self.upstream.is_some()
     }
 
-    /// The offset that headers of the bus and INFO carry: 0 for a replica that has nothing yet, or
-    /// that is getting everything anew. Who sees 0 sends no clients there.
+    /// The offset reported in bus headers and INFO. It is 0 for a replica that has no data yet or
+    /// is in a full resync, so that no clients are sent there.
     pub fn offset(&self) -> u64 {
         match &self.upstream {
             Some(Upstream { phase: Phase::Receiving(_), .. }) => 0,
-            Some(up) if !up.is_up() && !self.resumable => 0,
+            Some(upstream) if !upstream.is_up() && !self.resumable => 0,
             _ => self.offset,
         }
     }
 
-    /// Whether a replica is taking in a snapshot.
+    /// Whether a replica is loading a snapshot.
     pub fn is_loading(&self) -> bool {
-        self.upstream.as_ref().is_some_and(|up| up.staging.is_some())
+        self.upstream.as_ref().is_some_and(|upstream| upstream.staging.is_some())
     }
 
     /// Whether a replica's link works.
@@ -223,11 +220,11 @@ impl Repl {
         self.upstream.as_ref().is_some_and(Upstream::is_up)
     }
 
-    /// Age of the data in whole seconds, for elections: since anything came from the master, or
-    /// since the link was lost. `None` for a replica that was never in step: it has no data.
-    pub fn silence_s(&self, now: Instant) -> Option<u64> {
-        let up = self.upstream.as_ref()?;
-        let since = if up.is_up() { Some(up.last_io) } else { up.down_since };
+    /// The age of the data in seconds, for elections: the time since the master last sent anything,
+    /// or since the link was lost. `None` if the replica has never synced.
+    pub fn data_age_s(&self, now: Instant) -> Option<u64> {
+        let upstream = self.upstream.as_ref()?;
+        let since = if upstream.is_up() { Some(upstream.last_io) } else { upstream.down_since };
         since.map(|since| now.ms_since(since) / 1000)
     }
 
@@ -240,33 +237,32 @@ impl Repl {
 
     /// Replicas with an ACK within `min-replicas-max-lag`.
     pub fn good_replicas(&self, config: &Config, now: Instant) -> u32 {
-        let good = self.replicas.good(config.min_replicas_max_lag_s, now);
+        let good = self.replicas.count_good(config.min_replicas_max_lag_s, now);
         u32::try_from(good).unwrap_or(u32::MAX)
     }
 
-    /// The once-a-second work is due by `at`, if not sooner.
+    /// Schedules the replication cron for `at` at the latest.
     pub fn wake_by(&mut self, at: Instant) {
         self.due = Some(self.due.map_or(at, |due| due.min(at)));
     }
 
     /// Adds bytes to the stream, if there is a backlog to keep them.
-    pub fn produce(&mut self, bytes: &[u8]) {
-        if let Some(log) = &mut self.backlog {
-            log.push(bytes);
+    pub fn append(&mut self, bytes: &[u8]) {
+        if let Some(backlog) = &mut self.backlog {
+            backlog.push(bytes);
             self.offset += bytes.len() as u64;
         }
     }
 
-    /// Counts what was read of the master's stream, now that it is applied, and keeps it for own
-    /// replicas.
-    pub fn process_read(&mut self) {
-        let Some(up) = &mut self.upstream else { return };
-        let bytes = up.unapplied();
+    /// Advances the offset over the applied input, and adds it to the backlog for sub-replicas.
+    pub fn commit_applied(&mut self) {
+        let Some(upstream) = &mut self.upstream else { return };
+        let bytes = upstream.unapplied();
         self.offset += bytes.len() as u64;
-        if let Some(log) = &mut self.backlog {
-            log.push(bytes);
+        if let Some(backlog) = &mut self.backlog {
+            backlog.push(bytes);
         }
-        up.set_applied();
+        upstream.set_applied();
     }
 
     /// Makes a backlog that begins after the current offset, unless there is one.
@@ -278,7 +274,7 @@ impl Repl {
 
     /// Invariant: the backlog, if there is one, ends at the offset (`Node::check` tests it).
     pub fn backlog_ends_at_offset(&self) -> bool {
-        self.backlog.as_ref().is_none_or(|log| log.end() == self.offset + 1)
+        self.backlog.as_ref().is_none_or(|backlog| backlog.end() == self.offset + 1)
     }
 
     /// Makes an empty backlog that begins after the current offset.
@@ -287,16 +283,16 @@ impl Repl {
     }
 
     /// Starts a new history here and remembers the old one (a promotion).
-    pub fn shift(&mut self, to: ReplId) {
+    pub fn shift_id(&mut self, to: ReplId) {
         self.before = Some((self.id, self.offset + 1));
         self.id = to;
     }
 
-    /// Forgets a client that is gone (or became somebody else's); gives the replica that it was.
-    pub fn forget(&mut self, client: ClientId, now: Instant) -> Option<Replica> {
-        self.introductions.remove(&client);
-        self.written.remove(&client);
-        self.waiters.forget(client);
+    /// Removes all state of a client. Returns its entry if it was a replica.
+    pub fn remove_client(&mut self, client: ClientId, now: Instant) -> Option<Replica> {
+        self.replconf.remove(&client);
+        self.write_offsets.remove(&client);
+        self.waiters.remove(client);
         let replica = self.replicas.detach(client)?;
         if self.replicas.is_empty() {
             self.alone_since = Some(now);
@@ -305,6 +301,6 @@ impl Repl {
     }
 }
 
-/// Bit 62 marks links of replication among those that this node dials: the bus numbers its own
-/// from 0, so the two never meet.
+/// Bit 62 marks replication links among a node's outbound links. Bus links count from 0, so the IDs
+/// never collide.
 const REPLICATION_LINK: u64 = 1 << 62;

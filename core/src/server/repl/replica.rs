@@ -1,17 +1,16 @@
-//! The link of a replica to its master: what has come, and what it means at this point.
+//! The state of a replica's link to its master, and the parser for that link.
 //!
 //! ```text
-//! Waiting ─► Dialling ─► Ping ─► Introducing ─► Asking ─┬─ +CONTINUE ───────────────► Streaming
+//! Waiting ─► Dialling ─► Ping ─► Handshaking ─► Psync ──┬─ +CONTINUE ───────────────► Streaming
 //!    ▲                                                  └─ +FULLRESYNC ─► Receiving ─►    │
 //!    └────────────────────────── any break, each second ──────────────────────────────────┘
 //! ```
 //!
-//! This file only reads: [`Upstream::next`] turns bytes into one [`LinkEvent`] after the other. What
-//! follows from it (answers, log lines, loading, applying) is in `rules/replication` and
-//! `master_link`.
+//! [`Upstream::next`] turns received bytes into [`LinkEvent`]s. `master_link` and
+//! `rules/replication` act on them.
 //!
-//! Spec: Redis replication, PSYNC; `+FULLRESYNC` and `+CONTINUE` may be preceded by newlines, the
-//! snapshot has no CRLF behind it, and in its `$EOF:` form nothing follows before the first ACK.
+//! Spec: Redis replication, PSYNC. Newlines may precede `+FULLRESYNC` and `+CONTINUE`. No CRLF
+//! follows the snapshot, and in the `$EOF:` form nothing follows it before the first ACK.
 
 use alloc::{boxed::Box, string::String, vec::Vec};
 
@@ -26,99 +25,98 @@ use crate::{
 /// The master that this node follows, and the link to it.
 #[derive(Clone, Debug)]
 pub(crate) struct Upstream {
-    /// Whom it follows.
     pub master: Target,
     /// The connection, once dialled.
     pub link: Option<LinkId>,
-    /// How far it got.
     pub phase: Phase,
-    /// When anything last came (or when the link was dialled).
+    /// When data last arrived, or when the link was dialled.
     pub last_io: Instant,
     /// When a working link was lost; `None` while it works, or if it never did.
     pub down_since: Option<Instant>,
-    /// Received and not yet forgotten.
+    /// The input buffer.
     inbox: Vec<u8>,
-    /// Reads the stream, from where `read` is.
+    /// Parses the stream starting at `read`.
     parser: Parser,
-    /// How far into `inbox` everything is applied.
+    /// The position in `inbox` up to which commands are applied.
     applied: usize,
-    /// What was read of the snapshot that comes.
+    /// The part of the snapshot that has been loaded so far.
     pub staging: Option<Box<Staging>>,
-    /// How far into `inbox` reading got; commands of an unfinished MULTI stand between.
+    /// The position in `inbox` up to which commands are parsed. It is ahead of `applied` inside a
+    /// MULTI.
     read: usize,
 }
 
-/// How far the link got.
+/// The state of the link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Phase {
-    /// Not connected: the next second tries.
+    /// Not connected. The replication cron will dial.
     Waiting,
     /// Connecting.
     Dialling,
-    /// PING is on its way.
+    /// Waiting for the reply to PING.
     Ping,
-    /// AUTH and REPLCONF are on their way.
-    Introducing {
-        /// The answer to AUTH is still due.
+    /// Waiting for the replies to AUTH and REPLCONF.
+    Handshaking {
+        /// The reply to AUTH is outstanding.
         auth: bool,
-        /// So many answers to REPLCONF are still due.
+        /// The number of outstanding replies to REPLCONF.
         replies: u32,
     },
-    /// PSYNC is on its way.
-    Asking,
-    /// A snapshot comes.
+    /// Waiting for the reply to PSYNC.
+    Psync,
+    /// Receiving a snapshot.
     Receiving(Transfer),
-    /// The stream comes.
+    /// Receiving the command stream.
     Streaming,
 }
 
-/// A snapshot on its way.
+/// A snapshot transfer in progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Transfer {
-    /// What `+FULLRESYNC` announced; `None` after the old SYNC, which announces nothing.
+    /// The ID and offset from `+FULLRESYNC`; `None` after the legacy SYNC.
     pub history: Option<(ReplId, u64)>,
-    /// Its form, once its first line came.
-    pub form: Option<Form>,
-    /// Bytes of it that were handed on.
+    /// The framing, once the header has arrived.
+    pub framing: Option<SnapshotFraming>,
+    /// The number of bytes passed to the loader.
     pub received: u64,
 }
 
-/// The two forms of a snapshot.
+/// How the end of a snapshot is indicated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Form {
+pub(crate) enum SnapshotFraming {
     /// `$<bytes>`.
     Sized(u64),
     /// `$EOF:<mark>`, ended by the mark.
     Marked([u8; 40]),
 }
 
-/// What came.
+/// One message from the master.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum LinkEvent {
-    /// Nothing complete.
-    Nothing,
-    /// The answer to PING; `Err` if we cannot go on after it.
+    /// More input is needed.
+    Incomplete,
+    /// The reply to PING; `Err` if the handshake cannot continue.
     Pong(Result<(), String>),
-    /// The answer to AUTH.
+    /// The reply to AUTH.
     Auth(Result<(), String>),
-    /// One answer to REPLCONF; `Err` is tolerated.
-    Introduced(Result<(), String>),
-    /// PSYNC: from the start, in this history at this offset.
+    /// A reply to REPLCONF; `Err` is tolerated.
+    Replconf(Result<(), String>),
+    /// `+FULLRESYNC` with the replication ID and offset.
     FullResync(ReplId, u64),
-    /// PSYNC: from where we are; with the id if the master told one.
+    /// `+CONTINUE`, with the replication ID if the master sent one.
     Continue(Option<ReplId>),
-    /// PSYNC: not now.
-    Later(String),
+    /// PSYNC failed with a transient error.
+    TryLater(String),
     /// PSYNC: not supported.
     Unsupported(String),
     /// The first line of a snapshot.
-    Snapshot(Form),
+    Snapshot(SnapshotFraming),
     /// The next bytes of the snapshot; `true` with the last ones.
-    Piece(Vec<u8>, bool),
+    Chunk(Vec<u8>, bool),
     /// A command of the stream.
     Command(Vec<Vec<u8>>),
-    /// The link cannot be used any more, in one sentence.
-    Broken(String),
+    /// The link is unusable.
+    Error(String),
 }
 
 impl Upstream {
@@ -138,12 +136,12 @@ impl Upstream {
         }
     }
 
-    /// Whether the stream flows.
+    /// Whether the command stream is being received.
     pub const fn is_up(&self) -> bool {
         matches!(self.phase, Phase::Streaming)
     }
 
-    /// Forgets the connection (not the master); gives its number if it was made.
+    /// Resets the connection state but keeps the master. Returns the link, if there was one.
     pub fn disconnect(&mut self, now: Instant) -> Option<LinkId> {
         if self.is_up() {
             self.down_since = Some(now);
@@ -157,58 +155,59 @@ impl Upstream {
         self.link.take()
     }
 
-    /// Takes received bytes.
+    /// Buffers received bytes.
     pub fn receive(&mut self, bytes: &[u8], now: Instant) {
         self.last_io = now;
         self.inbox.extend_from_slice(bytes);
     }
 
-    /// Bytes received, for INFO during a transfer.
-    pub fn waiting(&self) -> usize {
+    /// The number of buffered bytes, for INFO during a transfer.
+    pub fn buffered_len(&self) -> usize {
         self.inbox.len()
     }
 
-    /// What comes next. `limit` bounds what may wait for its end: a line, a command, a MULTI.
+    /// Parses the next event. `limit` bounds the bytes buffered for an incomplete command or MULTI.
     pub fn next(&mut self, limit: usize) -> LinkEvent {
         match self.phase {
-            Phase::Waiting | Phase::Dialling => LinkEvent::Nothing,
-            Phase::Ping | Phase::Introducing { .. } | Phase::Asking => self.line_heard(),
-            Phase::Receiving(Transfer { form: None, .. }) => self.header_heard(),
-            Phase::Receiving(_) => self.piece_heard(),
-            Phase::Streaming => self.command_heard(limit),
+            Phase::Waiting | Phase::Dialling => LinkEvent::Incomplete,
+            Phase::Ping | Phase::Handshaking { .. } | Phase::Psync => self.next_reply(),
+            Phase::Receiving(Transfer { framing: None, .. }) => self.next_header(),
+            Phase::Receiving(_) => self.next_chunk(),
+            Phase::Streaming => self.next_command(limit),
         }
     }
 
     /// The next bytes of a snapshot.
-    fn piece_heard(&mut self) -> LinkEvent {
-        let Phase::Receiving(Transfer { form: Some(form), received, .. }) = &mut self.phase else {
-            return LinkEvent::Nothing;
+    fn next_chunk(&mut self) -> LinkEvent {
+        let Phase::Receiving(Transfer { framing: Some(framing), received, .. }) = &mut self.phase
+        else {
+            return LinkEvent::Incomplete;
         };
-        let (len, last) = match form {
-            Form::Sized(total) => {
-                let due = total.saturating_sub(*received);
-                let len = usize::try_from(due).unwrap_or(usize::MAX).min(self.inbox.len());
-                (len, len as u64 == due)
+        let (len, last) = match framing {
+            SnapshotFraming::Sized(total) => {
+                let remaining = total.saturating_sub(*received);
+                let len = usize::try_from(remaining).unwrap_or(usize::MAX).min(self.inbox.len());
+                (len, len as u64 == remaining)
             }
-            Form::Marked(mark) => {
-                // A possible beginning of the mark stays.
+            SnapshotFraming::Marked(mark) => {
+                // Keep the bytes that could be the start of the EOF marker.
                 let len = self.inbox.len().saturating_sub(mark.len());
                 (len, self.inbox.ends_with(mark))
             }
         };
         if len == 0 && !last {
-            return LinkEvent::Nothing;
+            return LinkEvent::Incomplete;
         }
         *received += len as u64;
         if *received > SNAPSHOT_MAX {
-            return LinkEvent::Broken(too_long(*received));
+            return LinkEvent::Error(too_long(*received));
         }
         let rest = self.inbox.split_off(len);
-        let piece = core::mem::replace(&mut self.inbox, rest);
-        if let (Form::Marked(_), true) = (form, last) {
+        let chunk = core::mem::replace(&mut self.inbox, rest);
+        if let (SnapshotFraming::Marked(_), true) = (framing, last) {
             self.inbox.clear();
         }
-        LinkEvent::Piece(piece, last)
+        LinkEvent::Chunk(chunk, last)
     }
 
     /// The bytes of the stream that were read and not yet applied.
@@ -216,19 +215,20 @@ impl Upstream {
         &self.inbox[self.applied..self.read]
     }
 
-    /// What was read is applied.
+    /// Marks all parsed commands as applied.
     pub const fn set_applied(&mut self) {
         self.applied = self.read;
     }
 
-    /// Forgets what is applied. Not done after each command, which would move the rest each time.
+    /// Drops applied bytes. Doing this after each command would move the remaining input every
+    /// time.
     pub fn compact(&mut self) {
         self.inbox.drain(..self.applied);
         self.read -= self.applied;
         self.applied = 0;
     }
 
-    /// Takes one line off the inbox, without its end. Empty lines are keep-alives.
+    /// Takes the next line, without its line ending. Skips empty lines, which are keep-alives.
     fn take_line(&mut self) -> Result<Option<String>, String> {
         loop {
             let Some(end) = memchr::memchr(b'\n', &self.inbox) else {
@@ -247,131 +247,132 @@ impl Upstream {
         }
     }
 
-    fn line_heard(&mut self) -> LinkEvent {
+    fn next_reply(&mut self) -> LinkEvent {
         let line = match self.take_line() {
             Ok(Some(line)) => line,
-            Ok(None) => return LinkEvent::Nothing,
-            Err(why) => return LinkEvent::Broken(why),
+            Ok(None) => return LinkEvent::Incomplete,
+            Err(error) => return LinkEvent::Error(error),
         };
-        let answer = if line.starts_with('-') { Err(line.clone()) } else { Ok(()) };
+        let reply = if line.starts_with('-') { Err(line.clone()) } else { Ok(()) };
         match &mut self.phase {
             Phase::Ping => {
-                let known = ["-NOAUTH", "-NOPERM", "-ERR operation not permitted"];
-                let fine = line.starts_with('+') || known.iter().any(|text| line.starts_with(text));
-                LinkEvent::Pong(if fine { Ok(()) } else { Err(line) })
+                let tolerated = ["-NOAUTH", "-NOPERM", "-ERR operation not permitted"];
+                let is_ok =
+                    line.starts_with('+') || tolerated.iter().any(|text| line.starts_with(text));
+                LinkEvent::Pong(if is_ok { Ok(()) } else { Err(line) })
             }
-            Phase::Introducing { auth, .. } if *auth => {
+            Phase::Handshaking { auth, .. } if *auth => {
                 *auth = false;
-                LinkEvent::Auth(answer)
+                LinkEvent::Auth(reply)
             }
-            Phase::Introducing { replies, .. } => {
+            Phase::Handshaking { replies, .. } => {
                 *replies = replies.saturating_sub(1);
-                LinkEvent::Introduced(answer)
+                LinkEvent::Replconf(reply)
             }
             Phase::Waiting
             | Phase::Dialling
-            | Phase::Asking
+            | Phase::Psync
             | Phase::Receiving(_)
-            | Phase::Streaming => psync_answer(line),
+            | Phase::Streaming => parse_psync_reply(line),
         }
     }
 
-    fn header_heard(&mut self) -> LinkEvent {
+    fn next_header(&mut self) -> LinkEvent {
         let line = match self.take_line() {
             Ok(Some(line)) => line,
-            Ok(None) => return LinkEvent::Nothing,
-            Err(why) => return LinkEvent::Broken(why),
+            Ok(None) => return LinkEvent::Incomplete,
+            Err(error) => return LinkEvent::Error(error),
         };
-        if let Some(why) = line.strip_prefix('-') {
-            return LinkEvent::Broken(alloc::format!(
-                "MASTER aborted replication with an error: {why}"
+        if let Some(error) = line.strip_prefix('-') {
+            return LinkEvent::Error(alloc::format!(
+                "MASTER aborted replication with an error: {error}"
             ));
         }
-        let form = match header(&line) {
-            Ok(form) => form,
-            Err(why) => return LinkEvent::Broken(why),
+        let framing = match parse_header(&line) {
+            Ok(framing) => framing,
+            Err(error) => return LinkEvent::Error(error),
         };
         if let Phase::Receiving(transfer) = &mut self.phase {
-            transfer.form = Some(form);
+            transfer.framing = Some(framing);
         }
-        LinkEvent::Snapshot(form)
+        LinkEvent::Snapshot(framing)
     }
 
-    fn command_heard(&mut self, limit: usize) -> LinkEvent {
+    fn next_command(&mut self, limit: usize) -> LinkEvent {
         // Bare newlines are not part of the stream: neither counted nor forwarded.
-        let fresh = &self.inbox[self.read..];
-        let blank = fresh.iter().take_while(|byte| matches!(byte, b'\r' | b'\n')).count();
+        let unread = &self.inbox[self.read..];
+        let blank = unread.iter().take_while(|byte| matches!(byte, b'\r' | b'\n')).count();
         self.inbox.drain(self.read..self.read + blank);
-        let fresh = &self.inbox[self.read..];
-        // The parser also accepts lines of words, as people type them; a master sends none.
-        if fresh.first().is_some_and(|first| *first != b'*') {
-            return LinkEvent::Broken("the master sent something that is no command".into());
+        let unread = &self.inbox[self.read..];
+        // The parser also accepts inline commands, which a master never sends.
+        if unread.first().is_some_and(|first| *first != b'*') {
+            return LinkEvent::Error("the master sent something that is no command".into());
         }
-        match self.parser.next(fresh) {
+        match self.parser.next(unread) {
             Ok(None) if self.inbox.len() - self.applied > limit => {
-                LinkEvent::Broken("the master sent a command that is too long".into())
+                LinkEvent::Error("the master sent a command that is too long".into())
             }
-            Ok(None) => LinkEvent::Nothing,
-            Err(why) => LinkEvent::Broken(alloc::format!("the master sent no command: {why}")),
+            Ok(None) => LinkEvent::Incomplete,
+            Err(error) => LinkEvent::Error(alloc::format!("the master sent no command: {error}")),
             Ok(Some(command)) if command.args().is_empty() => {
-                LinkEvent::Broken("the master sent something that is no command".into())
+                LinkEvent::Error("the master sent something that is no command".into())
             }
             Ok(Some(command)) => {
-                let words = command.args().iter().map(|word| word.to_vec()).collect();
+                let args = command.args().iter().map(|arg| arg.to_vec()).collect();
                 self.read += command.consumed;
-                LinkEvent::Command(words)
+                LinkEvent::Command(args)
             }
         }
     }
 }
 
-/// The answer to PSYNC.
-fn psync_answer(line: String) -> LinkEvent {
-    let mut words = line.split(' ').filter(|word| !word.is_empty());
-    match words.next() {
+/// Parses the reply to PSYNC.
+fn parse_psync_reply(line: String) -> LinkEvent {
+    let mut args = line.split(' ').filter(|arg| !arg.is_empty());
+    match args.next() {
         Some("+FULLRESYNC") => {
-            let id = words.next().and_then(|word| ReplId::from_bytes(word.as_bytes()));
+            let id = args.next().and_then(|arg| ReplId::from_bytes(arg.as_bytes()));
             // Signed, as Redis counts, so that later additions cannot overflow.
-            let offset: Option<i64> = words.next().and_then(|word| word.parse().ok());
+            let offset: Option<i64> = args.next().and_then(|arg| arg.parse().ok());
             let offset = offset.and_then(|offset| u64::try_from(offset).ok());
             match (id, offset) {
                 (Some(id), Some(offset)) => LinkEvent::FullResync(id, offset),
-                _ => LinkEvent::Broken("Master replied with wrong +FULLRESYNC syntax.".into()),
+                _ => LinkEvent::Error("Master replied with wrong +FULLRESYNC syntax.".into()),
             }
         }
         Some("+CONTINUE") => {
-            LinkEvent::Continue(words.next().and_then(|word| ReplId::from_bytes(word.as_bytes())))
+            LinkEvent::Continue(args.next().and_then(|arg| ReplId::from_bytes(arg.as_bytes())))
         }
-        Some("-NOMASTERLINK" | "-LOADING") => LinkEvent::Later(line),
+        Some("-NOMASTERLINK" | "-LOADING") => LinkEvent::TryLater(line),
         _ => LinkEvent::Unsupported(line),
     }
 }
 
-/// A master may have another `proto-max-bulk-len` than this node; the limit on what may wait for
-/// its end holds in any case.
+/// Ignores `proto-max-bulk-len`, which may be larger on the master. The limit on buffered input
+/// still applies.
 fn stream_parser() -> Parser {
     Parser::new(Limits { bulk_max: u64::from(u32::MAX), ..Limits::DEFAULT })
 }
 
-/// The first line of a snapshot.
-fn header(line: &str) -> Result<Form, String> {
-    let Some(what) = line.strip_prefix('$') else {
+/// Parses the first line of a snapshot.
+fn parse_header(line: &str) -> Result<SnapshotFraming, String> {
+    let Some(rest) = line.strip_prefix('$') else {
         let seen: String = line.chars().take(80).collect();
         return Err(alloc::format!(
             "Bad protocol from MASTER, the first byte is not '$' (we received '{seen}'), are you \
              sure the host and port are right?"
         ));
     };
-    if let Some(mark) = what.strip_prefix("EOF:") {
+    if let Some(mark) = rest.strip_prefix("EOF:") {
         let mark = mark.as_bytes().try_into().map_err(|_| {
             alloc::format!("the mark that ends the snapshot has {} bytes, not 40", mark.len())
         })?;
-        return Ok(Form::Marked(mark));
+        return Ok(SnapshotFraming::Marked(mark));
     }
-    match what.parse() {
-        Ok(len) if len <= SNAPSHOT_MAX => Ok(Form::Sized(len)),
+    match rest.parse() {
+        Ok(len) if len <= SNAPSHOT_MAX => Ok(SnapshotFraming::Sized(len)),
         Ok(len) => Err(too_long(len)),
-        Err(_) => Err(alloc::format!("the length of the snapshot is not a number: '{what}'")),
+        Err(_) => Err(alloc::format!("the length of the snapshot is not a number: '{rest}'")),
     }
 }
 
@@ -379,8 +380,8 @@ fn too_long(len: u64) -> String {
     alloc::format!("a snapshot of {len} bytes is longer than the {SNAPSHOT_MAX} that are taken")
 }
 
-/// The longest snapshot taken from a master: more than any machine holds. (Room is made for keys as
-/// they come, so a wrong length costs nothing.)
+/// The largest snapshot accepted, which is more than any machine holds. Memory is allocated as keys
+/// arrive, so a wrong length costs nothing.
 const SNAPSHOT_MAX: u64 = 1 << 40;
 /// No line of the handshake is longer than a replication id and an offset, or an error text.
 const LINE_MAX: usize = 64 << 10;

@@ -1,7 +1,7 @@
-//! A master's snapshot, read as it comes, beside the dataset that it is to replace.
+//! Loads a master's snapshot incrementally into a separate dataset.
 //!
-//! The old data stay until the last byte is verified, so a snapshot that breaks off or is damaged
-//! costs nothing but time; and of the snapshot's bytes only the key that is not whole yet is held.
+//! The old data stays until the last byte is verified, so a truncated or corrupt snapshot loses
+//! nothing. Only the bytes of the current incomplete key are buffered.
 
 use alloc::vec::Vec;
 
@@ -14,18 +14,18 @@ use crate::{
     time::UnixMillis,
 };
 
-/// What has been read so far.
+/// A partially loaded snapshot.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Staging {
     loader: Loader,
     has_ended: bool,
-    /// How many databases there may be.
+    /// The configured number of databases.
     databases: u32,
     /// The keys, expired ones too: a replica hides them and waits for the master's DEL.
     pub store: Databases,
-    /// Fields of the head.
+    /// The auxiliary fields.
     pub fields: Vec<(Vec<u8>, Vec<u8>)>,
-    /// Libraries of functions, which are skipped.
+    /// The number of function libraries, which are skipped.
     pub libraries: usize,
     /// Keys read.
     pub keys: u64,
@@ -35,19 +35,19 @@ pub(crate) struct Staging {
 const FIELDS_MAX: usize = 64;
 
 impl Staging {
-    /// Nothing yet; `databases` is their limit.
+    /// Creates an empty staging area that accepts up to `databases` databases.
     pub fn new(databases: u32) -> Self {
         Self { databases, ..Self::default() }
     }
 
-    /// Takes the next piece in; nothing may follow the `last` one, and nothing may be missing then.
-    pub fn take(&mut self, piece: &[u8], last: bool) -> Result<(), RdbError> {
-        self.loader.feed(piece);
+    /// Loads the next chunk. The snapshot must end exactly with the `last` chunk.
+    pub fn feed(&mut self, chunk: &[u8], last: bool) -> Result<(), RdbError> {
+        self.loader.feed(chunk);
         while !self.has_ended {
             match self.loader.next_item(last)? {
                 Step::Hungry => return Ok(()),
                 Step::End => self.has_ended = true,
-                Step::Item(item) => self.item(item)?,
+                Step::Item(item) => self.load_item(item)?,
             }
         }
         if self.loader.rest().is_empty() {
@@ -56,7 +56,7 @@ impl Staging {
         Err(RdbError::Damaged { at: self.loader.position(), what: "something behind the end" })
     }
 
-    fn item(&mut self, item: Item) -> Result<(), RdbError> {
+    fn load_item(&mut self, item: Item) -> Result<(), RdbError> {
         match item {
             Item::Aux(key, value) => {
                 if self.fields.len() < FIELDS_MAX {

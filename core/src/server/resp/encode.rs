@@ -1,15 +1,15 @@
-//! `ReplyBuf`: replies, written once, in the syntax that the client asked for.
+//! Encodes replies in the client's protocol version.
 //!
-//! What RESP2 has no type for falls back as in Redis: maps, sets and pushes to flat arrays,
-//! doubles and verbatim texts to bulk strings, booleans to 1 and 0.
+//! In RESP2, the RESP3 types fall back as in Redis: maps, sets and pushes become flat arrays,
+//! doubles and verbatim strings become bulk strings, and booleans become 1 and 0.
 
 use alloc::vec::Vec;
 use core::fmt;
 
 use super::{Protocol, write_double};
 
-/// Replies, appended to one byte vector. A handler appends exactly one (arrays count their
-/// elements); the driver takes the bytes of a whole batch at once.
+/// A buffer of encoded replies. Each command appends exactly one reply, and the driver takes a
+/// whole batch at a time.
 #[derive(Clone, Debug, Default)]
 pub struct ReplyBuf {
     bytes: Vec<u8>,
@@ -29,13 +29,13 @@ impl ReplyBuf {
         Self { bytes: Vec::new(), protocol }
     }
 
-    /// The syntax in force.
+    /// The current protocol version.
     #[must_use]
     pub const fn protocol(&self) -> Protocol {
         self.protocol
     }
 
-    /// Replies from here on are in `protocol`.
+    /// Sets the protocol version for subsequent replies.
     pub const fn set_protocol(&mut self, protocol: Protocol) {
         self.protocol = protocol;
     }
@@ -45,13 +45,13 @@ impl ReplyBuf {
         self.raw(b"+OK\r\n");
     }
 
-    /// A status.
+    /// A simple string.
     pub fn simple(&mut self, text: &str) {
         self.bytes.push(b'+');
         self.one_line(text);
     }
 
-    /// An error. `text` begins with its prefix word: `ERR syntax error`.
+    /// An error. `text` begins with the error code: `ERR syntax error`.
     pub fn error(&mut self, text: &str) {
         self.bytes.push(b'-');
         self.one_line(text);
@@ -62,21 +62,21 @@ impl ReplyBuf {
         self.bytes.push(b'-');
         // Writing to a vector cannot fail, and a failing Display would only shorten the text.
         let _ = fmt::Write::write_fmt(&mut OneLine(&mut self.bytes), text);
-        self.end();
+        self.crlf();
     }
 
     /// An integer.
     pub fn integer(&mut self, n: i64) {
         self.bytes.push(b':');
         self.bytes.extend_from_slice(itoa::Buffer::new().format(n).as_bytes());
-        self.end();
+        self.crlf();
     }
 
     /// A bulk string.
     pub fn bulk(&mut self, bytes: &[u8]) {
-        self.head(b'$', bytes.len());
+        self.header(b'$', bytes.len());
         self.bytes.extend_from_slice(bytes);
-        self.end();
+        self.crlf();
     }
 
     /// An integer as a bulk string.
@@ -84,7 +84,7 @@ impl ReplyBuf {
         self.bulk(itoa::Buffer::new().format(n).as_bytes());
     }
 
-    /// No value where a string could be.
+    /// A null bulk string.
     pub fn null(&mut self) {
         match self.protocol {
             Protocol::Resp2 => self.raw(b"$-1\r\n"),
@@ -92,7 +92,7 @@ impl ReplyBuf {
         }
     }
 
-    /// No value where an array could be.
+    /// A null array.
     pub fn null_array(&mut self) {
         match self.protocol {
             Protocol::Resp2 => self.raw(b"*-1\r\n"),
@@ -102,30 +102,30 @@ impl ReplyBuf {
 
     /// An array of `n` elements, which follow.
     pub fn array(&mut self, n: usize) {
-        self.head(b'*', n);
+        self.header(b'*', n);
     }
 
     /// A map of `n` pairs, which follow key first; a flat array of twice as many in RESP2.
     pub fn map(&mut self, n: usize) {
         match self.protocol {
-            Protocol::Resp2 => self.head(b'*', n.saturating_mul(2)),
-            Protocol::Resp3 => self.head(b'%', n),
+            Protocol::Resp2 => self.header(b'*', n.saturating_mul(2)),
+            Protocol::Resp3 => self.header(b'%', n),
         }
     }
 
     /// A set of `n` elements, which follow.
     pub fn set(&mut self, n: usize) {
         match self.protocol {
-            Protocol::Resp2 => self.head(b'*', n),
-            Protocol::Resp3 => self.head(b'~', n),
+            Protocol::Resp2 => self.header(b'*', n),
+            Protocol::Resp3 => self.header(b'~', n),
         }
     }
 
-    /// A message of `n` elements that is no reply (Pub/Sub); they follow.
+    /// An out-of-band push of `n` elements, which follow.
     pub fn push(&mut self, n: usize) {
         match self.protocol {
-            Protocol::Resp2 => self.head(b'*', n),
-            Protocol::Resp3 => self.head(b'>', n),
+            Protocol::Resp2 => self.header(b'*', n),
+            Protocol::Resp3 => self.header(b'>', n),
         }
     }
 
@@ -140,12 +140,12 @@ impl ReplyBuf {
             Protocol::Resp3 => {
                 self.bytes.push(b',');
                 write_double(&mut self.bytes, value);
-                self.end();
+                self.crlf();
             }
         }
     }
 
-    /// A truth value.
+    /// A boolean.
     pub fn boolean(&mut self, value: bool) {
         match (self.protocol, value) {
             (Protocol::Resp2, true) => self.raw(b":1\r\n"),
@@ -155,17 +155,17 @@ impl ReplyBuf {
         }
     }
 
-    /// A text for people; `ext` has three letters: `txt` or `mkd`.
+    /// A verbatim string. `ext` is its three-letter format: `txt` or `mkd`.
     pub fn verbatim(&mut self, ext: &str, bytes: &[u8]) {
         debug_assert_eq!(ext.len(), 3, "RESP3 asks for three letters");
         match self.protocol {
             Protocol::Resp2 => self.bulk(bytes),
             Protocol::Resp3 => {
-                self.head(b'=', bytes.len() + ext.len() + 1);
+                self.header(b'=', bytes.len() + ext.len() + 1);
                 self.bytes.extend_from_slice(ext.as_bytes());
                 self.bytes.push(b':');
                 self.bytes.extend_from_slice(bytes);
-                self.end();
+                self.crlf();
             }
         }
     }
@@ -175,53 +175,53 @@ impl ReplyBuf {
         self.bytes.extend_from_slice(bytes);
     }
 
-    /// How many bytes wait.
+    /// The number of buffered bytes.
     #[must_use]
     pub const fn len(&self) -> usize {
         self.bytes.len()
     }
 
-    /// Whether no byte waits.
+    /// Whether the buffer is empty.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.bytes.is_empty()
     }
 
-    /// The bytes that wait.
+    /// The buffered bytes.
     #[must_use]
     pub fn as_bytes(&self) -> &[u8] {
         &self.bytes
     }
 
-    /// Forgets the bytes, keeps the room.
+    /// Clears the buffer and keeps its capacity.
     pub fn clear(&mut self) {
         self.bytes.clear();
     }
 
-    /// Forgets all but the first `n` bytes: takes back what a handler wrote.
+    /// Keeps only the first `n` bytes, to discard a reply.
     pub fn truncate(&mut self, n: usize) {
         self.bytes.truncate(n);
     }
 
-    /// Takes the bytes out.
+    /// Takes the buffered bytes.
     #[must_use]
     pub fn take(&mut self) -> Vec<u8> {
         core::mem::take(&mut self.bytes)
     }
 
-    fn head(&mut self, mark: u8, n: usize) {
-        self.bytes.push(mark);
+    fn header(&mut self, prefix: u8, n: usize) {
+        self.bytes.push(prefix);
         self.bytes.extend_from_slice(itoa::Buffer::new().format(n).as_bytes());
-        self.end();
+        self.crlf();
     }
 
-    /// Text up to the line end: a CR or LF in it would let the client read a second reply.
+    /// Writes a line with CR and LF replaced, since they would inject a second reply.
     fn one_line(&mut self, text: &str) {
         let _ = fmt::Write::write_str(&mut OneLine(&mut self.bytes), text);
-        self.end();
+        self.crlf();
     }
 
-    fn end(&mut self) {
+    fn crlf(&mut self) {
         self.bytes.extend_from_slice(b"\r\n");
     }
 }
@@ -247,18 +247,18 @@ mod tests {
     use super::*;
 
     fn both(write: impl Fn(&mut ReplyBuf)) -> (Vec<u8>, Vec<u8>) {
-        let [two, three] = [Protocol::Resp2, Protocol::Resp3].map(|protocol| {
+        let [resp2, resp3] = [Protocol::Resp2, Protocol::Resp3].map(|protocol| {
             let mut reply = ReplyBuf::with_protocol(protocol);
             write(&mut reply);
             reply.take()
         });
-        (two, three)
+        (resp2, resp3)
     }
 
-    fn check(write: impl Fn(&mut ReplyBuf), two: &str, three: &str) {
-        let (got_two, got_three) = both(write);
-        assert_eq!(core::str::from_utf8(&got_two), Ok(two));
-        assert_eq!(core::str::from_utf8(&got_three), Ok(three));
+    fn check(write: impl Fn(&mut ReplyBuf), resp2: &str, resp3: &str) {
+        let (actual2, actual3) = both(write);
+        assert_eq!(core::str::from_utf8(&actual2), Ok(resp2));
+        assert_eq!(core::str::from_utf8(&actual3), Ok(resp3));
     }
 
     #[test]
@@ -292,12 +292,12 @@ mod tests {
     }
 
     #[test]
-    fn what_was_written_can_be_taken_back() {
+    fn truncate_discards_a_partial_reply() {
         let mut reply = ReplyBuf::new();
         reply.ok();
-        let mark = reply.len();
+        let prefix = reply.len();
         reply.array(3);
-        reply.truncate(mark);
+        reply.truncate(prefix);
         assert_eq!(reply.as_bytes(), b"+OK\r\n");
         assert_eq!(reply.take(), b"+OK\r\n");
         assert!(reply.is_empty());

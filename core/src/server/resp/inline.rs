@@ -1,7 +1,8 @@
-//! Inline requests: a line as people type it, split into words.
+//! Splits inline commands into arguments.
 //!
-//! Words are separated by white space. `"…"` knows `\n \r \t \b \a \xHH` and `\` before any other
-//! byte; `'…'` knows only `\'`. A quote may begin inside a word but must end it.
+//! Arguments are separated by white space. Double quotes support `\n \r \t \b \a \xHH`, and
+//! `\` before any other byte; single quotes support only `\'`. A quote may begin inside an argument
+//! but must end it.
 
 use alloc::vec::Vec;
 
@@ -11,21 +12,21 @@ use smallvec::SmallVec;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Unbalanced;
 
-/// The words of a line that somebody typed; `None` when a quote is not closed.
+/// Splits a command line into arguments. Returns `None` if its quotes are unbalanced.
 #[must_use]
 pub fn split_line(line: &[u8]) -> Option<Vec<Vec<u8>>> {
-    let (mut words, mut ranges) = (Vec::new(), SmallVec::new());
-    split(line, &mut words, &mut ranges).ok()?;
-    Some(ranges.iter().map(|&(from, to)| words[from..to].to_vec()).collect())
+    let (mut buf, mut ranges) = (Vec::new(), SmallVec::new());
+    split(line, &mut buf, &mut ranges).ok()?;
+    Some(ranges.iter().map(|&(start, end)| buf[start..end].to_vec()).collect())
 }
 
-/// Splits `line` into `ranges` of `words`.
+/// Writes the unquoted arguments of `line` to `buf`, and their positions to `ranges`.
 pub(super) fn split(
     line: &[u8],
-    words: &mut Vec<u8>,
+    buf: &mut Vec<u8>,
     ranges: &mut SmallVec<[(usize, usize); 8]>,
 ) -> Result<(), Unbalanced> {
-    words.clear();
+    buf.clear();
     ranges.clear();
     // Redis holds the line as a C string: a zero byte ends it.
     let mut rest = &line[..memchr::memchr(0, line).unwrap_or(line.len())];
@@ -39,35 +40,35 @@ pub(super) fn split(
         if rest.is_empty() {
             return Ok(());
         }
-        let from = words.len();
-        rest = word(rest, words)?;
-        ranges.push((from, words.len()));
+        let from = buf.len();
+        rest = read_arg(rest, buf)?;
+        ranges.push((from, buf.len()));
     }
 }
 
-/// Takes one word off the front of `rest`.
-fn word<'a>(mut rest: &'a [u8], to: &mut Vec<u8>) -> Result<&'a [u8], Unbalanced> {
+/// Consumes one argument from the front of `rest`.
+fn read_arg<'a>(mut rest: &'a [u8], out: &mut Vec<u8>) -> Result<&'a [u8], Unbalanced> {
     loop {
         match rest {
             [] | [b' ' | b'\n' | b'\r' | b'\t', ..] => return Ok(rest),
-            [b'"', after @ ..] => return closed(double_quoted(after, to)?),
-            [b'\'', after @ ..] => return closed(single_quoted(after, to)?),
+            [b'"', after @ ..] => return expect_separator(double_quoted(after, out)?),
+            [b'\'', after @ ..] => return expect_separator(single_quoted(after, out)?),
             [plain, after @ ..] => {
-                to.push(*plain);
+                out.push(*plain);
                 rest = after;
             }
         }
     }
 }
 
-fn closed(rest: &[u8]) -> Result<&[u8], Unbalanced> {
+fn expect_separator(rest: &[u8]) -> Result<&[u8], Unbalanced> {
     match rest {
         [] | [b' ' | b'\t' | b'\n' | b'\r' | 0x0B | 0x0C, ..] => Ok(rest),
         _ => Err(Unbalanced),
     }
 }
 
-fn double_quoted<'a>(mut rest: &'a [u8], to: &mut Vec<u8>) -> Result<&'a [u8], Unbalanced> {
+fn double_quoted<'a>(mut rest: &'a [u8], out: &mut Vec<u8>) -> Result<&'a [u8], Unbalanced> {
     loop {
         rest = match rest {
             [] => return Err(Unbalanced),
@@ -75,11 +76,11 @@ fn double_quoted<'a>(mut rest: &'a [u8], to: &mut Vec<u8>) -> Result<&'a [u8], U
             [b'\\', b'x', high, low, after @ ..]
                 if high.is_ascii_hexdigit() && low.is_ascii_hexdigit() =>
             {
-                to.push(hex(*high) << 4 | hex(*low));
+                out.push(hex(*high) << 4 | hex(*low));
                 after
             }
             [b'\\', escaped, after @ ..] => {
-                to.push(match escaped {
+                out.push(match escaped {
                     b'n' => b'\n',
                     b'r' => b'\r',
                     b't' => b'\t',
@@ -90,24 +91,24 @@ fn double_quoted<'a>(mut rest: &'a [u8], to: &mut Vec<u8>) -> Result<&'a [u8], U
                 after
             }
             [plain, after @ ..] => {
-                to.push(*plain);
+                out.push(*plain);
                 after
             }
         };
     }
 }
 
-fn single_quoted<'a>(mut rest: &'a [u8], to: &mut Vec<u8>) -> Result<&'a [u8], Unbalanced> {
+fn single_quoted<'a>(mut rest: &'a [u8], out: &mut Vec<u8>) -> Result<&'a [u8], Unbalanced> {
     loop {
         rest = match rest {
             [] => return Err(Unbalanced),
             [b'\'', after @ ..] => return Ok(after),
             [b'\\', b'\'', after @ ..] => {
-                to.push(b'\'');
+                out.push(b'\'');
                 after
             }
             [plain, after @ ..] => {
-                to.push(*plain);
+                out.push(*plain);
                 after
             }
         };

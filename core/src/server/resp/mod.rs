@@ -6,8 +6,8 @@
 //! RESP3   _ null   , double   # boolean   = verbatim   % map   ~ set   > push   ( big number
 //! ```
 //!
-//! [`Parser`] reads requests where they lie in the connection's buffer; [`ReplyBuf`] writes
-//! replies straight into the one that goes out. [`Value`] is a reply as a client reads it.
+//! [`Parser`] parses requests in place in the connection's buffer, and [`ReplyBuf`] encodes replies
+//! directly into the output buffer. [`Value`] is a parsed reply, for clients.
 
 mod encode;
 mod inline;
@@ -21,13 +21,13 @@ pub use number::{parse_i64, write_double};
 pub use parse::{Limits, Parsed, Parser, ProtocolError};
 pub use value::{Incomplete, Value, encode_command, quoted};
 
-/// Which reply syntax a client asked for.
+/// The protocol version of a connection.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Protocol {
-    /// Until `HELLO 3`.
+    /// The default.
     #[default]
     Resp2,
-    /// After it.
+    /// Selected by `HELLO 3`.
     Resp3,
 }
 

@@ -2,7 +2,7 @@
 
 use alloc::{format, vec::Vec};
 
-/// An integer in its only spelling: optional minus, no plus, no leading zero, no space, in range.
+/// Parses a canonical integer: an optional minus, and no plus, leading zero or space.
 ///
 /// Redis stores such strings as integers and accepts nothing else as an argument; `-0` is not one.
 #[must_use]
@@ -19,27 +19,27 @@ pub fn parse_i64(text: &[u8]) -> Option<i64> {
     let mut value: i64 = 0;
     for byte in digits {
         let digit = i64::from(byte.checked_sub(b'0').filter(|digit| *digit <= 9)?);
-        // Collected as a negative number: `i64::MIN` has no positive one.
+        // Accumulate a negative number, because `i64::MIN` has no positive counterpart.
         value = value.checked_mul(10)?.checked_sub(digit)?;
     }
     if negative { Some(value) } else { value.checked_neg() }
 }
 
-/// Significant digits of a double in Redis 7.0 (`%.17g`): enough to come back as the same double.
+/// Significant digits of a double in Redis 7.0 (`%.17g`), which are enough to round-trip.
 const DIGITS: i32 = 17;
 
 /// Appends a double as Redis 7.0 prints it: `1.5`, `0.10000000000000001`, `1e+20`, `inf`, `nan`.
-pub fn write_double(to: &mut Vec<u8>, value: f64) {
+pub fn write_double(out: &mut Vec<u8>, value: f64) {
     if value.is_nan() {
-        to.extend_from_slice(b"nan");
+        out.extend_from_slice(b"nan");
         return;
     }
     if value.is_sign_negative() {
-        to.push(b'-');
+        out.push(b'-');
     }
     let value = value.abs();
     if value.is_infinite() {
-        to.extend_from_slice(b"inf");
+        out.extend_from_slice(b"inf");
         return;
     }
     // One digit, a point, sixteen digits, `e`, the exponent.
@@ -47,47 +47,47 @@ pub fn write_double(to: &mut Vec<u8>, value: f64) {
     let (mantissa, exponent) = text.split_once('e').unwrap_or((&text, "0"));
     let exponent: i32 = exponent.parse().unwrap_or(0);
     let digits: Vec<u8> = mantissa.bytes().filter(u8::is_ascii_digit).collect();
-    let kept = digits.iter().rposition(|digit| *digit != b'0').map_or(1, |last| last + 1);
-    let digits = &digits[..kept];
+    let significant = digits.iter().rposition(|digit| *digit != b'0').map_or(1, |last| last + 1);
+    let digits = &digits[..significant];
     if (-4..DIGITS).contains(&exponent) {
-        write_fixed(to, digits, exponent);
+        write_fixed(out, digits, exponent);
     } else {
-        write_scientific(to, digits, exponent);
+        write_scientific(out, digits, exponent);
     }
 }
 
 /// `digits` with the point after `exponent + 1` of them.
-fn write_fixed(to: &mut Vec<u8>, digits: &[u8], exponent: i32) {
+fn write_fixed(out: &mut Vec<u8>, digits: &[u8], exponent: i32) {
     match usize::try_from(exponent) {
         Ok(exponent) => {
             let whole = exponent + 1;
             let (before, after) = digits.split_at(whole.min(digits.len()));
-            to.extend_from_slice(before);
-            to.extend(core::iter::repeat_n(b'0', whole - before.len()));
+            out.extend_from_slice(before);
+            out.extend(core::iter::repeat_n(b'0', whole - before.len()));
             if !after.is_empty() {
-                to.push(b'.');
-                to.extend_from_slice(after);
+                out.push(b'.');
+                out.extend_from_slice(after);
             }
         }
         Err(_) => {
-            to.extend_from_slice(b"0.");
+            out.extend_from_slice(b"0.");
             let zeros = usize::try_from(-1 - exponent).unwrap_or(0);
-            to.extend(core::iter::repeat_n(b'0', zeros));
-            to.extend_from_slice(digits);
+            out.extend(core::iter::repeat_n(b'0', zeros));
+            out.extend_from_slice(digits);
         }
     }
 }
 
 /// `d.ddde+XX`, with at least two digits of exponent.
-fn write_scientific(to: &mut Vec<u8>, digits: &[u8], exponent: i32) {
+fn write_scientific(out: &mut Vec<u8>, digits: &[u8], exponent: i32) {
     let (first, rest) = digits.split_at(1);
-    to.extend_from_slice(first);
+    out.extend_from_slice(first);
     if !rest.is_empty() {
-        to.push(b'.');
-        to.extend_from_slice(rest);
+        out.push(b'.');
+        out.extend_from_slice(rest);
     }
     let sign = if exponent < 0 { '-' } else { '+' };
-    to.extend_from_slice(format!("e{sign}{:02}", exponent.abs()).as_bytes());
+    out.extend_from_slice(format!("e{sign}{:02}", exponent.abs()).as_bytes());
 }
 
 #[cfg(test)]
@@ -98,14 +98,14 @@ mod tests {
 
     use super::*;
 
-    fn shown(value: f64) -> String {
-        let mut to = Vec::new();
-        write_double(&mut to, value);
-        String::from_utf8(to).unwrap()
+    fn format_double(value: f64) -> String {
+        let mut out = Vec::new();
+        write_double(&mut out, value);
+        String::from_utf8(out).unwrap()
     }
 
     #[test]
-    fn doubles_as_a_real_server_printed_them() {
+    fn doubles_format_like_redis() {
         for (value, text) in [
             (0.0, "0"),
             (-0.0, "-0"),
@@ -125,12 +125,12 @@ mod tests {
             (f64::INFINITY, "inf"),
             (f64::NEG_INFINITY, "-inf"),
         ] {
-            assert_eq!(shown(value), text);
+            assert_eq!(format_double(value), text);
         }
     }
 
     #[test]
-    fn integers_have_one_spelling() {
+    fn only_canonical_integers_parse() {
         for (text, value) in [
             ("0", Some(0)),
             ("-1", Some(-1)),
@@ -153,15 +153,15 @@ mod tests {
 
     proptest! {
         #[test]
-        fn an_integer_comes_back(n: i64) {
+        fn integers_round_trip(n: i64) {
             prop_assert_eq!(parse_i64(n.to_string().as_bytes()), Some(n));
         }
 
         #[test]
-        fn a_double_comes_back(bits: u64) {
+        fn doubles_round_trip(bits: u64) {
             let value = f64::from_bits(bits);
             prop_assume!(!value.is_nan());
-            let back: f64 = shown(value).parse().unwrap();
+            let back: f64 = format_double(value).parse().unwrap();
             prop_assert_eq!(back.to_bits(), value.to_bits());
         }
     }

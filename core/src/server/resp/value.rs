@@ -1,6 +1,6 @@
-//! What does a server's answer say? RESP2 and RESP3 replies as values, and their text.
+//! The client side of RESP2 and RESP3: parsing and printing replies, and encoding requests.
 //!
-//! The client's side of the protocol: it reads replies and writes requests. Total on any input: nesting and lengths are bounded.
+//! The parser never panics, and bounds nesting depth and allocations.
 
 use alloc::{format, string::String, vec::Vec};
 
@@ -15,7 +15,7 @@ pub enum Value {
     Integer(i64),
     /// `$…`: bytes.
     Bulk(Vec<u8>),
-    /// `=…`: text that is meant to be read as it stands.
+    /// `=…`: a verbatim string.
     Verbatim(Vec<u8>),
     /// `$-1`, `*-1`, `_`
     Null,
@@ -23,37 +23,37 @@ pub enum Value {
     Array(Vec<Self>),
     /// `~…`
     Set(Vec<Self>),
-    /// `%…`: its keys and values in turn.
+    /// `%…`: alternating keys and values.
     Map(Vec<Self>),
-    /// `>…`: what a server says without being asked.
+    /// `>…`: an out-of-band message.
     Push(Vec<Self>),
     /// `#t`
     Boolean(bool),
     /// `,1.5`: kept as text, nothing here computes with it.
     Double(String),
-    /// `(123…`: as long as it likes, so it is text, too.
+    /// `(123…`: a big number, kept as text.
     Number(String),
 }
 
-/// The reply is not one, or not all of it is there.
+/// Why a reply could not be parsed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Incomplete {
     /// More bytes are needed.
     #[error("the reply is not complete yet")]
     More,
-    /// These bytes are no reply.
+    /// The input is not valid RESP.
     #[error("not a RESP reply")]
     Broken,
 }
 
-/// Deeper lists are refused: no reply of a server nests like that, and each level costs stack.
+/// Limit on nesting. No real reply is this deep, and each level uses stack.
 const DEPTH_MAX: u32 = 32;
 
 impl Value {
     /// Reads one reply from the front of `bytes`: the value, and how many bytes it took.
     ///
     /// # Errors
-    /// [`Incomplete::More`] when bytes are missing, [`Incomplete::Broken`] when they make no sense.
+    /// [`Incomplete::More`] if the input is truncated, [`Incomplete::Broken`] if it is invalid.
     pub fn parse(bytes: &[u8]) -> Result<(Self, usize), Incomplete> {
         let mut at = 0;
         let value = parse_at(bytes, &mut at, DEPTH_MAX)?;
@@ -85,7 +85,7 @@ impl Value {
         if let Self::Integer(n) = self { Some(*n) } else { None }
     }
 
-    /// The elements of a list of any kind; of a map, its keys and values in turn.
+    /// The elements of any aggregate. A map gives alternating keys and values.
     #[must_use]
     pub fn as_array(&self) -> Option<&[Self]> {
         match self {
@@ -114,16 +114,16 @@ impl Value {
     /// printed as lines, not only where `redis-cli` knows the command.
     #[must_use]
     pub fn to_text(&self) -> String {
-        self.written(Lines::AsTheyStand)
+        self.render(Lines::Verbatim)
     }
 
     /// The reply exactly as `redis-cli` prints it on a terminal: a string is one line.
     #[must_use]
     pub fn to_quoted_text(&self) -> String {
-        self.written(Lines::Quoted)
+        self.render(Lines::Quoted)
     }
 
-    fn written(&self, lines: Lines) -> String {
+    fn render(&self, lines: Lines) -> String {
         let mut text = String::new();
         self.write_text("", lines, &mut text);
         text
@@ -142,7 +142,7 @@ impl Value {
             Self::Boolean(yes) => text.push_str(if *yes { "(true)" } else { "(false)" }),
             Self::Bulk(bytes) => match core::str::from_utf8(bytes) {
                 // Lists of lines (CLUSTER NODES, INFO) are meant to be read as lines.
-                Ok(whole) if lines == Lines::AsTheyStand && whole.contains('\n') => {
+                Ok(whole) if lines == Lines::Verbatim && whole.contains('\n') => {
                     text.push_str(&whole.replace('\r', ""));
                 }
                 Ok(_) | Err(_) => write_quoted(bytes, text),
@@ -155,12 +155,12 @@ impl Value {
         }
     }
 
-    /// Whether it takes more than one line on a terminal, whatever its strings hold.
-    fn is_long(&self) -> bool {
+    /// Whether an aggregate needs more than one line, ignoring newlines inside strings.
+    fn is_multiline(&self) -> bool {
         match self {
-            Self::Map(items) => items.len() > 2 || items.get(1).is_some_and(Self::is_long),
+            Self::Map(items) => items.len() > 2 || items.get(1).is_some_and(Self::is_multiline),
             other => match other.as_array() {
-                Some([only]) => only.is_long(),
+                Some([only]) => only.is_multiline(),
                 Some(items) => !items.is_empty(),
                 None => false,
             },
@@ -168,14 +168,14 @@ impl Value {
     }
 }
 
-/// What becomes of a string that holds line ends.
+/// How to print a string that contains newlines.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Lines {
-    AsTheyStand,
+    Verbatim,
     Quoted,
 }
 
-/// `1) "a"`, `1~ "a"` in a set, `1# "a" => "b"` in a map, each below the other.
+/// Prints one element per line: `1) "a"`, `1~ "a"` in a set, `1# "a" => "b"` in a map.
 fn write_list(
     items: &[Value],
     (name, mark): (&str, char),
@@ -199,7 +199,7 @@ fn write_list(
         for (part, value) in item.iter().enumerate() {
             if part > 0 {
                 text.push_str(" => ");
-                if value.is_long() {
+                if value.is_multiline() {
                     text.push('\n');
                     text.push_str(&deeper);
                 }
@@ -209,7 +209,7 @@ fn write_list(
     }
 }
 
-/// Writes bytes as one line of printable letters, as they can be typed again.
+/// Writes bytes as a quoted, escaped string that can be typed back in.
 fn write_quoted(bytes: &[u8], text: &mut String) {
     text.push('"');
     for byte in bytes {
@@ -307,18 +307,18 @@ fn parse_at(bytes: &[u8], at: &mut usize, depth: u32) -> Result<Value, Incomplet
 
 /// A command as a client sends it: an array of bulk strings.
 #[must_use]
-pub fn encode_command<W: AsRef<[u8]>>(words: &[W]) -> Vec<u8> {
+pub fn encode_command<W: AsRef<[u8]>>(args: &[W]) -> Vec<u8> {
     let mut bytes = Vec::new();
     let mut digits = itoa::Buffer::new();
     bytes.push(b'*');
-    bytes.extend_from_slice(digits.format(words.len()).as_bytes());
+    bytes.extend_from_slice(digits.format(args.len()).as_bytes());
     bytes.extend_from_slice(b"\r\n");
-    for word in words {
-        let word = word.as_ref();
+    for arg in args {
+        let arg = arg.as_ref();
         bytes.push(b'$');
-        bytes.extend_from_slice(digits.format(word.len()).as_bytes());
+        bytes.extend_from_slice(digits.format(arg.len()).as_bytes());
         bytes.extend_from_slice(b"\r\n");
-        bytes.extend_from_slice(word);
+        bytes.extend_from_slice(arg);
         bytes.extend_from_slice(b"\r\n");
     }
     bytes
@@ -331,7 +331,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_kind_reads_back_and_prints_as_redis_cli_does() {
+    fn resp2_prints_like_redis_cli() {
         let wire = b"*3\r\n$3\r\nfoo\r\n:42\r\n*2\r\n+OK\r\n$-1\r\n";
         let (value, used) = Value::parse(wire).unwrap();
         assert_eq!(used, wire.len());
@@ -339,27 +339,27 @@ mod tests {
     }
 
     #[test]
-    fn what_resp3_adds_prints_as_redis_cli_does() {
-        let shown = |wire: &[u8]| Value::parse(wire).unwrap().0.to_quoted_text();
-        assert_eq!(shown(b"%1\r\n+a\r\n#t\r\n"), "1# a => (true)");
+    fn resp3_prints_like_redis_cli() {
+        let render = |wire: &[u8]| Value::parse(wire).unwrap().0.to_quoted_text();
+        assert_eq!(render(b"%1\r\n+a\r\n#t\r\n"), "1# a => (true)");
         assert_eq!(
-            shown(b"%1\r\n+a\r\n*2\r\n:1\r\n,2.5\r\n"),
+            render(b"%1\r\n+a\r\n*2\r\n:1\r\n,2.5\r\n"),
             "1# a => \n   1) (integer) 1\n   2) (double) 2.5"
         );
-        assert_eq!(shown(b"~1\r\n_\r\n"), "1~ (nil)");
-        assert_eq!(shown(b"=7\r\ntxt:a\nc\r\n"), "a\nc");
-        assert_eq!(shown(b"~0\r\n") + &shown(b"%0\r\n"), "(empty set)(empty hash)");
+        assert_eq!(render(b"~1\r\n_\r\n"), "1~ (nil)");
+        assert_eq!(render(b"=7\r\ntxt:a\nc\r\n"), "a\nc");
+        assert_eq!(render(b"~0\r\n") + &render(b"%0\r\n"), "(empty set)(empty hash)");
     }
 
     #[test]
-    fn a_string_is_one_line_where_it_is_asked_for() {
+    fn quoted_text_escapes_newlines() {
         let value = Value::Bulk(b"a\r\n\x07\xff\"".to_vec());
         assert_eq!(value.to_quoted_text(), r#""a\r\n\a\xff\"""#);
         assert_eq!(Value::Bulk(b"a\r\nb".to_vec()).to_text(), "a\nb");
     }
 
     #[test]
-    fn every_cut_of_a_reply_asks_for_more() {
+    fn every_prefix_is_incomplete() {
         let wire = b"*2\r\n$3\r\nfoo\r\n%1\r\n+k\r\n:1\r\n";
         for cut in 0..wire.len() {
             assert_eq!(Value::parse(&wire[..cut]), Err(Incomplete::More), "{cut}");
@@ -377,7 +377,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_bytes_are_survived(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
+        fn arbitrary_input_never_panics(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
             drop(Value::parse(&bytes));
         }
     }

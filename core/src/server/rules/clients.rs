@@ -1,4 +1,4 @@
-//! Clients connect and leave; what this server kept for one is then dropped.
+//! Creates and removes the state of clients as they connect and disconnect.
 
 use super::{replication, watch};
 use crate::{
@@ -9,31 +9,31 @@ use crate::{
     time::Now,
 };
 
-/// What a connection is used for: each class has limits of its own.
+/// The class of a client, which selects its output buffer limits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientClass {
     /// Requests and replies.
     Normal,
-    /// A replica's feed.
+    /// A replica that receives the replication stream.
     Replica,
-    /// It is subscribed.
+    /// A client with Pub/Sub subscriptions.
     Pubsub,
 }
 
-/// A client, as far as its connection is concerned.
+/// The client state that a driver needs to enforce timeouts and limits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ClientView {
-    /// What it is used for.
+    /// The class of the client.
     pub class: ClientClass,
-    /// Time since its last request.
+    /// The time since the client's last request.
     pub idle_ms: u64,
-    /// It waits for an answer, so it may be idle.
+    /// The client is blocked or postponed, so the idle timeout does not apply.
     pub is_waiting: bool,
-    /// It is authenticated, or need not be.
+    /// The client is authenticated, or no password is set.
     pub is_trusted: bool,
 }
 
-/// What is known of a client.
+/// Returns the state of a client, if it is connected.
 pub(crate) fn look(state: &ServerState, now: Now, client: ClientId) -> Option<ClientView> {
     let session = state.sessions.get(&client)?;
     let class = if session.is_replica {
@@ -44,8 +44,8 @@ pub(crate) fn look(state: &ServerState, now: Now, client: ClientId) -> Option<Cl
         ClientClass::Normal
     };
     let is_waiting = state.blocked.get(client).is_some()
-        || state.repl.waiters.holds(client)
-        || state.pauses.is_waiting(client)
+        || state.repl.waiters.contains(client)
+        || state.pauses.is_postponed(client)
         || state
             .persist
             .shutdown
@@ -53,13 +53,13 @@ pub(crate) fn look(state: &ServerState, now: Now, client: ClientId) -> Option<Cl
             .is_some_and(|shutdown| shutdown.clients.contains(&client));
     Some(ClientView {
         class,
-        idle_ms: now.mono.ms_since(session.last),
+        idle_ms: now.mono.ms_since(session.last_interaction),
         is_waiting,
         is_trusted: session.authenticated || state.config.requirepass.is_empty(),
     })
 }
 
-/// A client connected.
+/// Creates the session of a new client.
 pub(crate) fn came(ctx: &mut Ctx<'_>, client: ClientId, remote: Option<Addr>, local: Option<Addr>) {
     let needs_password = !ctx.state.config.requirepass.is_empty();
     let session = Session::new(remote, local, needs_password, ctx.now.mono);
@@ -67,22 +67,22 @@ pub(crate) fn came(ctx: &mut Ctx<'_>, client: ClientId, remote: Option<Addr>, lo
     ctx.state.sessions.insert(client, session);
 }
 
-/// Forgets a client whose connection is gone, or is about to be.
+/// Removes all state of a client whose connection is closed or closing.
 pub(crate) fn gone(ctx: &mut Ctx<'_>, client: ClientId) {
     watch::unwatch(ctx, client);
-    ctx.state.pubsub.forget(client);
-    ctx.state.pauses.forget(client);
+    ctx.state.pubsub.remove_client(client);
+    ctx.state.pauses.remove_client(client);
     ctx.state.blocked.remove(client);
     if let Some(shutdown) = &mut ctx.state.persist.shutdown {
-        shutdown.clients.retain(|waits| *waits != client);
+        shutdown.clients.retain(|other| *other != client);
     }
     for job in &mut ctx.state.jobs.open {
         job.client.take_if(|source| *source == client);
     }
     ctx.state.sessions.remove(&client);
     ctx.state.record.monitors.remove(&client);
-    ctx.state.tracking.forget(client);
-    replication::client_gone(ctx, client);
+    ctx.state.tracking.disable(client);
+    replication::on_disconnect(ctx, client);
 }
 
 /// Closes the connection of a client, which the driver will not report as gone.

@@ -1,7 +1,7 @@
-//! When is an expired key deleted?
+//! Lazy and active key expiry.
 //!
-//! When a client asks for it, otherwise at one of the next ticks. A replica deletes none by itself:
-//! it hides them and waits for its master's DEL.
+//! An expired key is deleted when a client accesses it, or else on a later tick. A replica only
+//! hides expired keys, and waits for its master's DEL.
 
 use alloc::vec::Vec;
 
@@ -12,12 +12,12 @@ use crate::{
     slot::Slot,
 };
 
-/// Keys deleted by one cycle at most, so that a mass expiry does not hold the node up.
+/// Limit on deletions per cycle, so that a mass expiry does not stall the node.
 const BUDGET: usize = 200;
 
-/// A client asks for an expired key, perhaps to write it.
-pub(crate) fn met(ctx: &mut Ctx<'_>, slot: Slot, key: &[u8], writes: bool) {
-    // A replica that clients may write to deletes what they are about to write.
+/// Deletes an expired key that a command is accessing, if this node may do so.
+pub(crate) fn expire_on_access(ctx: &mut Ctx<'_>, slot: Slot, key: &[u8], writes: bool) {
+    // A writable replica deletes an expired key that a client is about to write.
     let writes_here = writes && !ctx.state.config.replica_read_only;
     // A paused master hides the key as a replica does: its offset may not move.
     if ctx.state.is_replica() && !writes_here || ctx.state.pauses.paused(ctx.now.mono).is_some() {
@@ -27,25 +27,26 @@ pub(crate) fn met(ctx: &mut Ctx<'_>, slot: Slot, key: &[u8], writes: bool) {
     ctx.state.stats.expired += 1;
     replication::propagate(ctx, &[b"DEL", key]);
     notify::event(ctx, event::EXPIRED, "expired", key);
-    // No client did this: the current one is told too.
+    // Expiry is not the current client's write, so it gets an invalidation too.
     let current = ctx.state.tracking.current.take();
-    watch::touched(ctx, key);
+    watch::touch_key(ctx, key);
     ctx.state.tracking.current = current;
 }
 
-/// Deletes some of the keys that are due, and tells the replicas.
+/// Runs one active expiry cycle and propagates the deletions.
 pub(crate) fn expire(ctx: &mut Ctx<'_>) {
-    if ctx.state.debug.expires_lazily {
+    if ctx.state.debug.active_expire_disabled {
         return;
     }
-    if !ctx.state.repl.own_keys.is_empty() {
+    if !ctx.state.repl.local_expires.is_empty() {
         replica_writes::expire(ctx, BUDGET);
     }
-    // Keys that are being imported expire when their source says so. The others wait as long.
-    if ctx.state.is_replica() || ctx.state.jobs.any(false) {
+    // The source decides when imported keys expire. All active expiry is suspended during an
+    // import.
+    if ctx.state.is_replica() || ctx.state.jobs.has_active(false) {
         return;
     }
-    // A paused master stands still: its offset may not move.
+    // The offset of a paused master must not change.
     if ctx.state.pauses.paused(ctx.now.mono).is_some() {
         return;
     }
@@ -54,18 +55,18 @@ pub(crate) fn expire(ctx: &mut Ctx<'_>) {
         return;
     }
     let is_due = |keys: &Keyspace| keys.next_expiry().is_some_and(|due| due < now);
-    let due = ctx.state.store.each().filter(|(_, keys)| is_due(keys));
-    let numbers: Vec<u32> = due.map(|(number, _)| number).collect();
+    let due = ctx.state.store.iter_databases().filter(|(_, keys)| is_due(keys));
+    let databases: Vec<u32> = due.map(|(database, _)| database).collect();
     let mut budget = BUDGET;
-    for number in numbers {
-        ctx.state.store.select(number);
-        let gone: Vec<_> = ctx.state.store.expire_some(now, budget);
-        budget -= gone.len();
-        for (_, key) in gone {
+    for database in databases {
+        ctx.state.store.select(database);
+        let expired: Vec<_> = ctx.state.store.expire_some(now, budget);
+        budget -= expired.len();
+        for (_, key) in expired {
             ctx.state.stats.expired += 1;
             replication::propagate(ctx, &[b"DEL", &key]);
             notify::event(ctx, event::EXPIRED, "expired", &key);
-            watch::touched(ctx, &key);
+            watch::touch_key(ctx, &key);
         }
     }
 }

@@ -1,15 +1,14 @@
-//! Keys go to another server: MIGRATE.
+//! MIGRATE: transfers keys to another server.
 //!
-//! The rule: this node connects to the other one's data port as any client does, sends AUTH and
-//! SELECT if needed, and RESTORE for each key with its remaining TTL. A key whose RESTORE was
-//! answered with OK is deleted here, unless it was to be copied, and replicas get a DEL. Until the
-//! answer comes, writes to the keys wait; reads go on. One line answers the client: OK, the first
-//! refusal of the other side, or that it cannot be reached.
+//! This node connects to the target as a client, sends AUTH and SELECT if needed, and then RESTORE
+//! for each key with its remaining TTL. Unless COPY was given, each restored key is deleted here
+//! and a DEL is propagated. Until the target replies, writes to the keys are postponed; reads are
+//! served. The client gets OK, the target's first error, or an I/O error.
 //!
-//! Spec: MIGRATE of Redis 7.0. Connections are kept for ten seconds, and a kept one that turns out
-//! to be closed is dialled once more.
-//! Differs from Redis: the node goes on serving meanwhile; only writes to the keys on their way
-//! wait (but with `slotscope-like` a real version, all clients do). The timeout is one for each step, as there.
+//! Spec: MIGRATE of Redis 7.0. Connections are cached for ten seconds, and a cached connection that
+//! turns out to be closed is retried once. The timeout applies to each step.
+//! Differs from Redis: the node keeps serving during the transfer, and only writes to the migrating
+//! keys wait. With `slotscope-like` set to a real version, all clients wait.
 
 #[cfg(test)]
 mod tests;
@@ -34,13 +33,13 @@ use crate::{
 
 /// How long a connection without a task is kept.
 const IDLE_MS: u64 = 10_000;
-/// No more idle connections are kept, as in Redis.
+/// Limit on cached connections, as in Redis.
 const IDLE_MAX: usize = 64;
 
-/// Sends keys away. The client that asked is answered by an effect.
+/// Starts a transfer. The client's reply is sent later, as an effect.
 pub(crate) fn start(ctx: &mut Ctx<'_>, to: Target, task: Task) {
     ctx.state.pauses.lock(task.keys.iter().cloned());
-    match ctx.state.migrations.idle(&to, task.auth.as_ref()) {
+    match ctx.state.migrations.find_idle(&to, task.auth.as_ref()) {
         Some(id) => {
             if let Some(link) = ctx.state.migrations.links.get_mut(&id) {
                 link.stage = Stage::Sent(task);
@@ -52,14 +51,14 @@ pub(crate) fn start(ctx: &mut Ctx<'_>, to: Target, task: Task) {
 }
 
 fn dial(ctx: &mut Ctx<'_>, to: Target, task: Task) {
-    let link = ctx.state.migrations.fresh_link();
+    let link = ctx.state.migrations.next_link_id();
     let purpose = Purpose::Migration;
     ctx.out.push(Effect::dial(link, to.clone(), purpose));
     let until = ctx.now.mono.plus_ms(task.timeout_ms);
     ctx.state.migrations.links.insert(link, Link::dialling(to, task, until));
 }
 
-/// A link is connected; false if it is not one of these.
+/// Sends the keys on a new connection. Returns `false` if `id` is not a MIGRATE link.
 pub(crate) fn up(ctx: &mut Ctx<'_>, id: LinkId) -> bool {
     let Some(link) = ctx.state.migrations.links.get_mut(&id) else { return false };
     if let Some(task) = link.take_task() {
@@ -69,77 +68,80 @@ pub(crate) fn up(ctx: &mut Ctx<'_>, id: LinkId) -> bool {
     true
 }
 
-/// Puts the keys of a link's task on their way.
+/// Sends the keys of a link's task.
 fn send(ctx: &mut Ctx<'_>, id: LinkId) {
     let now = ctx.now;
     if let Some(task) = ctx.state.migrations.links.get_mut(&id).and_then(|link| link.task_mut()) {
-        ctx.state.store.select(task.from);
+        ctx.state.store.select(task.source_database);
     }
     let restore: &[u8] =
         if ctx.state.config.cluster_enabled { b"RESTORE-ASKING" } else { b"RESTORE" };
     let Some(link) = ctx.state.migrations.links.get_mut(&id) else { return };
-    let (introduced, database) = (link.introduced.is_some(), link.database);
+    let (is_authenticated, database) = (link.auth.is_some(), link.database);
     let Some(task) = link.task_mut() else { return };
     let mut bytes = Vec::new();
-    task.preface = 0;
-    if let Some(auth) = task.auth.as_ref().filter(|_| !introduced) {
-        let words: Vec<&[u8]> = auth.iter().map(Vec::as_slice).collect();
-        wire::encode(&words, &mut bytes);
-        task.preface += 1;
+    task.setup_replies = 0;
+    if let Some(auth) = task.auth.as_ref().filter(|_| !is_authenticated) {
+        let args: Vec<&[u8]> = auth.iter().map(Vec::as_slice).collect();
+        wire::encode(&args, &mut bytes);
+        task.setup_replies += 1;
     }
     if database != Some(task.database) {
         let number = format!("{}", task.database);
         wire::encode(&[b"SELECT", number.as_bytes()], &mut bytes);
-        task.preface += 1;
+        task.setup_replies += 1;
     }
-    task.due.clear();
+    task.pending.clear();
     for key in &task.keys {
-        let Some(entry) = ctx.state.store.live(key_slot(key), key, now.wall) else { continue };
-        let payload =
-            rdb::dump_as(ctx.state.config.rdbcompression, |to| entry.value().write_to(to));
-        let ttl = format!("{}", entry.expire().map_or(0, |at| left(at, now.wall)));
-        let mut words: Vec<&[u8]> = alloc::vec![restore, key, ttl.as_bytes(), &payload];
-        if task.replaces {
-            words.push(b"REPLACE");
+        let Some(entry) = ctx.state.store.live_entry(key_slot(key), key, now.wall) else {
+            continue;
+        };
+        let payload = rdb::dump_with_compression(ctx.state.config.rdbcompression, |to| {
+            entry.value().write_to(to)
+        });
+        let ttl = format!("{}", entry.expire().map_or(0, |at| remaining_ttl_ms(at, now.wall)));
+        let mut args: Vec<&[u8]> = alloc::vec![restore, key, ttl.as_bytes(), &payload];
+        if task.replace {
+            args.push(b"REPLACE");
         }
-        wire::encode(&words, &mut bytes);
-        task.due.push_back(crate::server::store::Key::clone(key));
+        wire::encode(&args, &mut bytes);
+        task.pending.push_back(crate::server::store::Key::clone(key));
     }
-    let nothing = task.due.is_empty();
+    let is_empty = task.pending.is_empty();
     let (auth, database) = (task.auth.clone(), task.database);
-    link.until = now.mono.plus_ms(task.timeout_ms);
-    if nothing {
-        // All of them have expired since.
+    link.deadline = now.mono.plus_ms(task.timeout_ms);
+    if is_empty {
+        // All keys have expired in the meantime.
         return finish(ctx, id, Ok(()));
     }
-    link.introduced = auth;
+    link.auth = auth;
     link.database = Some(database);
     ctx.out.push(Effect::Stream { link: id, bytes });
 }
 
 /// The remaining TTL of a key: at least 1 ms, since 0 would mean no expiry.
-fn left(at: UnixMillis, now: UnixMillis) -> u64 {
+fn remaining_ttl_ms(at: UnixMillis, now: UnixMillis) -> u64 {
     at.0.saturating_sub(now.0).max(1)
 }
 
-/// Answers came; false if the link is not one of these.
+/// Handles replies from the target. Returns `false` if `id` is not a MIGRATE link.
 pub(crate) fn bytes(ctx: &mut Ctx<'_>, id: LinkId, bytes: &[u8]) -> bool {
     let now = ctx.now.mono;
     let Some(link) = ctx.state.migrations.links.get_mut(&id) else { return false };
     let fits = link.receive(bytes);
-    link.proven = true;
+    link.has_replied = true;
     loop {
         let Some(task) = link.task_mut() else {
-            // No answer is due on an idle link: a server that sends one anyway gets no keys.
+            // Do not reuse a link on which the target sends unsolicited data.
             close(ctx, id, HangupReason::Protocol);
             return true;
         };
-        if task.is_answered() {
+        if task.is_complete() {
             break;
         }
         let until = now.plus_ms(task.timeout_ms);
-        link.until = until;
-        let Some(line) = link.answer() else {
+        link.deadline = until;
+        let Some(line) = link.next_reply() else {
             if !fits {
                 finish(ctx, id, Err(Failure::Reading));
                 close(ctx, id, HangupReason::Protocol);
@@ -147,23 +149,23 @@ pub(crate) fn bytes(ctx: &mut Ctx<'_>, id: LinkId, bytes: &[u8]) -> bool {
             return true;
         };
         if let Some(task) = link.task_mut() {
-            task.answered(&line);
+            task.on_reply(&line);
         }
     }
-    let says_more = link.has_more();
+    let has_extra_data = link.has_more();
     finish(ctx, id, Ok(()));
-    if says_more {
+    if has_extra_data {
         close(ctx, id, HangupReason::Protocol);
     }
     true
 }
 
-/// A link is gone, or could not be made; false if it is not one of these.
-pub(crate) fn down(ctx: &mut Ctx<'_>, id: LinkId, why: DownReason) -> bool {
+/// Handles a closed or failed connection. Returns `false` if `id` is not a MIGRATE link.
+pub(crate) fn down(ctx: &mut Ctx<'_>, id: LinkId, reason: DownReason) -> bool {
     let Some(link) = ctx.state.migrations.links.get_mut(&id) else { return false };
-    let stale = link.proven && link.task_mut().is_some_and(|task| !task.heard());
+    let stale = link.has_replied && link.task_mut().is_some_and(|task| !task.has_replies());
     if stale {
-        // The other side has closed a kept link: nothing of this task was done there.
+        // The target closed a cached link before it processed this task, so retry.
         let to = link.to.clone();
         if let Some(task) = link.take_task() {
             ctx.state.migrations.links.remove(&id);
@@ -173,7 +175,7 @@ pub(crate) fn down(ctx: &mut Ctx<'_>, id: LinkId, why: DownReason) -> bool {
     }
     let failure = match link.stage {
         // Redis notices a refused connection only when it writes.
-        Stage::Dialling(_) if why == DownReason::Refused => Failure::Writing,
+        Stage::Dialling(_) if reason == DownReason::Refused => Failure::Writing,
         Stage::Dialling(_) => Failure::Connecting,
         Stage::Sent(_) | Stage::Idle => Failure::Reading,
     };
@@ -182,11 +184,12 @@ pub(crate) fn down(ctx: &mut Ctx<'_>, id: LinkId, why: DownReason) -> bool {
     true
 }
 
-/// Ends links whose time is over.
+/// Closes the links that have timed out.
 pub(crate) fn expire(ctx: &mut Ctx<'_>) {
     let now = ctx.now.mono;
     let links = ctx.state.migrations.links.iter();
-    let due: Vec<LinkId> = links.filter(|(_, link)| link.until <= now).map(|(id, _)| *id).collect();
+    let due: Vec<LinkId> =
+        links.filter(|(_, link)| link.deadline <= now).map(|(id, _)| *id).collect();
     for id in due {
         let failure = match ctx.state.migrations.links.get(&id).map(|link| &link.stage) {
             Some(Stage::Dialling(_)) => Failure::Connecting,
@@ -197,7 +200,7 @@ pub(crate) fn expire(ctx: &mut Ctx<'_>) {
     }
 }
 
-/// Why the other side did not answer.
+/// The step at which I/O failed.
 #[derive(Clone, Copy, Debug)]
 enum Failure {
     Connecting,
@@ -205,33 +208,35 @@ enum Failure {
     Reading,
 }
 
-fn close(ctx: &mut Ctx<'_>, id: LinkId, why: HangupReason) {
+fn close(ctx: &mut Ctx<'_>, id: LinkId, reason: HangupReason) {
     if ctx.state.migrations.links.remove(&id).is_some() {
-        ctx.out.push(Effect::Hangup { link: id, why });
+        ctx.out.push(Effect::Hangup { link: id, why: reason });
     }
 }
 
-/// The task of a link is over: what has arrived is deleted here, and the client is answered.
-fn finish(ctx: &mut Ctx<'_>, id: LinkId, end: Result<(), Failure>) {
+/// Completes a link's task: deletes the restored keys and replies to the client.
+fn finish(ctx: &mut Ctx<'_>, id: LinkId, result: Result<(), Failure>) {
     let now = ctx.now.mono;
     let Some(link) = ctx.state.migrations.links.get_mut(&id) else { return };
     let Some(task) = link.take_task() else { return };
-    link.until = now.plus_ms(IDLE_MS);
-    if task.refusal.is_some() {
-        // Perhaps that was AUTH or SELECT: both are sent again.
+    link.deadline = now.plus_ms(IDLE_MS);
+    if task.error.is_some() {
+        // AUTH or SELECT may have failed, so send both again next time.
         link.database = None;
-        link.introduced = None;
+        link.auth = None;
     }
     ctx.state.pauses.unlock(&task.keys);
-    let follows = ctx.state.is_replica();
-    if !task.copies && !follows {
+    let is_replica = ctx.state.is_replica();
+    if !task.copy && !is_replica {
         delete(ctx, &task);
     }
-    let answer: String = match (end, task.refusal) {
-        _ if follows => "-UNBLOCKED force unblock from blocking operation, instance state changed \
+    let reply: String = match (result, task.error) {
+        _ if is_replica => {
+            "-UNBLOCKED force unblock from blocking operation, instance state changed \
                          (master -> replica?)\r\n"
-            .into(),
-        (_, Some(why)) => format!("-ERR Target instance replied with error: {why}\r\n"),
+                .into()
+        }
+        (_, Some(reason)) => format!("-ERR Target instance replied with error: {reason}\r\n"),
         (Err(Failure::Connecting), None) => {
             "-IOERR error or timeout connecting to the client\r\n".into()
         }
@@ -243,29 +248,29 @@ fn finish(ctx: &mut Ctx<'_>, id: LinkId, end: Result<(), Failure>) {
         }
         (Ok(()), None) => "+OK\r\n".into(),
     };
-    ctx.out.push(Effect::Reply { client: task.client, bytes: answer.into_bytes() });
+    ctx.out.push(Effect::Reply { client: task.client, bytes: reply.into_bytes() });
     let idle =
         ctx.state.migrations.links.values().filter(|l| matches!(l.stage, Stage::Idle)).count();
-    if end.is_ok() && idle > IDLE_MAX {
+    if result.is_ok() && idle > IDLE_MAX {
         close(ctx, id, HangupReason::Unneeded);
     }
 }
 
-/// Deletes what has arrived, and propagates one DEL.
+/// Deletes the restored keys and propagates one DEL.
 fn delete(ctx: &mut Ctx<'_>, task: &Task) {
-    ctx.state.store.select(task.from);
-    let mut words: Vec<&[u8]> = alloc::vec![b"DEL"];
-    for key in &task.arrived {
+    ctx.state.store.select(task.source_database);
+    let mut args: Vec<&[u8]> = alloc::vec![b"DEL"];
+    for key in &task.restored {
         if ctx.state.store.remove(key_slot(key), key).is_some() {
-            words.push(key);
+            args.push(key);
         }
     }
-    for key in words.iter().skip(1) {
+    for key in args.iter().skip(1) {
         notify::event(ctx, event::GENERIC, "del", key);
-        watch::touched(ctx, key);
+        watch::touch_key(ctx, key);
     }
-    if words.len() > 1 {
-        replication::propagate(ctx, &words);
-        replication::wrote(ctx, task.client);
+    if args.len() > 1 {
+        replication::propagate(ctx, &args);
+        replication::record_write_offset(ctx, task.client);
     }
 }

@@ -1,7 +1,8 @@
-//! The data server's rules: what follows when a key has changed, a client has gone, a replica asks.
+//! The data server's reactions to changed keys, client events, timers and replicas.
 //!
-//! `replication` and `persistence` keep copies, `migrate` moves keys to another server, `expiry`
-//! deletes them; `watch`, `notify`, `tracking` and `publish` tell clients, `clients` removes them.
+//! `replication` and `persistence` copy the data, `migrate` moves keys to another server, and
+//! `expiry` deletes them. `watch`, `notify`, `tracking` and `publish` notify clients, and `clients`
+//! manages their sessions.
 
 pub(crate) mod clients;
 pub(crate) mod expiry;

@@ -1,8 +1,8 @@
-//! PUBLISH: who gets a message, here and on other nodes.
+//! Delivers Pub/Sub messages to local subscribers and to other nodes.
 //!
-//! A message to a channel goes to its subscribers on this node, and over the bus to all other
-//! nodes; a message to a channel of a shard goes only to the nodes of that shard. A message from
-//! the bus goes no further. Subscribers to a channel get it before subscribers to patterns.
+//! A message goes to the local subscribers and over the bus to all other nodes or, for a shard
+//! channel, to the nodes of that shard. A message from the bus is not forwarded. Channel
+//! subscribers get a message before pattern subscribers.
 //!
 //! When a slot leaves this node's shard, clients are unsubscribed from its channels and get a
 //! message. Newer versions also do that when a replica is promoted or follows another master.
@@ -24,18 +24,18 @@ use crate::{
     slot::Slot,
 };
 
-/// A client publishes; returns how many clients of this node got it.
+/// Publishes a client's message. Returns the number of local receivers.
 ///
-/// If the publisher is subscribed too, it gets the message in `own`, before its reply.
+/// If the `publisher` is subscribed too, the message is written to its buffer before its reply.
 pub(crate) fn publish(
     ctx: &mut Ctx<'_>,
     reach: Reach,
     channel: &[u8],
     message: &[u8],
-    own: Option<(ClientId, &mut ReplyBuf)>,
+    publisher: Option<(ClientId, &mut ReplyBuf)>,
     cluster: &mut ClusterState,
 ) -> usize {
-    let receivers = deliver(ctx, reach, channel, message, own);
+    let receivers = deliver(ctx, reach, channel, message, publisher);
     if ctx.state.config.cluster_enabled {
         let ctx = &mut ctx.with(cluster);
         match reach {
@@ -46,8 +46,8 @@ pub(crate) fn publish(
     receivers
 }
 
-/// A message came over the bus.
-pub(crate) fn heard(ctx: &mut Ctx<'_>, reach: Reach, channel: &[u8], message: &[u8]) {
+/// Delivers a message to local subscribers only.
+pub(crate) fn publish_local(ctx: &mut Ctx<'_>, reach: Reach, channel: &[u8], message: &[u8]) {
     deliver(ctx, reach, channel, message, None);
 }
 
@@ -57,61 +57,61 @@ fn deliver(
     reach: Reach,
     channel: &[u8],
     message: &[u8],
-    mut own: Option<(ClientId, &mut ReplyBuf)>,
+    mut publisher: Option<(ClientId, &mut ReplyBuf)>,
 ) -> usize {
     let mut receivers = 0;
-    let (word, listeners): (&[u8], _) = match reach {
-        Reach::Everybody => (b"message", ctx.state.pubsub.of_channel(channel)),
-        Reach::Shard => (b"smessage", ctx.state.pubsub.of_shard(channel)),
+    let (kind, subscribers): (&[u8], _) = match reach {
+        Reach::Everybody => (b"message", ctx.state.pubsub.channel_subscribers(channel)),
+        Reach::Shard => (b"smessage", ctx.state.pubsub.shard_subscribers(channel)),
     };
-    receivers += listeners.len();
-    send(ctx, &listeners, &[word, channel, message], &mut own);
+    receivers += subscribers.len();
+    send(ctx, &subscribers, &[kind, channel, message], &mut publisher);
     if reach == Reach::Shard || ctx.state.pubsub.pattern_count() == 0 {
         return receivers;
     }
-    let fitting: Vec<(Arc<[u8]>, Vec<ClientId>)> = ctx
+    let matching: Vec<(Arc<[u8]>, Vec<ClientId>)> = ctx
         .state
         .pubsub
         .patterns()
         .filter(|(pattern, _)| glob(pattern, channel))
         .map(|(pattern, set)| (Arc::clone(pattern), set.iter().copied().collect()))
         .collect();
-    for (pattern, listeners) in fitting {
-        receivers += listeners.len();
-        send(ctx, &listeners, &[b"pmessage", &pattern, channel, message], &mut own);
+    for (pattern, subscribers) in matching {
+        receivers += subscribers.len();
+        send(ctx, &subscribers, &[b"pmessage", &pattern, channel, message], &mut publisher);
     }
     receivers
 }
 
-/// One message to several clients: written once for each protocol that one of them speaks.
+/// Sends a message to several clients, encoding it once per protocol version.
 fn send(
     ctx: &mut Ctx<'_>,
     to: &[ClientId],
-    words: &[&[u8]],
-    own: &mut Option<(ClientId, &mut ReplyBuf)>,
+    parts: &[&[u8]],
+    publisher: &mut Option<(ClientId, &mut ReplyBuf)>,
 ) {
-    let mut written: [Option<Arc<[u8]>>; 2] = [None, None];
+    let mut encoded: [Option<Arc<[u8]>>; 2] = [None, None];
     for client in to {
-        if let Some((me, reply)) = own
+        if let Some((me, reply)) = publisher
             && me == client
         {
-            write(words, reply);
+            write(parts, reply);
             continue;
         }
         let protocol = protocol_of(ctx, *client);
-        let bytes = written[usize::from(protocol == Protocol::Resp3)].get_or_insert_with(|| {
+        let bytes = encoded[usize::from(protocol == Protocol::Resp3)].get_or_insert_with(|| {
             let mut reply = ReplyBuf::with_protocol(protocol);
-            write(words, &mut reply);
+            write(parts, &mut reply);
             Arc::from(reply.as_bytes())
         });
         ctx.out.push(Effect::Push { client: *client, bytes: Arc::clone(bytes) });
     }
 }
 
-fn write(words: &[&[u8]], reply: &mut ReplyBuf) {
-    reply.push(words.len());
-    for word in words {
-        reply.bulk(word);
+fn write(parts: &[&[u8]], reply: &mut ReplyBuf) {
+    reply.push(parts.len());
+    for part in parts {
+        reply.bulk(part);
     }
 }
 
@@ -119,17 +119,17 @@ fn protocol_of(ctx: &Ctx<'_>, client: ClientId) -> Protocol {
     ctx.state.sessions.get(&client).map_or(Protocol::Resp2, |session| session.protocol)
 }
 
-/// Slots have left this node's shard: subscriptions to their channels end.
+/// Ends the shard channel subscriptions of slots that have left this shard.
 pub(crate) fn slots_lost(ctx: &mut Ctx<'_>, slots: &[Slot]) {
     for slot in slots {
-        for (name, client) in ctx.state.pubsub.of_slot(*slot) {
-            ctx.state.pubsub.remove(client, Kind::Shard, &name);
-            let left = ctx.state.pubsub.names_of(client, Kind::Shard).len();
+        for (name, client) in ctx.state.pubsub.slot_subscriptions(*slot) {
+            ctx.state.pubsub.unsubscribe(client, Kind::Shard, &name);
+            let remaining = ctx.state.pubsub.subscriptions(client, Kind::Shard).len();
             let mut reply = ReplyBuf::with_protocol(protocol_of(ctx, client));
             reply.push(3);
             reply.bulk(b"sunsubscribe");
             reply.bulk(&name);
-            reply.integer(i64::try_from(left).unwrap_or(i64::MAX));
+            reply.integer(i64::try_from(remaining).unwrap_or(i64::MAX));
             let is_subscribed = ctx.state.pubsub.counts(client) != (0, 0, 0);
             if let Some(session) = ctx.state.sessions.get_mut(&client) {
                 session.subscribed = is_subscribed;

@@ -1,4 +1,4 @@
-//! Keys that clients have written to a replica that lets them (`replica-read-only no`).
+//! Expiry of keys that clients write to a writable replica (`replica-read-only no`).
 //!
 //! A replica waits for its master to delete expired keys, but the master does not have these: the
 //! replica deletes them itself. Nothing is replicated then.
@@ -17,8 +17,8 @@ use crate::{
     slot::key_slot,
 };
 
-/// A client has written keys of the selected database: those that expire are remembered.
-pub(crate) fn wrote<'k>(ctx: &mut Ctx<'_>, keys: impl Iterator<Item = &'k [u8]>) {
+/// Remembers those of the written `keys` that have a TTL.
+pub(crate) fn track_expires<'k>(ctx: &mut Ctx<'_>, keys: impl Iterator<Item = &'k [u8]>) {
     if !ctx.state.repl.has_master() || ctx.state.config.replica_read_only {
         return;
     }
@@ -27,17 +27,18 @@ pub(crate) fn wrote<'k>(ctx: &mut Ctx<'_>, keys: impl Iterator<Item = &'k [u8]>)
         |key: &&[u8]| store.entry(key_slot(key), key).is_some_and(|entry| entry.expire().is_some());
     ctx.state
         .repl
-        .own_keys
-        .extend(keys.filter(expires).map(|key| (store.number(), Key::from(key))));
+        .local_expires
+        .extend(keys.filter(expires).map(|key| (store.selected_index(), Key::from(key))));
 }
 
-/// Deletes up to `budget` of the remembered keys whose time has come.
+/// Checks up to `budget` remembered keys and deletes the expired ones.
 pub(crate) fn expire(ctx: &mut Ctx<'_>, budget: usize) {
     let now = ctx.now.wall;
-    let all: Vec<(u32, Key)> = ctx.state.repl.own_keys.iter().take(budget).cloned().collect();
-    for own in all {
-        let (database, key) = &own;
-        let keys = ctx.state.store.of(*database);
+    let candidates: Vec<(u32, Key)> =
+        ctx.state.repl.local_expires.iter().take(budget).cloned().collect();
+    for candidate in candidates {
+        let (database, key) = &candidate;
+        let keys = ctx.state.store.database(*database);
         let entry = keys.and_then(|keys| keys.entry(key_slot(key), key));
         let expires = entry.is_some_and(|entry| entry.expire().is_some());
         let is_due = entry.is_some_and(|entry| entry.is_expired(now));
@@ -46,10 +47,10 @@ pub(crate) fn expire(ctx: &mut Ctx<'_>, budget: usize) {
             ctx.state.store.remove(key_slot(key), key);
             ctx.state.stats.expired += 1;
             notify::event(ctx, event::EXPIRED, "expired", key);
-            watch::touched(ctx, key);
+            watch::touch_key(ctx, key);
         }
         if is_due || !expires {
-            ctx.state.repl.own_keys.remove(&own);
+            ctx.state.repl.local_expires.remove(&candidate);
         }
     }
 }

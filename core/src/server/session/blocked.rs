@@ -1,65 +1,62 @@
-//! Clients that wait for data under a key (BLPOP and similar commands).
+//! Clients blocked on keys by BLPOP and similar commands.
 //!
-//! For each key, the first client is served first. Empty and free of cost while none waits.
+//! The clients of each key are served first come, first served.
 
 use alloc::{collections::BTreeMap, sync::Arc, vec::Vec};
 
 use crate::{fnv::Fnv, id::ClientId, time::Instant};
 
-/// What a client waits for.
+/// The request of a blocked client.
 #[derive(Clone, Debug)]
-pub(crate) struct Wait {
-    /// Its request, which is tried again.
-    pub words: Vec<Vec<u8>>,
-    /// The keys.
+pub(crate) struct BlockedRequest {
+    /// The command, which is retried when a key becomes ready.
+    pub args: Vec<Vec<u8>>,
     pub keys: Vec<Arc<[u8]>>,
-    /// In which database.
     pub database: u32,
-    /// When it gives up; [`Instant::NEVER`] if never.
+    /// The deadline; [`Instant::NEVER`] without a timeout.
     pub until: Instant,
-    /// It wants no reply (CLIENT REPLY).
-    pub is_mute: bool,
+    /// The reply is suppressed by CLIENT REPLY.
+    pub skip_reply: bool,
 }
 
 /// All clients that wait for keys.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Blocked {
-    clients: BTreeMap<ClientId, Wait>,
+    clients: BTreeMap<ClientId, BlockedRequest>,
     queues: BTreeMap<Arc<[u8]>, Vec<ClientId>>,
-    /// Keys that somebody waits for and that have been written, in that order, with the database.
+    /// Keys with blocked clients that have been written, in order, each with its database.
     ready: Vec<(u32, Arc<[u8]>)>,
 }
 
 impl Blocked {
-    /// Whether nobody waits.
     pub fn is_empty(&self) -> bool {
         self.clients.is_empty()
     }
 
-    /// How many wait.
+    /// The number of blocked clients.
     pub fn len(&self) -> usize {
         self.clients.len()
     }
 
-    /// A client waits, behind those who wait for the same keys already.
-    pub fn add(&mut self, client: ClientId, wait: Wait) {
+    /// Blocks a client, at the back of the queue of each key.
+    pub fn add(&mut self, client: ClientId, request: BlockedRequest) {
         self.remove(client);
-        for key in &wait.keys {
+        for key in &request.keys {
             let queue = self.queues.entry(Arc::clone(key)).or_default();
             if !queue.contains(&client) {
                 queue.push(client);
             }
         }
-        self.clients.insert(client, wait);
+        self.clients.insert(client, request);
     }
 
-    /// A client waits no more.
-    pub fn remove(&mut self, client: ClientId) -> Option<Wait> {
+    /// Unblocks a client.
+    pub fn remove(&mut self, client: ClientId) -> Option<BlockedRequest> {
         if self.is_empty() {
             return None;
         }
-        let wait = self.clients.remove(&client)?;
-        for key in &wait.keys {
+        let request = self.clients.remove(&client)?;
+        for key in &request.keys {
             if let Some(queue) = self.queues.get_mut(key) {
                 queue.retain(|other| *other != client);
                 if queue.is_empty() {
@@ -67,11 +64,11 @@ impl Blocked {
                 }
             }
         }
-        Some(wait)
+        Some(request)
     }
 
-    /// A key was written: those who wait for it are to be served.
-    pub fn touched(&mut self, database: u32, key: &[u8]) {
+    /// Marks a written key as ready, if any client is blocked on it.
+    pub fn signal_ready(&mut self, database: u32, key: &[u8]) {
         if !self.is_empty()
             && self.queues.contains_key(key)
             && !self.ready.iter().any(|ready| ready.0 == database && *ready.1 == *key)
@@ -80,13 +77,13 @@ impl Blocked {
         }
     }
 
-    /// The keys of a database that somebody waits for.
+    /// The keys of `database` on which clients are blocked.
     pub fn keys_of(&self, database: u32) -> Vec<Arc<[u8]>> {
-        let waits = self.clients.values().filter(|wait| wait.database == database);
-        waits.flat_map(|wait| wait.keys.iter().cloned()).collect()
+        let requests = self.clients.values().filter(|request| request.database == database);
+        requests.flat_map(|request| request.keys.iter().cloned()).collect()
     }
 
-    /// Whether clients are to be served.
+    /// Whether any key is ready.
     pub fn has_ready(&self) -> bool {
         !self.ready.is_empty()
     }
@@ -96,43 +93,41 @@ impl Blocked {
         core::mem::take(&mut self.ready)
     }
 
-    /// Who waits for a key of a database, in order.
-    pub fn of(&self, database: u32, key: &[u8]) -> Vec<ClientId> {
-        let waits = |client: &&ClientId| {
-            self.clients.get(client).is_some_and(|wait| wait.database == database)
+    /// The clients blocked on a key, in order.
+    pub fn clients_on(&self, database: u32, key: &[u8]) -> Vec<ClientId> {
+        let in_database = |client: &&ClientId| {
+            self.clients.get(client).is_some_and(|request| request.database == database)
         };
-        self.queues.get(key).into_iter().flatten().filter(waits).copied().collect()
+        self.queues.get(key).into_iter().flatten().filter(in_database).copied().collect()
     }
 
-    /// What a client waits for.
-    pub fn get(&self, client: ClientId) -> Option<&Wait> {
+    pub fn get(&self, client: ClientId) -> Option<&BlockedRequest> {
         self.clients.get(&client)
     }
 
-    /// All of them.
-    pub fn iter(&self) -> impl Iterator<Item = (ClientId, &Wait)> {
-        self.clients.iter().map(|(client, wait)| (*client, wait))
+    pub fn iter(&self) -> impl Iterator<Item = (ClientId, &BlockedRequest)> {
+        self.clients.iter().map(|(client, request)| (*client, request))
     }
 
-    /// How many have a timeout.
-    pub fn with_deadline(&self) -> usize {
-        self.clients.values().filter(|wait| wait.until != Instant::NEVER).count()
+    /// The number of blocked clients that have a timeout.
+    pub fn count_with_timeout(&self) -> usize {
+        self.clients.values().filter(|request| request.until != Instant::NEVER).count()
     }
 
-    /// When the first one gives up.
+    /// The earliest deadline.
     pub fn deadline(&self) -> Instant {
         if self.is_empty() {
             return Instant::NEVER;
         }
-        self.clients.values().map(|wait| wait.until).min().unwrap_or(Instant::NEVER)
+        self.clients.values().map(|request| request.until).min().unwrap_or(Instant::NEVER)
     }
 
-    /// All of it, for the digest of a node.
+    /// Adds this state to the node's digest.
     pub fn feed(&self, hash: &mut Fnv) {
-        for (client, wait) in &self.clients {
+        for (client, request) in &self.clients {
             hash.u64(client.0);
-            hash.u64(wait.until.as_micros());
-            wait.words.iter().for_each(|word| hash.bytes(word));
+            hash.u64(request.until.as_micros());
+            request.args.iter().for_each(|arg| hash.bytes(arg));
         }
         for client in self.queues.values().flatten() {
             hash.u64(client.0);

@@ -1,7 +1,7 @@
-//! What a node remembers about each client of its data port.
+//! Per-client state.
 //!
-//! `transaction` has queued commands and watched keys, `pubsub` subscriptions, `blocked` clients
-//! that wait for keys, `statistics` statistics of commands, `tracking` which client caches which keys.
+//! `transaction` holds queued commands and watched keys, `pubsub` subscriptions, `blocked` the
+//! clients blocked on keys, `statistics` command statistics, and `tracking` client-side caching.
 
 mod blocked;
 mod pubsub;
@@ -9,11 +9,11 @@ mod statistics;
 mod tracking;
 mod transaction;
 
-pub(crate) use blocked::{Blocked, Wait};
+pub(crate) use blocked::{Blocked, BlockedRequest};
 pub(crate) use pubsub::{Kind, PubSub};
 pub(crate) use statistics::{SlowlogEntry, Statistics};
-pub(crate) use tracking::{Mode, Tracked, Tracking};
-pub(crate) use transaction::{Transaction, Watch, Watched, Watchers};
+pub(crate) use tracking::{Mode, Tracking, TrackingOptions};
+pub(crate) use transaction::{KeyState, Transaction, Watch, Watchers};
 
 use alloc::{boxed::Box, collections::BTreeMap, string::String, vec::Vec};
 
@@ -28,51 +28,48 @@ pub(crate) struct Session {
     pub authenticated: bool,
     /// `ASKING` was the previous command.
     pub asking: bool,
-    /// The database that it has selected.
+    /// The selected database.
     pub database: u32,
     /// `READONLY` is in force.
     pub readonly: bool,
     /// `CLIENT SETNAME`.
     pub name: String,
-    /// The other end.
+    /// The client's address.
     pub remote: Option<Addr>,
-    /// This end: what a `MOVED` to an unknown endpoint falls back on.
+    /// The local address, which `MOVED` falls back on for an unknown endpoint.
     pub local: Option<Addr>,
-    /// When it connected.
-    pub since: Instant,
-    /// When its last command came.
-    pub last: Instant,
-    /// Its last command: the container with its bar (or nothing), and the name.
+    /// When the client connected.
+    pub connected_at: Instant,
+    /// When the last command arrived.
+    pub last_interaction: Instant,
+    /// The last command, such as `("client|", "list")` or `("", "get")`.
     pub command: (&'static str, &'static str),
-    /// `REPLCONF listening-port`, once it has introduced itself as a replica.
+    /// `REPLCONF listening-port`, if the client has sent it.
     pub replica_port: Option<u16>,
-    /// It sent PSYNC or SYNC: from now on it is a replica's feed, owned by `repl`.
+    /// The client has sent PSYNC or SYNC, and `repl` manages the connection.
     pub is_replica: bool,
-    /// What it queued since MULTI.
+    /// The open transaction.
     pub multi: Option<Box<Transaction>>,
     /// Keys that must not change until its EXEC.
     pub watching: Vec<Watch>,
-    /// One of them has changed: its EXEC does nothing.
-    pub watch_broken: bool,
-    /// It is subscribed to something.
+    /// A watched key has changed, so EXEC will fail.
+    pub watch_dirty: bool,
+    /// The client has at least one subscription.
     pub subscribed: bool,
-    /// Which of its replies it wants to see.
-    pub replies: Replies,
+    pub reply_mode: ReplyMode,
     /// `CLIENT NO-EVICT ON`.
     pub no_evict: bool,
-    /// Bytes that wait to be sent to it, as the driver said last.
+    /// The size of the output buffer, as last reported by the driver.
     pub waiting: u64,
 }
 
 /// `CLIENT REPLY`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Replies {
-    /// All.
+pub(crate) enum ReplyMode {
     #[default]
     On,
-    /// All but the next one.
+    /// Suppress the next reply.
     SkipNext,
-    /// None.
     Off,
 }
 
@@ -93,21 +90,21 @@ impl Session {
             name: String::new(),
             remote,
             local,
-            since: now,
-            last: now,
+            connected_at: now,
+            last_interaction: now,
             command: ("", "NULL"),
             replica_port: None,
             is_replica: false,
             multi: None,
             watching: Vec::new(),
-            watch_broken: false,
+            watch_dirty: false,
             subscribed: false,
-            replies: Replies::On,
+            reply_mode: ReplyMode::On,
             no_evict: false,
             waiting: 0,
         }
     }
 }
 
-/// All clients, by number.
+/// All clients by ID.
 pub(crate) type Sessions = BTreeMap<ClientId, Session>;

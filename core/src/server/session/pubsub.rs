@@ -1,7 +1,7 @@
-//! Who listens to what: channels, patterns, and the channels of a shard.
+//! Pub/Sub subscriptions to channels, patterns and shard channels.
 //!
-//! Names are in byte order, so nothing that is listed depends on hash values. Channels of a shard
-//! are kept by slot: when a slot leaves, its listeners are found without looking at the others.
+//! Names are sorted, so that no listing depends on hash order. Shard channels are grouped by slot,
+//! so that the subscribers of a migrated slot are found without a scan.
 
 use alloc::{
     collections::{BTreeMap, BTreeSet},
@@ -26,18 +26,18 @@ pub(crate) enum Kind {
 }
 
 type Name = Arc<[u8]>;
-type Listeners = BTreeMap<Name, BTreeSet<ClientId>>;
+type Subscribers = BTreeMap<Name, BTreeSet<ClientId>>;
 
 /// All subscriptions of a node's clients.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct PubSub {
-    channels: Listeners,
-    patterns: Listeners,
-    shards: BTreeMap<Slot, Listeners>,
+    channels: Subscribers,
+    patterns: Subscribers,
+    shards: BTreeMap<Slot, Subscribers>,
     clients: BTreeMap<ClientId, Subscriptions>,
 }
 
-/// What one client listens to.
+/// The subscriptions of one client.
 #[derive(Clone, Debug, Default)]
 struct Subscriptions {
     channels: BTreeSet<Name>,
@@ -56,7 +56,7 @@ impl Subscriptions {
 }
 
 impl PubSub {
-    fn listeners(&mut self, kind: Kind, name: &[u8]) -> &mut Listeners {
+    fn subscribers_mut(&mut self, kind: Kind, name: &[u8]) -> &mut Subscribers {
         match kind {
             Kind::Channel => &mut self.channels,
             Kind::Pattern => &mut self.patterns,
@@ -64,120 +64,120 @@ impl PubSub {
         }
     }
 
-    /// A client listens; nothing changes if it does already.
-    pub fn add(&mut self, client: ClientId, kind: Kind, name: &[u8]) {
-        let listeners = self.listeners(kind, name);
-        let shared = listeners
+    /// Subscribes a client, unless it is already subscribed.
+    pub fn subscribe(&mut self, client: ClientId, kind: Kind, name: &[u8]) {
+        let subscribers = self.subscribers_mut(kind, name);
+        let shared = subscribers
             .get_key_value(name)
             .map_or_else(|| Arc::from(name), |(known, _)| Arc::clone(known));
-        listeners.entry(Arc::clone(&shared)).or_default().insert(client);
+        subscribers.entry(Arc::clone(&shared)).or_default().insert(client);
         self.clients.entry(client).or_default().names(kind).insert(shared);
     }
 
-    /// A client listens no more; false if it did not.
-    pub fn remove(&mut self, client: ClientId, kind: Kind, name: &[u8]) -> bool {
-        let Some(own) = self.clients.get_mut(&client) else { return false };
-        if !own.names(kind).remove(name) {
+    /// Unsubscribes a client. Returns `false` if it was not subscribed.
+    pub fn unsubscribe(&mut self, client: ClientId, kind: Kind, name: &[u8]) -> bool {
+        let Some(subs) = self.clients.get_mut(&client) else { return false };
+        if !subs.names(kind).remove(name) {
             return false;
         }
-        if own.channels.is_empty() && own.patterns.is_empty() && own.shards.is_empty() {
+        if subs.channels.is_empty() && subs.patterns.is_empty() && subs.shards.is_empty() {
             self.clients.remove(&client);
         }
-        let listeners = self.listeners(kind, name);
-        if let Some(set) = listeners.get_mut(name) {
+        let subscribers = self.subscribers_mut(kind, name);
+        if let Some(set) = subscribers.get_mut(name) {
             set.remove(&client);
             if set.is_empty() {
-                listeners.remove(name);
+                subscribers.remove(name);
             }
         }
-        if kind == Kind::Shard && self.listeners(kind, name).is_empty() {
+        if kind == Kind::Shard && self.subscribers_mut(kind, name).is_empty() {
             self.shards.remove(&key_slot(name));
         }
         true
     }
 
-    /// Forgets a client.
-    pub fn forget(&mut self, client: ClientId) {
+    /// Removes all subscriptions of a client.
+    pub fn remove_client(&mut self, client: ClientId) {
         for kind in [Kind::Channel, Kind::Pattern, Kind::Shard] {
-            for name in self.names_of(client, kind) {
-                self.remove(client, kind, &name);
+            for name in self.subscriptions(client, kind) {
+                self.unsubscribe(client, kind, &name);
             }
         }
     }
 
-    /// What a client listens to, in byte order.
-    pub fn names_of(&self, client: ClientId, kind: Kind) -> Vec<Arc<[u8]>> {
-        let Some(own) = self.clients.get(&client) else { return Vec::new() };
+    /// A client's subscriptions of one kind, sorted.
+    pub fn subscriptions(&self, client: ClientId, kind: Kind) -> Vec<Arc<[u8]>> {
+        let Some(subs) = self.clients.get(&client) else { return Vec::new() };
         let names = match kind {
-            Kind::Channel => &own.channels,
-            Kind::Pattern => &own.patterns,
-            Kind::Shard => &own.shards,
+            Kind::Channel => &subs.channels,
+            Kind::Pattern => &subs.patterns,
+            Kind::Shard => &subs.shards,
         };
         names.iter().cloned().collect()
     }
 
-    /// How many channels, patterns and channels of a shard a client listens to.
+    /// A client's numbers of channel, pattern and shard channel subscriptions.
     pub fn counts(&self, client: ClientId) -> (usize, usize, usize) {
         self.clients
             .get(&client)
-            .map_or((0, 0, 0), |own| (own.channels.len(), own.patterns.len(), own.shards.len()))
+            .map_or((0, 0, 0), |subs| (subs.channels.len(), subs.patterns.len(), subs.shards.len()))
     }
 
-    /// Who listens to a channel by its name.
-    pub fn of_channel(&self, name: &[u8]) -> Vec<ClientId> {
+    /// The subscribers of a channel, excluding pattern subscribers.
+    pub fn channel_subscribers(&self, name: &[u8]) -> Vec<ClientId> {
         self.channels.get(name).into_iter().flatten().copied().collect()
     }
 
-    /// Who listens to a channel of a shard.
-    pub fn of_shard(&self, name: &[u8]) -> Vec<ClientId> {
-        let listeners = self.shards.get(&key_slot(name)).and_then(|names| names.get(name));
-        listeners.into_iter().flatten().copied().collect()
+    /// The subscribers of a shard channel.
+    pub fn shard_subscribers(&self, name: &[u8]) -> Vec<ClientId> {
+        let subscribers = self.shards.get(&key_slot(name)).and_then(|names| names.get(name));
+        subscribers.into_iter().flatten().copied().collect()
     }
 
-    /// All patterns with their listeners.
+    /// All patterns with their subscribers.
     pub fn patterns(&self) -> impl Iterator<Item = (&Arc<[u8]>, &BTreeSet<ClientId>)> {
         self.patterns.iter()
     }
 
-    /// How many patterns have listeners.
+    /// The number of patterns with subscribers.
     pub fn pattern_count(&self) -> usize {
         self.patterns.len()
     }
 
-    /// How many channels have listeners.
+    /// The number of channels with subscribers.
     pub fn channel_count(&self) -> usize {
         self.channels.len()
     }
 
-    /// How many channels of shards have listeners.
+    /// The number of shard channels with subscribers.
     pub fn shard_count(&self) -> usize {
         self.shards.values().map(BTreeMap::len).sum()
     }
 
-    /// The channels that have listeners.
+    /// The channels with subscribers.
     pub fn channels(&self) -> impl Iterator<Item = &Arc<[u8]>> {
         self.channels.keys()
     }
 
-    /// The channels of shards that have listeners.
+    /// The shard channels with subscribers.
     pub fn shard_channels(&self) -> impl Iterator<Item = &Arc<[u8]>> {
         self.shards.values().flat_map(BTreeMap::keys)
     }
 
-    /// How many listen to a channel by its name.
-    pub fn channel_listeners(&self, name: &[u8]) -> usize {
+    /// The number of subscribers of a channel.
+    pub fn numsub(&self, name: &[u8]) -> usize {
         self.channels.get(name).map_or(0, BTreeSet::len)
     }
 
-    /// How many listen to a channel of a shard.
-    pub fn shard_listeners(&self, name: &[u8]) -> usize {
+    /// The number of subscribers of a shard channel.
+    pub fn shard_numsub(&self, name: &[u8]) -> usize {
         self.shards.get(&key_slot(name)).and_then(|names| names.get(name)).map_or(0, BTreeSet::len)
     }
 
-    /// Who listens to which channel of a slot, in order.
-    pub fn of_slot(&self, slot: Slot) -> Vec<(Arc<[u8]>, ClientId)> {
-        let listeners = self.shards.get(&slot).into_iter().flatten();
-        listeners
+    /// All shard channel subscriptions in a slot, sorted.
+    pub fn slot_subscriptions(&self, slot: Slot) -> Vec<(Arc<[u8]>, ClientId)> {
+        let subscribers = self.shards.get(&slot).into_iter().flatten();
+        subscribers
             .flat_map(|(name, set)| set.iter().map(|client| (Arc::clone(name), *client)))
             .collect()
     }

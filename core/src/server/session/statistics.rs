@@ -1,7 +1,7 @@
-//! Statistics of the commands that clients send: counts, times, slow ones; and MONITOR.
+//! Command statistics, the slow log, latency samples and MONITOR clients.
 //!
-//! Nothing depends on it. The driver reports how long a command took, since a node reads no clock;
-//! without reports all times are 0.
+//! No decision depends on this state. A node reads no clock, so the driver reports command
+//! durations; without reports they are 0.
 
 use alloc::{
     borrow::ToOwned as _,
@@ -15,90 +15,85 @@ use indexmap::IndexMap;
 
 use crate::{id::ClientId, time::UnixMillis};
 
-/// A command by the container with its bar (or nothing), and its own name.
+/// A command name, such as `("client|", "list")` or `("", "get")`.
 pub(crate) type Name = (&'static str, &'static str);
 
-/// No more kinds of errors are listed: a client that invents some must not fill the memory.
+/// Limit on distinct error codes, so that a client that invents codes cannot exhaust memory.
 const ERRORS_MAX: usize = 128;
-/// Samples that are kept of each kind of spike.
+/// Samples kept per latency event.
 const SPIKES_MAX: usize = 160;
 
-/// What is counted of one command.
+/// The statistics of one command.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Counts {
-    /// How often it ran.
+pub(crate) struct CommandStats {
     pub calls: u64,
-    /// How often it was refused before it ran.
+    /// Calls rejected before execution.
     pub rejected: u64,
-    /// How often it answered with an error.
+    /// Calls that replied with an error.
     pub failed: u64,
-    /// How long it took in all.
+    /// The total duration in microseconds.
     pub us: u64,
-    /// Its calls by duration.
-    pub times: Times,
+    pub histogram: Histogram,
 }
 
-/// Calls by duration in microseconds, exact to at least two decimal digits, as in the histograms of
-/// Redis.
+/// A histogram of durations in microseconds, with at least two significant digits, as in Redis.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Times(Vec<u64>);
+pub(crate) struct Histogram(Vec<u64>);
 
-/// A command that took long.
+/// An entry of the slow log.
 #[derive(Clone, Debug)]
 pub(crate) struct SlowlogEntry {
-    /// Its number.
     pub id: u64,
-    /// When.
     pub at: UnixMillis,
-    /// How long.
+    /// The duration in microseconds.
     pub us: u64,
-    /// Its words, as far as they are kept.
-    pub words: Vec<Vec<u8>>,
-    /// Who sent it.
+    /// The arguments, possibly truncated.
+    pub args: Vec<Vec<u8>>,
+    /// The client's address.
     pub remote: String,
-    /// The name of that client.
+    /// The client's name.
     pub name: String,
 }
 
-/// Spikes of one kind.
+/// The samples of one latency event.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LatencySpikes {
-    /// Second and milliseconds, the latest last.
+    /// Unix time in seconds and latency in milliseconds, oldest first.
     pub samples: VecDeque<(u64, u64)>,
-    /// The longest of all in milliseconds.
+    /// The all-time maximum.
     pub longest_ms: u64,
 }
 
-/// All of it.
+/// The command statistics of a server.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Statistics {
     /// Counts by command, in the order in which each was seen first.
-    pub commands: IndexMap<Name, Counts, FixedState>,
-    /// Errors by their first word.
+    pub commands: IndexMap<Name, CommandStats, FixedState>,
+    /// Error counts by error code.
     pub errors: BTreeMap<String, u64>,
     /// Errors of all kinds.
     pub errors_total: u64,
-    /// The place among `commands` of the one that ran last; the driver's report is about it.
+    /// The index in `commands` of the last command, which the driver's next report refers to.
     pub last: Option<usize>,
-    /// Slow commands, the latest last.
-    pub slow: VecDeque<SlowlogEntry>,
-    /// How many have been slow.
-    pub slow_total: u64,
-    /// Spikes by kind.
+    /// The slow log, oldest first.
+    pub slowlog: VecDeque<SlowlogEntry>,
+    /// The number of entries ever added to the slow log.
+    pub slowlog_total: u64,
+    /// Latency samples by event name.
     pub spikes: BTreeMap<&'static str, LatencySpikes>,
     /// Clients in MONITOR.
     pub monitors: BTreeSet<ClientId>,
 }
 
 impl Statistics {
-    /// Forgets what is counted (CONFIG RESETSTAT).
+    /// Resets the counters (CONFIG RESETSTAT).
     pub fn reset(&mut self) {
         self.commands.clear();
         self.errors.clear();
         self.errors_total = 0;
     }
 
-    /// Counts an error by its first word.
+    /// Counts an error reply.
     pub fn count_error(&mut self, code: &str) {
         self.errors_total += 1;
         if let Some(count) = self.errors.get_mut(code) {
@@ -108,12 +103,12 @@ impl Statistics {
         }
     }
 
-    /// A spike.
-    pub fn spike(&mut self, kind: &'static str, second: u64, ms: u64) {
+    /// Records a latency sample.
+    pub fn record_spike(&mut self, kind: &'static str, second: u64, ms: u64) {
         let spikes = self.spikes.entry(kind).or_default();
         spikes.longest_ms = spikes.longest_ms.max(ms);
         match spikes.samples.back_mut() {
-            // One a second, the longest.
+            // Keep only the highest sample of each second.
             Some((at, longest)) if *at == second => *longest = ms.max(*longest),
             _ => spikes.samples.push_back((second, ms)),
         }
@@ -123,7 +118,7 @@ impl Statistics {
     }
 }
 
-impl Times {
+impl Histogram {
     /// Counts a call of `us` µs.
     fn add(&mut self, us: u64) {
         let bucket = bucket(us);
@@ -143,10 +138,10 @@ impl Times {
     /// Durations and their counts, the shortest first.
     pub fn iter(&self) -> impl Iterator<Item = (u64, u64)> {
         let seen = self.0.iter().enumerate().filter(|(_, count)| **count > 0);
-        seen.map(|(bucket, count)| (most(bucket), *count))
+        seen.map(|(bucket, count)| (bucket_max(bucket), *count))
     }
 
-    /// The time that so many thousandths of a percent of the calls did not exceed.
+    /// The duration at a percentile, which is given in thousandths of a percent.
     pub fn percentile(&self, thousandths: u64) -> u64 {
         let total: u64 = self.0.iter().sum();
         let wanted = (total * thousandths).div_ceil(100_000).max(1);
@@ -159,32 +154,32 @@ impl Times {
     }
 }
 
-/// Buckets of one power of two.
-const STEPS: u64 = 128;
+/// Buckets per power of two.
+const SUB_BUCKETS: u64 = 128;
 
 /// The bucket of a time: one for each number below 256, then 128 for each power of two.
 fn bucket(us: u64) -> usize {
-    let power = u64::from((us / STEPS).checked_ilog2().unwrap_or(0));
-    usize::try_from(power * STEPS + (us >> power)).unwrap_or(usize::MAX)
+    let power = u64::from((us / SUB_BUCKETS).checked_ilog2().unwrap_or(0));
+    usize::try_from(power * SUB_BUCKETS + (us >> power)).unwrap_or(usize::MAX)
 }
 
 /// The longest time of a bucket: all times in it are reported as this.
-fn most(bucket: usize) -> u64 {
-    least(bucket + 1).wrapping_sub(1)
+fn bucket_max(bucket: usize) -> u64 {
+    bucket_min(bucket + 1).wrapping_sub(1)
 }
 
 /// The shortest time of a bucket.
-fn least(bucket: usize) -> u64 {
+fn bucket_min(bucket: usize) -> u64 {
     let bucket = u64::try_from(bucket).unwrap_or(u64::MAX);
-    let power = (bucket / STEPS).saturating_sub(1);
-    (bucket - power * STEPS) << power
+    let power = (bucket / SUB_BUCKETS).saturating_sub(1);
+    (bucket - power * SUB_BUCKETS) << power
 }
 
-impl Counts {
-    /// Adds a call.
-    pub fn took(&mut self, us: u64) {
+impl CommandStats {
+    /// Records the duration of a call.
+    pub fn record_duration(&mut self, us: u64) {
         self.us += us;
-        self.times.add(us);
+        self.histogram.add(us);
     }
 }
 
@@ -193,18 +188,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_time_is_in_the_bucket_that_begins_at_most_a_hundredth_below_it() {
+    fn bucket_error_is_at_most_one_percent() {
         let around = (0..64).flat_map(|power| [(1_u64 << power) - 1, 1 << power, 3 << power >> 1]);
         for us in around.chain(0..5000).chain([u64::MAX]) {
-            let from = least(bucket(us));
+            let from = bucket_min(bucket(us));
             assert!(from <= us && us - from <= us / 100, "{us} in a bucket from {from}");
-            assert!(most(bucket(us)) >= us, "{us} in a bucket up to {}", most(bucket(us)));
+            assert!(
+                bucket_max(bucket(us)) >= us,
+                "{us} in a bucket up to {}",
+                bucket_max(bucket(us))
+            );
         }
     }
 
     #[test]
     fn percentiles_are_found_by_rank() {
-        let mut times = Times::default();
+        let mut times = Histogram::default();
         assert_eq!(times.percentile(50_000), 0);
         (1..=20).for_each(|us| times.add(us));
         let asked = [0, 50_000, 95_000, 99_900, 100_000];

@@ -1,4 +1,4 @@
-//! CLIENT TRACKING: which client caches which keys?
+//! The state of client-side caching (CLIENT TRACKING).
 
 use alloc::{
     collections::{BTreeMap, BTreeSet},
@@ -11,28 +11,27 @@ use crate::id::ClientId;
 /// Which keys a client tracks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Mode {
-    /// Those that it has read.
+    /// Every key that the client reads.
     #[default]
     Read,
-    /// Those that it reads right behind `CLIENT CACHING YES`.
+    /// Keys read immediately after `CLIENT CACHING YES`.
     OptIn,
-    /// Those that it reads, but for those right behind `CLIENT CACHING NO`.
+    /// Every key read, except immediately after `CLIENT CACHING NO`.
     OptOut,
-    /// All that begin with one of its prefixes.
+    /// Every key that matches one of the client's prefixes.
     Broadcast,
 }
 
-/// What one client has asked for.
+/// The tracking options of one client.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Tracked {
-    /// Which keys.
+pub(crate) struct TrackingOptions {
     pub mode: Mode,
-    /// Who is told instead.
+    /// The client that receives the invalidations instead.
     pub redirect: Option<ClientId>,
-    /// That client is gone, and missed a message.
-    pub is_broken: bool,
-    /// Not for its own writes.
-    pub skips_own: bool,
+    /// The redirect target has disconnected and missed a message.
+    pub is_redirect_broken: bool,
+    /// NOLOOP: no invalidations for the client's own writes.
+    pub noloop: bool,
     /// Prefixes of the keys it tracks, in byte order.
     pub prefixes: Vec<Vec<u8>>,
     /// `CLIENT CACHING` holds for the next command.
@@ -42,42 +41,41 @@ pub(crate) struct Tracked {
 /// Keys in byte order.
 pub(crate) type Keys = BTreeSet<Arc<[u8]>>;
 
-/// All clients that have asked, and what they have read.
+/// The tracking clients and the keys that they have read.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Tracking {
-    /// By client.
-    pub clients: BTreeMap<ClientId, Tracked>,
-    /// Those of them with prefixes: every write looks at these.
+    pub clients: BTreeMap<ClientId, TrackingOptions>,
+    /// The clients in BCAST mode, which every write checks.
     pub broadcasting: BTreeSet<ClientId>,
-    /// Who has read a key since it was changed last.
+    /// The clients that have read each key since its last change.
     pub readers: BTreeMap<Arc<[u8]>, BTreeSet<ClientId>>,
     /// Changed keys to send at the end of the turn, by client and prefix.
     pub pending: BTreeMap<(ClientId, Vec<u8>), Keys>,
-    /// Whose command is running.
+    /// The client whose command is running.
     pub current: Option<ClientId>,
-    /// Messages to that client about its own command: they follow the reply.
-    pub own: Vec<u8>,
+    /// Invalidations for the current client, which are sent after its reply.
+    pub deferred: Vec<u8>,
 }
 
 impl Tracking {
-    /// A client is gone, or stops tracking. A key that it read is forgotten when it changes.
-    pub fn forget(&mut self, client: ClientId) {
+    /// Disables tracking for a client. Its entries in `readers` are removed lazily.
+    pub fn disable(&mut self, client: ClientId) {
         self.broadcasting.remove(&client);
         if self.clients.remove(&client).is_some() && self.clients.is_empty() {
             self.readers.clear();
         }
     }
 
-    /// A client starts tracking.
-    pub fn follow(&mut self, client: ClientId, wish: Tracked) {
-        if wish.mode == Mode::Broadcast {
+    /// Enables tracking for a client.
+    pub fn enable(&mut self, client: ClientId, options: TrackingOptions) {
+        if options.mode == Mode::Broadcast {
             self.broadcasting.insert(client);
         }
-        self.clients.insert(client, wish);
+        self.clients.insert(client, options);
     }
 
-    /// A client has read a key.
-    pub fn read(&mut self, client: ClientId, key: &[u8]) {
+    /// Records that a client has read a key.
+    pub fn record_read(&mut self, client: ClientId, key: &[u8]) {
         match self.readers.get_mut(key) {
             Some(readers) => drop(readers.insert(client)),
             None => drop(self.readers.insert(Arc::from(key), BTreeSet::from([client]))),

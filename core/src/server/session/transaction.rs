@@ -1,4 +1,4 @@
-//! What a client queued since MULTI, and the keys that it watches.
+//! Transaction state: commands queued since MULTI, and watched keys.
 
 use alloc::{
     collections::{BTreeMap, BTreeSet},
@@ -8,66 +8,61 @@ use alloc::{
 
 use crate::id::ClientId;
 
-/// A transaction that has begun and not ended.
+/// An open transaction.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Transaction {
-    /// The commands in order, as words.
+    /// The arguments of each queued command.
     pub queue: Vec<Vec<Vec<u8>>>,
     /// A command was refused: EXEC will run nothing.
     pub failed: bool,
-    /// The flags that any of the commands has.
-    pub any: u32,
-    /// The flags that all of the commands have; meaningless while there is none.
-    pub all: u32,
-    /// Bytes of all words, for a limit.
+    /// The union of the commands' flags.
+    pub any_flags: u32,
+    /// The intersection of the commands' flags; meaningless while the queue is empty.
+    pub all_flags: u32,
+    /// The total size of the arguments, which is limited.
     pub bytes: usize,
 }
 
 impl Transaction {
     /// Appends a command that has these flags.
-    pub fn push(&mut self, flags: u32, words: &[&[u8]]) {
-        self.any |= flags;
-        self.all = if self.queue.is_empty() { flags } else { self.all & flags };
-        self.bytes += words.iter().map(|word| word.len()).sum::<usize>();
-        self.queue.push(words.iter().map(|word| word.to_vec()).collect());
+    pub fn push(&mut self, flags: u32, args: &[&[u8]]) {
+        self.any_flags |= flags;
+        self.all_flags = if self.queue.is_empty() { flags } else { self.all_flags & flags };
+        self.bytes += args.iter().map(|arg| arg.len()).sum::<usize>();
+        self.queue.push(args.iter().map(|arg| arg.to_vec()).collect());
     }
 }
 
-/// A key that a client watches, and what it was then.
+/// A key that a client watches.
 #[derive(Clone, Debug)]
 pub(crate) struct Watch {
-    /// The key.
     pub key: Arc<[u8]>,
-    /// In which database.
     pub database: u32,
-    /// What it was.
-    pub was: Watched,
+    pub initial: KeyState,
 }
 
-/// What a watched key was when WATCH came.
+/// The state of a key at the time of WATCH.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Watched {
-    /// Not there: only its creation is a change.
+pub(crate) enum KeyState {
+    /// Missing: only its creation is a change.
     Absent,
-    /// There.
     Live,
-    /// There, but expired: its deletion is no change.
+    /// Expired but not yet deleted: its deletion is not a change.
     Expired,
 }
 
-/// Who watches which key. Empty, and free of cost, while nobody watches.
+/// The clients that watch each key.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Watchers {
     keys: BTreeMap<Arc<[u8]>, BTreeSet<ClientId>>,
 }
 
 impl Watchers {
-    /// Whether nobody watches anything.
     pub fn is_empty(&self) -> bool {
         self.keys.is_empty()
     }
 
-    /// A client watches a key; the name of the key, shared with other watchers.
+    /// Adds a watcher. Returns the key name, which all its watchers share.
     pub fn add(&mut self, key: &[u8], client: ClientId) -> Arc<[u8]> {
         let shared = self
             .keys
@@ -77,7 +72,7 @@ impl Watchers {
         shared
     }
 
-    /// A client does not watch a key any more.
+    /// Removes a watcher.
     pub fn remove(&mut self, key: &[u8], client: ClientId) {
         let Some(clients) = self.keys.get_mut(key) else { return };
         clients.remove(&client);
@@ -86,12 +81,12 @@ impl Watchers {
         }
     }
 
-    /// Who watches this key.
-    pub fn of(&self, key: &[u8]) -> Vec<ClientId> {
+    /// The clients that watch `key`.
+    pub fn clients_on(&self, key: &[u8]) -> Vec<ClientId> {
         self.keys.get(key).into_iter().flatten().copied().collect()
     }
 
-    /// All clients that watch something; some more than once.
+    /// All watching clients, once per watched key.
     pub fn clients(&self) -> Vec<ClientId> {
         self.keys.values().flatten().copied().collect()
     }

@@ -1,4 +1,4 @@
-//! Slot to map, sparse: up to 256 pages of 64 slots.
+//! A sparse table from slots to their key maps, in up to 256 pages of 64 slots.
 //!
 //! A look-up is two steps through small arrays that stay in the cache. A table without keys has no
 //! pages at all. Pages and maps are shared between clones until one of them writes, so that a
@@ -25,7 +25,7 @@ impl Default for Page {
     }
 }
 
-/// Slot to map.
+/// Maps each non-empty slot to its keys.
 #[derive(Clone, Debug, Default)]
 pub(super) struct SlotTable {
     /// Empty, or [`PAGES`] of them.
@@ -39,20 +39,20 @@ impl SlotTable {
         page.maps[slot.index() % PAGE].as_deref()
     }
 
-    /// The same, to be kept while the table goes on changing.
+    /// A shared handle to the map of `slot`, which later writes do not affect.
     pub fn shared(&self, slot: Slot) -> Option<Arc<SlotMap>> {
         self.pages.get(slot.index() / PAGE)?.as_ref()?.maps[slot.index() % PAGE].clone()
     }
 
-    /// The map of `slot`, if it holds keys; the caller removes it when it empties it.
+    /// The map of `slot`, if it holds keys. The caller must remove a map that it empties.
     pub fn get_mut(&mut self, slot: Slot) -> Option<&mut SlotMap> {
         let page = self.pages.get_mut(slot.index() / PAGE)?.as_mut()?;
         let map = Arc::make_mut(page).maps[slot.index() % PAGE].as_mut()?;
         Some(Arc::make_mut(map))
     }
 
-    /// The map of `slot`, made if it was missing; the caller puts a key into it.
-    pub fn get_or_make(&mut self, slot: Slot) -> &mut SlotMap {
+    /// The map of `slot`, created if missing. The caller must insert a key.
+    pub fn get_or_insert(&mut self, slot: Slot) -> &mut SlotMap {
         if self.pages.is_empty() {
             self.pages.resize_with(PAGES, || None);
         }
@@ -62,7 +62,7 @@ impl SlotTable {
         Arc::make_mut(page.maps[slot.index() % PAGE].get_or_insert_default())
     }
 
-    /// Takes the map of `slot` out.
+    /// Removes and returns the map of `slot`.
     pub fn remove(&mut self, slot: Slot) -> Option<Arc<SlotMap>> {
         let page = self.pages.get_mut(slot.index() / PAGE)?;
         let inside = Arc::make_mut(page.as_mut()?);
@@ -79,7 +79,7 @@ impl SlotTable {
         self.iter_from(Slot::FIRST)
     }
 
-    /// The same from `first` on.
+    /// Like [`Self::iter`], starting at `first`.
     pub fn iter_from(&self, first: Slot) -> impl Iterator<Item = (Slot, &SlotMap)> + '_ {
         let from = first.index() / PAGE;
         let pages = self.pages.iter().enumerate().skip(from);

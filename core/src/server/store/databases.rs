@@ -1,13 +1,13 @@
-//! All databases of a node, one of which commands see.
+//! The numbered databases of a node.
 //!
-//! A database is a keyspace with a number. The selected one is at hand, so that a command pays
-//! nothing for the others; these are kept only if they have keys. A cluster has only number 0.
+//! The selected database is stored inline, so that commands need no lookup. The others are kept
+//! only while they have keys. A cluster uses only database 0.
 //!
-//! What is common to all of them (changes since the start, the limits for collections, whether new
-//! keys are noted) is kept in the selected one.
+//! Shared state (the change counter, encoding limits and the list of new keys) moves with the
+//! selection.
 //!
-//! Spec: SELECT, MOVE and SWAPDB of Redis; each client has a database of its own, and so has the
-//! stream to replicas and files.
+//! Spec: SELECT, MOVE and SWAPDB of Redis. Each client has its own selected database, as do the
+//! replication stream and the AOF.
 
 use alloc::{collections::BTreeMap, vec::Vec};
 use core::{
@@ -15,22 +15,22 @@ use core::{
     ops::{Deref, DerefMut},
 };
 
-use super::{Digest, Keyspace, Sum};
+use super::{DebugDigest, Digest, Keyspace};
 use crate::{config::Config, server::resp::parse_i64, time::UnixMillis};
 
-/// The number of a database as a client or a stream names it, if it exists.
-pub(crate) fn database(config: &Config, word: &[u8]) -> Option<u32> {
-    let number = parse_i64(word).and_then(|n| u32::try_from(n).ok())?;
+/// Parses a database index and checks its range.
+pub(crate) fn database(config: &Config, arg: &[u8]) -> Option<u32> {
+    let number = parse_i64(arg).and_then(|n| u32::try_from(n).ok())?;
     (number < config.databases_in_use()).then_some(number)
 }
 
 /// The databases of a node; it derefs to the selected one.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Databases {
-    number: u32,
+    selected_index: u32,
     selected: Keyspace,
     /// The others, if they have keys.
-    resting: BTreeMap<u32, Keyspace>,
+    others: BTreeMap<u32, Keyspace>,
 }
 
 impl Deref for Databases {
@@ -49,101 +49,102 @@ impl DerefMut for Databases {
 
 impl Databases {
     /// The number of the selected database.
-    pub const fn number(&self) -> u32 {
-        self.number
+    pub const fn selected_index(&self) -> u32 {
+        self.selected_index
     }
 
     /// Selects a database; the caller checks that the number is allowed.
     #[inline]
     pub fn select(&mut self, number: u32) {
-        if number != self.number {
-            self.exchange(number);
+        if number != self.selected_index {
+            self.switch_to(number);
         }
     }
 
     #[cold]
-    fn exchange(&mut self, number: u32) {
-        let mut next = self.resting.remove(&number).unwrap_or_default();
+    fn switch_to(&mut self, number: u32) {
+        let mut next = self.others.remove(&number).unwrap_or_default();
         next.dirty = self.selected.dirty;
-        next.fresh = self.selected.fresh.take();
+        next.new_keys = self.selected.new_keys.take();
         next.packing = self.selected.packing;
-        let rest = mem::replace(&mut self.selected, next);
-        if !rest.is_empty() {
-            self.resting.insert(self.number, rest);
+        let previous = mem::replace(&mut self.selected, next);
+        if !previous.is_empty() {
+            self.others.insert(self.selected_index, previous);
         }
-        self.number = number;
+        self.selected_index = number;
     }
 
     /// A database, if it is selected or has keys.
-    pub fn of(&self, number: u32) -> Option<&Keyspace> {
-        if number == self.number { Some(&self.selected) } else { self.resting.get(&number) }
+    pub fn database(&self, number: u32) -> Option<&Keyspace> {
+        if number == self.selected_index { Some(&self.selected) } else { self.others.get(&number) }
     }
 
-    /// Those that have keys, with their numbers, ascending.
-    pub fn each(&self) -> impl Iterator<Item = (u32, &Keyspace)> {
+    /// The non-empty databases with their indexes, ascending.
+    pub fn iter_databases(&self) -> impl Iterator<Item = (u32, &Keyspace)> {
         let (below, above) = (
-            self.resting.iter().take_while(|(number, _)| **number < self.number),
-            self.resting.iter().skip_while(|(number, _)| **number < self.number),
+            self.others.iter().take_while(|(number, _)| **number < self.selected_index),
+            self.others.iter().skip_while(|(number, _)| **number < self.selected_index),
         );
-        let selected = (!self.selected.is_empty()).then_some((self.number, &self.selected));
-        let named = |(number, keys): (&u32, _)| (*number, keys);
-        below.map(named).chain(selected).chain(above.map(named))
+        let selected = (!self.selected.is_empty()).then_some((self.selected_index, &self.selected));
+        let with_index = |(number, keys): (&u32, _)| (*number, keys);
+        below.map(with_index).chain(selected).chain(above.map(with_index))
     }
 
     /// Number of keys of all databases.
     pub fn total_len(&self) -> usize {
-        self.each().map(|(_, keys)| keys.len()).sum()
+        self.iter_databases().map(|(_, keys)| keys.len()).sum()
     }
 
     /// Estimated memory of all databases in bytes.
     pub fn total_memory(&self) -> u64 {
-        self.selected.memory() + self.resting.values().map(Keyspace::memory).sum::<u64>()
+        self.selected.memory() + self.others.values().map(Keyspace::memory).sum::<u64>()
     }
 
     /// When the first key of all databases expires.
     pub fn next_expiry_of_all(&self) -> Option<UnixMillis> {
-        let resting = self.resting.values().filter_map(Keyspace::next_expiry);
-        self.selected.next_expiry().into_iter().chain(resting).min()
+        let others = self.others.values().filter_map(Keyspace::next_expiry);
+        self.selected.next_expiry().into_iter().chain(others).min()
     }
 
     /// Deletes everything in every database.
     pub fn clear_all(&mut self) {
-        let resting: usize = mem::take(&mut self.resting).values().map(Keyspace::len).sum();
-        self.selected.dirty += resting as u64;
+        let others: usize = mem::take(&mut self.others).values().map(Keyspace::len).sum();
+        self.selected.dirty += others as u64;
         self.selected.clear();
     }
 
-    /// Takes over everything that `other` holds, in place of what was here.
+    /// Replaces the contents of all databases with those of `other`.
     pub fn replace_all_with(&mut self, mut other: Self) {
-        other.select(self.number);
+        other.select(self.selected_index);
         self.clear_all();
-        self.resting = mem::take(&mut other.resting);
+        self.others = mem::take(&mut other.others);
         self.selected.replace_with(other.selected);
     }
 
-    /// Exchanges what two databases hold.
-    pub fn swap(&mut self, one: u32, other: u32) {
-        let selected = self.number;
+    /// Swaps the contents of two databases.
+    pub fn swap(&mut self, a: u32, b: u32) {
+        let selected = self.selected_index;
         // Once one of them is selected, only numbers are exchanged.
-        self.select(one);
-        if let Some(keys) = self.resting.remove(&other) {
-            self.resting.insert(one, keys);
+        self.select(a);
+        if let Some(keys) = self.others.remove(&b) {
+            self.others.insert(a, keys);
         }
-        self.number = other;
-        // What `one` names now rests, or is empty; `selected` may be either.
+        self.selected_index = b;
+        // Restore the selection, which may be either of the two.
         self.select(selected);
     }
 
-    /// The keys and values of all databases, to be read elsewhere while these go on changing.
+    /// A point-in-time copy of each non-empty database, with its index and number of keys with a
+    /// TTL.
     pub fn freeze_all(&self) -> Vec<(u32, u64, Keyspace)> {
-        let still =
+        let freeze =
             |(number, keys): (u32, &Keyspace)| (number, keys.expiring_len() as u64, keys.freeze());
-        self.each().map(still).collect()
+        self.iter_databases().map(freeze).collect()
     }
 
-    /// Identifies the content of all databases, see [`Keyspace::digest`].
+    /// A hash of the contents of all databases; see [`Keyspace::digest`].
     pub fn digest_of_all(&self) -> u64 {
-        self.each().fold(0, |sum, (number, keys)| {
+        self.iter_databases().fold(0, |sum, (number, keys)| {
             let digest = keys.digest();
             if number == 0 {
                 return digest;
@@ -155,11 +156,11 @@ impl Databases {
         })
     }
 
-    /// The sum of all databases as DEBUG DIGEST has it.
-    pub fn sum_of_all(&self) -> Sum {
-        let mut all = Sum::default();
-        self.each().for_each(|(number, keys)| all.database(number, keys));
-        all
+    /// The result of DEBUG DIGEST.
+    pub fn debug_digest(&self) -> DebugDigest {
+        let mut digest = DebugDigest::default();
+        self.iter_databases().for_each(|(number, keys)| digest.add_database(number, keys));
+        digest
     }
 }
 
@@ -170,81 +171,100 @@ mod tests {
     use super::*;
     use crate::{server::store::Value, slot::key_slot};
 
-    fn put(all: &mut Databases, number: u32, key: &[u8]) {
-        let was = all.number();
-        all.select(number);
-        all.insert(key_slot(key), key, Value::str(key), None);
-        all.select(was);
+    fn put(databases: &mut Databases, number: u32, key: &[u8]) {
+        let selected = databases.selected_index();
+        databases.select(number);
+        databases.insert(key_slot(key), key, Value::str(key), None);
+        databases.select(selected);
     }
 
-    fn held(all: &Databases) -> String {
-        let one = |(number, keys): (u32, &Keyspace)| {
+    fn contents(databases: &Databases) -> String {
+        let describe = |(number, keys): (u32, &Keyspace)| {
             let names = keys.iter().map(|(key, ..)| String::from_utf8_lossy(key).into_owned());
             alloc::format!("{number}:{}", names.collect::<Vec<_>>().join(","))
         };
-        all.each().map(one).collect::<Vec<_>>().join(" ")
+        databases.iter_databases().map(describe).collect::<Vec<_>>().join(" ")
     }
 
-    fn some() -> Databases {
-        let mut all = Databases::default();
+    fn sample() -> Databases {
+        let mut databases = Databases::default();
         for (number, key) in [(0, b"a"), (9, b"c"), (3, b"b")] {
-            put(&mut all, number, key);
+            put(&mut databases, number, key);
         }
-        all
+        databases
     }
 
     #[test]
-    fn they_are_told_in_order_whichever_is_selected() {
-        let mut all = some();
+    fn iteration_order_is_independent_of_the_selection() {
+        let mut databases = sample();
         for number in [0, 3, 9, 5, 12, 0] {
-            all.select(number);
-            assert_eq!(held(&all), "0:a 3:b 9:c");
-            assert_eq!((all.total_len(), all.dirty()), (3, 3), "changes are counted for all");
+            databases.select(number);
+            assert_eq!(contents(&databases), "0:a 3:b 9:c");
+            assert_eq!(
+                (databases.total_len(), databases.dirty()),
+                (3, 3),
+                "changes are counted for all"
+            );
         }
-        assert_eq!(all.of(4).map(Keyspace::len), None);
+        assert_eq!(databases.database(4).map(Keyspace::len), None);
     }
 
     #[test]
-    fn two_are_exchanged_whichever_is_selected() {
+    fn swap_is_independent_of_the_selection() {
         for number in [0, 3, 9, 5] {
-            let mut all = some();
-            all.select(number);
-            all.swap(0, 9);
-            assert_eq!((held(&all).as_str(), all.number()), ("0:c 3:b 9:a", number));
-            all.swap(3, 5);
-            assert_eq!((held(&all).as_str(), all.number()), ("0:c 5:b 9:a", number));
-            all.swap(7, 5);
-            assert_eq!((held(&all).as_str(), all.number()), ("0:c 7:b 9:a", number));
-            all.swap(7, 7);
-            assert_eq!((held(&all).as_str(), all.number()), ("0:c 7:b 9:a", number));
+            let mut databases = sample();
+            databases.select(number);
+            databases.swap(0, 9);
+            assert_eq!(
+                (contents(&databases).as_str(), databases.selected_index()),
+                ("0:c 3:b 9:a", number)
+            );
+            databases.swap(3, 5);
+            assert_eq!(
+                (contents(&databases).as_str(), databases.selected_index()),
+                ("0:c 5:b 9:a", number)
+            );
+            databases.swap(7, 5);
+            assert_eq!(
+                (contents(&databases).as_str(), databases.selected_index()),
+                ("0:c 7:b 9:a", number)
+            );
+            databases.swap(7, 7);
+            assert_eq!(
+                (contents(&databases).as_str(), databases.selected_index()),
+                ("0:c 7:b 9:a", number)
+            );
         }
     }
 
     #[test]
-    fn all_are_emptied_or_replaced() {
-        let mut all = some();
-        all.select(3);
-        let dirty = all.dirty();
-        all.replace_all_with(some());
-        assert_eq!((held(&all).as_str(), all.number()), ("0:a 3:b 9:c", 3));
-        assert!(all.dirty() > dirty);
-        all.clear_all();
-        assert_eq!((held(&all), all.number(), all.total_memory()), (String::new(), 3, 0));
+    fn clear_and_replace_affect_all_databases() {
+        let mut databases = sample();
+        databases.select(3);
+        let dirty = databases.dirty();
+        databases.replace_all_with(sample());
+        assert_eq!((contents(&databases).as_str(), databases.selected_index()), ("0:a 3:b 9:c", 3));
+        assert!(databases.dirty() > dirty);
+        databases.clear_all();
+        assert_eq!(
+            (contents(&databases), databases.selected_index(), databases.total_memory()),
+            (String::new(), 3, 0)
+        );
     }
 
     #[test]
-    fn sums_are_those_of_a_real_server() {
-        assert_eq!(Databases::default().sum_of_all(), Sum::default());
-        let mut all = Databases::default();
-        put(&mut all, 0, b"a");
-        put(&mut all, 3, b"b");
+    fn digests_match_redis() {
+        assert_eq!(Databases::default().debug_digest(), DebugDigest::default());
+        let mut databases = Databases::default();
+        put(&mut databases, 0, b"a");
+        put(&mut databases, 3, b"b");
         let both = "23eec600807d5a583684d1c88fc19b1756339083";
-        assert_eq!(all.sum_of_all().to_string(), both);
-        all.select(3);
-        assert_eq!(all.sum_of_all().to_string(), both);
-        assert_ne!(all.digest_of_all(), {
-            all.swap(0, 3);
-            all.digest_of_all()
+        assert_eq!(databases.debug_digest().to_string(), both);
+        databases.select(3);
+        assert_eq!(databases.debug_digest().to_string(), both);
+        assert_ne!(databases.digest_of_all(), {
+            databases.swap(0, 3);
+            databases.digest_of_all()
         });
     }
 }

@@ -1,6 +1,7 @@
-//! `Entry`: what a key holds, and until when.
+//! The value and expiry time of a key.
 //!
-//! Only a key that expires pays for the time, with an allocation of its own. That makes all others a quarter smaller.
+//! Only keys with a TTL store a time, in a separate allocation. This makes all other entries a
+//! quarter smaller.
 
 use alloc::boxed::Box;
 use core::mem;
@@ -11,14 +12,13 @@ use crate::time::UnixMillis;
 /// A value and its expiry.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Entry {
-    /// It stays until it is deleted.
+    /// A value without a TTL.
     Persistent(Value),
-    /// It expires at this time.
+    /// A value and its expiry time.
     Volatile(Box<(Value, UnixMillis)>),
 }
 
 impl Entry {
-    /// Without a time it never expires.
     pub fn new(value: Value, expire: Option<UnixMillis>) -> Self {
         match expire {
             None => Self::Persistent(value),
@@ -26,7 +26,6 @@ impl Entry {
         }
     }
 
-    /// The value.
     pub fn value(&self) -> &Value {
         match self {
             Self::Persistent(value) => value,
@@ -34,7 +33,6 @@ impl Entry {
         }
     }
 
-    /// The value, to be changed.
     pub(super) fn value_mut(&mut self) -> &mut Value {
         match self {
             Self::Persistent(value) => value,
@@ -42,7 +40,7 @@ impl Entry {
         }
     }
 
-    /// When it expires.
+    /// The expiry time, if any.
     pub fn expire(&self) -> Option<UnixMillis> {
         match self {
             Self::Persistent(_) => None,
@@ -50,7 +48,6 @@ impl Entry {
         }
     }
 
-    /// Whether it has expired.
     pub fn is_expired(&self, now: UnixMillis) -> bool {
         self.expire().is_some_and(|at| at < now)
     }
@@ -77,12 +74,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_expiry_takes_no_room_beside_the_value() {
+    fn entry_is_no_larger_than_its_value() {
         assert_eq!(size_of::<Entry>(), size_of::<Value>());
     }
 
     #[test]
-    fn the_value_outlives_changes_of_its_expiry() {
+    fn changing_the_expiry_preserves_the_value() {
         let mut entry = Entry::new(Value::str(b"kept"), None);
         let mut before = None;
         for expire in [Some(UnixMillis(5)), Some(UnixMillis(0)), None, None] {

@@ -1,12 +1,12 @@
-//! Glob patterns of KEYS, SCAN and CONFIG GET: `*`, `?`, `[a-z]`, `[^x]`, and `\` before any.
+//! Glob patterns of KEYS, SCAN and CONFIG GET: `*`, `?`, `[a-z]`, `[^x]`, and `\` as an escape.
 //!
 //! Matching goes back to the last `*` only, so it needs no recursion, and a hostile pattern costs
 //! at most pattern length times text length.
 
-/// Whether `text` matches `pattern`; letters compare exactly.
+/// Whether `text` matches `pattern`, case-sensitively.
 pub(crate) fn glob(pattern: &[u8], text: &[u8]) -> bool {
     let (mut p, mut t) = (0, 0);
-    // Where to go on if what follows the last star does not fit: (after the star, text position).
+    // The backtracking point: the pattern position after the last star, and the text position.
     let mut star: Option<(usize, usize)> = None;
     while t < text.len() {
         if pattern.get(p) == Some(&b'*') {
@@ -14,7 +14,7 @@ pub(crate) fn glob(pattern: &[u8], text: &[u8]) -> bool {
             p += 1;
             continue;
         }
-        match one(&pattern[p.min(pattern.len())..], text[t]) {
+        match match_byte(&pattern[p.min(pattern.len())..], text[t]) {
             Some(used) => {
                 p += used;
                 t += 1;
@@ -32,19 +32,19 @@ pub(crate) fn glob(pattern: &[u8], text: &[u8]) -> bool {
     pattern[p.min(pattern.len())..].iter().all(|b| *b == b'*')
 }
 
-/// Matches one byte with the element at the head of `pattern`; the element's length.
-fn one(pattern: &[u8], byte: u8) -> Option<usize> {
+/// Matches `byte` against the first element of `pattern`. Returns the element's length.
+fn match_byte(pattern: &[u8], byte: u8) -> Option<usize> {
     match pattern {
         [] => None,
         [b'?', ..] => Some(1),
         [b'\\', escaped, ..] => (*escaped == byte).then_some(2),
-        [b'[', rest @ ..] => class(rest, byte).map(|used| used + 1),
+        [b'[', rest @ ..] => match_class(rest, byte).map(|used| used + 1),
         [plain, ..] => (*plain == byte).then_some(1),
     }
 }
 
 /// Matches a class whose `[` is already read; an unclosed one ends with the pattern.
-fn class(rest: &[u8], byte: u8) -> Option<usize> {
+fn match_class(rest: &[u8], byte: u8) -> Option<usize> {
     let negated = rest.first() == Some(&b'^');
     let mut at = usize::from(negated);
     let mut hit = false;
@@ -78,7 +78,7 @@ mod tests {
     use super::glob;
 
     #[test]
-    fn patterns_fit_as_in_redis() {
+    fn patterns_match_like_redis() {
         let cases: [(&str, &str, bool); 22] = [
             ("*", "", true),
             ("*", "anything", true),
@@ -103,8 +103,8 @@ mod tests {
             ("[\\]]", "]", true),
             ("*a*a*a*b", "aaaaaaaaaaaaaaaaaaaaaaaa", false),
         ];
-        for (pattern, text, fits) in cases {
-            assert_eq!(glob(pattern.as_bytes(), text.as_bytes()), fits, "{pattern} {text}");
+        for (pattern, text, expected) in cases {
+            assert_eq!(glob(pattern.as_bytes(), text.as_bytes()), expected, "{pattern} {text}");
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Hashes: fields with values.
 //!
-//! Small ones are packed (fields and values in turn, in the order of their arrival, looked through
-//! from the front); larger ones are a table in insertion order. The limits are those of Redis,
-//! because OBJECT ENCODING shows which of the two it is.
+//! A small hash is packed as alternating fields and values in insertion order, and searched
+//! linearly. A larger one is an insertion-ordered table. The limits match Redis, because OBJECT
+//! ENCODING exposes the choice.
 
 use alloc::boxed::Box;
 
@@ -12,82 +12,80 @@ use indexmap::IndexMap;
 use super::{Digest, pack::Pack, scan};
 use crate::config::Packing;
 
-/// What a pair costs in a table beside its bytes; a constant, so that it is the same everywhere.
-const PAIR: u64 = 64;
+/// The estimated overhead of a table entry. It is a constant so that all platforms agree.
+const ENTRY_OVERHEAD: u64 = 64;
 
 type Table = IndexMap<Box<[u8]>, Box<[u8]>, FixedState>;
 
 /// Fields with values.
 #[derive(Clone, Debug)]
 pub(crate) struct Hash {
-    form: Form,
+    repr: Repr,
     bytes: u64,
-    /// Pairs that may be packed, and bytes of a field or value.
+    /// The limits of the packed encoding: entries, and bytes per field or value.
     max: (usize, usize),
 }
 
 impl Default for Hash {
     fn default() -> Self {
         let max = (Packing::DEFAULT.hash_entries, Packing::DEFAULT.hash_bytes);
-        Self { form: Form::default(), bytes: 0, max }
+        Self { repr: Repr::default(), bytes: 0, max }
     }
 }
 
-/// Equal forms with equal content.
+/// Compares both encoding and contents.
 impl PartialEq for Hash {
     fn eq(&self, other: &Self) -> bool {
-        self.form == other.form
+        self.repr == other.repr
     }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Form {
+enum Repr {
     Packed(Pack),
     Table(Table),
 }
 
-impl Default for Form {
+impl Default for Repr {
     fn default() -> Self {
         Self::Packed(Pack::default())
     }
 }
 
 impl Hash {
-    /// How many fields.
+    /// The number of fields.
     pub fn len(&self) -> usize {
-        match &self.form {
-            Form::Packed(pack) => pack.len() / 2,
-            Form::Table(table) => table.len(),
+        match &self.repr {
+            Repr::Packed(pack) => pack.len() / 2,
+            Repr::Table(table) => table.len(),
         }
     }
 
-    /// Whether there is no field.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// What OBJECT ENCODING answers.
+    /// The name reported by OBJECT ENCODING.
     pub const fn encoding(&self) -> &'static str {
-        match self.form {
-            Form::Packed(_) => "listpack",
-            Form::Table(_) => "hashtable",
+        match self.repr {
+            Repr::Packed(_) => "listpack",
+            Repr::Table(_) => "hashtable",
         }
     }
 
-    /// Whether it is small enough to stand in one piece.
     pub const fn is_packed(&self) -> bool {
-        matches!(self.form, Form::Packed(_))
+        matches!(self.repr, Repr::Packed(_))
     }
 
-    /// Its bytes in memory, for estimates.
+    /// The estimated memory usage in bytes.
     pub const fn size(&self) -> u64 {
         self.bytes
     }
 
     /// The value of a field.
     pub fn get(&self, field: &[u8]) -> Option<&[u8]> {
-        match &self.form {
-            Form::Packed(pack) => {
+        match &self.repr {
+            Repr::Packed(pack) => {
                 let mut items = pack.iter();
                 while let (Some(name), Some(value)) = (items.next(), items.next()) {
                     if name.bytes == field {
@@ -96,13 +94,13 @@ impl Hash {
                 }
                 None
             }
-            Form::Table(table) => table.get(field).map(|value| &**value),
+            Repr::Table(table) => table.get(field).map(|value| &**value),
         }
     }
 
-    /// Sets a field; whether it is new.
+    /// Sets a field. Returns whether it is new.
     pub fn insert(&mut self, field: &[u8], value: &[u8]) -> bool {
-        if let Form::Packed(pack) = &mut self.form {
+        if let Repr::Packed(pack) = &mut self.repr {
             if field.len() <= self.max.1 && value.len() <= self.max.1 {
                 let old = pack_find(pack, field);
                 match old {
@@ -114,13 +112,13 @@ impl Hash {
                 }
                 self.bytes = pack.size() as u64;
                 if pack.len() / 2 > self.max.0 {
-                    self.spread();
+                    self.convert_to_table();
                 }
                 return old.is_none();
             }
-            self.spread();
+            self.convert_to_table();
         }
-        let Form::Table(table) = &mut self.form else { return false };
+        let Repr::Table(table) = &mut self.repr else { return false };
         match table.get_mut(field) {
             Some(old) => {
                 self.bytes = self.bytes - old.len() as u64 + value.len() as u64;
@@ -128,36 +126,35 @@ impl Hash {
                 false
             }
             None => {
-                self.bytes += pair(field, value);
+                self.bytes += entry_size(field, value);
                 table.insert(Box::from(field), Box::from(value));
                 true
             }
         }
     }
 
-    /// Takes a field away; whether it was there.
+    /// Removes a field. Returns whether it existed.
     pub fn remove(&mut self, field: &[u8]) -> bool {
-        match &mut self.form {
-            Form::Packed(pack) => {
+        match &mut self.repr {
+            Repr::Packed(pack) => {
                 let Some((from, _, to)) = pack_find(pack, field) else { return false };
                 pack.remove(from, to, 2);
                 self.bytes = pack.size() as u64;
                 true
             }
-            Form::Table(table) => {
+            Repr::Table(table) => {
                 let Some((field, value)) = table.swap_remove_entry(field) else { return false };
-                self.bytes -= pair(&field, &value);
+                self.bytes -= entry_size(&field, &value);
                 true
             }
         }
     }
 
-    /// All fields with their values, in order of arrival (a removal from a table moves the last one
-    /// into the gap).
+    /// All fields and values in insertion order, except that a table removes with `swap_remove`.
     pub fn iter(&self) -> impl Iterator<Item = (&[u8], &[u8])> + '_ {
-        let (pack, table) = match &self.form {
-            Form::Packed(pack) => (Some(pack), None),
-            Form::Table(table) => (None, Some(table)),
+        let (pack, table) = match &self.repr {
+            Repr::Packed(pack) => (Some(pack), None),
+            Repr::Table(table) => (None, Some(table)),
         };
         let mut items = pack.map(Pack::iter);
         let packed = core::iter::from_fn(move || {
@@ -168,21 +165,21 @@ impl Hash {
     }
 
     /// Pair number `index` of [`Self::iter`].
-    pub fn at(&self, index: usize) -> Option<(&[u8], &[u8])> {
-        match &self.form {
-            Form::Packed(_) => self.iter().nth(index),
-            Form::Table(table) => table.get_index(index).map(|(field, value)| (&**field, &**value)),
+    pub fn get_index(&self, index: usize) -> Option<(&[u8], &[u8])> {
+        match &self.repr {
+            Repr::Packed(_) => self.iter().nth(index),
+            Repr::Table(table) => table.get_index(index).map(|(field, value)| (&**field, &**value)),
         }
     }
 
-    /// One step of HSCAN; the next cursor.
+    /// Runs one step of HSCAN and returns the next cursor.
     pub fn scan(&self, cursor: u64, count: usize, mut visit: impl FnMut(&[u8], &[u8])) -> u64 {
-        match &self.form {
-            Form::Packed(_) => {
+        match &self.repr {
+            Repr::Packed(_) => {
                 self.iter().for_each(|(field, value)| visit(field, value));
                 0
             }
-            Form::Table(table) => scan::down(cursor, count, table.len(), |at| {
+            Repr::Table(table) => scan::descending(cursor, count, table.len(), |at| {
                 if let Some((field, value)) = table.get_index(at) {
                     visit(field, value);
                 }
@@ -190,41 +187,41 @@ impl Hash {
         }
     }
 
-    /// Takes its content into a digest; order and form do not count.
-    pub(super) fn feed(&self, hash: &mut Digest) {
+    /// Hashes the contents, ignoring order and encoding.
+    pub(super) fn hash_into(&self, hash: &mut Digest) {
         hash.number(4);
         hash.number(self.iter().fold(0, |sum: u64, (field, value)| {
-            let mut one = Digest::new();
-            one.bytes(field);
-            one.bytes(value);
-            sum.wrapping_add(one.finish())
+            let mut entry = Digest::new();
+            entry.bytes(field);
+            entry.bytes(value);
+            sum.wrapping_add(entry.finish())
         }));
     }
 
-    /// Takes other limits; a pack that is beyond them becomes a table.
-    pub fn limit(&mut self, packing: &Packing) {
+    /// Applies new encoding limits, converting to a table if they are exceeded.
+    pub fn set_limits(&mut self, packing: &Packing) {
         self.max = (packing.hash_entries, packing.hash_bytes);
         let (entries, bytes) = self.max;
         let fits = |(field, value): (&[u8], &[u8])| field.len() <= bytes && value.len() <= bytes;
         if self.is_packed() && (self.len() > entries || !self.iter().all(fits)) {
-            self.spread();
+            self.convert_to_table();
         }
     }
 
-    /// From packed to table; there is no way back.
-    fn spread(&mut self) {
+    /// Converts to a table. A hash is never packed again.
+    fn convert_to_table(&mut self) {
         let table: Table =
             self.iter().map(|(field, value)| (Box::from(field), Box::from(value))).collect();
-        self.bytes = table.iter().map(|(field, value)| pair(field, value)).sum();
-        self.form = Form::Table(table);
+        self.bytes = table.iter().map(|(field, value)| entry_size(field, value)).sum();
+        self.repr = Repr::Table(table);
     }
 }
 
-const fn pair(field: &[u8], value: &[u8]) -> u64 {
-    PAIR + field.len() as u64 + value.len() as u64
+const fn entry_size(field: &[u8], value: &[u8]) -> u64 {
+    ENTRY_OVERHEAD + field.len() as u64 + value.len() as u64
 }
 
-/// Where a field begins, where its value begins, where that ends.
+/// Returns the offsets of a field's start, its value's start, and its value's end.
 fn pack_find(pack: &Pack, field: &[u8]) -> Option<(usize, usize, usize)> {
     let mut items = pack.iter();
     while let (Some(name), Some(value)) = (items.next(), items.next()) {

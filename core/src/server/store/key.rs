@@ -6,11 +6,10 @@
 use alloc::sync::Arc;
 use core::{borrow::Borrow, cmp::Ordering, fmt, ops::Deref};
 
-/// The longest key that needs no allocation: what fits beside the length without making the type
-/// larger than a pointer, a length and a mark.
+/// The longest inline key. It keeps the type as small as a pointer, a length and a tag.
 const SHORT_MAX: usize = 22;
 
-/// The bytes of a key; compared, ordered and hashed as those.
+/// A key, which compares, orders and hashes like its bytes.
 #[derive(Clone)]
 pub(crate) struct Key(Repr);
 
@@ -24,8 +23,8 @@ impl From<&[u8]> for Key {
     fn from(key: &[u8]) -> Self {
         let mut bytes = [0; SHORT_MAX];
         Self(match (bytes.get_mut(..key.len()), u8::try_from(key.len())) {
-            (Some(room), Ok(len)) => {
-                room.copy_from_slice(key);
+            (Some(buf), Ok(len)) => {
+                buf.copy_from_slice(key);
                 Repr::Short { len, bytes }
             }
             _ => Repr::Long(Arc::from(key)),
@@ -95,7 +94,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn short_and_long_keys_are_their_bytes() {
+    fn inline_and_heap_keys_behave_like_bytes() {
         for len in [0, 1, SHORT_MAX - 1, SHORT_MAX, SHORT_MAX + 1, 300] {
             let bytes = vec![b'k'; len];
             let key = Key::from(&bytes[..]);
@@ -105,12 +104,12 @@ mod tests {
         assert!(Key::from(&b"a"[..]) < Key::from(&b"b"[..]));
         assert!(
             Key::from(&b"a"[..]) < Key::from(&[b'a'; 40][..]),
-            "the kind of keeping counts not"
+            "the representation does not affect the order"
         );
     }
 
     #[test]
-    fn a_key_is_three_words() {
+    fn key_is_24_bytes() {
         assert_eq!(size_of::<Key>(), 24);
     }
 }

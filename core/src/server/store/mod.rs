@@ -1,19 +1,18 @@
-//! Keys and values: what a node stores, by slot.
+//! The keyspace: keys and values, grouped by slot.
 //!
 //! Each slot has a map of its own, so that counting, listing, moving and deleting a slot are
 //! cheap, and a slot without keys costs nothing. Maps are in insertion order (removal moves the
 //! last key into the gap), so nothing that is observable depends on hash values: the same commands
 //! give the same order in debug, release and wasm.
 //!
-//! Expiry is a wall time per key. An expired key is *hidden* at once by every read that passes the
-//! clock; the caller has to delete it, because a master must tell its replicas and a replica must
-//! not delete by itself.
+//! Expiry is a wall-clock time per key. Reads that take the current time *hide* an expired key, and
+//! the caller deletes it, because a master must propagate the DEL and a replica must wait for it.
 //!
-//! Not here: types of errors and replies (`command`), payload formats (`formats`).
+//! Errors and replies are in `command`, and serialization formats in `formats`.
 
 mod by_slot;
 mod databases;
-mod dataset;
+mod debug_digest;
 mod entry;
 mod glob;
 mod hash;
@@ -35,7 +34,7 @@ use alloc::{collections::BTreeSet, sync::Arc, vec::Vec};
 
 use by_slot::SlotTable;
 pub(crate) use databases::{Databases, database};
-pub(crate) use dataset::Sum;
+pub(crate) use debug_digest::DebugDigest;
 pub(crate) use entry::Entry;
 pub(crate) use glob::glob;
 pub(crate) use hash::Hash;
@@ -45,16 +44,16 @@ pub(crate) use set::Member;
 pub(crate) use set::Set;
 pub(crate) use slot_export::SlotExport;
 use slot_map::SlotMap;
-pub(crate) use value::{Collection, Kind, Str, Value};
+pub(crate) use value::{Collection, Str, Value, ValueType};
 pub(crate) use zset::ZSet;
 
 use crate::{config::Packing, rng::Rng, slot::Slot, time::UnixMillis};
 
-/// What one key costs beside its bytes, for the memory estimate: map entry, index, allocations.
-/// A constant, so that the estimate is the same on every platform.
+/// The estimated overhead of a key: map entry, index and allocations. It is a constant so that all
+/// platforms agree.
 const OVERHEAD: u64 = 96;
 
-/// All keys of a node.
+/// The keys of one database.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Keyspace {
     slots: SlotTable,
@@ -66,8 +65,8 @@ pub(crate) struct Keyspace {
     len: usize,
     bytes: u64,
     dirty: u64,
-    /// Keys created since they were taken last; `None` while they are not noted.
-    fresh: Option<Vec<Key>>,
+    /// Keys created since the last [`Self::take_new_keys`]; `None` unless tracking is enabled.
+    new_keys: Option<Vec<Key>>,
     /// Limits for packed collections, if ever other than the default.
     packing: Option<Packing>,
 }
@@ -93,8 +92,8 @@ impl Keyspace {
         self.dirty
     }
 
-    /// Sets the count, where single steps would miscount.
-    pub fn recount(&mut self, dirty: u64) {
+    /// Overrides the change counter, for commands that Redis counts differently.
+    pub fn set_dirty(&mut self, dirty: u64) {
         self.dirty = dirty;
     }
 
@@ -108,7 +107,7 @@ impl Keyspace {
         self.slots.get(slot)?.get(key).map(|entry| cost(key, entry.value()))
     }
 
-    /// From now on collections that are written are packed up to these limits.
+    /// Sets the encoding limits for collections written from now on.
     pub fn set_packing(&mut self, packing: Packing) {
         if self.packing.is_some() || packing != Packing::DEFAULT {
             self.packing = Some(packing);
@@ -120,14 +119,14 @@ impl Keyspace {
         self.packing.as_ref()
     }
 
-    /// From now on new keys are noted, or not.
-    pub fn note_fresh(&mut self, wanted: bool) {
-        self.fresh = wanted.then(Vec::new);
+    /// Enables or disables the tracking of new keys.
+    pub fn track_new_keys(&mut self, enabled: bool) {
+        self.new_keys = enabled.then(Vec::new);
     }
 
     /// The keys created since the last call, in order.
     pub fn take_fresh(&mut self) -> Vec<Key> {
-        self.fresh.as_mut().map(core::mem::take).unwrap_or_default()
+        self.new_keys.as_mut().map(core::mem::take).unwrap_or_default()
     }
 
     /// Deletes everything.
@@ -139,15 +138,15 @@ impl Keyspace {
         self.bytes = 0;
     }
 
-    /// Takes over everything that `other` holds, in place of what was here.
+    /// Replaces the contents with those of `other`.
     pub fn replace_with(&mut self, other: Self) {
         let dirty = self.dirty + self.len as u64 + other.dirty;
-        let (fresh, packing) = (self.fresh.take(), self.packing);
-        *self = Self { dirty, fresh, packing, ..other };
+        let (new_keys, packing) = (self.new_keys.take(), self.packing);
+        *self = Self { dirty, new_keys, packing, ..other };
     }
 
-    /// The same keys and values, to be read elsewhere while this goes on changing. What only a
-    /// living keyspace needs is left out, so that it is not copied at the next change.
+    /// A point-in-time copy. It omits the expiry index, so that the next write does not have to
+    /// clone that.
     pub fn freeze(&self) -> Self {
         Self { expiring: Arc::default(), ..self.clone() }
     }
@@ -158,18 +157,18 @@ impl Keyspace {
     }
 
     /// The entry of a key, hidden if it expired by `now`.
-    pub fn live(&self, slot: Slot, key: &[u8], now: UnixMillis) -> Option<&Entry> {
+    pub fn live_entry(&self, slot: Slot, key: &[u8], now: UnixMillis) -> Option<&Entry> {
         self.entry(slot, key).filter(|entry| !entry.is_expired(now))
     }
 
     /// The value of a key, hidden if it expired by `now`.
     pub fn get(&self, slot: Slot, key: &[u8], now: UnixMillis) -> Option<&Value> {
-        self.live(slot, key, now).map(Entry::value)
+        self.live_entry(slot, key, now).map(Entry::value)
     }
 
     /// Whether the key is there but has expired.
     pub fn is_expired(&self, slot: Slot, key: &[u8], now: UnixMillis) -> bool {
-        // Most data sets have few expiries: one comparison spares the look-up.
+        // Most datasets have few expiries, so one comparison usually avoids the lookup.
         self.next_expiry().is_some_and(|soonest| soonest < now)
             && self.entry(slot, key).is_some_and(|entry| entry.is_expired(now))
     }
@@ -177,18 +176,18 @@ impl Keyspace {
     /// Sets a key, replacing value and expiry.
     pub fn insert(&mut self, slot: Slot, key: &[u8], mut value: Value, expire: Option<UnixMillis>) {
         if let Some(packing) = &self.packing {
-            value.confine(packing);
+            value.apply_limits(packing);
         }
         self.dirty += 1;
         self.bytes += cost(key, &value);
-        let map = self.slots.get_or_make(slot);
+        let map = self.slots.get_or_insert(slot);
         if let Some((name, entry)) = map.get_mut(key) {
             self.bytes -= cost(name, entry.value());
             *entry.value_mut() = value;
             if entry.expire() != expire {
                 let name = Key::clone(name);
                 let old = entry.replace_expire(expire);
-                self.reschedule(slot, &name, old, expire);
+                self.update_expiry_index(slot, &name, old, expire);
             }
             return;
         }
@@ -196,8 +195,8 @@ impl Keyspace {
         if let Some(at) = expire {
             Arc::make_mut(&mut self.expiring).insert((at, slot, Key::clone(&name)));
         }
-        if let Some(fresh) = &mut self.fresh {
-            fresh.push(Key::clone(&name));
+        if let Some(new_keys) = &mut self.new_keys {
+            new_keys.push(Key::clone(&name));
         }
         map.append(name, Entry::new(value, expire));
         self.len += 1;
@@ -212,41 +211,41 @@ impl Keyspace {
     ) -> Option<R> {
         let (_, entry) = self.slots.get_mut(slot)?.get_mut(key)?;
         self.bytes -= entry.value().size();
-        let answer = change(entry.value_mut());
+        let result = change(entry.value_mut());
         self.bytes += entry.value().size();
         self.dirty += 1;
-        Some(answer)
+        Some(result)
     }
 
-    /// Sets, moves or takes away the expiry of a key; false when the key is not there.
+    /// Sets or clears the expiry of a key. Returns `false` if the key does not exist.
     pub fn set_expiry(&mut self, slot: Slot, key: &[u8], expire: Option<UnixMillis>) -> bool {
         let found = self.slots.get_mut(slot).and_then(|map| map.get_mut(key));
         let Some((name, entry)) = found else { return false };
         let name = Key::clone(name);
         let old = entry.replace_expire(expire);
-        self.reschedule(slot, &name, old, expire);
+        self.update_expiry_index(slot, &name, old, expire);
         self.dirty += 1;
         true
     }
 
-    /// Deletes a key; what it held.
+    /// Deletes a key and returns its entry.
     pub fn remove(&mut self, slot: Slot, key: &[u8]) -> Option<Entry> {
         let map = self.slots.get_mut(slot)?;
         let (name, entry) = map.swap_remove(key)?;
         if map.is_empty() {
             self.slots.remove(slot);
         }
-        self.reschedule(slot, &name, entry.expire(), None);
-        self.forget(&name, &entry);
+        self.update_expiry_index(slot, &name, entry.expire(), None);
+        self.account_removal(&name, &entry);
         Some(entry)
     }
 
-    /// Deletes all keys of a slot; how many there were.
+    /// Deletes all keys of a slot and returns their number.
     pub fn remove_slot(&mut self, slot: Slot) -> usize {
         let Some(map) = self.slots.remove(slot) else { return 0 };
         for (name, entry) in map.iter() {
-            self.reschedule(slot, name, entry.expire(), None);
-            self.forget(name, entry);
+            self.update_expiry_index(slot, name, entry.expire(), None);
+            self.account_removal(name, entry);
         }
         map.len()
     }
@@ -275,14 +274,14 @@ impl Keyspace {
             .map(|(name, entry)| (name, entry.value(), entry.expire()))
     }
 
-    /// A key drawn evenly, expired or not.
+    /// A uniformly random key, which may be expired.
     pub fn random(&self, rng: &mut Rng) -> Option<(Slot, &Key)> {
         if self.is_empty() {
             return None;
         }
         let mut at = rng.index(self.len);
         for (slot, map) in self.slots.iter() {
-            match map.at(at) {
+            match map.get_index(at) {
                 Some((name, _)) => return Some((slot, name)),
                 None => at -= map.len(),
             }
@@ -290,22 +289,22 @@ impl Keyspace {
         None
     }
 
-    /// When the first key expires: nothing has to be done before.
+    /// The earliest expiry time of any key.
     pub fn next_expiry(&self) -> Option<UnixMillis> {
         self.expiring.first().map(|(at, _, _)| *at)
     }
 
-    /// Deletes up to `budget` expired keys, soonest first, and names them: a master tells its
-    /// replicas. Replicas do not call it.
+    /// Deletes up to `budget` expired keys, earliest first, and returns them for propagation. Only
+    /// masters call this.
     pub fn expire_some(&mut self, now: UnixMillis, budget: usize) -> Vec<(Slot, Key)> {
-        let mut gone = Vec::new();
-        while gone.len() < budget {
+        let mut expired = Vec::new();
+        while expired.len() < budget {
             let due = self.expiring.first().filter(|(at, _, _)| *at < now);
             let Some((_, slot, name)) = due.cloned() else { break };
             self.remove(slot, &name);
-            gone.push((slot, name));
+            expired.push((slot, name));
         }
-        gone
+        expired
     }
 
     /// Mean time to live of the keys that expire, in ms (`avg_ttl` of INFO).
@@ -314,19 +313,18 @@ impl Keyspace {
         sum.checked_div(self.expiring.len() as u64).unwrap_or(0)
     }
 
-    /// Identifies the content: equal for equal keys, values and expiries in whatever order they
-    /// came, on every platform.
+    /// A hash of all keys, values and expiries that is independent of insertion order and platform.
     pub fn digest(&self) -> u64 {
         self.iter().fold(0, |sum: u64, (name, value, expire)| {
             let mut hash = Digest::new();
             hash.bytes(name);
-            value.feed(&mut hash);
+            value.hash_into(&mut hash);
             hash.number(expire.map_or(u64::MAX, |at| at.0));
             sum.wrapping_add(hash.finish())
         })
     }
 
-    fn reschedule(
+    fn update_expiry_index(
         &mut self,
         slot: Slot,
         name: &Key,
@@ -345,7 +343,7 @@ impl Keyspace {
         }
     }
 
-    fn forget(&mut self, name: &[u8], entry: &Entry) {
+    fn account_removal(&mut self, name: &[u8], entry: &Entry) {
         self.len -= 1;
         self.bytes -= cost(name, entry.value());
         self.dirty += 1;
@@ -356,7 +354,7 @@ fn cost(key: &[u8], value: &Value) -> u64 {
     OVERHEAD + key.len() as u64 + value.size()
 }
 
-/// FNV-1a with a final mix: always the same, which no hash map's hasher promises.
+/// FNV-1a with a final mix. Unlike a hash map's hasher, its output is stable.
 #[derive(Debug)]
 struct Digest(u64);
 
@@ -378,7 +376,7 @@ impl Digest {
         }
     }
 
-    /// The sum over all keys must not let bits cancel, so each hash is spread first.
+    /// Mixes the bits, so that differences do not cancel in the sum over all keys.
     const fn finish(&self) -> u64 {
         let mut x = self.0;
         x = (x ^ (x >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);

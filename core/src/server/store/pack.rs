@@ -1,13 +1,13 @@
-//! Small elements one after the other in one allocation: what hashes, sorted sets and the pieces of
-//! lists are made of.
+//! A sequence of small elements in one allocation, like a listpack. Used by hashes, sorted sets and
+//! list nodes.
 //!
 //! ```text
 //! length  bytes …  length backwards     length  bytes …  length backwards     …
 //! ```
 //!
-//! A length takes 7 bits a byte, lowest first, the top bit saying that more follow; behind the
-//! bytes it stands mirrored, so that the elements can be read from either end. A *place* is the
-//! offset of an element's first byte; it stays good until something before it changes.
+//! A length is a little-endian varint. It is repeated in reverse after the element, so that the
+//! sequence can be read from either end. The *offset* of an element stays valid until an earlier
+//! element changes.
 
 use alloc::vec::Vec;
 
@@ -18,72 +18,70 @@ pub(super) struct Pack {
     count: usize,
 }
 
-/// One element with where it stands.
+/// An element and its byte range.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Item<'a> {
-    /// Where it begins.
+    /// The offset of this element.
     pub from: usize,
-    /// Where the next one begins.
+    /// The offset of the next element.
     pub to: usize,
-    /// Its bytes.
     pub bytes: &'a [u8],
 }
 
 impl Pack {
-    /// How many elements.
+    /// The number of elements.
     pub const fn len(&self) -> usize {
         self.count
     }
 
-    /// How many bytes they take.
+    /// The encoded size in bytes.
     pub const fn size(&self) -> usize {
         self.bytes.len()
     }
 
-    /// How many bytes an element of `len` bytes would take.
-    pub const fn cost(len: usize) -> usize {
-        len + 2 * header(len)
+    /// The encoded size of an element of `len` bytes.
+    pub const fn encoded_size(len: usize) -> usize {
+        len + 2 * header_len(len)
     }
 
-    /// The elements from first to last; also from last to first.
     pub fn iter(&self) -> Items<'_> {
         Items { bytes: &self.bytes, from: 0, to: self.bytes.len() }
     }
 
     /// Appends an element.
     pub fn push(&mut self, item: &[u8]) {
-        self.bytes.reserve(Self::cost(item.len()));
+        self.bytes.reserve(Self::encoded_size(item.len()));
         write_length(item.len(), &mut self.bytes);
         self.bytes.extend_from_slice(item);
-        let mark = self.bytes.len();
+        let start = self.bytes.len();
         write_length(item.len(), &mut self.bytes);
-        self.bytes[mark..].reverse();
+        self.bytes[start..].reverse();
         self.count += 1;
     }
 
-    /// Puts an element before the one at place `at` (or at the end).
+    /// Inserts an element before the one at offset `at`, or at the end.
     pub fn insert(&mut self, at: usize, item: &[u8]) {
         if at >= self.bytes.len() {
             return self.push(item);
         }
-        self.write(at, at, item);
+        self.splice(at, at, item);
         self.count += 1;
     }
 
-    /// Puts `item` where an element stands from `from` to `to`.
+    /// Replaces the element in the byte range `from..to`.
     pub fn replace(&mut self, from: usize, to: usize, item: &[u8]) {
-        self.write(from, to, item);
+        self.splice(from, to, item);
     }
 
-    /// Takes out the `items` elements that stand from `from` to `to`.
+    /// Removes the byte range `from..to`, which holds `items` elements.
     pub fn remove(&mut self, from: usize, to: usize, items: usize) {
         self.bytes.drain(from..to);
         self.count -= items;
     }
 
-    /// The place of element number `index`, or the end.
-    pub fn place(&self, index: usize) -> usize {
-        // From the nearer end.
+    /// The offset of the element at `index`, or the end.
+    pub fn offset_of(&self, index: usize) -> usize {
+        // Walk from the nearer end.
         if index >= self.count {
             self.bytes.len()
         } else if index <= self.count / 2 {
@@ -93,17 +91,17 @@ impl Pack {
         }
     }
 
-    /// Cuts it in two before element number `index`; the second part.
+    /// Splits off the elements from `index` on.
     pub fn split_off(&mut self, index: usize) -> Self {
-        let at = self.place(index);
+        let at = self.offset_of(index);
         let tail = Self { bytes: self.bytes.split_off(at), count: self.count - index };
         self.count = index;
         tail
     }
 
-    /// Makes room of `item`'s size out of `from..to` and writes it there.
-    fn write(&mut self, from: usize, to: usize, item: &[u8]) {
-        let need = Self::cost(item.len());
+    /// Replaces the byte range `from..to` with the encoded `item`.
+    fn splice(&mut self, from: usize, to: usize, item: &[u8]) {
+        let need = Self::encoded_size(item.len());
         let old = self.bytes.len();
         let new = old - (to - from) + need;
         if new > old {
@@ -120,7 +118,7 @@ impl Pack {
     }
 }
 
-/// Elements from either end.
+/// A double-ended iterator over a [`Pack`].
 #[derive(Clone, Debug)]
 pub(super) struct Items<'a> {
     bytes: &'a [u8],
@@ -137,8 +135,8 @@ impl<'a> Iterator for Items<'a> {
         }
         let len = read_length(self.bytes[self.from..].iter());
         let from = self.from;
-        let start = from + header(len);
-        self.from = from + Pack::cost(len);
+        let start = from + header_len(len);
+        self.from = from + Pack::encoded_size(len);
         Some(Item { from, to: self.from, bytes: &self.bytes[start..start + len] })
     }
 }
@@ -150,14 +148,14 @@ impl DoubleEndedIterator for Items<'_> {
         }
         let len = read_length(self.bytes[..self.to].iter().rev());
         let to = self.to;
-        let end = to - header(len);
-        self.to = to - Pack::cost(len);
+        let end = to - header_len(len);
+        self.to = to - Pack::encoded_size(len);
         Some(Item { from: self.to, to, bytes: &self.bytes[end - len..end] })
     }
 }
 
-/// Bytes that a length takes.
-const fn header(len: usize) -> usize {
+/// The encoded size of a length.
+const fn header_len(len: usize) -> usize {
     let mut rest = len >> 7;
     let mut bytes = 1;
     while rest > 0 {
@@ -178,13 +176,13 @@ fn read_length<'a>(bytes: impl Iterator<Item = &'a u8>) -> usize {
     len
 }
 
-fn length_bytes(len: usize, room: &mut [u8; 10]) -> usize {
+fn length_bytes(len: usize, buf: &mut [u8; 10]) -> usize {
     let mut rest = len;
     let mut used = 0;
     loop {
         let low = rest.to_le_bytes()[0] & 0x7F;
         rest >>= 7;
-        room[used] = if rest > 0 { low | 0x80 } else { low };
+        buf[used] = if rest > 0 { low | 0x80 } else { low };
         used += 1;
         if rest == 0 {
             return used;
@@ -193,9 +191,9 @@ fn length_bytes(len: usize, room: &mut [u8; 10]) -> usize {
 }
 
 fn write_length(len: usize, to: &mut Vec<u8>) {
-    let mut room = [0; 10];
-    let used = length_bytes(len, &mut room);
-    to.extend_from_slice(&room[..used]);
+    let mut buf = [0; 10];
+    let used = length_bytes(len, &mut buf);
+    to.extend_from_slice(&buf[..used]);
 }
 
 #[cfg(test)]
@@ -217,21 +215,21 @@ mod tests {
 
     proptest! {
         #[test]
-        fn it_is_a_vector(
+        fn behaves_like_a_vec(
             ops in proptest::collection::vec((0..5u8, any::<usize>(), 0..400usize), 0..60),
         ) {
             let (mut pack, mut model) = (Pack::default(), Vec::<Vec<u8>>::new());
             for (op, at, len) in ops {
                 let item = vec![b'x'; len];
                 let at = if model.is_empty() { 0 } else { at % model.len() };
-                let there = pack.iter().nth(at).map(|item| (item.from, item.to));
-                match (op, there) {
+                let range = pack.iter().nth(at).map(|item| (item.from, item.to));
+                match (op, range) {
                     (0, _) => {
                         pack.push(&item);
                         model.push(item);
                     }
                     (1 | 2, Some((from, _))) => {
-                        prop_assert_eq!(pack.place(at), from);
+                        prop_assert_eq!(pack.offset_of(at), from);
                         pack.insert(from, &item);
                         model.insert(at, item);
                     }

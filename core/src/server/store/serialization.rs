@@ -1,7 +1,7 @@
-//! How values are written to RDB and DUMP, and read.
+//! Converts values to and from RDB objects.
 //!
-//! The form that is written is the one that the value has here, which is the one that Redis would
-//! use: small collections in one piece, large ones element by element.
+//! A value is written in the encoding that Redis would use: compact for small collections, and
+//! element by element for large ones.
 
 use alloc::{sync::Arc, vec::Vec};
 
@@ -15,26 +15,25 @@ use crate::server::{
 };
 
 impl Value {
-    /// Writes it.
-    pub fn write_to(&self, to: ValueWriter<'_>) {
+    /// Serializes the value.
+    pub fn write_to(&self, writer: ValueWriter<'_>) {
         match self {
-            Self::Str(text) => to.string(text.view(&mut itoa::Buffer::new())),
-            Self::List(list) => to.list(list.iter()),
-            Self::Hash(hash) if hash.is_packed() => to.small_hash(hash.iter()),
-            Self::Hash(hash) => to.hash(hash.len(), hash.iter()),
-            Self::Set(set) => match numbers(set) {
-                Some(numbers) => to.intset(&numbers),
-                None => to.set(set.len(), set.iter()),
+            Self::Str(text) => writer.string(text.view(&mut itoa::Buffer::new())),
+            Self::List(list) => writer.list(list.iter()),
+            Self::Hash(hash) if hash.is_packed() => writer.small_hash(hash.iter()),
+            Self::Hash(hash) => writer.hash(hash.len(), hash.iter()),
+            Self::Set(set) => match intset_members(set) {
+                Some(numbers) => writer.intset(&numbers),
+                None => writer.set(set.len(), set.iter()),
             },
-            Self::ZSet(zset) if zset.is_packed() => to.small_zset(zset.iter()),
-            Self::ZSet(zset) => to.zset(zset.len(), zset.iter().rev()),
+            Self::ZSet(zset) if zset.is_packed() => writer.small_zset(zset.iter()),
+            Self::ZSet(zset) => writer.zset(zset.len(), zset.iter().rev()),
         }
     }
 
-    /// A value from a payload, or what is wrong with it: a collection without elements, or with one
-    /// of them twice.
+    /// Converts a decoded object. Fails if a collection is empty or has duplicate members.
     pub fn from_object(object: Object) -> Result<Self, Flaw> {
-        const TWICE: Flaw = "a collection that names an element twice";
+        const DUPLICATE: Flaw = "a collection that names an element twice";
         if object.is_empty() {
             return Err("a collection without elements");
         }
@@ -49,27 +48,27 @@ impl Value {
             }
             Object::Set(members) => {
                 let mut set = Set::default();
-                let fresh = members.iter().all(|member| set.insert(member));
-                if fresh { Ok(Self::Set(Arc::new(set))) } else { Err(TWICE) }
+                let is_unique = members.iter().all(|member| set.insert(member));
+                if is_unique { Ok(Self::Set(Arc::new(set))) } else { Err(DUPLICATE) }
             }
             Object::Hash(fields) => {
                 let mut hash = Hash::default();
-                let fresh = fields.iter().all(|(field, value)| hash.insert(field, value));
-                if fresh { Ok(Self::Hash(Arc::new(hash))) } else { Err(TWICE) }
+                let is_unique = fields.iter().all(|(field, value)| hash.insert(field, value));
+                if is_unique { Ok(Self::Hash(Arc::new(hash))) } else { Err(DUPLICATE) }
             }
             Object::SortedSet(members) => {
                 let mut zset = ZSet::default();
-                let fresh =
+                let is_unique =
                     members.iter().all(|(member, score)| zset.insert(member, *score).is_none());
-                if fresh { Ok(Self::ZSet(Arc::new(zset))) } else { Err(TWICE) }
+                if is_unique { Ok(Self::ZSet(Arc::new(zset))) } else { Err(DUPLICATE) }
             }
         }
     }
 }
 
-/// The members as numbers, ascending, if that is how they are kept.
-fn numbers(set: &Set) -> Option<Vec<i64>> {
-    if !set.is_numbers() {
+/// The sorted members of an intset-encoded set.
+fn intset_members(set: &Set) -> Option<Vec<i64>> {
+    if !set.is_intset() {
         return None;
     }
     set.iter().map(|member| parse_i64(&member)).collect()
@@ -82,18 +81,18 @@ mod tests {
     use super::*;
     use crate::server::formats::rdb::{dump, read_dump};
 
-    fn comes_back(value: &Value, code: u8) {
-        let payload = dump(|to| value.write_to(to));
+    fn assert_round_trip(value: &Value, code: u8) {
+        let payload = dump(|writer| value.write_to(writer));
         assert_eq!(payload[0], code, "{value:?}");
         let again = Value::from_object(read_dump(&payload).unwrap());
         assert_eq!(again.as_ref(), Ok(value));
     }
 
-    /// Each form of each type, by the type byte that Redis gives it.
+    /// Covers each encoding of each type, with its RDB type code.
     #[test]
-    fn every_form_comes_back() {
+    fn every_encoding_round_trips() {
         for text in ["", "hello", "12345", "007"] {
-            comes_back(&Value::str(text.as_bytes()), 0);
+            assert_round_trip(&Value::str(text.as_bytes()), 0);
         }
         for (len, hash_code, set_code, zset_code) in [(3, 16, 11, 17), (1000, 4, 2, 5)] {
             let mut list = List::default();
@@ -105,18 +104,18 @@ mod tests {
                 set.insert(name.as_bytes());
                 zset.insert(name.as_bytes(), f64::from(n) / 7.0);
             }
-            comes_back(&list.into(), 18);
-            comes_back(&hash.into(), hash_code);
-            comes_back(&set.into(), set_code);
-            comes_back(&zset.into(), zset_code);
+            assert_round_trip(&list.into(), 18);
+            assert_round_trip(&hash.into(), hash_code);
+            assert_round_trip(&set.into(), set_code);
+            assert_round_trip(&zset.into(), zset_code);
         }
-        let mut words = Set::default();
-        words.insert(b"word");
-        comes_back(&words.into(), 2);
+        let mut strings = Set::default();
+        strings.insert(b"word");
+        assert_round_trip(&strings.into(), 2);
     }
 
     #[test]
-    fn what_no_key_can_hold_is_refused() {
+    fn rejects_empty_collections_and_duplicates() {
         let (a, b) = (b"a".to_vec(), b"b".to_vec());
         for object in [
             Object::List(Vec::new()),

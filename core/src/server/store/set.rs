@@ -1,8 +1,7 @@
 //! Sets: members without order.
 //!
-//! While all members are integers and few, they stand as numbers in ascending order; else there is
-//! a table in insertion order. The limit is that of Redis, because OBJECT ENCODING shows which of
-//! the two it is.
+//! A small set of integers is a sorted vector, like a Redis intset. Any other set is an
+//! insertion-ordered table. The limit matches Redis, because OBJECT ENCODING exposes the choice.
 
 use alloc::{boxed::Box, vec::Vec};
 use core::ops::Deref;
@@ -13,105 +12,101 @@ use indexmap::IndexSet;
 use super::{Digest, scan};
 use crate::{config::Packing, server::resp::parse_i64};
 
-/// What a member costs in a table beside its bytes; a constant, so that it is the same everywhere.
-const MEMBER: u64 = 40;
+/// The estimated overhead of a table entry. It is a constant so that all platforms agree.
+const ENTRY_OVERHEAD: u64 = 40;
 
 type Table = IndexSet<Box<[u8]>, FixedState>;
 
-/// Members.
+/// A set of strings.
 #[derive(Clone, Debug)]
 pub(crate) struct Set {
-    form: Form,
+    repr: Repr,
     bytes: u64,
-    /// Integers that may stand as numbers.
+    /// The maximum size of the intset encoding.
     max: usize,
 }
 
 impl Default for Set {
     fn default() -> Self {
-        Self { form: Form::default(), bytes: 0, max: Packing::DEFAULT.set_numbers }
+        Self { repr: Repr::default(), bytes: 0, max: Packing::DEFAULT.set_numbers }
     }
 }
 
-/// Equal forms with equal content.
+/// Compares both encoding and contents.
 impl PartialEq for Set {
     fn eq(&self, other: &Self) -> bool {
-        self.form == other.form
+        self.repr == other.repr
     }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Form {
+enum Repr {
     /// Ascending.
-    Numbers(Vec<i64>),
+    Intset(Vec<i64>),
     Table(Table),
 }
 
-impl Default for Form {
+impl Default for Repr {
     fn default() -> Self {
-        Self::Numbers(Vec::new())
+        Self::Intset(Vec::new())
     }
 }
 
 impl Set {
-    /// How many members.
     pub fn len(&self) -> usize {
-        match &self.form {
-            Form::Numbers(numbers) => numbers.len(),
-            Form::Table(table) => table.len(),
+        match &self.repr {
+            Repr::Intset(numbers) => numbers.len(),
+            Repr::Table(table) => table.len(),
         }
     }
 
-    /// Whether there is no member.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// What OBJECT ENCODING answers.
+    /// The name reported by OBJECT ENCODING.
     pub const fn encoding(&self) -> &'static str {
-        match self.form {
-            Form::Numbers(_) => "intset",
-            Form::Table(_) => "hashtable",
+        match self.repr {
+            Repr::Intset(_) => "intset",
+            Repr::Table(_) => "hashtable",
         }
     }
 
-    /// Whether its members stand as numbers.
-    pub const fn is_numbers(&self) -> bool {
-        matches!(self.form, Form::Numbers(_))
+    pub const fn is_intset(&self) -> bool {
+        matches!(self.repr, Repr::Intset(_))
     }
 
-    /// Its bytes in memory, for estimates.
+    /// The estimated memory usage in bytes.
     pub const fn size(&self) -> u64 {
         self.bytes
     }
 
-    /// Whether it has a member.
     pub fn contains(&self, member: &[u8]) -> bool {
-        match &self.form {
-            Form::Numbers(numbers) => {
+        match &self.repr {
+            Repr::Intset(numbers) => {
                 parse_i64(member).is_some_and(|n| numbers.binary_search(&n).is_ok())
             }
-            Form::Table(table) => table.contains(member),
+            Repr::Table(table) => table.contains(member),
         }
     }
 
-    /// Adds a member; whether it is new.
+    /// Adds a member. Returns whether it is new.
     pub fn insert(&mut self, member: &[u8]) -> bool {
-        if let Form::Numbers(numbers) = &mut self.form {
+        if let Repr::Intset(numbers) = &mut self.repr {
             match parse_i64(member) {
                 Some(n) => {
                     let Err(at) = numbers.binary_search(&n) else { return false };
                     numbers.insert(at, n);
                     self.bytes += 8;
                     if numbers.len() > self.max {
-                        self.spread();
+                        self.convert_to_table();
                     }
                     return true;
                 }
-                None => self.spread(),
+                None => self.convert_to_table(),
             }
         }
-        let Form::Table(table) = &mut self.form else { return false };
+        let Repr::Table(table) = &mut self.repr else { return false };
         if table.contains(member) {
             return false;
         }
@@ -119,53 +114,53 @@ impl Set {
         table.insert(Box::from(member))
     }
 
-    /// Takes a member away; whether it was there.
+    /// Removes a member. Returns whether it existed.
     pub fn remove(&mut self, member: &[u8]) -> bool {
-        match &mut self.form {
-            Form::Numbers(numbers) => {
-                let place = parse_i64(member).and_then(|n| numbers.binary_search(&n).ok());
-                let Some(at) = place else { return false };
+        match &mut self.repr {
+            Repr::Intset(numbers) => {
+                let index = parse_i64(member).and_then(|n| numbers.binary_search(&n).ok());
+                let Some(at) = index else { return false };
                 numbers.remove(at);
                 self.bytes -= 8;
                 true
             }
-            Form::Table(table) => {
-                let there = table.swap_remove(member);
-                if there {
+            Repr::Table(table) => {
+                let removed = table.swap_remove(member);
+                if removed {
                     self.bytes -= cost(member);
                 }
-                there
+                removed
             }
         }
     }
 
-    /// All members: numbers ascending, others in order of arrival (a removal moves the last one
-    /// into the gap).
+    /// All members: ascending in an intset, otherwise in insertion order as changed by
+    /// `swap_remove`.
     pub fn iter(&self) -> impl Iterator<Item = Member<'_>> + '_ {
-        let (numbers, table) = match &self.form {
-            Form::Numbers(numbers) => (numbers.as_slice(), None),
-            Form::Table(table) => (&[][..], Some(table)),
+        let (numbers, table) = match &self.repr {
+            Repr::Intset(numbers) => (numbers.as_slice(), None),
+            Repr::Table(table) => (&[][..], Some(table)),
         };
         let numbers = numbers.iter().map(|n| Member::number(*n));
         numbers.chain(table.into_iter().flatten().map(|member| Member(Text::Bytes(member))))
     }
 
     /// Member number `index` of [`Self::iter`].
-    pub fn at(&self, index: usize) -> Option<Member<'_>> {
-        match &self.form {
-            Form::Numbers(numbers) => numbers.get(index).map(|n| Member::number(*n)),
-            Form::Table(table) => table.get_index(index).map(|member| Member(Text::Bytes(member))),
+    pub fn get_index(&self, index: usize) -> Option<Member<'_>> {
+        match &self.repr {
+            Repr::Intset(numbers) => numbers.get(index).map(|n| Member::number(*n)),
+            Repr::Table(table) => table.get_index(index).map(|member| Member(Text::Bytes(member))),
         }
     }
 
-    /// One step of SSCAN; the next cursor.
+    /// Runs one step of SSCAN and returns the next cursor.
     pub fn scan(&self, cursor: u64, count: usize, mut visit: impl FnMut(&[u8])) -> u64 {
-        match &self.form {
-            Form::Numbers(_) => {
+        match &self.repr {
+            Repr::Intset(_) => {
                 self.iter().for_each(|member| visit(&member));
                 0
             }
-            Form::Table(table) => scan::down(cursor, count, table.len(), |at| {
+            Repr::Table(table) => scan::descending(cursor, count, table.len(), |at| {
                 if let Some(member) = table.get_index(at) {
                     visit(member);
                 }
@@ -173,37 +168,37 @@ impl Set {
         }
     }
 
-    /// Takes its content into a digest; order and form do not count.
-    pub(super) fn feed(&self, hash: &mut Digest) {
+    /// Hashes the contents, ignoring order and encoding.
+    pub(super) fn hash_into(&self, hash: &mut Digest) {
         hash.number(2);
         hash.number(self.iter().fold(0, |sum: u64, member| {
-            let mut one = Digest::new();
-            one.bytes(&member);
-            sum.wrapping_add(one.finish())
+            let mut entry = Digest::new();
+            entry.bytes(&member);
+            sum.wrapping_add(entry.finish())
         }));
     }
 
-    /// Takes another limit; more numbers than that become a table.
-    pub fn limit(&mut self, packing: &Packing) {
+    /// Applies a new encoding limit, converting to a table if it is exceeded.
+    pub fn set_limits(&mut self, packing: &Packing) {
         self.max = packing.set_numbers;
-        if self.is_numbers() && self.len() > self.max {
-            self.spread();
+        if self.is_intset() && self.len() > self.max {
+            self.convert_to_table();
         }
     }
 
-    /// From numbers to table; there is no way back.
-    fn spread(&mut self) {
+    /// Converts to a table. A set never becomes an intset again.
+    fn convert_to_table(&mut self) {
         let table: Table = self.iter().map(|member| Box::from(&*member)).collect();
         self.bytes = table.iter().map(|member| cost(member)).sum();
-        self.form = Form::Table(table);
+        self.repr = Repr::Table(table);
     }
 }
 
 const fn cost(member: &[u8]) -> u64 {
-    MEMBER + member.len() as u64
+    ENTRY_OVERHEAD + member.len() as u64
 }
 
-/// One member's bytes, also where the set keeps a number.
+/// The bytes of a member, formatted on demand for an intset.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Member<'a>(Text<'a>);
 
@@ -215,11 +210,11 @@ enum Text<'a> {
 
 impl Member<'_> {
     fn number(n: i64) -> Self {
-        let mut room = itoa::Buffer::new();
-        let digits = room.format(n).as_bytes();
-        let mut kept = [0; 20];
-        kept[..digits.len()].copy_from_slice(digits);
-        Self(Text::Digits(kept, u8::try_from(digits.len()).unwrap_or(20)))
+        let mut buf = itoa::Buffer::new();
+        let digits = buf.format(n).as_bytes();
+        let mut bytes = [0; 20];
+        bytes[..digits.len()].copy_from_slice(digits);
+        Self(Text::Digits(bytes, u8::try_from(digits.len()).unwrap_or(20)))
     }
 }
 

@@ -5,14 +5,15 @@
 //! items  [key, entry][key, entry][key, entry][key, entry]
 //! ```
 //!
-//! A look-up searches the tags, a cache line for 64 keys, and compares the keys whose tag fits: one
-//! in 256 others does, by chance. An even spread puts 61 keys into a slot when the node holds a
-//! million; slots that grow far beyond (hash tags!) get an index instead of tags.
+//! A lookup scans the tags, 64 per cache line, and compares only the keys whose tag matches (1 in
+//! 256 by chance). With a million evenly spread keys a slot holds 61. A slot that grows far beyond
+//! that, because of hash tags, switches to a hash index.
 //!
 //! Vectors grow by an eighth and not by doubling: with 16384 of them, half-empty ones would be the
 //! largest part of a node's memory.
 //!
-//! Removal moves the last key into the gap. So order depends on what was done, never on hashes.
+//! Removal moves the last key into the gap, so the order depends only on the operations, never on
+//! hashes.
 
 use alloc::{boxed::Box, vec::Vec};
 use core::hash::BuildHasher as _;
@@ -23,12 +24,12 @@ use smallvec::SmallVec;
 
 use super::{Entry, Key};
 
-/// Beyond this many keys tags are slower than an index: two keys fit by chance, and four lines of
-/// cache are searched.
+/// Beyond this many keys an index is faster: tags would match about two keys and span four cache
+/// lines.
 const TAGS_MAX: usize = 256;
-/// Tags that lie in the map itself.
+/// The number of tags stored inline.
 const TAGS_INLINE: usize = 24;
-/// The least growth: the first keys of a slot come in one allocation.
+/// The minimum growth, so that the first keys of a slot share one allocation.
 const GROWTH_MIN: usize = 2;
 
 /// The keys of one slot.
@@ -38,12 +39,12 @@ pub(crate) struct SlotMap {
     finder: Finder,
 }
 
-/// Where keys are among the items.
+/// The structure that finds a key's position in `items`.
 #[derive(Clone, Debug)]
 enum Finder {
     /// A byte of each hash, in the order of the items.
     Tags(SmallVec<[u8; TAGS_INLINE]>),
-    /// Places by hash. It is never walked.
+    /// Positions by hash. Never iterated.
     Index(Box<HashTable<u32>>),
 }
 
@@ -76,19 +77,19 @@ impl SlotMap {
 
     /// The entry of a key.
     pub fn get(&self, key: &[u8]) -> Option<&Entry> {
-        let at = self.place(key, hash_of(key))?;
+        let at = self.position(key, hash_of(key))?;
         self.items.get(at).map(|(_, entry)| entry)
     }
 
-    /// The key as it is kept, and its entry.
+    /// The stored key and its entry.
     pub fn get_mut(&mut self, key: &[u8]) -> Option<(&Key, &mut Entry)> {
-        let at = self.place(key, hash_of(key))?;
+        let at = self.position(key, hash_of(key))?;
         self.items.get_mut(at).map(|(key, entry)| (&*key, entry))
     }
 
-    /// The key at a place in the order.
-    pub fn at(&self, place: usize) -> Option<(&Key, &Entry)> {
-        self.items.get(place).map(|(key, entry)| (key, entry))
+    /// The key at `index`.
+    pub fn get_index(&self, index: usize) -> Option<(&Key, &Entry)> {
+        self.items.get(index).map(|(key, entry)| (key, entry))
     }
 
     /// All keys in order.
@@ -99,7 +100,7 @@ impl SlotMap {
     /// Appends a key that is not there yet.
     pub fn append(&mut self, key: Key, entry: Entry) {
         let (hash, len) = (hash_of(&key), self.items.len());
-        debug_assert!(self.place(&key, hash).is_none(), "the key is new");
+        debug_assert!(self.position(&key, hash).is_none(), "the key is new");
         if len == self.items.capacity() {
             self.items.reserve_exact((len / 8).max(GROWTH_MIN));
         }
@@ -107,62 +108,62 @@ impl SlotMap {
         let items = &self.items;
         match &mut self.finder {
             Finder::Tags(tags) if len < TAGS_MAX => tags.push(tag_of(hash)),
-            Finder::Tags(_) => self.finder = Finder::Index(Box::new(index(items))),
+            Finder::Tags(_) => self.finder = Finder::Index(Box::new(build_index(items))),
             Finder::Index(index) => {
-                index.insert_unique(hash, number(len), |at| hash_at(items, *at));
+                index.insert_unique(hash, to_u32(len), |at| hash_at(items, *at));
             }
         }
     }
 
-    /// Takes a key out; the last one moves to its place.
+    /// Removes a key and moves the last one into its position.
     pub fn swap_remove(&mut self, key: &[u8]) -> Option<(Key, Entry)> {
         let hash = hash_of(key);
-        let at = self.place(key, hash)?;
+        let at = self.position(key, hash)?;
         let last = self.items.len() - 1;
         match &mut self.finder {
             Finder::Tags(tags) => drop(tags.swap_remove(at)),
             Finder::Index(index) => {
-                if let Ok(found) = index.find_entry(hash, |n| *n == number(at)) {
+                if let Ok(found) = index.find_entry(hash, |n| *n == to_u32(at)) {
                     found.remove();
                 }
-                let moved = hash_at(&self.items, number(last));
-                if let Some(place) = index.find_mut(moved, |n| *n == number(last)) {
-                    *place = number(at);
+                let moved = hash_at(&self.items, to_u32(last));
+                if let Some(entry) = index.find_mut(moved, |n| *n == to_u32(last)) {
+                    *entry = to_u32(at);
                 }
             }
         }
-        let gone = self.items.swap_remove(at);
-        // A slot that shrank for good gives its memory back.
+        let removed = self.items.swap_remove(at);
+        // Release memory after the slot has shrunk substantially.
         if self.items.capacity() / 2 > self.items.len() + GROWTH_MIN {
             self.items.shrink_to(self.items.len() + self.items.len() / 8);
         }
-        Some(gone)
+        Some(removed)
     }
 
-    fn place(&self, key: &[u8], hash: u64) -> Option<usize> {
-        let is_it = |at: usize| self.items.get(at).is_some_and(|(other, _)| **other == *key);
+    fn position(&self, key: &[u8], hash: u64) -> Option<usize> {
+        let is_match = |at: usize| self.items.get(at).is_some_and(|(other, _)| **other == *key);
         match &self.finder {
             Finder::Tags(tags) => {
                 let tag = tag_of(hash);
                 if tags.len() <= TAGS_INLINE {
-                    // Calling a search costs more than so few comparisons.
-                    (0..tags.len()).find(|at| tags[*at] == tag && is_it(*at))
+                    // For so few tags, a loop is faster than `memchr`.
+                    (0..tags.len()).find(|at| tags[*at] == tag && is_match(*at))
                 } else {
-                    memchr::memchr_iter(tag, tags).find(|at| is_it(*at))
+                    memchr::memchr_iter(tag, tags).find(|at| is_match(*at))
                 }
             }
             Finder::Index(index) => {
-                let place = |n: u32| usize::try_from(n).unwrap_or(usize::MAX);
-                index.find(hash, |n| is_it(place(*n))).map(|n| place(*n))
+                let to_usize = |n: u32| usize::try_from(n).unwrap_or(usize::MAX);
+                index.find(hash, |n| is_match(to_usize(*n))).map(|n| to_usize(*n))
             }
         }
     }
 }
 
-fn index(items: &[(Key, Entry)]) -> HashTable<u32> {
+fn build_index(items: &[(Key, Entry)]) -> HashTable<u32> {
     let mut index = HashTable::with_capacity(items.len());
     for at in 0..items.len() {
-        let at = number(at);
+        let at = to_u32(at);
         index.insert_unique(hash_at(items, at), at, |at| hash_at(items, *at));
     }
     index
@@ -173,8 +174,8 @@ fn hash_at(items: &[(Key, Entry)], at: u32) -> u64 {
     items.get(at).map_or(0, |(key, _)| hash_of(key))
 }
 
-/// A place among the items; four billion keys of one slot do not fit into memory.
-fn number(at: usize) -> u32 {
+/// Narrows an index. Four billion keys in one slot would not fit in memory.
+fn to_u32(at: usize) -> u32 {
     u32::try_from(at).unwrap_or(u32::MAX)
 }
 
@@ -191,10 +192,10 @@ mod tests {
         Entry::new(Value::str(alloc::format!("{n}").as_bytes()), None)
     }
 
-    /// The order is that of a plain vector with `swap_remove`, below and above the change from
-    /// tags to an index, and every key is found where it is.
+    /// Compares order and lookups with a `Vec`, both before and after the switch from tags to an
+    /// index.
     #[test]
-    fn it_is_a_vector_that_finds_its_keys() {
+    fn behaves_like_a_vec_with_lookup() {
         let mut map = SlotMap::default();
         let mut model: Vec<u32> = Vec::new();
         let check = |map: &SlotMap, model: &[u32]| {
@@ -209,10 +210,10 @@ mod tests {
             model.push(n);
             if n % 3 == 0 {
                 let at = usize::try_from(n * 7).unwrap() % model.len();
-                let gone = model.swap_remove(at);
-                assert_eq!(map.swap_remove(&key(gone)), Some((key(gone), entry(gone))));
-                assert_eq!(map.swap_remove(&key(gone)), None);
-                assert!(map.get(&key(gone)).is_none());
+                let removed = model.swap_remove(at);
+                assert_eq!(map.swap_remove(&key(removed)), Some((key(removed), entry(removed))));
+                assert_eq!(map.swap_remove(&key(removed)), None);
+                assert!(map.get(&key(removed)).is_none());
             }
             if n % 50 == 0 || n > 690 {
                 check(&map, &model);
@@ -225,6 +226,6 @@ mod tests {
                 check(&map, &model);
             }
         }
-        assert!(map.is_empty() && map.at(0).is_none());
+        assert!(map.is_empty() && map.get_index(0).is_none());
     }
 }

@@ -1,4 +1,4 @@
-//! Members by score: an ordered tree that counts, so that a rank is found as quickly as a member.
+//! An order-statistic tree of sorted set members, for lookups by score or by rank.
 //!
 //! A B-tree whose inner nodes know, for each child, its lowest item and how many items it has.
 //! Nodes are shared between clones until one of them changes: a change copies the path to one leaf.
@@ -9,10 +9,10 @@
 use alloc::{sync::Arc, vec::Vec};
 use core::cmp::Ordering;
 
-/// Items of a leaf, children of an inner node: the most there may be.
-const WIDEST: usize = 64;
-/// A node with fewer is joined with its neighbour if both fit into one.
-const NARROW: usize = WIDEST / 4;
+/// The maximum number of items in a leaf, or children of an inner node.
+const NODE_MAX: usize = 64;
+/// A smaller node is merged with its neighbour if both fit into one.
+const NODE_MIN: usize = NODE_MAX / 4;
 
 /// A member with its score.
 #[derive(Clone, Debug)]
@@ -48,18 +48,17 @@ impl Default for Tree {
 }
 
 /// The order of a sorted set.
-pub(super) fn order(score: f64, member: &[u8], other_score: f64, other: &[u8]) -> Ordering {
+pub(super) fn compare(score: f64, member: &[u8], other_score: f64, other: &[u8]) -> Ordering {
     score.partial_cmp(&other_score).unwrap_or(Ordering::Equal).then_with(|| member.cmp(other))
 }
 
 impl Scored {
-    fn against(&self, score: f64, member: &[u8]) -> Ordering {
-        order(self.score, &self.member, score, member)
+    fn cmp_to(&self, score: f64, member: &[u8]) -> Ordering {
+        compare(self.score, &self.member, score, member)
     }
 }
 
 impl Tree {
-    /// How many items.
     pub const fn len(&self) -> usize {
         self.len
     }
@@ -70,17 +69,17 @@ impl Tree {
         if let Some(right) = root.insert(item) {
             let left = core::mem::replace(root, Node::Inner(Vec::new()));
             *root = Node::Inner(Vec::from_iter(
-                [Child::of(left), Child::of(right)].into_iter().flatten(),
+                [Child::new(left), Child::new(right)].into_iter().flatten(),
             ));
         }
         self.len += 1;
     }
 
-    /// Takes an item away; whether it was there.
+    /// Removes an item. Returns whether it existed.
     pub fn remove(&mut self, score: f64, member: &[u8]) -> bool {
         let root = Arc::make_mut(&mut self.root);
-        let there = root.remove(score, member);
-        if there {
+        let removed = root.remove(score, member);
+        if removed {
             self.len -= 1;
         }
         while let Node::Inner(children) = &*self.root
@@ -88,11 +87,10 @@ impl Tree {
         {
             self.root = Arc::clone(&only.node);
         }
-        there
+        removed
     }
 
-    /// How many items stand before the first for which `is_before` is false. It must be true for a
-    /// part at the beginning and false for the rest.
+    /// The number of leading items for which `is_before` is true, like `partition_point`.
     pub fn count_before(&self, is_before: impl Fn(&Scored) -> bool) -> usize {
         let mut node = &*self.root;
         let mut count = 0;
@@ -111,17 +109,17 @@ impl Tree {
 
     /// How many items come before this one.
     pub fn rank(&self, score: f64, member: &[u8]) -> usize {
-        self.count_before(|item| item.against(score, member).is_lt())
+        self.count_before(|item| item.cmp_to(score, member).is_lt())
     }
 
-    /// The items from number `from` to before `to`, from either end.
+    /// The items with ranks in `from..to`.
     pub fn range(&self, from: usize, to: usize) -> Range<'_> {
         let to = to.min(self.len);
         let from = from.min(to);
         Range { tree: self, from, to, front: (from, &[]), back: (to, &[]) }
     }
 
-    /// The leaf that holds item number `index`, and the number of its first one.
+    /// The rank of the first item of the leaf that holds rank `index`, and that leaf.
     fn leaf(&self, index: usize) -> (usize, &[Scored]) {
         let (mut node, mut first) = (&*self.root, 0);
         loop {
@@ -145,19 +143,21 @@ impl Tree {
 }
 
 impl Node {
-    /// Adds an item; the right half if the node became too wide.
+    /// Inserts an item. Returns the right half if the node had to split.
     fn insert(&mut self, item: Scored) -> Option<Self> {
         match self {
             Self::Leaf(items) => {
-                let at = items.partition_point(|one| one.against(item.score, &item.member).is_lt());
+                let at =
+                    items.partition_point(|other| other.cmp_to(item.score, &item.member).is_lt());
                 items.insert(at, item);
-                // Rising scores are common: then full nodes stay behind, not half-full ones.
-                let cut = if at + 1 == items.len() { WIDEST } else { WIDEST / 2 };
-                (items.len() > WIDEST).then(|| Self::Leaf(items.split_off(cut)))
+                // Ascending scores are common, so an append leaves a full node rather than two
+                // half-full ones.
+                let split = if at + 1 == items.len() { NODE_MAX } else { NODE_MAX / 2 };
+                (items.len() > NODE_MAX).then(|| Self::Leaf(items.split_off(split)))
             }
             Self::Inner(children) => {
                 let after = children
-                    .partition_point(|child| child.low.against(item.score, &item.member).is_le());
+                    .partition_point(|child| child.low.cmp_to(item.score, &item.member).is_le());
                 let at = after.saturating_sub(1);
                 let child = &mut children[at];
                 if after == 0 {
@@ -166,12 +166,12 @@ impl Node {
                 child.len += 1;
                 if let Some(right) = Arc::make_mut(&mut child.node).insert(item) {
                     child.len -= right.count();
-                    if let Some(right) = Child::of(right) {
+                    if let Some(right) = Child::new(right) {
                         children.insert(at + 1, right);
                     }
                 }
-                let cut = if at + 2 == children.len() { WIDEST } else { WIDEST / 2 };
-                (children.len() > WIDEST).then(|| Self::Inner(children.split_off(cut)))
+                let split = if at + 2 == children.len() { NODE_MAX } else { NODE_MAX / 2 };
+                (children.len() > NODE_MAX).then(|| Self::Inner(children.split_off(split)))
             }
         }
     }
@@ -179,14 +179,14 @@ impl Node {
     fn remove(&mut self, score: f64, member: &[u8]) -> bool {
         match self {
             Self::Leaf(items) => {
-                let place = items.binary_search_by(|one| one.against(score, member));
-                let Ok(at) = place else { return false };
+                let index = items.binary_search_by(|other| other.cmp_to(score, member));
+                let Ok(at) = index else { return false };
                 items.remove(at);
                 true
             }
             Self::Inner(children) => {
                 let after =
-                    children.partition_point(|child| child.low.against(score, member).is_le());
+                    children.partition_point(|child| child.low.cmp_to(score, member).is_le());
                 let Some(at) = after.checked_sub(1) else { return false };
                 let child = &mut children[at];
                 let node = Arc::make_mut(&mut child.node);
@@ -198,8 +198,8 @@ impl Node {
                     Some(low) => child.low = low,
                     None => drop(children.remove(at)),
                 }
-                if children.get(at).is_some_and(|child| child.node.width() < NARROW) {
-                    join(children, at);
+                if children.get(at).is_some_and(|child| child.node.width() < NODE_MIN) {
+                    merge(children, at);
                 }
                 true
             }
@@ -230,16 +230,16 @@ impl Node {
 
 impl Child {
     /// `None` for an empty node, which no tree keeps below its root.
-    fn of(node: Node) -> Option<Self> {
+    fn new(node: Node) -> Option<Self> {
         Some(Self { low: node.low()?.clone(), len: node.count(), node: Arc::new(node) })
     }
 }
 
-/// Joins child `at` with a neighbour if both fit into one node.
-fn join(children: &mut Vec<Child>, at: usize) {
+/// Merges child `at` with a neighbour if both fit into one node.
+fn merge(children: &mut Vec<Child>, at: usize) {
     let left = if at + 1 < children.len() { at } else { at.saturating_sub(1) };
     let Some(right) = children.get(left + 1) else { return };
-    if children[left].node.width() + right.node.width() > WIDEST {
+    if children[left].node.width() + right.node.width() > NODE_MAX {
         return;
     }
     let right = children.remove(left + 1);
@@ -254,13 +254,13 @@ fn join(children: &mut Vec<Child>, at: usize) {
     }
 }
 
-/// Items between two numbers; it finds a leaf once and walks through it.
+/// An iterator over a range of ranks, which looks up each leaf only once.
 #[derive(Clone, Debug)]
 pub(super) struct Range<'a> {
     tree: &'a Tree,
     from: usize,
     to: usize,
-    /// The leaves that the two ends are in, with the numbers of their first items.
+    /// The current leaf at each end, with the rank of its first item.
     front: (usize, &'a [Scored]),
     back: (usize, &'a [Scored]),
 }
@@ -306,7 +306,7 @@ mod tests {
 
     use super::*;
 
-    fn depth_is_even(node: &Node) -> usize {
+    fn assert_balanced(node: &Node) -> usize {
         match node {
             Node::Leaf(_) => 1,
             Node::Inner(children) => {
@@ -315,9 +315,9 @@ mod tests {
                     .map(|child| {
                         assert_eq!(child.len, child.node.count());
                         let low = child.node.low().expect("no empty child");
-                        assert!(low.against(child.low.score, &child.low.member).is_eq());
-                        assert!(child.node.width() <= WIDEST);
-                        depth_is_even(&child.node)
+                        assert!(low.cmp_to(child.low.score, &child.low.member).is_eq());
+                        assert!(child.node.width() <= NODE_MAX);
+                        assert_balanced(&child.node)
                     })
                     .collect();
                 assert!(depths.windows(2).all(|pair| pair[0] == pair[1]));
@@ -329,21 +329,21 @@ mod tests {
     proptest! {
         #![proptest_config(ProptestConfig::with_cases(24))]
         #[test]
-        fn it_is_an_ordered_set(
+        fn behaves_like_a_sorted_vec(
             ops in proptest::collection::vec((0..3u8, 0..12i8, 0..200u8), 1..3000),
         ) {
             let (mut tree, mut model) = (Tree::default(), Vec::<(i8, u8)>::new());
             let snapshot = tree.clone();
             for (op, score, member) in ops {
-                let place = model.binary_search(&(score, member));
-                match (op, place) {
+                let index = model.binary_search(&(score, member));
+                match (op, index) {
                     (0 | 1, Err(at)) => {
                         model.insert(at, (score, member));
                         tree.insert(Scored { score: score.into(), member: [member].into() });
                     }
-                    (2, place) => {
-                        prop_assert_eq!(tree.remove(score.into(), &[member]), place.is_ok());
-                        if let Ok(at) = place {
+                    (2, index) => {
+                        prop_assert_eq!(tree.remove(score.into(), &[member]), index.is_ok());
+                        if let Ok(at) = index {
                             prop_assert_eq!(tree.rank(score.into(), &[member]), at);
                             model.remove(at);
                         }
@@ -352,17 +352,17 @@ mod tests {
                 }
                 prop_assert_eq!(tree.len(), model.len());
             }
-            depth_is_even(&tree.root);
-            let there = |item: &Scored| (item.score, item.member[0]);
+            assert_balanced(&tree.root);
+            let to_pair = |item: &Scored| (item.score, item.member[0]);
             let wanted: Vec<(f64, u8)> = model.iter().map(|(s, m)| (f64::from(*s), *m)).collect();
-            let all: Vec<_> = tree.range(0, usize::MAX).map(there).collect();
+            let all: Vec<_> = tree.range(0, usize::MAX).map(to_pair).collect();
             prop_assert_eq!(&all, &wanted);
-            let mut back: Vec<_> = tree.range(0, usize::MAX).rev().map(there).collect();
+            let mut back: Vec<_> = tree.range(0, usize::MAX).rev().map(to_pair).collect();
             back.reverse();
             prop_assert_eq!(&back, &wanted);
             for from in (0..wanted.len()).step_by(37) {
                 let to = (from + 50).min(wanted.len());
-                let part: Vec<_> = tree.range(from, to).map(there).collect();
+                let part: Vec<_> = tree.range(from, to).map(to_pair).collect();
                 prop_assert_eq!(&part, &wanted[from..to]);
                 prop_assert_eq!(tree.rank(wanted[from].0, &[wanted[from].1]), from);
             }

@@ -1,83 +1,76 @@
-//! What a key can hold.
+//! The values that keys hold.
 //!
-//! Strings are here; hashes, lists, sets and sorted sets have files of their own. Collections are
-//! shared between clones of a value until one of the clones changes its own.
+//! Strings are defined here, and each collection in its own module. Collections are copy-on-write.
 
 use alloc::{boxed::Box, sync::Arc, vec::Vec};
 
 use super::{Digest, Hash, List, Set, ZSet};
 use crate::{config::Packing, server::resp::parse_i64};
 
-/// The longest string that Redis keeps in one piece with its header (`embstr`).
-const EMBEDDED: usize = 44;
+/// The longest string that Redis encodes as `embstr`.
+const EMBSTR_MAX: usize = 44;
 
-/// A value.
+/// The value of a key.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Value {
-    /// Bytes, or a number that looks like them.
     Str(Str),
-    /// Fields with values.
     Hash(Arc<Hash>),
-    /// Elements in order.
     List(Arc<List>),
-    /// Members.
     Set(Arc<Set>),
-    /// Members with scores.
     ZSet(Arc<ZSet>),
 }
 
 /// One of the types that a value can have.
-pub(crate) trait Kind: Sized {
-    /// What a value holds, if it is of this type.
-    fn of(value: &Value) -> Option<&Self>;
-    /// The same, to be changed.
-    fn of_mut(value: &mut Value) -> Option<&mut Self>;
+pub(crate) trait ValueType: Sized {
+    /// Downcasts `value` to this type.
+    fn from_value(value: &Value) -> Option<&Self>;
+    /// Downcasts `value` mutably, unsharing it if necessary.
+    fn from_value_mut(value: &mut Value) -> Option<&mut Self>;
 }
 
-impl Kind for Str {
-    fn of(value: &Value) -> Option<&Self> {
+impl ValueType for Str {
+    fn from_value(value: &Value) -> Option<&Self> {
         if let Value::Str(text) = value { Some(text) } else { None }
     }
 
-    fn of_mut(value: &mut Value) -> Option<&mut Self> {
+    fn from_value_mut(value: &mut Value) -> Option<&mut Self> {
         if let Value::Str(text) = value { Some(text) } else { None }
     }
 }
 
 /// A type made of elements. A key never holds an empty one: taking the last element deletes the
 /// key.
-pub(crate) trait Collection: Kind + Default + Into<Value> {
-    /// Whether there is no element.
-    fn is_void(&self) -> bool;
-    /// Takes other limits than the default for packed collections.
-    fn confine(&mut self, packing: &Packing);
+pub(crate) trait Collection: ValueType + Default + Into<Value> {
+    fn has_no_elements(&self) -> bool;
+    /// Applies non-default encoding limits.
+    fn apply_limits(&mut self, packing: &Packing);
 }
 
 macro_rules! collections {
     ($($type:ident)*) => {$(
-        impl Kind for $type {
-            fn of(value: &Value) -> Option<&Self> {
-                if let Value::$type(held) = value { Some(held) } else { None }
+        impl ValueType for $type {
+            fn from_value(value: &Value) -> Option<&Self> {
+                if let Value::$type(inner) = value { Some(inner) } else { None }
             }
 
-            fn of_mut(value: &mut Value) -> Option<&mut Self> {
-                if let Value::$type(held) = value { Some(Arc::make_mut(held)) } else { None }
+            fn from_value_mut(value: &mut Value) -> Option<&mut Self> {
+                if let Value::$type(inner) = value { Some(Arc::make_mut(inner)) } else { None }
             }
         }
 
         impl Collection for $type {
-            fn is_void(&self) -> bool {
+            fn has_no_elements(&self) -> bool {
                 self.is_empty()
             }
 
-            fn confine(&mut self, packing: &Packing) {
-                self.limit(packing);
+            fn apply_limits(&mut self, packing: &Packing) {
+                self.set_limits(packing);
             }
         }
 
         impl From<$type> for Value {
-            fn from(held: $type) -> Self {
-                Self::$type(Arc::new(held))
+            fn from(inner: $type) -> Self {
+                Self::$type(Arc::new(inner))
             }
         }
     )*};
@@ -90,7 +83,7 @@ impl Value {
         Self::Str(Str::new(bytes))
     }
 
-    /// What TYPE answers.
+    /// The name reported by TYPE.
     pub const fn type_name(&self) -> &'static str {
         match self {
             Self::Str(_) => "string",
@@ -101,38 +94,38 @@ impl Value {
         }
     }
 
-    /// Takes other limits than the default for packed collections.
-    pub(super) fn confine(&mut self, packing: &Packing) {
+    /// Applies non-default encoding limits.
+    pub(super) fn apply_limits(&mut self, packing: &Packing) {
         match self {
             Self::Str(_) | Self::List(_) => {}
-            Self::Hash(hash) => Arc::make_mut(hash).limit(packing),
-            Self::Set(set) => Arc::make_mut(set).limit(packing),
-            Self::ZSet(zset) => Arc::make_mut(zset).limit(packing),
+            Self::Hash(hash) => Arc::make_mut(hash).set_limits(packing),
+            Self::Set(set) => Arc::make_mut(set).set_limits(packing),
+            Self::ZSet(zset) => Arc::make_mut(zset).set_limits(packing),
         }
     }
 
-    /// What OBJECT ENCODING answers.
+    /// The name reported by OBJECT ENCODING.
     pub fn encoding(&self) -> &'static str {
         match self {
             Self::Str(Str::Int(_)) => "int",
             Self::Str(Str::Short(_)) => "embstr",
-            Self::Str(Str::Fixed(bytes)) if bytes.len() <= EMBEDDED => "embstr",
-            Self::Str(Str::Fixed(_) | Str::Grown(_)) => "raw",
+            Self::Str(Str::Fixed(bytes)) if bytes.len() <= EMBSTR_MAX => "embstr",
+            Self::Str(Str::Fixed(_) | Str::Growable(_)) => "raw",
             Self::Hash(hash) => hash.encoding(),
-            // Redis 7.0 has no other form of a list, however short.
+            // Redis 7.0 has no other list encoding.
             Self::List(_) => "quicklist",
             Self::Set(set) => set.encoding(),
             Self::ZSet(zset) => zset.encoding(),
         }
     }
 
-    /// Its bytes in memory, for estimates.
+    /// The estimated memory usage in bytes.
     pub fn size(&self) -> u64 {
         match self {
             Self::Str(Str::Int(_)) => 8,
             Self::Str(Str::Short(bytes)) => bytes.len() as u64,
             Self::Str(Str::Fixed(bytes)) => bytes.len() as u64,
-            Self::Str(Str::Grown(bytes)) => bytes.len() as u64,
+            Self::Str(Str::Growable(bytes)) => bytes.len() as u64,
             Self::Hash(hash) => hash.size(),
             Self::List(list) => list.size(),
             Self::Set(set) => set.size(),
@@ -140,22 +133,22 @@ impl Value {
         }
     }
 
-    pub(super) fn feed(&self, hash: &mut Digest) {
+    pub(super) fn hash_into(&self, hash: &mut Digest) {
         match self {
             Self::Str(text) => {
                 hash.number(0);
                 hash.bytes(text.view(&mut itoa::Buffer::new()));
             }
-            Self::Hash(held) => held.feed(hash),
-            Self::List(held) => held.feed(hash),
-            Self::Set(held) => held.feed(hash),
-            Self::ZSet(held) => held.feed(hash),
+            Self::Hash(inner) => inner.hash_into(hash),
+            Self::List(inner) => inner.hash_into(hash),
+            Self::Set(inner) => inner.hash_into(hash),
+            Self::ZSet(inner) => inner.hash_into(hash),
         }
     }
 }
 
-/// The longest [`Short`]: with its length it fits into what a pointer with a length takes, so that
-/// a value stays three words wide (a test checks).
+/// The longest [`Short`]. With its length byte it is the size of a boxed slice, which keeps a value
+/// at 24 bytes.
 const SHORT_MAX: usize = 15;
 
 /// A few bytes, stored inline.
@@ -188,16 +181,16 @@ impl core::ops::Deref for Short {
 pub(crate) enum Str {
     /// A canonical decimal integer: INCR does not parse, and GET prints it.
     Int(i64),
-    /// Set as a whole, and so short that it needs no memory of its own.
+    /// Stored inline, without an allocation.
     Short(Short),
-    /// Set as a whole.
+    /// Stored in an allocation of the exact size.
     Fixed(Box<[u8]>),
-    /// Changed in place by APPEND or SETRANGE, so it keeps room to grow.
-    Grown(Vec<u8>),
+    /// Modified in place by APPEND or SETRANGE, so it keeps spare capacity.
+    Growable(Vec<u8>),
 }
 
 impl Str {
-    /// Takes bytes; a canonical integer is kept as a number.
+    /// Creates a string, integer-encoded if it is a canonical integer.
     pub fn new(bytes: &[u8]) -> Self {
         match parse_i64(bytes) {
             Some(n) => Self::Int(n),
@@ -205,18 +198,18 @@ impl Str {
         }
     }
 
-    /// Takes bytes as text even if they spell an integer.
+    /// Creates a string without integer encoding.
     pub fn text(bytes: &[u8]) -> Self {
         Short::new(bytes).map_or_else(|| Self::Fixed(Box::from(bytes)), Self::Short)
     }
 
-    /// Its bytes; `room` holds them if it is a number.
-    pub fn view<'a>(&'a self, room: &'a mut itoa::Buffer) -> &'a [u8] {
+    /// The bytes of the string. An integer is formatted into `buf`.
+    pub fn view<'a>(&'a self, buf: &'a mut itoa::Buffer) -> &'a [u8] {
         match self {
-            Self::Int(n) => room.format(*n).as_bytes(),
+            Self::Int(n) => buf.format(*n).as_bytes(),
             Self::Short(bytes) => bytes,
             Self::Fixed(bytes) => bytes,
-            Self::Grown(bytes) => bytes,
+            Self::Growable(bytes) => bytes,
         }
     }
 
@@ -226,33 +219,33 @@ impl Str {
             Self::Int(n) => itoa::Buffer::new().format(*n).len(),
             Self::Short(bytes) => bytes.len(),
             Self::Fixed(bytes) => bytes.len(),
-            Self::Grown(bytes) => bytes.len(),
+            Self::Growable(bytes) => bytes.len(),
         }
     }
 
-    /// The number it is, or spells canonically.
+    /// The value as an integer, if it is a canonical one.
     pub fn as_i64(&self) -> Option<i64> {
         match self {
             Self::Int(n) => Some(*n),
             Self::Short(bytes) => parse_i64(bytes),
             Self::Fixed(bytes) => parse_i64(bytes),
-            Self::Grown(bytes) => parse_i64(bytes),
+            Self::Growable(bytes) => parse_i64(bytes),
         }
     }
 
-    /// Its bytes, ready to be changed in place.
-    pub fn grow(&mut self) -> &mut Vec<u8> {
-        if !matches!(self, Self::Grown(_)) {
+    /// Converts to the growable encoding and returns its buffer.
+    pub fn make_mut(&mut self) -> &mut Vec<u8> {
+        if !matches!(self, Self::Growable(_)) {
             let bytes = match core::mem::replace(self, Self::Int(0)) {
                 Self::Int(n) => Vec::from(itoa::Buffer::new().format(n)),
                 Self::Short(bytes) => bytes.to_vec(),
                 Self::Fixed(bytes) => bytes.into_vec(),
-                Self::Grown(bytes) => bytes,
+                Self::Growable(bytes) => bytes,
             };
-            *self = Self::Grown(bytes);
+            *self = Self::Growable(bytes);
         }
         match self {
-            Self::Grown(bytes) => bytes,
+            Self::Growable(bytes) => bytes,
             Self::Int(_) | Self::Short(_) | Self::Fixed(_) => {
                 unreachable!("it has just been made growable")
             }
@@ -264,21 +257,21 @@ impl Str {
 mod tests {
     use super::*;
 
-    /// A node has millions of them.
+    /// A node holds millions of values.
     #[test]
-    fn a_value_is_three_words() {
+    fn value_is_24_bytes() {
         assert_eq!(size_of::<Value>(), 24);
     }
 
     #[test]
-    fn short_texts_are_their_bytes() {
+    fn short_strings_are_stored_inline() {
         for len in [0, 1, SHORT_MAX, SHORT_MAX + 1, 60] {
             let bytes = alloc::vec![b'x'; len];
             let mut text = Str::new(&bytes);
             assert_eq!(matches!(text, Str::Short(_)), len <= SHORT_MAX, "{len}");
             assert_eq!(text.view(&mut itoa::Buffer::new()), bytes, "{len}");
             assert_eq!((text.len(), text.as_i64()), (len, None));
-            text.grow().push(b'y');
+            text.make_mut().push(b'y');
             assert_eq!(text.len(), len + 1);
         }
         assert_eq!(Str::text(b"12").as_i64(), Some(12));

@@ -1,11 +1,11 @@
 //! Sorted sets: members with scores, in the order of (score, member).
 //!
-//! Small ones are packed (members and scores in turn, in order); larger ones have a table for
-//! "which score?" and a tree for "which rank?". The limits are those of Redis, because OBJECT
-//! ENCODING shows which of the two it is.
+//! A small sorted set is packed as alternating members and scores, in order. A larger one has a
+//! table for scores and a tree for ranks. The limits match Redis, because OBJECT ENCODING exposes
+//! the choice.
 //!
-//! All ranges are ranges of ranks: a score or a member is turned into "how many stand before it"
-//! ([`ZSet::count_before`]), and [`ZSet::range`] walks from there.
+//! All ranges are rank ranges: [`ZSet::count_before`] converts a score or member bound to a rank,
+//! and [`ZSet::range`] iterates from there.
 
 use alloc::{boxed::Box, sync::Arc};
 
@@ -16,31 +16,31 @@ use super::{
     Digest,
     pack::{Item, Pack},
     scan,
-    tree::{Scored, Tree, order},
+    tree::{Scored, Tree, compare},
 };
 use crate::config::Packing;
 
-/// What a member costs in table and tree beside its bytes; the same everywhere.
-const MEMBER: u64 = 96;
+/// The estimated overhead of a member in the table and tree, the same on all platforms.
+const ENTRY_OVERHEAD: u64 = 96;
 
 /// Members with scores.
 #[derive(Clone, Debug)]
 pub(crate) struct ZSet {
-    form: Form,
+    repr: Repr,
     bytes: u64,
-    /// Members that may be packed, and bytes of one.
+    /// The limits of the packed encoding: entries, and bytes per member.
     max: (usize, usize),
 }
 
 impl Default for ZSet {
     fn default() -> Self {
         let max = (Packing::DEFAULT.zset_entries, Packing::DEFAULT.zset_bytes);
-        Self { form: Form::default(), bytes: 0, max }
+        Self { repr: Repr::default(), bytes: 0, max }
     }
 }
 
 #[derive(Clone, Debug)]
-enum Form {
+enum Repr {
     Packed(Pack),
     Large(Box<Large>),
 }
@@ -51,13 +51,13 @@ struct Large {
     tree: Tree,
 }
 
-impl Default for Form {
+impl Default for Repr {
     fn default() -> Self {
         Self::Packed(Pack::default())
     }
 }
 
-/// Equal members with equal scores, whatever the form.
+/// Compares members and scores, ignoring the encoding.
 impl PartialEq for ZSet {
     fn eq(&self, other: &Self) -> bool {
         self.len() == other.len() && self.iter().eq(other.iter())
@@ -65,26 +65,24 @@ impl PartialEq for ZSet {
 }
 
 impl ZSet {
-    /// How many members.
     pub fn len(&self) -> usize {
-        match &self.form {
-            Form::Packed(pack) => pack.len() / 2,
-            Form::Large(large) => large.tree.len(),
+        match &self.repr {
+            Repr::Packed(pack) => pack.len() / 2,
+            Repr::Large(large) => large.tree.len(),
         }
     }
 
-    /// Whether there is no member.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// An empty one that is not packed, however small it stays: it keeps the sign of a zero.
+    /// Creates an empty set in the large encoding, which preserves negative zero.
     pub fn unpacked() -> Self {
-        Self { form: Form::Large(Box::default()), ..Self::default() }
+        Self { repr: Repr::Large(Box::default()), ..Self::default() }
     }
 
-    /// The same, packed if it is small enough.
-    pub fn packed(self) -> Self {
+    /// Converts to the packed encoding if the set is small enough.
+    pub fn pack_if_small(self) -> Self {
         if !self.is_small() {
             return self;
         }
@@ -100,44 +98,44 @@ impl ZSet {
         self.len() <= members && self.iter().all(|(member, _)| member.len() <= bytes)
     }
 
-    /// Takes other limits; a pack that is beyond them is unpacked.
-    pub fn limit(&mut self, packing: &Packing) {
+    /// Applies new encoding limits, unpacking the set if they are exceeded.
+    pub fn set_limits(&mut self, packing: &Packing) {
         self.max = (packing.zset_entries, packing.zset_bytes);
         if self.is_packed() && !self.is_small() {
-            self.spread();
+            self.unpack();
         }
     }
 
-    /// What OBJECT ENCODING answers.
+    /// The name reported by OBJECT ENCODING.
     pub const fn encoding(&self) -> &'static str {
-        match self.form {
-            Form::Packed(_) => "listpack",
-            Form::Large(_) => "skiplist",
+        match self.repr {
+            Repr::Packed(_) => "listpack",
+            Repr::Large(_) => "skiplist",
         }
     }
 
-    /// Whether it is small enough to stand in one piece.
     pub const fn is_packed(&self) -> bool {
-        matches!(self.form, Form::Packed(_))
+        matches!(self.repr, Repr::Packed(_))
     }
 
-    /// Its bytes in memory, for estimates.
+    /// The estimated memory usage in bytes.
     pub const fn size(&self) -> u64 {
         self.bytes
     }
 
     /// The score of a member.
     pub fn score(&self, member: &[u8]) -> Option<f64> {
-        match &self.form {
-            Form::Packed(pack) => find(pack, member).map(|found| found.score),
-            Form::Large(large) => large.scores.get(member).copied(),
+        match &self.repr {
+            Repr::Packed(pack) => find(pack, member).map(|found| found.score),
+            Repr::Large(large) => large.scores.get(member).copied(),
         }
     }
 
-    /// Sets the score of a member; the one it had. An equal score (0 and -0 are) changes nothing.
+    /// Sets a member's score and returns the old one. An equal score, including 0 for -0, changes
+    /// nothing.
     pub fn insert(&mut self, member: &[u8], score: f64) -> Option<f64> {
         debug_assert!(!score.is_nan(), "commands refuse NaN");
-        if let Form::Packed(pack) = &mut self.form {
+        if let Repr::Packed(pack) = &mut self.repr {
             let old = find(pack, member);
             if let Some(old) = old {
                 if old.score == score {
@@ -152,9 +150,9 @@ impl ZSet {
                 self.bytes = pack.size() as u64;
                 return None;
             }
-            self.spread();
+            self.unpack();
         }
-        let Form::Large(large) = &mut self.form else { return None };
+        let Repr::Large(large) = &mut self.repr else { return None };
         match large.scores.get_full_mut(member) {
             Some((_, _, old)) if *old == score => Some(score),
             Some((_, name, old)) => {
@@ -174,16 +172,16 @@ impl ZSet {
         }
     }
 
-    /// Takes a member away; the score it had.
+    /// Removes a member and returns its score.
     pub fn remove(&mut self, member: &[u8]) -> Option<f64> {
-        match &mut self.form {
-            Form::Packed(pack) => {
+        match &mut self.repr {
+            Repr::Packed(pack) => {
                 let found = find(pack, member)?;
                 pack.remove(found.from, found.to, 2);
                 self.bytes = pack.size() as u64;
                 Some(found.score)
             }
-            Form::Large(large) => {
+            Repr::Large(large) => {
                 let score = large.scores.swap_remove(member)?;
                 large.tree.remove(score, member);
                 self.bytes -= cost(member);
@@ -195,20 +193,19 @@ impl ZSet {
     /// How many members come before this one.
     pub fn rank(&self, member: &[u8]) -> Option<usize> {
         let score = self.score(member)?;
-        Some(match &self.form {
-            Form::Packed(_) => self.iter().take_while(|(other, _)| *other != member).count(),
-            Form::Large(large) => large.tree.rank(score, member),
+        Some(match &self.repr {
+            Repr::Packed(_) => self.iter().take_while(|(other, _)| *other != member).count(),
+            Repr::Large(large) => large.tree.rank(score, member),
         })
     }
 
-    /// How many members stand before the first for which `is_before` is false. It must be true for
-    /// a part at the beginning and false for the rest.
+    /// The number of leading members for which `is_before` is true, like `partition_point`.
     pub fn count_before(&self, is_before: impl Fn(&[u8], f64) -> bool) -> usize {
-        match &self.form {
-            Form::Packed(_) => {
+        match &self.repr {
+            Repr::Packed(_) => {
                 self.iter().take_while(|(member, score)| is_before(member, *score)).count()
             }
-            Form::Large(large) => {
+            Repr::Large(large) => {
                 large.tree.count_before(|item| is_before(&item.member, item.score))
             }
         }
@@ -219,7 +216,7 @@ impl ZSet {
         self.range(0, self.len())
     }
 
-    /// The members from rank `from` to before `to`, in order; also from the end.
+    /// The members with ranks in `from..to`.
     pub fn range(
         &self,
         from: usize,
@@ -227,33 +224,33 @@ impl ZSet {
     ) -> impl DoubleEndedIterator<Item = (&[u8], f64)> + '_ {
         let to = to.min(self.len());
         let from = from.min(to);
-        let (packed, large) = match &self.form {
-            Form::Packed(pack) => (Some(pack), None),
-            Form::Large(large) => (None, Some(large)),
+        let (packed, large) = match &self.repr {
+            Repr::Packed(pack) => (Some(pack), None),
+            Repr::Large(large) => (None, Some(large)),
         };
         let packed = packed.into_iter().flat_map(move |pack| pairs(pack, from, to));
         let large = large.into_iter().flat_map(move |large| large.tree.range(from, to));
         packed.chain(large.map(|item| (&*item.member, item.score)))
     }
 
-    /// A member by its number in the order of arrival, for drawing at random.
-    pub fn at(&self, index: usize) -> Option<(&[u8], f64)> {
-        match &self.form {
-            Form::Packed(pack) => pairs(pack, index, index.checked_add(1)?).next(),
-            Form::Large(large) => {
+    /// The member at `index` in storage order, for random sampling.
+    pub fn get_index(&self, index: usize) -> Option<(&[u8], f64)> {
+        match &self.repr {
+            Repr::Packed(pack) => pairs(pack, index, index.checked_add(1)?).next(),
+            Repr::Large(large) => {
                 large.scores.get_index(index).map(|(member, score)| (&**member, *score))
             }
         }
     }
 
-    /// One step of ZSCAN; the next cursor.
+    /// Runs one step of ZSCAN and returns the next cursor.
     pub fn scan(&self, cursor: u64, count: usize, mut visit: impl FnMut(&[u8], f64)) -> u64 {
-        match &self.form {
-            Form::Packed(_) => {
+        match &self.repr {
+            Repr::Packed(_) => {
                 self.iter().for_each(|(member, score)| visit(member, score));
                 0
             }
-            Form::Large(large) => scan::down(cursor, count, large.scores.len(), |at| {
+            Repr::Large(large) => scan::descending(cursor, count, large.scores.len(), |at| {
                 if let Some((member, score)) = large.scores.get_index(at) {
                     visit(member, *score);
                 }
@@ -261,8 +258,8 @@ impl ZSet {
         }
     }
 
-    /// Takes its content into a digest; the form does not count.
-    pub(super) fn feed(&self, hash: &mut Digest) {
+    /// Hashes the contents, ignoring the encoding.
+    pub(super) fn hash_into(&self, hash: &mut Digest) {
         hash.number(3);
         for (member, score) in self.iter() {
             hash.bytes(member);
@@ -271,8 +268,8 @@ impl ZSet {
         }
     }
 
-    /// From packed to table and tree; there is no way back.
-    fn spread(&mut self) {
+    /// Converts to the table and tree. Removing members does not convert back.
+    fn unpack(&mut self) {
         let mut large = Box::<Large>::default();
         self.bytes = 0;
         for (member, score) in self.iter() {
@@ -281,43 +278,43 @@ impl ZSet {
             large.tree.insert(Scored { score, member });
         }
         self.bytes = large.scores.keys().map(|member| cost(member)).sum();
-        self.form = Form::Large(large);
+        self.repr = Repr::Large(large);
     }
 }
 
 const fn cost(member: &[u8]) -> u64 {
-    MEMBER + member.len() as u64
+    ENTRY_OVERHEAD + member.len() as u64
 }
 
-/// A packed member: its score, and from where to where the two stand.
+/// A packed member's score, and the byte range of the pair.
 #[derive(Clone, Copy)]
-struct Found {
+struct PackedEntry {
     score: f64,
     from: usize,
     to: usize,
 }
 
-fn find(pack: &Pack, member: &[u8]) -> Option<Found> {
+fn find(pack: &Pack, member: &[u8]) -> Option<PackedEntry> {
     let mut items = pack.iter();
     while let (Some(name), Some(score)) = (items.next(), items.next()) {
         if name.bytes == member {
-            return Some(Found { score: number(score), from: name.from, to: score.to });
+            return Some(PackedEntry { score: decode_score(score), from: name.from, to: score.to });
         }
     }
     None
 }
 
-fn number(item: Item<'_>) -> f64 {
+fn decode_score(item: Item<'_>) -> f64 {
     <[u8; 8]>::try_from(item.bytes).map_or(0.0, f64::from_le_bytes)
 }
 
-/// The packed members from rank `from` to before `to`.
+/// The packed members with ranks in `from..to`.
 fn pairs(
     pack: &Pack,
     from: usize,
     to: usize,
 ) -> impl DoubleEndedIterator<Item = (&[u8], f64)> + '_ {
-    // Both ends are cut off here, so that the rest can be walked from either of them.
+    // Trim both ends first, so that the iterator is double-ended.
     let mut items = pack.iter();
     let len = pack.len() / 2;
     let to = to.min(len);
@@ -337,14 +334,14 @@ impl<'a> Iterator for Pairs<'a> {
 
     fn next(&mut self) -> Option<Self::Item> {
         let member = self.0.next()?;
-        Some((member.bytes, number(self.0.next()?)))
+        Some((member.bytes, decode_score(self.0.next()?)))
     }
 }
 
 impl DoubleEndedIterator for Pairs<'_> {
     fn next_back(&mut self) -> Option<Self::Item> {
         let score = self.0.next_back()?;
-        Some((self.0.next_back()?.bytes, number(score)))
+        Some((self.0.next_back()?.bytes, decode_score(score)))
     }
 }
 
@@ -352,7 +349,7 @@ fn pack_insert(pack: &mut Pack, member: &[u8], score: f64) {
     let mut items = pack.iter();
     let mut at = pack.size();
     while let (Some(name), Some(other)) = (items.next(), items.next()) {
-        if order(number(other), name.bytes, score, member).is_gt() {
+        if compare(decode_score(other), name.bytes, score, member).is_gt() {
             at = name.from;
             break;
         }

@@ -1,5 +1,5 @@
-//! ACL: who may do what? There is one user, `default`, who may do everything; `requirepass` is its
-//! password. Subcommands that would create other users are refused as unknown.
+//! ACL commands. The only user is `default`, which has all permissions and `requirepass` as its
+//! password. Subcommands that would create other users are unknown.
 
 use alloc::{format, string::String, vec::Vec};
 
@@ -10,7 +10,7 @@ use crate::server::{
     command::{
         Call,
         error_text::LossyUtf8,
-        exec::same,
+        exec::is_keyword,
         table::{self, acl},
     },
     resp::parse_i64,
@@ -88,7 +88,7 @@ pub(in crate::server::command) fn cat(_: &mut Ctx<'_>, call: &mut Call<'_>) {
         [_, _, name] => name,
         _ => return super::wrong_subcommand(call),
     };
-    let bit = acl::NAMES.iter().find(|(_, known)| same(name, known.trim_start_matches('@')));
+    let bit = acl::NAMES.iter().find(|(_, known)| is_keyword(name, known.trim_start_matches('@')));
     let Some((bit, _)) = bit else {
         return call.reply.error_fmt(format_args!("ERR Unknown category '{}'", LossyUtf8(name)));
     };
@@ -107,8 +107,8 @@ pub(in crate::server::command) fn cat(_: &mut Ctx<'_>, call: &mut Call<'_>) {
 pub(in crate::server::command) fn log(_: &mut Ctx<'_>, call: &mut Call<'_>) {
     match *call.args {
         [_, _] => call.reply.array(0),
-        [_, _, word] if same(word, "RESET") => call.reply.ok(),
-        [_, _, word] if parse_i64(word).is_some() => call.reply.array(0),
+        [_, _, arg] if is_keyword(arg, "RESET") => call.reply.ok(),
+        [_, _, arg] if parse_i64(arg).is_some() => call.reply.array(0),
         [_, _, _] => call.reply.error("ERR value is not an integer or out of range"),
         _ => super::wrong_subcommand(call),
     }

@@ -1,4 +1,5 @@
-//! Arguments that several families share: counts, floats, numbers of keys.
+//! Argument parsers shared by several commands. Those that take a [`Call`] reply with an error
+//! before they return `None`.
 
 use alloc::vec::Vec;
 
@@ -7,8 +8,8 @@ use crate::server::{command::Call, resp::parse_i64};
 
 pub(super) const NOT_A_FLOAT: &str = "ERR value is not a valid float";
 
-/// A count that may be 0; refuses what is negative or no number.
-pub(super) fn positive(call: &mut Call<'_>, at: usize) -> Option<usize> {
+/// Parses a non-negative count.
+pub(super) fn parse_count(call: &mut Call<'_>, at: usize) -> Option<usize> {
     let count = parse_i64(call.arg(at)).and_then(|n| usize::try_from(n).ok());
     if count.is_none() {
         call.reply.error("ERR value is out of range, must be positive");
@@ -16,8 +17,8 @@ pub(super) fn positive(call: &mut Call<'_>, at: usize) -> Option<usize> {
     count
 }
 
-/// How many random elements to draw; if negative, the same one may be drawn again.
-pub(super) fn draws(call: &mut Call<'_>, at: usize) -> Option<i64> {
+/// Parses the number of random elements to return. A negative count allows repeats.
+pub(super) fn parse_random_count(call: &mut Call<'_>, at: usize) -> Option<i64> {
     let Some(n) = parse_i64(call.arg(at)) else {
         call.reply.error(NOT_AN_INTEGER);
         return None;
@@ -32,8 +33,8 @@ pub(super) fn draws(call: &mut Call<'_>, at: usize) -> Option<i64> {
     Some(n)
 }
 
-/// A double as `strtod` reads all of it; not NaN, and neither too large nor too small for one.
-pub(super) fn float(text: &[u8]) -> Option<f64> {
+/// Parses a whole argument like `strtod`, rejecting NaN, overflow and underflow.
+pub(super) fn parse_float(text: &[u8]) -> Option<f64> {
     let text = core::str::from_utf8(text).ok()?;
     let (negative, digits) = match text.as_bytes() {
         [b'-', rest @ ..] => (true, rest),
@@ -41,28 +42,28 @@ pub(super) fn float(text: &[u8]) -> Option<f64> {
         rest => (false, rest),
     };
     if let [b'0', b'x' | b'X', hex @ ..] = digits {
-        let value = hexadecimal(hex)?;
+        let value = parse_hex(hex)?;
         return Some(if negative { -value } else { value });
     }
     let value: f64 = text.parse().ok()?;
-    let spelled_out = digits.first().is_some_and(|byte| matches!(byte, b'i' | b'I'));
+    let is_infinity = digits.first().is_some_and(|byte| matches!(byte, b'i' | b'I'));
     let mantissa = digits.split(|byte| matches!(byte, b'e' | b'E')).next().unwrap_or_default();
-    let is_nothing = mantissa.iter().all(|byte| !matches!(byte, b'1'..=b'9'));
-    let fits = (spelled_out || value.is_finite()) && (value != 0.0 || is_nothing);
-    (fits && !value.is_nan()).then_some(value)
+    let is_zero = mantissa.iter().all(|byte| !matches!(byte, b'1'..=b'9'));
+    let in_range = (is_infinity || value.is_finite()) && (value != 0.0 || is_zero);
+    (in_range && !value.is_nan()).then_some(value)
 }
 
-/// A double as `strtod` reads it from a C string: it ends at the first zero byte, spaces before it
-/// do not matter, and nothing at all is 0.
-pub(super) fn loose_float(text: &[u8]) -> Option<f64> {
+/// Parses a C string like `strtod`: it ends at the first NUL, leading spaces are ignored, and an
+/// empty string is 0.
+pub(super) fn parse_float_lenient(text: &[u8]) -> Option<f64> {
     match text.split(|byte| *byte == 0).next().unwrap_or_default() {
         [] => Some(0.0),
-        text => float(text.trim_ascii_start()),
+        text => parse_float(text.trim_ascii_start()),
     }
 }
 
 /// Whole numbers only: hexadecimal fractions are not used in practice.
-fn hexadecimal(digits: &[u8]) -> Option<f64> {
+fn parse_hex(digits: &[u8]) -> Option<f64> {
     if digits.is_empty() {
         return None;
     }
@@ -73,16 +74,16 @@ fn hexadecimal(digits: &[u8]) -> Option<f64> {
     Some(value).filter(|value| value.is_finite())
 }
 
-/// The keys after a number that says how many: where they begin and end. Refuses with `problem`
-/// unless the number is at least 1, and with a syntax error if there are fewer words.
-pub(super) fn counted_keys<'a>(
+/// Parses `numkeys key…` and returns the keys and the index after them. Replies with `error` unless
+/// `numkeys` is positive, and with a syntax error if keys are missing.
+pub(super) fn parse_numkeys<'a>(
     call: &mut Call<'a>,
     at: usize,
-    problem: &str,
+    error: &str,
 ) -> Option<(Vec<&'a [u8]>, usize)> {
     let count = parse_i64(call.arg(at)).and_then(|n| usize::try_from(n).ok());
     let Some(count) = count.filter(|n| *n > 0) else {
-        call.reply.error(problem);
+        call.reply.error(error);
         return None;
     };
     let end = count.saturating_add(at + 1);
@@ -95,18 +96,18 @@ pub(super) fn counted_keys<'a>(
     }
 }
 
-/// A length as a reply.
-pub(super) fn number(n: usize) -> i64 {
+/// Converts a length for an integer reply, saturating.
+pub(super) fn to_i64(n: usize) -> i64 {
     i64::try_from(n).unwrap_or(i64::MAX)
 }
 
-/// The elements from `start` to `end`, both included and counted from the end if negative, as first
-/// and one past the last; `None` if there are none.
-pub(super) fn span(start: i64, end: i64, len: usize) -> Option<(usize, usize)> {
-    let len = number(len);
-    let place = |at: i64| if at < 0 { at.saturating_add(len).max(0) } else { at };
+/// Converts inclusive indexes, negative from the end, to a half-open range. Returns `None` if it is
+/// empty.
+pub(super) fn index_range(start: i64, end: i64, len: usize) -> Option<(usize, usize)> {
+    let len = to_i64(len);
+    let resolve = |at: i64| if at < 0 { at.saturating_add(len).max(0) } else { at };
     let end = if end < 0 { end.saturating_add(len) } else { end };
-    let (start, end) = (place(start), end.min(len - 1));
+    let (start, end) = (resolve(start), end.min(len - 1));
     if start > end {
         return None;
     }
@@ -118,7 +119,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn floats_are_read_as_by_strtod() {
+    fn floats_parse_like_strtod() {
         for (text, value) in [
             ("3.1", Some(3.1)),
             ("-inf", Some(f64::NEG_INFINITY)),
@@ -136,18 +137,18 @@ mod tests {
             ("1 ", None),
             ("0x", None),
         ] {
-            assert_eq!(float(text.as_bytes()), value, "{text}");
+            assert_eq!(parse_float(text.as_bytes()), value, "{text}");
         }
     }
 
     #[test]
-    fn spans_are_cut_to_what_is_there() {
-        assert_eq!(span(0, -1, 3), Some((0, 3)));
-        assert_eq!(span(-100, 100, 3), Some((0, 3)));
-        assert_eq!(span(-2, -2, 3), Some((1, 2)));
-        assert_eq!(span(3, 5, 3), None);
-        assert_eq!(span(0, -4, 3), None);
-        assert_eq!(span(0, 0, 0), None);
-        assert_eq!(span(i64::MIN, i64::MAX, 1), Some((0, 1)));
+    fn ranges_are_clamped_to_the_length() {
+        assert_eq!(index_range(0, -1, 3), Some((0, 3)));
+        assert_eq!(index_range(-100, 100, 3), Some((0, 3)));
+        assert_eq!(index_range(-2, -2, 3), Some((1, 2)));
+        assert_eq!(index_range(3, 5, 3), None);
+        assert_eq!(index_range(0, -4, 3), None);
+        assert_eq!(index_range(0, 0, 0), None);
+        assert_eq!(index_range(i64::MIN, i64::MAX, 1), Some((0, 1)));
     }
 }

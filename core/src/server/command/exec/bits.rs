@@ -1,79 +1,86 @@
-//! Strings as rows of bits, the highest of the first byte first.
+//! Bitmap commands. Bit 0 is the most significant bit of the first byte.
 
 use alloc::vec::Vec;
 
-use super::{NOT_AN_INTEGER, args::number, integer, peek_as, read_as, same, settle, shared};
+use super::{
+    NOT_AN_INTEGER, args::to_i64, expire_if_needed, integer_arg, is_keyword, peek_as, read_as,
+    read_cloned,
+};
 use crate::server::{
     Ctx,
     command::{Call, Propagate},
     resp::parse_i64,
-    store::{Kind as _, Str, Value},
+    store::{Str, Value, ValueType as _},
 };
 
 const BAD_OFFSET: &str = "ERR bit offset is not an integer or out of range";
 
-/// The place of a bit: not beyond the longest string.
-pub(super) fn offset(ctx: &Ctx<'_>, call: &mut Call<'_>, at: usize, width: u64) -> Option<usize> {
+/// Parses a bit offset, which must fit in the longest allowed string.
+pub(super) fn parse_offset(
+    ctx: &Ctx<'_>,
+    call: &mut Call<'_>,
+    at: usize,
+    width: u64,
+) -> Option<usize> {
     let (digits, factor) = match call.arg(at) {
         [b'#', rest @ ..] if width > 0 => (rest, width),
         all => (all, 1),
     };
-    let place = parse_i64(digits)
+    let index = parse_i64(digits)
         .and_then(|n| u64::try_from(n).ok())
         .and_then(|n| n.checked_mul(factor))
         .filter(|n| n >> 3 < ctx.state.config.proto_max_bulk_len)
         .and_then(|n| usize::try_from(n).ok());
-    if place.is_none() {
+    if index.is_none() {
         call.reply.error(BAD_OFFSET);
     }
-    place
+    index
 }
 
-/// Lengthens a string so that it has a bit at `place`, or creates it; returns whether this was
-/// necessary.
-pub(super) fn make_room(ctx: &mut Ctx<'_>, call: &Call<'_>, key: &[u8], place: usize) -> bool {
-    let (slot, need) = (call.slot_of(key), place / 8 + 1);
-    match ctx.state.store.entry(slot, key).and_then(|entry| Str::of(entry.value())) {
+/// Creates or extends a string so that it has a bit at `index`. Returns whether that was necessary.
+pub(super) fn grow_to_bit(ctx: &mut Ctx<'_>, call: &Call<'_>, key: &[u8], index: usize) -> bool {
+    let (slot, need) = (call.slot_of(key), index / 8 + 1);
+    match ctx.state.store.entry(slot, key).and_then(|entry| Str::from_value(entry.value())) {
         Some(text) if text.len() >= need => {
             // OBJECT ENCODING says `raw` from now on, even if no bit changes.
-            if !matches!(text, Str::Grown(_)) {
+            if !matches!(text, Str::Growable(_)) {
                 edit(ctx, call, key, |_| {});
             }
             false
         }
         Some(_) => {
             ctx.state.store.modify(slot, key, |value| {
-                if let Some(text) = Str::of_mut(value) {
-                    text.grow().resize(need, 0);
+                if let Some(text) = Str::from_value_mut(value) {
+                    text.make_mut().resize(need, 0);
                 }
             });
             true
         }
         None => {
-            let zeros = Value::Str(Str::Grown(alloc::vec![0; need]));
+            let zeros = Value::Str(Str::Growable(alloc::vec![0; need]));
             ctx.state.store.insert(slot, key, zeros, None);
             true
         }
     }
 }
 
-/// Changes the bytes of a string that is there.
-pub(super) fn edit(ctx: &mut Ctx<'_>, call: &Call<'_>, key: &[u8], work: impl FnOnce(&mut [u8])) {
+/// Modifies the bytes of an existing string.
+pub(super) fn edit(ctx: &mut Ctx<'_>, call: &Call<'_>, key: &[u8], f: impl FnOnce(&mut [u8])) {
     ctx.state.store.modify(call.slot_of(key), key, |value| {
-        if let Some(text) = Str::of_mut(value) {
-            work(text.grow());
+        if let Some(text) = Str::from_value_mut(value) {
+            f(text.make_mut());
         }
     });
 }
 
-/// A bit; 0 beyond the end.
+/// Reads a bit. Bits beyond the end are 0.
 pub(super) fn bit(bytes: &[u8], at: usize) -> bool {
     bytes.get(at / 8).is_some_and(|byte| byte & (0x80 >> (at % 8)) != 0)
 }
 
 /// `SETBIT key offset 0|1`
 pub(in crate::server::command) fn setbit(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let Some(at) = offset(ctx, call, 2, 0) else { return };
+    let Some(at) = parse_offset(ctx, call, 2, 0) else { return };
     let on = match call.arg(3) {
         b"0" => false,
         b"1" => true,
@@ -83,7 +90,7 @@ pub(in crate::server::command) fn setbit(ctx: &mut Ctx<'_>, call: &mut Call<'_>)
     let Ok(found) = peek_as::<Str>(ctx, call, key) else { return };
     let old = found.is_some_and(|text| bit(text.view(&mut itoa::Buffer::new()), at));
     let before = ctx.state.store.dirty();
-    if make_room(ctx, call, key, at) || old != on {
+    if grow_to_bit(ctx, call, key, at) || old != on {
         edit(ctx, call, key, |bytes| {
             let mask = 0x80 >> (at % 8);
             if on {
@@ -93,16 +100,16 @@ pub(in crate::server::command) fn setbit(ctx: &mut Ctx<'_>, call: &mut Call<'_>)
             }
         });
         call.propagate = Propagate::Verbatim;
-        ctx.state.store.recount(before + 1);
+        ctx.state.store.set_dirty(before + 1);
     } else {
-        ctx.state.store.recount(before);
+        ctx.state.store.set_dirty(before);
     }
     call.reply.integer(i64::from(old));
 }
 
 /// `GETBIT key offset`
 pub(in crate::server::command) fn getbit(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let Some(at) = offset(ctx, call, 2, 0) else { return };
+    let Some(at) = parse_offset(ctx, call, 2, 0) else { return };
     let key = call.arg(1);
     let Ok(found) = read_as::<Str>(ctx, call, key) else { return };
     let on = found.is_some_and(|text| bit(text.view(&mut itoa::Buffer::new()), at));
@@ -111,22 +118,22 @@ pub(in crate::server::command) fn getbit(ctx: &mut Ctx<'_>, call: &mut Call<'_>)
 
 /// How to treat a range that ends before it begins, both counted from the end.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Backwards {
+enum ReversedRange {
     Empty,
-    /// Whatever remains of it once both are cut to the string.
-    Cut,
+    /// Clamp both ends to the string and use the result.
+    Clamp,
 }
 
-/// `start end [BYTE|BIT]` from word `at` on, as bits: first, and one past the last. The end may be
-/// missing. `None` is a refusal, an empty range is no bits.
-fn range(
+/// Parses `start [end [BYTE|BIT]]` from argument `at` into a range of bits. Returns `None` after
+/// replying with an error.
+fn parse_range(
     call: &mut Call<'_>,
     at: usize,
     len: usize,
-    backwards: Backwards,
+    reversed: ReversedRange,
 ) -> Option<core::ops::Range<usize>> {
-    let words = call.args.get(at..).unwrap_or_default();
-    let number_at = |n: usize| words.get(n).map(|word| parse_i64(word));
+    let args = call.args.get(at..).unwrap_or_default();
+    let number_at = |n: usize| args.get(n).map(|arg| parse_i64(arg));
     let (start, end) = match (number_at(0), number_at(1)) {
         (None, _) => (0, -1),
         (Some(Some(start)), None) => (start, -1),
@@ -136,21 +143,21 @@ fn range(
             return None;
         }
     };
-    let unit = match words.get(2) {
+    let unit = match args.get(2) {
         None => 8,
-        Some(word) if same(word, "BYTE") => 8,
-        Some(word) if same(word, "BIT") => 1,
+        Some(arg) if is_keyword(arg, "BYTE") => 8,
+        Some(arg) if is_keyword(arg, "BIT") => 1,
         Some(_) => {
             call.syntax_error();
             return None;
         }
     };
-    let units = number(len.saturating_mul(8) / unit);
-    if backwards == Backwards::Empty && start < 0 && end < 0 && start > end {
+    let units = to_i64(len.saturating_mul(8) / unit);
+    if reversed == ReversedRange::Empty && start < 0 && end < 0 && start > end {
         return Some(0..0);
     }
-    let place = |at: i64| if at < 0 { at.saturating_add(units).max(0) } else { at };
-    let (start, end) = (place(start), place(end).min(units - 1));
+    let resolve = |at: i64| if at < 0 { at.saturating_add(units).max(0) } else { at };
+    let (start, end) = (resolve(start), resolve(end).min(units - 1));
     if start > end {
         return Some(0..0);
     }
@@ -166,26 +173,26 @@ pub(in crate::server::command) fn bitcount(ctx: &mut Ctx<'_>, call: &mut Call<'_
     if !matches!(call.args.len(), 2 | 4 | 5) {
         return call.syntax_error();
     }
-    let mut room = itoa::Buffer::new();
-    let bytes = text.view(&mut room);
-    let Some(range) = range(call, 2, bytes.len(), Backwards::Empty) else { return };
-    call.reply.integer(number(ones(bytes, range)));
+    let mut buf = itoa::Buffer::new();
+    let bytes = text.view(&mut buf);
+    let Some(range) = parse_range(call, 2, bytes.len(), ReversedRange::Empty) else { return };
+    call.reply.integer(to_i64(count_ones(bytes, range)));
 }
 
-fn ones(bytes: &[u8], range: core::ops::Range<usize>) -> usize {
-    // Whole bytes at once, the ragged ends bit by bit.
+fn count_ones(bytes: &[u8], range: core::ops::Range<usize>) -> usize {
+    // Count whole bytes directly, and the partial bytes at both ends bit by bit.
     let (first, last) = (range.start.next_multiple_of(8).min(range.end), range.end / 8 * 8);
     if first >= last {
         return range.filter(|at| bit(bytes, *at)).count();
     }
     let whole: usize = bytes[first / 8..last / 8].iter().map(|b| b.count_ones() as usize).sum();
-    let ragged = (range.start..first).chain(last..range.end).filter(|at| bit(bytes, *at)).count();
-    whole + ragged
+    let partial = (range.start..first).chain(last..range.end).filter(|at| bit(bytes, *at)).count();
+    whole + partial
 }
 
 /// `BITPOS key 0|1 [start [end [BYTE|BIT]]]`
 pub(in crate::server::command) fn bitpos(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let Some(wanted) = integer(call, 2) else { return };
+    let Some(wanted) = integer_arg(call, 2) else { return };
     if !matches!(wanted, 0 | 1) {
         return call.reply.error("ERR The bit argument must be 1 or 0.");
     }
@@ -195,24 +202,24 @@ pub(in crate::server::command) fn bitpos(ctx: &mut Ctx<'_>, call: &mut Call<'_>)
     if call.args.len() > 6 {
         return call.syntax_error();
     }
-    let mut room = itoa::Buffer::new();
-    let bytes = text.view(&mut room);
-    let Some(range) = range(call, 3, bytes.len(), Backwards::Cut) else { return };
+    let mut buf = itoa::Buffer::new();
+    let bytes = text.view(&mut buf);
+    let Some(range) = parse_range(call, 3, bytes.len(), ReversedRange::Clamp) else { return };
     let is_empty = range.is_empty();
     let end_given = call.args.len() > 4;
-    match first(bytes, range, on) {
-        Some(at) => call.reply.integer(number(at)),
+    match find_bit(bytes, range, on) {
+        Some(at) => call.reply.integer(to_i64(at)),
         // After the string all bits are 0, unless the request names an end.
-        None if !on && !end_given && !is_empty => call.reply.integer(number(bytes.len() * 8)),
+        None if !on && !end_given && !is_empty => call.reply.integer(to_i64(bytes.len() * 8)),
         None => call.reply.integer(-1),
     }
 }
 
-fn first(bytes: &[u8], range: core::ops::Range<usize>, on: bool) -> Option<usize> {
-    let boring = if on { 0 } else { 0xFF };
+fn find_bit(bytes: &[u8], range: core::ops::Range<usize>, on: bool) -> Option<usize> {
+    let skip_byte = if on { 0 } else { 0xFF };
     let mut at = range.start;
     while at < range.end {
-        if at.is_multiple_of(8) && at + 8 <= range.end && bytes.get(at / 8) == Some(&boring) {
+        if at.is_multiple_of(8) && at + 8 <= range.end && bytes.get(at / 8) == Some(&skip_byte) {
             at += 8;
         } else if bit(bytes, at) == on {
             return Some(at);
@@ -225,43 +232,43 @@ fn first(bytes: &[u8], range: core::ops::Range<usize>, on: bool) -> Option<usize
 
 /// `BITOP AND|OR|XOR|NOT destination key...`
 pub(in crate::server::command) fn bitop(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let word = call.arg(1);
-    let join: fn(u8, u8) -> u8 = match word {
-        _ if same(word, "AND") => |a, b| a & b,
-        _ if same(word, "OR") => |a, b| a | b,
-        _ if same(word, "XOR") => |a, b| a ^ b,
-        _ if same(word, "NOT") => |a, _| !a,
+    let arg = call.arg(1);
+    let join: fn(u8, u8) -> u8 = match arg {
+        _ if is_keyword(arg, "AND") => |a, b| a & b,
+        _ if is_keyword(arg, "OR") => |a, b| a | b,
+        _ if is_keyword(arg, "XOR") => |a, b| a ^ b,
+        _ if is_keyword(arg, "NOT") => |a, _| !a,
         _ => return call.syntax_error(),
     };
-    if same(word, "NOT") && call.args.len() != 4 {
+    if is_keyword(arg, "NOT") && call.args.len() != 4 {
         return call.reply.error("ERR BITOP NOT must be called with a single source key.");
     }
     let mut texts: Vec<Vec<u8>> = Vec::new();
     for key in call.args.iter().skip(3) {
-        let Ok(held) = shared::<Str>(ctx, call, key) else { return };
-        let text = held.as_ref().and_then(Str::of);
+        let Ok(value) = read_cloned::<Str>(ctx, call, key) else { return };
+        let text = value.as_ref().and_then(Str::from_value);
         texts.push(text.map_or_else(Vec::new, |text| text.view(&mut itoa::Buffer::new()).to_vec()));
     }
     let len = texts.iter().map(Vec::len).max().unwrap_or(0);
     texts.iter_mut().for_each(|text| text.resize(len, 0));
     let mut texts = texts.into_iter();
     let mut result = texts.next().unwrap_or_default();
-    if same(word, "NOT") {
+    if is_keyword(arg, "NOT") {
         result.iter_mut().for_each(|byte| *byte = !*byte);
     }
     for text in texts {
         result.iter_mut().zip(text).for_each(|(into, byte)| *into = join(*into, byte));
     }
     let key = call.arg(2);
-    let slot = settle(ctx, call, key);
+    let slot = expire_if_needed(ctx, call, key);
     let changed = if len == 0 {
         ctx.state.store.remove(slot, key).is_some()
     } else {
-        ctx.state.store.insert(slot, key, Value::Str(Str::Grown(result)), None);
+        ctx.state.store.insert(slot, key, Value::Str(Str::Growable(result)), None);
         true
     };
     if changed {
         call.propagate = Propagate::Verbatim;
     }
-    call.reply.integer(number(len));
+    call.reply.integer(to_i64(len));
 }

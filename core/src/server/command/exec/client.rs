@@ -1,12 +1,13 @@
-//! CLIENT: this connection, and pauses for all. Lists of connections are in `clients`.
+//! The CLIENT subcommands for the current connection, and CLIENT PAUSE. LIST and KILL are in
+//! `clients`.
 
-use super::{connection, same, wrong_subcommand};
+use super::{connection, is_keyword, wrong_subcommand};
 use crate::server::{
     Ctx,
     command::{Call, error_text::LossyUtf8},
     pauses::{self, Scope},
     resp::parse_i64,
-    session::Replies,
+    session::ReplyMode,
 };
 
 /// `CLIENT ID`
@@ -30,31 +31,31 @@ pub(in crate::server::command) fn setname(ctx: &mut Ctx<'_>, call: &mut Call<'_>
 
 /// `CLIENT REPLY ON|OFF|SKIP`: only ON is answered.
 pub(in crate::server::command) fn reply(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let word = call.arg(2);
-    let wanted = if same(word, "ON") {
-        Replies::On
-    } else if same(word, "OFF") {
-        Replies::Off
-    } else if same(word, "SKIP") {
-        Replies::SkipNext
+    let arg = call.arg(2);
+    let wanted = if is_keyword(arg, "ON") {
+        ReplyMode::On
+    } else if is_keyword(arg, "OFF") {
+        ReplyMode::Off
+    } else if is_keyword(arg, "SKIP") {
+        ReplyMode::SkipNext
     } else {
         return call.syntax_error();
     };
     let Some(session) = connection::session(ctx, call) else { return };
-    if wanted == Replies::SkipNext && session.replies == Replies::Off {
+    if wanted == ReplyMode::SkipNext && session.reply_mode == ReplyMode::Off {
         return;
     }
-    session.replies = wanted;
-    if wanted == Replies::On {
+    session.reply_mode = wanted;
+    if wanted == ReplyMode::On {
         call.reply.ok();
     }
 }
 
 /// `CLIENT NO-EVICT ON|OFF`, and `CLIENT NO-TOUCH ON|OFF`
 pub(in crate::server::command) fn no_evict(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let word = call.arg(2);
-    let wanted = same(word, "ON");
-    if !wanted && !same(word, "OFF") {
+    let arg = call.arg(2);
+    let wanted = is_keyword(arg, "ON");
+    if !wanted && !is_keyword(arg, "OFF") {
         return call.syntax_error();
     }
     if call.command.name == "no-evict"
@@ -68,11 +69,11 @@ pub(in crate::server::command) fn no_evict(ctx: &mut Ctx<'_>, call: &mut Call<'_
 /// `CLIENT SETINFO LIB-NAME|LIB-VER text`: libraries for Redis 7.2 send name and version.
 pub(in crate::server::command) fn setinfo(_: &mut Ctx<'_>, call: &mut Call<'_>) {
     let (name, value) = (call.arg(2), call.arg(3));
-    if !same(name, "LIB-NAME") && !same(name, "LIB-VER") {
+    if !is_keyword(name, "LIB-NAME") && !is_keyword(name, "LIB-VER") {
         return call.reply.error_fmt(format_args!("ERR Unrecognized option '{}'", LossyUtf8(name)));
     }
     if connection::client_name(value).is_none() {
-        let name = if same(name, "LIB-NAME") { "lib-name" } else { "lib-ver" };
+        let name = if is_keyword(name, "LIB-NAME") { "lib-name" } else { "lib-ver" };
         return call.reply.error_fmt(format_args!(
             "ERR {name} cannot contain spaces, newlines or special characters."
         ));
@@ -84,8 +85,8 @@ pub(in crate::server::command) fn setinfo(_: &mut Ctx<'_>, call: &mut Call<'_>) 
 pub(in crate::server::command) fn pause(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let scope = match call.args.get(3) {
         None => Scope::All,
-        Some(mode) if same(mode, "ALL") => Scope::All,
-        Some(mode) if same(mode, "WRITE") => Scope::Writes,
+        Some(mode) if is_keyword(mode, "ALL") => Scope::All,
+        Some(mode) if is_keyword(mode, "WRITE") => Scope::Writes,
         Some(_) => return call.reply.error("ERR CLIENT PAUSE mode must be WRITE or ALL"),
     };
     if call.args.len() > 4 {

@@ -8,7 +8,7 @@ use crate::{
     io::{DiskOrder, Effect, Notice},
     server::{
         Ctx,
-        command::{Call, Outcome, error_text::LossyUtf8, exec::connection, refusals::LOADING},
+        command::{Call, Outcome, checks::LOADING, error_text::LossyUtf8, exec::connection},
         rules::persistence,
         state::Stats,
     },
@@ -16,7 +16,7 @@ use crate::{
 
 /// `CONFIG GET pattern...`
 pub(in crate::server::command) fn get(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    // A directive that fits two patterns is answered once.
+    // A directive that matches two patterns is listed once.
     let mut found: BTreeMap<&'static str, String> = BTreeMap::new();
     for pattern in call.args.iter().skip(2) {
         if let Ok(pattern) = str::from_utf8(pattern) {
@@ -32,12 +32,12 @@ pub(in crate::server::command) fn get(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
 
 /// `CONFIG SET name value...`, all or none.
 pub(in crate::server::command) fn set(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let words = call.args.get(2..).unwrap_or_default();
-    if words.len() % 2 != 0 {
+    let args = call.args.get(2..).unwrap_or_default();
+    if args.len() % 2 != 0 {
         return call.reply.error("ERR wrong number of arguments for 'config|set' command");
     }
-    let mut pairs: Vec<(&str, &str)> = Vec::with_capacity(words.len() / 2);
-    for pair in words.chunks_exact(2) {
+    let mut pairs: Vec<(&str, &str)> = Vec::with_capacity(args.len() / 2);
+    for pair in args.chunks_exact(2) {
         match (str::from_utf8(pair[0]), str::from_utf8(pair[1])) {
             (Ok(name), Ok(value)) => pairs.push((name, value)),
             _ => {
@@ -48,20 +48,20 @@ pub(in crate::server::command) fn set(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
             }
         }
     }
-    let appends = |(name, _): &(&str, &str)| name.eq_ignore_ascii_case("appendonly");
-    if ctx.state.persist.loading.is_some() && pairs.iter().any(appends) {
+    let is_appendonly = |(name, _): &(&str, &str)| name.eq_ignore_ascii_case("appendonly");
+    if ctx.state.persist.loading.is_some() && pairs.iter().any(is_appendonly) {
         return call.reply.error(LOADING);
     }
     let remote = connection::session(ctx, call).and_then(|session| session.remote);
-    let is_near = remote.is_none_or(|remote| remote.ip.is_loopback());
-    match ctx.state.config.set_all_for(is_near, &pairs) {
+    let is_local = remote.is_none_or(|remote| remote.ip.is_loopback());
+    match ctx.state.config.set_all_for(is_local, &pairs) {
         Ok(()) => {
             let announced = pairs.iter().any(|(name, _)| *name == "cluster-announce-ip");
             ctx.state.follow_config();
             announce::config_changed(call.cluster, &ctx.state.config, announced);
             ctx.out.set_level(ctx.state.config.loglevel);
             ctx.out.push(Effect::Notice(Notice::ConfigChanged));
-            persistence::follow_config(ctx);
+            persistence::apply_config(ctx);
             call.reply.ok();
         }
         Err(error) => call.reply.error(&error.reply()),
@@ -75,7 +75,7 @@ pub(in crate::server::command) fn resetstat(ctx: &mut Ctx<'_>, call: &mut Call<'
     call.reply.ok();
 }
 
-/// `CONFIG REWRITE`: the driver knows the file.
+/// `CONFIG REWRITE`, which the driver performs.
 pub(in crate::server::command) fn rewrite(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let Some(client) = call.client else { return };
     ctx.out.push(Effect::Disk(DiskOrder::RewriteConfig { client }));

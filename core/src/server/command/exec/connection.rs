@@ -2,13 +2,13 @@
 
 use alloc::string::String;
 
-use super::{pubsub, same};
+use super::{is_keyword, pubsub};
 use crate::server::{
     Ctx,
     command::{Call, Outcome, error_text::LossyUtf8},
     resp::{Protocol, parse_i64},
     rules::watch,
-    session::{Replies, Session},
+    session::{ReplyMode, Session},
     store::database,
 };
 
@@ -21,10 +21,10 @@ pub(super) fn session<'c>(ctx: &'c mut Ctx<'_>, call: &Call<'_>) -> Option<&'c m
     call.client.and_then(|client| ctx.state.sessions.get_mut(&client))
 }
 
-/// `PING [message]`; a client that listens in RESP2 gets it in the form of a message.
+/// `PING [message]`. A RESP2 subscriber gets the reply as an array.
 pub(in crate::server::command) fn ping(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     match call.args {
-        [_] | [_, _] if pubsub::only_listens(ctx, call) => {
+        [_] | [_, _] if pubsub::is_resp2_subscriber(ctx, call) => {
             let message = call.arg(1);
             call.reply.array(2);
             call.reply.bulk(b"pong");
@@ -44,7 +44,7 @@ pub(in crate::server::command) fn echo(_: &mut Ctx<'_>, call: &mut Call<'_>) {
 
 /// `SELECT n`
 pub(in crate::server::command) fn select(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let Some(number) = super::small_integer(call, 1) else { return };
+    let Some(number) = super::i32_arg(call, 1) else { return };
     if ctx.state.config.cluster_enabled && number != 0 {
         return call.reply.error("ERR SELECT is not allowed in cluster mode");
     }
@@ -67,8 +67,8 @@ pub(in crate::server::command) fn auth(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
                  user. Are you sure your configuration is correct?",
             );
         }
-        [_, password] => passes(ctx, b"default", password),
-        [_, user, password] => passes(ctx, user, password),
+        [_, password] => check_password(ctx, b"default", password),
+        [_, user, password] => check_password(ctx, user, password),
         _ => return call.syntax_error(),
     };
     if !passed {
@@ -81,11 +81,11 @@ pub(in crate::server::command) fn auth(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
 }
 
 /// There is one user, `default`; without `requirepass` any password is right.
-fn passes(ctx: &Ctx<'_>, user: &[u8], password: &[u8]) -> bool {
-    let wanted = ctx.state.config.requirepass.as_bytes();
-    // Every byte is looked at, so that the time taken does not tell where the first wrong one is.
-    let differ = wanted.iter().zip(password).fold(0, |sum, (a, b)| sum | (a ^ b));
-    user == b"default" && (wanted.is_empty() || (differ == 0 && wanted.len() == password.len()))
+fn check_password(ctx: &Ctx<'_>, user: &[u8], password: &[u8]) -> bool {
+    let expected = ctx.state.config.requirepass.as_bytes();
+    // Compare every byte, so that timing does not reveal the first mismatch.
+    let differ = expected.iter().zip(password).fold(0, |sum, (a, b)| sum | (a ^ b));
+    user == b"default" && (expected.is_empty() || (differ == 0 && expected.len() == password.len()))
 }
 
 /// `HELLO [2|3 [AUTH user password] [SETNAME name]]`
@@ -103,16 +103,16 @@ pub(in crate::server::command) fn hello(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
     }
     let Some((login, name)) = hello_options(call) else { return };
     if let Some((user, password)) = login {
-        if !passes(ctx, user, password) {
+        if !check_password(ctx, user, password) {
             return call.reply.error(WRONG_PASSWORD);
         }
         if let Some(session) = session(ctx, call) {
             session.authenticated = true;
         }
     }
-    let locked = !ctx.state.config.requirepass.is_empty()
+    let needs_auth = !ctx.state.config.requirepass.is_empty()
         && session(ctx, call).is_some_and(|session| !session.authenticated);
-    if locked {
+    if needs_auth {
         return call.reply.error(
             "NOAUTH HELLO must be called with the client already authenticated, otherwise the \
              HELLO AUTH <user> <pass> option can be used to authenticate the client and \
@@ -130,37 +130,37 @@ pub(in crate::server::command) fn hello(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
     if let Some(protocol) = protocol {
         call.reply.set_protocol(protocol);
     }
-    introduce(ctx, call);
+    write_hello_reply(ctx, call);
 }
 
 type Login<'a> = Option<(&'a [u8], &'a [u8])>;
 
-/// The options behind the version; refuses unknown ones.
+/// Parses the options after the protocol version, or replies with an error.
 fn hello_options<'a>(call: &mut Call<'a>) -> Option<(Login<'a>, Option<String>)> {
     let (mut login, mut name, mut at) = (None, None, 2);
     while at < call.args.len() {
         let left = call.args.len() - at - 1;
-        let word = call.arg(at);
-        if same(word, "AUTH") && left >= 2 {
+        let arg = call.arg(at);
+        if is_keyword(arg, "AUTH") && left >= 2 {
             login = Some((call.arg(at + 1), call.arg(at + 2)));
             at += 3;
-        } else if same(word, "SETNAME") && left >= 1 {
-            let Some(fits) = client_name(call.arg(at + 1)) else {
+        } else if is_keyword(arg, "SETNAME") && left >= 1 {
+            let Some(valid_name) = client_name(call.arg(at + 1)) else {
                 call.reply.error(BAD_NAME);
                 return None;
             };
-            name = Some(fits);
+            name = Some(valid_name);
             at += 2;
         } else {
             call.reply
-                .error_fmt(format_args!("ERR Syntax error in HELLO option '{}'", LossyUtf8(word)));
+                .error_fmt(format_args!("ERR Syntax error in HELLO option '{}'", LossyUtf8(arg)));
             return None;
         }
     }
     Some((login, name))
 }
 
-fn introduce(ctx: &Ctx<'_>, call: &mut Call<'_>) {
+fn write_hello_reply(ctx: &Ctx<'_>, call: &mut Call<'_>) {
     let client = call.client.map_or(0, |client| client.0);
     let reply = &mut *call.reply;
     reply.map(7 - usize::from(ctx.state.is_sentinel));
@@ -187,8 +187,8 @@ fn introduce(ctx: &Ctx<'_>, call: &mut Call<'_>) {
 
 /// A client's name: printable, no spaces, so that CLIENT LIST stays readable.
 pub(super) fn client_name(bytes: &[u8]) -> Option<String> {
-    let fits = bytes.iter().all(|b| (b'!'..=b'~').contains(b));
-    if fits { core::str::from_utf8(bytes).ok().map(String::from) } else { None }
+    let is_valid = bytes.iter().all(|b| (b'!'..=b'~').contains(b));
+    if is_valid { core::str::from_utf8(bytes).ok().map(String::from) } else { None }
 }
 
 /// `CLIENT SETNAME name`
@@ -212,21 +212,21 @@ pub(in crate::server::command) fn quit(_: &mut Ctx<'_>, call: &mut Call<'_>) {
 
 /// `RESET`
 pub(in crate::server::command) fn reset(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let locked = !ctx.state.config.requirepass.is_empty();
+    let needs_auth = !ctx.state.config.requirepass.is_empty();
     if let Some(client) = call.client {
         watch::unwatch(ctx, client);
-        ctx.state.pubsub.forget(client);
+        ctx.state.pubsub.remove_client(client);
         ctx.state.record.monitors.remove(&client);
-        ctx.state.tracking.forget(client);
+        ctx.state.tracking.disable(client);
     }
     if let Some(session) = session(ctx, call) {
         session.multi = None;
         session.subscribed = false;
-        session.replies = Replies::On;
+        session.reply_mode = ReplyMode::On;
         session.asking = false;
         session.database = 0;
         session.protocol = Protocol::Resp2;
-        session.authenticated = !locked;
+        session.authenticated = !needs_auth;
         session.readonly = false;
         session.no_evict = false;
         session.name.clear();

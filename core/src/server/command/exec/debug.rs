@@ -1,10 +1,9 @@
-//! DEBUG's views of the data: digests that can be compared with a real server's, and how a value is
-//! stored; and what tests of clients need. What it does to the bus is in `cluster`. What breaks
-//! things on purpose is in `server`.
+//! The DEBUG subcommands that inspect data or support test suites. Those that affect the bus are in
+//! `cluster`, and SEGFAULT is in `server`.
 
 use alloc::{format, string::String};
 
-use super::{LossyUtf8, args, cluster, same};
+use super::{LossyUtf8, args, cluster, is_keyword};
 use crate::{
     io::Level,
     server::{
@@ -12,13 +11,13 @@ use crate::{
         command::Call,
         formats::rdb::dump,
         resp::{Protocol, parse_i64},
-        store::{Sum, Value},
+        store::{DebugDigest, Value},
     },
     slot::key_slot,
 };
 
-/// Settings that Redis's own tests use and this server does not have: accepted.
-const NOTHING_TO_SWITCH: [&str; 5] = [
+/// Subcommands that the Redis test suite uses. They are accepted and have no effect.
+const NO_OP_SUBCOMMANDS: [&str; 5] = [
     "QUICKLIST-PACKED-THRESHOLD",
     "CONFIG-REWRITE-FORCE-ALL",
     "REPLYBUFFER",
@@ -30,46 +29,46 @@ const NOTHING_TO_SWITCH: [&str; 5] = [
 const SLEEP_MAX_S: f64 = 86_400.0;
 /// The most keys that DEBUG POPULATE makes at once: each takes memory.
 const POPULATE_MAX: i64 = 10_000_000;
-/// The longest value that it makes, in bytes: as long as a client could send one.
+/// Limit on the value size of DEBUG POPULATE: the largest that a client could send.
 const POPULATE_SIZE_MAX: i64 = 512 << 20;
 const NOT_POSITIVE: &str = "ERR value is out of range, must be positive";
 
-/// The subcommands of DEBUG that change how this server behaves; false if it is none of them.
-pub(super) fn switch(ctx: &mut Ctx<'_>, call: &mut Call<'_>) -> bool {
-    let word = call.arg(1);
+/// Runs a DEBUG subcommand that supports test suites. Returns `false` if it is not one of them.
+pub(super) fn try_test_subcommand(ctx: &mut Ctx<'_>, call: &mut Call<'_>) -> bool {
+    let arg = call.arg(1);
     match call.args.len() {
-        3 if same(word, "SLEEP") => {
-            let seconds = args::float(call.arg(2)).unwrap_or(0.0).clamp(0.0, SLEEP_MAX_S);
+        3 if is_keyword(arg, "SLEEP") => {
+            let seconds = args::parse_float(call.arg(2)).unwrap_or(0.0).clamp(0.0, SLEEP_MAX_S);
             let time = core::time::Duration::from_secs_f64(seconds);
             ctx.out.sleep(u64::try_from(time.as_micros()).unwrap_or(0));
         }
-        3 if same(word, "SET-ACTIVE-EXPIRE") => {
-            ctx.state.debug.expires_lazily = parse_i64(call.arg(2)) == Some(0);
+        3 if is_keyword(arg, "SET-ACTIVE-EXPIRE") => {
+            ctx.state.debug.active_expire_disabled = parse_i64(call.arg(2)) == Some(0);
         }
-        3 if same(word, "SET-DISABLE-DENY-SCRIPTS") => {
-            ctx.state.scripts.may_do_all = parse_i64(call.arg(2)) == Some(1);
+        3 if is_keyword(arg, "SET-DISABLE-DENY-SCRIPTS") => {
+            ctx.state.scripts.allow_noscript = parse_i64(call.arg(2)) == Some(1);
         }
-        2 if same(word, "CHANGE-REPL-ID") => {
+        2 if is_keyword(arg, "CHANGE-REPL-ID") => {
             let id = crate::server::repl::ReplId::random(&mut ctx.state.rng);
-            ctx.state.repl.shift(id);
+            ctx.state.repl.shift_id(id);
         }
-        3 if same(word, "LOG") => {
+        3 if is_keyword(arg, "LOG") => {
             let text = format!("DEBUG LOG: {}", LossyUtf8(call.arg(2)));
             ctx.out.log(Level::Warning, || text);
         }
-        3 if same(word, "ERROR") => {
+        3 if is_keyword(arg, "ERROR") => {
             call.reply.error_fmt(format_args!("{}", LossyUtf8(call.arg(2))));
             return true;
         }
-        3 if same(word, "PROTOCOL") => {
+        3 if is_keyword(arg, "PROTOCOL") => {
             protocol(call);
             return true;
         }
-        3..=5 if same(word, "POPULATE") => {
+        3..=5 if is_keyword(arg, "POPULATE") => {
             populate(ctx, call);
             return true;
         }
-        _ if NOTHING_TO_SWITCH.iter().any(|known| same(word, known)) => {}
+        _ if NO_OP_SUBCOMMANDS.iter().any(|known| is_keyword(arg, known)) => {}
         _ => return false,
     }
     call.reply.ok();
@@ -79,11 +78,11 @@ pub(super) fn switch(ctx: &mut Ctx<'_>, call: &mut Call<'_>) -> bool {
 /// `DEBUG POPULATE count [prefix] [size]`: existing keys stay as they are, and replicas get
 /// nothing.
 fn populate(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let whole = |word: &[u8]| parse_i64(word).filter(|n| *n >= 0);
-    let Some(count) = whole(call.arg(2)) else { return call.reply.error(NOT_POSITIVE) };
+    let non_negative = |arg: &[u8]| parse_i64(arg).filter(|n| *n >= 0);
+    let Some(count) = non_negative(call.arg(2)) else { return call.reply.error(NOT_POSITIVE) };
     let count = count.min(POPULATE_MAX);
     let prefix = if call.args.len() > 3 { call.arg(3) } else { b"key" };
-    let size = match call.args.get(4).map(|word| whole(word)) {
+    let size = match call.args.get(4).map(|arg| non_negative(arg)) {
         None => None,
         Some(Some(size)) if size <= POPULATE_SIZE_MAX => usize::try_from(size).ok(),
         Some(_) => return call.reply.error(NOT_POSITIVE),
@@ -105,10 +104,10 @@ fn populate(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
 
 /// `DEBUG PROTOCOL type`: a reply of that type.
 fn protocol(call: &mut Call<'_>) {
-    let word = call.arg(2);
+    let arg = call.arg(2);
     let reply = &mut *call.reply;
-    let is_new = reply.protocol() == Protocol::Resp3;
-    match word.to_ascii_lowercase().as_slice() {
+    let is_resp3 = reply.protocol() == Protocol::Resp3;
+    match arg.to_ascii_lowercase().as_slice() {
         b"string" => reply.bulk(b"Hello World"),
         b"integer" => reply.integer(12_345),
         // 3.141 as in Redis, not pi.
@@ -130,12 +129,12 @@ fn protocol(call: &mut Call<'_>) {
             }
         }
         b"attrib" => {
-            if is_new {
+            if is_resp3 {
                 reply.raw(b"|1\r\n$14\r\nkey-popularity\r\n*2\r\n$7\r\nkey:123\r\n:90\r\n");
             }
             reply.bulk(b"Some real reply following the attribute");
         }
-        b"push" if is_new => {
+        b"push" if is_resp3 => {
             reply.push(2);
             reply.bulk(b"server-cpu-usage");
             reply.integer(42);
@@ -145,7 +144,7 @@ fn protocol(call: &mut Call<'_>) {
         b"verbatim" => reply.verbatim("txt", b"This is a verbatim\nstring"),
         b"true" => reply.boolean(true),
         b"false" => reply.boolean(false),
-        b"bignum" if is_new => reply.raw(b"(1234567999999999999999999999999999999\r\n"),
+        b"bignum" if is_resp3 => reply.raw(b"(1234567999999999999999999999999999999\r\n"),
         b"bignum" => reply.bulk(b"1234567999999999999999999999999999999"),
         _ => reply.error(
             "ERR Wrong protocol type name. Please use one of the following: \
@@ -154,33 +153,37 @@ fn protocol(call: &mut Call<'_>) {
     }
 }
 
-/// The subcommands of DEBUG that look or disturb the bus; refuses all others.
-pub(super) fn look(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let word = call.arg(1);
+/// Runs a DEBUG subcommand that inspects data or affects the bus, and rejects any other.
+pub(super) fn inspect(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
+    let arg = call.arg(1);
     match call.args.len() {
-        2 if same(word, "DIGEST") => {
-            let sum = ctx.state.store.sum_of_all();
-            call.reply.simple(&format!("{sum}"));
+        2 if is_keyword(arg, "DIGEST") => {
+            let digest = ctx.state.store.debug_digest();
+            call.reply.simple(&format!("{digest}"));
         }
-        2.. if same(word, "DIGEST-VALUE") => digest_values(ctx, call),
-        3.. if same(word, "OBJECT") => object(ctx, call),
-        3 if same(word, "DROP-CLUSTER-PACKET-FILTER") => cluster::drop_kind(ctx, call),
-        5 if same(word, "CLUSTERLINK") && same(call.arg(2), "KILL") => cluster::cut(ctx, call),
-        3 if ["LISTPACK", "ZIPLIST", "QUICKLIST"].iter().any(|known| same(word, known)) => {
+        2.. if is_keyword(arg, "DIGEST-VALUE") => digest_values(ctx, call),
+        3.. if is_keyword(arg, "OBJECT") => object(ctx, call),
+        3 if is_keyword(arg, "DROP-CLUSTER-PACKET-FILTER") => {
+            cluster::drop_packet_filter(ctx, call)
+        }
+        5 if is_keyword(arg, "CLUSTERLINK") && is_keyword(call.arg(2), "KILL") => {
+            cluster::kill_links(ctx, call)
+        }
+        3 if ["LISTPACK", "ZIPLIST", "QUICKLIST"].iter().any(|known| is_keyword(arg, known)) => {
             let key = call.arg(2);
             if ctx.state.store.entry(call.slot_of(key), key).is_none() {
                 return call.reply.error("ERR no such key");
             }
             call.reply.simple("Nothing to see: this server keeps values in forms of its own");
         }
-        3.. if ["HTSTATS", "HTSTATS-KEY"].iter().any(|known| same(word, known)) => {
+        3.. if ["HTSTATS", "HTSTATS-KEY"].iter().any(|known| is_keyword(arg, known)) => {
             call.reply.verbatim("txt", b"");
         }
-        2 if same(word, "HELP") => help(call),
+        2 if is_keyword(arg, "HELP") => help(call),
         _ => {
-            let word = LossyUtf8(word);
+            let arg = LossyUtf8(arg);
             call.reply.error_fmt(format_args!(
-                "ERR unknown subcommand or wrong number of arguments for '{word}'. Try DEBUG HELP."
+                "ERR unknown subcommand or wrong number of arguments for '{arg}'. Try DEBUG HELP."
             ));
         }
     }
@@ -193,8 +196,9 @@ fn digest_values(ctx: &Ctx<'_>, call: &mut Call<'_>) {
     for key in keys {
         // Expired keys are not deleted here.
         let found = ctx.state.store.entry(call.slot_of(key), key);
-        let sum = found.map(|entry| Sum::of_value(entry.value(), entry.expire().is_some()));
-        call.reply.simple(&format!("{}", sum.unwrap_or_default()));
+        let digest =
+            found.map(|entry| DebugDigest::from_value(entry.value(), entry.expire().is_some()));
+        call.reply.simple(&format!("{}", digest.unwrap_or_default()));
     }
 }
 
@@ -207,7 +211,7 @@ fn object(ctx: &Ctx<'_>, call: &mut Call<'_>) {
     // Without the type, the version and the checksum.
     let len = dump(|to| entry.value().write_to(to)).len().saturating_sub(11);
     let extra = match entry.value() {
-        Value::List(list) => format!(" ql_nodes:{}", list.pieces()),
+        Value::List(list) => format!(" ql_nodes:{}", list.nodes()),
         Value::Str(_) | Value::Hash(_) | Value::Set(_) | Value::ZSet(_) => String::new(),
     };
     call.reply.simple(&format!(

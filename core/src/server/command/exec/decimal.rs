@@ -1,17 +1,16 @@
 //! Sums of decimal numbers, for INCRBYFLOAT.
 //!
-//! Redis adds 80-bit floats and prints 17 decimals, which gives 0.3 for 0.1 + 0.2. Such floats
-//! exist on one kind of machine only, so numbers are added here as what they are, decimals: exact
-//! up to 17 decimals and 21 digits before the point, the same everywhere. Beyond that a 64-bit
-//! float is used.
+//! Redis adds 80-bit floats and prints 17 decimals, which gives 0.3 for 0.1 + 0.2. That type is not
+//! portable, so this module uses fixed-point decimals, which are exact up to 21 digits before the
+//! point and 17 after it. Anything else falls back to `f64`.
 
 use alloc::{format, string::String};
 use core::str;
 
-/// Why there is no sum.
+/// Why an addition failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Refusal {
-    /// One of the two is no number.
+pub(super) enum AddError {
+    /// An operand is not a number.
     NotANumber,
     /// The sum is not finite.
     Infinite,
@@ -21,31 +20,31 @@ const DECIMALS: usize = 17;
 const ONE: i128 = 10i128.pow(17);
 
 /// The sum of two numbers, printed without superfluous zeros.
-pub(super) fn add(a: &[u8], b: &[u8]) -> Result<String, Refusal> {
-    let (float_a, float_b) = (float(a)?, float(b)?);
-    let exact = exact(a).zip(exact(b)).and_then(|(a, b)| a.checked_add(b));
+pub(super) fn add(a: &[u8], b: &[u8]) -> Result<String, AddError> {
+    let (float_a, float_b) = (parse_float(a)?, parse_float(b)?);
+    let exact = parse_fixed(a).zip(parse_fixed(b)).and_then(|(a, b)| a.checked_add(b));
     if let Some(sum) = exact {
-        return Ok(print(sum));
+        return Ok(format_fixed(sum));
     }
     let sum = float_a + float_b;
     if !sum.is_finite() {
-        return Err(Refusal::Infinite);
+        return Err(AddError::Infinite);
     }
     Ok(format!("{sum}"))
 }
 
-/// As a float; this also decides whether the text is a number at all.
-pub(super) fn float(text: &[u8]) -> Result<f64, Refusal> {
+/// Parses a float. This also decides whether the text is a valid number.
+pub(super) fn parse_float(text: &[u8]) -> Result<f64, AddError> {
     if let [b'0', b'x' | b'X', ..] = text {
-        return super::args::float(text).ok_or(Refusal::NotANumber);
+        return super::args::parse_float(text).ok_or(AddError::NotANumber);
     }
-    let text = str::from_utf8(text).map_err(|_| Refusal::NotANumber)?;
-    let number: f64 = text.parse().map_err(|_| Refusal::NotANumber)?;
-    if number.is_nan() { Err(Refusal::NotANumber) } else { Ok(number) }
+    let text = str::from_utf8(text).map_err(|_| AddError::NotANumber)?;
+    let number: f64 = text.parse().map_err(|_| AddError::NotANumber)?;
+    if number.is_nan() { Err(AddError::NotANumber) } else { Ok(number) }
 }
 
-/// In units of 10^-17; `None` when it does not fit.
-fn exact(text: &[u8]) -> Option<i128> {
+/// Parses a number in units of 10^-17. Returns `None` if it does not fit.
+fn parse_fixed(text: &[u8]) -> Option<i128> {
     let (negative, rest) = match text {
         [b'-', rest @ ..] => (true, rest),
         [b'+', rest @ ..] => (false, rest),
@@ -80,7 +79,7 @@ fn exact(text: &[u8]) -> Option<i128> {
     Some(if negative { -units } else { units })
 }
 
-fn print(units: i128) -> String {
+fn format_fixed(units: i128) -> String {
     let sign = if units < 0 { "-" } else { "" };
     let (whole, rest) =
         (units.unsigned_abs() / ONE.unsigned_abs(), units.unsigned_abs() % ONE.unsigned_abs());
@@ -93,10 +92,10 @@ fn print(units: i128) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Refusal, add};
+    use super::{AddError, add};
 
     #[test]
-    fn sums_are_those_of_school() {
+    fn decimal_sums_are_exact() {
         let cases = [
             ("10.50", "0.1", "10.6"),
             ("5.0e3", "2.0e2", "5200"),
@@ -119,15 +118,15 @@ mod tests {
     #[test]
     fn large_numbers_fall_back_to_floats() {
         assert!(add(b"1e300", b"1").is_ok_and(|sum| sum.len() == 301));
-        assert_eq!(add(b"1e308", b"1e308"), Err(Refusal::Infinite));
-        assert_eq!(add(b"inf", b"1"), Err(Refusal::Infinite));
+        assert_eq!(add(b"1e308", b"1e308"), Err(AddError::Infinite));
+        assert_eq!(add(b"inf", b"1"), Err(AddError::Infinite));
     }
 
     #[test]
-    fn other_things_are_no_numbers() {
+    fn rejects_invalid_numbers() {
         for text in ["", "abc", "1 ", " 1", "1,5", "nan", "0x", "1e", "--1"] {
-            assert_eq!(add(text.as_bytes(), b"1"), Err(Refusal::NotANumber), "{text}");
-            assert_eq!(add(b"1", text.as_bytes()), Err(Refusal::NotANumber), "{text}");
+            assert_eq!(add(text.as_bytes(), b"1"), Err(AddError::NotANumber), "{text}");
+            assert_eq!(add(b"1", text.as_bytes()), Err(AddError::NotANumber), "{text}");
         }
     }
 }

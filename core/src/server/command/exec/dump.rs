@@ -1,6 +1,6 @@
 //! DUMP and RESTORE: one value as bytes, and back.
 
-use super::{exists, integer, millis, read, same, settle, wall};
+use super::{exists, expire_if_needed, integer_arg, is_keyword, lookup_read, millis, wall};
 use crate::server::{
     Ctx,
     command::{Call, Propagate},
@@ -12,28 +12,28 @@ use crate::server::{
 /// `DUMP key`
 pub(in crate::server::command) fn dump(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let payload =
-        read(ctx, call, call.arg(1)).map(|entry| rdb::dump(|to| entry.value().write_to(to)));
+        lookup_read(ctx, call, call.arg(1)).map(|entry| rdb::dump(|to| entry.value().write_to(to)));
     match payload {
         Some(payload) => call.reply.bulk(&payload),
         None => call.reply.null(),
     }
 }
 
-/// The words behind the payload.
+/// The options of RESTORE.
 #[derive(Clone, Copy, Default)]
 struct Options {
-    replaces: bool,
+    replace: bool,
     is_absolute: bool,
 }
 
 /// `RESTORE key ttl payload [REPLACE] [ABSTTL] [IDLETIME seconds] [FREQ n]`
 pub(in crate::server::command) fn restore(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let key = call.arg(1);
-    let Some(options) = options(call) else { return };
-    if !options.replaces && exists(ctx, call, key) {
+    let Some(options) = parse_options(call) else { return };
+    if !options.replace && exists(ctx, call, key) {
         return call.reply.error("BUSYKEY Target key name already exists.");
     }
-    let Some(ttl) = integer(call, 2) else { return };
+    let Some(ttl) = integer_arg(call, 2) else { return };
     if ttl < 0 {
         return call.reply.error("ERR Invalid TTL value, must be >= 0");
     }
@@ -51,57 +51,57 @@ pub(in crate::server::command) fn restore(ctx: &mut Ctx<'_>, call: &mut Call<'_>
         (ttl, true) => Some(ttl),
         (ttl, false) => Some(ttl.saturating_add(now)),
     };
-    // A newer server's payload: replicas of Redis 7.0 can read only our own form of it.
-    let own_form = rdb::is_newer(call.arg(3)).then(|| rdb::dump(|to| value.write_to(to)));
-    let slot = settle(ctx, call, key);
-    let is_over =
+    // Re-encode a payload from a newer server, so that Redis 7.0 replicas can read it.
+    let reencoded = rdb::is_newer(call.arg(3)).then(|| rdb::dump(|to| value.write_to(to)));
+    let slot = expire_if_needed(ctx, call, key);
+    let is_expired =
         at.is_some_and(|at| at <= now) && call.client.is_some() && !ctx.state.is_replica();
-    if is_over {
+    if is_expired {
         // The new value has expired already: nothing is created, but the old key is deleted.
         if ctx.state.store.remove(slot, key).is_some() {
-            call.propagate = Propagate::as_one(&[b"DEL", key]);
+            call.propagate = Propagate::rewrite(&[b"DEL", key]);
         }
         return call.reply.ok();
     }
     ctx.state.store.insert(slot, key, value, at.map(wall));
     let until = at.filter(|_| !options.is_absolute);
-    call.propagate = if until.is_none() && own_form.is_none() {
+    call.propagate = if until.is_none() && reencoded.is_none() {
         Propagate::Verbatim
     } else {
         let mut number = itoa::Buffer::new();
-        let mut words = call.args.to_vec();
+        let mut args = call.args.to_vec();
         if let Some(at) = until {
-            words[2] = number.format(at).as_bytes();
-            words.push(b"ABSTTL");
+            args[2] = number.format(at).as_bytes();
+            args.push(b"ABSTTL");
         }
-        if let Some(payload) = &own_form {
-            words[3] = payload;
+        if let Some(payload) = &reencoded {
+            args[3] = payload;
         }
-        Propagate::as_one(&words)
+        Propagate::rewrite(&args)
     };
     call.reply.ok();
 }
 
-/// Reads the options; refuses what makes no sense. Nothing is evicted here, so IDLETIME and FREQ
-/// are checked and forgotten.
-fn options(call: &mut Call<'_>) -> Option<Options> {
+/// Parses the options, or replies with an error. There is no eviction, so IDLETIME and FREQ are
+/// only validated.
+fn parse_options(call: &mut Call<'_>) -> Option<Options> {
     let mut options = Options::default();
     let (mut idle, mut frequency) = (false, false);
     let mut rest = call.args.get(4..).unwrap_or_default();
-    while let [word, more @ ..] = rest {
+    while let [arg, more @ ..] = rest {
         rest = more;
-        if same(word, "REPLACE") {
-            options.replaces = true;
-        } else if same(word, "ABSTTL") {
+        if is_keyword(arg, "REPLACE") {
+            options.replace = true;
+        } else if is_keyword(arg, "ABSTTL") {
             options.is_absolute = true;
-        } else if same(word, "IDLETIME") && !more.is_empty() && !frequency {
+        } else if is_keyword(arg, "IDLETIME") && !more.is_empty() && !frequency {
             rest = &more[1..];
             idle = true;
-            number(call, more[0], i64::MAX, "ERR Invalid IDLETIME value, must be >= 0")?;
-        } else if same(word, "FREQ") && !more.is_empty() && !idle {
+            parse_bounded(call, more[0], i64::MAX, "ERR Invalid IDLETIME value, must be >= 0")?;
+        } else if is_keyword(arg, "FREQ") && !more.is_empty() && !idle {
             rest = &more[1..];
             frequency = true;
-            number(call, more[0], 255, "ERR Invalid FREQ value, must be >= 0 and <= 255")?;
+            parse_bounded(call, more[0], 255, "ERR Invalid FREQ value, must be >= 0 and <= 255")?;
         } else {
             call.syntax_error();
             return None;
@@ -110,13 +110,13 @@ fn options(call: &mut Call<'_>) -> Option<Options> {
     Some(options)
 }
 
-/// A number from 0 to `max`, or the refusal.
-fn number(call: &mut Call<'_>, word: &[u8], max: i64, refusal: &str) -> Option<i64> {
-    let n = parse_i64(word);
+/// Parses an integer from 0 to `max`, or replies with `error`.
+fn parse_bounded(call: &mut Call<'_>, arg: &[u8], max: i64, error: &str) -> Option<i64> {
+    let n = parse_i64(arg);
     match n {
         None => call.reply.error(super::NOT_AN_INTEGER),
         Some(n) if !(0..=max).contains(&n) => {
-            call.reply.error(refusal);
+            call.reply.error(error);
             return None;
         }
         Some(_) => {}

@@ -1,6 +1,6 @@
-//! How long keys live: EXPIRE and similar commands.
+//! EXPIRE, TTL, PERSIST and their variants.
 
-use super::{exists, integer, millis, read, settle, strings::Unit, wall};
+use super::{exists, expire_if_needed, integer_arg, lookup_read, millis, strings::Unit, wall};
 use crate::server::{
     Ctx,
     command::{Call, Propagate, error_text::LossyUtf8},
@@ -9,71 +9,71 @@ use crate::server::{
 
 /// `EXPIRE key seconds [NX|XX|GT|LT]`
 pub(in crate::server::command) fn expire(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    set(ctx, call, Unit { seconds: true, absolute: false });
+    set_expiry(ctx, call, Unit { seconds: true, absolute: false });
 }
 
 /// `PEXPIRE key milliseconds [NX|XX|GT|LT]`
 pub(in crate::server::command) fn pexpire(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    set(ctx, call, Unit { seconds: false, absolute: false });
+    set_expiry(ctx, call, Unit { seconds: false, absolute: false });
 }
 
 /// `EXPIREAT key unix-seconds [NX|XX|GT|LT]`
 pub(in crate::server::command) fn expireat(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    set(ctx, call, Unit { seconds: true, absolute: true });
+    set_expiry(ctx, call, Unit { seconds: true, absolute: true });
 }
 
 /// `PEXPIREAT key unix-milliseconds [NX|XX|GT|LT]`
 pub(in crate::server::command) fn pexpireat(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    set(ctx, call, Unit { seconds: false, absolute: true });
+    set_expiry(ctx, call, Unit { seconds: false, absolute: true });
 }
 
 /// Conditions on the old expiry: NX, XX, GT, LT.
 #[derive(Clone, Copy, Debug, Default)]
 struct OnlyIf {
-    none: bool,
-    some: bool,
-    greater: bool,
-    less: bool,
+    nx: bool,
+    xx: bool,
+    gt: bool,
+    lt: bool,
 }
 
 impl OnlyIf {
     /// Whether `new` may follow `old`; no expiry counts as infinitely late.
     fn allows(self, old: Option<i64>, new: i64) -> bool {
-        !(self.none && old.is_some()
-            || self.some && old.is_none()
-            || self.greater && old.is_none_or(|old| new <= old)
-            || self.less && old.is_some_and(|old| new >= old))
+        !(self.nx && old.is_some()
+            || self.xx && old.is_none()
+            || self.gt && old.is_none_or(|old| new <= old)
+            || self.lt && old.is_some_and(|old| new >= old))
     }
 }
 
-fn condition(call: &mut Call<'_>) -> Option<OnlyIf> {
-    let mut only = OnlyIf::default();
-    for word in call.args.iter().skip(3) {
-        match word.to_ascii_uppercase().as_slice() {
-            b"NX" => only.none = true,
-            b"XX" => only.some = true,
-            b"GT" => only.greater = true,
-            b"LT" => only.less = true,
+fn parse_condition(call: &mut Call<'_>) -> Option<OnlyIf> {
+    let mut condition = OnlyIf::default();
+    for arg in call.args.iter().skip(3) {
+        match arg.to_ascii_uppercase().as_slice() {
+            b"NX" => condition.nx = true,
+            b"XX" => condition.xx = true,
+            b"GT" => condition.gt = true,
+            b"LT" => condition.lt = true,
             _ => {
-                call.reply.error_fmt(format_args!("ERR Unsupported option {}", LossyUtf8(word)));
+                call.reply.error_fmt(format_args!("ERR Unsupported option {}", LossyUtf8(arg)));
                 return None;
             }
         }
     }
-    if only.none && (only.some || only.greater || only.less) {
+    if condition.nx && (condition.xx || condition.gt || condition.lt) {
         call.reply.error("ERR NX and XX, GT or LT options at the same time are not compatible");
         return None;
     }
-    if only.greater && only.less {
+    if condition.gt && condition.lt {
         call.reply.error("ERR GT and LT options at the same time are not compatible");
         return None;
     }
-    Some(only)
+    Some(condition)
 }
 
-fn set(ctx: &mut Ctx<'_>, call: &mut Call<'_>, unit: Unit) {
-    let Some(only) = condition(call) else { return };
-    let Some(n) = integer(call, 2) else { return };
+fn set_expiry(ctx: &mut Ctx<'_>, call: &mut Call<'_>, unit: Unit) {
+    let Some(condition) = parse_condition(call) else { return };
+    let Some(n) = integer_arg(call, 2) else { return };
     let ms = if unit.seconds { n.checked_mul(1000) } else { Some(n) };
     let base = if unit.absolute { 0 } else { millis(ctx.now.wall) };
     let Some(at) = ms.and_then(|ms| ms.checked_add(base)) else {
@@ -81,22 +81,22 @@ fn set(ctx: &mut Ctx<'_>, call: &mut Call<'_>, unit: Unit) {
         return call.reply.error_fmt(format_args!("ERR invalid expire time in '{name}' command"));
     };
     let key = call.arg(1);
-    let slot = settle(ctx, call, key);
-    let Some(entry) = ctx.state.store.live(slot, key, call.clock(ctx)) else {
+    let slot = expire_if_needed(ctx, call, key);
+    let Some(entry) = ctx.state.store.live_entry(slot, key, call.expiry_clock(ctx)) else {
         return call.reply.integer(0);
     };
-    if !only.allows(entry.expire().map(millis), at) {
+    if !condition.allows(entry.expire().map(millis), at) {
         return call.reply.integer(0);
     }
     // Commands from a log or a master are applied exactly as written: later ones rely on that.
     if call.client.is_some() && at <= millis(ctx.now.wall) && !ctx.state.is_replica() {
         ctx.state.store.remove(slot, key);
-        call.propagate = Propagate::as_one(&[b"DEL", key]);
+        call.propagate = Propagate::rewrite(&[b"DEL", key]);
     } else {
         ctx.state.store.set_expiry(slot, key, Some(wall(at)));
-        let mut room = itoa::Buffer::new();
-        let words: [&[u8]; 3] = [b"PEXPIREAT", key, room.format(at).as_bytes()];
-        call.propagate = Propagate::as_one(&words);
+        let mut buf = itoa::Buffer::new();
+        let args: [&[u8]; 3] = [b"PEXPIREAT", key, buf.format(at).as_bytes()];
+        call.propagate = Propagate::rewrite(&args);
     }
     call.reply.integer(1);
 }
@@ -104,32 +104,32 @@ fn set(ctx: &mut Ctx<'_>, call: &mut Call<'_>, unit: Unit) {
 /// `TTL key`
 pub(in crate::server::command) fn ttl(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let now = millis(ctx.now.wall);
-    tell(ctx, call, |at| (at - now).max(0).saturating_add(500) / 1000);
+    reply_expiry(ctx, call, |at| (at - now).max(0).saturating_add(500) / 1000);
 }
 
 /// `PTTL key`
 pub(in crate::server::command) fn pttl(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let now = millis(ctx.now.wall);
-    tell(ctx, call, |at| (at - now).max(0));
+    reply_expiry(ctx, call, |at| (at - now).max(0));
 }
 
 /// `EXPIRETIME key`
 pub(in crate::server::command) fn expiretime(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    tell(ctx, call, |at| at.saturating_add(500) / 1000);
+    reply_expiry(ctx, call, |at| at.saturating_add(500) / 1000);
 }
 
 /// `PEXPIRETIME key`
 pub(in crate::server::command) fn pexpiretime(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    tell(ctx, call, |at| at);
+    reply_expiry(ctx, call, |at| at);
 }
 
-/// -2 without the key, -1 without an expiry.
-fn tell(ctx: &mut Ctx<'_>, call: &mut Call<'_>, answer: impl FnOnce(i64) -> i64) {
+/// Replies with the converted expiry time, -2 for a missing key, or -1 for a key without a TTL.
+fn reply_expiry(ctx: &mut Ctx<'_>, call: &mut Call<'_>, convert: impl FnOnce(i64) -> i64) {
     let key = call.arg(1);
-    let n = match read(ctx, call, key).map(Entry::expire) {
+    let n = match lookup_read(ctx, call, key).map(Entry::expire) {
         None => -2,
         Some(None) => -1,
-        Some(Some(at)) => answer(millis(at)),
+        Some(Some(at)) => convert(millis(at)),
     };
     call.reply.integer(n);
 }
@@ -138,11 +138,11 @@ fn tell(ctx: &mut Ctx<'_>, call: &mut Call<'_>, answer: impl FnOnce(i64) -> i64)
 pub(in crate::server::command) fn persist(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let key = call.arg(1);
     let slot = call.slot_of(key);
-    let had = exists(ctx, call, key)
+    let had_expiry = exists(ctx, call, key)
         && ctx.state.store.entry(slot, key).is_some_and(|entry| entry.expire().is_some());
-    if had {
+    if had_expiry {
         ctx.state.store.set_expiry(slot, key, None);
         call.propagate = Propagate::Verbatim;
     }
-    call.reply.integer(i64::from(had));
+    call.reply.integer(i64::from(had_expiry));
 }

@@ -2,12 +2,12 @@
 
 use alloc::string::String;
 
-use super::{NOT_AN_INTEGER, same};
+use super::{NOT_AN_INTEGER, is_keyword};
 use crate::server::{
     Ctx,
     command::Call,
     resp::parse_i64,
-    rules::replication::{self, Plan},
+    rules::replication::{self, FailoverOptions},
 };
 
 /// `FAILOVER`
@@ -17,8 +17,8 @@ pub(in crate::server::command) fn failover(ctx: &mut Ctx<'_>, call: &mut Call<'_
             "ERR FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command instead.",
         );
     }
-    if let [_, word] = call.args
-        && same(word, "ABORT")
+    if let [_, arg] = call.args
+        && is_keyword(arg, "ABORT")
     {
         return if replication::abort_failover(ctx, "Failover manually aborted") {
             call.reply.ok();
@@ -26,8 +26,8 @@ pub(in crate::server::command) fn failover(ctx: &mut Ctx<'_>, call: &mut Call<'_
             call.reply.error("ERR No failover in progress.");
         };
     }
-    match plan(call.args.get(1..).unwrap_or_default()) {
-        Ok(plan) => match replication::begin_failover(ctx, plan) {
+    match parse_options(call.args.get(1..).unwrap_or_default()) {
+        Ok(options) => match replication::begin_failover(ctx, options) {
             Ok(()) => call.reply.ok(),
             Err(text) => call.reply.error(text),
         },
@@ -35,30 +35,30 @@ pub(in crate::server::command) fn failover(ctx: &mut Ctx<'_>, call: &mut Call<'_
     }
 }
 
-/// Each option once, in any order.
-fn plan(mut words: &[&[u8]]) -> Result<Plan, &'static str> {
-    let mut plan = Plan::default();
-    while let Some((word, rest)) = words.split_first() {
-        words = match rest {
-            [ms, rest @ ..] if same(word, "TIMEOUT") && plan.timeout_ms.is_none() => {
+/// Parses the options, each of which may appear once, in any order.
+fn parse_options(mut args: &[&[u8]]) -> Result<FailoverOptions, &'static str> {
+    let mut options = FailoverOptions::default();
+    while let Some((arg, rest)) = args.split_first() {
+        args = match rest {
+            [ms, rest @ ..] if is_keyword(arg, "TIMEOUT") && options.timeout_ms.is_none() => {
                 let ms = parse_i64(ms).ok_or(NOT_AN_INTEGER)?;
                 let ms = u64::try_from(ms).ok().filter(|ms| *ms > 0);
-                plan.timeout_ms = Some(ms.ok_or("ERR FAILOVER timeout must be greater than 0")?);
+                options.timeout_ms = Some(ms.ok_or("ERR FAILOVER timeout must be greater than 0")?);
                 rest
             }
-            [host, port, rest @ ..] if same(word, "TO") && plan.target.is_none() => {
+            [host, port, rest @ ..] if is_keyword(arg, "TO") && options.target.is_none() => {
                 let port = parse_i64(port).ok_or(NOT_AN_INTEGER)?;
                 // Other numbers are not ports, so no replica will match.
                 let port = u16::try_from(port).unwrap_or(0);
-                plan.target = Some((String::from_utf8_lossy(host).into_owned(), port));
+                options.target = Some((String::from_utf8_lossy(host).into_owned(), port));
                 rest
             }
-            rest if same(word, "FORCE") && !plan.force => {
-                plan.force = true;
+            rest if is_keyword(arg, "FORCE") && !options.force => {
+                options.force = true;
                 rest
             }
             _ => return Err("ERR syntax error"),
         };
     }
-    Ok(plan)
+    Ok(options)
 }

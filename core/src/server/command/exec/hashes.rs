@@ -1,9 +1,9 @@
-//! Hashes: fields with values.
+//! Hash commands.
 
 use super::{
-    Refused,
-    args::{NOT_A_FLOAT, number},
-    change, decimal, integer, peek_as, read_as,
+    ErrorReplied,
+    args::{NOT_A_FLOAT, to_i64},
+    decimal, integer_arg, modify, peek_as, read_as,
 };
 use crate::server::{
     Ctx,
@@ -26,21 +26,21 @@ pub(in crate::server::command) fn hmset(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
     }
 }
 
-/// Sets all fields; how many are new.
-fn set_pairs(ctx: &mut Ctx<'_>, call: &mut Call<'_>) -> Result<i64, Refused> {
+/// Sets all fields and returns the number of new ones.
+fn set_pairs(ctx: &mut Ctx<'_>, call: &mut Call<'_>) -> Result<i64, ErrorReplied> {
     let pairs = call.args.get(2..).unwrap_or_default();
     if pairs.len() % 2 == 1 {
         let name = call.command.name;
         call.reply.error_fmt(format_args!("ERR wrong number of arguments for '{name}' command"));
-        return Err(Refused);
+        return Err(ErrorReplied);
     }
     let key = call.arg(1);
     peek_as::<Hash>(ctx, call, key)?;
-    let new = change(ctx, call, key, |hash: &mut Hash| {
+    let new = modify(ctx, call, key, |hash: &mut Hash| {
         pairs.chunks_exact(2).filter(|pair| hash.insert(pair[0], pair[1])).count()
     });
     call.propagate = Propagate::Verbatim;
-    Ok(number(new.unwrap_or(0)))
+    Ok(to_i64(new.unwrap_or(0)))
 }
 
 /// `HSETNX key field value`
@@ -50,7 +50,7 @@ pub(in crate::server::command) fn hsetnx(ctx: &mut Ctx<'_>, call: &mut Call<'_>)
     if found.is_some_and(|hash| hash.get(field).is_some()) {
         return call.reply.integer(0);
     }
-    change(ctx, call, key, |hash: &mut Hash| hash.insert(field, value));
+    modify(ctx, call, key, |hash: &mut Hash| hash.insert(field, value));
     call.propagate = Propagate::Verbatim;
     call.reply.integer(1);
 }
@@ -122,14 +122,14 @@ pub(in crate::server::command) fn hdel(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         Ok(Some(_)) => {}
     }
     let fields = call.args.get(2..).unwrap_or_default();
-    let gone = change(ctx, call, key, |hash: &mut Hash| {
+    let removed = modify(ctx, call, key, |hash: &mut Hash| {
         fields.iter().filter(|field| hash.remove(field)).count()
     });
-    let gone = gone.unwrap_or(0);
-    if gone > 0 {
+    let removed = removed.unwrap_or(0);
+    if removed > 0 {
         call.propagate = Propagate::Verbatim;
     }
-    call.reply.integer(number(gone));
+    call.reply.integer(to_i64(removed));
 }
 
 /// `HEXISTS key field`
@@ -143,7 +143,7 @@ pub(in crate::server::command) fn hexists(ctx: &mut Ctx<'_>, call: &mut Call<'_>
 pub(in crate::server::command) fn hlen(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let key = call.arg(1);
     let Ok(found) = read_as::<Hash>(ctx, call, key) else { return };
-    call.reply.integer(number(found.map_or(0, Hash::len)));
+    call.reply.integer(to_i64(found.map_or(0, Hash::len)));
 }
 
 /// `HSTRLEN key field`
@@ -151,12 +151,12 @@ pub(in crate::server::command) fn hstrlen(ctx: &mut Ctx<'_>, call: &mut Call<'_>
     let (key, field) = (call.arg(1), call.arg(2));
     let Ok(found) = read_as::<Hash>(ctx, call, key) else { return };
     let len = found.and_then(|hash| hash.get(field)).map_or(0, <[u8]>::len);
-    call.reply.integer(number(len));
+    call.reply.integer(to_i64(len));
 }
 
 /// `HINCRBY key field n`
 pub(in crate::server::command) fn hincrby(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let Some(by) = integer(call, 3) else { return };
+    let Some(by) = integer_arg(call, 3) else { return };
     let (key, field) = (call.arg(1), call.arg(2));
     let Ok(found) = peek_as::<Hash>(ctx, call, key) else { return };
     let old = match found.and_then(|hash| hash.get(field)) {
@@ -169,9 +169,9 @@ pub(in crate::server::command) fn hincrby(ctx: &mut Ctx<'_>, call: &mut Call<'_>
     let Some(new) = old.checked_add(by) else {
         return call.reply.error("ERR increment or decrement would overflow");
     };
-    let mut room = itoa::Buffer::new();
-    let text = room.format(new).as_bytes();
-    change(ctx, call, key, |hash: &mut Hash| hash.insert(field, text));
+    let mut buf = itoa::Buffer::new();
+    let text = buf.format(new).as_bytes();
+    modify(ctx, call, key, |hash: &mut Hash| hash.insert(field, text));
     call.propagate = Propagate::Verbatim;
     call.reply.integer(new);
 }
@@ -179,9 +179,9 @@ pub(in crate::server::command) fn hincrby(ctx: &mut Ctx<'_>, call: &mut Call<'_>
 /// `HINCRBYFLOAT key field x`
 pub(in crate::server::command) fn hincrbyfloat(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let (key, field, by) = (call.arg(1), call.arg(2), call.arg(3));
-    match decimal::float(by) {
+    match decimal::parse_float(by) {
         Err(_) => return call.reply.error(NOT_A_FLOAT),
-        // What is too large for a float here is none there either.
+        // An increment that overflows `f64` is rejected like infinity.
         Ok(by) if !by.is_finite() => {
             return call.reply.error("ERR value is NaN or Infinity");
         }
@@ -191,16 +191,16 @@ pub(in crate::server::command) fn hincrbyfloat(ctx: &mut Ctx<'_>, call: &mut Cal
     let old = found.and_then(|hash| hash.get(field)).unwrap_or(b"0");
     let new = match decimal::add(old, by) {
         Ok(new) => new,
-        Err(decimal::Refusal::NotANumber) => {
+        Err(decimal::AddError::NotANumber) => {
             return call.reply.error("ERR hash value is not a float");
         }
-        Err(decimal::Refusal::Infinite) => {
+        Err(decimal::AddError::Infinite) => {
             return call.reply.error("ERR increment would produce NaN or Infinity");
         }
     };
     let text = new.as_bytes();
-    change(ctx, call, key, |hash: &mut Hash| hash.insert(field, text));
+    modify(ctx, call, key, |hash: &mut Hash| hash.insert(field, text));
     // Replicas get the result, so that none computes a different one.
-    call.propagate = Propagate::as_one(&[b"HSET", key, field, text]);
+    call.propagate = Propagate::rewrite(&[b"HSET", key, field, text]);
     call.reply.bulk(text);
 }

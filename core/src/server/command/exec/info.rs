@@ -1,10 +1,10 @@
-//! INFO: this node in text, a section for each subject.
+//! The INFO command and its sections.
 
 use core::fmt::{Display, Write as _};
 
 use alloc::{string::String, vec::Vec};
 
-use super::{same, transaction};
+use super::{is_keyword, transaction};
 use crate::{
     cluster::state::ClusterState,
     id::ClientId,
@@ -18,7 +18,7 @@ use crate::{
     },
 };
 
-/// The version of Redis whose behaviour this is.
+/// The Redis version that this server reports and behaves like.
 pub(in crate::server::command) const REDIS_VERSION: &str = "7.0.15";
 
 /// `redis_mode` of INFO and `mode` of HELLO.
@@ -43,7 +43,7 @@ const SECTIONS: [Section; 13] = [
     ("stats", stats),
     ("replication", replication),
     ("cpu", cpu),
-    ("modules", |_, _, text| text.head("Modules")),
+    ("modules", |_, _, text| text.heading("Modules")),
     ("commandstats", commandstats),
     ("errorstats", errorstats),
     ("latencystats", latencystats),
@@ -54,13 +54,15 @@ const SECTIONS: [Section; 13] = [
 /// `INFO [section...]`
 pub(in crate::server::command) fn info(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let wanted: Vec<&[u8]> = call.args.iter().skip(1).copied().collect();
-    let asked = |name: &str| wanted.iter().any(|word| same(word, name));
-    let (whole, usual) =
-        (asked("all") || asked("everything"), wanted.is_empty() || asked("default"));
+    let is_requested = |name: &str| wanted.iter().any(|arg| is_keyword(arg, name));
+    let (whole, defaults) = (
+        is_requested("all") || is_requested("everything"),
+        wanted.is_empty() || is_requested("default"),
+    );
     let mut text = Lines(String::new());
     for (name, write) in SECTIONS {
-        let is_usual = !["commandstats", "latencystats"].contains(&name);
-        if whole || usual && is_usual || asked(name) {
+        let is_default = !["commandstats", "latencystats"].contains(&name);
+        if whole || defaults && is_default || is_requested(name) {
             if !text.0.is_empty() {
                 text.0.push_str("\r\n");
             }
@@ -74,7 +76,7 @@ pub(in crate::server::command) fn info(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
 struct Lines(String);
 
 impl Lines {
-    fn head(&mut self, title: &str) {
+    fn heading(&mut self, title: &str) {
         let _ = write!(self.0, "# {title}\r\n");
     }
 
@@ -95,7 +97,7 @@ impl Lines {
         }
     }
 
-    /// The same number twice, the second time in readable form.
+    /// Writes a byte count, followed by its `_human` field.
     fn bytes(&mut self, name: &str, n: u64) {
         self.put(name, n);
         self.put(&alloc::format!("{name}_human"), human(n));
@@ -118,7 +120,7 @@ fn human(n: u64) -> String {
 fn server(ctx: &Ctx<'_>, cluster: &ClusterState, text: &mut Lines) {
     let (state, config) = (&*ctx.state, &ctx.state.config);
     let uptime = ctx.now.mono.ms_since(state.started) / 1000;
-    text.head("Server");
+    text.heading("Server");
     text.put("redis_version", REDIS_VERSION);
     text.put("redis_git_sha1", "00000000");
     text.zeros("redis_git_dirty redis_build_id");
@@ -151,21 +153,21 @@ fn server(ctx: &Ctx<'_>, cluster: &ClusterState, text: &mut Lines) {
 
 fn clients(ctx: &Ctx<'_>, cluster: &ClusterState, text: &mut Lines) {
     let state = &*ctx.state;
-    let feeds = state.sessions.values().filter(|session| session.is_replica).count();
-    text.head("Clients");
-    text.put("connected_clients", state.sessions.len() - feeds);
+    let replicas = state.sessions.values().filter(|session| session.is_replica).count();
+    text.heading("Clients");
+    text.put("connected_clients", state.sessions.len() - replicas);
     text.put("cluster_connections", if state.config.cluster_enabled { links(cluster) } else { 0 });
     text.put("maxclients", state.config.maxclients);
     text.zeros("client_recent_max_input_buffer client_recent_max_output_buffer");
     text.put("blocked_clients", blocked(state));
     text.put("tracking_clients", state.tracking.clients.len());
-    text.put("clients_in_timeout_table", state.blocked.with_deadline());
+    text.put("clients_in_timeout_table", state.blocked.count_with_timeout());
 }
 
-/// Clients who wait for something.
+/// The number of blocked and postponed clients.
 fn blocked(state: &ServerState) -> usize {
-    let ending = state.persist.shutdown.as_ref().map_or(0, |shutdown| shutdown.clients.len());
-    state.pauses.waiting() + state.repl.waiters.len() + state.blocked.len() + ending
+    let in_shutdown = state.persist.shutdown.as_ref().map_or(0, |shutdown| shutdown.clients.len());
+    state.pauses.postponed() + state.repl.waiters.len() + state.blocked.len() + in_shutdown
 }
 
 /// Bus connections that this node dialled.
@@ -174,7 +176,7 @@ fn links(cluster: &ClusterState) -> usize {
 }
 
 fn memory(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
-    text.head("Memory");
+    text.heading("Memory");
     let (data, used) = (ctx.state.store.total_memory(), memory_used(ctx.state));
     let overhead = used - data;
     for name in ["used_memory", "used_memory_rss", "used_memory_peak"] {
@@ -194,7 +196,7 @@ fn memory(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
     text.put("used_memory_vm_eval", engine);
     text.put("used_memory_lua_human", human(engine));
     text.put("used_memory_scripts_eval", scripts.bytes);
-    text.put("number_of_cached_scripts", scripts.known.len());
+    text.put("number_of_cached_scripts", scripts.cache.len());
     text.zeros("number_of_functions number_of_libraries used_memory_vm_functions");
     text.bytes("used_memory_vm_total", engine);
     text.zeros("used_memory_functions");
@@ -207,8 +209,8 @@ fn memory(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
     }
     text.put("mem_fragmentation_ratio", "1.00");
     text.zeros("mem_fragmentation_bytes mem_not_counted_for_evict");
-    let feeds = ctx.state.sessions.values().filter(|session| session.is_replica);
-    let queued: u64 = feeds.map(|session| session.waiting).sum();
+    let replicas = ctx.state.sessions.values().filter(|session| session.is_replica);
+    let queued: u64 = replicas.map(|session| session.waiting).sum();
     let backlog = ctx.state.repl.backlog.as_ref().map_or(0, Backlog::len);
     text.put("mem_clients_slaves", queued);
     text.put("mem_replication_backlog", backlog);
@@ -221,7 +223,7 @@ fn memory(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
 
 /// Roughly what an empty Redis server uses: the limits that operators set include it.
 pub(super) const USED_AT_START: u64 = 900_000;
-/// What a client takes.
+/// The estimated memory of one client.
 const CLIENT_BYTES: u64 = 1800;
 
 /// The memory that `maxmemory` is compared with.
@@ -229,25 +231,25 @@ pub(super) fn memory_used(state: &ServerState) -> u64 {
     USED_AT_START + state.store.total_memory() + state.sessions.len() as u64 * CLIENT_BYTES
 }
 
-/// Whether a command needs memory that is not available. Queueing takes memory too, so within a
-/// transaction every command does. Eviction does not exist here: with such a policy there is no
+/// Whether a command must be rejected with OOM. Queueing takes memory, so this applies to every
+/// command in a transaction. Eviction is not implemented: with an eviction policy there is no
 /// limit.
-pub(in crate::server::command) fn is_short(
+pub(in crate::server::command) fn is_denied_by_oom(
     state: &ServerState,
     command: &Command,
     client: ClientId,
 ) -> bool {
     let queued = state.sessions.get(&client).and_then(|session| session.multi.as_deref());
     let asks = match queued {
-        Some(queued) if transaction::is_exec(command) => queued.any & flag::DENYOOM != 0,
-        Some(_) => !command.is(flag::IN_MULTI),
-        None => command.is(flag::DENYOOM),
+        Some(queued) if transaction::is_exec(command) => queued.any_flags & flag::DENYOOM != 0,
+        Some(_) => !command.has_flag(flag::NO_QUEUE),
+        None => command.has_flag(flag::DENYOOM),
     };
-    asks && is_full(state)
+    asks && is_over_maxmemory(state)
 }
 
 /// Whether more memory is used than `maxmemory` allows, with the policy `noeviction`.
-pub(crate) fn is_full(state: &ServerState) -> bool {
+pub(crate) fn is_over_maxmemory(state: &ServerState) -> bool {
     state.config.maxmemory > 0
         && memory_used(state) > state.config.maxmemory
         && state.config.maxmemory_policy == "noeviction"
@@ -257,7 +259,7 @@ fn persistence(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
     let (persist, now) = (&ctx.state.persist, ctx.now.mono);
     let (rdb, aof) = (&persist.rdb, &persist.aof);
     let status = |ok: bool| if ok { "ok" } else { "err" };
-    text.head("Persistence");
+    text.heading("Persistence");
     // A replica always loads its master's snapshot beside the old data. `repl-diskless-load` only
     // decides how this is shown: as `async_loading` with `swapdb`, else as `loading`.
     let is_async = ctx.state.config.repl_diskless_load == "swapdb";
@@ -274,13 +276,13 @@ fn persistence(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
         "rdb_changes_since_last_save",
         ctx.state.store.dirty().saturating_sub(rdb.saved_dirty),
     );
-    text.put("rdb_bgsave_in_progress", u8::from(persist.saves_in_background()));
+    text.put("rdb_bgsave_in_progress", u8::from(persist.is_bgsave_running()));
     text.put("rdb_last_save_time", rdb.saved_wall.secs());
     text.put("rdb_last_bgsave_status", status(rdb.ok));
-    text.put_or_minus_one("rdb_last_bgsave_time_sec", rdb.last_took_s);
-    let saving = persist.saving.filter(|_| persist.saves_in_background());
-    let took = |since| now.ms_since(since) / 1000;
-    text.put_or_minus_one("rdb_current_bgsave_time_sec", saving.map(|job| took(job.since)));
+    text.put_or_minus_one("rdb_last_bgsave_time_sec", rdb.last_duration_s);
+    let saving = persist.saving.filter(|_| persist.is_bgsave_running());
+    let elapsed = |since| now.ms_since(since) / 1000;
+    text.put_or_minus_one("rdb_current_bgsave_time_sec", saving.map(|job| elapsed(job.since)));
     text.put("rdb_saves", rdb.saves);
     text.put("rdb_last_cow_size", 0);
     text.put("rdb_last_load_keys_expired", rdb.expired);
@@ -288,8 +290,8 @@ fn persistence(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
     text.put("aof_enabled", u8::from(persist.is_logging()));
     text.put("aof_rewrite_in_progress", u8::from(persist.rewriting.is_some()));
     text.put("aof_rewrite_scheduled", u8::from(aof.scheduled));
-    text.put_or_minus_one("aof_last_rewrite_time_sec", aof.last_took_s);
-    let rewriting = persist.rewriting.map(|job| took(job.since));
+    text.put_or_minus_one("aof_last_rewrite_time_sec", aof.last_duration_s);
+    let rewriting = persist.rewriting.map(|job| elapsed(job.since));
     text.put_or_minus_one("aof_current_rewrite_time_sec", rewriting);
     text.put("aof_last_bgrewrite_status", status(aof.failures == 0));
     text.put("aof_rewrites", aof.rewrites);
@@ -302,7 +304,7 @@ fn persistence(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
         text.put("aof_current_size", aof.size);
         text.put("aof_base_size", aof.base_size);
         text.put("aof_pending_rewrite", u8::from(aof.scheduled));
-        text.put("aof_buffer_length", aof.log.len());
+        text.put("aof_buffer_length", aof.buffer.len());
         text.put("aof_pending_bio_fsync", 0);
         text.put("aof_delayed_fsync", 0);
     }
@@ -324,7 +326,7 @@ fn persistence(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
 
 fn stats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
     let stats = &ctx.state.stats;
-    text.head("Stats");
+    text.heading("Stats");
     text.put("total_connections_received", stats.connections);
     text.put("total_commands_processed", stats.commands);
     text.zeros(
@@ -358,7 +360,10 @@ fn stats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
     let items = tracking.readers.values().map(alloc::collections::BTreeSet::len);
     text.put("tracking_total_items", items.sum::<usize>());
     let prefixes = tracking.clients.values().filter(|tracked| tracked.mode == Mode::Broadcast);
-    text.put("tracking_total_prefixes", prefixes.map(|it| it.prefixes.len().max(1)).sum::<usize>());
+    text.put(
+        "tracking_total_prefixes",
+        prefixes.map(|options| options.prefixes.len().max(1)).sum::<usize>(),
+    );
     text.put("unexpected_error_replies", stats.unexpected_errors);
     text.put("total_error_replies", ctx.state.record.errors_total);
     text.zeros(
@@ -369,7 +374,7 @@ fn stats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
 }
 
 fn commandstats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
-    text.head("Commandstats");
+    text.heading("Commandstats");
     for ((container, name), counts) in &ctx.state.record.commands {
         let (calls, us) = (counts.calls, counts.us);
         let hundredths = (us * 100).checked_div(calls).unwrap_or(0);
@@ -387,34 +392,35 @@ fn commandstats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
 }
 
 fn errorstats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
-    text.head("Errorstats");
+    text.heading("Errorstats");
     for (code, count) in &ctx.state.record.errors {
         text.put(&alloc::format!("errorstat_{code}"), format_args!("count={count}"));
     }
 }
 
 fn latencystats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
-    text.head("Latencystats");
+    text.heading("Latencystats");
     if !ctx.state.config.latency_tracking {
         return;
     }
     let wanted = &ctx.state.config.latency_percentiles;
     for ((container, name), counts) in &ctx.state.record.commands {
-        if counts.times.is_empty() {
+        if counts.histogram.is_empty() {
             continue;
         }
-        let one = |word: &str| {
-            let us = counts.times.percentile(thousandths(word)?);
-            Some(alloc::format!("p{word}={us}.000"))
+        let format_percentile = |percentile: &str| {
+            let us = counts.histogram.percentile(thousandths(percentile)?);
+            Some(alloc::format!("p{percentile}={us}.000"))
         };
-        let values: Vec<String> = wanted.split_ascii_whitespace().filter_map(one).collect();
+        let values: Vec<String> =
+            wanted.split_ascii_whitespace().filter_map(format_percentile).collect();
         text.put(&alloc::format!("latency_percentiles_usec_{container}{name}"), values.join(","));
     }
 }
 
 /// A percentage such as `99.9` in thousandths; further digits are ignored.
-fn thousandths(word: &str) -> Option<u64> {
-    let (whole, rest) = word.split_once('.').unwrap_or((word, ""));
+fn thousandths(percentile: &str) -> Option<u64> {
+    let (whole, rest) = percentile.split_once('.').unwrap_or((percentile, ""));
     let rest: u64 = alloc::format!("{rest:0<3}").get(..3)?.parse().ok()?;
     Some(whole.parse::<u64>().ok()? * 1000 + rest)
 }
@@ -425,7 +431,7 @@ fn replication(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
 
 /// The core reads no clock, so there is nothing to report, but clients expect the section.
 fn cpu(_: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
-    text.head("CPU");
+    text.heading("CPU");
     text.put("used_cpu_sys", "0.000000");
     text.put("used_cpu_user", "0.000000");
     text.zeros(
@@ -435,15 +441,15 @@ fn cpu(_: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
 }
 
 fn cluster(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
-    text.head("Cluster");
+    text.heading("Cluster");
     text.put("cluster_enabled", u8::from(ctx.state.config.cluster_enabled));
 }
 
 /// A node without keys has no line: `redis-cli --cluster create` reads that as "empty".
 fn keyspace(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
-    text.head("Keyspace");
-    for (number, store) in ctx.state.store.each() {
-        let keys = store.len() - ctx.state.jobs.hidden(store);
+    text.heading("Keyspace");
+    for (number, store) in ctx.state.store.iter_databases() {
+        let keys = store.len() - ctx.state.jobs.hidden_key_count(store);
         if keys == 0 {
             continue;
         }

@@ -1,14 +1,14 @@
-//! COMMAND: the rows of the table as Redis 7.0 shows them, and HELP made from their summaries.
+//! COMMAND and HELP, generated from the command table in the format of Redis 7.0.
 
 use alloc::{string::String, vec::Vec};
 
-use super::same;
+use super::is_keyword;
 use crate::server::{
     Ctx,
     command::{
         Call,
-        command_list::{by_full_name, listed},
-        table::{self, Begin, Command, Find, KeySpec, acl, flag},
+        command_list::{by_full_name, visible_commands},
+        table::{self, BeginSearch, Command, FindKeys, KeySpec, acl, flag},
     },
     resp::ReplyBuf,
     store::glob,
@@ -16,7 +16,7 @@ use crate::server::{
 
 /// `COMMAND`
 pub(in crate::server::command) fn all(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let commands = listed(ctx);
+    let commands = visible_commands(ctx);
     call.reply.array(commands.len());
     for command in commands {
         describe(command, call.reply);
@@ -25,7 +25,7 @@ pub(in crate::server::command) fn all(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
 
 /// `COMMAND COUNT`
 pub(in crate::server::command) fn count(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    call.reply.integer(i64::try_from(listed(ctx).len()).unwrap_or(i64::MAX));
+    call.reply.integer(i64::try_from(visible_commands(ctx).len()).unwrap_or(i64::MAX));
 }
 
 /// `COMMAND INFO [name...]`; a name may be `container|subcommand`.
@@ -48,12 +48,12 @@ fn describe(command: &Command, reply: &mut ReplyBuf) {
     reply.array(10);
     full_name(command, reply);
     reply.integer(i64::from(command.arity));
-    names(&flag::NAMES, command.flags, reply);
+    write_flag_names(&flag::NAMES, command.flags, reply);
     let (first, last, step) = command.key_range();
     reply.integer(first);
     reply.integer(last);
     reply.integer(step);
-    names(&acl::NAMES, command.all_categories(), reply);
+    write_flag_names(&acl::NAMES, command.all_categories(), reply);
     reply.set(command.tips.len());
     for tip in command.tips {
         reply.bulk(tip.as_bytes());
@@ -77,7 +77,7 @@ fn full_name(command: &Command, reply: &mut ReplyBuf) {
 }
 
 /// The names of the bits that are set.
-fn names(known: &[(u32, &str)], set: u32, reply: &mut ReplyBuf) {
+fn write_flag_names(known: &[(u32, &str)], set: u32, reply: &mut ReplyBuf) {
     reply.set(known.iter().filter(|(bit, _)| set & bit != 0).count());
     for (_, name) in known.iter().filter(|(bit, _)| set & bit != 0) {
         reply.simple(name);
@@ -92,29 +92,31 @@ fn key_spec(spec: &KeySpec, reply: &mut ReplyBuf) {
         reply.bulk(notes.as_bytes());
     }
     reply.bulk(b"flags");
-    access(spec.flags, reply);
+    write_access_flags(spec.flags, reply);
     reply.bulk(b"begin_search");
     match spec.begin {
-        Begin::At(_) | Begin::MigrateOne => {
-            let first = if let Begin::At(first) = spec.begin { first } else { 3 };
-            search(reply, "index", 1);
+        BeginSearch::At(_) | BeginSearch::MigrateOne => {
+            let first = if let BeginSearch::At(first) = spec.begin { first } else { 3 };
+            write_search_header(reply, "index", 1);
             reply.bulk(b"index");
             reply.integer(number(first));
         }
-        Begin::MigrateMany => {
-            search(reply, "keyword", 2);
+        BeginSearch::MigrateMany => {
+            write_search_header(reply, "keyword", 2);
             reply.bulk(b"keyword");
             reply.bulk(b"KEYS");
             reply.bulk(b"startfrom");
             reply.integer(-2);
         }
-        Begin::Nowhere | Begin::SortStore => search(reply, "unknown", 0),
+        BeginSearch::Unknown | BeginSearch::SortStore => write_search_header(reply, "unknown", 0),
     }
     reply.bulk(b"find_keys");
     match (spec.begin, spec.find) {
-        (Begin::Nowhere | Begin::SortStore, _) => search(reply, "unknown", 0),
-        (_, Find::Range { last, step }) => {
-            search(reply, "range", 3);
+        (BeginSearch::Unknown | BeginSearch::SortStore, _) => {
+            write_search_header(reply, "unknown", 0)
+        }
+        (_, FindKeys::Range { last, step }) => {
+            write_search_header(reply, "range", 3);
             reply.bulk(b"lastkey");
             reply.integer(last);
             reply.bulk(b"keystep");
@@ -122,8 +124,8 @@ fn key_spec(spec: &KeySpec, reply: &mut ReplyBuf) {
             reply.bulk(b"limit");
             reply.integer(0);
         }
-        (_, Find::Counted) => {
-            search(reply, "keynum", 3);
+        (_, FindKeys::Keynum) => {
+            write_search_header(reply, "keynum", 3);
             reply.bulk(b"keynumidx");
             reply.integer(0);
             reply.bulk(b"firstkey");
@@ -135,7 +137,7 @@ fn key_spec(spec: &KeySpec, reply: &mut ReplyBuf) {
 }
 
 /// One half of a key specification; `fields` pairs follow.
-fn search(reply: &mut ReplyBuf, kind: &str, fields: usize) {
+fn write_search_header(reply: &mut ReplyBuf, kind: &str, fields: usize) {
     reply.map(2);
     reply.bulk(b"type");
     reply.bulk(kind.as_bytes());
@@ -143,7 +145,7 @@ fn search(reply: &mut ReplyBuf, kind: &str, fields: usize) {
     reply.map(fields);
 }
 
-fn access(flags: &[&str], reply: &mut ReplyBuf) {
+fn write_access_flags(flags: &[&str], reply: &mut ReplyBuf) {
     reply.set(flags.len());
     for flag in flags {
         reply.simple(flag);
@@ -153,7 +155,7 @@ fn access(flags: &[&str], reply: &mut ReplyBuf) {
 /// `COMMAND DOCS [name...]`
 pub(in crate::server::command) fn docs(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let wanted: Vec<&Command> = match call.args.get(2..).unwrap_or_default() {
-        [] => listed(ctx),
+        [] => visible_commands(ctx),
         names => names.iter().filter_map(|name| by_full_name(ctx, name)).collect(),
     };
     call.reply.map(wanted.len());
@@ -183,23 +185,23 @@ fn document(command: &Command, reply: &mut ReplyBuf) {
 /// `COMMAND LIST [FILTERBY MODULE name|ACLCAT category|PATTERN pattern]`
 pub(in crate::server::command) fn list(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let everything = || {
-        let commands = listed(ctx).into_iter();
+        let commands = visible_commands(ctx).into_iter();
         commands.flat_map(|command| core::iter::once(command).chain(command.subcommands))
     };
     let found: Vec<&Command> = match call.args {
         [_, _] => everything().collect(),
-        [_, _, word, kind, value] if same(word, "FILTERBY") => {
-            if same(kind, "MODULE") {
+        [_, _, arg, kind, value] if is_keyword(arg, "FILTERBY") => {
+            if is_keyword(kind, "MODULE") {
                 Vec::new()
-            } else if same(kind, "ACLCAT") {
+            } else if is_keyword(kind, "ACLCAT") {
                 let bit = category(value);
                 everything().filter(|command| command.all_categories() & bit != 0).collect()
-            } else if same(kind, "PATTERN") {
+            } else if is_keyword(kind, "PATTERN") {
                 let pattern = value.to_ascii_lowercase();
-                let fits = |command: &&Command| {
+                let is_match = |command: &&Command| {
                     glob(&pattern, [command.container, command.name].concat().as_bytes())
                 };
-                everything().filter(fits).collect()
+                everything().filter(is_match).collect()
             } else {
                 return call.syntax_error();
             }
@@ -223,7 +225,7 @@ fn category(name: &[u8]) -> u32 {
         .map_or(0, |(bit, _)| *bit)
 }
 
-/// `COMMAND GETKEYS name word...`
+/// `COMMAND GETKEYS command arg...`
 pub(in crate::server::command) fn getkeys(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let Some(found) = keys_of(ctx, call) else { return };
     call.reply.array(found.len());
@@ -232,27 +234,27 @@ pub(in crate::server::command) fn getkeys(ctx: &mut Ctx<'_>, call: &mut Call<'_>
     }
 }
 
-/// `COMMAND GETKEYSANDFLAGS name word...`
+/// `COMMAND GETKEYSANDFLAGS command arg...`
 pub(in crate::server::command) fn getkeysandflags(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let Some(found) = keys_of(ctx, call) else { return };
     call.reply.array(found.len());
-    let words = call.args.get(2..).unwrap_or_default();
+    let args = call.args.get(2..).unwrap_or_default();
     for (key, spec) in found {
         call.reply.array(2);
         call.reply.bulk(key);
-        access(resolved(spec, words), call.reply);
+        write_access_flags(resolve_flags(spec, args), call.reply);
     }
 }
 
 /// The flags for one request: options of SET and BITFIELD decide what they do to their key.
-fn resolved(spec: &KeySpec, words: &[&[u8]]) -> &'static [&'static str] {
-    let rest = words.get(2..).unwrap_or_default();
+fn resolve_flags(spec: &KeySpec, args: &[&[u8]]) -> &'static [&'static str] {
+    let rest = args.get(2..).unwrap_or_default();
     if !spec.flags.contains(&"variable_flags") {
         spec.flags
-    } else if words.first().is_some_and(|name| same(name, "BITFIELD")) {
-        let only_reads = rest.chunks(3).all(|part| same(part[0], "GET"));
+    } else if args.first().is_some_and(|name| is_keyword(name, "BITFIELD")) {
+        let only_reads = rest.chunks(3).all(|part| is_keyword(part[0], "GET"));
         if only_reads { &["RO", "access"] } else { &["RW", "access", "update"] }
-    } else if rest.iter().skip(1).any(|word| same(word, "GET")) {
+    } else if rest.iter().skip(1).any(|arg| is_keyword(arg, "GET")) {
         &["RW", "access", "update"]
     } else {
         &["OW", "update"]
@@ -260,24 +262,24 @@ fn resolved(spec: &KeySpec, words: &[&[u8]]) -> &'static [&'static str] {
 }
 
 fn keys_of<'a>(ctx: &Ctx<'_>, call: &mut Call<'a>) -> Option<Vec<(&'a [u8], &'static KeySpec)>> {
-    let words = call.args.get(2..).unwrap_or_default();
-    let is_known = words.first().is_some_and(|name| by_full_name(ctx, name).is_some());
-    let problem = match table::lookup(words).ok().filter(|_| is_known) {
+    let args = call.args.get(2..).unwrap_or_default();
+    let is_known = args.first().is_some_and(|name| by_full_name(ctx, name).is_some());
+    let error = match table::lookup(args).ok().filter(|_| is_known) {
         None => "ERR Invalid command specified",
         Some(command) if command.keys.is_empty() => "ERR The command has no key arguments",
-        Some(command) if !command.takes(words.len()) => {
+        Some(command) if !command.accepts_arity(args.len()) => {
             "ERR Invalid number of arguments specified for command"
         }
         Some(command) => {
-            let places = command.key_places(words);
-            let found: Vec<_> = places.filter_map(|(at, s)| Some((*words.get(at)?, s))).collect();
-            if !found.is_empty() || command.is(flag::NO_MANDATORY_KEYS) {
+            let indexes = command.key_positions(args);
+            let found: Vec<_> = indexes.filter_map(|(at, s)| Some((*args.get(at)?, s))).collect();
+            if !found.is_empty() || command.has_flag(flag::NO_MANDATORY_KEYS) {
                 return Some(found);
             }
             "ERR Invalid arguments specified for command"
         }
     };
-    call.reply.error(problem);
+    call.reply.error(error);
     None
 }
 

@@ -1,8 +1,8 @@
-//! Keys as such: delete, list, rename, look.
+//! Generic key commands: DEL, EXISTS, RENAME, KEYS, OBJECT and others.
 
 use alloc::vec::Vec;
 
-use super::{exists, read, same, settle};
+use super::{exists, expire_if_needed, is_keyword, lookup_read};
 use crate::{
     config::event,
     server::{
@@ -15,65 +15,65 @@ use crate::{
 
 /// `DEL key...` and `UNLINK key...`
 pub(in crate::server::command) fn del(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let mut gone = 0;
+    let mut removed = 0;
     for key in call.args.iter().skip(1) {
-        let slot = settle(ctx, call, key);
+        let slot = expire_if_needed(ctx, call, key);
         if ctx.state.store.remove(slot, key).is_some() {
-            gone += 1;
+            removed += 1;
             notify::event(ctx, event::GENERIC, "del", key);
         }
     }
-    if gone > 0 {
+    if removed > 0 {
         call.propagate = Propagate::Verbatim;
     }
-    call.reply.integer(gone);
+    call.reply.integer(removed);
 }
 
 /// `EXISTS key...` and `TOUCH key...`; a key named twice counts twice.
 pub(in crate::server::command) fn exists_all(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let mut there = 0;
+    let mut count = 0;
     for key in call.args.iter().skip(1) {
-        there += i64::from(read(ctx, call, key).is_some());
+        count += i64::from(lookup_read(ctx, call, key).is_some());
     }
-    call.reply.integer(there);
+    call.reply.integer(count);
 }
 
 /// `TYPE key`
 pub(in crate::server::command) fn type_of(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let key = call.arg(1);
-    let name = read(ctx, call, key).map_or("none", |entry| entry.value().type_name());
+    let name = lookup_read(ctx, call, key).map_or("none", |entry| entry.value().type_name());
     call.reply.simple(name);
 }
 
 /// `RENAME key new`
 pub(in crate::server::command) fn rename(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    if move_key(ctx, call, Target::Replaced) {
+    if move_key(ctx, call, RenameMode::Replace) {
         call.reply.ok();
     }
 }
 
 /// `RENAMENX key new`
 pub(in crate::server::command) fn renamenx(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    if move_key(ctx, call, Target::Free) {
+    if move_key(ctx, call, RenameMode::IfAbsent) {
         call.reply.integer(1);
     }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Target {
-    Replaced,
-    Free,
+enum RenameMode {
+    Replace,
+    IfAbsent,
 }
 
-/// Moves a key with its expiry; whether it did. Otherwise the reply is written.
-fn move_key(ctx: &mut Ctx<'_>, call: &mut Call<'_>, target: Target) -> bool {
+/// Renames a key with its expiry. Returns `false` after writing a reply if it cannot.
+fn move_key(ctx: &mut Ctx<'_>, call: &mut Call<'_>, mode: RenameMode) -> bool {
     let (old, new) = (call.arg(1), call.arg(2));
     if !exists(ctx, call, old) {
         call.reply.error("ERR no such key");
         return false;
     }
-    let taken = exists(ctx, call, new);
-    if target == Target::Free && taken {
+    let target_exists = exists(ctx, call, new);
+    if mode == RenameMode::IfAbsent && target_exists {
         call.reply.integer(0);
         return false;
     }
@@ -82,7 +82,7 @@ fn move_key(ctx: &mut Ctx<'_>, call: &mut Call<'_>, target: Target) -> bool {
     {
         let (value, expire) = entry.into_parts();
         ctx.state.store.insert(call.slot_of(new), new, value, expire);
-        notify::fresh(ctx);
+        notify::new_key_events(ctx);
         notify::event(ctx, event::GENERIC, "rename_from", old);
         notify::event(ctx, event::GENERIC, "rename_to", new);
         call.propagate = Propagate::Verbatim;
@@ -92,23 +92,23 @@ fn move_key(ctx: &mut Ctx<'_>, call: &mut Call<'_>, target: Target) -> bool {
 
 /// `DBSIZE`
 pub(in crate::server::command) fn dbsize(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    call.reply.integer(i64::try_from(ctx.state.own_keys()).unwrap_or(i64::MAX));
+    call.reply.integer(i64::try_from(ctx.state.visible_key_count()).unwrap_or(i64::MAX));
 }
 
 /// `FLUSHALL [ASYNC|SYNC]` and `FLUSHDB [ASYNC|SYNC]`
 pub(in crate::server::command) fn flush(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let known = match call.args {
+    let is_valid = match call.args {
         [_] => true,
-        [_, mode] => same(mode, "ASYNC") || same(mode, "SYNC"),
+        [_, mode] => is_keyword(mode, "ASYNC") || is_keyword(mode, "SYNC"),
         _ => false,
     };
-    if !known {
+    if !is_valid {
         return call.syntax_error();
     }
     ctx.state.jobs.was_flushed = !ctx.state.jobs.open.is_empty();
     if call.command.name == "flushall" {
         ctx.state.store.clear_all();
-        persistence::flushed(ctx);
+        persistence::on_flush(ctx);
     } else {
         ctx.state.store.clear();
     }
@@ -118,14 +118,14 @@ pub(in crate::server::command) fn flush(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
 
 /// `KEYS pattern`
 pub(in crate::server::command) fn keys(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let (pattern, now) = (call.arg(1), call.clock(ctx));
-    let fits = |key: &Key| pattern == b"*" || glob(pattern, key);
+    let (pattern, now) = (call.arg(1), call.expiry_clock(ctx));
+    let is_match = |key: &Key| pattern == b"*" || glob(pattern, key);
     let found: Vec<&Key> = ctx
         .state
         .store
         .iter()
-        .filter(|(key, _, expire)| expire.is_none_or(|at| at > now) && fits(key))
-        .filter(|(key, ..)| ctx.state.shows(key))
+        .filter(|(key, _, expire)| expire.is_none_or(|at| at > now) && is_match(key))
+        .filter(|(key, ..)| ctx.state.is_visible(key))
         .map(|(key, _, _)| key)
         .collect();
     call.reply.array(found.len());
@@ -140,7 +140,7 @@ const DRAWS_MAX: usize = 100;
 
 /// `RANDOMKEY`
 pub(in crate::server::command) fn randomkey(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let now = call.clock(ctx);
+    let now = call.expiry_clock(ctx);
     let mut drawn = None;
     for _ in 0..DRAWS_MAX {
         let Some((slot, key)) = ctx.state.store.random(&mut ctx.state.rng) else { break };
@@ -155,7 +155,7 @@ pub(in crate::server::command) fn randomkey(ctx: &mut Ctx<'_>, call: &mut Call<'
         if ctx.state.is_replica() {
             drawn = Some(key);
         } else {
-            settle(ctx, call, &key);
+            expire_if_needed(ctx, call, &key);
         }
     }
     match drawn {
@@ -167,22 +167,22 @@ pub(in crate::server::command) fn randomkey(ctx: &mut Ctx<'_>, call: &mut Call<'
 /// `OBJECT ENCODING key`
 pub(in crate::server::command) fn object_encoding(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let key = call.arg(2);
-    let slot = settle(ctx, call, key);
-    match ctx.state.store.get(slot, key, call.clock(ctx)) {
+    let slot = expire_if_needed(ctx, call, key);
+    match ctx.state.store.get(slot, key, call.expiry_clock(ctx)) {
         Some(value) => call.reply.bulk(value.encoding().as_bytes()),
         None => call.reply.null(),
     }
 }
 
-/// What Redis reports for a shared value: it does not count references then.
-const SHARED: i64 = i32::MAX as i64;
+/// The reference count that Redis reports for a shared value.
+const SHARED_REFCOUNT: i64 = i32::MAX as i64;
 
 /// `OBJECT REFCOUNT key`: small numbers count as shared, which only saves memory in Redis.
 pub(in crate::server::command) fn object_refcount(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let key = call.arg(2);
-    let slot = settle(ctx, call, key);
-    match ctx.state.store.get(slot, key, call.clock(ctx)) {
-        Some(Value::Str(Str::Int(0..10_000))) => call.reply.integer(SHARED),
+    let slot = expire_if_needed(ctx, call, key);
+    match ctx.state.store.get(slot, key, call.expiry_clock(ctx)) {
+        Some(Value::Str(Str::Int(0..10_000))) => call.reply.integer(SHARED_REFCOUNT),
         Some(_) => call.reply.integer(1),
         None => call.reply.null(),
     }

@@ -1,48 +1,48 @@
-//! LCS: the longest common subsequence of two strings, its length, or where its pieces are.
+//! LCS: the longest common subsequence of two strings, its length, or its matching ranges.
 
 use alloc::{vec, vec::Vec};
 
-use super::{NOT_AN_INTEGER, args::number, read, same};
+use super::{NOT_AN_INTEGER, args::to_i64, is_keyword, lookup_read};
 use crate::server::{
     Ctx,
     command::Call,
     resp::parse_i64,
-    store::{Kind as _, Str},
+    store::{Str, ValueType as _},
 };
 
-/// What LCS is asked for.
+/// The options of LCS.
 #[derive(Clone, Copy, Debug, Default)]
 struct Options {
     length: bool,
-    places: bool,
-    shortest: usize,
+    indexes: bool,
+    min_match_len: usize,
     with_lengths: bool,
 }
 
-fn options(call: &mut Call<'_>) -> Option<Options> {
+fn parse_options(call: &mut Call<'_>) -> Option<Options> {
     let (mut options, mut at) = (Options::default(), 3);
     while at < call.args.len() {
-        let word = call.arg(at);
-        if same(word, "IDX") {
-            options.places = true;
-        } else if same(word, "LEN") {
+        let arg = call.arg(at);
+        if is_keyword(arg, "IDX") {
+            options.indexes = true;
+        } else if is_keyword(arg, "LEN") {
             options.length = true;
-        } else if same(word, "WITHMATCHLEN") {
+        } else if is_keyword(arg, "WITHMATCHLEN") {
             options.with_lengths = true;
-        } else if same(word, "MINMATCHLEN") && at + 1 < call.args.len() {
+        } else if is_keyword(arg, "MINMATCHLEN") && at + 1 < call.args.len() {
             at += 1;
             let Some(n) = parse_i64(call.arg(at)) else {
                 call.reply.error(NOT_AN_INTEGER);
                 return None;
             };
-            options.shortest = usize::try_from(n).unwrap_or(0);
+            options.min_match_len = usize::try_from(n).unwrap_or(0);
         } else {
             call.syntax_error();
             return None;
         }
         at += 1;
     }
-    if options.places && options.length {
+    if options.indexes && options.length {
         call.reply.error("ERR If you want both the length and indexes, please just use IDX.");
         return None;
     }
@@ -53,9 +53,9 @@ fn options(call: &mut Call<'_>) -> Option<Options> {
 pub(in crate::server::command) fn lcs(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let mut texts = Vec::new();
     for key in [call.arg(1), call.arg(2)] {
-        let found = read(ctx, call, key);
+        let found = lookup_read(ctx, call, key);
         let text = found.map(|entry| {
-            Str::of(entry.value()).map(|text| text.view(&mut itoa::Buffer::new()).to_vec())
+            Str::from_value(entry.value()).map(|text| text.view(&mut itoa::Buffer::new()).to_vec())
         });
         match text {
             None => texts.push(Vec::new()),
@@ -65,7 +65,7 @@ pub(in crate::server::command) fn lcs(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
             }
         }
     }
-    let Some(options) = options(call) else { return };
+    let Some(options) = parse_options(call) else { return };
     let (a, b) = (texts[0].as_slice(), texts[1].as_slice());
     let cells = (a.len() as u64 + 1).checked_mul(b.len() as u64 + 1);
     if cells.and_then(|n| n.checked_mul(4)).is_none_or(|n| n > ctx.state.config.proto_max_bulk_len)
@@ -79,24 +79,24 @@ pub(in crate::server::command) fn lcs(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         return call.reply.integer(i64::from(table.at(a.len(), b.len())));
     }
     let matches = table.matches(a, b);
-    if !options.places {
+    if !options.indexes {
         let mut common: Vec<u8> = matches.iter().map(|(i, _)| a[*i]).collect();
         common.reverse();
         return call.reply.bulk(&common);
     }
-    let pieces = pieces(&matches, options.shortest);
+    let ranges = match_ranges(&matches, options.min_match_len);
     call.reply.map(2);
     call.reply.bulk(b"matches");
-    call.reply.array(pieces.len());
-    for ((a_end, b_end), len) in pieces {
+    call.reply.array(ranges.len());
+    for ((a_end, b_end), len) in ranges {
         call.reply.array(2 + usize::from(options.with_lengths));
         for end in [a_end, b_end] {
             call.reply.array(2);
-            call.reply.integer(number(end + 1 - len));
-            call.reply.integer(number(end));
+            call.reply.integer(to_i64(end + 1 - len));
+            call.reply.integer(to_i64(end));
         }
         if options.with_lengths {
-            call.reply.integer(number(len));
+            call.reply.integer(to_i64(len));
         }
     }
     call.reply.bulk(b"len");
@@ -129,8 +129,8 @@ impl Table {
         self.cells[i * self.width + j]
     }
 
-    /// The places of the bytes in common, last first. If both steps are equally good, it goes back
-    /// in the second string, as Redis does.
+    /// The positions of the common bytes, last first. Ties step back in the second string, as in
+    /// Redis.
     fn matches(&self, a: &[u8], b: &[u8]) -> Vec<(usize, usize)> {
         let (mut i, mut j, mut found) = (a.len(), b.len(), Vec::new());
         while i > 0 && j > 0 {
@@ -148,15 +148,15 @@ impl Table {
     }
 }
 
-/// Joins neighbours into pieces: the last place of each in both strings, and its length.
-fn pieces(matches: &[(usize, usize)], shortest: usize) -> Vec<((usize, usize), usize)> {
-    let mut pieces: Vec<((usize, usize), usize)> = Vec::new();
+/// Merges adjacent matches into ranges: the last position in both strings, and the length.
+fn match_ranges(matches: &[(usize, usize)], min_len: usize) -> Vec<((usize, usize), usize)> {
+    let mut ranges: Vec<((usize, usize), usize)> = Vec::new();
     for (i, j) in matches {
-        match pieces.last_mut() {
+        match ranges.last_mut() {
             Some(((a_end, b_end), len)) if *a_end == i + *len && *b_end == j + *len => *len += 1,
-            _ => pieces.push(((*i, *j), 1)),
+            _ => ranges.push(((*i, *j), 1)),
         }
     }
-    pieces.retain(|(_, len)| *len >= shortest);
-    pieces
+    ranges.retain(|(_, len)| *len >= min_len);
+    ranges
 }

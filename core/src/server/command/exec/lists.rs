@@ -1,12 +1,11 @@
-//! Lists: elements in order. Commands that wait for elements are elsewhere; they use
-//! [`pop_some`] and [`move_one`].
+//! List commands. The blocking variants are in `blocking`, and use [`pop_some`] and [`move_one`].
 
 use alloc::{boxed::Box, vec::Vec};
 
 use super::{
-    NOT_AN_INTEGER, Refused,
-    args::{counted_keys, number, positive, span},
-    change, integer, peek_as, read_as, same,
+    ErrorReplied, NOT_AN_INTEGER,
+    args::{index_range, parse_count, parse_numkeys, to_i64},
+    integer_arg, is_keyword, modify, peek_as, read_as,
 };
 use crate::{
     config::event,
@@ -21,44 +20,44 @@ use crate::{
 
 /// `LPUSH key element...`
 pub(in crate::server::command) fn lpush(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    push(ctx, call, End::Head, Missing::Made);
+    push(ctx, call, End::Head, IfMissing::Create);
 }
 
 /// `RPUSH key element...`
 pub(in crate::server::command) fn rpush(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    push(ctx, call, End::Tail, Missing::Made);
+    push(ctx, call, End::Tail, IfMissing::Create);
 }
 
 /// `LPUSHX key element...`
 pub(in crate::server::command) fn lpushx(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    push(ctx, call, End::Head, Missing::Left);
+    push(ctx, call, End::Head, IfMissing::Skip);
 }
 
 /// `RPUSHX key element...`
 pub(in crate::server::command) fn rpushx(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    push(ctx, call, End::Tail, Missing::Left);
+    push(ctx, call, End::Tail, IfMissing::Skip);
 }
 
-/// What to do about a key that is not there.
+/// Whether a push creates a missing key.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Missing {
-    Made,
-    Left,
+enum IfMissing {
+    Create,
+    Skip,
 }
 
-fn push(ctx: &mut Ctx<'_>, call: &mut Call<'_>, end: End, missing: Missing) {
+fn push(ctx: &mut Ctx<'_>, call: &mut Call<'_>, end: End, missing: IfMissing) {
     let key = call.arg(1);
     let Ok(found) = peek_as::<List>(ctx, call, key) else { return };
-    if found.is_none() && missing == Missing::Left {
+    if found.is_none() && missing == IfMissing::Skip {
         return call.reply.integer(0);
     }
     let items = call.args.get(2..).unwrap_or_default();
-    let len = change(ctx, call, key, |list: &mut List| {
+    let len = modify(ctx, call, key, |list: &mut List| {
         items.iter().for_each(|item| list.push(end, item));
         list.len()
     });
     call.propagate = Propagate::Verbatim;
-    call.reply.integer(number(len.unwrap_or(0)));
+    call.reply.integer(to_i64(len.unwrap_or(0)));
 }
 
 /// `LPOP key [count]`
@@ -75,7 +74,7 @@ fn pop(ctx: &mut Ctx<'_>, call: &mut Call<'_>, end: End) {
     let key = call.arg(1);
     let count = match call.args.len() {
         2 => None,
-        3 => match positive(call, 2) {
+        3 => match parse_count(call, 2) {
             Some(count) => Some(count),
             None => return,
         },
@@ -108,7 +107,7 @@ fn write_all(call: &mut Call<'_>, items: &[Box<[u8]>]) {
     }
 }
 
-/// Takes up to `count` elements from one end of a list that is there.
+/// Pops up to `count` elements from an existing list.
 pub(super) fn pop_some(
     ctx: &mut Ctx<'_>,
     call: &Call<'_>,
@@ -116,7 +115,7 @@ pub(super) fn pop_some(
     end: End,
     count: usize,
 ) -> Vec<Box<[u8]>> {
-    let popped = change(ctx, call, key, |list: &mut List| {
+    let popped = modify(ctx, call, key, |list: &mut List| {
         core::iter::from_fn(|| list.pop(end)).take(count).collect()
     });
     popped.unwrap_or_default()
@@ -126,7 +125,7 @@ pub(super) fn pop_some(
 pub(in crate::server::command) fn llen(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let key = call.arg(1);
     let Ok(found) = read_as::<List>(ctx, call, key) else { return };
-    call.reply.integer(number(found.map_or(0, List::len)));
+    call.reply.integer(to_i64(found.map_or(0, List::len)));
 }
 
 /// `LRANGE key start end`
@@ -136,7 +135,7 @@ pub(in crate::server::command) fn lrange(ctx: &mut Ctx<'_>, call: &mut Call<'_>)
     };
     let key = call.arg(1);
     let Ok(found) = read_as::<List>(ctx, call, key) else { return };
-    let part = found.and_then(|list| Some((list, span(start, end, list.len())?)));
+    let part = found.and_then(|list| Some((list, index_range(start, end, list.len())?)));
     let Some((list, (from, to))) = part else { return call.reply.array(0) };
     call.reply.array(to - from);
     for item in list.range(from, to) {
@@ -144,9 +143,9 @@ pub(in crate::server::command) fn lrange(ctx: &mut Ctx<'_>, call: &mut Call<'_>)
     }
 }
 
-/// A place from the head, or from the tail if negative.
-fn place(at: i64, len: usize) -> Option<usize> {
-    let at = if at < 0 { at.checked_add(number(len))? } else { at };
+/// Resolves an index that counts from the tail if negative.
+fn resolve_index(at: i64, len: usize) -> Option<usize> {
+    let at = if at < 0 { at.checked_add(to_i64(len))? } else { at };
     usize::try_from(at).ok().filter(|at| *at < len)
 }
 
@@ -155,8 +154,8 @@ pub(in crate::server::command) fn lindex(ctx: &mut Ctx<'_>, call: &mut Call<'_>)
     let key = call.arg(1);
     let Ok(found) = read_as::<List>(ctx, call, key) else { return };
     let Some(list) = found else { return call.reply.null() };
-    let Some(index) = integer(call, 2) else { return };
-    match place(index, list.len()).and_then(|at| list.get(at)) {
+    let Some(index) = integer_arg(call, 2) else { return };
+    match resolve_index(index, list.len()).and_then(|at| list.get(at)) {
         Some(item) => call.reply.bulk(item),
         None => call.reply.null(),
     }
@@ -170,11 +169,11 @@ pub(in crate::server::command) fn lset(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         Ok(None) => return call.reply.error("ERR no such key"),
         Ok(Some(list)) => list.len(),
     };
-    let Some(index) = integer(call, 2) else { return };
-    let Some(at) = place(index, len) else {
+    let Some(index) = integer_arg(call, 2) else { return };
+    let Some(at) = resolve_index(index, len) else {
         return call.reply.error("ERR index out of range");
     };
-    change(ctx, call, key, |list: &mut List| list.set(at, item));
+    modify(ctx, call, key, |list: &mut List| list.set(at, item));
     call.propagate = Propagate::Verbatim;
     call.reply.ok();
 }
@@ -183,27 +182,27 @@ pub(in crate::server::command) fn lset(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
 pub(in crate::server::command) fn linsert(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let (key, pivot, item) = (call.arg(1), call.arg(3), call.arg(4));
     let after = match call.arg(2) {
-        word if same(word, "BEFORE") => 0,
-        word if same(word, "AFTER") => 1,
+        arg if is_keyword(arg, "BEFORE") => 0,
+        arg if is_keyword(arg, "AFTER") => 1,
         _ => return call.syntax_error(),
     };
     let at = match peek_as::<List>(ctx, call, key) {
         Err(_) => return,
         Ok(None) => return call.reply.integer(0),
-        Ok(Some(list)) => list.iter().position(|one| one == pivot),
+        Ok(Some(list)) => list.iter().position(|element| element == pivot),
     };
     let Some(at) = at else { return call.reply.integer(-1) };
-    let len = change(ctx, call, key, |list: &mut List| {
+    let len = modify(ctx, call, key, |list: &mut List| {
         list.insert(at + after, item);
         list.len()
     });
     call.propagate = Propagate::Verbatim;
-    call.reply.integer(number(len.unwrap_or(0)));
+    call.reply.integer(to_i64(len.unwrap_or(0)));
 }
 
 /// `LREM key count element`: from the head, from the tail if negative, all if 0.
 pub(in crate::server::command) fn lrem(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let Some(count) = integer(call, 2) else { return };
+    let Some(count) = integer_arg(call, 2) else { return };
     let (key, item) = (call.arg(1), call.arg(3));
     match peek_as::<List>(ctx, call, key) {
         Err(_) => return,
@@ -215,11 +214,12 @@ pub(in crate::server::command) fn lrem(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         Ok(0) | Err(_) => usize::MAX,
         Ok(max) => max,
     };
-    let gone = change(ctx, call, key, |list: &mut List| list.remove(item, max, end)).unwrap_or(0);
-    if gone > 0 {
+    let removed =
+        modify(ctx, call, key, |list: &mut List| list.remove(item, max, end)).unwrap_or(0);
+    if removed > 0 {
         call.propagate = Propagate::Verbatim;
     }
-    call.reply.integer(number(gone));
+    call.reply.integer(to_i64(removed));
 }
 
 /// `LTRIM key start end`
@@ -233,100 +233,100 @@ pub(in crate::server::command) fn ltrim(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
         Ok(None) => return call.reply.ok(),
         Ok(Some(list)) => list.len(),
     };
-    let (from, to) = span(start, end, len).unwrap_or((0, 0));
+    let (from, to) = index_range(start, end, len).unwrap_or((0, 0));
     if to - from < len {
-        change(ctx, call, key, |list: &mut List| list.trim(from, to));
+        modify(ctx, call, key, |list: &mut List| list.trim(from, to));
         call.propagate = Propagate::Verbatim;
     }
     call.reply.ok();
 }
 
-/// What LPOS is asked for.
-struct Search {
-    /// Which match is the first that counts; negative from the tail.
+/// The options of LPOS.
+struct LposOptions {
+    /// RANK: the first match to return, counted from the tail if negative.
     rank: i64,
-    /// How many; `None` for one that is not in an array.
+    /// COUNT. Without it, the reply is a single position instead of an array.
     count: Option<usize>,
-    /// How many elements to look at.
+    /// MAXLEN: the number of elements to compare.
     max: usize,
 }
 
-fn search(call: &mut Call<'_>) -> Option<Search> {
-    let mut search = Search { rank: 1, count: None, max: usize::MAX };
+fn parse_lpos_options(call: &mut Call<'_>) -> Option<LposOptions> {
+    let mut options = LposOptions { rank: 1, count: None, max: usize::MAX };
     let limit = |text: &[u8]| parse_i64(text).and_then(|n| usize::try_from(n).ok());
-    // 0 stands for "no limit".
-    let open = |n: usize| if n == 0 { usize::MAX } else { n };
+    // 0 means no limit.
+    let or_unlimited = |n: usize| if n == 0 { usize::MAX } else { n };
     for pair in call.args.get(3..).unwrap_or_default().chunks(2) {
-        let problem = match pair {
-            [name, text] if same(name, "RANK") => match parse_i64(text) {
+        let error = match pair {
+            [name, text] if is_keyword(name, "RANK") => match parse_i64(text) {
                 None => NOT_AN_INTEGER,
                 Some(0) => {
                     "ERR RANK can't be zero: use 1 to start from the first match, 2 from the \
                      second ... or use negative to start from the end of the list"
                 }
                 Some(rank) => {
-                    search.rank = rank;
+                    options.rank = rank;
                     continue;
                 }
             },
-            [name, text] if same(name, "COUNT") => match limit(text) {
+            [name, text] if is_keyword(name, "COUNT") => match limit(text) {
                 None => "ERR COUNT can't be negative",
                 Some(count) => {
-                    search.count = Some(open(count));
+                    options.count = Some(or_unlimited(count));
                     continue;
                 }
             },
-            [name, text] if same(name, "MAXLEN") => match limit(text) {
+            [name, text] if is_keyword(name, "MAXLEN") => match limit(text) {
                 None => "ERR MAXLEN can't be negative",
                 Some(max) => {
-                    search.max = open(max);
+                    options.max = or_unlimited(max);
                     continue;
                 }
             },
             _ => "ERR syntax error",
         };
-        call.reply.error(problem);
+        call.reply.error(error);
         return None;
     }
-    Some(search)
+    Some(options)
 }
 
 /// `LPOS key element [RANK rank] [COUNT count] [MAXLEN len]`
 pub(in crate::server::command) fn lpos(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let Some(search) = search(call) else { return };
+    let Some(options) = parse_lpos_options(call) else { return };
     let (key, item) = (call.arg(1), call.arg(2));
     let Ok(found) = read_as::<List>(ctx, call, key) else { return };
     let len = found.map_or(0, List::len);
-    let skip = usize::try_from(search.rank.unsigned_abs() - 1).unwrap_or(usize::MAX);
-    let wanted = search.count.unwrap_or(1);
-    let from_tail = search.rank < 0;
+    let skip = usize::try_from(options.rank.unsigned_abs() - 1).unwrap_or(usize::MAX);
+    let wanted = options.count.unwrap_or(1);
+    let from_tail = options.rank < 0;
     let mut items = found.into_iter().flat_map(List::iter);
     let next = core::iter::from_fn(|| if from_tail { items.next_back() } else { items.next() });
-    let places: Vec<usize> = next
-        .take(search.max)
+    let indexes: Vec<usize> = next
+        .take(options.max)
         .enumerate()
-        .filter(|(_, one)| *one == item)
+        .filter(|(_, element)| *element == item)
         .map(|(at, _)| if from_tail { len - 1 - at } else { at })
         .skip(skip)
         .take(wanted)
         .collect();
-    match (search.count, places.first()) {
+    match (options.count, indexes.first()) {
         (None, None) => call.reply.null(),
-        (None, Some(at)) => call.reply.integer(number(*at)),
+        (None, Some(at)) => call.reply.integer(to_i64(*at)),
         (Some(_), _) => {
-            call.reply.array(places.len());
-            for at in places {
-                call.reply.integer(number(at));
+            call.reply.array(indexes.len());
+            for at in indexes {
+                call.reply.integer(to_i64(at));
             }
         }
     }
 }
 
-/// LEFT or RIGHT.
-pub(super) fn end_of(word: &[u8]) -> Option<End> {
-    if same(word, "LEFT") {
+/// Parses LEFT or RIGHT.
+pub(super) fn parse_end(arg: &[u8]) -> Option<End> {
+    if is_keyword(arg, "LEFT") {
         Some(End::Head)
-    } else if same(word, "RIGHT") {
+    } else if is_keyword(arg, "RIGHT") {
         Some(End::Tail)
     } else {
         None
@@ -335,18 +335,18 @@ pub(super) fn end_of(word: &[u8]) -> Option<End> {
 
 /// `LMOVE source destination LEFT|RIGHT LEFT|RIGHT`
 pub(in crate::server::command) fn lmove(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let (Some(from), Some(to)) = (end_of(call.arg(3)), end_of(call.arg(4))) else {
+    let (Some(from), Some(to)) = (parse_end(call.arg(3)), parse_end(call.arg(4))) else {
         return call.syntax_error();
     };
-    shift(ctx, call, from, to);
+    move_and_reply(ctx, call, from, to);
 }
 
 /// `RPOPLPUSH source destination`
 pub(in crate::server::command) fn rpoplpush(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    shift(ctx, call, End::Tail, End::Head);
+    move_and_reply(ctx, call, End::Tail, End::Head);
 }
 
-fn shift(ctx: &mut Ctx<'_>, call: &mut Call<'_>, from: End, to: End) {
+fn move_and_reply(ctx: &mut Ctx<'_>, call: &mut Call<'_>, from: End, to: End) {
     match move_one(ctx, call, from, to) {
         Err(_) => {}
         Ok(None) => call.reply.null(),
@@ -364,41 +364,41 @@ pub(super) fn move_one(
     call: &mut Call<'_>,
     from: End,
     to: End,
-) -> Result<Option<Box<[u8]>>, Refused> {
+) -> Result<Option<Box<[u8]>>, ErrorReplied> {
     let (source, target) = (call.arg(1), call.arg(2));
     if peek_as::<List>(ctx, call, source)?.is_none() {
         return Ok(None);
     }
     peek_as::<List>(ctx, call, target)?;
     if source == target {
-        let item = change(ctx, call, source, |list: &mut List| {
+        let item = modify(ctx, call, source, |list: &mut List| {
             let item = list.pop(from)?;
             list.push(to, &item);
             Some(item)
         });
-        tell_move(ctx, call, from, to);
+        notify_move(ctx, call, from, to);
         return Ok(item.flatten());
     }
-    let item = change(ctx, call, source, |list: &mut List| list.pop(from)).flatten();
+    let item = modify(ctx, call, source, |list: &mut List| list.pop(from)).flatten();
     if let Some(item) = &item {
-        change(ctx, call, target, |list: &mut List| list.push(to, item));
-        tell_move(ctx, call, from, to);
+        modify(ctx, call, target, |list: &mut List| list.push(to, item));
+        notify_move(ctx, call, from, to);
     }
     Ok(item)
 }
 
 /// The events of a move: the push comes before the pop.
-fn tell_move(ctx: &mut Ctx<'_>, call: &Call<'_>, from: End, to: End) {
+fn notify_move(ctx: &mut Ctx<'_>, call: &Call<'_>, from: End, to: End) {
     let push = if to == End::Head { "lpush" } else { "rpush" };
     let pop = if from == End::Head { "lpop" } else { "rpop" };
-    notify::fresh(ctx);
+    notify::new_key_events(ctx);
     notify::event(ctx, event::LIST, push, call.arg(2));
-    notify::taken(ctx, event::LIST, pop, call.arg(1));
+    notify::removal_event(ctx, event::LIST, pop, call.arg(1));
 }
 
 /// `LMPOP numkeys key... LEFT|RIGHT [COUNT count]`
 pub(in crate::server::command) fn lmpop(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let Some((keys, end, count)) = pop_options(call, 1, end_of) else { return };
+    let Some((keys, end, count)) = parse_mpop(call, 1, parse_end) else { return };
     for key in keys {
         match peek_as::<List>(ctx, call, key) {
             Err(_) => return,
@@ -406,7 +406,7 @@ pub(in crate::server::command) fn lmpop(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
             Ok(Some(_)) => {}
         }
         let items = pop_some(ctx, call, key, end, count);
-        tell_pop(call, key, end, items.len());
+        propagate_pop(call, key, end, items.len());
         call.reply.array(2);
         call.reply.bulk(key);
         write_all(call, &items);
@@ -415,27 +415,27 @@ pub(in crate::server::command) fn lmpop(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
     call.reply.null_array();
 }
 
-/// What replicas are told of a pop from one of several lists.
-pub(super) fn tell_pop(call: &mut Call<'_>, key: &[u8], end: End, count: usize) {
+/// Propagates a multi-key pop as LPOP or RPOP on the key that was popped.
+pub(super) fn propagate_pop(call: &mut Call<'_>, key: &[u8], end: End, count: usize) {
     let name: &[u8] = if end == End::Head { b"LPOP" } else { b"RPOP" };
-    let mut room = itoa::Buffer::new();
-    call.propagate = Propagate::as_one(&[name, key, room.format(count).as_bytes()]);
+    let mut buf = itoa::Buffer::new();
+    call.propagate = Propagate::rewrite(&[name, key, buf.format(count).as_bytes()]);
 }
 
-/// `numkeys key... WHERE [COUNT count]` from word `at` on; `wher` reads the word WHERE.
-pub(super) fn pop_options<'a, W>(
+/// Parses `numkeys key... WHERE [COUNT count]` from argument `at`, using `parse_end` for WHERE.
+pub(super) fn parse_mpop<'a, W>(
     call: &mut Call<'a>,
     at: usize,
-    wher: impl Fn(&[u8]) -> Option<W>,
+    parse_end: impl Fn(&[u8]) -> Option<W>,
 ) -> Option<(Vec<&'a [u8]>, W, usize)> {
-    let (keys, rest) = counted_keys(call, at, "ERR numkeys should be greater than 0")?;
-    let Some(end) = wher(call.arg(rest)) else {
+    let (keys, rest) = parse_numkeys(call, at, "ERR numkeys should be greater than 0")?;
+    let Some(end) = parse_end(call.arg(rest)) else {
         call.syntax_error();
         return None;
     };
     match call.args.get(rest + 1..).unwrap_or_default() {
         [] => Some((keys, end, 1)),
-        [name, text] if same(name, "COUNT") => {
+        [name, text] if is_keyword(name, "COUNT") => {
             let count = parse_i64(text).and_then(|n| usize::try_from(n).ok()).filter(|n| *n > 0);
             if count.is_none() {
                 call.reply.error("ERR count should be greater than 0");

@@ -1,21 +1,21 @@
-//! MEMORY: what it is used for. All numbers are estimates by this program's own count, the same on
-//! every platform; there is no allocator to ask.
+//! The MEMORY subcommands. The core cannot query an allocator, so all numbers are estimates, the
+//! same on every platform.
 
 use alloc::format;
 
-use super::{NOT_AN_INTEGER, info, same};
+use super::{NOT_AN_INTEGER, info, is_keyword};
 use crate::server::{Ctx, command::Call, repl::Backlog, resp::parse_i64};
 
 /// `MEMORY USAGE key [SAMPLES n]`
 pub(in crate::server::command) fn usage(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let well_formed = match call.args {
         [_, _, _] => true,
-        [_, _, _, word, samples] => {
+        [_, _, _, arg, samples] => {
             // All elements are always counted, whatever the number.
-            if same(word, "SAMPLES") && parse_i64(samples).is_none() {
+            if is_keyword(arg, "SAMPLES") && parse_i64(samples).is_none() {
                 return call.reply.error(NOT_AN_INTEGER);
             }
-            same(word, "SAMPLES")
+            is_keyword(arg, "SAMPLES")
         }
         _ => false,
     };
@@ -45,22 +45,27 @@ pub(in crate::server::command) fn malloc_stats(_: &mut Ctx<'_>, call: &mut Call<
     call.reply.bulk(b"Stats not supported for the current allocator");
 }
 
-/// `MEMORY STATS`: the fields of Redis, as far as there is something to say.
+/// `MEMORY STATS`, with the fields of Redis.
 pub(in crate::server::command) fn stats(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let state = &*ctx.state;
     let (used, data) = (info::memory_used(state), state.store.total_memory());
     let keys = state.store.total_len() as u64;
-    let feeds: u64 = state.sessions.values().filter(|it| it.is_replica).map(|it| it.waiting).sum();
+    let replica_buffers: u64 = state
+        .sessions
+        .values()
+        .filter(|session| session.is_replica)
+        .map(|session| session.waiting)
+        .sum();
     let clients = used - data - info::USED_AT_START;
     let numbers = [
         ("peak.allocated", used),
         ("total.allocated", used),
         ("startup.allocated", info::USED_AT_START),
         ("replication.backlog", state.repl.backlog.as_ref().map_or(0, Backlog::len)),
-        ("clients.slaves", feeds),
+        ("clients.slaves", replica_buffers),
         ("clients.normal", clients),
         ("cluster.links", 0),
-        ("aof.buffer", state.persist.aof.log.len() as u64),
+        ("aof.buffer", state.persist.aof.buffer.len() as u64),
         ("lua.caches", 0),
         ("functions.caches", 0),
         ("overhead.total", used - data),
@@ -77,14 +82,14 @@ pub(in crate::server::command) fn stats(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
     ];
     let ratios = ["allocator-fragmentation.ratio", "allocator-rss.ratio", "rss-overhead.ratio"];
     let integer = |n: u64| i64::try_from(n).unwrap_or(i64::MAX);
-    let databases = state.store.each().count();
+    let databases = state.store.iter_databases().count();
     let reply = &mut *call.reply;
     reply.map(numbers.len() + databases + ratios.len() + 3);
     for (name, n) in numbers {
         reply.bulk(name.as_bytes());
         reply.integer(integer(n));
     }
-    for (number, _) in state.store.each() {
+    for (number, _) in state.store.iter_databases() {
         reply.bulk(format!("db.{number}").as_bytes());
         let parts = ["main", "expires", "slot-to-keys"];
         reply.map(parts.len());

@@ -1,4 +1,4 @@
-//! MIGRATE: keys go to another server. What happens then is in `rules/migrate`.
+//! Parses MIGRATE. The transfer is in `rules/migrate`.
 
 use core::str;
 
@@ -7,7 +7,7 @@ use alloc::{
     vec::Vec,
 };
 
-use super::{exists, same};
+use super::{exists, is_keyword};
 use crate::{
     endpoint::Target,
     server::{
@@ -23,20 +23,20 @@ use crate::{
 /// Replaces a timeout that is not positive.
 const TIMEOUT_MS: u64 = 1000;
 
-/// The words behind the timeout.
+/// The options of MIGRATE.
 #[derive(Default)]
 struct Options<'a> {
-    copies: bool,
-    replaces: bool,
+    copy: bool,
+    replace: bool,
     auth: Option<Vec<Vec<u8>>>,
-    /// After KEYS.
+    /// The arguments after KEYS.
     keys: Option<&'a [&'a [u8]]>,
 }
 
 /// `MIGRATE host port key|"" database timeout [COPY] [REPLACE] [AUTH password]
 /// [AUTH2 user password] [KEYS key...]`
 pub(in crate::server::command) fn migrate(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let Some(options) = options(call) else { return };
+    let Some(options) = parse_options(call) else { return };
     let (Some(timeout), Some(database)) = (parse_i64(call.arg(5)), parse_i64(call.arg(4))) else {
         return call.reply.error(super::NOT_AN_INTEGER);
     };
@@ -53,7 +53,7 @@ pub(in crate::server::command) fn migrate(ctx: &mut Ctx<'_>, call: &mut Call<'_>
     if keys.is_empty() {
         return call.reply.simple("NOKEY");
     }
-    let Some(client) = call.client.filter(|_| call.may_wait) else {
+    let Some(client) = call.client.filter(|_| call.may_block) else {
         return call.reply.error("ERR MIGRATE is not possible here: nothing can wait for it");
     };
     let host = str::from_utf8(call.arg(1)).ok().filter(|name| !name.is_empty());
@@ -65,16 +65,16 @@ pub(in crate::server::command) fn migrate(ctx: &mut Ctx<'_>, call: &mut Call<'_>
     let task = Task {
         client,
         keys,
-        due: VecDeque::new(),
-        arrived: Vec::new(),
-        preface: 0,
-        answers: 0,
-        shut_out: false,
-        refusal: None,
-        from: ctx.state.store.number(),
+        pending: VecDeque::new(),
+        restored: Vec::new(),
+        setup_replies: 0,
+        replies: 0,
+        setup_failed: false,
+        error: None,
+        source_database: ctx.state.store.selected_index(),
         database,
-        copies: options.copies,
-        replaces: options.replaces,
+        copy: options.copy,
+        replace: options.replace,
         auth: options.auth,
         timeout_ms,
     };
@@ -82,25 +82,25 @@ pub(in crate::server::command) fn migrate(ctx: &mut Ctx<'_>, call: &mut Call<'_>
     call.outcome = Outcome::Blocked;
 }
 
-/// Reads the options; refuses what makes no sense.
-fn options<'a>(call: &mut Call<'a>) -> Option<Options<'a>> {
+/// Parses the options, or replies with an error.
+fn parse_options<'a>(call: &mut Call<'a>) -> Option<Options<'a>> {
     let mut options = Options::default();
     let mut rest = call.args.get(6..).unwrap_or_default();
-    while let [word, more @ ..] = rest {
+    while let [arg, more @ ..] = rest {
         rest = more;
         match more {
-            _ if same(word, "COPY") => options.copies = true,
-            _ if same(word, "REPLACE") => options.replaces = true,
-            [password, after @ ..] if same(word, "AUTH") => {
+            _ if is_keyword(arg, "COPY") => options.copy = true,
+            _ if is_keyword(arg, "REPLACE") => options.replace = true,
+            [password, after @ ..] if is_keyword(arg, "AUTH") => {
                 options.auth = Some(alloc::vec![b"AUTH".to_vec(), password.to_vec()]);
                 rest = after;
             }
-            [user, password, after @ ..] if same(word, "AUTH2") => {
+            [user, password, after @ ..] if is_keyword(arg, "AUTH2") => {
                 options.auth =
                     Some(alloc::vec![b"AUTH".to_vec(), user.to_vec(), password.to_vec()]);
                 rest = after;
             }
-            keys if same(word, "KEYS") => {
+            keys if is_keyword(arg, "KEYS") => {
                 if !call.arg(3).is_empty() {
                     call.reply.error(
                         "ERR When using MIGRATE KEYS option, the key argument must be set to the \

@@ -1,4 +1,4 @@
-//! What commands do, by family. Arity, authentication and routing are checked before a handler.
+//! The command handlers, by group. Dispatch has already checked arity, authentication and routing.
 
 pub(super) mod acl;
 mod args;
@@ -53,7 +53,7 @@ use crate::{
         Ctx,
         resp::parse_i64,
         rules::{self, notify},
-        store::{Collection, Entry, Kind, Value},
+        store::{Collection, Entry, Value, ValueType},
     },
     slot::Slot,
     time::UnixMillis,
@@ -68,35 +68,40 @@ pub(super) fn container(_: &mut Ctx<'_>, call: &mut Call<'_>) {
     call.syntax_error();
 }
 
-/// Refuses a subcommand whose words do not fit, as Redis words it.
+/// Replies with the Redis error for a subcommand that has the wrong arguments.
 fn wrong_subcommand(call: &mut Call<'_>) {
-    let word = call.arg(1);
+    let arg = call.arg(1);
     let container = call.command.container.trim_end_matches('|').to_ascii_uppercase();
     call.reply.error_fmt(format_args!(
         "ERR unknown subcommand or wrong number of arguments for '{}'. Try {container} HELP.",
-        LossyUtf8(word.get(..128).unwrap_or(word))
+        LossyUtf8(arg.get(..128).unwrap_or(arg))
     ));
 }
 
-/// The slot of a key that is about to be read or written. An expired key may be deleted here.
-fn settle(ctx: &mut Ctx<'_>, call: &Call<'_>, key: &[u8]) -> Slot {
+/// Lazily expires a key that is about to be accessed, and returns its slot.
+fn expire_if_needed(ctx: &mut Ctx<'_>, call: &Call<'_>, key: &[u8]) -> Slot {
     let slot = call.slot_of(key);
-    if ctx.state.store.is_expired(slot, key, call.clock(ctx)) {
-        rules::expiry::met(ctx, slot, key, call.client.is_some() && call.command.is(flag::WRITE));
+    if ctx.state.store.is_expired(slot, key, call.expiry_clock(ctx)) {
+        rules::expiry::expire_on_access(
+            ctx,
+            slot,
+            key,
+            call.client.is_some() && call.command.has_flag(flag::WRITE),
+        );
     }
     slot
 }
 
 /// Looks a key up for reading, and counts the hit or miss.
-fn read<'c>(ctx: &'c mut Ctx<'_>, call: &Call<'_>, key: &[u8]) -> Option<&'c Entry> {
-    let slot = settle(ctx, call, key);
-    let now = call.clock(ctx);
+fn lookup_read<'c>(ctx: &'c mut Ctx<'_>, call: &Call<'_>, key: &[u8]) -> Option<&'c Entry> {
+    let slot = expire_if_needed(ctx, call, key);
+    let now = call.expiry_clock(ctx);
     if ctx.state.config.notify_keyspace_events.has(event::MISS)
-        && ctx.state.store.live(slot, key, now).is_none()
+        && ctx.state.store.live_entry(slot, key, now).is_none()
     {
         notify::event(ctx, event::MISS, "keymiss", key);
     }
-    let found = ctx.state.store.live(slot, key, now);
+    let found = ctx.state.store.live_entry(slot, key, now);
     match found {
         Some(_) => ctx.state.stats.hits += 1,
         None => ctx.state.stats.misses += 1,
@@ -104,99 +109,99 @@ fn read<'c>(ctx: &'c mut Ctx<'_>, call: &Call<'_>, key: &[u8]) -> Option<&'c Ent
     found
 }
 
-/// Whether a key is there, for a command that will write it: no statistics.
+/// Whether a key exists. Used before writes, so it counts no hit or miss.
 fn exists(ctx: &mut Ctx<'_>, call: &Call<'_>, key: &[u8]) -> bool {
-    let slot = settle(ctx, call, key);
-    ctx.state.store.live(slot, key, call.clock(ctx)).is_some()
+    let slot = expire_if_needed(ctx, call, key);
+    ctx.state.store.live_entry(slot, key, call.expiry_clock(ctx)).is_some()
 }
 
-/// The refusal is written; there is nothing more to do.
+/// An error reply has been written, and the handler should return.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Refused;
+struct ErrorReplied;
 
-/// Looks a key up for reading, as [`read`] does, and refuses a value of another type.
-fn read_as<'c, T: Kind + 'c>(
+/// Like [`lookup_read`], but replies WRONGTYPE unless the value is a `T`.
+fn read_as<'c, T: ValueType + 'c>(
     ctx: &'c mut Ctx<'_>,
     call: &mut Call<'_>,
     key: &[u8],
-) -> Result<Option<&'c T>, Refused> {
-    typed(read(ctx, call, key), call)
+) -> Result<Option<&'c T>, ErrorReplied> {
+    check_type(lookup_read(ctx, call, key), call)
 }
 
-/// The same for a value that is used after the next lookup: collections are shared, so this only
-/// copies a pointer.
-fn shared<T: Kind>(
+/// Like [`read_as`], but clones the value so that it outlives the next lookup. Cloning a collection
+/// only copies a pointer.
+fn read_cloned<T: ValueType>(
     ctx: &mut Ctx<'_>,
     call: &mut Call<'_>,
     key: &[u8],
-) -> Result<Option<Value>, Refused> {
-    let found = read(ctx, call, key);
-    typed::<T>(found, call)?;
+) -> Result<Option<Value>, ErrorReplied> {
+    let found = lookup_read(ctx, call, key);
+    check_type::<T>(found, call)?;
     Ok(found.map(|entry| entry.value().clone()))
 }
 
-/// The same for a command that will write the key: no statistics.
-fn peek_as<'c, T: Kind + 'c>(
+/// Like [`read_as`] for a key that will be written, so it counts no hit or miss.
+fn peek_as<'c, T: ValueType + 'c>(
     ctx: &'c mut Ctx<'_>,
     call: &mut Call<'_>,
     key: &[u8],
-) -> Result<Option<&'c T>, Refused> {
-    let slot = settle(ctx, call, key);
-    let now = call.clock(ctx);
-    typed(ctx.state.store.live(slot, key, now), call)
+) -> Result<Option<&'c T>, ErrorReplied> {
+    let slot = expire_if_needed(ctx, call, key);
+    let now = call.expiry_clock(ctx);
+    check_type(ctx.state.store.live_entry(slot, key, now), call)
 }
 
-fn typed<'c, T: Kind + 'c>(
+fn check_type<'c, T: ValueType + 'c>(
     found: Option<&'c Entry>,
     call: &mut Call<'_>,
-) -> Result<Option<&'c T>, Refused> {
+) -> Result<Option<&'c T>, ErrorReplied> {
     let Some(entry) = found else { return Ok(None) };
-    let held = T::of(entry.value());
-    if held.is_none() {
+    let inner = T::from_value(entry.value());
+    if inner.is_none() {
         call.reply.error(WRONG_TYPE);
-        return Err(Refused);
+        return Err(ErrorReplied);
     }
-    Ok(held)
+    Ok(inner)
 }
 
-/// Changes the collection of a key whose type is known to fit: creates the key if it was missing,
-/// and deletes it if nothing is left in it.
-fn change<T: Collection, R>(
+/// Modifies a collection whose type has been checked. Creates a missing key, and deletes one that
+/// becomes empty.
+fn modify<T: Collection, R>(
     ctx: &mut Ctx<'_>,
     call: &Call<'_>,
     key: &[u8],
-    work: impl FnOnce(&mut T) -> R,
+    f: impl FnOnce(&mut T) -> R,
 ) -> Option<R> {
     let slot = call.slot_of(key);
-    let mut work = Some(work);
+    let mut f = Some(f);
     let packing = ctx.state.store.packing().copied();
     let changed = ctx.state.store.modify(slot, key, |value| {
-        let held = T::of_mut(value)?;
+        let inner = T::from_value_mut(value)?;
         if let Some(packing) = &packing {
-            held.confine(packing);
+            inner.apply_limits(packing);
         }
-        Some((work.take()?(held), held.is_void()))
+        Some((f.take()?(inner), inner.has_no_elements()))
     });
     let Some(changed) = changed else {
-        let mut fresh = T::default();
+        let mut created = T::default();
         if let Some(packing) = &packing {
-            fresh.confine(packing);
+            created.apply_limits(packing);
         }
-        let answer = work.take()?(&mut fresh);
-        if !fresh.is_void() {
-            ctx.state.store.insert(slot, key, fresh.into(), None);
+        let result = f.take()?(&mut created);
+        if !created.has_no_elements() {
+            ctx.state.store.insert(slot, key, created.into(), None);
         }
-        return Some(answer);
+        return Some(result);
     };
-    let (answer, is_void) = changed?;
-    if is_void {
+    let (result, has_no_elements) = changed?;
+    if has_no_elements {
         ctx.state.store.remove(slot, key);
     }
-    Some(answer)
+    Some(result)
 }
 
-/// An integer argument; refuses anything else.
-fn integer(call: &mut Call<'_>, at: usize) -> Option<i64> {
+/// Parses an integer argument, or replies with an error.
+fn integer_arg(call: &mut Call<'_>, at: usize) -> Option<i64> {
     let n = parse_i64(call.arg(at));
     if n.is_none() {
         call.reply.error(NOT_AN_INTEGER);
@@ -204,9 +209,9 @@ fn integer(call: &mut Call<'_>, at: usize) -> Option<i64> {
     n
 }
 
-/// A word as a number of 32 bits; refuses others.
-fn small_integer(call: &mut Call<'_>, at: usize) -> Option<i32> {
-    let n = i32::try_from(integer(call, at)?);
+/// Parses a 32-bit integer argument, or replies with an error.
+fn i32_arg(call: &mut Call<'_>, at: usize) -> Option<i32> {
+    let n = i32::try_from(integer_arg(call, at)?);
     if n.is_err() {
         call.reply
             .error("ERR value is out of range, value must between -2147483648 and 2147483647");
@@ -224,7 +229,7 @@ fn millis(at: UnixMillis) -> i64 {
     i64::try_from(at.0).unwrap_or(i64::MAX)
 }
 
-/// Whether two words are the same, ignoring letter case.
-pub(super) fn same(word: &[u8], keyword: &str) -> bool {
-    word.eq_ignore_ascii_case(keyword.as_bytes())
+/// Whether `arg` equals `keyword`, ignoring ASCII case.
+pub(super) fn is_keyword(arg: &[u8], keyword: &str) -> bool {
+    arg.eq_ignore_ascii_case(keyword.as_bytes())
 }

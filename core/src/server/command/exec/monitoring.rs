@@ -1,8 +1,8 @@
-//! SLOWLOG, LATENCY and MONITOR: what is recorded about commands, and watching them live.
+//! SLOWLOG, LATENCY and MONITOR.
 
 use alloc::{format, string::String, vec::Vec};
 
-use super::{args::number, same};
+use super::{args::to_i64, is_keyword};
 use crate::server::{
     Ctx,
     command::{Call, error_text::LossyUtf8},
@@ -20,7 +20,7 @@ pub(in crate::server::command) fn monitor(ctx: &mut Ctx<'_>, call: &mut Call<'_>
 
 /// `SLOWLOG GET [count]`, the latest first.
 pub(in crate::server::command) fn slowlog_get(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let slow = &ctx.state.record.slow;
+    let slow = &ctx.state.record.slowlog;
     let count = match *call.args {
         [_, _] => 10,
         [_, _, count] => match parse_i64(count) {
@@ -38,9 +38,9 @@ pub(in crate::server::command) fn slowlog_get(ctx: &mut Ctx<'_>, call: &mut Call
         call.reply.integer(signed(slow.id));
         call.reply.integer(signed(slow.at.secs()));
         call.reply.integer(signed(slow.us));
-        call.reply.array(slow.words.len());
-        for word in &slow.words {
-            call.reply.bulk(word);
+        call.reply.array(slow.args.len());
+        for arg in &slow.args {
+            call.reply.bulk(arg);
         }
         call.reply.bulk(slow.remote.as_bytes());
         call.reply.bulk(slow.name.as_bytes());
@@ -49,12 +49,12 @@ pub(in crate::server::command) fn slowlog_get(ctx: &mut Ctx<'_>, call: &mut Call
 
 /// `SLOWLOG LEN`
 pub(in crate::server::command) fn slowlog_len(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    call.reply.integer(number(ctx.state.record.slow.len()));
+    call.reply.integer(to_i64(ctx.state.record.slowlog.len()));
 }
 
 /// `SLOWLOG RESET`
 pub(in crate::server::command) fn slowlog_reset(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    ctx.state.record.slow.clear();
+    ctx.state.record.slowlog.clear();
     call.reply.ok();
 }
 
@@ -62,8 +62,8 @@ fn signed(n: u64) -> i64 {
     i64::try_from(n).unwrap_or(i64::MAX)
 }
 
-/// `LATENCY LATEST`: for each kind of spike its name, the time of the last one in seconds, its
-/// length and that of the longest in milliseconds.
+/// `LATENCY LATEST`: for each event its name, the time of the last sample, and the last and highest
+/// latency in milliseconds.
 pub(in crate::server::command) fn latest(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     call.reply.array(ctx.state.record.spikes.len());
     for (name, spikes) in &ctx.state.record.spikes {
@@ -93,8 +93,8 @@ pub(in crate::server::command) fn reset(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
     let spikes = &mut ctx.state.record.spikes;
     let before = spikes.len();
     let named = call.args.get(2..).unwrap_or_default();
-    spikes.retain(|kind, _| !named.is_empty() && !named.iter().any(|word| same(word, kind)));
-    call.reply.integer(number(before - spikes.len()));
+    spikes.retain(|kind, _| !named.is_empty() && !named.iter().any(|arg| is_keyword(arg, kind)));
+    call.reply.integer(to_i64(before - spikes.len()));
 }
 
 /// `LATENCY GRAPH event`: the samples as lines of text.
@@ -141,14 +141,15 @@ pub(in crate::server::command) fn doctor(ctx: &mut Ctx<'_>, call: &mut Call<'_>)
     call.reply.verbatim("txt", text.as_bytes());
 }
 
-/// `LATENCY HISTOGRAM [command...]`: how many calls took at most how many microseconds.
+/// `LATENCY HISTOGRAM [command...]`: the cumulative distribution of durations in microseconds.
 pub(in crate::server::command) fn histogram(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let named = call.args.get(2..).unwrap_or_default();
-    // A container stands for its subcommands.
+    // A container's name matches all its subcommands.
     let wanted = |full: &str| {
         named.is_empty()
-            || named.iter().any(|word| {
-                same(word, full) || full.split_once('|').is_some_and(|(box_, _)| same(word, box_))
+            || named.iter().any(|arg| {
+                is_keyword(arg, full)
+                    || full.split_once('|').is_some_and(|(parent, _)| is_keyword(arg, parent))
             })
     };
     let found: Vec<_> = ctx
@@ -157,13 +158,13 @@ pub(in crate::server::command) fn histogram(ctx: &mut Ctx<'_>, call: &mut Call<'
         .commands
         .iter()
         .map(|((container, name), counts)| ([*container, *name].concat(), counts))
-        .filter(|(full, counts)| !counts.times.is_empty() && wanted(full))
+        .filter(|(full, counts)| !counts.histogram.is_empty() && wanted(full))
         .collect();
     call.reply.map(found.len());
     for (full, counts) in found {
         let mut steps: Vec<(u64, u64)> = Vec::new();
         let mut calls = 0;
-        for (us, count) in counts.times.iter() {
+        for (us, count) in counts.histogram.iter() {
             calls += count;
             let step = (0..32).map(step_us).find(|step| us <= *step).unwrap_or(us);
             match steps.last_mut() {
@@ -184,7 +185,7 @@ pub(in crate::server::command) fn histogram(ctx: &mut Ctx<'_>, call: &mut Call<'
     }
 }
 
-/// Where the steps of the histogram end: powers of two of 1024 nanoseconds, with two digits.
+/// The upper bound of bucket `n`: 1024 ns times a power of two, at the histogram's precision.
 fn step_us(n: u32) -> u64 {
     let ns = 1024_u64 << n;
     (ns + ns / 128 - 1) / 1000

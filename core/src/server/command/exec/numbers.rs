@@ -1,6 +1,6 @@
 //! Strings as numbers: INCR and similar commands.
 
-use super::{NOT_AN_INTEGER, decimal, integer, peek_as};
+use super::{NOT_AN_INTEGER, decimal, integer_arg, peek_as};
 use crate::server::{
     Ctx,
     command::{Call, Propagate},
@@ -19,14 +19,14 @@ pub(in crate::server::command) fn decr(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
 
 /// `INCRBY key n`
 pub(in crate::server::command) fn incrby(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    if let Some(n) = integer(call, 2) {
+    if let Some(n) = integer_arg(call, 2) {
         add(ctx, call, n);
     }
 }
 
 /// `DECRBY key n`
 pub(in crate::server::command) fn decrby(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let Some(n) = integer(call, 2) else { return };
+    let Some(n) = integer_arg(call, 2) else { return };
     match n.checked_neg() {
         Some(n) => add(ctx, call, n),
         None => call.reply.error("ERR decrement would overflow"),
@@ -59,18 +59,18 @@ fn add(ctx: &mut Ctx<'_>, call: &mut Call<'_>, by: i64) {
 pub(in crate::server::command) fn incrbyfloat(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let key = call.arg(1);
     let slot = call.slot_of(key);
-    let mut room = itoa::Buffer::new();
+    let mut buf = itoa::Buffer::new();
     let old = match peek_as::<Str>(ctx, call, key) {
         Err(_) => return,
         Ok(None) => &b"0"[..],
-        Ok(Some(text)) => text.view(&mut room),
+        Ok(Some(text)) => text.view(&mut buf),
     };
     let new = match decimal::add(old, call.arg(2)) {
         Ok(new) => new,
-        Err(decimal::Refusal::NotANumber) => {
+        Err(decimal::AddError::NotANumber) => {
             return call.reply.error("ERR value is not a valid float");
         }
-        Err(decimal::Refusal::Infinite) => {
+        Err(decimal::AddError::Infinite) => {
             return call.reply.error("ERR increment would produce NaN or Infinity");
         }
     };
@@ -79,6 +79,6 @@ pub(in crate::server::command) fn incrbyfloat(ctx: &mut Ctx<'_>, call: &mut Call
     let text = Value::Str(Str::text(new.as_bytes()));
     ctx.state.store.insert(slot, key, text, expire);
     // Replicas get the result, so that none computes a different one.
-    call.propagate = Propagate::as_one(&[b"SET", key, new.as_bytes(), b"KEEPTTL"]);
+    call.propagate = Propagate::rewrite(&[b"SET", key, new.as_bytes(), b"KEEPTTL"]);
     call.reply.bulk(new.as_bytes());
 }

@@ -1,16 +1,16 @@
-//! SAVE, BGSAVE, BGREWRITEAOF, LASTSAVE, SHUTDOWN, and what DEBUG does with files.
+//! SAVE, BGSAVE, BGREWRITEAOF, LASTSAVE, SHUTDOWN, DEBUG RELOAD and DEBUG LOADAOF.
 
-use super::same;
+use super::is_keyword;
 use crate::{
     io::{DiskOrder, Effect, ReloadFrom},
     server::{
         Ctx,
-        command::{Call, Outcome, refusals::LOADING},
+        command::{Call, Outcome, checks::LOADING},
         rules::persistence::{self, ShutdownOptions},
     },
 };
 
-/// `SAVE`: the client waits, nobody else does.
+/// `SAVE`, which blocks only the calling client.
 pub(in crate::server::command) fn save(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     match persistence::save(ctx, call.client) {
         Ok(()) => call.outcome = Outcome::Blocked,
@@ -22,7 +22,7 @@ pub(in crate::server::command) fn save(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
 pub(in crate::server::command) fn bgsave(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let schedule = match call.args {
         [_] => false,
-        [_, word] if same(word, "SCHEDULE") => true,
+        [_, arg] if is_keyword(arg, "SCHEDULE") => true,
         _ => return call.syntax_error(),
     };
     match persistence::bgsave(ctx, schedule) {
@@ -45,20 +45,20 @@ pub(in crate::server::command) fn lastsave(ctx: &mut Ctx<'_>, call: &mut Call<'_
     call.reply.integer(i64::try_from(saved).unwrap_or(i64::MAX));
 }
 
-/// `SHUTDOWN [NOSAVE|SAVE] [NOW] [FORCE] [FAILOVER] [ABORT]`: no reply, the connection just ends; unless the
-/// last snapshot fails.
+/// `SHUTDOWN [NOSAVE|SAVE] [NOW] [FORCE] [FAILOVER] [ABORT]`. There is no reply unless the shutdown
+/// fails.
 pub(in crate::server::command) fn shutdown(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let has = |name: &str| call.args.iter().skip(1).any(|word| same(word, name));
+    let has = |name: &str| call.args.iter().skip(1).any(|arg| is_keyword(arg, name));
     let failover = has("FAILOVER") && ctx.state.config.manners().hands_over_at_shutdown;
-    let known = call.args.iter().skip(1).all(|word| {
-        ["NOSAVE", "SAVE", "NOW", "FORCE", "ABORT"].iter().any(|name| same(word, name))
-            || (failover && same(word, "FAILOVER"))
+    let known = call.args.iter().skip(1).all(|arg| {
+        ["NOSAVE", "SAVE", "NOW", "FORCE", "ABORT"].iter().any(|name| is_keyword(arg, name))
+            || (failover && is_keyword(arg, "FAILOVER"))
     });
     if !known || (has("SAVE") && has("NOSAVE")) {
         return call.syntax_error();
     }
     if has("ABORT") {
-        if call.args.iter().skip(1).any(|word| !same(word, "ABORT")) {
+        if call.args.iter().skip(1).any(|arg| !is_keyword(arg, "ABORT")) {
             return call.syntax_error();
         }
         return if persistence::abort(ctx) {
@@ -83,11 +83,11 @@ pub(in crate::server::command) fn shutdown(ctx: &mut Ctx<'_>, call: &mut Call<'_
     call.outcome = Outcome::Blocked;
 }
 
-/// `DEBUG RELOAD [MERGE] [NOFLUSH] [NOSAVE]`: through the snapshot file and back.
+/// `DEBUG RELOAD [MERGE] [NOFLUSH] [NOSAVE]`: saves a snapshot and loads it again.
 pub(super) fn debug_reload(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let mut saves = true;
-    for word in call.args.iter().skip(2) {
-        if same(word, "NOSAVE") {
+    for arg in call.args.iter().skip(2) {
+        if is_keyword(arg, "NOSAVE") {
             saves = false;
         } else {
             return call.reply.error(
@@ -101,7 +101,7 @@ pub(super) fn debug_reload(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     reload(ctx, call, Effect::Disk(DiskOrder::Reload { client, from: ReloadFrom::Rdb(dataset) }));
 }
 
-/// `DEBUG LOADAOF`: forgets everything and reads the append only files.
+/// `DEBUG LOADAOF`: replaces the dataset with the contents of the AOF.
 pub(super) fn debug_loadaof(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let Some(client) = call.client else { return };
     reload(ctx, call, Effect::Disk(DiskOrder::Reload { client, from: ReloadFrom::Aof }));
@@ -111,7 +111,7 @@ fn reload(ctx: &mut Ctx<'_>, call: &mut Call<'_>, effect: Effect) {
     if ctx.state.persist.loading.is_some() {
         return call.reply.error(LOADING);
     }
-    // What was logged so far has to be in the file that is read.
+    // Buffered writes must reach the AOF before it is read.
     persistence::feed(ctx);
     ctx.out.push(effect);
     call.outcome = Outcome::Blocked;

@@ -5,7 +5,7 @@
 
 use alloc::string::String;
 
-use super::same;
+use super::is_keyword;
 use crate::{
     endpoint::Target,
     io::Level,
@@ -13,11 +13,11 @@ use crate::{
         Ctx,
         command::{Call, Outcome},
         resp::parse_i64,
-        rules::replication::{self, Refusal, Request},
+        rules::replication::{self, SyncError, SyncRequest},
     },
 };
 
-/// What a replica tells its master: `REPLCONF option value …`.
+/// `REPLCONF option value …`
 pub(crate) fn replconf(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let Some(client) = call.client else { return };
     let pairs = call.args.get(1..).unwrap_or_default().chunks_exact(2);
@@ -34,7 +34,7 @@ pub(crate) fn replconf(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
                     call.reply.error("ERR value is not an integer or out of range");
                     return;
                 };
-                ctx.state.repl.introductions.entry(client).or_default().port = port;
+                ctx.state.repl.replconf.entry(client).or_default().port = port;
                 if let Some(session) = ctx.state.sessions.get_mut(&client) {
                     session.replica_port = Some(port);
                 }
@@ -49,21 +49,22 @@ pub(crate) fn replconf(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
                     return;
                 }
                 let name = String::from_utf8_lossy(value);
-                let shown = name.chars().filter(|c| c.is_ascii_graphic() && *c != ',').collect();
-                ctx.state.repl.introductions.entry(client).or_default().ip = Some(shown);
+                let sanitized =
+                    name.chars().filter(|c| c.is_ascii_graphic() && *c != ',').collect();
+                ctx.state.repl.replconf.entry(client).or_default().ip = Some(sanitized);
             }
             b"capa" => {
-                let said = ctx.state.repl.introductions.entry(client).or_default();
-                said.psync2 |= value.eq_ignore_ascii_case(b"psync2");
-                said.eof |= value.eq_ignore_ascii_case(b"eof");
+                let replconf = ctx.state.repl.replconf.entry(client).or_default();
+                replconf.psync2 |= value.eq_ignore_ascii_case(b"psync2");
+                replconf.eof |= value.eq_ignore_ascii_case(b"eof");
             }
             b"rdb-only" => {
-                ctx.state.repl.introductions.entry(client).or_default().rdb_only = value != b"0";
+                ctx.state.repl.replconf.entry(client).or_default().rdb_only = value != b"0";
             }
             b"ack" => {
                 let offset = parse_i64(value).and_then(|n| u64::try_from(n).ok());
                 if let Some(offset) = offset {
-                    replication::acknowledged(ctx, client, offset);
+                    replication::on_ack(ctx, client, offset);
                 }
                 call.outcome = Outcome::Silent;
                 return;
@@ -83,33 +84,33 @@ pub(crate) fn replconf(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     call.reply.ok();
 }
 
-/// `PSYNC id offset`: the stream from there on, or everything.
+/// `PSYNC id offset`: a partial resync if possible, otherwise a full one.
 pub(crate) fn psync(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    if same(call.arg(3), "FAILOVER") {
+    if is_keyword(call.arg(3), "FAILOVER") {
         match replication::take_over(ctx, call.arg(1)) {
             Ok(()) => {}
             Err(text) => return call.reply.error(text),
         }
     }
-    match replication::psync_request(call.arg(1), call.arg(2)) {
+    match replication::parse_psync(call.arg(1), call.arg(2)) {
         Some(request) => attach(ctx, call, &request),
         None => call.reply.error("ERR value is not an integer or out of range"),
     }
 }
 
-/// `SYNC`: everything, the old way.
+/// `SYNC`: the legacy full resync.
 pub(crate) fn sync(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    attach(ctx, call, &Request::Sync);
+    attach(ctx, call, &SyncRequest::Sync);
 }
 
-fn attach(ctx: &mut Ctx<'_>, call: &mut Call<'_>, request: &Request) {
+fn attach(ctx: &mut Ctx<'_>, call: &mut Call<'_>, request: &SyncRequest) {
     let Some(client) = call.client else { return };
     match replication::attach(ctx, client, request) {
-        Ok(()) | Err(Refusal::Already) => call.outcome = Outcome::Silent,
-        Err(Refusal::NoMasterLink) => {
+        Ok(()) | Err(SyncError::AlreadyReplica) => call.outcome = Outcome::Silent,
+        Err(SyncError::NoMasterLink) => {
             call.reply.error("NOMASTERLINK Can't SYNC while not connected with my master");
         }
-        Err(Refusal::FailsOver) => {
+        Err(SyncError::FailoverInProgress) => {
             call.reply.error("NOMASTERLINK Can't SYNC while failing over");
         }
     }
@@ -119,13 +120,13 @@ fn attach(ctx: &mut Ctx<'_>, call: &mut Call<'_>, request: &Request) {
 pub(crate) fn role(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let (repl, reply) = (&ctx.state.repl, &mut *call.reply);
     let mut number = itoa::Buffer::new();
-    if let Some(up) = &repl.upstream {
+    if let Some(upstream) = &repl.upstream {
         reply.array(5);
         reply.bulk(b"slave");
-        reply.bulk(up.master.host().as_bytes());
-        reply.integer(i64::from(up.master.port()));
+        reply.bulk(upstream.master.host().as_bytes());
+        reply.integer(i64::from(upstream.master.port()));
         reply.bulk(repl.role_state().as_bytes());
-        reply.integer(if up.is_up() { signed(repl.offset) } else { -1 });
+        reply.integer(if upstream.is_up() { signed(repl.offset) } else { -1 });
         return;
     }
     reply.array(3);
@@ -165,13 +166,13 @@ pub(crate) fn wait(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     };
     // A negative number is always reached, like 0.
     let needed = u64::try_from(needed).unwrap_or(0);
-    match replication::wait(ctx, client, needed, timeout_ms, call.may_wait) {
+    match replication::wait(ctx, client, needed, timeout_ms, call.may_block) {
         Some(reached) => call.reply.integer(signed(reached)),
         None => call.outcome = Outcome::Blocked,
     }
 }
 
-/// `REPLICAOF host port`, `REPLICAOF NO ONE`; in a cluster the bus decides who follows whom.
+/// `REPLICAOF host port` and `REPLICAOF NO ONE`. Not allowed in a cluster.
 pub(crate) fn replicaof(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     if ctx.state.config.cluster_enabled {
         call.reply.error("ERR REPLICAOF not allowed in cluster mode.");
@@ -184,7 +185,7 @@ pub(crate) fn replicaof(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let (host, port) = (call.arg(1), call.arg(2));
     if host.eq_ignore_ascii_case(b"no") && port.eq_ignore_ascii_case(b"one") {
         if ctx.state.repl.has_master() {
-            replication::follow_nobody(ctx);
+            replication::unset_master(ctx);
             ctx.state.config.replicaof = None;
             let line = || "MASTER MODE enabled (user request)".into();
             ctx.out.log(Level::Notice, line);
@@ -198,7 +199,7 @@ pub(crate) fn replicaof(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     };
     let name = String::from_utf8_lossy(host);
     let master = Target::new(&name, port);
-    if ctx.state.repl.upstream.as_ref().is_some_and(|up| up.master == master) {
+    if ctx.state.repl.upstream.as_ref().is_some_and(|upstream| upstream.master == master) {
         ctx.out.log(Level::Notice, || {
             "REPLICAOF would result into synchronization with the master we are already connected \
              with. No operation performed."

@@ -1,9 +1,8 @@
-//! SCAN and similar commands: going through keys or elements in steps, with a cursor that costs the
-//! server no memory.
+//! SCAN, HSCAN, SSCAN and ZSCAN.
 
 use alloc::vec::Vec;
 
-use super::{NOT_AN_INTEGER, read_as, same, settle};
+use super::{NOT_AN_INTEGER, expire_if_needed, is_keyword, read_as};
 use crate::server::{
     Ctx,
     command::Call,
@@ -11,21 +10,21 @@ use crate::server::{
     store::{Hash, Key, Set, ZSet, glob},
 };
 
-/// What a step is asked for.
-struct Step<'a> {
+/// The cursor and options of one call.
+struct ScanOptions<'a> {
     cursor: u64,
     pattern: Option<&'a [u8]>,
     kind: Option<&'a [u8]>,
     count: usize,
 }
 
-impl Step<'_> {
-    fn fits(&self, name: &[u8]) -> bool {
+impl ScanOptions<'_> {
+    fn matches(&self, name: &[u8]) -> bool {
         self.pattern.is_none_or(|pattern| pattern == b"*" || glob(pattern, name))
     }
 }
 
-fn cursor(call: &mut Call<'_>, at: usize) -> Option<u64> {
+fn parse_cursor(call: &mut Call<'_>, at: usize) -> Option<u64> {
     let cursor = core::str::from_utf8(call.arg(at)).ok().and_then(|text| text.parse().ok());
     if cursor.is_none() {
         call.reply.error("ERR invalid cursor");
@@ -33,14 +32,20 @@ fn cursor(call: &mut Call<'_>, at: usize) -> Option<u64> {
     cursor
 }
 
-/// `[MATCH pattern] [COUNT n]` from word `from` on, and `[TYPE type]` of keys.
-fn step<'a>(call: &mut Call<'a>, cursor: u64, from: usize, of_keys: bool) -> Option<Step<'a>> {
-    let mut step = Step { cursor, pattern: None, kind: None, count: 10 };
+/// Parses `[MATCH pattern] [COUNT n]` from argument `from`, and `[TYPE type]` if `allow_type` is
+/// set.
+fn parse_options<'a>(
+    call: &mut Call<'a>,
+    cursor: u64,
+    from: usize,
+    allow_type: bool,
+) -> Option<ScanOptions<'a>> {
+    let mut options = ScanOptions { cursor, pattern: None, kind: None, count: 10 };
     for pair in call.args.get(from..).unwrap_or_default().chunks(2) {
         match pair {
-            [name, text] if same(name, "MATCH") => step.pattern = Some(*text),
-            [name, text] if of_keys && same(name, "TYPE") => step.kind = Some(*text),
-            [name, text] if same(name, "COUNT") => match parse_i64(text) {
+            [name, text] if is_keyword(name, "MATCH") => options.pattern = Some(*text),
+            [name, text] if allow_type && is_keyword(name, "TYPE") => options.kind = Some(*text),
+            [name, text] if is_keyword(name, "COUNT") => match parse_i64(text) {
                 None => {
                     call.reply.error(NOT_AN_INTEGER);
                     return None;
@@ -49,7 +54,7 @@ fn step<'a>(call: &mut Call<'a>, cursor: u64, from: usize, of_keys: bool) -> Opt
                     call.syntax_error();
                     return None;
                 }
-                Some(n) => step.count = usize::try_from(n).unwrap_or(usize::MAX),
+                Some(n) => options.count = usize::try_from(n).unwrap_or(usize::MAX),
             },
             _ => {
                 call.syntax_error();
@@ -57,71 +62,71 @@ fn step<'a>(call: &mut Call<'a>, cursor: u64, from: usize, of_keys: bool) -> Opt
             }
         }
     }
-    Some(step)
+    Some(options)
 }
 
-fn answer<T: AsRef<[u8]>>(call: &mut Call<'_>, next: u64, found: &[T]) {
+fn write_reply<T: AsRef<[u8]>>(call: &mut Call<'_>, next: u64, found: &[T]) {
     call.reply.array(2);
     call.reply.bulk(itoa::Buffer::new().format(next).as_bytes());
     call.reply.array(found.len());
-    for one in found {
-        call.reply.bulk(one.as_ref());
+    for item in found {
+        call.reply.bulk(item.as_ref());
     }
 }
 
 /// `SCAN cursor [MATCH pattern] [COUNT n] [TYPE type]`
 pub(in crate::server::command) fn scan(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let Some(cursor) = cursor(call, 1) else { return };
-    let Some(step) = step(call, cursor, 2, true) else { return };
-    let now = call.clock(ctx);
-    let (mut found, mut due): (Vec<Key>, Vec<Key>) = (Vec::new(), Vec::new());
-    let next = ctx.state.store.scan(step.cursor, step.count, |key, entry| {
-        let fits = ctx.state.shows(key)
-            && step.fits(key)
-            && step.kind.is_none_or(|kind| same(kind, entry.value().type_name()));
-        if fits && entry.is_expired(now) {
-            due.push(Key::clone(key));
-        } else if fits {
+    let Some(cursor) = parse_cursor(call, 1) else { return };
+    let Some(options) = parse_options(call, cursor, 2, true) else { return };
+    let now = call.expiry_clock(ctx);
+    let (mut found, mut expired): (Vec<Key>, Vec<Key>) = (Vec::new(), Vec::new());
+    let next = ctx.state.store.scan(options.cursor, options.count, |key, entry| {
+        let is_match = ctx.state.is_visible(key)
+            && options.matches(key)
+            && options.kind.is_none_or(|kind| is_keyword(kind, entry.value().type_name()));
+        if is_match && entry.is_expired(now) {
+            expired.push(Key::clone(key));
+        } else if is_match {
             found.push(Key::clone(key));
         }
     });
-    for key in due {
-        settle(ctx, call, &key);
+    for key in expired {
+        expire_if_needed(ctx, call, &key);
     }
-    answer(call, next, &found);
+    write_reply(call, next, &found);
 }
 
 /// `HSCAN key cursor [MATCH pattern] [COUNT n]`
 pub(in crate::server::command) fn hscan(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let (key, Some(cursor)) = (call.arg(1), cursor(call, 2)) else { return };
-    let Ok(held) = read_as::<Hash>(ctx, call, key) else { return };
-    let Some(hash) = held else { return answer::<&[u8]>(call, 0, &[]) };
-    let Some(step) = step(call, cursor, 3, false) else { return };
+    let (key, Some(cursor)) = (call.arg(1), parse_cursor(call, 2)) else { return };
+    let Ok(collection) = read_as::<Hash>(ctx, call, key) else { return };
+    let Some(hash) = collection else { return write_reply::<&[u8]>(call, 0, &[]) };
+    let Some(options) = parse_options(call, cursor, 3, false) else { return };
     let mut found: Vec<Vec<u8>> = Vec::new();
-    let next = hash.scan(step.cursor, step.count, |field, value| {
-        if step.fits(field) {
+    let next = hash.scan(options.cursor, options.count, |field, value| {
+        if options.matches(field) {
             found.extend([field.to_vec(), value.to_vec()]);
         }
     });
-    answer(call, next, &found);
+    write_reply(call, next, &found);
 }
 
 /// `SSCAN key cursor [MATCH pattern] [COUNT n]`
 pub(in crate::server::command) fn sscan(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let (key, Some(cursor)) = (call.arg(1), cursor(call, 2)) else { return };
-    let Ok(held) = read_as::<Set>(ctx, call, key) else { return };
-    let Some(set) = held else { return answer::<&[u8]>(call, 0, &[]) };
-    let Some(step) = step(call, cursor, 3, false) else { return };
+    let (key, Some(cursor)) = (call.arg(1), parse_cursor(call, 2)) else { return };
+    let Ok(collection) = read_as::<Set>(ctx, call, key) else { return };
+    let Some(set) = collection else { return write_reply::<&[u8]>(call, 0, &[]) };
+    let Some(options) = parse_options(call, cursor, 3, false) else { return };
     let mut found: Vec<Vec<u8>> = Vec::new();
-    let next = set.scan(step.cursor, step.count, |member| {
-        if step.fits(member) {
+    let next = set.scan(options.cursor, options.count, |member| {
+        if options.matches(member) {
             found.push(member.to_vec());
         }
     });
-    answer(call, next, &found);
+    write_reply(call, next, &found);
 }
 
-/// A score as ZSCAN writes it: in a packed one, whole numbers have no exponent.
+/// Formats a score for ZSCAN. In a packed sorted set, whole numbers have no exponent.
 fn score_text(score: f64, is_packed: bool) -> Vec<u8> {
     let mut text = Vec::new();
     write_double(&mut text, score);
@@ -134,15 +139,15 @@ fn score_text(score: f64, is_packed: bool) -> Vec<u8> {
 
 /// `ZSCAN key cursor [MATCH pattern] [COUNT n]`
 pub(in crate::server::command) fn zscan(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let (key, Some(cursor)) = (call.arg(1), cursor(call, 2)) else { return };
-    let Ok(held) = read_as::<ZSet>(ctx, call, key) else { return };
-    let Some(zset) = held else { return answer::<&[u8]>(call, 0, &[]) };
-    let Some(step) = step(call, cursor, 3, false) else { return };
+    let (key, Some(cursor)) = (call.arg(1), parse_cursor(call, 2)) else { return };
+    let Ok(collection) = read_as::<ZSet>(ctx, call, key) else { return };
+    let Some(zset) = collection else { return write_reply::<&[u8]>(call, 0, &[]) };
+    let Some(options) = parse_options(call, cursor, 3, false) else { return };
     let mut found: Vec<Vec<u8>> = Vec::new();
-    let next = zset.scan(step.cursor, step.count, |member, score| {
-        if step.fits(member) {
+    let next = zset.scan(options.cursor, options.count, |member, score| {
+        if options.matches(member) {
             found.extend([member.to_vec(), score_text(score, zset.is_packed())]);
         }
     });
-    answer(call, next, &found);
+    write_reply(call, next, &found);
 }

@@ -1,6 +1,6 @@
-//! The server as a whole: ending it, breaking it, asking it for the time.
+//! Miscellaneous server commands: DEBUG, TIME, FUNCTION, LOLWUT and MODULE.
 
-use super::{connection, debug, persistence, same};
+use super::{connection, debug, is_keyword, persistence};
 use crate::{
     io::{Effect, Exit},
     server::{
@@ -23,24 +23,24 @@ pub(in crate::server::command) fn empty_array(_: &mut Ctx<'_>, call: &mut Call<'
 /// Redis refuses local clients too by default, but the lessons would need that setting.
 pub(in crate::server::command) fn debug(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let remote = connection::session(ctx, call).and_then(|session| session.remote);
-    let far = remote.is_some_and(|remote| !remote.ip.is_loopback());
-    if far && ctx.state.config.enable_debug_command != "yes" {
+    let is_remote = remote.is_some_and(|remote| !remote.ip.is_loopback());
+    if is_remote && ctx.state.config.enable_debug_command != "yes" {
         return call.reply.error(
             "ERR DEBUG command not allowed. If the enable-debug-command option is set to \
              \"local\", you can run it from a local connection, otherwise you need to set this \
              option in the configuration file, and then restart the server.",
         );
     }
-    let word = call.arg(1);
-    if same(word, "SEGFAULT") {
+    let arg = call.arg(1);
+    if is_keyword(arg, "SEGFAULT") {
         ctx.out.push(Effect::Exit(Exit::Crash));
         call.outcome = Outcome::Silent;
-    } else if same(word, "RELOAD") {
+    } else if is_keyword(arg, "RELOAD") {
         persistence::debug_reload(ctx, call);
-    } else if same(word, "LOADAOF") {
+    } else if is_keyword(arg, "LOADAOF") {
         persistence::debug_loadaof(ctx, call);
-    } else if !debug::switch(ctx, call) {
-        debug::look(ctx, call);
+    } else if !debug::try_test_subcommand(ctx, call) {
+        debug::inspect(ctx, call);
     }
 }
 
@@ -53,7 +53,7 @@ pub(in crate::server::command) fn time(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     call.reply.bulk_integer(number(wall.0 % 1000 * 1000));
 }
 
-/// DUMP of no functions: RDB version 10 and the CRC64 of nothing else.
+/// An empty FUNCTION DUMP payload: RDB version 10 and the checksum.
 const NO_FUNCTIONS: [u8; 10] = [0x0A, 0x00, 0x5D, 0x9B, 0x5C, 0x40, 0x0F, 0x7F, 0xA2, 0xDA];
 
 /// `FUNCTION DUMP`

@@ -1,6 +1,6 @@
-//! Sets: members without order.
+//! Set commands.
 
-use super::{args::number, change, peek_as, read_as};
+use super::{args::to_i64, modify, peek_as, read_as};
 use crate::{
     config::event,
     server::{
@@ -18,10 +18,10 @@ pub(in crate::server::command) fn sadd(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         return;
     }
     let members = call.args.get(2..).unwrap_or_default();
-    let new = change(ctx, call, key, |set: &mut Set| {
+    let new = modify(ctx, call, key, |set: &mut Set| {
         members.iter().filter(|member| set.insert(member)).count()
     });
-    answer_changed(call, new.unwrap_or(0));
+    reply_changed(call, new.unwrap_or(0));
 }
 
 /// `SREM key member...`
@@ -33,17 +33,17 @@ pub(in crate::server::command) fn srem(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         Ok(Some(_)) => {}
     }
     let members = call.args.get(2..).unwrap_or_default();
-    let gone = change(ctx, call, key, |set: &mut Set| {
+    let removed = modify(ctx, call, key, |set: &mut Set| {
         members.iter().filter(|member| set.remove(member)).count()
     });
-    answer_changed(call, gone.unwrap_or(0));
+    reply_changed(call, removed.unwrap_or(0));
 }
 
-fn answer_changed(call: &mut Call<'_>, count: usize) {
+fn reply_changed(call: &mut Call<'_>, count: usize) {
     if count > 0 {
         call.propagate = Propagate::Verbatim;
     }
-    call.reply.integer(number(count));
+    call.reply.integer(to_i64(count));
 }
 
 /// `SISMEMBER key member`
@@ -78,13 +78,13 @@ pub(in crate::server::command) fn smembers(ctx: &mut Ctx<'_>, call: &mut Call<'_
 pub(in crate::server::command) fn scard(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let key = call.arg(1);
     let Ok(found) = read_as::<Set>(ctx, call, key) else { return };
-    call.reply.integer(number(found.map_or(0, Set::len)));
+    call.reply.integer(to_i64(found.map_or(0, Set::len)));
 }
 
 /// `SMOVE source destination member`
 pub(in crate::server::command) fn smove(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let (source, target, member) = (call.arg(1), call.arg(2), call.arg(3));
-    let there = match peek_as::<Set>(ctx, call, source) {
+    let is_member = match peek_as::<Set>(ctx, call, source) {
         Err(_) => return,
         Ok(None) => return call.reply.integer(0),
         Ok(Some(set)) => set.contains(member),
@@ -92,15 +92,15 @@ pub(in crate::server::command) fn smove(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
     if peek_as::<Set>(ctx, call, target).is_err() {
         return;
     }
-    if there && source != target {
-        change(ctx, call, source, |set: &mut Set| set.remove(member));
-        notify::taken(ctx, event::SET, "srem", source);
+    if is_member && source != target {
+        modify(ctx, call, source, |set: &mut Set| set.remove(member));
+        notify::removal_event(ctx, event::SET, "srem", source);
         // No event if the member was already there.
-        if change(ctx, call, target, |set: &mut Set| set.insert(member)) == Some(true) {
-            notify::fresh(ctx);
+        if modify(ctx, call, target, |set: &mut Set| set.insert(member)) == Some(true) {
+            notify::new_key_events(ctx);
             notify::event(ctx, event::SET, "sadd", target);
         }
         call.propagate = Propagate::Verbatim;
     }
-    call.reply.integer(i64::from(there));
+    call.reply.integer(i64::from(is_member));
 }

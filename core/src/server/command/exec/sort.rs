@@ -1,12 +1,12 @@
-//! SORT: the elements of a list, set or sorted set, by what they are or by what other keys hold.
+//! SORT and SORT_RO.
 
 use alloc::{borrow::ToOwned as _, vec::Vec};
 use core::cmp::Ordering;
 
 use super::{
     NOT_AN_INTEGER, WRONG_TYPE,
-    args::{loose_float, number},
-    read, same, settle,
+    args::{parse_float_lenient, to_i64},
+    expire_if_needed, is_keyword, lookup_read,
 };
 use crate::{
     config::event,
@@ -15,34 +15,34 @@ use crate::{
         command::{Call, Propagate},
         resp::parse_i64,
         rules::notify,
-        store::{End, Hash, Kind as _, List, Str, Value},
+        store::{End, Hash, List, Str, Value, ValueType as _},
     },
 };
 
-/// What SORT is asked for.
+/// The options of SORT.
 #[derive(Clone, Debug, Default)]
 struct Options<'a> {
     descending: bool,
     alpha: bool,
-    /// Negative: from the beginning; all.
+    /// Offset and count. A negative offset means 0, and a negative count means all.
     limit: Option<(i64, i64)>,
     by: Option<&'a [u8]>,
     get: Vec<&'a [u8]>,
     store: Option<&'a [u8]>,
 }
 
-fn options<'a>(ctx: &Ctx<'_>, call: &mut Call<'a>, may_store: bool) -> Option<Options<'a>> {
+fn parse_options<'a>(ctx: &Ctx<'_>, call: &mut Call<'a>, may_store: bool) -> Option<Options<'a>> {
     let (mut options, mut at) = (Options::default(), 2);
     let in_cluster = ctx.state.config.cluster_enabled;
     while at < call.args.len() {
-        let (word, left) = (call.arg(at), call.args.len() - at - 1);
-        if same(word, "ASC") {
+        let (arg, left) = (call.arg(at), call.args.len() - at - 1);
+        if is_keyword(arg, "ASC") {
             options.descending = false;
-        } else if same(word, "DESC") {
+        } else if is_keyword(arg, "DESC") {
             options.descending = true;
-        } else if same(word, "ALPHA") {
+        } else if is_keyword(arg, "ALPHA") {
             options.alpha = true;
-        } else if same(word, "LIMIT") && left >= 2 {
+        } else if is_keyword(arg, "LIMIT") && left >= 2 {
             let (skip, take) = (parse_i64(call.arg(at + 1)), parse_i64(call.arg(at + 2)));
             let (Some(skip), Some(take)) = (skip, take) else {
                 call.reply.error(NOT_AN_INTEGER);
@@ -50,10 +50,10 @@ fn options<'a>(ctx: &Ctx<'_>, call: &mut Call<'a>, may_store: bool) -> Option<Op
             };
             options.limit = Some((skip, take));
             at += 2;
-        } else if may_store && same(word, "STORE") && left >= 1 {
+        } else if may_store && is_keyword(arg, "STORE") && left >= 1 {
             options.store = Some(call.arg(at + 1));
             at += 1;
-        } else if same(word, "BY") && left >= 1 {
+        } else if is_keyword(arg, "BY") && left >= 1 {
             let pattern = call.arg(at + 1);
             if in_cluster && pattern.contains(&b'*') {
                 call.reply.error("ERR BY option of SORT denied in Cluster mode.");
@@ -61,7 +61,7 @@ fn options<'a>(ctx: &Ctx<'_>, call: &mut Call<'a>, may_store: bool) -> Option<Op
             }
             options.by = Some(pattern);
             at += 1;
-        } else if same(word, "GET") && left >= 1 {
+        } else if is_keyword(arg, "GET") && left >= 1 {
             if in_cluster {
                 call.reply.error("ERR GET option of SORT denied in Cluster mode.");
                 return None;
@@ -88,17 +88,17 @@ pub(in crate::server::command) fn sort_ro(ctx: &mut Ctx<'_>, call: &mut Call<'_>
 }
 
 fn sort_with(ctx: &mut Ctx<'_>, call: &mut Call<'_>, may_store: bool) {
-    let Some(options) = options(ctx, call, may_store) else { return };
+    let Some(options) = parse_options(ctx, call, may_store) else { return };
     let key = call.arg(1);
-    let held = read(ctx, call, key).map(|entry| entry.value().clone());
-    let items: Vec<Vec<u8>> = match &held {
+    let value = lookup_read(ctx, call, key).map(|entry| entry.value().clone());
+    let items: Vec<Vec<u8>> = match &value {
         None => Vec::new(),
         Some(Value::List(list)) => list.iter().map(<[u8]>::to_vec).collect(),
         Some(Value::Set(set)) => set.iter().map(|member| member.to_vec()).collect(),
         Some(Value::ZSet(zset)) => zset.iter().map(|(member, _)| member.to_vec()).collect(),
         Some(Value::Str(_) | Value::Hash(_)) => return call.reply.error(WRONG_TYPE),
     };
-    let Some(sorted) = sorted(ctx, call, &options, held.as_ref(), items) else {
+    let Some(sorted) = sort_items(ctx, call, &options, value.as_ref(), items) else {
         return call.reply.error("ERR One or more scores can't be converted into double");
     };
     let found: Vec<Option<Vec<u8>>> = sorted
@@ -115,8 +115,8 @@ fn sort_with(ctx: &mut Ctx<'_>, call: &mut Call<'_>, may_store: bool) {
         Some(target) => store(ctx, call, target, &found),
         None => {
             call.reply.array(found.len());
-            for one in found {
-                match one {
+            for element in found {
+                match element {
                     Some(text) => call.reply.bulk(&text),
                     None => call.reply.null(),
                 }
@@ -125,25 +125,24 @@ fn sort_with(ctx: &mut Ctx<'_>, call: &mut Call<'_>, may_store: bool) {
     }
 }
 
-/// The elements in the order that was asked for, cut to the limit; `None` if one that should be a
-/// number is none.
-fn sorted(
+/// Sorts the elements and applies LIMIT. Returns `None` if a weight is not a number.
+fn sort_items(
     ctx: &mut Ctx<'_>,
     call: &Call<'_>,
     options: &Options<'_>,
-    held: Option<&Value>,
+    value: Option<&Value>,
     mut items: Vec<Vec<u8>>,
 ) -> Option<Vec<Vec<u8>>> {
     let mut by = options.by;
     let mut alpha = options.alpha;
-    let mut is_sorted = by.is_some_and(|pattern| !pattern.contains(&b'*'));
-    let is_kept = options.store.is_some() || ctx.state.scripts.is_running;
-    if is_sorted && is_kept && matches!(held, Some(Value::Set(_))) {
-        // What is kept, or what a script does, must not depend on the order within a set.
-        (is_sorted, alpha, by) = (false, true, None);
+    let mut skip_sort = by.is_some_and(|pattern| !pattern.contains(&b'*'));
+    let must_be_deterministic = options.store.is_some() || ctx.state.scripts.is_running;
+    if skip_sort && must_be_deterministic && matches!(value, Some(Value::Set(_))) {
+        // Stored results and scripts must not depend on the iteration order of a set.
+        (skip_sort, alpha, by) = (false, true, None);
     }
-    if is_sorted {
-        if options.descending && matches!(held, Some(Value::ZSet(_))) {
+    if skip_sort {
+        if options.descending && matches!(value, Some(Value::ZSet(_))) {
             items.reverse();
         }
     } else {
@@ -154,7 +153,7 @@ fn sorted(
                 None => Some(item.clone()),
             };
             let score = match &weight {
-                Some(text) if !alpha => loose_float(text)?,
+                Some(text) if !alpha => parse_float_lenient(text)?,
                 _ => 0.0,
             };
             keyed.push((score, weight, item));
@@ -175,8 +174,8 @@ fn sorted(
     Some(items.into_iter().skip(skip).take(take).collect())
 }
 
-/// What a pattern names for an element: the element itself (`#`), or a string, or a field of a
-/// hash (`key->field`), with the element in place of the first `*`.
+/// Resolves a BY or GET pattern: the element itself (`#`), a string key, or a hash field
+/// (`key->field`). The element replaces the first `*`.
 fn look_up(ctx: &mut Ctx<'_>, call: &Call<'_>, pattern: &[u8], item: &[u8]) -> Option<Vec<u8>> {
     if pattern == b"#" {
         return Some(item.to_owned());
@@ -191,23 +190,23 @@ fn look_up(ctx: &mut Ctx<'_>, call: &Call<'_>, pattern: &[u8], item: &[u8]) -> O
     let key = [before, item, after].concat();
     // This is not the command's own key, so its slot must be computed.
     let slot = crate::slot::key_slot(&key);
-    let value = ctx.state.store.get(slot, &key, call.clock(ctx))?;
+    let value = ctx.state.store.get(slot, &key, call.expiry_clock(ctx))?;
     match field {
-        Some(field) => Hash::of(value)?.get(field).map(<[u8]>::to_vec),
-        None => Str::of(value).map(|text| text.view(&mut itoa::Buffer::new()).to_vec()),
+        Some(field) => Hash::from_value(value)?.get(field).map(<[u8]>::to_vec),
+        None => Str::from_value(value).map(|text| text.view(&mut itoa::Buffer::new()).to_vec()),
     }
 }
 
 fn store(ctx: &mut Ctx<'_>, call: &mut Call<'_>, key: &[u8], found: &[Option<Vec<u8>>]) {
     let mut list = List::default();
-    for one in found {
-        list.push(End::Tail, one.as_deref().unwrap_or_default());
+    for element in found {
+        list.push(End::Tail, element.as_deref().unwrap_or_default());
     }
-    let slot = settle(ctx, call, key);
+    let slot = expire_if_needed(ctx, call, key);
     let len = list.len();
     let event = if len > 0 {
         ctx.state.store.insert(slot, key, list.into(), None);
-        notify::fresh(ctx);
+        notify::new_key_events(ctx);
         Some((event::LIST, "sortstore"))
     } else {
         ctx.state.store.remove(slot, key).map(|_| (event::GENERIC, "del"))
@@ -216,5 +215,5 @@ fn store(ctx: &mut Ctx<'_>, call: &mut Call<'_>, key: &[u8], found: &[Option<Vec
         notify::event(ctx, class, event, key);
         call.propagate = Propagate::Verbatim;
     }
-    call.reply.integer(number(len));
+    call.reply.integer(to_i64(len));
 }

@@ -1,8 +1,11 @@
-//! Strings as bytes: SET, GET and similar commands, parts of strings, several at once.
+//! String commands, except the numeric ones in `numbers`.
 
 use alloc::vec::Vec;
 
-use super::{NOT_AN_INTEGER, exists, integer, millis, peek_as, read, read_as, same, settle, wall};
+use super::{
+    NOT_AN_INTEGER, exists, expire_if_needed, integer_arg, is_keyword, lookup_read, millis,
+    peek_as, read_as, wall,
+};
 use crate::{
     config::event,
     server::{
@@ -10,7 +13,7 @@ use crate::{
         command::{Call, Propagate},
         resp::parse_i64,
         rules::notify,
-        store::{Entry, Kind as _, Str, Value},
+        store::{Entry, Str, Value, ValueType as _},
     },
     time::UnixMillis,
 };
@@ -35,7 +38,7 @@ fn write(call: &mut Call<'_>, found: Option<&Str>) {
 struct Options {
     only_if: Option<OnlyIf>,
     get: bool,
-    life: ExpiryChange,
+    expiry: ExpiryChange,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,22 +47,22 @@ enum OnlyIf {
     Present,
 }
 
-/// What becomes of the expiry.
+/// The effect on the key's expiry.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum ExpiryChange {
     /// Not specified: SET removes it, GETEX keeps it.
     #[default]
-    Unsaid,
+    Unspecified,
     Keep,
     Persist,
-    /// A time, given by the word at `at`.
+    /// The time given in argument `at`.
     Until {
         at: usize,
         unit: Unit,
     },
 }
 
-/// How a time is given.
+/// The unit of an expiry argument.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Unit {
     /// In seconds rather than milliseconds.
@@ -81,55 +84,56 @@ enum Syntax {
     Getex,
 }
 
-/// Reads options from word `from` on; `None` is a syntax error.
-fn options(call: &Call<'_>, from: usize, syntax: Syntax) -> Option<Options> {
+/// Parses options from argument `from`. Returns `None` for a syntax error.
+fn parse_options(call: &Call<'_>, from: usize, syntax: Syntax) -> Option<Options> {
     let mut options = Options::default();
     let mut at = from;
     while at < call.args.len() {
-        let word = call.arg(at);
-        let unit = UNITS.into_iter().find(|(name, _)| same(word, name));
+        let arg = call.arg(at);
+        let unit = UNITS.into_iter().find(|(name, _)| is_keyword(arg, name));
         if let Some((_, unit)) = unit {
-            let fits = match options.life {
-                ExpiryChange::Unsaid => true,
+            let is_valid = match options.expiry {
+                ExpiryChange::Unspecified => true,
                 // The same option twice: the later one counts.
                 ExpiryChange::Until { unit: before, .. } => before == unit,
                 ExpiryChange::Keep | ExpiryChange::Persist => false,
             };
-            if !fits || at + 1 >= call.args.len() {
+            if !is_valid || at + 1 >= call.args.len() {
                 return None;
             }
             at += 1;
-            options.life = ExpiryChange::Until { at, unit };
-        } else if syntax == Syntax::Set && same(word, "NX") {
+            options.expiry = ExpiryChange::Until { at, unit };
+        } else if syntax == Syntax::Set && is_keyword(arg, "NX") {
             if options.only_if == Some(OnlyIf::Present) {
                 return None;
             }
             options.only_if = Some(OnlyIf::Absent);
-        } else if syntax == Syntax::Set && same(word, "XX") {
+        } else if syntax == Syntax::Set && is_keyword(arg, "XX") {
             if options.only_if == Some(OnlyIf::Absent) {
                 return None;
             }
             options.only_if = Some(OnlyIf::Present);
-        } else if syntax == Syntax::Set && same(word, "GET") {
+        } else if syntax == Syntax::Set && is_keyword(arg, "GET") {
             options.get = true;
         } else {
-            let life = match syntax {
-                Syntax::Set if same(word, "KEEPTTL") => ExpiryChange::Keep,
-                Syntax::Getex if same(word, "PERSIST") => ExpiryChange::Persist,
+            let expiry = match syntax {
+                Syntax::Set if is_keyword(arg, "KEEPTTL") => ExpiryChange::Keep,
+                Syntax::Getex if is_keyword(arg, "PERSIST") => ExpiryChange::Persist,
                 Syntax::Set | Syntax::Getex => return None,
             };
-            if options.life != ExpiryChange::Unsaid && options.life != life {
+            if options.expiry != ExpiryChange::Unspecified && options.expiry != expiry {
                 return None;
             }
-            options.life = life;
+            options.expiry = expiry;
         }
         at += 1;
     }
     Some(options)
 }
 
-/// The time that word `at` gives; refuses what is not positive or does not fit.
-fn until(ctx: &Ctx<'_>, call: &mut Call<'_>, at: usize, unit: Unit) -> Option<UnixMillis> {
+/// Parses argument `at` as an expiry time. Replies with an error if it is not positive or
+/// overflows.
+fn parse_expiry(ctx: &Ctx<'_>, call: &mut Call<'_>, at: usize, unit: Unit) -> Option<UnixMillis> {
     let Some(n) = parse_i64(call.arg(at)) else {
         call.reply.error(NOT_AN_INTEGER);
         return None;
@@ -146,56 +150,56 @@ fn until(ctx: &Ctx<'_>, call: &mut Call<'_>, at: usize, unit: Unit) -> Option<Un
 
 /// `SET key value [NX|XX] [GET] [EX s|PX ms|EXAT s|PXAT ms|KEEPTTL]`
 pub(in crate::server::command) fn set(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let Some(options) = options(call, 3, Syntax::Set) else { return call.syntax_error() };
+    let Some(options) = parse_options(call, 3, Syntax::Set) else { return call.syntax_error() };
     let (key, value) = (call.arg(1), call.arg(2));
-    let expire = match options.life {
-        ExpiryChange::Until { at, unit } => match until(ctx, call, at, unit) {
+    let expire = match options.expiry {
+        ExpiryChange::Until { at, unit } => match parse_expiry(ctx, call, at, unit) {
             Some(until) => Some(until),
             None => return,
         },
-        ExpiryChange::Unsaid | ExpiryChange::Keep | ExpiryChange::Persist => None,
+        ExpiryChange::Unspecified | ExpiryChange::Keep | ExpiryChange::Persist => None,
     };
     if options.get {
         let Ok(found) = read_as(ctx, call, key) else { return };
         write(call, found);
     }
-    let slot = settle(ctx, call, key);
+    let slot = expire_if_needed(ctx, call, key);
     // A plain SET needs no check: it looks its key up only once, when it writes.
-    let wanted = match options.only_if {
+    let should_set = match options.only_if {
         None => true,
         Some(OnlyIf::Absent) => !exists(ctx, call, key),
         Some(OnlyIf::Present) => exists(ctx, call, key),
     };
-    if !wanted {
+    if !should_set {
         if !options.get {
             call.reply.null();
         }
         return;
     }
-    let kept = match options.life {
+    let new_expiry = match options.expiry {
         ExpiryChange::Keep => ctx.state.store.entry(slot, key).and_then(Entry::expire),
-        ExpiryChange::Unsaid | ExpiryChange::Persist | ExpiryChange::Until { .. } => expire,
+        ExpiryChange::Unspecified | ExpiryChange::Persist | ExpiryChange::Until { .. } => expire,
     };
-    ctx.state.store.insert(slot, key, Value::str(value), kept);
+    ctx.state.store.insert(slot, key, Value::str(value), new_expiry);
     if !options.get {
         call.reply.ok();
     }
     call.propagate = match expire {
-        Some(at) => set_until(key, value, at),
+        Some(at) => propagate_set_pxat(key, value, at),
         None if options.get => {
             // A replica sends no reply, so the option GET is dropped; a key may also be `GET`.
             let (head, tail) = call.args.split_at(3);
-            let tail = tail.iter().filter(|word| !same(word, "GET"));
-            Propagate::as_one(&head.iter().chain(tail).copied().collect::<Vec<_>>())
+            let tail = tail.iter().filter(|arg| !is_keyword(arg, "GET"));
+            Propagate::rewrite(&head.iter().chain(tail).copied().collect::<Vec<_>>())
         }
         None => Propagate::Verbatim,
     };
 }
 
-/// Replicas get an expiry as an absolute time: a relative one would start again at each.
-fn set_until(key: &[u8], value: &[u8], at: UnixMillis) -> Propagate {
-    let mut room = itoa::Buffer::new();
-    Propagate::as_one(&[b"SET", key, value, b"PXAT", room.format(at.0).as_bytes()])
+/// Propagates SET with an absolute expiry, because a relative one would restart on each replica.
+fn propagate_set_pxat(key: &[u8], value: &[u8], at: UnixMillis) -> Propagate {
+    let mut buf = itoa::Buffer::new();
+    Propagate::rewrite(&[b"SET", key, value, b"PXAT", buf.format(at.0).as_bytes()])
 }
 
 /// `SETNX key value`
@@ -211,20 +215,20 @@ pub(in crate::server::command) fn setnx(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
 
 /// `SETEX key seconds value`
 pub(in crate::server::command) fn setex(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    set_for(ctx, call, Unit { seconds: true, absolute: false });
+    set_with_ttl(ctx, call, Unit { seconds: true, absolute: false });
 }
 
 /// `PSETEX key milliseconds value`
 pub(in crate::server::command) fn psetex(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    set_for(ctx, call, Unit { seconds: false, absolute: false });
+    set_with_ttl(ctx, call, Unit { seconds: false, absolute: false });
 }
 
-fn set_for(ctx: &mut Ctx<'_>, call: &mut Call<'_>, unit: Unit) {
-    let Some(at) = until(ctx, call, 2, unit) else { return };
+fn set_with_ttl(ctx: &mut Ctx<'_>, call: &mut Call<'_>, unit: Unit) {
+    let Some(at) = parse_expiry(ctx, call, 2, unit) else { return };
     let (key, value) = (call.arg(1), call.arg(3));
-    let slot = settle(ctx, call, key);
+    let slot = expire_if_needed(ctx, call, key);
     ctx.state.store.insert(slot, key, Value::str(value), Some(at));
-    call.propagate = set_until(key, value, at);
+    call.propagate = propagate_set_pxat(key, value, at);
     call.reply.ok();
 }
 
@@ -234,24 +238,24 @@ pub(in crate::server::command) fn getset(ctx: &mut Ctx<'_>, call: &mut Call<'_>)
     let Ok(found) = read_as(ctx, call, key) else { return };
     write(call, found);
     ctx.state.store.insert(call.slot_of(key), key, Value::str(value), None);
-    call.propagate = Propagate::as_one(&[b"SET", key, value]);
+    call.propagate = Propagate::rewrite(&[b"SET", key, value]);
 }
 
 /// `GETDEL key`
 pub(in crate::server::command) fn getdel(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let key = call.arg(1);
     let Ok(found) = read_as(ctx, call, key) else { return };
-    let there = found.is_some();
+    let exists = found.is_some();
     write(call, found);
-    if there {
+    if exists {
         ctx.state.store.remove(call.slot_of(key), key);
-        call.propagate = Propagate::as_one(&[b"DEL", key]);
+        call.propagate = Propagate::rewrite(&[b"DEL", key]);
     }
 }
 
 /// `GETEX key [EX s|PX ms|EXAT s|PXAT ms|PERSIST]`
 pub(in crate::server::command) fn getex(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let Some(options) = options(call, 2, Syntax::Getex) else { return call.syntax_error() };
+    let Some(options) = parse_options(call, 2, Syntax::Getex) else { return call.syntax_error() };
     let key = call.arg(1);
     // Redis looks for the key before it checks the time, and answers nil if it is missing.
     match peek_as::<Str>(ctx, call, key) {
@@ -262,34 +266,34 @@ pub(in crate::server::command) fn getex(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
             return call.reply.null();
         }
     }
-    let expire = match options.life {
-        ExpiryChange::Until { at, unit } => match until(ctx, call, at, unit) {
+    let expire = match options.expiry {
+        ExpiryChange::Until { at, unit } => match parse_expiry(ctx, call, at, unit) {
             Some(until) => Some(until),
             None => return,
         },
-        ExpiryChange::Unsaid | ExpiryChange::Keep | ExpiryChange::Persist => None,
+        ExpiryChange::Unspecified | ExpiryChange::Keep | ExpiryChange::Persist => None,
     };
-    let found = read(ctx, call, key);
+    let found = lookup_read(ctx, call, key);
     let had_expiry = found.is_some_and(|entry| entry.expire().is_some());
-    write(call, found.and_then(|entry| Str::of(entry.value())));
+    write(call, found.and_then(|entry| Str::from_value(entry.value())));
     let slot = call.slot_of(key);
-    match (expire, options.life) {
-        (Some(at), _) if at <= call.clock(ctx) && !ctx.state.is_replica() => {
+    match (expire, options.expiry) {
+        (Some(at), _) if at <= call.expiry_clock(ctx) && !ctx.state.is_replica() => {
             ctx.state.store.remove(slot, key);
             notify::event(ctx, event::GENERIC, "del", key);
-            call.propagate = Propagate::as_one(&[b"DEL", key]);
+            call.propagate = Propagate::rewrite(&[b"DEL", key]);
         }
         (Some(at), _) => {
             ctx.state.store.set_expiry(slot, key, Some(at));
             notify::event(ctx, event::GENERIC, "expire", key);
-            let mut room = itoa::Buffer::new();
-            let words: [&[u8]; 3] = [b"PEXPIREAT", key, room.format(at.0).as_bytes()];
-            call.propagate = Propagate::as_one(&words);
+            let mut buf = itoa::Buffer::new();
+            let args: [&[u8]; 3] = [b"PEXPIREAT", key, buf.format(at.0).as_bytes()];
+            call.propagate = Propagate::rewrite(&args);
         }
         (None, ExpiryChange::Persist) if had_expiry => {
             ctx.state.store.set_expiry(slot, key, None);
             notify::event(ctx, event::GENERIC, "persist", key);
-            call.propagate = Propagate::as_one(&[b"PERSIST", key]);
+            call.propagate = Propagate::rewrite(&[b"PERSIST", key]);
         }
         (None, _) => {}
     }
@@ -300,14 +304,14 @@ pub(in crate::server::command) fn mget(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     call.reply.array(call.args.len() - 1);
     for key in call.args.iter().skip(1) {
         // A value of another type counts as missing here.
-        let found = read(ctx, call, key).and_then(|entry| Str::of(entry.value()));
+        let found = lookup_read(ctx, call, key).and_then(|entry| Str::from_value(entry.value()));
         write(call, found);
     }
 }
 
 /// `MSET key value...`
 pub(in crate::server::command) fn mset(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    if !in_pairs(call) {
+    if !check_pairs(call) {
         return;
     }
     put_pairs(ctx, call);
@@ -316,7 +320,7 @@ pub(in crate::server::command) fn mset(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
 
 /// `MSETNX key value...`
 pub(in crate::server::command) fn msetnx(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    if !in_pairs(call) {
+    if !check_pairs(call) {
         return;
     }
     for key in call.args.iter().skip(1).step_by(2) {
@@ -328,18 +332,18 @@ pub(in crate::server::command) fn msetnx(ctx: &mut Ctx<'_>, call: &mut Call<'_>)
     call.reply.integer(1);
 }
 
-fn in_pairs(call: &mut Call<'_>) -> bool {
-    let fits = call.args.len() % 2 == 1;
-    if !fits {
+fn check_pairs(call: &mut Call<'_>) -> bool {
+    let is_valid = call.args.len() % 2 == 1;
+    if !is_valid {
         let name = call.command.name;
         call.reply.error_fmt(format_args!("ERR wrong number of arguments for '{name}' command"));
     }
-    fits
+    is_valid
 }
 
 fn put_pairs(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     for pair in call.args.get(1..).unwrap_or_default().chunks_exact(2) {
-        let slot = settle(ctx, call, pair[0]);
+        let slot = expire_if_needed(ctx, call, pair[0]);
         ctx.state.store.insert(slot, pair[0], Value::str(pair[1]), None);
     }
     call.propagate = Propagate::Verbatim;
@@ -362,12 +366,12 @@ pub(in crate::server::command) fn append(ctx: &mut Ctx<'_>, call: &mut Call<'_>)
     let Ok(found) = peek_as(ctx, call, key) else { return };
     let (old, slot) = (len_of(found), call.slot_of(key));
     let new = old.saturating_add(i64::try_from(more.len()).unwrap_or(i64::MAX));
-    if !fits(ctx, call, new) {
+    if !check_length(ctx, call, new) {
         return;
     }
     let grown = ctx.state.store.modify(slot, key, |value| {
-        if let Some(text) = Str::of_mut(value) {
-            text.grow().extend_from_slice(more);
+        if let Some(text) = Str::from_value_mut(value) {
+            text.make_mut().extend_from_slice(more);
         }
     });
     if grown.is_none() {
@@ -377,17 +381,17 @@ pub(in crate::server::command) fn append(ctx: &mut Ctx<'_>, call: &mut Call<'_>)
     call.reply.integer(new);
 }
 
-fn fits(ctx: &Ctx<'_>, call: &mut Call<'_>, len: i64) -> bool {
-    let fits = u64::try_from(len).is_ok_and(|len| len <= ctx.state.config.proto_max_bulk_len);
-    if !fits {
+fn check_length(ctx: &Ctx<'_>, call: &mut Call<'_>, len: i64) -> bool {
+    let is_valid = u64::try_from(len).is_ok_and(|len| len <= ctx.state.config.proto_max_bulk_len);
+    if !is_valid {
         call.reply.error("ERR string exceeds maximum allowed size (proto-max-bulk-len)");
     }
-    fits
+    is_valid
 }
 
 /// `SETRANGE key offset value`
 pub(in crate::server::command) fn setrange(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let Some(offset) = integer(call, 2) else { return };
+    let Some(offset) = integer_arg(call, 2) else { return };
     let Ok(from) = usize::try_from(offset) else {
         return call.reply.error("ERR offset is out of range");
     };
@@ -398,7 +402,7 @@ pub(in crate::server::command) fn setrange(ctx: &mut Ctx<'_>, call: &mut Call<'_
         return call.reply.integer(old);
     }
     let end = offset.saturating_add(i64::try_from(part.len()).unwrap_or(i64::MAX));
-    if !fits(ctx, call, end) {
+    if !check_length(ctx, call, end) {
         return;
     }
     if ctx.state.store.entry(slot, key).is_none() {
@@ -410,8 +414,8 @@ pub(in crate::server::command) fn setrange(ctx: &mut Ctx<'_>, call: &mut Call<'_
 }
 
 fn overwrite(value: &mut Value, from: usize, part: &[u8]) {
-    let Some(text) = Str::of_mut(value) else { return };
-    let bytes = text.grow();
+    let Some(text) = Str::from_value_mut(value) else { return };
+    let bytes = text.make_mut();
     let end = from + part.len();
     if bytes.len() < end {
         bytes.resize(end, 0);
@@ -427,21 +431,21 @@ pub(in crate::server::command) fn getrange(ctx: &mut Ctx<'_>, call: &mut Call<'_
     let key = call.arg(1);
     match read_as::<Str>(ctx, call, key) {
         Ok(Some(text)) => {
-            let mut room = itoa::Buffer::new();
-            call.reply.bulk(part_of(text.view(&mut room), start, end));
+            let mut buf = itoa::Buffer::new();
+            call.reply.bulk(substring(text.view(&mut buf), start, end));
         }
         Ok(None) => call.reply.bulk(b""),
         Err(_) => {}
     }
 }
 
-fn part_of(bytes: &[u8], start: i64, end: i64) -> &[u8] {
+fn substring(bytes: &[u8], start: i64, end: i64) -> &[u8] {
     let len = i64::try_from(bytes.len()).unwrap_or(i64::MAX);
     if start < 0 && end < 0 && start > end {
         return b"";
     }
-    let place = |at: i64| if at < 0 { at.saturating_add(len).max(0) } else { at };
-    let (start, end) = (place(start), place(end).min(len - 1));
+    let resolve = |at: i64| if at < 0 { at.saturating_add(len).max(0) } else { at };
+    let (start, end) = (resolve(start), resolve(end).min(len - 1));
     match (usize::try_from(start), usize::try_from(end)) {
         (Ok(start), Ok(end)) if start <= end => &bytes[start..=end],
         _ => b"",

@@ -1,4 +1,4 @@
-//! MULTI, EXEC, DISCARD, WATCH: commands that wait for each other.
+//! Transactions: MULTI, EXEC, DISCARD and WATCH.
 //!
 //! Between MULTI and EXEC each command is checked as always (name, arity, password, redirection,
 //! role) and then queued instead of run. If one is refused, the whole transaction fails: EXEC
@@ -16,8 +16,9 @@ use crate::{
     server::{
         Ctx,
         command::{
-            Call, Command, Outcome, dispatch,
-            refusals::Refused,
+            Call, Command, Outcome,
+            checks::Rejection,
+            dispatch,
             table::{self, flag},
         },
         resp::ReplyBuf,
@@ -26,9 +27,9 @@ use crate::{
     },
 };
 
-/// Whether it is EXEC itself.
+/// Whether `command` is EXEC.
 pub(in crate::server::command) fn is_exec(command: &Command) -> bool {
-    command.is(flag::RUNS_QUEUE)
+    command.has_flag(flag::RUNS_QUEUE)
 }
 
 /// `MULTI`
@@ -43,8 +44,8 @@ pub(in crate::server::command) fn multi(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
 
 /// `DISCARD`
 pub(in crate::server::command) fn discard(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let has_begun = connection::session(ctx, call).is_some_and(|session| session.multi.is_some());
-    if !has_begun {
+    let in_multi = connection::session(ctx, call).is_some_and(|session| session.multi.is_some());
+    if !in_multi {
         return call.reply.error("ERR DISCARD without MULTI");
     }
     if let Some(client) = call.client {
@@ -56,8 +57,8 @@ pub(in crate::server::command) fn discard(ctx: &mut Ctx<'_>, call: &mut Call<'_>
 /// `WATCH key...`
 pub(in crate::server::command) fn watch(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let Some(client) = call.client else { return };
-    let has_begun = connection::session(ctx, call).is_some_and(|session| session.multi.is_some());
-    if has_begun {
+    let in_multi = connection::session(ctx, call).is_some_and(|session| session.multi.is_some());
+    if in_multi {
         return call.reply.error("ERR WATCH inside MULTI is not allowed");
     }
     for key in call.args.iter().skip(1) {
@@ -95,13 +96,14 @@ pub(in crate::server::command) fn queue(
     Outcome::Done
 }
 
-/// A command was refused in a transaction, or it was EXEC; the refusal begins at `mark`.
-pub(in crate::server::command) fn refused(
+/// Fails the transaction after a rejected command. For a rejected EXEC, turns the error at
+/// `reply_start` into EXECABORT.
+pub(in crate::server::command) fn on_rejected(
     ctx: &mut Ctx<'_>,
     client: ClientId,
     command: Option<&Command>,
-    how: Refused,
-    mark: usize,
+    rejection: Rejection,
+    reply_start: usize,
     reply: &mut ReplyBuf,
 ) {
     if !command.is_some_and(is_exec) {
@@ -111,36 +113,36 @@ pub(in crate::server::command) fn refused(
         return;
     }
     end(ctx, client);
-    if how == Refused::Elsewhere {
+    if rejection == Rejection::Routing {
         return;
     }
-    let text = reply.as_bytes().get(mark + 1..).unwrap_or_default();
+    let text = reply.as_bytes().get(reply_start + 1..).unwrap_or_default();
     let text = String::from_utf8_lossy(text).into_owned();
     let text = text.trim_end();
     // For these errors Redis adds `ERR` only when it sends them, so it is missing here.
-    let text = if how == Refused::Worded { text.trim_start_matches("ERR ") } else { text };
-    reply.truncate(mark);
+    let text = if rejection == Rejection::Generic { text.trim_start_matches("ERR ") } else { text };
+    reply.truncate(reply_start);
     reply.error_fmt(format_args!("EXECABORT Transaction discarded because of: {text}"));
 }
 
 /// `EXEC`
 pub(in crate::server::command) fn exec(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let begun = connection::session(ctx, call).and_then(|session| session.multi.take());
-    let (Some(transaction), Some(client)) = (begun, call.client) else {
+    let multi = connection::session(ctx, call).and_then(|session| session.multi.take());
+    let (Some(transaction), Some(client)) = (multi, call.client) else {
         return call.reply.error("ERR EXEC without MULTI");
     };
-    let holds = watching::holds(ctx, client);
+    let is_unchanged = watching::is_unchanged(ctx, client);
     end(ctx, client);
     if transaction.failed {
         return call.reply.error("EXECABORT Transaction discarded because of previous errors.");
     }
-    if !holds {
+    if !is_unchanged {
         return call.reply.null_array();
     }
     call.reply.array(transaction.queue.len());
-    for words in &transaction.queue {
-        let args: Vec<&[u8]> = words.iter().map(Vec::as_slice).collect();
-        // Invariant: only what was found is queued.
+    for argv in &transaction.queue {
+        let args: Vec<&[u8]> = argv.iter().map(Vec::as_slice).collect();
+        // Invariant: only known commands are queued.
         let Ok(command) = table::lookup(&args) else { continue };
         let inner = dispatch::run_queued(ctx, call.cluster, client, command, &args, call.reply);
         call.outcome = match (call.outcome, inner) {
@@ -151,7 +153,7 @@ pub(in crate::server::command) fn exec(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     }
 }
 
-/// A transaction is over, whether it ran or not.
+/// Clears the transaction state, whether or not it ran.
 fn end(ctx: &mut Ctx<'_>, client: ClientId) {
     watching::unwatch(ctx, client);
     if let Some(session) = ctx.state.sessions.get_mut(&client) {
@@ -160,7 +162,7 @@ fn end(ctx: &mut Ctx<'_>, client: ClientId) {
     }
 }
 
-/// The transaction that a client has begun.
+/// The client's open transaction.
 fn transaction<'c>(ctx: &'c mut Ctx<'_>, client: ClientId) -> Option<&'c mut Transaction> {
     ctx.state.sessions.get_mut(&client)?.multi.as_deref_mut()
 }

@@ -1,13 +1,13 @@
-//! Several sorted sets (or sets, whose members have score 1): intersection, union and difference.
+//! Intersection, union and difference of sorted sets. Members of plain sets have score 1.
 
 use alloc::vec::Vec;
 
 use super::{
     NOT_AN_INTEGER,
-    args::{float, number},
-    read, same,
-    set_ops::limit,
-    zranges::keep,
+    args::{parse_float, to_i64},
+    is_keyword, lookup_read,
+    set_ops::parse_limit,
+    zranges::store_result,
 };
 use crate::server::{
     Ctx,
@@ -16,15 +16,14 @@ use crate::server::{
     store::{Member, Set, Value, ZSet},
 };
 
-/// How sorted sets are put together.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Join {
+enum SetOp {
     Inter,
     Union,
     Diff,
 }
 
-/// What becomes of several scores of one member.
+/// How the scores of one member are combined.
 #[derive(Clone, Copy)]
 enum Aggregate {
     Sum,
@@ -33,7 +32,7 @@ enum Aggregate {
 }
 
 impl Aggregate {
-    fn of(self, a: f64, b: f64) -> f64 {
+    fn apply(self, a: f64, b: f64) -> f64 {
         match self {
             // Infinities of opposite signs add up to 0.
             Self::Sum if (a + b).is_nan() => 0.0,
@@ -82,8 +81,8 @@ impl Source {
     }
 
     fn weigh(&self, score: f64) -> f64 {
-        let weighed = self.weight * score;
-        if weighed.is_nan() { 0.0 } else { weighed }
+        let weighted = self.weight * score;
+        if weighted.is_nan() { 0.0 } else { weighted }
     }
 
     fn for_each(&self, mut visit: impl FnMut(&[u8], f64)) {
@@ -110,24 +109,21 @@ struct Request {
     limit: usize,
 }
 
-/// What a command is allowed to say after its keys.
+/// The output of a command, which determines its allowed options.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Form {
-    /// Answers with members.
-    Lists,
-    /// Stores them.
-    Stores,
-    /// Counts them.
-    Counts,
+enum Output {
+    Members,
+    Store,
+    Count,
 }
 
-/// Reads `numkeys key... [options]` from word `at` on.
-fn request(
+/// Parses `numkeys key... [options]` from argument `at`.
+fn parse_request(
     ctx: &mut Ctx<'_>,
     call: &mut Call<'_>,
     at: usize,
-    join: Join,
-    form: Form,
+    op: SetOp,
+    output: Output,
 ) -> Option<Request> {
     let Some(count) = parse_i64(call.arg(at)) else {
         call.reply.error(NOT_AN_INTEGER);
@@ -146,7 +142,7 @@ fn request(
     };
     let mut sources = Vec::with_capacity(count);
     for key in keys {
-        let value = read(ctx, call, key).map(|entry| entry.value().clone());
+        let value = lookup_read(ctx, call, key).map(|entry| entry.value().clone());
         if !matches!(value, None | Some(Value::ZSet(_) | Value::Set(_))) {
             call.reply.error(WRONG_TYPE);
             return None;
@@ -155,46 +151,46 @@ fn request(
     }
     let mut request =
         Request { sources, aggregate: Aggregate::Sum, with_scores: false, limit: usize::MAX };
-    if form == Form::Counts {
-        request.limit = limit(call, end)?;
+    if output == Output::Count {
+        request.limit = parse_limit(call, end)?;
         return Some(request);
     }
-    options(call, end, join, form, &mut request)?;
+    parse_options(call, end, op, output, &mut request)?;
     Some(request)
 }
 
-/// `[WEIGHTS weight...] [AGGREGATE SUM|MIN|MAX] [WITHSCORES]` from word `at` on.
-fn options(
+/// Parses `[WEIGHTS weight...] [AGGREGATE SUM|MIN|MAX] [WITHSCORES]` from argument `at`.
+fn parse_options(
     call: &mut Call<'_>,
     mut at: usize,
-    join: Join,
-    form: Form,
+    op: SetOp,
+    output: Output,
     request: &mut Request,
 ) -> Option<()> {
     let count = request.sources.len();
     while at < call.args.len() {
-        let (word, left) = (call.arg(at), call.args.len() - at);
-        if join != Join::Diff && left > count && same(word, "WEIGHTS") {
+        let (arg, left) = (call.arg(at), call.args.len() - at);
+        if op != SetOp::Diff && left > count && is_keyword(arg, "WEIGHTS") {
             for (source, next) in request.sources.iter_mut().zip(at + 1..) {
-                let Some(weight) = float(call.arg(next)) else {
+                let Some(weight) = parse_float(call.arg(next)) else {
                     call.reply.error("ERR weight value is not a float");
                     return None;
                 };
                 source.weight = weight;
             }
             at += count + 1;
-        } else if join != Join::Diff && left >= 2 && same(word, "AGGREGATE") {
+        } else if op != SetOp::Diff && left >= 2 && is_keyword(arg, "AGGREGATE") {
             request.aggregate = match call.arg(at + 1) {
-                word if same(word, "SUM") => Aggregate::Sum,
-                word if same(word, "MIN") => Aggregate::Min,
-                word if same(word, "MAX") => Aggregate::Max,
+                arg if is_keyword(arg, "SUM") => Aggregate::Sum,
+                arg if is_keyword(arg, "MIN") => Aggregate::Min,
+                arg if is_keyword(arg, "MAX") => Aggregate::Max,
                 _ => {
                     call.syntax_error();
                     return None;
                 }
             };
             at += 2;
-        } else if form == Form::Lists && same(word, "WITHSCORES") {
+        } else if output == Output::Members && is_keyword(arg, "WITHSCORES") {
             request.with_scores = true;
             at += 1;
         } else {
@@ -205,37 +201,37 @@ fn options(
     Some(())
 }
 
-fn joined(mut request: Request, join: Join) -> ZSet {
+fn combine(mut request: Request, op: SetOp) -> ZSet {
     let (mut result, aggregate, limit) = (ZSet::unpacked(), request.aggregate, request.limit);
-    if join != Join::Diff {
+    if op != SetOp::Diff {
         // The order in which scores are added up affects their last digits.
         request.sources.sort_by_key(Source::len);
     }
     let Some((first, rest)) = request.sources.split_first() else { return result };
-    match join {
-        Join::Union => {
+    match op {
+        SetOp::Union => {
             for source in &request.sources {
                 source.for_each(|member, score| {
                     let score = match result.score(member) {
-                        Some(old) => aggregate.of(old, score),
+                        Some(old) => aggregate.apply(old, score),
                         None => score,
                     };
                     result.insert(member, score);
                 });
             }
         }
-        Join::Inter => first.for_each(|member, score| {
+        SetOp::Inter => first.for_each(|member, score| {
             if result.len() >= limit {
                 return;
             }
             let sum = rest
                 .iter()
-                .try_fold(score, |sum, source| Some(aggregate.of(sum, source.score(member)?)));
+                .try_fold(score, |sum, source| Some(aggregate.apply(sum, source.score(member)?)));
             if let Some(sum) = sum {
                 result.insert(member, sum);
             }
         }),
-        Join::Diff => first.for_each(|member, score| {
+        SetOp::Diff => first.for_each(|member, score| {
             if rest.iter().all(|source| source.score(member).is_none()) {
                 result.insert(member, score);
             }
@@ -244,10 +240,10 @@ fn joined(mut request: Request, join: Join) -> ZSet {
     result
 }
 
-fn list(ctx: &mut Ctx<'_>, call: &mut Call<'_>, join: Join) {
-    let Some(request) = request(ctx, call, 1, join, Form::Lists) else { return };
+fn reply_combined(ctx: &mut Ctx<'_>, call: &mut Call<'_>, op: SetOp) {
+    let Some(request) = parse_request(ctx, call, 1, op, Output::Members) else { return };
     let with_scores = request.with_scores;
-    let result = joined(request, join);
+    let result = combine(request, op);
     let nested = with_scores && call.reply.protocol() == Protocol::Resp3;
     call.reply.array(result.len() * if with_scores && !nested { 2 } else { 1 });
     for (member, score) in result.iter() {
@@ -261,44 +257,44 @@ fn list(ctx: &mut Ctx<'_>, call: &mut Call<'_>, join: Join) {
     }
 }
 
-fn store(ctx: &mut Ctx<'_>, call: &mut Call<'_>, join: Join) {
-    let Some(request) = request(ctx, call, 2, join, Form::Stores) else { return };
+fn store_combined(ctx: &mut Ctx<'_>, call: &mut Call<'_>, op: SetOp) {
+    let Some(request) = parse_request(ctx, call, 2, op, Output::Store) else { return };
     let key = call.arg(1);
-    keep(ctx, call, key, joined(request, join).packed());
+    store_result(ctx, call, key, combine(request, op).pack_if_small());
 }
 
 /// `ZUNION numkeys key... [WEIGHTS weight...] [AGGREGATE SUM|MIN|MAX] [WITHSCORES]`
 pub(in crate::server::command) fn zunion(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    list(ctx, call, Join::Union);
+    reply_combined(ctx, call, SetOp::Union);
 }
 
 /// `ZINTER numkeys key... [WEIGHTS weight...] [AGGREGATE SUM|MIN|MAX] [WITHSCORES]`
 pub(in crate::server::command) fn zinter(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    list(ctx, call, Join::Inter);
+    reply_combined(ctx, call, SetOp::Inter);
 }
 
 /// `ZDIFF numkeys key... [WITHSCORES]`
 pub(in crate::server::command) fn zdiff(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    list(ctx, call, Join::Diff);
+    reply_combined(ctx, call, SetOp::Diff);
 }
 
 /// `ZUNIONSTORE destination numkeys key... [WEIGHTS weight...] [AGGREGATE SUM|MIN|MAX]`
 pub(in crate::server::command) fn zunionstore(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    store(ctx, call, Join::Union);
+    store_combined(ctx, call, SetOp::Union);
 }
 
 /// `ZINTERSTORE destination numkeys key... [WEIGHTS weight...] [AGGREGATE SUM|MIN|MAX]`
 pub(in crate::server::command) fn zinterstore(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    store(ctx, call, Join::Inter);
+    store_combined(ctx, call, SetOp::Inter);
 }
 
 /// `ZDIFFSTORE destination numkeys key...`
 pub(in crate::server::command) fn zdiffstore(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    store(ctx, call, Join::Diff);
+    store_combined(ctx, call, SetOp::Diff);
 }
 
 /// `ZINTERCARD numkeys key... [LIMIT limit]`
 pub(in crate::server::command) fn zintercard(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let Some(request) = request(ctx, call, 1, Join::Inter, Form::Counts) else { return };
-    call.reply.integer(number(joined(request, Join::Inter).len()));
+    let Some(request) = parse_request(ctx, call, 1, SetOp::Inter, Output::Count) else { return };
+    call.reply.integer(to_i64(combine(request, SetOp::Inter).len()));
 }

@@ -1,13 +1,13 @@
-//! Sorted sets by member: adding, removing, scores, ranks, and taking from an end.
-//! Ranges are in `zranges`, several sorted sets at once in `zset_ops`.
+//! Sorted set commands on single members, and pops. Ranges are in `zranges`, and set operations in
+//! `zset_ops`.
 
 use alloc::{vec, vec::Vec};
 
 use super::{
-    args::{NOT_A_FLOAT, float, number, positive},
-    change,
-    lists::pop_options,
-    peek_as, read_as, same,
+    args::{NOT_A_FLOAT, parse_count, parse_float, to_i64},
+    is_keyword,
+    lists::parse_mpop,
+    modify, peek_as, read_as,
 };
 use crate::{
     config::event,
@@ -26,41 +26,41 @@ const NOT_A_NUMBER: &str = "ERR resulting score is not a number (NaN)";
 #[derive(Clone, Copy, Debug, Default)]
 struct Options {
     only_new: bool,
-    only_old: bool,
+    only_existing: bool,
     only_greater: bool,
     only_less: bool,
     count_changed: bool,
     increment: bool,
 }
 
-/// What became of one member.
+/// The result of ZADD for one member.
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Done {
+enum AddResult {
     /// The conditions did not hold.
-    Nothing,
+    Skipped,
     Added(f64),
     Updated(f64),
-    /// It had that score already.
-    Same(f64),
+    /// The member already had this score.
+    Unchanged(f64),
     NotANumber,
 }
 
 impl Options {
-    fn read(call: &Call<'_>) -> (Self, usize) {
+    fn parse(call: &Call<'_>) -> (Self, usize) {
         let (mut options, mut at) = (Self::default(), 2);
         while at < call.args.len() {
-            let word = call.arg(at);
-            if same(word, "NX") {
+            let arg = call.arg(at);
+            if is_keyword(arg, "NX") {
                 options.only_new = true;
-            } else if same(word, "XX") {
-                options.only_old = true;
-            } else if same(word, "GT") {
+            } else if is_keyword(arg, "XX") {
+                options.only_existing = true;
+            } else if is_keyword(arg, "GT") {
                 options.only_greater = true;
-            } else if same(word, "LT") {
+            } else if is_keyword(arg, "LT") {
                 options.only_less = true;
-            } else if same(word, "CH") {
+            } else if is_keyword(arg, "CH") {
                 options.count_changed = true;
-            } else if same(word, "INCR") {
+            } else if is_keyword(arg, "INCR") {
                 options.increment = true;
             } else {
                 break;
@@ -70,12 +70,12 @@ impl Options {
         (options, at)
     }
 
-    /// Why they do not go together.
-    fn problem(self, pairs: usize) -> Option<&'static str> {
-        let one_way = self.only_greater || self.only_less;
-        if self.only_new && self.only_old {
+    /// The error for an invalid combination of options.
+    fn conflict(self, pairs: usize) -> Option<&'static str> {
+        let gt_or_lt = self.only_greater || self.only_less;
+        if self.only_new && self.only_existing {
             Some("ERR XX and NX options at the same time are not compatible")
-        } else if (self.only_greater && self.only_less) || (self.only_new && one_way) {
+        } else if (self.only_greater && self.only_less) || (self.only_new && gt_or_lt) {
             Some("ERR GT, LT, and/or NX options at the same time are not compatible")
         } else if self.increment && pairs > 1 {
             Some("ERR INCR option supports a single increment-element pair")
@@ -84,80 +84,80 @@ impl Options {
         }
     }
 
-    fn apply(self, zset: &mut ZSet, member: &[u8], score: f64) -> Done {
+    fn apply(self, zset: &mut ZSet, member: &[u8], score: f64) -> AddResult {
         let Some(old) = zset.score(member) else {
-            if self.only_old {
-                return Done::Nothing;
+            if self.only_existing {
+                return AddResult::Skipped;
             }
             zset.insert(member, score);
-            return Done::Added(score);
+            return AddResult::Added(score);
         };
         if self.only_new {
-            return Done::Nothing;
+            return AddResult::Skipped;
         }
         let new = if self.increment { old + score } else { score };
         if new.is_nan() {
-            return Done::NotANumber;
+            return AddResult::NotANumber;
         }
         if (self.only_less && new >= old) || (self.only_greater && new <= old) {
-            return Done::Nothing;
+            return AddResult::Skipped;
         }
         if new == old {
-            return Done::Same(new);
+            return AddResult::Unchanged(new);
         }
         zset.insert(member, new);
-        Done::Updated(new)
+        AddResult::Updated(new)
     }
 }
 
 /// `ZADD key [NX|XX] [GT|LT] [CH] [INCR] score member...`
 pub(in crate::server::command) fn zadd(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let (options, at) = Options::read(call);
-    let words = call.args.get(at..).unwrap_or_default();
-    if words.is_empty() || words.len() % 2 == 1 {
+    let (options, at) = Options::parse(call);
+    let args = call.args.get(at..).unwrap_or_default();
+    if args.is_empty() || args.len() % 2 == 1 {
         return call.syntax_error();
     }
-    if let Some(problem) = options.problem(words.len() / 2) {
-        return call.reply.error(problem);
+    if let Some(error) = options.conflict(args.len() / 2) {
+        return call.reply.error(error);
     }
-    add(ctx, call, options, words);
+    add(ctx, call, options, args);
 }
 
 /// `ZINCRBY key increment member`
 pub(in crate::server::command) fn zincrby(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let options = Options { increment: true, ..Options::default() };
-    let words = call.args.get(2..).unwrap_or_default();
-    add(ctx, call, options, words);
+    let args = call.args.get(2..).unwrap_or_default();
+    add(ctx, call, options, args);
 }
 
-fn add(ctx: &mut Ctx<'_>, call: &mut Call<'_>, options: Options, words: &[&[u8]]) {
-    let mut scores = Vec::with_capacity(words.len() / 2);
-    for pair in words.chunks_exact(2) {
-        match float(pair[0]) {
+fn add(ctx: &mut Ctx<'_>, call: &mut Call<'_>, options: Options, args: &[&[u8]]) {
+    let mut scores = Vec::with_capacity(args.len() / 2);
+    for pair in args.chunks_exact(2) {
+        match parse_float(pair[0]) {
             Some(score) => scores.push((pair[1], score)),
             None => return call.reply.error(NOT_A_FLOAT),
         }
     }
     let key = call.arg(1);
     let Ok(found) = peek_as::<ZSet>(ctx, call, key) else { return };
-    if found.is_none() && options.only_old {
+    if found.is_none() && options.only_existing {
         return if options.increment { call.reply.null() } else { call.reply.integer(0) };
     }
-    let done = change(ctx, call, key, |zset: &mut ZSet| {
+    let results = modify(ctx, call, key, |zset: &mut ZSet| {
         scores.iter().map(|(member, score)| options.apply(zset, member, *score)).collect::<Vec<_>>()
     });
-    let done = done.unwrap_or_default();
-    let added = done.iter().filter(|one| matches!(one, Done::Added(_))).count();
-    let updated = done.iter().filter(|one| matches!(one, Done::Updated(_))).count();
+    let results = results.unwrap_or_default();
+    let added = results.iter().filter(|result| matches!(result, AddResult::Added(_))).count();
+    let updated = results.iter().filter(|result| matches!(result, AddResult::Updated(_))).count();
     if added + updated > 0 {
-        notify::fresh(ctx);
+        notify::new_key_events(ctx);
         let event = if options.increment { "zincr" } else { "zadd" };
         notify::event(ctx, event::ZSET, event, key);
         call.propagate = Propagate::Verbatim;
     }
-    match done.last() {
-        Some(Done::NotANumber) => call.reply.error(NOT_A_NUMBER),
-        Some(Done::Added(score) | Done::Updated(score) | Done::Same(score))
+    match results.last() {
+        Some(AddResult::NotANumber) => call.reply.error(NOT_A_NUMBER),
+        Some(AddResult::Added(score) | AddResult::Updated(score) | AddResult::Unchanged(score))
             if options.increment =>
         {
             call.reply.double(*score);
@@ -165,7 +165,7 @@ fn add(ctx: &mut Ctx<'_>, call: &mut Call<'_>, options: Options, words: &[&[u8]]
         _ if options.increment => call.reply.null(),
         _ => {
             let changed = if options.count_changed { updated } else { 0 };
-            call.reply.integer(number(added + changed));
+            call.reply.integer(to_i64(added + changed));
         }
     }
 }
@@ -179,21 +179,21 @@ pub(in crate::server::command) fn zrem(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         Ok(Some(_)) => {}
     }
     let members = call.args.get(2..).unwrap_or_default();
-    let gone = change(ctx, call, key, |zset: &mut ZSet| {
+    let removed = modify(ctx, call, key, |zset: &mut ZSet| {
         members.iter().filter(|member| zset.remove(member).is_some()).count()
     });
-    let gone = gone.unwrap_or(0);
-    if gone > 0 {
+    let removed = removed.unwrap_or(0);
+    if removed > 0 {
         call.propagate = Propagate::Verbatim;
     }
-    call.reply.integer(number(gone));
+    call.reply.integer(to_i64(removed));
 }
 
 /// `ZCARD key`
 pub(in crate::server::command) fn zcard(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let key = call.arg(1);
     let Ok(found) = read_as::<ZSet>(ctx, call, key) else { return };
-    call.reply.integer(number(found.map_or(0, ZSet::len)));
+    call.reply.integer(to_i64(found.map_or(0, ZSet::len)));
 }
 
 /// `ZSCORE key member`
@@ -235,7 +235,7 @@ fn rank(ctx: &mut Ctx<'_>, call: &mut Call<'_>, count: fn(usize, usize) -> usize
     let (key, member) = (call.arg(1), call.arg(2));
     let Ok(found) = read_as::<ZSet>(ctx, call, key) else { return };
     match found.and_then(|zset| Some(count(zset.rank(member)?, zset.len()))) {
-        Some(rank) => call.reply.integer(number(rank)),
+        Some(rank) => call.reply.integer(to_i64(rank)),
         None => call.reply.null(),
     }
 }
@@ -253,7 +253,7 @@ pub(in crate::server::command) fn zpopmax(ctx: &mut Ctx<'_>, call: &mut Call<'_>
 fn pop(ctx: &mut Ctx<'_>, call: &mut Call<'_>, end: End) {
     let count = match call.args.len() {
         2 => None,
-        3 => match positive(call, 2) {
+        3 => match parse_count(call, 2) {
             Some(count) => Some(count),
             None => return,
         },
@@ -277,7 +277,7 @@ fn pop(ctx: &mut Ctx<'_>, call: &mut Call<'_>, end: End) {
     }
 }
 
-/// Pairs as lists of two.
+/// Writes an array of member-score pairs.
 pub(super) fn write_pairs(call: &mut Call<'_>, pairs: &[(Vec<u8>, f64)]) {
     call.reply.array(pairs.len());
     for (member, score) in pairs {
@@ -287,8 +287,8 @@ pub(super) fn write_pairs(call: &mut Call<'_>, pairs: &[(Vec<u8>, f64)]) {
     }
 }
 
-/// Takes up to `count` members from one end of a sorted set that is there: the lowest first from
-/// the head, the highest first from the tail.
+/// Pops up to `count` members from an existing sorted set: the lowest for `Head`, the highest for
+/// `Tail`.
 pub(super) fn pop_some(
     ctx: &mut Ctx<'_>,
     call: &Call<'_>,
@@ -296,7 +296,7 @@ pub(super) fn pop_some(
     end: End,
     count: usize,
 ) -> Vec<(Vec<u8>, f64)> {
-    let popped = change(ctx, call, key, |zset: &mut ZSet| {
+    let popped = modify(ctx, call, key, |zset: &mut ZSet| {
         let owned = |(member, score): (&[u8], f64)| (member.to_vec(), score);
         let popped: Vec<_> = match end {
             End::Head => zset.iter().take(count).map(owned).collect(),
@@ -310,11 +310,11 @@ pub(super) fn pop_some(
     popped.unwrap_or_default()
 }
 
-/// MIN or MAX.
-pub(super) fn end_of(word: &[u8]) -> Option<End> {
-    if same(word, "MIN") {
+/// Parses MIN or MAX.
+pub(super) fn parse_end(arg: &[u8]) -> Option<End> {
+    if is_keyword(arg, "MIN") {
         Some(End::Head)
-    } else if same(word, "MAX") {
+    } else if is_keyword(arg, "MAX") {
         Some(End::Tail)
     } else {
         None
@@ -323,7 +323,7 @@ pub(super) fn end_of(word: &[u8]) -> Option<End> {
 
 /// `ZMPOP numkeys key... MIN|MAX [COUNT count]`
 pub(in crate::server::command) fn zmpop(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let Some((keys, end, count)) = pop_options(call, 1, end_of) else { return };
+    let Some((keys, end, count)) = parse_mpop(call, 1, parse_end) else { return };
     for key in keys {
         match peek_as::<ZSet>(ctx, call, key) {
             Err(_) => return,
@@ -331,7 +331,7 @@ pub(in crate::server::command) fn zmpop(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
             Ok(Some(_)) => {}
         }
         let popped = pop_some(ctx, call, key, end, count);
-        tell_pop(call, key, end, popped.len());
+        propagate_pop(call, key, end, popped.len());
         call.reply.array(2);
         call.reply.bulk(key);
         return write_pairs(call, &popped);
@@ -339,13 +339,13 @@ pub(in crate::server::command) fn zmpop(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
     call.reply.null_array();
 }
 
-/// What replicas are told of a pop from one of several sorted sets.
-pub(super) fn tell_pop(call: &mut Call<'_>, key: &[u8], end: End, count: usize) {
+/// Propagates a multi-key pop as ZPOPMIN or ZPOPMAX on the key that was popped.
+pub(super) fn propagate_pop(call: &mut Call<'_>, key: &[u8], end: End, count: usize) {
     let name: &[u8] = if end == End::Head { b"ZPOPMIN" } else { b"ZPOPMAX" };
-    let mut room = itoa::Buffer::new();
-    call.propagate = Propagate::As(vec![vec![
+    let mut buf = itoa::Buffer::new();
+    call.propagate = Propagate::Rewritten(vec![vec![
         name.to_vec(),
         key.to_vec(),
-        room.format(count).as_bytes().to_vec(),
+        buf.format(count).as_bytes().to_vec(),
     ]]);
 }

@@ -13,66 +13,70 @@
 
 use alloc::vec::Vec;
 
-use super::{Element, Flaw, array, piece, size};
+use super::{Element, Flaw, array_at, slice_at, to_usize};
 use crate::server::resp::parse_i64;
 
 /// Total bytes and count.
-const HEAD: usize = 6;
+const HEADER_LEN: usize = 6;
 const END: u8 = 0xFF;
-/// The count that means "count them".
-const UNCOUNTED: u16 = u16::MAX;
+/// The count that means "unknown".
+const UNKNOWN_COUNT: u16 = u16::MAX;
 
 /// Reads a listpack, element by element.
 #[derive(Clone, Debug)]
 pub struct Listpack<'a> {
     bytes: &'a [u8],
     at: usize,
-    /// How many are still due; `None` when the head does not say.
-    due: Option<u16>,
-    over: bool,
+    /// The number of unread entries, if the header has a count.
+    remaining: Option<u16>,
+    done: bool,
 }
 
 impl<'a> Listpack<'a> {
-    /// Starts reading.
+    /// Validates the header and returns an iterator.
     ///
     /// # Errors
-    /// What is wrong with the frame.
+    /// The header or the end marker is invalid.
     pub fn new(bytes: &'a [u8]) -> Result<Self, Flaw> {
-        let total = array(bytes, 0).map(u32::from_le_bytes).ok_or("a listpack without a head")?;
-        let count = array(bytes, 4).map(u16::from_le_bytes).ok_or("a listpack without a head")?;
-        if size(total) != bytes.len() || bytes.len() <= HEAD || bytes.last() != Some(&END) {
+        let total =
+            array_at(bytes, 0).map(u32::from_le_bytes).ok_or("a listpack without a head")?;
+        let count =
+            array_at(bytes, 4).map(u16::from_le_bytes).ok_or("a listpack without a head")?;
+        if to_usize(total) != bytes.len() || bytes.len() <= HEADER_LEN || bytes.last() != Some(&END)
+        {
             return Err("a listpack of another length than it says");
         }
-        let due = (count != UNCOUNTED).then_some(count);
-        Ok(Self { bytes, at: HEAD, due, over: false })
+        let remaining = (count != UNKNOWN_COUNT).then_some(count);
+        Ok(Self { bytes, at: HEADER_LEN, remaining, done: false })
     }
 
     fn entry(&mut self) -> Result<Option<Element<'a>>, Flaw> {
-        const CUT: Flaw = "an entry that leaves its listpack";
+        const OUT_OF_BOUNDS: Flaw = "an entry that leaves its listpack";
         let start = self.at;
-        let first = *self.bytes.get(start).ok_or(CUT)?;
+        let first = *self.bytes.get(start).ok_or(OUT_OF_BOUNDS)?;
         if first == END {
             return if start + 1 != self.bytes.len() {
                 Err("a listpack that ends before its end")
-            } else if self.due.is_some_and(|due| due > 0) {
+            } else if self.remaining.is_some_and(|remaining| remaining > 0) {
                 Err("a listpack with fewer entries than it says")
             } else {
                 Ok(None)
             };
         }
-        let (element, end) = element(self.bytes, start, first).ok_or(CUT)?;
+        let (element, end) = element(self.bytes, start, first).ok_or(OUT_OF_BOUNDS)?;
         let mut back = [0; 5];
         let back = backlen(end - start, &mut back);
-        let (found, next) = piece(self.bytes, end, back.len()).ok_or(CUT)?;
+        let (found, next) = slice_at(self.bytes, end, back.len()).ok_or(OUT_OF_BOUNDS)?;
         if found != back {
             return Err("an entry of a listpack whose length is told in two ways");
         }
         // The last byte is the end mark, never part of an entry.
         if next >= self.bytes.len() {
-            return Err(CUT);
+            return Err(OUT_OF_BOUNDS);
         }
-        if let Some(due) = &mut self.due {
-            *due = due.checked_sub(1).ok_or("a listpack with more entries than it says")?;
+        if let Some(remaining) = &mut self.remaining {
+            *remaining =
+                remaining.checked_sub(1).ok_or("a listpack with more entries than it says")?;
         }
         self.at = next;
         Ok(Some(element))
@@ -83,11 +87,11 @@ impl<'a> Iterator for Listpack<'a> {
     type Item = Result<Element<'a>, Flaw>;
 
     fn next(&mut self) -> Option<Self::Item> {
-        if self.over {
+        if self.done {
             return None;
         }
         let entry = self.entry().transpose();
-        self.over = !matches!(entry, Some(Ok(_)));
+        self.done = !matches!(entry, Some(Ok(_)));
         entry
     }
 }
@@ -98,7 +102,7 @@ fn element(bytes: &[u8], at: usize, first: u8) -> Option<(Element<'_>, usize)> {
     let int = |n: i64, end: usize| Some((Element::Int(n), end));
     match first {
         0x00..=0x7F => int(i64::from(first), at + 1),
-        0x80..=0xBF => piece(bytes, at + 1, usize::from(first & 0x3F)).map(text),
+        0x80..=0xBF => slice_at(bytes, at + 1, usize::from(first & 0x3F)).map(text),
         0xC0..=0xDF => {
             let raw = u16::from_be_bytes([first & 0x1F, *bytes.get(at + 1)?]);
             // Thirteen bits: the top one is the sign.
@@ -107,26 +111,26 @@ fn element(bytes: &[u8], at: usize, first: u8) -> Option<(Element<'_>, usize)> {
         }
         0xE0..=0xEF => {
             let len = u16::from_be_bytes([first & 0x0F, *bytes.get(at + 1)?]);
-            piece(bytes, at + 2, usize::from(len)).map(text)
+            slice_at(bytes, at + 2, usize::from(len)).map(text)
         }
         0xF0 => {
-            let len = u32::from_le_bytes(array(bytes, at + 1)?);
-            piece(bytes, at + 5, size(len)).map(text)
+            let len = u32::from_le_bytes(array_at(bytes, at + 1)?);
+            slice_at(bytes, at + 5, to_usize(len)).map(text)
         }
-        0xF1 => int(i64::from(i16::from_le_bytes(array(bytes, at + 1)?)), at + 3),
+        0xF1 => int(i64::from(i16::from_le_bytes(array_at(bytes, at + 1)?)), at + 3),
         0xF2 => {
-            let [a, b, c] = array(bytes, at + 1)?;
+            let [a, b, c] = array_at(bytes, at + 1)?;
             int(i64::from(i32::from_le_bytes([0, a, b, c]) >> 8), at + 4)
         }
-        0xF3 => int(i64::from(i32::from_le_bytes(array(bytes, at + 1)?)), at + 5),
-        0xF4 => int(i64::from_le_bytes(array(bytes, at + 1)?), at + 9),
+        0xF3 => int(i64::from(i32::from_le_bytes(array_at(bytes, at + 1)?)), at + 5),
+        0xF4 => int(i64::from_le_bytes(array_at(bytes, at + 1)?), at + 9),
         0xF5..=0xFF => None,
     }
 }
 
-/// The length of an entry as it stands behind it: seven bits a byte, the most significant group
-/// first, and all but that one marked.
-fn backlen(len: usize, room: &mut [u8; 5]) -> &[u8] {
+/// Encodes the length that follows an entry: seven bits per byte, most significant first, with the
+/// high bit set on all but the first byte.
+fn backlen(len: usize, buf: &mut [u8; 5]) -> &[u8] {
     // The limits are one short of the powers of two, as in Redis.
     let bytes = match len {
         0..=127 => 1,
@@ -136,15 +140,15 @@ fn backlen(len: usize, room: &mut [u8; 5]) -> &[u8] {
         _ => 5,
     };
     let mut rest = len as u64;
-    for place in (0..bytes).rev() {
-        let mark = if place == 0 { 0 } else { 0x80 };
-        room[place] = rest.to_le_bytes()[0] & 0x7F | mark;
+    for index in (0..bytes).rev() {
+        let mark = if index == 0 { 0 } else { 0x80 };
+        buf[index] = rest.to_le_bytes()[0] & 0x7F | mark;
         rest >>= 7;
     }
-    &room[..bytes]
+    &buf[..bytes]
 }
 
-/// Makes a listpack.
+/// Builds a listpack.
 #[derive(Clone, Debug)]
 pub struct ListpackWriter {
     out: Vec<u8>,
@@ -158,19 +162,19 @@ impl Default for ListpackWriter {
 }
 
 impl ListpackWriter {
-    /// An empty one.
+    /// Creates an empty listpack.
     #[must_use]
     pub fn new() -> Self {
-        Self { out: alloc::vec![0; HEAD], count: 0 }
+        Self { out: alloc::vec![0; HEADER_LEN], count: 0 }
     }
 
-    /// Whether it has no entry.
+    /// Whether there are no entries.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.count == 0
     }
 
-    /// Its bytes once it is finished.
+    /// The size of the finished listpack in bytes.
     #[must_use]
     pub fn size(&self) -> usize {
         self.out.len() + 1
@@ -183,21 +187,21 @@ impl ListpackWriter {
             Some(n) => push_int(n, &mut self.out),
             None => push_text(text, &mut self.out),
         }
-        let mut room = [0; 5];
-        let back = backlen(self.out.len() - start, &mut room);
+        let mut buf = [0; 5];
+        let back = backlen(self.out.len() - start, &mut buf);
         self.out.extend_from_slice(back);
         self.count += 1;
     }
 
-    /// The whole listpack.
+    /// Returns the encoded listpack.
     #[must_use]
     pub fn finish(mut self) -> Vec<u8> {
         self.out.push(END);
         // Small collections are far below four gigabytes.
         let total = u32::try_from(self.out.len()).unwrap_or(u32::MAX);
-        let count = u16::try_from(self.count).unwrap_or(UNCOUNTED);
+        let count = u16::try_from(self.count).unwrap_or(UNKNOWN_COUNT);
         self.out[..4].copy_from_slice(&total.to_le_bytes());
-        self.out[4..HEAD].copy_from_slice(&count.to_le_bytes());
+        self.out[4..HEADER_LEN].copy_from_slice(&count.to_le_bytes());
         self.out
     }
 }

@@ -1,11 +1,10 @@
-//! Small collections in one piece of bytes: listpack, ziplist, zipmap and intset.
+//! The compact encodings of small collections: listpack, ziplist, zipmap and intset.
 //!
-//! Redis keeps small collections like this in memory and writes them as they are, so a snapshot or
-//! a DUMP payload holds them as one string. Reading is total: every iterator here ends, after an
-//! error at the latest, and borrows from the bytes instead of allocating. Of the four, listpack and
-//! intset are also written; the others are older than version 7.
+//! Redis writes these in-memory encodings verbatim, so each is one string in a snapshot or DUMP
+//! payload. The iterators never panic, stop after the first error, and borrow from the input. Only
+//! listpack and intset are also written; the others predate Redis 7.
 //!
-//! Facts: the formats as Redis 7.0 reads them. Each file draws its own.
+//! The formats are those that Redis 7.0 reads. Each module documents its layout.
 
 mod intset;
 mod listpack;
@@ -21,17 +20,17 @@ pub use zipmap::Zipmap;
 
 use alloc::vec::Vec;
 
-/// One element: text, or an integer that stands for its decimal text.
+/// One element: a string, or an integer that represents its decimal string.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Element<'a> {
-    /// As it stands.
+    /// A string.
     Bytes(&'a [u8]),
-    /// Its decimal text.
+    /// An integer-encoded string.
     Int(i64),
 }
 
 impl Element<'_> {
-    /// Its text.
+    /// The element as a string.
     #[must_use]
     pub fn to_vec(&self) -> Vec<u8> {
         match self {
@@ -40,7 +39,7 @@ impl Element<'_> {
         }
     }
 
-    /// As a score.
+    /// The element as a sorted set score.
     #[must_use]
     pub fn score(&self) -> Option<f64> {
         match self {
@@ -51,28 +50,28 @@ impl Element<'_> {
     }
 }
 
-/// A score from its text; `None` for what is no number, NaN included.
+/// Parses a score. Returns `None` for invalid numbers and NaN.
 #[must_use]
 pub fn score(text: &[u8]) -> Option<f64> {
     let score: f64 = core::str::from_utf8(text).ok()?.parse().ok()?;
     (!score.is_nan()).then_some(score)
 }
 
-/// What is wrong with some bytes, as the end of "the … is damaged: ".
+/// A description of corrupt data, which follows "the … is damaged: " in an error message.
 pub type Flaw = &'static str;
 
 /// Takes `N` bytes at `at`.
-fn array<const N: usize>(bytes: &[u8], at: usize) -> Option<[u8; N]> {
+fn array_at<const N: usize>(bytes: &[u8], at: usize) -> Option<[u8; N]> {
     bytes.get(at..)?.first_chunk::<N>().copied()
 }
 
 /// `len` bytes from `at` on, and where they end.
-fn piece(bytes: &[u8], at: usize, len: usize) -> Option<(&[u8], usize)> {
+fn slice_at(bytes: &[u8], at: usize, len: usize) -> Option<(&[u8], usize)> {
     let end = at.checked_add(len)?;
     Some((bytes.get(at..end)?, end))
 }
 
-/// A length that may be larger than what can be addressed.
-fn size(n: u32) -> usize {
+/// Converts a length, saturating if it does not fit.
+fn to_usize(n: u32) -> usize {
     usize::try_from(n).unwrap_or(usize::MAX)
 }

@@ -1,4 +1,4 @@
-//! Small collections: what is written comes back, and anything else ends in an error.
+//! Round trips and corruption tests of the compact encodings.
 
 use alloc::{format, string::ToString as _, vec::Vec};
 
@@ -18,7 +18,7 @@ fn texts<'a>(items: impl Iterator<Item = Result<Element<'a>, Flaw>>) -> Result<V
 }
 
 #[test]
-fn integers_and_texts_of_every_width_come_back() {
+fn integers_and_strings_of_every_width_round_trip() {
     let mut items: Vec<Vec<u8>> = Vec::new();
     for bits in 0..63 {
         for n in [(1_i64 << bits) - 1, 1 << bits, -(1 << bits), -(1 << bits) - 1] {
@@ -26,7 +26,7 @@ fn integers_and_texts_of_every_width_come_back() {
         }
     }
     items.extend([i64::MIN, i64::MAX].map(|n| n.to_string().into_bytes()));
-    // Around the limits of encodings and of the length behind an entry.
+    // Lengths at the boundaries of the encodings and of `backlen`.
     for len in [0, 1, 63, 64, 125, 126, 127, 4095, 4096, 16_376, 16_380, 16_384, 2_097_150] {
         items.push(alloc::vec![b'x'; len]);
     }
@@ -53,7 +53,7 @@ fn a_ziplist_keeps_the_sign_in_every_width() {
 }
 
 #[test]
-fn more_entries_than_the_head_can_count_are_counted() {
+fn entry_count_may_exceed_the_header_field() {
     let items: Vec<Vec<u8>> = (0..70_000).map(|n| format!("{n}").into_bytes()).collect();
     let bytes = listpack(&items);
     assert_eq!(bytes[4..6], [0xFF, 0xFF]);
@@ -87,8 +87,8 @@ fn a_score_is_a_number() {
     }
 }
 
-/// Reads as all four; whatever they are, reading ends and takes no more elements than bytes.
-fn reads_are_bounded(bytes: &[u8]) {
+/// Checks that all four readers terminate and yield no more elements than there are bytes.
+fn assert_reads_are_bounded(bytes: &[u8]) {
     if let Ok(pack) = Listpack::new(bytes) {
         assert!(pack.count() <= bytes.len());
     }
@@ -105,34 +105,34 @@ fn reads_are_bounded(bytes: &[u8]) {
 
 proptest::proptest! {
     #[test]
-    fn a_listpack_comes_back(items: Vec<Vec<u8>>) {
+    fn listpack_round_trips(items: Vec<Vec<u8>>) {
         let bytes = listpack(&items);
         proptest::prop_assert_eq!(texts(Listpack::new(&bytes).unwrap()), Ok(items));
     }
 
     #[test]
-    fn damage_is_survived(items: Vec<Vec<u8>>, changes: Vec<(u16, u8)>, cut: u16) {
+    fn corrupt_input_never_panics(items: Vec<Vec<u8>>, changes: Vec<(u16, u8)>, cut: u16) {
         let mut bytes = listpack(&items);
         for (at, to) in changes {
             let at = usize::from(at) % bytes.len();
             bytes[at] = to;
         }
-        reads_are_bounded(&bytes);
+        assert_reads_are_bounded(&bytes);
         bytes.truncate(usize::from(cut) % bytes.len());
-        reads_are_bounded(&bytes);
+        assert_reads_are_bounded(&bytes);
     }
 
     #[test]
-    fn anything_is_survived(mut bytes: Vec<u8>) {
-        reads_are_bounded(&bytes);
-        // With frames that pass, so that the entries are reached.
+    fn arbitrary_input_never_panics(mut bytes: Vec<u8>) {
+        assert_reads_are_bounded(&bytes);
+        // Patch in valid headers, so that the entries are reached.
         bytes.push(0xFF);
         let total = u32::try_from(bytes.len()).unwrap().to_le_bytes();
         for (head, count) in [(6, 4), (10, 8)] {
             if bytes.len() > head {
                 bytes[..4].copy_from_slice(&total);
                 bytes[count..count + 2].fill(0xFF);
-                reads_are_bounded(&bytes);
+                assert_reads_are_bounded(&bytes);
             }
         }
     }

@@ -6,61 +6,65 @@
 //! FF
 //! ```
 
-use super::{Flaw, array, piece, size};
+use super::{Flaw, array_at, slice_at, to_usize};
 
 const END: u8 = 0xFF;
 const LONG: u8 = 0xFE;
-/// The count that means "count them".
-const UNCOUNTED: u8 = 254;
+/// The count that means "unknown".
+const UNKNOWN_COUNT: u8 = 254;
 
 /// A field and its value.
 type Pair<'a> = (&'a [u8], &'a [u8]);
 
-/// Reads a zipmap, field and value at a time.
+/// Iterates over the fields and values of a zipmap.
 #[derive(Clone, Debug)]
 pub struct Zipmap<'a> {
     bytes: &'a [u8],
     at: usize,
-    due: Option<u8>,
-    over: bool,
+    remaining: Option<u8>,
+    done: bool,
 }
 
 impl<'a> Zipmap<'a> {
-    /// Starts reading.
+    /// Validates the header and returns an iterator.
     ///
     /// # Errors
-    /// What is wrong with the frame.
+    /// The header or the end marker is missing.
     pub fn new(bytes: &'a [u8]) -> Result<Self, Flaw> {
         match bytes {
-            [count, .., END] => {
-                Ok(Self { bytes, at: 1, due: (*count < UNCOUNTED).then_some(*count), over: false })
-            }
+            [count, .., END] => Ok(Self {
+                bytes,
+                at: 1,
+                remaining: (*count < UNKNOWN_COUNT).then_some(*count),
+                done: false,
+            }),
             _ => Err("a zipmap without a head or an end"),
         }
     }
 
     fn entry(&mut self) -> Result<Option<Pair<'a>>, Flaw> {
-        const CUT: Flaw = "an entry that leaves its zipmap";
+        const OUT_OF_BOUNDS: Flaw = "an entry that leaves its zipmap";
         if self.bytes.get(self.at) == Some(&END) {
             return if self.at + 1 != self.bytes.len() {
                 Err("a zipmap that ends before its end")
-            } else if self.due.is_some_and(|due| due > 0) {
+            } else if self.remaining.is_some_and(|remaining| remaining > 0) {
                 Err("a zipmap with fewer entries than it says")
             } else {
                 Ok(None)
             };
         }
-        let (len, at) = length(self.bytes, self.at).ok_or(CUT)?;
-        let (field, at) = piece(self.bytes, at, len).ok_or(CUT)?;
-        let (len, at) = length(self.bytes, at).ok_or(CUT)?;
-        let unused = *self.bytes.get(at).ok_or(CUT)?;
-        let (value, at) = piece(self.bytes, at + 1, len).ok_or(CUT)?;
+        let (len, at) = length(self.bytes, self.at).ok_or(OUT_OF_BOUNDS)?;
+        let (field, at) = slice_at(self.bytes, at, len).ok_or(OUT_OF_BOUNDS)?;
+        let (len, at) = length(self.bytes, at).ok_or(OUT_OF_BOUNDS)?;
+        let unused = *self.bytes.get(at).ok_or(OUT_OF_BOUNDS)?;
+        let (value, at) = slice_at(self.bytes, at + 1, len).ok_or(OUT_OF_BOUNDS)?;
         let at = at + usize::from(unused);
         if at >= self.bytes.len() {
-            return Err(CUT);
+            return Err(OUT_OF_BOUNDS);
         }
-        if let Some(due) = &mut self.due {
-            *due = due.checked_sub(1).ok_or("a zipmap with more entries than it says")?;
+        if let Some(remaining) = &mut self.remaining {
+            *remaining =
+                remaining.checked_sub(1).ok_or("a zipmap with more entries than it says")?;
         }
         self.at = at;
         Ok(Some((field, value)))
@@ -71,11 +75,11 @@ impl<'a> Iterator for Zipmap<'a> {
     type Item = Result<Pair<'a>, Flaw>;
 
     fn next(&mut self) -> Option<Self::Item> {
-        if self.over {
+        if self.done {
             return None;
         }
         let entry = self.entry().transpose();
-        self.over = !matches!(entry, Some(Ok(_)));
+        self.done = !matches!(entry, Some(Ok(_)));
         entry
     }
 }
@@ -83,7 +87,7 @@ impl<'a> Iterator for Zipmap<'a> {
 fn length(bytes: &[u8], at: usize) -> Option<(usize, usize)> {
     match *bytes.get(at)? {
         END => None,
-        LONG => Some((size(u32::from_le_bytes(array(bytes, at + 1)?)), at + 5)),
+        LONG => Some((to_usize(u32::from_le_bytes(array_at(bytes, at + 1)?)), at + 5)),
         len => Some((usize::from(len), at + 1)),
     }
 }

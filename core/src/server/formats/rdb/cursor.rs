@@ -1,4 +1,4 @@
-//! Walking over the bytes of RDB: lengths and strings.
+//! Reads the RDB encodings of lengths and strings.
 //!
 //! ```text
 //! 00xxxxxx         length, 6 bits        11 000000   integer, 1 byte
@@ -12,12 +12,12 @@ use alloc::{borrow::Cow, vec::Vec};
 use super::RdbError;
 use crate::server::formats::lzf;
 
-/// A place in bytes that may end at any point.
+/// A read position in input that may be truncated at any point.
 #[derive(Clone, Debug)]
 pub(super) struct Cursor<'a> {
     bytes: &'a [u8],
     pub at: usize,
-    /// How many bytes stood before these, for errors.
+    /// The offset of `bytes` in the whole input, for error messages.
     base: u64,
 }
 
@@ -31,8 +31,8 @@ impl<'a> Cursor<'a> {
         Self { bytes, at: 0, base }
     }
 
-    /// Where it stands in the whole.
-    pub const fn place(&self) -> u64 {
+    /// The offset in the whole input.
+    pub const fn position(&self) -> u64 {
         self.base + self.at as u64
     }
 
@@ -40,7 +40,7 @@ impl<'a> Cursor<'a> {
         self.at == self.bytes.len()
     }
 
-    pub const fn left(&self) -> usize {
+    pub const fn remaining(&self) -> usize {
         self.bytes.len() - self.at
     }
 
@@ -50,13 +50,13 @@ impl<'a> Cursor<'a> {
         self.bytes.get(self.at..end).unwrap_or_default()
     }
 
-    pub const fn damaged(&self, what: &'static str) -> RdbError {
-        RdbError::Damaged { at: self.place(), what }
+    pub const fn corrupt(&self, what: &'static str) -> RdbError {
+        RdbError::Damaged { at: self.position(), what }
     }
 
-    /// A string; borrowed if it is stored as it is.
+    /// Reads a string, borrowing it unless it is compressed or integer-encoded.
     pub fn string(&mut self) -> Result<Cow<'a, [u8]>, RdbError> {
-        let at = self.place();
+        let at = self.position();
         match self.prefix()? {
             Prefix::Length(len) => Ok(Cow::Borrowed(self.take(len)?)),
             Prefix::Special(0) => Ok(decimal(i8::from_le_bytes(self.array()?))),
@@ -78,14 +78,14 @@ impl<'a> Cursor<'a> {
     }
 
     /// An owned string.
-    pub fn text(&mut self) -> Result<Vec<u8>, RdbError> {
+    pub fn owned_string(&mut self) -> Result<Vec<u8>, RdbError> {
         self.string().map(Cow::into_owned)
     }
 
     pub fn length(&mut self) -> Result<u64, RdbError> {
         match self.prefix()? {
             Prefix::Length(n) => Ok(n),
-            Prefix::Special(_) => Err(self.damaged("a length that is none")),
+            Prefix::Special(_) => Err(self.corrupt("a length that is none")),
         }
     }
 
@@ -98,7 +98,7 @@ impl<'a> Cursor<'a> {
             3 => Prefix::Special(low),
             _ if first == 0x80 => Prefix::Length(u64::from(u32::from_be_bytes(self.array()?))),
             _ if first == 0x81 => Prefix::Length(u64::from_be_bytes(self.array()?)),
-            _ => return Err(self.damaged("a length that is none")),
+            _ => return Err(self.corrupt("a length that is none")),
         })
     }
 

@@ -1,43 +1,43 @@
-//! Why a snapshot or a payload was refused, in one sentence with the place.
+//! Errors in RDB snapshots and DUMP payloads.
 
 use alloc::string::String;
 
-/// Why a snapshot or a payload was refused.
+/// Why a snapshot or payload could not be read.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RdbError {
-    /// It does not begin as one.
+    /// The magic string is missing.
     #[error("this is no RDB: it does not start with REDIS and four digits")]
     NoMagic,
     /// A version that is too new, or 0.
     #[error("Can't handle RDB format version {0}")]
     Version(u32),
-    /// It ends in the middle.
+    /// The input ends unexpectedly after this many bytes.
     #[error("the RDB ends in the middle, after {0} bytes")]
     Truncated(u64),
     /// The checksum does not match.
     #[error("RDB CRC error: checksum {found:016x}, computed {computed:016x}")]
     Checksum {
-        /// The one stored.
+        /// The stored checksum.
         found: u64,
-        /// The right one.
+        /// The checksum of the data.
         computed: u64,
     },
-    /// A length or string that makes no sense.
+    /// The data is corrupt.
     #[error("the RDB is damaged: {what} at byte {at}")]
     Damaged {
-        /// Where.
+        /// The byte offset.
         at: u64,
-        /// What is wrong.
+        /// A description of the problem.
         what: &'static str,
     },
     /// A type of value that is not supported.
     #[error("key '{key}' holds a {kind} (type {code}), which is not supported")]
     Type {
-        /// Of which key.
+        /// The key that holds the value.
         key: String,
         /// The type's number.
         code: u8,
-        /// Its name.
+        /// The name of the type.
         kind: &'static str,
     },
     /// A database that this server does not have.
@@ -55,9 +55,9 @@ pub enum RdbError {
 }
 
 impl RdbError {
-    /// The number of a database, if it is below `count`.
+    /// Validates a database index against `count`.
     pub(crate) fn database(number: u64, count: u32) -> Result<u32, Self> {
-        let known = u32::try_from(number).ok().filter(|known| *known < count);
-        known.ok_or(Self::Database(number))
+        let index = u32::try_from(number).ok().filter(|index| *index < count);
+        index.ok_or(Self::Database(number))
     }
 }

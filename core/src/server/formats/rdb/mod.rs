@@ -1,5 +1,5 @@
-//! RDB: the snapshot format of Redis, version 10 (7.0), as a replica gets it and a file holds it;
-//! and DUMP, which is one value of it.
+//! RDB version 10 (Redis 7.0), the format of snapshot files and full resyncs, and DUMP, which holds
+//! a single value.
 //!
 //! ```text
 //! "REDIS" "0010"                          magic, version; since 80 "VALKEY" "080"
@@ -11,13 +11,13 @@
 //! FF crc64                                end; 0 means "not computed"
 //! ```
 //!
-//! This module handles bytes and plain data ([`Object`]); `store/serialization` makes values of them.
-//! [`Loader`] takes bytes as they come and gives [`Item`]s, [`Writer`] takes keys and gives bytes,
-//! [`read_dump`] and [`dump()`] do the same for one value.
+//! This module converts between bytes and plain data ([`Object`]), which `store/serialization`
+//! turns into stored values. [`Loader`] parses a stream into [`Item`]s, and [`Writer`] serializes
+//! keys. [`read_dump`] and [`dump()`] do the same for one value.
 //!
-//! Spec: `rdb.h` of Redis 7.0 for the numbers. All encodings of the five types since the first
-//! version are read; streams, values of modules and fields that expire are refused by name. The output is that of Redis
-//! 7.0: the compact forms for small collections, the plain ones for large.
+//! Spec: `rdb.h` of Redis 7.0 for the constants. Every encoding of the five basic types is read.
+//! Streams, module values and hash field expiry are rejected with a specific error. The output
+//! matches Redis 7.0: compact encodings for small collections, plain ones for large.
 
 mod cursor;
 mod dump;
@@ -26,7 +26,7 @@ mod object;
 mod read;
 mod write;
 
-pub(crate) use dump::dump_as;
+pub(crate) use dump::dump_with_compression;
 pub(in crate::server) use dump::is_newer;
 pub use dump::{dump, read_dump};
 pub use error::RdbError;
@@ -35,16 +35,16 @@ pub use write::{ValueWriter, Writer};
 
 use alloc::vec::Vec;
 
-/// A value, as RDB and DUMP carry it: whatever its encoding was.
+/// A decoded value, independent of its RDB encoding.
 ///
-/// Members may repeat: code that makes a collection of them has to check.
+/// Members may repeat, so code that builds a collection must check for duplicates.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Object {
     /// A string.
     String(Vec<u8>),
     /// A list, head first.
     List(Vec<Vec<u8>>),
-    /// A set, in the order in which it stood there.
+    /// A set, in stored order.
     Set(Vec<Vec<u8>>),
     /// Fields and values.
     Hash(Vec<(Vec<u8>, Vec<u8>)>),
@@ -53,7 +53,7 @@ pub enum Object {
 }
 
 impl Object {
-    /// Whether it is a collection without elements: no key can hold that.
+    /// Whether this is an empty collection, which no key can hold.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         match self {
@@ -67,16 +67,16 @@ impl Object {
 
 /// The version that is written.
 pub const VERSION: u16 = 10;
-/// Whether a version is read. Beyond 10 there is little new for the five types: 11 (Redis 7.2) has
-/// one more encoding, 12 (7.4 to 8.2) and 80 (Valkey 9) have hashes whose fields expire, which are
-/// refused by name; 14 (8.8) writes the five types as 12 does. Numbers between belong to nobody yet.
-const fn is_read(version: u32) -> bool {
+/// Whether a version can be read. Little has changed for the five types since 10: 11 (Redis 7.2)
+/// adds an encoding; 12 (7.4 to 8.2) and 80 (Valkey 9) add hash field expiry, which is rejected; 14
+/// (8.8) writes them as 12 does. The versions between 14 and 80 are unassigned.
+const fn is_supported(version: u32) -> bool {
     matches!(version, 1..=14 | VERSION_VALKEY)
 }
 
 const VERSION_VALKEY: u32 = 80;
 
-/// The field of a snapshot that tells of slots being imported: their keys are not the node's own yet.
+/// The auxiliary field that lists slots being imported, whose keys the node does not own yet.
 pub(crate) const IMPORT_FIELD: &str = "slot-import";
 
 mod op {
@@ -116,7 +116,7 @@ mod kind {
     pub const SET_LISTPACK: u8 = 20;
 }
 
-/// What a node of a quicklist holds: one element as it stands, or a listpack.
+/// The contents of a quicklist node: one plain element, or a listpack.
 mod container {
     pub const PLAIN: u64 = 1;
     pub const PACKED: u64 = 2;

@@ -1,4 +1,4 @@
-//! RDB against real bytes, and against hostile ones.
+//! RDB tests with payloads from real servers, and with corrupt input.
 
 use alloc::{format, string::String, vec::Vec};
 
@@ -33,15 +33,15 @@ fn file() -> Vec<u8> {
     rows(VECTORS).find(|vector| vector.kind == "-").unwrap().bytes
 }
 
-fn items_in(bytes: &[u8], piece: usize) -> Result<Vec<Item>, RdbError> {
+fn items_chunked(bytes: &[u8], chunk_size: usize) -> Result<Vec<Item>, RdbError> {
     let mut loader = Loader::new();
     let mut items = Vec::new();
-    let mut pieces = bytes.chunks(piece);
+    let mut chunks = bytes.chunks(chunk_size);
     loop {
-        let all_fed = pieces.len() == 0;
-        match loader.next_item(all_fed)? {
+        let eof = chunks.len() == 0;
+        match loader.next_item(eof)? {
             Step::Item(item) => items.push(item),
-            Step::Hungry => loader.feed(pieces.next().unwrap()),
+            Step::Hungry => loader.feed(chunks.next().unwrap()),
             Step::End => break,
         }
     }
@@ -51,11 +51,11 @@ fn items_in(bytes: &[u8], piece: usize) -> Result<Vec<Item>, RdbError> {
 }
 
 fn items(bytes: &[u8]) -> Result<Vec<Item>, RdbError> {
-    items_in(bytes, bytes.len().max(1))
+    items_chunked(bytes, bytes.len().max(1))
 }
 
-/// What a value is, in the words of the vectors: the elements that the reference answered with.
-fn told(object: &Object) -> (&'static str, Vec<Vec<u8>>) {
+/// The type name and elements of a value, in the format of the test vectors.
+fn flatten(object: &Object) -> (&'static str, Vec<Vec<u8>>) {
     match object.clone() {
         Object::String(text) => ("string", alloc::vec![text]),
         Object::List(items) => ("list", items),
@@ -83,7 +83,7 @@ fn told(object: &Object) -> (&'static str, Vec<Vec<u8>>) {
 }
 
 /// Writes a value again, in the compact form where the reference would use it.
-fn written(object: &Object, to: ValueWriter<'_>) {
+fn write_object(object: &Object, to: ValueWriter<'_>) {
     let short = |text: &Vec<u8>| text.len() <= 64;
     match object {
         Object::String(text) => to.string(text),
@@ -115,34 +115,34 @@ fn written(object: &Object, to: ValueWriter<'_>) {
 }
 
 #[test]
-fn every_encoding_says_what_the_reference_says() {
+fn every_encoding_decodes_like_redis() {
     let mut seen = alloc::collections::BTreeSet::new();
     for vector in rows(COLLECTIONS) {
         let object =
-            read_dump(&vector.bytes).unwrap_or_else(|why| panic!("{}: {why}", vector.name));
-        let elements = vector.value.split(' ').filter(|word| !word.is_empty());
+            read_dump(&vector.bytes).unwrap_or_else(|error| panic!("{}: {error}", vector.name));
+        let elements = vector.value.split(' ').filter(|arg| !arg.is_empty());
         let elements =
-            elements.map(|word| if word == "-" { Vec::new() } else { unhex(word) }).collect();
-        assert_eq!(told(&object), (vector.kind, elements), "{}", vector.name);
+            elements.map(|arg| if arg == "-" { Vec::new() } else { unhex(arg) }).collect();
+        assert_eq!(flatten(&object), (vector.kind, elements), "{}", vector.name);
         seen.insert(vector.bytes[0]);
-        // And what we make of it is read as the same.
-        let again = dump(|to| written(&object, to));
+        // Re-encoding the value must round-trip.
+        let again = dump(|to| write_object(&object, to));
         assert_eq!(read_dump(&again).as_ref(), Ok(&object), "{}", vector.name);
     }
     let all = [0, 1, 2, 3, 4, 5, 9, 10, 11, 12, 13, 14, 16, 17, 18];
     assert_eq!(seen.into_iter().collect::<Vec<_>>(), all);
 }
 
-/// What Redis 8 and Valkey 9 write of the five types, as payloads and as whole files.
+/// Reads payloads and files written by Redis 8 and Valkey 9.
 #[test]
-fn newer_servers_are_understood() {
+fn reads_newer_versions() {
     let mut payloads = Vec::new();
     for vector in rows(NEWER) {
         match vector.kind {
             "file" => {
                 let items = items(&vector.bytes).unwrap();
                 let entries = items.into_iter().filter_map(|item| match item {
-                    Item::Entry { value, .. } => Some(told(&value)),
+                    Item::Entry { value, .. } => Some(flatten(&value)),
                     _ => None,
                 });
                 let mut entries: Vec<_> = entries.collect();
@@ -152,12 +152,12 @@ fn newer_servers_are_understood() {
                 payloads.clear();
             }
             "refused" => {
-                let why = read_dump(&vector.bytes).unwrap_err();
-                assert!(format!("{why}").contains("hash whose fields expire"), "{why}");
+                let error = read_dump(&vector.bytes).unwrap_err();
+                assert!(format!("{error}").contains("hash whose fields expire"), "{error}");
             }
             kind => {
                 let elements = vector.value.split(' ').map(unhex).collect();
-                let value = told(&read_dump(&vector.bytes).unwrap());
+                let value = flatten(&read_dump(&vector.bytes).unwrap());
                 assert_eq!(value, (kind, elements), "{}", vector.name);
                 assert!(is_newer(&vector.bytes));
                 payloads.push(value);
@@ -169,19 +169,19 @@ fn newer_servers_are_understood() {
 /// Small values come out byte for byte as the reference writes them, but for the choices of the
 /// compressor.
 #[test]
-fn small_values_are_written_as_the_reference_writes_them() {
+fn small_values_encode_like_redis() {
     let blob = |payload: &[u8]| {
         let mut cur = cursor::Cursor::new(&payload[1..], 0);
         if payload[0] == kind::LIST_QUICKLIST_2 {
             assert_eq!((cur.length(), cur.length()), (Ok(1), Ok(container::PACKED)));
         }
-        cur.text().unwrap()
+        cur.owned_string().unwrap()
     };
     let names = ["integers", "small hash", "small zset", "intset", "digits"];
     let mut seen = 0;
     for vector in rows(COLLECTIONS).filter(|vector| vector.name.starts_with("redis:")) {
         if names.iter().any(|name| vector.name.contains(name)) {
-            let again = dump(|to| written(&read_dump(&vector.bytes).unwrap(), to));
+            let again = dump(|to| write_object(&read_dump(&vector.bytes).unwrap(), to));
             assert_eq!(again[0], vector.bytes[0], "{}", vector.name);
             assert_eq!(blob(&again), blob(&vector.bytes), "{}", vector.name);
             seen += 1;
@@ -201,7 +201,7 @@ fn real_payloads_of_strings_are_read() {
 }
 
 #[test]
-fn a_real_file_is_read_in_pieces_of_any_size() {
+fn reads_a_real_file_in_chunks_of_any_size() {
     let file = file();
     let whole = items(&file).unwrap();
     assert_eq!(whole[0], Item::Aux(b"redis-ver".into(), b"7.0.15".into()));
@@ -211,17 +211,17 @@ fn a_real_file_is_read_in_pieces_of_any_size() {
     assert!(whole.iter().any(|item| {
         matches!(item, Item::Entry { key, value: Object::List(_), .. } if key == b"l")
     }));
-    for piece in 1..40 {
-        assert_eq!(items_in(&file, piece).as_ref(), Ok(&whole), "{piece}");
+    for chunk_size in 1..40 {
+        assert_eq!(items_chunked(&file, chunk_size).as_ref(), Ok(&whole), "{chunk_size}");
     }
-    // What follows is not touched.
+    // Trailing data is left unread.
     let mut more = file.clone();
     more.extend_from_slice(b"*1\r\n$4\r\nPING\r\n");
-    assert_eq!(items_in(&more, 7).as_ref(), Ok(&whole));
+    assert_eq!(items_chunked(&more, 7).as_ref(), Ok(&whole));
 }
 
 #[test]
-fn streams_and_modules_are_refused_by_name() {
+fn streams_and_modules_give_specific_errors() {
     let mut file = b"REDIS0010".to_vec();
     file.extend_from_slice(&[19, 3]);
     file.extend_from_slice(b"log");
@@ -239,7 +239,7 @@ fn streams_and_modules_are_refused_by_name() {
 }
 
 #[test]
-fn what_is_written_is_read_again() {
+fn snapshot_round_trips() {
     let strings: [&[u8]; 12] = [
         b"",
         b"0",
@@ -261,7 +261,7 @@ fn what_is_written_is_read_again() {
     for text in strings {
         writer.key(text, None).string(b"v");
         writer.key(b"k", Some(1_700_000_000_123)).string(text);
-        // Taken in pieces, it is the same file.
+        // Taking the output in chunks must not change it.
         bytes.append(&mut writer.take());
     }
     bytes.append(&mut writer.finish());
@@ -276,7 +276,7 @@ fn what_is_written_is_read_again() {
     }
     assert_eq!(read.next(), None);
 
-    // No prefix of it passes, and no damaged byte either.
+    // Truncation and bit flips are detected.
     for len in 0..200 {
         assert!(items(&bytes[..len]).is_err(), "{len}");
     }
@@ -293,17 +293,17 @@ fn what_is_written_is_read_again() {
 }
 
 #[test]
-fn lists_are_cut_into_nodes() {
+fn lists_are_split_into_nodes() {
     let elements: Vec<Vec<u8>> =
         (0..3000_u32).map(|n| format!("element {n}").into_bytes()).collect();
     let list = Object::List(elements);
-    let payload = dump(|to| written(&list, to));
+    let payload = dump(|to| write_object(&list, to));
     assert_eq!(read_dump(&payload).as_ref(), Ok(&list));
     assert!(payload[1] > 4, "nodes of eight kilobytes each");
 }
 
 #[test]
-fn integers_take_the_forms_of_redis() {
+fn integers_encode_like_redis() {
     for (text, hex) in
         [("-5", "00c0fb0a0049c4c6f4d7263f68"), ("300", "00c12c010a00954261f265825c10")]
     {
@@ -313,20 +313,20 @@ fn integers_take_the_forms_of_redis() {
 }
 
 #[test]
-fn newer_versions_are_refused_in_the_words_of_redis() {
+fn unsupported_versions_give_the_redis_error() {
     let error = items(b"REDIS0015\xff").unwrap_err();
     assert_eq!(format!("{error}"), "Can't handle RDB format version 15");
     assert_eq!(items(b"VALKEY081\xff"), Err(RdbError::Version(81)));
     for bad in
         [&b"REDIS00x1"[..], b"VALKEY", b"VALKEX080", b"", b"RADIS0010", b"REDI", b"GET / HTTP/1.1"]
     {
-        let why = items(bad).unwrap_err();
-        assert!(matches!(why, RdbError::NoMagic | RdbError::Truncated(_)), "{why:?}");
+        let reason = items(bad).unwrap_err();
+        assert!(matches!(reason, RdbError::NoMagic | RdbError::Truncated(_)), "{reason:?}");
     }
 }
 
 #[test]
-fn a_footer_must_be_right() {
+fn rejects_invalid_footers() {
     let good = dump(|to| to.string(b"hello"));
     let mut newer = good.clone();
     newer[7] = 15;
@@ -339,21 +339,21 @@ fn a_footer_must_be_right() {
     }
 }
 
-fn sealed(mut body: Vec<u8>) -> Vec<u8> {
+fn with_footer(mut body: Vec<u8>) -> Vec<u8> {
     body.extend_from_slice(&VERSION.to_le_bytes());
     let sum = crate::server::formats::crc64::crc64(&body);
     body.extend_from_slice(&sum.to_le_bytes());
     body
 }
 
-fn held(object: &Object) -> usize {
-    told(object).1.iter().map(|text| text.len() + 1).sum()
+fn decoded_size(object: &Object) -> usize {
+    flatten(object).1.iter().map(|text| text.len() + 1).sum()
 }
 
 proptest::proptest! {
-    /// Real payloads with random changes, and a checksum that says they are fine.
+    /// Real payloads with random changes and a recomputed checksum.
     #[test]
-    fn damaged_payloads_are_survived(which in 0_usize..24,
+    fn corrupt_payloads_never_panic(which in 0_usize..24,
         changes in proptest::collection::vec((0_usize..4000, 0_u8..), 1..6), cut in 0_usize..40) {
         let vector = rows(COLLECTIONS).nth(which).unwrap();
         let mut body = vector.bytes[..vector.bytes.len() - 10].to_vec();
@@ -363,9 +363,9 @@ proptest::proptest! {
         }
         body.truncate(body.len().saturating_sub(cut.saturating_sub(20)).max(1));
         let len = body.len();
-        if let Ok(object) = read_dump(&sealed(body)) {
-            proptest::prop_assert!(held(&object) <= len * 88 * 20);
-            let again = dump(|to| written(&object, to));
+        if let Ok(object) = read_dump(&with_footer(body)) {
+            proptest::prop_assert!(decoded_size(&object) <= len * 88 * 20);
+            let again = dump(|to| write_object(&object, to));
             if !matches!(object, Object::Set(_)) {
                 proptest::prop_assert_eq!(read_dump(&again), Ok(object));
             }
@@ -373,7 +373,7 @@ proptest::proptest! {
     }
 
     #[test]
-    fn reading_is_total(tail: Vec<u8>, piece in 1_usize..9, ops in proptest::collection::vec(
+    fn arbitrary_input_never_panics(tail: Vec<u8>, chunk_size in 1_usize..9, ops in proptest::collection::vec(
         (proptest::sample::select(&[0_u8, 1, 2, 3, 4, 5, 9, 10, 11, 12, 13, 14, 16, 17, 18, 20, 24,
             0xF4, 0xF5, 0xF7, 0xF8, 0xF9, 0xFA, 0xFB, 0xFC, 0xFD, 0xFE, 0xFF, 0xC3, 0x81, 0x80][..]),
             proptest::collection::vec(0_u8.., 0..6)), 0..12)) {
@@ -385,15 +385,15 @@ proptest::proptest! {
         bytes.extend(tail);
         let whole = items(&bytes);
         if let Ok(items) = &whole {
-            let held: usize = items.iter().map(|item| match item {
-                Item::Entry { key, value, .. } => key.len() + held(value),
+            let size: usize = items.iter().map(|item| match item {
+                Item::Entry { key, value, .. } => key.len() + decoded_size(value),
                 _ => 0,
             }).sum();
-            proptest::prop_assert!(held <= bytes.len() * 88 * 20);
+            proptest::prop_assert!(size <= bytes.len() * 88 * 20);
         }
-        // In pieces it says the same, place of the error included.
-        proptest::prop_assert_eq!(items_in(&bytes, piece), whole);
+        // Chunked input gives the same result, including the error offset.
+        proptest::prop_assert_eq!(items_chunked(&bytes, chunk_size), whole);
         drop(read_dump(&bytes));
-        let _text: String = format!("{:?}", sealed(bytes));
+        let _text: String = format!("{:?}", with_footer(bytes));
     }
 }

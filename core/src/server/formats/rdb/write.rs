@@ -1,5 +1,5 @@
-//! Writing RDB and DUMP, as Redis 7.0 would: integers and LZF for strings, one piece of bytes for
-//! small collections.
+//! Writes RDB and DUMP as Redis 7.0 does: integer or LZF encoding for strings, and compact
+//! encodings for small collections.
 
 use alloc::vec::Vec;
 
@@ -15,19 +15,19 @@ use crate::server::{
 
 /// A node of a list is closed before it would grow beyond this (`list-max-listpack-size -2`).
 const LIST_NODE_BYTES: usize = 8 << 10;
-/// What an entry of a listpack costs at most beside its text.
+/// The maximum overhead of a listpack entry.
 const ENTRY_OVERHEAD: usize = 10;
-/// Shorter strings are not packed, as in Redis.
-const PACKED_MIN: usize = 21;
+/// Shorter strings are not compressed, as in Redis.
+const COMPRESS_LEN_MIN: usize = 21;
 
-/// A snapshot being written, in pieces: fields first, then keys, then [`Writer::finish`].
+/// A streaming snapshot writer. Write auxiliary fields, then keys, then call [`Writer::finish`].
 ///
-/// [`Writer::take`] may be called after any of them, so a file of any size needs little memory.
+/// [`Writer::take`] may be called between any of these, so a file of any size needs little memory.
 #[derive(Clone, Debug)]
 pub struct Writer {
     out: Encoder,
-    /// The checksum of what was taken; `None` for a snapshot that ends without one.
-    sum: Option<u64>,
+    /// The checksum of the output taken so far; `None` if checksums are disabled.
+    crc: Option<u64>,
 }
 
 impl Default for Writer {
@@ -37,30 +37,30 @@ impl Default for Writer {
 }
 
 impl Writer {
-    /// The head of a snapshot.
+    /// Starts a snapshot by writing its header.
     #[must_use]
     pub fn new() -> Self {
         let mut out = Encoder::new(true);
         out.bytes.extend_from_slice(MAGIC);
         out.bytes.extend_from_slice(b"0010");
-        Self { out, sum: Some(0) }
+        Self { out, crc: Some(0) }
     }
 
-    /// Without compression (`rdbcompression no`).
+    /// Disables compression (`rdbcompression no`).
     #[must_use]
     pub fn uncompressed(mut self) -> Self {
         self.out.compressor = None;
         self
     }
 
-    /// With 0 instead of a checksum (`rdbchecksum no`).
+    /// Writes 0 instead of a checksum (`rdbchecksum no`).
     #[must_use]
     pub const fn unchecked(mut self) -> Self {
-        self.sum = None;
+        self.crc = None;
         self
     }
 
-    /// An auxiliary field.
+    /// Writes an auxiliary field.
     pub fn aux(&mut self, key: &str, value: &[u8]) {
         self.out.bytes.push(op::AUX);
         self.out.string(key.as_bytes());
@@ -76,7 +76,7 @@ impl Writer {
         self.out.length(expiring);
     }
 
-    /// A key, with its expiry in Unix milliseconds; the value follows.
+    /// Starts a key, with its expiry in Unix milliseconds. Returns the writer for its value.
     pub fn key<'w>(&'w mut self, key: &'w [u8], expire_ms: Option<u64>) -> ValueWriter<'w> {
         if let Some(at) = expire_ms {
             self.out.bytes.push(op::EXPIRE_MS);
@@ -87,39 +87,39 @@ impl Writer {
         ValueWriter { out: &mut self.out, key: Some(key) }
     }
 
-    /// How many bytes wait to be taken.
+    /// The number of buffered bytes.
     #[must_use]
     pub fn waiting(&self) -> usize {
         self.out.bytes.len()
     }
 
-    /// What was written since the last time.
+    /// Takes the output written since the last call.
     #[must_use]
     pub fn take(&mut self) -> Vec<u8> {
         let taken = core::mem::take(&mut self.out.bytes);
-        self.sum = self.sum.map(|sum| crc64_on(sum, &taken));
+        self.crc = self.crc.map(|crc| crc64_on(crc, &taken));
         taken
     }
 
-    /// The end, with the checksum: what was not taken yet.
+    /// Writes the end marker and checksum, and returns the remaining output.
     #[must_use]
     pub fn finish(mut self) -> Vec<u8> {
         self.out.bytes.push(op::END);
         let mut last = self.take();
-        last.extend_from_slice(&self.sum.unwrap_or(0).to_le_bytes());
+        last.extend_from_slice(&self.crc.unwrap_or(0).to_le_bytes());
         last
     }
 }
 
-/// The type and the value, as DUMP begins.
+/// Encodes the type and value: a DUMP payload without its footer.
 pub(super) fn value(compress: bool, write: impl FnOnce(ValueWriter<'_>)) -> Vec<u8> {
     let mut out = Encoder::new(compress);
     write(ValueWriter { out: &mut out, key: None });
     out.bytes
 }
 
-/// Takes the value of one key. Which form is right for its size is the caller's choice: the plain
-/// one is always allowed.
+/// Writes the value of one key. The caller chooses the encoding; the plain one is valid at any
+/// size.
 #[derive(Debug)]
 pub struct ValueWriter<'w> {
     out: &'w mut Encoder,
@@ -235,8 +235,8 @@ struct Encoder {
 }
 
 impl Encoder {
-    fn new(compresses: bool) -> Self {
-        Self { bytes: Vec::new(), compressor: compresses.then(Compressor::default) }
+    fn new(compress: bool) -> Self {
+        Self { bytes: Vec::new(), compressor: compress.then(Compressor::default) }
     }
 
     /// A length: 1, 2, 5 or 9 bytes.
@@ -257,14 +257,14 @@ impl Encoder {
         }
     }
 
-    /// A string: as a small integer where its text is exactly that integer's, packed where that is
-    /// shorter, else as it stands.
+    /// Writes a string: as an integer if it is a canonical one, compressed if that is shorter, or
+    /// else verbatim.
     fn string(&mut self, text: &[u8]) {
         if let Some(n) = small_int(text) {
             self.int(n);
             return;
         }
-        if text.len() >= PACKED_MIN && self.packed(text) {
+        if text.len() >= COMPRESS_LEN_MIN && self.try_compress(text) {
             return;
         }
         self.length(text.len() as u64);
@@ -285,16 +285,16 @@ impl Encoder {
         }
     }
 
-    fn packed(&mut self, text: &[u8]) -> bool {
+    fn try_compress(&mut self, text: &[u8]) -> bool {
         let Some(compressor) = &mut self.compressor else { return false };
-        let mut packed = Vec::new();
-        if !compressor.compress(text, &mut packed) {
+        let mut compressed = Vec::new();
+        if !compressor.compress(text, &mut compressed) {
             return false;
         }
         self.bytes.push(0xC3);
-        self.length(packed.len() as u64);
+        self.length(compressed.len() as u64);
         self.length(text.len() as u64);
-        self.bytes.extend_from_slice(&packed);
+        self.bytes.extend_from_slice(&compressed);
         true
     }
 }

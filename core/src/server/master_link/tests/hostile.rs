@@ -1,4 +1,4 @@
-//! Masters and replicas that break the rules, or break in the middle.
+//! Protocol violations and interrupted transfers.
 
 use alloc::string::String;
 
@@ -6,14 +6,14 @@ use super::rig::{LOCAL, Rig};
 use crate::{id::ClientId, io::Input, node::MasterLink};
 
 #[test]
-fn hostile_replicas_get_an_answer_or_silence() {
+fn invalid_replication_commands_are_rejected_or_ignored() {
     let mut rig = Rig::new(2);
-    rig.follow(1, 0);
-    rig.say(0, &["SET", "a", "1"]);
+    rig.replicaof(1, 0);
+    rig.execute(0, &["SET", "a", "1"]);
     let client = ClientId(77);
     let big = "9".repeat(40);
     let id = rig.info(0, "master_replid");
-    for (words, start) in [
+    for (args, start) in [
         (&["REPLCONF", "listening-port"][..], "-ERR syntax"),
         (&["REPLCONF", "listening-port", "x"], "-ERR value"),
         (&["REPLCONF", "listening-port", "70000"], "-ERR value"),
@@ -34,17 +34,17 @@ fn hostile_replicas_get_an_answer_or_silence() {
         (&["WAIT", "9223372036854775807", "9223372036854775807"], ""),
         (&["REPLICAOF", "127.0.0.1", "x"], "-ERR Invalid master port"),
     ] {
-        let (reply, _) = rig.say_as(0, client, words);
+        let (reply, _) = rig.execute_as(0, client, args);
         let reply = String::from_utf8(reply).unwrap();
         let fits = if start.is_empty() { reply.is_empty() } else { reply.starts_with(start) };
-        assert!(fits, "{words:?}: {reply}");
+        assert!(fits, "{args:?}: {reply}");
     }
-    // Offsets that cannot be continued from get everything, from the present history.
+    // An offset outside the backlog causes a full resync under the current replication ID.
     for (n, offset) in ["-9", "0", "9223372036854775807"].into_iter().enumerate() {
         let client = ClientId(1000 + n as u64);
-        rig.answers.clear();
-        assert!(rig.say_as(0, client, &["PSYNC", &id, offset]).0.is_empty());
-        let (_, _, bytes) = &rig.answers[0];
+        rig.replies.clear();
+        assert!(rig.execute_as(0, client, &["PSYNC", &id, offset]).0.is_empty());
+        let (_, _, bytes) = &rig.replies[0];
         assert!(bytes.starts_with(alloc::format!("+FULLRESYNC {id} ").as_bytes()), "{offset}");
     }
     rig.assert_same(0, 1);
@@ -53,7 +53,7 @@ fn hostile_replicas_get_an_answer_or_silence() {
 #[test]
 fn a_multi_is_applied_whole_or_not_at_all() {
     let mut rig = Rig::new(2);
-    rig.follow(1, 0);
+    rig.replicaof(1, 0);
     let before = rig.offset(1);
     let link = rig.nodes[1].server.repl.upstream.as_ref().unwrap().link.unwrap();
     let half: &[u8] = b"*1\r\n$5\r\nMULTI\r\n*3\r\n$3\r\nSET\r\n$1\r\nm\r\n$1\r\n1\r\n";
@@ -63,7 +63,7 @@ fn a_multi_is_applied_whole_or_not_at_all() {
     let read = u64::try_from(half.len()).unwrap() + 14;
     assert_eq!((rig.get(1, "m"), rig.offset(1)), ("1".into(), before + read));
 
-    // A link that breaks in between forgets the half.
+    // A disconnect discards the incomplete transaction.
     rig.input(1, Input::Stream { link, bytes: half });
     rig.kill(0);
     assert_eq!(rig.offset(1), before + read);
@@ -73,17 +73,17 @@ fn a_multi_is_applied_whole_or_not_at_all() {
 #[test]
 fn a_damaged_snapshot_leaves_the_old_data_alone() {
     let mut rig = Rig::new(2);
-    rig.say(1, &["SET", "old", "1"]);
+    rig.execute(1, &["SET", "old", "1"]);
     rig.dead.push(0);
-    rig.follow(1, 0);
-    let link = rig.nodes[1].server.repl.fresh_link();
+    rig.replicaof(1, 0);
+    let link = rig.nodes[1].server.repl.next_link_id();
     let up = rig.nodes[1].server.repl.upstream.as_mut().unwrap();
     up.link = Some(link);
-    up.phase = crate::server::repl::Phase::Asking;
+    up.phase = crate::server::repl::Phase::Psync;
     let text = alloc::format!("+FULLRESYNC {} 0\r\n$12\r\nREDIS0010!00", "a".repeat(40));
     rig.take_log(1);
     rig.input(1, Input::Stream { link, bytes: text.as_bytes() });
-    rig.carry_out(1);
+    rig.run_effects(1);
     assert!(rig.take_log(1).iter().any(|line| line.starts_with("Failed trying to load")));
     assert_eq!(rig.get(1, "old"), "1");
     assert_ne!(rig.link(1), MasterLink::Up);
@@ -91,7 +91,7 @@ fn a_damaged_snapshot_leaves_the_old_data_alone() {
 
 proptest::proptest! {
     #![proptest_config(proptest::test_runner::Config::with_cases(64))]
-    /// Whatever a master sends, whatever its phase: no panic, and the node still answers.
+    /// No input from a master, in any phase, makes the node panic or stop replying.
     #[test]
     fn hostile_masters_never_panic(
         noise in proptest::collection::vec(proptest::prop_oneof![
@@ -99,9 +99,9 @@ proptest::proptest! {
         lead in 0_usize..6) {
         let mut rig = Rig::new(2);
         rig.dead.push(0);
-        rig.follow(1, 0);
-        rig.wait_ms(1000);
-        let link = rig.nodes[1].server.repl.fresh_link();
+        rig.replicaof(1, 0);
+        rig.advance_ms(1000);
+        let link = rig.nodes[1].server.repl.next_link_id();
         rig.nodes[1].server.repl.upstream.as_mut().unwrap().link = Some(link);
         rig.input(1, Input::LinkUp { link, local: LOCAL });
         let full = alloc::format!("+FULLRESYNC {} 5\r\n", "a".repeat(40));
@@ -109,11 +109,11 @@ proptest::proptest! {
         for text in &leads[..lead] {
             rig.input(1, Input::Stream { link, bytes: text.as_bytes() });
         }
-        for piece in noise.chunks(11) {
-            rig.input(1, Input::Stream { link, bytes: piece });
+        for chunk in noise.chunks(11) {
+            rig.input(1, Input::Stream { link, bytes: chunk });
         }
-        rig.carry_out(1);
-        rig.wait_ms(2000);
-        proptest::prop_assert_eq!(rig.say(1, &["REPLICAOF", "NO", "ONE"]), b"+OK\r\n");
+        rig.run_effects(1);
+        rig.advance_ms(2000);
+        proptest::prop_assert_eq!(rig.execute(1, &["REPLICAOF", "NO", "ONE"]), b"+OK\r\n");
     }
 }

@@ -1,4 +1,4 @@
-//! The parser against known requests, against a naive one, and against garbage.
+//! Tests the parser with known requests and garbage, and compares it with a naive parser.
 
 use alloc::{format, string::String, vec, vec::Vec};
 
@@ -6,10 +6,10 @@ use proptest::prelude::*;
 
 use super::*;
 
-type Words = Vec<Vec<u8>>;
+type Request = Vec<Vec<u8>>;
 
-/// Feeds `bytes` in pieces that end at `cuts` (and at the end); collects what was not empty.
-fn run(bytes: &[u8], cuts: &[usize]) -> Result<Vec<Words>, ProtocolError> {
+/// Feeds `bytes` in chunks that end at `cuts`, and collects the non-empty requests.
+fn run(bytes: &[u8], cuts: &[usize]) -> Result<Vec<Request>, ProtocolError> {
     let mut parser = Parser::default();
     let (mut got, mut start) = (Vec::new(), 0);
     for upto in cuts.iter().copied().chain([bytes.len()]) {
@@ -19,7 +19,7 @@ fn run(bytes: &[u8], cuts: &[usize]) -> Result<Vec<Words>, ProtocolError> {
             assert!(parsed.consumed > 0 && parsed.consumed <= buf.len());
             assert_eq!(parsed.len(), parsed.args().len());
             if !parsed.is_empty() {
-                got.push(parsed.args().iter().map(|word| word.to_vec()).collect());
+                got.push(parsed.args().iter().map(|arg| arg.to_vec()).collect());
             }
             start += parsed.consumed;
         }
@@ -34,13 +34,13 @@ fn error_of(bytes: &[u8]) -> String {
     String::from_utf8_lossy(&reply.take()).into_owned()
 }
 
-fn words(line: &[&str]) -> Words {
-    line.iter().map(|word| word.as_bytes().to_vec()).collect()
+fn request(line: &[&str]) -> Request {
+    line.iter().map(|arg| arg.as_bytes().to_vec()).collect()
 }
 
-/// Each text was read off a real server (7.0.15).
+/// The messages were recorded from Redis 7.0.15.
 #[test]
-fn errors_read_like_those_of_redis() {
+fn errors_match_redis() {
     for (bytes, text) in [
         (&b"*2147483648\r\n"[..], "invalid multibulk length"),
         (b"*abc\r\n", "invalid multibulk length"),
@@ -66,19 +66,19 @@ fn errors_read_like_those_of_redis() {
 }
 
 #[test]
-fn requests_as_redis_reads_them() {
+fn parses_edge_cases_like_redis() {
     for (bytes, want) in [
-        (&b"*-1\r\n*0\r\nPING\r\n"[..], vec![words(&["PING"])]),
-        (b"\r\n\n \r\nPING\n", vec![words(&["PING"])]),
-        (b"*1\r\n$4\r\nPINGxx*1\r\n$4\r\nPONG\r\n", vec![words(&["PING"]), words(&["PONG"])]),
-        (b"*1\rx$4\r\nPING\r\n", vec![words(&["PING"])]),
-        (b"*2\r\n$0\r\n\r\n$2\r\n\r\n\r\n", vec![words(&["", "\r\n"])]),
-        (b"PING 'a\\'b'\r\n", vec![words(&["PING", "a'b"])]),
-        (b"PING \"\\x41\\n\\q\\x4\"\r\n", vec![words(&["PING", "A\nqx4"])]),
-        (b"PING a\"b\"\r\n", vec![words(&["PING", "ab"])]),
-        (b"PING \"\"\r\n", vec![words(&["PING", ""])]),
-        (b"PING\tx\r\n", vec![words(&["PING", "x"])]),
-        (b"PING \x0bx\x0by\r\n", vec![words(&["PING", "x\x0by"])]),
+        (&b"*-1\r\n*0\r\nPING\r\n"[..], vec![request(&["PING"])]),
+        (b"\r\n\n \r\nPING\n", vec![request(&["PING"])]),
+        (b"*1\r\n$4\r\nPINGxx*1\r\n$4\r\nPONG\r\n", vec![request(&["PING"]), request(&["PONG"])]),
+        (b"*1\rx$4\r\nPING\r\n", vec![request(&["PING"])]),
+        (b"*2\r\n$0\r\n\r\n$2\r\n\r\n\r\n", vec![request(&["", "\r\n"])]),
+        (b"PING 'a\\'b'\r\n", vec![request(&["PING", "a'b"])]),
+        (b"PING \"\\x41\\n\\q\\x4\"\r\n", vec![request(&["PING", "A\nqx4"])]),
+        (b"PING a\"b\"\r\n", vec![request(&["PING", "ab"])]),
+        (b"PING \"\"\r\n", vec![request(&["PING", ""])]),
+        (b"PING\tx\r\n", vec![request(&["PING", "x"])]),
+        (b"PING \x0bx\x0by\r\n", vec![request(&["PING", "x\x0by"])]),
         (b"*1\r\n$4\r\nPIN", vec![]),
     ] {
         assert_eq!(run(bytes, &[]), Ok(want), "{:?}", String::from_utf8_lossy(bytes));
@@ -86,7 +86,7 @@ fn requests_as_redis_reads_them() {
 }
 
 #[test]
-fn strangers_get_ten_short_words() {
+fn unauthenticated_clients_have_lower_limits() {
     let mut parser = Parser::default();
     parser.set_stranger(true);
     assert_eq!(parser.clone().next(b"*11\r\n").unwrap_err(), ProtocolError::StrangerCount);
@@ -96,7 +96,7 @@ fn strangers_get_ten_short_words() {
 }
 
 #[test]
-fn the_caller_learns_how_much_to_reserve() {
+fn needs_reports_the_required_buffer_size() {
     let mut parser = Parser::default();
     let front = b"*2\r\n$3\r\nSET\r\n$1000000\r\n";
     assert!(parser.next(front).unwrap().is_none());
@@ -107,8 +107,8 @@ fn the_caller_learns_how_much_to_reserve() {
     assert_eq!((parsed.args()[0], parsed.args()[1].len()), (&b"SET"[..], 1_000_000));
 }
 
-/// Requests as the naive parser reads them: whole, from the start, every time.
-fn naive(bytes: &[u8]) -> Vec<Words> {
+/// A non-incremental reference parser.
+fn naive(bytes: &[u8]) -> Vec<Request> {
     let mut rest = bytes;
     let mut all = Vec::new();
     let line = |rest: &mut &[u8]| {
@@ -130,22 +130,22 @@ fn naive(bytes: &[u8]) -> Vec<Words> {
     all
 }
 
-fn wire(requests: &[Words]) -> Vec<u8> {
+fn wire(requests: &[Request]) -> Vec<u8> {
     let mut buf = ReplyBuf::new();
     for request in requests {
         buf.array(request.len());
-        request.iter().for_each(|word| buf.bulk(word));
+        request.iter().for_each(|arg| buf.bulk(arg));
     }
     buf.take()
 }
 
-fn any_requests() -> impl Strategy<Value = Vec<Words>> {
-    let word = prop_oneof![
+fn any_requests() -> impl Strategy<Value = Vec<Request>> {
+    let arg = prop_oneof![
         proptest::collection::vec(any::<u8>(), 0..12),
         proptest::collection::vec(Just(b'\r'), 0..3),
         Just(vec![b'v'; 300]),
     ];
-    proptest::collection::vec(proptest::collection::vec(word, 1..6), 1..5)
+    proptest::collection::vec(proptest::collection::vec(arg, 1..6), 1..5)
 }
 
 proptest! {
@@ -161,14 +161,14 @@ proptest! {
     }
 
     #[test]
-    fn garbage_is_refused_or_waited_for(bytes in proptest::collection::vec(any::<u8>(), 0..200), cut in 0_usize..200) {
+    fn garbage_parses_the_same_at_any_split(bytes in proptest::collection::vec(any::<u8>(), 0..200), cut in 0_usize..200) {
         let cut = cut.min(bytes.len());
-        // However it is cut, the verdict is the same.
+        // The result must not depend on the split.
         prop_assert_eq!(run(&bytes, &[cut]), run(&bytes, &[]));
     }
 
     #[test]
-    fn near_misses_are_refused_or_waited_for(
+    fn mutated_requests_parse_the_same_at_any_split(
         requests in any_requests(),
         at: prop::sample::Index,
         byte: u8,

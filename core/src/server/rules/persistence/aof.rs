@@ -1,12 +1,11 @@
 //! The append only file: every change of the dataset, in order.
 //!
-//! What is logged is what replicas get ([`log`] is called where the replication stream is written),
-//! plus, on a replica, what its master sent. A rewrite replaces the files by the dataset as it
-//! stands; what is logged meanwhile goes into a new file behind it, so that nothing waits.
+//! The AOF gets the same writes as replicas ([`log`] is called where the replication stream is
+//! written) and, on a replica, the commands from its master. A rewrite replaces the files with the
+//! current dataset. Concurrent writes go to a new incremental file, so that nothing blocks.
 //!
-//! Spec: Redis persistence, multi-part AOF of 7.0. A log that was switched on while the server ran
-//! holds nothing of what came before, so it counts only once a first rewrite has succeeded; if
-//! that fails, another one is tried.
+//! Spec: Redis persistence, multi-part AOF of 7.0. An AOF that is enabled at runtime lacks the
+//! existing data, so it is valid only after a first rewrite, which is retried until it succeeds.
 
 use super::{Ctx, freeze_base};
 use crate::{
@@ -17,33 +16,33 @@ use crate::{
     },
 };
 
-/// After so many failed rewrites in a row the next one is put off, longer each time.
+/// After this many consecutive failures, rewrites back off exponentially.
 const FAILURES_MAX: u32 = 3;
-/// An hour is the longest.
+/// The longest backoff, in minutes.
 const DELAY_MAX_MIN: u64 = 60;
 
-/// Logs a change, if there is a log.
+/// Buffers a write for the AOF, if it is enabled.
 pub(crate) fn log(ctx: &mut Ctx<'_>, command: &[&[u8]]) {
     if !ctx.state.persist.is_logging() || !is_change(command) {
         return;
     }
-    let notes = ctx.state.config.aof_timestamp_enabled;
+    let with_timestamps = ctx.state.config.aof_timestamp_enabled;
     let second = ctx.now.wall.secs();
     let aof = &mut ctx.state.persist.aof;
-    if notes && second > aof.noted_s {
-        aof.noted_s = second;
-        aof.log.extend_from_slice(b"#TS:");
-        aof.log.extend_from_slice(itoa::Buffer::new().format(second).as_bytes());
-        aof.log.extend_from_slice(b"\r\n");
+    if with_timestamps && second > aof.last_timestamp_s {
+        aof.last_timestamp_s = second;
+        aof.buffer.extend_from_slice(b"#TS:");
+        aof.buffer.extend_from_slice(itoa::Buffer::new().format(second).as_bytes());
+        aof.buffer.extend_from_slice(b"\r\n");
     }
-    let database = ctx.state.store.number();
+    let database = ctx.state.store.selected_index();
     if aof.selected.replace(database) != Some(database) {
-        wire::select(database, &mut aof.log);
+        wire::select(database, &mut aof.buffer);
     }
-    wire::encode(command, &mut aof.log);
+    wire::encode(command, &mut aof.buffer);
 }
 
-/// Messages are in the stream too, but change nothing.
+/// Whether a command of the replication stream changes the dataset.
 fn is_change(command: &[&[u8]]) -> bool {
     let Some(name) = command.first() else { return false };
     ![&b"PUBLISH"[..], b"SPUBLISH", b"PING", b"REPLCONF", b"SELECT"]
@@ -51,28 +50,28 @@ fn is_change(command: &[&[u8]]) -> bool {
         .any(|other| name.eq_ignore_ascii_case(other))
 }
 
-/// Ends a turn: what was logged goes to the driver.
+/// Passes the AOF buffer to the driver at the end of a turn.
 pub(crate) fn feed(ctx: &mut Ctx<'_>) {
     let aof = &mut ctx.state.persist.aof;
-    if !aof.log.is_empty() {
-        let bytes = core::mem::take(&mut aof.log);
+    if !aof.buffer.is_empty() {
+        let bytes = core::mem::take(&mut aof.buffer);
         aof.size += bytes.len() as u64;
         ctx.out.push(Effect::Disk(DiskOrder::Append { bytes }));
     }
 }
 
-/// `appendonly` may have changed.
-pub(crate) fn follow_config(ctx: &mut Ctx<'_>) {
+/// Applies a change of `appendonly`.
+pub(crate) fn apply_config(ctx: &mut Ctx<'_>) {
     match (ctx.state.config.appendonly, ctx.state.persist.aof.state) {
-        (true, AofState::Off) => switch_on(ctx),
-        (false, AofState::Waiting | AofState::On) => switch_off(ctx),
-        (true, AofState::Waiting | AofState::On) | (false, AofState::Off) => {}
+        (true, AofState::Off) => enable(ctx),
+        (false, AofState::WaitRewrite | AofState::On) => disable(ctx),
+        (true, AofState::WaitRewrite | AofState::On) | (false, AofState::Off) => {}
     }
 }
 
-fn switch_on(ctx: &mut Ctx<'_>) {
-    ctx.state.persist.aof.state = AofState::Waiting;
-    if ctx.state.persist.saves_in_background() {
+fn enable(ctx: &mut Ctx<'_>) {
+    ctx.state.persist.aof.state = AofState::WaitRewrite;
+    if ctx.state.persist.is_bgsave_running() {
         ctx.state.persist.aof.scheduled = true;
         ctx.out.log(Level::Warning, || {
             "AOF was enabled but there is already another background operation. An AOF \
@@ -92,7 +91,7 @@ fn switch_on(ctx: &mut Ctx<'_>) {
     rewrite(ctx);
 }
 
-fn switch_off(ctx: &mut Ctx<'_>) {
+fn disable(ctx: &mut Ctx<'_>) {
     feed(ctx);
     if ctx.state.persist.rewriting.is_some() {
         ctx.out.log(Level::Notice, || "Killing running AOF rewrite child".into());
@@ -106,11 +105,11 @@ fn switch_off(ctx: &mut Ctx<'_>) {
     ctx.out.push(Effect::Disk(DiskOrder::CloseAof));
 }
 
-/// The dataset was replaced as a whole: the log holds the history of the old one.
+/// Restarts the AOF after the whole dataset was replaced.
 pub(crate) fn restart(ctx: &mut Ctx<'_>) {
     if ctx.state.persist.is_logging() {
-        switch_off(ctx);
-        switch_on(ctx);
+        disable(ctx);
+        enable(ctx);
     }
 }
 
@@ -121,14 +120,14 @@ pub(super) fn cancel(ctx: &mut Ctx<'_>) {
     }
 }
 
-/// `BGREWRITEAOF`: what to answer.
+/// Handles `BGREWRITEAOF`. Returns the status or error reply.
 pub(crate) fn bgrewrite(ctx: &mut Ctx<'_>) -> Result<&'static str, &'static str> {
     if ctx.state.persist.rewriting.is_some() {
         return Err("ERR Background append only file rewriting already in progress");
     }
-    if ctx.state.persist.saves_in_background() {
+    if ctx.state.persist.is_bgsave_running() {
         ctx.state.persist.aof.scheduled = true;
-        // An operator asked for it: earlier failures do not put it off.
+        // An explicit request ignores the backoff.
         ctx.state.persist.aof.not_before = None;
         return Ok("Background append only file rewriting scheduled");
     }
@@ -136,13 +135,13 @@ pub(crate) fn bgrewrite(ctx: &mut Ctx<'_>) -> Result<&'static str, &'static str>
     Ok("Background append only file rewriting started")
 }
 
-/// Begins a rewrite. Nothing else may be under way.
+/// Starts a rewrite. No other background job may be running.
 pub(super) fn rewrite(ctx: &mut Ctx<'_>) {
-    // What was logged until here is in the dataset: it belongs to the old files.
+    // Buffered writes are already in the dataset, so they belong in the old files.
     feed(ctx);
     let dataset = freeze_base(ctx);
     let persist = &mut ctx.state.persist;
-    let job = persist.fresh_job();
+    let job = persist.next_job_id();
     persist.rewriting = Some(Rewriting { id: job, since: ctx.now.mono });
     let appends = persist.is_logging();
     let aof = &mut persist.aof;
@@ -153,27 +152,27 @@ pub(super) fn rewrite(ctx: &mut Ctx<'_>) {
     ctx.out.push(Effect::Disk(DiskOrder::RewriteAof { job, dataset, appends }));
 }
 
-/// A rewrite has ended.
-pub(crate) fn rewritten(ctx: &mut Ctx<'_>, job: JobId, result: Result<u64, &str>) {
+/// Handles the result of a rewrite.
+pub(crate) fn on_rewrite_done(ctx: &mut Ctx<'_>, job: JobId, result: Result<u64, &str>) {
     let Some(job) = ctx.state.persist.rewriting.take_if(|rewriting| rewriting.id == job) else {
         return;
     };
     let aof = &mut ctx.state.persist.aof;
-    aof.last_took_s = Some(ctx.now.mono.ms_since(job.since) / 1000);
+    aof.last_duration_s = Some(ctx.now.mono.ms_since(job.since) / 1000);
     match result {
         Ok(base) => {
             aof.size = base.saturating_add(aof.size.saturating_sub(aof.size_before));
             aof.base_size = aof.size;
             aof.failures = 0;
             aof.not_before = None;
-            if aof.state == AofState::Waiting {
+            if aof.state == AofState::WaitRewrite {
                 aof.state = AofState::On;
             }
             ctx.out.log(Level::Notice, || "Background AOF rewrite finished successfully".into());
         }
         Err(error) => {
             aof.failures = aof.failures.saturating_add(1);
-            if aof.state == AofState::Waiting {
+            if aof.state == AofState::WaitRewrite {
                 aof.scheduled = true;
             }
             ctx.out.log(Level::Warning, || {
@@ -184,8 +183,8 @@ pub(crate) fn rewritten(ctx: &mut Ctx<'_>, job: JobId, result: Result<u64, &str>
     }
 }
 
-/// Whether failed rewrites put the next one off; the first look after a failure sets the time.
-pub(super) fn is_put_off(ctx: &mut Ctx<'_>) -> bool {
+/// Whether rewrites are backing off. The first call after a failure starts the delay.
+pub(super) fn is_backing_off(ctx: &mut Ctx<'_>) -> bool {
     let now = ctx.now.mono;
     let aof = &mut ctx.state.persist.aof;
     if aof.failures < FAILURES_MAX {

@@ -1,23 +1,23 @@
-//! What persistence checks ten times a second: `save` points, growth of the log, what was put off.
+//! The persistence cron, run ten times a second: `save` points, AOF growth and scheduled jobs.
 //!
-//! Facts: the order of Redis's cron. A scheduled rewrite comes before everything; then, if nothing
-//! is under way, the first `save` point that is met, or a log that has grown enough. After a failed
-//! snapshot the next one waits five seconds.
+//! The order matches Redis. If no job is running, a scheduled rewrite comes first, then the first
+//! `save` point that is met, then an AOF that has grown enough. After a failed snapshot the next
+//! one waits five seconds.
 
 use super::{
     Ctx,
-    aof::{is_put_off, rewrite},
-    save_for, shutdown,
+    aof::{is_backing_off, rewrite},
+    shutdown, start_save,
 };
 use crate::{
     io::Level,
-    server::persist::{AofState, SaveFor},
+    server::persist::{AofState, SaveTrigger},
 };
 
-/// How long after a failed snapshot the next one is tried by itself.
+/// The delay before a failed snapshot is retried automatically.
 const RETRY_MS: u64 = 5000;
 
-/// Looks for what is due.
+/// Starts the background job that is due, if any.
 pub(crate) fn cron(ctx: &mut Ctx<'_>) {
     if ctx.state.persist.shutdown.is_some() {
         return shutdown::cron(ctx);
@@ -25,19 +25,19 @@ pub(crate) fn cron(ctx: &mut Ctx<'_>) {
     if ctx.state.persist.is_busy() {
         return;
     }
-    if ctx.state.persist.aof.scheduled && !is_put_off(ctx) {
+    if ctx.state.persist.aof.scheduled && !is_backing_off(ctx) {
         rewrite(ctx);
         return;
     }
     if save_if_due(ctx) || rewrite_if_grown(ctx) {
         return;
     }
-    if ctx.state.persist.rdb.scheduled && may_try(ctx) {
-        save_for(ctx, SaveFor::Background);
+    if ctx.state.persist.rdb.scheduled && can_retry_save(ctx) {
+        start_save(ctx, SaveTrigger::Background);
     }
 }
 
-fn may_try(ctx: &Ctx<'_>) -> bool {
+fn can_retry_save(ctx: &Ctx<'_>) -> bool {
     let rdb = &ctx.state.persist.rdb;
     rdb.ok || rdb.tried_at.is_none_or(|at| ctx.now.mono.ms_since(at) > RETRY_MS)
 }
@@ -47,15 +47,17 @@ fn save_if_due(ctx: &mut Ctx<'_>) -> bool {
     let changes = ctx.state.store.dirty().saturating_sub(rdb.saved_dirty);
     let age_ms = ctx.now.mono.ms_since(rdb.saved_at);
     let points = ctx.state.config.save_points();
-    let met =
-        |(seconds, least): &&(u64, u64)| changes >= *least && age_ms > seconds.saturating_mul(1000);
-    let Some((seconds, least)) = points.iter().find(met).copied() else { return false };
-    if !may_try(ctx) {
+    let is_met = |(seconds, min_changes): &&(u64, u64)| {
+        changes >= *min_changes && age_ms > seconds.saturating_mul(1000)
+    };
+    let Some((seconds, min_changes)) = points.iter().find(is_met).copied() else { return false };
+    if !can_retry_save(ctx) {
         return false;
     }
-    ctx.out
-        .log(Level::Notice, || alloc::format!("{least} changes in {seconds} seconds. Saving..."));
-    save_for(ctx, SaveFor::Background);
+    ctx.out.log(Level::Notice, || {
+        alloc::format!("{min_changes} changes in {seconds} seconds. Saving...")
+    });
+    start_save(ctx, SaveTrigger::Background);
     true
 }
 
@@ -67,7 +69,7 @@ fn rewrite_if_grown(ctx: &mut Ctx<'_>) -> bool {
         return false;
     }
     let growth = (aof.size.saturating_mul(100) / aof.base_size.max(1)).saturating_sub(100);
-    if growth < percentage || is_put_off(ctx) {
+    if growth < percentage || is_backing_off(ctx) {
         return false;
     }
     ctx.out.log(Level::Notice, || {

@@ -1,8 +1,8 @@
-//! The dataset at one moment, as a file or a replica gets it.
+//! A point-in-time copy of the dataset, for a file or a replica.
 //!
-//! Freezing shares every slot with the living keyspace; a slot is copied when it is next written
-//! to, and only while a frozen dataset still needs it. Writing happens wherever the driver wants,
-//! in pieces, so that a snapshot never stands in memory as a whole.
+//! Freezing shares every slot with the live keyspace. A slot is copied on its next write, and only
+//! while a frozen dataset still refers to it. The driver serializes the dataset in chunks, on any
+//! thread, so the whole snapshot is never in memory.
 
 use alloc::{string::String, vec::Vec};
 use core::fmt;
@@ -13,14 +13,14 @@ use crate::{
     server::{formats::rdb, repl::wire, store::Keyspace},
 };
 
-/// The sink gets about this much at once.
-const PIECE: usize = 64 << 10;
+/// The approximate size of the chunks passed to the sink.
+const CHUNK_BYTES: usize = 64 << 10;
 
-/// All keys, and what stands at the head of its snapshot.
+/// All keys, and the auxiliary fields of their snapshot.
 struct FrozenKeyspace {
-    /// Databases with their numbers, and how many keys of each expire.
+    /// The index, number of keys with a TTL, and keys of each database.
     databases: Vec<(u32, u64, Keyspace)>,
-    head: Vec<(&'static str, String)>,
+    aux: Vec<(&'static str, String)>,
     compress: bool,
     checksum: bool,
     /// `rdb-key-save-delay`
@@ -29,9 +29,9 @@ struct FrozenKeyspace {
 
 /// The dataset for the snapshot file, or for a replica.
 pub(crate) fn freeze(ctx: &Ctx<'_>) -> Dataset {
-    // Redis names its history only while a replica could follow it.
-    let named = ctx.state.repl.backlog.is_some() || ctx.state.repl.has_master();
-    dataset(still(ctx, named, false), DatasetForm::Rdb)
+    // Redis saves the replication ID only while a replica could resume from it.
+    let with_history = ctx.state.repl.backlog.is_some() || ctx.state.repl.has_master();
+    dataset(freeze_keyspace(ctx, with_history, false), DatasetForm::Rdb)
 }
 
 /// The dataset as the base of the append only file.
@@ -41,17 +41,17 @@ pub(crate) fn freeze_base(ctx: &Ctx<'_>) -> Dataset {
     } else {
         DatasetForm::Commands
     };
-    dataset(still(ctx, false, true), form)
+    dataset(freeze_keyspace(ctx, false, true), form)
 }
 
-fn dataset(still: FrozenKeyspace, form: DatasetForm) -> Dataset {
-    let delay = still.delay;
-    Dataset::new(still, form).delayed(delay)
+fn dataset(frozen: FrozenKeyspace, form: DatasetForm) -> Dataset {
+    let delay = frozen.delay;
+    Dataset::new(frozen, form).delayed(delay)
 }
 
-fn still(ctx: &Ctx<'_>, with_history: bool, is_base: bool) -> FrozenKeyspace {
+fn freeze_keyspace(ctx: &Ctx<'_>, with_history: bool, is_base: bool) -> FrozenKeyspace {
     let (store, repl) = (&ctx.state.store, &ctx.state.repl);
-    let mut head = alloc::vec![
+    let mut aux = alloc::vec![
         ("redis-ver", String::from("7.0.15")),
         ("redis-bits", String::from("64")),
         ("ctime", alloc::format!("{}", ctx.now.wall.secs())),
@@ -59,22 +59,22 @@ fn still(ctx: &Ctx<'_>, with_history: bool, is_base: bool) -> FrozenKeyspace {
     ];
     if with_history {
         let database = if repl.has_master() { repl.database } else { repl.selected.unwrap_or(0) };
-        head.push(("repl-stream-db", alloc::format!("{database}")));
-        head.push(("repl-id", alloc::format!("{}", repl.id)));
-        head.push(("repl-offset", alloc::format!("{}", repl.offset)));
+        aux.push(("repl-stream-db", alloc::format!("{database}")));
+        aux.push(("repl-id", alloc::format!("{}", repl.id)));
+        aux.push(("repl-offset", alloc::format!("{}", repl.offset)));
     }
-    head.push(("aof-base", String::from(if is_base { "1" } else { "0" })));
-    head.extend(ctx.state.jobs.marks().map(|mark| (rdb::IMPORT_FIELD, mark)));
+    aux.push(("aof-base", String::from(if is_base { "1" } else { "0" })));
+    aux.extend(ctx.state.jobs.import_records().map(|record| (rdb::IMPORT_FIELD, record)));
     FrozenKeyspace {
         databases: store.freeze_all(),
-        head,
+        aux,
         compress: ctx.state.config.rdbcompression,
         checksum: ctx.state.config.rdbchecksum,
         delay: ctx.state.config.rdb_key_save_delay_us,
     }
 }
 
-/// Without the keys: the page need not carry how each kind of value is printed.
+/// Omits the keys, which can be numerous.
 impl fmt::Debug for FrozenKeyspace {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("Still")
@@ -91,9 +91,9 @@ impl Frozen for FrozenKeyspace {
 }
 
 impl FrozenKeyspace {
-    /// The sink gets at least this much at once.
-    const fn piece(&self) -> usize {
-        if self.delay == 0 { PIECE } else { 1 }
+    /// The minimum size of a chunk.
+    const fn chunk_size(&self) -> usize {
+        if self.delay == 0 { CHUNK_BYTES } else { 1 }
     }
 
     fn write_rdb(&self, sink: &mut dyn FnMut(&[u8]) -> bool) -> bool {
@@ -104,14 +104,14 @@ impl FrozenKeyspace {
         if !self.checksum {
             rdb = rdb.unchecked();
         }
-        for (key, value) in &self.head {
+        for (key, value) in &self.aux {
             rdb.aux(key, value.as_bytes());
         }
         for (number, expiring, keys) in &self.databases {
             rdb.database(*number, keys.len() as u64, *expiring);
             for (key, value, expire) in keys.iter() {
                 value.write_to(rdb.key(key, expire.map(|at| at.0)));
-                if rdb.waiting() >= self.piece() && !sink(&rdb.take()) {
+                if rdb.waiting() >= self.chunk_size() && !sink(&rdb.take()) {
                     return false;
                 }
             }
@@ -121,22 +121,23 @@ impl FrozenKeyspace {
 
     fn write_commands(&self, sink: &mut dyn FnMut(&[u8]) -> bool) -> bool {
         let mut bytes = Vec::new();
-        for (_, mark) in self.head.iter().filter(|(name, _)| *name == rdb::IMPORT_FIELD) {
-            let words = ["CLUSTER", "SYNCSLOTS", "ESTABLISH"].into_iter().chain(mark.split(' '));
-            wire::encode(&words.map(str::as_bytes).collect::<Vec<_>>(), &mut bytes);
+        for (_, record) in self.aux.iter().filter(|(name, _)| *name == rdb::IMPORT_FIELD) {
+            let args = ["CLUSTER", "SYNCSLOTS", "ESTABLISH"].into_iter().chain(record.split(' '));
+            wire::encode(&args.map(str::as_bytes).collect::<Vec<_>>(), &mut bytes);
         }
         for (number, _, keys) in &self.databases {
             wire::select(*number, &mut bytes);
             for (key, value, expire) in keys.iter() {
                 let mut next = Some(0);
                 while let Some(from) = next {
-                    next = value.part(key, from, &mut |words| wire::encode(words, &mut bytes));
+                    next =
+                        value.rewrite_chunk(key, from, &mut |args| wire::encode(args, &mut bytes));
                 }
                 if let Some(at) = expire {
                     let mut number = itoa::Buffer::new();
                     wire::encode(&[b"PEXPIREAT", key, number.format(at.0).as_bytes()], &mut bytes);
                 }
-                if bytes.len() >= self.piece() {
+                if bytes.len() >= self.chunk_size() {
                     if !sink(&bytes) {
                         return false;
                     }

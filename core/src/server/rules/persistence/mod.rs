@@ -1,8 +1,7 @@
-//! Persistence at work: what is logged, when a snapshot or a rewrite is due, and what a report of
-//! the disk means.
+//! Persistence logic: AOF writes, snapshots, rewrites and shutdown.
 //!
-//! The state is in [`crate::server::persist`]. Nothing here touches a file: an effect asks for the
-//! work, the driver does it beside its loop, and a [`DiskReport`] gives the result.
+//! The state is in [`crate::server::persist`]. This module does no I/O: an effect requests the
+//! work, the driver does it in the background, and a [`DiskReport`] returns the result.
 //!
 //! Spec: Redis persistence (append only file, snapshots, `save` points). Differs from Redis: no
 //! child process writes; a dataset is frozen by sharing, and a helper thread writes it. SAVE does
@@ -15,10 +14,10 @@ mod rdb;
 mod shutdown;
 mod shutdown_failover;
 
-pub(crate) use aof::{bgrewrite, feed, follow_config, log, restart, rewritten};
+pub(crate) use aof::{apply_config, bgrewrite, feed, log, on_rewrite_done, restart};
 pub(crate) use cron::cron;
 pub(crate) use dataset::{freeze, freeze_base};
-pub(crate) use rdb::{bgsave, flushed, refusal, save, save_for, saved};
+pub(crate) use rdb::{bgsave, disk_error, on_flush, on_save_done, save, start_save};
 pub(crate) use shutdown::{ShutdownOptions, abort, shut_down, signalled};
 pub(crate) use shutdown_failover::appoint;
 
@@ -27,17 +26,17 @@ use crate::{
     server::Ctx,
 };
 
-/// The disk reports.
+/// Handles the result of a disk operation.
 pub(crate) fn report(ctx: &mut Ctx<'_>, report: DiskReport<'_>) {
     match report {
-        DiskReport::Saved { job, result } => saved(ctx, job, result),
-        DiskReport::Rewritten { job, result } => rewritten(ctx, job, result),
-        DiskReport::Appending(result) => appending(ctx, result),
+        DiskReport::Saved { job, result } => on_save_done(ctx, job, result),
+        DiskReport::Rewritten { job, result } => on_rewrite_done(ctx, job, result),
+        DiskReport::Appending(result) => on_append_result(ctx, result),
     }
 }
 
-/// Appending has begun to fail, or works again.
-fn appending(ctx: &mut Ctx<'_>, result: Result<(), &str>) {
+/// Handles an AOF write error, or the recovery from one.
+fn on_append_result(ctx: &mut Ctx<'_>, result: Result<(), &str>) {
     match result {
         Ok(()) => {
             if ctx.state.persist.aof.error.take().is_some() {
@@ -50,7 +49,7 @@ fn appending(ctx: &mut Ctx<'_>, result: Result<(), &str>) {
             ctx.out
                 .log(Level::Warning, || alloc::format!("Error writing to the AOF file: {error}"));
             if ctx.state.config.appendfsync == crate::config::Fsync::Always {
-                // A write that was answered would not be durable: nothing may be answered.
+                // Exit rather than acknowledge a write that is not durable.
                 ctx.out.log(Level::Warning, || {
                     "Can't recover from AOF write error when the AOF fsync policy is 'always'. \
                      Exiting..."

@@ -1,18 +1,18 @@
-//! Snapshots: BGSAVE, SAVE, and what follows when they succeed or fail.
+//! RDB snapshots: BGSAVE, SAVE and their results.
 //!
-//! Spec: Redis persistence. While snapshots are wanted and the last one failed, a master refuses
-//! writes (`stop-writes-on-bgsave-error`): better a clear error now than a loss later.
+//! Spec: Redis persistence. If `save` points are set and the last snapshot failed, a master rejects
+//! writes (`stop-writes-on-bgsave-error`), so that the problem is noticed before data is lost.
 
 use super::{Ctx, freeze, shutdown};
 use crate::{
     id::ClientId,
     io::{DiskOrder, Effect, JobId, Level},
-    server::persist::{SaveFor, Saving},
+    server::persist::{SaveTrigger, Saving},
 };
 
-/// `BGSAVE [SCHEDULE]`: what to answer.
+/// Handles `BGSAVE [SCHEDULE]`. Returns the status or error reply.
 pub(crate) fn bgsave(ctx: &mut Ctx<'_>, schedule: bool) -> Result<&'static str, &'static str> {
-    supersede(ctx);
+    cancel_internal_save(ctx);
     let persist = &mut ctx.state.persist;
     if persist.saving.is_some() {
         return Err("ERR Background save already in progress");
@@ -25,69 +25,68 @@ pub(crate) fn bgsave(ctx: &mut Ctx<'_>, schedule: bool) -> Result<&'static str, 
         return Err("ERR Another child process is active (AOF?): can't BGSAVE right now. Use \
                     BGSAVE SCHEDULE in order to schedule a BGSAVE whenever possible.");
     }
-    save_for(ctx, SaveFor::Background);
+    start_save(ctx, SaveTrigger::Background);
     Ok("Background saving started")
 }
 
-/// `SAVE`: the client is answered when the snapshot is durable; the refusal, if it cannot begin.
+/// Starts a `SAVE`. The client gets its reply when the snapshot is durable.
 pub(crate) fn save(ctx: &mut Ctx<'_>, client: Option<ClientId>) -> Result<(), &'static str> {
-    supersede(ctx);
+    cancel_internal_save(ctx);
     if ctx.state.persist.saving.is_some() {
         return Err("ERR Background save already in progress");
     }
-    // A rewrite may go on: it writes another file.
-    save_for(ctx, client.map_or(SaveFor::Nobody, SaveFor::Client));
+    // A running rewrite can continue, because it writes a different file.
+    start_save(ctx, client.map_or(SaveTrigger::Internal, SaveTrigger::Client));
     Ok(())
 }
 
-/// All keys were deleted by command: a snapshot that is being made in the background is cancelled.
-/// If `save` points are set, another one is made, since the file must not bring the keys back after
-/// a crash.
-pub(crate) fn flushed(ctx: &mut Ctx<'_>) {
-    if ctx.state.persist.muted {
+/// Handles FLUSHALL. Cancels a background snapshot and, if `save` points are set, starts a new one
+/// so that the keys do not return after a crash.
+pub(crate) fn on_flush(ctx: &mut Ctx<'_>) {
+    if ctx.state.persist.is_replaying {
         return;
     }
-    let who = ctx.state.persist.saving.map(|saving| saving.who);
-    if matches!(who, Some(SaveFor::Background | SaveFor::Nobody))
+    let trigger = ctx.state.persist.saving.map(|saving| saving.trigger);
+    if matches!(trigger, Some(SaveTrigger::Background | SaveTrigger::Internal))
         && let Some(saving) = ctx.state.persist.saving.take()
     {
         ctx.out.push(Effect::Disk(DiskOrder::CancelJob { job: saving.id }));
     }
     if ctx.state.persist.saving.is_none() && !ctx.state.config.save_points().is_empty() {
-        save_for(ctx, SaveFor::Nobody);
-        // Redis has written the file by now, and counts anew.
+        start_save(ctx, SaveTrigger::Internal);
+        // Redis saves synchronously here, so its change counter is already reset.
         ctx.state.persist.rdb.saved_dirty = ctx.state.store.dirty();
     }
 }
 
-/// Cancels a snapshot that no client waits for, because a later one is about to begin: the one
-/// after a FLUSHALL is no reason to refuse a SAVE.
-fn supersede(ctx: &mut Ctx<'_>) {
-    let idle = ctx.state.persist.saving.take_if(|saving| saving.who == SaveFor::Nobody);
-    if let Some(saving) = idle {
+/// Cancels an internal snapshot, so that the one after a FLUSHALL does not make SAVE fail.
+fn cancel_internal_save(ctx: &mut Ctx<'_>) {
+    let internal =
+        ctx.state.persist.saving.take_if(|saving| saving.trigger == SaveTrigger::Internal);
+    if let Some(saving) = internal {
         ctx.out.push(Effect::Disk(DiskOrder::CancelJob { job: saving.id }));
     }
 }
 
 /// Begins a snapshot.
-pub(crate) fn save_for(ctx: &mut Ctx<'_>, who: SaveFor) {
+pub(crate) fn start_save(ctx: &mut Ctx<'_>, trigger: SaveTrigger) {
     let dataset = freeze(ctx);
     let dirty = ctx.state.store.dirty();
     let now = ctx.now.mono;
     let persist = &mut ctx.state.persist;
-    let job = persist.fresh_job();
-    persist.saving = Some(Saving { id: job, dirty, who, since: now });
+    let job = persist.next_job_id();
+    persist.saving = Some(Saving { id: job, dirty, trigger, since: now });
     persist.rdb.tried_at = Some(now);
     persist.rdb.scheduled = false;
     persist.rdb.saves += 1;
-    let background = who == SaveFor::Background;
+    let background = trigger == SaveTrigger::Background;
     ctx.out.push(Effect::Disk(DiskOrder::SaveRdb { job, dataset, background }));
 }
 
-/// A snapshot has ended.
-pub(crate) fn saved(ctx: &mut Ctx<'_>, job: JobId, result: Result<(), &str>) {
+/// Handles the result of a snapshot.
+pub(crate) fn on_save_done(ctx: &mut Ctx<'_>, job: JobId, result: Result<(), &str>) {
     let Some(saving) = ctx.state.persist.saving.take_if(|saving| saving.id == job) else { return };
-    let Saving { dirty, who, since, .. } = saving;
+    let Saving { dirty, trigger, since, .. } = saving;
     let rdb = &mut ctx.state.persist.rdb;
     if result.is_ok() {
         rdb.saved_dirty = dirty;
@@ -95,9 +94,9 @@ pub(crate) fn saved(ctx: &mut Ctx<'_>, job: JobId, result: Result<(), &str>) {
         rdb.saved_wall = ctx.now.wall;
         rdb.ok = true;
     }
-    match who {
-        SaveFor::Background => {
-            rdb.last_took_s = Some(ctx.now.mono.ms_since(since) / 1000);
+    match trigger {
+        SaveTrigger::Background => {
+            rdb.last_duration_s = Some(ctx.now.mono.ms_since(since) / 1000);
             rdb.ok = result.is_ok();
             ctx.out.log(
                 if result.is_ok() { Level::Notice } else { Level::Warning },
@@ -107,19 +106,19 @@ pub(crate) fn saved(ctx: &mut Ctx<'_>, job: JobId, result: Result<(), &str>) {
                 },
             );
         }
-        SaveFor::Client(client) => {
+        SaveTrigger::Client(client) => {
             let bytes = if result.is_ok() { b"+OK\r\n".to_vec() } else { b"-ERR\r\n".to_vec() };
             ctx.out.push(Effect::Reply { client, bytes });
         }
-        // It was counted as saved too early.
-        SaveFor::Nobody if result.is_err() => rdb.saved_dirty = dirty.saturating_sub(1),
-        SaveFor::Nobody => {}
-        SaveFor::Shutdown => shutdown::saved(ctx, result.is_ok()),
+        // `on_flush` has already counted the changes as saved.
+        SaveTrigger::Internal if result.is_err() => rdb.saved_dirty = dirty.saturating_sub(1),
+        SaveTrigger::Internal => {}
+        SaveTrigger::Shutdown => shutdown::on_final_save(ctx, result.is_ok()),
     }
 }
 
-/// Why a master refuses writes (and PING), if the disk is the reason.
-pub(crate) fn refusal(ctx: &Ctx<'_>) -> Option<alloc::string::String> {
+/// The MISCONF error for writes and PING, if there is a disk error.
+pub(crate) fn disk_error(ctx: &Ctx<'_>) -> Option<alloc::string::String> {
     let (persist, config) = (&ctx.state.persist, &ctx.state.config);
     if !persist.rdb.ok && config.stop_writes_on_bgsave_error && !config.save_points().is_empty() {
         return Some(

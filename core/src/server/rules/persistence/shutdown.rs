@@ -1,23 +1,22 @@
-//! SHUTDOWN, SIGTERM and SIGINT: waiting for replicas, the last snapshot, and whether the process
-//! may end without it.
+//! Graceful shutdown on SHUTDOWN, SIGTERM and SIGINT.
 //!
-//! Replicas come first: what they have not acknowledged would be lost if one of them is promoted,
-//! so a master gives them `shutdown-timeout` to catch up. A snapshot is made if `save` points are
-//! set, or if the client says SAVE; if it fails, the process stays, except with FORCE. Writes wait
-//! from here on: their changes would be lost.
+//! A master first gives its replicas `shutdown-timeout` to catch up, because unreplicated writes
+//! would be lost in a promotion. It then saves a snapshot if `save` points are set or SAVE was
+//! given. If that fails, the process keeps running unless FORCE was given. Writes are paused
+//! throughout.
 //!
-//! Spec: Redis 7.0, SHUTDOWN. Lagging replicas are asked once for their offset. The question makes
-//! the stream longer, so only their next regular ACK can show that they have everything.
+//! Spec: Redis 7.0, SHUTDOWN. Lagging replicas get one GETACK. That command itself advances the
+//! offset, so only their next regular ACK can show that they have caught up.
 
 use alloc::vec::Vec;
 
-use super::{Ctx, aof::cancel as cancel_rewrite, save_for};
+use super::{Ctx, aof::cancel as cancel_rewrite, start_save};
 use crate::{
     id::ClientId,
     io::{DiskOrder, Effect, Exit, Level, Signal},
     server::{
         pauses::{Purpose, Scope},
-        persist::{AofState, SaveFor, Shutdown, ShutdownFailover},
+        persist::{AofState, SaveTrigger, Shutdown, ShutdownFailover},
         repl::Replica,
     },
     time::Instant,
@@ -28,25 +27,25 @@ use crate::{
 pub(crate) struct ShutdownOptions {
     /// `Some(true)` for SAVE, `Some(false)` for NOSAVE.
     pub save: Option<bool>,
-    /// FORCE: errors do not keep it from ending.
+    /// FORCE: exit despite errors.
     pub force: bool,
-    /// NOW: no replica is waited for.
+    /// NOW: do not wait for replicas.
     pub now: bool,
-    /// FAILOVER: a replica is told to take over.
+    /// FAILOVER: ask a replica to take over.
     pub failover: bool,
 }
 
-const REFUSED: &[u8] = b"-ERR Errors trying to SHUTDOWN. Check logs.\r\n";
+const SHUTDOWN_ERROR: &[u8] = b"-ERR Errors trying to SHUTDOWN. Check logs.\r\n";
 
-/// A signal asks for the end, in the way that `shutdown-on-sigterm` or `shutdown-on-sigint` says.
+/// Shuts down with the options in `shutdown-on-sigterm` or `shutdown-on-sigint`.
 pub(crate) fn signalled(ctx: &mut Ctx<'_>, signal: Signal) {
     let text = match signal {
         Signal::Term => &ctx.state.config.shutdown_on_sigterm,
         Signal::Int => &ctx.state.config.shutdown_on_sigint,
     };
     let mut options = ShutdownOptions::default();
-    for word in text.split(' ') {
-        match word {
+    for arg in text.split(' ') {
+        match arg {
             "save" => options.save = Some(true),
             "nosave" => options.save = Some(false),
             "now" => options.now = true,
@@ -66,65 +65,65 @@ pub(crate) fn shut_down(ctx: &mut Ctx<'_>, client: Option<ClientId>, mut options
     }
     ctx.out.log(Level::Warning, || "User requested shutdown...".into());
     if ctx.state.persist.loading.is_some() {
-        // Only a part of the file is loaded.
+        // Do not overwrite the file with a partially loaded dataset.
         options = ShutdownOptions { save: Some(false), ..options };
     }
-    let patience_ms = ctx.state.config.shutdown_timeout_s.saturating_mul(1000);
-    let waits = !options.now && patience_ms > 0 && lagging(ctx).next().is_some();
+    let timeout_ms = ctx.state.config.shutdown_timeout_s.saturating_mul(1000);
+    let must_wait = !options.now && timeout_ms > 0 && lagging_replicas(ctx).next().is_some();
     ctx.state.persist.shutdown = Some(Shutdown {
         clients: client.into_iter().collect(),
         save: options.save,
         force: options.force,
-        until: waits.then(|| ctx.now.mono.plus_ms(patience_ms)),
-        heir: if options.failover && ctx.state.config.cluster_enabled {
-            ShutdownFailover::Wanted
+        until: must_wait.then(|| ctx.now.mono.plus_ms(timeout_ms)),
+        failover: if options.failover && ctx.state.config.cluster_enabled {
+            ShutdownFailover::Requested
         } else {
             ShutdownFailover::None
         },
     });
-    if waits {
+    if must_wait {
         ctx.state.pauses.pause(Purpose::Shutdown, Scope::Writes, Instant::NEVER);
-        ctx.state.repl.waiters.ask = true;
+        ctx.state.repl.waiters.send_getack = true;
         ctx.out.log(Level::Notice, || "Waiting for replicas before shutting down.".into());
     } else {
         finish(ctx);
     }
 }
 
-/// Looks whether the replicas have caught up, or time is up.
+/// Continues the shutdown once the replicas have caught up or the wait has timed out.
 pub(super) fn cron(ctx: &mut Ctx<'_>) {
     let until = ctx.state.persist.shutdown.as_ref().and_then(|shutdown| shutdown.until);
-    if until.is_some_and(|until| until <= ctx.now.mono || lagging(ctx).next().is_none()) {
+    if until.is_some_and(|until| until <= ctx.now.mono || lagging_replicas(ctx).next().is_none()) {
         finish(ctx);
     }
 }
 
-fn lagging<'a>(ctx: &'a Ctx<'_>) -> impl Iterator<Item = &'a Replica> {
+fn lagging_replicas<'a>(ctx: &'a Ctx<'_>) -> impl Iterator<Item = &'a Replica> {
     let repl = &ctx.state.repl;
     repl.replicas.iter().filter(|replica| replica.acked != repl.offset)
 }
 
-/// The wait for replicas is over.
+/// Continues the shutdown after the wait for replicas.
 fn finish(ctx: &mut Ctx<'_>) {
     let Some(shutdown) = &mut ctx.state.persist.shutdown else { return };
-    if shutdown.heir == ShutdownFailover::Wanted {
-        shutdown.heir = ShutdownFailover::Due;
-        shutdown.until = Some(ctx.now.mono.plus_ms(super::shutdown_failover::PATIENCE_MS));
+    if shutdown.failover == ShutdownFailover::Requested {
+        shutdown.failover = ShutdownFailover::Due;
+        shutdown.until = Some(ctx.now.mono.plus_ms(super::shutdown_failover::DELIVERY_TIMEOUT_MS));
         ctx.state.pauses.pause(Purpose::Shutdown, Scope::Writes, Instant::NEVER);
         return;
     }
     shutdown.until = None;
     let (save, force) = (shutdown.save, shutdown.force);
-    tell_lag(ctx);
+    log_replica_lag(ctx);
     if ctx.state.persist.saving.is_some() {
         ctx.out.log(Level::Warning, || "There is a child saving an .rdb. Killing it!".into());
-        give_up_saving(ctx);
+        cancel_save(ctx);
     }
-    if ctx.state.persist.aof.state == AofState::Waiting {
-        // The files of the log do not hold the older data yet.
+    if ctx.state.persist.aof.state == AofState::WaitRewrite {
+        // The AOF does not contain the existing data yet.
         if !force {
             ctx.out.log(Level::Warning, || "Writing initial AOF, can't exit.".into());
-            return failed(ctx);
+            return fail(ctx);
         }
         ctx.out.log(Level::Warning, || "Writing initial AOF. Exit anyway.".into());
     }
@@ -138,17 +137,17 @@ fn finish(ctx: &mut Ctx<'_>) {
     if save.unwrap_or(!ctx.state.config.save_points().is_empty()) {
         ctx.out.log(Level::Notice, || "Saving the final RDB snapshot before exiting.".into());
         ctx.state.pauses.pause(Purpose::Shutdown, Scope::Writes, Instant::NEVER);
-        save_for(ctx, SaveFor::Shutdown);
+        start_save(ctx, SaveTrigger::Shutdown);
     } else {
         ctx.out.push(Effect::Exit(Exit::Shutdown));
     }
 }
 
-/// How far the replicas are: one that is behind may lack what was acknowledged.
-fn tell_lag(ctx: &mut Ctx<'_>) {
+/// Logs the lagging replicas, which may be missing acknowledged writes.
+fn log_replica_lag(ctx: &mut Ctx<'_>) {
     let (repl, now) = (&ctx.state.repl, ctx.now.mono);
-    let all = repl.replicas.len();
-    let behind: Vec<_> = lagging(ctx)
+    let total = repl.replicas.len();
+    let behind: Vec<_> = lagging_replicas(ctx)
         .map(|replica| {
             alloc::format!(
                 "Lagging replica {} reported offset {} behind master, lag={}, state=online.",
@@ -158,13 +157,13 @@ fn tell_lag(ctx: &mut Ctx<'_>) {
             )
         })
         .collect();
-    let in_sync = all - behind.len();
+    let in_sync = total - behind.len();
     for line in behind {
         ctx.out.log(Level::Warning, || line);
     }
-    if all > 0 {
+    if total > 0 {
         ctx.out.log(Level::Notice, || {
-            alloc::format!("{in_sync} of {all} replicas are in sync when shutting down.")
+            alloc::format!("{in_sync} of {total} replicas are in sync when shutting down.")
         });
     }
 }
@@ -174,21 +173,21 @@ pub(crate) fn abort(ctx: &mut Ctx<'_>) -> bool {
     if ctx.state.persist.shutdown.is_none() {
         return false;
     }
-    if ctx.state.persist.saving.is_some_and(|saving| saving.who == SaveFor::Shutdown) {
-        give_up_saving(ctx);
+    if ctx.state.persist.saving.is_some_and(|saving| saving.trigger == SaveTrigger::Shutdown) {
+        cancel_save(ctx);
     }
     cancel(ctx);
     ctx.out.log(Level::Notice, || "Shutdown manually aborted.".into());
     true
 }
 
-/// The last snapshot has ended.
-pub(super) fn saved(ctx: &mut Ctx<'_>, ok: bool) {
+/// Handles the result of the final snapshot.
+pub(super) fn on_final_save(ctx: &mut Ctx<'_>, ok: bool) {
     let Some(shutdown) = &ctx.state.persist.shutdown else { return };
     let force = shutdown.force;
     if !ok && !force {
         ctx.out.log(Level::Warning, || "Error trying to save the DB, can't exit.".into());
-        return failed(ctx);
+        return fail(ctx);
     }
     if !ok {
         ctx.out.log(Level::Warning, || "Error trying to save the DB. Exit anyway.".into());
@@ -196,24 +195,24 @@ pub(super) fn saved(ctx: &mut Ctx<'_>, ok: bool) {
     ctx.out.push(Effect::Exit(Exit::Shutdown));
 }
 
-fn give_up_saving(ctx: &mut Ctx<'_>) {
+fn cancel_save(ctx: &mut Ctx<'_>) {
     if let Some(job) = ctx.state.persist.saving.take() {
         ctx.out.push(Effect::Disk(DiskOrder::CancelJob { job: job.id }));
     }
 }
 
-fn failed(ctx: &mut Ctx<'_>) {
+fn fail(ctx: &mut Ctx<'_>) {
     ctx.out.log(Level::Warning, || {
         "Errors trying to shut down the server. Check the logs for more information.".into()
     });
     cancel(ctx);
 }
 
-/// The process stays; clients get an error.
+/// Cancels the shutdown and sends an error to the waiting clients.
 fn cancel(ctx: &mut Ctx<'_>) {
     let Some(shutdown) = ctx.state.persist.shutdown.take() else { return };
     ctx.state.pauses.unpause(Purpose::Shutdown);
     for client in shutdown.clients {
-        ctx.out.push(Effect::Reply { client, bytes: REFUSED.to_vec() });
+        ctx.out.push(Effect::Reply { client, bytes: SHUTDOWN_ERROR.to_vec() });
     }
 }

@@ -1,15 +1,15 @@
 //! FAILOVER: a master hands its role to one of its replicas, without losing a write.
 //!
-//! It stops writes and waits until a replica (any, or the one that was named) has acknowledged
-//! everything. Then it sends that replica a PSYNC with the word FAILOVER, and the replica becomes a
-//! master. If none catches up, the attempt ends after `TIMEOUT`; with `FORCE` the replica gets the
-//! role anyway. If the replica refuses, this node becomes a master again.
+//! The master pauses writes until the target replica, or any replica, has caught up. It then sends
+//! `PSYNC … FAILOVER`, which promotes the replica. If no replica catches up within `TIMEOUT`, the
+//! failover is aborted, unless `FORCE` was given. If the replica rejects the request, this node
+//! becomes a master again.
 //!
 //! Spec: Redis 7.0, FAILOVER; not in a cluster, which has `CLUSTER FAILOVER`.
 
 use alloc::{format, string::String};
 
-use super::{follow, follow_nobody};
+use super::{follow, unset_master};
 use crate::{
     endpoint::Target,
     io::Level,
@@ -21,19 +21,19 @@ use crate::{
     time::Instant,
 };
 
-/// What was asked for.
+/// The options of FAILOVER.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Plan {
-    /// To whom; `None` for any replica.
+pub(crate) struct FailoverOptions {
+    /// The replica to promote, or `None` for any.
     pub target: Option<(String, u16)>,
     /// How long to wait.
     pub timeout_ms: Option<u64>,
-    /// Whether the role is handed over also when time is up.
+    /// Fail over even after the timeout.
     pub force: bool,
 }
 
-/// Begins one.
-pub(crate) fn begin(ctx: &mut Ctx<'_>, plan: Plan) -> Result<(), &'static str> {
+/// Starts a failover.
+pub(crate) fn begin(ctx: &mut Ctx<'_>, options: FailoverOptions) -> Result<(), &'static str> {
     let repl = &ctx.state.repl;
     if repl.failover.is_some() {
         return Err("ERR FAILOVER already in progress.");
@@ -44,7 +44,7 @@ pub(crate) fn begin(ctx: &mut Ctx<'_>, plan: Plan) -> Result<(), &'static str> {
     if repl.replicas.is_empty() {
         return Err("ERR FAILOVER requires connected replicas.");
     }
-    let Plan { target, timeout_ms, force } = plan;
+    let FailoverOptions { target, timeout_ms, force } = options;
     if force && (timeout_ms.is_none() || target.is_none()) {
         return Err(
             "ERR FAILOVER with force option requires both a timeout and target HOST and IP.",
@@ -61,25 +61,25 @@ pub(crate) fn begin(ctx: &mut Ctx<'_>, plan: Plan) -> Result<(), &'static str> {
     ctx.out.log(Level::Notice, || format!("FAILOVER requested to {}.", name(&failover)));
     let repl = &mut ctx.state.repl;
     repl.failover = Some(failover);
-    // Whatever enters the stream now moves the offset that a replica has to reach.
-    repl.quiet = true;
+    // A PING would advance the offset that the replica has to reach.
+    repl.is_stream_paused = true;
     ctx.state.pauses.pause(Purpose::Failover, Scope::Writes, Instant::NEVER);
     Ok(())
 }
 
-/// Ends the attempt, and says why; false if there is none.
-pub(crate) fn abort(ctx: &mut Ctx<'_>, why: &str) -> bool {
+/// Aborts the failover and logs `reason`. Returns `false` if there is none.
+pub(crate) fn abort(ctx: &mut Ctx<'_>, reason: &str) -> bool {
     let Some(failover) = clear(ctx) else { return false };
-    ctx.out.log(Level::Notice, || format!("FAILOVER to {} aborted: {why}", name(&failover)));
+    ctx.out.log(Level::Notice, || format!("FAILOVER to {} aborted: {reason}", name(&failover)));
     if failover.hands_over {
-        follow_nobody(ctx);
+        unset_master(ctx);
         ctx.state.config.replicaof = None;
     }
     true
 }
 
-/// The new master has answered: it took the role, or refused.
-pub(crate) fn answered(ctx: &mut Ctx<'_>, accepted: bool) {
+/// Handles the target's reply to `PSYNC … FAILOVER`.
+pub(crate) fn on_failover_reply(ctx: &mut Ctx<'_>, accepted: bool) {
     if ctx.state.repl.failover.as_ref().is_none_or(|failover| !failover.hands_over) {
         return;
     }
@@ -90,7 +90,7 @@ pub(crate) fn answered(ctx: &mut Ctx<'_>, accepted: bool) {
     }
 }
 
-/// Looks whether a replica has caught up, or time is up.
+/// Hands over or aborts once a replica has caught up or the wait has timed out.
 pub(super) fn step(ctx: &mut Ctx<'_>) {
     let Repl { failover: Some(failover), replicas, offset, .. } = &ctx.state.repl else { return };
     if failover.hands_over {
@@ -108,13 +108,13 @@ pub(super) fn step(ctx: &mut Ctx<'_>) {
         .iter()
         .find(|replica| replica.acked == *offset && is_wanted(&replica.name.ip, replica.name.port))
         .map(|replica| (replica.name.ip.clone(), replica.name.port));
-    let (target, how) = match (synced, &failover.target) {
+    let (target, suffix) = match (synced, &failover.target) {
         (_, Some(target)) if is_late => (target.clone(), "time out exceeded, failing over."),
         (Some(target), _) => (target, "is synced, failing over."),
         (None, _) => return,
     };
-    let late = if is_late { "FAILOVER to" } else { "Failover target" };
-    ctx.out.log(Level::Notice, || format!("{late} {}:{} {how}", target.0, target.1));
+    let prefix = if is_late { "FAILOVER to" } else { "Failover target" };
+    ctx.out.log(Level::Notice, || format!("{prefix} {}:{} {suffix}", target.0, target.1));
     if let Some(failover) = &mut ctx.state.repl.failover {
         failover.hands_over = true;
         failover.target = Some(target.clone());
@@ -139,7 +139,7 @@ pub(crate) fn take_over(ctx: &mut Ctx<'_>, id: &[u8]) -> Result<(), &'static str
         // In a cluster the masters vote.
         return Err("ERR PSYNC FAILOVER is not for a cluster.");
     }
-    follow_nobody(ctx);
+    unset_master(ctx);
     ctx.state.config.replicaof = None;
     ctx.out.log(Level::Notice, || "MASTER MODE enabled (failover request)".into());
     Ok(())
@@ -147,7 +147,7 @@ pub(crate) fn take_over(ctx: &mut Ctx<'_>, id: &[u8]) -> Result<(), &'static str
 
 fn clear(ctx: &mut Ctx<'_>) -> Option<Failover> {
     let failover = ctx.state.repl.failover.take()?;
-    ctx.state.repl.quiet = false;
+    ctx.state.repl.is_stream_paused = false;
     ctx.state.pauses.unpause(Purpose::Failover);
     Some(failover)
 }

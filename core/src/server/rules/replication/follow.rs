@@ -1,8 +1,8 @@
-//! Changing roles: this node becomes a replica, of another master, or a master.
+//! Role changes: becoming a replica, switching masters, and becoming a master.
 //!
-//! Spec: Redis replication ids. A promoted replica starts a new history and keeps the old one as
-//! its second id, so that replicas of its former master can go on with it. A demoted master asks
-//! its new master to go on from its own history: the two are often the same.
+//! Spec: Redis replication IDs. A promoted replica starts a new history and keeps the old ID as its
+//! secondary ID, so that its former siblings can resync partially. A demoted master requests a
+//! partial resync with its own ID, which the new master often shares.
 
 use alloc::{string::String, vec::Vec};
 
@@ -18,7 +18,7 @@ use crate::{
     time::Instant,
 };
 
-/// A server outside of a cluster starts: it follows the master of its `replicaof` directive.
+/// Applies the `replicaof` directive when a standalone server starts.
 pub(crate) fn start(ctx: &mut Ctx<'_>) {
     if ctx.state.config.cluster_enabled {
         return;
@@ -27,21 +27,21 @@ pub(crate) fn start(ctx: &mut Ctx<'_>) {
     let master = Target::new(host, *port);
     ctx.state.repl.is_replica = true;
     become_replica(ctx);
-    // Dialled later: the data come from disk first.
+    // Connect later, after the dataset has been loaded from disk.
     ctx.state.repl.upstream = Some(Upstream::new(master, ctx.now.mono));
     ctx.state.repl.due = Some(ctx.now.mono);
 }
 
-/// This node follows the master at `master` from now on; nothing changes if it does already.
+/// Makes this node a replica of `master`, unless it is one already.
 pub(crate) fn follow(ctx: &mut Ctx<'_>, master: impl Into<Target>) {
     let master = master.into();
     let now = ctx.now.mono;
     ctx.state.repl.is_replica = true;
     let down_since = match ctx.state.repl.upstream.as_ref() {
-        Some(up) if up.master == master => return,
+        Some(upstream) if upstream.master == master => return,
         Some(_) => {
-            let_go(ctx);
-            ctx.state.repl.upstream.as_ref().and_then(|up| up.down_since)
+            disconnect_master(ctx);
+            ctx.state.repl.upstream.as_ref().and_then(|upstream| upstream.down_since)
         }
         None => {
             become_replica(ctx);
@@ -49,31 +49,31 @@ pub(crate) fn follow(ctx: &mut Ctx<'_>, master: impl Into<Target>) {
         }
     };
     let repl = &mut ctx.state.repl;
-    let mut up = Upstream::new(master.clone(), now);
-    up.down_since = down_since;
-    repl.upstream = Some(up);
+    let mut upstream = Upstream::new(master.clone(), now);
+    upstream.down_since = down_since;
+    repl.upstream = Some(upstream);
     repl.due = Some(now.plus_ms(1000));
     ctx.out.log(Level::Notice, || alloc::format!("Connecting to MASTER {master}"));
     dial(ctx);
 }
 
-/// This node is a master from now on; nothing changes if it is one already.
-pub(crate) fn follow_nobody(ctx: &mut Ctx<'_>) {
+/// Makes this node a master, unless it is one already.
+pub(crate) fn unset_master(ctx: &mut Ctx<'_>) {
     ctx.state.repl.is_replica = false;
     if !ctx.state.repl.has_master() {
         return;
     }
-    let_go(ctx);
+    disconnect_master(ctx);
     let repl = &mut ctx.state.repl;
     repl.upstream = None;
     if repl.resumable {
         repl.resumable = false;
-        discarded(ctx);
+        log_cached_master_discarded(ctx);
     }
     let repl = &mut ctx.state.repl;
     let old = repl.id;
-    repl.shift(ReplId::random(&mut ctx.state.rng));
-    repl.own_keys.clear();
+    repl.shift_id(ReplId::random(&mut ctx.state.rng));
+    repl.local_expires.clear();
     // The first write repeats SELECT: new replicas may have missed it.
     repl.selected = None;
     let (new, end) = (repl.id, repl.offset + 1);
@@ -83,29 +83,29 @@ pub(crate) fn follow_nobody(ctx: &mut Ctx<'_>) {
              replication ID is {new}"
         )
     });
-    drop_replicas(ctx);
+    disconnect_replicas(ctx);
     let repl = &mut ctx.state.repl;
     repl.alone_since = Some(ctx.now.mono);
     repl.due = Some(ctx.now.mono.plus_ms(1000));
 }
 
-/// A working or half-made link is gone, or has to go; `Some` reason hangs it up.
+/// Resets the link to the master. With a `hangup` reason, also closes the connection.
 ///
-/// A link that worked is dialled again at once, others in the next second.
-pub(crate) fn lost(ctx: &mut Ctx<'_>, hangup: Option<HangupReason>) {
+/// An established link is dialled again immediately, any other by the next cron run.
+pub(crate) fn reset_master_link(ctx: &mut Ctx<'_>, hangup: Option<HangupReason>) {
     let repl = &mut ctx.state.repl;
-    let Some(up) = &mut repl.upstream else { return };
-    let worked = up.is_up();
-    let master = up.master.clone();
-    let link = up.disconnect(ctx.now.mono);
+    let Some(upstream) = &mut repl.upstream else { return };
+    let was_up = upstream.is_up();
+    let master = upstream.master.clone();
+    let link = upstream.disconnect(ctx.now.mono);
     repl.queued = None;
-    if let (Some(link), Some(why)) = (link, hangup) {
-        ctx.out.push(Effect::Hangup { link, why });
+    if let (Some(link), Some(reason)) = (link, hangup) {
+        ctx.out.push(Effect::Hangup { link, why: reason });
     }
-    if !worked {
+    if !was_up {
         return;
     }
-    lost_lines(ctx);
+    log_master_lost(ctx);
     if hangup != Some(HangupReason::Protocol) {
         ctx.out.log(Level::Notice, || alloc::format!("Reconnecting to MASTER {master}"));
         dial(ctx);
@@ -115,46 +115,47 @@ pub(crate) fn lost(ctx: &mut Ctx<'_>, hangup: Option<HangupReason>) {
 /// Dials the master.
 pub(super) fn dial(ctx: &mut Ctx<'_>) {
     let repl = &mut ctx.state.repl;
-    let link = repl.fresh_link();
-    let Some(up) = &mut repl.upstream else { return };
-    up.link = Some(link);
-    up.phase = Phase::Dialling;
-    up.last_io = ctx.now.mono;
-    let to = up.master.clone();
+    let link = repl.next_link_id();
+    let Some(upstream) = &mut repl.upstream else { return };
+    upstream.link = Some(link);
+    upstream.phase = Phase::Dialling;
+    upstream.last_io = ctx.now.mono;
+    let to = upstream.master.clone();
     ctx.out.push(Effect::dial(link, to, Purpose::Replication));
     ctx.out.log(Level::Notice, || "MASTER <-> REPLICA sync started".into());
 }
 
-/// Drops all replicas, so that they ask again: this node's history has changed.
-pub(crate) fn drop_replicas(ctx: &mut Ctx<'_>) {
-    let all: Vec<ClientId> = ctx.state.repl.replicas.iter().map(|replica| replica.client).collect();
-    for client in all {
+/// Disconnects all replicas, so that they resync and learn the new replication ID.
+pub(crate) fn disconnect_replicas(ctx: &mut Ctx<'_>) {
+    let replicas: Vec<ClientId> =
+        ctx.state.repl.replicas.iter().map(|replica| replica.client).collect();
+    for client in replicas {
         clients::close(ctx, client);
     }
 }
 
 /// Logs that the cached history is no longer used.
-pub(crate) fn discarded(ctx: &mut Ctx<'_>) {
+pub(crate) fn log_cached_master_discarded(ctx: &mut Ctx<'_>) {
     let line: fn() -> String = || "Discarding previously cached master state.".into();
     ctx.out.log(Level::Notice, line);
 }
 
-/// Hangs up on the master without dialling again.
-fn let_go(ctx: &mut Ctx<'_>) {
+/// Disconnects from the master without reconnecting.
+fn disconnect_master(ctx: &mut Ctx<'_>) {
     let repl = &mut ctx.state.repl;
-    let Some(up) = &mut repl.upstream else { return };
-    let worked = up.is_up();
-    let link = up.disconnect(ctx.now.mono);
+    let Some(upstream) = &mut repl.upstream else { return };
+    let was_up = upstream.is_up();
+    let link = upstream.disconnect(ctx.now.mono);
     repl.queued = None;
     if let Some(link) = link {
         ctx.out.push(Effect::Hangup { link, why: HangupReason::Unneeded });
     }
-    if worked {
-        lost_lines(ctx);
+    if was_up {
+        log_master_lost(ctx);
     }
 }
 
-fn lost_lines(ctx: &mut Ctx<'_>) {
+fn log_master_lost(ctx: &mut Ctx<'_>) {
     ctx.out.log(Level::Warning, || "Connection with master lost.".into());
     if ctx.state.repl.resumable {
         ctx.out.log(Level::Notice, || "Caching the disconnected master state.".into());
@@ -164,7 +165,8 @@ fn lost_lines(ctx: &mut Ctx<'_>) {
 /// A master becomes a replica: it keeps data, id and offset for a partial resync.
 fn become_replica(ctx: &mut Ctx<'_>) {
     let waiters = ctx.state.repl.waiters.take_all().into_iter().map(|waiter| waiter.client);
-    // Those that stay blocked here are redirected at the end of the turn, since their slots are gone.
+    // Clients that stay blocked are redirected at the end of the turn, since their slots have
+    // moved.
     let config = &ctx.state.config;
     let redirects = config.cluster_enabled && config.like.redirects_blocked_clients();
     let on_keys = ctx.state.blocked.iter().map(|(client, _)| client).filter(|_| !redirects);
@@ -180,7 +182,7 @@ fn become_replica(ctx: &mut Ctx<'_>) {
         repl.id = ReplId::random(&mut ctx.state.rng);
     }
     repl.resumable = true;
-    repl.written.clear();
+    repl.write_offsets.clear();
     repl.alone_since = None;
     repl.pinged_at = Instant::NEVER;
     repl.ensure_backlog(&ctx.state.config);

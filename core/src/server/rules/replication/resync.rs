@@ -1,4 +1,4 @@
-//! A replica asks for the stream: from its offset if possible, else from the start.
+//! The master's side of PSYNC and SYNC: chooses between a partial and a full resync.
 //!
 //! Spec: Redis replication, PSYNC. How the whole dataset is sent is in [`super::snapshot`].
 
@@ -17,74 +17,74 @@ use crate::{
     },
 };
 
-/// How a replica asked.
+/// A replica's synchronization request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Request {
-    /// The old way: a snapshot without a first line, and no acknowledgements afterwards.
+pub(crate) enum SyncRequest {
+    /// Legacy SYNC: no `+FULLRESYNC` line, and no ACKs afterwards.
     Sync,
     /// `PSYNC <id> <offset>`; `?` asks for a snapshot in any case.
     Psync {
-        /// The id as it came.
+        /// The replication ID as received.
         id: String,
         /// The first byte wanted.
         offset: i64,
     },
 }
 
-/// Why it cannot be served.
+/// Why a synchronization request is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Refusal {
-    /// It is a replica already: Redis sends no reply.
-    Already,
-    /// This node is a replica itself, and not in step with its master.
+pub(crate) enum SyncError {
+    /// The client is already a replica. Redis sends no reply.
+    AlreadyReplica,
+    /// This node is a replica whose master link is down.
     NoMasterLink,
-    /// This master is handing its role over.
-    FailsOver,
+    /// A FAILOVER is in progress.
+    FailoverInProgress,
 }
 
 /// Attaches `client` as a replica.
 pub(crate) fn attach(
     ctx: &mut Ctx<'_>,
     client: ClientId,
-    request: &Request,
-) -> Result<(), Refusal> {
+    request: &SyncRequest,
+) -> Result<(), SyncError> {
     let repl = &ctx.state.repl;
     if repl.replicas.contains(client) {
-        return Err(Refusal::Already);
+        return Err(SyncError::AlreadyReplica);
     }
     if repl.failover.is_some() {
-        return Err(Refusal::FailsOver);
+        return Err(SyncError::FailoverInProgress);
     }
     if repl.has_master() && !repl.link_is_up() {
-        return Err(Refusal::NoMasterLink);
+        return Err(SyncError::NoMasterLink);
     }
-    let said = repl.introductions.get(&client).cloned().unwrap_or_default();
-    let name = name_of(ctx, client, &said);
+    let replconf = repl.replconf.get(&client).cloned().unwrap_or_default();
+    let name = replica_name(ctx, client, &replconf);
     ctx.out.log(Level::Notice, || alloc::format!("Replica {name} asks for synchronization"));
 
-    let how = judge_request(ctx, request, &name);
+    let resync = judge_request(ctx, request, &name);
     let port = name.port;
-    let stage = match how {
+    let stage = match resync {
         Resync::Partial { from, .. } => {
-            let bytes = partial(ctx, from, said.psync2, &name);
+            let bytes = partial_resync(ctx, from, replconf.psync2, &name);
             ctx.out.push(Effect::Reply { client, bytes });
             Stage::Online
         }
         Resync::FullAsked | Resync::FullOtherHistory | Resync::FullOutsideBacklog { .. } => {
-            full(ctx, client, request, said.eof)
+            full_resync(ctx, client, request, replconf.eof)
         }
     };
-    if said.rdb_only {
+    if replconf.rdb_only {
         return Ok(());
     }
     let now = ctx.now.mono;
     let repl = &mut ctx.state.repl;
-    let acks = matches!(request, Request::Psync { .. });
+    let sends_acks = matches!(request, SyncRequest::Psync { .. });
     repl.replicas.attach(Replica {
         client,
         name,
-        acks,
-        next: repl.offset + 1,
+        sends_acks,
+        next_offset: repl.offset + 1,
         acked: 0,
         acked_at: now,
         stage,
@@ -97,20 +97,20 @@ pub(crate) fn attach(
     if let Some(session) = ctx.state.sessions.get_mut(&client) {
         session.is_replica = true;
     }
-    ctx.out.because(Reason::Synced { replica_port: port, how });
+    ctx.out.because(Reason::Synced { replica_port: port, how: resync });
     Ok(())
 }
 
-fn name_of(ctx: &Ctx<'_>, client: ClientId, said: &ReplconfInfo) -> ReplicaName {
+fn replica_name(ctx: &Ctx<'_>, client: ClientId, replconf: &ReplconfInfo) -> ReplicaName {
     let session = ctx.state.sessions.get(&client);
     let socket = session.and_then(|session| session.remote);
-    let ip = said.ip.clone().or_else(|| socket.map(|addr| alloc::format!("{}", addr.ip)));
-    ReplicaName { ip: ip.unwrap_or_default(), port: said.port, client: client.0 }
+    let ip = replconf.ip.clone().or_else(|| socket.map(|addr| alloc::format!("{}", addr.ip)));
+    ReplicaName { ip: ip.unwrap_or_default(), port: replconf.port, client: client.0 }
 }
 
-/// May a replica go on from `offset` of history `id`? Judged by the numbers alone.
+/// Decides whether a replica can resume from `offset` in the history `id`.
 ///
-/// A blank replica asks for byte 1 of its own random history; that matches neither id here.
+/// A new replica requests offset 1 of its own random ID, which matches neither ID here.
 fn judge(repl: &Repl, id: Option<ReplId>, offset: u64) -> Resync {
     let Some(id) = id else { return Resync::FullAsked };
     let known = id != ReplId::NONE
@@ -119,30 +119,30 @@ fn judge(repl: &Repl, id: Option<ReplId>, offset: u64) -> Resync {
         return Resync::FullOtherHistory;
     }
     match &repl.backlog {
-        Some(log) if (log.first()..=log.end()).contains(&offset) => {
-            Resync::Partial { from: offset, bytes: log.end() - offset }
+        Some(backlog) if (backlog.first()..=backlog.end()).contains(&offset) => {
+            Resync::Partial { from: offset, bytes: backlog.end() - offset }
         }
-        Some(log) => {
-            Resync::FullOutsideBacklog { asked: offset, first: log.first(), len: log.len() }
+        Some(backlog) => {
+            Resync::FullOutsideBacklog { asked: offset, first: backlog.first(), len: backlog.len() }
         }
         None => Resync::FullOutsideBacklog { asked: offset, first: 0, len: 0 },
     }
 }
 
-/// Which way, with a log line if not from its offset.
-fn judge_request(ctx: &mut Ctx<'_>, request: &Request, name: &ReplicaName) -> Resync {
-    let Request::Psync { id, offset } = request else { return Resync::FullAsked };
+/// Chooses the kind of resync, and logs the reason for a full one.
+fn judge_request(ctx: &mut Ctx<'_>, request: &SyncRequest, name: &ReplicaName) -> Resync {
+    let SyncRequest::Psync { id, offset } = request else { return Resync::FullAsked };
     if id.starts_with('?') {
         let line = || alloc::format!("Full resync requested by replica {name}");
         ctx.out.log(Level::Notice, line);
         return Resync::FullAsked;
     }
     let repl = &ctx.state.repl;
-    // An invalid id is a foreign history too.
+    // Treat an invalid ID as a mismatch.
     let history = Some(ReplId::from_bytes(id.as_bytes()).unwrap_or(ReplId::NONE));
-    let how = judge(repl, history, u64::try_from(*offset).unwrap_or(0));
-    match how {
-        Resync::FullOtherHistory => log_foreign(ctx, id, *offset),
+    let resync = judge(repl, history, u64::try_from(*offset).unwrap_or(0));
+    match resync {
+        Resync::FullOtherHistory => log_id_mismatch(ctx, id, *offset),
         Resync::FullOutsideBacklog { .. } => {
             ctx.out.log(Level::Notice, || {
                 alloc::format!(
@@ -161,12 +161,12 @@ fn judge_request(ctx: &mut Ctx<'_>, request: &Request, name: &ReplicaName) -> Re
         }
         Resync::Partial { .. } | Resync::FullAsked => {}
     }
-    how
+    resync
 }
 
-fn log_foreign(ctx: &mut Ctx<'_>, asked: &str, offset: i64) {
-    let Repl { id, before, .. } = &ctx.state.repl;
-    ctx.out.log(Level::Notice, || match before {
+fn log_id_mismatch(ctx: &mut Ctx<'_>, asked: &str, offset: i64) {
+    let Repl { id, before: secondary, .. } = &ctx.state.repl;
+    ctx.out.log(Level::Notice, || match secondary {
         Some((old, end)) if old.as_str() == asked => alloc::format!(
             "Partial resynchronization not accepted: Requested offset for second ID was {offset}, \
              but I can reply up to {end}"
@@ -174,13 +174,13 @@ fn log_foreign(ctx: &mut Ctx<'_>, asked: &str, offset: i64) {
         _ => alloc::format!(
             "Partial resynchronization not accepted: Replication ID mismatch (Replica asked for \
              '{asked}', my replication IDs are '{id}' and '{}')",
-            before.map_or(ReplId::NONE, |(id, _)| id)
+            secondary.map_or(ReplId::NONE, |(id, _)| id)
         ),
     });
 }
 
-/// `+CONTINUE` and what it missed.
-fn partial(ctx: &mut Ctx<'_>, from: u64, psync2: bool, name: &ReplicaName) -> Vec<u8> {
+/// Builds `+CONTINUE`, followed by the bytes that the replica missed.
+fn partial_resync(ctx: &mut Ctx<'_>, from: u64, psync2: bool, name: &ReplicaName) -> Vec<u8> {
     let repl = &ctx.state.repl;
     let mut bytes = if psync2 {
         alloc::format!("+CONTINUE {}\r\n", repl.id).into_bytes()
@@ -188,8 +188,8 @@ fn partial(ctx: &mut Ctx<'_>, from: u64, psync2: bool, name: &ReplicaName) -> Ve
         b"+CONTINUE\r\n".to_vec()
     };
     let head = bytes.len();
-    if let Some(log) = &repl.backlog {
-        log.copy_from(from, &mut bytes);
+    if let Some(backlog) = &repl.backlog {
+        backlog.copy_from(from, &mut bytes);
     }
     let sent = bytes.len() - head;
     ctx.state.stats.sync_partial_ok += 1;
@@ -202,16 +202,21 @@ fn partial(ctx: &mut Ctx<'_>, from: u64, psync2: bool, name: &ReplicaName) -> Ve
     bytes
 }
 
-/// `+FULLRESYNC` and everything.
-fn full(ctx: &mut Ctx<'_>, client: ClientId, request: &Request, finds_marks: bool) -> Stage {
-    if matches!(request, Request::Psync { id, .. } if !id.starts_with('?')) {
+/// Sends `+FULLRESYNC` and a snapshot.
+fn full_resync(
+    ctx: &mut Ctx<'_>,
+    client: ClientId,
+    request: &SyncRequest,
+    supports_eof: bool,
+) -> Stage {
+    if matches!(request, SyncRequest::Psync { id, .. } if !id.starts_with('?')) {
         ctx.state.stats.sync_partial_err += 1;
     }
     ctx.state.stats.sync_full += 1;
     if ctx.state.repl.backlog.is_none() {
-        first_backlog(ctx);
+        create_backlog(ctx);
     }
-    let framing = snapshot::framing(ctx, finds_marks);
+    let framing = snapshot::framing(ctx, supports_eof);
     let target = if framing == Framing::Sized { "disk" } else { "replicas sockets" };
     ctx.out.log(Level::Notice, || alloc::format!("Starting BGSAVE for SYNC with target: {target}"));
     let dataset = persistence::freeze(ctx);
@@ -219,19 +224,19 @@ fn full(ctx: &mut Ctx<'_>, client: ClientId, request: &Request, finds_marks: boo
     // The stream repeats SELECT: the replica has not seen it.
     repl.selected = None;
     let head = match request {
-        Request::Psync { .. } => {
+        SyncRequest::Psync { .. } => {
             alloc::format!("+FULLRESYNC {} {}\r\n", repl.id, repl.offset).into_bytes()
         }
-        Request::Sync => Vec::new(),
+        SyncRequest::Sync => Vec::new(),
     };
-    let stage = snapshot::begin(&framing);
+    let stage = snapshot::initial_stage(&framing);
     ctx.out.push(Effect::Snapshot { client, head, dataset, framing });
     stage
 }
 
-/// The first replica of a master: from here on its stream counts. Its former history, in which
-/// nothing was counted, must not be taken for this one.
-fn first_backlog(ctx: &mut Ctx<'_>) {
+/// Creates the backlog for a master's first replica. The replication ID changes, because earlier
+/// writes did not advance the offset.
+fn create_backlog(ctx: &mut Ctx<'_>) {
     let repl = &mut ctx.state.repl;
     repl.id = ReplId::random(&mut ctx.state.rng);
     repl.before = None;
@@ -246,9 +251,9 @@ fn first_backlog(ctx: &mut Ctx<'_>) {
 }
 
 /// Parses the arguments of PSYNC; `None` if the offset is not a number.
-pub(crate) fn psync_request(id: &[u8], offset: &[u8]) -> Option<Request> {
+pub(crate) fn parse_psync(id: &[u8], offset: &[u8]) -> Option<SyncRequest> {
     let offset = resp::parse_i64(offset)?;
-    Some(Request::Psync { id: String::from_utf8_lossy(id).into_owned(), offset })
+    Some(SyncRequest::Psync { id: String::from_utf8_lossy(id).into_owned(), offset })
 }
 
 #[cfg(test)]
@@ -274,7 +279,7 @@ mod tests {
 
         repl.offset = 100;
         repl.restart_backlog(&Config::default());
-        repl.produce(&[0; 50]);
+        repl.append(&[0; 50]);
         assert_eq!(repl.offset, 150);
         assert_eq!(ask(&repl, repl.id, 101), Resync::Partial { from: 101, bytes: 50 });
         assert_eq!(ask(&repl, repl.id, 151), Resync::Partial { from: 151, bytes: 0 });
@@ -282,14 +287,14 @@ mod tests {
             let outside = Resync::FullOutsideBacklog { asked, first: 101, len: 50 };
             assert_eq!(ask(&repl, repl.id, asked), outside);
         }
-        // A blank replica asks with its own id; 40 zeros stand for no history at all.
+        // A new replica sends its own ID, and the null ID never matches.
         assert_eq!(ask(&repl, id(b'b'), 1), Resync::FullOtherHistory);
         assert_eq!(ask(&repl, ReplId::NONE, 101), Resync::FullOtherHistory);
 
         // After a promotion the old history is good up to the byte after the switch.
         let old = repl.id;
-        repl.shift(id(b'c'));
-        repl.produce(&[0; 10]);
+        repl.shift_id(id(b'c'));
+        repl.append(&[0; 10]);
         assert_eq!(repl.before, Some((old, 151)));
         assert_eq!(ask(&repl, old, 151), Resync::Partial { from: 151, bytes: 10 });
         assert_eq!(ask(&repl, old, 152), Resync::FullOtherHistory);

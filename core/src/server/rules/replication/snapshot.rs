@@ -1,12 +1,12 @@
-//! A replica gets the whole dataset: how it is put on the wire, and what waits until it is there.
+//! Sends a snapshot to a replica during a full resync.
 //!
-//! The driver makes and sends the snapshot beside its loop. The stream goes on meanwhile; what is
-//! new in it waits with the replica, within `client-output-buffer-limit replica`.
+//! The driver serializes and sends the snapshot in the background. New stream bytes are buffered
+//! per replica, up to `client-output-buffer-limit replica`.
 //!
-//! Spec: Redis replication, diskless form. Without a length the snapshot ends at a mark, and the
-//! replica would read bytes right after it as a part of it: so nothing follows before its first
-//! ACK. Differs from Redis: there is no child process and no wait for further replicas
-//! (`repl-diskless-sync-delay`), because a snapshot costs neither a copy of the memory nor a pause.
+//! Spec: Redis replication, diskless form. A snapshot without a length ends with an EOF marker. The
+//! replica would miss the marker if more bytes followed, so nothing is sent before its first ACK.
+//! Differs from Redis: there is no child process and no wait for further replicas
+//! (`repl-diskless-sync-delay`), because a snapshot needs neither a copy of the memory nor a pause.
 
 use alloc::{format, string::String, vec::Vec};
 
@@ -21,24 +21,24 @@ use crate::{
     },
 };
 
-/// How the dataset goes to a client.
-pub(super) fn framing(ctx: &Ctx<'_>, finds_marks: bool) -> Framing {
-    if !(ctx.state.config.repl_diskless_sync && finds_marks) {
+/// Chooses between a length prefix and an EOF marker.
+pub(super) fn framing(ctx: &Ctx<'_>, supports_eof: bool) -> Framing {
+    if !(ctx.state.config.repl_diskless_sync && supports_eof) {
         return Framing::Sized;
     }
     // Clients cannot guess the mark; a clone keeps other random draws unchanged.
-    let mut dice = ctx.state.rng.clone();
-    let drawn = [(); 4].map(|()| dice.u64().to_le_bytes());
-    Framing::Marked(format!("{}", Sha::of(drawn.as_flattened())))
+    let mut rng = ctx.state.rng.clone();
+    let random = [(); 4].map(|()| rng.u64().to_le_bytes());
+    Framing::Marked(format!("{}", Sha::of(random.as_flattened())))
 }
 
 /// The stage of a replica whose snapshot begins.
-pub(super) const fn begin(framing: &Framing) -> Stage {
+pub(super) const fn initial_stage(framing: &Framing) -> Stage {
     let until_ack = matches!(framing, Framing::Marked(_));
-    Stage::Receiving { held: Vec::new(), until_ack, is_sent: false }
+    Stage::Receiving { buffered: Vec::new(), until_ack, is_sent: false }
 }
 
-/// All of a snapshot is given to the connection.
+/// Handles the driver's report that the whole snapshot was sent.
 pub(crate) fn sent(ctx: &mut Ctx<'_>, client: ClientId) {
     let now = ctx.now.mono;
     let Some(replica) = find(ctx, client) else { return };
@@ -57,24 +57,24 @@ pub(crate) fn sent(ctx: &mut Ctx<'_>, client: ClientId) {
     });
 }
 
-/// An ACK came: a replica that had to find the end of its snapshot has found it.
-pub(super) fn acknowledged(ctx: &mut Ctx<'_>, client: ClientId) {
-    let waits = |replica: &mut Replica| {
+/// Puts a replica online on its first ACK after a diskless transfer.
+pub(super) fn on_ack(ctx: &mut Ctx<'_>, client: ClientId) {
+    let awaits_ack = |replica: &mut Replica| {
         matches!(replica.stage, Stage::Receiving { until_ack: true, is_sent: true, .. })
     };
-    if find(ctx, client).is_some_and(waits) {
+    if find(ctx, client).is_some_and(awaits_ack) {
         put_online(ctx, client);
     }
 }
 
-/// From here on it gets the stream, and first what has waited.
+/// Sends the buffered bytes and starts streaming.
 fn put_online(ctx: &mut Ctx<'_>, client: ClientId) {
     let now = ctx.now.mono;
     let Some(replica) = find(ctx, client) else { return };
     replica.acked_at = now;
     let name = replica.name.clone();
     let stage = core::mem::replace(&mut replica.stage, Stage::Online);
-    if let Stage::Receiving { held: bytes, .. } = stage
+    if let Stage::Receiving { buffered: bytes, .. } = stage
         && !bytes.is_empty()
     {
         ctx.out.push(Effect::Reply { client, bytes });
@@ -87,15 +87,15 @@ fn find<'c>(ctx: &'c mut Ctx<'_>, client: ClientId) -> Option<&'c mut Replica> {
     ctx.state.repl.replicas.iter_mut().find(|replica| replica.client == client)
 }
 
-/// Drops replicas for which too many bytes wait.
+/// Disconnects replicas that exceed the hard output buffer limit.
 pub(super) fn drop_overflowing(ctx: &mut Ctx<'_>) {
     let [_, limit, _] = ctx.state.config.client_output_buffer_limit;
     if limit.hard == 0 {
         return;
     }
     let overflows = |replica: &&Replica| {
-        let Stage::Receiving { held, .. } = &replica.stage else { return false };
-        held.len() as u64 > limit.hard
+        let Stage::Receiving { buffered, .. } = &replica.stage else { return false };
+        buffered.len() as u64 > limit.hard
     };
     let over: Vec<(ClientId, String)> = ctx
         .state

@@ -1,4 +1,4 @@
-//! Each collection against a plain model, small and large.
+//! Compares each collection with a standard one, in both encodings.
 
 use alloc::{
     collections::{BTreeMap, BTreeSet, VecDeque},
@@ -12,11 +12,11 @@ use crate::server::store::{Digest, End, Hash, List, Set, Value, ZSet};
 
 fn digest(value: impl Into<Value>) -> u64 {
     let mut hash = Digest::new();
-    value.into().feed(&mut hash);
+    value.into().hash_into(&mut hash);
     hash.finish()
 }
 
-/// Few short names, some long ones.
+/// Mostly short names, with an occasional long one.
 fn name(k: u16) -> Vec<u8> {
     match k % 50 {
         0 => format!("{k}-{}", "long".repeat(20)).into_bytes(),
@@ -24,8 +24,8 @@ fn name(k: u16) -> Vec<u8> {
     }
 }
 
-/// Every cursor of a scan until it ends.
-fn scanned(mut step: impl FnMut(u64) -> u64) {
+/// Runs a scan to its end.
+fn scan_to_end(mut step: impl FnMut(u64) -> u64) {
     let mut cursor = 0;
     for _ in 0..10_000 {
         cursor = step(cursor);
@@ -40,7 +40,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(32))]
 
     #[test]
-    fn a_hash_is_a_map(
+    fn hash_behaves_like_a_map(
         span in prop_oneof![1..20u16, 1..2000u16],
         ops in proptest::collection::vec((0..4u8, any::<u16>(), any::<u16>()), 0..2500),
     ) {
@@ -59,15 +59,15 @@ proptest! {
             prop_assert_eq!(hash.len(), model.len());
         }
         prop_assert_eq!(hash.encoding(), if was_large { "hashtable" } else { "listpack" });
-        let held: BTreeMap<Vec<u8>, Vec<u8>> =
+        let contents: BTreeMap<Vec<u8>, Vec<u8>> =
             hash.iter().map(|(f, v)| (f.to_vec(), v.to_vec())).collect();
-        prop_assert_eq!(&held, &model);
+        prop_assert_eq!(&contents, &model);
         prop_assert_eq!(hash.iter().count(), model.len());
         for (at, pair) in hash.iter().enumerate() {
-            prop_assert_eq!(hash.at(at), Some(pair));
+            prop_assert_eq!(hash.get_index(at), Some(pair));
         }
         let mut seen = BTreeSet::new();
-        scanned(|cursor| hash.scan(cursor, 7, |field, _| { seen.insert(field.to_vec()); }));
+        scan_to_end(|cursor| hash.scan(cursor, 7, |field, _| { seen.insert(field.to_vec()); }));
         prop_assert_eq!(seen.len(), model.len());
         let mut again = Hash::default();
         model.iter().for_each(|(field, value)| { again.insert(field, value); });
@@ -75,7 +75,7 @@ proptest! {
     }
 
     #[test]
-    fn a_set_is_a_set(
+    fn set_behaves_like_a_btree_set(
         numbers in any::<bool>(),
         span in prop_oneof![1..20u16, 1..2000u16],
         ops in proptest::collection::vec((0..4u8, any::<u16>()), 0..2500),
@@ -95,14 +95,14 @@ proptest! {
             prop_assert_eq!(set.len(), model.len());
         }
         prop_assert_eq!(set.encoding(), if was_large { "hashtable" } else { "intset" });
-        let held: BTreeSet<Vec<u8>> = set.iter().map(|member| member.to_vec()).collect();
-        prop_assert_eq!(&held, &model);
+        let contents: BTreeSet<Vec<u8>> = set.iter().map(|member| member.to_vec()).collect();
+        prop_assert_eq!(&contents, &model);
         for (at, member) in set.iter().enumerate() {
-            let found = set.at(at).map(|member| member.to_vec());
+            let found = set.get_index(at).map(|member| member.to_vec());
             prop_assert_eq!(found.as_deref(), Some(&*member));
         }
         let mut seen = BTreeSet::new();
-        scanned(|cursor| set.scan(cursor, 7, |member| { seen.insert(member.to_vec()); }));
+        scan_to_end(|cursor| set.scan(cursor, 7, |member| { seen.insert(member.to_vec()); }));
         prop_assert_eq!(&seen, &model);
         let mut again = Set::default();
         model.iter().for_each(|member| { again.insert(member); });
@@ -110,7 +110,7 @@ proptest! {
     }
 
     #[test]
-    fn a_list_is_a_deque(
+    fn list_behaves_like_a_deque(
         big in any::<bool>(),
         ops in proptest::collection::vec((0..12u8, any::<u16>(), 0..9u8), 0..600),
     ) {
@@ -149,16 +149,16 @@ proptest! {
                 }
                 10 => {
                     let (end, max) = if at % 2 == 0 { (End::Head, 2) } else { (End::Tail, 3) };
-                    let gone = list.remove(&item, max, end);
-                    let mut places: Vec<usize> =
+                    let removed = list.remove(&item, max, end);
+                    let mut indexes: Vec<usize> =
                         (0..model.len()).filter(|at| model[*at] == item).collect();
                     if end == End::Tail {
-                        places.reverse();
+                        indexes.reverse();
                     }
-                    places.truncate(max);
-                    places.sort_unstable();
-                    prop_assert_eq!(gone, places.len());
-                    for at in places.into_iter().rev() {
+                    indexes.truncate(max);
+                    indexes.sort_unstable();
+                    prop_assert_eq!(removed, indexes.len());
+                    for at in indexes.into_iter().rev() {
                         model.remove(at);
                     }
                 }
@@ -217,7 +217,7 @@ proptest! {
         let below = sorted.iter().filter(|(score, _)| *score < 2.0).count();
         prop_assert_eq!(zset.count_before(|_, score| score < 2.0), below);
         let mut seen = BTreeSet::new();
-        scanned(|cursor| zset.scan(cursor, 7, |member, _| { seen.insert(member.to_vec()); }));
+        scan_to_end(|cursor| zset.scan(cursor, 7, |member, _| { seen.insert(member.to_vec()); }));
         prop_assert_eq!(seen.len(), model.len());
         let mut again = ZSet::default();
         model.iter().for_each(|(member, score)| { again.insert(member, *score); });
@@ -227,7 +227,7 @@ proptest! {
 }
 
 #[test]
-fn zero_has_one_place_whatever_its_sign() {
+fn positive_and_negative_zero_sort_equally() {
     let mut zset = ZSet::default();
     zset.insert(b"a", -0.0);
     assert!(zset.score(b"a").unwrap().is_sign_positive(), "a packed zero has no sign");
@@ -242,18 +242,18 @@ fn zero_has_one_place_whatever_its_sign() {
 }
 
 #[test]
-fn a_clone_keeps_what_it_had() {
+fn clones_are_independent() {
     let mut hash = Hash::default();
     hash.insert(b"f", b"v");
     let value = Value::from(hash);
     let mut copy = value.clone();
-    if let Value::Hash(held) = &mut copy {
-        alloc::sync::Arc::make_mut(held).insert(b"g", b"w");
+    if let Value::Hash(contents) = &mut copy {
+        alloc::sync::Arc::make_mut(contents).insert(b"g", b"w");
     }
-    assert_eq!(digest_len(&value), 1);
-    assert_eq!(digest_len(&copy), 2);
+    assert_eq!(hash_len(&value), 1);
+    assert_eq!(hash_len(&copy), 2);
 }
 
-fn digest_len(value: &Value) -> usize {
-    if let Value::Hash(held) = value { held.len() } else { 0 }
+fn hash_len(value: &Value) -> usize {
+    if let Value::Hash(contents) = value { contents.len() } else { 0 }
 }

@@ -1,4 +1,4 @@
-//! The keyspace against a sorted map, and the promises of SCAN and of digests.
+//! Compares the keyspace with a `BTreeMap`, and checks the guarantees of SCAN and digests.
 
 mod collections;
 
@@ -46,15 +46,15 @@ fn name(k: u8) -> Vec<u8> {
 
 type Model = BTreeMap<Vec<u8>, (Vec<u8>, Option<UnixMillis>)>;
 
-fn same(store: &Keyspace, model: &Model) {
-    let held: Model = store
+fn assert_matches_model(store: &Keyspace, model: &Model) {
+    let contents: Model = store
         .iter()
         .filter_map(|(key, value, expire)| {
             let Value::Str(text) = value else { return None };
             Some((key.to_vec(), (text.view(&mut itoa::Buffer::new()).to_vec(), expire)))
         })
         .collect();
-    assert_eq!(&held, model);
+    assert_eq!(&contents, model);
     assert_eq!(store.len(), model.len());
     assert_eq!(store.is_empty(), model.is_empty());
     let counted: usize = store.slots_with_keys().map(|slot| store.count_in_slot(slot)).sum();
@@ -72,7 +72,7 @@ fn same(store: &Keyspace, model: &Model) {
 
 proptest! {
     #[test]
-    fn it_is_a_map(ops in proptest::collection::vec(op(), 1..80)) {
+    fn behaves_like_a_map(ops in proptest::collection::vec(op(), 1..80)) {
         let (mut store, mut model, mut now) = (Keyspace::default(), Model::new(), UnixMillis(1000));
         for op in ops {
             match op {
@@ -86,28 +86,28 @@ proptest! {
                     let key = name(k);
                     let done = store.modify(key_slot(&key), &key, |value| {
                         let Value::Str(text) = value else { return };
-                        text.grow().push(b'x');
+                        text.make_mut().push(b'x');
                     });
-                    let there = model.get_mut(&key).map(|(text, _)| text.push(b'x'));
-                    prop_assert_eq!(done, there);
+                    let expected = model.get_mut(&key).map(|(text, _)| text.push(b'x'));
+                    prop_assert_eq!(done, expected);
                 }
                 Op::Remove(k) => {
                     let key = name(k);
-                    let gone = store.remove(key_slot(&key), &key).is_some();
-                    prop_assert_eq!(gone, model.remove(&key).is_some());
+                    let removed = store.remove(key_slot(&key), &key).is_some();
+                    prop_assert_eq!(removed, model.remove(&key).is_some());
                 }
                 Op::Expire(k, e) => {
                     let (key, expire) = (name(k), e.map(|e| UnixMillis(now.0 + e)));
                     let done = store.set_expiry(key_slot(&key), &key, expire);
-                    let there = model.get_mut(&key).map(|(_, at)| *at = expire).is_some();
-                    prop_assert_eq!(done, there);
+                    let expected = model.get_mut(&key).map(|(_, at)| *at = expire).is_some();
+                    prop_assert_eq!(done, expected);
                 }
                 Op::RemoveSlot(k) => {
                     let slot = key_slot(&name(k));
-                    let gone = store.remove_slot(slot);
+                    let removed = store.remove_slot(slot);
                     let before = model.len();
                     model.retain(|key, _| key_slot(key) != slot);
-                    prop_assert_eq!(gone, before - model.len());
+                    prop_assert_eq!(removed, before - model.len());
                 }
                 Op::Tick(ms) => {
                     now.0 += ms;
@@ -116,24 +116,23 @@ proptest! {
                         prop_assert_eq!(store.get(key_slot(key), key, now).is_none(), hidden);
                         prop_assert_eq!(store.is_expired(key_slot(key), key, now), hidden);
                     }
-                    let gone = store.expire_some(now, usize::MAX);
+                    let removed = store.expire_some(now, usize::MAX);
                     let before = model.len();
                     model.retain(|_, (_, expire)| expire.is_none_or(|at| at >= now));
-                    prop_assert_eq!(gone.len(), before - model.len());
+                    prop_assert_eq!(removed.len(), before - model.len());
                 }
                 Op::Clear => {
                     store.clear();
                     model.clear();
                 }
             }
-            same(&store, &model);
+            assert_matches_model(&store, &model);
         }
     }
 
-    /// A key that is there from the first to the last call is reported, whatever else comes and
-    /// goes meanwhile.
+    /// A key that exists throughout the scan is returned, despite concurrent inserts and removals.
     #[test]
-    fn a_scan_misses_nothing_that_stays(
+    fn scan_returns_every_key_that_is_never_removed(
         stay in proptest::collection::btree_set(0..200u8, 0..60),
         churn in proptest::collection::vec((any::<bool>(), 0..200u8), 0..200),
         count in 1..9usize,
@@ -167,18 +166,18 @@ proptest! {
     }
 
     #[test]
-    fn numbers_are_kept_only_if_they_print_back(text in "-?[0-9]{0,21}|[a-z+ ]{0,5}") {
-        let wanted = text.parse::<i64>().ok().filter(|n| alloc::format!("{n}") == text);
-        prop_assert_eq!(parse_i64(text.as_bytes()), wanted);
-        let kept = Str::new(text.as_bytes());
-        let mut room = itoa::Buffer::new();
-        prop_assert_eq!(kept.view(&mut room), text.as_bytes());
-        prop_assert_eq!(kept.len(), text.len());
+    fn only_canonical_integers_are_int_encoded(text in "-?[0-9]{0,21}|[a-z+ ]{0,5}") {
+        let expected = text.parse::<i64>().ok().filter(|n| alloc::format!("{n}") == text);
+        prop_assert_eq!(parse_i64(text.as_bytes()), expected);
+        let stored = Str::new(text.as_bytes());
+        let mut buf = itoa::Buffer::new();
+        prop_assert_eq!(stored.view(&mut buf), text.as_bytes());
+        prop_assert_eq!(stored.len(), text.len());
     }
 }
 
 #[test]
-fn limits_of_numbers() {
+fn integer_limits() {
     for n in [i64::MIN, i64::MIN + 1, -1, 0, 1, i64::MAX] {
         assert_eq!(parse_i64(alloc::format!("{n}").as_bytes()), Some(n));
     }
@@ -188,7 +187,7 @@ fn limits_of_numbers() {
 }
 
 #[test]
-fn a_digest_knows_content_and_nothing_else() {
+fn digest_depends_only_on_contents() {
     let mut one = Keyspace::default();
     let mut two = Keyspace::default();
     let keys = ["a", "b", "c", "{a}1", "{a}2"];
@@ -196,7 +195,7 @@ fn a_digest_knows_content_and_nothing_else() {
         one.insert(key_slot(key.as_bytes()), key.as_bytes(), Value::str(b"12"), None);
     }
     for key in keys.iter().rev() {
-        let text = Value::Str(Str::Grown(b"12".to_vec()));
+        let text = Value::Str(Str::Growable(b"12".to_vec()));
         two.insert(key_slot(key.as_bytes()), key.as_bytes(), text, None);
     }
     assert_eq!(one.digest(), two.digest(), "order and encoding do not count");
@@ -206,7 +205,7 @@ fn a_digest_knows_content_and_nothing_else() {
 }
 
 #[test]
-fn a_budget_bounds_the_work_and_the_soonest_go_first() {
+fn expiry_respects_the_budget_and_deletes_earliest_first() {
     let mut store = Keyspace::default();
     for (key, at) in [("c", 30), ("a", 10), ("b", 20), ("d", 99)] {
         store.insert(
@@ -216,8 +215,8 @@ fn a_budget_bounds_the_work_and_the_soonest_go_first() {
             Some(UnixMillis(at)),
         );
     }
-    let names = |gone: Vec<(_, super::Key)>| -> Vec<Vec<u8>> {
-        gone.iter().map(|(_, key)| key.to_vec()).collect()
+    let names = |removed: Vec<(_, super::Key)>| -> Vec<Vec<u8>> {
+        removed.iter().map(|(_, key)| key.to_vec()).collect()
     };
     assert_eq!(names(store.expire_some(UnixMillis(50), 2)), [b"a".to_vec(), b"b".to_vec()]);
     assert_eq!(names(store.expire_some(UnixMillis(50), 2)), [b"c".to_vec()]);

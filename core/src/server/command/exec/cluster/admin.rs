@@ -1,8 +1,8 @@
-//! Introducing, following and forgetting nodes; epochs by hand.
+//! The CLUSTER subcommands that change membership, roles and epochs.
 
 use core::net::IpAddr;
 
-use super::{node_at, saved_ok, word};
+use super::{arg_at, node_at, ok_after_save};
 use crate::{
     cluster::{
         log_wording,
@@ -27,9 +27,9 @@ use crate::{
 
 /// `CLUSTER MEET ip port [cport]`
 pub(crate) fn meet(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let text = |n| alloc::string::String::from_utf8_lossy(word(call, n)).into_owned();
+    let text = |n| alloc::string::String::from_utf8_lossy(arg_at(call, n)).into_owned();
     let (host, port_text) = (text(2), text(3));
-    let number = |n: usize| parse_i64(word(call, n));
+    let number = |n: usize| parse_i64(arg_at(call, n));
     let Some(port) = number(3) else {
         return call
             .reply
@@ -68,25 +68,26 @@ pub(crate) fn replicate(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
             .error("ERR To set a master the node must be empty and without assigned slots.");
     }
     follow::follow(&mut ctx.with(call.cluster), master, Cause::Told);
-    saved_ok(call);
+    ok_after_save(call);
 }
 
 /// `CLUSTER FAILOVER [FORCE|TAKEOVER]`: accepted at once; the log shows the result.
 pub(crate) fn failover(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    // A master that shuts down names its heir, in the stream that all of its replicas get.
-    let is_will = call.client.is_none()
+    // SHUTDOWN FAILOVER reaches every replica through the stream, and names the one that takes
+    // over.
+    let is_shutdown_failover = call.client.is_none()
         && ctx.state.config.manners().hands_over_at_shutdown
-        && word(call, 3).eq_ignore_ascii_case(b"replicaid");
-    if is_will && word(call, 4) != call.cluster.my_id().as_bytes() {
+        && arg_at(call, 3).eq_ignore_ascii_case(b"replicaid");
+    if is_shutdown_failover && arg_at(call, 4) != call.cluster.my_id().as_bytes() {
         return call.reply.ok();
     }
-    if call.args.len() > 3 && !is_will {
-        return too_many_words(call, "FAILOVER");
+    if call.args.len() > 3 && !is_shutdown_failover {
+        return reply_too_many_args(call, "FAILOVER");
     }
-    let mode = match word(call, 2) {
-        how if how.is_empty() && call.args.len() == 2 => Some(ManualMode::Default),
-        how if how.eq_ignore_ascii_case(b"force") => Some(ManualMode::Force),
-        how if how.eq_ignore_ascii_case(b"takeover") => Some(ManualMode::Takeover),
+    let mode = match arg_at(call, 2) {
+        option if option.is_empty() && call.args.len() == 2 => Some(ManualMode::Default),
+        option if option.eq_ignore_ascii_case(b"force") => Some(ManualMode::Force),
+        option if option.eq_ignore_ascii_case(b"takeover") => Some(ManualMode::Takeover),
         _ => None,
     };
     let Some(mode) = mode else { return call.syntax_error() };
@@ -108,7 +109,7 @@ pub(crate) fn failover(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     call.outcome = crate::server::command::Outcome::AfterPersist;
 }
 
-fn too_many_words(call: &mut Call<'_>, name: &str) {
+fn reply_too_many_args(call: &mut Call<'_>, name: &str) {
     call.reply.error_fmt(format_args!(
         "ERR unknown subcommand or wrong number of arguments for '{name}'. Try CLUSTER HELP."
     ));
@@ -116,12 +117,13 @@ fn too_many_words(call: &mut Call<'_>, name: &str) {
 
 /// `CLUSTER FORGET node-id`
 pub(crate) fn forget(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    // It may have heard it from another node a moment ago; whoever tells all nodes gets no error for that.
+    // Gossip may have removed the node already. An operator who sends FORGET to every node should
+    // get no error.
     let banned = &call.cluster.banned;
-    let until = NodeId::from_bytes(word(call, 2)).and_then(|id| banned.get(&id));
+    let until = NodeId::from_bytes(arg_at(call, 2)).and_then(|id| banned.get(&id));
     if ctx.state.config.manners().spreads_forgetting
         && until.is_some_and(|until| *until > ctx.now.mono)
-        && super::introduced(call.cluster, word(call, 2)).is_none()
+        && super::find_node(call.cluster, arg_at(call, 2)).is_none()
     {
         return call.reply.ok();
     }
@@ -133,12 +135,12 @@ pub(crate) fn forget(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         return call.reply.error("ERR Can't forget my master!");
     }
     forgetting::forget(&mut ctx.with(call.cluster), at);
-    saved_ok(call);
+    ok_after_save(call);
 }
 
 /// `CLUSTER SET-CONFIG-EPOCH epoch`
 pub(crate) fn set_config_epoch(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let Some(n) = parse_i64(word(call, 2)) else {
+    let Some(n) = parse_i64(arg_at(call, 2)) else {
         return call.reply.error("ERR value is not an integer or out of range");
     };
     let cluster = &mut *call.cluster;
@@ -159,31 +161,31 @@ pub(crate) fn set_config_epoch(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         alloc::format!("configEpoch set to {n} via CLUSTER SET-CONFIG-EPOCH")
     });
     call.cluster.pending.serving = true;
-    saved_ok(call);
+    ok_after_save(call);
 }
 
 /// `CLUSTER BUMPEPOCH`
 pub(crate) fn bumpepoch(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let (epoch, new) = epoch::bump_without_consensus(&mut ctx.with(call.cluster));
-    let word = if new { "BUMPED" } else { "STILL" };
-    call.reply.simple(&alloc::format!("{word} {epoch}"));
+    let status = if new { "BUMPED" } else { "STILL" };
+    call.reply.simple(&alloc::format!("{status} {epoch}"));
     call.outcome = crate::server::command::Outcome::AfterPersist;
 }
 
 /// `CLUSTER SAVECONFIG`
 pub(crate) fn saveconfig(_: &mut Ctx<'_>, call: &mut Call<'_>) {
     call.cluster.pending.sync();
-    saved_ok(call);
+    ok_after_save(call);
 }
 
 /// `CLUSTER RESET [SOFT|HARD]`
 pub(crate) fn reset(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let how = word(call, 2);
-    let hard = how.eq_ignore_ascii_case(b"hard");
+    let option = arg_at(call, 2);
+    let hard = option.eq_ignore_ascii_case(b"hard");
     if call.args.len() > 3 {
-        return too_many_words(call, "RESET");
+        return reply_too_many_args(call, "RESET");
     }
-    if call.args.len() == 3 && !(hard || how.eq_ignore_ascii_case(b"soft")) {
+    if call.args.len() == 3 && !(hard || option.eq_ignore_ascii_case(b"soft")) {
         return call.reply.error("ERR syntax error");
     }
     if call.cluster.is_master() && !ctx.state.store.is_empty() {
@@ -196,11 +198,11 @@ pub(crate) fn reset(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         call.cluster.election.reset();
         let epoch = call.cluster.me().config_epoch;
         ctx.out.push(Effect::Notice(Notice::BecameMaster { epoch }));
-        replication::follow_nobody(ctx);
+        replication::unset_master(ctx);
         ctx.state.store.clear();
-        watch::touched_all(ctx);
-        // The master that it leaves keeps the shard; this node's own name may lead one, too. Drawn from
-        // a copy, so that whatever is drawn next does not depend on it.
+        watch::touch_all(ctx);
+        // The old master keeps the shard ID, and this node's own ID may already name a shard, so
+        // generate a new one. Using a clone of the generator leaves later random numbers unchanged.
         call.cluster.me_mut().shard = NodeId::random(&mut ctx.state.rng.clone());
     }
     manual::reset(&mut ctx.with(call.cluster));
@@ -222,5 +224,5 @@ pub(crate) fn reset(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     }
     call.cluster.pending.sync();
     call.cluster.pending.serving = true;
-    saved_ok(call);
+    ok_after_save(call);
 }

@@ -1,16 +1,16 @@
-//! DEBUG's ways of disturbing the bus on purpose: messages of one type are ignored, links are cut.
-//! Tests of clusters, Redis's own among them, make partitions with these.
+//! The DEBUG subcommands that drop bus messages or close bus links. Cluster tests, including those
+//! of Redis, use them to create partitions.
 
-use super::{introduced, word};
+use super::{arg_at, find_node};
 use crate::{
     cluster::{bus::Kind, rules::ping},
     io::{Effect, HangupReason},
     server::{Ctx, command::Call, resp::parse_i64},
 };
 
-/// `DEBUG DROP-CLUSTER-PACKET-FILTER type`: -1, or any number that is no type, accepts all again.
-pub(in crate::server::command::exec) fn drop_kind(_: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let Some(number) = parse_i64(word(call, 2)) else {
+/// `DEBUG DROP-CLUSTER-PACKET-FILTER type`. -1, or any other invalid type, clears the filter.
+pub(in crate::server::command::exec) fn drop_packet_filter(_: &mut Ctx<'_>, call: &mut Call<'_>) {
+    let Some(number) = parse_i64(arg_at(call, 2)) else {
         return call.reply.error("ERR value is not an integer or out of range");
     };
     call.cluster.deaf_to = u16::try_from(number).ok().and_then(Kind::from_number);
@@ -18,35 +18,35 @@ pub(in crate::server::command::exec) fn drop_kind(_: &mut Ctx<'_>, call: &mut Ca
 }
 
 /// `DEBUG CLUSTERLINK KILL <to|from|all> <node-id>`
-pub(in crate::server::command::exec) fn cut(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
+pub(in crate::server::command::exec) fn kill_links(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     if !ctx.state.config.cluster_enabled {
         let line = "ERR Debug option only available for cluster mode enabled setup!";
         return call.reply.error(line);
     }
-    let (way, id) = (word(call, 3), word(call, 4));
-    let Some(at) = introduced(call.cluster, id) else {
+    let (direction, id) = (arg_at(call, 3), arg_at(call, 4));
+    let Some(at) = find_node(call.cluster, id) else {
         let id = alloc::string::String::from_utf8_lossy(id);
         return call.reply.error_fmt(format_args!("ERR Unknown node {id}"));
     };
-    let is = |name: &[u8]| way.eq_ignore_ascii_case(name);
+    let is = |name: &[u8]| direction.eq_ignore_ascii_case(name);
     let all = is(b"all");
-    let mut cut = alloc::vec::Vec::new();
+    let mut closed = alloc::vec::Vec::new();
     if all || is(b"to") {
         let link = call.cluster.peers.get(at).and_then(|peer| peer.link.id());
         if let Some(link) = link {
             call.cluster.links.gone(link);
             ping::unlinked(&mut ctx.with(call.cluster), at, false);
-            cut.push(link);
+            closed.push(link);
         }
     }
     if all || is(b"from") {
-        cut.extend(call.cluster.links.unbind(at));
+        closed.extend(call.cluster.links.unbind(at));
     }
     if !(all || is(b"to") || is(b"from")) {
-        let way = alloc::string::String::from_utf8_lossy(way);
-        return call.reply.error_fmt(format_args!("ERR Unknown direction {way}"));
+        let direction = alloc::string::String::from_utf8_lossy(direction);
+        return call.reply.error_fmt(format_args!("ERR Unknown direction {direction}"));
     }
-    for link in cut {
+    for link in closed {
         ctx.out.push(Effect::Hangup { link, why: HangupReason::Unneeded });
     }
     call.reply.ok();

@@ -1,9 +1,9 @@
-//! Subcommands that look and change nothing.
+//! The read-only CLUSTER subcommands.
 
 use alloc::{string::String, vec::Vec};
 use core::fmt::Write as _;
 
-use super::{node_at, word};
+use super::{arg_at, node_at};
 use crate::{
     cluster::{
         bus::Kind,
@@ -27,12 +27,12 @@ pub(crate) fn myshardid(_: &mut Ctx<'_>, call: &mut Call<'_>) {
 
 /// `CLUSTER KEYSLOT key`
 pub(crate) fn keyslot(_: &mut Ctx<'_>, call: &mut Call<'_>) {
-    call.reply.integer(super::number(key_slot(word(call, 2))));
+    call.reply.integer(super::number(key_slot(arg_at(call, 2))));
 }
 
-/// The number at word `n`, or `ERR value is not an integer or out of range`.
+/// Parses argument `n` as an integer, or replies with an error.
 fn number_at(call: &mut Call<'_>, n: usize) -> Option<i64> {
-    let number = parse_i64(word(call, n));
+    let number = parse_i64(arg_at(call, n));
     if number.is_none() {
         call.reply.error("ERR value is not an integer or out of range");
     }
@@ -98,17 +98,17 @@ pub(crate) fn count_failure_reports(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
 /// `CLUSTER LINKS`
 pub(crate) fn links(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let cluster = &*call.cluster;
-    // Node by node, as Redis lists them: both directions of a pair stand together.
-    let mut all = Vec::new();
+    // As in Redis, the two links of each node are listed together.
+    let mut links = Vec::new();
     for (at, peer) in cluster.peers.others() {
         if let Outbound::Up { since, .. } = peer.link {
-            all.push(("to", peer.id, since));
+            links.push(("to", peer.id, since));
         }
         let inbound = cluster.links.bound().filter(|(from, _)| *from == at);
-        all.extend(inbound.map(|(_, since)| ("from", peer.id, since)));
+        links.extend(inbound.map(|(_, since)| ("from", peer.id, since)));
     }
-    call.reply.array(all.len());
-    for (direction, node, since) in all {
+    call.reply.array(links.len());
+    for (direction, node, since) in links {
         call.reply.map(6);
         call.reply.bulk(b"direction");
         call.reply.bulk(direction.as_bytes());
@@ -151,15 +151,18 @@ pub(crate) fn info(_: &mut Ctx<'_>, call: &mut Call<'_>) {
         cluster.size(),
         cluster.current_epoch,
     );
-    for (word, counts) in [("sent", cluster.traffic.sent), ("received", cluster.traffic.received)] {
+    for (direction, counts) in
+        [("sent", cluster.traffic.sent), ("received", cluster.traffic.received)]
+    {
         for kind in Kind::ALL {
             let count = counts[usize::from(kind.number())];
             if count > 0 {
-                let _ = write!(text, "cluster_stats_messages_{}_{word}:{count}\r\n", kind.name());
+                let _ =
+                    write!(text, "cluster_stats_messages_{}_{direction}:{count}\r\n", kind.name());
             }
         }
         let total: u64 = counts.iter().sum();
-        let _ = write!(text, "cluster_stats_messages_{word}:{total}\r\n");
+        let _ = write!(text, "cluster_stats_messages_{direction}:{total}\r\n");
     }
     let _ =
         write!(text, "total_cluster_links_buffer_limit_exceeded:{}\r\n", cluster.traffic.overflows);

@@ -1,11 +1,11 @@
-//! Giving, taking and opening slots by hand.
+//! Manual slot assignment: ADDSLOTS, DELSLOTS, FLUSHSLOTS and SETSLOT.
 //!
-//! None of these asks other nodes: they change this node's table. What SETSLOT does is decided in
-//! `cluster/rules/slot_orders.rs`; here it is read and answered.
+//! These commands change only this node's slot table. The logic of SETSLOT is in
+//! `cluster/rules/slot_orders.rs`.
 
 use alloc::{string::String, vec::Vec};
 
-use super::{saved_ok, slot_at, word};
+use super::{arg_at, ok_after_save, slot_at};
 use crate::{
     cluster::{Refused, SlotOrder, rules::slot_orders, state::PeerIdx},
     id::NodeId,
@@ -15,28 +15,28 @@ use crate::{
 
 /// `CLUSTER ADDSLOTS slot [slot ...]`
 pub(crate) fn addslots(_: &mut Ctx<'_>, call: &mut Call<'_>) {
-    if let Some(slots) = listed(call) {
+    if let Some(slots) = parse_slots(call) {
         add(call, &slots);
     }
 }
 
 /// `CLUSTER ADDSLOTSRANGE start end [start end ...]`
 pub(crate) fn addslotsrange(_: &mut Ctx<'_>, call: &mut Call<'_>) {
-    if let Some(slots) = ranged(call) {
+    if let Some(slots) = parse_slot_ranges(call) {
         add(call, &slots);
     }
 }
 
 /// `CLUSTER DELSLOTS slot [slot ...]`
 pub(crate) fn delslots(_: &mut Ctx<'_>, call: &mut Call<'_>) {
-    if let Some(slots) = listed(call) {
+    if let Some(slots) = parse_slots(call) {
         delete(call, &slots);
     }
 }
 
 /// `CLUSTER DELSLOTSRANGE start end [start end ...]`
 pub(crate) fn delslotsrange(_: &mut Ctx<'_>, call: &mut Call<'_>) {
-    if let Some(slots) = ranged(call) {
+    if let Some(slots) = parse_slot_ranges(call) {
         delete(call, &slots);
     }
 }
@@ -48,16 +48,16 @@ pub(crate) fn flushslots(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     }
     call.cluster.unassign_all(PeerIdx::ME);
     call.cluster.pending.serving = true;
-    saved_ok(call);
+    ok_after_save(call);
 }
 
-/// The slots named one by one.
-fn listed(call: &mut Call<'_>) -> Option<Vec<Slot>> {
+/// Parses a list of slots.
+fn parse_slots(call: &mut Call<'_>) -> Option<Vec<Slot>> {
     (2..call.args.len()).map(|n| slot_at(call, n)).collect()
 }
 
-/// The slots named by ranges.
-fn ranged(call: &mut Call<'_>) -> Option<Vec<Slot>> {
+/// Parses a list of slot ranges.
+fn parse_slot_ranges(call: &mut Call<'_>) -> Option<Vec<Slot>> {
     if call.args.len() % 2 == 1 {
         let name = call.command.name;
         call.reply
@@ -78,7 +78,7 @@ fn ranged(call: &mut Call<'_>) -> Option<Vec<Slot>> {
     Some(slots)
 }
 
-/// Everything is checked before anything changes.
+/// Validates all slots, so that a failing command changes nothing.
 fn check(call: &mut Call<'_>, slots: &[Slot], assigned: bool) -> bool {
     let mut seen = SlotSet::new();
     for slot in slots {
@@ -109,7 +109,7 @@ fn add(call: &mut Call<'_>, slots: &[Slot]) {
         call.cluster.assign(*slot, PeerIdx::ME);
     }
     call.cluster.pending.serving = true;
-    saved_ok(call);
+    ok_after_save(call);
 }
 
 fn delete(call: &mut Call<'_>, slots: &[Slot]) {
@@ -121,7 +121,7 @@ fn delete(call: &mut Call<'_>, slots: &[Slot]) {
         call.cluster.unassign(*slot);
     }
     call.cluster.pending.serving = true;
-    saved_ok(call);
+    ok_after_save(call);
 }
 
 /// `CLUSTER SETSLOT slot MIGRATING id | IMPORTING id | STABLE | NODE id`
@@ -131,15 +131,15 @@ pub(crate) fn setslot(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         return call.reply.error(REPLICA);
     }
     if let Some(job) = ctx.state.jobs.open.first() {
-        let way = if job.is_export { "export" } else { "import" };
-        return call.reply.error_fmt(format_args!("ERR Slot {way} in progress."));
+        let operation = if job.is_export { "export" } else { "import" };
+        return call.reply.error_fmt(format_args!("ERR Slot {operation} in progress."));
     }
     let Some(slot) = slot_at(call, 2) else { return };
-    let name = word(call, 4);
-    // A word that is no name is an unknown node like others; no node is called so.
+    let name = arg_at(call, 4);
+    // Map a malformed ID to one that no node has, so that it is reported as unknown.
     let other = NodeId::from_bytes(name).or_else(|| NodeId::from_bytes(&[b'z'; 40]));
-    let is = |action: &[u8], words| {
-        word(call, 3).eq_ignore_ascii_case(action) && call.args.len() == words
+    let is = |action: &[u8], arg_count| {
+        arg_at(call, 3).eq_ignore_ascii_case(action) && call.args.len() == arg_count
     };
     let order = match other {
         Some(to) if is(b"migrating", 5) => SlotOrder::Migrating(to),
@@ -153,11 +153,11 @@ pub(crate) fn setslot(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         }
     };
     let has_keys = ctx.state.store.count_in_slot(slot) > 0;
-    let Err(why) = slot_orders::obey(&mut ctx.with(call.cluster), slot, order, has_keys) else {
-        return saved_ok(call);
+    let Err(reason) = slot_orders::obey(&mut ctx.with(call.cluster), slot, order, has_keys) else {
+        return ok_after_save(call);
     };
     let (reply, name) = (&mut *call.reply, String::from_utf8_lossy(name));
-    match why {
+    match reason {
         Refused::Replica => reply.error(REPLICA),
         Refused::NotMine => reply.error_fmt(format_args!("ERR I'm not the owner of hash slot {slot}")),
         Refused::Mine => reply.error_fmt(format_args!("ERR I'm already the owner of hash slot {slot}")),

@@ -2,7 +2,7 @@
 
 use alloc::{string::ToString as _, vec::Vec};
 
-use super::{bulk_or_null, number, shown_host};
+use super::{bulk_or_null, number, preferred_host};
 use crate::{
     cluster::{
         nodes_conf::node_lines::nodes_text,
@@ -24,7 +24,7 @@ fn offset_of(ctx: &Ctx<'_>, at: PeerIdx, peer: &Peer) -> u64 {
     if at == PeerIdx::ME { ctx.state.repl.offset() } else { peer.offset }
 }
 
-/// `CLUSTER SLOTS`: ranges in ascending order, each with its master and the replicas worth asking.
+/// `CLUSTER SLOTS`: ranges in ascending order, each with its master and available replicas.
 ///
 /// A replica that is FAIL, or whose offset is 0 (it has not finished its first sync), is left out.
 pub(crate) fn slots(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
@@ -53,7 +53,8 @@ pub(crate) fn slots(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     }
 }
 
-/// `[endpoint, port, id, metadata]`; the metadata names what the endpoint does not.
+/// Writes `[endpoint, port, id, metadata]`. The metadata has the IP address or hostname that is not
+/// the endpoint.
 fn node_entry(ctx: &Ctx<'_>, reply: &mut ReplyBuf, peer: &Peer) {
     let preferred = ctx.state.config.cluster_preferred_endpoint_type;
     let ip = (preferred != EndpointType::Ip)
@@ -62,7 +63,7 @@ fn node_entry(ctx: &Ctx<'_>, reply: &mut ReplyBuf, peer: &Peer) {
         .map(|ip| ip.to_string());
     let hostname = (preferred != EndpointType::Hostname && !peer.endpoint.hostname.is_empty())
         .then_some(&peer.endpoint.hostname);
-    let host = shown_host(&ctx.state.config, peer);
+    let host = preferred_host(&ctx.state.config, peer);
     reply.array(4);
     bulk_or_null(reply, host.as_deref());
     reply.integer(i64::from(peer.endpoint.port));
@@ -81,10 +82,10 @@ fn node_entry(ctx: &Ctx<'_>, reply: &mut ReplyBuf, peer: &Peer) {
 /// `CLUSTER SHARDS`: each master with its slots and replicas.
 pub(crate) fn shards(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let cluster = &*call.cluster;
-    let heads: Vec<(PeerIdx, &Peer)> =
+    let masters: Vec<(PeerIdx, &Peer)> =
         cluster.peers.iter().filter(|(_, peer)| peer.is_master() && peer.is_introduced()).collect();
-    call.reply.array(heads.len());
-    for (master, peer) in heads {
+    call.reply.array(masters.len());
+    for (master, peer) in masters {
         call.reply.map(2);
         call.reply.bulk(b"slots");
         let ranges: Vec<_> = peer.slots.ranges().collect();
@@ -112,7 +113,7 @@ fn shard_node(ctx: &Ctx<'_>, reply: &mut ReplyBuf, at: PeerIdx, peer: &Peer) {
         "online"
     };
     let ip = peer.endpoint.ip.map_or_else(Default::default, |ip| ip.to_string());
-    let host = shown_host(&ctx.state.config, peer);
+    let host = preferred_host(&ctx.state.config, peer);
     let hostname = &peer.endpoint.hostname;
     reply.map(7 + usize::from(!hostname.is_empty()));
     reply.bulk(b"id");

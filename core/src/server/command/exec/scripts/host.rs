@@ -1,14 +1,13 @@
-//! The server as a script sees it: which of its commands are allowed, and how they run.
+//! The [`ScriptHost`] implementation, which checks and runs the commands that a script calls.
 //!
-//! The checks are those that a client meets, in Redis's order for scripts. Two of them depend on
-//! the run: memory, replicas and disk are only checked before the first write, because a script
-//! cannot be stopped half way; and a script that declares flags stays in one slot unless they allow
-//! more.
+//! The checks are those for clients, in the order that Redis uses for scripts. Memory, replicas and
+//! disk are checked only until the first write, because a script must not stop halfway. A script
+//! that declares flags is confined to one slot unless they allow more.
 
 use alloc::{string::String, vec::Vec};
 
 use super::{
-    super::{same, transaction},
+    super::{is_keyword, transaction},
     info,
 };
 use crate::{
@@ -18,15 +17,15 @@ use crate::{
     server::{
         Ctx,
         command::{
-            Command, Outcome, dispatch,
-            refusals::Refused,
-            route, statistics,
+            Command, Outcome,
+            checks::Rejection,
+            dispatch, route, statistics,
             table::{self, flag},
         },
         resp::{Protocol, ReplyBuf},
         rules::persistence,
         script::{ScriptFlags, ScriptHost, WhileBusy},
-        session::Replies,
+        session::ReplyMode,
     },
     slot::Slot,
 };
@@ -36,23 +35,23 @@ const BUSY: &[u8] = b"-BUSY Redis is busy running a script. You can only call SC
 const UNKILLABLE: &[u8] = b"-UNKILLABLE Sorry the script already executed write commands against \
     the dataset. You can either wait the script termination or kill the server in a hard way using \
     the SHUTDOWN NOSAVE command.\r\n";
-pub(super) const FEW_REPLICAS: &str = "NOREPLICAS Not enough good replicas to write.";
+pub(super) const NO_REPLICAS: &str = "NOREPLICAS Not enough good replicas to write.";
 
-/// One run of a script, as its server keeps it.
+/// The server's state for one script run.
 pub(super) struct Host<'h, 'c> {
     ctx: &'h mut Ctx<'c>,
     cluster: &'h mut ClusterState,
     client: ClientId,
-    promise: ScriptFlags,
-    /// It was called by a command that only reads, or declares that it only reads.
-    only_reads: bool,
-    /// Memory was short when it began.
-    was_full: bool,
+    flags: ScriptFlags,
+    /// The script was called with an `_RO` command, or declares `no-writes`.
+    read_only: bool,
+    /// Memory was over `maxmemory` when the script started.
+    was_oom: bool,
     has_written: bool,
-    /// The slot that it is in, in a cluster.
+    /// In a cluster, the slot that the script is confined to.
     slot: Option<Slot>,
     reply: ReplyBuf,
-    /// What the driver is told when it has ended.
+    /// The combined outcome of the script's commands.
     pub outcome: Outcome,
 }
 
@@ -62,18 +61,18 @@ impl<'h, 'c> Host<'h, 'c> {
         cluster: &'h mut ClusterState,
         client: ClientId,
         slot: Option<Slot>,
-        promise: ScriptFlags,
-        only_reads: bool,
+        flags: ScriptFlags,
+        read_only: bool,
     ) -> Self {
-        let was_full = info::is_full(ctx.state);
-        let only_reads = only_reads || promise.no_writes;
+        let was_oom = info::is_over_maxmemory(ctx.state);
+        let read_only = read_only || flags.no_writes;
         Self {
             ctx,
             cluster,
             client,
-            promise,
-            only_reads,
-            was_full,
+            flags,
+            read_only,
+            was_oom,
             has_written: false,
             slot,
             reply: ReplyBuf::new(),
@@ -81,93 +80,93 @@ impl<'h, 'c> Host<'h, 'c> {
         }
     }
 
-    fn check(&mut self, command: &'static Command, words: &[&[u8]]) -> Result<(), String> {
+    fn check(&mut self, command: &'static Command, args: &[&[u8]]) -> Result<(), String> {
         let ctx = &*self.ctx;
         let config = &ctx.state.config;
-        if !command.takes(words.len()) {
+        if !command.accepts_arity(args.len()) {
             return Err("ERR Wrong number of args calling Redis command from script".into());
         }
-        if command.is(flag::NOSCRIPT) && !ctx.state.scripts.may_do_all {
+        if command.has_flag(flag::NOSCRIPT) && !ctx.state.scripts.allow_noscript {
             return Err("ERR This Redis command is not allowed from script".into());
         }
         if ctx.state.is_replica()
             && !ctx.state.repl.link_is_up()
             && !config.replica_serve_stale_data
-            && !command.is(flag::STALE)
+            && !command.has_flag(flag::STALE)
         {
             return Err("ERR Can not execute the command on a stale replica".into());
         }
-        if self.only_reads && command.is(flag::WRITE | flag::MAY_REPLICATE) {
+        if self.read_only && command.has_flag(flag::WRITE | flag::MAY_REPLICATE) {
             return Err("ERR Write commands are not allowed from read-only scripts.".into());
         }
-        if command.is(flag::WRITE) && !self.has_written {
+        if command.has_flag(flag::WRITE) && !self.has_written {
             if ctx.state.is_replica() && config.replica_read_only {
                 return Err("READONLY You can't write against a read only replica.".into());
             }
             if !ctx.state.persist.is_healthy()
-                && let Some(text) = persistence::refusal(ctx)
+                && let Some(text) = persistence::disk_error(ctx)
             {
                 return Err(text);
             }
-            if has_few_replicas(ctx) {
-                return Err(FEW_REPLICAS.into());
+            if lacks_good_replicas(ctx) {
+                return Err(NO_REPLICAS.into());
             }
         }
-        if command.is(flag::DENYOOM)
-            && self.was_full
+        if command.has_flag(flag::DENYOOM)
+            && self.was_oom
             && !self.has_written
-            && !self.promise.allow_oom
+            && !self.flags.allow_oom
         {
             return Err("OOM command not allowed when used memory > 'maxmemory'.".into());
         }
-        if command.is(flag::WRITE) {
-            if self.moves_away(command, words) {
+        if command.has_flag(flag::WRITE) {
+            if self.touches_locked_key(command, args) {
                 return Err("TRYAGAIN Script attempted to write a key that is on its way to \
                             another node"
                     .into());
             }
             self.has_written = true;
         }
-        self.check_slot(command, words)
+        self.check_slot(command, args)
     }
 
-    /// Unlike in Redis, MIGRATE does not block the node, so a script may use a key that is on its
-    /// way to another node and that it has not named beforehand.
-    fn moves_away(&self, command: &'static Command, words: &[&[u8]]) -> bool {
+    /// Whether a command touches a key that MIGRATE has locked. Unlike in Redis, MIGRATE does not
+    /// block the node, so a script can reach such a key if it did not declare it.
+    fn touches_locked_key(&self, command: &'static Command, args: &[&[u8]]) -> bool {
         let pauses = &self.ctx.state.pauses;
-        pauses.any_moving()
+        pauses.has_locked_keys()
             && (command.keys.is_empty()
                 || command
-                    .key_places(words)
-                    .filter_map(|(at, _)| words.get(at))
-                    .any(|key| pauses.is_moving(key)))
+                    .key_positions(args)
+                    .filter_map(|(at, _)| args.get(at))
+                    .any(|key| pauses.is_locked(key)))
     }
 
-    fn check_slot(&mut self, command: &'static Command, words: &[&[u8]]) -> Result<(), String> {
+    fn check_slot(&mut self, command: &'static Command, args: &[&[u8]]) -> Result<(), String> {
         let state = &*self.ctx.state;
         if !state.config.cluster_enabled || command.keys.is_empty() {
             return Ok(());
         }
         let readonly = state.sessions.get(&self.client).is_some_and(|session| session.readonly);
-        let requests = [(command, words)];
+        let requests = [(command, args)];
         let query = route::Query::new(&requests, readonly, state.scripts.asking);
         let slot = match route::judge(state, self.cluster, self.ctx.now.wall, &query) {
-            route::Verdict::Here(slot) => slot,
-            route::Verdict::Elsewhere(why) => {
-                return Err(match why {
-                    route::Refusal::DownReadsOnly(_) => {
+            route::Verdict::Serve(slot) => slot,
+            route::Verdict::Reject(reason) => {
+                return Err(match reason {
+                    route::RouteError::DownReadsOnly(_) => {
                         "ERR Script attempted to execute a write command while the cluster is down \
                          and readonly"
                     }
-                    route::Refusal::Down(_) => {
+                    route::RouteError::Down(_) => {
                         "ERR Script attempted to execute a command while the cluster is down"
                     }
-                    route::Refusal::CrossSlot { .. }
-                    | route::Refusal::Unassigned(_)
-                    | route::Refusal::TryAgain(_)
-                    | route::Refusal::Offered(_)
-                    | route::Refusal::Ask(..)
-                    | route::Refusal::Moved(..) => {
+                    route::RouteError::CrossSlot { .. }
+                    | route::RouteError::Unassigned(_)
+                    | route::RouteError::TryAgain(_)
+                    | route::RouteError::Offered(_)
+                    | route::RouteError::Ask(..)
+                    | route::RouteError::Moved(..) => {
                         "ERR Script attempted to access a non local key in a cluster node"
                     }
                 }
@@ -175,7 +174,7 @@ impl<'h, 'c> Host<'h, 'c> {
             }
         };
         // Scripts that declare no flags may touch any slot of this node.
-        if !self.promise.declared || self.promise.allow_cross_slot {
+        if !self.flags.declared || self.flags.allow_cross_slot {
             return Ok(());
         }
         match (self.slot, slot) {
@@ -192,31 +191,31 @@ impl<'h, 'c> Host<'h, 'c> {
 }
 
 impl ScriptHost for Host<'_, '_> {
-    fn call(&mut self, words: &[&[u8]], protocol: Protocol) -> Result<&[u8], String> {
-        let mut spare = Vec::new();
-        let usual = self.ctx.state.config.renamed.usual(words, &mut spare);
-        let found = usual.map_or(Err(table::Unknown::Command), table::lookup);
-        let words = usual.unwrap_or(words);
+    fn call(&mut self, args: &[&[u8]], protocol: Protocol) -> Result<&[u8], String> {
+        let mut scratch = Vec::new();
+        let canonical = self.ctx.state.config.renamed.usual(args, &mut scratch);
+        let found = canonical.map_or(Err(table::Unknown::Command), table::lookup);
+        let args = canonical.unwrap_or(args);
         let checked = match found {
-            Ok(command) => self.check(command, words).map(|()| command),
+            Ok(command) => self.check(command, args).map(|()| command),
             Err(_) => Err("ERR Unknown Redis command called from script".into()),
         };
         let command = match checked {
             Ok(command) => command,
             Err(text) => {
                 let line = alloc::format!("-{text}");
-                statistics::refused(self.ctx, found.ok(), line.as_bytes());
+                statistics::record_rejected(self.ctx, found.ok(), line.as_bytes());
                 return Err(text);
             }
         };
-        if command.is(flag::WRITE | flag::READONLY) {
+        if command.has_flag(flag::WRITE | flag::READONLY) {
             self.ctx.out.touch();
         }
         self.reply.clear();
         self.reply.set_protocol(protocol);
         let (ctx, client) = (&mut *self.ctx, self.client);
         let outcome =
-            dispatch::run_queued(ctx, self.cluster, client, command, words, &mut self.reply);
+            dispatch::run_queued(ctx, self.cluster, client, command, args, &mut self.reply);
         self.outcome = match (self.outcome, outcome) {
             (Outcome::Close, _) | (_, Outcome::Close) => Outcome::Close,
             (Outcome::AfterPersist, _) | (_, Outcome::AfterPersist) => Outcome::AfterPersist,
@@ -225,43 +224,43 @@ impl ScriptHost for Host<'_, '_> {
         Ok(self.reply.as_bytes())
     }
 
-    fn may(&mut self, words: &[&[u8]]) -> Option<bool> {
+    fn may(&mut self, args: &[&[u8]]) -> Option<bool> {
         // There is one user, who may do anything.
-        let mut spare = Vec::new();
-        table::lookup(self.ctx.state.config.renamed.usual(words, &mut spare)?).ok().map(|_| true)
+        let mut scratch = Vec::new();
+        table::lookup(self.ctx.state.config.renamed.usual(args, &mut scratch)?).ok().map(|_| true)
     }
 
     fn log(&mut self, level: Level, line: &[u8]) {
         self.ctx.out.log(level, || String::from_utf8_lossy(line).into_owned());
     }
 
-    fn while_busy(&mut self, client: ClientId, words: &[&[u8]]) -> WhileBusy {
+    fn while_busy(&mut self, client: ClientId, args: &[&[u8]]) -> WhileBusy {
         let state = &mut *self.ctx.state;
-        let mut spare = Vec::new();
-        let Some(words) = state.config.renamed.usual(words, &mut spare) else {
+        let mut scratch = Vec::new();
+        let Some(args) = state.config.renamed.usual(args, &mut scratch) else {
             return WhileBusy::Later;
         };
-        let locks = !state.config.requirepass.is_empty();
-        let (Ok(command), Some(session)) = (table::lookup(words), state.sessions.get_mut(&client))
+        let needs_auth = !state.config.requirepass.is_empty();
+        let (Ok(command), Some(session)) = (table::lookup(args), state.sessions.get_mut(&client))
         else {
             return WhileBusy::Later;
         };
         // Replicas get no replies, nor do clients that switched them off (CLIENT REPLY).
-        let is_apart = session.is_replica || session.replies != Replies::On;
-        if is_apart || client == self.client || !command.takes(words.len()) {
+        let gets_no_replies = session.is_replica || session.reply_mode != ReplyMode::On;
+        if gets_no_replies || client == self.client || !command.accepts_arity(args.len()) {
             return WhileBusy::Later;
         }
-        if locks && !session.authenticated && !command.is(flag::NO_AUTH) {
+        if needs_auth && !session.authenticated && !command.has_flag(flag::NO_AUTH) {
             return WhileBusy::Answered(b"-NOAUTH Authentication required.\r\n".to_vec());
         }
-        if command.is(flag::ALLOW_BUSY) {
+        if command.has_flag(flag::ALLOW_BUSY) {
             let is_queued = session.multi.is_some();
             return match (command.container, command.name) {
                 ("script|", "kill") if !is_queued => self.kill(),
                 ("", "multi" | "discard" | "watch" | "unwatch" | "auth" | "hello") => {
-                    self.serve(client, words)
+                    self.serve(client, args)
                 }
-                ("", "shutdown") if words.iter().any(|word| same(word, "NOSAVE")) => {
+                ("", "shutdown") if args.iter().any(|arg| is_keyword(arg, "NOSAVE")) => {
                     WhileBusy::Exit
                 }
                 _ => WhileBusy::Later,
@@ -270,32 +269,32 @@ impl ScriptHost for Host<'_, '_> {
         let in_multi = session.multi.is_some();
         let mut reply = ReplyBuf::new();
         reply.raw(BUSY);
-        statistics::refused(self.ctx, Some(command), BUSY);
+        statistics::record_rejected(self.ctx, Some(command), BUSY);
         if in_multi {
-            let how = Refused::Here;
-            transaction::refused(self.ctx, client, Some(command), how, 0, &mut reply);
+            let rejection = Rejection::Local;
+            transaction::on_rejected(self.ctx, client, Some(command), rejection, 0, &mut reply);
         }
         WhileBusy::Answered(reply.take())
     }
 }
 
 impl Host<'_, '_> {
-    /// Runs a command of another client that concerns only that client; what the script has written
-    /// so far is kept apart.
-    fn serve(&mut self, client: ClientId, words: &[&[u8]]) -> WhileBusy {
+    /// Runs another client's connection-level command, preserving the script's pending propagation
+    /// and other state.
+    fn serve(&mut self, client: ClientId, args: &[&[u8]]) -> WhileBusy {
         let ctx = &mut *self.ctx;
         let protocol = ctx.state.sessions.get(&client).map(|session| session.protocol);
         let mut reply = ReplyBuf::with_protocol(protocol.unwrap_or_default());
-        let unit = core::mem::take(&mut ctx.state.repl.unit);
+        let batch = core::mem::take(&mut ctx.state.repl.batch);
         let (asking, current) = (ctx.state.scripts.asking, ctx.state.tracking.current);
-        let own = core::mem::take(&mut ctx.state.tracking.own);
-        let database = ctx.state.store.number();
-        dispatch::execute(ctx, self.cluster, client, words, &mut reply);
+        let deferred = core::mem::take(&mut ctx.state.tracking.deferred);
+        let database = ctx.state.store.selected_index();
+        dispatch::execute(ctx, self.cluster, client, args, &mut reply);
         ctx.state.scripts.asking = asking;
         ctx.state.tracking.current = current;
-        ctx.state.tracking.own = own;
+        ctx.state.tracking.deferred = deferred;
         ctx.state.store.select(database);
-        ctx.state.repl.unit = unit;
+        ctx.state.repl.batch = batch;
         WhileBusy::Answered(reply.take())
     }
 
@@ -308,7 +307,7 @@ impl Host<'_, '_> {
 }
 
 /// Whether `min-replicas-to-write` forbids writing.
-pub(super) fn has_few_replicas(ctx: &Ctx<'_>) -> bool {
+pub(super) fn lacks_good_replicas(ctx: &Ctx<'_>) -> bool {
     let config = &ctx.state.config;
     !ctx.state.is_replica()
         && config.min_replicas_to_write > 0

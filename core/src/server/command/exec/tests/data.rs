@@ -39,7 +39,7 @@ fn set_and_its_options() {
 }
 
 #[test]
-fn the_stream_carries_effects() {
+fn writes_are_propagated_by_effect() {
     check(
         r#"
         SET k v
@@ -79,7 +79,7 @@ fn the_stream_carries_effects() {
 }
 
 #[test]
-fn expired_keys_are_gone_and_replicas_are_told() {
+fn expired_keys_are_deleted_and_propagated() {
     check(
         r#"
         SET k v PX 100
@@ -157,7 +157,7 @@ fn numbers() {
 }
 
 #[test]
-fn parts_of_strings() {
+fn substrings_and_multiple_keys() {
     check(
         r#"
         APPEND s Hello -> :5
@@ -186,7 +186,7 @@ fn parts_of_strings() {
 }
 
 #[test]
-fn keys_as_such() {
+fn generic_key_commands() {
     check(
         r#"
         MSET a 1 b 2 c 3
@@ -220,16 +220,16 @@ fn keys_as_such() {
     );
 }
 
-/// A node of Valkey moves a key here; a replica may be older than that payload.
+/// A payload migrated from Valkey may be too new for a replica.
 #[test]
-fn replicas_get_a_newer_payload_in_our_own_form() {
+fn restore_reencodes_newer_payloads_for_replicas() {
     let theirs = b"\0\xc2\x87\xd6\x12\0\x50\0\x26\x14\xd7\xa7\xb5\x69\x1b\xaa";
     let ours = dump(|to| to.string(b"1234567"));
-    let mut bench = Fixture::new(Config::default());
+    let mut fixture = Fixture::new(Config::default());
     for payload in [&theirs[..], &ours] {
-        assert_eq!(bench.run(&[b"RESTORE", b"n", b"0", payload, b"REPLACE"]).1, "OK");
-        let told = String::from_utf8_lossy(&ours).replace('"', "");
-        assert_eq!(bench.stream(), format!("RESTORE n 0 {told} REPLACE"));
+        assert_eq!(fixture.run(&[b"RESTORE", b"n", b"0", payload, b"REPLACE"]).1, "OK");
+        let propagated = String::from_utf8_lossy(&ours).replace('"', "");
+        assert_eq!(fixture.take_stream(), format!("RESTORE n 0 {propagated} REPLACE"));
     }
-    assert_eq!(bench.say("GET n"), "\"1234567\"");
+    assert_eq!(fixture.execute("GET n"), "\"1234567\"");
 }

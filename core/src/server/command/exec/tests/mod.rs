@@ -1,4 +1,4 @@
-//! Commands against a bare context: what they answer, what they store, what goes to replicas.
+//! Tests of command replies, stored data and propagation, without a driver.
 //!
 //! A script is a list of lines: a command, ` -> `, the reply. Replies are written `OK` (status),
 //! `:1` (integer), `"text"`, `nil`, `-ERR …` (error), `[a b]` (array, set or flat map). A command
@@ -32,7 +32,7 @@ use crate::{
     time::{Instant, Now, UnixMillis},
 };
 
-const ME: ClientId = ClientId(7);
+const CLIENT: ClientId = ClientId(7);
 const START: u64 = 1_700_000_000_000;
 
 /// A node without its driver.
@@ -42,7 +42,7 @@ struct Fixture {
     out: Outbox,
     reply: ReplyBuf,
     ms: u64,
-    heard: u64,
+    stream_read: u64,
 }
 
 impl Fixture {
@@ -60,82 +60,82 @@ impl Fixture {
         state.repl.ensure_backlog(&state.config);
         state.repl.selected = Some(0);
         let remote = "127.0.0.1".parse().ok().map(|ip| Addr { ip, port: 50_000 });
-        let locked = !state.config.requirepass.is_empty();
-        state.sessions.insert(ME, Session::new(remote, None, locked, Instant::ZERO));
-        Self { cluster, state, out: Outbox::new(), reply: ReplyBuf::new(), ms: 0, heard: 0 }
+        let needs_auth = !state.config.requirepass.is_empty();
+        state.sessions.insert(CLIENT, Session::new(remote, None, needs_auth, Instant::ZERO));
+        Self { cluster, state, out: Outbox::new(), reply: ReplyBuf::new(), ms: 0, stream_read: 0 }
     }
 
     fn now(&self) -> Now {
         Now { mono: Instant::from_millis(self.ms), wall: UnixMillis(START + self.ms) }
     }
 
-    fn run(&mut self, words: &[&[u8]]) -> (Outcome, String) {
+    fn run(&mut self, args: &[&[u8]]) -> (Outcome, String) {
         self.reply.clear();
         let mut ctx = Ctx { now: self.now(), state: &mut self.state, out: &mut self.out };
-        let outcome = execute(&mut ctx, &mut self.cluster, ME, words, &mut self.reply);
+        let outcome = execute(&mut ctx, &mut self.cluster, CLIENT, args, &mut self.reply);
         let mut rest = self.reply.as_bytes();
-        let shown = if rest.is_empty() { String::new() } else { show(&mut rest) };
-        assert!(rest.is_empty(), "one reply for one command: {shown}");
-        (outcome, shown)
+        let rendered = if rest.is_empty() { String::new() } else { render(&mut rest) };
+        assert!(rest.is_empty(), "one reply for one command: {rendered}");
+        (outcome, rendered)
     }
 
-    /// Runs a line as another client; returns all replies, and what else it is sent.
-    fn say_as(&mut self, client: u64, line: &str) -> String {
+    /// Runs a command line as another client, and returns everything written to its buffer.
+    fn execute_as(&mut self, client: u64, line: &str) -> String {
         let client = ClientId(client);
-        let locked = !self.state.config.requirepass.is_empty();
-        let fresh = || Session::new(None, None, locked, Instant::ZERO);
-        self.state.sessions.entry(client).or_insert_with(fresh);
-        let words = split(line);
-        let words: Vec<&[u8]> = words.iter().map(Vec::as_slice).collect();
+        let needs_auth = !self.state.config.requirepass.is_empty();
+        let new_session = || Session::new(None, None, needs_auth, Instant::ZERO);
+        self.state.sessions.entry(client).or_insert_with(new_session);
+        let args = split(line);
+        let args: Vec<&[u8]> = args.iter().map(Vec::as_slice).collect();
         self.reply.clear();
         let mut ctx = Ctx { now: self.now(), state: &mut self.state, out: &mut self.out };
-        execute(&mut ctx, &mut self.cluster, client, &words, &mut self.reply);
+        execute(&mut ctx, &mut self.cluster, client, &args, &mut self.reply);
         let mut rest = self.reply.as_bytes();
-        let mut shown = Vec::new();
+        let mut rendered = Vec::new();
         while !rest.is_empty() {
-            shown.push(show(&mut rest));
+            rendered.push(render(&mut rest));
         }
-        shown.join(" | ")
+        rendered.join(" | ")
     }
 
-    /// What clients were sent outside of their own commands, `<client> <reply>` each.
-    fn pushed(&mut self) -> Vec<String> {
+    /// Takes the pushed messages, each as `<client> <reply>`.
+    fn take_pushes(&mut self) -> Vec<String> {
         self.out
             .drain()
             .filter_map(|effect| match effect {
                 Effect::Push { client, bytes } => {
-                    Some(format!("{} {}", client.0, show(&mut &*bytes)))
+                    Some(format!("{} {}", client.0, render(&mut &*bytes)))
                 }
                 _ => None,
             })
             .collect()
     }
 
-    fn say(&mut self, line: &str) -> String {
-        let words = split(line);
-        self.run(&words.iter().map(Vec::as_slice).collect::<Vec<_>>()).1
+    fn execute(&mut self, line: &str) -> String {
+        let args = split(line);
+        self.run(&args.iter().map(Vec::as_slice).collect::<Vec<_>>()).1
     }
 
     fn apply(&mut self, line: &str) -> bool {
-        let words = split(line);
-        let words: Vec<&[u8]> = words.iter().map(Vec::as_slice).collect();
+        let args = split(line);
+        let args: Vec<&[u8]> = args.iter().map(Vec::as_slice).collect();
         let ctx = &mut Ctx { now: self.now(), state: &mut self.state, out: &mut self.out };
-        known(&words).and_then(|command| apply(ctx, &mut self.cluster, command, &words)).is_ok()
+        known(&args).and_then(|command| apply(ctx, &mut self.cluster, command, &args)).is_ok()
     }
 
-    /// What went into the stream since the last question.
-    fn stream(&mut self) -> String {
+    /// The commands propagated since the last call.
+    fn take_stream(&mut self) -> String {
         let mut bytes = Vec::new();
-        let log = self.state.repl.backlog.as_ref().expect("made above");
-        let from = log.first() + self.heard;
-        self.heard = log.len();
-        if from < log.end() {
-            assert!(log.copy_from(from, &mut bytes));
+        let backlog = self.state.repl.backlog.as_ref().expect("made above");
+        let from = backlog.first() + self.stream_read;
+        self.stream_read = backlog.len();
+        if from < backlog.end() {
+            assert!(backlog.copy_from(from, &mut bytes));
         }
         let mut rest = bytes.as_slice();
         let mut commands = Vec::new();
         while !rest.is_empty() {
-            let command = show(&mut rest);
+            let command = render(&mut rest);
             commands.push(command.trim_matches(['[', ']']).replace('"', ""));
         }
         commands.join(" ; ")
@@ -145,14 +145,14 @@ impl Fixture {
         for line in script.lines().map(str::trim).filter(|line| !line.is_empty()) {
             if let Some(ms) = line.strip_prefix("+ ") {
                 self.ms += ms.parse::<u64>().expect("milliseconds");
-            } else if let Some(wanted) = line.strip_prefix('=') {
-                assert_eq!(self.stream(), wanted.trim(), "stream");
+            } else if let Some(expected) = line.strip_prefix('=') {
+                assert_eq!(self.take_stream(), expected.trim(), "stream");
             } else {
                 match line.split_once(" -> ") {
-                    Some((command, wanted)) => {
-                        assert_eq!(self.say(command).trim_end(), wanted, "{command}");
+                    Some((command, expected)) => {
+                        assert_eq!(self.execute(command).trim_end(), expected, "{command}");
                     }
-                    None => drop(self.say(line)),
+                    None => drop(self.execute(line)),
                 }
             }
         }
@@ -167,22 +167,22 @@ fn in_cluster() -> Config {
     Config { cluster_enabled: true, ..Config::default() }
 }
 
-/// Words by spaces; `""` is the empty word, `_` inside a word stays.
+/// Splits at white space. `""` is an empty argument.
 fn split(line: &str) -> Vec<Vec<u8>> {
     line.split_whitespace()
-        .map(|word| if word == "\"\"" { Vec::new() } else { word.as_bytes().to_vec() })
+        .map(|arg| if arg == "\"\"" { Vec::new() } else { arg.as_bytes().to_vec() })
         .collect()
 }
 
-/// Reads one RESP value and writes it as a script does.
-fn show(rest: &mut &[u8]) -> String {
+/// Parses one RESP value and formats it in the notation of the test scripts.
+fn render(rest: &mut &[u8]) -> String {
     let end = rest.iter().position(|b| *b == b'\n').expect("a line");
     let line = core::str::from_utf8(&rest[..end - 1]).expect("text");
     *rest = &rest[end + 1..];
-    let (mark, line) = line.split_at(1);
-    match mark {
+    let (prefix, line) = line.split_at(1);
+    match prefix {
         "+" => line.into(),
-        "-" | ":" | "," => format!("{mark}{line}"),
+        "-" | ":" | "," => format!("{prefix}{line}"),
         "_" => "nil".into(),
         "$" | "=" => {
             let Ok(len) = line.parse::<usize>() else { return "nil".into() };
@@ -192,10 +192,10 @@ fn show(rest: &mut &[u8]) -> String {
         }
         "*" | "~" | "%" | ">" => {
             let Ok(len) = line.parse::<usize>() else { return "nil".into() };
-            let len = if mark == "%" { 2 * len } else { len };
-            let parts: Vec<String> = (0..len).map(|_| show(rest)).collect();
+            let len = if prefix == "%" { 2 * len } else { len };
+            let parts: Vec<String> = (0..len).map(|_| render(rest)).collect();
             format!("[{}]", parts.join(" "))
         }
-        _ => unreachable!("unknown mark {mark}"),
+        _ => unreachable!("unknown mark {prefix}"),
     }
 }

@@ -1,4 +1,4 @@
-//! The connection, the server, the table of commands.
+//! Connection, server and introspection commands.
 
 use alloc::format;
 
@@ -10,9 +10,9 @@ use crate::{
 };
 
 #[test]
-fn a_password_locks_the_door() {
-    let mut bench = Fixture::new(Config { requirepass: "pw".into(), ..Config::default() });
-    bench.check(
+fn requirepass_requires_authentication() {
+    let mut fixture = Fixture::new(Config { requirepass: "pw".into(), ..Config::default() });
+    fixture.check(
         r#"
         GET k -> -NOAUTH Authentication required.
         PING -> -NOAUTH Authentication required.
@@ -27,13 +27,13 @@ fn a_password_locks_the_door() {
         PING -> -NOAUTH Authentication required.
         "#,
     );
-    assert!(bench.say("HELLO 2").starts_with("-NOAUTH HELLO must be called"));
-    assert!(bench.say("HELLO 3 AUTH default pw").contains("\"proto\" :3"));
-    bench.check("PING -> PONG");
+    assert!(fixture.execute("HELLO 2").starts_with("-NOAUTH HELLO must be called"));
+    assert!(fixture.execute("HELLO 3 AUTH default pw").contains("\"proto\" :3"));
+    fixture.check("PING -> PONG");
 }
 
 #[test]
-fn the_connection() {
+fn connection_commands() {
     check(
         r#"
         PING hi -> "hi"
@@ -57,42 +57,42 @@ fn the_connection() {
         ACL WHOAMI -> "default"
         "#,
     );
-    let mut bench = Fixture::new(in_cluster());
-    bench.check("SELECT 1 -> -ERR SELECT is not allowed in cluster mode");
-    assert!(bench.say("CLIENT INFO").contains("addr=127.0.0.1:50000"));
-    assert!(bench.say("HELLO").contains("\"mode\" \"cluster\""));
-    assert_eq!(bench.run(&[b"QUIT"]), (Outcome::Close, "OK".into()));
-    assert_eq!(bench.run(&[b"CLIENT", b"KILL", b"SKIPME", b"no"]).0, Outcome::Close);
+    let mut fixture = Fixture::new(in_cluster());
+    fixture.check("SELECT 1 -> -ERR SELECT is not allowed in cluster mode");
+    assert!(fixture.execute("CLIENT INFO").contains("addr=127.0.0.1:50000"));
+    assert!(fixture.execute("HELLO").contains("\"mode\" \"cluster\""));
+    assert_eq!(fixture.run(&[b"QUIT"]), (Outcome::Close, "OK".into()));
+    assert_eq!(fixture.run(&[b"CLIENT", b"KILL", b"SKIPME", b"no"]).0, Outcome::Close);
 }
 
 #[test]
-fn ends_are_effects() {
+fn shutdown_and_segfault_emit_exit_effects() {
     for (command, exit) in [("SHUTDOWN NOSAVE", Exit::Shutdown), ("DEBUG SEGFAULT", Exit::Crash)] {
-        let mut bench = Fixture::new(Config::default());
-        assert_eq!(bench.say(command), "");
-        assert_eq!(bench.out.drain().next_back(), Some(Effect::Exit(exit)));
+        let mut fixture = Fixture::new(Config::default());
+        assert_eq!(fixture.execute(command), "");
+        assert_eq!(fixture.out.drain().next_back(), Some(Effect::Exit(exit)));
     }
-    let mut bench = Fixture::new(Config::default());
-    bench.check("SHUTDOWN SAVE NOSAVE -> -ERR syntax error");
-    assert!(bench.out.is_empty());
+    let mut fixture = Fixture::new(Config::default());
+    fixture.check("SHUTDOWN SAVE NOSAVE -> -ERR syntax error");
+    assert!(fixture.out.is_empty());
 }
 
 #[test]
-fn a_flush_gives_a_snapshot_up() {
-    let mut bench = Fixture::new(Config::default());
-    bench.say("CONFIG SET save \"\"");
-    bench.say("BGSAVE");
-    drop(bench.out.drain());
-    bench.say("FLUSHALL");
-    let gives_up = |effect: Effect| matches!(effect, Effect::Disk(DiskOrder::CancelJob { .. }));
-    assert!(bench.out.drain().any(gives_up));
-    bench.check("BGSAVE -> Background saving started");
+fn flushall_cancels_a_background_save() {
+    let mut fixture = Fixture::new(Config::default());
+    fixture.execute("CONFIG SET save \"\"");
+    fixture.execute("BGSAVE");
+    drop(fixture.out.drain());
+    fixture.execute("FLUSHALL");
+    let is_cancel = |effect: Effect| matches!(effect, Effect::Disk(DiskOrder::CancelJob { .. }));
+    assert!(fixture.out.drain().any(is_cancel));
+    fixture.check("BGSAVE -> Background saving started");
 }
 
 #[test]
 fn configuration_at_run_time() {
-    let mut bench = Fixture::new(Config::default());
-    bench.check(
+    let mut fixture = Fixture::new(Config::default());
+    fixture.check(
         r#"
         CONFIG SET cluster-node-timeout 5000 maxmemory 1mb -> OK
         CONFIG GET cluster-node-timeout maxmem* -> ["cluster-node-timeout" "5000" "maxmemory" "1048576" "maxmemory-clients" "0" "maxmemory-eviction-tenacity" "10" "maxmemory-policy" "noeviction" "maxmemory-samples" "5"]
@@ -101,23 +101,23 @@ fn configuration_at_run_time() {
         CONFIG SET a 1 b -> -ERR wrong number of arguments for 'config|set' command
         "#,
     );
-    assert_eq!(bench.state.config.cluster_node_timeout_ms, 5000);
+    assert_eq!(fixture.state.config.cluster_node_timeout_ms, 5000);
 }
 
 #[test]
 fn info_has_what_clients_look_for() {
-    let mut bench = Fixture::new(in_cluster());
-    let text = bench.say("INFO");
+    let mut fixture = Fixture::new(in_cluster());
+    let text = fixture.execute("INFO");
     for line in ["redis_version:7.0.15", "redis_mode:cluster", "cluster_enabled:1", "loading:0"] {
         assert!(text.contains(&format!("{line}\r\n")), "{line} in {text}");
     }
     assert!(text.contains("# Replication\r\nrole:master\r\n"), "{text}");
     assert!(text.ends_with("# Keyspace\r\n\""), "an empty node has no db0 line: {text}");
-    bench.check("SET k v PX 500");
-    let text = bench.say("INFO keyspace CLUSTER nosuch");
-    let wanted =
+    fixture.check("SET k v PX 500");
+    let text = fixture.execute("INFO keyspace CLUSTER nosuch");
+    let expected =
         "# Cluster\r\ncluster_enabled:1\r\n\r\n# Keyspace\r\ndb0:keys=1,expires=1,avg_ttl=500\r\n";
-    assert_eq!(text, format!("\"{wanted}\""));
+    assert_eq!(text, format!("\"{expected}\""));
 }
 
 #[test]
@@ -138,14 +138,14 @@ fn commands_describe_themselves() {
         COMMAND DOCS dbsize nosuch -> ["dbsize" ["summary" "Counts the keys of this node." "since" "1.0.0" "group" "server"]]
         "#,
     );
-    let mut bench = Fixture::new(Config::default());
-    let count = bench.say("COMMAND COUNT");
+    let mut fixture = Fixture::new(Config::default());
+    let count = fixture.execute("COMMAND COUNT");
     assert_eq!(count, format!(":{}", crate::server::command::table::all().len()));
-    assert!(bench.say("CONFIG HELP").contains("GET     Reads the directives"));
+    assert!(fixture.execute("CONFIG HELP").contains("GET     Reads the directives"));
 }
 
 #[test]
-fn refusals_before_a_handler() {
+fn dispatch_rejects_invalid_requests() {
     check(
         r#"
         nosuch a b -> -ERR unknown command 'nosuch', with args beginning with: 'a' 'b'
@@ -157,15 +157,15 @@ fn refusals_before_a_handler() {
         READONLY -> -ERR This instance has cluster support disabled
         "#,
     );
-    let said = Fixture::new(Config::default()).say("nosuch a b");
-    assert!(said.ends_with("'a' 'b' "), "each word is followed by a space: {said}");
-    let mut bench = Fixture::new(Config { min_replicas_to_write: 1, ..Config::default() });
-    bench.check("SET k v -> -NOREPLICAS Not enough good replicas to write.");
-    bench.check("GET k -> nil");
+    let reply = Fixture::new(Config::default()).execute("nosuch a b");
+    assert!(reply.ends_with("'a' 'b' "), "each word is followed by a space: {reply}");
+    let mut fixture = Fixture::new(Config { min_replicas_to_write: 1, ..Config::default() });
+    fixture.check("SET k v -> -NOREPLICAS Not enough good replicas to write.");
+    fixture.check("GET k -> nil");
 }
 
 #[test]
-fn what_stands_in_one_piece_can_be_said() {
+fn encoding_limits_are_configurable() {
     check(
         r#"
         CONFIG SET hash-max-listpack-entries 2 -> OK
@@ -189,7 +189,7 @@ fn what_stands_in_one_piece_can_be_said() {
 }
 
 #[test]
-fn writes_need_memory() {
+fn writes_fail_over_maxmemory() {
     check(
         r#"
         CONFIG SET maxmemory 1 -> OK
@@ -206,7 +206,7 @@ fn writes_need_memory() {
 }
 
 #[test]
-fn debug_helps_tests_of_clients() {
+fn debug_subcommands_for_test_suites() {
     check(
         r#"
         DEBUG POPULATE 2 -> OK
@@ -221,15 +221,15 @@ fn debug_helps_tests_of_clients() {
         DEBUG NOSUCH -> -ERR unknown subcommand or wrong number of arguments for 'NOSUCH'. Try DEBUG HELP.
         "#,
     );
-    let mut bench = Fixture::new(Config::default());
-    bench.check("DEBUG SLEEP 0.25 -> OK");
-    assert_eq!(bench.out.take_sleep(), 250_000);
+    let mut fixture = Fixture::new(Config::default());
+    fixture.check("DEBUG SLEEP 0.25 -> OK");
+    assert_eq!(fixture.out.take_sleep(), 250_000);
 }
 
 #[test]
 fn commands_and_errors_are_counted() {
-    let mut bench = Fixture::new(Config::default());
-    bench.check(
+    let mut fixture = Fixture::new(Config::default());
+    fixture.check(
         r#"
         SET k v -> OK
         LPUSH k v
@@ -237,7 +237,7 @@ fn commands_and_errors_are_counted() {
         nosuch
         "#,
     );
-    let text = bench.say("INFO everything");
+    let text = fixture.execute("INFO everything");
     for line in [
         "cmdstat_set:calls=1,usec=0,usec_per_call=0.00,rejected_calls=0,failed_calls=0",
         "cmdstat_lpush:calls=1,usec=0,usec_per_call=0.00,rejected_calls=0,failed_calls=1",
@@ -248,53 +248,53 @@ fn commands_and_errors_are_counted() {
     ] {
         assert!(text.contains(line), "{line} is not in {text}");
     }
-    assert!(!bench.say("INFO").contains("cmdstat_set"));
-    bench.check("CONFIG RESETSTAT -> OK");
-    assert!(bench.say("INFO stats").contains("total_error_replies:0"));
+    assert!(!fixture.execute("INFO").contains("cmdstat_set"));
+    fixture.check("CONFIG RESETSTAT -> OK");
+    assert!(fixture.execute("INFO stats").contains("total_error_replies:0"));
 }
 
 #[test]
-fn who_monitors_sees_what_others_say() {
-    let mut bench = Fixture::new(Config::default());
-    assert_eq!(bench.say_as(9, "MONITOR"), "OK");
-    bench.check("SET k a\"b -> OK");
-    bench.check("CONFIG GET port");
-    let pushed = bench.pushed();
+fn monitor_shows_commands_of_other_clients() {
+    let mut fixture = Fixture::new(Config::default());
+    assert_eq!(fixture.execute_as(9, "MONITOR"), "OK");
+    fixture.check("SET k a\"b -> OK");
+    fixture.check("CONFIG GET port");
+    let pushed = fixture.take_pushes();
     assert_eq!(pushed.len(), 1, "{pushed:?}");
     assert!(pushed[0].ends_with(r#"[0 127.0.0.1:50000] "SET" "k" "a\"b""#), "{pushed:?}");
 }
 
 /// A client in MONITOR mode may not use keys, and a second MONITOR gets no reply.
 #[test]
-fn who_monitors_only_looks_on() {
-    let mut bench = Fixture::new(Config::default());
-    assert_eq!(bench.say_as(9, "MONITOR"), "OK");
-    assert_eq!(bench.say_as(9, "MONITOR"), "");
+fn monitor_cannot_access_keys() {
+    let mut fixture = Fixture::new(Config::default());
+    assert_eq!(fixture.execute_as(9, "MONITOR"), "OK");
+    assert_eq!(fixture.execute_as(9, "MONITOR"), "");
     let refused = "-ERR Replica can't interact with the keyspace";
-    assert_eq!(bench.say_as(9, "GET k"), refused);
-    assert_eq!(bench.say_as(9, "SET k v"), refused);
-    assert_eq!(bench.say_as(9, "PING"), "PONG");
+    assert_eq!(fixture.execute_as(9, "GET k"), refused);
+    assert_eq!(fixture.execute_as(9, "SET k v"), refused);
+    assert_eq!(fixture.execute_as(9, "PING"), "PONG");
 }
 
-/// Messages to a tracking client about its own writes come right after the replies to these.
+/// Invalidations for a client's own write follow the reply to that write.
 #[test]
-fn own_writes_are_told_behind_their_reply() {
-    let mut bench = Fixture::new(Config::default());
-    bench.say_as(9, "HELLO 3");
-    bench.say_as(9, "CLIENT TRACKING ON");
-    bench.say_as(9, "GET k");
-    assert_eq!(bench.say_as(9, "SET k v"), r#"OK | ["invalidate" ["k"]]"#);
-    bench.say_as(9, "GET k");
-    assert_eq!(bench.say_as(9, "FLUSHALL"), r#"OK | ["invalidate" nil]"#);
-    assert_eq!(bench.pushed(), [""; 0]);
+fn own_invalidations_follow_the_reply() {
+    let mut fixture = Fixture::new(Config::default());
+    fixture.execute_as(9, "HELLO 3");
+    fixture.execute_as(9, "CLIENT TRACKING ON");
+    fixture.execute_as(9, "GET k");
+    assert_eq!(fixture.execute_as(9, "SET k v"), r#"OK | ["invalidate" ["k"]]"#);
+    fixture.execute_as(9, "GET k");
+    assert_eq!(fixture.execute_as(9, "FLUSHALL"), r#"OK | ["invalidate" nil]"#);
+    assert_eq!(fixture.take_pushes(), [""; 0]);
 }
 
 /// An HTTP connection is closed before its later lines can run as commands.
 #[test]
-fn http_is_not_spoken_here() {
-    let mut bench = Fixture::new(Config::default());
-    for words in [[&b"POST"[..], b"/", b"HTTP/1.1"], [b"Host:", b"127.0.0.1:6379", b""]] {
-        assert_eq!(bench.run(&words), (Outcome::Close, "".into()));
+fn http_requests_close_the_connection() {
+    let mut fixture = Fixture::new(Config::default());
+    for args in [[&b"POST"[..], b"/", b"HTTP/1.1"], [b"Host:", b"127.0.0.1:6379", b""]] {
+        assert_eq!(fixture.run(&args), (Outcome::Close, "".into()));
     }
 }
 
@@ -315,9 +315,9 @@ fn populate_takes_sizes_that_a_client_could_send() {
 
 /// PFCOUNT counts as a hit, whether its result was stored or has to be computed.
 #[test]
-fn counting_is_reading() {
-    let mut bench = Fixture::new(Config::default());
-    bench.check("PFADD hl a b\nPFCOUNT hl -> :2\nPFCOUNT hl -> :2\nPFCOUNT none -> :0");
-    let stats = bench.say("INFO stats");
+fn pfcount_counts_keyspace_hits() {
+    let mut fixture = Fixture::new(Config::default());
+    fixture.check("PFADD hl a b\nPFCOUNT hl -> :2\nPFCOUNT hl -> :2\nPFCOUNT none -> :0");
+    let stats = fixture.execute("INFO stats");
     assert!(stats.contains("keyspace_hits:2\r\nkeyspace_misses:1\r\n"), "{stats}");
 }

@@ -1,6 +1,6 @@
-//! Transactions, watched keys, channels: what clients have to do with each other.
+//! Transactions, WATCH, Pub/Sub and blocking commands.
 
-use super::{Fixture, check, in_cluster, show};
+use super::{Fixture, check, in_cluster, render};
 use crate::{
     cluster::state::Peer, config::Config, id::NodeId, io::Effect, server::Ctx, slot::key_slot,
     time::Instant,
@@ -38,7 +38,7 @@ fn a_transaction_runs_what_was_queued() {
 }
 
 #[test]
-fn one_refusal_spoils_the_whole() {
+fn queueing_error_aborts_the_transaction() {
     check(
         "
         MULTI -> OK
@@ -63,7 +63,7 @@ fn one_refusal_spoils_the_whole() {
 }
 
 #[test]
-fn what_a_command_deletes_on_its_way_belongs_to_it() {
+fn lazy_expiry_is_propagated_with_its_command() {
     check(
         "
         SET a 1 PX 5 -> OK
@@ -79,7 +79,7 @@ fn what_a_command_deletes_on_its_way_belongs_to_it() {
     );
 }
 
-/// What another client does between WATCH and EXEC, and whether EXEC runs then.
+/// Each case has another client's command between WATCH and EXEC, and whether EXEC then runs.
 #[test]
 fn exec_does_nothing_when_a_watched_key_has_changed() {
     for (before, between, runs) in [
@@ -96,38 +96,38 @@ fn exec_does_nothing_when_a_watched_key_has_changed() {
         ("DEL k", "DEL k", true),
         ("SET k 1 PX 50", "PING", true),
     ] {
-        let mut bench = Fixture::new(Config::default());
-        bench.say(before);
-        bench.say("WATCH k other2");
-        bench.say_as(8, between);
-        bench.say("MULTI");
-        bench.say("PING");
-        let answer = bench.say("EXEC");
-        assert_eq!(answer, if runs { "[PONG]" } else { "nil" }, "{before}; {between}");
-        assert!(bench.state.watchers.is_empty(), "EXEC ends WATCH");
-        bench.say("MULTI");
-        assert_eq!(bench.say("EXEC"), "[]", "and the next one runs");
+        let mut fixture = Fixture::new(Config::default());
+        fixture.execute(before);
+        fixture.execute("WATCH k other2");
+        fixture.execute_as(8, between);
+        fixture.execute("MULTI");
+        fixture.execute("PING");
+        let reply = fixture.execute("EXEC");
+        assert_eq!(reply, if runs { "[PONG]" } else { "nil" }, "{before}; {between}");
+        assert!(fixture.state.watchers.is_empty(), "EXEC ends WATCH");
+        fixture.execute("MULTI");
+        assert_eq!(fixture.execute("EXEC"), "[]", "and the next one runs");
     }
 }
 
 #[test]
 fn a_watched_key_that_expires_has_changed_unless_it_had_expired_before() {
-    let mut bench = Fixture::new(Config::default());
-    bench.check("SET k 1 PX 5 -> OK\nWATCH k -> OK\n+ 6\nMULTI -> OK\nEXEC -> nil");
-    bench.check("SET k 1 PX 5 -> OK\n+ 6\nWATCH k -> OK\nMULTI -> OK");
+    let mut fixture = Fixture::new(Config::default());
+    fixture.check("SET k 1 PX 5 -> OK\nWATCH k -> OK\n+ 6\nMULTI -> OK\nEXEC -> nil");
+    fixture.check("SET k 1 PX 5 -> OK\n+ 6\nWATCH k -> OK\nMULTI -> OK");
     // Deleting it is no change: for clients it was already gone.
-    bench.say_as(8, "GET k");
-    bench.check("EXEC -> []");
-    bench.check("SET k 1 PX 5 -> OK\n+ 6\nWATCH k -> OK\nMULTI -> OK");
-    bench.say_as(8, "SET k 2");
-    bench.check("EXEC -> nil");
-    bench.check("WATCH k -> OK\nUNWATCH -> OK\nSET k 3 -> OK\nMULTI -> OK\nEXEC -> []");
+    fixture.execute_as(8, "GET k");
+    fixture.check("EXEC -> []");
+    fixture.check("SET k 1 PX 5 -> OK\n+ 6\nWATCH k -> OK\nMULTI -> OK");
+    fixture.execute_as(8, "SET k 2");
+    fixture.check("EXEC -> nil");
+    fixture.check("WATCH k -> OK\nUNWATCH -> OK\nSET k 3 -> OK\nMULTI -> OK\nEXEC -> []");
 }
 
 #[test]
-fn keys_are_judged_when_queued_and_again_at_exec() {
-    let mut bench = Fixture::new(in_cluster());
-    bench.check(
+fn slots_are_checked_when_queued_and_at_exec() {
+    let mut fixture = Fixture::new(in_cluster());
+    fixture.check(
         "
         MULTI -> OK
         SET a 1 -> QUEUED
@@ -146,8 +146,8 @@ fn keys_are_judged_when_queued_and_again_at_exec() {
         SET a 1 -> QUEUED
         ",
     );
-    bench.cluster.unassign(key_slot(b"a"));
-    bench.check(
+    fixture.cluster.unassign(key_slot(b"a"));
+    fixture.check(
         "
         EXEC -> -CLUSTERDOWN Hash slot not served
         EXEC -> -ERR EXEC without MULTI
@@ -160,14 +160,14 @@ fn keys_are_judged_when_queued_and_again_at_exec() {
 
 #[test]
 fn a_replica_refuses_a_transaction_that_writes() {
-    let mut bench = Fixture::new(Config::default());
-    bench.check("MULTI -> OK\nSET a 1 -> QUEUED");
-    bench.state.repl.is_replica = true;
-    bench.state.repl.upstream = Some(crate::server::repl::Upstream::new(
+    let mut fixture = Fixture::new(Config::default());
+    fixture.check("MULTI -> OK\nSET a 1 -> QUEUED");
+    fixture.state.repl.is_replica = true;
+    fixture.state.repl.upstream = Some(crate::server::repl::Upstream::new(
         crate::endpoint::Target::new("127.0.0.1", 1),
         Instant::ZERO,
     ));
-    bench.check(
+    fixture.check(
         "EXEC -> -EXECABORT Transaction discarded because of: READONLY You can't write against a \
          read only replica.\nMULTI -> OK\nGET a -> QUEUED\nEXEC -> [nil]",
     );
@@ -175,13 +175,13 @@ fn a_replica_refuses_a_transaction_that_writes() {
 
 #[test]
 fn messages_reach_channels_and_patterns() {
-    let mut bench = Fixture::new(Config::default());
+    let mut fixture = Fixture::new(Config::default());
     assert_eq!(
-        bench.say_as(8, "SUBSCRIBE news sport"),
+        fixture.execute_as(8, "SUBSCRIBE news sport"),
         "[\"subscribe\" \"news\" :1] | [\"subscribe\" \"sport\" :2]"
     );
-    assert_eq!(bench.say_as(9, "PSUBSCRIBE n*"), "[\"psubscribe\" \"n*\" :1]");
-    bench.check(
+    assert_eq!(fixture.execute_as(9, "PSUBSCRIBE n*"), "[\"psubscribe\" \"n*\" :1]");
+    fixture.check(
         "
         PUBLISH news hello -> :2
         PUBLISH weather rain -> :0
@@ -193,53 +193,57 @@ fn messages_reach_channels_and_patterns() {
         ",
     );
     assert_eq!(
-        bench.pushed(),
+        fixture.take_pushes(),
         ["8 [\"message\" \"news\" \"hello\"]", "9 [\"pmessage\" \"n*\" \"news\" \"hello\"]"]
     );
-    assert!(bench.say_as(8, "GET a").starts_with("-ERR Can't execute 'get': only (P|S)SUBSCRIBE"));
-    assert_eq!(bench.say_as(8, "PING"), "[\"pong\" \"\"]");
+    assert!(
+        fixture.execute_as(8, "GET a").starts_with("-ERR Can't execute 'get': only (P|S)SUBSCRIBE")
+    );
+    assert_eq!(fixture.execute_as(8, "PING"), "[\"pong\" \"\"]");
     assert_eq!(
-        bench.say_as(8, "UNSUBSCRIBE"),
+        fixture.execute_as(8, "UNSUBSCRIBE"),
         "[\"unsubscribe\" \"news\" :1] | [\"unsubscribe\" \"sport\" :0]"
     );
-    assert_eq!(bench.say_as(8, "UNSUBSCRIBE"), "[\"unsubscribe\" nil :0]");
-    assert_eq!(bench.say_as(8, "PING"), "PONG");
+    assert_eq!(fixture.execute_as(8, "UNSUBSCRIBE"), "[\"unsubscribe\" nil :0]");
+    assert_eq!(fixture.execute_as(8, "PING"), "PONG");
     // With RESP3 a subscriber may run any command, and gets its own message before the reply.
-    bench.say_as(8, "HELLO 3");
-    bench.say_as(8, "SUBSCRIBE me");
-    assert_eq!(bench.say_as(8, "PUBLISH me x"), "[\"message\" \"me\" \"x\"] | :1");
+    fixture.execute_as(8, "HELLO 3");
+    fixture.execute_as(8, "SUBSCRIBE me");
+    assert_eq!(fixture.execute_as(8, "PUBLISH me x"), "[\"message\" \"me\" \"x\"] | :1");
 }
 
 #[test]
-fn listeners_of_a_slot_that_leaves_are_told() {
-    let mut bench = Fixture::new(in_cluster());
-    let other =
-        bench.cluster.peers.add(Peer::new(NodeId::from_bytes(&[b'b'; 40]).unwrap(), Instant::ZERO));
+fn losing_a_slot_unsubscribes_its_shard_channels() {
+    let mut fixture = Fixture::new(in_cluster());
+    let other = fixture
+        .cluster
+        .peers
+        .add(Peer::new(NodeId::from_bytes(&[b'b'; 40]).unwrap(), Instant::ZERO));
     assert_eq!(
-        bench.say_as(8, "SSUBSCRIBE {a}1 {a}2"),
+        fixture.execute_as(8, "SSUBSCRIBE {a}1 {a}2"),
         "[\"ssubscribe\" \"{a}1\" :1] | [\"ssubscribe\" \"{a}2\" :2]"
     );
     assert_eq!(
-        bench.say_as(8, "SSUBSCRIBE a b"),
+        fixture.execute_as(8, "SSUBSCRIBE a b"),
         "-CROSSSLOT Keys in request don't hash to the same slot"
     );
-    bench.check("SPUBLISH {a}1 x -> :1\nPUBSUB SHARDCHANNELS -> [\"{a}1\" \"{a}2\"]");
-    bench.pushed();
-    bench.cluster.assign(key_slot(b"a"), other.unwrap());
-    let mut ctx = Ctx { now: bench.now(), state: &mut bench.state, out: &mut bench.out };
-    let lost = core::mem::take(&mut bench.cluster.lost);
+    fixture.check("SPUBLISH {a}1 x -> :1\nPUBSUB SHARDCHANNELS -> [\"{a}1\" \"{a}2\"]");
+    fixture.take_pushes();
+    fixture.cluster.assign(key_slot(b"a"), other.unwrap());
+    let mut ctx = Ctx { now: fixture.now(), state: &mut fixture.state, out: &mut fixture.out };
+    let lost = core::mem::take(&mut fixture.cluster.lost);
     crate::server::rules::publish::slots_lost(&mut ctx, &lost);
     assert_eq!(
-        bench.pushed(),
+        fixture.take_pushes(),
         ["8 [\"sunsubscribe\" \"{a}1\" :1]", "8 [\"sunsubscribe\" \"{a}2\" :0]"]
     );
-    assert_eq!(bench.cluster.owner(key_slot(b"a")), other);
-    assert_eq!(bench.say_as(8, "PING"), "PONG", "it listens to nothing any more");
+    assert_eq!(fixture.cluster.owner(key_slot(b"a")), other);
+    assert_eq!(fixture.execute_as(8, "PING"), "PONG", "it listens to nothing any more");
 }
 
 #[test]
-fn a_client_gets_the_replies_that_it_wants() {
-    let mut bench = Fixture::new(Config::default());
+fn client_reply_suppresses_replies() {
+    let mut fixture = Fixture::new(Config::default());
     for (line, reply) in [
         ("CLIENT REPLY SKIP", ""),
         ("PING", ""),
@@ -252,18 +256,18 @@ fn a_client_gets_the_replies_that_it_wants() {
         ("PING", "PONG"),
         ("CLIENT REPLY maybe", "-ERR syntax error"),
     ] {
-        assert_eq!(bench.say_as(8, line), reply, "{line}");
+        assert_eq!(fixture.execute_as(8, line), reply, "{line}");
     }
 }
 
-/// The answers that waiting clients have got, `<client> <reply>` each.
-fn answered(bench: &mut Fixture) -> alloc::vec::Vec<alloc::string::String> {
-    bench
+/// Takes the replies to unblocked clients, each as `<client> <reply>`.
+fn take_replies(fixture: &mut Fixture) -> alloc::vec::Vec<alloc::string::String> {
+    fixture
         .out
         .drain()
         .filter_map(|effect| match effect {
             Effect::Reply { client, bytes } => {
-                Some(alloc::format!("{} {}", client.0, show(&mut &*bytes)))
+                Some(alloc::format!("{} {}", client.0, render(&mut &*bytes)))
             }
             _ => None,
         })
@@ -271,21 +275,21 @@ fn answered(bench: &mut Fixture) -> alloc::vec::Vec<alloc::string::String> {
 }
 
 #[test]
-fn who_came_first_is_served_first() {
-    let mut bench = Fixture::new(Config::default());
-    assert_eq!(bench.say_as(8, "BLPOP a b 0"), "");
-    assert_eq!(bench.say_as(9, "BRPOP a 0"), "");
-    assert_eq!(bench.say_as(10, "BLMOVE a c LEFT RIGHT 0"), "");
-    assert_eq!(bench.say_as(11, "BLPOP c 0"), "");
-    assert_eq!(bench.say_as(12, "BZPOPMIN a 0"), "", "waits for another type");
-    bench.check("SET b x -> OK");
-    assert_eq!(answered(&mut bench), [""; 0], "no list");
-    bench.check("DEL b -> :1\nRPUSH a 1 2 3 4 -> :4");
+fn blocked_clients_are_served_in_order() {
+    let mut fixture = Fixture::new(Config::default());
+    assert_eq!(fixture.execute_as(8, "BLPOP a b 0"), "");
+    assert_eq!(fixture.execute_as(9, "BRPOP a 0"), "");
+    assert_eq!(fixture.execute_as(10, "BLMOVE a c LEFT RIGHT 0"), "");
+    assert_eq!(fixture.execute_as(11, "BLPOP c 0"), "");
+    assert_eq!(fixture.execute_as(12, "BZPOPMIN a 0"), "", "waits for another type");
+    fixture.check("SET b x -> OK");
+    assert_eq!(take_replies(&mut fixture), [""; 0], "no list");
+    fixture.check("DEL b -> :1\nRPUSH a 1 2 3 4 -> :4");
     assert_eq!(
-        answered(&mut bench),
+        take_replies(&mut fixture),
         ["8 [\"a\" \"1\"]", "9 [\"a\" \"4\"]", "10 \"2\"", "11 [\"c\" \"2\"]"]
     );
-    bench.check(
+    fixture.check(
         "
         = SET b x ; DEL b ; RPUSH a 1 2 3 4 ; LPOP a ; RPOP a ; LMOVE a c LEFT RIGHT ; LPOP c
         LRANGE a 0 -1 -> [\"3\"]
@@ -297,13 +301,13 @@ fn who_came_first_is_served_first() {
         EXEC -> [nil nil [\"a\" \"3\"] :1]
         ",
     );
-    assert_eq!(answered(&mut bench), ["12 [\"a\" \"m\" \"1.5\"]"]);
-    assert!(bench.state.blocked.is_empty());
+    assert_eq!(take_replies(&mut fixture), ["12 [\"a\" \"m\" \"1.5\"]"]);
+    assert!(fixture.state.blocked.is_empty());
 }
 
 #[test]
-fn waiting_ends_with_time_with_a_word_or_with_the_slot() {
-    let mut bench = Fixture::new(in_cluster());
+fn timeout_unblock_and_slot_loss_end_blocking() {
+    let mut fixture = Fixture::new(in_cluster());
     for (client, line) in [
         (8, "BLPOP a 0.0101"),
         (9, "BLPOP a 0"),
@@ -311,39 +315,39 @@ fn waiting_ends_with_time_with_a_word_or_with_the_slot() {
         (11, "BLPOP b 0"),
         (12, "BLPOP b 0"),
     ] {
-        assert_eq!(bench.say_as(client, line), "", "{line}");
+        assert_eq!(fixture.execute_as(client, line), "", "{line}");
     }
     let due = Instant::from_millis(11);
-    assert_eq!(bench.state.blocked.deadline(), due, "rounded up to milliseconds");
-    bench.ms = 11;
-    let now = bench.now();
+    assert_eq!(fixture.state.blocked.deadline(), due, "rounded up to milliseconds");
+    fixture.ms = 11;
+    let now = fixture.now();
     crate::server::command::end_waits(&mut Ctx {
         now,
-        state: &mut bench.state,
-        out: &mut bench.out,
+        state: &mut fixture.state,
+        out: &mut fixture.out,
     });
-    assert_eq!(answered(&mut bench), ["8 nil"]);
-    bench.check("CLIENT UNBLOCK 9 -> :1\nCLIENT UNBLOCK 10 ERROR -> :1\nCLIENT UNBLOCK 9 -> :0");
+    assert_eq!(take_replies(&mut fixture), ["8 nil"]);
+    fixture.check("CLIENT UNBLOCK 9 -> :1\nCLIENT UNBLOCK 10 ERROR -> :1\nCLIENT UNBLOCK 9 -> :0");
     assert_eq!(
-        answered(&mut bench),
+        take_replies(&mut fixture),
         ["9 nil", "10 -UNBLOCKED client unblocked via CLIENT UNBLOCK"]
     );
-    bench.cluster.unassign(key_slot(b"b"));
-    let ctx = &mut Ctx { now, state: &mut bench.state, out: &mut bench.out };
-    crate::server::command::send_away(ctx, &bench.cluster);
+    fixture.cluster.unassign(key_slot(b"b"));
+    let ctx = &mut Ctx { now, state: &mut fixture.state, out: &mut fixture.out };
+    crate::server::command::send_away(ctx, &fixture.cluster);
     assert_eq!(
-        answered(&mut bench),
+        take_replies(&mut fixture),
         ["11 -CLUSTERDOWN Hash slot not served", "12 -CLUSTERDOWN Hash slot not served"]
     );
-    assert_eq!(bench.say_as(8, "BLPOP a 0"), "");
-    bench.cluster.serving.last.ok = false;
-    let ctx = &mut Ctx { now, state: &mut bench.state, out: &mut bench.out };
-    crate::server::command::send_away(ctx, &bench.cluster);
-    assert_eq!(answered(&mut bench), ["8 -CLUSTERDOWN The cluster is down"]);
+    assert_eq!(fixture.execute_as(8, "BLPOP a 0"), "");
+    fixture.cluster.serving.last.ok = false;
+    let ctx = &mut Ctx { now, state: &mut fixture.state, out: &mut fixture.out };
+    crate::server::command::send_away(ctx, &fixture.cluster);
+    assert_eq!(take_replies(&mut fixture), ["8 -CLUSTERDOWN The cluster is down"]);
 }
 
 #[test]
-fn timeouts_are_read_as_redis_reads_them() {
+fn timeouts_parse_like_redis() {
     check(
         "
         BLPOP a x -> -ERR timeout is not a float or out of range

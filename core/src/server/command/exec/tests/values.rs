@@ -1,11 +1,11 @@
-//! Hashes, lists, sets, sorted sets and bits: replies as a real server gave them, and what goes to
-//! replicas. What is random is in `tests/tests/commands.rs`, beside a real server.
+//! Replies, as recorded from Redis, and propagation of the collection and bitmap commands.
+//! `tests/tests/commands.rs` compares random commands with a real server.
 
 use super::{Fixture, check, in_cluster};
 use crate::config::Config;
 
-/// Commands by the key whose type they are for; `_` stands for the key.
-const OWN: [(&str, &str); 10] = [
+/// Commands grouped by the key that has their type. `_` is a placeholder for the key.
+const COMMANDS_BY_TYPE: [(&str, &str); 10] = [
     ("s", "GET _|APPEND _ x|INCR _|GETRANGE _ 0 1|SETRANGE _ 0 x|GETSET _ x|GETDEL _|STRLEN _"),
     ("s", "GETEX _|SETBIT _ 0 1|GETBIT _ 0|BITCOUNT _|BITPOS _ 1|BITFIELD _|INCRBYFLOAT _ 1"),
     ("l", "LPUSH _ a|RPUSHX _ a|LPOP _|RPOP _ 2|LLEN _|LRANGE _ 0 1|LINDEX _ 0|LSET _ 0 x"),
@@ -20,20 +20,20 @@ const OWN: [(&str, &str); 10] = [
 
 #[test]
 fn every_command_refuses_another_type() {
-    let mut bench = Fixture::new(Config::default());
+    let mut fixture = Fixture::new(Config::default());
     for line in ["SET s v", "RPUSH l a", "HSET h f v", "SADD m a", "ZADD z 1 a"] {
-        bench.say(line);
+        fixture.execute(line);
     }
-    for (of, lines) in OWN {
+    for (own_key, lines) in COMMANDS_BY_TYPE {
         for line in lines.split('|') {
-            for key in ["s", "l", "h", "m", "z"].into_iter().filter(|key| *key != of) {
+            for key in ["s", "l", "h", "m", "z"].into_iter().filter(|key| *key != own_key) {
                 let line = line.replace('_', key);
                 let wrong = "-WRONGTYPE Operation against a key holding the wrong kind of value";
-                assert_eq!(bench.say(&line), wrong, "{line}");
+                assert_eq!(fixture.execute(&line), wrong, "{line}");
             }
         }
     }
-    assert_eq!(bench.stream().split(" ; ").count(), 5, "a refusal changes nothing");
+    assert_eq!(fixture.take_stream().split(" ; ").count(), 5, "a refusal changes nothing");
 }
 
 #[test]
@@ -169,8 +169,8 @@ fn sorting_and_copying() {
         LRANGE d 0 -1 -> ["3" "10" "2" "x"]
         "#,
     );
-    let mut bench = Fixture::new(in_cluster());
-    bench.check(
+    let mut fixture = Fixture::new(in_cluster());
+    fixture.check(
         "
         RPUSH l 1 2 -> :2
         SORT l BY w_* -> -ERR BY option of SORT denied in Cluster mode.
@@ -184,18 +184,18 @@ fn sorting_and_copying() {
 }
 
 #[test]
-fn large_things_scan_to_their_end() {
-    let mut bench = Fixture::new(Config::default());
+fn large_collections_scan_completely() {
+    let mut fixture = Fixture::new(Config::default());
     for n in 0..1000 {
-        bench.say(&alloc::format!("HSET h f{n} v"));
-        bench.say(&alloc::format!("SADD s m{n}"));
-        bench.say(&alloc::format!("ZADD z {n} m{n}"));
+        fixture.execute(&alloc::format!("HSET h f{n} v"));
+        fixture.execute(&alloc::format!("SADD s m{n}"));
+        fixture.execute(&alloc::format!("ZADD z {n} m{n}"));
     }
-    bench.check("OBJECT ENCODING h -> \"hashtable\"\nOBJECT ENCODING z -> \"skiplist\"");
-    for (name, key, words) in [("HSCAN", "h", 2), ("SSCAN", "s", 1), ("ZSCAN", "z", 2)] {
+    fixture.check("OBJECT ENCODING h -> \"hashtable\"\nOBJECT ENCODING z -> \"skiplist\"");
+    for (name, key, width) in [("HSCAN", "h", 2), ("SSCAN", "s", 1), ("ZSCAN", "z", 2)] {
         let (mut cursor, mut seen) = (alloc::string::String::from("0"), 0);
         loop {
-            let reply = bench.say(&alloc::format!("{name} {key} {cursor} COUNT 33"));
+            let reply = fixture.execute(&alloc::format!("{name} {key} {cursor} COUNT 33"));
             let mut parts = reply.split(['[', ']', ' ', '"']).filter(|part| !part.is_empty());
             cursor = parts.next().expect("a cursor").into();
             seen += parts.count();
@@ -203,7 +203,7 @@ fn large_things_scan_to_their_end() {
                 break;
             }
         }
-        assert_eq!(seen, 1000 * words, "{name}");
+        assert_eq!(seen, 1000 * width, "{name}");
     }
-    bench.check("ZRANK z m500 -> :500\nZRANGE z 998 -1 -> [\"m998\" \"m999\"]");
+    fixture.check("ZRANK z m500 -> :500\nZRANGE z 998 -1 -> [\"m998\" \"m999\"]");
 }
