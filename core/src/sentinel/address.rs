@@ -1,6 +1,6 @@
-//! Where is a server? At an address, or behind a name whose address may change.
+//! The address of an instance: an IP address, or a hostname whose IP address may change.
 //!
-//! A name stays when its address changes: whoever is known by one is the same server wherever it leads.
+//! An instance that is known by its hostname keeps its identity when its IP address changes.
 
 use alloc::{
     string::{String, ToString as _},
@@ -10,42 +10,41 @@ use core::net::{IpAddr, Ipv4Addr};
 
 use crate::endpoint::Addr;
 
-/// Where somebody is.
+/// The address of a master, replica or sentinel.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Address {
-    /// The name that stands for the address, if one was given.
+    /// The hostname, if one was given.
     pub host: Option<Arc<str>>,
-    /// The address; `None` as long as the name has none.
+    /// `None` until the hostname resolves.
     pub ip: Option<IpAddr>,
-    /// The port.
     pub port: u16,
 }
 
 impl Address {
-    /// Whether both are the same place: by name, or by address.
-    pub fn is(&self, other: &Self) -> bool {
+    /// Whether the ports match, and either the hostnames or the IP addresses do.
+    pub fn matches(&self, other: &Self) -> bool {
         let by_name = self.host.as_ref().zip(other.host.as_ref());
-        let is_named_so = by_name.is_some_and(|(one, other)| one.eq_ignore_ascii_case(other));
-        self.port == other.port && (is_named_so || self.ip.is_some() && self.ip == other.ip)
+        let same_hostname = by_name.is_some_and(|(host, other)| host.eq_ignore_ascii_case(other));
+        self.port == other.port && (same_hostname || self.ip.is_some() && self.ip == other.ip)
     }
 
-    /// For whoever knows addresses only: `0.0.0.0` stands for one that nobody knows.
+    /// The socket address, with `0.0.0.0` for an unresolved hostname.
     pub fn addr(&self) -> Addr {
         Addr { ip: self.ip.unwrap_or(IpAddr::V4(Ipv4Addr::UNSPECIFIED)), port: self.port }
     }
 
-    /// What others are told: the name if names are announced, else the address. Empty while a name has
-    /// none.
-    pub fn told(&self, by_name: bool) -> String {
+    /// The hostname if there is one and `by_name` is set, otherwise the IP address (empty while
+    /// unresolved).
+    pub fn host_string(&self, by_name: bool) -> String {
         match &self.host {
             Some(host) if by_name => String::from(&**host),
             _ => self.ip.map(|ip| ip.to_string()).unwrap_or_default(),
         }
     }
 
-    /// What the configuration file keeps: the name, if there is one.
-    pub fn kept(&self) -> String {
-        self.told(true)
+    /// The host to write to the configuration file: the hostname, if there is one.
+    pub fn config_host(&self) -> String {
+        self.host_string(true)
     }
 }
 

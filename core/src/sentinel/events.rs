@@ -1,4 +1,4 @@
-//! What a sentinel tells: each event is a line of the log and a message on the channel of its name.
+//! Sentinel events. Each is logged, and published on the channel named after the event.
 
 use alloc::{format, string::String};
 
@@ -17,111 +17,120 @@ use crate::{
     server::{self, rules::publish},
 };
 
-/// Something happened; `what` says to whom, or what.
-pub(crate) fn tell(ctx: &mut Ctx<'_>, level: Level, event: &str, what: &str) {
-    ctx.out.log(level, || format!("{event} {what}"));
+/// Logs an event, and publishes it unless its level is debug.
+pub(crate) fn emit(ctx: &mut Ctx<'_>, level: Level, event: &str, message: &str) {
+    ctx.out.log(level, || format!("{event} {message}"));
     if level != Level::Debug {
         let server = &mut server::Ctx { now: ctx.now, state: ctx.server, out: ctx.out };
-        publish::heard(server, Reach::Everybody, event.as_bytes(), what.as_bytes());
+        publish::publish_local(server, Reach::Everybody, event.as_bytes(), message.as_bytes());
     }
 }
 
-/// A warning that names no instance, and still concerns a master: its script hears of it.
-pub(crate) fn warn(ctx: &mut Ctx<'_>, master: usize, event: &str, what: &str) {
-    tell(ctx, Level::Warning, event, what);
-    scripts::notify(ctx, master, event, what);
+/// Emits a warning event and passes it to the master's notification script.
+pub(crate) fn warn(ctx: &mut Ctx<'_>, master: usize, event: &str, message: &str) {
+    emit(ctx, Level::Warning, event, message);
+    scripts::notify(ctx, master, event, message);
 }
 
-/// Something happened to one of a master's instances.
-pub(crate) fn about(ctx: &mut Ctx<'_>, level: Level, event: &str, at: InstanceRef) {
-    let who = described(ctx.state, at);
-    tell_of(ctx, level, event, (at, &who));
+/// Emits an event about an instance.
+pub(crate) fn emit_for(ctx: &mut Ctx<'_>, level: Level, event: &str, at: InstanceRef) {
+    let description = describe(ctx.state, at);
+    dispatch(ctx, level, event, (at, &description));
 }
 
-/// The same with more to say.
-pub(crate) fn more_about(
+/// Like [`emit_for`], with `detail` appended to the message.
+pub(crate) fn emit_with_detail(
     ctx: &mut Ctx<'_>,
     level: Level,
     event: &str,
     at: InstanceRef,
-    more: &str,
+    detail: &str,
 ) {
-    let who = described(ctx.state, at);
-    tell_of(ctx, level, event, (at, &format!("{who} {more}")));
+    let description = describe(ctx.state, at);
+    dispatch(ctx, level, event, (at, &format!("{description} {detail}")));
 }
 
-fn tell_of(ctx: &mut Ctx<'_>, level: Level, event: &str, (at, what): (InstanceRef, &str)) {
+fn dispatch(ctx: &mut Ctx<'_>, level: Level, event: &str, (at, message): (InstanceRef, &str)) {
     if level == Level::Warning {
-        warn(ctx, at.master, event, what);
+        warn(ctx, at.master, event, message);
     } else {
-        tell(ctx, level, event, what);
+        emit(ctx, level, event, message);
     }
 }
 
-/// What a decision compared: the number found, and the one that it takes.
-pub(crate) type Numbers = (u64, u64);
+/// The actual and the required value that a decision compared.
+pub(crate) type Comparison = (u64, u64);
 
-/// For whoever asks why: a decision about one of a master's instances.
-pub(crate) fn because(
+/// Records the reason for a decision about an instance.
+pub(crate) fn record_reason(
     ctx: &mut Ctx<'_>,
     step: SentinelStep,
     at: InstanceRef,
-    (have, needed): Numbers,
+    (have, needed): Comparison,
 ) {
-    let (about, epoch) = (ctx.state.one(at).site.addr(), Epoch(ctx.state.current_epoch));
+    let (about, epoch) = (ctx.state.instance(at).address.addr(), Epoch(ctx.state.current_epoch));
     let verdict = SentinelVerdict { step, about, leader: None, epoch, have, needed };
     ctx.out.because_if(|| Reason::Sentinel(verdict));
 }
 
-/// The same for a vote: `leader` got it, about the master of `at`, in `epoch`.
-pub(crate) fn voted(
+/// Records a vote for `leader` in `epoch`, for the master of `at`.
+pub(crate) fn record_vote(
     ctx: &mut Ctx<'_>,
     step: SentinelStep,
     at: InstanceRef,
     leader: &str,
     epoch: u64,
 ) {
-    let about = ctx.state.masters[at.master].own.site.addr();
+    let about = ctx.state.masters[at.master].instance.address.addr();
     let leader = NodeId::from_bytes(leader.as_bytes());
     let verdict = SentinelVerdict { step, about, leader, epoch: Epoch(epoch), have: 0, needed: 0 };
     ctx.out.because_if(|| Reason::Sentinel(verdict));
 }
 
 /// `master <name> <ip> <port>`, or `slave <name> <ip> <port> @ <master's name> <ip> <port>`.
-fn described(state: &State, at: InstanceRef) -> String {
+fn describe(state: &State, at: InstanceRef) -> String {
     let master = &state.masters[at.master];
-    let own = format!("{} {}", master.name, spaced(state, &master.own.site));
-    let one = state.one(at);
-    match at.who {
-        InstanceKind::Master => format!("master {own}"),
+    let master_text =
+        format!("{} {}", master.name, format_address(state, &master.instance.address));
+    let instance = state.instance(at);
+    match at.kind {
+        InstanceKind::Master => format!("master {master_text}"),
         InstanceKind::Replica(_) => {
-            format!("slave {} {} @ {own}", name(state, &one.site), spaced(state, &one.site))
+            format!(
+                "slave {} {} @ {master_text}",
+                replica_name(state, &instance.address),
+                format_address(state, &instance.address)
+            )
         }
         InstanceKind::Sentinel(_) => {
-            format!("sentinel {} {} @ {own}", one.id, spaced(state, &one.site))
+            format!(
+                "sentinel {} {} @ {master_text}",
+                instance.id,
+                format_address(state, &instance.address)
+            )
         }
     }
 }
 
-/// `127.0.0.1 6379`
-pub(crate) fn spaced(state: &State, site: &Address) -> String {
-    format!("{} {}", state.told(site), site.port)
+/// Formats an address as `127.0.0.1 6379`.
+pub(crate) fn format_address(state: &State, address: &Address) -> String {
+    format!("{} {}", state.announced_host(address), address.port)
 }
 
 /// The name of a replica: `127.0.0.1:6380`, `[::1]:6380`.
-pub(crate) fn name(state: &State, site: &Address) -> String {
-    let host = state.told(site);
+pub(crate) fn replica_name(state: &State, address: &Address) -> String {
+    let host = state.announced_host(address);
     if host.contains(':') {
-        format!("[{host}]:{}", site.port)
+        format!("[{host}]:{}", address.port)
     } else {
-        format!("{host}:{}", site.port)
+        format!("{host}:{}", address.port)
     }
 }
 
-/// `+monitor`, at the start and for a new master.
-pub(crate) fn monitored(ctx: &mut Ctx<'_>, master: usize) {
+/// Emits `+monitor`, at startup or when a master is added.
+pub(crate) fn emit_monitor(ctx: &mut Ctx<'_>, master: usize) {
     let quorum = ctx.state.masters.get(master).map_or(0, |master: &Master| master.quorum);
-    more_about(
+    emit_with_detail(
         ctx,
         Level::Warning,
         "+monitor",

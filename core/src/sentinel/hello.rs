@@ -1,7 +1,7 @@
-//! Sentinels find each other: hello messages on a channel of the servers that they watch.
+//! Hello messages, which sentinels publish on the monitored servers to discover each other.
 //!
-//! `ip,port,id,current epoch,master's name,its ip,its port,its config epoch`: who there is, and who is
-//! the master according to whom. The address with the higher config epoch wins.
+//! The format is `ip,port,id,current epoch,master name,master ip,master port,config epoch`. A hello
+//! also spreads the sender's view of the master: the address with the higher config epoch wins.
 
 use alloc::{format, string::String, vec::Vec};
 
@@ -11,18 +11,18 @@ use super::{
     events, failover,
     link::PendingRequest,
     links, resolve, scripts,
-    state::{Instance, InstanceKind, InstanceRef, KNOWN_MAX},
+    state::{INSTANCES_MAX, Instance, InstanceKind, InstanceRef},
 };
 use crate::{config::DisabledGuard, io::Level};
 
-/// The channel.
+/// The Pub/Sub channel for hello messages.
 pub(super) const CHANNEL: &[u8] = b"__sentinel__:hello";
 
-/// Says hello to, or through, one instance.
-pub(super) fn say(ctx: &mut Ctx<'_>, at: InstanceRef) {
+/// Publishes a hello on one instance.
+pub(super) fn send(ctx: &mut Ctx<'_>, at: InstanceRef) {
     let state = &*ctx.state;
-    let connection = state.one(at).link.commands.as_ref();
-    let Some(local) = connection.and_then(|one| one.local) else { return };
+    let connection = state.instance(at).link.commands.as_ref();
+    let Some(local) = connection.and_then(|conn| conn.local) else { return };
     let settings = &state.settings;
     let ip = if settings.announce_ip.is_empty() {
         format!("{local}")
@@ -38,119 +38,124 @@ pub(super) fn say(ctx: &mut Ctx<'_>, at: InstanceRef) {
         state.id,
         state.current_epoch,
         master.name,
-        state.told(address),
+        state.announced_host(address),
         address.port,
         master.config_epoch
     );
-    links::say(ctx, at, PendingRequest::Hello, &[b"PUBLISH", CHANNEL, text.as_bytes()]);
+    links::send_command(ctx, at, PendingRequest::Hello, &[b"PUBLISH", CHANNEL, text.as_bytes()]);
 }
 
-/// A hello came, over a channel or from the sentinel itself.
-pub(super) fn came(ctx: &mut Ctx<'_>, text: &str, from_client: bool) {
+/// Handles a hello, received on the channel or directly from another sentinel (`from_client`).
+pub(super) fn on_hello(ctx: &mut Ctx<'_>, text: &str, from_client: bool) {
     let fields: Vec<&str> = text.split(',').collect();
     let [ip, port, id, epoch, name, master_ip, master_port, config_epoch] = *fields else { return };
     if !from_client && id == ctx.state.id.as_str() {
         return;
     }
-    let Some(master) = ctx.state.named(name.as_bytes()) else { return };
-    let is_wild = |epoch: &str| epoch.parse().is_ok_and(|epoch| !ctx.state.is_credible(epoch));
-    if is_wild(epoch) || is_wild(config_epoch) {
+    let Some(master) = ctx.state.find_master(name.as_bytes()) else { return };
+    let is_implausible =
+        |epoch: &str| epoch.parse().is_ok_and(|epoch| !ctx.state.is_plausible_epoch(epoch));
+    if is_implausible(epoch) || is_implausible(config_epoch) {
         return;
     }
-    let said = port.parse().ok().and_then(|port| resolve::site(ctx, ip, port));
-    if let Some(site) = said.filter(|site| is_name(id) && site.ip.is_some()) {
-        meet(ctx, master, id, &site);
+    let announced = port.parse().ok().and_then(|port| resolve::address(ctx, ip, port));
+    if let Some(sender) = announced.filter(|sender| is_valid_id(id) && sender.ip.is_some()) {
+        register_sentinel(ctx, master, id, &sender);
     }
     if let Ok(epoch) = epoch.parse::<u64>()
         && epoch > ctx.state.current_epoch
     {
-        advance(ctx, master, epoch);
+        advance_epoch(ctx, master, epoch);
     }
-    let known = ctx.state.masters[master].sentinels.iter().position(|one| one.id == id);
-    let Some(place) = known else { return };
-    let at = InstanceRef { master, who: InstanceKind::Sentinel(place) };
-    ctx.state.one_mut(at).opinion.hello = Some(ctx.now.mono);
-    let said = master_port.parse().ok().and_then(|port| resolve::site(ctx, master_ip, port));
-    let (Some(address), Ok(config_epoch)) = (said, config_epoch.parse::<u64>()) else { return };
+    let known = ctx.state.masters[master].sentinels.iter().position(|sentinel| sentinel.id == id);
+    let Some(index) = known else { return };
+    let at = InstanceRef { master, kind: InstanceKind::Sentinel(index) };
+    ctx.state.instance_mut(at).peer_report.last_hello = Some(ctx.now.mono);
+    let announced =
+        master_port.parse().ok().and_then(|port| resolve::address(ctx, master_ip, port));
+    let (Some(address), Ok(config_epoch)) = (announced, config_epoch.parse::<u64>()) else {
+        return;
+    };
     let is_strict = ctx.server.config.broken.stands(DisabledGuard::SentinelNoConfigEpoch);
-    let one = &mut ctx.state.masters[master];
-    // Who is known by a name stays so, and is compared by it: addresses of names may be old news.
-    let known = one.replica(&address).map(|place| one.replicas[place].site.clone());
+    let group = &mut ctx.state.masters[master];
+    // Prefer the known hostname, because a resolved IP address may be stale.
+    let known = group.find_replica(&address).map(|index| group.replicas[index].address.clone());
     let address = known.unwrap_or(address);
-    // Differs from Redis: `SENTINEL FAILOVER` asks nobody, so two sentinels can give one epoch to two
-    // addresses. There each keeps its own for ever; here the higher address wins everywhere.
-    let is_tie = config_epoch == one.config_epoch && config_epoch > 0;
-    let is_newer = config_epoch > one.config_epoch || (is_tie && address > *one.address());
+    // Differs from Redis: `SENTINEL FAILOVER` needs no votes, so two sentinels can assign one epoch
+    // to two addresses. In Redis each keeps its own address forever; here the higher address wins.
+    let is_tie = config_epoch == group.config_epoch && config_epoch > 0;
+    let is_newer = config_epoch > group.config_epoch || (is_tie && address > *group.address());
     if !is_newer && is_strict {
         return;
     }
-    one.config_epoch = config_epoch;
-    // Differs from Redis: there the older failover would end later, with its address in the newer epoch,
-    // and the sentinels would never agree again.
-    if one.failover.as_ref().is_some_and(|failover| failover.epoch <= config_epoch) {
-        one.failover = None;
+    group.config_epoch = config_epoch;
+    // Differs from Redis: there the older failover would finish later and install its address under
+    // the newer epoch, and the sentinels would never agree again.
+    if group.failover.as_ref().is_some_and(|failover| failover.epoch <= config_epoch) {
+        group.failover = None;
     }
-    if !address.is(&one.own.site) {
-        events::about(ctx, Level::Warning, "+config-update-from", at);
-        scripts::moved(ctx, master, scripts::Role::Observer, &address);
-        failover::switch(ctx, master, &address);
+    if !address.matches(&group.instance.address) {
+        events::emit_for(ctx, Level::Warning, "+config-update-from", at);
+        scripts::reconfigure_clients(ctx, master, scripts::Role::Observer, &address);
+        failover::switch_master(ctx, master, &address);
     }
 }
 
-/// Names stand in the configuration file, as they are.
-fn is_name(id: &str) -> bool {
+/// Validates a sentinel ID, which is written to the configuration file without quoting.
+fn is_valid_id(id: &str) -> bool {
     id.len() == 40 && id.bytes().all(|byte| byte.is_ascii_alphanumeric())
 }
 
-/// A later epoch was heard of.
-pub(super) fn advance(ctx: &mut Ctx<'_>, master: usize, epoch: u64) {
+/// Adopts a higher current epoch.
+pub(super) fn advance_epoch(ctx: &mut Ctx<'_>, master: usize, epoch: u64) {
     ctx.state.current_epoch = epoch;
     ctx.state.must_save = true;
     events::warn(ctx, master, "+new-epoch", &format!("{epoch}"));
 }
 
-/// A sentinel that watches the same master: a new one, one that has moved, or one that is known.
-fn meet(ctx: &mut Ctx<'_>, master: usize, id: &str, site: &Address) {
+/// Adds a newly discovered sentinel, or updates the address of a known one.
+fn register_sentinel(ctx: &mut Ctx<'_>, master: usize, id: &str, address: &Address) {
     let sentinels = &ctx.state.masters[master].sentinels;
-    if sentinels.iter().any(|one| one.id == id && one.site.is(site)) {
+    if sentinels.iter().any(|sentinel| sentinel.id == id && sentinel.address.matches(address)) {
         return;
     }
-    let moved = sentinels.iter().position(|one| one.id == id);
-    let replaced = sentinels.iter().position(|one| one.site.is(site));
-    if let Some(place) = moved {
-        let more = format!("ip {} port {} for {id}", ctx.state.told(site), site.port);
-        events::more_about(
+    let moved = sentinels.iter().position(|sentinel| sentinel.id == id);
+    let replaced = sentinels.iter().position(|sentinel| sentinel.address.matches(address));
+    if let Some(index) = moved {
+        let detail =
+            format!("ip {} port {} for {id}", ctx.state.announced_host(address), address.port);
+        events::emit_with_detail(
             ctx,
             Level::Notice,
             "+sentinel-address-switch",
             InstanceRef::master(master),
-            &more,
+            &detail,
         );
-        forget(ctx, master, place);
-    } else if let Some(place) = replaced {
-        // Somebody with another name listens there now.
-        let at = InstanceRef { master, who: InstanceKind::Sentinel(place) };
-        events::about(ctx, Level::Notice, "+sentinel-invalid-addr", at);
-        forget(ctx, master, place);
+        remove_sentinel(ctx, master, index);
+    } else if let Some(index) = replaced {
+        // A sentinel with a different ID now uses this address.
+        let at = InstanceRef { master, kind: InstanceKind::Sentinel(index) };
+        events::emit_for(ctx, Level::Notice, "+sentinel-invalid-addr", at);
+        remove_sentinel(ctx, master, index);
     }
-    if ctx.state.masters[master].sentinels.len() >= KNOWN_MAX {
+    if ctx.state.masters[master].sentinels.len() >= INSTANCES_MAX {
         return;
     }
-    let one = Instance::new(site.clone(), String::from(id), false, ctx.now.mono);
-    ctx.state.masters[master].sentinels.push(one);
-    let place = ctx.state.masters[master].sentinels.len() - 1;
+    let sentinel = Instance::new(address.clone(), String::from(id), false, ctx.now.mono);
+    ctx.state.masters[master].sentinels.push(sentinel);
+    let index = ctx.state.masters[master].sentinels.len() - 1;
     if moved.is_none() {
-        events::about(
+        events::emit_for(
             ctx,
             Level::Notice,
             "+sentinel",
-            InstanceRef { master, who: InstanceKind::Sentinel(place) },
+            InstanceRef { master, kind: InstanceKind::Sentinel(index) },
         );
     }
     ctx.state.must_save = true;
 }
 
-fn forget(ctx: &mut Ctx<'_>, master: usize, place: usize) {
-    links::close(ctx, InstanceRef { master, who: InstanceKind::Sentinel(place) }, None);
-    ctx.state.masters[master].sentinels.remove(place);
+fn remove_sentinel(ctx: &mut Ctx<'_>, master: usize, index: usize) {
+    links::close(ctx, InstanceRef { master, kind: InstanceKind::Sentinel(index) }, None);
+    ctx.state.masters[master].sentinels.remove(index);
 }

@@ -1,82 +1,79 @@
-//! Scripts that run or wait for their turn.
+//! The queue of running and scheduled scripts.
 
 use alloc::{collections::VecDeque, string::String, vec::Vec};
 
 use crate::{id::ClientId, io::ScriptId, time::Instant};
 
-/// So many are kept; then the oldest that waits is forgotten.
-const KEPT_MAX: usize = 256;
+/// Queue limit. When it is reached, the oldest scheduled job is dropped.
+const QUEUE_MAX: usize = 256;
 
-/// All that run or wait, oldest first.
+/// Script jobs and pending path lookups.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Scripts {
-    /// In the order in which they were wanted.
+pub(crate) struct ScriptQueue {
+    /// Running and scheduled jobs, oldest first.
     pub jobs: VecDeque<Job>,
-    /// Paths that clients want to set, and whether there are programs.
-    pub sought: Vec<PathLookup>,
-    begun: u64,
+    /// Checks of the script paths that clients want to set.
+    pub lookups: Vec<PathLookup>,
+    last_id: u64,
 }
 
-/// A path that waits for the driver to look at it, or for the client to say it again.
+/// A check that a path is executable. It is kept until the client's request is retried.
 #[derive(Clone, Debug)]
 pub(crate) struct PathLookup {
-    /// The question.
+    /// Matches the driver's report to this lookup.
     pub id: ScriptId,
-    /// Who asks.
+    /// The client whose request is waiting.
     pub client: ClientId,
-    /// For what.
     pub path: String,
-    /// The answer.
+    /// `None` until the driver reports.
     pub can_run: Option<bool>,
 }
 
-/// One script with its words.
+/// One script invocation.
 #[derive(Clone, Debug)]
 pub(crate) struct Job {
-    /// The program, and what it is told.
-    pub words: Vec<String>,
-    /// What it does now.
-    pub doing: JobState,
-    /// How often it was started.
-    pub tries: u32,
+    /// The program and its arguments.
+    pub args: Vec<String>,
+    pub state: JobState,
+    /// The number of attempts so far.
+    pub attempts: u32,
 }
 
-/// Whether a script runs.
+/// Whether a job is scheduled or running.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum JobState {
-    /// It is started at that time, or soon after.
-    Waits(Instant),
-    /// It runs.
-    Runs {
-        /// This run of it.
+    /// Starts at this time or soon after.
+    Scheduled(Instant),
+    Running {
+        /// Identifies this attempt.
         id: ScriptId,
-        /// Since when.
         since: Instant,
-        /// Its process, once the driver has told.
+        /// 0 until the driver reports the process ID.
         pid: u32,
-        /// It took too long.
+        /// The script timed out and a kill was requested.
         is_killed: bool,
     },
 }
 
-impl Scripts {
-    /// How many run.
+impl ScriptQueue {
+    /// The number of running jobs.
     pub fn running(&self) -> usize {
-        self.jobs.iter().filter(|job| matches!(job.doing, JobState::Runs { .. })).count()
+        self.jobs.iter().filter(|job| matches!(job.state, JobState::Running { .. })).count()
     }
 
-    /// A number for the next run; numbers may be left out.
-    pub const fn next_run(&mut self) -> ScriptId {
-        self.begun += 1;
-        ScriptId(self.begun)
+    /// Allocates an ID. Not every allocated ID is used.
+    pub const fn next_id(&mut self) -> ScriptId {
+        self.last_id += 1;
+        ScriptId(self.last_id)
     }
 
-    /// One more.
-    pub fn add(&mut self, words: Vec<String>, now: Instant) {
-        if self.jobs.len() >= KEPT_MAX {
-            let oldest = self.jobs.iter().position(|job| matches!(job.doing, JobState::Waits(_)));
-            oldest.map(|place| self.jobs.remove(place));
+    /// Schedules a job.
+    pub fn add(&mut self, args: Vec<String>, now: Instant) {
+        if self.jobs.len() >= QUEUE_MAX {
+            let oldest =
+                self.jobs.iter().position(|job| matches!(job.state, JobState::Scheduled(_)));
+            oldest.map(|index| self.jobs.remove(index));
         }
-        self.jobs.push_back(Job { words, doing: JobState::Waits(now), tries: 0 });
+        self.jobs.push_back(Job { args, state: JobState::Scheduled(now), attempts: 0 });
     }
 }

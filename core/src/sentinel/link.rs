@@ -1,4 +1,4 @@
-//! What a sentinel remembers of its connections to one instance.
+//! The state of a sentinel's connections to one instance.
 
 use alloc::{collections::VecDeque, vec::Vec};
 use core::net::IpAddr;
@@ -6,69 +6,68 @@ use core::net::IpAddr;
 use super::state::InstanceKind;
 use crate::{id::LinkId, time::Instant};
 
-/// The connections to one instance, and when what was heard on them.
+/// The connections to one instance, and the times of their last activity.
 #[derive(Clone, Debug)]
 pub(crate) struct Link {
-    /// For commands.
+    /// The command connection.
     pub commands: Option<Connection>,
-    /// For the channel; a sentinel has none.
-    pub channel: Option<Connection>,
+    /// The connection subscribed to the hello channel. Links to sentinels have none.
+    pub pubsub: Option<Connection>,
     /// The last attempt to connect.
-    pub attempted: Option<Instant>,
-    /// The oldest PING without an answer.
-    pub ping_waits: Option<Instant>,
+    pub last_connect: Option<Instant>,
+    /// When the oldest unanswered PING was sent.
+    pub ping_pending_since: Option<Instant>,
     /// The last PING.
-    pub pinged: Instant,
-    /// The last answer to a PING, whatever it said.
-    pub answered: Instant,
-    /// The last answer of somebody who works.
-    pub worked: Instant,
+    pub last_ping: Instant,
+    /// The last reply to a PING, including errors.
+    pub last_pong: Instant,
+    /// The last reply to a PING that showed the instance to be available.
+    pub last_available: Instant,
     /// The last message on the channel.
-    pub heard: Instant,
+    pub last_pubsub_activity: Instant,
     /// The last hello that was accepted.
-    pub greeted: Instant,
+    pub last_hello: Instant,
 }
 
 /// One connection.
 #[derive(Clone, Debug)]
 pub(crate) struct Connection {
-    /// Its number.
     pub id: LinkId,
     /// When it was dialled.
     pub since: Instant,
-    /// This end of it, once it is up.
+    /// The local address, once connected.
     pub local: Option<IpAddr>,
-    /// What the next answers are about, in their order.
-    pub open: VecDeque<PendingRequest>,
-    /// What is sent once it is up.
+    /// Requests that await a reply, oldest first.
+    pub pending: VecDeque<PendingRequest>,
+    /// Output buffered until the connection is established.
     pub unsent: Vec<u8>,
-    /// What came and is not a whole answer yet.
+    /// Received bytes that do not form a complete reply yet.
     pub input: Vec<u8>,
 }
 
-/// What was asked.
+/// The kind of request that a reply belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum PendingRequest {
-    /// The answer does not matter.
-    Nothing,
+    /// The reply is discarded.
+    Ignored,
     /// PING.
     Ping,
     /// INFO.
     Info,
     /// PUBLISH of a hello.
     Hello,
-    /// Whether the master is down, and perhaps for a vote.
-    Opinion,
+    /// `SENTINEL IS-MASTER-DOWN-BY-ADDR`.
+    IsMasterDown,
 }
 
 impl Connection {
-    /// One that is being dialled.
+    /// Creates a connection that is being dialled.
     pub const fn new(id: LinkId, since: Instant) -> Self {
         Self {
             id,
             since,
             local: None,
-            open: VecDeque::new(),
+            pending: VecDeque::new(),
             unsent: Vec::new(),
             input: Vec::new(),
         }
@@ -76,34 +75,34 @@ impl Connection {
 }
 
 impl Link {
-    /// To somebody who was just added.
+    /// Creates the link of a newly added instance.
     pub const fn new(now: Instant) -> Self {
         Self {
             commands: None,
-            channel: None,
-            attempted: None,
-            ping_waits: Some(now),
-            pinged: now,
-            answered: now,
-            worked: now,
-            heard: now,
-            greeted: now,
+            pubsub: None,
+            last_connect: None,
+            ping_pending_since: Some(now),
+            last_ping: now,
+            last_pong: now,
+            last_available: now,
+            last_pubsub_activity: now,
+            last_hello: now,
         }
     }
 
-    /// Whether this is one of its connections.
+    /// Whether `id` is one of this link's connections.
     pub fn has(&self, id: LinkId) -> bool {
-        [&self.commands, &self.channel].into_iter().flatten().any(|one| one.id == id)
+        [&self.commands, &self.pubsub].into_iter().flatten().any(|conn| conn.id == id)
     }
 
     /// Whether a connection is missing.
-    pub const fn is_broken(&self, who: InstanceKind) -> bool {
+    pub const fn is_disconnected(&self, kind: InstanceKind) -> bool {
         self.commands.is_none()
-            || self.channel.is_none() && !matches!(who, InstanceKind::Sentinel(_))
+            || self.pubsub.is_none() && !matches!(kind, InstanceKind::Sentinel(_))
     }
 
-    /// How many questions are open.
-    pub fn open(&self) -> usize {
-        self.commands.as_ref().map_or(0, |one| one.open.len())
+    /// The number of commands that await a reply.
+    pub fn pending_commands(&self) -> usize {
+        self.commands.as_ref().map_or(0, |conn| conn.pending.len())
     }
 }

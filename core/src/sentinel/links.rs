@@ -1,8 +1,8 @@
 //! Connections to servers and to other sentinels.
 //!
-//! Each server has two: one for commands, and one that listens to the channel on which sentinels say
-//! hello. Another sentinel has only the first. Whatever is missing is dialled again after a second;
-//! nothing is asked while one of them is missing.
+//! A sentinel has two connections to each server: one for commands, and one subscribed to the hello
+//! channel. To another sentinel it has only the first. A missing connection is dialled again after
+//! a second, and periodic commands stop in the meantime.
 
 use alloc::{format, string::String};
 use core::net::IpAddr;
@@ -23,42 +23,43 @@ use crate::{
     },
 };
 
-/// More than this is no answer of a server.
+/// Limit on an incomplete reply. No real server sends this much.
 const INPUT_MAX: usize = 4 << 20;
-/// So many questions may be open on one connection.
-pub(super) const OPEN_MAX: usize = 100;
-/// Bit 60 marks links of sentinels among those that this machine dials.
+/// Limit on the unanswered commands of one connection.
+pub(super) const PENDING_MAX: usize = 100;
+/// Bit 60 marks sentinel links among a node's outbound links.
 const SENTINEL_LINK: u64 = 1 << 60;
 
-/// Dials what is missing.
-pub(super) fn keep(ctx: &mut Ctx<'_>, at: InstanceRef) {
+/// Dials the missing connections of an instance.
+pub(super) fn reconnect(ctx: &mut Ctx<'_>, at: InstanceRef) {
     let (now, period) = (ctx.now.mono, ctx.state.periods.ping());
-    let one = ctx.state.one_mut(at);
-    let has_waited = one.link.attempted.is_none_or(|then| now.ms_since(then) >= period);
-    if !one.link.is_broken(at.who) || one.site.port == 0 || !has_waited {
+    let instance = ctx.state.instance_mut(at);
+    let has_waited = instance.link.last_connect.is_none_or(|then| now.ms_since(then) >= period);
+    if !instance.link.is_disconnected(at.kind) || instance.address.port == 0 || !has_waited {
         return;
     }
-    one.link.attempted = Some(now);
-    let lacks_channel = one.link.channel.is_none() && !matches!(at.who, InstanceKind::Sentinel(_));
-    let lacks_commands = one.link.commands.is_none();
-    let host = one.site.host.clone().filter(|_| lacks_commands);
-    // Somebody who does not answer may be found elsewhere by now.
+    instance.link.last_connect = Some(now);
+    let lacks_channel =
+        instance.link.pubsub.is_none() && !matches!(at.kind, InstanceKind::Sentinel(_));
+    let lacks_commands = instance.link.commands.is_none();
+    let host = instance.address.host.clone().filter(|_| lacks_commands);
+    // An unreachable host may have a new IP address.
     host.iter().for_each(|host| resolve::look_up(ctx, host));
-    if ctx.state.one(at).site.ip.is_none() {
+    if ctx.state.instance(at).address.ip.is_none() {
         return;
     }
     if lacks_commands {
         let connection = dial(ctx, at);
-        ctx.state.one_mut(at).link.commands = Some(connection);
-        introduce(ctx, at, "cmd");
+        ctx.state.instance_mut(at).link.commands = Some(connection);
+        handshake(ctx, at, "cmd");
         ping(ctx, at);
     }
     if lacks_channel {
         let connection = dial(ctx, at);
-        let link = &mut ctx.state.one_mut(at).link;
-        link.channel = Some(connection);
-        link.heard = now;
-        introduce(ctx, at, "pubsub");
+        let link = &mut ctx.state.instance_mut(at).link;
+        link.pubsub = Some(connection);
+        link.last_pubsub_activity = now;
+        handshake(ctx, at, "pubsub");
         send(ctx, at, true, PendingRequest::Hello, &[b"SUBSCRIBE", hello::CHANNEL]);
     }
 }
@@ -66,15 +67,15 @@ pub(super) fn keep(ctx: &mut Ctx<'_>, at: InstanceRef) {
 fn dial(ctx: &mut Ctx<'_>, at: InstanceRef) -> Connection {
     ctx.state.dialled += 1;
     let id = LinkId(SENTINEL_LINK | ctx.state.dialled);
-    let to = ctx.state.one(at).site.addr();
+    let to = ctx.state.instance(at).address.addr();
     ctx.out.push(Effect::Dial { link: id, to, purpose: Purpose::Watch });
     Connection::new(id, ctx.now.mono)
 }
 
-/// AUTH if need be, and a name for CLIENT LIST.
-fn introduce(ctx: &mut Ctx<'_>, at: InstanceRef, kind: &str) {
-    let to_channel = kind == "pubsub";
-    let (user, password) = match at.who {
+/// Sends AUTH if needed, and CLIENT SETNAME.
+fn handshake(ctx: &mut Ctx<'_>, at: InstanceRef, kind: &str) {
+    let on_pubsub = kind == "pubsub";
+    let (user, password) = match at.kind {
         InstanceKind::Sentinel(_) => {
             let settings = &ctx.state.settings;
             if settings.password.is_empty() {
@@ -89,55 +90,55 @@ fn introduce(ctx: &mut Ctx<'_>, at: InstanceRef, kind: &str) {
         }
     };
     if !password.is_empty() {
-        let words: [&[u8]; 3] = [b"AUTH", user.as_bytes(), password.as_bytes()];
+        let args: [&[u8]; 3] = [b"AUTH", user.as_bytes(), password.as_bytes()];
         if user.is_empty() {
-            send(ctx, at, to_channel, PendingRequest::Nothing, &[words[0], words[2]]);
+            send(ctx, at, on_pubsub, PendingRequest::Ignored, &[args[0], args[2]]);
         } else {
-            send(ctx, at, to_channel, PendingRequest::Nothing, &words);
+            send(ctx, at, on_pubsub, PendingRequest::Ignored, &args);
         }
     }
     let head = &ctx.state.id.as_str()[..8];
     let name = format!("sentinel-{head}-{kind}");
-    send(ctx, at, to_channel, PendingRequest::Nothing, &[b"CLIENT", b"SETNAME", name.as_bytes()]);
+    send(ctx, at, on_pubsub, PendingRequest::Ignored, &[b"CLIENT", b"SETNAME", name.as_bytes()]);
 }
 
-/// PING; the clock of an older one without an answer runs on.
+/// Sends PING. The timeout keeps counting from the oldest unanswered PING.
 pub(super) fn ping(ctx: &mut Ctx<'_>, at: InstanceRef) {
     let now = ctx.now.mono;
-    if say(ctx, at, PendingRequest::Ping, &[b"PING"]) {
-        let link = &mut ctx.state.one_mut(at).link;
-        link.pinged = now;
-        link.ping_waits.get_or_insert(now);
+    if send_command(ctx, at, PendingRequest::Ping, &[b"PING"]) {
+        let link = &mut ctx.state.instance_mut(at).link;
+        link.last_ping = now;
+        link.ping_pending_since.get_or_insert(now);
     }
 }
 
-/// Sends a command; false without a connection.
-pub(super) fn say(
+/// Sends a command. Returns `false` if there is no connection.
+pub(super) fn send_command(
     ctx: &mut Ctx<'_>,
     at: InstanceRef,
-    ask: PendingRequest,
-    words: &[&[u8]],
+    request: PendingRequest,
+    args: &[&[u8]],
 ) -> bool {
-    send(ctx, at, false, ask, words)
+    send(ctx, at, false, request, args)
 }
 
 fn send(
     ctx: &mut Ctx<'_>,
     at: InstanceRef,
-    to_channel: bool,
-    ask: PendingRequest,
-    words: &[&[u8]],
+    on_pubsub: bool,
+    request: PendingRequest,
+    args: &[&[u8]],
 ) -> bool {
-    let mut words = words.to_vec();
-    let usual = String::from_utf8_lossy(words[0]).to_ascii_lowercase();
-    if let Some(name) = ctx.state.masters[at.master].options.renamed.get(&usual) {
-        words[0] = name.as_bytes();
+    let mut args = args.to_vec();
+    let original_name = String::from_utf8_lossy(args[0]).to_ascii_lowercase();
+    if let Some(name) = ctx.state.masters[at.master].options.renamed_commands.get(&original_name) {
+        args[0] = name.as_bytes();
     }
-    let mut bytes = wire::encoded(&words);
-    let link = &mut ctx.state.one_mut(at).link;
-    let connection = if to_channel { &mut link.channel } else { &mut link.commands };
+    let mut bytes = wire::encode_to_vec(&args);
+    let link = &mut ctx.state.instance_mut(at).link;
+    let connection = if on_pubsub { &mut link.pubsub } else { &mut link.commands };
     let Some(connection) = connection else { return false };
-    connection.open.push_back(ask);
+    connection.pending.push_back(request);
     if connection.local.is_some() {
         ctx.out.push(Effect::Stream { link: connection.id, bytes });
     } else {
@@ -146,9 +147,9 @@ fn send(
     true
 }
 
-/// A connection is up; false if it is not one of these.
-pub(crate) fn up(ctx: &mut Ctx<'_>, id: LinkId, local: IpAddr) -> bool {
-    let Some(at) = ctx.state.owner(id) else { return false };
+/// Flushes buffered output to a new connection. Returns `false` if `id` is not a sentinel link.
+pub(crate) fn on_link_up(ctx: &mut Ctx<'_>, id: LinkId, local: IpAddr) -> bool {
+    let Some(at) = ctx.state.find_by_link(id) else { return false };
     if let Some(connection) = connection(ctx, at, id) {
         connection.local = Some(local);
         let bytes = core::mem::take(&mut connection.unsent);
@@ -157,51 +158,51 @@ pub(crate) fn up(ctx: &mut Ctx<'_>, id: LinkId, local: IpAddr) -> bool {
     true
 }
 
-/// A connection is gone, or could not be made; false if it is not one of these.
-pub(crate) fn down(ctx: &mut Ctx<'_>, id: LinkId) -> bool {
-    let Some(at) = ctx.state.owner(id) else { return false };
-    let link = &mut ctx.state.one_mut(at).link;
-    for one in [&mut link.commands, &mut link.channel] {
-        if one.as_ref().is_some_and(|one| one.id == id) {
-            *one = None;
+/// Handles a closed or failed connection. Returns `false` if `id` is not a sentinel link.
+pub(crate) fn on_link_down(ctx: &mut Ctx<'_>, id: LinkId) -> bool {
+    let Some(at) = ctx.state.find_by_link(id) else { return false };
+    let link = &mut ctx.state.instance_mut(at).link;
+    for conn in [&mut link.commands, &mut link.pubsub] {
+        if conn.as_ref().is_some_and(|conn| conn.id == id) {
+            *conn = None;
         }
     }
     true
 }
 
-/// Closes connections: both, or the one that is named.
+/// Closes both connections, or just the one in `only`.
 pub(super) fn close(ctx: &mut Ctx<'_>, at: InstanceRef, only: Option<LinkId>) {
-    let link = &mut ctx.state.one_mut(at).link;
-    for one in [&mut link.commands, &mut link.channel] {
-        if let Some(connection) = one.take_if(|one| only.is_none_or(|id| id == one.id)) {
-            let why = HangupReason::Unneeded;
-            ctx.out.push(Effect::Hangup { link: connection.id, why });
+    let link = &mut ctx.state.instance_mut(at).link;
+    for conn in [&mut link.commands, &mut link.pubsub] {
+        if let Some(connection) = conn.take_if(|conn| only.is_none_or(|id| id == conn.id)) {
+            let reason = HangupReason::Unneeded;
+            ctx.out.push(Effect::Hangup { link: connection.id, why: reason });
         }
     }
 }
 
 fn connection<'a>(ctx: &'a mut Ctx<'_>, at: InstanceRef, id: LinkId) -> Option<&'a mut Connection> {
-    let link = &mut ctx.state.one_mut(at).link;
-    [&mut link.commands, &mut link.channel].into_iter().flatten().find(|one| one.id == id)
+    let link = &mut ctx.state.instance_mut(at).link;
+    [&mut link.commands, &mut link.pubsub].into_iter().flatten().find(|conn| conn.id == id)
 }
 
-/// Bytes came; false if the connection is not one of these.
-pub(crate) fn bytes(ctx: &mut Ctx<'_>, id: LinkId, bytes: &[u8]) -> bool {
-    let Some(at) = ctx.state.owner(id) else { return false };
+/// Handles received bytes. Returns `false` if `id` is not a sentinel link.
+pub(crate) fn on_data(ctx: &mut Ctx<'_>, id: LinkId, bytes: &[u8]) -> bool {
+    let Some(at) = ctx.state.find_by_link(id) else { return false };
     if let Some(connection) = connection(ctx, at, id) {
         connection.input.extend_from_slice(bytes);
     }
-    // An answer may change who there is, and whose connections these are.
-    while let Some(at) = ctx.state.owner(id) {
+    // A reply can add or remove instances, so look up the link's owner each time.
+    while let Some(at) = ctx.state.find_by_link(id) {
         let Some(connection) = connection(ctx, at, id) else { break };
         match Value::parse(&connection.input) {
             Ok((value, used)) => {
                 connection.input.drain(..used);
-                let ask = connection.open.pop_front();
-                if ctx.state.one(at).link.channel.as_ref().is_some_and(|one| one.id == id) {
-                    listen(ctx, at, id, ask, &value);
+                let request = connection.pending.pop_front();
+                if ctx.state.instance(at).link.pubsub.as_ref().is_some_and(|conn| conn.id == id) {
+                    on_pubsub_reply(ctx, at, id, request, &value);
                 } else {
-                    answered(ctx, at, ask, &value);
+                    on_reply(ctx, at, request, &value);
                 }
             }
             Err(Incomplete::More) if connection.input.len() <= INPUT_MAX => break,
@@ -211,63 +212,62 @@ pub(crate) fn bytes(ctx: &mut Ctx<'_>, id: LinkId, bytes: &[u8]) -> bool {
     true
 }
 
-/// A message of the channel, or an answer to what was said there.
-fn listen(
+/// Handles a message or reply on the Pub/Sub connection.
+fn on_pubsub_reply(
     ctx: &mut Ctx<'_>,
     at: InstanceRef,
     id: LinkId,
-    ask: Option<PendingRequest>,
+    request: Option<PendingRequest>,
     value: &Value,
 ) {
     match value {
         // SUBSCRIBE was refused. Redis closes it as well, so that it shows as disconnected.
-        Value::Error(_) if ask == Some(PendingRequest::Hello) => close(ctx, at, Some(id)),
+        Value::Error(_) if request == Some(PendingRequest::Hello) => close(ctx, at, Some(id)),
         Value::Array(parts) => {
-            ctx.state.one_mut(at).link.heard = ctx.now.mono;
+            ctx.state.instance_mut(at).link.last_pubsub_activity = ctx.now.mono;
             if let [kind, _, Value::Bulk(text)] = parts.as_slice()
                 && kind.as_str() == Some("message")
             {
-                hello::came(ctx, &String::from_utf8_lossy(text), false);
+                hello::on_hello(ctx, &String::from_utf8_lossy(text), false);
             }
         }
         _ => {}
     }
 }
 
-fn answered(ctx: &mut Ctx<'_>, at: InstanceRef, ask: Option<PendingRequest>, value: &Value) {
+fn on_reply(ctx: &mut Ctx<'_>, at: InstanceRef, request: Option<PendingRequest>, value: &Value) {
     let now = ctx.now.mono;
-    match ask {
-        None | Some(PendingRequest::Nothing) => {}
-        Some(PendingRequest::Ping) => ponged(ctx, at, value),
+    match request {
+        None | Some(PendingRequest::Ignored) => {}
+        Some(PendingRequest::Ping) => on_ping_reply(ctx, at, value),
         Some(PendingRequest::Info) => {
             if let Value::Bulk(text) = value {
-                info::came(ctx, at, String::from_utf8_lossy(text).into_owned());
+                info::on_info(ctx, at, String::from_utf8_lossy(text).into_owned());
             }
         }
         Some(PendingRequest::Hello) => {
             if value.as_error().is_none() {
-                ctx.state.one_mut(at).link.greeted = now;
+                ctx.state.instance_mut(at).link.last_hello = now;
             }
         }
-        Some(PendingRequest::Opinion) => votes::heard(ctx, at, value),
+        Some(PendingRequest::IsMasterDown) => votes::on_reply(ctx, at, value),
     }
 }
 
-/// An answer to PING. A server that loads its data, or has lost its master, works; one that is busy
-/// with a script does not.
-fn ponged(ctx: &mut Ctx<'_>, at: InstanceRef, value: &Value) {
+/// Handles a reply to PING. LOADING and MASTERDOWN count as available; BUSY does not.
+fn on_ping_reply(ctx: &mut Ctx<'_>, at: InstanceRef, value: &Value) {
     let now = ctx.now.mono;
-    let one = ctx.state.one_mut(at);
-    one.link.answered = now;
+    let instance = ctx.state.instance_mut(at);
+    instance.link.last_pong = now;
     let (Value::Status(text) | Value::Error(text)) = value else { return };
-    if ["PONG", "LOADING", "MASTERDOWN"].iter().any(|word| text.starts_with(word)) {
-        one.link.worked = now;
-        one.link.ping_waits = None;
+    if ["PONG", "LOADING", "MASTERDOWN"].iter().any(|prefix| text.starts_with(prefix)) {
+        instance.link.last_available = now;
+        instance.link.ping_pending_since = None;
         if text.starts_with("PONG") {
-            one.report.rebooted = None;
+            instance.report.rebooted_at = None;
         }
-    } else if text.starts_with("BUSY") && one.is_down() && !one.is_script_killed {
-        one.is_script_killed = true;
-        say(ctx, at, PendingRequest::Nothing, &[b"SCRIPT", b"KILL"]);
+    } else if text.starts_with("BUSY") && instance.is_down() && !instance.is_script_killed {
+        instance.is_script_killed = true;
+        send_command(ctx, at, PendingRequest::Ignored, &[b"SCRIPT", b"KILL"]);
     }
 }

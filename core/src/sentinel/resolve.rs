@@ -1,14 +1,14 @@
-//! Servers that have names: who is where, and who has moved?
+//! Hostname resolution for instances.
 //!
-//! With `resolve-hostnames yes` masters, replicas and sentinels may have names in place of addresses. A
-//! name is looked up again whenever its server has to be dialled anew, so a server may come back at
-//! another address and be the same for its sentinels. Whoever is connected stays connected.
+//! With `resolve-hostnames yes`, masters, replicas and sentinels may be given by hostname. The
+//! hostname is resolved again on every reconnect, so an instance can return with a new IP address
+//! and keep its identity. Established connections are not affected.
 //!
 //! Spec: Redis Sentinel documentation, "IP Addresses and DNS names".
-//! Differs from Redis: nothing stands still during a lookup. `SENTINEL MONITOR` waits for its answer; what
-//! servers and sentinels say of a name that is still unknown is heard when they say it again. A name in the
-//! configuration file stays there even if addresses are announced: there it is replaced by its address of
-//! the moment, and the next change of address is missed.
+//! Differs from Redis: nothing blocks during a lookup. `SENTINEL MONITOR` waits for the result, and
+//! a message about an unresolved hostname takes effect when it is repeated. A hostname stays in the
+//! configuration file even if IP addresses are announced. Redis replaces it with the current IP
+//! address, and misses the next change.
 
 use alloc::{format, vec::Vec};
 use core::net::IpAddr;
@@ -24,88 +24,90 @@ use crate::{
     io::{Effect, Level},
 };
 
-/// Where that is. `None` is no address and no name, or a name whose answer has not come yet: whoever spoke
-/// of it will do so again.
-pub(super) fn site(ctx: &mut Ctx<'_>, host: &str, port: u16) -> Option<Address> {
-    let site = ctx.state.site(host, port)?;
-    if site.host.is_some() {
+/// Resolves a host and port. Returns `None` if the host is invalid or its first lookup is still
+/// pending; the sender will repeat its message.
+pub(super) fn address(ctx: &mut Ctx<'_>, host: &str, port: u16) -> Option<Address> {
+    let address = ctx.state.parse_address(host, port)?;
+    if address.host.is_some() {
         look_up(ctx, host);
-        ctx.state.names.answer(host)?;
+        ctx.state.dns.get(host)?;
     }
-    Some(site)
+    Some(address)
 }
 
-/// Has a name looked up, unless that was done just now.
+/// Requests a lookup, unless there was a recent one.
 pub(super) fn look_up(ctx: &mut Ctx<'_>, host: &str) {
     let period_ms = ctx.state.periods.ping();
-    if ctx.state.names.begin(host, ctx.now.mono, period_ms) {
+    if ctx.state.dns.start_lookup(host, ctx.now.mono, period_ms) {
         ctx.out.push(Effect::Resolve { host: host.into() });
     }
 }
 
-/// Whether a client's request has to wait until a name is looked up.
-pub(super) fn is_awaited(ctx: &mut Ctx<'_>, client: ClientId, host: &str) -> bool {
-    if ctx.state.site(host, 0).is_none_or(|site| site.host.is_none()) {
+/// Starts a lookup for a client's request. Returns whether the request must wait.
+pub(super) fn wait_for_lookup(ctx: &mut Ctx<'_>, client: ClientId, host: &str) -> bool {
+    if ctx.state.parse_address(host, 0).is_none_or(|address| address.host.is_none()) {
         return false;
     }
     look_up(ctx, host);
-    let is_open = ctx.state.names.is_open(host);
-    if is_open {
-        ctx.state.names.waiting.push(client);
+    let is_pending = ctx.state.dns.is_pending(host);
+    if is_pending {
+        ctx.state.dns.waiting.push(client);
     }
-    is_open
+    is_pending
 }
 
-/// The driver has looked a name up.
-pub(super) fn heard(ctx: &mut Ctx<'_>, host: &str, ip: Option<IpAddr>) {
-    let is_news = ctx.state.names.end(host, ctx.now.mono, ip);
+/// Handles the result of a lookup.
+pub(super) fn on_resolved(ctx: &mut Ctx<'_>, host: &str, ip: Option<IpAddr>) {
+    let is_first = ctx.state.dns.finish_lookup(host, ctx.now.mono, ip);
     if ip.is_none() {
         ctx.out.log(Level::Warning, || format!("Failed to resolve hostname '{host}'"));
     }
-    for client in core::mem::take(&mut ctx.state.names.waiting) {
+    for client in core::mem::take(&mut ctx.state.dns.waiting) {
         ctx.out.push(Effect::Resume { client });
     }
     for master in 0..ctx.state.masters.len() {
         if let Some(ip) = ip {
-            for at in ctx.state.all_of(master) {
-                lead(ctx, at, host, ip);
+            for at in ctx.state.instances(master) {
+                update_ip(ctx, at, host, ip);
             }
-            drop_doubles(ctx, master);
+            remove_duplicates(ctx, master);
         }
-        if is_news {
-            // Its replicas may have been told by names that were unknown then.
-            let text = ctx.state.masters[master].own.report.text.clone();
+        if is_first {
+            // The master's last INFO may have listed replicas by hostnames that were unresolved
+            // then.
+            let text = ctx.state.masters[master].instance.report.text.clone();
             info::find_replicas(ctx, master, &text);
         }
     }
 }
 
-/// Whoever has this name is at this address now, unless it is connected: then it is still where it was.
-fn lead(ctx: &mut Ctx<'_>, at: InstanceRef, host: &str, ip: IpAddr) {
-    let one = ctx.state.one_mut(at);
-    let is_named_so = one.site.host.as_ref().is_some_and(|name| name.eq_ignore_ascii_case(host));
-    let is_connected = one.link.commands.as_ref().is_some_and(|link| link.local.is_some());
-    if is_named_so && one.site.ip != Some(ip) && !is_connected {
-        one.site.ip = Some(ip);
-        one.link.attempted = None;
+/// Updates the IP address of an instance with this hostname, unless the instance is connected.
+fn update_ip(ctx: &mut Ctx<'_>, at: InstanceRef, host: &str, ip: IpAddr) {
+    let instance = ctx.state.instance_mut(at);
+    let same_hostname =
+        instance.address.host.as_ref().is_some_and(|name| name.eq_ignore_ascii_case(host));
+    let is_connected = instance.link.commands.as_ref().is_some_and(|link| link.local.is_some());
+    if same_hostname && instance.address.ip != Some(ip) && !is_connected {
+        instance.address.ip = Some(ip);
+        instance.link.last_connect = None;
         links::close(ctx, at, None);
     }
 }
 
-/// A server that has moved may have been found at its new address before its name led there.
-fn drop_doubles(ctx: &mut Ctx<'_>, master: usize) {
-    let one = &ctx.state.masters[master];
-    let mut named: Vec<&Address> = one.replicas.iter().map(|one| &one.site).collect();
-    named.push(&one.own.site);
-    named.retain(|site| site.host.is_some());
-    let is_double = |place: &usize| {
-        let site = &one.replicas[*place].site;
-        site.host.is_none() && named.iter().any(|named| named.is(site))
+/// Removes replicas that were discovered at a new IP address before their hostname resolved to it.
+fn remove_duplicates(ctx: &mut Ctx<'_>, master: usize) {
+    let group = &ctx.state.masters[master];
+    let mut named: Vec<&Address> = group.replicas.iter().map(|replica| &replica.address).collect();
+    named.push(&group.instance.address);
+    named.retain(|address| address.host.is_some());
+    let is_duplicate = |index: &usize| {
+        let address = &group.replicas[*index].address;
+        address.host.is_none() && named.iter().any(|named| named.matches(address))
     };
-    let doubles: Vec<usize> = (0..one.replicas.len()).filter(is_double).collect();
-    for place in doubles.into_iter().rev() {
-        links::close(ctx, InstanceRef { master, who: InstanceKind::Replica(place) }, None);
-        ctx.state.masters[master].replicas.remove(place);
+    let duplicates: Vec<usize> = (0..group.replicas.len()).filter(is_duplicate).collect();
+    for index in duplicates.into_iter().rev() {
+        links::close(ctx, InstanceRef { master, kind: InstanceKind::Replica(index) }, None);
+        ctx.state.masters[master].replicas.remove(index);
         ctx.state.must_save = true;
     }
 }

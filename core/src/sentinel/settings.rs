@@ -1,7 +1,7 @@
 //! The `sentinel …` lines of a configuration file.
 //!
-//! Their order does not matter: a master may be described before it is named. What belongs to no master
-//! is read first, then the masters, then what is said of them.
+//! Their order does not matter, because they are applied in three passes: global directives,
+//! `monitor` lines, and per-master options.
 
 use alloc::{
     collections::BTreeMap,
@@ -12,9 +12,9 @@ use alloc::{
 use core::net::IpAddr;
 
 use super::{
-    file::File,
-    jobs::Scripts,
-    names::Names,
+    dns_cache::DnsCache,
+    file::ConfigFile,
+    jobs::ScriptQueue,
     state::{Instance, Master, Options, Periods, State, Vote},
 };
 use crate::{
@@ -24,127 +24,127 @@ use crate::{
     time::Instant,
 };
 
-/// Directives that concern no single master.
+/// The global directives.
 #[derive(Clone, Debug)]
 pub(crate) struct Settings {
     /// `announce-ip`; empty: the address that the other side sees.
     pub announce_ip: String,
     /// `announce-port`; 0: the port that it listens on.
     pub announce_port: u16,
-    /// `sentinel-user`, towards other sentinels.
+    /// `sentinel-user`, for authenticating to other sentinels.
     pub user: String,
     /// `sentinel-pass`.
     pub password: String,
     /// `deny-scripts-reconfig`.
-    pub denies_scripts: bool,
-    /// `resolve-hostnames`: servers may have names in place of addresses.
-    pub resolves_names: bool,
-    /// `announce-hostnames`: others are told the names.
-    pub announces_names: bool,
+    pub deny_scripts_reconfig: bool,
+    /// `resolve-hostnames`: instances may be given by hostname.
+    pub resolve_hostnames: bool,
+    /// `announce-hostnames`: announce hostnames instead of IP addresses.
+    pub announce_hostnames: bool,
 }
 
 impl Settings {
-    /// Whether a server may have a name in place of its address.
-    pub const fn takes_names(&self) -> bool {
-        self.resolves_names
+    /// Whether instances may be given by hostname.
+    pub const fn allows_hostnames(&self) -> bool {
+        self.resolve_hostnames
     }
 }
 
-/// Why a configuration file was refused.
+/// An error in a sentinel's configuration file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("Reading the configuration file, at line {line}\n>>> '{text}'\n{what}")]
 pub struct Refused {
-    /// Counted from 1.
+    /// The line number, starting at 1.
     pub line: usize,
-    /// The line.
+    /// The text of the line.
     pub text: String,
-    /// What is wrong with it.
+    /// The error message.
     pub what: String,
 }
 
-/// A configuration file that was read.
+/// The parsed configuration file that a sentinel starts from.
 #[derive(Clone, Debug)]
 pub struct Start {
     text: String,
     lines: Vec<Line>,
-    /// Names in it, as far as they were looked up.
-    names: Names,
+    /// The hostnames resolved so far.
+    dns: DnsCache,
 }
 
 #[derive(Clone, Debug)]
 struct Line {
     number: usize,
     text: String,
-    words: Vec<String>,
+    args: Vec<String>,
 }
 
 impl Start {
-    /// Splits a file: what is a sentinel's own, and the rest, which any server has. The rest keeps its
-    /// line numbers.
+    /// Splits a file into the `sentinel` lines and the general server configuration, which keeps
+    /// its line numbers.
     #[must_use]
     pub fn split(text: &str) -> (Self, String) {
         let mut lines = Vec::new();
         let mut rest = String::new();
         for (at, line) in text.lines().enumerate() {
-            let words = words(line.trim()).unwrap_or_default();
-            if words.first().is_some_and(|word| word.eq_ignore_ascii_case("sentinel")) {
-                lines.push(Line { number: at + 1, text: line.trim().into(), words });
+            let args = words(line.trim()).unwrap_or_default();
+            if args.first().is_some_and(|arg| arg.eq_ignore_ascii_case("sentinel")) {
+                lines.push(Line { number: at + 1, text: line.trim().into(), args });
             } else {
                 rest.push_str(line);
             }
             rest.push('\n');
         }
-        (Self { text: text.into(), lines, names: Names::default() }, rest)
+        (Self { text: text.into(), lines, dns: DnsCache::default() }, rest)
     }
 
-    /// Looks up the names of servers, if names are allowed; `find` is told each of them. Without this a
-    /// sentinel has them looked up once it runs.
-    pub fn look_up(&mut self, find: impl Fn(&str) -> Option<IpAddr>) {
-        let takes = |line: &Line| {
-            let is = |at: usize, word: &str| {
-                line.words.get(at).is_some_and(|said| said.eq_ignore_ascii_case(word))
+    /// Resolves each hostname in the file with `resolve`, if hostnames are enabled. Without this
+    /// call, the sentinel resolves them once it is running.
+    pub fn look_up(&mut self, resolve: impl Fn(&str) -> Option<IpAddr>) {
+        let enables_hostnames = |line: &Line| {
+            let is = |at: usize, expected: &str| {
+                line.args.get(at).is_some_and(|actual| actual.eq_ignore_ascii_case(expected))
             };
             is(1, "resolve-hostnames") && is(2, "yes")
         };
-        if !self.lines.iter().any(takes) {
+        if !self.lines.iter().any(enables_hostnames) {
             return;
         }
         for line in &self.lines {
-            let is_place = |what: &String| {
-                let what = what.to_ascii_lowercase();
-                what == "monitor" || what.starts_with("known-")
+            let has_address = |directive: &String| {
+                let directive = directive.to_ascii_lowercase();
+                directive == "monitor" || directive.starts_with("known-")
             };
-            let host = line.words.get(3).filter(|_| line.words.get(1).is_some_and(is_place));
+            let host = line.args.get(3).filter(|_| line.args.get(1).is_some_and(has_address));
             if let Some(host) = host.filter(|host| host.parse::<IpAddr>().is_err()) {
-                self.names.learn(host, find(host));
+                self.dns.insert(host, resolve(host));
             }
         }
     }
 
-    /// Whether all lines can be accepted; `can_run` tells of a script's path whether there is a program.
+    /// Validates all lines. `can_run` returns whether a script path is executable.
     ///
     /// # Errors
-    /// The first that cannot.
+    /// Returns the first invalid line.
     pub fn check(&self, can_run: impl Fn(&str) -> bool) -> Result<(), Refused> {
         self.state(&mut Rng::new(Seed::from_u64(0)), Instant::ZERO)?;
         for line in &self.lines {
-            let [_, what, _, path] = line.words.as_slice() else { continue };
-            let Some(which) = script_kind(&what.to_ascii_lowercase()) else { continue };
+            let [_, directive, _, path] = line.args.as_slice() else { continue };
+            let Some(kind) = script_kind(&directive.to_ascii_lowercase()) else { continue };
             if !can_run(path) {
                 return Err(Refused {
                     line: line.number,
                     text: line.text.clone(),
-                    what: format!("{which} script seems non existing or non executable."),
+                    what: format!("{kind} script seems non existing or non executable."),
                 });
             }
         }
         Ok(())
     }
 
-    /// What the sentinel knows at its start.
+    /// Builds the initial state of the sentinel.
     ///
     /// # Errors
-    /// The first line that cannot be accepted.
+    /// Returns the first invalid line.
     pub(crate) fn state(&self, rng: &mut Rng, now: Instant) -> Result<State, Refused> {
         let mut state = State {
             id: NodeId::random(rng),
@@ -154,25 +154,25 @@ impl Start {
                 announce_port: 0,
                 user: String::new(),
                 password: String::new(),
-                denies_scripts: true,
-                resolves_names: false,
-                announces_names: false,
+                deny_scripts_reconfig: true,
+                resolve_hostnames: false,
+                announce_hostnames: false,
             },
             periods: Periods::default(),
             masters: Vec::new(),
-            file: File::new(&self.text),
-            names: self.names.clone(),
-            scripts: Scripts::default(),
+            file: ConfigFile::new(&self.text),
+            dns: self.dns.clone(),
+            scripts: ScriptQueue::default(),
             must_save: true,
-            tilt: None,
+            tilt_since: None,
             last_tick: None,
             next_tick: now,
             dialled: 0,
         };
         for pass in 0..3 {
-            for line in self.lines.iter().filter(|line| pass_of(&line.words) == pass) {
-                let words: Vec<&str> = line.words.iter().skip(1).map(String::as_str).collect();
-                take(&mut state, &words, now).map_err(|what| Refused {
+            for line in self.lines.iter().filter(|line| pass_of(&line.args) == pass) {
+                let args: Vec<&str> = line.args.iter().skip(1).map(String::as_str).collect();
+                apply_directive(&mut state, &args, now).map_err(|what| Refused {
                     line: line.number,
                     text: line.text.clone(),
                     what,
@@ -183,7 +183,7 @@ impl Start {
     }
 }
 
-/// What a directive that names a script calls it.
+/// The name of a script directive in error messages.
 pub(super) fn script_kind(name: &str) -> Option<&'static str> {
     match name {
         "notification-script" => Some("Notification"),
@@ -192,8 +192,8 @@ pub(super) fn script_kind(name: &str) -> Option<&'static str> {
     }
 }
 
-fn pass_of(words: &[String]) -> usize {
-    match words.get(1).map(|word| word.to_ascii_lowercase()).as_deref() {
+fn pass_of(args: &[String]) -> usize {
+    match args.get(1).map(|arg| arg.to_ascii_lowercase()).as_deref() {
         Some("monitor") => 1,
         Some(
             "announce-ip"
@@ -213,16 +213,16 @@ fn pass_of(words: &[String]) -> usize {
 const UNKNOWN: &str = "Unrecognized sentinel configuration statement.";
 const NO_MASTER: &str = "No such master with specified name.";
 
-/// Takes one line.
-fn take(state: &mut State, words: &[&str], now: Instant) -> Result<(), String> {
-    let name = words.first().map(|word| word.to_ascii_lowercase()).unwrap_or_default();
+/// Applies one `sentinel` line.
+fn apply_directive(state: &mut State, args: &[&str], now: Instant) -> Result<(), String> {
+    let name = args.first().map(|arg| arg.to_ascii_lowercase()).unwrap_or_default();
     let no = |what: &str| Err(what.into());
-    match (name.as_str(), words.get(1..).unwrap_or_default()) {
-        // The notes that many learn from have a remark behind it, which Redis refuses.
+    match (name.as_str(), args.get(1..).unwrap_or_default()) {
+        // Popular tutorials put a comment at the end of this line, which Redis rejects.
         ("monitor", &[name, host, port, quorum, ref rest @ ..])
-            if rest.first().is_none_or(|word| word.starts_with('#')) =>
+            if rest.first().is_none_or(|arg| arg.starts_with('#')) =>
         {
-            let master = master(state, name, host, port, quorum, now)?;
+            let master = new_master(state, name, host, port, quorum, now)?;
             state.masters.push(master);
             Ok(())
         }
@@ -242,24 +242,24 @@ fn take(state: &mut State, words: &[&str], now: Instant) -> Result<(), String> {
             state.settings.password = password.into();
             Ok(())
         }
-        ("deny-scripts-reconfig", &[word]) => {
-            let Some(yes) = yes_no(word) else {
+        ("deny-scripts-reconfig", &[arg]) => {
+            let Some(yes) = parse_yes_no(arg) else {
                 return no("Please specify yes or no for the deny-scripts-reconfig options.");
             };
-            state.settings.denies_scripts = yes;
+            state.settings.deny_scripts_reconfig = yes;
             Ok(())
         }
-        (name @ ("resolve-hostnames" | "announce-hostnames"), &[word]) => {
-            let Some(yes) = yes_no(word) else {
+        (name @ ("resolve-hostnames" | "announce-hostnames"), &[arg]) => {
+            let Some(yes) = parse_yes_no(arg) else {
                 return Err(format!("Please specify yes or no for the {name} option."));
             };
             let settings = &mut state.settings;
-            let one = if name == "resolve-hostnames" {
-                &mut settings.resolves_names
+            let setting = if name == "resolve-hostnames" {
+                &mut settings.resolve_hostnames
             } else {
-                &mut settings.announces_names
+                &mut settings.announce_hostnames
             };
-            *one = yes;
+            *setting = yes;
             Ok(())
         }
         ("current-epoch", &[epoch]) => {
@@ -275,23 +275,23 @@ fn take(state: &mut State, words: &[&str], now: Instant) -> Result<(), String> {
             Ok(())
         }
         (name, &[master, ref rest @ ..]) if !rest.is_empty() => {
-            let Some(place) = state.named(master.as_bytes()) else { return no(NO_MASTER) };
-            of_master(state, place, name, rest, now)
+            let Some(index) = state.find_master(master.as_bytes()) else { return no(NO_MASTER) };
+            apply_master_directive(state, index, name, rest, now)
         }
         _ => no(UNKNOWN),
     }
 }
 
-pub(super) fn yes_no(word: &str) -> Option<bool> {
-    match word.to_ascii_lowercase().as_str() {
+pub(super) fn parse_yes_no(arg: &str) -> Option<bool> {
+    match arg.to_ascii_lowercase().as_str() {
         "yes" => Some(true),
         "no" => Some(false),
         _ => None,
     }
 }
 
-/// A new master, as `monitor` names it.
-pub(super) fn master(
+/// Creates a master from the arguments of `monitor`.
+pub(super) fn new_master(
     state: &State,
     name: &str,
     host: &str,
@@ -303,11 +303,11 @@ pub(super) fn master(
     let quorum = u32::try_from(quorum).ok().filter(|quorum| *quorum > 0);
     let quorum = quorum.ok_or("Quorum must be 1 or greater.")?;
     let port = port.parse::<u16>().map_err(|_| "Invalid port number.")?;
-    // Everybody knows this name, also where names are not allowed.
-    let is_here = host.eq_ignore_ascii_case("localhost") && !state.settings.takes_names();
-    let host = if is_here { "127.0.0.1" } else { host };
-    let site = state.site(host, port).ok_or("Can't resolve instance hostname.")?;
-    if state.named(name.as_bytes()).is_some() {
+    // `localhost` is accepted even when hostnames are disabled.
+    let is_localhost = host.eq_ignore_ascii_case("localhost") && !state.settings.allows_hostnames();
+    let host = if is_localhost { "127.0.0.1" } else { host };
+    let address = state.parse_address(host, port).ok_or("Can't resolve instance hostname.")?;
+    if state.find_master(name.as_bytes()).is_some() {
         return Err("Duplicate master name.".into());
     }
     Ok(Master {
@@ -322,24 +322,24 @@ pub(super) fn master(
             auth_pass: String::new(),
             notification_script: String::new(),
             client_reconfig_script: String::new(),
-            renamed: BTreeMap::new(),
+            renamed_commands: BTreeMap::new(),
         },
-        own: Instance::new(site, String::new(), true, now),
+        instance: Instance::new(address, String::new(), true, now),
         replicas: Vec::new(),
         sentinels: Vec::new(),
         config_epoch: 0,
         vote: Vote::default(),
         odown_since: None,
         failover: None,
-        failover_began: None,
-        delay_said_for: None,
+        failover_start: None,
+        delay_logged_for: None,
     })
 }
 
-/// A line about one master.
-fn of_master(
+/// Applies a per-master directive.
+fn apply_master_directive(
     state: &mut State,
-    place: usize,
+    index: usize,
     name: &str,
     rest: &[&str],
     now: Instant,
@@ -347,51 +347,51 @@ fn of_master(
     let known = match (name, rest) {
         ("known-replica" | "known-slave", &[host, port]) | ("known-sentinel", &[host, port, _]) => {
             let port = port.parse().map_err(|_| "Invalid port number.")?;
-            Some(state.site(host, port).ok_or("Can't resolve instance hostname.")?)
+            Some(state.parse_address(host, port).ok_or("Can't resolve instance hostname.")?)
         }
         _ => None,
     };
-    let master = &mut state.masters[place];
+    let master = &mut state.masters[index];
     match (name, rest) {
         ("known-replica" | "known-slave", &[_, _]) => {
-            let Some(site) = known else { return Ok(()) };
-            // Somebody has edited the line of the master since.
-            if site.is(&master.own.site) {
+            let Some(address) = known else { return Ok(()) };
+            // The `monitor` line was edited to point at this replica.
+            if address.matches(&master.instance.address) {
                 return Ok(());
             }
-            if master.replica(&site).is_some() {
+            if master.find_replica(&address).is_some() {
                 return Err("Duplicate hostname and port for replica.".into());
             }
-            master.replicas.push(Instance::new(site, String::new(), false, now));
+            master.replicas.push(Instance::new(address, String::new(), false, now));
         }
         ("config-epoch", &[epoch]) => {
             master.config_epoch = epoch.parse().unwrap_or(0);
-            state.current_epoch = state.current_epoch.max(state.masters[place].config_epoch);
+            state.current_epoch = state.current_epoch.max(state.masters[index].config_epoch);
         }
         ("leader-epoch", &[epoch]) => master.vote.epoch = epoch.parse().unwrap_or(0),
-        // Without its name it would be somebody else at the next hello.
+        // Without an ID, the next hello could not be matched to this entry.
         ("known-sentinel", &[_, _]) => {}
         ("known-sentinel", &[_, _, id]) => {
-            if master.sentinels.iter().any(|one| one.id == id) {
+            if master.sentinels.iter().any(|sentinel| sentinel.id == id) {
                 return Err("Duplicate runid for sentinel.".into());
             }
-            let known = known.map(|site| Instance::new(site, id.to_string(), false, now));
+            let known = known.map(|address| Instance::new(address, id.to_string(), false, now));
             master.sentinels.extend(known);
         }
         ("rename-command", &[from, to]) => {
             let from = from.to_ascii_lowercase();
-            if master.options.renamed.insert(from, to.into()).is_some() {
+            if master.options.renamed_commands.insert(from, to.into()).is_some() {
                 return Err("Same command renamed multiple times with rename-command.".into());
             }
         }
-        (name, &[value]) => return option(&mut master.options, name, value),
+        (name, &[value]) => return apply_option(&mut master.options, name, value),
         _ => return Err(UNKNOWN.into()),
     }
     Ok(())
 }
 
-/// An option that has one value.
-pub(super) fn option(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
+/// Sets a per-master option that has one value.
+pub(super) fn apply_option(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
     let number = value.parse::<i64>().unwrap_or(0);
     let ms = u64::try_from(number).ok();
     let positive = || ms.filter(|ms| *ms > 0).ok_or("negative or zero time parameter.");
@@ -420,7 +420,7 @@ mod tests {
     }
 
     #[test]
-    fn lines_may_come_in_any_order_and_the_rest_is_a_servers() {
+    fn accepts_any_order_and_splits_off_server_directives() {
         let text = "port 26379\nsentinel down-after-milliseconds m 5000\nsentinel monitor m 127.0.0.1 6379 2\n";
         let state = read(text).unwrap();
         assert_eq!(state.masters[0].options.down_after_ms, 5000);
@@ -429,7 +429,7 @@ mod tests {
     }
 
     #[test]
-    fn a_wrong_line_is_named() {
+    fn errors_name_the_invalid_line() {
         let refused =
             |line: &str| read(&format!("sentinel monitor m 127.0.0.1 1 1\n{line}\n")).unwrap_err();
         let error = refused("sentinel quorum m 3");

@@ -1,13 +1,13 @@
-//! What a sentinel knows: its masters, their replicas, the other sentinels.
+//! The state of a sentinel: monitored masters, their replicas, and the other sentinels.
 
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::{
     address::Address,
-    file::{self, File},
-    jobs::Scripts,
+    dns_cache::DnsCache,
+    file::{self, ConfigFile},
+    jobs::ScriptQueue,
     link::Link,
-    names::Names,
     settings::Settings,
 };
 use crate::{
@@ -16,42 +16,37 @@ use crate::{
     time::Instant,
 };
 
-/// All of it.
+/// The complete state of a sentinel.
 #[derive(Clone, Debug)]
 pub(crate) struct State {
-    /// Its name among sentinels.
+    /// This sentinel's ID (`sentinel myid`).
     pub id: NodeId,
-    /// The clock that all sentinels share.
+    /// The logical clock that all sentinels share.
     pub current_epoch: u64,
-    /// Directives that concern no single master.
     pub settings: Settings,
-    /// How often what happens.
     pub periods: Periods,
     /// In the order in which they were added.
     pub masters: Vec<Master>,
-    /// Names of servers, and where they lead.
-    pub names: Names,
-    /// Scripts that run or wait.
-    pub scripts: Scripts,
+    pub dns: DnsCache,
+    pub scripts: ScriptQueue,
     /// The configuration file as it was last written.
-    pub file: File,
-    /// The file has to be written before anything of this turn leaves.
+    pub file: ConfigFile,
+    /// The file must be rewritten before any output of this turn is sent.
     pub must_save: bool,
-    /// Since when it does not trust its clock (TILT).
-    pub tilt: Option<Instant>,
-    /// When it last looked at everything; `None` before the first time.
+    /// When TILT mode was entered, if it is active.
+    pub tilt_since: Option<Instant>,
+    /// `None` before the first tick.
     pub last_tick: Option<Instant>,
-    /// When it does so next.
     pub next_tick: Instant,
     /// Connections dialled so far.
     pub dialled: u64,
 }
 
-/// So many replicas and other sentinels are kept for a master: forged messages must not fill the
+/// Limit on the replicas, and on the sentinels, of one master. Forged messages must not exhaust
 /// memory.
-pub(crate) const KNOWN_MAX: usize = 1000;
-/// No honest sentinel is so many epochs ahead. Whoever believed the highest number there is could
-/// never begin another one.
+pub(crate) const INSTANCES_MAX: usize = 1000;
+/// No real sentinel is this many epochs ahead. After accepting the maximum value, a sentinel could
+/// never start another epoch.
 const EPOCH_LEAP_MAX: u64 = 1 << 32;
 
 /// Times in ms; `SENTINEL DEBUG` changes them.
@@ -107,34 +102,32 @@ impl Default for Periods {
     }
 }
 
-/// A master with all who belong to it.
+/// A monitored master with its replicas and sentinels.
 #[derive(Clone, Debug)]
 pub(crate) struct Master {
-    /// As its clients call it.
+    /// The name that clients ask for.
     pub name: String,
-    /// So many sentinels have to agree that it is down.
+    /// The number of sentinels that must agree that the master is down.
     pub quorum: u32,
-    /// What the directives say of it.
     pub options: Options,
-    /// The server that has the role now.
-    pub own: Instance,
-    /// Its replicas.
+    /// The server that is currently the master.
+    pub instance: Instance,
     pub replicas: Vec<Instance>,
-    /// The other sentinels that watch it.
+    /// The other sentinels that monitor this master.
     pub sentinels: Vec<Instance>,
-    /// The epoch of the failover that gave it its address.
+    /// The epoch of the failover that set the current address.
     pub config_epoch: u64,
-    /// Whom this sentinel voted for last.
+    /// This sentinel's latest vote.
     pub vote: Vote,
-    /// Since when enough sentinels agree that it is down.
+    /// When the master became ODOWN.
     pub odown_since: Option<Instant>,
     /// The failover that this sentinel leads, or wants to lead.
     pub failover: Option<Failover>,
-    /// When the last one began, here or led by somebody this sentinel voted for: the next one waits
-    /// from then on.
-    pub failover_began: Option<Instant>,
-    /// For which beginning it was said that the next one waits.
-    pub delay_said_for: Option<Instant>,
+    /// When this sentinel last started a failover or voted for another leader. The retry delay
+    /// counts from here.
+    pub failover_start: Option<Instant>,
+    /// The `failover_start` for which the retry delay was already logged.
+    pub delay_logged_for: Option<Instant>,
 }
 
 /// Directives of one master.
@@ -144,7 +137,7 @@ pub(crate) struct Options {
     pub down_after_ms: u64,
     /// `failover-timeout`.
     pub failover_timeout_ms: u64,
-    /// `parallel-syncs`: so many replicas get the new master's data at a time.
+    /// `parallel-syncs`: how many replicas are reconfigured at a time.
     pub parallel_syncs: i64,
     /// `master-reboot-down-after-period`; 0 is off.
     pub reboot_down_after_ms: u64,
@@ -156,103 +149,98 @@ pub(crate) struct Options {
     pub notification_script: String,
     /// `client-reconfig-script`; empty is none.
     pub client_reconfig_script: String,
-    /// `rename-command`: what the servers call a command, by its usual name in lower case.
-    pub renamed: BTreeMap<String, String>,
+    /// `rename-command`: maps a lower-case command name to the name that the servers use.
+    pub renamed_commands: BTreeMap<String, String>,
 }
 
-/// A vote: for whom, and in which epoch.
+/// A vote in a leader election.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Vote {
-    /// The sentinel.
+    /// The ID of the sentinel that received the vote.
     pub leader: Option<String>,
-    /// The epoch.
     pub epoch: u64,
 }
 
 /// A server or another sentinel.
 #[derive(Clone, Debug)]
 pub(crate) struct Instance {
-    /// Where it is.
-    pub site: Address,
-    /// Its `run_id`, or a sentinel's name; empty while unknown.
+    pub address: Address,
+    /// The server's `run_id` or the sentinel's ID; empty while unknown.
     pub id: String,
-    /// The connections to it.
     pub link: Link,
-    /// Since when this sentinel holds it for down.
+    /// When the instance became SDOWN.
     pub sdown_since: Option<Instant>,
-    /// When it was last found down, even if that is over.
+    /// Like `sdown_since`, but not cleared on recovery.
     pub last_down: Option<Instant>,
-    /// SCRIPT KILL was sent since it is down.
+    /// SCRIPT KILL was sent during the current SDOWN period.
     pub is_script_killed: bool,
-    /// What a server says of itself.
-    pub report: Report,
-    /// What another sentinel says of the master.
-    pub opinion: Opinion,
-    /// How far a replica is on its way to the new master.
-    pub move_: Move,
+    /// For a server: its last INFO reply.
+    pub report: InfoReport,
+    /// For a sentinel: its last report about the master.
+    pub peer_report: PeerReport,
+    /// For a replica: its progress during a failover.
+    pub reconf: ReconfState,
 }
 
-/// What INFO of a server says.
+/// The last INFO reply of a server.
 #[derive(Clone, Debug)]
-pub(crate) struct Report {
-    /// Whether it says that it is a master.
+pub(crate) struct InfoReport {
+    /// Whether the reported role is master.
     pub is_master: bool,
-    /// Since when.
+    /// When the reported role last changed.
     pub role_since: Instant,
-    /// When it last came.
-    pub at: Option<Instant>,
-    /// All of it.
+    /// When the reply arrived.
+    pub received_at: Option<Instant>,
+    /// The full reply.
     pub text: String,
-    /// How long a replica's link to its master is down.
+    /// How long a replica's link to its master has been down.
     pub link_down_ms: u64,
     /// Whether that link works.
     pub is_link_up: bool,
     /// The master that a replica follows.
     pub master: Option<(String, u16)>,
-    /// Since when it follows that one.
+    /// When the reported master last changed.
     pub master_since: Instant,
     /// `replica-priority`.
     pub priority: i64,
-    /// How much of the stream it has.
+    /// The replication offset.
     pub offset: u64,
     /// `replica-announced`.
     pub is_announced: bool,
-    /// When it was seen to have started anew, until it answers again.
-    pub rebooted: Option<Instant>,
+    /// When a reboot was detected. Cleared by the next PONG.
+    pub rebooted_at: Option<Instant>,
 }
 
-/// What another sentinel said last.
+/// The last report of another sentinel about a master.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Opinion {
-    /// When it answered.
-    pub at: Option<Instant>,
-    /// It holds the master for down.
+pub(crate) struct PeerReport {
+    /// When the report arrived.
+    pub received_at: Option<Instant>,
+    /// The sentinel considers the master down.
     pub is_down: bool,
-    /// Its vote.
     pub vote: Vote,
-    /// When its last hello came.
-    pub hello: Option<Instant>,
+    /// When the sentinel's last hello arrived.
+    pub last_hello: Option<Instant>,
 }
 
-/// A replica's way to the new master.
+/// The progress of pointing a replica at the new master.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Move {
-    /// It was not told yet.
-    Due,
-    /// It was told at that time.
+pub(crate) enum ReconfState {
+    /// SLAVEOF has not been sent yet.
+    Pending,
+    /// SLAVEOF was sent at this time.
     Sent(Instant),
-    /// It follows the new master and gets its data.
+    /// The replica is synchronizing with the new master.
     Syncing,
-    /// It is there.
+    /// The link to the new master is up, or the attempt timed out.
     Done,
 }
 
-/// A failover under way.
+/// A failover in progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Failover {
-    /// What is to be done next.
     pub step: Step,
-    /// Since when.
+    /// When the current step began.
     pub since: Instant,
     /// The epoch that this sentinel wants to lead in.
     pub epoch: u64,
@@ -266,34 +254,34 @@ pub(crate) struct Failover {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Step {
     /// Votes are counted.
-    Election,
+    WaitStart,
     /// A replica is chosen.
-    Choice,
-    /// It is told to follow nobody.
-    Promotion,
-    /// It has to say that it is a master.
-    Confirmation,
-    /// The others are told to follow it.
-    Others,
+    SelectReplica,
+    /// The replica is sent `SLAVEOF NO ONE`.
+    SendReplicaofNoOne,
+    /// Waiting for the replica to report the master role.
+    WaitPromotion,
+    /// The other replicas are pointed at the new master.
+    ReconfReplicas,
     /// The new address takes effect.
-    Switch,
+    UpdateConfig,
 }
 
 impl Step {
-    /// As `failover-state` shows it.
+    /// The value of the `failover-state` field.
     pub const fn name(self) -> &'static str {
         match self {
-            Self::Election => "wait_start",
-            Self::Choice => "select_slave",
-            Self::Promotion => "send_slaveof_noone",
-            Self::Confirmation => "wait_promotion",
-            Self::Others => "reconf_slaves",
-            Self::Switch => "update_config",
+            Self::WaitStart => "wait_start",
+            Self::SelectReplica => "select_slave",
+            Self::SendReplicaofNoOne => "send_slaveof_noone",
+            Self::WaitPromotion => "wait_promotion",
+            Self::ReconfReplicas => "reconf_slaves",
+            Self::UpdateConfig => "update_config",
         }
     }
 }
 
-/// One of a master's: the master itself, a replica or a sentinel, by its place.
+/// The role of an instance, with its index in the master's replicas or sentinels.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum InstanceKind {
     /// The master itself.
@@ -304,36 +292,35 @@ pub(crate) enum InstanceKind {
     Sentinel(usize),
 }
 
-/// Whose, and who. Places are good until the lists change.
+/// Identifies an instance by index. Valid only until instances are added or removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct InstanceRef {
-    /// The master's place.
+    /// Index into [`State::masters`].
     pub master: usize,
-    /// Which of its instances.
-    pub who: InstanceKind,
+    pub kind: InstanceKind,
 }
 
 impl InstanceRef {
     /// The master itself.
     pub const fn master(master: usize) -> Self {
-        Self { master, who: InstanceKind::Master }
+        Self { master, kind: InstanceKind::Master }
     }
 }
 
 impl Instance {
-    /// One that nothing is known of yet.
-    pub fn new(site: Address, id: String, is_master: bool, now: Instant) -> Self {
+    /// Creates an instance that has not been contacted yet.
+    pub fn new(address: Address, id: String, is_master: bool, now: Instant) -> Self {
         Self {
-            site,
+            address,
             id,
             link: Link::new(now),
             sdown_since: None,
             last_down: None,
             is_script_killed: false,
-            report: Report {
+            report: InfoReport {
                 is_master,
                 role_since: now,
-                at: None,
+                received_at: None,
                 text: String::new(),
                 link_down_ms: 0,
                 is_link_up: false,
@@ -342,50 +329,51 @@ impl Instance {
                 priority: 100,
                 offset: 0,
                 is_announced: true,
-                rebooted: None,
+                rebooted_at: None,
             },
-            opinion: Opinion::default(),
-            move_: Move::Due,
+            peer_report: PeerReport::default(),
+            reconf: ReconfState::Pending,
         }
     }
 
-    /// Whether this sentinel holds it for down.
+    /// Whether the instance is SDOWN.
     pub const fn is_down(&self) -> bool {
         self.sdown_since.is_some()
     }
 }
 
 impl Master {
-    /// The address that clients are told: the new one as soon as the replica is a master.
+    /// The address to give to clients. It changes as soon as a promotion is confirmed.
     pub fn address(&self) -> &Address {
-        let promoted = self.failover.as_ref().filter(|failover| failover.step >= Step::Others);
-        promoted.and_then(|failover| failover.promoted.as_ref()).unwrap_or(&self.own.site)
+        let promoted =
+            self.failover.as_ref().filter(|failover| failover.step >= Step::ReconfReplicas);
+        promoted.and_then(|failover| failover.promoted.as_ref()).unwrap_or(&self.instance.address)
     }
 
-    /// The place of a replica.
-    pub fn replica(&self, site: &Address) -> Option<usize> {
-        self.replicas.iter().position(|replica| replica.site.is(site))
+    /// The index of the replica at `address`.
+    pub fn find_replica(&self, address: &Address) -> Option<usize> {
+        self.replicas.iter().position(|replica| replica.address.matches(address))
     }
 
-    /// The place of the replica that becomes the master.
-    pub fn promoted(&self) -> Option<usize> {
-        self.replica(self.failover.as_ref()?.promoted.as_ref()?)
+    /// The index of the replica that is being promoted.
+    pub fn promoted_index(&self) -> Option<usize> {
+        self.find_replica(self.failover.as_ref()?.promoted.as_ref()?)
     }
 
-    /// So many sentinels there are, this one included, dead ones too.
+    /// The number of known sentinels, including this one and unreachable ones.
     pub fn voters(&self) -> usize {
         self.sentinels.len() + 1
     }
 }
 
 impl State {
-    /// Whether a sentinel may have come to this epoch.
-    pub fn is_credible(&self, epoch: u64) -> bool {
+    /// Whether a real sentinel could have reached this epoch.
+    pub fn is_plausible_epoch(&self, epoch: u64) -> bool {
         epoch.saturating_sub(self.current_epoch) <= EPOCH_LEAP_MAX
     }
 
-    /// Its configuration file, if that has to be written again.
-    pub fn image(&mut self) -> Option<Image> {
+    /// Returns the new contents of the configuration file, if it needs saving.
+    pub fn take_config_image(&mut self) -> Option<Image> {
         if !core::mem::take(&mut self.must_save) {
             return None;
         }
@@ -393,43 +381,41 @@ impl State {
         Some(Image(self.file.rewrite(lines).into()))
     }
 
-    /// One of the instances.
-    pub fn one(&self, at: InstanceRef) -> &Instance {
+    pub fn instance(&self, at: InstanceRef) -> &Instance {
         let master = &self.masters[at.master];
-        match at.who {
-            InstanceKind::Master => &master.own,
-            InstanceKind::Replica(place) => &master.replicas[place],
-            InstanceKind::Sentinel(place) => &master.sentinels[place],
+        match at.kind {
+            InstanceKind::Master => &master.instance,
+            InstanceKind::Replica(index) => &master.replicas[index],
+            InstanceKind::Sentinel(index) => &master.sentinels[index],
         }
     }
 
-    /// The same, to be changed.
-    pub fn one_mut(&mut self, at: InstanceRef) -> &mut Instance {
+    pub fn instance_mut(&mut self, at: InstanceRef) -> &mut Instance {
         let master = &mut self.masters[at.master];
-        match at.who {
-            InstanceKind::Master => &mut master.own,
-            InstanceKind::Replica(place) => &mut master.replicas[place],
-            InstanceKind::Sentinel(place) => &mut master.sentinels[place],
+        match at.kind {
+            InstanceKind::Master => &mut master.instance,
+            InstanceKind::Replica(index) => &mut master.replicas[index],
+            InstanceKind::Sentinel(index) => &mut master.sentinels[index],
         }
     }
 
-    /// All instances of a master, itself first.
-    pub fn all_of(&self, master: usize) -> Vec<InstanceRef> {
-        let one = &self.masters[master];
-        let replicas = (0..one.replicas.len()).map(InstanceKind::Replica);
-        let sentinels = (0..one.sentinels.len()).map(InstanceKind::Sentinel);
+    /// All instances of a master, starting with the master itself.
+    pub fn instances(&self, master: usize) -> Vec<InstanceRef> {
+        let group = &self.masters[master];
+        let replicas = (0..group.replicas.len()).map(InstanceKind::Replica);
+        let sentinels = (0..group.sentinels.len()).map(InstanceKind::Sentinel);
         let all = core::iter::once(InstanceKind::Master).chain(replicas).chain(sentinels);
-        all.map(|who| InstanceRef { master, who }).collect()
+        all.map(|kind| InstanceRef { master, kind }).collect()
     }
 
-    /// Whose connection this is.
-    pub fn owner(&self, link: LinkId) -> Option<InstanceRef> {
-        let mut all = (0..self.masters.len()).flat_map(|master| self.all_of(master));
-        all.find(|at| self.one(*at).link.has(link))
+    /// The instance that a connection belongs to.
+    pub fn find_by_link(&self, link: LinkId) -> Option<InstanceRef> {
+        let mut all = (0..self.masters.len()).flat_map(|master| self.instances(master));
+        all.find(|at| self.instance(*at).link.has(link))
     }
 
-    /// A master by its name.
-    pub fn named(&self, name: &[u8]) -> Option<usize> {
+    /// The index of the master with this name.
+    pub fn find_master(&self, name: &[u8]) -> Option<usize> {
         self.masters.iter().position(|master| master.name.as_bytes() == name)
     }
 }

@@ -1,4 +1,4 @@
-//! What a sentinel believes, as plain data: for the screen, for tests, for predicates.
+//! A snapshot of a sentinel's state as plain data, for the UI, tests and predicates.
 
 use alloc::{string::String, vec::Vec};
 
@@ -8,17 +8,17 @@ use super::{
 };
 use crate::{endpoint::Addr, epoch::Epoch, id::NodeId};
 
-/// Everything that one sentinel believes at one moment.
+/// The state of one sentinel at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct SentinelView {
-    /// Who it is.
+    /// The sentinel's ID.
     pub id: NodeId,
-    /// The clock of the sentinels, as it sees it.
+    /// The highest epoch that the sentinel has seen.
     pub current_epoch: Epoch,
-    /// It does not trust its clock, and decides nothing (TILT).
+    /// Whether the sentinel is in TILT mode, in which it makes no decisions.
     pub is_tilted: bool,
-    /// The masters that it watches.
+    /// The monitored masters.
     pub masters: Vec<MasterView>,
 }
 
@@ -26,31 +26,31 @@ pub struct SentinelView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct MasterView {
-    /// As its clients call it.
+    /// The name that clients ask for.
     pub name: String,
-    /// Where they are sent.
+    /// The address that clients are given.
     pub addr: Addr,
-    /// Whom the opinions below are about: until a failover is over, the old master.
+    /// The server that the fields below describe. This is the old master until a failover ends.
     pub judged: Addr,
-    /// The epoch of the failover that gave it this address.
+    /// The epoch of the failover that set `addr`.
     pub config_epoch: Epoch,
-    /// This sentinel holds it for down (SDOWN).
+    /// Whether this sentinel considers the master down (SDOWN).
     pub is_down: bool,
-    /// Enough of them do (ODOWN).
+    /// Whether a quorum considers the master down (ODOWN).
     pub is_agreed: bool,
-    /// So many do, as this one knows, itself included.
+    /// The number of sentinels known to consider the master down, including this one.
     pub agree: u32,
-    /// So many have to.
+    /// The number of sentinels required for ODOWN.
     pub quorum: u32,
-    /// So many votes a leader needs.
+    /// The number of votes that form a majority.
     pub majority: u32,
-    /// Whom it voted for last, and in which epoch.
+    /// The leader and epoch of this sentinel's latest vote.
     pub vote: Option<(NodeId, Epoch)>,
-    /// How far the failover is that it leads, or wants to lead.
+    /// The failover that this sentinel has started, if any.
     pub failover: Option<FailoverView>,
-    /// The replicas that it knows, and whether it holds them for down.
+    /// The known replicas, each with its SDOWN flag.
     pub replicas: Vec<(Addr, bool)>,
-    /// The other sentinels, and whether it holds them for down.
+    /// The other sentinels, each with its SDOWN flag.
     pub sentinels: Vec<(Addr, bool)>,
 }
 
@@ -58,61 +58,65 @@ pub struct MasterView {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct FailoverView {
-    /// How far it is.
+    /// The current step.
     pub step: FailoverStep,
-    /// The epoch in which it is led.
+    /// The epoch of the failover.
     pub epoch: Epoch,
-    /// A person asked for it, so nobody votes.
+    /// Whether `SENTINEL FAILOVER` started it, so that it needs no votes.
     pub is_forced: bool,
 }
 
-/// How far a failover is.
+/// The progress of a failover.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum FailoverStep {
-    /// It waits for votes.
+    /// The sentinel is waiting for votes.
     Asks,
-    /// It was elected, and makes a replica the master.
+    /// The sentinel was elected and is promoting a replica.
     Promotes,
-    /// There is a new master; the other replicas are told to follow it.
+    /// The other replicas are being pointed at the new master.
     Moves,
 }
 
-/// What `state` says.
-pub(super) fn of(state: &State) -> SentinelView {
+/// Takes a snapshot of `state`.
+pub(super) fn from_state(state: &State) -> SentinelView {
     SentinelView {
         id: state.id,
         current_epoch: Epoch(state.current_epoch),
-        is_tilted: state.tilt.is_some(),
-        masters: state.masters.iter().map(master).collect(),
+        is_tilted: state.tilt_since.is_some(),
+        masters: state.masters.iter().map(master_view).collect(),
     }
 }
 
-fn master(one: &Master) -> MasterView {
-    let seen = |all: &[Instance]| all.iter().map(|one| (one.site.addr(), one.is_down())).collect();
+fn master_view(master: &Master) -> MasterView {
+    let summarize = |instances: &[Instance]| {
+        instances.iter().map(|instance| (instance.address.addr(), instance.is_down())).collect()
+    };
     let count = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);
-    let leader = one.vote.leader.as_ref().and_then(|id| NodeId::from_bytes(id.as_bytes()));
+    let leader = master.vote.leader.as_ref().and_then(|id| NodeId::from_bytes(id.as_bytes()));
     MasterView {
-        name: one.name.clone(),
-        addr: one.address().addr(),
-        judged: one.own.site.addr(),
-        config_epoch: Epoch(one.config_epoch),
-        is_down: one.own.is_down(),
-        is_agreed: one.odown_since.is_some(),
-        agree: count(health::agreeing(one)),
-        quorum: one.quorum,
-        majority: count(one.voters() / 2 + 1),
-        vote: leader.map(|leader| (leader, Epoch(one.vote.epoch))),
-        failover: one.failover.as_ref().map(|failover| FailoverView {
+        name: master.name.clone(),
+        addr: master.address().addr(),
+        judged: master.instance.address.addr(),
+        config_epoch: Epoch(master.config_epoch),
+        is_down: master.instance.is_down(),
+        is_agreed: master.odown_since.is_some(),
+        agree: count(health::count_down_reports(master)),
+        quorum: master.quorum,
+        majority: count(master.voters() / 2 + 1),
+        vote: leader.map(|leader| (leader, Epoch(master.vote.epoch))),
+        failover: master.failover.as_ref().map(|failover| FailoverView {
             step: match failover.step {
-                Step::Election => FailoverStep::Asks,
-                Step::Choice | Step::Promotion | Step::Confirmation => FailoverStep::Promotes,
-                Step::Others | Step::Switch => FailoverStep::Moves,
+                Step::WaitStart => FailoverStep::Asks,
+                Step::SelectReplica | Step::SendReplicaofNoOne | Step::WaitPromotion => {
+                    FailoverStep::Promotes
+                }
+                Step::ReconfReplicas | Step::UpdateConfig => FailoverStep::Moves,
             },
             epoch: Epoch(failover.epoch),
             is_forced: failover.is_forced,
         }),
-        replicas: seen(&one.replicas),
-        sentinels: seen(&one.sentinels),
+        replicas: summarize(&master.replicas),
+        sentinels: summarize(&master.sentinels),
     }
 }

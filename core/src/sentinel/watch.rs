@@ -1,7 +1,7 @@
-//! A sentinel as its node drives it.
+//! The interface through which a node drives its sentinel.
 //!
-//! The node knows it by this trait alone, and only [`crate::Node::sentinel`] names the type behind
-//! it: a program that starts no sentinels, as the page of the lab, does not carry their code.
+//! Only [`crate::Node::sentinel`] names the concrete type, so a program that starts no sentinels
+//! does not link their code.
 
 use alloc::boxed::Box;
 use core::fmt;
@@ -24,9 +24,9 @@ use crate::{
     time::{Instant, Now},
 };
 
-/// What a node asks of the sentinel in it.
+/// The sentinel part of a node.
 pub(crate) trait Watch: fmt::Debug + Send + Sync {
-    /// Something happened; whether that was all there is to it.
+    /// Handles an input. Returns `true` if the node has nothing more to do with it.
     fn hear(
         &mut self,
         now: Now,
@@ -45,17 +45,17 @@ pub(crate) trait Watch: fmt::Debug + Send + Sync {
         reply: &mut ReplyBuf,
     ) -> Outcome;
 
-    /// Its configuration file, if that has to be written again.
+    /// Returns the new contents of the configuration file, if it needs saving.
     fn save(&mut self) -> Option<Image>;
 
-    /// When it wants to wake.
+    /// When the next tick is due.
     fn next_tick(&self) -> Instant;
 
-    /// What it believes.
+    /// A snapshot of the sentinel's state.
     fn view(&self) -> SentinelView;
 
-    /// The same once more: nodes can be copied.
-    fn copy(&self) -> Box<dyn Watch>;
+    /// Clones the sentinel, so that a node can be cloned.
+    fn clone_box(&self) -> Box<dyn Watch>;
 }
 
 impl Watch for State {
@@ -72,15 +72,15 @@ impl Watch for State {
                 tick::tick(ctx);
                 false
             }
-            Input::LinkUp { link, local } => links::up(ctx, link, local),
-            Input::Stream { link, bytes } => links::bytes(ctx, link, bytes),
-            Input::LinkDown { link, .. } => links::down(ctx, link),
+            Input::LinkUp { link, local } => links::on_link_up(ctx, link, local),
+            Input::Stream { link, bytes } => links::on_data(ctx, link, bytes),
+            Input::LinkDown { link, .. } => links::on_link_down(ctx, link),
             Input::Resolved { host, ip } => {
-                resolve::heard(ctx, host, ip);
+                resolve::on_resolved(ctx, host, ip);
                 true
             }
             Input::Script { id, report } => {
-                scripts::heard(ctx, id, report);
+                scripts::on_report(ctx, id, report);
                 true
             }
             _ => false,
@@ -99,7 +99,7 @@ impl Watch for State {
     }
 
     fn save(&mut self) -> Option<Image> {
-        self.image()
+        self.take_config_image()
     }
 
     fn next_tick(&self) -> Instant {
@@ -107,16 +107,16 @@ impl Watch for State {
     }
 
     fn view(&self) -> SentinelView {
-        view::of(self)
+        view::from_state(self)
     }
 
-    fn copy(&self) -> Box<dyn Watch> {
+    fn clone_box(&self) -> Box<dyn Watch> {
         Box::new(self.clone())
     }
 }
 
 impl Clone for Box<dyn Watch> {
     fn clone(&self) -> Self {
-        self.copy()
+        self.clone_box()
     }
 }

@@ -1,8 +1,8 @@
-//! What a sentinel answers its clients.
+//! The commands of a sentinel.
 //!
-//! It is a server without keys: connections, passwords and channels are the data server's; everything
-//! about data is unknown here. SENTINEL has subcommands to look (`show`) and to change something
-//! (`change`).
+//! A sentinel is a server without keys. The data server handles connections, authentication and
+//! Pub/Sub, and data commands are unknown. The SENTINEL subcommands that read state are in `show`,
+//! and those that change it are in `change`.
 //!
 //! Spec: Redis Sentinel documentation, "Sentinel commands".
 
@@ -28,8 +28,8 @@ use crate::{
     },
 };
 
-/// What the data server answers for a sentinel.
-const SHARED: [&str; 11] = [
+/// Commands that are delegated to the data server.
+const DELEGATED_COMMANDS: [&str; 11] = [
     "acl",
     "auth",
     "client",
@@ -54,31 +54,31 @@ pub(crate) fn execute(
 ) -> Outcome {
     let name = args.first().map(|name| String::from_utf8_lossy(name).to_ascii_lowercase());
     let name = name.unwrap_or_default();
-    if SHARED.contains(&name.as_str()) {
+    if DELEGATED_COMMANDS.contains(&name.as_str()) {
         let server = &mut server::Ctx { now: ctx.now, state: ctx.server, out: ctx.out };
         return command::execute(server, cluster, client, args, reply);
     }
     if let Some(session) = ctx.server.sessions.get_mut(&client) {
-        session.last = ctx.now.mono;
+        session.last_interaction = ctx.now.mono;
     }
-    let is_trusted = ctx.server.config.requirepass.is_empty()
+    let is_authenticated = ctx.server.config.requirepass.is_empty()
         || ctx.server.sessions.get(&client).is_none_or(|session| session.authenticated);
-    if !is_trusted {
+    if !is_authenticated {
         reply.error("NOAUTH Authentication required.");
         return Outcome::Done;
     }
-    // What only the driver can tell is asked first; then the request comes again.
-    if name == "sentinel" && is_awaited(ctx, client, args) {
+    // Postpone a request that needs a lookup by the driver. The request is retried afterwards.
+    if name == "sentinel" && wait_for_lookups(ctx, client, args) {
         return Outcome::Postponed;
     }
     match (name.as_str(), args) {
         ("sentinel", [_]) => {
             reply.error("ERR wrong number of arguments for 'sentinel' command");
         }
-        ("sentinel", [_, word, rest @ ..]) => sentinel(ctx, word, rest, reply),
+        ("sentinel", [_, arg, rest @ ..]) => sentinel(ctx, arg, rest, reply),
         ("publish", [_, channel, text]) => {
             if *channel == hello::CHANNEL {
-                hello::came(ctx, &String::from_utf8_lossy(text), true);
+                hello::on_hello(ctx, &String::from_utf8_lossy(text), true);
                 reply.integer(1);
             } else {
                 reply.error("ERR Only HELLO messages are accepted by Sentinel instances.");
@@ -94,30 +94,31 @@ pub(crate) fn execute(
         ("publish" | "role", _) => {
             reply.error(&format!("ERR wrong number of arguments for '{name}' command"));
         }
-        _ => command::unknown(args, reply),
+        _ => command::reject_unknown(args, reply),
     }
-    // A vote is in the file before its answer leaves; a second answer about it may not overtake the first.
+    // A vote is persisted before its reply is sent, and a later reply about the vote must not
+    // overtake that one.
     let is_about_votes =
-        args.get(1).is_some_and(|word| word.eq_ignore_ascii_case(b"is-master-down-by-addr"));
+        args.get(1).is_some_and(|arg| arg.eq_ignore_ascii_case(b"is-master-down-by-addr"));
     if ctx.state.must_save || is_about_votes { Outcome::AfterPersist } else { Outcome::Done }
 }
 
-/// Whether a request waits for the address of a new master, or for a look at a script.
-fn is_awaited(ctx: &mut Ctx<'_>, client: ClientId, args: Args<'_>) -> bool {
+/// Starts the hostname or script lookups that a request needs. Returns whether it must wait.
+fn wait_for_lookups(ctx: &mut Ctx<'_>, client: ClientId, args: Args<'_>) -> bool {
     match args {
-        [_, word, _, host, _, _] if word.eq_ignore_ascii_case(b"monitor") => {
-            resolve::is_awaited(ctx, client, &String::from_utf8_lossy(host))
+        [_, arg, _, host, _, _] if arg.eq_ignore_ascii_case(b"monitor") => {
+            resolve::wait_for_lookup(ctx, client, &String::from_utf8_lossy(host))
         }
-        [_, word, _, pairs @ ..] if word.eq_ignore_ascii_case(b"set") => {
-            scripts::are_awaited(ctx, client, pairs)
+        [_, arg, _, pairs @ ..] if arg.eq_ignore_ascii_case(b"set") => {
+            scripts::wait_for_lookups(ctx, client, pairs)
         }
         _ => false,
     }
 }
 
-fn sentinel(ctx: &mut Ctx<'_>, word: &[u8], rest: &[&[u8]], reply: &mut ReplyBuf) {
-    let name = String::from_utf8_lossy(word).to_ascii_lowercase();
-    let master = rest.first().and_then(|name| ctx.state.named(name));
+fn sentinel(ctx: &mut Ctx<'_>, arg: &[u8], rest: &[&[u8]], reply: &mut ReplyBuf) {
+    let name = String::from_utf8_lossy(arg).to_ascii_lowercase();
+    let master = rest.first().and_then(|name| ctx.state.find_master(name));
     let needs_master = matches!(
         (name.as_str(), rest.len()),
         ("master" | "replicas" | "slaves" | "sentinels" | "failover" | "ckquorum" | "remove", 1)
@@ -128,28 +129,28 @@ fn sentinel(ctx: &mut Ctx<'_>, word: &[u8], rest: &[&[u8]], reply: &mut ReplyBuf
     let at = master.unwrap_or(0);
     match (name.as_str(), rest) {
         ("get-master-addr-by-name", [_]) => match master {
-            Some(place) => {
-                let address = ctx.state.masters[place].address();
+            Some(index) => {
+                let address = ctx.state.masters[index].address();
                 reply.array(2);
-                reply.bulk(ctx.state.told(address).as_bytes());
+                reply.bulk(ctx.state.announced_host(address).as_bytes());
                 reply.bulk(address.port.to_string().as_bytes());
             }
             None => reply.null_array(),
         },
-        ("is-master-down-by-addr", [ip, port, epoch, asker]) => {
-            opinion(ctx, [ip, port, epoch, asker], reply);
+        ("is-master-down-by-addr", [ip, port, epoch, requester]) => {
+            is_master_down_by_addr(ctx, [ip, port, epoch, requester], reply);
         }
-        ("failover", [_]) => force(ctx, at, reply),
+        ("failover", [_]) => force_failover(ctx, at, reply),
         ("ckquorum", [_]) => check_quorum(ctx, at, reply),
         ("set", [_, pairs @ ..]) if pairs.len() >= 2 => change::set(ctx, at, pairs, reply),
-        _ => administer(ctx, (&name, word), at, rest, reply),
+        _ => admin_subcommand(ctx, (&name, arg), at, rest, reply),
     }
 }
 
 /// The subcommands that operators use.
-fn administer(
+fn admin_subcommand(
     ctx: &mut Ctx<'_>,
-    (name, word): (&str, &[u8]),
+    (name, arg): (&str, &[u8]),
     at: usize,
     rest: &[&[u8]],
     reply: &mut ReplyBuf,
@@ -163,11 +164,11 @@ fn administer(
         ("myid", []) => reply.bulk(ctx.state.id.as_bytes()),
         ("pending-scripts", []) => show::pending_scripts(ctx, reply),
         ("reset", [pattern]) => {
-            let fits: Vec<usize> = (0..ctx.state.masters.len())
-                .filter(|place| glob(pattern, ctx.state.masters[*place].name.as_bytes()))
+            let matching: Vec<usize> = (0..ctx.state.masters.len())
+                .filter(|index| glob(pattern, ctx.state.masters[*index].name.as_bytes()))
                 .collect();
-            fits.iter().for_each(|place| change::reset(ctx, *place));
-            reply.integer(i64::try_from(fits.len()).unwrap_or(i64::MAX));
+            matching.iter().for_each(|index| change::reset(ctx, *index));
+            reply.integer(i64::try_from(matching.len()).unwrap_or(i64::MAX));
         }
         ("flushconfig", []) => {
             ctx.state.must_save = true;
@@ -177,8 +178,8 @@ fn administer(
             change::monitor(ctx, [name, ip, port, quorum], reply);
         }
         ("remove", [_]) => change::remove(ctx, at, reply),
-        ("config", [how, words @ ..]) if !words.is_empty() => {
-            change::config(ctx, how, words, reply);
+        ("config", [action, args @ ..]) if !args.is_empty() => {
+            change::config(ctx, action, args, reply);
         }
         ("debug", pairs) => change::debug(ctx, pairs, reply),
         ("help", []) => show::help(reply),
@@ -186,32 +187,36 @@ fn administer(
             reply.error(&format!("ERR wrong number of arguments for 'sentinel|{name}' command"));
         }
         _ => {
-            let word = String::from_utf8_lossy(word);
-            reply.error(&format!("ERR unknown subcommand '{word}'. Try SENTINEL HELP."));
+            let arg = String::from_utf8_lossy(arg);
+            reply.error(&format!("ERR unknown subcommand '{arg}'. Try SENTINEL HELP."));
         }
     }
 }
 
-/// Another sentinel asks whether a master is down, and perhaps for a vote.
-fn opinion(ctx: &mut Ctx<'_>, [ip, port, epoch, asker]: [&[u8]; 4], reply: &mut ReplyBuf) {
+/// `SENTINEL IS-MASTER-DOWN-BY-ADDR`: reports SDOWN, and votes if the requester asks for it.
+fn is_master_down_by_addr(
+    ctx: &mut Ctx<'_>,
+    [ip, port, epoch, requester]: [&[u8]; 4],
+    reply: &mut ReplyBuf,
+) {
     let (Some(port), Some(epoch)) = (parse_i64(port), parse_i64(epoch)) else {
         return reply.error("ERR value is not an integer or out of range");
     };
-    let text = |word: &[u8]| String::from_utf8_lossy(word).into_owned();
+    let text = |arg: &[u8]| String::from_utf8_lossy(arg).into_owned();
     let port = u16::try_from(port).ok();
-    let about = port.and_then(|port| resolve::site(ctx, &text(ip), port));
-    // A wild one would end all elections for ever, as it does in Redis.
-    let epoch = u64::try_from(epoch).ok().filter(|epoch| ctx.state.is_credible(*epoch));
+    let address = port.and_then(|port| resolve::address(ctx, &text(ip), port));
+    // A huge epoch would block all future elections, as it does in Redis.
+    let epoch = u64::try_from(epoch).ok().filter(|epoch| ctx.state.is_plausible_epoch(*epoch));
     let epoch = epoch.unwrap_or(0);
-    let (is_down, vote) = votes::answer(ctx, about.as_ref(), epoch, &text(asker));
+    let (is_down, vote) = votes::on_request(ctx, address.as_ref(), epoch, &text(requester));
     reply.array(3);
     reply.integer(i64::from(is_down));
     reply.bulk(vote.leader.as_deref().unwrap_or("*").as_bytes());
     reply.integer(i64::try_from(vote.epoch).unwrap_or(i64::MAX));
 }
 
-/// `SENTINEL FAILOVER name`: at once, without asking anybody.
-fn force(ctx: &mut Ctx<'_>, master: usize, reply: &mut ReplyBuf) {
+/// `SENTINEL FAILOVER name`: starts a failover without the agreement of other sentinels.
+fn force_failover(ctx: &mut Ctx<'_>, master: usize, reply: &mut ReplyBuf) {
     if ctx.state.masters[master].failover.is_some() {
         return reply.error("INPROG Failover already in progress");
     }
@@ -220,19 +225,19 @@ fn force(ctx: &mut Ctx<'_>, master: usize, reply: &mut ReplyBuf) {
     }
     let name = ctx.state.masters[master].name.clone();
     ctx.out.log(Level::Warning, || format!("Executing user requested FAILOVER of '{name}'"));
-    failover::begin(ctx, master, true);
+    failover::start(ctx, master, true);
     reply.ok();
 }
 
 fn check_quorum(ctx: &Ctx<'_>, master: usize, reply: &mut ReplyBuf) {
-    let one = &ctx.state.masters[master];
-    let usable = 1 + one.sentinels.iter().filter(|sentinel| !sentinel.is_down()).count();
+    let group = &ctx.state.masters[master];
+    let usable = 1 + group.sentinels.iter().filter(|sentinel| !sentinel.is_down()).count();
     let mut reasons = Vec::new();
-    if usable < one.quorum as usize {
+    if usable < group.quorum as usize {
         reasons
             .push("Not enough available Sentinels to reach the specified quorum for this master");
     }
-    if usable < one.voters() / 2 + 1 {
+    if usable < group.voters() / 2 + 1 {
         reasons
             .push("Not enough available Sentinels to reach the majority and authorize a failover");
     }
@@ -245,7 +250,7 @@ fn check_quorum(ctx: &Ctx<'_>, master: usize, reply: &mut ReplyBuf) {
     }
 }
 
-/// `INFO [section…]`: what any server says of itself, and the masters.
+/// `INFO [section…]`: the general server sections, and the Sentinel section.
 fn info(
     ctx: &mut Ctx<'_>,
     cluster: &mut ClusterState,
@@ -253,34 +258,34 @@ fn info(
     sections: &[&[u8]],
     reply: &mut ReplyBuf,
 ) {
-    let asked = |name: &str| {
-        let is = |word: &&&[u8], name: &str| word.eq_ignore_ascii_case(name.as_bytes());
+    let is_requested = |name: &str| {
+        let is = |arg: &&&[u8], name: &str| arg.eq_ignore_ascii_case(name.as_bytes());
         let all = ["all", "default", "everything"];
         sections.is_empty()
-            || sections.iter().any(|word| is(&word, name) || all.iter().any(|all| is(&word, all)))
+            || sections.iter().any(|arg| is(&arg, name) || all.iter().any(|all| is(&arg, all)))
     };
-    let mut words: Vec<&[u8]> = alloc::vec![b"INFO"];
+    let mut args: Vec<&[u8]> = alloc::vec![b"INFO"];
     let shared = ["server", "clients", "stats", "cpu"];
-    words.extend(shared.iter().filter(|name| asked(name)).map(|name| name.as_bytes()));
+    args.extend(shared.iter().filter(|name| is_requested(name)).map(|name| name.as_bytes()));
     let mut text = String::new();
-    if words.len() > 1 {
-        let mut answer = ReplyBuf::new();
+    if args.len() > 1 {
+        let mut response = ReplyBuf::new();
         let server = &mut server::Ctx { now: ctx.now, state: ctx.server, out: ctx.out };
-        command::execute(server, cluster, client, &words, &mut answer);
-        if let Ok((Value::Bulk(bytes), _)) = Value::parse(answer.as_bytes()) {
+        command::execute(server, cluster, client, &args, &mut response);
+        if let Ok((Value::Bulk(bytes), _)) = Value::parse(response.as_bytes()) {
             text = String::from_utf8_lossy(&bytes).into_owned();
         }
     }
-    if asked("sentinel") {
+    if is_requested("sentinel") {
         if !text.is_empty() {
             text.push_str("\r\n");
         }
-        text.push_str(&show::section(ctx));
+        text.push_str(&show::info_section(ctx));
     }
     reply.bulk(text.as_bytes());
 }
 
-/// Tells that a master is watched from now on, or no longer.
-fn told(ctx: &mut Ctx<'_>, event: &str, master: usize) {
-    events::about(ctx, Level::Warning, event, InstanceRef::master(master));
+/// Emits a warning event about a master.
+fn emit_master_event(ctx: &mut Ctx<'_>, event: &str, master: usize) {
+    events::emit_for(ctx, Level::Warning, event, InstanceRef::master(master));
 }

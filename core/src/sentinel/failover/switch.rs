@@ -1,5 +1,5 @@
-//! A master has another address now: here, because the failover has ended, or elsewhere, and a hello
-//! told of it.
+//! Switches a master to its new address, after a local failover or a hello with a newer
+//! configuration.
 
 use alloc::{format, string::String};
 
@@ -10,54 +10,58 @@ use crate::{
         Ctx,
         address::Address,
         events, links,
-        state::{Instance, InstanceKind, InstanceRef, KNOWN_MAX, Step},
+        state::{INSTANCES_MAX, Instance, InstanceKind, InstanceRef, Step},
     },
 };
 
-/// Ends a failover whose last step is done; whether there was one.
+/// Completes a failover that has reached its last step. Returns whether there was one.
 pub(in crate::sentinel) fn finish(ctx: &mut Ctx<'_>, master: usize) -> bool {
     let failover = ctx.state.masters[master].failover.as_ref();
     let promoted = failover
-        .filter(|failover| failover.step == Step::Switch)
-        .and_then(|one| one.promoted.clone());
+        .filter(|failover| failover.step == Step::UpdateConfig)
+        .and_then(|failover| failover.promoted.clone());
     let Some(address) = promoted else { return false };
-    switch(ctx, master, &address);
+    switch_master(ctx, master, &address);
     true
 }
 
-/// Clients and replicas of this master go to `address` from now on. The old one is a replica like the
-/// others, if it ever comes back.
-pub(in crate::sentinel) fn switch(ctx: &mut Ctx<'_>, master: usize, address: &Address) {
+/// Makes `address` the master, and lists the old master as a replica in case it returns.
+pub(in crate::sentinel) fn switch_master(ctx: &mut Ctx<'_>, master: usize, address: &Address) {
     let now = ctx.now.mono;
-    let one = &ctx.state.masters[master];
-    let told = |site| events::spaced(ctx.state, site);
-    let line = format!("{} {} {}", one.name, told(&one.own.site), told(address));
+    let group = &ctx.state.masters[master];
+    let format_address = |addr| events::format_address(ctx.state, addr);
+    let line = format!(
+        "{} {} {}",
+        group.name,
+        format_address(&group.instance.address),
+        format_address(address)
+    );
     events::warn(ctx, master, "+switch-master", &line);
-    let places = (0..ctx.state.masters[master].replicas.len()).map(InstanceKind::Replica);
-    for who in core::iter::once(InstanceKind::Master).chain(places) {
-        links::close(ctx, InstanceRef { master, who }, None);
+    let indexes = (0..ctx.state.masters[master].replicas.len()).map(InstanceKind::Replica);
+    for kind in core::iter::once(InstanceKind::Master).chain(indexes) {
+        links::close(ctx, InstanceRef { master, kind }, None);
     }
-    let one = &mut ctx.state.masters[master];
-    let known = one.replicas.iter().map(|replica| &replica.site).take(KNOWN_MAX - 1);
-    let others = known.chain([&one.own.site]).filter(|site| !site.is(address));
-    let fresh =
-        |site: &Address, is_master| Instance::new(site.clone(), String::new(), is_master, now);
-    one.replicas = others.map(|site| fresh(site, false)).collect();
-    one.own = fresh(address, true);
-    one.odown_since = None;
-    one.failover = None;
-    one.failover_began = None;
-    one.delay_said_for = None;
-    for sentinel in &mut one.sentinels {
-        sentinel.opinion.is_down = false;
+    let group = &mut ctx.state.masters[master];
+    let known = group.replicas.iter().map(|replica| &replica.address).take(INSTANCES_MAX - 1);
+    let others = known.chain([&group.instance.address]).filter(|addr| !addr.matches(address));
+    let new_instance =
+        |addr: &Address, is_master| Instance::new(addr.clone(), String::new(), is_master, now);
+    group.replicas = others.map(|addr| new_instance(addr, false)).collect();
+    group.instance = new_instance(address, true);
+    group.odown_since = None;
+    group.failover = None;
+    group.failover_start = None;
+    group.delay_logged_for = None;
+    for sentinel in &mut group.sentinels {
+        sentinel.peer_report.is_down = false;
     }
-    events::because(ctx, SentinelStep::Switched, InstanceRef::master(master), (0, 0));
-    for place in 0..ctx.state.masters[master].replicas.len() {
-        events::about(
+    events::record_reason(ctx, SentinelStep::Switched, InstanceRef::master(master), (0, 0));
+    for index in 0..ctx.state.masters[master].replicas.len() {
+        events::emit_for(
             ctx,
             Level::Notice,
             "+slave",
-            InstanceRef { master, who: InstanceKind::Replica(place) },
+            InstanceRef { master, kind: InstanceKind::Replica(index) },
         );
     }
     ctx.state.must_save = true;
