@@ -15,7 +15,13 @@ pub(crate) use statistics::{SlowlogEntry, Statistics};
 pub(crate) use tracking::{Mode, Tracking, TrackingOptions};
 pub(crate) use transaction::{KeyState, Transaction, Watch, Watchers};
 
-use alloc::{boxed::Box, collections::BTreeMap, string::String, vec::Vec};
+use alloc::{
+    boxed::Box,
+    collections::{BTreeMap, BTreeSet},
+    string::String,
+    sync::Arc,
+    vec::Vec,
+};
 
 use crate::{endpoint::Addr, id::ClientId, server::resp::Protocol, time::Instant};
 
@@ -108,3 +114,16 @@ impl Session {
 
 /// All clients by ID.
 pub(crate) type Sessions = BTreeMap<ClientId, Session>;
+
+/// Adds `client` to the clients of a key or channel. Returns the map's copy of `name`, so that all
+/// of them share one allocation.
+fn add_client(
+    clients: &mut BTreeMap<Arc<[u8]>, BTreeSet<ClientId>>,
+    name: &[u8],
+    client: ClientId,
+) -> Arc<[u8]> {
+    let shared =
+        clients.get_key_value(name).map_or_else(|| Arc::from(name), |(key, _)| Arc::clone(key));
+    clients.entry(Arc::clone(&shared)).or_default().insert(client);
+    shared
+}

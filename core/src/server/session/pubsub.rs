@@ -9,6 +9,7 @@ use alloc::{
     vec::Vec,
 };
 
+use super::add_client;
 use crate::{
     id::ClientId,
     slot::{Slot, key_slot},
@@ -66,11 +67,7 @@ impl PubSub {
 
     /// Subscribes a client, unless it is already subscribed.
     pub fn subscribe(&mut self, client: ClientId, kind: Kind, name: &[u8]) {
-        let subscribers = self.subscribers_mut(kind, name);
-        let shared = subscribers
-            .get_key_value(name)
-            .map_or_else(|| Arc::from(name), |(known, _)| Arc::clone(known));
-        subscribers.entry(Arc::clone(&shared)).or_default().insert(client);
+        let shared = add_client(self.subscribers_mut(kind, name), name, client);
         self.clients.entry(client).or_default().names(kind).insert(shared);
     }
 

@@ -6,6 +6,7 @@ use alloc::{
     vec::Vec,
 };
 
+use super::add_client;
 use crate::id::ClientId;
 
 /// An open transaction.
@@ -64,12 +65,7 @@ impl Watchers {
 
     /// Adds a watcher. Returns the key name, which all its watchers share.
     pub fn add(&mut self, key: &[u8], client: ClientId) -> Arc<[u8]> {
-        let shared = self
-            .keys
-            .get_key_value(key)
-            .map_or_else(|| Arc::from(key), |(known, _)| Arc::clone(known));
-        self.keys.entry(Arc::clone(&shared)).or_default().insert(client);
-        shared
+        add_client(&mut self.keys, key, client)
     }
 
     /// Removes a watcher.
