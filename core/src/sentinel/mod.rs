@@ -16,6 +16,7 @@
 // Layer 0: state.
 pub(crate) mod address;
 pub(crate) mod dns_cache;
+mod error;
 pub(crate) mod file;
 pub(crate) mod jobs;
 pub(crate) mod link;

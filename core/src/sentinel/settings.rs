@@ -13,6 +13,7 @@ use core::net::IpAddr;
 
 use super::{
     dns_cache::DnsCache,
+    error::DirectiveError,
     file::ConfigFile,
     jobs::ScriptQueue,
     state::{Instance, Master, Options, Periods, State, Vote},
@@ -172,10 +173,10 @@ impl Start {
         for pass in 0..3 {
             for line in self.lines.iter().filter(|line| pass_of(&line.args) == pass) {
                 let args: Vec<&str> = line.args.iter().skip(1).map(String::as_str).collect();
-                apply_directive(&mut state, &args, now).map_err(|what| Refused {
+                apply_directive(&mut state, &args, now).map_err(|error| Refused {
                     line: line.number,
                     text: line.text.clone(),
-                    what,
+                    what: error.to_string(),
                 })?;
             }
         }
@@ -210,13 +211,9 @@ fn pass_of(args: &[String]) -> usize {
     }
 }
 
-const UNKNOWN: &str = "Unrecognized sentinel configuration statement.";
-const NO_MASTER: &str = "No such master with specified name.";
-
 /// Applies one `sentinel` line.
-fn apply_directive(state: &mut State, args: &[&str], now: Instant) -> Result<(), String> {
+fn apply_directive(state: &mut State, args: &[&str], now: Instant) -> Result<(), DirectiveError> {
     let name = args.first().map(|arg| arg.to_ascii_lowercase()).unwrap_or_default();
-    let no = |what: &str| Err(what.into());
     match (name.as_str(), args.get(1..).unwrap_or_default()) {
         // Popular tutorials put a comment at the end of this line, which Redis rejects.
         ("monitor", &[name, host, port, quorum, ref rest @ ..])
@@ -244,14 +241,14 @@ fn apply_directive(state: &mut State, args: &[&str], now: Instant) -> Result<(),
         }
         ("deny-scripts-reconfig", &[arg]) => {
             let Some(yes) = parse_yes_no(arg) else {
-                return no("Please specify yes or no for the deny-scripts-reconfig options.");
+                return Err(DirectiveError::InvalidDenyScripts);
             };
             state.settings.deny_scripts_reconfig = yes;
             Ok(())
         }
         (name @ ("resolve-hostnames" | "announce-hostnames"), &[arg]) => {
             let Some(yes) = parse_yes_no(arg) else {
-                return Err(format!("Please specify yes or no for the {name} option."));
+                return Err(DirectiveError::NotYesOrNo(name.into()));
             };
             let settings = &mut state.settings;
             let setting = if name == "resolve-hostnames" {
@@ -268,17 +265,19 @@ fn apply_directive(state: &mut State, args: &[&str], now: Instant) -> Result<(),
         }
         ("myid", &[id]) => {
             let Some(id) = NodeId::from_bytes(id.as_bytes()) else {
-                return no("Malformed Sentinel id in myid option.");
+                return Err(DirectiveError::InvalidId);
             };
             state.id = id;
             state.must_save = false;
             Ok(())
         }
         (name, &[master, ref rest @ ..]) if !rest.is_empty() => {
-            let Some(index) = state.find_master(master.as_bytes()) else { return no(NO_MASTER) };
+            let Some(index) = state.find_master(master.as_bytes()) else {
+                return Err(DirectiveError::NoSuchMaster);
+            };
             apply_master_directive(state, index, name, rest, now)
         }
-        _ => no(UNKNOWN),
+        _ => Err(DirectiveError::Unknown),
     }
 }
 
@@ -298,17 +297,17 @@ pub(super) fn new_master(
     port: &str,
     quorum: &str,
     now: Instant,
-) -> Result<Master, String> {
+) -> Result<Master, DirectiveError> {
     let quorum = quorum.parse::<i64>().unwrap_or(0);
     let quorum = u32::try_from(quorum).ok().filter(|quorum| *quorum > 0);
-    let quorum = quorum.ok_or("Quorum must be 1 or greater.")?;
-    let port = port.parse::<u16>().map_err(|_| "Invalid port number.")?;
+    let quorum = quorum.ok_or(DirectiveError::InvalidQuorum)?;
+    let port = port.parse::<u16>().map_err(|_| DirectiveError::InvalidPort)?;
     // `localhost` is accepted even when hostnames are disabled.
     let is_localhost = host.eq_ignore_ascii_case("localhost") && !state.settings.allows_hostnames();
     let host = if is_localhost { "127.0.0.1" } else { host };
-    let address = state.parse_address(host, port).ok_or("Can't resolve instance hostname.")?;
+    let address = state.parse_address(host, port).ok_or(DirectiveError::UnresolvedHost)?;
     if state.find_master(name.as_bytes()).is_some() {
-        return Err("Duplicate master name.".into());
+        return Err(DirectiveError::DuplicateMaster);
     }
     Ok(Master {
         name: name.into(),
@@ -343,11 +342,11 @@ fn apply_master_directive(
     name: &str,
     rest: &[&str],
     now: Instant,
-) -> Result<(), String> {
+) -> Result<(), DirectiveError> {
     let known = match (name, rest) {
         ("known-replica" | "known-slave", &[host, port]) | ("known-sentinel", &[host, port, _]) => {
-            let port = port.parse().map_err(|_| "Invalid port number.")?;
-            Some(state.parse_address(host, port).ok_or("Can't resolve instance hostname.")?)
+            let port = port.parse().map_err(|_| DirectiveError::InvalidPort)?;
+            Some(state.parse_address(host, port).ok_or(DirectiveError::UnresolvedHost)?)
         }
         _ => None,
     };
@@ -360,7 +359,7 @@ fn apply_master_directive(
                 return Ok(());
             }
             if master.find_replica(&address).is_some() {
-                return Err("Duplicate hostname and port for replica.".into());
+                return Err(DirectiveError::DuplicateReplica);
             }
             master.replicas.push(Instance::new(address, String::new(), false, now));
         }
@@ -373,7 +372,7 @@ fn apply_master_directive(
         ("known-sentinel", &[_, _]) => {}
         ("known-sentinel", &[_, _, id]) => {
             if master.sentinels.iter().any(|sentinel| sentinel.id == id) {
-                return Err("Duplicate runid for sentinel.".into());
+                return Err(DirectiveError::DuplicateSentinel);
             }
             let known = known.map(|address| Instance::new(address, id.to_string(), false, now));
             master.sentinels.extend(known);
@@ -381,32 +380,36 @@ fn apply_master_directive(
         ("rename-command", &[from, to]) => {
             let from = from.to_ascii_lowercase();
             if master.options.renamed_commands.insert(from, to.into()).is_some() {
-                return Err("Same command renamed multiple times with rename-command.".into());
+                return Err(DirectiveError::DuplicateRename);
             }
         }
         (name, &[value]) => return apply_option(&mut master.options, name, value),
-        _ => return Err(UNKNOWN.into()),
+        _ => return Err(DirectiveError::Unknown),
     }
     Ok(())
 }
 
 /// Sets a per-master option that has one value.
-pub(super) fn apply_option(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
+pub(super) fn apply_option(
+    options: &mut Options,
+    name: &str,
+    value: &str,
+) -> Result<(), DirectiveError> {
     let number = value.parse::<i64>().unwrap_or(0);
     let ms = u64::try_from(number).ok();
-    let positive = || ms.filter(|ms| *ms > 0).ok_or("negative or zero time parameter.");
+    let positive = || ms.filter(|ms| *ms > 0).ok_or(DirectiveError::TimeNotPositive);
     match name {
         "down-after-milliseconds" => options.down_after_ms = positive()?,
         "failover-timeout" => options.failover_timeout_ms = positive()?,
         "parallel-syncs" => options.parallel_syncs = number,
         "master-reboot-down-after-period" => {
-            options.reboot_down_after_ms = ms.ok_or("negative time parameter.")?;
+            options.reboot_down_after_ms = ms.ok_or(DirectiveError::NegativeTime)?;
         }
         "auth-user" => options.auth_user = value.into(),
         "auth-pass" => options.auth_pass = value.into(),
         "notification-script" => options.notification_script = value.into(),
         "client-reconfig-script" => options.client_reconfig_script = value.into(),
-        _ => return Err(UNKNOWN.into()),
+        _ => return Err(DirectiveError::Unknown),
     }
     Ok(())
 }
@@ -414,6 +417,9 @@ pub(super) fn apply_option(options: &mut Options, name: &str, value: &str) -> Re
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    const UNKNOWN: &str = "Unrecognized sentinel configuration statement.";
+    const NO_MASTER: &str = "No such master with specified name.";
 
     fn read(text: &str) -> Result<State, Refused> {
         Start::split(text).0.state(&mut Rng::new(Seed::from_u64(1)), Instant::ZERO)

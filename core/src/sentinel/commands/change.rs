@@ -10,7 +10,9 @@ use super::emit_master_event;
 use crate::{
     io::Level,
     sentinel::{
-        Ctx, events, links, scripts,
+        Ctx,
+        error::{DirectiveError, SetError},
+        events, links, scripts,
         settings::{self, apply_option, parse_yes_no},
         state::{Instance, InstanceKind, InstanceRef, PERIODS},
     },
@@ -32,7 +34,7 @@ pub(super) fn monitor(ctx: &mut Ctx<'_>, args: [&[u8]; 4], reply: &mut ReplyBuf)
     }
     const INVALID_ADDRESS: &str = "ERR Invalid IP address or hostname specified";
     match settings::new_master(ctx.state, &name, &ip, &port, &quorum, ctx.now.mono) {
-        Err(error) if error.starts_with("Can't resolve") => reply.error(INVALID_ADDRESS),
+        Err(DirectiveError::UnresolvedHost) => reply.error(INVALID_ADDRESS),
         Err(error) => reply.error(&format!("ERR {error}")),
         Ok(master) if master.instance.address.ip.is_none() => reply.error(INVALID_ADDRESS),
         Ok(master) => {
@@ -109,11 +111,9 @@ fn set_option(
     raw_name: &str,
     name: &str,
     values: &[String],
-) -> Result<(), String> {
-    const DENIED: &str = "Reconfiguration of scripts path is denied for security reasons. Check the \
-                          deny-scripts-reconfig configuration directive in your Sentinel configuration";
-    let unknown = || format!("Unknown option or number of arguments for SENTINEL SET '{raw_name}'");
-    let invalid = |value: &str| format!("Invalid argument '{value}' for SENTINEL SET '{raw_name}'");
+) -> Result<(), SetError> {
+    let unknown = || SetError::UnknownOption(raw_name.into());
+    let invalid = |value: &str| SetError::InvalidValue(value.into(), raw_name.into());
     let denies_scripts = ctx.state.settings.deny_scripts_reconfig;
     let group = &mut ctx.state.masters[master];
     match (name, values) {
@@ -133,12 +133,12 @@ fn set_option(
             }
         }
         ("notification-script" | "client-reconfig-script", [_]) if denies_scripts => {
-            return Err(DENIED.into());
+            return Err(SetError::ScriptsDenied);
         }
         ("notification-script" | "client-reconfig-script", [path]) => {
             if !scripts::can_run(ctx, path) {
                 let kind = settings::script_kind(name).unwrap_or_default();
-                return Err(format!("{kind} script seems non existing or non executable"));
+                return Err(SetError::ScriptNotExecutable(kind));
             }
             apply_option(&mut ctx.state.masters[master].options, name, path)?;
         }
