@@ -8,15 +8,18 @@
 //! SNAPSHOT-EOF. Here the snapshot is produced incrementally and those writes precede SNAPSHOT-EOF,
 //! so they do not lengthen the pause.
 
-use alloc::{format, string::String, vec::Vec};
+use alloc::{
+    format,
+    string::{String, ToString as _},
+    vec::Vec,
+};
 
 use super::{
-    ACK_MS, AFTER_GRANT_MS, abort_reason, connection_lost_message, find_peer, for_each_job,
-    handoff_timeout, log, owns_all_slots, set_stage, slot_ranges, wake_by,
+    ACK_MS, AFTER_GRANT_MS, MigrationError, abort_reason, connection_lost_message, find_peer,
+    for_each_job, handoff_timeout, log, owns_all_slots, set_stage, slot_ranges, wake_by,
 };
 use crate::{
     cluster::{
-        log_wording::ONLY_MASTERS,
         rules::slot_handoff,
         state::{ClusterState, PeerIdx},
     },
@@ -51,27 +54,27 @@ pub(crate) fn start(
     cluster: &ClusterState,
     mut args: Args<'_>,
     requester: &str,
-) -> Result<(), String> {
+) -> Result<(), MigrationError> {
     if !cluster.is_master() {
-        return Err(ONLY_MASTERS.into());
+        return Err(MigrationError::NotMaster);
     } else if !cluster.owners.importing.is_empty() {
-        return Err("Slots are being manually imported".into());
+        return Err(MigrationError::ManualImport);
     } else if !cluster.owners.migrating.is_empty() {
-        return Err("Slots are being manually migrated".into());
+        return Err(MigrationError::ManualMigration);
     } else if ctx.state.jobs.has_active(false)
         && ctx.state.config.broken.stands(DisabledGuard::NoMoveOneWay)
     {
-        return Err("Slot import in progress.".into());
+        return Err(MigrationError::ImportInProgress);
     }
     let mut requests: Vec<(SlotSet, NodeId)> = Vec::new();
     while !args.is_empty() {
         let (slots, to) = parse_request(cluster, &mut args)?;
         if let Some(slot) = slots.iter().find(|slot| ctx.state.jobs.is_migrating(*slot, true)) {
-            return Err(format!("I am already migrating slot {slot}."));
+            return Err(MigrationError::AlreadyMigrating(slot));
         } else if requests.iter().any(|(others, _)| !others.both(&slots).is_empty()) {
-            return Err("Slot ranges in migrations overlap".into());
+            return Err(MigrationError::OverlappingJobs);
         } else if ctx.state.jobs.open.len() + requests.len() >= JOBS_MAX {
-            return Err(format!("No more than {JOBS_MAX} slot migrations at once"));
+            return Err(MigrationError::TooManyExports);
         }
         requests.push((slots, to));
     }
@@ -91,22 +94,26 @@ pub(crate) fn start(
 }
 
 /// Consumes `SLOTSRANGE … NODE id` from the front of `args`.
-fn parse_request(cluster: &ClusterState, args: &mut Args<'_>) -> Result<(SlotSet, NodeId), String> {
+fn parse_request(
+    cluster: &ClusterState,
+    args: &mut Args<'_>,
+) -> Result<(SlotSet, NodeId), MigrationError> {
     if !slot_ranges::take_keyword(args, "SLOTSRANGE") {
-        return Err(slot_ranges::SYNTAX.into());
+        return Err(MigrationError::Syntax);
     }
     let slots = slot_ranges::parse_ranges(args)?;
     if slot_ranges::owner(cluster, &slots)? != Some(PeerIdx::ME) {
-        return Err("Slots are not served by this node.".into());
+        return Err(MigrationError::NotOwner);
     }
     let is_named = slot_ranges::take_keyword(args, "NODE");
-    let (name, rest) = args.split_first().filter(|_| is_named).ok_or(slot_ranges::SYNTAX)?;
+    let (name, rest) = args.split_first().filter(|_| is_named).ok_or(MigrationError::Syntax)?;
     *args = rest;
     let shown = String::from_utf8_lossy(&name[..name.len().min(128)]);
-    let to = NodeId::from_bytes(name).ok_or_else(|| format!("Invalid node name: {shown}"))?;
+    let to =
+        NodeId::from_bytes(name).ok_or_else(|| MigrationError::InvalidNode(shown.to_string()))?;
     match cluster.peers.find(to) {
-        None => Err(format!("Unknown node name: {shown}")),
-        Some(PeerIdx::ME) => Err("Target node can not be this node.".into()),
+        None => Err(MigrationError::UnknownNode(shown.to_string())),
+        Some(PeerIdx::ME) => Err(MigrationError::TargetIsSelf),
         Some(_) => Ok((slots, to)),
     }
 }
@@ -116,9 +123,9 @@ pub(crate) fn cancel(
     ctx: &mut Ctx<'_>,
     cluster: &mut ClusterState,
     requester: &str,
-) -> Result<(), String> {
+) -> Result<(), MigrationError> {
     if !ctx.state.jobs.has_active(true) {
-        return Err("No migrations ongoing".into());
+        return Err(MigrationError::NothingToCancel);
     }
     for_each_job(ctx, &mut |ctx, job| {
         if job.stage < Stage::Granted {
@@ -126,7 +133,7 @@ pub(crate) fn cancel(
         }
     });
     if ctx.state.jobs.has_active(true) {
-        return Err("Too late to cancel: the target may own the slots already".into());
+        return Err(MigrationError::TooLateToCancel);
     }
     ctx.out.log(Level::Notice, || format!("Canceled all in progress slot migrations {requester}"));
     Ok(())
@@ -239,7 +246,7 @@ pub(crate) fn bytes(
                 disconnect(ctx, job);
                 handoff_timeout::on_disconnect(ctx, job, DownReason::Garbage);
             } else {
-                end(ctx, cluster, job, Stage::Failed, &reason);
+                end(ctx, cluster, job, Stage::Failed, &reason.to_string());
             }
         }
     })
@@ -270,12 +277,12 @@ fn on_message(
     cluster: &mut ClusterState,
     job: &mut Job,
     message: &str,
-) -> Result<(), String> {
+) -> Result<(), MigrationError> {
     if job.export.pending_replies > 0 {
         job.export.pending_replies -= 1;
         return match (message, job.export.pending_replies, job.stage) {
             ("+OK", 1, _) => Ok(()),
-            (_, 1, _) => Err(format!("Failed to AUTH to target node: {message}")),
+            (_, 1, _) => Err(MigrationError::Auth(message.into())),
             (_, _, Stage::Granted) => {
                 handoff_timeout::on_probe_reply(ctx, cluster, job, message);
                 Ok(())
@@ -287,7 +294,7 @@ fn on_message(
                 set_stage(ctx, job, Stage::Snapshotting);
                 Ok(())
             }
-            _ => Err(format!("Received error during handshake to target: {message}")),
+            _ => Err(MigrationError::Handshake(message.into())),
         };
     }
     match (message, job.stage) {
@@ -295,16 +302,20 @@ fn on_message(
         ("REQUEST-PAUSE", Stage::Replicating) => set_stage(ctx, job, Stage::WaitingToPause),
         ("REQUEST-FAILOVER", Stage::Paused) => return grant(ctx, cluster, job),
         _ if message.starts_with('-') => {
-            return Err(format!("Received error from target: {message}"));
+            return Err(MigrationError::Target(message.into()));
         }
-        _ => return Err("Unexpected state machine transition".into()),
+        _ => return Err(MigrationError::UnexpectedMessage),
     }
     Ok(())
 }
 
-fn grant(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, job: &mut Job) -> Result<(), String> {
+fn grant(
+    ctx: &mut Ctx<'_>,
+    cluster: &mut ClusterState,
+    job: &mut Job,
+) -> Result<(), MigrationError> {
     let Some(to) = job.peer.filter(|_| ctx.now.mono < job.until) else {
-        return Err("Unpaused before failover completed".into());
+        return Err(MigrationError::PauseExpired);
     };
     job.until = job.until.max(ctx.now.mono.plus_ms(AFTER_GRANT_MS));
     job.had_slots = find_peer(cluster, job.peer).is_some_and(|target| target.slot_count > 0);

@@ -8,14 +8,18 @@
 //! Differs from Redis: Valkey 9.1 takes over however late the grant arrives, runs any command from
 //! the source, and can be source and target at the same time.
 
-use alloc::{format, string::String, vec::Vec};
+use alloc::{
+    format,
+    string::{String, ToString as _},
+    vec::Vec,
+};
 
 use super::{
-    ACK_MS, AFTER_GRANT_MS, abort_reason, cleanup, connection_lost_message, export::JOBS_MAX,
-    for_each_job, log, owns_all_slots, set_stage, slot_ranges,
+    ACK_MS, AFTER_GRANT_MS, MigrationError, abort_reason, cleanup, connection_lost_message,
+    export::JOBS_MAX, for_each_job, log, owns_all_slots, set_stage, slot_ranges,
 };
 use crate::{
-    cluster::{log_wording::ONLY_MASTERS, rules::slot_handoff, state::ClusterState},
+    cluster::{rules::slot_handoff, state::ClusterState},
     config::DisabledGuard,
     epoch::Epoch,
     id::{ClientId, NodeId},
@@ -35,33 +39,28 @@ pub(crate) fn establish(
     cluster: &ClusterState,
     client: ClientId,
     args: Args<'_>,
-) -> Result<(), String> {
+) -> Result<(), MigrationError> {
     let slot_ranges::Establish { source, name, slots } = slot_ranges::parse_establish(args)?;
-    let from = cluster.peers.find(source.ok_or(slot_ranges::SYNTAX)?);
+    let from = cluster.peers.find(source.ok_or(MigrationError::Syntax)?);
     let jobs = &ctx.state.jobs;
     // `handoff_timeout` relies on this order: errors that may mean "the target has the slots" come
     // first.
-    let refusal = if !cluster.is_master() {
-        ONLY_MASTERS
+    if !cluster.is_master() {
+        return Err(MigrationError::NotMaster);
     } else if from.is_none() {
-        "Target node does not know the source node"
+        return Err(MigrationError::UnknownSource);
     } else if source == Some(cluster.my_id()) {
-        "Source node is target node itself"
+        return Err(MigrationError::SourceIsSelf);
     } else if slot_ranges::owner(cluster, &slots)? != from {
-        "Target node does not agree about current slot ownership"
+        return Err(MigrationError::OwnerMismatch);
     } else if jobs.open.iter().any(|job| job.name == name || !job.slots.both(&slots).is_empty()) {
-        "Slot is already being imported on the target by a different migration"
+        return Err(MigrationError::AlreadyImporting);
     } else if !cluster.owners.importing.is_empty() || !cluster.owners.migrating.is_empty() {
-        "A slot on the target node is being manually imported or migrated"
+        return Err(MigrationError::OpenSlotOnTarget);
     } else if jobs.has_active(true) && ctx.state.config.broken.stands(DisabledGuard::NoMoveOneWay) {
-        "Slot export in progress."
+        return Err(MigrationError::ExportInProgress);
     } else if jobs.open.len() >= JOBS_MAX {
-        "Too many slot migrations at once"
-    } else {
-        ""
-    };
-    if !refusal.is_empty() {
-        return Err(refusal.into());
+        return Err(MigrationError::TooManyImports);
     }
     // Delete stray keys in these slots, which would mix with the imported ones.
     replication::end_batch(ctx, true);
@@ -112,7 +111,7 @@ pub(crate) fn on_request(
     }
     if let Err(reason) = result {
         reply.error_fmt(format_args!("ERR {reason}"));
-        fail(ctx, cluster, &mut job, &reason);
+        fail(ctx, cluster, &mut job, &reason.to_string());
     }
     ctx.state.jobs.put_back(at, job);
     Some(if keep_open { Outcome::Silent } else { Outcome::Close })
@@ -124,24 +123,24 @@ fn apply_write(
     cluster: &mut ClusterState,
     job: &Job,
     args: Args<'_>,
-) -> Result<(), String> {
+) -> Result<(), MigrationError> {
     let spec = command::known(args)?;
     match (spec.name, args) {
         // The keys stay hidden until the import ends, so transactions need not be atomic.
         ("ping" | "multi" | "exec" | "spublish", _) | ("select", [_, b"0"]) => return Ok(()),
-        ("select", _) => return Err("DB index is out of range".into()),
+        ("select", _) => return Err(MigrationError::InvalidDatabase),
         (name, _) if !command::writes_within(spec, args, &job.slots) => {
-            return Err(format!(
-                "The source sent '{name}', which is no write to the migrating slots"
-            ));
+            return Err(MigrationError::ForbiddenCommand(name));
         }
         _ if command::is_over_maxmemory(ctx.state) => {
-            return Err("Ran out of memory (OOM) during slot import".into());
+            return Err(MigrationError::OutOfMemory);
         }
         _ => {}
     }
-    if !ctx.state.persist.is_healthy() {
-        persistence::disk_error(ctx).map_or(Ok(()), Err)?;
+    if !ctx.state.persist.is_healthy()
+        && let Some(text) = persistence::disk_error(ctx)
+    {
+        return Err(MigrationError::Disk(text));
     }
     command::apply(ctx, cluster, spec, args)?;
     replication::propagate(ctx, args);
@@ -154,7 +153,7 @@ fn on_syncslots(
     cluster: &mut ClusterState,
     job: &mut Job,
     args: Args<'_>,
-) -> Result<(), String> {
+) -> Result<(), MigrationError> {
     let now = ctx.now.mono;
     let subcommand = args.first().map(|arg| arg.to_ascii_uppercase()).unwrap_or_default();
     match (subcommand.as_slice(), job.stage) {
@@ -187,16 +186,14 @@ fn on_syncslots(
                     DisabledGuard::NoMoveDeadline | DisabledGuard::NoMoveDoubt
                 )
             {
-                return Err(
-                    "The go-ahead came too late: the source may be taking writes again".into()
-                );
+                return Err(MigrationError::LateGrant);
             }
             slot_handoff::take(&mut ctx.with(cluster), &job.slots);
             let line = "completed successfully. This node is now the owner of the slots";
             log(ctx, Level::Notice, job, line);
             finish(ctx, job, Stage::Success);
         }
-        _ => return Err("Unexpected state machine transition".into()),
+        _ => return Err(MigrationError::UnexpectedMessage),
     }
     Ok(())
 }
@@ -282,7 +279,7 @@ fn send_syncslots(ctx: &mut Ctx<'_>, job: &Job, subcommand: &str) {
 }
 
 /// Replays ESTABLISH from the master or the AOF.
-pub(crate) fn replay_establish(ctx: &mut Ctx<'_>, args: Args<'_>) -> Result<(), String> {
+pub(crate) fn replay_establish(ctx: &mut Ctx<'_>, args: Args<'_>) -> Result<(), MigrationError> {
     let slot_ranges::Establish { name, slots, .. } = slot_ranges::parse_establish(args)?;
     let active = &mut ctx.state.jobs.open;
     // An import whose FINISH never arrived must not hide the keys of a later one forever.
@@ -305,12 +302,12 @@ pub(crate) fn told_by_snapshot(ctx: &mut Ctx<'_>, records: &[Vec<u8>]) {
 
 /// Replays `FINISH STATE success|failed NAME name [MESSAGE text]` from the master or the AOF. The
 /// DELs of a failed import precede it.
-pub(crate) fn replay_finish(ctx: &mut Ctx<'_>, args: Args<'_>) -> Result<(), String> {
+pub(crate) fn replay_finish(ctx: &mut Ctx<'_>, args: Args<'_>) -> Result<(), MigrationError> {
     let field = |name: &[u8]| {
         let pair = args.chunks_exact(2).find(|pair| pair[0].eq_ignore_ascii_case(name));
         pair.map(|pair| pair[1]).unwrap_or_default()
     };
-    let name = NodeId::from_bytes(field(b"NAME")).ok_or(slot_ranges::SYNTAX)?;
+    let name = NodeId::from_bytes(field(b"NAME")).ok_or(MigrationError::Syntax)?;
     let succeeded = field(b"STATE").eq_ignore_ascii_case(b"success");
     for_each_job(ctx, &mut |ctx, job| {
         if job.name == name && job.stage == Stage::AtMaster {

@@ -15,10 +15,13 @@
 //! decided in `cluster/rules/slot_handoff.rs`.
 
 mod cleanup;
+mod error;
 pub(crate) mod export;
 mod handoff_timeout;
 pub(crate) mod import;
 mod slot_ranges;
+
+pub(crate) use error::MigrationError;
 
 use alloc::{format, string::String};
 

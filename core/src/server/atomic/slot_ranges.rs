@@ -1,15 +1,14 @@
 //! Parses the arguments of MIGRATESLOTS and ESTABLISH, and encodes SYNCSLOTS messages.
 
-use alloc::{format, string::String, vec::Vec};
+use alloc::vec::Vec;
 
+use super::MigrationError;
 use crate::{
     cluster::state::{ClusterState, PeerIdx},
     id::NodeId,
     server::{command::Args, repl::wire, resp::parse_i64},
     slot::{Slot, SlotSet},
 };
-
-pub(super) const SYNTAX: &str = "syntax error";
 
 /// The arguments of ESTABLISH.
 pub(super) struct Establish {
@@ -38,43 +37,43 @@ pub(super) fn take_keyword(args: &mut Args<'_>, name: &str) -> bool {
 }
 
 /// Consumes pairs of slots up to the first argument that is not a number.
-pub(super) fn parse_ranges(args: &mut Args<'_>) -> Result<SlotSet, String> {
+pub(super) fn parse_ranges(args: &mut Args<'_>) -> Result<SlotSet, MigrationError> {
     let slot = |arg: &[u8]| {
         let number = parse_i64(arg).and_then(|n| u16::try_from(n).ok());
-        number.and_then(Slot::new).ok_or("Invalid or out of range slot")
+        number.and_then(Slot::new).ok_or(MigrationError::InvalidSlot)
     };
     let mut slots = SlotSet::new();
     while let Some(first) = args.first().filter(|arg| parse_i64(arg).is_some()) {
         let first = slot(first)?;
-        let last = slot(args.get(1).ok_or("No end slot for final slot range")?)?;
+        let last = slot(args.get(1).ok_or(MigrationError::MissingEndSlot)?)?;
         if first > last {
-            return Err(format!(
-                "Start slot number {first} is greater than end slot number {last}."
-            ));
+            return Err(MigrationError::ReversedRange(first, last));
         }
         if !Slot::range(first, last).all(|slot| slots.insert(slot)) {
-            return Err(format!("Slot range {first}-{last} overlaps with a previous range."));
+            return Err(MigrationError::OverlappingRange(first, last));
         }
         *args = &args[2..];
     }
-    if slots.is_empty() { Err("No slot ranges specified".into()) } else { Ok(slots) }
+    if slots.is_empty() { Err(MigrationError::NoRanges) } else { Ok(slots) }
 }
 
 /// The node that owns all of `slots`.
-pub(super) fn owner(cluster: &ClusterState, slots: &SlotSet) -> Result<Option<PeerIdx>, String> {
+pub(super) fn owner(
+    cluster: &ClusterState,
+    slots: &SlotSet,
+) -> Result<Option<PeerIdx>, MigrationError> {
     let mut found = None;
     for slot in slots.iter() {
-        let owner =
-            cluster.owner(slot).ok_or_else(|| format!("Slot {slot} has no node served."))?;
+        let owner = cluster.owner(slot).ok_or(MigrationError::UnassignedSlot(slot))?;
         if *found.get_or_insert(owner) != owner {
-            return Err("Requested slots span multiple shards".into());
+            return Err(MigrationError::MultipleShards);
         }
     }
     Ok(found)
 }
 
 /// Parses `SOURCE id NAME name SLOTSRANGE first last …`, in any order.
-pub(super) fn parse_establish(mut args: Args<'_>) -> Result<Establish, String> {
+pub(super) fn parse_establish(mut args: Args<'_>) -> Result<Establish, MigrationError> {
     let (mut source, mut name, mut slots) = (None, None, None);
     while !args.is_empty() {
         let field = if take_keyword(&mut args, "SLOTSRANGE") {
@@ -85,11 +84,15 @@ pub(super) fn parse_establish(mut args: Args<'_>) -> Result<Establish, String> {
         } else if take_keyword(&mut args, "NAME") {
             &mut name
         } else {
-            return Err(SYNTAX.into());
+            return Err(MigrationError::Syntax);
         };
-        let (id, rest) = args.split_first().ok_or(SYNTAX)?;
-        *field = Some(NodeId::from_bytes(id).ok_or(SYNTAX)?);
+        let (id, rest) = args.split_first().ok_or(MigrationError::Syntax)?;
+        *field = Some(NodeId::from_bytes(id).ok_or(MigrationError::Syntax)?);
         args = rest;
     }
-    Ok(Establish { source, name: name.ok_or(SYNTAX)?, slots: slots.ok_or(SYNTAX)? })
+    Ok(Establish {
+        source,
+        name: name.ok_or(MigrationError::Syntax)?,
+        slots: slots.ok_or(MigrationError::Syntax)?,
+    })
 }

@@ -387,15 +387,26 @@ fn suppress_reply(
     }
 }
 
+/// Why a command from a stream or the AOF failed, with the error that a client would get.
+#[derive(Debug, thiserror::Error)]
+pub(crate) enum ApplyError {
+    /// The command is unknown or has the wrong arity.
+    #[error("{0}")]
+    Rejected(String),
+    /// The command ran and replied with an error.
+    #[error("{0}")]
+    Failed(String),
+}
+
 /// Looks up a command from a stream or the AOF and checks its arity.
-pub(crate) fn known(args: Args<'_>) -> Result<&'static Command, String> {
+pub(crate) fn known(args: Args<'_>) -> Result<&'static Command, ApplyError> {
     let mut reply = ReplyBuf::new();
     match table::lookup(args) {
         Ok(command) if command.accepts_arity(args.len()) => return Ok(command),
         Ok(command) => reply_wrong_arity(command, &mut reply),
         Err(unknown) => reply_unknown(unknown, args, &mut reply),
     }
-    Err(parse_error_reply(&reply).unwrap_or_default())
+    Err(ApplyError::Rejected(parse_error_reply(&reply).unwrap_or_default()))
 }
 
 /// The error in `reply`, if it is an error reply.
@@ -413,7 +424,7 @@ pub(crate) fn apply(
     cluster: &mut ClusterState,
     command: &'static Command,
     args: Args<'_>,
-) -> Result<(), String> {
+) -> Result<(), ApplyError> {
     let slot = single_key_slot(command, args);
     let mut reply = ReplyBuf::new();
     let mut call = Call {
@@ -435,7 +446,7 @@ pub(crate) fn apply(
     if propagate != Propagate::Nothing {
         signal_modified_keys(ctx, command, args, &propagate);
     }
-    parse_error_reply(&reply).map_or(Ok(()), Err)
+    parse_error_reply(&reply).map_or(Ok(()), |text| Err(ApplyError::Failed(text)))
 }
 
 /// Propagates a command as its handler has requested.

@@ -30,8 +30,7 @@ mod subrows;
 mod table;
 mod value_rows;
 
-pub(crate) use dispatch::refuse_gone;
-pub(crate) use dispatch::{apply, execute, known};
+pub(crate) use dispatch::{ApplyError, apply, execute, known, refuse_gone};
 pub(crate) use exec::{
     blocking::{end_waits, send_away},
     info::is_over_maxmemory,

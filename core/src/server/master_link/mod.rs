@@ -10,7 +10,10 @@ mod tests;
 
 pub(crate) use load::Head;
 
-use alloc::{string::String, vec::Vec};
+use alloc::{
+    string::{String, ToString as _},
+    vec::Vec,
+};
 
 use crate::{
     cluster::state::ClusterState,
@@ -18,7 +21,7 @@ use crate::{
     io::{DownReason, Effect, Exit, HangupReason, Level},
     server::{
         Ctx,
-        repl::{LinkEvent, Phase, Repl, ReplId, SnapshotFraming, Transfer, wire},
+        repl::{ErrorReply, LinkEvent, Phase, Repl, ReplId, SnapshotFraming, Transfer, wire},
         rules::{
             persistence,
             replication::{disconnect_replicas, on_failover_reply, reset_master_link, send_ack},
@@ -155,7 +158,7 @@ fn on_event(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, event: LinkEvent) {
                 // Resuming at this offset would bring the same bytes.
                 ctx.state.repl.resumable = false;
             }
-            abort_link(ctx, || reason);
+            abort_link(ctx, || reason.to_string());
         }
     }
 }
@@ -190,7 +193,7 @@ fn send_handshake(ctx: &mut Ctx<'_>) {
 }
 
 /// Handles a reply to REPLCONF, and sends PSYNC after the last one.
-fn on_replconf_reply(ctx: &mut Ctx<'_>, error: Option<String>) {
+fn on_replconf_reply(ctx: &mut Ctx<'_>, error: Option<ErrorReply>) {
     if let Some(line) = error {
         ctx.out.log(Level::Notice, || {
             alloc::format!("(Non critical) Master does not understand REPLCONF: {line}")
@@ -305,7 +308,7 @@ fn apply_transaction(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, queued: &[Ve
     let mut refused = false;
     for args in queued {
         if let Err(error) = crate::server::command::known(&slices(args)) {
-            report_apply_error(ctx, &error, "<unknown>");
+            report_apply_error(ctx, &error.to_string(), "<unknown>");
             refused = true;
         }
     }
@@ -336,7 +339,7 @@ fn apply(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, argv: &[Vec<u8>]) {
     let args = slices(argv);
     ctx.state.store.select(ctx.state.repl.database);
     match crate::server::command::known(&args) {
-        Err(error) => report_apply_error(ctx, &error, "<unknown>"),
+        Err(error) => report_apply_error(ctx, &error.to_string(), "<unknown>"),
         Ok(command) => {
             let result = crate::server::command::apply(ctx, cluster, command, &args);
             crate::server::command::record_applied(ctx.state, command, result.is_err());
@@ -345,7 +348,7 @@ fn apply(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, argv: &[Vec<u8>]) {
                 Err(error) => {
                     report_apply_error(
                         ctx,
-                        &error,
+                        &error.to_string(),
                         &alloc::format!("{}{}", command.container, command.name),
                     );
                 }

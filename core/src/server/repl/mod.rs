@@ -12,6 +12,7 @@
 
 mod backlog;
 mod digest;
+mod error;
 mod master;
 mod replica;
 mod report;
@@ -22,6 +23,7 @@ mod wait;
 pub(crate) mod wire;
 
 pub(crate) use backlog::Backlog;
+pub(crate) use error::ErrorReply;
 pub(crate) use master::{ReplconfInfo, Replica, ReplicaName, Replicas, Stage};
 pub(crate) use replica::{LinkEvent, Phase, SnapshotFraming, Transfer, Upstream};
 pub(crate) use staging::Staging;

@@ -14,7 +14,10 @@
 
 use alloc::{boxed::Box, string::String, vec::Vec};
 
-use super::{ReplId, Staging};
+use super::{
+    ReplId, Staging,
+    error::{ErrorReply, LinkError},
+};
 use crate::{
     endpoint::Target,
     id::LinkId,
@@ -96,11 +99,11 @@ pub(crate) enum LinkEvent {
     /// More input is needed.
     Incomplete,
     /// The reply to PING; `Err` if the handshake cannot continue.
-    Pong(Result<(), String>),
+    Pong(Result<(), ErrorReply>),
     /// The reply to AUTH.
-    Auth(Result<(), String>),
+    Auth(Result<(), ErrorReply>),
     /// A reply to REPLCONF; `Err` is tolerated.
-    Replconf(Result<(), String>),
+    Replconf(Result<(), ErrorReply>),
     /// `+FULLRESYNC` with the replication ID and offset.
     FullResync(ReplId, u64),
     /// `+CONTINUE`, with the replication ID if the master sent one.
@@ -116,7 +119,7 @@ pub(crate) enum LinkEvent {
     /// A command of the stream.
     Command(Vec<Vec<u8>>),
     /// The link is unusable.
-    Error(String),
+    Error(LinkError),
 }
 
 impl Upstream {
@@ -200,7 +203,7 @@ impl Upstream {
         }
         *received += len as u64;
         if *received > SNAPSHOT_MAX {
-            return LinkEvent::Error(too_long(*received));
+            return LinkEvent::Error(LinkError::SnapshotTooLong(*received));
         }
         let rest = self.inbox.split_off(len);
         let chunk = core::mem::replace(&mut self.inbox, rest);
@@ -229,11 +232,11 @@ impl Upstream {
     }
 
     /// Takes the next line, without its line ending. Skips empty lines, which are keep-alives.
-    fn take_line(&mut self) -> Result<Option<String>, String> {
+    fn take_line(&mut self) -> Result<Option<String>, LinkError> {
         loop {
             let Some(end) = memchr::memchr(b'\n', &self.inbox) else {
                 return if self.inbox.len() > LINE_MAX {
-                    Err("the master sent a line without an end".into())
+                    Err(LinkError::LineTooLong)
                 } else {
                     Ok(None)
                 };
@@ -253,13 +256,13 @@ impl Upstream {
             Ok(None) => return LinkEvent::Incomplete,
             Err(error) => return LinkEvent::Error(error),
         };
-        let reply = if line.starts_with('-') { Err(line.clone()) } else { Ok(()) };
+        let reply = if line.starts_with('-') { Err(ErrorReply(line.clone())) } else { Ok(()) };
         match &mut self.phase {
             Phase::Ping => {
                 let tolerated = ["-NOAUTH", "-NOPERM", "-ERR operation not permitted"];
                 let is_ok =
                     line.starts_with('+') || tolerated.iter().any(|text| line.starts_with(text));
-                LinkEvent::Pong(if is_ok { Ok(()) } else { Err(line) })
+                LinkEvent::Pong(if is_ok { Ok(()) } else { Err(ErrorReply(line)) })
             }
             Phase::Handshaking { auth, .. } if *auth => {
                 *auth = false;
@@ -284,9 +287,7 @@ impl Upstream {
             Err(error) => return LinkEvent::Error(error),
         };
         if let Some(error) = line.strip_prefix('-') {
-            return LinkEvent::Error(alloc::format!(
-                "MASTER aborted replication with an error: {error}"
-            ));
+            return LinkEvent::Error(LinkError::Aborted(error.into()));
         }
         let framing = match parse_header(&line) {
             Ok(framing) => framing,
@@ -306,16 +307,16 @@ impl Upstream {
         let unread = &self.inbox[self.read..];
         // The parser also accepts inline commands, which a master never sends.
         if unread.first().is_some_and(|first| *first != b'*') {
-            return LinkEvent::Error("the master sent something that is no command".into());
+            return LinkEvent::Error(LinkError::NotACommand);
         }
         match self.parser.next(unread) {
             Ok(None) if self.inbox.len() - self.applied > limit => {
-                LinkEvent::Error("the master sent a command that is too long".into())
+                LinkEvent::Error(LinkError::CommandTooLong)
             }
             Ok(None) => LinkEvent::Incomplete,
-            Err(error) => LinkEvent::Error(alloc::format!("the master sent no command: {error}")),
+            Err(error) => LinkEvent::Error(LinkError::Protocol(error)),
             Ok(Some(command)) if command.args().is_empty() => {
-                LinkEvent::Error("the master sent something that is no command".into())
+                LinkEvent::Error(LinkError::NotACommand)
             }
             Ok(Some(command)) => {
                 let args = command.args().iter().map(|arg| arg.to_vec()).collect();
@@ -337,7 +338,7 @@ fn parse_psync_reply(line: String) -> LinkEvent {
             let offset = offset.and_then(|offset| u64::try_from(offset).ok());
             match (id, offset) {
                 (Some(id), Some(offset)) => LinkEvent::FullResync(id, offset),
-                _ => LinkEvent::Error("Master replied with wrong +FULLRESYNC syntax.".into()),
+                _ => LinkEvent::Error(LinkError::InvalidFullResync),
             }
         }
         Some("+CONTINUE") => {
@@ -355,33 +356,25 @@ fn stream_parser() -> Parser {
 }
 
 /// Parses the first line of a snapshot.
-fn parse_header(line: &str) -> Result<SnapshotFraming, String> {
+fn parse_header(line: &str) -> Result<SnapshotFraming, LinkError> {
     let Some(rest) = line.strip_prefix('$') else {
         let seen: String = line.chars().take(80).collect();
-        return Err(alloc::format!(
-            "Bad protocol from MASTER, the first byte is not '$' (we received '{seen}'), are you \
-             sure the host and port are right?"
-        ));
+        return Err(LinkError::InvalidHeader(seen));
     };
     if let Some(mark) = rest.strip_prefix("EOF:") {
-        let mark = mark.as_bytes().try_into().map_err(|_| {
-            alloc::format!("the mark that ends the snapshot has {} bytes, not 40", mark.len())
-        })?;
+        let mark =
+            mark.as_bytes().try_into().map_err(|_| LinkError::InvalidEofMarker(mark.len()))?;
         return Ok(SnapshotFraming::Marked(mark));
     }
     match rest.parse() {
         Ok(len) if len <= SNAPSHOT_MAX => Ok(SnapshotFraming::Sized(len)),
-        Ok(len) => Err(too_long(len)),
-        Err(_) => Err(alloc::format!("the length of the snapshot is not a number: '{rest}'")),
+        Ok(len) => Err(LinkError::SnapshotTooLong(len)),
+        Err(_) => Err(LinkError::InvalidLength(rest.into())),
     }
-}
-
-fn too_long(len: u64) -> String {
-    alloc::format!("a snapshot of {len} bytes is longer than the {SNAPSHOT_MAX} that are taken")
 }
 
 /// The largest snapshot accepted, which is more than any machine holds. Memory is allocated as keys
 /// arrive, so a wrong length costs nothing.
-const SNAPSHOT_MAX: u64 = 1 << 40;
+pub(super) const SNAPSHOT_MAX: u64 = 1 << 40;
 /// No line of the handshake is longer than a replication id and an offset, or an error text.
 const LINE_MAX: usize = 64 << 10;

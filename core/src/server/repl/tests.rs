@@ -1,5 +1,7 @@
 //! Tests of the master link parser, with the input split at every position.
 
+use alloc::string::ToString as _;
+
 use super::*;
 use crate::endpoint::Target;
 
@@ -72,7 +74,7 @@ fn full_resync_parses_the_same_at_every_split() {
     let expected = [
         LinkEvent::Pong(Ok(())),
         LinkEvent::Auth(Ok(())),
-        LinkEvent::Replconf(Err("-ERR no such option".into())),
+        LinkEvent::Replconf(Err(ErrorReply("-ERR no such option".into()))),
         LinkEvent::Replconf(Ok(())),
         LinkEvent::FullResync(id(b'a'), 17),
         LinkEvent::Snapshot(SnapshotFraming::Sized(6)),
@@ -113,7 +115,7 @@ fn malformed_replies_give_descriptive_errors() {
     };
     let full = alloc::format!("+FULLRESYNC {} 0\r\n", id(b'a'));
     let error_of = |reply: &str| match after_hello(reply) {
-        LinkEvent::Error(reason) => reason,
+        LinkEvent::Error(error) => error.to_string(),
         event => panic!("{reply}: {event:?}"),
     };
     assert!(error_of(&alloc::format!("{full}$99999999999999\r\n")).contains("longer than"));

@@ -9,12 +9,19 @@
 //! that are already connected get a BUSY error, and commands that Redis would still run (QUIT,
 //! RESET, REPLCONF) wait; so do the bus and all links. There is no debugger.
 
+mod error;
 mod host;
 mod shebang;
 
-use alloc::{string::String, sync::Arc};
+use alloc::{
+    string::{String, ToString as _},
+    sync::Arc,
+};
 
-use self::host::Host;
+use self::{
+    error::{CallError, LoadError},
+    host::Host,
+};
 use super::{NOT_AN_INTEGER, info, is_keyword};
 use crate::server::{
     Ctx,
@@ -24,9 +31,6 @@ use crate::server::{
     script::{CachedScript, Ended, ScriptFlags, ScriptRun, Sha},
     state::ServerState,
 };
-
-const NO_ENGINE: &str = "ERR this node runs no scripts: whoever drives it has no interpreter";
-const NO_SCRIPT: &str = "NOSCRIPT No matching script. Please use EVAL.";
 
 /// The number of commands that run scripts. They come first in `EXTRA_ROWS`.
 const EVAL_COMMANDS: usize = 4;
@@ -96,11 +100,15 @@ fn is_evalsha(command: &Command) -> bool {
 
 /// `EVAL script numkeys [key...] [arg...]`, and EVALSHA, EVAL_RO, EVALSHA_RO.
 pub(in crate::server::command) fn eval(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let Some(client) = call.client else { return call.reply.error(NO_ENGINE) };
+    let Some(client) = call.client else {
+        return call.reply.error(&LoadError::NoEngine.to_string());
+    };
     statistics::feed_monitors(ctx, client, call.args);
     let text = call.arg(1);
     let requested_sha = if is_evalsha(call.command) {
-        let Some(sha) = Sha::spelled(text) else { return call.reply.error(NO_SCRIPT) };
+        let Some(sha) = Sha::spelled(text) else {
+            return call.reply.error(&LoadError::NotCached.to_string());
+        };
         Some(sha)
     } else {
         None
@@ -115,23 +123,23 @@ pub(in crate::server::command) fn eval(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     };
     let found = match requested_sha {
         Some(sha) if ctx.state.scripts.cache.contains_key(&sha) => Ok(sha),
-        Some(_) => Err(NO_SCRIPT.into()),
+        Some(_) => Err(LoadError::NotCached),
         None => compile_and_cache(ctx.state, text),
     };
     let cached = found.and_then(|sha| {
-        let cached = ctx.state.scripts.cache.get(&sha).cloned().ok_or(NO_SCRIPT)?;
+        let cached = ctx.state.scripts.cache.get(&sha).cloned().ok_or(LoadError::NotCached)?;
         Ok((sha, cached))
     });
     let (sha, cached) = match cached {
         Ok(cached) => cached,
-        Err(text) => return call.reply.error(&text),
+        Err(error) => return call.reply.error(&error.to_string()),
     };
     let read_only = call.command.name.ends_with("_ro");
     if let Some(text) = start_error(ctx, cached.flags, read_only) {
         return call.reply.error(&text);
     }
     let Some(mut engine) = ctx.state.scripts.engine.0.take() else {
-        return call.reply.error(NO_ENGINE);
+        return call.reply.error(&LoadError::NoEngine.to_string());
     };
     let limit_ms = ctx.state.config.busy_reply_threshold_ms;
     let config = &ctx.state.config;
@@ -184,7 +192,7 @@ fn start_error(ctx: &Ctx<'_>, flags: ScriptFlags, read_only: bool) -> Option<Str
             return Some("ERR Can not execute a script with write flag using *_ro command.".into());
         }
         if host::lacks_good_replicas(ctx) {
-            return Some(host::NO_REPLICAS.into());
+            return Some(CallError::NoReplicas.to_string());
         }
     }
     let needs_memory = !flags.allow_oom && !flags.no_writes;
@@ -215,16 +223,14 @@ fn disk_error(ctx: &Ctx<'_>) -> Option<String> {
 }
 
 /// Compiles a script and adds it to the cache.
-fn compile_and_cache(state: &mut ServerState, text: &[u8]) -> Result<Sha, String> {
+fn compile_and_cache(state: &mut ServerState, text: &[u8]) -> Result<Sha, LoadError> {
     let sha = Sha::of(text);
     if state.scripts.cache.contains_key(&sha) {
         return Ok(sha);
     }
     let (flags, body) = shebang::parse(text)?;
-    let engine = state.scripts.engine.0.as_mut().ok_or(NO_ENGINE)?;
-    engine
-        .check(&sha, body)
-        .map_err(|error| alloc::format!("ERR Error compiling script (new function): {error}"))?;
+    let engine = state.scripts.engine.0.as_mut().ok_or(LoadError::NoEngine)?;
+    engine.check(&sha, body).map_err(LoadError::Compile)?;
     state.scripts.bytes += text.len() as u64;
     state.scripts.cache.insert(sha, CachedScript { body: Arc::from(body), flags });
     Ok(sha)
@@ -234,7 +240,7 @@ fn compile_and_cache(state: &mut ServerState, text: &[u8]) -> Result<Sha, String
 pub(in crate::server::command) fn load(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     match compile_and_cache(ctx.state, call.arg(2)) {
         Ok(sha) => call.reply.bulk(sha.as_bytes()),
-        Err(text) => call.reply.error(&text),
+        Err(error) => call.reply.error(&error.to_string()),
     }
 }
 

@@ -6,7 +6,7 @@ use alloc::{format, string::String};
 
 use crate::server::{
     Ctx,
-    atomic::{export, import},
+    atomic::{MigrationError, export, import},
     command::{Call, error_text, table},
     resp::ReplyBuf,
 };
@@ -38,10 +38,10 @@ pub(crate) fn syncslots(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         (None, _) => Ok(()),
         (Some(_), _) if !check_supported(ctx, call) => return,
         (Some(client), b"ESTABLISH") => import::establish(ctx, call.cluster, client, rest),
-        (Some(_), _) => Err(format!(
-            "CLUSTER SYNCSLOTS {} should only be used by slot migration clients",
-            error_text::LossyUtf8(&subcommand[..subcommand.len().min(40)])
-        )),
+        (Some(_), _) => {
+            let name = String::from_utf8_lossy(&subcommand[..subcommand.len().min(40)]);
+            Err(MigrationError::NotSource(name.into_owned()))
+        }
     };
     reply_with(call, result);
 }
@@ -97,7 +97,7 @@ fn describe_requester(ctx: &Ctx<'_>, call: &Call<'_>) -> String {
     format!("(user request from 'id={}{addr}')", client.0)
 }
 
-fn reply_with(call: &mut Call<'_>, result: Result<(), String>) {
+fn reply_with(call: &mut Call<'_>, result: Result<(), MigrationError>) {
     match result {
         Ok(()) => call.reply.ok(),
         Err(error) => call.reply.error_fmt(format_args!("ERR {error}")),

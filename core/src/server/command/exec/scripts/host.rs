@@ -4,10 +4,14 @@
 //! disk are checked only until the first write, because a script must not stop halfway. A script
 //! that declares flags is confined to one slot unless they allow more.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{
+    string::{String, ToString as _},
+    vec::Vec,
+};
 
 use super::{
     super::{is_keyword, transaction},
+    error::CallError,
     info,
 };
 use crate::{
@@ -35,7 +39,6 @@ const BUSY: &[u8] = b"-BUSY Redis is busy running a script. You can only call SC
 const UNKILLABLE: &[u8] = b"-UNKILLABLE Sorry the script already executed write commands against \
     the dataset. You can either wait the script termination or kill the server in a hard way using \
     the SHUTDOWN NOSAVE command.\r\n";
-pub(super) const NO_REPLICAS: &str = "NOREPLICAS Not enough good replicas to write.";
 
 /// The server's state for one script run.
 pub(super) struct Host<'h, 'c> {
@@ -80,36 +83,36 @@ impl<'h, 'c> Host<'h, 'c> {
         }
     }
 
-    fn check(&mut self, command: &'static Command, args: &[&[u8]]) -> Result<(), String> {
+    fn check(&mut self, command: &'static Command, args: &[&[u8]]) -> Result<(), CallError> {
         let ctx = &*self.ctx;
         let config = &ctx.state.config;
         if !command.accepts_arity(args.len()) {
-            return Err("ERR Wrong number of args calling Redis command from script".into());
+            return Err(CallError::WrongArity);
         }
         if command.has_flag(flag::NOSCRIPT) && !ctx.state.scripts.allow_noscript {
-            return Err("ERR This Redis command is not allowed from script".into());
+            return Err(CallError::NotAllowed);
         }
         if ctx.state.is_replica()
             && !ctx.state.repl.link_is_up()
             && !config.replica_serve_stale_data
             && !command.has_flag(flag::STALE)
         {
-            return Err("ERR Can not execute the command on a stale replica".into());
+            return Err(CallError::StaleReplica);
         }
         if self.read_only && command.has_flag(flag::WRITE | flag::MAY_REPLICATE) {
-            return Err("ERR Write commands are not allowed from read-only scripts.".into());
+            return Err(CallError::ReadOnlyScript);
         }
         if command.has_flag(flag::WRITE) && !self.has_written {
             if ctx.state.is_replica() && config.replica_read_only {
-                return Err("READONLY You can't write against a read only replica.".into());
+                return Err(CallError::ReadOnlyReplica);
             }
             if !ctx.state.persist.is_healthy()
                 && let Some(text) = persistence::disk_error(ctx)
             {
-                return Err(text);
+                return Err(CallError::Disk(text));
             }
             if lacks_good_replicas(ctx) {
-                return Err(NO_REPLICAS.into());
+                return Err(CallError::NoReplicas);
             }
         }
         if command.has_flag(flag::DENYOOM)
@@ -117,13 +120,11 @@ impl<'h, 'c> Host<'h, 'c> {
             && !self.has_written
             && !self.flags.allow_oom
         {
-            return Err("OOM command not allowed when used memory > 'maxmemory'.".into());
+            return Err(CallError::OutOfMemory);
         }
         if command.has_flag(flag::WRITE) {
             if self.touches_locked_key(command, args) {
-                return Err("TRYAGAIN Script attempted to write a key that is on its way to \
-                            another node"
-                    .into());
+                return Err(CallError::KeyLocked);
             }
             self.has_written = true;
         }
@@ -142,7 +143,7 @@ impl<'h, 'c> Host<'h, 'c> {
                     .any(|key| pauses.is_locked(key)))
     }
 
-    fn check_slot(&mut self, command: &'static Command, args: &[&[u8]]) -> Result<(), String> {
+    fn check_slot(&mut self, command: &'static Command, args: &[&[u8]]) -> Result<(), CallError> {
         let state = &*self.ctx.state;
         if !state.config.cluster_enabled || command.keys.is_empty() {
             return Ok(());
@@ -154,23 +155,15 @@ impl<'h, 'c> Host<'h, 'c> {
             route::Verdict::Serve(slot) => slot,
             route::Verdict::Reject(reason) => {
                 return Err(match reason {
-                    route::RouteError::DownReadsOnly(_) => {
-                        "ERR Script attempted to execute a write command while the cluster is down \
-                         and readonly"
-                    }
-                    route::RouteError::Down(_) => {
-                        "ERR Script attempted to execute a command while the cluster is down"
-                    }
+                    route::RouteError::DownReadsOnly(_) => CallError::ClusterReadOnly,
+                    route::RouteError::Down(_) => CallError::ClusterDown,
                     route::RouteError::CrossSlot { .. }
                     | route::RouteError::Unassigned(_)
                     | route::RouteError::TryAgain(_)
                     | route::RouteError::Offered(_)
                     | route::RouteError::Ask(..)
-                    | route::RouteError::Moved(..) => {
-                        "ERR Script attempted to access a non local key in a cluster node"
-                    }
-                }
-                .into());
+                    | route::RouteError::Moved(..) => CallError::NonLocalKey,
+                });
             }
         };
         // Scripts that declare no flags may touch any slot of this node.
@@ -178,9 +171,7 @@ impl<'h, 'c> Host<'h, 'c> {
             return Ok(());
         }
         match (self.slot, slot) {
-            (Some(mine), Some(other)) if mine != other => {
-                Err("ERR Script attempted to access keys that do not hash to the same slot".into())
-            }
+            (Some(mine), Some(other)) if mine != other => Err(CallError::CrossSlot),
             (None, Some(_)) => {
                 self.slot = slot;
                 Ok(())
@@ -198,11 +189,12 @@ impl ScriptHost for Host<'_, '_> {
         let args = canonical.unwrap_or(args);
         let checked = match found {
             Ok(command) => self.check(command, args).map(|()| command),
-            Err(_) => Err("ERR Unknown Redis command called from script".into()),
+            Err(_) => Err(CallError::UnknownCommand),
         };
         let command = match checked {
             Ok(command) => command,
-            Err(text) => {
+            Err(error) => {
+                let text = error.to_string();
                 let line = alloc::format!("-{text}");
                 statistics::record_rejected(self.ctx, found.ok(), line.as_bytes());
                 return Err(text);

@@ -6,27 +6,27 @@
 
 use alloc::string::String;
 
+use super::error::LoadError;
 use crate::server::script::ScriptFlags;
 
 /// Returns the declared flags and the source to compile. The shebang's newline is kept so that
 /// errors have the right line numbers.
-pub(super) fn parse(text: &[u8]) -> Result<(ScriptFlags, &[u8]), String> {
+pub(super) fn parse(text: &[u8]) -> Result<(ScriptFlags, &[u8]), LoadError> {
     if !text.starts_with(b"#!") {
         return Ok((ScriptFlags::default(), text));
     }
     let end = text.iter().position(|byte| *byte == b'\n');
-    let (line, body) = text.split_at(end.ok_or("ERR Invalid script shebang")?);
+    let (line, body) = text.split_at(end.ok_or(LoadError::InvalidShebang)?);
     let line = String::from_utf8_lossy(line);
     let mut parts = line.split_ascii_whitespace();
     let engine = parts.next().unwrap_or_default();
     if engine != "#!lua" {
-        return Err(alloc::format!("ERR Unexpected engine in script shebang: {engine}"));
+        return Err(LoadError::UnknownEngine(engine.into()));
     }
     let mut script_flags = ScriptFlags { declared: true, ..ScriptFlags::default() };
     for option in parts {
-        let flags = option
-            .strip_prefix("flags=")
-            .ok_or_else(|| alloc::format!("ERR Unknown lua shebang option: {option}"))?;
+        let flags =
+            option.strip_prefix("flags=").ok_or_else(|| LoadError::UnknownOption(option.into()))?;
         for flag in flags.split(',').filter(|_| !flags.is_empty()) {
             match flag {
                 "no-writes" => script_flags.no_writes = true,
@@ -35,7 +35,7 @@ pub(super) fn parse(text: &[u8]) -> Result<(ScriptFlags, &[u8]), String> {
                 "no-cluster" => script_flags.no_cluster = true,
                 "allow-cross-slot-keys" => script_flags.allow_cross_slot = true,
                 _ => {
-                    return Err(alloc::format!("ERR Unexpected flag in script shebang: {flag}"));
+                    return Err(LoadError::UnknownFlag(flag.into()));
                 }
             }
         }
@@ -45,6 +45,8 @@ pub(super) fn parse(text: &[u8]) -> Result<(ScriptFlags, &[u8]), String> {
 
 #[cfg(test)]
 mod tests {
+    use alloc::string::ToString as _;
+
     use super::*;
 
     #[test]
@@ -66,7 +68,7 @@ mod tests {
             (b"#!lua name=mylib\nx", "ERR Unknown lua shebang option: name=mylib"),
             (b"#!lua flags=bad\nx", "ERR Unexpected flag in script shebang: bad"),
         ] {
-            assert_eq!(parse(text).expect_err("refused"), wanted);
+            assert_eq!(parse(text).expect_err("refused").to_string(), wanted);
         }
     }
 }
