@@ -5,7 +5,7 @@ use alloc::string::String;
 /// Why a script could not be found or compiled.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum LoadError {
-    #[error("ERR this node runs no scripts: whoever drives it has no interpreter")]
+    #[error("ERR scripting is not available: this server has no Lua interpreter")]
     NoEngine,
     #[error("NOSCRIPT No matching script. Please use EVAL.")]
     NotCached,

@@ -60,8 +60,8 @@ fn with_engine(config: Config) -> Fixture {
 fn without_an_engine_only_running_and_loading_fail() {
     super::check(
         "
-        EVAL x 0 -> -ERR this node runs no scripts: whoever drives it has no interpreter
-        SCRIPT LOAD x -> -ERR this node runs no scripts: whoever drives it has no interpreter
+        EVAL x 0 -> -ERR scripting is not available: this server has no Lua interpreter
+        SCRIPT LOAD x -> -ERR scripting is not available: this server has no Lua interpreter
         SCRIPT EXISTS 0123456789012345678901234567890123456789 -> [:0]
         SCRIPT KILL -> -NOTBUSY No scripts in execution right now.
         ",
