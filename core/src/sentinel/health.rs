@@ -99,7 +99,7 @@ pub(super) fn check_odown(ctx: &mut Ctx<'_>, master: usize) {
     let agree = count_down_reports(group);
     let quorum = group.quorum;
     let needed =
-        if ctx.server.config.broken.stands(DisabledGuard::SentinelNoQuorum) { quorum } else { 1 };
+        if ctx.server.config.broken.enforces(DisabledGuard::SentinelNoQuorum) { quorum } else { 1 };
     let is_down = agree >= needed as usize;
     if is_down == group.odown_since.is_some() {
         return;

@@ -76,7 +76,7 @@ pub(super) fn on_hello(ctx: &mut Ctx<'_>, text: &str, from_client: bool) {
     let (Some(address), Ok(config_epoch)) = (announced, config_epoch.parse::<u64>()) else {
         return;
     };
-    let is_strict = ctx.server.config.broken.stands(DisabledGuard::SentinelNoConfigEpoch);
+    let is_strict = ctx.server.config.broken.enforces(DisabledGuard::SentinelNoConfigEpoch);
     let group = &mut ctx.state.masters[master];
     // Prefer the known hostname, because a resolved IP address may be stale.
     let known = group.find_replica(&address).map(|index| group.replicas[index].address.clone());

@@ -62,7 +62,7 @@ pub(crate) fn start(
     } else if !cluster.owners.migrating.is_empty() {
         return Err(MigrationError::ManualMigration);
     } else if ctx.state.jobs.has_active(false)
-        && ctx.state.config.broken.stands(DisabledGuard::NoMoveOneWay)
+        && ctx.state.config.broken.enforces(DisabledGuard::NoMoveOneWay)
     {
         return Err(MigrationError::ImportInProgress);
     }

@@ -57,7 +57,8 @@ pub(crate) fn establish(
         return Err(MigrationError::AlreadyImporting);
     } else if !cluster.owners.importing.is_empty() || !cluster.owners.migrating.is_empty() {
         return Err(MigrationError::OpenSlotOnTarget);
-    } else if jobs.has_active(true) && ctx.state.config.broken.stands(DisabledGuard::NoMoveOneWay) {
+    } else if jobs.has_active(true) && ctx.state.config.broken.enforces(DisabledGuard::NoMoveOneWay)
+    {
         return Err(MigrationError::ExportInProgress);
     } else if jobs.open.len() >= JOBS_MAX {
         return Err(MigrationError::TooManyImports);

@@ -176,7 +176,7 @@ pub(super) fn must_postpone(
         Some(Scope::Writes) if flags & (flag::WRITE | flag::MAY_REPLICATE) != 0 => return true,
         Some(Scope::Writes) | None => {}
     }
-    if state.pauses.has_locked_keys() && state.config.manners().stops_for_migrate {
+    if state.pauses.has_locked_keys() && state.config.behavior().stops_for_migrate {
         return true;
     }
     // A script's writes are not known in advance.

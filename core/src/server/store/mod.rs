@@ -14,7 +14,6 @@ mod by_slot;
 mod databases;
 mod debug_digest;
 mod entry;
-mod glob;
 mod hash;
 mod key;
 mod list;
@@ -32,11 +31,11 @@ mod zset;
 
 use alloc::{collections::BTreeSet, sync::Arc, vec::Vec};
 
+pub(crate) use crate::types::glob::glob;
 use by_slot::SlotTable;
 pub(crate) use databases::{Databases, database};
 pub(crate) use debug_digest::DebugDigest;
 pub(crate) use entry::Entry;
-pub(crate) use glob::glob;
 pub(crate) use hash::Hash;
 pub(crate) use key::Key;
 pub(crate) use list::{End, List};

@@ -49,7 +49,7 @@ pub(in crate::server::command) fn lastsave(ctx: &mut Ctx<'_>, call: &mut Call<'_
 /// fails.
 pub(in crate::server::command) fn shutdown(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let has = |name: &str| call.args.iter().skip(1).any(|arg| is_keyword(arg, name));
-    let failover = has("FAILOVER") && ctx.state.config.manners().hands_over_at_shutdown;
+    let failover = has("FAILOVER") && ctx.state.config.behavior().hands_over_at_shutdown;
     let known = call.args.iter().skip(1).all(|arg| {
         ["NOSAVE", "SAVE", "NOW", "FORCE", "ABORT"].iter().any(|name| is_keyword(arg, name))
             || (failover && is_keyword(arg, "FAILOVER"))

@@ -50,7 +50,7 @@ pub(crate) fn signalled(ctx: &mut Ctx<'_>, signal: Signal) {
             "nosave" => options.save = Some(false),
             "now" => options.now = true,
             "force" => options.force = true,
-            "failover" => options.failover = ctx.state.config.manners().hands_over_at_shutdown,
+            "failover" => options.failover = ctx.state.config.behavior().hands_over_at_shutdown,
             _ => {}
         }
     }

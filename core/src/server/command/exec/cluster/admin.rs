@@ -76,7 +76,7 @@ pub(crate) fn failover(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     // SHUTDOWN FAILOVER reaches every replica through the stream, and names the one that takes
     // over.
     let is_shutdown_failover = call.client.is_none()
-        && ctx.state.config.manners().hands_over_at_shutdown
+        && ctx.state.config.behavior().hands_over_at_shutdown
         && arg_at(call, 3).eq_ignore_ascii_case(b"replicaid");
     if is_shutdown_failover && arg_at(call, 4) != call.cluster.my_id().as_bytes() {
         return call.reply.ok();
@@ -121,7 +121,7 @@ pub(crate) fn forget(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     // get no error.
     let banned = &call.cluster.banned;
     let until = NodeId::from_bytes(arg_at(call, 2)).and_then(|id| banned.get(&id));
-    if ctx.state.config.manners().spreads_forgetting
+    if ctx.state.config.behavior().spreads_forgetting
         && until.is_some_and(|until| *until > ctx.now.mono)
         && super::find_node(call.cluster, arg_at(call, 2)).is_none()
     {

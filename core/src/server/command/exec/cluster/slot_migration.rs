@@ -83,7 +83,7 @@ pub(crate) fn getslotmigrations(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
 /// Whether the emulated version has atomic slot migration. If not, replies that the subcommand is
 /// unknown.
 fn check_supported(ctx: &Ctx<'_>, call: &mut Call<'_>) -> bool {
-    let is_supported = ctx.state.config.manners().moves_slots_at_once;
+    let is_supported = ctx.state.config.behavior().moves_slots_at_once;
     if let (false, Some(cluster)) = (is_supported, table::find(b"cluster")) {
         error_text::reply_unknown(table::Unknown::Subcommand(cluster), call.args, call.reply);
     }
