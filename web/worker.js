@@ -1,38 +1,37 @@
-// How does the page open without a network?
+// The service worker, which lets the page open without a network.
 //
-// One build of it is kept whole: the page, and the folder that is named after the build and holds
-// all other files. `cargo lab-build` writes the first line of this file, with that name (BUILD) and
-// what is in the folder (FILES), so a new build is a new worker, and the browser installs it while
-// the old one goes on. The page itself is always asked of the server first: whoever reloads gets
-// the newest build, and its own folder with it. Only without an answer is it the one that is kept.
+// It caches one complete build: the page, and the build's folder with all other files. The bundler
+// prepends a line with the folder's name (BUILD) and contents (FILES), so each build is a new worker,
+// which the browser installs while the old one keeps running. The page itself is fetched from the
+// network first, so a reload gets the newest build. The cached page is only a fallback.
 
 const HOME = registration.scope;
-const OURS = `slotscope ${HOME} `;
-const NAME = OURS + BUILD;
-/// After so long the kept page opens: a network that answers nobody is worse than none.
-const PATIENCE_MS = 5000;
+const CACHE_PREFIX = `slotscope ${HOME} `;
+const CACHE_NAME = CACHE_PREFIX + BUILD;
+// After this long the cached page opens, so that a stalled network does not block it.
+const TIMEOUT_MS = 5000;
 
-addEventListener("install", (event) => event.waitUntil(keep().then(() => skipWaiting())));
-addEventListener("activate", (event) => event.waitUntil(forget().then(() => clients.claim())));
+addEventListener("install", (event) => event.waitUntil(precache().then(() => skipWaiting())));
+addEventListener("activate", (event) => event.waitUntil(deleteOldCaches().then(() => clients.claim())));
 addEventListener("fetch", (event) => {
   const { origin, pathname } = new URL(event.request.url);
   const address = origin + pathname;
-  // Whatever else is served from here is not ours: another project may have this port tomorrow.
+  // Other URLs are left alone: another project may use this port later.
   if (event.request.method !== "GET") return;
   if (address === HOME || address === `${HOME}index.html`) event.respondWith(page(event.request));
   else if (address.startsWith(`${HOME}build-`)) event.respondWith(file(event.request));
 });
 
-/// Files come one after the other, so that a reader who goes on meanwhile does not wait for them.
-async function keep() {
-  const cache = await caches.open(NAME);
+// Fetches one file at a time, so that the reader's own requests are not delayed.
+async function precache() {
+  const cache = await caches.open(CACHE_NAME);
   for (const name of FILES) {
     const address = `${HOME}${BUILD}/${name}`;
     if (await cache.match(address)) continue;
-    // What the page has loaded already is not loaded again: this name never meant another file.
-    const answer = await fetch(address, { cache: "force-cache" });
-    if (!answer.ok) throw new Error(`${address}: ${answer.status}`);
-    await cache.put(address, answer);
+    // These URLs are immutable, so files that the page has loaded come from the HTTP cache.
+    const response = await fetch(address, { cache: "force-cache" });
+    if (!response.ok) throw new Error(`${address}: ${response.status}`);
+    await cache.put(address, response);
   }
   const text = await (await fetch(HOME, { cache: "no-cache" })).text();
   if (!text.includes(BUILD)) throw new Error("the server has another build by now");
@@ -40,17 +39,17 @@ async function keep() {
   await cache.put(HOME, new Response(text, { headers }));
 }
 
-/// The build before this one may still be open in another window, and goes with the next one.
-async function forget() {
-  const old = (await caches.keys()).filter((name) => name.startsWith(OURS) && name !== NAME);
+// Keeps the previous build, which may still be open in another window.
+async function deleteOldCaches() {
+  const old = (await caches.keys()).filter((name) => name.startsWith(CACHE_PREFIX) && name !== CACHE_NAME);
   await Promise.all(old.slice(0, -1).map((name) => caches.delete(name)));
 }
 
 async function page(request) {
-  const late = new Promise((_, fail) => setTimeout(fail, PATIENCE_MS));
-  const answer = await Promise.race([fetch(request, { cache: "no-cache" }), late]).catch(() => {});
-  if (answer?.ok || answer?.type === "opaqueredirect") return answer;
-  return (await (await caches.open(NAME)).match(HOME)) ?? answer ?? Response.error();
+  const late = new Promise((_, fail) => setTimeout(fail, TIMEOUT_MS));
+  const response = await Promise.race([fetch(request, { cache: "no-cache" }), late]).catch(() => {});
+  if (response?.ok || response?.type === "opaqueredirect") return response;
+  return (await (await caches.open(CACHE_NAME)).match(HOME)) ?? response ?? Response.error();
 }
 
 async function file(request) {

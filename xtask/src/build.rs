@@ -1,8 +1,7 @@
-//! How does `web/` become `web/dist`?
+//! Builds `web/dist` from `web/`: compiles the module, then runs the bundler.
 //!
-//! Compile (cargo knows what changed), then the bundler does the rest. Nothing of it happens when no source
-//! has changed since the folder was made; the folder is made complete in a scratch place first and then put
-//! where it belongs, so that a running lab never serves half of it.
+//! Nothing is done if no source has changed. The bundle is built in a temporary folder and then
+//! renamed, so that a running lab never serves half of it.
 
 use std::{fs, path::PathBuf, time::Instant};
 
@@ -10,7 +9,7 @@ use anyhow::{Context as _, Result};
 
 use crate::{embed, run, source, wasm_std};
 
-/// For whom the bundle is.
+/// The build profile of the bundle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Flavour {
     /// Small and packed.
@@ -19,15 +18,15 @@ pub enum Flavour {
     Dev,
 }
 
-/// Kept in the bundle's folder: what it was made from.
-const NOTE: &str = ".made-from";
+/// The file in the bundle that records its profile and the digest of its sources.
+const FINGERPRINT_FILE: &str = ".made-from";
 
-/// Builds the bundle, if it is not already what it should be. Returns its folder.
+/// Builds the bundle, unless it is up to date. Returns its folder.
 pub fn build(flavour: Flavour) -> Result<PathBuf> {
     let started = Instant::now();
     let (fresh, dist) = (run::root().join("web/dist.new"), run::root().join("web/dist"));
     let made_from = format!("{flavour:?} {}", source::digest(&run::root())?);
-    if fs::read_to_string(dist.join(NOTE)).is_ok_and(|note| note == made_from) {
+    if fs::read_to_string(dist.join(FINGERPRINT_FILE)).is_ok_and(|note| note == made_from) {
         run::say(&format!("web/dist is up to date ({:.1} s)", started.elapsed().as_secs_f32()));
         return Ok(dist);
     }
@@ -41,14 +40,14 @@ pub fn build(flavour: Flavour) -> Result<PathBuf> {
         bundler.arg("--dev");
     }
     run::run(bundler.arg(module).arg(&fresh))?;
-    fs::write(fresh.join(NOTE), &made_from)?;
+    fs::write(fresh.join(FINGERPRINT_FILE), &made_from)?;
     embed::remove(&dist)?;
     fs::rename(&fresh, &dist).context("cannot put the new bundle into its place")?;
     run::say(&format!("web/dist is ready ({:.1} s)", started.elapsed().as_secs_f32()));
     Ok(dist)
 }
 
-/// `cargo lab-build`: the bundle, and with it the page in the program, if that is an older one.
+/// `cargo lab-build`: builds the bundle. A release build also updates `native/page`.
 pub fn offer(flavour: Flavour) -> Result<()> {
     let dist = build(flavour)?;
     if flavour == Flavour::Release { embed::renew(&dist) } else { Ok(()) }

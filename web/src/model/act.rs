@@ -1,68 +1,68 @@
-//! Tools of the hand, and the commands that do the same.
+//! The one-click actions and tools of the Lab, and the shell commands that do the same.
 
 use slotscope_core::sim::{Action, HostIdx};
 
 use crate::{scene::id_of, source::picture::Picture};
 
-/// What a reader does at once, to the selected machine or to all.
+/// An action without a form. It applies to the selected node or to the whole cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum QuickAction {
-    /// End its process.
+    /// Kill the process.
     Kill,
     /// Start it again.
     Restart,
-    /// Stop it with a signal, or let it go on.
+    /// Freeze the process (SIGSTOP), or unfreeze it.
     Freeze,
     /// Make room on its full disk.
     FreeDisk,
-    /// Begin to choose sides, or put up the wall.
+    /// Start or cancel choosing the sides of a partition.
     Wall,
-    /// Cut or join the link to the next machine that is selected.
+    /// Cut or restore the link to the node that is selected next.
     Link,
-    /// Take down the wall and join all cuts.
+    /// End the partition and restore all links.
     Heal,
-    /// Servers that know nobody become a cluster.
+    /// Create a cluster from nodes that have no peers.
     Create,
-    /// Everybody gets the same share of the slots.
+    /// Rebalance the slots.
     Balance,
-    /// All processes end and start again.
+    /// Kill and restart all nodes.
     RestartAll,
-    /// A machine that belongs to no cluster is taken away.
+    /// Remove a node that is not in any cluster.
     SwitchOff,
-    /// The program that began last ends.
+    /// Stop the application that was started last.
     EndProgram,
-    /// Take back the last thing done to the cluster.
+    /// Undo the last action.
     Undo,
-    /// Do it again.
+    /// Redo the action that was undone.
     Redo,
 }
 
-/// A side of a wall that is being chosen.
+/// A side of a partition.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Side {
-    /// With the application.
+    /// The side of the application.
     #[default]
     Near,
-    /// Beyond the wall.
+    /// The other side.
     Far,
 }
 
-/// A tool that waits for more.
+/// An action that is waiting for the reader to click nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Tool {
     /// None.
     #[default]
     None,
-    /// Something to be done to the server that is chosen next.
+    /// An action for the node that is clicked next.
     Aim(QuickAction),
-    /// Sides of a wall, one for each machine.
+    /// A partition, with the side of each node.
     Wall(Vec<Side>),
-    /// The other end of a link from here.
+    /// A link that starts at this node.
     Link(HostIdx),
 }
 
 impl Tool {
-    /// The wall as it is drawn so far: the machines on the near side, then those beyond.
+    /// The nodes on the near and on the far side of the partition; `None` while a side is empty.
     #[must_use]
     pub fn groups(&self) -> Option<Vec<Vec<HostIdx>>> {
         let Self::Wall(sides) = self else { return None };
@@ -75,13 +75,13 @@ impl Tool {
     }
 }
 
-/// Where a port of the world is.
+/// The address of a simulated node.
 #[must_use]
 pub fn address(port: u16) -> String {
     format!("127.0.0.1:{port}")
 }
 
-/// What to type to get the same, on a machine that runs these processes.
+/// The shell command that does the same to real processes.
 #[must_use]
 pub fn command_for(action: &Action, picture: &Picture) -> Option<String> {
     let port = |h: &HostIdx| picture.port(*h);
@@ -109,9 +109,9 @@ pub fn command_for(action: &Action, picture: &Picture) -> Option<String> {
         }
         Action::Fix => format!("redis-cli --cluster fix 127.0.0.1:{}", port(&HostIdx(0))),
         Action::Leave(h, ..) => format!("redis-cli --cluster del-node 127.0.0.1:{} …", port(h)),
-        Action::Command(h, words) => {
-            let words: Vec<String> = words.iter().map(|word| spelt_out(picture, word)).collect();
-            format!("redis-cli -p {} {}", port(h), words.join(" "))
+        Action::Command(h, args) => {
+            let args: Vec<String> = args.iter().map(|word| spelt_out(picture, word)).collect();
+            format!("redis-cli -p {} {}", port(h), args.join(" "))
         }
         Action::Add(port) => {
             format!("redis-server --port {port} --cluster-enabled yes --dir ./{port}")
@@ -123,7 +123,7 @@ pub fn command_for(action: &Action, picture: &Picture) -> Option<String> {
         Action::Loss(a, b, permille) => {
             format!("tc qdisc add … netem loss {}%  # {} ↔ {}", permille / 10, port(a), port(b))
         }
-        Action::Manage(words) => manager_line(picture, words),
+        Action::Manage(args) => manager_line(picture, args),
         Action::Type(_)
         | Action::Interrupt
         | Action::App(_)
@@ -135,7 +135,7 @@ pub fn command_for(action: &Action, picture: &Picture) -> Option<String> {
     })
 }
 
-/// `@n2` is the name of the node on that machine.
+/// Expands a reference such as `@n2` to the ID of that node. Other words are unchanged.
 #[must_use]
 pub fn spelt_out(picture: &Picture, word: &str) -> String {
     let host = word.strip_prefix("@n").and_then(|n| n.parse().ok()).map(HostIdx);
@@ -143,21 +143,23 @@ pub fn spelt_out(picture: &Picture, word: &str) -> String {
     id.map_or_else(|| word.into(), |id| id.to_string())
 }
 
-/// The manager takes a port for the node at it; the real one wants the node's ID.
+/// The `redis-cli --cluster` line for these arguments. The simulated manager accepts ports where
+/// the real one needs node IDs.
 #[must_use]
-pub fn manager_line(picture: &Picture, words: &[String]) -> String {
+pub fn manager_line(picture: &Picture, args: &[String]) -> String {
     // Only Valkey's tool has this option.
-    let is_valkeys = words.iter().any(|word| word == "--cluster-use-atomic-slot-migration");
+    let is_valkeys = args.iter().any(|word| word == "--cluster-use-atomic-slot-migration");
     let mut line = String::from(if is_valkeys { "valkey-cli" } else { "redis-cli" }) + " --cluster";
-    let mut before = "";
-    let mut first = "";
-    for word in words {
-        let is_name = matches!(before, "--cluster-from" | "--cluster-to" | "--cluster-master-id")
-            || (first == "del-node" && !word.contains(':') && !word.starts_with('-'));
-        let host = word.parse().ok().filter(|_| is_name).and_then(|port| picture.by_port(port));
+    let mut previous = "";
+    let mut subcommand = "";
+    for word in args {
+        let is_node_id =
+            matches!(previous, "--cluster-from" | "--cluster-to" | "--cluster-master-id")
+                || (subcommand == "del-node" && !word.contains(':') && !word.starts_with('-'));
+        let host = word.parse().ok().filter(|_| is_node_id).and_then(|port| picture.by_port(port));
         let id = host.and_then(|host| id_of(picture, host));
-        if before == "&&" || first.is_empty() {
-            first = word;
+        if previous == "&&" || subcommand.is_empty() {
+            subcommand = word;
         }
         line.push(' ');
         match id {
@@ -167,7 +169,7 @@ pub fn manager_line(picture: &Picture, words: &[String]) -> String {
         if word == "&&" {
             line.push_str(" redis-cli --cluster");
         }
-        before = word;
+        previous = word;
     }
     line
 }

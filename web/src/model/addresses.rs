@@ -1,25 +1,25 @@
-//! Where are the servers of somebody's own cluster, in their owner's words?
+//! Maps the real addresses of a pasted cluster to simulated nodes.
 //!
-//! On the stage each has a port of `127.0.0.1`. The pasted text knows their addresses and host names; a link
-//! carries only the names that stand on the stage.
+//! Each simulated node has a port on `127.0.0.1`. The pasted text has the real addresses and host
+//! names. A link has only the names that are shown on the stage.
 
 use slotscope_core::{cluster::nodes_conf::copied, sim::HostIdx};
 
 use super::Page;
 
-/// Where `redis-cli` connects unless it is told a port.
-const USUAL_PORT: u16 = 6379;
+/// The default port of `redis-cli`.
+const DEFAULT_PORT: u16 = 6379;
 
 /// One way to reach a server.
 #[derive(Debug)]
 struct Address {
     server: HostIdx,
     host: String,
-    /// `None` where all have the same one, and a link does not say which.
+    /// `None` if all servers use the same port, which a link does not record.
     port: Option<u16>,
 }
 
-/// All of them; the first of each server names its machine.
+/// All addresses. The first one of each server is the name of its machine.
 #[derive(Debug)]
 pub(super) struct Addresses(Vec<Address>);
 
@@ -33,33 +33,36 @@ impl Addresses {
                 all.push(Address { server, host, port: Some(node.endpoint.port) });
             }
         }
-        for (server, one) in picture.each().zip(&picture.hosts) {
-            let Some(name) = one.runs.own_name() else { continue };
-            // Many colons without brackets are one address of IPv6.
+        for (server, entry) in picture.each().zip(&picture.hosts) {
+            let Some(name) = entry.runs.own_name() else { continue };
+            // Several colons without brackets are an IPv6 address without a port.
             let is_bare = name.contains("::") && !name.contains(']');
             let (host, port) = split(name).filter(|_| !is_bare).unzip();
-            let pasted = all.iter().find(|one| one.server == server).and_then(|one| one.port);
+            let pasted =
+                all.iter().find(|entry| entry.server == server).and_then(|entry| entry.port);
             all.push(Address { server, host: host.unwrap_or(name).into(), port: port.or(pasted) });
         }
-        all.retain(|one| !one.host.is_empty());
+        all.retain(|entry| !entry.host.is_empty());
         Self(all)
     }
 
-    /// Whether this is nobody's own cluster, or `host` means this computer: then a port is one of the stage.
+    /// Whether ports on `host` are simulated ports: the host is loopback, or the cluster was not
+    /// pasted.
     pub(super) fn is_local(&self, host: &str) -> bool {
         self.0.is_empty() || matches!(host, "127.0.0.1" | "localhost")
     }
 
     /// The server at this host and port.
     pub(super) fn server(&self, host: &str, port: Option<u16>) -> Option<HostIdx> {
-        // A name on the stage is the first label of a longer one.
-        let is_there = |one: &&Address| {
-            host.strip_prefix(&one.host)
+        // The name on the stage may be just the first label of the host name.
+        let matches_host = |entry: &&Address| {
+            host.strip_prefix(&entry.host)
                 .is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
         };
-        let port = port.unwrap_or(USUAL_PORT);
-        let found = self.0.iter().filter(is_there).find(|one| one.port.unwrap_or(port) == port);
-        found.map(|one| one.server)
+        let port = port.unwrap_or(DEFAULT_PORT);
+        let found =
+            self.0.iter().filter(matches_host).find(|entry| entry.port.unwrap_or(port) == port);
+        found.map(|entry| entry.server)
     }
 
     /// The server at `10.0.0.2:6379`.
@@ -69,19 +72,19 @@ impl Addresses {
 
     /// The machine of a server.
     pub(super) fn machine(&self, server: HostIdx) -> Option<&str> {
-        self.0.iter().find(|one| one.server == server).map(|one| one.host.as_str())
+        self.0.iter().find(|entry| entry.server == server).map(|entry| entry.host.as_str())
     }
 }
 
-/// `10.0.0.2:6379`, `[::1]:6379`
+/// Splits `10.0.0.2:6379` or `[::1]:6379` into host and port.
 fn split(address: &str) -> Option<(&str, u16)> {
     let (host, port) = address.rsplit_once(':')?;
     Some((host.trim_start_matches('[').trim_end_matches(']'), port.parse().ok()?))
 }
 
 impl Page {
-    /// The machines of somebody's own cluster, each with its servers. Nothing, if its addresses do not tell
-    /// machines apart.
+    /// The machines of a pasted cluster with their servers; empty if all servers have the same
+    /// host.
     #[must_use]
     pub fn machines(&self) -> Vec<(String, Vec<HostIdx>)> {
         let addresses = Addresses::of(self);
@@ -106,7 +109,8 @@ mod tests {
         Cmd, ConsoleError, ConsoleMsg, FormKind, FormMsg, Msg, Settings, ShareScope,
     };
 
-    /// Three machines, each with a master and the replica of another; `step` is between their ports.
+    /// Three machines, each with a master and another master's replica. Their ports differ by
+    /// `step`.
     fn pasted(step: u16) -> Page {
         let id = |n: u16| format!("{}", n + 1).repeat(40);
         let slots = ["0-5460", "5461-10922", "10923-16383"];
@@ -128,7 +132,7 @@ mod tests {
         page
     }
 
-    fn by_link(page: &mut Page) -> Page {
+    fn reopen_from_link(page: &mut Page) -> Page {
         let Some(Cmd::CopyLink(link)) = page.update(Msg::Shared(ShareScope::Run)).pop() else {
             panic!("no link")
         };
@@ -137,42 +141,46 @@ mod tests {
         other
     }
 
-    fn named(page: &Page, digit: &str) -> HostIdx {
+    fn host_with_id(page: &Page, digit: &str) -> HostIdx {
         page.run.picture.ids.get(&digit.repeat(40).parse().unwrap()).copied().unwrap()
     }
 
-    fn typed(page: &mut Page, line: &str) -> Option<Action> {
+    fn enter(page: &mut Page, line: &str) -> Option<Action> {
         page.update(Msg::Console(ConsoleMsg::Ready(line.into())));
         page.run.sim.world().journal().last().map(|entry| entry.action.clone())
     }
 
     #[test]
     fn servers_that_share_an_address_die_together() {
-        for mut page in [pasted(0), pasted(10), by_link(&mut pasted(0))] {
-            page.update(Msg::NodeChosen(named(&page, "5")));
+        for mut page in [pasted(0), pasted(10), reopen_from_link(&mut pasted(0))] {
+            page.update(Msg::NodeChosen(host_with_id(&page, "5")));
             page.update(Msg::Form(FormMsg::Opened(FormKind::Machine)));
             assert_eq!(page.run.form.as_ref().unwrap().values, ["10.0.0.2"]);
             page.update(Msg::Form(FormMsg::Done));
             let dead = page.run.picture.here().filter(|at| !page.run.picture.is_up(*at));
-            assert_eq!(dead.collect::<Vec<_>>(), [named(&page, "2"), named(&page, "5")]);
+            assert_eq!(
+                dead.collect::<Vec<_>>(),
+                [host_with_id(&page, "2"), host_with_id(&page, "5")]
+            );
         }
     }
 
     #[test]
-    fn the_owners_addresses_work_in_the_console() {
+    fn pasted_addresses_work_in_the_console() {
         for (mut page, port) in
-            [(pasted(0), 6380), (pasted(10), 6390), (by_link(&mut pasted(0)), 6380)]
+            [(pasted(0), 6380), (pasted(10), 6390), (reopen_from_link(&mut pasted(0)), 6380)]
         {
-            // Nobody is there: no other server answers in its place.
-            assert_eq!(typed(&mut page, "redis-cli -h 10.0.0.9 -p 6379 PING"), None);
+            // An unknown address must not fall back to another server.
+            assert_eq!(enter(&mut page, "redis-cli -h 10.0.0.9 -p 6379 PING"), None);
             assert_eq!(page.console.trouble, Some(ConsoleError::NoSuchAddress));
-            let ping = |digit| Some(Action::Command(named(&page, digit), vec!["PING".into()]));
+            let ping =
+                |digit| Some(Action::Command(host_with_id(&page, digit), vec!["PING".into()]));
             let (first, fifth) = (ping("1"), ping("5"));
-            assert_eq!(typed(&mut page, &format!("redis-cli -h 10.0.0.2 -p {port} PING")), fifth);
-            assert_eq!(typed(&mut page, "redis-cli -h 10.0.0.1 PING"), first);
-            let there = format!("127.0.0.1:{}", page.run.picture.port(named(&page, "5")));
+            assert_eq!(enter(&mut page, &format!("redis-cli -h 10.0.0.2 -p {port} PING")), fifth);
+            assert_eq!(enter(&mut page, "redis-cli -h 10.0.0.1 PING"), first);
+            let there = format!("127.0.0.1:{}", page.run.picture.port(host_with_id(&page, "5")));
             assert_eq!(
-                typed(&mut page, &format!("redis-cli --cluster check 10.0.0.2:{port}")),
+                enter(&mut page, &format!("redis-cli --cluster check 10.0.0.2:{port}")),
                 Some(Action::Manage(vec!["check".into(), there]))
             );
         }

@@ -1,8 +1,8 @@
-//! What does a server answer to "why not yet"? One place for the Why card and for the search of what
-//! would change it, so that both speak of the same thing.
+//! A node's answer to "why not yet?". The Why card and the counterfactual search share it, so that
+//! both are about the same decision.
 //!
-//! A replica that lost an election has a healthy master and says so. Whoever asks why it has not taken
-//! over means that election: the answer is what ended it.
+//! A replica that has lost an election reports only that its new master is healthy. The reader
+//! wants to know about the election, so the answer is the decision that ended it.
 
 use slotscope_core::{
     explain::{Demotion, ElectionWait, ManualStep, Reason, VoteRefusal, Why},
@@ -15,14 +15,14 @@ use super::Page;
 /// An answer.
 #[derive(Clone, Debug)]
 pub enum Answer<'p> {
-    /// Something that was decided before, perhaps by another server.
+    /// An earlier decision, possibly of another node.
     Past(&'p Record),
-    /// What this server says now.
+    /// The current reason of this node.
     Now(HostIdx, Reason),
 }
 
 impl Answer<'_> {
-    /// Who decided what, and when.
+    /// The node that decided, its reason, and the time.
     #[must_use]
     pub fn decided(&self, now: Instant) -> Option<(HostIdx, &Reason, Instant)> {
         match self {
@@ -36,17 +36,17 @@ impl Answer<'_> {
 }
 
 impl Page {
-    /// The answer of a machine to a question; `None` while its process is down.
+    /// A node's answer to a question; `None` while the node is not running.
     #[must_use]
     pub fn answer(&self, host: HostIdx, why: Why) -> Option<Answer<'_>> {
         let now = self.run.sim.world().why(host, why)?;
-        let all_is_well =
+        let is_master_healthy =
             matches!(now, Reason::ElectionWaits(ElectionWait::MasterNotFail { pfail: false, .. }));
-        let past = if all_is_well { self.lost_election(host) } else { None };
+        let past = if is_master_healthy { self.lost_election(host) } else { None };
         Some(past.map_or(Answer::Now(host, now), Answer::Past))
     }
 
-    /// What ended the last election in which this replica could have won.
+    /// The record that ended the last election that this replica could have won.
     fn lost_election(&self, host: HostIdx) -> Option<&Record> {
         let past = || self.run.sim.history().until(self.run.sim.now()).iter().rev();
         for record in past().filter(|record| record.host == Some(host)) {
@@ -55,21 +55,21 @@ impl Page {
                 What::Decided(Reason::Demoted(Demotion { of, .. })) => {
                     let winner = self.run.sim.world().host_of(*of)?;
                     let id = self.run.sim.world().snapshot(host)?.id;
-                    let won = past().find_map(|one| match &one.what {
+                    let won = past().find_map(|earlier| match &earlier.what {
                         What::Decided(Reason::Elected { replaced, .. })
-                            if one.host == Some(winner) =>
+                            if earlier.host == Some(winner) =>
                         {
-                            Some((one, *replaced))
+                            Some((earlier, *replaced))
                         }
                         _ => None,
                     });
-                    return won.filter(|(_, replaced)| *replaced != id).map(|(one, _)| one);
+                    return won.filter(|(_, replaced)| *replaced != id).map(|(earlier, _)| earlier);
                 }
-                // It was told to take over, asked, and did not get the votes.
+                // A manual failover did not get enough votes.
                 What::Decided(Reason::Manual(verdict)) if verdict.step == ManualStep::TimedOut => {
-                    return Some(self.refusal(host, record.at).unwrap_or(record));
+                    return Some(self.denied_vote(host, record.at).unwrap_or(record));
                 }
-                // Whoever has just begun has lost no election.
+                // Elections before a restart or a manual failover no longer count.
                 What::Process { up: true } | What::Decided(Reason::Manual(_)) => return None,
                 _ => {}
             }
@@ -77,8 +77,8 @@ impl Page {
         None
     }
 
-    /// A master that did not vote for this replica in the attempt that ended then.
-    fn refusal(&self, host: HostIdx, ended: Instant) -> Option<&Record> {
+    /// A vote that was denied to this replica in the attempt that ended at `ended`.
+    fn denied_vote(&self, host: HostIdx, ended: Instant) -> Option<&Record> {
         let id = self.run.sim.world().snapshot(host)?.id;
         let past = self.run.sim.history().until(ended).iter().rev();
         let mut attempt = past.take_while(|record| {
@@ -110,18 +110,18 @@ mod tests {
         words.split(' ').map(Into::into).collect()
     }
 
-    /// A cluster with so many replicas for each master, in which this was done at 6 s.
-    fn after(replicas: u16, deeds: &[Action]) -> Page {
+    /// A cluster with `replicas` replicas per master, in which the actions were applied at 6 s.
+    fn after(replicas: u16, actions: &[Action]) -> Page {
         let mut sim = Sim::new(lab_plan_of(33, 3, replicas)).unwrap();
         sim.seek(Instant::from_millis(6000));
-        deeds.iter().for_each(|deed| sim.act(deed.clone()));
+        actions.iter().for_each(|entry| sim.act(entry.clone()));
         sim.seek(Instant::from_millis(25_000));
         let mut page = Page::new(Settings::default(), 1).unwrap();
         page.show(sim);
         page
     }
 
-    /// What the card of this question says, and what would change it.
+    /// The id of the card that answers the question, and the change that would alter the answer.
     fn ask(page: &mut Page, host: HostIdx) -> (&'static str, Option<Change>) {
         page.update(Msg::Asked(host, Why::NotElected));
         while page.run.turning.looks() {
@@ -129,16 +129,16 @@ mod tests {
         }
         let answer = page.answer(host, Why::NotElected).unwrap();
         let (_, reason, _) = answer.decided(page.now()).unwrap();
-        (reason.card().id, page.run.turning.found().map(|turned| turned.change.clone()))
+        (reason.card().id, page.run.turning.found().map(|found| found.change.clone()))
     }
 
-    /// Two replicas of different masters ask for votes at the same moment. Whoever asks why the other
-    /// one has not taken over hears where the votes went, not that somebody should die.
+    /// Two replicas of different masters request votes at the same moment. The loser's answer says
+    /// where the votes went, not that its master has to fail.
     #[test]
     fn a_replica_that_lost_says_who_did_not_vote_for_it() {
         let force = || command("CLUSTER FAILOVER FORCE");
-        let deeds = [3, 4].map(|host| Action::Command(HostIdx(host), force()));
-        let mut page = after(1, &deeds);
+        let actions = [3, 4].map(|host| Action::Command(HostIdx(host), force()));
+        let mut page = after(1, &actions);
         let is_master = |host: &HostIdx| {
             page.run.sim.world().snapshot(*host).unwrap().myself().master.is_none()
         };
@@ -146,8 +146,8 @@ mod tests {
         assert_eq!((won.len(), lost.len()), (1, 1));
         let (answer, change) = ask(&mut page, lost[0]);
         assert_eq!(answer, "vote.refused.already-voted");
-        let Some(Change::Without(deed)) = change else { panic!("{change:?}") };
-        assert_eq!(deed.action, Action::Command(won[0], force()));
+        let Some(Change::Without(entry)) = change else { panic!("{change:?}") };
+        assert_eq!(entry.action, Action::Command(won[0], force()));
     }
 
     /// Of two replicas of one master only one takes over; the other one names it.
@@ -161,13 +161,13 @@ mod tests {
         assert_eq!(ask(&mut page, slower.unwrap()), ("election.won", None));
     }
 
-    /// While its master works, a replica takes over by changing places with it.
+    /// While its master is healthy, a replica takes over by a manual failover.
     #[test]
-    fn nobody_has_to_die_for_a_replica_to_take_over() {
+    fn a_manual_failover_is_suggested_while_the_master_is_healthy() {
         let mut page = after(1, &[]);
         let (answer, change) = ask(&mut page, HostIdx(5));
         assert_eq!(answer, "election.waits.master-not-fail");
-        let Some(Change::Also(deed)) = change else { panic!("{change:?}") };
-        assert_eq!(deed.action, Action::Command(HostIdx(5), command("CLUSTER FAILOVER")));
+        let Some(Change::Also(entry)) = change else { panic!("{change:?}") };
+        assert_eq!(entry.action, Action::Command(HostIdx(5), command("CLUSTER FAILOVER")));
     }
 }

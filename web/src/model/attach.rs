@@ -1,7 +1,7 @@
-//! A living cluster on the stage: where its pictures come from, and how old they are.
+//! The screen that shows a live cluster.
 //!
-//! `slotscope attach` looks at the cluster and is asked for what it sees, again and again. When it does not
-//! answer, the last picture stays, is not taken for the present, and the page goes on asking.
+//! The page polls `slotscope attach`, which watches the cluster. If there is no answer, the last
+//! state stays on the screen, marked as stale, and polling continues.
 
 use slotscope_core::sim::{Plan, pasted};
 
@@ -15,62 +15,64 @@ use crate::{
     },
 };
 
-/// The next picture is due after half a second. One that is so late is not on its way.
-const LATE_MS: f64 = 3000.0;
-/// Until whoever looked at the cluster is asked again.
-const AGAIN_MS: u32 = 1000;
-/// The same where nobody ever did: whoever begins to opens a page of their own.
-const SELDOM_MS: u32 = 10_000;
-/// Ages are told in tenths of a second, and nobody reads faster than this.
+/// A report is due every half second. After this long, the connection counts as lost.
+const TIMEOUT_MS: f64 = 3000.0;
+/// The retry delay after a lost connection.
+const RETRY_MS: u32 = 1000;
+/// The retry delay if there never was a connection. A new `slotscope attach` opens its own page
+/// anyway.
+const SLOW_RETRY_MS: u32 = 10_000;
+/// How often the displayed ages are updated.
 const TICK_MS: f64 = 250.0;
 
-/// Whether somebody looks at the cluster for this page.
+/// The state of the connection to `slotscope attach`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum AttachState {
-    /// It is being asked.
+    /// The first request has no answer yet.
     #[default]
     Asked,
-    /// Nobody does.
+    /// There has never been an answer.
     Absent,
-    /// Somebody does.
+    /// Reports are arriving.
     Here,
-    /// Somebody did.
+    /// Reports have stopped.
     Lost,
 }
 
-/// A living cluster, if there is one.
+/// The state of the screen.
 #[derive(Clone, Debug, Default)]
 pub struct Attached {
-    /// What it said last.
+    /// The latest report.
     pub living: LiveCluster,
-    /// Whether it says more.
+    /// The state of the connection.
     pub bridge: AttachState,
-    /// Screen time now, and when the last picture came.
+    /// The screen time of the current frame.
     clock_ms: f64,
-    came_ms: f64,
-    /// A question is on its way.
-    listens: bool,
+    /// The screen time at which the latest report arrived.
+    received_at_ms: f64,
+    /// Whether a request is pending.
+    is_polling: bool,
 }
 
 impl Attached {
-    /// Begins to ask.
+    /// Starts polling, unless it has started already.
     pub(super) fn listen(&mut self) -> Vec<Cmd> {
-        if core::mem::replace(&mut self.listens, true) {
+        if core::mem::replace(&mut self.is_polling, true) {
             return Vec::new();
         }
         vec![Cmd::Listen { since: 0, after_ms: 0 }]
     }
 
-    /// Lets screen time pass. True when what stands on the page has become older.
-    pub(super) fn pass(&mut self, screen_ms: f64, since_look_ms: f64) -> bool {
+    /// Advances the screen time. Returns true if the displayed ages need an update.
+    pub(super) fn pass(&mut self, screen_ms: f64, since_refresh_ms: f64) -> bool {
         self.clock_ms = screen_ms;
-        if self.bridge == AttachState::Here && screen_ms - self.came_ms > LATE_MS {
+        if self.bridge == AttachState::Here && screen_ms - self.received_at_ms > TIMEOUT_MS {
             self.bridge = AttachState::Lost;
         }
-        since_look_ms > TICK_MS && matches!(self.bridge, AttachState::Here | AttachState::Lost)
+        since_refresh_ms > TICK_MS && matches!(self.bridge, AttachState::Here | AttachState::Lost)
     }
 
-    /// How old something is that was said at this time.
+    /// The current age of a timestamp in the report.
     #[must_use]
     pub fn age_ms(&self, at_ms: u64) -> u64 {
         #[expect(
@@ -78,48 +80,48 @@ impl Attached {
             clippy::cast_sign_loss,
             reason = "a time, and not a long one"
         )]
-        let since = (self.clock_ms - self.came_ms).max(0.0) as u64;
+        let since = (self.clock_ms - self.received_at_ms).max(0.0) as u64;
         self.living.report.now_ms.saturating_sub(at_ms) + since
     }
 }
 
 impl Page {
-    /// The newest state arrived, or nobody has it.
+    /// Handles the result of a poll, and schedules the next one.
     pub(super) fn heard(&mut self, report: Option<Report>) -> Vec<Cmd> {
         if self.route != Route::Attach {
-            self.attached.listens = false;
+            self.attached.is_polling = false;
             return Vec::new();
         }
         let attached = &mut self.attached;
         let after_ms = if let Some(report) = report {
-            attached.came_ms = attached.clock_ms;
+            attached.received_at_ms = attached.clock_ms;
             attached.bridge = AttachState::Here;
             self.run.picture = attached.living.take(report);
-            self.draw_living();
+            self.build_live_scene();
             0
         } else {
-            let was_here = matches!(attached.bridge, AttachState::Here | AttachState::Lost);
-            attached.bridge = if was_here { AttachState::Lost } else { AttachState::Absent };
-            if was_here { AGAIN_MS } else { SELDOM_MS }
+            let was_connected = matches!(attached.bridge, AttachState::Here | AttachState::Lost);
+            attached.bridge = if was_connected { AttachState::Lost } else { AttachState::Absent };
+            if was_connected { RETRY_MS } else { SLOW_RETRY_MS }
         };
         vec![Cmd::Listen { since: self.attached.living.report.turn, after_ms }]
     }
 
-    /// The picture that came last.
+    /// Draws the latest report again.
     pub(super) fn look_at_living(&mut self) {
         let report = core::mem::take(&mut self.attached.living.report);
         self.run.picture = self.attached.living.take(report);
-        self.draw_living();
+        self.build_live_scene();
     }
 
-    fn draw_living(&mut self) {
+    fn build_live_scene(&mut self) {
         let frame = self.settings.frame(true);
         self.run.scene = scene::build(&self.run.picture, &History::default(), self.run.eyes, frame);
         self.run.scene.believe(&self.run.picture);
         self.run.details = Details::default();
     }
 
-    /// The lab gets the same cluster, and the living one is left alone.
+    /// Opens a simulated copy of the live cluster in the Lab.
     pub(super) fn copy_living(&mut self) -> Vec<Cmd> {
         self.attached.living.newest().clone_into(&mut self.pasted);
         match pasted(&self.pasted) {

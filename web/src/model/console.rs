@@ -1,7 +1,7 @@
-//! What is typed to the nodes, as into `redis-cli`, and what its answer leads to.
+//! The Lab's console, which behaves like `redis-cli`.
 //!
-//! What was said and answered is not kept here: it stands in the run's history, so that going back
-//! in time takes it back as well.
+//! Commands and replies are kept in the run's history rather than here, so that seeking back
+//! removes them too.
 
 use slotscope_core::{
     server::{command, resp::Parser},
@@ -15,12 +15,12 @@ use crate::{
     source::picture::Picture,
 };
 
-/// A redirection leads on so many times at most, as in `redis-cli`.
+/// The maximum number of redirections to follow, as in `redis-cli`.
 const REDIRECTIONS_MAX: usize = 5;
-/// Lines that the up arrow brings back.
-const REMEMBERED: usize = 100;
+/// The maximum number of lines in the history.
+const HISTORY_MAX: usize = 100;
 
-/// The line that is being typed.
+/// The state of the console.
 #[derive(Clone, Debug, Default)]
 pub struct Console {
     /// The line.
@@ -29,9 +29,9 @@ pub struct Console {
     pub follows: bool,
     /// Why the last line could not be sent.
     pub trouble: Option<ConsoleError>,
-    /// What the word that is being typed may become.
+    /// The possible completions of the last word.
     pub offers: Vec<String>,
-    typed: Vec<String>,
+    history: Vec<String>,
     /// How many lines back the up arrow has gone.
     back: usize,
 }
@@ -43,49 +43,49 @@ pub enum ConsoleError {
     Quotes,
     /// No machine listens at that port.
     NoSuchPort,
-    /// Somebody's own cluster has no server at that host and port.
+    /// The pasted cluster has no server at that host and port.
     NoSuchAddress,
     /// A server runs there already.
     PortTaken,
 }
 
-/// Where the first key of the typed line belongs, step by step.
+/// The steps from the first key of the line to its slot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KeyLocation {
-    /// What stands before the hashed part, the hashed part, and what stands behind it.
+    /// The key in three parts: before the hashed part, the hashed part, and after it.
     pub key: [String; 3],
     /// Its CRC16.
     pub crc: u16,
-    /// That modulo 16384.
+    /// The CRC16 modulo 16384.
     pub slot: Slot,
 }
 
-/// A line as `redis-cli` would take it.
+/// A parsed line.
 #[derive(Debug, PartialEq, Eq)]
 struct Line {
-    /// `-h`, where it names a machine of somebody's own cluster.
+    /// `-h`, which can name a machine of a pasted cluster.
     host: Option<String>,
     port: Option<u16>,
     follows: Option<bool>,
-    /// `--cluster`: the words are for the cluster manager.
-    manages: bool,
-    /// `redis-server`: the port at which one shall start.
-    starts: Option<u16>,
+    /// `--cluster`: the arguments are for the cluster manager.
+    is_manager: bool,
+    /// `redis-server`: the port of the server to start.
+    server_port: Option<u16>,
     words: Vec<String>,
 }
 
 impl Console {
-    /// Where the line's first key belongs, once the command is known to have one.
+    /// The slot of the line's first key, if the command has a key.
     #[must_use]
     pub fn needle(&self) -> Option<KeyLocation> {
-        let line = read(&self.line).ok()?;
+        let line = parse_line(&self.line).ok()?;
         let words: Vec<&[u8]> = line.words.iter().map(String::as_bytes).collect();
         let key = line.words.get(command::first_key(&words)?)?.as_bytes();
         if key.is_empty() {
             return None;
         }
         let hashed = hashed_part(key);
-        // The hashed part is a piece of the key: everything but a tag is the key itself.
+        // Without a hash tag, the whole key is hashed.
         let from = if hashed.len() == key.len() {
             0
         } else {
@@ -102,36 +102,36 @@ impl Console {
     }
 }
 
-/// What the same program is called elsewhere.
+/// The names of the client in Redis and its forks.
 const CLIENTS: [&str; 3] = ["redis-cli", "valkey-cli", "keydb-cli"];
 const SERVERS: [&str; 3] = ["redis-server", "valkey-server", "keydb-server"];
 
-/// `$(redis-cli -p 7001 CLUSTER MYID)` as a shell would fill it in: the name of the node at that port. The
-/// cluster manager of this page takes the port itself.
-fn filled_in(line: &str, picture: &Picture) -> String {
+/// Substitutes `$(redis-cli -p 7001 CLUSTER MYID)` with a reference to that node, or with its port
+/// for the cluster manager.
+fn substitute_node_ids(line: &str, picture: &Picture) -> String {
     let Some((before, (inner, after))) =
         line.split_once("$(").and_then(|(before, rest)| Some((before, rest.split_once(')')?)))
     else {
         return line.into();
     };
-    let asked = read(inner).ok();
-    let asks_name = |line: &Line| {
+    let subcommand = parse_line(inner).ok();
+    let is_myid = |line: &Line| {
         let words: Vec<String> = line.words.iter().map(|word| word.to_ascii_uppercase()).collect();
         words == ["CLUSTER", "MYID"]
     };
-    let port = asked.filter(asks_name).and_then(|line| line.port);
+    let port = subcommand.filter(is_myid).and_then(|line| line.port);
     let Some((port, at)) = port.and_then(|port| Some((port, picture.by_port(port)?))) else {
         return line.into();
     };
     let name = if line.contains("--cluster") { port.to_string() } else { format!("@{at}") };
-    filled_in(&format!("{before}{name}{after}"), picture)
+    substitute_node_ids(&format!("{before}{name}{after}"), picture)
 }
 
-/// Splits a line into words, with `redis-cli` and its options taken off its front.
-fn read(line: &str) -> Result<Line, ConsoleError> {
+/// Parses a line, with or without a leading `redis-cli` and its options.
+fn parse_line(line: &str) -> Result<Line, ConsoleError> {
     let mut parser = Parser::default();
-    let ended = format!("{}\r\n", line.trim());
-    let mut words = match parser.next(ended.as_bytes()) {
+    let terminated = format!("{}\r\n", line.trim());
+    let mut words = match parser.next(terminated.as_bytes()) {
         Ok(Some(request)) => {
             let args = request.args();
             args.iter().map(|word| String::from_utf8_lossy(word).into_owned()).collect()
@@ -139,12 +139,12 @@ fn read(line: &str) -> Result<Line, ConsoleError> {
         Ok(None) => Vec::new(),
         Err(_) => return Err(ConsoleError::Quotes),
     };
-    let mut read = Line {
+    let mut parsed = Line {
         host: None,
         port: None,
         follows: None,
-        manages: false,
-        starts: None,
+        is_manager: false,
+        server_port: None,
         words: Vec::new(),
     };
     let is_one_of =
@@ -154,28 +154,28 @@ fn read(line: &str) -> Result<Line, ConsoleError> {
         // `--port 7006`, or the name or folder of its file: `7006.conf`, `./7006/redis.conf`.
         let numbers = words.iter().flat_map(|word| word.split(|c: char| !c.is_ascii_digit()));
         let port = numbers.filter_map(|part| part.parse().ok()).find(|port| *port > 1023);
-        read.starts = Some(port.ok_or(ConsoleError::NoSuchPort)?);
-        return Ok(read);
+        parsed.server_port = Some(port.ok_or(ConsoleError::NoSuchPort)?);
+        return Ok(parsed);
     }
-    // `--cluster fix` is for the same program, whether it is named or not.
+    // `--cluster fix` also works without `redis-cli`.
     if is_client || is_one_of(&["--cluster"]) {
         let mut used = usize::from(is_client);
         // Without -c the real program does not follow redirections.
-        read.follows = Some(false);
+        parsed.follows = Some(false);
         while let Some(option) = words.get(used) {
             match option.as_str() {
-                "-c" => read.follows = Some(true),
+                "-c" => parsed.follows = Some(true),
                 "-h" => {
                     used += 1;
-                    read.host = words.get(used).cloned();
+                    parsed.host = words.get(used).cloned();
                 }
                 "-p" => {
                     used += 1;
                     let port = words.get(used).and_then(|port| port.parse().ok());
-                    read.port = Some(port.ok_or(ConsoleError::NoSuchPort)?);
+                    parsed.port = Some(port.ok_or(ConsoleError::NoSuchPort)?);
                 }
                 "--cluster" => {
-                    read.manages = true;
+                    parsed.is_manager = true;
                     used += 1;
                     break;
                 }
@@ -185,12 +185,12 @@ fn read(line: &str) -> Result<Line, ConsoleError> {
         }
         words.drain(..used.min(words.len()));
     }
-    read.words = words;
-    Ok(read)
+    parsed.words = words;
+    Ok(parsed)
 }
 
 impl Page {
-    /// The node that is talked to: the selected one, else the first that runs.
+    /// The node that gets commands: the selected one, or else the first one that is running.
     #[must_use]
     pub fn console_node(&self) -> Option<HostIdx> {
         let running = || self.run.picture.each().find(|host| self.run.picture.is_up(*host));
@@ -235,16 +235,16 @@ impl Page {
             ConsoleMsg::Earlier => console.recall(console.back + 1),
             ConsoleMsg::Later => console.recall(console.back.saturating_sub(1)),
             ConsoleMsg::FollowFlipped => console.follows ^= true,
-            ConsoleMsg::Entered => self.entered(),
+            ConsoleMsg::Entered => self.submit_console_line(),
             ConsoleMsg::Ready(line) => {
                 console.line = line;
-                self.entered();
+                self.submit_console_line();
             }
         }
         Vec::new()
     }
 
-    fn entered(&mut self) {
+    fn submit_console_line(&mut self) {
         let line = core::mem::take(&mut self.console.line);
         self.console.offers.clear();
         if self.run.picture.terminal == Terminal::Asks {
@@ -256,21 +256,21 @@ impl Page {
             return;
         }
         self.tab = Tab::Console;
-        self.console.remember(line.trim());
-        match read(&filled_in(&line, &self.run.picture)) {
+        self.console.push_history(line.trim());
+        match parse_line(&substitute_node_ids(&line, &self.run.picture)) {
             Err(trouble) => {
                 self.console.trouble = Some(trouble);
                 self.console.line = line;
             }
-            Ok(read) => {
+            Ok(parse_line) => {
                 self.console.trouble = None;
-                self.say(&read);
+                self.run_console_line(&parse_line);
             }
         }
     }
 
-    fn say(&mut self, line: &Line) {
-        if let Some(port) = line.starts {
+    fn run_console_line(&mut self, line: &Line) {
+        if let Some(port) = line.server_port {
             match self.run.picture.by_port(port) {
                 Some(host) if self.run.picture.is_up(host) => {
                     self.console.trouble = Some(ConsoleError::PortTaken);
@@ -281,14 +281,14 @@ impl Page {
             return;
         }
         let addresses = Addresses::of(self);
-        if line.manages {
+        if line.is_manager {
             let mut words = line.words.clone();
             for word in &mut words {
                 if let Some(server) = addresses.server_at(word) {
                     *word = address(self.run.picture.port(server));
                 }
             }
-            // Which cluster is meant goes without saying here.
+            // There is only one cluster, so its address is optional.
             if words.len() == 1
                 && words[0] != "help"
                 && let Some(host) = self.console_node()
@@ -296,7 +296,7 @@ impl Page {
                 words.push(address(self.run.picture.port(host)));
             }
             self.act(Action::Manage(words));
-            // Its work takes time, and the person at the keyboard waits for it.
+            // The manager needs simulated time to pass.
             self.play.playing = true;
             return;
         }
@@ -322,18 +322,19 @@ impl Page {
         for _ in 0..=REDIRECTIONS_MAX {
             let before = self.run.sim.world().next_seq();
             self.act(Action::Command(to, line.words.clone()));
-            let leads = self.answer_since(before).and_then(|answer| redirected(&answer));
-            let Some((asks, port)) = leads.filter(|_| self.console.follows) else { return };
+            let redirection = self.answer_since(before).and_then(|answer| redirected(&answer));
+            let Some((is_ask, port)) = redirection.filter(|_| self.console.follows) else { return };
             let Some(next) = self.run.picture.by_port(port) else { return };
             to = next;
             self.run.selected = Some(to);
-            if asks {
+            if is_ask {
                 self.act(Action::Command(to, vec!["ASKING".into()]));
             }
         }
     }
 
-    /// The answer that came at once; some wait for the disk, or for ever.
+    /// The reply since record `seq`, if there is one yet. Some replies wait for the disk, or never
+    /// come.
     fn answer_since(&self, seq: u64) -> Option<String> {
         let items = self.run.sim.history().items();
         items[items.partition_point(|record| record.seq < seq)..].iter().rev().find_map(|record| {
@@ -345,7 +346,7 @@ impl Page {
     }
 }
 
-/// Options of the cluster manager that are typed most.
+/// The most common options of the cluster manager.
 const OPTIONS: [&str; 12] = [
     "--cluster-replicas",
     "--cluster-yes",
@@ -360,8 +361,8 @@ const OPTIONS: [&str; 12] = [
     "--cluster-threshold",
     "--cluster-fix-with-unreachable-masters",
 ];
-/// Its subcommands.
-const JOBS: [&str; 10] = [
+/// The subcommands of the cluster manager.
+const SUBCOMMANDS: [&str; 10] = [
     "create",
     "check",
     "info",
@@ -373,10 +374,11 @@ const JOBS: [&str; 10] = [
     "call",
     "help",
 ];
-/// Offers shown at a time.
-const OFFERS_MAX: usize = 8;
+/// The maximum number of completions to show.
+const COMPLETIONS_MAX: usize = 8;
 
-/// Completes the last word of a line as far as there is no choice; what it may become, if there is.
+/// Completes the last word as far as it is unambiguous. Returns the new line and the remaining
+/// candidates.
 ///
 /// After `CLUSTER REPLICATE` and the like a port becomes the ID of the node at it.
 fn complete(line: &str, picture: &Picture) -> (String, Vec<String>) {
@@ -408,7 +410,7 @@ fn complete(line: &str, picture: &Picture) -> (String, Vec<String>) {
     let offers: Vec<String> = if start.starts_with("--") {
         OPTIONS.iter().copied().chain(["--cluster"]).filter(begins).map(Into::into).collect()
     } else if words.last() == Some(&"--cluster") {
-        JOBS.iter().copied().filter(begins).map(Into::into).collect()
+        SUBCOMMANDS.iter().copied().filter(begins).map(Into::into).collect()
     } else if is_id || words.last() == Some(&"-p") {
         ports().filter(|port| port.starts_with(start)).collect()
     } else if is_cli && words.contains(&"--cluster") {
@@ -440,19 +442,19 @@ fn complete(line: &str, picture: &Picture) -> (String, Vec<String>) {
             });
             let longer = shared.len() > start.len();
             let line = if longer { put(&shared) } else { line.into() };
-            (line, offers.into_iter().take(OFFERS_MAX).collect())
+            (line, offers.into_iter().take(COMPLETIONS_MAX).collect())
         }
     }
 }
 
 impl Console {
-    fn remember(&mut self, line: &str) {
+    fn push_history(&mut self, line: &str) {
         self.back = 0;
-        if self.typed.last().is_none_or(|last| last != line) {
-            self.typed.push(line.to_owned());
+        if self.history.last().is_none_or(|last| last != line) {
+            self.history.push(line.to_owned());
         }
-        if self.typed.len() > REMEMBERED {
-            self.typed.remove(0);
+        if self.history.len() > HISTORY_MAX {
+            self.history.remove(0);
         }
     }
 
@@ -461,7 +463,7 @@ impl Console {
             self.line.clear();
             self.back = 0;
         } else if let Some(line) =
-            self.typed.len().checked_sub(back).and_then(|at| self.typed.get(at))
+            self.history.len().checked_sub(back).and_then(|at| self.history.get(at))
         {
             self.line.clone_from(line);
             self.back = back;
@@ -475,35 +477,35 @@ mod tests {
 
     #[test]
     fn lines_are_read_as_redis_cli_reads_them() {
-        let words = |line: &str| read(line).map(|line| line.words);
+        let words = |line: &str| parse_line(line).map(|line| line.words);
         assert_eq!(words("SET a 'b c'"), Ok(vec!["SET".into(), "a".into(), "b c".into()]));
         assert_eq!(words("  "), Ok(vec![]));
         assert_eq!(words("SET a \"b"), Err(ConsoleError::Quotes));
-        let all = read("redis-cli -c -h 127.0.0.1 -p 7001 GET a").unwrap();
+        let all = parse_line("redis-cli -c -h 127.0.0.1 -p 7001 GET a").unwrap();
         assert_eq!((all.port, all.follows), (Some(7001), Some(true)));
         assert_eq!(all.words, ["GET", "a"]);
-        let managed = read("redis-cli --cluster check 127.0.0.1:7000").unwrap();
-        assert!(managed.manages && managed.words == ["check", "127.0.0.1:7000"]);
-        let short = read("--cluster fix").unwrap();
-        assert!(short.manages && short.words == ["fix"]);
+        let managed = parse_line("redis-cli --cluster check 127.0.0.1:7000").unwrap();
+        assert!(managed.is_manager && managed.words == ["check", "127.0.0.1:7000"]);
+        let short = parse_line("--cluster fix").unwrap();
+        assert!(short.is_manager && short.words == ["fix"]);
         assert_eq!(words("redis-cli -p"), Err(ConsoleError::NoSuchPort));
     }
 
-    /// Lines that lessons, tutorials and people's own notes print.
+    /// Lines as they appear in lessons, tutorials and runbooks.
     #[test]
-    fn lines_of_other_books_are_understood() {
+    fn lines_from_other_tutorials_are_understood() {
         let picture = Page::new(crate::model::Settings::default(), 1).unwrap().run.picture;
-        let starts = |line: &str| read(line).unwrap().starts;
-        assert_eq!(starts("redis-server 7001.conf"), Some(7001));
-        assert_eq!(starts("valkey-server ./7002/valkey.conf --port 7002"), Some(7002));
-        let other = read("valkey-cli -p 7001 GET a").unwrap();
+        let server_port = |line: &str| parse_line(line).unwrap().server_port;
+        assert_eq!(server_port("redis-server 7001.conf"), Some(7001));
+        assert_eq!(server_port("valkey-server ./7002/valkey.conf --port 7002"), Some(7002));
+        let other = parse_line("valkey-cli -p 7001 GET a").unwrap();
         assert_eq!((other.port, other.words), (Some(7001), vec!["GET".into(), "a".into()]));
         let line = "redis-cli -p 7003 CLUSTER REPLICATE $(redis-cli -p 7001 cluster myid)";
-        assert_eq!(filled_in(line, &picture), "redis-cli -p 7003 CLUSTER REPLICATE @n1");
+        assert_eq!(substitute_node_ids(line, &picture), "redis-cli -p 7003 CLUSTER REPLICATE @n1");
         let line = "--cluster del-node 127.0.0.1:7000 $(valkey-cli -p 7005 CLUSTER MYID)";
-        assert_eq!(filled_in(line, &picture), "--cluster del-node 127.0.0.1:7000 7005");
+        assert_eq!(substitute_node_ids(line, &picture), "--cluster del-node 127.0.0.1:7000 7005");
         for other in ["SET a $(date)", "SET a $(redis-cli -p 9 CLUSTER MYID)", "SET a '$('"] {
-            assert_eq!(filled_in(other, &picture), other);
+            assert_eq!(substitute_node_ids(other, &picture), other);
         }
     }
 
@@ -526,7 +528,7 @@ mod tests {
     }
 
     #[test]
-    fn a_needle_shows_the_way_from_key_to_slot() {
+    fn the_key_location_shows_tag_checksum_and_slot() {
         let needle = |line: &str| Console { line: line.into(), ..Console::default() }.needle();
         let foo = needle("get foo").unwrap();
         assert_eq!((foo.crc, foo.slot.get()), (0xAF96, 12182));

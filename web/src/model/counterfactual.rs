@@ -8,34 +8,34 @@ use slotscope_core::{
 
 use super::{Page, Tab, WhyQuestion};
 
-/// Events between two looks at the clock.
-const SLICE: u32 = 256;
+/// How many events are simulated between two checks of the frame budget.
+const EVENTS_PER_STEP: u32 = 256;
 
 /// The search for the card that is open.
 #[derive(Clone, Debug, Default)]
 pub struct CounterfactualSearch {
-    /// About what, and in which future.
+    /// The branch and the question that the search is for.
     asked: Option<(u32, WhyQuestion)>,
-    /// When a question was answered: the answer may change.
+    /// The time at which the question was answered. The answer may differ at another time.
     at: Instant,
     search: Option<Search>,
 }
 
 impl CounterfactualSearch {
-    /// Whether it is still being looked for.
+    /// Whether the search is still running.
     #[must_use]
     pub fn looks(&self) -> bool {
         self.search.as_ref().is_some_and(|search| !search.is_over())
     }
 
-    /// What was found.
+    /// The result.
     #[must_use]
     pub fn found(&self) -> Option<&Counterfactual> {
         self.search.as_ref()?.found()
     }
 
-    /// Whether it is about this decision. The answer to a question changes while time goes on, and the
-    /// search does not begin anew each time.
+    /// Whether the search is about this decision. During playback the answer to a question can
+    /// change without restarting the search.
     #[must_use]
     pub fn is_about(&self, card: &Card) -> bool {
         self.search.as_ref().is_some_and(|search| {
@@ -44,20 +44,20 @@ impl CounterfactualSearch {
         })
     }
 
-    /// Looks on as long as there is time; true when the search has just ended.
+    /// Continues within the frame budget. Returns true if the search has just finished.
     pub(super) fn look_on(&mut self, mut has_time: impl FnMut() -> bool) -> bool {
         let Some(search) = self.search.as_mut().filter(|search| !search.is_over()) else {
             return false;
         };
         while has_time() && !search.is_over() {
-            search.go_on(SLICE);
+            search.go_on(EVENTS_PER_STEP);
         }
         search.is_over()
     }
 }
 
 impl Page {
-    /// A card that was just opened is wondered about; a question again at another moment.
+    /// Starts a search if another card was opened, or if a question is now asked at another time.
     pub(super) fn start_counterfactual(&mut self) {
         let card = self.run.asked.filter(|_| self.tab == Tab::Why);
         let asked = card.map(|card| (self.run.branches.here.id, card));
@@ -107,9 +107,9 @@ mod tests {
     use super::*;
     use crate::model::{Msg, Settings};
 
-    /// The run that turns a decision is opened, and its own card is no longer about what turned.
+    /// Opening the counterfactual run shows the card of its own decision, without the old result.
     #[test]
-    fn a_decision_is_turned_in_another_future() {
+    fn a_counterfactual_opens_in_a_new_branch() {
         let mut page = Page::new(Settings::default(), 42).unwrap();
         page.update(Msg::Went("#/lab".into()));
         page.stop_at(Instant::from_millis(6000));
@@ -117,17 +117,17 @@ mod tests {
         while page.run.turning.looks() {
             page.frame(0.0, 0.0, 0.0, || true);
         }
-        let turned = page.run.turning.found().unwrap().clone();
-        let hand_over = ["CLUSTER", "FAILOVER"].map(String::from).to_vec();
-        assert!(matches!(&turned.change, Change::Also(entry)
-            if entry.action == Action::Command(HostIdx(5), hand_over)));
+        let counterfactual = page.run.turning.found().unwrap().clone();
+        let failover = ["CLUSTER", "FAILOVER"].map(String::from).to_vec();
+        assert!(matches!(&counterfactual.change, Change::Also(entry)
+            if entry.action == Action::Command(HostIdx(5), failover)));
         page.update(Msg::Turned);
         assert_eq!(
             (page.run.sim.now(), page.run.asked),
-            (turned.at, Some(WhyQuestion::Record(turned.seq)))
+            (counterfactual.at, Some(WhyQuestion::Record(counterfactual.seq)))
         );
         assert!(page.run.turning.found().is_none() && !page.run.turning.looks());
-        // The question stands open where it was asked.
+        // The original branch still has its question open.
         let first = page.run.branches.others[0].origin.id;
         page.update(Msg::BranchChosen(first));
         assert_eq!(page.run.asked, Some(WhyQuestion::Question(HostIdx(5), Why::NotElected)));

@@ -1,4 +1,4 @@
-//! What can be taken out of the page: a picture, a diagram, logs.
+//! Exports of a run: a picture, a sequence diagram, and logs.
 
 use slotscope_core::time::Instant;
 
@@ -9,43 +9,49 @@ use crate::{
     source::{logs, zip},
 };
 
-/// A file that the page makes when it is asked for.
+/// A file that the page can create.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Export {
     /// The stage as it is.
     Picture,
-    /// Who told whom what.
+    /// A sequence diagram of the bus messages.
     Diagram,
-    /// What the servers logged.
+    /// The logs of the servers.
     Logs,
 }
 
 impl Page {
-    /// What a diagram shows: the part of the run that was chosen on the line of time, else the last
-    /// failover, else all.
+    /// The time span of the diagram: the zoomed part of the timeline, or else the last failover, or
+    /// else the whole run.
     #[must_use]
     pub fn drawn_span(&self) -> (Instant, Instant) {
         let now = self.run.picture.now;
         let (from, to) = self.play.window(now, self.run.sim.end());
-        let seen = (Instant::from_millis(from), Instant::from_millis(to).min(now));
-        let is_chosen = self.play.zoom_s != 0;
-        let failover = diagram::last_failover(self.run.sim.history(), now).filter(|_| !is_chosen);
-        failover.unwrap_or(seen)
+        let visible = (Instant::from_millis(from), Instant::from_millis(to).min(now));
+        let is_zoomed = self.play.zoom_s != 0;
+        let failover = diagram::last_failover(self.run.sim.history(), now).filter(|_| !is_zoomed);
+        failover.unwrap_or(visible)
     }
 
-    /// That part as a sheet of paper.
+    /// The sequence diagram, as SVG.
     #[must_use]
-    pub fn diagram(&self, words: &Messages) -> String {
+    pub fn diagram(&self, messages: &Messages) -> String {
         let span = self.drawn_span();
-        // What the servers were when it began is known there and not here.
-        let mut then = self.run.sim.clone();
-        then.seek(span.0);
+        // The diagram needs the roles that the servers had at its start.
+        let mut at_start = self.run.sim.clone();
+        at_start.seek(span.0);
         let hosts: Vec<_> = self.run.picture.each().collect();
-        let tale = SequenceDiagram::of(self.run.sim.history(), span, &hosts);
-        diagram::draw(self.run.sim.history(), tale, &then.picture(), &self.run.picture, words)
+        let sequence = SequenceDiagram::of(self.run.sim.history(), span, &hosts);
+        diagram::draw(
+            self.run.sim.history(),
+            sequence,
+            &at_start.picture(),
+            &self.run.picture,
+            messages,
+        )
     }
 
-    /// The logs of all servers so far, as one file.
+    /// The logs of all servers so far, as a ZIP archive.
     #[must_use]
     pub fn logs(&self) -> Vec<u8> {
         let logs = logs::files(self.run.sim.history(), &self.run.picture).into_iter();

@@ -9,60 +9,60 @@ use slotscope_core::{
 use super::{Page, Tab, WhyQuestion};
 use crate::source::ledger::{self, WriteState};
 
-/// Events between two looks at the clock.
-const SLICE: u32 = 256;
+/// How many events are simulated between two checks of the frame budget.
+const EVENTS_PER_STEP: u32 = 256;
 
-/// The futures for the card that is open.
+/// The forecasts for the open card.
 #[derive(Clone, Debug, Default)]
 pub struct Forecast {
-    /// About what, and in which future.
+    /// The branch and the question that the forecasts are for.
     asked: Option<(u32, WhyQuestion)>,
-    /// Nobody does anything any more.
+    /// The forecast if nobody intervenes.
     pub alone: Option<Forecaster>,
-    /// All that is broken is repaired at once.
+    /// The forecast if every fault is repaired immediately.
     pub helped: Option<Forecaster>,
 }
 
 impl Forecast {
-    /// Whether some are still played.
+    /// Whether a forecast is still running.
     #[must_use]
     pub fn looks(&self) -> bool {
-        self.alone.iter().chain(&self.helped).any(|outlook| !outlook.is_over())
+        self.alone.iter().chain(&self.helped).any(|forecaster| !forecaster.is_over())
     }
 
-    /// Plays on as long as there is time; true when that has just ended.
+    /// Continues within the frame budget. Returns true if a forecast has just finished.
     pub(super) fn look_on(&mut self, mut has_time: impl FnMut() -> bool) -> bool {
         let mut ahead = self.alone.iter_mut().chain(&mut self.helped);
-        let Some(outlook) = ahead.find(|outlook| !outlook.is_over()) else { return false };
-        while has_time() && !outlook.is_over() {
-            outlook.go_on(SLICE);
+        let Some(forecaster) = ahead.find(|forecaster| !forecaster.is_over()) else { return false };
+        while has_time() && !forecaster.is_over() {
+            forecaster.go_on(EVENTS_PER_STEP);
         }
-        outlook.is_over()
+        forecaster.is_over()
     }
 }
 
 impl Page {
-    /// A card about something that ended badly was just opened.
+    /// Starts the forecasts if a card about a bad outcome was opened.
     pub(super) fn start_counterfactual_when(&mut self) {
         let card = self.run.asked.filter(|_| self.tab == Tab::Why);
         let asked = card.map(|card| (self.run.branches.here.id, card));
-        // A write that was being saved may be lost by now.
+        // A write that was safe when the card opened may be lost by now.
         let may_change =
             self.run.forecast.alone.is_none() && matches!(card, Some(WhyQuestion::Loss(..)));
         if asked == self.run.forecast.asked && !may_change {
             return;
         }
-        let stake = card.and_then(|card| self.at_stake(card));
-        let look = |helped: bool| {
-            let (stake, between) = stake.clone()?;
-            let asks = !helped || matches!(stake, ForecastTarget::Write(..));
-            asks.then(|| Forecaster::new(self.run.sim.world(), stake, between, helped))
+        let target = card.and_then(|card| self.forecast_target(card));
+        let start = |helped: bool| {
+            let (target, between) = target.clone()?;
+            let is_needed = !helped || matches!(target, ForecastTarget::Write(..));
+            is_needed.then(|| Forecaster::new(self.run.sim.world(), target, between, helped))
         };
-        self.run.forecast = Forecast { asked, alone: look(false), helped: look(true) };
+        self.run.forecast = Forecast { asked, alone: start(false), helped: start(true) };
     }
 
-    /// What ended badly, and between which moments that was decided.
-    fn at_stake(&self, card: WhyQuestion) -> Option<(ForecastTarget, (Instant, Instant))> {
+    /// The bad outcome on a card, and the time span in which it was decided.
+    fn forecast_target(&self, card: WhyQuestion) -> Option<(ForecastTarget, (Instant, Instant))> {
         let history = self.run.sim.history();
         let (app, write) = match card {
             WhyQuestion::Loss(app, write) => (app, write),
@@ -70,11 +70,13 @@ impl Page {
             WhyQuestion::Question(host, why) => {
                 let answer = self.run.sim.world().why(host, why);
                 let failed = answer.is_some_and(|reason| has_failed(&reason));
-                return self.election(host, self.run.sim.now()).filter(|_| failed);
+                return self.election_target(host, self.run.sim.now()).filter(|_| failed);
             }
             WhyQuestion::Record(seq) => {
                 let (record, reason) = history.decision(seq)?;
-                return self.election(record.host?, record.at).filter(|_| has_failed(reason));
+                return self
+                    .election_target(record.host?, record.at)
+                    .filter(|_| has_failed(reason));
             }
         };
         let all = ledger::writes(history, self.run.sim.end(), 0);
@@ -83,8 +85,8 @@ impl Page {
         Some((ForecastTarget::Write(lost.key, lost.slot, write), (lost.confirmed?, seen)))
     }
 
-    /// An election that failed was at stake since something was last done to the master.
-    fn election(
+    /// The time span of a failed election starts with the last action on the master.
+    fn election_target(
         &self,
         replica: HostIdx,
         failed: Instant,
@@ -116,13 +118,13 @@ mod tests {
     }
 
     /// The page of a run with the card of the first lost write, if there is one.
-    fn loss(seed: u64, deeds: &[(u64, Action)]) -> Option<Page> {
+    fn loss(seed: u64, actions: &[(u64, Action)]) -> Option<Page> {
         let mut plan = lab_plan(seed);
         plan.clients[0].every_us = 20_000;
         let mut sim = Sim::new(plan).unwrap();
-        for (ms, deed) in deeds {
+        for (ms, action) in actions {
             sim.seek(at(*ms));
-            sim.act(deed.clone());
+            sim.act(action.clone());
         }
         let mut page = Page::new(Settings::default(), 1).unwrap();
         page.show(sim);
@@ -130,7 +132,7 @@ mod tests {
         Some(page)
     }
 
-    /// Runs to the end, opens the card, and waits for the futures.
+    /// Runs to the end, opens the card, and waits for the forecasts.
     fn ask(page: &mut Page) -> Option<()> {
         page.stop_at(at(60_000));
         let lost =
@@ -144,29 +146,31 @@ mod tests {
 
     fn odds(page: &Page) -> [&[Odds]; 2] {
         [&page.run.forecast.alone, &page.run.forecast.helped]
-            .map(|outlook| outlook.as_ref().unwrap().odds())
+            .map(|forecaster| forecaster.as_ref().unwrap().odds())
     }
 
-    /// Left to itself a write is lost from the deed on that dooms it, or from its OK on. Help comes too
-    /// late a little before somebody takes over without it: the votes are on their way.
+    /// Without intervention, a write is certain to be lost from the fault or from its
+    /// acknowledgement, whichever is later. A repair is too late shortly before the failover, when
+    /// the votes are already in flight.
     #[test]
-    fn futures_and_records_agree_on_when_a_write_was_lost() {
-        let (old, copy) = (HostIdx(2), HostIdx(5));
+    fn forecasts_and_records_agree_on_when_a_write_was_lost() {
+        let (old, replica) = (HostIdx(2), HostIdx(5));
         let rest = [0, 1, 3, 4, 5].map(HostIdx).to_vec();
-        let killed = [(6000, Action::Cut(old, copy)), (6400, Action::Kill(old))];
-        let walled = [(6000, Action::Partition(vec![vec![old], rest])), (30_000, Action::Heal)];
-        for (deeds, sealed) in [(killed, 6400), (walled, 6000)] {
-            let page = (1..9).find_map(|seed| loss(seed, &deeds)).unwrap();
+        let killed = [(6000, Action::Cut(old, replica)), (6400, Action::Kill(old))];
+        let partitioned =
+            [(6000, Action::Partition(vec![vec![old], rest])), (30_000, Action::Heal)];
+        for (actions, fault_ms) in [(killed, 6400), (partitioned, 6000)] {
+            let page = (1..9).find_map(|seed| loss(seed, &actions)).unwrap();
             let [alone, helped] = odds(&page);
             let since = |odds: &[Odds]| odds.iter().find(|one| one.bad == one.of).unwrap().at;
             let confirmed = alone[0].at;
-            assert!(since(alone).ms_since(confirmed.max(at(sealed))) <= 1);
-            // The page stands where, by the records, it was lost for good.
+            assert!(since(alone).ms_since(confirmed.max(at(fault_ms))) <= 1);
+            // The page has paused where the records say that the write was lost for good.
             assert!(page.now().ms_since(since(helped)) < 500 && since(helped) <= page.now());
         }
     }
 
-    /// Whoever opens the link sees the same figures.
+    /// A link reproduces the same odds.
     #[test]
     fn a_link_brings_the_same_figures() {
         let killed =
@@ -182,7 +186,7 @@ mod tests {
         assert_eq!(odds(&page), odds(&other));
     }
 
-    /// Two replicas that ask at the same moment may both fail; who asks a little later does not.
+    /// Two replicas that request votes at the same moment may both fail. A small delay avoids that.
     #[test]
     fn an_election_fails_by_chance_until_the_votes_are_split() {
         let mut plan = Plan::cluster(334, 3, 2);

@@ -5,21 +5,21 @@ use slotscope_core::sim::{Action, AppPlan, ClientPlan, HostIdx, NodePlan, pasted
 use super::{Page, act::address};
 use crate::{scene::Role, source::picture::Picture};
 
-/// Powers stand in groups, so that never more than six are seen.
+/// Actions are grouped, so that at most six are shown at a time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Group {
-    /// What is done to one server.
+    /// Actions on one server.
     #[default]
     Server,
-    /// What changes who is in it, and who has which slots.
+    /// Changes of membership and slot ownership.
     Cluster,
-    /// Ways between machines.
+    /// Network faults.
     Network,
-    /// Programs that write.
+    /// Applications that write.
     Programs,
     /// Directives.
     Settings,
-    /// Rules of the core, and what it promises.
+    /// Safety rules of the protocol, and its invariants.
     Rules,
 }
 
@@ -42,7 +42,7 @@ impl Group {
     }
 }
 
-/// Directives that can be changed at the stage, with values that show what they do.
+/// The directives that the Lab can change, with values that demonstrate their effect.
 pub const SETTINGS: [(&str, &[&str]); 6] = [
     ("cluster-node-timeout", &["1000", "2000", "5000", "15000"]),
     ("cluster-require-full-coverage", &["yes", "no"]),
@@ -52,43 +52,43 @@ pub const SETTINGS: [(&str, &[&str]); 6] = [
     ("cluster-replica-no-failover", &["no", "yes"]),
 ];
 
-/// Something that has to know more first.
+/// An action that needs parameters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FormKind {
-    /// Slots go from one master to another.
+    /// Move slots from one master to another.
     Move,
-    /// A replica changes places with its master.
+    /// Start a manual failover.
     HandOver,
-    /// A new server.
+    /// Add a node.
     Join,
-    /// A server leaves.
+    /// Remove a node.
     Leave,
-    /// A server becomes a replica.
+    /// Make a node a replica.
     Follow,
-    /// Another cluster.
+    /// Start a cluster of another size.
     Size,
-    /// The cluster that its reader has, as it prints itself.
+    /// Start a cluster from pasted `CLUSTER NODES` output.
     Own,
-    /// A slow line.
+    /// Add latency to a link.
     Slow,
-    /// A line that loses packets.
+    /// Add packet loss to a link.
     Lossy,
-    /// A line that works in one direction.
+    /// Cut a link in one direction.
     OneWay,
-    /// Two servers on one machine, which crashes.
+    /// Crash a machine that runs two servers.
     Machine,
-    /// A machine of somebody's own cluster crashes, with all its servers.
+    /// Crash a machine of a pasted cluster, with all its servers.
     OwnMachine,
-    /// Another program that writes.
+    /// Start another application.
     Program,
-    /// A directive, by its place in [`SETTINGS`].
+    /// Change the directive with this index in [`SETTINGS`].
     Setting(usize),
-    /// A rule to take out.
+    /// Disable a safety rule.
     Rule,
 }
 
 impl FormKind {
-    /// The key of its sentence, and what tests call it.
+    /// The name in message ids and test ids.
     #[must_use]
     pub const fn id(self) -> &'static str {
         match self {
@@ -111,57 +111,57 @@ impl FormKind {
     }
 }
 
-/// A gap in a sentence.
+/// A field of a form. A form is displayed as a sentence with fields in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FormField {
     /// One of these servers.
     Server(Vec<u16>),
-    /// A machine of somebody's own cluster.
+    /// A machine of a pasted cluster.
     Machine,
-    /// A number from here to there.
+    /// A number in this inclusive range.
     Number(u32, u32),
-    /// One of these; the words behind `choice-` say what each means.
+    /// One of these choices, each labelled by the message `choice-<name>`.
     Choice(&'static [&'static str]),
-    /// One of these values, as it stands.
+    /// One of these literal values.
     Value(&'static [&'static str]),
-    /// A rule of the core.
+    /// A safety rule.
     Rule,
 }
 
-const HAND_OVER: &[&str] = &["with-master", "force", "takeover"];
-const WAYS: &[&str] = &["at-once", "key-by-key"];
-const AT_ONCE: &str = " --cluster-use-atomic-slot-migration";
+const FAILOVER_MODES: &[&str] = &["with-master", "force", "takeover"];
+const MIGRATION_MODES: &[&str] = &["at-once", "key-by-key"];
+const ATOMIC_OPTION: &str = " --cluster-use-atomic-slot-migration";
 const ROLES: &[&str] = &["as-replica", "as-master", "as-stranger"];
 const KEYS: &[&str] = &["many-keys", "one-slot", "one-key"];
 const WAITS: &[&str] = &["no-wait", "wait-1"];
-const WHO: &[&str] = &["all-servers", "this-server"];
+const SCOPES: &[&str] = &["all-servers", "this-server"];
 
-/// A sentence that is being filled in.
+/// An open form.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Form {
-    /// What it is for.
+    /// Its action.
     pub asks: FormKind,
-    /// What stands in its gaps.
+    /// The values of its fields.
     pub values: Vec<String>,
 }
 
-/// What a filled sentence leads to.
+/// The result of submitting a form.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// These things are done, all at once.
+    /// Apply these actions at the same instant.
     Do(Vec<Action>),
-    /// Another cluster: masters, and replicas for each.
+    /// Start a new cluster: the number of masters, and of replicas per master.
     Begin(u16, u16),
-    /// Another cluster: these machines.
+    /// Start a new cluster with these nodes.
     Stand(Vec<NodePlan>),
-    /// The same run without this rule.
+    /// Replay the run without this safety rule.
     Without(String),
-    /// A gap is filled with something that does not fit.
+    /// A field has an invalid value.
     Unclear,
 }
 
 impl Form {
-    /// A sentence with sensible words in its gaps.
+    /// Opens a form with defaults that suit the cluster.
     #[must_use]
     pub fn new(asks: FormKind, page: &Page) -> Self {
         let (picture, machines) = (&page.run.picture, page.machines());
@@ -180,7 +180,7 @@ impl Form {
             let fits = |at: &HostIdx| {
                 Some(*at) != than && wanted.is_none_or(|wanted| role(*at) == Some(wanted))
             };
-            // Who is dead can take nothing.
+            // Prefer a node that is running.
             picture
                 .here()
                 .filter(fits)
@@ -191,22 +191,23 @@ impl Form {
             FormKind::Move => {
                 let from = master.or_else(|| other(None, Some(Role::Voter)));
                 let to = other(from, Some(Role::Empty)).or_else(|| other(from, Some(Role::Voter)));
-                let way = (page.setting("slotscope-like") == "valkey-9").then(|| WAYS[0].into());
-                ["1000".into(), port(from), port(to)].into_iter().chain(way).collect()
+                let migration_mode = (page.setting("slotscope-like") == "valkey-9")
+                    .then(|| MIGRATION_MODES[0].into());
+                ["1000".into(), port(from), port(to)].into_iter().chain(migration_mode).collect()
             }
             FormKind::HandOver => {
                 let replica = selected.filter(|at| role(*at) == Some(Role::Replica));
                 let of_selected = with(Role::Replica)
                     .find(|at| page.run.scene.node(*at).is_some_and(|n| n.master == selected));
                 let any = with(Role::Replica).next();
-                vec![port(replica.or(of_selected).or(any)), HAND_OVER[0].into()]
+                vec![port(replica.or(of_selected).or(any)), FAILOVER_MODES[0].into()]
             }
             FormKind::Join => {
                 let taken = picture.here().map(|at| picture.port(at)).max().unwrap_or(6999);
                 vec![(taken + 1).to_string(), ROLES[0].into()]
             }
             FormKind::Leave => {
-                // A master with slots is taken out only by whoever names it.
+                // Do not default to a selected master that owns slots.
                 let gone = selected.filter(|at| role(*at) != Some(Role::Voter));
                 let gone = gone.or_else(|| picture.here().last());
                 vec![port(gone), port(other(gone, Some(Role::Voter)))]
@@ -231,13 +232,13 @@ impl Form {
                 let (name, values) = SETTINGS[at.min(SETTINGS.len() - 1)];
                 let now = page.setting(name);
                 let next = values.iter().find(|value| **value != now).unwrap_or(&values[0]);
-                vec![(*next).to_string(), WHO[0].into()]
+                vec![(*next).to_string(), SCOPES[0].into()]
             }
         };
         Self { asks, values }
     }
 
-    /// What may stand in the gaps.
+    /// The fields, with the values that they accept.
     #[must_use]
     pub fn gaps(&self, page: &Page) -> Vec<FormField> {
         let all = || {
@@ -252,9 +253,9 @@ impl Form {
                 FormField::Number(1, 16_384),
                 with(&[Role::Voter]),
                 with(&[Role::Voter, Role::Empty]),
-                FormField::Choice(WAYS),
+                FormField::Choice(MIGRATION_MODES),
             ],
-            FormKind::HandOver => vec![with(&[Role::Replica]), FormField::Choice(HAND_OVER)],
+            FormKind::HandOver => vec![with(&[Role::Replica]), FormField::Choice(FAILOVER_MODES)],
             FormKind::Join => vec![FormField::Number(1, 55_535), FormField::Choice(ROLES)],
             FormKind::Leave => vec![all(), with(&[Role::Voter])],
             FormKind::Follow => vec![all(), with(&[Role::Voter])],
@@ -275,37 +276,38 @@ impl Form {
             FormKind::Setting(at) => {
                 vec![
                     FormField::Value(SETTINGS[at.min(SETTINGS.len() - 1)].1),
-                    FormField::Choice(WHO),
+                    FormField::Choice(SCOPES),
                 ]
             }
         }
     }
 
-    /// What comes of it.
+    /// Validates the values, and turns them into an outcome.
     #[must_use]
     pub fn outcome(&self, page: &Page) -> Outcome {
-        self.read(page).unwrap_or(Outcome::Unclear)
+        self.parse(page).unwrap_or(Outcome::Unclear)
     }
 
-    fn read(&self, page: &Page) -> Option<Outcome> {
+    fn parse(&self, page: &Page) -> Option<Outcome> {
         let picture = &page.run.picture;
         let text = |at: usize| self.values.get(at).map(|value| value.trim());
-        let gaps = self.gaps(page);
+        let fields = self.gaps(page);
         let number = |at: usize| {
-            let FormField::Number(least, most) = *gaps.get(at)? else { return None };
-            text(at)?.parse::<u32>().ok().filter(|n| (least..=most).contains(n))
+            let FormField::Number(min, max) = *fields.get(at)? else { return None };
+            text(at)?.parse::<u32>().ok().filter(|n| (min..=max).contains(n))
         };
         let port = |at: usize| u16::try_from(text(at)?.parse::<u32>().ok()?).ok();
         let host = |at: usize| picture.by_port(port(at)?);
         let two = || Some((host(0)?, host(1)?)).filter(|(a, b)| a != b);
-        let words = |line: String| line.split(' ').map(Into::into).collect::<Vec<String>>();
+        let split_args = |line: String| line.split(' ').map(Into::into).collect::<Vec<String>>();
         Some(match self.asks {
             FormKind::Move => {
                 let (from, to) = port(1).zip(port(2)).filter(|(from, to)| from != to)?;
-                let way = if text(3) == Some(WAYS[0]) { AT_ONCE } else { "" };
-                Outcome::Do(vec![Action::Manage(words(format!(
+                let migration_mode =
+                    if text(3) == Some(MIGRATION_MODES[0]) { ATOMIC_OPTION } else { "" };
+                Outcome::Do(vec![Action::Manage(split_args(format!(
                     "reshard {} --cluster-from {from} --cluster-to {to} --cluster-slots {} \
-                     --cluster-yes{way}",
+                     --cluster-yes{migration_mode}",
                     address(to),
                     number(0)?
                 )))])
@@ -316,7 +318,7 @@ impl Form {
                     "takeover" => " TAKEOVER",
                     _ => "",
                 };
-                let line = words(format!("CLUSTER FAILOVER{mode}"));
+                let line = split_args(format!("CLUSTER FAILOVER{mode}"));
                 Outcome::Do(vec![Action::Command(host(0)?, line)])
             }
             FormKind::Join => {
@@ -328,20 +330,20 @@ impl Form {
                 let slave = if text(1) == Some("as-replica") { " --cluster-slave" } else { "" };
                 let join = member.map(|member| {
                     let line = format!("add-node {} {}{slave}", address(port), address(member));
-                    Action::Manage(words(line))
+                    Action::Manage(split_args(line))
                 });
                 Outcome::Do(core::iter::once(Action::Add(port)).chain(join).collect())
             }
-            FormKind::Leave => leave(page, host(0)?, host(1)?)?,
+            FormKind::Leave => remove_node(page, host(0)?, host(1)?)?,
             FormKind::Follow => {
                 let (replica, master) = two()?;
-                let line = words(format!("CLUSTER REPLICATE @{master}"));
+                let line = split_args(format!("CLUSTER REPLICATE @{master}"));
                 Outcome::Do(vec![Action::Command(replica, line)])
             }
             FormKind::Size => {
                 Outcome::Begin(u16::try_from(number(0)?).ok()?, u16::try_from(number(1)?).ok()?)
             }
-            FormKind::Own => Outcome::Stand(own(text(0)?)?),
+            FormKind::Own => Outcome::Stand(parse_pasted_nodes(text(0)?)?),
             FormKind::Rule => Outcome::Without(text(0)?.into()),
             FormKind::Slow => {
                 let (a, b) = two()?;
@@ -366,25 +368,26 @@ impl Form {
             FormKind::Setting(at) => {
                 let (name, values) = SETTINGS.get(at)?;
                 let value = values.iter().find(|value| Some(**value) == text(0))?;
-                let line = words(format!("CONFIG SET {name} {value}"));
+                let line = split_args(format!("CONFIG SET {name} {value}"));
                 let one = page.run.selected.filter(|_| text(1) == Some("this-server"));
-                let whom: Vec<HostIdx> = match one {
+                let targets: Vec<HostIdx> = match one {
                     Some(one) => vec![one],
                     None => picture.here().filter(|at| picture.is_up(*at)).collect(),
                 };
                 let set = |at| Action::Command(at, line.clone());
-                Outcome::Do(whom.into_iter().map(set).collect())
+                Outcome::Do(targets.into_iter().map(set).collect())
             }
         })
     }
 }
 
-/// Servers die at the same moment.
+/// Kills the servers at the same instant.
 fn crash(picture: &Picture, servers: &[HostIdx]) -> Outcome {
     Outcome::Do(servers.iter().copied().filter(|at| picture.is_up(*at)).map(Action::Kill).collect())
 }
 
-/// One more application that writes: how often, to which keys, and whether it waits for a replica.
+/// The plan of a new application: how often it writes, to which keys, and whether it waits for a
+/// replica.
 fn application(page: &Page, every_ms: u32, keys: Option<&str>, wait: Option<&str>) -> AppPlan {
     let tag =
         (keys != Some("many-keys")).then(|| format!("app{}", page.run.picture.ledgers.len() + 1));
@@ -393,18 +396,18 @@ fn application(page: &Page, every_ms: u32, keys: Option<&str>, wait: Option<&str
     AppPlan { client, tag, wait: u8::from(wait == Some("wait-1")) }
 }
 
-/// The machines of a pasted cluster.
-fn own(text: &str) -> Option<Vec<NodePlan>> {
+/// The nodes of a pasted cluster.
+fn parse_pasted_nodes(text: &str) -> Option<Vec<NodePlan>> {
     pasted(text).ok().filter(|nodes| !nodes.is_empty())
 }
 
-/// A server leaves: its slots go first, then everybody forgets it.
-fn leave(page: &Page, gone: HostIdx, heir: HostIdx) -> Option<Outcome> {
-    let (port, to) = (page.run.picture.port(gone), page.run.picture.port(heir));
-    if gone == heir {
+/// Removes a node: first moves its slots, then makes the cluster forget it.
+fn remove_node(page: &Page, removed: HostIdx, recipient: HostIdx) -> Option<Outcome> {
+    let (port, to) = (page.run.picture.port(removed), page.run.picture.port(recipient));
+    if removed == recipient {
         return None;
     }
-    let owned = |segment: &&crate::scene::Segment| segment.owner == Some(gone);
+    let owned = |segment: &&crate::scene::Segment| segment.owner == Some(removed);
     let slots: u32 =
         page.run.scene.ruler.iter().filter(owned).map(crate::scene::Segment::len).sum();
     let mut line = String::new();
@@ -420,7 +423,7 @@ fn leave(page: &Page, gone: HostIdx, heir: HostIdx) -> Option<Outcome> {
 }
 
 impl Page {
-    /// Whether a line is slow, or loses packets.
+    /// Whether a link has added latency or packet loss.
     #[must_use]
     pub fn is_slowed(&self) -> bool {
         let past =
@@ -448,13 +451,13 @@ impl Page {
     }
 }
 
-/// The value of a directive that nobody has set.
+/// The default value of a directive.
 #[must_use]
 pub fn usual(name: &str) -> String {
     slotscope_core::config::Config::default().value(name).unwrap_or_default()
 }
 
-/// Whether somebody belongs to no cluster: it can be switched off without harm.
+/// Whether a node has no peers, so that removing it is harmless.
 #[must_use]
 pub fn is_stranger(picture: &Picture, at: HostIdx) -> bool {
     picture.view(at).is_some_and(|view| view.peers.len() <= 1)

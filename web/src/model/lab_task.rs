@@ -10,15 +10,15 @@ use super::{Group, Page, Route, STORY};
 /// A task for the lab.
 #[derive(Debug)]
 pub struct LabTask {
-    /// The door of the last screen that led there: its words say what to try.
+    /// The index of the link on the lesson's last screen, whose text describes the task.
     pub door: usize,
-    /// Done once, it stays done.
+    /// Whether the goal has been reached. It is never reset.
     pub is_done: bool,
-    /// The tools that it needs beside those for one server; `None` once all are shown.
+    /// The group of actions to show besides [`Group::Server`]; `None` shows all.
     pub needs: Option<Group>,
-    /// Whether the console is among them.
+    /// Whether the task needs the console.
     pub types: bool,
-    watch: Option<Runner>,
+    runner: Option<Runner>,
 }
 
 impl LabTask {
@@ -31,27 +31,34 @@ impl LabTask {
             _ => Some(Group::Server),
         };
         let types = door.opens.as_deref() == Some("commands");
-        Self { door: at, is_done: false, needs, types, watch: Runner::new(iter::once(&check)).ok() }
+        Self {
+            door: at,
+            is_done: false,
+            needs,
+            types,
+            runner: Runner::new(iter::once(&check)).ok(),
+        }
     }
 
     pub(super) fn look(&mut self, world: &World) {
-        let Some(watch) = self.watch.as_mut().filter(|_| !self.is_done) else { return };
-        watch.observe(world);
-        self.is_done = watch.checks().iter().any(|check| check.state == CheckState::Met);
+        let Some(runner) = self.runner.as_mut().filter(|_| !self.is_done) else { return };
+        runner.observe(world);
+        self.is_done = runner.checks().iter().any(|check| check.state == CheckState::Met);
     }
 }
 
 impl Page {
-    /// The lab task, while the lab shows only the tools that it needs. Whoever comes from the start story, or no
-    /// longer sees a lesson's words, gets all of them.
+    /// The task, while it limits the tools of the Lab. The start story limits nothing, and neither
+    /// does a lesson that is no longer loaded.
     #[must_use]
     pub fn focus(&self) -> Option<&LabTask> {
-        let is_sent = self.lesson.player.as_ref().is_some_and(|player| player.lesson().id != STORY);
-        let is_here = is_sent && matches!(self.route, Route::Lab { .. });
-        self.run.lab_task.as_ref().filter(|lab_task| is_here && lab_task.needs.is_some())
+        let is_from_lesson =
+            self.lesson.player.as_ref().is_some_and(|player| player.lesson().id != STORY);
+        let applies = is_from_lesson && matches!(self.route, Route::Lab { .. });
+        self.run.lab_task.as_ref().filter(|lab_task| applies && lab_task.needs.is_some())
     }
 
-    /// Whether this group of powers is offered.
+    /// Whether this group of actions is offered.
     #[must_use]
     pub fn shows_group(&self, group: Group) -> bool {
         group == Group::Server || self.focus().is_none_or(|lab_task| lab_task.needs == Some(group))
@@ -76,7 +83,7 @@ mod tests {
     };
 
     /// How to reach the goal of each lesson: typed lines, actions with ports, or the form that is open.
-    const WAYS: &[(&str, &[&str])] = &[
+    const SOLUTIONS: &[(&str, &[&str])] = &[
         ("01", &["wall 7001"]),
         ("02", &["redis-cli -c MSET {a}x 1 {a}y 2"]),
         ("03", &["kill 7000"]),
@@ -104,14 +111,14 @@ mod tests {
         ("20", &["form"]),
     ];
 
-    fn through_door(id: &str) -> Page {
+    fn open_lab_task(id: &str) -> Page {
         let mut page = at_lesson(id, None);
         page.settings.still = true;
         let last = page.lesson.player.as_ref().unwrap().lesson().screens.last().unwrap().clone();
         page.update(Msg::Went(format!("#/learn/{id}?at={}", last.id)));
-        let door =
-            last.doors.iter().position(|door| matches!(door.to, LinkTarget::Lab(_))).unwrap();
-        page.update(Msg::Lesson(LessonMsg::Door(door)));
+        let link =
+            last.doors.iter().position(|link| matches!(link.to, LinkTarget::Lab(_))).unwrap();
+        page.update(Msg::Lesson(LessonMsg::Door(link)));
         page.update(Msg::Went("#/lab".into()));
         page
     }
@@ -121,7 +128,7 @@ mod tests {
         page.run.lab_task.as_ref().unwrap().is_done
     }
 
-    fn take(page: &mut Page, step: &str) {
+    fn apply_step(page: &mut Page, step: &str) {
         let (word, ports) = step.split_once(' ').unwrap_or((step, ""));
         let host = |port: &str| page.run.picture.by_port(port.parse().ok()?);
         let hosts: Vec<HostIdx> = ports.split(' ').filter_map(host).collect();
@@ -146,24 +153,24 @@ mod tests {
     }
 
     #[test]
-    fn every_goal_has_a_way() {
+    fn every_goal_has_a_solution() {
         let has_goal = |id: &&str| {
             let page = at_lesson(id, None);
             let last = page.lesson.player.as_ref().unwrap().lesson().screens.last().unwrap();
-            last.doors.iter().any(|door| !door.done.is_empty())
+            last.doors.iter().any(|link| !link.done.is_empty())
         };
         let english = TITLES.iter().filter(|(_, lang, _)| *lang == "en");
         let with_goal: Vec<&str> = english.map(|(id, ..)| *id).filter(has_goal).collect();
-        assert_eq!(with_goal, WAYS.iter().map(|(id, _)| *id).collect::<Vec<_>>());
+        assert_eq!(with_goal, SOLUTIONS.iter().map(|(id, _)| *id).collect::<Vec<_>>());
     }
 
     #[test]
-    fn a_goal_is_not_reached_by_waiting_but_by_what_its_door_says() {
+    fn a_goal_is_reached_by_its_solution_and_not_by_waiting() {
         let mut wrong = Vec::new();
-        for &(id, way) in WAYS {
-            let mut page = through_door(id);
+        for &(id, solution) in SOLUTIONS {
+            let mut page = open_lab_task(id);
             let is_early = is_done_after(&mut page, 8000);
-            way.iter().for_each(|step| take(&mut page, step));
+            solution.iter().for_each(|step| apply_step(&mut page, step));
             let is_reached = (0..40).any(|_| is_done_after(&mut page, 3000));
             wrong.extend((is_early || !is_reached).then_some((id, is_early, is_reached)));
         }
@@ -171,29 +178,29 @@ mod tests {
     }
 
     #[test]
-    fn slots_move_at_once_only_where_the_cluster_is_like_valkey() {
-        for (id, is_at_once) in [("05", false), ("20", true)] {
-            let mut page = through_door(id);
-            take(&mut page, "form");
+    fn slots_migrate_atomically_only_under_valkey() {
+        for (id, is_atomic) in [("05", false), ("20", true)] {
+            let mut page = open_lab_task(id);
+            apply_step(&mut page, "form");
             assert!((0..40).any(|_| is_done_after(&mut page, 3000)), "{id}");
             let is_of_a_job =
                 |record: &Record| format!("{:?}", record.what).contains("Slot migration");
             let records = page.run.sim.history().until(page.now());
-            assert_eq!(records.iter().any(is_of_a_job), is_at_once, "{id}");
+            assert_eq!(records.iter().any(is_of_a_job), is_atomic, "{id}");
         }
     }
 
     #[test]
-    fn a_door_opens_its_tools_until_all_are_asked_for_and_leads_back() {
-        let mut page = through_door("12");
+    fn a_task_limits_the_tools_until_all_are_requested_and_keeps_the_lesson() {
+        let mut page = open_lab_task("12");
         let offered = |page: &Page| {
-            Group::ALL.into_iter().filter(|it| page.shows_group(*it)).collect::<Vec<_>>()
+            Group::ALL.into_iter().filter(|group| page.shows_group(*group)).collect::<Vec<_>>()
         };
         assert_eq!(offered(&page), [Group::Server, Group::Network]);
         page.update(Msg::AllToolsWanted);
         assert_eq!((offered(&page), page.run.lab_task.is_some()), (Group::ALL.into(), true));
         page.update(Msg::Went("#/learn/12".into()));
         assert_eq!(screen(&page), "end");
-        assert!(through_door("00").focus().is_none());
+        assert!(open_lab_task("00").focus().is_none());
     }
 }

@@ -1,8 +1,8 @@
-//! A lesson on the page: which stop is shown, and how the world gets there.
+//! The state of the open lesson: which stop is shown, and the animation that leads to it.
 //!
-//! A press makes the player run ahead to the next stop. Then the way there is shown, with most time
-//! for what is decided on it, while the old words stay; the new ones come when the world stands.
-//! Looking back shows an earlier stop on a copy of its run, and changes nothing.
+//! A press makes the player compute the next stop. The page then animates the run up to that stop,
+//! and changes the text only when the animation ends. Reviewing shows an earlier stop on a copy of
+//! its run, and changes nothing.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -35,23 +35,24 @@ pub const STORY: &str = "00";
 pub struct LessonState {
     /// The lesson as far as it was played.
     pub player: Option<Player>,
-    /// The stop on the screen; the last one, unless the reader looks back.
+    /// The index of the stop on the screen: the last one, unless the reader is reviewing.
     pub shown: usize,
-    /// The way to it, while it is shown.
+    /// The running animation.
     pub motion: Option<Motion>,
     /// What the reader typed into the fields of the screen, by button and field.
     pub fields: BTreeMap<(usize, usize), String>,
-    /// Hints uncovered, by check.
+    /// How many hints were revealed, by check id.
     pub hints: Vec<(String, usize)>,
-    /// The lesson was passed before: whoever plays a part of it again loses nothing.
+    /// Whether the lesson was passed earlier. Replaying a part of it does not undo that.
     pub was_passed: bool,
-    /// A press is being worked on.
+    /// Whether a press is being computed.
     pub working: bool,
     /// The terminal beside a task.
     pub typing: Typing,
     /// The server under the pointer.
     pub pointed: Option<u16>,
-    /// The pointer has moved since the words came. Before that it lies where the last button was.
+    /// Whether the pointer has moved since the text changed. Until then it only rests where the
+    /// last button was.
     pub aimed: bool,
 }
 
@@ -62,58 +63,59 @@ impl LessonState {
         self.player.as_ref()?.stops().get(self.shown)
     }
 
-    /// The screen on the screen.
+    /// The screen of that stop.
     #[must_use]
     pub fn screen(&self) -> Option<&Screen> {
         let player = self.player.as_ref()?;
         Some(player.screen(player.stops().get(self.shown)?))
     }
 
-    /// How many hints of a check are uncovered.
+    /// How many hints of a check have been revealed.
     #[must_use]
     pub fn hints_of(&self, check: &str) -> usize {
         self.hints.iter().find(|(id, _)| id == check).map_or(0, |(_, count)| *count)
     }
 
-    /// The stop that is being gone to.
+    /// The stop that the animation leads to.
     #[must_use]
     pub fn next_stop(&self) -> Option<&Stop> {
         self.player.as_ref()?.stops().get(self.motion.as_ref()?.stop)
     }
 
-    /// The stop to which the world moves, unless it is the one that is told already.
+    /// The index of the stop that the animation leads to, unless its text is already shown.
     #[must_use]
     pub fn way_to(&self) -> Option<usize> {
         self.motion.as_ref().map(|motion| motion.stop).filter(|stop| *stop != self.shown)
     }
 
-    /// The way that is being shown: so much passes in the world, and so much on the screen.
+    /// The length of the animation in milliseconds: in simulated time, and in screen time.
     #[must_use]
     pub fn way(&self) -> Option<(u64, u64)> {
         let stop = self.next_stop()?;
         Some((stop.at.ms_since(stop.from), stop.over_ms))
     }
 
-    /// Whether the reader looks at an earlier stop.
+    /// Whether the reader is reviewing an earlier stop.
     #[must_use]
     pub fn looks_back(&self) -> bool {
         self.player.as_ref().is_some_and(|player| self.shown + 1 < player.stops().len())
     }
 
-    /// Whether the reader leads the clock here.
+    /// Whether the reader controls the clock on this screen.
     #[must_use]
     pub fn is_free(&self) -> bool {
         self.screen().is_some_and(|screen| screen.clock.free)
     }
 
-    /// Whether there is more to do here than to read and to go on.
+    /// Whether the screen asks for more than reading and pressing Next.
     #[must_use]
     pub fn is_busy(&self) -> bool {
         let has_task = |screen: &Screen| screen.checks.iter().any(|check| !check.hints.is_empty());
         let tasks =
-            |screen: &Screen| screen.deeds.iter().filter(|deed| deed.task.is_some()).count();
-        let is_one = |screen: &Screen| screen.clock.free || has_task(screen) || tasks(screen) > 1;
-        self.screen().is_some_and(is_one)
+            |screen: &Screen| screen.deeds.iter().filter(|button| button.task.is_some()).count();
+        let is_interactive =
+            |screen: &Screen| screen.clock.free || has_task(screen) || tasks(screen) > 1;
+        self.screen().is_some_and(is_interactive)
     }
 
     /// Whether the lesson is passed: its last screen reached, and every needed check met.
@@ -126,19 +128,20 @@ impl LessonState {
             && needed.all(|check| player.ticks().contains(&check.id))
     }
 
-    /// Whether this screen has a task that was left open.
+    /// Whether this screen has an unfinished task.
     #[must_use]
     pub fn left_open(&self) -> bool {
         let screen = self.screen();
-        screen.zip(self.player.as_ref()).is_some_and(|(screen, player)| is_open(screen, player))
+        screen
+            .zip(self.player.as_ref())
+            .is_some_and(|(screen, player)| has_unfinished_task(screen, player))
     }
 
-    /// Whether this screen has buttons that can be used as often as one likes, or a choice between
-    /// several things to do.
+    /// Whether this screen has buttons that can be pressed repeatedly, or a choice between actions.
     #[must_use]
     pub fn has_bench(&self) -> bool {
-        let can_be_repeated = |deed: &ActionButton| {
-            deed.task.is_some() || deed.blanks.iter().any(|blank| blank.picks)
+        let can_be_repeated = |button: &ActionButton| {
+            button.task.is_some() || button.blanks.iter().any(|blank| blank.picks)
         };
         self.screen().is_some_and(|screen| screen.deeds.iter().any(can_be_repeated))
     }
@@ -153,15 +156,15 @@ impl LessonState {
         self.screen().is_some_and(|screen| screen.checks.iter().any(is_missed))
     }
 
-    /// The last stop of the first screen with a task that was left open.
-    fn first_open(&self) -> Option<usize> {
+    /// The last stop of the first screen that has an unfinished task.
+    fn first_unfinished(&self) -> Option<usize> {
         let player = self.player.as_ref()?;
         let screens = &player.lesson().screens;
-        let open = screens.iter().position(|screen| is_open(screen, player))?;
+        let open = screens.iter().position(|screen| has_unfinished_task(screen, player))?;
         player.stops().iter().rposition(|stop| stop.screen == open)
     }
 
-    /// What is kept of it.
+    /// The progress to store.
     #[must_use]
     pub fn progress(&self) -> Progress {
         let Some(player) = &self.player else { return Progress::default() };
@@ -173,16 +176,15 @@ impl LessonState {
         }
     }
 
-    /// The stops to turn through, one for each thing that was said: a question is seen with its
-    /// outcome, and of a task only the end.
+    /// The stops that reviewing visits: only the last one of each question or task.
     fn pages(&self) -> Vec<usize> {
         let stops = self.player.as_ref().map_or(&[][..], Player::stops);
-        let said = |stop: &Stop| match stop.face {
+        let page_of = |stop: &Stop| match stop.face {
             StopContent::Asked(quiz) | StopContent::Answered { quiz, .. } => (stop.screen, quiz),
             StopContent::Told => (stop.screen, 0),
         };
         let is_last =
-            |at: &usize| stops.get(at + 1).is_none_or(|next| said(next) != said(&stops[*at]));
+            |at: &usize| stops.get(at + 1).is_none_or(|next| page_of(next) != page_of(&stops[*at]));
         (0..stops.len()).filter(is_last).collect()
     }
 
@@ -195,9 +197,9 @@ impl LessonState {
     }
 }
 
-/// What stays ticked when a lesson is played again from this screen on: what was collected, and the
-/// tasks before it. Those that come again are about what will then be on the stage.
-fn collected(player: &Player, from: usize) -> BTreeSet<String> {
+/// The checks that stay passed when the lesson is replayed from screen `from`: those of the album,
+/// and those of earlier screens. Later tasks have to be done again in the new run.
+fn retained_checks(player: &Player, from: usize) -> BTreeSet<String> {
     let screens = (0..).zip(&player.lesson().screens);
     let stays = |at: usize, check: &Check| check.album || at < from;
     let checks =
@@ -208,8 +210,8 @@ fn collected(player: &Player, from: usize) -> BTreeSet<String> {
     ticks
 }
 
-/// Whether a screen has a needed task that was never met.
-fn is_open(screen: &Screen, player: &Player) -> bool {
+/// Whether a screen has a required task that was never passed.
+fn has_unfinished_task(screen: &Screen, player: &Player) -> bool {
     let needs = |check: &Check| {
         !check.optional && !check.clauses.is_empty() && !player.ticks().contains(&check.id)
     };
@@ -219,8 +221,8 @@ fn is_open(screen: &Screen, player: &Player) -> bool {
 impl Page {
     pub(super) fn in_lesson(&mut self, msg: LessonMsg) -> Vec<Cmd> {
         match msg {
-            LessonMsg::Came(lesson, kept) => return self.lesson_came(*lesson, kept.as_deref()),
-            LessonMsg::Lost(words) => self.notice = Some(Notice::LessonMissing(words)),
+            LessonMsg::Came(lesson, stored) => return self.open_lesson(*lesson, stored.as_deref()),
+            LessonMsg::Lost(error) => self.notice = Some(Notice::LessonMissing(error)),
             LessonMsg::Map(entries) => self.map = entries,
             LessonMsg::Pressed(press) => return self.press(&press),
             LessonMsg::Skipped => self.arrive(),
@@ -228,11 +230,11 @@ impl Page {
             LessonMsg::Forth => self.show_stop(self.lesson.after()),
             LessonMsg::SeenAgain => {
                 if self.lesson.motion.is_none() {
-                    self.set_out(self.lesson.shown);
+                    self.animate_to(self.lesson.shown);
                 }
             }
-            LessonMsg::Field(deed, blank, text) => {
-                self.lesson.fields.insert((deed, blank), half_width(&text));
+            LessonMsg::Field(button, blank, text) => {
+                self.lesson.fields.insert((button, blank), to_half_width(&text));
             }
             LessonMsg::Aimed => self.lesson.aimed = true,
             LessonMsg::Hint(check) => {
@@ -244,8 +246,8 @@ impl Page {
             }
             LessonMsg::Pointed(port) => self.lesson.pointed = port.filter(|_| self.lesson.aimed),
             LessonMsg::StartedOver => return self.start_over(),
-            LessonMsg::TakenUp => return self.take_up(),
-            LessonMsg::Door(at) => return self.go_through(at),
+            LessonMsg::TakenUp => return self.resume_task(),
+            LessonMsg::Door(at) => return self.follow_link(at),
             LessonMsg::LinesCopied => {
                 let Some(player) = &self.lesson.player else { return Vec::new() };
                 self.notice = Some(Notice::LinesCopied);
@@ -256,15 +258,15 @@ impl Page {
         Vec::new()
     }
 
-    /// A lesson arrived: from its beginning, or from where the reader left it.
-    fn lesson_came(&mut self, lesson: Lesson, kept: Option<&str>) -> Vec<Cmd> {
+    /// Opens a loaded lesson at the stored position.
+    fn open_lesson(&mut self, lesson: Lesson, stored: Option<&str>) -> Vec<Cmd> {
         let lesson = Rc::new(lesson);
         if let Some(player) = self.lesson.player.as_mut().filter(|p| p.lesson().id == lesson.id) {
             // The same lesson in another language keeps the reader's place.
             player.translate(lesson);
             return Vec::new();
         }
-        let read = kept.map(|kept| Progress::read(kept, &lesson.id));
+        let read = stored.map(|stored| Progress::read(stored, &lesson.id));
         if read == Some(None) {
             self.notice = Some(Notice::ProgressOld);
         }
@@ -276,21 +278,21 @@ impl Page {
                 return Vec::new();
             }
         };
-        // A task that has another name now is still the same.
-        let named = |id: String| lesson.check_of(&id).map_or(id, |check| check.id.clone());
-        player.remember(progress.ticks.into_iter().map(named));
+        // The check may have been renamed since the progress was stored.
+        let current_id = |id: String| lesson.check_of(&id).map_or(id, |check| check.id.clone());
+        player.remember(progress.ticks.into_iter().map(current_id));
         let shown = player.stops().len() - 1;
         self.lesson = LessonState {
             player: Some(player),
             shown,
-            hints: progress.hints.into_iter().map(|(id, count)| (named(id), count)).collect(),
+            hints: progress.hints.into_iter().map(|(id, count)| (current_id(id), count)).collect(),
             was_passed: progress.passed,
             ..LessonState::default()
         };
-        // Whoever comes back from the end comes for what was left open.
+        // A reader who has reached the end without passing returns to the first unfinished task.
         let is_over = self.lesson.screen().is_some_and(|screen| !screen.doors.is_empty());
         let is_left = is_over && !self.lesson.was_passed;
-        if let Some(open) = self.lesson.first_open().filter(|_| is_left) {
+        if let Some(open) = self.lesson.first_unfinished().filter(|_| is_left) {
             self.lesson.shown = open;
         }
         self.stand();
@@ -300,7 +302,7 @@ impl Page {
         }
     }
 
-    /// The answer that a server on the stage stands for, while a question is open.
+    /// The answer that a click on this node gives, while a question is open.
     #[must_use]
     pub fn answer_of(&self, host: HostIdx) -> Option<Press> {
         let StopContent::Asked(quiz) = self.lesson.stop()?.face else { return None };
@@ -326,31 +328,31 @@ impl Page {
         }
         let stop = player.stops().len() - 1;
         let screen = player.last().screen;
-        // What was typed stays in its fields as long as they are there.
+        // Fields keep their text until the screen changes.
         if self.lesson.stop().is_none_or(|before| before.screen != screen) {
             self.lesson.fields.clear();
         }
         self.lesson.pointed = None;
         self.lesson.aimed = false;
-        self.set_out(stop);
+        self.animate_to(stop);
         self.keep_progress()
     }
 
-    /// Shows the way to a stop.
-    fn set_out(&mut self, to: usize) {
+    /// Starts the animation that leads to a stop.
+    fn animate_to(&mut self, to: usize) {
         let Some(player) = &self.lesson.player else { return };
         let Some(stop) = player.stops().get(to).cloned() else { return };
-        let passes = stop.at.ms_since(stop.from);
-        if stop.over_ms == 0 || passes == 0 || self.settings.still {
+        let simulated_ms = stop.at.ms_since(stop.from);
+        if stop.over_ms == 0 || simulated_ms == 0 || self.settings.still {
             self.lesson.shown = to;
             return self.stand();
         }
         let world = player.world(&stop);
-        let motion = Motion::to(to, &stop, &world, &player.layers(&stop));
+        let motion = Motion::to_stop(to, &stop, &world, &player.layers(&stop));
         let mut sim = Sim::of(world);
         sim.seek(stop.from);
         self.run = Run::new(sim);
-        // What was sent just before the question is seen to arrive.
+        // Also animate the messages that are already in flight.
         let hops = self.run.sim.history().hops_since(0);
         let flying = hops.iter().find(|hop| hop.arrives_at > stop.from);
         self.run.seen_seq = flying.map_or_else(|| self.run.sim.world().next_seq(), |hop| hop.seq);
@@ -362,30 +364,30 @@ impl Page {
         self.look();
     }
 
-    /// Lets a stretch go on for a frame; true when it is over.
-    pub(super) fn move_on(&mut self, passed_ms: f64, has_time: impl FnMut() -> bool) -> bool {
+    /// Advances the animation by one frame. Returns true when it is over.
+    pub(super) fn move_on(&mut self, elapsed_ms: f64, has_time: impl FnMut() -> bool) -> bool {
         let Some(motion) = &mut self.lesson.motion else { return false };
-        motion.gone_ms += passed_ms;
+        motion.gone_ms += elapsed_ms;
         let (to, is_over) = (motion.to, motion.gone_ms >= motion.lasts_ms);
-        let stands = motion.travelling().is_some();
+        let is_paused = motion.travelling().is_some();
         self.play.tempo.speed = motion.speed();
         self.run.sim.advance(motion.at(), has_time);
         self.play.clock_us = self.run.sim.now().as_micros();
-        if stands {
-            self.run.air.hold(passed_ms);
+        if is_paused {
+            self.run.air.hold(elapsed_ms);
             self.dress_stage();
         }
         is_over && self.run.sim.now() >= to
     }
 
-    /// The stretch is over, or was skipped: now the words.
+    /// Ends or skips the animation, and shows the text of its stop.
     pub(super) fn arrive(&mut self) {
         let Some(motion) = self.lesson.motion.take() else { return };
         if self.run.sim.now() < motion.to {
             self.run.sim.seek(motion.to);
         }
         self.lesson.shown = motion.stop;
-        self.settle();
+        self.apply_stop_settings();
         self.jumped();
     }
 
@@ -396,7 +398,7 @@ impl Page {
         }
     }
 
-    /// The world of the shown stop, standing.
+    /// Loads the run of the shown stop, without animation.
     pub(super) fn stand(&mut self) {
         self.lesson.motion = None;
         let Some((player, stop)) = self.lesson.player.as_ref().zip(self.lesson.stop()) else {
@@ -405,12 +407,13 @@ impl Page {
         let mut world = player.world(stop);
         world.seek(stop.at);
         self.run = Run::new(Sim::of(world));
-        self.settle();
+        self.apply_stop_settings();
         self.jumped();
     }
 
-    /// What else a stop says: whose eyes, which layers, whether the world goes on.
-    fn settle(&mut self) {
+    /// Applies the settings of the shown stop: its observer, its layers, and whether the clock
+    /// runs.
+    fn apply_stop_settings(&mut self) {
         let Some((player, stop)) = self.lesson.player.as_ref().zip(self.lesson.stop()) else {
             return;
         };
@@ -423,15 +426,15 @@ impl Page {
         self.dress_stage();
     }
 
-    /// Which parts of the world are drawn now.
+    /// Recomputes which layers of the stage are drawn.
     pub(super) fn dress_stage(&mut self) {
         let is_drill = matches!(self.route, Route::Drills { .. });
-        self.staging = if is_drill { self.drills.staging() } else { self.staging_now() };
+        self.staging = if is_drill { self.drills.staging() } else { self.current_staging() };
     }
 
-    fn staging_now(&self) -> Staging {
+    fn current_staging(&self) -> Staging {
         if self.route.shows_all() {
-            // Whoever comes from a lesson about versions still sees them.
+            // The Lab keeps showing versions after a lesson about them.
             let player = self.lesson.player.as_ref().filter(|_| self.run.lab_task.is_some());
             let mut screens = player.into_iter().flat_map(|player| &player.lesson().screens);
             let is_shown = screens.any(|screen| screen.clock.show.contains(&Layer::Version));
@@ -442,15 +445,16 @@ impl Page {
             let layers = vec![Layer::Nodes, Layer::Owners, Layer::Copies, Layer::App];
             return Staging { layers: Some(layers), since: Instant::NEVER, ..Staging::default() };
         };
-        // On the way an outcome keeps its layers for later: they would tell it too early. Votes and losses
-        // show no more than what has just happened, and without them the first look would miss it.
+        // The layers of an answer would give it away, so they wait for the end of the animation.
+        // Votes and lost writes are the exception: they only show what has just happened, and would
+        // be missed otherwise.
         let target = self.lesson.motion.as_ref().and_then(|motion| player.stops().get(motion.stop));
         let stop = target.unwrap_or(shown);
-        let moves = target.is_some();
-        let tells = moves && matches!(stop.face, StopContent::Answered { .. });
-        let drawn = if tells { shown } else { stop };
+        let is_animating = target.is_some();
+        let reveals_answer = is_animating && matches!(stop.face, StopContent::Answered { .. });
+        let drawn = if reveals_answer { shown } else { stop };
         let mut layers: Vec<Layer> = player.layers(drawn).into_iter().cloned().collect();
-        if tells {
+        if reveals_answer {
             let happens = |layer: &&Layer| matches!(layer, Layer::Ballot | Layer::Lost);
             layers.extend(player.layers(stop).into_iter().filter(happens).cloned());
         }
@@ -459,11 +463,11 @@ impl Page {
         let is_apart = layers.iter().any(|layer| matches!(layer, Layer::Between(..)));
         Staging {
             layers: Some(layers),
-            points: if moves { Vec::new() } else { player.points(stop).to_vec() },
-            // Where two stand alone, a ring would say nothing.
-            ringed: asks && !moves && !is_apart,
+            points: if is_animating { Vec::new() } else { player.points(stop).to_vec() },
+            // A ring adds nothing when only two servers are shown.
+            ringed: asks && !is_animating && !is_apart,
             since: stop.from,
-            // The client learns from the answer, not before that is back.
+            // The client's slot map changes only once the reply has arrived.
             you: self.learned(stop).or_else(|| {
                 if shown.run == stop.run { shown.you.clone() } else { stop.you.clone() }
             }),
@@ -474,20 +478,20 @@ impl Page {
         }
     }
 
-    /// The question of the reader's client that is on its way just now, or the answer to it.
+    /// The request or reply of the reader's client that is being animated.
     #[must_use]
     pub fn parcel(&self) -> Option<Packet> {
         let motion = self.lesson.motion.as_ref()?;
         let (frame, text) = (&self.run.scene.frame, self.run.scene.frame.text);
-        let (left, top, wide, _) =
+        let (left, top, width, _) =
             reader_client::client(frame, self.settings.narrow, self.settings.on_wall());
-        // What is written below a server keeps free.
+        // Leave room for the values below a server.
         let below = if self.run.details.values.is_empty() { 8.0 } else { text * 1.7 + 8.0 };
         let travels = motion.travelling()?;
-        reader_client::parcel(&self.run.scene, (left, top, wide), travels, below, motion.is_busy())
+        reader_client::parcel(&self.run.scene, (left, top, width), travels, below, motion.is_busy())
     }
 
-    /// What the reader's client has learned on the way to this stop so far.
+    /// The state of the reader's client after the replies that have been animated so far.
     fn learned(&self, stop: &Stop) -> Option<ReaderClient> {
         let heard = self.lesson.motion.as_ref()?.heard()?;
         let mut learned = stop.learned.iter().rev();
@@ -496,7 +500,7 @@ impl Page {
 
     fn start_over(&mut self) -> Vec<Cmd> {
         let Some(player) = &self.lesson.player else { return Vec::new() };
-        let ticks = collected(player, 0);
+        let ticks = retained_checks(player, 0);
         let lesson = Rc::new(player.lesson().clone());
         let was_passed = self.lesson.progress().passed;
         if let Ok(mut player) = Player::open(lesson) {
@@ -508,12 +512,12 @@ impl Page {
         self.keep_progress()
     }
 
-    /// Back to a task: what came after it is played once more.
-    fn take_up(&mut self) -> Vec<Cmd> {
+    /// Returns to an unfinished task, and discards the presses after it.
+    fn resume_task(&mut self) -> Vec<Cmd> {
         let at = self.lesson.shown;
         let Some(player) = &self.lesson.player else { return Vec::new() };
         let from = self.lesson.stop().map_or(0, |stop| stop.screen);
-        let ticks = collected(player, from);
+        let ticks = retained_checks(player, from);
         let lesson = Rc::new(player.lesson().clone());
         self.lesson.was_passed = self.lesson.progress().passed;
         // Each press made one stop.
@@ -526,12 +530,12 @@ impl Page {
         self.keep_progress()
     }
 
-    /// Through one of the doors of the last screen.
-    fn go_through(&mut self, at: usize) -> Vec<Cmd> {
-        let Some(door) = self.lesson.screen().and_then(|screen| screen.doors.get(at)) else {
+    /// Follows a link of the last screen.
+    fn follow_link(&mut self, at: usize) -> Vec<Cmd> {
+        let Some(link) = self.lesson.screen().and_then(|screen| screen.doors.get(at)) else {
             return Vec::new();
         };
-        let (to, opens, lab_task) = (door.to.clone(), door.opens.clone(), LabTask::of(at, door));
+        let (to, opens, lab_task) = (link.to.clone(), link.opens.clone(), LabTask::of(at, link));
         let route = match to {
             LinkTarget::Lesson(id) => Route::Lesson { id, at: None },
             LinkTarget::Map => Route::Map,
@@ -541,11 +545,11 @@ impl Page {
                 match scene.map(|(name, player)| player.scene(name)) {
                     Some(Ok(world)) => {
                         self.run = Run::new(Sim::of(world));
-                        // As in the lesson, a scene waits for who comes to it.
+                        // The scene starts paused, as in the lesson.
                         self.play.playing = false;
                     }
                     Some(Err(error)) => self.notice = Some(Notice::Core(error.to_string())),
-                    // The present run goes on.
+                    // The current run continues.
                     None => {}
                 }
                 self.route = Route::Lab { run: None };
@@ -562,7 +566,8 @@ impl Page {
         vec![Cmd::Address(route.fragment())]
     }
 
-    /// What a hand has achieved on a free screen counts, too.
+    /// Evaluates the checks against the actions that the reader takes in the Lab or on a free
+    /// screen.
     pub(super) fn watch_by_hand(&mut self) {
         if let Some(lab_task) = &mut self.run.lab_task {
             lab_task.look(self.run.sim.world());
@@ -588,11 +593,11 @@ impl Page {
     }
 }
 
-/// `｛a｝：b` as a Chinese keyboard types it means `{a}:b`.
-fn half_width(text: &str) -> String {
+/// Converts the full-width characters of an East Asian input method to ASCII.
+fn to_half_width(text: &str) -> String {
     let letter = |c: char| match u32::from(c) {
         0x3000 => ' ',
-        wide @ 0xFF01..=0xFF5E => char::from_u32(wide - 0xFEE0).unwrap_or(c),
+        code @ 0xFF01..=0xFF5E => char::from_u32(code - 0xFEE0).unwrap_or(c),
         _ => c,
     };
     text.chars().map(letter).collect()

@@ -1,7 +1,7 @@
-//! Logs that their reader does not understand: what was brought, and what it says.
+//! The state of the screen that explains logs.
 //!
-//! The worker reads them, beside the page; they never leave the browser, and nothing of them is stored.
-//! Files are known here by name and size only.
+//! The worker reads the logs. They never leave the browser and are never stored. The model knows
+//! only the names and sizes of files.
 
 use core::fmt::Write as _;
 use std::rc::Rc;
@@ -18,42 +18,42 @@ use crate::{
     },
 };
 
-/// A longer text is not put into the field: a browser lays out all of it, and stands still meanwhile.
+/// A longer text is treated as a file, because laying it out in the field would freeze the browser.
 pub const FIELD_CHARS: usize = 100_000;
 
-/// Logs, and what they say.
+/// The reader's logs and their explanation.
 #[derive(Clone, Debug, Default)]
 pub struct Pasted {
     /// The text in the field.
     pub log: Rc<str>,
-    /// The files beside it: name and kilobytes. A long text has no name.
+    /// The name and size in kilobytes of each file. A long pasted text has an empty name.
     pub files: Vec<(String, u32)>,
-    /// How often all was put away: the field begins again each time.
+    /// How often the input was cleared. The view uses this as the key of the field, to reset it.
     pub cleared: u32,
-    /// What they say.
+    /// The explanation.
     pub explained: Explained,
-    /// Why the worker gave no reply, in the browser's words; else empty.
+    /// Why the worker failed.
     pub failure: Option<WorkerError>,
-    /// Whether a reply is awaited.
+    /// Whether the worker is reading.
     pub is_reading: bool,
-    /// The language in which the worker was asked about these very logs.
-    asked: Option<Lang>,
+    /// The language in which the current logs were sent to the worker.
+    requested_lang: Option<Lang>,
 }
 
-/// Something about logs that are explained.
+/// A message for the screen that explains logs.
 #[derive(Clone, Debug)]
 pub enum LogMsg {
-    /// The field holds this now.
+    /// The text in the field has changed.
     Typed(String),
-    /// More files were brought: name and kilobytes of each.
+    /// Files were added: the name and size in kilobytes of each.
     Brought(Vec<(String, u32)>),
-    /// All is to be put away.
+    /// Remove all input.
     Cleared,
-    /// The log of this run is to be explained.
+    /// Explain the log of the run in the Lab.
     OwnAsked,
-    /// The reply of the worker, or why there is none.
+    /// The worker has answered or failed.
     Replied(Box<Result<Explained, WorkerError>>),
-    /// The failover in the logs is to be seen.
+    /// Replay the failover from the logs in the Lab.
     Staged,
 }
 
@@ -64,9 +64,9 @@ impl Pasted {
         self.files.is_empty() && self.log.trim().is_empty()
     }
 
-    /// What the worker is to be asked, unless it has been asked that already.
+    /// The job for the worker, unless the same job has already been sent.
     pub fn request(&mut self, lang: Lang) -> Option<ExplainLogs> {
-        if self.is_empty() || self.asked.replace(lang) == Some(lang) {
+        if self.is_empty() || self.requested_lang.replace(lang) == Some(lang) {
             return None;
         }
         self.is_reading = true;
@@ -77,11 +77,11 @@ impl Pasted {
         *self = Self { cleared: self.cleared + 1, ..Self::default() };
     }
 
-    fn hear(&mut self, read: Result<Explained, WorkerError>) {
-        // Without a reply it is tried again when the reader comes back.
-        self.asked = self.asked.filter(|_| read.is_ok());
+    fn apply_response(&mut self, response: Result<Explained, WorkerError>) {
+        // After a failure, the job is sent again when the reader returns to the screen.
+        self.requested_lang = self.requested_lang.filter(|_| response.is_ok());
         self.is_reading = false;
-        (self.explained, self.failure) = match read {
+        (self.explained, self.failure) = match response {
             Ok(explained) => (explained, None),
             Err(error) => (Explained::default(), Some(error)),
         };
@@ -98,11 +98,11 @@ impl Page {
             LogMsg::OwnAsked => return self.explain_own_log(),
             LogMsg::Staged => return self.stage_incident(),
             LogMsg::Replied(reply) => {
-                pasted.hear(*reply);
+                pasted.apply_response(*reply);
                 return Vec::new();
             }
         }
-        pasted.asked = None;
+        pasted.requested_lang = None;
         if pasted.is_empty() {
             *pasted =
                 Pasted { log: pasted.log.clone(), cleared: pasted.cleared, ..Pasted::default() };
@@ -110,13 +110,13 @@ impl Page {
         vec![Cmd::Explain(self.settings.lang)]
     }
 
-    /// The cluster of the logs goes on the stage, shortly before its trouble.
+    /// Opens the cluster from the logs in the Lab, shortly before its fault.
     fn stage_incident(&mut self) -> Vec<Cmd> {
         let Some(replay) = self.pasted_log.explained.replay.clone() else { return Vec::new() };
         let situation = replay.situation;
         match Sim::open(situation.plan.clone(), &situation.journal, situation.at) {
             Ok(mut sim) => {
-                // Its reader tries what would have helped: that must not spare the cluster the fault.
+                // The fault must still happen if the reader tries a remedy before it.
                 sim.bind();
                 self.change(sim);
                 (self.play.zoom_s, self.tab) = (0, Tab::Node);
@@ -127,16 +127,16 @@ impl Page {
         vec![Cmd::Address(Route::Lab { run: None }.fragment())]
     }
 
-    /// The log of this run goes where logs are explained.
+    /// Opens the log of the current run on the screen that explains logs.
     fn explain_own_log(&mut self) -> Vec<Cmd> {
         let log = self.whole_log();
         self.pasted_log.clear();
-        let go = Cmd::Address(Route::Explain.fragment());
+        let navigate = Cmd::Address(Route::Explain.fragment());
         if log.len() > FIELD_CHARS {
-            return vec![Cmd::Bring(log), go];
+            return vec![Cmd::Bring(log), navigate];
         }
         self.pasted_log.log = log.into();
-        vec![go]
+        vec![navigate]
     }
 
     /// What all servers of this run have logged so far.
@@ -186,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn the_fault_still_falls_when_the_reader_has_done_something_before() {
+    fn the_fault_still_happens_after_an_earlier_action() {
         let mut page = explained();
         page.update(Msg::Log(LogMsg::Staged));
         let command = |words: &str| words.split(' ').map(Into::into).collect();
@@ -207,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn taking_a_try_back_leaves_the_fault_planned() {
+    fn undo_keeps_the_fault_scheduled() {
         let mut page = explained();
         page.update(Msg::Log(LogMsg::Staged));
         let planned = page.run.sim.world().journal().to_vec();

@@ -1,7 +1,7 @@
-//! Everything that the screen depends on, and how it changes: `Page::update` and `Page::frame`.
+//! The state of the page, and how it changes: [`Page::update`] and [`Page::frame`].
 //!
-//! Messages say what happened, never what to do. What has to be done outside of the page (the
-//! address, the clipboard, storage, the network) comes back as data in a list of [`Cmd`].
+//! The model never touches the browser. Side effects (URL, clipboard, storage, network) are
+//! returned as a list of [`Cmd`], so all of it can be tested on the host.
 
 mod act;
 mod addresses;
@@ -82,33 +82,33 @@ use crate::{
     },
 };
 
-/// A part of the inspector.
+/// A tab of the inspector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tab {
-    /// One decision.
+    /// The explanation of one decision.
     Why,
-    /// What is so, and what one node believes.
+    /// The state of one node, and its view of the cluster.
     Node,
-    /// What became of each write.
+    /// The outcome of each write.
     Writes,
-    /// Who thinks what of whom.
+    /// Each node's view of every other node.
     Matrix,
     /// The nodes' logs.
     Log,
-    /// Commands, typed.
+    /// A `redis-cli` prompt.
     Console,
 }
 
 /// What the Why card shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WhyQuestion {
-    /// A decision of the run.
+    /// The decision in the record with this sequence number.
     Record(u64),
-    /// Something that did not happen (so far), asked of a node.
+    /// Why a node has not done something yet.
     Question(HostIdx, Why),
-    /// How a write was lost: application and number.
+    /// How a write was lost: the index of the application, and the number of the write.
     Loss(u16, u64),
-    /// A decision that does not fall any more, since something was done or undone before it.
+    /// A decision that no longer happens, because an earlier action was added or undone.
     Gone,
 }
 
@@ -121,75 +121,75 @@ impl From<About> for WhyQuestion {
     }
 }
 
-/// Something laid over the page.
+/// A dialog on top of the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Overlay {
-    /// The keys.
+    /// The keyboard shortcuts.
     Keys,
-    /// The signs on the line of time.
+    /// The symbols of the timeline.
     Signs,
     /// About this run.
     Run,
-    /// What can be taken out of the page.
+    /// Import and export.
     Files,
-    /// The lesson by hand, with real servers.
+    /// The worksheet: the same lesson on real servers.
     Hands,
-    /// Which server the cluster behaves like, and which ones the reader has.
+    /// The version that the cluster simulates, and the version that the reader runs.
     Versions,
-    /// Nothing but black: the class looks at the speaker.
+    /// A black screen, so that the class looks at the speaker.
     Blank,
 }
 
-/// A sentence for the reader, until it is closed.
+/// A notification that stays until it is closed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Notice {
     /// A link of another version.
     LinkOld,
     /// A link that cannot be read.
     LinkDamaged,
-    /// A link of which only the beginning can be read: so many actions.
+    /// A truncated link, of which this many actions could be read.
     LinkPartial(usize),
-    /// A link of another version, whose run goes otherwise here.
+    /// A link from another version, whose run has a different outcome in this one.
     LinkDiffers,
     /// The Lab has opened on the cluster of a drill.
     FromDrill,
-    /// Nothing interesting lies within a minute.
+    /// No notable event happens within the next minute.
     Quiet,
     /// Lines for a terminal are in the clipboard.
     LinesCopied,
-    /// Another text is.
+    /// Some other text is in the clipboard.
     TextCopied,
     /// The run's link is in the clipboard.
     Copied {
-        /// So many other runs are in it, too.
+        /// How many other runs the link includes.
         carried: usize,
-        /// So many other runs are not in it.
+        /// How many other runs it omits.
         left_out: usize,
     },
-    /// The browser put nothing into the clipboard: this was to be copied.
+    /// The browser denied access to the clipboard. Holds the text, to be copied by hand.
     NotCopied(String),
     /// The run is too long for a link, and was saved.
     Saved,
-    /// The link would tell where the servers of somebody's own cluster are.
+    /// The link would reveal the addresses of a pasted cluster.
     TellsAddresses(ShareScope),
-    /// A gap of a sentence holds something that does not fit.
+    /// A form has an invalid value.
     Unclear,
     /// The lesson could not be loaded.
     LessonMissing(String),
-    /// The browser keeps nothing.
+    /// The browser denied access to its storage.
     NotKept,
-    /// What the browser kept of this lesson was written by another version.
+    /// The stored progress of this lesson is from an unknown version.
     ProgressOld,
-    /// What became of progress that was to move: the key of its sentence.
+    /// The result of a progress transfer, as a message id.
     Luggage(&'static str),
-    /// The cluster manager has ended.
+    /// The cluster manager has exited.
     Ended {
         /// Its subcommand.
         job: String,
-        /// Whether it did what it was told.
+        /// Whether it succeeded.
         good: bool,
     },
-    /// The world refused to start.
+    /// An unexpected error, such as a simulation that could not start.
     Core(String),
 }
 
@@ -200,14 +200,14 @@ impl Notice {
     }
 }
 
-/// The page: its reader, its screens, and the run on its stage.
+/// The root of the model.
 ///
-/// What belongs to one run, and is wrong for the next one, is not here but in [`Run`].
+/// State that is valid for only one run belongs in [`Run`].
 #[derive(Debug)]
 pub struct Page {
     /// Language, theme and the like.
     pub settings: Settings,
-    /// Which screen.
+    /// The current screen.
     pub route: Route,
     /// The run on the stage.
     pub run: Run,
@@ -215,43 +215,43 @@ pub struct Page {
     pub play: Playback,
     /// Which parts of the world are drawn.
     pub staging: Staging,
-    /// The open part of the inspector.
+    /// The open tab of the inspector.
     pub tab: Tab,
-    /// The line being typed to a node.
+    /// The Lab's console.
     pub console: Console,
-    /// The powers that are shown.
+    /// The open group of Lab actions.
     pub group: Group,
-    /// What was last pasted of the reader's own cluster.
+    /// The `CLUSTER NODES` output that the reader pasted last.
     pub pasted: String,
-    /// What lies over the page.
+    /// The open dialog.
     pub overlay: Option<Overlay>,
-    /// A sentence for the reader.
+    /// The current notification.
     pub notice: Option<Notice>,
     /// The lesson, or the start story.
     pub lesson: LessonState,
-    /// The course map: its lessons, and how each stands.
+    /// The course map: each lesson with the reader's status.
     pub map: Vec<(Entry, Status)>,
-    /// Ready situations, once they arrived.
+    /// The prepared situations; empty until they are loaded.
     pub situations: Vec<Situation>,
-    /// What depends on the version, once it arrived.
+    /// The facts that differ between versions; empty until they are loaded.
     pub by_version: Vec<LocalizedFact>,
-    /// The log that is explained.
+    /// The screen that explains logs.
     pub pasted_log: Pasted,
-    /// The drill, or their shelf.
+    /// The drill screens.
     pub drills: Drills,
-    /// A living cluster.
+    /// The screen that shows a live cluster.
     pub attached: Attached,
     /// Set by a class page that embeds this page.
     pub frame_mode: FrameMode,
-    /// To be done outside of the page, after a frame.
+    /// Commands to execute after the next frame.
     pub later: Vec<Cmd>,
 }
 
 impl Page {
-    /// The page as it opens, with a fresh run from `seed`.
+    /// Creates the page, with a new run from `seed`.
     ///
     /// # Errors
-    /// The world refused the plan, in words.
+    /// The simulation could not start.
     pub fn new(settings: Settings, seed: u64) -> Result<Self, String> {
         let plan = versions::for_reader(lab_plan(seed), settings.servers);
         let mut page = Self {
@@ -281,7 +281,7 @@ impl Page {
         Ok(page)
     }
 
-    /// Looks at the world again.
+    /// Recomputes everything that is drawn from the current state of the simulation.
     pub fn look(&mut self) {
         if self.route == Route::Attach {
             return self.look_at_living();
@@ -293,41 +293,41 @@ impl Page {
         self.watch_by_hand();
     }
 
-    /// Messages of a run that are drawn while the world stands: in a lesson those between servers of which
-    /// the words speak.
+    /// The in-flight messages to draw while the run is paused. A lesson shows only those between
+    /// highlighted servers.
     #[must_use]
     pub fn flights_of(&self, run: &Run) -> Vec<Flight> {
-        // Nobody sees the messages of a living cluster from outside.
+        // The bus messages of a live cluster cannot be observed.
         if self.route == Route::Attach {
             return Vec::new();
         }
         let mut flights = run.sim.world().flights();
         if !matches!(self.route, Route::Lab { .. }) {
             let port = |host| run.picture.port(host);
-            let meant = |host| self.staging.points.contains(&Highlight::Node(port(host)));
+            let is_highlighted = |host| self.staging.points.contains(&Highlight::Node(port(host)));
             flights.retain(|flight| {
-                meant(flight.from)
-                    && meant(flight.to)
-                    // There the mark of the vote lies.
+                is_highlighted(flight.from)
+                    && is_highlighted(flight.to)
+                    // The symbol of the vote is drawn in that place.
                     && !(self.staging.shows(&Layer::Ballot)
                         && run.scene.has_voted(flight.from, flight.to))
                     && self.staging.follows(flight.kind, port(flight.from), port(flight.to))
             });
         }
         if self.is_on_wall() {
-            let told = [FlightKind::Fail, FlightKind::AuthRequest, FlightKind::AuthAck];
-            flights.retain(|flight| told.contains(&flight.kind));
+            let shown_kinds = [FlightKind::Fail, FlightKind::AuthRequest, FlightKind::AuthAck];
+            flights.retain(|flight| shown_kinds.contains(&flight.kind));
         }
         flights
     }
 
-    /// Those of the run on the stage.
+    /// The in-flight messages to draw for the run on the stage.
     #[must_use]
     pub fn flights(&self) -> Vec<Flight> {
         self.flights_of(&self.run)
     }
 
-    /// Whether each server has a line of its own below the stage.
+    /// Whether the timeline has a lane for each server.
     #[must_use]
     pub const fn has_lanes(&self) -> bool {
         let settings = &self.settings;
@@ -340,13 +340,13 @@ impl Page {
         self.run.now()
     }
 
-    /// The moment at which the future beside this one stands.
+    /// The time of the run that is shown for comparison.
     #[must_use]
     pub fn there(&self) -> Instant {
         self.run.there()
     }
 
-    /// The most telling of the marks at which the clock stands, if it stands at some.
+    /// The most important timeline mark at the current time.
     #[must_use]
     pub fn mark_here(&self) -> Option<Mark> {
         let marks = self.run.sim.history().marks();
@@ -356,13 +356,13 @@ impl Page {
         marks[first..last].iter().max_by_key(|m| m.kind.weight()).copied()
     }
 
-    /// A new run on the stage.
+    /// Replaces the run on the stage, and drops its branches.
     pub fn show(&mut self, sim: Sim) {
         self.run = Run::new(sim);
         self.jumped();
     }
 
-    /// Another run on the stage; one in which something was done can be gone back to.
+    /// Replaces the run on the stage. If the reader acted in the old run, it is kept as a branch.
     pub(crate) fn change(&mut self, sim: Sim) {
         let old = core::mem::replace(&mut self.run, Run::new(sim));
         self.run.branches = old.set_aside();
@@ -371,40 +371,41 @@ impl Page {
         self.jumped();
     }
 
-    /// After the clock moved by something else than running.
+    /// Must be called after the time has changed other than by playing.
     pub(crate) fn jumped(&mut self) {
         self.run.jumped();
         self.play.clock_us = self.run.sim.now().as_micros();
         self.look();
     }
 
-    /// Does something to the world, now.
+    /// Applies an action at the current time.
     pub fn act(&mut self, action: Action) {
         self.act_all(vec![action]);
     }
 
-    /// Does several things at once.
+    /// Applies several actions at the same instant.
     pub fn act_all(&mut self, actions: Vec<Action>) {
         self.run.act(actions);
         self.look();
     }
 }
 
-/// A run past its first seconds, in which a cluster that just started serves nobody and the
-/// application waits for it.
+/// Starts a run and skips its first seconds, during which a new cluster does not serve clients yet.
 fn opened(plan: Plan) -> Result<Sim, String> {
-    // Somebody's own cluster may have been printed in the middle of a failover: its rest is still to come.
-    let is_missed = |node: &NodePlan| {
+    // A pasted cluster may be in the middle of a failover, which must not be skipped.
+    let is_failed_master = |node: &NodePlan| {
         !node.slots.is_empty() && matches!(&node.runs, Runs::Known(known) if known.is_down())
     };
-    let at_ms = if plan.nodes.iter().any(is_missed) { MISSED_MS } else { OPENING_MS };
+    let at_ms =
+        if plan.nodes.iter().any(is_failed_master) { OPENING_IN_FAILOVER_MS } else { OPENING_MS };
     Sim::open(plan, &[], Instant::from_millis(at_ms))
 }
 
-/// Where a fresh run opens; its beginning can still be gone back to.
+/// The time at which a new run opens. The reader can still seek back to zero.
 const OPENING_MS: u64 = 5000;
-/// The same where a master with slots does not run: the others have met, and nothing is decided yet.
-const MISSED_MS: u64 = 200;
+/// The opening time if a master with slots is down: the other nodes are connected, but have decided
+/// nothing yet.
+const OPENING_IN_FAILOVER_MS: u64 = 200;
 
 #[cfg(test)]
 mod tests;

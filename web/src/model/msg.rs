@@ -1,4 +1,4 @@
-//! What can happen to the page, and what it asks of the world outside.
+//! The inputs ([`Msg`]) and outputs ([`Cmd`]) of the model.
 
 use slotscope_core::{explain::Why, sim::HostIdx, time::Instant};
 use slotscope_tutorial::{Entry, Lesson, LineRequest, Press, Situation, versions::LocalizedFact};
@@ -9,138 +9,139 @@ use super::{
 };
 use crate::{i18n::Lang, source::report::Report, worker::drill::Focus};
 
-/// Something that happened.
+/// An input from the reader or the browser.
 #[derive(Clone, Debug)]
 pub enum Msg {
-    /// The address changed, or the page opened with it.
+    /// The URL fragment has changed, or the page has opened with it.
     Went(String),
-    /// Another screen was asked for.
+    /// Go to another screen.
     Sent(Route),
-    /// A machine was chosen (again: let go).
+    /// A node was clicked. A second click deselects it.
     NodeChosen(HostIdx),
-    /// A machine was reached by the keyboard.
+    /// A node was selected with the keyboard.
     NodeFocused(HostIdx),
-    /// The stage was clicked where nothing is, or Escape was pressed.
+    /// The background of the stage was clicked, or Escape was pressed.
     LetGo,
-    /// The next observer's eyes, or back to the god view.
+    /// Show the cluster as the next node sees it; after the last node, as it really is.
     EyesTurned {
-        /// Straight back to the god view.
+        /// Go straight back to the real state.
         god: bool,
     },
-    /// A tool was taken, a thing done.
+    /// Apply an action, or pick up its tool.
     Did(QuickAction),
-    /// The wall was confirmed.
+    /// The sides of a partition were confirmed.
     WallBuilt,
-    /// Other powers were asked for.
+    /// Open another group of actions.
     GroupChosen(Group),
-    /// All tools were asked for, where a door has opened only some.
+    /// Show all tools, although the lesson's task needs only some.
     AllToolsWanted,
-    /// Something about a power that has to know more.
+    /// A message for the form of an action.
     Form(FormMsg),
-    /// Another future was asked for, by its number.
+    /// Switch to the branch with this id.
     BranchChosen(u32),
-    /// Another future beside this one, or no longer.
+    /// Show this branch beside the current one; `None` ends the comparison.
     Compared(Option<u32>),
-    /// The clock was touched.
+    /// A message for the playback controls.
     Clock(ClockMsg),
-    /// A part of the inspector was opened.
+    /// Open a tab of the inspector.
     TabChosen(Tab),
-    /// A question about something that did not happen.
+    /// Ask a node why something has not happened.
     Asked(HostIdx, Why),
-    /// `W`: why, for the selected node; again: why not.
+    /// `W` was pressed: explain the selected node's last decision, or on a second press its current
+    /// state.
     WhyPressed,
-    /// The run in which the decision on the Why card falls the other way.
+    /// Open the run in which the decision on the Why card goes the other way.
     Turned,
-    /// Only this node's log.
+    /// Show only the log of this node; `None` shows all.
     LogFiltered(Option<HostIdx>),
     /// A language was chosen.
     LangChosen(Lang),
-    /// Light to dark, or back.
+    /// Switch between the light and the dark theme.
     ThemeFlipped,
-    /// The stage as the server at this port sees it; none: as it is.
+    /// Show the cluster as the node with this port sees it; `None` shows the real state.
     EyesChosen(Option<u16>),
-    /// On the projector, or back from it.
+    /// Switch projector mode on or off.
     ProfileFlipped,
-    /// Lanes above the line of time, or no longer.
+    /// Show or hide the lanes of the timeline.
     LanesFlipped,
-    /// Something was laid over the page, or taken away.
+    /// Open a dialog; `None` closes it.
     Overlaid(Option<Overlay>),
-    /// A file was asked for.
+    /// Download an export.
     FileWanted(Export),
-    /// The link of this run was asked for.
+    /// Copy the link to this run, unless it would reveal addresses.
     SharePressed,
-    /// A link of this was asked for, by somebody who knows what it tells.
+    /// Copy a link, without warning about addresses.
     Shared(ShareScope),
-    /// An article shows a part of the page: all of it was asked for, with the same run.
+    /// Open the embedded run in a full page.
     WantedInFull,
-    /// The lines that put this run into an article were asked for.
+    /// Copy the HTML that embeds this run in an article.
     ExcerptCopied,
-    /// The page that holds this one in a frame asks for something.
+    /// A request from the class page that embeds this page.
     Wished(FrameRequest),
-    /// Something has to be told.
+    /// Show a notification.
     Noticed(Notice),
-    /// The notice was read.
+    /// Close the notification.
     NoticeClosed,
-    /// A fresh run was asked for.
+    /// Start a new run.
     Restarted,
-    /// A run that was kept in a file.
+    /// The reader has opened a file with a run.
     FileOpened(String),
-    /// Progress is wanted for another browser.
+    /// Export the progress for another browser.
     ProgressWanted(ProgressTransfer),
-    /// A file with the progress of another browser.
+    /// Import the progress from the contents of a file.
     ProgressBrought(String),
-    /// A ready situation was chosen, by its place.
+    /// Open the situation with this index.
     SituationChosen(usize),
-    /// A ready situation was chosen for its rule: it is played with and without it.
+    /// Open the situation with this index, with and without the rule that it demonstrates.
     RuleChosen(usize),
-    /// The ready situations arrived.
+    /// The situations have been loaded.
     SituationsCame(Vec<Situation>),
-    /// Something about versions.
+    /// A message about server versions.
     Version(VersionMsg),
-    /// What depends on the version arrived, in this language.
+    /// The facts about versions have been loaded in this language.
     FactsCame(Lang, Vec<LocalizedFact>),
-    /// Something about a log that is explained.
+    /// A message for the screen that explains logs.
     Log(LogMsg),
-    /// Something about a drill.
+    /// A message for the drill screens.
     Drill(DrillMsg),
-    /// The newest state of a living cluster; none: nobody is there who has it.
+    /// The latest state of the live cluster; `None` if `slotscope attach` did not answer.
     Heard(Option<Box<Report>>),
-    /// A copy of the living cluster is wanted in the lab.
+    /// Simulate a copy of the live cluster in the Lab.
     CopyWanted,
-    /// How a write was lost.
+    /// Explain a lost write: the index of the application, and the number of the write.
     LossAsked(u16, u64),
-    /// Something about the console.
+    /// A message for the console.
     Console(ConsoleMsg),
-    /// Something about the lesson.
+    /// A message for the lesson.
     Lesson(LessonMsg),
-    /// Something about the terminal beside its task.
+    /// A message for the terminal of a lesson's task.
     Typing(TypingMsg),
-    /// The window became narrow, or wide.
+    /// The window was resized.
     Resized {
-        /// That of a phone.
+        /// Whether it now has the width of a phone.
         narrow: bool,
     },
 }
 
-/// A sentence with gaps.
+/// A message for the form of an action.
 #[derive(Clone, Debug)]
 pub enum FormMsg {
-    /// A power was chosen that has to know more.
+    /// Open the form for an action that needs parameters.
     Opened(FormKind),
-    /// A gap was filled.
+    /// The field with this index has a new value.
     Filled(usize, String),
-    /// The sentence is right.
+    /// Submit the form.
     Done,
 }
 
-/// The clock was touched.
+/// A message for the playback controls.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum ClockMsg {
-    /// Play was pressed.
+    /// Play or pause.
     Play,
-    /// The clicker's key that goes on.
+    /// The forward key of a presentation clicker.
     On,
-    /// Its key that goes back.
+    /// The back key of a presentation clicker.
     Back,
     /// One step.
     Step,
@@ -150,11 +151,11 @@ pub enum ClockMsg {
     Next,
     /// To the last interesting moment.
     Previous,
-    /// The line of time was dragged to here.
+    /// The timeline was dragged to this time.
     Dragged(Instant),
     /// To the start.
     ToStart,
-    /// To what lies furthest ahead.
+    /// To the latest time that has been simulated.
     ToEnd,
     /// A moment was chosen.
     To(Instant),
@@ -162,114 +163,114 @@ pub enum ClockMsg {
     ToRecord(u64, Instant),
     /// A speed was chosen.
     Speed(Speed),
-    /// A shorter part of the run on the line of time, or a longer one.
+    /// Zoom the timeline.
     Zoomed {
-        /// Shorter.
+        /// Zoom in rather than out.
         closer: bool,
     },
-    /// Slower or faster by one.
+    /// Select the next slower or faster speed.
     Shift {
         /// Faster.
         up: bool,
     },
 }
 
-/// Something about the console.
+/// A message for the console.
 #[derive(Clone, Debug)]
 pub enum ConsoleMsg {
-    /// It was asked for, by its key.
+    /// Open and focus the console.
     Opened,
-    /// The line is this now.
+    /// The input line has changed.
     Typed(String),
-    /// A button put something into the line.
+    /// A button appends this text to the line.
     Piece(&'static str),
-    /// The word that is being typed is to be completed.
+    /// Complete the last word.
     Complete,
-    /// The program that runs is to end (Ctrl-C).
+    /// Interrupt the running program (Ctrl-C).
     Interrupted,
-    /// The line is done.
+    /// Run the input line.
     Entered,
-    /// A line that was ready to be pressed.
+    /// Run this suggested line.
     Ready(String),
-    /// An earlier line.
+    /// Recall the previous line of the history.
     Earlier,
-    /// A later line.
+    /// Recall the next line of the history.
     Later,
-    /// Redirections are followed, or not any more.
+    /// Switch the following of redirections on or off.
     FollowFlipped,
 }
 
-/// Something about the lesson.
+/// A message for the lesson.
 #[derive(Clone, Debug)]
 pub enum LessonMsg {
-    /// A lesson arrived, with what the browser keeps of it.
+    /// A lesson has been loaded, with its stored progress.
     Came(Box<Lesson>, Option<String>),
-    /// A lesson did not arrive.
+    /// A file of the course could not be loaded, for this reason.
     Lost(String),
-    /// The list of lessons arrived, with how each stands.
+    /// The course map has been loaded, with the status of each lesson.
     Map(Vec<(Entry, Status)>),
-    /// An answer, a button, or on to the next screen.
+    /// The reader pressed an answer, an action button, or Next.
     Pressed(Press),
-    /// The reader does not want to watch.
+    /// Skip the running animation.
     Skipped,
-    /// The screen before, with its picture.
+    /// Review the previous screen.
     Back,
-    /// The screen after it again.
+    /// Go forward again while reviewing.
     Forth,
-    /// The stretch that led here, once more.
+    /// Replay the animation that led here.
     SeenAgain,
-    /// A field was typed into: button, field, text.
+    /// A field has changed: the index of its button, its own index, and its text.
     Field(usize, usize, String),
-    /// The next hint of a check.
+    /// Reveal the next hint of the check with this id.
     Hint(String),
     /// The pointer is on a server, on the stage or among the answers.
     Pointed(Option<u16>),
-    /// The pointer moved: what lies under it is meant.
+    /// The pointer has moved, so hovering is now intentional.
     Aimed,
-    /// From the first screen again.
+    /// Start the lesson over.
     StartedOver,
-    /// The task of this screen was left open, and is taken up again.
+    /// Resume the unfinished task of this screen.
     TakenUp,
-    /// A door of the last screen.
+    /// Follow the link with this index on the last screen.
     Door(usize),
-    /// What one would have typed goes into the clipboard.
+    /// Copy the shell commands of the lesson.
     LinesCopied,
 }
 
-/// Something to be done outside of the page.
+/// A side effect that the model asks the browser to perform.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Cmd {
-    /// Keep something for the next visit, a moment later: changes come in bunches.
+    /// Store a value under a key. Writes are debounced.
     Remember(String, String),
-    /// Do this with what is kept.
+    /// Export or import the stored progress.
     Carry(ProgressTransfer),
-    /// Take the notice away after a while.
+    /// Close the notification after a delay.
     CloseNotice,
-    /// Put this fragment into the address.
+    /// Navigate to this fragment.
     Address(String),
-    /// Put it in the place of the one that is there: the page is there already.
+    /// Replace the URL's fragment without navigating.
     Readdress(String),
     /// Opens a URL fragment without adding to the browser's history.
     Redirect(String),
-    /// Bring the newest part of a drill into sight, and give the focus to the element with this id.
+    /// After the next render, scroll to a drill's newest output and move the focus.
     ShowDrill(Option<Focus>),
-    /// Have the shell run a line of a lesson: a packed `Attempt`.
+    /// Run a line of a lesson's terminal in the worker.
     RunLine(Box<LineRequest>),
-    /// Save this text under this name.
+    /// Download a file: its name and its text.
     Save(String, String),
-    /// Make this file and save it.
+    /// Create an export and download it.
     Make(Export),
-    /// Put this text into the clipboard (relative links are completed).
+    /// Copy the page's URL with this fragment.
     CopyLink(String),
     /// Put this text into the clipboard.
     Copy(String),
-    /// The same with what was typed in a lesson.
+    /// Copy the shell commands of a lesson, below a warning.
     CopyTyped(String),
-    /// Put the lines into the clipboard that show this part of the page in an article.
+    /// Copy the HTML that embeds the page with this query and fragment.
     CopyExcerpt(String),
-    /// Open this part of the page in a window of its own.
+    /// Open the page with this query and fragment in a new window.
     Open(String),
-    /// Say this to the page that holds this one in a frame.
+    /// Send an event to the class page that embeds this page.
     Tell(FrameEvent),
     /// Fetch a lesson.
     Fetch {
@@ -280,21 +281,21 @@ pub enum Cmd {
     },
     /// Fetch the list of lessons.
     FetchMap(Lang),
-    /// Fetch the ready situations.
+    /// Fetch the situations.
     FetchSituations(Lang),
-    /// Have the logs explained that the reader has brought.
+    /// Have the worker explain the reader's logs.
     Explain(Lang),
-    /// Take this log like a file: it is too long for the field.
+    /// Add this log as a file, because it is too long for the text field.
     Bring(String),
-    /// Ask for the state of a living cluster.
+    /// Poll `slotscope attach` for the state of the live cluster.
     Listen {
-        /// A newer one than this.
+        /// Wait for a state that is newer than this one.
         since: u64,
-        /// So much later.
+        /// The delay before the request.
         after_ms: u32,
     },
-    /// Move the focus to where one types: to the console's line, or to an open text field.
+    /// Focus the console's input line, or the text field of an open form.
     FocusConsole,
-    /// Move the focus to a node.
+    /// Focus the node with this port.
     Focus(u16),
 }

@@ -1,4 +1,4 @@
-//! The clock: playing or not, how fast, and who decides how fast.
+//! Playback: whether the run is playing, and at what speed.
 
 use slotscope_core::{node::Health, sim::Terminal, time::Instant};
 
@@ -7,7 +7,7 @@ use crate::{
     source::{picture::Picture, sim::Sim},
 };
 
-/// Speeds that can be chosen, as world time per screen time.
+/// The selectable speeds, as simulated time per screen time.
 pub const FIXED: [(&str, f64); 9] = [
     ("0.05", 0.05),
     ("0.1", 0.1),
@@ -20,18 +20,18 @@ pub const FIXED: [(&str, f64); 9] = [
     ("30", 30.0),
 ];
 
-/// Who decides how fast.
+/// The speed setting.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Speed {
     /// Slow around decisions, fast while waiting.
     #[default]
     Auto,
-    /// A place in [`FIXED`].
+    /// An index into [`FIXED`].
     Fixed(usize),
 }
 
 impl Speed {
-    /// The value of the choice.
+    /// The value in the speed menu.
     #[must_use]
     pub fn id(self) -> &'static str {
         match self {
@@ -40,7 +40,7 @@ impl Speed {
         }
     }
 
-    /// Back from [`Speed::id`].
+    /// The inverse of [`Speed::id`].
     #[must_use]
     pub fn of_id(id: &str) -> Option<Self> {
         match id {
@@ -60,30 +60,30 @@ impl Speed {
     }
 }
 
-/// Why the automatic tempo is what it is.
+/// The reason for the automatic speed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum TempoWhy {
     /// Nothing special.
     #[default]
     Plain,
-    /// A message of the story is in the air.
+    /// An important message is in flight.
     Decisive,
-    /// A replica waits for its moment.
+    /// A replica is waiting to start its election.
     Election,
-    /// A silent node has to be silent for node-timeout: so many milliseconds.
+    /// A node has stopped answering, and the node timeout (in milliseconds) has to pass.
     NodeTimeout(u64),
-    /// Some hold it for PFAIL; the others have to find out.
+    /// A node is in PFAIL, and a majority has yet to agree.
     Agreement,
-    /// The cluster manager works.
+    /// The cluster manager is running.
     Program,
 }
 
 /// A speed with its reason.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Tempo {
-    /// World time per screen time.
+    /// Simulated time per screen time.
     pub speed: f64,
-    /// Why.
+    /// The reason.
     pub why: TempoWhy,
 }
 
@@ -98,47 +98,47 @@ impl Default for Tempo {
 pub struct Playback {
     /// Whether time passes.
     pub playing: bool,
-    /// Who decides how fast.
+    /// The speed setting.
     pub speed: Speed,
-    /// How fast it goes just now.
+    /// The current speed.
     pub tempo: Tempo,
-    /// World time wanted by the screen's clock.
+    /// The simulated time that playback should have reached.
     pub clock_us: u64,
-    /// Microseconds that did not make a whole one yet.
-    pub rest_us: f64,
-    /// The clock stops there by itself.
+    /// The fraction of a microsecond that is carried over to the next frame.
+    pub remainder_us: f64,
+    /// The time at which playback pauses.
     pub until: Option<Instant>,
-    /// How much of the run the line of time shows, in seconds; 0: all of it.
+    /// How many seconds the timeline shows; 0 for the whole run.
     pub zoom_s: u64,
 }
 
-/// What the line of time can show, in seconds.
+/// The zoom levels of the timeline, in seconds.
 const ZOOMS_S: [u64; 12] = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 3600];
-/// A run that has just begun already has so much room ahead.
-const ROOM_S: u64 = 20;
+/// The minimum length of the timeline when it shows the whole run.
+const WINDOW_MIN_S: u64 = 20;
 
 impl Playback {
-    /// The part of the run that the line of time shows, in ms. All of it ends at a round time, so
-    /// that it does not creep.
+    /// The visible part of the timeline, in milliseconds. The end is rounded, so that the scale
+    /// does not change with every frame.
     #[must_use]
     pub fn window(&self, now: Instant, end: Instant) -> (u64, u64) {
         let (now, end) = (now.as_millis(), end.as_millis());
         if self.zoom_s == 0 {
-            let whole = ZOOMS_S.into_iter().find(|s| s * 1000 >= end && *s >= ROOM_S);
+            let whole = ZOOMS_S.into_iter().find(|s| s * 1000 >= end && *s >= WINDOW_MIN_S);
             return (0, whole.map_or_else(|| end.div_ceil(600_000) * 600_000, |s| s * 1000));
         }
         let span = self.zoom_s * 1000;
-        // The present stands right of the middle, and the part moves on by tenths.
+        // The current time is at 70%, and the window moves in steps of 10%.
         let from = now.saturating_sub(span * 7 / 10) / (span / 10).max(1) * (span / 10).max(1);
         (from, from + span)
     }
 
     /// Shows a shorter part of the run, or a longer one.
-    pub fn zoom(&mut self, closer: bool, now: Instant, end: Instant) {
+    pub fn zoom(&mut self, zoom_in: bool, now: Instant, end: Instant) {
         let (from, to) = self.window(now, end);
         let shown = (to - from) / 1000;
         let mut steps = ZOOMS_S.into_iter();
-        self.zoom_s = if closer {
+        self.zoom_s = if zoom_in {
             steps.rev().find(|s| *s < shown).unwrap_or(1)
         } else {
             steps.find(|s| *s > shown).filter(|s| s * 1000 < end.as_millis()).unwrap_or(0)
@@ -147,8 +147,8 @@ impl Playback {
 
     /// Moves the clock by `screen_ms` of screen time.
     pub fn tick(&mut self, screen_ms: f64) {
-        // A tab that was asleep does not make up for it.
-        let us = screen_ms.clamp(0.0, 100.0) * 1000.0 * self.tempo.speed + self.rest_us;
+        // A tab that was in the background does not catch up.
+        let us = screen_ms.clamp(0.0, 100.0) * 1000.0 * self.tempo.speed + self.remainder_us;
         #[expect(
             clippy::cast_possible_truncation,
             clippy::cast_sign_loss,
@@ -157,7 +157,7 @@ impl Playback {
         let whole = us as u64;
         #[expect(clippy::cast_precision_loss, reason = "at most three million")]
         let used = whole as f64;
-        self.rest_us = us - used;
+        self.remainder_us = us - used;
         self.clock_us = self.clock_us.saturating_add(whole);
     }
 }

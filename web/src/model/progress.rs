@@ -1,4 +1,4 @@
-//! What a reader has achieved in a lesson, as the browser keeps it.
+//! The reader's progress in a lesson, and the format in which the browser stores it.
 
 use std::collections::BTreeSet;
 
@@ -7,28 +7,28 @@ use slotscope_tutorial::{Entry, Press, ScreenPresses, lesson::compat};
 
 use crate::source::base64;
 
-/// What is kept begins with it: the way is told by the ids of screens.
-const BY_SCREEN: char = '3';
-/// What the first release kept: a list of presses, whose places meant something in its lessons.
-const BY_PLACE: char = '2';
+/// The prefix of the current format, which groups presses by screen id.
+const FORMAT_PREFIX: char = '3';
+/// The prefix of the first release's format: a flat list of presses, valid only for the lessons of
+/// that release.
+const LEGACY_FORMAT_PREFIX: char = '2';
 
-/// What is kept of a lesson. Nothing here is ever taken back but by starting over.
+/// The progress in one lesson. Only starting over removes anything from it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Progress {
-    /// Everything that was pressed, screen by screen: it leads to the same idea, also when the lesson was
-    /// changed.
+    /// All presses, grouped by screen, so that the position survives edits to the lesson.
     pub way: Vec<ScreenPresses>,
     /// Checks that were met.
     pub ticks: BTreeSet<String>,
-    /// Hints that were uncovered, by check.
+    /// How many hints were revealed, by check id.
     pub hints: Vec<(String, usize)>,
     /// Every check that is needed was met, and the last screen reached.
     pub passed: bool,
 }
 
-/// As the first release kept it.
+/// The format of the first release.
 #[derive(Deserialize)]
-struct ByPlace {
+struct LegacyProgress {
     presses: Vec<Press>,
     ticks: BTreeSet<String>,
     hints: Vec<(String, usize)>,
@@ -36,7 +36,7 @@ struct ByPlace {
     passed: bool,
 }
 
-/// How a lesson stands on the map.
+/// The status of a lesson on the course map.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
     /// Not begun.
@@ -63,37 +63,37 @@ impl Status {
 }
 
 impl Progress {
-    /// Reads what was kept of this lesson; `None` when no version of the page wrote it.
+    /// Decodes the stored progress of a lesson; `None` if the format is unknown.
     #[must_use]
-    pub fn read(kept: &str, lesson: &str) -> Option<Self> {
-        if let Some(packed) = kept.strip_prefix(BY_SCREEN) {
-            return postcard::from_bytes(&base64::decode_prefix(packed).0).ok();
+    pub fn read(stored: &str, lesson: &str) -> Option<Self> {
+        if let Some(encoded) = stored.strip_prefix(FORMAT_PREFIX) {
+            return postcard::from_bytes(&base64::decode_prefix(encoded).0).ok();
         }
-        let packed = kept.strip_prefix(BY_PLACE)?;
-        let ByPlace { presses, ticks, hints, passed, .. } =
-            postcard::from_bytes(&base64::decode_prefix(packed).0).ok()?;
+        let encoded = stored.strip_prefix(LEGACY_FORMAT_PREFIX)?;
+        let LegacyProgress { presses, ticks, hints, passed, .. } =
+            postcard::from_bytes(&base64::decode_prefix(encoded).0).ok()?;
         Some(Self { way: compat::way(lesson, &presses), ticks, hints, passed })
     }
 
-    /// Reads where a link leads in this lesson: what a browser keeps, or just the id of a screen.
+    /// Decodes the position in a link, which is either encoded progress or the id of a screen.
     #[must_use]
     pub fn of_link(at: &str, lesson: &str) -> Option<Self> {
         let is_id = at.starts_with(|c: char| c.is_ascii_lowercase());
-        let there = || Self { way: vec![ScreenPresses::at(at)], ..Self::default() };
-        if is_id { Some(there()) } else { Self::read(at, lesson) }
+        let at_screen = || Self { way: vec![ScreenPresses::at(at)], ..Self::default() };
+        if is_id { Some(at_screen()) } else { Self::read(at, lesson) }
     }
 
-    /// For the browser to keep.
+    /// Encodes the progress for storage.
     #[must_use]
     pub fn written(&self) -> String {
-        let packed = postcard::to_allocvec(self).unwrap_or_default();
-        format!("{BY_SCREEN}{}", base64::encode(&packed))
+        let encoded = postcard::to_allocvec(self).unwrap_or_default();
+        format!("{FORMAT_PREFIX}{}", base64::encode(&encoded))
     }
 
-    /// How this lesson stands.
+    /// The status of the lesson.
     #[must_use]
     pub fn status(&self, entry: &Entry) -> Status {
-        let here = self.way.last().and_then(|leg| entry.place(&leg.screen));
+        let here = self.way.last().and_then(|presses| entry.place(&presses.screen));
         match (self.passed, self.hints.is_empty(), here) {
             (true, true, _) => Status::Passed,
             (true, false, _) => Status::PassedWithHelp,
@@ -103,7 +103,7 @@ impl Progress {
     }
 }
 
-/// The lesson to go on with: the first that is under way, else the first that is not passed.
+/// The lesson to suggest: the first one in progress, or else the first new one.
 #[must_use]
 pub fn next_lesson(entries: &[(Entry, Status)]) -> Option<&(Entry, Status)> {
     let begun = entries.iter().find(|(_, status)| matches!(status, Status::Begun(_)));
@@ -120,17 +120,18 @@ mod tests {
     use crate::model::{LessonMsg, Msg, Page, Settings};
 
     /// Recorded with the page of the first release, in the middle of each lesson.
-    const KEPT: &str = include_str!("../../../tests/data/kept.txt");
+    const STORED: &str = include_str!("../../../tests/data/kept.txt");
 
-    /// Whatever has become of a lesson: its reader stands at the same idea, with no tick less.
+    /// However a lesson has been edited, the reader resumes at the same topic and keeps every
+    /// passed check.
     #[test]
-    fn progress_of_the_first_release_opens_at_the_same_idea() {
+    fn progress_of_the_first_release_resumes_at_the_same_topic() {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tutorial/lessons");
         let lessons: Vec<_> = load_dir(&folder).unwrap();
-        let rows = KEPT.lines().filter(|row| !row.starts_with('#'));
+        let rows = STORED.lines().filter(|row| !row.starts_with('#'));
         let mut wrong = Vec::new();
         for row in rows {
-            let [id, screen, _face, ticks, kept] = row.split(' ').collect::<Vec<_>>()[..] else {
+            let [id, screen, _face, ticks, stored] = row.split(' ').collect::<Vec<_>>()[..] else {
                 panic!("{row}")
             };
             let lesson = lessons.iter().find(|(lang, one)| lang == "en" && one.id == id);
@@ -138,12 +139,12 @@ mod tests {
             let (place, entry) = (lesson.place(screen), lesson.entry());
             let mut page = Page::new(Settings::default(), 42).unwrap();
             page.update(Msg::Went(format!("#/learn/{id}")));
-            page.update(Msg::Lesson(LessonMsg::Came(Box::new(lesson), Some(kept.into()))));
+            page.update(Msg::Lesson(LessonMsg::Came(Box::new(lesson), Some(stored.into()))));
             let player = page.lesson.player.as_ref().unwrap();
             let is_there = page.lesson.stop().map(|stop| stop.screen) == place;
             let has_all = player.ticks().len() >= ticks.parse().unwrap();
-            // The map says so without the lesson.
-            let status = Progress::read(kept, id).unwrap().status(&entry);
+            // The course map computes the status without loading the lesson.
+            let status = Progress::read(stored, id).unwrap().status(&entry);
             if !is_there || !has_all || Some(status) != place.map(Status::Begun) {
                 wrong.push(format!(
                     "{row}: {:?}, {:?}, {status:?}",
@@ -156,13 +157,13 @@ mod tests {
     }
 
     #[test]
-    fn what_is_kept_comes_back_and_what_is_strange_does_not() {
+    fn progress_round_trips_and_invalid_text_is_rejected() {
         let way = compat::way("09", &[Press::Deed(0, Vec::new()), Press::On]);
         let mut progress = Progress { way, ..Progress::default() };
         progress.ticks.insert("met".into());
         assert_eq!(Progress::read(&progress.written(), "09"), Some(progress));
-        for strange in ["step=3", "2AAA", "3_", ""] {
-            assert_eq!(Progress::read(strange, "09"), None, "{strange}");
+        for invalid in ["step=3", "2AAA", "3_", ""] {
+            assert_eq!(Progress::read(invalid, "09"), None, "{invalid}");
         }
     }
 }

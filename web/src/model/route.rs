@@ -1,4 +1,4 @@
-//! The address: which screen, and what it was asked to show.
+//! The screens of the page, and their URL fragments.
 //!
 //! What is so of each screen stands in one table, `PLACES`. A new screen is a variant of [`Route`], a row,
 //! its line in `Route::parts`, and its view in `view/shell.rs`.
@@ -12,14 +12,14 @@ pub enum Route {
     /// The start story.
     #[default]
     Start,
-    /// The free stage, perhaps with a run from a link.
+    /// The Lab.
     Lab {
-        /// A packed run.
+        /// An encoded run from a link.
         run: Option<String>,
     },
     /// The course map.
     Map,
-    /// The ready situations, or one of them.
+    /// The list of situations, or one of them.
     Situations {
         /// The name of its file.
         id: Option<String>,
@@ -31,21 +31,21 @@ pub enum Route {
         /// Its ID.
         id: Option<String>,
     },
-    /// A living cluster.
+    /// A live cluster.
     Attach,
-    /// The shelf of drills, or one of them.
+    /// The list of drills, or one of them.
     Drills {
         /// Its number.
         id: Option<String>,
-        /// What was done in it, packed.
+        /// An encoded run.
         run: Option<String>,
     },
     /// A lesson.
     Lesson {
         /// Two digits.
         id: String,
-        /// Where in it: the id of a screen; or as the browser keeps progress, so that in a class all go where the
-        /// one in front is.
+        /// The id of a screen, or encoded progress. A class uses progress to lead students to the
+        /// teacher's position.
         at: Option<String>,
     },
 }
@@ -164,7 +164,7 @@ const PLACES: [&RouteInfo; 9] =
     [&START, &MAP, &LESSON, &SITUATIONS, &LAB, &EXPLAIN, &REPAIRS, &ATTACH, &DRILLS];
 
 impl Route {
-    /// The screen of a fragment; unknown ones lead to the start.
+    /// Parses a fragment. An unknown one leads to the start.
     #[must_use]
     pub fn of_fragment(fragment: &str) -> Self {
         let path = fragment.trim_start_matches('#');
@@ -193,13 +193,13 @@ impl Route {
         (place.needs)(name.map(String::as_str), lang)
     }
 
-    /// Whether all that a cluster has is on the stage, and not what a lesson has reached.
+    /// Whether the stage shows every layer, rather than those that a lesson has introduced.
     #[must_use]
     pub const fn shows_all(&self) -> bool {
         matches!(self.parts().0.stage, Stage::Whole)
     }
 
-    /// Whether a lesson leads the stage: one of the course, or the start story.
+    /// Whether a lesson or the start story controls the stage.
     #[must_use]
     pub const fn is_told(&self) -> bool {
         matches!(self.parts().0.stage, Stage::Told)
@@ -227,12 +227,12 @@ impl Route {
     }
 }
 
-/// What stands before the fragment: `?profile=projector&lang=zh`.
+/// A query string, such as `?profile=projector&theme=dark`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Query<'a>(pub &'a str);
 
 impl<'a> Query<'a> {
-    /// The value of a name.
+    /// The value of a parameter.
     #[must_use]
     pub fn value(&self, name: &str) -> Option<&'a str> {
         let pairs = self.0.trim_start_matches('?').split('&');
@@ -245,7 +245,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn fragments_lead_where_they_say() {
+    fn routes_round_trip_through_their_fragments() {
         let routes = [
             ("#/", Route::Start),
             ("#/lab", Route::Lab { run: None }),

@@ -1,4 +1,5 @@
-//! Which run is on the stage: a link, a ready situation, another cluster, another future, or two of them.
+//! Changes the run on the stage: opens a link, a situation, a new cluster or a branch, or compares
+//! two runs.
 
 use slotscope_core::{
     config::Version,
@@ -14,8 +15,8 @@ use crate::source::{
     sim::{Sim, lab_plan, like},
 };
 
-/// What a rule changes is seen to happen: its situation opens so much earlier.
-const BEFORE_MS: u64 = 1000;
+/// A situation about a rule opens this much earlier, so that the reader sees the difference arise.
+const LEAD_IN_MS: u64 = 1000;
 
 impl Page {
     pub(super) fn open_link(&mut self, text: &str) {
@@ -43,16 +44,20 @@ impl Page {
 
     pub(super) fn restart(&mut self) {
         let plan = self.run.sim.world().plan();
-        // The cluster that somebody pasted is not exchanged for another one.
-        let own = plan.nodes.iter().any(|node| matches!(node.runs, Runs::Known(_)));
+        // A pasted cluster restarts as itself.
+        let is_pasted = plan.nodes.iter().any(|node| matches!(node.runs, Runs::Known(_)));
         let twin = self.run.twin().map(Run::like);
-        self.begin(if own { plan.clone() } else { like(lab_plan(plan.seed), self.run.like()) });
+        self.begin(if is_pasted {
+            plan.clone()
+        } else {
+            like(lab_plan(plan.seed), self.run.like())
+        });
         if let Some(version) = twin {
             self.about_versions(VersionMsg::Beside(version));
         }
     }
 
-    /// A fresh run of another plan.
+    /// Starts a new run.
     pub(super) fn begin(&mut self, plan: Plan) {
         match super::opened(versions::for_reader(plan, self.settings.servers)) {
             Ok(sim) => {
@@ -64,10 +69,11 @@ impl Page {
     }
 
     pub(super) fn go_to_branch(&mut self, id: u32) {
-        // Beside another one a third takes that one's place.
+        // During a comparison, a third branch replaces the one on the other side.
         let twin = self.run.twin().map(Run::like);
-        let there = self.run.other().filter(|_| twin.is_none()).map(|other| other.branches.here.id);
-        if there.is_some_and(|there| there != id && id != self.run.branches.here.id) {
+        let compared =
+            self.run.other().filter(|_| twin.is_none()).map(|other| other.branches.here.id);
+        if compared.is_some_and(|compared| compared != id && id != self.run.branches.here.id) {
             return self.compare(Some(id));
         }
         self.compare(None);
@@ -84,33 +90,34 @@ impl Page {
         }
     }
 
-    /// Puts another future beside the one on the stage, or away again.
+    /// Shows a branch beside the current one; `None` ends the comparison.
     pub(super) fn compare(&mut self, id: Option<u32>) {
         let Some(id) = id else { return self.run.stand_alone() };
         if let Some(left_at) = self.run.put_beside(id) {
-            // What came of each is seen at once; the way there lies on the line of time.
+            // Seek to where both outcomes are visible.
             self.stop_at(self.run.sim.now().max(left_at));
         }
     }
 
-    /// Puts a ready situation on the stage, and beside it the same one without the rule that it shows.
+    /// Opens a situation, beside the same run without the rule that it demonstrates.
     pub(super) fn choose_rule(&mut self, at: usize) -> Vec<Cmd> {
         let cmds = self.choose_situation(at);
-        let rule = self.run.situation.as_ref().and_then(|one| one.rule.clone());
+        let rule = self.run.situation.as_ref().and_then(|situation| situation.rule.clone());
         if let Some(rule) = rule {
             self.route = Route::Lab { run: None };
             self.dress_stage();
             self.run.asked = None;
             let without = self.take_out(&rule.guard);
             self.compare(without);
-            // The story first: what differs has not happened yet.
-            let told_at = self.run.situation.as_ref().map(|one| one.at.minus_ms(BEFORE_MS));
-            self.stop_at(told_at.unwrap_or_else(|| self.run.sim.now()));
+            // Pause before the two runs differ.
+            let start =
+                self.run.situation.as_ref().map(|situation| situation.at.minus_ms(LEAD_IN_MS));
+            self.stop_at(start.unwrap_or_else(|| self.run.sim.now()));
         }
         cmds
     }
 
-    /// The same run without a rule of the core, as another future: its number.
+    /// Adds a branch with the same actions but without a safety rule, and returns its id.
     pub(super) fn take_out(&mut self, guard: &str) -> Option<u32> {
         self.compare(None);
         let (world, now) = (self.run.sim.world(), self.run.sim.now());
@@ -125,30 +132,30 @@ impl Page {
         }
     }
 
-    /// The ready situations are there: the one that the address names is opened.
+    /// Stores the loaded situations, and opens the one that the URL names.
     pub(super) fn situations_came(&mut self, all: Vec<Situation>) -> Vec<Cmd> {
         self.situations = all;
         let Route::Situations { id: Some(id) } = &self.route else { return Vec::new() };
-        let at = self.situations.iter().position(|one| one.id == *id);
+        let at = self.situations.iter().position(|situation| situation.id == *id);
         at.map_or_else(Vec::new, |at| self.choose_situation(at))
     }
 
-    /// Puts a ready situation on the stage, at the moment of which it speaks.
+    /// Opens a situation at the moment that it describes.
     pub(super) fn choose_situation(&mut self, at: usize) -> Vec<Cmd> {
         let Some(chosen) = self.situations.get(at).cloned() else { return Vec::new() };
-        let was_told = self
+        let had_question = self
             .run
             .situation
             .as_ref()
-            .is_some_and(|one| one.about.is_some() || one.rule.is_some());
+            .is_some_and(|situation| situation.about.is_some() || situation.rule.is_some());
         match Sim::open(chosen.plan.clone(), &chosen.journal, chosen.at) {
             Ok(sim) => {
                 self.change(sim);
                 self.play.zoom_s = 0;
                 self.tab = if chosen.about.is_some() { Tab::Why } else { Tab::Node };
                 self.run.asked = chosen.about.map(WhyQuestion::from);
-                // Runs that belong to another question would only confuse.
-                if was_told || chosen.about.is_some() {
+                // Branches from another question would be confusing.
+                if had_question || chosen.about.is_some() {
                     self.run.branches = Branches::default();
                 }
                 let other = chosen.beside.as_deref().and_then(Version::named);
@@ -174,8 +181,9 @@ mod tests {
         Page::new(Settings { excerpt, ..Settings::default() }, 7).unwrap()
     }
 
-    /// The link of a run in which 7002 was killed and replaced, opened after `change`.
-    fn told(change: impl Fn(&mut link::Run)) -> Option<Notice> {
+    /// Shares a run in which 7002 failed over, applies `change` to the link, and returns the notice
+    /// on opening it.
+    fn notice_after(change: impl Fn(&mut link::Run)) -> Option<Notice> {
         let mut page = page(false);
         page.update(Msg::Went("#/lab".into()));
         page.act(Action::Kill(HostIdx(2)));
@@ -190,19 +198,20 @@ mod tests {
         other.notice
     }
 
-    /// Another core may do otherwise what was done. Here that is played by another seed, which changes
-    /// what follows and not what was done.
+    /// Another version of the core may give the same actions a different outcome. Changing the seed
+    /// has the same effect.
     #[test]
-    fn a_run_that_goes_otherwise_is_told() {
-        assert_eq!(told(|_| ()), None);
-        assert_eq!(told(|run| run.plan.seed += 1), Some(Notice::LinkDiffers));
-        // Links of before said nothing to compare with.
-        assert_eq!(told(|run| (run.plan.seed, run.seen) = (8, None)), None);
+    fn a_link_with_a_different_outcome_is_reported() {
+        assert_eq!(notice_after(|_| ()), None);
+        assert_eq!(notice_after(|run| run.plan.seed += 1), Some(Notice::LinkDiffers));
+        // Older links have no digest to compare with.
+        assert_eq!(notice_after(|run| (run.plan.seed, run.seen) = (8, None)), None);
     }
 
-    /// An article begins with the cluster, not with the story, and leads to the same run in full.
+    /// An embedded page opens the Lab instead of the start story, and links to the same run in a
+    /// full page.
     #[test]
-    fn an_article_leads_to_its_run() {
+    fn an_embedded_page_links_to_its_run() {
         let mut page = page(true);
         page.update(Msg::Went("#/".into()));
         assert_eq!(page.route, Route::Lab { run: None });

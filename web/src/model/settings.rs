@@ -1,4 +1,4 @@
-//! What a reader set, or their browser says for them.
+//! Settings that come from the reader, the URL or the browser.
 
 use slotscope_core::config::Version;
 
@@ -21,7 +21,7 @@ pub enum Theme {
 }
 
 impl Theme {
-    /// As attributes and storage have it.
+    /// The name in attributes and in storage.
     #[must_use]
     pub const fn id(self) -> &'static str {
         match self {
@@ -30,7 +30,7 @@ impl Theme {
         }
     }
 
-    /// Back from [`Theme::id`].
+    /// The inverse of [`Theme::id`].
     #[must_use]
     pub fn of_id(id: &str) -> Option<Self> {
         [Self::Light, Self::Dark].into_iter().find(|t| t.id() == id)
@@ -44,29 +44,29 @@ pub struct Settings {
     pub lang: Lang,
     /// Light or dark.
     pub theme: Theme,
-    /// Large type and thick lines were asked for, for a wall; see [`Settings::on_wall`].
+    /// Projector mode (large type and thick lines) was requested; see [`Settings::on_wall`].
     pub projector: bool,
-    /// The lab stands in a frame of an article or a slide, and shows no more than has to be there.
+    /// The Lab is embedded in an article or a slide, and shows only the essentials.
     pub excerpt: bool,
     /// The reader asked for less motion.
     pub still: bool,
     /// The window is that of a phone or a small tablet.
     pub narrow: bool,
-    /// A lane for each server stands above the line of time.
+    /// The timeline has a lane for each server.
     pub lanes: bool,
-    /// What the reader's own servers are, if that was said.
+    /// The version that the reader runs, if they have chosen one.
     pub servers: Option<Version>,
 }
 
 impl Settings {
-    /// Whether the page looks as it does on a wall: not in the window of a phone, where the words would
-    /// lie on the servers.
+    /// Whether projector mode is in effect. It is not on a phone, where the text would cover the
+    /// servers.
     #[must_use]
     pub const fn on_wall(&self) -> bool {
         self.projector && !self.narrow
     }
 
-    /// The measures of the lab's stage: time lies below it.
+    /// The dimensions of the Lab's stage, which leaves room for the timeline.
     #[must_use]
     pub const fn lab_frame(&self) -> &'static Frame {
         match (self.on_wall(), self.narrow) {
@@ -76,7 +76,7 @@ impl Settings {
         }
     }
 
-    /// The measures where two systems stand beside each other.
+    /// The dimensions of a stage that shows a cluster beside a Sentinel deployment.
     #[must_use]
     pub const fn pair(&self) -> &'static Pair {
         match (self.on_wall(), self.narrow) {
@@ -86,7 +86,7 @@ impl Settings {
         }
     }
 
-    /// The measures of the stage in this window. Without servers a phone's is flat.
+    /// The dimensions of the stage in this window. On a phone, a stage without servers is lower.
     #[must_use]
     pub const fn frame(&self, has_servers: bool) -> &'static Frame {
         match (self.on_wall(), self.narrow) {

@@ -1,68 +1,72 @@
-//! What goes into a link? The run on the stage, at its moment. Other runs that happen to be open come
-//! along when somebody asks for them, and the page says how many did.
+//! Shares the run on the stage as a link. Other branches are included on request.
 //!
-//! Somebody's own cluster travels with the names and addresses of its servers, so its reader is asked
+//! The link of a pasted cluster contains its host names and addresses, so the reader has to confirm
 //! first.
 
 use slotscope_core::sim::{Plan, Runs};
 
 use super::{Cmd, Notice, Page, Route};
 
-/// Addresses longer than this are cut by some programs.
+/// Some programs truncate longer URLs.
 pub(super) const LINK_MAX: usize = 2000;
 
-/// What is sent.
+/// The runs that a link includes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ShareScope {
     /// The run on the stage, and the one that it is compared with.
     Run,
     /// All other runs of this page, too.
     All,
-    /// The run on the stage, as a part of an article.
+    /// The run on the stage, to be embedded in an article.
     Excerpt,
 }
 
 impl Page {
-    /// The end of an address that shows this run in the language of its reader.
-    pub(super) fn part(&mut self, how: &str) -> String {
+    /// The query and fragment that open this run in the reader's language.
+    pub(super) fn part(&mut self, extra_query: &str) -> String {
         let run = Some(self.run.packed(ShareScope::Excerpt));
         let fragment = Route::Lab { run }.fragment();
-        format!("?lang={}{how}{fragment}", self.settings.lang.id())
+        format!("?lang={}{extra_query}{fragment}", self.settings.lang.id())
     }
 
-    /// Whether it would tell where the servers of somebody's own cluster are.
-    pub(super) fn tells_addresses(&self, what: ShareScope) -> bool {
-        let own = |plan: &Plan| plan.nodes.iter().any(|node| matches!(node.runs, Runs::Known(_)));
-        own(self.run.sim.world().plan())
-            || self.run.carried(what).iter().any(|other| other.plan.as_ref().is_some_and(own))
+    /// Whether the link would reveal the addresses of a pasted cluster.
+    pub(super) fn tells_addresses(&self, scope: ShareScope) -> bool {
+        let is_pasted =
+            |plan: &Plan| plan.nodes.iter().any(|node| matches!(node.runs, Runs::Known(_)));
+        is_pasted(self.run.sim.world().plan())
+            || self
+                .run
+                .carried(scope)
+                .iter()
+                .any(|other| other.plan.as_ref().is_some_and(is_pasted))
     }
 
-    /// Copies a link, unless something has to be said before.
-    pub(super) fn share(&mut self, what: ShareScope) -> Vec<Cmd> {
-        if self.tells_addresses(what) {
-            self.notice = Some(Notice::TellsAddresses(what));
+    /// Copies a link, unless that needs confirmation.
+    pub(super) fn share(&mut self, scope: ShareScope) -> Vec<Cmd> {
+        if self.tells_addresses(scope) {
+            self.notice = Some(Notice::TellsAddresses(scope));
             return Vec::new();
         }
-        self.send(what)
+        self.send(scope)
     }
 
-    /// Copies it.
-    pub(super) fn send(&mut self, what: ShareScope) -> Vec<Cmd> {
-        if what == ShareScope::Excerpt {
+    /// Copies a link without confirmation.
+    pub(super) fn send(&mut self, scope: ShareScope) -> Vec<Cmd> {
+        if scope == ShareScope::Excerpt {
             self.notice = Some(Notice::LinesCopied);
             return vec![Cmd::CloseNotice, Cmd::CopyExcerpt(self.part("&embed=yes"))];
         }
-        let text = self.run.packed(what);
-        // Longer addresses are cut by some programs: those runs travel as a file.
+        let text = self.run.packed(scope);
+        // A run that is too long for a URL is saved as a file.
         if text.len() > LINK_MAX {
             self.notice = Some(Notice::Saved);
             return vec![Cmd::Save("run.slotscope".into(), text)];
         }
-        let carried = self.run.carried(what).len();
-        let left_out = if what == ShareScope::All { 0 } else { self.run.branches.others.len() };
+        let carried = self.run.carried(scope).len();
+        let left_out = if scope == ShareScope::All { 0 } else { self.run.branches.others.len() };
         self.notice = Some(Notice::Copied { carried, left_out });
         let link = Cmd::CopyLink(Route::Lab { run: Some(text) }.fragment());
-        // An offer stays until it was read.
+        // A notice that offers to include the other branches does not close by itself.
         if left_out > 0 { vec![link] } else { vec![Cmd::CloseNotice, link] }
     }
 }
@@ -83,8 +87,8 @@ mod tests {
         page
     }
 
-    /// Six runs of a long session, each with a story of its own.
-    fn busy() -> Page {
+    /// A page with six runs, each with many actions.
+    fn page_with_many_runs() -> Page {
         let mut page = page();
         for seed in 0..6 {
             page.begin(crate::source::sim::lab_plan(seed));
@@ -100,10 +104,10 @@ mod tests {
         page
     }
 
-    /// Old runs do not keep the one on the stage from being sent.
+    /// Old runs must not make the link of the current one too long.
     #[test]
     fn a_link_holds_the_run_on_the_stage_and_others_on_request() {
-        let mut page = busy();
+        let mut page = page_with_many_runs();
         assert_eq!(page.run.branches.others.len(), 5);
         let cmds = page.update(Msg::SharePressed);
         let [Cmd::CopyLink(link)] = cmds.as_slice() else { panic!("{cmds:?}") };
@@ -112,7 +116,7 @@ mod tests {
         other.update(Msg::Went(link.clone()));
         assert_eq!((other.run.picture.digest, other.notice), (page.run.picture.digest, None));
         assert!(other.run.branches.others.is_empty());
-        // All of them are too much for an address: then nothing is copied, and the page says so.
+        // Together they are too long for a URL, so they are saved as a file.
         let cmds = page.update(Msg::Shared(ShareScope::All));
         let [Cmd::Save(_, text)] = cmds.as_slice() else { panic!("{cmds:?}") };
         assert_eq!(page.notice, Some(Notice::Saved));
@@ -121,9 +125,9 @@ mod tests {
         assert_eq!(other.run.branches.others.len(), 5);
     }
 
-    /// Two runs side by side are one picture, and travel together.
+    /// A link includes both runs of a comparison.
     #[test]
-    fn what_is_compared_travels_together() {
+    fn a_link_includes_the_compared_run() {
         let mut page = page();
         page.act(Action::Kill(HostIdx(2)));
         page.stop_at(Instant::from_millis(20_000));

@@ -19,16 +19,16 @@ pub(super) fn play(page: &mut Page, seconds: u32) {
     }
 }
 
-fn fixed(page: &mut Page, speed: &str) {
+fn set_speed(page: &mut Page, speed: &str) {
     page.update(Msg::Clock(ClockMsg::Speed(Speed::of_id(speed).unwrap())));
 }
 
 /// A page on which this lesson has been opened.
-pub(super) fn at_lesson(id: &str, kept: Option<String>) -> Page {
+pub(super) fn at_lesson(id: &str, stored: Option<String>) -> Page {
     let mut page = page();
     let cmds = page.update(Msg::Went(format!("#/learn/{id}")));
     assert_eq!(cmds, [Cmd::Fetch { id: id.into(), lang: Lang::En }]);
-    page.update(Msg::Lesson(LessonMsg::Came(Box::new(lesson(id, "en")), kept)));
+    page.update(Msg::Lesson(LessonMsg::Came(Box::new(lesson(id, "en")), stored)));
     page
 }
 
@@ -46,12 +46,12 @@ pub(super) fn screen(page: &Page) -> &str {
     &page.lesson.screen().unwrap().id
 }
 
-/// Back to before the kill, and on again: the same run, digest for digest.
+/// Seeking to before the kill and forward again gives the same digest.
 #[test]
 fn stepping_back_and_playing_again_is_the_same_run() {
     let mut page = page();
     page.update(Msg::Went("#/lab".into()));
-    fixed(&mut page, "5");
+    set_speed(&mut page, "5");
     page.play.playing = true;
     play(&mut page, 1);
     page.update(Msg::NodeChosen(HostIdx(2)));
@@ -90,7 +90,7 @@ fn undo_goes_to_before_the_last_action_and_redo_brings_it_back() {
 fn a_shared_link_opens_the_same_moment() {
     let mut page = page();
     page.update(Msg::Went("#/lab".into()));
-    fixed(&mut page, "10");
+    set_speed(&mut page, "10");
     page.play.playing = true;
     play(&mut page, 1);
     page.update(Msg::NodeChosen(HostIdx(2)));
@@ -107,7 +107,7 @@ fn a_shared_link_opens_the_same_moment() {
 }
 
 #[test]
-fn a_damaged_link_is_a_sentence_and_a_fresh_run() {
+fn a_damaged_link_shows_a_notice_and_a_new_run() {
     let mut page = page();
     page.update(Msg::Went("#/lab?run=1AAAA".into()));
     assert_eq!(page.notice, Some(Notice::LinkDamaged));
@@ -142,7 +142,7 @@ fn the_clock_stops_at_decisions_and_opens_their_card() {
 }
 
 #[test]
-fn a_wall_is_chosen_and_built_and_taken_down() {
+fn a_partition_is_chosen_applied_and_healed() {
     let mut page = page();
     page.update(Msg::Went("#/lab".into()));
     page.update(Msg::Did(QuickAction::Wall));
@@ -166,7 +166,7 @@ fn a_language_is_remembered() {
 
 /// Drawing sees every message once and forgets what has landed.
 #[test]
-fn messages_take_off_and_land() {
+fn messages_are_animated_until_they_arrive() {
     let mut page = page();
     page.update(Msg::Went("#/lab".into()));
     page.play.playing = true;
@@ -178,13 +178,12 @@ fn messages_take_off_and_land() {
     assert!(page.run.air.is_empty());
 }
 
-/// What is typed reaches the node, a redirection is followed if that is wished, and going back
-/// takes both back.
+/// Commands reach the node, `-c` follows redirections, and seeking back removes the replies.
 #[test]
-fn the_console_speaks_to_a_node_and_follows_redirections() {
+fn the_console_sends_commands_and_follows_redirections() {
     let mut page = page();
     page.update(Msg::Went("#/lab".into()));
-    let say = |page: &mut Page, line: &str| {
+    let enter = |page: &mut Page, line: &str| {
         page.update(Msg::Console(ConsoleMsg::Typed(line.into())));
         page.update(Msg::Console(ConsoleMsg::Entered));
         let past = page.run.sim.history().until(page.now());
@@ -195,23 +194,23 @@ fn the_console_speaks_to_a_node_and_follows_redirections() {
     };
     page.update(Msg::NodeChosen(HostIdx(0)));
     let start = page.now();
-    assert_eq!(say(&mut page, "SET foo bar").unwrap(), "(error) MOVED 12182 127.0.0.1:7002");
+    assert_eq!(enter(&mut page, "SET foo bar").unwrap(), "(error) MOVED 12182 127.0.0.1:7002");
     assert_eq!(page.run.selected, Some(HostIdx(0)));
-    assert_eq!(say(&mut page, "redis-cli -c -p 7001 SET foo bar").unwrap(), "OK");
+    assert_eq!(enter(&mut page, "redis-cli -c -p 7001 SET foo bar").unwrap(), "OK");
     assert_eq!(page.run.selected, Some(HostIdx(2)), "the prompt follows");
-    assert_eq!(say(&mut page, "GET foo").unwrap(), "\"bar\"");
-    say(&mut page, "SET \"foo");
+    assert_eq!(enter(&mut page, "GET foo").unwrap(), "\"bar\"");
+    enter(&mut page, "SET \"foo");
     assert_eq!(page.console.trouble, Some(ConsoleError::Quotes));
     page.update(Msg::Console(ConsoleMsg::Earlier));
     page.update(Msg::Console(ConsoleMsg::Earlier));
     assert_eq!(page.console.line, "GET foo");
     page.update(Msg::Clock(ClockMsg::To(start.plus_ms(0))));
     page.update(Msg::Clock(ClockMsg::StepBack));
-    let said = page.run.sim.history().until(page.now());
-    assert!(!said.iter().any(|r| matches!(r.what, slotscope_core::sim::What::Answer(_))));
+    let records = page.run.sim.history().until(page.now());
+    assert!(!records.iter().any(|r| matches!(r.what, slotscope_core::sim::What::Answer(_))));
 }
 
-/// Runs until the program at the keyboard is done, or asks something.
+/// Runs until the program in the console exits or asks a question.
 fn finish(page: &mut Page) {
     for _ in 0..600 {
         play(page, 1);
@@ -236,7 +235,8 @@ fn type_line(page: &mut Page, line: &str) {
     page.update(Msg::Console(ConsoleMsg::Entered));
 }
 
-/// The way of the tutorials, typed: six empty servers, a cluster, redirections, a reshard under load.
+/// Follows the Redis cluster tutorial: creates a cluster from six empty servers, and reshards it
+/// under load.
 #[test]
 fn the_manager_is_typed_as_redis_cli() {
     let mut page = page();
@@ -246,7 +246,7 @@ fn the_manager_is_typed_as_redis_cli() {
         (node.slots, node.master, node.runs) = (Vec::new(), None, Runs::Stranger);
     }
     page.show(Sim::new(plan).unwrap());
-    fixed(&mut page, "5");
+    set_speed(&mut page, "5");
     let all: Vec<String> = (7000..7006).map(|port| format!("127.0.0.1:{port}")).collect();
     type_line(
         &mut page,
@@ -275,14 +275,14 @@ fn the_manager_is_typed_as_redis_cli() {
     assert_eq!(of_7001, 5462 + 1000);
 }
 
-/// The same by buttons: a server more, slots for it, and out again.
+/// Uses forms to add a node, move slots to it, and remove it again.
 #[test]
-fn a_server_comes_and_goes_by_buttons() {
+fn forms_add_and_remove_a_node() {
     let mut page = page();
     page.update(Msg::Went("#/lab".into()));
-    fixed(&mut page, "5");
-    let press = |page: &mut Page, asks: FormKind, values: &[&str]| {
-        page.update(Msg::Form(FormMsg::Opened(asks)));
+    set_speed(&mut page, "5");
+    let press = |page: &mut Page, kind: FormKind, values: &[&str]| {
+        page.update(Msg::Form(FormMsg::Opened(kind)));
         for (at, value) in values.iter().enumerate() {
             page.update(Msg::Form(FormMsg::Filled(at, (*value).into())));
         }
@@ -312,15 +312,15 @@ fn a_server_comes_and_goes_by_buttons() {
     assert_eq!(page.run.picture.by_port(7006), None);
 }
 
-/// A link brings its other futures along.
+/// A link can include other branches.
 #[test]
-fn a_link_with_two_futures_opens_both() {
+fn a_link_with_two_branches_opens_both() {
     let mut page = page();
     page.update(Msg::Went("#/lab".into()));
     page.update(Msg::NodeChosen(HostIdx(2)));
     page.update(Msg::Did(QuickAction::Kill));
     page.update(Msg::Clock(ClockMsg::To(page.now().plus_ms(20_000))));
-    fixed(&mut page, "10");
+    set_speed(&mut page, "10");
     page.play.playing = true;
     play(&mut page, 2);
     let (then, digest) = (page.now(), page.run.picture.digest);
@@ -339,9 +339,9 @@ fn a_link_with_two_futures_opens_both() {
     assert_eq!((other.now(), other.run.picture.digest), (then, digest));
 }
 
-/// Each sentence with gaps has its words, and each choice in it.
+/// Every form and every choice has a message.
 #[test]
-fn every_power_has_words_in_both_languages() {
+fn every_form_is_translated() {
     let page = page();
     let all = [
         FormKind::Move,
@@ -358,13 +358,13 @@ fn every_power_has_words_in_both_languages() {
         FormKind::Program,
         FormKind::Setting(0),
     ];
-    for words in Lang::ALL.map(crate::i18n::Messages::new) {
-        let has = |key: String| assert!(words.has(&key), "no {key}");
+    for messages in Lang::ALL.map(crate::i18n::Messages::new) {
+        let has = |key: String| assert!(messages.has(&key), "no {key}");
         Group::ALL.iter().for_each(|group| has(format!("group-{}", group.id())));
-        for asks in all {
-            has(format!("form-{}", asks.id()));
-            for gap in Form::new(asks, &page).gaps(&page) {
-                if let FormField::Choice(choices) = gap {
+        for kind in all {
+            has(format!("form-{}", kind.id()));
+            for field in Form::new(kind, &page).gaps(&page) {
+                if let FormField::Choice(choices) = field {
                     choices.iter().for_each(|choice| has(format!("choice-{choice}")));
                 }
             }
@@ -372,8 +372,7 @@ fn every_power_has_words_in_both_languages() {
     }
 }
 
-/// One key leads a class from a working cluster through a failover and back to a working one; the
-/// speaker holds the clock.
+/// The forward key alone leads through a whole failover, and pauses at each event.
 #[test]
 fn a_clicker_shows_a_failover() {
     let mut page = page();
@@ -386,17 +385,17 @@ fn a_clicker_shows_a_failover() {
         panic!("{page:?}")
     };
     page.update(Msg::Clock(ClockMsg::On));
-    let mut told = Vec::new();
+    let mut events = Vec::new();
     while page.run.coming != Some(NextPress::Deed(Action::Restart(dead))) {
         page.update(Msg::Clock(ClockMsg::On));
         play(&mut page, 20);
         assert!(!page.play.playing, "it stands until it was read");
-        told.push(page.mark_here().unwrap().kind.id());
+        events.push(page.mark_here().unwrap().kind.id());
     }
-    assert_eq!(told, ["client", "pfail", "fail", "election", "elected", "serving"]);
+    assert_eq!(events, ["client", "pfail", "fail", "election", "elected", "serving"]);
     let (served, at) = (page.run.scene.served, page.now());
     assert_eq!(served, 16_384);
-    // Back goes from one to the other, and on again opens no other future.
+    // Going back and forward again creates no branch.
     page.update(Msg::Clock(ClockMsg::Back));
     assert!(page.now() < at);
     for _ in 0..2 {
@@ -406,9 +405,9 @@ fn a_clicker_shows_a_failover() {
     assert!(page.run.branches.others.is_empty());
 }
 
-/// First the deed, then the server: a button that does nothing would explain nothing.
+/// Without a selection, an action waits for a node instead of doing nothing.
 #[test]
-fn a_deed_without_a_server_asks_which() {
+fn an_action_without_a_selection_waits_for_a_node() {
     let mut page = page();
     page.update(Msg::Went("#/lab".into()));
     page.update(Msg::Did(QuickAction::Kill));
@@ -419,9 +418,9 @@ fn a_deed_without_a_server_asks_which() {
     assert_eq!((page.run.tool.clone(), page.run.selected), (Tool::None, Some(HostIdx(1))));
 }
 
-/// Two clusters of different sizes stand side by side, and travel in one link.
+/// Two clusters of different sizes can be compared, and shared in one link.
 #[test]
-fn another_cluster_does_not_wipe_what_was_done() {
+fn a_new_cluster_keeps_the_old_run_as_a_branch() {
     let mut page = page();
     page.update(Msg::Went("#/lab".into()));
     page.act(Action::Kill(HostIdx(1)));

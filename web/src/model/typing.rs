@@ -1,35 +1,37 @@
-//! The terminal beside the task of a lesson: a line goes to the worker of the drills, which has the shell, and
-//! comes back as a press.
+//! The terminal of a lesson's task. The worker runs each line in the shell of the drills, and the
+//! result is applied as a [`Press`].
 //!
-//! What a line did is kept with the reader's way. What it printed is not: that may be long, and in another language.
+//! The actions of a line are stored with the progress. Its output is not, because that may be long
+//! and depends on the language.
 
 use slotscope_tutorial::{Player, Press, drill::LineResult};
 
 use super::{Cmd, HistoryCursor, Page, Recall};
 use crate::worker::WorkerError;
 
-/// Something about that terminal.
+/// A message for the terminal.
 #[derive(Clone, Debug)]
 pub enum TypingMsg {
-    /// A line is done.
+    /// The reader has entered a line.
     Entered(String),
     /// The worker has answered, or failed.
     Replied(Result<LineResult, WorkerError>),
 }
 
-/// What the page holds of it.
+/// The state of the terminal.
 #[derive(Debug, Default)]
 pub struct Typing {
-    /// The browser's words for why the last line has no answer.
+    /// Why the last line has no output.
     pub failure: Option<WorkerError>,
-    /// What was printed, by the stop that its line led to.
+    /// The output of each line, with the index of the stop that it led to.
     said: Vec<(usize, String)>,
     /// The last prompt, and the run to which it belongs.
     prompt: Option<((usize, usize), String)>,
-    /// A line is with the worker; the lesson had so many stops then.
-    asked: Option<usize>,
+    /// While the worker runs a line: the number of stops that the lesson had when the line was
+    /// sent.
+    pending_at_stop: Option<usize>,
     /// Lines that were typed meanwhile, oldest first.
-    waiting: Vec<String>,
+    queue: Vec<String>,
     cursor: HistoryCursor,
 }
 
@@ -37,7 +39,7 @@ impl Typing {
     /// Whether a line waits for its answer.
     #[must_use]
     pub const fn is_busy(&self) -> bool {
-        self.asked.is_some()
+        self.pending_at_stop.is_some()
     }
 
     /// Whether a shell is in use.
@@ -46,12 +48,12 @@ impl Typing {
         self.is_busy() || self.prompt.is_some()
     }
 
-    /// The reader has gone elsewhere, and the worker may end: no answer is waited for, and the shell begins anew.
+    /// Forgets the shell and any pending lines, so that the worker can be terminated.
     pub(super) fn leave(&mut self) {
         *self = Self { said: core::mem::take(&mut self.said), ..Self::default() };
     }
 
-    /// What stands before the next line; `None` before the first one in this run.
+    /// The prompt; `None` before the first line of this run.
     #[must_use]
     pub fn prompt(&self, player: &Player) -> Option<&str> {
         self.prompt
@@ -60,7 +62,7 @@ impl Typing {
             .map(|(_, it)| it.as_str())
     }
 
-    /// What the line that led to this stop has printed.
+    /// The output of the line that led to this stop.
     #[must_use]
     pub fn said(&self, stop: usize) -> &str {
         self.said.iter().rfind(|(at, _)| *at == stop).map_or("", |(_, said)| said)
@@ -68,7 +70,7 @@ impl Typing {
 }
 
 impl Page {
-    /// The line before or after the one that was recalled last, those of buttons too.
+    /// Moves through the history, which includes the commands of buttons.
     pub fn recall_line(&mut self, direction: Recall) -> String {
         let typed = self.lesson.player.as_ref().map(Player::typed).unwrap_or_default();
         self.lesson.typing.cursor.recall(&typed, direction)
@@ -77,24 +79,24 @@ impl Page {
     pub(super) fn in_terminal(&mut self, msg: TypingMsg) -> Vec<Cmd> {
         let mut cmds = Vec::new();
         match msg {
-            TypingMsg::Entered(line) => self.lesson.typing.waiting.push(line),
-            TypingMsg::Replied(response) => cmds = self.take_echo(response),
+            TypingMsg::Entered(line) => self.lesson.typing.queue.push(line),
+            TypingMsg::Replied(response) => cmds = self.apply_line_result(response),
         }
-        while !self.lesson.typing.is_busy() && !self.lesson.typing.waiting.is_empty() {
-            let line = self.lesson.typing.waiting.remove(0);
+        while !self.lesson.typing.is_busy() && !self.lesson.typing.queue.is_empty() {
+            let line = self.lesson.typing.queue.remove(0);
             cmds.extend(self.send_line(&line));
         }
         cmds
     }
 
     fn send_line(&mut self, line: &str) -> Option<Cmd> {
-        // Whoever types does not wait for the picture.
+        // Typing skips a running animation.
         self.arrive();
         let (now, looks_back) = (self.run.sim.now(), self.lesson.looks_back());
         let player = self.lesson.player.as_mut().filter(|it| it.takes_lines() && !looks_back)?;
         let typing = &mut self.lesson.typing;
         let prompt = typing.prompt(player);
-        // Only a program that has asked something takes an empty line, or is interrupted.
+        // An empty line or Ctrl-C means nothing at the shell's own prompt.
         if prompt.is_none_or(|prompt| prompt == "$") && matches!(line.trim(), "" | "^C") {
             return None;
         }
@@ -102,17 +104,19 @@ impl Page {
             player.catch_up(now);
         }
         let attempt = player.attempt(line, self.settings.lang, prompt.is_none());
-        (typing.asked, typing.failure) = (Some(player.stops().len()), None);
+        (typing.pending_at_stop, typing.failure) = (Some(player.stops().len()), None);
         typing.cursor = HistoryCursor::default();
         self.play.playing = false;
         Some(Cmd::RunLine(Box::new(attempt)))
     }
 
-    fn take_echo(&mut self, response: Result<LineResult, WorkerError>) -> Vec<Cmd> {
+    fn apply_line_result(&mut self, response: Result<LineResult, WorkerError>) -> Vec<Cmd> {
         let typing = &mut self.lesson.typing;
-        let (asked, player) = (typing.asked.take(), self.lesson.player.as_ref());
-        // What was pressed meanwhile has made it a line for another moment.
-        let Some(player) = player.filter(|player| asked == Some(player.stops().len())) else {
+        let (pending_at_stop, player) =
+            (typing.pending_at_stop.take(), self.lesson.player.as_ref());
+        // If a button was pressed in the meantime, the result no longer applies.
+        let Some(player) = player.filter(|player| pending_at_stop == Some(player.stops().len()))
+        else {
             typing.prompt = None;
             return Vec::new();
         };
@@ -124,8 +128,8 @@ impl Page {
                 self.lesson.motion = None;
                 self.press(&Press::Line(keyed))
             }
-            Err(words) => {
-                (typing.failure, typing.prompt, typing.waiting) = (Some(words), None, Vec::new());
+            Err(error) => {
+                (typing.failure, typing.prompt, typing.queue) = (Some(error), None, Vec::new());
                 Vec::new()
             }
         }
@@ -151,7 +155,7 @@ mod tests {
         page.update(Msg::Typing(TypingMsg::Entered(line.into())))
     }
 
-    /// Plays the worker until it has nothing to do.
+    /// Runs jobs until none is left.
     fn serve(page: &mut Page, shell: &mut WorkerState, mut cmds: Vec<Cmd>) {
         while let Some(Cmd::RunLine(job)) = cmds.pop() {
             let result = shell.run(*job).unwrap();
@@ -187,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn after_each_line_the_arrow_begins_at_the_latest_again() {
+    fn entering_a_line_resets_the_history_cursor() {
         let (mut page, mut shell) = (at_task(), WorkerState::default());
         for port in 7000..7003 {
             let line = format!("redis-cli -p {port} DBSIZE");

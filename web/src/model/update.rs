@@ -1,4 +1,4 @@
-//! What each message changes. Pure but for the world that the page owns.
+//! Dispatches each message to the part of the model that handles it.
 
 use slotscope_core::{
     explain::Why,
@@ -14,33 +14,33 @@ use super::{
 };
 use crate::{i18n::Lang, scene::id_of, source::ledger};
 
-/// Screen time between two looks at the world while it runs: the panels' rate.
-pub const LOOK_EVERY_MS: f64 = 100.0;
+/// The interval at which the panels are refreshed during playback.
+pub const REFRESH_INTERVAL_MS: f64 = 100.0;
 
 impl Page {
-    /// Lets screen time pass. True when the panels have to be drawn again.
+    /// Advances by one animation frame. Returns true if the panels must be rendered again.
     pub fn frame(
         &mut self,
         screen_ms: f64,
-        passed_ms: f64,
-        since_look_ms: f64,
+        elapsed_ms: f64,
+        since_refresh_ms: f64,
         mut has_time: impl FnMut() -> bool,
     ) -> bool {
-        let moved = self.pass(screen_ms, passed_ms, since_look_ms, &mut has_time);
-        // The run itself comes first.
+        let moved = self.pass(screen_ms, elapsed_ms, since_refresh_ms, &mut has_time);
+        // The forecast gets the part of the frame budget that the run has left.
         self.run.forecast.look_on(has_time) || moved
     }
 
     fn pass(
         &mut self,
         screen_ms: f64,
-        passed_ms: f64,
-        since_look_ms: f64,
+        elapsed_ms: f64,
+        since_refresh_ms: f64,
         mut has_time: impl FnMut() -> bool,
     ) -> bool {
         self.run.air.settle(screen_ms);
         if self.route == Route::Attach {
-            return self.attached.pass(screen_ms, since_look_ms);
+            return self.attached.pass(screen_ms, since_refresh_ms);
         }
         if self.drills.seek_target().is_some() {
             let has_arrived = self.drills.continue_seek(&mut self.run.sim, has_time);
@@ -57,22 +57,22 @@ impl Page {
         }
         let before = (self.run.sim.world().next_seq(), self.run.sim.history().marks().len());
         if self.lesson.motion.is_some() {
-            if self.move_on(passed_ms, has_time) {
+            if self.move_on(elapsed_ms, has_time) {
                 self.arrive();
                 return true;
             }
         } else {
-            self.play.tick(passed_ms);
+            self.play.tick(elapsed_ms);
             let clock = Instant::from_micros(self.play.clock_us);
             self.run.sim.advance(self.play.until.map_or(clock, |until| until.min(clock)), has_time);
-            // When the budget did not reach, the clock waits for the world.
+            // If the frame budget ran out, the clock waits for the simulation.
             self.play.clock_us = self.play.clock_us.min(self.run.sim.now().as_micros());
         }
         if self.arrived_at_news() {
             return true;
         }
         let speed = (!self.settings.still).then_some(self.play.tempo.speed);
-        // What had landed before the way of a lesson began is not seen again.
+        // Messages that arrived before a lesson's animation began are not shown again.
         let began = self.lesson.motion.as_ref().map(|motion| motion.from);
         self.run.take_off(&self.staging, screen_ms, speed, began);
         self.knock(screen_ms);
@@ -81,12 +81,12 @@ impl Page {
             other.take_off(&self.staging, screen_ms, speed, None);
         }
         let eventful = self.run.sim.history().marks().len() != before.1;
-        if !eventful && since_look_ms < LOOK_EVERY_MS {
+        if !eventful && since_refresh_ms < REFRESH_INTERVAL_MS {
             return false;
         }
-        let worked = self.run.picture.terminal != Terminal::Free;
+        let was_manager_running = self.run.picture.terminal != Terminal::Free;
         self.look();
-        if worked && self.run.picture.terminal == Terminal::Free {
+        if was_manager_running && self.run.picture.terminal == Terminal::Free {
             self.told_end();
         }
         if self.lesson.motion.is_none() {
@@ -96,7 +96,8 @@ impl Page {
         true
     }
 
-    /// The cluster manager has ended: whoever did not read along hears how.
+    /// Reports the exit status of the cluster manager, for readers who are not watching the
+    /// console.
     fn told_end(&mut self) {
         let past = self.run.sim.history().until(self.run.picture.now).iter().rev();
         let good = past.clone().find_map(|record| match record.what {
@@ -104,19 +105,19 @@ impl Page {
             _ => None,
         });
         let job = past.into_iter().find_map(|record| match &record.what {
-            What::Did(Action::Manage(words)) => Some(words.clone()),
+            What::Did(Action::Manage(args)) => Some(args.clone()),
             _ => None,
         });
-        if let (Some(good), Some(words)) = (good, job) {
+        if let (Some(good), Some(args)) = (good, job) {
             self.notice = Some(Notice::Ended {
-                job: crate::source::history::manager_subcommand(&words).into(),
+                job: crate::source::history::manager_subcommand(&args).into(),
                 good,
             });
             self.later.push(Cmd::CloseNotice);
         }
     }
 
-    /// Where ports are the subject, one sees who tries to get through a closed one.
+    /// In a lesson about ports, animates the attempts to connect to a blocked port.
     fn knock(&mut self, screen_ms: f64) {
         if self.lesson.motion.is_none() || !self.staging.shows(&Layer::Ports) {
             return;
@@ -133,7 +134,7 @@ impl Page {
         }
     }
 
-    /// Takes in a message; answers what is to be done outside.
+    /// Handles a message, and returns its side effects.
     pub fn update(&mut self, msg: Msg) -> Vec<Cmd> {
         let cmds = self.take_in(msg);
         self.keep_twin();
@@ -146,8 +147,8 @@ impl Page {
     fn take_in(&mut self, msg: Msg) -> Vec<Cmd> {
         match msg {
             Msg::Went(fragment) => return self.open_address(&fragment),
-            Msg::ProgressWanted(how) => return vec![Cmd::Carry(how)],
-            Msg::ProgressBrought(word) => return self.unpack(&word),
+            Msg::ProgressWanted(transfer) => return vec![Cmd::Carry(transfer)],
+            Msg::ProgressBrought(encoded) => return self.unpack(&encoded),
             Msg::Sent(route) => return vec![Cmd::Address(route.fragment())],
             Msg::NodeChosen(host) => match self.answer_of(host) {
                 Some(press) => return self.in_lesson(LessonMsg::Pressed(press)),
@@ -163,7 +164,7 @@ impl Page {
                 self.run.eyes = port.and_then(|port| self.run.picture.by_port(port));
                 self.look();
             }
-            Msg::Did(deed) => self.deed(deed),
+            Msg::Did(action) => self.deed(action),
             Msg::WallBuilt => {
                 if let Some(groups) = self.run.tool.groups() {
                     self.run.tool = Tool::None;
@@ -229,7 +230,7 @@ impl Page {
     }
 
     fn lay_over(&mut self, overlay: Option<Overlay>) {
-        // A picture is of the moment at which somebody wanted it. In a lesson time has its own reasons.
+        // Pause, so that an exported picture shows this moment. A lesson controls its own clock.
         if overlay == Some(Overlay::Files) && matches!(self.route, Route::Lab { .. }) {
             self.play.playing = false;
         }
@@ -245,7 +246,7 @@ impl Page {
             ClockMsg::Back => self.click_back(),
             ClockMsg::Play => {
                 self.play.playing ^= true;
-                // The picture may be a tenth of a second old, which at 30x is three.
+                // The picture may be 0.1 s old, which is three simulated seconds at 30x.
                 self.look();
             }
             ClockMsg::Speed(speed) => self.play.speed = speed,
@@ -281,7 +282,7 @@ impl Page {
             ClockMsg::ToStart => self.stop_at(Instant::ZERO),
             ClockMsg::ToEnd => self.stop_at(self.run.sim.end()),
             ClockMsg::Dragged(at) => {
-                // What was read was about another moment. A lost write is not.
+                // The open card is about another time, unless it is about a lost write.
                 self.run.asked =
                     self.run.asked.filter(|card| matches!(card, WhyQuestion::Loss(..)));
                 self.stop_at(at.min(self.run.sim.end()));
@@ -302,7 +303,8 @@ impl Page {
             playback::tempo(self.play.speed, &self.run.sim, &self.run.picture, &self.run.scene);
     }
 
-    /// Goes on to what happens next in the run on the stage, or in the one beside it.
+    /// Seeks to the next notable event in either of the two compared runs. Returns false if there
+    /// is none.
     fn next_in_both(&mut self) -> bool {
         let now = self.run.sim.now();
         let found = self.run.sim.next_interesting().then(|| self.run.sim.now());
@@ -314,11 +316,11 @@ impl Page {
         first.is_some()
     }
 
-    /// Where the story of a rule or of two versions is told, if it is being told: there the clock stops by itself.
+    /// The end of a situation that compares two runs, if it lies ahead. Playback pauses there.
     fn last_line(&self) -> Option<Instant> {
-        let told = self.run.situation.as_ref();
-        let told = told.filter(|one| one.rule.is_some() || one.beside.is_some())?;
-        (self.run.beside.is_some() && self.run.sim.now() < told.ends).then_some(told.ends)
+        let situation = self.run.situation.as_ref();
+        let situation = situation.filter(|one| one.rule.is_some() || one.beside.is_some())?;
+        (self.run.beside.is_some() && self.run.sim.now() < situation.ends).then_some(situation.ends)
     }
 
     pub(super) fn stop_at(&mut self, at: Instant) {
@@ -336,7 +338,7 @@ impl Page {
         }
     }
 
-    /// The card of a record. A lost write is the same write in other futures, too.
+    /// The card for a record. A lost write gets a card that stays valid in other branches.
     fn card_of(&self, seq: u64) -> WhyQuestion {
         match self.run.sim.history().item(seq).map(|record| &record.what) {
             Some(What::Client { client, event: ClientEvent::LostWrite { write, .. } }) => {
@@ -348,18 +350,18 @@ impl Page {
 
     fn open_card(&mut self, seq: u64) {
         self.run.asked = Some(self.card_of(seq));
-        // Whoever reads something else goes on reading it.
+        // Do not leave a tab that the reader has chosen.
         if self.tab == Tab::Node {
             self.tab = Tab::Why;
         }
     }
 
     fn open_address(&mut self, fragment: &str) -> Vec<Cmd> {
-        if let Some(word) = fragment.strip_prefix(progress_transfer::LINK) {
-            return self.unpack(word);
+        if let Some(encoded) = fragment.strip_prefix(progress_transfer::LINK) {
+            return self.unpack(encoded);
         }
         self.went(match Route::of_fragment(fragment) {
-            // An article tells its own story.
+            // An embedded page skips the start story.
             Route::Start if self.settings.excerpt => Route::Lab { run: None },
             route => route,
         })
@@ -370,7 +372,7 @@ impl Page {
             self.run.known = self.run.sim.world().journal().len();
         }
         if route == Route::Attach || self.route == Route::Attach {
-            // Who was chosen belongs to another cluster.
+            // The selection refers to a node of another cluster.
             (self.run.selected, self.run.eyes, self.run.tool) = (None, None, Tool::None);
         }
         if matches!(self.route, Route::Drills { .. }) {
@@ -382,7 +384,7 @@ impl Page {
         let mut cmds = Vec::from_iter(route.needs(self.settings.lang));
         match route {
             Route::Start => {
-                // The story begins at its beginning whenever somebody comes back to it.
+                // The start story restarts on every visit.
                 self.lesson = super::LessonState::default();
                 self.play.playing = true;
             }
@@ -395,13 +397,13 @@ impl Page {
                 cmds.extend(self.attached.listen());
             }
             Route::Lab { run: None } => {
-                // What is on the stage goes on, wherever the reader came from.
+                // The run on the stage continues, whichever screen it came from.
                 if core::mem::take(&mut self.run.is_from_drill) {
                     self.notice = Some(Notice::FromDrill);
                 }
                 self.lesson.motion = None;
                 self.run.eyes = None;
-                // A ready situation stands until its reader has read what it is about.
+                // A situation stays paused, so that its description can be read first.
                 self.play.playing = self.run.situation.is_none() && !self.settings.on_wall();
             }
             Route::Lab { run: Some(run) } => self.open_link(&run),
@@ -419,13 +421,13 @@ impl Page {
         cmds
     }
 
-    fn turn_eyes(&mut self, god: bool) {
-        let living: Vec<HostIdx> =
+    fn turn_eyes(&mut self, reset: bool) {
+        let running: Vec<HostIdx> =
             self.run.picture.each().filter(|h| self.run.picture.view(*h).is_some()).collect();
-        self.run.eyes = match (god, self.run.eyes) {
+        self.run.eyes = match (reset, self.run.eyes) {
             (true, _) => None,
-            (false, None) => living.first().copied(),
-            (false, Some(now)) => living.iter().copied().find(|h| *h > now),
+            (false, None) => running.first().copied(),
+            (false, Some(now)) => running.iter().copied().find(|h| *h > now),
         };
         self.look();
     }
@@ -436,10 +438,10 @@ impl Page {
         let Some(lost) = lost.into_iter().find(|w| (w.app, w.number) == (app, write)) else {
             return;
         };
-        let forecast = ledger::loss_cause(history, &self.run.picture, &lost);
+        let cause = ledger::loss_cause(history, &self.run.picture, &lost);
         self.run.asked = Some(WhyQuestion::Loss(app, write));
         self.tab = Tab::Why;
-        if let Some((at, ..)) = forecast {
+        if let Some((at, ..)) = cause {
             self.stop_at(at);
         }
     }
@@ -449,7 +451,7 @@ impl Page {
         self.tab = Tab::Why;
     }
 
-    /// The last decision of the selected node; pressed again, the question that its state raises.
+    /// Explains the selected node's last decision, or on a second press its current state.
     fn why_pressed(&mut self) {
         self.tab = Tab::Why;
         let Some(host) = self.run.selected else {
@@ -469,22 +471,22 @@ impl Page {
         if self.run.picture.view(host).is_some() {
             let why = if replica { Why::NotElected } else { Why::Serving };
             self.run.asked = Some(WhyQuestion::Question(host, why));
-        } else if let (Some(id), Some(judge)) = (
+        } else if let (Some(id), Some(observer)) = (
             id_of(&self.run.picture, host),
             self.run.picture.each().find(|h| self.run.picture.view(*h).is_some()),
         ) {
-            self.run.asked = Some(WhyQuestion::Question(judge, Why::NotFailed(id)));
+            self.run.asked = Some(WhyQuestion::Question(observer, Why::NotFailed(id)));
         }
     }
 
     fn lang_chosen(&mut self, lang: Lang) -> Vec<Cmd> {
         self.settings.lang = lang;
-        let keep = Cmd::Remember("lang".into(), lang.id().into());
+        let store = Cmd::Remember("lang".into(), lang.id().into());
         if matches!(self.route, Route::Lab { .. }) {
-            // The lesson in the other language is no longer the one to show.
+            // The loaded lesson is in the old language.
             self.lesson = super::LessonState::default();
         }
-        core::iter::once(keep).chain(self.route.needs(lang)).collect()
+        core::iter::once(store).chain(self.route.needs(lang)).collect()
     }
 
     fn theme_flipped(&mut self) -> Vec<Cmd> {
@@ -499,7 +501,7 @@ impl Page {
     fn profile_flipped(&mut self) {
         self.settings.projector ^= true;
         if self.settings.projector {
-            // A wall needs the contrast of white.
+            // A projector needs the contrast of the light theme.
             self.settings.theme = Theme::Light;
             self.play.playing = false;
         }
@@ -507,7 +509,7 @@ impl Page {
         self.look();
     }
 
-    /// The *n*th machine, for the number keys.
+    /// The node that the number key `n + 1` selects.
     #[must_use]
     pub fn nth(&self, n: usize) -> Option<HostIdx> {
         self.run.picture.here().nth(n)

@@ -32,28 +32,28 @@ impl Page {
                     self.act(Action::Cut(from, host));
                     self.act(Action::Cut(host, from));
                 }
-                // In a lesson the next line begins at the next server that is pressed.
+                // In a lesson, the next link starts at the next node that is clicked.
                 if !self.route.shows_all() {
                     self.run.selected = None;
                 }
             }
-            // The same server once more is still one end.
+            // A second click on the same node does not complete the link.
             Tool::Link(_) => {}
             Tool::Aim(QuickAction::Link) => {
                 self.run.tool = Tool::Link(host);
                 self.run.selected = Some(host);
             }
-            Tool::Aim(deed) => {
-                let deed = *deed;
+            Tool::Aim(action) => {
+                let action = *action;
                 self.run.tool = Tool::None;
                 self.run.selected = Some(host);
-                self.deed(deed);
+                self.deed(action);
             }
             Tool::None => {
                 self.run.selected = if self.run.selected == Some(host) { None } else { Some(host) };
-                // The command in the panel was for somebody else.
+                // The displayed command was for another node.
                 self.run.echo.clear();
-                // What can be done to it is one glance away.
+                // Show the actions for the selected node.
                 self.group = Group::Server;
                 self.run.form = None;
             }
@@ -72,14 +72,16 @@ impl Page {
         }
     }
 
-    pub(super) fn deed(&mut self, deed: QuickAction) {
+    pub(super) fn deed(&mut self, action: QuickAction) {
         let machine = |p: &Self, h: HostIdx| p.run.picture.hosts.get(usize::from(h.0)).cloned();
-        let chosen = self.run.selected.and_then(|h| machine(self, h).map(|m| (h, m)));
-        match (deed, chosen) {
-            (QuickAction::Kill, Some((host, m))) if m.up => self.act(Action::Kill(host)),
-            (QuickAction::Restart, Some((host, m))) if !m.up => self.act(Action::Restart(host)),
-            (QuickAction::Freeze, Some((host, m))) if m.up => {
-                self.act(if m.frozen { Action::Thaw(host) } else { Action::Freeze(host) });
+        let chosen = self.run.selected.and_then(|h| machine(self, h).map(|state| (h, state)));
+        match (action, chosen) {
+            (QuickAction::Kill, Some((host, state))) if state.up => self.act(Action::Kill(host)),
+            (QuickAction::Restart, Some((host, state))) if !state.up => {
+                self.act(Action::Restart(host))
+            }
+            (QuickAction::Freeze, Some((host, state))) if state.up => {
+                self.act(if state.frozen { Action::Thaw(host) } else { Action::Freeze(host) });
             }
             (QuickAction::FreeDisk, Some((host, _))) => self.act(Action::DiskFull(host, false)),
             (QuickAction::Wall, _) => {
@@ -116,21 +118,21 @@ impl Page {
                 let up = self.run.picture.here().filter(|at| self.run.picture.is_up(*at));
                 let all: Vec<String> = up.map(|at| address(self.run.picture.port(at))).collect();
                 let replicas = if all.len() < 6 { "0" } else { "1" };
-                let mut words = vec!["create".to_owned()];
-                words.extend(all);
-                words.extend(["--cluster-replicas", replicas, "--cluster-yes"].map(Into::into));
-                self.manage(words);
+                let mut args = vec!["create".to_owned()];
+                args.extend(all);
+                args.extend(["--cluster-replicas", replicas, "--cluster-yes"].map(Into::into));
+                self.run_manager(args);
             }
             (QuickAction::Balance, _) => {
                 let entry = self.run.picture.here().find(|at| self.run.picture.is_up(*at));
                 let entry = entry.map_or(7000, |at| self.run.picture.port(at));
-                let words = ["rebalance", &address(entry), "--cluster-use-empty-masters"];
-                self.manage(words.map(Into::into).to_vec());
+                let args = ["rebalance", &address(entry), "--cluster-use-empty-masters"];
+                self.run_manager(args.map(Into::into).to_vec());
             }
             (QuickAction::RestartAll, _) => {
                 let all: Vec<HostIdx> = self.run.picture.here().collect();
-                let ends = all.iter().map(|at| Action::Kill(*at));
-                self.act_all(ends.chain(all.iter().map(|at| Action::Restart(*at))).collect());
+                let kills = all.iter().map(|at| Action::Kill(*at));
+                self.act_all(kills.chain(all.iter().map(|at| Action::Restart(*at))).collect());
             }
             (QuickAction::SwitchOff, Some((host, _))) => {
                 self.act(Action::Remove(host));
@@ -141,11 +143,11 @@ impl Page {
                     self.act(Action::AppEnds(u16::try_from(last).unwrap_or(u16::MAX)));
                 }
             }
-            // Who is chosen is one end of the line.
+            // The selected node is one end of the link.
             (QuickAction::Link, Some((host, _))) => self.run.tool = Tool::Link(host),
             (QuickAction::Kill | QuickAction::Freeze | QuickAction::Link, None) => {
                 self.run.selected = None;
-                self.run.tool = Tool::Aim(deed);
+                self.run.tool = Tool::Aim(action);
             }
             (
                 QuickAction::SwitchOff
@@ -158,28 +160,28 @@ impl Page {
         }
     }
 
-    /// Lets the cluster manager work, which takes time.
-    pub(super) fn manage(&mut self, words: Vec<String>) {
-        self.act(Action::Manage(words));
+    /// Starts the cluster manager, and playback, because the manager needs time to pass.
+    pub(super) fn run_manager(&mut self, args: Vec<String>) {
+        self.act(Action::Manage(args));
         self.play.playing = true;
     }
 
     pub(super) fn fill(&mut self, msg: FormMsg) {
         match msg {
-            FormMsg::Opened(asks) => {
-                self.run.form = Some(Form::new(asks, self));
-                if asks == FormKind::Own {
+            FormMsg::Opened(kind) => {
+                self.run.form = Some(Form::new(kind, self));
+                if kind == FormKind::Own {
                     self.later.push(Cmd::FocusConsole);
                 }
             }
             FormMsg::Filled(at, value) => {
                 let Some(form) = &mut self.run.form else { return };
                 if form.asks == FormKind::Own {
-                    // It took a walk to a terminal to get it.
+                    // Keep the text when the form closes: fetching it again takes effort.
                     self.pasted.clone_from(&value);
                 }
-                if let Some(gap) = form.values.get_mut(at) {
-                    *gap = value;
+                if let Some(field) = form.values.get_mut(at) {
+                    *field = value;
                 }
             }
             FormMsg::Done => {
@@ -205,7 +207,7 @@ impl Page {
                         }
                     }
                     lab_actions::Outcome::Unclear => {
-                        // What is wrong with a pasted text stands under it.
+                        // Errors in a pasted text are shown below its field.
                         self.notice = (form.asks != FormKind::Own).then_some(Notice::Unclear);
                         self.run.form = Some(form);
                     }
@@ -220,9 +222,9 @@ mod tests {
     use super::*;
     use crate::model::{ClockMsg, ConsoleMsg, Msg, Settings, ShareScope};
 
-    /// Somebody's own cluster stands on the stage, travels in a link, and is broken there.
+    /// A pasted cluster can be simulated, failed over and shared.
     #[test]
-    fn a_pasted_cluster_is_broken_and_travels_in_a_link() {
+    fn a_pasted_cluster_fails_over_and_can_be_shared() {
         const NODES: &str = include_str!("../../../core/tests/cluster-nodes/redis-8.2-hosts.txt");
         let mut page = Page::new(Settings::default(), 42).unwrap();
         page.update(Msg::Went("#/lab".into()));
@@ -232,7 +234,7 @@ mod tests {
             page.update(Msg::Form(FormMsg::Filled(0, text.into())));
             page.update(Msg::Form(FormMsg::Done));
         };
-        // What cannot be read changes nothing, and stays to be mended.
+        // Invalid text changes nothing, and stays in the form to be corrected.
         paste(&mut page, &NODES[..NODES.len() / 2]);
         assert_eq!((page.run.picture.digest, &page.notice), (before, &None));
         assert_eq!(page.run.form.as_ref().unwrap().values[0], NODES[..NODES.len() / 2]);
@@ -245,7 +247,7 @@ mod tests {
             Some("127.0.82.12")
         );
         assert!(page.run.picture.ids.contains_key(&NODES[..40].parse().unwrap()));
-        // Its owner's own notes name it by its address.
+        // Commands from a runbook use the real address.
         let line = "redis-cli -h 127.0.82.12 -p 6379 PING";
         page.update(Msg::Console(ConsoleMsg::Ready(line.into())));
         assert_eq!((page.run.selected, page.console.trouble), (Some(host), None));
@@ -253,7 +255,7 @@ mod tests {
         page.update(Msg::Clock(ClockMsg::To(page.run.sim.end())));
         page.stop_at(page.now().plus_ms(12_000));
         assert_eq!(page.run.scene.served, 16_384, "nobody took over");
-        // Its addresses are in the link: that is said before anything is copied.
+        // The reader is warned about the addresses before anything is copied.
         assert_eq!(page.update(Msg::SharePressed), []);
         assert_eq!(page.notice, Some(Notice::TellsAddresses(ShareScope::Run)));
         let Some(Cmd::CopyLink(link)) = page.update(Msg::Shared(ShareScope::Run)).pop() else {
@@ -262,7 +264,7 @@ mod tests {
         let mut other = Page::new(Settings::default(), 1).unwrap();
         other.update(Msg::Went(link));
         assert_eq!((other.run.picture.digest, other.notice), (page.run.picture.digest, None));
-        // Again means again with it, and the text is still there.
+        // A restart keeps the pasted cluster and its text.
         page.update(Msg::Restarted);
         assert!(
             page.run.picture.is_up(host)
@@ -272,7 +274,7 @@ mod tests {
         assert_eq!(page.run.form.unwrap().values[0], NODES);
     }
 
-    /// Thirty servers with their names find room in an address, too.
+    /// Thirty servers with their names still fit into a URL.
     #[test]
     fn a_large_cluster_fits_into_a_link() {
         const NODES: &str = include_str!("../../../core/tests/cluster-nodes/redis-7.0-thirty.txt");

@@ -1,41 +1,41 @@
-//! Which server does the cluster behave like, and which ones has the reader?
+//! The version that a run simulates, and the version that the reader runs.
 //!
-//! The first belongs to a run: it is a line of its plan, and travels in links with it. The second is said
-//! once and kept. It marks what holds for the reader among the facts, and is what a new cluster behaves like.
-//! How the same run stands beside itself under another version is in `run/twin.rs`.
+//! The first is part of the run's plan, and so of its links. The second is a stored setting: it
+//! highlights the facts that apply to the reader, and is the default for new clusters. Comparing
+//! two versions is in `run/twin.rs`.
 
 use slotscope_core::{config::Version, sim::Plan};
 
 use super::{Cmd, Notice, Page, Tab};
 use crate::source::sim::{like, like_of};
 
-/// What can be chosen. Slotscope's own rules are those of lessons and of older links.
+/// The selectable versions. Lessons and older links use Slotscope's own rules.
 pub const VERSIONS: [Version; 3] = [Version::Redis7, Version::Redis8, Version::Valkey9];
 
-/// The browser keeps the reader's version under this key, apart from all progress.
+/// The storage key of the reader's version.
 pub const SERVERS_KEY: &str = "servers";
 
-/// Something about versions.
+/// A message about server versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VersionMsg {
-    /// The run on the stage is to behave like this, from its beginning.
+    /// Replay the run under this version.
     Like(Version),
-    /// The same run is wanted beside it, under this version.
+    /// Show the same run under this version beside it.
     Beside(Version),
-    /// The reader's servers are these; none: that is taken back.
+    /// Set or clear the reader's version.
     Mine(Option<Version>),
 }
 
-/// The reader's version, of what the browser has kept.
+/// Parses the stored version of the reader.
 #[must_use]
-pub fn kept_version(kept: &str) -> Option<Version> {
-    Version::named(kept).filter(|version| VERSIONS.contains(version))
+pub fn kept_version(stored: &str) -> Option<Version> {
+    Version::named(stored).filter(|version| VERSIONS.contains(version))
 }
 
-/// The plan of a new cluster for a reader with these servers, unless it names a version itself.
-pub(super) fn for_reader(plan: Plan, mine: Option<Version>) -> Plan {
+/// Applies the reader's version to a plan that names none.
+pub(super) fn for_reader(plan: Plan, reader_version: Option<Version>) -> Plan {
     match like_of(&plan) {
-        Version::Slotscope => like(plan, mine.unwrap_or(Version::Redis7)),
+        Version::Slotscope => like(plan, reader_version.unwrap_or(Version::Redis7)),
         Version::Redis7 | Version::Redis8 | Version::Valkey9 => plan,
     }
 }
@@ -43,11 +43,11 @@ pub(super) fn for_reader(plan: Plan, mine: Option<Version>) -> Plan {
 impl Page {
     pub(super) fn about_versions(&mut self, msg: VersionMsg) -> Vec<Cmd> {
         let (own, other) = (self.run.like(), self.run.twin().map(super::Run::like));
-        // No version stands beside itself: the two change places.
+        // Choosing the version of the other side swaps the sides.
         let (own, other) = match msg {
-            VersionMsg::Mine(mine) => {
-                self.settings.servers = mine;
-                let name = mine.map_or("", Version::name);
+            VersionMsg::Mine(reader_version) => {
+                self.settings.servers = reader_version;
+                let name = reader_version.map_or("", Version::name);
                 return vec![Cmd::Remember(SERVERS_KEY.into(), name.into())];
             }
             VersionMsg::Like(new) if other == Some(new) => (new, Some(own)),
@@ -60,11 +60,11 @@ impl Page {
         Vec::new()
     }
 
-    /// The run on the stage under one version, and perhaps beside it under another.
+    /// Sets the version of the run, and optionally of a twin.
     pub(super) fn stand_as(&mut self, own: Version, other: Option<Version>) {
-        let stood = self.run.become_like(own);
-        let stood = stood.and_then(|()| other.map_or(Ok(()), |other| self.run.pair_with(other)));
-        if let Err(words) = stood {
+        let result = self.run.become_like(own);
+        let result = result.and_then(|()| other.map_or(Ok(()), |other| self.run.pair_with(other)));
+        if let Err(words) = result {
             self.notice = Some(Notice::Core(words));
         }
         if self.tab == Tab::Why {
@@ -73,14 +73,14 @@ impl Page {
         self.jumped();
     }
 
-    /// Whatever a message did to the run on the stage, its twin has done, too.
+    /// Brings the twin up to date after a message.
     pub(super) fn keep_twin(&mut self) {
         if let Some(version) = self.run.stale_twin() {
             self.stand_as(self.run.like(), Some(version));
         }
         if self.run.twin().is_none() {
-            // Its story speaks of two sides.
-            self.run.situation.take_if(|one| one.beside.is_some());
+            // The description of this situation needs both sides.
+            self.run.situation.take_if(|situation| situation.beside.is_some());
         }
         self.run.point_twin();
     }

@@ -1,4 +1,4 @@
-//! One call for each frame that the screen shows.
+//! The `requestAnimationFrame` loop.
 
 use std::{cell::RefCell, rc::Rc};
 
@@ -6,13 +6,13 @@ use wasm_bindgen::{JsCast, closure::Closure};
 
 type Tick = Closure<dyn FnMut(f64)>;
 
-/// Calls `then` with the screen's time before each frame, as long as the page lives.
-pub fn every_frame(mut then: impl FnMut(f64) + 'static) {
+/// Calls `callback` with the screen time before each frame, for the lifetime of the page.
+pub fn every_frame(mut callback: impl FnMut(f64) + 'static) {
     let tick: Rc<RefCell<Option<Tick>>> = Rc::default();
-    let again = Rc::clone(&tick);
+    let next_tick = Rc::clone(&tick);
     *tick.borrow_mut() = Some(Closure::new(move |screen_ms| {
-        then(screen_ms);
-        request(&again);
+        callback(screen_ms);
+        request(&next_tick);
     }));
     request(&tick);
 }

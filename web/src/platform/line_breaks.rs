@@ -1,44 +1,44 @@
-//! Where a Chinese line may break: between words, as the browser's own dictionary tells them apart.
+//! Line breaks in Han script: only between words, as found by the browser's `Intl.Segmenter`.
 
 use js_sys::{Array, Function, Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 
-/// A line may break here.
+/// A zero-width space, at which a line may break.
 const BREAK: char = '\u{200B}';
-/// They stay with the number before them.
+/// Measure words, which stay with the number before them.
 const MEASURES: &str = "个号次条秒台课屏票行字";
 
-/// So do they with these.
+/// Numerals and determiners, which stay with a following measure word.
 const NUMBERS: &str = "一两三四五六七八九十几每这那";
 
 thread_local! {
     static SEGMENTER: Option<JsValue> = segmenter();
 }
 
-/// `text` with a mark between any two words; as it is in a browser without a dictionary.
+/// Inserts a break opportunity between words. A browser without a segmenter gets none.
 pub fn phrased(text: &str) -> String {
-    let marked = SEGMENTER.with(|segmenter| marked(segmenter.as_ref()?, text));
-    tied(&marked.unwrap_or_else(|| text.to_owned()))
+    let split_words = SEGMENTER.with(|segmenter| split_words(segmenter.as_ref()?, text));
+    join_phrases(&split_words.unwrap_or_else(|| text.to_owned()))
 }
 
-/// `16384 个` does not break. The number may stand in a piece of its own before this one.
-fn tied(text: &str) -> String {
-    let mut letters = text.chars().peekable();
-    let (mut out, mut before) = (String::with_capacity(text.len()), '0');
-    while let Some(letter) = letters.next() {
-        // `866 号槽` and `主节点` are one word to their reader.
-        let next = letters.peek().copied().unwrap_or_default();
-        let is_within = before == '号'
-            || before == '主' && next == '节'
-            || NUMBERS.contains(before) && MEASURES.contains(next);
-        if letter == BREAK && is_within {
+/// Prevents breaks inside phrases such as `16384 个`. The number may be in the preceding text node.
+fn join_phrases(text: &str) -> String {
+    let mut chars = text.chars().peekable();
+    let (mut out, mut previous) = (String::with_capacity(text.len()), '0');
+    while let Some(current) = chars.next() {
+        // Readers see `866 号槽` and `主节点` as one word.
+        let next = chars.peek().copied().unwrap_or_default();
+        let is_within = previous == '号'
+            || previous == '主' && next == '节'
+            || NUMBERS.contains(previous) && MEASURES.contains(next);
+        if current == BREAK && is_within {
             continue;
         }
-        let is_tie = letter == ' '
-            && before.is_ascii_digit()
-            && letters.peek().is_some_and(|next| MEASURES.contains(*next));
-        out.push(if is_tie { '\u{A0}' } else { letter });
-        before = letter;
+        let is_unbreakable = current == ' '
+            && previous.is_ascii_digit()
+            && chars.peek().is_some_and(|next| MEASURES.contains(*next));
+        out.push(if is_unbreakable { '\u{A0}' } else { current });
+        previous = current;
     }
     out
 }
@@ -51,14 +51,14 @@ fn segmenter() -> Option<JsValue> {
     Reflect::construct(&class, &Array::of2(&"zh".into(), &options)).ok()
 }
 
-fn marked(segmenter: &JsValue, text: &str) -> Option<String> {
+fn split_words(segmenter: &JsValue, text: &str) -> Option<String> {
     let segment: Function = Reflect::get(segmenter, &"segment".into()).ok()?.dyn_into().ok()?;
     let segments = segment.call1(segmenter, &text.into()).ok()?;
     let (mut out, mut after_word) = (String::with_capacity(text.len() * 2), false);
     for part in js_sys::try_iter(&segments).ok()?? {
         let part = part.ok()?;
         let is_word = Reflect::get(&part, &"isWordLike".into()).ok()?.as_bool()?;
-        // A mark would also let a line begin with a comma.
+        // A break next to punctuation would let a line begin with a comma.
         if after_word && is_word {
             out.push(BREAK);
         }

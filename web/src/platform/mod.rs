@@ -1,5 +1,5 @@
-//! The browser: clock, address, storage, clipboard, network, focus. Together with `paint` the
-//! only place that names `web_sys`.
+//! Wrappers around browser APIs: time, URL, storage, clipboard, network, focus and workers. Only
+//! this module and `paint` use `web_sys`.
 
 mod attached;
 mod frame;
@@ -30,8 +30,8 @@ use web_sys::{
     Storage, Url, Window,
 };
 
-/// A file that is being saved is kept in memory for so long.
-const SAVED_AFTER_MS: u32 = 60_000;
+/// How long the object URL of a download stays valid.
+const OBJECT_URL_LIFETIME_MS: u32 = 60_000;
 
 fn window() -> Option<Window> {
     web_sys::window()
@@ -51,7 +51,7 @@ pub fn now_ms() -> f64 {
     window().and_then(|w| w.performance()).map_or(0.0, |p| p.now())
 }
 
-/// A moment on the clock of the reader's wall: `14:03:07`.
+/// Formats a Unix time as local time: `14:03:07`.
 pub fn time_of(unix_ms: u64) -> String {
     // Exact for more than a hundred thousand years.
     #[expect(clippy::cast_precision_loss, reason = "a time in milliseconds")]
@@ -65,7 +65,7 @@ pub fn languages() -> Vec<String> {
     navigator.languages().iter().filter_map(|l| l.as_string()).collect()
 }
 
-/// Whether a media query holds.
+/// Whether a media query matches.
 pub fn media(query: &str) -> bool {
     let list = window().and_then(|w| w.match_media(query).ok().flatten());
     list.is_some_and(|l| l.matches())
@@ -81,113 +81,114 @@ pub fn query() -> String {
     window().and_then(|w| w.location().search().ok()).unwrap_or_default()
 }
 
-/// Puts `fragment` into the address, as a new page of the history.
+/// Navigates to a fragment, with a new history entry.
 pub fn go_to(fragment: &str) {
     if let Some(window) = window() {
         let location = window.location();
-        // The address of one situation leads on to the lab: kept, it would catch whoever goes back.
-        let leads_on = location.hash().is_ok_and(|now| now.starts_with("#/situations/"));
-        // A refused address (a frame without permission) leaves the page as it is.
-        let went = if leads_on { location.replace(fragment) } else { location.set_hash(fragment) };
-        went.unwrap_or(());
+        // The URL of a situation redirects to the Lab. In the history, it would trap the Back
+        // button.
+        let redirects = location.hash().is_ok_and(|now| now.starts_with("#/situations/"));
+        // A sandboxed frame may not change its URL. The page works without that.
+        let result =
+            if redirects { location.replace(fragment) } else { location.set_hash(fragment) };
+        result.unwrap_or(());
     }
 }
 
-/// The whole address with another fragment.
+/// The current URL with another fragment.
 pub fn address_with(fragment: &str) -> String {
     let href = window().and_then(|w| w.location().href().ok()).unwrap_or_default();
     format!("{}{fragment}", href.split('#').next().unwrap_or(""))
 }
 
-/// The address of the page with another end, from `?` on.
+/// The current URL with another query and fragment.
 pub fn address_of(end: &str) -> String {
     let href = window().and_then(|w| w.location().href().ok()).unwrap_or_default();
     format!("{}{end}", href.split(['?', '#']).next().unwrap_or(""))
 }
 
-/// Opens an address in a window of its own.
+/// Opens a URL in a new window.
 pub fn open(address: &str) {
     if let Some(window) = window() {
-        // Where an article's frame may open no window, the browser says so.
+        // If an embedding page forbids pop-ups, the browser reports that itself.
         drop(window.open_with_url_and_target(address, "_blank"));
     }
 }
 
-/// Calls `then` whenever something happens to the window, as long as the page lives.
-fn on_window(event: &'static str, then: impl Fn() + 'static) {
+/// Listens to an event of the window, for the lifetime of the page.
+fn on_window(event: &'static str, callback: impl Fn() + 'static) {
     if let Some(window) = window() {
-        EventListener::new(&window, event, move |_| then()).forget();
+        EventListener::new(&window, event, move |_| callback()).forget();
     }
 }
 
-/// Calls `then` with each key that is pressed, wherever the focus is: a clicker knows nothing of it.
-pub fn on_key(then: impl Fn(KeyboardEvent) + 'static) {
+/// Listens to all key presses. A presentation clicker must work wherever the focus is.
+pub fn on_key(callback: impl Fn(KeyboardEvent) + 'static) {
     if let Some(window) = window() {
         let options = EventListenerOptions::enable_prevent_default();
         EventListener::new_with_options(&window, "keydown", options, move |event| {
             if let Some(key) = event.dyn_ref::<KeyboardEvent>() {
-                then(key.clone());
+                callback(key.clone());
             }
         })
         .forget();
     }
 }
 
-/// Calls `then` whenever the fragment changes.
-pub fn on_fragment(then: impl Fn(String) + 'static) {
-    on_window("hashchange", move || then(fragment()));
+/// Listens to changes of the fragment.
+pub fn on_fragment(callback: impl Fn(String) + 'static) {
+    on_window("hashchange", move || callback(fragment()));
 }
 
-/// Calls `then` whenever the window may have become narrow, or wide.
-pub fn on_resize(then: impl Fn(bool) + 'static) {
-    on_window("resize", move || then(is_narrow()));
+/// Calls `callback` with [`is_narrow`] whenever the window is resized.
+pub fn on_resize(callback: impl Fn(bool) + 'static) {
+    on_window("resize", move || callback(is_narrow()));
 }
 
-/// Whether this is the window of a phone, as the style sheets see it.
+/// Whether the window is below the style sheets' breakpoint for phones.
 pub fn is_narrow() -> bool {
     media("(max-width: 1023px)")
 }
 
-/// Where something is kept. In a class progress stays in its tab: a teacher who looks at the class as a student
-/// does, in another tab of the same browser, would otherwise lead everybody to there.
+/// The storage for a key. In a class, lesson progress is per tab: otherwise a teacher who opens the
+/// student view in a second tab would move the whole class.
 fn storage(key: &str) -> Option<Storage> {
-    let (window, is_of_tab) =
+    let (window, is_per_tab) =
         (window()?, key.starts_with("lesson-") && iframe::class_window().is_some());
-    if is_of_tab { window.session_storage() } else { window.local_storage() }.ok()?
+    if is_per_tab { window.session_storage() } else { window.local_storage() }.ok()?
 }
 
-/// A setting kept from an earlier visit.
+/// Reads a stored value.
 pub fn remembered(key: &str) -> Option<String> {
     storage(key)?.get_item(&format!("slotscope-{key}")).ok()?
 }
 
-/// Keeps something for the next visit; false when the browser refuses. (`gloo-storage` would end
-/// the page there.)
+/// Stores a value. Returns false if the browser refuses, where `gloo-storage` would panic.
 pub fn remember(key: &str, value: &str) -> bool {
     storage(key).is_some_and(|storage| storage.set_item(&format!("slotscope-{key}"), value).is_ok())
 }
 
-/// Puts text into the clipboard, or says that the browser did not let it.
-pub fn copy(text: &str, refused: impl FnOnce() + 'static) {
+/// Copies text to the clipboard, and calls `on_denied` if the browser refuses.
+pub fn copy(text: &str, on_denied: impl FnOnce() + 'static) {
     let clipboard = window().map(|window| window.navigator().clipboard());
-    // Pages served over plain http from elsewhere have no clipboard.
+    // Only secure contexts have a clipboard, and plain HTTP from another host is not one.
     let Some(clipboard) = clipboard.filter(|one| !AsRef::<JsValue>::as_ref(one).is_undefined())
     else {
-        return refused();
+        return on_denied();
     };
     let done = clipboard.write_text(text);
     wasm_bindgen_futures::spawn_local(async move {
         if JsFuture::from(done).await.is_err() {
-            refused();
+            on_denied();
         }
     });
 }
 
-/// Saves bytes as a file.
+/// Offers bytes as a download.
 pub fn save(name: &str, bytes: &[u8]) {
     let parts = js_sys::Array::of1(&js_sys::Uint8Array::from(bytes));
-    let made = document().and_then(|d| d.create_element("a").ok());
-    let link = made.and_then(|e| e.dyn_into::<HtmlElement>().ok());
+    let element = document().and_then(|d| d.create_element("a").ok());
+    let link = element.and_then(|e| e.dyn_into::<HtmlElement>().ok());
     let file = Blob::new_with_u8_array_sequence(&parts);
     let address = file.and_then(|file| Url::create_object_url_with_blob(&file));
     if let (Some(link), Ok(address)) = (link, address) {
@@ -198,23 +199,23 @@ pub fn save(name: &str, bytes: &[u8]) {
         }
         // The browser has begun to read it by then.
         let free = move || Url::revoke_object_url(&address).unwrap_or(());
-        Timeout::new(SAVED_AFTER_MS, free).forget();
+        Timeout::new(OBJECT_URL_LIFETIME_MS, free).forget();
     }
 }
 
 /// Reads the file that was chosen in a field.
-pub fn read_file(event: &yew::Event, then: impl FnOnce(String) + 'static) {
+pub fn read_file(event: &yew::Event, callback: impl FnOnce(String) + 'static) {
     let field = event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok());
     let Some(file) = field.and_then(|field| field.files()?.get(0)) else { return };
     wasm_bindgen_futures::spawn_local(async move {
         if let Some(text) = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string())
         {
-            then(text);
+            callback(text);
         }
     });
 }
 
-/// The address of a file of this build: they lie in a folder with a name of its own.
+/// The URL of a file of this build. Each build has its own folder.
 pub fn file(path: &str) -> String {
     let folder = root().and_then(|root| root.get_attribute("data-files")).unwrap_or_default();
     format!("{folder}{path}")
@@ -222,11 +223,11 @@ pub fn file(path: &str) -> String {
 
 /// Fetches a file of this build.
 pub async fn fetch(path: &str) -> Result<Vec<u8>, String> {
-    let answer = Request::get(&file(path)).send().await.map_err(|error| error.to_string())?;
-    if !answer.ok() {
-        return Err(format!("{path}: {}", answer.status()));
+    let response = Request::get(&file(path)).send().await.map_err(|error| error.to_string())?;
+    if !response.ok() {
+        return Err(format!("{path}: {}", response.status()));
     }
-    answer.binary().await.map_err(|error| error.to_string())
+    response.binary().await.map_err(|error| error.to_string())
 }
 
 /// A seed for a run.
@@ -241,12 +242,12 @@ pub fn seed() -> u64 {
     seed
 }
 
-/// What the style sheets and assistive tools need to know of the whole document.
-pub fn dress(lang: &str, theme: &str, profile: &str, still: bool, title: &str) {
+/// Sets the title, and the root attributes that style sheets and assistive technology read.
+pub fn dress(lang: &str, theme: &str, profile: &str, reduced_motion: bool, title: &str) {
     let Some(document) = document() else { return };
     document.set_title(title);
     let Some(html) = document.document_element() else { return };
-    let motion = if still { "reduced" } else { "full" };
+    let motion = if reduced_motion { "reduced" } else { "full" };
     for (name, value) in
         [("lang", lang), ("data-theme", theme), ("data-profile", profile), ("data-motion", motion)]
     {
@@ -293,7 +294,7 @@ pub fn blur(selector: &str) -> bool {
     element.and_then(|one| one.dyn_into::<HtmlElement>().ok()).is_some_and(|one| one.blur().is_ok())
 }
 
-/// Shows the end of what scrolls there.
+/// Scrolls an element to its end.
 pub fn scroll_to_end(selector: &str) {
     if let Some(element) = document().and_then(|d| d.query_selector(selector).ok()?) {
         element.set_scroll_top(element.scroll_height());
@@ -311,19 +312,19 @@ pub fn value_of(event: &yew::Event) -> String {
     }
 }
 
-/// The value of the field that an input event came from: one line, or many.
+/// The value of the `<input>` or `<textarea>` that an event came from.
 pub fn value_of_input(event: &yew::InputEvent) -> String {
     let value = event.target().and_then(|t| js_sys::Reflect::get(&t, &"value".into()).ok());
     value.and_then(|value| value.as_string()).unwrap_or_default()
 }
 
-/// What stands in the field in which a key was pressed.
+/// The value of the field in which a key was pressed.
 pub fn value_of_key(event: &KeyboardEvent) -> String {
     let target = event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok());
     target.map(|input| input.value()).unwrap_or_default()
 }
 
-/// Marks the whole content of a field, so that typing takes its place.
+/// Selects the text of a field, so that typing replaces it.
 pub fn select_all(event: &yew::FocusEvent) {
     if let Some(input) = event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok()) {
         input.select();
@@ -344,7 +345,7 @@ pub fn key_is_taken(event: &KeyboardEvent) -> bool {
     let key = event.key();
     match tag.to_ascii_uppercase().as_str() {
         "INPUT" => {
-            // A slider keeps its own arrows; an answer keeps its arrows and Space.
+            // A slider uses only its navigation keys. Other inputs use all keys.
             let kind = element.get_attribute("type").unwrap_or_default();
             kind != "range" || key.starts_with("Arrow") || key == "Home" || key == "End"
         }

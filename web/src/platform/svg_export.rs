@@ -1,16 +1,15 @@
 //! Exports the stage as an SVG file.
 //!
-//! In the page the style sheets say how each part looks. A file that opens anywhere has none: what they
-//! say is computed by the browser and written beside each part. It is always that of paper, whatever the
-//! page wears.
+//! A standalone file has no style sheets, so the computed style of each element is written into its
+//! attributes. The export always uses the light theme.
 
 use wasm_bindgen::JsCast;
 use web_sys::{CssStyleDeclaration, Element, Node};
 
 use crate::scene::pen::{escaped, plain_colour};
 
-/// What is copied as it stands: places and measures. Nothing here can point out of the file.
-const PLACED: [&str; 16] = [
+/// Attributes that are copied unchanged. None of them refers to anything outside the file.
+const GEOMETRY_ATTRIBUTES: [&str; 16] = [
     "id",
     "x",
     "y",
@@ -29,8 +28,8 @@ const PLACED: [&str; 16] = [
     "patternTransform",
 ];
 
-/// Styles that a part has from what it stands in, unless it has its own.
-const HANDED_DOWN: [&str; 11] = [
+/// Inherited properties, which are written only where they differ from the parent's.
+const INHERITED_PROPERTIES: [&str; 11] = [
     "fill",
     "stroke",
     "stroke-width",
@@ -44,24 +43,25 @@ const HANDED_DOWN: [&str; 11] = [
     "text-anchor",
 ];
 
-/// The stage as SVG, with `more` drawn on top of it.
-pub fn stage_svg(more: &str) -> Option<String> {
+/// The stage as SVG, with `overlay` drawn on top of it.
+pub fn stage_svg(overlay: &str) -> Option<String> {
     let document = super::document()?;
     let stage = document.query_selector("[data-testid=stage] svg").ok()??;
     let html = document.document_element()?;
-    let worn = ["data-theme", "data-motion"].map(|name| html.get_attribute(name));
-    let wear = |name: &str, value: Option<&str>| {
+    let original = ["data-theme", "data-motion"].map(|name| html.get_attribute(name));
+    let set = |name: &str, value: Option<&str>| {
         html.set_attribute(name, value.unwrap_or_default()).unwrap_or(());
     };
-    // Without motion colours change at once, and nobody sees it: the browser draws when this is over.
-    wear("data-motion", Some("reduced"));
-    wear("data-theme", Some("light"));
+    // Without transitions the colours change immediately. The browser does not paint until they
+    // have been restored.
+    set("data-motion", Some("reduced"));
+    set("data-theme", Some("light"));
     let mut svg = String::new();
-    copy(&mut svg, &stage, None, more);
-    wear("data-theme", worn[0].as_deref());
-    // Asking for a style makes the old colours count before anything may move again.
+    write_element(&mut svg, &stage, None, overlay);
+    set("data-theme", original[0].as_deref());
+    // Force a style recalculation, so that the old colours are back before transitions are.
     drop(style(&stage).map(|style| style.get_property_value("fill")));
-    wear("data-motion", worn[1].as_deref());
+    set("data-motion", original[1].as_deref());
     Some(svg)
 }
 
@@ -69,71 +69,77 @@ fn style(element: &Element) -> Option<CssStyleDeclaration> {
     super::window()?.get_computed_style(element).ok()?
 }
 
-/// Copies a part with all that stands in it. `around`: the styles of what it stands in.
-fn copy(to: &mut String, element: &Element, around: Option<&CssStyleDeclaration>, more: &str) {
+/// Serializes an element and its descendants. `parent` is the style of its parent.
+fn write_element(
+    out: &mut String,
+    element: &Element,
+    parent: Option<&CssStyleDeclaration>,
+    overlay: &str,
+) {
     let Some(style) = style(element) else { return };
-    let said =
+    let property =
         |of: &CssStyleDeclaration, name: &str| of.get_property_value(name).unwrap_or_default();
-    let own = |name: &str| said(&style, name);
+    let own = |name: &str| property(&style, name);
     if own("display") == "none" || own("visibility") == "hidden" {
         return;
     }
     let name = element.tag_name();
-    // Lines run below some letters, which have an edge of paper. Not every program draws that edge
-    // first, so it has letters of its own.
-    let is_edged =
+    // Some text has a white outline that hides the lines behind it. Not every viewer supports
+    // `paint-order`, so the outline becomes a separate element.
+    let has_outline =
         name == "text" && own("paint-order").starts_with("stroke") && own("stroke") != "none";
-    let (mut about, mut edge) = (String::new(), String::new());
-    let add = |to: &mut String, name: &str, value: &str| {
-        to.push_str(&format!(" {name}=\"{}\"", escaped(value)));
+    let (mut attributes, mut outline) = (String::new(), String::new());
+    let add = |out: &mut String, name: &str, value: &str| {
+        out.push_str(&format!(" {name}=\"{}\"", escaped(value)));
     };
-    for name in PLACED {
+    for name in GEOMETRY_ATTRIBUTES {
         if let Some(value) = element.get_attribute(name) {
-            add(&mut about, name, &value);
+            add(&mut attributes, name, &value);
         }
     }
-    for name in HANDED_DOWN {
+    for name in INHERITED_PROPERTIES {
         let value = plain_colour(&own(name));
-        if is_edged && name.starts_with("stroke") {
-            add(&mut edge, name, &value);
-        } else if around.is_none_or(|around| plain_colour(&said(around, name)) != value) {
-            add(&mut about, name, &value);
+        if has_outline && name.starts_with("stroke") {
+            add(&mut outline, name, &value);
+        } else if parent.is_none_or(|parent| plain_colour(&property(parent, name)) != value) {
+            add(&mut attributes, name, &value);
         }
     }
     if own("opacity") != "1" {
-        add(&mut about, "opacity", &own("opacity"));
+        add(&mut attributes, "opacity", &own("opacity"));
     }
-    let (scale, moved) = (own("scale"), own("transform"));
+    let (scale, transform) = (own("scale"), own("transform"));
     let scale = if scale == "none" { String::new() } else { format!("scale({scale})") };
-    let moved = scale + moved.strip_prefix("none").unwrap_or(&moved);
-    // A pattern says it in words of its own.
-    if !moved.is_empty() && name != "pattern" {
-        add(&mut about, "transform", &moved);
+    let transform = scale + transform.strip_prefix("none").unwrap_or(&transform);
+    // A pattern has `patternTransform` instead.
+    if !transform.is_empty() && name != "pattern" {
+        add(&mut attributes, "transform", &transform);
     }
 
-    let mut inside = String::new();
+    let mut children = String::new();
     let nodes = element.child_nodes();
     for node in (0..nodes.length()).filter_map(|n| nodes.get(n)) {
         match node.dyn_ref::<Element>() {
-            Some(element) => copy(&mut inside, element, Some(&style), ""),
+            Some(element) => write_element(&mut children, element, Some(&style), ""),
             None if node.node_type() == Node::TEXT_NODE => {
-                inside.push_str(&escaped(&node.text_content().unwrap_or_default()));
+                children.push_str(&escaped(&node.text_content().unwrap_or_default()));
             }
             None => {}
         }
     }
-    if around.is_none() {
-        add(&mut about, "xmlns", "http://www.w3.org/2000/svg");
+    if parent.is_none() {
+        add(&mut attributes, "xmlns", "http://www.w3.org/2000/svg");
         let size = element.get_attribute("viewBox").unwrap_or_default();
         for (name, value) in ["width", "height"].into_iter().zip(size.split(' ').skip(2)) {
-            add(&mut about, name, value);
+            add(&mut attributes, name, value);
         }
-        // Paper below everything: the drawing may end up on any ground.
-        inside = format!("<rect width=\"100%\" height=\"100%\" fill=\"#fff\"/>{inside}{more}");
+        // Add a white background, because the file may be shown on any colour.
+        children =
+            format!("<rect width=\"100%\" height=\"100%\" fill=\"#fff\"/>{children}{overlay}");
     }
-    if is_edged {
-        to.push_str(&format!("<text{about}{edge} aria-hidden=\"true\">{inside}</text>"));
-        add(&mut about, "stroke", "none");
+    if has_outline {
+        out.push_str(&format!("<text{attributes}{outline} aria-hidden=\"true\">{children}</text>"));
+        add(&mut attributes, "stroke", "none");
     }
-    to.push_str(&format!("<{name}{about}>{inside}</{name}>"));
+    out.push_str(&format!("<{name}{attributes}>{children}</{name}>"));
 }

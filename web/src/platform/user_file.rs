@@ -1,23 +1,23 @@
 //! Files that the reader selects, drops or pastes.
 //!
-//! A file stays with the browser: the page holds a handle, and only the worker reads it. So a long text
-//! is never copied into the page, nor laid out in a field.
+//! The page holds only a handle, and the worker reads the contents. So a long text is never copied
+//! into the page's memory or laid out in a field.
 
 use js_sys::{Array, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{ClipboardEvent, DragEvent, File, FileList, HtmlInputElement};
 
-/// A file of the reader's, or a text that is treated as one.
+/// A file from the reader, or a text that is treated as one.
 #[derive(Clone, Debug)]
 pub struct UserFile(pub(super) File);
 
 impl UserFile {
-    /// A text, as a file without a name.
+    /// Wraps a text in a file without a name.
     pub fn text(text: &str) -> Option<Self> {
-        Self::of_string(&text.into())
+        Self::from_js_string(&text.into())
     }
 
-    fn of_string(text: &JsValue) -> Option<Self> {
+    fn from_js_string(text: &JsValue) -> Option<Self> {
         File::new_with_str_sequence(&Array::of1(text), "").ok().map(Self)
     }
 
@@ -27,43 +27,44 @@ impl UserFile {
         (self.0.name(), (self.0.size() / 1000.0).ceil() as u32)
     }
 
-    /// Whether both are one file that was chosen twice.
+    /// Whether both handles refer to the same file.
     pub fn is(&self, other: &Self) -> bool {
-        let mark = |Self(file): &Self| (file.name(), file.size(), file.last_modified());
-        mark(self) == mark(other)
+        let identity = |Self(file): &Self| (file.name(), file.size(), file.last_modified());
+        identity(self) == identity(other)
     }
 
-    /// What was chosen in a field for files. The field forgets it, so that it can be chosen again.
+    /// The files of a file input. The input is reset, so that the same file can be chosen again.
     pub fn chosen(event: &yew::Event) -> Vec<Self> {
         let Some(field) = event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok()) else {
             return Vec::new();
         };
-        let files = Self::all(field.files());
+        let files = Self::from_list(field.files());
         field.set_value("");
         files
     }
 
-    /// The files that were dropped; the browser does not open them then.
+    /// The dropped files. This prevents the browser from opening them.
     pub fn dropped(event: &DragEvent) -> Vec<Self> {
-        let files = Self::all(event.data_transfer().and_then(|data| data.files()));
+        let files = Self::from_list(event.data_transfer().and_then(|data| data.files()));
         if !files.is_empty() {
             event.prevent_default();
         }
         files
     }
 
-    /// What was pasted, if it is files or a text of more than `chars`; it does not reach the field then.
-    pub fn pasted(event: &yew::Event, chars: usize) -> Vec<Self> {
+    /// The pasted files, or the pasted text if it is longer than `max_chars`. These do not reach
+    /// the field.
+    pub fn pasted(event: &yew::Event, max_chars: usize) -> Vec<Self> {
         let Some(data) = event.unchecked_ref::<ClipboardEvent>().clipboard_data() else {
             return Vec::new();
         };
-        // As a string of the browser: `get_data` would copy it into the page.
+        // Keep the text as a JavaScript string: `get_data` would copy it into the module's memory.
         let get = Reflect::get(&data, &"getData".into()).unwrap_or_default();
         let text = get.unchecked_ref::<js_sys::Function>().call1(&data, &"text".into());
         let text: js_sys::JsString = text.unwrap_or_else(|_| "".into()).unchecked_into();
         let files = match usize::try_from(text.length()).unwrap_or(usize::MAX) {
-            0 => Self::all(data.files()),
-            length if length > chars => Self::of_string(&text).into_iter().collect(),
+            0 => Self::from_list(data.files()),
+            length if length > max_chars => Self::from_js_string(&text).into_iter().collect(),
             _ => Vec::new(),
         };
         if !files.is_empty() {
@@ -72,7 +73,7 @@ impl UserFile {
         files
     }
 
-    fn all(list: Option<FileList>) -> Vec<Self> {
+    fn from_list(list: Option<FileList>) -> Vec<Self> {
         let each = |list: FileList| (0..).map_while(move |at| list.get(at));
         list.into_iter().flat_map(each).map(Self).collect()
     }

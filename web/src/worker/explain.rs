@@ -15,10 +15,10 @@ use slotscope_tutorial::{
 
 use super::{Files, Job, JobResult, WorkerState};
 
-/// So many lines of a group are on the page: nobody reads more, and a browser has to keep up.
-const SHOWN: usize = 300;
-/// So many writers of a line are named.
-const NAMED: usize = 6;
+/// The maximum number of rows in a group. More would slow the browser down.
+const ROWS_MAX: usize = 300;
+/// The maximum number of servers that a row names.
+const SERVERS_MAX: usize = 6;
 
 /// Explains the files that come with the job.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -35,28 +35,28 @@ impl Job for ExplainLogs {
     }
 }
 
-/// What logs say.
+/// The explanation of all files.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Explained {
-    /// Why they were not read, in one sentence; else empty.
+    /// Why the files could not be read; empty if they could.
     pub refusal: String,
     /// Whether the cluster is down, degraded or up.
     pub status: Option<Status>,
-    /// The answer, then other things that happened.
+    /// The main diagnosis, followed by further findings.
     pub answers: Vec<Answer>,
-    /// What those other things are called.
+    /// The heading of the further findings.
     pub also: String,
     /// What happened to each server, in the order of time.
     pub timeline: Vec<TimelineEntry>,
-    /// What that is called.
+    /// The heading of the timeline.
     pub timeline_heading: String,
     /// What was read besides logs, and what was left out.
     pub notes: Vec<String>,
     /// The servers of a pasted cluster: address, and role.
     pub servers: Vec<[String; 2]>,
-    /// Their failover, for the Lab.
+    /// The failover in the logs, rebuilt for the Lab.
     pub replay: Option<Replay>,
-    /// All lines, what matters most first.
+    /// All lines, the most important group first.
     pub groups: Vec<Group>,
     /// How many lines were read.
     pub lines: u64,
@@ -69,9 +69,9 @@ pub struct Answer {
     pub id: String,
     /// What, why and what to do; in the first answer also the outage.
     pub sentences: Vec<Sentence>,
-    /// The repair procedures that it names and no answer before it has.
+    /// The repair procedures that it names, except those of earlier answers.
     pub procedures: Vec<Procedure>,
-    /// The lesson that teaches it: two digits, or nothing.
+    /// The lesson that teaches it: two digits, or empty.
     pub lesson: String,
 }
 
@@ -80,41 +80,40 @@ pub struct Answer {
 pub struct Sentence {
     /// Which question it answers.
     pub label: String,
-    /// The words.
+    /// The text.
     pub text: String,
-    /// The lines that show it.
+    /// The log lines that prove it.
     pub proof: Vec<String>,
     /// The causes that fit, each with its labelled check.
     pub candidates: Vec<Candidate>,
 }
 
-/// Lines that matter equally.
+/// Lines of the same importance.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Group {
     /// Its name, and how many different lines it has.
     pub heading: String,
-    /// The first of them.
+    /// The first rows.
     pub rows: Vec<Row>,
-    /// How many more there are.
+    /// How many lines are not shown.
     pub left_out: u64,
 }
 
-/// Lines that say the same.
+/// Repetitions of one log message.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Row {
-    /// What they mean; nothing if nobody here knows.
+    /// The meaning of the message; empty if it is unknown.
     pub words: String,
-    /// The first of them, with how many they are, when and by whom.
+    /// The first line, prefixed with the count, the time and the servers.
     pub line: String,
-    /// How many they are.
+    /// The number of lines.
     pub times: u32,
-    /// The lesson that teaches it: two digits, or nothing.
+    /// The lesson that teaches it: two digits, or empty.
     pub lesson: String,
-    /// The decision of the core that they tell of, or nothing.
+    /// The id of the corresponding decision of the core, or empty.
     pub rule: String,
 }
 
-/// Reads the files.
 fn explain(lang: Lang, files: &mut dyn Files) -> Explained {
     let Explanation { report, notes, servers, .. } = match read(lang, files) {
         Ok(explanation) => explanation,
@@ -122,18 +121,19 @@ fn explain(lang: Lang, files: &mut dyn Files) -> Explained {
     };
     let mut shown: Vec<String> = Vec::new();
     let all = report.answer.iter().chain(&report.also);
-    let mut answers: Vec<Answer> = all.map(|one| answer(lang, one, &mut shown)).collect();
+    let mut answers: Vec<Answer> = all.map(|finding| answer(lang, finding, &mut shown)).collect();
     if let (Some(first), Some(outage)) = (answers.first_mut(), &report.outage) {
         first.sentences.push(sentence(lang, Label::Outage, outage));
     }
     let group = |weight: Weight| {
         let all = report.groups.iter().chain(&report.unknown);
-        let told: Vec<&LineGroup> = all.filter(|told| told.weight == weight).collect();
+        let lines: Vec<&LineGroup> = all.filter(|group| group.weight == weight).collect();
         let unlisted = if weight == Weight::Unknown { report.unknown_left_out } else { 0 };
-        (!told.is_empty()).then(|| Group {
-            heading: format!("{} · {}", weight.heading(lang), told.len()),
-            rows: told.iter().copied().take(SHOWN).map(row).collect(),
-            left_out: told.iter().skip(SHOWN).map(|it| u64::from(it.times)).sum::<u64>() + unlisted,
+        (!lines.is_empty()).then(|| Group {
+            heading: format!("{} · {}", weight.heading(lang), lines.len()),
+            rows: lines.iter().copied().take(ROWS_MAX).map(row).collect(),
+            left_out: lines.iter().skip(ROWS_MAX).map(|group| u64::from(group.times)).sum::<u64>()
+                + unlisted,
         })
     };
     Explained {
@@ -156,7 +156,7 @@ fn read(lang: Lang, files: &mut dyn Files) -> Result<Explanation, ReadError> {
     let mut names: Vec<String> = Vec::new();
     let is_alone = files.remaining() == 1;
     'files: while let Some(name) = files.next_file() {
-        // A name is there to tell servers apart.
+        // File names only serve to tell servers apart.
         let name = if is_alone { String::new() } else { name };
         // The logs of several machines are often all called `redis.log`.
         let before = names.iter().filter(|other| **other == name).count();
@@ -175,9 +175,9 @@ fn read(lang: Lang, files: &mut dyn Files) -> Result<Explanation, ReadError> {
 /// `shown` has the IDs of the procedures that are on the page already.
 fn answer(lang: Lang, answer: &logs::Answer, shown: &mut Vec<String>) -> Answer {
     let label = Label::Check.prefix(lang);
-    let labelled = |it: &Candidate| Candidate {
-        cause: it.cause.clone(),
-        check: format!("{label}{}", it.check),
+    let labelled = |candidate: &Candidate| Candidate {
+        cause: candidate.cause.clone(),
+        check: format!("{label}{}", candidate.check),
     };
     let why = Sentence {
         candidates: answer.candidates.iter().map(labelled).collect(),
@@ -188,7 +188,7 @@ fn answer(lang: Lang, answer: &logs::Answer, shown: &mut Vec<String>) -> Answer 
         why,
         sentence(lang, Label::Advice, &answer.next),
     ];
-    sentences.retain(|it| !it.text.is_empty() || !it.candidates.is_empty());
+    sentences.retain(|part| !part.text.is_empty() || !part.candidates.is_empty());
     let new: Vec<String> =
         answer.repairs.iter().filter(|id| !shown.contains(id)).cloned().collect();
     let procedures = new.iter().filter_map(|id| repairs::find(id, lang)).collect();
@@ -197,7 +197,7 @@ fn answer(lang: Lang, answer: &logs::Answer, shown: &mut Vec<String>) -> Answer 
 }
 
 fn sentence(lang: Lang, label: Label, sentence: &logs::Sentence) -> Sentence {
-    let quoted = |proof: &Proof| joined(&[&proof.at, &proof.who, &proof.line]);
+    let quoted = |proof: &Proof| join_columns(&[&proof.at, &proof.who, &proof.line]);
     Sentence {
         label: label.text(lang),
         text: sentence.text.clone(),
@@ -206,22 +206,22 @@ fn sentence(lang: Lang, label: Label, sentence: &logs::Sentence) -> Sentence {
     }
 }
 
-fn row(told: &LineGroup) -> Row {
-    let times = if told.times > 1 { format!("{}×", told.times) } else { String::new() };
-    let mut who: Vec<&str> = told.who.iter().map(String::as_str).take(NAMED).collect();
-    who.extend((told.who.len() > NAMED).then_some("…"));
-    // Logs that were put in one row have their writer behind the time already.
-    let who = if told.at.contains(' ') { String::new() } else { who.join(", ") };
+fn row(lines: &LineGroup) -> Row {
+    let times = if lines.times > 1 { format!("{}×", lines.times) } else { String::new() };
+    let mut who: Vec<&str> = lines.who.iter().map(String::as_str).take(SERVERS_MAX).collect();
+    who.extend((lines.who.len() > SERVERS_MAX).then_some("…"));
+    // In a merged log, the time is already followed by the server.
+    let who = if lines.at.contains(' ') { String::new() } else { who.join(", ") };
     Row {
-        words: told.words.clone(),
-        line: joined(&[&times, &told.at, &who, &told.line]),
-        times: told.times,
-        lesson: told.lesson.clone(),
-        rule: told.rule.clone(),
+        words: lines.words.clone(),
+        line: join_columns(&[&times, &lines.at, &who, &lines.line]),
+        times: lines.times,
+        lesson: lines.lesson.clone(),
+        rule: lines.rule.clone(),
     }
 }
 
-fn joined(parts: &[&str]) -> String {
+fn join_columns(parts: &[&str]) -> String {
     parts.iter().copied().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("  ")
 }
 
@@ -243,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_a_log_gets_one_sentence_and_nothing_else() {
+    fn text_that_is_not_a_log_gets_only_an_error() {
         let explained =
             explained(vec![("novel.txt", b"It was late.\nThe cook was awake.\n".into())]);
         assert!(!explained.refusal.is_empty());

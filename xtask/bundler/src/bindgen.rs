@@ -1,7 +1,7 @@
-//! How does a `.wasm` from rustc become what a browser loads?
+//! Generates the JavaScript bindings of the module.
 //!
-//! `wasm-bindgen` as a library: nothing to install, nothing to download, and cargo itself holds
-//! its version to that of the page.
+//! `wasm-bindgen` is used as a library, so there is nothing to install, and Cargo keeps its version
+//! equal to that of the page.
 
 use std::path::Path;
 

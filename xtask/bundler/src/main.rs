@@ -1,8 +1,8 @@
-//! How does a compiled page become the folder that a web server hands out?
+//! Turns the compiled module into the folder that a web server serves.
 //!
-//! `slotscope-bundler [--dev] <page.wasm> <folder>`, in the repository: bind, copy,
-//! parse the lessons, pack. It is a program of its own because only who changes the page needs it: its libraries take
-//! longer to compile than the program that serves the page.
+//! `slotscope-bundler [--dev] <page.wasm> <folder>` generates the bindings, copies static files,
+//! parses the lessons and compresses everything. It is a separate program because its libraries are
+//! slow to compile, and only changes to the page need it.
 
 mod bindgen;
 mod lessons;
@@ -22,7 +22,7 @@ use anyhow::{Context as _, Result, bail};
 use lexopt::Arg;
 use slotscope_tutorial::Lang;
 
-/// For whom the bundle is.
+/// The build profile of the bundle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Flavour {
     /// Small and packed.
@@ -31,7 +31,7 @@ enum Flavour {
     Dev,
 }
 
-/// What of `web/` goes into the folder of the build as it is.
+/// The files and folders of `web/` that are copied into the build's folder.
 const STATIC: [&str; 4] = ["job-worker.js", "manifest.json", "style", "images"];
 
 fn main() -> ExitCode {
@@ -84,7 +84,7 @@ fn bundle(flavour: Flavour, page: &Path, folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Copies a file or a folder; what does not exist is left out.
+/// Copies a file or a folder; a missing one is skipped.
 fn copy(from: &Path, to: &Path) -> Result<()> {
     if from.is_dir() {
         fs::create_dir_all(to)?;

@@ -1,7 +1,6 @@
-//! What does the wire carry?
+//! Compresses the bundle, and checks the size of the first load.
 //!
-//! Next to each file that shrinks lie its `.br` and `.gz`, made once at build time, so that the
-//! server only picks one.
+//! Each file gets a `.br` and a `.gz` at build time, so that the server only has to pick one.
 
 use std::{
     fs,
@@ -12,11 +11,10 @@ use std::{
 use anyhow::{Context as _, Result, ensure};
 use brotli::enc::BrotliEncoderParams;
 
-/// The folder with what depends on the version, a file for each language.
+/// The folder with the facts about versions, a file for each language.
 pub const FACTS: &str = "facts";
-/// Fetched when the picture stands: what keeps the page for the next visit, and its signs on a home screen.
-/// The classroom has pages of its own.
-const LATER: [&str; 5] = ["worker.js", "job-worker.js", "drills.css", "images", "class"];
+/// Files and folders that the first screen does not need.
+const LOADED_LATER: [&str; 5] = ["worker.js", "job-worker.js", "drills.css", "images", "class"];
 /// The build fails if the first load is larger, in bytes of brotli.
 const FIRST_LOAD_MAX: u64 = 2_000_000;
 
@@ -45,7 +43,7 @@ pub fn pack(dist: &Path) -> Result<()> {
             language = language.max(brotli);
         } else if is_in(FACTS) {
             facts = facts.max(brotli);
-        } else if !LATER.into_iter().any(is_in) {
+        } else if !LOADED_LATER.into_iter().any(is_in) {
             first_load += brotli;
         }
     }
@@ -59,7 +57,7 @@ pub fn pack(dist: &Path) -> Result<()> {
     Ok(())
 }
 
-/// All files below `folder`, without what was packed before.
+/// All files below `folder`, except compressed copies.
 pub fn list(folder: &Path, found: &mut Vec<PathBuf>) -> Result<()> {
     let entries =
         fs::read_dir(folder).with_context(|| format!("cannot list {}", folder.display()))?;
@@ -99,9 +97,8 @@ fn brotli(bytes: &[u8]) -> Result<Vec<u8>> {
 mod tests {
     use super::*;
 
-    /// What is packed comes back as it was.
     #[test]
-    fn packing_loses_nothing() {
+    fn compressed_files_round_trip() {
         let dir = tempfile::tempdir().unwrap();
         let text = "slot 7638 ".repeat(1000);
         fs::write(dir.path().join("a.css"), &text).unwrap();
@@ -113,7 +110,7 @@ mod tests {
         let packed = fs::File::open(dir.path().join("a.css.gz")).unwrap();
         let back = std::io::read_to_string(flate2::read::GzDecoder::new(packed)).unwrap();
         assert_eq!(back, text);
-        // A second time nothing is packed twice.
+        // A second run does not compress the compressed copies.
         pack(dir.path()).unwrap();
         assert!(!dir.path().join("a.css.br.br").exists());
     }

@@ -1,17 +1,17 @@
-//! How do the style sheets travel?
+//! Bundles the style sheets.
 //!
-//! They are written a file for each part, with comments. A browser gets `page.css` with what it imports in
-//! the place of each `@import`, and no comment: one request, and a quarter less on the wire.
+//! Each `@import` of `page.css` is inlined and comments are removed, which makes one request and
+//! saves a quarter of the bytes.
 
 use std::{fs, path::Path};
 
 use anyhow::{Context as _, Result};
 
-/// Makes one sheet of `page.css` in `folder` and those that it imports, which are gone afterwards.
+/// Inlines the imports of `page.css` in `folder`, and deletes the imported files.
 pub fn join(folder: &Path) -> Result<()> {
     let read = |name: &str| {
         let text = fs::read_to_string(folder.join(name));
-        Ok::<_, anyhow::Error>(bare(&text.with_context(|| format!("cannot read style/{name}"))?))
+        Ok::<_, anyhow::Error>(minify(&text.with_context(|| format!("cannot read style/{name}"))?))
     };
     let mut joined = String::new();
     for line in read("page.css")?.split_inclusive('\n') {
@@ -26,23 +26,23 @@ pub fn join(folder: &Path) -> Result<()> {
     fs::write(folder.join("page.css"), joined).context("cannot write style/page.css")
 }
 
-/// Without comments, indentation and empty lines. What stands in quotes stays as it is.
-fn bare(sheet: &str) -> String {
-    let (mut rest, mut kept, mut quote) = (sheet, String::new(), None);
+/// Removes comments, indentation and empty lines, but leaves quoted strings alone.
+fn minify(sheet: &str) -> String {
+    let (mut rest, mut output, mut quote) = (sheet, String::new(), None);
     while let Some(letter) = rest.chars().next() {
         if let Some(comment) = rest.strip_prefix("/*").filter(|_| quote.is_none()) {
             rest = comment.split_once("*/").map_or("", |(_, after)| after);
             continue;
         }
-        if quote == Some(letter) && !kept.ends_with('\\') {
+        if quote == Some(letter) && !output.ends_with('\\') {
             quote = None;
         } else if quote.is_none() && matches!(letter, '"' | '\'') {
             quote = Some(letter);
         }
-        kept.push(letter);
+        output.push(letter);
         rest = &rest[letter.len_utf8()..];
     }
-    let lines = kept.lines().map(str::trim).filter(|line| !line.is_empty());
+    let lines = output.lines().map(str::trim).filter(|line| !line.is_empty());
     lines.flat_map(|line| [line, "\n"]).collect()
 }
 
@@ -51,7 +51,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn imported_sheets_stand_in_their_order_without_comments() {
+    fn imports_are_inlined_in_order_without_comments() {
         let dir = tempfile::tempdir().unwrap();
         let write = |name: &str, text: &str| fs::write(dir.path().join(name), text).unwrap();
         write("page.css", "/* All. */\n@import \"b.css\";\n@import \"a.css\";\n");

@@ -1,4 +1,4 @@
-//! Two browsers, without one.
+//! Transfers between two simulated browser storages.
 
 use std::collections::BTreeMap;
 
@@ -19,26 +19,26 @@ impl Browser {
         self
     }
 
-    fn carry(&self, what: &ProgressTransfer) -> (Notice, Vec<Cmd>) {
-        what.carried(&|key| self.0.get(key).cloned())
+    fn run(&self, transfer: &ProgressTransfer) -> (Notice, Vec<Cmd>) {
+        transfer.carried(&|key| self.0.get(key).cloned())
     }
 
     fn link(&self) -> String {
-        let Some(Cmd::CopyLink(link)) = self.carry(&ProgressTransfer::Link).1.pop() else {
+        let Some(Cmd::CopyLink(link)) = self.run(&ProgressTransfer::Link).1.pop() else {
             panic!("no link")
         };
         link
     }
 
-    /// What the page says after this.
-    fn hear(&mut self, msg: Msg) -> Notice {
+    /// Handles a message that imports progress, and returns the notice.
+    fn import(&mut self, msg: Msg) -> Notice {
         let mut page = Page::new(Settings::default(), 1).unwrap();
         let cmds = page.update(msg);
         // The map is read after the progress has been added.
-        let [Cmd::Carry(what), Cmd::Readdress(_), Cmd::FetchMap(_)] = &cmds[..] else {
+        let [Cmd::Carry(transfer), Cmd::Readdress(_), Cmd::FetchMap(_)] = &cmds[..] else {
             panic!("{cmds:?}")
         };
-        let (notice, cmds) = self.carry(what);
+        let (notice, cmds) = self.run(transfer);
         for cmd in cmds {
             let Cmd::Remember(key, value) = cmd else { panic!("{cmd:?}") };
             self.0.insert(key, value);
@@ -51,7 +51,7 @@ impl Browser {
     }
 }
 
-/// Lesson 9 after so many presses.
+/// The progress and the screen of lesson 9 after this many presses.
 fn played(presses: usize) -> (String, String) {
     let mut page = at_lesson("09", None);
     page.settings.still = true;
@@ -67,7 +67,7 @@ fn achieved(tick: &str, hints: usize, passed: bool) -> String {
 
 #[test]
 fn both_browsers_end_with_the_best_of_both_however_often_it_is_opened() {
-    let ((near, _), (far, there)) = (played(1), played(3));
+    let ((near, _), (far, far_screen)) = (played(1), played(3));
     let home = Browser::default()
         .with("lesson-09", &far)
         .with("lesson-04", &achieved("hops", 1, true))
@@ -78,8 +78,8 @@ fn both_browsers_end_with_the_best_of_both_however_often_it_is_opened() {
         .with("lesson-12", &achieved("turn", 0, false))
         .with("drills", "08 holds 1\nopen 03 1CD\nstreak 7\n");
     for (mut here, other) in [(work.clone(), &home), (home.clone(), &work)] {
-        assert_eq!(here.hear(Msg::Went(other.link())), Notice::Luggage("luggage-added"));
-        assert_eq!(screen(&at_lesson("09", here.0.get("lesson-09").cloned())), there);
+        assert_eq!(here.import(Msg::Went(other.link())), Notice::Luggage("luggage-added"));
+        assert_eq!(screen(&at_lesson("09", here.0.get("lesson-09").cloned())), far_screen);
         let four = here.lesson("04");
         assert_eq!((four.passed, four.hints.len(), four.ticks.len()), (true, 0, 2));
         assert!(here.lesson("12").ticks.contains("turn"));
@@ -88,47 +88,47 @@ fn both_browsers_end_with_the_best_of_both_however_often_it_is_opened() {
         let open = if *other == home { "open 03 1CD" } else { "open 05 1AB" };
         assert!(rows.contains(&open) && rows.len() == 4, "{rows:?}");
         let once = here.clone();
-        here.hear(Msg::Went(other.link()));
+        here.import(Msg::Went(other.link()));
         assert_eq!(here, once);
     }
 }
 
 #[test]
-fn a_link_without_room_keeps_the_place_and_a_file_keeps_all() {
-    let (kept, there) = played(3);
-    let mut long = Progress::read(&kept, "09").unwrap();
+fn a_shortened_link_keeps_the_position_and_a_file_keeps_everything() {
+    let (stored, far_screen) = played(3);
+    let mut long = Progress::read(&stored, "09").unwrap();
     let press = Press::Deed(0, vec![("key".into(), "x".repeat(LINK_MAX))]);
     long.way[0].made.push(RecordedPress { press, is_right: false });
     let home = Browser::default().with("lesson-09", &long.written());
     let mut work = Browser::default().with("lesson-09", &played(1).0);
-    work.hear(Msg::Went(home.link()));
-    assert_eq!(screen(&at_lesson("09", work.0.get("lesson-09").cloned())), there);
+    work.import(Msg::Went(home.link()));
+    assert_eq!(screen(&at_lesson("09", work.0.get("lesson-09").cloned())), far_screen);
     assert_eq!(work.lesson("09").ticks, long.ticks);
-    let Some(Cmd::Save(_, file)) = home.carry(&ProgressTransfer::File).1.pop() else {
+    let Some(Cmd::Save(_, file)) = home.run(&ProgressTransfer::File).1.pop() else {
         panic!("no file")
     };
     let mut fresh = Browser::default();
-    fresh.hear(Msg::ProgressBrought(file + "\r\n"));
+    fresh.import(Msg::ProgressBrought(file + "\r\n"));
     assert_eq!(fresh, home);
 }
 
 #[test]
-fn what_is_cut_or_changed_gets_a_sentence_and_changes_nothing() {
+fn a_damaged_link_is_reported_and_changes_nothing() {
     let home = Browser::default().with("lesson-04", &achieved("hops", 0, true));
     let link = home.with("drills", "08 holds 1\n").link();
     let mut work = Browser::default();
     let cut = (LINK.len()..link.len()).step_by(7).map(|end| link[..end].to_owned());
     for damaged in cut.chain([link.replace(".04.", ".05."), format!("{LINK}2.进度")]) {
-        assert_eq!(work.hear(Msg::Went(damaged)), Notice::Luggage("luggage-damaged"));
+        assert_eq!(work.import(Msg::Went(damaged)), Notice::Luggage("luggage-damaged"));
     }
-    assert_eq!(work.carry(&ProgressTransfer::Link), (Notice::Luggage("luggage-empty"), Vec::new()));
+    assert_eq!(work.run(&ProgressTransfer::Link), (Notice::Luggage("luggage-empty"), Vec::new()));
 }
 
-/// People have such links and files: this one has to open for ever.
+/// Such links and files exist, so this format must always open.
 #[test]
-fn a_word_of_the_first_version_opens() {
+fn an_export_of_the_first_version_opens() {
     let mut work = Browser::default();
-    work.hear(Msg::ProgressBrought(
+    work.import(Msg::ProgressBrought(
         "1.d1f26ae4.04.3AQNlbmQAAQRob3BzAAE.drills.MDggaG9sZHMgMQo".into(),
     ));
     assert!(work.lesson("04").passed && work.0["drills"] == "08 holds 1\n");

@@ -1,29 +1,30 @@
-//! What came of a run? Numbers and facts up to the moment on the screen, without a word.
+//! The outcome of a run up to the moment on the screen.
 //!
-//! Judging changes nothing and asks for no page: two runs are compared by their judgements.
+//! Judging has no side effects. Two runs are compared by their judgements.
 
 use slotscope_core::sim::{Invariant, InvariantState, Ledger};
 
 use super::Run;
 use crate::source::history::{Mark, MarkKind};
 
-/// What came of a run so far.
+/// The outcome of a run so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Judgement {
     /// Commands of all applications that ended in an error.
     pub errors: u64,
-    /// Their writes that had an OK, and that a later read did not find.
+    /// Acknowledged writes that a later read did not find.
     pub lost: u64,
     /// The last outage of the first application, from its first error to its last.
     pub outage_ms: u64,
     /// The last election that was won.
     pub took_over: Option<Mark>,
-    /// Each promise that was asked about, and whether it is kept.
+    /// The requested invariants, and whether each holds.
     pub promises: Vec<(Invariant, InvariantState)>,
 }
 
 impl Run {
-    /// What came of it. Some promises take a look at every server, so whoever asks names those that matter.
+    /// Computes the outcome. Some invariants inspect every node, so the caller names those that it
+    /// needs.
     #[must_use]
     pub fn judge(&self, promises: &[Invariant]) -> Judgement {
         let (history, now) = (self.sim.history(), self.now());

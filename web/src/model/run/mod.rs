@@ -1,8 +1,9 @@
-//! A run: one world with its other futures, the moment of it that is shown, and what was asked of it.
+//! A run: a simulation with its branches, the moment that is shown, and the reader's selections in
+//! it.
 //!
-//! Whatever would be wrong for another run lives here, so that beginning one is an assignment and nothing
-//! can be left over. A run is shown alone or beside another one (`twin.rs`), is judged (`judgement.rs`),
-//! and goes into a link (`packed.rs`). The clock, the screen and the reader belong to the [`Page`](super::Page).
+//! All state that would be wrong for another run is here, so that starting a run is one assignment
+//! and leaves nothing behind. Playback, the route and the settings belong to the
+//! [`Page`](super::Page).
 
 mod judgement;
 mod packed;
@@ -36,84 +37,84 @@ use crate::{
 };
 
 /// Above this speed a message would not be on the screen for a single frame.
-const FLYING_SPEED_MAX: f64 = 12.0;
+const ANIMATED_SPEED_MAX: f64 = 12.0;
 
 /// A run.
 #[derive(Debug)]
 pub struct Run {
-    /// Its world, and what was seen of it.
+    /// The simulation and its history.
     pub sim: Sim,
-    /// Its other futures.
+    /// The other branches.
     pub branches: Branches,
-    /// One of them, or its twin, on the stage beside this one.
+    /// The branch or twin that is shown for comparison.
     pub beside: Option<Box<Beside>>,
-    /// The ready situation that it is.
+    /// The situation that the run was opened from.
     pub situation: Option<Situation>,
-    /// What is known and what is guessed of it, if it was rebuilt from logs.
+    /// The known and the assumed facts, if the run was rebuilt from logs.
     pub facts: Vec<Fact>,
-    /// What a lesson sent its reader into it for.
+    /// The task that a lesson has set.
     pub lab_task: Option<LabTask>,
-    /// So much was done before its reader had the hand: a lesson, a ready situation.
+    /// How many actions came from a lesson or a situation rather than from the reader.
     pub(super) known: usize,
 
     /// The moment on the screen.
     pub picture: Picture,
-    /// Its stage.
+    /// The layout of the stage.
     pub scene: Scene,
-    /// What the parts that are drawn need beside the picture.
+    /// Further data for the visible layers.
     pub details: Details,
-    /// What moves.
+    /// The messages that are being animated.
     pub air: MessageAnimations,
-    /// What was recorded before this has taken off already.
+    /// Records before this one have already been animated.
     pub(super) seen_seq: u64,
     /// The last mark that was announced to screen readers.
     pub announced: Option<Mark>,
 
     /// The selected machine.
     pub selected: Option<HostIdx>,
-    /// Through whose eyes; `None` is the god view.
+    /// The node whose view of the cluster is shown; `None` for the real state.
     pub eyes: Option<HostIdx>,
     /// Only this node's log lines.
     pub log_of: Option<HostIdx>,
     /// What the Why card shows.
     pub asked: Option<WhyQuestion>,
-    /// The lost write whose card was open when something was done: was it saved by that?
+    /// The lost write whose card was open at the last action, to show whether the action saved it.
     pub tried: Option<WhyQuestion>,
-    /// What would change it.
+    /// The search for a change that would alter the decision on the card.
     pub turning: CounterfactualSearch,
-    /// When it became inevitable.
+    /// When the outcome on the card became inevitable.
     pub forecast: Forecast,
-    /// The card that was open when another future was left.
+    /// The card that was open in each branch when the reader left it.
     pub(super) cards: BTreeMap<u32, WhyQuestion>,
 
-    /// A tool that waits for more.
+    /// The active tool.
     pub tool: Tool,
-    /// A power that has to know more first.
+    /// The open form.
     pub form: Option<Form>,
-    /// The commands that do what was last done by hand.
+    /// The shell commands that are equivalent to the reader's last action.
     pub echo: Vec<String>,
     /// What the next press of a clicker does.
     pub coming: Option<NextPress>,
     /// Whether it is the run of a drill, and the Lab has not said so yet.
     pub is_from_drill: bool,
-    /// Where the clicker has stood.
+    /// The times at which the clicker has paused.
     pub stops: Vec<Instant>,
 }
 
-/// A run that keeps step with another one.
+/// A run that is shown beside another one, and follows its clock.
 #[derive(Debug)]
 pub struct Beside {
     /// The run.
     pub run: Run,
-    /// How much later the same moment is in it. Two futures of one run share their time; two clusters are
-    /// compared from the first thing that was done to each.
+    /// The offset of its clock. Branches of one run share their time. Different clusters are
+    /// aligned at their first fault.
     pub later_us: i64,
-    /// It is the same run under another version, and gets every deed, too.
+    /// Whether it is the same run under another version, and so gets every action too.
     pub is_twin: bool,
 }
 
 impl Run {
-    /// A run of which nothing was asked yet. It stands as on a desk until a page looks at it.
+    /// Creates a run. It has the desktop layout until its first refresh.
     #[must_use]
     pub fn new(mut sim: Sim) -> Self {
         let picture = sim.picture();
@@ -160,14 +161,14 @@ impl Run {
         self.beside.as_ref().map(|beside| &beside.run)
     }
 
-    /// The moment at which the run beside this one has to stand.
+    /// The time that the run beside this one must show.
     #[must_use]
     pub fn there(&self) -> Instant {
         let later_us = self.beside.as_ref().map_or(0, |beside| beside.later_us);
         Instant::from_micros(self.sim.now().as_micros().saturating_add_signed(later_us))
     }
 
-    /// Looks at the world again, and at the one beside it.
+    /// Recomputes everything that is drawn, also for the run beside this one.
     pub(super) fn look(&mut self, settings: &Settings, route: &Route, staging: &Staging) {
         self.picture = self.sim.picture();
         let (history, is_lab) = (self.sim.history(), matches!(route, Route::Lab { .. }));
@@ -195,7 +196,7 @@ impl Run {
         }
     }
 
-    /// After the clock moved by something else than running: nothing is on its way from where it was.
+    /// Resets the animations after the time has changed other than by playing.
     pub(super) fn jumped(&mut self) {
         self.coming = None;
         self.air.clear();
@@ -213,7 +214,8 @@ impl Run {
         Some(other)
     }
 
-    /// What left since the last frame is drawn as moving, unless it had landed by `began`.
+    /// Animates the messages that were sent since the last frame, except those that had arrived by
+    /// `began`.
     pub(super) fn take_off(
         &mut self,
         staging: &Staging,
@@ -223,7 +225,7 @@ impl Run {
     ) {
         let upto = self.sim.world().next_seq();
         let from = core::mem::replace(&mut self.seen_seq, upto);
-        let Some(speed) = speed.filter(|speed| *speed <= FLYING_SPEED_MAX && from < upto) else {
+        let Some(speed) = speed.filter(|speed| *speed <= ANIMATED_SPEED_MAX && from < upto) else {
             return;
         };
         let (history, port) = (self.sim.history(), |host| self.picture.port(host));
@@ -242,7 +244,7 @@ impl Run {
         self.air.take_off_clients(&items[first..last], screen_ms, speed > 4.0);
     }
 
-    /// Does several things to the world, now.
+    /// Applies actions at the current time.
     pub(super) fn act(&mut self, actions: Vec<Action>) {
         self.coming = None;
         self.tried = self.asked.filter(|card| matches!(card, WhyQuestion::Loss(..)));
@@ -256,14 +258,15 @@ impl Run {
         }
     }
 
-    /// Whoever comes back to this future finds its card open.
+    /// Saves the open card, for when the reader returns to this branch.
     pub(super) fn leave_card(&mut self) {
         if let Some(asked) = self.asked {
             self.cards.insert(self.branches.here.id, asked);
         }
     }
 
-    /// Something is done before the decision on the card, or undone: its number belongs to another one now.
+    /// Invalidates the card if its record lies in the future: after an action or an undo, that
+    /// sequence number means another record.
     pub(super) fn drop_card(&mut self) {
         if matches!(self.asked, Some(WhyQuestion::Record(seq)) if seq >= self.sim.world().next_seq())
         {
@@ -271,20 +274,21 @@ impl Run {
         }
     }
 
-    /// Puts another future beside this one. Answers the moment, by this one's clock, at which it was left.
+    /// Shows a branch beside this run. Returns the time at which the reader left that branch, on
+    /// this run's clock.
     pub(super) fn put_beside(&mut self, id: u32) -> Option<Instant> {
         self.stand_alone();
         let at = self.branches.others.iter().position(|branch| branch.origin.id == id)?;
         let Branch { origin, sim, left_at } = self.branches.others.remove(at);
         let is_same = sim.world().plan() == self.sim.world().plan();
-        let later_us = if is_same { 0 } else { began_us(&sim) - began_us(&self.sim) };
+        let later_us = if is_same { 0 } else { first_fault_us(&sim) - first_fault_us(&self.sim) };
         let mut run = Self::new(sim);
         run.branches.here = origin;
         self.beside = Some(Box::new(Beside { run, later_us, is_twin: false }));
         Some(Instant::from_micros(left_at.as_micros().saturating_add_signed(-later_us)))
     }
 
-    /// The run beside this one is one of its other futures again. A twin is gone.
+    /// Ends the comparison. A branch returns to the list, and a twin is dropped.
     pub(super) fn stand_alone(&mut self) {
         let Some(beside) = self.beside.take().filter(|beside| !beside.is_twin) else { return };
         let Self { sim, branches, .. } = beside.run;
@@ -293,19 +297,20 @@ impl Run {
         self.branches.others.sort_by_key(|branch| branch.origin.id);
     }
 
-    /// What stays when another run takes the stage: the other futures, and this one if its reader did something.
+    /// The branches to keep when another run takes the stage. They include this run if the reader
+    /// has acted in it.
     pub(super) fn set_aside(mut self) -> Branches {
         self.branches.set_aside(self.sim, self.known);
         self.branches
     }
 }
 
-/// When the story of a run began: with the first death, else with the first thing that was done.
-fn began_us(sim: &Sim) -> i64 {
+/// The time of the first kill, or else of the first action that changed anything.
+fn first_fault_us(sim: &Sim) -> i64 {
     let journal = || sim.world().journal().iter();
-    let death = journal().find(|entry| matches!(entry.action, Action::Kill(_)));
-    let deed = death.or_else(|| journal().find(|entry| entry.action.is_deed()));
-    deed.map_or(0, |entry| entry.at.as_micros().cast_signed())
+    let kill = journal().find(|entry| matches!(entry.action, Action::Kill(_)));
+    let fault = kill.or_else(|| journal().find(|entry| entry.action.is_deed()));
+    fault.map_or(0, |entry| entry.at.as_micros().cast_signed())
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! A run into a link, and out of it. How the link is spelt is in `source/link.rs`.
+//! Converts between a run and a link. The encoding itself is in `source/link.rs`.
 
 use slotscope_core::time::Instant;
 
@@ -16,7 +16,7 @@ use crate::{
 impl Run {
     /// The other runs that a link carries beside this one.
     #[must_use]
-    pub fn carried(&self, what: ShareScope) -> Vec<Future> {
+    pub fn carried(&self, scope: ShareScope) -> Vec<Future> {
         let future = |sim: &Sim, origin: &Origin, left_at| Future {
             plan: Some(sim.world().plan()).filter(|own| *own != self.sim.world().plan()).cloned(),
             journal: sim.world().journal().to_vec(),
@@ -24,10 +24,10 @@ impl Run {
             left_at,
         };
         let mut all = Vec::new();
-        if let Some(other) = self.other().filter(|_| what != ShareScope::Excerpt) {
+        if let Some(other) = self.other().filter(|_| scope != ShareScope::Excerpt) {
             all.push(future(&other.sim, &other.branches.here, other.sim.now()));
         }
-        if what == ShareScope::All {
+        if scope == ShareScope::All {
             for branch in &self.branches.others {
                 all.push(future(&branch.sim, &branch.origin, branch.left_at));
             }
@@ -35,9 +35,9 @@ impl Run {
         all
     }
 
-    /// The run as it stands, packed for a link.
-    pub fn packed(&mut self, what: ShareScope) -> String {
-        // All of this moment, as whoever opens the link gets it.
+    /// Encodes the run at its current time.
+    pub fn packed(&mut self, scope: ShareScope) -> String {
+        // Finish all events of this instant, as opening the link will.
         self.sim.seek(self.sim.now());
         let world = self.sim.world();
         link::pack(&link::Run {
@@ -45,14 +45,14 @@ impl Run {
             journal: world.journal().to_vec(),
             at: self.sim.now(),
             seen: Some(link::seen(&Picture::of(world))),
-            others: self.carried(what),
+            others: self.carried(scope),
         })
     }
 
-    /// The run of a link at its moment, with the other runs of it that start.
+    /// Rebuilds the run of a link. Other runs in the link are skipped if they cannot start.
     ///
     /// # Errors
-    /// The world refused the plan, in words.
+    /// The simulation could not start.
     pub fn unpacked(link: link::Run) -> Result<Self, String> {
         let mut run = Self::new(Sim::open(link.plan.clone(), &link.journal, link.at)?);
         for Future { plan, journal, parted, left_at } in link.others {
@@ -63,7 +63,7 @@ impl Run {
                     run.take_twin(sim);
                     continue;
                 }
-                // The one on the stage is told from the oldest by what was done only here.
+                // The current branch is named after its first difference from the original one.
                 if parted == Instant::ZERO && sim.world().plan() == run.sim.world().plan() {
                     run.branches.here.parted = parting(&sim, &run.sim);
                 }

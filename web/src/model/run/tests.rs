@@ -15,7 +15,7 @@ fn at(ms: u64) -> Instant {
     Instant::from_millis(ms)
 }
 
-/// The lab at 30 s: 7002 was killed at 6 s, and in another future nothing was done.
+/// The Lab at 30 s. 7002 was killed at 6 s, and another branch has no actions.
 fn lab() -> Page {
     let mut page = Page::new(Settings::default(), 42).unwrap();
     page.update(Msg::Went("#/lab".into()));
@@ -26,9 +26,9 @@ fn lab() -> Page {
     page
 }
 
-/// Writes are counted from one in every run: what was tried for one must not be said of its namesake.
+/// Every run numbers its writes from one, so a question about a write must not outlive its run.
 #[test]
-fn nothing_that_was_asked_of_a_run_is_left_for_the_next() {
+fn a_new_run_has_no_open_question() {
     let mut page = lab();
     page.run.asked = Some(WhyQuestion::Loss(0, 7));
     page.act(Action::Heal);
@@ -39,7 +39,7 @@ fn nothing_that_was_asked_of_a_run_is_left_for_the_next() {
 }
 
 #[test]
-fn two_futures_are_judged_by_what_came_of_each() {
+fn two_branches_are_judged_separately() {
     let mut page = lab();
     page.update(Msg::Compared(Some(page.run.branches.others[0].origin.id)));
     let calm = page.run.other().unwrap().judge(&[]);
@@ -48,15 +48,15 @@ fn two_futures_are_judged_by_what_came_of_each() {
     assert!(hit.errors > 0 && hit.outage_ms > 0, "{hit:?}");
     assert_eq!(hit.took_over.and_then(|mark| mark.host), Some(HostIdx(5)));
     assert_eq!(hit.promises, [(Invariant::Served, InvariantState::Yes)]);
-    // What lies ahead of the moment on the screen does not count, in either.
+    // Events after the moment on the screen do not count in either run.
     page.stop_at(at(5000));
     assert_eq!(page.run.other().unwrap().now(), at(5000));
     assert_eq!(page.run.judge(&[]), calm);
 }
 
-/// The run beside has no settings of its own that could fall behind.
+/// The compared run has no settings of its own that could become stale.
 #[test]
-fn both_runs_stand_in_the_same_window() {
+fn resizing_applies_to_both_runs() {
     let mut page = lab();
     page.update(Msg::Compared(Some(page.run.branches.others[0].origin.id)));
     let wide = page.run.scene.frame.size;

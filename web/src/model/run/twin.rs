@@ -1,7 +1,7 @@
 //! The same run under another version, beside it: its *twin*.
 //!
-//! A twin has nothing of its own but one line of the plan. So it is no future that could be gone to, and is
-//! made anew whenever the run has changed by more than one further deed.
+//! A twin differs only in one line of the plan. So it is not a branch that the reader can switch
+//! to, and it is rebuilt whenever the run changes by more than a new action.
 
 use slotscope_core::{config::Version, sim::Action};
 
@@ -12,7 +12,7 @@ use crate::{
 };
 
 impl Run {
-    /// The server that it behaves like.
+    /// The version that the run simulates.
     #[must_use]
     pub fn like(&self) -> Version {
         like_of(self.sim.world().plan())
@@ -28,17 +28,17 @@ impl Run {
         self.beside.as_mut().filter(|beside| beside.is_twin).map(|beside| &mut beside.run)
     }
 
-    /// All that was done, from the beginning, under this version.
+    /// Replays all actions under another version.
     pub(in crate::model) fn become_like(&mut self, version: Version) -> Result<(), String> {
         if version != self.like() {
             self.sim = self.sim.under(version)?;
-            // These were about decisions of the other run.
+            // These refer to decisions of the old run.
             (self.asked, self.tried) = (None, None);
             (self.turning, self.forecast) = (CounterfactualSearch::default(), Forecast::default());
             self.cards.remove(&self.branches.here.id);
             self.stops.clear();
-            // A story that was written for one version need not be true of another.
-            self.situation.take_if(|one| one.beside.is_none());
+            // The description of a situation may not hold for another version.
+            self.situation.take_if(|situation| situation.beside.is_none());
         }
         Ok(())
     }
@@ -56,18 +56,18 @@ impl Run {
         self.beside = Some(Box::new(Beside { run: Self::new(sim), later_us: 0, is_twin: true }));
     }
 
-    /// Whether nothing but the version tells that run from this one.
+    /// Whether `other` differs from this run only in its version.
     pub(super) fn is_twin(&self, other: &Sim) -> bool {
         let (own, other) = (self.sim.world(), other.world());
         own.journal() == other.journal() && like(other.plan().clone(), self.like()) == *own.plan()
     }
 
-    /// The version of a twin that no longer has the deeds or the plan of this run.
+    /// The version of the twin, if its actions or its plan no longer match this run.
     pub(in crate::model) fn stale_twin(&self) -> Option<Version> {
         self.twin().filter(|twin| !self.is_twin(&twin.sim)).map(Self::like)
     }
 
-    /// What is done here now is done there, too.
+    /// Applies an action to the twin, at this run's time.
     pub(super) fn act_on_twin(&mut self, action: &Action) {
         let now = self.sim.now();
         let Some(twin) = self.twin_mut() else { return };
@@ -79,11 +79,11 @@ impl Run {
         }
     }
 
-    /// The hand is on both sides at once.
+    /// Copies the selection, the log filter and the tool to the twin.
     pub(in crate::model) fn point_twin(&mut self) {
-        let hand = (self.selected, self.log_of, self.tool.clone());
+        let selection = (self.selected, self.log_of, self.tool.clone());
         if let Some(twin) = self.twin_mut() {
-            (twin.selected, twin.log_of, twin.tool) = hand;
+            (twin.selected, twin.log_of, twin.tool) = selection;
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::*;
 
-/// The first thing that a beginner met: the page had turned before it was read.
+/// A screen must never advance before it has been read.
 #[test]
 fn a_lesson_waits_for_its_reader() {
     let mut page = at_lesson("09", None);
@@ -11,7 +11,7 @@ fn a_lesson_waits_for_its_reader() {
     assert_eq!((page.now(), page.run.picture.digest), opened);
     assert_eq!(screen(&page), "spares");
     press(&mut page, Press::Deed(0, Vec::new()));
-    // The old words stay while the world runs, and the new ones come when it stands.
+    // The text changes only when the animation ends.
     play(&mut page, 1);
     assert_eq!(screen(&page), "spares");
     play(&mut page, 4);
@@ -21,7 +21,7 @@ fn a_lesson_waits_for_its_reader() {
     assert_eq!((page.now(), screen(&page)), (stopped, "unnoticed"));
 }
 
-/// Whoever does not want to watch comes to the same instant of the same run.
+/// Skipping an animation leads to the same instant of the same run.
 #[test]
 fn skipping_and_watching_lead_to_the_same_stop() {
     let (mut watched, mut skipped) = (at_lesson("09", None), at_lesson("09", None));
@@ -33,42 +33,42 @@ fn skipping_and_watching_lead_to_the_same_stop() {
     assert_eq!(watched.now(), skipped.now());
 }
 
-/// Back, the lab, another language and another visit take nothing away.
+/// Progress survives reviewing, the Lab, a change of language and a new visit.
 #[test]
-fn what_was_achieved_stays() {
+fn progress_is_never_lost() {
     let mut page = at_lesson("09", None);
     page.settings.still = true;
-    let mut kept = Vec::new();
+    let mut cmds = Vec::new();
     let right = [Press::Deed(0, Vec::new()), Press::Deed(0, Vec::new()), Press::On];
     for one in right {
-        kept = press(&mut page, one);
+        cmds = press(&mut page, one);
     }
-    let place = |page: &Page| {
+    let position = |page: &Page| {
         let player = page.lesson.player.as_ref().unwrap();
         (screen(page).to_owned(), player.ticks().len(), page.run.picture.digest, page.now())
     };
-    let before = place(&page);
+    let before = position(&page);
     assert_eq!((before.0.as_str(), before.1), ("first", 1));
     for msg in [LessonMsg::Back, LessonMsg::Back, LessonMsg::Forth, LessonMsg::Forth] {
         page.update(Msg::Lesson(msg));
         assert_eq!(page.lesson.player.as_ref().unwrap().ticks().len(), 1);
     }
-    assert_eq!(place(&page), before);
+    assert_eq!(position(&page), before);
     page.update(Msg::Went("#/lab".into()));
     play(&mut page, 3);
     page.update(Msg::Went("#/learn/09".into()));
-    assert_eq!(place(&page), before);
+    assert_eq!(position(&page), before);
     page.update(Msg::LangChosen(Lang::Zh));
     page.update(Msg::Lesson(LessonMsg::Came(Box::new(lesson("09", "zh")), None)));
-    assert_eq!(place(&page), before);
-    let Some(Cmd::Remember(name, progress)) = kept.pop() else { panic!("nothing is kept") };
+    assert_eq!(position(&page), before);
+    let Some(Cmd::Remember(name, progress)) = cmds.pop() else { panic!("nothing is kept") };
     assert_eq!(name, "lesson-09");
-    assert_eq!(place(&at_lesson("09", Some(progress))), before);
+    assert_eq!(position(&at_lesson("09", Some(progress))), before);
 }
 
-/// A lesson that begins again has its tasks before it: a tick would speak of servers that are not so.
+/// After starting over, a passed check would describe a cluster that no longer exists.
 #[test]
-fn a_task_that_comes_again_is_open_again() {
+fn starting_over_resets_tasks() {
     let mut page = at_lesson("09", None);
     page.settings.still = true;
     for one in [Press::Deed(0, Vec::new()), Press::Deed(0, Vec::new()), Press::On] {
@@ -81,13 +81,13 @@ fn a_task_that_comes_again_is_open_again() {
 }
 
 #[test]
-fn progress_of_another_version_is_told_and_the_lesson_begins() {
+fn unreadable_progress_is_reported_and_the_lesson_starts() {
     let page = at_lesson("09", Some("step=3".into()));
     assert_eq!(page.notice, Some(Notice::ProgressOld));
     assert_eq!(screen(&page), "spares");
 }
 
-/// A wrong guess is answered by the run, and earns a second situation.
+/// After a wrong answer the run shows the right one, and a second question follows.
 #[test]
 fn a_wrong_guess_earns_another_case() {
     let mut page = at_lesson("09", None);
@@ -108,9 +108,9 @@ fn a_wrong_guess_earns_another_case() {
     assert_eq!(screen(&page), "votes");
 }
 
-/// What is done by hand on a free screen counts, however it was done.
+/// On a free screen, any action that meets a check counts.
 #[test]
-fn a_hand_can_meet_a_check() {
+fn a_manual_action_can_meet_a_check() {
     let mut page = at_lesson("09", None);
     page.settings.still = true;
     while screen(&page) != "turn" {
@@ -136,9 +136,9 @@ fn a_hand_can_meet_a_check() {
     assert!(page.later.iter().any(|cmd| matches!(cmd, Cmd::Remember(..))));
 }
 
-/// Whoever passed by a task finds it again, and can still do it.
+/// A skipped task is shown again on the next visit, and can still be done.
 #[test]
-fn a_task_that_was_left_open_can_be_taken_up() {
+fn a_skipped_task_can_be_resumed() {
     let mut page = at_lesson("03", None);
     let pick = |of: &str| vec![("of".to_owned(), of.to_owned())];
     while screen(&page) != "pairs" {
@@ -158,8 +158,8 @@ fn a_task_that_was_left_open_can_be_taken_up() {
     let mut page = at_lesson("03", Some(page.lesson.progress().written()));
     assert_eq!((screen(&page), page.lesson.left_open()), ("pairs", true));
     page.update(Msg::Lesson(LessonMsg::TakenUp));
-    for (deed, of) in [(0, "7001"), (1, "7002")] {
-        press(&mut page, Press::Deed(deed, pick(of)));
+    for (button, of) in [(0, "7001"), (1, "7002")] {
+        press(&mut page, Press::Deed(button, pick(of)));
         page.update(Msg::Lesson(LessonMsg::Skipped));
     }
     assert!(!page.lesson.left_open());

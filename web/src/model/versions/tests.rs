@@ -1,4 +1,4 @@
-//! Versions in the lab, as its messages change them.
+//! Choosing and comparing versions in the Lab.
 
 use std::path::Path;
 
@@ -21,7 +21,7 @@ fn lab(servers: Option<Version>) -> Page {
     page
 }
 
-fn say(page: &mut Page, msg: VersionMsg) -> Vec<Cmd> {
+fn send(page: &mut Page, msg: VersionMsg) -> Vec<Cmd> {
     page.update(Msg::Version(msg))
 }
 
@@ -33,7 +33,7 @@ fn wait(page: &mut Page, ms: u64) {
     page.stop_at(page.now().plus_ms(ms));
 }
 
-/// Each side is what a world of its version makes of the deeds of the left one, played in one go.
+/// Each side must equal a fresh replay of the left side's actions under its own version.
 fn assert_in_step(page: &Page) {
     let journal = page.run.sim.world().journal();
     for run in [&page.run, page.run.twin().unwrap()] {
@@ -43,7 +43,7 @@ fn assert_in_step(page: &Page) {
 }
 
 /// Another page, which has opened the link of this one.
-fn linked(page: &mut Page, servers: Option<Version>) -> Page {
+fn reopen_from_link(page: &mut Page, servers: Option<Version>) -> Page {
     let Some(Cmd::CopyLink(link)) = page.update(Msg::SharePressed).pop() else { panic!("no link") };
     let mut other = lab(servers);
     other.update(Msg::Went(link));
@@ -55,9 +55,9 @@ fn linked(page: &mut Page, servers: Option<Version>) -> Page {
 fn a_new_cluster_is_like_the_servers_of_its_reader() {
     assert_eq!(lab(Some(Redis8)).run.like(), Redis8);
     let mut page = lab(None);
-    let kept = say(&mut page, VersionMsg::Mine(Some(Valkey9)));
-    assert_eq!(kept, [Cmd::Remember("servers".into(), "valkey-9".into())]);
-    // What is on the stage stays, also when it begins again.
+    let cmds = send(&mut page, VersionMsg::Mine(Some(Valkey9)));
+    assert_eq!(cmds, [Cmd::Remember("servers".into(), "valkey-9".into())]);
+    // The current run keeps its version, even after a restart.
     page.update(Msg::Restarted);
     assert_eq!(page.run.like(), Redis7);
     page.update(Msg::Form(FormMsg::Opened(FormKind::Size)));
@@ -66,46 +66,46 @@ fn a_new_cluster_is_like_the_servers_of_its_reader() {
 }
 
 #[test]
-fn what_was_kept_and_is_no_version_says_nothing() {
+fn an_unknown_stored_version_is_ignored() {
     let read = ["redis-8", "", "slotscope", "valkey-12"].map(kept_version);
     assert_eq!(read, [Some(Redis8), None, None, None]);
 }
 
 #[test]
-fn a_link_has_its_version_whoever_opens_it() {
+fn a_link_overrides_the_version_of_the_reader() {
     let mut page = lab(None);
-    say(&mut page, VersionMsg::Like(Redis8));
-    assert_eq!(sides(&linked(&mut page, Some(Valkey9))), (Redis8, None));
+    send(&mut page, VersionMsg::Like(Redis8));
+    assert_eq!(sides(&reopen_from_link(&mut page, Some(Valkey9))), (Redis8, None));
     // Older links name none.
     page.show(Sim::open(lab_plan(42), &[], Instant::from_millis(3000)).unwrap());
-    assert_eq!(sides(&linked(&mut page, Some(Valkey9))), (Slotscope, None));
-    say(&mut page, VersionMsg::Beside(Redis8));
-    assert_eq!(sides(&linked(&mut page, None)), (Slotscope, Some(Redis8)));
+    assert_eq!(sides(&reopen_from_link(&mut page, Some(Valkey9))), (Slotscope, None));
+    send(&mut page, VersionMsg::Beside(Redis8));
+    assert_eq!(sides(&reopen_from_link(&mut page, None)), (Slotscope, Some(Redis8)));
 }
 
 #[test]
-fn past_and_further_deeds_are_done_on_both_sides() {
+fn past_and_new_actions_apply_to_both_sides() {
     let mut page = lab(None);
     page.act(Action::Kill(HostIdx(5)));
     wait(&mut page, 1000);
-    say(&mut page, VersionMsg::Beside(Valkey9));
+    send(&mut page, VersionMsg::Beside(Valkey9));
     page.act(Action::Command(HostIdx(0), ["CLUSTER", "FORGET", "@n5"].map(Into::into).to_vec()));
     assert_eq!(page.run.stale_twin(), None, "a further deed needs no replay");
     wait(&mut page, 4000);
     assert_in_step(&page);
     let known = |run: &Run| run.picture.view(HostIdx(1)).unwrap().peers.len();
     assert_eq!((known(&page.run), known(page.run.twin().unwrap())), (6, 5));
-    // One press, and the third version has done the same.
-    say(&mut page, VersionMsg::Beside(Redis8));
+    // Switching the twin's version replays the same actions.
+    send(&mut page, VersionMsg::Beside(Redis8));
     assert_eq!(sides(&page), (Redis7, Some(Redis8)));
     assert_in_step(&page);
-    assert_in_step(&linked(&mut page, None));
+    assert_in_step(&reopen_from_link(&mut page, None));
 }
 
 #[test]
-fn the_twin_follows_into_other_futures() {
+fn the_twin_follows_into_other_branches() {
     let mut page = lab(None);
-    say(&mut page, VersionMsg::Beside(Valkey9));
+    send(&mut page, VersionMsg::Beside(Valkey9));
     page.update(Msg::NodeChosen(HostIdx(2)));
     assert_eq!(page.run.twin().unwrap().selected, Some(HostIdx(2)));
     page.update(Msg::Did(QuickAction::Kill));
@@ -122,13 +122,13 @@ fn the_twin_follows_into_other_futures() {
         assert_eq!((is_up(&page), sides(&page)), (up, (Redis7, Some(Valkey9))));
         assert_in_step(&page);
     }
-    let futures = page.run.branches.others.len();
+    let branch_count = page.run.branches.others.len();
     page.update(Msg::Compared(None));
-    assert_eq!((sides(&page), page.run.branches.others.len()), ((Redis7, None), futures));
+    assert_eq!((sides(&page), page.run.branches.others.len()), ((Redis7, None), branch_count));
 }
 
 #[test]
-fn no_version_stands_beside_itself() {
+fn a_version_is_never_compared_with_itself() {
     let mut page = lab(None);
     for (msg, expected) in [
         (VersionMsg::Beside(Redis7), (Redis7, None)),
@@ -137,7 +137,7 @@ fn no_version_stands_beside_itself() {
         (VersionMsg::Beside(Valkey9), (Redis7, Some(Valkey9))),
         (VersionMsg::Like(Redis8), (Redis8, Some(Valkey9))),
     ] {
-        say(&mut page, msg);
+        send(&mut page, msg);
         assert_eq!(sides(&page), expected, "{msg:?}");
     }
 }
@@ -147,16 +147,16 @@ fn situations_about_versions_open_side_by_side_and_stop_at_their_end() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tutorial/situations");
     let all = load_situations(&folder).unwrap().into_iter();
     let mut all = all.map(|mut written| written.langs.remove(0).1);
-    let one = all.find(|one| one.beside.is_some()).unwrap();
+    let situation = all.find(|situation| situation.beside.is_some()).unwrap();
     let mut page = lab(Some(Redis8));
-    page.update(Msg::Went(format!("#/situations/{}", one.id)));
-    page.update(Msg::SituationsCame(vec![one.clone()]));
+    page.update(Msg::Went(format!("#/situations/{}", situation.id)));
+    page.update(Msg::SituationsCame(vec![situation.clone()]));
     page.update(Msg::Went("#/lab".into()));
-    let other = one.beside.as_deref().and_then(Version::named);
-    assert_eq!((sides(&page), page.play.playing), ((like_of(&one.plan), other), false));
-    assert_eq!(page.run.twin().unwrap().sim.world().journal(), one.journal);
+    let other = situation.beside.as_deref().and_then(Version::named);
+    assert_eq!((sides(&page), page.play.playing), ((like_of(&situation.plan), other), false));
+    assert_eq!(page.run.twin().unwrap().sim.world().journal(), situation.journal);
     page.update(Msg::Clock(ClockMsg::Play));
-    assert_eq!(page.play.until, Some(one.ends));
+    assert_eq!(page.play.until, Some(situation.ends));
     page.update(Msg::Compared(None));
     assert_eq!(page.run.situation, None);
 }
