@@ -1,4 +1,4 @@
-//! The built folder on servers that know nothing of it, and on none at all.
+//! The bundle on generic static file servers, and offline.
 
 use std::{
     fs,
@@ -19,8 +19,8 @@ use tempfile::TempDir;
 
 use super::{Lab, lessons::await_words, logs::can_explain, open, screens::look};
 
-/// Of the worst kind that is still a file server: it takes WebAssembly for just any bytes, and hands
-/// out a folder's page for the folder's name.
+/// A minimal file server: it has no MIME type for WebAssembly, and serves a folder's page without
+/// redirecting to the trailing slash.
 const CRUDE: &str = "
 import http.server, os, sys
 class Crude(http.server.SimpleHTTPRequestHandler):
@@ -32,13 +32,13 @@ class Crude(http.server.SimpleHTTPRequestHandler):
         return super().send_head()
 http.server.ThreadingHTTPServer(('127.0.0.1', int(sys.argv[1])), Crude).serve_forever()
 ";
-/// Where the page lies on that server.
-const PLACE: &str = "some/where";
+/// The path of the page on that server.
+const SUB_PATH: &str = "some/where";
 
 /// The folder of the build whose page is open.
 const BUILD: &str = "return document.getElementById('slotscope').dataset.files.replace('/', '');";
-/// All builds that the browser keeps, as soon as one of them is whole and in charge. The page looks by
-/// itself, and not often.
+/// Lists the cached builds, once a service worker is active. The script polls by itself, at a low
+/// rate.
 const KEPT: &str = "const [build, answer] = arguments; (async () => {
     for (;;) {
       const names = (await caches.keys()).map((name) => name.split(' ').pop());
@@ -59,7 +59,7 @@ struct Plain {
 impl Plain {
     fn start(words: &[&str]) -> Self {
         let folder = TempDir::new().unwrap();
-        copy(paths::dist(), &folder.path().join("files").join(PLACE));
+        copy(paths::dist(), &folder.path().join("files").join(SUB_PATH));
         let port = ports::free();
         let mut command = Command::new("python3");
         command.args(words).arg(port.to_string()).current_dir(folder.path().join("files"));
@@ -71,11 +71,11 @@ impl Plain {
             assert_eq!(process.ended(), None, "{}", process.log());
             TcpStream::connect(("127.0.0.1", port)).ok()
         });
-        Self { address: format!("http://127.0.0.1:{port}/{PLACE}"), folder, process }
+        Self { address: format!("http://127.0.0.1:{port}/{SUB_PATH}"), folder, process }
     }
 }
 
-/// Copies a folder without what only our own server uses.
+/// Copies a folder without its compressed files.
 fn copy(from: &Path, to: &Path) {
     fs::create_dir_all(to).unwrap();
     for entry in fs::read_dir(from).unwrap() {
@@ -89,7 +89,7 @@ fn copy(from: &Path, to: &Path) {
     }
 }
 
-/// A lesson is there with its words, and the map with its pictures.
+/// Checks that a lesson and the course map load completely.
 async fn can_learn(page: &Page) {
     page.run("location.hash = '#/learn'", vec![]).await;
     page.await_there(&id("map-lesson")).await;
@@ -98,8 +98,8 @@ async fn can_learn(page: &Page) {
     await_words(page).await;
 }
 
-/// Waits until the browser keeps this build as its newest; returns all that it keeps.
-async fn await_kept(page: &Page, build: &str) -> Vec<String> {
+/// Waits until this build is the newest cached one, and returns all cached builds.
+async fn await_cached(page: &Page, build: &str) -> Vec<String> {
     // Chromium may let an update wait for twenty seconds.
     let look = async || page.run_async(KEPT, vec![json!(build)]).await.ok();
     let kept = page.poll_within(&format!("{build} is kept"), Duration::from_secs(120), look).await;
@@ -134,7 +134,7 @@ fn the_second_visit_needs_no_server() {
     let address = format!("{}/?lang=en&motion=reduced#/", server.address);
     browser::drive("offline", &DESK, |page| async move {
         open(&page, &address, "en").await;
-        await_kept(&page, &build_of(&page).await).await;
+        await_cached(&page, &build_of(&page).await).await;
         server.process.kill();
         page.reload().await;
         page.await_there(&id("app")).await;
@@ -155,8 +155,8 @@ fn rebuilt(dist: &Path, name: &str) {
     }
 }
 
-/// Whoever works on the page reloads and sees the new build, whatever the browser has kept; it keeps
-/// the one before it for other windows, and no more.
+/// A reload shows a new build despite the cache. Only the previous build is kept, for other
+/// windows.
 #[test]
 fn a_reload_shows_the_new_build() {
     let folder = TempDir::new().unwrap();
@@ -167,13 +167,13 @@ fn a_reload_shows_the_new_build() {
     browser::drive("builds", &DESK, |page| async move {
         open(&page, &url, "en").await;
         let first = build_of(&page).await;
-        await_kept(&page, &first).await;
+        await_cached(&page, &first).await;
         for (name, before) in [("build-2", first.as_str()), ("build-3", "build-2")] {
             rebuilt(&dist, name);
             page.reload().await;
             page.await_there(&id("app")).await;
             assert_eq!(build_of(&page).await, name);
-            assert_eq!(await_kept(&page, name).await, [before, name]);
+            assert_eq!(await_cached(&page, name).await, [before, name]);
         }
         drop(lab);
         page.reload().await;
@@ -194,14 +194,14 @@ fn the_program_carries_the_page() {
         let built = paths::build_of(paths::dist());
         assert!(built.ends_with(build_of(&page).await), "another page than {}", built.display());
         can_learn(&page).await;
-        // Who takes nothing packed gets the same.
-        let answer = ask(&url, "GET / HTTP/1.0\r\nHost: localhost\r\n\r\n");
+        // A client that accepts no compression gets the same content.
+        let answer = raw_request(&url, "GET / HTTP/1.0\r\nHost: localhost\r\n\r\n");
         assert!(answer.contains("</html>") && !answer.contains("content-encoding"), "{answer}");
     });
 }
 
 /// The raw answer to a raw request.
-fn ask(url: &str, request: &str) -> String {
+fn raw_request(url: &str, request: &str) -> String {
     let host = url.trim_start_matches("http://").split('/').next().unwrap();
     let mut stream = TcpStream::connect(host).unwrap();
     stream.write_all(request.as_bytes()).unwrap();
@@ -210,7 +210,7 @@ fn ask(url: &str, request: &str) -> String {
     answer
 }
 
-/// Opened by a double click, the page cannot run, and says what it is and what it needs.
+/// Opened as a file, the page cannot run and explains what it needs.
 #[test]
 fn a_page_that_cannot_run_says_why() {
     let address = format!("file://{}", paths::dist().join("index.html").display());
@@ -223,13 +223,15 @@ fn a_page_that_cannot_run_says_why() {
     });
 }
 
-/// In the frame of an article the cluster stands with one sentence, and its readers keep nothing.
+/// Embedded in an article, the page shows the cluster and one sentence, and installs no service
+/// worker.
 #[test]
 fn an_article_shows_a_run() {
     let server = Plain::start(&["-m", "http.server"]);
     let frame =
         "<iframe src='./?lang=en&embed=yes#/situations/05-copy-behind' width=640 height=400>";
-    fs::write(server.folder.path().join("files").join(PLACE).join("article.html"), frame).unwrap();
+    fs::write(server.folder.path().join("files").join(SUB_PATH).join("article.html"), frame)
+        .unwrap();
     let address = server.address.clone();
     browser::drive("article", &DESK, |page| async move {
         page.goto(&format!("{address}/article.html")).await;
@@ -246,7 +248,7 @@ fn an_article_shows_a_run() {
     });
 }
 
-/// The same on the sizes that articles give it.
+/// The embedded page is readable at typical frame sizes.
 #[test]
 fn an_excerpt_can_be_read() {
     let lab = Lab::start();

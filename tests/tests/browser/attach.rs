@@ -1,4 +1,4 @@
-//! A living cluster of `redis-server` on the stage, through a failover and a return, beside what its nodes say.
+//! The page follows a live `redis-server` cluster through a failover and the old master's return.
 
 use std::time::Duration;
 
@@ -14,7 +14,7 @@ use super::{Lab, open};
 
 const STORY: Duration = Duration::from_secs(30);
 
-/// Waits until the stage shows what a node says of everybody: roles, masters, slots, epochs.
+/// Waits until the stage matches a node's view of roles, masters, slots and epochs.
 async fn shows(page: &Page, cluster: &mut Cluster) {
     let witness = cluster.running().next().unwrap();
     for line in nodes(witness) {
@@ -42,7 +42,7 @@ async fn shows(page: &Page, cluster: &mut Cluster) {
 }
 
 #[test]
-fn a_living_cluster_is_seen_through_a_failover() {
+fn a_live_cluster_is_followed_through_a_failover() {
     let (mut cluster, _) = Cluster::create(ServerKind::Redis, 1000);
     let dies = cluster.servers[0].port;
     let port = ports::free();
@@ -64,7 +64,7 @@ fn a_living_cluster_is_seen_through_a_failover() {
         shows(&page, &mut cluster).await;
         page.await_within(&with("cluster-state", &[("data-state", "degraded")]), STORY).await;
         page.keep_picture("attach-failover").await;
-        // Its last words are there, and not taken for the present.
+        // The node's last report is still shown, marked as stale.
         page.click(&with("node", &[("data-node", &name)])).await;
         page.await_there(&with("live-card", &[("data-answers", "false")])).await;
         page.keep_picture("attach-card").await;
@@ -75,13 +75,13 @@ fn a_living_cluster_is_seen_through_a_failover() {
         page.key("Escape").await;
         page.await_there(&there("follows")).await;
 
-        // Without whoever looks, the last picture stays and is called the last one.
+        // Without `slotscope attach`, the last state stays and is marked as such.
         attached.process.kill();
         page.await_there(&with("attach", &[("data-state", "lost")])).await;
         page.keep_picture("attach-lost").await;
         let _attached = Attached::with(witness, port, &[]);
         page.await_there(&with("attach", &[("data-state", "here")])).await;
-        // The lab gets the same cluster, to be broken there.
+        // The Lab gets a simulated copy of the cluster.
         page.click(&id("attach-copy")).await;
         page.await_there(&with("app", &[("data-route", "lab"), ("data-covered", "16384")])).await;
         page.await_there(&with("node", &[("data-node", &name), ("data-role", "replica")])).await;

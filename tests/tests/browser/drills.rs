@@ -1,4 +1,4 @@
-//! Drills in the page: the worker, the terminal under real keys and fingers, the address, and how it all looks.
+//! Drills in the browser: the worker, keyboard and touch input, the URL, and the layout.
 //!
 //! The effects of commands are tested without a browser, in `web/src/model/drills/tests.rs`.
 
@@ -41,7 +41,7 @@ async fn await_entries(page: &Page, count: usize) {
     page.poll_within("the terminal answers", PATIENCE, is_there).await;
 }
 
-/// Real keys, wherever the focus is.
+/// Sends key presses to the focused element.
 async fn press(page: &Page, keys: &str) {
     page.find(":focus").await.send_keys(keys).await.unwrap();
 }
@@ -60,7 +60,7 @@ async fn go(page: &Page, fragment: &str) {
     page.run("location.hash = arguments[0]", vec![json!(fragment)]).await;
 }
 
-/// Adds what cannot be read, seen or heard.
+/// Adds the layout and accessibility problems of this screen.
 async fn inspect(page: &Page, where_: &str, found: &mut Vec<String>) {
     look(page, where_, found).await;
     // The slider lies over both strips, and is transparent.
@@ -113,7 +113,7 @@ fn a_trap_is_played_by_keyboard_alone_priced_sent_and_tried_again() {
         press(&page, &ENTER.to_string()).await;
         page.await_within(&node("master"), PATIENCE).await;
 
-        // Headless browsers have no clipboard to read: the page's own is watched.
+        // A headless browser's clipboard cannot be read, so the call is intercepted.
         let watch = "navigator.clipboard.writeText = async (text) => { window.copied = text; }";
         page.run(watch, vec![]).await;
         tab_to(&page, "drill-link").await;
@@ -165,7 +165,7 @@ fn a_drill_is_tapped_together_on_a_phone_in_chinese() {
         page.click(&id("drill-back")).await;
         page.await_there(&id("drill-stage")).await;
         page.click(&id("drill-done")).await;
-        // The sign that it computes also shows while the picture catches up.
+        // The busy indicator also shows while the stage is seeking.
         let at_rest =
             with("drill", &[("data-left", "0"), ("data-busy", "false")]) + ":not(.behind *)";
         page.await_within(&at_rest, PATIENCE).await;

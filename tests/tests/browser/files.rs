@@ -1,4 +1,4 @@
-//! What is taken out of the page: does it open elsewhere, and does it tell what happened?
+//! Exported files open in other programs, and show what happened.
 
 use std::{fs, process::Command};
 
@@ -15,7 +15,7 @@ use super::{
     open,
 };
 
-/// Markup that a strict reader takes, with nothing in it that leads out of the file.
+/// Checks that an SVG is well-formed and has no external references.
 async fn check_drawing(page: &Page, svg: &str) {
     let read = "const read = new DOMParser().parseFromString(arguments[0], 'image/svg+xml');
         const wrong = read.querySelector('parsererror');
@@ -69,7 +69,7 @@ fn check_logs(archive: &[u8]) {
 }
 
 #[test]
-fn a_failover_is_taken_away_as_picture_diagram_and_logs() {
+fn a_failover_is_exported_as_picture_diagram_and_logs() {
     let lab = Lab::start();
     let url = format!("{}&theme=dark#/lab", lab.url("en", "lab").trim_end_matches("#/lab"));
     browser::drive_whole("files", &DESK, |page| async move {
@@ -77,7 +77,7 @@ fn a_failover_is_taken_away_as_picture_diagram_and_logs() {
         act(&page, "7002", "action-kill").await;
         page.select(&id("speed"), "10").await;
         set_playing(&page, true).await;
-        // What is so only for a moment can pass between two looks.
+        // Polling can miss a short-lived state.
         let winner = with("node", &[("data-node", "7005"), ("data-role", "master")]);
         page.await_within(&winner, STORY).await;
         page.await_within(&with("app", &[("data-covered", ALL_SLOTS)]), STORY).await;
@@ -89,7 +89,7 @@ fn a_failover_is_taken_away_as_picture_diagram_and_logs() {
         page.click(&id("save-picture")).await;
         let picture = String::from_utf8(page.saved("cluster.svg").await).unwrap();
         check_drawing(&page, &picture).await;
-        // The page is dark, paper is not.
+        // The export is light although the page is dark.
         assert!(!picture.contains("rgb(16, 20, 29)"), "{picture}");
         page.await_there(&with("app", &[("data-theme", "dark")])).await;
         let worn = "return document.documentElement.dataset.theme";

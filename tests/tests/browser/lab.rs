@@ -1,4 +1,4 @@
-//! The lab: does a person see what happened, and twice the same run?
+//! A failover in the Lab is visible, and replays identically.
 
 use std::time::Duration;
 
@@ -7,7 +7,7 @@ use slotscope_tests::browser::{self, DESK, Page, id, with};
 
 use super::{Lab, is_han, open};
 
-/// A story of twenty seconds, on a busy machine that draws without a graphics card.
+/// Enough for twenty simulated seconds on a busy machine without a GPU.
 pub(crate) const STORY: Duration = Duration::from_secs(120);
 pub(crate) const ALL_SLOTS: &str = "16384";
 /// First slot of the third master.
@@ -48,7 +48,7 @@ async fn await_seen(page: &Page, testid: &str, node: &str, name: &str, value: &s
     .await;
 }
 
-/// Sets the clock of the world, as a hand on the slider does.
+/// Seeks with the timeline's slider.
 pub(crate) async fn set_time(page: &Page, ms: u64) {
     let script = "const slider = document.querySelector(arguments[0]);
         slider.value = arguments[1];
@@ -66,7 +66,7 @@ async fn time_us(page: &Page) -> Option<u64> {
     page.number(&id("app"), "data-time-us").await
 }
 
-/// The digest, which is that of the shown time as soon as the clock stands.
+/// The digest of the run, which matches the shown time once playback is paused.
 pub(crate) async fn digest(page: &Page) -> String {
     let read = async || {
         let at = time_us(page).await;
@@ -96,7 +96,7 @@ async fn counter(page: &Page, name: &str) -> u64 {
 /// Selects a node and presses one of the buttons for it.
 pub(crate) async fn act(page: &Page, node: &str, action: &str) {
     let selected = with("node", &[("data-node", node), ("data-selected", "true")]);
-    // A click on a node that is selected lets go of it.
+    // A click on a selected node would deselect it.
     if page.count(&selected).await == 0 {
         page.click(&with("node", &[("data-node", node)])).await;
     }
@@ -104,7 +104,8 @@ pub(crate) async fn act(page: &Page, node: &str, action: &str) {
     page.click(&id(action)).await;
 }
 
-/// The promise of the page: kill, agreement, two votes, new owner, errors and successes, return.
+/// A whole failover: kill, FAIL, two votes, the new owner, client errors and recovery, and the old
+/// master's return.
 async fn story(page: Page, url: String, lang: &'static str) {
     open(&page, &url, lang).await;
     page.run(OBSERVER, vec![]).await;
@@ -164,7 +165,7 @@ async fn story(page: Page, url: String, lang: &'static str) {
     page.keep_picture(&format!("story-{lang}")).await;
 }
 
-/// Back to before the kill, and everything once more: the very same run.
+/// Seeks to before the kill, and checks that the replay is identical.
 async fn again(page: &Page) {
     set_playing(page, false).await;
     let end_ms = time_us(page).await.unwrap() / 1000;
@@ -210,7 +211,7 @@ fn the_story_in_chinese() {
     browser::drive("story-zh", &DESK, |page| story(page, url, "zh"));
 }
 
-/// The language is one switch away, and the run goes on.
+/// Changing the language keeps the run.
 #[test]
 fn the_language_changes_in_place() {
     let lab = Lab::start();
@@ -230,9 +231,9 @@ fn the_language_changes_in_place() {
     });
 }
 
-/// A damaged share link: a sentence, and a page that works.
+/// A damaged link gives a notice, and the page still works.
 #[test]
-fn a_damaged_link_is_told() {
+fn a_damaged_link_is_reported() {
     let lab = Lab::start();
     let url = lab.url("en", "lab?run=thisisnorun");
     browser::drive("link", &DESK, |page| async move {

@@ -1,4 +1,4 @@
-//! Lessons by clicking, and what stays of them.
+//! Playing lessons by clicking, and their stored progress.
 
 use serde_json::json;
 use slotscope_tests::{
@@ -12,18 +12,18 @@ use super::{Lab, open};
 /// More presses than any lesson needs.
 const PRESSES_MAX: usize = 80;
 
-/// Where the reader is: the screen, and whether it tells, asks or answers.
+/// The current screen, and whether it shows text, a question or an answer.
 pub async fn place(page: &Page) -> (String, String) {
     let read = async |name: &str| page.attr(&id("lesson"), name).await.unwrap_or_default();
     (read("data-screen").await, read("data-face").await)
 }
 
-/// Waits until the world stands and its words are there.
+/// Waits until the animation has ended and the text is shown.
 pub async fn await_words(page: &Page) {
     page.await_there(&with("lesson", &[("data-moving", "false")])).await;
 }
 
-/// Presses what a reader would: an answer, what has to be done, or the way on. False at the end.
+/// Presses an answer, an action button or Next. Returns false at the end of the lesson.
 pub async fn go_on(page: &Page, turn: usize) -> bool {
     await_words(page).await;
     if page.count(&id("lesson-door")).await > 0 {
@@ -32,9 +32,9 @@ pub async fn go_on(page: &Page, turn: usize) -> bool {
     let before = place(page).await;
     let answers = page.count(&id("lesson-answer")).await;
     if answers > 0 {
-        // One time this answer, another time that.
+        // Vary the answer.
         let answer = (turn % answers).to_string();
-        // Where facts are sorted, only the words change from one to the next.
+        // In a sorting exercise, only the text changes between items.
         let words = page.text(&id("lesson")).await;
         page.click(&with("lesson-answer", &[("data-value", &answer)])).await;
         page.poll("an outcome", async || {
@@ -55,7 +55,7 @@ pub async fn go_on(page: &Page, turn: usize) -> bool {
         }
     }
     if place(page).await == before {
-        // The last one leads on; one that is left grey would be a dead end.
+        // The last button continues. If it stayed disabled, the lesson would be stuck.
         let script = "const all = [...document.querySelectorAll(arguments[0])];
             all[all.length - 1].click();";
         page.run(script, vec![json!(id("lesson-main"))]).await;
@@ -68,7 +68,7 @@ pub async fn go_on(page: &Page, turn: usize) -> bool {
     true
 }
 
-/// From the first screen to the doors: the screens in the order in which they were read.
+/// Plays a whole lesson, and returns its screens in order.
 async fn play(page: &Page) -> Vec<String> {
     let mut screens = Vec::new();
     for turn in 0..PRESSES_MAX {
@@ -85,7 +85,7 @@ async fn play(page: &Page) -> Vec<String> {
     panic!("the lesson does not end: {screens:?}");
 }
 
-/// With everything that moves, as most people will see it.
+/// With animations, as most readers see it.
 #[test]
 fn lesson_9_is_played_by_clicking() {
     let lab = Lab::start();
@@ -124,7 +124,7 @@ fn lessons_1_and_5_are_played_by_clicking_and_the_map_knows() {
     });
 }
 
-/// The lab, another language and a reload take nothing away.
+/// The position survives the Lab, a change of language and a reload.
 #[test]
 fn a_reader_finds_their_place_again() {
     let lab = Lab::start();
@@ -162,12 +162,12 @@ fn a_reader_finds_their_place_again() {
     });
 }
 
-/// What a browser has kept since the first release still leads to the same idea.
+/// Progress from the first release resumes at the same topic.
 #[test]
 fn a_reader_of_the_first_release_finds_their_place() {
     let lab = Lab::start();
     let kept = std::fs::read_to_string(paths::root().join("tests/data/kept.txt")).unwrap();
-    // The screen that stands in the place of a released one is known to the lessons.
+    // A lesson knows which screen replaces a released one.
     let all = load_dir(&paths::root().join("tutorial/lessons")).unwrap();
     let url = lab.url("en", "learn");
     browser::drive("kept", &DESK, |page| async move {
@@ -193,9 +193,9 @@ fn a_reader_of_the_first_release_finds_their_place() {
     });
 }
 
-/// Whatever the browser holds or lacks: a sentence, and a page that works.
+/// A bad URL or bad stored data gives a notice, and the page still works.
 #[test]
-fn strange_addresses_and_storages_are_told() {
+fn bad_urls_and_bad_storage_are_reported() {
     let lab = Lab::start();
     let (url, unknown) = (lab.url("en", "learn/09"), lab.url("en", "learn/42"));
     browser::drive("notices", &DESK, |page| async move {

@@ -1,5 +1,4 @@
-//! The log of a real server, pasted into the page: what it says, the lesson behind it, and its
-//! failover on the stage.
+//! Explaining the logs of real servers, and replaying their failover in the Lab.
 
 use std::time::Duration;
 
@@ -19,7 +18,7 @@ use super::{
 /// Long enough for a page that was built without optimisation, on a busy machine.
 const PATIENCE: Duration = Duration::from_secs(180);
 
-/// A voter says no, twice, and a line that nobody knows.
+/// Two denied votes, and an unknown line.
 const LOG: &str = "\
 14818:M 23 Nov 08:35:07.232 # Failover auth denied to 9555a765592418cd9e975ace7df053d202bcc876: its master is up
 14818:M 23 Nov 08:35:08.232 # Failover auth denied to 9555a765592418cd9e975ace7df053d202bcc876: its master is up
@@ -31,7 +30,7 @@ const PASTE: &str = "const field = document.querySelector(arguments[0]);
     field.value = arguments[1];
     field.dispatchEvent(new InputEvent('input', { bubbles: true }));";
 
-/// Pastes a text so many times over, by the clipboard's event.
+/// Pastes a repeated text through a clipboard event.
 const PASTE_MUCH: &str = "const clipboardData = new DataTransfer();
     clipboardData.setData('text/plain', arguments[1].repeat(arguments[2]));
     const event = new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true });
@@ -108,7 +107,7 @@ fn a_pasted_cluster_gets_its_state_its_causes_and_its_repair() {
     });
 }
 
-/// What the servers of the lab have logged is explained at a press.
+/// One button explains the logs of the Lab's servers.
 #[test]
 fn the_log_of_the_lab_is_explained() {
     let lab = Lab::start();
@@ -127,7 +126,7 @@ fn the_log_of_the_lab_is_explained() {
 
 /// The logs of three `redis-server`s, of which the master was killed and came back.
 #[test]
-fn a_real_failover_stands_on_the_stage_and_can_be_prevented() {
+fn a_real_failover_is_replayed_and_can_be_prevented() {
     let lab = Lab::start();
     let url = lab.url("en", "explain");
     let folder = paths::root().join("tests/data/incidents/killed").canonicalize().unwrap();

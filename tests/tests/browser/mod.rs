@@ -1,8 +1,8 @@
 //! The page in Chromium: the lab, the lessons by clicking, and every screen as it looks.
 //!
-//! The page is served by the real program. Everything is found by `data-testid` and read from
-//! attributes (`web/TESTIDS.md`). What lasts only a moment, such as the ballot of a candidate, is
-//! noted by an observer in the page, so that no look comes too late.
+//! The real program serves the page. Elements are found by `data-testid` and read through
+//! attributes (`web/TESTIDS.md`). An observer in the page records short-lived states, such as a
+//! candidate's votes, which polling could miss.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -46,7 +46,7 @@ impl Lab {
         Self::of(Some(paths::dist()))
     }
 
-    /// The lab on another page than the one that is built, or on the one in the program.
+    /// Serves the bundle in `dist`, or else the page that is embedded in the program.
     fn of(dist: Option<&Path>) -> Self {
         let folder = TempDir::new().unwrap();
         let port = ports::free().to_string();
@@ -67,13 +67,13 @@ impl Lab {
         Self { address, _process: process, _folder: folder }
     }
 
-    /// An address in which nothing moves by itself.
+    /// A URL with animations turned off.
     fn url(&self, lang: &str, route: &str) -> String {
         format!("{}/?lang={lang}&motion=reduced#/{route}", self.address)
     }
 }
 
-/// Opens the page and waits until it lives.
+/// Opens the page and waits until it has started.
 async fn open(page: &Page, url: &str, lang: &str) {
     page.goto(url).await;
     page.await_there(&with("app", &[("data-lang", lang)])).await;

@@ -1,4 +1,5 @@
-//! From the course onward: a task is typed, a door leads into the lab and back, and progress goes to another browser.
+//! Typing a lesson's task, following its link into the Lab and back, and moving progress to another
+//! browser.
 
 use serde_json::json;
 use slotscope_tests::browser::{self, DESK, id, with};
@@ -6,7 +7,7 @@ use slotscope_tests::browser::{self, DESK, id, with};
 use super::{Lab, open, powers::press};
 
 #[test]
-fn a_task_is_typed_a_door_is_taken_and_progress_moves() {
+fn a_task_is_typed_the_lab_is_visited_and_progress_is_transferred() {
     let lab = Lab::start();
     let routes = ["learn/05?at=turn", "learn/05?at=end", "learn"];
     let [task, end, map] = routes.map(|route| lab.url("en", route));
@@ -36,7 +37,7 @@ fn a_task_is_typed_a_door_is_taken_and_progress_moves() {
         page.goto(&map).await;
         page.click(&id("luggage-file")).await;
         let word = String::from_utf8(page.saved("progress.slotscope").await).unwrap();
-        // Nothing is written any more once the page has been loaded anew.
+        // After a reload, no debounced write is pending.
         page.reload().await;
         page.run("localStorage.clear()", vec![]).await;
         page.reload().await;

@@ -1,4 +1,4 @@
-//! Somebody's own cluster in the lab: its `CLUSTER NODES` is pasted, understood, and broken there.
+//! Simulating a cluster from pasted `CLUSTER NODES` output.
 
 use std::fs;
 
@@ -23,7 +23,7 @@ async fn paste(page: &Page, text: &str) {
     page.run(script, vec![json!(id("own-text")), json!(text)]).await;
 }
 
-/// How often the page has asked for something.
+/// The number of network requests so far.
 async fn requests(page: &Page) -> serde_json::Value {
     page.run("return performance.getEntriesByType('resource').length", vec![]).await
 }
@@ -41,13 +41,13 @@ fn your_own_cluster_is_pasted_and_broken() {
         page.await_there(&id("own-text")).await;
         let before = requests(&page).await;
 
-        // A text that lacks something is refused by its line, and stays where it is.
+        // Incomplete text is rejected with its line number, and stays in the field.
         paste(&page, &nodes.replace(" 3 connected", "")).await;
         page.await_there(&id("own-wrong")).await;
         page.click(&id("form-done")).await;
         page.await_there(&id("own-wrong")).await;
         page.keep_picture("own-wrong").await;
-        // However much there is to say, the buttons stay free.
+        // Long remarks must not cover the buttons.
         let part = nodes.lines().skip(1).collect::<Vec<_>>().join("\n");
         let ghost = format!("{} :0@0 master,noaddr - 0 0 0 disconnected", "5e".repeat(20));
         paste(&page, &format!("{nodes}{ghost}\n\n{part}\n\n{nodes}")).await;

@@ -1,5 +1,5 @@
-//! What the tutorials do to a cluster, in the page alone: once typed, once by buttons. And what the
-//! lab adds to them: futures that stay, links that carry them, a clicker.
+//! The steps of the Redis cluster tutorial in the Lab, by typing and by buttons; also branches,
+//! links and the clicker.
 
 use slotscope_tests::browser::{self, DESK, Page, Window, id, with};
 
@@ -9,11 +9,11 @@ use super::{
     open,
 };
 
-/// Six servers that know nobody.
+/// Six servers without peers.
 const STRANGERS: &str = "situations/02-six-strangers";
 
 /// Types a line, and waits until the program that it started has ended.
-async fn say(page: &Page, line: &str) {
+async fn run_line(page: &Page, line: &str) {
     page.enter(&id("console-line"), line).await;
     done(page).await;
 }
@@ -25,8 +25,8 @@ async fn done(page: &Page) {
     .await;
 }
 
-/// The last thing that was answered or printed.
-async fn heard(page: &Page, what: &str) {
+/// The last output of the console.
+async fn last_output(page: &Page, what: &str) {
     page.poll(&format!("to read {what:?}"), async || {
         page.text(&id("console-said")).await?.contains(what).then_some(())
     })
@@ -57,7 +57,7 @@ async fn errors(page: &Page) -> u64 {
     page.number(&id("application"), "data-errors").await.unwrap()
 }
 
-/// A program that writes to the whole cluster without WAIT.
+/// Adds an application that writes to the whole cluster without WAIT.
 async fn add_program(page: &Page) {
     press(page, "programs", "action-program").await;
     fill(page, 2, "no-wait").await;
@@ -81,38 +81,38 @@ fn the_tutorials_path_by_typing() {
         let all: Vec<String> = (7000..7006).map(|port| format!("127.0.0.1:{port}")).collect();
         let create = format!("redis-cli --cluster create {} --cluster-replicas 1", all.join(" "));
         page.enter(&id("console-line"), &create).await;
-        heard(&page, "type 'yes' to accept").await;
-        say(&page, "yes").await;
-        heard(&page, "[OK] All 16384 slots covered.").await;
+        last_output(&page, "type 'yes' to accept").await;
+        run_line(&page, "yes").await;
+        last_output(&page, "[OK] All 16384 slots covered.").await;
         is_whole(&page).await;
-        // As the original pairs them.
+        // The same pairs as `redis-cli` makes.
         is_replica_of(&page, "7004", "7000").await;
 
-        say(&page, "redis-cli -c -p 7000 SET foo bar").await;
-        heard(&page, "127.0.0.1:7002> SET foo bar").await;
-        say(&page, "redis-cli -c -p 7000 GET foo").await;
-        heard(&page, "\"bar\"").await;
+        run_line(&page, "redis-cli -c -p 7000 SET foo bar").await;
+        last_output(&page, "127.0.0.1:7002> SET foo bar").await;
+        run_line(&page, "redis-cli -c -p 7000 GET foo").await;
+        last_output(&page, "\"bar\"").await;
 
         add_program(&page).await;
         let from = "--cluster-from 7000 --cluster-to 7001 --cluster-slots 1000 --cluster-yes";
-        say(&page, &format!("redis-cli --cluster reshard 127.0.0.1:7000 {from}")).await;
+        run_line(&page, &format!("redis-cli --cluster reshard 127.0.0.1:7000 {from}")).await;
         page.await_there(&with("segment", &[("data-from", "1000"), ("data-owner", "7000")])).await;
         assert_eq!(errors(&page).await, 0);
 
-        say(&page, "redis-cli -p 7000 DEBUG SEGFAULT").await;
+        run_line(&page, "redis-cli -p 7000 DEBUG SEGFAULT").await;
         page.await_there(&with("node", &[("data-node", "7000"), ("data-up", "false")])).await;
         is_whole(&page).await;
-        say(&page, "redis-server ./7000/redis.conf --port 7000").await;
+        run_line(&page, "redis-server ./7000/redis.conf --port 7000").await;
         is_replica_of(&page, "7000", "7004").await;
-        say(&page, "redis-cli -p 7000 CLUSTER FAILOVER").await;
+        run_line(&page, "redis-cli -p 7000 CLUSTER FAILOVER").await;
         is_replica_of(&page, "7004", "7000").await;
 
-        say(&page, "redis-server --port 7006 --cluster-enabled yes").await;
-        say(&page, "redis-cli --cluster add-node 127.0.0.1:7006 127.0.0.1:7000").await;
-        heard(&page, "[OK] New node added correctly.").await;
-        say(&page, "redis-cli --cluster del-node 127.0.0.1:7000 7006").await;
-        say(&page, "redis-cli --cluster check 127.0.0.1:7001").await;
-        heard(&page, "[OK] All nodes agree about slots configuration.").await;
+        run_line(&page, "redis-server --port 7006 --cluster-enabled yes").await;
+        run_line(&page, "redis-cli --cluster add-node 127.0.0.1:7006 127.0.0.1:7000").await;
+        last_output(&page, "[OK] New node added correctly.").await;
+        run_line(&page, "redis-cli --cluster del-node 127.0.0.1:7000 7006").await;
+        run_line(&page, "redis-cli --cluster check 127.0.0.1:7001").await;
+        last_output(&page, "[OK] All nodes agree about slots configuration.").await;
         page.keep_picture("typing-end").await;
     });
 }
@@ -158,14 +158,14 @@ fn the_tutorials_path_by_buttons() {
         page.click(&id("tab-console")).await;
         page.click(&id("ready-line")).await;
         done(&page).await;
-        heard(&page, "[OK] All 16384 slots covered.").await;
+        last_output(&page, "[OK] All 16384 slots covered.").await;
         page.keep_picture("buttons-end").await;
     });
 }
 
-/// Who acts in the past loses nothing, and can show both to somebody else.
+/// Acting in the past keeps the old branch, and a link can include both.
 #[test]
-fn futures_stay_and_travel_in_a_link() {
+fn branches_are_kept_and_shared_in_a_link() {
     let lab = Lab::start();
     let url = lab.url("en", "lab");
     let (link, first) = browser::drive("futures", &DESK, |page| async move {
@@ -184,7 +184,7 @@ fn futures_stay_and_travel_in_a_link() {
         page.click(&with("branch", &[("data-branch", "0")])).await;
         assert_eq!(digest(&page).await, first, "the old future is another one now");
 
-        // Headless browsers have no clipboard to read: the page's own is watched.
+        // A headless browser's clipboard cannot be read, so the call is intercepted.
         let watch = "navigator.clipboard.writeText = (text) => { window.copied = text; return \
                      Promise.resolve(); };";
         page.run(watch, vec![]).await;
@@ -193,12 +193,12 @@ fn futures_stay_and_travel_in_a_link() {
             let link = page.run("return window.copied", vec![]).await;
             link.as_str().unwrap().to_owned()
         };
-        // The run on the stage alone, and the other one at a press.
+        // The link has only the current run, until the other one is requested.
         let alone = copied().await;
         page.click(&id("notice-offer")).await;
         let link = copied().await;
         assert!(alone.len() < link.len() && link.len() <= 2000, "{} characters", link.len());
-        // A browser that copies nothing is not taken for one that did.
+        // A failed copy is not reported as a success.
         let refuse = "navigator.clipboard.writeText = () => Promise.reject(new Error('no'));";
         page.run(refuse, vec![]).await;
         page.click(&id("share")).await;
@@ -217,7 +217,7 @@ fn futures_stay_and_travel_in_a_link() {
     });
 }
 
-/// Two keys in the speaker's hand, and nothing on the wall that the last row cannot read.
+/// Two keys are enough, and all text is large enough for a projector.
 #[test]
 fn a_clicker_shows_a_failover() {
     let lab = Lab::start();
@@ -240,7 +240,7 @@ fn a_clicker_shows_a_failover() {
     });
 }
 
-/// Texts that are smaller than 18 px where they are seen.
+/// Finds visible text that is smaller than 18 px.
 const SMALL: &str = "
     const size = (e) => {
       const box = e.closest('svg')?.viewBox?.baseVal;

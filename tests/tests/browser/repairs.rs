@@ -1,4 +1,4 @@
-//! Can a repair procedure be reached and read in the page?
+//! Finding and reading a repair procedure.
 
 use slotscope_tests::browser::{self, DESK, id, with};
 

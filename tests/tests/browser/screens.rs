@@ -1,5 +1,5 @@
-//! Every screen as it looks: no text is cut or covered, the cluster fills its stage, and those who
-//! do not see it are told the same.
+//! Layout and accessibility of every screen: no text is clipped or covered, the cluster fills its
+//! stage, and screen readers get the same information.
 
 use std::{fs, process::Command};
 
@@ -16,15 +16,15 @@ use super::{
     open,
 };
 
-/// Returns what cannot be read, a sentence each.
+/// A script that describes each unreadable text.
 const LAYOUT: &str = include_str!("../../data/layout.js");
-/// Looks at a stop of a lesson, and goes to the next.
+/// A script that checks a stop of a lesson, and goes to the next.
 const TURN: &str = include_str!("../../data/turn.js");
 /// Every lesson that the map has.
 const LESSONS: &str = "return [...document.querySelectorAll(arguments[0])]
     .map((lesson) => lesson.dataset.lesson);";
-/// Serious findings of the audit, each with its element. What still fades in is waited for: half
-/// drawn, it has too little contrast.
+/// Serious findings of the accessibility audit, each with its element. It waits for fade-ins, which
+/// have too little contrast halfway.
 pub(crate) const AUDIT: &str = "const answer = arguments[0];
     const short = (one) => one.effect.getComputedTiming().endTime < 2000;
     const drawn = document.getAnimations().filter(short).map((one) => one.finished);
@@ -48,13 +48,14 @@ async fn routes(page: &Page) -> Vec<String> {
     core::iter::once(String::new()).chain(lessons).collect()
 }
 
-/// Adds what cannot be read on this screen.
+/// Adds the layout problems of this screen.
 pub(crate) async fn look(page: &Page, where_: &str, found: &mut Vec<String>) {
     let complaints = strings(&page.run(LAYOUT, vec![]).await);
     found.extend(complaints.into_iter().map(|what| format!("{where_}: {what}")));
 }
 
-/// The same at a stop of a lesson, and on to the next one; `turn` chooses among answers. False at the end.
+/// Checks a stop of a lesson and goes to the next; `turn` selects the answer. Returns false at the
+/// end.
 async fn look_and_go_on(page: &Page, where_: &str, turn: usize, found: &mut Vec<String>) -> bool {
     let script = format!("const look = () => {{ {LAYOUT} }};\n{TURN}");
     let seen = page.run_async(&script, vec![json!(turn)]).await;
@@ -86,7 +87,7 @@ fn sweep(name: &'static str, lang: &'static str, window: &Window) {
     });
 }
 
-/// The story and all lessons, from the first screen to the doors.
+/// Checks every stop of the start story and of all lessons.
 async fn every_stop(page: &Page, found: &mut Vec<String>) {
     let mut stops = 0;
     for (turn, route) in routes(page).await.iter().enumerate() {
@@ -101,7 +102,7 @@ async fn every_stop(page: &Page, found: &mut Vec<String>) {
     assert!(stops > 200, "only {stops} stops: {found:?}");
 }
 
-/// The shelf, and the lab with a dead server and each of its tools in use.
+/// Checks the list of situations, and the Lab with a killed server and each tool.
 async fn every_tool(page: &Page, found: &mut Vec<String>) {
     page.run("location.hash = '#/situations'", vec![]).await;
     page.await_there(&id("situation")).await;
@@ -130,18 +131,18 @@ async fn every_tool(page: &Page, found: &mut Vec<String>) {
             let press = "document.querySelectorAll(arguments[0])[arguments[1]].click()";
             page.run(press, vec![json!(format!("{POWER}:enabled")), json!(nth)]).await;
             set_playing(page, false).await;
-            // It goes away by itself, and lies over something until then.
+            // It covers other content until it closes by itself.
             let close = "document.querySelector('[data-testid=notice] button')?.click()";
             page.run(close, vec![]).await;
             look(page, &format!("the lab: {group}, power {nth}"), found).await;
-            // A tool in the hand is put away; what was done stays.
+            // Cancel the active tool. Applied actions remain.
             page.key("Escape").await;
             page.click(&open).await;
         }
     }
 }
 
-/// A power on its button.
+/// The button of a Lab action.
 const POWER: &str = ".power";
 
 #[test]
@@ -165,7 +166,7 @@ fn every_screen_can_be_read_on_a_phone_in_chinese() {
 }
 
 #[test]
-fn every_screen_can_be_read_on_a_wall() {
+fn every_screen_can_be_read_on_a_projector() {
     let lab = Lab::start();
     let url = lab.url("en", "learn").replace('#', "&profile=projector#");
     browser::drive("wall-en", &Window(1280, 720, false), |page| async move {
@@ -176,9 +177,10 @@ fn every_screen_can_be_read_on_a_wall() {
     });
 }
 
-/// A few screens into each lesson: on a wall, in a narrow window, in the dark, and for the audit.
+/// Checks the first screens of each lesson on a projector, in a narrow window, in the dark theme,
+/// and with the audit.
 #[test]
-fn walls_narrow_windows_and_the_dark_are_readable_too() {
+fn projectors_narrow_windows_and_the_dark_theme_are_readable() {
     let lab = Lab::start();
     for (name, window, more) in [
         ("wall", Window(1280, 720, false), "&profile=projector"),
@@ -212,7 +214,7 @@ fn walls_narrow_windows_and_the_dark_are_readable_too() {
     }
 }
 
-/// The audit's own program, from the package registry.
+/// The source of the audit tool, from the package registry.
 pub(crate) fn audit_source() -> String {
     let program = "node_modules/axe-core/axe.min.js";
     let folder = once::installed("audit", program, |folder| {

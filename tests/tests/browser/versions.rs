@@ -1,4 +1,4 @@
-//! Is that so in my version? Said once at a fact, seen at the next one, and played beside another version.
+//! The reader's version is stored, highlighted in facts, and compared with another version.
 
 use slotscope_tests::browser::{self, DESK, id, with};
 
@@ -18,7 +18,7 @@ fn my_version_is_kept_marked_and_played_beside_another() {
     let lab = Lab::start();
     let (lesson, bench) = (lab.url("en", "learn/13"), lab.url("zh", "lab"));
     browser::drive("versions", &DESK, |page| async move {
-        // A lesson plays by its own rules, and at its fact stand all versions.
+        // A lesson uses Slotscope's own rules, and its fact lists all versions.
         open(&page, &lesson, "en").await;
         page.await_there(&of("like-sign", "slotscope")).await;
         page.click(&id("lesson-main")).await;
@@ -36,7 +36,7 @@ fn my_version_is_kept_marked_and_played_beside_another() {
         })
         .await;
 
-        // At the next visit a new cluster is like those servers.
+        // On the next visit, a new cluster simulates the reader's version.
         open(&page, &bench, "zh").await;
         set_playing(&page, false).await;
         page.click(&of("like-sign", "valkey-9")).await;
@@ -46,7 +46,7 @@ fn my_version_is_kept_marked_and_played_beside_another() {
         page.click(&format!("{old} {}", with("node", &[("data-node", "7002")]))).await;
         page.click(&id("action-kill")).await;
         page.await_there(&format!("{old} {dead}")).await;
-        // One press, and the third version has had the same deed.
+        // Switching to a third version replays the same action.
         page.click(&of("like-beside", "redis-8")).await;
         for version in ["redis-8", "valkey-9"] {
             page.await_there(&format!("{} {dead}", of("side", version))).await;

@@ -1,4 +1,4 @@
-//! Why a server says no, and the run in which it says yes.
+//! The Why card: reasons for decisions, counterfactuals and forecasts.
 
 use std::path::Path;
 
@@ -14,7 +14,7 @@ use super::{
 
 /// For each refusal of a vote: the card says what would change it, and one press leads there.
 #[test]
-fn each_refusal_of_a_vote_can_be_turned() {
+fn each_denied_vote_has_a_counterfactual() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tutorial/situations");
     let all = load_situations(&folder).unwrap();
     let about = all.iter().map(|one| &one.langs[0].1).filter(|one| one.about.is_some());
@@ -38,7 +38,7 @@ fn each_refusal_of_a_vote_can_be_turned() {
             assert!(page.count(&id("branch")).await >= 2, "{one}");
             turned.push(reason);
         }
-        // Whoever was told to forget a master is the only one that does not know it.
+        // Only the node that got CLUSTER FORGET does not know the master.
         page.run("location.hash = '#/situations'", vec![]).await;
         page.click(&with("situation", &[("data-situation", "20-master-forgotten")])).await;
         for (eyes, known) in [("7000", "false"), ("7001", "true")] {
@@ -51,8 +51,8 @@ fn each_refusal_of_a_vote_can_be_turned() {
     });
 }
 
-/// Beside a run the same one without a rule, in which a promise is not kept; and a lost write says from
-/// when on it was lost.
+/// Without a safety rule the same run breaks an invariant, and a lost write shows when its loss
+/// became inevitable.
 #[test]
 fn a_rule_is_missed_and_a_lost_write_was_inevitable() {
     let lab = Lab::start();
@@ -75,11 +75,12 @@ fn a_rule_is_missed_and_a_lost_write_was_inevitable() {
         page.click(&id("tab-writes")).await;
         page.click(&id("why-lost")).await;
         page.await_within(&id("doom"), STORY).await;
-        // 7002 was killed then, with the only copy; moments are looked at to the millisecond.
+        // 7002 was killed at that time, with the only copy. The forecast has a resolution of one
+        // millisecond.
         let since_us = page.attr(&id("doom"), "data-since-us").await.unwrap();
         assert!(since_us.starts_with("8000") && since_us.len() == 7, "{since_us}");
         assert_eq!(page.count(&id("doomed")).await, 2);
-        // While it can still be saved, whoever does something is told whether it worked.
+        // An action while the write can still be saved shows whether it was.
         page.click(&id("doom-try")).await;
         act(&page, "7002", "action-restart").await;
         page.await_there(&with("rescue", &[("data-state", "alone")])).await;
