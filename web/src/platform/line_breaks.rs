@@ -3,6 +3,8 @@
 use js_sys::{Array, Function, Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 
+use crate::i18n::{Lang, Script};
+
 /// A zero-width space, at which a line may break.
 const BREAK: char = '\u{200B}';
 /// Measure words, which stay with the number before them.
@@ -46,9 +48,10 @@ fn join_phrases(text: &str) -> String {
 fn segmenter() -> Option<JsValue> {
     let intl = Reflect::get(&js_sys::global(), &"Intl".into()).ok()?;
     let class: Function = Reflect::get(&intl, &"Segmenter".into()).ok()?.dyn_into().ok()?;
+    let lang = Lang::ALL.into_iter().find(|lang| lang.script() == Script::Han)?;
     let options = Object::new();
     Reflect::set(&options, &"granularity".into(), &"word".into()).ok()?;
-    Reflect::construct(&class, &Array::of2(&"zh".into(), &options)).ok()
+    Reflect::construct(&class, &Array::of2(&lang.id().into(), &options)).ok()
 }
 
 fn split_words(segmenter: &JsValue, text: &str) -> Option<String> {

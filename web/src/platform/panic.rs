@@ -1,39 +1,38 @@
-//! When the page itself breaks: a card with the words, never a blank page.
+//! Shows a card when the page panics, instead of leaving it frozen without explanation.
 
-use std::panic::PanicHookInfo;
+use slotscope_tutorial::{
+    Lang,
+    i18n::{Catalog, LOCALES},
+};
 
-/// From now on a panic shows a card. WebAssembly stops at it; the rest of the page stays to read.
+/// Compiled in, because a panic may happen before the page's own messages are loaded.
+static MESSAGES: Catalog = Catalog::new(&LOCALES, "page-failure");
+
+/// Installs the panic hook. The module stops after a panic, but the page stays readable.
 pub fn show_panics() {
-    std::panic::set_hook(Box::new(show));
+    std::panic::set_hook(Box::new(|info| {
+        let details = info.to_string();
+        web_sys::console::error_1(&details.as_str().into());
+        show_card(&details);
+    }));
 }
 
-fn show(info: &PanicHookInfo<'_>) {
-    let words = info.to_string();
-    web_sys::console::error_1(&words.clone().into());
-    let Some(document) = web_sys::window().and_then(|w| w.document()) else { return };
-    let (Ok(card), Some(body)) = (document.create_element("section"), document.body()) else {
-        return;
-    };
-    card.set_attribute("data-testid", "panic-card").unwrap_or(());
-    card.set_attribute("role", "alert").unwrap_or(());
-    card.set_class_name("panic");
-    let add = |tag: &str, text: &str| {
-        if let Ok(line) = document.create_element(tag) {
-            line.set_text_content(Some(text));
-            card.append_child(&line).map(|_| ()).unwrap_or(());
-        }
-    };
-    add("h2", "Slotscope stopped · Slotscope 停止了");
-    add(
-        "p",
-        "This is a fault of the program, not of yours. Reload the page; a copied link still holds \
-         the run. / 这是程序的错误，与你的操作无关。请刷新页面；复制过的链接仍保存着这次运行。",
-    );
-    add("pre", &words);
-    if let Ok(link) = document.create_element("a") {
-        link.set_attribute("href", "").unwrap_or(());
-        link.set_text_content(Some("Reload · 刷新"));
-        card.append_child(&link).map(|_| ()).unwrap_or(());
+/// The model cannot be asked for the reader's language here, so the card has all languages.
+fn show_card(details: &str) -> Option<()> {
+    let document = super::document()?;
+    let card = document.create_element("section").ok()?;
+    for (name, value) in [("class", "panic"), ("role", "alert"), ("data-testid", "panic-card")] {
+        card.set_attribute(name, value).ok()?;
     }
-    body.append_child(&card).map(|_| ()).unwrap_or(());
+    let append = |tag: &str, text: &str| {
+        let element = document.create_element(tag).ok()?;
+        element.set_text_content(Some(text));
+        card.append_child(&element).ok().map(|_| element)
+    };
+    let translations = |id| Lang::ALL.map(|lang| MESSAGES.text(lang, id));
+    append("h2", &translations("panic-title").join(" · "))?;
+    append("p", &translations("panic-advice").join(" / "))?;
+    append("pre", details)?;
+    append("a", &translations("panic-reload").join(" · "))?.set_attribute("href", "").ok()?;
+    document.body()?.append_child(&card).ok().map(drop)
 }

@@ -5,6 +5,7 @@
 //! slow to compile, and only changes to the page need it.
 
 mod bindgen;
+mod failure_text;
 mod lessons;
 mod locales;
 mod notes;
@@ -78,6 +79,7 @@ fn bundle(flavour: Flavour, page: &Path, folder: &Path) -> Result<()> {
     lessons::write_facts(&langs, &files.join(pack::FACTS))?;
     stamp::stamp(&web, folder, &files)?;
     notes::write(&written, &langs, &folder.join(stamp::CLASS).join("notes"))?;
+    failure_text::insert(&folder.join("index.html"))?;
     if flavour == Flavour::Release {
         pack::pack(folder)?;
     }
